@@ -5,16 +5,16 @@ import react from '@astrojs/react';
 import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
 import { offline } from './src/offline/integration.ts';
-import { contentSecurityPolicy } from './src/site/content-security-policy.ts';
-import { checkedCourse } from './src/site/course-files.ts';
-import { hastPlugins } from './src/site/hast-plugins.ts';
-import { markdown } from './src/site/markdown.ts';
-import { publishedAt } from './src/site/published.ts';
-import { searchEngines } from './src/site/search-engines.ts';
-import { virtualModules } from './src/site/virtual-modules.ts';
+import { contentSecurityPolicy } from './src/site/build/content-security-policy.ts';
+import { checkedCourse } from './src/site/build/course-files.ts';
+import { hastPlugins } from './src/site/build/hast-plugins.ts';
+import { markdown } from './src/site/build/markdown.ts';
+import { publishedAt } from './src/site/build/published.ts';
+import { searchEngines } from './src/site/build/search-engines.ts';
+import { virtualModules } from './src/site/build/virtual-modules.ts';
 
 /** @param {string} name */
-const override = (name) => `./src/site/${name}.astro`;
+const override = (name) => `./src/site/overrides/${name}.astro`;
 /** @param {string} name */
 const ours = (name) => fileURLToPath(new URL(`./src/site/${name}`, import.meta.url));
 
@@ -30,14 +30,14 @@ export default defineConfig({
   build: { inlineStylesheets: 'never' },
   vite: {
     plugins: [virtualModules],
-    // See tools/vite.mjs.
+    // See tools/build/vite.mjs.
     resolve: {
       preserveSymlinks: true,
       // What of Starlight's own look and sidebar nobody sees here, nobody is sent.
       alias: [
-        { find: '../style/props.css', replacement: ours('starlight.css') },
-        { find: /^\.\.\/style\/print\.css/, replacement: ours('print.css') },
-        { find: '../components-internals/SidebarPersistState', replacement: ours('nothing.js') },
+        { find: '../style/props.css', replacement: ours('styles/starlight.css') },
+        { find: /^\.\.\/style\/print\.css/, replacement: ours('styles/print.css') },
+        { find: '../components-internals/SidebarPersistState', replacement: ours('client/nothing.js') },
       ],
     },
     // A worker that fetches part of its code when it is needed.
@@ -84,7 +84,9 @@ export default defineConfig({
       title: 'Time, Delay & Priority',
       titleDelimiter: '·',
       favicon: '/favicon.svg',
-      customCss: ['layers', 'fonts/fonts', 'tokens', 'base', 'prose'].map((name) => `./src/site/${name}.css`),
+      customCss: ['styles/layers', 'fonts/fonts', 'styles/tokens', 'styles/base', 'styles/prose'].map(
+        (name) => `./src/site/${name}.css`,
+      ),
       // The contents are drawn from course-map.ts; this list gives Starlight the order for previous and next.
       sidebar: checkedCourse().map(({ title, url }) => ({ label: title, link: url })),
       markdown: { processedDirs: ['./content'] },

@@ -3,7 +3,7 @@
  * so that the <Code> component finds it too.
  */
 import { defineEcConfig } from '@astrojs/starlight/expressive-code';
-import redis from './src/site/redis-grammar.json' with { type: 'json' };
+import redis from './src/site/build/redis-grammar.json' with { type: 'json' };
 
 /** One theme for light and dark: its colours are tokens, which differ by themselves. */
 const theme = {

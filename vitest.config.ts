@@ -1,9 +1,9 @@
 import { defineConfig } from 'vitest/config';
-import { virtualModules } from './src/site/virtual-modules.ts';
+import { virtualModules } from './src/site/build/virtual-modules.ts';
 
 export default defineConfig({
   plugins: [virtualModules],
-  // See tools/vite.mjs.
+  // See tools/build/vite.mjs.
   resolve: { preserveSymlinks: true },
   test: {
     environment: 'node',

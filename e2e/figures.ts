@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import type { Gesture } from '#figures/testing/contract.ts';
 import { figureUses, type FigureUse } from '#figures/testing/registration.ts';
-import { urlOf } from '#site/course-files.ts';
+import { urlOf } from '#site/build/course-files.ts';
 import { wake } from './fixtures.ts';
 
 /** A figure of the course, where it stands, and something that a reader may do with it, each once. */

@@ -4,7 +4,7 @@ import type { RequestListener } from 'node:http';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { makeOffline } from '#offline/integration.ts';
-import { site } from '../tools/site.ts';
+import { site } from '../tools/serve/site.ts';
 import { stepOf } from './figures.ts';
 import { expect, wake } from './fixtures.ts';
 import { NO_ANSWER, test, untilKept } from './hosted.ts';

@@ -7,7 +7,7 @@ import { loadWalkthrough } from '#figures/script/walkthroughs/index.ts';
 import { runScript } from '#figures/script/run-script.ts';
 import { sentBefore, watchedKeys } from '#figures/script/scenario.ts';
 import { keyspace } from '#emq/testing/keyspace.ts';
-import { RealRedis } from '../tools/real-redis.ts';
+import { RealRedis } from '../tools/testing/real-redis.ts';
 import { membersOf, openFigure, showFigure } from './figures.ts';
 import { expect } from './fixtures.ts';
 import { test } from './one-tab.ts';

@@ -1,7 +1,7 @@
 /** What readers with Firefox and with Safari's engine do: read every page, work a figure, the playground, the inspector. */
 import { expect, test } from '@playwright/test';
-import { listen } from '../../tools/listen.mjs';
-import { findProgram, OPTIONAL } from '../../tools/programs.mjs';
+import { listen } from '../../tools/serve/listen.mjs';
+import { findProgram, OPTIONAL } from '../../tools/setup/programs.mjs';
 import { articleWith } from '../another-site.ts';
 import { countAsleep } from '../fixtures.ts';
 import { PAGES } from '../pages.ts';

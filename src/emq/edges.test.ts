@@ -1,6 +1,6 @@
 /** What the course tells about the edges: each is what the simulator does and what the real client and server do. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { fromByteArray } from '#redis/bytes.ts';
+import { fromByteArray } from '#redis/protocol/bytes.ts';
 import { MAIL } from './keys.ts';
 import { pack } from './pack.ts';
 import { scriptKeys } from './scripts.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RealRedis } from '../../tools/real-redis.ts';
+import { RealRedis } from '../../tools/testing/real-redis.ts';
 import { queueKeys } from './keys.ts';
 import { scriptKeys } from './scripts.ts';
 

@@ -1,4 +1,4 @@
-import { toByteArray, toBytes, fromByteArray } from '#redis/bytes.ts';
+import { toByteArray, toBytes, fromByteArray } from '#redis/protocol/bytes.ts';
 
 /** What bullmq sends packed. */
 export type Packable =

@@ -1,4 +1,4 @@
-import { fromByteArray } from '#redis/bytes.ts';
+import { fromByteArray } from '#redis/protocol/bytes.ts';
 import { ErrorReply, toBytes, toText, type Redis, type Reply } from '#redis/index.ts';
 import type { QueueKeys } from './keys.ts';
 import { expectedState, scriptKeys, type ScriptName, type Scripts, type Subject } from './scripts.ts';

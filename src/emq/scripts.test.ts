@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { RealRedis } from '../../tools/real-redis.ts';
-import { fromByteArray } from '#redis/bytes.ts';
+import { RealRedis } from '../../tools/testing/real-redis.ts';
+import { fromByteArray } from '#redis/protocol/bytes.ts';
 import { Scripting } from '#lua/index.ts';
 import { Redis } from '#redis/index.ts';
 import { MAIL } from './keys.ts';

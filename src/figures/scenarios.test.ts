@@ -3,7 +3,7 @@ import { Replay, type AnyScenario, type Arg } from '#replay/index.ts';
 import { anyAction } from '#replay/testing/any-action.ts';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { RealRedis } from '../../tools/real-redis.ts';
+import { RealRedis } from '../../tools/testing/real-redis.ts';
 
 /** What every scenario promises, tried with anything a reader may do; and each command it sends, tried on the real server: one that its simulator lacks would be refused here alone. */
 

@@ -1,6 +1,6 @@
 import type { ScoredMember } from '#redis/index.ts';
-import { matchesGlob } from '#redis/glob.ts';
-import { parseDouble } from '#redis/score.ts';
+import { matchesGlob } from '#redis/arguments/glob.ts';
+import { parseDouble } from '#redis/numbers/score.ts';
 import { PastedKey } from './pasted-key.ts';
 import type { Content, Paste, PastedReply } from './paste/index.ts';
 import { numberIn as numberInText } from './paste/text.ts';

@@ -4,8 +4,8 @@ import { promisify } from 'node:util';
 import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { formatCommand } from '#redis/index.ts';
-import { onPath } from '../../tools/programs.mjs';
-import { RealRedis } from '../../tools/real-redis.ts';
+import { onPath } from '../../tools/setup/programs.mjs';
+import { RealRedis } from '../../tools/testing/real-redis.ts';
 import { headlineOf } from './headline.ts';
 import { Reader, type Answer } from './read.ts';
 

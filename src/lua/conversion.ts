@@ -1,6 +1,6 @@
 import { type Budget, BYTES_PER_UNIT } from '#redis/budget.ts';
-import { ErrorReply, integerReply, type Reply, Status } from '#redis/reply.ts';
-import { formatScore } from '#redis/score.ts';
+import { ErrorReply, integerReply, type Reply, Status } from '#redis/protocol/reply.ts';
+import { formatScore } from '#redis/numbers/score.ts';
 import { textOf } from './library/base.ts';
 import { truncate } from './library/library.ts';
 import { CallFrame, type Lua, LuaTable, NativeFunction, POSITIVE_NAN, type Value } from './runtime/lua.ts';

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ErrorReply, Redis, type Reply, Status } from '#redis/index.ts';
 import { withScores } from '../../tools/differential/compare.ts';
-import { RealRedis } from '../../tools/real-redis.ts';
+import { RealRedis } from '../../tools/testing/real-redis.ts';
 import { Scripting } from './index.ts';
 import { sha1 } from './sha1.ts';
 import { LibraryCallGenerator } from './testing/library-calls.ts';

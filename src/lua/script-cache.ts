@@ -1,5 +1,5 @@
-import { ErrorReply } from '#redis/reply.ts';
-import { splitArgs } from '#redis/split-args.ts';
+import { ErrorReply } from '#redis/protocol/reply.ts';
+import { splitArgs } from '#redis/protocol/split-args.ts';
 import { loadChunk } from './compiler/compiler.ts';
 import { withoutLineEnds } from './conversion.ts';
 import { LuaSyntaxError } from './language/lexer.ts';

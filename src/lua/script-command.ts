@@ -1,6 +1,6 @@
-import type { Command, Context } from '#redis/command.ts';
-import { ErrorReply, OK, Status } from '#redis/reply.ts';
-import { withSubcommands, type Subcommands } from '#redis/subcommands.ts';
+import type { Command, Context } from '#redis/commands/command.ts';
+import { ErrorReply, OK, Status } from '#redis/protocol/reply.ts';
+import { withSubcommands, type Subcommands } from '#redis/commands/subcommands.ts';
 import type { ScriptCache } from './script-cache.ts';
 
 const HELP = `SCRIPT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:

@@ -1,7 +1,7 @@
 import { type Budget, BudgetSpent } from '#redis/budget.ts';
-import type { Command, CommandTable, Context } from '#redis/command.ts';
-import { parseInteger } from '#redis/integer.ts';
-import { ErrorReply, type Reply } from '#redis/reply.ts';
+import type { Command, CommandTable, Context } from '#redis/commands/command.ts';
+import { parseInteger } from '#redis/numbers/integer.ts';
+import { ErrorReply, type Reply } from '#redis/protocol/reply.ts';
 import { failureReply, failureTable, replyOf, stoppedReply } from './conversion.ts';
 import { installGlobals } from './library/globals.ts';
 import { redisLibrary, type Run } from './library/redis.ts';

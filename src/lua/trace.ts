@@ -1,5 +1,5 @@
-import { toText } from '#redis/bytes.ts';
-import type { Reply } from '#redis/reply.ts';
+import { toText } from '#redis/protocol/bytes.ts';
+import type { Reply } from '#redis/protocol/reply.ts';
 import type { LocalVariable } from './language/ast.ts';
 import {
   Box,

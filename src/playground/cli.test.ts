@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { Redis, Status, type Reply } from '#redis/index.ts';
 import { readAll } from '#redis/testing/read-all.ts';
-import { findProgram } from '../../tools/programs.mjs';
-import { RealRedis } from '../../tools/real-redis.ts';
+import { findProgram } from '../../tools/setup/programs.mjs';
+import { RealRedis } from '../../tools/testing/real-redis.ts';
 import { cliScript } from './cli.ts';
 
 const NOW = 1_706_648_400_000;

@@ -13,8 +13,8 @@ import {
   type PrintLimits,
   type Reply,
 } from '#redis/index.ts';
-import { REDIS_COMMANDS } from '#redis/real-commands.ts';
-import { encodeCommand, ReplyDecoder } from '#redis/resp-client.ts';
+import { REDIS_COMMANDS } from '#redis/commands/real-commands.ts';
+import { encodeCommand, ReplyDecoder } from '#redis/protocol/resp-client.ts';
 import type { Connection } from '#redis/server/connection.ts';
 import { Server } from '#redis/server/server.ts';
 import { rebuild, type Action } from '#replay/index.ts';

@@ -1,4 +1,4 @@
-import { monitoredText } from '#redis/monitor.ts';
+import { monitoredText } from '#redis/protocol/monitor.ts';
 import { COMMANDS } from './help.ts';
 
 /** A line of a text that was typed or pasted. */

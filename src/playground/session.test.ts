@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Scripting } from '#lua/index.ts';
 import { splitArgs } from '#redis/index.ts';
-import { REDIS_COMMANDS } from '#redis/real-commands.ts';
+import { REDIS_COMMANDS } from '#redis/commands/real-commands.ts';
 import { commandAction, Replay, type Action } from '#replay/index.ts';
 import { clock } from '#figures/clock/scenario.ts';
 import { ladder } from '#figures/ladder/scenario.ts';

@@ -3,12 +3,20 @@ export { Redis } from './redis.ts';
 export { Simulator, type SimulatorOptions } from './simulator.ts';
 export { blockingCommands } from './commands/blocking.ts';
 export { queueCommands } from './commands/queue.ts';
-export { ErrorReply, pairs, scoredMembers, Status, type Reply, type Send } from './reply.ts';
-export type { ScoredMember } from './ordered-members.ts';
-export { toBytes, toPlainText, toText } from './bytes.ts';
-export { formatCommand, formatReply, grouped, quote, shortCommand, shortReply, type PrintLimits } from './cli.ts';
-export { isRedisCommand } from './real-commands.ts';
-export { seededRandom } from './random.ts';
-export { splitArgs } from './split-args.ts';
-export { contentOf, type Content } from './value.ts';
-export { WatchedKeys } from './watched-keys.ts';
+export { ErrorReply, pairs, scoredMembers, Status, type Reply, type Send } from './protocol/reply.ts';
+export type { ScoredMember } from './structures/ordered-members.ts';
+export { toBytes, toPlainText, toText } from './protocol/bytes.ts';
+export {
+  formatCommand,
+  formatReply,
+  grouped,
+  quote,
+  shortCommand,
+  shortReply,
+  type PrintLimits,
+} from './protocol/cli.ts';
+export { isRedisCommand } from './commands/real-commands.ts';
+export { seededRandom } from './numbers/random.ts';
+export { splitArgs } from './protocol/split-args.ts';
+export { contentOf, type Content } from './structures/value.ts';
+export { WatchedKeys } from './structures/watched-keys.ts';

@@ -1,9 +1,16 @@
 import { Budget, runOn, spend, spendBytes } from './budget.ts';
-import { refusalOf, type Clients, type Command, type CommandTable, type Context, type Wait } from './command.ts';
-import { unknownCommand } from './errors.ts';
-import { Keyspace } from './keyspace.ts';
-import { seededRandom } from './random.ts';
-import { ErrorReply, type Reply } from './reply.ts';
+import {
+  refusalOf,
+  type Clients,
+  type Command,
+  type CommandTable,
+  type Context,
+  type Wait,
+} from './commands/command.ts';
+import { unknownCommand } from './protocol/errors.ts';
+import { Keyspace } from './structures/keyspace.ts';
+import { seededRandom } from './numbers/random.ts';
+import { ErrorReply, type Reply } from './protocol/reply.ts';
 
 export interface SimulatorOptions {
   /** Gives Unix time in ms. Left out: time stands still at 0. */

@@ -1,5 +1,5 @@
 import { contentOf, type Content, type Simulator } from '#redis/index.ts';
-import { formatScore } from '#redis/score.ts';
+import { formatScore } from '#redis/numbers/score.ts';
 import type { Action } from './scenario.ts';
 import { clockAction, commandAction, encodeSession, MAX_LINK, noteAction } from './session-link.ts';
 

@@ -1,4 +1,4 @@
-import type { CommandTable } from '#redis/command.ts';
+import type { CommandTable } from '#redis/commands/command.ts';
 import type { Budget, Send } from '#redis/index.ts';
 import type { Domain } from './domain.ts';
 import type { Exchange, Frame } from './frame.ts';

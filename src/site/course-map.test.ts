@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { courseProblems } from './course-files.ts';
+import { courseProblems } from './build/course-files.ts';
 import { COURSE, coursePage, pagesInside } from './course-map.ts';
 
 describe('the course map', () => {

@@ -7,9 +7,9 @@ import { basename } from 'node:path';
 import { chromium } from '@playwright/test';
 import sharp from 'sharp';
 import { cardOf, COURSE } from '#site/course-map.ts';
-import { listen } from '../listen.mjs';
-import { findProgram } from '../programs.mjs';
-import { basePathIn, site } from '../site.ts';
+import { listen } from '../serve/listen.mjs';
+import { findProgram } from '../setup/programs.mjs';
+import { basePathIn, site } from '../serve/site.ts';
 import { DRAWING, fingerprint } from './fingerprint.ts';
 
 const NOTES = 'tools/cards/made-of.json';

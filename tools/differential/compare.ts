@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ErrorReply, Status, type Redis, type Reply } from '#redis/index.ts';
-import type { RealRedis } from '../real-redis.ts';
+import type { RealRedis } from '../testing/real-redis.ts';
 import type { Words } from './grammar.ts';
 
 /** Stands for the nil array where replies are compared. The real server must be started with it. */

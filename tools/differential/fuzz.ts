@@ -1,9 +1,9 @@
 // oxlint-disable no-await-in-loop -- one sequence after the other, on one server
 import fc from 'fast-check';
 import { commands } from '#redis/commands/index.ts';
-import { formatCommand, formatReply } from '#redis/cli.ts';
+import { formatCommand, formatReply } from '#redis/protocol/cli.ts';
 import type { Redis } from '#redis/index.ts';
-import type { RealRedis } from '../real-redis.ts';
+import type { RealRedis } from '../testing/real-redis.ts';
 import { sequenceOf } from './generators.ts';
 import type { Words } from './grammar.ts';
 import { runOnBoth, type Mismatch } from './run.ts';

@@ -1,6 +1,6 @@
 import type fc from 'fast-check';
 import type { Redis } from '#redis/index.ts';
-import type { RealRedis } from '../real-redis.ts';
+import type { RealRedis } from '../testing/real-redis.ts';
 import type { Comparison } from './compare.ts';
 import type { Words } from './grammar.ts';
 

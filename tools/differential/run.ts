@@ -1,7 +1,7 @@
 // oxlint-disable no-await-in-loop -- commands have an order
 import { ErrorReply, Redis, Status, type Reply } from '#redis/index.ts';
 import { readAll } from '#redis/testing/read-all.ts';
-import type { RealRedis } from '../real-redis.ts';
+import type { RealRedis } from '../testing/real-redis.ts';
 import { exact, NIL_ARRAY } from './compare.ts';
 import type { Generator } from './generator.ts';
 import { generators } from './generators.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import type { Redis } from '#redis/index.ts';
-import { SortedSet } from '#redis/sorted-set.ts';
-import type { RealRedis } from '../real-redis.ts';
+import { SortedSet } from '#redis/structures/sorted-set.ts';
+import type { RealRedis } from '../testing/real-redis.ts';
 import { pickedFrom, withScores } from './compare.ts';
 import type { Generator, Generators } from './generator.ts';
 import { counted, many, maybe, oneOf, options, row, weighted, type Part, type Words } from './grammar.ts';

@@ -1,9 +1,9 @@
 // oxlint-disable no-await-in-loop -- one history after the other, on one server
 import { randomInt } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { formatCommand } from '#redis/cli.ts';
+import { formatCommand } from '#redis/protocol/cli.ts';
 import { Redis, seededRandom } from '#redis/index.ts';
-import { RealRedis } from '../real-redis.ts';
+import { RealRedis } from '../testing/real-redis.ts';
 import type { Words } from './grammar.ts';
 
 /**

@@ -1,11 +1,11 @@
 // oxlint-disable no-await-in-loop -- one sequence after the other, on one server
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { CommandTable } from '#redis/command.ts';
+import type { CommandTable } from '#redis/commands/command.ts';
 import { commands } from '#redis/commands/index.ts';
 import { Redis, splitArgs, WatchedKeys } from '#redis/index.ts';
-import { OK } from '#redis/reply.ts';
-import { RealRedis } from '../real-redis.ts';
+import { OK } from '#redis/protocol/reply.ts';
+import { RealRedis } from '../testing/real-redis.ts';
 import { NIL_ARRAY } from './compare.ts';
 import { reproduction } from './fuzz.ts';
 import { sequenceOf } from './generators.ts';

@@ -25,7 +25,7 @@ export function driftOfFacts(folder: string, bullmq: string): Drift[] {
   );
   const report = join(folder, 'report.json');
   const args = ['related', ...reaching, '--run', `--exclude=${NO_FACT}`, '--reporter=json', `--outputFile=${report}`];
-  const { stderr } = spawnSync(process.execPath, ['tools/vite.mjs', 'node_modules/vitest/vitest.mjs', ...args], {
+  const { stderr } = spawnSync(process.execPath, ['tools/build/vite.mjs', 'node_modules/vitest/vitest.mjs', ...args], {
     cwd: course,
     stdio: ['ignore', 'ignore', 'pipe'],
     encoding: 'utf8',

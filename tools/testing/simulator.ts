@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
-import { Child } from '../child.ts';
+import { Child } from './child.ts';
 
-export const SIM = fileURLToPath(new URL('../sim.ts', import.meta.url));
+export const SIM = fileURLToPath(new URL('../serve/sim.ts', import.meta.url));
 
 /** A running `npm run sim`, private to whoever started it. */
 export interface Simulator {

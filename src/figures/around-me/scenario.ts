@@ -1,4 +1,4 @@
-import type { CommandTable } from '#redis/command.ts';
+import type { CommandTable } from '#redis/commands/command.ts';
 import type { Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { BOARD } from '../players.ts';

@@ -1,7 +1,7 @@
 /** What the lessons on retries say of the Node worker, by the real one on the real server. */
 import { Queue, UnrecoverableError, Worker, type JobsOptions, type WorkerOptions } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/real-redis.ts';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { backoffStrategy } from './capped.ts';
 
 let real: RealRedis;

@@ -1,6 +1,6 @@
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/real-redis.ts';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { BOARD } from '../players.ts';
 import { board } from './scenario.ts';
 

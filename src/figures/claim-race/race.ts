@@ -1,5 +1,5 @@
 import { queueCommands, type Reply, type Send } from '#redis/index.ts';
-import type { CommandTable } from '#redis/command.ts';
+import type { CommandTable } from '#redis/commands/command.ts';
 import type { Arg } from '#replay/index.ts';
 
 /** Workers that sweep one delayed set in the textbook's way, a command at a time. Nothing here knows of figures. */

@@ -1,7 +1,7 @@
 import { scoredMembers } from '#redis/index.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/real-redis.ts';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { JOBS } from '../jobs.ts';
 import { CROWD_SIZE, FIRST_SECOND, LAST_SECOND, clock, keyOf, timeOf, type ClockState } from './scenario.ts';
 

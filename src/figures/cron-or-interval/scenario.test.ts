@@ -1,7 +1,7 @@
 import { realSlots } from '#emq/testing/real-slots.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/real-redis.ts';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { CHANGES, HOUR, berlinDay, berlinHour } from './berlin.ts';
 import { EVERY, PATTERNS, ZONES } from './schedulers.ts';
 import { cronOrInterval, slotsOf } from './scenario.ts';

@@ -3,7 +3,7 @@ import { Queue } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { Both } from '#emq/testing/both.ts';
-import { RealRedis } from '../../../tools/real-redis.ts';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { HOUR } from '../hours.ts';
 import { BEGINS } from '../schedule-world.ts';
 import { realWorld } from '../testing/real-world.ts';

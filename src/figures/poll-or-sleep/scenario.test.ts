@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { Replay } from '#replay/index.ts';
 import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/real-redis.ts';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { OPENS } from '../jobs.ts';
 import { latest, pollOrSleep } from './scenario.ts';
 import { MINUTE, poll, sleep, type PlannedJob } from './workers.ts';

@@ -3,7 +3,7 @@ import { Scripting } from '#lua/index.ts';
 import { Redis } from '#redis/index.ts';
 import { Replay } from '#replay/index.ts';
 import { expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/real-redis.ts';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { BOARD } from '../players.ts';
 import { ADD_POINTS, packPoints, unpackPoints } from './packed.ts';
 import { pointsIn, scoreUpdate, type Rule } from './scenario.ts';

@@ -1,7 +1,7 @@
 /** What the field notes say of bullmq's own client and worker, by the real ones on the real server. */
 import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/real-redis.ts';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
 
 let real: RealRedis;
 beforeAll(async () => {

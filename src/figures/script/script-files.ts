@@ -2,7 +2,7 @@ import type { LineRun } from './line-runs.ts';
 
 type LoadRuns = () => Promise<{ readonly default: readonly LineRun[] }>;
 
-/** The scripts that are stepped through, by their file in the package, with where their lines stand (src/site/virtual-modules.ts). */
+/** The scripts that are stepped through, by their file in the package, with where their lines stand (src/site/build/virtual-modules.ts). */
 const SCRIPT_FILES = {
   'addDelayedJob-6.lua': () => import('virtual:lua-lines/addDelayedJob-6.lua'),
   'addJobScheduler-11.lua': () => import('virtual:lua-lines/addJobScheduler-11.lua'),

@@ -1,7 +1,7 @@
 import { ErrorReply } from '#redis/index.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/real-redis.ts';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { BOARD } from '../players.ts';
 import { SCORES, askPlaces, placesOf, tiedRanks } from './scenario.ts';
 

@@ -3,7 +3,7 @@ import { MAIL } from '#emq/keys.ts';
 import { Queue } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Both } from '#emq/testing/both.ts';
-import { RealRedis } from '../../../tools/real-redis.ts';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { HOUR, hourAndMinute } from '../hours.ts';
 import { simulatedWorld, type World } from '../schedule-world.ts';
 import { realWorld as worldOf } from '../testing/real-world.ts';

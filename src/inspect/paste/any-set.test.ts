@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { quote, toBytes, type ScoredMember } from '#redis/index.ts';
-import { formatScore } from '#redis/score.ts';
+import { formatScore } from '#redis/numbers/score.ts';
 import { readPaste } from './index.ts';
 
 /** A member as text. */

@@ -1,4 +1,4 @@
-import { monitoredIn } from '#redis/monitor.ts';
+import { monitoredIn } from '#redis/protocol/monitor.ts';
 import { isAside } from './aside.ts';
 import type { Command } from './command.ts';
 import { contentOf, repliesIn } from './content.ts';

@@ -5,8 +5,8 @@ import { Queue } from 'bullmq';
 import { Redis as IORedis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { pairs, scoredMembers, toBytes, type Reply, type ScoredMember } from '#redis/index.ts';
-import { onPath } from '../../../tools/programs.mjs';
-import { RealRedis } from '../../../tools/real-redis.ts';
+import { onPath } from '../../../tools/setup/programs.mjs';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { readPaste, type Content } from './index.ts';
 
 const redisClis = ['redis-cli', 'valkey-cli'].flatMap((name) => onPath(name) ?? []);

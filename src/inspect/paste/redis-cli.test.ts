@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { onPath } from '../../../tools/programs.mjs';
+import { onPath } from '../../../tools/setup/programs.mjs';
 import type { ScoredMember } from '#redis/index.ts';
-import { RealRedis } from '../../../tools/real-redis.ts';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { readPaste } from './index.ts';
 
 const redisCli = onPath('redis-cli') ?? onPath('valkey-cli');

@@ -1,5 +1,5 @@
 import { toBytes } from '#redis/index.ts';
-import { parseDouble } from '#redis/score.ts';
+import { parseDouble } from '#redis/numbers/score.ts';
 
 /** A number longer than this is none that Redis prints. */
 const LONGEST_NUMBER = 400;

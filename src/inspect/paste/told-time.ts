@@ -1,4 +1,4 @@
-import { monitoredAt } from '#redis/monitor.ts';
+import { monitoredAt } from '#redis/protocol/monitor.ts';
 
 /** What a log has before a line: only with a time zone does it name a moment. */
 const LOGGED = /(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,]\d+)? ?(Z|[+-]\d\d)(?::?(\d\d))?\b/;

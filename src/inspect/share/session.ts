@@ -1,5 +1,5 @@
 import { toText } from '#redis/index.ts';
-import { formatScore } from '#redis/score.ts';
+import { formatScore } from '#redis/numbers/score.ts';
 import { clockAction, commandAction, encodeSession, MAX_LINK, noteAction } from '#replay/index.ts';
 import type { PastedKey } from '../pasted-key.ts';
 

@@ -1,5 +1,5 @@
 import { ErrorReply, formatCommand, formatReply, type Reply } from '#redis/index.ts';
-import { formatScore } from '#redis/score.ts';
+import { formatScore } from '#redis/numbers/score.ts';
 import type { Content, Paste, PastedReply } from '../paste/index.ts';
 import { shapeOf } from '../paste/shape.ts';
 import { writtenBy } from '../paste/written.ts';

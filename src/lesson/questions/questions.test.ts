@@ -2,7 +2,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ErrorReply } from '#redis/index.ts';
-import { RealRedis } from '../../../tools/real-redis.ts';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { isRight, readNumber, startingOrder } from '../answer.ts';
 import { solve } from '../question.ts';
 import { expectSameReplies } from '../testing/same-replies.ts';

@@ -1,5 +1,5 @@
 import type { Budget } from '#redis/budget.ts';
-import { fromByteArray, toByteArray } from '#redis/bytes.ts';
+import { fromByteArray, toByteArray } from '#redis/protocol/bytes.ts';
 import { BadArgument, LibraryError } from '../runtime/errors.ts';
 import { type Lua, type LuaNumber, LuaTable, POSITIVE_NAN, type Value } from '../runtime/lua.ts';
 import { integerAt, library, packFloat, stringAt, unpackFloat } from './library.ts';

@@ -1,6 +1,6 @@
 import { withSign } from '../runtime/operations.ts';
 import type { Budget } from '#redis/budget.ts';
-import { toBytes } from '#redis/bytes.ts';
+import { toBytes } from '#redis/protocol/bytes.ts';
 import { LibraryError } from '../runtime/errors.ts';
 import { type LuaNumber, LuaTable, NULL_POINTER, POSITIVE_NAN, typeName, type Value } from '../runtime/lua.ts';
 import { formatNumber, readNumber } from '../runtime/number.ts';

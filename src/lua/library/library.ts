@@ -1,4 +1,4 @@
-import { fromByteArray } from '#redis/bytes.ts';
+import { fromByteArray } from '#redis/protocol/bytes.ts';
 import { BadArgument } from '../runtime/errors.ts';
 import {
   type LuaNumber,

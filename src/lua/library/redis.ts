@@ -1,5 +1,5 @@
-import { type Context, fitsArity } from '#redis/command.ts';
-import { ErrorReply } from '#redis/reply.ts';
+import { type Context, fitsArity } from '#redis/commands/command.ts';
+import { ErrorReply } from '#redis/protocol/reply.ts';
 import { REDIS_VERSION } from '#redis/version.ts';
 import { commandErrorTable, errorTable, fieldTable, luaValue, wordOf } from '../conversion.ts';
 import { type Lua, LuaError, type LuaTable, type Value } from '../runtime/lua.ts';

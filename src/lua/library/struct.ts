@@ -1,5 +1,5 @@
 import type { Budget } from '#redis/budget.ts';
-import { fromByteArray, toByteArray } from '#redis/bytes.ts';
+import { fromByteArray, toByteArray } from '#redis/protocol/bytes.ts';
 import { LibraryError } from '../runtime/errors.ts';
 import type { Native, Value } from '../runtime/lua.ts';
 import { cString } from '../runtime/number.ts';

@@ -1,4 +1,4 @@
-import { seededRandom } from '#redis/random.ts';
+import { seededRandom } from '#redis/numbers/random.ts';
 
 /** Random choices, the same ones for the same seed. */
 export class RandomChoices {

@@ -1,9 +1,9 @@
-import type { Command, CommandTable, Context, Wait } from '../command.ts';
-import { List } from '../list.ts';
-import { ErrorReply, type Reply } from '../reply.ts';
-import { SortedSet } from '../sorted-set.ts';
-import { parseTimeout } from '../timeout.ts';
-import type { Value } from '../value.ts';
+import type { Command, CommandTable, Context, Wait } from './command.ts';
+import { List } from '../structures/list.ts';
+import { ErrorReply, type Reply } from '../protocol/reply.ts';
+import { SortedSet } from '../structures/sorted-set.ts';
+import { parseTimeout } from '../arguments/timeout.ts';
+import type { Value } from '../structures/value.ts';
 import { parseSide } from './list.ts';
 import { parseMultiPop as parseListMultiPop } from './list-pop.ts';
 import { parseMultiPop as parseSortedSetMultiPop } from './sorted-set-pop.ts';

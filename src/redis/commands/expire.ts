@@ -1,7 +1,7 @@
-import type { Command, CommandTable, Context } from '../command.ts';
-import { repeated } from '../errors.ts';
-import { MILLISECONDS, parseTime, SECONDS, UNIX_MILLISECONDS, UNIX_SECONDS, type TimeForm } from '../time.ts';
-import { ErrorReply, integerReply, type Reply } from '../reply.ts';
+import type { Command, CommandTable, Context } from './command.ts';
+import { repeated } from '../protocol/errors.ts';
+import { MILLISECONDS, parseTime, SECONDS, UNIX_MILLISECONDS, UNIX_SECONDS, type TimeForm } from '../arguments/time.ts';
+import { ErrorReply, integerReply, type Reply } from '../protocol/reply.ts';
 
 const NX_AND_OTHERS = new ErrorReply('ERR NX and XX, GT or LT options at the same time are not compatible');
 const GT_AND_LT = new ErrorReply('ERR GT and LT options at the same time are not compatible');

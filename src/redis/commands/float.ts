@@ -1,7 +1,7 @@
-import type { CommandTable } from '../command.ts';
-import { Hash } from '../hash.ts';
-import { addLongDoubles, formatLongDouble, INFINITE, parseLongDouble } from '../long-double.ts';
-import { ErrorReply } from '../reply.ts';
+import type { CommandTable } from './command.ts';
+import { Hash } from '../structures/hash.ts';
+import { addLongDoubles, formatLongDouble, INFINITE, parseLongDouble } from '../numbers/long-double.ts';
+import { ErrorReply } from '../protocol/reply.ts';
 
 const NO_FLOAT_IN_HASH = new ErrorReply('ERR hash value is not a float');
 const INFINITE_INCREMENT = new ErrorReply('ERR value is NaN or Infinity');

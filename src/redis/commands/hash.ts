@@ -1,8 +1,8 @@
-import type { CommandTable, Context } from '../command.ts';
-import { wrongArity } from '../errors.ts';
-import { Hash } from '../hash.ts';
-import { isInt64, parseInteger } from '../integer.ts';
-import { ErrorReply, OK, integerReply } from '../reply.ts';
+import type { CommandTable, Context } from './command.ts';
+import { wrongArity } from '../protocol/errors.ts';
+import { Hash } from '../structures/hash.ts';
+import { isInt64, parseInteger } from '../numbers/integer.ts';
+import { ErrorReply, OK, integerReply } from '../protocol/reply.ts';
 
 /** Redis' hash commands (`src/t_hash.c`). */
 export const hashCommands: CommandTable = {

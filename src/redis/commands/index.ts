@@ -1,4 +1,4 @@
-import type { CommandTable } from '../command.ts';
+import type { CommandTable } from './command.ts';
 import { blockingCommands } from './blocking.ts';
 import { expireCommands } from './expire.ts';
 import { floatCommands } from './float.ts';

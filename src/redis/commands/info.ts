@@ -1,4 +1,4 @@
-import type { CommandTable, Context } from '../command.ts';
+import type { CommandTable, Context } from './command.ts';
 import { REDIS_VERSION } from '../version.ts';
 
 type Fields = Readonly<Record<string, string | number>>;

@@ -1,7 +1,7 @@
-import type { CommandTable, Context } from '../command.ts';
-import { INT64_MIN, isInt64, parseInteger } from '../integer.ts';
-import type { Keyspace } from '../keyspace.ts';
-import { ErrorReply, integerReply, type Reply } from '../reply.ts';
+import type { CommandTable, Context } from './command.ts';
+import { INT64_MIN, isInt64, parseInteger } from '../numbers/integer.ts';
+import type { Keyspace } from '../structures/keyspace.ts';
+import { ErrorReply, integerReply, type Reply } from '../protocol/reply.ts';
 
 type Words = readonly string[];
 

@@ -1,8 +1,8 @@
-import type { CommandTable, Context } from '../command.ts';
-import { NO_SUCH_KEY } from '../errors.ts';
-import type { Keyspace } from '../keyspace.ts';
-import { OK, Status, type Reply } from '../reply.ts';
-import { typeName } from '../value.ts';
+import type { CommandTable, Context } from './command.ts';
+import { NO_SUCH_KEY } from '../protocol/errors.ts';
+import type { Keyspace } from '../structures/keyspace.ts';
+import { OK, Status, type Reply } from '../protocol/reply.ts';
+import { typeName } from '../structures/value.ts';
 
 type Words = readonly string[];
 

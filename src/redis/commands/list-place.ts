@@ -1,9 +1,9 @@
 import { spend } from '../budget.ts';
-import type { CommandTable, Context } from '../command.ts';
-import { INDEX_OUT_OF_RANGE, NO_SUCH_KEY, SYNTAX_ERROR } from '../errors.ts';
-import { parseAtLeast, parseIndex, parseNegatable } from '../integer.ts';
-import { List } from '../list.ts';
-import { ErrorReply, OK, type Reply } from '../reply.ts';
+import type { CommandTable, Context } from './command.ts';
+import { INDEX_OUT_OF_RANGE, NO_SUCH_KEY, SYNTAX_ERROR } from '../protocol/errors.ts';
+import { parseAtLeast, parseIndex, parseNegatable } from '../numbers/integer.ts';
+import { List } from '../structures/list.ts';
+import { ErrorReply, OK, type Reply } from '../protocol/reply.ts';
 
 type Words = readonly string[];
 

@@ -1,9 +1,9 @@
 import { spend } from '../budget.ts';
-import type { Command, CommandTable, Context } from '../command.ts';
-import { NOT_POSITIVE, SYNTAX_ERROR, wrongArity } from '../errors.ts';
-import { parseAtLeast } from '../integer.ts';
-import { List, type Side } from '../list.ts';
-import { ErrorReply, type Reply } from '../reply.ts';
+import type { Command, CommandTable, Context } from './command.ts';
+import { NOT_POSITIVE, SYNTAX_ERROR, wrongArity } from '../protocol/errors.ts';
+import { parseAtLeast } from '../numbers/integer.ts';
+import { List, type Side } from '../structures/list.ts';
+import { ErrorReply, type Reply } from '../protocol/reply.ts';
 import { parseSide } from './list.ts';
 
 type Words = readonly string[];

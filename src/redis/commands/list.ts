@@ -1,8 +1,8 @@
-import type { Command, CommandTable, Context } from '../command.ts';
-import { SYNTAX_ERROR } from '../errors.ts';
-import { parseIndex } from '../integer.ts';
-import { List, type Side } from '../list.ts';
-import { OK, type Reply } from '../reply.ts';
+import type { Command, CommandTable, Context } from './command.ts';
+import { SYNTAX_ERROR } from '../protocol/errors.ts';
+import { parseIndex } from '../numbers/integer.ts';
+import { List, type Side } from '../structures/list.ts';
+import { OK, type Reply } from '../protocol/reply.ts';
 
 type Words = readonly string[];
 

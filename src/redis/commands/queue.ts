@@ -1,4 +1,4 @@
-import type { CommandTable } from '../command.ts';
+import type { CommandTable } from './command.ts';
 import { hashCommands } from './hash.ts';
 import { integerCommands } from './integer.ts';
 import { keyCommands } from './key.ts';

@@ -1,11 +1,11 @@
-import type { CommandTable, Context } from '../command.ts';
-import { SYNTAX_ERROR } from '../errors.ts';
-import { Hash } from '../hash.ts';
-import { parseNegatable } from '../integer.ts';
-import { MemberSet } from '../member-set.ts';
-import type { Reply } from '../reply.ts';
-import { parseSample, randomBelow, randomPositions } from '../sample.ts';
-import { SortedSet } from '../sorted-set.ts';
+import type { CommandTable, Context } from './command.ts';
+import { SYNTAX_ERROR } from '../protocol/errors.ts';
+import { Hash } from '../structures/hash.ts';
+import { parseNegatable } from '../numbers/integer.ts';
+import { MemberSet } from '../structures/member-set.ts';
+import type { Reply } from '../protocol/reply.ts';
+import { parseSample, randomBelow, randomPositions } from '../arguments/sample.ts';
+import { SortedSet } from '../structures/sorted-set.ts';
 import { entriesReply } from './sorted-set-entries.ts';
 
 type Words = readonly string[];

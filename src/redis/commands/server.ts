@@ -1,7 +1,7 @@
-import type { CommandTable, Context } from '../command.ts';
-import { SYNTAX_ERROR, wrongArity } from '../errors.ts';
-import { parseInteger } from '../integer.ts';
-import { ErrorReply, OK, Status, type Reply } from '../reply.ts';
+import type { CommandTable, Context } from './command.ts';
+import { SYNTAX_ERROR, wrongArity } from '../protocol/errors.ts';
+import { parseInteger } from '../numbers/integer.ts';
+import { ErrorReply, OK, Status, type Reply } from '../protocol/reply.ts';
 
 type Words = readonly string[];
 

@@ -1,11 +1,11 @@
 import { spend } from '../budget.ts';
-import type { Command, CommandTable, Context } from '../command.ts';
-import { NOT_POSITIVE, SYNTAX_ERROR } from '../errors.ts';
-import { parseIndex } from '../integer.ts';
-import type { Keyspace } from '../keyspace.ts';
-import { MemberSet } from '../member-set.ts';
-import { ErrorReply, type Reply } from '../reply.ts';
-import { randomPositions } from '../sample.ts';
+import type { Command, CommandTable, Context } from './command.ts';
+import { NOT_POSITIVE, SYNTAX_ERROR } from '../protocol/errors.ts';
+import { parseIndex } from '../numbers/integer.ts';
+import type { Keyspace } from '../structures/keyspace.ts';
+import { MemberSet } from '../structures/member-set.ts';
+import { ErrorReply, type Reply } from '../protocol/reply.ts';
+import { randomPositions } from '../arguments/sample.ts';
 
 type Words = readonly string[];
 

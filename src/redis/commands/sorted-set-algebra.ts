@@ -1,11 +1,17 @@
-import type { Command, CommandTable } from '../command.ts';
-import { SYNTAX_ERROR, WRONG_TYPE } from '../errors.ts';
-import { parseIndex } from '../integer.ts';
-import type { Keyspace } from '../keyspace.ts';
-import { ErrorReply } from '../reply.ts';
-import { parseScore } from '../score.ts';
-import { inOrder, MAX_LIST_MEMBER_LENGTH, MAX_LIST_SIZE, SortedSet, type ScoredMember } from '../sorted-set.ts';
-import { MemberSet } from '../member-set.ts';
+import type { Command, CommandTable } from './command.ts';
+import { SYNTAX_ERROR, WRONG_TYPE } from '../protocol/errors.ts';
+import { parseIndex } from '../numbers/integer.ts';
+import type { Keyspace } from '../structures/keyspace.ts';
+import { ErrorReply } from '../protocol/reply.ts';
+import { parseScore } from '../numbers/score.ts';
+import {
+  inOrder,
+  MAX_LIST_MEMBER_LENGTH,
+  MAX_LIST_SIZE,
+  SortedSet,
+  type ScoredMember,
+} from '../structures/sorted-set.ts';
+import { MemberSet } from '../structures/member-set.ts';
 import {
   difference,
   intersection,
@@ -16,7 +22,7 @@ import {
   type Aggregate,
   type Scored,
   type Weighted,
-} from '../weighted-sets.ts';
+} from '../structures/weighted-sets.ts';
 import { entriesReply } from './sorted-set-entries.ts';
 
 type Combine = (sources: readonly Weighted[], aggregate: Aggregate) => ScoredMember[];

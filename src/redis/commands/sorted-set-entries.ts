@@ -1,6 +1,6 @@
-import type { Reply } from '../reply.ts';
-import { formatScore } from '../score.ts';
-import type { ScoredMember } from '../sorted-set.ts';
+import type { Reply } from '../protocol/reply.ts';
+import { formatScore } from '../numbers/score.ts';
+import type { ScoredMember } from '../structures/sorted-set.ts';
 
 /** The flat array in which RESP2 gives entries: members, each followed by its score if scores are asked for. */
 export function entriesReply(entries: readonly ScoredMember[], withScores: boolean): Reply[] {

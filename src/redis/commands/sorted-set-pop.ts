@@ -1,10 +1,10 @@
-import type { Command, CommandTable } from '../command.ts';
-import { NOT_POSITIVE, SYNTAX_ERROR } from '../errors.ts';
-import { parseIndex } from '../integer.ts';
-import type { Keyspace } from '../keyspace.ts';
-import { ErrorReply } from '../reply.ts';
-import { formatScore } from '../score.ts';
-import { SortedSet, type ScoredMember } from '../sorted-set.ts';
+import type { Command, CommandTable } from './command.ts';
+import { NOT_POSITIVE, SYNTAX_ERROR } from '../protocol/errors.ts';
+import { parseIndex } from '../numbers/integer.ts';
+import type { Keyspace } from '../structures/keyspace.ts';
+import { ErrorReply } from '../protocol/reply.ts';
+import { formatScore } from '../numbers/score.ts';
+import { SortedSet, type ScoredMember } from '../structures/sorted-set.ts';
 import { entriesReply } from './sorted-set-entries.ts';
 
 const NO_KEYS = new ErrorReply('ERR numkeys should be greater than 0');

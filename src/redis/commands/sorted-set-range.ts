@@ -1,9 +1,9 @@
-import type { Command, CommandTable } from '../command.ts';
-import { SYNTAX_ERROR } from '../errors.ts';
-import { parseIndex } from '../integer.ts';
-import { lexRange, lexRanksOf, ranksOf, scoreRange, type Ranks, type Walk } from '../range.ts';
-import { ErrorReply } from '../reply.ts';
-import { MAX_LIST_SIZE, SortedSet, type ScoredMember } from '../sorted-set.ts';
+import type { Command, CommandTable } from './command.ts';
+import { SYNTAX_ERROR } from '../protocol/errors.ts';
+import { parseIndex } from '../numbers/integer.ts';
+import { lexRange, lexRanksOf, ranksOf, scoreRange, type Ranks, type Walk } from '../arguments/range.ts';
+import { ErrorReply } from '../protocol/reply.ts';
+import { MAX_LIST_SIZE, SortedSet, type ScoredMember } from '../structures/sorted-set.ts';
 import { entriesReply } from './sorted-set-entries.ts';
 
 const LIMIT_BY_RANK = new ErrorReply(

@@ -1,7 +1,7 @@
-import type { CommandTable, Context } from '../command.ts';
-import { SYNTAX_ERROR, wrongArity } from '../errors.ts';
-import type { Reply } from '../reply.ts';
-import { SortedSet } from '../sorted-set.ts';
+import type { CommandTable, Context } from './command.ts';
+import { SYNTAX_ERROR, wrongArity } from '../protocol/errors.ts';
+import type { Reply } from '../protocol/reply.ts';
+import { SortedSet } from '../structures/sorted-set.ts';
 import { scoreReply } from './sorted-set-entries.ts';
 
 /** Commands that read members by name. */

@@ -1,8 +1,8 @@
-import type { CommandTable, Context } from '../command.ts';
-import { SYNTAX_ERROR } from '../errors.ts';
-import { ErrorReply, type Reply } from '../reply.ts';
-import { parseScore } from '../score.ts';
-import { SortedSet } from '../sorted-set.ts';
+import type { CommandTable, Context } from './command.ts';
+import { SYNTAX_ERROR } from '../protocol/errors.ts';
+import { ErrorReply, type Reply } from '../protocol/reply.ts';
+import { parseScore } from '../numbers/score.ts';
+import { SortedSet } from '../structures/sorted-set.ts';
 import { scoreReply } from './sorted-set-entries.ts';
 
 const XX_WITH_NX = new ErrorReply('ERR XX and NX options at the same time are not compatible');

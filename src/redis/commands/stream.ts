@@ -1,9 +1,9 @@
-import type { CommandTable, Context, Wait } from '../command.ts';
-import { NO_SUCH_KEY, SYNTAX_ERROR, wrongArity } from '../errors.ts';
-import { parseIndex, parseInteger } from '../integer.ts';
-import type { Keyspace } from '../keyspace.ts';
-import { ErrorReply, OK, type Reply } from '../reply.ts';
-import type { StreamEntry } from '../stream-node.ts';
+import type { CommandTable, Context, Wait } from './command.ts';
+import { NO_SUCH_KEY, SYNTAX_ERROR, wrongArity } from '../protocol/errors.ts';
+import { parseIndex, parseInteger } from '../numbers/integer.ts';
+import type { Keyspace } from '../structures/keyspace.ts';
+import { ErrorReply, OK, type Reply } from '../protocol/reply.ts';
+import type { StreamEntry } from '../structures/stream-node.ts';
 import {
   formatStreamId,
   MAX_ID,
@@ -17,10 +17,10 @@ import {
   UINT64_MAX,
   type NewId,
   type StreamId,
-} from '../stream-id.ts';
-import { parseRead, type StreamRequest } from '../stream-read.ts';
-import { parseAddOptions, parseTrimOptions, trim } from '../stream-options.ts';
-import { Stream } from '../stream.ts';
+} from '../structures/stream-id.ts';
+import { parseRead, type StreamRequest } from '../arguments/stream-read.ts';
+import { parseAddOptions, parseTrimOptions, trim } from '../arguments/stream-options.ts';
+import { Stream } from '../structures/stream.ts';
 
 type Words = readonly string[];
 

@@ -1,7 +1,7 @@
 import { spendBytes } from '../budget.ts';
-import type { CommandTable, Context } from '../command.ts';
-import { parseIndex } from '../integer.ts';
-import { ErrorReply, type Reply } from '../reply.ts';
+import type { CommandTable, Context } from './command.ts';
+import { parseIndex } from '../numbers/integer.ts';
+import { ErrorReply, type Reply } from '../protocol/reply.ts';
 
 type Words = readonly string[];
 

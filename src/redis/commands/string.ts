@@ -1,5 +1,5 @@
-import type { Command, CommandTable, Context } from '../command.ts';
-import { SYNTAX_ERROR, wrongArity } from '../errors.ts';
+import type { Command, CommandTable, Context } from './command.ts';
+import { SYNTAX_ERROR, wrongArity } from '../protocol/errors.ts';
 import {
   invalidExpireTime,
   MILLISECONDS,
@@ -8,9 +8,9 @@ import {
   UNIX_MILLISECONDS,
   UNIX_SECONDS,
   type TimeForm,
-} from '../time.ts';
-import { parseInteger } from '../integer.ts';
-import { OK, type Reply } from '../reply.ts';
+} from '../arguments/time.ts';
+import { parseInteger } from '../numbers/integer.ts';
+import { OK, type Reply } from '../protocol/reply.ts';
 
 type Words = readonly string[];
 

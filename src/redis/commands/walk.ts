@@ -1,11 +1,11 @@
-import type { CommandTable, Context } from '../command.ts';
-import { matchesGlob } from '../glob.ts';
-import { Hash } from '../hash.ts';
-import { MemberSet } from '../member-set.ts';
-import type { Reply } from '../reply.ts';
-import { parseCursor, parseScanOptions, scanReply, scanStep, type Positions } from '../scan.ts';
-import { SortedSet } from '../sorted-set.ts';
-import { typeName, type Value } from '../value.ts';
+import type { CommandTable, Context } from './command.ts';
+import { matchesGlob } from '../arguments/glob.ts';
+import { Hash } from '../structures/hash.ts';
+import { MemberSet } from '../structures/member-set.ts';
+import type { Reply } from '../protocol/reply.ts';
+import { parseCursor, parseScanOptions, scanReply, scanStep, type Positions } from '../arguments/scan.ts';
+import { SortedSet } from '../structures/sorted-set.ts';
+import { typeName, type Value } from '../structures/value.ts';
 import { scoreReply } from './sorted-set-entries.ts';
 
 type Words = readonly string[];

@@ -1,6 +1,6 @@
-import type { Wait } from '../command.ts';
+import type { Wait } from '../commands/command.ts';
 import type { Redis } from '../redis.ts';
-import type { Reply } from '../reply.ts';
+import type { Reply } from '../protocol/reply.ts';
 
 /** A client that waits, the command that serves it, and what is called with the reply then. */
 export interface Waiter {

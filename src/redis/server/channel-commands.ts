@@ -1,5 +1,5 @@
-import { matchesGlob } from '../glob.ts';
-import { ErrorReply } from '../reply.ts';
+import { matchesGlob } from '../arguments/glob.ts';
+import { ErrorReply } from '../protocol/reply.ts';
 import { Encoded, type ConnectionCommand, type ConnectionCommandTable } from './connection-command.ts';
 import type { Connection } from './connection.ts';
 import { RESP2 } from './protocol.ts';

@@ -1,8 +1,8 @@
-import { repeated, SYNTAX_ERROR } from '../errors.ts';
-import { parseIndex } from '../integer.ts';
-import { ErrorReply, OK, type Reply } from '../reply.ts';
-import { encodeReply } from '../resp.ts';
-import { withSubcommands, type Subcommands } from '../subcommands.ts';
+import { repeated, SYNTAX_ERROR } from '../protocol/errors.ts';
+import { parseIndex } from '../numbers/integer.ts';
+import { ErrorReply, OK, type Reply } from '../protocol/reply.ts';
+import { encodeReply } from '../protocol/resp.ts';
+import { withSubcommands, type Subcommands } from '../commands/subcommands.ts';
 import type { ConnectionCommandTable } from './connection-command.ts';
 import type { Connection } from './connection.ts';
 

@@ -1,7 +1,7 @@
-import { repeated } from '../errors.ts';
-import { matchesGlob } from '../glob.ts';
-import { ErrorReply, OK } from '../reply.ts';
-import { withSubcommands, type Subcommands } from '../subcommands.ts';
+import { repeated } from '../protocol/errors.ts';
+import { matchesGlob } from '../arguments/glob.ts';
+import { ErrorReply, OK } from '../protocol/reply.ts';
+import { withSubcommands, type Subcommands } from '../commands/subcommands.ts';
 import type { ConnectionCommandTable } from './connection-command.ts';
 import type { Connection } from './connection.ts';
 

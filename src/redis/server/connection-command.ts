@@ -1,5 +1,5 @@
-import type { Callable } from '../command.ts';
-import type { Reply } from '../reply.ts';
+import type { Callable } from '../commands/command.ts';
+import type { Reply } from '../protocol/reply.ts';
 import type { Connection } from './connection.ts';
 
 /** A reply that is encoded already, for it holds what a {@link Reply} cannot tell: one nil from the other. */

@@ -1,9 +1,9 @@
 import { runOn } from '../budget.ts';
-import { refusalOf, type Callable, type Command, type Wait } from '../command.ts';
-import { unknownCommand } from '../errors.ts';
-import { ErrorReply, Status, type Reply } from '../reply.ts';
-import { encodeReply, RequestParser } from '../resp.ts';
-import { WatchedKeys } from '../watched-keys.ts';
+import { refusalOf, type Callable, type Command, type Wait } from '../commands/command.ts';
+import { unknownCommand } from '../protocol/errors.ts';
+import { ErrorReply, Status, type Reply } from '../protocol/reply.ts';
+import { encodeReply, RequestParser } from '../protocol/resp.ts';
+import { WatchedKeys } from '../structures/watched-keys.ts';
 import type { Waiter } from './blocked-clients.ts';
 import { Subscriptions } from './channel-commands.ts';
 import { clientCommands } from './client-commands.ts';

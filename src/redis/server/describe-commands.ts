@@ -1,5 +1,5 @@
-import { Status, type Reply } from '../reply.ts';
-import { withSubcommands, type Subcommands } from '../subcommands.ts';
+import { Status, type Reply } from '../protocol/reply.ts';
+import { withSubcommands, type Subcommands } from '../commands/subcommands.ts';
 import type { ConnectionCommandTable } from './connection-command.ts';
 import type { Connection } from './connection.ts';
 

@@ -1,6 +1,6 @@
-import { repeated, SYNTAX_ERROR } from '../errors.ts';
-import { parseInteger } from '../integer.ts';
-import { ErrorReply, OK, Status, type Reply } from '../reply.ts';
+import { repeated, SYNTAX_ERROR } from '../protocol/errors.ts';
+import { parseInteger } from '../numbers/integer.ts';
+import { ErrorReply, OK, Status, type Reply } from '../protocol/reply.ts';
 import { REDIS_VERSION } from '../version.ts';
 import { checkClientName } from './client-commands.ts';
 import type { ConnectionCommandTable } from './connection-command.ts';

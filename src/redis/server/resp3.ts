@@ -1,5 +1,5 @@
-import type { Reply } from '../reply.ts';
-import { encodeReply } from '../resp.ts';
+import type { Reply } from '../protocol/reply.ts';
+import { encodeReply } from '../protocol/resp.ts';
 import type { Protocol } from './protocol.ts';
 
 type Words = readonly string[];

@@ -1,4 +1,4 @@
-import { ErrorReply, OK } from '../reply.ts';
+import { ErrorReply, OK } from '../protocol/reply.ts';
 import { Encoded, type ConnectionCommandTable } from './connection-command.ts';
 
 /** What follows a `MULTI`. */

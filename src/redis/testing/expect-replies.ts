@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { Redis } from '../redis.ts';
-import { ErrorReply, Status, type Reply } from '../reply.ts';
+import { ErrorReply, Status, type Reply } from '../protocol/reply.ts';
 import type { SimulatorOptions } from '../simulator.ts';
-import { splitArgs } from '../split-args.ts';
+import { splitArgs } from '../protocol/split-args.ts';
 
 /**
  * Expects an empty simulator to answer each command, written as one types it into redis-cli, with the reply beside it.

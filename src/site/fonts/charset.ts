@@ -1,6 +1,6 @@
 /*
  * The characters this site can set in its own two typefaces. Whatever else a page uses falls back to a system font, so
- * charset.test.ts holds the course's texts to these. Add a character here, run `node tools/fonts.mjs`, commit the fonts.
+ * charset.test.ts holds the course's texts to these. Add a character here, run `node tools/build/fonts.mjs`, commit the fonts.
  */
 
 const BASIC_LATIN = Array.from({ length: 95 }, (_, at) => String.fromCodePoint(0x20 + at)).join('');

@@ -62,5 +62,5 @@ test.each(['Charter', 'Hack'])('%s has stand-ins in each of its looks, that set 
     for (const standIn of same)
       for (const [at, part] of standIn.line.entries()) expect(part, standIn.family).toBeCloseTo(line[at]!, 3);
   }
-  expect(read('../tokens.css')).toMatch(new RegExp(`: ${family},.* '${first}', '${second}', \\w+;`));
+  expect(read('../styles/tokens.css')).toMatch(new RegExp(`: ${family},.* '${first}', '${second}', \\w+;`));
 });
