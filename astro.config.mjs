@@ -8,9 +8,9 @@ import { offline } from './src/offline/integration.ts';
 import { contentSecurityPolicy } from './src/site/build/content-security-policy.ts';
 import { checkedCourse } from './src/site/build/course-files.ts';
 import { hastPlugins } from './src/site/build/hast-plugins.ts';
-import { markdown } from './src/site/build/markdown.ts';
-import { publishedAt } from './src/site/build/published.ts';
-import { searchEngines } from './src/site/build/search-engines.ts';
+import { markdownExport } from './src/site/build/markdown-export.ts';
+import { readDeployment } from './src/site/build/deployment.ts';
+import { sitemapIntegrations } from './src/site/build/sitemap.ts';
 import { virtualModules } from './src/site/build/virtual-modules.ts';
 
 /** @param {string} name */
@@ -18,11 +18,11 @@ const override = (name) => `./src/site/overrides/${name}.astro`;
 /** @param {string} name */
 const ours = (name) => fileURLToPath(new URL(`./src/site/${name}`, import.meta.url));
 
-const published = publishedAt(process.env);
+const deployment = readDeployment(process.env);
 
 export default defineConfig({
-  base: published.base,
-  ...(published.site && { site: published.site }),
+  base: deployment.base,
+  ...(deployment.site && { site: deployment.site }),
   trailingSlash: 'always',
   prefetch: false,
   security: { csp: contentSecurityPolicy },
@@ -37,7 +37,7 @@ export default defineConfig({
       alias: [
         { find: '../style/props.css', replacement: ours('styles/starlight.css') },
         { find: /^\.\.\/style\/print\.css/, replacement: ours('styles/print.css') },
-        { find: '../components-internals/SidebarPersistState', replacement: ours('client/nothing.js') },
+        { find: '../components-internals/SidebarPersistState', replacement: ours('client/noop.js') },
       ],
     },
     // A worker that fetches part of its code when it is needed.
@@ -76,10 +76,10 @@ export default defineConfig({
   },
   markdown: {
     syntaxHighlight: false,
-    processor: satteri({ hastPlugins: hastPlugins(published.base) }),
+    processor: satteri({ hastPlugins: hastPlugins(deployment.base) }),
   },
   integrations: [
-    ...searchEngines(published),
+    ...sitemapIntegrations(deployment),
     starlight({
       title: 'Time, Delay & Priority',
       titleDelimiter: '·',
@@ -97,24 +97,24 @@ export default defineConfig({
         ThemeSelect: override('ThemeSelect'),
         SkipLink: override('SkipLink'),
         PageFrame: override('PageFrame'),
-        Header: override('Masthead'),
+        Header: override('Header'),
         Search: override('Search'),
-        Sidebar: override('Contents'),
-        TwoColumnContent: override('Plain'),
-        ContentPanel: override('Plain'),
+        Sidebar: override('Sidebar'),
+        TwoColumnContent: override('Passthrough'),
+        ContentPanel: override('Passthrough'),
         PageTitle: override('PageTitle'),
-        MarkdownContent: override('Prose'),
+        MarkdownContent: override('MarkdownContent'),
         Footer: override('Footer'),
         // Parts of Starlight this site does without; overridden, they bring neither styles nor scripts.
-        Banner: override('Nothing'),
-        DraftContentNotice: override('Nothing'),
-        FallbackContentNotice: override('Nothing'),
-        Hero: override('Nothing'),
-        PageSidebar: override('Nothing'),
+        Banner: override('Empty'),
+        DraftContentNotice: override('Empty'),
+        FallbackContentNotice: override('Empty'),
+        Hero: override('Empty'),
+        PageSidebar: override('Empty'),
       },
     }),
     react(),
-    markdown(published),
+    markdownExport(deployment),
     offline(),
   ],
 });

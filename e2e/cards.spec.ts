@@ -5,7 +5,7 @@ import { cardOf, COURSE } from '#site/course-map.ts';
 import { fingerprint } from '../tools/cards/fingerprint.ts';
 
 test('every page has a card, which shows its title, claim and hero as they are now', () => {
-  const madeOf = JSON.parse(readFileSync('tools/cards/made-of.json', 'utf8')) as Record<string, string>;
+  const madeOf = JSON.parse(readFileSync('tools/cards/fingerprints.json', 'utf8')) as Record<string, string>;
   const outdated = COURSE.filter(
     ({ url }) => madeOf[url] !== fingerprint(readFileSync(`dist${url}index.html`, 'utf8')),
   );

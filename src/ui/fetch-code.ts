@@ -1,6 +1,6 @@
 /**
  * Fetches code that a part of the page needs only now, and uses it. When it does not arrive, the page says so where
- * `element` is, and fetches it once more when the reader asks for it (src/site/client/not-arrived.js).
+ * `element` is, and fetches it once more when the reader asks for it (src/site/client/load-error.js).
  */
 export async function fetchCode<Code>(
   element: Element | null,

@@ -9,7 +9,7 @@ import { DatabaseSync } from 'node:sqlite';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { cli } from '../../node_modules/astro/dist/cli/index.js';
-import { publishedAt } from '#site/build/published.ts';
+import { readDeployment } from '#site/build/deployment.ts';
 import { endWithNpm, exitWith, needWritable } from '../cli.mjs';
 import { compress } from './compress.ts';
 
@@ -21,7 +21,7 @@ process.chdir(fileURLToPath(new URL('../..', import.meta.url)));
 endWithNpm();
 for (const folder of ['.', WORKSHOP, 'dist', 'node_modules']) needWritable(folder, 'Astro keeps files there.');
 try {
-  publishedAt(process.env);
+  readDeployment(process.env);
 } catch (error) {
   exitWith(error as Error);
 }

@@ -12,7 +12,7 @@ import { findProgram } from '../setup/programs.mjs';
 import { basePathIn, site } from '../serve/site.ts';
 import { DRAWING, fingerprint } from './fingerprint.ts';
 
-const NOTES = 'tools/cards/made-of.json';
+const NOTES = 'tools/cards/fingerprints.json';
 const FOLDER = 'public/cards';
 const STYLE = readFileSync('tools/cards/card.css', 'utf8');
 

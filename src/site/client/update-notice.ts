@@ -5,7 +5,7 @@ interface Connection {
   readonly connection?: { readonly saveData?: boolean };
 }
 
-class NewVersion extends HTMLElement {
+class UpdateNotice extends HTMLElement {
   connectedCallback(): void {
     const line = this.querySelector('div')!;
     this.querySelector('[data-do=reload]')!.addEventListener('click', () => location.reload());
@@ -44,4 +44,4 @@ function whenDone(callback: () => void): void {
   else addEventListener('load', wait, { once: true });
 }
 
-customElements.define('new-version', NewVersion);
+customElements.define('new-version', UpdateNotice);

@@ -1,4 +1,4 @@
-export interface Published {
+export interface Deployment {
   /** The host, where it is known: `https://example.org`. */
   readonly site?: string;
   /** The path on it, with a slash at either end. */
@@ -11,7 +11,7 @@ export interface Published {
  * Where the course is published, as the environment of a build says: `SITE_URL`, `BASE_PATH` and `REPOSITORY_URL`, each of which may be left out.
  * @throws {Error} a message for people, when one of them is none
  */
-export function publishedAt({ SITE_URL, BASE_PATH, REPOSITORY_URL }: NodeJS.ProcessEnv): Published {
+export function readDeployment({ SITE_URL, BASE_PATH, REPOSITORY_URL }: NodeJS.ProcessEnv): Deployment {
   return {
     ...(SITE_URL && { site: hostOf(SITE_URL) }),
     base: pathOf(BASE_PATH),

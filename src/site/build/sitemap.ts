@@ -2,10 +2,10 @@ import { writeFile } from 'node:fs/promises';
 import sitemap from '@astrojs/sitemap';
 import type { AstroIntegration } from 'astro';
 import { coursePage } from '../course-map.ts';
-import type { Published } from './published.ts';
+import type { Deployment } from './deployment.ts';
 
 /** What search engines are told: the pages of the course, and where the list of them is. Nothing where no host is known. */
-export function searchEngines({ site, base }: Published): AstroIntegration[] {
+export function sitemapIntegrations({ site, base }: Deployment): AstroIntegration[] {
   // Starlight adds a list of its own unless there is one by this name, and without a host that one warns.
   if (site === undefined) return [{ name: '@astrojs/sitemap', hooks: {} }];
   const home = site + base;

@@ -3,21 +3,21 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { COURSE, type CoursePage } from '../course-map.ts';
-import type { Published } from './published.ts';
+import type { Deployment } from './deployment.ts';
 import { pageMarkdown } from './page-markdown.ts';
 
 /**
  * Writes an `index.md` beside each page of the course, and for who reads by machine `llms.txt`, which lists them, and
  * `llms-full.txt`, which holds them all. See https://llmstxt.org.
  */
-export function markdown(published: Published): AstroIntegration {
+export function markdownExport(deployment: Deployment): AstroIntegration {
   return {
     name: 'markdown',
-    hooks: { 'astro:build:done': ({ dir }) => writeMarkdown(fileURLToPath(dir), published) },
+    hooks: { 'astro:build:done': ({ dir }) => writeMarkdown(fileURLToPath(dir), deployment) },
   };
 }
 
-function writeMarkdown(folder: string, { site = '', base }: Published): void {
+function writeMarkdown(folder: string, { site = '', base }: Deployment): void {
   const addressOf = (path: string): string => site + base + path.slice(1);
   const write = (path: string, content: string): void => writeFileSync(join(folder, path), content);
 
