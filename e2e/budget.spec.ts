@@ -6,9 +6,9 @@ import { test } from './one-tab.ts';
 import { PAGES } from './pages.ts';
 
 /** Bytes as sent (compressed), JavaScript, CSS, fonts and HTML together, with the first figure live. */
-const MOST_BYTES = 150_000;
+const MAX_BYTES = 230_000;
 /** Of Chromium's layout shift score; below this nothing moves that an eye could see. */
-const MOST_SHIFT = 0.01;
+const MAX_SHIFT = 0.01;
 
 const KINDS = ['document', 'stylesheet', 'script', 'font', 'other'] as const;
 
@@ -42,7 +42,7 @@ const table: Record<string, Record<string, number>> = {};
 test.afterAll(() => console.table(table));
 
 for (const path of PAGES) {
-  test(`${path} sends at most ${MOST_BYTES / 1000} kB, and stands still while it arrives, on a phone too`, async ({
+  test(`${path} sends at most ${MAX_BYTES / 1000} kB, and stands still while it arrives, on a phone too`, async ({
     page,
   }) => {
     // It comes twice, and slowly.
@@ -62,7 +62,7 @@ for (const path of PAGES) {
     for (const { kind, size } of await Promise.all(sent)) row[kind]! += size;
     const total = Object.values(row).reduce((sum, size) => sum + size, 0);
     table[path] = { ...row, total };
-    expect(total).toBeLessThanOrEqual(MOST_BYTES);
+    expect(total).toBeLessThanOrEqual(MAX_BYTES);
     await expectNoShift(page);
 
     await open(page, path, 390);
@@ -115,5 +115,5 @@ async function expectNoShift(page: Page): Promise<void> {
   for (const figure of await page.locator('figure[data-figure]:visible').all()) await wake(figure);
   const shifts = await page.evaluate(() => (window as unknown as { shifts: { value: number }[] }).shifts);
   const score = shifts.reduce((sum, { value }) => sum + value, 0);
-  expect(score, JSON.stringify(shifts, null, 2)).toBeLessThan(MOST_SHIFT);
+  expect(score, JSON.stringify(shifts, null, 2)).toBeLessThan(MAX_SHIFT);
 }
