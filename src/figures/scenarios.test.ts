@@ -66,10 +66,10 @@ for (const scenario of SCENARIOS) {
         for (const { name, args } of log) {
           const before = replay.view();
           replay.act(name, ...args);
-          const { frame, said } = replay.view();
+          const { frame, announcement } = replay.view();
           expect(frame.sentence).toMatch(/^[A-Z0-9a-z].*\.$/);
           expect(frame.sentence).not.toMatch(FLAWS);
-          expect(said.text).toBe(frame.sentence);
+          expect(announcement.text).toBe(frame.sentence);
           if (frame.state !== before.frame.state) expect(frame.exchanges.length).toBeGreaterThan(0);
         }
         for (const sent of logs.values()) {

@@ -38,7 +38,7 @@ export function Playground({ start }: { readonly start: Shown }): ReactNode {
   const state = useSyncExternalStore(simulation.subscribe, simulation.state, simulation.state);
   const log = session.log();
   const link = linkOf(log);
-  useAddress(session, link, view.said.turn > 0);
+  useAddress(session, link, view.announcement.turn > 0);
 
   const root = useRef<HTMLDivElement>(null);
   const [stepping, setStepping] = useState<Stepping>();
@@ -77,12 +77,12 @@ export function Playground({ start }: { readonly start: Shown }): ReactNode {
         )}
         {view.problem && (
           // Told again where it comes again.
-          <p key={view.said.turn} className="figure-note" role="alert">
+          <p key={view.announcement.turn} className="figure-note" role="alert">
             {view.problem}
           </p>
         )}
         <p className="visually-hidden" role="status" aria-live="polite">
-          {view.said.text && <span key={view.said.turn}>{view.said.text}</span>}
+          {view.announcement.text && <span key={view.announcement.turn}>{view.announcement.text}</span>}
         </p>
         <noscript>
           <p className="figure-note">This is where the playground starts. Its commands need JavaScript.</p>

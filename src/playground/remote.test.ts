@@ -125,7 +125,7 @@ test('what runs can be stopped: at once everything is as before it, and what wai
   await Promise.resolve();
   await Promise.resolve();
   await Promise.resolve();
-  expect(session.view().problem).toBe('This step was not done: you stopped it.');
+  expect(session.view().problem).toBe('This step did not run: you stopped it.');
   expect(outputs()).toEqual(['OK', '(integer) 2']);
   await settle();
   await stopped;
@@ -157,7 +157,7 @@ test('what is done again for another worker stays done when that is stopped', as
   remote.stop();
   await session.settled();
   expect(outputs()).toEqual(['OK', '(integer) 2']);
-  expect(session.view().problem).toBe('This step was not done: you stopped it.');
+  expect(session.view().problem).toBe('This step did not run: you stopped it.');
 });
 
 test('going back can be stopped, too, and then nobody has gone anywhere', async () => {
@@ -166,7 +166,7 @@ test('going back can be stopped, too, and then nobody has gone anywhere', async 
   session.back();
   remote.stop();
   await settle();
-  expect(session.view()).toMatchObject({ position: 2, problem: 'This step was not done: you stopped it.' });
+  expect(session.view()).toMatchObject({ position: 2, problem: 'This step did not run: you stopped it.' });
   expect(outputs()).toEqual(['OK', '(integer) 2']);
 });
 

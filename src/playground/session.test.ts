@@ -52,7 +52,7 @@ describe('a session', () => {
       '(nil)',
     ]);
     expect(names(session.view().keys)).toEqual(['a']);
-    expect(session.view().said.text).toBe('5 commands have run. The last one, GET missing: (nil)');
+    expect(session.view().announcement.text).toBe('5 commands have run. The last one, GET missing: (nil)');
   });
 
   test('goes back and forward, and a new command forgets what was taken back', () => {
@@ -171,7 +171,7 @@ describe('a session', () => {
     expect(range!.split('\n')).toHaveLength(121);
     expect(range!.split('\n').at(-1)).toBe('… 4,880 more');
     expect(get).toBe(`"${'x'.repeat(20_000)}"… 480,000 more bytes`);
-    expect(session.view().said.text.length).toBeLessThan(500);
+    expect(session.view().announcement.text.length).toBeLessThan(500);
   });
 
   test('tells of a key that is huge how much of it is drawn', () => {
@@ -202,7 +202,7 @@ describe('what would go on for ever, or take all memory, ends', () => {
     expect(outputs(session)).toEqual(['OK']);
     expect(session.view().problem).toBe('Stopped at step 1 of 3: it is more work than a session may do.');
     session.run([['SETRANGE', 'k', '500000000', 'x']]);
-    expect(session.view().problem).toBe('This step was not done: it is more work than a session may do.');
+    expect(session.view().problem).toBe('This step did not run: it is more work than a session may do.');
     session.run([['GET', 'k']]);
     expect(outputs(session)).toEqual(['OK', '"1"']);
     expect(session.view().problem).toBe('');
@@ -269,7 +269,7 @@ describe('a link', () => {
     expect(outputs(other)).toEqual(outputs(session));
     expect(other.view().keys).toEqual(session.view().keys);
     expect(other.view().now).toBe(CLOCK_START + 2_000);
-    expect(other.view().said.text).toBe('');
+    expect(other.view().announcement.text).toBe('');
   });
 
   test('that cannot be read leaves the start, and says why', () => {

@@ -16,7 +16,7 @@ export class CliSession extends TimeMachine<Shown> {
     super(
       {
         replay,
-        say: ({ lines }, count) => sentenceOn(lines.at(-1), count),
+        describe: ({ lines }, count) => sentenceOn(lines.at(-1), count),
         isContinuous: ({ name }) => name === 'at',
         encode: encodeSession,
         decode: decodeSession,

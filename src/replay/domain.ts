@@ -1,38 +1,38 @@
-import type { Arg } from './scenario.ts';
+import type { Arg } from './action.ts';
 
-/** Whole numbers from `min` to `max`. */
+/** Integers from `min` to `max`, inclusive. */
 export interface Whole {
   readonly min: number;
   readonly max: number;
 }
 
-/** One of some words, and how a reader is told of each. */
+/** One of a few values, each with a label. */
 export interface OneOf<T extends string> {
   readonly words: readonly T[];
   readonly labels: Readonly<Record<T, string>>;
-  /** Any other text may be given, too, of at most so many characters. */
+  /** If set, any other text up to this length is accepted too. */
   readonly maxLength?: number;
 }
 
-/** What an argument of an action may be: controls, links and tests read it here. */
+/** The values an action’s argument accepts. Controls, links and tests all read it. */
 export type Domain<T extends Arg> = [T] extends [string] ? OneOf<T> : Whole;
 
 export function whole(min: number, max: number): Whole {
   return { min, max };
 }
 
-/** @param words with their labels, or without where they are their own */
+/** @param words values mapped to labels, or a list of values that are their own labels */
 export function oneOf<const T extends string>(words: readonly T[] | Readonly<Record<T, string>>): OneOf<T> {
   const labels = Array.isArray(words) ? Object.fromEntries(words.map((word: T) => [word, word])) : words;
   return { words: Object.keys(labels) as T[], labels: labels as Readonly<Record<T, string>> };
 }
 
-/** Each number, as a select or a choice spells it. */
+/** Every value as a string, for a select. */
 export function numbersIn({ min, max }: Whole): string[] {
   return Array.from({ length: max - min + 1 }, (_, index) => String(min + index));
 }
 
-/** Reads an argument as a link spells it. @returns undefined when the text is none */
+/** Parses an argument from a link. @returns undefined if it is outside the domain */
 export function readArg(domain: Whole | OneOf<string>, text: string): Arg | undefined {
   if ('words' in domain) {
     return text.length <= (domain.maxLength ?? 0) ? text : domain.words.find((word) => word === text);
@@ -41,7 +41,7 @@ export function readArg(domain: Whole | OneOf<string>, text: string): Arg | unde
   return /^-?\d+$/.test(text) && value >= domain.min && value <= domain.max ? value : undefined;
 }
 
-/** What a domain allows, in a few words. */
+/** Describes a domain for an error message. */
 export function expected(domain: Whole | OneOf<string>): string {
   if ('min' in domain) return `a whole number from ${domain.min} to ${domain.max}`;
   return domain.maxLength ? `a text of at most ${domain.maxLength} characters` : `one of ${domain.words.join(', ')}`;

@@ -2,122 +2,117 @@ import { Budget, queueCommands, Simulator, type Reply } from '#redis/index.ts';
 import type { Exchange, Frame, TranscriptEntry } from './frame.ts';
 import { commonPrefix } from './history.ts';
 import { KeyView } from './key-view.ts';
-import type { Action, ActionArgs, AnyScenario, Arg, ActionContext, Result, Scenario } from './scenario.ts';
-import type { Replayed } from './time-machine.ts';
+import type { Action, Arg } from './action.ts';
+import type { ActionArgs, AnyScenario, ActionContext, Result, Scenario } from './scenario.ts';
+import type { Replayed } from './replayable.ts';
 
-/** Once a log has spent so much, no more of it is done. */
+/** The work budget of one log. No further action starts once it is spent. */
 export const MAX_UNITS = 3_000_000;
-/** So many actions of a log are done: a reader can do no more than a link can do again. */
+/** The longest log, so that any state a reader reaches can be replayed from a link. */
 const MAX_ACTIONS = 2_000;
-/** More than any one action costs: an action that was begun is done. */
-const UNITS_BEYOND = 1e9;
-/** After so much the page may answer before the log goes on: less than a fifth of a second on a slow machine. */
-const UNITS_AT_ONCE = 50_000;
-/** What it costs to do any action at all. */
+/** More than any action costs, so that an action that has started always finishes. */
+const RESERVE_UNITS = 1e9;
+/** Work to do between yields to the browser: under 200 ms on a slow machine. */
+const UNITS_PER_SLICE = 50_000;
+/** The fixed cost of an action. */
 const UNITS_PER_ACTION = 20;
-const WHY = 'it is more than this figure remembers. Reset begins anew';
+const LIMIT_REACHED = 'this figure’s history is full. Press Reset to start again';
 
 export interface Shown<State> {
   readonly frame: Frame<State>;
 }
 
-/** An action that was done, without the keys: of those only the last are kept, for there may be thousands of members. */
-interface Done<State> extends Result<State> {
+/** The result of one action. Keys can hold thousands of members, so only the latest are kept. */
+interface Checkpoint<State> extends Result<State> {
   readonly exchanges: readonly Exchange[];
-  /** The simulator's count of writes after it. */
+  /** The simulator’s write count afterwards. */
   readonly writes: number;
-  /** What is left of the budget after it. */
+  /** The remaining budget. */
   readonly left: number;
 }
 
-/**
- * Replays logs of one scenario into frames. It remembers the log that it did last: a longer log does only what is new,
- * and where nothing was written since, a shorter one does nothing.
- */
+/** Replays a scenario’s logs into frames, reusing the prefix shared with the previous log where it can. */
 export class Frames<State, Actions extends ActionArgs<Actions>> {
   readonly #scenario: Scenario<State, Actions>;
   #log: readonly Action[] = [];
-  /** One more than the log: the first is the start. */
-  #done: Done<State>[] = [];
+  /** The start, then one entry per action. */
+  #checkpoints: Checkpoint<State>[] = [];
   #redis = new Simulator({ commands: {} });
   #keys: KeyView | undefined;
 
   constructor(scenario: Scenario<State, Actions>) {
     this.#scenario = scenario;
-    this.#begin();
+    this.#restart();
   }
 
-  /** The frame after the last action of the log, or the last that was done. */
-  atOnce(log: readonly Action[]): Replayed<Shown<State>> {
+  /** Returns the frame after the last action that fits the budget. */
+  replaySync(log: readonly Action[]): Replayed<Shown<State>> {
     this.#rewind(log);
-    this.#doSome(Infinity);
+    this.#runSlice(Infinity);
     return this.#replayed();
   }
 
-  /**
-   * As {@link atOnce}, but later where there is more to do than a page may be kept from answering for; no other log may
-   * be asked for meanwhile.
-   */
-  after(log: readonly Action[]): Replayed<Shown<State>> | Promise<Replayed<Shown<State>>> {
+  /** Like {@link replaySync}, but yields to the browser during a long log. Calls must not overlap. */
+  replay(log: readonly Action[]): Replayed<Shown<State>> | Promise<Replayed<Shown<State>>> {
     this.#rewind(log);
-    return this.#goOn();
+    return this.#resume();
   }
 
-  /** What was told of the start, and then of each action of the last log. */
+  /** The start and each action of the last log. */
   get transcript(): readonly TranscriptEntry[] {
-    return this.#done;
+    return this.#checkpoints;
   }
 
-  /** The simulator as the last log leaves it. */
+  /** The simulator after the last log. */
   get redis(): Simulator {
     return this.#redis;
   }
 
-  #goOn(): Replayed<Shown<State>> | Promise<Replayed<Shown<State>>> {
-    return this.#doSome(UNITS_AT_ONCE) ? this.#replayed() : pause().then(() => this.#goOn());
+  #resume(): Replayed<Shown<State>> | Promise<Replayed<Shown<State>>> {
+    return this.#runSlice(UNITS_PER_SLICE) ? this.#replayed() : yieldToBrowser().then(() => this.#resume());
   }
 
-  /** Goes on with the log. @returns whether it came to the end of it, or of what is done of any */
-  #doSome(units: number): boolean {
+  /** Runs about `units` of work. @returns whether the log or the budget has run out */
+  #runSlice(units: number): boolean {
     const enough = this.#redis.budget.left - units;
     for (;;) {
-      const next = this.#log[this.#done.length - 1];
+      const next = this.#log[this.#checkpoints.length - 1];
       const { left } = this.#redis.budget;
-      if (!next || left < UNITS_BEYOND || this.#done.length > MAX_ACTIONS) return true;
+      if (!next || left < RESERVE_UNITS || this.#checkpoints.length > MAX_ACTIONS) return true;
       if (left < enough) return false;
-      this.#do(next);
+      this.#run(next);
     }
   }
 
   #replayed(): Replayed<Shown<State>> {
-    const { state, sentence, exchanges } = this.#done.at(-1)!;
+    const { state, sentence, exchanges } = this.#checkpoints.at(-1)!;
     this.#keys = KeyView.of(this.#redis, this.#scenario.watch(state), this.#keys);
-    const at = this.#done.length - 1;
+    const at = this.#checkpoints.length - 1;
     return {
       shown: { frame: { state, sentence, exchanges, keys: this.#keys } },
-      stopped: at < this.#log.length ? { at, why: WHY } : undefined,
+      stopped: at < this.#log.length ? { at, why: LIMIT_REACHED } : undefined,
     };
   }
 
-  /** Brings the simulator to the last frame that it knows of a log, or to the start. */
+  /** Rewinds to the common prefix, or to the start if Redis has been written to since. */
   #rewind(log: readonly Action[]): void {
-    this.#done.length = Math.min(commonPrefix(this.#log, log) + 1, this.#done.length);
+    this.#checkpoints.length = Math.min(commonPrefix(this.#log, log) + 1, this.#checkpoints.length);
     this.#log = log;
-    const { writes, left } = this.#done.at(-1)!;
+    const { writes, left } = this.#checkpoints.at(-1)!;
     if (writes === this.#redis.writes) this.#redis.budget = new Budget(left);
-    else this.#begin();
+    else this.#restart();
   }
 
-  #begin(): void {
+  #restart(): void {
     this.#redis = new Simulator({
       commands: { ...queueCommands, ...this.#scenario.commands?.() },
-      budget: new Budget(MAX_UNITS + UNITS_BEYOND),
+      budget: new Budget(MAX_UNITS + RESERVE_UNITS),
     });
-    this.#done = [];
+    this.#checkpoints = [];
     this.#advance((context) => this.#scenario.start({ ...context, state: undefined }));
   }
 
-  #do({ name, args }: Action): void {
+  #run({ name, args }: Action): void {
     const kind = (this.#scenario as AnyScenario).actions[name];
     if (!kind) throw new Error(`The scenario ${this.#scenario.id} has no action ${name}`);
     this.#advance((context) => kind.run(context, ...args));
@@ -129,7 +124,7 @@ export class Frames<State, Actions extends ActionArgs<Actions>> {
     const exchanges: Exchange[] = [];
     const prepare = (...words: readonly Arg[]): Reply => redis.call(...words.map(String));
     const { state, sentence } = run({
-      state: this.#done.at(-1)?.state as State,
+      state: this.#checkpoints.at(-1)?.state as State,
       budget: redis.budget,
       prepare,
       send(...words) {
@@ -138,11 +133,10 @@ export class Frames<State, Actions extends ActionArgs<Actions>> {
         return reply;
       },
     });
-    this.#done.push({ state, sentence, exchanges, writes: redis.writes, left: redis.budget.left });
+    this.#checkpoints.push({ state, sentence, exchanges, writes: redis.writes, left: redis.budget.left });
   }
 }
 
-/** Lets whatever waits for the page have its turn. */
-async function pause(): Promise<void> {
+async function yieldToBrowser(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve));
 }

@@ -1,36 +1,44 @@
-import type { Action } from './scenario.ts';
+import type { Action } from './action.ts';
 
-/** What the reader did, and how much of it is on show: going back shortens the prefix and keeps the rest for going forward. */
+/** An undo history. Going back keeps the rest of the log for going forward. */
 export interface History {
   readonly log: readonly Action[];
-  /** How many actions of the log are on show. */
+  /** How many actions of the log are applied. */
   readonly position: number;
 }
 
-/** The actions on show. */
-export function shown({ log, position }: History): readonly Action[] {
+/** A history with the whole log applied. */
+export function historyOf(log: readonly Action[]): History {
+  return { log, position: log.length };
+}
+
+export function appliedActions({ log, position }: History): readonly Action[] {
   return log.slice(0, position);
 }
 
 /**
- * Does actions at the position on show; what had been taken back is forgotten.
- * @param isContinuous whether an action replaces one of its own name right before it
+ * Appends actions at the current position and discards any that were undone.
+ * @param isContinuous whether an action replaces the previous one of the same name
  */
-export function act(history: History, actions: readonly Action[], isContinuous: (action: Action) => boolean): History {
-  const log = [...shown(history)];
+export function append(
+  history: History,
+  actions: readonly Action[],
+  isContinuous: (action: Action) => boolean,
+): History {
+  const log = [...appliedActions(history)];
   for (const action of actions) {
     if (isContinuous(action) && log.at(-1)?.name === action.name) log.pop();
     log.push(action);
   }
-  return { log, position: log.length };
+  return historyOf(log);
 }
 
-/** Shows the first `position` actions, held to what there is. */
-export function goTo({ log }: History, position: number): History {
+/** Applies the first `position` actions, clamped to the log. */
+export function seek({ log }: History, position: number): History {
   return { log, position: Math.min(Math.max(position, 0), log.length) };
 }
 
-/** How many elements two lists begin with alike. */
+/** The length of the longest common prefix, comparing by identity. */
 export function commonPrefix<T>(a: readonly T[], b: readonly T[]): number {
   let length = 0;
   while (length < a.length && length < b.length && a[length] === b[length]) length += 1;

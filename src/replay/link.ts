@@ -1,8 +1,9 @@
 import { toBytes, toText } from '#redis/index.ts';
 import { expected, readArg } from './domain.ts';
 import { escapeBytes, unescapeBytes } from './escape.ts';
-import type { Action, AnyScenario, Arg } from './scenario.ts';
-import type { Decoded } from './time-machine.ts';
+import type { Action, Arg } from './action.ts';
+import type { AnyScenario } from './scenario.ts';
+import type { Decoded } from './replayable.ts';
 
 /**
  * The link codec: an action log as text, `1.add-2.pop`. The version first, then the actions, `.` between them and `-`

@@ -128,15 +128,15 @@ describe('the time machine', () => {
 
   test('speaks what the reader did, and not what a timer did', () => {
     const replay = new Replay(stack);
-    expect(replay.view().said.text).toBe('');
+    expect(replay.view().announcement.text).toBe('');
     replay.tick('push', 5);
-    expect(replay.view().said.text).toBe('');
+    expect(replay.view().announcement.text).toBe('');
     replay.act('pop');
-    expect(replay.view().said.text).toBe('5 left.');
+    expect(replay.view().announcement.text).toBe('5 left.');
     replay.goTo(1);
-    expect(replay.view().said.text).toBe('Step 1 of 2. 3 stand there.');
+    expect(replay.view().announcement.text).toBe('Step 1 of 2. 3 stand there.');
     replay.reset();
-    expect(replay.view().said.text).toBe('Back at the start.');
+    expect(replay.view().announcement.text).toBe('Back at the start.');
   });
 
   test('a figure may open somewhere else than at its first state, and resets to there', () => {
@@ -174,7 +174,7 @@ describe('the budget', () => {
     expect(replay.view()).toMatchObject({ position: 5, length: 7 });
     expect(listOf(replay)).toEqual(['1', '2', '400', '1', '500', '2', '300']);
     expect(replay.view().problem).toBe(
-      'Stopped at step 5 of 7: it is more than this figure remembers. Reset begins anew.',
+      'Stopped at step 5 of 7: this figure’s history is full. Press Reset to start again.',
     );
     expect(replay.link()).toBe('1.cost-400.push-1.cost-500.push-2.cost-300');
   });
@@ -187,7 +187,7 @@ describe('the budget', () => {
     replay.act('push', 2);
     expect(replay.view()).toMatchObject({ position: 2, length: 2 });
     expect(replay.view().problem).toBe(
-      'This step was not done: it is more than this figure remembers. Reset begins anew.',
+      'This step did not run: this figure’s history is full. Press Reset to start again.',
     );
     expect(listOf(replay)).toEqual(full);
     replay.act('cost', 1);
@@ -200,12 +200,12 @@ describe('the budget', () => {
   });
 
   test('a log ends after 2000 steps, a reader’s own as a link’s: whatever is on show can be linked to', async () => {
-    const full = 'it is more than this figure remembers. Reset begins anew.';
+    const full = 'this figure’s history is full. Press Reset to start again.';
     const replay = new Replay(stack);
     await replay.open(`1${'.pop'.repeat(2001)}`);
     expect(replay.view()).toMatchObject({ position: 2000, problem: `Stopped at step 2000 of 2001: ${full}` });
     replay.act('pop');
-    expect(replay.view()).toMatchObject({ position: 2000, problem: `This step was not done: ${full}` });
+    expect(replay.view()).toMatchObject({ position: 2000, problem: `This step did not run: ${full}` });
     await replay.open(replay.link());
     expect(replay.view()).toMatchObject({ position: 2000, problem: '' });
   });

@@ -2,10 +2,12 @@ import type { TranscriptEntry } from './frame.ts';
 import { Frames, type Shown } from './frames.ts';
 import { decodeLog, encodeLog } from './link.ts';
 import { linkOfState } from './rebuild.ts';
-import type { Action, ActionArgs, AnyScenario, Scenario } from './scenario.ts';
-import { TimeMachine, type Replayed, type View } from './time-machine.ts';
+import type { Action } from './action.ts';
+import type { ActionArgs, AnyScenario, Scenario } from './scenario.ts';
+import type { Replayed } from './replayable.ts';
+import { TimeMachine, type View } from './time-machine.ts';
 
-/** What a reader sees of a figure at one moment. */
+/** A figure’s snapshot to render. */
 export type ReplayView<State> = View<Shown<State>>;
 
 /** The time machine of one figure. */
@@ -14,7 +16,7 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
   readonly #frames: Frames<State, Actions>;
   readonly #opening: readonly Action[];
 
-  /** @param opening link text of actions that lead to where this figure starts, as a page may ask for */
+  /** @param opening link text of the state to start from @throws if it cannot be replayed */
   constructor(scenario: Scenario<State, Actions>, opening = '') {
     const decoded = decodeLog(scenario, opening);
     if (decoded.problem !== undefined)
@@ -24,21 +26,21 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
       shown,
       stopped: stopped && { ...stopped, at: stopped.at - decoded.log.length },
     });
-    const start = frames.atOnce(decoded.log);
+    const start = frames.replaySync(decoded.log);
     if (start.stopped) throw new Error(`${scenario.id} cannot start with “${opening}”: ${start.stopped.why}`);
-    const { places } = scenario;
+    const { substeps } = scenario;
     super(
       {
         replay(log) {
-          const replayed = frames.after([...decoded.log, ...log]);
+          const replayed = frames.replay([...decoded.log, ...log]);
           return replayed instanceof Promise ? replayed.then(fromOpening) : fromOpening(replayed);
         },
-        say: ({ frame }) => frame.sentence,
+        describe: ({ frame }) => frame.sentence,
         isContinuous: ({ name }) => (scenario as AnyScenario).actions[name]?.continuous ?? false,
         encode: encodeLog,
         decode: (link) => decodeLog(scenario, link),
         linkName: 'The link to this figure',
-        places: places && { action: places.action, of: ({ frame }) => places.of(frame.state) },
+        substeps: substeps && { action: substeps.action, of: ({ frame }) => substeps.of(frame.state) },
       },
       { log: [], shown: start.shown },
     );
@@ -47,37 +49,37 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
     this.#opening = decoded.log;
   }
 
-  /** Does an action as the reader's own: it is spoken. */
+  /** Runs an action and announces the result. */
   readonly act = <Name extends keyof Actions & string>(name: Name, ...args: Actions[Name]): void => {
     this.do([{ name, args }]);
   };
 
-  /** Does an action that a timer asked for: nothing is spoken. */
+  /** Runs a timer’s action without announcing it. */
   readonly tick = <Name extends keyof Actions & string>(name: Name, ...args: Actions[Name]): void => {
     this.do([{ name, args }], false);
   };
 
-  /** The link text by which a playground holds what the keys hold that are on show. */
+  /** Link text for a playground session with the current keys. */
   readonly session = (): string => {
     this.#catchUp();
     return linkOfState(this.#frames.redis, this.#scenario.now?.(this.view().frame.state));
   };
 
-  /** The link text of what is on show, for a page where the figure has no opening. */
+  /** Link text that includes the opening, for a page that starts without it. */
   readonly linkWithOpening = (): string => encodeLog(this.#logWithOpening());
 
-  /** What was told of the start and of each step on show; where steps are places, of this one, with all that was sent before. */
+  /** The start and each applied step; with substeps, the current one and every command before it. */
   readonly transcript = (): readonly TranscriptEntry[] => {
     const { frame } = this.view();
-    const { places } = this.#scenario;
-    if (places) return [{ sentence: frame.sentence, exchanges: places.sent(frame.state) }];
+    const { substeps } = this.#scenario;
+    if (substeps) return [{ sentence: frame.sentence, exchanges: substeps.sent(frame.state) }];
     this.#catchUp();
     return this.#frames.transcript.slice(this.#opening.length);
   };
 
-  /** An action that was not done may have replaced one that is on show. */
+  /** A refused action may have left the simulator behind the view. */
   #catchUp(): void {
-    if (!this.view().isBusy) void this.#frames.after(this.#logWithOpening());
+    if (!this.view().isBusy) void this.#frames.replay(this.#logWithOpening());
   }
 
   #logWithOpening(): readonly Action[] {

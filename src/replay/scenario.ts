@@ -1,17 +1,9 @@
 import type { CommandTable } from '#redis/commands/command.ts';
 import type { Budget, Send } from '#redis/index.ts';
+import type { Arg } from './action.ts';
 import type { Domain } from './domain.ts';
 import type { Exchange, Frame } from './frame.ts';
-import type { Places } from './time-machine.ts';
-
-/** An argument of an action: what a reader chose. */
-export type Arg = number | string;
-
-/** One thing a reader did. */
-export interface Action {
-  readonly name: string;
-  readonly args: readonly Arg[];
-}
+import type { Substeps } from './stepping.ts';
 
 /** The actions of a scenario by name, each with the types of its arguments; a type or an interface. */
 export type ActionArgs<Actions> = { readonly [Name in keyof Actions]: readonly Arg[] };
@@ -78,7 +70,7 @@ export interface Scenario<State, Actions extends ActionArgs<Actions>> {
   /** Where the reader put the clock, in Unix ms. Left out: the figure has none. */
   readonly now?: (state: State) => number;
   /** Left out: Back and Forward step through the actions. */
-  readonly places?: Places<State> & {
+  readonly substeps?: Substeps<State> & {
     /** Every command on the way to the place on show. */
     readonly sent: (state: State) => readonly Exchange[];
   };

@@ -1,6 +1,6 @@
 import { toBytes } from '#redis/index.ts';
 import { escapeBytes } from './escape.ts';
-import type { Action } from './scenario.ts';
+import type { Action } from './action.ts';
 
 /**
  * What a playground's link says, `1.ZADD+jobs+5+a.@1706648460000.ZPOPMIN+jobs`: the version, then what was done, `.`

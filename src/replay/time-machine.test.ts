@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Action } from './scenario.ts';
-import { TimeMachine, type Replayed } from './time-machine.ts';
+import type { Action } from './action.ts';
+import type { Replayed } from './replayable.ts';
+import { TimeMachine } from './time-machine.ts';
 
 interface Words {
   readonly words: readonly string[];
@@ -23,7 +24,7 @@ function machineOf(answer: (replayed: Replayed<Words>) => Replayed<Words> | Prom
             : { shown: { words: words.slice(0, at) }, stopped: { at, why: 'that is all' } },
         );
       },
-      say: ({ words }, count) => `${words.slice(-count).join(' and ')}.`,
+      describe: ({ words }, count) => `${words.slice(-count).join(' and ')}.`,
       isContinuous: ({ name }) => name === 'dial',
       encode: (log) => wordsOf(log).join('.'),
       decode: (link) => (link.includes(' ') ? { problem: 'it has a space' } : { log: link.split('.').map(word) }),
@@ -36,15 +37,15 @@ function machineOf(answer: (replayed: Replayed<Words>) => Replayed<Words> | Prom
 const soon = () => machineOf(async (replayed) => replayed);
 const atOnce = () => machineOf((replayed) => replayed);
 
-test('answers at once where replaying does', () => {
+test('applies changes synchronously when the replay is synchronous', () => {
   const machine = atOnce();
   expect(machine.do([word('a'), word('b')])).toBeUndefined();
   expect(machine.view()).toMatchObject({ words: ['start', 'a', 'b'], position: 3, length: 3, isBusy: false });
-  expect(machine.view().said).toEqual({ text: 'a and b.', turn: 1 });
+  expect(machine.view().announcement).toEqual({ text: 'a and b.', turn: 1 });
   expect(machine.link()).toBe('start.a.b');
 });
 
-test('where answers come later, all that is asked for meanwhile waits its turn', async () => {
+test('queues changes while a replay is pending', async () => {
   const machine = soon();
   const done = [machine.do([word('a')]), machine.do([dial(1)]), machine.do([dial(2)], false), machine.back()];
   expect(machine.view()).toMatchObject({ words: ['start'], isBusy: true });
@@ -54,10 +55,10 @@ test('where answers come later, all that is asked for meanwhile waits its turn',
   expect(machine.view()).toMatchObject({ words: ['start', 'a'], position: 2, length: 3, isBusy: false });
   await machine.forward();
   expect(machine.view().words).toEqual(['start', 'a', '2']);
-  expect(machine.view().said).toEqual({ text: 'Step 3 of 3. 2.', turn: 4 });
+  expect(machine.view().announcement).toEqual({ text: 'Step 3 of 3. 2.', turn: 4 });
 });
 
-test('what depends on what is on show is asked for at its turn', async () => {
+test('computes lazy actions from the latest view', async () => {
   const machine = soon();
   const more = ({ words }: Words): Action[] => [word(`${words.at(-1)}!`)];
   machine.do([word('a')]);
@@ -68,7 +69,7 @@ test('what depends on what is on show is asked for at its turn', async () => {
   expect(machine.settled()).toBeUndefined();
 });
 
-test('what cannot be done is taken back, and what comes after it is done', async () => {
+test('undoes a failed change and runs the next one', async () => {
   const machine = machineOf(async (replayed) => {
     if (replayed.shown.words.at(-1) === 'bad') throw new Error('no such word');
     return replayed;
@@ -77,13 +78,13 @@ test('what cannot be done is taken back, and what comes after it is done', async
   await done[0];
   expect(machine.view()).toMatchObject({
     words: ['start'],
-    problem: 'This could not be done, and has been taken back: Error: no such word.',
+    problem: 'This step failed and was undone: Error: no such word.',
   });
   await done[1];
   expect(machine.view()).toMatchObject({ words: ['start', 'a'], problem: '', isBusy: false });
 });
 
-test('what stops a log is told, with how far it came', () => {
+test('reports why and where a log stopped', () => {
   const machine = atOnce();
   machine.open('a.b.over.c');
   expect(machine.view()).toMatchObject({ words: ['a', 'b'], position: 2, length: 4 });
@@ -96,7 +97,7 @@ test('what stops a log is told, with how far it came', () => {
   expect(machine.view()).toMatchObject({ words: ['start', 'a'], problem: 'Stopped at step 1 of 3: that is all.' });
 });
 
-test('an action that is not done leaves everything as it was, what was taken back too', () => {
+test('keeps the view and the redo history when an action is refused', () => {
   const machine = atOnce();
   machine.do([word('a')]);
   machine.do([dial(1)]);
@@ -104,13 +105,13 @@ test('an action that is not done leaves everything as it was, what was taken bac
   machine.back();
   machine.do([{ name: 'dial', args: ['over'] }]);
   expect(machine.view()).toMatchObject({ words: ['start', 'a', '1'], position: 3, length: 4 });
-  expect(machine.view().problem).toBe('This step was not done: that is all.');
-  expect(machine.view().said.text).toBe('');
+  expect(machine.view().problem).toBe('This step did not run: that is all.');
+  expect(machine.view().announcement.text).toBe('');
   machine.forward();
   expect(machine.view()).toMatchObject({ words: ['start', 'a', '1', 'b'], problem: '' });
 });
 
-test('a move that is stopped leaves everything as it was', async () => {
+test('keeps the view when navigation is stopped', async () => {
   let isStopped = false;
   const machine = machineOf(async (replayed) =>
     isStopped ? { ...replayed, stopped: { at: 0, why: 'enough' } } : replayed,
@@ -119,10 +120,10 @@ test('a move that is stopped leaves everything as it was', async () => {
   isStopped = true;
   await machine.back();
   expect(machine.view()).toMatchObject({ words: ['start', 'a', 'b'], position: 3 });
-  expect(machine.view().problem).toBe('This step was not done: enough.');
+  expect(machine.view().problem).toBe('This step did not run: enough.');
 });
 
-test('a link that cannot be read shows the start, and why', () => {
+test('shows the start and a reason for an unreadable link', () => {
   const machine = atOnce();
   machine.do([word('a')]);
   machine.open('a b');
@@ -130,7 +131,7 @@ test('a link that cannot be read shows the start, and why', () => {
   expect(machine.view().problem).toBe('This link could not be read: it has a space. Here is the start.');
 });
 
-test('ends a subscription', () => {
+test('unsubscribes', () => {
   const machine = atOnce();
   let told = 0;
   const end = machine.subscribe(() => {

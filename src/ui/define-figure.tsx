@@ -74,10 +74,10 @@ export function defineFigure<State, Actions extends ActionArgs<Actions>>(
     const { frame } = shown;
     useLinks(id, replay);
     const guess = useGuess(scenario.guess, replay, shown);
-    const goals = useGoals(scenario, view.frame, view.said.turn + guess.right);
+    const goals = useGoals(scenario, view.frame, view.announcement.turn + guess.right);
     const following = useFollowing(scenario, shown);
     const hints = useHints(scenario.goals, goals.reached, frame);
-    const turn = view.said.turn + guess.turn + following.turn + hints.turn;
+    const turn = view.announcement.turn + guess.turn + following.turn + hints.turn;
     const [copies, setCopies] = useState<readonly number[]>([]);
     const captionId = useId();
     const parts: PartProps<State, Actions> = { frame, act: replay.act, tick: replay.tick, guess: guess.answer };
@@ -120,7 +120,12 @@ export function defineFigure<State, Actions extends ActionArgs<Actions>>(
               ? ['It is on your clipboard.']
               : hints.sentence
                 ? [hints.sentence]
-                : [guess.verdict, guess.verdict ? frame.sentence : view.said.text, following.sentence, goals.news]
+                : [
+                    guess.verdict,
+                    guess.verdict ? frame.sentence : view.announcement.text,
+                    following.sentence,
+                    goals.news,
+                  ]
           }
           turn={turn + copies.length}
           problem={view.problem}

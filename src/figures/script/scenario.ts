@@ -66,7 +66,7 @@ export function scriptScenario(
     // A script may call any command.
     commands: () => everyCommand,
     watch: () => watched,
-    places: {
+    substeps: {
       action: 'to',
       of: ({ position, run: { trace } }) => ({ position, length: trace.steps.length }),
       sent: ({ position, run }) =>

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import type { OneOf, Whole } from '../domain.ts';
-import type { Action, AnyScenario, Arg } from '../scenario.ts';
+import type { Action, Arg } from '../action.ts';
+import type { AnyScenario } from '../scenario.ts';
 
 /** Anything that a reader may do in a scenario: each of its actions, with any arguments of their domains. */
 export function anyAction({ actions }: AnyScenario): fc.Arbitrary<Action> {
