@@ -46,3 +46,10 @@ test('llms.txt lists every page, and llms-full.txt holds them', async ({ request
   const response = await request.get('/r4/index.md');
   expect(response.headers()['content-type']).toBe('text/markdown;charset=utf-8');
 });
+
+test('the export keeps exponents, string values and code languages', () => {
+  const markdown = read('/llms-full.txt');
+  expect(markdown).toContain('tier × 2^32');
+  expect(markdown).toMatch(/`emq:mail:pc` holds the string `"\d+"`/);
+  for (const language of ['lua', 'sh', 'js', 'elixir', 'sql']) expect(markdown).toContain(`\`\`\`${language}\n`);
+});

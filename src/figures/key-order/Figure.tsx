@@ -61,7 +61,7 @@ function Drawing({ frame, act }: Props): ReactNode {
         ))}
       </MemberList>
       {given.map((name, index) => (
-        <MemberList key={name} dataKey={fullName(name)}>
+        <MemberList key={name} dataKey={fullName(name)} label={`Jobs in ${fullName(name)}`}>
           {jobsIn(frame, name).map((job, rank) => (
             <Member
               key={job.member}

@@ -72,7 +72,7 @@ function Held({ name, keys }: { readonly name: string; readonly keys: KeyView })
     <>
       {text !== undefined && <b> = {text}</b>}
       {isMissing && ' (nil)'}
-      <ol data-key={name} aria-label={name}>
+      <ol data-key={name} data-value={text && toText(text)} aria-label={name}>
         {members.map(({ member, score }, rank) => (
           <li key={member} data-member={toText(member)} data-score={score} data-head={rank === 0 || undefined}>
             <Chip>{toText(member)}</Chip> {score}

@@ -6,25 +6,27 @@ import { gfmTableToMarkdown } from 'mdast-util-gfm-table';
 import { toMarkdown } from 'mdast-util-to-markdown';
 
 /** What parts of a page come to in Markdown where they are more than prose; done in this order. */
-const RULES: readonly (readonly [selector: string, rewrite: (part: Element) => void])[] = [
-  ['figure[data-figure]', (figure) => become(figure, 'div', ...figureText(figure))],
+const RULES: readonly (readonly [selector: string, rewrite: (node: Element) => void])[] = [
+  ['figure[data-figure]', (figure) => replaceWith(figure, 'div', ...figureText(figure))],
   // For a reader at a screen only.
   ['script, style, link, svg, nav, footer, button:not(.term), .title > .page-code, .cron-fields, .predict-end', drop],
   ['[hidden], [popover], [data-pagefind-ignore], .visually-hidden, .sl-anchor-link, .to-playground', drop],
   // Instruments, which say nothing before they are used.
   ['astro-island[client=load]', drop],
   ['.command', ({ children }) => children.unshift(text('> '))],
-  ['pre[data-language] > code', asHighlighted],
-  ['.predict-option', (option) => become(option, 'li', ...option.children)],
-  ['fieldset:has(> li)', (options) => become(options, 'ul', ...options.children)],
+  ['pre[data-language]', flattenCodeBlock],
+  ['sup', (node) => spellOut(node, '^')],
+  ['sub', (node) => spellOut(node, '_')],
+  ['.predict-option', (option) => replaceWith(option, 'li', ...option.children)],
+  ['fieldset:has(> li)', (options) => replaceWith(options, 'ul', ...options.children)],
   ['input, label:has(input)', drop],
-  ['summary, .predict-kicker', (line) => become(line, 'p', element('strong', ...line.children))],
+  ['summary, .predict-kicker', (line) => replaceWith(line, 'p', element('strong', ...line.children))],
   [
     '.takeaway',
-    (part) => become(part, 'blockquote', element('strong', text('Takeaway.')), text(' '), ...part.children),
+    (node) => replaceWith(node, 'blockquote', element('strong', text('Takeaway.')), text(' '), ...node.children),
   ],
   ['td li:not(:last-child)', ({ children }) => children.push(text('; '))],
-  ['td :is(ol, li)', (part) => (part.tagName = 'span')],
+  ['td :is(ol, li)', (node) => (node.tagName = 'span')],
 ];
 
 /**
@@ -36,7 +38,7 @@ export function pageMarkdown(html: string, address: string): string {
   const page = select('main', fromHtml(html));
   if (!page) throw new Error(`${address} has no <main>`);
   for (const [selector, rewrite] of RULES) selectAll(selector, page).forEach(rewrite);
-  for (const { properties } of selectAll('a', page)) properties.href = resolved(String(properties.href), address);
+  for (const { properties } of selectAll('a', page)) properties.href = resolveLink(String(properties.href), address);
   return toMarkdown(toMdast(page, { nodeHandlers: { comment() {} } }), {
     extensions: [gfmTableToMarkdown({ tablePipeAlign: false })],
     bullet: '-',
@@ -46,25 +48,38 @@ export function pageMarkdown(html: string, address: string): string {
 /** What a figure is about, its goals, what its keys hold, what it says, and what was sent. */
 function figureText(figure: Element): Element[] {
   const goals = selectAll('[data-goal] > span', figure).map(({ children }) => element('li', ...children));
-  const keys = selectAll('ol[data-key]', figure).flatMap((list) => {
-    const members = selectAll('li', list).map(memberText);
-    const key = element('code', text(String(list.properties.dataKey)));
-    return members.length > 0
-      ? [element('p', key, text(' holds')), element('ol', ...members)]
-      : [element('p', key, text(' is empty'))];
-  });
+  const keys = selectAll('ol[data-key], dl[data-hash]', figure).flatMap(keyText);
+  const commands = selectAll('.wire-exchange', figure).flatMap(({ children }) => [text('> '), ...children]);
   const sentences = selectAll('.figure-sentence > p', figure);
   for (const question of sentences.flatMap((sentence) => selectAll('b', sentence))) question.tagName = 'span';
   return [
     element('p', text('Figure: '), ...(select('figcaption', figure)?.children ?? [])),
-    ...(goals.length > 0 ? [element('p', text('To bring about:')), element('ul', ...goals)] : []),
+    ...(goals.length > 0 ? [element('p', text('Challenges:')), element('ul', ...goals)] : []),
     ...keys,
     ...sentences,
-    element('pre', ...selectAll('.wire-exchange', figure).flatMap(({ children }) => [text('> '), ...children])),
+    ...(commands.length > 0 ? [element('pre', ...commands)] : []),
   ];
 }
 
-/** A member or an element with its marks; whatever else a key holds as it is drawn. */
+function keyText(list: Element): Element[] {
+  const { dataKey, dataHash, dataValue, ariaLabel } = list.properties;
+  const key = element('code', text(String(dataKey ?? dataHash)));
+  if (dataValue !== undefined)
+    return [element('p', key, text(' holds the string '), element('code', text(JSON.stringify(dataValue))))];
+  const items = dataHash === undefined ? element('ol', ...selectAll('li', list).map(memberText)) : fieldList(list);
+  if (items.children.length > 0) return [element('p', key, text(' holds')), items];
+  // A list labelled "Jobs in …" shows only part of its key, so the key itself may not be empty.
+  const isPartial = typeof ariaLabel === 'string' && !ariaLabel.startsWith(textOf(key));
+  return [isPartial ? element('p', text(`${ariaLabel}: none`)) : element('p', key, text(' is empty'))];
+}
+
+function fieldList(hash: Element): Element {
+  const values = selectAll('dd', hash).map(textOf);
+  const fields = selectAll('dt', hash).map((field, index) => `${textOf(field)} = ${values[index]}`);
+  return element('ul', ...fields.map((field) => element('li', element('code', text(field)))));
+}
+
+/** Describes a member with its score and flags. Other list items keep their text. */
 function memberText({ properties, children }: Element): Element {
   const { dataMember, dataScore, dataHead, dataDue, dataClaimed } = properties;
   if (dataMember === undefined) return element('li', ...children);
@@ -72,15 +87,23 @@ function memberText({ properties, children }: Element): Element {
   return element('li', element('code', text(String(dataMember))), text(['', ...marks.filter(Boolean)].join(', ')));
 }
 
-/** Expressive Code has an element for each line, and in an empty one a line break of its own. */
-function asHighlighted(code: Element): void {
-  const lines = selectAll('.ec-line', code).map((line) => textOf(line).trimEnd());
-  code.children = [text(lines.join('\n'))];
-  code.properties.className = ['language-lua'];
+/** Expressive Code wraps each line in an element, and puts a newline inside blank lines. */
+function flattenCodeBlock(pre: Element): void {
+  const lines = selectAll('.ec-line', pre).map((line) => textOf(line).trimEnd());
+  const code = element('code', text(lines.join('\n')));
+  code.properties.className = [`language-${String(pre.properties.dataLanguage)}`];
+  pre.children = [code];
+}
+
+/** Markdown has no superscripts or subscripts, so write `2^32` or `2^(n − 1)`. */
+function spellOut(node: Element, operator: '^' | '_'): void {
+  const isSingleTerm = /^(?:\d+|\p{L}+)$/u.test(textOf(node));
+  const operand = isSingleTerm ? node.children : [text('('), ...node.children, text(')')];
+  replaceWith(node, 'span', text(operator), ...operand);
 }
 
 /** Where a link leads from a page; without a host where the page's own is not known. */
-function resolved(href: string, address: string): string {
+function resolveLink(href: string, address: string): string {
   const unknown = 'http://unknown.invalid';
   const url = new URL(href, new URL(address, unknown));
   return url.origin === unknown ? url.href.slice(unknown.length) : url.href;
@@ -91,12 +114,12 @@ function textOf(node: ElementContent): string {
   return node.type === 'element' ? node.children.map(textOf).join('') : '';
 }
 
-function become(part: Element, tagName: string, ...children: ElementContent[]): void {
-  Object.assign(part, element(tagName, ...children));
+function replaceWith(node: Element, tagName: string, ...children: ElementContent[]): void {
+  Object.assign(node, element(tagName, ...children));
 }
 
-function drop(part: Element): void {
-  become(part, 'template');
+function drop(node: Element): void {
+  replaceWith(node, 'template');
 }
 
 function element(tagName: string, ...children: ElementContent[]): Element {
