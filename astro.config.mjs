@@ -4,9 +4,10 @@ import { satteri } from '@astrojs/markdown-satteri';
 import react from '@astrojs/react';
 import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
+import { normalizePath } from 'vite';
 import { offline } from './src/offline/integration.ts';
 import { contentSecurityPolicy } from './src/site/build/content-security-policy.ts';
-import { checkedCourse } from './src/site/build/course-files.ts';
+import { navigation } from './src/site/build/navigation.ts';
 import { hastPlugins } from './src/site/build/hast-plugins.ts';
 import { markdownExport } from './src/site/build/markdown-export.ts';
 import { readDeployment } from './src/site/build/deployment.ts';
@@ -16,7 +17,7 @@ import { virtualModules } from './src/site/build/virtual-modules.ts';
 /** @param {string} name */
 const override = (name) => `./src/site/overrides/${name}.astro`;
 /** @param {string} name */
-const ours = (name) => fileURLToPath(new URL(`./src/site/${name}`, import.meta.url));
+const sitePath = (name) => normalizePath(fileURLToPath(new URL(`./src/site/${name}`, import.meta.url)));
 
 const deployment = readDeployment(process.env);
 
@@ -35,9 +36,9 @@ export default defineConfig({
       preserveSymlinks: true,
       // What of Starlight's own look and sidebar nobody sees here, nobody is sent.
       alias: [
-        { find: '../style/props.css', replacement: ours('styles/starlight.css') },
-        { find: /^\.\.\/style\/print\.css/, replacement: ours('styles/print.css') },
-        { find: '../components-internals/SidebarPersistState', replacement: ours('client/noop.js') },
+        { find: '../style/props.css', replacement: sitePath('styles/starlight.css') },
+        { find: /^\.\.\/style\/print\.css/, replacement: sitePath('styles/print.css') },
+        { find: '../components-internals/SidebarPersistState', replacement: sitePath('client/noop.js') },
       ],
     },
     // A worker that fetches part of its code when it is needed.
@@ -47,7 +48,9 @@ export default defineConfig({
       rolldownOptions: {
         // In these rooms an import does nothing by itself, so that a page is spared what it only could import from them.
         treeshake: {
-          moduleSideEffects: [{ test: /\/src\/(?:redis|lua|emq|replay|playground)\/[^?]*\.ts$/, sideEffects: false }],
+          moduleSideEffects: [
+            { test: /[\\/]src[\\/](?:redis|lua|emq|replay|playground)[\\/][^?]*\.ts$/, sideEffects: false },
+          ],
         },
         // What every figure is made of has many small files, but pages fetch it as one: that compresses better.
         output: {
@@ -56,13 +59,13 @@ export default defineConfig({
           codeSplitting: {
             groups: [
               // Every page fetches some code later, also one without a figure.
-              { name: 'later', test: /vite\/preload-helper/ },
-              { name: 'kit', test: /\/src\/ui\/.*\.css$/ },
-              { name: 'reader', test: /\/src\/reader\// },
+              { name: 'later', test: /vite[\\/]preload-helper/ },
+              { name: 'kit', test: /[\\/]src[\\/]ui[\\/].*\.css$/ },
+              { name: 'reader', test: /[\\/]src[\\/]reader[\\/]/ },
               {
                 name: 'figure',
                 // Only figures whose code comes late need somebody to stand in; only tools keep a text.
-                test: /\/src\/ui\/(?:(?!stand-in|kept-text)[\w-]+\.ts|(?:define-figure|controls|Stage|Chip)\.tsx)$|\/react-dom\//,
+                test: /[\\/]src[\\/]ui[\\/](?:(?!stand-in|kept-text)[\w-]+\.ts|(?:define-figure|controls|Stage|Chip)\.tsx)$|[\\/]react-dom[\\/]/,
               },
             ],
           },
@@ -79,6 +82,7 @@ export default defineConfig({
     processor: satteri({ hastPlugins: hastPlugins(deployment.base) }),
   },
   integrations: [
+    navigation(),
     ...sitemapIntegrations(deployment),
     starlight({
       title: 'Time, Delay & Priority',
@@ -87,8 +91,8 @@ export default defineConfig({
       customCss: ['styles/layers', 'fonts/fonts', 'styles/tokens', 'styles/base', 'styles/prose'].map(
         (name) => `./src/site/${name}.css`,
       ),
-      // The contents are drawn from course-map.ts; this list gives Starlight the order for previous and next.
-      sidebar: checkedCourse().map(({ title, url }) => ({ label: title, link: url })),
+      // The Sidebar and Footer overrides get their links from course-map.ts.
+      sidebar: [],
       markdown: { processedDirs: ['./content'] },
       disable404Route: true,
       components: {

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
-import { COURSE, type CoursePage } from '../course-map.ts';
+import { readCourse, type CoursePage } from './read-course.ts';
 import type { Deployment } from './deployment.ts';
 import { pageMarkdown } from './page-markdown.ts';
 
@@ -18,36 +18,39 @@ export function markdownExport(deployment: Deployment): AstroIntegration {
 }
 
 function writeMarkdown(folder: string, { site = '', base }: Deployment): void {
-  const addressOf = (path: string): string => site + base + path.slice(1);
+  const publicUrl = (path: string): string => site + base + path.slice(1);
   const write = (path: string, content: string): void => writeFileSync(join(folder, path), content);
 
-  const pages = COURSE.map(({ url }) => {
-    const address = addressOf(url);
+  const course = readCourse();
+  const pages = course.map(({ url }) => {
+    const address = publicUrl(url);
     const text = pageMarkdown(readFileSync(join(folder, url, 'index.html'), 'utf8'), address);
     write(`${url}index.md`, text);
     return `<!-- ${address} -->\n\n${text}`;
   });
   const entryOf = ({ url, code, title, claim }: CoursePage): string =>
-    `- [${[code, title].filter(Boolean).join(' ')}](${addressOf(`${url}index.md`)}): ${claim}`;
-  const chapter = COURSE.find(({ kind }) => kind === 'chapter')!;
+    `- [${[code, title].filter(Boolean).join(' ')}](${publicUrl(`${url}index.md`)}): ${claim}`;
+  const chapter = course.find(({ kind }) => kind === 'chapter')!;
   const contents = `# ${chapter.title}
 
 > An interactive course on Redis sorted sets, for engineers who want to know why a queue runs its jobs in the order it does: delays, retries, schedules, priorities and leaderboards, as BullMQ and EchoMQ run them.
 
-Without \`index.md\` an address leads to the same page with figures that work. All pages in one file: [llms-full.txt](${addressOf('/llms-full.txt')}).
+Remove \`index.md\` from a URL to get the page with interactive figures. All pages in one file: [llms-full.txt](${publicUrl('/llms-full.txt')}).
 
 ## Lessons
 
-${COURSE.filter(({ code }) => code)
+${course
+  .filter(({ code }) => code)
   .map(entryOf)
   .join('\n')}
 
-## Beside them
+## Other pages
 
-${COURSE.filter(({ code }) => !code)
+${course
+  .filter(({ code }) => !code)
   .map(entryOf)
   .join('\n')}
 `;
   write('llms.txt', contents);
-  write('llms-full.txt', `${pages.join('\n')}`);
+  write('llms-full.txt', pages.join('\n'));
 }
