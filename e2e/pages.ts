@@ -1,9 +1,8 @@
 import { globSync } from 'node:fs';
-import { MOVED } from '#reader/moved-pages.ts';
-import { coursePage } from '#site/course-map.ts';
+import { moves } from '#reader/move-table.ts';
 
 /** The address of every page that is built, as a path: `/`, `/r4/`, …, `/404.html`; but none that only leads to another or is for frames. */
 export const PAGES = globSync('**/*.html', { cwd: 'dist', exclude: ['embed/**'] })
   .map((file) => `/${file.replace(/(^|\/)index\.html$/, '$1')}`)
-  .filter((path) => !(path in MOVED) || coursePage(path))
+  .filter((path) => moves.resolvePage(path) === path)
   .toSorted();

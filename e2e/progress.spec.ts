@@ -1,6 +1,8 @@
 /** The reader's place: what has been read and predicted, kept in the reader's own browser. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
+import { MAX_FILE_BYTES } from '#reader/progress-format.ts';
+import { RELEASES } from '../tools/released/releases.ts';
 import { expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 import { answerRightly, readToTheEnd } from './reading.ts';
@@ -12,9 +14,7 @@ const map = (page: Page): Locator => page.locator('.map');
 const entry = (within: Locator): Locator => within.getByRole('listitem').filter({ hasText: TITLE }).last();
 const place = (page: Page): Locator => page.locator('reader-place').getByRole('status');
 
-test('a lesson read and predicted is marked in the contents and on the map, and the front page leads back to it', async ({
-  page,
-}) => {
+test('marks lessons in the contents and on the map, and links to the last one', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto('/');
   await expect(page.getByText('Begin with')).toBeVisible();
@@ -38,7 +38,7 @@ test('a lesson read and predicted is marked in the contents and on the map, and 
   await expect(page).toHaveURL(LESSON);
 });
 
-test('progress is taken along as a file, cleared, brought back, and loaded elsewhere', async ({ page }) => {
+test('downloads, clears, restores and imports progress', async ({ page }) => {
   await page.goto(LESSON);
   await readToTheEnd(page);
   await page.goto('/');
@@ -64,13 +64,13 @@ test('progress is taken along as a file, cleared, brought back, and loaded elsew
   await expect(place(page)).toHaveText('Nothing read yet.');
   const load = page.getByLabel('Load a file');
   await load.setInputFiles({ name: 'other.json', mimeType: 'application/json', buffer: Buffer.from('{}') });
-  await expect(place(page)).toContainText('That file does not hold progress of this course');
+  await expect(place(page)).toContainText('That is not a progress file');
   await load.setInputFiles({ name: 'saved.json', mimeType: 'application/json', buffer: saved });
   await expect(place(page)).toContainText('1 of');
   await expect(entry(map(page))).toContainText(' · read');
 });
 
-test('stored progress that cannot be read is not lost, and the course goes on', async ({ page }) => {
+test('keeps unreadable progress until it is discarded', async ({ page }) => {
   await page.addInitScript(() => {
     if (!localStorage.getItem('seeded')) localStorage.setItem('progress', '{"version":1,"pages":');
     localStorage.setItem('seeded', 'yes');
@@ -95,7 +95,7 @@ test('stored progress that cannot be read is not lost, and the course goes on', 
   await expect(notice).toBeHidden();
 });
 
-test('full storage is said, and progress lasts as long as the page', async ({ page }) => {
+test('warns when storage is full and keeps progress for the page', async ({ page }) => {
   await page.goto('/404.html');
   await page.evaluate(() => {
     for (let size = 2 ** 21, kept = 0; size >= 1;) {
@@ -116,4 +116,29 @@ test('full storage is said, and progress lasts as long as the page', async ({ pa
   await expect(entry(page.getByRole('navigation', { name: 'Contents' }))).toContainText('predicted');
   await page.getByRole('button', { name: 'Close' }).click();
   await expect(notice).toBeHidden();
+});
+
+async function importFile(page: Page, json: string): Promise<void> {
+  await page
+    .getByLabel('Load a file')
+    .setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer: Buffer.from(json) });
+}
+
+test('opens stored progress from the first release and shows retired questions apart', async ({ page }) => {
+  const stored = RELEASES.find(({ name }) => name === '58b64ad')!.localStorage;
+  await page.addInitScript((items) => Object.assign(localStorage, items), stored);
+  await page.goto('/');
+  await expect(page.locator('html')).toHaveAttribute('data-theme', stored['starlight-theme']);
+  await expect(place(page)).toHaveText(/^13 of \d+ lessons read, 25 of \d+ .* 7 retired questions\.$/);
+  await expect(map(page)).toContainText('1 retired');
+  await importFile(page, RELEASES.find(({ name }) => name === 'b10281a')!.progressFile);
+  await expect(place(page)).toHaveText(/^24 of \d+ lessons read, 50 of \d+ .* 7 retired questions\.$/);
+});
+
+test('explains why a newer or oversized file is refused', async ({ page }) => {
+  await page.goto('/');
+  await importFile(page, '{"version":3}');
+  await expect(place(page)).toContainText('newer version');
+  await importFile(page, ' '.repeat(MAX_FILE_BYTES + 1));
+  await expect(place(page)).toContainText('1 MB limit');
 });

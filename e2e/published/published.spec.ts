@@ -1,6 +1,6 @@
 /** The course works under a path as it does at the root of a host, and says where it is published. */
 import { existsSync, readFileSync } from 'node:fs';
-import { MOVED } from '#reader/moved-pages.ts';
+import { redirectFor } from '#reader/redirect.ts';
 import { COURSE } from '#site/course-map.ts';
 import { contentOf, openFigure, stepOf } from '../figures.ts';
 import { expect, wake } from '../fixtures.ts';
@@ -88,7 +88,7 @@ test('old links to a figure lead on to where it is now', async ({ page }) => {
   };
   for (const [from, link] of Object.entries(links)) {
     await page.goto(`.${from}${link}`);
-    await page.waitForURL(`**/x${MOVED[from]}${link}`);
+    await page.waitForURL(`**/x${redirectFor(from + link)}`);
     const figure = page.locator(`figure${new URL(page.url()).hash}`);
     await wake(figure);
     await expect(stepOf(figure)).toHaveText(/^Step [12] of [12]$/);

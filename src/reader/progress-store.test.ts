@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { afterReading, NOTHING } from './progress.ts';
+import { markRead, EMPTY_PROGRESS } from './progress.ts';
 
 /** Storage that takes only so many characters in all, as a browser's does. */
 class SmallStorage {
@@ -23,7 +23,7 @@ class SmallStorage {
 }
 
 const PATH = '/r4/';
-const read = afterReading(NOTHING, PATH);
+const read = markRead(EMPTY_PROGRESS, PATH);
 
 function forbid(): never {
   throw new DOMException('forbidden', 'SecurityError');
@@ -42,42 +42,42 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const readPage = (path = PATH): void => store.update((progress) => afterReading(progress, path));
+const readPage = (path = PATH): void => store.updateProgress((progress) => markRead(progress, path));
 
-test('progress is stored, and told to those who watch', () => {
+test('saves progress and notifies listeners', () => {
   const listener = vi.fn<() => void>();
-  store.watch(listener);
+  store.watchProgress(listener);
   readPage();
   expect(listener).toHaveBeenCalledTimes(2);
   expect(JSON.parse(storage.getItem('progress')!)).toEqual(read);
-  expect(store.progress()).toEqual(read);
-  expect([store.isUnsaved(), store.unreadable()]).toEqual([false, null]);
+  expect(store.getProgress()).toEqual(read);
+  expect([store.isUnsaved(), store.getUnreadable()]).toEqual([false, null]);
 });
 
-test('what another tab has stored meanwhile is kept', () => {
+test('keeps changes from another tab', () => {
   readPage();
-  storage.setItem('progress', JSON.stringify(afterReading(read, '/r4-01/')));
+  storage.setItem('progress', JSON.stringify(markRead(read, '/r4-01/')));
   readPage('/r4-03/');
-  expect(Object.keys(store.progress().pages)).toEqual([PATH, '/r4-01/', '/r4-03/']);
+  expect(Object.keys(store.getProgress().pages)).toEqual([PATH, '/r4-01/', '/r4-03/']);
 });
 
-test('a page that Back leads to hears of what was done meanwhile', () => {
+test('refreshes a page restored from the back/forward cache', () => {
   const seen: unknown[] = [];
-  const end = store.watch(() => seen.push(store.progress()));
+  const end = store.watchProgress(() => seen.push(store.getProgress()));
   storage.setItem('progress', JSON.stringify(read));
   window.dispatchEvent(new Event('pageshow'));
   end();
   window.dispatchEvent(new Event('pageshow'));
-  expect(seen).toEqual([NOTHING, read]);
+  expect(seen).toEqual([EMPTY_PROGRESS, read]);
 });
 
-test('what an older version of the page has set aside is taken back, and one text never gives way to another', () => {
+test('restores a readable backup and never overwrites an unreadable one', () => {
   storage.setItem('progress-unreadable', JSON.stringify(read));
   readPage('/r4-03/');
-  expect(Object.keys(store.progress().pages).toSorted()).toEqual(['/r4-03/', PATH]);
-  expect([storage.getItem('progress-unreadable'), store.unreadable()]).toEqual([null, null]);
-  store.update(() => NOTHING);
-  expect(store.progress()).toEqual(NOTHING);
+  expect(Object.keys(store.getProgress().pages).toSorted()).toEqual(['/r4-03/', PATH]);
+  expect([storage.getItem('progress-unreadable'), store.getUnreadable()]).toEqual([null, null]);
+  store.updateProgress(() => EMPTY_PROGRESS);
+  expect(store.getProgress()).toEqual(EMPTY_PROGRESS);
 
   storage.setItem('progress-unreadable', 'first');
   storage.setItem('progress', 'second');
@@ -89,44 +89,44 @@ test('what an older version of the page has set aside is taken back, and one tex
   expect([store.isUnsaved(), storage.getItem('progress')]).toEqual([false, JSON.stringify(read)]);
 });
 
-test('full storage: progress lasts for the page, is said to be unsaved, and is stored once there is room', () => {
+test('keeps progress in memory while storage is full, then saves it', () => {
   storage.room = 10;
   readPage();
-  expect(store.progress()).toEqual(read);
+  expect(store.getProgress()).toEqual(read);
   expect(store.isUnsaved()).toBe(true);
   storage.room = 5_000;
   readPage('/r4-03/');
   expect(store.isUnsaved()).toBe(false);
-  expect(JSON.parse(storage.getItem('progress')!)).toEqual(afterReading(read, '/r4-03/'));
+  expect(JSON.parse(storage.getItem('progress')!)).toEqual(markRead(read, '/r4-03/'));
 });
 
-test('forbidden storage: the same', () => {
+test('keeps progress in memory when storage is blocked', () => {
   vi.stubGlobal('localStorage', { getItem: forbid, setItem: forbid, removeItem: forbid });
-  expect(store.progress()).toEqual(NOTHING);
+  expect(store.getProgress()).toEqual(EMPTY_PROGRESS);
   readPage();
-  expect(store.progress()).toEqual(read);
+  expect(store.getProgress()).toEqual(read);
   expect(store.isUnsaved()).toBe(true);
 });
 
-test('a text that cannot be read is set aside, and thrown away only when asked', () => {
+test('backs up an unreadable value until it is discarded', () => {
   storage.setItem('progress', '{"version":1,');
-  expect(store.progress()).toEqual(NOTHING);
-  expect(store.unreadable()).toBe('{"version":1,');
+  expect(store.getProgress()).toEqual(EMPTY_PROGRESS);
+  expect(store.getUnreadable()).toBe('{"version":1,');
   readPage();
-  expect(store.progress()).toEqual(read);
-  expect(store.unreadable()).toBe('{"version":1,');
+  expect(store.getProgress()).toEqual(read);
+  expect(store.getUnreadable()).toBe('{"version":1,');
   store.discardUnreadable();
-  expect(store.unreadable()).toBeNull();
-  expect(store.progress()).toEqual(read);
+  expect(store.getUnreadable()).toBeNull();
+  expect(store.getProgress()).toEqual(read);
 });
 
-test('a text that cannot be read, and no room to set it aside: it is not written over', () => {
+test('does not overwrite an unreadable value that cannot be backed up', () => {
   storage.setItem('progress', 'x'.repeat(3_000));
   readPage();
   expect(storage.getItem('progress')).toBe('x'.repeat(3_000));
-  expect([store.isUnsaved(), store.unreadable()?.length]).toEqual([true, 3_000]);
+  expect([store.isUnsaved(), store.getUnreadable()?.length]).toEqual([true, 3_000]);
   store.discardUnreadable();
   readPage();
-  expect([store.isUnsaved(), store.unreadable()]).toEqual([false, null]);
+  expect([store.isUnsaved(), store.getUnreadable()]).toEqual([false, null]);
   expect(JSON.parse(storage.getItem('progress')!)).toEqual(read);
 });

@@ -1,87 +1,92 @@
-/** Keeps the reader's progress in the reader's own browser, and loses none of it without saying so. */
+/** Persists progress in localStorage, and reports when it cannot be saved or read. */
 import { withBase } from '#base-path.ts';
-import { hasProgress, NOTHING, parseProgress, together, type Progress } from './progress.ts';
+import { hasProgress, EMPTY_PROGRESS, mergeProgress, type Progress } from './progress.ts';
+import { parseProgress } from './progress-format.ts';
 
-/** Other sites may share the host, and with it the storage: under a base path this is `x/progress`. */
+/** Includes the base path (`x/progress`), because other sites on the host share the storage. */
 const KEY = withBase('/progress').slice(1);
-/** Where a text goes that stood in the place of progress and cannot be read. */
-const SET_ASIDE = `${KEY}-unreadable`;
+/** Holds a stored value that could not be parsed, so that it is never overwritten. */
+const BACKUP_KEY = `${KEY}-unreadable`;
 
-/** A page that Back leads to stands as it was left, and has heard of nothing since. */
-const ELSEWHERE = ['storage', 'pageshow'];
+/** `pageshow` covers pages restored from the back/forward cache, which miss storage events. */
+const EXTERNAL_EVENTS = ['storage', 'pageshow'];
 
+/** Dozens of elements read progress on each change, so each stored value is parsed once. */
+const parsed = new Map<string, { text: string; progress: Progress | undefined }>();
 const listeners = new Set<() => void>();
-/** What storage would not take; it lasts as long as the page. */
+/** Progress that could not be saved. It lasts until the page is closed. */
 let unsaved: Progress | undefined;
 
-/** What the reader has done, as far as is known. */
-export function progress(): Progress {
-  // An older version of this page may have set aside what it could not read, and this one can.
-  return [KEY, SET_ASIDE].reduce(
-    (known, key) => together(known, parseProgress(read(key) ?? '') ?? NOTHING),
-    unsaved ?? NOTHING,
+/** The current progress, including unsaved changes. */
+export function getProgress(): Progress {
+  // An older release may have backed up a format that this one can read.
+  return (
+    [unsaved, load(KEY), load(BACKUP_KEY)].reduce((a, b) => (a && b ? mergeProgress(a, b) : (a ?? b))) ?? EMPTY_PROGRESS
   );
 }
 
-/** Changes what is known, and stores it if storage takes it. */
-export function update(change: (progress: Progress) => Progress): void {
-  const next = change(progress());
-  unsaved = makeRoom() && write(KEY, JSON.stringify(next)) ? undefined : next;
-  if (!unsaved && unreadableAt(SET_ASIDE) === null) write(SET_ASIDE, null);
-  tell();
+/** Applies a change and saves it. Does not throw if saving fails; see {@link isUnsaved}. */
+export function updateProgress(change: (progress: Progress) => Progress): void {
+  const next = change(getProgress());
+  unsaved = backUpUnreadable() && write(KEY, JSON.stringify(next)) ? undefined : next;
+  if (!unsaved && unreadableAt(BACKUP_KEY) === null) write(BACKUP_KEY, null);
+  notify();
 }
 
-/** Whether the reader has done something that will be gone with the page. */
+/** Whether closing the page would lose progress. */
 export const isUnsaved = (): boolean => unsaved !== undefined && hasProgress(unsaved);
 
-/** A text that stood in the place of progress and cannot be read; null when there is none. */
-export const unreadable = (): string | null => unreadableAt(SET_ASIDE) ?? unreadableAt(KEY);
+/** The stored value that could not be parsed, or null. */
+export const getUnreadable = (): string | null => unreadableAt(BACKUP_KEY) ?? unreadableAt(KEY);
 
-/** Throws such a text away. */
+/** Deletes the value that {@link getUnreadable} returns. */
 export function discardUnreadable(): void {
-  write(unreadableAt(SET_ASIDE) === null ? KEY : SET_ASIDE, null);
-  // There may be room now.
-  update((known) => known);
+  write(unreadableAt(BACKUP_KEY) === null ? KEY : BACKUP_KEY, null);
+  // Retry any unsaved progress.
+  updateProgress((known) => known);
 }
 
-/**
- * Calls a listener now, and whenever something changes, here, in another tab, or while the reader was on another page.
- * @returns the function that ends it
- */
-export function watch(listener: () => void): () => void {
+/** Calls the listener now and after each change, including changes in other tabs. Returns an unsubscribe function. */
+export function watchProgress(listener: () => void): () => void {
   listeners.add(listener);
-  for (const event of ELSEWHERE) window.addEventListener(event, listener);
+  for (const event of EXTERNAL_EVENTS) window.addEventListener(event, listener);
   listener();
   return () => {
     listeners.delete(listener);
-    for (const event of ELSEWHERE) window.removeEventListener(event, listener);
+    for (const event of EXTERNAL_EVENTS) window.removeEventListener(event, listener);
   };
 }
 
-function tell(): void {
+function notify(): void {
   for (const listener of listeners) listener();
 }
 
-function unreadableAt(key: string): string | null {
-  const stored = read(key);
-  return stored !== null && parseProgress(stored) === undefined ? stored : null;
+function load(key: string): Progress | undefined {
+  const text = read(key);
+  if (text === null) return undefined;
+  if (parsed.get(key)?.text !== text) parsed.set(key, { text, progress: parseProgress(text).progress });
+  return parsed.get(key)?.progress;
 }
 
-/** Moves a text that cannot be read out of the way, unless another lies there. @returns whether the place is free */
-function makeRoom(): boolean {
+function unreadableAt(key: string): string | null {
+  return load(key) ? null : read(key);
+}
+
+/** Moves an unreadable value to the backup key, if that is free. Returns whether the main key is safe to write. */
+function backUpUnreadable(): boolean {
   const text = unreadableAt(KEY);
-  return text === null || (unreadableAt(SET_ASIDE) === null && write(SET_ASIDE, text) && write(KEY, null));
+  return text === null || (unreadableAt(BACKUP_KEY) === null && write(BACKUP_KEY, text) && write(KEY, null));
 }
 
 function read(key: string): string | null {
   try {
     return localStorage.getItem(key);
   } catch {
-    return null; // storage is forbidden here
+    return null; // storage is blocked
   }
 }
 
-/** @returns whether storage took it: not when it is full, or forbidden */
+/** Returns false if storage is full or blocked. */
 function write(key: string, text: string | null): boolean {
   try {
     if (text === null) localStorage.removeItem(key);

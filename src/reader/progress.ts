@@ -1,125 +1,84 @@
-/** What a reader has done on the pages of the course: the rules. Where it is kept: progress-store.ts. */
-import { MOVED, MOVED_TICKS, type MovedTick } from './moved-pages.ts';
+/** The reader's progress as an immutable value. */
+
+export const PROGRESS_VERSION = 2;
 
 export interface PageProgress {
-  /** Whether the reader has come to the end of the page. */
+  /** Whether the reader reached the end of the page. */
   readonly read: boolean;
-  /** The questions whose answer the reader has predicted, by name. */
+  /** Names of the questions answered correctly. */
   readonly right: readonly string[];
-  /** The goals that the reader has reached, as `FIGURE/GOAL`. */
+  /** Challenges reached, as `SCENARIO/GOAL`. */
   readonly goals: readonly string[];
 }
 
 export interface Progress {
-  /** 1 was before {@link MOVED} lessons moved. */
-  readonly version: 2;
-  /** The lesson opened last, by its path. */
+  readonly version: typeof PROGRESS_VERSION;
+  /** Path of the lesson opened last. */
   readonly last: string | null;
-  /** By the lesson's path. */
+  /** Keyed by path, without the site's base path. */
   readonly pages: Readonly<Record<string, PageProgress>>;
 }
 
-export const NOTHING: Progress = { version: 2, last: null, pages: {} };
-const UNTOUCHED: PageProgress = { read: false, right: [], goals: [] };
+export type PageEntry = readonly [path: string, page: Partial<PageProgress>];
 
-/** What has been done on one page. */
-export function pageProgress({ pages }: Progress, path: string): PageProgress {
-  return pages[path] ?? UNTOUCHED;
-}
+export const EMPTY_PROGRESS: Progress = { version: PROGRESS_VERSION, last: null, pages: {} };
+const EMPTY_PAGE: PageProgress = { read: false, right: [], goals: [] };
 
-/** Whether there is anything that one would be sorry to lose. */
+export const pageProgress = ({ pages }: Progress, path: string): PageProgress => pages[path] ?? EMPTY_PAGE;
+
+/** Merely opening a lesson does not count. */
 export const hasProgress = ({ pages }: Progress): boolean => Object.keys(pages).length > 0;
 
-export const afterOpening = (progress: Progress, path: string): Progress => ({ ...progress, last: path });
+export const markOpened = (progress: Progress, path: string): Progress => ({ ...progress, last: path });
 
-export const afterReading = (progress: Progress, path: string): Progress =>
-  withPage(progress, path, { ...UNTOUCHED, read: true });
+export const markRead = (progress: Progress, path: string): Progress => addEntries(progress, [[path, { read: true }]]);
 
-export const afterPredicting = (progress: Progress, path: string, question: string): Progress =>
-  withPage(progress, path, { ...UNTOUCHED, right: [question] });
+export const markAnswered = (progress: Progress, path: string, question: string): Progress =>
+  addEntries(progress, [[path, { right: [question] }]]);
 
-export const afterReaching = (progress: Progress, path: string, goal: string): Progress =>
-  withPage(progress, path, { ...UNTOUCHED, goals: [goal] });
+export const markReached = (progress: Progress, path: string, goal: string): Progress =>
+  addEntries(progress, [[path, { goals: [goal] }]]);
 
-/** All that either of two readers has done; the first one's place. */
-export function together(one: Progress, other: Progress): Progress {
-  const both = Object.entries(other.pages).reduce((sum, [path, done]) => withPage(sum, path, done), one);
-  return { ...both, last: one.last ?? other.last };
+/** The union of both. The last lesson comes from `first` if it has one. */
+export function mergeProgress(first: Progress, second: Progress): Progress {
+  return { ...addEntries(first, Object.entries(second.pages)), last: first.last ?? second.last };
 }
 
-function withPage(progress: Progress, path: string, { read, right, goals }: PageProgress): Progress {
-  const before = pageProgress(progress, path);
-  const after = {
-    read: before.read || read,
-    right: [...new Set([...before.right, ...right])],
-    goals: [...new Set([...before.goals, ...goals])],
-  };
-  return { ...progress, pages: { ...progress.pages, [path]: after } };
-}
-
-/** Reads progress from its JSON. Returns undefined when it is anything else. */
-export function parseProgress(json: string): Progress | undefined {
-  try {
-    const value: unknown = JSON.parse(json);
-    return isProgress(value) ? upToDate(value) : undefined;
-  } catch {
-    return undefined;
+/** Adds entries in linear time. A path may appear more than once. */
+export function addEntries(progress: Progress, entries: readonly PageEntry[]): Progress {
+  const byPath = new Map<string, Partial<PageProgress>[]>();
+  for (const [path, page] of [...Object.entries(progress.pages), ...entries]) {
+    if (!byPath.has(path)) byPath.set(path, []);
+    byPath.get(path)!.push(page);
   }
+  return { ...progress, pages: Object.fromEntries([...byPath].map(([path, parts]) => [path, mergePages(parts)])) };
 }
 
-interface StoredProgress extends Omit<Progress, 'version' | 'pages'> {
-  readonly version: 1 | 2;
-  readonly pages: Readonly<Record<string, StoredPage>>;
-}
-
-function upToDate({ version, last, pages }: StoredProgress): Progress {
-  const isNow = (path: string): string => (version === 1 && MOVED[path]) || path;
-  const progress: Progress = {
-    version: 2,
-    last: last && isNow(last),
-    pages: Object.fromEntries(Object.entries(pages).map(([path, page]) => [isNow(path), withGoals(page)])),
+function mergePages(parts: readonly Partial<PageProgress>[]): PageProgress {
+  return {
+    read: parts.some(({ read }) => read),
+    right: [...new Set(parts.flatMap(({ right = [] }) => right))],
+    goals: [...new Set(parts.flatMap(({ goals = [] }) => goals))],
   };
-  return MOVED_TICKS.reduce(moveTick, progress);
 }
 
-function moveTick(progress: Progress, { from, to, tick, now }: MovedTick): Progress {
-  const { read, right, goals } = pageProgress(progress, from);
-  if (!right.includes(tick) && !goals.includes(tick)) return progress;
-  const left = { read, right: without(right, tick), goals: without(goals, tick) };
-  const after = right.includes(tick) ? afterPredicting : afterReaching;
-  return after({ ...progress, pages: { ...progress.pages, [from]: left } }, to, now);
+export interface ProgressSummary {
+  readonly read: number;
+  readonly right: number;
+  /** Correct answers to questions that are no longer asked; not included in `right`. */
+  readonly retired: number;
 }
 
-const without = (ticks: readonly string[], tick: string): string[] => ticks.filter((each) => each !== tick);
-
-function isProgress(value: unknown): value is StoredProgress {
-  return (
-    isRecord(value) &&
-    (value['version'] === 1 || value['version'] === 2) &&
-    (value['last'] === null || isPath(value['last'])) &&
-    isRecord(value['pages']) &&
-    Object.entries(value['pages']).every(([path, done]) => isPath(path) && isPageProgress(done))
-  );
+/** @param lessons the current questions of each lesson, keyed by path */
+export function summariseProgress(
+  { pages }: Progress,
+  lessons: Readonly<Record<string, readonly string[]>>,
+): ProgressSummary {
+  const summary = { read: 0, right: 0, retired: 0 };
+  for (const [path, { read, right }] of Object.entries(pages)) {
+    const questions = lessons[path];
+    if (read && questions) summary.read += 1;
+    for (const name of right) summary[questions?.includes(name) ? 'right' : 'retired'] += 1;
+  }
+  return summary;
 }
-
-/** What was kept before figures had goals says nothing of them. */
-type StoredPage = Omit<PageProgress, 'goals'> & Partial<PageProgress>;
-
-const withGoals = (page: StoredPage): PageProgress => ({ ...page, goals: page.goals ?? [] });
-
-function isPageProgress(value: unknown): value is StoredPage {
-  return (
-    isRecord(value) &&
-    typeof value['read'] === 'boolean' &&
-    isTexts(value['right']) &&
-    (value['goals'] === undefined || isTexts(value['goals']))
-  );
-}
-
-const isTexts = (value: unknown): value is string[] =>
-  Array.isArray(value) && value.every((text) => typeof text === 'string');
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-const isPath = (value: unknown): value is string => typeof value === 'string' && value.startsWith('/');

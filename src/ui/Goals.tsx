@@ -1,6 +1,6 @@
 import { withoutBase } from '#base-path.ts';
-import { afterReaching, pageProgress } from '#reader/progress.ts';
-import { progress, update, watch } from '#reader/progress-store.ts';
+import { markReached, pageProgress } from '#reader/progress.ts';
+import { getProgress, updateProgress, watchProgress } from '#reader/progress-store.ts';
 import type { Frame, Goal, Scenario } from '#replay/index.ts';
 import { useEffect, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { Button } from './controls.tsx';
@@ -105,7 +105,7 @@ export function useGoals<State>(
   frame: Frame<State>,
   done: number,
 ): UseGoals {
-  const kept = useSyncExternalStore(watch, keptGoals, () => '');
+  const kept = useSyncExternalStore(watchProgress, keptGoals, () => '');
   const reached = new Set(goals.map(({ name }) => name).filter((name) => kept.split(' ').includes(`${id}/${name}`)));
   // Only what the reader does is looked at: neither where a page is opened, nor what a clock runs through.
   const [{ turn, fresh }, setNews] = useState<{ turn: number; fresh: readonly Goal<State>[] }>({ turn: 0, fresh: [] });
@@ -116,12 +116,12 @@ export function useGoals<State>(
   }
   useEffect(() => {
     for (const { name } of fresh)
-      update((now) => afterReaching(now, withoutBase(window.location.pathname), `${id}/${name}`));
+      updateProgress((now) => markReached(now, withoutBase(window.location.pathname), `${id}/${name}`));
   }, [id, fresh]);
   return { reached, news: fresh.map(({ text }) => `Goal reached: ${text}`).join(' ') };
 }
 
 /** The goals that the reader has reached on this page, in one text. */
 function keptGoals(): string {
-  return pageProgress(progress(), withoutBase(window.location.pathname)).goals.join(' ');
+  return pageProgress(getProgress(), withoutBase(window.location.pathname)).goals.join(' ');
 }

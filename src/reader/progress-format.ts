@@ -1,0 +1,94 @@
+/** Validates and migrates progress from storage or from a file. */
+import { moves, type MoveTable } from './move-table.ts';
+import { addEntries, EMPTY_PROGRESS, PROGRESS_VERSION, type PageEntry, type Progress } from './progress.ts';
+
+/** Far more than a finished course needs, and well within the localStorage quota. */
+export const MAX_FILE_BYTES = 1_000_000;
+export const MAX_FILE_SIZE = `${MAX_FILE_BYTES / 1_000_000} MB`;
+
+export type ProgressError = 'invalid' | 'newer' | 'too-large' | 'unreadable';
+
+export type ParsedProgress =
+  | { readonly progress: Progress; readonly error?: never }
+  | { readonly progress?: never; readonly error: ProgressError };
+
+interface StoredPage {
+  readonly read: boolean;
+  readonly right: readonly string[];
+  /** Missing in version 1. */
+  readonly goals?: readonly string[];
+}
+
+interface StoredProgress {
+  readonly version: number;
+  readonly last: string | null;
+  readonly pages: Readonly<Record<string, StoredPage>>;
+}
+
+/** Never rejects. A file over {@link MAX_FILE_BYTES} is refused without being read. */
+export async function readProgressFile(file: Blob): Promise<ParsedProgress> {
+  if (file.size > MAX_FILE_BYTES) return { error: 'too-large' };
+  const json = await file.text().catch(() => undefined);
+  return json === undefined ? { error: 'unreadable' } : parseProgress(json);
+}
+
+/** Parses any released version in linear time. Unknown and retired entries are kept. */
+export function parseProgress(json: string, table: MoveTable = moves): ParsedProgress {
+  let value: unknown;
+  try {
+    value = JSON.parse(json);
+  } catch {
+    return { error: 'invalid' };
+  }
+  if (isRecord(value) && isVersion(value['version']) && value['version'] > PROGRESS_VERSION) return { error: 'newer' };
+  return isStoredProgress(value) ? { progress: migrate(value, table) } : { error: 'invalid' };
+}
+
+function migrate({ version, last, pages }: StoredProgress, table: MoveTable): Progress {
+  const entries: PageEntry[] = [];
+  for (const [path, { read, right, goals = [] }] of Object.entries(pages)) {
+    entries.push([table.resolvePage(path, version), { read }]);
+    for (const name of right) {
+      const question = table.resolve('question', { path, name }, version);
+      entries.push([question.path, { right: [question.name] }]);
+    }
+    for (const name of goals) {
+      const challenge = table.resolve('challenge', { path, name }, version);
+      entries.push([challenge.path, { goals: [challenge.name] }]);
+    }
+  }
+  return addEntries({ ...EMPTY_PROGRESS, last: last && table.resolvePage(last, version) }, entries);
+}
+
+function isStoredProgress(value: unknown): value is StoredProgress {
+  return (
+    isRecord(value) &&
+    isVersion(value['version']) &&
+    (value['last'] === null || isPath(value['last'])) &&
+    isRecord(value['pages']) &&
+    Object.entries(value['pages']).every(([path, page]) => isPath(path) && isStoredPage(page))
+  );
+}
+
+function isStoredPage(value: unknown): value is StoredPage {
+  return (
+    isRecord(value) &&
+    typeof value['read'] === 'boolean' &&
+    isStringArray(value['right']) &&
+    (value['goals'] === undefined || isStringArray(value['goals']))
+  );
+}
+
+const isVersion = (value: unknown): value is number => Number.isInteger(value) && Number(value) >= 1;
+
+const isStringArray = (value: unknown): value is string[] =>
+  Array.isArray(value) && value.every((item) => typeof item === 'string');
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** A path is looked up once per answer, so an unbounded one would make parsing quadratic. */
+const MAX_PATH_LENGTH = 500;
+
+const isPath = (value: unknown): value is string =>
+  typeof value === 'string' && value.startsWith('/') && value.length <= MAX_PATH_LENGTH;
