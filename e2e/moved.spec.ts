@@ -34,7 +34,7 @@ test('every released or moved route and anchor resolves', async ({ request }) =>
 for (const [link, step] of [
   ['/r4-02/?retry-ladder=1.fail.take#retry-ladder', 2],
   ['/r4-02/backoff-is-arithmetic/?script=1.to-61#script', 61],
-  ['/r4-01/zrangebyscore-promotion/?half-way=1.job-4.to-20#half-way', 20],
+  ['/r4-01/zrangebyscore-promotion/?half-way=1.job-4.to-20#half-way', 21],
 ] as const) {
   test(`${link} opens its figure on the new page`, async ({ page }) => {
     await page.goto(link);

@@ -1,0 +1,45 @@
+/** Finds the scenario behind each figure on a page without loading its drawing. */
+import { readFileSync } from 'node:fs';
+import { loadScripts } from '#emq/scripts.ts';
+import { scriptScenario } from '#figures/script/scenario.ts';
+import { loadLineRuns } from '#figures/script/script-files.ts';
+import { sourceLines } from '#figures/script/source-lines.ts';
+import { loadWalkthrough, type WalkthroughName } from '#figures/script/walkthroughs/index.ts';
+import { figureUses } from '#figures/testing/registration.ts';
+import { toText } from '#redis/index.ts';
+import type { AnyScenario } from '#replay/index.ts';
+
+export interface PlacedFigure {
+  /** The folder in src/figures. */
+  readonly figure: string;
+  /** Its anchor and query parameter. */
+  readonly id: string;
+  readonly walkthrough?: string | undefined;
+  readonly opening?: string;
+}
+
+const USES = figureUses();
+
+export function figuresOn(path: string): PlacedFigure[] {
+  if (path.startsWith('/embed/')) {
+    const [, figure = '', walkthrough] = path.split('/').filter(Boolean);
+    return [{ figure, id: figure, walkthrough }];
+  }
+  if (path === '/field-notes/') {
+    const notes = readFileSync('content/field-notes.mdx', 'utf8').matchAll(/<FieldNote\s+id="([^"]+)"/g);
+    return [...notes].map(([, id]) => ({ figure: 'script', id: `replay-${id}`, walkthrough: id }));
+  }
+  const files = new Set([`content${path}index.mdx`, `content${path.slice(0, -1)}.mdx`]);
+  return USES.filter(({ file }) => files.has(file)).map(({ figure, props }) => ({ figure, id: figure, ...props }));
+}
+
+export async function loadScenario({ figure, walkthrough: name = 'moveToActive' }: PlacedFigure): Promise<AnyScenario> {
+  if (figure !== 'script') {
+    const exported: Record<string, AnyScenario> = await import(`../../src/figures/${figure}/scenario.ts`);
+    return Object.values(exported).find(({ id }) => id === figure)!;
+  }
+  const walkthrough = await loadWalkthrough(name as WalkthroughName);
+  const scripts = await loadScripts(...walkthrough.scripts);
+  const source = toText(scripts[walkthrough.scripts[0]!]!.content);
+  return scriptScenario(walkthrough, scripts, sourceLines(source, await loadLineRuns(walkthrough.file)));
+}

@@ -1,0 +1,87 @@
+/** Opens a link as the site would, but without a browser. */
+import type { ScriptState } from '#figures/script/scenario.ts';
+import { findingsIn } from '#inspect/findings.ts';
+import { readPaste } from '#inspect/paste/index.ts';
+import { fromFragment } from '#inspect/share/link.ts';
+import { Scripting } from '#lua/index.ts';
+import { CliSession } from '#playground/session.ts';
+import { Simulation } from '#playground/simulation.ts';
+import { redirectFor } from '#reader/redirect.ts';
+import { contentOf, type Content } from '#redis/index.ts';
+import { Frames } from '#replay/frames.ts';
+import { decodeLog, Replay } from '#replay/index.ts';
+import { figuresOn, loadScenario } from './figures.ts';
+
+export interface Opened {
+  /** The message shown to the reader; empty if the link opened whole. */
+  readonly problem: string;
+  readonly steps: number;
+  readonly line?: string | undefined;
+  readonly keys: ReadonlyMap<string, Content>;
+}
+
+/** @throws if the link leads to no figure or tool */
+export async function openLink(link: string): Promise<Opened> {
+  const { pathname, searchParams, hash } = new URL(redirectFor(link) ?? link, 'http://localhost');
+  if (pathname === '/playground/') return openPlayground(hash.slice(1));
+  if (pathname !== '/inspect/') return openFigure(pathname, searchParams);
+  const linked = await fromFragment(hash.slice(1));
+  if (!linked) throw new Error(`The inspector refuses ${link}`);
+  return openPaste(linked.text, linked.at ?? 0);
+}
+
+/** Opens what a page saved in sessionStorage. */
+export async function openSession(path: string, key: string, text: string): Promise<Opened> {
+  if (key === 'playground') return openPlayground(text);
+  if (key === 'inspected') return openPaste(text.slice(text.indexOf(' ') + 1), Number.parseInt(text));
+  return openLink(`${path}?${key}=${text}`);
+}
+
+async function openFigure(path: string, query: URLSearchParams): Promise<Opened> {
+  const placed = figuresOn(path).find(({ id }) => query.has(id));
+  if (!placed) throw new Error(`${path} has no figure for ?${query}: add it to src/reader/moves.ts`);
+  const scenario = await loadScenario(placed);
+  const replay = new Replay(scenario, placed.opening);
+  await replay.open(query.get(placed.id)!);
+  const { problem, position, frame } = replay.view();
+  const script = placed.figure === 'script' ? (frame.state as ScriptState) : undefined;
+
+  // A frame holds only the keys that its drawing watches, so read the simulator itself.
+  const frames = new Frames(scenario);
+  await frames.replay([...(decodeLog(scenario, placed.opening ?? '').log ?? []), ...replay.log()]);
+  const { db } = frames.redis;
+  return {
+    problem,
+    steps: position,
+    line: script?.run.trace.steps[script.position]?.line.toString(),
+    keys: new Map([...db.keys()].map((key) => [key, contentOf(db.get(key)!)])),
+  };
+}
+
+async function openPlayground(text: string): Promise<Opened> {
+  const simulation = new Simulation();
+  simulation.useScripting(Scripting);
+  const session = new CliSession((log) => simulation.replay(log), { log: [], shown: simulation.replay([]).shown });
+  await session.open(text);
+  const { problem, lines, keys } = session.view();
+  return {
+    problem,
+    steps: lines.filter(({ kind }) => kind !== 'at').length,
+    keys: new Map(keys.pictures.map(({ key, content }) => [key, content])),
+  };
+}
+
+function openPaste(text: string, now: number): Opened {
+  const paste = readPaste(text);
+  const keys = findingsIn(paste, undefined, now).keys.map(({ key: { name, elements } }): [string, Content] => [
+    name,
+    elements.every(({ score }) => score !== undefined)
+      ? { type: 'zset', members: elements.map(({ member, score }) => ({ member, score: score! })) }
+      : { type: 'list', elements: elements.map(({ member }) => member) },
+  ]);
+  return {
+    problem: paste.problems.map((problem) => JSON.stringify(problem)).join('\n'),
+    steps: 0,
+    keys: new Map(keys),
+  };
+}

@@ -1,0 +1,62 @@
+import { describe, expect, test } from 'vitest';
+import { moves, parseItem, type Item } from '#reader/move-table.ts';
+import { MOVES } from '#reader/moves.ts';
+import { parseProgress } from '#reader/progress-format.ts';
+import { pageProgress, type Progress } from '#reader/progress.ts';
+import { questionsOn } from '#site/build/course-files.ts';
+import { coursePage } from '#site/course-map.ts';
+import { figuresOn, loadScenario } from './figures.ts';
+import { RELEASES } from './releases.ts';
+
+const FIELDS = [
+  ['question', 'right'],
+  ['challenge', 'goals'],
+] as const;
+
+async function exists(kind: 'question' | 'challenge', { path, name }: Item): Promise<boolean> {
+  const page = coursePage(path);
+  if (!page) return false;
+  if (kind === 'question') return questionsOn(page).includes(name);
+  const scenarios = await Promise.all(figuresOn(path).map(loadScenario));
+  return scenarios.some(({ id, goals }) => goals?.some((goal) => `${id}/${goal.name}` === name));
+}
+
+describe.each(RELEASES)('$name', ({ progressFile, localStorage }) => {
+  test.each([
+    ['downloaded', progressFile],
+    ['stored', localStorage.progress],
+  ])('%s progress opens whole', async (_, json) => {
+    const { version, last, pages } = JSON.parse(json) as Progress;
+    const progress = parseProgress(json).progress!;
+    expect(coursePage(progress.last!)?.url).toBe(moves.resolvePage(last!, version));
+    for (const [path, page] of Object.entries(pages)) {
+      const current = moves.resolvePage(path, version);
+      expect(coursePage(current), path).toBeDefined();
+      if (page.read) expect(pageProgress(progress, current).read, path).toBe(true);
+      for (const [kind, field] of FIELDS) {
+        for (const name of page[field] ?? []) {
+          const item = moves.resolve(kind, { path, name }, version);
+          expect(pageProgress(progress, item.path)[field]).toContain(item.name);
+          expect
+            .soft(await exists(kind, item), `check ${kind} ${path}#${name} in src/reader/moves.ts`)
+            .toBe(!item.isRetired);
+        }
+      }
+    }
+    expect(parseProgress(JSON.stringify(progress))).toEqual({ progress });
+  });
+});
+
+test('no move is listed twice', () => {
+  const keys = MOVES.map(({ kind, from }) => `${kind} ${from}`);
+  expect(keys).toEqual([...new Set(keys)]);
+});
+
+test('every moved question and challenge has left its page, and arrived unless retired', async () => {
+  for (const { kind, from } of MOVES) {
+    if (kind !== 'question' && kind !== 'challenge') continue;
+    const item = moves.resolve(kind, parseItem(from));
+    expect.soft(await exists(kind, parseItem(from)), from).toBe(false);
+    if (item.path) expect.soft(await exists(kind, item), from).toBe(!item.isRetired);
+  }
+});
