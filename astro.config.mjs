@@ -13,6 +13,7 @@ import { markdownExport } from './src/site/build/markdown-export.ts';
 import { readDeployment } from './src/site/build/deployment.ts';
 import { sitemapIntegrations } from './src/site/build/sitemap.ts';
 import { virtualModules } from './src/site/build/virtual-modules.ts';
+import { licenceNotices } from './tools/build/licence-notices.ts';
 
 /** @param {string} name */
 const override = (name) => `./src/site/overrides/${name}.astro`;
@@ -20,6 +21,7 @@ const override = (name) => `./src/site/overrides/${name}.astro`;
 const sitePath = (name) => normalizePath(fileURLToPath(new URL(`./src/site/${name}`, import.meta.url)));
 
 const deployment = readDeployment(process.env);
+const licences = licenceNotices();
 
 export default defineConfig({
   base: deployment.base,
@@ -119,6 +121,7 @@ export default defineConfig({
     }),
     react(),
     markdownExport(deployment),
-    offline(),
+    offline([licences.plugin]),
+    licences.integration,
   ],
 });

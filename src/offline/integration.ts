@@ -3,19 +3,19 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
-import { build } from 'vite';
+import { build, type Plugin } from 'vite';
 // The face of the package brings compilers with it that nobody needs here.
 import { getManifest } from 'workbox-build/build/get-manifest.js';
 
 const WORKER = fileURLToPath(new URL('service-worker.ts', import.meta.url));
 
-/** Makes what is built readable offline. It has to be the last, since it lists what the others have made. */
-export function offline(): AstroIntegration {
+/** Makes the site readable offline. List it after every integration whose output should be cached. */
+export function offline(plugins: Plugin[]): AstroIntegration {
   return {
     name: 'offline',
     hooks: {
       'astro:build:done': async ({ dir, logger }) => {
-        const { count, size } = await makeOffline(fileURLToPath(dir));
+        const { count, size } = await makeOffline(fileURLToPath(dir), plugins);
         logger.info(`${count} files are kept by a reader's browser: ${(size / 1e6).toFixed(1)} MB before compression.`);
       },
     },
@@ -37,10 +37,11 @@ const HASHED = /^_astro\/|\.pf_(?:meta|index|fragment)$/;
 /**
  * Makes a built site readable offline: writes its service worker, and into every page which revision of it this is.
  * @param folder the site, not yet compressed
+ * @param plugins for the service worker's Vite build
  * @returns what a reader's browser will keep
  * @throws {Error} when a file cannot be kept
  */
-export async function makeOffline(folder: string): Promise<{ count: number; size: number }> {
+export async function makeOffline(folder: string, plugins: Plugin[] = []): Promise<{ count: number; size: number }> {
   for (const page of globSync('**/*.html', { cwd: folder })) markRevision(join(folder, page));
   const { manifestEntries, count, size, warnings } = await getManifest({
     globDirectory: folder,
@@ -57,6 +58,7 @@ export async function makeOffline(folder: string): Promise<{ count: number; size
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
+    plugins,
     define: { FILES: JSON.stringify(manifestEntries), 'process.env.NODE_ENV': '"production"' },
     build: {
       outDir: folder,

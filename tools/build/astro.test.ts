@@ -6,12 +6,12 @@ import { Child } from '../testing/child.ts';
 
 const ASTRO = fileURLToPath(new URL('astro.ts', import.meta.url));
 
-test.each(['build', 'check'])('a %s waits for another that runs, and says so', async (command) => {
+test.each(['build', 'check'])('a %s waits for one that is already running, and says so', async (command) => {
   mkdirSync('.astro', { recursive: true });
-  const turn = new DatabaseSync('.astro/turn', { timeout: 60_000 });
-  turn.exec('BEGIN EXCLUSIVE');
+  const lock = new DatabaseSync('.astro/lock', { timeout: 60_000 });
+  lock.exec('BEGIN EXCLUSIVE');
   const waiting = await Child.start(process.execPath, [ASTRO, command], /\n/);
-  expect(waiting.printed).toBe('Another build or check runs in this folder: waiting for it to end …\n');
+  expect(waiting.printed).toBe('Another build or check is running in this folder. Waiting for it to finish …\n');
   await waiting.stop();
-  turn.close();
+  lock.close();
 });

@@ -1,8 +1,8 @@
 /**
  * `node tools/build/vite.mjs tools/build/astro.ts COMMAND`: Astro's own command line, without its telemetry.
  *
- * Builds and checks take turns, since Astro keeps files of the same names for them in `.astro/` and `node_modules/.astro/`.
- * A build is made beside `dist/` and takes its place when it is whole; one with an `--outDir` of its own is Astro's alone.
+ * Builds and checks hold a lock, because they share files in `.astro/` and `node_modules/.astro/`.
+ * A build replaces `dist/` only once it is complete. With `--outDir`, it is neither staged nor compressed.
  */
 import { globSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
@@ -13,13 +13,13 @@ import { readDeployment } from '#site/build/deployment.ts';
 import { endWithNpm, exitWith, needWritable } from '../cli.mjs';
 import { compress } from './compress.ts';
 
-/** Astro's own folder, which it makes anew; a build stays there until it is whole, so that a rename can move it. */
-const WORKSHOP = '.astro';
+/** Builds are staged here, on the same file system as `dist/`, so that a rename can move them. */
+const STAGING = '.astro';
 
 process.env.ASTRO_TELEMETRY_DISABLED = '1';
 process.chdir(fileURLToPath(new URL('../..', import.meta.url)));
 endWithNpm();
-for (const folder of ['.', WORKSHOP, 'dist', 'node_modules']) needWritable(folder, 'Astro keeps files there.');
+for (const folder of ['.', STAGING, 'dist', 'node_modules']) needWritable(folder, 'Astro keeps files there.');
 try {
   readDeployment(process.env);
 } catch (error) {
@@ -29,15 +29,15 @@ try {
 const command = process.argv[2];
 if (command === 'build' && !process.argv.includes('--outDir')) await build();
 else {
-  if (command !== 'dev') await takeTurn();
+  if (command !== 'dev') await acquireLock();
   await cli(process.argv);
 }
 
 async function build(): Promise<void> {
-  await takeTurn();
+  await acquireLock();
   // Left behind by builds that were killed.
-  for (const folder of globSync(`${WORKSHOP}/build-*`)) rmSync(folder, { recursive: true });
-  const folder = mkdtempSync(`${WORKSHOP}/build-`);
+  for (const folder of globSync(`${STAGING}/build-*`)) rmSync(folder, { recursive: true });
+  const folder = mkdtempSync(`${STAGING}/build-`);
   await cli([...process.argv, '--outDir', `${folder}/new`]);
   const start = performance.now();
   const count = await compress(`${folder}/new`);
@@ -48,20 +48,20 @@ async function build(): Promise<void> {
   rmSync(folder, { recursive: true });
 }
 
-/** Resolves when no other build or check runs here. The turn lasts until this process ends, however it does. */
-async function takeTurn(): Promise<void> {
-  mkdirSync(WORKSHOP, { recursive: true });
-  // A lock of the operating system's, which only SQLite gives us: gone with the process that holds it.
-  const turn = new DatabaseSync(`${WORKSHOP}/turn`);
-  process.once('exit', () => turn.close());
+/** Waits for any other build or check in this folder, then holds the lock until the process exits. */
+async function acquireLock(): Promise<void> {
+  mkdirSync(STAGING, { recursive: true });
+  // Node has no file-locking API. SQLite takes an OS lock, which is released even if the process is killed.
+  const lock = new DatabaseSync(`${STAGING}/lock`);
+  process.once('exit', () => lock.close());
   for (let waited = false; ; waited = true) {
     try {
-      turn.exec('BEGIN EXCLUSIVE');
+      lock.exec('BEGIN EXCLUSIVE');
       return;
     } catch (error) {
       if (!/locked/.test(String(error))) throw error;
     }
-    if (!waited) console.log('Another build or check runs in this folder: waiting for it to end …');
+    if (!waited) console.log('Another build or check is running in this folder. Waiting for it to finish …');
     await sleep(200);
   }
 }

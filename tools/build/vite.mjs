@@ -2,8 +2,8 @@
 /**
  * `node tools/build/vite.mjs PROGRAM …`: runs a program that is built on Vite, given as a path in this project.
  *
- * Vite takes some signs in a path for the beginning of something else. Where this project lies in a folder with one of
- * them, it is reached through a link without.
+ * Vite treats `#`, `?`, `*` and `%` in a path as URL or glob syntax. If the project's path contains one, the program
+ * is run through a temporary symlink.
  */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
@@ -14,8 +14,8 @@ import { endWithNpm } from '../cli.mjs';
 
 const [program = '', ...args] = process.argv.slice(2);
 const root = fileURLToPath(new URL('../..', import.meta.url)).slice(0, -1);
-/** Node sees where a link leads, unless it is told not to look. */
-const THROUGH_LINK = ['--preserve-symlinks', '--preserve-symlinks-main'];
+/** Without these flags, Node resolves the symlink back to the real path. */
+const SYMLINK_FLAGS = ['--preserve-symlinks', '--preserve-symlinks-main'];
 
 if (/[#?*%]/.test(root)) {
   endWithNpm();
@@ -23,10 +23,10 @@ if (/[#?*%]/.test(root)) {
   process.on('exit', () => rmSync(folder, { recursive: true }));
   const link = join(folder, 'root');
   symlinkSync(root, link, 'junction');
-  const again = [...THROUGH_LINK, join(link, 'tools/build/vite.mjs'), program, ...args];
-  spawn(process.execPath, again, { stdio: 'inherit' }).on('exit', (code) => process.exit(code ?? 1));
+  const nodeArgs = [...SYMLINK_FLAGS, join(link, 'tools/build/vite.mjs'), program, ...args];
+  spawn(process.execPath, nodeArgs, { stdio: 'inherit' }).on('exit', (code) => process.exit(code ?? 1));
 } else {
-  // The operating system looks, too.
+  // The operating system reports the real path as the working directory.
   if (process.execArgv.includes('--preserve-symlinks')) process.cwd = () => root;
   process.argv.splice(1, 2, join(root, program));
   await import(`../../${program}`);
