@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { listen } from './listen.mjs';
 
-test('answers on both addresses that localhost may mean', async () => {
+test('listens on 127.0.0.1 and localhost', async () => {
   const { port, close } = await listen('0', (_request, response) => response.end('here'));
   const answers = [`http://127.0.0.1:${port}/`, `http://localhost:${port}/`].map(async (url) =>
     (await fetch(url)).text(),
@@ -13,11 +13,11 @@ test('answers on both addresses that localhost may mean', async () => {
 test('names a busy port and how to choose another', async () => {
   const { port, close } = await listen('0');
   await expect(listen(String(port))).rejects.toThrow(
-    `Port ${port} is busy: another program listens there. Choose another one: PORT=8080 npm start`,
+    `Cannot start: port ${port} is busy (already in use). Choose another, for example with PORT=8080.`,
   );
   close();
 });
 
 test.each(['http', '-1', '65536', '80.5', ' 80', '0x50'])('refuses PORT=%s', async (wanted) => {
-  await expect(listen(wanted)).rejects.toThrow(`PORT=${wanted} is no port.`);
+  await expect(listen(wanted)).rejects.toThrow(`PORT=${wanted} is not a valid port.`);
 });

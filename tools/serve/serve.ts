@@ -1,17 +1,6 @@
-/** Serves what is built in `dist/` on http://localhost:PORT/, under its base path, until it is interrupted. */
-import { existsSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
-import { endWithNpm, exitWith } from '../cli.mjs';
-import { listen } from './listen.mjs';
-import { basePathIn, site } from './site.ts';
+/** Serves the existing build in `dist/` on the port named by PORT. */
+import { exitWith } from '../cli.mjs';
+import { PORT_VARIABLE } from './port.mjs';
+import { serveCourse } from './serve-course.ts';
 
-const dist = fileURLToPath(new URL('../../dist/', import.meta.url));
-const notFoundPage = `${dist}404.html`;
-if (!existsSync(notFoundPage)) exitWith(new Error('Nothing is built yet: npm run build'));
-
-endWithNpm();
-const { port } = await listen(process.env.PORT, site(dist)).catch(exitWith);
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(0));
-console.log(
-  `Serving the course until Ctrl-C: http://localhost:${port}${basePathIn(readFileSync(notFoundPage, 'utf8'))}`,
-);
+await serveCourse(new URL('../../dist/', import.meta.url), process.env.PORT, PORT_VARIABLE).catch(exitWith);

@@ -67,9 +67,9 @@ test('names a port that is busy, and fails', async () => {
   expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining(`port ${port} is busy`)]);
 });
 
-test.each(['abc', '65536'])('names the port %s that is none, and fails', async (word) => {
+test.each(['abc', '65536'])('rejects the invalid port %s', async (word) => {
   const { code, stdout, stderr } = await refusal('--port', word);
-  expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining(`--port ${word} is no port`)]);
+  expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining(`--port ${word} is not a valid port`)]);
 });
 
 test('answers pipelines, half-sent frames and inline commands', async () => {

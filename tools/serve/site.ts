@@ -3,10 +3,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { IncomingHttpHeaders, RequestListener, ServerResponse } from 'node:http';
 import { extname, join, relative, sep } from 'node:path';
 
-/** How a body may be sent, best first. */
+/** Content codings, in order of preference. */
 const CODINGS = ['br', 'gzip', 'identity'] as const;
 type Coding = (typeof CODINGS)[number];
-/** What `compress.ts` adds to the name of a file. */
+/** The file suffixes that `compress.ts` writes. */
 const SUFFIXES: Readonly<Record<Coding, string>> = { br: '.br', gzip: '.gz', identity: '' };
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -21,9 +21,9 @@ const TYPES: Readonly<Record<string, string>> = {
   '.txt': 'text/plain;charset=utf-8',
 };
 
-/** Astro puts a hash of the content into the names in this folder, so what it sends never changes. */
+/** File names in this folder include a content hash, so they can be cached for ever. */
 const HASHED = '_astro/';
-/** Figures that stand alone: the only pages that may be shown in a frame. */
+/** Embedded figures: the only pages that may be shown in a frame. */
 const EMBEDS = 'embed/';
 
 interface Body {
@@ -31,7 +31,7 @@ interface Body {
   readonly etag: string;
 }
 
-/** A file as it is sent. */
+/** A file with its response headers and encoded variants. */
 interface Resource {
   readonly headers: Readonly<Record<string, string>>;
   readonly type: string;
@@ -39,9 +39,8 @@ interface Resource {
 }
 
 /**
- * Answers requests from a folder that `npm run build` has filled, under its base path: pages at addresses with a trailing slash, the
- * pre-compressed files to those who take them, `404.html` for the rest. The folder is read here, once and whole: what
- * becomes of it later, or what a request names, cannot lead to another file.
+ * A request handler for a built site, served under its base path with precompressed files where accepted.
+ * The whole folder is read into memory up front, so a rebuild cannot disturb it and no request reaches the file system.
  * @throws {Error} when the folder or its `404.html` is missing
  */
 export function site(folder: string): RequestListener {
@@ -50,7 +49,7 @@ export function site(folder: string): RequestListener {
   if (!notFoundPage) throw new Error(`${folder} has no 404.html`);
   const html = notFoundPage.toString();
   const base = basePathIn(html);
-  const resources = resourcesOf(files, base, policyIn(html));
+  const resources = indexResources(files, base, extractPolicy(html));
   const notFound = resources.get(`${base}404.html`)!;
 
   return ({ method = '', url = '', headers }, response) => {
@@ -72,12 +71,12 @@ export function site(folder: string): RequestListener {
   };
 }
 
-/** The path that a site was built for, with a slash at either end: each of its pages loads its styles from there. */
+/** The base path of a build, with leading and trailing slashes, read from a page's asset URLs. */
 export function basePathIn(html: string): string {
   return new RegExp(`="(/[^"]*)${HASHED}`).exec(html)?.[1] ?? '/';
 }
 
-/** The path that a request names; none of ours when it is malformed. */
+/** Decodes a URL path. A malformed one becomes a path that matches no file. */
 function decode(path: string): string {
   try {
     return decodeURIComponent(path);
@@ -86,16 +85,21 @@ function decode(path: string): string {
   }
 }
 
-function send(response: ServerResponse, status: 200 | 404, resource: Resource, asked: IncomingHttpHeaders): void {
+function send(
+  response: ServerResponse,
+  status: 200 | 404,
+  resource: Resource,
+  requestHeaders: IncomingHttpHeaders,
+): void {
   for (const [name, value] of Object.entries(resource.headers)) response.setHeader(name, value);
-  const coding = chooseCoding(resource, asked['accept-encoding']);
+  const coding = chooseCoding(resource, requestHeaders['accept-encoding']);
   const body = coding && resource.bodies[coding];
   if (!body) {
     response.writeHead(406, { 'Content-Length': 0 }).end();
     return;
   }
   response.setHeader('ETag', body.etag);
-  if (status === 200 && hasTag(asked['if-none-match'], body.etag)) {
+  if (status === 200 && hasTag(requestHeaders['if-none-match'], body.etag)) {
     response.writeHead(304).end();
     return;
   }
@@ -104,8 +108,8 @@ function send(response: ServerResponse, status: 200 | 404, resource: Resource, a
 }
 
 /**
- * The coding that a request gives most weight to, of those there are; ours decides between equals (RFC 9110, 12.5.3).
- * Undefined when it refuses them all.
+ * The available coding with the highest weight; ties follow CODINGS (RFC 9110, 12.5.3).
+ * Undefined if the request accepts none.
  */
 function chooseCoding({ bodies }: Resource, accepted = ''): Coding | undefined {
   const weights = new Map(
@@ -114,7 +118,7 @@ function chooseCoding({ bodies }: Resource, accepted = ''): Coding | undefined {
       return [name.toLowerCase(), Number(weight)];
     }),
   );
-  // What is not mentioned is refused, but for a body as it is: that is what remains when nothing else does.
+  // Unlisted codings are refused, except for identity, which is the last resort.
   const weigh = (coding: Coding): number =>
     weights.get(coding) ?? weights.get('*') ?? (coding === 'identity' ? Number.MIN_VALUE : 0);
   return CODINGS.filter((coding) => bodies[coding] && weigh(coding) > 0).toSorted((a, b) => weigh(b) - weigh(a))[0];
@@ -125,8 +129,8 @@ function hasTag(list: string | undefined, etag: string): boolean {
   return list?.split(',').some((tag) => ['*', etag].includes(tag.trim().replace(/^W\//, ''))) ?? false;
 }
 
-/** Every file by its path on the host; an `index.html` by that of its folder, too. */
-function resourcesOf(files: ReadonlyMap<string, Buffer>, base: string, policy: string): Map<string, Resource> {
+/** Maps URL paths to resources. An `index.html` is also served at its folder's path. */
+function indexResources(files: ReadonlyMap<string, Buffer>, base: string, policy: string): Map<string, Resource> {
   const resources = new Map<string, Resource>();
   for (const path of files.keys()) {
     if (/\.(?:br|gz)$/.test(path)) continue;
@@ -153,8 +157,8 @@ function resourcesOf(files: ReadonlyMap<string, Buffer>, base: string, policy: s
   return resources;
 }
 
-/** The policy that Astro has written into a page: the same in all. */
-function policyIn(html: string): string {
+/** The Content Security Policy in a page. Astro writes the same one into every page. */
+function extractPolicy(html: string): string {
   return /<meta http-equiv="content-security-policy" content="([^"]*?);?"/.exec(html)?.[1] ?? "default-src 'self'";
 }
 
@@ -168,7 +172,7 @@ function readFiles(folder: string, attempts = 3): Map<string, Buffer> {
       }),
     );
   } catch (error) {
-    // A new build may have taken the place of the folder while it was read.
+    // A new build may have replaced the folder while it was being read.
     if (attempts === 1) throw error;
     return readFiles(folder, attempts - 1);
   }
