@@ -11,9 +11,14 @@ RUN apt-get update \
   && apt-get install -y --no-install-recommends nginx libnginx-mod-http-brotli-static \
   && rm -rf /var/lib/apt/lists/* /etc/nginx/sites-enabled/default
 ARG BASE_PATH
-COPY --from=build /course/dist /srv/course${BASE_PATH}
+COPY --from=build /course/dist /srv/course/${BASE_PATH}
 COPY deploy/nginx.conf /etc/nginx/conf.d/course.conf
-RUN sed -i "s|set \$base \"\"|set \$base \"${BASE_PATH}\"|; s|# brotli_static|brotli_static|" /etc/nginx/conf.d/course.conf \
-  && nginx -t
+# nginx.conf needs "/x" or "", however BASE_PATH was written.
+RUN base="$(echo "/${BASE_PATH}" | sed 's|//*|/|g; s|/$||')" \
+  && sed -i "s|set \$base \"\"|set \$base \"${base}\"|; s|# brotli_static|brotli_static|" /etc/nginx/conf.d/course.conf \
+  && nginx -t \
+  && ln -sf /dev/stdout /var/log/nginx/access.log \
+  && ln -sf /dev/stderr /var/log/nginx/error.log
 EXPOSE 80
+STOPSIGNAL SIGQUIT
 CMD ["nginx", "-g", "daemon off;"]

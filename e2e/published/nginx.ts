@@ -16,7 +16,7 @@ interface Nginx {
 }
 
 /**
- * Starts nginx with `deploy/nginx.conf`, in which nothing is changed but what README.md says.
+ * Starts nginx with `deploy/nginx.conf`, configured as docs/deployment.md describes, beside a default site like Debian's.
  * @param base the site's base path without a slash at its end
  */
 export async function startNginx(program: string, dist: string, base: string): Promise<Nginx> {
@@ -37,7 +37,9 @@ export async function startNginx(program: string, dist: string, base: string): P
     `${hasBrotli ? `load_module ${BROTLI};` : ''}
     daemon off; master_process off; pid ${folder}/pid; error_log stderr notice;
     events {}
-    http { access_log off; ${temporary.join(' ')} ${site} }`,
+    http { access_log off; ${temporary.join(' ')} ${site}
+      server { listen unix:${socketPath} default_server; server_name _; return 200 "Welcome to nginx!"; }
+    }`,
   );
   // It says on stderr that it is ready.
   const command = ['-c', 'exec "$0" "$@" 2>&1', program, '-p', folder, '-c', join(folder, 'nginx.conf')];
