@@ -60,8 +60,10 @@ test('serves a lesson with a working figure', async ({ page }) => {
   await page.goto(`${/http:\S+/.exec(server.printed)![0]}r4-03/`);
   const figure = page.locator('figure[data-figure]').first();
   await wake(figure);
+  const commandLog = figure.locator('[data-wire]');
+  const before = await commandLog.textContent();
   await figure.locator('[data-main]').click();
-  await expect(figure).toHaveAttribute('data-step', '1');
+  await expect(commandLog).not.toHaveText(before!);
   await server.stop();
 });
 
