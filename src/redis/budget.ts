@@ -1,23 +1,19 @@
-/**
- * Thrown when a {@link Budget} is spent. No reply and no Lua error: nothing between the spender and whoever set the bound
- * catches it.
- */
+/** Thrown when a {@link Budget} runs out. It is not a reply or a Lua error, so scripts cannot catch it. */
 export class BudgetSpent extends Error {
   override readonly name = 'BudgetSpent';
 }
 
 /**
- * How much work may still be done. What runs for a reader is bounded by what it does, not by how long it takes, so that
- * it ends the same on every machine. A unit is about what one step of a script, one element looked at or {@link BYTES_PER_UNIT}
- * bytes copied cost.
+ * A limit on work rather than time, so that a run stops at the same point on every machine. One unit is roughly one
+ * script step, one element visited or {@link BYTES_PER_UNIT} bytes copied.
  */
 export class Budget {
   readonly #units: number;
-  /** At how many units spent it ends: sooner than at all of them while {@link within} runs. */
+  /** The current limit, which {@link within} lowers temporarily. */
   #bound: number;
   #spent = 0;
 
-  /** @param units left out: no bound */
+  /** @param units defaults to unlimited */
   constructor(units = Infinity) {
     this.#units = units;
     this.#bound = units;
@@ -27,23 +23,23 @@ export class Budget {
     return this.#spent;
   }
 
-  /** What is left of all of it; less than 0 when it is spent. */
+  /** Units remaining; negative once the budget has run out. */
   get left(): number {
     return this.#units - this.#spent;
   }
 
-  /** Whether it ends at all. */
+  /** Whether a limit applies. */
   get isBounded(): boolean {
     return this.#bound !== Infinity;
   }
 
-  /** @throws {BudgetSpent} when there is less left */
+  /** @throws {BudgetSpent} if this exceeds the limit */
   spend(units: number): void {
     this.#spent += units;
     if (this.#spent > this.#bound) throw new BudgetSpent('The budget is spent.');
   }
 
-  /** @throws {BudgetSpent} when there is less left */
+  /** @throws {BudgetSpent} if this exceeds the limit */
   spendBytes(bytes: number): void {
     this.spend(bytes / BYTES_PER_UNIT);
   }
@@ -66,8 +62,8 @@ export class Budget {
 export const BYTES_PER_UNIT = 16;
 
 /**
- * The budget of the command that is running; no bound where none is. Value types and parsers spend it wherever they go
- * through something, so that no command has to, and what is used without a command is not counted.
+ * The running command's budget; unlimited between commands. Data structures and parsers charge it as they iterate,
+ * so commands do not have to.
  */
 let running = new Budget();
 
@@ -87,7 +83,7 @@ function bytesIn(words: readonly string[]): number {
   return bytes;
 }
 
-/** Runs a command on a budget, of which it has spent its words then. @throws {BudgetSpent} */
+/** Charges a budget for a command's words, then runs the command against it. @throws {BudgetSpent} */
 export function runOn<T>(budget: Budget, words: readonly string[], command: () => T): T {
   const outer = running;
   running = budget;

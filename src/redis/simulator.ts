@@ -13,32 +13,31 @@ import { seededRandom } from './numbers/random.ts';
 import { ErrorReply, type Reply } from './protocol/reply.ts';
 
 export interface SimulatorOptions {
-  /** Gives Unix time in ms. Left out: time stands still at 0. */
+  /** Returns Unix time in ms. Defaults to a clock fixed at 0. */
   readonly now?: () => number;
-  /** Gives random numbers in [0, 1). Left out: always the same sequence, so that a replay comes out the same. */
+  /** Returns a random number in [0, 1). Defaults to a seeded sequence, so replays are deterministic. */
   readonly random?: () => number;
-  /** The commands that there are. */
+  /** The available commands. */
   readonly commands: CommandTable;
-  /** What commands may spend. Left out: no bound. */
+  /** The work limit. Unlimited by default. */
   readonly budget?: Budget;
 }
 
 /** An in-memory Redis with whatever commands it is given: byte strings in, replies out. */
 export class Simulator {
   readonly db: Keyspace;
-  /** Who is connected; a server that has clients puts its own here. */
+  /** Client counts and publishing. A server replaces this with its own. */
   clients: Clients = { connected: 1, blocked: 0 };
-  /** How many write commands have run: as long as it stands still, so does the keyspace. */
+  /** The number of write commands run, for cheap change detection. */
   writes = 0;
-  /** What commands may still spend; whoever bounds some of them puts another here. */
+  /** The current work limit. Replace it to limit a particular run of commands. */
   budget: Budget;
   readonly #clock: () => number;
-  /** The time of the command that is running, in which it and whatever it calls take place; undefined between commands. */
-  #standing: number | undefined;
+  /** The frozen time of the running command and its nested calls; undefined between commands. */
+  #frozenTime: number | undefined;
   readonly #random: () => number;
   readonly #commands: CommandTable;
-  // What commands are given to use the others: made once, for there are millions of calls. They come by `call`, which whoever
-  // records commands overrides.
+  // Allocated once, not per command. Nested commands go through `call`, so subclasses can record them.
   readonly #find: Context['command'] = (name) => this.command(name);
   readonly #callBack: Context['call'] = (...words) => this.call(...words);
 
@@ -70,22 +69,22 @@ export class Simulator {
     return this.run(words);
   }
 
-  /** As {@link call}, for clients: JavaScript takes some hundred thousand arguments, and Redis a million words. */
+  /** Like {@link call}, but takes an array: a command can have more words than JavaScript allows arguments. */
   run(words: readonly string[]): Reply {
     return runOn(this.budget, words, () => this.#answer(words));
   }
 
   #answer(words: readonly string[]): Reply {
     const name = words[0] ?? '';
-    // Of thousands of words a pattern would take each by itself.
+    // Faster than rest destructuring for commands with thousands of words.
     const args = words.slice(1);
     const command = this.command(name);
     if (!command) return unknownCommand(name, args);
     const refusal = refusalOf(command, words);
     if (refusal) return refusal;
     if (command.write) this.writes += 1;
-    const isOutermost = this.#standing === undefined;
-    this.#standing ??= this.#clock();
+    const isOutermost = this.#frozenTime === undefined;
+    this.#frozenTime ??= this.#clock();
     try {
       const reply = command.run(this.#context(), args);
       if (this.budget.isBounded) spendReply(reply);
@@ -94,18 +93,18 @@ export class Simulator {
       if (error instanceof ErrorReply) return error;
       throw error;
     } finally {
-      if (isOutermost) this.#standing = undefined;
+      if (isOutermost) this.#frozenTime = undefined;
     }
   }
 
-  /** What a client waits for whom {@link run} had nothing but `null`; undefined when it does not wait. */
+  /** What to block on after {@link run} returned `null`; undefined if the command does not block. */
   wait(words: readonly string[]): Wait | undefined {
     return this.command(words[0] ?? '')?.wait?.(this.#context(), words.slice(1));
   }
 
-  /** For all that a script does it is when the script began: nothing expires while it runs. */
+  /** Time is frozen during a script, so no key expires while it runs. */
   #now(): number {
-    return this.#standing ?? this.#clock();
+    return this.#frozenTime ?? this.#clock();
   }
 
   #context(): Context {
@@ -121,7 +120,7 @@ export class Simulator {
   }
 }
 
-/** Spends what it costs to hand a reply on: whoever gets it copies it. The elements themselves were paid for where they were found. */
+/** Charges for copying a reply. Finding its elements was charged separately. */
 function spendReply(reply: Reply): void {
   if (typeof reply === 'string') spendBytes(reply.length);
   else if (Array.isArray(reply)) {

@@ -4,18 +4,18 @@ import { unknownSubcommand, wrongArity } from '../protocol/errors.ts';
 import type { ErrorReply, Reply } from '../protocol/reply.ts';
 import type { Value } from '../structures/value.ts';
 
-/** How many clients there are, how many of them wait, and how to tell those something who listen. */
+/** Client counts, and access to subscribers. */
 export interface Clients {
   readonly connected: number;
   readonly blocked: number;
-  /** Sends a message to those who listen to a channel, and says how many got it. Left out: nobody ever listens. */
+  /** Publishes a message and returns the number of deliveries. Absent if nobody can subscribe. */
   readonly publish?: (channel: string, message: string) => number;
 }
 
 /** What a command may use while it runs. */
 export interface Context {
   readonly db: Keyspace;
-  /** What this and all other commands may still spend. */
+  /** The work limit shared by all commands. */
   readonly budget: Budget;
   readonly clients: Clients;
   /** Unix time in whole ms, constant while one command runs. */
@@ -28,11 +28,11 @@ export interface Context {
   call(...words: string[]): Reply;
 }
 
-/** With what words a command can be called. */
+/** A command's signature. */
 export interface Callable {
   /** How many words the command takes, its name included; negative: at least that many (as `COMMAND INFO` says it). */
   readonly arity: number;
-  /** What its second word must be, in lower case, and how many words it takes then. */
+  /** The arity of each subcommand, by lower-case name. */
   readonly subcommands?: Readonly<Record<string, { readonly arity: number }>>;
 }
 
@@ -40,15 +40,9 @@ export interface Callable {
 export interface Command extends Callable {
   /** True for a command that may change the keyspace. */
   readonly write?: true;
-  /**
-   * Which nil it is when the reply is `null`: RESP2 has a nil string and a nil array, and `null` stands for both.
-   * Left out: the nil string. Only a server that writes bytes asks.
-   */
+  /** Whether a `null` reply is encoded as RESP2's nil array. Defaults to the nil string. */
   readonly nilArray?: (args: readonly string[]) => boolean;
-  /**
-   * What a client waits for whom the command had nothing to give but `null`; undefined when it does not wait. Left out:
-   * no client ever does. Only a server with clients asks.
-   */
+  /** For blocking commands: what to wait for after a `null` reply, or undefined not to block. */
   readonly wait?: (context: Context, args: readonly string[]) => Wait | undefined;
   /**
    * Answers one call, without waiting.
@@ -58,23 +52,23 @@ export interface Command extends Callable {
   readonly run: (context: Context, args: readonly string[]) => Reply;
 }
 
-/** What a blocked client waits for: that one of its keys has something for it. */
+/** The condition that unblocks a client. */
 export interface Wait {
   /** How long, in ms; 0 is for ever. */
   readonly timeout: number;
   readonly keys: readonly string[];
-  /** Whether what a key holds is what is waited for. */
+  /** Whether a key's value can satisfy the command. */
   isReady(value: Value): boolean;
-  /** The command to carry out then. Left out: the one that waits. */
+  /** The command to run once a key is ready. Defaults to the blocked command. */
   readonly words?: readonly string[];
 }
 
-/** Whether a command takes as many words, its name included. */
+/** Whether the number of words, including the name, matches the arity. */
 export function fitsArity({ arity }: Pick<Command, 'arity'>, words: readonly string[]): boolean {
   return arity < 0 ? words.length >= -arity : words.length === arity;
 }
 
-/** Why a command that there is cannot be tried with these words; undefined where it can. */
+/** The arity or subcommand error for these words, if any. */
 export function refusalOf({ arity, subcommands }: Callable, words: readonly string[]): ErrorReply | undefined {
   const [name = '', subcommand] = words;
   if (!fitsArity({ arity }, words)) return wrongArity(name);

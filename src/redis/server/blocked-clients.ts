@@ -2,7 +2,7 @@ import type { Wait } from '../commands/command.ts';
 import type { Redis } from '../redis.ts';
 import type { Reply } from '../protocol/reply.ts';
 
-/** A client that waits, the command that serves it, and what is called with the reply then. */
+/** A blocked client: its condition, the command to retry and the callback for the reply. */
 export interface Waiter {
   readonly wait: Wait;
   readonly words: readonly string[];
@@ -11,16 +11,15 @@ export interface Waiter {
 }
 
 /**
- * The clients that wait for something to come to a key. They are served after the command, or the whole transaction,
- * that brought it: key by key in the order in which the keys got something, at each key in the order in which the
- * clients came. From Redis 7.2 on that is to carry out a client's command again, which looks at all of its keys.
- * (`handleClientsBlockedOnKeys` in `blocked.c`.)
+ * Clients blocked on keys. They are served after the command or transaction that made a key ready: keys in the order
+ * they became ready, and each key's clients in arrival order. Like Redis 7.2 (`handleClientsBlockedOnKeys` in
+ * `blocked.c`), serving a client re-runs its command, which checks all of its keys.
  */
 export class BlockedClients {
   readonly #redis: Redis;
   /** In order of arrival. */
   readonly #waiters = new Set<Waiter>();
-  /** In the order in which they got something. */
+  /** In the order they became ready. */
   readonly #readyKeys = new Set<string>();
 
   constructor(redis: Redis) {
@@ -39,14 +38,14 @@ export class BlockedClients {
     this.#waiters.delete(waiter);
   }
 
-  /** Takes note of the keys that have something, after a command that may have brought it. */
+  /** Records the awaited keys that are ready. Call it after a write. */
   noteReadyKeys(): void {
     for (const { wait } of this.#waiters) {
       for (const key of wait.keys) if (this.#isReady(wait, key)) this.#readyKeys.add(key);
     }
   }
 
-  /** Serves whoever can be served. What a client's command moves elsewhere may serve another. */
+  /** Serves clients until no key is ready, because one client's command (BLMOVE, say) can unblock another. */
   serve(): void {
     while (this.#readyKeys.size > 0) {
       const keys = [...this.#readyKeys];

@@ -3,8 +3,7 @@ import { parseIndex } from '../numbers/integer.ts';
 import { ErrorReply, OK, type Reply } from '../protocol/reply.ts';
 import { encodeReply } from '../protocol/resp.ts';
 import { withSubcommands, type Subcommands } from '../commands/subcommands.ts';
-import type { ConnectionCommandTable } from './connection-command.ts';
-import type { Connection } from './connection.ts';
+import type { ConnectionCommandTable, ConnectionContext } from './context.ts';
 
 const INVALID_ID = new ErrorReply('ERR Invalid client ID');
 const UNBLOCK_REASON = new ErrorReply('ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR');
@@ -14,7 +13,7 @@ const WRONG_UNBLOCK = new ErrorReply(
 const UNBLOCKED = encodeReply(new ErrorReply('UNBLOCKED client unblocked via CLIENT UNBLOCK'));
 const CLIENT_TYPES = new Set(['normal', 'master', 'replica', 'slave', 'pubsub']);
 
-const SUBCOMMANDS: Subcommands<Connection> = {
+const SUBCOMMANDS: Subcommands<ConnectionContext> = {
   getredir: {
     arity: 2,
     help: 'GETREDIR\n    Return the client ID we are redirecting to when tracking is enabled.',
@@ -65,7 +64,7 @@ const SUBCOMMANDS: Subcommands<Connection> = {
   },
 };
 
-/** `CLIENT`, but what is about pausing, killing, tracking and silencing clients. */
+/** `CLIENT`, without pausing, killing, tracking or reply modes. */
 export const clientCommands: ConnectionCommandTable = {
   client: withSubcommands('CLIENT', SUBCOMMANDS),
 };
@@ -75,13 +74,13 @@ export function checkClientName(name: string): string {
   return checkPrintable(name, 'Client names');
 }
 
-/** A name stands in `CLIENT LIST` between spaces, and so can hold none. */
+/** `CLIENT LIST` separates fields with spaces, so a name cannot contain one. */
 function checkPrintable(text: string, what: string): string {
   if (/^[!-~]*$/.test(text)) return text;
   throw new ErrorReply(`ERR ${what} cannot contain spaces, newlines or special characters.`);
 }
 
-function setInfo({ names }: Connection, [option = '', value = '']: readonly string[]): Reply {
+function setInfo({ names }: ConnectionContext, [option = '', value = '']: readonly string[]): Reply {
   switch (option.toLowerCase()) {
     case 'lib-name':
       names.library = checkPrintable(value, 'lib-name');
@@ -94,14 +93,17 @@ function setInfo({ names }: Connection, [option = '', value = '']: readonly stri
   }
 }
 
-function list({ server }: Connection, [option, ...values]: readonly string[]): Reply {
+function list({ server }: ConnectionContext, [option, ...values]: readonly string[]): Reply {
   const isWanted = parseFilter(option?.toLowerCase(), values);
   const lines = [...server.connections.values()].filter(isWanted).map((connection) => `${connection.describe()}\n`);
   return lines.join('');
 }
 
 /** Reads `[TYPE type | ID id [id …]]`. @throws {ErrorReply} */
-function parseFilter(option: string | undefined, values: readonly string[]): (connection: Connection) => boolean {
+function parseFilter(
+  option: string | undefined,
+  values: readonly string[],
+): (connection: ConnectionContext) => boolean {
   if (option === undefined) return () => true;
   if (option === 'type' && values.length === 1) {
     const type = values[0]?.toLowerCase() ?? '';
@@ -115,7 +117,7 @@ function parseFilter(option: string | undefined, values: readonly string[]): (co
   throw SYNTAX_ERROR;
 }
 
-function unblock({ server }: Connection, [id = '', reason = 'timeout', ...rest]: readonly string[]): Reply {
+function unblock({ server }: ConnectionContext, [id = '', reason = 'timeout', ...rest]: readonly string[]): Reply {
   if (rest.length > 0) throw WRONG_UNBLOCK;
   if (!/^(?:timeout|error)$/i.test(reason)) throw UNBLOCK_REASON;
   const blocked = server.connections.get(parseIndex(id));

@@ -2,10 +2,9 @@ import { repeated } from '../protocol/errors.ts';
 import { matchesGlob } from '../arguments/glob.ts';
 import { ErrorReply, OK } from '../protocol/reply.ts';
 import { withSubcommands, type Subcommands } from '../commands/subcommands.ts';
-import type { ConnectionCommandTable } from './connection-command.ts';
-import type { Connection } from './connection.ts';
+import type { ConnectionCommandTable, ConnectionContext } from './context.ts';
 
-/** The settings of a real server that say how the simulator behaves too. None can be changed. */
+/** The Redis settings that also describe the simulator. All are read-only. */
 const SETTINGS: Readonly<Record<string, string>> = {
   appendonly: 'no',
   databases: '1',
@@ -17,7 +16,7 @@ const SETTINGS: Readonly<Record<string, string>> = {
   timeout: '0',
 };
 
-const SUBCOMMANDS: Subcommands<Connection> = {
+const SUBCOMMANDS: Subcommands<ConnectionContext> = {
   get: {
     arity: -3,
     help: 'GET <pattern>\n    Return parameters matching the glob-like <pattern> and their values.',
@@ -45,7 +44,7 @@ function immutable(name: string): ErrorReply {
   return new ErrorReply(`ERR CONFIG SET failed (possibly related to argument '${name}') - can't set immutable config`);
 }
 
-/** `CONFIG`, for clients that look at a server before they trust it. */
+/** `CONFIG`, for client libraries that check settings when they connect. */
 export const configCommands: ConnectionCommandTable = {
   config: withSubcommands('CONFIG', SUBCOMMANDS),
 };

@@ -5,15 +5,16 @@ import { ErrorReply, Status, type Reply } from '../protocol/reply.ts';
 import { encodeReply, RequestParser } from '../protocol/resp.ts';
 import { WatchedKeys } from '../structures/watched-keys.ts';
 import type { Waiter } from './blocked-clients.ts';
-import { Subscriptions } from './channel-commands.ts';
-import { clientCommands } from './client-commands.ts';
-import { configCommands } from './config-commands.ts';
-import { Encoded, type ConnectionCommand, type ConnectionCommandTable } from './connection-command.ts';
-import { describeCommands } from './describe-commands.ts';
-import { handshakeCommands } from './handshake-commands.ts';
+import {
+  Encoded,
+  type ConnectionCommand,
+  type ConnectionContext,
+  type ServerContext,
+  type Transaction,
+} from './context.ts';
 import { RESP2 } from './protocol.ts';
-import type { Server } from './server.ts';
-import { abortBecauseOf, transactionCommands, type Transaction } from './transaction-commands.ts';
+import { Subscriptions } from './subscriptions.ts';
+import { execAbortError } from './transaction-commands.ts';
 
 /** The other end of a connection. */
 export interface Client {
@@ -21,47 +22,38 @@ export interface Client {
   readonly address: string;
   /** Takes encoded replies, byte strings, in order. */
   readonly send: (bytes: string) => void;
-  /** Hangs up on the client, once it has got what was sent. */
+  /** Closes the transport after flushing pending replies. */
   readonly hangUp: () => void;
 }
 
-/** The commands about a connection, which see more than the keyspace. */
-export const connectionCommands: ConnectionCommandTable = {
-  ...handshakeCommands,
-  ...clientCommands,
-  ...configCommands,
-  ...transactionCommands,
-  ...describeCommands,
-};
-/** Web browsers can be made to send these to a port on this machine: Redis hangs up on them, and so do we. */
+/** A web page can send HTTP to a local port. Like Redis, close the connection when that happens. */
 const HTTP = new Set(['post', 'host:']);
-/** Timers go no further. To wait 24 days is to wait for ever. */
+/** The longest timer delay in ms (about 24 days). Longer timeouts never fire. */
 const MAX_TIMEOUT = 2 ** 31 - 1;
 const QUEUED = encodeReply(new Status('QUEUED'));
 
-/** One client's side of a server: what belongs to the client alone, and the protocol it speaks. No sockets. */
-export class Connection {
-  readonly server: Server;
+/** One client's state, request parsing and command dispatch. */
+export class Connection implements ConnectionContext {
+  readonly server: ServerContext;
   readonly client: Client;
   readonly id: number;
-  /** What the client calls itself and its library. */
   readonly names = { client: '', library: '', libraryVersion: '' };
   readonly watched: WatchedKeys;
   readonly subscriptions = new Subscriptions();
   protocol = RESP2;
   transaction: Transaction | undefined;
   readonly #parser = new RequestParser();
-  /** Bytes that have arrived and were not looked at yet. */
+  /** Received bytes that have not been parsed yet. */
   #inbox = '';
   #waiter: Waiter | undefined;
-  /** What the command that is being carried out has told its own client: it follows the reply. */
+  /** Messages the running command pushed to its own client. They are sent after the reply. */
   #messages: string | undefined;
   #isClosed = false;
   readonly #connectedAt: number;
   #activeAt: number;
   #lastCommand = 'NULL';
 
-  constructor(server: Server, client: Client, id: number) {
+  constructor(server: ServerContext, client: Client, id: number) {
     this.server = server;
     this.client = client;
     this.id = id;
@@ -70,7 +62,7 @@ export class Connection {
     this.#activeAt = this.#connectedAt;
   }
 
-  /** Takes bytes from the client and answers each request that is complete with them, unless the client waits. */
+  /** Buffers bytes from the client and answers each complete request, unless the client is blocked. */
   receive(bytes: string): void {
     this.#activeAt = this.server.host.now();
     this.#inbox += bytes;
@@ -78,7 +70,6 @@ export class Connection {
     this.server.resumeServed();
   }
 
-  /** Goes on with what the client has sent. */
   resume(): void {
     if (this.#isClosed || this.#waiter) return;
     const bytes = this.#inbox;
@@ -95,7 +86,6 @@ export class Connection {
     }
   }
 
-  /** Finds a command by its name, in any case, among those about connections and those about the keyspace. */
   command(name: string): ConnectionCommand | Command | undefined {
     return this.#ownCommand(name) ?? this.server.redis.command(name);
   }
@@ -104,21 +94,15 @@ export class Connection {
     return [...new Set([...this.server.redis.commandNames, ...Object.keys(this.server.commands)])];
   }
 
-  /** Carries out a command, be it on its own or in a transaction, and encodes the reply. */
   run(words: readonly string[]): string {
     return this.#encode(words, this.#call(words));
   }
 
-  /** Sends what is no reply. */
   push(message: string): void {
     if (this.#messages === undefined) this.client.send(message);
     else this.#messages += message;
   }
 
-  /**
-   * Has a client that waits go on, with this reply.
-   * @returns whether it did wait
-   */
   unblock(reply: string): boolean {
     if (!this.#waiter) return false;
     this.#stopWaiting();
@@ -127,12 +111,11 @@ export class Connection {
     return true;
   }
 
-  /** Has a client that waits go on as if it had waited in vain. */
   timeOut(): boolean {
     return this.unblock(this.protocol.encode(null, true));
   }
 
-  /** Ends the connection, whichever side wants it. */
+  /** Closes the connection. Safe to call more than once. */
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -141,7 +124,6 @@ export class Connection {
     this.client.hangUp();
   }
 
-  /** The connection as a line of `CLIENT LIST`, without what the simulator does not have. */
   describe(): string {
     const { subscriptions } = this;
     const now = this.server.host.now();
@@ -157,7 +139,7 @@ export class Connection {
       psub: subscriptions.patterns.size,
       ssub: 0,
       multi: this.transaction ? this.transaction.commands.length : -1,
-      // Nothing waits in buffers here. redis-py reads no line without these.
+      // There are no buffers here, but redis-py requires these fields.
       qbuf: 0,
       'qbuf-free': 0,
       'argv-mem': 0,
@@ -188,7 +170,7 @@ export class Connection {
     this.server.blocked.serve();
   }
 
-  /** Replies to a request, encoded; undefined when the client is to wait. */
+  /** Returns the encoded reply, or undefined if the client blocks. */
   #replyTo(words: readonly string[]): string | undefined {
     const name = words[0] ?? '';
     const command = this.command(name);
@@ -197,8 +179,8 @@ export class Connection {
     if (refusal) return this.#refuse(name, refusal);
     this.#lastCommand = fullName(command, words);
     const own = this.#ownCommand(name);
-    if (this.subscriptions.count > 0 && this.protocol === RESP2 && !own?.whileListening) {
-      return this.#refuse(name, notWhileListening(fullName(command, words)));
+    if (this.subscriptions.count > 0 && this.protocol === RESP2 && !own?.whileSubscribed) {
+      return this.#refuse(name, notWhileSubscribed(fullName(command, words)));
     }
     if (this.transaction && !own?.immediate) {
       this.transaction.commands.push(words);
@@ -211,13 +193,13 @@ export class Connection {
     return undefined;
   }
 
-  /** A command that cannot even be tried spoils the transaction; an EXEC ends it. */
+  /** A rejected command makes the open transaction fail; a rejected EXEC discards it. */
   #refuse(name: string, error: ErrorReply): string {
     if (name.toLowerCase() === 'exec') {
       this.transaction = undefined;
-      return encodeReply(abortBecauseOf(error));
+      return encodeReply(execAbortError(error));
     }
-    if (this.transaction) this.transaction.isSpoilt = true;
+    if (this.transaction) this.transaction.hasErrors = true;
     return encodeReply(error);
   }
 
@@ -250,7 +232,7 @@ export class Connection {
 
   #wait(words: readonly string[], wait: Wait): void {
     const timesOut = 0 < wait.timeout && wait.timeout <= MAX_TIMEOUT;
-    const cancelTimer = timesOut ? this.server.callBack(wait.timeout, () => this.timeOut()) : () => {};
+    const cancelTimer = timesOut ? this.server.schedule(wait.timeout, () => this.timeOut()) : () => {};
     this.#waiter = {
       wait,
       words: wait.words ?? words,
@@ -268,7 +250,7 @@ export class Connection {
   }
 }
 
-function notWhileListening(name: string): ErrorReply {
+function notWhileSubscribed(name: string): ErrorReply {
   return new ErrorReply(
     `ERR Can't execute '${name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`,
   );

@@ -1,9 +1,8 @@
 import { Status, type Reply } from '../protocol/reply.ts';
 import { withSubcommands, type Subcommands } from '../commands/subcommands.ts';
-import type { ConnectionCommandTable } from './connection-command.ts';
-import type { Connection } from './connection.ts';
+import type { ConnectionCommandTable, ConnectionContext } from './context.ts';
 
-/** Where a command's keys stand among its words: the first, the last (negative: from the end), and every how many. */
+/** Key positions among a command's words: first, last (negative counts from the end) and step. */
 type KeyPositions = readonly [first: number, last: number, step: number];
 
 const USUAL_POSITIONS: KeyPositions = [1, 1, 1];
@@ -23,10 +22,10 @@ const OTHER_POSITIONS = byName([
   ],
 ]);
 
-/** Commands that do not look at the keyspace, or not by themselves. */
+/** Commands that do not access the keyspace directly. */
 const NEITHER_READ_NOR_WRITE = new Set('publish ping echo time info config select eval evalsha script'.split(' '));
 
-const SUBCOMMANDS: Subcommands<Connection> = {
+const SUBCOMMANDS: Subcommands<ConnectionContext> = {
   count: {
     arity: 2,
     help: 'COUNT\n    Return the total number of commands in this Redis server.',
@@ -50,7 +49,7 @@ const SUBCOMMANDS: Subcommands<Connection> = {
 
 const commandCommand = withSubcommands('COMMAND', SUBCOMMANDS);
 
-/** `COMMAND`, as far as the command tables know. Without `DOCS`, redis-cli helps out of its own. */
+/** `COMMAND`, derived from the command tables. Without `DOCS`, redis-cli uses its built-in help. */
 export const describeCommands: ConnectionCommandTable = {
   command: {
     ...commandCommand,
@@ -60,7 +59,7 @@ export const describeCommands: ConnectionCommandTable = {
 };
 
 /** Name, arity, flags and positions of keys; then access categories, tips, key specifications and subcommands. */
-function describe(connection: Connection, name: string): Reply {
+function describe(connection: ConnectionContext, name: string): Reply {
   const found = connection.command(name);
   if (!found) return null;
   const flags = flagsOf(name, connection.server.redis.command(name));

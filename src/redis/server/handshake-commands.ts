@@ -3,8 +3,7 @@ import { parseInteger } from '../numbers/integer.ts';
 import { ErrorReply, OK, Status, type Reply } from '../protocol/reply.ts';
 import { REDIS_VERSION } from '../version.ts';
 import { checkClientName } from './client-commands.ts';
-import type { ConnectionCommandTable } from './connection-command.ts';
-import type { Connection } from './connection.ts';
+import type { ConnectionCommandTable, ConnectionContext } from './context.ts';
 import { RESP2 } from './protocol.ts';
 
 const NO_PROTOCOL_VERSION = new ErrorReply('ERR Protocol version is not an integer or out of range');
@@ -14,7 +13,7 @@ const NO_PASSWORD = new ErrorReply(
 );
 const WRONG_PASSWORD = new ErrorReply('WRONGPASS invalid username-password pair or user is disabled.');
 
-/** How a client begins and ends. There is one user, who needs no password. */
+/** Connection set-up and teardown. The only user is `default`, with no password. */
 export const handshakeCommands: ConnectionCommandTable = {
   hello: {
     arity: -1,
@@ -22,7 +21,7 @@ export const handshakeCommands: ConnectionCommandTable = {
       const wanted = version === undefined ? connection.protocol.version : parseInteger(version, NO_PROTOCOL_VERSION);
       const protocol = connection.server.protocols.find((known) => known.version === wanted);
       if (!protocol) throw UNSUPPORTED_PROTOCOL;
-      introduce(connection, options);
+      applyHelloOptions(connection, options);
       connection.protocol = protocol;
       return Object.entries({
         server: 'redis',
@@ -47,7 +46,7 @@ export const handshakeCommands: ConnectionCommandTable = {
   reset: {
     arity: 1,
     immediate: true,
-    whileListening: true,
+    whileSubscribed: true,
     run(connection) {
       connection.transaction = undefined;
       connection.watched.clear();
@@ -57,26 +56,30 @@ export const handshakeCommands: ConnectionCommandTable = {
       return new Status('RESET');
     },
   },
-  quit: { arity: -1, immediate: true, whileListening: true, run: () => OK },
+  quit: { arity: -1, immediate: true, whileSubscribed: true, run: () => OK },
 };
 
-/** Does what HELLO's options say, one after the other: `AUTH user password` and `SETNAME name`. @throws {ErrorReply} */
-function introduce(connection: Connection, options: readonly string[]): void {
+/** Parses every option before applying any, so a failed `HELLO` changes nothing. @throws {ErrorReply} */
+function applyHelloOptions(connection: ConnectionContext, options: readonly string[]): void {
+  let user: string | undefined;
+  let name = connection.names.client;
   for (let i = 0; i < options.length;) {
     const [option = '', first, second] = options.slice(i);
     if (option.toLowerCase() === 'auth' && first !== undefined && second !== undefined) {
-      authenticate(first);
+      user = first;
       i += 3;
     } else if (option.toLowerCase() === 'setname' && first !== undefined) {
-      connection.names.client = checkClientName(first);
+      name = checkClientName(first);
       i += 2;
     } else {
       throw new ErrorReply(`ERR Syntax error in HELLO option '${repeated(option)}'`);
     }
   }
+  if (user !== undefined) authenticate(user);
+  connection.names.client = name;
 }
 
-/** @throws {ErrorReply} unless it is the user who exists, for whom any password will do */
+/** @throws {ErrorReply} unless the user is `default`, who accepts any password */
 function authenticate(user: string): void {
   if (user !== 'default') throw WRONG_PASSWORD;
 }

@@ -1,16 +1,16 @@
 import type { Reply } from '../protocol/reply.ts';
 import { encodeReply } from '../protocol/resp.ts';
 
-/** How a server writes to a client, who chooses with `HELLO`. */
+/** A RESP version, which the client selects with `HELLO`. */
 export interface Protocol {
   readonly version: bigint;
   /**
    * Encodes a reply.
-   * @param nilArray which nil `null` is, where there are two
-   * @param words the command that is answered
+   * @param nilArray whether `null` is the nil array rather than the nil string
+   * @param words the command being answered
    */
   readonly encode: (reply: Reply, nilArray?: boolean, words?: readonly string[]) => string;
-  /** Encodes what is no reply to a command: a message, or that a subscription has changed. */
+  /** Encodes a push message: a published message or a subscription change. */
   readonly push: (message: Reply[]) => string;
 }
 

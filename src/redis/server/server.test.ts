@@ -3,7 +3,8 @@ import { Redis } from '../redis.ts';
 import { channelCommands } from './channel-commands.ts';
 import type { Connection } from './connection.ts';
 import { dialogues, turnsOf } from '../testing/dialogues.ts';
-import { Server, type Host } from './server.ts';
+import type { Host } from './context.ts';
+import { Server } from './server.ts';
 
 /** A clock that goes on when it is told to. */
 class Clock implements Host {
@@ -94,13 +95,13 @@ describe('a server', () => {
     expect(b.send('EXISTS l')).toBe(':1');
   });
 
-  test('tells who publishes to itself so after the reply, as from Redis 7.2 on', () => {
+  test('delivers self-published messages after the reply, as from Redis 7.2 on', () => {
     const [a] = twoClients();
     for (const line of ['MULTI', 'SUBSCRIBE c', 'PUBLISH c x', 'PING']) a.send(line);
     expect(a.send('EXEC')).toBe('*3 *3 $9 subscribe $1 c :1 :1 *2 $4 pong $0  *3 $7 message $1 c $1 x');
   });
 
-  test('serves who waits for several keys as if it asked again, as from Redis 7.2 on', () => {
+  test('re-runs a command that blocked on several keys, as from Redis 7.2 on', () => {
     const [a, b] = twoClients();
     b.send('BLPOP l1 l2 0');
     for (const line of ['MULTI', 'RPUSH l2 x', 'RPUSH l1 z', 'EXEC']) a.send(line);

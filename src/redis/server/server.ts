@@ -1,42 +1,32 @@
 import type { Redis } from '../redis.ts';
 import { BlockedClients } from './blocked-clients.ts';
 import { publish } from './channel-commands.ts';
-import type { ConnectionCommandTable } from './connection-command.ts';
-import { Connection, connectionCommands, type Client } from './connection.ts';
+import { connectionCommands } from './command-table.ts';
+import { Connection, type Client } from './connection.ts';
+import type { ConnectionCommandTable, ConnectionContext, Host, ServerContext } from './context.ts';
 import { RESP2, type Protocol } from './protocol.ts';
 
-/** What a server needs from where it runs. */
-export interface Host {
-  /** Gives Unix time in ms. */
-  readonly now: () => number;
-  /** Calls back after so many ms; returns what calls that off. */
-  readonly schedule: (ms: number, callBack: () => void) => () => void;
-}
-
-/** What a server can do beyond what each can. */
-export interface Extras {
-  /** Commands about a connection. */
+/** Optional features, added to the built-in commands and RESP2. */
+export interface ServerOptions {
   readonly commands?: ConnectionCommandTable;
   readonly protocols?: readonly Protocol[];
 }
 
-/** What the clients of one simulator share. It knows no sockets: see {@link Connection}. */
-export class Server {
+/** State shared by all clients of one simulator. The caller provides the transport: see {@link Client}. */
+export class Server implements ServerContext {
   readonly redis: Redis;
   readonly host: Host;
   readonly blocked: BlockedClients;
-  /** The commands about a connection. */
   readonly commands: ConnectionCommandTable;
   readonly protocols: readonly Protocol[];
-  /** In order of arrival, by their ids. */
-  readonly connections = new Map<number, Connection>();
+  readonly connections = new Map<number, ConnectionContext>();
   #lastId = 0;
-  /** As many writes of the simulator have been looked at. */
+  /** The simulator's write count when ready keys were last checked. */
   #seenWrites: number;
-  /** Clients that were served while they waited, and may have sent more. */
-  readonly #resuming = new Set<Connection>();
+  /** Unblocked clients, which may have buffered requests. */
+  readonly #resuming = new Set<ConnectionContext>();
 
-  constructor(redis: Redis, host: Host, { commands = {}, protocols = [] }: Extras = {}) {
+  constructor(redis: Redis, host: Host, { commands = {}, protocols = [] }: ServerOptions = {}) {
     this.redis = redis;
     this.host = host;
     this.commands = { ...connectionCommands, ...commands };
@@ -56,7 +46,7 @@ export class Server {
     this.#seenWrites = redis.writes;
   }
 
-  /** Takes a new client. */
+  /** Accepts a new client. */
   connect(client: Client): Connection {
     this.#lastId += 1;
     const connection = new Connection(this, client, this.#lastId);
@@ -64,15 +54,13 @@ export class Server {
     return connection;
   }
 
-  /** Looks at what a command has changed: whether it was waited for. */
   noteWrites(): void {
     if (this.redis.writes === this.#seenWrites) return;
     this.blocked.noteReadyKeys();
     this.#seenWrites = this.redis.writes;
   }
 
-  /** Has a client that was served go on with what it sent meanwhile, once nobody else is being answered. */
-  resumeLater(connection: Connection): void {
+  resumeLater(connection: ConnectionContext): void {
     this.#resuming.add(connection);
   }
 
@@ -83,8 +71,7 @@ export class Server {
     }
   }
 
-  /** Calls back after so many ms; returns what calls that off. */
-  callBack(ms: number, run: () => void): () => void {
+  schedule(ms: number, run: () => void): () => void {
     return this.host.schedule(ms, () => {
       run();
       this.resumeServed();

@@ -1,22 +1,14 @@
 import { ErrorReply, OK } from '../protocol/reply.ts';
-import { Encoded, type ConnectionCommandTable } from './connection-command.ts';
-
-/** What follows a `MULTI`. */
-export interface Transaction {
-  /** The commands to carry out, in order. */
-  readonly commands: (readonly string[])[];
-  /** Whether a command was refused when it was to be queued. */
-  isSpoilt: boolean;
-}
+import { Encoded, type ConnectionCommandTable } from './context.ts';
 
 const NESTED = new ErrorReply('ERR MULTI calls can not be nested');
 const EXEC_WITHOUT_MULTI = new ErrorReply('ERR EXEC without MULTI');
 const DISCARD_WITHOUT_MULTI = new ErrorReply('ERR DISCARD without MULTI');
 const WATCH_IN_MULTI = new ErrorReply('ERR WATCH inside MULTI is not allowed');
-const SPOILT = new ErrorReply('EXECABORT Transaction discarded because of previous errors.');
+const ABORTED = new ErrorReply('EXECABORT Transaction discarded because of previous errors.');
 
-/** What `EXEC` answers when it is itself not well formed. */
-export function abortBecauseOf({ message }: ErrorReply): ErrorReply {
+/** The reply to a malformed `EXEC`. */
+export function execAbortError({ message }: ErrorReply): ErrorReply {
   return new ErrorReply(`EXECABORT Transaction discarded because of: ${message.replace(/^ERR /, '')}`);
 }
 
@@ -27,7 +19,7 @@ export const transactionCommands: ConnectionCommandTable = {
     immediate: true,
     run(connection) {
       if (connection.transaction) throw NESTED;
-      connection.transaction = { commands: [], isSpoilt: false };
+      connection.transaction = { commands: [], hasErrors: false };
       return OK;
     },
   },
@@ -40,7 +32,7 @@ export const transactionCommands: ConnectionCommandTable = {
       const isOutdated = watched.changed;
       connection.transaction = undefined;
       watched.clear();
-      if (transaction.isSpoilt) throw SPOILT;
+      if (transaction.hasErrors) throw ABORTED;
       if (isOutdated) return new Encoded(connection.protocol.encode(null, true));
       const replies = transaction.commands.map((words) => connection.run(words));
       return new Encoded(`*${replies.length}\r\n${replies.join('')}`);

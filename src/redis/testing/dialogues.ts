@@ -431,14 +431,19 @@ export const dialogues: Readonly<Record<string, string>> = {
     A> HELLO 2 AUTH other x  -WRONGPASS invalid username-password pair or user is disabled.
     A> HELLO 2 AUTH default  -ERR Syntax error in HELLO option 'AUTH'
   `,
+  'a failed HELLO keeps the old name': String.raw`
+    A> CLIENT SETNAME me                 +OK
+    A> HELLO 2 SETNAME you AUTH other x  -WRONGPASS invalid username-password pair or user is disabled.
+    A> HELLO 2 SETNAME you foo           -ERR Syntax error in HELLO option 'foo'
+    A> HELLO 2 AUTH other x foo          -ERR Syntax error in HELLO option 'foo'
+    A> CLIENT GETNAME                    $2 me
+  `,
   'a client has a name': String.raw`
     A> CLIENT GETNAME                    $-1
     A> CLIENT SETNAME me                 +OK
     A> CLIENT GETNAME                    $2 me
     A> CLIENT SETNAME "a b"              -ERR Client names cannot contain spaces, newlines or special characters.
     A> CLIENT SETNAME "a\nb"             -ERR Client names cannot contain spaces, newlines or special characters.
-    A> HELLO 2 SETNAME you AUTH other x  -WRONGPASS invalid username-password pair or user is disabled.
-    A> CLIENT GETNAME                    $3 you
     A> HELLO 2 SETNAME "a b"             -ERR Client names cannot contain spaces, newlines or special characters.
     A> CLIENT SETNAME ""                 +OK
     A> CLIENT GETNAME                    $-1
