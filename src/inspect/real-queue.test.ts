@@ -4,12 +4,11 @@ import { promisify } from 'node:util';
 import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { formatCommand } from '#redis/index.ts';
-import { onPath } from '../../tools/setup/programs.mjs';
-import { RealRedis } from '../../tools/testing/real-redis.ts';
+import { findRedisCli, RealRedis } from '../../tools/testing/real-redis.ts';
 import { headlineOf } from './headline.ts';
 import { Reader, type Answer } from './read.ts';
 
-const redisCli = onPath('redis-cli') ?? onPath('valkey-cli');
+const redisCli = findRedisCli();
 const run = promisify(execFile);
 
 let real: RealRedis;
@@ -31,7 +30,7 @@ beforeEach(async () => {
 async function terminal(commands: readonly (readonly string[])[]): Promise<string> {
   const shown: string[] = [];
   for (const command of commands) {
-    const { stdout } = await run(redisCli!, ['-s', real.socketPath, '--no-raw', ...command]);
+    const { stdout } = await run(redisCli, ['-s', real.socketPath, '--no-raw', ...command]);
     shown.push(`127.0.0.1:6379> ${formatCommand(command)}\n${stdout}`);
   }
   return shown.join('');
@@ -89,7 +88,7 @@ async function fill(): Promise<() => Promise<void>> {
   };
 }
 
-describe.runIf(redisCli)('a queue that bullmq has filled', () => {
+describe('a queue that bullmq has filled', () => {
   test('has no trouble, and the next job is the one that a worker takes', async () => {
     const end = await fill();
     const active = answerTo(await terminal([['LRANGE', 'emq:mail:active', '0', '-1']])).entries;

@@ -50,10 +50,16 @@ describe('scripts of our own give what they give on the real server', () => {
   });
 });
 
+test('SCRIPT HELP matches the real server', async () => {
+  const ours = plain(new Redis({ commands: scripting.commands }).call('SCRIPT', 'HELP')) as string[];
+  const theirs = plain(await real.call('SCRIPT', 'HELP')) as string[];
+  const shared = ours.filter((line) => !real.differences.affectsHelpLine(line));
+  expect(shared.length < ours.length ? theirs.filter((line) => shared.includes(line)) : theirs).toEqual(shared);
+});
+
 const [WRITES, READS] = ['#!lua\nreturn 1', '#!lua flags=no-writes\nreturn 1'];
 
 test.each([
-  ['SCRIPT', 'HELP'],
   ['SCRIPT', 'HELP', 'x'],
   ['SCRIPT', 'nope'],
   ['EVAL_RO', 'return 1', '0'],
@@ -89,17 +95,25 @@ describe('the scripts of bullmq do on an empty queue what they do on the real se
       const keyNames = Array.from({ length: keys }, (_, i) => `key ${i}`);
       for (const args of argumentLists) {
         // oxlint-disable-next-line no-await-in-loop -- one after the other, each on an empty server
-        await expectSame([content], [String(keys), ...keyNames, ...args]);
+        await expectSameWith([content], [String(keys), ...keyNames, ...args]);
       }
     },
   );
 });
 
+/** Compares test scripts, except those affected by a known version difference. */
+async function expectSame(scripts: readonly string[]): Promise<void> {
+  await expectSameWith(
+    scripts.filter((script) => !real.differences.affectsScript(script)),
+    ['0'],
+  );
+}
+
 /**
  * Runs each script on an empty simulator and on the real server, emptied, and expects the same reply and the same keys.
  * A script that the simulator stops is not sent to the real server, which would not stop.
  */
-async function expectSame(scripts: readonly string[], words: readonly string[] = ['0']): Promise<void> {
+async function expectSameWith(scripts: readonly string[], words: readonly string[]): Promise<void> {
   const differences: unknown[] = [];
   for (const script of scripts) {
     const redis = new Redis({ commands: scripting.commands, now: Date.now });

@@ -19,7 +19,7 @@ KILL
 LOAD <script>
     Load a script into the scripts cache without executing it.
 HELP
-    Prints this help.`;
+    Print this help.`;
 
 /**
  * `SCRIPT LOAD`, `EXISTS`, `FLUSH`, `HELP`, and `KILL`, which never finds a script running: one runs to its end, or its

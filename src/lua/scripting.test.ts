@@ -89,7 +89,7 @@ describe('EVAL and its kin', () => {
   test('SCRIPT HELP lists the subcommands', () => {
     const lines = redis().call('SCRIPT', 'help') as Status[];
     expect(lines[0]).toEqual(new Status('SCRIPT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:'));
-    expect(lines.at(-1)).toEqual(new Status('    Prints this help.'));
+    expect(lines.at(-1)).toEqual(new Status('    Print this help.'));
   });
 
   test.each(['EVAL_RO', 'EVALSHA_RO', 'EVAL'])('%s refuses to write in a read-only script', (command) => {

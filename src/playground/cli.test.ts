@@ -2,13 +2,12 @@ import { spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { Redis, Status, type Reply } from '#redis/index.ts';
-import { readAll } from '#redis/testing/read-all.ts';
-import { findProgram } from '../../tools/setup/programs.mjs';
-import { RealRedis } from '../../tools/testing/real-redis.ts';
+import { readAll } from '#redis/read-all.ts';
+import { findRedisCli, RealRedis } from '../../tools/testing/real-redis.ts';
 import { cliScript } from './cli.ts';
 
 const NOW = 1_706_648_400_000;
-const redisCli = findProgram('redis-server')!.replace(/redis-server$/, 'redis-cli');
+const redisCli = findRedisCli();
 
 let real: RealRedis;
 beforeAll(async () => {

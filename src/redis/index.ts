@@ -1,5 +1,6 @@
 export { Budget, BudgetSpent } from './budget.ts';
-export { Redis } from './redis.ts';
+export { readAll } from './read-all.ts';
+export { Redis, type RedisOptions } from './redis.ts';
 export { Simulator, type SimulatorOptions } from './simulator.ts';
 export { blockingCommands } from './commands/blocking.ts';
 export { queueCommands } from './commands/queue.ts';

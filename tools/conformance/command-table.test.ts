@@ -10,6 +10,7 @@ import { channelCommands } from '#redis/server/channel-commands.ts';
 import { Server } from '#redis/server/server.ts';
 import { generators } from '../differential/generators.ts';
 import { RealRedis } from '../testing/real-redis.ts';
+import { ADDED_IN_7_2 } from '../testing/version-differences.ts';
 
 let real: RealRedis;
 beforeAll(async () => {
@@ -52,8 +53,7 @@ test('every command has a unit test, a generator and a line of help', () => {
 test('COMMAND says of every command what the real server says', async () => {
   const table = ask('COMMAND') as Reply[][];
   expect(table.length).toBeGreaterThan(150);
-  // They got an option in Redis 7.2.
-  const newer = real.isAtLeast(7, 2) ? [] : ['zrank', 'zrevrank'];
+  const newer = real.differences.has('noRankWithScore') ? ['zrank', 'zrevrank'] : [];
   const infos = table.filter(([name]) => !newer.includes(String(name)));
   const theirs = await real.call('COMMAND', 'INFO', ...infos.map(([name]) => String(name)));
   expect(infos.map(outline)).toEqual((theirs as Reply[]).map(outline));
@@ -64,10 +64,7 @@ function linesOf(reply: Reply): string[] {
 }
 
 test.each(['CLIENT', 'CONFIG', 'COMMAND'])('what %s HELP says is the real server’s, line by line', async (name) => {
-  const newer = real.isAtLeast(7, 2)
-    ? []
-    : ['NO-TOUCH (ON|OFF)', '    Will not touch LRU/LFU stats when this mode is on.'];
-  const lines = linesOf(ask(`${name} HELP`)).filter((line) => !newer.includes(line));
+  const lines = linesOf(ask(`${name} HELP`)).filter((line) => !real.differences.affectsHelpLine(line));
   const theirs = linesOf(await real.call(name, 'HELP'));
   const subcommands = lines.filter((line) => !line.startsWith(' '));
   expect(subcommands.length).toBeGreaterThan(3);
@@ -77,6 +74,10 @@ test.each(['CLIENT', 'CONFIG', 'COMMAND'])('what %s HELP says is the real server
 
 test('what Redis calls its commands is what the real server lists', async () => {
   const names = (await real.call('COMMAND', 'LIST')) as string[];
-  const newer = real.isAtLeast(7, 2) ? [] : ['waitaof', 'client|no-touch', 'client|setinfo', 'cluster|myshardid'];
-  expect(REDIS_COMMANDS.toSorted()).toEqual([...names, ...newer].map((name) => name.replace('|', ' ')).toSorted());
+  const missing = real.differences.has('fewerCommands') ? ADDED_IN_7_2 : [];
+  const listed = [...names, ...missing].map((name) => name.replace('|', ' '));
+  const expected = real.differences.has('moreCommands')
+    ? listed.filter((name) => REDIS_COMMANDS.includes(name))
+    : listed;
+  expect(REDIS_COMMANDS.toSorted()).toEqual(expected.toSorted());
 });

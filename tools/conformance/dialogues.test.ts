@@ -6,6 +6,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { dialogues, turnsOf, type Turn } from '#redis/testing/dialogues.ts';
 import { RealRedis } from '../testing/real-redis.ts';
 import { startSimulator, type Simulator } from '../testing/simulator.ts';
+import type { VersionDifferences } from '../testing/version-differences.ts';
 
 /** How long an answer may take on a busy machine, in ms. */
 const PATIENCE = 15_000;
@@ -65,14 +66,21 @@ afterAll(async () => {
 });
 
 describe.each([
-  { server: 'the real server', address: (): NetConnectOpts => ({ path: real.socketPath }), died: () => real.died },
+  {
+    server: 'the real server',
+    address: (): NetConnectOpts => ({ path: real.socketPath }),
+    died: () => real.died,
+    differences: () => real.differences,
+  },
   {
     server: 'the simulator',
     address: (): NetConnectOpts => ({ port: simulator.port, host: '127.0.0.1' }),
     died: () => simulator.died,
+    differences: () => undefined,
   },
-])('on $server', ({ address, died }) => {
-  test.each(Object.entries({ ...dialogues, ...scripted }))('%s', async (_, dialogue) => {
+])('on $server', ({ address, died, differences }) => {
+  test.for(Object.entries({ ...dialogues, ...scripted }))('%s', async ([title, dialogue], { skip }) => {
+    skip(differences()?.affectsDialogue(title) ?? false, 'known version difference');
     const clients = new Map<string, SocketClient>();
     const expected = turnsOf(`Z> FLUSHALL  +OK\n${dialogue}`);
     const turns: Turn[] = [];
@@ -83,7 +91,7 @@ describe.each([
         turns.push(turn);
         continue;
       }
-      const speaker = clients.get(client) ?? (await SocketClient.open(address()));
+      const speaker = clients.get(client) ?? (await SocketClient.open(address(), differences()));
       clients.set(client, speaker);
       turns.push({ client, line, received: await Promise.race([speaker.say(line, turn.received), died()]) });
     }
@@ -94,16 +102,18 @@ describe.each([
 /** A client that speaks in bytes. */
 class SocketClient {
   readonly #socket: Socket;
+  readonly #differences: VersionDifferences | undefined;
   #received = '';
 
-  static async open(address: NetConnectOpts): Promise<SocketClient> {
+  static async open(address: NetConnectOpts, differences?: VersionDifferences): Promise<SocketClient> {
     const socket = connect(address).setEncoding('latin1').setNoDelay(true);
     sockets.push(socket);
     await once(socket, 'connect');
-    return new SocketClient(socket);
+    return new SocketClient(socket, differences);
   }
 
-  private constructor(socket: Socket) {
+  private constructor(socket: Socket, differences?: VersionDifferences) {
+    this.#differences = differences;
     this.#socket = socket;
     socket.on('data', (bytes) => (this.#received += String(bytes)));
   }
@@ -123,7 +133,10 @@ class SocketClient {
   }
 
   #look(): string {
-    return this.#received.replaceAll('\r\n', ' ').trim();
+    return this.#received
+      .replaceAll(/(?<=^-).+/gm, (error) => this.#differences?.rewordError(error) ?? error)
+      .replaceAll('\r\n', ' ')
+      .trim();
   }
 
   async #close(): Promise<void> {

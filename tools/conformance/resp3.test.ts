@@ -94,20 +94,22 @@ const LINES = String.raw`
   PING
   UNSUBSCRIBE c d
   UNSUBSCRIBE
-  NOSUCH
+  NOSUCH a
   RESET
   GET nosuch
 `
   .trim()
   .split('\n');
 
-/** What a server answers to all lines, one after the other, but for its version and the client's number. */
-async function answers(address: NetConnectOpts): Promise<string[]> {
+/** What a server answers to all lines, one after the other, without its name, version, modules and client id. */
+async function answers(address: NetConnectOpts, hasModules = false): Promise<string[]> {
   const socket = connect(address).setEncoding('latin1');
   socket.write(['FLUSHALL', 'HELLO 3', ...LINES, 'QUIT', ''].join('\r\n'));
   const bytes = (await socket.toArray()).join('');
   return bytes
-    .replace(/\d+\.\d+\.\d+/, 'VERSION')
+    .replace(/\$\d+\r\n(redis|valkey)/, 'SERVER')
+    .replace(/modules\r\n[^]*?(?=\r\n_\r\n)/, (modules) => (hasModules ? 'modules\r\n*0' : modules))
+    .replace(/\$\d+\r\n\d+\.\d+\.\d+/, 'VERSION')
     .replace(/id\r\n:\d+/, 'ID')
     .split('\r\n');
 }
@@ -115,7 +117,10 @@ async function answers(address: NetConnectOpts): Promise<string[]> {
 test('clients that ask for RESP3 get what the real server sends them, byte by byte', { timeout: 60_000 }, async () => {
   const real = await RealRedis.start();
   const simulator = await startSimulator();
-  const theirs = await Promise.race([answers({ path: real.socketPath }), real.died]);
+  const theirs = await Promise.race([
+    answers({ path: real.socketPath }, real.differences.has('moreCommands')),
+    real.died,
+  ]);
   const ours = await Promise.race([answers({ port: simulator.port, host: '127.0.0.1' }), simulator.died]);
   await Promise.all([real.stop(), simulator.stop()]);
   expect(theirs).toContain(',3');

@@ -1,6 +1,6 @@
-import type { Redis } from '#redis/index.ts';
+import { ErrorReply, type Redis, type Reply } from '#redis/index.ts';
 import { parseTimeout } from '#redis/arguments/timeout.ts';
-import { NIL_ARRAY, orNewerError, withScores, type Comparison } from './compare.ts';
+import { NIL_ARRAY, withScores, type Comparison } from './compare.ts';
 import type { Generator, Generators } from './generator.ts';
 import { counted, many, maybe, oneOf, row, weighted, type Words } from './grammar.ts';
 import { keyOf, integer, oddNumber } from './words.ts';
@@ -15,7 +15,13 @@ const timeout = weighted([9, oneOf(SHORT)], [1, oddNumber]);
 const timedOut: Comparison = (real, simulated, situation) =>
   (real === NIL_ARRAY && simulated === null) ||
   withScores(real, simulated, situation) ||
-  orNewerError(real, simulated, situation);
+  (situation.real.differences.has('timeoutOverflows') &&
+    isError(real, 'ERR timeout is negative') &&
+    isError(simulated, 'ERR timeout is out of range'));
+
+function isError(reply: Reply, message: string): boolean {
+  return reply instanceof ErrorReply && reply.message === message;
+}
 
 /**
  * Leaves out what would keep the test waiting.

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { ErrorReply, Status, type Redis, type Reply } from '#redis/index.ts';
+import { Status, type Redis, type Reply } from '#redis/index.ts';
 import type { RealRedis } from '../testing/real-redis.ts';
 import type { Words } from './grammar.ts';
 
@@ -39,7 +39,7 @@ export const withScores: Comparison = (real, simulated, situation) => {
 function isSameDouble(real: Reply, simulated: Reply, situation: Situation): boolean {
   if (typeof real !== 'string' || typeof simulated !== 'string' || !/\d/.test(simulated)) return false;
   const mayDiffer =
-    !situation.real.isAtLeast(7, 2) ||
+    situation.real.differences.has('longScores') ||
     real.length === simulated.length ||
     digits(real).length > digits(simulated).length;
   return mayDiffer && Object.is(Number(real), Number(simulated));
@@ -49,20 +49,6 @@ function isSameDouble(real: Reply, simulated: Reply, situation: Situation): bool
 function digits(text: string): string {
   return text.replace(/e.*|[-.]/g, '').replace(/^0+|0+$/g, '');
 }
-
-/** Errors that have other words in 7.2, by those of 7.0. */
-const WORDS_OF_7_2: ReadonlyMap<string, string> = new Map([
-  [
-    "ERR Unbalanced XREAD list of streams: for each stream key an ID or '$' must be specified.",
-    "ERR Unbalanced 'xread' list of streams: for each stream key an ID or '$' must be specified.",
-  ],
-]);
-
-/** For errors whose words, or which of two comes first, have changed since 7.0. */
-export const orNewerError: Comparison = (real, simulated, situation) => {
-  if (!(real instanceof ErrorReply && simulated instanceof ErrorReply)) return exact(real, simulated, situation);
-  return situation.real.isAtLeast(7, 2) || (WORDS_OF_7_2.get(real.message) ?? real.message) === simulated.message;
-};
 
 /** For arrays whose order is the server's own affair. */
 export const unordered: Comparison = (real, simulated, situation) => isSameBag(real, simulated, 1, situation);

@@ -16,7 +16,7 @@ import { isPage } from './scan.ts';
 
 let real: RealRedis;
 beforeAll(async () => {
-  real = await RealRedis.start(NIL_ARRAY);
+  real = await RealRedis.start(NIL_ARRAY, '--hz', '500');
 });
 afterAll(() => real.stop());
 

@@ -17,8 +17,9 @@ const { values } = parseArgs({
 const [commands, seed] = [Number(values.commands), Number(values.seed)];
 if (!Number.isSafeInteger(commands) || !Number.isSafeInteger(seed)) throw new Error('usage: --commands N --seed S');
 
-const real = await RealRedis.start(NIL_ARRAY);
-console.log(`seed ${seed}, ${commands} commands`);
+// A faster event loop makes blocking commands time out sooner.
+const real = await RealRedis.start(NIL_ARRAY, '--hz', '500');
+console.log(`${real.name}, seed ${seed}, ${commands} commands`);
 let announced = 0;
 const mismatch = await fuzz({
   real,

@@ -1,6 +1,6 @@
 // oxlint-disable no-await-in-loop -- commands have an order
 import { ErrorReply, Redis, Status, type Reply } from '#redis/index.ts';
-import { readAll } from '#redis/testing/read-all.ts';
+import { readAll } from '#redis/read-all.ts';
 import type { RealRedis } from '../testing/real-redis.ts';
 import { exact, NIL_ARRAY } from './compare.ts';
 import type { Generator } from './generator.ts';
@@ -35,7 +35,7 @@ export async function runOnBoth(
   const redis = createRedis(() => startedAt);
   await real.call('FLUSHALL');
   const before: Words[] = [];
-  for (const batch of batches(sequence)) {
+  for (const batch of batches(sequence.filter((words) => !real.differences.affectsCommand(words)))) {
     const [[name = '', ...args] = []] = batch;
     const comparable = generatorOf(name)?.skip?.(args, real, redis) ? batch.slice(1) : batch;
     const difference = await firstDifference(real, redis, comparable);

@@ -24,15 +24,7 @@ export function scan(
   return {
     args: row(...keys, cursor, options(row('match', globPattern), row('count', count), ...others)),
     same: scanned(name, keys.length, itemSize),
-    skip: (args, real) => real.isAtLeast(7, 2) && isReadOtherwiseNow(args, keys.length),
   };
-}
-
-/** Newer servers take a cursor for what it is, a number without a sign, and refuse a type that there is not. */
-function isReadOtherwiseNow(args: Words, cursorAt: number): boolean {
-  const isNoType = (word: string, i: number): boolean =>
-    args[i - 1]?.toLowerCase() === 'type' && !TYPES.includes(word.toLowerCase());
-  return !/^\d+$/.test(args[cursorAt] ?? '0') || args.some(isNoType);
 }
 
 /** What came is there, and all of it when one step was enough. Cursors are each server's own. */

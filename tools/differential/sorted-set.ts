@@ -1,11 +1,12 @@
 import fc from 'fast-check';
-import type { Redis } from '#redis/index.ts';
+import type { Redis, Reply } from '#redis/index.ts';
+import { formatScore } from '#redis/numbers/score.ts';
 import { SortedSet } from '#redis/structures/sorted-set.ts';
 import type { RealRedis } from '../testing/real-redis.ts';
 import { pickedFrom, withScores } from './compare.ts';
 import type { Generator, Generators } from './generator.ts';
 import { counted, many, maybe, oneOf, options, row, weighted, type Part, type Words } from './grammar.ts';
-import { scan } from './scan.ts';
+import { isPage, scan } from './scan.ts';
 import { double, integer, isEndless, keyOf, member, manyMembers, memberOfMany } from './words.ts';
 
 const key = keyOf('z');
@@ -46,25 +47,19 @@ function combination(...others: Part[]): fc.Arbitrary<readonly string[]> {
 
 /**
  * In a sorted set whose members are not in the order of their bytes, a range of those is not defined, and in a skip list
- * it depends on chance. From when on a set is a skip list is known for 7.0 alone.
+ * it depends on chance.
  */
 function isUndefinedLexRange(source: string | undefined, real: RealRedis, redis: Redis): boolean {
   const set = redis.db.get(source ?? '');
-  if (!(set instanceof SortedSet) || (set.isList && !real.isAtLeast(7, 2))) return false;
+  if (!(set instanceof SortedSet) || (set.isList && !real.differences.has('earlySkipList'))) return false;
   const members = [...set].map((entry) => entry.member);
   return members.some((bytes, i) => i > 0 && bytes < members[i - 1]!);
-}
-
-/** Valkey 8 takes a negative offset for none when the set is a skip list. */
-function hasNegativeOffset(args: Words): boolean {
-  return args.some((word, i) => word.startsWith('-') && args[i - 1]?.toLowerCase() === 'limit');
 }
 
 /** @param sourceAt which argument is the key that is read */
 function skipUndefined(sourceAt: number, isByLex = (args: Words) => args.some((word) => /^bylex$/i.test(word))) {
   return (args: Words, real: RealRedis, redis: Redis): boolean =>
-    (isByLex(args) && isUndefinedLexRange(args[sourceAt], real, redis)) ||
-    (real.isAtLeast(7, 2) && hasNegativeOffset(args));
+    isByLex(args) && isUndefinedLexRange(args[sourceAt], real, redis);
 }
 
 function range(bound: fc.Arbitrary<string>, ...others: Part[]): Generator {
@@ -85,11 +80,20 @@ const anyRange = weighted(
 const rank: Generator = {
   args: row(key, someMember, maybe('withscore')),
   same: withScores,
-  // WITHSCORE came with 7.2; before, a third word is one too many.
-  skip: (args, real) => args.length > 2 && !real.isAtLeast(7, 2),
 };
 
 const pop: Generator = { args: row(key, maybe(integer)), same: withScores };
+
+const zscan = scan('zscan', [key], 2);
+
+/** The number of digits in a ZSCAN score depends on the set's encoding, so scores are compared by value. */
+function withShortScores(page: Reply): Reply {
+  if (!isPage(page)) return page;
+  return [
+    page[0],
+    page[1].map((item, i) => (i % 2 === 1 && /\d/.test(String(item)) ? formatScore(Number(item)) : item)),
+  ];
+}
 
 export const sortedSet: Generators = {
   zadd: {
@@ -148,6 +152,9 @@ export const sortedSet: Generators = {
   zinterstore: { args: row(key, combination()) },
   zdiffstore: { args: row(key, sources) },
   zintercard: { args: row(sources, options(row('limit', integer))) },
-  // Newer servers print 17 digits here to this day, though only from a skip list.
-  zscan: { ...scan('zscan', [key], 2), skip: (_, real) => real.isAtLeast(7, 2) },
+  zscan: {
+    ...zscan,
+    same: (real, simulated, situation) =>
+      zscan.same(situation.real.differences.has('longScanScores') ? withShortScores(real) : real, simulated, situation),
+  },
 };

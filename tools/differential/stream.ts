@@ -1,5 +1,6 @@
 import fc from 'fast-check';
-import { exact, orNewerError, type Comparison } from './compare.ts';
+import { Stream } from '#redis/structures/stream.ts';
+import { exact, type Comparison } from './compare.ts';
 import type { Generator, Generators } from './generator.ts';
 import { many, maybe, nothing, oneOf, options, row, weighted } from './grammar.ts';
 import { integer, keyOf, member, oddNumber, value } from './words.ts';
@@ -56,7 +57,12 @@ const added: Comparison = (real, simulated, situation) => {
   if (at === -1 || typeof real !== 'string' || typeof simulated !== 'string' || real === simulated) {
     return exact(real, simulated, situation);
   }
+  const target = redis.db.getA(Stream, args[0] ?? '');
+  if (!target) return false;
+  // The real server deleted nothing, so this XDEL must leave no trace.
+  const { maxDeletedId } = target;
   redis.call('XDEL', args[0] ?? '', simulated);
+  target.maxDeletedId = maxDeletedId;
   return redis.call('XADD', ...args.with(at, real)) === real;
 };
 
@@ -85,7 +91,10 @@ export const stream: Generators = {
   },
   xsetid: {
     args: row(key, someId, options(row('entriesadded', integer), row('maxdeletedid', someId))),
-    same: orNewerError,
+    skip([name = ''], real, redis) {
+      const target = redis.db.get(name);
+      return real.differences.has('setIdIgnoresDeleted') && target instanceof Stream && target.maxDeletedId > 0n;
+    },
     weight: 1,
   },
   xlen: { args: row(key) },
@@ -104,11 +113,7 @@ export const stream: Generators = {
           many(weighted([5, someId], [1, oneOf('$', '0')]), count, count),
         ),
       ),
-    same: orNewerError,
     // With BLOCK and nothing to read, the test would wait for an entry that nobody adds.
-    skip: (args, real, redis) =>
-      (args.some((word) => /^block$/i.test(word)) && redis.call('XREAD', ...args) === null) ||
-      // The last entry, for Redis since 7.4; no id, before.
-      (args.includes('+') && real.isAtLeast(7, 2)),
+    skip: (args, _, redis) => args.some((word) => /^block$/i.test(word)) && redis.call('XREAD', ...args) === null,
   },
 };

@@ -15,7 +15,7 @@ import { anyKey } from './words.ts';
 
 let real: RealRedis;
 beforeAll(async () => {
-  real = await RealRedis.start(NIL_ARRAY);
+  real = await RealRedis.start(NIL_ARRAY, '--hz', '500');
 });
 afterAll(() => real.stop());
 
@@ -51,6 +51,7 @@ function watchingRedis(now: () => number, onExec: (changed: boolean) => void): R
 const wordsOf = (line: string): Words => splitArgs(line) ?? [];
 
 function watching(key: string, command: Words): Words[] {
+  if (real.differences.has('noOpTrimIsNoWrite') && /^ltrim$/i.test(command[0] ?? '')) return [command];
   return [['WATCH', key], command, ['MULTI'], ['EXEC']];
 }
 
@@ -91,6 +92,7 @@ const LINES = `
   SADD t a|SREM t zz|SMOVE t t a|SMOVE t t2 zz|SPOP t 0|SUNIONSTORE t t|SINTERSTORE s nosuch|SDIFFSTORE nosuch nosuch
   ZADD z 1 a|ZADD z INCR 0 a|ZINCRBY z 0 a|ZADD z XX 5 b|ZADD z GT 0 a|ZUNIONSTORE z 1 z|ZRANGESTORE z z 0 -1|ZPOPMIN z 0
   ZREMRANGEBYRANK z 5 9|ZREMRANGEBYRANK z 0 0|ZREM z zz|HSET h f 1|HSETNX h f 2|HDEL h zz|HINCRBY h f 0|HINCRBYFLOAT h f 0
+  ZREMRANGEBYLEX z - +
   XSETID x 5-1|XTRIM x MAXLEN 5|XDEL x 9-9|XADD nosuch NOMKSTREAM * a b|RENAME s s|RENAMENX s s|DEL nosuch|TOUCH s
   EXPIRE s 1000000000 XX|PERSIST s|PERSIST e|EXPIRE s -1|MSETNX s 1|SETNX s 1|FLUSHALL`;
 
@@ -108,6 +110,7 @@ test('all of that was tried', () => {
     Object.keys(commands).filter((name) => commands[name]?.write === write),
   );
   const neverMark = ['xsetid', 'publish'];
-  expect(writing?.filter((name) => !wrote.has(name) || !left.has(name))).toEqual(neverMark);
+  const watchable = writing?.filter((name) => name !== 'ltrim' || !real.differences.has('noOpTrimIsNoWrite'));
+  expect(watchable?.filter((name) => !wrote.has(name) || !left.has(name))).toEqual(neverMark);
   expect(reading?.filter((name) => wrote.has(name) || !left.has(name))).toEqual([]);
 });

@@ -5,20 +5,20 @@ import type { Readable } from 'node:stream';
 const running = new Set<Child>();
 process.on('exit', () => running.forEach((child) => child.kill()));
 
-/** A server in a process of its own, private to whoever started it. It ends with this process at the latest. */
+/** A private server process, killed when this process exits. */
 export class Child {
-  /** Rejects, with all that the server has written, when it ends unasked: for `Promise.race` with what needs it. */
+  /** Rejects with the server's output if it exits unexpectedly. Use it in `Promise.race`. */
   readonly died: Promise<never>;
   readonly #process: ChildProcessByStdio<null, Readable, Readable>;
   readonly #closed: Promise<unknown>;
   #printed = '';
-  #complained = '';
+  #stderr = '';
   #isStopped = false;
 
   /**
    * Starts a program.
-   * @param ready what it prints when it can be used
-   * @throws {Error} with all that it has written, when it ends before
+   * @param ready matches its stdout once it is ready
+   * @throws {Error} with its output, if it exits first
    */
   static async start(command: string, args: readonly string[], ready: RegExp): Promise<Child> {
     const child = new Child(command, args);
@@ -32,13 +32,13 @@ export class Child {
   private constructor(command: string, args: readonly string[]) {
     this.#process = spawn(command, args, { stdio: ['ignore', 'pipe', 'pipe'] });
     this.#process.stdout.setEncoding('utf8').on('data', (text: string) => (this.#printed += text));
-    this.#process.stderr.setEncoding('utf8').on('data', (text: string) => (this.#complained += text));
+    this.#process.stderr.setEncoding('utf8').on('data', (text: string) => (this.#stderr += text));
     this.#closed = once(this.#process, 'close');
     this.died = this.#closed.then(() => {
       const { signalCode, exitCode } = this.#process;
-      // Who has stopped it does not wait for its death.
+      // A requested stop is not a failure.
       if (this.#isStopped) return new Promise<never>(() => {});
-      throw new Error(`${command} has ended (${signalCode ?? exitCode}):\n${this.#printed}${this.#complained}`);
+      throw new Error(`${command} has ended (${signalCode ?? exitCode}):\n${this.#printed}${this.#stderr}`);
     });
     this.died.catch(() => {});
 
@@ -46,17 +46,17 @@ export class Child {
     this.#process.once('exit', () => running.delete(this));
   }
 
-  /** What it has written to stdout so far. */
+  /** Its stdout so far. */
   get printed(): string {
     return this.#printed;
   }
 
-  /** Ends it as something else would: unasked. */
+  /** Kills the process, which counts as an unexpected exit. */
   kill(): void {
     this.#process.kill();
   }
 
-  /** Ends it, if it has not ended yet, and resolves when it has. */
+  /** Stops the process and resolves once it has exited. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     this.kill();

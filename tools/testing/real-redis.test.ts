@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { ErrorReply, Status } from '#redis/index.ts';
 import { ReplyDecoder } from '#redis/protocol/resp-client.ts';
 import { RealRedis } from './real-redis.ts';
@@ -42,30 +42,28 @@ test('takes thousands of commands at once', async () => {
 });
 
 test('knows its version', () => {
-  expect(real.isAtLeast(2, 6)).toBe(true);
-  expect(real.isAtLeast(99, 0)).toBe(false);
+  expect(real.name).toMatch(/^(Redis|Valkey) \d+\.\d+\.\d+$/);
 });
 
-test('says what is missing when there is no server', async () => {
-  const path = process.env.PATH;
-  process.env.PATH = '';
+test('names the server that it cannot find', async () => {
+  vi.stubEnv('REDIS_SERVER', '/nowhere/redis-server');
   try {
-    await expect(RealRedis.start()).rejects.toThrow('no redis-server on PATH');
+    await expect(RealRedis.start()).rejects.toThrow('/nowhere/redis-server');
   } finally {
-    process.env.PATH = path;
+    vi.unstubAllEnvs();
   }
 });
 
 test('says so when the server does not come up', async () => {
-  process.env.REDIS_SERVER = '/bin/false';
+  vi.stubEnv('REDIS_SERVER', '/bin/false');
   try {
     await expect(RealRedis.start()).rejects.toThrow('/bin/false did not come up');
   } finally {
-    delete process.env.REDIS_SERVER;
+    vi.unstubAllEnvs();
   }
 });
 
-test('fails what waits for a server that dies, and what comes after, with its log', async () => {
+test('rejects pending and later calls with the log when the server dies', async () => {
   const mortal = await RealRedis.start();
   const info = await mortal.call('INFO', 'server');
   const waiting = mortal.call('BLPOP', 'nothing', '0');
@@ -77,7 +75,7 @@ test('fails what waits for a server that dies, and what comes after, with its lo
   await mortal.stop();
 });
 
-test('fails what waits when the server hangs up', async () => {
+test('rejects pending calls when the server hangs up', async () => {
   const deaf = await RealRedis.start();
   const replies = deaf.pipeline([
     ['CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'no'],

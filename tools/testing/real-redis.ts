@@ -2,14 +2,15 @@ import { rmSync } from 'node:fs';
 import { mkdtemp } from 'node:fs/promises';
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Reply } from '#redis/protocol/reply.ts';
 import { encodeCommand, ReplyDecoder } from '#redis/protocol/resp-client.ts';
 import { Child } from './child.ts';
+import { familyOf, VersionDifferences } from './version-differences.ts';
 import { noteAnswers } from '../test-runner/measured.ts';
-import { findProgram } from '../setup/programs.mjs';
+import { findProgram, onPath } from '../setup/programs.mjs';
 
-/** What servers keep: removed with this process at the latest. */
+/** The servers' temporary folders, removed when this process exits. */
 const folders = new Set<string>();
 process.on('exit', () => folders.forEach(removeFolder));
 
@@ -20,22 +21,22 @@ function removeFolder(folder: string): void {
 
 /** A pipeline whose replies have not all arrived. */
 interface Waiting {
-  readonly wanted: number;
+  readonly commands: readonly (readonly string[])[];
   readonly replies: Reply[];
   readonly resolve: (replies: Reply[]) => void;
   readonly reject: (error: Error) => void;
 }
 
 /**
- * A real redis-server, private to whoever started it: empty, in a folder of its own, nothing kept on disk, reached
- * by a Unix socket so that no port can be taken. It ends with this process at the latest.
+ * A private, empty redis-server with persistence off. It listens on a Unix socket to avoid port conflicts, and is
+ * killed when this process exits.
  */
 export class RealRedis {
   /** Where other clients find it: `new IORedis(real.socketPath)`, `redis-cli -s …`. */
   readonly socketPath: string;
-  /** What bullmq's classes take to find it, for keys with the names that EchoMQ gives them. */
+  /** Options that connect BullMQ to this server with EchoMQ's key prefix. */
   readonly queueOptions: { readonly prefix: string; readonly connection: { path: string; maxRetriesPerRequest: null } };
-  /** Rejects, with the server's log, when it ends unasked. For `Promise.race` with what other clients do. */
+  /** Rejects with the server's log if it exits unexpectedly. Use it in `Promise.race`. */
   readonly died: Promise<never>;
   readonly #child: Child;
   readonly #folder: string;
@@ -43,14 +44,14 @@ export class RealRedis {
   readonly #decoder: ReplyDecoder;
   readonly #waiting: Waiting[] = [];
   #failure: Error | undefined;
-  #version: readonly number[] = [];
+  #differences = new VersionDifferences('redis-7.2');
   #name = '';
   #answered = 0;
 
   /**
    * Starts a server and connects to it.
-   * @param nilArray what a nil array is read as, for those who must tell it from a nil string, which is null
-   * @param settings more of the server's own, as its command line takes them
+   * @param nilArray the value a nil array decodes to; a nil string is always null
+   * @param settings extra command-line arguments for the server
    * @throws {Error} when no server is installed, or it does not come up
    */
   static async start(nilArray: Reply = null, ...settings: readonly string[]): Promise<RealRedis> {
@@ -69,7 +70,7 @@ export class RealRedis {
     const info = String(await real.call('INFO', 'server'));
     const [, version = ''] = /redis_version:([\d.]+)/.exec(info) ?? [];
     const [, valkey] = /valkey_version:([\d.]+)/.exec(info) ?? [];
-    real.#version = version.split('.').map(Number);
+    real.#differences = new VersionDifferences(familyOf(info));
     real.#name = valkey === undefined ? `Redis ${version}` : `Valkey ${valkey}`;
     return real;
   }
@@ -85,14 +86,18 @@ export class RealRedis {
     this.#socket = connect(this.socketPath).setEncoding('latin1');
     this.#socket.on('data', (chunk) => this.#receive(String(chunk)));
     this.#socket.on('error', () => {});
-    // Without its connection the server is of no use, but what it says when it ends is.
+    // Killing the server makes pending calls reject with its log.
     this.#socket.on('close', () => child.kill());
   }
 
-  /** Whether this is Redis of that version or newer, or a Valkey that says it is compatible with it. */
-  isAtLeast(major: number, minor: number): boolean {
-    const [ownMajor = 0, ownMinor = 0] = this.#version;
-    return ownMajor > major || (ownMajor === major && ownMinor >= minor);
+  /** The product and its version, such as `Redis 7.2.11` or `Valkey 9.1.0`. */
+  get name(): string {
+    return this.#name;
+  }
+
+  /** How this server is known to differ from the simulator. */
+  get differences(): VersionDifferences {
+    return this.#differences;
   }
 
   /** Sends one command, as byte strings. Resolves to its reply; an error is a reply too. */
@@ -101,12 +106,12 @@ export class RealRedis {
     return reply;
   }
 
-  /** Sends many commands, as byte strings, at once. Resolves to a reply for each. */
+  /** Sends many commands, as byte strings, at once. Resolves to a reply for each, with errors in 7.2's wording. */
   async pipeline(commands: readonly (readonly string[])[]): Promise<Reply[]> {
     if (this.#failure) throw this.#failure;
     if (commands.length === 0) return [];
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ wanted: commands.length, replies: [], resolve, reject });
+      this.#waiting.push({ commands: [...commands], replies: [], resolve, reject });
       this.#socket.write(commands.map(encodeCommand).join(''), 'latin1');
     });
   }
@@ -123,9 +128,9 @@ export class RealRedis {
     for (const reply of this.#decoder.decode(chunk)) {
       const first = this.#waiting[0];
       if (!first) throw new Error('the real redis-server sent a reply that nobody waits for');
-      first.replies.push(reply);
+      first.replies.push(this.#differences.rewordReply(reply, first.commands[first.replies.length] ?? []));
       this.#answered += 1;
-      if (first.replies.length < first.wanted) continue;
+      if (first.replies.length < first.commands.length) continue;
       this.#waiting.shift();
       first.resolve(first.replies);
     }
@@ -145,4 +150,16 @@ function findServer(): string {
   const found = findProgram('redis-server');
   if (found) return found;
   throw new Error('no redis-server on PATH: install it (apt-get install redis-server) or name one in REDIS_SERVER');
+}
+
+/**
+ * The path of the command-line client beside the chosen server, or else of the one on PATH.
+ * @throws {Error} if there is neither
+ */
+export function findRedisCli(): string {
+  const folder = dirname(findServer());
+  const names = ['redis-cli', 'valkey-cli'];
+  const found = [...names.map((name) => join(folder, name)), ...names].map((name) => onPath(name)).find(Boolean);
+  if (found) return found;
+  throw new Error(`no redis-cli or valkey-cli in ${folder} or on PATH`);
 }

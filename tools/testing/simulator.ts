@@ -6,7 +6,7 @@ export const SIM = fileURLToPath(new URL('../serve/sim.ts', import.meta.url));
 /** A running `npm run sim`, private to whoever started it. */
 export interface Simulator {
   readonly port: number;
-  /** As of a `Child`. */
+  /** Its stdout at start-up. */
   readonly printed: string;
   readonly died: Promise<never>;
   stop(): Promise<void>;

@@ -1,5 +1,5 @@
 import { ErrorReply, Status, type Reply } from '#redis/index.ts';
-import { readAll } from '#redis/testing/read-all.ts';
+import { readAll } from '#redis/read-all.ts';
 
 /** Runs commands in order, on a simulator or on a server. */
 export type Pipeline = (commands: readonly (readonly string[])[]) => Promise<Reply[]>;

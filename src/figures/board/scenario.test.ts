@@ -49,6 +49,6 @@ test('one name of more than 64 bytes makes a large board of a small one', async 
 
 test('a player of a large board takes about a hundred bytes', async () => {
   await real.pipeline(add(0, 100_000));
-  expect(await bytesEach()).toBeGreaterThan(85);
+  expect(await bytesEach()).toBeGreaterThan(real.differences.has('compactSortedSets') ? 55 : 85);
   expect(await bytesEach()).toBeLessThan(115);
 });

@@ -65,6 +65,6 @@ test('rank and score in one reply: since Redis 7.2, and an error before', async 
   await real.call('DEL', BOARD);
   await real.call('ZADD', BOARD, '90', 'ann');
   const reply = await real.call('ZREVRANK', BOARD, 'ann', 'WITHSCORE');
-  if (real.isAtLeast(7, 2)) expect(reply).toEqual([0, '90']);
+  if (!real.differences.has('noRankWithScore')) expect(reply).toEqual([0, '90']);
   else expect(reply).toBeInstanceOf(ErrorReply);
 });

@@ -5,11 +5,10 @@ import { Queue } from 'bullmq';
 import { Redis as IORedis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { pairs, scoredMembers, toBytes, type Reply, type ScoredMember } from '#redis/index.ts';
-import { onPath } from '../../../tools/setup/programs.mjs';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { findRedisCli, RealRedis } from '../../../tools/testing/real-redis.ts';
 import { readPaste, type Content } from './index.ts';
 
-const redisClis = ['redis-cli', 'valkey-cli'].flatMap((name) => onPath(name) ?? []);
+const redisCli = findRedisCli();
 
 /** In the set's order, as byte strings. */
 const ODD: readonly ScoredMember[] = [
@@ -66,7 +65,7 @@ const COMMANDS: readonly (readonly [command: string, content: (reply: Reply) => 
   ['HGETALL emq:mail:soon-3', fields],
 ];
 
-describe.each(redisClis)('%s', (redisCli) => {
+describe('redis-cli output', () => {
   describe.each([
     '--no-raw',
     '-3 --no-raw',

@@ -1,11 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { onPath } from '../../../tools/setup/programs.mjs';
 import type { ScoredMember } from '#redis/index.ts';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { findRedisCli, RealRedis } from '../../../tools/testing/real-redis.ts';
 import { readPaste } from './index.ts';
 
-const redisCli = onPath('redis-cli') ?? onPath('valkey-cli');
+const redisCli = findRedisCli();
 const KEY = 'emq:mail:delayed';
 
 /** In the set's order, as byte strings. */
@@ -40,14 +39,14 @@ async function printed(entries: readonly ScoredMember[], ...options: string[]): 
   for (const { member, score } of entries)
     await real.call('ZADD', KEY, String(score).replace('Infinity', 'inf'), member);
   const words = ['-s', real.socketPath, ...options, 'ZRANGE', KEY, '0', '-1', 'WITHSCORES'];
-  return execFileSync(redisCli!, words, { encoding: 'utf8' });
+  return execFileSync(redisCli, words, { encoding: 'utf8' });
 }
 
 function entriesIn(text: string): readonly ScoredMember[] {
   return readPaste(text).replies.flatMap(({ content }) => (content.kind === 'scored' ? content.entries : []));
 }
 
-describe.runIf(redisCli)('what redis-cli prints is read', () => {
+describe('what redis-cli prints is read', () => {
   test.each([
     ['numbered', ['--no-raw']],
     ['nested', ['-3', '--no-raw']],

@@ -79,7 +79,7 @@ export function redisLibrary(run: () => Run): LuaTable {
       },
       replicate_commands: () => [true],
       set_repl(args, lua) {
-        if (args.length !== 1) throw failure(lua, 'redis.set_repl() requires two arguments.');
+        if (args.length !== 1) throw failure(lua, 'redis.set_repl() requires one argument.');
         const isKnown = (truncate(toNumber(args[0]) ?? 0) & ~CONSTANTS.REPL_ALL) === 0;
         if (isKnown) return [];
         throw failure(lua, 'Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.');

@@ -3,13 +3,16 @@ import { ErrorReply } from '../protocol/reply.ts';
 
 const TIMEOUT_NOT_A_FLOAT = new ErrorReply('ERR timeout is not a float or out of range');
 const TIMEOUT_NEGATIVE = new ErrorReply('ERR timeout is negative');
+const TIMEOUT_OUT_OF_RANGE = new ErrorReply('ERR timeout is out of range');
 
 /**
- * Reads a timeout in seconds into whole ms, rounded up. What does not fit in 64 bits is negative to Redis.
- * @throws {ErrorReply}
+ * Parses a timeout in seconds and returns whole milliseconds, rounded up.
+ * @throws {ErrorReply} if it is not a number, is negative or overflows 64 bits
  */
 export function parseTimeout(word: string): number {
   const ms = Math.ceil(toNumber(parseLongDouble(word, TIMEOUT_NOT_A_FLOAT)) * 1000);
-  if (ms < 0 || ms > 2 ** 63) throw TIMEOUT_NEGATIVE;
+  // A parsed infinity has no sign, so take the sign from the text.
+  if (ms >= 2 ** 63) throw word.startsWith('-') ? TIMEOUT_NEGATIVE : TIMEOUT_OUT_OF_RANGE;
+  if (ms < 0) throw TIMEOUT_NEGATIVE;
   return ms;
 }

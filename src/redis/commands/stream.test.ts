@@ -291,6 +291,20 @@ describe('streams', () => {
     ]);
   });
 
+  test('reject a last id below the highest deleted id', () => {
+    const error = '-ERR The ID specified in XSETID is smaller than current max_deleted_entry_id';
+    expectReplies([
+      ['XADD x 5-0 a b', '5-0'],
+      ['XDEL x 5', 1],
+      ['XSETID x 1-16', error],
+      ['XSETID x 5 MAXDELETEDID 0', '+OK'],
+      ['XSETID x 4', error],
+      ['XSETID x 5 MAXDELETEDID 3', '+OK'],
+      ['XSETID x 3', '+OK'],
+      ['XSETID x 2', error],
+    ]);
+  });
+
   test('take another last id', () => {
     expectReplies([
       ['XADD x 5-1 a 1', '5-1'],
@@ -300,8 +314,10 @@ describe('streams', () => {
       ['XADD x 9-* a 1', '9-1'],
       ['XSETID x 9', '-ERR The ID specified in XSETID is smaller than the target stream top item'],
       ['XSETID x 9-1', '+OK'],
-      ['XDEL x 9-1', 1],
-      ['XSETID x 5-2', '+OK'],
+      ['XTRIM x MAXLEN 0', 3],
+      ['XSETID x 5-0', '+OK'],
+      ['XADD x 5-1 a 1', '5-1'],
+      ['XADD x 5-2 a 1', '5-2'],
       ['XADD x 5-3 a 1', '5-3'],
       ['XSETID x 6 ENTRIESADDED 3', '+OK'],
       [

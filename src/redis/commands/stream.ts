@@ -36,6 +36,9 @@ const NEGATIVE_ADDED = new ErrorReply('ERR entries_added must be positive');
 const BELOW_DELETED_ID = new ErrorReply(
   'ERR The ID specified in XSETID is smaller than the provided max_deleted_entry_id',
 );
+const BELOW_CURRENT_DELETED_ID = new ErrorReply(
+  'ERR The ID specified in XSETID is smaller than current max_deleted_entry_id',
+);
 const BELOW_TOP_ID = new ErrorReply('ERR The ID specified in XSETID is smaller than the target stream top item');
 const TOO_FEW_ADDED = new ErrorReply(
   'ERR The entries_added specified in XSETID is smaller than the target stream length',
@@ -181,20 +184,20 @@ function readAfter(db: Keyspace, { key, after }: StreamRequest): StreamId {
 
 function setId({ db }: Context, [key = '', word = '', ...words]: Words): Reply {
   const id = parseStreamId(word);
-  const entriesAdded = parseEntriesAdded(id, words);
+  const { entriesAdded, maxDeletedId } = parseSetIdOptions(id, words);
   const stream = db.getA(Stream, key);
   if (!stream) throw NO_SUCH_KEY;
+  if (id < stream.maxDeletedId) throw BELOW_CURRENT_DELETED_ID;
   if (id < (stream.topId ?? MIN_ID)) throw BELOW_TOP_ID;
   if (entriesAdded !== undefined && entriesAdded < stream.size) throw TOO_FEW_ADDED;
   stream.lastId = id;
+  if (maxDeletedId !== MIN_ID) stream.maxDeletedId = maxDeletedId;
   return OK;
 }
 
-/**
- * Reads `[ENTRIESADDED n] [MAXDELETEDID id]`. Beyond these checks both matter to consumer groups only, and the
- * simulator has none.
- */
-function parseEntriesAdded(id: StreamId, words: Words): bigint | undefined {
+/** Parses `[ENTRIESADDED n] [MAXDELETEDID id]`. The count is only validated, because there are no consumer groups. */
+function parseSetIdOptions(id: StreamId, words: Words): { entriesAdded: bigint | undefined; maxDeletedId: StreamId } {
+  let maxDeletedId = MIN_ID;
   let entriesAdded: bigint | undefined;
   for (let i = 0; i < words.length; i += 2) {
     const option = words[i]?.toLowerCase();
@@ -204,10 +207,11 @@ function parseEntriesAdded(id: StreamId, words: Words): bigint | undefined {
       entriesAdded = parseInteger(value);
       if (entriesAdded < 0n) throw NEGATIVE_ADDED;
     } else if (option === 'maxdeletedid') {
-      if (parseStreamId(value) > id) throw BELOW_DELETED_ID;
+      maxDeletedId = parseStreamId(value);
+      if (maxDeletedId > id) throw BELOW_DELETED_ID;
     } else {
       throw SYNTAX_ERROR;
     }
   }
-  return entriesAdded;
+  return { entriesAdded, maxDeletedId };
 }

@@ -2,9 +2,9 @@ import { Status, type Reply } from '../protocol/reply.ts';
 
 /** A subcommand such as `CONFIG GET`, run in a context `C`. */
 export interface Subcommand<C> {
-  /** As that of a command, whose name counts too. */
+  /** The arity, counting both the command and the subcommand. */
   readonly arity: number;
-  /** What `HELP` says of it, line by line: how it is called, then, indented, what it does. */
+  /** The `HELP` text: a usage line, then an indented description. */
   readonly help?: string;
   readonly run: (context: C, args: readonly string[]) => Reply;
 }
@@ -31,7 +31,7 @@ function help<C>(name: string, subcommands: Subcommands<C>): Reply {
     `${name} <subcommand> [<arg> [value] [opt] ...]. Subcommands are:`,
     ...Object.values(subcommands).flatMap((subcommand) => subcommand.help?.split('\n') ?? []),
     'HELP',
-    '    Prints this help.',
+    '    Print this help.',
   ];
   return lines.map((line) => new Status(line));
 }

@@ -17,6 +17,8 @@ export class Stream extends Versioned {
   readonly type = 'stream';
   /** The highest id ever given, or what `XSETID` made of it, which to Redis is no write. */
   lastId: StreamId = MIN_ID;
+  /** The highest id removed by `XDEL`, or set by `XSETID`. Trimming does not change it. */
+  maxDeletedId: StreamId = MIN_ID;
   #size = 0;
   /** None is without entries, unless a trim by id took them one by one. */
   readonly #nodes: StreamNode[] = [];
@@ -50,6 +52,7 @@ export class Stream extends Versioned {
     const index = this.#nodeAt(id);
     const node = this.#nodes[index];
     if (!node?.delete(id)) return false;
+    if (id > this.maxDeletedId) this.maxDeletedId = id;
     if (node.size === 0) this.#nodes.splice(index, 1);
     this.#size -= 1;
     this.markWritten();

@@ -9,8 +9,8 @@ local function depth(f)
   return n .. " " .. tostring(ok) .. " " .. tostring(message)
 end
 
--- How far plain recursion goes depends on what ran on the server before.
-local plain = depth(function(again) local x = again() return x end):gsub("^%d+ ", "")
+-- How far plain recursion goes, and so the line it stops on, depends on what ran on the server before.
+local plain = depth(function(again) local x = again() return x end):gsub("%d+", "N")
 local protected = depth(function(again) return (pcall(again)) end)
 local sorted = depth(function(again) table.sort({ 1, 2 }, again) end)
 local replaced = depth(function(again) return (string.gsub("x", "x", again)) end)

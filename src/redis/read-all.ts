@@ -7,7 +7,7 @@ const READ_ALL: Readonly<Record<string, (key: string) => string[]>> = {
   stream: (key) => ['XRANGE', key, '-', '+'],
 };
 
-/** The command whose reply is all that a key holds, by the type that TYPE names; undefined where the key is missing. */
+/** The command that reads a whole key, given its `TYPE`; undefined for a missing key. */
 export function readAll(type: string, key: string): string[] | undefined {
   return READ_ALL[type]?.(key);
 }
