@@ -1,7 +1,7 @@
 import { defineConfig, type OxlintOverride } from 'oxlint';
 
-/** The rooms of `src/`, lowest last. A room may import from those below it and from itself. */
-const ROOMS: Record<string, readonly string[]> = {
+/** What each module of `src/` may import. */
+const MODULES: Record<string, readonly string[]> = {
   pages: ['inspect', 'playground', 'site', 'lesson', 'figures', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
   inspect: ['figures', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
   site: ['lesson', 'figures', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
@@ -17,17 +17,17 @@ const ROOMS: Record<string, readonly string[]> = {
   redis: [],
 };
 
-const importRules = Object.entries(ROOMS).map(([room, below]): OxlintOverride => {
-  const forbidden = Object.keys(ROOMS).filter((other) => other !== room && !below.includes(other));
+const importRules = Object.entries(MODULES).map(([name, below]): OxlintOverride => {
+  const forbidden = Object.keys(MODULES).filter((other) => other !== name && !below.includes(other));
   return {
-    files: [`src/${room}/**`],
+    files: [`src/${name}/**`],
     rules: {
       'no-restricted-imports': [
         'error',
         {
           patterns: forbidden.map((other) => ({
             group: [`#${other}/**`, `**/../${other}/**`],
-            message: `src/${room}/ may not import from src/${other}/ (see the rooms in README.md).`,
+            message: `src/${name}/ may not import from src/${other}/ (see docs/architecture.md).`,
           })),
         },
       ],
@@ -42,6 +42,7 @@ export default defineConfig({
     'react/react-in-jsx-scope': 'off',
     'jsx-a11y/prefer-tag-over-role': 'off',
     'import/no-unassigned-import': ['error', { allow: ['**/*.css'] }],
+    'import/no-cycle': 'error',
     'import/no-named-as-default-member': 'off',
     // A copy is what is wanted: what goes in is read-only.
     'oxc/no-map-spread': 'off',
