@@ -29,51 +29,51 @@ export default defineConfig({
   trailingSlash: 'always',
   prefetch: false,
   security: { csp: contentSecurityPolicy },
-  // Styles in files of their own: cached once for all pages, and no inline style for the policy to allow.
+  // External stylesheets are cached across pages and need no CSP exception.
   build: { inlineStylesheets: 'never' },
   vite: {
     plugins: [virtualModules],
     // See tools/build/vite.mjs.
     resolve: {
       preserveSymlinks: true,
-      // What of Starlight's own look and sidebar nobody sees here, nobody is sent.
+      // Replace Starlight's unused theme and sidebar script to keep pages small.
       alias: [
         { find: '../style/props.css', replacement: sitePath('styles/starlight.css') },
         { find: /^\.\.\/style\/print\.css/, replacement: sitePath('styles/print.css') },
         { find: '../components-internals/SidebarPersistState', replacement: sitePath('client/noop.js') },
       ],
     },
-    // A worker that fetches part of its code when it is needed.
+    // ES workers can load code on demand.
     worker: { format: 'es' },
     build: {
       assetsInlineLimit: 0,
       rolldownOptions: {
-        // In these rooms an import does nothing by itself, so that a page is spared what it only could import from them.
+        // These modules have no side effects, so unused re-exports can be dropped.
         treeshake: {
           moduleSideEffects: [
             { test: /[\\/]src[\\/](?:redis|lua|emq|replay|playground)[\\/][^?]*\.ts$/, sideEffects: false },
           ],
         },
-        // What every figure is made of has many small files, but pages fetch it as one: that compresses better.
+        // Bundle the many small files that figures share, because one chunk compresses better.
         output: {
-          // V8 compiles these while they arrive, and not when a reader's first press calls them.
+          // Ask V8 to compile eagerly instead of on the first click.
           postBanner: ({ name }) => (/^figure$/i.test(name) ? '//# allFunctionsCalledOnLoad' : ''),
           codeSplitting: {
             groups: [
-              // Every page fetches some code later, also one without a figure.
+              // Pages without figures need the preload helper too.
               { name: 'later', test: /vite[\\/]preload-helper/ },
               { name: 'kit', test: /[\\/]src[\\/]ui[\\/].*\.css$/ },
               { name: 'reader', test: /[\\/]src[\\/]reader[\\/]/ },
               {
                 name: 'figure',
-                // Only figures whose code comes late need somebody to stand in; only tools keep a text.
+                // Only lazy figures need stand-in, and only the tools need kept-text.
                 test: /[\\/]src[\\/]ui[\\/](?:(?!stand-in|kept-text)[\w-]+\.ts|(?:define-figure|controls|Stage|Chip)\.tsx)$|[\\/]react-dom[\\/]/,
               },
             ],
           },
         },
         onLog(level, log, report) {
-          // Astro's own directive in every MDX page; it has read it by then.
+          // Astro adds a directive to every MDX page and has already processed it.
           if (log.code !== 'MODULE_LEVEL_DIRECTIVE') report(level, log);
         },
       },
@@ -111,7 +111,7 @@ export default defineConfig({
         PageTitle: override('PageTitle'),
         MarkdownContent: override('MarkdownContent'),
         Footer: override('Footer'),
-        // Parts of Starlight this site does without; overridden, they bring neither styles nor scripts.
+        // Overriding unused components drops their styles and scripts.
         Banner: override('Empty'),
         DraftContentNotice: override('Empty'),
         FallbackContentNotice: override('Empty'),

@@ -4,26 +4,26 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { build, type Plugin } from 'vite';
-// The face of the package brings compilers with it that nobody needs here.
+// The package's entry point would also load compilers that we do not use.
 import { getManifest } from 'workbox-build/build/get-manifest.js';
 
 const WORKER = fileURLToPath(new URL('service-worker.ts', import.meta.url));
 
-/** Makes the site readable offline. List it after every integration whose output should be cached. */
+/** Adds offline support. List it after every integration whose output should be cached. */
 export function offline(plugins: Plugin[]): AstroIntegration {
   return {
     name: 'offline',
     hooks: {
       'astro:build:done': async ({ dir, logger }) => {
         const { count, size } = await makeOffline(fileURLToPath(dir), plugins);
-        logger.info(`${count} files are kept by a reader's browser: ${(size / 1e6).toFixed(1)} MB before compression.`);
+        logger.info(`${count} files are precached: ${(size / 1e6).toFixed(1)} MB before compression.`);
       },
     },
   };
 }
 
-/** What the whole course needs to be read, searched and worked. Pictures and texts for other sites and machines are not of it. */
-const COURSE = [
+/** Files to precache. Social cards and the Markdown export are not needed offline. */
+const PRECACHE_PATTERNS = [
   '**/*.html',
   '_astro/**',
   'favicon.svg',
@@ -35,23 +35,21 @@ const COURSE = [
 const HASHED = /^_astro\/|\.pf_(?:meta|index|fragment)$/;
 
 /**
- * Makes a built site readable offline: writes its service worker, and into every page which revision of it this is.
- * @param folder the site, not yet compressed
+ * Writes the service worker and stamps each page with its revision.
+ * @param folder the built site, before compression
  * @param plugins for the service worker's Vite build
- * @returns what a reader's browser will keep
- * @throws {Error} when a file cannot be kept
+ * @returns the number of precached files and their size in bytes
+ * @throws {Error} if a file cannot be precached
  */
 export async function makeOffline(folder: string, plugins: Plugin[] = []): Promise<{ count: number; size: number }> {
   for (const page of globSync('**/*.html', { cwd: folder })) markRevision(join(folder, page));
   const { manifestEntries, count, size, warnings } = await getManifest({
     globDirectory: folder,
-    globPatterns: COURSE,
+    globPatterns: PRECACHE_PATTERNS,
     globIgnores: ['embed/**'],
     maximumFileSizeToCacheInBytes: Number.MAX_SAFE_INTEGER,
     dontCacheBustURLsMatching: HASHED,
-    manifestTransforms: [
-      (entries) => ({ manifest: entries.map((entry) => ({ ...entry, url: addressOf(entry.url) })) }),
-    ],
+    manifestTransforms: [(entries) => ({ manifest: entries.map((entry) => ({ ...entry, url: urlOf(entry.url) })) })],
   });
   if (warnings.length > 0) throw new Error(warnings.join('\n'));
   await build({
@@ -69,14 +67,14 @@ export async function makeOffline(folder: string, plugins: Plugin[] = []): Promi
   return { count, size };
 }
 
-/** A page that is open asks by this whether there is a newer one. */
+/** An open page compares revisions to detect an update. */
 function markRevision(file: string): void {
   const html = readFileSync(file, 'utf8');
   const revision = createHash('sha256').update(html).digest('base64url').slice(0, 8);
   writeFileSync(file, html.replace('<html ', `<html data-revision="${revision}" `));
 }
 
-/** As readers ask for it, relative to the worker: `r4/` and not `r4/index.html`. */
-function addressOf(file: string): string {
+/** A file's URL relative to the worker: `r4/` for `r4/index.html`. */
+function urlOf(file: string): string {
   return file.replace(/(^|\/)index\.html$/, '$1') || './';
 }

@@ -1,7 +1,4 @@
-/**
- * `npm run cards`: draws the card of each page whose title, claim or hero is not what it was, from the built site, and
- * notes what it was made of.
- */
+/** `npm run cards`: redraws outdated social cards from the built site and records their fingerprints. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { chromium } from '@playwright/test';
@@ -12,14 +9,16 @@ import { findProgram } from '../setup/programs.mjs';
 import { basePathIn, site } from '../serve/site.ts';
 import { DRAWING, fingerprint } from './fingerprint.ts';
 
-const NOTES = 'tools/cards/fingerprints.json';
+const FINGERPRINTS_FILE = 'tools/cards/fingerprints.json';
 const FOLDER = 'public/cards';
 const STYLE = readFileSync('tools/cards/card.css', 'utf8');
 
-const before = existsSync(NOTES) ? (JSON.parse(readFileSync(NOTES, 'utf8')) as Record<string, string>) : {};
+const before = existsSync(FINGERPRINTS_FILE)
+  ? (JSON.parse(readFileSync(FINGERPRINTS_FILE, 'utf8')) as Record<string, string>)
+  : {};
 const pages = COURSE.map(({ url }) => {
   const html = readFileSync(`dist${url}index.html`, 'utf8');
-  return { url, file: `public${cardOf(url)}`, madeOf: fingerprint(html), base: basePathIn(html) };
+  return { url, file: `public${cardOf(url)}`, hash: fingerprint(html), base: basePathIn(html) };
 });
 mkdirSync(FOLDER, { recursive: true });
 for (const name of readdirSync(FOLDER))
@@ -28,11 +27,11 @@ for (const name of readdirSync(FOLDER))
 const { port, close } = await listen('0', site('dist'));
 const browser = await chromium.launch({ executablePath: findProgram('chromium') ?? '', args: ['--no-sandbox'] });
 const page = await browser.newPage({ viewport: { width: 1200, height: 630 }, colorScheme: 'light', bypassCSP: true });
-for (const { url, file, madeOf, base } of pages) {
-  if (before[url] === madeOf && existsSync(file)) continue;
+for (const { url, file, hash, base } of pages) {
+  if (before[url] === hash && existsSync(file)) continue;
   await page.goto(`http://localhost:${port}${base}${url.slice(1)}`);
   await turnIntoCard();
-  // Few colours are enough for a drawing.
+  // A small palette keeps the file small.
   const png = await sharp(await page.screenshot())
     .png({ palette: true, colours: 64, effort: 10 })
     .toBuffer();
@@ -41,10 +40,10 @@ for (const { url, file, madeOf, base } of pages) {
 }
 await browser.close();
 close();
-const notes = Object.fromEntries(pages.map(({ url, madeOf }) => [url, madeOf]));
-writeFileSync(NOTES, `${JSON.stringify(notes, null, 2)}\n`);
+const fingerprints = Object.fromEntries(pages.map(({ url, hash }) => [url, hash]));
+writeFileSync(FINGERPRINTS_FILE, `${JSON.stringify(fingerprints, null, 2)}\n`);
 
-/** Leaves of a page what is on its card. */
+/** Replaces the open page's content with its card. */
 async function turnIntoCard(): Promise<void> {
   await page.addStyleTag({ content: STYLE });
   await page.evaluate((selector) => {
@@ -59,9 +58,9 @@ async function turnIntoCard(): Promise<void> {
     else figure!.remove();
     document.body.replaceChildren(card);
     if (!drawing) return;
-    // It is drawn as it was built; controls that wait for their code are pale.
+    // Controls are disabled until hydration and would look faded.
     for (const control of drawing.querySelectorAll(':disabled')) control.removeAttribute('disabled');
-    // As large as there is room, but no smaller than on the page; of what is higher, the top.
+    // Scale up to fit, but never down; tall drawings are cropped.
     const room = card.clientHeight - header!.offsetHeight - 112;
     figure!.style.zoom = String(Math.min(Math.max(room / drawing.offsetHeight, 1), 1.2));
     drawing.querySelector('[data-current]')?.scrollIntoView({ block: 'center' });

@@ -3,9 +3,8 @@ import type { AstroUserConfig } from 'astro';
 type Policy = Exclude<NonNullable<AstroUserConfig['security']>['csp'], boolean | undefined>;
 
 /**
- * What a page may load and run: nothing from elsewhere, no inline script but Astro's own (it adds their hashes)
- * and that of Head.astro, no eval.
- * WebAssembly is for Pagefind's index. Style attributes are allowed, since figures place their members with them.
+ * Allows only same-origin resources and hashed inline scripts. Pagefind needs WebAssembly, and figures need style
+ * attributes for positioning.
  */
 export const contentSecurityPolicy: Policy = {
   directives: [

@@ -14,9 +14,9 @@ test('a path may have several parts', () => {
 });
 
 test.each(['https://example.org/x/', '/x/?y', '/x#y', '/a b/', '/größe/', '/../', '/./', 'C:/Program Files/Git/x/'])(
-  'BASE_PATH=%s is refused, and said to be',
+  'BASE_PATH=%s is rejected with an explanation',
   (BASE_PATH) => {
-    expect(() => readDeployment({ BASE_PATH })).toThrow(`BASE_PATH=${BASE_PATH} is no path. Give`);
+    expect(() => readDeployment({ BASE_PATH })).toThrow(`BASE_PATH=${BASE_PATH} is not a valid path. Use`);
   },
 );
 
@@ -30,9 +30,11 @@ test.each(['', '/', '.git', '.git/'])('a repository’s address may end in "%s"'
 });
 
 test.each(['owner/name', 'git@github.com:owner/name.git', 'https://github.com/owner', 'https://github.com/a/b/issues'])(
-  'REPOSITORY_URL=%s is refused, and said to be',
+  'REPOSITORY_URL=%s is rejected with an explanation',
   (REPOSITORY_URL) => {
-    expect(() => readDeployment({ REPOSITORY_URL })).toThrow(`REPOSITORY_URL=${REPOSITORY_URL} is no repository. Give`);
+    expect(() => readDeployment({ REPOSITORY_URL })).toThrow(
+      `REPOSITORY_URL=${REPOSITORY_URL} is not a repository URL. Use`,
+    );
   },
 );
 
@@ -42,6 +44,6 @@ test.each([
   'https://example.org/x/',
   'https://me@example.org',
   'https://example.org/?q',
-])('SITE_URL=%s is refused, and said to be', (SITE_URL) => {
-  expect(() => readDeployment({ SITE_URL })).toThrow(`SITE_URL=${SITE_URL} is no host. Give`);
+])('SITE_URL=%s is rejected with an explanation', (SITE_URL) => {
+  expect(() => readDeployment({ SITE_URL })).toThrow(`SITE_URL=${SITE_URL} is not a valid origin. Use`);
 });

@@ -1,17 +1,17 @@
 import type { SatteriProcessorOptions } from '@astrojs/markdown-satteri';
 
-/** What the build makes of the HTML of lessons beside what their Markdown says. */
+/** Transforms applied to the lessons' HTML. */
 
 type Plugin = NonNullable<SatteriProcessorOptions['hastPlugins']>[number];
 
 /** @param base the path that the course is published under */
 export function hastPlugins(base: string): Plugin[] {
-  return [linksUnder(base), reachableTables, unbrokenTerms, unbrokenUnits, unbrokenCode];
+  return [prefixLinks(base), focusableTables, unbrokenTerms, unbrokenUnits, unbrokenCode];
 }
 
-/** Lets lessons write links as addresses on the course (`/r4-01/`), whatever path it is published under. */
-const linksUnder = (base: string): Plugin => ({
-  name: 'links-under',
+/** Prefixes root-relative links with the base path. */
+const prefixLinks = (base: string): Plugin => ({
+  name: 'prefix-links',
   element: {
     filter: ['a'],
     visit: (link, context) => {
@@ -21,16 +21,16 @@ const linksUnder = (base: string): Plugin => ({
   },
 });
 
-/** Lets the keyboard reach, and so scroll, a table that is wider than a narrow screen. */
-const reachableTables: Plugin = {
-  name: 'reachable-tables',
+/** Makes tables focusable, so that a wide one can be scrolled by keyboard. */
+const focusableTables: Plugin = {
+  name: 'focusable-tables',
   element: { filter: ['table'], visit: (table, context) => context.setProperty(table, 'tabIndex', 0) },
 };
 
-/** What may not begin a line. */
+/** Punctuation that must not start a line. */
 const CLOSING = /^[.,:;?!)”’…]+/;
 
-/** Keeps what closes a term on its line: a term is a button, and browsers break a line after one even before a full stop. */
+/** Keeps punctuation with the preceding term. A term is a button, and browsers may break the line after one. */
 const unbrokenTerms: Plugin = {
   name: 'unbroken-terms',
   mdxJsxTextElement: {
@@ -62,10 +62,10 @@ const unbrokenUnits: Plugin = {
   },
 };
 
-/** As many characters as fit beside a figure in one line. */
+/** The number of characters that fit on a line beside a figure. */
 const MAX_UNBROKEN = 24;
 
-/** Keeps a key's or a command's name on one line, where lines are long enough for it. */
+/** Prevents line breaks inside short key and command names. */
 const unbrokenCode: Plugin = {
   name: 'unbroken-code',
   element: {

@@ -6,10 +6,7 @@ import { readCourse, type CoursePage } from './read-course.ts';
 import type { Deployment } from './deployment.ts';
 import { pageMarkdown } from './page-markdown.ts';
 
-/**
- * Writes an `index.md` beside each page of the course, and for who reads by machine `llms.txt`, which lists them, and
- * `llms-full.txt`, which holds them all. See https://llmstxt.org.
- */
+/** Writes an `index.md` next to each page, plus `llms.txt` (an index) and `llms-full.txt`. See https://llmstxt.org. */
 export function markdownExport(deployment: Deployment): AstroIntegration {
   return {
     name: 'markdown',

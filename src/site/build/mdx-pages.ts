@@ -3,9 +3,9 @@ import { COURSE } from '../course-map.ts';
 
 interface MdxPage {
   readonly url: string;
-  /** With its number, where it has one: the chapter’s title is the course’s, too. */
+  /** The title with its code, which tells the chapter apart from the course of the same name. */
   readonly name: string;
-  /** What its file says. */
+  /** The content collection entry. */
   readonly entry: CollectionEntry<'docs'>;
 }
 

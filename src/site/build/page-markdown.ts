@@ -5,13 +5,13 @@ import { toMdast } from 'hast-util-to-mdast';
 import { gfmTableToMarkdown } from 'mdast-util-gfm-table';
 import { toMarkdown } from 'mdast-util-to-markdown';
 
-/** What parts of a page come to in Markdown where they are more than prose; done in this order. */
+/** Rewrites for elements that have no direct Markdown equivalent, applied in order. */
 const RULES: readonly (readonly [selector: string, rewrite: (node: Element) => void])[] = [
   ['figure[data-figure]', (figure) => replaceWith(figure, 'div', ...figureText(figure))],
-  // For a reader at a screen only.
+  // Controls and page furniture.
   ['script, style, link, svg, nav, footer, button:not(.term), .title > .page-code, .cron-fields, .predict-end', drop],
   ['[hidden], [popover], [data-pagefind-ignore], .visually-hidden, .sl-anchor-link, .to-playground', drop],
-  // Instruments, which say nothing before they are used.
+  // The playground and the inspector have no static content.
   ['astro-island[client=load]', drop],
   ['.command', ({ children }) => children.unshift(text('> '))],
   ['pre[data-language]', flattenCodeBlock],
@@ -30,9 +30,9 @@ const RULES: readonly (readonly [selector: string, rewrite: (node: Element) => v
 ];
 
 /**
- * What a page says, as Markdown: each figure as it starts, each question with its answer.
- * @param html as it was built
- * @param address the page's own, with or without a host; so its links get one or have none
+ * Converts a built page to Markdown, with figures in their initial state and questions with their answers.
+ * @param address the page's URL; internal links are absolute only if this is
+ * @throws {Error} if the page has no `<main>`
  */
 export function pageMarkdown(html: string, address: string): string {
   const page = select('main', fromHtml(html));
@@ -45,7 +45,7 @@ export function pageMarkdown(html: string, address: string): string {
   });
 }
 
-/** What a figure is about, its goals, what its keys hold, what it says, and what was sent. */
+/** Describes a figure: caption, challenges, keys, status line and command log. */
 function figureText(figure: Element): Element[] {
   const goals = selectAll('[data-goal] > span', figure).map(({ children }) => element('li', ...children));
   const keys = selectAll('ol[data-key], dl[data-hash]', figure).flatMap(keyText);
@@ -102,7 +102,7 @@ function spellOut(node: Element, operator: '^' | '_'): void {
   replaceWith(node, 'span', text(operator), ...operand);
 }
 
-/** Where a link leads from a page; without a host where the page's own is not known. */
+/** Resolves a link against the page's URL, which may have no origin. */
 function resolveLink(href: string, address: string): string {
   const unknown = 'http://unknown.invalid';
   const url = new URL(href, new URL(address, unknown));

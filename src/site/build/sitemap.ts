@@ -4,9 +4,9 @@ import type { AstroIntegration } from 'astro';
 import { readCourse } from './read-course.ts';
 import type { Deployment } from './deployment.ts';
 
-/** What search engines are told: the pages of the course, and where the list of them is. Nothing where no host is known. */
+/** Writes the sitemap and `robots.txt` when `SITE_URL` is set. */
 export function sitemapIntegrations({ site, base }: Deployment): AstroIntegration[] {
-  // Starlight adds a list of its own unless there is one by this name, and without a host that one warns.
+  // This placeholder stops Starlight from adding its own sitemap, which warns when there is no site URL.
   if (site === undefined) return [{ name: '@astrojs/sitemap', hooks: {} }];
   const home = site + base;
   const urls = new Set(readCourse().map(({ url }) => home + url.slice(1)));

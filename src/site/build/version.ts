@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { version } from '../../../package.json' with { type: 'json' };
 
-/** Which course this is: its version and, where it is built in a clone, the commit. Build time only. */
+/** The package version, plus the commit when built from a clone. Build time only. */
 export const VERSION = [version, ...commit()].join(', commit ');
 
 function commit(): string[] {

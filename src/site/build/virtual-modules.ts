@@ -3,11 +3,11 @@ import { cronSlots } from '#figures/cron-or-interval/cron-slots.ts';
 import { lineRuns } from '#figures/script/line-runs.ts';
 import { readBullmqLua } from '#lesson/bullmq-lua.ts';
 
-/** By how their names begin, the modules that the build computes for figures; each is told the rest of its name. */
+/** Data modules computed at build time, by id prefix. Each loader receives the rest of the id. */
 const MODULES: Readonly<Record<string, (rest: string) => unknown>> = {
-  /** What cron-parser says of the patterns of a figure. */
+  /** The run times of the figure's cron patterns. */
   'virtual:cron-slots': cronSlots,
-  /** `virtual:lua-lines/promote-9.lua` says where each line of that script stands in the installed package. */
+  /** `virtual:lua-lines/promote-9.lua` maps each line of that script to its source file in BullMQ. */
   'virtual:lua-lines/': (file) => lineRuns(readBullmqLua, file),
 };
 

@@ -1,4 +1,4 @@
-/* Sets the theme that the address asks for, before the first paint. Without one, tokens.css asks the system. */
+/* Applies `?theme=` before the first paint. Without it, tokens.css follows the system theme. */
 (() => {
   const theme = new URLSearchParams(location.search).get('theme');
   if (theme === 'light' || theme === 'dark') document.documentElement.dataset.theme = theme;

@@ -1,9 +1,9 @@
 /*
- * Code that did not arrive, or that this browser cannot read: what waits for it says so, and tries again. This script
- * stands in the page itself, since nothing else may have come, and is written so that the oldest browsers can read it.
+ * Shows an error and a retry button when an island's code fails to load. Inlined because other requests may fail too,
+ * and written in ES5 so that unsupported browsers can run it.
  */
 (function () {
-  function say(island, tryAgain) {
+  function showError(island, retry) {
     var line = document.createElement('p');
     line.className = 'figure-note';
     line.setAttribute('role', 'status');
@@ -14,33 +14,33 @@
     button.textContent = 'Try again';
     button.addEventListener('click', function () {
       line.parentNode.removeChild(line);
-      tryAgain();
+      retry();
     });
     var note = island.querySelector('noscript');
     (note ? note.parentNode : island.firstElementChild).insertBefore(line, note);
   }
 
-  /* Astro's event, and that of a figure whose parts come later. */
+  /* Dispatched by Astro and by lazily loaded figures. */
   document.addEventListener('astro:hydration-error', function (event) {
     var island = event.target.closest('astro-island');
     var start = event.detail.start || island.start.bind(island);
-    function sayHere() {
-      say(island, function () {
+    function offerRetry() {
+      showError(island, function () {
         island.isSecondTry = true;
         start();
       });
     }
-    if (!island.isSecondTry) return sayHere();
-    /* A rebuilt site has other code, and some browsers fetch what failed only once: both need the page anew. */
+    if (!island.isSecondTry) return offerRetry();
+    /* Reload, because the site may have been rebuilt and some browsers cache failed imports. */
     fetch(location.href, { cache: 'no-store' }).then(function (page) {
       if (page.ok) location.reload();
-      else sayHere();
-    }, sayHere);
+      else offerRetry();
+    }, offerRetry);
   });
 
   document.addEventListener('DOMContentLoaded', function () {
     if (window.customElements && customElements.get('astro-island')) return;
     var islands = document.querySelectorAll('astro-island');
-    for (var at = 0; at < islands.length; at += 1) say(islands[at], location.reload.bind(location));
+    for (var at = 0; at < islands.length; at += 1) showError(islands[at], location.reload.bind(location));
   });
 })();

@@ -1,2 +1,2 @@
-// Stands in for a script of Starlight's that this site does without.
+// Replaces an unused Starlight script.
 export default undefined;

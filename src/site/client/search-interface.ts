@@ -3,7 +3,7 @@ import { PagefindUI } from '@pagefind/default-ui';
 import { withBase } from '#base-path.ts';
 import styles from '../styles/search-interface.css?url';
 
-/** Puts Pagefind's search field and results into `element`. The index itself is fetched with the first letter typed. */
+/** Mounts Pagefind's search UI. The index loads on the first keystroke. */
 export function mount(element: Element): PagefindUI {
   document.head.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href: styles }));
   const search = new PagefindUI({
@@ -12,6 +12,6 @@ export function mount(element: Element): PagefindUI {
     showImages: false,
     showSubResults: true,
   });
-  element.querySelector('input')?.setAttribute('aria-label', 'Search the course'); // Pagefind names it by a tooltip only
+  element.querySelector('input')?.setAttribute('aria-label', 'Search the course'); // Pagefind only sets a title
   return search;
 }

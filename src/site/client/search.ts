@@ -14,7 +14,7 @@ class SiteSearch extends HTMLElement {
     button.addEventListener('click', () => this.#open());
 
     this.#dialog.addEventListener('click', ({ target }) => {
-      // On the backdrop (the dialog itself is all covered), or on a result, which may lead to this very page.
+      // Close on a click on the backdrop or on a result, which may link to the current page.
       if (target === this.#dialog || (target instanceof Element && target.closest('a'))) this.#dialog.close();
     });
 
@@ -29,11 +29,11 @@ class SiteSearch extends HTMLElement {
 
   async #open(): Promise<void> {
     this.#dialog.showModal();
-    const place = this.querySelector<HTMLElement>('.interface')!;
+    const container = this.querySelector<HTMLElement>('.interface')!;
     this.#ready ??= import('./search-interface.ts').then(
-      ({ mount }) => mount(place),
+      ({ mount }) => mount(container),
       () => {
-        place.textContent = 'The search did not arrive. Reload the page to try again.';
+        container.textContent = 'Search failed to load. Reload the page to try again.';
       },
     );
     await this.#ready;

@@ -1,7 +1,4 @@
-/*
- * Sets <html data-theme> to what the reader chose, else to what the system asks for. Runs before the first paint.
- * Attribute and storage key are Starlight's.
- */
+/* Applies the saved or system theme before the first paint, using Starlight's attribute and storage key. */
 (() => {
   const dark = matchMedia('(prefers-color-scheme: dark)');
 
@@ -9,7 +6,7 @@
     try {
       return localStorage.getItem('starlight-theme');
     } catch {
-      return null; // storage is forbidden here
+      return null; // storage is blocked
     }
   }
 
@@ -18,7 +15,7 @@
   }
 
   dark.addEventListener('change', apply);
-  // Another theme may have been chosen in another tab, or on the page from which Back leads here.
+  // The theme may have changed in another tab, or while this page was in the back/forward cache.
   addEventListener('storage', apply);
   addEventListener('pageshow', apply);
   apply();

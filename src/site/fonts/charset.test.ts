@@ -6,12 +6,12 @@ const settable = new Set([...MONO, ...Object.keys(SUPERIORS), '\n']);
 
 test('the lessons are written with characters the fonts have', () => {
   for (const file of globSync('content/**/*.mdx')) {
-    const strange = new Set([...readFileSync(file, 'utf8')].filter((character) => !settable.has(character)));
-    expect([...strange], file).toEqual([]);
+    const unsupported = new Set([...readFileSync(file, 'utf8')].filter((character) => !settable.has(character)));
+    expect([...unsupported], file).toEqual([]);
   }
 });
 
-test('a stressed word is written in small letters, which alone the italic has', () => {
+test('emphasised text uses only characters in the italic font', () => {
   for (const file of globSync('content/**/*.mdx')) {
     const prose = readFileSync(file, 'utf8').replaceAll(/`[^`]*`|^import .*$/gm, '');
     const stressed = [...prose.matchAll(/(?<![\w*])([_*])(?![\s*])([^_*\n]+)(?<!\s)\1(?![\w*])/g)].map(

@@ -1,20 +1,20 @@
 /*
- * The characters this site can set in its own two typefaces. Whatever else a page uses falls back to a system font, so
- * charset.test.ts holds the course's texts to these. Add a character here, run `node tools/build/fonts.mjs`, commit the fonts.
+ * The characters in the subsetted fonts. Others fall back to a system font, so charset.test.ts rejects them in lessons.
+ * To add one, list it here, run `node tools/build/fonts.mjs` and commit the fonts.
  */
 
 const BASIC_LATIN = Array.from({ length: 95 }, (_, at) => String.fromCodePoint(0x20 + at)).join('');
 
-/** What prose is written with, in bold, too. */
+/** Characters in the regular and bold fonts. */
 export const PROSE = `${BASIC_LATIN}\u00A0–—’“”…·×÷±µ`;
 
-/** What a stressed word, set in italic, is written with: few are, and every page carries the face. */
+/** Characters in the italic font, kept small because every page loads it. */
 export const STRESSED = "abcdefghijklmnopqrstuvwxyz ’'-";
 
-/** Signs Charter does not have: prose takes them from the mono. */
+/** Symbols missing from Charter, taken from the monospace font. */
 export const SIGNS = '−≈≠≤≥∞←↑→↓';
 
-/** Superior figures, and what each is drawn from: Charter has only three of them, and a mono's stand too far apart. */
+/** Superscripts and the glyphs they are generated from. Charter has only three of its own. */
 export const SUPERIORS: Readonly<Record<string, string>> = {
   '⁰': '0',
   '¹': '1',
@@ -30,5 +30,5 @@ export const SUPERIORS: Readonly<Record<string, string>> = {
   ⁿ: 'n',
 };
 
-/** What code, commands, scores and axis labels are written with. */
+/** Characters in the monospace font. */
 export const MONO = PROSE + SIGNS;
