@@ -51,3 +51,8 @@ function starter() {
   }
   return pid;
 }
+
+/** @param {string} message progress, written to stderr so that a tool's output can be piped */
+export function log(message) {
+  process.stderr.write(`${message}\n`);
+}

@@ -9,7 +9,7 @@ export interface LuaPackage {
 
 /** Something that the course would have to change. */
 export interface Drift {
-  readonly kind: 'script' | 'excerpt' | 'measured';
+  readonly kind: 'script' | 'excerpt' | 'measured' | 'version';
   /** The script, the lesson or the test. */
   readonly where: string;
   readonly change: string;

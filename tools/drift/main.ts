@@ -9,24 +9,30 @@ import { dirname, join } from 'node:path';
 import { bullmqVersion } from '#lesson/bullmq-lua.ts';
 import { excerptRequests } from '#lesson/testing/mdx.ts';
 import { driftOfExcerpts, driftOfScripts, type LuaPackage } from './compare.ts';
+import { findVersionMentions } from './versions.ts';
 import { driftOfFacts } from './measure.ts';
 
 const [version = ''] = process.argv.slice(2);
-if (!/^[\w.-]+$/.test(version)) giveUp('Which version of bullmq? Name one: npm run drift -- 6.7.0, or latest.');
+if (!/^[\w.-]+$/.test(version)) giveUp('Which version of bullmq? Name one: npm run drift -- latest.');
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'drift-')));
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(2));
 
+console.log(`Installing bullmq ${version} in a temporary folder …`);
 const bullmq = install();
 const [now, then] = [luaOf('node_modules/bullmq'), luaOf(bullmq)];
 const shown = globSync('content/**/*.mdx').flatMap((lesson) =>
   excerptRequests(readFileSync(lesson, 'utf8')).map((request) => ({ lesson, request })),
 );
-console.log(
-  `Measuring on bullmq ${versionIn(join(bullmq, 'package.json'))} what the course says of ${bullmqVersion()} …`,
-);
-const drift = [...driftOfScripts(now, then), ...driftOfExcerpts(now, then, shown), ...driftOfFacts(folder, bullmq)];
+const [current, target] = [bullmqVersion(), versionIn(join(bullmq, 'package.json'))];
+console.log(`Comparing scripts, ${shown.length} excerpts and version numbers: ${current} → ${target} …`);
+const mentions = globSync(['README.md', '{content,docs,src}/**/*.{md,mdx,astro,ts,tsx}'])
+  .filter((file) => !file.includes('.test.'))
+  .flatMap((file) => findVersionMentions(file, readFileSync(file, 'utf8'), current, target));
+const drift = [...driftOfScripts(now, then), ...driftOfExcerpts(now, then, shown), ...mentions];
+console.log(`Found ${drift.length} so far. Running the tests against bullmq ${target}, which can take minutes …`);
+drift.push(...driftOfFacts(folder, bullmq));
 if (drift.length > 0) console.table(drift);
 console.log(drift.length > 0 ? `${drift.length} things to change.` : 'Nothing to change.');
 process.exitCode = drift.length > 0 ? 1 : 0;

@@ -20,6 +20,6 @@ test('takes the program that its variable names, and no other', () => {
 
 test('says when there is none', () => {
   vi.stubEnv('PATH', '/nowhere');
-  vi.stubEnv('REDIS_SERVER', '');
-  expect(findProgram('redis-server')).toBeUndefined();
+  vi.stubEnv('XVFB', '');
+  expect(findProgram('xvfb')).toBeUndefined();
 });

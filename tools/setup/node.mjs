@@ -1,0 +1,45 @@
+// @ts-check
+import { spawnSync } from 'node:child_process';
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { exitWith, log } from '../cli.mjs';
+import { TOOLCHAIN, installFromConda } from './toolchain.mjs';
+
+const isWindows = process.platform === 'win32';
+
+/** @param {string} version compared with the strictest locked engine, undici's 22.19; Node 23 got type stripping in 23.6 */
+export function canBuildWith(version) {
+  const [major = 0, minor = 0] = version.replace('v', '').split('.').map(Number);
+  return major >= 24 || (major === 23 && minor >= 6) || (major === 22 && minor >= 19);
+}
+
+/** Returns the path of a Node that can build the project, installing one if necessary. Exits if none is available. */
+export function ensureNode() {
+  if (canBuildWith(process.version)) return process.execPath;
+  const target = `${isWindows ? 'win' : process.platform}-${process.arch}`;
+  const name = target === 'darwin-arm64' ? `node-bin-${target}` : `node-${target}`;
+  const cwd = join(TOOLCHAIN, 'node-npm');
+  const fromConda = join(TOOLCHAIN, 'nodejs', isWindows ? 'node.exe' : 'bin/node');
+  const fromNpm = join(cwd, 'node_modules', name, isWindows ? 'bin/node.exe' : 'bin/node');
+  const installed = [fromConda, fromNpm].find(isUsable);
+  if (installed) return installed;
+
+  log(`Building needs Node 22.19 or newer; this is ${process.version}.`);
+  installFromConda('nodejs', '24');
+  if (isUsable(fromConda)) return fromConda;
+
+  if (['linux-x64', 'linux-arm64', 'darwin-x64', 'darwin-arm64', 'win-x64'].includes(target)) {
+    log(`Installing ${name}, a third-party npm package of Node, as a last resort. Upgrade Node to avoid this.`);
+    mkdirSync(cwd, { recursive: true });
+    // An enclosing `npm install --global` or `npm pack --dry-run` passes its flags down through the environment.
+    const flags = '--prefix . --no-global --no-dry-run --no-save --no-audit --ignore-scripts --loglevel=error';
+    spawnSync(`npm install ${flags} ${name}@24.21.0`, { cwd, shell: true, stdio: ['ignore', 2, 2] });
+    if (isUsable(fromNpm)) return fromNpm;
+  }
+  return exitWith({ message: 'Could not install a newer Node. Install Node 24 and try again.' });
+}
+
+/** @param {string} node */
+function isUsable(node) {
+  return canBuildWith(spawnSync(node, ['--version'], { encoding: 'utf8' }).stdout ?? '');
+}
