@@ -1,4 +1,4 @@
-import { Simulator, type Reply } from '#redis/index.ts';
+import { ErrorReply, Simulator, type Reply } from '#redis/index.ts';
 import { Replay, type AnyScenario, type Arg } from '#replay/index.ts';
 import { anyAction } from '#replay/testing/any-action.ts';
 import fc from 'fast-check';
@@ -38,6 +38,7 @@ beforeEach(() => {
  */
 function comparable(reply: Reply): unknown {
   if (Array.isArray(reply)) return reply.map(comparable);
+  if (reply instanceof ErrorReply) return new ErrorReply(real.differences.comparableError(reply.message));
   if (typeof reply === 'string' && /^\d+-\d+$/.test(reply)) return 'an id';
   return typeof reply === 'string' && reply !== '' && Number.isFinite(Number(reply)) ? Number(reply) : reply;
 }

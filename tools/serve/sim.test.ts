@@ -5,9 +5,10 @@ import { promisify } from 'node:util';
 import { Redis as IORedis } from 'ioredis';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { onPath } from '../setup/programs.mjs';
+import { findRedisCli } from '../testing/real-redis.ts';
 import { SIM, startSimulator, type Simulator } from '../testing/simulator.ts';
 
-const redisCli = onPath('redis-cli') ?? onPath('valkey-cli');
+const redisCli = findRedisCli();
 /** How long an answer may take on a busy machine. */
 const PATIENCE = { timeout: 15_000 };
 const run = promisify(execFile);
@@ -54,7 +55,7 @@ async function refusal(...args: string[]): Promise<{ code: unknown; stdout: stri
 
 /** What redis-cli prints. */
 async function cli(...args: string[]): Promise<string> {
-  const { stdout } = await run(redisCli ?? '', ['-p', String(port), ...args]);
+  const { stdout } = await run(redisCli, ['-p', String(port), ...args]);
   return stdout;
 }
 
@@ -121,7 +122,7 @@ test('serves ioredis, which asks whether it is ready, bytes and large values kep
   }
 });
 
-test.runIf(redisCli)('serves redis-cli', async () => {
+test('serves redis-cli', async () => {
   expect(await cli('SET', 'greeting', 'hello')).toBe('OK\n');
   expect(await cli('--no-raw', 'GET', 'greeting')).toBe('"hello"\n');
   expect(await cli('--no-raw', 'LPOP', 'nosuch', '1')).toBe('(nil)\n');

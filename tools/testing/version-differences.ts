@@ -195,6 +195,11 @@ export class VersionDifferences {
     return this.#active.reduce((text, { reword }) => reword?.(text, command) ?? text, message);
   }
 
+  /** Drops a script's SHA-1 if this server omits it. For errors from EXEC or BullMQ, where it cannot be restored. */
+  comparableError(message: string): string {
+    return this.has('valkeyWording') ? message.replace(/(?<= script: )[0-9a-f]{40}, /, '') : message;
+  }
+
   /** Rewords the errors in a reply, including those that a script caught and returned as strings. */
   rewordReply(reply: Reply, command: Words): Reply {
     if (reply instanceof ErrorReply) return new ErrorReply(this.rewordError(reply.message, command));

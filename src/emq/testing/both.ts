@@ -100,6 +100,8 @@ export class Both {
     expect(this.#sent.map(comparableWords)).toEqual(this.#real.sent.map(comparableWords));
     if (method === 'moveToWait' && 'value' in expected && 'value' in result) {
       expect(Math.abs(Number(expected.value) - Number(result.value))).toBeLessThan(TOLERANCE);
+    } else if ('message' in result) {
+      expect({ ...result, message: this.#server.differences.comparableError(result.message) }).toEqual(expected);
     } else {
       expect(result).toEqual(expected);
     }
