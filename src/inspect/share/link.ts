@@ -1,3 +1,5 @@
+import { cleanLink } from '#replay/clean-link.ts';
+
 /** A text as a link can hold it behind its `#`: compressed, then base64 with the URL's own letters. */
 const VERSION = '2';
 
@@ -22,7 +24,7 @@ export async function toFragment(text: string, at: number): Promise<string | und
 
 /** What a link's fragment holds; undefined where there is nothing, or it was cut on its way. */
 export async function fromFragment(fragment: string): Promise<Linked | undefined> {
-  const [, at, data] = /^(?:1|2\.(\d{1,16}))\.([\w-]+)$/.exec(fragment) ?? [];
+  const [, at, data] = /^(?:1|2\.(\d{1,16}))\.([\w-]+)[.,:*!]*$/.exec(cleanLink(fragment)) ?? [];
   if (data === undefined) return undefined;
   try {
     const binary = atob(data.replaceAll('-', '+').replaceAll('_', '/'));
