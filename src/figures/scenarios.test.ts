@@ -68,7 +68,7 @@ for (const scenario of SCENARIOS) {
           const before = replay.view();
           replay.act(name, ...args);
           const { frame, announcement } = replay.view();
-          expect(frame.sentence).toMatch(/^[A-Z0-9a-z].*\.$/);
+          expect(frame.sentence).toMatch(/^[A-Z0-9a-z`].*\.$/);
           expect(frame.sentence).not.toMatch(FLAWS);
           expect(announcement.text).toBe(frame.sentence);
           if (frame.state !== before.frame.state) expect(frame.exchanges.length).toBeGreaterThan(0);

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { withBase } from '#base-path.ts';
 import { SCORE_FIELDS } from '#emq/score-meaning.ts';
 import { BitRuler } from '#ui/BitRuler.tsx';
-import { CopyText } from '#ui/CopyText.tsx';
+import { CopyText } from '#ui/controls/CopyText.tsx';
 import { Prose } from '#ui/Prose.tsx';
 import type { QueueAnswer } from './findings.ts';
 import { MEANINGS, sayReading } from './number.ts';

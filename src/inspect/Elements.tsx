@@ -3,7 +3,7 @@ import { isTime, timeOf, type ScoreMeaning } from '#emq/score-meaning.ts';
 import { SCORES_PER_MS, fireTime, unpackPrioritized } from '#emq/scores.ts';
 import { formatScore } from '#redis/numbers/score.ts';
 import { Chip } from '#ui/Chip.tsx';
-import { Button, Choice, NumberField } from '#ui/controls.tsx';
+import { Button, Choice, NumberField } from '#ui/controls/index.ts';
 import { jobName } from './other-queues.ts';
 import { WINDOW, type Answer, type Entry, type KeyAnswer } from './read.ts';
 import { priorityIn, TROUBLES } from './trouble.ts';

@@ -10,11 +10,11 @@ import {
   type ReactNode,
   type RefObject,
 } from 'react';
-import { Button, ButtonGroup, Choice, Field } from '#ui/controls.tsx';
+import { Button, ButtonGroup, Choice, Field } from '#ui/controls/index.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { keepText, keptText } from '#ui/kept-text.ts';
 import { Prose } from '#ui/Prose.tsx';
-import { useUsable } from '#ui/use-page.ts';
+import { useHydrated } from '#ui/use-page.ts';
 import { Answers, Asks } from './Answers.tsx';
 import { Elements } from './Elements.tsx';
 import { headlineOf } from './headline.ts';
@@ -43,7 +43,7 @@ const isTooLong = (text: string): boolean =>
 
 /** Reads what was pasted, typed, dropped or came with the link. Nothing is sent anywhere. */
 export function Inspector({ samples }: Props): ReactNode {
-  const usable = useUsable();
+  const usable = useHydrated();
   const inputId = useId();
   const hintId = useId();
   const [input, setInput] = useState<Input>({ text: '', pasted: 0 });

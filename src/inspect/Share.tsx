@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent, useState, type ReactNode } from 'react';
 import { withBase } from '#base-path.ts';
-import { Choice } from '#ui/controls.tsx';
-import { CopyText } from '#ui/CopyText.tsx';
-import { ToPlayground } from '#ui/ToPlayground.tsx';
+import { Choice } from '#ui/controls/index.ts';
+import { CopyText } from '#ui/controls/CopyText.tsx';
+import { ToPlayground } from '#ui/controls/ToPlayground.tsx';
 import type { ShareRequest } from './read.ts';
 
 interface ShareProps {

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { withBase } from '#base-path.ts';
-import { Toggle } from '#ui/controls.tsx';
+import { Toggle } from '#ui/controls/index.ts';
 import { Prose } from '#ui/Prose.tsx';
 import type { KeyAnswer } from './read.ts';
 import { TROUBLES, type TroubleName } from './trouble.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
-import { Button, TextField } from '#ui/controls.tsx';
+import { Button, TextField } from '#ui/controls/index.ts';
 import type { Asked } from './posed.ts';
 import type { Answer } from './question.ts';
 

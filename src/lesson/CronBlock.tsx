@@ -1,5 +1,5 @@
 import { useId, useRef, useState, type ReactNode } from 'react';
-import { TextField } from '#ui/controls.tsx';
+import { TextField } from '#ui/controls/index.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
 import type { CronRequest } from './cron-runs.ts';
 

@@ -1,7 +1,7 @@
 import { useEffect, useId, useRef, useState, type MouseEvent, type ReactNode, type SubmitEvent } from 'react';
-import { Button } from '#ui/controls.tsx';
+import { Button } from '#ui/controls/index.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
-import { useUsable } from '#ui/use-page.ts';
+import { useHydrated } from '#ui/use-page.ts';
 import { isRight, readNumber, startingOrder } from './answer.ts';
 import { AnswerInput } from './AnswerInput.tsx';
 import { Prose } from '#ui/Prose.tsx';
@@ -45,7 +45,7 @@ interface AskingProps {
 
 function Asking({ name, posed, isFirst, onNext }: AskingProps): ReactNode {
   const { asked, given } = posed;
-  const usable = useUsable();
+  const usable = useHydrated();
   const [answer, setAnswer] = useState(() => firstAnswer(posed));
   const [checked, setChecked] = useState<{ readonly answer: Answer; readonly turn: number }>();
   const titleId = useId();

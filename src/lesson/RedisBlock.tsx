@@ -1,6 +1,6 @@
 import { useId, useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
-import { Button, Field } from '#ui/controls.tsx';
-import { ToPlayground } from '#ui/ToPlayground.tsx';
+import { Button, Field } from '#ui/controls/index.ts';
+import { ToPlayground } from '#ui/controls/ToPlayground.tsx';
 import { count } from '#ui/words.ts';
 import { Transcript } from './Transcript.tsx';
 import { runTyped, sessionOf, typedLines } from './typed.ts';

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import { Button, Choice, TextField, Toggle } from '#ui/controls.tsx';
+import { Button, Choice, TextField, Toggle } from '#ui/controls/index.ts';
 import { useTicker } from '#ui/use-ticker.ts';
 import { formatClock, MAX_TIME, parseClock } from './text.ts';
 import type { CliSession } from './session.ts';

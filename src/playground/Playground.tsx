@@ -1,7 +1,7 @@
 import { useDeferredValue, useEffect, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import type { Action, View } from '#replay/index.ts';
-import { Button } from '#ui/controls.tsx';
-import { CopyText } from '#ui/CopyText.tsx';
+import { Button } from '#ui/controls/index.ts';
+import { CopyText } from '#ui/controls/CopyText.tsx';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { Clock } from './Clock.tsx';
 import { EXAMPLE } from './example.ts';

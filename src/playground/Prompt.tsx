@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef, useState, type ClipboardEvent, type KeyboardEvent, type ReactNode } from 'react';
-import { Button, Field } from '#ui/controls.tsx';
-import { useUsable } from '#ui/use-page.ts';
+import { Button, Field } from '#ui/controls/index.ts';
+import { useHydrated } from '#ui/use-page.ts';
 import { commonBeginning, complete } from './complete.ts';
 import { EarlierCommands, MAX_CHARS } from './earlier-commands.ts';
 import { COMMANDS, heading } from './help.ts';
@@ -24,7 +24,7 @@ interface PromptProps {
 
 /** Where commands are typed. */
 export function Prompt({ session, view, prepare, prepareScripts, isSlow, stop }: PromptProps): ReactNode {
-  const usable = useUsable();
+  const usable = useHydrated();
   const hintId = useId();
   const field = useRef<HTMLTextAreaElement>(null);
   const [draft, setDraft] = useState('');

@@ -1,5 +1,5 @@
 import { useEffect, useRef, type ReactNode } from 'react';
-import { Button, Slider } from '#ui/controls.tsx';
+import { Button, Slider } from '#ui/controls/index.ts';
 import '#figures/script/script.css';
 import { Locals } from '#figures/script/Locals.tsx';
 import { SourcePane } from '#figures/script/SourcePane.tsx';

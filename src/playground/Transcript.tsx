@@ -1,5 +1,5 @@
 import { memo, useEffect, useRef, type ReactNode } from 'react';
-import { Button } from '#ui/controls.tsx';
+import { Button } from '#ui/controls/index.ts';
 import { timeInFull } from '#ui/words.ts';
 import type { Line } from './cli.ts';
 import { outputOf } from './session.ts';

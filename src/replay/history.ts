@@ -23,11 +23,12 @@ export function appliedActions({ log, position }: History): readonly Action[] {
 export function append(
   history: History,
   actions: readonly Action[],
-  isContinuous: (action: Action) => boolean,
+  isContinuous: (action: Action, previous: Action) => boolean,
 ): History {
   const log = [...appliedActions(history)];
   for (const action of actions) {
-    if (isContinuous(action) && log.at(-1)?.name === action.name) log.pop();
+    const previous = log.at(-1);
+    if (previous?.name === action.name && isContinuous(action, previous)) log.pop();
     log.push(action);
   }
   return historyOf(log);

@@ -36,7 +36,10 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
           return replayed instanceof Promise ? replayed.then(fromOpening) : fromOpening(replayed);
         },
         describe: ({ frame }) => frame.sentence,
-        isContinuous: ({ name }) => (scenario as AnyScenario).actions[name]?.continuous ?? false,
+        isContinuous({ name, args }, previous) {
+          const continuous = (scenario as AnyScenario).actions[name]?.continuous ?? false;
+          return continuous === 'per-target' ? args[0] === previous.args[0] : continuous;
+        },
         encode: encodeLog,
         decode: (link) => decodeLog(scenario, link),
         linkName: 'The link to this figure',

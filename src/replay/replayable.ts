@@ -23,7 +23,7 @@ export interface Replayable<Shown extends object> {
   /** Describes the last `count` actions for screen readers. */
   describe(shown: Shown, count: number): string;
   /** Whether an action replaces the previous one of the same name, so that dragging does not grow the log. */
-  isContinuous(action: Action): boolean;
+  isContinuous(action: Action, previous: Action): boolean;
   encode(log: readonly Action[]): string;
   decode(link: string): Decoded;
   /** How error messages refer to a link, such as `This link`. */

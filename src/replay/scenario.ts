@@ -5,86 +5,80 @@ import type { Domain } from './domain.ts';
 import type { Exchange, Frame } from './frame.ts';
 import type { Substeps } from './stepping.ts';
 
-/** The actions of a scenario by name, each with the types of its arguments; a type or an interface. */
+/** Maps each action’s name to its argument types. */
 export type ActionArgs<Actions> = { readonly [Name in keyof Actions]: readonly Arg[] };
 
-/** What an action leaves behind: the state beside Redis, and one sentence that tells what happened. */
+/** The state outside Redis after an action, and a status sentence. Backticks in the sentence mark code. */
 export interface Result<State> {
   readonly state: State;
   readonly sentence: string;
 }
 
-/** What a scenario works with while it runs one action. */
 export interface ActionContext<State> {
   readonly state: State;
-  /** Shows the command, with its reply, to the reader. */
+  /** Runs a command and shows it in the command log. */
   readonly send: Send;
-  /** For a command that only prepares something and is not shown. */
+  /** Runs a command without showing it. */
   readonly prepare: Send;
-  /** What the log may still spend; for work beside the commands, which spend it themselves. */
+  /** Commands spend this themselves. Charge any other heavy work to it. */
   readonly budget: Budget;
 }
 
 export interface ActionKind<State, Args extends readonly Arg[]> {
   readonly params: { readonly [Index in keyof Args]: Domain<Args[Index]> };
-  /** For a dial or slider: the action replaces one of its own kind before it, so that dragging does not grow the log. */
-  readonly continuous?: true;
+  /** For drags: replaces the previous action of this name; with `per-target`, only if the first argument matches. */
+  readonly continuous?: true | 'per-target';
   readonly run: (context: ActionContext<State>, ...args: Args) => Result<State>;
 }
 
-/** One thing for a reader to bring about. */
+/** A challenge for the reader. Its name is stored in progress. */
 export interface Goal<State> {
   readonly name: string;
-  /** What to bring about, in a sentence. */
+  /** An imperative sentence. */
   readonly text: string;
-  /** Whether it comes on top, and is counted apart. */
+  /** An optional challenge, numbered separately. */
   readonly isExtra?: true;
-  /** What a reader may ask for, the last the plainest. Left out: the text says enough. */
+  /** From the most subtle to the most explicit. */
   readonly hints?: readonly string[];
-  /** Whether it is reached, as one moment shows; how the reader came there does not matter. */
+  /** Depends only on the frame, not on how the reader got there. */
   readonly isReached: (frame: Frame<State>) => boolean;
 }
 
-/** What a reader may say before the first action; the simulator says what is right, by doing it. */
+/** A question asked before the first action. Running `reveal` decides the answer. */
 export interface Guess<State> {
   readonly question: string;
-  /** The answers with their labels. Left out: what is tapped on the drawing is the answer. */
+  /** Button labels by answer. */
   readonly answers?: Readonly<Record<string, string>>;
-  /** The actions that show the answer, each with its arguments. */
+  /** The actions that demonstrate the answer. */
   readonly reveal: readonly (readonly [name: string, ...args: readonly Arg[]])[];
-  /** The right answer, read from what came of it; of equals all, the best first. */
+  /** The right answer or answers, read from the result. */
   readonly right: (after: Frame<State>, before: Frame<State>) => string | readonly string[];
 }
 
-/**
- * What a figure is about, without drawing it. Pure: the same actions give the same frames.
- * `State` holds what is not in Redis, such as where a slider stands.
- */
+/** A figure’s behaviour, without its drawing. It must be deterministic. `State` holds whatever is not in Redis. */
 export interface Scenario<State, Actions extends ActionArgs<Actions>> {
-  /** The figure's name in the page, in links and in tests. */
+  /** The figure’s name in pages, links and tests. */
   readonly id: string;
-  /** Commands beside those of queues, such as scripting: a table for each simulator. */
+  /** Extra commands, such as scripting. Called once per simulator. */
   readonly commands?: () => CommandTable;
-  /** The keys on show. */
+  /** The keys that frames include. */
   readonly watch: (state: State) => readonly string[];
-  /** Where the reader put the clock, in Unix ms. Left out: the figure has none. */
+  /** The figure’s clock, if it has one, in Unix ms. */
   readonly now?: (state: State) => number;
-  /** Left out: Back and Forward step through the actions. */
+  /** Defaults to one step per action. */
   readonly substeps?: Substeps<State> & {
-    /** Every command on the way to the place on show. */
+    /** Every command up to the current substep. */
     readonly sent: (state: State) => readonly Exchange[];
   };
   /** Builds the first state. */
   readonly start: (context: ActionContext<undefined>) => Result<State>;
   readonly actions: { readonly [Name in keyof Actions]: ActionKind<State, Actions[Name]> };
-  /** The easiest first. Left out: none. */
+  /** Easiest first. */
   readonly goals?: readonly Goal<State>[];
-  /** Left out: nothing is asked. */
   readonly guess?: Guess<State>;
   /** What there is to say of a member that the reader follows. Left out: its key and its score. */
   readonly about?: (frame: Frame<State>, member: string) => string;
 }
 
-/** Any scenario, where its own types do not matter. */
 // oxlint-disable-next-line typescript/no-explicit-any -- actions take their arguments contravariantly
 export type AnyScenario = Scenario<any, any>;

@@ -1,7 +1,7 @@
 import { useState, type CSSProperties, type KeyboardEvent, type ReactNode } from 'react';
 import './bits.css';
 import { lostBits, unpackBits, type BitField } from './bits.ts';
-import { useUsable } from './use-page.ts';
+import { useHydrated } from './use-page.ts';
 
 interface BitsProps {
   /** A whole number of any size. */
@@ -69,7 +69,7 @@ interface SwitchesProps extends FieldBitsProps {
 
 /** A field's bits as buttons. Together they are one stop of the Tab key; the arrows, Home and End go on from there. */
 function Switches({ name, places, value, lost, flipped, onFlip }: SwitchesProps): ReactNode {
-  const usable = useUsable();
+  const usable = useHydrated();
   const lowest = places.at(-1)!;
   const [wantedStop, setStop] = useState(lowest);
   // A number that has grown shorter has lost the highest place.

@@ -3,7 +3,7 @@ import { markReached, pageProgress } from '#reader/progress.ts';
 import { getProgress, updateProgress, watchProgress } from '#reader/progress-store.ts';
 import type { Frame, Goal, Scenario } from '#replay/index.ts';
 import { useEffect, useState, useSyncExternalStore, type ReactNode } from 'react';
-import { Button } from './controls.tsx';
+import { Button } from './controls/index.ts';
 
 /** Where there are more goals, one is shown at a time, and can be reached. */
 const MAX_LISTED = 3;

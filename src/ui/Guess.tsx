@@ -1,6 +1,6 @@
 import type { ActionArgs, Frame, Guess, Replay, ReplayView } from '#replay/index.ts';
 import { useState, type ReactNode } from 'react';
-import { Button } from './controls.tsx';
+import { Button } from './controls/index.ts';
 
 interface UseGuess {
   /** Answers; undefined when nothing is asked, or no longer. */

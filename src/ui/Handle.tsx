@@ -1,7 +1,7 @@
 import { useId, type ReactNode } from 'react';
 import './handle.css';
 import { INSET } from './Axis.tsx';
-import { useUsable } from './use-page.ts';
+import { useHydrated } from './use-page.ts';
 
 interface HandleProps {
   /** What it changes, for readers who hear it. */
@@ -39,7 +39,7 @@ export function Handle({
   onChange,
   ...range
 }: HandleProps): ReactNode {
-  const usable = useUsable();
+  const usable = useHydrated();
   const id = useId();
   return (
     <div className="handle" style={{ top, height }}>

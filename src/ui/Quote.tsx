@@ -1,6 +1,6 @@
 import type { Replay } from '#replay/index.ts';
 import { useRef, type ReactNode } from 'react';
-import { CopyText } from './CopyText.tsx';
+import { CopyText } from './controls/CopyText.tsx';
 import { fetchCode } from './fetch-code.ts';
 
 /** What a figure is called elsewhere than on its page. */
@@ -28,12 +28,12 @@ export function Quote({ id, names, replay, onCopied }: QuoteProps): ReactNode {
   // Few readers want these: what makes them is fetched for those who do.
   const embed = async (): Promise<string> =>
     fetched(
-      () => import('./quote/embed-code.ts'),
+      () => import('./figure/embed-code.ts'),
       ({ embedCode }) => embedCode(names, replay.linkWithOpening(), place.current!.closest('figure')!.offsetHeight),
     );
   const text = async (): Promise<string> =>
     fetched(
-      () => import('./quote/transcript-text.ts'),
+      () => import('./figure/transcript-text.ts'),
       ({ transcriptText }) => transcriptText(names.title, link(), replay.transcript()),
     );
   const fetched = async <Code,>(load: () => Promise<Code>, use: (code: Code) => string): Promise<string> =>

@@ -3,7 +3,7 @@ import { Following, MemberTap } from './following.ts';
 import './stage.css';
 import { Trail } from './Trail.tsx';
 import { useTravel } from './use-travel.ts';
-import { useUsable } from './use-page.ts';
+import { useHydrated } from './use-page.ts';
 
 /** A place on a stage: `x` as a fraction of the stage's width, `y` in px from its top. */
 export interface Place {
@@ -22,7 +22,7 @@ interface StageProps {
 /** A drawing whose parts are placed by scale; every list on it shares one system of coordinates. */
 export function Stage({ height, onEmpty, children }: StageProps): ReactNode {
   const stage = useRef<HTMLDivElement>(null);
-  const usable = useUsable();
+  const usable = useHydrated();
   useTravel(stage);
   function click(event: MouseEvent<HTMLDivElement>): void {
     if ((event.target as Element).closest('button, input')) return;
@@ -101,7 +101,7 @@ export function Member({
   ...marks
 }: MemberProps): ReactNode {
   const { head, due, claimed } = marks;
-  const usable = useUsable();
+  const usable = useHydrated();
   const followed = use(Following);
   const { follow, guess } = use(MemberTap);
   const dataKey = use(KeyOfList);

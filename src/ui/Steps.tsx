@@ -1,6 +1,6 @@
 import type { Position, Replay } from '#replay/index.ts';
 import type { ReactNode } from 'react';
-import { Button } from './controls.tsx';
+import { Button } from './controls/index.ts';
 
 interface StepsProps {
   readonly view: Position;

@@ -1,8 +1,8 @@
 import type { Exchange } from '#replay/index.ts';
 import { useEffect, useRef, type ReactNode } from 'react';
 import { beforePaint } from './before-paint.ts';
-import { sentText } from './sent-text.ts';
-import { ToPlayground } from './ToPlayground.tsx';
+import { formatExchanges } from './figure/format-exchanges.ts';
+import { ToPlayground } from './controls/ToPlayground.tsx';
 import './wire.css';
 
 interface WireProps {
@@ -29,7 +29,7 @@ export function Wire({ exchanges, session, children }: WireProps): ReactNode {
       }),
     [exchanges],
   );
-  const sent = sentText(exchanges);
+  const sent = formatExchanges(exchanges);
   return (
     <div className="figure-wire">
       <div className="figure-take">

@@ -1,7 +1,7 @@
 import { Replay, type ActionArgs, type Frame, type Scenario } from '#replay/index.ts';
 import { useEffect, useId, useMemo, useState, useSyncExternalStore, type CSSProperties, type ReactNode } from 'react';
 import './figure.css';
-import { FigureBoundary } from './FigureBoundary.tsx';
+import { FigureBoundary } from './figure/FigureBoundary.tsx';
 import { Following, MemberTap, useFollowing } from './following.ts';
 import { Goals, useGoals, useHints } from './Goals.tsx';
 import { GuessAnswers, useGuess } from './Guess.tsx';

@@ -2,8 +2,8 @@ import { useSyncExternalStore } from 'react';
 
 const never = (): (() => void) => () => {};
 
-/** Whether controls work: false in the server's HTML and while React takes it over, true from then on. */
-export function useUsable(): boolean {
+/** False in the server’s HTML and during hydration, true afterwards. */
+export function useHydrated(): boolean {
   return useSyncExternalStore(
     never,
     () => true,
@@ -27,11 +27,28 @@ function subscribe(notify: () => void): () => void {
   };
 }
 
-/** Whether the page is going to paper. React draws such a change before the browser takes the page. */
+/** Whether the page is being printed. React renders the change before the browser takes its snapshot. */
 export function usePrinting(): boolean {
   return useSyncExternalStore(
     subscribe,
     () => isPrinting,
+    () => false,
+  );
+}
+
+let reducedMotion: MediaQueryList | undefined;
+const motionQuery = (): MediaQueryList => (reducedMotion ??= matchMedia('(prefers-reduced-motion: reduce)'));
+
+function subscribeToMotion(notify: () => void): () => void {
+  motionQuery().addEventListener('change', notify);
+  return () => motionQuery().removeEventListener('change', notify);
+}
+
+/** Unlike framer-motion's hook of this name, follows changes to the setting. */
+export function useReducedMotion(): boolean {
+  return useSyncExternalStore(
+    subscribeToMotion,
+    () => motionQuery().matches,
     () => false,
   );
 }

@@ -1,13 +1,9 @@
 import { useEffect, useEffectEvent, useRef, type RefObject } from 'react';
 
-/** No frame takes longer, in ms: where more has passed, the reader was elsewhere, and time stood still. */
+/** Caps a frame, in ms, so that time does not jump after the tab was hidden. */
 const MAX_FRAME = 250;
 
-/**
- * Calls `onTick` for every animation frame while `running` and while the element, or the playground that it is in, is on screen.
- * @param onTick gets the time since the frame before, in ms
- * @returns the ref for the element
- */
+/** Calls `onTick` with the elapsed ms on every frame while `running` and on screen. @returns the ref to observe */
 export function useTicker<T extends Element>(running: boolean, onTick: (elapsed: number) => void): RefObject<T | null> {
   const element = useRef<T>(null);
   const tick = useEffectEvent(onTick);
@@ -25,7 +21,7 @@ export function useTicker<T extends Element>(running: boolean, onTick: (elapsed:
       last = undefined;
       if (entry?.isIntersecting) frame = requestAnimationFrame(step);
     });
-    observer.observe(element.current.closest('.playground') ?? element.current);
+    observer.observe(element.current.closest('.playground, figure') ?? element.current);
     return () => {
       observer.disconnect();
       cancelAnimationFrame(frame);

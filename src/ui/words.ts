@@ -8,9 +8,10 @@ export function list(words: readonly string[]): string {
   return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
 }
 
-/** `1st`, `2nd`, `3rd`, `4th`. @param place counted from 1, at most 20 */
+/** `1st`, `2nd`, `3rd`, `4th`. @param place counted from 1 */
 export function ordinal(place: number): string {
-  return `${place}${['st', 'nd', 'rd'][place - 1] ?? 'th'}`;
+  const isTeen = Math.floor(place / 10) % 10 === 1;
+  return `${place}${(!isTeen && ['st', 'nd', 'rd'][(place % 10) - 1]) || 'th'}`;
 }
 
 /** A Unix time in ms as hh:mm:ss in UTC, with milliseconds where there are some. */
@@ -52,4 +53,9 @@ export function roughly(ms: number): string {
   const [unit, size] = UNITS.findLast(([, least]) => ms >= least)!;
   const number = Number((ms / size).toPrecision(3));
   return `${number} ${unit}${size < 86_400_000 || number === 1 ? '' : 's'}`;
+}
+
+/** Marks a job or key name as code in a sentence. */
+export function code(name: string): string {
+  return `\`${name}\``;
 }

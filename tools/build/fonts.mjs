@@ -5,7 +5,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import * as opentype from 'opentype.js/dist/opentype.mjs';
 import subsetFont from 'subset-font';
-import { MONO, PROSE, SIGNS, STRESSED, SUPERIORS } from '#site/fonts/charset.ts';
+import { MONO, PROSE, SANS, SIGNS, STRESSED, SUPERIORS } from '#site/fonts/charset.ts';
 
 const root = new URL('../../', import.meta.url);
 const out = new URL('src/site/fonts/', root);
@@ -21,7 +21,10 @@ const HACK = {
   advance: hack.charToGlyph('0').advanceWidth / hack.unitsPerEm,
   characters: MONO,
 };
+const INTER = { family: 'Inter', ascent: 0.964, descent: 0.236, characters: SANS, features: ['tnum'] };
 const FACES = [
+  { ...INTER, file: 'inter-regular', source: 'inter-ui/web/Inter-Regular.woff2' },
+  { ...INTER, file: 'inter-semibold', source: 'inter-ui/web/Inter-SemiBold.woff2', weight: '600' },
   { ...CHARTER, file: 'charter-regular', source: 'charter-webfont/fonts/charter_regular.woff2' },
   { ...CHARTER, file: 'charter-bold', source: 'charter-webfont/fonts/charter_bold.woff2', weight: '700' },
   {
@@ -162,12 +165,12 @@ async function superiors() {
 
 let css = `/*
  * Written by tools/build/fonts.mjs. The fonts travel inside the style sheet (\`?inline\`), which a browser waits for before it
- * draws, so that text does not move when they arrive. Together 28 kB.
+ * draws, so that text does not move when they arrive.
  */
 `;
-for (const { source, file, characters, ...face } of FACES) {
+for (const { source, file, characters, features = ['kern'], ...face } of FACES) {
   const original = await readFile(new URL(`node_modules/${source}`, root));
-  const how = { noHinting: true, keepFeatures: ['kern'] };
+  const how = { noHinting: true, keepFeatures: features };
   const subset = setLine(await subsetFont(original, characters, { ...how, targetFormat: 'sfnt' }), face);
   // Once more, which corrects the checksums.
   const packed = await subsetFont(subset, characters, { ...how, targetFormat: 'woff2' });

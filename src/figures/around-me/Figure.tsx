@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Board, ROW, pointsAxis } from '#ui/Board.tsx';
-import { Button, Choice, Toggle } from '#ui/controls.tsx';
+import { Button, Choice, Toggle } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Stage } from '#ui/Stage.tsx';
 import { numbersIn } from '#replay/index.ts';

@@ -1,6 +1,6 @@
 import { MAIL } from '#emq/keys.ts';
 import type { ReactNode } from 'react';
-import { Button, NumberField } from '#ui/controls.tsx';
+import { Button, NumberField } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Handle } from '#ui/Handle.tsx';
 import { scaleLinear } from '#ui/scale.ts';

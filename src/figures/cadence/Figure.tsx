@@ -1,7 +1,7 @@
 import { MAIL } from '#emq/keys.ts';
 import { numbersIn } from '#replay/index.ts';
 import type { ReactNode } from 'react';
-import { Button, ButtonGroup, NumberField } from '#ui/controls.tsx';
+import { Button, ButtonGroup, NumberField } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Handle } from '#ui/Handle.tsx';
 import { clamped, scaleLinear } from '#ui/scale.ts';

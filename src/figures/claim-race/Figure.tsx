@@ -1,6 +1,6 @@
 import { numbersIn, type Whole } from '#replay/index.ts';
 import type { ReactNode } from 'react';
-import { Button, Choice } from '#ui/controls.tsx';
+import { Button, Choice } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Stage } from '#ui/Stage.tsx';
 import './claim-race.css';

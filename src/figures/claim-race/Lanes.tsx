@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { Chip } from '#ui/Chip.tsx';
 import type { PartProps } from '#ui/define-figure.tsx';
 import { Member, MemberList, StageLabel } from '#ui/Stage.tsx';
-import { useUsable } from '#ui/use-page.ts';
+import { useHydrated } from '#ui/use-page.ts';
 import { KEY, nextCommand, turnsEach, type Race, type Turn } from './race.ts';
 import { hasTurn, nameOf, type RaceActions, type RaceState } from './scenario.ts';
 
@@ -115,7 +115,7 @@ interface LaneButtonProps {
 
 /** A whole lane: a tap lets its worker go next. */
 function LaneButton({ name, style, onClick, next }: LaneButtonProps): ReactNode {
-  const usable = useUsable();
+  const usable = useHydrated();
   return (
     <button
       type="button"

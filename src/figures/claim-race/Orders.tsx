@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { PartProps } from '#ui/define-figure.tsx';
-import { useUsable } from '#ui/use-page.ts';
+import { useHydrated } from '#ui/use-page.ts';
 import type { Rule } from './race.ts';
 import { nameOf, orderText, ordersOf, type RaceActions, type RaceState } from './scenario.ts';
 
@@ -96,7 +96,7 @@ interface DotProps {
 
 /** One order: a tap runs it. */
 function Dot({ name, isTried, isBad, isCurrent, onClick }: DotProps): ReactNode {
-  const usable = useUsable();
+  const usable = useHydrated();
   return (
     <button
       type="button"

@@ -1,7 +1,7 @@
 import { MAIL } from '#emq/keys.ts';
 import { unpackPrioritized } from '#emq/scores.ts';
 import type { ReactNode } from 'react';
-import { Button, Choice, ButtonGroup } from '#ui/controls.tsx';
+import { Button, Choice, ButtonGroup } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Handle } from '#ui/Handle.tsx';
 import { Ladder, ROW } from '#ui/Ladder.tsx';

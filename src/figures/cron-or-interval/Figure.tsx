@@ -1,6 +1,6 @@
 import { MAIL } from '#emq/keys.ts';
 import type { ReactNode } from 'react';
-import { Button, Choice } from '#ui/controls.tsx';
+import { Button, Choice } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Handle } from '#ui/Handle.tsx';
 import { clamped, scaleLinear } from '#ui/scale.ts';

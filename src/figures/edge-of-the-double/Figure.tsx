@@ -3,7 +3,7 @@ import { MAX_PRIORITY, SCORES_PER_TIER } from '#emq/scores.ts';
 import type { ScoredMember } from '#redis/index.ts';
 import type { ReactNode } from 'react';
 import { Chip } from '#ui/Chip.tsx';
-import { Button, Choice } from '#ui/controls.tsx';
+import { Button, Choice } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Handle } from '#ui/Handle.tsx';
 import { scaleLinear } from '#ui/scale.ts';

@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { Bits } from '#ui/Bits.tsx';
 import { hex } from '#ui/bits.ts';
 import { Chip } from '#ui/Chip.tsx';
-import { Button, Choice, NumberField } from '#ui/controls.tsx';
+import { Button, Choice, NumberField } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Handle } from '#ui/Handle.tsx';
 import { Member, MemberList, Stage } from '#ui/Stage.tsx';

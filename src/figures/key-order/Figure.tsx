@@ -1,10 +1,10 @@
 import { MAIL } from '#emq/keys.ts';
 import { useId, type CSSProperties, type ReactNode } from 'react';
 import { Chip } from '#ui/Chip.tsx';
-import { Button } from '#ui/controls.tsx';
+import { Button } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Member, MemberList, Stage, StageLabel } from '#ui/Stage.tsx';
-import { useUsable } from '#ui/use-page.ts';
+import { useHydrated } from '#ui/use-page.ts';
 import './key-order.css';
 import {
   EXPECTED,
@@ -92,7 +92,7 @@ interface GripProps {
 
 /** Moves a key up and down: a native slider that stands upright, of which only the thumb is seen and can be gripped. */
 function Grip({ id, place, onChange }: GripProps): ReactNode {
-  const usable = useUsable();
+  const usable = useHydrated();
   const places = EXPECTED.length;
   return (
     <input

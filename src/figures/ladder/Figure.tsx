@@ -1,12 +1,12 @@
 import { MAIL } from '#emq/keys.ts';
 import { unpackPrioritized } from '#emq/scores.ts';
 import { use, type ReactNode } from 'react';
-import { Button, ButtonGroup } from '#ui/controls.tsx';
+import { Button, ButtonGroup } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Following } from '#ui/following.ts';
 import { Rung } from '#ui/Ladder.tsx';
 import { Member, MemberList, Stage, StageLabel } from '#ui/Stage.tsx';
-import { useUsable } from '#ui/use-page.ts';
+import { useHydrated } from '#ui/use-page.ts';
 import { MORE_JOBS, ladder, type LadderActions, type LadderState } from './scenario.ts';
 import './ladder.css';
 
@@ -94,7 +94,7 @@ interface BandProps {
 
 /** A tier: its name is the button that puts a job there. */
 function Band({ tier, top, height, does, onTap }: BandProps): ReactNode {
-  const usable = useUsable();
+  const usable = useHydrated();
   return (
     <div className="band" data-tier={Math.min(tier, BANDS.length)} style={{ top, height }}>
       <button type="button" disabled={!usable} aria-disabled={!onTap || undefined} onClick={onTap}>

@@ -1,6 +1,6 @@
 import { MAIL } from '#emq/keys.ts';
 import type { ReactNode } from 'react';
-import { Button } from '#ui/controls.tsx';
+import { Button } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Stage } from '#ui/Stage.tsx';
 import { Past } from '#ui/Axis.tsx';

@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { fireTime } from '#emq/scores.ts';
 import type { ReactNode } from 'react';
 import { Axis, timeAxis } from '#ui/Axis.tsx';
-import { Button, Choice, NumberField, Select } from '#ui/controls.tsx';
+import { Button, Choice, NumberField, Select } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Handle } from '#ui/Handle.tsx';
 import { OPENS } from '../jobs.ts';

@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { fireTime, unpackPrioritized } from '#emq/scores.ts';
 import type { ReactNode } from 'react';
 import { Chip } from '#ui/Chip.tsx';
-import { Button } from '#ui/controls.tsx';
+import { Button } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Rung } from '#ui/Ladder.tsx';
 import { Member, MemberList, Stage, StageLabel } from '#ui/Stage.tsx';

@@ -5,7 +5,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import { scaleLinear } from '#ui/scale.ts';
 import { Axis, INSET, MemberDot, MemberMark, timeAxis } from '#ui/Axis.tsx';
 import { Crowd } from '#ui/Crowd.tsx';
-import { Button, Choice, NumberField } from '#ui/controls.tsx';
+import { Button, Choice, NumberField } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Handle } from '#ui/Handle.tsx';
 import { OPENS } from '../jobs.ts';

@@ -1,5 +1,5 @@
 import { useId, type ReactNode } from 'react';
-import { useUsable } from '#ui/use-page.ts';
+import { useHydrated } from '#ui/use-page.ts';
 
 interface LimitLineProps {
   readonly min: number;
@@ -19,7 +19,7 @@ const HALF = 14;
 
 /** A bracket around the first rows: its lower end is the thumb of a native slider that stands upright. */
 export function LimitLine({ min, max, value, top, row, text, onChange }: LimitLineProps): ReactNode {
-  const usable = useUsable();
+  const usable = useHydrated();
   const id = useId();
   return (
     <div className="limit-line">

@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { fireTime } from '#emq/scores.ts';
 import { numbersIn } from '#replay/index.ts';
 import type { ReactNode } from 'react';
-import { Button, Choice, Select } from '#ui/controls.tsx';
+import { Button, Choice, Select } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Ladder, ROW, Rungs } from '#ui/Ladder.tsx';
 import { List } from '#ui/List.tsx';

@@ -5,10 +5,10 @@ import type { ReactNode } from 'react';
 import { scaleLinear } from '#ui/scale.ts';
 import { Axis } from '#ui/Axis.tsx';
 import { Chip } from '#ui/Chip.tsx';
-import { Button } from '#ui/controls.tsx';
+import { Button } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Member, MemberList, Stage, StageLabel } from '#ui/Stage.tsx';
-import { useUsable } from '#ui/use-page.ts';
+import { useHydrated } from '#ui/use-page.ts';
 import { count } from '#ui/words.ts';
 import './band.css';
 import { occupiedPath, slotsAtTop } from './rows.ts';
@@ -31,7 +31,7 @@ const TICKS = [0, SCORES_PER_MS / 2, SCORES_PER_MS - 1].map((place) => ({ value:
 function Drawing({ frame, act, guess }: Props): ReactNode {
   const members = frame.keys.sortedSet(MAIL.delayed);
   const slots = slotsAtTop(members, PLACES);
-  const usable = useUsable();
+  const usable = useHydrated();
   const listed = slots.flatMap(({ members: here }, row) =>
     here
       .slice(0, NAMED)

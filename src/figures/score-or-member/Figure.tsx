@@ -1,6 +1,6 @@
 import type { ScoredMember } from '#redis/index.ts';
 import { use, useState, type ReactNode } from 'react';
-import { Button, ButtonGroup, Select } from '#ui/controls.tsx';
+import { Button, ButtonGroup, Select } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Following } from '#ui/following.ts';
 import { Member, MemberList, Stage } from '#ui/Stage.tsx';

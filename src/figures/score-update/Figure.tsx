@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Board, ROW, pointsAxis } from '#ui/Board.tsx';
-import { Button, Choice } from '#ui/controls.tsx';
+import { Button, Choice } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Stage, StageLabel } from '#ui/Stage.tsx';
 import { clockTime } from '#ui/words.ts';

@@ -3,7 +3,7 @@ import { toText } from '#redis/index.ts';
 import type { KeyView } from '#replay/index.ts';
 import { useRef, type ReactNode } from 'react';
 import { Chip } from '#ui/Chip.tsx';
-import { useUsable } from '#ui/use-page.ts';
+import { useHydrated } from '#ui/use-page.ts';
 import { Locals } from './Locals.tsx';
 import { Pairs } from './Pairs.tsx';
 import { useKeepInView } from './use-keep-in-view.ts';
@@ -50,7 +50,7 @@ interface KeyNameProps {
 }
 
 function KeyName({ name, place, goTo }: KeyNameProps): ReactNode {
-  const usable = useUsable();
+  const usable = useHydrated();
   if (place === undefined || !usable) return <span className="script-key-name">{name}</span>;
   return (
     <button type="button" className="script-key-name" onClick={() => goTo(place)}>

@@ -1,5 +1,5 @@
 import { memo, useRef, useState, type CSSProperties, type KeyboardEvent, type ReactNode } from 'react';
-import { useUsable } from '#ui/use-page.ts';
+import { useHydrated } from '#ui/use-page.ts';
 import { count } from '#ui/words.ts';
 import { foldTo, piecesOf, type SourceLine } from './source-lines.ts';
 import { useKeepInView } from './use-keep-in-view.ts';
@@ -21,7 +21,7 @@ interface SourcePaneProps {
 
 /** The script's text with the line that is about to run; once it has ended, what did not run is dimmed. A line that ran is a button. */
 export function SourcePane({ file, lines, current, last, places, goTo, isWhole }: SourcePaneProps): ReactNode {
-  const usable = useUsable();
+  const usable = useHydrated();
   const pane = useRef<HTMLDivElement>(null);
   const [opened, setOpened] = useState<readonly number[]>([]);
   // After the last line there is none about to run, and where the script ended is what one wants to see.
@@ -105,7 +105,7 @@ interface RowProps {
 }
 
 const Row = memo(function Row({ line, isCurrent, isUnused, isTabStop, place, goTo }: RowProps): ReactNode {
-  const usable = useUsable();
+  const usable = useHydrated();
   const { number, text } = line;
   const code = (
     <>

@@ -1,7 +1,7 @@
 import { loadScripts } from '#emq/scripts.ts';
 import { useCallback, type ReactNode } from 'react';
 import { toText } from '#redis/index.ts';
-import { Button, NumberField } from '#ui/controls.tsx';
+import { Button, NumberField } from '#ui/controls/index.ts';
 import { defineFigure, type FigureComponent, type PartProps } from '#ui/define-figure.tsx';
 import { loadWalkthrough, type WalkthroughName } from './walkthroughs/index.ts';
 import { scriptScenario, sentBefore, watchedKeys, type ScriptActions, type ScriptState } from './scenario.ts';

@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { dueBound, fireTime, unpackPrioritized } from '#emq/scores.ts';
 import type { ReactNode } from 'react';
 import { Chip } from '#ui/Chip.tsx';
-import { Button, NumberField } from '#ui/controls.tsx';
+import { Button, NumberField } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Handle } from '#ui/Handle.tsx';
 import { Route } from '#ui/Route.tsx';

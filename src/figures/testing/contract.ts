@@ -28,7 +28,7 @@ export const drag =
 export const tap =
   (member: string): Gesture =>
   (figure) =>
-    figure.locator(`li[data-member="${member}"] > button`).first().click();
+    figure.locator(`li[data-member="${member}"] button`).first().click();
 
 /** Several that make one step. */
 export const together =
@@ -36,3 +36,16 @@ export const together =
   async (figure) => {
     for (const gesture of gestures) await gesture(figure);
   };
+
+/** Performs a gesture inside the Options menu. */
+export const option = (gesture: Gesture): Gesture => together(press('Options'), gesture, press('Options'));
+
+export const flip =
+  (name: string): Gesture =>
+  (figure) =>
+    figure.getByRole('switch', { name, exact: true }).click();
+
+export const typeIn =
+  (label: string, text: string): Gesture =>
+  (figure) =>
+    figure.getByRole('textbox', { name: label }).fill(text);

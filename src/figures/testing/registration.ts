@@ -73,10 +73,10 @@ export function notDrawn(name: string, markup: string): string[] {
       new RegExp(`<figure data-figure="${name}"`),
       `its scenario calls itself otherwise: its id has to be the folder’s name, ${name}`,
     ],
-    [/Try this:/, 'its caption asks for nothing: end it with “Try this: …”'],
+    [/card-prompt">/, 'it has no opening prompt: give it a prompt, or give its scenario a guess'],
     [
       /<li [^>]*data-member=/,
-      'its start shows no member of a key: draw at least one with Member in a MemberList (src/ui/Stage.tsx), or with Ladder, Board or List, and name the key in the scenario’s watch',
+      'its start shows no member of a key: draw at least one with a KeyList, and name the key in the scenario’s watch',
     ],
   ];
   return wanted.filter(([part]) => !part.test(markup)).map(([, advice]) => `${FIGURES}/${name}: ${advice}.`);

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { ScoredMember } from '#redis/index.ts';
 import { Board, ROW, pointsAxis } from '#ui/Board.tsx';
 import { Chip } from '#ui/Chip.tsx';
-import { Button } from '#ui/controls.tsx';
+import { Button } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Handle } from '#ui/Handle.tsx';
 import { Member, MemberList, Stage, StageLabel } from '#ui/Stage.tsx';

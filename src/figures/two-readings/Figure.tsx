@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { ScoredMember } from '#redis/index.ts';
 import { scaleLinear } from '#ui/scale.ts';
 import { Axis, INSET, MemberDot, MemberMark, Past } from '#ui/Axis.tsx';
-import { Button, Choice } from '#ui/controls.tsx';
+import { Button, Choice } from '#ui/controls/index.ts';
 import { Crowd } from '#ui/Crowd.tsx';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { CLOSES, OPENS } from '../jobs.ts';

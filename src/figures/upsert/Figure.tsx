@@ -1,7 +1,7 @@
 import { MAIL } from '#emq/keys.ts';
 import type { ReactNode } from 'react';
 import { dueBound, fireTime } from '#emq/scores.ts';
-import { Button, Choice, Toggle } from '#ui/controls.tsx';
+import { Button, Choice, Toggle } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Handle } from '#ui/Handle.tsx';
 import { Stage } from '#ui/Stage.tsx';

@@ -1,7 +1,7 @@
 import type { OneOf } from '#replay/index.ts';
-import { Button, ButtonGroup, Choice, Field, Select } from '#ui/controls.tsx';
+import { Button, ButtonGroup, Choice, Field, Select } from '#ui/controls/index.ts';
 import type { PartProps } from '#ui/define-figure.tsx';
-import { useUsable } from '#ui/use-page.ts';
+import { useHydrated } from '#ui/use-page.ts';
 import { useId, useState, type ReactNode } from 'react';
 import type { WorkshopState } from './queue.ts';
 import { workshop, type WorkshopActions } from './scenario.ts';
@@ -91,7 +91,7 @@ function Schedule({ act, isPaused }: DeskProps): ReactNode {
 
 /** Any command of a queue's, on the same keys. */
 function CommandLine({ act }: { readonly act: Act }): ReactNode {
-  const usable = useUsable();
+  const usable = useHydrated();
   const listId = useId();
   const [line, setLine] = useState('');
   const { words, maxLength } = workshop.actions.command.params[0];

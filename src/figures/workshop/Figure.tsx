@@ -1,7 +1,7 @@
 import { MAIL } from '#emq/keys.ts';
 import { fireTime, unpackPrioritized } from '#emq/scores.ts';
 import type { ScoredMember } from '#redis/index.ts';
-import { Button } from '#ui/controls.tsx';
+import { Button } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
 import { Chip } from '#ui/Chip.tsx';
 import { Member, MemberList, Stage, StageLabel, Unseen, type MemberProps } from '#ui/Stage.tsx';

@@ -32,3 +32,6 @@ export const SUPERIORS: Readonly<Record<string, string>> = {
 
 /** Characters in the monospace font. */
 export const MONO = PROSE + SIGNS;
+
+/** For labels and controls. */
+export const SANS = `${MONO}${Object.keys(SUPERIORS).join('')}‹›✓✗`;

@@ -80,7 +80,20 @@ function distance(a: string, b: string, eye: keyof typeof EYES): number {
   return Math.hypot(from[0] - to[0], from[1] - to[1], from[2] - to[2]);
 }
 
-const MEANINGS = ['tier-1', 'tier-2', 'tier-3', 'tier-4', 'due', 'not-due', 'head', 'claimed', 'lost', 'active'];
+const MEANINGS = [
+  'tier-1',
+  'tier-2',
+  'tier-3',
+  'tier-4',
+  'due',
+  'not-due',
+  'head',
+  'claimed',
+  'lost',
+  'active',
+  'arrival',
+  'success',
+];
 
 /** Meanings that stand side by side in one figure and must be told apart by every eye. */
 const RIVALS = [

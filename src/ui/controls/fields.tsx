@@ -1,84 +1,9 @@
 import { useId, useState, type ComponentProps, type CSSProperties, type ReactNode } from 'react';
+import type { LabelledProps } from './buttons.tsx';
+import { useHydrated } from '../use-page.ts';
 import './controls.css';
-import { useUsable } from './use-page.ts';
 
-/** Native controls with a visible label, disabled until the page is live. What they are not told of, the element gets. */
-
-interface ButtonProps extends Omit<ComponentProps<'button'>, 'className'> {
-  /** The one action a figure is about. */
-  readonly main?: boolean;
-}
-
-/** A button that does something once. One that has nothing left to do keeps the focus, and a reader its place. */
-export function Button({ onClick, disabled = false, main = false, ...rest }: ButtonProps): ReactNode {
-  const usable = useUsable();
-  return (
-    <button
-      type="button"
-      className="control"
-      data-main={main || undefined}
-      onClick={disabled ? undefined : onClick}
-      disabled={!usable}
-      aria-disabled={disabled || undefined}
-      {...rest}
-    />
-  );
-}
-
-interface ToggleProps {
-  readonly children: ReactNode;
-  readonly pressed: boolean;
-  readonly onChange: (pressed: boolean) => void;
-}
-
-/** A button that is on or off. */
-export function Toggle({ children, pressed, onChange }: ToggleProps): ReactNode {
-  return (
-    <Button aria-pressed={pressed} onClick={() => onChange(!pressed)}>
-      {children}
-    </Button>
-  );
-}
-
-interface LabelledProps {
-  readonly label: ReactNode;
-  readonly children: ReactNode;
-}
-
-/** Buttons with a name in common. */
-export function ButtonGroup({ label, children }: LabelledProps): ReactNode {
-  const labelId = useId();
-  return (
-    <div className="control-choice" role="group" aria-labelledby={labelId}>
-      <span id={labelId} className="control-label">
-        {label}
-      </span>
-      {children}
-    </div>
-  );
-}
-
-interface ChoiceProps<T extends string> {
-  readonly label: string;
-  readonly options: Readonly<Record<T, string>>;
-  readonly value: T;
-  readonly onChange: (value: T) => void;
-}
-
-/** One of a few named options, all on show: buttons of which one is pressed. */
-export function Choice<T extends string>({ label, options, value, onChange }: ChoiceProps<T>): ReactNode {
-  return (
-    <ButtonGroup label={label}>
-      {Object.entries<string>(options).map(([option, text]) => (
-        <Button key={option} aria-pressed={option === value} onClick={() => option !== value && onChange(option as T)}>
-          {text}
-        </Button>
-      ))}
-    </ButtonGroup>
-  );
-}
-
-/** Any native control under its name. */
+/** Labels any native control. */
 export function Field({ label, children }: LabelledProps): ReactNode {
   return (
     <label className="control-field">
@@ -91,18 +16,17 @@ export function Field({ label, children }: LabelledProps): ReactNode {
 interface SelectProps<T extends string> {
   readonly label: string;
   readonly options: readonly T[];
-  /** Left out: each option is its own. */
+  /** Defaults to the options themselves. */
   readonly labels?: Readonly<Record<T, string>>;
   readonly value: T;
   readonly onChange: (value: T) => void;
 }
 
-/** One of many. */
 export function Select<T extends string>({ label, options, labels, value, onChange }: SelectProps<T>): ReactNode {
-  const usable = useUsable();
+  const isHydrated = useHydrated();
   return (
     <Field label={label}>
-      <select value={value} disabled={!usable} onChange={(event) => onChange(event.currentTarget.value as T)}>
+      <select value={value} disabled={!isHydrated} onChange={(event) => onChange(event.currentTarget.value as T)}>
         {options.map((option) => (
           <option key={option} value={option}>
             {labels?.[option] ?? option}
@@ -119,20 +43,20 @@ interface SliderProps {
   readonly max: number;
   readonly step?: number;
   readonly value: number;
-  /** The value in words, for readers who hear it. */
+  /** The value as screen readers should announce it. */
   readonly text?: string;
   readonly onChange: (value: number) => void;
 }
 
 export function Slider({ label, text, onChange, ...rest }: SliderProps): ReactNode {
-  const usable = useUsable();
+  const isHydrated = useHydrated();
   return (
     <Field label={label}>
       <input
         type="range"
         {...rest}
         aria-valuetext={text}
-        disabled={!usable}
+        disabled={!isHydrated}
         onChange={(event) => onChange(event.currentTarget.valueAsNumber)}
       />
     </Field>
@@ -141,18 +65,17 @@ export function Slider({ label, text, onChange, ...rest }: SliderProps): ReactNo
 
 interface TextFieldProps<T> extends Omit<ComponentProps<'input'>, 'value' | 'onChange'> {
   readonly label: string;
-  /** The value as it is written. */
   readonly value: string | number;
-  /** The value that a text stands for, if it does for one. */
+  /** Parses the text; undefined if it is invalid. */
   readonly read: (text: string) => T | undefined;
-  /** What is said of a text that stands for none. */
+  /** The validation message. */
   readonly problem?: string;
   readonly onChange: (value: T) => void;
 }
 
-/** A value that is typed: it takes effect as soon as it is one, and until then it is said what it should be. */
+/** Applies each valid value as it is typed, and shows `problem` for an invalid one. */
 export function TextField<T>({ label, value, read, problem, onChange, ...rest }: TextFieldProps<T>): ReactNode {
-  const usable = useUsable();
+  const isHydrated = useHydrated();
   const [draft, setDraft] = useState<string>();
   const problemId = useId();
   const isBad = draft !== undefined && read(draft) === undefined;
@@ -172,7 +95,7 @@ export function TextField<T>({ label, value, read, problem, onChange, ...rest }:
         value={draft ?? value}
         aria-invalid={isBad}
         aria-describedby={isBad ? problemId : undefined}
-        disabled={!usable}
+        disabled={!isHydrated}
         onChange={(event) => change(event.currentTarget.value)}
         onBlur={() => setDraft(undefined)}
       />
@@ -193,7 +116,7 @@ interface NumberFieldProps {
   readonly onChange: (value: number) => void;
 }
 
-/** A whole number in a range. */
+/** An integer from `min` to `max`. */
 export function NumberField({ min, max, ...rest }: NumberFieldProps): ReactNode {
   return (
     <TextField
@@ -202,7 +125,7 @@ export function NumberField({ min, max, ...rest }: NumberFieldProps): ReactNode 
       min={min}
       max={max}
       read={(text) => wholeNumber(text, min, max)}
-      problem={`A whole number from ${min} to ${max}.`}
+      problem={`Enter a whole number from ${min} to ${max}.`}
       {...rest}
     />
   );

@@ -1,14 +1,10 @@
 import type { TranscriptEntry } from '#replay/index.ts';
-import { sentText } from '../sent-text.ts';
+import { formatExchanges } from './format-exchanges.ts';
 
-/**
- * What a figure said and sent, as text: a sentence for the start and for each step, and under it the commands with their
- * replies.
- * @param link leads to the figure at the last of these steps
- */
+/** A plain-text transcript: each step’s sentence, commands and replies. @param link opens the last step */
 export function transcriptText(title: string, link: string, steps: readonly TranscriptEntry[]): string {
   const told = steps.map(({ sentence, exchanges }, step) => {
-    const { before, exchanges: sent } = sentText(exchanges);
+    const { before, exchanges: sent } = formatExchanges(exchanges);
     return [
       step === 0 ? sentence : `${step}. ${sentence}`,
       ...(before > 0 ? [`… ${before} commands before these`] : []),

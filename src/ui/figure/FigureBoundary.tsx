@@ -10,7 +10,7 @@ interface State {
   readonly error: Error | undefined;
 }
 
-/** Holds a figure that throws, so that the page around it lives on. */
+/** Contains a figure’s errors so that the rest of the page keeps working. */
 export class FigureBoundary extends Component<Props, State> {
   override state: State = { error: undefined };
 

@@ -1,16 +1,16 @@
 import { useEffect, useState, type ReactNode } from 'react';
-import { Button } from './controls.tsx';
+import { Button } from './buttons.tsx';
 
 interface CopyTextProps {
-  /** What the button says it copies: `link` makes it “Copy link”. */
+  /** Completes the label: `link` gives “Copy link”. */
   readonly what: string;
-  /** Made when it is asked for; where that takes a while and comes to nothing, nothing is copied. */
+  /** Called on each press. Nothing is copied if it rejects. */
   readonly text: () => string | Promise<string>;
-  /** Says that it is done; left out: the button says so itself. */
+  /** Announces success. Without it, the button uses its own live region. */
   readonly onCopied?: () => void;
 }
 
-/** A button that copies; where the browser does not allow it, the text stands there to be taken. */
+/** A copy button that falls back to a text area if the clipboard is blocked. */
 export function CopyText({ what, text, onCopied }: CopyTextProps): ReactNode {
   const [copied, setCopied] = useState<'no' | 'yes' | { readonly refused: string }>('no');
   useEffect(() => {
@@ -39,7 +39,7 @@ export function CopyText({ what, text, onCopied }: CopyTextProps): ReactNode {
       </span>
       {typeof copied === 'object' && (
         <label className="copy-refused">
-          <span>The browser did not allow copying. Take it from here:</span>
+          <span>Your browser blocked the clipboard. Copy the text here:</span>
           <textarea readOnly rows={2} value={copied.refused} onFocus={(event) => event.currentTarget.select()} />
         </label>
       )}

@@ -2,11 +2,11 @@ import { withBase } from '#base-path.ts';
 import type { ReactNode, SyntheticEvent } from 'react';
 
 interface ToPlaygroundProps {
-  /** The link text of the session to go on with, made when it is asked for. */
+  /** Builds the session’s link text on demand. */
   readonly session: () => string;
 }
 
-/** A link to the playground that takes the keys on show along. */
+/** A link that opens the current keys in the playground. */
 export function ToPlayground({ session }: ToPlaygroundProps): ReactNode {
   // Before the browser follows the link, opens it in another tab, or offers to.
   const fill = ({ currentTarget }: SyntheticEvent<HTMLAnchorElement>): void => {

@@ -1,15 +1,17 @@
 import { withBase } from '#base-path.ts';
-import type { FigureNames } from '../Quote.tsx';
 
-/** Room above and below a figure that stands alone, in px. */
+export interface FigureNames {
+  readonly title: string;
+  /** The figure’s path under `/embed/`. */
+  readonly embed: string;
+  /** The query parameter that holds its state there. */
+  readonly parameter: string;
+}
+
+/** Vertical padding of the embed page, in px. */
 const PADDING = 24;
 
-/**
- * The HTML that shows a figure on any page, and keeps its frame as high as the figure is. Where scripts are left out, the
- * frame stays as high as it starts.
- * @param state a log as link text; empty: as the figure starts
- * @param height of the figure where it was copied, in px
- */
+/** The iframe for a figure, and a script that keeps it as tall as its content. @param height the initial height in px */
 export function embedCode({ title, embed, parameter }: FigureNames, state: string, height: number): string {
   const url = new URL(withBase(`/embed/${embed}/`), window.location.origin);
   if (state) url.searchParams.set(parameter, state);
@@ -22,8 +24,8 @@ export function embedCode({ title, embed, parameter }: FigureNames, state: strin
   });
 </script>
 <iframe
-  src="${escaped(url.href)}"
-  title="${escaped(title)}"
+  src="${escapeAttribute(url.href)}"
+  title="${escapeAttribute(title)}"
   width="100%"
   height="${height + PADDING}"
   style="border: 0"
@@ -33,6 +35,6 @@ export function embedCode({ title, embed, parameter }: FigureNames, state: strin
 `;
 }
 
-function escaped(text: string): string {
+function escapeAttribute(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
 }

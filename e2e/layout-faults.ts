@@ -1,0 +1,54 @@
+/** Lists what is clipped, colliding or too small in a figure. Runs in the page, so it must be self-contained. */
+export function findLayoutFaults(figure: Element): string[] {
+  const faults: string[] = [];
+  const isVisible = (element: Element) =>
+    figure.contains(element) &&
+    element.checkVisibility({ visibilityProperty: true }) &&
+    !element.closest('.visually-hidden, [inert]');
+  const all = (selector: string) => [...figure.querySelectorAll(selector)].filter(isVisible);
+  const report = (fault: string, ...nodes: Node[]) =>
+    faults.push(
+      `${fault}: ${nodes.map((node) => (node.textContent || (node as Element).outerHTML).slice(0, 60)).join(' | ')}`,
+    );
+
+  for (const part of all('.card-status'))
+    if (part.scrollHeight > part.clientHeight + 2) report('status too long', part);
+  for (const part of all('.card-bar, .card-answers, .job-detail'))
+    if (part.scrollWidth > part.clientWidth + 1) report('too wide', part);
+  for (const control of all('button, input, select, summary')) {
+    const { width, height } = control.getBoundingClientRect();
+    if (Math.min(width, height) < 23.9) report('target under 24 px', control);
+  }
+
+  for (const layout of all('.drawing-layout')) {
+    const boxes = all('.job, .pill')
+      .filter((card) => layout.contains(card))
+      .map((card) => ({ node: card as Node, box: card.getBoundingClientRect() }));
+    for (const walker = document.createTreeWalker(layout, NodeFilter.SHOW_TEXT); walker.nextNode();) {
+      const node = walker.currentNode;
+      const parent = node.parentElement!;
+      if (!node.textContent!.trim() || !isVisible(parent)) continue;
+      if (Number.parseFloat(getComputedStyle(parent).fontSize) < 12.9) report('text under 13 px', node);
+      if (parent.matches('.job > b')) continue;
+      const range = new Range();
+      range.selectNode(node);
+      for (const box of range.getClientRects()) boxes.push({ node, box });
+    }
+    const stage = layout.getBoundingClientRect();
+    for (const [index, { node, box }] of boxes.entries()) {
+      const overhang = Math.max(
+        stage.left - box.left,
+        box.right - stage.right,
+        stage.top - box.top,
+        box.bottom - stage.bottom,
+      );
+      if (overhang > 6) report('outside the drawing', node);
+      for (const other of boxes.slice(0, index)) {
+        const across = Math.min(box.right, other.box.right) - Math.max(box.left, other.box.left);
+        const down = Math.min(box.bottom, other.box.bottom) - Math.max(box.top, other.box.top);
+        if (across > 2 && down > 3 && !other.node.contains(node)) report('collision', node, other.node);
+      }
+    }
+  }
+  return faults;
+}

@@ -1,0 +1,93 @@
+import { useId, type ComponentProps, type ReactNode } from 'react';
+import { useHydrated } from '../use-page.ts';
+import './controls.css';
+
+interface ButtonProps extends Omit<ComponentProps<'button'>, 'className'> {
+  /** Marks a figure’s primary action. */
+  readonly main?: boolean;
+}
+
+/** `disabled` sets `aria-disabled`, so a button that runs out of work keeps the focus. */
+export function Button({ onClick, disabled = false, main = false, ...rest }: ButtonProps): ReactNode {
+  const isHydrated = useHydrated();
+  return (
+    <button
+      type="button"
+      className="control"
+      data-main={main || undefined}
+      onClick={disabled ? undefined : onClick}
+      disabled={!isHydrated}
+      aria-disabled={disabled || undefined}
+      {...rest}
+    />
+  );
+}
+
+interface ToggleProps {
+  readonly children: ReactNode;
+  readonly pressed: boolean;
+  readonly onChange: (pressed: boolean) => void;
+}
+
+/** A button that is on or off. */
+export function Toggle({ children, pressed, onChange }: ToggleProps): ReactNode {
+  return (
+    <Button aria-pressed={pressed} onClick={() => onChange(!pressed)}>
+      {children}
+    </Button>
+  );
+}
+
+export interface LabelledProps {
+  readonly label: ReactNode;
+  readonly children: ReactNode;
+}
+
+/** Buttons under one label. */
+export function ButtonGroup({ label, children }: LabelledProps): ReactNode {
+  const labelId = useId();
+  return (
+    <div className="control-choice" role="group" aria-labelledby={labelId}>
+      <span id={labelId} className="control-label">
+        {label}
+      </span>
+      {children}
+    </div>
+  );
+}
+
+interface ChoiceProps<T extends string> {
+  readonly label: string;
+  readonly options: Readonly<Record<T, string>>;
+  readonly value: T;
+  readonly onChange: (value: T) => void;
+}
+
+/** A segmented control: a few options, exactly one of them pressed. */
+export function Choice<T extends string>({ label, options, value, onChange }: ChoiceProps<T>): ReactNode {
+  return (
+    <ButtonGroup label={label}>
+      {Object.entries<string>(options).map(([option, text]) => (
+        <Button key={option} aria-pressed={option === value} onClick={() => option !== value && onChange(option as T)}>
+          {text}
+        </Button>
+      ))}
+    </ButtonGroup>
+  );
+}
+
+interface SwitchProps {
+  readonly children: ReactNode;
+  readonly checked: boolean;
+  readonly main?: boolean;
+  readonly onChange: (checked: boolean) => void;
+}
+
+export function Switch({ children, checked, main = false, onChange }: SwitchProps): ReactNode {
+  return (
+    <Button role="switch" main={main} aria-checked={checked} onClick={() => onChange(!checked)}>
+      <span className="switch-track" />
+      {children}
+    </Button>
+  );
+}

@@ -1,0 +1,55 @@
+import { use, useState, type ReactNode } from 'react';
+import { useHydrated } from '../use-page.ts';
+import { DragInput, type Drag } from './DragInput.tsx';
+import { Item, type ItemProps } from './Item.tsx';
+import { MemberContext } from './KeyList.tsx';
+
+/** Default sizes in px. A card without a `detail` line is compact. */
+export const JOB = { width: 88, height: 44, compactHeight: 26 } as const;
+
+export interface JobProps extends Omit<ItemProps, 'children' | 'className'> {
+  readonly name: string;
+  /** What the score means, such as `21:04` or `priority 1`. */
+  readonly detail?: ReactNode;
+  /** The raw score, printed in full in the 20 px under the card. */
+  readonly score?: number | string | undefined;
+  /** `filled` is due or next, `ghost` is planned or gone, and `crossed` is lost or failed. Defaults to an outline. */
+  readonly look?: 'filled' | 'ghost' | 'crossed' | undefined;
+  /** One word on the top edge, such as `head`. It needs 14 px above the card. */
+  readonly badge?: string | undefined;
+  readonly press?: { readonly label: string; readonly onPress: () => void } | undefined;
+  readonly drag?: Drag | undefined;
+}
+
+/** The card that stands for a job, or any other member, in every figure. */
+export function Job({ name, detail, score, look, badge, press, drag, ...item }: JobProps): ReactNode {
+  const member = use(MemberContext);
+  const isHydrated = useHydrated();
+  const [isDragging, setDragging] = useState(false);
+  return (
+    <Item
+      {...item}
+      id={item.id ?? member}
+      width={item.width ?? JOB.width}
+      height={item.height ?? (detail ? JOB.height : JOB.compactHeight)}
+      tone={item.tone ?? 'ink'}
+      instant={item.instant || isDragging}
+      className={look ? `job is-${look}` : 'job'}
+    >
+      <b>{name}</b>
+      {detail && <span className="job-detail">{detail}</span>}
+      {score !== undefined && <span className="raw-score">{score}</span>}
+      {badge && <span className="job-badge">{badge}</span>}
+      {press && (
+        <button
+          type="button"
+          className="job-press"
+          aria-label={press.label}
+          disabled={!isHydrated}
+          onClick={press.onPress}
+        />
+      )}
+      {drag && <DragInput {...drag} onDraggingChange={setDragging} />}
+    </Item>
+  );
+}

@@ -1,0 +1,95 @@
+import { toText } from '#redis/index.ts';
+import { AnimatePresence, usePresence } from 'framer-motion';
+import { createContext, useEffect, type ReactNode } from 'react';
+import { useStage } from './stage-context.ts';
+
+type Member = string | { readonly member: string; readonly score?: number | undefined };
+
+/** A member's state, exposed to screen readers and as data attributes. */
+export interface Marks {
+  readonly head?: boolean | undefined;
+  readonly due?: boolean | undefined;
+  readonly claimed?: boolean | undefined;
+}
+
+interface KeyListProps<M extends Member> {
+  /** The Redis key. */
+  readonly name: string;
+  /** For screen readers. Defaults to the key. */
+  readonly label?: string;
+  /** In the key's own order, wherever they are drawn. */
+  readonly members: readonly M[];
+  readonly marks?: (member: M, index: number) => Marks;
+  /** Draws a member. One that is not drawn is still listed for screen readers. */
+  readonly children?: (member: M, index: number) => ReactNode;
+}
+
+/** How long a removed member stays to fade out, in ms. */
+const EXIT_MS = 300;
+
+/** The member being drawn. Its name is the default id of the `Job` that draws it. */
+export const MemberContext = createContext<string | undefined>(undefined);
+
+/** A sorted set or list as an `<ol>`. A job that leaves one list and joins another travels between them. */
+export function KeyList<M extends Member>({
+  name,
+  label = name,
+  members,
+  marks,
+  children,
+}: KeyListProps<M>): ReactNode {
+  const { isMeasured, isNarrow, isStill } = useStage();
+  // The server renders two layouts, but each key must appear in the markup only once.
+  const hasData = isMeasured || !isNarrow;
+  const occurrences = new Map<string, number>();
+  const entries = members.map((entry, index) => {
+    const { member, score } = typeof entry === 'string' ? { member: entry, score: undefined } : entry;
+    occurrences.set(member, (occurrences.get(member) ?? 0) + 1);
+    return (
+      <Entry
+        key={`${occurrences.get(member)}:${member}`}
+        member={member}
+        score={score}
+        hasData={hasData}
+        {...marks?.(entry, index)}
+      >
+        {children?.(entry, index)}
+      </Entry>
+    );
+  });
+  return (
+    <ol className="key-list" data-key={hasData ? name : undefined} aria-label={label}>
+      {isStill || !children ? entries : <AnimatePresence presenceAffectsLayout={false}>{entries}</AnimatePresence>}
+    </ol>
+  );
+}
+
+interface EntryProps extends Marks {
+  readonly member: string;
+  readonly score: number | undefined;
+  readonly hasData: boolean;
+  readonly children: ReactNode;
+}
+
+function Entry({ member, score, hasData, head, due, claimed, children }: EntryProps): ReactNode {
+  const [isPresent, remove] = usePresence();
+  useEffect(() => {
+    if (!remove) return;
+    const timer = setTimeout(remove, EXIT_MS);
+    return () => clearTimeout(timer);
+  }, [remove]);
+  const data = {
+    'data-member': member,
+    'data-score': score,
+    'data-head': head || undefined,
+    'data-due': due || undefined,
+    'data-claimed': claimed || undefined,
+  };
+  const spoken = [!children && toText(member), head && 'head', due && 'due', claimed && 'claimed'].filter(Boolean);
+  return (
+    <li inert={!isPresent} {...(isPresent && hasData && data)}>
+      <MemberContext value={member}>{children}</MemberContext>
+      {spoken.length > 0 && <span className="visually-hidden">{spoken.join(', ')}</span>}
+    </li>
+  );
+}

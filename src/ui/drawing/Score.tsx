@@ -1,0 +1,35 @@
+import type { ReactNode } from 'react';
+import { Item, type ItemProps } from './Item.tsx';
+import type { Tone } from './tone.ts';
+
+interface ScoreField {
+  /** For screen readers, such as `priority`. */
+  readonly name: string;
+  readonly value: ReactNode;
+  readonly tone: Tone;
+  /** Its share of the width. Defaults to 1. */
+  readonly grow?: number;
+}
+
+interface ScoreProps extends Omit<ItemProps, 'children' | 'className' | 'tone'> {
+  readonly width: number;
+  /** The high bits first. */
+  readonly fields: readonly ScoreField[];
+  /** The raw score, printed in the 20 px under the fields. */
+  readonly score?: number | string | undefined;
+}
+
+/** A composite score as coloured fields. The height defaults to 26 px. */
+export function Score({ fields, score, height = 26, ...item }: ScoreProps): ReactNode {
+  return (
+    <Item {...item} height={height} className="score-fields">
+      {fields.map(({ name, value, tone, grow = 1 }) => (
+        <b key={name} data-tone={tone} style={{ flex: grow }}>
+          <span className="visually-hidden">{name} </span>
+          {value}
+        </b>
+      ))}
+      {score !== undefined && <span className="raw-score">= {score}</span>}
+    </Item>
+  );
+}

@@ -1,0 +1,80 @@
+import { domAnimation, LazyMotion } from 'framer-motion';
+import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties, type ReactNode } from 'react';
+import { useReducedMotion } from '../use-page.ts';
+import './drawing.css';
+import { StageContext, type StageSize, type StageState } from './stage-context.ts';
+
+/** Keep in step with the container queries in drawing.css. */
+const NARROW_BELOW = 520;
+/** The server cannot measure, so it renders both layouts at typical widths and CSS shows one. */
+const ASSUMED_WIDTHS = [680, 340];
+
+/** In px. It never depends on the state, so that the controls under a drawing stay put. */
+export type StageHeight = number | { readonly wide: number; readonly narrow: number };
+
+interface StageProps {
+  readonly height: StageHeight;
+  readonly children: (size: StageSize) => ReactNode;
+}
+
+/** The coordinate system of a drawing. It fills its parent's width and passes its size to `children`. */
+export function Stage({ height, children }: StageProps): ReactNode {
+  const element = useRef<HTMLDivElement>(null);
+  const [measured, setMeasured] = useState<number>();
+  useLayoutEffect(() => {
+    const stage = element.current!;
+    const measure = (): void => {
+      const width = Math.floor(stage.getBoundingClientRect().width);
+      if (width > 0) setMeasured(width);
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(stage);
+    return () => observer.disconnect();
+  }, []);
+
+  const isStill = useReducedMotion() || measured === undefined;
+  const { wide, narrow } = typeof height === 'number' ? { wide: height, narrow: height } : height;
+  return (
+    <div
+      ref={element}
+      className="drawing"
+      style={{ '--wide': `${wide}px`, '--narrow': `${narrow}px` } as CSSProperties}
+    >
+      <LazyMotion features={domAnimation} strict>
+        {(measured ? [measured] : ASSUMED_WIDTHS).map((width) => (
+          // A new width remounts the layout, so that resizing is never animated.
+          <Layout
+            key={`${width} ${isStill}`}
+            isStill={isStill}
+            width={width}
+            height={width < NARROW_BELOW ? narrow : wide}
+            isMeasured={measured !== undefined}
+          >
+            {children}
+          </Layout>
+        ))}
+      </LazyMotion>
+    </div>
+  );
+}
+
+type LayoutProps = Pick<StageState, 'width' | 'height' | 'isMeasured' | 'isStill'> & Pick<StageProps, 'children'>;
+
+function Layout({ width, height, isMeasured, isStill, children }: LayoutProps): ReactNode {
+  const isNarrow = width < NARROW_BELOW;
+  const [positions] = useState<StageState['positions']>(() => new Map());
+  const hasMounted = useRef(false);
+  useLayoutEffect(() => {
+    hasMounted.current = true;
+  }, []);
+  const stage = useMemo(
+    () => ({ width, height, isNarrow, isMeasured, isStill, positions, canEnter: () => hasMounted.current && !isStill }),
+    [width, height, isNarrow, isMeasured, isStill, positions],
+  );
+  return (
+    <div className="drawing-layout" data-assumed={isMeasured ? undefined : isNarrow ? 'narrow' : 'wide'}>
+      <StageContext value={stage}>{children({ width, height, isNarrow })}</StageContext>
+    </div>
+  );
+}

@@ -1,0 +1,17 @@
+export { Actor, Worker } from './Actor.tsx';
+export { Axis, TimeAxis } from './Axis.tsx';
+export { DragInput, type Drag } from './DragInput.tsx';
+export { Handle } from './Handle.tsx';
+export { Item } from './Item.tsx';
+export { Job, JOB, type JobProps } from './Job.tsx';
+export { KeyList } from './KeyList.tsx';
+export { Label } from './Label.tsx';
+export { useBeat, useTiming } from './motion.ts';
+export { Arrow, Line, Path } from './paths.tsx';
+export { Score } from './Score.tsx';
+export { Bar, Dot, Lane, Slot } from './shapes.tsx';
+export { stackRows } from './stack-rows.ts';
+export { useStage, type StageSize } from './stage-context.ts';
+export { Stage, type StageHeight } from './Stage.tsx';
+export { priorityTone, type Tone } from './tone.ts';
+export type { Point, Rect } from './types.ts';

@@ -1,0 +1,76 @@
+import { linkHorizontal, linkVertical } from 'd3-shape';
+import { m } from 'framer-motion';
+import { useState, type ReactNode } from 'react';
+import { useTiming, type Timing } from './motion.ts';
+import { useStage } from './stage-context.ts';
+import type { Tone } from './tone.ts';
+import type { Point } from './types.ts';
+
+interface Stroke extends Timing {
+  readonly tone?: Tone | undefined;
+  /** In px. Defaults to 1.5. */
+  readonly weight?: number;
+  readonly dashed?: boolean;
+}
+
+interface PathProps extends Stroke {
+  /** SVG path data. It morphs when it changes; set `instant` if the number of points can change. */
+  readonly d: string;
+  readonly fill?: 'solid' | 'tint';
+}
+
+/** A line or area. One path is also the cheap way to draw hundreds of marks. */
+export function Path({ d, tone = 'muted', weight = 1.5, dashed, fill, ...timing }: PathProps): ReactNode {
+  const { width, height, isStill, canEnter } = useStage();
+  const transition = useTiming(timing);
+  const [initial] = useState(() => canEnter() && { d, opacity: 0 });
+  return (
+    <svg
+      className="drawing-path"
+      viewBox={`0 0 ${width} ${height}`}
+      preserveAspectRatio="none"
+      strokeWidth={weight}
+      strokeDasharray={dashed ? '4 5' : undefined}
+      data-tone={tone}
+      data-fill={fill}
+      aria-hidden="true"
+    >
+      {isStill || timing.instant ? (
+        <path d={d} />
+      ) : (
+        <m.path initial={initial} animate={{ d, opacity: 1 }} transition={transition} />
+      )}
+    </svg>
+  );
+}
+
+interface ConnectorProps extends Stroke {
+  readonly from: Point;
+  readonly to: Point;
+  /** An S-curve that leaves and arrives in this direction. Defaults to a straight line. */
+  readonly curve?: 'horizontal' | 'vertical';
+}
+
+const CURVES = { horizontal: linkHorizontal(), vertical: linkVertical() };
+const HEAD = { length: 9, spread: 0.5 };
+
+function connect(from: Point, to: Point, curve: ConnectorProps['curve']): string {
+  if (!curve) return `M${from.x},${from.y}L${to.x},${to.y}`;
+  return CURVES[curve]({ source: [from.x, from.y], target: [to.x, to.y] })!;
+}
+
+export function Line({ from, to, curve, ...stroke }: ConnectorProps): ReactNode {
+  return <Path d={connect(from, to, curve)} {...stroke} />;
+}
+
+export function Arrow({ from, to, curve, ...stroke }: ConnectorProps): ReactNode {
+  const angle = Math.atan2(curve === 'horizontal' ? 0 : to.y - from.y, curve === 'vertical' ? 0 : to.x - from.x);
+  const barb = (turn: number): string =>
+    `${(to.x - HEAD.length * Math.cos(angle + turn)).toFixed(1)},${(to.y - HEAD.length * Math.sin(angle + turn)).toFixed(1)}`;
+  return (
+    <>
+      <Path d={connect(from, to, curve)} {...stroke} />
+      <Path d={`M${barb(HEAD.spread)}L${to.x},${to.y}L${barb(-HEAD.spread)}`} {...stroke} dashed={false} />
+    </>
+  );
+}

@@ -1,0 +1,48 @@
+import type { Exchange, TranscriptEntry } from '#replay/index.ts';
+import { useState, type ReactNode } from 'react';
+import { Button } from '../controls/index.ts';
+import { formatExchanges } from './format-exchanges.ts';
+import { summariseExchanges } from './summarise-exchanges.ts';
+
+interface CommandLogProps {
+  /** The current step's commands. */
+  readonly exchanges: readonly Exchange[];
+  readonly keyCommands: readonly string[] | undefined;
+  readonly transcript: () => readonly TranscriptEntry[];
+}
+
+/** The command that matters on one line, which expands to the log of every step so far. */
+export function CommandLog({ exchanges, keyCommands, transcript }: CommandLogProps): ReactNode {
+  const [isOpen, setOpen] = useState(false);
+  const log = formatExchanges(isOpen ? transcript().flatMap((step) => step.exchanges) : exchanges);
+  return (
+    <div className="card-commands">
+      <Button data-quiet aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        <span>All commands</span>
+      </Button>
+      <output data-wire aria-live="off" aria-label="Commands and replies">
+        <span className="command-summary">
+          {summariseExchanges(exchanges, keyCommands).map(({ command, reply }) => (
+            <span key={command}>
+              <span>{command}</span> <span>→ {reply}</span>
+              {'\n'}
+            </span>
+          ))}
+        </span>
+        {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls */}
+        <span className="command-log" role="group" aria-label="Command log" hidden={!isOpen} tabIndex={0}>
+          <span>
+            {log.before > 0 && `… ${log.before} earlier commands\n`}
+            {log.exchanges.map(({ command, reply }, index) => (
+              // oxlint-disable-next-line react/no-array-index-key -- entries hold no state
+              <span key={index} className="wire-exchange">
+                <b className="wire-command">{command}</b>
+                {`\n${reply}\n`}
+              </span>
+            ))}
+          </span>
+        </span>
+      </output>
+    </div>
+  );
+}

@@ -1,0 +1,108 @@
+import type { ReplayView } from '#replay/index.ts';
+import type { MouseEvent, ReactNode } from 'react';
+import { Button } from '../controls/index.ts';
+import { Prose } from '../Prose.tsx';
+import type { Challenges } from './use-challenges.ts';
+import type { GuessState, OpenGuess } from './use-guess.ts';
+
+interface StatusLineProps {
+  readonly view: ReplayView<unknown>;
+  readonly prompt: string | undefined;
+  readonly guess: GuessState;
+  readonly challenges: Challenges;
+}
+
+/** What just happened, and exactly one prompt: a guess, the opening instruction or the next challenge. */
+export function StatusLine({ view, prompt, guess: { open, verdict }, challenges }: StatusLineProps): ReactNode {
+  const { frame, problem, isBusy, announcement } = view;
+  return (
+    <div className="card-status">
+      {isBusy ? (
+        <p>Replaying the steps…</p>
+      ) : problem ? (
+        <p key={announcement.turn} className="figure-note" role="alert">
+          {problem}
+        </p>
+      ) : open ? (
+        <GuessPrompt {...open} />
+      ) : (
+        <>
+          <p>
+            {verdict && (
+              <b className="card-verdict" data-tone={verdict.isRight ? 'success' : 'lost'}>
+                {verdict.text}{' '}
+              </b>
+            )}
+            <Prose text={frame.sentence} />
+          </p>
+          {prompt && (
+            <p className="card-prompt">
+              <Prose text={prompt} />
+            </p>
+          )}
+        </>
+      )}
+      <ChallengeList challenges={challenges} isHidden={Boolean(problem || open || prompt)} />
+    </div>
+  );
+}
+
+function GuessPrompt({ question, answers, answer }: OpenGuess): ReactNode {
+  function choose(event: MouseEvent, value: string): void {
+    // These buttons are about to disappear, and the focus must not go with them.
+    event.currentTarget.closest('figure')?.querySelector<HTMLElement>('[data-main]')?.focus({ preventScroll: true });
+    answer(value);
+  }
+  return (
+    <>
+      <p className="card-prompt">
+        <Prose text={question} />
+      </p>
+      <div className="card-answers" role="group" aria-label="Your guess">
+        {Object.entries(answers).map(([value, label]) => (
+          <Button key={value} onClick={(event) => choose(event, value)}>
+            <Prose text={label} />
+          </Button>
+        ))}
+      </div>
+    </>
+  );
+}
+
+function ChallengeList({
+  challenges: { all, current },
+  isHidden,
+}: {
+  readonly challenges: Challenges;
+  readonly isHidden: boolean;
+}): ReactNode {
+  if (all.length === 0) return null;
+  return (
+    <div className="card-challenges card-prompt" hidden={isHidden}>
+      <ol aria-label="Challenges">
+        {all
+          .toSorted((a, b) => Number(b.isReached) - Number(a.isReached))
+          .map(({ name, text, isReached }, index) => (
+            <li
+              key={name}
+              data-goal={name}
+              data-reached={isReached || undefined}
+              hidden={!isReached && name !== current}
+            >
+              <span className={isReached ? 'visually-hidden' : undefined}>
+                {isReached
+                  ? 'Completed: '
+                  : all.length > 1
+                    ? `Challenge ${index + 1} of ${all.length}: `
+                    : 'Challenge: '}
+                <Prose text={text} />
+              </span>
+            </li>
+          ))}
+      </ol>
+      {current === undefined && (
+        <span data-tone="success">{all.length > 1 ? 'All challenges' : 'Challenge'} complete.</span>
+      )}
+    </div>
+  );
+}

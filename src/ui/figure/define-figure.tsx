@@ -1,0 +1,20 @@
+import type { ActionArgs, Scenario } from '#replay/index.ts';
+import type { ReactNode } from 'react';
+import { FigureBoundary } from './FigureBoundary.tsx';
+import { FigureCard } from './FigureCard.tsx';
+import type { FigureComponent, FigureDefinition, FigureProps } from './types.ts';
+
+/** Combines a scenario and its drawing into a component for lessons. */
+export function defineFigure<State, Actions extends ActionArgs<Actions>>(
+  scenario: Scenario<State, Actions>,
+  definition: FigureDefinition<State, Actions>,
+): FigureComponent {
+  function Figure({ id = scenario.id, opening = '' }: FigureProps): ReactNode {
+    return (
+      <FigureBoundary figure={scenario.id} id={id}>
+        <FigureCard id={id} opening={opening} scenario={scenario} definition={definition} />
+      </FigureBoundary>
+    );
+  }
+  return Object.assign(Figure, { title: definition.title });
+}

@@ -1,0 +1,48 @@
+import type { ActionArgs, Frame, Replay } from '#replay/index.ts';
+import type { ReactNode } from 'react';
+import type { StageHeight, StageSize } from '../drawing/index.ts';
+
+/** What each part of a figure receives. */
+export interface PartProps<State, Actions extends ActionArgs<Actions>> {
+  readonly frame: Frame<State>;
+  /** Runs an action and announces the result. */
+  readonly act: Replay<State, Actions>['act'];
+  /** Runs a timer's action without announcing it. */
+  readonly tick: Replay<State, Actions>['tick'];
+}
+
+export type DrawingProps<State, Actions extends ActionArgs<Actions>> = PartProps<State, Actions> & StageSize;
+
+type Part<Props> = (props: Props) => ReactNode;
+
+export type FigureDefinition<State, Actions extends ActionArgs<Actions>> = {
+  readonly title: string;
+  /** What the drawing shows, for screen readers and the Markdown export. */
+  readonly description: string;
+  /** The opening instruction, shown unless the scenario has a guess. */
+  readonly prompt?: string;
+  /** The commands that matter. The command line shows the last call of up to two. Defaults to the last command sent. */
+  readonly keyCommands?: readonly string[];
+  /** The path under `/embed/`. Defaults to the scenario's id. */
+  readonly embed?: string;
+  /** One primary action and at most two more. */
+  readonly Actions: Part<PartProps<State, Actions>>;
+  /** The Options menu: settings and exact-value fields. */
+  readonly Options?: Part<PartProps<State, Actions>>;
+} & (
+  | { readonly height: StageHeight; readonly Drawing: Part<DrawingProps<State, Actions>> }
+  /** A `Panel` is laid out with CSS instead of on a stage, and must keep its own height constant. */
+  | { readonly Panel: Part<PartProps<State, Actions>> }
+);
+
+export interface FigureProps {
+  /** The anchor and link parameter. Defaults to the scenario's id; needed if a page shows a figure twice. */
+  readonly id?: string;
+  /** Link text of the state to start from, such as `1.scoring-echomq`. */
+  readonly opening?: string;
+}
+
+export interface FigureComponent {
+  (props: FigureProps): ReactNode;
+  readonly title: string;
+}

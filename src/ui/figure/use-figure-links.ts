@@ -1,0 +1,32 @@
+import type { TimeMachine } from '#replay/index.ts';
+import { useEffect } from 'react';
+
+/** Detail of the `show-figure` event, which a phrase in the prose dispatches on `document`. */
+export interface ShowDetail {
+  /** The figure's element id. */
+  readonly figure: string;
+  /** Link text. */
+  readonly state: string;
+}
+
+/** Detail of the `name-states` event. Every figure that has been changed adds its link text. */
+export type StatesDetail = URLSearchParams;
+
+/** Opens the state in the page's URL, then responds to the two events above. */
+export function useFigureLinks(id: string, { open, link }: Pick<TimeMachine<object>, 'open' | 'link'>): void {
+  useEffect(() => {
+    const requested = new URLSearchParams(window.location.search).get(id);
+    if (requested !== null) open(requested);
+    const show = ({ detail }: CustomEvent<ShowDetail>): void => {
+      if (detail.figure === id) open(detail.state);
+    };
+    const report = ({ detail }: CustomEvent<StatesDetail>): void => {
+      const state = link();
+      if (state) detail.set(id, state);
+    };
+    const listeners = new AbortController();
+    document.addEventListener('show-figure', show as EventListener, { signal: listeners.signal });
+    document.addEventListener('name-states', report as EventListener, { signal: listeners.signal });
+    return () => listeners.abort();
+  }, [id, open, link]);
+}
