@@ -3,7 +3,8 @@ import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { JOBS } from '../jobs.ts';
-import { CROWD_SIZE, FIRST_SECOND, LAST_SECOND, clock, keyOf, timeOf, type ClockState } from './scenario.ts';
+import { CROWD } from './crowd.ts';
+import { FIRST_SECOND, LAST_SECOND, clock, keyOf, timeOf, type ClockState } from './scenario.ts';
 
 const at = (link: string): ReturnType<Replay<ClockState, never>['view']>['frame'] =>
   new Replay(clock, link).view().frame;
@@ -17,9 +18,7 @@ test('due is what stands at or left of now, and the next wake is the first to th
   expect(frame.exchanges.at(-1)?.reply).toEqual(['welcome', 'invoice']);
   expect(frame.state.due).toBe(2);
   expect(frame.state.nextWake?.member).toBe('digest');
-  expect(frame.sentence).toBe(
-    'At 21:02:30, 2 jobs are due: welcome and invoice. Next wake: digest at 21:04:00, in 1 min 30 s.',
-  );
+  expect(frame.sentence).toBe('At 21:02:30, 2 jobs are due.');
 });
 
 test('before the first job nothing is due, after the last there is no next wake', () => {
@@ -42,6 +41,24 @@ test('both scorings name the same times, and EchoMQ keeps the order of adding wi
   expect(echomq.map(({ member }) => member)).toEqual(['welcome', 'invoice', 'report', 'digest', 'survey', 'backup']);
 });
 
+test('merges a drag of one job into one step, but keeps drags of different jobs apart', () => {
+  const replay = new Replay(clock);
+  replay.act('move', 'backup', FIRST_SECOND + 30);
+  replay.act('move', 'backup', FIRST_SECOND + 10);
+  replay.act('move', 'survey', FIRST_SECOND);
+  const { length, frame } = replay.view();
+  expect(length).toBe(2);
+  expect(frame.keys.sortedSet(keyOf('seconds')).slice(0, 2)).toEqual([
+    { member: 'survey', score: FIRST_SECOND },
+    { member: 'backup', score: FIRST_SECOND + 10 },
+  ]);
+});
+
+test('records how late each job was, and never reschedules a claimed job', () => {
+  expect(at('1.claim').state).toMatchObject({ claimed: ['invoice', 'welcome'], lateness: [45_000, 135_000] });
+  expect(scores(`1.claim.move-welcome-${LAST_SECOND}`)).toEqual(scores('1.claim'));
+});
+
 let real: RealRedis;
 beforeAll(async () => {
   real = await RealRedis.start();
@@ -54,7 +71,7 @@ test.each(['seconds', 'echomq'] as const)(
     const key = keyOf(scoring);
     const replay = new Replay(clock, `1.scoring-${scoring}.jobs-crowd`);
     const members = replay.view().frame.keys.sortedSet(key);
-    expect(members.length).toBe(CROWD_SIZE);
+    expect(members.length).toBe(CROWD.length);
     await real.call('DEL', key);
     await real.pipeline(members.map(({ member, score }) => ['ZADD', key, String(score), member]));
     for (const now of [FIRST_SECOND, FIRST_SECOND + 180, FIRST_SECOND + 300, LAST_SECOND]) {
@@ -88,6 +105,6 @@ test('a link that switches to ten thousand jobs and back again and again stops e
   // Who tries both sizes a few times is not stopped.
   expect(position).toBeGreaterThan(10);
   expect(position).toBeLessThan(60);
-  expect(frame.keys.sortedSet(keyOf('seconds'))).toHaveLength(frame.state.size === 'few' ? JOBS.length : CROWD_SIZE);
+  expect(frame.keys.sortedSet(keyOf('seconds'))).toHaveLength(frame.state.size === 'few' ? JOBS.length : CROWD.length);
   expect(replay.link().split('.')).toHaveLength(1 + position);
 });

@@ -1,28 +1,30 @@
 import { MAIL } from '#emq/keys.ts';
 import { timeOf as timeOfScore } from '#emq/score-meaning.ts';
 import { delayedScores, dueBound } from '#emq/scores.ts';
-import { seededRandom, scoredMembers, type ScoredMember } from '#redis/index.ts';
-import { oneOf, whole, type ActionContext, type Frame, type Result, type Scenario } from '#replay/index.ts';
+import { addDelayed } from '#emq/steps/add.ts';
+import { scoredMembers, type ScoredMember, type Send } from '#redis/index.ts';
+import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
+import { clockTime, code, count, duration, list } from '#ui/words.ts';
 import { CLOSES, JOBS, OPENS, type Job } from '../jobs.ts';
-import { clockTime, count, dueIn, duration, list } from '#ui/words.ts';
+import { CROWD } from './crowd.ts';
 
-/** How the same fire-times are scored: in whole seconds, or as EchoMQ does it, in milliseconds × 4096 + a discriminator. */
+/** Unix seconds, or EchoMQ's milliseconds × 4096 plus a tie-breaker. */
 export type Scoring = 'seconds' | 'echomq';
-
-/** Six jobs that have names, or ten thousand. */
 export type Size = 'few' | 'crowd';
 
 export interface ClockState {
   readonly scoring: Scoring;
   readonly size: Size;
-  /** Where the reader put the now line, in Unix seconds. */
+  /** In Unix seconds. */
   readonly now: number;
-  /** How many jobs are due: so many members, from the first on. */
+  /** How many jobs are due. */
   readonly due: number;
-  /** The job to wake for: the first to the right of now, and not the set's own head while that is due. */
+  /** The first job that is not due yet. */
   readonly nextWake: ScoredMember | undefined;
-  /** What workers have claimed, the newest first. */
+  /** Newest first. */
   readonly claimed: readonly string[];
+  /** How late each job in `claimed` was, in ms. */
+  readonly lateness: readonly number[];
 }
 
 export type ClockActions = {
@@ -30,174 +32,135 @@ export type ClockActions = {
   scoring: readonly [Scoring];
   jobs: readonly [Size];
   claim: readonly [];
+  move: readonly [job: string, seconds: number];
 };
+
+type Settings = Omit<ClockState, 'due' | 'nextWake'>;
 
 export const FIRST_SECOND = OPENS / 1000;
 export const LAST_SECOND = CLOSES / 1000;
 const START_SECOND = FIRST_SECOND + 195;
+const BATCH_SIZE = 10;
+const TIME = whole(FIRST_SECOND, LAST_SECOND);
 
 export function keyOf(scoring: Scoring): string {
   return scoring === 'seconds' ? 'delayed_queue' : MAIL.delayed;
 }
 
-/** The time that a score stands for, in Unix ms. */
+/** A score's due time, in Unix ms. */
 export function timeOf(score: number, scoring: Scoring): number {
   return timeOfScore(score, scoring === 'seconds' ? 'seconds' : 'delayed');
 }
 
-/** The highest score that is due in the second `now`, as a worker computes it. */
-function boundAt(now: number, scoring: Scoring): number {
-  return scoring === 'seconds' ? now : dueBound(now * 1000);
+/** The ms until the next job comes due, if there is one. */
+export function untilNextWake({ nextWake, scoring, now }: ClockState): number | undefined {
+  return nextWake && timeOf(nextWake.score, scoring) - now * 1000;
 }
 
-export const CROWD_SIZE = 10_000;
-const random = seededRandom(1);
-/** Most of them in the middle of the axis; by their time, in which order they are quickest to add. */
-const CROWD: readonly Pick<Job, 'id' | 'due'>[] = shuffled(CROWD_SIZE).map((nth, at) => ({
-  id: `job-${nth + 1}`,
-  due: Math.floor(OPENS + (CLOSES - OPENS) * towardsTheMiddle((at + random()) / CROWD_SIZE)),
-}));
-
-/** The numbers below `size`, in any order (Fisher and Yates). */
-function shuffled(size: number): number[] {
-  const numbers = Array.from({ length: size }, (_, at) => at);
-  for (let left = size - 1; left > 0; left -= 1) {
-    const at = Math.floor(random() * (left + 1));
-    [numbers[at], numbers[left]] = [numbers[left]!, numbers[at]!];
-  }
-  return numbers;
+function dueRange({ scoring, now }: Settings): readonly [key: string, min: string, max: number] {
+  return scoring === 'seconds' ? [keyOf(scoring), '-inf', now] : [keyOf(scoring), '0', dueBound(now * 1000)];
 }
 
-/** Where so large a part of the crowd is due, from 0 to 1: the quantiles of a triangle. */
-function towardsTheMiddle(part: number): number {
-  return part < 0.5 ? Math.sqrt(part / 2) : 1 - Math.sqrt((1 - part) / 2);
-}
-
-type Settings = Pick<ClockState, 'scoring' | 'size' | 'now' | 'claimed'>;
-
-/** How many jobs one worker claims at once. */
-const LIMIT = 10;
-
-/** Scores and members of all jobs. */
-function scored(jobs: readonly Pick<Job, 'id' | 'due'>[], scoring: Scoring): readonly string[] {
+function zaddArguments(jobs: readonly Pick<Job, 'id' | 'due'>[], scoring: Scoring): readonly string[] {
   const dues = jobs.map(({ due }) => due);
   const scores = scoring === 'echomq' ? delayedScores(dues) : dues.map((due) => Math.floor(due / 1000));
-  return jobs.flatMap(({ id }, at) => [String(scores[at]), id]);
+  return jobs.flatMap(({ id }, index) => [String(scores[index]), id]);
 }
 
-/** Those of a crowd, worked out once: it is added anew at each switch. */
-const CROWDS: Partial<Record<Scoring, readonly string[]>> = {};
+/** Cached, because every change of settings adds the jobs again. */
+const crowdArguments: Partial<Record<Scoring, readonly string[]>> = {};
 
-function addAll({ prepare }: ActionContext<unknown>, { scoring, size }: Settings): void {
-  const words = size === 'few' ? scored(JOBS, scoring) : (CROWDS[scoring] ??= scored(CROWD, scoring));
-  prepare('ZADD', keyOf(scoring), ...words);
+function fill(
+  { prepare, send }: ActionContext<unknown>,
+  { scoring, size, now }: Pick<Settings, 'scoring' | 'size' | 'now'>,
+): Result<ClockState> {
+  const args =
+    size === 'few' ? zaddArguments(JOBS, scoring) : (crowdArguments[scoring] ??= zaddArguments(CROWD, scoring));
+  prepare('DEL', keyOf('seconds'), keyOf('echomq'));
+  prepare('ZADD', keyOf(scoring), ...args);
+  return read(send, { scoring, size, now, claimed: [], lateness: [] });
 }
 
-function addAgain(context: ActionContext<ClockState>, settings: Settings): Result<ClockState> {
-  context.prepare('DEL', keyOf(context.state.scoring));
-  addAll(context, settings);
-  return read(context, { ...settings, claimed: [] });
-}
-
-function read({ send }: ActionContext<unknown>, settings: Settings): Result<ClockState> {
-  const { scoring, size, now } = settings;
-  const key = keyOf(scoring);
-  const bound = boundAt(now, scoring);
-  const [nextWake] = scoredMembers(send('ZRANGEBYSCORE', key, `(${bound}`, '+inf', 'WITHSCORES', 'LIMIT', 0, 1));
-  const range = [key, scoring === 'seconds' ? '-inf' : 0, bound];
-  // Of thousands, the reply would be the page: their number is enough.
-  const due = size === 'few' ? (send('ZRANGEBYSCORE', ...range) as string[]) : Number(send('ZCOUNT', ...range));
-  const state = { ...settings, due: typeof due === 'number' ? due : due.length, nextWake };
-  return { state, sentence: sentence(state, typeof due === 'number' ? '' : `: ${list(due)}`) };
-}
-
-/** @param names which jobs are due, behind their number */
-function sentence({ scoring, now, due, nextWake }: ClockState, names: string): string {
-  const dueNow = due === 0 ? 'no job is due' : `${count(due, 'job')} ${due === 1 ? 'is' : 'are'} due${names}`;
-  if (!nextWake) return `At ${clockTime(now * 1000)}, ${dueNow}. No later job is waiting.`;
-  const wake = timeOf(nextWake.score, scoring);
-  return `At ${clockTime(now * 1000)}, ${dueNow}. Next wake: ${nextWake.member} at ${clockTime(wake)}, in ${duration(wake - now * 1000)}.`;
-}
-
-/** Takes what is due as a worker does: a range, and a ZREM for each member that it named. */
-function claim(context: ActionContext<ClockState>): Result<ClockState> {
-  const { send, prepare, state } = context;
-  const { scoring, now } = state;
-  const key = keyOf(scoring);
-  const from = scoring === 'seconds' ? '-inf' : 0;
-  const named = send('ZRANGEBYSCORE', key, from, boundAt(now, scoring), 'LIMIT', 0, LIMIT) as string[];
-  const mine = named.filter((member) => send('ZREM', key, member) === 1);
-  const settings = { ...state, claimed: [...mine.toReversed(), ...state.claimed] };
-  const { state: after } = read({ ...context, send: prepare }, settings);
-  const what = mine.length > 3 ? `${mine.length} jobs` : list(mine);
+function read(send: Send, settings: Settings): Result<ClockState> {
+  const [key, min, max] = dueRange(settings);
+  const [nextWake] = scoredMembers(send('ZRANGEBYSCORE', key, `(${max}`, '+inf', 'WITHSCORES', 'LIMIT', 0, 1));
+  const due =
+    settings.size === 'few'
+      ? (send('ZRANGEBYSCORE', key, min, max) as string[]).length
+      : Number(send('ZCOUNT', key, min, max));
   return {
-    state: after,
-    sentence: `${mine.length === 0 ? 'Nothing is due' : `${what} claimed: each ZREM replied 1`}. ${nextSleep(after)}`,
+    state: { ...settings, due, nextWake },
+    sentence: `At ${clockTime(settings.now * 1000)}, ${count(due, 'job')} ${due === 1 ? 'is' : 'are'} due.`,
   };
 }
 
-/** How long the worker may sleep after a claim. */
-function nextSleep({ due, nextWake, now, scoring }: ClockState): string {
-  if (due > 0) return `${count(due, 'job')} still due.`;
-  if (!nextWake) return 'The set is empty: nothing to wake for.';
-  return `Now the worker can sleep ${duration(timeOf(nextWake.score, scoring) - now * 1000)}.`;
+function claim({ send, prepare, state }: ActionContext<ClockState>): Result<ClockState> {
+  const [key, min, max] = dueRange(state);
+  const jobs = send('ZRANGEBYSCORE', key, min, max, 'LIMIT', 0, BATCH_SIZE) as string[];
+  const lateness = jobs.map((job) => state.now * 1000 - timeOf(Number(prepare('ZSCORE', key, job)), state.scoring));
+  for (const job of jobs) send('ZREM', key, job);
+  const { state: after } = read(prepare, {
+    ...state,
+    claimed: [...jobs.toReversed(), ...state.claimed],
+    lateness: [...lateness.toReversed(), ...state.lateness],
+  });
+  const what = jobs.length > 3 ? `${jobs.length} jobs` : list(jobs.map(code));
+  return {
+    state: after,
+    sentence: `The worker ${what ? `claimed ${what}` : 'found nothing due'}. ${describeNext(after)}`,
+  };
 }
 
-/** What each score is. A page may open on it, so it does not say who is next. */
-const SCORED: Readonly<Record<Scoring, string>> = {
-  seconds: 'Each score is the time in seconds. Two jobs of one second tie.',
-  echomq: 'Each score is the time in ms × 4096, plus the job’s place in that millisecond.',
+function describeNext(state: ClockState): string {
+  if (state.due > 0) return `It has ${count(state.due, 'due job')} left to claim.`;
+  const sleep = untilNextWake(state);
+  return sleep === undefined ? 'The set is empty.' : `It can sleep for ${duration(sleep)}.`;
+}
+
+function reschedule(
+  { send, prepare, state }: ActionContext<ClockState>,
+  job: string,
+  seconds: number,
+): Result<ClockState> {
+  const key = keyOf(state.scoring);
+  if (prepare('ZSCORE', key, job) === null) return { state, sentence: `${code(job)} is not in the set.` };
+  if (state.scoring === 'seconds') send('ZADD', key, 'XX', seconds, job);
+  else {
+    send('ZREM', key, job);
+    addDelayed(send, MAIL, { id: job, due: seconds * 1000 });
+  }
+  return {
+    state: read(prepare, state).state,
+    sentence: `${code(job)} is now due at ${clockTime(seconds * 1000)}, so its score is ${String(prepare('ZSCORE', key, job))}.`,
+  };
+}
+
+const SCORING_SENTENCES: Readonly<Record<Scoring, string>> = {
+  seconds: 'Each score is a due time in Unix seconds.',
+  echomq: 'Each score encodes a due time in milliseconds.',
 };
-
-/** A member's score as a time, and how far away that is. */
-function about({ state, keys }: Frame<ClockState>, member: string): string {
-  const { scoring, now } = state;
-  const score = keys.sortedSet(keyOf(scoring)).find((entry) => entry.member === member)?.score;
-  if (score === undefined) return `${member} is no longer in the set: a worker has claimed it.`;
-  const ms = timeOf(score, scoring);
-  return `${member} has score ${score}: ${clockTime(ms)}, ${dueIn(ms - now * 1000)}.`;
-}
 
 /** A delayed set read against a clock that the reader moves. */
 export const clock: Scenario<ClockState, ClockActions> = {
   id: 'clock',
   watch: ({ scoring }) => [keyOf(scoring)],
   now: ({ now }) => now * 1000,
-  start(context) {
-    const settings = { scoring: 'seconds', size: 'few', now: START_SECOND, claimed: [] } as const;
-    addAll(context, settings);
-    const { state } = read(context, settings);
-    // Who is next is the reader's to guess.
-    return { state, sentence: `At ${clockTime(START_SECOND * 1000)}, ${count(state.due, 'job')} due.` };
-  },
+  start: (context) => fill(context, { scoring: 'seconds', size: 'few', now: START_SECOND }),
   actions: {
-    now: {
-      params: [whole(FIRST_SECOND, LAST_SECOND)],
-      continuous: true,
-      run: (context, now) => read(context, { ...context.state, now }),
-    },
+    now: { params: [TIME], continuous: true, run: ({ send, state }, now) => read(send, { ...state, now }) },
     scoring: {
-      params: [oneOf({ seconds: 'textbook seconds', echomq: 'EchoMQ scores' })],
+      params: [oneOf({ seconds: 'Unix seconds', echomq: 'EchoMQ scores' })],
       run: (context, scoring) => ({
-        state: addAgain(context, { ...context.state, scoring }).state,
-        sentence: SCORED[scoring],
+        ...fill(context, { ...context.state, scoring }),
+        sentence: SCORING_SENTENCES[scoring],
       }),
     },
     jobs: {
-      params: [oneOf({ few: 'six', crowd: '10,000' })],
-      run: (context, size) => addAgain(context, { ...context.state, size }),
+      params: [oneOf({ few: '6', crowd: '10,000' })],
+      run: (context, size) => fill(context, { ...context.state, size }),
     },
     claim: { params: [], run: claim },
-  },
-  about,
-  guess: {
-    question: 'Which job will the worker wake for next? Tap it.',
-    reveal: [['claim']],
-    right({ state: { scoring, nextWake }, keys }) {
-      const wake = timeOf(nextWake!.score, scoring);
-      const atOnce = keys.sortedSet(keyOf(scoring)).filter(({ score }) => timeOf(score, scoring) === wake);
-      return atOnce.map(({ member }) => member);
-    },
+    move: { params: [oneOf(JOBS.map(({ id }) => id)), TIME], continuous: 'per-target', run: reschedule },
   },
   goals: [
     {
@@ -207,9 +170,13 @@ export const clock: Scenario<ClockState, ClockActions> = {
     },
     {
       name: 'sleep-90',
-      text: 'Find a moment when the worker may sleep exactly 90 s.',
-      isReached: ({ state: { nextWake, now, scoring } }) =>
-        nextWake !== undefined && timeOf(nextWake.score, scoring) - now * 1000 === 90_000,
+      text: 'Put the next wake exactly 90 s away.',
+      isReached: ({ state }) => untilNextWake(state) === 90_000,
+    },
+    {
+      name: 'overtake',
+      text: 'Get `backup` claimed before `digest`.',
+      isReached: ({ state: { claimed } }) => claimed.indexOf('backup') > claimed.indexOf('digest'),
     },
   ],
 };

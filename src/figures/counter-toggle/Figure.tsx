@@ -1,52 +1,56 @@
-import { MAIL } from '#emq/keys.ts';
-import type { ReactNode } from 'react';
-import { Button } from '#ui/controls.tsx';
-import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
-import { Chip } from '#ui/Chip.tsx';
-import { Ladder, ROW } from '#ui/Ladder.tsx';
-import { Stage, StageLabel } from '#ui/Stage.tsx';
-import { ARRIVALS, TIER, counterToggle, type CounterToggleActions, type CounterToggleState } from './scenario.ts';
+import { Button, Switch } from '#ui/controls/index.ts';
+import { defineFigure, type PartProps } from '#ui/figure/index.ts';
+import { useHydrated } from '#ui/use-page.ts';
+import { useState, type ReactNode, type SyntheticEvent } from 'react';
 import './counter-toggle.css';
+import { Drawing, HEIGHT } from './Drawing.tsx';
+import {
+  counterToggle,
+  MAX_NAME_LENGTH,
+  problemWithName,
+  type CounterToggleActions,
+  type CounterToggleState,
+} from './scenario.ts';
 
-type Props = PartProps<CounterToggleState, CounterToggleActions>;
+function Actions({ frame: { state }, act }: PartProps<CounterToggleState, CounterToggleActions>): ReactNode {
+  const isHydrated = useHydrated();
+  const [name, setName] = useState('');
 
-/** The order of arrival, drawn above the ladder. */
-const ARRIVED = 58;
-const TOP = ARRIVED + 30;
-const HEIGHT = TOP + ARRIVALS.length * ROW;
+  function addJob(event: SyntheticEvent): void {
+    event.preventDefault();
+    if (!problemWithName(state, name)) setName('');
+    act('add', name);
+  }
 
-function Drawing({ frame }: Props): ReactNode {
   return (
-    <Stage height={HEIGHT}>
-      <StageLabel at={{ x: 0, y: 0 }}>They arrive in this order, all with priority {TIER}:</StageLabel>
-      <ol className="arrivals" aria-label="In order of arrival">
-        {ARRIVALS.map((id) => (
-          <li key={id}>
-            <Chip>{id}</Chip>
-          </li>
-        ))}
-      </ol>
-      <StageLabel at={{ x: 0, y: ARRIVED }}>
-        {MAIL.prioritized} · pc = {frame.keys.string(MAIL.pc) ?? '(nil)'}
-      </StageLabel>
-      <Ladder dataKey={MAIL.prioritized} members={frame.keys.sortedSet(MAIL.prioritized)} top={TOP} />
-    </Stage>
-  );
-}
-
-function Actions({ frame, act }: Props): ReactNode {
-  const other = frame.state.counter === 'on' ? 'off' : 'on';
-  return (
-    <Button main onClick={() => act('counter', other)}>
-      Turn the counter {other}
-    </Button>
+    <>
+      <Switch main checked={state.counter === 'on'} onChange={(isOn) => act('counter', isOn ? 'on' : 'off')}>
+        INCR counter
+      </Switch>
+      <form className="add-job" onSubmit={addJob}>
+        <input
+          aria-label="Job name"
+          placeholder="Job name"
+          autoCapitalize="none"
+          maxLength={MAX_NAME_LENGTH}
+          value={name}
+          disabled={!isHydrated}
+          onChange={(event) => setName(event.currentTarget.value)}
+        />
+        <Button type="submit" aria-label="Add job">
+          Add
+        </Button>
+      </form>
+    </>
   );
 }
 
 export default defineFigure(counterToggle, {
-  title: 'Three jobs of one tier',
-  caption:
-    'Without the counter their scores are equal, and Redis orders equals by name. Try this: turn the counter on.',
+  title: 'Jobs with the same priority',
+  description:
+    'Lines join the order in which jobs were added to the order in which they run. They cross unless a counter breaks the tie.',
+  prompt: 'Turn the counter on.',
+  keyCommands: ['INCR', 'ZADD'],
   height: HEIGHT,
   Drawing,
   Actions,

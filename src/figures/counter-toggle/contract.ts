@@ -1,5 +1,10 @@
-import { press, type Gesture } from '../testing/contract.ts';
+import { flip, press, together, typeIn, type Gesture } from '../testing/contract.ts';
 
-export const gestures: readonly Gesture[] = [press('Turn the counter on'), press('Turn the counter off')];
+export const gestures: readonly Gesture[] = [
+  flip('INCR counter'),
+  together(typeIn('Job name', 'Zulu'), press('Add job')),
+  together(typeIn('Job name', '<b>größe</b>'), press('Add job')),
+  flip('INCR counter'),
+];
 
-export const goals = { 'first-come': '1.counter-on' };
+export const goals = { 'first-come': '1.counter-on', 'jump-the-queue': '1.add-Zulu' };

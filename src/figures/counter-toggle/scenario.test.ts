@@ -14,3 +14,13 @@ test('off: all scores equal, member order; on: arrival order', () => {
   expect(on.map(({ member }) => member)).toEqual(['zeta', 'alpha', 'mid']);
   expect(new Set(on.map(({ score }) => score)).size).toBe(3);
 });
+
+test('sorts a custom name by its bytes, or last when the counter is on', () => {
+  expect(members('1.add-Zulu')[0].member).toBe('Zulu');
+  expect(members('1.add-Zulu.counter-on').at(-1)).toEqual({ member: 'Zulu', score: 2 ** 32 + 4 });
+});
+
+test('refuses an empty name, a duplicate and a sixth job', () => {
+  expect(members('1.counter-on.add-.add-zeta')).toEqual(members('1.counter-on'));
+  expect(members('1.add-a.add-b.add-c')).toEqual(members('1.add-a.add-b'));
+});

@@ -3,9 +3,9 @@ import { press, tap, type Gesture } from '../testing/contract.ts';
 export const gestures: readonly Gesture[] = [
   press('Take the next job'),
   tap('job-2'),
-  press('4'),
-  press('none'),
+  press('Add a job with priority 4'),
+  press('Add a job with no priority'),
   press('Take the next job'),
 ];
 
-export const goals = { 'from-one': '1.pop.pop.pop.pop.pop.pop' };
+export const goals = { 'starve-urgent': '1.add-0.add-0.pop.pop.pop', 'from-one': '1.pop.pop.pop.pop.pop.pop' };

@@ -17,10 +17,12 @@ test('the wait list is served first, then the smallest score; each goes to the l
 test('popping the last job keeps pc; the pop that finds nothing deletes it, and the next add is arrival 1', () => {
   expect(after(pops(5)).pc).toBe('4');
   expect(after(pops(6)).pc).toBeUndefined();
-  expect(after(pops(6)).sentence).toBe('Nothing is left to take: pc is deleted, and the next arrival number is 1.');
-  expect(after(pops(7)).sentence).toBe('Nothing is left to take: pc is gone already.');
-  expect(after(`${pops(6)}.add-2`).sentence).toBe('job-6 joins tier 2 as arrival 1.');
-  expect(after(`${pops(5)}.add-2`).sentence).toBe('job-6 joins tier 2 as arrival 5.');
+  expect(after(pops(6)).sentence).toBe(
+    'The queue is empty, so the script deletes the counter `pc`. Arrival numbers restart at 1.',
+  );
+  expect(after(pops(7)).sentence).toBe('The queue is empty.');
+  expect(after(`${pops(6)}.add-2`).sentence).toBe('`job-6` joins priority 2 with arrival number 1.');
+  expect(after(`${pops(5)}.add-2`).sentence).toBe('`job-6` joins priority 2 with arrival number 5.');
 });
 
 test('a job added during popping takes its place by tier and arrival', () => {

@@ -4,51 +4,59 @@ import type { Send } from '#redis/index.ts';
 import { whole, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { enqueue } from '#emq/steps/add.ts';
 import { takeJob } from '#emq/steps/attempt.ts';
+import { code } from '#ui/words.ts';
 
-export interface ZpopminState {
-  /** How many jobs were added in all: the next one's name. */
-  readonly added: number;
+export interface WaitFirstState {
+  /** Every job added so far, with its priority. */
+  readonly priorities: Readonly<Record<string, number>>;
 }
 
-export type ZpopminActions = {
+export type WaitFirstActions = {
   pop: readonly [];
   add: readonly [tier: number];
 };
 
-/** The priorities of the jobs that stand there at the start, in arrival order. A job without one has priority 0. */
-const AT_START = [2, 1, 3, 1, 0];
+/** In arrival order. Priority 0 means none. */
+const INITIAL_JOBS = { 'job-1': 2, 'job-2': 1, 'job-3': 3, 'job-4': 1, 'job-5': 0 };
 
 function add(run: Send, id: string, tier: number): string {
   const number = enqueue(run, MAIL, { id, tier });
   return tier === 0
-    ? `${id} has no priority and goes to the wait list, before every tier.`
-    : `${id} joins tier ${tier} as arrival ${number}.`;
+    ? `${code(id)} has no priority, so it joins the wait list, ahead of every job that has one.`
+    : `${code(id)} joins priority ${tier} with arrival number ${number}.`;
 }
 
-function pop({ send, prepare, state }: ActionContext<ZpopminState>): Result<ZpopminState> {
+function pop({ send, prepare, state }: ActionContext<WaitFirstState>): Result<WaitFirstState> {
   const hadCounter = prepare('EXISTS', MAIL.pc) === 1;
   const taken = takeJob(send, MAIL);
   if (!taken) {
-    const counter = hadCounter ? 'pc is deleted, and the next arrival number is 1' : 'pc is gone already';
-    return { state, sentence: `Nothing is left to take: ${counter}.` };
+    const counter = hadCounter ? ', so the script deletes the counter `pc`. Arrival numbers restart at 1' : '';
+    return { state, sentence: `The queue is empty${counter}.` };
   }
   const { id, score } = taken;
-  if (score === undefined) return { state, sentence: `The wait list is served first: ${id} is active now.` };
+  if (score === undefined)
+    return {
+      state,
+      sentence: `The worker checks the wait list first, so it takes ${code(id)}, which has no priority.`,
+    };
   const { tier, arrival } = unpackPrioritized(score);
-  return { state, sentence: `ZPOPMIN takes ${id}, tier ${tier}, arrival ${arrival}; LPUSH makes it active.` };
+  return {
+    state,
+    sentence: `The wait list is empty, so the worker pops ${code(id)}: priority ${tier}, arrival ${arrival}.`,
+  };
 }
 
 /** A worker that takes job after job: the wait list, then the smallest score. */
-export const zpopminHead: Scenario<ZpopminState, ZpopminActions> = {
+export const zpopminHead: Scenario<WaitFirstState, WaitFirstActions> = {
   id: 'zpopmin-head',
   watch: () => [MAIL.wait, MAIL.prioritized, MAIL.active, MAIL.pc],
   start({ prepare, send }) {
-    for (const [index, tier] of AT_START.entries()) add(prepare, `job-${index + 1}`, tier);
+    for (const [id, tier] of Object.entries(INITIAL_JOBS)) add(prepare, id, tier);
     send('ZCARD', MAIL.prioritized);
     send('LLEN', MAIL.wait);
     return {
-      state: { added: AT_START.length },
-      sentence: 'Five jobs are in line, and the worker is free.',
+      state: { priorities: INITIAL_JOBS },
+      sentence: '`job-5` was added last, without a priority.',
     };
   },
   actions: {
@@ -56,20 +64,21 @@ export const zpopminHead: Scenario<ZpopminState, ZpopminActions> = {
     add: {
       params: [whole(0, 4)],
       run({ send, state }, tier) {
-        const added = state.added + 1;
-        return { state: { added }, sentence: add(send, `job-${added}`, tier) };
+        const id = `job-${Object.keys(state.priorities).length + 1}`;
+        return { state: { priorities: { ...state.priorities, [id]: tier } }, sentence: add(send, id, tier) };
       },
     },
   },
-  guess: {
-    question: 'Who leaves next? Tap it.',
-    reveal: [['pop']],
-    right: ({ keys }) => keys.list(MAIL.active)[0]!,
-  },
   goals: [
     {
+      name: 'starve-urgent',
+      text: 'Take three jobs while priority 1 keeps waiting.',
+      isReached: ({ keys, state }) =>
+        keys.list(MAIL.active).length >= 3 && keys.list(MAIL.active).every((job) => state.priorities[job] === 0),
+    },
+    {
       name: 'from-one',
-      text: 'Empty the line, so that the next arrival is number 1 again.',
+      text: 'Make the arrival numbers restart at 1.',
       isReached: ({ keys }) =>
         keys.list(MAIL.wait).length + keys.sortedSet(MAIL.prioritized).length === 0 &&
         keys.string(MAIL.pc) === undefined,

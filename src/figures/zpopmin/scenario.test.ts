@@ -1,0 +1,18 @@
+import { MAIL } from '#emq/keys.ts';
+import { Replay } from '#replay/index.ts';
+import { expect, test } from 'vitest';
+import { zpopmin } from './scenario.ts';
+
+const after = (link) => new Replay(zpopmin, link).view().frame;
+
+test('the first press sends ZPOPMIN', () => {
+  expect(after('1.pop').exchanges[0]).toEqual({
+    command: ['ZPOPMIN', MAIL.prioritized],
+    reply: ['reset', '4294967298'],
+  });
+});
+
+test('pops by priority and then arrival, including jobs added in between', () => {
+  const { keys } = after('1.pop.add-2.pop.pop.add-1.pop.pop.pop.pop.pop');
+  expect(keys.list(MAIL.active).toReversed().join(' ')).toBe('reset alert invoice job-7 receipt job-6 digest');
+});
