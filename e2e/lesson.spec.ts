@@ -104,7 +104,7 @@ test.describe('a prediction', () => {
     const status = prediction.getByRole('status');
 
     await check.click();
-    await expect(status).toHaveText('Choose one first.');
+    await expect(status).toHaveText('Choose an answer first.');
 
     await prediction
       .getByRole('radio')
@@ -112,13 +112,13 @@ test.describe('a prediction', () => {
       .first()
       .check();
     await check.click();
-    await expect(status).toContainText('Not so.');
+    await expect(status).toContainText('Not quite.');
     await expect(status).toContainText(`ZPOPMIN emq:mail:prioritized\n1) "${answer[0]}"`);
 
     await prediction.getByRole('radio', { name: answer[0]! }).check();
     await expect(status).toBeEmpty();
     await check.click();
-    await expect(status).toContainText('Right.');
+    await expect(status).toContainText('Correct.');
     expect(await page.evaluate(() => (window as unknown as { heard: unknown[] }).heard)).toEqual([
       { question: 'counter-on-off', right: false },
       { question: 'counter-on-off', right: true },
@@ -135,14 +135,14 @@ test.describe('a prediction', () => {
     await expect(status).toHaveText('Type a whole number first.');
     await input.fill(`0x${Number(answer[0]).toString(16)}`);
     await input.press('Enter');
-    await expect(status).toContainText('Right.');
+    await expect(status).toContainText('Correct.');
   });
 
   test('is put in order by keyboard, each move spoken', async ({ page }) => {
     const prediction = await openPrediction(page, FIFO, 'equal-scores');
     const { answer } = solve(QUESTIONS['equal-scores'](1));
     await prediction.getByRole('button', { name: 'Check' }).click();
-    await expect(prediction).toContainText('Not so.');
+    await expect(prediction).toContainText('Not quite.');
     for (const [place, item] of answer.entries()) await moveTo(prediction, item, place);
     await prediction
       .getByRole('button', { name: /^Move .* down$/ })
@@ -150,21 +150,21 @@ test.describe('a prediction', () => {
       .press('Enter');
     await expect(prediction.getByRole('status').first()).toHaveText(`${answer.at(-1)} is already the last.`);
     await prediction.getByRole('button', { name: 'Check' }).press('Enter');
-    await expect(prediction).toContainText('Right.');
+    await expect(prediction).toContainText('Correct.');
   });
 
   test('gives another of its kind, and goes there', async ({ page }) => {
     const prediction = await openPrediction(page, FIFO, 'counter-on-off');
     const first = await prediction.locator('.predict-prompt').innerText();
     await prediction.getByRole('radio').first().check();
-    await prediction.getByRole('button', { name: 'Another one' }).press('Enter');
+    await prediction.getByRole('button', { name: 'Try another' }).press('Enter');
     await expect(prediction.locator('.predict-prompt')).toBeFocused();
     expect(await prediction.locator('.predict-prompt').innerText()).not.toBe(first);
     await expect(prediction.getByRole('radio', { checked: true })).toHaveCount(0);
     const { answer } = solve(QUESTIONS['counter-on-off'](2));
     await prediction.getByRole('radio', { name: answer[0]! }).check();
     await prediction.getByRole('button', { name: 'Check' }).click();
-    await expect(prediction).toContainText('Right.');
+    await expect(prediction).toContainText('Correct.');
   });
 });
 

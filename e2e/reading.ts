@@ -32,7 +32,7 @@ export async function answerRightly(prediction: Locator): Promise<void> {
       break;
   }
   await prediction.getByRole('button', { name: 'Check' }).click();
-  await expect(prediction).toContainText('Right.');
+  await expect(prediction).toContainText('Correct.');
 }
 
 /** Searches for a command, and opens the lesson on it. */

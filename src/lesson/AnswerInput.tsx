@@ -6,15 +6,24 @@ import type { Answer } from './question.ts';
 interface AnswerInputProps {
   readonly question: Asked;
   readonly answer: Answer;
+  /** The right answer, once the reader's has been checked. */
+  readonly solution: Answer | undefined;
   readonly onChange: (answer: Answer) => void;
 }
 
-/** Where a reader answers a question, in the way of its kind. */
-export function AnswerInput({ question, answer, onChange }: AnswerInputProps): ReactNode {
+/** The input for each kind of question. */
+export function AnswerInput({ question, answer, solution, onChange }: AnswerInputProps): ReactNode {
   const [first] = answer;
   switch (question.kind) {
     case 'pick':
-      return <PickInput options={question.options} picked={first} onChange={(option) => onChange([option])} />;
+      return (
+        <PickInput
+          options={question.options}
+          picked={first}
+          correct={solution?.[0]}
+          onChange={(option) => onChange([option])}
+        />
+      );
     case 'number':
       // It may be written with separators or in hex, so whatever is typed counts until it is checked.
       return (
@@ -28,21 +37,25 @@ export function AnswerInput({ question, answer, onChange }: AnswerInputProps): R
         />
       );
     case 'order':
-      return <OrderInput items={answer} ends={question.ends} onChange={onChange} />;
+      return <OrderInput items={answer} solution={solution} ends={question.ends} onChange={onChange} />;
   }
 }
 
 interface PickInputProps {
   readonly options: readonly string[];
   readonly picked: string | undefined;
+  readonly correct: string | undefined;
   readonly onChange: (option: string) => void;
 }
 
-/** One of several options, all on show. */
-function PickInput({ options, picked, onChange }: PickInputProps): ReactNode {
+function PickInput({ options, picked, correct, onChange }: PickInputProps): ReactNode {
   const name = useId();
   return options.map((option) => (
-    <label key={option} className="predict-option">
+    <label
+      key={option}
+      className="predict-option"
+      data-correct={correct !== undefined && [correct, picked].includes(option) ? option === correct : undefined}
+    >
       <input type="radio" name={name} checked={option === picked} onChange={() => onChange(option)} />
       <code>{option}</code>
     </label>
@@ -51,12 +64,13 @@ function PickInput({ options, picked, onChange }: PickInputProps): ReactNode {
 
 interface OrderInputProps {
   readonly items: readonly string[];
+  readonly solution: Answer | undefined;
   readonly ends: readonly [first: string, last: string];
   readonly onChange: (items: readonly string[]) => void;
 }
 
 /** Items to be put in order, each moved up or down by a button; each move is spoken. */
-function OrderInput({ items, ends: [first, last], onChange }: OrderInputProps): ReactNode {
+function OrderInput({ items, solution, ends: [first, last], onChange }: OrderInputProps): ReactNode {
   const [said, setSaid] = useState({ text: '', turn: 0 });
 
   // A button that moves with its item loses the focus.
@@ -70,7 +84,7 @@ function OrderInput({ items, ends: [first, last], onChange }: OrderInputProps): 
     const item = items[from]!;
     const isEnd = to < 0 || to >= items.length;
     const text = isEnd
-      ? `${item} is already the ${to < 0 ? first : last}.`
+      ? `${item} is already at the ${to < 0 ? 'top' : 'bottom'}.`
       : `${item} is now ${to + 1} of ${items.length}.`;
     setSaid({ text, turn: said.turn + 1 });
     if (isEnd) return;
@@ -82,7 +96,7 @@ function OrderInput({ items, ends: [first, last], onChange }: OrderInputProps): 
     <>
       <ol className="predict-order">
         {items.map((item, index) => (
-          <li key={item}>
+          <li key={item} data-correct={solution && solution[index] === item}>
             <code>{item}</code>
             {index === 0 && <span className="predict-end">{first}</span>}
             {index === items.length - 1 && <span className="predict-end">{last}</span>}

@@ -4,14 +4,14 @@ import { fetchCode } from '#ui/fetch-code.ts';
 import { useHydrated } from '#ui/use-page.ts';
 import { isRight, readNumber, startingOrder } from './answer.ts';
 import { AnswerInput } from './AnswerInput.tsx';
+import { Evidence, Explanation } from './Explanation.tsx';
 import { Prose } from '#ui/Prose.tsx';
 import type { Asked, Posed } from './posed.ts';
 import type { Answer } from './question.ts';
 import type { QuestionName } from './questions/index.ts';
 import { Transcript } from './Transcript.tsx';
-import type { Answered } from './typed.ts';
 
-/** What `document` hears, as an event named `predict`, each time a reader has answered. */
+/** Detail of the `predict` event, dispatched on `document` for every answer. */
 export interface PredictDetail {
   readonly question: QuestionName;
   readonly right: boolean;
@@ -19,11 +19,11 @@ export interface PredictDetail {
 
 interface PredictionProps {
   readonly name: QuestionName;
-  /** The question that the page came with. Whatever makes others is fetched when a reader asks for one. */
+  /** Rendered at build time. The question generators load when the reader asks for another. */
   readonly first: Posed;
 }
 
-/** A question about what Redis will reply, asked before the answer is shown, and as many more of its kind as one likes. */
+/** Asks the reader to predict a result, with unlimited variants. */
 export function Prediction({ name, first }: PredictionProps): ReactNode {
   const [{ posed, seed }, setPosed] = useState({ posed: first, seed: 1 });
   function next({ currentTarget }: MouseEvent): void {
@@ -33,25 +33,26 @@ export function Prediction({ name, first }: PredictionProps): ReactNode {
       ({ pose }) => setPosed({ posed: pose(name, seed + 1), seed: seed + 1 }),
     );
   }
-  return <Asking key={seed} name={name} posed={posed} isFirst={seed === 1} onNext={next} />;
+  return <QuestionForm key={seed} name={name} posed={posed} isFirst={seed === 1} onNext={next} />;
 }
 
-interface AskingProps {
+interface QuestionFormProps {
   readonly name: QuestionName;
   readonly posed: Posed;
   readonly isFirst: boolean;
   readonly onNext: (event: MouseEvent) => void;
 }
 
-function Asking({ name, posed, isFirst, onNext }: AskingProps): ReactNode {
+function QuestionForm({ name, posed, isFirst, onNext }: QuestionFormProps): ReactNode {
   const { asked, given } = posed;
-  const usable = useHydrated();
+  const isHydrated = useHydrated();
   const [answer, setAnswer] = useState(() => firstAnswer(posed));
   const [checked, setChecked] = useState<{ readonly answer: Answer; readonly turn: number }>();
   const titleId = useId();
   const problem = checked && problemWith(asked, checked.answer);
+  const isMarked = checked !== undefined && !problem;
 
-  // A reader who asked for another one has left the button of the last; the new question is where to go on.
+  // The button that asked for this question has been unmounted, so the focus moves to the prompt.
   const prompt = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
     if (!isFirst) prompt.current?.focus();
@@ -71,36 +72,43 @@ function Asking({ name, posed, isFirst, onNext }: AskingProps): ReactNode {
   }
 
   return (
-    <form className="predict" data-predict={name} aria-labelledby={titleId} onSubmit={check}>
+    <form className="predict not-content" data-predict={name} aria-labelledby={titleId} onSubmit={check}>
       <p className="predict-kicker">Predict</p>
       <p id={titleId} className="predict-prompt" tabIndex={-1} ref={prompt}>
         <Prose text={asked.prompt} />
       </p>
       {given.length > 0 && (
         <>
-          <p className="control-label">These commands have run:</p>
-          <pre>
+          <p className="control-label">In a fresh Redis, after these commands:</p>
+          <pre translate="no">
             <Transcript lines={given} />
           </pre>
         </>
       )}
-      <fieldset disabled={!usable} aria-labelledby={titleId}>
-        <AnswerInput question={asked} answer={answer} onChange={change} />
+      <fieldset translate="no" disabled={!isHydrated} aria-labelledby={titleId}>
+        <AnswerInput
+          question={asked}
+          answer={answer}
+          solution={isMarked ? posed.answer : undefined}
+          onChange={change}
+        />
       </fieldset>
       <div className="predict-actions">
         <Button type="submit">Check</Button>
-        <Button onClick={onNext}>Another one</Button>
+        <Button onClick={onNext}>Try another</Button>
       </div>
       <div role="status">
-        {checked && <div key={checked.turn}>{problem ?? <Feedback posed={posed} answered={checked.answer} />}</div>}
+        {checked && (
+          <div key={checked.turn}>
+            {problem ?? <Explanation posed={posed} isCorrect={isRight(asked, checked.answer, posed.answer)} />}
+          </div>
+        )}
       </div>
+      {isMarked && <Evidence lines={posed.evidence} />}
       <noscript>
         <details>
-          <summary>The answer</summary>
-          <Evidence lines={posed.evidence} />
-          <p>
-            <Prose text={asked.why} />
-          </p>
+          <summary>Show the answer</summary>
+          <Explanation posed={posed} />
         </details>
       </noscript>
     </form>
@@ -111,37 +119,9 @@ function firstAnswer({ asked, answer }: Posed): Answer {
   return asked.kind === 'order' ? startingOrder(asked, answer) : [];
 }
 
-/** Why an answer cannot be judged; undefined when it can. */
+/** Why an answer cannot be marked, if it cannot. */
 function problemWith({ kind }: Asked, [first]: Answer): string | undefined {
   if (kind === 'number' && readNumber(first ?? '') === undefined) return 'Type a whole number first.';
-  if (kind === 'pick' && first === undefined) return 'Choose one first.';
+  if (kind === 'pick' && first === undefined) return 'Choose an answer first.';
   return undefined;
-}
-
-interface FeedbackProps {
-  readonly posed: Posed;
-  readonly answered: Answer;
-}
-
-function Feedback({ posed: { asked, answer, evidence }, answered }: FeedbackProps): ReactNode {
-  const right = isRight(asked, answered, answer);
-  return (
-    <div className="predict-feedback" data-right={right}>
-      <p>
-        <strong>{right ? 'Right.' : 'Not so.'}</strong> {right ? 'Redis replies:' : 'Ask Redis:'}
-      </p>
-      <Evidence lines={evidence} />
-      <p>
-        <Prose text={asked.why} />
-      </p>
-    </div>
-  );
-}
-
-function Evidence({ lines }: { readonly lines: readonly Answered[] }): ReactNode {
-  return (
-    <pre>
-      <Transcript lines={lines} />
-    </pre>
-  );
 }
