@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { withBase } from '#base-path.ts';
 import { SCORE_FIELDS } from '#emq/score-meaning.ts';
-import { BitRuler } from '#ui/BitRuler.tsx';
+import { BitRuler } from './BitRuler.tsx';
 import { CopyText } from '#ui/controls/CopyText.tsx';
 import { Prose } from '#ui/Prose.tsx';
 import type { QueueAnswer } from './findings.ts';

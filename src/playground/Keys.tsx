@@ -1,13 +1,10 @@
-import type { Content, ScoredMember } from '#redis/index.ts';
-import { isTime } from '#emq/score-meaning.ts';
+import type { Content } from '#redis/index.ts';
 import { memo, type ReactNode } from 'react';
 import { Chip } from '#ui/Chip.tsx';
-import { Ladder, ROW, Rungs } from '#ui/Ladder.tsx';
-import { Stage } from '#ui/Stage.tsx';
 import { count as counted, duration } from '#ui/words.ts';
-import { drawnAs, MAX_ELEMENTS, MAX_KEYS, type KeyPicture, type KeysShown } from './pictures.ts';
+import { MAX_ELEMENTS, MAX_KEYS, type KeyPicture, type KeysShown } from './pictures.ts';
 import { readable, shorten } from './text.ts';
-import { Timeline } from './Timeline.tsx';
+import { SortedSet } from './SortedSet.tsx';
 
 const MAX_CHARS = 300;
 
@@ -147,32 +144,5 @@ function Rows({ name, rows }: { readonly name: string; readonly rows: readonly R
         </li>
       ))}
     </ol>
-  );
-}
-
-interface SortedSetProps {
-  readonly name: string;
-  readonly members: readonly ScoredMember[];
-  readonly now: number;
-}
-
-/** A sorted set as a clock where its scores are times, as a ladder where they are tiers, else by rank. */
-function SortedSet({ name, members, now }: SortedSetProps): ReactNode {
-  const meaning = drawnAs(name, members);
-  if (isTime(meaning)) return <Timeline dataKey={name} members={members} now={now} meaning={meaning} />;
-  return (
-    <Stage height={members.length * ROW}>
-      {meaning === 'prioritized' ? (
-        <Ladder dataKey={name} members={members} top={0} />
-      ) : (
-        <Rungs
-          dataKey={name}
-          members={members}
-          top={0}
-          fields={() => ''}
-          marksOf={(_, rank) => ({ head: rank === 0 })}
-        />
-      )}
-    </Stage>
   );
 }

@@ -97,7 +97,8 @@ export function Playground({ start }: { readonly start: Shown }): ReactNode {
           onMove={() => setClockWanted(false)}
         />
       </section>
-      <section className="playground-keys" aria-label="Keys">
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls on phones */}
+      <section className="playground-keys" aria-label="Keys" tabIndex={0}>
         {current && script && (
           <current.Stepper
             key={current.at}

@@ -23,7 +23,7 @@ export interface KeyPicture {
 
 /** The keys of a Redis, as much of them as a page has room for. */
 export interface KeysShown {
-  /** The first by name. */
+  /** The first keys by name, ordered so that the one written last is at the top. */
   readonly pictures: readonly KeyPicture[];
   /** Byte strings, for completion: of the first by name, those that are not too long. */
   readonly names: readonly string[];
@@ -33,16 +33,19 @@ export interface KeysShown {
 
 export function pictureKeys({ db }: Redis): KeysShown {
   const { count, first } = firstByName(db.keys());
-  const pictures = first.slice(0, MAX_KEYS).map((key) => {
-    const value = db.get(key) ?? '';
-    const expireAt = db.expireAt(key);
-    return {
-      key,
-      content: cut(contentOf(typeof value === 'string' ? value.slice(0, MAX_BYTES) : value, MAX_ELEMENTS)),
-      size: typeof value === 'string' ? value.length : value.size,
-      expireAt: expireAt === undefined ? undefined : Number(expireAt),
-    };
-  });
+  const pictures = first
+    .slice(0, MAX_KEYS)
+    .toSorted((a, b) => db.version(b) - db.version(a))
+    .map((key) => {
+      const value = db.get(key) ?? '';
+      const expireAt = db.expireAt(key);
+      return {
+        key,
+        content: cut(contentOf(typeof value === 'string' ? value.slice(0, MAX_BYTES) : value, MAX_ELEMENTS)),
+        size: typeof value === 'string' ? value.length : value.size,
+        expireAt: expireAt === undefined ? undefined : Number(expireAt),
+      };
+    });
   return { pictures, names: first.filter((name) => name.length <= MAX_NAME_BYTES), count };
 }
 

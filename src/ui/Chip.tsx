@@ -1,7 +1,7 @@
 import type { ComponentProps, ReactNode } from 'react';
 import './chip.css';
 
-/** A name with a line around it; what it lies in says whether it is the head of its key, or claimed. */
+/** A job card for running text and lists, where there is no stage to position it on. */
 export function Chip(props: Omit<ComponentProps<'span'>, 'className'>): ReactNode {
   return <span className="chip" {...props} />;
 }

@@ -15,7 +15,7 @@ export function nextVersion(): number {
 export class Versioned {
   #version = nextVersion();
 
-  /** Another one after each write, and greater. */
+  /** Try another after each write, and greater. */
   get version(): number {
     return this.#version;
   }

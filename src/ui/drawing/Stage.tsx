@@ -14,11 +14,13 @@ export type StageHeight = number | { readonly wide: number; readonly narrow: num
 
 interface StageProps {
   readonly height: StageHeight;
+  /** Turns off all animation. */
+  readonly instant?: boolean;
   readonly children: (size: StageSize) => ReactNode;
 }
 
 /** The coordinate system of a drawing. It fills its parent's width and passes its size to `children`. */
-export function Stage({ height, children }: StageProps): ReactNode {
+export function Stage({ height, instant = false, children }: StageProps): ReactNode {
   const element = useRef<HTMLDivElement>(null);
   const [measured, setMeasured] = useState<number>();
   useLayoutEffect(() => {
@@ -33,7 +35,7 @@ export function Stage({ height, children }: StageProps): ReactNode {
     return () => observer.disconnect();
   }, []);
 
-  const isStill = useReducedMotion() || measured === undefined;
+  const isStill = useReducedMotion() || instant || measured === undefined;
   const { wide, narrow } = typeof height === 'number' ? { wide: height, narrow: height } : height;
   return (
     <div

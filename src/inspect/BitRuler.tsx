@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import './bit-ruler.css';
-import { Bits } from './Bits.tsx';
-import { hex, lostBits, type BitField } from './bits.ts';
+import { hex, lostBits, unpackBits, type BitField } from '#ui/bits.ts';
 
 interface BitRulerProps {
   /** The score as Redis holds it: a whole number of any size. */
@@ -10,7 +9,7 @@ interface BitRulerProps {
   readonly fields: readonly BitField[];
 }
 
-/** A score in decimal and hex, and its bits. From 2^53 on the places that a double of this size does not have are boxed. */
+/** A score in decimal and hex, and each field in binary. */
 export function BitRuler({ value, fields }: BitRulerProps): ReactNode {
   const score = BigInt(value);
   const lost = lostBits(score);
@@ -19,11 +18,20 @@ export function BitRuler({ value, fields }: BitRulerProps): ReactNode {
       <p className="bit-ruler-number">
         <em>the score</em> {String(score)} <span>= {hex(score)}</span>
       </p>
-      <Bits value={score} fields={fields} />
+      {unpackBits(score, fields).map((field) => (
+        <p key={field.name} className="bit-field" data-field={field.name}>
+          {field.name} <b>{String(field.value)}</b> ({field.bits} bits)
+          <code>
+            {field.value
+              .toString(2)
+              .padStart(field.bits, '0')
+              .replaceAll(/\B(?=(?:.{4})+$)/g, ' ')}
+          </code>
+        </p>
+      ))}
       {lost > 0 && (
         <p className="bit-ruler-lost">
-          A double keeps 53 bits: {lost === 1 ? 'the lowest bit (boxed) has' : `the ${lost} lowest bits (boxed) have`}{' '}
-          no place, and scores go in steps of {2 ** lost}.
+          A double keeps only 53 bits, so scores of this size go in steps of {2 ** lost}.
         </p>
       )}
     </div>
