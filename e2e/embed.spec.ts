@@ -4,7 +4,7 @@ import type { FrameLocator, Page } from '@playwright/test';
 import { figureNames } from '#figures/testing/registration.ts';
 import { ANOTHER_SITE, articleWith } from './another-site.ts';
 import { expectNoAxeViolations } from './axe.ts';
-import { contentOf, openFigure, stepOf } from './figures.ts';
+import { contentOf, openFigure, shareItem, stepOf } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
 
 test.describe('on another site', () => {
@@ -17,10 +17,10 @@ test.describe('on another site', () => {
     test.slow();
     // On this page the figure has an opening of its own.
     const figure = await openFigure(page, 'clock', '/r4-01/');
-    await figure.getByRole('button', { name: 'Claim what is due' }).click();
+    await figure.getByRole('button', { name: 'Claim due jobs' }).click();
     const copy = async (what: string): Promise<string> => {
       await page.evaluate(() => navigator.clipboard.writeText(''));
-      await figure.getByRole('button', { name: `Copy ${what}` }).click();
+      await (await shareItem(figure, `Copy ${what}`)).click();
       await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).not.toBe('');
       return page.evaluate(() => navigator.clipboard.readText());
     };
@@ -28,7 +28,7 @@ test.describe('on another site', () => {
     const wanted = await contentOf(figure);
     // The transcript ends with what the figure shows.
     const text = await copy('as text');
-    expect(text).toContain('\n\n1. welcome and invoice claimed');
+    expect(text).toContain('\n\n1. The worker claimed `welcome` and `invoice`');
     expect(text.split('\n1. ')[1]!.split('\n').slice(1).join('\n').replaceAll(/^> /gm, '')).toBe(wanted.wire);
 
     const host = await articleWith(code);
@@ -40,7 +40,7 @@ test.describe('on another site', () => {
     });
     await article.setViewportSize({ width: 960, height: 700 });
     await article.goto(host.address);
-    const frame = article.frameLocator('iframe[title="A delayed set read against the clock"]');
+    const frame = article.frameLocator('iframe[title="Delayed jobs and the clock"]');
     const embedded = frame.locator('figure');
     await wake(embedded);
     await expect.poll(() => contentOf(embedded)).toEqual(wanted);
@@ -97,7 +97,7 @@ test('an embed has the theme it is asked for, no faults that axe finds, and lead
   await page.goto(`${address}?theme=auto`);
   expect(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme)).toBe('light dark');
   const tab = page.waitForEvent('popup');
-  await page.getByRole('link', { name: 'Take this into the playground' }).click();
+  await (await shareItem(page.locator('figure'), 'Take this into the playground')).click();
   expect(new URL((await tab).url()).pathname).toBe('/playground/');
 });
 

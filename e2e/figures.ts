@@ -11,8 +11,6 @@ interface FigureCase {
   readonly gestures: readonly Gesture[];
   /** By a goal's name, the actions that reach it, as link text. */
   readonly goals: Readonly<Record<string, string>>;
-  /** Answers the figure's guess, where neither a button nor a member does. */
-  readonly guess?: Gesture | undefined;
 }
 
 /** Each figure once, a script figure once for each script: where it has its own name, and its own start if it can be. */
@@ -25,12 +23,9 @@ for (const use of figureUses()) {
 
 export const FIGURES: readonly FigureCase[] = await Promise.all(
   [...uses.values()].map(async ({ figure, file }) => {
-    const {
-      gestures,
-      goals = {},
-      guess,
-    } = (await import(`#figures/${figure}/contract.ts`)) as Pick<FigureCase, 'gestures'> & Partial<FigureCase>;
-    return { id: figure, page: urlOf(file), gestures, goals, guess };
+    const { gestures, goals = {} } = (await import(`#figures/${figure}/contract.ts`)) as Pick<FigureCase, 'gestures'> &
+      Partial<FigureCase>;
+    return { id: figure, page: urlOf(file), gestures, goals };
   }),
 );
 
@@ -75,15 +70,15 @@ export async function contentOf(figure: Locator): Promise<FigureContent> {
 }
 
 /** The same in the page itself, where nothing else of this file is known. */
-export function readContent(element: Element): FigureContent {
+function readContent(element: Element): FigureContent {
   return {
     line: element.querySelector<HTMLElement>('[data-current]')?.dataset.line,
     lists: [...element.querySelectorAll<HTMLElement>('ol[data-key]')].map((list) => ({
       key: list.dataset.key,
-      members: [...list.querySelectorAll<HTMLElement>('li')].map(({ dataset }) => ({ ...dataset })),
+      members: [...list.querySelectorAll<HTMLElement>('li[data-member]')].map(({ dataset }) => ({ ...dataset })),
     })),
-    wire: element.querySelector('[data-wire]')?.textContent,
-    handles: [...element.querySelectorAll<HTMLInputElement>('.handle input')].map(({ value }) => value),
+    wire: element.querySelector('[data-wire] .command-log')?.textContent,
+    handles: [...element.querySelectorAll<HTMLInputElement>('[data-stage] [type=range]')].map(({ value }) => value),
   };
 }
 
@@ -92,10 +87,17 @@ export async function membersOf(
   figure: Locator,
   key: string,
 ): Promise<{ member: string; score: string; due: boolean }[]> {
-  return figure.locator(`ol[data-key="${key}"] > li`).evaluateAll((items) =>
+  return figure.locator(`ol[data-key="${key}"] > li[data-member]`).evaluateAll((items) =>
     items.map((item) => {
       const { member = '', score = '', due } = (item as HTMLElement).dataset;
       return { member, score, due: due !== undefined };
     }),
   );
+}
+
+/** Opens the Share menu if it is closed, and returns one of its items. */
+export async function shareItem(figure: Locator, name: string): Promise<Locator> {
+  const item = figure.getByRole('button', { name }).or(figure.getByRole('link', { name }));
+  if (!(await item.isVisible())) await figure.getByRole('button', { name: 'Share' }).click();
+  return item;
 }

@@ -15,7 +15,7 @@ test('a link of 400 steps opens, says meanwhile that it is at work, and where it
   await wake(figure);
   await expect(figure.getByRole('alert')).toHaveText(/^Stopped at step \d+ of 400: /);
   const told = await page.evaluate(() => [...(window as unknown as { told: Set<string> }).told]);
-  expect(told).toEqual(['Doing all the steps again …']);
+  expect(told).toEqual(['Replaying the steps…']);
   await expect(figure.locator('.figure-busy')).toHaveCount(0);
 
   // From there it goes on as ever.

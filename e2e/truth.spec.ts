@@ -6,6 +6,7 @@ import { firstValues } from '#figures/script/walkthrough.ts';
 import { loadWalkthrough } from '#figures/script/walkthroughs/index.ts';
 import { runScript } from '#figures/script/run-script.ts';
 import { sentBefore, watchedKeys } from '#figures/script/scenario.ts';
+import { option, press } from '#figures/testing/contract.ts';
 import { keyspace } from '#emq/testing/keyspace.ts';
 import { RealRedis } from '../tools/testing/real-redis.ts';
 import { membersOf, openFigure, showFigure } from './figures.ts';
@@ -30,7 +31,7 @@ for (const { scoring, key, bound } of [
 ]) {
   test(`clock in ${scoring}: with now at each job’s time, the due set is ZRANGEBYSCORE’s`, async ({ page }) => {
     const figure = await openFigure(page, 'clock', '/r4/');
-    if (scoring === 'EchoMQ scores') await figure.getByRole('button', { name: scoring }).click();
+    if (scoring === 'EchoMQ scores') await option(press(scoring))(figure);
     const members = await membersOf(figure, key);
     expect(members.length).toBeGreaterThan(5);
     for (const { member, score } of members) await real.call('ZADD', key, score, member);
@@ -64,9 +65,9 @@ test('zpopmin-head: popping to empty gives the sequence that a bullmq worker tak
     await figure.getByRole('button', { name: 'Take the next job' }).click();
     await worker.getNextJob(`token-${pops}`, { block: false });
     expect(await active()).toEqual(await real.call('LRANGE', 'emq:mail:active', '0', '-1'));
-    await expect(figure.getByText(`pc = ${(await real.call('GET', 'emq:mail:pc')) ?? '(nil)'}`)).toBeVisible();
+    await expect(figure.getByText(`counter: ${(await real.call('GET', 'emq:mail:pc')) ?? 'deleted'}`)).toBeVisible();
   }
-  await figure.getByRole('button', { name: '1', exact: true }).click();
+  await figure.getByRole('button', { name: 'Add a job with priority 1' }).click();
   await queue.add('job', {}, { jobId: 'job-6', priority: 1 });
   const shown = await membersOf(figure, PRIORITIZED);
   expect(shown.flatMap(({ member, score }) => [member, score])).toEqual(

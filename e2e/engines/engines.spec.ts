@@ -28,7 +28,7 @@ const focusButton = (words: string): boolean => {
   return button !== undefined && !button.disabled && document.activeElement === button;
 };
 /** The second at which the clock's now line is. */
-const now = (): number => document.querySelector<HTMLInputElement>('#clock .handle input')!.valueAsNumber;
+const now = (): number => document.querySelector<HTMLInputElement>('#clock .pill input')!.valueAsNumber;
 
 for (const [name, start] of Object.entries(START)) {
   const programs = OPTIONAL[name]!;
@@ -83,34 +83,34 @@ for (const [name, start] of Object.entries(START)) {
       expect(wrong).toEqual({});
     });
 
-    test('a term and what copies are underlined', async () => {
+    test('terms and phrases that drive a figure are underlined', async () => {
       await engine.goto(`${base}/r4/`);
       const looks = await engine.inPage(() =>
-        ['.term', '.copy-text .control'].map((selector) => {
+        ['.term', 'a.show'].map((selector) => {
           const { textDecorationLine, textDecorationStyle } = getComputedStyle(document.querySelector(selector)!);
           return `${textDecorationLine} ${textDecorationStyle}`;
         }),
       );
-      expect(looks).toEqual(['underline dotted', 'underline solid']);
+      expect(looks).toEqual(['underline dotted', 'underline dashed']);
     });
 
     test('a figure is worked by mouse and by keyboard', async () => {
       await engine.goto(`${base}/r4/`);
       await eventually(() => {
         document.querySelector('#clock')!.scrollIntoView();
-        return document.querySelector<HTMLInputElement>('#clock .handle input')?.disabled;
+        return document.querySelector<HTMLInputElement>('#clock .pill input')?.disabled;
       }).toBe(false);
       const before = await engine.inPage(now);
       const from = await engine.inPage((): Point => {
-        const { x, y, height } = document.querySelector('#clock .handle-line')!.getBoundingClientRect();
-        return { x, y: y + height / 2 };
+        const { x, y, width, height } = document.querySelector('#clock .pill')!.getBoundingClientRect();
+        return { x: x + width / 2, y: y + height / 2 };
       });
       await engine.drag(from, { x: from.x + 120, y: from.y });
       await eventually(now).toBeGreaterThan(before);
       const claimed = await engine.inPage(textOf, '#clock [data-wire]');
-      await pressByKeyboard('Claim what is due');
+      await pressByKeyboard('Claim due jobs');
       await eventually(textOf, '#clock [data-wire]').not.toBe(claimed);
-      await eventually(textOf, '#clock').toMatch(/claimed: \d/);
+      await eventually(textOf, '#clock').toMatch(/The worker claimed/);
       expect(await engine.inPage(faults)).toEqual([]);
     });
 

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { redirectFor } from '#reader/redirect.ts';
 import { COURSE } from '#site/course-map.ts';
-import { contentOf, openFigure, stepOf } from '../figures.ts';
+import { contentOf, openFigure, shareItem, stepOf } from '../figures.ts';
 import { expect, wake } from '../fixtures.ts';
 import { followLinks } from '../links.ts';
 import { answerRightly, searchFor } from '../reading.ts';
@@ -33,7 +33,7 @@ test('a copied link opens the figure as it was, and the playground takes it alon
   const figure = await openFigure(page, 'ladder', 'r4-03/');
   await figure.getByRole('button', { name: 'Take the next job' }).click();
   const content = await contentOf(figure);
-  await figure.getByRole('button', { name: 'Copy link' }).click();
+  await (await shareItem(figure, 'Copy link')).click();
   await expect(figure.getByText('Copied')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(new URL(link).pathname).toBe('/x/r4-03/');
@@ -42,7 +42,7 @@ test('a copied link opens the figure as it was, and the playground takes it alon
   await page.goto(link);
   await wake(figure);
   expect(await contentOf(figure)).toEqual(content);
-  await figure.getByRole('link', { name: 'Take this into the playground' }).click();
+  await (await shareItem(figure, 'Take this into the playground')).click();
   await expect(page).toHaveURL(/\/x\/playground\/#1\./);
   await expect(page.locator('.playground').getByRole('group', { name: 'emq:mail:prioritized' })).toBeVisible();
 });
@@ -131,7 +131,7 @@ test('a copied embed shows its figure', async ({ page }) => {
   const figure = await openFigure(page, 'ladder', 'r4-03/');
   await figure.getByRole('button', { name: 'Take the next job' }).click();
   const content = await contentOf(figure);
-  await figure.getByRole('button', { name: 'Copy embed' }).click();
+  await (await shareItem(figure, 'Copy embed')).click();
   await expect(figure.getByText('Copied')).toBeVisible();
   const code = await page.evaluate(() => navigator.clipboard.readText());
   const [, address = ''] = /src="([^"]+)"/.exec(code) ?? [];

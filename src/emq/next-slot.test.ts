@@ -18,7 +18,7 @@ test('bullmq’s own strategy gives the same slot, through every change of the c
 
 test('it is the very cron-parser that bullmq asks', () => {
   const bullmq = createRequire(import.meta.resolve('bullmq'));
-  const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
-  expect(dependencies['cron-parser']).toBe(bullmq('bullmq/package.json').dependencies['cron-parser']);
+  const { devDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
+  expect(devDependencies['cron-parser']).toBe(bullmq('bullmq/package.json').dependencies['cron-parser']);
   expect(bullmq.resolve('cron-parser')).toBe(createRequire(import.meta.url).resolve('cron-parser'));
 });

@@ -47,7 +47,7 @@ export function PriorityQueue({ keys, priorities, priorityOf, onPop, onAdd }: Pr
   const head = headPriority === undefined ? undefined : jobsIn(headPriority)[0];
 
   const left = isNarrow ? 0 : WORKER.width + 88;
-  const bands = scaleBand(priorities, [isNarrow ? WORKER.narrowHeight + 40 : 0, height])
+  const bands = scaleBand(priorities, [isNarrow ? WORKER.narrowHeight + 40 : 24, height])
     .paddingInner(0.05)
     .round(true);
   const hasScores = bands.bandwidth() >= 90;
@@ -75,6 +75,14 @@ export function PriorityQueue({ keys, priorities, priorityOf, onPop, onAdd }: Pr
 
   return (
     <>
+      {!isNarrow && (
+        <Label x={left} y={0}>
+          Served top to bottom, left to right
+        </Label>
+      )}
+      <Label x={width} y={isNarrow ? WORKER.narrowHeight + 12 : 0} anchor="end" tone="arrival">
+        counter: <b>{keys.string(MAIL.pc) ?? 'deleted'}</b>
+      </Label>
       {priorities.map((priority) => {
         const overflow = jobsIn(priority).length - capacity;
         return (

@@ -58,7 +58,7 @@ describe('a session', () => {
   test('goes back and forward, and a new command forgets what was taken back', () => {
     const session = sessionAfter('SET a 1', 'SET b 2', 'DEL a');
     session.goTo(2);
-    expect(names(session.view().keys)).toEqual(['a', 'b']);
+    expect(names(session.view().keys)).toEqual(['b', 'a']);
     session.goTo(3);
     expect(names(session.view().keys)).toEqual(['b']);
     session.goTo(1);
@@ -70,11 +70,11 @@ describe('a session', () => {
   test('has a clock by which keys expire; turned back, they are there again', () => {
     const session = sessionAfter('SET a 1 EX 10', 'SET b 1');
     session.moveClock(10_000, false);
-    expect(names(session.view().keys)).toEqual(['a', 'b']);
+    expect(names(session.view().keys)).toEqual(['b', 'a']);
     session.moveClock(1, false);
     expect(names(session.view().keys)).toEqual(['b']);
     session.setClock(CLOCK_START + 5_000);
-    expect(names(session.view().keys)).toEqual(['a', 'b']);
+    expect(names(session.view().keys)).toEqual(['b', 'a']);
     session.run([['TTL', 'a']]);
     expect(outputs(session)).toEqual(['OK', 'OK', 'at', '(integer) 5']);
   });

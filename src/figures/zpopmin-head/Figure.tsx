@@ -8,7 +8,7 @@ export default defineFigure(zpopminHead, {
   description: 'A worker empties the wait list before it pops any job that has a priority.',
   prompt: 'Take the next job.',
   keyCommands: ['RPOPLPUSH', 'ZPOPMIN', 'ZADD'],
-  height: { wide: 396, narrow: 516 },
+  height: { wide: 410, narrow: 516 },
   Drawing: ({ frame, act }) => (
     <PriorityQueue
       keys={frame.keys}

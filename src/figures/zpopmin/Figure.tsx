@@ -9,7 +9,7 @@ export default defineFigure(zpopmin, {
     'One sorted set holds jobs in three priority bands. `ZPOPMIN` removes the head and hands it to the worker.',
   prompt: 'Press ZPOPMIN to take it.',
   keyCommands: ['ZPOPMIN', 'ZADD'],
-  height: { wide: 324, narrow: 430 },
+  height: { wide: 336, narrow: 430 },
   Drawing: ({ frame, act }) => (
     <PriorityQueue
       keys={frame.keys}

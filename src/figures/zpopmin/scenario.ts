@@ -41,7 +41,7 @@ function add({ send, prepare, state }: ActionContext<ZpopminState>, priority: nu
 /** A worker pops the smallest score, while the reader adds jobs in between. */
 export const zpopmin: Scenario<ZpopminState, ZpopminActions> = {
   id: 'zpopmin',
-  watch: () => [MAIL.prioritized, MAIL.active],
+  watch: () => [MAIL.prioritized, MAIL.active, MAIL.pc],
   start({ prepare, send }) {
     for (const [id, tier] of Object.entries(INITIAL_JOBS)) addPrioritized(prepare, MAIL, { id, tier });
     send('ZRANGE', MAIL.prioritized, 0, 0);

@@ -50,8 +50,10 @@ function figureText(figure: Element): Element[] {
   const goals = selectAll('[data-goal] > span', figure).map(({ children }) => element('li', ...children));
   const keys = selectAll('ol[data-key], dl[data-hash]', figure).flatMap(keyText);
   const commands = selectAll('.wire-exchange', figure).flatMap(({ children }) => [text('> '), ...children]);
-  const sentences = selectAll('.figure-sentence > p', figure);
-  for (const question of sentences.flatMap((sentence) => selectAll('b', sentence))) question.tagName = 'span';
+  const sentences = selectAll('.card-status > p', figure);
+  // The drawing is lost, so its description must survive the removal of hidden text.
+  for (const description of selectAll('figcaption > .visually-hidden', figure))
+    replaceWith(description, 'span', text('– '), ...description.children);
   return [
     element('p', text('Figure: '), ...(select('figcaption', figure)?.children ?? [])),
     ...(goals.length > 0 ? [element('p', text('Challenges:')), element('ul', ...goals)] : []),

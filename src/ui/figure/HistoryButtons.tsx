@@ -9,7 +9,8 @@ interface HistoryButtonsProps {
 
 export function HistoryButtons({ view: { position, length }, replay }: HistoryButtonsProps): ReactNode {
   return (
-    <div className="card-history" role="group" aria-label={`Step ${position} of ${length}`}>
+    <div className="card-history" role="group" aria-label="History">
+      <span className="visually-hidden">{`Step ${position} of ${length}`}</span>
       <Button data-quiet onClick={replay.back} disabled={position === 0}>
         Back
       </Button>

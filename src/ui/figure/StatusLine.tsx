@@ -18,7 +18,7 @@ export function StatusLine({ view, prompt, guess: { open, verdict }, challenges 
   return (
     <div className="card-status">
       {isBusy ? (
-        <p>Replaying the steps…</p>
+        <p className="figure-busy">Replaying the steps…</p>
       ) : problem ? (
         <p key={announcement.turn} className="figure-note" role="alert">
           {problem}

@@ -1,0 +1,94 @@
+/** The card and the drawing kit, tested through a few figures. */
+import { press } from '#figures/testing/contract.ts';
+import type { Locator } from '@playwright/test';
+import { expectNoAxeViolations } from './axe.ts';
+import { membersOf, openFigure } from './figures.ts';
+import { expect, wake } from './fixtures.ts';
+import { test } from './one-tab.ts';
+
+async function dragBy(slider: Locator, distance: number) {
+  const { x, y, width, height } = await slider.boundingBox();
+  const { mouse } = slider.page();
+  await mouse.move(x + width / 2, y + height / 2);
+  await mouse.down();
+  await mouse.move(x + width / 2 + distance, y + height / 2, { steps: 8 });
+  await mouse.up();
+}
+
+test('a drag is one step, even when it reorders the set', async ({ page }) => {
+  const figure = await openFigure(page, 'clock', '/r4/');
+  await dragBy(figure.getByRole('slider', { name: 'now' }), 80);
+  await expect(figure.locator('[data-due]')).toHaveCount(4);
+  await expect(figure).toHaveAttribute('data-step', '1');
+  const welcome = figure.getByRole('slider', { name: 'Due time of welcome' });
+  await dragBy(welcome, 500);
+  await expect(figure).toHaveAttribute('data-step', '2');
+  expect((await membersOf(figure, 'delayed_queue')).at(-1).member).toBe('welcome');
+  await expect(welcome).toBeFocused();
+});
+
+test('Play claims jobs as they come due without announcing them, and Back stops it', async ({ page }) => {
+  const figure = await openFigure(page, 'clock', '/r4/');
+  await press('Play')(figure);
+  await expect(figure.locator('[data-claimed][data-member="report"]')).toContainText('on time');
+  await expect(figure.locator('[aria-live="polite"]')).toBeEmpty();
+  await press('Back')(figure);
+  await expect(figure.getByRole('button', { name: 'Play' })).toBeVisible();
+});
+
+test('shows one prompt at a time and remembers completed challenges', async ({ page }) => {
+  const figure = await openFigure(page, 'clock', '/r4/');
+  const prompt = figure.locator('.card-prompt:visible');
+  await expect(prompt).toHaveText('Drag the clock forward.');
+  await figure.getByRole('slider', { name: 'now' }).press('ArrowRight');
+  await expect(prompt).toHaveText('Challenge 1 of 3: Make exactly four jobs due.', { useInnerText: true });
+  await figure.getByRole('slider', { name: 'now' }).fill('1706648640');
+  await expect(figure.locator('[aria-live="polite"]')).toContainText('Challenge complete. Next:');
+  await page.reload();
+  await wake(figure);
+  await expect(figure.locator('[data-reached]')).toHaveAttribute('data-goal', 'four-due');
+});
+
+test('menus and the command log work by keyboard', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'clock', '/r4/');
+  await figure.getByRole('button', { name: 'Claim due jobs' }).press('Enter');
+  await figure.getByRole('button', { name: 'All commands' }).press('Enter');
+  await expect(figure.getByRole('group', { name: 'Command log' })).toContainText(
+    /WITHSCORES.*ZREM delayed_queue welcome/s,
+  );
+
+  const options = figure.getByRole('button', { name: 'Options' });
+  await options.press('Enter');
+  await page.keyboard.press('Tab');
+  await expect(figure.getByRole('button', { name: 'Unix seconds', pressed: true })).toBeFocused();
+  await expectNoAxeViolations(page);
+  await page.keyboard.press('Escape');
+  await expect(options).toBeFocused();
+  await expect(options).toHaveAttribute('aria-expanded', 'false');
+});
+
+test('an unreadable link shows the start and says why', async ({ page }) => {
+  const figure = await openFigure(page, 'clock', '/r4/?clock=9.nonsense');
+  await expect(figure.getByRole('alert')).toContainText('could not be read');
+  await expect(figure).toHaveAttribute('data-step', '0');
+});
+
+test('a popped job travels from the head to the worker, and back if interrupted', async ({ page }) => {
+  const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');
+  const left = async () => Math.round((await figure.locator('[data-member="reset"] .job').boundingBox()).x);
+  const start = await left();
+  const beforeFirstFrame = await figure.evaluate(async (element) => {
+    element.querySelector('[data-main]').click();
+    await Promise.resolve();
+    return element.querySelector('[data-claimed] .job').getBoundingClientRect().x;
+  });
+  expect(Math.round(beforeFirstFrame)).toBe(start);
+  await expect.poll(left).toBeLessThan(start - 150);
+
+  for (const name of ['Back', 'Forward', 'Back']) await figure.getByRole('button', { name }).dispatchEvent('click');
+  await expect.poll(left).toBe(start);
+  await expect(figure.locator('.job')).toHaveCount(5);
+  await expect(figure.locator('[data-member="reset"] .job')).toBeVisible();
+  await expect(figure.locator('[data-member="reset"] .job')).toHaveCSS('opacity', '1');
+});
