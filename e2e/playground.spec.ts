@@ -300,7 +300,7 @@ test('what is done while a script is fetched waits its turn, in order', async ({
   await expect(parts.transcript).not.toContainText('EVAL');
   await arrive();
   await expect(parts.root.locator('[data-wire]')).toHaveText(/TTL a\s+\(integer\) 90/);
-  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/\.@1706648461000$/);
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/\.@1706648461000\._end$/);
 });
 
 test('what runs can be stopped; what waited for it is done', async ({ page }) => {
@@ -391,7 +391,7 @@ test('the session is in the link: copied, reloaded, typed by hand, or unreadable
   await press(page, 'Copy link');
   await expect(page.getByText('Copied')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
-  expect(link).toContain('#1.SET+a+_ff_20b+EX+90.');
+  expect(link).toContain('#3.SET+a+_ff_20b+EX+90.');
 
   const expectSame = async (other: Parts): Promise<void> => {
     await expect(other.keys).toHaveText(before.keys, { useInnerText: true });
@@ -407,7 +407,7 @@ test('the session is in the link: copied, reloaded, typed by hand, or unreadable
 
   await page.goto(`${PLAYGROUND}#9.nonsense`);
   await expect(page.getByRole('alert')).toHaveText(
-    'This link could not be read: it does not start with version 1. Here is the start.',
+    'This link could not be read: it does not start with a known version. Here is the start.',
   );
 });
 

@@ -43,7 +43,7 @@ test('a copied link opens the figure as it was, and the playground takes it alon
   await wake(figure);
   expect(await contentOf(figure)).toEqual(content);
   await (await shareItem(figure, 'Take this into the playground')).click();
-  await expect(page).toHaveURL(/\/x\/playground\/#1\./);
+  await expect(page).toHaveURL(/\/x\/playground\/#3\./);
   await expect(page.locator('.playground').getByRole('group', { name: 'emq:mail:prioritized' })).toBeVisible();
 });
 
@@ -58,7 +58,7 @@ test('a mistake is reported with the page, the state of its figures and the vers
   const form = new URL((await link.getAttribute('href'))!);
   expect(form.origin + form.pathname).toBe('https://github.com/owner/name/issues/new');
   expect(form.searchParams.get('title')).toBe('Mistake on “Priority with composite scores”');
-  expect(form.searchParams.get('body')).toMatch(/\nPage: http\S+\/x\/r4-03\/\?ladder=1\.\S+\nVersion: \d\S+/);
+  expect(form.searchParams.get('body')).toMatch(/\nPage: http\S+\/x\/r4-03\/\?ladder=3\.\S+\nVersion: \d\S+/);
 });
 
 test.describe('on GitHub Pages', () => {

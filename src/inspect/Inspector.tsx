@@ -10,6 +10,7 @@ import {
   type ReactNode,
   type RefObject,
 } from 'react';
+import { isLinkText } from '#link-envelope.ts';
 import { Button, ButtonGroup, Choice, Field } from '#ui/controls/index.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { keepText, keptText } from '#ui/kept-text.ts';
@@ -147,7 +148,7 @@ function useLinkedInput(input: Input, setInput: (input: Input) => void): boolean
   const read = useEffectEvent(async (): Promise<void> => {
     const fragment = location.hash.slice(1);
     const linked = await fromFragment(fragment);
-    setBrokenAt(!linked && /^\d+\./.test(fragment) ? input : undefined);
+    setBrokenAt(!linked && isLinkText(fragment) ? input : undefined);
     if (linked) {
       if (!input.isLinked) own.current = input;
       setInput({ text: linked.text, pasted: linked.at ?? Date.now(), isLinked: true });

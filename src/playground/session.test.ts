@@ -278,7 +278,7 @@ describe('a link', () => {
     session.open('9.PING');
     expect(session.view().lines).toEqual(before);
     expect(session.view().problem).toBe(
-      'This link could not be read: it does not start with version 1. Here is the start.',
+      'This link could not be read: it does not start with a known version. Here is the start.',
     );
   });
 });

@@ -32,15 +32,15 @@ describe('a session’s link', () => {
   test('can be read by people', () => {
     expect(
       encodeSession([commandAction(['ZADD', 'emq:mail:delayed', '6990432092160000', 'a b']), clockAction(5)]),
-    ).toBe('1.ZADD+emq:mail:delayed+6990432092160000+a_20b.@5');
+    ).toBe('3.ZADD+emq:mail:delayed+6990432092160000+a_20b.@5._end');
   });
 
   test.each([
-    ['', 'does not start with version 1'],
-    ['9.PING', 'does not start with version 1'],
+    ['', 'does not start with a known version'],
+    ['9.PING', 'does not start with a known version'],
     ['1.@noon', '“@noon” is neither a command nor a time'],
     ['1.@8640000000000001', 'neither'],
-    ['1.GET+%', 'neither'],
+    ['1.GET+a/b', 'neither'],
     ['1.GET+_zz', 'neither'],
     [`1${'.PING'.repeat(2001)}`, 'more than 2000 steps'],
   ])('that is none, %s, says why', (link, why) => {

@@ -5,7 +5,7 @@ import { EXAMPLE } from './example.ts';
 import { decodeSession, linkOf } from './link.ts';
 import type { CliSession } from './session.ts';
 
-/** The page's address with a session in it. */
+/** The playground's URL for the given link text. */
 export function addressOf(link: string): string {
   const url = new URL(window.location.href);
   url.search = '';
@@ -13,35 +13,35 @@ export function addressOf(link: string): string {
   return url.href;
 }
 
-/** The session's text in the page's address; empty where there is none, or the name of a place on the page. */
-function sessionInAddress(): string {
+/** The link text in the URL's fragment; empty if there is none or the fragment is an anchor. */
+function linkInUrl(): string {
   const hash = window.location.hash.slice(1);
   return document.getElementById(hash) ? '' : hash;
 }
 
-const KEPT = 'playground';
+const STORAGE_KEY = 'playground';
 
-/** So often at most is the address brought up to date, in ms: browsers refuse more than a few changes a second. */
-const ADDRESS_PAUSE = 400;
+/** Browsers rate-limit `history.replaceState`. */
+const URL_THROTTLE_MS = 400;
 
 /**
- * Opens the session in the page's address, and keeps the address with the session.
+ * Opens the session in the URL, then keeps the URL in sync with it.
  * @param isChanged whether the reader has done anything
  */
 export function useAddress(session: CliSession, link: string | undefined, isChanged: boolean): void {
   const written = useRef('');
-  /** What was kept, until it is here again: the code that does it may not have arrived. */
+  /** The saved session while it is being restored, so that leaving early does not lose it. */
   const restoring = useRef<string>(undefined);
   const writtenAt = useRef(-Infinity);
   useEffect(() => {
     const open = (): void => {
-      const text = sessionInAddress();
+      const text = linkInUrl();
       if (text === written.current || text === '') return;
       written.current = text;
       session.open(text);
     };
-    // A session that the address does not have is kept by the tab: it is too long, or a place on the page stands there.
-    const kept = keptText(KEPT);
+    // sessionStorage holds a session that is too long for the URL or was replaced there by an anchor.
+    const kept = keptText(STORAGE_KEY);
     const log = kept === undefined ? undefined : decodeSession(kept, Infinity).log;
     if (log) {
       written.current = linkOf(log) ?? '';
@@ -59,8 +59,8 @@ export function useAddress(session: CliSession, link: string | undefined, isChan
   useEffect(() => {
     const keep = (): void => {
       const current = session.link();
-      const isInAddress = current === encodeSession(decodeSession(sessionInAddress()).log ?? EXAMPLE);
-      keepText(KEPT, restoring.current ?? (isInAddress ? undefined : current));
+      const isInUrl = current === encodeSession(decodeSession(linkInUrl()).log ?? EXAMPLE);
+      keepText(STORAGE_KEY, restoring.current ?? (isInUrl ? undefined : current));
     };
     window.addEventListener('pagehide', keep);
     return () => window.removeEventListener('pagehide', keep);
@@ -74,7 +74,7 @@ export function useAddress(session: CliSession, link: string | undefined, isChan
         writtenAt.current = performance.now();
         window.history.replaceState(window.history.state, '', addressOf(written.current));
       },
-      writtenAt.current + ADDRESS_PAUSE - performance.now(),
+      writtenAt.current + URL_THROTTLE_MS - performance.now(),
     );
     return () => clearTimeout(timer);
   }, [link, isChanged]);

@@ -1,3 +1,4 @@
+import { percentDecode } from '#link-envelope.ts';
 import { moves, type MoveTable } from './move-table.ts';
 
 /** A figure's state starts with its version, which tells it apart from tracking parameters. */
@@ -11,12 +12,12 @@ export function redirectFor(link: string, table: MoveTable = moves): string | un
   const [, file = '', search = '', hash = ''] = /^([^?#]*)([^#]*)(.*)$/s.exec(link)!;
   const path = file.replace(/\/index\.html$/, '/');
   // Ignores punctuation and tracking parameters that were appended to the link.
-  const name = /^#([\w-]+)/.exec(hash)?.[1] ?? '';
+  const name = /^#([\w-]+)/.exec(percentDecode(hash))?.[1] ?? '';
   const anchor = table.resolve('heading', { path, name });
   const params = [...new URLSearchParams(search)].map(([key, value]) => ({
     key,
     value,
-    figure: FIGURE_STATE.test(value) ? table.resolve('figure', { path, name: key }) : undefined,
+    figure: FIGURE_STATE.test(percentDecode(value)) ? table.resolve('figure', { path, name: key }) : undefined,
   }));
 
   // The parts of one link may now be on different pages. A figure's state matters more than a scroll position.

@@ -1,12 +1,13 @@
 export type { Exchange, Frame, TranscriptEntry } from './frame.ts';
 export type { KeyView } from './key-view.ts';
-export { decodeLog, encodeLog } from './link.ts';
+export { decodeLog, encodeLog } from './figure-link.ts';
 export { numbersIn, oneOf, whole, type Domain, type OneOf, type Whole } from './domain.ts';
 export { linkOfState, rebuild } from './rebuild.ts';
 export { Replay, type ReplayView } from './replay.ts';
 export type { Action, Arg } from './action.ts';
 export type { ActionArgs, ActionContext, AnyScenario, Goal, Guess, Result, Scenario } from './scenario.ts';
-export { clockAction, commandAction, encodeSession, MAX_LINK, noteAction, SESSION_VERSION } from './session-link.ts';
+export { clockAction, commandAction, encodeSession, noteAction } from './session-link.ts';
+export { MAX_LINK } from '#link-envelope.ts';
 export type { Decoded, Replayable, Replayed } from './replayable.ts';
 export type { Position } from './stepping.ts';
 export { TimeMachine, type View } from './time-machine.ts';

@@ -176,7 +176,7 @@ describe('the budget', () => {
     expect(replay.view().problem).toBe(
       'Stopped at step 5 of 7: this figure’s history is full. Press Reset to start again.',
     );
-    expect(replay.link()).toBe('1.cost-400.push-1.cost-500.push-2.cost-300');
+    expect(replay.link()).toBe('3.cost-400.push-1.cost-500.push-2.cost-300._end');
   });
 
   test('what a reader does then is not done, until something is taken back', async () => {
@@ -250,8 +250,8 @@ describe('the link codec', () => {
       { name: 'push', args: [7] },
       { name: 'pop', args: [] },
     ]);
-    expect(link).toBe('1.push-7.pop');
-    expect(new URLSearchParams({ stack: link }).toString()).toBe('stack=1.push-7.pop');
+    expect(link).toBe('3.push-7.pop._end');
+    expect(new URLSearchParams({ stack: link }).toString()).toBe('stack=3.push-7.pop._end');
   });
 
   test('any text survives as an argument', () => {
@@ -280,7 +280,7 @@ describe('the link codec', () => {
   });
 
   test.each([
-    ['2.pop', 'it does not start with version 1'],
+    ['2.pop', 'it does not start with a known version'],
     ['1.jump', 'this figure has no step “jump”'],
     ['1.constructor', 'this figure has no step “constructor”'],
     ['1.push', '“push” takes 1 values'],

@@ -1,6 +1,6 @@
 import type { TranscriptEntry } from './frame.ts';
 import { Frames, type Shown } from './frames.ts';
-import { decodeLog, encodeLog } from './link.ts';
+import { decodeLog, encodeLog } from './figure-link.ts';
 import { linkOfState } from './rebuild.ts';
 import type { Action } from './action.ts';
 import type { ActionArgs, AnyScenario, Scenario } from './scenario.ts';

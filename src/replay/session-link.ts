@@ -1,24 +1,16 @@
 import { toBytes } from '#redis/index.ts';
 import { escapeBytes } from './escape.ts';
 import type { Action } from './action.ts';
+import { wrapLink } from '#link-envelope.ts';
 
-/**
- * What a playground's link says, `1.ZADD+jobs+5+a.@1706648460000.ZPOPMIN+jobs`: the version, then what was done, `.`
- * between. A command's words have `+` between them; `@` sets the clock, in Unix ms; `!` is a note for the reader. It stands
- * behind a `#`, so it never leaves the browser. `src/playground/link.ts` reads it.
- */
-export const SESSION_VERSION = '1';
-
-/** In characters; programs that pass links on cut longer ones. */
-export const MAX_LINK = 8_000;
-
-/** What can be done in a session, as actions by these names. */
+/** The three kinds of action in a playground session. */
 export const commandAction = (words: readonly string[]): Action => ({ name: 'run', args: words });
 export const clockAction = (ms: number): Action => ({ name: 'at', args: [ms] });
 export const noteAction = (text: string): Action => ({ name: 'note', args: [text] });
 
+/** Encodes a session as `3.ZADD+jobs+5+a.@1706648460000._end`. The decoder is in `src/playground/link.ts`. */
 export function encodeSession(log: readonly Action[]): string {
-  return [SESSION_VERSION, ...log.map(encodeAction)].join('.');
+  return wrapLink(log.map(encodeAction));
 }
 
 function encodeAction({ name, args }: Action): string {

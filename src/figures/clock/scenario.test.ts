@@ -106,5 +106,5 @@ test('a link that switches to ten thousand jobs and back again and again stops e
   expect(position).toBeGreaterThan(10);
   expect(position).toBeLessThan(60);
   expect(frame.keys.sortedSet(keyOf('seconds'))).toHaveLength(frame.state.size === 'few' ? JOBS.length : CROWD.length);
-  expect(replay.link().split('.')).toHaveLength(1 + position);
+  expect(replay.link().match(/jobs-/g)).toHaveLength(position);
 });

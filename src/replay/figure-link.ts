@@ -1,30 +1,26 @@
 import { toBytes, toText } from '#redis/index.ts';
 import { expected, readArg } from './domain.ts';
 import { escapeBytes, unescapeBytes } from './escape.ts';
+import { unwrapLink, wrapLink } from '#link-envelope.ts';
 import type { Action, Arg } from './action.ts';
 import type { AnyScenario } from './scenario.ts';
 import type { Decoded } from './replayable.ts';
 
-/**
- * The link codec: an action log as text, `1.add-2.pop`. The version first, then the actions, `.` between them and `-`
- * before each argument: all characters that a URL's query leaves as they are.
- */
-const VERSION = '1';
+/** A trailing `-` is an empty argument. */
+const LEGACY = { versions: ['1'], trailingData: /^-*/ };
 
-/** The link text of an action log; the empty string for an empty log. */
+/** Encodes an action log as `3.add-2.pop._end`, or as the empty string if the log is empty. */
 export function encodeLog(log: readonly Action[]): string {
   if (log.length === 0) return '';
-  return [VERSION, ...log.map(({ name, args }) => [name, ...args.map(escape)].join('-'))].join('.');
+  return wrapLink(log.map(({ name, args }) => [name, ...args.map(escape)].join('-')));
 }
 
-/**
- * Reads a link text for a scenario. Never throws. A figure may have lost steps since the link was copied: those are left
- * out.
- */
+/** Decodes link text, skipping and reporting actions that the scenario no longer has. Never throws. */
 export function decodeLog(scenario: AnyScenario, text: string): Decoded {
   if (text === '') return { log: [] };
-  const [version, ...steps] = text.split('.');
-  if (version !== VERSION) return { problem: `it does not start with version ${VERSION}` };
+  const link = unwrapLink(text, LEGACY);
+  if ('problem' in link) return link;
+  const steps = link.fields;
   const isKnown = (step: string): boolean => Object.hasOwn(scenario.actions, nameOf(step));
   const log: Action[] = [];
   for (const step of steps.filter(isKnown)) {
@@ -32,8 +28,8 @@ export function decodeLog(scenario: AnyScenario, text: string): Decoded {
     if ('problem' in decoded) return decoded;
     log.push(decoded);
   }
-  const gone = steps.find((step) => !isKnown(step));
-  return gone === undefined ? { log } : { log, problem: `this figure has no step “${nameOf(gone)}”` };
+  const unknown = steps.find((step) => !isKnown(step));
+  return unknown === undefined ? { log } : { log, problem: `this figure has no step “${nameOf(unknown)}”` };
 }
 
 function nameOf(step: string): string {
