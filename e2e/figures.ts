@@ -78,7 +78,9 @@ function readContent(element: Element): FigureContent {
       members: [...list.querySelectorAll<HTMLElement>('li[data-member]')].map(({ dataset }) => ({ ...dataset })),
     })),
     wire: element.querySelector('[data-wire] .command-log')?.textContent,
-    handles: [...element.querySelectorAll<HTMLInputElement>('[data-stage] [type=range]')].map(({ value }) => value),
+    handles: [...element.querySelectorAll<HTMLInputElement>('[data-stage] [type=range]:not([inert] *)')].map(
+      ({ value }) => value,
+    ),
   };
 }
 
