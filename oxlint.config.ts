@@ -4,7 +4,7 @@ import { defineConfig, type OxlintOverride } from 'oxlint';
 const MODULES: Record<string, readonly string[]> = {
   pages: ['inspect', 'playground', 'site', 'lesson', 'figures', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
   inspect: ['figures', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
-  site: ['lesson', 'figures', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
+  site: ['offline', 'lesson', 'figures', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
   playground: ['lesson', 'figures', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
   lesson: ['figures', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
   figures: ['ui', 'reader', 'replay', 'emq', 'lua', 'redis'],

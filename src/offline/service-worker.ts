@@ -7,6 +7,7 @@ import { cacheNames } from 'workbox-core';
 import { PrecacheController, PrecacheRoute } from 'workbox-precaching';
 import { NavigationRoute, registerRoute } from 'workbox-routing';
 import { NetworkFirst } from 'workbox-strategies';
+import { ACTIVITY_CHANNEL, IdleGate } from './idle-gate.ts';
 
 declare const self: ServiceWorkerGlobalScope;
 /** The precache manifest, injected by `integration.ts`. */
@@ -17,9 +18,18 @@ const NETWORK_TIMEOUT_SECONDS = 2;
 /** A slow localhost is busy rather than offline, so it gets no timeout. */
 const isLocal = self.location.hostname === 'localhost';
 
+const gate = new IdleGate();
+new BroadcastChannel(ACTIVITY_CHANNEL).addEventListener('message', () => gate.recordActivity());
+/** Chrome aborts an installation after five minutes, so stop pausing after three. */
+const pauseDeadline = Date.now() + 180_000;
+
 const precache = new PrecacheController({
   plugins: [
     {
+      requestWillFetch: async ({ request, event }) => {
+        if (event.type === 'install') await gate.wait(pauseDeadline);
+        return request;
+      },
       // Some hosts serve 404.html with status 404.
       cacheWillUpdate: async ({ request, response }) =>
         response.ok || (response.status === 404 && request.url.endsWith('/404.html')) ? response : null,

@@ -1,4 +1,5 @@
 /** Registers the service worker (`src/offline/`) and offers a reload when this page has been updated. */
+import { ACTIVITY_CHANNEL, IdleGate } from '#offline/idle-gate.ts';
 
 /** The Network Information API is missing from TypeScript's DOM types. */
 interface Connection {
@@ -37,9 +38,22 @@ async function isOutdated(): Promise<boolean> {
   return !html.includes(`data-revision="${document.documentElement.dataset['revision']}"`);
 }
 
-/** Waits until the page is loaded and idle, so that precaching does not compete with it. */
+/** Waits until the page has loaded and the reader is idle. Later input pauses the worker's downloads. */
 function whenIdle(callback: () => void): void {
-  const wait = (): unknown => ('requestIdleCallback' in window ? requestIdleCallback(callback) : setTimeout(callback));
+  const gate = new IdleGate();
+  const reportActivity = (): void => {
+    gate.recordActivity();
+    const channel = new BroadcastChannel(ACTIVITY_CHANNEL);
+    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel has no target origin
+    channel.postMessage(null);
+    // A message to an open channel would evict this page from the back/forward cache.
+    channel.close();
+  };
+  for (const type of ['pointerdown', 'keydown', 'input']) addEventListener(type, reportActivity, { capture: true });
+  const wait = (): void => {
+    reportActivity();
+    void gate.wait().then(callback);
+  };
   if (document.readyState === 'complete') wait();
   else addEventListener('load', wait, { once: true });
 }
