@@ -1,10 +1,8 @@
 // @ts-check
-import { fileURLToPath } from 'node:url';
 import { satteri } from '@astrojs/markdown-satteri';
 import react from '@astrojs/react';
 import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
-import { normalizePath } from 'vite';
 import { offline } from './src/offline/integration.ts';
 import { contentSecurityPolicy } from './src/site/build/content-security-policy.ts';
 import { navigation } from './src/site/build/navigation.ts';
@@ -17,8 +15,9 @@ import { licenceNotices } from './tools/build/licence-notices.ts';
 
 /** @param {string} name */
 const override = (name) => `./src/site/overrides/${name}.astro`;
-/** @param {string} name */
-const sitePath = (name) => normalizePath(fileURLToPath(new URL(`./src/site/${name}`, import.meta.url)));
+
+/** The oldest supported browsers. See docs/browsers.md. */
+const BROWSERS = ['chrome122', 'edge122', 'firefox128', 'safari17', 'ios17'];
 
 const deployment = readDeployment(process.env);
 const licences = licenceNotices();
@@ -34,18 +33,11 @@ export default defineConfig({
   vite: {
     plugins: [virtualModules],
     // See tools/build/vite.mjs.
-    resolve: {
-      preserveSymlinks: true,
-      // Replace Starlight's unused theme and sidebar script to keep pages small.
-      alias: [
-        { find: '../style/props.css', replacement: sitePath('styles/starlight.css') },
-        { find: /^\.\.\/style\/print\.css/, replacement: sitePath('styles/print.css') },
-        { find: '../components-internals/SidebarPersistState', replacement: sitePath('client/noop.js') },
-      ],
-    },
+    resolve: { preserveSymlinks: true },
     // ES workers can load code on demand.
     worker: { format: 'es' },
     build: {
+      cssTarget: BROWSERS,
       assetsInlineLimit: 0,
       rolldownOptions: {
         // These modules have no side effects, so unused re-exports can be dropped.
@@ -53,24 +45,6 @@ export default defineConfig({
           moduleSideEffects: [
             { test: /[\\/]src[\\/](?:redis|lua|emq|replay|playground)[\\/][^?]*\.ts$/, sideEffects: false },
           ],
-        },
-        // Bundle the many small files that figures share, because one chunk compresses better.
-        output: {
-          // Ask V8 to compile eagerly instead of on the first click.
-          postBanner: ({ name }) => (/^figure$/i.test(name) ? '//# allFunctionsCalledOnLoad' : ''),
-          codeSplitting: {
-            groups: [
-              // Pages without figures need the preload helper too.
-              { name: 'later', test: /vite[\\/]preload-helper/ },
-              { name: 'kit', test: /[\\/]src[\\/]ui[\\/].*\.css$/ },
-              { name: 'reader', test: /[\\/]src[\\/]reader[\\/]/ },
-              {
-                name: 'figure',
-                // Only lazy figures need stand-in, and only the tools need kept-text.
-                test: /[\\/]src[\\/]ui[\\/](?:(?!stand-in|kept-text)[\w-]+\.ts|(?:define-figure|controls|Stage|Chip)\.tsx)$|[\\/]react-dom[\\/]/,
-              },
-            ],
-          },
         },
         onLog(level, log, report) {
           // Astro adds a directive to every MDX page and has already processed it.
@@ -90,10 +64,16 @@ export default defineConfig({
       title: 'Time, Delay & Priority',
       titleDelimiter: '·',
       favicon: '/favicon.svg',
-      customCss: ['styles/layers', 'fonts/fonts', 'styles/tokens', 'styles/base', 'styles/prose'].map(
-        (name) => `./src/site/${name}.css`,
-      ),
-      // The Sidebar and Footer overrides get their links from course-map.ts.
+      customCss: [
+        'styles/layers',
+        'fonts/fonts',
+        'styles/tokens',
+        'styles/starlight',
+        'styles/base',
+        'styles/prose',
+        'styles/print',
+      ].map((name) => `./src/site/${name}.css`),
+      // The Header and Footer overrides get their links from course-map.ts.
       sidebar: [],
       markdown: { processedDirs: ['./content'] },
       disable404Route: true,
@@ -105,7 +85,6 @@ export default defineConfig({
         PageFrame: override('PageFrame'),
         Header: override('Header'),
         Search: override('Search'),
-        Sidebar: override('Sidebar'),
         TwoColumnContent: override('Passthrough'),
         ContentPanel: override('Passthrough'),
         PageTitle: override('PageTitle'),
@@ -116,6 +95,7 @@ export default defineConfig({
         DraftContentNotice: override('Empty'),
         FallbackContentNotice: override('Empty'),
         Hero: override('Empty'),
+        Sidebar: override('Empty'),
         PageSidebar: override('Empty'),
       },
     }),

@@ -9,10 +9,7 @@ const LONGEST_WALK = 600_000;
 test('a reader walks the course from start to end', async ({ page }) => {
   test.setTimeout(LONGEST_WALK);
   await page.goto('/');
-  await page
-    .getByRole('link', { name: /^R4 · / })
-    .first()
-    .click();
+  await page.getByRole('link', { name: 'Start the course' }).click();
 
   const walked = ['/'];
   const next = page.getByRole('link', { name: /^Next/ });
@@ -29,6 +26,6 @@ test('a reader walks the course from start to end', async ({ page }) => {
   expect(walked).toEqual(COURSE.map(({ url }) => url));
   await page.goto('/');
   await expect(page.locator('reader-place').getByRole('status')).toHaveText(
-    /^(\d+) of \1 lessons read, (\d+) of \2 questions predicted right\.$/,
+    /^(\d+) of \1 lessons read, (\d+) of \2 questions answered correctly\.$/,
   );
 });

@@ -28,7 +28,7 @@ test.describe('a block of commands', () => {
     const output = block.locator('output');
     const original = await output.innerText();
     await block.getByRole('button', { name: 'Edit and run' }).press('Enter');
-    const editor = block.getByLabel('Commands, one a line');
+    const editor = block.getByLabel('Commands, one per line');
     await expect(editor).toBeFocused();
 
     await editor.fill('ZADD z 9007199254740993 "\\xff"\nZRANGE z 0 -1 WITHSCORES\nZADD z one a\nGET "a');
@@ -46,7 +46,7 @@ test.describe('a block of commands', () => {
   test('starts from an empty Redis at each run', async ({ page }) => {
     const block = await openBlock(page, FIFO);
     await block.getByRole('button', { name: 'Edit and run' }).click();
-    await block.getByLabel('Commands, one a line').fill('INCR n');
+    await block.getByLabel('Commands, one per line').fill('INCR n');
     for (const run of [1, 2]) {
       await test.step(`run ${run}`, () => block.getByRole('button', { name: 'Run', exact: true }).click());
       await expect(block.locator('output')).toHaveText(/INCR n\s+\(integer\) 1\s*$/);
@@ -56,11 +56,11 @@ test.describe('a block of commands', () => {
   test('takes an endless paste', async ({ page }) => {
     const block = await openBlock(page, FIFO);
     await block.getByRole('button', { name: 'Edit and run' }).click();
-    const editor = block.getByLabel('Commands, one a line');
+    const editor = block.getByLabel('Commands, one per line');
     await page.evaluate((text) => navigator.clipboard.writeText(text), 'PING\n'.repeat(100_000));
     await editor.press('Control+A');
     await editor.press('Control+V');
-    await expect(block.getByText('That is all that fits')).toBeVisible();
+    await expect(block.getByText('You have reached the limit')).toBeVisible();
     await editor.press('Control+Enter');
     await expect(block.locator('output')).toContainText('Stopped here: the replies have more than 1000 lines.');
   });

@@ -13,7 +13,7 @@ const PAGE = '/r4/';
 const FIRST = 'clock';
 const SECOND = 'two-readings';
 
-const line = (within: Locator): Locator => within.getByText('The code for this did not arrive.');
+const line = (within: Locator): Locator => within.getByText('This part of the page failed to load.');
 const tryAgain = (within: Locator): Promise<void> => within.getByRole('button', { name: 'Try again' }).click();
 const byId = (page: Page, id: string): Locator => page.locator(`figure[id="${id}"]`);
 

@@ -4,8 +4,8 @@ import type { RequestListener } from 'node:http';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { makeOffline } from '#offline/integration.ts';
+import { IDLE_MS } from '#offline/idle-gate.ts';
 import { site } from '../tools/serve/site.ts';
-import { stepOf } from './figures.ts';
 import { expect, wake } from './fixtures.ts';
 import { NO_ANSWER, test, untilKept } from './hosted.ts';
 import { PAGES } from './pages.ts';
@@ -31,15 +31,16 @@ test('in a tunnel, after one visit, every page is there, with its figures, the s
   await searchFor(page, 'ZPOPMIN');
   const script = page.locator('figure[id="script"]');
   await wake(script);
-  await script.getByRole('button', { name: 'Forward', exact: true }).click();
-  await expect(stepOf(script)).toHaveText(/^Step 1 of/);
+  const step = await script.getAttribute('data-step');
+  await script.locator('[data-main]').click();
+  await expect(script).not.toHaveAttribute('data-step', step!);
 
   // A link to a figure's state, on a page that has moved since, without its slash.
   await page.goto('/r4-02/backoff-is-arithmetic?backoff=1.fail.fail#backoff');
   await page.waitForURL('**/r4-04/exponential-backoff/?backoff=1.fail.fail#backoff');
   const backoff = page.locator('figure[id="backoff"]');
   await wake(backoff);
-  await expect(stepOf(backoff)).toHaveText('Step 2 of 2');
+  await expect(backoff).toHaveAttribute('data-step', '2');
 
   await page.goto('/playground/#1.ZADD+jobs+5+a');
   await expect(page.locator('ol[data-key="jobs"] li')).toHaveAttribute('data-member', 'a');
@@ -50,7 +51,20 @@ test('in a tunnel, after one visit, every page is there, with its figures, the s
   await context.setOffline(true);
   const response = await page.goto('/r4/no-such-lesson/');
   expect(response!.status()).toBe(404);
-  await expect(page.getByRole('heading', { name: 'No such page' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Page not found' })).toBeVisible();
+});
+
+test('the offline copy waits until the reader stops interacting', async ({ page }) => {
+  await page.clock.install({ time: 0 });
+  await page.clock.pauseAt(60_000);
+  await page.goto('/glossary/');
+  for (let press = 0; press < 5; press += 1) {
+    await page.keyboard.press('Tab');
+    await page.clock.runFor(IDLE_MS - 1);
+  }
+  expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
+  await page.clock.resume();
+  await untilKept(page);
 });
 
 test('a new version is offered, while the old one goes on; once taken, it is there offline', async ({
@@ -63,16 +77,16 @@ test('a new version is offered, while the old one goes on; once taken, it is the
   await untilKept(page);
   const first = page.locator('figure[id="clock"]');
   await wake(first);
-  await first.getByRole('button', { name: 'EchoMQ scores' }).click();
+  await first.getByRole('slider').first().press('ArrowRight');
 
   server.answer = await rebuild();
-  const offer = page.getByRole('status').filter({ hasText: 'A new version of this page is here.' });
+  const offer = page.getByRole('status').filter({ hasText: 'A new version of this page is available.' });
   await expect(offer).toBeHidden();
   // As when a reader comes back to the tab.
   await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
   // All that is new is fetched first.
   await expect(offer).toBeVisible({ timeout: 60_000 });
-  await expect(stepOf(first)).toHaveText('Step 1 of 1');
+  await expect(first).toHaveAttribute('data-step', '1');
   const second = page.locator('figure[id="two-readings"]');
   // Its code is of the old version, which the server no longer has.
   await wake(second);

@@ -416,7 +416,7 @@ test('a block of commands is taken along as it was run', async ({ page }) => {
   const block = page.locator('.redis-block').first();
   await wake(block);
   await block.getByRole('button', { name: 'Edit and run' }).click();
-  await block.getByLabel('Commands, one a line').fill('SET mine "\\xff"\nGET mine');
+  await block.getByLabel('Commands, one per line').fill('SET mine "\\xff"\nGET mine');
   await block.getByRole('button', { name: 'Run', exact: true }).click();
   await block.getByRole('link', { name: 'Take this into the playground' }).click();
   const { transcript, keys } = await partsOf(page);

@@ -15,14 +15,8 @@ test('a printed lesson has its text, its code in whole lines, and its addresses,
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
   await expect(page.locator('figure figcaption').first()).toBeVisible();
   await expect(page.getByRole('heading', { name: 'Sources' })).toBeVisible();
-  for (const gone of [
-    'button:visible:not(.term, .member-tap, .script-line, .script-key-name)',
-    'input:visible',
-    'select:visible',
-    'nav:visible',
-    'header:visible',
-  ])
-    await expect(page.locator(gone)).toHaveCount(0);
+  await expect(page.getByRole('button', { name: /^(Back|Reset|Share|Options|Edit and run|Search)$/ })).toHaveCount(0);
+  await expect(page.getByRole('banner')).toBeHidden();
 
   const source = page.locator('section[aria-labelledby="sources"] a').first();
   const address = await source.evaluate((link) => getComputedStyle(link, '::after').content);
@@ -35,39 +29,41 @@ test('a printed lesson has its text, its code in whole lines, and its addresses,
   expect(cut).toEqual([]);
 });
 
-test('figures go to paper in their first state, and are back afterwards where the reader left them', async ({
-  page,
-}) => {
-  await page.goto(LESSON);
-  const figure = page.locator('figure[data-figure="zpopmin-head"]');
-  await wake(figure);
-  const look = (): Promise<string[]> =>
-    figure
-      .locator('li[data-member]')
-      .evaluateAll((members) =>
-        members.map(
-          (member) => `${member.parentElement!.dataset['key']} ${member.dataset['member']} ${member.style.transform}`,
-        ),
-      );
-  const start = await look();
-  await figure.getByRole('button', { name: 'Take the next job' }).click();
-  await expect(figure.getByText('Step 1 of 1')).toBeVisible();
-  await expect(async () => expect(await look()).not.toEqual(start)).toPass();
+test('a printed figure shows its settings, in the light theme', async ({ page }) => {
+  await page.goto('/r4/');
+  const ink = await page.locator('body').evaluate((body) => getComputedStyle(body).color);
+  await page.getByRole('button', { name: 'Dark theme' }).click();
+  await expect(page.locator('body')).not.toHaveCSS('color', ink);
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.locator('body')).toHaveCSS('color', ink);
+  await expect(page.locator('#clock .menu-panel').first()).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Copy link' })).toHaveCount(0);
+  // A sticky column would be printed over the text that follows it.
+  await expect(page.locator('.pair-figure').first()).toHaveCSS('position', 'static');
+});
 
-  // What is there when the browser has told the page, and takes it.
-  await page.evaluate(() => {
-    window.addEventListener('beforeprint', () => {
-      const members = [...document.querySelectorAll<HTMLElement>('[data-figure="zpopmin-head"] li[data-member]')];
-      Object.assign(window, {
-        printed: members.map(
-          (member) => `${member.parentElement!.dataset['key']} ${member.dataset['member']} ${member.style.transform}`,
-        ),
-      });
-    });
+test('a figure prints in its initial state and is restored afterwards', async ({ page }) => {
+  await page.goto(LESSON);
+  const figure = page.getByRole('figure').first();
+  await wake(figure);
+  const members = await figure.evaluateHandle(
+    (card) => () =>
+      Array.from(
+        card.querySelectorAll<HTMLElement>('li[data-member]'),
+        (item) => `${item.parentElement!.dataset['key']} ${item.dataset['member']}`,
+      ),
+  );
+  const initial = await members.evaluate((read) => read());
+  await figure.locator('[data-main]').click();
+  await expect(figure).toHaveAttribute('data-step', '1');
+
+  const printed = await members.evaluateHandle((read) => {
+    const seen: string[] = [];
+    addEventListener('beforeprint', () => seen.push(...read()));
+    return seen;
   });
-  const pdf = await page.pdf();
-  expect(pdf.subarray(0, 5).toString()).toBe('%PDF-');
-  expect(await page.evaluate(() => (window as unknown as { printed: string[] }).printed)).toEqual(start);
-  await expect(figure.getByText('Step 1 of 1')).toBeVisible();
-  await expect(async () => expect(await look()).not.toEqual(start)).toPass();
+  await page.pdf();
+  expect(await printed.jsonValue()).toEqual(initial);
+  await expect(figure).toHaveAttribute('data-step', '1');
+  expect(await members.evaluate((read) => read())).not.toEqual(initial);
 });

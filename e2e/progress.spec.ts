@@ -11,30 +11,31 @@ const LESSON = '/r4-03/zpopmin/';
 const TITLE = 'ZPOPMIN: the smallest-score pop';
 
 const map = (page: Page): Locator => page.locator('.map');
-const entry = (within: Locator): Locator => within.getByRole('listitem').filter({ hasText: TITLE }).last();
+const entry = (within: Locator): Locator =>
+  within.getByRole('listitem', { includeHidden: true }).filter({ hasText: TITLE }).last();
 const place = (page: Page): Locator => page.locator('reader-place').getByRole('status');
 
 test('marks lessons in the contents and on the map, and links to the last one', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto('/');
-  await expect(page.getByText('Begin with')).toBeVisible();
-  await expect(place(page)).toHaveText('Nothing read yet.');
+  await expect(page.getByText('Start the course')).toBeVisible();
+  await expect(place(page)).toHaveText('No progress yet.');
   await expect(page.locator('reader-mark:not(:empty)')).toHaveCount(0);
 
   await page.goto(LESSON);
-  const contents = page.getByRole('navigation', { name: 'Contents' });
+  const contents = page.getByRole('navigation', { name: 'Lessons', includeHidden: true });
   await expect(entry(contents)).not.toContainText('read');
   await answerRightly(page.locator('[data-predict="next-active"]'));
-  await expect(entry(contents)).toContainText(/ · 1 of \d+ predicted/);
+  await expect(entry(contents)).toContainText(/ · 1 of \d+ correct/);
   await expect(entry(contents)).not.toContainText('· read');
   await readToTheEnd(page);
-  await expect(entry(contents)).toContainText(/ · read · 1 of \d+ predicted/);
+  await expect(entry(contents)).toContainText(/ · read · 1 of \d+ correct/);
 
   await page.goto('/');
-  await expect(entry(map(page))).toContainText(/ · read · 1 of \d+ predicted/);
-  await expect(place(page)).toHaveText(/^1 of \d+ lessons read, 1 of \d+ questions predicted right\.$/);
-  await expect(page.getByText('Begin with')).toBeHidden();
-  await page.getByText('You left off at').locator('..').getByRole('link', { name: TITLE }).click();
+  await expect(entry(map(page))).toContainText(/ · read · 1 of \d+ correct/);
+  await expect(place(page)).toHaveText(/^1 of \d+ lessons read, 1 of \d+ questions answered correctly\.$/);
+  await expect(page.getByText('Start the course')).toBeHidden();
+  await page.getByRole('link', { name: 'Continue the course' }).click();
   await expect(page).toHaveURL(LESSON);
 });
 
@@ -54,14 +55,14 @@ test('downloads, clears, restores and imports progress', async ({ page }) => {
   });
 
   await page.getByRole('button', { name: 'Clear' }).click();
-  await expect(place(page)).toHaveText('Nothing read yet.');
+  await expect(place(page)).toHaveText('No progress yet.');
   await expect(page.locator('reader-mark:not(:empty)')).toHaveCount(0);
   await page.getByRole('button', { name: 'Undo' }).click();
   await expect(entry(map(page))).toContainText(' · read');
 
   await page.getByRole('button', { name: 'Clear' }).click();
   await page.reload();
-  await expect(place(page)).toHaveText('Nothing read yet.');
+  await expect(place(page)).toHaveText('No progress yet.');
   const load = page.getByLabel('Load a file');
   await load.setInputFiles({ name: 'other.json', mimeType: 'application/json', buffer: Buffer.from('{}') });
   await expect(place(page)).toContainText('That is not a progress file');
@@ -109,11 +110,11 @@ test('warns when storage is full and keeps progress for the page', async ({ page
   });
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto(LESSON);
-  const notice = page.getByText('does not store your progress');
+  const notice = page.getByText('progress can’t be saved');
   await expect(notice).toBeHidden();
   await answerRightly(page.locator('[data-predict="next-active"]'));
   await expect(notice).toBeInViewport();
-  await expect(entry(page.getByRole('navigation', { name: 'Contents' }))).toContainText('predicted');
+  await expect(entry(page.getByRole('navigation', { name: 'Lessons', includeHidden: true }))).toContainText('correct');
   await page.getByRole('button', { name: 'Close' }).click();
   await expect(notice).toBeHidden();
 });

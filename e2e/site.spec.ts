@@ -1,7 +1,8 @@
 /** What holds for every page of the site. */
+import { globSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { COLOURS, expectNoAxeViolations } from './axe.ts';
-import { countAsleep, expect } from './fixtures.ts';
+import { countAsleep, expect, wake } from './fixtures.ts';
 import { followLinks } from './links.ts';
 import { test } from './one-tab.ts';
 import { PAGES } from './pages.ts';
@@ -19,6 +20,7 @@ for (const path of PAGES) {
     // Colours are measured where they come to rest.
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(path);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveCount(1);
     await expect.poll(() => page.evaluate(countAsleep)).toBe(0);
     await expectNoAxeViolations(page);
     await page.emulateMedia({ colorScheme: 'dark' });
@@ -36,14 +38,126 @@ for (const path of PAGES) {
   });
 }
 
-test('on a phone the contents lie over the page, and are closed by touch', async ({ page }) => {
+const LESSON = '/r4-03/fifo-within-a-tier/';
+
+test('the lesson menu opens at the current page and closes again', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/r4/');
-  const contents = page.getByRole('navigation', { name: 'Contents' });
-  await page.getByRole('button', { name: 'Contents' }).click();
-  await expect(contents).toBeVisible();
-  await contents.getByRole('button', { name: 'Close' }).click();
-  await expect(contents).toBeHidden();
+  await page.goto('/r4-06/');
+  const menu = page.getByRole('navigation', { name: 'Lessons' });
+  await page.getByRole('button', { name: 'Lessons' }).click();
+  await expect(menu.locator('[aria-current]')).toBeFocused();
+  await expect(menu.locator('[aria-current]')).toBeInViewport();
+  await expectNoAxeViolations(page);
+  await menu.getByRole('button', { name: 'Close' }).click();
+  await expect(menu).toBeHidden();
+});
+
+test('the opening figure starts beside the title and is sticky only if it fits', async ({ page }) => {
+  await page.goto(LESSON);
+  await expect(page.getByRole('navigation', { name: 'Breadcrumb' })).toContainText('Lesson 2 of 3');
+  const column = page.locator('.hero > .pair-figure');
+  for (const [width, min, max] of [
+    [1199, 562, 800],
+    [1200, 562, 760],
+    [1440, 760, 760],
+  ] as const) {
+    await page.setViewportSize({ width, height: 900 });
+    const box = (await column.boundingBox())!;
+    expect(Math.round(box.width)).toBeGreaterThanOrEqual(min);
+    expect(Math.round(box.width)).toBeLessThanOrEqual(max);
+    expect(box.y < 100).toBe(width >= 1200);
+  }
+  await expect(column).toHaveCSS('position', 'sticky');
+  await page.mouse.move(0, 0);
+  await page.setViewportSize({ width: 1440, height: 400 });
+  await expect(column).toHaveCSS('position', 'static');
+});
+
+for (const way of ['the return button', 'browser Back']) {
+  test(`${way} returns to a phrase that scrolled to its figure`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 600 });
+    await page.goto(LESSON);
+    const phrase = page.locator('a.show').first();
+    const figure = page.getByRole('figure').first();
+    const button = page.getByRole('button', { name: 'Return to the text' });
+    await phrase.evaluate((link) => link.scrollIntoView({ behavior: 'instant' }));
+    const before = await phrase.boundingBox();
+    await phrase.click();
+    await expect(figure.locator('[data-stage]')).toBeInViewport({ ratio: 0.99 });
+    await expect(figure).toHaveAttribute('data-step', '1');
+    await expect(button).toBeFocused();
+    await (way === 'browser Back' ? page.goBack() : button.click());
+    await expect(phrase).toBeFocused();
+    await expect.poll(() => phrase.boundingBox()).toEqual(before);
+    await expect(button).toBeHidden();
+    await expect(figure).toHaveAttribute('data-step', '1');
+  });
+}
+
+test('a definition opens next to its term and has a close button', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 640 });
+  await page.goto(LESSON);
+  const term = page.getByRole('button', { name: 'tier', exact: true });
+  const definition = page.locator('#term-tier');
+  for (const block of ['start', 'end'] as const) {
+    await term.evaluate((button, edge) => button.scrollIntoView({ block: edge, behavior: 'instant' }), block);
+    await term.click();
+    await expect(definition).toBeInViewport({ ratio: 1 });
+    const [upper, lower] = block === 'start' ? [term, definition] : [definition, term];
+    const { y, height } = (await upper.boundingBox())!;
+    expect((await lower.boundingBox())!.y - y - height).toBeCloseTo(8, 0);
+    await definition.getByRole('button', { name: 'Close' }).click();
+    await expect(definition).toBeHidden();
+  }
+});
+
+test('stylesheets are compiled for the oldest supported browsers', () => {
+  const files = globSync('dist/_astro/*.css');
+  expect(files).not.toEqual([]);
+  for (const file of files) {
+    const css = readFileSync(file, 'utf8');
+    expect(css.match(/light-dark\(|@scope|position-area/g), file).toBeNull();
+    expect(css.includes('-webkit-user-select'), file).toBe(css.includes('user-select'));
+  }
+});
+
+/** Replaces translatable text nodes with `<font>` elements, as Chrome's translator does. Runs in the page. */
+function translatePage(): void {
+  for (const element of document.querySelectorAll<HTMLElement>('body :not(script, style, noscript, textarea)')) {
+    if (!element.translate) continue;
+    for (const node of element.childNodes) {
+      if (node instanceof Text && node.data.trim())
+        node.replaceWith(Object.assign(document.createElement('font'), { textContent: node.data }));
+    }
+  }
+}
+
+for (const [path, label, input, expected] of [
+  ['/playground/', /^Command$/, 'INCRBY n 4711', '(integer) 4711'],
+  ['/inspect/', /your queue/, '6989632102401024', '2024-01-28T14:45:50'],
+] as const) {
+  test(`${path} still responds after translation`, async ({ page }) => {
+    await page.goto(path);
+    await wake(page.locator('astro-island > div').first());
+    await page.evaluate(translatePage);
+    await page.getByRole('textbox', { name: label }).fill(input);
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('main')).toContainText(expected);
+    await expect(page.locator('astro-island font')).toHaveCount(0);
+  });
+}
+
+test('translation changes prose but leaves figures and command blocks working', async ({ page }) => {
+  await page.goto(LESSON);
+  await page.evaluate(translatePage);
+  await expect(page.locator('.lead > p > font').first()).toBeVisible();
+  await expect(page.locator(':is(.figure, .redis-block) font')).toHaveCount(0);
+  const block = page.getByRole('group', { name: 'Redis commands' }).first();
+  await wake(block);
+  await block.getByRole('button', { name: 'Edit and run' }).click();
+  await block.getByRole('textbox').fill('INCRBY n 4711');
+  await block.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(block).toContainText('(integer) 4711');
 });
 
 test('every link leads to a file or a place in it, and every page is linked to', () => {

@@ -21,11 +21,11 @@ test('search finds a lesson and opens it; what is done there is kept, and the fr
   await searchFor(page, 'ZPOPMIN');
   await expect(page).toHaveURL(/\/x\/r4-03\/zpopmin\//);
   await answerRightly(page.locator('[data-predict="next-active"]'));
-  const here = page.getByRole('navigation', { name: 'Contents' }).locator('[aria-current="page"]');
-  await expect(here).toContainText(/1 of \d+ predicted/);
+  const here = page.getByRole('navigation', { name: 'Lessons', includeHidden: true }).locator('[aria-current="page"]');
+  await expect(here).toContainText(/1 of \d+ correct/);
 
   await page.goto('./');
-  await page.getByText('You left off at').locator('..').getByRole('link').click();
+  await page.getByRole('link', { name: 'Continue the course' }).click();
   await expect(page).toHaveURL(/\/x\/r4-03\/zpopmin\/$/);
 });
 

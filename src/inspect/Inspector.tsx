@@ -77,7 +77,7 @@ export function Inspector({ samples }: Props): ReactNode {
   }
 
   return (
-    <div className="inspector not-content" onDrop={drop}>
+    <div className="inspector not-content" translate="no" onDrop={drop}>
       <ButtonGroup label="Try a sample">
         {Object.entries(samples).map(([name, sample]) => (
           <Button key={name} onClick={() => take(sample)}>

@@ -18,7 +18,7 @@ export function CronBlock({ after, runs, ...first }: Props): ReactNode {
   const [code, setCode] = useState<typeof import('./cron-runs.ts')>();
   const load = (): void => void fetchCode(root.current, () => import('./cron-runs.ts'), setCode);
   return (
-    <div ref={root} className="cron-block" role="group" aria-labelledby={titleId}>
+    <div ref={root} className="cron-block" role="group" translate="no" aria-labelledby={titleId}>
       <p id={titleId}>The next runs after {new Date(after).toISOString().slice(0, 16).replace('T', ' ')} UTC</p>
       <div className="cron-fields">
         {(['pattern', 'tz'] as const).map((name) => (

@@ -6,7 +6,7 @@ import { Transcript } from './Transcript.tsx';
 import { runTyped, sessionOf, typedLines } from './typed.ts';
 
 interface Props {
-  /** Commands, one a line, as typed into redis-cli. A line that starts with `#` is a comment. */
+  /** Commands, one per line, as typed into redis-cli. A line that starts with `#` is a comment. */
   readonly code: string;
   /** Commands that have run before: they stand folded above. */
   readonly before?: string;
@@ -36,9 +36,9 @@ export function RedisBlock({ code, before = '' }: Props): ReactNode {
   }
 
   return (
-    <div className="redis-block" role="group" aria-label="Redis commands">
+    <div className="redis-block" role="group" aria-label="Redis commands" translate="no">
       <div className="redis-bar">
-        {before ? <Before code={before} /> : <p>An empty Redis</p>}
+        {before ? <Before code={before} /> : <p>Starts with an empty database</p>}
         <Button aria-expanded={editing} aria-controls={editorId} onClick={() => setEditing(!editing)}>
           Edit and run
         </Button>
@@ -52,8 +52,8 @@ export function RedisBlock({ code, before = '' }: Props): ReactNode {
               <Button onClick={() => runAgain(code)}>Reset</Button>
               <span id={hintId} className="control-label">
                 {draft.length < MAX_CHARS
-                  ? 'Ctrl + Enter runs them.'
-                  : `That is all that fits: ${MAX_CHARS} characters.`}
+                  ? 'Press Ctrl + Enter to run.'
+                  : `You have reached the limit of ${MAX_CHARS} characters.`}
               </span>
               <ToPlayground session={() => sessionOf(run.code, before)} />
             </div>
@@ -63,7 +63,7 @@ export function RedisBlock({ code, before = '' }: Props): ReactNode {
       <pre>
         <output aria-live="polite">
           {/* A new key makes a reply that comes out the same be spoken again. */}
-          <span key={run.turn}>{lines.length > 0 ? <Transcript lines={lines} /> : 'No commands, no replies.'}</span>
+          <span key={run.turn}>{lines.length > 0 ? <Transcript lines={lines} /> : 'No commands to run.'}</span>
         </output>
       </pre>
     </div>
@@ -80,7 +80,7 @@ interface EditorProps {
 function Editor({ text, hintId, onChange, onKeyDown }: EditorProps): ReactNode {
   const [rows] = useState(() => Math.min(text.split('\n').length + 1, MAX_ROWS));
   return (
-    <Field label="Commands, one a line">
+    <Field label="Commands, one per line">
       <textarea
         value={text}
         rows={rows}

@@ -58,7 +58,7 @@ export function Playground({ start }: { readonly start: Shown }): ReactNode {
   const when = script && (script.line === undefined ? 'after the script' : `before line ${script.line} of the script`);
 
   return (
-    <div className="playground not-content" ref={root}>
+    <div className="playground not-content" translate="no" ref={root}>
       <section className="playground-cli" aria-label="Commands">
         <Transcript lines={view.lines} hidden={view.hidden} onStep={stepThrough} />
         <Prompt

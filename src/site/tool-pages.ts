@@ -2,15 +2,14 @@
 export const TOOL_PAGES = {
   playground: {
     title: 'Playground',
-    description: 'A redis-cli on a Redis simulator in the page, with every key drawn as it changes.',
-    claim: 'A Redis of your own, in this page. Type commands as in redis-cli, and watch every key change.',
+    description: 'Run redis-cli commands against an in-browser Redis simulator and watch the keys change.',
+    claim: 'Type commands as you would in redis-cli and watch the keys change. It all runs in your browser.',
     order: 20,
   },
   inspect: {
     title: 'Inspect a queue',
-    description: 'Paste what you have from a Redis queue: who runs next and why, what is wrong, and what to send next.',
-    claim:
-      'Paste whatever you have from a real queue. Read who runs next and why, what is wrong, and what to ask next.',
+    description: 'Paste output from a Redis queue to see which job runs next and diagnose problems.',
+    claim: 'Paste output from a real queue to see which job runs next, what looks wrong and what to check.',
     order: 30,
   },
 } as const;

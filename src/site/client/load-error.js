@@ -7,7 +7,7 @@
     var line = document.createElement('p');
     line.className = 'figure-note';
     line.setAttribute('role', 'status');
-    line.appendChild(document.createTextNode('The code for this did not arrive. '));
+    line.appendChild(document.createTextNode('This part of the page failed to load. '));
     var button = line.appendChild(document.createElement('button'));
     button.type = 'button';
     button.className = 'control';

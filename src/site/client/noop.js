@@ -1,2 +1,0 @@
-// Replaces an unused Starlight script.
-export default undefined;
