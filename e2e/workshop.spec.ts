@@ -1,4 +1,3 @@
-/** The workshop's day, played by its buttons, and again by commands alone. */
 import type { Locator } from '@playwright/test';
 import { openFigure } from './figures.ts';
 import { expect } from './fixtures.ts';
@@ -14,18 +13,16 @@ const press =
 const add =
   (mail: string, when: string, priority: string): Move =>
   async (figure) => {
-    await press('Mail')(figure);
-    await figure.getByRole('combobox', { name: 'mail' }).selectOption(mail);
-    await figure.getByRole('combobox', { name: 'when' }).selectOption(when);
-    await figure.getByRole('combobox', { name: 'priority' }).selectOption(priority);
-    await press('Add it')(figure);
+    await press('Email')(figure);
+    await figure.getByRole('combobox', { name: 'Job' }).selectOption(mail);
+    await figure.getByRole('combobox', { name: 'Send' }).selectOption(when);
+    await figure.getByRole('combobox', { name: 'Priority' }).selectOption(priority);
+    await press('Add job')(figure);
   };
-const tap =
-  (member: string): Move =>
-  (figure) =>
-    figure.locator(`li[data-member="${member}"] > button`).click();
-const take = press('Take the next job');
-const send = press('Take the next job', 'It is sent');
+const recordOpens = (...readers: readonly string[]): Move =>
+  press(...readers.map((reader) => `Record an open for ${reader}`));
+const take = press('Take next job');
+const send = press('Take next job', 'Complete');
 
 const BY_BUTTONS: Readonly<Record<string, readonly Move[]>> = {
   reminder: [add('remind-ann', 'in 24 h', 'none')],
@@ -33,17 +30,17 @@ const BY_BUTTONS: Readonly<Record<string, readonly Move[]>> = {
   newsletter: [add('news-ann', 'now', '10'), add('news-bob', 'now', '10'), add('news-cat', 'now', '10')],
   password: [add('reset-bob', 'now', '1')],
   taken: [take],
-  failed: [press('It fails')],
-  meanwhile: [send, press('Opened', 'ann')],
-  'in-time': [press('Time', '1 s'), send],
-  board: [press('Opened', 'ann', 'ann', 'bob', 'bob', 'bob', 'cat')],
-  monday: [press('Time', 'to the next due job'), take],
+  failed: [press('Fail')],
+  meanwhile: [send, recordOpens('ann')],
+  'in-time': [press('Clock', '+1 s'), send],
+  board: [recordOpens('ann', 'ann', 'bob', 'bob', 'bob', 'cat')],
+  monday: [press('Clock', 'Skip to next job'), take],
   deploy: [
     press('Schedule'),
-    (figure) => figure.getByRole('combobox', { name: 'digest' }).selectOption('Mondays 08:00'),
+    (figure) => figure.getByRole('combobox', { name: 'Digest' }).selectOption('Mondays 08:00'),
     press('Start a server'),
   ],
-  closed: [tap('remind-ann'), press('Remove the digest', 'It is sent'), send, send, send],
+  closed: [press('Promote remind-ann', 'Remove schedule', 'Complete'), send, send, send],
 };
 
 const BY_COMMANDS: Readonly<Record<string, readonly string[]>> = {
@@ -83,16 +80,20 @@ async function expectReached(figure: Locator, name: string): Promise<void> {
   await expect(figure.locator(`[data-goal="${name}"]`)).toHaveAttribute('data-reached', 'true');
 }
 
-test('its twelve goals are reached by buttons, one after the other', async ({ page }) => {
+test('the buttons solve all twelve tasks and lead to the ending', async ({ page }) => {
   const figure = await openFigure(page, 'workshop', '/r4-06/');
   for (const [name, moves] of Object.entries(BY_BUTTONS)) {
     await expect(figure.locator('[data-next]')).toHaveAttribute('data-goal', name);
     for (const move of moves) await move(figure);
     await expectReached(figure, name);
   }
+  await expect(figure.getByText('Workshop complete')).toBeVisible();
+  await press('Start the bonus round')(figure);
+  await expect(figure.getByText('Bonus 1 of 4')).toBeVisible();
+  await expect(figure).toHaveAttribute('data-step', '0');
 });
 
-test('and by commands', async ({ page }) => {
+test('typed commands solve all twelve tasks', async ({ page }) => {
   const figure = await openFigure(page, 'workshop', '/r4-06/');
   await press('Redis')(figure);
   const line = figure.getByLabel('redis-cli');
@@ -106,7 +107,7 @@ test('and by commands', async ({ page }) => {
   }
 });
 
-test('a page that is loaded again goes on where the reader was', async ({ page }) => {
+test('a reload restores the queue, and Restart task rebuilds it on a later visit', async ({ page }) => {
   const figure = await openFigure(page, 'workshop', '/r4-06/');
   const reminder = figure.locator('ol[data-key="emq:mail:delayed"] li[data-member="remind-ann"]');
   await add('remind-ann', 'in 24 h', 'none')(figure);
@@ -116,13 +117,25 @@ test('a page that is loaded again goes on where the reader was', async ({ page }
   await page.goto('/');
   await openFigure(page, 'workshop', '/r4-06/');
   await expect(reminder).toHaveCount(0);
+  await press('Restart task')(figure);
+  await expect(reminder).toBeVisible();
 });
 
-test('a hint is given in two steps', async ({ page }) => {
+test('a task does not count before its turn', async ({ page }) => {
   const figure = await openFigure(page, 'workshop', '/r4-06/');
-  const sentence = figure.locator('.figure-sentence');
+  await press('Schedule', 'Start a server', 'Start a server')(figure);
+  await expect(figure.locator('[data-reached]')).toHaveCount(0);
+  await add('remind-ann', 'in 24 h', 'none')(figure);
+  await expect(figure.getByText('Task 3 of 12')).toBeVisible();
+});
+
+test('the task, its hints and the controls fit on a 1280 × 720 screen', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const figure = await openFigure(page, 'workshop', '/r4-06/');
+  await figure.evaluate((element) => element.scrollIntoView({ block: 'center' }));
   await press('Hint')(figure);
-  await expect(sentence).toHaveText(/member of the delayed set/);
-  await press('Hint')(figure);
-  await expect(sentence).toHaveText(/Under Mail/);
+  await expect(figure.getByText('Which key holds')).toBeInViewport();
+  await press('Solution')(figure);
+  await expect(figure.getByText('Under Email')).toBeInViewport();
+  await expect(figure).toBeInViewport({ ratio: 1 });
 });

@@ -39,6 +39,8 @@ export const MOVES: readonly Move[] = [
   { kind: 'question', from: '/r4-03/#member-prefix', to: null },
   { kind: 'question', from: '/r4-03/#packed-score', to: null },
   { kind: 'question', from: '/r4-03/fifo-within-a-tier/#next-arrival', to: null },
+  { kind: 'question', from: '/r4-06/#next-after-sweep', to: '/r4-01/sweep-on-the-workers-path/#next-after-sweep' },
+  { kind: 'question', from: '/r4-06/#retry-order', to: '/r4-04/#retry-order' },
 
   { kind: 'heading', from: '/#what-you-will-be-able-to-do', to: '#what-you-will-be-able-to-explain' },
   { kind: 'heading', from: '/field-notes/#rate-limited-jobs-tie-at-the-front', to: '#jobs-that-are-put-back-tie-at-the-front' },
@@ -81,4 +83,5 @@ export const MOVES: readonly Move[] = [
   { kind: 'heading', from: '/r4-03/packing-two-keys/#smaller-goes-first-in-both', to: '/r4-03/#the-smaller-number-goes-first' },
   { kind: 'heading', from: '/r4-03/packing-two-keys/#the-counter-wraps', to: '#the-counter-starts-again' },
   { kind: 'heading', from: '/r4-03/zpopmin/#why-lower-numbers-win', to: '#why-not-zpopmax' },
+  { kind: 'heading', from: '/r4-06/#two-questions-before-you-start', to: '#where-to-look-for-a-stuck-job' },
 ];

@@ -1,17 +1,14 @@
 import type { Scheduler } from '#emq/steps/schedule.ts';
 import { HOUR, MINUTE } from '../hours.ts';
 
-/** The weekly digest, as one version of the app or another declares it. */
-
 const DAY = 24 * HOUR;
 const WEEK = 7 * DAY;
 /** A Monday at 00:00 UTC, in Unix ms. */
 const A_MONDAY = Date.UTC(2026, 10, 30);
 
 interface Schedule {
-  /** What a reader is told of it. */
   readonly label: string;
-  /** In ms; left out where it follows the calendar. */
+  /** The interval in ms. Cron schedules have none. */
   readonly every?: number;
   /** On Mondays at this hour, UTC. */
   readonly hour?: number;
@@ -28,14 +25,14 @@ export type ScheduleName = keyof typeof SCHEDULES;
 
 export const DIGEST = 'digest';
 
-/** The scheduler as a server declares it that starts at `now`, in Unix ms. */
+/** The scheduler that a server upserts when it starts at `now` (Unix ms). */
 export function declared(name: ScheduleName, now: number): Scheduler {
   const { every, hour }: Schedule = SCHEDULES[name];
   const scheduler = { id: DIGEST, tier: 0 };
   return every === undefined ? { ...scheduler, slot: mondayAfter(now, hour!) } : { ...scheduler, every };
 }
 
-/** The first Monday at an hour, UTC, that is later than `now`, as cron-parser finds it. In Unix ms. */
+/** The first Monday at `hour` UTC after `now`, in Unix ms. */
 export function mondayAfter(now: number, hour: number): number {
   const first = A_MONDAY + hour * HOUR;
   return first + (Math.floor((now - first) / WEEK) + 1) * WEEK;

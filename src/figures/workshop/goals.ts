@@ -1,11 +1,9 @@
 import { MAIL } from '#emq/keys.ts';
-import { fireTime } from '#emq/scores.ts';
+import { fireTime, unpackPrioritized } from '#emq/scores.ts';
 import type { Frame, Goal } from '#replay/index.ts';
 import { HOUR, slotOf } from '../hours.ts';
 import { DIGEST, mondayAfter } from './digest.ts';
 import { BOARD, jobsOf, PARTS, type Part, type WorkshopState } from './queue.ts';
-
-/** What there is to bring about, each read from the keys. */
 
 type At = Frame<WorkshopState>;
 
@@ -15,7 +13,7 @@ const isIn = ({ keys }: At, part: Part, id: string): boolean => jobsOf(keys, par
 const planned = ({ keys }: At): number | undefined =>
   keys.sortedSet(MAIL.repeat).find(({ member }) => member === DIGEST)?.score;
 
-/** The times of the digest's jobs in some parts of the queue, in Unix ms. */
+/** The due times of the digest jobs in the given keys, in Unix ms. */
 const digests = ({ keys }: At, ...parts: readonly Part[]): number[] =>
   parts
     .flatMap((part) => jobsOf(keys, part))
@@ -28,17 +26,17 @@ const isMonday = (slot: number, hour: number): boolean => slot === mondayAfter(s
 const opened = ({ keys }: At): Record<string, number> =>
   Object.fromEntries(keys.sortedSet(BOARD).map(({ member, score }) => [member, score]));
 
-/** How many jobs were added and are in no part any more: an upsert has made its job anew. */
+/** The number of jobs that were created and then replaced by an upsert. */
 const replaced = ({ keys, state }: At): number =>
   Number(keys.string(MAIL.id) ?? 0) - state.refused - PARTS.reduce((sum, part) => sum + jobsOf(keys, part).length, 0);
 
 export const GOALS: readonly Goal<WorkshopState>[] = [
   {
     name: 'reminder',
-    text: 'Ann wants a reminder in 24 hours. Add it, so that it waits for its time.',
+    text: 'Ann’s trial ends tomorrow. Queue her reminder now, without letting a worker send it today.',
     hints: [
-      'A job that must wait is a member of the delayed set.',
-      'Under Mail, choose remind-ann and “in 24 h”, and add it.',
+      'Which key holds jobs that a worker can’t take yet?',
+      'Under Email, add `remind-ann` with Send set to “in 24 h”.',
     ],
     isReached: ({ keys, state }) =>
       keys
@@ -47,62 +45,73 @@ export const GOALS: readonly Goal<WorkshopState>[] = [
   },
   {
     name: 'digest',
-    text: 'Start two servers that both declare the digest for Mondays at 09:00. One digest is planned, not two.',
+    text: 'Two servers each schedule the Monday 09:00 digest on startup. Will customers get it twice? Find out.',
     hints: [
-      'Each server sends an upsert when it starts.',
-      'Under Schedule, start a server twice, with the same schedule.',
+      'Each server sends an upsert. Watch `delayed` as the second one starts.',
+      'Under Schedule, choose “Mondays 09:00” and start a server twice.',
     ],
     isReached: (at) => isMonday(planned(at) ?? 0, 9) && digests(at, 'delayed').length === 1 && replaced(at) > 0,
   },
   {
     name: 'newsletter',
-    text: 'Add the newsletter for ann, bob and cat, in this order, each with priority 10.',
+    text: 'Last week’s newsletter held up urgent email. Queue this one for Ann, Bob and Cat, in that order, so it can be overtaken.',
     hints: [
-      'Jobs of one priority leave in the order in which they came.',
-      'Under Mail: news-ann, now, 10. Then bob and cat.',
+      'Nothing overtakes a job in `wait`. Larger priority numbers run later.',
+      'Add `news-ann`, `news-bob` and `news-cat`, each “now” with priority 10.',
     ],
-    isReached: ({ keys }) => jobsOf(keys, 'prioritized').join(' ').endsWith('news-ann news-bob news-cat'),
+    isReached: ({ keys }) =>
+      jobsOf(keys, 'prioritized').join(' ').endsWith('news-ann news-bob news-cat') &&
+      unpackPrioritized(keys.sortedSet(MAIL.prioritized).at(-3)?.score ?? 0).tier > 1,
   },
   {
     name: 'password',
-    text: 'Bob has forgotten his password. Add his mail, so that it leaves before the newsletter.',
-    hints: ['The smaller number goes first.', 'Under Mail: reset-bob, now, priority 1.'],
+    text: 'Bob is locked out, and three newsletters are already queued. Give his password reset a priority that beats them.',
+    hints: [
+      'Equal priorities run in arrival order, so a tie isn’t enough.',
+      'Add `reset-bob`, “now”, with priority 1.',
+    ],
     isReached: ({ keys }) =>
       jobsOf(keys, 'prioritized')[0] === 'reset-bob' && keys.sortedSet(MAIL.prioritized).length > 1,
   },
   {
     name: 'taken',
-    text: 'Let a worker take bob’s mail.',
-    hints: ['A worker takes the head.', 'Press “Take the next job”.'],
+    text: 'Bob’s reset is first in line, but nothing is happening. Get it moving.',
+    hints: ['Redis never pushes a job to a worker. The worker has to ask.', 'Press “Take next job”.'],
     isReached: (at) => isIn(at, 'active', 'reset-bob'),
   },
   {
     name: 'failed',
-    text: 'The mail server is down. Let the mail fail, and wait for its next attempt.',
-    hints: ['A retry with a backoff is a delayed job.', 'Press “It fails”.'],
+    text: 'The mail provider times out on Bob’s reset. Free the worker without losing his email.',
+    hints: [
+      'Each job gets three attempts. Follow the dashed arrow.',
+      'Press Fail. The job waits out its backoff in `delayed`.',
+    ],
     isReached: (at) => isIn(at, 'delayed', 'reset-bob'),
   },
   {
     name: 'meanwhile',
-    text: 'Meanwhile, send the newsletter to ann. She opens it.',
-    hints: ['The worker is free, and news-ann is next.', 'Take it, press “It is sent”, and under Opened press ann.'],
+    text: 'Does Bob’s retry block the queue? Prove it doesn’t: get Ann’s newsletter sent and opened.',
+    hints: [
+      'The worker ignores a delayed job until it is due.',
+      'Take and complete `news-ann`, then tap `ann` under “Emails opened”.',
+    ],
     isReached: (at) => isIn(at, 'completed', 'news-ann') && (opened(at)['ann'] ?? 0) > 0,
   },
   {
     name: 'in-time',
-    text: 'Send bob his new password before his newsletter.',
+    text: 'Bob is about to get his newsletter before his urgent reset. Work out why, and deliver the reset first.',
     hints: [
-      'The worker finds the retry when its time has come.',
-      'Under Time, let 1 s pass. Then take the next job, and send it.',
+      'Priority counts for nothing in `delayed`. When is the retry due?',
+      'Under Clock, press “+1 s”. Then take the next job and complete it.',
     ],
     isReached: (at) => isIn(at, 'completed', 'reset-bob') && !isIn(at, 'completed', 'news-bob'),
   },
   {
     name: 'board',
-    text: 'Count opened emails: bob and ann lead with 3 each, and cat has 1.',
+    text: 'The logs show three opens each for Ann and Bob, and one for Cat. Correct the leaderboard. Who wins the tie?',
     hints: [
-      'The board is a sorted set, scored by opened emails.',
-      'Under Opened, press a name for each email. Ann has one already.',
+      'Each open is a `ZINCRBY`. Tied scores are ordered by name.',
+      'Tap the names under “Emails opened” until they read `bob 3`, `ann 3`, `cat 1`.',
     ],
     isReached(at) {
       const { ann, bob, cat } = opened(at);
@@ -111,28 +120,28 @@ export const GOALS: readonly Goal<WorkshopState>[] = [
   },
   {
     name: 'monday',
-    text: 'It is Monday, 09:00. Let the digest run, and see the next one planned.',
+    text: 'Next week’s digest is nowhere in the queue. Find out what creates it, without starting another server.',
     hints: [
-      'The worker plans the next run before it begins this one.',
-      'Under Time, go to the next due job. Then take it.',
+      'A schedule has one pending job at a time. What happens when it runs?',
+      'Under Clock, skip to the next job at 09:00, then take it.',
     ],
     isReached: (at) => digests(at, 'active').some((slot) => isMonday(slot, 9) && slot < (planned(at) ?? 0)),
   },
   {
     name: 'deploy',
-    text: 'A deploy moves the digest to 08:00. One next run is planned, not two.',
+    text: 'Marketing wants the digest an hour earlier. Move it without leaving a stray 09:00 run behind.',
     hints: [
-      'The new version declares its schedule when it starts.',
-      'Under Schedule, start a server with Mondays 08:00.',
+      'An upsert with the same scheduler id replaces the pending job.',
+      'Under Schedule, choose “Mondays 08:00” and start a server.',
     ],
     isReached: (at) => isMonday(planned(at) ?? 0, 8) && digests(at, 'delayed').length === 1,
   },
   {
     name: 'closed',
-    text: 'Ann is back: remind her now. Then remove the digest, and send all that is left.',
+    text: 'This queue shuts down today. Send every email, including Ann’s reminder, and make sure no digest comes back.',
     hints: [
-      'One delayed job can be promoted by its name.',
-      'Tap remind-ann in the delayed set. Under Schedule, remove the digest. Take and send until nothing is left.',
+      'A delayed job can be promoted early, but a schedule keeps creating jobs.',
+      'Tap `remind-ann` and remove the schedule. Then take and complete all that’s left.',
     ],
     isReached: (at) =>
       isIn(at, 'completed', 'remind-ann') &&
@@ -142,10 +151,10 @@ export const GOALS: readonly Goal<WorkshopState>[] = [
   {
     name: 'stray-run',
     isExtra: true,
-    text: 'Press Reset. Then make the digest run twice within a minute, by servers that declare two intervals.',
+    text: 'During a deploy, a digest set to every 60 s ran twice within seconds. Reproduce it.',
     hints: [
-      'A changed interval runs at once.',
-      'Start a server with every 60 s and take the job. Let 1 s pass, start one with every 90 s, and take that job, too.',
+      'A new interval runs immediately, unless a run already has that exact timestamp. Move the clock first.',
+      'Start a server on “every 60 s” and take the job. Add 1 s, start one on “every 90 s” and take again.',
     ],
     isReached(at) {
       const slots = digests(at, 'active', 'completed').toSorted((one, other) => one - other);
@@ -155,30 +164,30 @@ export const GOALS: readonly Goal<WorkshopState>[] = [
   {
     name: 'lost-run',
     isExtra: true,
-    text: 'Lose a digest. It is due, and a server starts before a worker has taken it.',
+    text: 'One Monday the digest never went out. The logs show only a server restart at 09:00. Reproduce it.',
     hints: [
-      'The upsert removes the job that waits, and plans the next Monday.',
-      'Start a server with Mondays 09:00, go to the next due job, and start another.',
+      'An upsert replaces the pending job even if it is already due.',
+      'Restart the task. Start a server on “Mondays 09:00”, skip to the next job and start another.',
     ],
     isReached: ({ state }) => state.isRunLost,
   },
   {
     name: 'duplicate',
     isExtra: true,
-    text: 'Pause the queue, and let two digests wait.',
+    text: 'After a maintenance pause, two digests were sitting in `wait`. Reproduce it.',
     hints: [
-      'While the queue is paused, the upsert looks for the old job in the wrong list.',
-      'Pause, and start servers with every 60 s: twice, then again when the next job is due.',
+      'While the queue is paused, an upsert looks for the old job in the wrong list.',
+      'Restart the task and pause. Start two servers on “every 60 s”, skip to the next job and start a third.',
     ],
     isReached: (at) => digests(at, 'wait').length > 1,
   },
   {
     name: 'dead',
     isExtra: true,
-    text: 'Kill the schedule with one ZREM. Its time passes, and nothing runs.',
+    text: 'Someone tidied up in `redis-cli`. The schedule is now overdue, but it has no job. Reproduce it.',
     hints: [
-      'The scheduler makes its next job when a worker takes the last one.',
-      'Press Reset, and start a server. Under Redis, ZREM the digest’s job from emq:mail:delayed. Then let 1 h pass.',
+      'Each run creates the next. What if one disappears from `delayed`?',
+      'Restart the task. Start a server on “Mondays 09:00”, run the suggested `ZREM` under Redis and add 1 h.',
     ],
     isReached(at) {
       const slot = planned(at);

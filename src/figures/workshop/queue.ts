@@ -1,28 +1,40 @@
 import { MAIL } from '#emq/keys.ts';
+import { toText } from '#redis/index.ts';
 import type { KeyView } from '#replay/index.ts';
-import { clockTime } from '#ui/words.ts';
+import { clockTime, roughly } from '#ui/words.ts';
 import { HOUR, hourAndMinute } from '../hours.ts';
+import { DIGEST } from './digest.ts';
 
-/** How many mails each reader has opened: a sorted set of the course's own, beside the queue. */
+/** A leaderboard of emails opened per reader. It is not one of the queue's keys. */
 export const BOARD = 'board:opened';
+export const READERS = ['ann', 'bob', 'cat'] as const;
 
-/** Where a job may be. */
+/** The keys that can hold a job. */
 export const PARTS = ['wait', 'prioritized', 'delayed', 'active', 'completed', 'failed'] as const;
 export type Part = (typeof PARTS)[number];
 
 export interface WorkshopState {
-  /** The clock of servers and workers, in Unix ms. */
+  /** In Unix ms. */
   readonly now: number;
-  /** How many jobs were not added, since they were there: the queue has counted them, too. */
+  /** Adds rejected as duplicates. They still increment the id counter. */
   readonly refused: number;
-  /** Whether a server that started has removed a digest that was due. */
+  /** Whether the last upsert removed a digest that was already due. */
   readonly isRunLost: boolean;
 }
 
-/** The ids in a part of the queue, in its own order. */
+/** Job ids in the key's own order. */
 export function jobsOf(keys: KeyView, part: Part): readonly string[] {
   if (part === 'wait' || part === 'active') return keys.list(MAIL[part]);
   return keys.sortedSet(MAIL[part]).map(({ member }) => member);
+}
+
+export function isPaused(keys: KeyView): boolean {
+  return keys.hash(MAIL.meta).some(([field]) => field === 'paused');
+}
+
+/** Shortens the digest's generated job ids. */
+export function displayName(id: string): string {
+  return id.startsWith(`repeat:${DIGEST}:`) ? DIGEST : toText(id);
 }
 
 /** Monday 2026-11-30, 08:00:00 UTC. */
@@ -30,14 +42,21 @@ export const START = Date.UTC(2026, 10, 30, 8);
 const MIDNIGHT = START - 8 * HOUR;
 const WEEK = 7 * 24 * HOUR;
 
-/**
- * A time as it is said here: `Mon 09:00:00` in the week of {@link START}, `Mon 7 Dec 09:00` in any other.
- * @param ms Unix time; what is none of a date is said as it is
- */
+/** Formats Unix ms as `Mon 09:00:00` in the first week, then `Mon 7 Dec 09:00`. Invalid dates stay numbers. */
 export function weekTime(ms: number): string {
   const date = new Date(ms);
   if (Number.isNaN(date.getTime())) return String(ms);
   const [weekday = '', day, month] = date.toUTCString().split(/,? /);
   if (ms >= MIDNIGHT && ms < MIDNIGHT + WEEK) return `${weekday} ${clockTime(ms)}`;
   return `${weekday} ${Number(day)} ${month} ${hourAndMinute(ms)}`;
+}
+
+/** A due time short enough for a card: `due`, `in 750 ms`, `Tue 08:00` or `7 Dec 09:00`. Both times are Unix ms. */
+export function dueLabel(due: number, now: number): string {
+  if (due <= now) return 'due';
+  if (due - now < HOUR / 2) return `in ${roughly(Math.ceil(due - now))}`;
+  const date = new Date(due);
+  if (Number.isNaN(date.getTime())) return 'never';
+  const [weekday, day, month] = date.toUTCString().split(/,? /);
+  return `${due < MIDNIGHT + WEEK ? weekday : `${Number(day)} ${month}`} ${hourAndMinute(due)}`;
 }

@@ -5,7 +5,9 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { goals } from './contract.ts';
 import { mondayAfter } from './digest.ts';
+import { dueLabel, START } from './queue.ts';
 import { workshop } from './scenario.ts';
+import { startingState } from './solutions.ts';
 
 const after = (link: string) => new Replay(workshop, link).view().frame;
 
@@ -16,7 +18,7 @@ const scores = (link: string, key: string): unknown =>
       .map(({ member, score }) => [member, score]),
   );
 
-test('a Monday after any time is the one that cron-parser finds', () => {
+test('finds the same next Monday as cron-parser', () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 2 ** 42 }), fc.nat(23), (now, hour) => {
       const cron = CronExpressionParser.parse(`0 ${hour} * * 1`, { currentDate: new Date(now), tz: 'UTC' });
@@ -25,7 +27,7 @@ test('a Monday after any time is the one that cron-parser finds', () => {
   );
 });
 
-test('the scores of the day are those of the real queue', () => {
+test('produces the same scores as a real queue', () => {
   expect(scores(goals['password']!, MAIL.prioritized)).toMatchObject({
     'news-ann': 42949672961,
     'reset-bob': 4294967300,
@@ -36,21 +38,44 @@ test('the scores of the day are those of the real queue', () => {
 const isReached = (name: string, link: string): boolean =>
   workshop.goals!.find((goal) => goal.name === name)!.isReached(after(link));
 
-test('two servers have to start, though one job was added twice', () => {
+test('does not mistake a duplicate add for a second server', () => {
   expect(isReached('digest', '1.add-remind_2dann-day-0.add-remind_2dann-day-0.boot-monday9')).toBe(false);
   expect(isReached('digest', '1.boot-monday9.boot-monday9')).toBe(true);
 });
 
-test('a digest that is made anew for this very moment is not lost', () => {
+test('does not count a digest as lost if its replacement runs immediately', () => {
   expect(isReached('lost-run', '1.boot-every90.pass-quarter.boot-every60')).toBe(false);
 });
 
-test('any score of the board can be counted on', () => {
-  expect(after('1.command-ZADD_20board_3aopened_20inf_20ann.open-ann').sentence).toBe('ann has opened endless emails.');
+test('increments an infinite leaderboard score', () => {
+  expect(after('1.command-ZADD_20board_3aopened_20inf_20ann.open-ann').sentence).toBe(
+    '`ann` has opened infinitely many emails.',
+  );
 });
 
-test('a key of another type stops a script as it does on a server, and the figure goes on', () => {
+test('stops a script at a key of the wrong type and keeps earlier writes', () => {
   const broken = after('1.command-SET_20emq_3amail_3await_20x.add-news_2dann-none-0');
-  expect(broken.sentence).toBe('The script stops at an error. What it has written stays.');
+  expect(broken.sentence).toBe('The script stopped with an error. Its earlier writes are not rolled back.');
   expect(broken.keys.string(MAIL.id)).toBe('1');
+});
+
+test.each(Object.entries(goals))('restarts %s unsolved and on the way to its solution', (name, solution) => {
+  expect(isReached(name, startingState(name))).toBe(false);
+  expect(solution.startsWith(startingState(name))).toBe(true);
+});
+
+test.each([
+  [-Infinity, 'due'],
+  [0, 'due'],
+  [0.5, 'in 1 ms'],
+  [750, 'in 750 ms'],
+  [86_400_000, 'Tue 08:00'],
+  [604_800_000, '7 Dec 08:00'],
+  [Infinity, 'never'],
+])('labels a job due in %d ms as "%s"', (delay, label) => {
+  expect(dueLabel(START + delay, START)).toBe(label);
+});
+
+test('rejects a newsletter that no priority can overtake', () => {
+  expect(isReached('newsletter', goals['newsletter']!.replaceAll('none-10', 'none-1'))).toBe(false);
 });

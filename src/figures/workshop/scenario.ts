@@ -7,26 +7,25 @@ import { countDue, promote, sweep } from '#emq/steps/promote.ts';
 import { removeScheduler, scheduleNext, upsertScheduler } from '#emq/steps/schedule.ts';
 import { ErrorReply, scoredMembers, splitArgs, toBytes, type Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Arg, type Result, type Scenario } from '#replay/index.ts';
-import { count } from '#ui/words.ts';
+import { code, count } from '#ui/words.ts';
 import { hiding } from '../hiding.ts';
 import { HOUR, slotOf } from '../hours.ts';
 import { declared, DIGEST, mondayAfter, SCHEDULES, type ScheduleName } from './digest.ts';
 import { GOALS } from './goals.ts';
-import { BOARD, START, weekTime, type WorkshopState } from './queue.ts';
+import { BOARD, displayName, READERS, START, weekTime, type WorkshopState } from './queue.ts';
 
 const DELAYS = { none: 0, hour: HOUR, day: 24 * HOUR };
 const SPANS = { quarter: 250, second: 1_000, hour: HOUR };
-/** What each mail is added with: an exponential backoff of a second, half of it left to chance. */
 const ATTEMPTS = 3;
 const BACKOFF = { type: 'exponential', delay: 1_000, jitter: 0.5 };
-/** So many members of the delayed set are drawn, and can be tapped. */
-export const DRAWN = 3;
+/** How many of the earliest delayed jobs can be promoted from the drawing. */
+export const PROMOTABLE = 3;
 
 type Mail = 'remind-ann' | 'news-ann' | 'news-bob' | 'news-cat' | 'reset-bob';
 type Delay = keyof typeof DELAYS;
 type Priority = '0' | '1' | '10';
 type Span = keyof typeof SPANS | 'next';
-type Reader = 'ann' | 'bob' | 'cat';
+type Reader = (typeof READERS)[number];
 type Switch = 'on' | 'off';
 
 export type WorkshopActions = {
@@ -44,9 +43,9 @@ export type WorkshopActions = {
 };
 
 type Context = ActionContext<WorkshopState>;
-type Told = Result<WorkshopState>;
+type Outcome = Result<WorkshopState>;
 
-/** As `redis.call` in a script: an error is thrown. */
+/** Throws error replies, as `redis.call` does. */
 function must(send: Send): Send {
   return (...words) => {
     const reply = send(...words);
@@ -55,67 +54,76 @@ function must(send: Send): Send {
   };
 }
 
-/** As in a script of the queue, an error ends what was begun, and what was written stays. */
-function asScript<Args extends readonly Arg[]>(run: (context: Context, ...args: Args) => Told): typeof run {
+/** As in a Lua script, an error stops the action without rolling back its writes. */
+function asScript<Args extends readonly Arg[]>(run: (context: Context, ...args: Args) => Outcome): typeof run {
   return (context, ...args) => {
     try {
       return run({ ...context, send: must(context.send), prepare: must(context.prepare) }, ...args);
     } catch (error) {
       if (!(error instanceof ErrorReply)) throw error;
-      return { state: context.state, sentence: 'The script stops at an error. What it has written stays.' };
+      return {
+        state: context.state,
+        sentence: 'The script stopped with an error. Its earlier writes are not rolled back.',
+      };
     }
   };
 }
 
-/** Shows what a step does to the lists and sets, not what it keeps about jobs. */
+/** Keeps job-hash bookkeeping out of the command log. */
 const brief = (context: Context): Send => hiding(context, 'HGET', 'HSET', 'HMGET', 'EXISTS', 'HEXISTS', 'DEL');
 
-function add(context: Context, id: Mail, delay: Delay, priority: Priority): Told {
+function add(context: Context, id: Mail, delay: Delay, priority: Priority): Outcome {
   const { send, prepare, state } = context;
   send('INCR', MAIL.id);
   if (send('EXISTS', jobKey(MAIL, id)) === 1) {
     return {
       state: { ...state, refused: state.refused + 1 },
-      sentence: `There is a job ${id} already: adding it again changes nothing.`,
+      sentence: `${code(id)} already exists, so nothing was added. Go back to add it with other options.`,
     };
   }
   const tier = Number(priority);
   prepare('HSET', jobKey(MAIL, id), 'priority', tier, 'delay', DELAYS[delay]);
   if (DELAYS[delay] === 0) {
     enqueue(send, MAIL, { id, tier });
-    return { state, sentence: `${id} ${tier === 0 ? 'joins the wait list' : `joins tier ${tier}`}.` };
+    return {
+      state,
+      sentence:
+        tier === 0
+          ? `${code(id)} has no delay or priority, so it went straight to ${code('wait')}.`
+          : `${code(id)} joined ${code('prioritized')} with priority ${tier}.`,
+    };
   }
   const due = state.now + DELAYS[delay];
   addDelayed(send, MAIL, { id, due });
-  return { state, sentence: `${id} is delayed until ${weekTime(due)}.` };
+  return { state, sentence: `${code(id)} is delayed until ${weekTime(due)}.` };
 }
 
-function take(context: Context): Told {
+function take(context: Context): Outcome {
   const { send, state } = context;
   const { now } = state;
   sweep(brief(context), MAIL, now);
   if (send('HEXISTS', MAIL.meta, 'paused') === 1)
-    return { state, sentence: 'The queue is paused: no worker gets a job.' };
+    return { state, sentence: 'The queue is paused, so the worker gets nothing.' };
   const taken = takeJob(brief(context), MAIL);
-  if (!taken) return { state, sentence: 'No job is ready: the worker goes back to sleep.' };
+  if (!taken) return { state, sentence: 'No job is ready, so the worker goes back to sleep.' };
   const slot = slotOf(taken.id);
   const following = mondayAfter(Math.max(now, slot), new Date(slot).getUTCHours());
   const next = scheduleNext(brief(context), MAIL, { id: taken.id, tier: 0 }, now, following);
-  if (!next) return { state, sentence: `A worker has ${nameOf(taken.id)}.` };
+  if (!next) return { state, sentence: `The worker took ${nameOf(taken.id)}.` };
   send('INCR', MAIL.id);
-  return { state, sentence: `A worker has the digest, and has planned the next one: ${weekTime(next.slot)}.` };
+  return { state, sentence: `The worker took the digest and scheduled its next run for ${weekTime(next.slot)}.` };
 }
 
-/** What the last worker that took a job does with it. */
-function withActive(context: Context, end: (id: string) => string): Told {
+/** Ends the most recently taken job. */
+function withActive(context: Context, end: (id: string) => string): Outcome {
   const [id] = context.prepare('LRANGE', MAIL.active, 0, 0) as string[];
   return { state: context.state, sentence: id === undefined ? 'No job is active.' : end(id) };
 }
 
-function finish(context: Context): Told {
+function finish(context: Context): Outcome {
   return withActive(context, (id) => {
     completeJob(brief(context), MAIL, id, context.state.now);
-    return `${subject(id)} is sent.`;
+    return `${nameOf(id)} was sent.`;
   });
 }
 
@@ -123,76 +131,75 @@ function retryDelay(attempt: number): number | undefined {
   return attempt < ATTEMPTS ? backoffDelay(BACKOFF, attempt, { random: () => 0.5 }) : undefined;
 }
 
-function fail(context: Context): Told {
+function fail(context: Context): Outcome {
   return withActive(context, (id) => {
     const tier = Number(context.prepare('HGET', jobKey(MAIL, id), 'priority'));
     const { attempt, delay } = failJob(brief(context), MAIL, { id, tier }, context.state.now, retryDelay)!;
     return delay === undefined
-      ? `${subject(id)} has failed ${attempt} times, and is given up.`
-      : `${subject(id)} fails. It is tried again in ${delay} ms.`;
+      ? `${nameOf(id)} failed ${attempt} times and has no attempts left.`
+      : `${nameOf(id)} failed. Its retry is due in ${delay} ms.`;
   });
 }
 
-function pass({ send, state }: Context, span: Span): Told {
+function pass({ send, state }: Context, span: Span): Outcome {
   const now = span === 'next' ? nextDue(send, state.now) : state.now + SPANS[span];
-  if (now === undefined) return { state, sentence: 'No delayed job has a time to wait for.' };
+  if (now === undefined) return { state, sentence: 'There is no future job to skip to.' };
   const due = countDue(send, MAIL, now);
-  return { state: { ...state, now }, sentence: `It is ${weekTime(now)}: ${count(due, 'delayed job')} due.` };
+  return { state: { ...state, now }, sentence: `It is ${weekTime(now)}, with ${count(due, 'delayed job')} due.` };
 }
 
-/** When the first job is due that is not due yet, in Unix ms. */
+/** The next due time after `now`, in Unix ms. */
 function nextDue(send: Send, now: number): number | undefined {
   const after = send('ZRANGEBYSCORE', MAIL.delayed, `(${dueBound(now)}`, '(inf', 'WITHSCORES', 'LIMIT', 0, 1);
   return scoredMembers(after).map(({ score }) => fireTime(score))[0];
 }
 
-function boot(context: Context, schedule: ScheduleName): Told {
+function boot(context: Context, schedule: ScheduleName): Outcome {
   const { send, state } = context;
   const { now } = state;
   const next = upsertScheduler(brief(context), MAIL, declared(schedule, now), now);
-  if (!next) return { state, sentence: 'There is already a job for the digest’s next time: nothing is added.' };
+  if (!next) return { state, sentence: 'The digest’s next run already has a job, so nothing was added.' };
   send('INCR', MAIL.id);
   const { slot, replaced = Infinity } = next;
   const isRunLost = replaced <= now && slot > now;
+  const outcome = isRunLost
+    ? 'deleted a digest that was already due'
+    : next.replaced === undefined
+      ? 'scheduled the digest'
+      : 'replaced the pending digest';
   return {
     state: { ...state, isRunLost },
-    sentence: `${isRunLost ? 'The digest that was due is gone. ' : ''}A server declares the digest. Its next run: ${weekTime(slot)}.`,
+    sentence: `The server’s upsert ${outcome}. Next run: ${weekTime(slot)}.`,
   };
 }
 
-function retire(context: Context): Told {
+function retire(context: Context): Outcome {
   const isGone = removeScheduler(brief(context), MAIL, DIGEST);
   return {
     state: context.state,
-    sentence: isGone ? 'No more digests are planned.' : 'No digest is planned.',
+    sentence: isGone ? 'The digest’s schedule was removed.' : 'There is no schedule to remove.',
   };
 }
 
-function promoteRank(context: Context, rank: number): Told {
+function promoteRank(context: Context, rank: number): Outcome {
   const { send, state } = context;
   const [id] = send('ZRANGE', MAIL.delayed, rank, rank) as string[];
-  if (id === undefined) return { state, sentence: 'No delayed job is there.' };
+  if (id === undefined) return { state, sentence: 'There is no delayed job to promote.' };
   promote(brief(context), MAIL, id);
-  return { state, sentence: `${subject(id)} is promoted: a worker may take it now.` };
+  return { state, sentence: `${nameOf(id)} was promoted, so the worker can take it now.` };
 }
 
-function command({ send, state }: Context, line: string): Told {
+function command({ send, state }: Context, line: string): Outcome {
   const words = splitArgs(toBytes(line));
-  if (!words) return { state, sentence: 'A quote in this line is not closed.' };
-  if (words.length === 0) return { state, sentence: 'A command has a name, such as ZRANGE.' };
+  if (!words) return { state, sentence: 'That command has an unclosed quote.' };
+  if (words.length === 0) return { state, sentence: 'Type a command, such as `ZRANGE`.' };
   const isRefused = send(...words) instanceof ErrorReply;
-  return { state, sentence: `Redis ${isRefused ? 'refuses' : 'has run'} your command: see its reply below.` };
+  return { state, sentence: `Redis ${isRefused ? 'rejected' : 'ran'} your command. Its reply is below.` };
 }
 
-/** What a job is called here. */
-export function nameOf(id: string): string {
-  return id.startsWith(`repeat:${DIGEST}:`) ? 'the digest' : id;
-}
+const nameOf = (id: string): string => code(displayName(id));
 
-/** The same at the beginning of a sentence. */
-const subject = (id: string): string => nameOf(id).replace(/^the /, 'The ');
-
-/** One queue with all that the course is about: delays, priorities, retries, a schedule and a board. */
+/** One queue with delays, priorities, retries, a schedule and a leaderboard. */
 export const workshop: Scenario<WorkshopState, WorkshopActions> = {
   id: 'workshop',
   watch: () => [...Object.values(MAIL), BOARD],
@@ -218,7 +225,7 @@ export const workshop: Scenario<WorkshopState, WorkshopActions> = {
     finish: { params: [], run: asScript(finish) },
     fail: { params: [], run: asScript(fail) },
     pass: {
-      params: [oneOf({ quarter: '¼ s', second: '1 s', hour: '1 h', next: 'to the next due job' })],
+      params: [oneOf({ quarter: '+250 ms', second: '+1 s', hour: '+1 h', next: 'Skip to next job' })],
       run: asScript(pass),
     },
     boot: {
@@ -238,17 +245,17 @@ export const workshop: Scenario<WorkshopState, WorkshopActions> = {
       run: asScript(({ send, state }, paused) => {
         if (paused === 'on') send('HSET', MAIL.meta, 'paused', 1);
         else send('HDEL', MAIL.meta, 'paused');
-        return { state, sentence: paused === 'on' ? 'The queue is paused.' : 'Workers get jobs again.' };
+        return { state, sentence: paused === 'on' ? 'The queue is paused.' : 'The queue is running again.' };
       }),
     },
-    promote: { params: [whole(0, DRAWN - 1)], run: asScript(promoteRank) },
+    promote: { params: [whole(0, PROMOTABLE - 1)], run: asScript(promoteRank) },
     open: {
-      params: [oneOf(['ann', 'bob', 'cat'])],
+      params: [oneOf(READERS)],
       run: asScript(({ send, state }, reader) => {
         const opened = send('ZINCRBY', BOARD, 1, reader);
         // A command may have set any score.
-        const emails = /inf/.test(String(opened)) ? 'endless emails' : count(Number(opened), 'email');
-        return { state, sentence: `${reader} has opened ${emails}.` };
+        const emails = /inf/.test(String(opened)) ? 'infinitely many emails' : count(Number(opened), 'email');
+        return { state, sentence: `${code(reader)} has opened ${emails}.` };
       }),
     },
     command: {

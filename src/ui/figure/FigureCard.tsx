@@ -27,7 +27,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
   scenario,
   definition,
 }: FigureCardProps<State, Actions>): ReactNode {
-  const { title, description, prompt, keyCommands, embed = scenario.id, Actions, Options } = definition;
+  const { title, description, prompt, keyCommands, embed = scenario.id, Actions, Options, Tasks } = definition;
   const [replay] = useState(() => new Replay(scenario, opening));
   const liveView = useSyncExternalStore(replay.subscribe, replay.view, replay.view);
   const [initialView] = useState(liveView);
@@ -39,7 +39,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
 
   useFigureLinks(id, replay);
   const guess = useGuess(scenario.guess, replay, frame, isAtStart);
-  const challenges = useChallenges(scenario, frame, isAtStart);
+  const challenges = useChallenges(scenario, frame, isAtStart, Tasks !== undefined);
   const [copied, setCopied] = useState({ count: 0, turn: -1 });
   const titleId = useId();
   const parts: PartProps<State, Actions> = { frame, act: replay.act, tick: replay.tick };
@@ -72,6 +72,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
           onCopied={() => setCopied({ count: copied.count + 1, turn: announcement.turn })}
         />
       </div>
+      {Tasks && <Tasks challenges={challenges} open={replay.open} />}
       <div key={String(isPrinting)} data-stage>
         {'Panel' in definition ? (
           <definition.Panel {...parts} />
@@ -79,7 +80,12 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
           <Stage height={definition.height}>{(size) => <definition.Drawing {...parts} {...size} />}</Stage>
         )}
       </div>
-      <StatusLine view={view} prompt={isAtStart ? prompt : undefined} guess={guess} challenges={challenges} />
+      <StatusLine
+        view={view}
+        prompt={isAtStart ? prompt : undefined}
+        guess={guess}
+        challenges={Tasks ? undefined : challenges}
+      />
       <LiveRegion
         turn={announcement.turn + copied.count}
         sentences={

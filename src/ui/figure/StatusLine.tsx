@@ -9,7 +9,7 @@ interface StatusLineProps {
   readonly view: ReplayView<unknown>;
   readonly prompt: string | undefined;
   readonly guess: GuessState;
-  readonly challenges: Challenges;
+  readonly challenges: Challenges | undefined;
 }
 
 /** What just happened, and exactly one prompt: a guess, the opening instruction or the next challenge. */
@@ -42,7 +42,7 @@ export function StatusLine({ view, prompt, guess: { open, verdict }, challenges 
           )}
         </>
       )}
-      <ChallengeList challenges={challenges} isHidden={Boolean(problem || open || prompt)} />
+      {challenges && <ChallengeList challenges={challenges} isHidden={Boolean(problem || open || prompt)} />}
     </div>
   );
 }

@@ -1,3 +1,3 @@
 export { defineFigure } from './define-figure.tsx';
-export type { DrawingProps, FigureComponent, FigureProps, PartProps } from './types.ts';
+export type { DrawingProps, FigureComponent, FigureProps, PartProps, TasksProps } from './types.ts';
 export type { ShowDetail, StatesDetail } from './use-figure-links.ts';

@@ -1,6 +1,7 @@
 import type { ActionArgs, Frame, Replay } from '#replay/index.ts';
 import type { ReactNode } from 'react';
 import type { StageHeight, StageSize } from '../drawing/index.ts';
+import type { Challenges } from './use-challenges.ts';
 
 /** What each part of a figure receives. */
 export interface PartProps<State, Actions extends ActionArgs<Actions>> {
@@ -12,6 +13,12 @@ export interface PartProps<State, Actions extends ActionArgs<Actions>> {
 }
 
 export type DrawingProps<State, Actions extends ActionArgs<Actions>> = PartProps<State, Actions> & StageSize;
+
+export interface TasksProps {
+  readonly challenges: Challenges;
+  /** Replaces the figure's state with the given link text. */
+  readonly open: (link: string) => void;
+}
 
 type Part<Props> = (props: Props) => ReactNode;
 
@@ -29,6 +36,8 @@ export type FigureDefinition<State, Actions extends ActionArgs<Actions>> = {
   readonly Actions: Part<PartProps<State, Actions>>;
   /** The Options menu: settings and exact-value fields. */
   readonly Options?: Part<PartProps<State, Actions>>;
+  /** Shows and announces the challenges above the drawing. They must then be completed in order. */
+  readonly Tasks?: Part<TasksProps>;
 } & (
   | { readonly height: StageHeight; readonly Drawing: Part<DrawingProps<State, Actions>> }
   /** A `Panel` is laid out with CSS instead of on a stage, and must keep its own height constant. */

@@ -1,0 +1,129 @@
+import { MAIL } from '#emq/keys.ts';
+import { Button, Choice, Field, Select, Switch } from '#ui/controls/index.ts';
+import type { PartProps } from '#ui/figure/index.ts';
+import { useHydrated } from '#ui/use-page.ts';
+import { useId, useState, type ReactNode } from 'react';
+import { isPaused, type WorkshopState } from './queue.ts';
+import { workshop, type WorkshopActions } from './scenario.ts';
+
+type Props = PartProps<WorkshopState, WorkshopActions>;
+
+const TOOLS = { email: 'Email', schedule: 'Schedule', clock: 'Clock', redis: 'Redis' } as const;
+const PANELS = { email: AddEmail, schedule: Schedule, clock: Clock, redis: CommandLine };
+
+/** One tool at a time, followed by the worker's buttons. */
+export function Controls(props: Props): ReactNode {
+  const { frame, act } = props;
+  const [tool, setTool] = useState<keyof typeof TOOLS>('email');
+  const isIdle = frame.keys.list(MAIL.active).length === 0;
+  return (
+    <>
+      <div className="workshop-tools">
+        <Choice label="Tools" options={TOOLS} value={tool} onChange={setTool} />
+        <div className="workshop-panels">
+          {Object.entries(PANELS).map(([name, Panel]) => (
+            <div key={name} inert={name !== tool}>
+              <Panel {...props} />
+            </div>
+          ))}
+        </div>
+      </div>
+      <Button onClick={() => act('take')}>Take next job</Button>
+      <Button disabled={isIdle} onClick={() => act('finish')}>
+        Complete
+      </Button>
+      <Button disabled={isIdle} onClick={() => act('fail')}>
+        Fail
+      </Button>
+    </>
+  );
+}
+
+function Clock({ act }: Props): ReactNode {
+  const [{ words, labels }] = workshop.actions.pass.params;
+  return words.map((span) => (
+    <Button key={span} onClick={() => act('pass', span)}>
+      {labels[span]}
+    </Button>
+  ));
+}
+
+function AddEmail({ act }: Props): ReactNode {
+  const [mails, delays, priorities] = workshop.actions.add.params;
+  const [mail, setMail] = useState(mails.words[0]!);
+  const [delay, setDelay] = useState(delays.words[0]!);
+  const [priority, setPriority] = useState(priorities.words[0]!);
+  return (
+    <>
+      <Select label="Job" options={mails.words} labels={mails.labels} value={mail} onChange={setMail} />
+      <Select label="Send" options={delays.words} labels={delays.labels} value={delay} onChange={setDelay} />
+      <Select
+        label="Priority"
+        options={priorities.words}
+        labels={priorities.labels}
+        value={priority}
+        onChange={setPriority}
+      />
+      <Button main onClick={() => act('add', mail, delay, priority)}>
+        Add job
+      </Button>
+    </>
+  );
+}
+
+function Schedule({ frame, act }: Props): ReactNode {
+  const [schedules] = workshop.actions.boot.params;
+  const [schedule, setSchedule] = useState(schedules.words[0]!);
+  return (
+    <>
+      <Select
+        label="Digest"
+        options={schedules.words}
+        labels={schedules.labels}
+        value={schedule}
+        onChange={setSchedule}
+      />
+      <Button onClick={() => act('boot', schedule)}>Start a server</Button>
+      <Button onClick={() => act('retire')}>Remove schedule</Button>
+      <Switch checked={isPaused(frame.keys)} onChange={(isOn) => act('pause', isOn ? 'on' : 'off')}>
+        Pause queue
+      </Switch>
+    </>
+  );
+}
+
+function CommandLine({ act }: Props): ReactNode {
+  const isHydrated = useHydrated();
+  const listId = useId();
+  const [line, setLine] = useState('');
+  const { words, maxLength } = workshop.actions.command.params[0];
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        act('command', line);
+        setLine('');
+      }}
+    >
+      <Field label="redis-cli">
+        <input
+          value={line}
+          maxLength={maxLength}
+          list={listId}
+          disabled={!isHydrated}
+          placeholder={words[1]}
+          spellCheck={false}
+          autoCapitalize="off"
+          autoComplete="off"
+          onChange={(event) => setLine(event.currentTarget.value)}
+        />
+      </Field>
+      <datalist id={listId}>
+        {words.map((word) => (
+          <option key={word}>{word}</option>
+        ))}
+      </datalist>
+      <Button type="submit">Run</Button>
+    </form>
+  );
+}
