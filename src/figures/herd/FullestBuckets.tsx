@@ -4,7 +4,7 @@ import { comeBack, fullestBucket } from './plan.ts';
 const RETRIES = 5;
 const JITTERS = [0, 0.25, 0.5, 1];
 
-/** The figure's thousand jobs through several retries: how many come back in the fullest 10 ms, one row a jitter. */
+/** The peak load of each retry, with one row per jitter setting. */
 export function FullestBuckets(): ReactNode {
   return (
     <table

@@ -1,11 +1,10 @@
-import { drag, fill, press, type Gesture } from '../testing/contract.ts';
+import { drag, flip, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Leave half to chance'),
-  press('Another outage'),
+  flip('Jitter'),
+  press('Run again'),
   drag('Earliest retry'),
-  press('2 s'),
-  fill('Jitter, in %', 100),
+  option(press('2 s')),
 ];
 
-export const goals = { spread: '1.jitter-100', half: '1.delay-2000.jitter-50' };
+export const goals = { spread: '1.jitter-70', half: '1.delay-2000.jitter-50' };

@@ -1,12 +1,13 @@
 import { backoffDelay } from '#emq/backoff.ts';
 import { seededRandom } from '#redis/index.ts';
+import { bin, greatest, max, range, type Bin } from 'd3-array';
 
 /** How many jobs fail in the same millisecond. */
 export const JOBS = 1000;
-/** The part of time in which they are counted, in ms. */
+/** The width of a histogram bucket, in ms. */
 export const BUCKET = 10;
 
-interface Policy {
+export interface Policy {
   /** The base delay of an exponential backoff, in ms. */
   readonly delay: number;
   /** From 0 to 1. */
@@ -14,10 +15,9 @@ interface Policy {
 }
 
 /**
- * When all jobs come back, if each fails again the moment it does.
- * @param retries how many times they come back
- * @param outage another one brings other random numbers, the same one the same
- * @returns for each retry the jobs' times in their order, in ms after the first failure
+ * Every job's retry times, assuming that each attempt fails immediately.
+ * @param outage the random seed
+ * @returns one array per retry, in ms after the first failure
  */
 export function comeBack(policy: Policy, retries: number, outage = 1): number[][] {
   const random = seededRandom(outage);
@@ -30,21 +30,16 @@ export function comeBack(policy: Policy, retries: number, outage = 1): number[][
   return times;
 }
 
-/** How many jobs come back in each part of time. @param times in ms @returns by the part's number, from 0 */
-export function bucketsOf(times: readonly number[]): ReadonlyMap<number, number> {
-  const buckets = new Map<number, number>();
-  for (const time of times) {
-    const bucket = Math.floor(time / BUCKET);
-    buckets.set(bucket, (buckets.get(bucket) ?? 0) + 1);
-  }
-  return buckets;
+/** Groups times, in ms, into consecutive buckets from 0. */
+export function bucketsOf(times: readonly number[]): Bin<number, number>[] {
+  const end = (max(times) ?? 0) + 1;
+  return bin()
+    .domain([0, end])
+    .thresholds(range(BUCKET, end, BUCKET))(times);
 }
 
-/** The part of time in which the most jobs come back; the first such, where there are several. @param times in ms */
+/** The index and size of the busiest bucket. The earliest wins a tie. @param times in ms */
 export function fullestBucket(times: readonly number[]): { readonly bucket: number; readonly jobs: number } {
-  let fullest = { bucket: 0, jobs: 0 };
-  for (const [bucket, jobs] of bucketsOf(times)) {
-    if (jobs > fullest.jobs || (jobs === fullest.jobs && bucket < fullest.bucket)) fullest = { bucket, jobs };
-  }
-  return fullest;
+  const { x0 = 0, length } = greatest(bucketsOf(times), (bucket) => bucket.length)!;
+  return { bucket: x0 / BUCKET, jobs: length };
 }

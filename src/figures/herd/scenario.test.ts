@@ -9,7 +9,7 @@ import { OPENS } from '../jobs.ts';
 import { comeBack, fullestBucket, JOBS } from './plan.ts';
 import { herd } from './scenario.ts';
 
-/** bullmq's own, which it does not export. */
+/** BullMQ does not export this class. */
 const { Backoffs } = createRequire(import.meta.resolve('bullmq'))('./classes/backoffs.js') as {
   Backoffs: { calculate(backoff: object, attempt: number, error: Error, job: undefined): number };
 };
@@ -18,7 +18,7 @@ afterEach(() => vi.restoreAllMocks());
 
 const frameAfter = (link: string) => new Replay(herd, link).view().frame;
 
-test.each([0, 0.25, 0.5, 1])('jitter %d: each job waits as long as bullmq’s own code has it wait', (jitter) => {
+test.each([0, 0.25, 0.5, 1])('jitter %d gives the same delays as BullMQ', (jitter) => {
   const chance = seededRandom(1);
   vi.spyOn(Math, 'random').mockImplementation(chance);
   let failures = Array.from({ length: JOBS }, () => 0);
@@ -32,40 +32,37 @@ test.each([0, 0.25, 0.5, 1])('jitter %d: each job waits as long as bullmq’s ow
   }
 });
 
-/** How many jobs the fullest 10 ms of each retry has. */
+/** The peak load of each retry. */
 function worst(jitter: number): number[] {
   return comeBack({ delay: 1000, jitter }, 5).map((times) => fullestBucket(times).jobs);
 }
 
-test('without jitter all come back in one millisecond, at every retry; with half of the delay they are thinly spread', () => {
+test('jitter flattens a peak that would otherwise repeat at every retry', () => {
   expect(worst(0)).toEqual([JOBS, JOBS, JOBS, JOBS, JOBS]);
-  // Twenty on average, in fifty parts of 10 ms.
+  // Twenty on average, across fifty buckets.
   expect(worst(0.5)[0]).toBeGreaterThan(20);
   expect(worst(0.5)[0]).toBeLessThan(40);
   expect(worst(1)[0]).toBeLessThan(25);
 });
 
-test.each(['', '1.jitter-50', '1.delay-2000.jitter-100.outage'])(
-  '%s: the set is as if the jobs failed one by one',
-  (link) => {
-    const { keys, state } = frameAfter(link);
-    const redis = new Redis();
-    const [delays = []] = comeBack({ delay: state.delay, jitter: state.jitter / 100 }, 1, state.outage);
-    for (const [index, delay] of delays.entries()) {
-      if (delay > 0) {
-        addDelayed((...words) => redis.call(...words.map(String)), MAIL, {
-          id: `job-${index + 1}`,
-          due: OPENS + delay,
-        });
-      }
+test.each(['', '1.jitter-50', '1.delay-2000.jitter-100.outage'])('%s matches failing the jobs one by one', (link) => {
+  const { keys, state } = frameAfter(link);
+  const redis = new Redis();
+  const [delays = []] = comeBack({ delay: state.delay, jitter: state.jitter / 100 }, 1, state.outage);
+  for (const [index, delay] of delays.entries()) {
+    if (delay > 0) {
+      addDelayed((...words) => redis.call(...words.map(String)), MAIL, {
+        id: `job-${index + 1}`,
+        due: OPENS + delay,
+      });
     }
-    expect(keys.sortedSet(MAIL.delayed)).toEqual(
-      scoredMembers(redis.call('ZRANGE', MAIL.delayed, '0', '-1', 'WITHSCORES')),
-    );
-  },
-);
+  }
+  expect(keys.sortedSet(MAIL.delayed)).toEqual(
+    scoredMembers(redis.call('ZRANGE', MAIL.delayed, '0', '-1', 'WITHSCORES')),
+  );
+});
 
-test('the fullest 10 ms is the set’s own count, and the first job comes no sooner than jitter allows', () => {
+test('the peak matches ZCOUNT, and no job is earlier than jitter allows', () => {
   for (const jitter of [0, 5, 25, 50, 75, 100]) {
     const { keys, state, exchanges } = frameAfter(`1.jitter-${jitter}`);
     expect(exchanges.at(-1)).toMatchObject({ command: ['ZCOUNT', MAIL.delayed, expect.anything(), expect.anything()] });
@@ -75,28 +72,38 @@ test('the fullest 10 ms is the set’s own count, and the first job comes no soo
   }
 });
 
-test('a job whose delay comes to 0 is back at once, and never delayed', () => {
+test('a zero delay skips the delayed set', () => {
   const outage = Array.from({ length: 20 }, (_, index) => index + 1).find((number) =>
     comeBack({ delay: 1000, jitter: 1 }, 1, number)[0]!.includes(0),
   )!;
-  const { state, sentence, keys } = frameAfter(`1.jitter-100${'.outage'.repeat(outage - 1)}`);
+  const { state, keys } = frameAfter(`1.jitter-100${'.outage'.repeat(outage - 1)}`);
   const atOnce = JOBS - state.times.length;
   expect(atOnce).toBeGreaterThan(0);
   expect(keys.sortedSet(MAIL.delayed)).toHaveLength(JOBS - atOnce);
-  expect(sentence).toContain(` ${atOnce} drew a delay of 0 ms: back at once, never delayed.`);
 });
 
-test('another outage draws other numbers, and as many jobs', () => {
+test('each run draws new delays', () => {
   const [one, other] = ['1.jitter-50', '1.jitter-50.outage'].map((link) => frameAfter(link).state.times);
   expect(one).not.toEqual(other);
   expect(one).toHaveLength(other!.length);
 });
 
-test('a link of two thousand outages stops early, and says where', async () => {
+test('stops an over-long link and reports the step', async () => {
   const replay = new Replay(herd);
   await replay.open(`1${'.jitter-50.outage'.repeat(1000)}`);
   const { position, problem } = replay.view();
   expect(problem).toMatch(new RegExp(`^Stopped at step ${position} of 2000: `));
   expect(position).toBeGreaterThan(10);
   expect(position).toBeLessThan(1000);
+});
+
+test('every wave crashes the service without jitter, and none does with full jitter', () => {
+  expect(frameAfter('').state.traffic).toMatchObject({ crashes: [1000, 3000, 7000], served: 0 });
+  expect(frameAfter('1.jitter-100').state.traffic).toMatchObject({ crashes: [], served: JOBS });
+});
+
+test('jobs that hit a crash succeed in a later, thinner wave', () => {
+  const { crashes, served, loads } = frameAfter('1.jitter-30').state.traffic;
+  expect([crashes.length, served]).toEqual([1, JOBS]);
+  expect(loads.at(-1)!.at).toBeGreaterThan(2000);
 });

@@ -3,32 +3,30 @@ import { delayedScores, millisecondBand } from '#emq/scores.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { OPENS } from '../jobs.ts';
 import { BUCKET, comeBack, fullestBucket, JOBS } from './plan.ts';
-
-/** How many jobs the service can take in {@link BUCKET} ms. */
-export const MOST = 30;
+import { simulateService, type Traffic } from './service.ts';
 
 export interface HerdState {
   /** In ms. */
   readonly delay: number;
   /** In hundredths. */
   readonly jitter: number;
-  /** Which outage it is: each has its own random numbers. */
+  /** The random seed. */
   readonly outage: number;
-  /** When the delayed jobs come back, in ms after they failed. */
+  /** Due times of the first retries, in ms after the failure. */
   readonly times: readonly number[];
+  readonly traffic: Traffic;
 }
 
 export type HerdActions = {
   jitter: readonly [percent: number];
   outage: readonly [];
-  /** In ms; text, as a choice has it. */
   delay: readonly [ms: string];
 };
 
-/** Lets all jobs fail in one millisecond, and delays each for its first retry. */
+/** Fails every job in the same millisecond and schedules its first retry. */
 function failAll(
   { prepare, send, budget }: ActionContext<unknown>,
-  policy: Omit<HerdState, 'times'>,
+  policy: Omit<HerdState, 'times' | 'traffic'>,
 ): Result<HerdState> {
   const { delay, jitter, outage } = policy;
   budget.spend(JOBS);
@@ -40,23 +38,23 @@ function failAll(
   const scores = delayedScores(times.map((time) => OPENS + time));
   const [first, ...others] = delayed.map(({ id }, index) => [scores[index]!, id]);
   prepare('DEL', MAIL.delayed);
-  // The first job's command stands for those of all.
+  // Only the first job's command is shown.
   send('ZADD', MAIL.delayed, ...first!);
   prepare('ZADD', MAIL.delayed, ...others.flat());
   const from = OPENS + fullestBucket(times).bucket * BUCKET;
   const load = send('ZCOUNT', MAIL.delayed, millisecondBand(from).min, millisecondBand(from + BUCKET - 1).max);
-  const [earliest, latest] = [Math.min(...times), Math.max(...times)];
-  const when = earliest === latest ? `${latest} ms after they failed` : `${earliest} to ${latest} ms after they failed`;
-  const atOnce = JOBS - times.length;
+  const traffic = simulateService({ delay, jitter: jitter / 100 }, outage);
+  const outcome = traffic.crashes.length === 0 ? 'and the service copes' : 'still enough to crash the service';
   return {
-    state: { ...policy, times },
+    state: { ...policy, times, traffic },
     sentence:
-      `${times.length} jobs come back ${when}. The fullest ${BUCKET} ms has ${String(load)} of them.` +
-      (atOnce === 0 ? '' : ` ${atOnce} drew a delay of 0 ms: back at once, never delayed.`),
+      jitter === 0
+        ? `All ${JOBS} jobs retry at the same moment, and every wave crashes the service.`
+        : `Random delays cut the peak to ${String(load)} jobs per ${BUCKET} ms, ${outcome}.`,
   };
 }
 
-/** What a thousand jobs that failed together do to the service that they failed on. */
+/** A thousand jobs fail together and retry against the same service. */
 export const herd: Scenario<HerdState, HerdActions> = {
   id: 'herd',
   watch: () => [MAIL.delayed],
@@ -76,25 +74,16 @@ export const herd: Scenario<HerdState, HerdActions> = {
       run: (context, delay) => failAll(context, { ...context.state, delay: Number(delay) }),
     },
   },
-  guess: {
-    question: `Leave half of each delay to chance. How many jobs in the fullest ${BUCKET} ms?`,
-    answers: { 500: 'About 500', 100: 'About 100', 30: 'About 30' },
-    reveal: [['jitter', 50]],
-    right({ state: { times } }) {
-      const { jobs } = fullestBucket(times);
-      return ['30', '100', '500'].find((answer) => jobs < 2 * Number(answer))!;
-    },
-  },
   goals: [
     {
       name: 'spread',
-      text: `Let no more than ${MOST} jobs come back in any ${BUCKET} ms.`,
-      isReached: ({ state: { times } }) => fullestBucket(times).jobs <= MOST,
+      text: 'Keep the service up with jitter below 0.75.',
+      isReached: ({ state }) => state.traffic.crashes.length === 0 && state.jitter < 75,
     },
     {
       name: 'half',
-      text: 'Now the same, with no job back before half of its delay is over.',
-      isReached: ({ state: { times, jitter } }) => fullestBucket(times).jobs <= MOST && jitter <= 50,
+      text: 'Now do it with 0.5 or less. Try Options.',
+      isReached: ({ state }) => state.traffic.crashes.length === 0 && state.jitter <= 50,
     },
   ],
 };
