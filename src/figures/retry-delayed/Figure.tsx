@@ -1,0 +1,20 @@
+import { MAIL } from '#emq/keys.ts';
+import { Button } from '#ui/controls/index.ts';
+import { defineFigure } from '#ui/figure/index.ts';
+import { Drawing, HEIGHT } from './Drawing.tsx';
+import { retryDelayed } from './scenario.ts';
+
+export default defineFigure(retryDelayed, {
+  title: 'Where a retry waits',
+  description:
+    'A failed job moves from its worker into the delayed set. Its due time is the time of the failure plus the backoff.',
+  prompt: 'Fail the job, then drag the failure time.',
+  keyCommands: ['LREM', 'ZADD'],
+  height: HEIGHT,
+  Drawing,
+  Actions: ({ frame, act }) => (
+    <Button main disabled={frame.keys.list(MAIL.active).length === 0} onClick={() => act('fail')}>
+      Fail the job
+    </Button>
+  ),
+});

@@ -1,0 +1,18 @@
+import { MAIL } from '#emq/keys.ts';
+import { fireTime } from '#emq/scores.ts';
+import { Replay } from '#replay/index.ts';
+import { expect, test } from 'vitest';
+import { OPENS } from '../jobs.ts';
+import { JOB, retryDelayed } from './scenario.ts';
+
+test.each([
+  ['1.fail', 38, 1],
+  ['1.fail.time-4', 24, 0],
+  ['1.time-5', 25, 1],
+  ['1.backoff-36', 54, 2],
+])('%s delays the job until %i s, at rank %i', (link, seconds, rank) => {
+  const { keys } = new Replay(retryDelayed, link).view().frame;
+  const { member, score } = keys.sortedSet(MAIL.delayed)[rank]!;
+  expect([member, fireTime(score)]).toEqual([JOB, OPENS + seconds * 1000]);
+  expect(keys.list(MAIL.active)).toEqual([]);
+});
