@@ -30,6 +30,7 @@ export const MOVES: readonly Move[] = [
   { kind: 'figure', from: '/r4-04/exponential-backoff/#script', to: '/r4-04/back-into-the-delayed-set/#script' },
 
   { kind: 'challenge', from: '/r4-04/exponential-backoff/#backoff/spread', to: '/r4-04/jitter-and-the-herd/#herd/spread' },
+  { kind: 'challenge', from: '#retry-ladder/at-once', to: null },
 
   { kind: 'question', from: '/r4-04/exponential-backoff/#jitter-range', to: '/r4-04/jitter-and-the-herd/#jitter-range' },
   { kind: 'question', from: '/r4/#due-jobs', to: null },

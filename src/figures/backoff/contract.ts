@@ -1,11 +1,10 @@
-import { drag, fill, press, type Gesture } from '../testing/contract.ts';
+import { drag, fill, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Fail again'),
-  drag('Base delay'),
-  press('Fail again'),
-  drag('Attempts'),
-  fill('Base delay, in ms', 60_000),
+  press('Run the retries'),
+  press('Add an attempt'),
+  drag('Outage length'),
+  option(fill('Base delay, in ms', 60_000)),
 ];
 
-export const goals = { hours: '1.delay-300000', days: '1.attempts-21' };
+export const goals = { 'minute-late': '1.attempts-8.outage-64000', hours: '1.delay-300000', days: '1.attempts-21' };

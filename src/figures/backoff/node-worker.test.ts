@@ -1,4 +1,4 @@
-/** What the lessons on retries say of the Node worker, by the real one on the real server. */
+/** Checks the lessons' claims about retries against the real Node worker. */
 import { Queue, UnrecoverableError, Worker, type JobsOptions, type WorkerOptions } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
@@ -18,11 +18,11 @@ interface Try {
   readonly job?: JobsOptions;
   readonly worker?: Partial<WorkerOptions>;
   readonly error?: Error;
-  /** How often it fails. */
+  /** How many times it fails. */
   readonly times?: number;
 }
 
-/** Lets a job fail, and asks where it is then. @returns its state, and the delay that its hash tells, in ms */
+/** Fails a job. @returns its state and the delay in its hash, in ms */
 async function failed({
   job: jobOptions,
   worker: options,
@@ -47,7 +47,7 @@ async function failed({
   }
 }
 
-test('attempts counts the first run, too, and there is one unless it says more', async () => {
+test('attempts includes the first run and defaults to one', async () => {
   expect(await failed({ job: { backoff: EXPONENTIAL } })).toEqual(['failed', 0]);
   expect(await failed({ job: { attempts: 2, backoff: EXPONENTIAL } })).toEqual(['delayed', 60_000]);
   expect((await failed({ job: { attempts: 2, backoff: EXPONENTIAL }, times: 2 }))[0]).toBe('failed');
@@ -58,13 +58,13 @@ test('a number is short for a fixed backoff', async () => {
 });
 
 test.each([undefined, 0, { type: 'exponential' }, { type: 'fixed' }, { type: 'exponential', delay: 0.4 }])(
-  'backoff %j: the job is back at once',
+  'backoff %j retries immediately',
   async (backoff) => {
     expect(await failed({ job: { attempts: 3, backoff } as JobsOptions })).toEqual(['waiting', 0]);
   },
 );
 
-test('a strategy of one’s own is asked about other types: with a ceiling, and −1 for no retry', async () => {
+test('a custom strategy can cap the delay or return −1 to stop', async () => {
   const job = { attempts: 200, backoff: { type: 'capped' } };
   const worker = { settings: { backoffStrategy } };
   expect(await failed({ job, worker, times: 3 })).toEqual(['delayed', 4000]);
@@ -79,7 +79,7 @@ test('an UnrecoverableError ends a job that has attempts left, and so does maxSt
   expect((await failed({ job, worker: { maxStartedAttempts: 2 }, times: 2 }))[0]).toBe('failed');
 });
 
-test('a type that the worker does not know: the job stays active until it has stalled too often, and its own error is lost', async () => {
+test('an unknown backoff type stalls the job and loses its error', async () => {
   const queue = new Queue('unknown', real.queueOptions);
   await queue.add('send', {}, { jobId: 'invoice', attempts: 5, backoff: { type: 'exponantial', delay: 1000 } });
   const first = new Worker('unknown', null, { ...real.queueOptions, autorun: false });
@@ -88,7 +88,7 @@ test('a type that the worker does not know: the job stays active until it has st
   expect(await queue.getJobState('invoice')).toBe('active');
   await first.close();
 
-  // The lock is gone as if its 30 s were over, and another worker looks for such jobs more often than every 30 s.
+  // Expire the lock by hand and shorten the stalled check, to avoid waiting 30 s.
   await real.call('DEL', 'emq:unknown:invoice:lock');
   let runs = 1;
   const ended = Promise.withResolvers<string>();

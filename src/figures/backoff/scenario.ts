@@ -2,7 +2,7 @@ import { backoffDelay } from '#emq/backoff.ts';
 import { MAIL } from '#emq/keys.ts';
 import { delayedScore } from '#emq/scores.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
-import { roughly } from '#ui/words.ts';
+import { code, roughly } from '#ui/words.ts';
 import { OPENS } from '../jobs.ts';
 
 export const JOB = 'invoice';
@@ -17,19 +17,23 @@ interface Retry {
 export interface BackoffState {
   /** The base delay, in ms. */
   readonly delay: number;
-  /** How often the job is tried in all: one more than there are retries. */
+  /** Includes the first run. */
   readonly attempts: number;
   /** Which retry the job waits for, from 1. */
   readonly current: number;
+  /** How long the service is down, in ms. */
+  readonly outage: number;
 }
 
 export type BackoffActions = {
   fail: readonly [];
+  run: readonly [];
+  outage: readonly [ms: number];
   delay: readonly [ms: number];
   attempts: readonly [number];
 };
 
-/** The retries of a job with an exponential backoff that fails again each time the moment it is due. */
+/** The retry schedule, assuming that each attempt fails as soon as it is due. */
 export function retriesOf({ delay: base, attempts }: Pick<BackoffState, 'delay' | 'attempts'>): Retry[] {
   let at = 0;
   return Array.from({ length: attempts - 1 }, (_, index) => {
@@ -39,33 +43,51 @@ export function retriesOf({ delay: base, attempts }: Pick<BackoffState, 'delay' 
   });
 }
 
-const DOUBLED = ['', ', doubled', ', doubled twice'];
-
-function delayJob({ prepare, send }: ActionContext<unknown>, state: BackoffState): Result<BackoffState> {
-  const { delay: base, attempts, current } = state;
-  const { delay, at } = retriesOf(state)[current - 1]!;
-  prepare('DEL', MAIL.delayed);
-  send('ZADD', MAIL.delayed, delayedScore(OPENS + at, undefined), JOB);
-  const doubled = DOUBLED[current - 1] ?? `, doubled ${current - 1} times`;
-  const sum = current === 1 ? '' : `: ${roughly(delay)}`;
-  return {
-    state,
-    sentence: `Retry ${current} of ${attempts - 1} waits ${roughly(base)}${doubled}${sum}. It comes ${roughly(at)} after the first failure.`,
-  };
+/** The number of the first retry after the outage, or of the last retry if none gets that far. */
+export function finalRetry(state: BackoffState): number {
+  return retriesOf(state).findIndex(({ at }) => at >= state.outage) + 1 || state.attempts - 1;
 }
 
-/** When a job comes back that fails again and again. */
+function describeRetry(state: BackoffState): string {
+  const { attempts, current, outage } = state;
+  const { delay, at } = retriesOf(state)[current - 1]!;
+  const wait = `${code(JOB)} waits ${roughly(delay)} for retry ${current} of ${attempts - 1}`;
+  if (at >= outage)
+    return `${wait}, which runs ${at === outage ? 'just as' : `${roughly(at - outage)} after`} the service recovers.`;
+  return current === attempts - 1
+    ? `${wait}. The service will still be down, so it fails for good.`
+    : `The service is down. ${wait}.`;
+}
+
+function delayJob({ prepare, send }: ActionContext<unknown>, settings: BackoffState): Result<BackoffState> {
+  const { delay, at } = retriesOf(settings)[settings.current - 1]!;
+  // The outage has to cover every attempt that has already failed.
+  const failedAt = at - delay;
+  const state = settings.outage > failedAt ? settings : { ...settings, outage: failedAt + Math.round(delay / 8) };
+  prepare('DEL', MAIL.delayed);
+  send('ZADD', MAIL.delayed, delayedScore(OPENS + at, undefined), JOB);
+  return { state, sentence: describeRetry(state) };
+}
+
+function runRetries(context: ActionContext<BackoffState>, outage: number): Result<BackoffState> {
+  const state = { ...context.state, outage };
+  return delayJob(context, { ...state, current: finalRetry(state) });
+}
+
+/** A job that backs off exponentially during an outage. */
 export const backoff: Scenario<BackoffState, BackoffActions> = {
   id: 'backoff',
   watch: () => [MAIL.delayed],
-  start: (context) => delayJob(context, { delay: 1000, attempts: 6, current: 1 }),
+  start: (context) => delayJob(context, { delay: 1000, attempts: 6, current: 1, outage: 18_000 }),
   actions: {
+    run: { params: [], run: (context) => runRetries(context, context.state.outage) },
+    outage: { params: [whole(1, 1e12)], continuous: true, run: runRetries },
     fail: {
       params: [],
       run(context) {
         const { state } = context;
         if (state.current < state.attempts - 1) return delayJob(context, { ...state, current: state.current + 1 });
-        return { state, sentence: 'This is the last attempt: a job that fails it goes to failed.' };
+        return { state, sentence: 'This is the last attempt. If it fails, the job moves to the failed set.' };
       },
     },
     delay: {
@@ -80,16 +102,15 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
         delayJob(context, { ...context.state, attempts, current: Math.min(context.state.current, attempts - 1) }),
     },
   },
-  guess: {
-    question: 'The delay doubles. When, after the first failure, is the third retry?',
-    answers: { 3000: '3 s', 4000: '4 s', 7000: '7 s' },
-    reveal: [['fail'], ['fail']],
-    right: ({ state }) => String(retriesOf(state)[2]!.at),
-  },
   goals: [
     {
+      name: 'minute-late',
+      text: 'Make `invoice` over a minute late.',
+      isReached: ({ state }) => retriesOf(state)[state.current - 1]!.at - state.outage > 60_000,
+    },
+    {
       name: 'hours',
-      text: 'Let the fourth retry come between one and two hours after the first failure.',
+      text: 'Use Options to land retry 4 between 1 h and 2 h.',
       isReached({ state }) {
         const { at = 0 } = retriesOf(state)[3] ?? {};
         return at >= 3_600_000 && at <= 7_200_000;
@@ -97,7 +118,7 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
     },
     {
       name: 'days',
-      text: 'With a base delay of one second, plan a retry that waits six days.',
+      text: 'Reach a six-day wait from a 1 s base delay.',
       isReached: ({ state }) => state.delay === 1000 && retriesOf(state).at(-1)!.delay >= 6 * 86_400_000,
     },
   ],

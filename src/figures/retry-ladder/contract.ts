@@ -1,14 +1,11 @@
-import { press, type Gesture } from '../testing/contract.ts';
+import { drag, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Fail invoice'),
-  press('Take the next job'),
-  press('1 s, exponential'),
-  press('Fail invoice'),
-  press('Let time pass'),
+  press('Step'),
+  press('Run all attempts'),
+  drag('Outage length'),
+  press('Exponential backoff'),
+  press('Step'),
 ];
 
-export const goals = {
-  'at-once': '1.fail.take.take.take.fail.take.fail',
-  delayed: '1.backoff-fixed.fail.pass.take.take.take.fail.pass.take.fail',
-};
+export const goals = { 'fixed-wins': '1.outage-1500', delayed: '1.backoff-exponential.outage-3500' };

@@ -3,7 +3,7 @@ import { backoffDelay } from '#emq/backoff.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Both } from '#emq/testing/both.ts';
-import { ATTEMPTS, BACKOFFS, OTHERS, UNLUCKY, retryLadder, type BackoffName } from './scenario.ts';
+import { ATTEMPTS, attemptTimes, BACKOFFS, OTHERS, UNLUCKY, retryLadder, type BackoffName } from './scenario.ts';
 
 const START = 1_706_648_400_000;
 const frameAfter = (link: string) => new Replay(retryLadder, link).view().frame;
@@ -19,7 +19,7 @@ const picture = (link: string) => {
   };
 };
 
-test('without a backoff it never touches delayed, and takes a new arrival number', () => {
+test('an immediate retry skips the delayed set and gets a new arrival number', () => {
   const { prioritized, delayed } = picture('1.fail');
   expect(prioritized.at(-1)).toEqual({ member: UNLUCKY, score: 2 ** 32 + 4 });
   expect(delayed).toEqual([]);
@@ -27,7 +27,7 @@ test('without a backoff it never touches delayed, and takes a new arrival number
   expect(sent).not.toContain(MAIL.delayed);
 });
 
-test('with one it is delayed, and takes the new number when it is promoted', () => {
+test('a delayed retry gets its arrival number on promotion', () => {
   expect(picture('1.backoff-exponential.fail')).toMatchObject({
     delayed: [{ member: UNLUCKY, score: (START + 1000) * 4096 }],
     pc: '3',
@@ -38,10 +38,22 @@ test('with one it is delayed, and takes the new number when it is promoted', () 
 test('the last failure is scored in plain milliseconds', () => {
   const life = '1.backoff-exponential.fail.pass.take.take.take.fail.pass.take.fail';
   expect(picture(life)).toMatchObject({ delayed: [], failed: [{ member: UNLUCKY, score: START + 3000 }] });
-  expect(frameAfter(`${life}.fail`).sentence).toBe('invoice is not active, so it cannot fail.');
+  expect(frameAfter(`${life}.fail`).sentence).toBe('`invoice` is not active, so it cannot fail.');
 });
 
-/** What bullmq's own client does, on a real server, is what the figure shows. */
+test.each([
+  ['none', 100, MAIL.failed, 0],
+  ['fixed', 1000, MAIL.completed, 1000],
+  ['fixed', 2500, MAIL.failed, 2000],
+  ['exponential', 2500, MAIL.completed, 3000],
+  ['exponential', 3100, MAIL.failed, 3000],
+] as const)('backoff %s in a %i ms outage ends in %s at %i ms', (name, outage, key, end) => {
+  expect(frameAfter(`1.backoff-${name}.outage-${outage}`).keys.sortedSet(key)).toEqual([
+    { member: UNLUCKY, score: START + end },
+  ]);
+  expect(attemptTimes(name, outage).at(-1)).toBe(end);
+});
+
 let both: Both;
 beforeAll(async () => {
   both = await Both.start();
@@ -62,7 +74,7 @@ async function realPicture(): Promise<unknown> {
 
 const NAMES = Object.keys(BACKOFFS) as BackoffName[];
 test.each(NAMES.flatMap((name) => [0, 1, 3].map((tier) => ({ name, tier }))))(
-  'backoff $name, priority $tier: as bullmq does it',
+  'backoff $name, priority $tier: matches BullMQ',
   async ({ name, tier }) => {
     const backoff = BACKOFFS[name];
     let link = `1.backoff-${name}.tier-${tier}`;
