@@ -13,12 +13,12 @@ const ENDINGS = {
   main: {
     heading: 'Workshop complete',
     text: 'Every email went out, and Bob is back in his account.',
-    note: 'Delays, priorities, retries, a schedule and a leaderboard: you ran them all on sorted sets. Now try breaking the queue.',
+    note: 'You kept the queue running. Now find four ways to break it.',
   },
   bonus: {
     heading: 'Bonus round complete',
-    text: 'You have run the queue and reproduced four production incidents.',
-    note: 'Next time a schedule misbehaves, compare `repeat` with `delayed`. The queue is yours to experiment with.',
+    text: 'You reproduced all four incidents.',
+    note: 'Next time a schedule misbehaves, compare `repeat` with `delayed`.',
   },
 };
 
