@@ -3,20 +3,18 @@ import type { Locator } from '@playwright/test';
 import { inBrowser } from './in-browser.ts';
 
 const FLIPS = 8;
-/** A move takes 240 ms; a little longer is watched, so that its end is in it. */
-const WATCHED = 400;
+/** In ms: a little longer than a move, which takes 450. */
+const WATCHED = 600;
 /** At 60 a second, and a little more for the clock's own grain. */
 const TWO_FRAMES = 34;
 
 await inBrowser('/r4/?two-readings=1.jobs-crowd#two-readings', async (page) => {
   const figure = page.locator('#two-readings');
   await figure.scrollIntoViewIfNeeded();
-  await figure.getByText('Step 1 of 1').waitFor();
-  console.log(`${await figure.locator('li').count()} jobs, ${FLIPS} flips; frames in ms:`);
+  await figure.and(page.locator('[data-step="1"]')).waitFor();
+  console.log(`${FLIPS} flips; frames in ms:`);
   for (let flip = 0; flip < FLIPS; flip += 1) {
-    const frames = await framesAfterPressing(
-      figure.getByRole('button', { name: flip % 2 === 0 ? 'Sort by urgency' : 'Sort by time' }),
-    );
+    const frames = await framesAfterPressing(figure.getByRole('switch', { name: 'Score by priority' }));
     const sorted = frames.toSorted((a, b) => a - b);
     const late = frames.filter((frame) => frame > TWO_FRAMES).length;
     console.log(

@@ -31,7 +31,7 @@ test('search finds a lesson and opens it; what is done there is kept, and the fr
 
 test('a copied link opens the figure as it was, and the playground takes it along', async ({ page }) => {
   const figure = await openFigure(page, 'ladder', 'r4-03/');
-  await figure.getByRole('button', { name: 'Take the next job' }).click();
+  await figure.getByRole('button', { name: 'Take next' }).click();
   const content = await contentOf(figure);
   await (await shareItem(figure, 'Copy link')).click();
   await expect(figure.getByText('Copied')).toBeVisible();
@@ -49,7 +49,7 @@ test('a copied link opens the figure as it was, and the playground takes it alon
 
 test('a mistake is reported with the page, the state of its figures and the version', async ({ page }) => {
   const figure = await openFigure(page, 'ladder', 'r4-03/');
-  await figure.getByRole('button', { name: 'Take the next job' }).click();
+  await figure.getByRole('button', { name: 'Take next' }).click();
   await expect(stepOf(figure)).toHaveText('Step 1 of 1');
   const link = page.getByRole('link', { name: 'Report a mistake' });
   // Nothing leaves this machine.
@@ -129,7 +129,7 @@ test('a link to a page brings its card along, and machines find its text', () =>
 
 test('a copied embed shows its figure', async ({ page }) => {
   const figure = await openFigure(page, 'ladder', 'r4-03/');
-  await figure.getByRole('button', { name: 'Take the next job' }).click();
+  await figure.getByRole('button', { name: 'Take next' }).click();
   const content = await contentOf(figure);
   await (await shareItem(figure, 'Copy embed')).click();
   await expect(figure.getByText('Copied')).toBeVisible();

@@ -26,6 +26,9 @@ export const MOVES: readonly Move[] = [
   { kind: 'page', from: '/r4-02/promote-one-by-name/', to: '/r4-01/promote-one-by-name/' },
 
   { kind: 'figure', from: '/r4-01/zrangebyscore-promotion/#half-way', to: '/field-notes/#replay-atomic-not-rollback' },
+  { kind: 'figure', from: '/#two-readings', to: '/r4/#two-readings' },
+  { kind: 'challenge', from: '#pack-bits/behind-tier-2', to: null },
+  { kind: 'challenge', from: '#pack-bits/within-tier-2', to: null },
   { kind: 'figure', from: '/r4-02/#retry-ladder', to: '/r4-04/#retry-ladder' },
   { kind: 'figure', from: '/r4-04/exponential-backoff/#script', to: '/r4-04/back-into-the-delayed-set/#script' },
 

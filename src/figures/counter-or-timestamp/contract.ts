@@ -1,11 +1,9 @@
-import { drag, press, type Gesture } from '../testing/contract.ts';
+import { drag, flip, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  drag('yak arrives'),
-  press('1 ms apart'),
-  press('same millisecond'),
-  drag('ant arrives'),
-  press('INCR pc'),
+  drag('Arrival time of yak'),
+  drag('Arrival time of ant'),
+  flip('INCR counter'),
 ];
 
-export const goals = { 'told-apart': '1.apart-next', 'far-tie': '1.first-10.second-990' };
+export const goals = { 'told-apart': '1.second-1200', 'far-tie': '1.first-10.second-990' };

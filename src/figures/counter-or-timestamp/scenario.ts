@@ -3,6 +3,7 @@ import { prioritizedScore } from '#emq/scores.ts';
 import { scoredMembers } from '#redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { addPrioritized } from '#emq/steps/add.ts';
+import { code } from '#ui/words.ts';
 import { OPENS } from '../jobs.ts';
 
 /** What fills the low 32 bits of the score. */
@@ -24,15 +25,15 @@ export type CounterOrTimestampActions = {
   second: readonly [us: number];
 };
 
-export const TIER = 1;
+const TIER = 1;
 export const FIRST = 'yak';
 export const SECOND = 'ant';
 /** Where the ruler begins, in Unix ms, and how long it is, in ms. */
-const RULER_START = OPENS + 250;
+export const RULER_START = OPENS + 250;
 export const RULER_MS = 3;
 const MAX_US = RULER_MS * 1000 - 1;
 
-/** The two jobs in the order in which they arrive, and the ms that a clock shows then, in Unix ms. */
+/** Both jobs in arrival order, with their timestamps in Unix ms. */
 export function arrivals({ first, second }: CounterOrTimestampState): { id: string; us: number; ms: number }[] {
   return [
     { id: FIRST, us: first },
@@ -49,18 +50,18 @@ function addBoth(
   prepare('DEL', MAIL.prioritized, MAIL.pc);
   const arrived = arrivals(state);
   for (const { id, ms } of arrived) {
-    if (state.tieBreaker === 'counter') addPrioritized(prepare, MAIL, { id, tier: TIER });
-    else prepare('ZADD', MAIL.prioritized, prioritizedScore(TIER, ms), id);
+    if (state.tieBreaker === 'counter') addPrioritized(send, MAIL, { id, tier: TIER });
+    else send('ZADD', MAIL.prioritized, prioritizedScore(TIER, ms), id);
   }
-  const [head, last] = scoredMembers(send('ZRANGE', MAIL.prioritized, 0, -1, 'WITHSCORES'));
-  const [one, other] = arrived;
-  const gap = other!.us - one!.us;
-  const when = gap === 0 ? 'Both arrive at the same moment' : `${one!.id} arrives first, ${other!.id} ${gap} µs later`;
-  const tie = head?.score === last?.score;
-  const what = tie
-    ? 'the timestamps are equal and the bytes of the names decide'
-    : `the ${state.tieBreaker} tells them apart`;
-  return { state, sentence: `${when}: ${what}. ${head?.member} goes first.` };
+  const [head, last] = scoredMembers(prepare('ZRANGE', MAIL.prioritized, 0, -1, 'WITHSCORES'));
+  const winner = code(head!.member);
+  if (head!.score === last!.score)
+    return { state, sentence: `The timestamps tie, so the jobs sort by name and ${winner} runs first.` };
+  const reason =
+    state.tieBreaker === 'counter'
+      ? '`INCR` gives each job its own number'
+      : 'The jobs arrive in different milliseconds';
+  return { state, sentence: `${reason}, so ${winner} keeps its lead.` };
 }
 
 /** Two jobs of one tier that arrive almost together, told apart by a timestamp or by a counter. */
@@ -92,13 +93,13 @@ export const counterOrTimestamp: Scenario<CounterOrTimestampState, CounterOrTime
   goals: [
     {
       name: 'told-apart',
-      text: `With timestamps alone, let the job that arrives first go first.`,
+      text: 'Keep the arrival order without the counter.',
       isReached: ({ state, keys }) =>
         state.tieBreaker === 'timestamp' && keys.sortedSet(MAIL.prioritized)[0]?.member === arrivals(state)[0]!.id,
     },
     {
       name: 'far-tie',
-      text: 'Give two arrivals that are more than 900 µs apart the same timestamp.',
+      text: 'Get a tie between jobs over 900 µs apart.',
       isReached: ({ state, keys }) => {
         const [head, last] = keys.sortedSet(MAIL.prioritized);
         return head?.score === last?.score && Math.abs(state.first - state.second) > 900;

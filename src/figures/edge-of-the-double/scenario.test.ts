@@ -40,7 +40,7 @@ test('at tier 2097151 all six are exact; at 2^21 doubles step by 2 and three tie
   ]);
   expect(orderAfter(edge)).toEqual(['zoe', 'yan', 'sam', 'tom', 'wes', 'rob']);
   expect(frameAfter(edge).sentence).toBe(
-    'Tier 2097152. wes, tom and sam each tie with another job; the order is zoe, yan, sam, tom, wes and rob.',
+    'Above 2⁵³ odd scores are rounded, so `wes`, `tom` and `sam` tie and run in name order.',
   );
 });
 
@@ -51,7 +51,7 @@ test('across 2^32 the wrapped job jumps ahead, and the one after ties with the o
   expect(members[1]?.score).toBe(members[2]?.score);
 });
 
-test('the counter goes on step by step, and the link of old stands where three are wrapped', () => {
+test('wraps one more job per step, and three with the preset', () => {
   expect(membersAfter('1.counters-wrap')).toEqual(membersAfter('1.reach-4'));
   expect(membersAfter('1.counters-start')).toEqual(membersAfter(''));
   expect(JOBS.map((id) => counterOf(id, 1) - 2 ** 32).slice(1)).toEqual([-5, -4, -3, -2, -1]);
@@ -61,7 +61,7 @@ test('the counter goes on step by step, and the link of old stands where three a
 });
 
 test.each(Array.from({ length: REACH.max + 1 }, (_, reach) => reach))(
-  'bullmq’s own function gives the same scores on the real server: counter on by %i',
+  'bullmq’s own function gives the same scores on the real server: reach %i',
   async (reach) => {
     for (const tier of [TIERS.min, MAX_PRIORITY, MAX_PRIORITY + 1, TIERS.max]) {
       await real.call('DEL', MAIL.prioritized);

@@ -3,14 +3,14 @@ import { MAX_PRIORITY, SCORES_PER_TIER } from '#emq/scores.ts';
 import { scoredMembers, type ScoredMember } from '#redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { addPrioritized } from '#emq/steps/add.ts';
-import { list } from '#ui/words.ts';
+import { code, list } from '#ui/words.ts';
 
 /** Which arrivals the six jobs have: 1 to 6, or 1 and then five around 2^32. */
 export type Counters = 'start' | 'wrap';
 
 export interface EdgeState {
   readonly tier: number;
-  /** How far the counter is on, from 0: see {@link REACH}. */
+  /** See {@link REACH}. */
   readonly reach: number;
 }
 
@@ -18,27 +18,28 @@ export type EdgeActions = {
   tier: readonly [tier: number];
   counters: readonly [Counters];
   reach: readonly [reach: number];
+  wrap: readonly [];
   next: readonly [];
 };
 
-/** The tiers within reach: three on each side of 2^21. */
+/** Priorities on either side of 2^21. */
 export const TIERS = whole(MAX_PRIORITY - 2, MAX_PRIORITY + 4);
 
-/** In the order in which they arrive: the reverse of the order of their bytes. */
+/** In arrival order, which is the reverse of name order. */
 export const JOBS = ['zoe', 'yan', 'wes', 'tom', 'sam', 'rob'] as const;
 
-/** How far the counter can be on: 1 to 6, then the first of the later five 5, 4, … 0 before 2^32. */
+/** 0 gives arrivals 1 to 6. From 1 up, the counter is near 2^32 and the last `reach - 1` jobs have wrapped. */
 export const REACH = whole(0, 6);
-/** How far on three of the six have been wrapped. */
+const ONE_WRAPPED = 2;
 const THREE_WRAPPED = 4;
 
-/** What INCR replied to a job. The first is always arrival 1. @param reach how far the counter is on */
+/** The number that INCR gave a job. The first job always gets 1. */
 export function counterOf(id: string, reach: number): number {
   const index = JOBS.findIndex((job) => job === id);
   return index === 0 || reach === 0 ? index + 1 : SCORES_PER_TIER + index + reach - REACH.max - 1;
 }
 
-/** What a job's score would be if it had room for every digit. */
+/** A job's score before it is rounded to a double. */
 export function exactScoreOf(id: string, { tier, reach }: EdgeState): bigint {
   return BigInt(tier) * BigInt(SCORES_PER_TIER) + BigInt(counterOf(id, reach) % SCORES_PER_TIER);
 }
@@ -51,11 +52,14 @@ function addAll({ prepare, send }: ActionContext<unknown>, state: EdgeState): Re
   }
   const members = scoredMembers(send('ZRANGE', MAIL.prioritized, 0, -1, 'WITHSCORES'));
   const ties = JOBS.filter((id) => tiesWithAnother(id, members));
-  const order = members.map(({ member }) => member);
-  const inOrder = order.every((id, index) => id === JOBS[index]);
-  const equal = ties.length === 0 ? 'No two scores are equal' : `${list(ties)} each tie with another job`;
-  const result = inOrder ? 'the order is that of arrival' : `the order is ${list(order)}`;
-  return { state, sentence: `Tier ${state.tier}. ${equal}; ${result}.` };
+  return { state, sentence: explain(state, ties) };
+}
+
+function explain({ tier, reach }: EdgeState, ties: readonly string[]): string {
+  const wrapped = JOBS.find((id) => counterOf(id, reach) === SCORES_PER_TIER);
+  if (wrapped) return `The arrival number wraps to 0 at ${code(wrapped)}, which jumps ahead of older jobs.`;
+  if (tier <= MAX_PRIORITY) return 'Below 2⁵³ every score is exact, so the jobs run in arrival order.';
+  return `Above 2⁵³ odd scores are rounded, so ${list(ties.map(code))} tie and run in name order.`;
 }
 
 /** Whether another member has the same score. */
@@ -64,14 +68,11 @@ export function tiesWithAnother(id: string, members: readonly ScoredMember[]): b
   return members.some(({ member, score }) => member !== id && score === own);
 }
 
-/** Six jobs of one tier where doubles end to be exact, and where the counter wraps. */
+/** Six jobs of one priority, where doubles lose precision and where the counter wraps. */
 export const edgeOfTheDouble: Scenario<EdgeState, EdgeActions> = {
   id: 'edge-of-the-double',
   watch: () => [MAIL.prioritized],
-  start: (context) => ({
-    state: addAll(context, { tier: MAX_PRIORITY, reach: 0 }).state,
-    sentence: 'All six scores are exact.',
-  }),
+  start: (context) => addAll(context, { tier: MAX_PRIORITY, reach: 0 }),
   actions: {
     tier: {
       params: [TIERS],
@@ -83,6 +84,7 @@ export const edgeOfTheDouble: Scenario<EdgeState, EdgeActions> = {
       run: (context, counters) =>
         addAll(context, { ...context.state, reach: counters === 'wrap' ? THREE_WRAPPED : REACH.min }),
     },
+    wrap: { params: [], run: (context) => addAll(context, { ...context.state, reach: ONE_WRAPPED }) },
     next: {
       params: [],
       run: (context) => addAll(context, { ...context.state, tier: Math.min(context.state.tier + 1, TIERS.max) }),
@@ -96,7 +98,7 @@ export const edgeOfTheDouble: Scenario<EdgeState, EdgeActions> = {
   goals: [
     {
       name: 'first-tie',
-      text: 'Move on to the first tier at which jobs tie.',
+      text: 'Find the smallest priority at which jobs tie.',
       isReached: ({ keys, state }) => {
         const members = keys.sortedSet(MAIL.prioritized);
         return state.tier === MAX_PRIORITY + 1 && JOBS.some((id) => tiesWithAnother(id, members));
@@ -104,14 +106,8 @@ export const edgeOfTheDouble: Scenario<EdgeState, EdgeActions> = {
     },
     {
       name: 'wrap',
-      text: 'Let a job that arrives later go before zoe, who came first.',
+      text: 'Make a later job overtake `zoe`.',
       isReached: ({ keys }) => keys.sortedSet(MAIL.prioritized)[0]?.member !== JOBS[0],
     },
   ],
-  guess: {
-    question: 'How many different scores are there at tier 2²¹?',
-    answers: { 6: 'six', 5: 'five', 4: 'four', 1: 'one' },
-    reveal: [['tier', MAX_PRIORITY + 1]],
-    right: ({ keys }) => String(new Set(keys.sortedSet(MAIL.prioritized).map(({ score }) => score)).size),
-  },
 };

@@ -1,9 +1,9 @@
-import { press, tap, together, type Gesture } from '../testing/contract.ts';
+import { drag, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('2'),
-  together(tap('digest'), (figure) => figure.getByRole('button', { name: /^tier 3/ }).click()),
-  press('Take the next job'),
+  press('Add a job with priority 2'),
+  drag('Priority of digest'),
+  press('Take next'),
 ];
 
-export const goals = { 'behind-equals': '1.change-report-2' };
+export const goals = { 'behind-equals': '1.move-report-2' };

@@ -10,19 +10,19 @@ const order = (link: string): string[] =>
     .keys.sortedSet(MAIL.prioritized)
     .map(({ member }) => member);
 
-test('sorted by tier, then by arrival; the head is the job that ZPOPMIN takes', () => {
+test('pops by priority and then arrival', () => {
   expect(order('')).toEqual(['welcome', 'digest', 'report', 'survey', 'invoice', 'backup']);
-  expect(frameAfter('1.pop').sentence).toBe('ZPOPMIN takes welcome: tier 1, arrival 2. Next is digest.');
+  expect(frameAfter('1.pop').sentence).toBe('The worker took `welcome`: priority 1, arrival 2.');
 });
 
-test('a changed priority takes a new arrival number, even where it is the same priority', () => {
+test('assigns a new arrival number even if the priority is unchanged', () => {
   expect(order('1.change-welcome-1').slice(0, 2)).toEqual(['digest', 'welcome']);
   const welcome = frameAfter('1.change-welcome-1').keys.sortedSet(MAIL.prioritized)[1];
   expect(unpackPrioritized(welcome!.score)).toEqual({ tier: 1, arrival: 7 });
 });
 
-test('added jobs have names until those run out', () => {
+test('refuses a seventh new job and a change to a missing job', () => {
   expect(frameAfter(`1${'.add-1'.repeat(6)}`).keys.sortedSet(MAIL.prioritized).length).toBe(12);
-  expect(frameAfter(`1${'.add-1'.repeat(7)}`).sentence).toMatch(/^Enough/);
-  expect(frameAfter('1.change-audit-1').sentence).toBe('There is no job audit to change.');
+  expect(frameAfter(`1${'.add-1'.repeat(7)}`).sentence).toMatch(/no more jobs/);
+  expect(frameAfter('1.change-audit-1').sentence).toBe('`audit` is not in the queue.');
 });

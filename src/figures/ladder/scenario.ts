@@ -3,6 +3,7 @@ import { MAX_PRIORITY, unpackPrioritized } from '#emq/scores.ts';
 import { scoredMembers } from '#redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { addPrioritized, changePriority } from '#emq/steps/add.ts';
+import { code, count } from '#ui/words.ts';
 import { JOBS, type Job } from '../jobs.ts';
 
 /** Names for jobs that the reader adds, in this order. */
@@ -11,72 +12,71 @@ export const MORE_JOBS = ['audit', 'refund', 'resize', 'export', 'ping', 'archiv
 export type LadderState = {
   /** How many of `MORE_JOBS` were added. */
   readonly added: number;
+  /** The jobs that the worker has taken, in order. */
+  readonly taken: readonly Pick<Job, 'id' | 'tier'>[];
 };
 
 export type LadderActions = {
   add: readonly [tier: number];
   change: readonly [id: string, tier: number];
+  move: readonly [id: string, tier: number];
   pop: readonly [];
 };
 
 const IDS = [...JOBS.map(({ id }) => id), ...MORE_JOBS];
 
-/** Names the job that ZPOPMIN would take, without taking it. */
-function nextToGo({ send }: ActionContext<unknown>): string {
-  const [head] = scoredMembers(send('ZRANGE', MAIL.prioritized, 0, 0, 'WITHSCORES'));
-  return head ? `Next is ${head.member}.` : 'Nobody is left.';
-}
-
-function pop(context: ActionContext<LadderState>): Result<LadderState> {
-  const { state, send, prepare } = context;
-  const [taken] = scoredMembers(send('ZPOPMIN', MAIL.prioritized));
-  if (!taken) return { state, sentence: 'ZPOPMIN finds nothing: the ladder is empty.' };
-  const { tier, arrival } = unpackPrioritized(taken.score);
-  const next = nextToGo({ ...context, send: prepare });
-  return { state, sentence: `ZPOPMIN takes ${taken.member}: tier ${tier}, arrival ${arrival}. ${next}` };
-}
-
-function add(context: ActionContext<LadderState>, tier: number): Result<LadderState> {
-  const { state } = context;
-  const id = MORE_JOBS[state.added];
-  if (id === undefined) return { state, sentence: 'Enough for one ladder: Reset or Back makes room.' };
-  const arrival = addPrioritized(context.send, MAIL, { id, tier });
+function pop({ state, send }: ActionContext<LadderState>): Result<LadderState> {
+  const [job] = scoredMembers(send('ZPOPMIN', MAIL.prioritized));
+  if (!job) return { state, sentence: 'The set is empty, so `ZPOPMIN` returns nothing.' };
+  const { tier, arrival } = unpackPrioritized(job.score);
   return {
-    state: { added: state.added + 1 },
-    sentence: `${id} joins tier ${tier} as arrival ${arrival}. ${nextToGo(context)}`,
+    state: { ...state, taken: [...state.taken, { id: job.member, tier }] },
+    sentence: `The worker took ${code(job.member)}: priority ${tier}, arrival ${arrival}.`,
   };
 }
 
-function change(context: ActionContext<LadderState>, id: string, tier: number): Result<LadderState> {
-  const { state, send } = context;
-  const arrival = changePriority(send, MAIL, { id, tier });
-  if (arrival === undefined) return { state, sentence: `There is no job ${id} to change.` };
-  return { state, sentence: `${id} moves to tier ${tier} with a new arrival number, ${arrival}. ${nextToGo(context)}` };
+function add({ state, send, prepare }: ActionContext<LadderState>, tier: number): Result<LadderState> {
+  const id = MORE_JOBS[state.added];
+  if (id === undefined) return { state, sentence: 'This figure has no more jobs to add. Press Reset to start again.' };
+  addPrioritized(send, MAIL, { id, tier });
+  const overtaken = Number(prepare('ZREVRANK', MAIL.prioritized, id));
+  return {
+    state: { ...state, added: state.added + 1 },
+    sentence: `${code(id)} joins the back of priority ${tier}${overtaken > 0 ? `, overtaking ${count(overtaken, 'older job')}` : ''}.`,
+  };
 }
 
-/** Prioritized jobs by composite score. */
+function change({ state, send }: ActionContext<LadderState>, id: string, tier: number): Result<LadderState> {
+  const arrival = changePriority(send, MAIL, { id, tier });
+  if (arrival === undefined) return { state, sentence: `${code(id)} is not in the queue.` };
+  return {
+    state,
+    sentence: `${code(id)} gets a new arrival number, ${arrival}, so it joins the back of priority ${tier}.`,
+  };
+}
+
+/** Prioritised jobs by composite score. */
 export const ladder: Scenario<LadderState, LadderActions> = {
   id: 'ladder',
   watch: () => [MAIL.prioritized, MAIL.pc],
   start(context) {
     for (const job of JOBS) addPrioritized(context.prepare, MAIL, job);
-    context.send('ZCARD', MAIL.prioritized);
-    return { state: { added: 0 }, sentence: 'Six jobs in four tiers. Each has an arrival number from pc.' };
+    context.send('ZRANGE', MAIL.prioritized, 0, 0);
+    return {
+      state: { added: 0, taken: [] },
+      sentence: '`report` arrived first, but both priority 1 jobs run before it.',
+    };
   },
   actions: {
     add: { params: [whole(1, MAX_PRIORITY)], run: add },
     change: { params: [oneOf(IDS), whole(1, MAX_PRIORITY)], run: change },
+    move: { params: [oneOf(IDS), whole(1, 4)], continuous: 'per-target', run: change },
     pop: { params: [], run: pop },
-  },
-  guess: {
-    question: 'Who is next? Tap the job.',
-    reveal: [['pop']],
-    right: ({ exchanges }) => scoredMembers(exchanges[0]!.reply)[0]!.member,
   },
   goals: [
     {
       name: 'behind-equals',
-      text: 'Put a job behind its equals without giving it another tier.',
+      text: 'Swap two jobs of equal priority, keeping that priority.',
       isReached: ({ keys }) => {
         const order = keys.sortedSet(MAIL.prioritized);
         const isBehind = (id: string, other: string): boolean =>

@@ -16,7 +16,7 @@ export const PACKINGS = Object.keys(KEYS) as Packing[];
 
 export const FIRST_SECOND = OPENS / 1000;
 
-/** In order of user, then time: what a reader who asks by both fields means by “first”. */
+/** Ordered by user, then time. */
 export const EVENTS: readonly Event[] = [
   { user: 7, at: FIRST_SECOND + 20, name: 'export' },
   { user: 9, at: FIRST_SECOND + 150, name: 'upload' },
@@ -29,7 +29,7 @@ export const EVENTS: readonly Event[] = [
 /** The score and the member of an event. */
 export function packed({ user, at, name }: Event, packing: Packing): readonly [score: number, member: string] {
   switch (packing) {
-    // As a priority queue packs tier and arrival; seconds fit in 32 bits.
+    // Packed like priority and arrival; Unix seconds fit in 32 bits.
     case 'score':
       return [prioritizedScore(user, at), name];
     case 'member':

@@ -2,7 +2,7 @@ import { prioritizedScore } from '#emq/scores.ts';
 import type { Arg } from '#replay/index.ts';
 import { FIRST_SECOND, KEYS, type Event, type Packing } from './events.ts';
 
-/** A command that tries to answer, and what stands in its way where it cannot. */
+/** The closest single command, and why it falls short if it does. */
 interface Attempt {
   readonly command: readonly Arg[];
   readonly but?: string;
@@ -10,7 +10,7 @@ interface Attempt {
 
 interface Question {
   readonly text: string;
-  /** Those of the events still there that a right answer holds. */
+  /** The events that a correct reply contains. */
   readonly wanted: (events: readonly Event[]) => readonly Event[];
   readonly attempts: Readonly<Record<Packing, Attempt>>;
 }
@@ -19,10 +19,10 @@ const { score, member, hybrid } = KEYS;
 const byScore = (key: string, min: Arg, max: Arg): Arg[] => ['ZRANGEBYSCORE', key, min, max];
 const byLex = (key: string, min: string, max: string): Arg[] => ['ZRANGEBYLEX', key, min, max];
 
-const BYTES = 'As bytes, 100 comes before 20, 7 and 9.';
-const BUCKET = 'A bucket is read whole.';
-const NOT_FIRST = 'The key does not begin with this field.';
-const UNEQUAL = 'ZRANGEBYLEX needs equal scores.';
+const BYTES = 'Members sort as text, so 100 comes before 20, 7 and 9.';
+const BUCKET = 'A score range cannot filter on the member.';
+const NOT_FIRST = 'The events are sorted by user, not by this field.';
+const UNEQUAL = '`ZRANGEBYLEX` needs equal scores.';
 
 const ONE = FIRST_SECOND + 60;
 const TWO = FIRST_SECOND + 120;
@@ -30,7 +30,7 @@ const FOUR = FIRST_SECOND + 240;
 
 export const QUESTIONS = {
   user: {
-    text: 'all of user 100',
+    text: 'events of user 100',
     wanted: (events) => events.filter(({ user }) => user === 100),
     attempts: {
       score: { command: byScore(score, prioritizedScore(100, 0), `(${prioritizedScore(101, 0)}`) },
@@ -39,7 +39,7 @@ export const QUESTIONS = {
     },
   },
   window: {
-    text: 'user 100 from 21:00 to 21:02',
+    text: 'user 100, 21:00 to 21:02',
     wanted: (events) => events.filter(({ user, at }) => user === 100 && at >= FIRST_SECOND && at < TWO),
     attempts: {
       score: { command: byScore(score, prioritizedScore(100, FIRST_SECOND), `(${prioritizedScore(100, TWO)}`) },
@@ -57,7 +57,7 @@ export const QUESTIONS = {
     },
   },
   time: {
-    text: 'anyone from 21:01 to 21:04',
+    text: 'all users, 21:01 to 21:04',
     wanted: (events) => events.filter(({ at }) => at >= ONE && at < FOUR),
     attempts: {
       score: { command: byScore(score, ONE, `(${FOUR}`), but: NOT_FIRST },
@@ -66,7 +66,7 @@ export const QUESTIONS = {
     },
   },
   names: {
-    text: 'names that begin with lo',
+    text: 'names starting with “lo”',
     wanted: (events) => events.filter(({ name }) => name.startsWith('lo')),
     attempts: {
       score: { command: byLex(score, '[lo', '(lo\xff'), but: UNEQUAL },
@@ -75,7 +75,7 @@ export const QUESTIONS = {
     },
   },
   pop: {
-    text: 'the first event of the lowest user, by a pop',
+    text: 'the lowest user (pop)',
     wanted: (events) => events.slice(0, 1),
     attempts: {
       score: { command: ['ZPOPMIN', score] },
@@ -87,3 +87,10 @@ export const QUESTIONS = {
 
 export type QuestionId = keyof typeof QUESTIONS;
 export const QUESTION_IDS = Object.keys(QUESTIONS) as QuestionId[];
+
+/** The read-only queries, in teaching order. */
+const TOUR: readonly QuestionId[] = ['user', 'users', 'window', 'time', 'names'];
+
+export function nextQuestion(id: QuestionId): QuestionId {
+  return TOUR[(TOUR.indexOf(id) + 1) % TOUR.length]!;
+}

@@ -6,7 +6,7 @@ import { scoreOrMember } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(scoreOrMember, link).view().frame;
 
-/** The members are the real server's: scenarios.test.ts sends it every command. */
+/** scenarios.test.ts checks these replies against a real server. */
 test.each([
   ['user', 'score', true],
   ['user', 'member', true],
@@ -26,14 +26,14 @@ test.each([
   ['pop', 'score', true],
   ['pop', 'member', false],
   ['pop', 'hybrid', true],
-] as const)('%s, asked of %s: can it answer? %s', (question, packing, can) => {
+] as const)('query %s on layout %s is correct: %s', (question, packing, can) => {
   const { sentence, state } = frameAfter(`1.ask-${question}-${packing}`);
   const { returned, wanted } = state.answers[packing]!;
   expect(returned.toSorted().join() === wanted.toSorted().join()).toBe(can);
-  expect(sentence).toMatch(can ? / gives the right answer\.$/ : / cannot: the read /);
+  expect(sentence).toMatch(can ? / gives the right answer\.$/ : / fails/);
 });
 
-test('what cannot be answered has its reason, and nothing else has one', () => {
+test('gives a reason for exactly the queries that fail', () => {
   for (const id of QUESTION_IDS) {
     for (const packing of PACKINGS) {
       const can = frameAfter(`1.ask-${id}-${packing}`).sentence.endsWith(' gives the right answer.');
@@ -51,17 +51,17 @@ test('a lexicographic range over unequal scores returns members outside its boun
   ]);
 });
 
-test('a pop takes the member away, and later answers know', () => {
+test('leaves popped members out of later answers', () => {
   const { keys, sentence } = frameAfter('1.ask-pop-score.ask-pop-score.ask-users-score');
   expect(keys.sortedSet('by-score')).toHaveLength(4);
-  expect(sentence).toBe('Asked for users 9 to 99, by-score gives the right answer.');
+  expect(sentence).toBe('`by-score` gives the right answer.');
   expect(frameAfter('1.ask-pop-score.ask-pop-score.ask-pop-score.ask-users-score').sentence).toMatch(
-    /by-score rightly returns nothing/,
+    /`by-score` returns nothing/,
   );
 });
 
-test('a right reply from a read that cannot promise one is called so', () => {
+test('says when a reply is only right by luck', () => {
   expect(frameAfter('1.ask-pop-hybrid.ask-pop-hybrid.ask-time-hybrid').sentence).toMatch(
-    /hybrid is right this time, but not/,
+    /`hybrid` is only right by luck/,
   );
 });

@@ -1,19 +1,18 @@
 import { oneOf, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
-import { list } from '#ui/words.ts';
+import { code } from '#ui/words.ts';
 import { EVENTS, KEYS, PACKINGS, packed, type Packing } from './events.ts';
 import { QUESTIONS, QUESTION_IDS, type QuestionId } from './questions.ts';
 
-/** What a read returned, and what a right answer holds: members. */
+/** The members that a query returned, and those it should have. */
 export interface Answer {
   readonly returned: readonly string[];
   readonly wanted: readonly string[];
 }
 
 export interface AskedState {
-  /** What was asked last, and of which set. */
+  /** The latest query. */
   readonly id: QuestionId;
-  readonly packing: Packing;
-  /** What the sets said to this question, as far as they were asked. */
+  /** The reply from each set queried so far. */
   readonly answers: Readonly<Partial<Record<Packing, Answer>>>;
 }
 
@@ -25,7 +24,7 @@ export type AskedActions = {
 type Context = ActionContext<AskedState | undefined>;
 
 function ask({ send, prepare, state }: Context, id: QuestionId, packing: Packing): Result<AskedState> {
-  const { text, wanted, attempts } = QUESTIONS[id];
+  const { wanted, attempts } = QUESTIONS[id];
   const attempt = attempts[packing];
   const memberOf = (event: (typeof EVENTS)[number]): string => packed(event, packing)[1];
   const there = EVENTS.filter((event) => prepare('ZSCORE', KEYS[packing], memberOf(event)) !== null);
@@ -37,48 +36,33 @@ function ask({ send, prepare, state }: Context, id: QuestionId, packing: Packing
     wanted: wanted(there).map(memberOf),
   };
   return {
-    state: { id, packing, answers: { ...(state?.id === id && state.answers), [packing]: answer } },
-    sentence: `Asked for ${text}, ${verdict(packing, answer, 'but' in attempt ? attempt.but : undefined)}`,
+    state: { id, answers: { ...(state?.id === id && state.answers), [packing]: answer } },
+    sentence: verdict(packing, answer, 'but' in attempt ? attempt.but : undefined),
   };
 }
 
-/** Asks all three sets, one after the other. */
 function askAll(context: Context, id: QuestionId): Result<AskedState> {
   const state = PACKINGS.reduce<AskedState | undefined>(
     (asked, packing) => ask({ ...context, state: asked }, id, packing).state,
     undefined,
   )!;
-  const right = PACKINGS.filter((packing) => isRight(state.answers[packing]!)).map((packing) => KEYS[packing]);
-  const who = right.length === 0 ? 'none of the three has' : `${list(right)} ${right.length === 1 ? 'has' : 'have'}`;
-  return { state, sentence: `Asked for ${QUESTIONS[id].text}: ${who} the right answer.` };
+  const wrong = PACKINGS.filter((packing) => !isRight(state.answers[packing]!));
+  if (!wrong[0]) return { state, sentence: 'All three layouts return exactly the right events.' };
+  const attempt = QUESTIONS[id].attempts[wrong[0]];
+  const summary = ['One layout fails.', 'Two layouts fail.', 'All three layouts fail.'][wrong.length - 1]!;
+  return { state, sentence: 'but' in attempt ? `${summary} ${attempt.but}` : summary };
 }
 
 /** Whether a read returned what was asked for, and nothing else. */
 export function isRight({ returned, wanted }: Answer): boolean {
-  return faultsOf({ returned, wanted }).length === 0;
-}
-
-/** The one there is, or how many. */
-function oneOrCount(members: readonly string[]): string {
-  return members.length === 1 ? members[0]! : String(members.length);
-}
-
-/** What is wrong with an answer, in words that follow “the read”. */
-function faultsOf({ returned, wanted }: Answer): string[] {
-  const missed = wanted.filter((member) => !returned.includes(member));
-  const extra = returned.filter((member) => !wanted.includes(member));
-  return [
-    missed.length > 0 ? `misses ${oneOrCount(missed)}` : '',
-    extra.length > 0 ? `returns ${oneOrCount(extra)} that nobody asked for` : '',
-  ].filter(Boolean);
+  return returned.length === wanted.length && wanted.every((member) => returned.includes(member));
 }
 
 function verdict(packing: Packing, answer: Answer, but: string | undefined): string {
-  const key = KEYS[packing];
-  const faults = faultsOf(answer);
-  if (faults.length > 0) return `${key} cannot: the read ${list(faults)}. ${but ?? ''}`.trim();
-  if (answer.wanted.length === 0) return `${key} rightly returns nothing: there is none left.`;
-  return but === undefined ? `${key} gives the right answer.` : `${key} is right this time, but not by design. ${but}`;
+  const key = code(KEYS[packing]);
+  if (!isRight(answer)) return `${key} fails. ${but ?? ''}`.trim();
+  if (answer.wanted.length === 0) return `${key} returns nothing, because no matching events are left.`;
+  return but === undefined ? `${key} gives the right answer.` : `${key} is only right by luck. ${but}`;
 }
 
 /** The same events under three keys, and what a read can find in each. */
@@ -89,7 +73,7 @@ export const scoreOrMember: Scenario<AskedState, AskedActions> = {
     for (const packing of PACKINGS) {
       for (const event of EVENTS) context.prepare('ZADD', KEYS[packing], ...packed(event, packing));
     }
-    return ask(context, 'user', 'member');
+    return askAll(context, 'user');
   },
   actions: {
     ask: { params: [oneOf(QUESTION_IDS), oneOf(PACKINGS)], run: ask },
@@ -98,7 +82,7 @@ export const scoreOrMember: Scenario<AskedState, AskedActions> = {
   goals: [
     {
       name: 'nobody',
-      text: 'Find a question that none of the three can answer.',
+      text: 'Find a query that none of the layouts can answer.',
       isReached: ({ state: { answers } }) => {
         const given = Object.values(answers);
         return given.length === PACKINGS.length && !given.some(isRight);

@@ -8,23 +8,23 @@ const order = (link: string): string[] => {
   return keys.sortedSet(keyOf(state.reading)).map(({ member }) => member);
 };
 
-test('the same six mails in the order of either reading, and nothing under the other key', () => {
+test('orders the same emails by due time or by priority', () => {
   expect(order('')).toEqual(['newsletter', 'survey', 'welcome', 'invoice', 'reminder', 'reset']);
   expect(order('1.reading-prioritized')).toEqual(['reset', 'welcome', 'invoice', 'reminder', 'survey', 'newsletter']);
   expect(frameAfter('1.reading-prioritized').exchanges.at(-1)?.command).toContain('emq:mail:prioritized');
 });
 
-test('by time only what is due leaves, by urgency the first always does', () => {
-  expect(frameAfter('1.take.take').sentence).toBe('survey is due, so it is sent.');
+test('takes a delayed job only when due, and a prioritised job immediately', () => {
+  expect(frameAfter('1.take.take').sentence).toBe('`survey` was due, so the worker took it.');
   expect(frameAfter('1.take.take.take').sentence).toBe(
-    'At 21:03:15 nothing is due: welcome has to wait until 21:04:00.',
+    'At 21:03:15 nothing is due: `welcome` has to wait until 21:04:00.',
   );
-  expect(frameAfter('1.reading-prioritized.take').sentence).toBe('reset is sent. ZPOPMIN took it: tier 1, arrival 6.');
+  expect(frameAfter('1.reading-prioritized.take').sentence).toBe('The worker took `reset`: priority 1, arrival 6.');
 });
 
-test('what was taken stays away when the reading changes', () => {
+test('does not restore taken jobs when the reading changes', () => {
   expect(order('1.take.reading-prioritized')).toEqual(['reset', 'welcome', 'invoice', 'reminder', 'survey']);
-  expect(frameAfter(`1.reading-prioritized${'.take'.repeat(7)}`).sentence).toMatch(/the set is empty/);
+  expect(frameAfter(`1.reading-prioritized${'.take'.repeat(7)}`).sentence).toMatch(/The set is empty/);
   expect(frameAfter(`1.reading-prioritized${'.take'.repeat(6)}.reading-delayed.take`).sentence).toBe(
     'At 21:03:15 nothing is due.',
   );
