@@ -8,6 +8,7 @@ import {
   KeyList,
   Label,
   Lane,
+  Line,
   Slot,
   Worker,
   type Tone,
