@@ -4,13 +4,12 @@ import type { ActionContext } from '#replay/index.ts';
 import { addDelayed, addPrioritized } from '#emq/steps/add.ts';
 import type { Promoted } from '#emq/steps/promote.ts';
 import { OPENS } from './jobs.ts';
-import { count } from '#ui/words.ts';
 
-/** A queue with delayed jobs of both kinds, and the ways out of its delayed set: what two figures are about. */
+/** The queue that the promotion figures share. */
 
 export interface DelayedJob {
   readonly id: string;
-  /** 0: none. */
+  /** 0 means no priority. */
   readonly priority: number;
   /** Whether it was added with `lifo`. */
   readonly lifo: boolean;
@@ -18,18 +17,18 @@ export interface DelayedJob {
   readonly due: number;
 }
 
-/** In the order in which they were added; digest and alert are due in the same millisecond. */
+/** In insertion order. `digest` and `alert` are due in the same millisecond. */
 export const DELAYED: readonly DelayedJob[] = [
   { id: 'report', priority: 2, lifo: false, due: OPENS + 5_000 },
   { id: 'digest', priority: 0, lifo: false, due: OPENS + 8_000 },
   { id: 'alert', priority: 1, lifo: false, due: OPENS + 8_000 },
   { id: 'resize', priority: 0, lifo: true, due: OPENS + 11_000 },
 ];
-/** The one that waits already, and the one that stands on the ladder. */
+/** The jobs already in the wait list and the prioritized set. */
 export const WAITING = 'bill';
 export const RANKED = { id: 'audit', tier: 2 };
 
-/** Brings the queue to where both figures begin. */
+/** Creates the initial queue. */
 export function setUp({ prepare }: ActionContext<unknown>): void {
   prepare('LPUSH', MAIL.wait, WAITING);
   addPrioritized(prepare, MAIL, RANKED);
@@ -39,12 +38,15 @@ export function setUp({ prepare }: ActionContext<unknown>): void {
   }
 }
 
-/** Writes what the routes read and change of a job's hash. @param delay in ms */
+/** Writes the hash fields that a promotion uses. @param delay in ms */
 export function writeHash(run: Send, { id, priority, lifo }: DelayedJob, delay: number): void {
   run('HSET', jobKey(MAIL, id), 'priority', priority, 'delay', delay, 'opts', JSON.stringify({ lifo }));
 }
 
-/** Where a job went that was promoted, in words that follow its name. */
-export function whereTo({ tier, number }: Promoted): string {
-  return tier === 0 ? `waits behind ${count(number - 1, 'job')}` : `joins tier ${tier} as arrival ${number}`;
+export function priorityText(priority: number): string {
+  return priority === 0 ? 'no priority' : `priority ${priority}`;
+}
+
+export function destination({ tier }: Promoted): string {
+  return tier === 0 ? 'the back of the wait list' : 'the prioritized set';
 }

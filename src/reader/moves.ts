@@ -34,6 +34,11 @@ export const MOVES: readonly Move[] = [
 
   { kind: 'challenge', from: '/r4-04/exponential-backoff/#backoff/spread', to: '/r4-04/jitter-and-the-herd/#herd/spread' },
   { kind: 'challenge', from: '#retry-ladder/at-once', to: null },
+  { kind: 'challenge', from: '#fire-time-bits/by-4096-ms', to: null },
+  { kind: 'challenge', from: '#fire-time-bits/same-millisecond', to: null },
+  { kind: 'challenge', from: '#fire-time-bits/no-place', to: null },
+  { kind: 'challenge', from: '#claim-race/obeyed', to: null },
+  { kind: 'challenge', from: '#poll-or-sleep/few-commands', to: null },
 
   { kind: 'question', from: '/r4-04/exponential-backoff/#jitter-range', to: '/r4-04/jitter-and-the-herd/#jitter-range' },
   { kind: 'question', from: '/r4/#due-jobs', to: null },

@@ -1,75 +1,63 @@
-import { numbersIn, type Whole } from '#replay/index.ts';
+import { Button, Choice, NumberField, Switch } from '#ui/controls/index.ts';
+import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { Button, Choice } from '#ui/controls/index.ts';
-import { defineFigure, type PartProps } from '#ui/define-figure.tsx';
-import { Stage } from '#ui/Stage.tsx';
-import './claim-race.css';
-import { LANES_HEIGHT, Lanes } from './Lanes.tsx';
-import { ORDERS_HEIGHT, Orders } from './Orders.tsx';
+import { Drawing, HEIGHT } from './Drawing.tsx';
 import { claimRace, type RaceActions, type RaceState } from './scenario.ts';
 
 type Props = PartProps<RaceState, RaceActions>;
 
-const HEIGHT = LANES_HEIGHT + ORDERS_HEIGHT;
 const { actions } = claimRace;
 
-function Drawing({ frame, act }: Props): ReactNode {
-  return (
-    <Stage height={HEIGHT}>
-      <Lanes race={frame.state.race} keys={frame.keys} act={act} />
-      <Orders state={frame.state} top={LANES_HEIGHT} act={act} />
-    </Stage>
-  );
-}
-
-function Actions({ frame, act }: Props): ReactNode {
-  const { race, survey } = frame.state;
+function Actions({ frame: { state }, act }: Props): ReactNode {
   return (
     <>
-      <Button main disabled={survey !== undefined} onClick={() => act('survey')}>
-        Try every order
+      <Button main onClick={() => act('finish')}>
+        Race
       </Button>
-      <Button disabled={race.turns.length === 0} onClick={() => act('again')}>
-        Race again
+      <Button disabled={state.race.turns.length === 0} onClick={() => act('again')}>
+        Clear
       </Button>
+      <Switch checked={state.race.rule !== 'ignore'} onChange={(isOn) => act('rule', isOn ? 'obey' : 'ignore')}>
+        Check reply
+      </Switch>
     </>
   );
 }
 
-const numbers = (domain: Whole): Record<string, string> =>
-  Object.fromEntries(numbersIn(domain).map((number) => [number, number]));
-
-function Settings({ frame, act }: Props): ReactNode {
-  const { race } = frame.state;
+function Options({ frame: { state }, act }: Props): ReactNode {
   return (
     <>
       <Choice
-        label="A worker"
+        label="How workers claim"
         options={actions.rule.params[0].labels}
-        value={race.rule}
+        value={state.race.rule}
         onChange={(value) => act('rule', value)}
       />
-      <Choice
-        label="Workers"
-        options={numbers(actions.workers.params[0])}
-        value={String(race.workers.length)}
-        onChange={(value) => act('workers', Number(value))}
+      <NumberField
+        label="Number of workers"
+        {...actions.workers.params[0]}
+        value={state.race.workers.length}
+        onChange={(value) => act('workers', value)}
       />
-      <Choice
-        label="Jobs"
-        options={numbers(actions.jobs.params[0])}
-        value={String(race.jobs)}
-        onChange={(value) => act('jobs', Number(value))}
+      <NumberField
+        label="Number of jobs"
+        {...actions.jobs.params[0]}
+        value={state.race.jobs}
+        onChange={(value) => act('jobs', value)}
       />
+      <Button onClick={() => act('survey')}>Try every order</Button>
     </>
   );
 }
 
 export default defineFigure(claimRace, {
-  title: 'Workers that race for a job',
-  caption: 'The server runs one command at a time, and you say whose. Try this: tap a worker’s lane, and it goes next.',
+  title: 'Workers race for one payment',
+  description:
+    'Each worker reads the due jobs, then removes them. Redis runs their commands one at a time, from top to bottom.',
+  prompt: 'Run the race, or step each worker yourself.',
+  keyCommands: ['ZRANGEBYSCORE', 'ZREM'],
   height: HEIGHT,
   Drawing,
   Actions,
-  Settings,
+  Options,
 });

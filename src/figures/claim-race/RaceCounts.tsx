@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import './claim-race.css';
+import './race-counts.css';
 import { survey } from './interleavings.ts';
 
 /** Numbers of workers and of jobs. */
@@ -11,7 +11,7 @@ const RACES = [
   [3, 2],
 ] as const;
 
-/** For a page: how many interleavings there are, and in how many of them a job runs twice, counted as the page is built. */
+/** A table of how many interleavings run a job twice, computed at build time. */
 export function RaceCounts(): ReactNode {
   return (
     <table className="race-table">

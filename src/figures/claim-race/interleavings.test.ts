@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { interleavings, survey } from './interleavings.ts';
 
 const factorial = (n: number): number => (n < 2 ? 1 : n * factorial(n - 1));
-/** In how many orders so many workers can take so many turns each: a multinomial coefficient. */
+/** The number of interleavings, a multinomial coefficient. */
 const formula = (workers: number, turns: number): number => factorial(workers * turns) / factorial(turns) ** workers;
 
 test.each([
@@ -22,12 +22,12 @@ test.each([
   expect([ignore, obey, script].map((tried) => tried.bad.length)).toEqual([bad, 0, 0]);
 });
 
-test('one job runs once where the first to read is also the next to remove, and never otherwise', () => {
+test('a job runs once only if the first reader removes it before anyone else reads', () => {
   for (const workers of [2, 3, 4]) {
     const others = formula(workers - 1, 2);
     const { orders, bad } = survey(workers, 1).ignore;
     expect(bad.length).toBe(formula(workers, 2) - workers * others);
-    // As the lesson says it: a third, a fifth, a seventh.
+    // The safe share is a third, a fifth, a seventh.
     expect((orders.length - bad.length) * (2 * workers - 1)).toBe(orders.length);
   }
 });

@@ -1,10 +1,10 @@
 import { Simulator } from '#redis/index.ts';
 import { raceCommands, runTwice, startRace, takeTurn, turnsEach, undoTurn, type Rule } from './race.ts';
 
-/** Who goes when: a worker's number for each turn. */
+/** The worker’s index for each turn. */
 export type Order = readonly number[];
 
-/** Every order in which so many workers can take so many turns each: (workers × turns)! / (turns!)^workers of them. */
+/** Yields all (workers × turns)! / (turns!)^workers interleavings. */
 export function* interleavings(workers: number, turns: number): Generator<Order> {
   const left = Array.from({ length: workers }, () => turns);
   const order: number[] = [];
@@ -29,12 +29,12 @@ export interface Tried {
   readonly bad: readonly Order[];
 }
 
-/** What every interleaving under each rule comes to. */
+/** The outcome of every interleaving under each rule. */
 export type Survey = Readonly<Record<Rule, Tried>>;
 
 const surveys = new Map<string, Survey>();
 
-/** Runs every interleaving on the simulator, under each rule. The same workers and jobs are run once and remembered. */
+/** Runs every interleaving under each rule on the simulator. Results are cached. */
 export function survey(workers: number, jobs: number): Survey {
   const name = `${workers} × ${jobs}`;
   const known = surveys.get(name);
@@ -52,7 +52,7 @@ function tryAll(workers: number, jobs: number, rule: Rule): Tried {
   const redis = new Simulator({ commands: raceCommands });
   const send = (...words: readonly (string | number)[]) => redis.call(...words.map(String));
   const orders = [...interleavings(workers, turnsEach({ rule, jobs }))];
-  /** The race at the start and after each turn. One order begins as the one before it: those turns are not taken again. */
+  /** The state after each turn, so that consecutive orders can share their common prefix. */
   const races = [startRace(send, { workers, jobs, rule })];
   const bad = orders.filter((order, index) => {
     const other = orders[index - 1]?.findIndex((worker, turn) => worker !== order[turn]) ?? 0;

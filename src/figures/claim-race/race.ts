@@ -2,26 +2,26 @@ import { queueCommands, type Reply, type Send } from '#redis/index.ts';
 import type { CommandTable } from '#redis/commands/command.ts';
 import type { Arg } from '#replay/index.ts';
 
-/** Workers that sweep one delayed set in the textbook's way, a command at a time. Nothing here knows of figures. */
+/** Workers that claim from one delayed set, one command at a time. */
 
-/** What a worker goes by: ZREM's reply, or only what its range named; or it leaves both to a script. */
+/** Whether a worker checks ZREM’s reply, ignores it, or reads and removes in one script. */
 export type Rule = 'obey' | 'ignore' | 'script';
 
 export interface Worker {
   readonly turns: number;
-  /** What its range named, and it has not tried to remove yet. */
+  /** Jobs it has read but not yet tried to remove. */
   readonly toRemove: readonly string[];
   /** The jobs that it runs, in the order in which it took them. */
   readonly runs: readonly string[];
 }
 
-/** One turn of a worker: the command it sent, and what came of it. */
+/** One command and its outcome. */
 export interface Turn {
   /** Counted from 0. */
   readonly worker: number;
   readonly command: readonly Arg[];
   readonly reply: Reply;
-  /** The jobs that it runs since. */
+  /** The jobs that the worker runs as a result. */
   readonly runs: readonly string[];
 }
 
@@ -33,27 +33,25 @@ export interface Race {
   readonly turns: readonly Turn[];
 }
 
+export const PAYMENT = 'pay';
 export const KEY = 'delayed_queue';
 /** Unix time in s: 2024-01-30 21:10:00 UTC. */
 const NOW = 1_706_649_000;
 const LIMIT = 10;
 /** The jobs, both due. */
 const JOBS = [
-  { id: 'pay', due: NOW - 2 },
+  { id: PAYMENT, due: NOW - 2 },
   { id: 'sms', due: NOW - 1 },
 ];
 
-/** Reads what is due and removes it, with nobody in between. */
+/** Reads and removes the due jobs atomically. */
 export const SCRIPT = [
   "local due = redis.call('ZRANGEBYSCORE', KEYS[1], '-inf', ARGV[1], 'LIMIT', 0, ARGV[2])",
   "if #due > 0 then redis.call('ZREM', KEYS[1], unpack(due)) end",
   'return due',
 ].join('\n');
 
-/**
- * What a race sends. `EVAL` runs the script above alone, and as the two commands that it is: a page is spared all of Lua.
- * real-race.test.ts holds it to what the script does on the real server.
- */
+/** `EVAL` emulates `SCRIPT` so that the page need not load Lua. real-race.test.ts compares it with Redis. */
 export const raceCommands: CommandTable = {
   ...queueCommands,
   eval: {
@@ -70,7 +68,7 @@ function add(send: Send, jobs: readonly { readonly id: string; readonly due: num
   if (jobs.length > 0) send('ZADD', KEY, ...jobs.flatMap(({ id, due }) => [due, id]));
 }
 
-/** Adds the jobs and brings the workers to the start. */
+/** Resets the jobs and the workers. */
 export function startRace(send: Send, { workers, jobs, rule }: { workers: number; jobs: number; rule: Rule }): Race {
   send('DEL', KEY);
   add(send, JOBS.slice(0, jobs));
@@ -78,16 +76,27 @@ export function startRace(send: Send, { workers, jobs, rule }: { workers: number
   return { rule, jobs, workers: Array.from({ length: workers }, () => worker), turns: [] };
 }
 
-/** How many turns each worker has: a range and a ZREM a job, or one script. */
+/** Turns per worker: one read plus one ZREM per job, or a single script. */
 export function turnsEach({ rule, jobs }: Pick<Race, 'rule' | 'jobs'>): number {
   return rule === 'script' ? 1 : 1 + jobs;
+}
+
+export function hasTurn(race: Race, worker: number): boolean {
+  return (race.workers[worker]?.turns ?? Infinity) < turnsEach(race);
+}
+
+/** The worker for each remaining turn, in round-robin order. */
+export function remainingTurns(race: Race): number[] {
+  return Array.from({ length: turnsEach(race) }, (_, round) =>
+    race.workers.flatMap(({ turns }, worker) => (turns <= round ? [worker] : [])),
+  ).flat();
 }
 
 export function isOver(race: Race): boolean {
   return race.turns.length === race.workers.length * turnsEach(race);
 }
 
-/** Lets a worker, which has a turn left, send its next command. */
+/** Sends a worker’s next command. It must have a turn left. */
 export function takeTurn(send: Send, race: Race, index: number): Race {
   const worker = race.workers[index]!;
   const command = nextCommand(race.rule, worker);
@@ -106,7 +115,7 @@ export function takeTurn(send: Send, race: Race, index: number): Race {
   };
 }
 
-/** Puts back in the set what the last turn removed. */
+/** Restores the jobs that the last turn removed. */
 export function undoTurn(send: Send, { turns }: Race): void {
   const { command, reply } = turns.at(-1)!;
   const [name, , job] = command;
@@ -117,7 +126,7 @@ export function undoTurn(send: Send, { turns }: Race): void {
   );
 }
 
-/** What a worker sends when it goes next. One with nothing left to remove reads again. */
+/** A worker with nothing left to remove reads again. */
 export function nextCommand(rule: Rule, { toRemove: [job] }: Worker): readonly Arg[] {
   if (rule === 'script') return ['EVAL', SCRIPT, 1, KEY, NOW, LIMIT];
   return job === undefined ? ['ZRANGEBYSCORE', KEY, '-inf', NOW, 'LIMIT', 0, LIMIT] : ['ZREM', KEY, job];
@@ -128,7 +137,7 @@ function jobsToRun(rule: Rule, [name, , job]: readonly Arg[], reply: Reply): rea
   return name === 'ZREM' && (reply === 1 || rule === 'ignore') ? [String(job)] : [];
 }
 
-/** How often each job that more than one worker runs is run. */
+/** Run counts of the jobs that ran more than once. */
 export function runTwice({ workers }: Race): ReadonlyMap<string, number> {
   const times = new Map<string, number>();
   for (const job of workers.flatMap(({ runs }) => runs)) times.set(job, (times.get(job) ?? 0) + 1);

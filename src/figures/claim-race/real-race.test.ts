@@ -1,4 +1,4 @@
-/** Whole races on the real server, each worker on a connection of its own, against the simulator's. */
+/** Compares simulated races with a real server, using one connection per worker. */
 import { Simulator } from '#redis/index.ts';
 import { Redis as Connection } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -31,7 +31,7 @@ async function onRealServer(race: Race, setup: readonly (readonly string[])[]): 
   const replies = [];
   for (const { worker, command } of race.turns) {
     const [name, ...args] = command.map(String);
-    // One after the other: the order is what is on trial.
+    // Sequential, because the order is under test.
     // oxlint-disable-next-line no-await-in-loop
     replies.push(await connections[worker]!.call(name!, ...args));
   }

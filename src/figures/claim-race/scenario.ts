@@ -1,9 +1,11 @@
-import { oneOf, whole, type ActionContext, type Frame, type Result, type Scenario } from '#replay/index.ts';
-import { count, list } from '#ui/words.ts';
+import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
+import { code, count, list } from '#ui/words.ts';
 import { interleavings, survey, type Order, type Survey } from './interleavings.ts';
 import {
   KEY,
+  hasTurn,
   isOver,
+  remainingTurns,
   raceCommands,
   runTwice,
   startRace,
@@ -14,20 +16,11 @@ import {
   type Turn,
 } from './race.ts';
 
-/** An order that a reader has run to its end: who went when, and whether a job ran twice. */
-export interface Found {
-  /** A worker's number for each turn, one behind the other. */
-  readonly order: string;
-  readonly isBad: boolean;
-}
-
 export interface RaceState {
   readonly race: Race;
-  /** What the reader has run to its end, rule by rule. */
-  readonly found: Readonly<Record<Rule, readonly Found[]>>;
   /** The bad interleaving that the reader opened, and its number, counted from 1. */
   readonly opened: { readonly number: number; readonly order: Order } | undefined;
-  /** What every interleaving comes to, once they were tried. */
+  /** Set once every interleaving has been tried. */
   readonly survey: Survey | undefined;
 }
 
@@ -40,39 +33,32 @@ export type RaceActions = {
   survey: readonly [];
   open: readonly [number: number];
   again: readonly [];
+  finish: readonly [];
   order: readonly [rule: Rule, number: number];
+};
+
+const RULES: Readonly<Record<Rule, string>> = {
+  ignore: 'Workers run whatever they read, even if `ZREM` returns 0.',
+  obey: 'A worker runs a job only if its `ZREM` returns 1.',
+  script: 'One script reads and removes, so no worker can cut in.',
 };
 
 const MIN_WORKERS = 2;
 const MAX_WORKERS = 3;
-/** At least as many as any race here has interleavings. */
+/** The number of interleavings in the largest race. */
 const MAX_ORDERS = 1_680;
 
 /** A worker's name. @param worker its number, counted from 0 */
 export const nameOf = (worker: number): string => 'ABC'[worker]!;
 
-const NONE_FOUND: RaceState['found'] = { ignore: [], obey: [], script: [] };
-
-/** Who went when, as a text. */
-export function orderText(order: Order): string {
-  return order.join('');
-}
+export const timesText = (times: number): string => ['once', 'twice'][times - 1] ?? `${times} times`;
 
 /** Every order of a race. */
-export function ordersOf({ workers, jobs, rule }: Parameters<typeof startRace>[1]): readonly Order[] {
+function ordersOf({ workers, jobs, rule }: Parameters<typeof startRace>[1]): readonly Order[] {
   return [...interleavings(workers, turnsEach({ rule, jobs }))];
 }
 
-/** The state with this race in it; one that is over is remembered. */
-function withRace(state: RaceState, raced: Race): RaceState {
-  const { found } = state;
-  const order = orderText(raced.turns.map(({ worker }) => worker));
-  if (!isOver(raced) || found[raced.rule].some((known) => known.order === order)) return { ...state, race: raced };
-  const ran = { order, isBad: runTwice(raced).size > 0 };
-  return { ...state, race: raced, found: { ...found, [raced.rule]: [...found[raced.rule], ran] } };
-}
-
-/** Brings a race to its start, lets the turns of an order be taken, and shows what is left in the set. */
+/** Restarts the race and replays `order`. */
 function race(
   { prepare, send }: ActionContext<unknown>,
   setup: Parameters<typeof startRace>[1],
@@ -84,12 +70,6 @@ function race(
   return raced;
 }
 
-/** Whether a worker has a turn left. */
-export function hasTurn(raced: Race, worker: number): boolean {
-  const found = raced.workers[worker];
-  return found !== undefined && found.turns < turnsEach(raced);
-}
-
 function setupOf({ race: { workers, jobs, rule } }: Pick<RaceState, 'race'>): Parameters<typeof startRace>[1] {
   return { workers: workers.length, jobs, rule };
 }
@@ -98,18 +78,18 @@ function startAgain(context: ActionContext<RaceState>, change: { workers?: numbe
   const raced = race(context, { ...setupOf(context.state), ...change });
   const { length } = raced.workers;
   return {
-    state: { race: raced, found: NONE_FOUND, opened: undefined, survey: undefined },
-    sentence: `${length} workers, ${count(raced.jobs, 'due job')}. Tap the lane of the worker that goes first.`,
+    state: { race: raced, opened: undefined, survey: undefined },
+    sentence: `${length} workers, ${count(raced.jobs, 'due job')}. Choose which worker steps first.`,
   };
 }
 
 function turn({ send, state }: ActionContext<RaceState>, worker: number): Result<RaceState> {
   if (!hasTurn(state.race, worker)) return { state, sentence: `There is no turn left for ${nameOf(worker)}.` };
   const raced = takeTurn(send, state.race, worker);
-  // A reader who leaves the order that was opened goes on freely.
+  // Stop following the opened order once the reader departs from it.
   const opened = state.opened?.order[state.race.turns.length] === worker ? state.opened : undefined;
   const end = isOver(raced) ? ` ${verdict(raced)}` : '';
-  return { state: { ...withRace(state, raced), opened }, sentence: `${sentenceFor(raced)}${end}` };
+  return { state: { ...state, race: raced, opened }, sentence: `${sentenceFor(raced)}${end}` };
 }
 
 /** What the last turn did. */
@@ -120,23 +100,23 @@ function sentenceFor({ rule, turns }: Race): string {
   if (name === 'EVAL') {
     return runs.length === 0
       ? `${who}’s script finds nothing.`
-      : `${who}’s script reads ${list(runs)} and removes ${runs.length === 1 ? 'it' : 'them'} in one step. ${who} runs ${list(runs)}.`;
+      : `${who}’s script claims ${list(runs.map(code))} atomically.`;
   }
   if (name === 'ZRANGEBYSCORE') {
     const found = reply as string[];
     return found.length === 0
       ? `${who} reads, and nothing is due.`
-      : `${who} reads ${list(found)}. Nothing is claimed yet.`;
+      : `${who} reads ${list(found.map(code))}. Nothing is claimed yet.`;
   }
-  if (reply === 1) return `${who}’s ZREM gets 1: ${job} is removed, and ${who} runs it.`;
+  if (reply === 1) return `${who}’s \`ZREM\` returns 1, so it owns ${code(String(job))}.`;
   return rule === 'ignore'
-    ? `${who}’s ZREM gets 0, but ${who} does not look: it runs ${job} too.`
-    : `${who}’s ZREM gets 0: another worker has ${job}, and ${who} drops it.`;
+    ? `${who}’s \`ZREM\` returns 0, but it runs the job anyway.`
+    : `${who}’s \`ZREM\` returns 0, so it skips the job.`;
 }
 
 function verdict(raced: Race): string {
-  const twice = [...runTwice(raced)].map(([job, times]) => `${job} runs ${times === 2 ? 'twice' : `${times} times`}`);
-  return twice.length === 0 ? 'Each job runs once.' : `In the end ${list(twice)}.`;
+  const twice = [...runTwice(raced)].map(([job, times]) => `${code(job)} runs ${timesText(times)}`);
+  return twice.length === 0 ? 'Each job runs once.' : `${list(twice)}.`;
 }
 
 /** Takes the next turn of the order that was opened; after a survey, of the first bad one. */
@@ -147,12 +127,12 @@ function next(context: ActionContext<RaceState>): Result<RaceState> {
   return turn(context, worker);
 }
 
-/** The same race from its start. */
+/** Restarts with the same settings. */
 function again(context: ActionContext<RaceState>): Result<RaceState> {
   const { state } = context;
   return {
     state: { ...state, race: race(context, setupOf(state)), opened: undefined },
-    sentence: 'The race starts again. Tap the lane of the worker that goes first.',
+    sentence: 'The race starts again. Choose which worker steps first.',
   };
 }
 
@@ -163,26 +143,19 @@ function changeRule(context: ActionContext<RaceState>, rule: Rule): Result<RaceS
     { ...setupOf(state), rule },
     state.race.turns.map(({ worker }) => worker),
   );
-  const what = {
-    obey: 'A worker runs a job only if its ZREM got 1.',
-    ignore: 'A worker runs what its range named, whatever its ZREM got.',
-    script: 'Range and ZREM are one script: no other command runs between them.',
-  }[rule];
-  const outcome =
-    raced.turns.length === 0 ? '' : ` The same order again. ${isOver(raced) ? verdict(raced) : 'Go on from here.'}`;
-  return { state: { ...withRace(state, raced), opened: undefined }, sentence: what + outcome };
+  const outcome = isOver(raced) ? ` ${verdict(raced)}` : '';
+  return { state: { ...state, race: raced, opened: undefined }, sentence: RULES[rule] + outcome };
 }
 
-/** Tries every order, beside the race that is on. */
+/** Tries every order without changing the current race. */
 function tryAll({ state, send }: ActionContext<RaceState>): Result<RaceState> {
   const { workers, jobs } = setupOf(state);
   const tried = survey(workers, jobs);
   const { ignore, obey, script } = tried;
-  // The race on show stays as it is.
   send('ZCARD', KEY);
   return {
     state: { ...state, survey: tried },
-    sentence: `Of ${ignore.orders.length} orders, ${ignore.bad.length} run a job more than once if workers ignore the reply, and ${obey.bad.length} if they obey it. Of the script’s ${script.orders.length}, ${script.bad.length} do.`,
+    sentence: `Unsafe orders: ${ignore.bad.length} of ${ignore.orders.length} ignoring the reply, ${obey.bad.length} checking it, ${script.bad.length} with a script.`,
   };
 }
 
@@ -194,7 +167,7 @@ function open(context: ActionContext<RaceState>, number: number): Result<RaceSta
   const raced = race(context, { ...setupOf(state), rule: 'ignore' });
   return {
     state: { ...state, race: raced, opened: { number, order } },
-    sentence: `Bad order ${number} of ${bad.length}: ${order.map(nameOf).join(' ')}. Tap the lanes in this order.`,
+    sentence: `Bad order ${number} of ${bad.length}: ${order.map(nameOf).join(' ')}. Step the workers in this order.`,
   };
 }
 
@@ -207,19 +180,16 @@ function runOrder(context: ActionContext<RaceState>, rule: Rule, number: number)
   let raced = startRace(prepare, setup);
   for (const worker of order) raced = takeTurn(send, raced, worker);
   return {
-    state: { ...withRace(state, raced), opened: undefined },
-    sentence: `The order ${order.map(nameOf).join(' ')}. ${verdict(raced)}`,
+    state: { ...state, race: raced, opened: undefined },
+    sentence: `The order is ${order.map(nameOf).join(' ')}. ${verdict(raced)}`,
   };
 }
 
-/** Where a job is, and who runs it. */
-function about({ keys, state: { race: raced } }: Frame<RaceState>, job: string): string {
-  const who = raced.workers.flatMap(({ runs }, worker) => (runs.includes(job) ? [nameOf(worker)] : []));
-  const where = keys.sortedSet(KEY).some(({ member }) => member === job)
-    ? `${job} is due and still in ${KEY}.`
-    : `${job} is no longer in ${KEY}.`;
-  if (who.length === 0) return where;
-  return `${where} ${list(who)} ${who.length === 1 ? 'runs' : 'run'} it.`;
+/** Runs the remaining turns, or the whole race again if it is over. */
+function finish({ state, send, prepare }: ActionContext<RaceState>): Result<RaceState> {
+  let raced = isOver(state.race) ? startRace(prepare, setupOf(state)) : state.race;
+  for (const worker of remainingTurns(raced)) raced = takeTurn(send, raced, worker);
+  return { state: { ...state, race: raced, opened: undefined }, sentence: `${RULES[raced.rule]} ${verdict(raced)}` };
 }
 
 /** Workers that race for the due jobs of one delayed set, in an order that the reader chooses. */
@@ -230,8 +200,8 @@ export const claimRace: Scenario<RaceState, RaceActions> = {
   start(context) {
     const raced = race(context, { workers: MIN_WORKERS, jobs: 1, rule: 'ignore' });
     return {
-      state: { race: raced, found: NONE_FOUND, opened: undefined, survey: undefined },
-      sentence: 'pay is due.',
+      state: { race: raced, opened: undefined, survey: undefined },
+      sentence: '`pay` is due, and two workers are about to look for it.',
     };
   },
   actions: {
@@ -243,25 +213,14 @@ export const claimRace: Scenario<RaceState, RaceActions> = {
     },
     jobs: { params: [whole(1, 2)], run: (context, jobs) => startAgain(context, { jobs }) },
     rule: {
-      params: [oneOf({ ignore: 'ignores ZREM’s reply', obey: 'obeys it', script: 'is one script' })],
+      params: [oneOf({ ignore: 'Ignore reply', obey: 'Check reply', script: 'Script' })],
       run: changeRule,
     },
     survey: { params: [], run: tryAll },
     open: { params: [whole(1, MAX_ORDERS)], run: open },
+    finish: { params: [], run: finish },
     again: { params: [], run: again },
     order: { params: [oneOf(['ignore', 'obey', 'script']), whole(1, MAX_ORDERS)], run: runOrder },
-  },
-  about,
-  guess: {
-    question: 'A and B read “pay”, then both remove it. How often does it run?',
-    answers: { once: 'once', twice: 'twice' },
-    reveal: [
-      ['turn', 0],
-      ['turn', 1],
-      ['turn', 0],
-      ['turn', 1],
-    ],
-    right: ({ state }) => (runTwice(state.race).size > 0 ? 'twice' : 'once'),
   },
   goals: [
     {
@@ -270,15 +229,13 @@ export const claimRace: Scenario<RaceState, RaceActions> = {
       isReached: ({ state }) => runTwice(state.race).size > 0,
     },
     {
-      name: 'obeyed',
-      text: 'Now obey ZREM’s reply, and try every order.',
-      isReached: ({ state: { race: raced, found, survey: tried } }) =>
-        raced.rule === 'obey' &&
-        (tried !== undefined || found.obey.length === ordersOf(setupOf({ race: raced })).length),
+      name: 'lucky',
+      text: 'Charge only once with Check reply off.',
+      isReached: ({ state }) => state.race.rule === 'ignore' && isOver(state.race) && runTwice(state.race).size === 0,
     },
     {
       name: 'three-times',
-      text: 'With three workers, make one job run three times.',
+      text: 'Use Options to run one job three times.',
       isReached: ({ state }) => [...runTwice(state.race).values()].includes(3),
     },
   ],

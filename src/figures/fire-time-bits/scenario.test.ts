@@ -14,9 +14,7 @@ test('the score is ms × 4096 + discriminator, and the floor gives the milliseco
   const { state, sentence } = frameAfter('1.before-3');
   expect(state.score).toBe(6_990_432_092_160_003);
   expect(fireTime(state.score)).toBe(state.timestamp + state.delay);
-  expect(sentence).toBe(
-    '1706648460000 × 4096 + 3 is 6990432092160003: its time can be read back. No sweep takes it early.',
-  );
+  expect(sentence).toBe('`report` gets slot 3 of its millisecond.');
   expect(frameAfter('').state.score / 0x1000).toBe(1_706_648_460_000.0007);
 });
 
@@ -28,40 +26,56 @@ test('up to 2039-09-07T15:47:35.551Z every discriminator is exact; a millisecond
 });
 
 test('past the edge a sweep takes a job one millisecond early, and a job can inherit a later one’s millisecond', () => {
-  expect(frameAfter('1.edge.next').sentence).toMatch(/No sweep takes it early\.$/);
+  expect(frameAfter('1.edge.next').sentence).not.toContain('early');
   expect(frameAfter('1.edge.next.next').sentence).toMatch(/takes it 1 ms early\.$/);
   const inherited = frameAfter(`1.timestamp-${2 ** 41}.delay-100.before-0.later-there`);
   expect(inherited.state.score).toBe(millisecondBand(2 ** 41 + 101).min);
-  expect(inherited.sentence).toContain(`reads as ${2 ** 41 + 101}, not ${2 ** 41 + 100}`);
+  expect(inherited.sentence).toContain('wrong millisecond');
   expect(frameAfter('1.later-there').state.score).toBe(scoreAfter(''));
 });
 
-test('a flip above the discriminator moves the job by a power of two, one within it leaves the millisecond', () => {
+test('time bits move the job by a power of two, and slot bits do not move it', () => {
   const { timestamp, delay } = frameAfter('').state;
   for (let bit = 0; bit < 53; bit += 1) {
     const { state, sentence } = frameAfter(`1.flip-${bit}`);
     const moved = Math.abs(state.timestamp + state.delay - timestamp - delay);
     expect(moved).toBe(bit < 12 ? 0 : 2 ** (bit - 12));
-    expect(sentence).toContain(bit < 12 ? 'The millisecond is the same' : `moves ${moved} ms`);
+    expect(sentence).toContain(bit < 12 ? 'not the due time' : `moves the job ${moved} ms`);
     expect(scoreAfter(`1.flip-${bit}.flip-${bit}`)).toBe(scoreAfter(''));
   }
 });
 
-test('past the edge the lowest bit has no place: a flip changes nothing', () => {
+test('flipping bit 0 changes nothing past 2^53', () => {
   expect(scoreAfter('1.edge.next.flip-0')).toBe(2 ** 53);
-  expect(frameAfter('1.edge.next.flip-0').sentence).toContain('no place');
+  expect(frameAfter('1.edge.next.flip-0').sentence).toContain('changes nothing');
   expect(scoreAfter('1.edge.next.flip-1')).toBe(2 ** 53 + 2);
 });
 
-test('whatever bits are flipped, the drawn line and the last exact millisecond are within reach', () => {
+test('can still reschedule after the highest bits are flipped', () => {
   const { timestamp, delay } = frameAfter('1.flip-54.flip-53').state;
   expect(frameAfter(`1.due-${timestamp + delay}`).state.timestamp).toBe(timestamp);
   expect(frameAfter('1.flip-54.flip-53.edge').state).toMatchObject({ timestamp: 0, delay: 2 ** 41 - 1 });
 });
 
-test('the drawn line moves the job to any millisecond', () => {
+test('accepts any due time', () => {
   expect(frameAfter('1.due-1706648460100').state).toMatchObject({ timestamp: 1_706_648_400_100, delay: 60_000 });
   expect(frameAfter('1.due-5').state).toMatchObject({ timestamp: 0, delay: 5 });
+});
+
+test('moves only `report`, and keeps it in view', () => {
+  expect(frameAfter('1.postpone').keys.sortedSet(MAIL.delayed)).toEqual([
+    { member: 'invoice', score: 6_990_432_092_160_002 },
+    { member: 'report', score: 6_990_432_092_164_096 },
+  ]);
+  expect(scoreAfter('1.postpone.move-1706648460000')).toBe(scoreAfter(''));
+  expect(frameAfter('1.postpone.postpone').state.firstMs).toBe(1_706_648_460_000);
+});
+
+test('the two jobs tie in 2040, even after one was moved', () => {
+  const scores = frameAfter('1.postpone.overflow')
+    .keys.sortedSet(MAIL.delayed)
+    .map(({ score }) => score);
+  expect(scores).toEqual([9_048_018_370_560_000, 9_048_018_370_560_000]);
 });
 
 let real: RealRedis;
@@ -72,7 +86,7 @@ beforeEach(() => real.call('FLUSHALL'));
 afterAll(() => real.stop());
 
 /** Adds a job on the real server with the score that bullmq's own function gives it. @returns the score */
-async function addReally(member: string, due: number): Promise<number> {
+async function addOnServer(member: string, due: number): Promise<number> {
   const score = await runBullmqFunction(real, GET_DELAYED_SCORE, MAIL.delayed, due);
   await real.call('ZADD', MAIL.delayed, String(score), member);
   return score;
@@ -84,18 +98,16 @@ test.each([1_706_648_460_000, 2 ** 41 - 1, 2 ** 41, 2 ** 41 + 100])(
     const link = (before: number, later: string): string =>
       `1.timestamp-${due - 60_000}.before-${before}.later-${later}`;
     for (const before of [0, 1, 2, 3]) {
-      expect(await addReally(`job-${before}`, due)).toBe(scoreAfter(link(before, 'none')));
+      expect(await addOnServer(`job-${before}`, due)).toBe(scoreAfter(link(before, 'none')));
     }
     await real.call('DEL', MAIL.delayed);
-    await addReally('later', due + 1);
-    expect(await addReally('report', due)).toBe(scoreAfter(link(0, 'there')));
+    await addOnServer('later', due + 1);
+    expect(await addOnServer('report', due)).toBe(scoreAfter(link(0, 'there')));
 
     // The bound of a sweep that runs a millisecond early, as Lua computes it on the server.
     const sweep = 'return redis.call("ZRANGEBYSCORE", KEYS[1], 0, (ARGV[1] + 1) * 0x1000 - 1)';
     const early = await real.call('EVAL', sweep, '1', MAIL.delayed, String(due - 1));
     const { sentence } = frameAfter(link(0, 'there'));
-    expect(sentence).toMatch(
-      (early as string[]).includes('report') ? /takes it 1 ms early\.$/ : /No sweep takes it early\.$/,
-    );
+    expect(sentence.includes('1 ms early')).toBe((early as string[]).includes('report'));
   },
 );

@@ -4,21 +4,23 @@ import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#r
 import { addDelayed } from '#emq/steps/add.ts';
 import { readDue } from '#emq/steps/promote.ts';
 import { OPENS } from '../jobs.ts';
-import { timeInFull } from '#ui/words.ts';
+import { code } from '#ui/words.ts';
 
 export interface FireTimeState {
-  /** When the job was made, in Unix ms. */
+  /** When the job was added, in Unix ms. */
   readonly timestamp: number;
   /** In ms. */
   readonly delay: number;
   /** How many jobs were added to its millisecond before it. */
   readonly before: number;
-  /** Whether a job of the next millisecond was added before it. */
+  /** Whether the next millisecond already had a job. */
   readonly later: 'there' | 'none';
-  /** What its score came to, as the set holds it. */
+  /** The score as Redis stores it. */
   readonly score: number;
-  /** The bit that was flipped last, counted from 0; undefined when the score came about otherwise. */
+  /** The bit that this step flipped, counted from 0. */
   readonly flipped: number | undefined;
+  /** The first millisecond in view. */
+  readonly firstMs: number;
 }
 
 export type FireTimeActions = {
@@ -30,30 +32,33 @@ export type FireTimeActions = {
   later: readonly [FireTimeState['later']];
   edge: readonly [];
   next: readonly [];
+  move: readonly [ms: number];
+  postpone: readonly [];
+  overflow: readonly [];
 };
 
+export const VISIBLE_MS = 3;
 export const MINE = 'report';
 const EARLIER = 'invoice';
 const LATER = 'later';
 
-/** The last year is 2109: there, doubles begin to step by 4. */
+/** In 2109, when scores start to step by 4. */
 const MAX_TIMESTAMP = 2 ** 42;
 /** Ten years. */
 const MAX_DELAY = 10 * 365 * 86_400_000;
 /** 2039-09-07T15:47:35.552Z: the first millisecond whose scores reach 2^53. */
 const EDGE = 2 ** 41;
 const START = { timestamp: OPENS, delay: 60_000, before: 3, later: 'none' } as const;
-const START_DUE = START.timestamp + START.delay;
-/** The lowest bits of a score, which say nothing about the millisecond. */
-const PLACE_BITS = 12;
+
+export const SLOT_BITS = 12;
 /** The highest bit that a score can have here, and the latest time with such a score. */
 const HIGHEST_BIT = 54;
-const MAX_DUE = 2 ** (HIGHEST_BIT + 1 - PLACE_BITS) - 1;
+export const MAX_DUE = 2 ** (HIGHEST_BIT + 1 - SLOT_BITS) - 1;
 
-/** Adds the job, then looks for it as a sweep does that runs one millisecond too early. */
+/** Rebuilds the set, then checks whether a sweep would take the job 1 ms early. */
 function schedule(
   { prepare, send, budget }: ActionContext<unknown>,
-  wanted: Omit<FireTimeState, 'score' | 'flipped'>,
+  wanted: Omit<FireTimeState, 'score' | 'flipped' | 'firstMs'>,
 ): Result<FireTimeState> {
   const due = wanted.timestamp + wanted.delay;
   prepare('DEL', MAIL.delayed);
@@ -63,11 +68,16 @@ function schedule(
   if (highest !== undefined) prepare('ZADD', MAIL.delayed, highest, EARLIER);
   addDelayed(send, MAIL, { id: MINE, due });
   const early = readDue(send, MAIL, due - 1);
-  const state = { ...wanted, score: Number(prepare('ZSCORE', MAIL.delayed, MINE)), flipped: undefined };
+  const state = {
+    ...wanted,
+    score: Number(prepare('ZSCORE', MAIL.delayed, MINE)),
+    flipped: undefined,
+    firstMs: Math.max(due - 1, 0),
+  };
   return { state, sentence: sentence(state, early.includes(MINE)) };
 }
 
-/** The same job at another millisecond: its delay is as before, unless it would have been made too early or too late. */
+/** Changes the due time, keeping the delay unless the timestamp would go out of range. */
 function dueAt(state: FireTimeState, due: number): FireTimeState {
   const timestamp = Math.min(Math.max(0, due - state.delay), MAX_TIMESTAMP);
   return { ...state, timestamp, delay: due - timestamp };
@@ -79,21 +89,37 @@ function flip({ state, send }: ActionContext<FireTimeState>, bit: number): Resul
   const score = Number(send('ZSCORE', MAIL.delayed, MINE));
   const due = fireTime(score);
   const before = score - millisecondBand(due).min;
-  const worth = bit < PLACE_BITS ? `${2 ** bit} in the discriminator` : `${2 ** (bit - PLACE_BITS)} ms`;
   return {
-    state: { ...dueAt(state, due), before, score, flipped: bit },
-    sentence: `Bit ${bit} is worth ${worth}. ${whatMoved(state.score, score)}.`,
+    state: { ...dueAt(state, due), before, score, flipped: bit, firstMs: scrollTo(state, due) },
+    sentence: `Flipping bit ${bit} ${whatMoved(state.score, score)}.`,
   };
 }
 
 function whatMoved(from: number, to: number): string {
-  if (to === from) return 'A double of this size has no place for it: the set holds the same score';
+  if (to === from) return 'changes nothing, because a double this large cannot hold it';
   const moved = fireTime(to) - fireTime(from);
-  if (moved === 0) return `The millisecond is the same, ${fireTime(to)}`;
-  return `The job moves ${Math.abs(moved)} ms ${moved < 0 ? 'earlier' : 'later'}, to ${timeInFull(fireTime(to))}`;
+  if (moved === 0) return 'changes the slot but not the due time';
+  return `moves the job ${Math.abs(moved)} ms ${moved < 0 ? 'earlier' : 'later'}`;
 }
 
-/** The score of the last of so many jobs, added to an empty millisecond one after the other; the others may have left. */
+/** The nearest `firstMs` that keeps `ms` in view. */
+function scrollTo({ firstMs }: FireTimeState, ms: number): number {
+  return Math.min(Math.max(firstMs, ms - VISIBLE_MS + 1), ms);
+}
+
+/** Reschedules the job and leaves the others alone. */
+function move({ state, send, prepare }: ActionContext<FireTimeState>, due: number): Result<FireTimeState> {
+  send('ZREM', MAIL.delayed, MINE);
+  addDelayed(send, MAIL, { id: MINE, due });
+  const score = Number(prepare('ZSCORE', MAIL.delayed, MINE));
+  const slot = score % SCORES_PER_MS;
+  return {
+    state: { ...dueAt(state, due), before: slot, score, flipped: undefined, firstMs: scrollTo(state, fireTime(score)) },
+    sentence: `${code(MINE)} takes slot ${slot} of its new millisecond. Each millisecond adds 4096 to the score.`,
+  };
+}
+
+/** The score of the last of `count` jobs added to an empty millisecond. */
 function lastOf(due: number, count: number): number | undefined {
   let score: number | undefined;
   for (let added = 0; added < count; added += 1) score = delayedScore(due, score);
@@ -104,22 +130,24 @@ function sentence({ timestamp, delay, before, score }: FireTimeState, isEarly: b
   const due = timestamp + delay;
   const wanted = BigInt(due) * BigInt(SCORES_PER_MS) + BigInt(before);
   const ms = fireTime(score);
-  const result =
-    wanted === BigInt(score) ? `${due} × 4096 + ${before} is ${score}` : `It would be ${wanted}, but is ${score}`;
-  const back = ms === due ? 'its time can be read back' : `it reads as ${ms}, not ${due}`;
-  const sweep = isEarly ? 'A sweep takes it 1 ms early' : 'No sweep takes it early';
-  return `${result}: ${back}. ${sweep}.`;
+  const sweep = isEarly ? ' A sweep takes it 1 ms early.' : '';
+  if (ms !== due) return `Rounding puts ${code(MINE)} in the wrong millisecond.${sweep}`;
+  if (wanted !== BigInt(score)) return `Past 2⁵³, adding 1 is lost to rounding, so ${code(MINE)} ties.${sweep}`;
+  return `${code(MINE)} gets slot ${before} of its millisecond.${sweep}`;
 }
 
-/** One delayed job's score: what it is made of, and what a double keeps of it. */
+/** How a delayed job’s score is built, and when a double can no longer hold it. */
 export const fireTimeBits: Scenario<FireTimeState, FireTimeActions> = {
   id: 'fire-time-bits',
   watch: () => [MAIL.delayed],
   start: (context) => ({
     state: schedule(context, START).state,
-    sentence: `report is due at ${START_DUE}, and has place ${START.before} in that millisecond. Flip any bit of its score.`,
+    sentence: 'Both jobs are due in the same millisecond, so their slots decide the order.',
   }),
   actions: {
+    move: { params: [whole(0, MAX_DUE)], continuous: true, run: move },
+    postpone: { params: [], run: (context) => move(context, Math.min(fireTime(context.state.score) + 1, MAX_DUE)) },
+    overflow: { params: [], run: (context) => schedule(context, { ...START, timestamp: Date.UTC(2040, 0) }) },
     flip: { params: [whole(0, HIGHEST_BIT)], run: flip },
     due: {
       params: [whole(0, MAX_DUE)],
@@ -142,7 +170,7 @@ export const fireTimeBits: Scenario<FireTimeState, FireTimeActions> = {
       run: (context, before) => schedule(context, { ...context.state, before }),
     },
     later: {
-      params: [oneOf({ there: 'yes', none: 'no' })],
+      params: [oneOf({ there: 'Yes', none: 'No' })],
       run: (context, later) => schedule(context, { ...context.state, later }),
     },
     // The last millisecond with room for a discriminator.
@@ -155,19 +183,15 @@ export const fireTimeBits: Scenario<FireTimeState, FireTimeActions> = {
   },
   goals: [
     {
-      name: 'by-4096-ms',
-      text: 'Move the job by 4096 ms with one flip.',
-      isReached: ({ state }) => state.flipped === Math.log2(4096 * SCORES_PER_MS),
+      name: 'overtake',
+      text: 'Make `report` run before `invoice`.',
+      isReached: ({ state, keys }) =>
+        keys.sortedSet(MAIL.delayed).some(({ member, score }) => member === EARLIER && score > state.score),
     },
     {
-      name: 'same-millisecond',
-      text: 'Flip the highest bit that keeps the millisecond.',
-      isReached: ({ state }) => state.flipped === PLACE_BITS - 1,
-    },
-    {
-      name: 'no-place',
-      text: 'Find a moment when flipping bit 0 changes nothing.',
-      isReached: ({ state }) => state.flipped === 0 && state.score >= 2 ** 53,
+      name: 'last-slot',
+      text: 'Use Options to set all 12 slot bits to 1.',
+      isReached: ({ state }) => state.score % SCORES_PER_MS === SCORES_PER_MS - 1,
     },
   ],
 };

@@ -4,7 +4,7 @@ import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { OPENS } from '../jobs.ts';
-import { latest, pollOrSleep } from './scenario.ts';
+import { worstLateness, pollOrSleep } from './scenario.ts';
 import { MINUTE, poll, sleep, type PlannedJob } from './workers.ts';
 
 const frameAfter = (link = '') => new Replay(pollOrSleep, link).view().frame;
@@ -12,7 +12,7 @@ const bullmq = { longest: 10_000, hasMarker: true };
 const job = (id: string, due: number, added = 0): PlannedJob => ({ id, added: OPENS + added, due: OPENS + due });
 
 /** How late the reader's job is when nothing wakes the sleeper. @param longest in s */
-const lateUntold = (longest: number): number =>
+const latenessWithoutMarker = (longest: number): number =>
   frameAfter(`1.sleep-${longest}.marker-off.add-3`).state.sleeper.lateness.audit!;
 
 test('a poller sends a command each interval, and one more for each job; a job is late by less than an interval', () => {
@@ -28,12 +28,12 @@ test('a poller sends a command each interval, and one more for each job; a job i
 
 test('with the marker the sleeper is never late, whatever is added and however long it may sleep', () => {
   for (const longest of ['1', '10', '60']) {
-    expect(latest(frameAfter(`1.sleep-${longest}.add-1.add-50.add-7.add-20`).state.sleeper)).toBe(0);
+    expect(worstLateness(frameAfter(`1.sleep-${longest}.add-1.add-50.add-7.add-20`).state.sleeper)).toBe(0);
   }
 });
 
-test('without it an added job waits until the sleeper wakes by itself: the maximum bounds how late', () => {
-  expect([2, 10, 60].map(lateUntold)).toEqual([0, 4_000, 17_417]);
+test('without the marker, the longest sleep bounds a new job’s lateness', () => {
+  expect([2, 10, 60].map(latenessWithoutMarker)).toEqual([0, 4_000, 17_417]);
 });
 
 test('an add wakes the sleeper through the marker, which carries the head’s time', () => {
@@ -46,17 +46,15 @@ test('an add wakes the sleeper through the marker, which carries the head’s ti
     'BZPOPMIN',
   ]);
   expect(exchanges.at(-1)?.reply).toEqual([MAIL.marker, '1', String(OPENS + 6_000)]);
-  expect(sentence).toBe(
-    'audit is added at 21:00:03, due 3 s later; the marker wakes the sleeper. The sleeper takes it on time, the poller on time.',
-  );
+  expect(sentence).toBe('Adding `audit` wakes the sleeper, which runs it on time. The poller is on time.');
 });
 
-test('an add that is not the new head wakes it as well, and it sleeps on until the old head', () => {
+test('adding a later job wakes the sleeper but keeps its wake time', () => {
   const { wakes, lateness } = sleep([job('first', 9_000), job('second', 20_000, 2_000)], bullmq);
   expect(wakes.slice(0, 4).map(({ at, kind }) => [at - OPENS, kind])).toEqual([
-    [0, 'vain'],
-    [0, 'told'],
-    [2_000, 'told'],
+    [0, 'empty'],
+    [0, 'marker'],
+    [2_000, 'marker'],
     [9_000, 'took'],
   ]);
   expect(lateness).toEqual({ first: 0, second: 0 });
@@ -69,7 +67,7 @@ test('an idle minute: bullmq’s worker looks 12 times and blocks 12 times', () 
   expect(commands).toBe(12 * 2 + 12);
 });
 
-test('a minute in which a job is delayed and none is due: it looks 6 times', () => {
+test('checks 6 times a minute while a job is delayed', () => {
   const { commands } = sleep([job('later', 3_600_000)], bullmq);
   // It blocks once more than it looks: the first time the marker answers, because the job has just been added.
   expect(commands).toBe(6 * 2 + 7);
@@ -80,8 +78,8 @@ test('the run goes on past the minute until every job is taken, but counts only 
   expect({ commands, lateness, wakes: wakes.length }).toEqual({ commands: 2, lateness: { last: 21_000 }, wakes: 2 });
 });
 
-test('a reader’s jobs have names until those run out', () => {
-  expect(frameAfter(`1${'.add-5'.repeat(5)}`).sentence).toMatch(/^Enough/);
+test('refuses a fifth added job', () => {
+  expect(frameAfter(`1${'.add-5'.repeat(5)}`).sentence).toMatch(/no room/);
 });
 
 let real: RealRedis;
@@ -116,7 +114,7 @@ async function watchWorker(name: string): Promise<{ sent: Sent[]; stop: () => Pr
   return { sent, stop };
 }
 
-test('bullmq’s own worker does the same: one look, told by the marker, asleep until the head or 10 s', async () => {
+test('matches the checks and timeouts of BullMQ’s worker', async () => {
   const queue = new Queue('mail', real.queueOptions);
   await queue.add('send', {}, { delay: 30_000 });
   const { sent, stop } = await watchWorker('mail');
@@ -130,9 +128,9 @@ test('bullmq’s own worker does the same: one look, told by the marker, asleep 
 
   const { wakes } = sleep([job('far', 30_000), job('near', 5_000, 1_000)], bullmq);
   expect(wakes.slice(0, 4).map(({ at, kind }) => [at - OPENS, kind])).toEqual([
-    [0, 'vain'],
-    [0, 'told'],
-    [1_000, 'told'],
+    [0, 'empty'],
+    [0, 'marker'],
+    [1_000, 'marker'],
     [5_000, 'took'],
   ]);
 });

@@ -3,16 +3,16 @@ import { blockingCommands } from '#redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { readDue } from '#emq/steps/promote.ts';
 import { OPENS } from '../jobs.ts';
-import { clockTime, count, duration } from '#ui/words.ts';
+import { code, count, duration, roughly } from '#ui/words.ts';
 import { addWithMarker, block, poll, readHead, sleep, sleepFor, type PlannedJob, type Run } from './workers.ts';
 
 /** Whether the sleeper blocks on the marker, or just sleeps. */
 export type Marker = 'on' | 'off';
 
 export interface PollOrSleepState {
-  /** How often the poller looks, in ms. */
+  /** The poll interval, in ms. */
   readonly interval: number;
-  /** The most that the sleeper sleeps while something is delayed, in s. */
+  /** The longest sleep while a job is delayed, in seconds. */
   readonly longest: number;
   readonly marker: Marker;
   readonly jobs: readonly PlannedJob[];
@@ -23,7 +23,7 @@ export interface PollOrSleepState {
 export type PollOrSleepActions = {
   /** In ms. */
   poll: readonly [interval: number];
-  /** In s; text, as a select has it. */
+  /** In seconds, as a select’s value. */
   sleep: readonly [longest: string];
   marker: readonly [Marker];
   /** In s. */
@@ -40,36 +40,36 @@ const AT_START = [
   planned('digest', 31_503),
   planned('invoice', 48_860),
 ];
-/** When the reader's first job comes, and how long after it the next: all before any job may be due. */
+/** The reader’s jobs are all added before any job can be due. */
 const FIRST_ADD = OPENS + 3_000;
 const BETWEEN_ADDS = 200;
 
-/** The latest of a run's jobs, in ms. */
-export function latest({ lateness }: Run): number {
+/** In ms. */
+export function worstLateness({ lateness }: Run): number {
   return Math.max(...Object.values(lateness));
 }
 
 function lateWords(run: Run): string {
-  const late = latest(run);
-  return late === 0 ? 'every job is taken on time' : `jobs are up to ${duration(late)} late`;
+  const late = worstLateness(run);
+  return late === 0 ? 'every job is on time' : `jobs are up to ${roughly(late)} late`;
 }
 
 function pollerSentence({ interval, poller }: PollOrSleepState): string {
-  return `Polling every ${duration(interval)} sends ${count(poller.commands, 'command')} in the minute, and ${lateWords(poller)}.`;
+  return `Polling every ${duration(interval)} costs ${count(poller.commands, 'command')} a minute, and ${lateWords(poller)}.`;
 }
 
 function sleeperSentence({ longest, marker, sleeper }: PollOrSleepState): string {
   const how = marker === 'on' ? 'with' : 'without';
-  return `Sleeping until the head is due, at most ${longest} s, ${how} the marker, sends ${count(sleeper.commands, 'command')}, and ${lateWords(sleeper)}.`;
+  return `Sleeping up to ${longest} s ${how} wake-ups costs ${count(sleeper.commands, 'command')}, and ${lateWords(sleeper)}.`;
 }
 
-/** Runs the sleeper anew. */
-function slept({ budget }: ActionContext<unknown>, state: Omit<PollOrSleepState, 'sleeper'>): PollOrSleepState {
+/** Simulates the sleeper with the new settings. */
+function runSleeper({ budget }: ActionContext<unknown>, state: Omit<PollOrSleepState, 'sleeper'>): PollOrSleepState {
   const options = { longest: state.longest * 1000, hasMarker: state.marker === 'on' };
   return { ...state, sleeper: sleep(state.jobs, options, budget) };
 }
 
-/** Falls asleep as the sleeper does once all jobs have been added. */
+/** Sends the commands that start the sleeper’s next sleep. */
 function fallAsleep({ send }: ActionContext<unknown>, { longest, marker, jobs }: PollOrSleepState): void {
   const until = readHead(send);
   if (marker === 'on') block(send, sleepFor(lastAdded(jobs), until, longest * 1000));
@@ -79,7 +79,7 @@ function lastAdded(jobs: readonly PlannedJob[]): number {
   return jobs.at(-1)?.added ?? OPENS;
 }
 
-/** The poller's last look in vain, and its first that finds a job. */
+/** Sends the last empty poll and the first that finds a job. */
 function pollAround({ send }: ActionContext<unknown>, { interval, jobs }: PollOrSleepState): void {
   const firstDue = Math.min(...jobs.map(({ due }) => due));
   const finds = OPENS + Math.ceil((firstDue - OPENS) / interval) * interval;
@@ -91,20 +91,20 @@ function add(context: ActionContext<PollOrSleepState>, delay: number): Result<Po
   const { state, send, prepare, budget } = context;
   const nth = state.jobs.length - AT_START.length;
   const id = MORE_JOBS[nth];
-  if (id === undefined) return { state, sentence: 'Enough for one minute: Reset or Back makes room.' };
+  if (id === undefined) return { state, sentence: 'This figure has no room for more jobs.' };
   const added = FIRST_ADD + nth * BETWEEN_ADDS;
   const job = { id, added, due: added + delay * 1000 };
   const timeout = sleepFor(lastAdded(state.jobs), readHead(prepare), state.longest * 1000);
   addWithMarker(send, job);
-  // On which the sleeper was blocked when the job came.
+  // The call that the sleeper was blocked on when the job arrived.
   if (state.marker === 'on') block(send, timeout);
   const jobs = [...state.jobs, job];
-  const next = slept(context, { ...state, jobs, poller: poll(jobs, state.interval, budget) });
-  const waking = state.marker === 'on' ? 'the marker wakes the sleeper' : 'nothing wakes the sleeper';
+  const next = runSleeper(context, { ...state, jobs, poller: poll(jobs, state.interval, budget) });
+  const waking = state.marker === 'on' ? 'wakes' : 'does not wake';
   const late = (run: Run): string => (run.lateness[id] === 0 ? 'on time' : `${duration(run.lateness[id]!)} late`);
   return {
     state: next,
-    sentence: `${id} is added at ${clockTime(added)}, due ${delay} s later; ${waking}. The sleeper takes it ${late(next.sleeper)}, the poller ${late(next.poller)}.`,
+    sentence: `Adding ${code(id)} ${waking} the sleeper, which runs it ${late(next.sleeper)}. The poller is ${late(next.poller)}.`,
   };
 }
 
@@ -119,9 +119,9 @@ export const pollOrSleep: Scenario<PollOrSleepState, PollOrSleepActions> = {
     block(context.prepare, 1);
     const interval = 1_000;
     const poller = poll(AT_START, interval, context.budget);
-    const state = slept(context, { interval, longest: 10, marker: 'on', jobs: AT_START, poller });
+    const state = runSleeper(context, { interval, longest: 10, marker: 'on', jobs: AT_START, poller });
     fallAsleep(context, state);
-    return { state, sentence: 'One worker polls every second, the other sleeps until the head is due.' };
+    return { state, sentence: 'One worker polls every second. The other sleeps until the head is due.' };
   },
   actions: {
     poll: {
@@ -136,34 +136,31 @@ export const pollOrSleep: Scenario<PollOrSleepState, PollOrSleepActions> = {
     sleep: {
       params: [oneOf(['1', '2', '5', '10', '20', '30', '60'])],
       run(context, longest) {
-        const state = slept(context, { ...context.state, longest: Number(longest) });
+        const state = runSleeper(context, { ...context.state, longest: Number(longest) });
         fallAsleep(context, state);
         return { state, sentence: sleeperSentence(state) };
       },
     },
     marker: {
-      params: [oneOf({ on: 'yes', off: 'no' })],
+      params: [oneOf({ on: 'Yes', off: 'No' })],
       run(context, marker) {
-        const state = slept(context, { ...context.state, marker });
+        const state = runSleeper(context, { ...context.state, marker });
         fallAsleep(context, state);
         return { state, sentence: sleeperSentence(state) };
       },
     },
     add: { params: [whole(1, 50)], run: add },
   },
-  guess: {
-    question: 'Which worker takes jobs late?',
-    answers: { polls: 'The one that polls', sleeps: 'The one that sleeps' },
-    reveal: [['poll', 1_000]],
-    right: ({ state: { poller, sleeper } }) => (latest(poller) > latest(sleeper) ? 'polls' : 'sleeps'),
-  },
   goals: [
     {
-      name: 'few-commands',
-      text: 'Under 100 ms late, with fewer than 25 commands in the minute.',
-      isReached: ({ state: { poller, sleeper } }) =>
-        [poller, sleeper].some((run) => latest(run) < 100 && run.commands < 25),
+      name: 'punctual-poller',
+      text: 'Keep the poller under 100 ms late.',
+      isReached: ({ state }) => worstLateness(state.poller) < 100,
     },
-    { name: 'late-sleeper', text: 'Make the sleeper late.', isReached: ({ state }) => latest(state.sleeper) > 0 },
+    {
+      name: 'late-sleeper',
+      text: 'Use Options to make the sleeper late.',
+      isReached: ({ state }) => worstLateness(state.sleeper) > 0,
+    },
   ],
 };

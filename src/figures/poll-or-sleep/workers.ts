@@ -13,7 +13,7 @@ import { addDelayed, markHead } from '#emq/steps/add.ts';
 import { readDue } from '#emq/steps/promote.ts';
 import { OPENS } from '../jobs.ts';
 
-/** Two workers that take delayed jobs, each run against a simulator of its own under a clock that nobody waits for. */
+/** A polling and a sleeping worker, each on its own simulator and virtual clock. */
 
 export const MINUTE = 60_000;
 export const ENDS = OPENS + MINUTE;
@@ -30,13 +30,13 @@ export interface PlannedJob {
 /** A moment at which a worker did something. */
 export interface Wake {
   readonly at: number;
-  /** Whether it found a job, found none, or was only told by the marker until when to sleep. */
-  readonly kind: 'took' | 'vain' | 'told';
+  /** Whether it claimed a job, found none, or only got a new wake time from the marker. */
+  readonly kind: 'took' | 'empty' | 'marker';
 }
 
-/** What a worker did with a plan of jobs. */
+/** The result of simulating one worker. */
 export interface Run {
-  /** Until the end of the minute, which belongs to it here, so that a look just then is drawn. */
+  /** Up to and including the end of the minute. */
   readonly wakes: readonly Wake[];
   /** How many commands it sent within the minute. */
   readonly commands: number;
@@ -61,7 +61,7 @@ export function sleepFor(now: number, until: number, longest: number): number {
   return until === Infinity ? DRAIN_DELAY : Math.min(until - now, longest);
 }
 
-/** Adds a job as `addDelayedJob-6` does: the job, then the marker with the time of whoever is the head now. */
+/** Adds a job as `addDelayedJob-6` does, then sets the marker to the head’s due time. */
 export function addWithMarker(send: Send, job: PlannedJob): void {
   addDelayed(send, MAIL, job);
   markHead(send, MAIL);
@@ -84,7 +84,7 @@ class Simulation {
     this.passTo(OPENS);
   }
 
-  /** It ends with the minute, or when the last job has been taken. */
+  /** True once the minute has passed and every job is claimed. */
   get isOver(): boolean {
     return this.now >= ENDS && Object.keys(this.#lateness).length === this.#due.size;
   }
@@ -99,10 +99,10 @@ class Simulation {
     return this.call(...words);
   };
 
-  /** As somebody else: not counted. */
+  /** Sends a command without counting it. */
   readonly call: Send = (...words): Reply => this.#redis.call(...words.map(String));
 
-  /** Lets time pass; jobs are added when their moment comes. */
+  /** Advances the clock, adding jobs as they arrive. */
   passTo(moment: number): void {
     this.now = moment;
     while (this.nextAdd <= moment) addWithMarker(this.call, this.#coming.shift()!);
@@ -114,7 +114,7 @@ class Simulation {
     for (const id of due) {
       if (this.send('ZREM', MAIL.delayed, id) === 1) this.#lateness[id] = this.now - this.#due.get(id)!;
     }
-    this.note(due.length > 0 ? 'took' : 'vain');
+    this.note(due.length > 0 ? 'took' : 'empty');
   }
 
   note(kind: Wake['kind']): void {
@@ -126,10 +126,7 @@ class Simulation {
   }
 }
 
-/**
- * A worker that looks every `interval` ms, whether or not there is something to find.
- * @param budget what its commands spend
- */
+/** Simulates a worker that polls every `interval` ms. */
 export function poll(jobs: readonly PlannedJob[], interval: number, budget?: Budget): Run {
   const simulation = new Simulation(jobs, budget);
   while (!simulation.isOver) {
@@ -140,16 +137,13 @@ export function poll(jobs: readonly PlannedJob[], interval: number, budget?: Bud
 }
 
 interface SleepOptions {
-  /** The most that it sleeps while something is delayed, in ms. */
+  /** The longest sleep while a job is delayed, in ms. */
   readonly longest: number;
   /** Whether it sleeps by blocking on the marker, so that an add can wake it. */
   readonly hasMarker: boolean;
 }
 
-/**
- * A worker that looks, reads the head, and sleeps until that is due (the loop of bullmq's `Worker`): a timeout makes it
- * look again; the marker only tells it until when to go on sleeping.
- */
+/** Simulates BullMQ’s worker loop: it checks for jobs after a timeout, and the marker only changes its wake time. */
 export function sleep(jobs: readonly PlannedJob[], { longest, hasMarker }: SleepOptions, budget?: Budget): Run {
   const simulation = new Simulation(jobs, budget);
   let until = OPENS;
@@ -162,12 +156,12 @@ export function sleep(jobs: readonly PlannedJob[], { longest, hasMarker }: Sleep
     const told = hasMarker ? blockUntil(simulation, wake) : undefined;
     if (told === undefined) simulation.passTo(wake);
     until = told === undefined ? simulation.now : Math.min(until, told);
-    if (until > simulation.now) simulation.note('told');
+    if (until > simulation.now) simulation.note('marker');
   }
   return simulation.run;
 }
 
-/** Blocks on the marker until an add writes it, or until `wake`. @returns what the marker told */
+/** Blocks on the marker until an add writes it, or until `wake`. @returns the marker’s time */
 function blockUntil(simulation: Simulation, wake: number): number | undefined {
   let told = block(simulation.send, wake - simulation.now);
   while (told === undefined && simulation.nextAdd < wake) {

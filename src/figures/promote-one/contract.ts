@@ -4,11 +4,7 @@ export const gestures: readonly Gesture[] = [
   tap('report'),
   press('Promote alert'),
   press('Promote alert'),
-  tap('bill'),
-  press('queue.promoteJobs()'),
+  press('Promote all'),
 ];
 
-export const goals = {
-  twice: '1.promote-alert.promote-alert',
-  'tier-2-first': '1.promote-alert.all',
-};
+export const goals = { twice: '1.promote-alert.promote-alert', 'tier-2-first': '1.promote-alert.all' };

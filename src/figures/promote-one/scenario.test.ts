@@ -11,16 +11,16 @@ import { promoteOne } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(promoteOne, link).view().frame;
 
-test('promotes from the middle, by the route that the priority names', () => {
+test('promotes a job from the middle of the set and routes it by priority', () => {
   const ranked = frameAfter('1.promote-alert');
   expect(ranked.keys.sortedSet(MAIL.delayed).map(({ member }) => member)).toEqual(['report', 'digest', 'resize']);
   expect(ranked.keys.sortedSet(MAIL.prioritized)[0]).toEqual({ member: 'alert', score: 2 ** 32 + 2 });
-  expect(ranked.sentence).toBe('ZREM removed alert: it joins tier 1 as arrival 2, and promote-9 returns 0.');
+  expect(ranked.sentence).toBe('`alert` skips its delay and joins the prioritized set. No other job moves.');
   expect(frameAfter('1.promote-resize').keys.list(MAIL.wait)).toEqual(['resize', 'bill']);
 });
 
 test.each(['1.promote-alert.promote-alert', '1.promote-bill', '1.promote-audit'])(
-  '%s: what is not delayed does not move, and the script says −3',
+  '%s: returns −3 for a job that is not delayed',
   (link) => {
     const { exchanges, keys, sentence } = frameAfter(link);
     const before = new Replay(promoteOne, link.slice(0, link.lastIndexOf('.'))).view().frame;
@@ -31,7 +31,7 @@ test.each(['1.promote-alert.promote-alert', '1.promote-bill', '1.promote-audit']
   },
 );
 
-test('the real scripts come to the same, one by one and all together', async () => {
+test('matches BullMQ’s scripts for single and bulk promotion', async () => {
   const scripting = new Scripting();
   const redis = new Redis({ commands: scripting.commands });
   const scripts = await loadScripts(

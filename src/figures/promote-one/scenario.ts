@@ -1,15 +1,17 @@
 import { MAIL } from '#emq/keys.ts';
 import { countDue, promote, promoteAll } from '#emq/steps/promote.ts';
 import { oneOf, type Frame, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
-import { DELAYED, RANKED, setUp, WAITING, whereTo } from '../delayed-jobs.ts';
+import { DELAYED, destination, RANKED, setUp, WAITING } from '../delayed-jobs.ts';
 import { OPENS } from '../jobs.ts';
-import { count } from '#ui/words.ts';
+import { code, count } from '#ui/words.ts';
 
 export interface PromoteState {
   /** The jobs that were promoted by name, in order. */
   readonly promoted: readonly string[];
-  /** The job of the last call, where promote-9 returned −3. */
+  /** The job that this step failed to promote. */
   readonly refused: string | undefined;
+  /** The jobs that this step moved. */
+  readonly moved: readonly string[];
 }
 
 export type PromoteActions = {
@@ -17,37 +19,37 @@ export type PromoteActions = {
   all: readonly [];
 };
 
-/** Also two that are not delayed. */
+/** Includes two jobs that are not delayed. */
 const IDS = [...DELAYED.map(({ id }) => id), WAITING, RANKED.id];
 
 function promoteByName({ state, send }: ActionContext<PromoteState>, id: string): Result<PromoteState> {
   const promoted = promote(send, MAIL, id);
   if (!promoted) {
     return {
-      state: { ...state, refused: id },
-      sentence: `ZREM removed nothing: ${id} is not delayed. Nothing moves, and promote-9 returns −3.`,
+      state: { ...state, refused: id, moved: [] },
+      sentence: `${code(id)} is not in the delayed set, so nothing moves and the script returns −3.`,
     };
   }
   return {
-    state: { promoted: [...state.promoted, id], refused: undefined },
-    sentence: `ZREM removed ${id}: it ${whereTo(promoted)}, and promote-9 returns 0.`,
+    state: { promoted: [...state.promoted, id], refused: undefined, moved: [id] },
+    sentence: `${code(id)} skips its delay and joins ${destination(promoted)}. No other job moves.`,
   };
 }
 
 function promoteEvery({ state, send }: ActionContext<PromoteState>): Result<PromoteState> {
   const jobs = promoteAll(send, MAIL);
   return {
-    state: { ...state, refused: undefined },
-    sentence: `queue.promoteJobs() pushed ${count(jobs.length, 'job')} on wait. It read no priority.`,
+    state: { ...state, refused: undefined, moved: jobs },
+    sentence: `${code('queue.promoteJobs()')} moved ${count(jobs.length, 'job')} to the wait list, ignoring priorities.`,
   };
 }
 
-/** The jobs that are ready, in the order in which workers take them: first `wait` from its right end, then the ladder. */
-export function inTurn({ keys }: Frame<PromoteState>): string[] {
+/** Ready jobs in run order: the wait list, then the prioritized set. */
+function runOrder({ keys }: Frame<PromoteState>): string[] {
   return [...keys.list(MAIL.wait).toReversed(), ...keys.sortedSet(MAIL.prioritized).map(({ member }) => member)];
 }
 
-/** One delayed job made ready by its name, whatever its time. */
+/** Promotes a delayed job by name, regardless of its due time. */
 export const promoteOne: Scenario<PromoteState, PromoteActions> = {
   id: 'promote-one',
   watch: () => [MAIL.delayed, MAIL.wait, MAIL.prioritized, MAIL.pc],
@@ -56,8 +58,8 @@ export const promoteOne: Scenario<PromoteState, PromoteActions> = {
     const jobs = Number(context.send('ZCARD', MAIL.delayed));
     const due = countDue(context.send, MAIL, OPENS);
     return {
-      state: { promoted: [], refused: undefined },
-      sentence: `${count(jobs, 'job')} delayed, ${count(due, 'job')} due. Tap a job to promote it.`,
+      state: { promoted: [], refused: undefined, moved: [] },
+      sentence: `${count(jobs, 'job')} are delayed, and ${count(due, 'job')} are due yet.`,
     };
   },
   actions: {
@@ -67,14 +69,14 @@ export const promoteOne: Scenario<PromoteState, PromoteActions> = {
   goals: [
     {
       name: 'twice',
-      text: 'Promote one job twice, and read −3.',
+      text: 'Try to promote the same job twice.',
       isReached: ({ state: { promoted, refused } }) => refused !== undefined && promoted.includes(refused),
     },
     {
       name: 'tier-2-first',
-      text: 'Make report, of tier 2, ready to leave before alert, of tier 1.',
+      text: 'Get `report` queued ahead of `alert`.',
       isReached(frame) {
-        const ready = inTurn(frame);
+        const ready = runOrder(frame);
         return ready.includes('alert') && ready.includes('report') && ready.indexOf('report') < ready.indexOf('alert');
       },
     },

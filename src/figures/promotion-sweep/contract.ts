@@ -1,16 +1,12 @@
-import { drag, fill, press, type Gesture } from '../testing/contract.ts';
+import { drag, fill, flip, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  drag('now'),
+  drag('Batch size'),
   press('Sweep'),
-  fill('LIMIT', 7),
-  press('now × 0x1000'),
-  press('2500 jobs'),
+  option(fill('LIMIT', 7)),
+  option(press('now × 4096')),
+  flip('2500 jobs'),
   press('Sweep'),
-  drag('LIMIT bracket'),
 ];
 
-export const goals = {
-  drained: '1.backlog-many.sweep.sweep.sweep',
-  missed: '1.bound-first.sweep.sweep',
-};
+export const goals = { drained: '1.backlog-many.sweep.sweep.sweep', missed: '1.bound-first.sweep.sweep' };

@@ -1,13 +1,13 @@
 import { MAIL } from '#emq/keys.ts';
-import { delayedScore, dueBound, fireTime, millisecondBand } from '#emq/scores.ts';
+import { delayedScore, dueBound, millisecondBand } from '#emq/scores.ts';
 import type { Send } from '#redis/index.ts';
-import { oneOf, whole, type ActionContext, type Frame, type Result, type Scenario } from '#replay/index.ts';
+import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { addDelayed, enqueue } from '#emq/steps/add.ts';
 import { countDue, MAX_PROMOTED, readDelayed } from '#emq/steps/promote.ts';
 import { OPENS } from '../jobs.ts';
-import { clockTime, count, dueIn, list } from '#ui/words.ts';
+import { code, count, list } from '#ui/words.ts';
 
-/** A handful of jobs around this millisecond, or what ten minutes without a worker leave behind. */
+/** Seven jobs around the current millisecond, or a ten-minute backlog. */
 export type Size = 'few' | 'many';
 
 /** The highest score a sweep takes: the last one of the current millisecond, or, by mistake, its first. */
@@ -15,15 +15,15 @@ export type Bound = 'last' | 'first';
 
 export interface SweepState {
   readonly size: Size;
-  /** What the worker's clock says, in Unix ms. */
+  /** The worker’s clock, in Unix ms. */
   readonly now: number;
   readonly bound: Bound;
   readonly limit: number;
-  /** How many sweeps have run. */
-  readonly sweeps: number;
-  /** What the next sweep would take: what its range replies. */
+  /** The running total of moved jobs after each sweep. */
+  readonly sweptTotals: readonly number[];
+  /** The jobs that the next sweep would move. */
   readonly batch: readonly string[];
-  /** What is due in this millisecond and above the bound. */
+  /** Jobs that are due but score above the bound. */
   readonly missed: readonly string[];
 }
 
@@ -35,7 +35,7 @@ export type SweepActions = {
   backlog: readonly [Size];
 };
 
-/** What the worker's clock says at first: 2024-01-30 21:10:00 UTC. */
+/** 2024-01-30 21:10:00 UTC. */
 export const NOW = OPENS + 600_000;
 
 /** In the order in which they were added. Three are due in one millisecond, the last one in the next. */
@@ -49,15 +49,15 @@ const FEW = [
   { id: 'audit', due: NOW + 1 },
 ];
 
-/** Ten minutes without a worker: 2500 jobs, so far apart. */
-export const MS_BETWEEN = 240;
+/** Spreads 2500 jobs over ten minutes. */
+const MS_BETWEEN = 240;
 const MANY = Array.from({ length: 2_500 }, (_, index) => ({ id: `j${index + 1}`, due: OPENS + MS_BETWEEN * index }));
 
 /** The limit that each backlog starts with. */
 const FIRST_LIMIT: Readonly<Record<Size, number>> = { few: 3, many: MAX_PROMOTED };
 
 /** How far the reader may set the clock, in Unix ms. */
-export const LAST_MS = NOW + 3;
+const LAST_MS = NOW + 3;
 
 /** The score up to which a sweep reads. @param now in Unix ms */
 export function boundScore(bound: Bound, now: number): number {
@@ -70,7 +70,7 @@ function fill(context: ActionContext<unknown>, size: Size, bound: Bound): Result
   prepare('DEL', MAIL.delayed, MAIL.wait);
   if (size === 'few') for (const job of FEW) addDelayed(prepare, MAIL, job);
   else prepare('ZADD', MAIL.delayed, ...MANY.flatMap(({ id, due }) => [delayedScore(due, undefined), id]));
-  return look(context, { size, now: NOW, bound, limit: FIRST_LIMIT[size], sweeps: 0 });
+  return look(context, { size, now: NOW, bound, limit: FIRST_LIMIT[size], sweptTotals: [] });
 }
 
 type Reach = Pick<SweepState, 'now' | 'bound' | 'limit'>;
@@ -80,20 +80,19 @@ function range(run: Send, { now, bound, limit }: Reach): string[] {
   return readDelayed(run, MAIL, boundScore(bound, now), limit);
 }
 
-/** Reads what a sweep would take, which moves nothing. */
+/** Previews the next sweep. */
 function look({ send }: ActionContext<unknown>, wanted: Omit<SweepState, 'batch' | 'missed'>): Result<SweepState> {
   const batch = range(send, wanted);
   const unread = [`(${boundScore('first', wanted.now)}`, boundScore('last', wanted.now)];
   const missed = wanted.bound === 'last' ? [] : (send('ZRANGEBYSCORE', MAIL.delayed, ...unread) as string[]);
-  const named = `With LIMIT ${wanted.limit} the range names ${nameOrCount(batch)}. It moves nothing.`;
-  const late =
-    missed.length === 0 ? '' : ` Its bound misses ${list(missed)}, which ${missed.length === 1 ? 'is' : 'are'} due.`;
+  const named = `With LIMIT ${wanted.limit}, the next sweep will move ${count(batch.length, 'job')}.`;
+  const late = missed.length === 0 ? '' : ` Its bound misses ${list(missed.map(code))}.`;
   return { state: { ...wanted, batch, missed }, sentence: named + late };
 }
 
-/** A sweep with a bound and a limit of the reader’s own, over jobs that have neither a priority nor, here, a hash. */
+/** Sweeps with the reader’s bound and limit. These jobs have no priority or hash. */
 function sweep({ send, prepare, state }: ActionContext<SweepState>): Result<SweepState> {
-  const number = state.sweeps + 1;
+  const number = state.sweptTotals.length + 1;
   const jobs = range(send, state);
   if (jobs.length > 0) {
     send('ZREM', MAIL.delayed, ...jobs);
@@ -101,29 +100,16 @@ function sweep({ send, prepare, state }: ActionContext<SweepState>): Result<Swee
   }
   const left = countDue(prepare, MAIL, state.now);
   return {
-    state: { ...state, sweeps: number, batch: range(prepare, state) },
+    state: {
+      ...state,
+      sweptTotals: [...state.sweptTotals, (state.sweptTotals.at(-1) ?? 0) + jobs.length],
+      batch: range(prepare, state),
+    },
     sentence:
       jobs.length > 0
-        ? `Sweep ${number} takes ${nameOrCount(jobs)}, earliest first, with one ZREM. ${count(left, 'due job')} left.`.replace(
-            '. no',
-            '. No',
-          )
-        : `Sweep ${number} finds nothing and sends no ZREM: ${count(left, 'due job')} left${left > 0 ? ', above the bound' : ''}.`,
+        ? `Sweep ${number} moved ${count(jobs.length, 'job')}, earliest first, and left ${count(left, 'due job')} behind.`
+        : `Sweep ${number} found nothing${left > 0 ? `, because its bound misses ${count(left, 'due job')}` : ' to move'}.`,
   };
-}
-
-const MAX_NAMED = 4;
-
-function nameOrCount(jobs: readonly string[]): string {
-  return jobs.length === 0 || jobs.length > MAX_NAMED ? count(jobs.length, 'job') : list(jobs);
-}
-
-/** When a job is due, and whether it is in the set. */
-function about({ keys, state: { now } }: Frame<SweepState>, member: string): string {
-  const score = keys.sortedSet(MAIL.delayed).find((entry) => entry.member === member)?.score;
-  if (score === undefined) return `${member} is in ${MAIL.wait}: a sweep has moved it.`;
-  const due = fireTime(score);
-  return `${member} has score ${score}: ${clockTime(due)}, ${dueIn(due - now)}.`;
 }
 
 /** A backlog of due jobs, drained by sweep after sweep. */
@@ -133,7 +119,10 @@ export const promotionSweep: Scenario<SweepState, SweepActions> = {
   now: ({ now }) => now,
   start(context) {
     const { state } = fill(context, 'few', 'last');
-    return { state, sentence: `${count(countDue(context.prepare, MAIL, NOW), 'job')} due.` };
+    return {
+      state,
+      sentence: `${count(countDue(context.prepare, MAIL, NOW), 'job')} are due, but one sweep moves at most ${state.limit}.`,
+    };
   },
   actions: {
     sweep: { params: [], run: sweep },
@@ -148,7 +137,7 @@ export const promotionSweep: Scenario<SweepState, SweepActions> = {
       run: (context, now) => look(context, { ...context.state, now }),
     },
     bound: {
-      params: [oneOf({ last: '(now + 1) × 0x1000 − 1', first: 'now × 0x1000' })],
+      params: [oneOf({ last: '(now + 1) × 4096 − 1', first: 'now × 4096' })],
       run: (context, bound) => look(context, { ...context.state, bound }),
     },
     backlog: {
@@ -156,26 +145,19 @@ export const promotionSweep: Scenario<SweepState, SweepActions> = {
       run: (context, size) => fill(context, size, context.state.bound),
     },
   },
-  about,
-  guess: {
-    question: '2500 are due, and LIMIT is 1000. How many stay delayed after one sweep?',
-    answers: { 0: 'none', 1500: '1500', 2499: '2499' },
-    reveal: [['backlog', 'many'], ['sweep']],
-    right: ({ keys }) => String(keys.sortedSet(MAIL.delayed).length),
-  },
   goals: [
     {
       name: 'drained',
       text: 'Drain the 2500 jobs in three sweeps.',
       isReached: ({ state, keys }) =>
-        state.size === 'many' && state.sweeps === 3 && keys.sortedSet(MAIL.delayed).length === 0,
+        state.size === 'many' && state.sweptTotals.length === 3 && keys.sortedSet(MAIL.delayed).length === 0,
     },
     {
       name: 'missed',
-      text: 'Choose the upper bound that misses due jobs, and sweep until only they are left.',
-      isReached: ({ state: { bound, sweeps, batch, missed }, keys }) =>
+      text: 'Use Options to strand due jobs, then sweep the rest.',
+      isReached: ({ state: { bound, sweptTotals, batch, missed }, keys }) =>
         bound === 'first' &&
-        sweeps > 0 &&
+        sweptTotals.length > 0 &&
         batch.length === 0 &&
         keys.sortedSet(MAIL.delayed).some(({ member }) => missed.includes(member)),
     },

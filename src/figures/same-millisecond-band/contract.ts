@@ -3,13 +3,8 @@ import { press, tap, type Gesture } from '../testing/contract.ts';
 export const gestures: readonly Gesture[] = [
   press('Add a job'),
   tap('report'),
-  press('Jump to 4095'),
+  press('Fill to the end'),
   press('Add a job'),
 ];
 
-export const guess = press('place 4');
-
-export const goals = {
-  hole: '1.remove-survey.add',
-  tie: '1.fill.add.add',
-};
+export const goals = { hole: '1.remove-survey.add', tie: '1.fill.add.add' };

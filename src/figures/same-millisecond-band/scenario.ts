@@ -1,6 +1,6 @@
-import { count } from '#ui/words.ts';
+import { code, count } from '#ui/words.ts';
 import { MAIL } from '#emq/keys.ts';
-import { SCORES_PER_MS, delayedScore, millisecondBand } from '#emq/scores.ts';
+import { delayedScore, millisecondBand } from '#emq/scores.ts';
 import { scoredMembers, type ScoredMember } from '#redis/index.ts';
 import { oneOf, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { addDelayed } from '#emq/steps/add.ts';
@@ -17,10 +17,10 @@ export type BandActions = {
   remove: readonly [id: string];
 };
 
-/** The millisecond in which all of them become due, and its band of scores. */
+/** Every job’s due time, and that millisecond’s range of scores. */
 export const DUE = OPENS + 60_000;
 export const BAND = millisecondBand(DUE);
-/** In the order of adding; later ones are numbered. The first four are there from the start. */
+/** In insertion order. Later jobs are numbered. */
 export const NAMES = [
   'report',
   'invoice',
@@ -35,54 +35,55 @@ export const NAMES = [
 ];
 const AT_START = 4;
 
-/** Where in the band a score is, from 0. */
-export function placeOf(score: number): number {
+/** A score’s slot within the millisecond, from 0. */
+export function slotOf(score: number): number {
   return score - BAND.min;
 }
 
-/** Whether a place below the highest one is free. @param members in the set's order */
+/** Whether a slot below the highest one is free. @param members in the set's order */
 export function hasHole(members: readonly ScoredMember[]): boolean {
-  return members.some(({ score }, rank) => placeOf(score) > (rank === 0 ? 0 : placeOf(members[rank - 1]!.score) + 1));
+  return members.some(({ score }, rank) => slotOf(score) > (rank === 0 ? 0 : slotOf(members[rank - 1]!.score) + 1));
 }
 
-/** What a place is called. */
-export function nameOf(place: number): string {
-  return `place ${place}`;
+/** @param index in insertion order, from 0 */
+export function jobName(index: number): string {
+  return NAMES[index] ?? `job-${index + 1}`;
 }
 
 function add({ state, send, prepare }: ActionContext<BandState>): Result<BandState> {
-  const id = NAMES[state.added] ?? `job-${state.added + 1}`;
+  const id = jobName(state.added);
   addDelayed(send, MAIL, { id, due: DUE });
   const score = Number(prepare('ZSCORE', MAIL.delayed, id));
   const ties = Number(prepare('ZCOUNT', MAIL.delayed, score, score)) - 1;
-  const free = placeOf(score) === 0 ? 'the first' : 'the highest present + 1';
-  const why = ties === 0 ? free : `the last. It ties with ${count(ties, 'job')} before it, and names decide`;
-  return { state: { added: state.added + 1 }, sentence: `${id} gets place ${placeOf(score)}, ${why}.` };
+  const free =
+    slotOf(score) === 0 ? 'because the millisecond was empty' : 'one above the highest in use, so it runs last';
+  const why = ties === 0 ? free : `the last one. It ties with ${count(ties, 'job')}, so Redis sorts them by name`;
+  return { state: { added: state.added + 1 }, sentence: `${code(id)} gets slot ${slotOf(score)}, ${why}.` };
 }
 
-/** Adds, one after the other, as many jobs as leave one place free at the top of the band. */
+/** Adds jobs until only the last slot is free. */
 function fill({ state, send, prepare }: ActionContext<BandState>): Result<BandState> {
   const [highest] = scoredMembers(prepare('ZRANGE', MAIL.delayed, -1, -1, 'WITHSCORES'));
   const pairs: (number | string)[] = [];
   for (let score = delayedScore(DUE, highest?.score); score < BAND.max; score = delayedScore(DUE, score)) {
-    pairs.push(score, `j-${placeOf(score)}`);
+    pairs.push(score, `j-${slotOf(score)}`);
   }
   if (pairs.length > 0) prepare('ZADD', MAIL.delayed, ...pairs);
   const jobs = Number(send('ZCOUNT', MAIL.delayed, BAND.min, BAND.max));
-  const left = pairs.length > 0 ? 'one place is left at the top' : 'there was nothing to fill';
-  return { state, sentence: `${jobs} jobs are in the band, and ${left}.` };
+  const left = pairs.length > 0 ? 'only the last slot is available' : 'there was nothing to fill';
+  return { state, sentence: `This millisecond has ${count(jobs, 'job')}, and ${left}.` };
 }
 
 function remove({ state, send, prepare }: ActionContext<BandState>, id: string): Result<BandState> {
-  if (send('ZREM', MAIL.delayed, id) === 0) return { state, sentence: `There is no ${id} to remove.` };
+  if (send('ZREM', MAIL.delayed, id) === 0) return { state, sentence: `There is no ${code(id)} to remove.` };
   const [highest] = scoredMembers(prepare('ZRANGE', MAIL.delayed, -1, -1, 'WITHSCORES'));
-  let next = 'Nobody moves up. The next job gets the highest place present + 1.';
-  if (!highest) next = 'The band is empty, so the next job gets place 0.';
-  else if (highest.score === BAND.max) next = 'Nobody moves up. The last place is taken, so the next job ties there.';
-  return { state, sentence: `${id} is gone. ${next}` };
+  let next = 'The other jobs keep their slots.';
+  if (!highest) next = 'The millisecond is empty, so the next job gets slot 0.';
+  else if (highest.score === BAND.max) next = 'The last slot is still taken, so the next job will tie.';
+  return { state, sentence: `${code(id)} is gone. ${next}` };
 }
 
-/** One millisecond’s 4096 scores, and how jobs that are due in it get theirs. */
+/** How jobs due in the same millisecond share its 4096 scores. */
 export const sameMillisecondBand: Scenario<BandState, BandActions> = {
   id: 'same-millisecond-band',
   watch: () => [MAIL.delayed],
@@ -91,7 +92,7 @@ export const sameMillisecondBand: Scenario<BandState, BandActions> = {
     send('ZRANGE', MAIL.delayed, 0, -1, 'WITHSCORES');
     return {
       state: { added: AT_START },
-      sentence: `Four jobs have the first four of ${SCORES_PER_MS} places.`,
+      sentence: 'Four jobs share a due time. Their slots keep them in the order they were added.',
     };
   },
   actions: {
@@ -102,19 +103,13 @@ export const sameMillisecondBand: Scenario<BandState, BandActions> = {
   goals: [
     {
       name: 'hole',
-      text: 'Leave a hole that the next job does not fill.',
+      text: 'Make a new job skip an empty slot.',
       isReached: ({ state, keys }) => state.added > AT_START && hasHole(keys.sortedSet(MAIL.delayed)),
     },
     {
       name: 'tie',
-      text: 'Fill the last place, and let one more job tie.',
+      text: 'Give two jobs the same score.',
       isReached: ({ keys }) => keys.sortedSet(MAIL.delayed).filter(({ score }) => score === BAND.max).length > 1,
     },
   ],
-  guess: {
-    question: 'Remove survey, then add welcome: where does it go? Tap the place.',
-    reveal: [['remove', 'survey'], ['add']],
-    right: ({ keys }) =>
-      nameOf(placeOf(keys.sortedSet(MAIL.delayed).find(({ member }) => member === 'welcome')!.score)),
-  },
 };

@@ -1,11 +1,11 @@
-import { drag, press, tap, type Gesture } from '../testing/contract.ts';
+import { drag, option, press, tap, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Add a job'),
+  option(press('Add a job')),
   tap('digest'),
   drag('now'),
   press('Sweep'),
-  press('Add one with lifo'),
+  option(press('Add a job with lifo')),
 ];
 
 export const goals = {

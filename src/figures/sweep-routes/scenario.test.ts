@@ -15,7 +15,7 @@ const delayedAfter = (link: string) =>
     .keys.sortedSet(MAIL.delayed)
     .map(({ member }) => member);
 
-test('a job without a priority goes behind those that wait, lifo or not; the others climb in the order of their times', () => {
+test('routes jobs by priority in due order, ignoring lifo', () => {
   const { keys, sentence } = frameAfter('1.clock-11.sweep');
   expect(keys.list(MAIL.wait)).toEqual(['resize', 'digest', 'bill']);
   expect(keys.sortedSet(MAIL.prioritized)).toEqual([
@@ -23,25 +23,23 @@ test('a job without a priority goes behind those that wait, lifo or not; the oth
     { member: 'audit', score: 2 * 2 ** 32 + 1 },
     { member: 'report', score: 2 * 2 ** 32 + 2 },
   ]);
-  expect(sentence).toBe('One ZREM takes 4 jobs: 2 to emq:mail:wait, 2 to emq:mail:prioritized, earliest first.');
+  expect(sentence).toBe('The worker swept 2 jobs to the wait list and 2 jobs to the prioritized set.');
 });
 
-test('few jobs are told one by one', () => {
-  expect(frameAfter('1.clock-8.sweep').sentence).toBe(
-    'One ZREM takes 3 jobs: report joins tier 2 as arrival 2, digest waits behind 1 job and alert joins tier 1 as arrival 3.',
-  );
+test('names the destination of a single job', () => {
+  expect(frameAfter('1.sweep').sentence).toBe('The worker swept `report` to the prioritized set.');
 });
 
-test('a priority is written in the hash of a delayed job, and moves nothing', () => {
+test('changing a delayed job’s priority only writes its hash', () => {
   const { sentence, exchanges } = frameAfter('1.prioritize-digest-3');
   expect(exchanges.map(({ command }) => command)).toEqual([['HSET', 'emq:mail:digest', 'priority', '3']]);
-  expect(sentence).toBe('digest has priority 3 now. It is written in the job’s hash; its score stays.');
+  expect(sentence).toBe('`digest` now has priority 3. That is stored in its hash, so its score is unchanged.');
   expect(delayedAfter('1.prioritize-digest-3')).toEqual(delayedAfter(''));
   expect(frameAfter('1.prioritize-digest-3.clock-8.sweep').keys.sortedSet(MAIL.prioritized)).toContainEqual({
     member: 'digest',
     score: 3 * 2 ** 32 + 3,
   });
-  expect(frameAfter('1.sweep.prioritize-report-0').sentence).toMatch(/^report is not delayed/);
+  expect(frameAfter('1.sweep.prioritize-report-0').sentence).toMatch(/^`report` is not delayed/);
 });
 
 test('time alone moves nothing, and a sweep takes only what is due', () => {
@@ -50,12 +48,12 @@ test('time alone moves nothing, and a sweep takes only what is due', () => {
   expect(delayedAfter('1.clock-8.sweep')).toEqual(['resize']);
 });
 
-test('jobs that are added have names until those run out', () => {
+test('refuses a fifth added job', () => {
   expect(delayedAfter('1.add-0-fifo.add-1-lifo')).toContain('refund');
-  expect(frameAfter(`1${'.add-0-fifo'.repeat(5)}`).sentence).toMatch(/^Enough/);
+  expect(frameAfter(`1${'.add-0-fifo'.repeat(5)}`).sentence).toMatch(/no room/);
 });
 
-test('the real script comes to the same', async () => {
+test('matches BullMQ’s script', async () => {
   const scripting = new Scripting();
   const redis = new Redis({ commands: scripting.commands });
   let now = OPENS;
