@@ -1,5 +1,5 @@
-/** The key of every board here. */
+/** The leaderboard's key. */
 export const BOARD = 'board';
 
-/** Players' names, in the order of their bytes. */
+/** Player names in lexicographic order. */
 export const NAMES = ['ann', 'bob', 'cat', 'dan', 'eve', 'fay', 'gus', 'hal'] as const;

@@ -1,24 +1,25 @@
 import type { CommandTable } from '#redis/commands/command.ts';
 import type { Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
+import { code } from '#ui/words.ts';
 import { BOARD } from '../players.ts';
 
-/** How a page reads its part of the board: by rank and range, the same with the range held to 0, or by one script. */
+/** How the page reads its range: two commands, two commands with the start clamped to 0, or one script. */
 export type Way = 'plain' | 'clamped' | 'script';
 
 export interface AroundState {
   /** Whose page is open. */
   readonly player: string;
   readonly way: Way;
-  /** How many players the page is to show on each side of its own. */
+  /** How many neighbours to show on each side. */
   readonly side: number;
   /** Whether the player scores while the page is being read. */
   readonly scores: boolean;
-  /** The player's rank when the page was asked for. */
+  /** The player's 0-based rank when the page was requested. */
   readonly rank: number;
-  /** The first rank that was read, as it was sent. */
+  /** The start index sent to ZRANGE. */
   readonly first: number;
-  /** Whom the page shows. */
+  /** The players on the page. */
   readonly shown: readonly string[];
 }
 
@@ -30,10 +31,10 @@ export type AroundActions = {
 };
 
 const PLAYERS = { ann: 97, bob: 91, cat: 84, dan: 76, eve: 65, fay: 52, gus: 40 };
-/** Enough to lead from any place. */
+/** Enough points to take the lead from any rank. */
 const JUMP = 60;
 
-/** Finds a player's rank and reads the players around it, with no other command in between. */
+/** Reads a player's rank and neighbours atomically. */
 export const SCRIPT = [
   "local rank = redis.call('ZREVRANK', KEYS[1], ARGV[1])",
   'if not rank then return {} end',
@@ -41,10 +42,7 @@ export const SCRIPT = [
   "return redis.call('ZRANGE', KEYS[1], first, rank + ARGV[2], 'REV')",
 ].join('\n');
 
-/**
- * `EVAL` runs the script above alone, and as the two commands that it is: a page is spared all of Lua. What it replies is
- * compared with the script's reply on the real server, as every reply here is.
- */
+/** Implements only `SCRIPT`, which keeps the Lua interpreter out of the page. Tests compare it with a real server. */
 const commands: CommandTable = {
   eval: {
     arity: 6,
@@ -61,7 +59,7 @@ function addAll(send: Send): void {
   send('ZADD', BOARD, ...Object.entries(PLAYERS).flatMap(([player, points]) => [points, player]));
 }
 
-/** Opens a page, on the board as it was at the start. */
+/** Resets the board and loads a player's page. */
 function open(
   { send, prepare }: ActionContext<unknown>,
   asked: Pick<AroundState, 'player' | 'way' | 'side' | 'scores'>,
@@ -88,16 +86,15 @@ export function isMissing({ player, shown }: Pick<AroundState, 'player' | 'shown
 
 function sentence(state: AroundState): string {
   const { player, rank, first, side, way, scores } = state;
+  const name = code(player);
   const range = `ranks ${first} to ${rank + side}`;
-  const had = scores ? 'had' : 'has';
-  if (first < 0) return `${player} ${had} rank ${rank}, so the page reads ${range}. But ${first} counts from the end.`;
-  if (isMissing(state)) return `${player} had rank ${rank} and leads now. The page still reads ${range}.`;
-  if (way === 'script' && scores)
-    return `One script reads rank and range. ${player} can score only before or after it.`;
-  return `${player} ${had} rank ${rank}, counted from 0. The page reads ${range}.`;
+  if (first < 0) return `The page asks for ${range}, but Redis counts a negative index from the end.`;
+  if (isMissing(state)) return `${name} took the lead between the two reads, so rank ${rank} is stale.`;
+  if (way === 'script' && scores) return `The script is atomic, so ${name} cannot score between its two reads.`;
+  return `${name} ${scores ? 'had' : 'has'} rank ${rank}, so the page shows ${range}.`;
 }
 
-/** A page that shows a player among those next on the board. */
+/** A profile page that lists a player's neighbours on the leaderboard. */
 export const aroundMe: Scenario<AroundState, AroundActions> = {
   id: 'around-me',
   commands: () => commands,
@@ -109,7 +106,7 @@ export const aroundMe: Scenario<AroundState, AroundActions> = {
       run: (context, player) => open(context, { ...context.state, player }),
     },
     way: {
-      params: [oneOf({ plain: 'rank, then range', clamped: 'range from 0 on', script: 'one script' })],
+      params: [oneOf({ plain: 'Naive', clamped: 'Clamped', script: 'Lua script' })],
       run: (context, way) => open(context, { ...context.state, way }),
     },
     side: { params: [whole(1, 6)], run: (context, side) => open(context, { ...context.state, side }) },
@@ -118,26 +115,20 @@ export const aroundMe: Scenario<AroundState, AroundActions> = {
       run: (context, scores) => open(context, { ...context.state, scores: scores === 'yes' }),
     },
   },
-  guess: {
-    question: 'How many players does the page of ann, who leads, show?',
-    answers: { 5: 'five', 3: 'three', 0: 'none' },
-    reveal: [['open', 'ann']],
-    right: ({ state }) => String(state.shown.length),
-  },
   goals: [
     {
       name: 'missing',
-      text: 'Open a page on which its own player is missing.',
-      isReached: ({ state }) => isMissing(state),
+      text: 'Find a broken page besides `ann`’s.',
+      isReached: ({ state }) => state.player !== 'ann' && isMissing(state),
     },
     {
       name: 'in-between',
-      text: 'Make dan, in the middle of the board, disappear from his page.',
+      text: 'Break `dan`’s page with no negative index.',
       isReached: ({ state }) => state.player === 'dan' && state.first >= 0 && isMissing(state),
     },
     {
       name: 'together',
-      text: 'Let dan score, and keep him on his page.',
+      text: 'Keep `dan` on his page as he scores.',
       isReached: ({ state }) => state.player === 'dan' && state.scores && !isMissing(state),
     },
   ],

@@ -4,16 +4,16 @@ import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { BOARD } from '../players.ts';
 import { board } from './scenario.ts';
 
-test('one write moves the player up and everybody who is overtaken down', () => {
+test('one write re-ranks the scorer and everyone overtaken', () => {
   const { exchanges, keys, sentence } = new Replay(board, '1.score-eve').view().frame;
   expect(keys.sortedSet(BOARD).map(({ member }) => member)).toEqual(['fay', 'dan', 'cat', 'bob', 'ann', 'eve']);
   expect(exchanges.map(({ command }) => command[0])).toEqual(['ZINCRBY', 'ZREVRANK']);
-  expect(sentence).toBe('eve has 98 points. ZREVRANK replies 0: 1st place. 4 players moved down without a write.');
+  expect(sentence).toBe('`eve` is 1st with 98 points. 4 players moved down without a write.');
 });
 
-test('a newcomer starts from nothing', () => {
+test('starts a new player from zero', () => {
   const { sentence } = new Replay(board, '1.score-gus').view().frame;
-  expect(sentence).toBe('gus has 10 points. ZREVRANK replies 6: 7th place.');
+  expect(sentence).toBe('`gus` is 7th with 10 points.');
 });
 
 let real: RealRedis;
@@ -25,11 +25,11 @@ afterAll(() => real.stop());
 const add = (from: number, to: number): string[][] =>
   Array.from({ length: to - from }, (_, index) => ['ZADD', BOARD, String(index), `player:${1e6 + from + index}`]);
 
-/** How much memory a player of the board takes, in bytes. */
+/** Memory per player, in bytes. */
 const bytesEach = async (): Promise<number> =>
   Number(await real.call('MEMORY', 'USAGE', BOARD, 'SAMPLES', '0')) / Number(await real.call('ZCARD', BOARD));
 
-test('128 players are kept in a small list, one more makes a skip list of it for good', async () => {
+test('converts a listpack to a skip list permanently at 129 members', async () => {
   await real.pipeline(add(0, 128));
   expect(await real.call('OBJECT', 'ENCODING', BOARD)).toBe('listpack');
   expect(await bytesEach()).toBeLessThan(27);
@@ -39,7 +39,7 @@ test('128 players are kept in a small list, one more makes a skip list of it for
   expect(await real.call('OBJECT', 'ENCODING', BOARD)).toBe('skiplist');
 });
 
-test('one name of more than 64 bytes makes a large board of a small one', async () => {
+test('converts to a skip list for a name over 64 bytes', async () => {
   await real.call('DEL', BOARD);
   await real.call('ZADD', BOARD, '1', 'x'.repeat(64));
   expect(await real.call('OBJECT', 'ENCODING', BOARD)).toBe('listpack');
@@ -47,7 +47,7 @@ test('one name of more than 64 bytes makes a large board of a small one', async 
   expect(await real.call('OBJECT', 'ENCODING', BOARD)).toBe('skiplist');
 });
 
-test('a player of a large board takes about a hundred bytes', async () => {
+test('uses about 100 bytes per player on a large board', async () => {
   await real.pipeline(add(0, 100_000));
   expect(await bytesEach()).toBeGreaterThan(real.differences.has('compactSortedSets') ? 55 : 85);
   expect(await bytesEach()).toBeLessThan(115);

@@ -1,18 +1,18 @@
 import { oneOf, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
-import { count, ordinal } from '#ui/words.ts';
+import { code, count, ordinal } from '#ui/words.ts';
 import { BOARD } from '../players.ts';
 
-/** What a player gets at once. */
+/** Points per win. */
 export const POINTS = 10;
 
 const PLAYERS = { ann: 97, bob: 95, cat: 94, dan: 92, eve: 88, fay: 61 };
-/** Players who are not on the board yet, in the order in which they come. */
+/** Players who can join, in order. */
 export const NEWCOMERS = ['gus', 'hal'];
 
 export interface BoardState {
-  /** The player who scored last; undefined before anybody has. */
+  /** The player who scored last, if any. */
   readonly scorer: string | undefined;
-  /** How many players the scorer has overtaken by it. */
+  /** How many players the scorer overtook. */
   readonly overtaken: number;
 }
 
@@ -28,11 +28,11 @@ function score({ send, prepare }: ActionContext<BoardState>, player: string): Re
   const others = overtaken === 0 ? '' : ` ${count(overtaken, 'player')} moved down without a write.`;
   return {
     state: { scorer: player, overtaken },
-    sentence: `${player} has ${points} points. ZREVRANK replies ${rank}: ${ordinal(rank + 1)} place.${others}`,
+    sentence: `${code(player)} is ${ordinal(rank + 1)} with ${points} points.${others}`,
   };
 }
 
-/** Players by points: a score is written, a rank is only ever read. */
+/** A leaderboard that stores scores and derives ranks. */
 export const board: Scenario<BoardState, BoardActions> = {
   id: 'board',
   watch: () => [BOARD],
@@ -40,28 +40,22 @@ export const board: Scenario<BoardState, BoardActions> = {
     send('ZADD', BOARD, ...Object.entries(PLAYERS).flatMap(([player, points]) => [points, player]));
     return {
       state: { scorer: undefined, overtaken: 0 },
-      sentence: 'Six players, the one with the most points on top.',
+      sentence: 'The set stores each player’s points, but no ranks.',
     };
   },
   actions: {
     score: { params: [oneOf([...Object.keys(PLAYERS), ...NEWCOMERS])], run: score },
   },
-  guess: {
-    question: 'eve gets 10 points. Who leads then?',
-    answers: { ann: 'ann', bob: 'bob', eve: 'eve' },
-    reveal: [['score', 'eve']],
-    right: ({ keys }) => keys.sortedSet(BOARD).at(-1)!.member,
-  },
   goals: [
     {
       name: 'not-first',
-      text: 'Let a player overtake somebody without taking the lead.',
+      text: 'Overtake someone without taking the lead.',
       isReached: ({ state: { scorer, overtaken }, keys }) =>
         overtaken > 0 && keys.sortedSet(BOARD).at(-1)!.member !== scorer,
     },
     {
       name: 'from-last',
-      text: 'Bring fay, who is last, to the top.',
+      text: 'Take `fay` from last to first.',
       isReached: ({ keys }) => keys.sortedSet(BOARD).at(-1)!.member === 'fay',
     },
   ],

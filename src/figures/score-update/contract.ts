@@ -1,12 +1,11 @@
 import { press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Write the next result'),
-  (figure) => figure.getByRole('button', { name: 'cat 65' }).click(),
-  press('best'),
-  press('sum'),
-  press('best + time'),
-  press('Write the next result'),
+  press('Write next result'),
+  press('Write 65 for cat'),
+  press('Pick Best'),
+  press('Pick Total'),
+  press('Write next result'),
 ];
 
 export const goals = {

@@ -1,6 +1,6 @@
-/** Points and the time at which they were reached in one score, so that of equal points the earlier are first. */
+/** Packs points and a timestamp into one score, so that the earlier player wins a tie. */
 
-/** Seconds that fit beside the points: Unix time up to 2106. */
+/** The range of the time field: Unix seconds until 2106. */
 const SECONDS = 2 ** 32;
 
 /** @param points below 2^21, or the sum is above 2^53 and loses its last bits @param at Unix time in s */
@@ -8,7 +8,7 @@ export function packPoints(points: number, at: number): number {
   return points * SECONDS + (SECONDS - 1 - at);
 }
 
-/** Adds points to a sum, and gives it the time at which it was reached. KEYS: the board. ARGV: player, points, Unix time in s. */
+/** Adds points and updates the timestamp. KEYS: the board. ARGV: player, points, Unix seconds. */
 export const ADD_POINTS = [
   "local score = redis.call('ZSCORE', KEYS[1], ARGV[1]) or 0",
   'local points = math.floor(score / 2^32) + ARGV[2]',

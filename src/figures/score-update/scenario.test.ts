@@ -15,13 +15,14 @@ test.each<[Rule, Record<string, number>]>([
   ['best', { bob: 90, ann: 90, cat: 65 }],
   ['sum', { cat: 185, bob: 160, ann: 140 }],
   ['earliest', { ann: 90, bob: 90, cat: 65 }],
-])('the same results, kept by the rule %s', (rule, board) => {
+])('builds and previews the %s board', (rule, board) => {
   const { keys } = new Replay(scoreUpdate, `${ALL}.rule-${rule}`).view().frame;
   const players = keys.sortedSet(BOARD).toReversed();
+  expect(new Replay(scoreUpdate, ALL).view().frame.state.boards[rule]).toEqual(players);
   expect(players.map(({ member, score }) => [member, pointsIn(score, rule)])).toEqual(Object.entries(board));
 });
 
-test('the best with its time does not depend on the order of the results', () => {
+test('best + time is independent of write order', () => {
   const boards = ['3.write-4.write-5.write-6', '6.write-5.write-4.write-3'].map((order) =>
     new Replay(scoreUpdate, `1.rule-earliest.write-${order}`).view().frame.keys.sortedSet(BOARD),
   );
@@ -30,7 +31,7 @@ test('the best with its time does not depend on the order of the results', () =>
 
 const AT = 1_706_648_400;
 
-test('points and time are exact below 2^21 points; from there on neighbouring seconds tie', () => {
+test('packs exactly below 2^21 points and loses seconds from there on', () => {
   for (const points of [0, 90, 2 ** 21 - 1]) expect(unpackPoints(packPoints(points, AT))).toEqual({ points, at: AT });
   const scores = [0, 1, 2, 3].map((later) => packPoints(2 ** 21, AT + later));
   expect(new Set(scores).size).toBeLessThan(4);
@@ -38,7 +39,7 @@ test('points and time are exact below 2^21 points; from there on neighbouring se
 
 const isTied = (points: number, at: number): boolean => points + 1 - at / 1e10 === points + 1 - (at + 1) / 1e10;
 
-test('with the time behind the decimal point seconds tie from 2^19 points on', () => {
+test('a fractional timestamp loses seconds from 2^19 points', () => {
   const seconds = Array.from({ length: 1000 }, (_, later) => AT + later);
   expect(seconds.some((at) => isTied(2 ** 19, at))).toBe(true);
   expect(seconds.some((at) => isTied(2 ** 19 - 1, at))).toBe(false);
@@ -50,7 +51,7 @@ test('ZINCRBY adds a point and keeps the old time', () => {
   expect(unpackPoints(Number(redis.call('ZINCRBY', BOARD, String(2 ** 32), 'bob')))).toEqual({ points: 91, at: AT });
 });
 
-test('the script adds points, to a newcomer too, with the time at which they came', async () => {
+test('the script adds points and updates the timestamp, including for a new player', async () => {
   const real = await RealRedis.start();
   const redis = new Redis({ commands: new Scripting().commands });
   const add = ['EVAL', ADD_POINTS, '1', BOARD, 'bob'];
@@ -65,7 +66,7 @@ test('the script adds points, to a newcomer too, with the time at which they cam
   await real.stop();
 });
 
-test('the scores that the lesson writes are those that its comments say', () => {
+test('the lesson’s packed scores match its comments', () => {
   const lesson = readFileSync('content/r4-05/the-score-update-path.mdx', 'utf8');
   const written = [...lesson.matchAll(/GT (\d+) \w+ +# (\d+) points at (\d+)/g)].map((match) =>
     match.slice(1).map(Number),

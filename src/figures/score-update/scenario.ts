@@ -1,16 +1,19 @@
-import type { Send } from '#redis/index.ts';
+import { scoredMembers, type ScoredMember, type Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Frame, type Result, type Scenario } from '#replay/index.ts';
+import { code } from '#ui/words.ts';
 import { OPENS } from '../jobs.ts';
 import { BOARD } from '../players.ts';
 import { packPoints, unpackPoints } from './packed.ts';
 
-/** What the board keeps of a player's results: the last, the best, their sum, or the best with the time it was reached. */
+/** What a board keeps: the latest result, the best, the total, or the best with its timestamp. */
 export type Rule = 'last' | 'best' | 'sum' | 'earliest';
 
 export interface ScoreUpdateState {
   readonly rule: Rule;
-  /** Which results were written, by their numbers, in this order. */
+  /** Indexes into `RESULTS`, in the order written. */
   readonly written: readonly number[];
+  /** The board under each rule, leader first. */
+  readonly boards: Readonly<Record<Rule, readonly ScoredMember[]>>;
 }
 
 export type ScoreUpdateActions = {
@@ -25,7 +28,7 @@ interface GameResult {
   readonly at: number;
 }
 
-/** In the order in which the games ended, a minute apart. */
+/** Oldest first, a minute apart. */
 export const RESULTS: readonly GameResult[] = (
   [
     ['ann', 90],
@@ -37,53 +40,69 @@ export const RESULTS: readonly GameResult[] = (
     ['cat', 60],
   ] as const
 ).map(([player, points], index) => ({ player, points, at: OPENS / 1000 + 60 * index }));
-/** So many are on the board at the start. */
+/** How many results are already written at the start. */
 const AT_START = 3;
 
-/** How a result is written under each rule. */
-function write(send: Send, rule: Rule, { player, points, at }: GameResult): void {
-  if (rule === 'last') send('ZADD', BOARD, points, player);
-  else if (rule === 'best') send('ZADD', BOARD, 'GT', points, player);
-  else if (rule === 'sum') send('ZINCRBY', BOARD, points, player);
-  else send('ZADD', BOARD, 'GT', packPoints(points, at), player);
+function write(send: Send, rule: Rule, { player, points, at }: GameResult, key = BOARD): void {
+  if (rule === 'last') send('ZADD', key, points, player);
+  else if (rule === 'best') send('ZADD', key, 'GT', points, player);
+  else if (rule === 'sum') send('ZINCRBY', key, points, player);
+  else send('ZADD', key, 'GT', packPoints(points, at), player);
 }
 
-/** The points in a score of the board. */
+/** The points encoded in a score. */
 export function pointsIn(score: number, rule: Rule): number {
   return rule === 'earliest' ? unpackPoints(score).points : score;
 }
 
-function writeResult({ state, send }: ActionContext<ScoreUpdateState>, number: number): Result<ScoreUpdateState> {
+function writeResult(
+  { state, send, prepare }: ActionContext<ScoreUpdateState>,
+  number: number,
+): Result<ScoreUpdateState> {
   const { rule, written } = state;
   const result = RESULTS[number]!;
   const { player, points } = result;
-  if (written.includes(number)) return { state, sentence: `This result of ${player} is on the board already.` };
+  if (written.includes(number)) return { state, sentence: 'That result has already been written.' };
   write(send, rule, result);
-  const kept = pointsIn(Number(send('ZSCORE', BOARD, player)), rule);
+  const after = [...written, number];
+  const boards = compareRules(prepare, after);
+  const kept = (name: Rule): number => boards[name].find(({ member }) => member === player)!.score;
   return {
-    state: { rule, written: [...written, number] },
-    sentence: `${player} got ${points} points. The board keeps ${kept}.`,
+    state: { rule, written: after, boards },
+    sentence: `${code(player)} scores ${points}. Plain ${code('ZADD')} stores ${kept('last')}, ${code('GT')} keeps ${kept('best')} and ${code('ZINCRBY')} makes it ${kept('sum')}.`,
   };
 }
 
-/** Writes the same results again, in the same order, under another rule. */
+/** Rebuilds the board under another rule. */
 function changeRule({ state, send, prepare }: ActionContext<ScoreUpdateState>, rule: Rule): Result<ScoreUpdateState> {
   prepare('DEL', BOARD);
   for (const number of state.written) write(send, rule, RESULTS[number]!);
   const players = prepare('ZRANGE', BOARD, 0, -1, 'REV') as string[];
-  return { state: { ...state, rule }, sentence: `The same results, kept ${SAID[rule]}: ${players[0]} leads.` };
+  return { state: { ...state, rule }, sentence: `Ranked by ${DESCRIPTIONS[rule]}, ${code(players[0]!)} leads.` };
 }
 
-const SAID: Readonly<Record<Rule, string>> = {
-  last: 'as each comes',
-  best: 'if they are better',
-  sum: 'as a sum',
-  earliest: 'if they are better, with their times',
+const DESCRIPTIONS: Readonly<Record<Rule, string>> = {
+  last: 'latest result',
+  best: 'best result',
+  sum: 'total points',
+  earliest: 'best result, earliest first',
 };
+
+/** Builds every rule's board in a temporary key. */
+function compareRules(send: Send, written: readonly number[]): ScoreUpdateState['boards'] {
+  const key = `${BOARD}:preview`;
+  const build = (rule: Rule): ScoredMember[] => {
+    for (const number of written) write(send, rule, RESULTS[number]!, key);
+    const members = scoredMembers(send('ZRANGE', key, 0, -1, 'REV', 'WITHSCORES'));
+    send('DEL', key);
+    return members;
+  };
+  return { last: build('last'), best: build('best'), sum: build('sum'), earliest: build('earliest') };
+}
 
 const isComplete = ({ state }: Frame<ScoreUpdateState>): boolean => state.written.length === RESULTS.length;
 
-/** Whether each player has the points of the player's best game. */
+/** Whether every player's score is their personal best. */
 function areBest({ state, keys }: Frame<ScoreUpdateState>): boolean {
   return keys.sortedSet(BOARD).every(({ member, score }) => {
     const results = RESULTS.filter(({ player }) => player === member).map(({ points }) => points);
@@ -91,37 +110,34 @@ function areBest({ state, keys }: Frame<ScoreUpdateState>): boolean {
   });
 }
 
-/** The results of some games, and what four ways to write them make of the board. */
+/** The same game results written under four rules. */
 export const scoreUpdate: Scenario<ScoreUpdateState, ScoreUpdateActions> = {
   id: 'score-update',
   watch: () => [BOARD],
-  start({ send }) {
+  start({ send, prepare }) {
     const written = [...RESULTS.keys()].slice(0, AT_START);
     for (const number of written) write(send, 'last', RESULTS[number]!);
-    return { state: { rule: 'last', written }, sentence: 'Three of seven results are on the board.' };
+    return {
+      state: { rule: 'last', written, boards: compareRules(prepare, written) },
+      sentence: 'After one game each, the boards agree. Then `ann` has a bad game.',
+    };
   },
   actions: {
     write: { params: [whole(0, RESULTS.length - 1)], run: writeResult },
     rule: {
-      params: [oneOf({ last: 'last', best: 'best', sum: 'sum', earliest: 'best + time' })],
+      params: [oneOf({ last: 'Latest', best: 'Best', sum: 'Total', earliest: 'Best + time' })],
       run: changeRule,
     },
-  },
-  guess: {
-    question: 'ann has 90 and now gets 50. What does ZADD leave on the board?',
-    answers: { 90: '90', 50: '50', 140: '140' },
-    reveal: [['write', AT_START]],
-    right: ({ keys }) => String(keys.sortedSet(BOARD).find(({ member }) => member === 'ann')!.score),
   },
   goals: [
     {
       name: 'best',
-      text: 'Write all results, and keep everybody’s best.',
+      text: 'Write all seven, then tap a board that keeps records.',
       isReached: (frame) => isComplete(frame) && areBest(frame),
     },
     {
       name: 'earliest',
-      text: 'ann had 90 points before bob. Put her above him.',
+      text: 'Write all seven and make `ann` win.',
       isReached: (frame) => isComplete(frame) && areBest(frame) && frame.keys.sortedSet(BOARD).at(-1)!.member === 'ann',
     },
   ],

@@ -3,14 +3,18 @@ import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { BOARD } from '../players.ts';
-import { SCORES, askPlaces, placesOf, tiedRanks } from './scenario.ts';
+import { SCORES, readRanks, ranksOf, tiedRanks } from './scenario.ts';
 
 const after = (link: string) => new Replay(tiedRanks, link).view().frame;
 
-test('of equals the later name is on top, whoever came first', () => {
+test('breaks ties in reverse lexicographic order', () => {
   const { keys, sentence } = after('1.dan-90');
   expect(keys.sortedSet(BOARD).map(({ member }) => member)).toEqual(['eve', 'bob', 'cat', 'dan', 'ann']);
-  expect(sentence).toBe('dan has 90 points, like bob and cat: 2nd by ZREVRANK, 2nd if equals share, 2nd without gaps.');
+  expect(sentence).toBe('`dan` ties with `bob` and `cat`, and is 2nd by name.');
+});
+
+test('names the player whose ranks all differ', () => {
+  expect(after('1.dan-95').sentence).toContain('`bob` ranks 4th, 3rd and 2nd.');
 });
 
 const scoresAfter = (link: string): string[] =>
@@ -18,7 +22,7 @@ const scoresAfter = (link: string): string[] =>
     .keys.sortedSet(SCORES)
     .map(({ member }) => member);
 
-test('the second set holds each score once, and none that nobody has', () => {
+test('keeps exactly the distinct scores in the second set', () => {
   expect(scoresAfter('')).toEqual(['70', '80', '90', '95']);
   expect(scoresAfter('1.dan-95')).toEqual(['70', '90', '95']);
   expect(scoresAfter('1.dan-95.dan-80')).toEqual(['70', '80', '90', '95']);
@@ -30,11 +34,11 @@ beforeAll(async () => {
 });
 afterAll(() => real.stop());
 
-test('bob has three places, each as the real server counts it', async () => {
+test('computes the same three ranks as a real server', async () => {
   const { keys } = after('1.dan-95');
   const players = keys.sortedSet(BOARD);
   expect(
-    placesOf(
+    ranksOf(
       players,
       players.find(({ member }) => member === 'bob')!,
     ),
@@ -50,18 +54,18 @@ test('bob has three places, each as the real server counts it', async () => {
   }
   for (const player of players) {
     const sent: string[][] = [];
-    askPlaces((...words) => {
+    readRanks((...words) => {
       sent.push(words.map(String));
       return words[0] === 'ZSCORE' ? String(player.score) : 0;
     }, player.member);
     // oxlint-disable-next-line no-await-in-loop
     const [rank, , above, aboveOnce] = await real.pipeline(sent);
-    const { ordinal, shared, dense } = placesOf(players, player);
+    const { ordinal, shared, dense } = ranksOf(players, player);
     expect([rank, above, aboveOnce]).toEqual([ordinal - 1, shared - 1, dense - 1]);
   }
 });
 
-test('rank and score in one reply: since Redis 7.2, and an error before', async () => {
+test('supports ZREVRANK WITHSCORE from Redis 7.2', async () => {
   await real.call('DEL', BOARD);
   await real.call('ZADD', BOARD, '90', 'ann');
   const reply = await real.call('ZREVRANK', BOARD, 'ann', 'WITHSCORE');

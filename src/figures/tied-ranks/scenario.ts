@@ -1,33 +1,32 @@
-import type { ScoredMember, Send } from '#redis/index.ts';
-import { whole, type ActionContext, type Frame, type Result, type Scenario } from '#replay/index.ts';
-import { list, ordinal } from '#ui/words.ts';
+import { scoredMembers, type ScoredMember, type Send } from '#redis/index.ts';
+import { whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
+import { code, count, list, ordinal } from '#ui/words.ts';
 import { BOARD } from '../players.ts';
 
-/** A second set that holds each score of the board once, as member and as score. */
+/** A second set holding each distinct score once. */
 export const SCORES = 'board:scores';
 
 const PLAYERS = { ann: 95, bob: 90, cat: 90, dan: 80, eve: 70 };
 type Player = keyof typeof PLAYERS;
 export const POINTS = whole(0, 100);
 
-/** Everything there is to know is in the keys. */
-type TiedState = null;
+export type TiedState = null;
 
-/** One for each player, named as the player is: dragging one takes back nothing that was done to another. */
+/** One action per player, so that drags of different players stay separate steps. */
 export type TiedActions = Record<Player, readonly [points: number]>;
 
-/** A player's place on a board, counted from 1, in the three ways of counting equals. */
-export type Places = {
-  /** Equals one below another: 1 2 3 4. */
+/** A player's 1-based rank under each way of handling ties. */
+export type Ranks = {
+  /** Ties are broken by name: 1 2 3 4. */
   readonly ordinal: number;
-  /** Equals share the best place, and the next places stay empty: 1 2 2 4. */
+  /** Ties share a rank and leave a gap: 1 2 2 4. */
   readonly shared: number;
-  /** Equals share a place, and none stays empty: 1 2 2 3. */
+  /** Ties share a rank and leave no gap: 1 2 2 3. */
   readonly dense: number;
 };
 
-/** Asks Redis for a player's three places. @returns undefined when the player is not on the board */
-export function askPlaces(send: Send, player: string): Places | undefined {
+/** Reads a player's ranks from Redis; undefined for an unknown player. */
+export function readRanks(send: Send, player: string): Ranks | undefined {
   const rank = send('ZREVRANK', BOARD, player);
   if (rank === null) return undefined;
   const above = `(${String(send('ZSCORE', BOARD, player))}`;
@@ -38,8 +37,8 @@ export function askPlaces(send: Send, player: string): Places | undefined {
   };
 }
 
-/** The same for a member of a board that is at hand. @param members in the set's own order */
-export function placesOf(members: readonly ScoredMember[], { member, score }: ScoredMember): Places {
+/** Computes the same ranks from `members`, which are in ascending order. */
+export function ranksOf(members: readonly ScoredMember[], { member, score }: ScoredMember): Ranks {
   const above = members.filter((other) => other.score > score);
   return {
     ordinal: members.length - members.findIndex((other) => other.member === member),
@@ -48,31 +47,31 @@ export function placesOf(members: readonly ScoredMember[], { member, score }: Sc
   };
 }
 
-/** Gives a player points, and keeps the second set as the board is. */
+/** Sets a player's points and updates the set of distinct scores. */
 function setPoints({ send, prepare }: ActionContext<TiedState>, player: string, points: number): Result<TiedState> {
   const before = String(prepare('ZSCORE', BOARD, player));
   send('ZADD', BOARD, points, player);
   prepare('ZADD', SCORES, points, points);
   if (prepare('ZCOUNT', BOARD, before, before) === 0) prepare('ZREM', SCORES, before);
-  const { ordinal: place, shared, dense } = askPlaces(send, player)!;
-  const equals = (prepare('ZRANGE', BOARD, points, points, 'BYSCORE') as string[]).filter((name) => name !== player);
-  return {
-    state: null,
-    sentence: `${player} has ${points} points${equals.length > 0 ? `, like ${list(equals)}` : ''}: ${inWords({ ordinal: place, shared, dense })}.`,
-  };
+  const { ordinal: rank } = readRanks(send, player)!;
+  const members = scoredMembers(prepare('ZRANGE', BOARD, 0, -1, 'WITHSCORES'));
+  const disputed = findDisputed(members);
+  const ties = members
+    .filter(({ member, score }) => score === points && member !== player)
+    .map(({ member }) => code(member));
+  const result =
+    ties.length > 0
+      ? `ties with ${list(ties)}, and is ${ordinal(rank)} by name`
+      : `is ${ordinal(rank)} with ${count(points, 'point')}`;
+  const aside = disputed
+    ? ` ${code(disputed.member)} ranks ${list(Object.values(ranksOf(members, disputed)).map(ordinal))}.`
+    : '';
+  return { state: null, sentence: `${code(player)} ${result}.${aside}` };
 }
 
-function inWords({ ordinal: place, shared, dense }: Places): string {
-  return `${ordinal(place)} by ZREVRANK, ${ordinal(shared)} if equals share, ${ordinal(dense)} without gaps`;
-}
-
-/** What there is to say of a player, or of a score in the second set. */
-function about({ keys }: Frame<TiedState>, member: string): string {
-  const members = keys.sortedSet(BOARD);
-  const scored = members.find((other) => other.member === member);
-  if (scored) return `${member} has ${scored.score} points: ${inWords(placesOf(members, scored))}.`;
-  const players = members.filter(({ score }) => score === Number(member)).map((other) => other.member);
-  return `${list(players)} ${players.length === 1 ? 'has' : 'have'} ${member} points; ${SCORES} holds the number once.`;
+/** A player whose three ranks all differ. */
+function findDisputed(members: readonly ScoredMember[]): ScoredMember | undefined {
+  return members.find((player) => new Set(Object.values(ranksOf(members, player))).size === 3);
 }
 
 const action = (player: string): Scenario<TiedState, TiedActions>['actions'][Player] => ({
@@ -81,7 +80,7 @@ const action = (player: string): Scenario<TiedState, TiedActions>['actions'][Pla
   run: (context, points) => setPoints(context, player, points),
 });
 
-/** Players of equal points, and the places that they can be given. */
+/** Three ways to rank tied players. */
 export const tiedRanks: Scenario<TiedState, TiedActions> = {
   id: 'tied-ranks',
   watch: () => [BOARD, SCORES],
@@ -91,27 +90,18 @@ export const tiedRanks: Scenario<TiedState, TiedActions> = {
       prepare('ZADD', SCORES, points, points);
     }
     send('ZRANGE', BOARD, 90, 90, 'BYSCORE');
-    return { state: null, sentence: 'Two players have 90 points each.' };
+    return { state: null, sentence: '`bob` and `cat` are tied, but Redis ranks `cat` higher.' };
   },
   actions: { ann: action('ann'), bob: action('bob'), cat: action('cat'), dan: action('dan'), eve: action('eve') },
-  about,
-  guess: {
-    question: 'dan gets 90, too. Who is second on the board then? Tap the player.',
-    reveal: [['dan', 90]],
-    right: ({ keys }) => keys.sortedSet(BOARD).at(-2)!.member,
-  },
   goals: [
     {
       name: 'three-places',
-      text: 'Give one player three different places.',
-      isReached: ({ keys }) => {
-        const members = keys.sortedSet(BOARD);
-        return members.some((scored) => new Set(Object.values(placesOf(members, scored))).size === 3);
-      },
+      text: 'Give one player three different ranks.',
+      isReached: ({ keys }) => findDisputed(keys.sortedSet(BOARD)) !== undefined,
     },
     {
       name: 'all-first',
-      text: 'Let all five share the first place.',
+      text: 'Make all five share first place.',
       isReached: ({ keys }) => keys.sortedSet(SCORES).length === 1,
     },
   ],
