@@ -8,23 +8,20 @@ import { FIRST, MINUTE } from './hours.ts';
 
 type Calls = 'add' | 'fail' | 'getJob' | 'moveToActive' | 'pause' | 'updateJobScheduler' | 'upsertJobScheduler';
 
-/**
- * The queue `mail`, its schedule `digest`, and their clock, for a page's tables: on the simulator for the page, on a real
- * server with bullmq's own client in the tests.
- */
+/** A queue and its clock. Lesson tables use the simulator; tests also use BullMQ on a real server. */
 export interface World {
   readonly queue: {
     readonly [Name in Calls]: (
       ...args: Parameters<Queue[Name]>
     ) => ReturnType<Queue[Name]> | Promise<ReturnType<Queue[Name]>>;
   };
-  /** When `repeat` says that the digest runs next, in Unix ms. */
+  /** The next run of `digest`, in Unix ms. */
   readonly nextRun: () => number | Promise<number>;
-  /** Lets so many ms pass; less than 0 sets the clock back. */
+  /** Moves the clock by `ms`, which may be negative. */
   readonly advance: (ms: number) => void | Promise<void>;
 }
 
-/** What a world's clock says at first, in Unix ms. */
+/** The initial time, in Unix ms. */
 export const BEGINS = FIRST - 15 * MINUTE;
 
 export async function simulatedWorld(): Promise<World> {

@@ -25,6 +25,10 @@ export const MOVES: readonly Move[] = [
   { kind: 'page', from: '/r4-02/sweep-on-the-workers-path/', to: '/r4-01/sweep-on-the-workers-path/' },
   { kind: 'page', from: '/r4-02/promote-one-by-name/', to: '/r4-01/promote-one-by-name/' },
 
+  { kind: 'challenge', from: '#next-run/three-runs', to: null },
+  { kind: 'challenge', from: '#upsert/five-boots', to: null },
+  { kind: 'challenge', from: '#cron-or-interval/leaves-nine', to: null },
+
   { kind: 'figure', from: '/r4-01/zrangebyscore-promotion/#half-way', to: '/field-notes/#replay-atomic-not-rollback' },
   { kind: 'figure', from: '/#two-readings', to: '/r4/#two-readings' },
   { kind: 'challenge', from: '#pack-bits/behind-tier-2', to: null },

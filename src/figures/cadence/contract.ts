@@ -1,11 +1,11 @@
-import { drag, press, type Gesture } from '../testing/contract.ts';
+import { drag, fill, flip, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Next run'),
-  press('Next run'),
-  drag('The first run ends'),
-  drag('A worker comes'),
-  press('3'),
+  flip('Concurrency'),
+  drag('Run time'),
+  drag('Worker downtime'),
+  option(fill('Concurrency limit', 2)),
 ];
 
 export const goals = { 'skip-one': '1.length-30.absence-90', three: '1.concurrency-3.length-150' };

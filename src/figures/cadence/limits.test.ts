@@ -1,4 +1,4 @@
-/** What the page's tables say, on the simulator and by bullmq's own client on a real server. */
+/** Checks the lesson's tables on the simulator and with BullMQ on a real server. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Both } from '#emq/testing/both.ts';
 import { hourAndMinute, HOUR, MINUTE } from '../hours.ts';
@@ -42,7 +42,7 @@ test('a clock that is an hour fast stops a schedule for an hour', async () => {
   }
 });
 
-test('a server that declares a schedule whose end date has passed gets an error', async () => {
+test('rejects an upsert after the end date', async () => {
   const { queue, advance } = await realWorld(both);
   const repeat = { every: HOUR, ...LIMITS['endDate: 22:30'] };
   await queue.upsertJobScheduler('digest', repeat);

@@ -3,15 +3,15 @@ import type { RepeatOptions } from '#emq/job-scheduler.ts';
 import { FIRST, HOUR, MINUTE, slotOf } from '../hours.ts';
 import { BEGINS, type World } from '../schedule-world.ts';
 
-/** When a schedule runs that has a first or a last date or a limit, and when a clock is wrong: for the page's tables. */
+/** Computes the lesson's tables of schedule limits and clock skew. */
 
-/** Two ways to say “every hour”, both declared at a quarter to nine. */
+/** Two hourly schedules, both declared at 20:45. */
 export const SCHEDULES = {
   'every: 3600000': { every: HOUR },
   '0 * * * *': { pattern: '0 * * * *', tz: 'UTC' },
 } as const satisfies Record<string, RepeatOptions>;
 
-/** What is added to a schedule. */
+/** Options added to each schedule. */
 export const LIMITS = {
   nothing: {},
   'startDate: 21:00': { startDate: FIRST },
@@ -19,14 +19,10 @@ export const LIMITS = {
   'limit: 2': { limit: 2 },
 } as const satisfies Record<string, Partial<RepeatOptions>>;
 
-/** More runs say no more. */
+/** Enough runs to show the pattern. */
 export const MAX_RUNS = 4;
 
-/**
- * Declares a schedule, and lets a worker take each run at its time.
- * @param world as it begins
- * @returns the slots of the runs, in Unix ms; {@link MAX_RUNS} where it goes on
- */
+/** The slots of a schedule's first {@link MAX_RUNS} runs, in Unix ms. Needs a fresh `world`. */
 export async function runsWith({ queue, nextRun, advance }: World, repeat: RepeatOptions): Promise<number[]> {
   await queue.upsertJobScheduler('digest', repeat);
   const runs: number[] = [];
@@ -43,12 +39,12 @@ export async function runsWith({ queue, nextRun, advance }: World, repeat: Repea
   return runs;
 }
 
-/** Whose clock is how far ahead, in ms. */
+/** How fast each clock is, in ms. */
 interface Clocks {
   readonly name: string;
-  /** That of the server that declares the schedule. */
+  /** The server that declares the schedule. */
   readonly server: number;
-  /** That of the worker that takes the first run. */
+  /** The worker that takes the first run. */
   readonly worker: number;
 }
 
@@ -58,11 +54,7 @@ export const CLOCKS: readonly Clocks[] = [
   { name: 'the worker that takes a run is an hour fast', server: 0, worker: HOUR },
 ];
 
-/**
- * Declares a schedule of a minute, and lets a worker take its first run.
- * @param world as it begins
- * @returns how long it is until the next run, in ms
- */
+/** The ms between the first two runs of a one-minute schedule. Needs a fresh `world`. */
 export async function pauseWith({ queue, nextRun, advance }: World, { server, worker }: Clocks): Promise<number> {
   await advance(server);
   await queue.upsertJobScheduler('digest', { every: MINUTE });

@@ -1,57 +1,70 @@
 import { nextEverySlot } from '#emq/steps/schedule.ts';
+import { pairs } from 'd3-array';
 import { OPENS } from '../jobs.ts';
 
 export const MINUTE = 60_000;
-/** From slot to slot, in ms. */
+/** The schedule's interval, in ms. */
 export const EVERY = MINUTE;
-/** The time that is drawn, in ms. */
+/** The length of the timeline, in ms. */
 export const SPAN = 8 * MINUTE;
 
-/** What the reader may change. Times are ms. */
+/** The reader's settings. Durations are in ms. */
 export interface Plan {
   /** How long each run takes. */
   readonly length: number;
-  /** How long after the first slot a worker is there. */
+  /** How long after the first slot the worker starts. */
   readonly absence: number;
-  /** How many runs the worker may have at once. */
+  /** How many runs can be active at the same time. */
   readonly concurrency: number;
 }
 
-/** One run of the scheduler. Moments are Unix ms. */
+/** Times are in Unix ms. */
 export interface Run {
   readonly slot: number;
   readonly taken: number;
   readonly ended: number;
   /** The next slot, which is written when the run is taken. */
   readonly next: number;
-  /** Which of the worker's places it has, from 0. */
-  readonly place: number;
+  /** Which of the worker's concurrent lanes it uses, from 0. */
+  readonly lane: number;
 }
 
-/** Lets a worker take a scheduler's jobs, each as soon as its slot has come and a place is free, until the drawing ends. */
+/** Every run on the timeline. Each starts as soon as it is due and the worker has capacity. */
 export function runsOf({ length, absence, concurrency }: Plan): Run[] {
   const freeAt = Array.from({ length: concurrency }, () => OPENS + absence);
   const runs: Run[] = [];
   let slot = OPENS;
   for (;;) {
-    const place = freeAt.indexOf(Math.min(...freeAt));
-    const taken = Math.max(slot, freeAt[place]!);
+    const lane = freeAt.indexOf(Math.min(...freeAt));
+    const taken = Math.max(slot, freeAt[lane]!);
     if (taken >= OPENS + SPAN) return runs;
     const next = nextEverySlot(slot, { every: EVERY }, taken).slot;
-    runs.push({ slot, taken, ended: taken + length, next, place });
-    freeAt[place] = taken + length;
+    runs.push({ slot, taken, ended: taken + length, next, lane });
+    freeAt[lane] = taken + length;
     slot = next;
   }
 }
 
-/** The slots that no run has. */
+/** The slots that never get a job. */
 export function skippedSlots(runs: readonly Run[]): number[] {
   return runs.flatMap(({ slot, next }) =>
     Array.from({ length: (next - slot) / EVERY - 1 }, (_, nth) => slot + (nth + 1) * EVERY),
   );
 }
 
-/** The most runs that there are at one time. */
+/** The peak number of concurrent runs. */
 export function mostAtOnce(runs: readonly Run[]): number {
-  return Math.max(...runs.map(({ taken }) => runs.filter((run) => run.taken <= taken && run.ended > taken).length));
+  return Math.max(...runs.map(({ taken }) => activeAt(runs, taken)));
+}
+
+/** The periods in which more than one run is active, in Unix ms. */
+export function overlapsOf(runs: readonly Run[]): { from: number; to: number; active: number }[] {
+  const edges = [...new Set(runs.flatMap(({ taken, ended }) => [taken, ended]))].toSorted((a, b) => a - b);
+  return pairs(edges)
+    .map(([from, to]) => ({ from, to, active: activeAt(runs, from) }))
+    .filter(({ active }) => active > 1);
+}
+
+function activeAt(runs: readonly Run[], time: number): number {
+  return runs.filter(({ taken, ended }) => taken <= time && ended > time).length;
 }

@@ -6,7 +6,7 @@ import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { OPENS } from '../jobs.ts';
-import { EVERY, MINUTE, mostAtOnce, runsOf, skippedSlots, type Plan } from './runs.ts';
+import { EVERY, MINUTE, mostAtOnce, overlapsOf, runsOf, skippedSlots, type Plan } from './runs.ts';
 import { cadence } from './scenario.ts';
 
 const sentenceAfter = (link: string): string => new Replay(cadence, link).view().frame.sentence;
@@ -14,17 +14,15 @@ const sentenceAfter = (link: string): string => new Replay(cadence, link).view()
 /** Minutes after the first slot. */
 const minutes = (moments: readonly number[]): number[] => moments.map((ms) => (ms - OPENS) / MINUTE);
 
-test('a run plans the next one for a minute after its slot, however late it is and however long it takes', () => {
-  expect(sentenceAfter('1.take')).toBe('The run of 21:00:00 is taken on time. The next is planned for 21:01:00.');
-  expect(sentenceAfter('1.take.take')).toBe(
-    'The run of 21:01:00 is taken 30 s late. The next is planned for 21:02:00.',
-  );
+test('schedules from the previous slot, regardless of lateness or duration', () => {
+  expect(sentenceAfter('1.take')).toBe('The 21:00:00 run starts on time. The next is due at 21:01:00.');
+  expect(sentenceAfter('1.take.take')).toBe('The 21:01:00 run starts 30 s late. The next is due at 21:02:00.');
   expect(sentenceAfter('1.take.take.take.take')).toBe(
-    'The run of 21:03:00 is taken 1 min 30 s late. The next is planned for 21:05:00, and 1 slot is skipped.',
+    'The 21:03:00 run starts 1 min 30 s late. The next is due at 21:05:00, and 1 slot is skipped.',
   );
 });
 
-test('runs that are longer than the interval skip slots when they go one at a time, and overlap when they need not', () => {
+test('long runs skip slots at concurrency 1 and overlap above it', () => {
   const plan = { length: 90_000, absence: 0 };
   const alone = runsOf({ ...plan, concurrency: 1 });
   expect(minutes(alone.map(({ slot }) => slot))).toEqual([0, 1, 2, 3, 5, 6]);
@@ -33,12 +31,14 @@ test('runs that are longer than the interval skip slots when they go one at a ti
   const together = runsOf({ ...plan, concurrency: 3 });
   expect(skippedSlots(together)).toEqual([]);
   expect(mostAtOnce(together)).toBe(2);
+  expect(overlapsOf(alone)).toEqual([]);
+  expect(overlapsOf(together)[0]).toEqual({ from: OPENS + 60_000, to: OPENS + 90_000, active: 2 });
   expect(sentenceAfter('1.concurrency-3.length-150')).toBe(
-    'Runs of 2 min 30 s, up to 3 at once: 8 runs in eight minutes, no slots skipped.',
+    'At concurrency 3, runs of 150 s overlap, up to 3 at a time, with no slots skipped.',
   );
 });
 
-describe('on the real server, bullmq’s own worker', () => {
+describe('BullMQ’s worker on a real server', () => {
   let real: RealRedis;
   beforeAll(async () => {
     real = await RealRedis.start();
@@ -75,7 +75,7 @@ describe('on the real server, bullmq’s own worker', () => {
     expect(slots).toEqual(runs.map(({ slot }) => slot));
   });
 
-  /** Lets a worker run a scheduler of 50 ms until it has three runs at once, or that long. @returns how many it had */
+  /** Runs a 50 ms schedule until three runs overlap or `patience` ms pass, and returns the number of active runs. */
   async function runAtOnce(concurrency: number, patience: number, globalConcurrency = 100): Promise<number> {
     const queue = new Queue(`at-once-${concurrency}-${globalConcurrency}`, real.queueOptions);
     await queue.setGlobalConcurrency(globalConcurrency);
@@ -101,21 +101,21 @@ describe('on the real server, bullmq’s own worker', () => {
     return atOnce;
   }
 
-  test('has as many runs of one scheduler at once as its concurrency and the queue’s let it', async () => {
+  test('overlaps runs up to the worker and global concurrency limits', async () => {
     expect(await runAtOnce(3, 30_000)).toBe(3);
     // Ten slots go by, and the first run is still alone.
     expect(await runAtOnce(1, 500)).toBe(1);
     expect(await runAtOnce(3, 500, 1)).toBe(1);
   });
 
-  test('skips the times of a pattern in the same way', async () => {
+  test('skips cron slots in the same way', async () => {
     const plan = { from: OPENS, runs: 2, lateness: (run: number) => (run === 0 ? 150_000 : 0) };
     const slots = await realSlots(real, { pattern: '* * * * *' }, plan);
     expect(minutes(slots)).toEqual([1, 4]);
   });
 });
 
-describe('a run that does not end well, here and by bullmq’s own client and worker', () => {
+describe('a failed run, on the simulator and with BullMQ', () => {
   const first = `repeat:digest:${START}`;
   let both: Both;
   beforeAll(async () => {
@@ -124,10 +124,10 @@ describe('a run that does not end well, here and by bullmq’s own client and wo
   afterAll(() => both.stop());
   beforeEach(() => both.reset());
 
-  /** When the next run is planned, in ms after the first slot. */
+  /** The next run, in ms after the first slot. */
   const planned = async (): Promise<number> => Number(await both.call('ZSCORE', 'emq:mail:repeat', 'digest')) - START;
 
-  test('plans one next run, however often it is tried, and its failure ends no schedule', async () => {
+  test('schedules exactly one successor across all its attempts', async () => {
     await both.must('upsertJobScheduler', 'digest', { every: EVERY }, { opts: { attempts: 2 } });
     for (const _ of [1, 2]) {
       await both.must('moveToActive', 'token');
@@ -139,7 +139,7 @@ describe('a run that does not end well, here and by bullmq’s own client and wo
     expect(await both.call('ZCARD', 'emq:mail:failed')).toBe(1);
   });
 
-  test('is taken again when its worker died before it had planned the next one', async () => {
+  test('is retried if its worker dies before scheduling the successor', async () => {
     await both.must('upsertJobScheduler', 'digest', { every: EVERY });
     await both.must('moveToActive', 'token');
     expect(await planned()).toBe(0);

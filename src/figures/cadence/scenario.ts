@@ -5,7 +5,7 @@ import { OPENS } from '../jobs.ts';
 import { mostAtOnce, runsOf, skippedSlots, type Plan, type Run } from './runs.ts';
 
 export interface CadenceState extends Plan {
-  /** Those taken so far. */
+  /** The runs started so far. */
   readonly runs: readonly Run[];
 }
 
@@ -20,10 +20,10 @@ export type CadenceActions = {
 
 const ID = 'digest';
 
-/** Lets the worker take the next run: its script reads the slot, and writes the next one over it. */
+/** Starts the next run, which overwrites its slot with the following one. */
 function take({ send, state }: ActionContext<CadenceState>): Result<CadenceState> {
   const runs = runsOf(state).slice(0, state.runs.length + 1);
-  if (runs.length === state.runs.length) return { state, sentence: 'The next run is beyond the drawing.' };
+  if (runs.length === state.runs.length) return { state, sentence: 'The timeline ends here. Reset to start again.' };
   const { slot, taken, next } = runs.at(-1)!;
   send('ZSCORE', MAIL.repeat, ID);
   send('ZADD', MAIL.repeat, next, ID);
@@ -32,11 +32,11 @@ function take({ send, state }: ActionContext<CadenceState>): Result<CadenceState
   const past = skipped === 0 ? '' : `, and ${count(skipped, 'slot')} ${skipped === 1 ? 'is' : 'are'} skipped`;
   return {
     state: { ...state, runs },
-    sentence: `The run of ${clockTime(slot)} is taken ${late}. The next is planned for ${clockTime(next)}${past}.`,
+    sentence: `The ${clockTime(slot)} run starts ${late}. The next is due at ${clockTime(next)}${past}.`,
   };
 }
 
-/** Runs the whole time again with something changed. */
+/** Replays the whole timeline with new settings. */
 function change({ send, prepare, state }: ActionContext<CadenceState>, changed: Partial<Plan>): Result<CadenceState> {
   const plan = { ...state, ...changed };
   const runs = runsOf(plan);
@@ -45,14 +45,14 @@ function change({ send, prepare, state }: ActionContext<CadenceState>, changed: 
   send('ZSCORE', MAIL.repeat, ID);
   send('ZADD', MAIL.repeat, next, ID);
   const most = mostAtOnce(runs);
-  const crowd = most === 1 ? 'one at a time' : `up to ${most} at once`;
+  const crowd = most === 1 ? 'never overlap' : `overlap, up to ${most} at a time`;
   return {
     state: { ...plan, runs },
-    sentence: `Runs of ${duration(plan.length)}, ${crowd}: ${count(runs.length, 'run')} in eight minutes, ${count(skippedSlots(runs).length, 'slot')} skipped.`,
+    sentence: `At concurrency ${plan.concurrency}, runs of ${plan.length / 1000} s ${crowd}, with ${count(skippedSlots(runs).length, 'slot')} skipped.`,
   };
 }
 
-/** A scheduler with an interval, and the worker that takes its jobs, late or busy as the reader has it. */
+/** An interval schedule whose worker can be slow, late or concurrent. */
 export const cadence: Scenario<CadenceState, CadenceActions> = {
   id: 'cadence',
   watch: () => [MAIL.repeat],
@@ -60,7 +60,7 @@ export const cadence: Scenario<CadenceState, CadenceActions> = {
     send('ZADD', MAIL.repeat, OPENS, ID);
     return {
       state: { length: 90_000, absence: 0, concurrency: 1, runs: [] },
-      sentence: 'The first run is due at 21:00:00, and a worker is free.',
+      sentence: '`digest` is due every 60 s but takes 90 s, so it falls behind.',
     };
   },
   actions: {
@@ -77,21 +77,15 @@ export const cadence: Scenario<CadenceState, CadenceActions> = {
     },
     concurrency: { params: [whole(1, 3)], run: (context, concurrency) => change(context, { concurrency }) },
   },
-  guess: {
-    question: 'Each run takes 90 s. For when will the next one be planned?',
-    answers: { '21:01:00': '21:01:00', '21:01:30': '21:01:30', '21:02:30': '21:02:30' },
-    reveal: [['take']],
-    right: ({ keys }) => clockTime(keys.sortedSet(MAIL.repeat)[0]!.score),
-  },
   goals: [
     {
       name: 'skip-one',
       text: 'Skip exactly one slot.',
-      isReached: ({ state }) => skippedSlots(state.runs).length === 1,
+      isReached: ({ state }) => skippedSlots(runsOf(state)).length === 1,
     },
     {
       name: 'three',
-      text: 'Let three runs be active at once.',
+      text: 'Make three runs overlap.',
       isReached: ({ state }) => mostAtOnce(state.runs) === 3,
     },
   ],

@@ -1,10 +1,10 @@
 export const HOUR = 3_600_000;
 
-/** When Berlin changes its clocks in 2026, in Unix ms: forward by an hour, and back. */
+/** Berlin's DST changes in 2026, in Unix ms. */
 export const CHANGES = { march: Date.UTC(2026, 2, 29, 1), october: Date.UTC(2026, 9, 25, 1) } as const;
 export type Change = keyof typeof CHANGES;
 
-/** What a clock in Berlin says in 2026: as a Unix time whose UTC date and hour are those. @param ms in Unix ms */
+/** Shifts a 2026 Unix time in ms so that its UTC fields read as Berlin time. */
 function berlinTime(ms: number): number {
   return ms + (ms >= CHANGES.march && ms < CHANGES.october ? 2 : 1) * HOUR;
 }

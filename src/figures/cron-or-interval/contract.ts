@@ -1,15 +1,11 @@
-import { drag, press, type Gesture } from '../testing/contract.ts';
+import { drag, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Next run'),
+  press('Next day'),
   drag('now'),
-  press('none, on a UTC server'),
+  option(press('Unset (UTC)')),
   press('Next run'),
-  press('back, in October'),
+  option(press('October')),
 ];
 
-export const goals = {
-  'leaves-nine': '1.next.next.next.next',
-  eight: '1.change-october.next.next.next',
-  eleven: '1.zone-utc.next.next.next.next.next',
-};
+export const goals = { eight: '1.change-october.day', eleven: '1.zone-utc.day' };

@@ -2,7 +2,7 @@ import { nextSlot } from '#emq/next-slot.ts';
 import { CHANGES, HOUR } from './berlin.ts';
 import { PATTERNS, ZONES, type CronSlots } from './schedulers.ts';
 
-/** Asks cron-parser for every slot that the figure draws. The build does it (src/site/build/virtual-modules.ts), so that no page has to. */
+/** Computes the figure's cron slots at build time, which keeps cron-parser out of the page. */
 export function cronSlots(): CronSlots {
   return mapValues(CHANGES, (change) =>
     mapValues(ZONES, (tz) => mapValues(PATTERNS, (pattern) => slotsAround(change, pattern, tz))),

@@ -8,28 +8,39 @@ import { cronOrInterval, slotsOf } from './scenario.ts';
 
 const sentenceAfter = (link: string): string => new Replay(cronOrInterval, link).view().frame.sentence;
 
-test('over the night in March the pattern keeps its hour, and the interval its 24 hours', () => {
-  expect(sentenceAfter('1.next.next')).toBe('Sunday, 03:30 in Berlin: backup runs, 24 h after its last run.');
-  expect(sentenceAfter('1.next.next.next')).toBe('Sunday, 09:00 in Berlin: digest runs, 23 h after its last run.');
-  expect(sentenceAfter('1.next.next.next.next')).toBe('Sunday, 10:00 in Berlin: report runs, 24 h after its last run.');
-});
-
-test('in October the interval comes an hour earlier, and a time that there is twice is used once', () => {
-  const october = '1.change-october.next';
-  expect(sentenceAfter(`${october}.next`)).toBe('Sunday, 02:30 in Berlin: backup runs, 24 h after its last run.');
-  expect(sentenceAfter(`${october}.next.next`)).toBe('Sunday, 08:00 in Berlin: report runs, 24 h after its last run.');
-  expect(sentenceAfter(`${october}.next.next.next.next`)).toBe(
-    'Monday, 02:30 in Berlin: backup runs, 25 h after its last run.',
+test('in March, cron keeps its local time and the interval keeps its 24 hours', () => {
+  expect(sentenceAfter('1.next.next')).toBe('Sunday, 03:30 in Berlin: `backup` runs, 24 h after its last run.');
+  expect(sentenceAfter('1.next.next.next')).toBe('Sunday, 09:00 in Berlin: `digest` runs, 23 h after its last run.');
+  expect(sentenceAfter('1.next.next.next.next')).toBe(
+    'Sunday, 10:00 in Berlin: `report` runs, 24 h after its last run.',
   );
 });
 
-test('now may be anywhere, and the entries are those of that moment', () => {
+test('in October, the interval runs an hour early and a repeated time fires once', () => {
+  const october = '1.change-october.next';
+  expect(sentenceAfter(`${october}.next`)).toBe('Sunday, 02:30 in Berlin: `backup` runs, 24 h after its last run.');
+  expect(sentenceAfter(`${october}.next.next`)).toBe(
+    'Sunday, 08:00 in Berlin: `report` runs, 24 h after its last run.',
+  );
+  expect(sentenceAfter(`${october}.next.next.next.next`)).toBe(
+    'Monday, 02:30 in Berlin: `backup` runs, 25 h after its last run.',
+  );
+});
+
+test('restores the entries when the clock is dragged back', () => {
   const { keys, sentence } = new Replay(cronOrInterval, '1.next.next.next.now-2').view().frame;
-  expect(sentence).toBe('Saturday, 07:00 in Berlin: nothing runs. The next is digest, Saturday at 09:00.');
+  expect(sentence).toBe('Saturday, 07:00 in Berlin: the next run is `digest`, on Saturday at 09:00.');
   expect(keys).toEqual(new Replay(cronOrInterval).view().frame.keys);
 });
 
-test('the hour in Berlin is the one that the platform knows', () => {
+test('skips a day at a time', () => {
+  expect(sentenceAfter('1.day')).toBe(
+    'On Sunday, `digest` ran at 09:00 after 23 hours and `report` ran at 10:00 after 24 hours.',
+  );
+  expect(sentenceAfter('1.day.day')).toMatch(/^On Monday, `digest` ran at 09:00 after 24 hours/);
+});
+
+test('Berlin time matches Intl', () => {
   const clock = new Intl.DateTimeFormat('en-GB', {
     timeZone: 'Europe/Berlin',
     weekday: 'long',
@@ -44,7 +55,7 @@ test('the hour in Berlin is the one that the platform knows', () => {
   }
 });
 
-describe('bullmq’s own client and worker run on the same slots', () => {
+describe('BullMQ uses the same slots', () => {
   let real: RealRedis;
   beforeAll(async () => {
     real = await RealRedis.start();
@@ -55,7 +66,7 @@ describe('bullmq’s own client and worker run on the same slots', () => {
     const from = CHANGES[change] - 72 * HOUR;
 
     for (const zone of ['berlin', 'utc'] as const) {
-      test.each(['digest', 'backup'] as const)(`%s in ${change}, by the clock of ${ZONES[zone]}`, async (id) => {
+      test.each(['digest', 'backup'] as const)(`%s in ${change}, in ${ZONES[zone]}`, async (id) => {
         const slots = slotsOf(id, { change, zone });
         const repeat = { pattern: PATTERNS[id], tz: ZONES[zone] };
         expect(await realSlots(real, repeat, { from, runs: slots.length })).toEqual(slots);
@@ -85,7 +96,7 @@ describe('bullmq’s own client and worker run on the same slots', () => {
       expect(berlinHour(slot!)).toBe(hour);
     });
 
-    test('the first run goes by the clock of who declares it, all others by the worker’s', async () => {
+    test('uses the producer’s time zone for the first run and the worker’s afterwards', async () => {
       process.env.TZ = 'Europe/Berlin';
       const slots = await realSlots(
         real,

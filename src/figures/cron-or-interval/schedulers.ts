@@ -1,15 +1,14 @@
 import { HOUR, type Change } from './berlin.ts';
 
-/** The schedulers that go by a pattern. */
 export const PATTERNS = { digest: '0 9 * * *', backup: '30 2 * * *' } as const;
-/** The one that counts milliseconds, in ms. */
+/** The interval of `report`, in ms. */
 export const EVERY = 24 * HOUR;
 
-/** Whose clock the patterns go by. */
+/** The time zones in which patterns can be evaluated. */
 export const ZONES = { berlin: 'Europe/Berlin', utc: 'UTC' } as const;
 export type Zone = keyof typeof ZONES;
 
-/** The slots of each pattern in Unix ms, from three days before a change of the clocks to three days after it. */
+/** Each pattern's slots within three days of a DST change, in Unix ms. */
 export type CronSlots = Readonly<
   Record<Change, Readonly<Record<Zone, Readonly<Record<keyof typeof PATTERNS, readonly number[]>>>>>
 >;

@@ -1,4 +1,4 @@
-/** What the module on schedulers says of bullmq's own client and worker, by the real ones on the real server. */
+/** Checks the scheduler lessons' claims against BullMQ on a real server. */
 import { Queue } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { jobKey, MAIL } from '#emq/keys.ts';
@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => both.stop());
 
-test('a pattern that is to run immediately does so at each start', async () => {
+test('runs a pattern with `immediately` on every upsert', async () => {
   const { queue, nextRun, advance } = await realWorld(both);
   const repeat = { pattern: '0 * * * *', tz: 'UTC', immediately: true };
   await queue.upsertJobScheduler('digest', repeat);
@@ -24,7 +24,7 @@ test('a pattern that is to run immediately does so at each start', async () => {
   expect(await nextRun()).toBe(BEGINS + 1000);
 });
 
-test('a schedule’s job is never given up for stalling, as another job is', async () => {
+test('exempts scheduled jobs from the stall limit', async () => {
   const { queue, advance } = await realWorld(both);
   await queue.add('send', {}, { jobId: 'other' });
   const { job: other } = await queue.moveToActive('token');
@@ -38,13 +38,13 @@ test('a schedule’s job is never given up for stalling, as another job is', asy
     await queue.moveToActive('token');
     // oxlint-enable no-await-in-loop
   }
-  // The worker that takes a job with this field fails it at once.
+  // The worker that takes a job with this field fails it immediately.
   const givenUp = (id: string): Promise<unknown> => both.call('HEXISTS', jobKey(MAIL, id), 'defa');
   expect(await givenUp(other!.id)).toBe(1);
   expect(await givenUp(job!.id)).toBe(0);
 });
 
-test('a job that is added with repeat runs once, and nothing says so', async () => {
+test('silently ignores the `repeat` option of add()', async () => {
   const real = await RealRedis.start();
   const queue = new Queue('mail', real.queueOptions);
   await queue.add('send', {}, { repeat: { every: 1000 } } as Parameters<Queue['add']>[2]);

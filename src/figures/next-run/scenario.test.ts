@@ -8,7 +8,7 @@ import { LENGTH, nextRun, REPORT } from './scenario.ts';
 const frameAfter = (link: string) => new Replay(nextRun, link).view().frame;
 const jobAt = (ms: number): string => `repeat:report:${ms}`;
 
-test('three runs rewrite one entry; the next job is there while its forerunner runs', () => {
+test('keeps one schedule entry and creates the next job before the current one ends', () => {
   const { keys, exchanges } = frameAfter('1.take.take.take');
   const next = START + 3 * HOUR;
   expect(keys.sortedSet(MAIL.repeat)).toEqual([{ member: 'report', score: next }]);
@@ -17,7 +17,7 @@ test('three runs rewrite one entry; the next job is there while its forerunner r
   expect(exchanges.at(-2)).toEqual({ command: ['ZADD', MAIL.repeat, String(next), 'report'], reply: 0 });
 });
 
-test('without its job a schedule makes no other, until it is declared again; what it missed it does not make up for', () => {
+test('stops when its job is deleted, and restarts on upsert without catching up', () => {
   expect(frameAfter('1.take.remove.take.take.take').keys.sortedSet(MAIL.delayed)).toEqual([]);
   expect(frameAfter('1.take.remove.take.take.take').keys.sortedSet(MAIL.repeat)).toEqual([
     { member: 'report', score: START + HOUR },
@@ -27,13 +27,20 @@ test('without its job a schedule makes no other, until it is declared again; wha
   ]);
 });
 
+test('records where the chain broke', () => {
+  expect(frameAfter('1.take.remove.take.declare.take').state).toMatchObject({
+    deleted: [START + HOUR],
+    chained: [START + HOUR, START + 3 * HOUR],
+  });
+});
+
 let both: Both;
 beforeAll(async () => {
   both = await Both.start();
 });
 afterAll(() => both.stop());
 
-test('bullmq’s own client and worker do the same on a real server', async () => {
+test('matches BullMQ on a real server', async () => {
   await both.reset();
   let now = START;
   const goTo = async (time: number): Promise<void> => {

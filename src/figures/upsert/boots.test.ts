@@ -1,4 +1,4 @@
-/** What the page's tables say, on the simulator and by bullmq's own client on a real server. */
+/** Checks the lesson's tables on the simulator and with BullMQ on a real server. */
 import { MAIL } from '#emq/keys.ts';
 import { Queue } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -18,13 +18,13 @@ afterAll(() => both.stop());
 const realWorld = (): Promise<World> => worldOf(both);
 
 const OUTCOMES = {
-  delayed: ['made again 21:00', 'made again 21:00'],
-  'due, but no worker has asked': ['made again 21:00', 'deleted 22:00'],
-  'waiting for a worker': ['made again 21:00', 'deleted 22:00'],
-  running: ['stays 22:00', 'stays 22:00'],
-  'waiting for its retry': ['stays 22:00', 'stays 22:00'],
-  failed: ['stays 22:00', 'stays 22:00'],
-  'waiting, and the queue is paused': ['stays 22:00', 'stays 22:00'],
+  delayed: ['recreated 21:00', 'recreated 21:00'],
+  'due, but not yet promoted': ['recreated 21:00', 'deleted 22:00'],
+  'waiting for a worker': ['recreated 21:00', 'deleted 22:00'],
+  running: ['kept 22:00', 'kept 22:00'],
+  'waiting for its retry': ['kept 22:00', 'kept 22:00'],
+  failed: ['kept 22:00', 'kept 22:00'],
+  'waiting, and the queue is paused': ['kept 22:00', 'kept 22:00'],
 };
 
 test('a boot with the same code', async () => {
@@ -50,7 +50,7 @@ test('a boot with changed code', async () => {
   }
 });
 
-test('other data reaches the next job, not the one that a worker has taken', async () => {
+test('applies new data to the next job but not the active one', async () => {
   const { queue } = await realWorld();
   await queue.upsertJobScheduler('digest', { every: HOUR }, { data: 'old' });
   const { job } = await queue.moveToActive('token');
@@ -61,7 +61,7 @@ test('other data reaches the next job, not the one that a worker has taken', asy
   expect((await queue.getJob(next!.member))!.data).toBe('new');
 });
 
-test('under another id it is a second schedule; the removed one still runs a job that waits', async () => {
+test('treats a new id as a second schedule, and still runs the waiting job of a removed one', async () => {
   const { queue } = await realWorld();
   await queue.upsertJobScheduler('digest', { every: HOUR });
   await queue.upsertJobScheduler('mail-digest', { every: HOUR });
@@ -73,7 +73,7 @@ test('under another id it is a second schedule; the removed one still runs a job
   expect(await both.scored(MAIL.delayed)).toEqual([]);
 });
 
-test('while the queue is paused, a start each hour adds a job', async () => {
+test('adds a job on each hourly upsert while the queue is paused', async () => {
   const { queue, advance } = await realWorld();
   await queue.upsertJobScheduler('digest', { every: HOUR });
   await queue.pause();
@@ -84,7 +84,7 @@ test('while the queue is paused, a start each hour adds a job', async () => {
   expect(await both.call('LLEN', MAIL.wait)).toBe(5);
 });
 
-test('a hundred starts at once, by four clients, leave one job', async () => {
+test('leaves one job after 100 concurrent upserts from four clients', async () => {
   const real = await RealRedis.start();
   const queues = Array.from({ length: 4 }, () => new Queue('mail', real.queueOptions));
   const starts = Array.from({ length: 100 }, (_, nth) =>

@@ -2,15 +2,15 @@ import type { RepeatOptions } from '#emq/job-scheduler.ts';
 import { FIRST, HOUR, MINUTE } from '../hours.ts';
 import { BEGINS, type World } from '../schedule-world.ts';
 
-/** What becomes of a schedule when a server boots and declares it: by the real scripts, for the page's tables. */
+/** Computes the lesson's upsert tables with the real scripts. */
 
 const hourly = { every: HOUR, startDate: FIRST };
 const cron = (minute: number): RepeatOptions => ({ pattern: `${minute} * * * *`, tz: 'UTC' });
 
-/** Two ways to write one schedule: a slot at every full hour, from nine on. */
+/** Two ways to run on the hour from 21:00. */
 export const SCHEDULES = { every: hourly, cron: cron(0) } as const;
 
-/** A worker takes the next job, and makes the one after it. */
+/** Takes the next job and schedules its successor. */
 async function take({ queue }: World): Promise<void> {
   const { job } = await queue.moveToActive('token');
   if (job) await queue.updateJobScheduler(job.id);
@@ -21,19 +21,19 @@ async function fail(world: World): Promise<void> {
   await world.queue.fail(NINE, 'token', { message: 'bounced' });
 }
 
-/** A worker's call finds the digest due, and moves it to `wait`; another job is before it. */
+/** Promotes the digest to `wait`, behind another job. */
 async function letWait(world: World): Promise<void> {
   await world.queue.add('send');
   await world.queue.moveToActive('token');
 }
 
-/** The job for nine o'clock. */
+/** The 21:00 job. */
 const NINE = `repeat:digest:${FIRST}`;
 
 interface Situation {
-  /** Where the job for nine is when the server boots. */
+  /** The state of the 21:00 job when the server boots. */
   readonly name: string;
-  /** When that is, in ms after nine. */
+  /** The boot time, in ms after 21:00. */
   readonly at: number;
   readonly attempts?: number;
   readonly arrange?: (world: World) => Promise<void>;
@@ -41,7 +41,7 @@ interface Situation {
 
 export const SITUATIONS: readonly Situation[] = [
   { name: 'delayed', at: -5 * MINUTE },
-  { name: 'due, but no worker has asked', at: MINUTE },
+  { name: 'due, but not yet promoted', at: MINUTE },
   { name: 'waiting for a worker', at: MINUTE, arrange: letWait },
   { name: 'running', at: MINUTE, arrange: take },
   { name: 'waiting for its retry', at: MINUTE, attempts: 2, arrange: fail },
@@ -57,13 +57,13 @@ export const SITUATIONS: readonly Situation[] = [
 ];
 
 export interface Outcome {
-  /** What became of the job for nine. */
-  readonly job: 'stays' | 'made again' | 'deleted';
+  /** What happened to the 21:00 job. */
+  readonly job: 'kept' | 'recreated' | 'deleted';
   /** When the schedule runs next, in Unix ms. */
   readonly next: number;
 }
 
-/** Boots a server with the code that the one before had. @param world as it begins */
+/** Boots a second server with the same schedule. Needs a fresh `world`. */
 export async function bootAgain(
   world: World,
   repeat: RepeatOptions,
@@ -79,28 +79,28 @@ export async function bootAgain(
   await declare();
   const after = await queue.getJob(NINE);
   const isSame = before!.timestamp === after?.timestamp;
-  return { job: isSame ? 'stays' : after ? 'made again' : 'deleted', next: await world.nextRun() };
+  return { job: isSame ? 'kept' : after ? 'recreated' : 'deleted', next: await world.nextRun() };
 }
 
 interface Change {
   readonly from: string;
   readonly to: string;
-  /** What the old code declared, and what the new one does. */
+  /** The old and new schedules. */
   readonly repeats: readonly [RepeatOptions, RepeatOptions];
 }
 
 export const CHANGES: readonly Change[] = [
-  { from: 'every 60 min', to: 'every 60 min, with other data', repeats: [hourly, hourly] },
+  { from: 'every 60 min', to: 'every 60 min, with new data', repeats: [hourly, hourly] },
   { from: 'every 60 min', to: 'every 90 min', repeats: [hourly, { every: 1.5 * HOUR }] },
   { from: 'every 60 min', to: '30 * * * *', repeats: [hourly, cron(30)] },
   { from: '0 * * * *', to: '30 * * * *', repeats: [cron(0), cron(30)] },
   { from: '0 * * * *', to: 'every 60 min', repeats: [cron(0), { every: HOUR }] },
 ];
 
-/** When the servers with the new code boot, in Unix ms: the run for nine is done, the one for ten is delayed. */
+/** The deploy time, in Unix ms: between the 21:00 and 22:00 runs. */
 const DEPLOYED = FIRST + 20 * MINUTE;
 
-/** Boots a server with changed code. @param world as it begins @returns when the schedule runs next, in Unix ms */
+/** Boots a server with a changed schedule and returns the next run, in Unix ms. Needs a fresh `world`. */
 export async function bootChanged(world: World, { repeats: [before, after] }: Change): Promise<number> {
   const { queue } = world;
   await queue.upsertJobScheduler('digest', before);

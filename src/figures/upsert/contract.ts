@@ -1,16 +1,16 @@
-import { drag, press, type Gesture } from '../testing/contract.ts';
+import { drag, flip, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Boot a server'),
-  press('every 60 min'),
-  press('Boot a server'),
+  press('Deploy'),
+  option(press('every 60 min')),
+  press('Boot one'),
   drag('now'),
-  press('A worker asks'),
-  press('Pause'),
+  press('Fetch job'),
+  option(flip('Queue paused')),
 ];
 
 export const goals = {
-  'five-boots': '1.boot.boot.boot.boot',
-  lost: '1.clock-45.boot',
+  lost: '1.deploy.clock-99.boot',
+  survives: '1.code-hour.boot.clock-45.boot',
   duplicate: '1.pause-paused.clock-45.ask.boot',
 };

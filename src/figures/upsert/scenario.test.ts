@@ -9,7 +9,7 @@ import { CODES, EARLIEST, upsert, type CodeName } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(upsert, link).view().frame;
 
-test('nextAtMinute is what cron-parser says of such a pattern', () => {
+test('nextAtMinute matches cron-parser', () => {
   fc.assert(
     fc.property(fc.constantFrom(0, 30), fc.integer({ min: -HOUR, max: 24 * HOUR }), (minute, ms) => {
       expect(nextAtMinute(minute, START + ms)).toBe(nextSlot(`${minute} * * * *`, START + ms, 'UTC'));
@@ -19,21 +19,22 @@ test('nextAtMinute is what cron-parser says of such a pattern', () => {
 });
 
 test.each([
-  ['1.boot', 'The boot deletes the job for 21:00 and makes it again. There is one job, as before.'],
-  ['1.clock-45.boot', 'The job for 21:00 was due. The boot deletes it and makes one for 22:00: a run is lost.'],
-  ['1.code-past.boot', 'The boot deletes the job for 21:00 and makes one for 21:30, as the new code says.'],
-  ['1.code-hour.boot', 'The boot deletes the job for 21:00 and makes one for 20:45, as the new code says.'],
-  [
-    '1.code-hour.boot.clock-45.boot',
-    'The boot deletes the job for 20:45 and makes it again. There is one job, as before.',
-  ],
-  ['1.clock-45.ask.boot', 'The boot deletes the job for 22:00 and makes it again. There is one job, as before.'],
-  [
-    '1.pause-paused.clock-45.ask.boot',
-    'The queue is paused, so the script does not look in wait. The job for 21:00 stays, and one is made for 22:00.',
-  ],
+  ['1.boot', 'replaces the 21:00 job instead of adding a duplicate'],
+  ['1.clock-45.boot', 'The 21:15 boot replaced the overdue 21:00 job with one for 22:00'],
+  ['1.deploy', 'The 21:03 boot replaced the overdue 21:00 job with one for 22:00'],
+  ['1.code-past.boot', 'replaces the 21:00 job with one for 21:30'],
+  ['1.code-hour.boot', 'replaces the 21:00 job with one for 20:45'],
+  ['1.code-hour.boot.clock-45.boot', 'replaces the 20:45 job instead'],
+  ['1.clock-45.ask.boot', 'replaces the 22:00 job instead'],
+  ['1.pause-paused.clock-45.ask.boot', 'misses the waiting job and adds another for 22:00'],
 ])('%s: %s', (link, sentence) => {
-  expect(frameAfter(link).sentence).toBe(sentence);
+  expect(frameAfter(link).sentence).toContain(sentence);
+});
+
+test('deploys four servers six minutes apart', () => {
+  expect(frameAfter('1.deploy').state).toEqual(
+    frameAfter('1.clock-21.boot.clock-27.boot.clock-33.boot.clock-39.boot').state,
+  );
 });
 
 let both: Both;
@@ -47,8 +48,8 @@ const declared = (name: CodeName) => {
   return 'every' in code ? { every: code.every } : { pattern: `${code.minute} * * * *`, tz: 'UTC' };
 };
 
-/** What a reader may do; a number lets so many minutes pass. */
-const deed: fc.Arbitrary<string | number> = fc.constantFrom(
+/** A reader's action. A number advances the clock by that many minutes. */
+const move: fc.Arbitrary<string | number> = fc.constantFrom(
   ...Array.from({ length: 4 }, () => 'boot'),
   ...Array.from({ length: 3 }, () => 'ask'),
   15,
@@ -60,7 +61,7 @@ const deed: fc.Arbitrary<string | number> = fc.constantFrom(
   'pause-running',
 );
 
-/** Does as the figure on both servers. @returns the link's part for it */
+/** Runs an action on both servers and returns its link text. */
 async function act(done: string | number, state: { minutes: number; code: CodeName }): Promise<string> {
   if (typeof done === 'number') {
     const minutes = Math.min(state.minutes + done, 360);
@@ -84,15 +85,15 @@ async function act(done: string | number, state: { minutes: number; code: CodeNa
   return done;
 }
 
-test('whatever a reader does, bullmq’s own client and worker do the same on a real server', async () => {
+test('matches BullMQ on a real server for random actions', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(deed, { minLength: 4, maxLength: 12 }), async (deeds) => {
+    fc.asyncProperty(fc.array(move, { minLength: 4, maxLength: 12 }), async (moves) => {
       await both.reset();
       const state = { minutes: 15, code: 'full' as CodeName };
       await both.advance(EARLIEST + state.minutes * MINUTE - START);
       await act('boot', state);
       let link = '1';
-      for (const done of deeds) {
+      for (const done of moves) {
         link += `.${await act(done, state)}`;
         const { keys } = frameAfter(link);
         for (const key of [MAIL.repeat, MAIL.delayed])

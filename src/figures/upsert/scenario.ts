@@ -8,7 +8,7 @@ import { count } from '#ui/words.ts';
 import { hiding } from '../hiding.ts';
 import { FIRST, HOUR, hourAndMinute, LAST, MINUTE, nextAtMinute, slotOf } from '../hours.ts';
 
-/** What the application's code says of its schedule: an interval in ms, or the minute of every hour that a pattern names. */
+/** The schedules the app can declare: an interval in ms, or the minute of an hourly cron pattern. */
 export const CODES = {
   hour: { every: HOUR },
   longer: { every: 1.5 * HOUR },
@@ -17,31 +17,45 @@ export const CODES = {
 } as const satisfies Record<string, { readonly every: number } | { readonly minute: number }>;
 export type CodeName = keyof typeof CODES;
 
+/** One server's upsert. Times are in Unix ms. */
+export interface Boot {
+  readonly time: number;
+  /** The slot of the job it created. */
+  readonly slot: number;
+  /** The slot of the job it deleted, if any. */
+  readonly replaced?: number | undefined;
+}
+
+/** Whether a boot replaced a due job with a future one. */
+export function hasLostRun({ time, slot, replaced }: Boot): boolean {
+  return replaced !== undefined && replaced <= time && slot > time;
+}
+
 export interface UpsertState {
-  /** What all clocks say, in Unix ms. */
+  /** In Unix ms. */
   readonly now: number;
   readonly code: CodeName;
-  /** What the server that booted last has declared. */
+  /** The schedule declared by the most recent boot. */
   readonly declared: CodeName;
   readonly isPaused: boolean;
-  readonly boots: number;
-  /** How many due runs a boot has deleted. */
-  readonly lost: number;
+  readonly boots: readonly Boot[];
 }
 
 export type UpsertActions = {
   clock: readonly [minutes: number];
   boot: readonly [];
+  deploy: readonly [];
   ask: readonly [];
   code: readonly [CodeName];
   pause: readonly ['paused' | 'running'];
 };
 
-/** The clock may be set to any of the minutes after this moment, in Unix ms. */
+/** The start of the clock's range, in Unix ms. */
 export const EARLIEST = FIRST - HOUR / 2;
 const MINUTES = (LAST + HOUR / 2 - EARLIEST) / MINUTE;
+const DEPLOY = { servers: 4, gap: 6 * MINUTE };
 
-/** What of a step's commands is shown: those that write to the sets and lists on the drawing. */
+/** Hides bookkeeping commands from the log. */
 function shown(context: ActionContext<unknown>): Send {
   return hiding(context, 'HGET', 'HSET', 'HMGET', 'EXISTS', 'HEXISTS', 'ZREVRANGEBYSCORE', 'ZPOPMIN', 'DEL');
 }
@@ -53,32 +67,43 @@ function declare(send: Send, name: CodeName, now: number): ReturnType<typeof ups
 }
 
 function boot(context: ActionContext<UpsertState>): Result<UpsertState> {
-  const { state, prepare } = context;
-  const { now, code, isPaused } = state;
-  const planned = hourAndMinute(Number(prepare('ZSCORE', MAIL.repeat, 'digest')));
-  const run = declare(shown(context), code, now);
-  if (!run) return { state, sentence: 'The script refuses: there is a job for that time already. Nothing is changed.' };
-  const { replaced, slot } = run;
-  const isLost = replaced !== undefined && replaced <= now && slot > now;
-  const next = hourAndMinute(slot);
-  let sentence = `The boot deletes the job for ${planned} and makes one for ${next}, as the new code says.`;
-  if (replaced === slot)
-    sentence = `The boot deletes the job for ${planned} and makes it again. There is one job, as before.`;
-  if (isLost)
-    sentence = `The job for ${planned} was due. The boot deletes it and makes one for ${next}: a run is lost.`;
-  if (replaced === undefined) {
-    const why = isPaused
-      ? 'The queue is paused, so the script does not look in wait'
-      : 'There is no next job to delete';
-    sentence = `${why}. The job for ${planned} stays, and one is made for ${next}.`;
-  }
+  const { state } = context;
+  const run = declare(shown(context), state.code, state.now);
+  if (!run) return { state, sentence: 'The upsert is rejected because that slot already has a job.' };
+  const booted = { time: state.now, slot: run.slot, replaced: run.replaced };
   return {
-    state: { ...state, declared: code, boots: state.boots + 1, lost: state.lost + Number(isLost) },
-    sentence,
+    state: { ...state, declared: state.code, boots: [...state.boots, booted] },
+    sentence: describeBoot(booted, state.isPaused),
   };
 }
 
-/** A worker is done with its job, and asks for the next one. */
+function describeBoot(booted: Boot, isPaused: boolean): string {
+  const next = hourAndMinute(booted.slot);
+  if (booted.replaced === undefined) {
+    return isPaused
+      ? `In a paused queue, the upsert misses the waiting job and adds another for ${next}.`
+      : `The upsert finds no job to replace and creates one for ${next}.`;
+  }
+  const old = hourAndMinute(booted.replaced);
+  if (hasLostRun(booted))
+    return `The ${hourAndMinute(booted.time)} boot replaced the overdue ${old} job with one for ${next}, so a run is lost.`;
+  return old === next
+    ? `The upsert replaces the ${old} job instead of adding a duplicate.`
+    : `The upsert replaces the ${old} job with one for ${next}.`;
+}
+
+/** Boots servers one after another while the clock runs. */
+function deploy(context: ActionContext<UpsertState>): Result<UpsertState> {
+  let result = { state: context.state, sentence: '' };
+  for (let server = 0; server < DEPLOY.servers; server += 1) {
+    const now = Math.min(result.state.now + DEPLOY.gap, EARLIEST + MINUTES * MINUTE);
+    result = boot({ ...context, state: { ...result.state, now } });
+  }
+  const culprit = result.state.boots.slice(context.state.boots.length).find(hasLostRun);
+  return culprit ? { ...result, sentence: describeBoot(culprit, result.state.isPaused) } : result;
+}
+
+/** The worker finishes its job and fetches another. */
 function ask(context: ActionContext<UpsertState>): Result<UpsertState> {
   const { state, prepare } = context;
   const { now, declared, isPaused } = state;
@@ -86,33 +111,33 @@ function ask(context: ActionContext<UpsertState>): Result<UpsertState> {
   const send = shown(context);
   const due = sweep(send, MAIL, now);
   if (isPaused) {
-    const moved = due.length === 0 ? 'nothing is due' : `${count(due.length, 'due job')} moved to wait`;
+    const moved = due.length === 0 ? 'nothing is due' : `${count(due.length, 'due job')} moved to the wait list`;
     return { state, sentence: `The queue is paused: ${moved}, and the worker gets no job.` };
   }
   const taken = takeJob(send, MAIL);
-  if (!taken) return { state, sentence: 'The worker asks and gets nothing: no job is due.' };
+  if (!taken) return { state, sentence: 'The worker finds nothing due.' };
   const code = CODES[declared];
   const slot = 'minute' in code ? nextAtMinute(code.minute, Math.max(now, slotOf(taken.id))) : undefined;
   const next = scheduleNext(send, MAIL, { id: taken.id, tier: 0 }, now, slot);
   const then = next
-    ? `and makes the next one, for ${hourAndMinute(next.slot)}`
-    : 'which is not the newest: it makes no next one';
-  return { state, sentence: `A worker takes the job for ${hourAndMinute(slotOf(taken.id))}, ${then}.` };
+    ? `and schedules the next for ${hourAndMinute(next.slot)}`
+    : 'but schedules nothing, because a newer job exists';
+  return { state, sentence: `The worker takes the ${hourAndMinute(slotOf(taken.id))} job ${then}.` };
 }
 
-/** Servers that boot and declare one schedule, again and again. */
+/** Servers that each upsert the same schedule when they boot. */
 export const upsert: Scenario<UpsertState, UpsertActions> = {
   id: 'upsert',
   watch: () => [MAIL.repeat, MAIL.delayed, MAIL.wait, MAIL.active],
   now: ({ now }) => now,
   start({ prepare, send }) {
     const now = FIRST - 15 * MINUTE;
-    declare(prepare, 'full', now);
+    const { slot } = declare(prepare, 'full', now)!;
     send('ZRANGE', MAIL.repeat, 0, -1, 'WITHSCORES');
     send('ZRANGE', MAIL.delayed, 0, -1, 'WITHSCORES');
     return {
-      state: { now, code: 'full', declared: 'full', isPaused: false, boots: 1, lost: 0 },
-      sentence: 'A server has booted and declared a digest for every hour, on the hour. The job for 21:00 is delayed.',
+      state: { now, code: 'full', declared: 'full', isPaused: false, boots: [{ time: now, slot }] },
+      sentence: 'Each server upserts the hourly `digest` when it boots.',
     };
   },
   actions: {
@@ -124,17 +149,18 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
         const due = countDue(send, MAIL, now);
         return {
           state: { ...state, now },
-          sentence: `It is ${hourAndMinute(now)}: ${count(due, 'job')} due${due > 0 ? ', and no worker has asked yet' : ''}.`,
+          sentence: `At ${hourAndMinute(now)}, ${count(due, 'delayed job')} ${due === 1 ? 'is' : 'are'} due.`,
         };
       },
     },
     boot: { params: [], run: boot },
+    deploy: { params: [], run: deploy },
     ask: { params: [], run: ask },
     code: {
       params: [oneOf({ full: '0 * * * *', past: '30 * * * *', hour: 'every 60 min', longer: 'every 90 min' })],
       run({ state, send }, code) {
         send('ZRANGE', MAIL.repeat, 0, -1, 'WITHSCORES');
-        return { state: { ...state, code }, sentence: 'The code is changed. Redis hears of it when a server boots.' };
+        return { state: { ...state, code }, sentence: 'The new schedule takes effect at the next boot.' };
       },
     },
     pause: {
@@ -145,28 +171,25 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
         else send('HDEL', MAIL.meta, 'paused');
         return {
           state: { ...state, isPaused },
-          sentence: isPaused ? 'The queue is paused: no worker gets a job.' : 'The queue runs again.',
+          sentence: isPaused ? 'The queue is paused, so the worker gets no jobs.' : 'The queue has resumed.',
         };
       },
     },
   },
-  guess: {
-    question: 'Four more servers boot with the same code. How many jobs are there then?',
-    answers: { 1: 'One', 4: 'Four', 5: 'Five' },
-    reveal: [['boot'], ['boot'], ['boot'], ['boot']],
-    right: ({ keys }) => String(keys.sortedSet(MAIL.delayed).length + keys.list(MAIL.wait).length),
-  },
   goals: [
     {
-      name: 'five-boots',
-      text: 'Boot four more servers, and count the jobs.',
-      isReached: ({ state, keys }) =>
-        state.boots >= 5 && keys.sortedSet(MAIL.delayed).length + keys.list(MAIL.wait).length === 1,
+      name: 'lost',
+      text: 'Lose the 22:00 run.',
+      isReached: ({ state }) => state.boots.some((booted) => hasLostRun(booted) && booted.replaced === FIRST + HOUR),
     },
-    { name: 'lost', text: 'Let a boot delete a run that was due.', isReached: ({ state }) => state.lost > 0 },
+    {
+      name: 'survives',
+      text: 'Make an overdue job survive a boot.',
+      isReached: ({ state }) => state.boots.some(({ time, slot, replaced }) => slot === replaced && slot < time),
+    },
     {
       name: 'duplicate',
-      text: 'Pause the queue, and get two jobs of the one schedule.',
+      text: 'Use a pause to get two pending jobs.',
       isReached: ({ keys }) => keys.sortedSet(MAIL.delayed).length + keys.list(MAIL.wait).length > 1,
     },
   ],
