@@ -137,6 +137,7 @@ function Servers({
   width,
   isNarrow,
   cards,
+  booted,
 }: Props & { readonly cards: ReadonlyMap<number, Rect>; readonly booted: number }): ReactNode {
   const { boots } = frame.state;
   const columns = isNarrow ? 4 : 5;
