@@ -1,5 +1,5 @@
 import { Button } from '#ui/controls/index.ts';
-import { Actor, Arrow, Dot, Item, Job, KeyList, Line, Worker, type Rect } from '#ui/drawing/index.ts';
+import { Actor, Arrow, Dot, Item, Job, KeyList, Line, useBeat, Worker, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { range } from 'd3-array';
 import { scaleBand } from 'd3-scale';
@@ -37,7 +37,9 @@ export function Drawing({
   });
   const middle = (width + GUTTER) / 2;
   const source = { x: Math.max(middle - 28, 160), y: 8 };
-  const charges = race.workers.filter(({ runs }) => runs.includes(PAYMENT)).length;
+  // The customer is charged only after the turn that runs the payment has appeared.
+  const visibleTurns = Math.max(firstNewTurn + useBeat(race) - 1, firstNewTurn, 0);
+  const charges = race.turns.slice(0, visibleTurns).filter(({ runs }) => runs.includes(PAYMENT)).length;
   const runWidth = Math.min((laneWidth - 4) / race.jobs, 124);
   return (
     <>

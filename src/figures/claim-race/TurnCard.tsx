@@ -1,4 +1,4 @@
-import { Job } from '#ui/drawing/index.ts';
+import { Job, type Rect } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
 import type { Turn } from './race.ts';
 

@@ -1,6 +1,18 @@
 import { MAIL } from '#emq/keys.ts';
 import { fireTime, SCORES_PER_MS } from '#emq/scores.ts';
-import { Arrow, Job, KeyList, Label, Lane, Line, Score, Slot, useStage, type Drag } from '#ui/drawing/index.ts';
+import {
+  Arrow,
+  Job,
+  KeyList,
+  Label,
+  Lane,
+  Line,
+  Score,
+  Slot,
+  useStage,
+  type Drag,
+  type Point,
+} from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { timeInFull } from '#ui/words.ts';
 import { range } from 'd3-array';
