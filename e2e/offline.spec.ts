@@ -31,9 +31,9 @@ test('in a tunnel, after one visit, every page is there, with its figures, the s
   await searchFor(page, 'ZPOPMIN');
   const script = page.locator('figure[id="script"]');
   await wake(script);
-  const step = await script.getAttribute('data-step');
+  const before = await script.textContent();
   await script.locator('[data-main]').click();
-  await expect(script).not.toHaveAttribute('data-step', step!);
+  await expect(script).not.toHaveText(before!);
 
   // A link to a figure's state, on a page that has moved since, without its slash.
   await page.goto('/r4-02/backoff-is-arithmetic?backoff=1.fail.fail#backoff');

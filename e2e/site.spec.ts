@@ -149,6 +149,8 @@ for (const [path, label, input, expected] of [
 
 test('translation changes prose but leaves figures and command blocks working', async ({ page }) => {
   await page.goto(LESSON);
+  // Predict cards are translatable, and React logs a mismatch if that happens before they hydrate.
+  for (const card of await page.locator('[data-predict]').all()) await wake(card);
   await page.evaluate(translatePage);
   await expect(page.locator('.lead > p > font').first()).toBeVisible();
   await expect(page.locator(':is(.figure, .redis-block) font')).toHaveCount(0);

@@ -17,4 +17,4 @@ function positionDefinition(): void {
 
 // The toggle event can fire after the first paint, which would show the definition in the wrong place.
 document.addEventListener('beforetoggle', () => requestAnimationFrame(positionDefinition), { capture: true });
-addEventListener('resize', positionDefinition);
+window.addEventListener('resize', positionDefinition);

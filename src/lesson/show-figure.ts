@@ -57,7 +57,7 @@ function returnToPhrase(): void {
 }
 
 returnButton.addEventListener('click', () => (history.state === 'figure' ? history.back() : returnToPhrase()));
-addEventListener('popstate', ({ state }) => {
+window.addEventListener('popstate', ({ state }) => {
   if (state === 'phrase') returnToPhrase();
 });
 
