@@ -89,31 +89,24 @@ test('a tab left open over a rebuild gets the new page', async ({ page }) => {
   expect(isRebuilt).toBe(true);
 });
 
-test('a script is fetched when its figure is used, and what the reader did is done once it is there', async ({
-  page,
-}) => {
+test('Lua loads when the stepper scrolls into view, and a failed download can be retried', async ({ page }) => {
   const asked: string[] = [];
   page.on('request', (request) => asked.push(request.url()));
   const SCRIPT = /script-figure\..*\.js/;
   await page.route(SCRIPT, (route) => route.abort());
   await page.goto('/r4-03/zpopmin/');
   const script = byId(page, 'script');
-  await wake(script);
-  const other = byId(page, 'zpopmin-head');
-  await wake(other);
+  await wake(page.locator('figure[data-figure]').first());
   expect(asked.filter((url) => SCRIPT.test(url))).toEqual([]);
 
-  await script.getByRole('button', { name: 'Forward', exact: true }).click();
+  await script.scrollIntoViewIfNeeded();
   await expect(line(script)).toHaveCount(1);
-  await other.getByRole('button', { name: 'Take the next job' }).click();
-  await expect(stepOf(other)).toHaveText('Step 1 of 1');
-
-  await script.getByLabel('Priority of “yours”').fill('3');
-  await script.getByRole('button', { name: 'Forward', exact: true }).click();
+  await expect(script.getByText('Look for due jobs')).toBeVisible();
   await page.unroute(SCRIPT);
   await tryAgain(script);
-  await expect(stepOf(script)).toHaveText(/^Step 2 of/);
-  await expect(script.getByLabel('Priority of “yours”')).toHaveValue('3');
+  await wake(script);
+  await script.getByRole('button', { name: 'Next stop' }).click();
+  await expect(script).toHaveAttribute('data-step', '1');
   await expect(line(script)).toHaveCount(0);
 });
 
@@ -126,7 +119,7 @@ test('a replay, a question and a block of commands say so, the playground and th
   }
   await page.goto('/field-notes/');
   const note = page.locator('section[id="equal-scores"]');
-  await note.getByText('Step through it').click();
+  await note.getByText('Step through the script').click();
   await note.locator('figure').scrollIntoViewIfNeeded();
   await expect(line(note)).toBeVisible();
   for (const path of ['/playground/', '/inspect/']) {

@@ -225,14 +225,14 @@ test('a script is stepped through, the keys as they stood before each line', asy
     expect.poll(async () => (await membersOf(parts.root, key)).map(({ member }) => member)).toEqual(elements);
   await expect(stepper.getByRole('status')).toHaveText('Line 1 is next.');
   await expectElements('wait', 'a', 'b');
-  await press(page, 'To the next command');
-  await expect(stepper.getByRole('status')).toHaveText('Line 2 is next. Line 1 sent LPOP wait; the reply: "a".');
+  await press(page, 'Next command');
+  await expect(stepper.getByRole('status')).toHaveText('Line 2 is next. Line 1 sent LPOP wait, which returned "a".');
   await expect(stepper.locator('dt')).toHaveText('job');
   await expectElements('wait', 'b');
   await expectElements('active');
   await press(page, 'Next line');
   await expectElements('active', 'a');
-  await press(page, 'Line back');
+  await press(page, 'Previous line');
   await expectElements('active');
   await expectNoAxeViolations(page);
   await stepper.getByRole('button', { name: 'Close' }).click();

@@ -2,10 +2,9 @@
 import type { Locator } from '@playwright/test';
 import { Queue, Worker } from 'bullmq';
 import { loadScripts } from '#emq/scripts.ts';
-import { firstValues } from '#figures/script/walkthrough.ts';
+import { firstValues, watchedKeys } from '#figures/script/walkthrough.ts';
 import { loadWalkthrough } from '#figures/script/walkthroughs/index.ts';
-import { runScript } from '#figures/script/run-script.ts';
-import { sentBefore, watchedKeys } from '#figures/script/scenario.ts';
+import { runScript, sentBefore } from '#figures/script/run-script.ts';
 import { option, press } from '#figures/testing/contract.ts';
 import { keyspace } from '#emq/testing/keyspace.ts';
 import { RealRedis } from '../tools/testing/real-redis.ts';
@@ -85,7 +84,7 @@ test('script: in the middle every key is what the real server has after the same
   for (const part of [1 / 4, 1 / 2, 3 / 4]) {
     const position = Math.floor(part * steps.length);
     await showFigure(page, 'script', `1.to-${position}`);
-    await expect(figure.getByText(`Step ${position} of ${steps.length}`, { exact: true })).toBeVisible();
+    await expect(figure).toHaveAttribute('data-step', String(position));
     const sent = commands.slice(0, sentBefore(run, position)).map(({ words }) => words);
     await real.pipeline([['FLUSHALL'], ...run.before, ...sent]);
     const kept = await keyspace((words) => real.pipeline(words));

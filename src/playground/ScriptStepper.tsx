@@ -7,24 +7,24 @@ import { oneLine } from './text.ts';
 import type { ScriptView } from './traced-script.ts';
 
 interface ScriptStepperProps {
-  /** What the reader sees; while another line is on its way, the one before. */
+  /** The latest view; it lags behind `position` while the next one loads. */
   readonly view: ScriptView;
-  /** The line that the reader wants, as a place among those that ran; past their end, the script has ended. */
+  /** The requested step of the trace. */
   readonly position: number;
   readonly goTo: (position: number) => void;
   readonly close: () => void;
 }
 
-/** A script that has run, line by line; the keys beside the commands stand as they stood before the line on show. */
+/** A debugger for a script that has run. The playground’s keys follow the current line. */
 export default function ScriptStepper({ view, position, goTo, close }: ScriptStepperProps): ReactNode {
   const { length, line, sent } = view;
   const place = `Step ${Math.min(position + 1, length)} of ${view.isCut ? 'the first ' : ''}${length}`;
-  // The reader asked for it, so that is where to go on; on a narrow screen it is not in view.
+  // Focusing also scrolls it into view on a narrow screen.
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
     const opener = document.activeElement;
     section.current?.focus();
-    // Closed from inside, focus would be nowhere.
+    // Return the focus when the debugger closes.
     return () => {
       if (document.activeElement === document.body && opener instanceof HTMLElement) opener.focus();
     };
@@ -33,21 +33,21 @@ export default function ScriptStepper({ view, position, goTo, close }: ScriptSte
     <section className="playground-script" aria-label="Script, line by line" tabIndex={-1} ref={section}>
       <div className="controls" role="group" aria-label="Script steps">
         <Button onClick={() => goTo(position - 1)} disabled={position === 0}>
-          Line back
+          Previous line
         </Button>
         <Button onClick={() => goTo(position + 1)} disabled={position === length}>
           Next line
         </Button>
         <Button onClick={() => goTo(view.nextCommand)} disabled={position === length}>
-          To the next command
+          Next command
         </Button>
         <span>{place}</span>
-        <Slider label="Lines that ran, in order" text={place} min={0} max={length} value={position} onChange={goTo} />
+        <Slider label="Position in the script" text={place} min={0} max={length} value={position} onChange={goTo} />
         <Button onClick={close}>Close</Button>
       </div>
       <p role="status">
         {line === undefined ? `The script has ended: ${oneLine(view.reply)}.` : `Line ${line} is next.`}{' '}
-        {sent && `Line ${sent.line} sent ${oneLine(sent.command)}; the reply: ${oneLine(sent.reply)}.`}
+        {sent && `Line ${sent.line} sent ${oneLine(sent.command)}, which returned ${oneLine(sent.reply)}.`}
       </p>
       <div className="script-panes">
         <SourcePane
@@ -59,7 +59,7 @@ export default function ScriptStepper({ view, position, goTo, close }: ScriptSte
           goTo={goTo}
           isWhole
         />
-        {/* What scrolls must be reachable by keyboard. */}
+        {/* Scrollable regions must be focusable. */}
         {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
         <div className="script-keys" tabIndex={0} role="group" aria-label="Locals">
           <Locals locals={view.locals} />

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
 
 interface PairsProps {
-  /** The key whose fields they are; left out: they are no key's. */
+  /** The key, if the pairs are a hash’s fields. */
   readonly of?: string;
   readonly pairs: readonly (readonly [string, string])[];
 }
 
-/** Names, each with its value. A name may stand there twice: a local variable hides another further out. */
+/** Names and values. A name can repeat, because locals can be shadowed. */
 export function Pairs({ of, pairs }: PairsProps): ReactNode {
   return (
     <dl data-hash={of}>

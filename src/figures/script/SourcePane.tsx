@@ -1,30 +1,28 @@
 import { memo, useRef, useState, type CSSProperties, type KeyboardEvent, type ReactNode } from 'react';
-import { useHydrated } from '#ui/use-page.ts';
 import { count } from '#ui/words.ts';
-import { foldTo, piecesOf, type SourceLine } from './source-lines.ts';
+import { LuaCode } from './LuaCode.tsx';
+import { foldTo, type SourceLine } from './source-lines.ts';
 import { useKeepInView } from './use-keep-in-view.ts';
 
 interface SourcePaneProps {
-  /** What the script is called. */
   readonly file: string;
   readonly lines: readonly SourceLine[];
   /** The line that is about to run; undefined once the script has ended. */
   readonly current: number | undefined;
-  /** The line that runs last of all. */
+  /** The last line to run. */
   readonly last: number | undefined;
-  /** By its number, where a tap on a line leads; a line that does not run has no place. */
+  /** The position that pressing each executed line jumps to. */
   readonly places: ReadonlyMap<number, number>;
   readonly goTo: (position: number) => void;
-  /** Whether lines that do not run are shown at once; left out, they are folded away. */
+  /** Shows lines that never run instead of folding them. */
   readonly isWhole?: true;
 }
 
-/** The script's text with the line that is about to run; once it has ended, what did not run is dimmed. A line that ran is a button. */
+/** The script’s source. Every executed line is a button that jumps to it. */
 export function SourcePane({ file, lines, current, last, places, goTo, isWhole }: SourcePaneProps): ReactNode {
-  const usable = useHydrated();
   const pane = useRef<HTMLDivElement>(null);
   const [opened, setOpened] = useState<readonly number[]>([]);
-  // After the last line there is none about to run, and where the script ended is what one wants to see.
+  // Once the script has ended, show where it returned.
   const shown = current ?? last;
   useKeepInView(pane, `[data-line="${shown}"]`);
 
@@ -61,20 +59,16 @@ export function SourcePane({ file, lines, current, last, places, goTo, isWhole }
       const toggle = (): void => setOpened(isOpen ? opened.filter((other) => other !== first) : [...opened, first]);
       rows.push(
         <li key={`fold at ${first}`}>
-          {usable ? (
-            <button
-              type="button"
-              className="script-fold"
-              aria-pressed={isOpen}
-              tabIndex={-1}
-              onKeyDown={moveFocus}
-              onClick={toggle}
-            >
-              {what}
-            </button>
-          ) : (
-            <span className="script-fold">{what}</span>
-          )}
+          <button
+            type="button"
+            className="script-fold"
+            aria-pressed={isOpen}
+            tabIndex={-1}
+            onKeyDown={moveFocus}
+            onClick={toggle}
+          >
+            {what}
+          </button>
         </li>,
       );
       if (isOpen) fold.hidden.forEach(addLine);
@@ -82,60 +76,38 @@ export function SourcePane({ file, lines, current, last, places, goTo, isWhole }
   }
 
   return (
-    // Until a line can be reached by keyboard, what scrolls must be.
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-    <div className="script-source" ref={pane} tabIndex={usable ? -1 : 0} role="group" aria-label={file}>
+    <div className="script-source" ref={pane} tabIndex={-1} role="group" aria-label={file}>
       <ol>{rows}</ol>
     </div>
   );
 }
 
-/** In characters: a line that begins further in goes on no further in than this. */
+/** The deepest hanging indent, in characters. */
 const MAX_INDENT = 8;
 
 interface RowProps {
   readonly line: SourceLine;
   readonly isCurrent: boolean;
-  /** Whether it is known that it does not run. */
   readonly isUnused: boolean;
-  /** Whether Tab comes to it: of all lines it does to one, and arrows lead to the others. */
+  /** Only one line is a tab stop; the arrow keys reach the rest. */
   readonly isTabStop: boolean;
   readonly place: number | undefined;
   readonly goTo: (position: number) => void;
 }
 
 const Row = memo(function Row({ line, isCurrent, isUnused, isTabStop, place, goTo }: RowProps): ReactNode {
-  const usable = useHydrated();
   const { number, text } = line;
   const code = (
     <>
       <b>{line.place?.number ?? number}</b>{' '}
       <code style={{ '--indent': Math.min(text.search(/\S|$/), MAX_INDENT) } as CSSProperties}>
-        {/* A page may hold many scripts: before they are live their lines are text only. */}
-        {usable
-          ? piecesOf(text).map(({ kind, text: piece }, index) =>
-              kind === 'plain' ? (
-                piece
-              ) : (
-                // The pieces of a line never change places.
-                // oxlint-disable-next-line react/no-array-index-key
-                <span key={index} data-piece={kind}>
-                  {piece}
-                </span>
-              ),
-            )
-          : text}
+        <LuaCode text={text} />
       </code>
     </>
   );
   return (
-    // Like the colours, most lines' numbers in the whole text come when the figure is live.
-    <li
-      data-line={usable || isCurrent ? number : undefined}
-      data-current={isCurrent || undefined}
-      data-unused={isUnused || undefined}
-    >
-      {place === undefined || !usable ? (
+    <li data-line={number} data-current={isCurrent || undefined} data-unused={isUnused || undefined}>
+      {place === undefined ? (
         <span className="script-line">{code}</span>
       ) : (
         <button
@@ -153,7 +125,7 @@ const Row = memo(function Row({ line, isCurrent, isUnused, isTabStop, place, goT
   );
 });
 
-/** Up, Down, Home and End lead from one button of the pane to another. */
+/** Moves the focus with Up, Down, Home and End. */
 function moveFocus(event: KeyboardEvent<HTMLButtonElement>): void {
   const buttons = [...event.currentTarget.closest('ol')!.querySelectorAll('button')];
   const at = buttons.indexOf(event.currentTarget);

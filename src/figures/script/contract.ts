@@ -1,9 +1,9 @@
 import { press, type Gesture } from '../testing/contract.ts';
 import type { WalkthroughName } from './walkthroughs/index.ts';
 
-export const gestures: readonly Gesture[] = [press('Forward'), press('Forward'), press('Forward')];
+export const gestures: readonly Gesture[] = [press('Next stop'), press('Next stop'), press('Finish')];
 
-/** By walkthrough, the actions that reach its goal, as link text. */
+/** Link text that solves each walkthrough’s challenge. */
 export const solutions: Readonly<Record<WalkthroughName, string>> = {
   addJobScheduler: '1.job-60000.to-9999',
   addPrioritizedJob: '1.job-4-1706648400000.to-9999',

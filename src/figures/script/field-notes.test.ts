@@ -1,4 +1,4 @@
-/** What each field note tells, on the real server: its setup is built there, its script runs there. */
+/** Checks each field note’s claim on a real server. */
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { loadScripts } from '#emq/scripts.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -163,7 +163,7 @@ test.each(NOTE_NAMES)('%s', async (name) => {
   expect(Object.fromEntries(Object.keys(outcome).map((key) => [key, kept[key]]))).toEqual(outcome);
 });
 
-test('a field that is changed does what the note says', async () => {
+test('changed inputs have the effects that the notes describe', async () => {
   expect((await after('no-priority-first', { priority: 1 }))[MAIL.active]).toEqual(['urgent']);
   expect((await after('stalled-jumps', { priority: 1 }))[MAIL.wait]).toEqual(['plain', 'yours']);
   expect(members((await after('tier-past-2-21', { priority: 2 ** 21 - 1 }))[MAIL.prioritized])).toEqual([

@@ -1,13 +1,12 @@
 import { dirname, join } from 'node:path/posix';
 
-/** Lines of one file of the package that follow one another in the text that the server gets, the first by its number in the file. */
+/** Consecutive lines of a bundled script that come from one file. */
 export type LineRun = readonly [file: string, first: number, count: number];
 
 /**
- * Says where each line of a script's flat text stands in the package's files. bullmq makes that text: it puts each included
- * file in place once, and leaves empty lines out.
- * @param read gives the text of a file by its path inside bullmq's `commands` folder
- * @throws {Error} where a file is missing
+ * Maps a bundled script back to its files. BullMQ inlines each include once and drops blank lines.
+ * @param read reads a file in BullMQ’s `commands` folder
+ * @throws {Error} if a file is missing
  */
 export function lineRuns(
   read: (file: string) => string | undefined,

@@ -1,4 +1,4 @@
-/** What the field notes say of bullmq's own client and worker, by the real ones on the real server. */
+/** Checks the field notes against BullMQ's own client and worker on a real server. */
 import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
@@ -9,7 +9,7 @@ beforeAll(async () => {
 });
 afterAll(() => real.stop());
 
-/** A queue of its own, and what is to be done with it. */
+/** Runs a test with a fresh queue. */
 async function withQueue(name: string, act: (queue: Queue) => Promise<void>): Promise<void> {
   const queue = new Queue(name, real.queueOptions);
   try {
@@ -77,10 +77,10 @@ test('after changeDelay only the score says when a job will run: its timestamp i
   });
 });
 
-/** What a program gives that reads a setting and does not convert it. */
+/** A numeric setting that was never converted from a string. */
 const asNumber = (text: string): number => text as unknown as number;
 
-test('a time that is a text is none: no delay, a run at each start, a date that never comes', async () => {
+test('times passed as strings break delays, intervals and dates', async () => {
   await withQueue('text', async (queue) => {
     await queue.add('send', {}, { jobId: 'yours', delay: asNumber('60000') });
     expect(await queue.getJobState('yours')).toBe('waiting');
@@ -106,6 +106,6 @@ test('a schedule’s next job cannot be removed by its name', async () => {
   });
 });
 
-test('a server looks at its clock ten times a second, unless told otherwise', async () => {
+test('hz defaults to 10', async () => {
   expect(await real.call('CONFIG', 'GET', 'hz')).toEqual(['hz', '10']);
 });

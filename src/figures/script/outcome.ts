@@ -1,12 +1,12 @@
 import { loadScripts } from '#emq/scripts.ts';
-import { Redis, toText } from '#redis/index.ts';
-import { KeyView } from '#replay/key-view.ts';
-import { firstValues } from './walkthrough.ts';
+import { toText } from '#redis/index.ts';
+import type { KeyView } from '#replay/key-view.ts';
+import { firstValues, watchedKeys } from './walkthrough.ts';
 import { loadWalkthrough, type WalkthroughName } from './walkthroughs/index.ts';
 import { runScript } from './run-script.ts';
-import { watchedKeys } from './scenario.ts';
+import { snapshotsOf } from './tour/build-tour.ts';
 
-/** One key, as the script finds it and as it leaves it. */
+/** A key before and after the script. */
 export interface Change {
   readonly key: string;
   readonly before: readonly Held[];
@@ -17,25 +17,33 @@ export interface Change {
 export interface Held {
   readonly text: string;
   readonly score?: number;
+  /** Whether the script added, removed or rescored it. */
+  readonly isChanged?: boolean;
 }
 
-/** What a walkthrough does, without its steps: the script's file, and the keys on show that were not and do not stay empty. */
+/** Runs a walkthrough and compares its watched keys, omitting those that stay empty. */
 export async function outcomeOf(
   name: WalkthroughName,
 ): Promise<{ readonly file: string; readonly changes: readonly Change[] }> {
   const walkthrough = await loadWalkthrough(name);
-  const { before, trace } = runScript(walkthrough, await loadScripts(...walkthrough.scripts), firstValues(walkthrough));
+  const run = runScript(walkthrough, await loadScripts(...walkthrough.scripts), firstValues(walkthrough));
   const keys = watchedKeys(walkthrough).slice(0, walkthrough.watch.length);
-  const redis = new Redis();
-  for (const words of before) redis.call(...words);
-  const found = new KeyView(redis, keys);
-  for (const { words } of trace.commands) redis.call(...words);
-  const left = new KeyView(redis, keys);
-  const changes = keys.map((key) => ({ key, before: heldIn(found, key), after: heldIn(left, key) }));
+  const snapshots = snapshotsOf(run, keys);
+  const changes = keys.map((key) => {
+    const [before, after] = [heldIn(snapshots[0]!, key), heldIn(snapshots.at(-1)!, key)];
+    return { key, before: markChanges(before, after), after: markChanges(after, before) };
+  });
   return {
     file: walkthrough.file,
     changes: changes.filter((change) => change.before.length + change.after.length > 0),
   };
+}
+
+function markChanges(side: readonly Held[], other: readonly Held[]): readonly Held[] {
+  return side.map((held) => ({
+    ...held,
+    isChanged: !other.some(({ text, score }) => text === held.text && score === held.score),
+  }));
 }
 
 function heldIn(keys: KeyView, key: string): readonly Held[] {

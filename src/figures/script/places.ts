@@ -1,16 +1,16 @@
 import type { Trace } from '#lua/index.ts';
 
-/** Where a tap leads: to a position among the lines that ran, the next from the one on show on, else the first there is. */
+/** Jump targets: the next occurrence after the current position, wrapping round to the first. */
 type Places<Name> = ReadonlyMap<Name, number>;
 
-/** By a line's number, where it is about to run. Each line that runs has a place. */
+/** The position just before each executed line. */
 export function placesOfLines(steps: Trace['steps'], position: number): Places<number> {
   const places = new Map<number, number>();
   for (const [at, { line }] of steps.entries()) add(places, line, at, position);
   return places;
 }
 
-/** By a key's name, where a command has just been sent that names it. */
+/** The position just after a command on each key. */
 export function placesOfKeys({ steps, commands }: Trace, position: number): Places<string> {
   const places = new Map<string, number>();
   let at = 0;

@@ -7,7 +7,7 @@ import { OPENS } from '../jobs.ts';
 import type { Walkthrough, QueueSetup, Values } from './walkthrough.ts';
 
 export interface ScriptRun {
-  /** The commands that build what the script finds, in words. */
+  /** The commands that set up the queue. */
   readonly before: readonly (readonly string[])[];
   readonly trace: Trace;
 }
@@ -15,7 +15,7 @@ export interface ScriptRun {
 /** When every setup begins, in Unix ms. */
 export const NOW = OPENS;
 
-/** A server that writes down the commands it gets, those of a script instead of the script. */
+/** Logs every command, with a script’s own commands in place of its EVAL. */
 class RecordingRedis extends Redis {
   readonly log: (readonly string[])[] = [];
 
@@ -25,7 +25,7 @@ class RecordingRedis extends Redis {
   }
 }
 
-/** Runs a walkthrough on a simulator of its own, and records what its script does line by line. */
+/** Runs a walkthrough on a fresh simulator and traces its script. */
 export function runScript(
   walkthrough: Walkthrough,
   scripts: Scripts,
@@ -45,7 +45,7 @@ export function runScript(
     pass(ms) {
       const keys = [...redis.db.keys()];
       now += ms;
-      // Where the keys are shown no time passes: what has expired is deleted there.
+      // The figure’s clock stands still, so expiry is replayed as a DEL.
       for (const key of keys) if (redis.db.get(key) === undefined) redis.log.push(['DEL', key]);
     },
   };
@@ -53,17 +53,28 @@ export function runScript(
   const before = [...redis.log];
   const begun = performance.now();
   const { result: thrown, traces } = scripting.record(() => thrownBy(() => walkthrough.run(setup, values)));
-  // For whoever looks at the browser's performance panel, and for the benchmark.
+  // Read by bench/trace.ts.
   performance.measure(`${walkthrough.file}, traced`, { start: begun });
   const [trace] = traces;
-  // What a script refuses, or fails with, is its reply.
+  // A script’s own errors are already in the trace, as its reply.
   if (!trace) throw thrown ?? new Error('the walkthrough ran no script');
   return { before, trace };
 }
 
-/** The slots of the only pattern here: cron-parser, which finds those of any, is larger than all the rest. */
+/** How many commands the script has sent at a position. */
+export function sentBefore({ trace }: ScriptRun, position: number): number {
+  return trace.steps[position]?.sent ?? trace.commands.length;
+}
+
+/** The first position after the command with this index, or else the end. */
+export function positionAfter({ trace: { steps } }: ScriptRun, command: number): number {
+  const position = steps.findIndex(({ sent }) => sent > command);
+  return position === -1 ? steps.length : position;
+}
+
+/** Handles the only pattern in use, to avoid loading cron-parser. */
 function nextFullHour(pattern: string, after: number): number {
-  if (pattern !== '0 * * * *') throw new Error(`no walkthrough knows when ${pattern} runs`);
+  if (pattern !== '0 * * * *') throw new Error(`Walkthroughs do not support the pattern ${pattern}`);
   return nextAtMinute(0, after);
 }
 

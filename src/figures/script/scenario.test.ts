@@ -14,6 +14,7 @@ import { runScript } from './run-script.ts';
 import { scriptScenario } from './scenario.ts';
 import { solutions } from './contract.ts';
 import { lineRuns } from './line-runs.ts';
+import { outcomeOf } from './outcome.ts';
 import { placesOfKeys, placesOfLines } from './places.ts';
 import { loadLineRuns } from './script-files.ts';
 import { foldTo, piecesOf, sourceLines } from './source-lines.ts';
@@ -63,14 +64,14 @@ function frameAfter(name: WalkthroughName, link = '') {
   return replayOf(name, link).view().frame;
 }
 
-/** A reply that may hold a job's hash, whose fields come in an order of the server's own. */
+/** Sorts any hash in a reply, because field order is up to the server. */
 function withoutOrder(reply: Reply): unknown {
   return Array.isArray(reply)
     ? reply.map((part) => (Array.isArray(part) ? part.toSorted() : plain(part)))
     : plain(reply);
 }
 
-/** What a reader may fill in: what stands there first, and each field at either end. */
+/** The default inputs, then each field at its minimum and maximum. */
 function choices(walkthrough: Walkthrough): Values[] {
   const first = firstValues(walkthrough);
   const values = [first];
@@ -80,38 +81,35 @@ function choices(walkthrough: Walkthrough): Values[] {
   return values;
 }
 
-test.each(WALKTHROUGH_NAMES)(
-  '%s: whatever the reader fills in, the script does on the real server what it does here',
-  async (name) => {
-    const walkthrough = walkthroughOf(name);
-    for (const values of choices(walkthrough)) {
-      const { before, trace } = runScript(walkthrough, scripts, values);
-      const { script, keys: KEYS, args, reply } = trace;
-      const words = ['EVAL', script.text, String(KEYS.length), ...KEYS, ...args];
-      const redis = new Redis({ commands: new Scripting().commands });
-      for (const command of [['FLUSHALL'], ...before, words]) redis.call(...command);
-      const replies = await real.pipeline([['FLUSHALL'], ...before, words]);
-      const theirs = replies.at(-1)!;
-      // The only replies above 0 tell how long a limit still lasts, and on the real server time passes.
-      if (Number(reply) > 0) expect(Math.abs(Number(theirs) - Number(reply))).toBeLessThan(TOLERANCE);
-      else expect(withoutOrder(theirs)).toEqual(withoutOrder(reply));
-      const simulated = await keyspace(async (commands) => commands.map((command) => redis.call(...command)));
-      expect(simulated).toEqual(await keyspace((commands) => real.pipeline(commands)));
-    }
-  },
-);
+test.each(WALKTHROUGH_NAMES)('%s: matches a real server at both ends of every input', async (name) => {
+  const walkthrough = walkthroughOf(name);
+  for (const values of choices(walkthrough)) {
+    const { before, trace } = runScript(walkthrough, scripts, values);
+    const { script, keys: KEYS, args, reply } = trace;
+    const words = ['EVAL', script.text, String(KEYS.length), ...KEYS, ...args];
+    const redis = new Redis({ commands: new Scripting().commands });
+    for (const command of [['FLUSHALL'], ...before, words]) redis.call(...command);
+    const replies = await real.pipeline([['FLUSHALL'], ...before, words]);
+    const theirs = replies.at(-1)!;
+    // The only replies above 0 tell how long a limit still lasts, and on the real server time passes.
+    if (Number(reply) > 0) expect(Math.abs(Number(theirs) - Number(reply))).toBeLessThan(TOLERANCE);
+    else expect(withoutOrder(theirs)).toEqual(withoutOrder(reply));
+    const simulated = await keyspace(async (commands) => commands.map((command) => redis.call(...command)));
+    expect(simulated).toEqual(await keyspace((commands) => real.pipeline(commands)));
+  }
+});
 
-test.each(WALKTHROUGH_NAMES)('%s names every script that it runs, and opens where it says', async (name) => {
+test.each(WALKTHROUGH_NAMES)('%s lists its scripts and restarts the debugger after the right command', async (name) => {
   const walkthrough = walkthroughOf(name);
   const own = await loadScripts(...walkthrough.scripts);
   for (const values of choices(walkthrough)) expect(() => runScript(walkthrough, own, values)).not.toThrow();
-  const { exchanges } = frameAfter(name);
+  const { exchanges } = frameAfter(name, `1.job-${Object.values(firstValues(walkthrough)).join('-')}`);
   const [command = '', key = ''] = exchanges.at(-1)?.command ?? [];
   expect(walkthrough.opensAfter?.(command, key) ?? true).toBe(true);
   expect(walkthrough.file).toMatch(new RegExp(`^${scripts[walkthrough.scripts[0]!]!.name}-\\d+\\.lua$`));
 });
 
-test('before its first line a script has changed nothing, after its last the job is where it belongs', () => {
+test('adds the job only once the script has run', () => {
   expect(
     frameAfter('addPrioritizedJob')
       .keys.sortedSet(MAIL.prioritized)
@@ -120,10 +118,10 @@ test('before its first line a script has changed nothing, after its last the job
   const end = frameAfter('addPrioritizedJob', `1.to-${END}`);
   const yours = end.keys.sortedSet(MAIL.prioritized).find(({ member }) => member === 'yours');
   expect(unpackPrioritized(yours!.score)).toEqual({ tier: 1, arrival: 4 });
-  expect(end.sentence).toMatch(/^The script has ended .* its reply is "yours"\.$/);
+  expect(end.sentence).toMatch(/^The script sent \d+ commands and returned `"yours"`\.$/);
 });
 
-test('a step shows the command that was sent last, and the keys as they stand with it', () => {
+test('a step shows the latest command and the keys after it', () => {
   const { steps, commands } = frameAfter('addPrioritizedJob').state.run.trace;
   const zadd = commands.findIndex(({ words }) => words[0] === 'ZADD' && words[1] === MAIL.prioritized);
   const after = steps.findIndex(({ sent }) => sent === zadd + 1);
@@ -139,11 +137,11 @@ test.each([
   ['1.job-3-0-1706648400000', 'report', 'the larger tier stays'],
   ['1.job-1-5000-1706648400000', 'report', 'a delayed job is not there'],
   ['1.job-1-5000-1706648395000', 'yours', 'a delay that is over is promoted by the sweep'],
-])('moveToActive, %s: %s is active, for %s', (link, taken) => {
+])('moveToActive, %s: %s is active, because %s', (link, taken) => {
   expect(frameAfter('moveToActive', `${link}.to-${END}`).keys.list(MAIL.active)).toEqual([taken]);
 });
 
-test('what the captions of the lessons say to try does what they say', () => {
+test('inputs have the effects that the lessons describe', () => {
   const commandsOf = (name: WalkthroughName, change: Values): string[] =>
     runScript(walkthroughOf(name), scripts, { ...firstValues(walkthroughOf(name)), ...change }).trace.commands.map(
       ({ words }) => words.join(' '),
@@ -159,7 +157,7 @@ test('what the captions of the lessons say to try does what they say', () => {
   expect(runScript(walkthroughOf('promote'), scripts, { priority: 1, delay: 0 }).trace.reply).toBe(-3);
 });
 
-test.each(WALKTHROUGH_NAMES)('%s: the replies that its steps show are those that the script got', (name) => {
+test.each(WALKTHROUGH_NAMES)('%s: shows the replies that the script received', (name) => {
   const { steps, commands } = frameAfter(name).state.run.trace;
   const replay = replayOf(name);
   for (const [position, { sent }] of steps.entries()) {
@@ -172,45 +170,41 @@ test.each(WALKTHROUGH_NAMES)('%s: the replies that its steps show are those that
   }
 });
 
-test.each(WALKTHROUGH_NAMES)(
-  '%s: Back takes a changed field back, at once or from its first line, and Forward does it again',
-  async (name) => {
-    const walkthrough = walkthroughOf(name);
-    const replay = replayOf(name);
-    const shown = (): unknown => [replay.view().frame, replay.view().position];
-    for (const values of choices(walkthrough).slice(1)) {
-      await replay.reset();
-      await replay.back();
-      await replay.forward();
-      const before = shown();
-      replay.act('job', ...Object.values(values));
-      await replay.settled();
-      const changed = shown();
-      expect(replay.view().frame.state.values).toEqual(values);
+test.each(WALKTHROUGH_NAMES)('%s: Back undoes a changed input and Forward redoes it', async (name) => {
+  const walkthrough = walkthroughOf(name);
+  const replay = replayOf(name);
+  const shown = (): unknown => [replay.view().frame, replay.view().position];
+  for (const values of choices(walkthrough).slice(1)) {
+    await replay.open('1.to-1');
+    const before = shown();
+    replay.act('job', ...Object.values(values));
+    await replay.settled();
+    const changed = shown();
+    expect(replay.view().frame.state.values).toEqual(values);
 
-      await replay.back();
-      expect(shown()).toEqual(before);
-      await replay.forward();
-      expect(shown()).toEqual(changed);
+    await replay.back();
+    expect(shown()).toEqual(before);
+    await replay.forward();
+    expect(shown()).toEqual(changed);
 
-      replay.act('to', 1);
-      await replay.back();
-      const firstLine = shown();
-      // The change is a step, too.
-      expect(replay.view()).toMatchObject({ position: 1, frame: { state: { position: 0 } } });
-      expect(replay.view().frame.state.values).toEqual(values);
-      await replay.back();
-      expect(shown()).toEqual(before);
-      await replay.forward();
-      expect(shown()).toEqual(firstLine);
-      await replay.forward();
-      expect(replay.view()).toMatchObject({ position: 2, frame: { state: { position: 1 } } });
-    }
-  },
-);
+    replay.act('to', 1);
+    await replay.back();
+    const firstLine = shown();
+    // The change is a step, too.
+    expect(replay.view()).toMatchObject({ position: 1, frame: { state: { position: 0 } } });
+    expect(replay.view().frame.state.values).toEqual(values);
+    await replay.back();
+    expect(shown()).toEqual(before);
+    await replay.forward();
+    expect(shown()).toEqual(firstLine);
+    await replay.forward();
+    expect(replay.view()).toMatchObject({ position: 2, frame: { state: { position: 1 } } });
+  }
+});
 
-test('a change that was taken back is forgotten once the reader steps on', () => {
+test('stepping discards an undone change', () => {
   const replay = replayOf('addPrioritizedJob');
+  replay.act('to', 0);
   replay.act('job', 2, 1_706_648_400_000);
   replay.back();
   const { length } = replay.view();
@@ -226,7 +220,7 @@ function readLua(file: string): string | undefined {
   return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
 }
 
-test.each(WALKTHROUGH_NAMES)('%s: each line stands in the package’s file at the number that is shown', (name) => {
+test.each(WALKTHROUGH_NAMES)('%s: line numbers match the package’s files', (name) => {
   const { file, scripts: names } = walkthroughOf(name);
   const lines = linesOf.get(name)!;
   const text = toText(scripts[names[0]!]!.content);
@@ -237,11 +231,11 @@ test.each(WALKTHROUGH_NAMES)('%s: each line stands in the package’s file at th
   expect(lineRuns(readLua, file).length).toBeGreaterThan(1);
 });
 
-test('a file that is not there is named', () => {
+test('reports a missing file by name', () => {
   expect(() => lineRuns(() => undefined, 'promote-9.lua')).toThrow('bullmq has no promote-9.lua');
 });
 
-test('a tap leads to the next time that a line runs, else to the first', () => {
+test('jumps to a line’s next execution, wrapping round to the first', () => {
   const steps = [step(1, 0), step(2, 1), step(1, 1), step(3, 2)];
   expect([...placesOfLines(steps, 0)]).toEqual([
     [1, 2],
@@ -281,9 +275,18 @@ describe.each(WALKTHROUGH_NAMES)('the goal of %s', (name) => {
 test.each<[name: keyof typeof solutions, link: string]>([
   ['counter-wrap', '1.job-1.to-99'],
   ['paused-duplicates', '1.job-300000.to-999'],
-])('the goal of %s is not reached by %s, which only looks like it', (name, link) => {
+])('the goal of %s is not reached by the near miss %s', (name, link) => {
   const scenario = scriptScenario(walkthroughOf(name), scripts, linesOf.get(name)!);
   expect(scenario.goals![0]!.isReached(new Replay(scenario, link).view().frame)).toBe(false);
+});
+
+test('an outcome marks only the entries that changed', async () => {
+  const { changes } = await outcomeOf('equal-scores');
+  const marked = changes.flatMap(({ before, after }) => before.concat(after)).filter(({ isChanged }) => isChanged);
+  expect(marked).toMatchObject([
+    { text: 'yours', score: 2 ** 32 + 2 },
+    { text: 'yours', score: 2 ** 32 },
+  ]);
 });
 
 test('no two goals have the same name', () => {
@@ -291,9 +294,9 @@ test('no two goals have the same name', () => {
   expect(new Set(names).size).toBe(names.length);
 });
 
-test.each(WALKTHROUGH_NAMES)('%s: no sentence is longer than the room that it has', (name) => {
+test.each(WALKTHROUGH_NAMES)('%s: every sentence fits the status line', (name) => {
   const replay = replayOf(name);
-  for (let position = 0; position <= replay.view().length; position += 1) {
+  for (let position = 0; position <= replay.view().frame.state.run.trace.steps.length; position += 1) {
     replay.act('to', position);
     expect(replay.view().frame.sentence.length).toBeLessThanOrEqual(MAX_SENTENCE);
   }
@@ -304,7 +307,7 @@ test('a script folds to the lines that ran and their neighbours', () => {
   expect(foldTo(lines, new Set([2]))).toEqual([{ lines: lines.slice(0, 3) }, { hidden: lines.slice(3) }]);
 });
 
-test('a line of Lua comes apart for the eye, and nothing of it is lost', () => {
+test('tokenises Lua without losing text', () => {
   const line = 'local n = rcall("INCR", key) -- the next "number"';
   expect(piecesOf(line).map(({ kind }) => kind)).toEqual(['keyword', 'plain', 'string', 'plain', 'comment']);
   expect(

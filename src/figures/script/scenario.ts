@@ -1,66 +1,72 @@
 import { jobKey, MAIL } from '#emq/keys.ts';
 import type { Scripts } from '#emq/scripts.ts';
-import { formatCommand, formatReply, toText, type Budget } from '#redis/index.ts';
-import { count } from '#ui/words.ts';
+import { toText, type Budget } from '#redis/index.ts';
 import { whole, type Frame, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
-import { firstValues, type Moment, type Walkthrough, type Values } from './walkthrough.ts';
-import { runScript, type ScriptRun } from './run-script.ts';
+import { describeStep } from './describe-step.ts';
+import { buildTour, type Stop } from './tour/build-tour.ts';
+import { firstValues, watchedKeys, type Moment, type Walkthrough, type Values } from './walkthrough.ts';
+import { positionAfter, runScript, sentBefore, type ScriptRun } from './run-script.ts';
 import type { SourceLine } from './source-lines.ts';
 import { commands as everyCommand } from '#redis/commands/index.ts';
 
-export interface ScriptState {
-  /** What the walkthrough's fields hold. */
+interface Recording {
+  /** The walkthrough's inputs. */
   readonly values: Values;
   readonly run: ScriptRun;
-  /** How many of the run's lines have been done; the line on show is the next one. */
+  readonly stops: readonly Stop[];
+}
+
+export interface ScriptState extends Recording {
+  /** How many steps of the trace have run. */
   readonly position: number;
+  /** The index of the tour's current stop; undefined in the debugger. */
+  readonly stop: number | undefined;
 }
 
 export type ScriptActions = {
-  /** The values of the walkthrough's fields, in their order. */
-  job: readonly number[];
+  stop: readonly [index: number];
+  /** Restarts the tour with new inputs, in field order. */
+  rerun: readonly number[];
+  /** Opens the debugger at a position. */
   to: readonly [position: number];
+  /** Restarts the debugger with new inputs, in field order. */
+  job: readonly number[];
 };
 
-/** More lines than any script runs here; a position past the end is the end. */
-const MAX_POSITION = 9_999;
+/** Positions and stops past the end are clamped. */
+const INDEX = whole(0, 9_999);
 
-/** The keys on show. */
-export function watchedKeys({ watch, job }: Walkthrough): readonly string[] {
-  return [...watch.map((part) => MAIL[part]), ...(job === undefined ? [] : [jobKey(MAIL, job)])];
-}
-
-/**
- * A script stepped line by line: each position shows the keys as they stood before that line.
- * @param lines the script's
- */
+/** A traced script, shown as a tour or in a debugger. Back and Forward move by line only in the debugger. */
 export function scriptScenario(
   walkthrough: Walkthrough,
   scripts: Scripts,
   lines: readonly SourceLine[],
 ): Scenario<ScriptState, ScriptActions> {
-  const show = (context: ActionContext<unknown>, state: ScriptState): Result<ScriptState> => {
-    showKeys(context, state);
-    return { state, sentence: sentenceFor(state, lines) };
-  };
   const names = Object.keys(walkthrough.fields);
-  let last: { readonly values: Values; readonly run: ScriptRun; readonly units: number } | undefined;
-  /** Each step is done from the start, where the script has run: with the same values it runs once. */
-  const runWith = (values: Values, budget: Budget): ScriptRun => {
-    if (last && names.every((name) => last?.values[name] === values[name])) {
-      budget.spend(last.units);
-      return last.run;
+  const params = Object.values(walkthrough.fields);
+  const watched = watchedKeys(walkthrough);
+
+  // Going back replays from the start, so cache the latest run. It costs the same budget either way.
+  let cache: { readonly recording: Recording; readonly units: number } | undefined;
+  function record(inputs: readonly number[], budget: Budget): Recording {
+    const values = Object.fromEntries(names.map((name, index) => [name, inputs[index] ?? 0]));
+    if (cache && names.every((name) => cache?.recording.values[name] === values[name])) {
+      budget.spend(cache.units);
+      return cache.recording;
     }
     const { spent } = budget;
     const run = runScript(walkthrough, scripts, values, budget);
-    last = { values, run, units: budget.spent - spent };
-    return run;
-  };
-  const start = (context: ActionContext<unknown>, values: Values): Result<ScriptState> => {
-    const run = runWith(values, context.budget);
-    return show(context, { values, run, position: openingOf(walkthrough, run) });
-  };
-  const watched = watchedKeys(walkthrough);
+    cache = { recording: { values, run, stops: buildTour(walkthrough, run, lines) }, units: budget.spent - spent };
+    return cache.recording;
+  }
+
+  function showLine(context: ActionContext<unknown>, recording: Recording, target: number): Result<ScriptState> {
+    const { run } = recording;
+    const position = Math.min(target, run.trace.steps.length);
+    restoreKeys(context, run, position, sentBefore(run, position) - 1);
+    return { state: { ...recording, position, stop: undefined }, sentence: describeStep(run, position, lines) };
+  }
+
   return {
     id: 'script',
     // A script may call any command.
@@ -68,29 +74,41 @@ export function scriptScenario(
     watch: () => watched,
     substeps: {
       action: 'to',
-      of: ({ position, run: { trace } }) => ({ position, length: trace.steps.length }),
+      of: ({ position, stop, run }) =>
+        stop === undefined ? { position, length: run.trace.steps.length } : { position: 0, length: 0 },
       sent: ({ position, run }) =>
         run.trace.commands.slice(0, sentBefore(run, position)).map(({ words, reply }) => ({ command: words, reply })),
     },
-    start: (context) => start(context, firstValues(walkthrough)),
+    start: (context) => showStop(context, record(Object.values(firstValues(walkthrough)), context.budget), 0),
     actions: {
-      job: {
-        params: Object.values(walkthrough.fields),
+      stop: { params: [INDEX], run: (context, index) => showStop(context, context.state, index) },
+      rerun: {
+        params,
         continuous: true,
-        run: (context, ...values) => start(context, Object.fromEntries(names.map((name, i) => [name, values[i] ?? 0]))),
+        run: (context, ...inputs) => showStop(context, record(inputs, context.budget), 0),
       },
-      to: {
-        params: [whole(0, MAX_POSITION)],
+      to: { params: [INDEX], continuous: true, run: (context, position) => showLine(context, context.state, position) },
+      job: {
+        params,
         continuous: true,
-        run: (context, position) =>
-          show(context, { ...context.state, position: Math.min(position, context.state.run.trace.steps.length) }),
+        run(context, ...inputs) {
+          const recording = record(inputs, context.budget);
+          return showLine(context, recording, openingOf(walkthrough, recording.run));
+        },
       },
     },
     goals: [{ ...walkthrough.goal, isReached: (frame) => walkthrough.goal.isReached(momentOf(walkthrough, frame)) }],
   };
 }
 
-function momentOf({ job }: Walkthrough, { state: { values, run, position }, keys }: Frame<ScriptState>): Moment {
+function showStop(context: ActionContext<unknown>, recording: Recording, index: number): Result<ScriptState> {
+  const stop = Math.min(index, recording.stops.length - 1);
+  const { position, command, text } = recording.stops[stop]!;
+  restoreKeys(context, recording.run, position, command);
+  return { state: { ...recording, position, stop }, sentence: text };
+}
+
+function momentOf({ job }: Walkthrough, { state: { values, run, position, stop }, keys }: Frame<ScriptState>): Moment {
   const { steps, reply } = run.trace;
   const hasEnded = position === steps.length;
   return {
@@ -100,69 +118,22 @@ function momentOf({ job }: Walkthrough, { state: { values, run, position }, keys
     scores: (part) => keys.sortedSet(MAIL[part]).map(({ score }) => score),
     field: (name) => job && keys.hash(jobKey(MAIL, job)).find(([field]) => field === name)?.[1],
     hasEnded,
+    isDebugging: stop === undefined,
     reply: hasEnded ? reply : undefined,
   };
 }
 
-/** Where the figure opens: past the end when the command that it is about is not sent. */
-function openingOf({ opensAfter }: Walkthrough, { trace }: ScriptRun): number {
+/** Where the debugger restarts: the end, if the script never sends the command in question. */
+function openingOf({ opensAfter }: Walkthrough, run: ScriptRun): number {
   if (!opensAfter) return 0;
-  const index = trace.commands.findIndex(({ words: [command = '', key = ''] }) => opensAfter(command, key));
-  const position = index === -1 ? -1 : trace.steps.findIndex(({ sent }) => sent > index);
-  return position === -1 ? trace.steps.length : position;
+  const index = run.trace.commands.findIndex(({ words: [command = '', key = ''] }) => opensAfter(command, key));
+  return index === -1 ? run.trace.steps.length : positionAfter(run, index);
 }
 
-/** How many commands the script has sent before the line at a position. */
-export function sentBefore({ trace }: ScriptRun, position: number): number {
-  return trace.steps[position]?.sent ?? trace.commands.length;
-}
-
-/** The keys at a position are what the script found, and then the commands it had sent by then. */
-function showKeys({ prepare, send }: ActionContext<unknown>, { run, position }: ScriptState): void {
-  const { before, trace } = run;
-  const sent = trace.commands.slice(0, sentBefore(run, position)).map(({ words }) => words);
-  const commands = [...before, ...sent];
+/** Rebuilds the keys at a position. @param shown the index of the command to put in the command line */
+function restoreKeys({ prepare, send }: ActionContext<unknown>, run: ScriptRun, position: number, shown: number): void {
+  const sent = run.trace.commands.slice(0, sentBefore(run, position)).map(({ words }) => words);
   prepare('FLUSHALL');
-  for (const words of commands.slice(0, -1)) prepare(...words);
-  send(...commands.at(-1)!);
-}
-
-/** A sentence has two lines, three on a phone. In characters, but for the ends of what is cut. */
-const MAX_SENTENCE = 118;
-/** With code, whose long words leave more of a line empty. */
-const MAX_WITH_CODE = 88;
-const MAX_REPLY = 20;
-
-function sentenceFor({ run, position }: ScriptState, lines: readonly SourceLine[]): string {
-  const { steps, commands, reply } = run.trace;
-  const step = steps[position];
-  if (!step) {
-    const end = `The script has ended after ${count(steps.length, 'line')} and ${count(commands.length, 'command')}; its reply is `;
-    // Of numbers alone the last may be the one that counts: they have one line.
-    const isOfNumbers = Array.isArray(reply) && reply.every((element) => typeof element === 'number');
-    const told = isOfNumbers ? `[${reply.join(', ')}]` : printed(formatReply(reply));
-    return end + ended(told, MAX_SENTENCE - end.length);
-  }
-  const { text, place } = lines[step.line - 1]!;
-  const next = `Next: line ${place?.number} of ${place?.file.replace(/^.*\//, '')}`;
-  const last = commands[step.sent - 1];
-  if (!last || (steps[position - 1]?.sent ?? 0) === step.sent) {
-    return `${next}: ${ended(text.trim(), MAX_WITH_CODE - next.length)}`;
-  }
-  const outcome = `replied ${ended(printed(formatReply(last.reply)), MAX_REPLY)} ${next}.`;
-  return `${shortened(printed(formatCommand(last.words)), MAX_SENTENCE - outcome.length)} ${outcome}`;
-}
-
-/** What redis-cli prints, as text on one line. */
-function printed(bytes: string): string {
-  return toText(bytes).replaceAll(/\s*\n\s*/g, ' ');
-}
-
-function shortened(text: string, max: number): string {
-  return text.length > max ? `${text.slice(0, max)}…` : text;
-}
-
-/** As the end of a sentence. */
-function ended(text: string, max: number): string {
-  return text.length > max ? shortened(text, max) : `${text}.`;
+  for (const [index, words] of [...run.before, ...sent].entries())
+    (index === run.before.length + shown ? send : prepare)(...words);
 }

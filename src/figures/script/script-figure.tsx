@@ -1,56 +1,48 @@
 import { loadScripts } from '#emq/scripts.ts';
-import { useCallback, type ReactNode } from 'react';
 import { toText } from '#redis/index.ts';
-import { Button, NumberField } from '#ui/controls/index.ts';
-import { defineFigure, type FigureComponent, type PartProps } from '#ui/define-figure.tsx';
-import { loadWalkthrough, type WalkthroughName } from './walkthroughs/index.ts';
-import { scriptScenario, sentBefore, watchedKeys, type ScriptActions, type ScriptState } from './scenario.ts';
-import { KeysPane } from './KeysPane.tsx';
-import { placesOfKeys, placesOfLines } from './places.ts';
+import type { CSSProperties, ReactNode } from 'react';
+import { Button, NumberField, Switch } from '#ui/controls/index.ts';
+import { defineFigure, type FigureComponent, type PartProps } from '#ui/figure/index.ts';
+import { code } from '#ui/words.ts';
+import { Debugger } from './Debugger.tsx';
+import { positionAfter, sentBefore } from './run-script.ts';
+import { scriptScenario, type ScriptActions, type ScriptState } from './scenario.ts';
 import { loadLineRuns } from './script-files.ts';
-import { sourceLines } from './source-lines.ts';
-import { SourcePane } from './SourcePane.tsx';
 import './script.css';
+import { sourceLines } from './source-lines.ts';
+import { stageHeight, Tour } from './tour/Tour.tsx';
+import { loadWalkthrough, type WalkthroughName } from './walkthroughs/index.ts';
 
 type Props = PartProps<ScriptState, ScriptActions>;
 
-/** Fetches what a walkthrough needs and makes its figure. */
+/** Loads a walkthrough and its scripts, and creates the figure. */
 export async function scriptFigure(name: WalkthroughName): Promise<FigureComponent> {
   const walkthrough = await loadWalkthrough(name);
-  const { title, file, fields, tryThis } = walkthrough;
+  const { title, file, fields } = walkthrough;
   const [scripts, runs] = await Promise.all([loadScripts(...walkthrough.scripts), loadLineRuns(file)]);
   const lines = sourceLines(toText(scripts[walkthrough.scripts[0]!]!.content), runs);
-  const watched = watchedKeys(walkthrough);
+  const { wide, narrow } = stageHeight(walkthrough);
 
-  function Drawing({ frame, act }: Props): ReactNode {
-    const { run, position } = frame.state;
-    const { steps, commands } = run.trace;
-    const goTo = useGoTo(act);
-    const [before, sent] = [position === 0 ? 0 : sentBefore(run, position - 1), sentBefore(run, position)];
+  function Panel({ frame, act }: Props): ReactNode {
+    const { stops, stop } = frame.state;
     return (
-      <div className="script-panes">
-        <SourcePane
-          file={file}
-          lines={lines}
-          current={steps[position]?.line}
-          last={steps.at(-1)?.line}
-          places={placesOfLines(steps, position)}
-          goTo={goTo}
-        />
-        <KeysPane
-          watched={watched}
-          keys={frame.keys}
-          locals={steps[position]?.locals ?? []}
-          touched={commands.slice(before, sent).flatMap(({ words }) => words)}
-          places={placesOfKeys(run.trace, position)}
-          goTo={goTo}
-        />
+      <div className="script-panel" style={{ '--wide': `${wide}px`, '--narrow': `${narrow}px` } as CSSProperties}>
+        {stop === undefined ? (
+          <Debugger {...{ walkthrough, lines, frame, act }} />
+        ) : (
+          <Tour
+            {...{ walkthrough, lines, stops }}
+            current={stop}
+            keys={frame.keys}
+            onSelect={(index) => act('stop', index)}
+          />
+        )}
       </div>
     );
   }
 
-  function Settings({ frame, act }: Props): ReactNode {
-    const { values } = frame.state;
+  function Options({ frame, act }: Props): ReactNode {
+    const { values, stop } = frame.state;
     return Object.entries(fields).map(([field, { label, min, max }]) => (
       <NumberField
         key={field}
@@ -58,44 +50,49 @@ export async function scriptFigure(name: WalkthroughName): Promise<FigureCompone
         min={min}
         max={max}
         value={values[field] ?? 0}
-        onChange={(value) => act('job', ...Object.values({ ...values, [field]: value }))}
+        onChange={(value) => act(stop === undefined ? 'job' : 'rerun', ...Object.values({ ...values, [field]: value }))}
       />
     ));
   }
 
   return defineFigure(scriptScenario(walkthrough, scripts, lines), {
     title,
+    description: `A guided tour of BullMQ’s ${code(file)}. Each stop shows a few lines of the script and the keys they use.`,
+    prompt: 'Press Next to follow the script.',
     embed: `script/${name}`,
-    caption: `Line by line. Try this: ${tryThis}`,
-    height: { wide: 420, phone: 440 },
-    Drawing,
+    Panel,
     Actions,
-    Settings,
+    Options,
   });
 }
 
 function Actions({ frame, act }: Props): ReactNode {
-  const { run, position } = frame.state;
-  const { steps } = run.trace;
-  const hasEnded = position === steps.length;
-  const toNextCommand = (): void => {
-    const sent = sentBefore(run, position);
-    const next = steps.findIndex((step, index) => index > position && step.sent > sent);
-    act('to', next === -1 ? steps.length : next);
-  };
+  const { run, position, stops, stop } = frame.state;
+  const end = run.trace.steps.length;
+  const isDebugging = stop === undefined;
+  const latestStop = Math.max(
+    stops.findLastIndex((passed) => passed.position <= position),
+    0,
+  );
   return (
     <>
-      <Button main onClick={toNextCommand} disabled={hasEnded}>
-        To the next command
+      <Button
+        main
+        aria-label={isDebugging ? 'Next command' : 'Next stop'}
+        disabled={isDebugging ? position === end : stop === stops.length - 1}
+        onClick={() => (isDebugging ? act('to', positionAfter(run, sentBefore(run, position))) : act('stop', stop + 1))}
+      >
+        Next
       </Button>
-      <Button onClick={() => act('to', steps.length)} disabled={hasEnded}>
-        To the end
+      <Button
+        disabled={position === end}
+        onClick={() => (isDebugging ? act('to', end) : act('stop', stops.length - 1))}
+      >
+        Finish
       </Button>
+      <Switch checked={isDebugging} onChange={(isOn) => (isOn ? act('to', position) : act('stop', latestStop))}>
+        Debugger
+      </Switch>
     </>
   );
-}
-
-/** The same function at every drawing: rows that did not change are not drawn again. */
-function useGoTo(act: Props['act']): (position: number) => void {
-  return useCallback((position) => act('to', position), [act]);
 }

@@ -1,15 +1,14 @@
 import type { LineRun } from './line-runs.ts';
 
-/** A line of a script as it is shown. */
 export interface SourceLine {
-  /** From 1, as in the text that the server gets. */
+  /** The line number in the bundled script, from 1. */
   readonly number: number;
   readonly text: string;
-  /** The file that it stands in, and its number there. Left out: the text is the file. */
+  /** The original file and line, if the script was bundled. */
   readonly place?: { readonly file: string; readonly number: number };
 }
 
-/** The lines of a flat script, each with its place in the package's files. */
+/** Splits a bundled script into lines and maps each to its original file. */
 export function sourceLines(source: string, runs: readonly LineRun[]): readonly SourceLine[] {
   const places = runs.flatMap(([file, first, count]) =>
     Array.from({ length: count }, (_, index) => ({ file, number: first + index })),
@@ -18,10 +17,10 @@ export function sourceLines(source: string, runs: readonly LineRun[]): readonly 
   return places.map((place, index) => ({ number: index + 1, text: texts[index] ?? '', place }));
 }
 
-/** Lines that are shown, or that are folded away. */
+/** A run of visible or folded lines. */
 export type Fold = { readonly lines: readonly SourceLine[] } | { readonly hidden: readonly SourceLine[] };
 
-/** Folds a script to some of its lines and the lines beside them. */
+/** Folds everything except the wanted lines and their neighbours. */
 export function foldTo(lines: readonly SourceLine[], wanted: Pick<ReadonlySet<number>, 'has'>): readonly Fold[] {
   const isShown = ({ number }: SourceLine): boolean =>
     wanted.has(number - 1) || wanted.has(number) || wanted.has(number + 1);
@@ -35,7 +34,7 @@ export function foldTo(lines: readonly SourceLine[], wanted: Pick<ReadonlySet<nu
   return folds;
 }
 
-/** A piece of a line, and what kind of piece, for its colour. */
+/** A token for syntax highlighting. */
 export interface Piece {
   readonly kind: 'comment' | 'string' | 'keyword' | 'plain';
   readonly text: string;
@@ -44,7 +43,7 @@ export interface Piece {
 const PIECE =
   /(?<comment>--.*)|(?<string>"[^"]*"|'[^']*')|(?<keyword>\b(?:and|break|do|else|elseif|end|false|for|function|if|in|local|nil|not|or|repeat|return|then|true|until|while)\b)/g;
 
-/** Cuts a line of Lua for the eye. A comment over several lines is plain from its second line on. */
+/** Tokenises a line of Lua. Block comments are recognised on their first line only. */
 export function piecesOf(text: string): readonly Piece[] {
   const pieces: Piece[] = [];
   let end = 0;

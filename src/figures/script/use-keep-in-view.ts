@@ -1,11 +1,9 @@
 import { useEffect, type RefObject } from 'react';
-import { beforePaint } from '#ui/before-paint.ts';
 
-/** What stays at the top of a pane while it scrolls, in px. */
+/** The height of the sticky file name, in px. */
 const STICKY = 26;
 
-/** Scrolls a pane, and nothing around it, so that what a selector finds in it is in view. */
-export function bringIntoView(pane: HTMLElement, selector: string): void {
+function bringIntoView(pane: HTMLElement, selector: string): void {
   const row = pane.querySelector<HTMLElement>(selector);
   if (!row) return;
   const { scrollTop, clientHeight } = pane;
@@ -13,13 +11,11 @@ export function bringIntoView(pane: HTMLElement, selector: string): void {
   if (!isInView) pane.scrollTo({ top: row.offsetTop - clientHeight / 3 });
 }
 
-/** Does so when the selector is another; an empty one finds nothing. */
+/** Scrolls the pane, but not the page, to the element that matches. An empty selector does nothing. */
 export function useKeepInView(pane: RefObject<HTMLElement | null>, selector: string): void {
-  useEffect(
-    () =>
-      beforePaint(() => {
-        if (selector !== '') bringIntoView(pane.current!, selector);
-      }),
-    [pane, selector],
-  );
+  useEffect(() => {
+    if (selector === '') return;
+    const frame = requestAnimationFrame(() => pane.current && bringIntoView(pane.current, selector));
+    return () => cancelAnimationFrame(frame);
+  }, [pane, selector]);
 }

@@ -1,78 +1,86 @@
 import type { Reply } from '#redis/index.ts';
 import type { Goal, Whole } from '#replay/index.ts';
-import type { QueuePart } from '#emq/keys.ts';
+import { jobKey, MAIL, type QueuePart } from '#emq/keys.ts';
 import type { Queue } from '#emq/queue.ts';
 import type { ScriptName, Scripts } from '#emq/scripts.ts';
 import type { ScriptFile } from './script-files.ts';
+import type { TourDefinition } from './tour/stop.ts';
 
-/** A number that the reader may change before the script runs. */
+/** An input that the reader can change. `first` is its default. */
 export interface Field extends Whole {
   readonly label: string;
   readonly first: number;
 }
 
-/** Where a walkthrough happens: a queue named `mail`, and its server, at {@link NOW}. */
+/** A queue named `mail` and its server. */
 export interface QueueSetup {
   readonly queue: Queue;
-  /** The queue as a client sees it whose clock is `ms` ahead. */
+  /** The same queue, for a client whose clock is `ms` ahead. */
   readonly queueAhead: (ms: number) => Queue;
-  /** Sends one command, as someone at redis-cli might. */
+  /** Sends a raw command. */
   readonly call: (...words: string[]) => void;
-  /** What the walkthrough names as its scripts, for a call that no client would send. */
+  /** The walkthrough’s scripts, for calling one directly. */
   readonly scripts: Scripts;
-  /** Lets so many ms pass. */
+  /** Advances the clock. */
   readonly pass: (ms: number) => void;
 }
 
-/** A walkthrough at one of its lines. */
+/** The state that a challenge is checked against. */
 export interface Moment {
-  /** What its fields hold. */
   readonly values: Values;
-  /** What is in a key on show: a sorted set's members in its order, a list's elements from left to right. */
+  /** A watched key’s members: by score, or from left to right for a list. */
   readonly members: (part: QueuePart) => readonly string[];
-  /** The scores of a sorted set, in its order. */
+  /** A sorted set’s scores, in order. */
   readonly scores: (part: QueuePart) => readonly number[];
-  /** A field of the hash on show; undefined where there is none. */
+  /** A field of the watched hash. */
   readonly field: (name: string) => string | undefined;
+  readonly isDebugging: boolean;
   readonly hasEnded: boolean;
   /** Undefined until the script has ended. */
   readonly reply: Reply | undefined;
 }
 
-/** One run of one script, and the queue that it finds. */
+/** One run of a BullMQ script on a prepared queue. */
 export interface Walkthrough<Name extends string = string> {
-  /** What the script is stepped for. */
   readonly title: string;
   /** The script's file in the bullmq package. */
   readonly file: ScriptFile;
-  /** Every script that the walkthrough runs, those that fill its queue included. */
+  /** The traced script first, then any that the setup needs. */
   readonly scripts: readonly ScriptName[];
-  /** The keys on show. */
+  /** The keys that the debugger shows. */
   readonly watch: readonly QueuePart[];
-  /** The job whose hash is on show, too. */
+  /** The job whose hash is also watched. */
   readonly job?: string;
   readonly fields: Readonly<Record<Name, Field>>;
-  /** What to do with it. */
-  readonly tryThis: string;
-  /** What to bring about; its name is no other walkthrough's. */
+  readonly tour: TourDefinition;
+  /** The challenge. Its name must be unique among walkthroughs. */
   readonly goal: Pick<Goal<unknown>, 'name' | 'text'> & { readonly isReached: (moment: Moment) => boolean };
-  /** The first command for which this holds has just been sent when the figure opens. Left out: it opens at the first line. */
+  /** When an input changes, the debugger restarts after the first matching command. Defaults to the first line. */
   readonly opensAfter?: (command: string, key: string) => boolean;
-  /** Brings the queue to where the script finds it. */
+  /** Prepares the queue. */
   setUp(setup: QueueSetup, values: Readonly<Record<Name, number>>): void;
-  /** Makes a client run the script. */
+  /** Calls the script. */
   run(setup: QueueSetup, values: Readonly<Record<Name, number>>): void;
 }
 
-/** The values of a walkthrough's fields, whatever they are called. */
+/** Inputs by field name. */
 export type Values = Readonly<Record<string, number>>;
 
-/** Checks a walkthrough against the names of its own fields. */
+/** Type-checks a walkthrough against its field names. */
 export function defineWalkthrough<Name extends string>(walkthrough: Walkthrough<Name>): Walkthrough {
   return walkthrough;
 }
 
-/** What its fields hold before the reader has changed any. */
+/** The full name of a queue key, or of the watched job's hash. */
+export function keyOf({ job = '' }: Walkthrough, part: QueuePart | 'hash'): string {
+  return part === 'hash' ? jobKey(MAIL, job) : MAIL[part];
+}
+
+export function watchedKeys({ watch, job }: Walkthrough): readonly string[] {
+  return [...watch.map((part) => MAIL[part]), ...(job === undefined ? [] : [jobKey(MAIL, job)])];
+}
+
+/** The default inputs. */
 export function firstValues({ fields }: Walkthrough): Values {
   return Object.fromEntries(Object.entries(fields).map(([name, { first }]) => [name, first]));
 }

@@ -26,7 +26,7 @@ const RULES: readonly (readonly [selector: string, rewrite: (node: Element) => v
     (node) => replaceWith(node, 'blockquote', element('strong', text('Takeaway.')), text(' '), ...node.children),
   ],
   ['td li:not(:last-child)', ({ children }) => children.push(text('; '))],
-  ['td :is(ol, li)', (node) => (node.tagName = 'span')],
+  ['td :is(ol, li, del, ins)', (node) => (node.tagName = 'span')],
 ];
 
 /**

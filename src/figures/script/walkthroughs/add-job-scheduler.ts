@@ -1,19 +1,29 @@
+import {
+  compareInterval,
+  delayRun,
+  enqueueRun,
+  findScheduler,
+  removePendingRun,
+  saveNextTime,
+} from '../tour/scheduler-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 
 const HOUR = 3_600_000;
 
-/** A server boots and declares a schedule that is there already: one run is over, the next is delayed. */
 export default defineWalkthrough({
-  title: 'A server declares the digest again',
+  title: 'An upsert replaces the pending run',
   file: 'addJobScheduler-11.lua',
   scripts: ['addJobScheduler', 'moveToActive', 'updateJobScheduler'],
   watch: ['repeat', 'delayed', 'wait', 'active'],
   job: 'repeat:digest',
-  fields: { every: { label: 'every, in ms', min: 1000, max: 24 * HOUR, first: HOUR } },
-  tryThis: 'go on until the job is in delayed again.',
+  fields: { every: { label: 'Interval (ms)', min: 1000, max: 24 * HOUR, first: HOUR } },
+  tour: {
+    lanes: ['repeat', 'delayed', 'wait'],
+    stops: [findScheduler, compareInterval, removePendingRun, saveNextTime, delayRun, enqueueRun],
+  },
   goal: {
     name: 'at-once',
-    text: 'Declare it so that the next digest runs at once.',
+    text: 'Use Options to make the next `digest` run immediately.',
     isReached: ({ reply }) => Array.isArray(reply) && reply[1] === 0,
   },
   opensAfter: (command) => command === 'ZREM',

@@ -1,17 +1,31 @@
+import { addByPriority, storeJob, takeNumber, wakeWorker } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { priority, timestamp } from './fields.ts';
 
-/** The job is added to a ladder that holds three others. */
 export default defineWalkthrough({
-  title: 'A job is added to the ladder',
+  title: 'How a job gets its priority score',
   file: 'addPrioritizedJob-9.lua',
   scripts: ['addPrioritizedJob'],
   watch: ['prioritized', 'pc', 'marker'],
   fields: { priority: priority(1, 1), timestamp: timestamp() },
-  tryThis: 'go to the next command until the score is written.',
+  tour: {
+    lanes: ['pc', 'prioritized', 'marker'],
+    stops: [
+      storeJob,
+      takeNumber,
+      {
+        at: { line: 'return priority * 0x100000000' },
+        title: 'Pack both into one score',
+        explain: ({ local }) =>
+          `Priority ${local('priority')} fills the high bits and arrival ${local('prioCounter')} the low 32, so priority always counts first.`,
+      },
+      addByPriority,
+      wakeWorker,
+    ],
+  },
   goal: {
     name: 'last',
-    text: 'Put “yours” at the end of the ladder.',
+    text: 'Use Options to make `yours` run last.',
     isReached: ({ members }) => members('prioritized').at(-1) === 'yours',
   },
   setUp({ queue }) {

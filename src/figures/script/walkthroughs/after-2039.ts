@@ -1,3 +1,4 @@
+import { addDelayed, findSlot, storeJob } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 
 /** 2039-09-07T15:47:35.552Z, where a delayed job's score reaches 2^53. */
@@ -6,18 +7,31 @@ const DELAY = 1000;
 const field = (label: string, first: number) => ({ label, min: -1000, max: 1000, first });
 
 export default defineWalkthrough({
-  title: 'After 2039 a job is given another’s millisecond',
+  title: 'After 2039, milliseconds share a score',
   file: 'addDelayedJob-6.lua',
   scripts: ['addDelayedJob'],
   watch: ['delayed'],
   fields: {
-    later: field('“later” is due 2^41 ms plus', 101),
-    yours: field('“yours” is due 2^41 ms plus', 100),
+    later: field('“later” is due at 2⁴¹ ms plus', 101),
+    yours: field('“yours” is due at 2⁴¹ ms plus', 100),
   },
-  tryThis: 'step back: the highest score of the band is another millisecond’s.',
+  tour: {
+    lanes: ['delayed'],
+    stops: [
+      storeJob,
+      {
+        ...findSlot,
+        explain: ({ reply }) =>
+          (reply as readonly string[]).length > 0
+            ? 'The search for this millisecond’s scores finds `later`. Past 2⁵³, its upper bound can round up into the next millisecond.'
+            : 'The script searches this millisecond’s scores and finds them all free.',
+      },
+      addDelayed,
+    ],
+  },
   goal: {
     name: 'own-ms',
-    text: 'Give each job a score of its own.',
+    text: 'Use Options to give each job its own score.',
     isReached: ({ scores }) => new Set(scores('delayed')).size === 2,
   },
   opensAfter: (command) => command === 'ZADD',

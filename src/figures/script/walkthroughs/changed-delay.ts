@@ -1,23 +1,28 @@
 import { fireTime } from '#emq/scores.ts';
+import { addDelayed, findSlot, removeByName, storeDelay, wakeWorker } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 
 const HOUR = 3_600_000;
 const MINUTE = 60_000;
 
 export default defineWalkthrough({
-  title: 'A changed delay counts from the change',
+  title: 'A new delay counts from the change',
   file: 'changeDelay-4.lua',
   scripts: ['changeDelay', 'addDelayedJob'],
   watch: ['delayed', 'marker'],
   job: 'yours',
   fields: {
-    delay: { label: 'The new delay of “yours”, in ms', min: 0, max: 2 * HOUR, first: 55 * MINUTE },
-    waited: { label: 'How long it has waited by then, in ms', min: 0, max: HOUR, first: 50 * MINUTE },
+    delay: { label: 'New delay (ms)', min: 0, max: 2 * HOUR, first: 55 * MINUTE },
+    waited: { label: 'Time already waited (ms)', min: 0, max: HOUR, first: 50 * MINUTE },
   },
-  tryThis: 'ask for a delay of 0, and see that the job stays in delayed until a worker asks.',
+  tour: {
+    lanes: ['delayed', 'hash', 'marker'],
+    hashFields: ['timestamp', 'delay'],
+    stops: [findSlot, removeByName, storeDelay, addDelayed, wakeWorker],
+  },
   goal: {
     name: 'five-minutes-early',
-    text: 'Have it run 55 minutes after it was added.',
+    text: 'Use Options to make `yours` due at 21:55.',
     isReached: ({ scores, field }) =>
       scores('delayed').some((score) => fireTime(score) === Number(field('timestamp')) + 55 * MINUTE),
   },

@@ -1,16 +1,27 @@
+import {
+  compareInterval,
+  delayRun,
+  enqueueRun,
+  findScheduler,
+  removePendingRun,
+  saveNextTime,
+} from '../tour/scheduler-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { firstRunOf } from './first-run.ts';
 
 export default defineWalkthrough({
-  title: 'Another interval begins at once',
+  title: 'A new interval triggers a run immediately',
   file: 'addJobScheduler-11.lua',
   scripts: ['addJobScheduler', 'moveToActive', 'updateJobScheduler'],
   watch: ['repeat', 'delayed', 'wait', 'active'],
-  fields: { every: { label: 'Interval after the deploy, in ms', min: 1_000, max: 3_600_000, first: 90_000 } },
-  tryThis: 'find the line that compares the two intervals.',
+  fields: { every: { label: 'New interval (ms)', min: 1_000, max: 3_600_000, first: 90_000 } },
+  tour: {
+    lanes: ['repeat', 'delayed', 'wait'],
+    stops: [findScheduler, compareInterval, removePendingRun, saveNextTime, delayRun, enqueueRun],
+  },
   goal: {
     name: 'same-interval',
-    text: 'Deploy an interval with which nothing runs at once.',
+    text: 'Use Options to deploy without triggering a run.',
     isReached: ({ hasEnded, members }) => hasEnded && members('wait').length === 0,
   },
   opensAfter: (command) => command === 'HGET',

@@ -1,3 +1,4 @@
+import { addByPriority, storeJob, takeNumber } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 
 export default defineWalkthrough({
@@ -6,12 +7,25 @@ export default defineWalkthrough({
   scripts: ['addPrioritizedJob'],
   watch: ['prioritized', 'pc'],
   fields: {
-    count: { label: 'The counter before the add', min: 1, max: 2 ** 33, first: 2 ** 32 - 1 },
+    count: { label: 'Initial counter', min: 1, max: 2 ** 33, first: 2 ** 32 - 1 },
   },
-  tryThis: 'set the counter one higher, and read the new score.',
+  tour: {
+    lanes: ['pc', 'prioritized'],
+    stops: [
+      storeJob,
+      takeNumber,
+      {
+        at: { line: 'return priority * 0x100000000' },
+        title: 'Keep only 32 bits',
+        explain: ({ local }) =>
+          `The score uses the counter modulo 2³², so ${local('prioCounter')} becomes arrival ${Number(local('prioCounter')) % 2 ** 32}.`,
+      },
+      addByPriority,
+    ],
+  },
   goal: {
     name: 'tie',
-    text: 'Make “yours” tie with “first”.',
+    text: 'Use Options to make `yours` tie with `first`.',
     isReached({ members, scores }) {
       const [first, yours] = ['first', 'yours'].map((id) => scores('prioritized')[members('prioritized').indexOf(id)]);
       return first === yours;

@@ -1,17 +1,34 @@
+import { addByPriority } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { priority } from './fields.ts';
 
 export default defineWalkthrough({
-  title: 'Two jobs are put to the front of a tier',
+  title: 'Two jobs moved to the front tie',
   file: 'changePriority-7.lua',
   scripts: ['changePriority', 'addPrioritizedJob'],
   watch: ['prioritized', 'pc'],
-  fields: { priority: { ...priority(1, 1), label: 'Priority of all three' } },
-  tryThis: 'step back to before the ZADD, and see where “yours” was.',
+  fields: { priority: { ...priority(1, 1), label: 'Priority of all three jobs' } },
+  tour: {
+    lanes: ['pc', 'prioritized'],
+    stops: [
+      {
+        at: { command: 'ZREM', key: 'prioritized' },
+        title: 'Remove the old score',
+        explain: () => '`changePriority` first takes `yours` out of the set, which discards its arrival number.',
+      },
+      {
+        at: { line: 'local score = priority * 0x100000000' },
+        title: 'Skip the counter',
+        explain: () =>
+          'To go to the front of its priority, the job gets arrival 0. So did the last one, so their names break the tie.',
+      },
+      addByPriority,
+    ],
+  },
   goal: {
     name: 'still-last',
-    text: 'Find a line at which “yours” is still last.',
-    isReached: ({ members }) => members('prioritized').at(-1) === 'yours',
+    text: 'In the debugger, find a line where `yours` is still last.',
+    isReached: ({ isDebugging, members }) => isDebugging && members('prioritized').at(-1) === 'yours',
   },
   opensAfter: (command) => command === 'ZADD',
   setUp({ queue }, { priority: tier }) {

@@ -4,16 +4,16 @@ import { NOW } from '../run-script.ts';
 
 const DAY = 86_400_000;
 
-/** What a walkthrough lets the reader change of the job named “yours”. */
+/** Inputs for the reader’s job, `yours`. */
 
 export function priority(first: number, min = 0): Field {
   return { label: 'Priority of “yours”', min, max: MAX_PRIORITY, first };
 }
 
 export function delay(first: number): Field {
-  return { label: 'Its delay, in ms', min: 0, max: DAY, first };
+  return { label: 'Delay of “yours” (ms)', min: 0, max: DAY, first };
 }
 
 export function timestamp(first = NOW): Field {
-  return { label: 'Its timestamp, in Unix ms', min: NOW - DAY, max: NOW + DAY, first };
+  return { label: 'Added at (Unix ms)', min: NOW - DAY, max: NOW + DAY, first };
 }

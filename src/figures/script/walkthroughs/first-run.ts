@@ -1,7 +1,7 @@
 import type { QueueSetup } from '../walkthrough.ts';
 import { NOW } from '../run-script.ts';
 
-/** Declares the scheduler `sync`, whose first job a worker takes: the next one is planned. @param every in ms */
+/** Creates the scheduler `sync` and starts its first run, which schedules the second. @param every in ms */
 export function firstRunOf({ queue }: QueueSetup, every: number): void {
   queue.upsertJobScheduler('sync', { every });
   queue.moveToActive('token');

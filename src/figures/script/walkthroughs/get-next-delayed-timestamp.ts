@@ -1,17 +1,20 @@
+import { findDue, popHead, pushToWait, readHead, removeDue, returnWakeTime, tryWait } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { delay, timestamp } from './fields.ts';
 
-/** A worker asks for a job, and there is only what will be due later. */
 export default defineWalkthrough({
-  title: 'When there is nothing to take',
+  title: 'How a worker learns when to wake',
   file: 'moveToActive-11.lua',
   scripts: ['moveToActive', 'addStandardJob', 'addDelayedJob'],
   watch: ['wait', 'active', 'prioritized', 'delayed', 'marker'],
   fields: { delay: delay(5000), timestamp: timestamp() },
-  tryThis: 'go to the end, and read in the reply when to wake.',
+  tour: {
+    lanes: ['delayed', 'wait', 'prioritized', 'active'],
+    stops: [findDue, removeDue, pushToWait, tryWait, popHead, readHead, returnWakeTime],
+  },
   goal: {
     name: 'took-one',
-    text: 'Make the worker take “yours” at once.',
+    text: 'Use Options to make the worker take `yours` immediately.',
     isReached: ({ members }) => members('active').includes('yours'),
   },
   opensAfter: (command) => command === 'ZRANGE',

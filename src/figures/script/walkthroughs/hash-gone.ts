@@ -1,4 +1,5 @@
-import { jobKey } from '#emq/keys.ts';
+import { jobKey, MAIL } from '#emq/keys.ts';
+import { findDue, lock, tryWait } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 
 const JOBS = ['yours', 'report', 'digest'];
@@ -9,12 +10,29 @@ export default defineWalkthrough({
   scripts: ['moveToActive', 'addStandardJob'],
   watch: ['wait', 'active'],
   job: 'yours',
-  fields: { lost: { label: 'How many of three jobs have lost their hash', min: 0, max: JOBS.length, first: 1 } },
-  tryThis: 'step on, and see which fields the script writes to the hash of “yours”.',
+  fields: { lost: { label: 'Jobs with no hash', min: 0, max: JOBS.length, first: 1 } },
+  tour: {
+    lanes: ['wait', 'active', 'hash'],
+    hashFields: ['name', 'processedOn'],
+    stops: [
+      findDue,
+      tryWait,
+      lock,
+      {
+        at: { command: 'HMSET', key: 'hash' },
+        title: 'Write to the hash',
+        explain: ({ keys }) =>
+          keys.hash(jobKey(MAIL, 'yours')).some(([field]) => field === 'name')
+            ? 'The hash is intact, so the worker gets the job’s name and data.'
+            : 'The script never checks that the hash exists. `HMSET` creates a new one, with no name and no data.',
+      },
+    ],
+  },
   goal: {
     name: 'hash-again',
-    text: 'Find a line at which “yours” has a hash, but no name.',
-    isReached: ({ field }) => field('processedOn') !== undefined && field('name') === undefined,
+    text: 'In the debugger, find where `yours` has a hash but no name.',
+    isReached: ({ isDebugging, field }) =>
+      isDebugging && field('processedOn') !== undefined && field('name') === undefined,
   },
   opensAfter: (command) => command === 'RPOPLPUSH',
   setUp({ queue, call }, { lost }) {

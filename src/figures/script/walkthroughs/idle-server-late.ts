@@ -1,3 +1,4 @@
+import { findDue, removeDue, tryWait } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { NOW } from '../run-script.ts';
 
@@ -9,11 +10,25 @@ export default defineWalkthrough({
   scripts: ['moveToActive', 'addDelayedJob'],
   watch: ['delayed', 'active'],
   job: 'yours',
-  fields: { late: { label: 'How late the server wakes the worker, in ms', min: 0, max: 1_000, first: 57 } },
-  tryThis: 'compare “processedOn” in the hash with the time at which the job was due.',
+  fields: { late: { label: 'Worker wakes late by (ms)', min: 0, max: 1_000, first: 57 } },
+  tour: {
+    lanes: ['delayed', 'active', 'hash'],
+    hashFields: ['delay', 'processedOn'],
+    stops: [
+      findDue,
+      removeDue,
+      tryWait,
+      {
+        at: { command: 'HMSET', key: 'hash' },
+        title: 'Record the start time',
+        explain: ({ args }) =>
+          `The job starts ${Number(args[1]) - NOW - DELAY} ms after its due time, because nothing moves until the worker wakes.`,
+      },
+    ],
+  },
   goal: {
     name: 'on-time',
-    text: 'Start the job in the millisecond in which it is due.',
+    text: 'Use Options to start the job exactly on time.',
     isReached: ({ field }) => field('processedOn') === String(NOW + DELAY),
   },
   opensAfter: (command) => command === 'ZRANGEBYSCORE',

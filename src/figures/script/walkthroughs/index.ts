@@ -2,7 +2,7 @@ import type { Walkthrough } from '../walkthrough.ts';
 
 type LoadWalkthrough = () => Promise<{ readonly default: Walkthrough }>;
 
-/** The walkthroughs that the field notes are about, by the note's id. */
+/** Walkthroughs for the field notes, by note id. */
 const NOTES = {
   'no-priority-first': () => import('./no-priority-first.ts'),
   'to-the-back-of-its-tier': () => import('./to-the-back-of-its-tier.ts'),
@@ -31,7 +31,7 @@ const NOTES = {
   'after-2039': () => import('./after-2039.ts'),
 } satisfies Readonly<Record<string, LoadWalkthrough>>;
 
-/** Every walkthrough, each a file of its own that is fetched when a page shows it. */
+/** Every walkthrough, each loaded on demand. */
 const WALKTHROUGHS = {
   addJobScheduler: () => import('./add-job-scheduler.ts'),
   addPrioritizedJob: () => import('./add-prioritized-job.ts'),

@@ -1,18 +1,29 @@
+import {
+  compareInterval,
+  delayRun,
+  enqueueRun,
+  findScheduler,
+  removePendingRun,
+  saveNextTime,
+} from '../tour/scheduler-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { firstRunOf } from './first-run.ts';
 
 const EVERY = 60_000;
 
 export default defineWalkthrough({
-  title: 'An interval given as text always counts as changed',
+  title: 'A string interval always counts as changed',
   file: 'addJobScheduler-11.lua',
   scripts: ['addJobScheduler', 'moveToActive', 'updateJobScheduler'],
   watch: ['repeat', 'delayed', 'wait', 'active'],
-  fields: { isText: { label: 'Given as a text (1) or as a number (0)', min: 0, max: 1, first: 1 } },
-  tryThis: 'look at “every” and “prevEvery” where they are compared.',
+  fields: { isText: { label: 'String (1) or number (0)', min: 0, max: 1, first: 1 } },
+  tour: {
+    lanes: ['repeat', 'delayed', 'wait'],
+    stops: [findScheduler, compareInterval, removePendingRun, saveNextTime, delayRun, enqueueRun],
+  },
   goal: {
     name: 'as-number',
-    text: 'Let the server start without a run that nobody wanted.',
+    text: 'Use Options to restart without an extra run.',
     isReached: ({ hasEnded, members }) => hasEnded && members('wait').length === 0,
   },
   opensAfter: (command) => command === 'HGET',
@@ -21,7 +32,7 @@ export default defineWalkthrough({
     setup.pass(1_000);
   },
   run({ queue }, { isText }) {
-    // What a variable of the environment is, whatever TypeScript was told.
+    // Environment variables are strings, whatever their declared type.
     queue.upsertJobScheduler('sync', { every: isText === 1 ? (String(EVERY) as unknown as number) : EVERY });
   },
 });

@@ -1,15 +1,30 @@
+import { pushToWait, removeByName } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 
 export default defineWalkthrough({
-  title: 'A call gives the right keys in the wrong order',
+  title: 'The right keys in the wrong order',
   file: 'promote-9.lua',
   scripts: ['promote', 'addDelayedJob', 'addPrioritizedJob'],
   watch: ['delayed', 'wait', 'prioritized'],
-  fields: { urgent: { label: 'How many prioritized jobs there are', min: 0, max: 3, first: 1 } },
-  tryThis: 'see what the script finds in KEYS[4], where it expects a hash.',
+  fields: { urgent: { label: 'Prioritised jobs', min: 0, max: 3, first: 1 } },
+  tour: {
+    lanes: ['delayed', 'wait', 'prioritized'],
+    stops: [
+      removeByName,
+      {
+        at: { command: 'HMGET', key: 'prioritized' },
+        title: 'Read the wrong key',
+        explain: ({ reply }) =>
+          Array.isArray(reply)
+            ? 'The script mistakes `prioritized` for `meta`. That key does not exist yet, so it gets away with it.'
+            : 'The script expects the `meta` hash but gets a sorted set. It fails, and `yours` is never put back.',
+      },
+      pushToWait,
+    ],
+  },
   goal: {
     name: 'in-spite-of-it',
-    text: 'Let “yours” reach wait in spite of the order.',
+    text: 'Use Options to get `yours` into `wait` anyway.',
     isReached: ({ members }) => members('wait').includes('yours'),
   },
   opensAfter: (command) => command === 'ZREM',

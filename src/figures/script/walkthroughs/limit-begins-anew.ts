@@ -1,3 +1,4 @@
+import { enqueueRun, findScheduler, saveNextTime } from '../tour/scheduler-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { NOW } from '../run-script.ts';
 
@@ -5,17 +6,35 @@ const EVERY = 60_000;
 const LIMIT = 3;
 
 export default defineWalkthrough({
-  title: 'The count of runs starts again',
+  title: 'An upsert runs past the limit',
   file: 'addJobScheduler-11.lua',
   scripts: ['addJobScheduler', 'moveToActive', 'updateJobScheduler'],
   watch: ['repeat', 'delayed', 'wait', 'active'],
   job: 'repeat:sync',
-  fields: { runs: { label: 'How many runs there have been', min: 0, max: LIMIT, first: LIMIT } },
-  tryThis: 'go to the end: a fourth job is there, though the limit is 3.',
+  fields: { runs: { label: 'Runs so far', min: 0, max: LIMIT, first: LIMIT } },
+  tour: {
+    lanes: ['repeat', 'hash', 'wait', 'active'],
+    hashFields: ['limit', 'ic'],
+    stops: [
+      findScheduler,
+      saveNextTime,
+      {
+        at: { command: 'DEL', key: 'hash' },
+        title: 'Discard the old settings',
+        explain: () => 'The script deletes the scheduler’s hash. It never checks whether the limit has been reached.',
+      },
+      {
+        at: { command: 'HMSET', key: 'hash' },
+        title: 'Store the settings again',
+        explain: () => 'The hash is written again, and the script goes on to add a run however many there have been.',
+      },
+      enqueueRun,
+    ],
+  },
   goal: {
     name: 'no-limit',
-    text: 'Find a line at which the scheduler has no limit.',
-    isReached: ({ field }) => field('limit') === undefined,
+    text: 'In the debugger, find where the scheduler has no limit.',
+    isReached: ({ isDebugging, field }) => isDebugging && field('limit') === undefined,
   },
   opensAfter: (command, key) => command === 'ZADD' && key.endsWith(':repeat'),
   setUp({ queue, pass }, { runs }) {

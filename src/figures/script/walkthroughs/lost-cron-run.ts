@@ -1,20 +1,24 @@
+import { delayRun, findScheduler, removePendingRun, saveNextTime } from '../tour/scheduler-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { NOW } from '../run-script.ts';
 
 const HOUR = 3_600_000;
 
 export default defineWalkthrough({
-  title: 'A server that starts removes the run that is due',
+  title: 'A restart deletes the run that is due',
   file: 'addJobScheduler-11.lua',
   scripts: ['addJobScheduler'],
   watch: ['repeat', 'delayed', 'wait'],
   fields: {
-    after: { label: 'When the second server starts, in ms after the first', min: 0, max: 2 * HOUR, first: HOUR + 500 },
+    after: { label: 'Second server starts after (ms)', min: 0, max: 2 * HOUR, first: HOUR + 500 },
   },
-  tryThis: 'find the ZREM that takes the due job out.',
+  tour: {
+    lanes: ['repeat', 'delayed'],
+    stops: [findScheduler, removePendingRun, saveNextTime, delayRun],
+  },
   goal: {
     name: 'run-kept',
-    text: 'Let the second server start at a time that loses no run.',
+    text: 'Use Options to restart without losing a run.',
     isReached: ({ hasEnded, scores }) => hasEnded && scores('repeat')[0] === NOW + HOUR,
   },
   opensAfter: (command) => command === 'ZREM',

@@ -1,17 +1,29 @@
+import {
+  activate,
+  addByPriority,
+  findDue,
+  lock,
+  popHead,
+  pushToWait,
+  removeDue,
+  tryWait,
+} from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { delay, priority, timestamp } from './fields.ts';
 
-/** A worker takes the next job; the reader's job waits, or stands on the ladder, or is delayed. */
 export default defineWalkthrough({
-  title: 'A worker takes the next job',
+  title: 'How a worker takes the next job',
   file: 'moveToActive-11.lua',
   scripts: ['moveToActive', 'addStandardJob', 'addDelayedJob', 'addPrioritizedJob'],
   watch: ['wait', 'active', 'prioritized', 'delayed', 'pc', 'marker'],
   fields: { priority: priority(1), delay: delay(0), timestamp: timestamp() },
-  tryThis: 'go to the next command until a job is on active.',
+  tour: {
+    lanes: ['delayed', 'wait', 'prioritized', 'active'],
+    stops: [findDue, removeDue, pushToWait, addByPriority, tryWait, popHead, activate, lock],
+  },
   goal: {
     name: 'report-taken',
-    text: 'Make the worker take “report” instead of “yours”.',
+    text: 'Use Options to make the worker take `report`.',
     isReached: ({ members }) => members('active')[0] === 'report',
   },
   setUp({ queue }, values) {

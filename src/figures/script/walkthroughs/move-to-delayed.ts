@@ -1,22 +1,25 @@
+import { addDelayed, checkLock, findSlot, leaveActive, wakeWorker } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 
 const ATTEMPTS = 8;
 
-/** A job with a backoff fails. */
 export default defineWalkthrough({
-  title: 'A failed job gets a later score',
+  title: 'A retry goes back into the delayed set',
   file: 'moveToDelayed-11.lua',
   scripts: ['moveToDelayed', 'moveToActive', 'addStandardJob', 'addDelayedJob'],
   watch: ['active', 'delayed', 'marker'],
   job: 'yours',
   fields: {
-    backoff: { label: 'Exponential backoff of “yours”, in ms', min: 1, max: 60_000, first: 1000 },
+    backoff: { label: 'Base backoff (ms)', min: 1, max: 60_000, first: 1000 },
     failures: { label: 'Earlier failures', min: 0, max: ATTEMPTS - 2, first: 0 },
   },
-  tryThis: 'read the score that ZADD wrote; then set the earlier failures to 1.',
+  tour: {
+    lanes: ['active', 'delayed', 'marker'],
+    stops: [checkLock, leaveActive, findSlot, addDelayed, wakeWorker],
+  },
   goal: {
     name: 'over-a-minute',
-    text: 'Make “yours” wait for more than a minute.',
+    text: 'Use Options to make `yours` wait more than a minute.',
     isReached: ({ field }) => Number(field('delay')) > 60_000,
   },
   opensAfter: (command) => command === 'ZADD',

@@ -1,16 +1,20 @@
+import { activate, findDue, lock, popHead, tryWait } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { priority } from './fields.ts';
 
 export default defineWalkthrough({
-  title: 'A job without a priority is taken first',
+  title: 'A job with no priority runs first',
   file: 'moveToActive-11.lua',
   scripts: ['moveToActive', 'addStandardJob', 'addPrioritizedJob'],
   watch: ['wait', 'prioritized', 'active'],
   fields: { priority: priority(0) },
-  tryThis: 'go back to the line that asks wait before the ladder.',
+  tour: {
+    lanes: ['wait', 'prioritized', 'active'],
+    stops: [findDue, tryWait, popHead, activate, lock],
+  },
   goal: {
     name: 'urgent-first',
-    text: 'Have “urgent” taken first.',
+    text: 'Use Options to make `urgent` run first.',
     isReached: ({ members }) => members('active')[0] === 'urgent',
   },
   opensAfter: (command) => command === 'RPOPLPUSH',

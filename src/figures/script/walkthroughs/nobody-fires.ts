@@ -1,3 +1,4 @@
+import { findDue, pushToWait, removeDue, returnWakeTime, tryWait } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { delay } from './fields.ts';
 
@@ -8,12 +9,15 @@ export default defineWalkthrough({
   watch: ['delayed', 'wait', 'active', 'marker'],
   fields: {
     delay: delay(50),
-    silence: { label: 'How long no worker asks, in ms', min: 0, max: 86_400_000, first: 1000 },
+    silence: { label: 'Time without a worker (ms)', min: 0, max: 86_400_000, first: 1000 },
   },
-  tryThis: 'step on: the job moves now, because a worker asked.',
+  tour: {
+    lanes: ['delayed', 'wait', 'active'],
+    stops: [findDue, removeDue, pushToWait, tryWait, returnWakeTime],
+  },
   goal: {
     name: 'still-waiting',
-    text: 'Reach the end with “yours” still delayed.',
+    text: 'Use Options to finish with `yours` still delayed.',
     isReached: ({ hasEnded, members }) => hasEnded && members('delayed').includes('yours'),
   },
   opensAfter: (command) => command === 'ZRANGEBYSCORE',

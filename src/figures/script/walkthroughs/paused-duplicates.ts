@@ -1,17 +1,32 @@
+import { delayRun, enqueueRun, findScheduler, saveNextTime } from '../tour/scheduler-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 
 export default defineWalkthrough({
-  title: 'While the queue is paused, the old job is not found',
+  title: 'An upsert duplicates a paused queue’s run',
   file: 'addJobScheduler-11.lua',
   scripts: ['addJobScheduler', 'pause'],
   watch: ['repeat', 'wait', 'delayed'],
   fields: {
-    after: { label: 'When the second server starts, in ms after the first', min: 0, max: 600_000, first: 60_000 },
+    after: { label: 'Second server starts after (ms)', min: 0, max: 600_000, first: 60_000 },
   },
-  tryThis: 'see in which list the script looks for the job that waits.',
+  tour: {
+    lanes: ['repeat', 'delayed', 'wait'],
+    stops: [
+      findScheduler,
+      {
+        at: { command: 'LREM', key: 'paused' },
+        title: 'Look in the wrong list',
+        explain: () =>
+          'The queue is paused, so the script looks for the old run in `paused`. It is in `wait`, so it survives.',
+      },
+      saveNextTime,
+      delayRun,
+      enqueueRun,
+    ],
+  },
   goal: {
     name: 'one-waits',
-    text: 'Let the second server start so soon that only one job waits.',
+    text: 'Use Options to restart sooner and avoid the duplicate.',
     isReached: ({ hasEnded, members, values }) => hasEnded && members('wait').length === 1 && values['after']! < 60_000,
   },
   opensAfter: (command) => command === 'LREM',

@@ -1,19 +1,22 @@
+import { addByPriority, findDue, pushToWait, removeDue, tryWait } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { NOW } from '../run-script.ts';
 import { delay, priority, timestamp } from './fields.ts';
 
-/** Jobs are due, with and without a priority, when a worker asks for the next one. */
 export default defineWalkthrough({
-  title: 'The sweep on a worker’s way to its next job',
+  title: 'How the sweep promotes due jobs',
   file: 'moveToActive-11.lua',
   scripts: ['moveToActive', 'addStandardJob', 'addDelayedJob', 'addPrioritizedJob'],
   watch: ['delayed', 'wait', 'prioritized', 'active', 'pc'],
   job: 'yours',
   fields: { priority: priority(1), delay: delay(2000), timestamp: timestamp(NOW - 2000) },
-  tryThis: 'go on, and see each due job pushed on wait or given an arrival number.',
+  tour: {
+    lanes: ['delayed', 'wait', 'prioritized', 'active'],
+    stops: [findDue, removeDue, pushToWait, addByPriority, tryWait],
+  },
   goal: {
     name: 'not-yet-due',
-    text: 'Reach the end with “yours” still delayed.',
+    text: 'Use Options to make the sweep leave `yours` behind.',
     isReached: ({ hasEnded, members }) => hasEnded && members('delayed').includes('yours'),
   },
   opensAfter: (command) => command === 'ZRANGEBYSCORE',

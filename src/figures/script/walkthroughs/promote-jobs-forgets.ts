@@ -2,17 +2,36 @@ import { defineWalkthrough } from '../walkthrough.ts';
 import { priority } from './fields.ts';
 
 export default defineWalkthrough({
-  title: 'promoteJobs moves all delayed jobs to wait',
+  title: 'promoteJobs ignores priorities',
   file: 'moveJobsToWait-8.lua',
   scripts: ['moveJobsToWait', 'addStandardJob', 'addDelayedJob', 'addPrioritizedJob'],
   watch: ['delayed', 'wait', 'prioritized'],
   job: 'yours',
   fields: { priority: priority(3) },
-  tryThis: 'find the priority in the hash of “yours”: the script does not read it.',
+  tour: {
+    lanes: ['delayed', 'wait', 'prioritized'],
+    stops: [
+      {
+        at: { command: 'ZRANGEBYSCORE', key: 'delayed' },
+        title: 'Read the delayed jobs',
+        explain: () => 'The upper bound is the largest possible score, so jobs match whether or not they are due.',
+      },
+      {
+        at: { command: 'ZREM', key: 'delayed' },
+        title: 'Remove them together',
+        explain: () => 'One `ZREM` removes the whole batch. The script never reads the priority in each job’s hash.',
+      },
+      {
+        at: { command: 'LPUSH', key: 'wait' },
+        title: 'Push them all onto wait',
+        explain: () => 'Both jobs land in `wait`. Workers serve that list first, so they overtake `urgent`.',
+      },
+    ],
+  },
   goal: {
     name: 'two-nowhere',
-    text: 'Find the line at which two jobs are on no list.',
-    isReached: ({ members }) => members('delayed').length + members('wait').length === 0,
+    text: 'In the debugger, catch two jobs between keys.',
+    isReached: ({ isDebugging, members }) => isDebugging && members('delayed').length + members('wait').length === 0,
   },
   opensAfter: (command) => command === 'LPUSH',
   setUp({ queue }, values) {

@@ -1,18 +1,22 @@
+import { addByPriority, pushToWait, readPriority, removeByName, takeNumber } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { delay, priority } from './fields.ts';
 
-/** One delayed job is made ready by name. */
 export default defineWalkthrough({
-  title: 'One delayed job is promoted by name',
+  title: 'Promoting one job by name',
   file: 'promote-9.lua',
   scripts: ['promote', 'addStandardJob', 'addDelayedJob', 'addPrioritizedJob'],
   watch: ['delayed', 'wait', 'prioritized', 'pc', 'marker'],
   job: 'yours',
   fields: { priority: priority(1), delay: delay(60_000) },
-  tryThis: 'go on to the ZADD, and read the job’s new score.',
+  tour: {
+    lanes: ['delayed', 'hash', 'wait', 'prioritized'],
+    hashFields: ['priority'],
+    stops: [removeByName, readPriority, pushToWait, takeNumber, addByPriority],
+  },
   goal: {
     name: 'minus-three',
-    text: 'Read the reply −3.',
+    text: 'Use Options to make the script return −3.',
     isReached: ({ reply }) => reply === -3,
   },
   opensAfter: (command) => command === 'ZREM',

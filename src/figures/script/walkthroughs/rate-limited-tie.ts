@@ -1,17 +1,31 @@
+import { addByPriority, checkLock, leaveActive } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { priority } from './fields.ts';
 
 export default defineWalkthrough({
-  title: 'Two jobs are put back, and tie at arrival 0',
+  title: 'Rate-limited jobs tie at arrival 0',
   file: 'moveJobFromActiveToWait-9.lua',
   scripts: ['moveJobFromActiveToWait', 'moveToActive', 'addPrioritizedJob'],
   watch: ['active', 'prioritized', 'pc'],
-  fields: { priority: { ...priority(1, 1), label: 'Priority of all three' } },
-  tryThis: 'step back to before the ZADD: “yours” was put back first.',
+  fields: { priority: { ...priority(1, 1), label: 'Priority of all three jobs' } },
+  tour: {
+    lanes: ['active', 'prioritized'],
+    stops: [
+      checkLock,
+      leaveActive,
+      {
+        at: { line: 'local score = priority * 0x100000000' },
+        title: 'Skip the counter',
+        explain: () =>
+          'To go to the front of its priority, the job gets arrival 0. So did the last one, so their names break the tie.',
+      },
+      addByPriority,
+    ],
+  },
   goal: {
     name: 'alone-at-0',
-    text: 'Find a line at which “yours” is still at the head.',
-    isReached: ({ members }) => members('prioritized')[0] === 'yours',
+    text: 'In the debugger, find a line where `yours` is still the head.',
+    isReached: ({ isDebugging, members }) => isDebugging && members('prioritized')[0] === 'yours',
   },
   opensAfter: (command) => command === 'ZADD',
   setUp({ queue }, values) {

@@ -1,18 +1,34 @@
+import { MAIL } from '#emq/keys.ts';
+import { addByPriority, checkLock, findDue, leaveActive, pushToWait } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { priority } from './fields.ts';
 
-/** A job without a backoff fails, while another has become due. */
 export default defineWalkthrough({
-  title: 'A failed job goes straight back, after the sweep',
+  title: 'A retry sweeps due jobs first',
   file: 'retryJob-11.lua',
   scripts: ['retryJob', 'moveToActive', 'addStandardJob', 'addDelayedJob', 'addPrioritizedJob'],
   watch: ['active', 'delayed', 'wait', 'prioritized', 'pc'],
   job: 'yours',
   fields: { priority: priority(1) },
-  tryThis: 'go on until “yours” has left active, and see where it goes.',
+  tour: {
+    lanes: ['delayed', 'wait', 'prioritized', 'active'],
+    stops: [
+      findDue,
+      pushToWait,
+      checkLock,
+      leaveActive,
+      addByPriority,
+      {
+        at: { command: 'HINCRBY', key: 'hash' },
+        title: 'Count the attempt',
+        explain: ({ keys }) =>
+          `\`yours\` is back in ${keys.list(MAIL.wait).includes('yours') ? '`wait`' : '`prioritized`'} with one attempt used. The sweep ran first, so \`digest\` is ahead of it.`,
+      },
+    ],
+  },
   goal: {
     name: 'back-on-wait',
-    text: 'Make “yours” go back to wait.',
+    text: 'Use Options to send `yours` back to `wait`.',
     isReached: ({ members }) => members('wait').includes('yours'),
   },
   opensAfter: (command) => command === 'ZRANGEBYSCORE',

@@ -1,20 +1,25 @@
 import { fireTime } from '#emq/scores.ts';
+import { addDelayed, findSlot, leaveActive, storeDelay } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 
 export default defineWalkthrough({
-  title: 'A retry keeps the old timestamp',
+  title: 'A retry keeps its old timestamp',
   file: 'moveToDelayed-11.lua',
   scripts: ['moveToDelayed', 'moveToActive', 'addStandardJob', 'addDelayedJob'],
   watch: ['active', 'delayed'],
   job: 'yours',
   fields: {
-    backoff: { label: 'Backoff of “yours”, in ms', min: 1, max: 60_000, first: 5000 },
-    ran: { label: 'How long it ran, in ms', min: 0, max: 29_000, first: 20_000 },
+    backoff: { label: 'Backoff (ms)', min: 1, max: 60_000, first: 5000 },
+    ran: { label: 'Time spent running (ms)', min: 0, max: 29_000, first: 20_000 },
   },
-  tryThis: 'add timestamp and delay in the hash, and compare with the score ÷ 4096.',
+  tour: {
+    lanes: ['active', 'hash', 'delayed'],
+    hashFields: ['timestamp', 'delay'],
+    stops: [leaveActive, findSlot, storeDelay, addDelayed],
+  },
   goal: {
     name: 'agree',
-    text: 'Make timestamp + delay agree with the score.',
+    text: 'Use Options to make `timestamp` + `delay` the due time.',
     isReached: ({ scores, field }) =>
       scores('delayed').some((score) => fireTime(score) === Number(field('timestamp')) + Number(field('delay'))),
   },

@@ -1,21 +1,39 @@
 import { MAX_PRIORITY } from '#emq/scores.ts';
+import { leaveActive } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { priority } from './fields.ts';
 
-/** Longer than a lock lasts, and than one check waits for the next. */
+/** Longer than both the lock and the interval between stall checks. */
 const LATER = 40_000;
 
 export default defineWalkthrough({
-  title: 'A stalled job goes to the end of wait that is served next',
+  title: 'A stalled job jumps the queue',
   file: 'moveStalledJobsToWait-9.lua',
   scripts: ['moveStalledJobsToWait', 'moveToActive', 'addStandardJob', 'addPrioritizedJob'],
   watch: ['active', 'stalled', 'wait', 'prioritized'],
   job: 'yours',
   fields: { priority: priority(3) },
-  tryThis: 'follow “yours” from active to wait.',
+  tour: {
+    lanes: ['active', 'wait', 'prioritized'],
+    stops: [
+      {
+        at: { command: 'SMEMBERS', key: 'stalled' },
+        title: 'Check the suspects',
+        explain: () =>
+          '`yours` was already active at the previous check, and its lock has since expired. It has stalled.',
+      },
+      leaveActive,
+      {
+        at: { command: 'RPUSH', key: 'wait' },
+        title: 'Put it at the front',
+        explain: () =>
+          '`RPUSH` puts `yours` at the end of `wait` that is served next. Whatever its priority, it overtakes everything.',
+      },
+    ],
+  },
   goal: {
     name: 'last-tier',
-    text: 'Give “yours” the lowest priority, 2097151, and still see it next.',
+    text: 'Use Options to try the lowest priority, 2097151.',
     isReached: ({ values, members }) => values['priority'] === MAX_PRIORITY && members('wait').at(-1) === 'yours',
   },
   opensAfter: (command) => command === 'RPUSH',

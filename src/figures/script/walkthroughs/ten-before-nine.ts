@@ -1,18 +1,22 @@
+import { activate, popHead, tryWait } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 
 const JOBS = 20;
 const field = (label: string, first: number) => ({ label, min: 1, max: JOBS, first });
 
 export default defineWalkthrough({
-  title: 'Job 10 is taken before job 9',
+  title: 'Job 10 runs before job 9',
   file: 'moveToActive-11.lua',
   scripts: ['moveToActive', 'addPrioritizedJob', 'changePriority'],
   watch: ['prioritized', 'active'],
-  fields: { one: field('A job put to the front', 9), other: field('And another one', 10) },
-  tryThis: 'put jobs 2 and 19 to the front: 19 is taken first.',
+  fields: { one: field('First job moved to the front', 9), other: field('Second job moved to the front', 10) },
+  tour: {
+    lanes: ['prioritized', 'active'],
+    stops: [tryWait, popHead, activate],
+  },
   goal: {
     name: 'by-number',
-    text: 'Find two jobs of which the smaller number goes first.',
+    text: 'Use Options to find a pair where the smaller id runs first.',
     isReached: ({ values: { one = 0, other = 0 }, members }) =>
       one !== other && members('active')[0] === String(Math.min(one, other)),
   },

@@ -1,21 +1,25 @@
+import { findDue, pushToWait, removeDue, returnWakeTime, tryWait } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { delay } from './fields.ts';
 
 const DAY = 86_400_000;
 
 export default defineWalkthrough({
-  title: 'The clock of the worker that asks decides',
+  title: 'The worker’s clock decides what is due',
   file: 'moveToActive-11.lua',
   scripts: ['moveToActive', 'addStandardJob', 'addDelayedJob'],
   watch: ['delayed', 'wait', 'active'],
   fields: {
     delay: delay(30_000),
-    ahead: { label: 'How far the worker’s clock is ahead, in ms', min: -DAY, max: DAY, first: 30_000 },
+    ahead: { label: 'Worker’s clock is ahead by (ms)', min: -DAY, max: DAY, first: 30_000 },
   },
-  tryThis: 'make the worker’s clock a minute slow, and go to the end.',
+  tour: {
+    lanes: ['delayed', 'wait', 'active'],
+    stops: [findDue, removeDue, pushToWait, tryWait, returnWakeTime],
+  },
   goal: {
     name: 'one-ms',
-    text: 'Have the worker ask one millisecond too early.',
+    text: 'Use Options to make the worker ask 1 ms too early.',
     isReached: ({ hasEnded, values: { delay: due = 0, ahead = 0 } }) => hasEnded && due - ahead === 1,
   },
   opensAfter: (command) => command === 'ZRANGEBYSCORE',

@@ -1,18 +1,39 @@
+import { addByPriority, takeNumber } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 
-/** In the order in which they get their arrival numbers, from 1 on. */
+/** In arrival order. */
 const JOBS = ['one', 'two', 'three', 'four', 'five', 'six'];
 
 export default defineWalkthrough({
-  title: 'changePriority, past what a double holds',
+  title: 'A huge priority rounds away arrival order',
   file: 'changePriority-7.lua',
   scripts: ['changePriority', 'addStandardJob'],
   watch: ['prioritized', 'wait', 'pc'],
-  fields: { priority: { label: 'New priority of all six', min: 1, max: 2 ** 22, first: 2 ** 21 } },
-  tryThis: 'compare the scores: three of the six are equal.',
+  fields: { priority: { label: 'New priority of all six jobs', min: 1, max: 2 ** 22, first: 2 ** 21 } },
+  tour: {
+    lanes: ['wait', 'pc', 'prioritized'],
+    stops: [
+      {
+        at: { command: 'LREM', key: 'wait' },
+        title: 'Take the job off wait',
+        explain: () =>
+          'Five jobs already have the new priority, with arrival numbers 1 to 5. Now it is the turn of `six`.',
+      },
+      takeNumber,
+      {
+        at: { line: 'return priority * 0x100000000' },
+        title: 'Pack the score into a double',
+        explain: ({ local }) =>
+          Number(local('priority')) < 2 ** 21
+            ? 'These scores are below 2⁵³, so every arrival number is stored exactly.'
+            : 'These scores reach 2⁵³, where a double skips integers. Arrival numbers get rounded, and jobs tie.',
+      },
+      addByPriority,
+    ],
+  },
   goal: {
     name: 'no-tie',
-    text: 'Choose a priority at which no two of the six tie.',
+    text: 'Use Options to find a priority where no jobs tie.',
     isReached: ({ scores }) => new Set(scores('prioritized')).size === 6,
   },
   opensAfter: (command) => command === 'ZADD',

@@ -1,18 +1,23 @@
+import { addByPriority, checkLock, leaveActive, takeNumber } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { priority } from './fields.ts';
 
 export default defineWalkthrough({
-  title: 'A retried job goes behind its tier',
+  title: 'A retried job loses its position',
   file: 'retryJob-11.lua',
   scripts: ['retryJob', 'moveToActive', 'addPrioritizedJob'],
   watch: ['active', 'prioritized', 'pc'],
   job: 'yours',
   fields: { priority: priority(1, 1) },
-  tryThis: 'go back to the INCR that gave it the new arrival number.',
+  tour: {
+    lanes: ['active', 'pc', 'prioritized'],
+    stops: [checkLock, leaveActive, takeNumber, addByPriority],
+  },
   goal: {
     name: 'on-no-list',
-    text: 'Find a line at which “yours” is on no list.',
-    isReached: ({ members }) => !members('active').includes('yours') && !members('prioritized').includes('yours'),
+    text: 'In the debugger, catch `yours` between keys.',
+    isReached: ({ isDebugging, members }) =>
+      isDebugging && !members('active').includes('yours') && !members('prioritized').includes('yours'),
   },
   opensAfter: (command) => command === 'ZADD',
   setUp({ queue }, values) {

@@ -1,20 +1,45 @@
+import { clockTime } from '#ui/words.ts';
 import { NOW } from '../run-script.ts';
+import { delayRun, enqueueRun, findScheduler, saveNextTime } from '../tour/scheduler-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 
 const EVERY = 60_000;
 
-/** A worker has taken a scheduler's job, and makes the next one before it runs this one. */
 export default defineWalkthrough({
-  title: 'The next run is planned from the last slot',
+  title: 'Each run schedules the next',
   file: 'updateJobScheduler-12.lua',
   scripts: ['updateJobScheduler', 'addJobScheduler', 'moveToActive'],
   watch: ['repeat', 'delayed', 'wait', 'active'],
   job: 'repeat:digest',
-  fields: { late: { label: 'Taken late, in ms', min: 0, max: 10 * EVERY, first: 90_000 } },
-  tryThis: 'go on to the ZADD, and compare nextMillis with prevMillis.',
+  fields: { late: { label: 'Run starts late by (ms)', min: 0, max: 10 * EVERY, first: 90_000 } },
+  tour: {
+    lanes: ['active', 'repeat', 'delayed', 'wait'],
+    stops: [
+      findScheduler,
+      {
+        at: { line: 'nextMillis = prevMillis + every' },
+        title: 'Add one interval',
+        explain: ({ local }) =>
+          `The script counts from the previous slot, not from now. One interval later is ${clockTime(Number(local('prevMillis')) + EVERY)}.`,
+      },
+      {
+        at: { line: 'if nextMillis < now' },
+        title: 'Has that slot passed?',
+        explain({ local }) {
+          const [now, slot] = [Number(local('now')), Number(local('nextMillis'))];
+          return slot < now
+            ? `It is already ${clockTime(now)}, so the script skips ${clockTime(slot)} and picks the next slot in the future.`
+            : `It is ${clockTime(now)}, so the ${clockTime(slot)} slot has not been missed.`;
+        },
+      },
+      saveNextTime,
+      delayRun,
+      enqueueRun,
+    ],
+  },
   goal: {
     name: 'skip-three',
-    text: 'Take the run so late that exactly three slots are skipped.',
+    text: 'Use Options to skip exactly three slots.',
     isReached: ({ scores }) => scores('repeat')[0] === NOW + 4 * EVERY,
   },
   opensAfter: (command) => command === 'HMGET',

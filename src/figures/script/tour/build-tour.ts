@@ -1,0 +1,82 @@
+import { ErrorReply, Redis } from '#redis/index.ts';
+import { KeyView } from '#replay/key-view.ts';
+import { positionAfter, type ScriptRun } from '../run-script.ts';
+import type { SourceLine } from '../source-lines.ts';
+import { keyOf, watchedKeys, type Walkthrough } from '../walkthrough.ts';
+import type { StopDefinition } from './stop.ts';
+
+interface Anchor {
+  /** How many steps of the trace have run. */
+  readonly position: number;
+  /** The source line to highlight. */
+  readonly line: number;
+  /** The index of the latest command. */
+  readonly command: number;
+}
+
+export interface Stop extends Anchor {
+  readonly title: string;
+  readonly text: string;
+  /** The keys that the highlighted line uses. */
+  readonly touched: readonly string[];
+  /** Its last argument and its reply, to highlight the members that they name. */
+  readonly mentioned: readonly string[];
+  /** The watched keys before the highlighted line. */
+  readonly before: KeyView;
+  readonly hasFailed: boolean;
+}
+
+/** Resolves a walkthrough's stops against one run. The last stop also runs the rest of the script. */
+export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: readonly SourceLine[]): readonly Stop[] {
+  const { steps, commands } = run.trace;
+  const watched = watchedKeys(walkthrough);
+  const snapshots = snapshotsOf(run, watched);
+
+  function locate({ at }: StopDefinition): Anchor | undefined {
+    const command = commands.findIndex(({ words, line }) =>
+      'line' in at
+        ? lines[line - 1]!.text.includes(at.line)
+        : words[0] === at.command && words[1] === keyOf(walkthrough, at.key),
+    );
+    if (commands[command]) return { position: positionAfter(run, command), line: commands[command].line, command };
+    const position = steps.findIndex(({ line }) => 'line' in at && lines[line - 1]!.text.includes(at.line));
+    const step = steps[position];
+    return step && { position, line: step.line, command: step.sent - 1 };
+  }
+
+  const stops = walkthrough.tour.stops
+    .flatMap((definition): Stop[] => {
+      const anchor = locate(definition);
+      if (!anchor) return [];
+      const { words = [], reply = null } = commands[anchor.command] ?? {};
+      const keys = snapshots[anchor.command + 1]!;
+      const local = (name: string): string =>
+        steps[anchor.position]?.locals.findLast((variable) => variable.name === name)?.value ?? '';
+      const isCommand = commands[anchor.command]?.line === anchor.line;
+      return [
+        {
+          ...anchor,
+          title: definition.title,
+          text: definition.explain({ args: words.slice(2), reply, keys, local }),
+          touched: isCommand ? watched.filter((key) => words.includes(key)) : [],
+          mentioned: words.slice(-1).concat(Array.isArray(reply) ? reply.map(String) : []),
+          before: isCommand ? snapshots[anchor.command]! : keys,
+          hasFailed: reply instanceof ErrorReply,
+        },
+      ];
+    })
+    .toSorted((a, b) => a.position - b.position);
+  return [...stops.slice(0, -1), { ...stops.at(-1)!, position: steps.length }];
+}
+
+/** The keys before the script, and then after each of its commands. */
+export function snapshotsOf({ before, trace }: ScriptRun, keys: readonly string[]): readonly KeyView[] {
+  const redis = new Redis();
+  for (const words of before) redis.call(...words);
+  const snapshots = [new KeyView(redis, keys)];
+  for (const { words } of trace.commands) {
+    redis.call(...words);
+    snapshots.push(KeyView.of(redis, keys, snapshots.at(-1)));
+  }
+  return snapshots;
+}
