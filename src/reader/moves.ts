@@ -33,6 +33,9 @@ export const MOVES: readonly Move[] = [
   { kind: 'figure', from: '/#two-readings', to: '/r4/#two-readings' },
   { kind: 'challenge', from: '#pack-bits/behind-tier-2', to: null },
   { kind: 'challenge', from: '#pack-bits/within-tier-2', to: null },
+  { kind: 'figure', from: '/r4-01/promote-one-by-name/#key-order', to: '/field-notes/#key-order' },
+  { kind: 'heading', from: '/r4-01/promote-one-by-name/#keys-go-by-position', to: '/field-notes/#keys-go-by-position' },
+  { kind: 'challenge', from: '#key-order/lost', to: null },
   { kind: 'figure', from: '/r4-02/#retry-ladder', to: '/r4-04/#retry-ladder' },
   { kind: 'figure', from: '/r4-04/exponential-backoff/#script', to: '/r4-04/back-into-the-delayed-set/#script' },
 

@@ -25,12 +25,15 @@ export function figuresOn(path: string): PlacedFigure[] {
     const [, figure = '', walkthrough] = path.split('/').filter(Boolean);
     return [{ figure, id: figure, walkthrough }];
   }
-  if (path === '/field-notes/') {
-    const notes = readFileSync('content/field-notes.mdx', 'utf8').matchAll(/<FieldNote\s+id="([^"]+)"/g);
-    return [...notes].map(([, id]) => ({ figure: 'script', id: `replay-${id}`, walkthrough: id }));
-  }
   const files = new Set([`content${path}index.mdx`, `content${path.slice(0, -1)}.mdx`]);
-  return USES.filter(({ file }) => files.has(file)).map(({ figure, props }) => ({ figure, id: figure, ...props }));
+  const placed = USES.filter(({ file }) => files.has(file)).map(({ figure, props }) => ({
+    figure,
+    id: figure,
+    ...props,
+  }));
+  if (path !== '/field-notes/') return placed;
+  const notes = readFileSync('content/field-notes.mdx', 'utf8').matchAll(/<FieldNote\s+id="([^"]+)"/g);
+  return [...placed, ...[...notes].map(([, id]) => ({ figure: 'script', id: `replay-${id}`, walkthrough: id }))];
 }
 
 export async function loadScenario({ figure, walkthrough: name = 'moveToActive' }: PlacedFigure): Promise<AnyScenario> {

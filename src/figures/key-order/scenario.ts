@@ -6,46 +6,46 @@ import { Scripting } from '#lua/index.ts';
 import { commands as everyCommand } from '#redis/commands/index.ts';
 import { ErrorReply, type Reply, type Send } from '#redis/index.ts';
 import { whole, type ActionContext, type Frame, type Result, type Scenario } from '#replay/index.ts';
+import { code } from '#ui/words.ts';
 import { DELAYED, RANKED, WAITING } from '../delayed-jobs.ts';
 
-/** The job that the script is to promote. */
+/** The job to promote. */
 const JOB = DELAYED.find(({ id }) => id === 'alert')!;
 
-/**
- * What `Scripts.promote/3` of EchoMQ 1.x gives as KEYS, in its order, as read in its source; each without the queue’s
- * name. The last is the job’s own hash.
- */
+/** The KEYS that EchoMQ 1.x passes in `Scripts.promote/3`, without their prefix. The last is the job’s hash. */
 const GIVEN = ['delayed', 'wait', 'pc', 'prioritized', 'paused', 'marker', 'events', 'meta', 'alert'] as const;
 
 export type KeyName = (typeof GIVEN)[number];
 
 export const fullName = (name: string): string => MAIL[''] + name;
-const shortName = (key: string): string => key.slice(MAIL[''].length);
+export const shortName = (key: string): string => key.slice(MAIL[''].length);
 
-/** What `promote-9` takes each of its KEYS for, in their order. */
+/** The KEYS that `promote-9` expects. */
 export const EXPECTED = scriptKeys('promote', MAIL, {}).map(shortName);
 
-/** What came of a call. */
 interface Outcome {
   readonly reply: Reply;
-  /** The key that has the job now; undefined where none has. */
+  /** The key that now holds the job, if any. */
   readonly holder: string | undefined;
-  /** The place in KEYS, counted from 1, of a key that the script could not use; undefined where it came to its end. */
+  /** The position in KEYS, from 1, that made the script fail. */
   readonly brokeAt: number | undefined;
 }
 
 export interface KeyOrderState {
-  /** The keys as the caller gives them. */
+  /** The keys in the caller’s order. */
   readonly given: readonly KeyName[];
   /** Undefined before the call. */
   readonly outcome: Outcome | undefined;
 }
 
-/** Each key has an action of its name, which moves it to a place in KEYS: dragging it is one step. */
-export type KeyOrderActions = Readonly<Record<KeyName, readonly [place: number]>> & { readonly run: readonly [] };
+/** Positions count from 1. The actions named after keys move one key, and are used by released links. */
+export type KeyOrderActions = Readonly<Record<KeyName, readonly [place: number]>> & {
+  readonly run: readonly [];
+  readonly swap: readonly [from: number, to: number];
+};
 
-/** Makes the queue as it is before the call. */
-function putBack(send: Send): void {
+/** Restores the queue to its state before the call. */
+function resetQueue(send: Send): void {
   send('DEL', ...GIVEN.map(fullName));
   addDelayed(send, MAIL, JOB);
   send('HSET', jobKey(MAIL, JOB.id), 'priority', JOB.priority);
@@ -55,32 +55,35 @@ function putBack(send: Send): void {
   send('XADD', MAIL.events, '1-1', 'event', 'delayed', 'jobId', JOB.id);
 }
 
-/** What the script takes a key for. @param place in KEYS, counted from 1 */
 function roleOf(given: readonly KeyName[], place: number): string {
   const [name, expected] = [given[place - 1]!, EXPECTED[place - 1]!];
-  return `KEYS[${place}] is ${fullName(name)}${name === expected ? '' : `, but promote-9 takes it for ${expected}`}.`;
+  return `\`KEYS[${place}]\` is now ${code(name)}, ${name === expected ? 'as the script expects' : `but the script reads it as ${code(expected)}`}.`;
 }
 
-function move(
-  { state, prepare, send }: ActionContext<KeyOrderState>,
-  name: KeyName,
+function reorder(
+  { prepare, send }: ActionContext<KeyOrderState>,
+  given: readonly KeyName[],
   place: number,
 ): Result<KeyOrderState> {
-  const given = state.given.filter((other) => other !== name).toSpliced(place - 1, 0, name);
-  putBack(prepare);
+  resetQueue(prepare);
   send('ZRANGE', MAIL.delayed, 0, -1);
   return { state: { given, outcome: undefined }, sentence: roleOf(given, place) };
+}
+
+function swap(context: ActionContext<KeyOrderState>, from: number, to: number): Result<KeyOrderState> {
+  const { given } = context.state;
+  return reorder(context, given.with(from - 1, given[to - 1]!).with(to - 1, given[from - 1]!), to);
 }
 
 const scripting = new Scripting();
 
 function run({ state: { given }, prepare, send }: ActionContext<KeyOrderState>): Result<KeyOrderState> {
   const keys = given.map(fullName);
-  putBack(prepare);
+  resetQueue(prepare);
   const { traces } = scripting.record(() => prepare('EVAL', promote.content, keys.length, ...keys, MAIL[''], JOB.id));
   const { commands, reply } = traces[0]!;
-  // The same again, a command at a time: so each of them is on show.
-  putBack(prepare);
+  // Replay the commands one by one, so that they appear in the log.
+  resetQueue(prepare);
   for (const { words } of commands) send(...words);
 
   const added = commands.find(({ words, reply: got }) => words[0] === 'ZADD' && words[3] === JOB.id && got === 1);
@@ -90,76 +93,66 @@ function run({ state: { given }, prepare, send }: ActionContext<KeyOrderState>):
     holder: commands[0]!.reply === 1 ? added?.words[1] : MAIL.delayed,
     brokeAt: last.reply instanceof ErrorReply ? keys.indexOf(last.words[1]!) + 1 : undefined,
   };
-  return { state: { given, outcome }, sentence: sentenceFor(outcome, given, last.words[0]!) };
+  return { state: { given, outcome }, sentence: sentenceFor(outcome, given) };
 }
 
-/** @param last the last command that the script sent */
-function sentenceFor({ reply, holder, brokeAt }: Outcome, given: readonly KeyName[], last: string): string {
-  const where = holder === undefined ? 'in no list' : `in ${shortName(holder)}`;
+function sentenceFor({ reply, holder, brokeAt }: Outcome, given: readonly KeyName[]): string {
+  const where = code(shortName(holder ?? ''));
   if (brokeAt) {
-    return `${last} cannot use ${given[brokeAt - 1]} as ${EXPECTED[brokeAt - 1]}. The script ends there, and ${JOB.id} is ${where}.`;
+    const result = holder
+      ? `That leaves \`alert\` in ${where}.`
+      : 'It had already removed `alert`, so the job is lost.';
+    return `The script read ${code(given[brokeAt - 1]!)} as ${code(EXPECTED[brokeAt - 1]!)} and failed. ${result}`;
   }
-  if (reply !== 0) return `ZREM finds no ${JOB.id} in ${given[0]}. promote-9 returns −3, and ${JOB.id} stays ${where}.`;
+  if (reply !== 0) return `The script looked for \`alert\` in ${code(given[0]!)}, found nothing and returned −3.`;
   return holder === MAIL.prioritized
-    ? `promote-9 returns 0. ${JOB.id} is in its tier.`
-    : `promote-9 returns 0, but ${JOB.id} is ${where}, where no worker looks for jobs.`;
+    ? 'The script succeeded, and `alert` is ready in `prioritized`.'
+    : `The script reported success, but put \`alert\` in ${where}, where no worker will find it.`;
 }
+
+const POSITION = whole(1, GIVEN.length);
 
 const moving = (name: KeyName) => ({
-  params: [whole(1, GIVEN.length)] as const,
+  params: [POSITION] as const,
   continuous: true as const,
-  run: (context: ActionContext<KeyOrderState>, place: number) => move(context, name, place),
+  run: (context: ActionContext<KeyOrderState>, place: number) =>
+    reorder(context, context.state.given.filter((other) => other !== name).toSpliced(place - 1, 0, name), place),
 });
 const moves = Object.fromEntries(GIVEN.map((name) => [name, moving(name)])) as Record<
   KeyName,
   ReturnType<typeof moving>
 >;
 
-/** The jobs that a key holds, in its order; those of a sorted set have scores. */
+/** The jobs in a sorted set or list, in order. */
 export function jobsIn({ keys }: Frame<unknown>, name: KeyName): readonly { member: string; score?: number }[] {
   const key = fullName(name);
   return [...keys.sortedSet(key), ...keys.list(key).map((member) => ({ member }))];
 }
 
-/** A script knows its keys by their places: what the real `promote-9` does with them in any order. */
+/** Runs the real `promote-9` with its keys in any order. */
 export const keyOrder: Scenario<KeyOrderState, KeyOrderActions> = {
   id: 'key-order',
   // A script may call any command.
   commands: () => ({ ...everyCommand, ...scripting.commands }),
   watch: () => GIVEN.map(fullName),
   start({ prepare, send }) {
-    putBack(prepare);
+    resetQueue(prepare);
     send('ZRANGE', MAIL.delayed, 0, -1);
-    return { state: { given: GIVEN, outcome: undefined }, sentence: `${JOB.id} is delayed, and has priority 1.` };
+    return {
+      state: { given: GIVEN, outcome: undefined },
+      sentence: 'The script should move `alert` from `delayed` to `prioritized`.',
+    };
   },
-  actions: { ...moves, run: { params: [], run } },
-  about(frame, member) {
-    const { given } = frame.state;
-    const place = given.findIndex((name) => fullName(name) === member) + 1;
-    if (place > 0) return roleOf(given, place);
-    return `${member} is in ${given.find((name) => jobsIn(frame, name).some((job) => job.member === member))}.`;
-  },
-  guess: {
-    question: 'promote-9 gets its keys in this order. Where is alert afterwards?',
-    answers: { tier: 'in its tier', delayed: 'still delayed', lost: 'in no list' },
-    reveal: [['run']],
-    right: ({ state: { outcome } }) =>
-      outcome?.holder === undefined ? 'lost' : outcome.holder === MAIL.delayed ? 'delayed' : 'tier',
-  },
+  actions: { ...moves, swap: { params: [POSITION, POSITION], run: swap }, run: { params: [], run } },
   goals: [
     {
-      name: 'lost',
-      text: 'Run promote-9 with keys in an order that leaves alert in no list.',
-      isReached: ({ state: { outcome } }) => outcome !== undefined && outcome.holder === undefined,
-    },
-    {
       name: 'tier',
-      text: 'Put the keys in an order with which alert reaches its tier.',
+      text: 'Promote `alert` without an error.',
       isReached: ({ state: { outcome } }) => outcome?.reply === 0 && outcome.holder === MAIL.prioritized,
     },
     {
       name: 'silent',
-      text: 'Lose alert although promote-9 returns 0.',
+      text: 'Lose `alert` without causing an error.',
       isReached: ({ state: { outcome } }) => outcome?.reply === 0 && outcome.holder !== MAIL.prioritized,
     },
   ],
