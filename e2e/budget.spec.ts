@@ -93,7 +93,7 @@ test('a face that stands in for another sets the same line, and a mono is as wid
     return measured;
   }, text);
   for (const [name, { width, height }] of Object.entries(sizes)) {
-    const [, family = '', look = ''] = /^(Hack|Charter) fallback[ 2]*( [47]00 \w+)$/.exec(name) ?? [];
+    const [, family = '', look = ''] = /^(Hack|Charter|Inter) fallback[ 2]*( [467]00 \w+)$/.exec(name) ?? [];
     if (family === '') continue;
     const face = sizes[family + look]!;
     expect(Math.abs(height - face.height), name).toBeLessThanOrEqual(1);

@@ -72,6 +72,14 @@ const MONOS = [
   },
 ];
 
+/** Fallbacks for Inter. `scale` is the approximate ratio of Inter's width to theirs; budget.spec.ts checks it. */
+const SANS_FALLBACKS = [
+  { family: 'Inter fallback', weight: '400', scale: 1.07, locals: ['Arial', 'Liberation Sans'] },
+  { family: 'Inter fallback', weight: '600', scale: 1.015, locals: ['Arial Bold', 'Liberation Sans Bold'] },
+  { family: 'Inter fallback 2', weight: '400', scale: 0.94, locals: ['DejaVu Sans'] },
+  { family: 'Inter fallback 2', weight: '600', scale: 0.85, locals: ['DejaVu Sans Bold'] },
+];
+
 const percent = (ratio) => `${Number((ratio * 100).toFixed(2))}%`;
 
 /**
@@ -194,5 +202,8 @@ for (const { family, local, widths } of STAND_INS) {
 }
 for (const { family, advance, locals } of MONOS) {
   css += rule({ family, src: installed(locals), more: onLine(HACK, HACK.advance / advance) });
+}
+for (const { scale, locals, ...face } of SANS_FALLBACKS) {
+  css += rule({ ...face, src: installed(locals), more: onLine(INTER, scale) });
 }
 await writeFile(new URL('fonts.css', out), css);

@@ -53,7 +53,7 @@ test.each(globSync('*.woff2', { cwd: import.meta.dirname }))(
   },
 );
 
-test.each(['Charter', 'Hack'])('%s has stand-ins in each of its looks, that set the same line', (family) => {
+test.each(['Charter', 'Hack', 'Inter'])('%s has stand-ins in each of its looks, that set the same line', (family) => {
   const standIns = FACES.filter((face) => face.installed && face.family.startsWith(family));
   const [first, second] = [`${family} fallback`, `${family} fallback 2`];
   for (const { look, line } of FACES.filter((face) => face.family === family)) {
@@ -62,5 +62,5 @@ test.each(['Charter', 'Hack'])('%s has stand-ins in each of its looks, that set 
     for (const standIn of same)
       for (const [at, part] of standIn.line.entries()) expect(part, standIn.family).toBeCloseTo(line[at]!, 3);
   }
-  expect(read('../styles/tokens.css')).toMatch(new RegExp(`: ${family},.* '${first}', '${second}', \\w+;`));
+  expect(read('../styles/tokens.css')).toMatch(new RegExp(`: ${family},.* '${first}', '${second}', [\\w-]+;`));
 });
