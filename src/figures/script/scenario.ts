@@ -46,18 +46,20 @@ export function scriptScenario(
   const params = Object.values(walkthrough.fields);
   const watched = watchedKeys(walkthrough);
 
-  // Going back replays from the start, so cache the latest run. It costs the same budget either way.
-  let cache: { readonly recording: Recording; readonly units: number } | undefined;
+  // Replays restart from the default inputs, so cache that run and the latest one. Hits cost the same budget.
+  const cache: { readonly recording: Recording; readonly units: number }[] = [];
   function record(inputs: readonly number[], budget: Budget): Recording {
     const values = Object.fromEntries(names.map((name, index) => [name, inputs[index] ?? 0]));
-    if (cache && names.every((name) => cache?.recording.values[name] === values[name])) {
-      budget.spend(cache.units);
-      return cache.recording;
+    const hit = cache.find(({ recording }) => names.every((name) => recording.values[name] === values[name]));
+    if (hit) {
+      budget.spend(hit.units);
+      return hit.recording;
     }
     const { spent } = budget;
     const run = runScript(walkthrough, scripts, values, budget);
-    cache = { recording: { values, run, stops: buildTour(walkthrough, run, lines) }, units: budget.spent - spent };
-    return cache.recording;
+    const recording = { values, run, stops: buildTour(walkthrough, run, lines) };
+    cache.splice(1, 1, { recording, units: budget.spent - spent });
+    return recording;
   }
 
   function showLine(context: ActionContext<unknown>, recording: Recording, target: number): Result<ScriptState> {
