@@ -1,32 +1,44 @@
-import { useId, useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { useId, useState, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react';
 import { Button, Field } from '#ui/controls/index.ts';
 import { ToPlayground } from '#ui/controls/ToPlayground.tsx';
+import { fetchCode } from '#ui/fetch-code.ts';
 import { count } from '#ui/words.ts';
 import { Transcript } from './Transcript.tsx';
-import { runTyped, sessionOf, typedLines } from './typed.ts';
+import type { Answered } from './typed.ts';
 
 interface Props {
-  /** Commands, one per line, as typed into redis-cli. A line that starts with `#` is a comment. */
-  readonly code: string;
-  /** Commands that have run before: they stand folded above. */
-  readonly before?: string;
+  /** The lesson's commands with their replies, computed at build time. */
+  readonly lines: readonly Answered[];
+  /** Setup commands, folded away above the block. */
+  readonly setup: readonly Answered[];
 }
+
+const sourceOf = (lines: readonly Answered[]): string =>
+  lines.map(({ command, comment }) => command + comment).join('\n');
 
 const MAX_CHARS = 20_000;
 const MAX_ROWS = 16;
 
-/** Commands with their replies, on a Redis of their own that is empty at the start; to be changed and run again. */
-export function RedisBlock({ code, before = '' }: Props): ReactNode {
+/** Editable commands and their replies. Each run starts from an empty database. */
+export function RedisBlock({ lines: initialLines, setup }: Props): ReactNode {
+  const code = sourceOf(initialLines);
+  const before = sourceOf(setup);
   const editorId = useId();
   const hintId = useId();
   const [editing, setEditing] = useState(false);
   const [draft, setDraft] = useState(code);
-  const [run, setRun] = useState({ code, turn: 0 });
-  const lines = useMemo(() => runTyped(run.code, { before, ...(run.turn > 0 && { now: Date.now }) }), [before, run]);
+  const [run, setRun] = useState({ code, lines: initialLines, turn: 0 });
+  // Most readers never edit a block, so the full command set loads on demand.
+  const [runner, setRunner] = useState<typeof import('./typed.ts')>();
+
+  function toggleEditor({ currentTarget }: MouseEvent): void {
+    setEditing(!editing);
+    if (!runner) void fetchCode(currentTarget, () => import('./typed.ts'), setRunner);
+  }
 
   function runAgain(text: string): void {
     setDraft(text);
-    setRun(({ turn }) => ({ code: text, turn: turn + 1 }));
+    setRun({ code: text, lines: runner!.runTyped(text, { before, now: Date.now }), turn: run.turn + 1 });
   }
 
   function runOnEnter(event: KeyboardEvent): void {
@@ -38,13 +50,13 @@ export function RedisBlock({ code, before = '' }: Props): ReactNode {
   return (
     <div className="redis-block" role="group" aria-label="Redis commands" translate="no">
       <div className="redis-bar">
-        {before ? <Before code={before} /> : <p>Starts with an empty database</p>}
-        <Button aria-expanded={editing} aria-controls={editorId} onClick={() => setEditing(!editing)}>
+        {before ? <Setup lines={setup} /> : <p>Starts with an empty database</p>}
+        <Button aria-expanded={editing} aria-controls={editorId} onClick={toggleEditor}>
           Edit and run
         </Button>
       </div>
       <div id={editorId} className="redis-editor" hidden={!editing}>
-        {editing && (
+        {editing && runner && (
           <>
             <Editor text={draft} hintId={hintId} onChange={setDraft} onKeyDown={runOnEnter} />
             <div className="redis-actions">
@@ -55,7 +67,7 @@ export function RedisBlock({ code, before = '' }: Props): ReactNode {
                   ? 'Press Ctrl + Enter to run.'
                   : `You have reached the limit of ${MAX_CHARS} characters.`}
               </span>
-              <ToPlayground session={() => sessionOf(run.code, before)} />
+              <ToPlayground session={() => runner.sessionOf(run.code, before)} />
             </div>
           </>
         )}
@@ -63,7 +75,7 @@ export function RedisBlock({ code, before = '' }: Props): ReactNode {
       <pre>
         <output aria-live="polite">
           {/* A new key makes a reply that comes out the same be spoken again. */}
-          <span key={run.turn}>{lines.length > 0 ? <Transcript lines={lines} /> : 'No commands to run.'}</span>
+          <span key={run.turn}>{run.lines.length > 0 ? <Transcript lines={run.lines} /> : 'No commands to run.'}</span>
         </output>
       </pre>
     </div>
@@ -103,9 +115,8 @@ function focus(element: HTMLElement | null): void {
   element?.focus();
 }
 
-function Before({ code }: { readonly code: string }): ReactNode {
-  const lines = typedLines(code);
-  const commands = lines.filter(({ words }) => words?.length);
+function Setup({ lines }: Pick<Props, 'lines'>): ReactNode {
+  const commands = lines.filter(({ command }) => command !== '');
   return (
     <details>
       <summary>After {count(commands.length, 'command')}</summary>
