@@ -79,7 +79,9 @@ async function pressAll(page: Page, id: string): Promise<number[]> {
 async function middleOf(page: Page, id: string, at: number): Promise<[number, number] | undefined> {
   return page.evaluate(
     ([figure, nth]) => {
-      const button = document.querySelectorAll(`#${figure} button:enabled`)[nth];
+      const button = [...document.querySelectorAll(`#${figure} button:enabled`)].filter((one) => one.checkVisibility())[
+        nth
+      ];
       if (!button) return undefined;
       button.scrollIntoView({ block: 'nearest' });
       const { x, y, width, height } = button.getBoundingClientRect();

@@ -92,3 +92,13 @@ test('a popped job travels from the head to the worker, and back if interrupted'
   await expect(figure.locator('[data-member="reset"] .job')).toBeVisible();
   await expect(figure.locator('[data-member="reset"] .job')).toHaveCSS('opacity', '1');
 });
+
+test('a guess is marked by running it, and the focus moves to the primary action', async ({ page }) => {
+  const figure = await openFigure(page, 'around-me', '/r4-05/top-n-and-around-me/');
+  await figure.getByRole('button', { name: 'Three' }).press('Enter');
+  await expect(figure.locator('[aria-live="polite"]')).toContainText('Not quite. The page shows no players');
+  await expect(figure.locator('[data-main]')).toBeFocused();
+  await press('Back')(figure);
+  await press('None')(figure);
+  await expect(figure.getByText('Correct.', { exact: true })).toBeVisible();
+});

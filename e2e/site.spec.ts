@@ -149,8 +149,6 @@ for (const [path, label, input, expected] of [
 
 test('translation changes prose but leaves figures and command blocks working', async ({ page }) => {
   await page.goto(LESSON);
-  // Predict cards are translatable, and React logs a mismatch if that happens before they hydrate.
-  for (const card of await page.locator('[data-predict]').all()) await wake(card);
   await page.evaluate(translatePage);
   await expect(page.locator('.lead > p > font').first()).toBeVisible();
   await expect(page.locator(':is(.figure, .redis-block) font')).toHaveCount(0);
@@ -160,6 +158,15 @@ test('translation changes prose but leaves figures and command blocks working', 
   await block.getByRole('textbox').fill('INCRBY n 4711');
   await block.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(block).toContainText('(integer) 4711');
+
+  const card = page.locator('[data-predict="next-active"]');
+  await wake(card);
+  for (const option of (await card.getByRole('radio').all()).slice(0, 2)) {
+    await page.evaluate(translatePage);
+    await option.check();
+    await card.getByRole('button', { name: 'Check' }).click();
+    await expect(card.getByRole('status')).toContainText(/Correct|Not quite/);
+  }
 });
 
 test('every link leads to a file or a place in it, and every page is linked to', () => {

@@ -32,14 +32,14 @@ for (const [file, module] of Object.entries(scenarios)) {
       expect(isReached(new Replay(scenario, solution).view().frame)).toBe(true);
     });
 
-    test.skipIf(!guess)('has a right answer to its guess, which the start does not give away', async () => {
+    if (!guess) return;
+    test('has a right answer to its guess, which the start does not give away', async () => {
       const replay = new Replay(scenario);
       const { frame: before } = replay.view();
-      await replay.do(guess!.reveal.map(([name, ...args]) => ({ name, args })));
-      const [right = ''] = [guess!.right(replay.view().frame, before)].flat();
-      if (guess!.answers) expect(Object.keys(guess!.answers)).toContain(right);
-      else expect(right).not.toBe('');
-      expect(before.sentence).not.toContain(guess!.answers?.[right] ?? right);
+      await replay.do(guess.reveal.map(([name, ...args]) => ({ name, args })));
+      const [right = ''] = [guess.right(replay.view().frame, before)].flat();
+      expect(Object.keys(guess.answers)).toContain(right);
+      expect(before.sentence).not.toContain(guess.answers[right]);
     });
   });
 }

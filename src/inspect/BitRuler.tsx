@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import './bit-ruler.css';
-import { hex, lostBits, unpackBits, type BitField } from '#ui/bits.ts';
+import { hex, lostBits, unpackBits, type BitField } from '#emq/bits.ts';
 
 interface BitRulerProps {
   /** The score as Redis holds it: a whole number of any size. */

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { isTime, timeOf, type ScoreMeaning } from '#emq/score-meaning.ts';
 import { SCORES_PER_MS, fireTime, unpackPrioritized } from '#emq/scores.ts';
 import { formatScore } from '#redis/numbers/score.ts';
-import { Chip } from '#ui/Chip.tsx';
+import { Chip } from '#ui/drawing/Chip.tsx';
 import { Button, Choice, NumberField } from '#ui/controls/index.ts';
 import { jobName } from './other-queues.ts';
 import { WINDOW, type Answer, type Entry, type KeyAnswer } from './read.ts';

@@ -72,7 +72,15 @@ function QuestionForm({ name, posed, isFirst, onNext }: QuestionFormProps): Reac
   }
 
   return (
-    <form className="predict not-content" data-predict={name} aria-labelledby={titleId} onSubmit={check}>
+    <form
+      // Translated text would not hydrate. Remounting afterwards lets a translator pick the card up.
+      key={String(isHydrated)}
+      translate={isHydrated ? 'yes' : 'no'}
+      className="predict not-content"
+      data-predict={name}
+      aria-labelledby={titleId}
+      onSubmit={check}
+    >
       <p className="predict-kicker">Predict</p>
       <p id={titleId} className="predict-prompt" tabIndex={-1} ref={prompt}>
         <Prose text={asked.prompt} />

@@ -1,6 +1,6 @@
 import type { Content } from '#redis/index.ts';
 import { memo, type ReactNode } from 'react';
-import { Chip } from '#ui/Chip.tsx';
+import { Chip } from '#ui/drawing/Chip.tsx';
 import { count as counted, duration } from '#ui/words.ts';
 import { MAX_ELEMENTS, MAX_KEYS, type KeyPicture, type KeysShown } from './pictures.ts';
 import { readable, shorten } from './text.ts';

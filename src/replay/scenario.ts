@@ -48,7 +48,7 @@ export interface Goal<State> {
 export interface Guess<State> {
   readonly question: string;
   /** Button labels by answer. */
-  readonly answers?: Readonly<Record<string, string>>;
+  readonly answers: Readonly<Record<string, string>>;
   /** The actions that demonstrate the answer. */
   readonly reveal: readonly (readonly [name: string, ...args: readonly Arg[]])[];
   /** The right answer or answers, read from the result. */
@@ -77,7 +77,6 @@ export interface Scenario<State, Actions extends ActionArgs<Actions>> {
   readonly goals?: readonly Goal<State>[];
   readonly guess?: Guess<State>;
   /** What there is to say of a member that the reader follows. Left out: its key and its score. */
-  readonly about?: (frame: Frame<State>, member: string) => string;
 }
 
 // oxlint-disable-next-line typescript/no-explicit-any -- actions take their arguments contravariantly

@@ -4,7 +4,7 @@ import { fromHtml } from 'hast-util-from-html';
 import { select } from 'hast-util-select';
 
 /** The drawing on a card: the hero figure, or the playground's keys. */
-export const DRAWING = '.hero .figure-stage, .playground-keys';
+export const DRAWING = ':is(.hero, .wide) [data-stage], .playground-keys';
 
 /** Properties that affect how a drawing looks. */
 const VISUAL_PROPERTIES = ['style', 'width', 'height', 'd', 'points', 'dataHead', 'dataDue', 'dataClaimed', 'dataTier'];

@@ -27,6 +27,8 @@ for (const name of readdirSync(FOLDER))
 const { port, close } = await listen('0', site('dist'));
 const browser = await chromium.launch({ executablePath: findProgram('chromium') ?? '', args: ['--no-sandbox'] });
 const page = await browser.newPage({ viewport: { width: 1200, height: 630 }, colorScheme: 'light', bypassCSP: true });
+// Without scripts, drawings stay as they were built and stretch to the card.
+await page.route('**/*.js', (route) => route.abort());
 for (const { url, file, hash, base } of pages) {
   if (before[url] === hash && existsSync(file)) continue;
   await page.goto(`http://localhost:${port}${base}${url.slice(1)}`);
@@ -51,7 +53,7 @@ async function turnIntoCard(): Promise<void> {
     card.className = 'card';
     card.innerHTML = '<header></header><div class="card-words"></div><figure data-figure></figure>';
     const [header, words, figure] = card.children as unknown as HTMLElement[];
-    header!.append(...document.querySelectorAll('.masthead .title, main .title > .page-code'));
+    header!.append(...document.querySelectorAll('.masthead .title'));
     words!.append(...document.querySelectorAll('h1, .title > .claim'));
     const drawing = document.querySelector<HTMLElement>(selector);
     if (drawing) figure!.append(drawing);
@@ -62,7 +64,7 @@ async function turnIntoCard(): Promise<void> {
     for (const control of drawing.querySelectorAll(':disabled')) control.removeAttribute('disabled');
     // Scale up to fit, but never down; tall drawings are cropped.
     const room = card.clientHeight - header!.offsetHeight - 112;
-    figure!.style.zoom = String(Math.min(Math.max(room / drawing.offsetHeight, 1), 1.2));
+    figure!.style.zoom = String(Math.min(Math.max(room / drawing.offsetHeight, 1), 1.05));
     drawing.querySelector('[data-current]')?.scrollIntoView({ block: 'center' });
   }, DRAWING);
 }

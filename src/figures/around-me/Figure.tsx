@@ -38,7 +38,6 @@ export default defineFigure(aroundMe, {
   title: 'The players around me',
   description:
     'A range of the leaderboard fills a player’s page. Near the top, its start index is negative and wraps to the end of the board.',
-  prompt: 'View the leader’s page.',
   keyCommands: ['ZREVRANK', 'ZRANGE'],
   height: HEIGHT,
   Drawing,

@@ -7,7 +7,7 @@ const after = (link: string) => new Replay(aroundMe, link).view().frame;
 test('omits the leader from her own page', () => {
   expect(after('1.open-ann').state.shown).toEqual([]);
   expect(after('1.open-ann').sentence).toBe(
-    'The page asks for ranks -2 to 2, but Redis counts a negative index from the end.',
+    'The page shows no players, because Redis counts index -2 from the end of the board.',
   );
   expect(after('1.open-ann.side-6').state.shown).toEqual(['bob', 'cat', 'dan', 'eve', 'fay', 'gus']);
 });

@@ -1,7 +1,7 @@
 import type { CommandTable } from '#redis/commands/command.ts';
 import type { Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
-import { code } from '#ui/words.ts';
+import { code, count } from '#ui/words.ts';
 import { BOARD } from '../players.ts';
 
 /** How the page reads its range: two commands, two commands with the start clamped to 0, or one script. */
@@ -88,7 +88,8 @@ function sentence(state: AroundState): string {
   const { player, rank, first, side, way, scores } = state;
   const name = code(player);
   const range = `ranks ${first} to ${rank + side}`;
-  if (first < 0) return `The page asks for ${range}, but Redis counts a negative index from the end.`;
+  if (first < 0)
+    return `The page shows ${count(state.shown.length, 'player')}, because Redis counts index ${first} from the end of the board.`;
   if (isMissing(state)) return `${name} took the lead between the two reads, so rank ${rank} is stale.`;
   if (way === 'script' && scores) return `The script is atomic, so ${name} cannot score between its two reads.`;
   return `${name} ${scores ? 'had' : 'has'} rank ${rank}, so the page shows ${range}.`;
@@ -114,6 +115,12 @@ export const aroundMe: Scenario<AroundState, AroundActions> = {
       params: [oneOf(['yes', 'no'])],
       run: (context, scores) => open(context, { ...context.state, scores: scores === 'yes' }),
     },
+  },
+  guess: {
+    question: '`ann` is in first place. How many players will her page show?',
+    answers: { 0: 'None', 3: 'Three' },
+    reveal: [['open', 'ann']],
+    right: ({ state }) => String(state.shown.length),
   },
   goals: [
     {

@@ -116,7 +116,7 @@ function Cards({ frame, act, x, isNarrow }: TimelineProps): ReactNode {
   const width = cardWidth(isNarrow);
   const rows = stackRows(
     jobs.map(({ second }) => x(second)),
-    width + (isNarrow ? 4 : 12),
+    width + 4,
   );
   const pitch = Math.min((CARDS.bottom - CARDS.top) / (Math.max(...rows) + 1), 64);
   const height = Math.min(pitch - 4, JOB.height);

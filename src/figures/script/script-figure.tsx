@@ -59,6 +59,7 @@ export async function scriptFigure(name: WalkthroughName): Promise<FigureCompone
     title,
     description: `A guided tour of BullMQ’s ${code(file)}. Each stop shows a few lines of the script and the keys they use.`,
     prompt: 'Press Next to follow the script.',
+    isIntroducing: ({ state: { stop, stops } }) => stop !== undefined && stop < stops.length - 1,
     embed: `script/${name}`,
     Panel,
     Actions,

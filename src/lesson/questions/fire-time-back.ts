@@ -1,6 +1,6 @@
 import { SCORES_PER_MS, millisecondBand } from '#emq/scores.ts';
 import { OPENS } from '#figures/jobs.ts';
-import { hex } from '#ui/bits.ts';
+import { hex } from '#emq/bits.ts';
 import type { QuestionMaker } from '../question.ts';
 import { randomOf } from './random.ts';
 import { elements } from './elements.ts';

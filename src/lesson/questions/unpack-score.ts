@@ -1,6 +1,6 @@
 import { MAIL } from '#emq/keys.ts';
 import { SCORES_PER_TIER, prioritizedScore, unpackPrioritized } from '#emq/scores.ts';
-import { hex } from '#ui/bits.ts';
+import { hex } from '#emq/bits.ts';
 import type { QuestionMaker } from '../question.ts';
 import { randomOf } from './random.ts';
 import { elements } from './elements.ts';

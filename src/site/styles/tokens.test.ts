@@ -80,26 +80,13 @@ function distance(a: string, b: string, eye: keyof typeof EYES): number {
   return Math.hypot(from[0] - to[0], from[1] - to[1], from[2] - to[2]);
 }
 
-const MEANINGS = [
-  'tier-1',
-  'tier-2',
-  'tier-3',
-  'tier-4',
-  'due',
-  'not-due',
-  'head',
-  'claimed',
-  'lost',
-  'active',
-  'arrival',
-  'success',
-];
+const MEANINGS = ['tier-1', 'tier-2', 'tier-3', 'tier-4', 'due', 'lost', 'active', 'arrival', 'success'];
 
 /** Meanings that stand side by side in one figure and must be told apart by every eye. */
 const RIVALS = [
   ['tier-1', 'tier-2', 'tier-3', 'tier-4'],
-  ['due', 'not-due', 'head'],
-  ['due', 'not-due', 'claimed', 'lost'],
+  ['due', 'arrival'],
+  ['due', 'lost'],
 ];
 
 const pairs = <T>(items: readonly T[]): [T, T][] =>

@@ -1,4 +1,5 @@
-import { scaleUtc, type ScaleLinear } from 'd3-scale';
+import type { ScaleLinear } from 'd3-scale';
+import { utcTicks } from 'd3-time';
 import type { ReactNode } from 'react';
 import { clockTime } from '../words.ts';
 import { Label } from './Label.tsx';
@@ -38,7 +39,8 @@ export function Axis({ scale, y, ticks = scale.ticks(tickCount(scale)), format =
 
 /** An axis of UTC clock times. The scale's domain is in Unix ms. */
 export function TimeAxis({ scale, ...axis }: AxisProps): ReactNode {
-  const ticks = axis.ticks ?? scaleUtc().domain(scale.domain()).ticks(tickCount(scale)).map(Number);
+  const [start = 0, end = 0] = scale.domain();
+  const ticks = axis.ticks ?? utcTicks(new Date(start), new Date(end), tickCount(scale)).map(Number);
   const length = ticks.every((tick) => tick % 60_000 === 0) ? 'hh:mm'.length : undefined;
   return <Axis scale={scale} ticks={ticks} format={(ms) => clockTime(ms).slice(0, length)} {...axis} />;
 }

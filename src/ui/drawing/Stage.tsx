@@ -1,4 +1,4 @@
-import { domAnimation, LazyMotion } from 'framer-motion';
+import { domMin, LazyMotion } from 'framer-motion';
 import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties, type ReactNode } from 'react';
 import { useReducedMotion } from '../use-page.ts';
 import './drawing.css';
@@ -43,7 +43,7 @@ export function Stage({ height, instant = false, children }: StageProps): ReactN
       className="drawing"
       style={{ '--wide': `${wide}px`, '--narrow': `${narrow}px` } as CSSProperties}
     >
-      <LazyMotion features={domAnimation} strict>
+      <LazyMotion features={domMin} strict>
         {(measured ? [measured] : ASSUMED_WIDTHS).map((width) => (
           // A new width remounts the layout, so that resizing is never animated.
           <Layout

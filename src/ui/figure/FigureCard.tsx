@@ -82,7 +82,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
       </div>
       <StatusLine
         view={view}
-        prompt={isAtStart ? prompt : undefined}
+        prompt={isAtStart || definition.isIntroducing?.(frame) ? prompt : undefined}
         guess={guess}
         challenges={Tasks ? undefined : challenges}
       />

@@ -2,6 +2,7 @@ import type { ReplayView } from '#replay/index.ts';
 import type { MouseEvent, ReactNode } from 'react';
 import { Button } from '../controls/index.ts';
 import { Prose } from '../Prose.tsx';
+import { ChallengeList } from './ChallengeList.tsx';
 import type { Challenges } from './use-challenges.ts';
 import type { GuessState, OpenGuess } from './use-guess.ts';
 
@@ -66,43 +67,5 @@ function GuessPrompt({ question, answers, answer }: OpenGuess): ReactNode {
         ))}
       </div>
     </>
-  );
-}
-
-function ChallengeList({
-  challenges: { all, current },
-  isHidden,
-}: {
-  readonly challenges: Challenges;
-  readonly isHidden: boolean;
-}): ReactNode {
-  if (all.length === 0) return null;
-  return (
-    <div className="card-challenges card-prompt" hidden={isHidden}>
-      <ol aria-label="Challenges">
-        {all
-          .toSorted((a, b) => Number(b.isReached) - Number(a.isReached))
-          .map(({ name, text, isReached }, index) => (
-            <li
-              key={name}
-              data-goal={name}
-              data-reached={isReached || undefined}
-              hidden={!isReached && name !== current}
-            >
-              <span className={isReached ? 'visually-hidden' : undefined}>
-                {isReached
-                  ? 'Completed: '
-                  : all.length > 1
-                    ? `Challenge ${index + 1} of ${all.length}: `
-                    : 'Challenge: '}
-                <Prose text={text} />
-              </span>
-            </li>
-          ))}
-      </ol>
-      {current === undefined && (
-        <span data-tone="success">{all.length > 1 ? 'All challenges' : 'Challenge'} complete.</span>
-      )}
-    </div>
   );
 }

@@ -28,6 +28,8 @@ export type FigureDefinition<State, Actions extends ActionArgs<Actions>> = {
   readonly description: string;
   /** The opening instruction, shown unless the scenario has a guess. */
   readonly prompt?: string;
+  /** Keeps the instruction up, and the challenges back, while this holds. */
+  readonly isIntroducing?: (frame: Frame<State>) => boolean;
   /** The commands that matter. The command line shows the last call of up to two. Defaults to the last command sent. */
   readonly keyCommands?: readonly string[];
   /** The path under `/embed/`. Defaults to the scenario's id. */

@@ -32,7 +32,7 @@ export function useGuess<State>(
   return {
     open:
       guess && isAtStart
-        ? { question: guess.question, answers: guess.answers ?? {}, answer: (value) => void check(guess, value) }
+        ? { question: guess.question, answers: guess.answers, answer: (value) => void check(guess, value) }
         : undefined,
     verdict:
       result?.frame === frame
