@@ -54,7 +54,7 @@ export default defineConfig({
     ...importRules,
     // Steps of a test, and requests to one server, come one after the other on purpose.
     {
-      files: ['**/*.{test,spec}.ts', 'src/**/testing/**', 'e2e/**', 'tools/**', 'bench/**'],
+      files: ['**/*.{test,spec}.ts', 'src/**/testing/**', 'e2e/**', 'tools/**', 'bench/**', 'examples/**'],
       rules: { 'no-await-in-loop': 'off' },
     },
   ],

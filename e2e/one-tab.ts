@@ -35,7 +35,7 @@ export const test = base.extend({
     await page.emulateMedia(AS_FOR_MOST);
     await use(page);
     // Nothing of it goes on, and nothing is kept.
-    await page.unrouteAll();
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
     await page.goto('about:blank');
     const session = await context.newCDPSession(page);
     await session.send('Storage.clearDataForOrigin', {

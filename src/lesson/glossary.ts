@@ -1,283 +1,311 @@
 interface Entry {
   readonly term: string;
-  /** In one or two exact sentences. What stands between backticks is set as code. */
+  /** A short definition. Backticks mark code. */
   readonly meaning: string;
 }
 
 /** Every term the course defines, by the id that `<Term>` and links to the glossary use. */
 export const GLOSSARY = {
-  // Redis
   key: {
     term: 'key',
     meaning:
-      'The name under which Redis keeps one value: a string, a list, a sorted set or another type. A key whose list or set becomes empty is gone.',
+      'The name under which Redis stores one value, such as a string, a list or a sorted set. Redis deletes the key when its list or set becomes empty.',
   },
   command: {
     term: 'command',
-    meaning:
-      'One request to Redis: a name and its arguments, such as `ZADD delayed 60 report`. Redis runs one command at a time.',
+    meaning: 'One request to Redis, such as `ZADD delayed 60 report`. Redis runs commands one at a time.',
   },
   reply: {
     term: 'reply',
-    meaning: 'What Redis answers to a command: a string, an integer, an array, nil or an error.',
+    meaning: 'What Redis returns for a command: a string, an integer, an array, nil or an error.',
   },
   list: {
     term: 'list',
     meaning:
-      'A Redis type: elements in a row, added and taken at either end. The same element may occur more than once.',
+      'A Redis type that keeps elements in insertion order. You can push and pop at either end, and duplicates are allowed.',
   },
   'sorted-set': {
     term: 'sorted set',
     meaning:
-      'A Redis type: distinct members, each with a score, kept in ascending order of score and, where scores are equal, of the members’ bytes.',
+      'A Redis type that holds unique members, each with a score. It is always ordered by score, lowest first, and ties are ordered lexicographically.',
   },
   member: {
     term: 'member',
-    meaning: 'An element of a sorted set: a string of bytes that occurs in it once. Adding it again changes its score.',
+    meaning: 'A unique string in a sorted set. Adding the same member again updates its score.',
   },
   score: {
     term: 'score',
     meaning:
-      'The number by which a sorted set orders a member: a double of 64 bits, exact for whole numbers up to 2⁵³.',
+      'The number that decides a member’s position in a sorted set. It is a 64-bit float, so integers are exact up to 2⁵³.',
   },
   rank: {
     term: 'rank',
-    meaning: 'A member’s place in the order of its sorted set, counted from 0.',
+    meaning: 'A member’s position in its sorted set, counting from 0.',
   },
   head: {
     term: 'head',
-    meaning: 'The member of rank 0, the one with the smallest score: the next to leave, or the next to wait for.',
+    meaning: 'The member with the smallest score. In a queue, it is the next job to run or to come due.',
   },
   pop: {
     term: 'pop',
-    meaning: 'To remove an element and return it in one step, so that no one else can get the same one.',
+    meaning: 'To remove an element and return it in one step, so that no other client can get it too.',
   },
   block: {
     term: 'block',
     meaning:
-      'To send a command that waits in the server until there is something to reply, or its timeout is over: `BZPOPMIN` waits for a member to pop.',
+      'To wait inside Redis until data arrives or a timeout expires. For example, `BZPOPMIN` blocks until there is a member to pop.',
   },
   'byte-order': {
-    term: 'byte order',
+    term: 'lexicographic order',
     meaning:
-      'The order of strings by their bytes, compared one by one from the left: `10` before `9`, `Z` before `a`. Redis calls it lexicographical.',
+      'Ordering strings by comparing their bytes from left to right, so `10` sorts before `9`, and `Z` before `a`.',
+  },
+  'tie-breaker': {
+    term: 'tie-breaker',
+    meaning: 'A second value that decides the order when the first values are equal.',
   },
   atomic: {
     term: 'atomic',
     meaning:
-      'Done with no other command in between. A Redis command is atomic, and so is a whole script; an error in a script does not undo what it wrote before.',
+      'Run without any other client’s command in between. Commands and Lua scripts are atomic, but a script that fails is not rolled back.',
   },
   script: {
     term: 'script',
     meaning:
-      'A Lua program that Redis runs as one atomic step: it gets its keys and arguments, calls commands and returns a reply.',
+      'A Lua program that Redis runs atomically. It receives keys and arguments, calls commands and returns a reply.',
   },
   'hash-tag': {
     term: 'hash tag',
     meaning:
-      'The part of a key that stands in braces, such as `mail` in `emq:{mail}:wait`. Redis Cluster keeps all keys with the same hash tag on one server.',
+      'The part of a key in braces, such as `mail` in `emq:{mail}:wait`. Redis Cluster stores keys with the same hash tag on the same node.',
   },
   double: {
     term: 'double',
     meaning:
-      'A floating-point number of 64 bits (IEEE 754 binary64) with 53 bits of precision. Every whole number up to 2⁵³ is exact; above it at most every second one is.',
+      'A 64-bit floating-point number with 53 bits of precision. It holds every integer up to 2⁵³ exactly, and skips some above that.',
   },
   'composite-score': {
     term: 'composite score',
     meaning:
-      'A score that carries several fields, the more important one in the higher bits, so that one comparison orders by all of them.',
+      'A score that packs several fields into one number. The most significant field goes in the high bits, so one comparison sorts by all of them.',
   },
-
-  // The queue
+  'composite-key': {
+    term: 'composite key',
+    meaning:
+      'A sort key made of several fields, such as priority and then arrival. In a sorted set you can pack it into the score or the member.',
+  },
+  'logical-clock': {
+    term: 'logical clock',
+    meaning: 'A counter that records the order of events without measuring time.',
+  },
+  'skip-list': {
+    term: 'skip list',
+    meaning:
+      'A sorted linked list with extra links that jump ahead. Redis uses one for a large sorted set, so it finds a score or a rank in O(log N).',
+  },
   queue: {
     term: 'queue',
     meaning:
-      'Jobs waiting for workers, under keys that share a prefix: the queue `mail` has `emq:mail:wait`, `emq:mail:delayed` and so on.',
+      'A named collection of jobs. Its Redis keys share a prefix: the `mail` queue has `emq:mail:wait`, `emq:mail:delayed` and so on.',
+  },
+  bullmq: {
+    term: 'BullMQ',
+    meaning: 'A job queue for Node.js that stores its jobs in Redis and moves them with Lua scripts.',
   },
   echomq: {
     term: 'EchoMQ',
     meaning:
-      'A job queue for Elixir. It runs its own copy of the Lua scripts of BullMQ, the queue for Node, so both keep their jobs under the same kinds of keys, with the same scores.',
+      'A job queue for Elixir. Version 1.x, which this course covers, runs a copy of BullMQ’s Lua scripts and uses the same keys and scores. EchoMQ 2 does not.',
   },
   job: {
     term: 'job',
-    meaning:
-      'A piece of work with an id. The id is what lists and sorted sets hold; the job’s data is in a hash of its own.',
+    meaning: 'A unit of work. The queue’s lists and sorted sets hold only its id, and its data is in a separate hash.',
+  },
+  producer: {
+    term: 'producer',
+    meaning: 'The code that adds jobs to a queue.',
   },
   worker: {
     term: 'worker',
-    meaning: 'A process that takes jobs from a queue and does them.',
+    meaning: 'A process that takes jobs from a queue and runs them.',
   },
   fifo: {
     term: 'FIFO',
-    meaning: 'First in, first out: what came first is served first.',
+    meaning: 'First in, first out: jobs run in the order they were added.',
+  },
+  'race-condition': {
+    term: 'race condition',
+    meaning:
+      'A bug that depends on how the steps of concurrent processes interleave, such as two workers reading a job before either removes it.',
+  },
+  idempotent: {
+    term: 'idempotent',
+    meaning: 'Safe to repeat: running it twice has the same effect as running it once.',
+  },
+  starvation: {
+    term: 'starvation',
+    meaning: 'When a job never gets its turn because more urgent jobs keep arriving.',
   },
   'job-scheduler': {
     term: 'job scheduler',
     meaning:
-      'A schedule of a queue: an entry in `emq:{queue}:repeat` that says when it runs next, and a hash that says how often and with what. It has one next job at a time.',
+      'BullMQ’s name for a repeating schedule. It stores the next run time in the `repeat` set and keeps one pending job at a time.',
   },
   upsert: {
     term: 'upsert',
-    meaning:
-      'To write something whether or not it is there: insert it, or update what is there. Twice is the same as once.',
+    meaning: 'To insert something, or update it if it already exists.',
   },
   'delayed-queue': {
     term: 'delayed queue',
-    meaning: 'Jobs that are to run at a later time, kept in a sorted set whose scores are those times.',
+    meaning: 'A sorted set of jobs that should run later, scored by their due times.',
   },
   'priority-queue': {
     term: 'priority queue',
-    meaning: 'Jobs of which the most urgent is to run next, kept in a sorted set whose scores say how urgent each is.',
+    meaning: 'A queue that serves the most urgent job first. In Redis, it is a sorted set scored by priority.',
   },
   'fire-time': {
     term: 'fire-time',
-    meaning: 'The moment at which a delayed job becomes due: when it was added, or failed, plus its delay.',
+    meaning: 'A delayed job’s due time: the time it was added, or failed, plus its delay.',
   },
   due: {
     term: 'due',
-    meaning:
-      'A delayed job is due when its fire-time is now or past. Nothing happens at that moment by itself: a worker has to look.',
+    meaning: 'A delayed job is due once its fire-time has arrived. It still won’t run until a worker looks for it.',
   },
   poll: {
     term: 'poll',
-    meaning: 'To ask again and again at fixed intervals, whether or not there is something to get.',
+    meaning: 'To check for work at a fixed interval, whether or not there is any.',
   },
   lateness: {
     term: 'lateness',
-    meaning: 'How long after its fire-time a job is taken.',
+    meaning: 'The time between a job coming due and a worker taking it.',
   },
   claim: {
     term: 'claim',
     meaning:
-      'To make a job one’s own before doing it. In a delayed set the removal is the claim: `ZREM` replies 1 to the one caller that removed the member, and 0 to every other.',
+      'To take ownership of a job before running it. `ZREM` works as a claim because it returns 1 to the client that removed the job and 0 to everyone else.',
   },
   promote: {
     term: 'promote',
     meaning:
-      'To move a job from the delayed set to where workers take jobs: to `wait`, or to `prioritized` when it has a priority.',
+      'To move a job out of the delayed set so that a worker can take it. It goes to `prioritized` if it has a priority, and to `wait` otherwise.',
   },
   sweep: {
     term: 'sweep',
     meaning:
-      'One pass over the delayed set that promotes what is due, at most 1000 jobs, inside a script that a worker was running anyway.',
+      'One pass over the delayed set that promotes up to 1,000 due jobs. It runs inside scripts that workers already call.',
   },
   discriminator: {
     term: 'discriminator',
     meaning:
-      'The lowest 12 bits of a delayed score in EchoMQ: the order among jobs that are due in the same millisecond.',
+      'The low 12 bits of a delayed score. They give each job a slot within its millisecond, which breaks ties in insertion order.',
   },
   marker: {
     term: 'marker',
     meaning:
-      'A small sorted set, `emq:{queue}:marker`, that an idle Node worker blocks on. An add writes to it, and so wakes the worker.',
+      'A small sorted set that an idle BullMQ worker blocks on. Adding a job writes to it, which wakes the worker.',
   },
   'drain-delay': {
     term: 'drain delay',
     meaning:
-      'How long an idle worker blocks on the marker when nothing is delayed: `drainDelay` in bullmq, 5 seconds unless it is set.',
+      'How long an idle worker blocks when there are no delayed jobs. BullMQ’s `drainDelay` option defaults to 5 seconds.',
   },
   'cron-pattern': {
     term: 'cron pattern',
     meaning:
-      'Five fields that name times of the calendar: minute, hour, day of the month, month, day of the week. `0 9 * * *` is 09:00 on every day. A sixth field in front names the second.',
+      'A schedule written as five fields: minute, hour, day of the month, month and day of the week. `0 9 * * *` means 09:00 every day. An optional leading field sets the second.',
+  },
+  dst: {
+    term: 'DST',
+    meaning: 'Daylight saving time. When the clocks change, a local day usually lasts 23 or 25 hours.',
   },
   interval: {
     term: 'interval',
-    meaning: 'The time from one run of a schedule to the next, always the same: `every` in bullmq, in milliseconds.',
+    meaning: 'A fixed gap between the runs of a schedule. BullMQ’s `every` option sets it in milliseconds.',
   },
   slot: {
     term: 'slot',
     meaning:
-      'The time for which a run of a schedule is planned, in Unix ms. The run may start later; the next slot is counted from this one.',
+      'The time a repeating job is scheduled for. The run may start late, but the next slot is still counted from this one.',
   },
   concurrency: {
     term: 'concurrency',
-    meaning: 'How many jobs a worker may have at once. Each worker process has its own, 1 unless it is set.',
+    meaning: 'How many jobs one worker runs at the same time. It defaults to 1.',
   },
   retry: {
     term: 'retry',
-    meaning: 'Another attempt at a job that failed: at once, or as a delayed job after its backoff.',
+    meaning: 'Another attempt at a failed job, either immediately or after a backoff.',
   },
   attempt: {
     term: 'attempt',
     meaning:
-      'One run of a job. `attempts` says how many there may be in all, the first included; the field `atm` of the job’s hash counts those that have ended.',
+      'One run of a job. The `attempts` option is the total allowed, including the first, and the job’s `atm` field counts the finished ones.',
   },
   backoff: {
     term: 'backoff',
-    meaning: 'How long a failed job waits before its next attempt: the same each time, or longer with each attempt.',
+    meaning: 'How long a failed job waits before its next attempt. The wait can be fixed or grow with each failure.',
   },
   jitter: {
     term: 'jitter',
     meaning:
-      'The part of a backoff, from 0 to 1, that is left to chance, so that jobs which failed together do not come back together. It only shortens the delay.',
+      'Randomness in a backoff, so that jobs that failed together don’t retry together. In BullMQ it is a fraction from 0 to 1, and it only shortens the delay.',
   },
   'thundering-herd': {
     term: 'thundering herd',
-    meaning: 'Many clients that come to the same service at the same moment, and together are more than it can take.',
+    meaning: 'Many clients hitting a service at the same moment and overloading it.',
   },
   failed: {
     term: 'failed',
-    meaning:
-      'The sorted set `emq:{queue}:failed` of jobs that will not be tried again, scored by the Unix time in ms at which each failed for good.',
+    meaning: 'The sorted set of jobs that will not be retried, scored by the time of their last failure.',
   },
   tier: {
     term: 'tier',
     meaning:
-      'The jobs of one priority. A smaller number is more urgent; a job without a priority (0) goes before every tier.',
+      'All the jobs with the same priority. Lower numbers run first, and jobs without a priority run ahead of every tier.',
   },
   'arrival-number': {
     term: 'arrival number',
     meaning:
-      'The number a job gets when it enters `prioritized`, one more than the last. It is the low 32 bits of the job’s score and keeps its tier first in, first out.',
+      'A sequence number that a job gets when it enters `prioritized`. It fills the low 32 bits of the score and keeps each priority in FIFO order.',
   },
   'arrival-counter': {
     term: 'arrival counter',
     meaning:
-      'The key `emq:{queue}:pc`: `INCR` on it gives each prioritized job its arrival number. A pop that finds the set empty deletes it.',
+      'The queue’s `pc` key, which hands out arrival numbers with `INCR`. It is deleted when a pop finds `prioritized` empty.',
   },
   wait: {
     term: 'wait',
-    meaning:
-      'The list `emq:{queue}:wait` of jobs without a priority, pushed on the left and taken from the right. It is drained before any tier.',
+    meaning: 'The list of ready jobs that have no priority. Workers empty it before they take any prioritized job.',
   },
   active: {
     term: 'active',
-    meaning: 'The list `emq:{queue}:active` of jobs that workers have taken and not yet finished.',
+    meaning: 'The list of jobs that workers have taken and not yet finished.',
   },
-
   lock: {
     term: 'lock',
     meaning:
-      'The key `emq:{queue}:{id}:lock` of a job that runs. Its worker sets it when it takes the job, and renews it until the job has ended; without that the key expires.',
+      'A key that shows a worker is still running a job. The worker renews it regularly, and it expires if the worker stops.',
   },
   stalled: {
     term: 'stalled',
     meaning:
-      'An active job has stalled when its lock has expired: its worker has died, or something blocks it. The next checks put the job back on `wait`.',
+      'An active job is stalled when its lock has expired, usually because its worker crashed or froze. A periodic check moves it back to `wait`.',
   },
-
-  // The board
   leaderboard: {
     term: 'leaderboard',
-    meaning:
-      'Players in order of their points, the highest first: a sorted set whose scores are points, read from its end.',
+    meaning: 'A ranking of players by points. In Redis, it is a sorted set read in reverse.',
   },
   ttl: {
-    term: 'time to live',
-    meaning:
-      'How long a key still exists: `EXPIRE` sets it in seconds, `TTL` reads it. A key without one stays until it is deleted.',
+    term: 'TTL',
+    meaning: 'Time to live: how long until Redis deletes a key. `EXPIRE` sets it and `TTL` reads it.',
   },
   'shared-rank': {
     term: 'shared rank',
     meaning:
-      'A place that players with equal points have in common, after which places stay empty: 1 2 2 4. It is the number of players with more points, plus 1; statistics calls it standard competition ranking.',
+      'A ranking that gives tied players the same rank and then leaves a gap: 1, 2, 2, 4. It is also called standard competition ranking.',
   },
   'dense-rank': {
     term: 'dense rank',
-    meaning:
-      'A place that players with equal points have in common, and after which no place stays empty: 1 2 2 3. It is the number of different higher scores, plus 1.',
+    meaning: 'A ranking that gives tied players the same rank and leaves no gap: 1, 2, 2, 3.',
   },
 } as const satisfies Record<string, Entry>;
 

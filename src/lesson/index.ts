@@ -2,9 +2,12 @@
 export { default as Beside } from './Beside.astro';
 export { default as Contrast } from './Contrast.astro';
 export { default as Cron } from './Cron.astro';
+export { default as Deeper } from './Deeper.astro';
 export { default as EchoMQ } from './EchoMQ.astro';
+export { default as Example } from './Example.astro';
 export { default as Predict } from './Predict.astro';
 export { default as RealCode } from './RealCode.astro';
+export { default as Recap } from './Recap.astro';
 export { default as Redis } from './Redis.astro';
 export { default as Show } from './Show.astro';
 export { default as Takeaway } from './Takeaway.astro';

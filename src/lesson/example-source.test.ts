@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest';
+import { parseExample } from './example-source.ts';
+
+test('joins and dedents the marked regions, and strips the markers from the program', () => {
+  const source = '// #region shown\na();\n// #endregion\n{\n  // #region shown\n  b();\n  // #endregion\n}\n';
+  expect(parseExample('x', source)).toEqual({ excerpt: 'a();\n\n// …\n\nb();', program: 'a();\n{\n  b();\n}\n' });
+});
+
+test('rejects an example without a region', () => {
+  expect(() => parseExample('x', 'a();\n')).toThrow('examples/x.js');
+});
