@@ -25,9 +25,9 @@ function writeMarkdown(folder: string, { site = '', base }: Deployment): void {
     write(`${url}index.md`, text);
     return `<!-- ${address} -->\n\n${text}`;
   });
-  const entryOf = ({ url, code, title, claim }: CoursePage): string =>
-    `- [${[code, title].filter(Boolean).join(' ')}](${publicUrl(`${url}index.md`)}): ${claim}`;
-  const chapter = course.find(({ kind }) => kind === 'chapter')!;
+  const entryOf = ({ url, displayCode, title, claim }: CoursePage): string =>
+    `- [${[displayCode, title].filter(Boolean).join(' ')}](${publicUrl(`${url}index.md`)}): ${claim}`;
+  const chapter = course.find(({ kind, displayCode }) => kind === 'chapter' && displayCode)!;
   const contents = `# ${chapter.title}
 
 > An interactive course on Redis sorted sets, for engineers who want to know why a queue runs its jobs in the order it does: delays, retries, schedules, priorities and leaderboards, as BullMQ and EchoMQ run them.

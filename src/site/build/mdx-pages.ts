@@ -12,7 +12,7 @@ interface MdxPage {
 /** The pages that are written as MDX, in reading order. */
 export async function mdxPages(): Promise<readonly MdxPage[]> {
   const entries = await getCollection('docs');
-  return COURSE.flatMap(({ url, code, title }) => {
+  return COURSE.flatMap(({ url, displayCode: code, title }) => {
     const entry = entries.find(({ id }) => url === (id === 'index' ? '/' : `/${id}/`));
     return entry ? [{ url, name: code ? `${code} ${title}` : title, entry }] : [];
   });

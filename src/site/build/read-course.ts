@@ -13,7 +13,12 @@ export interface CoursePage extends Readonly<Frontmatter> {
   /** The source file, relative to the project root. */
   readonly file: string;
   readonly kind: PageKind;
+  /** The code that readers see. The primer has none. */
+  readonly displayCode: string | undefined;
 }
+
+/** Sorts the primer before every chapter. */
+const PRIMER_CODE = 'R0';
 
 /** Astro slugifies any other name, which would make the page's URL differ from its path. */
 const VALID_URL = /^[a-z\d_/-]+$/;
@@ -44,7 +49,7 @@ export function readCourse(root = '.'): CoursePage[] {
 function toPage(file: string, url: string, data: Frontmatter): CoursePage {
   const depth = data.code?.split('.').length ?? 0;
   const kind = url === '/' ? 'home' : (['page', 'chapter', 'module', 'dive'] as const)[depth]!;
-  return { ...data, file, url, kind };
+  return { ...data, file, url, kind, displayCode: data.code === PRIMER_CODE ? undefined : data.code };
 }
 
 function structureProblems(page: CoursePage, pages: readonly CoursePage[]): string[] {
