@@ -92,7 +92,7 @@ test('a cron pattern has the runs that the build found, until another one is ask
 });
 
 test.describe('a prediction', () => {
-  test('picked wrong is met with the command that shows why, and may be picked again', async ({ page }) => {
+  test('marks the right option after a wrong answer, and allows another try', async ({ page }) => {
     const prediction = await openPrediction(page, FIFO, 'counter-on-off');
     const { answer } = solve(QUESTIONS['counter-on-off'](1));
     await page.evaluate(() => {
@@ -113,7 +113,12 @@ test.describe('a prediction', () => {
       .check();
     await check.click();
     await expect(status).toContainText('Not quite.');
-    await expect(status).toContainText(`ZPOPMIN emq:mail:prioritized\n1) "${answer[0]}"`);
+    await expect(status).toContainText(`The answer is ${answer[0]}.`);
+    await expect(prediction.locator('label[data-correct="true"]')).toHaveText(answer[0]);
+    const transcript = prediction.locator('details pre');
+    await expect(transcript).toBeHidden();
+    await prediction.getByText('Show the commands').click();
+    await expect(transcript).toContainText(`1) "${answer[0]}"`);
 
     await prediction.getByRole('radio', { name: answer[0]! }).check();
     await expect(status).toBeEmpty();
@@ -148,7 +153,7 @@ test.describe('a prediction', () => {
       .getByRole('button', { name: /^Move .* down$/ })
       .last()
       .press('Enter');
-    await expect(prediction.getByRole('status').first()).toHaveText(`${answer.at(-1)} is already the last.`);
+    await expect(prediction.getByRole('status').first()).toHaveText(`${answer.at(-1)} is already at the bottom.`);
     await prediction.getByRole('button', { name: 'Check' }).press('Enter');
     await expect(prediction).toContainText('Correct.');
   });
@@ -210,7 +215,7 @@ test.describe('without JavaScript', () => {
     await expect(prediction.getByRole('button', { name: 'Check' })).toBeDisabled();
     await prediction.locator('summary').click();
     const { answer } = solve(QUESTIONS['counter-on-off'](1));
-    await expect(prediction.locator('details')).toContainText(`1) "${answer[0]}"`);
+    await expect(prediction.locator('details')).toContainText(`The answer is ${answer[0]}.`);
   });
 });
 

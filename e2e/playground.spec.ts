@@ -76,7 +76,7 @@ test('every type has its shape', async ({ page }) => {
   expect(await membersOf(parts.root, 'l')).toMatchObject([{ member: 'a' }, { member: 'a' }, { member: 'b' }]);
   await expect(parts.keys.getByRole('list', { name: 'h' })).toHaveText(/f\s*v/);
   await expect(parts.keys.getByRole('list', { name: 'x', exact: true })).toHaveText(/5-1\s*job 7/);
-  await expect(parts.keys.getByRole('list', { name: /^emq:mail:prioritized/ })).toContainText('tier 1 · arrival 2');
+  await expect(parts.keys.getByRole('list', { name: /^emq:mail:prioritized/ })).toContainText('priority 1 · arrival 2');
 
   const delayed = parts.keys.getByRole('list', { name: /^emq:mail:delayed/ });
   await expect(delayed.locator('[data-head]')).toHaveAttribute('data-member', 'welcome');

@@ -93,16 +93,16 @@ export function Drawing(props: Props): ReactNode {
       <Bar x={x(now) - 1} y={TOP} width={2} height={AXIS - TOP} tone="due" instant />
       <Handle
         label="now"
-        text={hourAndMinute(now)}
+        text={hourAndMinute(frame.state.now)}
         {...upsert.actions.clock.params[0]}
         step={3}
-        value={(now - EARLIEST) / MINUTE}
+        value={(frame.state.now - EARLIEST) / MINUTE}
         scale={scaleLinear([0, (end - EARLIEST) / MINUTE], x.range())}
         y={AXIS + 30}
         width={108}
         onChange={(minutes) => act('clock', minutes)}
       >
-        now {hourAndMinute(now)}
+        now {hourAndMinute(frame.state.now)}
       </Handle>
       <Servers {...props} cards={cards} booted={booted.length} />
       {lost.map(
