@@ -30,6 +30,11 @@ function offsetLabel(offset: number): string {
   return offset > SCORES_PER_TIER / 2 ? `−${SCORES_PER_TIER - offset}` : `+${offset}`;
 }
 
+function comparisonWithLimit(score: number): string {
+  if (score === 2 ** 53) return '=';
+  return score < 2 ** 53 ? '<' : '>';
+}
+
 export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState, EdgeActions>): ReactNode {
   const { tier, reach } = frame.state;
   const members = frame.keys.sortedSet(MAIL.prioritized);
@@ -65,7 +70,10 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState,
         priority {tier}
       </Handle>
       <Label x={width / 2} y={ADDED_Y - 24} anchor="middle">
-        Added with score <code>{base}</code> + …
+        Scores start at{' '}
+        <b>
+          {tier} × 2³² {comparisonWithLimit(base)} 2⁵³
+        </b>
       </Label>
       {x.domain().map((offset) =>
         offset === BREAK ? (

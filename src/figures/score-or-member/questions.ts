@@ -20,7 +20,8 @@ const byScore = (key: string, min: Arg, max: Arg): Arg[] => ['ZRANGEBYSCORE', ke
 const byLex = (key: string, min: string, max: string): Arg[] => ['ZRANGEBYLEX', key, min, max];
 
 const BYTES = 'Members sort as text, so 100 comes before 20, 7 and 9.';
-const BUCKET = 'A score range cannot filter on the member.';
+const BACKWARDS = 'As text, `99:` sorts before `9:`, so the range is empty.';
+const BUCKET = 'Its score holds only the user, so it cannot filter by time.';
 const NOT_FIRST = 'The events are sorted by user, not by this field.';
 const UNEQUAL = '`ZRANGEBYLEX` needs equal scores.';
 
@@ -52,7 +53,7 @@ export const QUESTIONS = {
     wanted: (events) => events.filter(({ user }) => user >= 9 && user <= 99),
     attempts: {
       score: { command: byScore(score, prioritizedScore(9, 0), `(${prioritizedScore(100, 0)}`) },
-      member: { command: byLex(member, '[user:9:', '(user:99:\xff'), but: BYTES },
+      member: { command: byLex(member, '[user:9:', '(user:99:\xff'), but: BACKWARDS },
       hybrid: { command: byScore(hybrid, 9, 99) },
     },
   },

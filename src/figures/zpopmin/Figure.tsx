@@ -4,7 +4,7 @@ import { PriorityQueue } from '../PriorityQueue.tsx';
 import { zpopmin } from './scenario.ts';
 
 export default defineFigure(zpopmin, {
-  title: 'Pop the smallest score',
+  title: 'Three priorities, one sorted set',
   description:
     'One sorted set holds jobs in three priority bands. `ZPOPMIN` removes the head and hands it to the worker.',
   prompt: 'Press ZPOPMIN to take it.',

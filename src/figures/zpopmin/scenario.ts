@@ -45,7 +45,10 @@ export const zpopmin: Scenario<ZpopminState, ZpopminActions> = {
   start({ prepare, send }) {
     for (const [id, tier] of Object.entries(INITIAL_JOBS)) addPrioritized(prepare, MAIL, { id, tier });
     send('ZRANGE', MAIL.prioritized, 0, 0);
-    return { state: { priorities: INITIAL_JOBS }, sentence: 'The head is the job with the smallest score.' };
+    return {
+      state: { priorities: INITIAL_JOBS },
+      sentence: 'Each job’s score is shown under it. The head has the smallest.',
+    };
   },
   actions: {
     pop: { params: [], run: pop },

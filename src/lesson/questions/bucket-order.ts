@@ -11,11 +11,11 @@ export const bucketOrder: QuestionMaker = (seed) => {
   const entries = shuffled(letters.map((letter, index) => ({ member: `${letter}:job`, bucket: buckets[index]! })));
   return {
     kind: 'order',
-    prompt: 'In which order does `ZRANGE hybrid 0 -1` return these members?',
+    prompt: 'These commands add four members to a sorted set. In what order does `ZRANGE hybrid 0 -1` return them?',
     given: entries.map(({ member, bucket }) => ['ZADD', 'hybrid', bucket, member]),
     items: entries.map(({ member }) => member),
     ends: ['first', 'last'],
     answer: (send) => elements(send('ZRANGE', 'hybrid', 0, -1)),
-    why: 'The score chooses the bucket. Where scores are equal, the members’ bytes decide.',
+    why: 'Redis sorts by score first, then sorts members with the same score lexicographically.',
   };
 };

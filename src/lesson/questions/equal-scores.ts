@@ -8,16 +8,16 @@ export const equalScores: QuestionMaker = (seed) => {
   const members = shuffled([
     ...some(1, ['10', '100', '12', '19']),
     ...some(1, ['2', '25', '5', '9']),
-    ...some(1, ['M', 'Q', 'Z', 'Zeta']),
-    ...some(1, ['a', 'alpha', 'b', 'q']),
+    ...some(1, ['M', 'Q', 'Z', 'Zoo']),
+    ...some(1, ['a', 'apple', 'b', 'q']),
   ]);
   return {
     kind: 'order',
-    prompt: 'All four have the score 1. In which order does `ZRANGE ties 0 -1` return them?',
+    prompt: 'Four members of a sorted set all have a score of 1. In what order does `ZRANGE ties 0 -1` return them?',
     given: members.map((member) => ['ZADD', 'ties', 1, member]),
     items: members,
     ends: ['first', 'last'],
     answer: (send) => elements(send('ZRANGE', 'ties', 0, -1)),
-    why: 'Equal scores are ordered by the members’ bytes, one by one: digits before capitals before small letters, and `10` before `9`, whatever the numbers are worth.',
+    why: 'Redis compares tied members byte by byte: digits come first, then capitals, then lower-case letters. Numbers are compared as text, so `10` sorts before `9`.',
   };
 };

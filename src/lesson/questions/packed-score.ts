@@ -3,7 +3,7 @@ import { randomOf } from './random.ts';
 import { elements } from './elements.ts';
 
 const MULTIPLIERS = [100, 1000, 10_000, 100_000];
-const LAST = 'last of tier 1';
+const LAST = 'last at priority 1';
 
 /** The multiplier that keeps two tiers apart. */
 export const packedScore: QuestionMaker = (seed) => {
@@ -12,17 +12,17 @@ export const packedScore: QuestionMaker = (seed) => {
   const highest = 2 * between(size / 2, 4 * size) + 2 * (seed % 2) - 1;
   return {
     kind: 'pick',
-    prompt: `A queue computes its scores as tier × M + arrival. The arrival numbers go up to ${highest}. Which is the smallest M with which all of tier 1 goes before tier 2?`,
+    prompt: `A queue scores jobs as priority × M + arrival number, and its arrival numbers go up to ${highest}. Which of these is the smallest M that keeps every priority 1 job ahead of priority 2?`,
     given: [],
     options: MULTIPLIERS.map(String),
     answer(send) {
       const isWideEnough = (multiplier: number): boolean => {
         const key = `packed-${multiplier}`;
-        send('ZADD', key, multiplier + highest, LAST, 2 * multiplier + 1, 'first of tier 2');
+        send('ZADD', key, multiplier + highest, LAST, 2 * multiplier + 1, 'first at priority 2');
         return elements(send('ZRANGE', key, 0, 0))[0] === LAST;
       };
       return [String(MULTIPLIERS.find(isWideEnough))];
     },
-    why: `M must be larger than the largest arrival number, ${highest}. Otherwise a late job of tier 1 can run after an early one of tier 2.`,
+    why: `M must be larger than the highest arrival number, ${highest}. Otherwise, a late priority 1 job overflows into the scores for priority 2.`,
   };
 };

@@ -2,19 +2,20 @@ import { MAIL } from '#emq/keys.ts';
 import { addPrioritized } from '#emq/steps/add.ts';
 import type { QuestionMaker } from '../question.ts';
 import { elements } from './elements.ts';
-import { JOB_IDS, prioritizeJob } from './jobs.ts';
+import { prioritizeJob } from './jobs.ts';
+import { PRIORITY_JOB_IDS } from './priority-job-ids.ts';
 import { randomOf } from './random.ts';
 
 /** Which priority puts a new job before two that wait: a smaller number than theirs, not the same. */
 export const priorityToLead: QuestionMaker = (seed) => {
   const { between, some, shuffled } = randomOf(seed);
-  const [mine, urgent, other] = some(3, JOB_IDS) as [string, string, string];
+  const [mine, urgent, other] = some(3, PRIORITY_JOB_IDS) as [string, string, string];
   const tier = between(2, 9);
   const later = tier + between(2, 9);
   const options = shuffled([tier - 1, tier, later, later + 1]).map(String);
   return {
     kind: 'pick',
-    prompt: `\`${urgent}\` waits with priority ${tier} and \`${other}\` with priority ${later}. Which priority lets \`${mine}\` run before both?`,
+    prompt: `Two jobs are waiting: \`${urgent}\` with priority ${tier} and \`${other}\` with priority ${later}. Which priority would make a new job, \`${mine}\`, run before both?`,
     given: [[urgent, tier] as const, [other, later] as const].flatMap(([id, priority], index) =>
       prioritizeJob({ id, tier: priority, arrival: index + 1 }),
     ),
@@ -26,6 +27,6 @@ export const priorityToLead: QuestionMaker = (seed) => {
       };
       return [options.find(leads)!];
     },
-    why: 'The smaller number goes first. With the same number a new job goes behind those that came earlier.',
+    why: 'Lower numbers run first. Matching the most urgent priority isn’t enough, because a new job lines up behind older jobs with the same priority.',
   };
 };

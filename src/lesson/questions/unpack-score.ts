@@ -1,24 +1,25 @@
 import { MAIL } from '#emq/keys.ts';
 import { SCORES_PER_TIER, prioritizedScore, unpackPrioritized } from '#emq/scores.ts';
 import { hex } from '#emq/bits.ts';
+import { list } from '#ui/words.ts';
 import type { QuestionMaker } from '../question.ts';
+import { PRIORITY_JOB_IDS } from './priority-job-ids.ts';
 import { randomOf } from './random.ts';
 import { elements } from './elements.ts';
-import { JOB_IDS } from './jobs.ts';
 
 /** The job that was added first, which is not the one that goes first. */
 export const unpackScore: QuestionMaker = (seed) => {
   const { between, some, shuffled } = randomOf(seed);
-  const ids = some(3, JOB_IDS);
+  const ids = some(3, PRIORITY_JOB_IDS);
   const tiers = some(3, [1, 2, 3, 4, 5, 6]).toSorted((a, b) => a - b);
   // Never the job of the smallest tier, which the set has first.
   const arrivals = [between(200, 999), ...shuffled([between(10, 99), between(100, 199)])];
   const scores = tiers.map((tier, index) => prioritizedScore(tier, arrivals[index]!));
   const jobs = shuffled(ids.map((id, index) => ({ id, score: scores[index]! })));
-  const listed = jobs.map(({ id, score }) => `\`${id}\` has \`${hex(BigInt(score))}\``);
+  const listed = jobs.map(({ id, score }) => `\`${id}\` scores \`${hex(BigInt(score))}\``);
   return {
     kind: 'pick',
-    prompt: `Three scores in hex: ${listed.join(', ')}. Which of these jobs was added first?`,
+    prompt: `Three jobs are scored as priority × 2³² + arrival number. In hex, ${list(listed)}. Which job was added first?`,
     given: [['ZADD', MAIL.prioritized, ...jobs.flatMap(({ id, score }) => [score, id])]],
     options: jobs.map(({ id }) => id),
     answer(send) {
@@ -27,6 +28,6 @@ export const unpackScore: QuestionMaker = (seed) => {
       }
       return elements(send('ZRANGE', MAIL.prioritized, 0, 0));
     },
-    why: 'The last eight hex digits are the arrival number; with the tiers taken off, the smallest that is left was added first.',
+    why: 'The last eight hex digits are the arrival number. The job with the lowest arrival number was added first, whatever its priority.',
   };
 };
