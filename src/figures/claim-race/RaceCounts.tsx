@@ -20,7 +20,7 @@ export function RaceCounts(): ReactNode {
           <th scope="col">workers, jobs</th>
           <th scope="col">interleavings</th>
           <th scope="col">ignored</th>
-          <th scope="col">obeyed</th>
+          <th scope="col">checked</th>
           <th scope="col">script</th>
         </tr>
       </thead>

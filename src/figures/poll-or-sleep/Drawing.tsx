@@ -1,6 +1,6 @@
 import { MAIL } from '#emq/keys.ts';
 import { fireTime } from '#emq/scores.ts';
-import { Axis, Bar, Dot, Handle, Job, KeyList, Label, Line, Worker, stackRows, useStage } from '#ui/drawing/index.ts';
+import { Axis, Dot, Handle, Job, KeyList, Label, Line, Worker, stackRows, useStage } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count, duration, roughly } from '#ui/words.ts';
 import { range } from 'd3-array';
@@ -78,7 +78,7 @@ export function Drawing({
       >
         every {roughly(interval)}
       </Handle>
-      <Totals run={poller} rival={sleeper} y={pollerTop + POLLER_HEIGHT - 42} />
+      <Totals run={poller} y={pollerTop + POLLER_HEIGHT - 45} />
       <Worker
         name="Sleeper"
         status={isNarrow ? 'wakes when a job is due' : `wakes when the next job is due, or after ${state.longest} s`}
@@ -89,29 +89,30 @@ export function Drawing({
         height={SLEEPER_HEIGHT}
       />
       <Timeline run={sleeper} jobs={jobs} x={x} y={sleeperTop + 62} hasSleeps />
-      <Totals run={sleeper} rival={poller} y={height - 42} />
+      <Totals run={sleeper} y={height - 45} />
     </>
   );
 }
 
-/** A worker’s cost and lateness, as bars on the same scales as its rival’s. */
-function Totals({ run, rival, y }: { readonly run: Run; readonly rival: Run; readonly y: number }): ReactNode {
+/** A worker’s cost and lateness. They are text because a bar here would look like a span of the time axis. */
+function Totals({ run, y }: { readonly run: Run; readonly y: number }): ReactNode {
   const { width } = useStage();
-  const extent = [2, width / 2 - 28];
   const late = worstLateness(run);
-  const cost = scaleLinear([0, Math.max(run.commands, rival.commands, 100)], extent);
-  const lateness = scaleLinear([0, Math.max(late, worstLateness(rival), 10_000)], extent);
-  const tone = late > 0 ? 'lost' : 'success';
+  const { ZRANGEBYSCORE = 0, ZRANGE = 0, BZPOPMIN = 0, ZREM = 0 } = run.commandCounts;
+  const parts = Object.entries({ read: ZRANGEBYSCORE + ZRANGE, wait: BZPOPMIN, claim: ZREM })
+    .filter(([, sent]) => sent > 0)
+    .map(([noun, sent]) => count(sent, noun));
   return (
     <>
       <Label x={14} y={y} tone="ink" strong>
         {count(run.commands, 'command')}
       </Label>
-      <Bar x={14} y={y + 21} width={cost(run.commands)} height={10} />
-      <Label x={width / 2} y={y} tone={tone} strong>
+      <Label x={14} y={y + 19}>
+        {parts.join(' + ')}
+      </Label>
+      <Label x={width - 14} y={y} anchor="end" tone={late > 0 ? 'lost' : 'success'} strong>
         {late > 0 ? `up to ${roughly(late)} late` : 'always on time'}
       </Label>
-      <Bar x={width / 2} y={y + 21} width={lateness(late)} height={10} tone={tone} />
     </>
   );
 }

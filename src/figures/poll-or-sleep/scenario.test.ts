@@ -68,9 +68,10 @@ test('an idle minute: bullmq’s worker looks 12 times and blocks 12 times', () 
 });
 
 test('checks 6 times a minute while a job is delayed', () => {
-  const { commands } = sleep([job('later', 3_600_000)], bullmq);
+  const { commands, commandCounts } = sleep([job('later', 3_600_000)], bullmq);
   // It blocks once more than it looks: the first time the marker answers, because the job has just been added.
   expect(commands).toBe(6 * 2 + 7);
+  expect(commandCounts).toEqual({ ZRANGEBYSCORE: 6, ZRANGE: 6, BZPOPMIN: 7 });
 });
 
 test('the run goes on past the minute until every job is taken, but counts only the minute', () => {

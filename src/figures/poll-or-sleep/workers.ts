@@ -40,6 +40,8 @@ export interface Run {
   readonly wakes: readonly Wake[];
   /** How many commands it sent within the minute. */
   readonly commands: number;
+  /** The same total, split by command name. */
+  readonly commandCounts: Readonly<Record<string, number>>;
   /** How late each job was taken, in ms. */
   readonly lateness: Readonly<Record<string, number>>;
 }
@@ -75,7 +77,7 @@ class Simulation {
   readonly #due: ReadonlyMap<string, number>;
   readonly #wakes: Wake[] = [];
   readonly #lateness: Record<string, number> = {};
-  #commands = 0;
+  readonly #commandCounts: Record<string, number> = {};
 
   constructor(jobs: readonly PlannedJob[], budget: Budget | undefined) {
     this.#redis = new Simulator({ commands: { ...queueCommands, ...blockingCommands }, ...(budget && { budget }) });
@@ -95,7 +97,8 @@ class Simulation {
   }
 
   readonly send: Send = (...words) => {
-    if (this.now < ENDS) this.#commands += 1;
+    const name = String(words[0]);
+    if (this.now < ENDS) this.#commandCounts[name] = (this.#commandCounts[name] ?? 0) + 1;
     return this.call(...words);
   };
 
@@ -122,7 +125,8 @@ class Simulation {
   }
 
   get run(): Run {
-    return { wakes: this.#wakes, commands: this.#commands, lateness: this.#lateness };
+    const commands = Object.values(this.#commandCounts).reduce((total, sent) => total + sent, 0);
+    return { wakes: this.#wakes, commands, commandCounts: this.#commandCounts, lateness: this.#lateness };
   }
 }
 

@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { dueBound, fireTime } from '#emq/scores.ts';
 import { Arrow, DragInput, Item, Job, KeyList, Label, Lane, Line, Path, Slot, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { roughly } from '#ui/words.ts';
+import { count, roughly } from '#ui/words.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
@@ -121,7 +121,7 @@ export function Drawing({
           anchor="middle"
           tone="ink"
         >
-          {isNarrow ? `next ${batch.length}` : `next sweep: ${batch.length}`}
+          {isNarrow ? count(batch.length, 'job') : `moves ${count(batch.length, 'job')}`}
         </Label>
       )}
       {delayed.length > 0 && (

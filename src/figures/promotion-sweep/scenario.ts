@@ -121,7 +121,7 @@ export const promotionSweep: Scenario<SweepState, SweepActions> = {
     const { state } = fill(context, 'few', 'last');
     return {
       state,
-      sentence: `${count(countDue(context.prepare, MAIL, NOW), 'job')} are due, but one sweep moves at most ${state.limit}.`,
+      sentence: `${count(countDue(context.prepare, MAIL, NOW), 'job')} are due. A sweep blocks Redis, so LIMIT keeps it short.`,
     };
   },
   actions: {
