@@ -5,7 +5,8 @@ import { sweep } from '#emq/steps/promote.ts';
 import { hourAndMinute, MINUTE } from '#figures/hours.ts';
 import { OPENS } from '#figures/jobs.ts';
 import type { QuestionMaker } from '../question.ts';
-import { delayJob, JOB_IDS } from './jobs.ts';
+import { delayJob } from './jobs.ts';
+import { TASK_IDS } from './delayed-jobs.ts';
 import { randomOf } from './random.ts';
 
 /** The time of day so many minutes after the start. */
@@ -14,7 +15,7 @@ const at = (minute: number): string => hourAndMinute(OPENS + minute * MINUTE);
 /** When a delayed job arrives in its tier: not when it becomes due, but when a worker sweeps. */
 export const arrivalAfterSweep: QuestionMaker = (seed) => {
   const { between, some, shuffled } = randomOf(seed);
-  const ids = some(3, JOB_IDS);
+  const ids = some(3, TASK_IDS);
   const [delayed, ...added] = ids as [string, string, string];
   const tier = between(1, 9);
   // The first is always added between the moment at which the delayed job is due and the sweep.
@@ -23,7 +24,7 @@ export const arrivalAfterSweep: QuestionMaker = (seed) => {
   const adds = added.map((id, index) => `\`${id}\` is added at ${at(addedAt[index]!)}`);
   return {
     kind: 'order',
-    prompt: `Three jobs have priority ${tier}. \`${delayed}\` is delayed, and due at ${at(0)}. ${adds.join(', ')}. A worker sweeps at ${at(sweptAt)}. In which order do the jobs run after that?`,
+    prompt: `Three jobs have priority ${tier}. \`${delayed}\` is due at ${at(0)}, but isn’t promoted until ${at(sweptAt)}. ${adds.join(' and ')}, both without a delay. If none of them has started yet, in what order will they run?`,
     given: delayJob({ id: delayed, priority: tier, due: OPENS }),
     items: shuffled(ids),
     ends: ['first', 'last'],
@@ -35,6 +36,6 @@ export const arrivalAfterSweep: QuestionMaker = (seed) => {
       }
       return ids.map(() => takeJob(send, MAIL)!.id);
     },
-    why: 'A delayed job gets its arrival number from the sweep, not at its fire-time. Jobs that were added before the sweep are in front of it.',
+    why: 'A delayed job gets its arrival number when it is promoted, so it queues behind every job of the same priority that was added before then.',
   };
 };

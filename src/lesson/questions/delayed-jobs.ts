@@ -1,18 +1,30 @@
-import { OPENS } from '#figures/jobs.ts';
 import type { Words } from '../question.ts';
 import type { Random } from './random.ts';
-import { JOB_IDS } from './jobs.ts';
+
+/** Ids that the delayed-queue figures don't use, so that a question never contradicts the figure beside it. */
+export const TASK_IDS = [
+  'archive',
+  'cleanup',
+  'crawl',
+  'encode',
+  'notify',
+  'publish',
+  'reindex',
+  'renew',
+  'sync',
+  'upload',
+] as const;
 
 interface DelayedJob {
   readonly id: string;
-  /** Unix time in s. */
+  /** In seconds. */
   readonly due: number;
 }
 
-/** Jobs scored in the textbook's way, by the Unix second at which they are due, no two the same; earliest first. */
+/** Jobs with distinct due times, earliest first. */
 export function delayedJobs(count: number, { between, some }: Random): DelayedJob[] {
-  let due = OPENS / 1000;
-  return some(count, JOB_IDS).map((id) => ({ id, due: (due += between(5, 90)) }));
+  let due = 0;
+  return some(count, TASK_IDS).map((id) => ({ id, due: (due += between(5, 90)) }));
 }
 
 /** A moment from the time of one job up to just before the time of the next; every second one is exactly a job's own. */

@@ -4,13 +4,14 @@ import { sweep } from '#emq/steps/promote.ts';
 import { OPENS } from '#figures/jobs.ts';
 import { list } from '#ui/words.ts';
 import type { QuestionMaker } from '../question.ts';
-import { delayJob, JOB_IDS, prioritizeJob } from './jobs.ts';
+import { delayJob, prioritizeJob } from './jobs.ts';
+import { TASK_IDS } from './delayed-jobs.ts';
 import { randomOf } from './random.ts';
 
 /** Which job a worker gets from a script that sweeps first. */
 export const nextAfterSweep: QuestionMaker = (seed) => {
   const { between, some, shuffled } = randomOf(seed);
-  const [standing, plain, urgent, late] = some(4, JOB_IDS) as [string, string, string, string];
+  const [standing, plain, urgent, late] = some(4, TASK_IDS) as [string, string, string, string];
   const tier = between(2, 4);
   // The plain job is due in half of the questions only; the late one never, though it would be the first of all.
   const delayed = [
@@ -19,10 +20,10 @@ export const nextAfterSweep: QuestionMaker = (seed) => {
     { id: late, priority: 0, in: between(1, 900) },
   ];
   const named = (jobs: typeof delayed): string => list(jobs.map(({ id }) => `\`${id}\``));
-  const [due, later] = [delayed.filter((job) => job.in <= 0), delayed.filter((job) => job.in > 0)];
+  const due = delayed.filter((job) => job.in <= 0);
   return {
     kind: 'pick',
-    prompt: `A worker asks for a job. Of those that are delayed, ${named(due)} ${due.length === 1 ? 'is' : 'are'} due, and ${named(later)} ${later.length === 1 ? 'is' : 'are'} not. Which job does the worker get?`,
+    prompt: `\`${standing}\` is ready to run with priority ${tier}. Of the three delayed jobs, only ${named(due)} ${due.length === 1 ? 'is' : 'are'} due. When a BullMQ worker asks for a job, which one does it get? Priority 0 means no priority.`,
     given: [
       ...prioritizeJob({ id: standing, tier, arrival: 1 }),
       ...shuffled(delayed).flatMap((job) => delayJob({ ...job, due: OPENS + job.in })),
@@ -32,6 +33,6 @@ export const nextAfterSweep: QuestionMaker = (seed) => {
       sweep(send, MAIL, OPENS);
       return [takeJob(send, MAIL)!.id];
     },
-    why: 'The script first moves the jobs that are due. Then it takes a job from `wait`, and only if that is empty the one with the smallest score.',
+    why: 'The script promotes the due jobs first. It then takes a job from `wait`, which holds the jobs without a priority. If `wait` is empty, the lowest priority number wins, and a tie goes to the job that was ready first.',
   };
 };

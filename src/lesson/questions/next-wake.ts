@@ -12,10 +12,10 @@ export const nextWake: QuestionMaker = (seed) => {
   const added = random.shuffled(jobs);
   return {
     kind: 'pick',
-    prompt: `The clock says \`${now}\`. Which job is the next that a worker has to wait for?`,
+    prompt: `Each score is a due time in seconds, and the time is now ${now}. A worker claims every due job and goes to sleep. Which job should it wake up for?`,
     given: addDelayed(added),
     options: added.map(({ id }) => id),
     answer: (send) => elements(send('ZRANGEBYSCORE', 'delayed', `(${now}`, '+inf', 'LIMIT', 0, 1)),
-    why: 'The worker claims what is due by now. It waits for the first score after this second.',
+    why: `Every job with a score of ${now} or less is already due. The worker sleeps until the smallest remaining score.`,
   };
 };

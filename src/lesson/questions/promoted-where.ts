@@ -3,23 +3,25 @@ import { MAIL } from '#emq/keys.ts';
 import { promote, promoteAll } from '#emq/steps/promote.ts';
 import { OPENS } from '#figures/jobs.ts';
 import type { QuestionMaker } from '../question.ts';
+import { TASK_IDS } from './delayed-jobs.ts';
 import { randomOf } from './random.ts';
-import { delayJob, JOB_IDS } from './jobs.ts';
+import { delayJob } from './jobs.ts';
 
 /** Where a delayed job stands after one of the calls that promote. */
 export const promotedWhere: QuestionMaker = (seed) => {
   const { between, some, shuffled } = randomOf(seed);
-  const [id, other] = some(2, JOB_IDS) as [string, string];
+  const [id, other] = some(2, TASK_IDS) as [string, string];
   const priority = between(0, 2) === 0 ? 0 : between(1, 4);
   const calls: readonly (readonly [said: string, run: (send: Send) => void])[] = [
-    [`\`promote-9\` is run for \`${id}\``, (send) => promote(send, MAIL, id)],
-    [`\`promote-9\` is run for \`${other}\``, (send) => promote(send, MAIL, other)],
-    ['`queue.promoteJobs()` is called', (send) => promoteAll(send, MAIL)],
+    [`\`job.promote()\` on \`${id}\``, (send) => promote(send, MAIL, id)],
+    [`\`job.promote()\` on \`${other}\``, (send) => promote(send, MAIL, other)],
+    ['`queue.promoteJobs()`', (send) => promoteAll(send, MAIL)],
   ];
   const [said, run] = calls[seed % calls.length]!;
+  const described = priority === 0 ? 'no priority' : `priority ${priority}`;
   return {
     kind: 'pick',
-    prompt: `No job is due yet, and ${said}. The priority of \`${id}\` is ${priority}. Where is it after that?`,
+    prompt: `Two delayed jobs aren’t due yet, and \`${id}\` has ${described}. Where is \`${id}\` after you call ${said}?`,
     given: shuffled([
       [id, priority],
       [other, between(0, 2)],
@@ -30,6 +32,6 @@ export const promotedWhere: QuestionMaker = (seed) => {
       if (send('ZSCORE', MAIL.delayed, id) !== null) return [MAIL.delayed];
       return [send('LPOS', MAIL.wait, id) === null ? MAIL.prioritized : MAIL.wait];
     },
-    why: '`promote-9` moves the one job that it names, by its priority; `promoteJobs` moves all of them to `wait` and reads no priority.',
+    why: '`job.promote()` moves only the job you call it on: to `prioritized` if it has a priority, and to `wait` otherwise. `queue.promoteJobs()` moves every delayed job to `wait`, ignoring priorities.',
   };
 };

@@ -12,11 +12,11 @@ export const sameSecond: QuestionMaker = (seed) => {
   const added = random.shuffled(jobs.map((job, index) => ({ id: job.id, due: index === apart ? job.due : due })));
   return {
     kind: 'order',
-    prompt: 'Scores are Unix seconds. In which order does `ZRANGE delayed 0 -1` return the four jobs?',
+    prompt: 'Each score is a due time in seconds. In what order does `ZRANGE delayed 0 -1` return these four jobs?',
     given: addDelayed(added),
     items: added.map(({ id }) => id),
     ends: ['first', 'last'],
     answer: (send) => elements(send('ZRANGE', 'delayed', 0, -1)),
-    why: 'Within a second the scores are equal, and the bytes of the ids decide: nothing remembers who was added first.',
+    why: 'Jobs that are due in the same second have the same score, so Redis sorts them lexicographically by id. It doesn’t remember which was added first.',
   };
 };

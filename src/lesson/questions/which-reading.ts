@@ -1,16 +1,16 @@
 import { SCORES_PER_MS, prioritizedScore } from '#emq/scores.ts';
 import { OPENS } from '#figures/jobs.ts';
 import type { QuestionMaker } from '../question.ts';
+import { TASK_IDS } from './delayed-jobs.ts';
 import { randomOf, type Random } from './random.ts';
-import { JOB_IDS } from './jobs.ts';
 
 /** What a score may say, with such a score; the smallest numbers first. */
 const READINGS: readonly { readonly says: string; readonly score: (random: Random) => number }[] = [
-  { says: 'how many points a player has', score: ({ between }) => between(10, 900) },
-  { says: 'how urgent a job is', score: ({ between }) => prioritizedScore(between(1, 9), between(1, 900)) },
-  { says: 'when a schedule runs next, in ms', score: ({ between }) => OPENS + 1000 * between(1, 900) },
+  { says: 'points', score: ({ between }) => between(10, 900) },
+  { says: 'priority and arrival number', score: ({ between }) => prioritizedScore(between(1, 9), between(1, 900)) },
+  { says: 'next run time in milliseconds', score: ({ between }) => OPENS + 1000 * between(1, 900) },
   {
-    says: 'when a job is due, in ms × 4096',
+    says: 'due time in milliseconds × 4096',
     score: ({ between }) => (OPENS + 1000 * between(1, 900)) * SCORES_PER_MS,
   },
 ];
@@ -23,13 +23,13 @@ export const whichReading: QuestionMaker = (seed) => {
   const asked = random.between(0, READINGS.length - 1);
   const keys = ['a', 'b', 'c', 'd'];
   const scores = random.shuffled(READINGS.map(({ score }) => score(random)));
-  const [id] = random.some(1, JOB_IDS) as [string];
+  const [id] = random.some(1, TASK_IDS) as [string];
   return {
     kind: 'pick',
-    prompt: `Four sorted sets, four meanings. In which does the score say ${READINGS[asked]!.says}?`,
+    prompt: `These sorted sets are a leaderboard and BullMQ’s \`delayed\`, \`repeat\` and \`prioritized\` sets, in random order. Which one is scored by ${READINGS[asked]!.says}?`,
     given: keys.map((key, index) => ['ZADD', key, scores[index]!, id]),
     options: keys,
     answer: (send) => keys.filter((key) => send('ZCOUNT', key, BOUNDS[asked]!, `(${BOUNDS[asked + 1]}`) === 1),
-    why: 'Points are small, and a tier with an arrival number makes some billions. A time in ms has 13 digits, and 16 when it is multiplied by 4096.',
+    why: 'Leaderboard scores are small, while priority scores run into the billions. A Unix time in milliseconds has 13 digits, or 16 once it is multiplied by 4096.',
   };
 };

@@ -12,10 +12,10 @@ export const zremOnes: QuestionMaker = (seed) => {
   const named = ids.map((id) => `\`${id}\``).join(', ');
   return {
     kind: 'number',
-    prompt: `${workers === 2 ? 'Two' : 'Three'} workers have each read ${named}, and each sends a \`ZREM\` for each of them: ${attempts.length} in all, in any order. How many reply 1?`,
+    prompt: `${workers === 2 ? 'Two' : 'Three'} workers have read the same due jobs: ${named}. Each worker sends one \`ZREM\` per job. How many of the ${attempts.length} commands return 1?`,
     given: addDelayed(jobs),
-    label: 'Replies of 1',
+    label: 'Commands that return 1',
     answer: (send) => [String(attempts.filter((id) => send('ZREM', 'delayed', id) === 1).length)],
-    why: 'A member can be removed once. For each job the first `ZREM` gets 1, and all others get 0.',
+    why: 'A member can only be removed once. For each job, the first `ZREM` returns 1 and the rest return 0.',
   };
 };
