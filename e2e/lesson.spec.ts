@@ -71,7 +71,7 @@ test('a cron pattern has the runs that the build found, until another one is ask
 }) => {
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
-  await page.goto('/r4-02/cron-or-interval/');
+  await page.goto('/r4-02/cron-or-interval/#common-cron-pattern-mistakes');
   const block = page.locator('.cron-block').first();
   const pattern = block.getByLabel('pattern');
   await block.scrollIntoViewIfNeeded();

@@ -2,7 +2,6 @@
 import { Queue, UnrecoverableError, Worker, type JobsOptions, type WorkerOptions } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
-import { backoffStrategy } from './capped.ts';
 
 let real: RealRedis;
 beforeAll(async () => {
@@ -12,6 +11,8 @@ afterAll(() => real.stop());
 
 const EXPONENTIAL = { type: 'exponential', delay: 60_000 };
 const bounced = new Error('bounced');
+const backoffStrategy = (attempt: number): number =>
+  attempt > 120 ? -1 : Math.min(1000 * 2 ** (attempt - 1), 3_600_000);
 let queues = 0;
 
 interface Try {
@@ -70,6 +71,29 @@ test('a custom strategy can cap the delay or return −1 to stop', async () => {
   expect(await failed({ job, worker, times: 3 })).toEqual(['delayed', 4000]);
   expect(await failed({ job, worker, times: 20 })).toEqual(['delayed', 3_600_000]);
   expect((await failed({ job, worker, times: 121 }))[0]).toBe('failed');
+});
+
+test('a custom strategy ignores jitter', async () => {
+  const job = { attempts: 2, backoff: { type: 'capped', jitter: 1 } };
+  expect(await failed({ job, worker: { settings: { backoffStrategy } } })).toEqual(['delayed', 1000]);
+});
+
+test('rejects jitter above 1', async () => {
+  await expect(failed({ job: { backoff: { ...EXPONENTIAL, jitter: 2 } } })).rejects.toThrow('between 0 and 1');
+});
+
+test('a limiter holds back retries that are ready together', async () => {
+  const queue = new Queue('limited', real.queueOptions);
+  const worker = new Worker('limited', null, real.queueOptions);
+  const limited = new Worker('limited', null, { ...real.queueOptions, limiter: { max: 2, duration: 600_000 } });
+  for (let n = 0; n < 5; n += 1) {
+    await queue.add('send', {}, { attempts: 2, backoff: EXPONENTIAL });
+    await (await worker.getNextJob('token', { block: false }))!.moveToFailed(bounced, 'token');
+  }
+  await queue.promoteJobs();
+  for (let n = 0; n < 3; n += 1) await limited.getNextJob('token', { block: false });
+  expect(await queue.getActiveCount()).toBe(2);
+  await Promise.all([worker.close(), limited.close(), queue.close()]);
 });
 
 test('an UnrecoverableError ends a job that has attempts left, and so does maxStartedAttempts', async () => {

@@ -66,7 +66,7 @@ export function Drawing(props: Props): ReactNode {
         width={140}
         onChange={(value) => act('absence', value)}
       >
-        down for {absence / 1000} s
+        {absence === 0 ? 'add an outage' : `outage: ${absence / 1000} s`}
       </Handle>
       <Handle
         label="Run time"

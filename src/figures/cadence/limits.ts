@@ -49,9 +49,9 @@ interface Clocks {
 }
 
 export const CLOCKS: readonly Clocks[] = [
-  { name: 'all clocks are right', server: 0, worker: 0 },
-  { name: 'the server that declares it is an hour fast', server: HOUR, worker: 0 },
-  { name: 'the worker that takes a run is an hour fast', server: 0, worker: HOUR },
+  { name: 'All clocks are correct', server: 0, worker: 0 },
+  { name: 'The producer’s clock is an hour fast', server: HOUR, worker: 0 },
+  { name: 'The worker’s clock is an hour fast', server: 0, worker: HOUR },
 ];
 
 /** The ms between the first two runs of a one-minute schedule. Needs a fresh `world`. */

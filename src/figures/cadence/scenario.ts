@@ -60,7 +60,7 @@ export const cadence: Scenario<CadenceState, CadenceActions> = {
     send('ZADD', MAIL.repeat, OPENS, ID);
     return {
       state: { length: 90_000, absence: 0, concurrency: 1, runs: [] },
-      sentence: '`digest` is due every 60 s but takes 90 s, so it falls behind.',
+      sentence: 'Run 4 starts after 21:04, too late to schedule run 5.',
     };
   },
   actions: {

@@ -159,10 +159,11 @@ function CloseUp({ frame, act, width }: Props): ReactNode {
         value={100 - jitter}
         scale={scaleLinear([0, 100], x.range())}
         y={bottom + 28}
-        width={104}
+        width={196}
         onChange={(percent) => act('jitter', 100 - percent)}
       >
-        jitter {jitter / 100}
+        jitter {jitter / 100}: wait {jitter > 0 && `${(delay * (100 - jitter)) / 100_000}–`}
+        {seconds(delay)}
       </Handle>
     </>
   );

@@ -23,7 +23,7 @@ export function Queue({ frame: { keys, state }, width, height, isNarrow, top }: 
   return (
     <>
       <Label x={0} y={top}>
-        The queue with <b>{LABELS[state.backoff].toLowerCase()}</b>
+        Three workers, <b>{LABELS[state.backoff].toLowerCase()}</b>
       </Label>
       {lanes.map(({ label, key, tone }, lane) => {
         const left = pitch * sum(columns.slice(0, lane)) + 2 * gap * lane;

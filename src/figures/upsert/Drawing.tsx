@@ -177,7 +177,7 @@ function Servers({
             tone={isCulprit ? 'lost' : 'muted'}
             strong={isCulprit}
           >
-            {isCulprit ? 'deletes' : verb}
+            {verb}
           </Label>
         )}
         {created && (
@@ -213,7 +213,11 @@ function ActiveJob({
         name={frame.state.isPaused ? 'Worker (paused)' : 'Busy worker'}
         status={missed ? `${pending} pending${missed}` : `${count(pending, 'job')} pending`}
       />
-      <Slot {...card} />
+      {frame.state.isPaused || frame.keys.list(MAIL.active).length > 0 ? (
+        <Slot {...card} />
+      ) : (
+        <Job name="other job" detail="running" tone="muted" look="filled" {...card} />
+      )}
       <KeyList name={MAIL.active} members={frame.keys.list(MAIL.active)} marks={() => ({ claimed: true })}>
         {(id) => <Job name="digest" detail={hourAndMinute(slotOf(id))} tone="success" look="filled" {...card} />}
       </KeyList>

@@ -6,7 +6,7 @@ import { elements } from './elements.ts';
 import { JOB_IDS } from './jobs.ts';
 import { randomOf } from './random.ts';
 
-/** In which order schedules run for the first time. */
+/** In what order schedules run for the first time. */
 export const firstRuns: QuestionMaker = (seed) => {
   const { between, some, shuffled } = randomOf(seed);
   const ids = some(3, JOB_IDS) as [string, string, string];
@@ -15,7 +15,7 @@ export const firstRuns: QuestionMaker = (seed) => {
   const hours = between(1, 6);
   return {
     kind: 'order',
-    prompt: `At ${hourAndMinute(now)} a server declares three new schedules: \`${ids[0]}\` every ${hours === 1 ? 'hour' : `${hours} hours`}, \`${ids[1]}\` by the pattern \`${early} * * * *\`, and \`${ids[2]}\` by \`${late} * * * *\`. In which order do they run for the first time?`,
+    prompt: `At ${hourAndMinute(now)}, a server creates three schedules. \`${ids[0]}\` has an interval of ${hours === 1 ? 'one hour' : `${hours} hours`}, \`${ids[1]}\` has the cron pattern \`${early} * * * *\`, and \`${ids[2]}\` has \`${late} * * * *\`. In what order do they run for the first time?`,
     given: [],
     items: shuffled(ids),
     ends: ['first', 'last'],
@@ -28,6 +28,6 @@ export const firstRuns: QuestionMaker = (seed) => {
       for (const [at, slot] of slots.entries()) send('ZADD', MAIL.repeat, slot, ids[at]!);
       return elements(send('ZRANGE', MAIL.repeat, 0, -1));
     },
-    why: 'An interval begins at once: its first run is now. A pattern waits for the next time that it names.',
+    why: 'An interval runs its first job immediately, while a cron pattern waits for the next matching time.',
   };
 };

@@ -15,10 +15,10 @@ export const hourWithoutTz: QuestionMaker = (seed) => {
   const slot = Date.UTC(2026, MONTHS[month!], between(1, 28), hour);
   return {
     kind: 'pick',
-    prompt: `\`${id}\` has the pattern \`0 ${hour} * * *\` and no \`tz\`. The workers’ servers are set to UTC. At what time does it run in Berlin in ${month}?`,
+    prompt: `\`${id}\` has the cron pattern \`0 ${hour} * * *\` and no \`tz\`. All the servers use UTC. Berlin is on UTC+1 in winter and UTC+2 in summer. What time is it in Berlin when the job runs in ${month}?`,
     given: [['ZADD', MAIL.repeat, slot, id!]],
     options: [-1, 0, 1, 2].map((later) => `${String(hour + later).padStart(2, '0')}:00`),
     answer: (send) => [berlinHour(Number(send('ZSCORE', MAIL.repeat, id!)))],
-    why: 'Without `tz` a pattern goes by the clock of the process that computes the slot. Berlin is an hour ahead of UTC in winter, and two in summer.',
+    why: 'Without `tz`, the pattern is evaluated in the worker’s time zone, which is UTC. Berlin is one hour ahead of UTC in winter and two hours ahead in summer.',
   };
 };

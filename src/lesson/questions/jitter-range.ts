@@ -19,10 +19,10 @@ export const jitterRange: QuestionMaker = (seed) => {
   ];
   return {
     kind: 'pick',
-    prompt: `The backoff is exponential from ${base} ms, with jitter ${jitter}. Attempt ${attempt} fails. Which delay may the job get?`,
+    prompt: `A BullMQ job uses exponential backoff with a base delay of ${base} ms and a jitter of ${jitter}. Attempt ${attempt} fails. Which of these delays is possible?`,
     given: delays.map((ms): Words => ['ZADD', 'delays', ms, `${ms} ms`]),
     options: shuffled(delays).map((ms) => `${ms} ms`),
     answer: (send) => elements(send('ZRANGEBYSCORE', 'delays', shortest, longest)),
-    why: `Without jitter it would be ${longest} ms. Jitter takes off a random part, at most ${100 * jitter}%, and never adds anything.`,
+    why: `Without jitter, the delay would be ${longest} ms. Jitter shortens it by up to ${100 * jitter}% and never lengthens it.`,
   };
 };

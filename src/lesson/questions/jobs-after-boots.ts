@@ -16,7 +16,7 @@ export const jobsAfterBoots: QuestionMaker = (seed) => {
   const job = `repeat:${id}:${slot}`;
   return {
     kind: 'number',
-    prompt: `\`${id}\` runs every hour. Its job for ${hourAndMinute(slot)} is in \`wait\`, ${isPaused ? 'and the queue is paused' : 'because all workers are busy'}. At ${hourAndMinute(now)} ${boots === 1 ? 'a server starts' : 'two servers start'}, with the same code. How many jobs are there for \`${id}\` then?`,
+    prompt: `\`${id}\` runs every hour. Its ${hourAndMinute(slot)} job is in \`wait\`, ${isPaused ? 'and the queue is paused' : 'because all workers are busy'}. At ${hourAndMinute(now)}, ${boots === 1 ? 'a server upserts' : 'two servers upsert'} the same schedule using BullMQ 6.7.0. How many \`${id}\` jobs are pending now?`,
     given: [
       ...(isPaused ? [['HSET', MAIL.meta, 'paused', 1]] : []),
       ['ZADD', MAIL.repeat, slot, id],
@@ -29,6 +29,6 @@ export const jobsAfterBoots: QuestionMaker = (seed) => {
       for (let boot = 0; boot < boots; boot += 1) upsertScheduler(send, MAIL, { id, tier: 0, every: HOUR }, now);
       return [String(Number(send('LLEN', MAIL.wait)) + Number(send('ZCARD', MAIL.delayed)))];
     },
-    why: 'Each start deletes the next job and makes it again: there is one. While the queue is paused, the script looks in another list, does not find the job, and adds a second.',
+    why: 'An upsert normally replaces the pending job, which leaves one. In a paused queue, BullMQ 6.7.0 looks in the wrong list and misses the waiting job, so you end up with two.',
   };
 };

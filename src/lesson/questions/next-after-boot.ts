@@ -21,7 +21,7 @@ export const nextAfterBoot: QuestionMaker = (seed) => {
     : ['ZADD', MAIL.delayed, delayedScore(slot, undefined), job];
   return {
     kind: 'pick',
-    prompt: `\`${id}\` runs ${isInterval ? 'every hour, by `every: 3600000`' : 'every hour, on the hour, by the pattern `0 * * * *`'}. Its job for ${hourAndMinute(slot)} ${isWaiting ? 'waits for a worker' : 'is delayed'}. At ${hourAndMinute(now)} a server starts, with the same code. For when is the next job then?`,
+    prompt: `\`${id}\` runs ${isInterval ? 'every hour using `every: 3600000`' : 'on the hour using the cron pattern `0 * * * *`'}. Its ${hourAndMinute(slot)} job ${isWaiting ? 'is still waiting for a worker' : 'is delayed'}. At ${hourAndMinute(now)}, a server boots and upserts the same schedule. What is the pending job’s due time now?`,
     given: [
       ['ZADD', MAIL.repeat, slot, id],
       ['HSET', `${MAIL.repeat}:${id}`, ...(isInterval ? ['every', HOUR] : []), 'offset', 0],
@@ -34,6 +34,6 @@ export const nextAfterBoot: QuestionMaker = (seed) => {
       upsertScheduler(send, MAIL, { id, tier: 0, ...timing }, now);
       return [hourAndMinute(Number(send('ZSCORE', MAIL.repeat, id)))];
     },
-    why: 'The job that waits is deleted and made again. An interval gives it the same time, even a past one; a pattern only names times to come.',
+    why: 'The upsert replaces the pending job. An unchanged interval keeps the old due time even if it has passed, but a cron pattern always uses its next match in the future.',
   };
 };

@@ -16,7 +16,7 @@ export const nextIntervalSlot: QuestionMaker = (seed) => {
   const length = 10_000 * between(3, 5);
   return {
     kind: 'pick',
-    prompt: `\`${id}\` has \`every: ${MINUTE}\`. Its run of ${clockTime(slot)} starts ${late / 1000} s late and takes ${length / 1000} s. For when is the next run planned?`,
+    prompt: `\`${id}\` is scheduled with \`every: ${MINUTE}\`. Its ${clockTime(slot)} run starts ${late / 1000} s late and takes ${length / 1000} s. When is the next run due?`,
     given: [['ZADD', MAIL.repeat, slot, id!]],
     options: shuffled([slot + MINUTE, slot + late + MINUTE, slot + late + length, slot + late + length + MINUTE]).map(
       clockTime,
@@ -26,6 +26,6 @@ export const nextIntervalSlot: QuestionMaker = (seed) => {
       send('ZADD', MAIL.repeat, nextEverySlot(last, { every: MINUTE }, last + late).slot, id!);
       return [clockTime(Number(send('ZSCORE', MAIL.repeat, id!)))];
     },
-    why: 'The script adds the interval to the last slot. It does so when the run starts, so nobody knows yet how long the run will take.',
+    why: 'The interval is added to the time the previous run was due. That happens as the run starts, so its duration makes no difference.',
   };
 };

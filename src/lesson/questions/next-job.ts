@@ -7,7 +7,7 @@ import { JOB_IDS } from './jobs.ts';
 import { randomOf } from './random.ts';
 
 const NONE = 'none';
-const jobFor = (slot: number): string => `the job for ${hourAndMinute(slot)}`;
+const jobFor = (slot: number): string => `the ${hourAndMinute(slot)} job`;
 
 /** Which job of a schedule is delayed when a worker has taken one. */
 export const nextJob: QuestionMaker = (seed) => {
@@ -21,11 +21,11 @@ export const nextJob: QuestionMaker = (seed) => {
     ['HSET', `${MAIL.repeat}:${id}`, 'every', HOUR, 'offset', 0],
   ];
   const story = isRemoved
-    ? `\`${id}\` ran every hour. Its schedule was removed while the job for ${hourAndMinute(slot)} waited for a worker. Now a worker has this job`
-    : `\`${id}\` runs every hour. A worker has the job for ${hourAndMinute(slot)}`;
+    ? `\`${id}\` had an hourly schedule, which was removed while the ${hourAndMinute(slot)} job was waiting. A worker has now taken that job`
+    : `\`${id}\` runs every hour. A worker has taken the ${hourAndMinute(slot)} job`;
   return {
     kind: 'pick',
-    prompt: `${story}, and is about to run it. Which job of \`${id}\` is in \`${MAIL.delayed}\`?`,
+    prompt: `${story} and is about to call your handler. Which \`${id}\` job is in \`${MAIL.delayed}\`?`,
     given: [...(isRemoved ? [] : schedule), ['HSET', jobKey(MAIL, job), 'priority', 0], ['LPUSH', MAIL.active, job]],
     options: shuffled([NONE, ...[slot, slot + HOUR, slot + 2 * HOUR].map(jobFor)]),
     answer(send) {
@@ -33,6 +33,6 @@ export const nextJob: QuestionMaker = (seed) => {
       const [next] = elements(send('ZRANGE', MAIL.delayed, 0, -1));
       return [next === undefined ? NONE : jobFor(slotOf(next))];
     },
-    why: 'Before a worker runs a job of a schedule, it makes the next one. It makes none when `repeat` has no entry for the schedule any more.',
+    why: 'A worker creates the next job before it runs the current one, unless the schedule has been removed from `repeat`.',
   };
 };

@@ -25,7 +25,7 @@ export const oddBackoff: QuestionMaker = (seed) => {
   const written = backoff.delay === undefined ? '' : `, delay: ${delay}`;
   return {
     kind: 'pick',
-    prompt: `\`${id}\` has \`attempts: 5, backoff: { type: '${backoff.type}'${written} }\`. The Node worker has no strategy of its own. The first attempt fails. Which key holds the id now?`,
+    prompt: `\`${id}\` has \`attempts: 5, backoff: { type: '${backoff.type}'${written} }\`. The BullMQ worker has no custom backoff strategy. Where is the job after its first attempt fails?`,
     given: makeActive(id, 0),
     options: KEYS,
     answer(send) {
@@ -36,6 +36,6 @@ export const oddBackoff: QuestionMaker = (seed) => {
       }
       return KEYS.filter((key) => send('EXISTS', key) === 1);
     },
-    why: 'With a known type the job waits for its `delay`; without a `delay` it is back at once. With an unknown type the worker stops before it moves the job.',
+    why: 'The built-in types, `fixed` and `exponential`, delay the job, or requeue it immediately if `delay` is missing. Any other type makes the worker throw an error, which leaves the job in `active`.',
   };
 };

@@ -16,9 +16,9 @@ export const retryDelay: QuestionMaker = (seed) => {
   const failures = between(1, 3);
   return {
     kind: 'number',
-    prompt: `\`${id}\` has the backoff \`{ type: '${type}', delay: ${1000 * seconds} }\` and has failed ${times(failures)}. Now it fails once more, on a Node worker. How many seconds does it wait?`,
+    prompt: `\`${id}\` uses \`backoff: { type: '${type}', delay: ${1000 * seconds} }\` and has already failed ${times(failures)}. It now fails again. How many seconds does BullMQ wait before retrying it?`,
     given: makeActive(id, failures),
-    label: 'Delay in s',
+    label: 'Seconds',
     answer(send) {
       failJob(send, MAIL, { id, tier: 0 }, FAILS_AT, (attempt) =>
         // There is no jitter, so nothing is left to chance.
@@ -26,6 +26,6 @@ export const retryDelay: QuestionMaker = (seed) => {
       );
       return [String((fireTime(Number(send('ZSCORE', MAIL.delayed, id))) - FAILS_AT) / 1000)];
     },
-    why: 'The first delay is the base delay. A fixed backoff keeps it; an exponential one doubles it for each further failure.',
+    why: 'The first retry waits for `delay`. A fixed backoff uses that value every time, while an exponential backoff doubles it after each further failure.',
   };
 };

@@ -16,13 +16,13 @@ export const retryDue: QuestionMaker = (seed) => {
   const added = began - 1000 * between(60, 200);
   return {
     kind: 'pick',
-    prompt: `\`${id}\` was added at ${clockTime(added)}. A worker began it at ${clockTime(began)}, and it failed at ${clockTime(FAILS_AT)}. Its backoff is ${backoff / 60_000} min. When is it due?`,
+    prompt: `\`${id}\` was added at ${clockTime(added)}. A worker started it at ${clockTime(began)}, and it failed at ${clockTime(FAILS_AT)}. Its backoff is ${backoff / 60_000} min. When is the retry due?`,
     given: makeActive(id!, 0),
     options: shuffled([added, began, FAILS_AT]).map((ms) => clockTime(ms + backoff)),
     answer(send) {
       failJob(send, MAIL, { id: id!, tier: 0 }, FAILS_AT, () => backoff);
       return [clockTime(fireTime(Number(send('ZSCORE', MAIL.delayed, id!))))];
     },
-    why: 'The worker reads its clock when the attempt has failed, and the script adds the delay to that.',
+    why: 'The backoff is counted from the moment the attempt failed, regardless of when the job was added or started.',
   };
 };

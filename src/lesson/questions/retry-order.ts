@@ -14,7 +14,7 @@ export const retryOrder: QuestionMaker = (seed) => {
   const tier = between(1, 2);
   return {
     kind: 'order',
-    prompt: `\`${unlucky}\`, priority ${tier}, is active: it was the first to arrive. It fails and has no backoff. In which order do workers take the jobs now?`,
+    prompt: `\`${unlucky}\` (priority ${tier}) was added first and is running. It fails and is retried with no backoff. In what order do workers take the jobs now?`,
     given: [
       ['SET', MAIL.pc, others.length + 1],
       ...others.map((id, index): Words => ['ZADD', MAIL.prioritized, prioritizedScore(between(1, 2), index + 2), id]),
@@ -26,6 +26,6 @@ export const retryOrder: QuestionMaker = (seed) => {
       failJob(send, MAIL, { id: unlucky!, tier }, FAILS_AT, () => 0);
       return elements(send('ZRANGE', MAIL.prioritized, 0, -1));
     },
-    why: 'A job that is retried takes a new arrival number: it stands behind everyone of its tier, but still before the next tier.',
+    why: 'A retry gets a new arrival number, so it goes behind the other jobs with the same priority. It still runs before any less urgent job.',
   };
 };

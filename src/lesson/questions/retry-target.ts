@@ -1,5 +1,6 @@
 import { MAIL } from '#emq/keys.ts';
 import { failJob } from '#emq/steps/attempt.ts';
+import { list } from '#ui/words.ts';
 import type { QuestionMaker } from '../question.ts';
 import { randomOf } from './random.ts';
 import { FAILS_AT, makeActive } from './failing-job.ts';
@@ -16,19 +17,19 @@ export const retryTarget: QuestionMaker = (seed) => {
   const tier = between(0, 2);
   const backoff = between(0, 1) === 0 ? 0 : 1000 * between(1, 9);
   const options = [
-    `attempts ${attempts}`,
+    `\`attempts: ${attempts}\``,
     tier === 0 ? 'no priority' : `priority ${tier}`,
     backoff === 0 ? 'no backoff' : `a fixed backoff of ${backoff} ms`,
   ];
   return {
     kind: 'pick',
-    prompt: `\`${id}\` has ${options.join(', ')}. Failed attempts so far: ${failures}. Now it fails on a Node worker. Which key is its id in afterwards?`,
+    prompt: `\`${id}\` has ${list(options)}. Attempt ${failures + 1} has just failed. Where does BullMQ put the job?`,
     given: makeActive(id!, failures),
     options: KEYS,
     answer(send) {
       failJob(send, MAIL, { id: id!, tier }, FAILS_AT, (attempt) => (attempt < attempts ? backoff : undefined));
       return KEYS.filter((key) => send('EXISTS', key) === 1);
     },
-    why: 'The last attempt ends in `failed`. Before that a backoff leads to `delayed`; without one the job is back where workers take it, at once.',
+    why: 'A job with no attempts left goes to `failed`. Otherwise, a backoff sends it to `delayed`. With no backoff, it goes straight to `prioritized` if it has a priority, or to `wait` if it doesn’t.',
   };
 };

@@ -16,15 +16,15 @@ export const skippedSlots: QuestionMaker = (seed) => {
   const back = FIRST + missed * every + between(1, every / MINUTE - 1) * MINUTE;
   return {
     kind: 'number',
-    prompt: `\`${id}\` runs every ${every / MINUTE} minutes. Its next run is planned for ${clockTime(FIRST)}. The workers are down, and come back at ${clockTime(back)}. How many of its slots never get a run?`,
+    prompt: `\`${id}\` runs every ${every / MINUTE} minutes. Its next run is due at ${clockTime(FIRST)}, but the workers are down until ${clockTime(back)}. How many runs are skipped altogether?`,
     given: [['ZADD', MAIL.repeat, FIRST, id!]],
-    label: 'Slots',
+    label: 'Skipped runs',
     answer(send) {
       const last = Number(send('ZSCORE', MAIL.repeat, id!));
       const next = nextEverySlot(last, { every }, back).slot;
       send('ZADD', MAIL.repeat, next, id!);
       return [String((next - last) / every - 1)];
     },
-    why: 'The run that was planned is there, and starts late. It plans the first slot that is still to come, and what lies in between is skipped.',
+    why: 'The pending job already exists, so it runs late. The worker then schedules the first run that is still in the future, skipping any in between.',
   };
 };

@@ -21,7 +21,7 @@ export const sundayOrder: QuestionMaker = (seed) => {
   const days = change === 'march' ? 23 * HOUR : 25 * HOUR;
   return {
     kind: 'order',
-    prompt: `On Saturday ${list(jobs.map(({ id, ran }) => `\`${id}\` ran at ${berlinHour(ran)}`))}. \`${interval.id}\` runs every 24 h, the others have cron patterns. Overnight the clocks go ${change === 'march' ? 'forward' : 'back'}. In which order do they run on Sunday?`,
+    prompt: `On Saturday, ${list(jobs.map(({ id, ran }) => `\`${id}\` ran at ${berlinHour(ran)}`))}. \`${interval.id}\` runs on a 24-hour interval, and the others use daily cron patterns in local time. Overnight, the clocks go ${change === 'march' ? 'forward' : 'back'} an hour. In what order do they run on Sunday?`,
     given: jobs.map(({ id, ran }) => ['ZADD', MAIL.repeat, ran, id]),
     items: shuffled(jobs.map(({ id }) => id)),
     ends: ['first', 'last'],
@@ -29,6 +29,6 @@ export const sundayOrder: QuestionMaker = (seed) => {
       for (const { id, ran } of jobs) send('ZADD', MAIL.repeat, ran + (id === interval.id ? DAY : days), id);
       return elements(send('ZRANGE', MAIL.repeat, 0, -1));
     },
-    why: `This Sunday has ${days / HOUR} hours. A pattern keeps its hour, so its next run is ${days / HOUR} h away; the interval adds 24 h as always.`,
+    why: `The clock change makes the day ${days / HOUR} hours long. The cron jobs keep their local times, but the interval still adds 24 hours, so that job runs an hour ${change === 'march' ? 'later' : 'earlier'} than it did on Saturday.`,
   };
 };

@@ -16,11 +16,11 @@ export const widestSpread: QuestionMaker = (seed) => {
   ].map(({ delay, jitter }) => ({ ms: 1000 * delay * jitter, name: `${delay} s, jitter ${jitter}` }));
   return {
     kind: 'order',
-    prompt: `A thousand \`${JOB_IDS[seed % JOB_IDS.length]}\` jobs fail in the same millisecond. Which backoff brings them back in the densest crowd, and which one spreads them most? Put the four in order.`,
+    prompt: `A thousand \`${JOB_IDS[seed % JOB_IDS.length]}\` jobs fail in the same millisecond. Order these backoff settings by how widely they spread the retries.`,
     given: backoffs.map(({ ms, name }): Words => ['ZADD', 'spread', ms, name]),
     items: shuffled(backoffs.map(({ name }) => name)),
-    ends: ['densest', 'most spread'],
+    ends: ['narrowest', 'widest'],
     answer: (send) => elements(send('ZRANGE', 'spread', 0, -1, 'WITHSCORES')).filter((_, index) => index % 2 === 0),
-    why: 'The jobs come back over delay × jitter: a long delay with no jitter spreads nobody.',
+    why: 'The retries are spread over a window of delay × jitter. With no jitter, they all arrive together, however long the delay is.',
   };
 };

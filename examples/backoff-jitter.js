@@ -1,0 +1,41 @@
+// Jitter gives different delays to jobs that failed together.
+import { Queue, Worker } from 'bullmq';
+
+const connection = {
+  host: process.env.REDIS_HOST ?? '127.0.0.1',
+  port: Number(process.env.REDIS_PORT ?? 6379),
+};
+const queue = new Queue('course-backoff-jitter', { connection });
+await queue.obliterate({ force: true });
+
+const worker = new Worker(queue.name, null, { connection });
+
+/** Fails each waiting job once and returns the backoff delays, in ms. */
+async function failEveryJob() {
+  const delays = [];
+  while ((await queue.getWaitingCount()) > 0) {
+    const job = await worker.getNextJob('token', { block: false });
+    await job.moveToFailed(new Error('service is down'), 'token');
+    delays.push(job.delay);
+  }
+  return delays;
+}
+
+// #region shown
+for (const jitter of [0, 0.5]) {
+  const backoff = { type: 'exponential', delay: 60_000, jitter };
+  for (let n = 1; n <= 20; n += 1) {
+    await queue.add(`job-${n}`, {}, { attempts: 3, backoff });
+  }
+
+  const delays = await failEveryJob();
+  console.log(`jitter ${jitter}:`, {
+    identical: new Set(delays).size === 1,
+    over60s: delays.some((delay) => delay > 60_000),
+  });
+}
+// #endregion
+
+await worker.close();
+await queue.obliterate({ force: true });
+await queue.close();
