@@ -97,7 +97,7 @@ test('an embed has the theme it is asked for, no faults that axe finds, and lead
   await page.goto(`${address}?theme=auto`);
   expect(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme)).toBe('light dark');
   const tab = page.waitForEvent('popup');
-  await (await shareItem(page.locator('figure'), 'Take this into the playground')).click();
+  await (await shareItem(page.locator('figure'), 'Open in playground')).click();
   expect(new URL((await tab).url()).pathname).toBe('/playground/');
 });
 

@@ -104,7 +104,7 @@ test('the answers go on to others: by link, with ids replaced, as a report, to t
   expect(report).toContain('runs next.** It is at the right end of `wait`');
   expect(report).not.toContain('newsletter');
 
-  await page.getByRole('link', { name: 'Take this into the playground' }).click();
+  await page.getByRole('link', { name: 'Open in playground' }).click();
   await expect(page).toHaveURL(/\/playground\/#/);
   await expect(page.locator('main')).toContainText('job-8');
   await expect(page.locator('main')).not.toContainText('reset-ada');

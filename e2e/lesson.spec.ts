@@ -35,7 +35,7 @@ test.describe('a block of commands', () => {
     await editor.press('Control+Enter');
     await expect(output).toContainText('1) "\\xff"\n2) "9007199254740992"');
     await expect(output).toContainText('(error) ERR value is not a valid float');
-    await expect(output).toContainText('a quote is not closed');
+    await expect(output).toContainText('a closing quote is missing');
 
     await page.keyboard.press('Tab');
     await expect(block.getByRole('button', { name: 'Run', exact: true })).toBeFocused();
@@ -62,7 +62,7 @@ test.describe('a block of commands', () => {
     await editor.press('Control+V');
     await expect(block.getByText('You have reached the limit')).toBeVisible();
     await editor.press('Control+Enter');
-    await expect(block.locator('output')).toContainText('Stopped here: the replies have more than 1000 lines.');
+    await expect(block.locator('output')).toContainText('Stopped here: the output is longer than 1000 lines.');
   });
 });
 
@@ -85,7 +85,7 @@ test('a cron pattern has the runs that the build found, until another one is ask
   await block.getByLabel('tz').fill('Asia/Kolkata');
   await expect(block.locator('output')).toContainText('Sun 2026-04-05 09:00   03:30 UTC');
   await pattern.fill('0 25 * * *');
-  await expect(block.locator('output')).toHaveText(/^No runs: .*25.*\.$/);
+  await expect(block.locator('output')).toHaveText(/^Invalid schedule: .*25.*\.$/);
   await pattern.fill('30 2 * * *');
   await block.getByLabel('tz').fill('Europe/Berlin');
   await expect(block.locator('output')).toHaveText(found);

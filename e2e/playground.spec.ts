@@ -91,10 +91,10 @@ test('errors are Redis’ own, HELP comes from the table, a quote that is open s
   await type(parts, 'NONSENSE', 'HELP zpopmin', 'BLPOP nothing 0');
   await expect(parts.transcript).toContainText("(error) ERR unknown command 'NONSENSE', with args beginning with:");
   await expect(parts.transcript).toContainText('ZPOPMIN key [count]');
-  await expect(parts.transcript).toContainText('BLPOP answers as if its time had run out');
+  await expect(parts.transcript).toContainText('BLPOP timed out immediately');
   await parts.command.fill('GET "a');
   await parts.command.press('Enter');
-  await expect(page.getByRole('alert')).toHaveText(/Line 1: a quote is not closed/);
+  await expect(page.getByRole('alert')).toHaveText(/Line 1: a closing quote is missing/);
   await expect(parts.command).toHaveValue('GET "a');
 });
 
@@ -147,8 +147,8 @@ test('a paste of many lines runs them all, a script over several lines too', asy
   await page.evaluate((clip) => navigator.clipboard.writeText(clip), text);
   await parts.command.press('Control+V');
   await expect(parts.transcript).toContainText('(integer) 3');
-  await expect(parts.spoken).toHaveText(/^3 commands have run\. The last one, EVAL/);
-  await expect(page.getByRole('alert')).toHaveText(/^Line 7: a quote is not closed/);
+  await expect(parts.spoken).toHaveText(/^Ran 3 commands\. The last was EVAL/);
+  await expect(page.getByRole('alert')).toHaveText(/^Line 7: a closing quote is missing/);
   await expect(parts.command).toHaveValue('GET "open');
 });
 
@@ -162,14 +162,14 @@ test('keys expire by the clock beside them, which can be typed, moved on, and ru
   await press(page, 'Back');
   await expect(group('a')).toBeVisible();
 
-  const clock = page.getByLabel('The server’s clock, in UTC');
+  const clock = page.getByLabel('Server time (UTC)');
   await clock.fill('noon');
-  await expect(parts.root).toContainText('Such as 2024-01-30 21:00:00');
+  await expect(parts.root).toContainText('Enter a time like 2024-01-30 21:00:00');
   await clock.fill('2024-01-30 22:00:01');
   await expect(parts.keys).toContainText('no keys');
   await clock.fill('1706648400000');
   await expect(parts.keys).toContainText('2 keys');
-  await page.getByRole('button', { name: 'a minute a second' }).click();
+  await page.getByRole('button', { name: '60× speed' }).click();
   await page.getByRole('button', { name: 'Run the clock' }).click();
   await expect(group('a')).toHaveCount(0);
   await page.getByRole('button', { name: 'Run the clock' }).click();
@@ -191,11 +191,11 @@ test('what was done can be taken back and done again', async ({ page }) => {
   await expect(parts.spoken).toHaveText('Step 1 of 3. RPUSH l a: (integer) 1');
   await press(page, 'Forward');
   await expectMembers('a', 'b');
-  await press(page, 'Empty');
+  await press(page, 'Clear');
   await expect(parts.keys).toContainText('no keys');
-  await press(page, 'Session before');
+  await press(page, 'Restore session');
   await expectMembers('a', 'b');
-  await press(page, 'Example');
+  await press(page, 'Load example');
   await expect(parts.keys).toContainText('emq:mail:prioritized');
 });
 
@@ -361,7 +361,7 @@ test.describe('code that does not arrive', () => {
     await page.goto(`${PLAYGROUND}#1.SET+a+1`);
     const parts = await partsOf(page);
     const alert = page.getByRole('alert');
-    await expect(alert).toHaveText(/^The simulator’s code did not arrive, so nothing can be run\. Try again$/);
+    await expect(alert).toHaveText(/^The simulator failed to load, so commands can’t run\. Try again$/);
     await type(parts, 'GET a');
     await page.unroute(/\/worker-.*\.js$/);
     await alert.getByRole('button', { name: 'Try again' }).click();
@@ -373,7 +373,7 @@ test.describe('code that does not arrive', () => {
     await page.route(/(?:scripting|lua).*\.js$/i, (route) => route.abort());
     const parts = await open(page);
     await type(parts, 'EVAL "return 7" 0');
-    await expect(page.getByRole('alert')).toContainText('did not arrive');
+    await expect(page.getByRole('alert')).toContainText('failed to load');
     await page.unroute(/(?:scripting|lua).*\.js$/i);
     await press(page, 'Try again');
     await expect(parts.root.locator('[data-wire]')).toHaveText(/\(integer\) 7/);
@@ -407,7 +407,7 @@ test('the session is in the link: copied, reloaded, typed by hand, or unreadable
 
   await page.goto(`${PLAYGROUND}#9.nonsense`);
   await expect(page.getByRole('alert')).toHaveText(
-    'This link could not be read: it does not start with a known version. Here is the start.',
+    'This link could not be read: it does not start with a known version. Showing the initial state instead.',
   );
 });
 
@@ -418,7 +418,7 @@ test('a block of commands is taken along as it was run', async ({ page }) => {
   await block.getByRole('button', { name: 'Edit and run' }).click();
   await block.getByLabel('Commands, one per line').fill('SET mine "\\xff"\nGET mine');
   await block.getByRole('button', { name: 'Run', exact: true }).click();
-  await block.getByRole('link', { name: 'Take this into the playground' }).click();
+  await block.getByRole('link', { name: 'Open in playground' }).click();
   const { transcript, keys } = await partsOf(page);
   await expect(transcript).toContainText('"\\xff"');
   await expect(keys.getByRole('group', { name: 'mine' })).toBeVisible();
@@ -454,7 +454,7 @@ test('a set of ten thousand is drawn in part, and says so', async ({ page }) => 
   );
   await expect(parts.transcript).toContainText('(integer) 10000');
   await expect(parts.keys).toContainText('zset, 10000 members');
-  await expect(parts.keys).toContainText('The first 40 of 10000 are drawn.');
+  await expect(parts.keys).toContainText('Showing the first 40 of 10000.');
   expect((await membersOf(parts.root, 'z')).length).toBe(40);
 });
 

@@ -42,7 +42,7 @@ test('a copied link opens the figure as it was, and the playground takes it alon
   await page.goto(link);
   await wake(figure);
   expect(await contentOf(figure)).toEqual(content);
-  await (await shareItem(figure, 'Take this into the playground')).click();
+  await (await shareItem(figure, 'Open in playground')).click();
   await expect(page).toHaveURL(/\/x\/playground\/#3\./);
   await expect(page.locator('.playground').getByRole('group', { name: 'emq:mail:prioritized' })).toBeVisible();
 });

@@ -19,12 +19,12 @@ export function CronBlock({ after, runs, ...first }: Props): ReactNode {
   const load = (): void => void fetchCode(root.current, () => import('./cron-runs.ts'), setCode);
   return (
     <div ref={root} className="cron-block" role="group" translate="no" aria-labelledby={titleId}>
-      <p id={titleId}>The next runs after {new Date(after).toISOString().slice(0, 16).replace('T', ' ')} UTC</p>
+      <p id={titleId}>Next runs after {new Date(after).toISOString().slice(0, 16).replace('T', ' ')} UTC</p>
       <div className="cron-fields">
         {(['pattern', 'tz'] as const).map((name) => (
           <TextField
             key={name}
-            label={name}
+            label={name === 'tz' ? 'Time zone (tz)' : 'Cron pattern'}
             onFocus={code ? undefined : load}
             inputMode="text"
             size={14}

@@ -25,7 +25,7 @@ export function cronRuns({ pattern, tz }: CronRequest, after: number): string {
     }
     return lines.join('\n');
   } catch (error) {
-    return `No runs: ${(error as Error).message}.`;
+    return `Invalid schedule: ${(error as Error).message}.`;
   }
 }
 

@@ -62,7 +62,7 @@ describe('a run', () => {
     const answered = runTyped('SET k 1\nSETRANGE k 500000000 x\nGET k');
     expect(answered.map(({ command, comment }) => command || comment)).toEqual([
       'SET k 1',
-      '# Stopped here: the next command is more work than a block may do.',
+      '# Stopped here: the next command would exceed this block’s computation limit.',
     ]);
   });
 

@@ -10,7 +10,7 @@ export interface Answered {
   readonly reply?: string | undefined;
 }
 
-const BAD_QUOTES = 'Invalid argument(s): a quote is not closed, or its end is not followed by a space.';
+const BAD_QUOTES = 'Invalid argument(s): a closing quote is missing, or needs a space after it.';
 
 /** The lines of a block; empty ones are left out. */
 export function typedLines(code: string): TypedLine[] {
@@ -45,14 +45,14 @@ function runOn(redis: Redis, code: string, before = ''): Answered[] {
   try {
     for (const { words } of typedLines(before)) if (words?.length) redis.call(...words);
     for (const { command, comment, words } of typedLines(code)) {
-      if (printed > MAX_LINES) return [...answered, stopped(`the replies have more than ${MAX_LINES} lines`)];
+      if (printed > MAX_LINES) return [...answered, stopped(`the output is longer than ${MAX_LINES} lines`)];
       const reply = replyTo(redis, words);
       printed += reply?.split('\n').length ?? 1;
       answered.push({ command, comment, reply });
     }
   } catch (error) {
     if (!(error instanceof BudgetSpent)) throw error;
-    return [...answered, stopped('the next command is more work than a block may do')];
+    return [...answered, stopped('the next command would exceed this block’s computation limit')];
   }
   return answered;
 }

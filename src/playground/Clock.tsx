@@ -5,7 +5,7 @@ import { formatClock, MAX_TIME, parseClock } from './text.ts';
 import type { CliSession } from './session.ts';
 
 type Pace = '1' | '60';
-const PACES: Readonly<Record<Pace, string>> = { 1: 'real time', 60: 'a minute a second' };
+const PACES: Readonly<Record<Pace, string>> = { 1: 'Real time', 60: '60× speed' };
 /** A running clock is set so often, in ms of real time: each time all keys are looked at. */
 const BEAT = 100;
 
@@ -33,10 +33,10 @@ export function Clock({ now, session, wanted, setWanted }: ClockProps): ReactNod
   return (
     <div className="controls playground-clock" ref={element} role="group" aria-label="Clock">
       <TextField
-        label="The server’s clock, in UTC"
+        label="Server time (UTC)"
         value={formatClock(now)}
         read={parseClock}
-        problem="Such as 2024-01-30 21:00:00, or Unix milliseconds."
+        problem="Enter a time like 2024-01-30 21:00:00, or Unix milliseconds."
         onChange={session.setClock}
       />
       <Button onClick={() => session.moveClock(1_000)}>+ 1 s</Button>
@@ -44,7 +44,7 @@ export function Clock({ now, session, wanted, setWanted }: ClockProps): ReactNod
       <Toggle pressed={running} onChange={setWanted}>
         Run the clock
       </Toggle>
-      <Choice label="at" options={PACES} value={pace} onChange={setPace} />
+      <Choice label="Speed" options={PACES} value={pace} onChange={setPace} />
     </div>
   );
 }

@@ -33,7 +33,7 @@ export function Keys({ keys: { pictures, count }, now, when }: KeysProps): React
       <p className="keys-count">
         {counted(count, 'key')}
         {when && `, ${when}`}
-        {count > MAX_KEYS && `; the first ${MAX_KEYS} by name are drawn`}
+        {count > MAX_KEYS && ` (showing the first ${MAX_KEYS} by name)`}
       </p>
       {pictures.map((picture) => (
         <KeyCard key={picture.key} picture={picture} now={changesInTime(picture) ? now : 0} />
@@ -67,7 +67,7 @@ const KeyCard = memo(function KeyCard({ picture, now }: KeyCardProps): ReactNode
       <Shape name={name} content={content} now={now} />
       {content.type !== 'string' && size > MAX_ELEMENTS && (
         <p className="key-more">
-          The first {MAX_ELEMENTS} of {size} are drawn.
+          Showing the first {MAX_ELEMENTS} of {size}.
         </p>
       )}
     </div>

@@ -71,8 +71,7 @@ export function Playground({ start }: { readonly start: Shown }): ReactNode {
         />
         {state === 'missing' && (
           <p className="figure-note" role="alert">
-            The simulator’s code did not arrive, so nothing can be run.{' '}
-            <Button onClick={simulation.start}>Try again</Button>
+            The simulator failed to load, so commands can’t run. <Button onClick={simulation.start}>Try again</Button>
           </p>
         )}
         {view.problem && (
@@ -85,7 +84,7 @@ export function Playground({ start }: { readonly start: Shown }): ReactNode {
           {view.announcement.text && <span key={view.announcement.turn}>{view.announcement.text}</span>}
         </p>
         <noscript>
-          <p className="figure-note">This is where the playground starts. Its commands need JavaScript.</p>
+          <p className="figure-note">This is an example session. You need JavaScript to run your own commands.</p>
         </noscript>
         <Clock now={view.now} session={session} wanted={isClockWanted} setWanted={setClockWanted} />
         <SessionControls
@@ -182,20 +181,20 @@ function SessionControls({ session, simulation, link, view, onMove }: SessionPro
       <Button onClick={move('forward')} disabled={position === length && !isBusy}>
         Forward
       </Button>
-      <Button onClick={() => begin([], 'The Redis is empty.')} disabled={length === 0 && !isBusy}>
-        Empty
+      <Button onClick={() => begin([], 'Session cleared.')} disabled={length === 0 && !isBusy}>
+        Clear
       </Button>
-      <Button onClick={() => begin(EXAMPLE, 'The example is here again.')}>Example</Button>
+      <Button onClick={() => begin(EXAMPLE, 'Example loaded.')}>Load example</Button>
       {before.length > 0 && (
-        <Button onClick={() => begin(before, 'The session before is here again.')}>Session before</Button>
+        <Button onClick={() => begin(before, 'Previous session restored.')}>Restore session</Button>
       )}
       {link === undefined ? (
-        <span className="control-problem">This session is too long for a link. Its script holds all its keys:</span>
+        <span className="control-problem">This session is too long for a link. Copy it as a script instead.</span>
       ) : (
         <CopyText what="link" text={() => whenSettled(session, (log) => addressOf(linkOf(log) ?? ''))} />
       )}
       <CopyText what="as redis-cli script" text={() => whenSettled(session, simulation.script)} />
-      <span className="control-label">The script makes the same keys on an empty server.</span>
+      <span className="control-label">The script recreates these keys on an empty server.</span>
     </div>
   );
 }

@@ -107,7 +107,7 @@ export function Prompt({ session, view, prepare, prepareScripts, isSlow, stop }:
 
   return (
     <div className="prompt">
-      <Field label={`Command${view.queued === undefined ? '' : `, to be queued: ${view.queued} so far`}`}>
+      <Field label={`Command${view.queued === undefined ? '' : ` (in a transaction, ${view.queued} queued)`}`}>
         <textarea
           ref={field}
           rows={1}
@@ -130,7 +130,7 @@ export function Prompt({ session, view, prepare, prepareScripts, isSlow, stop }:
         {named ? (
           <code>{heading(named)}</code>
         ) : (
-          'Enter runs it. Up and down: earlier commands. Tab completes, a second Tab leaves. Try HELP ZADD.'
+          'Press Enter to run, Up or Down for history, and Tab to complete (twice to move on). Try HELP ZADD.'
         )}
       </p>
       <div className="prompt-stop" data-shown={isSlow || undefined} ref={stopButton}>
@@ -148,7 +148,7 @@ export function Prompt({ session, view, prepare, prepareScripts, isSlow, stop }:
         )}
       </div>
       <p className="visually-hidden" role="status">
-        {isSlow ? 'Still running. Stop ends it.' : spoken}
+        {isSlow ? 'Still running. Press Stop to cancel.' : spoken}
       </p>
       {problem && (
         <p className="figure-note" role="alert">

@@ -46,7 +46,7 @@ export default function ScriptStepper({ view, position, goTo, close }: ScriptSte
         <Button onClick={close}>Close</Button>
       </div>
       <p role="status">
-        {line === undefined ? `The script has ended: ${oneLine(view.reply)}.` : `Line ${line} is next.`}{' '}
+        {line === undefined ? `The script returned ${oneLine(view.reply)}.` : `Line ${line} is next.`}{' '}
         {sent && `Line ${sent.line} sent ${oneLine(sent.command)}, which returned ${oneLine(sent.reply)}.`}
       </p>
       <div className="script-panes">

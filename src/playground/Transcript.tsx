@@ -23,8 +23,8 @@ export function Transcript({ lines, hidden, onStep }: TranscriptProps): ReactNod
     // A pane that scrolls must be reachable by keyboard.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <div className="transcript" ref={pane} tabIndex={0} role="region" aria-label="Transcript">
-      {hidden > 0 && <p className="transcript-note"># Earlier lines that are not shown: {hidden}.</p>}
-      {lines.length === 0 && <p className="transcript-note"># Nothing yet. HELP says what there is.</p>}
+      {hidden > 0 && <p className="transcript-note"># Earlier lines hidden: {hidden}</p>}
+      {lines.length === 0 && <p className="transcript-note"># No commands yet. Type HELP to get started.</p>}
       {lines.map((line, index) => (
         <LineOf
           // A line's place in the session is its identity.
@@ -51,7 +51,7 @@ interface LineProps {
 /** One line, drawn again only when it is another: a clock that runs changes none but its own. */
 const LineOf = memo(function LineOf({ line, at, isLast, onStep }: LineProps): ReactNode {
   if (line.kind === 'note') return <p className="transcript-note"># {line.text}</p>;
-  if (line.kind === 'at') return <p className="transcript-note"># The clock says {timeInFull(line.now)}.</p>;
+  if (line.kind === 'at') return <p className="transcript-note"># The server time is {timeInFull(line.now)}.</p>;
   return (
     <div className="transcript-line">
       <output data-wire={isLast || undefined} aria-live="off">

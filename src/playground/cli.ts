@@ -152,7 +152,7 @@ export class Cli {
     const reply = this.#received();
     if (reply !== undefined) return { reply, remark: missing(words, reply) };
     if (!this.#connection.timeOut()) return { reply, remark: undefined };
-    const remark = `You are the only client here, so nothing can end the wait: ${name} answers as if its time had run out.`;
+    const remark = `${name} timed out immediately, because the playground has no other client that could unblock it.`;
     return { reply: this.#received(), remark };
   }
 
@@ -185,7 +185,7 @@ function missing(words: readonly string[], reply: Reply): string | undefined {
   if (!isUnknown || !isRedisCommand(words)) return undefined;
   const withSubcommand = words.slice(0, 2).join(' ').toLowerCase();
   const name = REDIS_COMMANDS.includes(withSubcommand) ? withSubcommand : (words[0] ?? '');
-  return `Redis has ${name.toUpperCase()}; this simulator does not. HELP lists the commands that it has.`;
+  return `${name.toUpperCase()} is a Redis command, but the simulator doesn’t support it. Type HELP to see what is available.`;
 }
 
 function print(words: readonly string[], reply: Reply): string {
@@ -209,5 +209,8 @@ export function cliScript(redis: Redis, now: number): string {
     return room < 0 ? [] : [`${formatCommand(words)}\n`];
   });
   const left = commands.length - lines.length;
-  return lines.join('') + (left > 0 ? `ECHO "${grouped(left)} more commands were too much to copy"\n` : '');
+  return (
+    lines.join('') +
+    (left > 0 ? `ECHO "${grouped(left)} more commands were omitted because the script is too long"\n` : '')
+  );
 }

@@ -1,180 +1,177 @@
-/**
- * What `HELP` knows beyond the command table, group by group, one command a line: how it is called, and what it does. In
- * `[ ]` is what may be left out, in `< >` what to choose from, `...` comes again. A test compares this with the table.
- */
+/** One `SYNTAX; summary` line per command, by group. `[ ]` is optional, `< >` is a choice and `...` repeats. */
 export const HELP_TABLE: Readonly<Record<string, string>> = {
   'sorted-set': `
-ZADD key [NX | XX] [GT | LT] [CH] [INCR] score member [score member ...]; adds members, or gives them other scores
-ZINCRBY key increment member; adds to a member's score
-ZREM key member [member ...]; removes members, and says how many were there
-ZCARD key; counts the members
-ZSCORE key member; gives a member's score
-ZMSCORE key member [member ...]; gives the scores of several members
-ZRANK key member [WITHSCORE]; gives a member's place, counted from the smallest score
-ZREVRANK key member [WITHSCORE]; gives a member's place, counted from the greatest score
-ZRANGE key start stop [BYSCORE | BYLEX] [REV] [LIMIT offset count] [WITHSCORES]; gives members by place, by score or by name
-ZREVRANGE key start stop [WITHSCORES]; gives members by place, the greatest score first
-ZRANGEBYSCORE key min max [WITHSCORES] [LIMIT offset count]; gives the members with scores between two
-ZREVRANGEBYSCORE key max min [WITHSCORES] [LIMIT offset count]; gives the members with scores between two, the greatest score first
-ZRANGEBYLEX key min max [LIMIT offset count]; gives members between two names, where all scores are equal
-ZREVRANGEBYLEX key max min [LIMIT offset count]; gives members between two names, the last name first, where all scores are equal
-ZRANGESTORE dst src min max [BYSCORE | BYLEX] [REV] [LIMIT offset count]; stores what ZRANGE would give under another key
-ZCOUNT key min max; counts the members with scores between two
-ZLEXCOUNT key min max; counts the members between two names
-ZREMRANGEBYRANK key start stop; removes members by place
-ZREMRANGEBYSCORE key min max; removes the members with scores between two
-ZREMRANGEBYLEX key min max; removes the members between two names
-ZPOPMIN key [count]; takes out the members with the smallest scores
-ZPOPMAX key [count]; takes out the members with the greatest scores
-ZMPOP numkeys key [key ...] <MIN | MAX> [COUNT count]; takes members out of the first set that has some
-BZPOPMIN key [key ...] timeout; as ZPOPMIN, and waits for a member where there is none
-BZPOPMAX key [key ...] timeout; as ZPOPMAX, and waits for a member where there is none
-BZMPOP timeout numkeys key [key ...] <MIN | MAX> [COUNT count]; as ZMPOP, and waits for a member where there is none
-ZRANDMEMBER key [count [WITHSCORES]]; gives members picked at random
-ZSCAN key cursor [MATCH pattern] [COUNT count]; walks through a set, a few members a call
-ZUNION numkeys key [key ...] [WEIGHTS weight [weight ...]] [AGGREGATE <SUM | MIN | MAX>] [WITHSCORES]; gives the members of any of the sets
-ZINTER numkeys key [key ...] [WEIGHTS weight [weight ...]] [AGGREGATE <SUM | MIN | MAX>] [WITHSCORES]; gives the members of all of the sets
-ZDIFF numkeys key [key ...] [WITHSCORES]; gives the members of the first set that are in no other
-ZUNIONSTORE dst numkeys key [key ...] [WEIGHTS weight [weight ...]] [AGGREGATE <SUM | MIN | MAX>]; keeps what ZUNION would give
-ZINTERSTORE dst numkeys key [key ...] [WEIGHTS weight [weight ...]] [AGGREGATE <SUM | MIN | MAX>]; keeps what ZINTER would give
-ZDIFFSTORE dst numkeys key [key ...]; keeps what ZDIFF would give
-ZINTERCARD numkeys key [key ...] [LIMIT limit]; counts the members of all of the sets`,
+ZADD key [NX | XX] [GT | LT] [CH] [INCR] score member [score member ...]; Adds members or updates their scores
+ZINCRBY key increment member; Increments a member's score
+ZREM key member [member ...]; Removes members and returns how many were removed
+ZCARD key; Counts the members
+ZSCORE key member; Returns a member's score
+ZMSCORE key member [member ...]; Returns the scores of several members
+ZRANK key member [WITHSCORE]; Returns a member's rank, where 0 is the lowest score
+ZREVRANK key member [WITHSCORE]; Returns a member's rank, where 0 is the highest score
+ZRANGE key start stop [BYSCORE | BYLEX] [REV] [LIMIT offset count] [WITHSCORES]; Returns a range of members by rank, score or lexicographic order
+ZREVRANGE key start stop [WITHSCORES]; Returns a range of members by rank, highest score first
+ZRANGEBYSCORE key min max [WITHSCORES] [LIMIT offset count]; Returns the members in a score range
+ZREVRANGEBYSCORE key max min [WITHSCORES] [LIMIT offset count]; Returns the members in a score range, highest first
+ZRANGEBYLEX key min max [LIMIT offset count]; Returns the members in a lexicographic range (all scores must be equal)
+ZREVRANGEBYLEX key max min [LIMIT offset count]; Like ZRANGEBYLEX, but in reverse order
+ZRANGESTORE dst src min max [BYSCORE | BYLEX] [REV] [LIMIT offset count]; Stores the result of ZRANGE in a key
+ZCOUNT key min max; Counts the members in a score range
+ZLEXCOUNT key min max; Counts the members in a lexicographic range
+ZREMRANGEBYRANK key start stop; Removes the members in a range of ranks
+ZREMRANGEBYSCORE key min max; Removes the members in a score range
+ZREMRANGEBYLEX key min max; Removes the members in a lexicographic range
+ZPOPMIN key [count]; Pops the members with the lowest scores
+ZPOPMAX key [count]; Pops the members with the highest scores
+ZMPOP numkeys key [key ...] <MIN | MAX> [COUNT count]; Pops members from the first non-empty sorted set
+BZPOPMIN key [key ...] timeout; Like ZPOPMIN, but blocks until a member is available
+BZPOPMAX key [key ...] timeout; Like ZPOPMAX, but blocks until a member is available
+BZMPOP timeout numkeys key [key ...] <MIN | MAX> [COUNT count]; Like ZMPOP, but blocks until a member is available
+ZRANDMEMBER key [count [WITHSCORES]]; Returns random members
+ZSCAN key cursor [MATCH pattern] [COUNT count]; Iterates over a sorted set in batches
+ZUNION numkeys key [key ...] [WEIGHTS weight [weight ...]] [AGGREGATE <SUM | MIN | MAX>] [WITHSCORES]; Returns the union of the sets
+ZINTER numkeys key [key ...] [WEIGHTS weight [weight ...]] [AGGREGATE <SUM | MIN | MAX>] [WITHSCORES]; Returns the members common to all the sets
+ZDIFF numkeys key [key ...] [WITHSCORES]; Returns the members of the first set that aren't in any of the others
+ZUNIONSTORE dst numkeys key [key ...] [WEIGHTS weight [weight ...]] [AGGREGATE <SUM | MIN | MAX>]; Stores the result of ZUNION in a key
+ZINTERSTORE dst numkeys key [key ...] [WEIGHTS weight [weight ...]] [AGGREGATE <SUM | MIN | MAX>]; Stores the result of ZINTER in a key
+ZDIFFSTORE dst numkeys key [key ...]; Stores the result of ZDIFF in a key
+ZINTERCARD numkeys key [key ...] [LIMIT limit]; Counts the members common to all the sets`,
   string: `
-GET key; gives the value
-SET key value [NX | XX] [GET] [EX seconds | PX milliseconds | EXAT unix-seconds | PXAT unix-milliseconds | KEEPTTL]; sets the value, whatever the key held
-SETNX key value; sets the value where the key is missing
-SETEX key seconds value; sets a value that expires
-PSETEX key milliseconds value; sets a value that expires, in milliseconds
-GETSET key value; sets the value and gives the old one
-GETDEL key; gives the value and deletes the key
-GETEX key [EX seconds | PX milliseconds | EXAT unix-seconds | PXAT unix-milliseconds | PERSIST]; gives the value and sets when it expires
-MGET key [key ...]; gives several values
-MSET key value [key value ...]; sets several values
-MSETNX key value [key value ...]; sets several values where all the keys are missing
-STRLEN key; counts the bytes
-APPEND key value; adds bytes at the end
-GETRANGE key start end; gives a part of the value
-SUBSTR key start end; GETRANGE under its old name
-SETRANGE key offset value; writes over a part of the value
-INCR key; counts up by one
-INCRBY key increment; counts up
-DECR key; counts down by one
-DECRBY key decrement; counts down
-INCRBYFLOAT key increment; adds a number with a fraction`,
+GET key; Returns the value
+SET key value [NX | XX] [GET] [EX seconds | PX milliseconds | EXAT unix-seconds | PXAT unix-milliseconds | KEEPTTL]; Sets a string value, overwriting a key of any type
+SETNX key value; Sets the value only if the key doesn't exist
+SETEX key seconds value; Sets the value with a TTL in seconds
+PSETEX key milliseconds value; Sets the value with a TTL in milliseconds
+GETSET key value; Sets the value and returns the old one
+GETDEL key; Returns the value and deletes the key
+GETEX key [EX seconds | PX milliseconds | EXAT unix-seconds | PXAT unix-milliseconds | PERSIST]; Returns the value and optionally changes its TTL
+MGET key [key ...]; Returns several values
+MSET key value [key value ...]; Sets several values
+MSETNX key value [key value ...]; Sets several values only if none of the keys exist
+STRLEN key; Returns a string's length in bytes
+APPEND key value; Appends to a string
+GETRANGE key start end; Returns a substring
+SUBSTR key start end; Deprecated alias of GETRANGE
+SETRANGE key offset value; Overwrites part of a string
+INCR key; Increments an integer by 1
+INCRBY key increment; Increments an integer by the given amount
+DECR key; Decrements an integer by 1
+DECRBY key decrement; Decrements an integer by the given amount
+INCRBYFLOAT key increment; Increments a number by a floating-point amount`,
   list: `
-LPUSH key element [element ...]; adds at the left end
-RPUSH key element [element ...]; adds at the right end
-LPUSHX key element [element ...]; adds at the left end of a list that is there
-RPUSHX key element [element ...]; adds at the right end of a list that is there
-LPOP key [count]; takes from the left end
-RPOP key [count]; takes from the right end
-LMPOP numkeys key [key ...] <LEFT | RIGHT> [COUNT count]; takes from the first list that has something
-BLPOP key [key ...] timeout; as LPOP, and waits for an element where there is none
-BRPOP key [key ...] timeout; as RPOP, and waits for an element where there is none
-BLMPOP timeout numkeys key [key ...] <LEFT | RIGHT> [COUNT count]; as LMPOP, and waits for an element where there is none
-LMOVE source destination <LEFT | RIGHT> <LEFT | RIGHT>; takes from one list and adds to another
-BLMOVE source destination <LEFT | RIGHT> <LEFT | RIGHT> timeout; as LMOVE, and waits for an element where there is none
-RPOPLPUSH source destination; takes from the right end of one list and adds at the left end of another
-BRPOPLPUSH source destination timeout; as RPOPLPUSH, and waits for an element where there is none
-LLEN key; counts the elements
-LRANGE key start stop; gives elements by place
-LTRIM key start stop; keeps only some elements, by place
-LINDEX key index; gives the element at a place
-LSET key index element; puts another element at a place
-LINSERT key <BEFORE | AFTER> pivot element; adds beside another element
-LREM key count element; removes elements that are equal to one
-LPOS key element [RANK rank] [COUNT matches] [MAXLEN length]; finds the places of an element`,
+LPUSH key element [element ...]; Pushes elements onto the left end of a list
+RPUSH key element [element ...]; Pushes elements onto the right end of a list
+LPUSHX key element [element ...]; Like LPUSH, but only if the list exists
+RPUSHX key element [element ...]; Like RPUSH, but only if the list exists
+LPOP key [count]; Pops elements from the left end of a list
+RPOP key [count]; Pops elements from the right end of a list
+LMPOP numkeys key [key ...] <LEFT | RIGHT> [COUNT count]; Pops elements from the first non-empty list
+BLPOP key [key ...] timeout; Like LPOP, but blocks until an element is available
+BRPOP key [key ...] timeout; Like RPOP, but blocks until an element is available
+BLMPOP timeout numkeys key [key ...] <LEFT | RIGHT> [COUNT count]; Like LMPOP, but blocks until an element is available
+LMOVE source destination <LEFT | RIGHT> <LEFT | RIGHT>; Moves an element from one list to another
+BLMOVE source destination <LEFT | RIGHT> <LEFT | RIGHT> timeout; Like LMOVE, but blocks until an element is available
+RPOPLPUSH source destination; Moves an element from the right end of one list to the left end of another
+BRPOPLPUSH source destination timeout; Like RPOPLPUSH, but blocks until an element is available
+LLEN key; Counts the elements
+LRANGE key start stop; Returns the elements in an index range
+LTRIM key start stop; Trims a list to an index range
+LINDEX key index; Returns the element at an index
+LSET key index element; Replaces the element at an index
+LINSERT key <BEFORE | AFTER> pivot element; Inserts an element before or after another
+LREM key count element; Removes occurrences of an element
+LPOS key element [RANK rank] [COUNT matches] [MAXLEN length]; Finds the index of an element`,
   hash: `
-HSET key field value [field value ...]; sets fields
-HMSET key field value [field value ...]; HSET under its old name
-HSETNX key field value; sets a field that is missing
-HGET key field; gives a field
-HMGET key field [field ...]; gives several fields
-HGETALL key; gives all fields with their values
-HKEYS key; gives the names of all fields
-HVALS key; gives the values of all fields
-HLEN key; counts the fields
-HSTRLEN key field; counts the bytes of a field
-HEXISTS key field; says whether a field is there
-HDEL key field [field ...]; deletes fields
-HINCRBY key field increment; counts a field up
-HINCRBYFLOAT key field increment; adds a number with a fraction to a field
-HRANDFIELD key [count [WITHVALUES]]; gives fields picked at random
-HSCAN key cursor [MATCH pattern] [COUNT count]; walks through a hash, a few fields a call`,
+HSET key field value [field value ...]; Sets fields in a hash
+HMSET key field value [field value ...]; Deprecated form of HSET
+HSETNX key field value; Sets a field only if it doesn't exist
+HGET key field; Returns a field's value
+HMGET key field [field ...]; Returns the values of several fields
+HGETALL key; Returns all fields with their values
+HKEYS key; Returns the names of all fields
+HVALS key; Returns the values of all fields
+HLEN key; Counts the fields
+HSTRLEN key field; Returns the length of a field's value in bytes
+HEXISTS key field; Checks whether a field exists
+HDEL key field [field ...]; Deletes fields
+HINCRBY key field increment; Increments a field by an integer
+HINCRBYFLOAT key field increment; Increments a field by a floating-point amount
+HRANDFIELD key [count [WITHVALUES]]; Returns random fields
+HSCAN key cursor [MATCH pattern] [COUNT count]; Iterates over a hash in batches`,
   set: `
-SADD key member [member ...]; adds members
-SREM key member [member ...]; removes members
-SCARD key; counts the members
-SISMEMBER key member; says whether a member is there
-SMISMEMBER key member [member ...]; says for each of several members whether it is there
-SMEMBERS key; gives all members
-SMOVE source destination member; moves a member to another set
-SPOP key [count]; takes out members picked at random
-SRANDMEMBER key [count]; gives members picked at random
-SUNION key [key ...]; gives the members of any of the sets
-SINTER key [key ...]; gives the members of all of the sets
-SDIFF key [key ...]; gives the members of the first set that are in no other
-SUNIONSTORE destination key [key ...]; keeps what SUNION would give
-SINTERSTORE destination key [key ...]; keeps what SINTER would give
-SDIFFSTORE destination key [key ...]; keeps what SDIFF would give
-SINTERCARD numkeys key [key ...] [LIMIT limit]; counts the members of all of the sets
-SSCAN key cursor [MATCH pattern] [COUNT count]; walks through a set, a few members a call`,
+SADD key member [member ...]; Adds members
+SREM key member [member ...]; Removes members
+SCARD key; Counts the members
+SISMEMBER key member; Checks whether a member is in the set
+SMISMEMBER key member [member ...]; Checks which of the given members are in the set
+SMEMBERS key; Returns all members
+SMOVE source destination member; Moves a member to another set
+SPOP key [count]; Pops random members
+SRANDMEMBER key [count]; Returns random members
+SUNION key [key ...]; Returns the union of the sets
+SINTER key [key ...]; Returns the members common to all the sets
+SDIFF key [key ...]; Returns the members of the first set that aren't in any of the others
+SUNIONSTORE destination key [key ...]; Stores the result of SUNION in a key
+SINTERSTORE destination key [key ...]; Stores the result of SINTER in a key
+SDIFFSTORE destination key [key ...]; Stores the result of SDIFF in a key
+SINTERCARD numkeys key [key ...] [LIMIT limit]; Counts the members common to all the sets
+SSCAN key cursor [MATCH pattern] [COUNT count]; Iterates over a set in batches`,
   stream: `
-XADD key [NOMKSTREAM] [<MAXLEN | MINID> [= | ~] threshold [LIMIT count]] <* | id> field value [field value ...]; adds an entry at the end
-XLEN key; counts the entries
-XRANGE key start end [COUNT count]; gives the entries between two ids
-XREVRANGE key end start [COUNT count]; gives the entries between two ids, the last entry first
-XREAD [COUNT count] [BLOCK milliseconds] STREAMS key [key ...] id [id ...]; gives the entries behind an id, and may wait for one
-XDEL key id [id ...]; deletes entries
-XTRIM key <MAXLEN | MINID> [= | ~] threshold [LIMIT count]; drops the oldest entries
-XSETID key last-id [ENTRIESADDED entries-added] [MAXDELETEDID max-deleted-id]; sets the id behind which the next comes`,
+XADD key [NOMKSTREAM] [<MAXLEN | MINID> [= | ~] threshold [LIMIT count]] <* | id> field value [field value ...]; Appends an entry to a stream
+XLEN key; Counts the entries
+XRANGE key start end [COUNT count]; Returns the entries between two ids
+XREVRANGE key end start [COUNT count]; Returns the entries between two ids, newest first
+XREAD [COUNT count] [BLOCK milliseconds] STREAMS key [key ...] id [id ...]; Returns the entries after an id, optionally blocking until one arrives
+XDEL key id [id ...]; Deletes entries
+XTRIM key <MAXLEN | MINID> [= | ~] threshold [LIMIT count]; Drops the oldest entries
+XSETID key last-id [ENTRIESADDED entries-added] [MAXDELETEDID max-deleted-id]; Sets a stream's last id`,
   keys: `
-DEL key [key ...]; deletes keys
-UNLINK key [key ...]; deletes keys
-EXISTS key [key ...]; counts how many of the keys are there
-TOUCH key [key ...]; counts how many of the keys are there
-TYPE key; says what a key holds
-KEYS pattern; gives the keys that match a pattern
-RANDOMKEY; gives a key picked at random
-SCAN cursor [MATCH pattern] [COUNT count] [TYPE type]; walks through all keys, a few a call
-RENAME key newkey; gives a key another name
-RENAMENX key newkey; gives a key another name that is free
-EXPIRE key seconds [NX | XX | GT | LT]; has a key expire in a while
-PEXPIRE key milliseconds [NX | XX | GT | LT]; has a key expire in a while, in milliseconds
-EXPIREAT key unix-seconds [NX | XX | GT | LT]; has a key expire at a time
-PEXPIREAT key unix-milliseconds [NX | XX | GT | LT]; has a key expire at a time, in milliseconds
-TTL key; says how long a key has left
-PTTL key; says how long a key has left, in milliseconds
-EXPIRETIME key; says when a key expires
-PEXPIRETIME key; says when a key expires, in milliseconds
-PERSIST key; stops a key from expiring`,
+DEL key [key ...]; Deletes keys
+UNLINK key [key ...]; Deletes keys
+EXISTS key [key ...]; Counts how many of the given keys exist
+TOUCH key [key ...]; Marks keys as accessed and returns how many exist
+TYPE key; Returns a key's type
+KEYS pattern; Returns the keys that match a pattern
+RANDOMKEY; Returns a random key
+SCAN cursor [MATCH pattern] [COUNT count] [TYPE type]; Iterates over all keys in batches
+RENAME key newkey; Renames a key
+RENAMENX key newkey; Renames a key only if the new name is unused
+EXPIRE key seconds [NX | XX | GT | LT]; Sets a key's TTL in seconds
+PEXPIRE key milliseconds [NX | XX | GT | LT]; Sets a key's TTL in milliseconds
+EXPIREAT key unix-seconds [NX | XX | GT | LT]; Sets a key's expiry time in Unix seconds
+PEXPIREAT key unix-milliseconds [NX | XX | GT | LT]; Sets a key's expiry time in Unix milliseconds
+TTL key; Returns a key's remaining TTL in seconds
+PTTL key; Returns a key's remaining TTL in milliseconds
+EXPIRETIME key; Returns a key's expiry time in Unix seconds
+PEXPIRETIME key; Returns a key's expiry time in Unix milliseconds
+PERSIST key; Stops a key from expiring`,
   scripting: `
-EVAL script numkeys [key [key ...]] [arg [arg ...]]; runs a Lua script; its lines can be stepped through here
-EVAL_RO script numkeys [key [key ...]] [arg [arg ...]]; runs a script that only reads
-EVALSHA sha1 numkeys [key [key ...]] [arg [arg ...]]; runs a script that was loaded
-EVALSHA_RO sha1 numkeys [key [key ...]] [arg [arg ...]]; runs a script that was loaded and only reads
-SCRIPT <LOAD | EXISTS | FLUSH | KILL> [argument ...]; loads, finds and forgets scripts`,
+EVAL script numkeys [key [key ...]] [arg [arg ...]]; Runs a Lua script, which you can then step through
+EVAL_RO script numkeys [key [key ...]] [arg [arg ...]]; Runs a read-only script
+EVALSHA sha1 numkeys [key [key ...]] [arg [arg ...]]; Runs a cached script
+EVALSHA_RO sha1 numkeys [key [key ...]] [arg [arg ...]]; Runs a cached read-only script
+SCRIPT <LOAD | EXISTS | FLUSH | KILL> [argument ...]; Manages the script cache`,
   transactions: `
-MULTI; begins a transaction: commands are queued
-EXEC; carries out the queued commands, one after the other
-DISCARD; gives the queued commands up
-WATCH key [key ...]; has EXEC refuse where one of the keys has changed meanwhile
-UNWATCH; watches no key any more`,
+MULTI; Starts a transaction, which queues commands until EXEC
+EXEC; Runs the queued commands atomically
+DISCARD; Cancels the transaction
+WATCH key [key ...]; Makes EXEC abort if any of these keys change first
+UNWATCH; Stops watching all keys`,
   server: `
-PING [message]; answers PONG, or the message
-ECHO message; answers the message
-TIME; gives the server's clock: here, the one beside the commands
-SELECT index; chooses a database: here there is one, 0
-DBSIZE; counts the keys
-PUBLISH channel message; tells those who listen to a channel: here, nobody does
-FLUSHALL [ASYNC | SYNC]; deletes every key
-FLUSHDB [ASYNC | SYNC]; deletes every key
-INFO [section [section ...]]; tells about the server
-CONFIG <GET | SET | RESETSTAT> [argument ...]; tells the settings, of which none can be changed
-COMMAND [COUNT | LIST | INFO] [argument ...]; tells about the commands
-CLIENT <ID | GETNAME | SETNAME | SETINFO | INFO | LIST | UNBLOCK | GETREDIR | NO-EVICT | NO-TOUCH> [argument ...]; tells about this connection
-HELLO [protover [AUTH user password] [SETNAME name]]; introduces a client
-AUTH [username] password; logs in, which nobody needs here
-RESET; brings the connection back to its start
-QUIT [anything ...]; ends the connection: here, another begins at once`,
+PING [message]; Returns PONG, or the message if you pass one
+ECHO message; Returns the message
+TIME; Returns the server time, which you control in the playground
+SELECT index; Selects a database (the playground only has database 0)
+DBSIZE; Counts the keys
+PUBLISH channel message; Sends a message to a channel's subscribers (the playground has none)
+FLUSHALL [ASYNC | SYNC]; Deletes every key
+FLUSHDB [ASYNC | SYNC]; Deletes every key
+INFO [section [section ...]]; Returns server information
+CONFIG <GET | SET | RESETSTAT> [argument ...]; Returns server settings (read-only in the playground)
+COMMAND [COUNT | LIST | INFO] [argument ...]; Describes the supported commands
+CLIENT <ID | GETNAME | SETNAME | SETINFO | INFO | LIST | UNBLOCK | GETREDIR | NO-EVICT | NO-TOUCH> [argument ...]; Inspects or configures client connections
+HELLO [protover [AUTH user password] [SETNAME name]]; Performs the connection handshake
+AUTH [username] password; Authenticates the connection (not needed in the playground)
+RESET; Resets the connection's state
+QUIT [anything ...]; Closes the connection (the playground reconnects immediately)`,
 };

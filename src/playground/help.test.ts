@@ -29,14 +29,14 @@ test('HELP answers from the table, in redis-cli’s layout', () => {
   expect(answer('zpopmin')).toBe(
     [
       '  ZPOPMIN key [count]',
-      '  summary: takes out the members with the smallest scores',
+      '  summary: Pops the members with the lowest scores',
       '  group: sorted-set',
-      '  words: at least 2, the name included',
-      '  keyspace: may change it',
+      '  arguments: 1 or more',
+      '  write command: yes',
     ].join('\n'),
   );
-  expect(answer('BLPOP')).toContain('waiting: here nobody else could end it');
+  expect(answer('BLPOP')).toContain('blocking: times out immediately');
   expect(answer('@transactions')).toContain('EXEC');
   expect(answer('script', 'load')).toContain('SCRIPT <LOAD');
-  expect(answer('nonsense')).toContain('There is no command NONSENSE here.');
+  expect(answer('nonsense')).toContain('No help found for NONSENSE.');
 });

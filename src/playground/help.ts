@@ -44,21 +44,21 @@ export function help(words: readonly string[], entry: TableEntry | undefined): s
   const groups = Object.keys(HELP_TABLE).map((known) => `@${known}`);
   const start =
     topic === ''
-      ? 'HELP explains a command, or a group of commands.'
-      : `There is no command ${words.join(' ').toUpperCase()} here.`;
+      ? 'Type HELP followed by a command or a group, for example:'
+      : `No help found for ${words.join(' ').toUpperCase()}. Try a command or a group, for example:`;
   return `${start}\n  HELP ZADD, HELP @list\n  groups: ${groups.join(' ')}`;
 }
 
 function describe(command: CommandHelp, { arity, isWrite, waits }: TableEntry): string {
-  const count = arity < 0 ? `at least ${-arity}` : `${arity}`;
+  const count = arity < 0 ? `${-arity - 1} or more` : `${arity - 1}`;
   const lines = [
     heading(command),
     `summary: ${command.summary}`,
     `group: ${command.group}`,
-    `words: ${count}, the name included`,
-    `keyspace: ${isWrite ? 'may change it' : 'does not change it by itself'}`,
+    `arguments: ${count}`,
+    `write command: ${isWrite ? 'yes' : 'no'}`,
   ];
-  if (waits) lines.push('waiting: here nobody else could end it, so it answers at once, as if its time had run out');
+  if (waits) lines.push('blocking: times out immediately in the playground, because you are the only client');
   return lines.map((line) => `  ${line}`).join('\n');
 }
 

@@ -23,7 +23,7 @@ describe('lines', () => {
   test('before a quote that never closes are read, and the rest is given back', () => {
     expect(readLines('PING\nGET "a\nPING')).toEqual({
       commands: [['PING']],
-      problem: 'Line 2: a quote is not closed, or its end is not followed by a space.',
+      problem: 'Line 2: a closing quote is missing, or needs a space after it.',
       rest: 'GET "a\nPING',
     });
   });
@@ -236,7 +236,7 @@ return n" 1 z
     (text) => {
       expect(readLines(text)).toEqual({
         commands: [],
-        problem: 'Nothing here is a command that a Redis server runs, such as ZCARD emq:mail:delayed.',
+        problem: 'No Redis commands found. Try one like ZCARD emq:mail:delayed.',
         rest: text,
       });
     },
@@ -250,7 +250,7 @@ return n" 1 z
   test('in a transcript a quote that stays open ends before the next prompt', () => {
     expect(readLines('redis> GET a\nredis> GET "b\nredis> GET c')).toEqual({
       commands: [['GET', 'a']],
-      problem: 'Line 2: a quote is not closed, or its end is not followed by a space.',
+      problem: 'Line 2: a closing quote is missing, or needs a space after it.',
       rest: 'redis> GET "b\nredis> GET c',
     });
   });
@@ -267,13 +267,13 @@ describe('a text that is too long', () => {
   test('is read in part, and says how much is left out', () => {
     const { commands, problem } = readLines('ZADD z 1 a\n'.repeat(100_000));
     expect(commands).toHaveLength(MAX_LINES);
-    expect(problem).toBe('Too much at once: 5,000 commands are taken. Lines left out at the end: 95,000.');
+    expect(problem).toBe('The input is too long. Accepted 5,000 commands and skipped the last 95,000 lines.');
   });
 
   test('of bytes, too: what is cut in the middle is left out', () => {
     const { commands, problem } = readLines(`PING\n${`SET k ${'x'.repeat(200_000)}\n`.repeat(4)}`);
     expect(commands).toHaveLength(3);
-    expect(problem).toContain('Lines left out at the end: 2.');
+    expect(problem).toContain('skipped the last 2 lines.');
     expect(readLines(`SET k ${'x'.repeat(600_000)}`).commands).toEqual([]);
   });
 
@@ -281,7 +281,7 @@ describe('a text that is too long', () => {
     expect(readLines('$ redis-cli\n'.repeat(2_000))).toMatchObject({ commands: [], rest: '' });
     const { problem, rest } = readLines(`PING\nGET "a\n${'PING\n'.repeat(4_500)}`);
     expect(rest).toBe('');
-    expect(problem).toMatch(/^Line 2: a quote is not closed.* It is left out, with everything after it\.$/);
+    expect(problem).toMatch(/^Line 2: a closing quote is missing.* That line and everything after it were skipped\.$/);
   });
 
   test.each([

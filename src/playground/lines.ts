@@ -15,7 +15,7 @@ export interface Typed {
 /** Of a longer text the beginning is read, and the rest is counted. */
 export const MAX_LINES = 5_000;
 const MAX_CHARS = 500_000;
-const NO_COMMAND = 'Nothing here is a command that a Redis server runs, such as ZCARD emq:mail:delayed.';
+const NO_COMMAND = 'No Redis commands found. Try one like ZCARD emq:mail:delayed.';
 /** Nobody mends more than this in a field. */
 const MAX_REST = 20_000;
 
@@ -43,10 +43,10 @@ export function readLines(text: string): Typed {
     const isNothing = commands.length === 0 && lines.some((line) => line.command === '' && line.text.trim() !== '');
     return { commands, ...(isNothing && { problem: NO_COMMAND }), rest: isNothing ? mendable(text) : '' };
   }
-  const taken = commands.length === 1 ? 'one command is' : `${grouped(commands.length)} commands are`;
+  const taken = commands.length === 1 ? '1 command' : `${grouped(commands.length)} commands`;
   return {
     commands,
-    problem: `Too much at once: ${taken} taken. Lines left out at the end: ${grouped(left)}.`,
+    problem: `The input is too long. Accepted ${taken} and skipped the last ${left === 1 ? 'line' : `${grouped(left)} lines`}.`,
     rest: '',
   };
 }
@@ -88,13 +88,13 @@ function isRefused(lines: readonly PastedLine[], at: number): boolean {
 }
 
 function unread(lines: readonly PastedLine[], at: number): Pick<Typed, 'problem' | 'rest'> {
-  const problem = `Line ${lines[at]!.number}: a quote is not closed, or its end is not followed by a space.`;
+  const problem = `Line ${lines[at]!.number}: a closing quote is missing, or needs a space after it.`;
   const rest = lines
     .slice(at)
     .map(({ text }) => text)
     .join('\n');
   if (mendable(rest) !== '') return { problem, rest };
-  return { problem: `${problem} It is left out, with everything after it.`, rest: '' };
+  return { problem: `${problem} That line and everything after it were skipped.`, rest: '' };
 }
 
 /** What is not too long for a field; else nothing. */

@@ -42,7 +42,7 @@ export function decodeSession(text: string, maxSteps = MAX_STEPS): Decoded {
   const log: Action[] = [];
   for (const step of steps) {
     const action = decodeStep(step);
-    if (!action) return { problem: `its step “${step.slice(0, 40)}” is neither a command nor a time` };
+    if (!action) return { problem: `the step “${step.slice(0, 40)}” is neither a command nor a time` };
     log.push(action);
   }
   // Version 1 cannot tell a comma in the data from one in the surrounding sentence.

@@ -204,7 +204,7 @@ test('what breaks the worker is taken back, and the next goes to another', async
   run('EVAL huge 0');
   worker().dispatchEvent(new Event('error'));
   await session.settled();
-  expect(session.view().problem).toContain('it was too much for this browser');
+  expect(session.view().problem).toContain('the simulator crashed, possibly because it ran out of memory');
   run('INCR a');
   await settle();
   expect(outputs()).toEqual(['OK', '(integer) 2', '(integer) 3']);

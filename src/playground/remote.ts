@@ -196,7 +196,8 @@ export class RemoteSimulation {
     this.#setState('quick');
     const lost = [...this.#asked];
     this.#asked.clear();
-    for (const [id, { settle }] of lost) settle({ kind: 'failed', id, why: 'it was too much for this browser' });
+    for (const [id, { settle }] of lost)
+      settle({ kind: 'failed', id, why: 'the simulator crashed, possibly because it ran out of memory' });
   }
 
   /** Code has not arrived: what was asked waits until the reader tries again. */

@@ -52,7 +52,7 @@ describe('a session', () => {
       '(nil)',
     ]);
     expect(names(session.view().keys)).toEqual(['a']);
-    expect(session.view().announcement.text).toBe('5 commands have run. The last one, GET missing: (nil)');
+    expect(session.view().announcement.text).toBe('Ran 5 commands. The last was GET missing: (nil)');
   });
 
   test('goes back and forward, and a new command forgets what was taken back', () => {
@@ -95,11 +95,7 @@ describe('a session', () => {
   test('does not wait where nobody could end it, and says so', () => {
     const session = sessionAfter('BZPOPMIN jobs 0', 'ZADD jobs 1 a', 'BZPOPMIN jobs 0');
     expect(outputs(session)).toEqual(['(nil)', '(integer) 1', '1) "jobs"\n2) "a"\n3) "1"']);
-    expect(remarks(session)).toEqual([
-      expect.stringContaining('BZPOPMIN answers as if its time had run out'),
-      undefined,
-      undefined,
-    ]);
+    expect(remarks(session)).toEqual([expect.stringContaining('BZPOPMIN timed out immediately'), undefined, undefined]);
   });
 
   test.each([
@@ -114,7 +110,7 @@ describe('a session', () => {
     const session = sessionAfter(line);
     expect(outputs(session)[0]).toMatch(/^\(error\) ERR unknown (?:sub)?command '/);
     expect(remarks(session)).toEqual([
-      `Redis has ${name}; this simulator does not. HELP lists the commands that it has.`,
+      `${name} is a Redis command, but the simulator doesn’t support it. Type HELP to see what is available.`,
     ]);
   });
 
@@ -200,9 +196,9 @@ describe('what would go on for ever, or take all memory, ends', () => {
   test('a session, with the command that is too much; all before it stands, and there is room for more', () => {
     const session = sessionAfter('SET k 1', 'SETRANGE k 500000000 x', 'GET k');
     expect(outputs(session)).toEqual(['OK']);
-    expect(session.view().problem).toBe('Stopped at step 1 of 3: it is more work than a session may do.');
+    expect(session.view().problem).toBe('Stopped at step 1 of 3: the session reached its computation limit.');
     session.run([['SETRANGE', 'k', '500000000', 'x']]);
-    expect(session.view().problem).toBe('This step did not run: it is more work than a session may do.');
+    expect(session.view().problem).toBe('This step did not run: the session reached its computation limit.');
     session.run([['GET', 'k']]);
     expect(outputs(session)).toEqual(['OK', '"1"']);
     expect(session.view().problem).toBe('');
@@ -215,7 +211,7 @@ describe('what would go on for ever, or take all memory, ends', () => {
       expect(outputs(session).length).toBeGreaterThan(0);
       return session.view().problem;
     });
-    expect(problems[0]).toMatch(/^Stopped at step \d of 30: it is more work than a session may do\.$/);
+    expect(problems[0]).toMatch(/^Stopped at step \d of 30: the session reached its computation limit\.$/);
     expect(new Set(problems).size).toBe(1);
   });
 
@@ -278,7 +274,7 @@ describe('a link', () => {
     session.open('9.PING');
     expect(session.view().lines).toEqual(before);
     expect(session.view().problem).toBe(
-      'This link could not be read: it does not start with a known version. Here is the start.',
+      'This link could not be read: it does not start with a known version. Showing the initial state instead.',
     );
   });
 });
@@ -312,7 +308,7 @@ describe('what figures and blocks give', () => {
     const note = session.view().lines.at(-1);
     expect(note).toEqual({
       kind: 'note',
-      text: `z has 900 elements. A link holds no more than the first ${z!.size} of them.`,
+      text: `z has 900 elements. Only the first ${z!.size} fit in the link.`,
     });
     expect(z!.size).toBeGreaterThan(100);
   });

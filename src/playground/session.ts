@@ -44,9 +44,9 @@ export function outputOf(line: Line & { kind: 'command' | 'help' }): string {
 }
 
 function sentenceOn(line: Line | undefined, count: number): string {
-  if (!line) return 'Nothing has been done.';
-  if (line.kind === 'at') return `The clock says ${timeInFull(line.now)}.`;
+  if (!line) return 'No commands yet.';
+  if (line.kind === 'at') return `The server time is ${timeInFull(line.now)}.`;
   if (line.kind === 'note') return line.text;
   const spoken = `${oneLine(line.command)}: ${oneLine(outputOf(line))}`;
-  return count > 1 ? `${count} commands have run. The last one, ${spoken}` : spoken;
+  return count > 1 ? `Ran ${count} commands. The last was ${spoken}` : spoken;
 }

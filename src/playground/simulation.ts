@@ -63,7 +63,7 @@ export class Simulation {
       this.#beginAgain();
       if (!(error instanceof BudgetSpent)) throw error;
       this.#do(log.slice(0, at));
-      return { shown: this.#shown(), stopped: { at, why: 'it is more work than a session may do' } };
+      return { shown: this.#shown(), stopped: { at, why: 'the session reached its computation limit' } };
     }
   }
 

@@ -8,7 +8,7 @@ export function readable(bytes: string): string {
 
 /** The beginning of a long text, and what is left out. */
 export function shorten(text: string, most: number): string {
-  return text.length <= most ? text : `${text.slice(0, most)}… (${text.length - most} characters more)`;
+  return text.length <= most ? text : `${text.slice(0, most)}… (${text.length - most} more characters)`;
 }
 
 /** A text that may have line breaks as one line for a sentence, not too long. */

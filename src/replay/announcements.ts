@@ -26,5 +26,5 @@ export function describeFailure(error: unknown): string {
 }
 
 export function describeBadLink(linkName: string, problem: string, isPartial: boolean): string {
-  return `${linkName} could not be read: ${problem}. Here is ${isPartial ? 'what its other steps do' : 'the start'}.`;
+  return `${linkName} could not be read: ${problem}. ${isPartial ? 'The other steps were replayed' : 'Showing the initial state instead'}.`;
 }

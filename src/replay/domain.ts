@@ -44,5 +44,5 @@ export function readArg(domain: Whole | OneOf<string>, text: string): Arg | unde
 /** Describes a domain for an error message. */
 export function expected(domain: Whole | OneOf<string>): string {
   if ('min' in domain) return `a whole number from ${domain.min} to ${domain.max}`;
-  return domain.maxLength ? `a text of at most ${domain.maxLength} characters` : `one of ${domain.words.join(', ')}`;
+  return domain.maxLength ? `a string of at most ${domain.maxLength} characters` : `one of ${domain.words.join(', ')}`;
 }

@@ -102,6 +102,6 @@ function notesOnCuts({ db }: Simulator, max: number): Action[] {
   return [...db.keys()].flatMap((key) => {
     const value = db.get(key);
     if (typeof value !== 'object' || value.size <= max) return [];
-    return [noteAction(`${key} has ${value.size} elements. A link holds no more than the first ${max} of them.`)];
+    return [noteAction(`${key} has ${value.size} elements. Only the first ${max} fit in the link.`)];
   });
 }

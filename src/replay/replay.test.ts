@@ -273,7 +273,8 @@ describe('the link codec', () => {
         const replay = new Replay(stack);
         const start = shownBy(replay);
         replay.open(text);
-        if (replay.view().problem.endsWith('Here is the start.')) expect(shownBy(replay)).toEqual(start);
+        if (replay.view().problem.endsWith('Showing the initial state instead.'))
+          expect(shownBy(replay)).toEqual(start);
       }),
       { numRuns: 10_000 },
     );
@@ -295,7 +296,7 @@ describe('the link codec', () => {
     replay.open('1.push-7.jump-3.push-8');
     expect(replay.view().frame.keys.list('stack')).toEqual(['1', '2', '7', '8']);
     expect(replay.view().problem).toBe(
-      'The link to this figure could not be read: this figure has no step “jump”. Here is what its other steps do.',
+      'The link to this figure could not be read: this figure has no step “jump”. The other steps were replayed.',
     );
   });
 });

@@ -128,7 +128,9 @@ test('shows the start and a reason for an unreadable link', () => {
   machine.do([word('a')]);
   machine.open('a b');
   expect(machine.view()).toMatchObject({ words: ['start'], length: 1 });
-  expect(machine.view().problem).toBe('This link could not be read: it has a space. Here is the start.');
+  expect(machine.view().problem).toBe(
+    'This link could not be read: it has a space. Showing the initial state instead.',
+  );
 });
 
 test('unsubscribes', () => {

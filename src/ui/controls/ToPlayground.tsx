@@ -14,7 +14,7 @@ export function ToPlayground({ session }: ToPlaygroundProps): ReactNode {
   };
   return (
     <a className="to-playground" href={withBase('/playground/')} onClick={fill} onAuxClick={fill} onContextMenu={fill}>
-      Take this into the playground
+      Open in playground
     </a>
   );
 }
