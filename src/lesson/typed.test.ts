@@ -55,7 +55,7 @@ describe('a run', () => {
   test('stops when the replies grow endless', () => {
     const answered = runTyped('PING\n'.repeat(2000));
     expect(answered).toHaveLength(1002);
-    expect(answered.at(-1)).toMatchObject({ command: '', comment: expect.stringContaining('more than 1000 lines') });
+    expect(answered.at(-1)).toMatchObject({ command: '', comment: expect.stringContaining('longer than 1000 lines') });
   });
 
   test('stops at what would keep the page from answering', () => {

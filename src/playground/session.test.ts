@@ -118,14 +118,14 @@ describe('a session', () => {
     const silent = REDIS_COMMANDS.filter((name) => {
       const session = sessionAfter(name);
       const isUnknown = /^\(error\) ERR unknown (?:sub)?command/.test(outputs(session)[0]!);
-      return isUnknown && remarks(session)[0]?.startsWith(`Redis has ${name.toUpperCase()};`) !== true;
+      return isUnknown && remarks(session)[0]?.startsWith(`${name.toUpperCase()} is a Redis command`) !== true;
     });
     expect(silent).toEqual([]);
   });
 
   test('remarks of it in a transaction too, which it spoils', () => {
     const session = sessionAfter('MULTI', 'COPY a b', 'EXEC');
-    expect(remarks(session)[1]).toContain('Redis has COPY');
+    expect(remarks(session)[1]).toContain('COPY is a Redis command');
     expect(outputs(session)[2]).toMatch(/EXECABORT/);
   });
 

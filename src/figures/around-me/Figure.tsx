@@ -12,8 +12,8 @@ function Actions({ frame: { state }, act }: Props): ReactNode {
       <Button main disabled={state.player === 'ann'} onClick={() => act('open', 'ann')}>
         View ann
       </Button>
-      <Switch checked={state.scores} onChange={(isOn) => act('scores', isOn ? 'yes' : 'no')}>
-        Score mid-read
+      <Switch checked={state.way !== 'plain'} onChange={(isOn) => act('way', isOn ? 'clamped' : 'plain')}>
+        Clamp start to 0
       </Switch>
     </>
   );
@@ -24,6 +24,9 @@ function Options({ frame: { state }, act }: Props): ReactNode {
   return (
     <>
       <Choice label="Query" options={way.params[0].labels} value={state.way} onChange={(value) => act('way', value)} />
+      <Switch checked={state.scores} onChange={(isOn) => act('scores', isOn ? 'yes' : 'no')}>
+        Player scores between reads
+      </Switch>
       <NumberField
         label="Players on each side"
         {...side.params[0]}

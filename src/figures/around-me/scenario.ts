@@ -35,7 +35,7 @@ const PLAYERS = { ann: 97, bob: 91, cat: 84, dan: 76, eve: 65, fay: 52, gus: 40 
 const JUMP = 60;
 
 /** Reads a player's rank and neighbours atomically. */
-export const SCRIPT = [
+const SCRIPT = [
   "local rank = redis.call('ZREVRANK', KEYS[1], ARGV[1])",
   'if not rank then return {} end',
   'local first = math.max(rank - ARGV[2], 0)',
@@ -130,7 +130,7 @@ export const aroundMe: Scenario<AroundState, AroundActions> = {
     },
     {
       name: 'in-between',
-      text: 'Break `dan`’s page with no negative index.',
+      text: 'Use Options to make `dan`’s rank go stale.',
       isReached: ({ state }) => state.player === 'dan' && state.first >= 0 && isMissing(state),
     },
     {

@@ -34,7 +34,7 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<BoardState
       <Actor
         kind="user"
         name={`${viewer} is ${ordinal(top + 1)}`}
-        status={overtaken > 0 ? `${count(overtaken + 1, 'rank')} changed` : 'read on demand'}
+        status={overtaken > 0 ? `passed ${count(overtaken, 'player')}` : 'read on demand'}
         tone={overtaken > 0 ? 'arrival' : undefined}
         x={width / 2 + 4}
         {...actor}

@@ -5,7 +5,7 @@ import { BOARD } from '../players.ts';
 /** Points per win. */
 export const POINTS = 10;
 
-const PLAYERS = { ann: 97, bob: 95, cat: 94, dan: 92, eve: 88, fay: 61 };
+export const PLAYERS = { ann: 97, bob: 95, cat: 94, dan: 92, eve: 88, fay: 61 };
 /** Players who can join, in order. */
 export const NEWCOMERS = ['gus', 'hal'];
 

@@ -20,7 +20,7 @@ const COMMANDS: Readonly<Record<Rule, string>> = {
   last: 'ZADD',
   best: 'ZADD GT',
   sum: 'ZINCRBY',
-  earliest: 'ZADD GT, packed',
+  earliest: 'earliest wins ties',
 };
 const RESULTS_TOP = 22;
 const GAP = 10;

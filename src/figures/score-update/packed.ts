@@ -8,8 +8,13 @@ export function packPoints(points: number, at: number): number {
   return points * SECONDS + (SECONDS - 1 - at);
 }
 
-/** Adds points and updates the timestamp. KEYS: the board. ARGV: player, points, Unix seconds. */
+/** Adds points and updates the timestamp. */
 export const ADD_POINTS = [
+  '-- KEYS[1]: the leaderboard',
+  '-- ARGV: player, points to add, Unix time in seconds',
+  'if tonumber(ARGV[3]) >= 2^32 then',
+  "  return redis.error_reply('ERR time must be in seconds')",
+  'end',
   "local score = redis.call('ZSCORE', KEYS[1], ARGV[1]) or 0",
   'local points = math.floor(score / 2^32) + ARGV[2]',
   "redis.call('ZADD', KEYS[1], points * 2^32 + 2^32 - 1 - ARGV[3], ARGV[1])",

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { Scripting } from '#lua/index.ts';
-import { Redis } from '#redis/index.ts';
+import { ErrorReply, Redis } from '#redis/index.ts';
 import { Replay } from '#replay/index.ts';
 import { expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
@@ -73,4 +73,30 @@ test('the lesson’s packed scores match its comments', () => {
   );
   expect(written).toHaveLength(2);
   for (const [score, points, at] of written) expect(score).toBe(packPoints(points!, at!));
+});
+
+test('the script rejects milliseconds and leaves the board unchanged', async () => {
+  const real = await RealRedis.start();
+  const [reply, size] = await real.pipeline([
+    ['EVAL', ADD_POINTS, '1', BOARD, 'bob', '10', String(AT * 1000)],
+    ['ZCARD', BOARD],
+  ]);
+  await real.stop();
+  expect(reply).toEqual(new ErrorReply('ERR time must be in seconds'));
+  expect(size).toBe(0);
+});
+
+test.each([
+  ['SUM', 74],
+  ['MAX', 10],
+])('a %s union of seven packed 10-point scores decodes to %i points', async (aggregate, points) => {
+  const real = await RealRedis.start();
+  const days = Array.from({ length: 7 }, (_, day) => `day:${day}`);
+  const replies = await real.pipeline([
+    ...days.map((key, day) => ['ZADD', key, String(packPoints(10, AT + day * 86_400)), 'ann']),
+    ['ZUNIONSTORE', 'week', '7', ...days, 'AGGREGATE', aggregate],
+    ['ZSCORE', 'week', 'ann'],
+  ]);
+  await real.stop();
+  expect(unpackPoints(Number(replies.at(-1))).points).toBe(points);
 });

@@ -10,7 +10,7 @@ import { POINTS, ranksOf, SCORES, type TiedActions, type TiedState } from './sce
 const FLOOR = 210;
 const ROW = 58;
 const METHODS = [
-  { method: 'ordinal', name: 'Ordinal', rule: 'Redis breaks ties by name, Z to A' },
+  { method: 'ordinal', name: 'Ordinal', rule: 'read in reverse, so ties go Z to A' },
   { method: 'shared', name: 'Shared', rule: 'a tie skips the next ranks' },
   { method: 'dense', name: 'Dense', rule: 'a tie leaves no gap' },
 ] as const;

@@ -14,7 +14,7 @@ export const boardAfterScore: QuestionMaker = (seed) => {
   const gain = 2 * between(3, 12) + 1;
   return {
     kind: 'order',
-    prompt: `\`${name}\` gets ${gain} points more. In which order are the players then?`,
+    prompt: `\`${name}\` scores another ${gain} points. What order is the leaderboard in now?`,
     given: addPlayers(shuffled(all)),
     items: shuffled(all.map((player) => player.name)),
     ends: ['most points', 'fewest points'],
@@ -22,6 +22,6 @@ export const boardAfterScore: QuestionMaker = (seed) => {
       send('ZINCRBY', BOARD, gain, name);
       return elements(send('ZRANGE', BOARD, 0, -1, 'REV'));
     },
-    why: 'The set puts the member in its new place as it writes the score. The others keep their order.',
+    why: 'Redis moves a member to its new position as soon as its score changes. The other players stay in the same order.',
   };
 };

@@ -1,7 +1,8 @@
-import { BOARD, NAMES } from '#figures/players.ts';
+import { BOARD } from '#figures/players.ts';
 import { packPoints } from '#figures/score-update/packed.ts';
 import type { QuestionMaker } from '../question.ts';
 import { elements } from './elements.ts';
+import { NAMES } from './players.ts';
 import { randomOf } from './random.ts';
 
 /** The order of a board whose scores hold the time, too. */
@@ -11,14 +12,14 @@ export const earlierFirst: QuestionMaker = (seed) => {
   const minutes = some(4, [1, 2, 3, 4, 5, 6, 7, 8, 9]);
   const points = shuffled([most, most, most, most - between(1, 9)]);
   const all = some(4, NAMES).map((name, index) => ({ name, points: points[index]!, minute: minutes[index]! }));
-  const reached = all.map((player) => `\`${player.name}\` reached ${player.points} points in minute ${player.minute}`);
+  const reached = all.map((player) => `\`${player.name}\` reached ${player.points} points at minute ${player.minute}`);
   return {
     kind: 'order',
-    prompt: `${reached.slice(0, -1).join(', ')} and ${reached.at(-1)}. In which order does the board show them?`,
+    prompt: `A leaderboard stores each score as points × 2³² + (2³² − 1 − time). ${reached.slice(0, -1).join(', ')} and ${reached.at(-1)}. How are they ranked, highest score first?`,
     given: all.map((player) => ['ZADD', BOARD, packPoints(player.points, 60 * player.minute), player.name]),
     items: all.map(({ name }) => name),
     ends: ['top', 'bottom'],
     answer: (send) => elements(send('ZRANGE', BOARD, 0, -1, 'REV')),
-    why: 'More points win. With equal points the earlier time leaves more in the low 32 bits, so it has the higher score.',
+    why: 'Points matter most, because they are in the high bits. The time is subtracted, so when points are tied, the player who got there first has the higher score.',
   };
 };

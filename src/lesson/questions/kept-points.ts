@@ -1,5 +1,6 @@
-import { BOARD, NAMES } from '#figures/players.ts';
+import { BOARD } from '#figures/players.ts';
 import type { QuestionMaker, Words } from '../question.ts';
+import { NAMES } from './players.ts';
 import { randomOf } from './random.ts';
 
 /** What a board keeps of three results. */
@@ -17,13 +18,13 @@ export const keptPoints: QuestionMaker = (seed) => {
   const write = writes[between(0, 3)]!;
   return {
     kind: 'number',
-    prompt: `\`${player}\` has ${first} points. The next results are ${results.join(' and ')}, each written by \`${write.join(' ')}\`. How many points does \`${player}\` have in the end?`,
+    prompt: `\`${player}\` has ${first} points, then scores ${results.join(' and ')} in the next two games. You save each result with \`${write.join(' ')}\`. What score ends up on the leaderboard?`,
     given: [['ZADD', BOARD, first!, player!]],
     label: 'Points',
     answer(send) {
       for (const points of results) send(...write, points, player!);
       return [String(send('ZSCORE', BOARD, player!))];
     },
-    why: '`ZADD` keeps the last result, with `GT` the greatest, with `LT` the least; `ZINCRBY` keeps the sum.',
+    why: 'Plain `ZADD` keeps the latest result, `GT` keeps the highest and `LT` keeps the lowest. `ZINCRBY` adds them all up.',
   };
 };

@@ -14,10 +14,10 @@ export const playersShown: QuestionMaker = (seed) => {
   const first = Math.max(rank - side, 0);
   return {
     kind: 'number',
-    prompt: `The page of \`${all[rank]!.name}\`, of rank ${rank}, reads \`ZRANGE board ${first} ${rank + side} REV\`. How many players does it show?`,
+    prompt: `\`${all[rank]!.name}\` is at rank ${rank} on a leaderboard of seven players. How many players does \`ZRANGE board ${first} ${rank + side} REV\` return?`,
     given: addPlayers(all),
     label: 'Players',
     answer: (send) => [String(elements(send('ZRANGE', BOARD, first, rank + side, 'REV')).length)],
-    why: 'Both ends belong to the range. What lies behind the last player is left out, without an error.',
+    why: 'Ranks start at 0, and a range includes both ends. If it extends past the last player, Redis simply stops there.',
   };
 };

@@ -1,6 +1,9 @@
-import { BOARD, NAMES } from '#figures/players.ts';
+import { BOARD } from '#figures/players.ts';
 import type { Words } from '../question.ts';
 import type { Random } from './random.ts';
+
+/** Different from the figures' players, because questions give them other scores. */
+export const NAMES = ['ivy', 'jon', 'kim', 'leo', 'mia', 'ned', 'pam', 'raj'] as const;
 
 interface Player {
   readonly name: string;

@@ -18,10 +18,10 @@ export const rangeAround: QuestionMaker = (seed) => {
   const said = (from: number, to: number): string => names.slice(Math.max(from, 0), to + 1).join(', ');
   return {
     kind: 'pick',
-    prompt: `\`${names[rank]}\` has rank ${rank}. Whom does \`ZRANGE board ${first} ${rank + side} REV\` return?`,
+    prompt: `\`${names[rank]}\` is at rank ${rank} on this leaderboard. Which players does \`ZRANGE board ${first} ${rank + side} REV\` return?`,
     given: addPlayers(all),
     options: shuffled([...new Set([said(first, rank + side), said(rank, rank + side), NOBODY, said(0, 3)])]),
     answer: (send) => [elements(send('ZRANGE', BOARD, first, rank + side, 'REV')).join(', ') || NOBODY],
-    why: 'A negative index counts from the end, where −1 is the last player. Near the top the range then ends before it begins.',
+    why: 'Ranks start at 0, and a range includes both ends. A negative index counts back from the last player, so it can put the start after the stop and make the range empty.',
   };
 };

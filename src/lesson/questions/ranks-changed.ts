@@ -13,7 +13,7 @@ export const ranksChanged: QuestionMaker = (seed) => {
   const gain = 2 * between(4, 20) + 1;
   return {
     kind: 'number',
-    prompt: `\`${name}\` gets ${gain} points more, by one \`ZINCRBY\`. How many of the six players have another rank after it?`,
+    prompt: `One \`ZINCRBY\` gives \`${name}\` another ${gain} points. How many of the six players end up with a different rank?`,
     given: addPlayers(all),
     label: 'Players',
     answer(send) {
@@ -22,6 +22,6 @@ export const ranksChanged: QuestionMaker = (seed) => {
       const after = elements(send('ZRANGE', BOARD, 0, -1, 'REV'));
       return [String(after.filter((player, rank) => before[rank] !== player).length)];
     },
-    why: 'Each player who is overtaken changes rank, and so does the one who overtakes. Nothing was written for the others: a rank is counted when it is read.',
+    why: 'When one player overtakes others, that player moves up and each of the others moves down. It takes only one write, because Redis calculates ranks when you read them.',
   };
 };

@@ -1,5 +1,6 @@
-import { BOARD, NAMES } from '#figures/players.ts';
+import { BOARD } from '#figures/players.ts';
 import type { QuestionMaker } from '../question.ts';
+import { NAMES } from './players.ts';
 import { randomOf } from './random.ts';
 
 /** The place of a player whose equals share it. */
@@ -14,10 +15,10 @@ export const sharedPlace: QuestionMaker = (seed) => {
   const name = names[asked]!;
   return {
     kind: 'number',
-    prompt: `Players with equal points share a place. Which place does \`${name}\` have?`,
+    prompt: `On this leaderboard, the highest score ranks 1st and tied players share a rank (1, 2, 2, 4). What is \`${name}\`’s rank?`,
     given: names.map((player, index) => ['ZADD', BOARD, points(index), player]),
-    label: 'Place',
+    label: 'Rank',
     answer: (send) => [String(1 + Number(send('ZCOUNT', BOARD, `(${points(asked)}`, '+inf')))],
-    why: 'The shared place is the number of players with more points, plus 1. Equals do not count.',
+    why: 'Count the players with strictly more points, then add 1. Players with the same score don’t affect each other’s rank.',
   };
 };

@@ -1,5 +1,6 @@
-import { BOARD, NAMES } from '#figures/players.ts';
+import { BOARD } from '#figures/players.ts';
 import type { QuestionMaker } from '../question.ts';
+import { NAMES } from './players.ts';
 import { randomOf } from './random.ts';
 
 /** What ZADD counts. */
@@ -12,7 +13,7 @@ export const zaddReply: QuestionMaker = (seed) => {
   const command = ['ZADD', BOARD, ...options, next, player, between(10, 40), newcomer] as const;
   return {
     kind: 'pick',
-    prompt: `\`${player}\` has ${points} points, and \`${newcomer}\` is not on the board. What does \`${command.join(' ')}\` reply?`,
+    prompt: `\`${player}\` has ${points} points, and \`${newcomer}\` isn’t on the leaderboard. What does \`${command.join(' ')}\` return?`,
     given: [['ZADD', BOARD, points, player]],
     options: ['0', '1', '2'],
     answer(send) {
@@ -20,6 +21,6 @@ export const zaddReply: QuestionMaker = (seed) => {
       send('ZRANGE', BOARD, 0, -1, 'WITHSCORES');
       return [String(reply)];
     },
-    why: '`ZADD` counts the members that it added; with `CH` it counts changed scores as well. `GT` lets every newcomer in, `XX` none.',
+    why: '`ZADD` returns the number of members it added, and `CH` makes it count updated scores too. `XX` prevents additions, `NX` prevents updates, and `GT` only prevents a score from going down.',
   };
 };
