@@ -34,7 +34,7 @@ test('every tour ends with the keys in its note’s table', async ({ page }) => 
 
 test('links open a note, or its debugger at the right line', async ({ page }) => {
   await page.goto(`${PAGE}#tier-past-2-21`);
-  await expect(page.getByRole('heading', { name: /^Past tier/ })).toBeInViewport();
+  await expect(page.getByRole('heading', { name: /^Very large priority/ })).toBeInViewport();
 
   await page.goto(`${PAGE}?replay-ten-before-nine=1.to-3#replay-ten-before-nine`);
   const figure = page.locator('#replay-ten-before-nine');
@@ -44,4 +44,20 @@ test('links open a note, or its debugger at the right line', async ({ page }) =>
 
   await figure.getByRole('switch', { name: 'Debugger' }).click();
   await expect(figure.getByRole('button', { name: /^Stop 1/ })).toHaveAttribute('aria-current', 'step');
+});
+
+test('the index links to every note by its only heading', async ({ page }) => {
+  await page.goto(PAGE);
+  const index = page.getByRole('navigation', { name: 'Notes by symptom' });
+  for (const id of NOTE_NAMES) {
+    const name = await page.locator(`section[id="${id}"] :is(h2, h3)[id]`).innerText();
+    await expect(index.getByRole('link', { name }).first()).toHaveAttribute('href', `#${id}`);
+  }
+});
+
+test('the key order figure stays closed until a link points to it', async ({ page }) => {
+  await page.goto(PAGE);
+  await expect(page.locator('#key-order')).toBeHidden();
+  await page.goto(`${PAGE}#keys-go-by-position`);
+  await expect(page.locator('#key-order')).toBeVisible();
 });

@@ -1,7 +1,8 @@
 import { MAIL } from '#emq/keys.ts';
 import type { ReactNode } from 'react';
-import { Actor, Arrow, Job, JOB, KeyList, Lane, Slot, type Point, type Rect } from '#ui/drawing/index.ts';
+import { Actor, Arrow, Job, JOB, KeyList, Label, Lane, Slot, type Point, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
+import { RANKED } from '../delayed-jobs.ts';
 import { fullName, jobsIn, shortName, type KeyOrderActions, type KeyOrderState } from './scenario.ts';
 
 /** The job's route from the delayed set, through the script, to wherever the script puts it. */
@@ -12,6 +13,7 @@ export function JobRoute({ frame, width, height, isNarrow }: DrawingProps<KeyOrd
   const destination = reached === 2 ? holder! : MAIL.prioritized;
   const isMisplaced = destination !== MAIL.prioritized;
   const isLost = reached === 1 || isMisplaced;
+  const resident = frame.keys.sortedSet(destination).find(({ member }) => member === RANKED.id);
 
   const gap = isNarrow ? 22 : 40;
   const size = isNarrow ? { width, height: 56 } : { width: (width - 2 * gap) / 3, height: 132 };
@@ -45,6 +47,11 @@ export function JobRoute({ frame, width, height, isNarrow }: DrawingProps<KeyOrd
         }
       />
       <Lane {...box(2)} tone={isMisplaced ? 'lost' : 'success'} label={`To ${shortName(destination)}`} />
+      {resident && (
+        <Label x={box(2).x + 10} y={box(2).y + 29}>
+          already holds <code>{resident.member}</code>
+        </Label>
+      )}
       {[1, 2].map((index) => (
         <Arrow
           key={index}

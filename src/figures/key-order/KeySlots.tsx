@@ -35,8 +35,10 @@ export function KeySlots({ frame, act, width, isNarrow }: DrawingProps<KeyOrderS
       {EXPECTED.map((expected, index) => {
         const { x, y } = corner(index);
         const isRight = expected === given[index];
-        // The client passes no `active` key, but the script needs it only under a concurrency limit.
-        const isUnused = expected === 'active';
+        // The script never reads `paused`, and reads `active` only under a concurrency limit.
+        const isUnused = expected === 'active' || expected === 'paused';
+        const isSkipped = outcome !== undefined && !outcome.touched.includes(fullName(given[index]!));
+        const misread = isSkipped ? 'not reached' : `${slot.width > 116 ? 'read as' : 'as'} ${expected}`;
         return (
           <Fragment key={expected}>
             <Lane x={x} y={y} {...slot} tone={outcome?.brokeAt === index + 1 ? 'lost' : 'muted'} />
@@ -47,9 +49,9 @@ export function KeySlots({ frame, act, width, isNarrow }: DrawingProps<KeyOrderS
               x={x + slot.width / 2}
               y={y + 56}
               anchor="middle"
-              tone={isRight ? 'success' : isUnused ? 'muted' : 'lost'}
+              tone={isRight ? 'success' : isUnused || isSkipped ? 'muted' : 'lost'}
             >
-              {isRight ? '✓ correct' : isUnused ? 'unused here' : `${slot.width > 116 ? 'read as' : 'as'} ${expected}`}
+              {isRight ? '✓ correct' : isUnused ? 'unused here' : misread}
             </Label>
           </Fragment>
         );

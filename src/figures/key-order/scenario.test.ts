@@ -25,7 +25,11 @@ test('the order used by promote/3 fails after the ZREM and loses the job', () =>
 test.each([
   ['', 'delayed', 'The script should move `alert` from `delayed` to `prioritized`.'],
   ['.wait-1.run', 'delayed', 'The script read `wait` as `delayed` and failed. That leaves `alert` in `delayed`.'],
-  ['.prioritized-1.run', 'delayed', 'The script looked for `alert` in `prioritized`, found nothing and returned −3.'],
+  [
+    '.prioritized-1.run',
+    'delayed',
+    'The script looked for `alert` in `prioritized`, found nothing and returned −3 (“not delayed”).',
+  ],
   [
     '.paused-3.meta-4.prioritized-5.alert-6.events-8.run',
     'prioritized',
@@ -50,6 +54,6 @@ test('a swap leaves the other keys in position', () => {
 test('moving a key shifts the rest and resets the queue', () => {
   const { state, sentence } = frameAfter('1.run.meta-3');
   expect(state.given.slice(0, 5)).toEqual(['delayed', 'wait', 'meta', 'pc', 'prioritized']);
-  expect(sentence).toBe('`KEYS[3]` is now `meta`, but the script reads it as `paused`.');
+  expect(sentence).toBe('`KEYS[3]` is now `meta`, but the script expects `paused`.');
   expect(holdersAfter('1.run.meta-3')).toEqual(['delayed']);
 });

@@ -29,6 +29,8 @@ interface Outcome {
   readonly holder: string | undefined;
   /** The position in KEYS, from 1, that made the script fail. */
   readonly brokeAt: number | undefined;
+  /** The keys that the script used before it stopped. */
+  readonly touched: readonly string[];
 }
 
 export interface KeyOrderState {
@@ -57,7 +59,7 @@ function resetQueue(send: Send): void {
 
 function roleOf(given: readonly KeyName[], place: number): string {
   const [name, expected] = [given[place - 1]!, EXPECTED[place - 1]!];
-  return `\`KEYS[${place}]\` is now ${code(name)}, ${name === expected ? 'as the script expects' : `but the script reads it as ${code(expected)}`}.`;
+  return `\`KEYS[${place}]\` is now ${code(name)}, ${name === expected ? 'as the script expects' : `but the script expects ${code(expected)}`}.`;
 }
 
 function reorder(
@@ -90,6 +92,8 @@ function run({ state: { given }, prepare, send }: ActionContext<KeyOrderState>):
   const last = commands.at(-1)!;
   const outcome = {
     reply,
+    // The script finds the job's hash through ARGV, so reading the priority doesn't count.
+    touched: commands.filter(({ words }) => words[0] !== 'HGET').map(({ words }) => words[1]!),
     holder: commands[0]!.reply === 1 ? added?.words[1] : MAIL.delayed,
     brokeAt: last.reply instanceof ErrorReply ? keys.indexOf(last.words[1]!) + 1 : undefined,
   };
@@ -104,7 +108,8 @@ function sentenceFor({ reply, holder, brokeAt }: Outcome, given: readonly KeyNam
       : 'It had already removed `alert`, so the job is lost.';
     return `The script read ${code(given[brokeAt - 1]!)} as ${code(EXPECTED[brokeAt - 1]!)} and failed. ${result}`;
   }
-  if (reply !== 0) return `The script looked for \`alert\` in ${code(given[0]!)}, found nothing and returned −3.`;
+  if (reply !== 0)
+    return `The script looked for \`alert\` in ${code(given[0]!)}, found nothing and returned −3 (“not delayed”).`;
   return holder === MAIL.prioritized
     ? 'The script succeeded, and `alert` is ready in `prioritized`.'
     : `The script reported success, but put \`alert\` in ${where}, where no worker will find it.`;

@@ -31,6 +31,7 @@ export const solutions: Readonly<Record<WalkthroughName, string>> = {
   'changed-delay': '1.job-300000-3000000',
   'hash-gone': '1.to-46',
   'lost-cron-run': '1.job-3599999.to-9999',
+  'old-offset': '1.job-60.to-9999',
   'changed-interval': '1.job-60000.to-9999',
   'interval-as-text': '1.job-0.to-9999',
   'paused-duplicates': '1.job-59999.to-9999',

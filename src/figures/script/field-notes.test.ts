@@ -127,6 +127,8 @@ const OUTCOMES: Readonly<Record<NoteName, { readonly [key: string]: unknown }>> 
     [MAIL.wait]: [`repeat:sync:${NOW + 1000}`],
     [MAIL.delayed]: undefined,
   },
+  // 23:00 plus the daily schedule's offset of 21 hours.
+  'old-offset': { [MAIL.repeat]: [['sync', NOW + 23 * HOUR]] },
   'interval-as-text': {
     [MAIL.active]: [`repeat:sync:${NOW}`],
     [MAIL.wait]: [`repeat:sync:${NOW + 1000}`],

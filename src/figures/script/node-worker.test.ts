@@ -106,6 +106,32 @@ test('a schedule’s next job cannot be removed by its name', async () => {
   });
 });
 
+test('lifo does not move a job forward during its backoff', async () => {
+  await withQueue('backoff', async (queue) => {
+    const worker = new Worker(queue.name, null, real.queueOptions);
+    await queue.add('send', {}, { jobId: 'yours', priority: 5, attempts: 2, backoff: 60_000 });
+    await queue.add('send', {}, { jobId: 'second', priority: 5 });
+    const job = (await worker.getNextJob('token'))!;
+    await job.moveToFailed(new Error('timeout'), 'token');
+    await job.changePriority({ priority: 5, lifo: true });
+    await job.promote();
+    await worker.close();
+    expect(await real.call('ZRANGE', 'emq:backoff:prioritized', '0', '-1')).toEqual(['second', 'yours']);
+  });
+});
+
+test('a rate-limited worker leaves due jobs in the delayed set', async () => {
+  await withQueue('limited', async (queue) => {
+    const worker = new Worker(queue.name, null, { ...real.queueOptions, limiter: { max: 1, duration: 60_000 } });
+    await queue.rateLimit(60_000);
+    await worker.getNextJob('token', { block: false });
+    const job = await queue.add('send', {}, { timestamp: Date.now() - 1000, delay: 1 });
+    await worker.getNextJob('token', { block: false });
+    await worker.close();
+    expect(await job.getState()).toBe('delayed');
+  });
+});
+
 test('hz defaults to 10', async () => {
   expect(await real.call('CONFIG', 'GET', 'hz')).toEqual(['hz', '10']);
 });

@@ -22,6 +22,7 @@ const NOTES = {
   'hash-gone': () => import('./hash-gone.ts'),
   'lost-cron-run': () => import('./lost-cron-run.ts'),
   'changed-interval': () => import('./changed-interval.ts'),
+  'old-offset': () => import('./old-offset.ts'),
   'interval-as-text': () => import('./interval-as-text.ts'),
   'paused-duplicates': () => import('./paused-duplicates.ts'),
   'limit-begins-anew': () => import('./limit-begins-anew.ts'),

@@ -24,7 +24,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'in-spite-of-it',
-    text: 'Use Options to get `yours` into `wait` anyway.',
+    text: 'Use Options to get `yours` into `wait` despite the wrong order.',
     isReached: ({ members }) => members('wait').includes('yours'),
   },
   opensAfter: (command) => command === 'ZREM',

@@ -30,7 +30,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'two-nowhere',
-    text: 'In the debugger, catch two jobs between keys.',
+    text: 'In the debugger, stop after the jobs leave `delayed` but before they reach `wait`.',
     isReached: ({ isDebugging, members }) => isDebugging && members('delayed').length + members('wait').length === 0,
   },
   opensAfter: (command) => command === 'LPUSH',

@@ -16,7 +16,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'minus-three',
-    text: 'Use Options to make the script return −3.',
+    text: 'Use Options to promote a job that isn’t delayed.',
     isReached: ({ reply }) => reply === -3,
   },
   opensAfter: (command) => command === 'ZREM',

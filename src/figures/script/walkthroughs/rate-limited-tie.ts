@@ -24,7 +24,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'alone-at-0',
-    text: 'In the debugger, find a line where `yours` is still the head.',
+    text: 'In the debugger, find a line where `yours` is still first.',
     isReached: ({ isDebugging, members }) => isDebugging && members('prioritized')[0] === 'yours',
   },
   opensAfter: (command) => command === 'ZADD',

@@ -19,7 +19,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'agree',
-    text: 'Use Options to make `timestamp` + `delay` the due time.',
+    text: 'Use Options to make `timestamp` + `delay` equal the due time.',
     isReached: ({ scores, field }) =>
       scores('delayed').some((score) => fireTime(score) === Number(field('timestamp')) + Number(field('delay'))),
   },

@@ -33,7 +33,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'last-tier',
-    text: 'Use Options to try the lowest priority, 2097151.',
+    text: 'Use Options to see if even priority 2097151 jumps the queue.',
     isReached: ({ values, members }) => values['priority'] === MAX_PRIORITY && members('wait').at(-1) === 'yours',
   },
   opensAfter: (command) => command === 'RPUSH',

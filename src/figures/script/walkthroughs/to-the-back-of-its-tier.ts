@@ -15,7 +15,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'on-no-list',
-    text: 'In the debugger, catch `yours` between keys.',
+    text: 'In the debugger, stop after `yours` leaves `active` but before it is requeued.',
     isReached: ({ isDebugging, members }) =>
       isDebugging && !members('active').includes('yours') && !members('prioritized').includes('yours'),
   },

@@ -1,0 +1,42 @@
+// A default priority stops ordinary jobs from overtaking urgent ones.
+import { Queue, Worker } from 'bullmq';
+
+const connection = {
+  host: process.env.REDIS_HOST ?? '127.0.0.1',
+  port: Number(process.env.REDIS_PORT ?? 6379),
+};
+const queue = new Queue('course-fix-default-priority', { connection });
+
+// This worker only takes a job when asked, so every run is the same.
+const worker = new Worker(queue.name, null, { connection });
+const takeJob = () => worker.getNextJob('token', { block: false });
+
+/** Runs every job that is ready, and returns their names in order. */
+async function runAll() {
+  const names = [];
+  for (let job = await takeJob(); job; job = await takeJob()) {
+    await job.moveToCompleted(null, 'token', false);
+    names.push(job.name);
+  }
+  return names;
+}
+
+for (const withFix of [false, true]) {
+  console.log(withFix ? '\nWith the fix:' : 'Without the fix:');
+  await queue.obliterate({ force: true });
+
+  // #region shown
+  const defaultJobOptions = withFix ? { priority: 1000 } : {};
+  const mail = new Queue(queue.name, { connection, defaultJobOptions });
+
+  await mail.add('urgent', {}, { priority: 1 });
+  await mail.add('report', {}, { priority: 2 });
+  await mail.add('yours', {});
+  console.log('ran', await runAll());
+  // #endregion
+  await mail.close();
+}
+
+await worker.close();
+await queue.obliterate({ force: true });
+await queue.close();

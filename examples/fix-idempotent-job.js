@@ -1,0 +1,49 @@
+// A stalled job runs twice, but an idempotent handler only charges once.
+import { Queue, Worker } from 'bullmq';
+import { Redis } from 'ioredis';
+
+const connection = {
+  host: process.env.REDIS_HOST ?? '127.0.0.1',
+  port: Number(process.env.REDIS_PORT ?? 6379),
+};
+const queue = new Queue('course-fix-idempotent-job', { connection });
+const redis = new Redis(connection);
+
+// This worker only takes a job when asked, so every run is the same.
+const worker = new Worker(queue.name, null, {
+  connection,
+  stalledInterval: 20,
+});
+const takeJob = () => worker.getNextJob('token', { block: false });
+
+/** Drops the job's lock and waits for BullMQ to notice. */
+async function simulateCrash(job) {
+  const stalled = new Promise((resolve) => worker.once('stalled', resolve));
+  await redis.del(queue.toKey(`${job.id}:lock`));
+  await worker.startStalledCheckTimer();
+  await stalled;
+}
+
+for (const withFix of [false, true]) {
+  console.log(withFix ? '\nWith the fix:' : 'Without the fix:');
+  await queue.obliterate({ force: true });
+
+  // #region shown
+  // Like a payment API, this records one charge per idempotency key.
+  const charges = new Set();
+  const charge = (key = crypto.randomUUID()) => charges.add(key);
+  const handler = (job) => (withFix ? charge(job.id) : charge());
+
+  await queue.add('yours', {});
+  const job = await takeJob();
+  handler(job);
+  await simulateCrash(job);
+  handler(await takeJob());
+  console.log('charges:', charges.size);
+  // #endregion
+}
+
+await worker.close();
+await queue.obliterate({ force: true });
+await queue.close();
+await redis.quit();

@@ -1,0 +1,41 @@
+// changePriority() resets the priority to 0 unless you pass it again.
+import { Queue, Worker } from 'bullmq';
+
+const connection = {
+  host: process.env.REDIS_HOST ?? '127.0.0.1',
+  port: Number(process.env.REDIS_PORT ?? 6379),
+};
+const queue = new Queue('course-fix-keep-priority', { connection });
+
+// This worker only takes a job when asked, so every run is the same.
+const worker = new Worker(queue.name, null, { connection });
+const takeJob = () => worker.getNextJob('token', { block: false });
+
+/** Runs every job that is ready, and returns their names in order. */
+async function runAll() {
+  const names = [];
+  for (let job = await takeJob(); job; job = await takeJob()) {
+    await job.moveToCompleted(null, 'token', false);
+    names.push(job.name);
+  }
+  return names;
+}
+
+for (const withFix of [false, true]) {
+  console.log(withFix ? '\nWith the fix:' : 'Without the fix:');
+  await queue.obliterate({ force: true });
+
+  // #region shown
+  await queue.add('urgent', {}, { priority: 1 });
+  await queue.add('second', {}, { priority: 5 });
+  const job = await queue.add('yours', {}, { priority: 5 });
+
+  if (withFix) await job.changePriority({ priority: job.priority, lifo: true });
+  else await job.changePriority({ lifo: true });
+  console.log('ran', await runAll());
+  // #endregion
+}
+
+await worker.close();
+await queue.obliterate({ force: true });
+await queue.close();

@@ -1,0 +1,43 @@
+// job.promote() respects priorities, and queue.promoteJobs() does not.
+import { Queue, Worker } from 'bullmq';
+
+const connection = {
+  host: process.env.REDIS_HOST ?? '127.0.0.1',
+  port: Number(process.env.REDIS_PORT ?? 6379),
+};
+const queue = new Queue('course-fix-promote-each', { connection });
+
+// This worker only takes a job when asked, so every run is the same.
+const worker = new Worker(queue.name, null, { connection });
+const takeJob = () => worker.getNextJob('token', { block: false });
+
+/** Runs every job that is ready, and returns their names in order. */
+async function runAll() {
+  const names = [];
+  for (let job = await takeJob(); job; job = await takeJob()) {
+    await job.moveToCompleted(null, 'token', false);
+    names.push(job.name);
+  }
+  return names;
+}
+
+for (const withFix of [false, true]) {
+  console.log(withFix ? '\nWith the fix:' : 'Without the fix:');
+  await queue.obliterate({ force: true });
+
+  // #region shown
+  await queue.add('urgent', {}, { priority: 1 });
+  await queue.add('yours', {}, { priority: 3, delay: 60_000 });
+
+  if (withFix) {
+    for (const job of await queue.getDelayed()) await job.promote();
+  } else {
+    await queue.promoteJobs();
+  }
+  console.log('ran', await runAll());
+  // #endregion
+}
+
+await worker.close();
+await queue.obliterate({ force: true });
+await queue.close();

@@ -1,0 +1,79 @@
+// A script that fails halfway loses jobs, but their hashes survive.
+import { Queue, Worker } from 'bullmq';
+import { Redis } from 'ioredis';
+
+const connection = {
+  host: process.env.REDIS_HOST ?? '127.0.0.1',
+  port: Number(process.env.REDIS_PORT ?? 6379),
+};
+const queue = new Queue('course-fix-recover-lost-jobs', { connection });
+const redis = new Redis(connection);
+
+// This worker only takes a job when asked, so every run is the same.
+const worker = new Worker(queue.name, null, { connection });
+const takeJob = () => worker.getNextJob('token', { block: false });
+
+/** Runs every job that is ready, and returns their names in order. */
+async function runAll() {
+  const names = [];
+  for (let job = await takeJob(); job; job = await takeJob()) {
+    await job.moveToCompleted(null, 'token', false);
+    names.push(job.name);
+  }
+  return names;
+}
+
+// BullMQ gets the time from Date.now(), so a fake clock saves us the wait.
+const at = (time) => Date.parse(`2030-01-01T${time}Z`);
+function setClock(time) {
+  Date.now = () => at(time);
+}
+
+// #region shown
+async function recoverLostJobs() {
+  const prefix = queue.toKey('');
+  const hashes = redis.scanStream({ match: `${prefix}*`, type: 'hash' });
+  for await (const key of hashes.flatMap((keys) => keys)) {
+    const jobId = key.slice(prefix.length);
+    // Skip schedulers, their runs, and hashes that aren't jobs.
+    if (jobId.includes(':')) continue;
+    if (!(await redis.hexists(key, 'timestamp'))) continue;
+    if ((await queue.getJobState(jobId)) !== 'unknown') continue;
+    const job = await queue.getJob(jobId);
+    if (!job) continue;
+
+    await queue.add(job.name, job.data, {
+      ...job.opts,
+      jobId: `recovered-${jobId}`,
+      delay: 0,
+    });
+    await job.remove();
+  }
+}
+// #endregion
+
+for (const withFix of [false, true]) {
+  console.log(withFix ? '\nWith the fix:' : 'Without the fix:');
+  await queue.obliterate({ force: true });
+
+  // #region shown
+  setClock('21:00');
+  for (const jobId of ['first', 'second', 'third']) {
+    await queue.add(jobId, {}, { jobId, delay: 1000 });
+  }
+  setClock('21:01');
+  await redis.set(queue.toKey('events'), 'oops');
+  await takeJob().catch(() => console.log('the script failed'));
+  await redis.del(queue.toKey('events'));
+
+  if (withFix) await recoverLostJobs();
+  console.log('getJobs() finds', (await queue.getJobs()).length);
+  console.log('ran', (await runAll()).toSorted());
+  // #endregion
+  for (const id of ['second', 'third']) await queue.remove(id);
+}
+
+await worker.close();
+await queue.obliterate({ force: true });
+await queue.close();
+await redis.quit();

@@ -1,0 +1,71 @@
+// Skipping needless upserts keeps a due run and preserves a limit.
+import { Queue, Worker } from 'bullmq';
+
+const connection = {
+  host: process.env.REDIS_HOST ?? '127.0.0.1',
+  port: Number(process.env.REDIS_PORT ?? 6379),
+};
+const queue = new Queue('course-fix-upsert-if-changed', { connection });
+
+// This worker only takes a job when asked, so every run is the same.
+const worker = new Worker(queue.name, null, { connection });
+const takeJob = () => worker.getNextJob('token', { block: false });
+
+/** Runs every job that is ready, and returns their names in order. */
+async function runAll() {
+  const names = [];
+  for (let job = await takeJob(); job; job = await takeJob()) {
+    await job.moveToCompleted(null, 'token', false);
+    names.push(job.name);
+  }
+  return names;
+}
+
+// BullMQ gets the time from Date.now(), so a fake clock saves us the wait.
+const at = (time) => Date.parse(`2030-01-01T${time}Z`);
+function setClock(time) {
+  Date.now = () => at(time);
+}
+
+// #region shown
+async function upsertIfChanged(id, schedule) {
+  const stored = await queue.getJobScheduler(id);
+  // Compare every option that you use, and the job template if you have one.
+  const isSame = ['pattern', 'every', 'tz', 'limit'].every(
+    (option) => stored?.[option] === schedule[option],
+  );
+  if (!isSame) await queue.upsertJobScheduler(id, schedule);
+}
+// #endregion
+
+for (const withFix of [false, true]) {
+  console.log(withFix ? '\nWith the fix:' : 'Without the fix:');
+  await queue.obliterate({ force: true });
+
+  // #region shown
+  const boot = (id, schedule) =>
+    withFix
+      ? upsertIfChanged(id, schedule)
+      : queue.upsertJobScheduler(id, schedule);
+
+  // A server restarts while the 22:00 report is waiting for a worker.
+  for (const time of ['21:00', '22:25']) {
+    setClock(time);
+    await boot('report', { pattern: '0 * * * *', tz: 'UTC' });
+  }
+  console.log('22:00 reports:', (await runAll()).length);
+
+  // A server restarts every minute.
+  let runs = 0;
+  for (const time of ['22:30', '22:31', '22:32', '22:33', '22:34']) {
+    setClock(time);
+    await boot('sync', { every: 60_000, limit: 3 });
+    runs += (await runAll()).length;
+  }
+  console.log('runs with a limit of 3:', runs);
+  // #endregion
+}
+
+await worker.close();
+await queue.obliterate({ force: true });
+await queue.close();
