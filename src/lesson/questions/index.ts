@@ -12,6 +12,7 @@ import { fireTimeBack } from './fire-time-back.ts';
 import { firstRuns } from './first-runs.ts';
 import { hourWithoutTz } from './hour-without-tz.ts';
 import { jitterRange } from './jitter-range.ts';
+import { jobState } from './job-state.ts';
 import { jobsAfterBoots } from './jobs-after-boots.ts';
 import { keptPoints } from './kept-points.ts';
 import { ladderOrder } from './ladder-order.ts';
@@ -28,6 +29,7 @@ import { orderAfterPromote } from './order-after-promote.ts';
 import { packedScore } from './packed-score.ts';
 import { pastTheEdge } from './past-the-edge.ts';
 import { playersShown } from './players-shown.ts';
+import { popAfterUpdate } from './pop-after-update.ts';
 import { popSequence } from './pop-sequence.ts';
 import { priorityToLead } from './priority-to-lead.ts';
 import { promotedWhere } from './promoted-where.ts';
@@ -64,6 +66,7 @@ export const QUESTIONS = {
   'first-runs': firstRuns,
   'hour-without-tz': hourWithoutTz,
   'jitter-range': jitterRange,
+  'job-state': jobState,
   'jobs-after-boots': jobsAfterBoots,
   'kept-points': keptPoints,
   'ladder-order': ladderOrder,
@@ -80,6 +83,7 @@ export const QUESTIONS = {
   'packed-score': packedScore,
   'past-the-edge': pastTheEdge,
   'players-shown': playersShown,
+  'pop-after-update': popAfterUpdate,
   'pop-sequence': popSequence,
   'priority-to-lead': priorityToLead,
   'promoted-where': promotedWhere,

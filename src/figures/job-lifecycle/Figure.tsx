@@ -1,0 +1,23 @@
+import { Button } from '#ui/controls/index.ts';
+import { defineFigure } from '#ui/figure/index.ts';
+import { Drawing } from './Drawing.tsx';
+import { HEIGHT } from './layout.ts';
+import { jobLifecycle } from './scenario.ts';
+
+export default defineFigure(jobLifecycle, {
+  title: 'A job moves from key to key',
+  description:
+    'A job starts in `wait`, `prioritized` or `delayed`, depending on its options. It runs in `active`, then ends in `completed` or `failed`, or goes to `delayed` to wait for a retry.',
+  prompt: 'Press Next step to follow it.',
+  keyCommands: ['ZREM', 'LREM', 'ZPOPMIN', 'ZADD', 'LPUSH'],
+  height: HEIGHT,
+  Drawing,
+  Actions: ({ act }) => (
+    <>
+      <Button main onClick={() => act('next')}>
+        Next step
+      </Button>
+      <Button onClick={() => act('throw')}>Throw an error</Button>
+    </>
+  ),
+});

@@ -1,0 +1,16 @@
+import { MAIL } from '#emq/keys.ts';
+import type { Send } from '#redis/index.ts';
+
+export const JOB_STATES = ['delayed', 'wait', 'prioritized', 'active', 'completed', 'failed'] as const;
+
+export type JobState = (typeof JOB_STATES)[number];
+
+/** Whether the state's key is a list. The others are sorted sets. */
+export function isList(state: JobState): boolean {
+  return state === 'wait' || state === 'active';
+}
+
+/** The state whose key holds the job's id, if any. */
+export function findJob(send: Send, id: string): JobState | undefined {
+  return JOB_STATES.find((state) => send(isList(state) ? 'LPOS' : 'ZSCORE', MAIL[state], id) !== null);
+}
