@@ -26,7 +26,7 @@ export function Drawing(props: DrawingProps<LifecycleState, LifecycleActions>): 
     <>
       <Actor kind="server" name="Producer" status={`queue.add('${JOB_ID}')`} inline={isNarrow} {...boxes.producer} />
       {OPTIONS.map((option, index) => (
-        <Item key={option} x={(isNarrow ? 10 : width - 264) + 124 * index} y={isNarrow ? 34 : 10}>
+        <Item key={option} x={(isNarrow ? 10 : width - 264) + 124 * index} y={isNarrow ? 42 : 16}>
           <Switch checked={state.options[option]} onChange={() => act('toggle', option)}>
             {option}
           </Switch>

@@ -12,12 +12,14 @@ export default defineFigure(jobLifecycle, {
   keyCommands: ['ZREM', 'LREM', 'ZPOPMIN', 'ZADD', 'LPUSH'],
   height: HEIGHT,
   Drawing,
-  Actions: ({ act }) => (
+  Actions: ({ frame, act }) => (
     <>
       <Button main onClick={() => act('next')}>
         Next step
       </Button>
-      <Button onClick={() => act('throw')}>Throw an error</Button>
+      <Button disabled={frame.state.visited.at(-1) !== 'active'} onClick={() => act('throw')}>
+        Throw an error
+      </Button>
     </>
   ),
 });

@@ -12,5 +12,7 @@ export function isList(state: JobState): boolean {
 
 /** The state whose key holds the job's id, if any. */
 export function findJob(send: Send, id: string): JobState | undefined {
-  return JOB_STATES.find((state) => send(isList(state) ? 'LPOS' : 'ZSCORE', MAIL[state], id) !== null);
+  return JOB_STATES.find((state) =>
+    (send(isList(state) ? 'LRANGE' : 'ZRANGE', MAIL[state], 0, -1) as string[]).includes(id),
+  );
 }

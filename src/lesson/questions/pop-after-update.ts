@@ -10,7 +10,7 @@ export const popAfterUpdate: QuestionMaker = (seed) => {
   const scores = some(4, [1, 2, 3, 4, 5, 6, 7, 8, 9]);
   return {
     kind: 'pick',
-    prompt: 'You run these commands on an empty sorted set. Which job does `ZPOPMIN tasks` return?',
+    prompt: 'Which job does `ZPOPMIN tasks` return?',
     given: scores.map((score, index) => ['ZADD', 'tasks', score, ids[index % ids.length]!]),
     options: ids,
     answer: (send) => elements(send('ZPOPMIN', 'tasks')).slice(0, 1),
