@@ -4,6 +4,7 @@ import react from '@astrojs/react';
 import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
 import { offline } from './src/offline/integration.ts';
+import { clientMoves } from './src/site/build/client-moves.ts';
 import { contentSecurityPolicy } from './src/site/build/content-security-policy.ts';
 import { navigation } from './src/site/build/navigation.ts';
 import { hastPlugins } from './src/site/build/hast-plugins.ts';
@@ -11,6 +12,7 @@ import { markdownExport } from './src/site/build/markdown-export.ts';
 import { readDeployment } from './src/site/build/deployment.ts';
 import { sitemapIntegrations } from './src/site/build/sitemap.ts';
 import { virtualModules } from './src/site/build/virtual-modules.ts';
+import { searchData } from './src/site/search/integration.ts';
 import { licenceNotices } from './tools/build/licence-notices.ts';
 
 /** @param {string} name */
@@ -31,7 +33,7 @@ export default defineConfig({
   // External stylesheets are cached across pages and need no CSP exception.
   build: { inlineStylesheets: 'never' },
   vite: {
-    plugins: [virtualModules],
+    plugins: [virtualModules, clientMoves],
     // See tools/build/vite.mjs.
     resolve: { preserveSymlinks: true },
     // ES workers can load code on demand.
@@ -76,6 +78,8 @@ export default defineConfig({
       // The Header and Footer overrides get their links from course-map.ts.
       sidebar: [],
       markdown: { processedDirs: ['./content'] },
+      // Replaced by src/site/search/.
+      pagefind: false,
       disable404Route: true,
       components: {
         Head: override('Head'),
@@ -101,6 +105,7 @@ export default defineConfig({
     }),
     react(),
     markdownExport(deployment),
+    searchData(),
     offline([licences.plugin]),
     licences.integration,
   ],

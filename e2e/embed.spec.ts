@@ -108,8 +108,8 @@ test('every figure has an embed, which search engines and the search pass over',
     const html = readFileSync(`dist/embed/${embed}/index.html`, 'utf8');
     expect(html).toContain(`<figure data-figure="${embed.split('/')[0]}"`);
     expect(html).toContain('<meta name="robots" content="noindex"');
-    expect(html).not.toContain('data-pagefind-body');
   }
+  expect(readFileSync('dist/search.json', 'utf8')).not.toContain('"url":"/embed/');
 });
 
 test('an embed that there is not says so, in its frame, too', async ({ request }) => {

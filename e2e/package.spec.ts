@@ -51,7 +51,7 @@ test('installs under 25 MB with no dependencies', () => {
 
 test('includes licences for the pages, the service worker, the Lua scripts and the fonts', () => {
   const notices = readFileSync(join(modules, manifest.name, 'dist/third-party-licences.txt'), 'utf8');
-  for (const name of ['react-dom', 'workbox-core', 'bullmq', 'pagefind', 'Font:'])
+  for (const name of ['react-dom', 'workbox-core', 'bullmq', 'minisearch', 'Font:'])
     expect(notices).toContain(`=\n${name} `);
 });
 

@@ -2,13 +2,14 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { MAX_FILE_BYTES } from '#reader/progress-format.ts';
+import { coursePage } from '#site/course-map.ts';
 import { RELEASES } from '../tools/released/releases.ts';
 import { expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 import { answerRightly, readToTheEnd } from './reading.ts';
 
 const LESSON = '/r4-03/zpopmin/';
-const TITLE = 'ZPOPMIN: the smallest-score pop';
+const TITLE = coursePage(LESSON)!.title;
 
 const map = (page: Page): Locator => page.locator('.map');
 const entry = (within: Locator): Locator =>
@@ -18,7 +19,7 @@ const place = (page: Page): Locator => page.locator('reader-place').getByRole('s
 test('marks lessons in the contents and on the map, and links to the last one', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto('/');
-  await expect(page.getByText('Start the course')).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Choose your route', exact: true })).toBeVisible();
   await expect(place(page)).toHaveText('No progress yet.');
   await expect(page.locator('reader-mark:not(:empty)')).toHaveCount(0);
 
@@ -34,7 +35,7 @@ test('marks lessons in the contents and on the map, and links to the last one', 
   await page.goto('/');
   await expect(entry(map(page))).toContainText(/ · read · 1 of \d+ correct/);
   await expect(place(page)).toHaveText(/^1 of \d+ lessons read, 1 of \d+ questions answered correctly\.$/);
-  await expect(page.getByText('Start the course')).toBeHidden();
+  await expect(page.getByRole('link', { name: 'Choose your route', exact: true })).toBeHidden();
   await page.getByRole('link', { name: 'Continue the course' }).click();
   await expect(page).toHaveURL(LESSON);
 });

@@ -14,15 +14,16 @@ export async function moveTo(prediction: Locator, item: string, place: number): 
   }
 }
 
-/** Gives the right answer to a page's first question of a kind, as the simulator knows it. */
-export async function answerRightly(prediction: Locator): Promise<void> {
+/** Answers a question correctly. Lessons show the variant with seed 1. */
+export async function answerRightly(prediction: Locator, seed = 1): Promise<void> {
   await wake(prediction);
   const name = (await prediction.getAttribute('data-predict')) as QuestionName;
-  const question = QUESTIONS[name](1);
+  const question = QUESTIONS[name](seed);
   const { answer } = solve(question);
   switch (question.kind) {
     case 'pick':
-      await prediction.getByRole('radio', { name: answer[0]!, exact: true }).check();
+      // Once an answer has been checked, the option's name includes its mark.
+      await prediction.getByRole('radio').nth(question.options.indexOf(answer[0]!)).check();
       break;
     case 'number':
       await prediction.getByRole('textbox').fill(answer[0]!);
@@ -40,10 +41,7 @@ export async function searchFor(page: Page, command: string): Promise<void> {
   await page.getByRole('button', { name: 'Search' }).click();
   const dialog = page.getByRole('dialog', { name: 'Search the course' });
   await dialog.getByRole('textbox', { name: 'Search the course' }).fill(command);
-  await dialog
-    .getByRole('link', { name: new RegExp(`^${command}: `) })
-    .first()
-    .click();
+  await dialog.getByRole('link', { name: command }).first().click();
   await expect(page).toHaveTitle(new RegExp(command));
 }
 

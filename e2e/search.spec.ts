@@ -1,33 +1,36 @@
-/** Search finds what an engineer has on screen when the question comes up: a command, a key, a script. */
+import { readFileSync } from 'node:fs';
+import { SearchEngine } from '#site/search/engine.ts';
+import type { Topic } from '#site/search/sections.ts';
+import { expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
+import { QUERIES } from './search-queries.ts';
 
-const WANTED = [
-  { words: 'ZPOPMIN', page: '/r4-03/zpopmin/' },
-  { words: 'ZRANGEBYSCORE', page: '/r4-01/zrangebyscore-promotion/' },
-  { words: 'emq:{queue}:pc', page: '/r4-03/fifo-within-a-tier/' },
-  { words: 'emq:{queue}:prioritized', page: '/r4-03/' },
-  { words: 'moveToActive-11', page: '/r4-03/zpopmin/' },
-  { words: 'retryJob-11', page: '/r4-01/sweep-on-the-workers-path/' },
-];
+test('puts an expected page in the top three for nine in ten queries', () => {
+  const engine = new SearchEngine(JSON.parse(readFileSync('dist/search.json', 'utf8')) as Topic[]);
+  const queries = Object.entries(QUERIES);
+  const missed = queries.filter(
+    ([query, expected]) =>
+      !engine
+        .search(query)
+        .results.slice(0, 3)
+        .some(({ topic }) => expected.test(topic.sections[0]!.url)),
+  );
+  expect(missed.length / queries.length, missed.join('\n')).toBeLessThanOrEqual(0.1);
+});
 
-test('a command, a key and a script lead to their pages', async ({ page }) => {
+test('loads on demand, works by keyboard and treats the query as text', async ({ page }) => {
+  const requests: string[] = [];
+  page.on('request', (request) => requests.push(new URL(request.url()).pathname));
   await page.goto('/');
-  await page.getByRole('button', { name: 'Search' }).click();
+  expect(requests).not.toContain('/search.json');
+  await page.keyboard.press('/');
   const dialog = page.getByRole('dialog', { name: 'Search the course' });
-  for (const { words, page: wanted } of WANTED) {
-    await test.step(words, async () => {
-      const field = dialog.getByRole('textbox', { name: 'Search the course' });
-      // Else the results of the search before would do.
-      await field.fill('');
-      await expect(dialog.locator('a')).toHaveCount(0);
-      await field.fill(words);
-      // More results than fit are a press away.
-      const found = dialog.locator(`a[href^="${wanted}"]`).first();
-      const more = dialog.getByRole('button', { name: /load more/i });
-      await expect(async () => {
-        if (await more.isVisible()) await more.click();
-        await expect(found).toBeVisible({ timeout: 1000 });
-      }).toPass();
-    });
-  }
+  await page.keyboard.type('<marquee>');
+  await expect(dialog.getByRole('status')).toHaveText('Nothing matches “marquee”.');
+  await dialog.getByRole('textbox').fill('ZPOPMIN');
+  await page.keyboard.press('ArrowDown');
+  await expect(dialog.getByRole('link').first()).toBeFocused();
+  await expectNoAxeViolations(page);
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/r4-03.zpopmin/);
 });

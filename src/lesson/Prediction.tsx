@@ -33,17 +33,28 @@ export function Prediction({ name, first }: PredictionProps): ReactNode {
       ({ pose }) => setPosed({ posed: pose(name, seed + 1), seed: seed + 1 }),
     );
   }
-  return <QuestionForm key={seed} name={name} posed={posed} isFirst={seed === 1} onNext={next} />;
+  function report(right: boolean): void {
+    document.dispatchEvent(new CustomEvent<PredictDetail>('predict', { detail: { question: name, right } }));
+  }
+  return (
+    <QuestionForm key={seed} name={name} posed={posed} label="Predict" takesFocus={seed > 1} onAnswer={report}>
+      <Button onClick={next}>Try another</Button>
+    </QuestionForm>
+  );
 }
 
 interface QuestionFormProps {
   readonly name: QuestionName;
   readonly posed: Posed;
-  readonly isFirst: boolean;
-  readonly onNext: (event: MouseEvent) => void;
+  readonly label: string;
+  readonly takesFocus: boolean;
+  readonly onAnswer: (isCorrect: boolean) => void;
+  /** Buttons shown after Check. */
+  readonly children: ReactNode;
 }
 
-function QuestionForm({ name, posed, isFirst, onNext }: QuestionFormProps): ReactNode {
+/** One variant of a question, which is marked and explained when the reader checks an answer. */
+export function QuestionForm({ name, posed, label, takesFocus, onAnswer, children }: QuestionFormProps): ReactNode {
   const { asked, given } = posed;
   const isHydrated = useHydrated();
   const [answer, setAnswer] = useState(() => firstAnswer(posed));
@@ -55,15 +66,14 @@ function QuestionForm({ name, posed, isFirst, onNext }: QuestionFormProps): Reac
   // The button that asked for this question has been unmounted, so the focus moves to the prompt.
   const prompt = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
-    if (!isFirst) prompt.current?.focus();
-  }, [isFirst]);
+    if (takesFocus) prompt.current?.focus();
+  }, [takesFocus]);
 
   function check(event: SubmitEvent): void {
     event.preventDefault();
     setChecked({ answer, turn: (checked?.turn ?? 0) + 1 });
     if (problemWith(asked, answer)) return;
-    const detail: PredictDetail = { question: name, right: isRight(asked, answer, posed.answer) };
-    document.dispatchEvent(new CustomEvent('predict', { detail }));
+    onAnswer(isRight(asked, answer, posed.answer));
   }
 
   function change(next: Answer): void {
@@ -81,13 +91,13 @@ function QuestionForm({ name, posed, isFirst, onNext }: QuestionFormProps): Reac
       aria-labelledby={titleId}
       onSubmit={check}
     >
-      <p className="predict-kicker">Predict</p>
+      <p className="predict-kicker">{label}</p>
       <p id={titleId} className="predict-prompt" tabIndex={-1} ref={prompt}>
         <Prose text={asked.prompt} />
       </p>
       {given.length > 0 && (
         <>
-          <p className="control-label">In a fresh Redis, after these commands:</p>
+          <p className="control-label">Starting from an empty database:</p>
           <pre translate="no">
             <Transcript lines={given} />
           </pre>
@@ -103,7 +113,7 @@ function QuestionForm({ name, posed, isFirst, onNext }: QuestionFormProps): Reac
       </fieldset>
       <div className="predict-actions">
         <Button type="submit">Check</Button>
-        <Button onClick={onNext}>Try another</Button>
+        {children}
       </div>
       <div role="status">
         {checked && (

@@ -23,16 +23,9 @@ export function offline(plugins: Plugin[]): AstroIntegration {
 }
 
 /** Files to precache. Social cards and the Markdown export are not needed offline. */
-const PRECACHE_PATTERNS = [
-  '**/*.html',
-  '_astro/**',
-  'favicon.svg',
-  'pagefind/{pagefind,pagefind-worker}.js',
-  'pagefind/{pagefind-entry.json,*.pf_meta,wasm.en.pagefind}',
-  'pagefind/{index,fragment}/**',
-];
+const PRECACHE_PATTERNS = ['**/*.html', '_astro/**', 'favicon.svg', 'search.json'];
 /** Files with a hash of their content in their names. */
-const HASHED = /^_astro\/|\.pf_(?:meta|index|fragment)$/;
+const HASHED = /^_astro\//;
 
 /**
  * Writes the service worker and stamps each page with its revision.

@@ -18,6 +18,7 @@ export type Move =
       readonly to: string | null;
     };
 
+// Browser bundles omit the headings; see src/site/build/client-moves.ts.
 // prettier-ignore
 export const MOVES: readonly Move[] = [
   { kind: 'page', from: '/r4-02/', to: '/r4-04/', reusedSince: 2 },
@@ -78,6 +79,8 @@ export const MOVES: readonly Move[] = [
   { kind: 'question', from: '/r4-03/#packed-score', to: null },
   { kind: 'question', from: '/r4-03/fifo-within-a-tier/#next-arrival', to: null },
 
+  { kind: 'heading', from: '/#your-place', to: '#your-progress' },
+  { kind: 'heading', from: '/#related', to: '#choose-your-route' },
   { kind: 'heading', from: '/#what-you-will-be-able-to-do', to: '#what-you-will-be-able-to-explain' },
   { kind: 'heading', from: '/field-notes/#rate-limited-jobs-tie-at-the-front', to: '#rate-limited-tie' },
   { kind: 'heading', from: '/field-notes/#a-job-without-a-priority-runs-first', to: '#no-priority-first' },

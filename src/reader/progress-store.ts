@@ -2,6 +2,7 @@
 import { withBase } from '#base-path.ts';
 import { hasProgress, EMPTY_PROGRESS, mergeProgress, type Progress } from './progress.ts';
 import { parseProgress } from './progress-format.ts';
+import { read, write } from './storage.ts';
 
 /** Includes the base path (`x/progress`), because other sites on the host share the storage. */
 const KEY = withBase('/progress').slice(1);
@@ -76,23 +77,4 @@ function unreadableAt(key: string): string | null {
 function backUpUnreadable(): boolean {
   const text = unreadableAt(KEY);
   return text === null || (unreadableAt(BACKUP_KEY) === null && write(BACKUP_KEY, text) && write(KEY, null));
-}
-
-function read(key: string): string | null {
-  try {
-    return localStorage.getItem(key);
-  } catch {
-    return null; // storage is blocked
-  }
-}
-
-/** Returns false if storage is full or blocked. */
-function write(key: string, text: string | null): boolean {
-  try {
-    if (text === null) localStorage.removeItem(key);
-    else localStorage.setItem(key, text);
-    return true;
-  } catch {
-    return false;
-  }
 }

@@ -21,11 +21,5 @@ export function pagesInside(parent: CoursePage): readonly CoursePage[] {
   return COURSE.filter(({ kind, code }) => kind === childKind && code?.startsWith(`${parent.code}.`));
 }
 
-/** The previous and next pages in reading order. A page outside the course has neither. */
-export function adjacentPages(url: string): { prev?: CoursePage | undefined; next?: CoursePage | undefined } {
-  const index = COURSE.findIndex((page) => page.url === url);
-  return index === -1 ? {} : { prev: COURSE[index - 1], next: COURSE[index + 1] };
-}
-
 /** The path of a page's social card: `/cards/r4-03-zpopmin.png` for `/r4-03/zpopmin/`. */
 export const cardOf = (url: string): string => `/cards/${url.slice(1, -1).replaceAll('/', '-') || 'home'}.png`;

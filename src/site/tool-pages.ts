@@ -1,5 +1,13 @@
 /** Frontmatter of the pages in `src/pages/` that appear in the navigation, by file name. */
 export const TOOL_PAGES = {
+  review: {
+    title: 'Review',
+    description:
+      'Test what you have learned about Redis sorted sets and job queues with new versions of the questions.',
+    claim: 'Check what you remember with new versions of the questions from the lessons.',
+    // Directly after the last lesson.
+    order: 0,
+  },
   playground: {
     title: 'Playground',
     description: 'Run redis-cli commands against an in-browser Redis simulator and watch the keys change.',

@@ -17,7 +17,6 @@ const COPIED_PACKAGES = [
   '@expressive-code/plugin-frames',
   '@expressive-code/plugin-text-markers',
   'bullmq',
-  'pagefind',
 ];
 
 interface Manifest {
@@ -85,7 +84,7 @@ function packageNotice(folder: string): string {
 }
 
 function readLicences(folder: string): { file: string; text: string }[] {
-  // Pagefind's LICENSE is a folder.
+  // LICENSE may be a folder.
   return globSync(['*', 'LICENSE*/*'], { cwd: folder })
     .filter((file) => LICENCE_FILE.test(file) && statSync(join(folder, file)).isFile())
     .toSorted()

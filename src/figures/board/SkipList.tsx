@@ -24,7 +24,7 @@ export function SkipList(): ReactNode {
       <div
         role="img"
         aria-label="Six players linked in score order. The search jumps three positions to dan, then two more to bob."
-        data-pagefind-ignore
+        data-search-ignore
       >
         <Stage height={FLOOR + 64}>{() => <Links />}</Stage>
       </div>

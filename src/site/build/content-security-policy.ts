@@ -2,10 +2,7 @@ import type { AstroUserConfig } from 'astro';
 
 type Policy = Exclude<NonNullable<AstroUserConfig['security']>['csp'], boolean | undefined>;
 
-/**
- * Allows only same-origin resources and hashed inline scripts. Pagefind needs WebAssembly, and figures need style
- * attributes for positioning.
- */
+/** Allows only same-origin resources and hashed inline scripts. Figures need style attributes for positioning. */
 export const contentSecurityPolicy: Policy = {
   directives: [
     "default-src 'self'",
@@ -15,6 +12,6 @@ export const contentSecurityPolicy: Policy = {
     "base-uri 'none'",
     "form-action 'self'",
   ],
-  scriptDirective: { resources: ["'self'", "'wasm-unsafe-eval'"] },
+  scriptDirective: { resources: ["'self'"] },
   styleDirective: { resources: [{ resource: "'unsafe-inline'", kind: 'attribute' }] },
 };

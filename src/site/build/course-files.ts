@@ -17,8 +17,12 @@ export function urlOf(file: string): string {
     .replace(/(?:\/index)?\.mdx$/, '/');
 }
 
+/** Removes a lesson's optional `<Deeper>` section. */
+export const withoutDeeper = (mdx: string): string => mdx.replaceAll(/<Deeper\b.*?<\/Deeper>/gs, '');
+
 /** The names of the questions that a page asks. */
-export function questionsOn({ file }: { readonly file: string }): readonly string[] {
-  const matches = readFileSync(file, 'utf8').matchAll(/<Predict\s+question="(?<name>[^"]+)"/g);
+export function questionsOn({ file }: { readonly file: string }, { skipDeeper = false } = {}): readonly string[] {
+  const mdx = readFileSync(file, 'utf8');
+  const matches = (skipDeeper ? withoutDeeper(mdx) : mdx).matchAll(/<Predict\s+question="(?<name>[^"]+)"/g);
   return [...new Set([...matches].map(({ groups }) => groups!['name']!))];
 }

@@ -21,6 +21,7 @@ export const courseFields = z.object({
     .regex(/^R\d+(?:\.\d\d(?:\.[1-9]\d*)?)?$/, CODE_FORMAT)
     .optional(),
   order: z.number('must be a number').optional(),
+  minutes: z.int('must be a whole number').positive('must be at least 1').optional(),
   sources: z.array(z.object({ id: sourceId, why: text })).default([]),
   related: z.array(z.object({ page: text, why: text })).default([]),
 });

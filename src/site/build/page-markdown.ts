@@ -10,7 +10,7 @@ const RULES: readonly (readonly [selector: string, rewrite: (node: Element) => v
   ['figure[data-figure]', (figure) => replaceWith(figure, 'div', ...figureText(figure))],
   // Controls and page furniture.
   ['script, style, link, svg, nav, footer, button:not(.term), .title > .page-code, .cron-fields, .predict-end', drop],
-  ['[hidden], [popover], [data-pagefind-ignore], .visually-hidden, .sl-anchor-link, .to-playground', drop],
+  ['[hidden], [popover], [data-search-ignore], .visually-hidden, .sl-anchor-link, .to-playground', drop],
   // The playground and the inspector have no static content.
   ['astro-island[client=load]', drop],
   ['.command', ({ children }) => children.unshift(text('> '))],

@@ -35,6 +35,7 @@ test('sorts lessons numerically and other pages by order, skipping drafts', () =
     'module /r4-01/',
     'dive /r4-01/b/',
     'dive /r4-01/a/',
+    'page /review/',
     'page /notes/',
     'page /playground/',
     'page /inspect/',

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { TOOL_PAGES } from '../tool-pages.ts';
 import { contentFiles, urlOf } from './course-files.ts';
 import { readFrontmatter, type Frontmatter } from './frontmatter.ts';
+import { estimateMinutes } from './reading-time.ts';
 
 /** A chapter contains modules, which contain dives. A `page` is unnumbered, like the glossary. */
 export type PageKind = 'home' | 'chapter' | 'module' | 'dive' | 'page';
@@ -33,7 +34,9 @@ export function readCourse(root = '.'): CoursePage[] {
   );
   const errors: string[] = [];
   for (const file of contentFiles(root)) {
-    const { data, problems } = readFrontmatter(readFileSync(join(root, file), 'utf8'));
+    const mdx = readFileSync(join(root, file), 'utf8');
+    const { data, problems } = readFrontmatter(mdx);
+    if (data?.code) data.minutes ??= estimateMinutes(mdx);
     if (data) pages.push(toPage(file, urlOf(file), data));
     errors.push(...problems.map((problem) => `${file}: ${problem}`));
   }

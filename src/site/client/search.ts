@@ -1,11 +1,11 @@
-/** The search dialog: `/`, Ctrl + K and the button open it; opening it the first time fetches Pagefind's interface. */
+/** Opens the search dialog on `/`, Ctrl + K or a click, and loads the search engine the first time. */
 
 const isTyping = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && (target.isContentEditable || target.matches('input, textarea, select'));
 
 class SiteSearch extends HTMLElement {
   #dialog!: HTMLDialogElement;
-  #ready: Promise<unknown> | undefined;
+  #hasOpened = false;
 
   connectedCallback(): void {
     this.#dialog = this.querySelector('dialog')!;
@@ -27,17 +27,16 @@ class SiteSearch extends HTMLElement {
     });
   }
 
-  async #open(): Promise<void> {
+  #open(): void {
     this.#dialog.showModal();
-    const container = this.querySelector<HTMLElement>('.interface')!;
-    this.#ready ??= import('./search-interface.ts').then(
-      ({ mount }) => mount(container),
-      () => {
-        container.textContent = 'Search failed to load. Reload the page to try again.';
-      },
-    );
-    await this.#ready;
-    this.#dialog.querySelector('input')?.focus();
+    this.querySelector('input')!.select();
+    if (this.#hasOpened) return;
+    this.#hasOpened = true;
+    import('../search/results.ts')
+      .then(({ connectSearch }) => connectSearch(this.#dialog))
+      .catch(() => {
+        this.querySelector('[role=status]')!.textContent = 'Search failed to load. Reload the page to try again.';
+      });
   }
 }
 

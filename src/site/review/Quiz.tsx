@@ -1,0 +1,101 @@
+import { useState, type MouseEvent, type ReactNode } from 'react';
+import { withBase } from '#base-path.ts';
+import { QuestionForm } from '#lesson/Prediction.tsx';
+import { addMisses, removeMiss } from '#reader/misses.ts';
+import { markAnswered } from '#reader/progress.ts';
+import { updateProgress } from '#reader/progress-store.ts';
+import { Button } from '#ui/controls/index.ts';
+import type { ReviewQuestion, Round } from './round.ts';
+
+interface QuizProps {
+  readonly round: Round;
+  /** Starts another round, with all the questions unless a selection is given. */
+  readonly onRestart: (event: MouseEvent, selection?: readonly ReviewQuestion[]) => void;
+}
+
+/** Whether the first answer was correct, by question name. */
+type Marks = ReadonlyMap<string, boolean>;
+
+/** Asks a round of questions one at a time, then shows the results. */
+export function Quiz({ round, onRestart }: QuizProps): ReactNode {
+  const [index, setIndex] = useState(0);
+  const [marks, setMarks] = useState<Marks>(new Map());
+  const question = round[index];
+  if (!question) return <Results round={round} marks={marks} onRestart={onRestart} />;
+
+  const { name, posed, lesson } = question;
+  const nextLabel = index === round.length - 1 ? 'See your results' : 'Next question';
+
+  function mark(isCorrect: boolean): void {
+    if (marks.has(name)) return;
+    setMarks(new Map(marks).set(name, isCorrect));
+    if (isCorrect) {
+      removeMiss(name);
+      updateProgress((progress) => markAnswered(progress, lesson.url, name));
+    } else addMisses([name]);
+  }
+
+  return (
+    <>
+      <progress aria-label="Review progress" value={index} max={round.length} />
+      <QuestionForm
+        key={index}
+        name={name}
+        posed={posed}
+        label={`Question ${index + 1} of ${round.length}`}
+        takesFocus
+        onAnswer={mark}
+      >
+        <Button main={marks.has(name)} onClick={() => setIndex(index + 1)}>
+          {marks.has(name) ? nextLabel : 'Skip'}
+        </Button>
+      </QuestionForm>
+      <p className="review-source">
+        From{' '}
+        <a href={withBase(lesson.url)} target="_blank" rel="noreferrer">{`${lesson.title} (opens in a new tab)`}</a>
+      </p>
+      <div className="controls">
+        <Button onClick={() => setIndex(round.length)}>Finish early</Button>
+      </div>
+    </>
+  );
+}
+
+const focus = (element: HTMLElement | null): void => element?.focus();
+
+function Results({ round, marks, onRestart }: QuizProps & { readonly marks: Marks }): ReactNode {
+  const missed = round.filter(({ name }) => marks.get(name) === false);
+  const lessons = new Map(missed.map(({ lesson }) => [lesson.url, lesson.title]));
+  const skipped = round.length - marks.size;
+  return (
+    <div className="review-card">
+      <h2 tabIndex={-1} ref={focus}>
+        {marks.size > 0 ? `You got ${marks.size - missed.length} of ${marks.size} right` : 'No questions answered'}
+      </h2>
+      {skipped > 0 && <p>{`You skipped ${skipped} ${skipped === 1 ? 'question' : 'questions'}.`}</p>}
+      {skipped === 0 && missed.length === 0 && (
+        <p>Well done. Come back in a week to see how much you still remember.</p>
+      )}
+      {missed.length > 0 && (
+        <>
+          <p>To go over what you missed, reread:</p>
+          <ul>
+            {[...lessons].map(([url, title]) => (
+              <li key={url}>
+                <a href={withBase(url)}>{title}</a>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      <div className="controls">
+        {missed.length > 0 && (
+          <Button main onClick={(event) => onRestart(event, missed)}>
+            Retry missed questions
+          </Button>
+        )}
+        <Button onClick={onRestart}>Start again</Button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { SearchEngine } from './engine.ts';
+import { excerptOf } from './excerpt.ts';
+import { splitPage } from './sections.ts';
+
+const HTML = `<main><h1>Queues</h1><p>Jobs d and s wait.</p>
+  <figure data-figure="clock">newsletter</figure>
+  <h2 id="pop">Popping</h2><p>Workers are busy. They call <code>ZPOPMIN</code>.</p><pre>job.changeDelay()</pre>
+  <section class="field-note" id="twice"><h2 id="a">Duplicate jobs</h2><p>Retries and ZPOPMAX.</p></section>
+  <section class="field-note" id="hour"><h2 id="b">An hour late</h2><p>Daylight saving time.</p></section></main>`;
+const engine = new SearchEngine(splitPage(HTML, '/').map((sections) => ({ label: '', weight: 1, sections })));
+
+test.each([
+  ['ZPOPMIN', '/#pop'],
+  ['zpopmi', '/#pop'],
+  ['change the delay', '/#pop'],
+  ['retrying', '/#twice'],
+  ['dupicate', '/#twice'],
+  ['why is my invoice sent more than once?', '/#twice'],
+  ['DST', '/#hour'],
+])('finds only the right section for "%s"', (query, url) => {
+  expect(engine.search(query).results.map(({ section }) => section.url)).toEqual([url]);
+});
+
+test.each(['', 'the', 's', 'starvation', 'newsletter', '(*<', 'constructor', 'x'.repeat(100_000)])(
+  'finds nothing for an irrelevant query (%#)',
+  (query) => {
+    expect(engine.search(query).results).toEqual([]);
+  },
+);
+
+test('reports unknown words and highlights the rest', () => {
+  const { results, terms, unknown } = engine.search('kafka calls');
+  expect(unknown).toEqual(['kafka']);
+  const excerpt = excerptOf(results[0]!.section, terms);
+  expect(excerpt.filter(({ isMatch }) => isMatch).map(({ text }) => text)).toEqual(['call']);
+});

@@ -1,0 +1,110 @@
+import MiniSearch from 'minisearch';
+import { stemmer } from 'stemmer';
+import type { Section, Topic } from './sections.ts';
+import { synonymsOf, termsOf, wordsOf } from './vocabulary.ts';
+
+export const MAX_QUERY_LENGTH = 200;
+const MAX_RESULTS = 10;
+/** Results that score less than this fraction of the best one are noise. */
+const CUTOFF = 0.3;
+const SYNONYM_WEIGHT = 0.6;
+
+export interface Result {
+  readonly topic: Topic;
+  /** The section that matches best. */
+  readonly section: Section;
+  readonly score: number;
+}
+
+export interface Findings {
+  readonly results: readonly Result[];
+  /** The stems that were searched for. */
+  readonly terms: ReadonlySet<string>;
+  /** Words in the query that match nothing. */
+  readonly unknown: readonly string[];
+}
+
+/** The stems that can satisfy one word of a query, with their weights. */
+type Alternatives = readonly (readonly [stem: string, weight: number])[];
+
+/** Ranks topics with BM25, by their best section and by their text as a whole. Not every word has to match. */
+export class SearchEngine {
+  readonly #topics: readonly Topic[];
+  readonly #bySection = createIndex();
+  readonly #byTopic = createIndex();
+  /** Unstemmed words, for completing and correcting what was typed. */
+  readonly #spellings = new MiniSearch({ fields: ['text'], tokenize: wordsOf });
+
+  constructor(topics: readonly Topic[]) {
+    this.#topics = topics;
+    for (const { sections } of topics) {
+      const { url, heading } = sections[0]!;
+      const text = sections.map((section) => `${section.heading} ${section.text} ${section.code}`).join(' ');
+      this.#bySection.addAll(sections);
+      this.#byTopic.add({ url, heading, text });
+      this.#spellings.add({ id: url, text });
+    }
+  }
+
+  search(query: string): Findings {
+    const words = [...new Set(wordsOf(query.slice(0, MAX_QUERY_LENGTH)))];
+    const expanded = words.map((word) => this.#expand(word));
+    const sectionScores = scoreDocuments(this.#bySection, expanded);
+    const topicScores = scoreDocuments(this.#byTopic, expanded);
+    const scoreOf = ({ url }: Section): number => sectionScores.get(url) ?? 0;
+    const ranked = this.#topics
+      .map((topic) => {
+        const section = topic.sections.reduce((best, next) => (scoreOf(next) > scoreOf(best) ? next : best));
+        return {
+          topic,
+          section,
+          score: topic.weight * (scoreOf(section) + (topicScores.get(topic.sections[0]!.url) ?? 0)),
+        };
+      })
+      .toSorted((a, b) => b.score - a.score);
+    return {
+      results: ranked.filter(({ score }) => score > CUTOFF * ranked[0]!.score).slice(0, MAX_RESULTS),
+      terms: new Set(expanded.flat().map(([stem]) => stem)),
+      unknown: words.filter((_, index) => expanded[index]!.length === 0),
+    };
+  }
+
+  /** Only unknown words are completed or corrected, so `ZPOPMIN` never matches `ZPOPMAX`. */
+  #expand(word: string): Alternatives {
+    const stem = stemmer(word);
+    const known = [stem, ...synonymsOf(stem)].filter((term) => this.#byTopic.search(term).length > 0);
+    if (known.length > 0) return known.map((term) => [term, term === stem ? 1 : SYNONYM_WEIGHT]);
+    const guesses = this.#spellings.search(word, { prefix: word.length >= 3, fuzzy: word.length >= 6 && 0.18 });
+    return [...new Set(guesses.flatMap(({ terms }) => terms))]
+      .filter((guess) => guess[0] === word[0])
+      .map((guess) => [stemmer(guess), SYNONYM_WEIGHT]);
+  }
+}
+
+function createIndex(): MiniSearch {
+  return new MiniSearch({
+    idField: 'url',
+    fields: ['heading', 'text', 'code'],
+    tokenize: termsOf,
+    // Queries are single stems, which must not be stemmed again.
+    searchOptions: { tokenize: (stem) => [stem], boost: { heading: 0.8, code: 0.3 }, bm25: { k: 1.6, b: 0.5, d: 0.2 } },
+  });
+}
+
+/** Scores by URL. Each word counts once, through its best alternative, and matching more of the words ranks higher. */
+function scoreDocuments(index: MiniSearch, words: readonly Alternatives[]): Map<string, number> {
+  const matches = new Map<string, number[]>();
+  for (const alternatives of words) {
+    const searches = alternatives.map(([stem, weight]) => ({ weight, hits: index.search(stem) }));
+    // A rare synonym of a common word, such as "task" for "job", is no more informative than the common word.
+    const commonest = Math.max(...searches.map(({ hits }) => hits.length));
+    const rarity = (count: number): number => Math.log(1 + index.documentCount / count);
+    const best = new Map<string, number>();
+    for (const { weight, hits } of searches) {
+      const factor = (weight * rarity(commonest)) / rarity(hits.length);
+      for (const { id, score } of hits) best.set(id, Math.max(best.get(id) ?? 0, score * factor));
+    }
+    for (const [url, score] of best) matches.set(url, [...(matches.get(url) ?? []), score]);
+  }
+  return new Map([...matches].map(([url, scores]) => [url, scores.reduce((a, b) => a + b) * Math.sqrt(scores.length)]));
+}

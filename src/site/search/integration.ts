@@ -1,0 +1,41 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import type { AstroIntegration } from 'astro';
+import { readCourse } from '../build/read-course.ts';
+import { splitPage, type Topic } from './sections.ts';
+
+/** These pages only repeat the titles and summaries of others. */
+const UNLISTED = new Set(['/', '/sources/']);
+/** Short entries and summaries match easily, and would otherwise crowd out the lessons. */
+const WEIGHTS: Readonly<Record<string, number>> = {
+  '/field-notes/': 0.88,
+  '/glossary/': 0.7,
+  '/cheat-sheet/': 0.75,
+  '/inspect/': 0.75,
+  '/r4-06/': 0.85,
+};
+
+/** Reads the searchable text of the site that was built in `dir`. */
+export function readTopics(dir: URL): Topic[] {
+  return readCourse()
+    .filter(({ url }) => !UNLISTED.has(url))
+    .flatMap(({ url, title, code, description = '' }) => {
+      const [page, ...parts] = splitPage(readFileSync(new URL(`.${url}index.html`, dir), 'utf8'), url);
+      page![0]!.text += ` ${description}`;
+      const weight = WEIGHTS[url] ?? 1;
+      return [
+        // Without its notes or terms, a page is only a table of contents.
+        { label: code ? 'Lesson' : 'Tools and reference', weight: parts.length > 0 ? 0.6 : weight, sections: page! },
+        ...parts.map((sections) => ({ label: title, weight, sections })),
+      ];
+    });
+}
+
+/** Writes `search.json`, which the browser indexes when search is first opened. */
+export function searchData(): AstroIntegration {
+  return {
+    name: 'search-data',
+    hooks: {
+      'astro:build:done': ({ dir }) => writeFileSync(new URL('search.json', dir), JSON.stringify(readTopics(dir))),
+    },
+  };
+}

@@ -1,0 +1,68 @@
+import type { Element, ElementContent } from 'hast';
+import { fromHtml } from 'hast-util-from-html';
+import { select, selectAll } from 'hast-util-select';
+
+export interface Section {
+  /** The path and anchor, without the site's base path. */
+  readonly url: string;
+  readonly heading: string;
+  text: string;
+  code: string;
+}
+
+/** One possible search result: a page, a field note or a glossary term. Its first section has its title and URL. */
+export interface Topic {
+  /** Where the topic belongs, such as "Field notes". */
+  readonly label: string;
+  /** Multiplies the topic's score. */
+  readonly weight: number;
+  readonly sections: Section[];
+}
+
+const IGNORED =
+  'script, style, svg, nav, footer, noscript, button:not(.term), figure[data-figure], astro-island[client=load], [hidden], [data-search-ignore], .back-matter, .predict, .outcome, .example > .bar, .example > .label, .deeper > summary, .field-note summary, .index-page, .page-code, .sl-anchor-link, .visually-hidden, .to-playground';
+const STANDALONE = '.field-note, .index-list > [id]';
+const INLINE = new Set(['a', 'b', 'button', 'code', 'em', 'i', 'span', 'strong', 'sub']);
+
+const collapse = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
+
+/** Splits a built page into the sections of each of its topics, leaving out figures, questions and navigation. */
+export function splitPage(html: string, url: string): Section[][] {
+  const main = select('main', fromHtml(html))!;
+  for (const node of selectAll(IGNORED, main)) node.children = [];
+  const standalone = selectAll(STANDALONE, main).map((node) => {
+    const sections = splitSections(node, url, `${url}#${node.properties.id}`);
+    node.children = [];
+    return sections;
+  });
+  return [splitSections(main, url, url), ...standalone];
+}
+
+function splitSections(root: Element, path: string, url: string): Section[] {
+  const title = select('h1, h2, h3, dt', root)!;
+  const sections: Section[] = [{ url, heading: collapse(textOf(title)), text: '', code: '' }];
+  function visit(node: ElementContent): void {
+    if (node === title) return;
+    const current = sections.at(-1)!;
+    if (node.type !== 'element' || node.tagName === 'p' || node.tagName === 'sup' || INLINE.has(node.tagName))
+      current.text += textOf(node);
+    else if (node.tagName === 'pre') current.code += textOf(node);
+    else if (/^h[23]$/.test(node.tagName) && node.properties.id)
+      sections.push({ url: `${path}#${node.properties.id}`, heading: collapse(textOf(node)), text: '', code: '' });
+    else {
+      node.children.forEach(visit);
+      current.text += ' ';
+    }
+  }
+  visit(root);
+  return sections
+    .map((section) => ({ ...section, text: collapse(section.text), code: collapse(section.code) }))
+    .filter(({ text, code }, index) => index === 0 || text || code);
+}
+
+function textOf(node: ElementContent): string {
+  if (node.type !== 'element') return node.type === 'text' ? node.value : '';
+  const text = node.children.map(textOf).join('');
+  if (node.tagName === 'sup') return `^${text}`;
+  return INLINE.has(node.tagName) ? text : `${text} `;
+}

@@ -1,0 +1,80 @@
+import { stemmer } from 'stemmer';
+
+const STOP_WORDS = new Set(
+  `about am an and any are as at be been being but by can cannot could did do does doing for from get gets getting got
+  had has have how if in into is it its me my not of on or our should so some than that the their them then there these
+  they this though to too up us use using vs was we were what when where which while who why will with would you your
+  dont doesnt isnt wont cant happen happens want need please help way`.split(/\s+/),
+);
+
+/** Phrases and spellings that are indexed and searched as one word. */
+const PHRASES: readonly (readonly [RegExp, string])[] = [
+  [/\b\w+n['’]t\b|['’](?:s|ll|re|ve|d)\b/gi, ''],
+  [/\b(?:daylight.savings?(?: time)?|summer time|clocks? changes?)\b/gi, 'dst'],
+  [/\btime.zone/gi, 'timezone'],
+  [/\bback.off\b/gi, 'backoff'],
+  [/\b(?:more than once|(?:two|multiple|several) times)\b/gi, 'twice'],
+  [/\bfirst.in,?.first.out\b/gi, 'fifo'],
+  [/\b(?:ties|tied)\b/gi, 'tie'],
+  [/\b(?:at once|at the same (?:time|moment)|simultaneously)\b/gi, 'together'],
+  [/\bran\b/gi, 'run'],
+  [/\badd(?:ed|ing)\b/gi, 'add'],
+];
+
+/** Words that people use for the same thing. A synonym scores less than the word that was typed. */
+const SYNONYMS = [
+  'job task message',
+  'worker consumer processor',
+  'run execute process fire trigger',
+  'add enqueue insert',
+  'twice duplicate double copy deduplicate dedupe',
+  'stuck hang frozen never stop',
+  'late overdue lag slow',
+  'early soon premature',
+  'immediately instantly now',
+  'lost lose disappear vanish missing gone',
+  'skip miss ignore drop',
+  'delay later future postpone defer',
+  'repeat recurring periodic scheduler cron',
+  'restart boot reboot deploy redeploy startup',
+  'priority prioritized prioritised urgent tier',
+  'starvation starve',
+  'same equal identical tie',
+  'fifo order sequence',
+  'retry attempt',
+  'fail failure error throw exception',
+  'crash die dies killed',
+  'herd storm stampede spike',
+  'jitter random randomise randomize',
+  'limit maximum max cap largest',
+  'remove delete cancel',
+  'change update modify edit',
+  'rank position',
+  'leaderboard scoreboard highscore board',
+  'player user',
+  'around nearby near neighbour neighbor',
+  'page pagination',
+  'timezone tz utc',
+  'precision rounding float',
+  'sleep idle block',
+  'decode unpack extract convert',
+  'composite combine pack',
+  'zset sorted',
+].map((group) => group.split(' ').map((word) => stemmer(word)));
+
+/** Lower-case words, without stop words and single letters. */
+export function wordsOf(text: string): string[] {
+  const normalised = PHRASES.reduce((result, [phrase, word]) => result.replace(phrase, word), text).toLowerCase();
+  return (normalised.match(/[\p{L}\d]{2,}|\d/gu) ?? []).filter((word) => !STOP_WORDS.has(word));
+}
+
+/** Stems to index. `changeDelay` is also indexed as `change` and `delay`. */
+export function termsOf(text: string): string[] {
+  const parts = text.match(/\b[A-Z]?[a-z]+[A-Z]\w*/g)?.flatMap((name) => name.split(/(?=[A-Z])/)) ?? [];
+  return wordsOf([text, ...parts].join(' ')).map((word) => stemmer(word));
+}
+
+export const synonymsOf = (stem: string): string[] =>
+  SYNONYMS.filter((group) => group.includes(stem))
+    .flat()
+    .filter((other) => other !== stem);
