@@ -69,7 +69,8 @@ test.describe('without JavaScript', () => {
     test.slow();
     for (const [path, figures] of Map.groupBy(FIGURES, (figure) => figure.page)) {
       await page.goto(path);
-      for (const summary of await page.locator('.deeper > summary').all()) await summary.press('Enter');
+      for (const summary of await page.locator('.deeper > summary, details:has(#key-order) > summary').all())
+        await summary.press('Enter');
       for (const { id } of figures) {
         const figure = page.locator(`figure[id="${id}"]`);
         await expect(figure.locator('li[data-member]').first()).toBeAttached();

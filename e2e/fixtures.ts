@@ -36,7 +36,7 @@ export const test = base.extend<{ faults: void; expectedFaults: RegExp | undefin
 export async function wake(figure: Locator): Promise<void> {
   // A script figure is drawn anew when its script has come, so what was found once may be gone.
   await expect(async () => {
-    await figure.evaluate((element) => element.closest('.deeper')?.setAttribute('open', ''));
+    await figure.evaluate((element) => element.closest('details')?.setAttribute('open', ''));
     await figure.scrollIntoViewIfNeeded({ timeout: 2000 });
     await expect(figure.locator('button:enabled').first()).toBeVisible({ timeout: 2000 });
   }).toPass();

@@ -98,9 +98,9 @@ test('old links to a figure lead on to where it is now', async ({ page }) => {
 test.describe('an address without a page', () => {
   test.use({ expectedFaults: /404/ });
 
-  test('gets the 404 page, which leads to the course’s map', async ({ page }) => {
+  test('gets the 404 page, which leads to the course map', async ({ page }) => {
     expect((await page.goto('r4/no-such-lesson/'))!.status()).toBe(404);
-    await page.getByRole('link', { name: 'the course’s map' }).click();
+    await page.getByRole('link', { name: 'the course map' }).click();
     await expect(page).toHaveURL(/\/x\/$/);
   });
 });

@@ -158,7 +158,11 @@ export function sayOther({ name, elements, meaning, other }: ReadKey, now: numbe
   }
   if (!meaning || !isTime(meaning)) {
     const sentence = `${first}, with a score of ${score}.`;
-    return { sentence, why: `The scores of ${set} ${LOOKS[meaning ?? 'number']}`, href: '/r4/#four-readings' };
+    return {
+      sentence,
+      why: `The scores of ${set} ${LOOKS[meaning ?? 'number']}`,
+      href: '/r4/#four-uses-for-a-sorted-set',
+    };
   }
   const at = timeOf(score, meaning);
   const sentence = `${first}: ${utc(at) ?? 'no date'}, ${fromNow(at - now)}.`;

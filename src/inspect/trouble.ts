@@ -86,7 +86,7 @@ export const TROUBLES = {
     places: ['prioritized', 'seconds', 'milliseconds'],
     title: 'Scores of two kinds',
     why: 'This score is a time. Its neighbours’ scores are not, or are times in another unit. Two programs write to one set, and do not agree on what a score is.',
-    href: '/r4/#another-number-another-order',
+    href: '/r4/#from-a-delayed-queue-to-a-priority-queue',
     holds: (key, rank) => isOfAnotherKind(key, scoreAt(key, rank)),
   },
   'no-date': {
@@ -141,14 +141,14 @@ export const TROUBLES = {
     places: ['prioritized'],
     title: 'A negative priority',
     why: 'The Node client takes a priority below 0. The job runs before those of tier 1, and after those that have no priority.',
-    href: '/r4-03/packing-two-keys/#priorities-that-are-not-tiers',
+    href: '/r4-03/packing-two-keys/#negative-fractional-and-ignored-priorities',
     holds: (key, rank) => scoreAt(key, rank) < 0,
   },
   'fractional-priority': {
     places: ['prioritized'],
     title: 'A fractional priority',
     why: '`changePriority` takes a priority such as 1.3. The fraction becomes a very large arrival number, so the job runs behind all others of tier 1.',
-    href: '/r4-03/packing-two-keys/#priorities-that-are-not-tiers',
+    href: '/r4-03/packing-two-keys/#negative-fractional-and-ignored-priorities',
     holds: (key, rank) => isFractional(key, scoreAt(key, rank)),
   },
   'bytes-lost': {

@@ -37,7 +37,7 @@ export const RULES: Readonly<Record<Exclude<Rule, 'unknown'>, { readonly title: 
   },
   'due-prioritized': {
     title: 'A due job that has a priority moves to `prioritized` instead, to the end of its tier.',
-    href: '/r4-01/sweep-on-the-workers-path/#a-job-arrives-when-it-is-swept',
+    href: '/r4-01/sweep-on-the-workers-path/#being-due-doesnt-reserve-a-place-in-the-queue',
   },
   prioritized: {
     title: 'When `wait` is empty, workers take the job with the lowest score in `prioritized`.',

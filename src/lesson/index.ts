@@ -10,6 +10,5 @@ export { default as RealCode } from './RealCode.astro';
 export { default as Recap } from './Recap.astro';
 export { default as Redis } from './Redis.astro';
 export { default as Show } from './Show.astro';
-export { default as Takeaway } from './Takeaway.astro';
 export { default as Term } from './Term.astro';
 export { default as Textbook } from './Textbook.astro';

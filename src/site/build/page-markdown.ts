@@ -21,10 +21,6 @@ const RULES: readonly (readonly [selector: string, rewrite: (node: Element) => v
   ['fieldset:has(> li)', (options) => replaceWith(options, 'ul', ...options.children)],
   ['input, label:has(input)', drop],
   ['summary, .predict-kicker', (line) => replaceWith(line, 'p', element('strong', ...line.children))],
-  [
-    '.takeaway',
-    (node) => replaceWith(node, 'blockquote', element('strong', text('Takeaway.')), text(' '), ...node.children),
-  ],
   ['td li:not(:last-child)', ({ children }) => children.push(text('; '))],
   ['td :is(ol, li, del, ins)', (node) => (node.tagName = 'span')],
 ];
