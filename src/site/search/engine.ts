@@ -37,11 +37,12 @@ export class SearchEngine {
 
   constructor(topics: readonly Topic[]) {
     this.#topics = topics;
-    for (const { sections } of topics) {
+    for (const { sections, description = '' } of topics) {
       const { url, heading } = sections[0]!;
       const text = sections.map((section) => `${section.heading} ${section.text} ${section.code}`).join(' ');
       this.#bySection.addAll(sections);
-      this.#byTopic.add({ url, heading, text });
+      const summary = [description, ...sections.map((section) => section.heading)].join(' ');
+      this.#byTopic.add({ url, heading, summary, text });
       this.#spellings.add({ id: url, text });
     }
   }
@@ -84,10 +85,14 @@ export class SearchEngine {
 function createIndex(): MiniSearch {
   return new MiniSearch({
     idField: 'url',
-    fields: ['heading', 'text', 'code'],
+    fields: ['heading', 'summary', 'text', 'code'],
     tokenize: termsOf,
     // Queries are single stems, which must not be stemmed again.
-    searchOptions: { tokenize: (stem) => [stem], boost: { heading: 0.8, code: 0.3 }, bm25: { k: 1.6, b: 0.5, d: 0.2 } },
+    searchOptions: {
+      tokenize: (stem) => [stem],
+      boost: { heading: 0.7, summary: 0.7, code: 0.3 },
+      bm25: { k: 1.6, b: 0.5, d: 0.2 },
+    },
   });
 }
 

@@ -7,7 +7,7 @@ import { splitPage, type Topic } from './sections.ts';
 const UNLISTED = new Set(['/', '/sources/']);
 /** Short entries and summaries match easily, and would otherwise crowd out the lessons. */
 const WEIGHTS: Readonly<Record<string, number>> = {
-  '/field-notes/': 0.88,
+  '/field-notes/': 0.92,
   '/glossary/': 0.7,
   '/cheat-sheet/': 0.75,
   '/inspect/': 0.75,
@@ -20,11 +20,15 @@ export function readTopics(dir: URL): Topic[] {
     .filter(({ url }) => !UNLISTED.has(url))
     .flatMap(({ url, title, code, description = '' }) => {
       const [page, ...parts] = splitPage(readFileSync(new URL(`.${url}index.html`, dir), 'utf8'), url);
-      page![0]!.text += ` ${description}`;
       const weight = WEIGHTS[url] ?? 1;
       return [
         // Without its notes or terms, a page is only a table of contents.
-        { label: code ? 'Lesson' : 'Tools and reference', weight: parts.length > 0 ? 0.6 : weight, sections: page! },
+        {
+          label: code ? 'Lesson' : 'Tools and reference',
+          weight: parts.length > 0 ? 0.6 : weight,
+          description,
+          sections: page!,
+        },
         ...parts.map((sections) => ({ label: title, weight, sections })),
       ];
     });

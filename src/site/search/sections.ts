@@ -16,6 +16,7 @@ export interface Topic {
   readonly label: string;
   /** Multiplies the topic's score. */
   readonly weight: number;
+  readonly description?: string;
   readonly sections: Section[];
 }
 

@@ -17,15 +17,16 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/\bfirst.in,?.first.out\b/gi, 'fifo'],
   [/\b(?:ties|tied)\b/gi, 'tie'],
   [/\b(?:at once|at the same (?:time|moment)|simultaneously)\b/gi, 'together'],
+  [/\broll(?:s|ed)?.back\b/gi, 'rollback'],
   [/\bran\b/gi, 'run'],
   [/\badd(?:ed|ing)\b/gi, 'add'],
 ];
 
 /** Words that people use for the same thing. A synonym scores less than the word that was typed. */
 const SYNONYMS = [
-  'job task message',
+  'job task message email notification',
   'worker consumer processor',
-  'run execute process fire trigger',
+  'run execute process fire trigger send sent',
   'add enqueue insert',
   'twice duplicate double copy deduplicate dedupe',
   'stuck hang frozen never stop',
@@ -48,7 +49,7 @@ const SYNONYMS = [
   'jitter random randomise randomize',
   'limit maximum max cap largest',
   'remove delete cancel',
-  'change update modify edit',
+  'change update modify edit reschedule',
   'rank position',
   'leaderboard scoreboard highscore board',
   'player user',
@@ -59,6 +60,9 @@ const SYNONYMS = [
   'sleep idle block',
   'decode unpack extract convert',
   'composite combine pack',
+  'promote move sweep',
+  'rollback undo',
+  'downtime outage offline',
   'zset sorted',
 ].map((group) => group.split(' ').map((word) => stemmer(word)));
 
