@@ -24,10 +24,7 @@ test('an incident: who is next and why, what is wrong, what to ask, and each key
 
   const trouble = (name: string): Locator =>
     page.getByRole('listitem').filter({ has: page.getByRole('heading', { name, exact: true }) });
-  await expect(trouble('An active job without a lock').getByRole('link')).toHaveAttribute(
-    'href',
-    '/field-notes/#stalled-jumps',
-  );
+  await expect(trouble('Missing lock').getByRole('link')).toHaveAttribute('href', '/field-notes/#stalled-jumps');
   await trouble('Overdue').getByRole('button', { name: 'Show only these' }).click();
   await expect(elements(page)).toHaveCount(1);
   await expect(elements(page)).toContainText('reminder-8');

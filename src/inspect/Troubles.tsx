@@ -29,7 +29,7 @@ export function Troubles({ keys, listing, list }: TroublesProps): ReactNode {
   return (
     <section>
       <h2>What is wrong</h2>
-      {found.length === 0 && <p>Nothing that these keys show.</p>}
+      {found.length === 0 && <p>No problems found in these keys.</p>}
       <ul className="inspector-troubles">
         {found.map(({ trouble, having, name, count, place }) => (
           <li key={`${place} ${trouble}`} data-trouble={trouble}>
@@ -43,7 +43,7 @@ export function Troubles({ keys, listing, list }: TroublesProps): ReactNode {
                 </>
               )}
               . <Prose text={TROUBLES[trouble].why} />{' '}
-              <a href={withBase(TROUBLES[trouble].href)}>Why, and what to do</a>
+              <a href={withBase(TROUBLES[trouble].href)}>Read about this problem</a>
             </p>
             {count > 1 && (
               <Toggle

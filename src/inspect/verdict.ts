@@ -16,39 +16,39 @@ export interface Verdict {
 /** What decides who is next, from what decides first to what decides last. */
 export const RULES: Readonly<Record<Exclude<Rule, 'unknown'>, { readonly title: string; readonly href: string }>> = {
   paused: {
-    title: 'While the queue is paused, no worker gets a job.',
+    title: 'If the queue is paused, no new jobs start.',
     href: '/r4-01/sweep-on-the-workers-path/#what-a-sweep-does-not-check',
   },
   concurrency: {
-    title: 'When as many jobs are active as `concurrency` allows, no worker gets another.',
+    title: 'If the queue has reached its global `concurrency` limit, no new jobs start until an active job finishes.',
     href: '/r4-02/start-to-start/',
   },
   'rate-limit': {
-    title: 'While a rate limit is reached, no worker gets a job.',
+    title: 'If the queue is rate-limited, no new jobs start until the limit resets.',
     href: '/field-notes/#rate-limited-tie',
   },
   wait: {
-    title: 'Workers empty `wait` first, from its right end.',
+    title: 'Workers empty the `wait` list first, taking jobs from its right-hand end.',
     href: '/r4-03/zpopmin/#the-wait-list-comes-first',
   },
   due: {
-    title: 'A delayed job that is due moves to `wait`, behind the others, when a worker asks.',
+    title: 'A delayed job that is due joins the back of `wait`.',
     href: '/r4-01/sweep-on-the-workers-path/',
   },
   'due-prioritized': {
-    title: 'A due job that has a priority moves to `prioritized` instead, to the end of its tier.',
+    title: 'If the due job has a priority, it joins `prioritized` instead, behind other jobs with the same priority.',
     href: '/r4-01/sweep-on-the-workers-path/#being-due-doesnt-reserve-a-place-in-the-queue',
   },
   prioritized: {
-    title: 'When `wait` is empty, workers take the job with the lowest score in `prioritized`.',
+    title: 'Once `wait` is empty, workers take the job with the lowest score in `prioritized`.',
     href: '/r4-03/',
   },
   'not-due': {
-    title: 'When nothing is ready, workers sleep until the first delayed job is due.',
+    title: 'If no job is ready, workers sleep until the next delayed job is due.',
     href: '/r4-01/sleep-until-the-head/',
   },
   empty: {
-    title: 'When there is no job at all, workers sleep until one is added.',
+    title: 'If the queue is empty, workers sleep until a job is added.',
     href: '/r4-01/sleep-until-the-head/',
   },
 };

@@ -67,7 +67,7 @@ export const GLOSSARY = {
   atomic: {
     term: 'atomic',
     meaning:
-      'Run without any other client’s command in between. Commands and Lua scripts are atomic, but a script that fails is not rolled back.',
+      'An operation is atomic if no other client’s command can run in the middle of it. Commands and Lua scripts are atomic, but a script that fails is not rolled back.',
   },
   script: {
     term: 'script',
@@ -165,7 +165,8 @@ export const GLOSSARY = {
   },
   'fire-time': {
     term: 'fire-time',
-    meaning: 'A delayed job’s due time: the time it was added, or failed, plus its delay.',
+    meaning:
+      'A delayed job’s due time: the time it was added plus its delay. For a retry, it is the time it failed plus its backoff.',
   },
   due: {
     term: 'due',
@@ -197,7 +198,7 @@ export const GLOSSARY = {
   discriminator: {
     term: 'discriminator',
     meaning:
-      'The low 12 bits of a delayed score. They give each job a slot within its millisecond, which breaks ties in insertion order.',
+      'The low 12 bits of a delayed score. They act as a tie-breaker, so jobs due in the same millisecond stay in the order they were added.',
   },
   marker: {
     term: 'marker',
@@ -238,7 +239,7 @@ export const GLOSSARY = {
   attempt: {
     term: 'attempt',
     meaning:
-      'One run of a job. The `attempts` option is the total allowed, including the first, and the job’s `atm` field counts the finished ones.',
+      'One run of a job. The `attempts` option is the total allowed, including the first, and the job’s `atm` field counts the attempts made so far.',
   },
   backoff: {
     term: 'backoff',
@@ -270,7 +271,7 @@ export const GLOSSARY = {
   'arrival-counter': {
     term: 'arrival counter',
     meaning:
-      'The queue’s `pc` key, which hands out arrival numbers with `INCR`. It is deleted when a pop finds `prioritized` empty.',
+      'The queue’s `pc` key, which hands out arrival numbers with `INCR`. It resets when a worker finds `prioritized` empty.',
   },
   wait: {
     term: 'wait',
@@ -283,7 +284,7 @@ export const GLOSSARY = {
   lock: {
     term: 'lock',
     meaning:
-      'A key that shows a worker is still running a job. The worker renews it regularly, and it expires if the worker stops.',
+      'A key that shows that a worker is still running a job. The worker renews it regularly, and it expires if the worker stops.',
   },
   stalled: {
     term: 'stalled',

@@ -75,7 +75,7 @@ export const SOURCES = {
   },
   'redis-memory': {
     title: 'Memory optimization',
-    from: 'Redis documentation, management: how small sorted sets are kept',
+    from: 'Redis documentation, management',
     url: 'https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/memory-optimization/',
   },
   'redis-zpopmin': {
@@ -165,17 +165,17 @@ export const SOURCES = {
   },
   'cron-parser': {
     title: 'cron-parser',
-    from: 'the library that computes the next time of a cron pattern; version 5.10.3',
+    from: 'cron-parser repository, version 5.10.3',
     url: 'https://github.com/harrisiirak/cron-parser/tree/v5.10.3',
   },
   'bullmq-worker': {
     title: 'BullMQ’s Worker',
-    from: 'BullMQ repository, src/classes/worker.ts: the loop, and how long it blocks',
+    from: 'BullMQ repository, src/classes/worker.ts',
     url: 'https://github.com/taskforcesh/bullmq/blob/v6.7.0/src/classes/worker.ts',
   },
   echomq: {
     title: 'EchoMQ',
-    from: 'the Elixir queue that speaks BullMQ’s protocol; echo/apps/echomq in the repository fiberfx',
+    from: 'fiberfx repository, echo/apps/echomq',
     url: 'https://github.com/jonny-novikov/fiberfx/tree/9891a8816dc42e85015d8738ab6fe550baa9f5bd/echo/apps/echomq',
   },
   'brooker-2015': {
@@ -185,7 +185,7 @@ export const SOURCES = {
   },
   'ieee-754': {
     title: 'IEEE 754-2019, Standard for Floating-Point Arithmetic',
-    from: 'IEEE; binary64 carries 53 bits of a whole number',
+    from: 'IEEE, 2019',
     url: 'https://ieeexplore.ieee.org/document/8766229',
   },
   'goldberg-1991': {

@@ -7,7 +7,7 @@ import { keyOrder } from './scenario.ts';
 export default defineFigure(keyOrder, {
   title: 'A script reads its keys by position',
   description:
-    'The nine keys that a client passes to `promote-9`, what the script takes each for, and where the job `alert` ends up.',
+    'The nine keys that a client passes to `promote-9`, what the script expects, and where the job `alert` ends up.',
   prompt: 'Run the script with the keys in this order.',
   height: { wide: 344, narrow: 494 },
   Drawing: (props) => (

@@ -13,7 +13,7 @@ export const findDue: StopDefinition = {
   explain({ args, reply }) {
     const due = reply as readonly string[];
     const found = due.length === 0 ? 'Nothing is' : `${names(due)} ${due.length === 1 ? 'is' : 'are'}`;
-    return `The worker’s clock says ${dueTime(args[1])}, so the range ends there. ${found} due.`;
+    return `The worker checks \`delayed\` at ${dueTime(args[1])} by its clock. ${found} due.`;
   },
 };
 

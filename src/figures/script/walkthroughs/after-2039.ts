@@ -7,7 +7,7 @@ const DELAY = 1000;
 const field = (label: string, first: number) => ({ label, min: -1000, max: 1000, first });
 
 export default defineWalkthrough({
-  title: 'After 2039, milliseconds share a score',
+  title: 'After 2039, jobs 1 ms apart can tie',
   file: 'addDelayedJob-6.lua',
   scripts: ['addDelayedJob'],
   watch: ['delayed'],

@@ -33,7 +33,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'no-limit',
-    text: 'In the debugger, find where the scheduler has no limit.',
+    text: 'In the debugger, find a line where `limit` is unset.',
     isReached: ({ isDebugging, field }) => isDebugging && field('limit') === undefined,
   },
   opensAfter: (command, key) => command === 'ZADD' && key.endsWith(':repeat'),

@@ -16,8 +16,7 @@ export default defineWalkthrough({
       {
         at: { command: 'LREM', key: 'wait' },
         title: 'Take the job off wait',
-        explain: () =>
-          'Five jobs already have the new priority, with arrival numbers 1 to 5. Now it is the turn of `six`.',
+        explain: () => 'Five jobs already have the new priority, with arrival numbers 1 to 5. `six` is next.',
       },
       takeNumber,
       {
