@@ -170,7 +170,7 @@ export const clock: Scenario<ClockState, ClockActions> = {
     },
     {
       name: 'sleep-90',
-      text: 'Put the next wake exactly 90 s away.',
+      text: 'Make the next wake-up 90 s away.',
       isReached: ({ state }) => untilNextWake(state) === 90_000,
     },
     {

@@ -76,7 +76,7 @@ export const ladder: Scenario<LadderState, LadderActions> = {
   goals: [
     {
       name: 'behind-equals',
-      text: 'Swap two jobs of equal priority, keeping that priority.',
+      text: 'Swap the order of two jobs within one priority lane.',
       isReached: ({ keys }) => {
         const order = keys.sortedSet(MAIL.prioritized);
         const isBehind = (id: string, other: string): boolean =>

@@ -154,7 +154,7 @@ export const pollOrSleep: Scenario<PollOrSleepState, PollOrSleepActions> = {
   goals: [
     {
       name: 'punctual-poller',
-      text: 'Keep the poller under 100 ms late.',
+      text: 'Keep polling delays under 100 ms.',
       isReached: ({ state }) => worstLateness(state.poller) < 100,
     },
     {
