@@ -132,7 +132,7 @@ export const scoreUpdate: Scenario<ScoreUpdateState, ScoreUpdateActions> = {
   goals: [
     {
       name: 'best',
-      text: 'Write all seven, then tap a board that keeps records.',
+      text: 'Write every result, then tap a high-score board.',
       isReached: (frame) => isComplete(frame) && areBest(frame),
     },
     {

@@ -29,6 +29,8 @@ export const jobsAfterBoots: QuestionMaker = (seed) => {
       for (let boot = 0; boot < boots; boot += 1) upsertScheduler(send, MAIL, { id, tier: 0, every: HOUR }, now);
       return [String(Number(send('LLEN', MAIL.wait)) + Number(send('ZCARD', MAIL.delayed)))];
     },
-    why: 'An upsert normally replaces the pending job, which leaves one. In a paused queue, BullMQ 6.7.0 looks in the wrong list and misses the waiting job, so you end up with two.',
+    why: isPaused
+      ? 'An upsert normally replaces the pending job. In a paused queue, BullMQ 6.7.0 looks in the wrong list and misses the waiting job, so you end up with two.'
+      : 'The queue isn’t paused, so an upsert finds the waiting job and replaces it, which leaves one.',
   };
 };

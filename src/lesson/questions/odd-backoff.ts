@@ -36,6 +36,6 @@ export const oddBackoff: QuestionMaker = (seed) => {
       }
       return KEYS.filter((key) => send('EXISTS', key) === 1);
     },
-    why: 'The built-in types, `fixed` and `exponential`, delay the job, or requeue it immediately if `delay` is missing. Any other type makes the worker throw an error, which leaves the job in `active`.',
+    why: 'A `fixed` or `exponential` backoff sends the job to `delayed`, or straight to `wait` if `delay` is missing. Any other type makes the worker throw an error, which leaves the job in `active`.',
   };
 };

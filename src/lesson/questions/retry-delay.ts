@@ -26,6 +26,6 @@ export const retryDelay: QuestionMaker = (seed) => {
       );
       return [String((fireTime(Number(send('ZSCORE', MAIL.delayed, id))) - FAILS_AT) / 1000)];
     },
-    why: 'The first retry waits for `delay`. A fixed backoff uses that value every time, while an exponential backoff doubles it after each further failure.',
+    why: 'The first retry waits `delay` milliseconds. A fixed backoff uses that value every time, while an exponential backoff doubles it after each further failure.',
   };
 };

@@ -12,12 +12,14 @@ export const retryOrder: QuestionMaker = (seed) => {
   const { between, some, shuffled } = randomOf(seed);
   const [unlucky, ...others] = some(4, JOB_IDS);
   const tier = between(1, 2);
+  const waiting = others.map((id) => ({ id, tier: between(1, 2) }));
+  const listed = waiting.map((job) => `\`${job.id}\` (priority ${job.tier})`).join(', then ');
   return {
     kind: 'order',
-    prompt: `\`${unlucky}\` (priority ${tier}) was added first and is running. It fails and is retried with no backoff. In what order do workers take the jobs now?`,
+    prompt: `\`${unlucky}\` (priority ${tier}) was added first and is running. Next came ${listed}. \`${unlucky}\` fails and is retried with no backoff. In what order do workers take the jobs now?`,
     given: [
       ['SET', MAIL.pc, others.length + 1],
-      ...others.map((id, index): Words => ['ZADD', MAIL.prioritized, prioritizedScore(between(1, 2), index + 2), id]),
+      ...waiting.map((job, index): Words => ['ZADD', MAIL.prioritized, prioritizedScore(job.tier, index + 2), job.id]),
       ...makeActive(unlucky!, 0),
     ],
     items: shuffled([unlucky!, ...others]),

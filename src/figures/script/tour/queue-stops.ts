@@ -102,7 +102,7 @@ export const checkLock: StopDefinition = {
   at: { line: 'if lockToken == token' },
   title: 'Check the worker’s lock',
   explain: () =>
-    'Only the worker that holds a job’s lock may give the job back. The token matches, so the script carries on.',
+    'Only the worker that holds a job’s lock can move the job. The token matches, so the script carries on.',
 };
 
 export const leaveActive: StopDefinition = {

@@ -9,7 +9,7 @@ export const findScheduler: StopDefinition = {
   at: { command: 'ZSCORE', key: 'repeat' },
   title: 'Look up the scheduler',
   explain: ({ args, reply }) =>
-    `${code(args[0]!)} is already in \`repeat\`. Its score is the time of the last run it scheduled, ${clockTime(Number(reply))}.`,
+    `${code(args[0]!)} is already in \`repeat\`. Its score is the due time of its newest job, ${clockTime(Number(reply))}.`,
 };
 
 export const compareInterval: StopDefinition = {
