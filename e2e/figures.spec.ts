@@ -100,8 +100,13 @@ async function takeStep(figure: Locator, action: () => Promise<unknown>) {
 /** Positions on the page that no action may change. */
 function geometryOf(figure: Locator) {
   return figure.evaluate(async (element) => {
-    // A resize reaches the drawing one frame later.
-    for (const _ of [1, 2]) await new Promise(requestAnimationFrame);
+    const isResizing = () =>
+      [...element.querySelectorAll('.drawing-layout')].some(
+        (layout) =>
+          layout.clientWidth > 0 && (layout.dataset.assumed || Math.abs(layout.clientWidth - layout.dataset.width) > 1),
+      );
+    do await new Promise(requestAnimationFrame);
+    while (isResizing());
     scrollTo({ top: 0, behavior: 'instant' });
     const box = (selector: string) => element.querySelector(selector).getBoundingClientRect();
     return {

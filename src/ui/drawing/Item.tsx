@@ -1,5 +1,5 @@
 import { m, useIsPresent, useMotionValue } from 'framer-motion';
-import { useEffect, useLayoutEffect, useState, type ReactNode } from 'react';
+import { createContext, memo, use, useEffect, useLayoutEffect, useState, type ReactNode } from 'react';
 import { useTiming, type Timing } from './motion.ts';
 import { relativeX, useStage } from './stage-context.ts';
 import type { Tone } from './tone.ts';
@@ -19,10 +19,21 @@ export interface ItemProps extends Point, Timing {
 }
 
 /** A positioned box that animates to each new position and size. The other primitives are built on it. */
-export function Item(props: ItemProps): ReactNode {
+export function Item({ children, ...props }: ItemProps): ReactNode {
+  const [from] = useState(props.from);
   const stage = useStage();
-  if (!stage.isStill) return <MovingItem {...props} />;
-  const { x, y, width, height, tone, className = '', children } = props;
+  // Motion components are costly, so an item only becomes one once it may have to animate.
+  const canAnimate = !props.instant || props.id !== undefined;
+  const [isAnimated, setAnimated] = useState(canAnimate);
+  if (canAnimate && !isAnimated) setAnimated(true);
+  if (isAnimated && !stage.isStill) {
+    return (
+      <ContentContext value={children}>
+        <MovingItem {...props} from={from} />
+      </ContentContext>
+    );
+  }
+  const { x, y, width, height, tone, className = '' } = props;
   const style = {
     transform: `translate(${relativeX(x, stage)}, ${Math.round(y)}px)`,
     width: width && relativeX(width, stage),
@@ -35,7 +46,11 @@ export function Item(props: ItemProps): ReactNode {
   );
 }
 
-function MovingItem({
+/** Passes content around `MovingItem`, so that new content alone does not re-render the motion component. */
+const ContentContext = createContext<ReactNode>(null);
+const Content = (): ReactNode => use(ContentContext);
+
+const MovingItem = memo(function MovingItem({
   x,
   y,
   width,
@@ -44,7 +59,6 @@ function MovingItem({
   from,
   tone,
   className = '',
-  children,
   ...timing
 }: ItemProps): ReactNode {
   const { positions, canEnter } = useStage();
@@ -83,7 +97,7 @@ function MovingItem({
       exit={{ opacity: 0, transition: { duration: 0.25 } }}
       transition={useTiming(timing)}
     >
-      {children}
+      <Content />
     </m.div>
   );
-}
+});

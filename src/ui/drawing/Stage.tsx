@@ -1,6 +1,6 @@
 import { domMin, LazyMotion } from 'framer-motion';
-import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties, type ReactNode } from 'react';
-import { useReducedMotion } from '../use-page.ts';
+import { startTransition, useLayoutEffect, useMemo, useRef, useState, type CSSProperties, type ReactNode } from 'react';
+import { PlaceholderContext, useReducedMotion } from '../use-page.ts';
 import './drawing.css';
 import { StageContext, type StageSize, type StageState } from './stage-context.ts';
 
@@ -24,14 +24,12 @@ export function Stage({ height, instant = false, children }: StageProps): ReactN
   const element = useRef<HTMLDivElement>(null);
   const [measured, setMeasured] = useState<number>();
   useLayoutEffect(() => {
-    const stage = element.current!;
-    const measure = (): void => {
-      const width = Math.floor(stage.getBoundingClientRect().width);
-      if (width > 0) setMeasured(width);
-    };
-    measure();
-    const observer = new ResizeObserver(measure);
-    observer.observe(stage);
+    const observer = new ResizeObserver(([entry]) => {
+      const width = Math.floor(entry!.contentRect.width);
+      // Mounting a drawing takes a while, and a transition lets React yield to the browser meanwhile.
+      if (width > 0) startTransition(() => setMeasured(width));
+    });
+    observer.observe(element.current!);
     return () => observer.disconnect();
   }, []);
 
@@ -75,8 +73,14 @@ function Layout({ width, height, isMeasured, isStill, children }: LayoutProps): 
     [width, height, isNarrow, isMeasured, isStill, positions],
   );
   return (
-    <div className="drawing-layout" data-assumed={isMeasured ? undefined : isNarrow ? 'narrow' : 'wide'}>
-      <StageContext value={stage}>{children({ width, height, isNarrow })}</StageContext>
+    <div
+      className="drawing-layout"
+      data-width={width}
+      data-assumed={isMeasured ? undefined : isNarrow ? 'narrow' : 'wide'}
+    >
+      <PlaceholderContext value={!isMeasured}>
+        <StageContext value={stage}>{children({ width, height, isNarrow })}</StageContext>
+      </PlaceholderContext>
     </div>
   );
 }

@@ -1,6 +1,6 @@
 import { linkHorizontal, linkVertical } from 'd3-shape';
 import { m } from 'framer-motion';
-import { useState, type ReactNode } from 'react';
+import { memo, useState, type ReactNode } from 'react';
 import { useTiming, type Timing } from './motion.ts';
 import { useStage } from './stage-context.ts';
 import type { Tone } from './tone.ts';
@@ -20,7 +20,14 @@ interface PathProps extends Stroke {
 }
 
 /** A line or area. One path is also the cheap way to draw hundreds of marks. */
-export function Path({ d, tone = 'muted', weight = 1.5, dashed, fill, ...timing }: PathProps): ReactNode {
+export const Path = memo(function Path({
+  d,
+  tone = 'muted',
+  weight = 1.5,
+  dashed,
+  fill,
+  ...timing
+}: PathProps): ReactNode {
   const { width, height, isStill, canEnter } = useStage();
   const transition = useTiming(timing);
   const [initial] = useState(() => canEnter() && { d, opacity: 0 });
@@ -42,7 +49,7 @@ export function Path({ d, tone = 'muted', weight = 1.5, dashed, fill, ...timing 
       )}
     </svg>
   );
-}
+});
 
 interface ConnectorProps extends Stroke {
   readonly from: Point;
