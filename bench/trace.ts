@@ -3,7 +3,7 @@ import { inBrowser } from './in-browser.ts';
 
 const RUNS = 20;
 
-await inBrowser('/r4-03/zpopmin/', async (page) => {
+await inBrowser('/r4-03/zpopmin/#script', async (page) => {
   const figure = page.locator('figure[data-figure="script"]');
   await figure.scrollIntoViewIfNeeded();
   await figure.getByRole('button', { name: 'Options' }).click();

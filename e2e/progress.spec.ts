@@ -19,7 +19,7 @@ const place = (page: Page): Locator => page.locator('reader-place').getByRole('s
 test('marks lessons in the contents and on the map, and links to the last one', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto('/');
-  await expect(page.getByRole('link', { name: 'Choose your route', exact: true })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Start the course', exact: true })).toBeVisible();
   await expect(place(page)).toHaveText('No progress yet.');
   await expect(page.locator('reader-mark:not(:empty)')).toHaveCount(0);
 
@@ -35,7 +35,7 @@ test('marks lessons in the contents and on the map, and links to the last one', 
   await page.goto('/');
   await expect(entry(map(page))).toContainText(/ · read · 1 of \d+ correct/);
   await expect(place(page)).toHaveText(/^1 of \d+ lessons read, 1 of \d+ questions answered correctly\.$/);
-  await expect(page.getByRole('link', { name: 'Choose your route', exact: true })).toBeHidden();
+  await expect(page.getByRole('link', { name: 'Start the course', exact: true })).toBeHidden();
   await page.getByRole('link', { name: 'Continue the course' }).click();
   await expect(page).toHaveURL(LESSON);
 });

@@ -3,6 +3,7 @@ import { unpackPrioritized } from '#emq/scores.ts';
 import type { ScoredMember } from '#redis/index.ts';
 import {
   Axis,
+  Bar,
   Dot,
   Item,
   Job,
@@ -102,6 +103,7 @@ function Timeline({ name, members, now, meaning }: SortedSetProps & { readonly m
           return (
             <>
               <Row {...entry} rank={rank} tone="due" look={time <= now ? 'filled' : undefined} />
+              <Bar x={left} y={rank * ROW + 13.5} width={x(time) - left} height={1} tone="due" instant />
               <Dot x={x(time)} y={rank * ROW + 14} tone="due" hollow={time > now} instant />
               {(time <= now || rank === next) && (
                 <Label x={x(time) + 9} y={rank * ROW + 5} tone="due">
