@@ -25,7 +25,10 @@ for (const name of readdirSync(FOLDER))
   if (!pages.some(({ file }) => basename(file) === name)) rmSync(`${FOLDER}/${name}`);
 
 const { port, close } = await listen('0', site('dist'));
-const browser = await chromium.launch({ executablePath: findProgram('chromium') ?? '', args: ['--no-sandbox'] });
+const browser = await chromium.launch({
+  executablePath: findProgram('chromium') ?? '',
+  args: ['--no-sandbox', '--font-render-hinting=none'],
+});
 const page = await browser.newPage({ viewport: { width: 1200, height: 630 }, colorScheme: 'light', bypassCSP: true });
 // Without scripts, drawings stay as they were built and stretch to the card.
 await page.route('**/*.js', (route) => route.abort());
@@ -49,6 +52,7 @@ writeFileSync(FINGERPRINTS_FILE, `${JSON.stringify(fingerprints, null, 2)}\n`);
 async function turnIntoCard(): Promise<void> {
   await page.addStyleTag({ content: STYLE });
   await page.evaluate((selector) => {
+    document.documentElement.dataset.theme = 'light';
     const card = document.createElement('article');
     card.className = 'card';
     card.innerHTML = '<header></header><div class="card-words"></div><figure data-figure></figure>';

@@ -1,4 +1,4 @@
-import type { QuestionMaker, Words } from '../question.ts';
+import type { QuestionMaker } from '../question.ts';
 import { elements } from './elements.ts';
 import { JOB_IDS } from './jobs.ts';
 import { randomOf } from './random.ts';
@@ -17,10 +17,13 @@ export const widestSpread: QuestionMaker = (seed) => {
   return {
     kind: 'order',
     prompt: `A thousand \`${JOB_IDS[seed % JOB_IDS.length]}\` jobs fail in the same millisecond. Order these backoff settings by how widely they spread the retries.`,
-    given: backoffs.map(({ ms, name }): Words => ['ZADD', 'spread', ms, name]),
+    given: [],
     items: shuffled(backoffs.map(({ name }) => name)),
     ends: ['narrowest', 'widest'],
-    answer: (send) => elements(send('ZRANGE', 'spread', 0, -1, 'WITHSCORES')).filter((_, index) => index % 2 === 0),
+    answer(send) {
+      for (const { ms, name } of backoffs) send('ZADD', 'spread', ms, name);
+      return elements(send('ZRANGE', 'spread', 0, -1, 'WITHSCORES')).filter((_, index) => index % 2 === 0);
+    },
     why: 'The retries are spread over a window of delay × jitter. With no jitter, they all arrive together, however long the delay is.',
   };
 };
