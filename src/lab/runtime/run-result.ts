@@ -1,0 +1,25 @@
+/** What a run produced, as plain data that can be posted between threads. Times are in virtual ms since its start. */
+export interface RunResult {
+  readonly lines: readonly ConsoleLine[];
+  /** Uncaught errors and exceeded limits. */
+  readonly errors: readonly RunError[];
+  /** Earlier than the duration if every process has exited or a limit was reached. */
+  readonly endedAt: number;
+  /** One entry per start of a process. `endedAt` is missing if it was still running. */
+  readonly processes: readonly { readonly name: string; readonly startedAt: number; readonly endedAt?: number }[];
+}
+
+export interface ConsoleLine {
+  readonly at: number;
+  readonly process: string;
+  readonly stream: 'stdout' | 'stderr';
+  readonly text: string;
+}
+
+export interface RunError {
+  readonly at: number;
+  readonly message: string;
+  /** The reader's file and 1-based line, where known. */
+  readonly process?: string;
+  readonly line?: number;
+}
