@@ -1,0 +1,58 @@
+/** What happened in Redis during a run, as plain data. Times are in virtual ms since its start. */
+export interface RunRecord {
+  /** In the order they were added. A reused id has one entry per use. */
+  readonly jobs: readonly JobRecord[];
+  /** When each process first asked each queue for a job. */
+  readonly workers: readonly { readonly process: string; readonly queue: string; readonly from: number }[];
+  readonly holds: readonly Hold[];
+  /** Every command that changed a key, including those inside scripts. Read them with `decodeWrite`. */
+  readonly writes: readonly string[];
+  /** When `writes` reached its limit, if it did. */
+  readonly writesEndAt?: number | undefined;
+  /** When the number of spans reached its limit, if it did. */
+  readonly jobsEndAt?: number | undefined;
+}
+
+export interface JobRecord {
+  /** With its prefix, such as `bull:mail`. */
+  readonly queue: string;
+  readonly id: string;
+  readonly name: string;
+  /** As JSON, cut off after 1,000 characters. */
+  readonly data: string;
+  /** In order, and never empty. Each `active` span is one attempt. */
+  readonly spans: readonly Span[];
+  readonly removedAt?: number;
+  /** Indices into the record's `writes`. */
+  readonly writes: readonly number[];
+}
+
+/** `waiting` covers both the wait list and the prioritized set. */
+export type JobState = 'delayed' | 'waiting' | 'waiting-children' | 'active' | 'completed' | 'failed';
+
+export interface Span {
+  readonly state: JobState;
+  readonly from: number;
+  /** Missing if the job was still in this state when the run ended. */
+  readonly to?: number;
+  /** Increases with every span of the run, so it orders those that start in the same millisecond. */
+  readonly order: number;
+  /** The process that put the job in this state. For `active`, that is the one that held it. */
+  readonly process: string;
+  /** For `delayed`. */
+  readonly dueAt?: number;
+  /** For `waiting` in the prioritized set. */
+  readonly priority?: number;
+  /** How an `active` span ended. Missing if it did not, or if the worker handed the job back. */
+  readonly outcome?: 'completed' | 'failed' | 'stalled';
+  /** The message of a failed attempt. */
+  readonly error?: string;
+}
+
+/** A period in which a queue handed out no jobs. */
+export interface Hold {
+  readonly queue: string;
+  readonly kind: 'paused' | 'rate-limited';
+  readonly from: number;
+  readonly to?: number;
+}
