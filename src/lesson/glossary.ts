@@ -82,7 +82,7 @@ export const GLOSSARY = {
   double: {
     term: 'double',
     meaning:
-      'A 64-bit floating-point number with 53 bits of precision. It holds every integer up to 2⁵³ exactly, and skips some above that.',
+      'A 64-bit floating-point number with 53 bits of precision. It holds every integer up to 2⁵³ exactly, but not every integer above that.',
   },
   'composite-score': {
     term: 'composite score',
@@ -140,16 +140,16 @@ export const GLOSSARY = {
   },
   idempotent: {
     term: 'idempotent',
-    meaning: 'Safe to repeat: running it twice has the same effect as running it once.',
+    meaning: 'An operation is idempotent if running it twice has the same effect as running it once.',
   },
   starvation: {
     term: 'starvation',
-    meaning: 'When a job never gets its turn because more urgent jobs keep arriving.',
+    meaning: 'A situation in which a job never gets its turn because more urgent jobs keep arriving.',
   },
   'job-scheduler': {
     term: 'job scheduler',
     meaning:
-      'BullMQ’s name for a repeating schedule. It stores the next run time in the `repeat` set and keeps one pending job at a time.',
+      'BullMQ’s name for a repeating schedule. It stores the time of the next run in the `repeat` set and keeps one pending job at a time.',
   },
   upsert: {
     term: 'upsert',
@@ -166,11 +166,11 @@ export const GLOSSARY = {
   'fire-time': {
     term: 'fire-time',
     meaning:
-      'A delayed job’s due time: the time it was added plus its delay. For a retry, it is the time it failed plus its backoff.',
+      'A delayed job’s due time: the time it was added plus its delay. For a retry, it is the time the job failed plus its backoff.',
   },
   due: {
     term: 'due',
-    meaning: 'A delayed job is due once its fire-time has arrived. It still won’t run until a worker looks for it.',
+    meaning: 'A delayed job is due once its delay has elapsed. It still won’t run until a worker looks for it.',
   },
   poll: {
     term: 'poll',
@@ -188,7 +188,7 @@ export const GLOSSARY = {
   promote: {
     term: 'promote',
     meaning:
-      'To move a job out of the delayed set so that a worker can take it. It goes to `prioritized` if it has a priority, and to `wait` otherwise.',
+      'To move a job out of the delayed set so that a worker can take it. The job goes to `prioritized` if it has a priority, and to `wait` otherwise.',
   },
   sweep: {
     term: 'sweep',
@@ -203,7 +203,7 @@ export const GLOSSARY = {
   marker: {
     term: 'marker',
     meaning:
-      'A small sorted set that an idle BullMQ worker blocks on. Adding a job writes to it, which wakes the worker.',
+      'A small sorted set that an idle BullMQ worker blocks on. When you add a job, BullMQ writes to the marker to wake the worker.',
   },
   'drain-delay': {
     term: 'drain delay',
@@ -226,7 +226,7 @@ export const GLOSSARY = {
   slot: {
     term: 'slot',
     meaning:
-      'The time a repeating job is scheduled for. The run may start late, but the next slot is still counted from this one.',
+      'The time a repeating job is scheduled for. Even if the job starts late, the next slot is calculated from the scheduled time.',
   },
   concurrency: {
     term: 'concurrency',
@@ -248,7 +248,7 @@ export const GLOSSARY = {
   jitter: {
     term: 'jitter',
     meaning:
-      'Randomness in a backoff, so that jobs that failed together don’t retry together. In BullMQ it is a fraction from 0 to 1, and it only shortens the delay.',
+      'Random variation in a backoff, so that jobs that failed together don’t retry together. In BullMQ it is a fraction from 0 to 1, and it only shortens the delay.',
   },
   'thundering-herd': {
     term: 'thundering herd',
@@ -261,12 +261,12 @@ export const GLOSSARY = {
   tier: {
     term: 'tier',
     meaning:
-      'All the jobs with the same priority. Lower numbers run first, and jobs without a priority run ahead of every tier.',
+      'All the jobs with the same priority. Tiers with lower priority numbers run first, and jobs without a priority run ahead of every tier.',
   },
   'arrival-number': {
     term: 'arrival number',
     meaning:
-      'A sequence number that a job gets when it enters `prioritized`. It fills the low 32 bits of the score and keeps each priority in FIFO order.',
+      'A sequence number that a job gets when it enters `prioritized`. It fills the low 32 bits of the score and keeps jobs with the same priority in FIFO order.',
   },
   'arrival-counter': {
     term: 'arrival counter',
@@ -284,7 +284,7 @@ export const GLOSSARY = {
   lock: {
     term: 'lock',
     meaning:
-      'A key that shows that a worker is still running a job. The worker renews it regularly, and it expires if the worker stops.',
+      'A key that indicates a worker is still running a job. The worker renews it regularly, and it expires if the worker stops.',
   },
   stalled: {
     term: 'stalled',
