@@ -20,7 +20,7 @@ class SiteSearch extends HTMLElement {
 
     window.addEventListener('keydown', (event) => {
       const shortcut = event.key === 'k' && (event.ctrlKey || event.metaKey);
-      if (!shortcut && (event.key !== '/' || isTyping(event.target))) return;
+      if (!shortcut && (event.key !== '/' || isTyping(event.composedPath()[0]!))) return;
       event.preventDefault();
       if (this.#dialog.open) this.#dialog.close();
       else this.#open();

@@ -1,0 +1,62 @@
+import {
+  useEffect,
+  useEffectEvent,
+  useImperativeHandle,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type ReactNode,
+  type Ref,
+} from 'react';
+import { fetchCode } from '#ui/fetch-code.ts';
+import type { ProgramFile } from '../runtime/run-spec.ts';
+import type { CodeView } from './code-view.ts';
+import './editor.css';
+
+export interface EditorHandle {
+  /** Focuses the editor and moves the cursor to a 1-based line. */
+  goToLine(line: number): void;
+}
+
+interface EditorProps {
+  readonly file: ProgramFile;
+  readonly onChange: (source: string) => void;
+  /** A 1-based line to mark until the next edit. */
+  readonly errorLine?: number | undefined;
+  readonly ref?: Ref<EditorHandle>;
+}
+
+/** A code editor that shows plain text until CodeMirror has loaded. Size it with `--editor-height`. */
+export function Editor({ file: { name, source }, onChange, errorLine, ref }: EditorProps): ReactNode {
+  const host = useRef<HTMLDivElement>(null);
+  const [view, setView] = useState<CodeView>();
+  const reportChange = useEffectEvent(onChange);
+
+  useEffect(() => {
+    let created: CodeView | undefined;
+    let isMounted = true;
+    void fetchCode(
+      host.current,
+      () => import('./code-view.ts'),
+      (code) => {
+        if (!isMounted) return;
+        created = new code.CodeView(host.current!, (text) => reportChange(text));
+        setView(created);
+      },
+    );
+    return () => {
+      isMounted = false;
+      created?.destroy();
+    };
+  }, []);
+  useLayoutEffect(() => view?.show(name, source), [view, name, source]);
+  useLayoutEffect(() => view?.markError(name, errorLine), [view, name, errorLine]);
+  useImperativeHandle(ref, () => ({ goToLine: (line) => view?.goToLine(line) }), [view]);
+
+  return (
+    <div className="lab-editor" translate="no">
+      <div ref={host} />
+      {!view && <pre>{source}</pre>}
+    </div>
+  );
+}
