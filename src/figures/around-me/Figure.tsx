@@ -25,7 +25,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
     <>
       <Choice label="Query" options={way.params[0].labels} value={state.way} onChange={(value) => act('way', value)} />
       <Switch checked={state.scores} onChange={(isOn) => act('scores', isOn ? 'yes' : 'no')}>
-        Player scores between reads
+        Change score between reads
       </Switch>
       <NumberField
         label="Players on each side"

@@ -6,7 +6,7 @@ export const gestures: readonly Gesture[] = [
   flip('Clamp start to 0'),
   option(fill('Players on each side', 2)),
   tap('eve'),
-  option(flip('Player scores between reads')),
+  option(flip('Change score between reads')),
   option(press('Lua script')),
 ];
 

@@ -125,7 +125,7 @@ export const aroundMe: Scenario<AroundState, AroundActions> = {
   goals: [
     {
       name: 'missing',
-      text: 'Find a broken page besides `ann`’s.',
+      text: 'Find another player whose page is broken.',
       isReached: ({ state }) => state.player !== 'ann' && isMissing(state),
     },
     {
@@ -135,7 +135,7 @@ export const aroundMe: Scenario<AroundState, AroundActions> = {
     },
     {
       name: 'together',
-      text: 'Keep `dan` on his page as he scores.',
+      text: 'Keep `dan` on his own page when his score changes.',
       isReached: ({ state }) => state.player === 'dan' && state.scores && !isMissing(state),
     },
   ],

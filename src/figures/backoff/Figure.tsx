@@ -9,7 +9,7 @@ const [ATTEMPTS] = backoff.actions.attempts.params;
 export default defineFigure(backoff, {
   title: 'Each delay is twice the last',
   description:
-    'Retries hop along a time axis, each twice as far as the last. The final one can land long after the outage has ended.',
+    'Retries are shown on a time axis, with each gap twice the last. The final retry can run long after the outage has ended.',
   prompt: 'Run the retries, then drag the outage.',
   height: HEIGHT,
   Drawing,

@@ -46,7 +46,7 @@ test('skips removed actions in old links', async () => {
 test.each([
   ['1.run', 'retry 5 of 5, which runs 13 s after'],
   ['1.run.outage-7000', 'retry 3 of 5, which runs just as'],
-  ['1.outage-32000', 'fails for good'],
+  ['1.outage-32000', 'the job will fail'],
   ['1.attempts-20.outage-345600000', 'retry 19 of 19, which runs 2.07 days after'],
 ])('%s reports "%s"', async (link, text) => {
   expect(await sentenceAfter(link)).toContain(text);

@@ -55,7 +55,7 @@ function describeRetry(state: BackoffState): string {
   if (at >= outage)
     return `${wait}, which runs ${at === outage ? 'just as' : `${roughly(at - outage)} after`} the service recovers.`;
   return current === attempts - 1
-    ? `${wait}. The service will still be down, so it fails for good.`
+    ? `${wait}. The service will still be down, so the job will fail.`
     : `The service is down. ${wait}.`;
 }
 
@@ -110,7 +110,7 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
     },
     {
       name: 'hours',
-      text: 'Use Options to land retry 4 between 1 h and 2 h.',
+      text: 'Use Options to schedule retry 4 between 1 h and 2 h.',
       isReached({ state }) {
         const { at = 0 } = retriesOf(state)[3] ?? {};
         return at >= 3_600_000 && at <= 7_200_000;
@@ -118,7 +118,7 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
     },
     {
       name: 'days',
-      text: 'Reach a six-day wait from a 1 s base delay.',
+      text: 'Make the job wait six days with a 1 s base delay.',
       isReached: ({ state }) => state.delay === 1000 && retriesOf(state).at(-1)!.delay >= 6 * 86_400_000,
     },
   ],

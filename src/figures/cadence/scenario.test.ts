@@ -15,10 +15,10 @@ const sentenceAfter = (link: string): string => new Replay(cadence, link).view()
 const minutes = (moments: readonly number[]): number[] => moments.map((ms) => (ms - OPENS) / MINUTE);
 
 test('schedules from the previous slot, regardless of lateness or duration', () => {
-  expect(sentenceAfter('1.take')).toBe('The 21:00:00 run starts on time. The next is due at 21:01:00.');
-  expect(sentenceAfter('1.take.take')).toBe('The 21:01:00 run starts 30 s late. The next is due at 21:02:00.');
+  expect(sentenceAfter('1.take')).toBe('The 21:00:00 job starts on time. The next is due at 21:01:00.');
+  expect(sentenceAfter('1.take.take')).toBe('The 21:01:00 job starts 30 s late. The next is due at 21:02:00.');
   expect(sentenceAfter('1.take.take.take.take')).toBe(
-    'The 21:03:00 run starts 1 min 30 s late. The next is due at 21:05:00, and 1 slot is skipped.',
+    'The 21:03:00 job starts 1 min 30 s late. The next is due at 21:05:00, and 1 slot is skipped.',
   );
 });
 

@@ -32,7 +32,7 @@ function take({ send, state }: ActionContext<CadenceState>): Result<CadenceState
   const past = skipped === 0 ? '' : `, and ${count(skipped, 'slot')} ${skipped === 1 ? 'is' : 'are'} skipped`;
   return {
     state: { ...state, runs },
-    sentence: `The ${clockTime(slot)} run starts ${late}. The next is due at ${clockTime(next)}${past}.`,
+    sentence: `The ${clockTime(slot)} job starts ${late}. The next is due at ${clockTime(next)}${past}.`,
   };
 }
 

@@ -28,7 +28,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
   return (
     <>
       <Choice
-        label="How workers claim"
+        label="Claim method"
         options={actions.rule.params[0].labels}
         value={state.race.rule}
         onChange={(value) => act('rule', value)}

@@ -62,7 +62,7 @@ test('runs a whole order in one step, and restarts', () => {
   ]);
   expect(state.race.turns).toEqual([]);
   expect(exchanges.map(({ reply }) => reply)).toEqual([['pay', '1706648998']]);
-  expect(sentence).toBe('The race starts again. Choose which worker steps first.');
+  expect(sentence).toBe('The race starts again. Choose which worker goes first.');
   expect(after('1.order-script-3').sentence).toBe('There is no order 3 here.');
 });
 

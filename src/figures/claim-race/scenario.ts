@@ -40,7 +40,7 @@ export type RaceActions = {
 const RULES: Readonly<Record<Rule, string>> = {
   ignore: 'Workers run whatever they read, even if `ZREM` returns 0.',
   obey: 'A worker runs a job only if its `ZREM` returns 1.',
-  script: 'One script reads and removes, so no worker can cut in.',
+  script: 'One script reads and removes the jobs, so no other worker can interrupt.',
 };
 
 const MIN_WORKERS = 2;
@@ -79,7 +79,7 @@ function startAgain(context: ActionContext<RaceState>, change: { workers?: numbe
   const { length } = raced.workers;
   return {
     state: { race: raced, opened: undefined, survey: undefined },
-    sentence: `${length} workers, ${count(raced.jobs, 'due job')}. Choose which worker steps first.`,
+    sentence: `${length} workers, ${count(raced.jobs, 'due job')}. Choose which worker goes first.`,
   };
 }
 
@@ -132,7 +132,7 @@ function again(context: ActionContext<RaceState>): Result<RaceState> {
   const { state } = context;
   return {
     state: { ...state, race: race(context, setupOf(state)), opened: undefined },
-    sentence: 'The race starts again. Choose which worker steps first.',
+    sentence: 'The race starts again. Choose which worker goes first.',
   };
 }
 
@@ -230,7 +230,7 @@ export const claimRace: Scenario<RaceState, RaceActions> = {
     },
     {
       name: 'lucky',
-      text: 'Charge only once with Check reply off.',
+      text: 'Run `pay` only once with “Check reply” turned off.',
       isReached: ({ state }) => state.race.rule === 'ignore' && isOver(state.race) && runTwice(state.race).size === 0,
     },
     {

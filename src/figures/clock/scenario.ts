@@ -170,12 +170,12 @@ export const clock: Scenario<ClockState, ClockActions> = {
     },
     {
       name: 'sleep-90',
-      text: 'Make the next wake-up 90 s away.',
+      text: 'Make the worker sleep for exactly 90 s.',
       isReached: ({ state }) => untilNextWake(state) === 90_000,
     },
     {
       name: 'overtake',
-      text: 'Get `backup` claimed before `digest`.',
+      text: 'Make the worker claim `backup` before `digest`.',
       isReached: ({ state: { claimed } }) => claimed.indexOf('backup') > claimed.indexOf('digest'),
     },
   ],

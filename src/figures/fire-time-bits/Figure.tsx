@@ -35,7 +35,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
         onChange={(value) => act('delay', value)}
       />
       <NumberField
-        label="Earlier jobs in its millisecond"
+        label="Earlier jobs with this due time"
         {...actions.before.params[0]}
         value={state.before}
         onChange={(value) => act('before', value)}
@@ -53,7 +53,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(fireTimeBits, {
   title: 'From due time to score',
   description:
-    'Each millisecond owns 4096 scores. The score of `report` is its due time × 4096, plus its slot in that millisecond.',
+    'Each millisecond has 4096 possible scores. The score of `report` is its due time × 4096, plus its slot in that millisecond.',
   prompt: 'Drag `report` to another millisecond.',
   keyCommands: ['ZADD'],
   height: HEIGHT,

@@ -4,7 +4,7 @@ export const gestures: readonly Gesture[] = [
   press('1 ms later'),
   press('Jump to 2040'),
   drag('Due time of report'),
-  option(fill('Earlier jobs in its millisecond', 4095)),
+  option(fill('Earlier jobs with this due time', 4095)),
   option(press('Yes')),
 ];
 

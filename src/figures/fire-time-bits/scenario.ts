@@ -142,7 +142,7 @@ export const fireTimeBits: Scenario<FireTimeState, FireTimeActions> = {
   watch: () => [MAIL.delayed],
   start: (context) => ({
     state: schedule(context, START).state,
-    sentence: 'Slots order the jobs in a millisecond. Two jobs not shown took slots 0 and 1.',
+    sentence: 'Jobs with the same due time are ordered by slot. Two hidden jobs have slots 0 and 1.',
   }),
   actions: {
     move: { params: [whole(0, MAX_DUE)], continuous: true, run: move },

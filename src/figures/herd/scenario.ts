@@ -82,7 +82,7 @@ export const herd: Scenario<HerdState, HerdActions> = {
     },
     {
       name: 'half',
-      text: 'Now do it with 0.5 or less. Try Options.',
+      text: 'Use Options to do the same with a jitter of 0.5 or less.',
       isReached: ({ state }) => state.traffic.crashes.length === 0 && state.jitter <= 50,
     },
   ],

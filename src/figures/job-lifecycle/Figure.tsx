@@ -8,7 +8,7 @@ export default defineFigure(jobLifecycle, {
   title: 'A job moves from key to key',
   description:
     'A job starts in `wait`, `prioritized` or `delayed`, depending on its options. It runs in `active`, then ends in `completed` or `failed`, or goes to `delayed` to wait for a retry.',
-  prompt: 'Press Next step to follow it.',
+  prompt: 'Press “Next step” to follow the job.',
   keyCommands: ['ZREM', 'LREM', 'ZPOPMIN', 'ZADD', 'LPUSH'],
   height: HEIGHT,
   Drawing,

@@ -113,7 +113,7 @@ export const jobLifecycle: Scenario<LifecycleState, LifecycleActions> = {
     },
     {
       name: 'delayed-by-retry',
-      text: 'Reach `delayed` with `delay` switched off.',
+      text: 'Get the job into `delayed` without the `delay` option.',
       isReached: ({ state }) => !state.options.delay && state.visited.includes('delayed'),
     },
   ],

@@ -6,7 +6,7 @@ import { ladder } from './scenario.ts';
 export default defineFigure(ladder, {
   title: 'Priority first, then arrival',
   description:
-    'One queue winds through four priority lanes. Lower priority numbers run first, and jobs within a lane run in arrival order.',
+    'One queue is drawn as four priority lanes. Lower priority numbers run first, and jobs within a lane run in arrival order.',
   prompt: 'Add an urgent job, or drag a job to another priority.',
   keyCommands: ['INCR', 'ZADD', 'ZPOPMIN'],
   height: HEIGHT,

@@ -6,7 +6,7 @@ import { packBits, SKIP } from './scenario.ts';
 export default defineFigure(packBits, {
   title: 'Priority × multiplier + arrival',
   description:
-    'The same five jobs on two number lines. With a multiplier of 1000, a large arrival number pushes `mine` into the next priority. With 2³², it stays in its own.',
+    'The same five jobs on two number lines. With a multiplier of 1000, a large arrival number pushes the job `mine` into the next priority. With 2³², the job keeps its priority.',
   prompt: 'Drag the arrival number past 1000.',
   keyCommands: ['INCR', 'ZADD'],
   height: HEIGHT,

@@ -58,8 +58,8 @@ function compare({ prepare }: ActionContext<unknown>): Result<PackBitsState> {
   const carry = Math.floor(counter / SMALL_MULTIPLIER);
   const sentence =
     carry === 0
-      ? `Arrival ${counter} is smaller than both multipliers, so \`mine\` stays in priority ${tier}.`
-      : `With × ${SMALL_MULTIPLIER}, \`mine\` overflows into priority ${tier + carry}. With × 2³², it stays in priority ${tier}.`;
+      ? `Arrival ${counter} is smaller than both multipliers, so the job \`mine\` stays in priority ${tier}.`
+      : `With × ${SMALL_MULTIPLIER}, the job \`mine\` overflows into priority ${tier + carry}. With × 2³², it stays in priority ${tier}.`;
   return { state: { tier, counter, score, cramped }, sentence };
 }
 
@@ -112,13 +112,13 @@ export const packBits: Scenario<PackBitsState, PackBitsActions> = {
   goals: [
     {
       name: 'collide',
-      text: 'Use Options to tie `mine` with another priority’s job.',
+      text: 'Use Options to make the job `mine` tie across priorities.',
       isReached: ({ state: { tier, counter } }) =>
         OTHERS.some((job) => job.tier !== tier && (job.tier - tier) * SMALL_MULTIPLIER === counter - job.counter),
     },
     {
       name: 'urgent-last',
-      text: 'Make `mine` run last at priority 1.',
+      text: 'Make the job `mine` run last at priority 1.',
       isReached: ({ state }) => state.tier === 1 && state.cramped.at(-1)?.member === MINE,
     },
   ],

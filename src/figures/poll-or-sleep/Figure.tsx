@@ -47,7 +47,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
         onChange={(value) => act('sleep', value)}
       />
       <Choice
-        label="New jobs wake the sleeper"
+        label="New jobs wake the worker"
         options={actions.marker.params[0].labels}
         value={state.marker}
         onChange={(value) => act('marker', value)}
@@ -59,7 +59,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(pollOrSleep, {
   title: 'Polling versus sleeping',
   description:
-    'Two workers handle the same minute of jobs. One polls at a fixed interval; the other sleeps until the head is due.',
+    'Two workers handle the same jobs for one minute. One polls at a fixed interval; the other sleeps until the head is due.',
   prompt: 'Can polling be both cheap and on time?',
   keyCommands: ['ZRANGEBYSCORE', 'BZPOPMIN'],
   height: HEIGHT,

@@ -159,7 +159,7 @@ export const pollOrSleep: Scenario<PollOrSleepState, PollOrSleepActions> = {
     },
     {
       name: 'late-sleeper',
-      text: 'Use Options to make the sleeper late.',
+      text: 'Use Options to make the sleeping worker start a job late.',
       isReached: ({ state }) => worstLateness(state.sleeper) > 0,
     },
   ],

@@ -154,7 +154,7 @@ export const promotionSweep: Scenario<SweepState, SweepActions> = {
     },
     {
       name: 'missed',
-      text: 'Use Options to strand due jobs, then sweep the rest.',
+      text: 'Use Options to make sweeps miss due jobs. Sweep the rest.',
       isReached: ({ state: { bound, sweptTotals, batch, missed }, keys }) =>
         bound === 'first' &&
         sweptTotals.length > 0 &&

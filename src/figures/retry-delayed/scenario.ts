@@ -70,7 +70,7 @@ export const retryDelayed: Scenario<DelayedState, DelayedActions> = {
     },
     {
       name: 'last',
-      text: 'Put it last with a backoff under 30 s.',
+      text: 'Put `invoice` last with a backoff under 30 s.',
       isReached: ({ state, keys }) => state.backoff < 30 && keys.sortedSet(MAIL.delayed).at(-1)?.member === JOB,
     },
   ],

@@ -175,7 +175,7 @@ export const retryLadder: Scenario<RetryState, RetryActions> = {
   goals: [
     {
       name: 'fixed-wins',
-      text: 'Make fixed backoff deliver first.',
+      text: 'Make the fixed backoff deliver the email first.',
       isReached: ({ state: { outage } }) =>
         lastAttempt('fixed', outage) >= outage && lastAttempt('fixed', outage) < lastAttempt('exponential', outage),
     },

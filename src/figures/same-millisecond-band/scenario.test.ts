@@ -24,7 +24,7 @@ async function addOnServer(member: string): Promise<void> {
 
 test('describes an empty and a full millisecond', () => {
   const empty = '1.remove-report.remove-invoice.remove-survey.remove-backup';
-  expect(frameAfter(`${empty}.add`).sentence).toBe('`welcome` gets slot 0, because the millisecond was empty.');
+  expect(frameAfter(`${empty}.add`).sentence).toBe('`welcome` gets slot 0, because no other job has this due time.');
   expect(frameAfter('1.fill.add.remove-report').sentence).toContain('The last slot is still taken');
 });
 

@@ -56,7 +56,7 @@ function add({ state, send, prepare }: ActionContext<BandState>): Result<BandSta
   const score = Number(prepare('ZSCORE', MAIL.delayed, id));
   const ties = Number(prepare('ZCOUNT', MAIL.delayed, score, score)) - 1;
   const free =
-    slotOf(score) === 0 ? 'because the millisecond was empty' : 'one above the highest in use, so it runs last';
+    slotOf(score) === 0 ? 'because no other job has this due time' : 'one above the highest in use, so it runs last';
   const why = ties === 0 ? free : `the last one. It ties with ${count(ties, 'job')}, so Redis sorts them by name`;
   return { state: { added: state.added + 1 }, sentence: `${code(id)} gets slot ${slotOf(score)}, ${why}.` };
 }
@@ -78,7 +78,7 @@ function remove({ state, send, prepare }: ActionContext<BandState>, id: string):
   if (send('ZREM', MAIL.delayed, id) === 0) return { state, sentence: `There is no ${code(id)} to remove.` };
   const [highest] = scoredMembers(prepare('ZRANGE', MAIL.delayed, -1, -1, 'WITHSCORES'));
   let next = 'The other jobs keep their slots.';
-  if (!highest) next = 'The millisecond is empty, so the next job gets slot 0.';
+  if (!highest) next = 'All the slots are free, so the next job gets slot 0.';
   else if (highest.score === BAND.max) next = 'The last slot is still taken, so the next job will tie.';
   return { state, sentence: `${code(id)} is gone. ${next}` };
 }

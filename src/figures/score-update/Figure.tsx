@@ -19,7 +19,7 @@ export default defineFigure(scoreUpdate, {
   title: 'Same results, four leaderboards',
   description:
     'Each game result is written to four boards. Plain ZADD overwrites a record, ZADD GT keeps it and ZINCRBY adds to it.',
-  prompt: 'Write her result.',
+  prompt: 'Write her next result.',
   keyCommands: ['ZADD', 'ZINCRBY'],
   height: HEIGHT,
   Drawing,

@@ -137,7 +137,7 @@ export const scoreUpdate: Scenario<ScoreUpdateState, ScoreUpdateActions> = {
     },
     {
       name: 'earliest',
-      text: 'Write all seven and make `ann` win.',
+      text: 'Write all seven results and make `ann` win.',
       isReached: (frame) => isComplete(frame) && areBest(frame) && frame.keys.sortedSet(BOARD).at(-1)!.member === 'ann',
     },
   ],

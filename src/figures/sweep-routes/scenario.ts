@@ -116,12 +116,12 @@ export const sweepRoutes: Scenario<SweepState, SweepActions> = {
   goals: [
     {
       name: 'one-each',
-      text: 'Send exactly one job each way in one sweep.',
+      text: 'Move exactly one job to each destination in one sweep.',
       isReached: ({ state: { moved } }) => moved.length === 2 && moved.filter(({ tier }) => tier === 0).length === 1,
     },
     {
       name: 'all-wait',
-      text: 'Tap jobs, then sweep all four to the wait list.',
+      text: 'Tap to clear priorities, then sweep all four jobs to `wait`.',
       isReached: ({ state: { moved } }) => moved.length >= DELAYED.length && moved.every(({ tier }) => tier === 0),
     },
   ],

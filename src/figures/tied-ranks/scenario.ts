@@ -90,7 +90,7 @@ export const tiedRanks: Scenario<TiedState, TiedActions> = {
       prepare('ZADD', SCORES, points, points);
     }
     send('ZRANGE', BOARD, 90, 90, 'BYSCORE');
-    return { state: null, sentence: '`bob` and `cat` tie. Reading in reverse flips A–Z order, so `cat` wins.' };
+    return { state: null, sentence: '`bob` and `cat` tie. The board lists ties from Z to A, so `cat` wins.' };
   },
   actions: { ann: action('ann'), bob: action('bob'), cat: action('cat'), dan: action('dan'), eve: action('eve') },
   goals: [

@@ -127,7 +127,7 @@ export const twoReadings: Scenario<TwoReadingsState, TwoReadingsActions> = {
   goals: [
     {
       name: 'reset-first',
-      text: 'Get `reset` to the worker before `newsletter`.',
+      text: 'Make the worker take `reset` before `newsletter`.',
       isReached: ({ state: { reading }, keys }) => {
         const left = new Set(keys.sortedSet(keyOf(reading)).map(({ member }) => member));
         return left.has(IDLE) && !left.has(URGENT);

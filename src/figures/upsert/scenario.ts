@@ -189,7 +189,7 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
     },
     {
       name: 'duplicate',
-      text: 'Use a pause to get two pending jobs.',
+      text: 'Pause the queue and end up with two pending jobs.',
       isReached: ({ keys }) => keys.sortedSet(MAIL.delayed).length + keys.list(MAIL.wait).length > 1,
     },
   ],

@@ -54,7 +54,7 @@ export const GOALS: readonly Goal<WorkshopState>[] = [
   },
   {
     name: 'newsletter',
-    text: 'Last week’s newsletter held up urgent email. Queue this one for Ann, Bob and Cat, in that order, so it can be overtaken.',
+    text: 'Last week’s newsletter held up urgent email. Queue this one for Ann, Bob and Cat, in that order, so urgent jobs can go first.',
     hints: [
       'Nothing overtakes a job in `wait`. Larger priority numbers run later.',
       'Add `news-ann`, `news-bob` and `news-cat`, each “now” with priority 10.',
@@ -65,7 +65,7 @@ export const GOALS: readonly Goal<WorkshopState>[] = [
   },
   {
     name: 'password',
-    text: 'Bob is locked out, and three newsletters are already queued. Give his password reset a priority that beats them.',
+    text: 'Bob is locked out, and three newsletters are already queued. Give his password reset a priority that puts it first.',
     hints: [
       'Equal priorities run in arrival order, so a tie isn’t enough.',
       'Add `reset-bob`, “now”, with priority 1.',
@@ -75,7 +75,7 @@ export const GOALS: readonly Goal<WorkshopState>[] = [
   },
   {
     name: 'taken',
-    text: 'Bob’s reset is first in line, but nothing is happening. Get it moving.',
+    text: 'Bob’s reset is first in line, but nothing is happening. Make the worker start it.',
     hints: ['Redis never pushes a job to a worker. The worker has to ask.', 'Press “Take next job”.'],
     isReached: (at) => isIn(at, 'active', 'reset-bob'),
   },
@@ -101,7 +101,7 @@ export const GOALS: readonly Goal<WorkshopState>[] = [
     name: 'in-time',
     text: 'Bob is about to get his newsletter before his urgent reset. Work out why, and deliver the reset first.',
     hints: [
-      'Priority counts for nothing in `delayed`. When is the retry due?',
+      'Priority has no effect in `delayed`. When is the retry due?',
       'Under Clock, press “+1 s”. Then take the next job and complete it.',
     ],
     isReached: (at) => isIn(at, 'completed', 'reset-bob') && !isIn(at, 'completed', 'news-bob'),
@@ -141,7 +141,7 @@ export const GOALS: readonly Goal<WorkshopState>[] = [
     text: 'This queue shuts down today. Send every email, including Ann’s reminder, and make sure no digest comes back.',
     hints: [
       'A delayed job can be promoted early, but a schedule keeps creating jobs.',
-      'Tap `remind-ann` and remove the schedule. Then take and complete all that’s left.',
+      'Tap `remind-ann` and remove the schedule. Then take and complete the remaining jobs.',
     ],
     isReached: (at) =>
       isIn(at, 'completed', 'remind-ann') &&
@@ -154,7 +154,7 @@ export const GOALS: readonly Goal<WorkshopState>[] = [
     text: 'During a deploy, a digest set to every 60 s ran twice within seconds. Reproduce it.',
     hints: [
       'A new interval runs immediately, unless a run already has that exact timestamp. Move the clock first.',
-      'Start a server on “every 60 s” and take the job. Add 1 s, start one on “every 90 s” and take again.',
+      'Start a server on “every 60 s” and take the job. Add 1 s, start another on “every 90 s” and take its job.',
     ],
     isReached(at) {
       const slots = digests(at, 'active', 'completed').toSorted((one, other) => one - other);

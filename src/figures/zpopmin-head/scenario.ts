@@ -72,7 +72,7 @@ export const zpopminHead: Scenario<WaitFirstState, WaitFirstActions> = {
   goals: [
     {
       name: 'starve-urgent',
-      text: 'Take three jobs while priority 1 keeps waiting.',
+      text: 'Take three jobs before any prioritized job runs.',
       isReached: ({ keys, state }) =>
         keys.list(MAIL.active).length >= 3 && keys.list(MAIL.active).every((job) => state.priorities[job] === 0),
     },

@@ -62,7 +62,7 @@ export const zpopmin: Scenario<ZpopminState, ZpopminActions> = {
     },
     {
       name: 'in-between',
-      text: 'Get a job popped between `invoice` and `receipt`.',
+      text: 'Pop another job between `invoice` and `receipt`.',
       isReached({ keys }) {
         const newestFirst = keys.list(MAIL.active);
         return newestFirst.indexOf('invoice') - newestFirst.indexOf('receipt') > 1;

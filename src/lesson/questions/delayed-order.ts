@@ -21,6 +21,6 @@ export const delayedOrder: QuestionMaker = (seed) => {
     items: ids,
     ends: ['first', 'last'],
     answer: (send) => elements(send('ZRANGE', 'delayed', 0, -1)),
-    why: 'Earlier milliseconds come first. Within a millisecond, each new job gets the next slot, so the jobs stay in insertion order.',
+    why: 'Jobs with earlier due times come first. Within a millisecond, each new job gets the next slot, so the jobs stay in insertion order.',
   };
 };

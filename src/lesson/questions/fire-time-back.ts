@@ -27,6 +27,6 @@ export const fireTimeBack: QuestionMaker = (seed) => {
       const band = elements(send('ZRANGEBYSCORE', 'delayed', min, min + SCORES_PER_MS - 1));
       return jobs.filter(({ id }) => band.includes(id)).map(({ id, score }) => inHex(id, score));
     },
-    why: 'The last three hex digits are the slot. The other digits are the due time, so those are the ones that must match.',
+    why: 'The last three hex digits are the slot. The other digits are the due time, so they must match.',
   };
 };

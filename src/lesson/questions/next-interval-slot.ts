@@ -16,7 +16,7 @@ export const nextIntervalSlot: QuestionMaker = (seed) => {
   const length = 10_000 * between(3, 5);
   return {
     kind: 'pick',
-    prompt: `\`${id}\` is scheduled with \`every: ${MINUTE}\`. Its ${clockTime(slot)} run starts ${late / 1000} s late and takes ${length / 1000} s. When is the next run due?`,
+    prompt: `\`${id}\` is scheduled with \`every: ${MINUTE}\`. The job due at ${clockTime(slot)} starts ${late / 1000} s late and takes ${length / 1000} s. When is the next run due?`,
     given: [['ZADD', MAIL.repeat, slot, id!]],
     options: shuffled([slot + MINUTE, slot + late + MINUTE, slot + late + length, slot + late + length + MINUTE]).map(
       clockTime,
@@ -26,6 +26,6 @@ export const nextIntervalSlot: QuestionMaker = (seed) => {
       send('ZADD', MAIL.repeat, nextEverySlot(last, { every: MINUTE }, last + late).slot, id!);
       return [clockTime(Number(send('ZSCORE', MAIL.repeat, id!)))];
     },
-    why: 'The interval is added to the time the previous run was due. That happens as the run starts, so its duration makes no difference.',
+    why: 'The worker adds the interval to the job’s due time before running it, so the job’s duration makes no difference.',
   };
 };

@@ -16,6 +16,6 @@ export const nextWake: QuestionMaker = (seed) => {
     given: addDelayed(added),
     options: added.map(({ id }) => id),
     answer: (send) => elements(send('ZRANGEBYSCORE', 'delayed', `(${now}`, '+inf', 'LIMIT', 0, 1)),
-    why: `Every job with a score of ${now} or less is already due. The worker sleeps until the smallest remaining score.`,
+    why: `Every job with a score of ${now} or less is already due. The worker sleeps until the earliest remaining job is due.`,
   };
 };

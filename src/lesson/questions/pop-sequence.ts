@@ -13,7 +13,7 @@ export const popSequence: QuestionMaker = (seed) => {
   const tiers = [between(2, 3), between(1, 3), between(1, 2)];
   return {
     kind: 'order',
-    prompt: 'Workers ask for a job four times. In which order do the jobs go to `active`?',
+    prompt: 'Workers ask for a job four times. In what order do the jobs go to `active`?',
     given: [
       ...ids
         .slice(0, -1)
@@ -23,6 +23,6 @@ export const popSequence: QuestionMaker = (seed) => {
     items: ids,
     ends: ['first', 'last'],
     answer: (send) => ids.map(() => takeJob(send, MAIL)!.id),
-    why: `\`${plain}\` came last but has no priority, so it goes before every tier; then the scores go, smallest first.`,
+    why: `\`${plain}\` was added last, but it has no priority, so it runs first. The rest follow from the lowest score to the highest.`,
   };
 };

@@ -16,7 +16,7 @@ export const unpackScore: QuestionMaker = (seed) => {
   const arrivals = [between(200, 999), ...shuffled([between(10, 99), between(100, 199)])];
   const scores = tiers.map((tier, index) => prioritizedScore(tier, arrivals[index]!));
   const jobs = shuffled(ids.map((id, index) => ({ id, score: scores[index]! })));
-  const listed = jobs.map(({ id, score }) => `\`${id}\` scores \`${hex(BigInt(score))}\``);
+  const listed = jobs.map(({ id, score }) => `\`${id}\` has the score \`${hex(BigInt(score))}\``);
   return {
     kind: 'pick',
     prompt: `Three jobs are scored as priority × 2³² + arrival number. In hex, ${list(listed)}. Which job was added first?`,

@@ -23,7 +23,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'at-once',
-    text: 'Use Options to make the next `digest` run immediately.',
+    text: 'Use Options to make the upsert trigger `digest` immediately.',
     isReached: ({ reply }) => Array.isArray(reply) && reply[1] === 0,
   },
   opensAfter: (command) => command === 'ZREM',

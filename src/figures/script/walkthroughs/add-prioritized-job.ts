@@ -17,7 +17,7 @@ export default defineWalkthrough({
         at: { line: 'return priority * 0x100000000' },
         title: 'Pack both into one score',
         explain: ({ local }) =>
-          `Priority ${local('priority')} fills the high bits and arrival ${local('prioCounter')} the low 32, so priority always counts first.`,
+          `Priority ${local('priority')} fills the high bits and arrival ${local('prioCounter')} the low 32, so jobs sort by priority first.`,
       },
       addByPriority,
       wakeWorker,
@@ -25,7 +25,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'last',
-    text: 'Use Options to make `yours` run last.',
+    text: 'Use Options to make the job `yours` run last.',
     isReached: ({ members }) => members('prioritized').at(-1) === 'yours',
   },
   setUp({ queue }) {

@@ -12,8 +12,8 @@ export default defineWalkthrough({
   scripts: ['addDelayedJob'],
   watch: ['delayed'],
   fields: {
-    later: field('“later” is due at 2⁴¹ ms plus', 101),
-    yours: field('“yours” is due at 2⁴¹ ms plus', 100),
+    later: field('Job “later” is due at 2⁴¹ ms plus', 101),
+    yours: field('Job “yours” is due at 2⁴¹ ms plus', 100),
   },
   tour: {
     lanes: ['delayed'],
@@ -23,7 +23,7 @@ export default defineWalkthrough({
         ...findSlot,
         explain: ({ reply }) =>
           (reply as readonly string[]).length > 0
-            ? 'The search for this millisecond’s scores finds `later`. Past 2⁵³, its upper bound can round up into the next millisecond.'
+            ? 'The search finds the job `later`. Past 2⁵³, its upper bound can round up into the next millisecond.'
             : 'The script searches this millisecond’s scores and finds them all free.',
       },
       addDelayed,

@@ -22,7 +22,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'five-minutes-early',
-    text: 'Use Options to make `yours` due at 21:55.',
+    text: 'Use Options to make the job `yours` due at 21:55.',
     isReached: ({ scores, field }) =>
       scores('delayed').some((score) => fireTime(score) === Number(field('timestamp')) + 55 * MINUTE),
   },

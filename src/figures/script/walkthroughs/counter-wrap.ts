@@ -25,7 +25,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'tie',
-    text: 'Use Options to make `yours` tie with `first`.',
+    text: 'Use Options to make the job `yours` tie with `first`.',
     isReached({ members, scores }) {
       const [first, yours] = ['first', 'yours'].map((id) => scores('prioritized')[members('prioritized').indexOf(id)]);
       return first === yours;

@@ -14,20 +14,21 @@ export default defineWalkthrough({
       {
         at: { command: 'ZREM', key: 'prioritized' },
         title: 'Remove the old score',
-        explain: () => '`changePriority` first takes `yours` out of the set, which discards its arrival number.',
+        explain: () =>
+          '`changePriority` first takes the job `yours` out of the set, which discards its arrival number.',
       },
       {
         at: { line: 'local score = priority * 0x100000000' },
         title: 'Skip the counter',
         explain: () =>
-          'To go to the front of its priority, the job gets arrival 0. So did the last one, so their names break the tie.',
+          'The job gets arrival 0 to put it at the front. The previous job also has 0, so they sort by name.',
       },
       addByPriority,
     ],
   },
   goal: {
     name: 'still-last',
-    text: 'In the debugger, find a line where `yours` is still last.',
+    text: 'In the debugger, stop while the job `yours` is still last.',
     isReached: ({ isDebugging, members }) => isDebugging && members('prioritized').at(-1) === 'yours',
   },
   opensAfter: (command) => command === 'ZADD',

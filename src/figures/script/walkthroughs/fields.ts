@@ -7,11 +7,11 @@ const DAY = 86_400_000;
 /** Inputs for the reader’s job, `yours`. */
 
 export function priority(first: number, min = 0): Field {
-  return { label: 'Priority of “yours”', min, max: MAX_PRIORITY, first };
+  return { label: 'Priority of job “yours”', min, max: MAX_PRIORITY, first };
 }
 
 export function delay(first: number): Field {
-  return { label: 'Delay of “yours” (ms)', min: 0, max: DAY, first };
+  return { label: 'Delay of job “yours” (ms)', min: 0, max: DAY, first };
 }
 
 export function timestamp(first = NOW): Field {

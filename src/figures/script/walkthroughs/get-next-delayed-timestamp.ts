@@ -14,7 +14,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'took-one',
-    text: 'Use Options to make the worker take `yours` immediately.',
+    text: 'Use Options to start the job `yours` immediately.',
     isReached: ({ members }) => members('active').includes('yours'),
   },
   opensAfter: (command) => command === 'ZRANGE',

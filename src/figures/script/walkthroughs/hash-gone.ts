@@ -30,7 +30,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'hash-again',
-    text: 'In the debugger, find where `yours` has a hash but no name.',
+    text: 'In the debugger, stop when the job has a hash but no name.',
     isReached: ({ isDebugging, field }) =>
       isDebugging && field('processedOn') !== undefined && field('name') === undefined,
   },

@@ -16,15 +16,15 @@ export default defineWalkthrough({
         title: 'Read the wrong key',
         explain: ({ reply }) =>
           Array.isArray(reply)
-            ? 'The script mistakes `prioritized` for `meta`. That key does not exist yet, so it gets away with it.'
-            : 'The script expects the `meta` hash but gets a sorted set. It fails, and `yours` is never put back.',
+            ? 'The script mistakes `prioritized` for `meta`. That key does not exist yet, so there is no error.'
+            : 'The script expects the `meta` hash but gets a sorted set. It fails, and the job `yours` is never put back.',
       },
       pushToWait,
     ],
   },
   goal: {
     name: 'in-spite-of-it',
-    text: 'Use Options to get `yours` into `wait` despite the wrong order.',
+    text: 'Use Options to get the job `yours` safely into `wait`.',
     isReached: ({ members }) => members('wait').includes('yours'),
   },
   opensAfter: (command) => command === 'ZREM',

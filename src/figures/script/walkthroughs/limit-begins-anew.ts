@@ -6,7 +6,7 @@ const EVERY = 60_000;
 const LIMIT = 3;
 
 export default defineWalkthrough({
-  title: 'An upsert runs past the limit',
+  title: 'An upsert ignores the run limit',
   file: 'addJobScheduler-11.lua',
   scripts: ['addJobScheduler', 'moveToActive', 'updateJobScheduler'],
   watch: ['repeat', 'delayed', 'wait', 'active'],
@@ -26,7 +26,7 @@ export default defineWalkthrough({
       {
         at: { command: 'HMSET', key: 'hash' },
         title: 'Store the settings again',
-        explain: () => 'The hash is written again, and the script goes on to add a run however many there have been.',
+        explain: () => 'The hash is written again, and the script schedules another run regardless of the limit.',
       },
       enqueueRun,
     ],

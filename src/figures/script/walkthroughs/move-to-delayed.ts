@@ -19,7 +19,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'over-a-minute',
-    text: 'Use Options to make `yours` wait more than a minute.',
+    text: 'Use Options to make the job `yours` wait over a minute.',
     isReached: ({ field }) => Number(field('delay')) > 60_000,
   },
   opensAfter: (command) => command === 'ZADD',

@@ -14,7 +14,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'urgent-first',
-    text: 'Use Options to make `urgent` run first.',
+    text: 'Use Options to make the job `urgent` run first.',
     isReached: ({ members }) => members('active')[0] === 'urgent',
   },
   opensAfter: (command) => command === 'RPOPLPUSH',

@@ -17,7 +17,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'still-waiting',
-    text: 'Use Options to finish with `yours` still delayed.',
+    text: 'Use Options to finish with the job `yours` still delayed.',
     isReached: ({ hasEnded, members }) => hasEnded && members('delayed').includes('yours'),
   },
   opensAfter: (command) => command === 'ZRANGEBYSCORE',

@@ -17,7 +17,7 @@ export default defineWalkthrough({
         at: { command: 'LREM', key: 'paused' },
         title: 'Look in the wrong list',
         explain: () =>
-          'The queue is paused, so the script looks for the old run in `paused`. It is in `wait`, so it survives.',
+          'The queue is paused, so the script searches `paused`. It misses the old job, which is in `wait`.',
       },
       saveNextTime,
       delayRun,

@@ -16,7 +16,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'not-yet-due',
-    text: 'Use Options to make the sweep leave `yours` behind.',
+    text: 'Use Options to make the sweep leave the job `yours` behind.',
     isReached: ({ hasEnded, members }) => hasEnded && members('delayed').includes('yours'),
   },
   opensAfter: (command) => command === 'ZRANGEBYSCORE',

@@ -24,13 +24,13 @@ export default defineWalkthrough({
       {
         at: { command: 'LPUSH', key: 'wait' },
         title: 'Push them all onto wait',
-        explain: () => 'Both jobs land in `wait`. Workers serve that list first, so they overtake `urgent`.',
+        explain: () => 'Both jobs land in `wait`. Workers check that list first, so both run before the job `urgent`.',
       },
     ],
   },
   goal: {
     name: 'two-nowhere',
-    text: 'In the debugger, stop after the jobs leave `delayed` but before they reach `wait`.',
+    text: 'In the debugger, catch the jobs between `delayed` and `wait`.',
     isReached: ({ isDebugging, members }) => isDebugging && members('delayed').length + members('wait').length === 0,
   },
   opensAfter: (command) => command === 'LPUSH',

@@ -17,14 +17,14 @@ export default defineWalkthrough({
         at: { line: 'local score = priority * 0x100000000' },
         title: 'Skip the counter',
         explain: () =>
-          'To go to the front of its priority, the job gets arrival 0. So did the last one, so their names break the tie.',
+          'The job gets arrival 0 to put it at the front. The previous job also has 0, so they sort by name.',
       },
       addByPriority,
     ],
   },
   goal: {
     name: 'alone-at-0',
-    text: 'In the debugger, find a line where `yours` is still first.',
+    text: 'In the debugger, stop while the job `yours` is still first.',
     isReached: ({ isDebugging, members }) => isDebugging && members('prioritized')[0] === 'yours',
   },
   opensAfter: (command) => command === 'ZADD',

@@ -22,13 +22,13 @@ export default defineWalkthrough({
         at: { command: 'HINCRBY', key: 'hash' },
         title: 'Count the attempt',
         explain: ({ keys }) =>
-          `\`yours\` is back in ${keys.list(MAIL.wait).includes('yours') ? '`wait`' : '`prioritized`'} with one attempt used. The sweep ran first, so \`digest\` is ahead of it.`,
+          `The job \`yours\` is back in ${keys.list(MAIL.wait).includes('yours') ? '`wait`' : '`prioritized`'} with one attempt used. The sweep ran first, so \`digest\` is ahead of it.`,
       },
     ],
   },
   goal: {
     name: 'back-on-wait',
-    text: 'Use Options to send `yours` back to `wait`.',
+    text: 'Use Options to send the job `yours` back to `wait`.',
     isReached: ({ members }) => members('wait').includes('yours'),
   },
   opensAfter: (command) => command === 'ZRANGEBYSCORE',

@@ -18,16 +18,15 @@ export default defineWalkthrough({
     stops: [
       {
         at: { command: 'SMEMBERS', key: 'stalled' },
-        title: 'Check the suspects',
+        title: 'Check for stalled jobs',
         explain: () =>
-          '`yours` was already active at the previous check, and its lock has since expired. It has stalled.',
+          'The job `yours` has stalled: it was active at the previous check, and its lock has since expired.',
       },
       leaveActive,
       {
         at: { command: 'RPUSH', key: 'wait' },
         title: 'Put it at the front',
-        explain: () =>
-          '`RPUSH` puts `yours` at the end of `wait` that is served next. Whatever its priority, it overtakes everything.',
+        explain: () => '`RPUSH` puts the job `yours` at the front of `wait`, so it runs next whatever its priority.',
       },
     ],
   },

@@ -19,7 +19,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'in-order',
-    text: 'Use Options to make `zulu` run before `yours`.',
+    text: 'Use Options to make `zulu` run before the job `yours`.',
     isReached: ({ members }) => {
       const order = members('delayed');
       return order.includes('yours') && order.indexOf('zulu') < order.indexOf('yours');

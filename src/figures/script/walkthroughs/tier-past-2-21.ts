@@ -5,7 +5,7 @@ import { defineWalkthrough } from '../walkthrough.ts';
 const JOBS = ['one', 'two', 'three', 'four', 'five', 'six'];
 
 export default defineWalkthrough({
-  title: 'A huge priority rounds away arrival order',
+  title: 'A huge priority breaks arrival order',
   file: 'changePriority-7.lua',
   scripts: ['changePriority', 'addStandardJob'],
   watch: ['prioritized', 'wait', 'pc'],
@@ -16,7 +16,7 @@ export default defineWalkthrough({
       {
         at: { command: 'LREM', key: 'wait' },
         title: 'Take the job off wait',
-        explain: () => 'Five jobs already have the new priority, with arrival numbers 1 to 5. `six` is next.',
+        explain: () => 'Five jobs already have the new priority, with arrival numbers 1 to 5. The job `six` is next.',
       },
       takeNumber,
       {

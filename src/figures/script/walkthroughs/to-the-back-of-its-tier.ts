@@ -15,7 +15,7 @@ export default defineWalkthrough({
   },
   goal: {
     name: 'on-no-list',
-    text: 'In the debugger, stop after `yours` leaves `active` but before it is requeued.',
+    text: 'In the debugger, catch the job between `active` and the queue.',
     isReached: ({ isDebugging, members }) =>
       isDebugging && !members('active').includes('yours') && !members('prioritized').includes('yours'),
   },

@@ -11,7 +11,7 @@ export default defineWalkthrough({
   scripts: ['updateJobScheduler', 'addJobScheduler', 'moveToActive'],
   watch: ['repeat', 'delayed', 'wait', 'active'],
   job: 'repeat:digest',
-  fields: { late: { label: 'Run starts late by (ms)', min: 0, max: 10 * EVERY, first: 90_000 } },
+  fields: { late: { label: 'Job starts late by (ms)', min: 0, max: 10 * EVERY, first: 90_000 } },
   tour: {
     lanes: ['active', 'repeat', 'delayed', 'wait'],
     stops: [

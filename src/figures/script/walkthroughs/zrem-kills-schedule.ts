@@ -6,7 +6,7 @@ import { firstRunOf } from './first-run.ts';
 const EVERY = 60_000;
 
 export default defineWalkthrough({
-  title: 'An upsert revives a dead schedule',
+  title: 'An upsert restarts a stopped schedule',
   file: 'addJobScheduler-11.lua',
   scripts: ['addJobScheduler', 'moveToActive', 'updateJobScheduler'],
   watch: ['repeat', 'delayed', 'wait', 'active'],
