@@ -8,6 +8,7 @@ import { clientMoves } from './src/site/build/client-moves.ts';
 import { contentSecurityPolicy } from './src/site/build/content-security-policy.ts';
 import { navigation } from './src/site/build/navigation.ts';
 import { hastPlugins } from './src/site/build/hast-plugins.ts';
+import { labWorker } from './src/site/build/lab-worker.ts';
 import { markdownExport } from './src/site/build/markdown-export.ts';
 import { readDeployment } from './src/site/build/deployment.ts';
 import { sitemapIntegrations } from './src/site/build/sitemap.ts';
@@ -33,7 +34,7 @@ export default defineConfig({
   // External stylesheets are cached across pages and need no CSP exception.
   build: { inlineStylesheets: 'never' },
   vite: {
-    plugins: [virtualModules, clientMoves],
+    plugins: [virtualModules, clientMoves, labWorker([licences.plugin])],
     // See tools/build/vite.mjs.
     resolve: { preserveSymlinks: true },
     // ES workers can load code on demand.

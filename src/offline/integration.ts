@@ -6,16 +6,21 @@ import type { AstroIntegration } from 'astro';
 import { build, type Plugin } from 'vite';
 // The package's entry point would also load compilers that we do not use.
 import { getManifest } from 'workbox-build/build/get-manifest.js';
+import { collectLabFiles } from './lab-files.ts';
 
 const WORKER = fileURLToPath(new URL('service-worker.ts', import.meta.url));
 
 /** Adds offline support. List it after every integration whose output should be cached. */
 export function offline(plugins: Plugin[]): AstroIntegration {
+  const labFiles = new Set<string>();
   return {
     name: 'offline',
     hooks: {
+      'astro:config:setup': ({ updateConfig }) => {
+        updateConfig({ vite: { plugins: [collectLabFiles(labFiles)] } });
+      },
       'astro:build:done': async ({ dir, logger }) => {
-        const { count, size } = await makeOffline(fileURLToPath(dir), plugins);
+        const { count, size } = await makeOffline(fileURLToPath(dir), plugins, [...labFiles]);
         logger.info(`${count} files are precached: ${(size / 1e6).toFixed(1)} MB before compression.`);
       },
     },
@@ -31,15 +36,20 @@ const HASHED = /^_astro\//;
  * Writes the service worker and stamps each page with its revision.
  * @param folder the built site, before compression
  * @param plugins for the service worker's Vite build
+ * @param labFiles cached only for readers who have used the lab
  * @returns the number of precached files and their size in bytes
  * @throws {Error} if a file cannot be precached
  */
-export async function makeOffline(folder: string, plugins: Plugin[] = []): Promise<{ count: number; size: number }> {
+export async function makeOffline(
+  folder: string,
+  plugins: Plugin[] = [],
+  labFiles: readonly string[] = [],
+): Promise<{ count: number; size: number }> {
   for (const page of globSync('**/*.html', { cwd: folder })) markRevision(join(folder, page));
   const { manifestEntries, count, size, warnings } = await getManifest({
     globDirectory: folder,
     globPatterns: PRECACHE_PATTERNS,
-    globIgnores: ['embed/**'],
+    globIgnores: ['embed/**', ...labFiles],
     maximumFileSizeToCacheInBytes: Number.MAX_SAFE_INTEGER,
     dontCacheBustURLsMatching: HASHED,
     manifestTransforms: [(entries) => ({ manifest: entries.map((entry) => ({ ...entry, url: urlOf(entry.url) })) })],
@@ -50,7 +60,11 @@ export async function makeOffline(folder: string, plugins: Plugin[] = []): Promi
     logLevel: 'warn',
     publicDir: false,
     plugins,
-    define: { FILES: JSON.stringify(manifestEntries), 'process.env.NODE_ENV': '"production"' },
+    define: {
+      FILES: JSON.stringify(manifestEntries),
+      LAB_FILES: JSON.stringify(labFiles),
+      'process.env.NODE_ENV': '"production"',
+    },
     build: {
       outDir: folder,
       emptyOutDir: false,

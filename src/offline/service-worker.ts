@@ -8,10 +8,13 @@ import { PrecacheController, PrecacheRoute } from 'workbox-precaching';
 import { NavigationRoute, registerRoute } from 'workbox-routing';
 import { NetworkFirst } from 'workbox-strategies';
 import { ACTIVITY_CHANNEL, IdleGate } from './idle-gate.ts';
+import { CACHE_LAB, labCacheName } from './lab-cache.ts';
 
 declare const self: ServiceWorkerGlobalScope;
 /** The precache manifest, injected by `integration.ts`. */
 declare const FILES: Parameters<PrecacheController['addToCacheList']>[0];
+/** The lab's hashed files, which are left out of the manifest. */
+declare const LAB_FILES: readonly string[];
 
 /** How long to wait for the network before falling back to the cache. */
 const NETWORK_TIMEOUT_SECONDS = 2;
@@ -38,9 +41,23 @@ const precache = new PrecacheController({
 });
 precache.addToCacheList(FILES);
 
+const LAB_CACHE = labCacheName(new URL(self.registration.scope).pathname);
+const labUrls = LAB_FILES.map((file) => new URL(file, self.location.href).href);
+
+/** Downloads the lab if the reader has used it. The next run retries any file that fails. */
+async function cacheLab(): Promise<void> {
+  if (!(await caches.has(LAB_CACHE))) return;
+  const cache = await caches.open(LAB_CACHE);
+  await Promise.allSettled(labUrls.map(async (url) => (await cache.match(url)) ?? cache.add(url)));
+}
+
+self.addEventListener('message', (event) => {
+  if (event.data === CACHE_LAB) event.waitUntil(cacheLab());
+});
+
 self.addEventListener('install', (event) => {
   void self.skipWaiting();
-  void precache.install(event);
+  event.waitUntil(precache.install(event).then(cacheLab));
 });
 
 self.addEventListener('activate', (event) => {
@@ -65,12 +82,20 @@ const RETAINED_PREFIX = `${cacheNames.precache} for `;
 async function keepForOpenTabs(): Promise<void> {
   const tabs = (await self.clients.matchAll({ type: 'window', includeUncontrolled: true })).map(({ id }) => id);
   await deleteCaches((name) => name.startsWith(RETAINED_PREFIX) && !tabs.some((id) => name.includes(id)));
-  const current = new Set(precache.getURLsToCacheKeys().values());
-  const all = await caches.open(cacheNames.precache);
+  const retainedName = RETAINED_PREFIX + tabs.join(' ');
+  await moveOutdated(cacheNames.precache, retainedName);
+  if (await caches.has(LAB_CACHE)) await moveOutdated(LAB_CACHE, retainedName);
+}
+
+/** Moves the hashed assets of earlier versions from one cache to another. */
+async function moveOutdated(from: string, to: string): Promise<void> {
+  const current = new Set([...precache.getURLsToCacheKeys().values(), ...labUrls]);
+  const all = await caches.open(from);
   const old = (await all.keys()).filter(({ url }) => HASHED.test(url) && !current.has(url));
   if (old.length === 0) return;
-  const retained = await caches.open(RETAINED_PREFIX + tabs.join(' '));
+  const retained = await caches.open(to);
   await Promise.all(old.map(async (request) => retained.put(request, (await all.match(request))!)));
+  await Promise.all(old.map((request) => all.delete(request)));
 }
 
 async function deleteCaches(isUnwanted: (name: string) => boolean): Promise<void> {
@@ -139,5 +164,5 @@ async function unregisterIfGone(): Promise<void> {
   const isPage = own?.ok && own.headers.get('Content-Type')?.startsWith('text/html');
   if (!isGone && !isPage) return;
   await self.registration.unregister();
-  await deleteCaches((name) => name === cacheNames.precache || name.startsWith(RETAINED_PREFIX));
+  await deleteCaches((name) => name === cacheNames.precache || name === LAB_CACHE || name.startsWith(RETAINED_PREFIX));
 }

@@ -23,8 +23,10 @@ const TYPES: Readonly<Record<string, string>> = {
 
 /** File names in this folder include a content hash, so they can be cached for ever. */
 const HASHED = '_astro/';
-/** Embedded figures: the only pages that may be shown in a frame. */
+/** Embedded figures: the only pages that other sites may show in a frame. */
 const EMBEDS = 'embed/';
+/** The lab's frame has its own policy in a `<meta>` tag. The site's policy would forbid its eval. */
+const LAB_SANDBOX = '/lab-sandbox.html';
 
 interface Body {
   readonly bytes: Buffer;
@@ -148,6 +150,7 @@ function indexResources(files: ReadonlyMap<string, Buffer>, base: string, policy
         // Only a header can say who may frame a page.
         'Content-Security-Policy': path.startsWith(`/${EMBEDS}`) ? policy : `${policy}; frame-ancestors 'none'`,
       }),
+      ...(path === LAB_SANDBOX && { 'Content-Security-Policy': "frame-ancestors 'self'" }),
     };
     const resource = { headers, type, bodies };
     const address = base + path.slice(1);

@@ -1,0 +1,96 @@
+import workerPath from 'virtual:lab-worker';
+import { withBase } from '#base-path.ts';
+import { keepLabOffline } from '#offline/lab-cache.ts';
+import type { ConsoleLine, RunResult } from '../runtime/run-result.ts';
+import type { RunSpec } from '../runtime/run-spec.ts';
+import { createMessageValidator } from './messages.ts';
+import { startWatchdog } from './watchdog.ts';
+
+export interface SandboxOptions {
+  readonly signal: AbortSignal;
+  readonly onLine?: (line: ConsoleLine) => void;
+  /** @param at virtual ms since the start of the run */
+  readonly onProgress?: (at: number) => void;
+}
+
+const LOAD_FAILURE = 'The lab failed to load. It needs a connection the first time. Check yours and reload the page.';
+const FRAME_TIMEOUT_MS = 30_000;
+
+let workerScript: string | undefined;
+
+/**
+ * Runs a program in a new worker that cannot reach the network, the page or its storage.
+ * @throws the signal's reason if it aborts
+ * @throws {Error} with a message for the reader if the lab cannot load, the spec is invalid or the watchdog fires
+ */
+export async function runInSandbox(spec: RunSpec, { signal, onLine, onProgress }: SandboxOptions): Promise<RunResult> {
+  signal.throwIfAborted();
+  const lifetime = new AbortController();
+  const frame = document.createElement('iframe');
+  const output = new MessageChannel();
+  const failures = new MessageChannel();
+  try {
+    return await new Promise<RunResult>((resolve, reject) => {
+      const fail = (message: string): void => reject(new Error(message));
+      signal.addEventListener('abort', () => reject(signal.reason), { signal: lifetime.signal });
+
+      const start = ([sandbox, script]: [Window, string]): void => {
+        if (lifetime.signal.aborted) return;
+        const recordProgress = startWatchdog(lifetime.signal, fail);
+        const validate = createMessageValidator();
+        listen(output.port1, lifetime.signal, (data) => {
+          const message = validate(data);
+          recordProgress();
+          if (message.type === 'line') onLine?.(message.line);
+          else if (message.type === 'progress') onProgress?.(message.at);
+          else if (message.type === 'result') resolve(message.result);
+          else fail(message.message);
+        });
+        listen(failures.port1, lifetime.signal, (reason) =>
+          fail(`The lab’s worker crashed: ${String(reason ?? 'no reason given').slice(0, 1000)}`),
+        );
+        // An opaque origin cannot be named as the target.
+        sandbox.postMessage({ script, spec }, '*', [output.port2, failures.port2]);
+        void keepLabOffline();
+      };
+      Promise.all([openSandbox(frame), fetchWorkerScript(lifetime.signal)])
+        .then(start, () => fail(LOAD_FAILURE))
+        .catch(reject);
+    });
+  } finally {
+    lifetime.abort();
+    // Removing the frame terminates its worker, however busy that is.
+    frame.remove();
+  }
+}
+
+function listen(port: MessagePort, signal: AbortSignal, onData: (data: unknown) => void): void {
+  port.addEventListener('message', ({ data }) => onData(data), { signal });
+  signal.addEventListener('abort', () => port.close());
+  port.start();
+}
+
+/** Loads `public/lab-sandbox.html` and resolves with the sandboxed window inside it. */
+async function openSandbox(frame: HTMLIFrameElement): Promise<Window> {
+  frame.style.display = 'none';
+  frame.title = 'Lab sandbox';
+  frame.src = withBase('/lab-sandbox.html');
+  await new Promise((resolve, reject) => {
+    frame.addEventListener('load', resolve);
+    // Some browsers fire no event when a frame fails to load.
+    setTimeout(reject, FRAME_TIMEOUT_MS);
+    document.body.append(frame);
+  });
+  const sandbox = frame.contentDocument?.querySelector<HTMLIFrameElement>('iframe[sandbox]')?.contentWindow;
+  if (!sandbox) throw new Error('The sandbox did not load.');
+  return sandbox;
+}
+
+/** The sandbox has no network, so the page fetches the script for it. */
+async function fetchWorkerScript(signal: AbortSignal): Promise<string> {
+  if (workerScript !== undefined) return workerScript;
+  const response = await fetch(withBase(workerPath), { signal });
+  if (!response.ok) throw new Error(`${workerPath}: status ${response.status}`);
+  workerScript = await response.text();
+  return workerScript;
+}

@@ -1,0 +1,5 @@
+declare module 'virtual:lab-worker' {
+  /** The path of the bundled worker, without the site's base path. */
+  const path: string;
+  export default path;
+}
