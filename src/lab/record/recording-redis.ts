@@ -65,6 +65,9 @@ export class RecordingRedis extends Redis {
     // Every change takes a version. An idle worker's polls take none, so they are left out.
     if (this.writes === writes || nextVersion() === version + 1) return reply;
 
+    // A blocking command calls its non-blocking form, which has been recorded already.
+    if (this.command(name)?.wait) return reply;
+
     let index: number | undefined;
     if (this.#writesEndAt === undefined) {
       // SPOP is random, so record its effect, as Redis does for replicas.

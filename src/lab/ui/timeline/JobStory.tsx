@@ -1,0 +1,71 @@
+import { withBase } from '#base-path.ts';
+import { shortCommand } from '#redis/index.ts';
+import { memo, type ReactNode } from 'react';
+import type { JobRecord } from '../../record/run-record.ts';
+import { decodeWrite } from '../../record/write.ts';
+import { explainSpan, LESSONS } from './explain.ts';
+import { formatTime, jobLabel, lookOf, LOOKS } from './format.ts';
+import type { Run } from './layout.ts';
+import { usePaging } from './use-paging.tsx';
+
+/** Why a job ran when it did, with the commands that moved it. */
+export const JobStory = memo(function JobStory({
+  run,
+  job,
+}: {
+  readonly run: Run;
+  readonly job: JobRecord;
+}): ReactNode {
+  // A due job that a worker promotes and takes in one script never really waits.
+  const shown = [...job.spans.entries()].filter(
+    ([i, { state, order, from, to }]) =>
+      !(i > 0 && state === 'waiting' && from === to && job.spans[i + 1]?.order === order + 1),
+  );
+  const spans = usePaging(shown, 8, 'steps');
+  const writes = usePaging(job.writes, 20, 'commands');
+  const steps = spans.items.map(([i, span]) => ({ span, ...explainSpan(run, job, i) }));
+  const lessons = [...new Set(steps.flatMap(({ lesson }) => lesson ?? []))];
+  return (
+    <div className="run-panel" role="group" aria-label="Selected job">
+      <div className="run-toolbar">
+        <b>{jobLabel(job)}</b>
+        <code>
+          {job.queue}:{job.id}
+        </code>
+      </div>
+      <ol className="run-steps">
+        {steps.map(({ span, text }) => (
+          <li key={span.order}>
+            <b data-tone={LOOKS[lookOf(span)].tone}>{formatTime(span.from)}</b> <span>{text}</span>
+          </li>
+        ))}
+      </ol>
+      {spans.controls}
+      <div className="run-toolbar">
+        <span>Learn more:</span>
+        {(lessons.length > 0 ? lessons : (['basics'] as const)).map((lesson) => (
+          <a key={lesson} href={withBase(LESSONS[lesson].path)}>
+            {LESSONS[lesson].title}
+          </a>
+        ))}
+      </div>
+      <details className="run-commands">
+        <summary>Commands that changed this job</summary>
+        <ol>
+          {writes.items.map((index) => {
+            const { at, process, words } = decodeWrite(run.result.record.writes[index]!);
+            return (
+              <li key={index}>
+                <span>
+                  {formatTime(at)}, {process}
+                </span>{' '}
+                {shortCommand(words, { elements: 16, bytes: 240 })}
+              </li>
+            );
+          })}
+        </ol>
+        {writes.controls}
+      </details>
+    </div>
+  );
+});

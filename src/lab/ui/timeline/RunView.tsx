@@ -1,0 +1,141 @@
+import { grouped } from '#redis/index.ts';
+import { Button, Field, Toggle } from '#ui/controls/index.ts';
+import { rollups } from 'd3-array';
+import { useMemo, useState, type ReactNode } from 'react';
+import type { JobRecord } from '../../record/run-record.ts';
+import type { Fault } from '../../runtime/run-spec.ts';
+import { FaultForm } from './FaultForm.tsx';
+import { countOf, formatTime, jobLabel, lookOf, LOOKS } from './format.ts';
+import { JobStory } from './JobStory.tsx';
+import { Keys } from './Keys.tsx';
+import { isFinished, timeStep, type Run } from './layout.ts';
+import { RunTable } from './RunTable.tsx';
+import { MAX_JOB_ROWS, Timeline } from './Timeline.tsx';
+import './timeline.css';
+import { usePaging } from './use-paging.tsx';
+import { useViewport } from './use-viewport.ts';
+
+interface RunViewProps extends Run {
+  /** Without it, faults are only drawn. */
+  readonly onAddFault?: ((fault: Fault) => void) | undefined;
+}
+
+/** A finished run: its timeline or table, the keys at the playhead and an explanation of the selected job. */
+export function RunView({ spec, result, onAddFault }: RunViewProps): ReactNode {
+  const run = useMemo(() => ({ spec, result }), [spec, result]);
+  const { jobs, writesEndAt, jobsEndAt } = result.record;
+  const viewport = useViewport(run);
+  const { period, playhead } = viewport;
+  const [isTable, setTable] = useState(false);
+  const [chosen, setChosen] = useState<JobRecord>();
+  const [query, setQuery] = useState('');
+  const [target, setTarget] = useState<{ process: string; at?: number }>();
+
+  const isLarge = jobs.length > MAX_JOB_ROWS;
+  const found = useMemo(
+    () => (isLarge && query ? jobs.filter((job) => matches(job, query)) : jobs),
+    [jobs, isLarge, query],
+  );
+  const page = usePaging(found, isLarge ? MAX_JOB_ROWS / 2 : MAX_JOB_ROWS, 'jobs');
+  const summary = useMemo(() => describeJobs(jobs), [jobs]);
+  const selected = chosen && jobs.includes(chosen) ? chosen : undefined;
+  const step = timeStep(period, 100);
+
+  return (
+    <div className="run-view not-content" role="group" aria-label="Timeline">
+      <div className="run-panel">
+        <div className="run-toolbar">
+          <b>{summary}</b>
+          <div className="run-tools">
+            <Button aria-label="Zoom out" disabled={isTable || !viewport.canZoomOut} onClick={() => viewport.zoom(0.5)}>
+              −
+            </Button>
+            <Button aria-label="Zoom in" disabled={isTable || !viewport.canZoomIn} onClick={() => viewport.zoom(2)}>
+              +
+            </Button>
+            <Button disabled={isTable} onClick={viewport.fit}>
+              Fit
+            </Button>
+            <Toggle pressed={isTable} onChange={setTable}>
+              Table
+            </Toggle>
+          </div>
+        </div>
+        {isTable ? (
+          <RunTable run={run} jobs={found} selected={selected} onSelect={setChosen} />
+        ) : (
+          <Timeline
+            run={run}
+            jobs={page.items}
+            period={period}
+            playhead={playhead}
+            selected={selected}
+            onPeriodChange={viewport.show}
+            onPlayheadChange={viewport.seek}
+            onSelect={setChosen}
+            onPressWorker={onAddFault && setTarget}
+          />
+        )}
+        {isLarge && (
+          <div className="run-toolbar">
+            <Field label="Find jobs">
+              <input
+                type="search"
+                placeholder="Name, id or state"
+                value={query}
+                onChange={(event) => setQuery(event.currentTarget.value)}
+              />
+            </Field>
+            {found.length === 0 && <span>No jobs match.</span>}
+            {!isTable && page.controls}
+          </div>
+        )}
+        {jobsEndAt !== undefined && (
+          <p className="figure-note">The record is full, so jobs are only shown up to {formatTime(jobsEndAt)}.</p>
+        )}
+        {writesEndAt !== undefined && (
+          <p className="figure-note">
+            The record is full, so keys and commands are only shown up to {formatTime(writesEndAt)}.
+          </p>
+        )}
+        <p aria-live="polite">
+          {selected
+            ? `The timing of ${jobLabel(selected)} is explained below.`
+            : jobs.length > 0 && 'Select a job to see why it ran when it did.'}
+          {onAddFault && !isTable && ' Select a process to add a fault.'}
+        </p>
+      </div>
+      <div className="run-details">
+        {selected && <JobStory key={selected.spans[0]!.order} run={run} job={selected} />}
+        <Keys run={run} at={playhead} />
+      </div>
+      {target && onAddFault && (
+        <FaultForm
+          process={target.process}
+          at={Math.min(target.at === undefined ? playhead : Math.round(target.at / step) * step, spec.duration)}
+          duration={spec.duration}
+          onAdd={onAddFault}
+          onClose={() => setTarget(undefined)}
+        />
+      )}
+    </div>
+  );
+}
+
+function matches(job: JobRecord, query: string): boolean {
+  const text = `${job.name} #${job.id} ${job.queue} ${job.spans.map(lookOf).join(' ')}`;
+  return text.toLowerCase().includes(query.trim().toLowerCase());
+}
+
+function describeJobs(jobs: readonly JobRecord[]): string {
+  if (jobs.length === 0) return 'Timeline';
+  const endings = rollups(
+    jobs.map(({ spans }) => spans.at(-1)!),
+    (spans) => spans.length,
+    (span) => (span.to === undefined || isFinished(span) ? LOOKS[span.state].label : 'removed'),
+  );
+  const total = countOf(jobs.length, 'job');
+  return endings.length === 1
+    ? `${total} ${endings[0]![0]}`
+    : `${total}: ${endings.map(([label, count]) => `${grouped(count)} ${label}`).join(', ')}`;
+}

@@ -1,0 +1,91 @@
+import { grouped } from '#redis/index.ts';
+import type { Tone } from '#ui/drawing/index.ts';
+import { range } from 'd3-array';
+import { scaleLinear, type ScaleLinear } from 'd3-scale';
+import { area, curveStepAfter } from 'd3-shape';
+import type { ReactNode } from 'react';
+import type { Span } from '../../record/run-record.ts';
+import { LOOKS, type Look } from './format.ts';
+import { peaksFrom } from './layout.ts';
+
+/** From ms to px. It is clamped, so that a bar's label stays in view. */
+export type TimeScale = ScaleLinear<number, number>;
+
+export const CHARACTER_WIDTH = 7.5;
+
+export function isInView(x: TimeScale, from: number, to = from): boolean {
+  const [start, end] = x.domain();
+  return to >= start! && from <= end!;
+}
+
+export function extentStyle(x: TimeScale, from: number, to: number): { left: number; width: number } {
+  return { left: x(from), width: x(to) - x(from) };
+}
+
+export interface TimeBar {
+  readonly from: number;
+  readonly to: number;
+  readonly top: number;
+  readonly look: Look;
+  /** The first that fits is shown. */
+  readonly labels: () => readonly string[];
+}
+
+/** Bars in order of time. Those that would be hidden by another are skipped, so the width limits their number. */
+export function Bars({ x, bars }: { readonly x: TimeScale; readonly bars: readonly TimeBar[] }): ReactNode {
+  const drawnTo = new Map<string, number>();
+  const drawn: ReactNode[] = [];
+  for (const { from, to, top, look, labels } of bars) {
+    if (!isInView(x, from, to) || x(to) < (drawnTo.get(look + top) ?? 0)) continue;
+    drawnTo.set(look + top, x(to) + 3);
+    const width = Math.max(x(to) - x(from) - 1, 4);
+    drawn.push(
+      <span
+        key={drawn.length}
+        className="run-bar"
+        data-look={look}
+        data-tone={LOOKS[look].tone}
+        style={{ left: x(from), width, top }}
+      >
+        {labels().find((label) => label.length * CHARACTER_WIDTH + 10 < width)}
+      </span>,
+    );
+  }
+  return drawn;
+}
+
+export function Outcome({ look, left }: { readonly look: Look; readonly left?: number }): ReactNode {
+  return (
+    <svg className="run-outcome" viewBox="0 0 18 18" aria-hidden="true" data-tone={LOOKS[look].tone} style={{ left }}>
+      <circle cx={9} cy={9} r={8} />
+      <path d={look === 'completed' ? 'm5.5 9.3 2.4 2.4 4.6-5' : 'm6 6 6 6m0-6-6 6'} />
+    </svg>
+  );
+}
+
+interface CountsProps {
+  readonly x: TimeScale;
+  readonly height: number;
+  readonly tone: Tone;
+  readonly spans: readonly Pick<Span, 'from' | 'to'>[];
+}
+
+/** How many spans overlap over time, scaled to the highest count in view. */
+export function Counts({ x, height, tone, spans }: CountsProps): ReactNode {
+  const [left, right] = x.range() as [number, number];
+  const columns = range(left, right + 1);
+  const peaks = peaksFrom(spans, columns.map(x.invert));
+  const most = Math.max(...peaks);
+  const y = scaleLinear([0, most || 1], [height - 3, 19]);
+  const outline = area<number>((_, i) => columns[i]!, y(0), y).curve(curveStepAfter);
+  const peakX = columns[peaks.indexOf(most)]!;
+  return (
+    <svg className="run-counts" data-tone={tone} height={height}>
+      <path d={outline(peaks)!} />
+      <path d={outline.lineY1()(peaks)!} />
+      <text x={peakX} y={14} textAnchor={peakX > right - 90 ? 'end' : 'start'}>
+        peak {grouped(most)}
+      </text>
+    </svg>
+  );
+}

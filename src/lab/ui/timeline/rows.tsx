@@ -1,0 +1,160 @@
+import { roughly } from '#ui/words.ts';
+import { memo, type MouseEvent, type ReactNode } from 'react';
+import type { JobRecord, Span } from '../../record/run-record.ts';
+import { describeFault, formatTime, jobLabel, lookOf, LOOKS, type Look } from './format.ts';
+import { faultEnd, isFinished, MAX_SLOTS, type ProcessRow, type Run } from './layout.ts';
+import { Bars, CHARACTER_WIDTH, Counts, extentStyle, isInView, Outcome, type TimeScale } from './marks.tsx';
+
+/** Heights in px. */
+export const ROW = { job: 30, counts: 52, slot: 24, faults: 20, gap: 6 } as const;
+
+function attemptsHeight({ slots }: ProcessRow): number {
+  return slots > MAX_SLOTS ? ROW.counts : Math.max(slots, 1) * ROW.slot + 10;
+}
+
+export function processHeight({ spec }: Run, row: ProcessRow): number {
+  return attemptsHeight(row) + (spec.faults.some(({ process }) => process === row.name) ? ROW.faults : 0);
+}
+
+interface JobRowProps {
+  readonly x: TimeScale;
+  readonly job: JobRecord;
+  readonly end: number;
+  readonly isSelected: boolean;
+  readonly onSelect: (job: JobRecord) => void;
+}
+
+export const JobRow = memo(function JobRow({ x, job, end, isSelected, onSelect }: JobRowProps): ReactNode {
+  const bars = job.spans
+    .filter((span) => !isFinished(span) && (span.to !== span.from || span.state === 'active' || job.spans.length === 1))
+    .map((span) => {
+      const { from, to = end } = span;
+      const { label } = LOOKS[lookOf(span)];
+      const labels = (): string[] =>
+        span.to === undefined || to - from < 1 ? [label] : [`${label} ${roughly(to - from)}`, label];
+      return { from, to, top: 4, look: lookOf(span), labels };
+    });
+  const last = job.spans.at(-1)!;
+  return (
+    <div className="run-row" style={{ height: ROW.job }}>
+      <button type="button" title={`${job.queue}:${job.id}`} aria-pressed={isSelected} onClick={() => onSelect(job)}>
+        <RowName text={jobLabel(job)} />
+      </button>
+      <div aria-hidden="true">
+        <Bars x={x} bars={bars} />
+        {isFinished(last) && isInView(x, last.from) && <Outcome look={last.state} left={x(last.from) + 5} />}
+      </div>
+    </div>
+  );
+});
+
+/** Shortens a name in the middle, because names often differ only at the end. */
+function RowName({ text }: { readonly text: string }): ReactNode {
+  const tail = /(?: #.{1,5}|.\.[cm]?[jt]s)$/u.exec(text)?.[0] ?? '';
+  return (
+    <>
+      <span className="visually-hidden">{text}</span>
+      <b className="run-name" aria-hidden="true">
+        <span>{text.slice(0, text.length - tail.length)}</span>
+        {tail}
+      </b>
+    </>
+  );
+}
+
+interface StateRowProps {
+  readonly x: TimeScale;
+  readonly look: Look;
+  readonly spans: readonly Pick<Span, 'from' | 'to'>[];
+}
+
+/** The number of jobs in one state, for runs with too many jobs to show at once. */
+export const StateRow = memo(function StateRow({ x, look, spans }: StateRowProps): ReactNode {
+  const { label, tone } = LOOKS[look];
+  return (
+    <div className="run-row" data-tone={tone} style={{ height: ROW.counts }}>
+      <RowName text={label} />
+      <Counts x={x} height={ROW.counts} tone={tone} spans={spans} />
+    </div>
+  );
+});
+
+interface WorkerRowProps {
+  readonly x: TimeScale;
+  readonly run: Run;
+  readonly row: ProcessRow;
+  /** `at` is missing if no moment was pointed at. */
+  readonly onPress: ((target: { process: string; at?: number }) => void) | undefined;
+}
+
+export const WorkerRow = memo(function WorkerRow({ x, run, row, onPress }: WorkerRowProps): ReactNode {
+  const { name, attempts, slots } = row;
+  const [left, right] = x.range() as [number, number];
+  const lives = run.result.processes.filter(
+    (life) => life.name === name && isInView(x, life.startedAt, life.endedAt ?? Infinity),
+  );
+  const faults = run.spec.faults
+    .map((fault, key) => ({ ...fault, key }))
+    .filter((fault) => fault.process === name && isInView(x, fault.at, faultEnd(fault)))
+    .toSorted((a, b) => a.at - b.at);
+  const bars = attempts.map(({ job, span, from, to, slot }) => ({
+    from,
+    to,
+    top: 6 + slot * ROW.slot,
+    look: lookOf(span),
+    labels: () => [jobLabel(job), `#${job.id}`],
+  }));
+
+  function press({ clientX, currentTarget, detail }: MouseEvent): void {
+    const offset = clientX - currentTarget.getBoundingClientRect().left;
+    onPress?.(detail > 0 && offset >= left ? { process: name, at: x.invert(offset) } : { process: name });
+  }
+
+  return (
+    <div className="run-row" style={{ height: processHeight(run, row), marginTop: ROW.gap }}>
+      {onPress ? (
+        <button type="button" className="run-add-fault" aria-label={`Add a fault to ${name}`} onClick={press}>
+          <RowName text={name} />
+        </button>
+      ) : (
+        <RowName text={name} />
+      )}
+      <div aria-hidden="true">
+        <span className="run-stopped" style={{ left, width: right - left, top: attemptsHeight(row) / 2 }} />
+        {lives.map(({ startedAt, endedAt = Infinity }) => (
+          <span
+            key={`${startedAt} ${endedAt}`}
+            className="run-life"
+            style={{ ...extentStyle(x, startedAt, endedAt), height: attemptsHeight(row) }}
+          />
+        ))}
+        {slots > MAX_SLOTS ? (
+          <Counts x={x} height={ROW.counts} tone="success" spans={attempts} />
+        ) : (
+          <Bars x={x} bars={bars} />
+        )}
+      </div>
+      {faults.map((fault, i) => {
+        const text = describeFault(fault);
+        const next = faults[i + 1];
+        const after = (next ? x(next.at) : right + 20) - x(fault.at);
+        const isFlipped = i === 0 && after < text.length * CHARACTER_WIDTH && x(fault.at) > after;
+        const room = isFlipped ? x(fault.at) : after;
+        return (
+          <div
+            key={fault.key}
+            className="run-fault"
+            role="img"
+            aria-label={`${text} at ${formatTime(fault.at)}`}
+            data-tone={fault.kind === 'start' ? 'ink' : 'lost'}
+            style={extentStyle(x, fault.at, faultEnd(fault))}
+          >
+            <b data-flipped={isFlipped || undefined}>
+              {[text, text.split(' for ')[0]!].find((label) => label.length * CHARACTER_WIDTH < room)}
+            </b>
+          </div>
+        );
+      })}
+    </div>
+  );
+});
