@@ -2,12 +2,13 @@ import { defineConfig, type OxlintOverride } from 'oxlint';
 
 /** What each module of `src/` may import. */
 const MODULES: Record<string, readonly string[]> = {
-  pages: ['inspect', 'playground', 'site', 'lesson', 'figures', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
-  inspect: ['figures', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
-  site: ['offline', 'lesson', 'figures', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
-  playground: ['lesson', 'figures', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
-  lesson: ['figures', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
+  pages: ['inspect', 'playground', 'site', 'lesson', 'figures', 'lab', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
+  inspect: ['figures', 'lab', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
+  site: ['offline', 'lesson', 'figures', 'lab', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
+  playground: ['lesson', 'figures', 'lab', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
+  lesson: ['figures', 'lab', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
   figures: ['ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
+  lab: ['ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
   ui: ['reader', 'replay', 'emq', 'redis'],
   reader: [],
   offline: [],

@@ -1,12 +1,15 @@
 import type { Plugin } from 'vite';
 import { cronSlots } from '#figures/cron-or-interval/cron-slots.ts';
 import { lineRuns } from '#figures/script/line-runs.ts';
+import { bundleLibraries } from '#lab/runtime/bundle-libraries.ts';
 import { readBullmqLua } from '#lesson/bullmq-lua.ts';
 
 /** Data modules computed at build time, by id prefix. Each loader receives the rest of the id. */
 const MODULES: Readonly<Record<string, (rest: string) => unknown>> = {
   /** The run times of the figure's cron patterns. */
   'virtual:cron-slots': cronSlots,
+  /** The source text of bullmq and ioredis, for the lab. */
+  'virtual:lab-libraries': () => bundleLibraries().source,
   /** `virtual:lua-lines/promote-9.lua` maps each line of that script to its source file in BullMQ. */
   'virtual:lua-lines/': (file) => lineRuns(readBullmqLua, file),
 };

@@ -1,0 +1,44 @@
+/** Build-time only: provides `virtual:lab-libraries`. */
+import { builtinModules } from 'node:module';
+import { buildSync } from 'esbuild';
+
+const ENTRY = `module.exports = {
+  bullmq: require('bullmq/dist/esm/index.js'),
+  scripts: require('bullmq/dist/esm/scripts/index.js'),
+  ioredis: require('ioredis'),
+};`;
+const OTHER_BACKENDS = ['pg', 'redis', '@valkey/valkey-glide'];
+
+export interface LibraryBundle {
+  /** A CommonJS module. Node's globals and built-in modules are left for each simulated process to supply. */
+  readonly source: string;
+  /** The folders of the bundled packages, for licence notices. */
+  readonly packages: readonly string[];
+}
+
+let cached: LibraryBundle | undefined;
+
+/** Bundles the installed bullmq and ioredis. */
+export function bundleLibraries(): LibraryBundle {
+  if (cached) return cached;
+  const { outputFiles, metafile } = buildSync({
+    stdin: { contents: ENTRY, resolveDir: process.cwd() },
+    absWorkingDir: process.cwd(),
+    preserveSymlinks: true,
+    bundle: true,
+    format: 'cjs',
+    target: 'es2022',
+    minify: true,
+    // Class names appear in errors and console output.
+    keepNames: true,
+    external: ['node:*', ...builtinModules.filter((name) => name !== 'string_decoder'), ...OTHER_BACKENDS],
+    metafile: true,
+    write: false,
+    logLevel: 'error',
+  });
+  const folders = Object.keys(metafile.inputs).flatMap(
+    (path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? [],
+  );
+  cached = { source: outputFiles[0]!.text, packages: [...new Set(folders)] };
+  return cached;
+}

@@ -1,0 +1,70 @@
+import source from 'virtual:lab-libraries';
+import type { Globals } from './node/globals.ts';
+import { Socket, type SocketOptions } from './node/socket.ts';
+import type { VirtualProcess } from './virtual-process.ts';
+
+export interface Libraries {
+  readonly bullmq: typeof import('bullmq');
+  readonly ioredis: typeof import('ioredis');
+  readonly scripts: object;
+}
+
+/** Compiled once and called once per process. */
+let factory: Function | undefined;
+
+/** Evaluates a copy of bullmq and ioredis that sees only this process's clock, timers and sockets. */
+export function loadLibraries(process: VirtualProcess, globals: Globals, builtins: Record<string, unknown>): Libraries {
+  const modules = { ...builtins, ...createInternalModules(process) };
+  const module = { exports: {} as Libraries };
+  const scope = {
+    ...globals,
+    module,
+    require(name: string): unknown {
+      const found = modules[name.replace(/^node:/, '')];
+      if (!found) throw new Error(`${name} is not available in the lab.`);
+      return found;
+    },
+  };
+  factory ??= new Function(
+    `{${Object.keys(scope).join()}}`,
+    `(() => {'use strict';${source}\n})()\n//# sourceURL=libraries.js`,
+  );
+  factory(scope);
+  const { bullmq, ioredis, scripts } = module.exports;
+
+  // The server would see these too late: a loop that never awaits can fill the memory before anything is sent.
+  const { meter } = process;
+  observeCalls(bullmq.Queue.prototype, 'add', () => meter.count('jobs'));
+  observeCalls(bullmq.Queue.prototype, 'addBulk', (jobs) => meter.count('jobs', Array.isArray(jobs) ? jobs.length : 0));
+  observeCalls(ioredis.Redis.prototype, 'sendCommand', () => meter.count('commandsPerTurn'));
+  // A copy has no __esModule flag, so a default import works as it does in Node.
+  return { bullmq: { ...bullmq }, ioredis, scripts };
+}
+
+function observeCalls(prototype: object, name: string, observe: (firstArgument: unknown) => void): void {
+  const method = Reflect.get(prototype, name);
+  Reflect.set(prototype, name, function (this: unknown, ...args: unknown[]) {
+    observe(args[0]);
+    return method.apply(this, args);
+  });
+}
+
+function refuseProcessorFile(): never {
+  throw new Error('The lab cannot run a processor from a file. Pass a function to the Worker instead.');
+}
+
+/** Built-in modules with only what the libraries need, which is too little to offer to programs. */
+function createInternalModules(process: VirtualProcess): Record<string, unknown> {
+  const connect = (options: SocketOptions): Socket => new Socket(process, options);
+  return {
+    // Treating every host as an IP address avoids DNS lookups.
+    net: { createConnection: connect, isIP: () => 4 },
+    tls: { connect },
+    stream: { Readable: Object },
+    fs: { existsSync: refuseProcessorFile },
+    path: { extname: refuseProcessorFile },
+    dns: {},
+    child_process: {},
+    worker_threads: {},
+  };
+}

@@ -1,0 +1,63 @@
+import { LIMITS, type RunLimit } from './limits.ts';
+
+/** Thrown to unwind the code of a process that has ended. */
+export const HALT = new Error('The process has ended.');
+
+/** A busy-wait starts slowly, so a loop that merely reads the clock is hardly delayed. */
+const READS_PER_MS = 1000;
+const SLOW_READS = 100_000;
+
+/** Counts the work that a process does in one turn of its event loop. Compiled programs call it. */
+export class Meter {
+  /** The last line that started to run, and the last one outside any function. */
+  line = 0;
+  topLevelLine = 0;
+  steps = 0;
+  isHalted = false;
+  #counts: Partial<Record<RunLimit, number>> = {};
+  #clockReads = 0;
+  #stepsAtLastRead = 0;
+  #isSameMicrotask = false;
+  readonly #onLimit: (limit: RunLimit) => void;
+
+  constructor(onLimit: (limit: RunLimit) => void) {
+    this.#onLimit = onLimit;
+  }
+
+  startTurn(): void {
+    this.steps = this.#clockReads = this.#stepsAtLastRead = 0;
+    this.#counts = {};
+  }
+
+  /** @throws {HALT} every time once the process has ended, so a `catch` cannot keep it running */
+  step(line: number): void {
+    if (this.isHalted) throw HALT;
+    this.line = line;
+    this.steps += 1;
+    if (this.steps > LIMITS.stepsPerTurn) this.exceed('stepsPerTurn');
+    if (this.#isSameMicrotask) return;
+    this.#isSameMicrotask = true;
+    void Promise.resolve().then(() => (this.#isSameMicrotask = false));
+    this.count('promisesPerTurn');
+  }
+
+  count(limit: RunLimit, amount = 1): void {
+    const total = (this.#counts[limit] ?? 0) + amount;
+    this.#counts[limit] = total;
+    if (total > LIMITS[limit]) this.exceed(limit);
+  }
+
+  exceed(limit: RunLimit): never {
+    if (!this.isHalted) this.#onLimit(limit);
+    this.isHalted = true;
+    throw HALT;
+  }
+
+  /** Returns the ms that this read of the clock takes. Loops inside the libraries take none. */
+  countClockRead(): number {
+    if (this.steps === this.#stepsAtLastRead) return 0;
+    this.#stepsAtLastRead = this.steps;
+    this.#clockReads += 1;
+    return this.#clockReads > SLOW_READS || this.#clockReads % READS_PER_MS === 0 ? 1 : 0;
+  }
+}

@@ -1,0 +1,9 @@
+declare module 'virtual:lab-libraries' {
+  const source: string;
+  export default source;
+}
+
+declare module 'events/events.js' {
+  import { EventEmitter } from 'node:events';
+  export default EventEmitter;
+}

@@ -1,0 +1,34 @@
+import { LIMITS, limitMessage, type RunLimit } from './limits.ts';
+import type { ConsoleLine, RunError } from './run-result.ts';
+
+/** Collects a run's lines and errors. */
+export class Output {
+  readonly lines: ConsoleLine[] = [];
+  readonly errors: RunError[] = [];
+  hasReachedLimit = false;
+  #lineCount = 0;
+  #length = 0;
+  readonly #onLine: ((line: ConsoleLine) => void) | undefined;
+
+  constructor(onLine?: (line: ConsoleLine) => void) {
+    this.#onLine = onLine;
+  }
+
+  /** Counts text that is about to be printed, and returns the limit that it exceeds, if any. */
+  reserve(lines: number, length: number): RunLimit | undefined {
+    this.#lineCount += lines;
+    this.#length += length;
+    if (this.#lineCount > LIMITS.lines) return 'lines';
+    return this.#length > LIMITS.outputLength ? 'outputLength' : undefined;
+  }
+
+  print(line: ConsoleLine): void {
+    this.lines.push(line);
+    this.#onLine?.(line);
+  }
+
+  reportLimit(limit: RunLimit, place: Omit<RunError, 'message'>): void {
+    if (!this.hasReachedLimit) this.errors.push({ ...place, message: limitMessage(limit) });
+    this.hasReachedLimit = true;
+  }
+}

@@ -1,0 +1,98 @@
+import { Scripting } from '#lua/index.ts';
+import { Redis } from '#redis/index.ts';
+import { seededRandom } from '#redis/numbers/random.ts';
+import { channelCommands } from '#redis/server/channel-commands.ts';
+import { Server } from '#redis/server/server.ts';
+import { permissiveCommands } from './connection-commands.ts';
+import { openHost } from './host.ts';
+import { LIMITS } from './limits.ts';
+import { Output } from './output.ts';
+import { ProcessTable } from './process-table.ts';
+import type { ConsoleLine, RunResult } from './run-result.ts';
+import type { RunSpec } from './run-spec.ts';
+import { Scheduler } from './scheduler.ts';
+import { validateSpec } from './validate-spec.ts';
+import type { VirtualProcess, World } from './virtual-process.ts';
+
+export interface RunOptions {
+  readonly onLine?: ((line: ConsoleLine) => void) | undefined;
+  /** Called now and then with the virtual ms since the start. */
+  readonly onProgress?: ((at: number) => void) | undefined;
+}
+
+const MAX_SCRIPT_UNITS = 50_000_000;
+const TURNS_PER_PROGRESS = 500;
+
+let previousRun: Promise<unknown> = Promise.resolve();
+
+/**
+ * Runs programs against an empty simulator on a virtual clock. This evaluates their code and is not a sandbox.
+ * Rejects if the spec is invalid. The programs' own errors are part of the result.
+ */
+export function run(spec: RunSpec, options: RunOptions = {}): Promise<RunResult> {
+  // Unhandled rejections are reported per thread, so runs must not overlap.
+  const result = previousRun.then(() => simulate(validateSpec(spec), options));
+  previousRun = result.then(
+    () => {},
+    () => {},
+  );
+  return result;
+}
+
+async function simulate(spec: RunSpec, { onLine, onProgress }: RunOptions): Promise<RunResult> {
+  const scheduler = new Scheduler();
+  const output = new Output(onLine);
+  const now = (): number => spec.startTime + scheduler.now;
+  const { commands } = new Scripting({ maxUnits: MAX_SCRIPT_UNITS });
+  const redis = new Redis({ now, random: seededRandom(spec.seed), commands });
+  const server = new Server(
+    redis,
+    { now, schedule: (ms, callback) => scheduler.schedule(scheduler.now + ms, callback) },
+    { commands: { ...channelCommands, ...permissiveCommands } },
+  );
+  const world = { spec, scheduler, server, output };
+  const table = new ProcessTable(world);
+  await runUntilDone(world, table, onProgress);
+  for (const process of table.processes) process.flushOutput();
+  return {
+    lines: output.lines,
+    errors: output.errors,
+    endedAt: scheduler.now,
+    processes: table.processes.map(({ name, startedAt, endedAt }) => ({
+      name,
+      startedAt,
+      ...(endedAt !== undefined && { endedAt }),
+    })),
+  };
+}
+
+async function runUntilDone(
+  { spec, scheduler, server, output }: World,
+  table: ProcessTable,
+  onProgress: RunOptions['onProgress'],
+): Promise<void> {
+  let current: VirtualProcess | undefined;
+  let turns = 0;
+  const host = openHost((reason, promise) => current?.handleRejection(reason, promise));
+  try {
+    while (!output.hasReachedLimit && !table.isFinished) {
+      const next = table.processes.find((process) => process.isRunnable);
+      if (next) {
+        current = next;
+        // oxlint-disable-next-line no-await-in-loop -- only one process runs at a time
+        await next.runTurn(host);
+        turns += 1;
+        if (turns % TURNS_PER_PROGRESS === 0) onProgress?.(scheduler.now);
+        if (turns > LIMITS.turns) output.reportLimit('turns', { at: scheduler.now });
+      } else if (scheduler.nextTime <= spec.duration) {
+        scheduler.advance();
+      } else {
+        scheduler.now = spec.duration;
+        break;
+      }
+    }
+  } finally {
+    for (const { meter } of table.processes) meter.isHalted = true;
+    host.close();
+  }
+}

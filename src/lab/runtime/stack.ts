@@ -1,0 +1,33 @@
+const PROGRAM_FRAME = /lab:\/\/\/\S+?:(\d+):\d+/;
+
+/** The name of a reader's file in stack traces. */
+export function programUrl(name: string): string {
+  return `lab:///${encodeURIComponent(name).replaceAll("'", '%27')}`;
+}
+
+/** The innermost line of the reader's file in an error's stack, if there is one. */
+export function lineInStack(error: unknown): number | undefined {
+  const match = error instanceof Error ? PROGRAM_FRAME.exec(String(error.stack)) : null;
+  return match ? Number(match[1]) : undefined;
+}
+
+/** Removes stack frames in the bundled libraries and the lab itself from printed text. */
+export function hideInternalFrames(text: string): string {
+  return text.replaceAll(/\n {4,}at .*(?::\d+:\d+\)?|<anonymous>\))/g, (frame) =>
+    PROGRAM_FRAME.test(frame) ? frame : '',
+  );
+}
+
+/** Rewrites a Firefox or Safari stack in V8's format. Node's formatter expects it to start with the message. */
+export function normaliseStack(error: unknown): void {
+  if (!(error instanceof Error) || typeof error.stack !== 'string') return;
+  const heading = Error.prototype.toString.call(error);
+  if (error.stack.startsWith(heading) || error.stack.includes('\n    at ')) return;
+  const frames = error.stack.match(new RegExp(PROGRAM_FRAME, 'g')) ?? ['lab:0:0'];
+  Reflect.defineProperty(error, 'stack', {
+    value: [heading, ...frames].join('\n    at '),
+    writable: true,
+    configurable: true,
+  });
+  normaliseStack(error.cause);
+}
