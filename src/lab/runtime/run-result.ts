@@ -1,3 +1,5 @@
+import type { RunRecord } from '../record/run-record.ts';
+
 /** What a run produced, as plain data that can be posted between threads. Times are in virtual ms since its start. */
 export interface RunResult {
   readonly lines: readonly ConsoleLine[];
@@ -5,6 +7,7 @@ export interface RunResult {
   readonly errors: readonly RunError[];
   /** Earlier than the duration if every process has exited or a limit was reached. */
   readonly endedAt: number;
+  readonly record: RunRecord;
   /** One entry per start of a process. `endedAt` is missing if it was still running. */
   readonly processes: readonly { readonly name: string; readonly startedAt: number; readonly endedAt?: number }[];
 }

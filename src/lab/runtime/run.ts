@@ -1,8 +1,8 @@
 import { Scripting } from '#lua/index.ts';
-import { Redis } from '#redis/index.ts';
 import { seededRandom } from '#redis/numbers/random.ts';
 import { channelCommands } from '#redis/server/channel-commands.ts';
 import { Server } from '#redis/server/server.ts';
+import { RecordingRedis } from '../record/recording-redis.ts';
 import { permissiveCommands } from './connection-commands.ts';
 import { openHost } from './host.ts';
 import { LIMITS } from './limits.ts';
@@ -44,13 +44,13 @@ async function simulate(spec: RunSpec, { onLine, onProgress }: RunOptions): Prom
   const output = new Output(onLine);
   const now = (): number => spec.startTime + scheduler.now;
   const { commands } = new Scripting({ maxUnits: MAX_SCRIPT_UNITS });
-  const redis = new Redis({ now, random: seededRandom(spec.seed), commands });
+  const redis = new RecordingRedis({ now, startTime: spec.startTime, random: seededRandom(spec.seed), commands });
   const server = new Server(
     redis,
     { now, schedule: (ms, callback) => scheduler.schedule(scheduler.now + ms, callback) },
     { commands: { ...channelCommands, ...permissiveCommands } },
   );
-  const world = { spec, scheduler, server, output };
+  const world = { spec, scheduler, redis, server, output };
   const table = new ProcessTable(world);
   await runUntilDone(world, table, onProgress);
   for (const process of table.processes) process.flushOutput();
@@ -58,6 +58,7 @@ async function simulate(spec: RunSpec, { onLine, onProgress }: RunOptions): Prom
     lines: output.lines,
     errors: output.errors,
     endedAt: scheduler.now,
+    record: redis.record,
     processes: table.processes.map(({ name, startedAt, endedAt }) => ({
       name,
       startedAt,

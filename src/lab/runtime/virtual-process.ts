@@ -1,6 +1,7 @@
 import EventEmitter from 'events/events.js';
 import { inspect } from 'node-inspect-extracted';
 import type { Server } from '#redis/server/server.ts';
+import type { RecordingRedis } from '../record/recording-redis.ts';
 import type { Host } from './host.ts';
 import { HALT, Meter } from './meter.ts';
 import type { Output } from './output.ts';
@@ -13,6 +14,7 @@ import { lineInStack } from './stack.ts';
 export interface World {
   readonly spec: RunSpec;
   readonly scheduler: Scheduler;
+  readonly redis: RecordingRedis;
   readonly server: Server;
   readonly output: Output;
 }

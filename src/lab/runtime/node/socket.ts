@@ -33,7 +33,7 @@ export class Socket extends EventEmitter {
 
   write(data: string | Uint8Array): boolean {
     const bytes = toByteString(data);
-    if (this.writable) this.#send(() => this.#connection?.receive(bytes));
+    if (this.writable) this.#send(() => this.#deliver(bytes));
     return true;
   }
 
@@ -70,6 +70,11 @@ export class Socket extends EventEmitter {
   #send(arrive: () => void): void {
     const { scheduler } = this.#process.world;
     this.#process.perform(() => scheduler.schedule(scheduler.now + LATENCY, arrive));
+  }
+
+  #deliver(bytes: string): void {
+    this.#process.world.redis.process = this.#process.name;
+    this.#connection?.receive(bytes);
   }
 
   #connect(address: string, port: number): void {
