@@ -1,10 +1,10 @@
-/** The envelope shared by figure, playground and inspector links: `3.FIELD.FIELD._end`. See docs/links.md. */
+/** The envelope shared by figure, playground, inspector and lab links: `3.FIELD.FIELD._end`. See docs/links.md. */
 export const LINK_VERSION = '3';
 
 /** No field can start with this: `_en` is neither a byte escape nor the start of base64url-encoded deflate data. */
 const END_MARKER = '._end';
 
-/** Maximum length of playground and inspector link text, in characters. */
+/** Maximum length of playground, inspector and lab link text, in characters. */
 export const MAX_LINK = 8_000;
 
 interface Unwrapped {

@@ -8,6 +8,13 @@ export const TOOL_PAGES = {
     // Directly after the last lesson.
     order: 0,
   },
+  lab: {
+    title: 'Lab',
+    description:
+      'Run your own BullMQ code in the browser on a virtual clock, add faults and follow every job on a timeline.',
+    claim: 'Run your own BullMQ code on a virtual clock and see what happens to every job.',
+    order: 19,
+  },
   playground: {
     title: 'Playground',
     description: 'Run redis-cli commands against an in-browser Redis simulator and watch the keys change.',

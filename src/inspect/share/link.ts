@@ -1,3 +1,4 @@
+import { deflateText, inflateText } from '#deflate-text.ts';
 import { MAX_LINK, unwrapLink, wrapLink } from '#link-envelope.ts';
 
 const LEGACY = { versions: ['1', '2'], trailingData: /^-*/ };
@@ -11,11 +12,7 @@ export interface Linked {
 
 /** Encodes text and a time in Unix ms, or returns undefined if the link would exceed {@link MAX_LINK}. */
 export async function toFragment(text: string, at: number): Promise<string | undefined> {
-  const bytes = await transform(new Blob([text]), new CompressionStream('deflate-raw'));
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  const data = btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-  const link = wrapLink([String(at), data]);
+  const link = wrapLink([String(at), await deflateText(text)]);
   return link.length <= MAX_LINK ? link : undefined;
 }
 
@@ -27,15 +24,8 @@ export async function fromFragment(fragment: string): Promise<Linked | undefined
   const { at, data } = format.exec(link.fields.join('.'))?.groups ?? {};
   if (data === undefined) return undefined;
   try {
-    const binary = atob(data.replaceAll('-', '+').replaceAll('_', '/'));
-    const bytes = Uint8Array.from(binary, (char) => char.charCodeAt(0));
-    const text = new TextDecoder().decode(await transform(new Blob([bytes]), new DecompressionStream('deflate-raw')));
-    return { text, at: at === undefined ? undefined : Number(at) };
+    return { text: await inflateText(data), at: at === undefined ? undefined : Number(at) };
   } catch {
     return undefined;
   }
-}
-
-async function transform(blob: Blob, stream: GenericTransformStream): Promise<Uint8Array> {
-  return new Uint8Array(await new Response(blob.stream().pipeThrough(stream)).arrayBuffer());
 }

@@ -37,6 +37,7 @@ test('sorts lessons numerically and other pages by order, skipping drafts', () =
     'dive /r4-01/a/',
     'page /review/',
     'page /notes/',
+    'page /lab/',
     'page /playground/',
     'page /inspect/',
     'page /about/',

@@ -1,7 +1,7 @@
-/** Downloads JSON text as a file. */
-export function download(name: string, text: string): void {
+/** Downloads text as a file. */
+export function download(name: string, text: string, type = 'application/json'): void {
   const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob([text], { type: 'application/json' }));
+  link.href = URL.createObjectURL(new Blob([text], { type }));
   link.download = name;
   link.click();
   // Give the browser time to start the download.

@@ -1,0 +1,126 @@
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from '@playwright/test';
+import { expectNoAxeViolations } from './axe.ts';
+import { expect, test } from './fixtures.ts';
+
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+const editor = (page: Page): Locator => page.getByRole('textbox', { name: /^Code of/ });
+const output = (page: Page): Locator => page.locator('[data-lab-console]');
+const drafts = (page: Page): Locator => page.getByRole('combobox', { name: 'Your drafts' });
+
+async function expectState(page: Page, state: string): Promise<void> {
+  await expect(page.locator('[data-lab-state]')).toHaveAttribute('data-lab-state', state, { timeout: 30_000 });
+}
+
+async function run(page: Page, state = 'done'): Promise<void> {
+  await page.getByRole('button', { name: 'Run' }).click();
+  await expectState(page, state);
+}
+
+async function type(page: Page, source: string): Promise<void> {
+  await editor(page).press('ControlOrMeta+a');
+  await page.keyboard.type(source);
+}
+
+function openFile(page: Page, name: string, content: string): Promise<void> {
+  return page.getByLabel('Open a file').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(content) });
+}
+
+test.beforeEach(({ page }) => page.goto('/lab/'));
+
+test('a reader runs the outage, kills the worker and shares the result', async ({ page, context }) => {
+  await run(page);
+  await expect(output(page)).toContainText('gave up on email-1');
+  await expect(output(page)).toContainText('sent email-6');
+
+  await button(page, 'New fault').click();
+  await page.getByRole('group', { name: 'Fault 1' }).getByRole('textbox', { name: 'At' }).fill('9 min');
+  await run(page);
+  await expect(output(page)).toHaveText('gave up on email-1');
+  await button(page, 'Share').click();
+  await button(page, 'Copy link').click();
+  await expect(page.getByText('Copied')).toBeVisible();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await page.keyboard.press('Escape');
+  await expectNoAxeViolations(page);
+
+  const colleague = await context.newPage();
+  await colleague.goto(link);
+  await expect(colleague.getByText('This code came from a link')).toBeVisible();
+  await expectState(colleague, 'idle');
+  await run(colleague);
+  await expect(output(colleague)).toHaveText('gave up on email-1');
+  await colleague.goto(link.slice(0, -20));
+  await expect(colleague.getByText('it was cut short')).toBeVisible();
+});
+
+test('an opened file runs alone with the chosen settings, and can be downloaded', async ({ page }) => {
+  const source = 'await 0;\nconsole.log(new Date().getFullYear(), new Date().getHours());';
+  await openFile(page, 'my clock (1).js', source);
+  await run(page);
+  await expect(output(page)).toHaveText('2024 21');
+  await openFile(page, 'photo.png', 'PNG\0\0');
+  await expect(page.getByText('photo.png was not opened')).toBeVisible();
+
+  await button(page, 'Settings').click();
+  await page.getByLabel('Start time').fill('2030-06-01T03:00');
+  await page.getByLabel('Time zone').fill('Asia/Tokyo');
+  await run(page);
+  await expect(output(page)).toHaveText('2030 12');
+
+  await button(page, 'Share').click();
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    button(page, 'Download my clock (1).js').click(),
+  ]);
+  expect(download.suggestedFilename()).toBe('my clock (1).mjs');
+  expect(readFileSync(await download.path(), 'utf8')).toBe(source);
+});
+
+test('a reader adds a process, follows its error, stops it and removes it', async ({ page }) => {
+  await button(page, 'Add a process').click();
+  await type(page, '// A slash does not open the search.\nmissing();\n');
+  await page.keyboard.press('Tab');
+  await expect(button(page, 'New fault')).toBeFocused();
+  await button(page, 'Process').click();
+  await page.getByLabel('File name').fill('extra.js');
+  await page.getByRole('tab', { name: 'extra.js' }).press('Home');
+  await run(page, 'error');
+  await button(page, 'Go to extra.js, line 2').click();
+  await page.keyboard.type('for (;;);');
+  await expect(editor(page)).toContainText('for (;;);missing();');
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await button(page, 'Stop').click();
+  await expectState(page, 'idle');
+
+  await button(page, 'Process').click();
+  await button(page, 'Remove this process').click();
+  await expect(page.getByRole('tab')).toHaveText(['producer.js', 'worker.js']);
+  await button(page, 'Undo').click();
+  await expect(editor(page)).toContainText('missing();');
+});
+
+test('drafts survive reloads, a second tab, examples and opened files', async ({ page, context }) => {
+  await type(page, 'first');
+  const other = await context.newPage();
+  await other.goto('/lab/');
+  await expect(editor(other)).toHaveText('first');
+  await type(other, 'second');
+  await expect(drafts(page).getByRole('option', { name: 'outage' })).toHaveCount(2);
+  await Promise.all([page.reload(), other.reload()]);
+  await expect(editor(page)).toHaveText('first');
+  await expect(editor(other)).toHaveText('second');
+
+  const first = await drafts(page).inputValue();
+  await page.goto('/lab/?example=retry-with-backoff');
+  await expect(editor(page)).toContainText('A job fails twice');
+  await type(page, 'third');
+  await page.reload();
+  await expect(editor(page)).toHaveText('third');
+  await openFile(page, 'mine.js', 'fourth');
+  await expect(editor(page)).toHaveText('fourth');
+  await drafts(page).selectOption(first);
+  await button(page, 'Delete draft').click();
+  await button(page, 'Undo').click();
+  await expect(editor(page)).toHaveText('first');
+});

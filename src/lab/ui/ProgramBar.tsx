@@ -1,0 +1,122 @@
+import { useEffect, useRef, type ReactNode } from 'react';
+import { CopyText } from '#ui/controls/CopyText.tsx';
+import { Button, Field, Menu } from '#ui/controls/index.ts';
+import { download } from '#ui/download.ts';
+import { fetchCode } from '#ui/fetch-code.ts';
+import { useHydrated } from '#ui/use-page.ts';
+import type { ProgramFile } from '../runtime/run-spec.ts';
+import { encodeLink } from '../share/link.ts';
+import { SCENARIOS } from '../share/scenarios.ts';
+import type { Workspace, WorkspaceState } from './workspace.ts';
+
+/** Names of files in `examples/`, by the heading they appear under. */
+export type ExampleGroups = Readonly<Record<string, readonly string[]>>;
+
+interface ProgramBarProps {
+  readonly workspace: Workspace;
+  readonly state: WorkspaceState;
+  readonly examples: ExampleGroups;
+}
+
+/** Opens and shares programs. */
+export function ProgramBar({ workspace, state, examples }: ProgramBarProps): ReactNode {
+  const { spec, draft, drafts, example } = state;
+  const isHydrated = useHydrated();
+  const input = useRef<HTMLInputElement>(null);
+  // A file may have been chosen before hydration.
+  useEffect(() => openChosenFiles(input.current!, workspace), [workspace]);
+
+  function createLink(): Promise<string> {
+    const link = encodeLink(spec).then((text) => `${location.origin}${location.pathname}#${text}`);
+    link.catch(workspace.reportError);
+    return link;
+  }
+
+  return (
+    <div className="lab-program-bar">
+      <Field label="Examples">
+        <select
+          value={example ?? ''}
+          disabled={!isHydrated}
+          onChange={(event) => workspace.openExample(event.currentTarget.value)}
+        >
+          <option value="" disabled>
+            Choose an example
+          </option>
+          <optgroup label="Scenarios">
+            {Object.entries(SCENARIOS).map(([name, { title }]) => (
+              <option key={name} value={name}>
+                {title}
+              </option>
+            ))}
+          </optgroup>
+          {Object.entries(examples).map(([label, names]) => (
+            <optgroup key={label} label={label}>
+              {names.map((name) => (
+                <option key={name}>{name}</option>
+              ))}
+            </optgroup>
+          ))}
+        </select>
+      </Field>
+      <Field label="Your drafts">
+        <select
+          value={draft?.key ?? ''}
+          disabled={drafts.length === 0}
+          onChange={(event) => workspace.openDraft(drafts.find(({ key }) => key === event.currentTarget.value)!)}
+        >
+          <option value="" disabled>
+            {drafts.length === 0 ? 'None yet' : 'Choose a draft'}
+          </option>
+          {drafts.map(({ key, title, savedAt }) => (
+            <option key={key} value={key}>
+              {title} · {new Date(savedAt).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })}
+            </option>
+          ))}
+        </select>
+      </Field>
+      <div className="lab-program-actions">
+        <Button data-quiet disabled={!draft} onClick={() => workspace.discardDraft(draft!)}>
+          Delete draft
+        </Button>
+        <label className="control lab-open">
+          Open a file
+          <input
+            ref={input}
+            type="file"
+            multiple
+            onChange={(event) => openChosenFiles(event.currentTarget, workspace)}
+          />
+        </label>
+        <Menu label="Share">
+          <CopyText what="link" text={createLink} />
+          {spec.files.map((file) => (
+            <Button key={file.name} onClick={(event) => downloadFile(file, event.currentTarget)}>
+              Download {file.name}
+            </Button>
+          ))}
+          <p className="control-label">
+            To use a real Redis server, install bullmq and ioredis, then start each downloaded file with Node.
+          </p>
+        </Menu>
+      </div>
+    </div>
+  );
+}
+
+function openChosenFiles(input: HTMLInputElement, workspace: Workspace): void {
+  if (input.files?.length) workspace.openFiles([...input.files]);
+  // Otherwise choosing the same file again would not count as a change.
+  input.value = '';
+}
+
+function downloadFile(file: ProgramFile, button: Element): void {
+  void fetchCode(
+    button,
+    () => import('../share/node-file.ts'),
+    ({ toNodeFile }) => {
+      const { name, source } = toNodeFile(file);
+      download(name, source, 'application/octet-stream');
+    },
+  );
+}

@@ -1,0 +1,96 @@
+import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { flushSync } from 'react-dom';
+import { Button } from '#ui/controls/index.ts';
+import type { RunError } from '../runtime/run-result.ts';
+import type { Fault, RunSpec } from '../runtime/run-spec.ts';
+import { validateSpec } from '../runtime/validate-spec.ts';
+import { withFileChange } from '../share/edit-spec.ts';
+import { Editor, type EditorHandle } from './Editor.tsx';
+import { FaultList } from './FaultList.tsx';
+import { ProcessTabs } from './ProcessTabs.tsx';
+import { Results } from './Results.tsx';
+import { Settings } from './Settings.tsx';
+import { SpanField } from './SpanField.tsx';
+import { useRun } from './use-run.ts';
+import type { Workspace } from './workspace.ts';
+
+interface WorkbenchProps {
+  readonly spec: RunSpec;
+  readonly isOpening: boolean;
+  readonly workspace: Workspace;
+}
+
+/** Edits and runs one program. */
+export function Workbench({ spec, isOpening, workspace }: WorkbenchProps): ReactNode {
+  const { save } = workspace;
+  const run = useRun();
+  const editor = useRef<EditorHandle>(null);
+  const [tab, setTab] = useState(0);
+  const selected = Math.min(tab, spec.files.length - 1);
+  const file = spec.files[selected]!;
+  const isUnchanged = run.spec?.files.some(({ source }) => source === file.source);
+  const errorLine = isUnchanged ? run.errors.find(({ process }) => process === file.name)?.line : undefined;
+
+  function start(next: RunSpec): void {
+    save(next);
+    run.start(next);
+  }
+  function startOnShortcut(event: KeyboardEvent): void {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || isOpening) return;
+    event.preventDefault();
+    start(spec);
+  }
+  function addFault(fault: Fault): void {
+    try {
+      start(validateSpec({ ...spec, faults: [...spec.faults, fault] }));
+    } catch (error) {
+      workspace.reportError(error);
+    }
+  }
+  function goToError({ process, line = 1 }: RunError): void {
+    const index = spec.files.findIndex(({ name }) => name === process);
+    if (index === -1) return;
+    flushSync(() => setTab(index));
+    editor.current?.goToLine(line);
+  }
+
+  return (
+    <div className="lab-bench" data-lab-state={run.state} onKeyDownCapture={startOnShortcut}>
+      <section aria-label="Program">
+        <ProcessTabs
+          spec={spec}
+          selected={selected}
+          onChange={save}
+          onSelect={setTab}
+          onRemove={workspace.removeProcess}
+        >
+          <Editor
+            ref={editor}
+            file={file}
+            errorLine={errorLine}
+            onChange={(source) => save(withFileChange(spec, file.name, { source }))}
+          />
+        </ProcessTabs>
+        <FaultList spec={spec} onChange={save} />
+      </section>
+      <section aria-label="Results">
+        <div className="lab-run-bar">
+          <Button main disabled={isOpening} aria-keyshortcuts="Control+Enter Meta+Enter" onClick={() => start(spec)}>
+            Run
+          </Button>
+          <Button disabled={run.state !== 'running'} onClick={run.stop}>
+            Stop
+          </Button>
+          <SpanField
+            label="Duration"
+            min={1}
+            value={spec.duration}
+            onChange={(duration) => save({ ...spec, duration })}
+          />
+          <Settings spec={spec} onChange={save} />
+        </div>
+        <Results run={run} isStale={run.spec !== spec} onAddFault={addFault} onSelectError={goToError} />
+      </section>
+    </div>
+  );
+}
