@@ -31,6 +31,7 @@ export function bundleLibraries(): LibraryBundle {
     minify: true,
     // Class names appear in errors and console output.
     keepNames: true,
+    alias: { stream: 'readable-stream', 'node:stream': 'readable-stream' },
     external: ['node:*', ...builtinModules.filter((name) => name !== 'string_decoder'), ...OTHER_BACKENDS],
     metafile: true,
     write: false,

@@ -20,7 +20,7 @@ export function loadLibraries(process: VirtualProcess, globals: Globals, builtin
     ...globals,
     module,
     require(name: string): unknown {
-      const found = modules[name.replace(/^node:/, '')];
+      const found = modules[name.replace(/^node:|\/$/g, '')];
       if (!found) throw new Error(`${name} is not available in the lab.`);
       return found;
     },
@@ -60,7 +60,6 @@ function createInternalModules(process: VirtualProcess): Record<string, unknown>
     // Treating every host as an IP address avoids DNS lookups.
     net: { createConnection: connect, isIP: () => 4 },
     tls: { connect },
-    stream: { Readable: Object },
     fs: { existsSync: refuseProcessorFile },
     path: { extname: refuseProcessorFile },
     dns: {},

@@ -5,6 +5,7 @@ import { Server } from '#redis/server/server.ts';
 import { RecordingRedis } from '../record/recording-redis.ts';
 import { permissiveCommands } from './connection-commands.ts';
 import { openHost } from './host.ts';
+import { limitJobs } from './job-limit.ts';
 import { LIMITS } from './limits.ts';
 import { Output } from './output.ts';
 import { ProcessTable } from './process-table.ts';
@@ -43,7 +44,10 @@ async function simulate(spec: RunSpec, { onLine, onProgress }: RunOptions): Prom
   const scheduler = new Scheduler();
   const output = new Output(onLine);
   const now = (): number => spec.startTime + scheduler.now;
-  const { commands } = new Scripting({ maxUnits: MAX_SCRIPT_UNITS });
+  const commands = {
+    ...new Scripting({ maxUnits: MAX_SCRIPT_UNITS }).commands,
+    ...limitJobs(() => output.reportLimit('jobs', { at: scheduler.now })),
+  };
   const redis = new RecordingRedis({ now, startTime: spec.startTime, random: seededRandom(spec.seed), commands });
   const server = new Server(
     redis,
@@ -87,6 +91,7 @@ async function runUntilDone(
         if (turns > LIMITS.turns) output.reportLimit('turns', { at: scheduler.now });
       } else if (scheduler.nextTime <= spec.duration) {
         scheduler.advance();
+        if (server.redis.db.names.size > LIMITS.keys) output.reportLimit('keys', { at: scheduler.now });
       } else {
         scheduler.now = spec.duration;
         break;

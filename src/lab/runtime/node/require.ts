@@ -1,9 +1,11 @@
 import { Buffer } from 'buffer/index.js';
-import events from 'events/events.js';
 import { loadLibraries, type Libraries } from '../libraries.ts';
 import type { VirtualProcess } from '../virtual-process.ts';
+import { assert } from './assert.ts';
+import { events } from './events.ts';
 import type { Globals } from './globals.ts';
 import { createTimerPromises } from './timer-promises.ts';
+import { util } from './util.ts';
 
 const BULLMQ_SCRIPT = /^bullmq\/dist\/(?:cjs|esm)\/scripts(?:\/|$)/;
 
@@ -13,7 +15,8 @@ export function createRequire(process: VirtualProcess, globals: Globals): (name:
   const timers = { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate };
   const promises = createTimerPromises(timers, () => process.now);
   const builtins: Record<string, unknown> = {
-    assert: () => {},
+    assert,
+    'assert/strict': assert.strict,
     buffer: { Buffer, constants: { MAX_STRING_LENGTH: 2 ** 29 - 24 } },
     console: globals.console,
     crypto: globals.crypto,
@@ -25,7 +28,7 @@ export function createRequire(process: VirtualProcess, globals: Globals): (name:
     timers: { ...timers, promises },
     'timers/promises': promises,
     url: { URL, URLSearchParams, fileURLToPath: (url: string) => decodeURIComponent(new URL(url).pathname) },
-    util: { deprecate: (f: unknown) => f, debuglog: () => () => {} },
+    util,
   };
   let libraries: Libraries | undefined;
 

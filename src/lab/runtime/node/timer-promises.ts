@@ -1,5 +1,6 @@
 import { abortError } from './abort-error.ts';
 import type { Timer, Timers } from './timers.ts';
+import { PROMISIFY_CUSTOM } from './util.ts';
 
 interface Options {
   readonly signal?: AbortSignal;
@@ -32,9 +33,8 @@ export function createTimerPromises(timers: Timers, now: () => number): object {
     wait((done) => timers.setTimeout(done, ms), value, options);
   const setImmediate = (value?: unknown, options?: Options): Promise<unknown> =>
     wait(timers.setImmediate, value, options);
-  const custom = Symbol.for('nodejs.util.promisify.custom');
-  Object.assign(timers.setTimeout, { [custom]: setTimeout });
-  Object.assign(timers.setImmediate, { [custom]: setImmediate });
+  Object.assign(timers.setTimeout, { [PROMISIFY_CUSTOM]: setTimeout });
+  Object.assign(timers.setImmediate, { [PROMISIFY_CUSTOM]: setImmediate });
   return {
     setTimeout,
     setImmediate,
