@@ -40,6 +40,8 @@ function parseProgram(code: string): Program {
   });
 }
 
+const COMPILED_IMPORT = /^var [\w$]+ = (?:require\(['"][^'"]+['"]|_interopRequire\w+\([\w$]+)\);$/;
+
 const isFunction = ({ type }: AnyNode): boolean => type.includes('Function');
 const isLoop = ({ type }: AnyNode): boolean => /^(?:For|While|DoWhile)/.test(type);
 const isDirective = (node: AnyNode): boolean => 'directive' in node;
@@ -52,7 +54,8 @@ function instrument(code: string): string {
     characters[start] = before + characters[start];
     characters[end - 1] += after;
   };
-  fullAncestor(parseProgram(code), (node, _, ancestors) => {
+  const program = parseProgram(code);
+  fullAncestor(program, (node, _, ancestors) => {
     if (node.type === 'MetaProperty' && node.meta.name === 'import') {
       characters.fill('', node.start, node.end)[node.start] = IMPORT_META;
     } else if (node.type === 'Program' || node.type === 'BlockStatement') {
@@ -69,5 +72,10 @@ function instrument(code: string): string {
       }
     }
   });
+  // Sucrase leaves imports where they are, but they must be ready before the first statement.
+  const imports = program.body.filter(({ start, end }) => COMPILED_IMPORT.test(code.slice(start, end)));
+  const hoisted = imports.map(({ start, end }) => characters.slice(start, end).join('')).join('');
+  const [first] = program.body;
+  if (first && isDirective(first)) wrap(first, '', hoisted);
   return characters.join('');
 }

@@ -36,6 +36,8 @@ export function loadLibraries(process: VirtualProcess, globals: Globals, builtin
   const { meter } = process;
   observeCalls(bullmq.Queue.prototype, 'add', () => meter.count('jobs'));
   observeCalls(bullmq.Queue.prototype, 'addBulk', (jobs) => meter.count('jobs', Array.isArray(jobs) ? jobs.length : 0));
+  observeCalls(bullmq.FlowProducer.prototype, 'add', () => meter.count('jobs'));
+  observeCalls(ioredis.Redis.prototype, 'connect', () => meter.count('connections'));
   observeCalls(ioredis.Redis.prototype, 'sendCommand', () => meter.count('commandsPerTurn'));
   // A copy has no __esModule flag, so a default import works as it does in Node.
   return { bullmq: { ...bullmq }, ioredis, scripts };
