@@ -1,0 +1,93 @@
+/** `npm run bench:lab`: measures the built lab against the targets in docs/lab.md. */
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { brotliCompressSync } from 'node:zlib';
+import type { CDPSession, Page } from '@playwright/test';
+import { inBrowser } from './in-browser.ts';
+
+const RUNS = 3;
+const SAMPLE_INTERVAL_MS = 500;
+
+const PRELUDE = `import { Queue, Worker } from 'bullmq';
+  const connection = {};
+  const queue = new Queue('bench', { connection });`;
+
+const IDLE_DAY = `${PRELUDE}
+  await queue.upsertJobScheduler('report', { pattern: '0 9,17 * * *', tz: 'Europe/Berlin' });
+  new Worker('bench', async () => {}, { connection });
+  setTimeout(() => console.log('finished'), 86_399_000);`;
+
+const manyJobs = (count: number): string => `${PRELUDE}
+  await queue.addBulk(Array.from({ length: ${count} }, (_, i) => ({ name: 'job', opts: { priority: 1 + (i % 3) } })));
+  let left = ${count};
+  new Worker('bench', () => new Promise((done) => setTimeout(done, 10)), { connection, concurrency: 5 })
+    .on('completed', () => { if (--left === 0) { console.log('finished'); process.exit(); } });`;
+
+/** Runs in the page. Resolves to the ms from the click to the end of the run. */
+function clickAndTime(button: HTMLElement): Promise<number> {
+  const lab = document.querySelector<HTMLElement>('[data-lab-state]')!;
+  const start = performance.now();
+  return new Promise((resolve, reject) => {
+    new MutationObserver(() => {
+      if (lab.dataset.labState === 'done') resolve(performance.now() - start);
+      if (lab.dataset.labState === 'error') reject(new Error('The program failed.'));
+    }).observe(lab, { attributeFilter: ['data-lab-state'] });
+    button.click();
+  });
+}
+
+/** The median time of a program in ms. It must print `finished`. */
+async function timeProgram(page: Page, name: string, source: string): Promise<number> {
+  await page
+    .getByLabel('Open a file')
+    .setInputFiles({ name, mimeType: 'text/javascript', buffer: Buffer.from(source) });
+  await page.getByRole('tab', { name }).waitFor();
+  //DURATION
+  const times: number[] = [];
+  for (let i = 0; i < RUNS; i += 1) {
+    times.push(await page.getByRole('button', { name: 'Run', exact: true }).evaluate(clickAndTime));
+    await page.locator('[data-lab-console]').getByText('finished').waitFor();
+  }
+  return times.toSorted((a, b) => a - b)[RUNS >> 1]!;
+}
+
+/** The resident memory of all renderer processes, in MB. */
+async function readMemory(browser: CDPSession): Promise<number> {
+  const { processInfo } = await browser.send('SystemInfo.getProcessInfo');
+  const ids = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);
+  const sizes = execFileSync('ps', ['-o', 'rss=', '-p', ids.join()], { encoding: 'utf8' }).split('\n');
+  return sizes.reduce((total, kibibytes) => total + Number(kibibytes) * 1024, 0) / 1e6;
+}
+
+/** The compressed size of every script that the page has loaded, in kB. */
+async function readDownloadSize(page: Page): Promise<number> {
+  const urls = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+  const paths = [...new Set(urls)].map((url) => `dist${new URL(url).pathname}`).filter((path) => path.endsWith('.js'));
+  return paths.reduce((total, path) => total + brotliCompressSync(readFileSync(path)).length, 0) / 1000;
+}
+
+function report(label: string, value: number, unit: string, target = Infinity): void {
+  const verdict = target === Infinity ? '' : `(${value > target ? 'over' : 'within'} ${target})`;
+  console.log(`${label.padEnd(16)} ${value.toFixed(1).padStart(8)} ${unit.padEnd(2)} ${verdict}`);
+  if (value > target) process.exitCode = 1;
+}
+
+await inBrowser('/lab/', async (page) => {
+  await page.waitForLoadState('networkidle');
+  const example = `${readFileSync('examples/job-priorities.js', 'utf8')}console.log('finished');`;
+  report('Lesson example', await timeProgram(page, 'example.js', example), 'ms', 500);
+  report('Scripts', await readDownloadSize(page), 'kB', 500);
+  report('Idle day', await timeProgram(page, 'idle.js', IDLE_DAY), 'ms', 3000);
+  const small = await timeProgram(page, 'small.js', manyJobs(1000));
+  report('1,000 jobs', small, 'ms');
+
+  await page.reload({ waitUntil: 'networkidle' });
+  const browser = await page.context().browser()!.newBrowserCDPSession();
+  const samples = [readMemory(browser)];
+  const sampler = setInterval(() => samples.push(readMemory(browser)), SAMPLE_INTERVAL_MS);
+  const large = await timeProgram(page, 'large.js', manyJobs(10_000)).finally(() => clearInterval(sampler));
+  const memory = await Promise.all(samples);
+  report('10,000 jobs', large, 'ms');
+  report('Ratio', large / small, '×', 12);
+  report('Added memory', Math.max(...memory) - memory[0]!, 'MB', 300);
+});
