@@ -5,6 +5,7 @@ export { default as Cron } from './Cron.astro';
 export { default as Deeper } from './Deeper.astro';
 export { default as EchoMQ } from './EchoMQ.astro';
 export { default as Example } from './Example.astro';
+export { default as Exercise } from './Exercise.astro';
 export { default as Predict } from './Predict.astro';
 export { default as RealCode } from './RealCode.astro';
 export { default as Recap } from './Recap.astro';

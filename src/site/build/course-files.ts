@@ -26,3 +26,8 @@ export function questionsOn({ file }: { readonly file: string }, { skipDeeper = 
   const matches = (skipDeeper ? withoutDeeper(mdx) : mdx).matchAll(/<Predict\s+question="(?<name>[^"]+)"/g);
   return [...new Set([...matches].map(({ groups }) => groups!['name']!))];
 }
+
+/** The name of a page's exercise, if it has one. */
+export function exerciseOn({ file }: { readonly file: string }): string | undefined {
+  return /<Exercise\s+name="([^"]+)"/.exec(readFileSync(file, 'utf8'))?.[1];
+}

@@ -1,0 +1,39 @@
+import type { ConsoleLine, RunResult } from '../runtime/run-result.ts';
+import { DEFAULT_SETTINGS, type RunSpec } from '../runtime/run-spec.ts';
+import type { Exercise, Finding } from './exercise.ts';
+
+export const SEEDS: readonly number[] = [1, 2, 3];
+const REPORT_PREFIX = 'report ';
+
+export interface Verdict {
+  readonly passed: boolean;
+  readonly findings: readonly Finding[];
+  readonly spec: RunSpec;
+  /** Without the harness's report line. */
+  readonly result: RunResult;
+}
+
+type Runner = (spec: RunSpec) => Promise<RunResult>;
+
+/** Returns the verdict of the first seed that fails, or of the last if all pass. Rejects if `run` does. */
+export async function checkExercise(exercise: Exercise, source: string, run: Runner, seeds = SEEDS): Promise<Verdict> {
+  const { harness, starter, replicas = [starter.name] } = exercise;
+  const seed = seeds[0]!;
+  const files = [harness, ...replicas.map((name) => ({ ...starter, name, source }))];
+  const spec = { ...DEFAULT_SETTINGS, ...exercise.settings(seed), files, seed };
+  const result = await run(spec);
+  const report = result.lines.findLast(
+    ({ process, text }) => process === harness.name && text.startsWith(REPORT_PREFIX),
+  );
+  const findings = judgeRun(exercise, result, report);
+  const passed = findings.every((finding) => finding.passed);
+  if (passed && seeds.length > 1) return checkExercise(exercise, source, run, seeds.slice(1));
+  return { passed, findings, spec, result: { ...result, lines: result.lines.filter((line) => line !== report) } };
+}
+
+function judgeRun(exercise: Exercise, { errors: [error] }: RunResult, report: ConsoleLine | undefined): Finding[] {
+  if (error) return [{ passed: false, text: `The run hit an error. ${error.message}` }];
+  if (!report)
+    return [{ passed: false, text: `The run ended before \`${exercise.harness.name}\` finished measuring.` }];
+  return exercise.judge(JSON.parse(report.text.slice(REPORT_PREFIX.length)));
+}

@@ -1,0 +1,41 @@
+import { expectNone, formatSeconds, patch, type Exercise } from '../exercise.ts';
+import starter from './api.js?raw';
+import harness from './mailer.js?raw';
+
+interface Email {
+  readonly kind: 'newsletter' | 'reset';
+  readonly to: string;
+  /** Time from the request to each send, in ms. */
+  readonly waits: readonly number[];
+}
+
+export const exercise: Exercise<readonly Email[]> = {
+  title: 'The reset email waits behind newsletters',
+  symptom:
+    'Password resets have priority 1, but customers still don’t get theirs until the last newsletter has gone out.',
+  goal: 'The mailer must start each reset within 2 seconds of its request, and send every email exactly once within 30 seconds.',
+  hints: [
+    'Select a `reset` job in the timeline. What priority did the jobs ahead of it have?',
+    'Jobs without a priority go on the wait list, and the worker empties that list before it looks at the prioritized set.',
+  ],
+  starter: { name: 'api.js', source: starter },
+  solution: patch(starter, ["'newsletter', { to }", "'newsletter', { to }, { priority: 10 }"]),
+  explanation:
+    'A job with no priority runs before any job that has one. Giving newsletters priority 10 puts both kinds in the same sorted set, where the resets have the smaller scores.',
+  harness: { name: 'mailer.js', source: harness },
+  settings: () => ({ duration: 31_000 }),
+  judge: (emails) => [
+    ...emails
+      .filter(({ kind }) => kind === 'reset')
+      .map(({ to, waits: [wait] }) => ({
+        passed: wait !== undefined && wait <= 2000,
+        text: `The reset for \`${to}\` ${wait === undefined ? 'was never sent' : `waited ${formatSeconds(wait)}`}.`,
+      })),
+    expectNone(
+      emails.filter(({ waits }) => waits.length !== 1),
+      `All ${emails.length} emails were sent once.`,
+      ({ to, waits }, count) =>
+        `After 30 s, ${emails.length - count} of ${emails.length} emails had been sent exactly once. \`${to}\` got ${waits.length || 'none'}.`,
+    ),
+  ],
+};
