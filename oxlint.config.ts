@@ -53,6 +53,12 @@ export default defineConfig({
   ignorePatterns: ['dist', '.astro', 'node_modules'],
   overrides: [
     ...importRules,
+    // Exercise programs are unfinished scripts, imported as text.
+    {
+      files: ['src/lab/exercises/*/*.js'],
+      rules: { 'no-await-in-loop': 'off', 'no-new': 'off', 'no-unused-vars': 'off' },
+    },
+    { files: ['src/lab/exercises/*/index.ts'], rules: { 'import/default': 'off' } },
     // Steps of a test, and requests to one server, come one after the other on purpose.
     {
       files: ['**/*.{test,spec}.ts', 'src/**/testing/**', 'e2e/**', 'tools/**', 'bench/**', 'examples/**'],
