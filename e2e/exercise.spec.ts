@@ -4,7 +4,8 @@ import { expect, test } from './fixtures.ts';
 test('an exercise loads on demand, judges a fix, keeps the draft and counts towards progress', async ({ page }) => {
   const requests: string[] = [];
   page.on('request', (request) => requests.push(request.url()));
-  const labRequests = (): string[] => requests.filter((url) => /\/(?:lab-|mount\.|code-view|RunView)/.test(url));
+  const labRequests = (): string[] =>
+    requests.filter((url) => /\/(?:lab-|mount\.|ExercisePanel|code-view|RunView)/.test(url));
   const card = page.getByRole('region', { name: 'The reset email waits behind newsletters' });
   const editor = card.getByRole('textbox', { name: /api\.js/ });
   const result = card.getByRole('status', { name: 'Result' });

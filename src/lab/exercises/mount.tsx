@@ -1,9 +1,8 @@
 import { createRoot } from 'react-dom/client';
-import { ExercisePanel } from './ExercisePanel.tsx';
 
-/** Renders an exercise in `container`. Rejects if the editor's code cannot be loaded. */
+/** Renders an exercise in `container`. Rejects if its code cannot be loaded. */
 export async function mountExercise(container: Element, name: string): Promise<void> {
-  // The editor can only report its own loading failure inside an Astro island.
-  await import('../ui/code-view.ts');
+  // Load CodeMirror here too, because the editor can only report a loading failure inside an Astro island.
+  const [{ ExercisePanel }] = await Promise.all([import('./ExercisePanel.tsx'), import('../ui/code-view.ts')]);
   createRoot(container).render(<ExercisePanel name={name} />);
 }

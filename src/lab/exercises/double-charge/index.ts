@@ -14,7 +14,7 @@ export const exercise: Exercise<readonly Invoice[]> = {
   title: 'Two pollers charge twice',
   symptom:
     'Billing worked well until you started a second poller. Now customers are being charged twice for the same invoice.',
-  goal: 'Charge every invoice exactly once, no earlier than its due time and at most 5 seconds after it.',
+  goal: 'Charge every invoice exactly once, no earlier than its due time and at most 5 seconds after it. The check pauses both pollers once, for 2 seconds.',
   hints: [
     'Both pollers can read an invoice before either removes it. Changing their timing only makes that race less likely.',
     'If both pollers send `ZREM` for the same invoice, do they get the same reply?',
