@@ -3,6 +3,7 @@ import { satteri } from '@astrojs/markdown-satteri';
 import react from '@astrojs/react';
 import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
+import { bundleLibraries } from './src/lab/runtime/bundle-libraries.ts';
 import { offline } from './src/offline/integration.ts';
 import { clientMoves } from './src/site/build/client-moves.ts';
 import { contentSecurityPolicy } from './src/site/build/content-security-policy.ts';
@@ -23,7 +24,7 @@ const override = (name) => `./src/site/overrides/${name}.astro`;
 const BROWSERS = ['chrome122', 'edge122', 'firefox128', 'safari17', 'ios17'];
 
 const deployment = readDeployment(process.env);
-const licences = licenceNotices();
+const licences = licenceNotices(bundleLibraries().packages);
 
 export default defineConfig({
   base: deployment.base,

@@ -8,7 +8,7 @@ const MODULES: Record<string, readonly string[]> = {
   playground: ['lesson', 'figures', 'lab', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
   lesson: ['figures', 'lab', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
   figures: ['ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
-  lab: ['ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
+  lab: ['offline', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
   ui: ['reader', 'replay', 'emq', 'redis'],
   reader: [],
   offline: [],

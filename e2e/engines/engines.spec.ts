@@ -4,6 +4,7 @@ import { listen } from '../../tools/serve/listen.mjs';
 import { findProgram, OPTIONAL } from '../../tools/setup/programs.mjs';
 import { articleWith } from '../another-site.ts';
 import { countAsleep } from '../fixtures.ts';
+import { LESSON, replaceProgram, startIsolationProbe, UNCOUNTED_LOOP } from '../lab-programs.ts';
 import { PAGES } from '../pages.ts';
 import type { Engine, Point } from './engine.ts';
 import { startFirefox } from './firefox.ts';
@@ -136,6 +137,33 @@ for (const [name, start] of Object.entries(START)) {
       await engine.type('ZADD jobs 2 b 1 a\n');
       await eventually(textOf, '.playground [data-wire]').toMatch(/ZADD jobs 2 b 1 a\s*\(integer\) 2/);
       expect(await engine.inPage(faults)).toEqual([]);
+    });
+
+    test('the lab runs an example, stops a blocked worker and isolates a program', async () => {
+      const run = async (source?: string): Promise<void> => {
+        await engine.goto(`${base}/${LESSON}`);
+        if (source) await engine.inPage(replaceProgram, source);
+        await pressByKeyboard('Run this');
+      };
+      await run();
+      await eventually(textOf, '[data-lab-console]').toBe(`${await engine.inPage(textOf, '[data-output]')}\n`);
+      await eventually(textOf, '[data-run-status]').toContain('Finished');
+      expect(await engine.inPage(faults)).toEqual([]);
+
+      await run(UNCOUNTED_LOOP);
+      await eventually(textOf, '[data-lab-console]').toBe('before the loop\n');
+      await pressByKeyboard('Stop');
+      await eventually(textOf, '[data-lab-state=idle]').toBe('before the loop\n');
+
+      const probe = await startIsolationProbe();
+      try {
+        await run(probe.program);
+        await eventually(textOf, '[data-lab-console]').toBe(probe.expectedOutput);
+        await eventually(textOf, '[data-run-status]').toContain('Finished');
+        expect(probe.requests).toEqual([]);
+      } finally {
+        probe.close();
+      }
     });
 
     test('the inspector reads a sample', async () => {

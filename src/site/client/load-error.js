@@ -8,6 +8,7 @@
     line.className = 'figure-note';
     line.setAttribute('role', 'status');
     line.appendChild(document.createTextNode('This part of the page failed to load. '));
+    if (!navigator.onLine) line.appendChild(document.createTextNode('It needs a connection. '));
     var button = line.appendChild(document.createElement('button'));
     button.type = 'button';
     button.className = 'control';
