@@ -85,8 +85,8 @@ describe('a figure that was forgotten', () => {
     const markup = '<figure data-figure="rungs"><ol data-key="z"></ol><output data-wire=""></output></figure>';
     expect(notDrawn('tiers', markup)).toEqual([
       'src/figures/tiers: its scenario calls itself otherwise: its id has to be the folder’s name, tiers.',
-      'src/figures/tiers: its caption asks for nothing: end it with “Try this: …”.',
-      'src/figures/tiers: its start shows no member of a key: draw at least one with Member in a MemberList (src/ui/Stage.tsx), or with Ladder, Board or List, and name the key in the scenario’s watch.',
+      'src/figures/tiers: it has no opening prompt: give it a prompt, or give its scenario a guess.',
+      'src/figures/tiers: its start shows no member of a key: draw at least one with a KeyList, and name the key in the scenario’s watch.',
     ]);
   });
 });

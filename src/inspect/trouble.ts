@@ -99,14 +99,14 @@ export const TROUBLES = {
   'after-2039': {
     places: ['delayed'],
     title: 'Due time too large',
-    why: 'From 15:47:35.552 UTC on 7 September 2039, delayed scores are 2⁵³ or more, where a floating-point number can only hold even integers. Jobs due in the same millisecond get the same score, so they can run out of order.',
+    why: 'From 15:47:35.552 UTC on 7 September 2039, delayed scores are 2⁵³ or more. At that size, a 64-bit float can’t represent odd integers. Jobs due in the same millisecond get the same score, so they can run out of order.',
     href: '/field-notes/#after-2039',
     holds: (key, rank) => scoreAt(key, rank) >= EDGE && !hasNoDate(key, rank),
   },
   'tier-past-2-21': {
     places: ['prioritized'],
     title: 'Priority number too large',
-    why: 'A priority above 2,097,151 gives a score of 2⁵³ or more, where a floating-point number can only hold even integers. Consecutive jobs can get the same score and run out of order.',
+    why: 'A priority above 2,097,151 gives a score of 2⁵³ or more. At that size, a 64-bit float can’t represent odd integers. Consecutive jobs can get the same score and run out of order.',
     href: '/field-notes/#tier-past-2-21',
     holds: (key, rank) => unpackPrioritized(scoreAt(key, rank)).tier > MAX_PRIORITY,
   },

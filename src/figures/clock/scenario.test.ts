@@ -18,7 +18,7 @@ test('due is what stands at or left of now, and the next wake is the first to th
   expect(frame.exchanges.at(-1)?.reply).toEqual(['welcome', 'invoice']);
   expect(frame.state.due).toBe(2);
   expect(frame.state.nextWake?.member).toBe('digest');
-  expect(frame.sentence).toBe('At 21:02:30, 2 jobs are due.');
+  expect(frame.sentence).toBe('It is 21:02:30, and 2 jobs are due.');
 });
 
 test('before the first job nothing is due, after the last there is no next wake', () => {

@@ -90,7 +90,7 @@ function read(send: Send, settings: Settings): Result<ClockState> {
       : Number(send('ZCOUNT', key, min, max));
   return {
     state: { ...settings, due, nextWake },
-    sentence: `At ${clockTime(settings.now * 1000)}, ${count(due, 'job')} ${due === 1 ? 'is' : 'are'} due.`,
+    sentence: `It is ${clockTime(settings.now * 1000)}, and ${count(due, 'job')} ${due === 1 ? 'is' : 'are'} due.`,
   };
 }
 

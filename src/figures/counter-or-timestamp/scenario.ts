@@ -99,7 +99,7 @@ export const counterOrTimestamp: Scenario<CounterOrTimestampState, CounterOrTime
     },
     {
       name: 'far-tie',
-      text: 'Make the jobs tie while more than 900 µs apart.',
+      text: 'Get a tie between jobs added over 900 µs apart.',
       isReached: ({ state, keys }) => {
         const [head, last] = keys.sortedSet(MAIL.prioritized);
         return head?.score === last?.score && Math.abs(state.first - state.second) > 900;

@@ -121,7 +121,7 @@ export const promotionSweep: Scenario<SweepState, SweepActions> = {
     const { state } = fill(context, 'few', 'last');
     return {
       state,
-      sentence: `${count(countDue(context.prepare, MAIL, NOW), 'job')} are due. A sweep blocks Redis, so LIMIT keeps it short.`,
+      sentence: `${count(countDue(context.prepare, MAIL, NOW), 'job')} are due. LIMIT caps each sweep, because sweeps block Redis.`,
     };
   },
   actions: {

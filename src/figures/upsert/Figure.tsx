@@ -12,7 +12,7 @@ function Actions({ act }: Props): ReactNode {
       <Button main onClick={() => act('deploy')}>
         Deploy
       </Button>
-      <Button onClick={() => act('boot')}>Boot one</Button>
+      <Button onClick={() => act('boot')}>Add server</Button>
       <Button onClick={() => act('ask')}>Fetch job</Button>
     </>
   );

@@ -3,7 +3,7 @@ import { drag, flip, option, press, type Gesture } from '../testing/contract.ts'
 export const gestures: readonly Gesture[] = [
   press('Deploy'),
   option(press('every 60 min')),
-  press('Boot one'),
+  press('Add server'),
   drag('now'),
   press('Fetch job'),
   option(flip('Queue paused')),
