@@ -3,6 +3,7 @@ import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AstroIntegration } from 'astro';
 import type { Plugin } from 'vite';
+import { bundleLibraries } from '#lab/runtime/bundle-libraries.ts';
 
 const OUTPUT = 'third-party-licences.txt';
 const FONTS = 'src/site/fonts';
@@ -40,7 +41,8 @@ export function licenceNotices(prebundled: readonly string[] = []): { integratio
       'astro:config:setup': ({ updateConfig }) => {
         updateConfig({ vite: { plugins: [plugin], worker: { plugins: () => [collectPackages(packages)] } } });
       },
-      'astro:build:done': ({ dir }) => writeFileSync(new URL(OUTPUT, dir), renderNotices(packages, FONTS)),
+      'astro:build:done': ({ dir }) =>
+        writeFileSync(new URL(OUTPUT, dir), renderNotices([...packages, ...bundleLibraries().packages], FONTS)),
     },
   };
   return { integration, plugin };

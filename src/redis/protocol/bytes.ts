@@ -37,5 +37,7 @@ export function fromByteArray(array: Uint8Array): string {
 
 /** The bytes of a byte string as an array. */
 export function toByteArray(bytes: string): Uint8Array {
-  return Uint8Array.from(bytes, (char) => char.charCodeAt(0));
+  const array = new Uint8Array(bytes.length);
+  for (let i = 0; i < bytes.length; i += 1) array[i] = bytes.charCodeAt(i);
+  return array;
 }

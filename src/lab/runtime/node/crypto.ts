@@ -2,7 +2,7 @@ import { hmac } from '@noble/hashes/hmac.js';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import type { CHash } from '@noble/hashes/utils.js';
-import { Buffer } from 'buffer/index.js';
+import { Buffer } from './buffer.ts';
 
 type Data = string | Uint8Array;
 interface Hash {
@@ -31,8 +31,6 @@ function wrapHash(state: { update(bytes: Uint8Array): unknown; digest(): Uint8Ar
     },
     digest(encoding) {
       const bytes = Buffer.from(state.digest());
-      if (encoding === 'base64url')
-        return bytes.toString('base64').replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
       return encoding ? bytes.toString(encoding) : bytes;
     },
   };

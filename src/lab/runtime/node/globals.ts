@@ -1,4 +1,4 @@
-import { Buffer } from 'buffer/index.js';
+import { Buffer } from './buffer.ts';
 import { LIMITS } from '../limits.ts';
 import type { VirtualProcess } from '../virtual-process.ts';
 import { createConsole } from './console.ts';

@@ -1,4 +1,4 @@
-import { Buffer } from 'buffer/index.js';
+import { Buffer } from './buffer.ts';
 import { loadLibraries, type Libraries } from '../libraries.ts';
 import type { VirtualProcess } from '../virtual-process.ts';
 import { assert } from './assert.ts';

@@ -1,4 +1,4 @@
-import { Buffer } from 'buffer/index.js';
+import { Buffer, isAscii } from './buffer.ts';
 import EventEmitter from 'events/events.js';
 import type { Connection } from '#redis/server/connection.ts';
 import { LIMITS } from '../limits.ts';
@@ -128,8 +128,7 @@ export class Socket extends EventEmitter {
 const CHUNK_SIZE = 8192;
 
 function toByteString(data: string | Uint8Array): string {
-  if (typeof data === 'string')
-    return /[\u0080-\uFFFF]/.test(data) ? toByteString(new TextEncoder().encode(data)) : data;
+  if (typeof data === 'string') return isAscii(data) ? data : toByteString(new TextEncoder().encode(data));
   let text = '';
   for (let start = 0; start < data.length; start += CHUNK_SIZE) {
     text += Reflect.apply(String.fromCharCode, undefined, data.subarray(start, start + CHUNK_SIZE));
