@@ -99,6 +99,7 @@ test('Lua loads when the stepper scrolls into view, and a failed download can be
   await wake(page.locator('figure[data-figure]').first());
   expect(asked.filter((url) => SCRIPT.test(url))).toEqual([]);
 
+  await page.getByRole('heading', { name: 'Going deeper' }).click();
   await script.scrollIntoViewIfNeeded();
   await expect(line(script)).toHaveCount(1);
   await expect(script.getByText('Look for due jobs')).toBeVisible();

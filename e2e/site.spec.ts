@@ -159,7 +159,7 @@ test('translation changes prose but leaves figures and command blocks working', 
   await block.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(block).toContainText('(integer) 4711');
 
-  const card = page.locator('[data-predict="next-active"]');
+  const card = page.locator('[data-predict="counter-on-off"]');
   await wake(card);
   for (const option of (await card.getByRole('radio').all()).slice(0, 2)) {
     await page.evaluate(translatePage);

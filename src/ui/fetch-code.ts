@@ -1,7 +1,4 @@
-/**
- * Fetches code that a part of the page needs only now, and uses it. When it does not arrive, the page says so where
- * `element` is, and fetches it once more when the reader asks for it (src/site/client/load-error.js).
- */
+/** Loads code on demand. On failure, the page shows an error with a retry button at `element`. */
 export async function fetchCode<Code>(
   element: Element | null,
   load: () => Promise<Code>,
@@ -15,6 +12,6 @@ export async function fetchCode<Code>(
     element?.dispatchEvent(new CustomEvent('astro:hydration-error', { bubbles: true, detail: { error, start } }));
     return;
   }
-  // What it throws is a fault of ours, not of the way here.
+  // Outside the try block, so that a bug is not reported as a network error.
   use(code);
 }

@@ -71,9 +71,11 @@ export function JobRoute({ frame, width, height, isNarrow }: DrawingProps<KeyOrd
         look={isLost ? 'crossed' : 'filled'}
         tone={isLost ? 'lost' : reached === 2 ? 'success' : 'due'}
       />
-      {given.map((name) => (
-        <KeyList key={name} name={fullName(name)} members={jobsIn(frame, name)} />
-      ))}
+      {given
+        .filter((name) => jobsIn(frame, name).length > 0)
+        .map((name) => (
+          <KeyList key={name} name={fullName(name)} members={jobsIn(frame, name)} />
+        ))}
     </>
   );
 }

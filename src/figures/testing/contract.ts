@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 
-/** Something that a reader may do with a figure, to be tried in a browser. Controls are found by what they say. */
+/** A reader’s action in a browser test. Controls are found by role and name. */
 export type Gesture = (figure: Locator) => Promise<unknown>;
 
 export const press =
@@ -18,7 +18,7 @@ export const choose =
   (figure) =>
     figure.getByLabel(label).selectOption(option);
 
-/** Moves what can be dragged by one step, by keyboard. */
+/** Moves a slider one step with the keyboard. */
 export const drag =
   (label: string | RegExp): Gesture =>
   (figure) =>
@@ -30,7 +30,7 @@ export const tap =
   (figure) =>
     figure.locator(`li[data-member="${member}"] button`).first().click();
 
-/** Several that make one step. */
+/** Combines gestures that add up to one step. */
 export const together =
   (...gestures: readonly Gesture[]): Gesture =>
   async (figure) => {
