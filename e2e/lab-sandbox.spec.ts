@@ -13,13 +13,17 @@ async function runProgram(page: Page, source: string): Promise<void> {
 test('an example runs in place and loads the lab only when asked', async ({ page }) => {
   const labRequests: string[] = [];
   page.on('request', (request) =>
-    labRequests.push(...(/lab-worker|lab-sandbox|ExampleRun\S*js/.exec(request.url()) ?? [])),
+    labRequests.push(...(/lab-(?:worker|sandbox|in-lesson)|ExampleRun/.exec(request.url()) ?? [])),
   );
   await page.setViewportSize({ width: 320, height: 700 });
   await page.goto(LESSON, { waitUntil: 'networkidle' });
   expect(labRequests).toEqual([]);
+  const styles = await page.evaluate(() =>
+    [...document.styleSheets].flatMap(({ cssRules }) => Array.from(cssRules, (rule) => rule.cssText)),
+  );
+  expect(styles.filter((rule) => rule.startsWith('.lab-'))).toEqual([]);
   await expectExampleToRun(page);
-  expect(labRequests).toHaveLength(3);
+  expect(labRequests).toHaveLength(4);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
   await expectNoAxeViolations(page);
 });

@@ -23,7 +23,9 @@ test('in a tunnel, after one visit, every page is there, with its figures, the s
   await page.goto('/');
   await untilKept(page);
   await context.setOffline(true);
-  for (const path of PAGES) expect((await page.goto(path, { waitUntil: 'commit' }))!.status(), path).toBe(200);
+  // The lab is cached on first use: see published/lab.spec.ts.
+  for (const path of PAGES.filter((other) => other !== '/lab/'))
+    expect((await page.goto(path, { waitUntil: 'commit' }))!.status(), path).toBe(200);
   await context.setOffline(false);
 
   server.answer = NO_ANSWER;

@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite';
 
-/** A Vite plugin that adds the scripts that only the lab needs to `files`, as paths within the built site. */
+/** A Vite plugin that adds the files that only the lab needs to `files`, as paths within the built site. */
 export function collectLabFiles(files: Set<string>): Plugin {
   return {
     name: 'collect-lab-files',
@@ -22,7 +22,7 @@ export function collectLabFiles(files: Set<string>): Plugin {
         for (const next of dynamicImports) if (!startsIn(next, '/src/lab/')) course.add(next);
       }
       for (const name of Object.keys(bundle)) {
-        if (chunks.has(name) ? !course.has(name) : name.includes('/lab-worker.')) files.add(name);
+        if (chunks.has(name) ? !course.has(name) : name.startsWith('_astro/lab-')) files.add(name);
       }
     },
   };

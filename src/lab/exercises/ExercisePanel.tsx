@@ -11,7 +11,6 @@ import { EXERCISES } from './catalogue.ts';
 import type { Exercise, Finding } from './exercise.ts';
 import { useCheck } from './use-check.ts';
 import { useDraft } from './use-draft.ts';
-import './exercise.css';
 
 /** An opened exercise: the editor, the verdict, help, and the run that was judged. */
 export function ExercisePanel({ name }: { readonly name: string }): ReactNode {

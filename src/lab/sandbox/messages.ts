@@ -53,7 +53,7 @@ const result = v.looseObject({
   errors: v.pipe(v.array(error), v.maxLength(MAX_MESSAGES)),
   endedAt: time,
   processes: v.array(v.looseObject({ name: text, startedAt: time, endedAt: v.optional(time) })),
-  record: v.optional(record),
+  record,
 });
 
 const schema = v.variant('type', [

@@ -1,7 +1,6 @@
 import { memo, type ReactNode } from 'react';
 import { Button } from '#ui/controls/buttons.tsx';
 import type { ConsoleLine, RunError } from '../runtime/run-result.ts';
-import './console.css';
 
 interface ConsoleProps {
   readonly lines: readonly ConsoleLine[];

@@ -11,7 +11,6 @@ import {
 import { fetchCode } from '#ui/fetch-code.ts';
 import type { ProgramFile } from '../runtime/run-spec.ts';
 import type { CodeView } from './code-view.ts';
-import './editor.css';
 
 export interface EditorHandle {
   /** Focuses the editor and moves the cursor to a 1-based line. */

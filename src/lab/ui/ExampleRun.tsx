@@ -3,9 +3,9 @@ import { createPortal } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { DEFAULT_SETTINGS, type ProgramFile } from '../runtime/run-spec.ts';
 import { Console } from './Console.tsx';
+import { loadLabStyles } from './load-styles.ts';
 import { RunView } from './timeline/RunView.tsx';
 import { useRun, type Run } from './use-run.ts';
-import './example-run.css';
 
 interface ExampleRunProps {
   readonly file: ProgramFile;
@@ -22,7 +22,8 @@ const STATUS: Readonly<Record<Run['state'], string>> = {
 };
 
 /** Runs a lesson's example and shows its output and timeline in `container`. */
-export function mountExampleRun(container: Element, props: ExampleRunProps): void {
+export async function mountExampleRun(container: Element, props: ExampleRunProps): Promise<void> {
+  await loadLabStyles();
   props.button.replaceChildren();
   props.status.replaceChildren();
   createRoot(container).render(<ExampleRun {...props} />);

@@ -3,6 +3,9 @@ import { Button } from '#ui/controls/index.ts';
 import { ProgramBar, type ExampleGroups } from './ProgramBar.tsx';
 import { Workbench } from './Workbench.tsx';
 import { Workspace } from './workspace.ts';
+import './console.css';
+import './editor.css';
+import './timeline/timeline.css';
 import './lab.css';
 
 export function Lab({ examples }: { readonly examples: ExampleGroups }): ReactNode {

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { fetchCode } from '#ui/fetch-code.ts';
+import { FigureBoundary } from '#ui/figure/FigureBoundary.tsx';
 import type { RunError } from '../runtime/run-result.ts';
 import type { Fault } from '../runtime/run-spec.ts';
 import { Console } from './Console.tsx';
@@ -36,7 +37,10 @@ export function Results({ run, isStale, onAddFault, onSelectError }: ResultsProp
       </p>
       <Console lines={run.lines} errors={run.errors} onSelectError={onSelectError} />
       {timeline && run.spec && run.result ? (
-        <timeline.RunView spec={run.spec} result={run.result} onAddFault={addFault} />
+        // A program can forge a record that has the right shape but cannot be drawn.
+        <FigureBoundary figure="lab-timeline" id="lab-timeline">
+          <timeline.RunView spec={run.spec} result={run.result} onAddFault={addFault} />
+        </FigureBoundary>
       ) : (
         <div className="lab-placeholder">
           <svg viewBox="0 0 240 84" aria-hidden="true">

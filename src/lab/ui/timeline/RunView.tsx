@@ -11,7 +11,6 @@ import { Keys } from './Keys.tsx';
 import { isFinished, timeStep, type Run } from './layout.ts';
 import { RunTable } from './RunTable.tsx';
 import { MAX_JOB_ROWS, Timeline } from './Timeline.tsx';
-import './timeline.css';
 import { usePaging } from './use-paging.tsx';
 import { useViewport } from './use-viewport.ts';
 
