@@ -1,5 +1,6 @@
 import { Button, Field, Select } from '#ui/controls/index.ts';
 import { useEffect, useRef, useState, type ReactNode, type SubmitEvent } from 'react';
+import { LIMITS } from '../../runtime/limits.ts';
 import type { Fault } from '../../runtime/run-spec.ts';
 
 const KINDS: Readonly<Record<Fault['kind'], string>> = {
@@ -10,7 +11,7 @@ const KINDS: Readonly<Record<Fault['kind'], string>> = {
   skew: 'Skew the clock',
   start: 'Start',
 };
-const MAX_SECONDS = 86_400;
+const MAX_SECONDS = LIMITS.duration / 1000;
 
 interface FaultFormProps {
   readonly process: string;
