@@ -7,6 +7,8 @@ import { PAGES } from './pages.ts';
 
 /** Bytes as sent (compressed), JavaScript, CSS, fonts and HTML together, with the first figure live. */
 const MAX_BYTES = 230_000;
+/** The lab opens with a code editor instead of a figure. */
+const MAX_LAB_BYTES = 270_000;
 /** Of Chromium's layout shift score; below this nothing moves that an eye could see. */
 const MAX_SHIFT = 0.01;
 
@@ -42,7 +44,8 @@ const table: Record<string, Record<string, number>> = {};
 test.afterAll(() => console.table(table));
 
 for (const path of PAGES) {
-  test(`${path} sends at most ${MAX_BYTES / 1000} kB, and stands still while it arrives, on a phone too`, async ({
+  const maxBytes = path === '/lab/' ? MAX_LAB_BYTES : MAX_BYTES;
+  test(`${path} sends at most ${maxBytes / 1000} kB, and stands still while it arrives, on a phone too`, async ({
     page,
   }) => {
     // It comes twice, and slowly.
@@ -62,7 +65,7 @@ for (const path of PAGES) {
     for (const { kind, size } of await Promise.all(sent)) row[kind]! += size;
     const total = Object.values(row).reduce((sum, size) => sum + size, 0);
     table[path] = { ...row, total };
-    expect(total).toBeLessThanOrEqual(MAX_BYTES);
+    expect(total).toBeLessThanOrEqual(maxBytes);
     await expectNoShift(page);
 
     await open(page, path, 390);

@@ -12,7 +12,7 @@ export const TOOL_PAGES = {
     title: 'Lab',
     description:
       'Run your own BullMQ code in the browser on a virtual clock, add faults and follow every job on a timeline.',
-    claim: 'Run your own BullMQ code on a virtual clock and see what happens to every job.',
+    claim: 'Run your own BullMQ code on a virtual clock and follow every job.',
     order: 19,
   },
   playground: {

@@ -8,6 +8,7 @@ import {
   type ReactNode,
   type Ref,
 } from 'react';
+import { flushSync } from 'react-dom';
 import { fetchCode } from '#ui/fetch-code.ts';
 import type { ProgramFile } from '../runtime/run-spec.ts';
 import type { CodeView } from './code-view.ts';
@@ -40,7 +41,8 @@ export function Editor({ file: { name, source }, onChange, errorLine, ref }: Edi
       (code) => {
         if (!isMounted) return;
         created = new code.CodeView(host.current!, (text) => reportChange(text));
-        setView(created);
+        // Fill and label the empty view before anyone can see it.
+        flushSync(() => setView(created));
       },
     );
     return () => {
