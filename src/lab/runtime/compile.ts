@@ -73,8 +73,9 @@ function instrument(code: string): string {
     }
   });
   // Sucrase leaves imports where they are, but they must be ready before the first statement.
+  // A copy that fails is ignored, so that the original reports the error on its own line.
   const imports = program.body.filter(({ start, end }) => COMPILED_IMPORT.test(code.slice(start, end)));
-  const hoisted = imports.map(({ start, end }) => characters.slice(start, end).join('')).join('');
+  const hoisted = imports.map(({ start, end }) => `try{${code.slice(start, end)}}catch{}`).join('');
   const [first] = program.body;
   if (first && isDirective(first)) wrap(first, '', hoisted);
   return characters.join('');
