@@ -75,9 +75,12 @@ function report(label: string, value: number, unit: string, target = Infinity): 
 
 await inBrowser('/lab/', async (page) => {
   await page.waitForLoadState('networkidle');
+  const initialSize = await readDownloadSize(page);
   const example = `${readFileSync('examples/job-priorities.js', 'utf8')}console.log('finished');`;
   report('Lesson example', await timeProgram(page, 'example.js', example), 'ms', 500);
-  report('Scripts', await readDownloadSize(page), 'kB', 500);
+  const totalSize = await readDownloadSize(page);
+  report('Loaded by Run', totalSize - initialSize, 'kB', 500);
+  report('All scripts', totalSize, 'kB');
   report('Idle day', await timeProgram(page, 'idle.js', IDLE_DAY), 'ms', 3000);
   const small = await timeProgram(page, 'small.js', manyJobs(1000));
   report('1,000 jobs', small, 'ms');

@@ -7,7 +7,7 @@ const ENTRY = `module.exports = {
   scripts: require('bullmq/dist/esm/scripts/index.js'),
   ioredis: require('ioredis'),
 };`;
-const OTHER_BACKENDS = ['pg', 'redis', '@valkey/valkey-glide'];
+const OTHER_BACKENDS = ['*/postgres', 'redis', '@valkey/valkey-glide'];
 
 export interface LibraryBundle {
   /** A CommonJS module. Node's globals and built-in modules are left for each simulated process to supply. */

@@ -67,5 +67,7 @@ function createInternalModules(process: VirtualProcess): Record<string, unknown>
     dns: {},
     child_process: {},
     worker_threads: {},
+    // BullMQ's PostgreSQL backend is left out of the bundle.
+    './postgres': {},
   };
 }
