@@ -4,7 +4,7 @@ import { memo, type ReactNode } from 'react';
 import type { JobRecord } from '../../record/run-record.ts';
 import { decodeWrite } from '../../record/write.ts';
 import { explainSpan, LESSONS } from './explain.ts';
-import { formatTime, jobLabel, lookOf, LOOKS } from './format.ts';
+import { formatTime, jobLabel, lookOf, LOOKS, roughTime } from './format.ts';
 import type { Run } from './layout.ts';
 import { usePaging } from './use-paging.tsx';
 
@@ -21,7 +21,7 @@ export const JobStory = memo(function JobStory({
     ([i, { state, order, from, to }]) =>
       !(i > 0 && state === 'waiting' && from === to && job.spans[i + 1]?.order === order + 1),
   );
-  const spans = usePaging(shown, 8, 'steps');
+  const spans = usePaging(shown, 12, 'steps');
   const writes = usePaging(job.writes, 20, 'commands');
   const steps = spans.items.map(([i, span]) => ({ span, ...explainSpan(run, job, i) }));
   const lessons = [...new Set(steps.flatMap(({ lesson }) => lesson ?? []))];
@@ -36,7 +36,7 @@ export const JobStory = memo(function JobStory({
       <ol className="run-steps">
         {steps.map(({ span, text }) => (
           <li key={span.order}>
-            <b data-tone={LOOKS[lookOf(span)].tone}>{formatTime(span.from)}</b> <span>{text}</span>
+            <b data-tone={LOOKS[lookOf(span)].tone}>{roughTime(span.from)}</b> <span>{text}</span>
           </li>
         ))}
       </ol>

@@ -85,7 +85,7 @@ function KeyLane({ name, type, size, tone, cards, isFromEnd, y }: KeyDescription
   const longest = Math.max(...cards.flatMap((card) => [card.name.length + 1, card.detail?.length ?? 0]));
   const pitch = Math.min(Math.max(longest * CHARACTER_WIDTH + 22, 76), size === 1 ? room : Math.min(room / 2, 200));
   const count = Math.min(Math.floor(room / pitch), cards.length);
-  const extent = count < size ? `${isFromEnd ? 'next' : 'first'} ${count} of ${grouped(size)}` : type;
+  const extent = count < size ? `${count} of ${grouped(size)}` : type;
   return (
     <>
       <Lane

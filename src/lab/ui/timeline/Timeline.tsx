@@ -1,10 +1,19 @@
 import { Handle, Label, Stage, useStage } from '#ui/drawing/index.ts';
-import { group, max, range, sum } from 'd3-array';
+import { group, max, sum } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { useMemo, type ComponentProps, type CSSProperties, type ReactNode } from 'react';
 import type { JobRecord } from '../../record/run-record.ts';
 import { formatTime, jobLabel, lookOf, LOOKS, type Look } from './format.ts';
-import { isFinished, processRows, timeStep, wholeRun, type Period, type Run } from './layout.ts';
+import {
+  isFinished,
+  multiplesIn,
+  PLAYHEAD_STEPS,
+  processRows,
+  timeStep,
+  wholeRun,
+  type Period,
+  type Run,
+} from './layout.ts';
 import { CHARACTER_WIDTH, Outcome, type TimeScale } from './marks.tsx';
 import { JobRow, processHeight, ROW, StateRow, WorkerRow } from './rows.tsx';
 import { useZoom } from './use-zoom.ts';
@@ -122,7 +131,7 @@ function Plot({
   const x = useMemo(() => scaleLinear(period, [left, right]).clamp(true), [period, left, right]);
   const [, end] = wholeRun(run.result);
   const surface = useZoom(period, end, left, right, onPeriodChange);
-  const step = timeStep(period, 200);
+  const step = timeStep(period, PLAYHEAD_STEPS);
   const time = formatTime(playhead);
   return (
     <>
@@ -165,7 +174,7 @@ function ticks(period: Period, width: number): number[] {
   const [from, to] = period;
   for (let count = Math.min(width / 45, 12); ; count -= 0.5) {
     const step = timeStep(period, count);
-    const times = range(Math.ceil(from / step), Math.floor(to / step) + 1).map((i) => i * step);
+    const times = multiplesIn(period, step);
     const spacing = (step / (to - from)) * width;
     if (count <= 1 || times.every((at) => formatTime(at).length * CHARACTER_WIDTH + 10 < spacing)) return times;
   }

@@ -7,7 +7,7 @@ import { typeName, type Value } from '#redis/structures/value.ts';
 import type { Tone } from '#ui/drawing/index.ts';
 import { STATE_KEYS } from '../../record/job-tracker.ts';
 import { splitKey } from '../../record/write.ts';
-import { formatTime, LOOKS } from './format.ts';
+import { roughTime, LOOKS } from './format.ts';
 
 export interface Card {
   readonly member: string;
@@ -71,7 +71,7 @@ export function describeKey(
     if (entry.score === undefined) return job;
     if (suffix === 'prioritized') return { ...job, detail: `priority ${unpackPrioritized(entry.score).tier}` };
     const dueAt = fireTime(entry.score) - startTime;
-    return suffix === 'delayed' ? { ...job, detail: `due ${formatTime(dueAt)}`, isFilled: dueAt <= at } : job;
+    return suffix === 'delayed' ? { ...job, detail: `due ${roughTime(dueAt)}`, isFilled: dueAt <= at } : job;
   }
 
   return {

@@ -1,6 +1,6 @@
 import { list } from '#ui/words.ts';
 import type { JobRecord, Span } from '../../record/run-record.ts';
-import { countOf, describeFault, formatTime } from './format.ts';
+import { countOf, describeFault, roughTime } from './format.ts';
 import { faultEnd, isFinished, type Period, type Run } from './layout.ts';
 
 export const LESSONS = {
@@ -31,7 +31,7 @@ export function explainSpan(run: Run, job: JobRecord, index: number): Explanatio
   const { text, lesson } = explainState(run, job, index);
   if (span.to === undefined || span.to === job.spans[index + 1]?.from) return { text, lesson };
   const isOrphan = job.removedAt !== span.to && !isFinished(span);
-  const when = span.to === span.from ? 'immediately' : `at ${formatTime(span.to)}`;
+  const when = span.to === span.from ? 'immediately' : `at ${roughTime(span.to)}`;
   return {
     text: `${text} ${isOrphan ? `Taken out of the queue ${when}, but its hash was left` : `Removed ${when}`}.`,
     lesson,
@@ -64,7 +64,7 @@ function explainDelay(run: Run, job: JobRecord, index: number): Explanation {
   const { dueAt = from } = span;
   const isRetry = job.spans[index - 1]?.outcome === 'failed';
   const lesson = isRetry ? 'backoff' : job.id.startsWith('repeat:') ? 'schedule' : 'delay';
-  const due = `${{ backoff: 'Backed off', schedule: 'Scheduled', delay: 'Delayed' }[lesson]}, due at ${formatTime(dueAt)}.`;
+  const due = `${{ backoff: 'Backed off', schedule: 'Scheduled', delay: 'Delayed' }[lesson]}, due at ${roughTime(dueAt)}.`;
   if (next?.state === 'delayed') return { text: `${due} Then its delay was changed.`, lesson };
 
   const overdueFrom = Math.max(dueAt, from);
@@ -74,12 +74,12 @@ function explainDelay(run: Run, job: JobRecord, index: number): Explanation {
   const clock = skew ? ` ${skew.process} had its ${describeFault(skew)}.` : '';
   if (next && to < dueAt) {
     return {
-      text: `${due} ${next.process} promoted it ${formatTime(dueAt - to)} early.${clock}`,
+      text: `${due} ${next.process} promoted it ${roughTime(dueAt - to)} early.${clock}`,
       lesson: skew ? 'skew' : 'promote',
     };
   }
   if (to - overdueFrom < NOTICEABLE) return { text: due, lesson };
-  const late = `It was overdue for ${formatTime(to - overdueFrom)}, because a job is only promoted when a worker asks for work.`;
+  const late = `It was overdue for ${roughTime(to - overdueFrom)}, because a job is only promoted when a worker asks for work.`;
   return {
     text: [due, late + clock, ...obstacles(run, job, [overdueFrom, to], true)].join(' '),
     lesson: skew ? 'skew' : 'sweep',
@@ -123,7 +123,7 @@ function comparePriority(own: number | undefined, other: number | undefined): st
 
 function explainAttempt(run: Run, span: Span, number: number): Explanation {
   const [from, to] = periodOf(run, span);
-  const held = `Attempt ${number}: ${span.process} held it for ${formatTime(to - from)}`;
+  const held = `Attempt ${number}: ${span.process} held it for ${roughTime(to - from)}`;
   const faults = faultsDuring(run, [span.process], [from, to]);
   if (span.outcome === 'stalled') {
     return {
@@ -162,7 +162,7 @@ function obstacles(run: Run, job: JobRecord, period: Period, mentionBusy: boolea
   return [
     ...Object.entries(durations)
       .filter(([, ms]) => ms >= NOTICEABLE)
-      .map(([what, ms]) => `${what} for ${ms === period[1] - period[0] ? 'all' : formatTime(ms)} of that time.`),
+      .map(([what, ms]) => `${what} for ${ms === period[1] - period[0] ? 'all' : roughTime(ms)} of that time.`),
     ...faultsDuring(
       run,
       workers.map(({ process }) => process),
@@ -184,7 +184,7 @@ function faultsDuring({ spec }: Run, processes: readonly string[], [from, to]: P
     .filter(
       (fault) => fault.kind !== 'skew' && processes.includes(fault.process) && fault.at < to && faultEnd(fault) >= from,
     )
-    .map((fault) => `At ${formatTime(fault.at)}, ${fault.process} was ${describeFault(fault)}.`);
+    .map((fault) => `At ${roughTime(fault.at)}, ${fault.process} was ${describeFault(fault)}.`);
 }
 
 /** How many ms of a period are covered by at least one of the others. */
@@ -203,5 +203,5 @@ function periodOf({ result }: Run, { from, to }: Pick<Span, 'from' | 'to'>): Per
 
 function waited(run: Run, span: Span): string {
   const [from, to] = periodOf(run, span);
-  return `${span.to === undefined ? 'By the end, it had waited' : 'Waited'} ${formatTime(to - from)}`;
+  return `${span.to === undefined ? 'By the end, it had waited' : 'Waited'} ${roughTime(to - from)}`;
 }

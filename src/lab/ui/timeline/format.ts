@@ -14,6 +14,12 @@ export function formatTime(time: number): string {
     .join(' ');
 }
 
+/** Like `formatTime`, but rounds away the stray milliseconds that round trips add to a longer time. */
+export function roughTime(ms: number): string {
+  const unit = ms < 1000 ? 1 : ms < 3000 ? 10 : 100;
+  return formatTime(Math.round(ms / unit) * unit);
+}
+
 export function countOf(count: number, noun: string): string {
   return `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
 }

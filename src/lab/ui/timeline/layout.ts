@@ -15,6 +15,9 @@ export type Period = readonly [from: number, to: number];
 /** The closest zoom, in ms. */
 export const MIN_PERIOD = 5;
 
+/** About how many positions the playhead has across the view. */
+export const PLAYHEAD_STEPS = 200;
+
 export function isFinished({ state }: Span): boolean {
   return state === 'completed' || state === 'failed';
 }
@@ -50,10 +53,11 @@ export function activePeriod({ spec, result }: Run): Period {
 
 /** A moment at which the keys are worth seeing: midway through the first stretch with the most unfinished jobs. */
 export function busiestMoment({ record }: RunResult, [from, to]: Period): number {
-  const times = range(201).map((i) => Math.round(from + ((to - from) * i) / 200));
+  const times = multiplesIn([from, to], timeStep([from, to], PLAYHEAD_STEPS));
   if (record.jobs.length === 0) {
-    const write = record.writes.map(decodeWrite).findLast(({ words }) => !/DEL|UNLINK|FLUSH|REM|POP/.test(words[0]!));
-    return Math.ceil(write?.at ?? to);
+    // Programs often clean up after themselves, so look before that.
+    const write = record.writes.findLast((encoded) => !/DEL|UNLINK|FLUSH|REM|POP/.test(decodeWrite(encoded).words[0]!));
+    return write ? Math.ceil(decodeWrite(write).at) : to;
   }
   const counts = times.map(counter(record.jobs.flatMap((job) => job.spans.filter((span) => !isFinished(span)))));
   const most = Math.max(...counts);
@@ -88,6 +92,10 @@ export function timeStep([from, to]: Period, count: number): number {
   const least = (to - from) / count;
   if (least <= 10_000) return Math.max(1, tickStep(0, least * 1.3, 1));
   return CLOCK_STEPS.find((step) => step >= least) ?? Math.ceil(least / DAY) * DAY;
+}
+
+export function multiplesIn([from, to]: Period, step: number): number[] {
+  return range(Math.ceil(from / step), Math.floor(to / step) + 1).map((i) => i * step);
 }
 
 export interface Attempt {

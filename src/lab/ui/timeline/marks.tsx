@@ -67,11 +67,13 @@ interface CountsProps {
   readonly x: TimeScale;
   readonly height: number;
   readonly tone: Tone;
+  /** Whether the count only ever grows. */
+  readonly isTotal?: boolean;
   readonly spans: readonly Pick<Span, 'from' | 'to'>[];
 }
 
 /** How many spans overlap over time, scaled to the highest count in view. */
-export function Counts({ x, height, tone, spans }: CountsProps): ReactNode {
+export function Counts({ x, height, tone, spans, isTotal }: CountsProps): ReactNode {
   const [left, right] = x.range() as [number, number];
   const columns = range(left, right + 1);
   const peaks = peaksFrom(spans, columns.map(x.invert));
@@ -83,8 +85,8 @@ export function Counts({ x, height, tone, spans }: CountsProps): ReactNode {
     <svg className="run-counts" data-tone={tone} height={height}>
       <path d={outline(peaks)!} />
       <path d={outline.lineY1()(peaks)!} />
-      <text x={peakX} y={14} textAnchor={peakX > right - 90 ? 'end' : 'start'}>
-        peak {grouped(most)}
+      <text x={Math.max(peakX, left + 12)} y={14} textAnchor={peakX > right - 90 ? 'end' : 'start'}>
+        {isTotal ? 'total' : 'peak'} {grouped(most)}
       </text>
     </svg>
   );

@@ -74,7 +74,7 @@ export const StateRow = memo(function StateRow({ x, look, spans }: StateRowProps
   return (
     <div className="run-row" data-tone={tone} style={{ height: ROW.counts }}>
       <RowName text={label} />
-      <Counts x={x} height={ROW.counts} tone={tone} spans={spans} />
+      <Counts x={x} height={ROW.counts} tone={tone} spans={spans} isTotal={look === 'completed' || look === 'failed'} />
     </div>
   );
 });
