@@ -46,6 +46,7 @@ export function parseProgress(json: string, table: MoveTable = moves): ParsedPro
 
 function migrate({ version, last, pages }: StoredProgress, table: MoveTable): Progress {
   const entries: PageEntry[] = [];
+  const storedGoals = new Map(Object.entries(pages).map(([path, { goals }]) => [path, new Set(goals)]));
   for (const [path, { read, right, goals = [] }] of Object.entries(pages)) {
     entries.push([table.resolvePage(path, version), { read }]);
     for (const name of right) {
@@ -55,6 +56,9 @@ function migrate({ version, last, pages }: StoredProgress, table: MoveTable): Pr
     for (const name of goals) {
       const challenge = table.resolve('challenge', { path, name }, version);
       entries.push([challenge.path, { goals: [challenge.name] }]);
+      // A reader who solved it on both pages keeps both credits.
+      if (storedGoals.get(challenge.path)?.has(challenge.name))
+        entries.push([table.resolvePage(path, version), { goals: [name] }]);
     }
   }
   return addEntries({ ...EMPTY_PROGRESS, last: last && table.resolvePage(last, version) }, entries);

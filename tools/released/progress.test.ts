@@ -28,6 +28,8 @@ describe.each(RELEASES)('$name', ({ progressFile, localStorage }) => {
   ])('%s progress opens whole', async (_, json) => {
     const { version, last, pages } = JSON.parse(json) as Progress;
     const progress = parseProgress(json).progress!;
+    const [before, after] = [pages, progress.pages].map((all) => Object.values(all).flatMap(({ goals = [] }) => goals));
+    expect(after).toHaveLength(before.length);
     expect(coursePage(progress.last!)?.url).toBe(moves.resolvePage(last!, version));
     for (const [path, page] of Object.entries(pages)) {
       const current = moves.resolvePage(path, version);
