@@ -1,7 +1,7 @@
 import { grouped } from '#redis/index.ts';
 import { Button, Field, Toggle } from '#ui/controls/index.ts';
 import { rollups } from 'd3-array';
-import { useMemo, useState, type ReactNode } from 'react';
+import { useCallback, useMemo, useState, type ReactNode } from 'react';
 import type { JobRecord } from '../../record/run-record.ts';
 import type { Fault } from '../../runtime/run-spec.ts';
 import { FaultForm } from './FaultForm.tsx';
@@ -38,6 +38,7 @@ export function RunView({ spec, result, onAddFault }: RunViewProps): ReactNode {
   const page = usePaging(found, isLarge ? MAX_JOB_ROWS / 2 : MAX_JOB_ROWS, 'jobs');
   const summary = useMemo(() => describeJobs(jobs), [jobs]);
   const selected = chosen && jobs.includes(chosen) ? chosen : undefined;
+  const toggle = useCallback((job: JobRecord) => setChosen((current) => (current === job ? undefined : job)), []);
   const step = timeStep(period, 100);
 
   return (
@@ -61,7 +62,7 @@ export function RunView({ spec, result, onAddFault }: RunViewProps): ReactNode {
           </div>
         </div>
         {isTable ? (
-          <RunTable run={run} jobs={found} selected={selected} onSelect={setChosen} />
+          <RunTable run={run} jobs={found} selected={selected} onSelect={toggle} />
         ) : (
           <Timeline
             run={run}
@@ -71,7 +72,7 @@ export function RunView({ spec, result, onAddFault }: RunViewProps): ReactNode {
             selected={selected}
             onPeriodChange={viewport.show}
             onPlayheadChange={viewport.seek}
-            onSelect={setChosen}
+            onSelect={toggle}
             onPressWorker={onAddFault && setTarget}
           />
         )}

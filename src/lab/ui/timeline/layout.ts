@@ -1,6 +1,6 @@
 import { bisectRight, range, tickStep } from 'd3-array';
 import type { JobRecord, Span } from '../../record/run-record.ts';
-import { decodeWrite } from '../../record/write.ts';
+import { decodeWrite, type Write } from '../../record/write.ts';
 import type { RunResult } from '../../runtime/run-result.ts';
 import type { Fault, RunSpec } from '../../runtime/run-spec.ts';
 
@@ -112,6 +112,8 @@ export interface ProcessRow {
   readonly attempts: readonly Attempt[];
   /** The most jobs that it held at once, up to `MAX_SLOTS + 1`. */
   readonly slots: number;
+  /** Only in a run without jobs, where there is nothing else to draw. */
+  readonly writes: readonly Write[];
 }
 
 /** A process that holds more jobs than this at once is drawn as a count. */
@@ -121,6 +123,7 @@ export function processRows({ spec, result }: Run): ProcessRow[] {
   const active = result.record.jobs
     .flatMap((job) => job.spans.filter(({ state }) => state === 'active').map((span) => ({ job, span })))
     .toSorted((a, b) => a.span.order - b.span.order);
+  const writes = result.record.jobs.length === 0 ? result.record.writes.map(decodeWrite) : [];
   return spec.files.map(({ name }) => {
     const busyUntil: number[] = [];
     const attempts = active
@@ -133,6 +136,6 @@ export function processRows({ spec, result }: Run): ProcessRow[] {
         busyUntil[slot] = to;
         return { job, span, from: span.from, to, slot };
       });
-    return { name, attempts, slots: busyUntil.length };
+    return { name, attempts, slots: busyUntil.length, writes: writes.filter(({ process }) => process === name) };
   });
 }

@@ -5,6 +5,7 @@ import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import { area, curveStepAfter } from 'd3-shape';
 import type { ReactNode } from 'react';
 import type { Span } from '../../record/run-record.ts';
+import type { Write } from '../../record/write.ts';
 import { LOOKS, type Look } from './format.ts';
 import { peaksFrom } from './layout.ts';
 
@@ -12,6 +13,7 @@ import { peaksFrom } from './layout.ts';
 export type TimeScale = ScaleLinear<number, number>;
 
 export const CHARACTER_WIDTH = 7.5;
+const CAPITAL_WIDTH = 10;
 
 export function isInView(x: TimeScale, from: number, to = from): boolean {
   const [start, end] = x.domain();
@@ -39,6 +41,7 @@ export function Bars({ x, bars }: { readonly x: TimeScale; readonly bars: readon
     if (!isInView(x, from, to) || x(to) < (drawnTo.get(look + top) ?? 0)) continue;
     drawnTo.set(look + top, x(to) + 3);
     const width = Math.max(x(to) - x(from) - 1, 4);
+    const label = labels().find((text) => text.length * CHARACTER_WIDTH + 10 < width);
     drawn.push(
       <span
         key={drawn.length}
@@ -47,11 +50,25 @@ export function Bars({ x, bars }: { readonly x: TimeScale; readonly bars: readon
         data-tone={LOOKS[look].tone}
         style={{ left: x(from), width, top }}
       >
-        {labels().find((label) => label.length * CHARACTER_WIDTH + 10 < width)}
+        {label && <span>{label}</span>}
       </span>,
     );
   }
   return drawn;
+}
+
+/** A tick for each write, named where there is room. */
+export function WriteTicks({ x, writes }: { readonly x: TimeScale; readonly writes: readonly Write[] }): ReactNode {
+  const shown: Write[] = [];
+  for (const write of writes) {
+    const last = shown.at(-1);
+    if (isInView(x, write.at) && (!last || x(write.at) - x(last.at) >= 4)) shown.push(write);
+  }
+  return shown.map(({ at, words: [name = ''] }, i) => (
+    <span key={at} className="run-write" style={{ left: x(at) - 1 }}>
+      {x(shown[i + 1]?.at ?? Infinity) - x(at) > name.length * CAPITAL_WIDTH + 8 && name}
+    </span>
+  ));
 }
 
 export function Outcome({ look, left }: { readonly look: Look; readonly left?: number }): ReactNode {

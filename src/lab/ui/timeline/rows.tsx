@@ -1,9 +1,9 @@
-import { roughly } from '#ui/words.ts';
+import { useStage } from '#ui/drawing/index.ts';
 import { memo, type MouseEvent, type ReactNode } from 'react';
 import type { JobRecord, Span } from '../../record/run-record.ts';
-import { describeFault, formatTime, jobLabel, lookOf, LOOKS, type Look } from './format.ts';
+import { describeFault, formatTime, jobLabel, lookOf, LOOKS, roughTime, type Look } from './format.ts';
 import { faultEnd, isFinished, MAX_SLOTS, type ProcessRow, type Run } from './layout.ts';
-import { Bars, CHARACTER_WIDTH, Counts, extentStyle, isInView, Outcome, type TimeScale } from './marks.tsx';
+import { Bars, CHARACTER_WIDTH, Counts, extentStyle, isInView, Outcome, WriteTicks, type TimeScale } from './marks.tsx';
 
 /** Heights in px. */
 export const ROW = { job: 30, counts: 52, slot: 24, faults: 20, gap: 6 } as const;
@@ -31,7 +31,7 @@ export const JobRow = memo(function JobRow({ x, job, end, isSelected, onSelect }
       const { from, to = end } = span;
       const { label } = LOOKS[lookOf(span)];
       const labels = (): string[] =>
-        span.to === undefined || to - from < 1 ? [label] : [`${label} ${roughly(to - from)}`, label];
+        span.to === undefined || to - from < 1 ? [label] : [`${label} ${roughTime(to - from)}`, roughTime(to - from)];
       return { from, to, top: 4, look: lookOf(span), labels };
     });
   const last = job.spans.at(-1)!;
@@ -50,7 +50,7 @@ export const JobRow = memo(function JobRow({ x, job, end, isSelected, onSelect }
 
 /** Shortens a name in the middle, because names often differ only at the end. */
 function RowName({ text }: { readonly text: string }): ReactNode {
-  const tail = /(?: #.{1,5}|.\.[cm]?[jt]s)$/u.exec(text)?.[0] ?? '';
+  const tail = /(?: #.{1,5}|-.)$/u.exec(text)?.[0] ?? '';
   return (
     <>
       <span className="visually-hidden">{text}</span>
@@ -89,6 +89,7 @@ interface WorkerRowProps {
 
 export const WorkerRow = memo(function WorkerRow({ x, run, row, onPress }: WorkerRowProps): ReactNode {
   const { name, attempts, slots } = row;
+  const shortName = useStage().isNarrow ? name.replace(/\.[cm]?[jt]s$/, '') : name;
   const [left, right] = x.range() as [number, number];
   const lives = run.result.processes.filter(
     (life) => life.name === name && isInView(x, life.startedAt, life.endedAt ?? Infinity),
@@ -114,10 +115,10 @@ export const WorkerRow = memo(function WorkerRow({ x, run, row, onPress }: Worke
     <div className="run-row" style={{ height: processHeight(run, row), marginTop: ROW.gap }}>
       {onPress ? (
         <button type="button" className="run-add-fault" aria-label={`Add a fault to ${name}`} onClick={press}>
-          <RowName text={name} />
+          <RowName text={shortName} />
         </button>
       ) : (
-        <RowName text={name} />
+        <RowName text={shortName} />
       )}
       <div aria-hidden="true">
         <span className="run-stopped" style={{ left, width: right - left, top: attemptsHeight(row) / 2 }} />
@@ -128,6 +129,7 @@ export const WorkerRow = memo(function WorkerRow({ x, run, row, onPress }: Worke
             style={{ ...extentStyle(x, startedAt, endedAt), height: attemptsHeight(row) }}
           />
         ))}
+        <WriteTicks x={x} writes={row.writes} />
         {slots > MAX_SLOTS ? (
           <Counts x={x} height={ROW.counts} tone="success" spans={attempts} />
         ) : (
