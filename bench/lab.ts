@@ -42,8 +42,8 @@ async function timeProgram(page: Page, name: string, source: string): Promise<nu
     .getByLabel('Open a file')
     .setInputFiles({ name, mimeType: 'text/javascript', buffer: Buffer.from(source) });
   await page.getByRole('tab', { name }).waitFor();
-  await page.getByLabel('Duration').fill('24 h');
-  await page.getByLabel('Duration').blur();
+  await page.getByRole('textbox', { name: 'Duration' }).fill('24 h');
+  await page.getByRole('textbox', { name: 'Duration' }).blur();
   const times: number[] = [];
   for (let i = 0; i < RUNS; i += 1) {
     times.push(await page.getByRole('button', { name: 'Run', exact: true }).evaluate(clickAndTime));

@@ -19,7 +19,7 @@ export function hideInternalFrames(text: string): string {
 }
 
 /** Rewrites a Firefox or Safari stack in V8's format. Node's formatter expects it to start with the message. */
-export function normaliseStack(error: unknown): void {
+function normaliseStack(error: unknown): void {
   if (!(error instanceof Error) || typeof error.stack !== 'string') return;
   const heading = Error.prototype.toString.call(error);
   if (error.stack.startsWith(heading) || error.stack.includes('\n    at ')) return;
@@ -29,5 +29,14 @@ export function normaliseStack(error: unknown): void {
     writable: true,
     configurable: true,
   });
-  normaliseStack(error.cause);
+}
+
+/** Prepares the errors in a value for printing, as deep as the console shows by default. */
+export function normaliseStacks(value: unknown, depth = 3): void {
+  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return;
+  normaliseStack(value);
+  if (depth === 0) return;
+  const shown = Array.isArray(value) ? Array.prototype.slice.call(value, 0, 100) : value;
+  for (const property of Object.values(Object.getOwnPropertyDescriptors(shown)))
+    normaliseStacks(property.value, depth - 1);
 }

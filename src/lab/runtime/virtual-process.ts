@@ -29,6 +29,7 @@ export interface Machine {
 
 type Task = () => void;
 const MAX_MESSAGE_LENGTH = 2000;
+const MAX_QUIET_TURNS = 500;
 
 /** One start of a file: its event loop, clock and lifetime. */
 export class VirtualProcess {
@@ -46,6 +47,7 @@ export class VirtualProcess {
   /** Whether the file's top level has yet to finish. */
   isEvaluating = false;
   #blockedUntil = 0;
+  #quietTurns = 0;
   #isExiting = false;
   readonly #phases = { timers: [] as Task[], io: [] as Task[], immediates: [] as Task[] };
   /** The rest of the current pass through the phases, last task first. */
@@ -223,8 +225,10 @@ export class VirtualProcess {
       for (const tick of this.#ticks) this.attempt(tick);
       this.#ticks.length = 0;
       await host.settle();
-      // Browsers report unhandled rejections in a later task.
-      if (this.meter.steps > 0) await host.settle();
+      // Chromium reports unhandled rejections one task later. Waiting for that slows a long run, so a lone
+      // process stops doing it once the reader's code has been idle for a while.
+      this.#quietTurns = this.meter.steps > 0 ? 0 : this.#quietTurns + 1;
+      if (this.#quietTurns < MAX_QUIET_TURNS || this.world.spec.files.length > 1) await host.settle();
     } while (this.#ticks.length > 0);
     /* oxlint-enable no-await-in-loop */
   }

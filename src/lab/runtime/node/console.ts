@@ -1,5 +1,5 @@
 import { format, inspect } from 'node-inspect-extracted';
-import { hideInternalFrames, normaliseStack } from '../stack.ts';
+import { hideInternalFrames, normaliseStacks } from '../stack.ts';
 import type { VirtualProcess } from '../virtual-process.ts';
 import { formatTable } from './console-table.ts';
 
@@ -11,7 +11,7 @@ export function createConsole(process: VirtualProcess): object {
   const printTo =
     (stream: 'stdout' | 'stderr') =>
     (...args: unknown[]): void => {
-      args.forEach(normaliseStack);
+      for (const value of args) normaliseStacks(value);
       process.write(stream, `${indent}${hideInternalFrames(format(...args)).replaceAll('\n', `\n${indent}`)}\n`);
     };
   const [log, error] = [printTo('stdout'), printTo('stderr')];

@@ -33,7 +33,7 @@ export function createDateGlobals(now: () => number, zone: () => string): { Date
     static override parse = parse;
 
     /** Built-ins such as structuredClone return native dates. */
-    static [Symbol.hasInstance](value: unknown): boolean {
+    static override [Symbol.hasInstance](value: unknown): boolean {
       return value instanceof Date;
     }
 
