@@ -87,8 +87,9 @@ test('a reader adds a process, follows its error, stops it and removes it', asyn
   await page.getByRole('tab', { name: 'extra.js' }).press('Home');
   await run(page, 'error');
   await button(page, 'Go to extra.js, line 2').click();
-  await page.keyboard.type('for (;;);');
-  await expect(editor(page)).toContainText('for (;;);missing();');
+  // An endless loop could reach its limit before Stop is pressed, but backtracking is not counted.
+  await page.keyboard.type('/(a+)+b/.test(`a`.repeat(60));');
+  await expect(editor(page)).toContainText('(60));missing();');
   await page.keyboard.press('ControlOrMeta+Enter');
   await button(page, 'Stop').click();
   await expectState(page, 'idle');
