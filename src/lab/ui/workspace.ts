@@ -56,10 +56,10 @@ export class Workspace {
     this.#notify = notify;
     const listeners = new AbortController();
     const { signal } = listeners;
-    addEventListener('hashchange', () => this.#openLink(), { signal });
-    addEventListener('storage', (event) => this.#followStorage(event), { signal });
-    addEventListener('pagehide', () => keepText('lab', this.#state.draft?.key), { signal });
-    addEventListener(
+    window.addEventListener('hashchange', () => this.#openLink(), { signal });
+    window.addEventListener('storage', (event) => this.#followStorage(event), { signal });
+    window.addEventListener('pagehide', () => keepText('lab', this.#state.draft?.key), { signal });
+    window.addEventListener(
       'beforeunload',
       (event) => {
         if (hasUnsavedDrafts()) event.preventDefault();
