@@ -48,6 +48,6 @@ test('a reader explores a run on the timeline and adds a fault', async ({ page }
   await page.setViewportSize({ width: 320, height: 700 });
   await button('Table').click();
   await expect(view.getByRole('row', { name: /video-1 #1 active, then stalled .* worker-a.js/ })).toBeVisible();
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
   await expectNoAxeViolations(page);
 });

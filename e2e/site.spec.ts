@@ -21,6 +21,7 @@ for (const path of PAGES) {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(path);
     await expect(page.getByRole('heading', { level: 1 })).toHaveCount(1);
+    await page.evaluate(() => document.querySelector('.deeper')?.setAttribute('open', ''));
     await expect.poll(() => page.evaluate(countAsleep)).toBe(0);
     await expectNoAxeViolations(page);
     await page.emulateMedia({ colorScheme: 'dark' });
