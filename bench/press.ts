@@ -79,11 +79,11 @@ async function pressAll(page: Page, id: string): Promise<number[]> {
 async function middleOf(page: Page, id: string, at: number): Promise<[number, number] | undefined> {
   return page.evaluate(
     ([figure, nth]) => {
-      const button = [...document.querySelectorAll(`#${figure} button:enabled`)].filter((one) => one.checkVisibility())[
-        nth
-      ];
+      const button = [...document.querySelectorAll(`#${figure} button:enabled:not([aria-expanded])`)].filter((one) =>
+        one.checkVisibility(),
+      )[nth];
       if (!button) return undefined;
-      button.scrollIntoView({ block: 'nearest' });
+      button.scrollIntoView({ block: 'nearest', behavior: 'instant' });
       const { x, y, width, height } = button.getBoundingClientRect();
       return [x + width / 2, y + height / 2];
     },
