@@ -132,7 +132,7 @@ test('a task does not count before its turn', async ({ page }) => {
 test('the task, its hints and the controls fit on a 1280 × 720 screen', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   const figure = await openFigure(page, 'workshop', '/r4-06/');
-  await figure.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+  await figure.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
   await press('Hint')(figure);
   await expect(figure.getByText('Which key holds')).toBeInViewport();
   await press('Solution')(figure);

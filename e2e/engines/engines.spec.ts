@@ -24,7 +24,7 @@ const faults = (): string[] => (window as unknown as { faults: string[] }).fault
 /** Whether the button with these words answers; it has the focus then, as if reached by Tab. */
 const focusButton = (words: string): boolean => {
   const button = [...document.querySelectorAll('button')].find(({ textContent }) => textContent === words);
-  button?.scrollIntoView({ block: 'center' });
+  button?.scrollIntoView({ block: 'center', behavior: 'instant' });
   button?.focus();
   return button !== undefined && !button.disabled && document.activeElement === button;
 };
@@ -98,7 +98,7 @@ for (const [name, start] of Object.entries(START)) {
     test('a figure is worked by mouse and by keyboard', async () => {
       await engine.goto(`${base}/r4/`);
       await eventually(() => {
-        document.querySelector('#clock')!.scrollIntoView();
+        document.querySelector('#clock')!.scrollIntoView({ behavior: 'instant' });
         return document.querySelector<HTMLInputElement>('#clock .pill input')?.disabled;
       }).toBe(false);
       const before = await engine.inPage(now);
