@@ -1,8 +1,13 @@
-/** Released addresses and saved sessions on the built site. Links are replayed in full in tools/released. */
+/** Released addresses, saved sessions and drafts on the built site. Links are replayed in full in tools/released. */
+import type { Locator, Page } from '@playwright/test';
+import type { Program } from '#lab/share/drafts.ts';
 import { parseItem } from '#reader/move-table.ts';
 import { MOVES } from '#reader/moves.ts';
 import { redirectFor } from '#reader/redirect.ts';
-import { RELEASES } from '../tools/released/releases.ts';
+import { ROUTE_NAMES, type Route } from '#reader/route.ts';
+import { exerciseOn } from '#site/build/course-files.ts';
+import { COURSE } from '#site/course-map.ts';
+import { RELEASES, storedUnder, type Release } from '../tools/released/releases.ts';
 import { positionOf } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
 
@@ -65,7 +70,69 @@ for (const { name, sessionStorage: sessions } of RELEASES) {
       const restored = page.locator(part);
       await wake(restored);
       if (part.startsWith('figure')) await expect.poll(() => positionOf(restored)).toBe(steps);
-      else await expect(restored).toContainText(keys[0]!.split(/[:,] |=/)[1]!);
+      else await expect(restored).toContainText(keys[0]?.split(/[:,] |=/)[1] ?? firstJobOfSnapshot(text));
     });
   }
+}
+
+for (const release of RELEASES) {
+  const { name, lab, localStorage: stored } = release;
+
+  test(`restores the theme, route and missed questions that ${name} saved`, async ({ page }) => {
+    await openWithStorage(page, '/review/', release);
+    await expect(page.locator('html')).toHaveAttribute('data-theme', stored['starlight-theme']!);
+    const route = ROUTE_NAMES[(stored['route'] ?? 'full') as Route];
+    await expect(page.locator('.review').getByRole('button', { name: route, pressed: true })).toBeVisible();
+    const misses = stored['missed-questions']?.split(' ');
+    await expect(page.locator('.review')).toContainText(
+      misses ? `${misses.length > 1 ? `${misses.length} questions` : 'question'} you got wrong` : 'random order',
+    );
+  });
+
+  for (const [exercise, source] of storedUnder('exercise-', release)) {
+    test(`restores the draft of ${exercise} that ${name} saved`, async ({ page }) => {
+      await openWithStorage(page, COURSE.find((lesson) => exerciseOn(lesson) === exercise)!.url, release);
+      const card = page.locator('[data-exercise]');
+      await card.getByRole('button', { name: 'Open the exercise' }).click();
+      await expectSource(card.getByRole('textbox'), source);
+    });
+  }
+
+  for (const [id, json] of storedUnder('lab-draft:', release)) {
+    test(`restores the lab draft ${id} that ${name} saved`, async ({ page }) => {
+      await openWithStorage(page, '/lab/', release);
+      await page.getByRole('combobox', { name: 'Your drafts' }).selectOption(`lab-draft:${id}`);
+      for (const file of (JSON.parse(json) as Program).spec.files) {
+        await page.getByRole('tab', { name: file.name }).click();
+        await expectSource(page.getByRole('textbox', { name: `Code of ${file.name}` }), file.source);
+      }
+    });
+  }
+
+  if (lab) {
+    test(`runs the lab link that ${name} shared`, async ({ page }) => {
+      await page.goto(lab.link);
+      await expect(page.getByText('This code came from a link')).toBeVisible();
+      await page.getByRole('button', { name: 'Run' }).click();
+      await expect(page.locator('[data-lab-state]')).toHaveAttribute('data-lab-state', 'done', { timeout: 30_000 });
+      await expect(page.locator('[data-lab-console]')).toHaveText(lab.console);
+    });
+  }
+}
+
+/** A saved queue snapshot has no recorded keys, because the inspector draws it as a queue. */
+function firstJobOfSnapshot(text: string): string {
+  return /"jobs":\[\{[^}]*"id":"([^"]+)"/.exec(text)![1]!;
+}
+
+async function openWithStorage(page: Page, path: string, release: Release): Promise<void> {
+  await page.addInitScript((items) => {
+    if (window === top) Object.assign(localStorage, items);
+  }, release.localStorage);
+  await page.goto(path);
+}
+
+async function expectSource(editor: Locator, source: string): Promise<void> {
+  await editor.scrollIntoViewIfNeeded();
+  await expect.poll(() => editor.locator('.cm-line').allTextContents()).toEqual(source.split('\n'));
 }

@@ -5,7 +5,7 @@ import { RELEASES } from './releases.ts';
 import { CHANGED_DATA, hasOldStepCount, REMOVED_ACTION } from './superseded.ts';
 
 /** Lists that were drawn like keys but never existed in Redis. */
-const DRAWING_ONLY = /^(?:claimed|KEYS|(?:worker|run by) [A-C])$/;
+const DRAWING_ONLY = /^(?:claimed|KEYS|(?:worker|run by) [A-C]|worker-[12]|payment requests)$/;
 
 function expectKeys(opened: Opened, recorded: readonly string[]): void {
   const keys = recorded.filter((key) => !DRAWING_ONLY.test(keyName(key)));
@@ -19,11 +19,13 @@ for (const { name, links, sessionStorage } of RELEASES) {
         const opened = await openLink(link);
         const removed = REMOVED_ACTION[link];
         expect(opened.problem).toMatch(removed ?? /^$/);
-        expect(opened.line).toBe(line);
+        if (line) expect(opened.line).toBe(line);
         if (!removed && !hasOldStepCount(name, link)) expect(opened.steps).toBe(steps);
         if (!CHANGED_DATA.has(link)) expectKeys(opened, keys);
+        // A script's line was not recorded if its source was closed, so the snapshot holds it instead.
+        const unrecordedLine = !line && opened.line ? `, line: ${opened.line}` : '';
         // A changed snapshot is a broken link: fix the scenario instead of updating the snapshot.
-        expect(fingerprint(opened.keys)).toMatchSnapshot();
+        expect(fingerprint(opened.keys) + unrecordedLine).toMatchSnapshot();
       });
     }
 

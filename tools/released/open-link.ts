@@ -80,7 +80,7 @@ function openPaste(text: string, now: number): Opened {
       : { type: 'list', elements: elements.map(({ member }) => member) },
   ]);
   return {
-    problem: input.paste.problems.map((problem) => JSON.stringify(problem)).join('\n'),
+    problem: input.error ?? input.paste.problems.map((problem) => JSON.stringify(problem)).join('\n'),
     steps: 0,
     keys: new Map(keys),
   };

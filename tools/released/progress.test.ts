@@ -15,8 +15,7 @@ const FIELDS = [
 
 async function exists(kind: 'question' | 'challenge', { path, name }: Item): Promise<boolean> {
   const page = coursePage(path);
-  if (!page) return false;
-  if (kind === 'question') return questionsOn(page).includes(name);
+  if (kind === 'question') return page !== undefined && questionsOn(page).includes(name);
   const scenarios = await Promise.all(figuresOn(path).map(loadScenario));
   return scenarios.some(({ id, goals }) => goals?.some((goal) => `${id}/${goal.name}` === name));
 }
@@ -33,7 +32,8 @@ describe.each(RELEASES)('$name', ({ progressFile, localStorage }) => {
     expect(coursePage(progress.last!)?.url).toBe(moves.resolvePage(last!, version));
     for (const [path, page] of Object.entries(pages)) {
       const current = moves.resolvePage(path, version);
-      expect(coursePage(current), path).toBeDefined();
+      // A challenge reached in an embed is stored under the embed's path.
+      if (!current.startsWith('/embed/')) expect(coursePage(current), path).toBeDefined();
       if (page.read) expect(pageProgress(progress, current).read, path).toBe(true);
       for (const [kind, field] of FIELDS) {
         for (const name of page[field] ?? []) {

@@ -1,12 +1,12 @@
 /** Loads what each release published and stored. See docs/compatibility.md. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 /** What a release showed for a link or a saved session. */
 export interface Recording {
   /** CSS selector of the figure or tool. */
   readonly part: string;
   readonly steps: number;
-  /** The current line of a script figure. */
+  /** The current line of a script figure, if its source was showing. */
   readonly line?: string;
   /** `key: member=score, …` for each key that was drawn. */
   readonly keys: readonly string[];
@@ -18,7 +18,9 @@ export interface Release {
   readonly addresses: readonly string[];
   readonly links: readonly (Recording & { readonly link: string })[];
   readonly progressFile: string;
-  readonly localStorage: { readonly progress: string; readonly 'starlight-theme': string };
+  /** A lab link and what running it printed. Early releases had no lab. */
+  readonly lab?: { readonly link: string; readonly console: string };
+  readonly localStorage: Readonly<Record<string, string>> & { readonly progress: string };
   readonly sessionStorage: readonly (Recording & Readonly<Record<'path' | 'key' | 'text', string>>)[];
 }
 
@@ -35,6 +37,7 @@ function loadRelease(name: string): Release {
     addresses: routes.flatMap(([path = '', ...anchors]) => [path, ...anchors.map((anchor) => path + anchor)]),
     links: JSON.parse(read('links.json')),
     progressFile: read('progress.json'),
+    ...(existsSync(new URL(`${name}/lab.json`, FIXTURES)) && { lab: JSON.parse(read('lab.json')) }),
     ...JSON.parse(read('storage.json')),
   };
 }
@@ -42,3 +45,10 @@ function loadRelease(name: string): Release {
 export const RELEASES: readonly Release[] = readdirSync(FIXTURES, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => loadRelease(name));
+
+/** The localStorage items whose keys start with a prefix, each named by the rest of its key. */
+export function storedUnder(prefix: string, { localStorage }: Release): [name: string, text: string][] {
+  return Object.entries(localStorage)
+    .filter(([key]) => key.startsWith(prefix))
+    .map(([key, text]) => [key.slice(prefix.length), text]);
+}

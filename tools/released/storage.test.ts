@@ -1,0 +1,55 @@
+/** Opens each release's lab link and localStorage items. progress.test.ts opens its progress. */
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { EXERCISES } from '#lab/exercises/catalogue.ts';
+import { run } from '#lab/runtime/run.ts';
+import { listDrafts, type Draft } from '#lab/share/drafts.ts';
+import { decodeLink } from '#lab/share/link.ts';
+import { QUESTIONS } from '#lesson/questions/index.ts';
+import { getMisses } from '#reader/misses.ts';
+import { getRoute } from '#reader/route.ts';
+import { RELEASES, storedUnder } from './releases.ts';
+
+/** The theme and the text of exercise drafts need a browser, so e2e/moved.spec.ts opens those. */
+const TESTED_KEYS = /^(?:progress|starlight-theme|route|missed-questions|lab-draft:.+|exercise-.+)$/;
+
+describe.each(RELEASES)('$name', (release) => {
+  const { lab, localStorage: stored } = release;
+
+  describe('localStorage', () => {
+    beforeEach(() => {
+      vi.stubGlobal('localStorage', { ...stored, getItem: (key: string) => stored[key] ?? null });
+      vi.stubGlobal('location', { search: '' });
+    });
+    afterEach(() => vi.unstubAllGlobals());
+
+    test('has no item that goes untested', () => {
+      expect(Object.keys(stored).filter((key) => !TESTED_KEYS.test(key))).toEqual([]);
+    });
+
+    if (stored['route']) test('keeps the route', () => expect(getRoute()).toBe(stored['route']));
+
+    if (stored['missed-questions']) {
+      test('keeps the missed questions', () => {
+        expect(getMisses().join(' ')).toBe(stored['missed-questions']);
+        expect(Object.keys(QUESTIONS)).toEqual(expect.arrayContaining(getMisses()));
+      });
+    }
+
+    test.each(storedUnder('lab-draft:', release))('opens the lab draft %s whole', (id, json) => {
+      const { title, savedAt, spec } = JSON.parse(json) as Draft;
+      expect(listDrafts()).toContainEqual({ key: `lab-draft:${id}`, title, savedAt, spec });
+    });
+
+    test.each(storedUnder('exercise-', release))('still has an exercise for the draft of %s', (name) => {
+      expect([...EXERCISES.keys()]).toContain(name);
+    });
+  });
+
+  if (lab) {
+    test('the lab link prints the same output', async () => {
+      const { lines, errors } = await run(await decodeLink(lab.link.split('#')[1]!));
+      expect(errors).toEqual([]);
+      expect(lines.map(({ text }) => text).join('\n')).toBe(lab.console);
+    });
+  }
+});
