@@ -1,4 +1,4 @@
-/** `npm run bench:lab`: measures the built lab against the targets in docs/lab.md. */
+/** `npm run bench:lab`: measures the built lab against the targets in docs/performance.md. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { brotliCompressSync } from 'node:zlib';
