@@ -60,6 +60,11 @@ test('records who held a job, and its own commands', async () => {
   expect(commands.filter((command) => command.startsWith('LPUSH'))).toEqual(['LPUSH {app}:v2:mail:wait 2']);
 });
 
+test('measures a delayed job’s due time from the start of the run', async () => {
+  const { record } = (await runProgram(['await sleep(2000); await add({ delay: 5000 });'])).result;
+  expect(record.jobs[0]!.spans).toMatchObject([{ state: 'delayed', dueAt: 7000 }]);
+});
+
 test('leaves out the polls of an idle worker', async () => {
   const { record } = (await runProgram(['work(undefined, { skipStalledCheck: true });'])).result;
   expect(record.writes.map(decodeWrite).filter(({ at }) => at > 1000)).toEqual([]);
