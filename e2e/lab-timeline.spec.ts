@@ -26,7 +26,7 @@ test('a reader explores a run on the timeline and adds a fault', async ({ page }
   await page.emulateMedia({ colorScheme: 'dark' });
   await expectNoAxeViolations(page, COLOURS);
 
-  const completed = view.getByRole('list', { name: 'bull:videos:completed' }).getByRole('listitem');
+  const completed = view.getByRole('list', { name: 'bull:course-videos-demo:completed' }).getByRole('listitem');
   await playhead.press('End');
   await expect(completed).toHaveCount(4);
   await playhead.press('Home');

@@ -6,7 +6,11 @@ const connection = {
   port: Number(process.env.REDIS_PORT ?? 6379),
 };
 const redis = new Redis(connection);
-const key = 'course-claim-with-zrem';
+const key = 'course-claim-with-zrem-demo';
+// This demo wipes its key, so it refuses to run on a real one.
+if (!/^course-.+-demo$/.test(key)) {
+  throw new Error(`Refusing to wipe ${key}. Name it course-*-demo.`);
+}
 await redis.del(key);
 
 // #region shown
@@ -15,6 +19,7 @@ async function poll(worker) {
   const due = await redis.zrangebyscore(key, '-inf', now, 'LIMIT', 0, 10);
 
   for (const id of due) {
+    // After this line, a crash loses the job.
     const removed = await redis.zrem(key, id);
     if (removed === 1) console.log(`${worker} runs ${id}`);
     else console.log(`${worker} lost the race and skips ${id}`);

@@ -3,29 +3,42 @@ import { Queue, Worker } from 'bullmq';
 
 const host = process.env.REDIS_HOST ?? '127.0.0.1';
 const port = Number(process.env.REDIS_PORT ?? 6379);
-const name = 'course-connection-settings';
 const handler = async (job) => console.log(`ran ${job.name}`);
 
-// #region shown
-const connection = {
-  host,
-  port,
-  socketTimeout: 30_000,
+// #region recipe
+function connectionOptions(server) {
   // 2 means reconnect, then resend if possible.
-  reconnectOnError: (error) => error.message.includes('READONLY') && 2,
-};
-
-const queue = new Queue(name, {
-  connection: { ...connection, enableOfflineQueue: false },
-});
-queue.on('error', console.error);
-await queue.waitUntilReady();
+  const reconnectOnError = (error) => error.message.includes('READONLY') && 2;
+  return {
+    producer: {
+      ...server,
+      reconnectOnError,
+      enableOfflineQueue: false,
+      commandTimeout: 5000,
+    },
+    // With ioredis 6 or later, add socketTimeout: 30_000 here.
+    worker: { ...server, reconnectOnError },
+  };
+}
 // #endregion
+
+// #region shown
+const options = connectionOptions({ host, port });
+const queue = new Queue('course-connection-settings-demo', {
+  connection: options.producer,
+});
+// #endregion
+// This demo wipes its queue, so it refuses to run on a real one.
+if (!/^course-.+-demo$/.test(queue.name)) {
+  throw new Error(`Refusing to wipe ${queue.name}. Name it course-*-demo.`);
+}
 await queue.obliterate({ force: true });
 // #region shown
-await queue.add('email', {});
+queue.on('error', console.error);
+await queue.waitUntilReady();
+await queue.add('email', {}, { jobId: 'welcome-42' });
 
-const worker = new Worker(name, handler, { connection });
+const worker = new Worker(queue.name, handler, { connection: options.worker });
 worker.on('error', console.error);
 // #endregion
 

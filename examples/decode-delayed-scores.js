@@ -7,7 +7,11 @@ const connection = {
   port: Number(process.env.REDIS_PORT ?? 6379),
 };
 const redis = new Redis(connection);
-const queue = new Queue('course-decode-delayed-scores', { connection });
+const queue = new Queue('course-decode-delayed-scores-demo', { connection });
+// This demo wipes its queue, so it refuses to run on a real one.
+if (!/^course-.+-demo$/.test(queue.name)) {
+  throw new Error(`Refusing to wipe ${queue.name}. Name it course-*-demo.`);
+}
 await queue.obliterate({ force: true });
 
 // #region shown

@@ -6,7 +6,11 @@ const connection = {
   host: process.env.REDIS_HOST ?? '127.0.0.1',
   port: Number(process.env.REDIS_PORT ?? 6379),
 };
-const queue = new Queue('course-fix-idempotent-job', { connection });
+const queue = new Queue('course-fix-idempotent-job-demo', { connection });
+// This demo wipes its queue, so it refuses to run on a real one.
+if (!/^course-.+-demo$/.test(queue.name)) {
+  throw new Error(`Refusing to wipe ${queue.name}. Name it course-*-demo.`);
+}
 const redis = new Redis(connection);
 
 // This worker only takes a job when asked, so every run is the same.
@@ -32,9 +36,10 @@ for (const withFix of [false, true]) {
   // Like a payment API, this records one charge per idempotency key.
   const charges = new Set();
   const charge = (key = crypto.randomUUID()) => charges.add(key);
-  const handler = (job) => (withFix ? charge(job.id) : charge());
+  const handler = ({ data }) =>
+    withFix ? charge(`charge-${data.order}`) : charge();
 
-  await queue.add('yours', {});
+  await queue.add('yours', { order: 42 });
   const job = await takeJob();
   handler(job);
   await simulateCrash(job);

@@ -5,7 +5,11 @@ const connection = {
   host: process.env.REDIS_HOST ?? '127.0.0.1',
   port: Number(process.env.REDIS_PORT ?? 6379),
 };
-const queue = new Queue('course-fix-promote-each', { connection });
+const queue = new Queue('course-fix-promote-each-demo', { connection });
+// This demo wipes its queue, so it refuses to run on a real one.
+if (!/^course-.+-demo$/.test(queue.name)) {
+  throw new Error(`Refusing to wipe ${queue.name}. Name it course-*-demo.`);
+}
 
 // This worker only takes a job when asked, so every run is the same.
 const worker = new Worker(queue.name, null, { connection });
@@ -21,6 +25,20 @@ async function runAll() {
   return names;
 }
 
+// #region recipe
+/** Makes every delayed job ready, except the next runs of schedulers. */
+async function promoteDelayedJobs(queue) {
+  for (const id of await queue.getRanges(['delayed'], 0, -1, true)) {
+    const job = await queue.getJob(id);
+    if (!job || job.repeatJobKey) continue;
+    await job.promote().catch(async (error) => {
+      // The job may have come due in the meantime.
+      if (await job.isDelayed()) throw error;
+    });
+  }
+}
+// #endregion
+
 for (const withFix of [false, true]) {
   console.log(withFix ? '\nWith the fix:' : 'Without the fix:');
   await queue.obliterate({ force: true });
@@ -29,11 +47,8 @@ for (const withFix of [false, true]) {
   await queue.add('urgent', {}, { priority: 1 });
   await queue.add('yours', {}, { priority: 3, delay: 60_000 });
 
-  if (withFix) {
-    for (const job of await queue.getDelayed()) await job.promote();
-  } else {
-    await queue.promoteJobs();
-  }
+  if (withFix) await promoteDelayedJobs(queue);
+  else await queue.promoteJobs();
   console.log('ran', await runAll());
   // #endregion
 }

@@ -6,7 +6,11 @@ const connection = {
   host: process.env.REDIS_HOST ?? '127.0.0.1',
   port: Number(process.env.REDIS_PORT ?? 6379),
 };
-const queue = new Queue('course-fix-recover-lost-jobs', { connection });
+const queue = new Queue('course-fix-recover-lost-jobs-demo', { connection });
+// This demo wipes its queue, so it refuses to run on a real one.
+if (!/^course-.+-demo$/.test(queue.name)) {
+  throw new Error(`Refusing to wipe ${queue.name}. Name it course-*-demo.`);
+}
 const redis = new Redis(connection);
 
 // This worker only takes a job when asked, so every run is the same.
@@ -29,26 +33,26 @@ function setClock(time) {
   Date.now = () => at(time);
 }
 
-// #region shown
-async function recoverLostJobs() {
+// #region recipe
+/** Puts unfinished jobs that are in no state back into `delayed`. */
+async function recoverLostJobs(queue, redis) {
   const prefix = queue.toKey('');
-  const hashes = redis.scanStream({ match: `${prefix}*`, type: 'hash' });
-  for await (const key of hashes.flatMap((keys) => keys)) {
-    const jobId = key.slice(prefix.length);
-    // Skip schedulers, their runs, and hashes that aren't jobs.
-    if (jobId.includes(':')) continue;
-    if (!(await redis.hexists(key, 'timestamp'))) continue;
-    if ((await queue.getJobState(jobId)) !== 'unknown') continue;
-    const job = await queue.getJob(jobId);
-    if (!job) continue;
+  const recovered = [];
+  const scan = { match: `${prefix}*`, type: 'hash', count: 1000 };
+  for await (const key of redis.scanStream(scan).flatMap((keys) => keys)) {
+    const id = key.slice(prefix.length);
+    if (id.includes(':')) continue; // Schedulers, their runs and flow data.
+    if ((await queue.getJobState(id)) !== 'unknown') continue;
+    const { timestamp, delay = 0, finishedOn } = await redis.hgetall(key);
+    if (!timestamp || finishedOn) continue;
+    // A parent must not run before its children.
+    if (await redis.exists(`${key}:dependencies`)) continue;
 
-    await queue.add(job.name, job.data, {
-      ...job.opts,
-      jobId: `recovered-${jobId}`,
-      delay: 0,
-    });
-    await job.remove();
+    const due = Number(timestamp) + Number(delay);
+    await redis.zadd(queue.keys.delayed, due * 4096, id);
+    recovered.push(id);
   }
+  return recovered;
 }
 // #endregion
 
@@ -66,7 +70,7 @@ for (const withFix of [false, true]) {
   await takeJob().catch(() => console.log('the script failed'));
   await redis.del(queue.toKey('events'));
 
-  if (withFix) await recoverLostJobs();
+  if (withFix) await recoverLostJobs(queue, redis);
   console.log('getJobs() finds', (await queue.getJobs()).length);
   console.log('ran', (await runAll()).toSorted());
   // #endregion

@@ -6,7 +6,11 @@ const connection = {
   host: process.env.REDIS_HOST ?? '127.0.0.1',
   port: Number(process.env.REDIS_PORT ?? 6379),
 };
-const queue = new Queue('course-fix-revive-scheduler', { connection });
+const queue = new Queue('course-fix-revive-scheduler-demo', { connection });
+// This demo wipes its queue, so it refuses to run on a real one.
+if (!/^course-.+-demo$/.test(queue.name)) {
+  throw new Error(`Refusing to wipe ${queue.name}. Name it course-*-demo.`);
+}
 const redis = new Redis(connection);
 
 // This worker only takes a job when asked, so every run is the same.

@@ -5,7 +5,11 @@ const connection = {
   host: process.env.REDIS_HOST ?? '127.0.0.1',
   port: Number(process.env.REDIS_PORT ?? 6379),
 };
-const queue = new Queue('course-fix-upsert-if-changed', { connection });
+const queue = new Queue('course-fix-upsert-if-changed-demo', { connection });
+// This demo wipes its queue, so it refuses to run on a real one.
+if (!/^course-.+-demo$/.test(queue.name)) {
+  throw new Error(`Refusing to wipe ${queue.name}. Name it course-*-demo.`);
+}
 
 // This worker only takes a job when asked, so every run is the same.
 const worker = new Worker(queue.name, null, { connection });
@@ -27,14 +31,26 @@ function setClock(time) {
   Date.now = () => at(time);
 }
 
-// #region shown
-async function upsertIfChanged(id, schedule) {
+// #region recipe
+/** Upserts a schedule that has changed or has lost its next run. */
+async function upsertIfChanged(queue, id, schedule, template) {
   const stored = await queue.getJobScheduler(id);
-  // Compare every option that you use, and the job template if you have one.
+  // Also compare any other options that you use, and your template.
   const isSame = ['pattern', 'every', 'tz', 'limit'].every(
     (option) => stored?.[option] === schedule[option],
   );
-  if (!isSame) await queue.upsertJobScheduler(id, schedule);
+  if (isSame) {
+    if (stored.limit || stored.endDate) return; // It may have finished.
+    const jobId = `repeat:${id}:${stored.next}`;
+    const state = await queue.getJobState(jobId);
+    if (!['unknown', 'completed', 'failed'].includes(state)) return;
+    if (stored.pattern && state === 'unknown') {
+      // The lost run's leftover hash would block its replacement.
+      await queue.removeJobScheduler(id);
+      await queue.remove(jobId);
+    }
+  }
+  await queue.upsertJobScheduler(id, schedule, template);
 }
 // #endregion
 
@@ -45,7 +61,7 @@ for (const withFix of [false, true]) {
   // #region shown
   const boot = (id, schedule) =>
     withFix
-      ? upsertIfChanged(id, schedule)
+      ? upsertIfChanged(queue, id, schedule)
       : queue.upsertJobScheduler(id, schedule);
 
   // A server restarts while the 22:00 report is waiting for a worker.

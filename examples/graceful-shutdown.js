@@ -6,28 +6,41 @@ const connection = {
   host: process.env.REDIS_HOST ?? '127.0.0.1',
   port: Number(process.env.REDIS_PORT ?? 6379),
 };
-const queue = new Queue('course-graceful-shutdown', { connection });
+const queue = new Queue('course-graceful-shutdown-demo', { connection });
+// This demo wipes its queue, so it refuses to run on a real one.
+if (!/^course-.+-demo$/.test(queue.name)) {
+  throw new Error(`Refusing to wipe ${queue.name}. Name it course-*-demo.`);
+}
 await queue.obliterate({ force: true });
 await queue.add('invoice', {});
 await queue.add('receipt', {});
+
+// #region recipe
+/** Lets the worker finish its active jobs before the process exits. */
+function closeOnShutdown(worker, exit = () => process.exit()) {
+  for (const signal of ['SIGTERM', 'SIGINT']) {
+    process.on(signal, async () => {
+      await worker.close();
+      await exit();
+    });
+  }
+}
+// #endregion
 
 // #region shown
 async function handler(job) {
   console.log('started', job.name);
   process.emit('SIGTERM'); // Simulate a deploy.
+  console.log('shutting down');
   await sleep(200);
   console.log('finished', job.name);
 }
 const worker = new Worker(queue.name, handler, { connection });
 
-process.on('SIGTERM', async () => {
-  console.log('shutting down');
-  await worker.close();
-  console.log('safe to exit');
-});
+await new Promise((resolve) => closeOnShutdown(worker, resolve));
+console.log('safe to exit');
 // #endregion
 
-await new Promise((resolve) => worker.once('closed', resolve));
 console.log(await queue.getJobCounts('completed', 'active', 'wait'));
 await queue.obliterate({ force: true });
 await queue.close();

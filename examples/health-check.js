@@ -2,56 +2,71 @@
 import { Queue } from 'bullmq';
 import { Redis } from 'ioredis';
 
-const redis = new Redis({
+const connection = {
   host: process.env.REDIS_HOST ?? '127.0.0.1',
   port: Number(process.env.REDIS_PORT ?? 6379),
-});
-const queue = new Queue('course-health-check', { connection: redis });
+};
+const queue = new Queue('course-health-check-demo', { connection });
+// This demo wipes its queue, so it refuses to run on a real one.
+if (!/^course-.+-demo$/.test(queue.name)) {
+  throw new Error(`Refusing to wipe ${queue.name}. Name it course-*-demo.`);
+}
+const redis = new Redis(connection);
 await queue.obliterate({ force: true });
 
-// #region shown
-const head = (key, min) =>
-  redis.zrangebyscore(key, min, '+inf', 'WITHSCORES', 'LIMIT', 0, 1);
+// #region recipe
+/** Only reads. `redis` is an ioredis client for the queue's server. */
+function createHealthCheck(queue, redis, maxMinutes) {
+  const { wait, paused, prioritized, delayed } = queue.keys;
+  const ONE = ['WITHSCORES', 'LIMIT', 0, 1];
+  const first = (key, min) => redis.zrangebyscore(key, min, '+inf', ...ONE);
+  const last = (key, max) => redis.zrevrangebyscore(key, max, 0, ...ONE);
 
-async function* frontJobs({ keys }) {
-  yield ['no priority', await redis.lindex(keys.wait, -1)];
-  for (let tier = 0; ; tier++) {
-    const [id, score] = await head(keys.prioritized, tier * 2 ** 32);
-    if (!id) return;
-    tier = Math.floor(score / 2 ** 32);
-    yield [`priority ${tier}`, id];
+  async function* frontJobs() {
+    yield await redis.lindex(wait, -1);
+    yield await redis.lindex(paused, -1); // Used by BullMQ 5.
+    yield (await first(prioritized, 0))[0];
+    // The ten least urgent priorities are the likeliest to starve.
+    for (let n = 0, max = '+inf'; n < 10; n++) {
+      const [, score] = await last(prioritized, max);
+      if (!score) return;
+      const start = score - (score % 2 ** 32);
+      yield (await first(prioritized, start))[0];
+      max = start - 1;
+    }
   }
-}
 
-let firstSeen = new Map();
+  let firstSeen = new Map();
+  return async function checkHealth() {
+    const now = Date.now();
+    const readySince = new Map();
+    const seen = new Map();
+    for await (const id of frontJobs()) {
+      const job = id && (await queue.getJob(id));
+      if (!job) continue;
+      const attempt = `${id}:${job.attemptsStarted}`;
+      seen.set(attempt, firstSeen.get(attempt) ?? now);
+      // A retry keeps its timestamp, so use when we first saw it.
+      const due = job.attemptsStarted
+        ? now
+        : job.timestamp + (job.opts.delay ?? 0);
+      const name = job.priority ? `priority ${job.priority}` : 'no priority';
+      const since = Math.min(due, seen.get(attempt));
+      readySince.set(name, Math.min(since, readySince.get(name) ?? since));
+    }
+    firstSeen = seen;
 
-async function checkHealth(maxMinutes) {
-  const now = Date.now();
-  const readySince = new Map();
-  const seen = new Map();
-  for await (const [name, id] of frontJobs(queue)) {
-    const job = id && (await queue.getJob(id));
-    if (!job) continue;
-    const attempt = `${id}:${job.attemptsStarted}`;
-    seen.set(attempt, firstSeen.get(attempt) ?? now);
-    // A retry keeps its timestamp, so use when we first saw it.
-    const due = job.attemptsStarted
-      ? now
-      : job.timestamp + (job.opts.delay ?? 0);
-    readySince.set(name, Math.min(due, seen.get(attempt)));
-  }
-  firstSeen = seen;
+    const [, score] = await first(delayed, 0);
+    if (score) readySince.set('delayed', Math.floor(score / 4096));
 
-  const [, score] = await head(queue.keys.delayed, 0);
-  if (score) readySince.set('delayed', Math.floor(score / 4096));
-
-  const problems = (await queue.isPaused()) ? ['paused'] : [];
-  for (const [name, since] of readySince) {
-    const minutes = (now - since) / 60_000;
-    if (minutes > maxMinutes)
-      problems.push(`${name}: ${Math.floor(minutes)} min late`);
-  }
-  return problems;
+    const problems = (await queue.isPaused()) ? ['paused'] : [];
+    for (const [name, since] of readySince) {
+      const minutes = (now - since) / 60_000;
+      if (minutes > maxMinutes)
+        problems.push(`${name}: ${Math.floor(minutes)} min late`);
+    }
+    return problems;
+  };
 }
 // #endregion
 
@@ -62,7 +77,12 @@ await queue.add('reset', {}, { priority: 1 });
 await queue.add('digest', {}, { priority: 10, timestamp: ago(45) });
 await queue.add('reminder', {}, { delay: 60_000, timestamp: ago(13) });
 await queue.pause();
-for (const problem of await checkHealth(5)) console.log(problem);
+
+// #region shown
+// Create the check once, because it remembers what it has seen.
+const checkHealth = createHealthCheck(queue, redis, 5);
+for (const problem of await checkHealth()) console.log(problem);
+// #endregion
 
 await queue.obliterate({ force: true });
 await queue.close();

@@ -5,7 +5,11 @@ const redis = new Redis({
   host: process.env.REDIS_HOST ?? '127.0.0.1',
   port: Number(process.env.REDIS_PORT ?? 6379),
 });
-const board = 'course-high-score';
+const board = 'course-high-score-demo';
+// This demo wipes its key, so it refuses to run on a real one.
+if (!/^course-.+-demo$/.test(board)) {
+  throw new Error(`Refusing to wipe ${board}. Name it course-*-demo.`);
+}
 await redis.del(board);
 
 // #region shown

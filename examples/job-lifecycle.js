@@ -6,8 +6,12 @@ const connection = {
   port: Number(process.env.REDIS_PORT ?? 6379),
 };
 // #region shown
-const queue = new Queue('course-job-lifecycle', { connection });
+const queue = new Queue('course-job-lifecycle-demo', { connection });
 // #endregion
+// This demo wipes its queue, so it refuses to run on a real one.
+if (!/^course-.+-demo$/.test(queue.name)) {
+  throw new Error(`Refusing to wipe ${queue.name}. Name it course-*-demo.`);
+}
 await queue.obliterate({ force: true });
 
 // #region shown

@@ -5,7 +5,11 @@ const connection = {
   host: process.env.REDIS_HOST ?? '127.0.0.1',
   port: Number(process.env.REDIS_PORT ?? 6379),
 };
-const queue = new Queue('course-job-retention', { connection });
+const queue = new Queue('course-job-retention-demo', { connection });
+// This demo wipes its queue, so it refuses to run on a real one.
+if (!/^course-.+-demo$/.test(queue.name)) {
+  throw new Error(`Refusing to wipe ${queue.name}. Name it course-*-demo.`);
+}
 await queue.obliterate({ force: true });
 
 const sendEmail = async () => {};
@@ -20,21 +24,42 @@ async function runTenJobs(worker) {
   await worker.close();
 }
 
+// #region recipe
+/** Removes jobs that finished more than `ageMs` ago, in batches. */
+async function cleanOldJobs(queue, ageMs) {
+  const cutoff = Date.now() - ageMs;
+  let kept = 0;
+  for (;;) {
+    const oldest = await queue.getJobs(['failed'], kept, kept + 99, true);
+    const jobs = oldest.filter((job) => job?.finishedOn <= cutoff);
+    if (jobs.length === 0) break;
+    for (const job of jobs) {
+      // Removing a flow's failed child would release its parent.
+      const isRemoved =
+        !job.parentKey &&
+        (await queue.remove(job.id, { removeChildren: false }).catch(keep));
+      if (!isRemoved) kept++;
+    }
+  }
+  while ((await queue.clean(ageMs, 1000, 'completed')).length > 0);
+
+  function keep(error) {
+    // BullMQ refuses to remove a scheduler's latest job.
+    if (!error.message.includes('job scheduler')) throw error;
+  }
+}
+// #endregion
+
 // #region shown
 await runTenJobs(new Worker(queue.name, sendEmail, { connection }));
 console.log('kept by default:', await queue.getCompletedCount());
 
-const BATCH = 4; // use about 1,000 in production
-let removed;
-do {
-  removed = await queue.clean(0, BATCH, 'completed');
-  console.log('cleaned', removed.length);
-} while (removed.length === BATCH);
+await cleanOldJobs(queue, 0);
+console.log('after cleaning:', await queue.getCompletedCount());
 
 const worker = new Worker(queue.name, sendEmail, {
   connection,
   removeOnComplete: { count: 3, age: 3600 }, // age in seconds
-  removeOnFail: { count: 5000, age: 7 * 24 * 3600 },
 });
 await runTenJobs(worker);
 console.log('kept with a limit:', await queue.getCompletedCount());

@@ -6,7 +6,11 @@ const connection = {
   port: Number(process.env.REDIS_PORT ?? 6379),
 };
 const redis = new Redis(connection);
-const key = 'course-pack-a-score';
+const key = 'course-pack-a-score-demo';
+// This demo wipes its key, so it refuses to run on a real one.
+if (!/^course-.+-demo$/.test(key)) {
+  throw new Error(`Refusing to wipe ${key}. Name it course-*-demo.`);
+}
 await redis.del(key);
 
 // #region shown

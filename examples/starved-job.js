@@ -7,11 +7,15 @@ const connection = {
 };
 
 // #region shown
-const queue = new Queue('course-starved-job', {
+const queue = new Queue('course-starved-job-demo', {
   connection,
   defaultJobOptions: { priority: 3 },
 });
 // #endregion
+// This demo wipes its queue, so it refuses to run on a real one.
+if (!/^course-.+-demo$/.test(queue.name)) {
+  throw new Error(`Refusing to wipe ${queue.name}. Name it course-*-demo.`);
+}
 await queue.obliterate({ force: true });
 // #region shown
 const worker = new Worker(queue.name, null, { connection });

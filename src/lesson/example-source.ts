@@ -1,14 +1,31 @@
-const REGION = /^( *)\/\/ #region shown\n(.*?)^ *\/\/ #endregion\n/gms;
+const REGION = /^( *)\/\/ #region (shown|recipe)\n(.*?)^ *\/\/ #endregion\n/gms;
+
+export interface ExampleSource {
+  /** The lines of the demo that a lesson shows. */
+  readonly excerpt: string;
+  readonly program: string;
+  /** Code that readers can copy into production on its own; empty if there is none. */
+  readonly recipe: string;
+}
 
 /**
- * Splits an example into the lines a lesson shows and the whole program, both without region markers.
- * @throws {Error} if no lines are marked
+ * Splits an example into its parts, all without region markers.
+ * @throws {Error} if no lines are marked as shown
  */
-export function parseExample(name: string, source: string): { readonly excerpt: string; readonly program: string } {
-  const regions = Array.from(source.matchAll(REGION), ([, indent = '', lines = '']) =>
-    lines.replaceAll(new RegExp(`^${indent}`, 'gm'), '').trimEnd(),
-  );
-  if (regions.length === 0)
+export function parseExample(name: string, source: string): ExampleSource {
+  const shown = findRegions(source, 'shown');
+  if (shown.length === 0)
     throw new Error(`examples/${name}.js: mark the lines to show with "// #region shown" and "// #endregion".`);
-  return { excerpt: regions.join('\n\n// …\n\n'), program: source.replaceAll(REGION, '$2') };
+  return { excerpt: shown.join('\n\n// …\n\n'), program: source.replaceAll(REGION, '$3'), recipe: parseRecipe(source) };
+}
+
+/** The lines marked with `// #region recipe`; empty if there are none. */
+export function parseRecipe(source: string): string {
+  return findRegions(source, 'recipe').join('\n\n');
+}
+
+function findRegions(source: string, kind: 'shown' | 'recipe'): string[] {
+  return [...source.matchAll(REGION)]
+    .filter((match) => match[2] === kind)
+    .map(([, indent = '', , lines = '']) => lines.replaceAll(new RegExp(`^${indent}`, 'gm'), '').trimEnd());
 }

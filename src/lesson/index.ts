@@ -9,6 +9,7 @@ export { default as Exercise } from './Exercise.astro';
 export { default as Predict } from './Predict.astro';
 export { default as RealCode } from './RealCode.astro';
 export { default as Recap } from './Recap.astro';
+export { default as Recipe } from './Recipe.astro';
 export { default as Redis } from './Redis.astro';
 export { default as Show } from './Show.astro';
 export { default as Term } from './Term.astro';

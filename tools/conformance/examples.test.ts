@@ -1,12 +1,9 @@
-import { execFile } from 'node:child_process';
-import { once } from 'node:events';
 import { globSync, readFileSync } from 'node:fs';
-import { connect, createServer } from 'node:net';
 import { basename } from 'node:path';
-import { pipeline } from 'node:stream';
-import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { FaultyLink } from '../testing/faulty-link.ts';
 import { RealRedis } from '../testing/real-redis.ts';
+import { runProgram } from '../testing/run-program.ts';
 import { startSimulator } from '../testing/simulator.ts';
 
 const NAMES = globSync('examples/*.js').map((file) => basename(file, '.js'));
@@ -15,20 +12,15 @@ let real, simulator, proxy;
 beforeAll(async () => {
   [real, simulator] = await Promise.all([RealRedis.start(), startSimulator()]);
   // The test server has only a Unix socket, and the examples connect over TCP.
-  proxy = createServer({ noDelay: true }, (client) => pipeline(client, connect(real.socketPath), client, () => {}));
-  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  proxy = await FaultyLink.start(real.socketPath);
 });
 afterAll(async () => {
-  proxy.close();
+  await proxy.stop();
   await Promise.all([real.stop(), simulator.stop()]);
 });
 
 async function run(name, port) {
-  const env = { PATH: process.env.PATH, REDIS_PORT: String(port) };
-  const { stdout, stderr } = await promisify(execFile)(process.execPath, [`examples/${name}`], {
-    env,
-    timeout: 50_000,
-  });
+  const { stdout, stderr } = await runProgram(readFileSync(`examples/${name}.js`, 'utf8'), port);
   expect(stderr).toBe('');
   return stdout;
 }
@@ -37,10 +29,9 @@ test.each(NAMES)('%s prints its recorded output on Redis and the simulator, usin
   await real.call('FLUSHALL');
   await real.call('SET', 'bystander', 'untouched');
   await real.call('ACL', 'SETUSER', 'default', 'resetkeys', `~*course-${name}*`);
-  const [onRedis, onSimulator] = await Promise.all([
-    run(name, proxy.address().port),
-    run(name, simulator.port),
-  ]).finally(() => real.call('ACL', 'SETUSER', 'default', 'allkeys'));
+  const [onRedis, onSimulator] = await Promise.all([run(name, proxy.address.port), run(name, simulator.port)]).finally(
+    () => real.call('ACL', 'SETUSER', 'default', 'allkeys'),
+  );
   await expect(onRedis).toMatchFileSnapshot(`../../examples/output/${name}.txt`);
   expect(onSimulator).toBe(onRedis);
   expect(await real.call('KEYS', '*')).toEqual(['bystander']);

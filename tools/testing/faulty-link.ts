@@ -5,6 +5,7 @@ interface Connection {
   readonly client: Socket;
   sent: string;
   isSilent: boolean;
+  dropsReplies: boolean;
 }
 
 /** A proxy from a loopback port to a Unix socket, which a test can break. */
@@ -47,6 +48,11 @@ export class FaultyLink {
     for (const connection of this.#connections) connection.isSilent ||= pattern.test(connection.sent);
   }
 
+  /** Keeps delivering commands on the open connections, but drops their replies. */
+  dropReplies(): void {
+    for (const connection of this.#connections) connection.dropsReplies = true;
+  }
+
   async stop(): Promise<void> {
     this.cut();
     await once(this.#server.close(), 'close');
@@ -56,7 +62,7 @@ export class FaultyLink {
     client.on('error', () => {});
     if (this.#target === undefined) return void client.resetAndDestroy();
     const upstream = connect(this.#target).on('error', () => {});
-    const connection = { client, sent: '', isSilent: false };
+    const connection = { client, sent: '', isSilent: false, dropsReplies: false };
     this.#connections.add(connection);
     client.on('data', (chunk) => {
       connection.sent += String(chunk);
@@ -68,7 +74,7 @@ export class FaultyLink {
       this.#connections.delete(connection);
       upstream.destroy();
     });
-    upstream.on('data', (chunk) => connection.isSilent || client.write(chunk));
+    upstream.on('data', (chunk) => connection.isSilent || connection.dropsReplies || client.write(chunk));
     upstream.on('close', () => connection.isSilent || client.destroy());
   }
 }

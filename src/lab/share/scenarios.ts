@@ -12,7 +12,7 @@ const connection = {
 const EMAIL_PRODUCER = `// The mail server is down for the first ten minutes.
 // How many attempts does it take to lose no email?
 ${header('Queue')}
-const queue = new Queue('emails', { connection });
+const queue = new Queue('course-emails-demo', { connection });
 
 for (let n = 1; n <= 6; n++) {
   await queue.add(\`email-\${n}\`, {}, {
@@ -33,14 +33,14 @@ async function send(job) {
   console.log(\`sent \${job.name} on attempt \${job.attemptsMade + 1}\`);
 }
 
-const worker = new Worker('emails', send, { connection });
+const worker = new Worker('course-emails-demo', send, { connection });
 worker.on('failed', (job) => {
   if (job.finishedOn) console.error(\`gave up on \${job.name}\`);
 });
 `;
 
 const VIDEO_PRODUCER = `${header('Queue')}
-const queue = new Queue('videos', { connection });
+const queue = new Queue('course-videos-demo', { connection });
 
 for (let n = 1; n <= 4; n++) {
   await queue.add(\`video-\${n}\`, {});
@@ -57,7 +57,7 @@ async function encode(job) {
   console.log(\`encoded \${job.name}\`);
 }
 
-const worker = new Worker('videos', encode, {
+const worker = new Worker('course-videos-demo', encode, {
   connection,
   lockDuration: 30_000,
   stalledInterval: 30_000,

@@ -2,23 +2,24 @@ import { runSource } from '#lab/runtime/testing/run-source.ts';
 import { Queue, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { RealRedis } from '../../testing/real-redis.ts';
+import { readRecipe } from '../../testing/recipe.ts';
 
-const [HEALTH_CHECK] = readFileSync('examples/health-check.js', 'utf8').split('// #endregion');
-
-/** Runs code in the lab, after the example's own definitions. Returns the values that it reports. */
+/** Runs code in the lab, after the health check’s recipe. Returns the values that it reports. */
 async function observe(source: string): Promise<unknown[]> {
   const { printed, errors } = await runSource(
-    `${HEALTH_CHECK}
-    import { FlowProducer, Worker } from 'bullmq';
+    `${readRecipe('health-check')}
+    import { FlowProducer, Queue, Worker } from 'bullmq';
+    import { Redis } from 'ioredis';
+    const queue = new Queue('mail', { connection: {} });
+    const checkHealth = createHealthCheck(queue, new Redis(), 1);
     const MINUTE = 60_000;
     const sleep = (minutes) => new Promise((resolve) => setTimeout(resolve, minutes * MINUTE));
     const work = (handler = async () => {}, options) => new Worker(queue.name, handler, { connection: {}, ...options });
     const fail = async () => { throw new Error('down'); };
     const report = (value) => console.log(JSON.stringify(value));
-    const check = async () => report(await checkHealth(1));
+    const check = async () => report(await checkHealth());
     ${source}
     process.exit();`,
     { duration: 3_600_000 },
@@ -35,7 +36,7 @@ describe('the health check', () => {
       await sleep(2);
       for (const priority of [0, 1, 2, 3]) await queue.add('new', {}, { priority });
       await check();`),
-    ).toEqual([['no priority', 'priority 2', 'priority 3', 'priority 2097151'].map((name) => `${name}: 2 min late`)]);
+    ).toEqual([['no priority', 'priority 2097151', 'priority 3', 'priority 2'].map((name) => `${name}: 2 min late`)]);
   });
 
   test.each([

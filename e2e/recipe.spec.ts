@@ -1,0 +1,12 @@
+import { readRecipe } from '../tools/testing/recipe.ts';
+import { expect, test } from './fixtures.ts';
+
+test('“Copy recipe” copies the recipe without its demo, and “Copy whole file” includes the guard', async ({ page }) => {
+  const clipboard = () => page.evaluate(() => navigator.clipboard.readText());
+  await page.goto('/production/monitoring/');
+  const example = page.getByRole('group', { name: 'Example: health-check' });
+  await example.getByRole('button', { name: 'Copy recipe' }).click();
+  await expect.poll(clipboard).toBe(`${readRecipe('health-check')}\n`);
+  await example.getByRole('button', { name: 'Copy whole file' }).click();
+  await expect.poll(clipboard).toContain('Refusing to wipe');
+});

@@ -1,0 +1,13 @@
+import { readFileSync } from 'node:fs';
+import { runInThisContext } from 'node:vm';
+import { parseRecipe } from '#lesson/example-source.ts';
+
+/** What “Copy recipe” gives a reader for a file in `examples/`. */
+export function readRecipe(example: string): string {
+  return parseRecipe(readFileSync(`examples/${example}.js`, 'utf8'));
+}
+
+/** Evaluates a recipe on its own, so that it fails if it relies on its demo, and returns its function. */
+export function loadRecipe(example: string): (...args: unknown[]) => unknown {
+  return runInThisContext(`'use strict'; (${readRecipe(example)})`);
+}
