@@ -41,6 +41,7 @@ test('an exercise loads on demand, judges a fix, keeps the draft and counts towa
   await press('Check');
   await expect(result).toContainText('Solved.', { timeout: 30_000 });
   await expect(card.getByText('✓ Solved')).toBeVisible();
+  await expect(result).toContainText('A job with no priority runs before any job that has one.');
 
   await page.goto('/');
   await expect(page.getByText('questions answered correctly. 1 of 6 exercises solved.')).toBeVisible();

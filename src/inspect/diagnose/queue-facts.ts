@@ -2,6 +2,7 @@ import { group } from 'd3-array';
 /** Observations about a BullMQ queue as a whole. Each returns undefined if the paste does not support it. */
 import { isBelievable } from '#emq/score-meaning.ts';
 import { list } from '#ui/words.ts';
+import { CLEAN_THEN_LIMIT } from '../advice.ts';
 import { repeatedJob } from '../model/job-name.ts';
 import type { Part, PastedQueue } from '../model/pasted-queue.ts';
 import { formatDuration } from '../words.ts';
@@ -80,7 +81,7 @@ export function describeRetention(queue: PastedQueue): Diagnosis | undefined {
     severity: 'warning',
     title: 'Finished jobs may be piling up.',
     evidence: [`The queue has ${formatCount(total)} finished jobs. By default, BullMQ never removes them.`],
-    fix: 'Set `removeOnComplete` and `removeOnFail`, and remove old jobs in batches with `queue.clean()`.',
+    fix: CLEAN_THEN_LIMIT,
     lesson: LESSONS.memory,
   };
 }

@@ -1,3 +1,4 @@
+import { CLEAN_THEN_LIMIT, TURN_ON_AOF } from '../advice.ts';
 import { PERSISTENCE } from '../parse/messages/lessons.ts';
 import type { ServerFacts } from '../parse/messages/server-facts.ts';
 import { MESSAGES, type MessageId } from '../parse/messages/table.ts';
@@ -39,7 +40,7 @@ const RULES: readonly Rule[] = [
         : {
             severity: 'warning',
             title: 'Redis is close to its memory limit.',
-            fix: 'Raise `maxmemory` or delete data. In BullMQ, remove finished jobs with `queue.clean()`, and set `removeOnComplete` and `removeOnFail`.',
+            fix: `Raise \`maxmemory\` or delete data. ${CLEAN_THEN_LIMIT}`,
           },
     );
   },
@@ -58,7 +59,7 @@ const RULES: readonly Rule[] = [
       severity: 'warning',
       title: `Redis has evicted ${quantity(evicted, 'key')}.`,
       evidence: ['The counter doesn’t show which keys were deleted or when, so the queue may have lost jobs or locks.'],
-      fix: 'Make sure that the policy is `noeviction`, then add any lost jobs again from your own records.',
+      fix: 'Make room in Redis, and only then switch to `noeviction` if you haven’t already. Add any lost jobs again from your own records.',
       lesson: MESSAGES['job-missing'].lesson,
     };
   },
@@ -166,7 +167,7 @@ const NOTES: readonly Rule[] = [
       evidence: [
         `It had been running for ${formatDuration(uptime * 1000)}. If it crashed before that, it lost any jobs added since its last save.`,
       ],
-      fix: 'Set `appendonly yes`, and keep the file on a persistent disk.',
+      fix: TURN_ON_AOF,
       lesson: PERSISTENCE,
     };
   },

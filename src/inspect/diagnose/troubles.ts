@@ -59,7 +59,7 @@ export const TROUBLES = {
     predicate: ['has no data', 'have no data'],
     severity: 'problem',
     why: 'If a job’s id is still in the queue after its hash has been deleted, BullMQ’s Node worker runs the job anyway, with no name and with `data` set to `{}`.',
-    fix: 'Set the eviction policy to `noeviction`, and only delete jobs with `job.remove()`.',
+    fix: 'Only delete jobs with `job.remove()`. If Redis is evicting keys, make room and then set its policy to `noeviction`.',
     href: '/production/memory/#jobs-vanish-or-run-with-empty-data',
     affects: ({ queue, elements }, index) => queue!.job(elements[index]!.member)?.exists === false,
   },

@@ -59,6 +59,11 @@ export function ExercisePanel({ name }: { readonly name: string }): ReactNode {
       <div className="exercise-verdict" role="status" aria-label="Result" data-passed={verdict?.passed}>
         <p>{status || 'Edit the code, or press Check first to see it go wrong.'}</p>
         {verdict && <Findings findings={verdict.findings} />}
+        {verdict?.passed && (
+          <div className="exercise-explanation">
+            <Prose text={exercise.explanation} />
+          </div>
+        )}
       </div>
       <Help exercise={exercise} />
       {output}

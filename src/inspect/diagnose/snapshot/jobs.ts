@@ -47,7 +47,7 @@ export function failing(facts: Facts): Finding | undefined {
       `${jobsAre(keys.failed.count)} in \`failed\`.`,
       describeLastStart(facts),
     ],
-    fix: 'Read `failedReason` on one of these jobs, which the snapshot leaves out. After fixing the cause, call `queue.retryJobs()`.',
+    fix: 'Read `failedReason` on one of these jobs, which the snapshot leaves out. After fixing the cause, call `job.retry()` on the jobs you want. `queue.retryJobs()` retries every stored failure, however old, and ignores priorities, as `job.retry()` does before BullMQ 6.4.',
     lesson: LESSONS.failedJobs,
   };
 }
@@ -82,7 +82,7 @@ export function waitingChildren(facts: Facts): Finding | undefined {
       `${jobsAre(count)} in \`waiting-children\`, starting with ${names(jobs.map(({ id }) => id))}.`,
       'By default, a failed child blocks its parent indefinitely. The children may be in other queues.',
     ],
-    fix: 'Find the children with `job.getDependencies()` and take a snapshot of their queue. Retry failed children, or add them with `failParentOnFailure`.',
+    fix: 'Find the children with `job.getDependencies()` and take a snapshot of their queue. Retry failed children rather than removing them, which would release the parent. In new flows, use `failParentOnFailure`.',
     lesson: LESSONS.failedJobs,
   };
 }

@@ -64,7 +64,7 @@ export function globalRateLimit(facts: Facts): Finding | undefined {
       describeCounter(facts),
       describeLoad(facts),
     ],
-    fix: 'If the limit is too low, raise it with `queue.setGlobalRateLimit()` or call `queue.removeGlobalRateLimit()`. Adding workers won’t help.',
+    fix: 'If the limit is too low, raise it with `queue.setGlobalRateLimit()` or call `queue.removeGlobalRateLimit()`. A worker’s own `limiter` must have the same duration. Adding workers won’t help.',
     lesson: RATE_LESSON,
   };
 }

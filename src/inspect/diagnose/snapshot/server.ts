@@ -1,5 +1,6 @@
 /** Rules about the server, and about whether the snapshot found the queue. */
 import { list } from '#ui/words.ts';
+import { CLEAN_THEN_LIMIT, SWITCH_TO_NOEVICTION } from '../../advice.ts';
 import { asCode } from '../../words.ts';
 import { LESSONS } from '../lessons.ts';
 import type { Facts, Finding } from './facts.ts';
@@ -82,7 +83,7 @@ export function memoryFull({ server, keys }: Facts): Finding | undefined {
       oomErrors > 0 && 'It has returned OOM errors since its statistics were last reset.',
       finished > 0 && `This queue keeps ${jobs(finished)} in \`completed\` and \`failed\`.`,
     ],
-    fix: "Raise `maxmemory`, or free memory with `queue.clean(0, 1000, 'completed')`. Then add any refused jobs again, and set `removeOnComplete` and `removeOnFail`.",
+    fix: `Raise \`maxmemory\` or delete data, then add any refused jobs again. ${CLEAN_THEN_LIMIT}`,
     lesson: '/production/memory/#oom-command-not-allowed-how-to-recover',
   };
 }
@@ -97,7 +98,7 @@ export function evictionPolicy({ server }: Facts): Finding | undefined {
       server.maxMemory === 0 && 'Nothing is evicted while `maxmemory` stays at 0.',
       !!server.evictedKeys && `The server’s count of evicted keys is ${server.evictedKeys.toLocaleString('en')}.`,
     ],
-    fix: 'Set `maxmemory-policy` to `noeviction`, and keep caches on another server.',
+    fix: SWITCH_TO_NOEVICTION,
     lesson: '/production/memory/#important-eviction-policy-is-volatile-lru',
   };
 }
@@ -111,7 +112,7 @@ export function finishedJobs({ keys: { completed, failed } }: Facts): Finding | 
     evidence: [
       `The queue keeps ${jobs(completed.count)} in \`completed\` and ${jobs(failed.count)} in \`failed\`. By default, BullMQ never removes them.`,
     ],
-    fix: 'Set `removeOnComplete` and `removeOnFail`, and remove old jobs in batches with `queue.clean()`.',
+    fix: CLEAN_THEN_LIMIT,
     lesson: '/production/memory/#why-redis-memory-keeps-growing',
   };
 }

@@ -25,7 +25,7 @@ export const exercise: Exercise<readonly Invoice[]> = {
     "const removed = await redis.zrem('invoices', invoice);\n    if (removed === 1) await charge(invoice);",
   ]),
   explanation:
-    '`ZREM` returns 1 to only one poller, so its reply decides who charges the invoice. A crash between those two lines would still lose the charge. To close that gap, send both commands in one Lua script.',
+    '`ZREM` returns 1 to only one poller, so its reply decides who charges the invoice. A crash between those two lines would still lose the charge. A real payment call can’t go in a Lua script, so production code keeps the invoice in Redis under a lease until it is paid, and sends an idempotency key in case it runs twice.',
   replicas: POLLERS,
   harness: { name: 'billing.js', source: harness },
   settings: (seed) => ({

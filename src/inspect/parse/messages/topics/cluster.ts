@@ -1,3 +1,4 @@
+import { ADD_HASH_TAG } from '../../../advice.ts';
 import type { KnownMessage } from '../known-message.ts';
 import { CONNECTION_ERRORS, FAILOVER, HASH_TAGS } from '../lessons.ts';
 
@@ -13,7 +14,7 @@ export const CLUSTER = {
     severity: 'problem',
     title: 'A command used keys from different cluster slots.',
     cause: 'On Redis Cluster, all the keys in a command must share one slot. Not every queue library supports this.',
-    fix: 'Give the keys the same hash tag, or use a server without cluster mode. In BullMQ, put the tag in the queue’s name, such as `{mail}`, for both producers and workers. Existing jobs don’t move to the new name. If the error came from the snapshot command, include the braces in the form.',
+    fix: `Give the keys the same hash tag, or use a server without cluster mode. ${ADD_HASH_TAG} If the error came from the snapshot command, include the braces in the form.`,
     lesson: HASH_TAGS,
   },
   'non-local-key': {
@@ -21,7 +22,7 @@ export const CLUSTER = {
     severity: 'problem',
     title: 'A script used a key that is on another cluster node.',
     cause: 'Either the queue’s keys have no hash tag, or the script ran on the wrong node.',
-    fix: 'Give the keys the same hash tag. In BullMQ, use a queue name such as `{mail}`. If the error came from the snapshot command, include the braces in the form and add `-c` to `redis-cli`.',
+    fix: `Give the keys the same hash tag. ${ADD_HASH_TAG} If the error came from the snapshot command, include the braces in the form and add \`-c\` to \`redis-cli\`.`,
     lesson: HASH_TAGS,
   },
   'undeclared-key': {
@@ -29,7 +30,7 @@ export const CLUSTER = {
     severity: 'problem',
     title: 'Dragonfly refused a key that the script didn’t declare.',
     cause: 'Queue scripts build the names of job keys as they run, which Dragonfly forbids by default.',
-    fix: 'For BullMQ, put a hash tag in the queue’s name, such as `{mail}`, and start Dragonfly with `--cluster_mode=emulated --lock_on_hashtags`.',
+    fix: `Start Dragonfly with \`--cluster_mode=emulated --lock_on_hashtags\`. ${ADD_HASH_TAG}`,
     lesson: HASH_TAGS,
   },
   'cluster-down': {
@@ -69,7 +70,7 @@ export const CLUSTER = {
     severity: 'problem',
     title: 'The key is on another cluster node.',
     cause: 'The server is part of a Redis Cluster, and the client didn’t follow its redirection.',
-    fix: 'Add `-c` to `redis-cli`. In BullMQ, pass an ioredis `Cluster` as the `connection`, and use a queue name with a hash tag, such as `{mail}`.',
+    fix: `Add \`-c\` to \`redis-cli\`, or pass an ioredis \`Cluster\` as the \`connection\`. ${ADD_HASH_TAG}`,
     lesson: HASH_TAGS,
   },
 } satisfies Record<string, KnownMessage>;

@@ -138,8 +138,8 @@ export const NETWORK = {
     isGeneric: true,
     title: 'A connection was dropped.',
     cause:
-      'The server or a proxy ended it abruptly. Redis clients normally reconnect, so an occasional drop needs no fix.',
-    fix: 'If it happens at regular intervals, look for an idle timeout on the proxy. If you can never connect, check whether your provider requires TLS.',
+      'The server or a proxy ended it abruptly. Redis clients normally reconnect, and ioredis resends unanswered commands, which can add a job twice.',
+    fix: 'In BullMQ, give each job a `jobId`. If the drops come at regular intervals, look for an idle timeout on the proxy. If you can never connect, check whether your provider requires TLS.',
     lesson: RESET,
   },
   'cluster-unreachable': {

@@ -27,7 +27,7 @@ export const SCHEDULERS = {
     severity: 'problem',
     title: 'A repeatable job uses a format that BullMQ 6 doesn’t support.',
     cause: 'The worker can’t schedule the next job, so the schedule stops.',
-    fix: 'Using BullMQ 5, remove each old schedule with `removeRepeatableByKey()` and recreate it with `upsertJobScheduler()`.',
+    fix: 'Using BullMQ 5, read each old schedule’s name, data and options from its pending job, and create a scheduler with `upsertJobScheduler()`. Only then call `removeRepeatableByKey()`, which deletes that job.',
     lesson: '/production/#repeatable-jobs-stop-after-an-upgrade',
   },
   'schedule-collision': {

@@ -1,3 +1,4 @@
+import { CLEAN_THEN_LIMIT, SWITCH_TO_NOEVICTION } from '../../../advice.ts';
 import type { KnownMessage } from '../known-message.ts';
 import { CONNECTION_ERRORS, FAILOVER, PERSISTENCE, VERSIONS } from '../lessons.ts';
 
@@ -8,7 +9,7 @@ export const SERVER = {
     title: 'Redis ran out of memory.',
     cause:
       'It reached its memory limit and could evict nothing. In that state, producers can’t add jobs. In BullMQ, idle workers can’t take waiting jobs either.',
-    fix: "Raise `maxmemory` or delete data, then add the refused jobs again. In BullMQ, call `queue.clean(0, 1000, 'completed')` until it returns fewer than 1,000 ids, and set `removeOnComplete` and `removeOnFail`.",
+    fix: `Raise \`maxmemory\` or delete data, then add the refused jobs again. ${CLEAN_THEN_LIMIT}`,
     lesson: '/production/memory/#oom-command-not-allowed-how-to-recover',
   },
   'storage-quota': {
@@ -16,7 +17,7 @@ export const SERVER = {
     severity: 'problem',
     title: 'The database reached your provider’s storage limit.',
     cause: 'The provider refuses writes that exceed your plan, and BullMQ keeps every finished job by default.',
-    fix: 'Delete data or move to a larger plan. In BullMQ, remove finished jobs with `queue.clean()`, and set `removeOnComplete` and `removeOnFail`.',
+    fix: `Delete data or move to a larger plan. ${CLEAN_THEN_LIMIT}`,
     lesson: '/production/memory/#clean-up-old-jobs-safely',
   },
   'request-quota': {
@@ -45,7 +46,7 @@ export const SERVER = {
     title: 'A slow script blocked Redis.',
     cause:
       'Redis serves no other client while a script runs. The call that received this error is usually not the one that caused it.',
-    fix: 'Let the script finish, then find it with `SLOWLOG GET`. In BullMQ, delete large numbers of jobs in batches with `queue.clean()`.',
+    fix: 'Let the script finish, then find it with `SLOWLOG GET`. In BullMQ, delete completed jobs in batches with `queue.clean()`, and do that before you set a `removeOnComplete` count.',
     lesson: '/production/monitoring/#busy-redis-is-busy-running-a-script',
   },
   replica: {
@@ -96,7 +97,7 @@ export const SERVER = {
     title: 'The eviction policy lets Redis delete the queue’s keys.',
     cause:
       'BullMQ warns about every policy except `noeviction`. The queue works until Redis is full, and can then silently lose locks or jobs.',
-    fix: 'Run `CONFIG SET maxmemory-policy noeviction`, and save the same setting in `redis.conf` or your provider’s console.',
+    fix: SWITCH_TO_NOEVICTION,
     lesson: '/production/memory/#important-eviction-policy-is-volatile-lru',
   },
   'version-unsupported': {
