@@ -101,6 +101,22 @@ test('a 429 in one worker holds back the others', async () => {
   expect(printed).toBe('0 7 7');
 });
 
+test('without a limiter, a 429 holds back only the worker that got it', async () => {
+  const printed = await output(`
+    await add(2);
+    let calls = 0;
+    async function handler() {
+      logSecond();
+      if (calls++ > 0) return;
+      await queue.rateLimit(7000);
+      throw Worker.RateLimitError();
+    }
+    work(handler);
+    await sleep(1000);
+    work(handler);`);
+  expect(printed).toBe('0 1 1');
+});
+
 test.each([
   [4, true],
   [6, false],
