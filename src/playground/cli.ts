@@ -1,4 +1,4 @@
-import { OPENS } from '#figures/jobs.ts';
+import { OPENS } from '#figures/shared/data/jobs.ts';
 import type { Scripting, Trace } from '#lua/index.ts';
 import {
   Budget,

@@ -2,7 +2,7 @@ import type { CommandTable } from '#redis/commands/command.ts';
 import type { Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { code, count } from '#ui/words.ts';
-import { BOARD } from '../players.ts';
+import { BOARD } from '../shared/data/players.ts';
 
 /** How the page reads its range: two commands, two commands with the start clamped to 0, or one script. */
 export type Way = 'plain' | 'clamped' | 'script';

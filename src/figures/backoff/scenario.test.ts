@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { fireTime } from '#emq/scores.ts';
 import { Replay } from '#replay/index.ts';
 import { expect, test } from 'vitest';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { backoff, JOB, retriesOf } from './scenario.ts';
 
 const viewOf = async (link: string): Promise<ReturnType<Replay<unknown, never>['view']>> => {

@@ -3,7 +3,7 @@ import { MAIL } from '#emq/keys.ts';
 import { delayedScore } from '#emq/scores.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { code, roughly } from '#ui/words.ts';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 
 export const JOB = 'invoice';
 

@@ -3,7 +3,7 @@ import type { DrawingProps } from '#ui/figure/index.ts';
 import { count, ordinal } from '#ui/words.ts';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
-import { BOARD } from '../players.ts';
+import { BOARD } from '../shared/data/players.ts';
 import { POINTS, type BoardActions, type BoardState } from './scenario.ts';
 
 const TOP = 68;

@@ -1,7 +1,7 @@
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
-import { BOARD } from '../players.ts';
+import { BOARD } from '../shared/data/players.ts';
 import { board } from './scenario.ts';
 
 test('one write re-ranks the scorer and everyone overtaken', () => {

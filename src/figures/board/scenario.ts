@@ -1,6 +1,6 @@
 import { oneOf, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { code, count, ordinal } from '#ui/words.ts';
-import { BOARD } from '../players.ts';
+import { BOARD } from '../shared/data/players.ts';
 
 /** Points per win. */
 export const POINTS = 10;

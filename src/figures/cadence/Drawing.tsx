@@ -5,8 +5,8 @@ import { count } from '#ui/words.ts';
 import { range } from 'd3-array';
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
-import { hourAndMinute } from '../hours.ts';
-import { OPENS } from '../jobs.ts';
+import { hourAndMinute } from '../shared/data/hours.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { EVERY, mostAtOnce, overlapsOf, runsOf, skippedSlots, SPAN } from './runs.ts';
 import { cadence, type CadenceActions, type CadenceState } from './scenario.ts';
 

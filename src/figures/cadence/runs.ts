@@ -1,6 +1,6 @@
 import { nextEverySlot } from '#emq/steps/schedule.ts';
 import { pairs } from 'd3-array';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 
 export const MINUTE = 60_000;
 /** The schedule's interval, in ms. */

@@ -5,7 +5,7 @@ import { Replay } from '#replay/index.ts';
 import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { EVERY, MINUTE, mostAtOnce, overlapsOf, runsOf, skippedSlots, type Plan } from './runs.ts';
 import { cadence } from './scenario.ts';
 

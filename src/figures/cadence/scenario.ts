@@ -1,7 +1,7 @@
 import { MAIL } from '#emq/keys.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { clockTime, count, duration } from '#ui/words.ts';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { mostAtOnce, runsOf, skippedSlots, type Plan, type Run } from './runs.ts';
 
 export interface CadenceState extends Plan {

@@ -19,7 +19,7 @@ import { clockTime, count } from '#ui/words.ts';
 import { bin, range } from 'd3-array';
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import { useMemo, type ReactNode } from 'react';
-import { CLOSES, JOBS, OPENS } from '../jobs.ts';
+import { CLOSES, JOBS, OPENS } from '../shared/data/jobs.ts';
 import {
   FIRST_SECOND,
   keyOf,

@@ -1,5 +1,5 @@
 import { seededRandom } from '#redis/index.ts';
-import { CLOSES, OPENS, type Job } from '../jobs.ts';
+import { CLOSES, OPENS, type Job } from '../shared/data/jobs.ts';
 
 const CROWD_SIZE = 10_000;
 const random = seededRandom(1);

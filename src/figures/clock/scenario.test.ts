@@ -2,7 +2,7 @@ import { scoredMembers } from '#redis/index.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
-import { JOBS } from '../jobs.ts';
+import { JOBS } from '../shared/data/jobs.ts';
 import { CROWD } from './crowd.ts';
 import { FIRST_SECOND, LAST_SECOND, clock, keyOf, timeOf, type ClockState } from './scenario.ts';
 

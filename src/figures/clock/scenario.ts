@@ -5,7 +5,7 @@ import { addDelayed } from '#emq/steps/add.ts';
 import { scoredMembers, type ScoredMember, type Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { clockTime, code, count, duration, list } from '#ui/words.ts';
-import { CLOSES, JOBS, OPENS, type Job } from '../jobs.ts';
+import { CLOSES, JOBS, OPENS, type Job } from '../shared/data/jobs.ts';
 import { CROWD } from './crowd.ts';
 
 /** Unix seconds, or EchoMQ's milliseconds × 4096 plus a tie-breaker. */

@@ -1,4 +1,4 @@
-import type { LabState } from '../lab-scenario.ts';
+import type { LabState } from '../shared/scenarios/lab-scenario.ts';
 import { TIMES, type Settings, type Wait } from './simulation.ts';
 
 export type MonitorState = LabState<Settings, readonly Wait[]>;

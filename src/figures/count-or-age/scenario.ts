@@ -1,7 +1,7 @@
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { DEFAULT_SETTINGS } from '#lab/runtime/run-spec.ts';
 import prebuiltRuns from 'virtual:lab-runs/count-or-age';
-import { labScenario } from '../lab-scenario.ts';
+import { labScenario } from '../shared/scenarios/lab-scenario.ts';
 import { evaluateAlert, waitingAt, type Metric, type MonitorState } from './metrics.ts';
 import { simulation, TIMES, type Settings, type Wait } from './simulation.ts';
 

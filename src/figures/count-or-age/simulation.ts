@@ -1,5 +1,5 @@
 import { DEFAULT_SETTINGS } from '#lab/runtime/run-spec.ts';
-import type { LabSimulation } from '../lab-simulation.ts';
+import type { LabSimulation } from '../shared/scenarios/lab-simulation.ts';
 
 /** In seconds since the start of the run. */
 export const TIMES = { burst: 20, peak: 28, calm: 60, kill: 150, end: 300 } as const;

@@ -4,7 +4,7 @@ import { scoredMembers } from '#redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { addPrioritized } from '#emq/steps/add.ts';
 import { code } from '#ui/words.ts';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 
 /** What fills the low 32 bits of the score. */
 export type TieBreaker = 'timestamp' | 'counter';

@@ -13,7 +13,7 @@ import {
 } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { Fragment, type ReactNode } from 'react';
-import { ModeRow } from '../ModeRow.tsx';
+import { ModeRow } from '../shared/drawings/ModeRow.tsx';
 import './crash-point.css';
 import { between, narrowLayout, wideLayout, type Layout } from './layout.ts';
 import { JOB_ID, LEASE_SECONDS, METHODS } from './methods.ts';

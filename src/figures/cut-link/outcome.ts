@@ -1,4 +1,4 @@
-import type { LabState } from '../lab-scenario.ts';
+import type { LabState } from '../shared/scenarios/lab-scenario.ts';
 import { KEYS, losesWrites, OUTAGE, type Link, type Settings, type Summary } from './simulation.ts';
 
 export type CutState = LabState<Settings, Summary>;

@@ -1,6 +1,6 @@
 import { oneOf } from '#replay/index.ts';
 import prebuiltRuns from 'virtual:lab-runs/cut-link';
-import { labScenario } from '../lab-scenario.ts';
+import { labScenario } from '../shared/scenarios/lab-scenario.ts';
 import { cutLinks, liveServer, lostJob, repeatedAttempt, writesOn, type CutState } from './outcome.ts';
 import { KEYS, LINKS, simulation, type Ending, type Link, type Settings, type Summary } from './simulation.ts';
 

@@ -1,7 +1,7 @@
 import { MAIL } from '#emq/keys.ts';
 import { decodeWrite, type Write } from '#lab/record/write.ts';
 import { DEFAULT_SETTINGS, type Fault } from '#lab/runtime/run-spec.ts';
-import type { LabSimulation } from '../lab-simulation.ts';
+import type { LabSimulation } from '../shared/scenarios/lab-simulation.ts';
 
 /** Each link joins the primary to one of these. */
 export const LINKS = ['producer', 'worker', 'replica'] as const;

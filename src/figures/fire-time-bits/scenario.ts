@@ -3,7 +3,7 @@ import { SCORES_PER_MS, delayedScore, fireTime, millisecondBand } from '#emq/sco
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { addDelayed } from '#emq/steps/add.ts';
 import { readDue } from '#emq/steps/promote.ts';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { code } from '#ui/words.ts';
 
 export interface FireTimeState {

@@ -4,7 +4,7 @@ import type { DrawingProps } from '#ui/figure/index.ts';
 import { count } from '#ui/words.ts';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
-import { ModeRow } from '../ModeRow.tsx';
+import { ModeRow } from '../shared/drawings/ModeRow.tsx';
 import { layOut, ROWS } from './layout.ts';
 import { CAPACITY, type Policy } from './model.ts';
 import {

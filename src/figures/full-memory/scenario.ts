@@ -3,7 +3,7 @@ import { delayedScores } from '#emq/scores.ts';
 import type { Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { code, count, list } from '#ui/words.ts';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { admit, CAPACITY, POLICIES, type Memory, type Policy } from './model.ts';
 
 const DELAYED: readonly string[] = ['invoice', 'refund', 'survey'];

@@ -5,7 +5,7 @@ import { Redis, scoredMembers, seededRandom } from '#redis/index.ts';
 import { Replay } from '#replay/index.ts';
 import { createRequire } from 'node:module';
 import { afterEach, expect, test, vi } from 'vitest';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { comeBack, fullestBucket, JOBS } from './plan.ts';
 import { herd } from './scenario.ts';
 

@@ -1,7 +1,7 @@
 import { MAIL } from '#emq/keys.ts';
 import { delayedScores, millisecondBand } from '#emq/scores.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { BUCKET, comeBack, fullestBucket, JOBS } from './plan.ts';
 import { simulateService, type Traffic } from './service.ts';
 

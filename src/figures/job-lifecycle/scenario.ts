@@ -4,8 +4,8 @@ import { completeJob, failJob, takeJob } from '#emq/steps/attempt.ts';
 import { sweep } from '#emq/steps/promote.ts';
 import { oneOf, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { code } from '#ui/words.ts';
-import { hiding } from '../hiding.ts';
-import { OPENS } from '../jobs.ts';
+import { hiding } from '../shared/scenarios/hiding.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { findJob, JOB_STATES, type JobState } from './job-states.ts';
 
 export const JOB_ID = 'report';

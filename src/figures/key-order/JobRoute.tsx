@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import type { ReactNode } from 'react';
 import { Actor, Arrow, Job, JOB, KeyList, Label, Lane, Slot, type Point, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { RANKED } from '../delayed-jobs.ts';
+import { RANKED } from '../shared/scenarios/delayed-jobs.ts';
 import { fullName, jobsIn, shortName, type KeyOrderActions, type KeyOrderState } from './scenario.ts';
 
 /** The job's route from the delayed set, through the script, to wherever the script puts it. */

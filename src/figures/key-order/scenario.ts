@@ -7,7 +7,7 @@ import { commands as everyCommand } from '#redis/commands/index.ts';
 import { ErrorReply, type Reply, type Send } from '#redis/index.ts';
 import { whole, type ActionContext, type Frame, type Result, type Scenario } from '#replay/index.ts';
 import { code } from '#ui/words.ts';
-import { DELAYED, RANKED, WAITING } from '../delayed-jobs.ts';
+import { DELAYED, RANKED, WAITING } from '../shared/scenarios/delayed-jobs.ts';
 
 /** The job to promote. */
 const JOB = DELAYED.find(({ id }) => id === 'alert')!;

@@ -4,7 +4,7 @@ import { scoredMembers } from '#redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { addPrioritized, changePriority } from '#emq/steps/add.ts';
 import { code, count } from '#ui/words.ts';
-import { JOBS, type Job } from '../jobs.ts';
+import { JOBS, type Job } from '../shared/data/jobs.ts';
 
 /** Names for jobs that the reader adds, in this order. */
 export const MORE_JOBS = ['audit', 'refund', 'resize', 'export', 'ping', 'archive'] as const;

@@ -4,8 +4,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { Both } from '#emq/testing/both.ts';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
-import { HOUR } from '../hours.ts';
-import { BEGINS } from '../schedule-world.ts';
+import { HOUR } from '../shared/data/hours.ts';
+import { BEGINS } from '../shared/scenarios/schedule-world.ts';
 import { realWorld } from '../testing/real-world.ts';
 
 let both: Both;

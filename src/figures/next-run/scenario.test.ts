@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Both, START } from '#emq/testing/both.ts';
-import { HOUR, MINUTE } from '../hours.ts';
+import { HOUR, MINUTE } from '../shared/data/hours.ts';
 import { LENGTH, nextRun, REPORT } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(nextRun, link).view().frame;

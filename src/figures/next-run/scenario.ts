@@ -5,8 +5,8 @@ import { sweep } from '#emq/steps/promote.ts';
 import { scheduleNext, upsertScheduler } from '#emq/steps/schedule.ts';
 import { scoredMembers, type ScoredMember, type Send } from '#redis/index.ts';
 import type { ActionContext, Result, Scenario } from '#replay/index.ts';
-import { hiding } from '../hiding.ts';
-import { FIRST, HOUR, hourAndMinute, LAST, MINUTE } from '../hours.ts';
+import { hiding } from '../shared/scenarios/hiding.ts';
+import { FIRST, HOUR, hourAndMinute, LAST, MINUTE } from '../shared/data/hours.ts';
 
 export const REPORT = { id: 'report', tier: 0, every: HOUR, startDate: FIRST };
 /** How long a report takes, in ms. */

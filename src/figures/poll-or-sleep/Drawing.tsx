@@ -6,7 +6,7 @@ import { count, duration, roughly } from '#ui/words.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { worstLateness, type PollOrSleepActions, type PollOrSleepState } from './scenario.ts';
 import { Timeline } from './Timeline.tsx';
 import { ENDS, MINUTE, type Run } from './workers.ts';

@@ -1,6 +1,6 @@
 import { Bar, Dot, Label, Line, Path } from '#ui/drawing/index.ts';
 import { Fragment, type ReactNode } from 'react';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { ENDS, type PlannedJob, type Run } from './workers.ts';
 
 interface TimelineProps {

@@ -3,7 +3,7 @@ import { Replay } from '#replay/index.ts';
 import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { worstLateness, pollOrSleep } from './scenario.ts';
 import { MINUTE, poll, sleep, type PlannedJob } from './workers.ts';
 

@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { blockingCommands } from '#redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { readDue } from '#emq/steps/promote.ts';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { code, count, duration, roughly } from '#ui/words.ts';
 import { addWithMarker, block, poll, readHead, sleep, sleepFor, type PlannedJob, type Run } from './workers.ts';
 

@@ -11,7 +11,7 @@ import {
 } from '#redis/index.ts';
 import { addDelayed, markHead } from '#emq/steps/add.ts';
 import { readDue } from '#emq/steps/promote.ts';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 
 /** A polling and a sleeping worker, each on its own simulator and virtual clock. */
 

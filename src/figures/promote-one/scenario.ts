@@ -1,8 +1,8 @@
 import { MAIL } from '#emq/keys.ts';
 import { countDue, promote, promoteAll } from '#emq/steps/promote.ts';
 import { oneOf, type Frame, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
-import { DELAYED, destination, RANKED, setUp, WAITING } from '../delayed-jobs.ts';
-import { OPENS } from '../jobs.ts';
+import { DELAYED, destination, RANKED, setUp, WAITING } from '../shared/scenarios/delayed-jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { code, count } from '#ui/words.ts';
 
 export interface PromoteState {

@@ -4,7 +4,7 @@ import type { Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { addDelayed, enqueue } from '#emq/steps/add.ts';
 import { countDue, MAX_PROMOTED, readDelayed } from '#emq/steps/promote.ts';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { code, count, list } from '#ui/words.ts';
 
 /** Seven jobs around the current millisecond, or a ten-minute backlog. */

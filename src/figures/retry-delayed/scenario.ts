@@ -4,7 +4,7 @@ import { failJob } from '#emq/steps/attempt.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import type { Send } from '#redis/index.ts';
 import { clockTime, code } from '#ui/words.ts';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 
 export const JOB = 'invoice';
 export const FAILURE = whole(1, 24);

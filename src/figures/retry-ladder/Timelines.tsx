@@ -5,7 +5,7 @@ import { duration } from '#ui/words.ts';
 import { pairs } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
-import { BELOW_SERVICE, Outage } from '../Outage.tsx';
+import { BELOW_SERVICE, Outage } from '../shared/drawings/Outage.tsx';
 import {
   ATTEMPTS,
   attemptTimes,

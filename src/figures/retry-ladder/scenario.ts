@@ -6,8 +6,8 @@ import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#r
 import { enqueue } from '#emq/steps/add.ts';
 import { completeJob, failJob, takeJob } from '#emq/steps/attempt.ts';
 import { sweep } from '#emq/steps/promote.ts';
-import { hiding } from '../hiding.ts';
-import { OPENS } from '../jobs.ts';
+import { hiding } from '../shared/scenarios/hiding.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { code, duration } from '#ui/words.ts';
 
 /** The job that fails, and those that wait behind it. */

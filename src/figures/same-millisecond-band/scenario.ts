@@ -4,7 +4,7 @@ import { delayedScore, millisecondBand } from '#emq/scores.ts';
 import { scoredMembers, type ScoredMember } from '#redis/index.ts';
 import { oneOf, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { addDelayed } from '#emq/steps/add.ts';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 
 export interface BandState {
   /** How many jobs were added, one at a time. */

@@ -2,8 +2,8 @@ import { Arrow, Bar, Item, Job, JOB, KeyList, Label, Lane, Slot, type Rect } fro
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { scaleBand, scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
-import { hourAndMinute } from '../hours.ts';
-import { BOARD } from '../players.ts';
+import { hourAndMinute } from '../shared/data/hours.ts';
+import { BOARD } from '../shared/data/players.ts';
 import { unpackPoints } from './packed.ts';
 import {
   pointsIn,

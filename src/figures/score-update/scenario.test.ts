@@ -4,7 +4,7 @@ import { ErrorReply, Redis } from '#redis/index.ts';
 import { Replay } from '#replay/index.ts';
 import { expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
-import { BOARD } from '../players.ts';
+import { BOARD } from '../shared/data/players.ts';
 import { ADD_POINTS, packPoints, unpackPoints } from './packed.ts';
 import { pointsIn, scoreUpdate, type Rule } from './scenario.ts';
 

@@ -1,8 +1,8 @@
 import { scoredMembers, type ScoredMember, type Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Frame, type Result, type Scenario } from '#replay/index.ts';
 import { code } from '#ui/words.ts';
-import { OPENS } from '../jobs.ts';
-import { BOARD } from '../players.ts';
+import { OPENS } from '../shared/data/jobs.ts';
+import { BOARD } from '../shared/data/players.ts';
 import { packPoints, unpackPoints } from './packed.ts';
 
 /** What a board keeps: the latest result, the best, the total, or the best with its timestamp. */

@@ -2,8 +2,8 @@ import { Queue } from '#emq/queue.ts';
 import type { Scripts } from '#emq/scripts.ts';
 import { Scripting, type Trace } from '#lua/index.ts';
 import { Budget, Redis, type Reply } from '#redis/index.ts';
-import { nextAtMinute } from '../hours.ts';
-import { OPENS } from '../jobs.ts';
+import { nextAtMinute } from '../shared/data/hours.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import type { Walkthrough, QueueSetup, Values } from './walkthrough.ts';
 
 export interface ScriptRun {

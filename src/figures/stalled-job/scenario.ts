@@ -1,7 +1,7 @@
 import { setCommands } from '#redis/commands/set.ts';
 import { oneOf, whole } from '#replay/index.ts';
 import prebuiltRuns from 'virtual:lab-runs/stalled-job';
-import { labScenario, type LabState } from '../lab-scenario.ts';
+import { labScenario, type LabState } from '../shared/scenarios/lab-scenario.ts';
 import { COMPLETED, JOB_SECONDS, simulation, type Settings, type Summary } from './simulation.ts';
 
 export type StalledState = LabState<Settings, Summary>;

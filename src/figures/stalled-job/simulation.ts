@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { decodeWrite, splitKey, type Write } from '#lab/record/write.ts';
 import type { RunResult } from '#lab/runtime/run-result.ts';
 import { DEFAULT_SETTINGS, type RunSpec } from '#lab/runtime/run-spec.ts';
-import type { LabSimulation } from '../lab-simulation.ts';
+import type { LabSimulation } from '../shared/scenarios/lab-simulation.ts';
 
 /** Times are in seconds, counted from when the job is added. */
 export interface Settings {

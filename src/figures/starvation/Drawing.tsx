@@ -20,7 +20,7 @@ import { count } from '#ui/words.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
-import { ModeRow } from '../ModeRow.tsx';
+import { ModeRow } from '../shared/drawings/ModeRow.tsx';
 import { MAX_RATE, POLICIES, type StarvationActions, type StarvationState } from './scenario.ts';
 import { HOUR, isIdle, JOB_MINUTES, keysOf, TIERS, type Tier } from './traffic.ts';
 

@@ -1,7 +1,7 @@
 import { Button, NumberField } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { OPENS } from '../jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
 import { sweepRoutes, type SweepActions, type SweepState } from './scenario.ts';
 

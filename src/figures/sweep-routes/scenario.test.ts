@@ -5,8 +5,8 @@ import { Scripting } from '#lua/index.ts';
 import { Redis } from '#redis/index.ts';
 import { Replay } from '#replay/index.ts';
 import { expect, test } from 'vitest';
-import { DELAYED, RANKED, WAITING } from '../delayed-jobs.ts';
-import { OPENS } from '../jobs.ts';
+import { DELAYED, RANKED, WAITING } from '../shared/scenarios/delayed-jobs.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { DELAY, sweepRoutes } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(sweepRoutes, link).view().frame;

@@ -2,9 +2,16 @@ import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#r
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { addDelayed } from '#emq/steps/add.ts';
 import { countDue, sweep, type Promoted } from '#emq/steps/promote.ts';
-import { DELAYED, destination, priorityText, setUp, writeHash, type DelayedJob } from '../delayed-jobs.ts';
-import { hiding } from '../hiding.ts';
-import { OPENS } from '../jobs.ts';
+import {
+  DELAYED,
+  destination,
+  priorityText,
+  setUp,
+  writeHash,
+  type DelayedJob,
+} from '../shared/scenarios/delayed-jobs.ts';
+import { hiding } from '../shared/scenarios/hiding.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { clockTime, code, count } from '#ui/words.ts';
 
 export type Lifo = 'fifo' | 'lifo';

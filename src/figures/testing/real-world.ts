@@ -1,6 +1,6 @@
 import { MAIL } from '#emq/keys.ts';
 import { START, type Both } from '#emq/testing/both.ts';
-import { BEGINS, type World } from '../schedule-world.ts';
+import { BEGINS, type World } from '../shared/scenarios/schedule-world.ts';
 
 /** A world in which bullmq's own client is asked as well as the simulator, and must say the same. */
 export async function realWorld(both: Both): Promise<World> {

@@ -2,10 +2,10 @@ import { existsSync, globSync, readFileSync, readdirSync } from 'node:fs';
 
 const FIGURES = 'src/figures';
 
-/** The names of the figures: each folder in src/figures is one, but this. @param root the repository's folder */
+/** The names of the figures: the folders in src/figures, except `shared` and `testing`. @param root the repository's folder */
 export function figureNames(root = '.'): string[] {
   return readdirSync(`${root}/${FIGURES}`, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory() && entry.name !== 'testing')
+    .filter((entry) => entry.isDirectory() && !['shared', 'testing'].includes(entry.name))
     .map(({ name }) => name);
 }
 

@@ -4,7 +4,7 @@ import { count, list, ordinal } from '#ui/words.ts';
 import { groups } from 'd3-array';
 import { scaleBand, scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
-import { BOARD } from '../players.ts';
+import { BOARD } from '../shared/data/players.ts';
 import { POINTS, ranksOf, SCORES, type TiedActions, type TiedState } from './scenario.ts';
 
 const FLOOR = 210;

@@ -1,7 +1,7 @@
 import { Button } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { BOARD } from '../players.ts';
+import { BOARD } from '../shared/data/players.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
 import { tiedRanks, type TiedActions, type TiedState } from './scenario.ts';
 

@@ -1,7 +1,7 @@
 import { scoredMembers, type ScoredMember, type Send } from '#redis/index.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { code, count, list, ordinal } from '#ui/words.ts';
-import { BOARD } from '../players.ts';
+import { BOARD } from '../shared/data/players.ts';
 
 /** A second set holding each distinct score once. */
 export const SCORES = 'board:scores';

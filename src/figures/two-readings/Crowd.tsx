@@ -2,7 +2,7 @@ import { Path, priorityTone, type Rect } from '#ui/drawing/index.ts';
 import { range } from 'd3-array';
 import { scalePoint } from 'd3-scale';
 import type { ReactNode } from 'react';
-import type { Job } from '../jobs.ts';
+import type { Job } from '../shared/data/jobs.ts';
 
 interface CrowdProps extends Rect {
   /** In run order. */

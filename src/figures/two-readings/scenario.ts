@@ -4,7 +4,7 @@ import { scoredMembers } from '#redis/index.ts';
 import { oneOf, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { addDelayed } from '#emq/steps/add.ts';
 import { readDue } from '#emq/steps/promote.ts';
-import { OPENS, type Job } from '../jobs.ts';
+import { OPENS, type Job } from '../shared/data/jobs.ts';
 import { clockTime, code } from '#ui/words.ts';
 
 export type Reading = 'delayed' | 'prioritized';

@@ -22,7 +22,7 @@ import { count } from '#ui/words.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
-import { FIRST, HOUR, hourAndMinute, MINUTE, slotOf } from '../hours.ts';
+import { FIRST, HOUR, hourAndMinute, MINUTE, slotOf } from '../shared/data/hours.ts';
 import { EARLIEST, hasLostRun, upsert, type UpsertActions, type UpsertState } from './scenario.ts';
 
 type Props = DrawingProps<UpsertState, UpsertActions>;

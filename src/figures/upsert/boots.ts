@@ -1,6 +1,6 @@
 import type { RepeatOptions } from '#emq/job-scheduler.ts';
-import { FIRST, HOUR, MINUTE } from '../hours.ts';
-import { BEGINS, type World } from '../schedule-world.ts';
+import { FIRST, HOUR, MINUTE } from '../shared/data/hours.ts';
+import { BEGINS, type World } from '../shared/scenarios/schedule-world.ts';
 
 /** Computes the lesson's upsert tables with the real scripts. */
 

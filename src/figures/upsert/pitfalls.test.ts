@@ -2,7 +2,7 @@
 import { Queue, Worker, type RepeatOptions } from 'bullmq';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
-import { HOUR } from '../hours.ts';
+import { HOUR } from '../shared/data/hours.ts';
 
 const HOURLY = { pattern: '0 * * * *', tz: 'UTC' };
 const NIGHTLY = { pattern: '30 2 * * *', tz: 'Europe/Berlin' };

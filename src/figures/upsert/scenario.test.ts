@@ -4,7 +4,7 @@ import type { Taken } from '#emq/queue.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Both, nextSlot, START } from '#emq/testing/both.ts';
-import { HOUR, MINUTE, nextAtMinute } from '../hours.ts';
+import { HOUR, MINUTE, nextAtMinute } from '../shared/data/hours.ts';
 import { CODES, EARLIEST, upsert, type CodeName } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(upsert, link).view().frame;

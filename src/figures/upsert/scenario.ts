@@ -5,8 +5,8 @@ import { scheduleNext, upsertScheduler } from '#emq/steps/schedule.ts';
 import type { Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { count } from '#ui/words.ts';
-import { hiding } from '../hiding.ts';
-import { FIRST, HOUR, hourAndMinute, LAST, MINUTE, nextAtMinute, slotOf } from '../hours.ts';
+import { hiding } from '../shared/scenarios/hiding.ts';
+import { FIRST, HOUR, hourAndMinute, LAST, MINUTE, nextAtMinute, slotOf } from '../shared/data/hours.ts';
 
 /** The schedules the app can declare: an interval in ms, or the minute of an hourly cron pattern. */
 export const CODES = {

@@ -1,5 +1,5 @@
 import type { Scheduler } from '#emq/steps/schedule.ts';
-import { HOUR, MINUTE } from '../hours.ts';
+import { HOUR, MINUTE } from '../shared/data/hours.ts';
 
 const DAY = 24 * HOUR;
 const WEEK = 7 * DAY;

@@ -1,7 +1,7 @@
 import { MAIL } from '#emq/keys.ts';
 import { fireTime, unpackPrioritized } from '#emq/scores.ts';
 import type { Frame, Goal } from '#replay/index.ts';
-import { HOUR, slotOf } from '../hours.ts';
+import { HOUR, slotOf } from '../shared/data/hours.ts';
 import { DIGEST, mondayAfter } from './digest.ts';
 import { BOARD, jobsOf, PARTS, type Part, type WorkshopState } from './queue.ts';
 

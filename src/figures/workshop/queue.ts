@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { toText } from '#redis/index.ts';
 import type { KeyView } from '#replay/index.ts';
 import { clockTime, roughly } from '#ui/words.ts';
-import { HOUR, hourAndMinute } from '../hours.ts';
+import { HOUR, hourAndMinute } from '../shared/data/hours.ts';
 import { DIGEST } from './digest.ts';
 
 /** A leaderboard of emails opened per reader. It is not one of the queue's keys. */

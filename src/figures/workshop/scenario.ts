@@ -8,8 +8,8 @@ import { removeScheduler, scheduleNext, upsertScheduler } from '#emq/steps/sched
 import { ErrorReply, scoredMembers, splitArgs, toBytes, type Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Arg, type Result, type Scenario } from '#replay/index.ts';
 import { code, count } from '#ui/words.ts';
-import { hiding } from '../hiding.ts';
-import { HOUR, slotOf } from '../hours.ts';
+import { hiding } from '../shared/scenarios/hiding.ts';
+import { HOUR, slotOf } from '../shared/data/hours.ts';
 import { declared, DIGEST, mondayAfter, SCHEDULES, type ScheduleName } from './digest.ts';
 import { GOALS } from './goals.ts';
 import { BOARD, displayName, READERS, START, weekTime, type WorkshopState } from './queue.ts';

@@ -1,6 +1,6 @@
 import { Button } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
-import { PriorityQueue } from '../PriorityQueue.tsx';
+import { PriorityQueue } from '../shared/drawings/PriorityQueue.tsx';
 import { zpopmin } from './scenario.ts';
 
 export default defineFigure(zpopmin, {

@@ -4,7 +4,7 @@ import { addPrioritized } from '#emq/steps/add.ts';
 import { takeJob } from '#emq/steps/attempt.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { code, count } from '#ui/words.ts';
-import { hiding } from '../hiding.ts';
+import { hiding } from '../shared/scenarios/hiding.ts';
 
 export interface ZpopminState {
   /** Every job added so far, with its priority. */

@@ -1,5 +1,5 @@
 import { delayedScores } from '#emq/scores.ts';
-import { OPENS } from '#figures/jobs.ts';
+import { OPENS } from '#figures/shared/data/jobs.ts';
 import type { QuestionMaker } from '../question.ts';
 import { TASK_IDS } from './delayed-jobs.ts';
 import { randomOf } from './random.ts';

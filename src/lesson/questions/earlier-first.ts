@@ -1,4 +1,4 @@
-import { BOARD } from '#figures/players.ts';
+import { BOARD } from '#figures/shared/data/players.ts';
 import { packPoints } from '#figures/score-update/packed.ts';
 import type { QuestionMaker } from '../question.ts';
 import { elements } from './elements.ts';

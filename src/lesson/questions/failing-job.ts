@@ -1,5 +1,5 @@
 import { jobKey, MAIL } from '#emq/keys.ts';
-import { OPENS } from '#figures/jobs.ts';
+import { OPENS } from '#figures/shared/data/jobs.ts';
 import type { Words } from '../question.ts';
 
 /** When the job fails, in Unix ms. */

@@ -1,5 +1,5 @@
 import { SCORES_PER_MS, millisecondBand } from '#emq/scores.ts';
-import { OPENS } from '#figures/jobs.ts';
+import { OPENS } from '#figures/shared/data/jobs.ts';
 import { hex } from '#emq/bits.ts';
 import type { QuestionMaker } from '../question.ts';
 import { TASK_IDS } from './delayed-jobs.ts';

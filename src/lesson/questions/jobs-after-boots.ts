@@ -1,6 +1,6 @@
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { upsertScheduler } from '#emq/steps/schedule.ts';
-import { FIRST, HOUR, hourAndMinute, MINUTE } from '#figures/hours.ts';
+import { FIRST, HOUR, hourAndMinute, MINUTE } from '#figures/shared/data/hours.ts';
 import type { QuestionMaker } from '../question.ts';
 import { JOB_IDS } from './jobs.ts';
 import { randomOf } from './random.ts';

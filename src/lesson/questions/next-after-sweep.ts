@@ -1,7 +1,7 @@
 import { MAIL } from '#emq/keys.ts';
 import { takeJob } from '#emq/steps/attempt.ts';
 import { sweep } from '#emq/steps/promote.ts';
-import { OPENS } from '#figures/jobs.ts';
+import { OPENS } from '#figures/shared/data/jobs.ts';
 import { list } from '#ui/words.ts';
 import type { QuestionMaker } from '../question.ts';
 import { delayJob, prioritizeJob } from './jobs.ts';

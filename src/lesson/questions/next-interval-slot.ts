@@ -1,6 +1,6 @@
 import { MAIL } from '#emq/keys.ts';
 import { nextEverySlot } from '#emq/steps/schedule.ts';
-import { FIRST, MINUTE } from '#figures/hours.ts';
+import { FIRST, MINUTE } from '#figures/shared/data/hours.ts';
 import { clockTime } from '#ui/words.ts';
 import type { QuestionMaker } from '../question.ts';
 import { JOB_IDS } from './jobs.ts';

@@ -1,6 +1,6 @@
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { scheduleNext } from '#emq/steps/schedule.ts';
-import { FIRST, HOUR, hourAndMinute, slotOf } from '#figures/hours.ts';
+import { FIRST, HOUR, hourAndMinute, slotOf } from '#figures/shared/data/hours.ts';
 import type { QuestionMaker, Words } from '../question.ts';
 import { elements } from './elements.ts';
 import { JOB_IDS } from './jobs.ts';

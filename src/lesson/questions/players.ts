@@ -1,4 +1,4 @@
-import { BOARD } from '#figures/players.ts';
+import { BOARD } from '#figures/shared/data/players.ts';
 import type { Words } from '../question.ts';
 import type { Random } from './random.ts';
 

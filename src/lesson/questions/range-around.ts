@@ -1,4 +1,4 @@
-import { BOARD } from '#figures/players.ts';
+import { BOARD } from '#figures/shared/data/players.ts';
 import type { QuestionMaker } from '../question.ts';
 import { elements } from './elements.ts';
 import { addPlayers, players } from './players.ts';

@@ -1,4 +1,4 @@
-import { BOARD } from '#figures/players.ts';
+import { BOARD } from '#figures/shared/data/players.ts';
 import type { QuestionMaker } from '../question.ts';
 import { NAMES } from './players.ts';
 import { randomOf } from './random.ts';

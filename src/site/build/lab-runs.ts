@@ -11,7 +11,7 @@ const quoted = (file: string): string => JSON.stringify(resolve('src/figures', f
  */
 export async function prebuildLabRuns(figure: string, plugin: Plugin): Promise<{ runs: unknown[]; files: string[] }> {
   const source = `
-    import { simulate } from ${quoted('lab-simulation.ts')};
+    import { simulate } from ${quoted('shared/scenarios/lab-simulation.ts')};
     import { simulation } from ${quoted(`${figure}/simulation.ts`)};
     export const runs = await Promise.all(simulation.prebuilt.map((settings) => simulate(simulation, settings)));`;
   const entry: Plugin = {

@@ -1,5 +1,5 @@
 import { LINKS, simulation, type Link } from '#figures/cut-link/simulation.ts';
-import { simulate } from '#figures/lab-simulation.ts';
+import { simulate } from '#figures/shared/scenarios/lab-simulation.ts';
 import type { Fault } from '#lab/runtime/run-spec.ts';
 import { runSource } from '#lab/runtime/testing/run-source.ts';
 import { Queue, Worker, type QueueOptions, type RedisOptions, type WorkerOptions } from 'bullmq';

@@ -1,12 +1,17 @@
 import type { FigureComponent } from '#ui/figure/index.ts';
-import { loadScriptFigure } from './script/Figure.tsx';
-import { WALKTHROUGH_NAMES } from './script/walkthroughs/index.ts';
+import { loadScriptFigure } from '../../script/Figure.tsx';
+import { WALKTHROUGH_NAMES } from '../../script/walkthroughs/index.ts';
 
 /** One figure per folder, except that `script` has one per walkthrough. */
-const FOLDERS = import.meta.glob<{ readonly default: FigureComponent }>(['./*/Figure.tsx', '!./script/Figure.tsx']);
+const FOLDERS = import.meta.glob<{ readonly default: FigureComponent }>([
+  '../../*/Figure.tsx',
+  '!../../script/Figure.tsx',
+]);
 
 const FIGURES: ReadonlyMap<string, () => Promise<FigureComponent>> = new Map([
-  ...Object.entries(FOLDERS).map(([path, load]) => [path.split('/')[1]!, async () => (await load()).default] as const),
+  ...Object.entries(FOLDERS).map(
+    ([path, load]) => [path.split('/').at(-2)!, async () => (await load()).default] as const,
+  ),
   // The default walkthrough.
   ['script', async () => loadScriptFigure('moveToActive')],
   ...WALKTHROUGH_NAMES.map((name) => [`script/${name}`, () => loadScriptFigure(name)] as const),

@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import type { KeyView } from '#replay/index.ts';
 import { Actor, Arrow, Job, KeyList, Label, Lane, Line, priorityTone, useStage, type Tone } from '#ui/drawing/index.ts';
 import { Fragment, type ReactNode } from 'react';
-import { priorityText, RANKED, type DelayedJob } from './delayed-jobs.ts';
+import { priorityText, RANKED, type DelayedJob } from '../scenarios/delayed-jobs.ts';
 
 interface PromotionRoutesProps {
   readonly keys: KeyView;

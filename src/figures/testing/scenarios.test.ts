@@ -4,13 +4,13 @@ import { Replay, type AnyScenario, type Arg } from '#replay/index.ts';
 import { anyAction } from '#replay/testing/any-action.ts';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { RealRedis } from '../../tools/testing/real-redis.ts';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
 
 /** What every scenario promises, tried with anything a reader may do; and each command it sends, tried on the real server: one that its simulator lacks would be refused here alone. */
 
 /** The scenario of each figure; that of scripts is one for each script, and has tests of its own. */
 const SCENARIOS = Object.entries(
-  import.meta.glob<Readonly<Record<string, unknown>>>(['./*/scenario.ts', '!./script/scenario.ts'], { eager: true }),
+  import.meta.glob<Readonly<Record<string, unknown>>>(['../*/scenario.ts', '!../script/scenario.ts'], { eager: true }),
 ).map(([file, module]) => {
   const scenario = Object.values(module).find(isScenario);
   if (!scenario) throw new Error(`${file} exports no scenario`);

@@ -23,8 +23,8 @@ import { clockTime } from '#ui/words.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
-import { priorityText, type DelayedJob } from './delayed-jobs.ts';
-import { OPENS } from './jobs.ts';
+import { priorityText, type DelayedJob } from '../scenarios/delayed-jobs.ts';
+import { OPENS } from '../data/jobs.ts';
 
 interface DelayedTimelineProps {
   readonly keys: KeyView;

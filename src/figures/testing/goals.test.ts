@@ -1,6 +1,6 @@
 import { Replay, type AnyScenario } from '#replay/index.ts';
 import { describe, expect, test } from 'vitest';
-import { frameOf } from './testing/frame-of.ts';
+import { frameOf } from './frame-of.ts';
 
 /** Each goal of a figure is reached by the actions that the figure's contract.ts says, and by nothing before them. */
 
@@ -9,10 +9,10 @@ interface Contract {
   readonly goals?: Readonly<Record<string, string>>;
 }
 
-const scenarios = import.meta.glob<Readonly<Record<string, unknown>>>(['./*/scenario.ts', '!./script/scenario.ts'], {
+const scenarios = import.meta.glob<Readonly<Record<string, unknown>>>(['../*/scenario.ts', '!../script/scenario.ts'], {
   eager: true,
 });
-const contracts = import.meta.glob<Contract>('./*/contract.ts', { eager: true });
+const contracts = import.meta.glob<Contract>('../*/contract.ts', { eager: true });
 
 for (const [file, module] of Object.entries(scenarios)) {
   const scenario = Object.values(module).find(

@@ -4,7 +4,7 @@ import { loadScripts, SCRIPT_NAMES } from '#emq/scripts.ts';
 import { nextSlot } from '#emq/next-slot.ts';
 import { Scripting } from '#lua/index.ts';
 import { Redis } from '#redis/index.ts';
-import { FIRST, MINUTE } from './hours.ts';
+import { FIRST, MINUTE } from '../data/hours.ts';
 
 type Calls = 'add' | 'fail' | 'getJob' | 'moveToActive' | 'pause' | 'updateJobScheduler' | 'upsertJobScheduler';
 

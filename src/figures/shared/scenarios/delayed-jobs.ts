@@ -3,7 +3,7 @@ import type { Send } from '#redis/index.ts';
 import type { ActionContext } from '#replay/index.ts';
 import { addDelayed, addPrioritized } from '#emq/steps/add.ts';
 import type { Promoted } from '#emq/steps/promote.ts';
-import { OPENS } from './jobs.ts';
+import { OPENS } from '../data/jobs.ts';
 
 /** The queue that the promotion figures share. */
 

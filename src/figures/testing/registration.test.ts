@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { createElement, type ComponentType } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { figureNames, figureUses, missingParts, notDrawn } from './testing/registration.ts';
+import { figureNames, figureUses, missingParts, notDrawn } from './registration.ts';
 
 /** A folder in src/figures is all it takes to be tested, and is missed where a part of it is missing. */
 
@@ -14,7 +14,7 @@ describe.each(figureNames())('%s', (name) => {
   });
 
   test('is drawn as the contract has it wherever it stands', async () => {
-    const { default: Figure } = (await import(`./${name}/Figure.tsx`)) as { default: ComponentType };
+    const { default: Figure } = (await import(`../${name}/Figure.tsx`)) as { default: ComponentType };
     for (const { props } of figureUses().filter(({ figure }) => figure === name)) {
       expect(notDrawn(name, renderToStaticMarkup(createElement(Figure, props)))).toEqual([]);
     }
