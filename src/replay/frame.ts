@@ -15,9 +15,19 @@ export interface TranscriptEntry {
   readonly exchanges: readonly Exchange[];
 }
 
-/** Everything there is to draw after one action. */
+/** Everything there is to draw at one instant. */
 export interface Frame<State> extends TranscriptEntry {
   readonly state: State;
   /** The watched keys as they stand. */
   readonly keys: KeyView;
+  /** Where the playhead is on the figure's time axis, if it has one, in the figure's own unit. */
+  readonly time?: number | undefined;
+}
+
+/** A frame in the middle of an action. Its exchanges are the action's commands so far. */
+export interface Moment<State> extends Frame<State> {
+  /** How long it is shown at normal speed, in ms. */
+  readonly ms: number;
+  /** Labels compressed time, such as `59 min skipped`. */
+  readonly skipped?: string | undefined;
 }

@@ -1,7 +1,8 @@
 import { Budget, queueCommands, Simulator, type Reply } from '#redis/index.ts';
-import type { Exchange, Frame, TranscriptEntry } from './frame.ts';
+import type { Exchange, Frame, Moment, TranscriptEntry } from './frame.ts';
 import { commonPrefix } from './history.ts';
 import { KeyView } from './key-view.ts';
+import { captureMoment } from './moments.ts';
 import type { Action, Arg } from './action.ts';
 import type { ActionArgs, AnyScenario, Result, Scenario, Step } from './scenario.ts';
 import type { Replayed } from './replayable.ts';
@@ -20,11 +21,17 @@ const LIMIT_REACHED = 'this figure’s history is full. Press Reset to start aga
 
 export interface Shown<State> {
   readonly frame: Frame<State>;
+  /** The frames that led up to it within the last action. */
+  readonly moments: readonly Moment<State>[];
+  /** Whether the last action is one that plays its moments without being asked. */
+  readonly isProcess: boolean;
 }
 
 /** The result of one action. Keys can hold thousands of members, so only the latest are kept. */
 interface Checkpoint<State> extends Result<State> {
   readonly exchanges: readonly Exchange[];
+  /** Empty unless the action was last in its log. */
+  readonly moments: readonly Moment<State>[];
   /** The simulator’s write count afterwards. */
   readonly writes: number;
   /** The remaining budget. */
@@ -97,13 +104,19 @@ export class Frames<State, Actions extends ActionArgs<Actions>> {
   #replayed(lastStep: Step<State> | undefined): Replayed<Shown<State>> {
     if (lastStep) {
       const redis = this.#createSimulator();
-      this.#finished = { redis, checkpoint: this.#execute(lastStep, redis) };
+      this.#finished = { redis, checkpoint: this.#execute(lastStep, redis, true) };
     }
-    const { state, sentence, exchanges } = this.#finished?.checkpoint ?? this.#checkpoints.at(-1)!;
+    const { state, sentence, time, exchanges, moments } = this.#finished?.checkpoint ?? this.#checkpoints.at(-1)!;
     this.#keys = KeyView.of(this.redis, this.#scenario.watch(state), this.#keys);
     const at = this.#checkpoints.length - 1;
+    const last = this.#log[at - 1];
+    const kind = last && (this.#scenario as AnyScenario).actions[last.name];
     return {
-      shown: { frame: { state, sentence, exchanges, keys: this.#keys } },
+      shown: {
+        frame: { state, sentence, time, exchanges, keys: this.#keys },
+        moments,
+        isProcess: kind !== undefined && !kind.continuous && !kind.immediate,
+      },
       stopped: at < this.#log.length ? { at, why: LIMIT_REACHED } : undefined,
     };
   }
@@ -137,24 +150,31 @@ export class Frames<State, Actions extends ActionArgs<Actions>> {
   }
 
   #advance(step: Step<State>): void {
-    this.#checkpoints.push(this.#execute(step, this.#redis));
+    const isLast = this.#checkpoints.length === this.#log.length;
+    this.#checkpoints.push(this.#execute(step, this.#redis, isLast));
   }
 
-  #execute(step: Step<State>, redis: Simulator): Checkpoint<State> {
+  #execute(step: Step<State>, redis: Simulator, recordsMoments: boolean): Checkpoint<State> {
     redis.budget.spend(UNITS_PER_ACTION);
     const exchanges: Exchange[] = [];
+    const moments: Moment<State>[] = [];
     const prepare = (...words: readonly Arg[]): Reply => redis.call(...words.map(String));
-    const { state, sentence } = step({
+    const { state, sentence, time } = step({
       state: this.#checkpoints.at(-1)?.state as State,
       budget: redis.budget,
       prepare,
+      moment: (spec) => {
+        if (!recordsMoments) return;
+        const watched = this.#scenario.watch(spec.state);
+        moments.push(captureMoment(spec, { redis, watched, exchanges }, moments.at(-1)));
+      },
       send(...words) {
         const reply = prepare(...words);
         exchanges.push({ command: words.map(String), reply });
         return reply;
       },
     });
-    return { state, sentence, exchanges, writes: redis.writes, left: redis.budget.left };
+    return { state, sentence, time, exchanges, moments, writes: redis.writes, left: redis.budget.left };
   }
 }
 

@@ -1,4 +1,4 @@
-export type { Exchange, Frame, TranscriptEntry } from './frame.ts';
+export type { Exchange, Frame, Moment, TranscriptEntry } from './frame.ts';
 export type { KeyView } from './key-view.ts';
 export { decodeLog, encodeLog } from './figure-link.ts';
 export { numbersIn, oneOf, whole, type Domain, type OneOf, type Whole } from './domain.ts';
@@ -12,6 +12,7 @@ export type {
   AnyScenario,
   Goal,
   Guess,
+  MomentSpec,
   Result,
   Scenario,
   Step,

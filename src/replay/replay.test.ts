@@ -129,7 +129,7 @@ describe('the time machine', () => {
   test('speaks what the reader did, and not what a timer did', () => {
     const replay = new Replay(stack);
     expect(replay.view().announcement.text).toBe('');
-    replay.tick('push', 5);
+    replay.do([{ name: 'push', args: [5] }], false);
     expect(replay.view().announcement.text).toBe('');
     replay.act('pop');
     expect(replay.view().announcement.text).toBe('5 left.');

@@ -57,11 +57,6 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
     this.do([{ name, args }]);
   };
 
-  /** Runs a timer’s action without announcing it. */
-  readonly tick = <Name extends keyof Actions & string>(name: Name, ...args: Actions[Name]): void => {
-    this.do([{ name, args }], false);
-  };
-
   /** Link text for a playground session with the current keys. */
   readonly session = (): string => {
     this.#catchUp();

@@ -12,6 +12,18 @@ export type ActionArgs<Actions> = { readonly [Name in keyof Actions]: readonly A
 export interface Result<State> {
   readonly state: State;
   readonly sentence: string;
+  /** The position on the figure's time axis. The playhead moves evenly from each moment's time to the next. */
+  readonly time?: number | undefined;
+}
+
+/** An instant in the middle of an action. It is shown until the next one. */
+export interface MomentSpec<State> extends Omit<Result<State>, 'sentence'> {
+  /** Defaults to the previous moment's, which must still be true. */
+  readonly sentence?: string | undefined;
+  /** How long to show it, in ms. Defaults to long enough to read a new sentence, or else to see a move. */
+  readonly ms?: number | undefined;
+  /** Labels compressed time, such as `59 min skipped`. */
+  readonly skipped?: string | undefined;
 }
 
 export interface ActionContext<State> {
@@ -20,6 +32,8 @@ export interface ActionContext<State> {
   readonly send: Send;
   /** Runs a command without showing it. */
   readonly prepare: Send;
+  /** Records the keys and the commands so far as a frame for the player. */
+  moment(this: void, moment: MomentSpec<State>): void;
   /** Commands spend this themselves. Charge any other heavy work to it. */
   readonly budget: Budget;
 }
@@ -30,6 +44,8 @@ export interface ActionKind<State, Args extends readonly Arg[]> {
   readonly params: { readonly [Index in keyof Args]: Domain<Args[Index]> };
   /** For drags: replaces the previous action of this name; with `per-target`, only if the first argument matches. */
   readonly continuous?: true | 'per-target';
+  /** Shows the result straight away, as drags do. Any moments wait until the reader plays them. */
+  readonly immediate?: true;
   readonly run: (context: ActionContext<State>, ...args: Args) => Result<State>;
 }
 
@@ -44,6 +60,8 @@ export interface Goal<State> {
   readonly hints?: readonly string[];
   /** Depends only on the frame, not on how the reader got there. */
   readonly isReached: (frame: Frame<State>) => boolean;
+  /** Whether it has become impossible without starting again, so that the card can say so. */
+  readonly needsReset?: (frame: Frame<State>) => boolean;
 }
 
 /** A question asked before the first action. Running `reveal` decides the answer. */
@@ -73,7 +91,7 @@ export interface Scenario<State, Actions extends ActionArgs<Actions>> {
     readonly sent: (state: State) => readonly Exchange[];
   };
   /** Builds the first state. */
-  readonly start: (context: ActionContext<undefined>) => Result<State>;
+  readonly start: (context: Omit<ActionContext<State>, 'state'> & { readonly state: undefined }) => Result<State>;
   readonly actions: { readonly [Name in keyof Actions]: ActionKind<State, Actions[Name]> };
   /** Easiest first. */
   readonly goals?: readonly Goal<State>[];

@@ -20,9 +20,9 @@ export class TaskQueue {
     return this.#pending;
   }
 
-  /** The result never rejects: an asynchronous failure goes to `onError`, and later tasks still run. */
+  /** The result never rejects: a failure goes to `onError`, and later tasks still run. */
   enqueue(task: () => Pending): Pending {
-    const started = this.#pending ? this.#pending.then(task) : task();
+    const started = this.#pending ? this.#pending.then(task) : this.#start(task);
     const pending = started?.catch(this.#listeners.onError).then(() => {
       if (this.#pending !== pending) return;
       this.#pending = undefined;
@@ -30,5 +30,13 @@ export class TaskQueue {
     });
     this.#pending = pending;
     return pending;
+  }
+
+  #start(task: () => Pending): Pending {
+    try {
+      return task();
+    } catch (error) {
+      return void this.#listeners.onError(error);
+    }
   }
 }

@@ -20,6 +20,8 @@ interface Status extends Position {
   readonly problem: string;
   /** Whether a replay is still running. */
   readonly isBusy: boolean;
+  /** Whether the reader asked to see the last step happen, rather than arriving at it through history or a link. */
+  readonly isWatched: boolean;
 }
 
 /** A snapshot to render. */
@@ -31,6 +33,7 @@ interface Change<Shown> {
   readonly added: number;
   /** Whether it replaces the old history even if none of the new actions can run. */
   readonly isReplacement?: true;
+  readonly isWatched?: boolean;
   readonly announce?: (view: View<Shown>) => string | undefined;
   readonly problem?: string;
 }
@@ -62,6 +65,7 @@ export class TimeMachine<Shown extends object> {
       announcement: { text: '', turn: 0 },
       problem: '',
       isBusy: false,
+      isWatched: false,
     });
   }
 
@@ -84,6 +88,7 @@ export class TimeMachine<Shown extends object> {
       return {
         history: append(this.#history, added, this.#source.isContinuous),
         added: added.length,
+        isWatched: true,
         announce: (view) => (isAnnounced ? this.#source.describe(view, added.length) : undefined),
       };
     });
@@ -109,6 +114,13 @@ export class TimeMachine<Shown extends object> {
     });
   };
 
+  /** Opens link text as if the reader had just taken its last step, and announces the result. */
+  readonly show = (link: string): Pending => {
+    const { log, problem } = this.#source.decode(link);
+    if (problem !== undefined) return this.open(link);
+    return this.#replace(log, { isWatched: true, announce: (view) => this.#source.describe(view, 1) });
+  };
+
   /** Resolves once every change requested so far has been applied. */
   readonly settled = (): Pending => this.#queue.pending;
 
@@ -118,8 +130,8 @@ export class TimeMachine<Shown extends object> {
   /** The link text for the current view. */
   readonly link = (): string => this.#source.encode(this.log());
 
-  #replace(log: readonly Action[], messages: Pick<Change<Shown>, 'announce' | 'problem'>): Pending {
-    return this.#apply(() => ({ history: historyOf(log), added: log.length, isReplacement: true, ...messages }));
+  #replace(log: readonly Action[], extra: Pick<Change<Shown>, 'announce' | 'problem' | 'isWatched'>): Pending {
+    return this.#apply(() => ({ history: historyOf(log), added: log.length, isReplacement: true, ...extra }));
   }
 
   #navigate(target: () => History): Pending {
@@ -142,12 +154,12 @@ export class TimeMachine<Shown extends object> {
   }
 
   #commit(change: Change<Shown>, { shown, stopped }: Replayed<Shown>): void {
-    const { history, added, isReplacement, announce, problem = '' } = change;
+    const { history, added, isReplacement, isWatched = false, announce, problem = '' } = change;
     const firstNew = history.position - added;
     let view = this.view();
     if (!stopped || isReplacement || stopped.at > firstNew) {
       this.#history = stopped ? seek(history, stopped.at) : history;
-      view = { ...view, ...shown, ...this.#stepping.position(this.#history, shown) };
+      view = { ...view, ...shown, ...this.#stepping.position(this.#history, shown), isWatched };
     }
     this.#store.set({
       ...view,

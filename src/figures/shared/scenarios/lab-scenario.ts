@@ -1,4 +1,4 @@
-import type { ActionArgs, ActionContext, ActionKind, Arg, Scenario, Step } from '#replay/index.ts';
+import type { ActionArgs, ActionContext, ActionKind, Arg, Result, Scenario, Step } from '#replay/index.ts';
 import { simulate, type LabSimulation } from './lab-simulation.ts';
 
 export interface LabState<Settings, Summary> {
@@ -19,8 +19,8 @@ interface LabScenarioDefinition<Settings, Summary, Actions extends ActionArgs<Ac
   /** The default export of `virtual:lab-runs/ID`. */
   readonly prebuiltRuns: readonly unknown[];
   readonly actions: { readonly [Name in keyof Actions]: SettingsAction<Settings, Actions[Name]> };
-  /** Replays the commands that matter on an empty simulator, and returns the status sentence. */
-  readonly show: (context: ActionContext<LabState<Settings, Summary>>) => string;
+  /** Replays the commands that matter on an empty simulator. Returns the status sentence, or the whole result. */
+  readonly show: (context: ActionContext<LabState<Settings, Summary>>) => string | Result<LabState<Settings, Summary>>;
 }
 
 /** A scenario whose actions only change settings. BullMQ then runs once, however long the log is. */
@@ -36,7 +36,10 @@ export function labScenario<Settings, Summary, Actions extends ActionArgs<Action
   const runs = new Map(simulation.prebuilt.map((settings, index) => [keyOf(settings), prebuiltRuns[index] as Summary]));
   const stepTo =
     (state: State): Step<State> =>
-    (context) => ({ state, sentence: show({ ...context, state }) });
+    (context) => {
+      const shown = show({ ...context, state });
+      return typeof shown === 'string' ? { state, sentence: shown } : shown;
+    };
   const kinds = Object.entries(actions as unknown as Record<string, SettingsAction<Settings, Arg[]>>).map(
     ([name, { update, ...kind }]): [string, ActionKind<State, Arg[]>] => [
       name,
