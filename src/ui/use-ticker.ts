@@ -16,12 +16,12 @@ export function useTicker<T extends Element>(running: boolean, onTick: (elapsed:
       last = time;
       frame = requestAnimationFrame(step);
     };
-    const observer = new IntersectionObserver(([entry]) => {
+    const observer = new IntersectionObserver((entries) => {
       cancelAnimationFrame(frame);
       last = undefined;
-      if (entry?.isIntersecting) frame = requestAnimationFrame(step);
+      if (entries.at(-1)?.isIntersecting) frame = requestAnimationFrame(step);
     });
-    observer.observe(element.current.closest('.playground, figure') ?? element.current);
+    observer.observe(element.current.closest('.playground') ?? element.current);
     return () => {
       observer.disconnect();
       cancelAnimationFrame(frame);

@@ -1,6 +1,7 @@
 import { useId, type ComponentProps, type ReactNode } from 'react';
 import { useHydrated } from '../use-page.ts';
 import './controls.css';
+import { Icon } from './Icon.tsx';
 
 interface ButtonProps extends Omit<ComponentProps<'button'>, 'className'> {
   /** Marks a figure’s primary action. */
@@ -20,6 +21,19 @@ export function Button({ onClick, disabled = false, main = false, ...rest }: But
       aria-disabled={disabled || undefined}
       {...rest}
     />
+  );
+}
+
+interface IconButtonProps extends Omit<ButtonProps, 'children'> {
+  readonly icon: ComponentProps<typeof Icon>['name'];
+  readonly label: string;
+}
+
+export function IconButton({ icon, label, ...rest }: IconButtonProps): ReactNode {
+  return (
+    <Button data-icon aria-label={label} title={label} {...rest}>
+      <Icon name={icon} />
+    </Button>
   );
 }
 

@@ -1,5 +1,13 @@
-import { useEffect, useEffectEvent, useState, type PointerEvent as ReactPointerEvent, type ReactNode } from 'react';
+import {
+  use,
+  useEffect,
+  useEffectEvent,
+  useState,
+  type PointerEvent as ReactPointerEvent,
+  type ReactNode,
+} from 'react';
 import { useHydrated } from '../use-page.ts';
+import { StageContext } from './stage-context.ts';
 import type { Scale } from './types.ts';
 
 export interface Drag {
@@ -28,18 +36,20 @@ export function DragInput(props: DragInputProps): ReactNode {
   const { label, text, value, min, max, step = 1, scale, axis = 'x', onChange, onDraggingChange } = props;
   const isHydrated = useHydrated();
   const [grab, setGrab] = useState<{ readonly offset: number; readonly scale: Scale }>();
-  const coordinate = axis === 'x' ? 'clientX' : 'clientY';
+  const zoom = use(StageContext)?.zoom ?? 1;
+  const positionOf = (event: Pick<PointerEvent, 'clientX' | 'clientY'>): number =>
+    (axis === 'x' ? event.clientX : event.clientY) / zoom;
 
   function start(event: ReactPointerEvent<HTMLElement>): void {
     if (event.button !== 0) return;
     event.preventDefault();
     event.currentTarget.querySelector('input')?.focus({ preventScroll: true });
-    setGrab({ offset: scale(value) - event[coordinate], scale });
+    setGrab({ offset: scale(value) - positionOf(event), scale });
     onDraggingChange?.(true);
   }
   const move = useEffectEvent((event: PointerEvent): void => {
     if (!grab) return;
-    const steps = Math.round((grab.scale.invert(event[coordinate] + grab.offset) - min) / step);
+    const steps = Math.round((grab.scale.invert(positionOf(event) + grab.offset) - min) / step);
     const next = Math.min(Math.max(min + steps * step, min), max);
     if (next !== value) onChange(next);
   });

@@ -1,7 +1,7 @@
 import { m, useIsPresent, useMotionValue } from 'framer-motion';
 import { createContext, memo, use, useEffect, useLayoutEffect, useState, type ReactNode } from 'react';
 import { useTiming, type Timing } from './motion.ts';
-import { relativeX, useStage } from './stage-context.ts';
+import { placement, useStage } from './stage-context.ts';
 import type { Tone } from './tone.ts';
 import type { Point } from './types.ts';
 
@@ -33,14 +33,9 @@ export function Item({ children, ...props }: ItemProps): ReactNode {
       </ContentContext>
     );
   }
-  const { x, y, width, height, tone, className = '' } = props;
-  const style = {
-    transform: `translate(${relativeX(x, stage)}, ${Math.round(y)}px)`,
-    width: width && relativeX(width, stage),
-    height,
-  };
+  const { tone, className = '' } = props;
   return (
-    <div className={`item ${className}`} data-tone={tone} style={style}>
+    <div className={`item ${className}`} data-tone={tone} style={placement(props, stage)}>
       {children}
     </div>
   );

@@ -1,11 +1,19 @@
 import { use, useState, type ReactNode } from 'react';
 import { useHydrated } from '../use-page.ts';
+import { Icon } from '../controls/Icon.tsx';
 import { DragInput, type Drag } from './DragInput.tsx';
 import { Item, type ItemProps } from './Item.tsx';
 import { MemberContext } from './KeyList.tsx';
 
 /** Default sizes in px. A card without a `detail` line is compact. */
 export const JOB = { width: 88, height: 44, compactHeight: 26 } as const;
+
+interface JobPress {
+  readonly label: string;
+  /** What a tap does. The icon sits on the top right corner and needs 8 px around it. Defaults to `play`. */
+  readonly icon?: 'play' | 'close' | 'add' | 'edit' | 'look';
+  readonly onPress: () => void;
+}
 
 export interface JobProps extends Omit<ItemProps, 'children' | 'className'> {
   readonly name: string;
@@ -17,7 +25,7 @@ export interface JobProps extends Omit<ItemProps, 'children' | 'className'> {
   readonly look?: 'filled' | 'ghost' | 'crossed' | undefined;
   /** One word on the top edge, such as `head`. It needs 14 px above the card. */
   readonly badge?: string | undefined;
-  readonly press?: { readonly label: string; readonly onPress: () => void } | undefined;
+  readonly press?: JobPress | undefined;
   readonly drag?: Drag | undefined;
 }
 
@@ -47,7 +55,9 @@ export function Job({ name, detail, score, look, badge, press, drag, ...item }: 
           aria-label={press.label}
           disabled={!isHydrated}
           onClick={press.onPress}
-        />
+        >
+          <Icon name={press.icon ?? 'play'} />
+        </button>
       )}
       {drag && <DragInput {...drag} onDraggingChange={setDragging} />}
     </Item>

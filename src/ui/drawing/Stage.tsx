@@ -6,6 +6,9 @@ import { StageContext, type StageSize, type StageState } from './stage-context.t
 
 /** Keep in step with the container queries in drawing.css. */
 const NARROW_BELOW = 520;
+/** Every drawing fits this width, so none is enlarged beyond it. */
+const MIN_WIDTH = 280;
+const DEFAULT_REM = 16;
 /** The server cannot measure, so it renders both layouts at typical widths and CSS shows one. */
 const ASSUMED_WIDTHS = [680, 340];
 
@@ -22,16 +25,23 @@ interface StageProps {
 /** The coordinate system of a drawing. It fills its parent's width and passes its size to `children`. */
 export function Stage({ height, instant = false, children }: StageProps): ReactNode {
   const element = useRef<HTMLDivElement>(null);
-  const [measured, setMeasured] = useState<number>();
+  const remProbe = useRef<HTMLDivElement>(null);
+  const [available, setAvailable] = useState<number>();
+  const [rem, setRem] = useState(DEFAULT_REM);
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(([entry]) => {
-      const width = Math.floor(entry!.contentRect.width);
-      // Mounting a drawing takes a while, and a transition lets React yield to the browser meanwhile.
-      if (width > 0) startTransition(() => setMeasured(width));
+    const observer = new ResizeObserver((entries) => {
+      for (const { target, contentRect } of entries) {
+        const setWidth = target === remProbe.current ? setRem : setAvailable;
+        // Mounting a drawing takes a while, and a transition lets React yield to the browser meanwhile.
+        if (contentRect.width > 0) startTransition(() => setWidth(Math.floor(contentRect.width)));
+      }
     });
-    observer.observe(element.current!);
+    for (const { current } of [element, remProbe]) observer.observe(current!);
     return () => observer.disconnect();
   }, []);
+
+  const zoom = available ? Math.max(Math.min(rem / DEFAULT_REM, available / MIN_WIDTH), 1) : 1;
+  const measured = available && Math.floor(available / zoom);
 
   const isStill = useReducedMotion() || instant || measured === undefined;
   const { wide, narrow } = typeof height === 'number' ? { wide: height, narrow: height } : height;
@@ -41,12 +51,14 @@ export function Stage({ height, instant = false, children }: StageProps): ReactN
       className="drawing"
       style={{ '--wide': `${wide}px`, '--narrow': `${narrow}px` } as CSSProperties}
     >
+      <div ref={remProbe} className="rem-probe" />
       <LazyMotion features={domMin} strict>
         {(measured ? [measured] : ASSUMED_WIDTHS).map((width) => (
           // A new width remounts the layout, so that resizing is never animated.
           <Layout
             key={`${width} ${isStill}`}
             isStill={isStill}
+            zoom={zoom}
             width={width}
             height={width < NARROW_BELOW ? narrow : wide}
             isMeasured={measured !== undefined}
@@ -59,9 +71,10 @@ export function Stage({ height, instant = false, children }: StageProps): ReactN
   );
 }
 
-type LayoutProps = Pick<StageState, 'width' | 'height' | 'isMeasured' | 'isStill'> & Pick<StageProps, 'children'>;
+type LayoutProps = Pick<StageState, 'width' | 'height' | 'isMeasured' | 'isStill' | 'zoom'> &
+  Pick<StageProps, 'children'>;
 
-function Layout({ width, height, isMeasured, isStill, children }: LayoutProps): ReactNode {
+function Layout({ width, height, isMeasured, isStill, zoom, children }: LayoutProps): ReactNode {
   const isNarrow = width < NARROW_BELOW;
   const [positions] = useState<StageState['positions']>(() => new Map());
   const hasMounted = useRef(false);
@@ -69,13 +82,24 @@ function Layout({ width, height, isMeasured, isStill, children }: LayoutProps): 
     hasMounted.current = true;
   }, []);
   const stage = useMemo(
-    () => ({ width, height, isNarrow, isMeasured, isStill, positions, canEnter: () => hasMounted.current && !isStill }),
-    [width, height, isNarrow, isMeasured, isStill, positions],
+    () => ({
+      width,
+      height,
+      isNarrow,
+      isMeasured,
+      isStill,
+      zoom,
+      positions,
+      canEnter: () => hasMounted.current && !isStill,
+    }),
+    [width, height, isNarrow, isMeasured, isStill, zoom, positions],
   );
   return (
     <div
       className="drawing-layout"
       data-width={width}
+      data-zoomed={zoom > 1 || undefined}
+      style={zoom > 1 ? { width, height, scale: zoom, marginBottom: height * (zoom - 1) } : undefined}
       data-assumed={isMeasured ? undefined : isNarrow ? 'narrow' : 'wide'}
     >
       <PlaceholderContext value={!isMeasured}>

@@ -1,5 +1,5 @@
-import type { Transition } from 'framer-motion';
-import { useEffect, useState } from 'react';
+import type { MotionValue, Transition } from 'framer-motion';
+import { createContext, use, useEffect, useState } from 'react';
 import { useStage } from './stage-context.ts';
 
 /** In seconds. The last beat ends 1.2 s after the press. */
@@ -14,11 +14,23 @@ export interface Timing {
   readonly instant?: boolean | undefined;
 }
 
+export interface Playhead {
+  /** The current frame's time. */
+  readonly time: number;
+  /** Runs from there to the next frame's time during playback. */
+  readonly liveTime: MotionValue<number> | undefined;
+}
+
+export const PlayheadContext = createContext<Playhead>({ time: 0, liveTime: undefined });
+/** The reader's playback speed, where 1 is normal. */
+export const SpeedContext = createContext(1);
+
 /** The transition shared by everything that moves. */
 export function useTiming({ order = 0, instant }: Timing): Transition {
   const { isStill } = useStage();
+  const speed = use(SpeedContext);
   if (isStill || instant) return { duration: 0 };
-  return { duration: DURATION, delay: BEAT * Math.min(order, LAST_BEAT), ease: 'easeInOut' };
+  return { duration: DURATION / speed, delay: BEAT * Math.min(order, LAST_BEAT), ease: 'easeInOut' };
 }
 
 /**

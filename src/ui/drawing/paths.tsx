@@ -13,24 +13,35 @@ interface Stroke extends Timing {
   readonly dashed?: boolean;
 }
 
-interface PathProps extends Stroke {
-  /** SVG path data. It morphs when it changes; set `instant` if the number of points can change. */
-  readonly d: string;
+export interface PathStyle extends Omit<Stroke, keyof Timing> {
   readonly fill?: 'solid' | 'tint';
 }
 
+interface PathProps extends PathStyle, Timing {
+  /** SVG path data. It morphs when it changes; set `instant` if the number of points can change. */
+  readonly d: string;
+}
+
 /** A line or area. One path is also the cheap way to draw hundreds of marks. */
-export const Path = memo(function Path({
-  d,
-  tone = 'muted',
-  weight = 1.5,
-  dashed,
-  fill,
-  ...timing
-}: PathProps): ReactNode {
-  const { width, height, isStill, canEnter } = useStage();
-  const transition = useTiming(timing);
+export const Path = memo(function Path({ d, ...props }: PathProps): ReactNode {
+  const { isStill, canEnter } = useStage();
+  const transition = useTiming(props);
   const [initial] = useState(() => canEnter() && { d, opacity: 0 });
+  return (
+    <PathCanvas {...props}>
+      {isStill || props.instant ? (
+        <path d={d} />
+      ) : (
+        <m.path initial={initial} animate={{ d, opacity: 1 }} transition={transition} />
+      )}
+    </PathCanvas>
+  );
+});
+
+/** An SVG layer in the stage's coordinates. */
+export function PathCanvas(props: PathStyle & { readonly children: ReactNode }): ReactNode {
+  const { tone = 'muted', weight = 1.5, dashed, fill, children } = props;
+  const { width, height } = useStage();
   return (
     <svg
       className="drawing-path"
@@ -42,14 +53,10 @@ export const Path = memo(function Path({
       data-fill={fill}
       aria-hidden="true"
     >
-      {isStill || timing.instant ? (
-        <path d={d} />
-      ) : (
-        <m.path initial={initial} animate={{ d, opacity: 1 }} transition={transition} />
-      )}
+      {children}
     </svg>
   );
-});
+}
 
 interface ConnectorProps extends Stroke {
   readonly from: Point;
@@ -71,7 +78,10 @@ export function Line({ from, to, curve, ...stroke }: ConnectorProps): ReactNode 
 }
 
 export function Arrow({ from, to, curve, ...stroke }: ConnectorProps): ReactNode {
-  const angle = Math.atan2(curve === 'horizontal' ? 0 : to.y - from.y, curve === 'vertical' ? 0 : to.x - from.x);
+  // A flat S-curve turns too late for the eye to see, so aim the head along its last stretch instead of its tangent.
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const across = Math.min((3 * HEAD.length) / (Math.hypot(dx, dy) || 1), 1) ** 0.5;
+  const angle = Math.atan2(curve === 'horizontal' ? dy * across : dy, curve === 'vertical' ? dx * across : dx);
   const barb = (turn: number): string =>
     `${(to.x - HEAD.length * Math.cos(angle + turn)).toFixed(1)},${(to.y - HEAD.length * Math.sin(angle + turn)).toFixed(1)}`;
   return (

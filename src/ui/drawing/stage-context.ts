@@ -1,4 +1,4 @@
-import { createContext, use } from 'react';
+import { createContext, use, type CSSProperties } from 'react';
 import type { Point } from './types.ts';
 
 export interface StageSize {
@@ -12,6 +12,8 @@ export interface StageSize {
 export interface StageState extends StageSize {
   /** False in the server's HTML, which assumes a width and stretches to fit. */
   readonly isMeasured: boolean;
+  /** How much the drawing is enlarged to follow the reader's text size. */
+  readonly zoom: number;
   /** Whether changes apply without animation. */
   readonly isStill: boolean;
   /** Whether something that mounts now should animate in. The first render never does. */
@@ -27,6 +29,18 @@ export function useStage(): StageState {
   const stage = use(StageContext);
   if (!stage) throw new Error('Drawing primitives must be rendered inside a Stage.');
   return stage;
+}
+
+/** The inline style that puts an item at a position. */
+export function placement(
+  { x, y, width, height }: Point & { readonly [Side in 'width' | 'height']?: number | undefined },
+  stage: StageSize,
+): CSSProperties {
+  return {
+    transform: `translate(${relativeX(x, stage)}, ${Math.round(y)}px)`,
+    ...(width !== undefined && { width: relativeX(Math.max(width, 0), stage) }),
+    ...(height !== undefined && { height: `${Math.max(height, 0)}px` }),
+  };
 }
 
 /** A horizontal length as CSS that scales with the stage. */

@@ -7,43 +7,27 @@ interface ChallengeListProps {
   readonly isHidden: boolean;
 }
 
-/** A tick for each completed challenge, followed by the text of the next one. */
-export function ChallengeList({ challenges: { all, current }, isHidden }: ChallengeListProps): ReactNode {
+/** Shows one challenge: the one that the reader has just completed, or else the next. */
+export function ChallengeList({ challenges, isHidden }: ChallengeListProps): ReactNode {
+  const { all, current, justCompleted, needsReset } = challenges;
   if (all.length === 0) return null;
-  const completed = all.filter(({ isReached }) => isReached);
-  const open = all.filter(({ isReached }) => !isReached);
-  const firstLabel = all.length > 1 ? `Challenge 1 of ${all.length}: ` : 'Challenge: ';
+  const shown = justCompleted ?? current;
+  const done = all.filter(({ isReached }) => isReached).length;
   return (
     <div className="card-challenges card-prompt" hidden={isHidden}>
       <ol aria-label="Challenges">
-        {completed.map(({ name, text }) => (
-          <li key={name} data-goal={name} data-reached>
-            <span className="visually-hidden">
-              Completed: <Prose text={text} />
-            </span>
-          </li>
-        ))}
-        {open.map(({ name, text }) => (
-          <li key={name} data-goal={name} hidden={name !== current}>
-            {completed.length > 0 ? (
-              <>
-                <b data-tone="success">
-                  {completed.length} of {all.length} done.
-                </b>{' '}
-                Next:{' '}
-              </>
-            ) : (
-              firstLabel
-            )}
-            <span>
-              <Prose text={text} />
-            </span>
+        {all.map(({ name, text, isReached }) => (
+          <li key={name} data-goal={name} data-reached={isReached || undefined} hidden={name !== shown}>
+            <span className="visually-hidden">{isReached ? 'Completed: ' : 'Challenge: '}</span>
+            {needsReset && !isReached && 'Reset, then: '}
+            <Prose text={text} />
           </li>
         ))}
       </ol>
-      {open.length === 0 && (
+      {shown === undefined && (
         <span data-tone="success">{all.length > 1 ? 'All challenges' : 'Challenge'} complete.</span>
       )}
+      {all.length > 1 && <small>{`${done} of ${all.length}`}</small>}
     </div>
   );
 }

@@ -1,29 +1,40 @@
 import type { Exchange, TranscriptEntry } from '#replay/index.ts';
 import { useState, type ReactNode } from 'react';
-import { Button } from '../controls/index.ts';
+import { IconButton } from '../controls/index.ts';
 import { formatExchanges } from './format-exchanges.ts';
 import { summariseExchanges } from './summarise-exchanges.ts';
 
 interface CommandLogProps {
   /** The current step's commands. */
   readonly exchanges: readonly Exchange[];
+  /** The ones to choose the summary from. */
+  readonly latestExchanges: readonly Exchange[];
+  /** More buttons for the same row. */
+  readonly children: ReactNode;
   readonly keyCommands: readonly string[] | undefined;
   readonly transcript: () => readonly TranscriptEntry[];
 }
 
 /** The command that matters on one line, which expands to the log of every step so far. */
-export function CommandLog({ exchanges, keyCommands, transcript }: CommandLogProps): ReactNode {
+export function CommandLog({
+  exchanges,
+  latestExchanges,
+  keyCommands,
+  transcript,
+  children,
+}: CommandLogProps): ReactNode {
   const [isOpen, setOpen] = useState(false);
   const log = formatExchanges(isOpen ? transcript().flatMap((step) => step.exchanges) : exchanges);
   return (
     <div className="card-commands">
-      <Button data-quiet aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-        <span>All commands</span>
-      </Button>
+      <div className="card-disclosures">
+        <IconButton icon="log" label="All commands" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)} />
+        {children}
+      </div>
       <output data-wire aria-live="off" aria-label="Commands and replies">
         <span className="command-summary">
-          {summariseExchanges(exchanges, keyCommands).map(({ command, reply }) => (
-            <span key={command}>
+          {summariseExchanges(latestExchanges, keyCommands).map(({ command, reply }) => (
+            <span key={command + reply}>
               <span>{command}</span> <span>→ {reply}</span>
               {'\n'}
             </span>

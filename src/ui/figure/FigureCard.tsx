@@ -1,26 +1,34 @@
 import { Replay, type ActionArgs, type Scenario } from '#replay/index.ts';
-import { useId, useState, useSyncExternalStore, type ReactNode } from 'react';
-import { Menu } from '../controls/index.ts';
+import { useId, useMemo, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
+import { Button } from '../controls/index.ts';
+import { PlayheadContext, SpeedContext } from '../drawing/motion.ts';
 import { Stage } from '../drawing/Stage.tsx';
 import { Prose } from '../Prose.tsx';
 import { usePrinting } from '../use-page.ts';
 import './card.css';
 import { CommandLog } from './CommandLog.tsx';
+import './dock.css';
 import { HistoryButtons } from './HistoryButtons.tsx';
 import { LiveRegion } from './LiveRegion.tsx';
+import { useSpeed } from './playback-speed.ts';
+import { Player } from './Player.tsx';
 import { ShareMenu } from './ShareMenu.tsx';
 import { StatusLine } from './StatusLine.tsx';
 import type { FigureDefinition, FigureProps, PartProps } from './types.ts';
 import { useChallenges } from './use-challenges.ts';
 import { useFigureLinks } from './use-figure-links.ts';
 import { useGuess } from './use-guess.ts';
+import { useHeldSlider } from './use-held-slider.ts';
+import { useKeptFocus } from './use-kept-focus.ts';
+import { useOptionsPanel } from './use-options-panel.tsx';
+import { usePlayback } from './use-playback.ts';
 
 interface FigureCardProps<State, Actions extends ActionArgs<Actions>> extends Required<FigureProps> {
   readonly scenario: Scenario<State, Actions>;
   readonly definition: FigureDefinition<State, Actions>;
 }
 
-/** The card around every figure: title and menus, drawing, status line, actions and command log. */
+/** The card around every figure. The drawing, the sentence and the command all come from the player's one frame. */
 export function FigureCard<State, Actions extends ActionArgs<Actions>>({
   id,
   opening,
@@ -34,24 +42,42 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
   // The prose describes the initial state, so that is what is printed.
   const isPrinting = usePrinting();
   const view = isPrinting ? initialView : liveView;
-  const { frame, announcement } = view;
   const isAtStart = isPrinting || replay.log().length === 0;
+  const playback = usePlayback(view);
+  const { frame, liveTime } = playback;
+  const isMidway = playback.index < playback.end;
+  const playhead = useMemo(() => ({ time: frame.time ?? 0, liveTime }), [frame.time, liveTime]);
 
+  const figure = useRef<HTMLElement>(null);
+  const focusHandlers = useKeptFocus(figure);
+  const isSettled = !useHeldSlider(figure) && !isMidway;
   useFigureLinks(id, replay);
-  const guess = useGuess(scenario.guess, replay, frame, isAtStart);
-  const challenges = useChallenges(scenario, frame, isAtStart, Tasks !== undefined);
+  const guess = useGuess(scenario.guess, replay, view.frame, isAtStart);
+  const challenges = useChallenges(scenario, isSettled ? frame : undefined, isAtStart, Tasks !== undefined);
   const [copied, setCopied] = useState({ count: 0, turn: -1 });
+  const turn = view.announcement.turn + playback.seeks;
   const titleId = useId();
-  const parts: PartProps<State, Actions> = { frame, act: replay.act, tick: replay.tick, isBusy: view.isBusy };
+  const speed = useSpeed();
+
+  const parts: PartProps<State, Actions> = {
+    frame,
+    act: replay.act,
+    replay: playback.restart,
+    isMidway,
+    isBusy: view.isBusy,
+  };
+  const options = useOptionsPanel(Options && <Options {...parts} frame={view.frame} />);
 
   return (
     <figure
+      ref={figure}
       data-figure={scenario.id}
       data-step={view.position}
       id={id}
       className="figure"
       aria-labelledby={titleId}
       translate="no"
+      {...focusHandlers}
     >
       <figcaption>
         <strong id={titleId}>{title}</strong>{' '}
@@ -60,48 +86,77 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
         </span>
       </figcaption>
       <div className="card-menus">
-        {Options && (
-          <Menu label="Options">
-            <Options {...parts} />
-          </Menu>
-        )}
         <ShareMenu
           id={id}
           names={{ title, embed, parameter: scenario.id }}
           replay={replay}
-          onCopied={() => setCopied({ count: copied.count + 1, turn: announcement.turn })}
+          onCopied={() => setCopied({ count: copied.count + 1, turn })}
         />
       </div>
       {Tasks && <Tasks challenges={challenges} open={replay.open} />}
-      <div key={String(isPrinting)} data-stage>
-        {'Panel' in definition ? (
-          <definition.Panel {...parts} />
-        ) : (
-          <Stage height={definition.height}>{(size) => <definition.Drawing {...parts} {...size} />}</Stage>
-        )}
+      <div className="card-slot">
+        <div className="card-view">
+          <div className="dock-bar">
+            <Button data-quiet data-dock-leave>
+              Go to the figure
+            </Button>
+            <Button data-quiet data-dock-close>
+              Close
+            </Button>
+          </div>
+          <div data-stage ref={playback.stage}>
+            <SpeedContext key={String(isPrinting)} value={speed}>
+              <PlayheadContext value={playhead}>
+                {'Panel' in definition ? (
+                  <definition.Panel {...parts} />
+                ) : (
+                  <Stage height={definition.height}>{(size) => <definition.Drawing {...parts} {...size} />}</Stage>
+                )}
+              </PlayheadContext>
+            </SpeedContext>
+          </div>
+          {definition.hasPlayer && <Player playback={playback} />}
+          <StatusLine
+            view={view}
+            sentence={frame.sentence}
+            busyText={scenario.finish ? 'Running BullMQ…' : 'Replaying the steps…'}
+            prompt={isAtStart || definition.isIntroducing?.(frame) ? prompt : undefined}
+            guess={guess}
+            challenges={Tasks ? undefined : challenges}
+            isMidway={isMidway}
+          />
+        </div>
       </div>
-      <StatusLine
-        view={view}
-        busyText={scenario.finish ? 'Running BullMQ…' : 'Replaying the steps…'}
-        prompt={isAtStart || definition.isIntroducing?.(frame) ? prompt : undefined}
-        guess={guess}
-        challenges={Tasks ? undefined : challenges}
-      />
       <LiveRegion
-        turn={announcement.turn + copied.count}
+        turn={turn + copied.count + challenges.completions}
+        isWaiting={playback.isPlaying}
         sentences={
-          copied.turn === announcement.turn
+          copied.turn === turn
             ? ['Copied to the clipboard.']
-            : [guess.verdict?.text, announcement.text, challenges.announcement]
+            : isMidway
+              ? [frame.sentence]
+              : [
+                  guess.verdict?.text,
+                  view.announcement.text || (playback.seeks > 0 ? frame.sentence : ''),
+                  challenges.announcement,
+                ]
         }
       />
       <div className="card-bar">
         <div className="card-actions">
-          <Actions {...parts} />
+          <Actions {...parts} frame={view.frame} />
         </div>
         <HistoryButtons view={view} replay={replay} />
       </div>
-      <CommandLog exchanges={frame.exchanges} keyCommands={keyCommands} transcript={replay.transcript} />
+      <CommandLog
+        exchanges={frame.exchanges}
+        latestExchanges={playback.latestExchanges}
+        keyCommands={keyCommands}
+        transcript={replay.transcript}
+      >
+        {options.button}
+      </CommandLog>
+      {options.panel}
       <noscript>
         <p>This is the figure’s initial state. Its controls need JavaScript.</p>
       </noscript>

@@ -1,6 +1,6 @@
 import type { Position, TimeMachine } from '#replay/index.ts';
 import type { ReactNode } from 'react';
-import { Button } from '../controls/index.ts';
+import { IconButton } from '../controls/index.ts';
 
 interface HistoryButtonsProps {
   readonly view: Position;
@@ -11,15 +11,9 @@ export function HistoryButtons({ view: { position, length }, replay }: HistoryBu
   return (
     <div className="card-history" role="group" aria-label="History">
       <span className="visually-hidden">{`Step ${position} of ${length}`}</span>
-      <Button data-quiet onClick={replay.back} disabled={position === 0}>
-        Back
-      </Button>
-      <Button data-quiet onClick={replay.forward} disabled={position === length}>
-        Forward
-      </Button>
-      <Button data-quiet onClick={replay.reset} disabled={length === 0}>
-        Reset
-      </Button>
+      <IconButton icon="back" label="Back" onClick={replay.back} disabled={position === 0} />
+      <IconButton icon="forward" label="Forward" onClick={replay.forward} disabled={position === length} />
+      <IconButton icon="reset" label="Reset" onClick={replay.reset} disabled={length === 0} />
     </div>
   );
 }

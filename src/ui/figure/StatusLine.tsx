@@ -1,5 +1,5 @@
 import type { ReplayView } from '#replay/index.ts';
-import type { MouseEvent, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { Button } from '../controls/index.ts';
 import { Prose } from '../Prose.tsx';
 import { ChallengeList } from './ChallengeList.tsx';
@@ -8,21 +8,26 @@ import type { GuessState, OpenGuess } from './use-guess.ts';
 
 interface StatusLineProps {
   readonly view: ReplayView<unknown>;
+  readonly sentence: string;
   readonly busyText: string;
   readonly prompt: string | undefined;
   readonly guess: GuessState;
   readonly challenges: Challenges | undefined;
+  /** Holds back the prompt and the verdict until playback has reached its outcome. */
+  readonly isMidway: boolean;
 }
 
 /** What just happened, and exactly one prompt: a guess, the opening instruction or the next challenge. */
 export function StatusLine({
   view,
+  sentence,
   busyText,
   prompt,
   guess: { open, verdict },
   challenges,
+  isMidway,
 }: StatusLineProps): ReactNode {
-  const { frame, problem, isBusy, announcement } = view;
+  const { problem, isBusy, announcement } = view;
   return (
     <div className="card-status">
       {isBusy ? (
@@ -31,36 +36,33 @@ export function StatusLine({
         <p key={announcement.turn} className="figure-note" role="alert">
           {problem}
         </p>
-      ) : open ? (
+      ) : open && !isMidway ? (
         <GuessPrompt {...open} />
       ) : (
         <>
           <p>
-            {verdict && (
+            {verdict && !isMidway && (
               <b className="card-verdict" data-tone={verdict.isRight ? 'success' : 'lost'}>
                 {verdict.text}{' '}
               </b>
             )}
-            <Prose text={frame.sentence} />
+            <Prose text={sentence} />
           </p>
-          {prompt && (
+          {prompt && !isMidway && (
             <p className="card-prompt">
               <Prose text={prompt} />
             </p>
           )}
         </>
       )}
-      {challenges && <ChallengeList challenges={challenges} isHidden={Boolean(problem || open || prompt)} />}
+      {challenges && (
+        <ChallengeList challenges={challenges} isHidden={Boolean(problem || open || prompt || isMidway)} />
+      )}
     </div>
   );
 }
 
 function GuessPrompt({ question, answers, answer }: OpenGuess): ReactNode {
-  function choose(event: MouseEvent, value: string): void {
-    // These buttons are about to disappear, and the focus must not go with them.
-    event.currentTarget.closest('figure')?.querySelector<HTMLElement>('[data-main]')?.focus({ preventScroll: true });
-    answer(value);
-  }
   return (
     <>
       <p className="card-prompt">
@@ -68,7 +70,7 @@ function GuessPrompt({ question, answers, answer }: OpenGuess): ReactNode {
       </p>
       <div className="card-answers" role="group" aria-label="Your guess">
         {Object.entries(answers).map(([value, label]) => (
-          <Button key={value} onClick={(event) => choose(event, value)}>
+          <Button key={value} onClick={() => answer(value)}>
             <Prose text={label} />
           </Button>
         ))}

@@ -5,11 +5,14 @@ import type { Challenges } from './use-challenges.ts';
 
 /** What each part of a figure receives. */
 export interface PartProps<State, Actions extends ActionArgs<Actions>> {
+  /** A drawing gets the player's current frame. Actions and Options get the final one, which is what they act on. */
   readonly frame: Frame<State>;
   /** Runs an action and announces the result. */
   readonly act: Replay<State, Actions>['act'];
-  /** Runs a timer's action without announcing it. */
-  readonly tick: Replay<State, Actions>['tick'];
+  /** Replays the last action's moments from the start, without adding a step. */
+  readonly replay: () => void;
+  /** Whether the player is in the middle of an action. */
+  readonly isMidway: boolean;
   /** Whether the next frame is still being computed. */
   readonly isBusy: boolean;
 }
@@ -34,11 +37,13 @@ export type FigureDefinition<State, Actions extends ActionArgs<Actions>> = {
   readonly isIntroducing?: (frame: Frame<State>) => boolean;
   /** The commands that matter. The command line shows the last call of up to two. Defaults to the last command sent. */
   readonly keyCommands?: readonly string[];
+  /** Shows the playback controls. Set it if any action records moments. */
+  readonly hasPlayer?: true;
   /** The path under `/embed/`. Defaults to the scenario's id. */
   readonly embed?: string;
   /** One primary action and at most two more. */
   readonly Actions: Part<PartProps<State, Actions>>;
-  /** The Options menu: settings and exact-value fields. */
+  /** The Options panel: settings and exact-value fields. */
   readonly Options?: Part<PartProps<State, Actions>>;
   /** Shows and announces the challenges above the drawing. They must then be completed in order. */
   readonly Tasks?: Part<TasksProps>;

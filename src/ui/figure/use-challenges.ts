@@ -8,6 +8,12 @@ export interface Challenges {
   readonly all: readonly { readonly name: string; readonly text: string; readonly isReached: boolean }[];
   /** The name of the first open challenge. */
   readonly current: string | undefined;
+  /** Whether the current challenge has become impossible without a reset. */
+  readonly needsReset: boolean;
+  /** The name of the challenge that this frame completed, if any. */
+  readonly justCompleted: string | undefined;
+  /** How many frames have completed a challenge, so that each is announced. */
+  readonly completions: number;
   /** For screen readers, if this frame completed a challenge. */
   readonly announcement: string | undefined;
 }
@@ -18,20 +24,24 @@ const storedGoals = (): string => pageProgress(getProgress(), currentPage()).goa
 
 /**
  * Ticks each challenge whenever its state is reached, by any route, and saves it in the reader's progress.
+ * @param frame undefined during a drag or playback, when nothing is judged
  * @param isOrdered whether a challenge counts only once all earlier ones are complete
  */
 export function useChallenges<State>(
   { id, goals = [] }: { readonly id: string; readonly goals?: readonly Goal<State>[] },
-  frame: Frame<State>,
+  frame: Frame<State> | undefined,
   isAtStart: boolean,
   isOrdered = false,
 ): Challenges {
   const stored = new Set(useSyncExternalStore(watchProgress, storedGoals, () => '').split(' '));
   const open = goals.filter(({ name }) => !stored.has(`${id}/${name}`));
-  const [checked, setChecked] = useState({ frame, completed: [] as readonly Goal<State>[] });
+  const [checked, setChecked] = useState({ frame, completed: [] as readonly Goal<State>[], completions: 0 });
   const isComplete = (goal: Goal<State>, index: number): boolean =>
-    (isOrdered ? open.slice(0, index + 1) : [goal]).every(({ isReached }) => isReached(frame));
-  if (checked.frame !== frame) setChecked({ frame, completed: isAtStart ? [] : open.filter(isComplete) });
+    (isOrdered ? open.slice(0, index + 1) : [goal]).every(({ isReached }) => frame && isReached(frame));
+  if (frame && checked.frame !== frame) {
+    const reached = isAtStart ? [] : open.filter(isComplete);
+    setChecked({ frame, completed: reached, completions: checked.completions + Math.sign(reached.length) });
+  }
   const { completed } = checked;
   useEffect(() => {
     for (const { name } of completed)
@@ -39,10 +49,13 @@ export function useChallenges<State>(
   }, [id, completed]);
 
   const [next] = open;
+  const done = frame && completed[0];
   return {
     all: goals.map((goal) => ({ name: goal.name, text: goal.text, isReached: !open.includes(goal) })),
     current: next?.name,
-    announcement:
-      completed.length > 0 ? `Challenge complete.${next && !isOrdered ? ` Next: ${next.text}` : ''}` : undefined,
+    needsReset: Boolean(checked.frame && next?.needsReset?.(checked.frame)),
+    completions: checked.completions,
+    justCompleted: done?.name,
+    announcement: done && (isOrdered ? 'Challenge complete.' : `Challenge complete: ${done.text}`),
   };
 }

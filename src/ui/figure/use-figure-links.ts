@@ -13,20 +13,24 @@ export interface ShowDetail {
 export type StatesDetail = URLSearchParams;
 
 /** Opens the state in the page's URL, then responds to the two events above. */
-export function useFigureLinks(id: string, { open, link }: Pick<TimeMachine<object>, 'open' | 'link'>): void {
+export function useFigureLinks(
+  id: string,
+  { open, show, link }: Pick<TimeMachine<object>, 'open' | 'show' | 'link'>,
+): void {
   useEffect(() => {
     const requested = new URLSearchParams(window.location.search).get(id);
-    if (requested !== null) open(requested);
-    const show = ({ detail }: CustomEvent<ShowDetail>): void => {
-      if (detail.figure === id) open(detail.state);
+    // A docked figure was woken by a phrase, whose event it missed.
+    if (requested !== null) (document.getElementById(id)?.querySelector('[data-dock]') ? show : open)(requested);
+    const showPhrase = ({ detail }: CustomEvent<ShowDetail>): void => {
+      if (detail.figure === id) show(detail.state);
     };
     const report = ({ detail }: CustomEvent<StatesDetail>): void => {
       const state = link();
       if (state) detail.set(id, state);
     };
     const listeners = new AbortController();
-    document.addEventListener('show-figure', show as EventListener, { signal: listeners.signal });
+    document.addEventListener('show-figure', showPhrase as EventListener, { signal: listeners.signal });
     document.addEventListener('name-states', report as EventListener, { signal: listeners.signal });
     return () => listeners.abort();
-  }, [id, open, link]);
+  }, [id, open, show, link]);
 }

@@ -1,0 +1,90 @@
+import type { Exchange, Frame, Moment, ReplayView } from '#replay/index.ts';
+import { useMotionValue, type MotionValue } from 'framer-motion';
+import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
+import { useReducedMotion } from '../use-page.ts';
+import { useTicker } from '../use-ticker.ts';
+import { useSpeed } from './playback-speed.ts';
+
+/** The reader's position among an action's moments. The final frame comes after the last of them. */
+export interface Playback<State> {
+  readonly frame: Frame<State> & Partial<Pick<Moment<State>, 'skipped'>>;
+  /** The commands that led to this frame, since the last frame that sent any. */
+  readonly latestExchanges: readonly Exchange[];
+  readonly index: number;
+  /** The index of the final frame; 0 if the action recorded no moments. */
+  readonly end: number;
+  readonly isPlaying: boolean;
+  /** How many times the reader has stepped or scrubbed. */
+  readonly seeks: number;
+  /** From 0 to 1, moving continuously. */
+  readonly progress: MotionValue<number>;
+  readonly liveTime: MotionValue<number>;
+  /** Playback waits while this element is off screen. */
+  readonly stage: RefObject<HTMLDivElement | null>;
+  /** Resumes, or starts again from the first moment if playback has ended. */
+  readonly play: () => void;
+  readonly restart: () => void;
+  readonly pause: () => void;
+  readonly seek: (index: number) => void;
+}
+
+export function usePlayback<State>({ frame, moments, isProcess, isWatched }: ReplayView<State>): Playback<State> {
+  const end = moments.length;
+  const isStill = useReducedMotion();
+  const speed = useSpeed();
+  const [stored, setPosition] = useState({ frame, index: end, isPlaying: false });
+  const [seeks, setSeeks] = useState(0);
+  // A new final frame interrupts playback. Resetting during the render means that its ending is never painted first.
+  let position = stored;
+  if (stored.frame !== frame) {
+    const isPlaying = end > 0 && isProcess && isWatched && !isStill;
+    position = { frame, index: isPlaying ? 0 : end, isPlaying };
+    setPosition(position);
+  }
+  const { index, isPlaying } = position;
+  const frameAt = (at: number): Frame<State> => moments[at] ?? frame;
+  const goTo = (at: number, keepsPlaying: boolean): void =>
+    setPosition({ frame, index: at, isPlaying: keepsPlaying && at < end });
+
+  const progress = useMotionValue(end && index / end);
+  const liveTime = useMotionValue(frame.time ?? 0);
+  /** Time spent in the current moment, in ms at normal speed. */
+  const elapsed = useRef(0);
+  function moveWithinMoment(share: number): void {
+    const from = frameAt(index).time ?? 0;
+    progress.set(end && (index + share) / end);
+    liveTime.set(from + ((frameAt(index + 1).time ?? from) - from) * share);
+  }
+  useLayoutEffect(() => {
+    elapsed.current = 0;
+    moveWithinMoment(0);
+    // oxlint-disable-next-line react/exhaustive-deps -- pausing must not rewind the moment
+  }, [frame, index, seeks]);
+  const stage = useTicker<HTMLDivElement>(isPlaying, (ms) => {
+    elapsed.current += ms * speed;
+    const share = elapsed.current / (moments[index]?.ms ?? 0);
+    if (share < 1) moveWithinMoment(share);
+    else goTo(Math.min(index + 1, end), true);
+  });
+
+  const { exchanges } = frameAt(index);
+  const earlier = moments.findLast((moment) => moment.exchanges.length < exchanges.length);
+  return {
+    frame: frameAt(index),
+    latestExchanges: exchanges.slice(earlier?.exchanges.length),
+    index,
+    end,
+    isPlaying,
+    seeks,
+    progress,
+    liveTime,
+    stage,
+    play: () => goTo(index < end ? index : 0, true),
+    restart: () => goTo(0, true),
+    pause: () => goTo(index, false),
+    seek(at) {
+      goTo(at, false);
+      setSeeks(seeks + 1);
+    },
+  };
+}
