@@ -1,6 +1,6 @@
-import { m, useIsPresent, useMotionValue } from 'framer-motion';
-import { createContext, memo, use, useEffect, useLayoutEffect, useState, type ReactNode } from 'react';
-import { useTiming, type Timing } from './motion.ts';
+import { useIsPresent } from 'framer-motion';
+import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import { useTween, type Timing } from './motion.ts';
 import { placement, useStage } from './stage-context.ts';
 import type { Tone } from './tone.ts';
 import type { Point } from './types.ts';
@@ -19,80 +19,41 @@ export interface ItemProps extends Point, Timing {
 }
 
 /** A positioned box that animates to each new position and size. The other primitives are built on it. */
-export function Item({ children, ...props }: ItemProps): ReactNode {
-  const [from] = useState(props.from);
+export function Item({ x, y, width, height, id, from, tone, className = '', instant, children }: ItemProps): ReactNode {
   const stage = useStage();
-  // Motion components are costly, so an item only becomes one once it may have to animate.
-  const canAnimate = !props.instant || props.id !== undefined;
-  const [isAnimated, setAnimated] = useState(canAnimate);
-  if (canAnimate && !isAnimated) setAnimated(true);
-  if (isAnimated && !stage.isStill) {
-    return (
-      <ContentContext value={children}>
-        <MovingItem {...props} from={from} />
-      </ContentContext>
-    );
-  }
-  const { tone, className = '' } = props;
+  const { positions } = stage;
+  const element = useRef<HTMLDivElement>(null);
+  const target = { x, y, ...(width !== undefined && { width }), ...(height !== undefined && { height }), opacity: 1 };
+  const [entry] = useState(() => {
+    if (!stage.canEnter() || instant) return undefined;
+    const previous = id === undefined ? undefined : positions.get(id)?.();
+    return { ...target, ...(previous ?? { x: from?.x ?? x, y: from?.y ?? y, opacity: 0 }) };
+  });
+  const readBox = useTween({
+    target,
+    entry,
+    instant,
+    draw: (box) =>
+      element.current &&
+      Object.assign(element.current.style, placement(box, stage), { opacity: box.opacity < 1 ? box.opacity : '' }),
+  });
+
+  const isPresent = useIsPresent();
+  useLayoutEffect(() => {
+    if (id === undefined || !isPresent) return;
+    positions.set(id, readBox);
+    return () => {
+      if (positions.get(id) === readBox) positions.delete(id);
+    };
+  }, [id, isPresent, positions, readBox]);
+  // An item that carries on in another list must not also fade out here.
+  useEffect(() => {
+    if (id !== undefined) element.current!.style.visibility = !isPresent && positions.has(id) ? 'hidden' : '';
+  }, [id, isPresent, positions]);
+
   return (
-    <div className={`item ${className}`} data-tone={tone} style={placement(props, stage)}>
+    <div ref={element} className={`item ${className}`} data-tone={tone} style={placement(target, stage)}>
       {children}
     </div>
   );
 }
-
-/** Passes content around `MovingItem`, so that new content alone does not re-render the motion component. */
-const ContentContext = createContext<ReactNode>(null);
-const Content = (): ReactNode => use(ContentContext);
-
-const MovingItem = memo(function MovingItem({
-  x,
-  y,
-  width,
-  height,
-  id,
-  from,
-  tone,
-  className = '',
-  ...timing
-}: ItemProps): ReactNode {
-  const { positions, canEnter } = useStage();
-  const size = { ...(width !== undefined && { width }), ...(height !== undefined && { height }) };
-  const [initial] = useState(() => {
-    if (!canEnter() || timing.instant) return undefined;
-    const previous = id === undefined ? undefined : positions.get(id)?.();
-    const start = previous ?? from ?? { x, y };
-    return { x: start.x, y: start.y, ...size, opacity: previous ? 1 : 0 };
-  });
-  const currentX = useMotionValue(initial?.x ?? x);
-  const currentY = useMotionValue(initial?.y ?? y);
-  const visibility = useMotionValue('inherit');
-  const isPresent = useIsPresent();
-
-  useLayoutEffect(() => {
-    if (id === undefined || !isPresent) return;
-    const position = (): Point => ({ x: currentX.get(), y: currentY.get() });
-    positions.set(id, position);
-    return () => {
-      if (positions.get(id) === position) positions.delete(id);
-    };
-  }, [id, isPresent, positions, currentX, currentY]);
-  // An item that carries on in another list must not also fade out here.
-  useEffect(() => {
-    visibility.set(!isPresent && id !== undefined && positions.has(id) ? 'hidden' : 'inherit');
-  }, [id, isPresent, positions, visibility]);
-
-  return (
-    <m.div
-      className={`item ${className}`}
-      data-tone={tone}
-      style={{ x: currentX, y: currentY, visibility }}
-      initial={initial ?? false}
-      animate={{ x, y, ...size, opacity: 1 }}
-      exit={{ opacity: 0, transition: { duration: 0.25 } }}
-      transition={useTiming(timing)}
-    >
-      <Content />
-    </m.div>
-  );
-});

@@ -1,4 +1,3 @@
-import { domMin, LazyMotion } from 'framer-motion';
 import { startTransition, useLayoutEffect, useMemo, useRef, useState, type CSSProperties, type ReactNode } from 'react';
 import { PlaceholderContext, useReducedMotion } from '../use-page.ts';
 import './drawing.css';
@@ -52,21 +51,19 @@ export function Stage({ height, instant = false, children }: StageProps): ReactN
       style={{ '--wide': `${wide}px`, '--narrow': `${narrow}px` } as CSSProperties}
     >
       <div ref={remProbe} className="rem-probe" />
-      <LazyMotion features={domMin} strict>
-        {(measured ? [measured] : ASSUMED_WIDTHS).map((width) => (
-          // A new width remounts the layout, so that resizing is never animated.
-          <Layout
-            key={`${width} ${isStill}`}
-            isStill={isStill}
-            zoom={zoom}
-            width={width}
-            height={width < NARROW_BELOW ? narrow : wide}
-            isMeasured={measured !== undefined}
-          >
-            {children}
-          </Layout>
-        ))}
-      </LazyMotion>
+      {(measured ? [measured] : ASSUMED_WIDTHS).map((width) => (
+        // A new width remounts the layout, so that resizing is never animated.
+        <Layout
+          key={`${width} ${isStill}`}
+          isStill={isStill}
+          zoom={zoom}
+          width={width}
+          height={width < NARROW_BELOW ? narrow : wide}
+          isMeasured={measured !== undefined}
+        >
+          {children}
+        </Layout>
+      ))}
     </div>
   );
 }

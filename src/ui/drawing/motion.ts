@@ -1,9 +1,9 @@
-import type { MotionValue, Transition } from 'framer-motion';
-import { createContext, use, useEffect, useState } from 'react';
+import { animateValue, mix, type MotionValue } from 'framer-motion';
+import { createContext, use, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useStage } from './stage-context.ts';
 
-/** In seconds. The last beat ends 1.2 s after the press. */
-const DURATION = 0.45;
+/** How long a move takes at normal speed. */
+const MOVE_MS = 450;
 const BEAT = 0.15;
 const LAST_BEAT = 5;
 
@@ -25,12 +25,45 @@ export const PlayheadContext = createContext<Playhead>({ time: 0, liveTime: unde
 /** The reader's playback speed, where 1 is normal. */
 export const SpeedContext = createContext(1);
 
-/** The transition shared by everything that moves. */
-export function useTiming({ order = 0, instant }: Timing): Transition {
+interface Tween<Value> extends Timing {
+  readonly target: Value;
+  /** Where the first move starts. Without it, the first target is drawn directly. */
+  readonly entry: Value | undefined;
+  readonly draw: (value: Value) => void;
+}
+
+/**
+ * Moves a value to each new target, from wherever it is on screen, and draws every step without a React render.
+ * This costs far less to mount and update than a motion component.
+ * @returns a function that reads the value on screen
+ */
+export function useTween<Value extends Record<string, number | string>>(tween: Tween<Value>): () => Value {
   const { isStill } = useStage();
   const speed = use(SpeedContext);
-  if (isStill || instant) return { duration: 0 };
-  return { duration: DURATION / speed, delay: BEAT * Math.min(order, LAST_BEAT), ease: 'easeInOut' };
+  const shown = useRef(tween.entry ?? tween.target);
+  const key = Object.values(tween.target).join();
+  useLayoutEffect(() => {
+    const { target, instant, draw } = tween;
+    if (shown.current === target) return;
+    // A size that has just been given has no earlier value to start from.
+    const start = Object.fromEntries(
+      Object.keys(target).map((name) => [name, shown.current[name] ?? target[name]]),
+    ) as Value;
+    const show = (value: Value): void => draw((shown.current = value));
+    if (isStill || instant) return show(target);
+    const between = mix(start, target);
+    show(start);
+    const animation = animateValue({
+      keyframes: [0, 1],
+      duration: MOVE_MS / speed,
+      ease: 'easeInOut',
+      onUpdate: (progress) => show(progress < 1 ? { ...between(progress) } : target),
+    });
+    return () => animation.stop();
+    // oxlint-disable-next-line react/exhaustive-deps -- only a new target starts a move
+  }, [key]);
+  const [read] = useState(() => () => shown.current);
+  return read;
 }
 
 /**

@@ -1,7 +1,6 @@
 import { linkHorizontal, linkVertical } from 'd3-shape';
-import { m } from 'framer-motion';
-import { memo, useState, type ReactNode } from 'react';
-import { useTiming, type Timing } from './motion.ts';
+import { memo, useRef, useState, type ReactNode } from 'react';
+import { useTween, type Timing } from './motion.ts';
 import { useStage } from './stage-context.ts';
 import type { Tone } from './tone.ts';
 import type { Point } from './types.ts';
@@ -24,16 +23,21 @@ interface PathProps extends PathStyle, Timing {
 
 /** A line or area. One path is also the cheap way to draw hundreds of marks. */
 export const Path = memo(function Path({ d, ...props }: PathProps): ReactNode {
-  const { isStill, canEnter } = useStage();
-  const transition = useTiming(props);
-  const [initial] = useState(() => canEnter() && { d, opacity: 0 });
+  const { canEnter } = useStage();
+  const element = useRef<SVGPathElement>(null);
+  const [entry] = useState(() => (canEnter() ? { d, opacity: 0 } : undefined));
+  useTween({
+    target: { d, opacity: 1 },
+    entry,
+    instant: props.instant,
+    draw(path) {
+      element.current?.setAttribute('d', path.d);
+      element.current?.setAttribute('opacity', String(path.opacity));
+    },
+  });
   return (
     <PathCanvas {...props}>
-      {isStill || props.instant ? (
-        <path d={d} />
-      ) : (
-        <m.path initial={initial} animate={{ d, opacity: 1 }} transition={transition} />
-      )}
+      <path ref={element} d={d} />
     </PathCanvas>
   );
 });
