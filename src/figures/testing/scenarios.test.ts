@@ -1,6 +1,6 @@
 import { RecordingRedis } from '#lab/record/recording-redis.ts';
 import { ErrorReply, Simulator, type Reply } from '#redis/index.ts';
-import { Replay, type AnyScenario, type Arg } from '#replay/index.ts';
+import { Replay, type AnyScenario, type Arg, type Frame } from '#replay/index.ts';
 import { anyAction } from '#replay/testing/any-action.ts';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
@@ -44,6 +44,18 @@ function comparable(reply: Reply): unknown {
   return typeof reply === 'string' && reply !== '' && Number.isFinite(Number(reply)) ? Number(reply) : reply;
 }
 
+/** Every frame has a sentence, and neither time nor the command log ever runs backwards. */
+function expectCoherentMoments(frames: readonly Frame<unknown>[]): void {
+  for (const [index, { sentence, exchanges, time }] of frames.entries()) {
+    expect(sentence).toMatch(/^[A-Z0-9a-z`].*\.$/);
+    expect(sentence).not.toMatch(FLAWS);
+    const next = frames[index + 1];
+    if (!next) continue;
+    expect(next.exchanges.slice(0, exchanges.length)).toEqual(exchanges);
+    if (time !== undefined) expect(next.time).toBeGreaterThanOrEqual(time);
+  }
+}
+
 for (const scenario of SCENARIOS) {
   test(`${scenario.id}: whatever a reader does has a sentence, a command on show, and the real server's replies`, async () => {
     /** What each server was sent. */
@@ -71,9 +83,9 @@ for (const scenario of SCENARIOS) {
           const before = replay.view();
           replay.act(name, ...args);
           await replay.settled();
-          const { frame, announcement } = replay.view();
-          expect(frame.sentence).toMatch(/^[A-Z0-9a-z`].*\.$/);
-          expect(frame.sentence).not.toMatch(FLAWS);
+          const { frame, moments, announcement, problem } = replay.view();
+          expect(problem).toBe('');
+          expectCoherentMoments([...moments, frame]);
           expect(announcement.text).toBe(frame.sentence);
           if (frame.state !== before.frame.state) expect(frame.exchanges.length).toBeGreaterThan(0);
         }

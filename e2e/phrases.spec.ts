@@ -1,0 +1,100 @@
+/** How the prose and a figure work together: the dock, job names and the tab order. */
+import type { Page } from '@playwright/test';
+import { expectNoAxeViolations } from './axe.ts';
+import { openFigure } from './figures.ts';
+import { expect, test } from './fixtures.ts';
+
+const LESSON = '/r4-03/zpopmin/';
+
+/** Clicks a phrase that is far below its figure. */
+async function clickDistantPhrase(page: Page) {
+  const phrase = page.locator('a[data-figure-to-show="zpopmin"]:visible').last();
+  await phrase.evaluate((link) => link.scrollIntoView({ block: 'end', behavior: 'instant' }));
+  await phrase.click();
+  return phrase;
+}
+
+for (const [side, width, height] of [
+  ['bottom', 390, 664],
+  ['side', 1440, 800],
+] as const) {
+  test(`at ${width} px, the drawing docks at the ${side} without covering the phrase`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto(LESSON);
+    const phrase = await clickDistantPhrase(page);
+    const dock = page.locator('[data-dock]');
+    await expect(dock).toHaveAttribute('data-dock', side);
+    await expect(dock.locator('[data-stage]')).toBeInViewport({ ratio: 0.99 });
+    await expect(page.locator('#zpopmin')).not.toHaveAttribute('data-step', '0');
+    await expect(phrase).toBeFocused();
+    const isUncovered = () =>
+      page.evaluate(() => {
+        const focused = document.activeElement;
+        const [{ x, y, width: w, height: h }] = focused.getClientRects();
+        const covering = document.elementFromPoint(x + w / 2, y + h / 2);
+        return covering !== null && !covering.closest('[data-dock]');
+      });
+    expect(await isUncovered()).toBe(true);
+    await expectNoAxeViolations(page);
+
+    await page.keyboard.press('Escape');
+    await expect(dock).toHaveCount(0);
+    await expect(phrase).toBeFocused();
+
+    await phrase.press('Enter');
+    for (let tab = 0; tab < 3; tab++) {
+      await page.keyboard.press('Tab');
+      await expect.poll(isUncovered).toBe(true);
+    }
+  });
+}
+
+test('the dock’s buttons close it or go to the figure', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto(LESSON);
+  const phrase = await clickDistantPhrase(page);
+  await page.locator('[data-dock]').getByRole('button', { name: 'Close' }).click();
+  await expect(phrase).toBeFocused();
+  await phrase.click();
+  await page.getByRole('button', { name: 'Go to the figure' }).click();
+  await expect(page.locator('[data-dock]')).toHaveCount(0);
+  await expect(page.locator('#zpopmin [data-main]')).toBeFocused();
+  await expect(page.locator('#zpopmin [data-stage]')).toBeInViewport({ ratio: 0.99 });
+});
+
+test('hovering over a job’s name highlights its card', async ({ page }) => {
+  const figure = await openFigure(page, 'counter-toggle', '/r4-03/fifo-within-a-tier/');
+  await page.locator('code[data-job-name]', { hasText: 'zeta' }).first().hover();
+  await expect(figure.locator('[data-member="zeta"] .job')).toHaveAttribute('data-highlight');
+  await expect(figure.locator('[data-member="alpha"] .job')).not.toHaveAttribute('data-highlight');
+});
+
+test('the first Tab makes every question and figure ready, however far down', async ({ page }) => {
+  await page.goto('/basics/');
+  const question = page.locator('[data-predict]').last();
+  await expect(question.locator('input').first()).toBeDisabled();
+  await page.keyboard.press('Tab');
+  await expect(question.locator('input').first()).toBeEnabled();
+  await expect(page.locator('figure [data-main]').last()).toBeEnabled();
+  await expect(question).not.toBeInViewport();
+});
+
+test('a drawing grows with the reader’s text size, and can still be dragged', async ({ page, context }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  const figure = await openFigure(page, 'clock', '/r4-01/');
+  const labelHeight = async () => (await figure.locator('.job > b').first().boundingBox())?.height;
+  const normal = await labelHeight();
+  await (await context.newCDPSession(page)).send('Page.setFontSizes', { fontSizes: { standard: 32 } });
+  await expect.poll(labelHeight).toBeCloseTo(2 * normal, 0);
+
+  const handle = figure.getByRole('slider', { name: 'now', exact: true });
+  await handle.scrollIntoViewIfNeeded();
+  const before = await handle.boundingBox();
+  const [x, y] = [before.x + before.width / 2, before.y + before.height / 2];
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x + 100, y + 100, { steps: 4 });
+  await page.mouse.up();
+  const after = await handle.boundingBox();
+  expect(Math.abs(Math.hypot(after.x - before.x, after.y - before.y) - 100)).toBeLessThan(15);
+});

@@ -1,0 +1,74 @@
+/** The player, tested through one figure. figures.spec.ts checks the moments of all of them. */
+import type { Locator } from '@playwright/test';
+import { expectNoAxeViolations } from './axe.ts';
+import { openFigure } from './figures.ts';
+import { expect, test, wake } from './fixtures.ts';
+
+const LESSON = '/r4-01/zrangebyscore-promotion/';
+const button = (figure: Locator, name: string | RegExp) => figure.getByRole('button', { name, exact: true });
+const moment = (figure: Locator) => figure.getByRole('slider', { name: 'Moment' });
+const sentence = (figure: Locator) => figure.locator('.card-status > p').first();
+const announced = (figure: Locator) => figure.locator('[aria-live="polite"]');
+
+test('a race plays from its start, and reveals its outcome only at the end', async ({ page }) => {
+  const figure = await openFigure(page, 'claim-race', LESSON);
+  await figure.locator('[data-main]').click();
+  await button(figure, 'Pause').click();
+  const end = await moment(figure).getAttribute('max');
+  await moment(figure).press('Home');
+  await expect(figure.locator('ol[data-key="delayed_queue"] > [data-member="pay"]')).toHaveCount(1);
+  await expect(figure.locator('[data-wire] .command-summary')).not.toContainText('ZREM');
+  await expect(figure.locator('[data-reached]')).toHaveCount(0);
+  await expect(announced(figure)).toHaveText((await sentence(figure).textContent())!);
+  await expectNoAxeViolations(page);
+
+  await button(figure, 'Resume').click();
+  await expect(moment(figure)).toHaveValue(end, { timeout: 30_000 });
+  await expect(button(figure, 'Replay')).toBeVisible();
+  await expect(figure.locator('ol[data-key="delayed_queue"] > [data-member]')).toHaveCount(0);
+  await expect(announced(figure)).toContainText((await sentence(figure).textContent())!);
+  await expect(figure).toHaveAttribute('data-step', '1');
+});
+
+test('Back interrupts playback, and Forward and links show the final frame', async ({ page }) => {
+  const figure = await openFigure(page, 'claim-race', LESSON);
+  await figure.locator('[data-main]').click();
+  await expect(button(figure, 'Pause')).toBeVisible();
+  await button(figure, 'Back').click();
+  await expect(button(figure, 'Pause')).toBeHidden();
+  await button(figure, 'Forward').click();
+  await expect(moment(figure)).toHaveValue(await moment(figure).getAttribute('max'));
+
+  await page.goto(`${LESSON}?claim-race=1.finish#claim-race`);
+  await wake(figure);
+  await expect(figure).toHaveAttribute('data-step', '1');
+  await expect(moment(figure)).toHaveValue(await moment(figure).getAttribute('max'));
+});
+
+test('with reduced motion, a process shows its outcome and can be stepped through', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'claim-race', LESSON);
+  await figure.locator('[data-main]').click();
+  const end = Number(await moment(figure).getAttribute('max'));
+  await expect(moment(figure)).toHaveValue(String(end));
+  await moment(figure).press('ArrowLeft');
+  await expect(moment(figure)).toHaveValue(String(end - 1));
+  await expect(announced(figure)).toHaveText((await sentence(figure).textContent())!);
+});
+
+test('playback waits while the drawing is off screen', async ({ page }) => {
+  const figure = await openFigure(page, 'claim-race', LESSON);
+  await figure.locator('[data-main]').evaluate((main) => {
+    main.click();
+    scrollTo({ top: document.body.scrollHeight, behavior: 'instant' });
+  });
+  await page.waitForTimeout(3500);
+  await expect(moment(figure)).toHaveValue('0');
+  await figure.scrollIntoViewIfNeeded();
+  await expect(moment(figure)).not.toHaveValue('0');
+});
+
+test('the speed is remembered on other pages', async ({ page }) => {
+  await button(await openFigure(page, 'claim-race', LESSON), 'Speed: 1×').click();
+  await expect(button(await openFigure(page, 'clock', '/r4-01/'), 'Speed: 2×')).toBeVisible();
+});
