@@ -49,7 +49,10 @@ export function useTween<Value extends Record<string, number | string>>(tween: T
     const start = Object.fromEntries(
       Object.keys(target).map((name) => [name, shown.current[name] ?? target[name]]),
     ) as Value;
-    const show = (value: Value): void => draw((shown.current = value));
+    function show(value: Value): void {
+      shown.current = value;
+      draw(value);
+    }
     if (isStill || instant) return show(target);
     const between = mix(start, target);
     show(start);
