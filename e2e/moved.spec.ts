@@ -4,7 +4,6 @@ import type { Program } from '#lab/share/drafts.ts';
 import { parseItem } from '#reader/move-table.ts';
 import { MOVES } from '#reader/moves.ts';
 import { redirectFor } from '#reader/redirect.ts';
-import { ROUTE_NAMES, type Route } from '#reader/route.ts';
 import { exerciseOn } from '#site/build/course-files.ts';
 import { COURSE } from '#site/course-map.ts';
 import { RELEASES, storedUnder, type Release } from '../tools/released/releases.ts';
@@ -81,7 +80,7 @@ for (const release of RELEASES) {
   test(`restores the theme, route and missed questions that ${name} saved`, async ({ page }) => {
     await openWithStorage(page, '/review/', release);
     await expect(page.locator('html')).toHaveAttribute('data-theme', stored['starlight-theme']!);
-    const route = ROUTE_NAMES[(stored['route'] ?? 'full') as Route];
+    const route = stored['route'] === 'core' ? 'Core path' : 'Full course';
     await expect(page.locator('.review').getByRole('button', { name: route, pressed: true })).toBeVisible();
     const misses = stored['missed-questions']?.split(' ');
     await expect(page.locator('.review')).toContainText(
