@@ -27,7 +27,7 @@ jobs:
       - run: npm ci
       # Ubuntu only packages Chromium as a snap.
       - run: npx playwright install --with-deps chromium
-      - run: npm test
+      - run: npm test -- all
 
   build:
     strategy:

@@ -1,9 +1,28 @@
 import type { Program } from '../setup/programs.mjs';
 import { countPlaywright, countVitest, type Counts } from './counts.ts';
 
+/** Vitest files that a plain `npm test` skips. Playwright tests are tagged `@slow` instead. */
+const SLOW_FILES = [
+  'src/figures/scenarios.test.ts',
+  'src/inspect/diagnose/snapshot/index.test.ts',
+  'tools/conformance/advice/**',
+  'tools/conformance/examples.test.ts',
+  'tools/conformance/production/**',
+];
+
+export interface CommandOptions {
+  /** Where to write the JSON report. */
+  readonly report: string;
+  /** Whether to skip the slow tests. */
+  readonly isQuick: boolean;
+}
+
 export interface Step {
-  /** Node's arguments for each command, given the path of the JSON report. No shell is involved. */
-  readonly commands: (report: string) => string[][];
+  readonly name: string;
+  /** Node's arguments for each command. No shell is involved. */
+  readonly commands: (options: CommandOptions) => string[][];
+  /** A plain `npm test` skips the whole step. */
+  readonly isSlow?: boolean;
   readonly required?: readonly Program[];
   readonly optional?: readonly Program[];
   readonly env?: Readonly<Record<string, string>>;
@@ -12,13 +31,14 @@ export interface Step {
 
 const astro = (...args: string[]): string[] => ['tools/build/vite.mjs', 'tools/build/astro.ts', ...args];
 
-const vitest = (filter: string): Step => ({
-  commands: (report) => [
+const vitest = (filter: string): Omit<Step, 'name'> => ({
+  commands: ({ report, isQuick }) => [
     [
       'tools/build/vite.mjs',
       'node_modules/vitest/vitest.mjs',
       'run',
       filter,
+      ...(isQuick ? SLOW_FILES.map((pattern) => `--exclude=${pattern}`) : []),
       '--reporter=default',
       '--reporter=json',
       `--outputFile.json=${report}`,
@@ -28,28 +48,40 @@ const vitest = (filter: string): Step => ({
   count: countVitest,
 });
 
-const playwright = (project: string, ...before: string[][]): Step => ({
-  commands: () => [
+const playwright = (project: string, ...before: string[][]): Omit<Step, 'name'> => ({
+  commands: ({ isQuick }) => [
     ...before,
-    ['node_modules/@playwright/test/cli.js', 'test', `--project=${project}`, '--reporter=list,json'],
+    [
+      'node_modules/@playwright/test/cli.js',
+      'test',
+      `--project=${project}`,
+      ...(isQuick ? ['--grep-invert=@slow'] : []),
+      '--reporter=list,json',
+    ],
   ],
   count: countPlaywright,
 });
 
-export const STEPS: Readonly<Record<string, Step>> = {
-  types: { commands: () => [astro('check')] },
-  lint: {
-    commands: () => [['node_modules/oxlint/bin/oxlint'], ['node_modules/prettier/bin/prettier.cjs', '--check', '.']],
+export const STEPS: readonly Step[] = [
+  { name: 'types', commands: () => [astro('check')] },
+  {
+    name: 'lint',
+    commands: () => [
+      ['node_modules/oxlint/bin/oxlint'],
+      ['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '.'],
+    ],
   },
-  unit: vitest('--exclude=tools/differential/**'),
-  differential: vitest('tools/differential'),
-  build: { commands: () => [astro('build')] },
-  browser: { ...playwright('chromium'), required: ['chromium', 'redis-server'] },
-  published: {
+  { name: 'unit', ...vitest('--exclude=tools/differential/**') },
+  { name: 'differential', ...vitest('tools/differential') },
+  { name: 'build', commands: () => [astro('build')] },
+  { name: 'browser', ...playwright('chromium'), required: ['chromium', 'redis-server'] },
+  {
+    name: 'published',
     ...playwright('published', astro('build', '--outDir', '.astro/published')),
+    isSlow: true,
     required: ['chromium'],
     optional: ['nginx'],
     env: { SITE_URL: 'https://example.org', BASE_PATH: '/x/', REPOSITORY_URL: 'https://github.com/owner/name' },
   },
-  engines: { ...playwright('engines'), optional: ['firefox-esr', 'webkit2gtk-driver', 'xvfb'] },
-};
+  { name: 'engines', ...playwright('engines'), isSlow: true, optional: ['firefox-esr', 'webkit2gtk-driver', 'xvfb'] },
+];

@@ -1,4 +1,4 @@
-/** `npm test [-- STEP … --record]`: runs the steps until one fails, then prints the totals. See docs/testing.md. */
+/** `npm test [-- all | STEP …] [--record]`: runs the steps until one fails, then prints the totals. See docs/testing.md. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { bullmqVersion } from '#lesson/bullmq-lua.ts';
 import { closingLine, type Counts } from './counts.ts';
 import { keepMeasured } from './measured.ts';
-import { STEPS, type Step } from './steps.ts';
+import { planRun, type Plan } from './plan.ts';
+import type { Step } from './steps.ts';
 import { exitWith } from '../cli.mjs';
 import { ensureProgram, tryInstall } from '../setup/install.mjs';
 
@@ -18,28 +19,21 @@ const ENV = {
   ...process.env,
   PLAYWRIGHT_JSON_OUTPUT_FILE: report,
   ANSWERS: answers,
-  // Wherever the course is published from here, its tests read it at the root of localhost.
+  // The tests expect the site at the root of localhost, whatever deployment the environment describes.
   SITE_URL: '',
   BASE_PATH: '',
   REPOSITORY_URL: '',
 };
 
-const args = process.argv.slice(2);
-const named = args.filter((arg) => arg !== '--record');
-const unknown = named.find((name) => !Object.hasOwn(STEPS, name));
-if (unknown !== undefined) exitWith({ message: `There is no step "${unknown}": ${Object.keys(STEPS).join(', ')}.` });
-const isSelected = (name: string): boolean => named.length === 0 || named.includes(name);
-const shouldRecord = args.includes('--record');
-if (shouldRecord && !['unit', 'differential'].every(isSelected))
-  exitWith({ message: '--record needs both the unit and differential steps.' });
-
+const { steps, isQuick, shouldRecord } = readPlan();
 const counts: Counts[] = [];
 const unavailable: string[] = [];
-for (const [name, step] of Object.entries(STEPS)) {
-  if (!isSelected(name)) continue;
+for (const step of steps) {
+  const { name } = step;
   console.log(`\n── ${name}`);
   const start = performance.now();
-  const passed = installPrograms(step) && step.commands(report).every((command) => runNode(command, step.env));
+  const passed =
+    installPrograms(step) && step.commands({ report, isQuick }).every((command) => runNode(command, step.env));
   const count =
     step.count && existsSync(report) ? step.count(readFileSync(report, 'utf8')) : { passed: 0, failed: 0, skipped: 0 };
   // A step can fail outside any test, and the total must not then read "0 failed".
@@ -53,7 +47,16 @@ for (const [name, step] of Object.entries(STEPS)) {
 }
 if (shouldRecord && !process.exitCode) keepMeasured(answers, bullmqVersion());
 if (unavailable.length > 0) console.log(`\nSkipped the tests that need: ${unavailable.join(', ')}.`);
+if (isQuick) console.log('\nThe slow tests were skipped. `npm test -- all` runs everything.');
 console.log(`\n${closingLine(counts)}`);
+
+function readPlan(): Plan {
+  try {
+    return planRun(process.argv.slice(2));
+  } catch (error) {
+    return exitWith(error as Error);
+  }
+}
 
 function installPrograms({ required = [], optional = [] }: Step): boolean {
   try {
