@@ -8,9 +8,11 @@ export default defineConfig({
   test: {
     environment: 'node',
     include: ['src/**/*.test.ts', 'tools/**/*.test.ts', 'bench/**/*.test.ts'],
-    // A process for every file would take longer to start than most of them run. Whoever spies on what is shared restores it.
+    // Most files run faster than a process starts, so they share one. A test must restore any shared object it mocks.
     isolate: false,
-    // Tests that talk to a real server wait for it, on a machine that may be busy with others.
+    // The default leaves one core free, which means a single worker on a two-core machine.
+    maxWorkers: '100%',
+    // Generous, because tests wait for real servers on machines that may be busy.
     testTimeout: 60_000,
     hookTimeout: 60_000,
   },
