@@ -29,7 +29,7 @@ test.describe('on another site', () => {
     // The transcript ends with what the figure shows.
     const text = await copy('as text');
     expect(text).toContain('\n\n1. The worker claimed `welcome` and `invoice`');
-    expect(text.split('\n1. ')[1]!.split('\n').slice(1).join('\n').replaceAll(/^> /gm, '')).toBe(wanted.wire);
+    expect(text.split('\n1. ')[1]!.split('\n').slice(1).join('\n').replaceAll(/^> /gm, '')).toBe(wanted.commandLog);
 
     const host = await articleWith(code);
     const article = await context.newPage();

@@ -1,10 +1,9 @@
 /** What must hold for every figure. Behaviour that the card provides is tested once, in figure-card.spec.ts. */
 import { press } from '#figures/testing/contract.ts';
-import type { Locator } from '@playwright/test';
-import { FIGURES, contentOf, openFigure, shareItem, showFigure } from './figures.ts';
+import { FIGURES, contentOf, openFigure, shareItem, showFigure, snapshotsOf, type FigureSnapshot } from './figures.ts';
 import { expect, wake } from './fixtures.ts';
-import { findLayoutFaults } from './layout-faults.ts';
 import { test } from './one-tab.ts';
+import { sweepTags } from './pages.ts';
 
 const SCREENS = [
   { width: 320, height: 700 },
@@ -14,7 +13,8 @@ const SCREENS = [
 ];
 
 for (const { id, page: path, gestures, goals } of FIGURES) {
-  test(`${id} on ${path}: each step is announced, linkable, undoable and cleanly laid out`, async ({ page }) => {
+  const tag = sweepTags(path);
+  test(`${id} on ${path}: steps are announced, linkable, undoable and cleanly laid out`, { tag }, async ({ page }) => {
     test.slow();
     const figure = await openFigure(page, id, path);
     await expect(figure.locator('[aria-live="polite"]')).toBeEmpty();
@@ -22,7 +22,9 @@ for (const { id, page: path, gestures, goals } of FIGURES) {
 
     const states = [await contentOf(figure)];
     for (const gesture of gestures) {
-      await takeStep(figure, () => gesture(figure));
+      const step = await figure.getAttribute('data-step');
+      await gesture(figure);
+      await expect(figure).not.toHaveAttribute('data-step', step!);
       await expect(figure.locator('[aria-live="polite"]')).not.toBeEmpty();
       states.push(await contentOf(figure));
     }
@@ -36,18 +38,19 @@ for (const { id, page: path, gestures, goals } of FIGURES) {
     await wake(figure);
     await expect.poll(() => contentOf(figure)).toEqual(states.at(-1));
 
+    const takeSnapshot = await snapshotsOf(page, id);
+    const isOpening = (await page.locator('figure[data-figure]').first().getAttribute('id')) === id;
     for (const [index, screen] of SCREENS.entries()) {
       await page.setViewportSize(screen);
-      const geometry = await geometryOf(figure);
+      const { geometry } = await takeSnapshot();
       const [name, expected] = index % 2 === 0 ? ['Back', states.toReversed()] : ['Forward', states];
       await figure.getByRole('button', { name, exact: true }).focus();
-      for (const [step, state] of expected.entries()) {
-        if (step > 0) await takeStep(figure, () => page.keyboard.press('Enter'));
-        expect(await geometryOf(figure), `${screen.width} px`).toEqual(geometry);
-        expect(await contentOf(figure)).toEqual(state);
-        expect(await figure.evaluate(findLayoutFaults), `${screen.width} px`).toEqual([]);
+      let snapshot: FigureSnapshot | undefined;
+      for (const content of expected) {
+        if (snapshot) await page.keyboard.press('Enter');
+        snapshot = await takeSnapshot(snapshot);
+        expect(snapshot, `${screen.width} px`).toEqual({ step: snapshot.step, geometry, content, layoutFaults: [] });
       }
-      const isOpening = (await page.locator('figure[data-figure]').first().getAttribute('id')) === id;
       if (!isOpening || path === '/field-notes/') continue;
       if (screen.width === 1440) expect(geometry.actionBottom).toBeLessThanOrEqual(screen.height);
       if (screen.width === 390) expect(geometry.stageTop).toBeLessThanOrEqual(screen.height - 80);
@@ -65,7 +68,7 @@ for (const { id, page: path, gestures, goals } of FIGURES) {
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('figures show their initial state with disabled controls', async ({ page }) => {
+  test('figures show their initial state with disabled controls', { tag: '@slow' }, async ({ page }) => {
     test.slow();
     for (const [path, figures] of Map.groupBy(FIGURES, (figure) => figure.page)) {
       await page.goto(path);
@@ -90,30 +93,3 @@ test.describe('without JavaScript', () => {
     await expect(figure.locator('ol[data-key]')).toHaveCount(1);
   });
 });
-
-async function takeStep(figure: Locator, action: () => Promise<unknown>) {
-  const before = await figure.getAttribute('data-step');
-  await action();
-  await expect(figure).not.toHaveAttribute('data-step', before);
-}
-
-/** Positions on the page that no action may change. */
-function geometryOf(figure: Locator) {
-  return figure.evaluate(async (element) => {
-    const isResizing = () =>
-      [...element.querySelectorAll('.drawing-layout')].some(
-        (layout) =>
-          layout.clientWidth > 0 && (layout.dataset.assumed || Math.abs(layout.clientWidth - layout.dataset.width) > 1),
-      );
-    do await new Promise(requestAnimationFrame);
-    while (isResizing());
-    scrollTo({ top: 0, behavior: 'instant' });
-    const box = (selector: string) => element.querySelector(selector).getBoundingClientRect();
-    return {
-      height: element.clientHeight,
-      stageTop: Math.round(box('[data-stage]').top),
-      actionBottom: Math.round(box('[data-main]').bottom),
-      historyTop: Math.round(box('.card-history').top),
-    };
-  });
-}

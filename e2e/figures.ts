@@ -3,17 +3,18 @@ import type { Gesture } from '#figures/testing/contract.ts';
 import { figureUses, type FigureUse } from '#figures/testing/registration.ts';
 import { urlOf } from '#site/build/course-files.ts';
 import { wake } from './fixtures.ts';
+import { findLayoutFaults } from './layout-faults.ts';
 
-/** A figure of the course, where it stands, and something that a reader may do with it, each once. */
+/** A figure, the page it is on, and the gestures from its contract. */
 interface FigureCase {
   readonly id: string;
   readonly page: string;
   readonly gestures: readonly Gesture[];
-  /** By a goal's name, the actions that reach it, as link text. */
+  /** The link text that reaches each goal, keyed by the goal's name. */
   readonly goals: Readonly<Record<string, string>>;
 }
 
-/** Each figure once, a script figure once for each script: where it has its own name, and its own start if it can be. */
+/** One use of each figure or script walkthrough: one with the default id and, if possible, the default initial state. */
 const uses = new Map<string, FigureUse>();
 for (const use of figureUses()) {
   const { id, walkthrough = '', opening } = use.props;
@@ -29,7 +30,7 @@ export const FIGURES: readonly FigureCase[] = await Promise.all(
   }),
 );
 
-/** The figure on its page, live. */
+/** Opens a page and waits until the figure is interactive. */
 export async function openFigure(page: Page, id: string, address: string): Promise<Locator> {
   await page.goto(address);
   const figure = page.locator(`figure[id="${id}"]`);
@@ -37,7 +38,7 @@ export async function openFigure(page: Page, id: string, address: string): Promi
   return figure;
 }
 
-/** Brings a figure that is live to a state, as a phrase of the prose does. @param state as in its link */
+/** Puts an interactive figure into the state that some link text describes, as a `<Show>` phrase does. */
 export async function showFigure(page: Page, figure: string, state: string): Promise<void> {
   await page.evaluate((detail) => document.dispatchEvent(new CustomEvent('show-figure', { detail })), {
     figure,
@@ -45,31 +46,31 @@ export async function showFigure(page: Page, figure: string, state: string): Pro
   });
 }
 
-/** How far the reader has come, in the figure's own words: `Step 2 of 5`. */
+/** The figure's step counter, such as `Step 2 of 5`. */
 export function stepOf(figure: Locator): Locator {
   return figure.getByText(/^Step \d+ of \d+$/);
 }
 
-/** The number of the step on show. */
+/** The current step number. */
 export async function positionOf(figure: Locator): Promise<number> {
   return Number(/\d+/.exec((await stepOf(figure).textContent())!)![0]);
 }
 
 export interface FigureContent {
-  /** Of the script. */
+  /** The current line of a script. */
   readonly line: string | undefined;
   readonly lists: readonly { readonly key: string | undefined; readonly members: readonly DOMStringMap[] }[];
-  readonly wire: string | null | undefined;
-  /** Where what can be dragged is. */
+  readonly commandLog: string | null | undefined;
+  /** The values of the drag handles. */
   readonly handles: readonly string[];
 }
 
-/** What a figure says: every list with its members, their scores and marks, the line of a script, and the wire. */
+/** The data that a figure shows, independent of its layout. */
 export async function contentOf(figure: Locator): Promise<FigureContent> {
   return figure.evaluate(readContent);
 }
 
-/** The same in the page itself, where nothing else of this file is known. */
+/** Runs in the page, so it must be self-contained. */
 function readContent(element: Element): FigureContent {
   return {
     line: element.querySelector<HTMLElement>('[data-current]')?.dataset.line,
@@ -77,14 +78,79 @@ function readContent(element: Element): FigureContent {
       key: list.dataset.key,
       members: [...list.querySelectorAll<HTMLElement>('li[data-member]')].map(({ dataset }) => ({ ...dataset })),
     })),
-    wire: element.querySelector('[data-wire] .command-log')?.textContent,
+    commandLog: element.querySelector('[data-wire] .command-log')?.textContent,
     handles: [...element.querySelectorAll<HTMLInputElement>('[data-stage] [type=range]:not([inert] *)')].map(
       ({ value }) => value,
     ),
   };
 }
 
-/** The members of a list, as the page has them, in its order. */
+/** Positions on the page that no action may change. */
+export interface FigureGeometry {
+  readonly height: number;
+  readonly stageTop: number;
+  readonly actionBottom: number;
+  readonly historyTop: number;
+}
+
+/** Waits until the drawing fits its container, then measures the figure. Runs in the page. */
+async function readGeometry(element: Element): Promise<FigureGeometry> {
+  const isResizing = (): boolean =>
+    [...element.querySelectorAll<HTMLElement>('.drawing-layout')].some(
+      ({ clientWidth, dataset }) =>
+        clientWidth > 0 && (dataset.assumed || Math.abs(clientWidth - Number(dataset.width)) > 1),
+    );
+  do await new Promise(requestAnimationFrame);
+  while (isResizing());
+  scrollTo({ top: 0, behavior: 'instant' });
+  const box = (selector: string): DOMRect => element.querySelector(selector)!.getBoundingClientRect();
+  return {
+    height: element.clientHeight,
+    stageTop: Math.round(box('[data-stage]').top),
+    actionBottom: Math.round(box('[data-main]').bottom),
+    historyTop: Math.round(box('.card-history').top),
+  };
+}
+
+export interface FigureSnapshot {
+  readonly step: string;
+  readonly geometry: FigureGeometry;
+  readonly content: FigureContent;
+  readonly layoutFaults: readonly string[];
+}
+
+/** Given the previous snapshot, it first waits for the figure to leave that step. */
+export type TakeSnapshot = (previous?: FigureSnapshot) => Promise<FigureSnapshot>;
+
+/**
+ * Returns a function that reads everything about a figure in one round trip to the browser, which is much cheaper than
+ * a locator call for each part. It works until the page navigates.
+ */
+export async function snapshotsOf(page: Page, id: string): Promise<TakeSnapshot> {
+  const readers = await page.evaluateHandle<[typeof readGeometry, typeof readContent, typeof findLayoutFaults]>(
+    `[${readGeometry}, ${readContent}, ${findLayoutFaults}]`,
+  );
+  return (previous) =>
+    readers.evaluate(
+      async ([geometry, content, layoutFaults], { selector, previousStep }) => {
+        const figure = (): HTMLElement => document.querySelector(selector)!;
+        const deadline = performance.now() + 10_000;
+        while (figure().dataset.step === previousStep) {
+          if (performance.now() > deadline) throw new Error(`${selector} is still at step ${previousStep}`);
+          await new Promise(requestAnimationFrame);
+        }
+        return {
+          geometry: await geometry(figure()),
+          step: figure().dataset.step!,
+          content: content(figure()),
+          layoutFaults: layoutFaults(figure()),
+        };
+      },
+      { selector: `figure[id="${id}"]`, previousStep: previous?.step },
+    );
+}
+
+/** The members of a list, in document order. */
 export async function membersOf(
   figure: Locator,
   key: string,

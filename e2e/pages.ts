@@ -1,8 +1,13 @@
 import { globSync } from 'node:fs';
 import { moves } from '#reader/move-table.ts';
 
-/** The address of every page that is built, as a path: `/`, `/r4/`, …, `/404.html`; but none that only leads to another or is for frames. */
+/** The path of every built page, such as `/r4/` or `/404.html`, except redirects and pages meant for frames. */
 export const PAGES = globSync('**/*.html', { cwd: 'dist', exclude: ['embed/**', 'lab-sandbox.html'] })
   .map((file) => `/${file.replace(/(^|\/)index\.html$/, '$1')}`)
   .filter((path) => moves.resolvePage(path) === path)
   .toSorted();
+
+/** Tags for a test that runs on every page. The quick run keeps only the home page and the first lesson. */
+export function sweepTags(path: string): string[] {
+  return ['/', '/r4/'].includes(path) ? [] : ['@slow'];
+}
