@@ -1,15 +1,15 @@
-/** What a page may cost its reader: bytes sent, and text that moves while it loads. */
+/** Budgets for every page: bytes transferred and layout shift while it loads. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page, Request } from '@playwright/test';
 import { expect, wake } from './fixtures.ts';
 import { test } from './one-tab.ts';
-import { PAGES } from './pages.ts';
+import { PAGES, sweepTags } from './pages.ts';
 
 /** Bytes as sent (compressed), JavaScript, CSS, fonts and HTML together, with the first figure live. */
 const MAX_BYTES = 230_000;
 /** The lab opens with a code editor instead of a figure. */
 const MAX_LAB_BYTES = 270_000;
-/** Of Chromium's layout shift score; below this nothing moves that an eye could see. */
+/** Chromium's layout shift score. Anything smaller is imperceptible. */
 const MAX_SHIFT = 0.01;
 
 const KINDS = ['document', 'stylesheet', 'script', 'font', 'other'] as const;
@@ -19,14 +19,14 @@ async function weigh(request: Request): Promise<{ kind: string; size: number }> 
   return { kind, size: (await request.sizes()).responseBodySize };
 }
 
-/** As the Layout Instability API has it; TypeScript's DOM types do not. */
+/** From the Layout Instability API, which TypeScript's DOM types lack. */
 interface LayoutShift extends PerformanceEntry {
   readonly value: number;
   readonly hadRecentInput: boolean;
   readonly sources: readonly { readonly node: Node | null }[];
 }
 
-/** Makes the page keep what moved on it without being asked to. */
+/** Records the layout shifts that no input caused. Runs in the page. */
 function watchShifts(): void {
   const shifts: { value: number; moved: (string | null | undefined)[] }[] = [];
   Object.assign(window, { shifts });
@@ -45,15 +45,14 @@ test.afterAll(() => console.table(table));
 
 for (const path of PAGES) {
   const maxBytes = path === '/lab/' ? MAX_LAB_BYTES : MAX_BYTES;
-  test(`${path} sends at most ${maxBytes / 1000} kB, and stands still while it arrives, on a phone too`, async ({
-    page,
-  }) => {
-    // It comes twice, and slowly.
+  const tag = sweepTags(path);
+  test(`${path} sends at most ${maxBytes / 1000} kB and loads without layout shift`, { tag }, async ({ page }) => {
+    // The page loads twice, with delayed responses.
     test.slow();
     const sent: Promise<{ kind: string; size: number }>[] = [];
     const weighIt = (request: Request): unknown => sent.push(weigh(request));
     page.on('requestfinished', weighIt);
-    // So slowly that the page is drawn without its scripts first.
+    // The delay makes the page paint before its scripts and fonts arrive.
     await page.route(/\.(js|woff2)$/, async (route) => {
       await sleep(200);
       await route.continue();
@@ -90,7 +89,7 @@ test.describe('with only part of the HTML loaded', () => {
   });
 });
 
-test('a face that stands in for another sets the same line, and a mono is as wide', async ({ page }) => {
+test('fallback fonts match the line height and width of the web fonts', async ({ page }) => {
   await page.goto('/r4/');
   const text = (await page.locator('main p').allInnerTexts()).join(' ').replaceAll(/[^ -~]/g, '');
   const sizes = await page.evaluate(async (words) => {
@@ -120,7 +119,7 @@ test('a face that stands in for another sets the same line, and a mono is as wid
   }
 });
 
-/** Opens a page, and wakes its first figure. */
+/** Opens a page and waits until its first figure is interactive. */
 async function open(page: Page, path: string, width: number): Promise<void> {
   await page.setViewportSize({ width, height: 900 });
   await page.goto(path);
@@ -129,9 +128,10 @@ async function open(page: Page, path: string, width: number): Promise<void> {
   await page.waitForLoadState('networkidle');
 }
 
-/** Fails with what moved, when anything does before or while every figure of the page wakes. */
+/** Hydrates the remaining figures, then checks the total layout shift since {@link open}. */
 async function expectNoShift(page: Page): Promise<void> {
-  for (const figure of await page.locator('figure[data-figure]:visible').all()) await wake(figure);
+  const [, ...remaining] = await page.locator('figure[data-figure]:visible').all();
+  for (const figure of remaining) await wake(figure);
   const shifts = await page.evaluate(() => (window as unknown as { shifts: { value: number }[] }).shifts);
   const score = shifts.reduce((sum, { value }) => sum + value, 0);
   expect(score, JSON.stringify(shifts, null, 2)).toBeLessThan(MAX_SHIFT);

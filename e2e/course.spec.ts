@@ -36,7 +36,7 @@ async function answerWrongly(page: Page, name: QuestionName, seed = 1): Promise<
   await question.getByRole('button', { name: 'Check' }).click();
 }
 
-test('completes every lesson and question of the full course', async ({ page }) => {
+test('completes every lesson and question of the full course', { tag: '@slow' }, async ({ page }) => {
   test.setTimeout(FULL_COURSE_TIMEOUT);
   await page.goto('/');
   await page.getByRole('link', { name: 'Start the full course' }).click();
@@ -54,7 +54,8 @@ test('completes every lesson and question of the full course', async ({ page }) 
 });
 
 for (const storage of ['available', 'blocked']) {
-  test(`follows the core path to the end of the review with storage ${storage}`, async ({ page }) => {
+  const tag = storage === 'blocked' ? '@slow' : [];
+  test(`follows the core path to the end of the review with storage ${storage}`, { tag }, async ({ page }) => {
     test.slow();
     if (storage === 'blocked')
       await page.addInitScript(() =>

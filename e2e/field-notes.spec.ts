@@ -4,7 +4,7 @@ import { test } from './one-tab.ts';
 
 const PAGE = '/field-notes/';
 
-test('every tour ends with the keys in its note’s table', async ({ page }) => {
+test('every tour ends with the keys in its note’s table', { tag: '@slow' }, async ({ page }) => {
   test.slow();
   await page.goto(PAGE);
   for (const id of NOTE_NAMES) {

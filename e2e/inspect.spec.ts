@@ -5,7 +5,7 @@ import { Queue } from 'bullmq';
 import { LIMITS } from '#inspect/parse/limits.ts';
 import { toFragment } from '#inspect/share/link.ts';
 import { findRedisCli, RealRedis } from '../tools/testing/real-redis.ts';
-import { expectNoAxeViolations } from './axe.ts';
+import { COLOURS, expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 
 test.use({ timezoneId: 'America/New_York', contextOptions: { reducedMotion: 'reduce' } });
@@ -240,7 +240,7 @@ test('reads a dropped file', async ({ page }) => {
   await expect(headline(page)).toContainText('a is first in line');
 });
 
-test('reads and pages through 100,000 lines from a file or a paste', async ({ page }) => {
+test('reads and pages through 100,000 lines from a file or a paste', { tag: '@slow' }, async ({ page }) => {
   const lines = Array.from({ length: 50_000 }, (_, at) => `job-${at}\n${2 ** 32 * (1 + (at % 4)) + at + 1}`).join('\n');
   await expect(input(page)).toBeEnabled();
   await page.getByLabel('Or open a file').setInputFiles({
@@ -296,14 +296,14 @@ test('works by keyboard alone', async ({ page }) => {
 });
 
 for (const sample of ['Starved jobs', 'Stalled jobs', 'Healthy queue', 'Partial paste']) {
-  test(`“${sample}” is accessible in both themes and fits 320 px`, async ({ page }) => {
+  test(`“${sample}” is accessible in both themes and fits 320 px`, { tag: '@slow' }, async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 640 });
     await press(page, sample);
     await expect(headline(page)).not.toBeEmpty();
-    for (const colorScheme of ['light', 'dark'] as const) {
-      await page.emulateMedia({ colorScheme });
-      await expectNoAxeViolations(page);
-    }
+    await expectNoAxeViolations(page);
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+    await expectNoAxeViolations(page, COLOURS);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
   });
 }

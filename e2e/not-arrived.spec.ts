@@ -24,7 +24,7 @@ const FAILURES: Readonly<Record<string, (route: Route) => Promise<void>>> = {
 };
 
 for (const [how, fail] of Object.entries(FAILURES)) {
-  test(`code that ${how} is told of in one line, and works when it comes at the second try`, async ({ page }) => {
+  test(`code that ${how} shows an error and can be retried`, { tag: '@slow' }, async ({ page }) => {
     await page.route(CODE, fail);
     await page.goto(PAGE);
     for (const id of [FIRST, SECOND]) {
@@ -111,7 +111,7 @@ test('Lua loads when the stepper scrolls into view, and a failed download can be
   await expect(line(script)).toHaveCount(0);
 });
 
-test('a replay, a question and a block of commands say so, the playground and the inspector too', async ({ page }) => {
+test('every other interactive part reports a failed download', { tag: '@slow' }, async ({ page }) => {
   await page.route(CODE, (route) => route.abort());
   await page.goto('/r4-03/fifo-within-a-tier/');
   for (const part of ['.redis-block', '[data-predict]']) {

@@ -14,11 +14,7 @@ import { searchFor } from './reading.ts';
 // Chromium logs the status of the 404 page, and of what a page asks for while its server changes.
 test.use({ expectedFaults: /status of 404/ });
 
-test('in a tunnel, after one visit, every page is there, with its figures, the search, the playground and the inspector', async ({
-  page,
-  context,
-  server,
-}) => {
+test('the whole site works offline after one visit', { tag: '@slow' }, async ({ page, context, server }) => {
   test.slow();
   await page.goto('/');
   await untilKept(page);
@@ -69,10 +65,7 @@ test('the offline copy waits until the reader stops interacting', async ({ page 
   await untilKept(page);
 });
 
-test('a new version is offered, while the old one goes on; once taken, it is there offline', async ({
-  page,
-  server,
-}) => {
+test('an update is offered, and works offline once accepted', { tag: '@slow' }, async ({ page, server }) => {
   test.slow();
   await page.setViewportSize({ width: 800, height: 500 });
   await page.goto('/r4/');
@@ -103,10 +96,7 @@ test('a new version is offered, while the old one goes on; once taken, it is the
   await wake(second);
 });
 
-test('who is online reads the newest page at once; where another site is served later, nothing stays', async ({
-  page,
-  server,
-}) => {
+test('the network wins online, and another site clears the cache', { tag: '@slow' }, async ({ page, server }) => {
   test.slow();
   await page.goto('/r4/');
   await untilKept(page);

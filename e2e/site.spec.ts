@@ -5,19 +5,17 @@ import { COLOURS, expectNoAxeViolations } from './axe.ts';
 import { countAsleep, expect, wake } from './fixtures.ts';
 import { followLinks } from './links.ts';
 import { test } from './one-tab.ts';
-import { PAGES } from './pages.ts';
+import { PAGES, sweepTags } from './pages.ts';
 
-/** How wide the page is, with all that stands out of the screen. */
+/** The page's width, including any overflow. */
 const widthOf = (page: Page): Promise<number> => page.evaluate(() => document.documentElement.scrollWidth);
 
 for (const path of PAGES) {
-  test(`${path} is accessible in both themes, and fits a narrow screen, with text of twice the size, too`, async ({
-    page,
-    context,
-  }) => {
-    // axe takes its time over thousands of words of highlighted code.
+  const tag = sweepTags(path);
+  test(`${path} is accessible in both themes and fits a phone, even at 200%`, { tag }, async ({ page, context }) => {
+    // axe is slow on long pages.
     test.slow();
-    // Colours are measured where they come to rest.
+    // Otherwise axe could measure a colour in the middle of a transition.
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(path);
     await expect(page.getByRole('heading', { level: 1 })).toHaveCount(1);
@@ -170,13 +168,13 @@ test('translation changes prose but leaves figures and command blocks working', 
   }
 });
 
-test('every link leads to a file or a place in it, and every page is linked to', () => {
+test('every link leads to a file or an anchor, and every page is linked to', () => {
   const { broken, linked } = followLinks('dist', new URL('http://localhost/'));
   expect(broken).toEqual([]);
   expect(PAGES.filter((path) => path !== '/404.html' && !linked.has(path))).toEqual([]);
 });
 
-test('every page has its policy as a header, too, with what only a header can say', async ({ request }) => {
+test('every page repeats its security policy in a header that also forbids framing', async ({ request }) => {
   for (const path of PAGES) {
     const response = await request.get(path);
     const [, policy] =

@@ -93,7 +93,7 @@ test('the buttons solve all twelve tasks and lead to the ending', async ({ page 
   await expect(figure).toHaveAttribute('data-step', '0');
 });
 
-test('typed commands solve all twelve tasks', async ({ page }) => {
+test('typed commands solve all twelve tasks', { tag: '@slow' }, async ({ page }) => {
   const figure = await openFigure(page, 'workshop', '/r4-06/');
   await press('Redis')(figure);
   const line = figure.getByLabel('redis-cli');
