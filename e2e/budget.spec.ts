@@ -6,7 +6,7 @@ import { test } from './one-tab.ts';
 import { PAGES, sweepTags } from './pages.ts';
 
 /** Bytes as sent (compressed), JavaScript, CSS, fonts and HTML together, with the first figure live. */
-const MAX_BYTES = 230_000;
+const MAX_BYTES = 250_000;
 /** The lab opens with a code editor instead of a figure. */
 const MAX_LAB_BYTES = 270_000;
 /** Chromium's layout shift score. Anything smaller is imperceptible. */

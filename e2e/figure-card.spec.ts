@@ -6,12 +6,12 @@ import { membersOf, openFigure } from './figures.ts';
 import { expect, wake } from './fixtures.ts';
 import { test } from './one-tab.ts';
 
-async function dragBy(slider: Locator, distance: number) {
+async function dragBy(slider: Locator, distance: number, steps = 8) {
   const { x, y, width, height } = await slider.boundingBox();
   const { mouse } = slider.page();
   await mouse.move(x + width / 2, y + height / 2);
   await mouse.down();
-  await mouse.move(x + width / 2 + distance, y + height / 2, { steps: 8 });
+  await mouse.move(x + width / 2 + distance, y + height / 2, { steps });
   await mouse.up();
 }
 
@@ -27,32 +27,40 @@ test('a drag is one step, even when it reorders the set', async ({ page }) => {
   await expect(welcome).toBeFocused();
 });
 
-test('Play claims jobs as they come due without announcing them, and Back stops it', async ({ page }) => {
-  const figure = await openFigure(page, 'clock', '/r4/');
-  await press('Play')(figure);
-  await expect(figure.locator('[data-claimed][data-member="report"]')).toContainText('on time');
-  await expect(figure.locator('[aria-live="polite"]')).toBeEmpty();
-  await press('Back')(figure);
-  await expect(figure.getByRole('button', { name: 'Play' })).toBeVisible();
-});
-
 test('shows one prompt at a time and remembers completed challenges', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/');
   const prompt = figure.locator('.card-prompt:visible');
-  await expect(prompt).toHaveText('Drag the clock forward.');
-  await figure.getByRole('slider', { name: 'now' }).press('ArrowRight');
-  await expect(prompt).toHaveText('Challenge 1 of 3: Make exactly four jobs due.', { useInnerText: true });
-  await figure.getByRole('slider', { name: 'now' }).fill('1706648640');
-  await expect(figure.locator('[aria-live="polite"]')).toContainText('Challenge complete. Next:');
+  const now = figure.getByRole('slider', { name: 'now', exact: true });
+  await expect(prompt).toContainText(/drag/i);
+  await now.press('ArrowRight');
+  await expect(prompt).toHaveText(/Make exactly four jobs due\.\s+0 of 3/, { useInnerText: true });
+  await now.fill('1706648640');
+  await expect(figure.locator('[aria-live="polite"]')).toContainText('Challenge complete: Make exactly four');
+  await expect(figure.locator('[data-reached]')).toBeVisible();
   await page.reload();
   await wake(figure);
   await expect(figure.locator('[data-reached]')).toHaveAttribute('data-goal', 'four-due');
 });
 
+test('dragging past a challenge’s answer does not complete it', async ({ page }) => {
+  const figure = await openFigure(page, 'clock', '/r4/');
+  const now = figure.getByRole('slider', { name: 'now', exact: true });
+  await dragBy(now, 600, 60);
+  await expect(figure.locator('[data-due]')).toHaveCount(6);
+  await expect(figure.locator('[data-goal="four-due"]')).toBeVisible();
+  await expect(figure.locator('[data-reached]')).toHaveCount(0);
+});
+
+test('the focus moves to the primary action when a pressed card leaves', async ({ page }) => {
+  const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');
+  await figure.locator('[data-member="reset"] button').press('Enter');
+  await expect(figure.locator('[data-main]')).toBeFocused();
+});
+
 test('menus and the command log work by keyboard', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const figure = await openFigure(page, 'clock', '/r4/');
-  await figure.getByRole('button', { name: 'Claim due jobs' }).press('Enter');
+  await figure.getByRole('button', { name: /^Claim/ }).press('Enter');
   await figure.getByRole('button', { name: 'All commands' }).press('Enter');
   await expect(figure.getByRole('group', { name: 'Command log' })).toContainText(
     /WITHSCORES.*ZREM delayed_queue welcome/s,
@@ -60,6 +68,8 @@ test('menus and the command log work by keyboard', async ({ page }) => {
 
   const options = figure.getByRole('button', { name: 'Options' });
   await options.press('Enter');
+  // The open command log comes first.
+  await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
   await expect(figure.getByRole('button', { name: 'Unix seconds', pressed: true })).toBeFocused();
   await expectNoAxeViolations(page);

@@ -1,6 +1,15 @@
 /** What must hold for every figure. Behaviour that the card provides is tested once, in figure-card.spec.ts. */
 import { press } from '#figures/testing/contract.ts';
-import { FIGURES, contentOf, openFigure, shareItem, showFigure, snapshotsOf, type FigureSnapshot } from './figures.ts';
+import {
+  FIGURES,
+  contentOf,
+  openFigure,
+  seekTo,
+  shareItem,
+  showFigure,
+  snapshotsOf,
+  type FigureSnapshot,
+} from './figures.ts';
 import { expect, wake } from './fixtures.ts';
 import { test } from './one-tab.ts';
 import { sweepTags } from './pages.ts';
@@ -11,6 +20,12 @@ const SCREENS = [
   { width: 1280, height: 720 },
   { width: 1440, height: 900 },
 ];
+
+/** What a phone shows between its toolbars, in px. */
+const PHONE_HEIGHT = 664;
+const MAY_BE_TALL = new Set(['script', 'workshop']);
+/** Longer processes are sampled. */
+const MAX_MOMENTS = 8;
 
 for (const { id, page: path, gestures, goals } of FIGURES) {
   const tag = sweepTags(path);
@@ -25,6 +40,7 @@ for (const { id, page: path, gestures, goals } of FIGURES) {
       const step = await figure.getAttribute('data-step');
       await gesture(figure);
       await expect(figure).not.toHaveAttribute('data-step', step!);
+      await seekTo(figure);
       await expect(figure.locator('[aria-live="polite"]')).not.toBeEmpty();
       states.push(await contentOf(figure));
     }
@@ -51,6 +67,7 @@ for (const { id, page: path, gestures, goals } of FIGURES) {
         snapshot = await takeSnapshot(snapshot);
         expect(snapshot, `${screen.width} px`).toEqual({ step: snapshot.step, geometry, content, layoutFaults: [] });
       }
+      if (screen.width === 390 && !MAY_BE_TALL.has(id)) expect(geometry.height).toBeLessThanOrEqual(PHONE_HEIGHT);
       if (!isOpening || path === '/field-notes/') continue;
       if (screen.width === 1440) expect(geometry.actionBottom).toBeLessThanOrEqual(screen.height);
       if (screen.width === 390) expect(geometry.stageTop).toBeLessThanOrEqual(screen.height - 80);
@@ -58,6 +75,18 @@ for (const { id, page: path, gestures, goals } of FIGURES) {
 
     await press('Reset')(figure);
     await expect.poll(() => contentOf(figure)).toEqual(states[0]);
+    await page.setViewportSize(SCREENS[1]);
+    await gestures[0](figure);
+    await expect.poll(() => contentOf(figure)).toEqual(states[1]);
+    const final = await takeSnapshot();
+    const end = await seekTo(figure);
+    for (let moment = 0; moment < end; moment += Math.ceil(end / MAX_MOMENTS)) {
+      await seekTo(figure, moment);
+      const { geometry, content, layoutFaults } = await takeSnapshot();
+      expect({ geometry, layoutFaults }, `moment ${moment}`).toEqual({ geometry: final.geometry, layoutFaults: [] });
+      if (moment === 0) expect(content, 'the ending is not shown first').not.toEqual(final.content);
+    }
+
     for (const [name, solution] of Object.entries(goals).slice(0, 1)) {
       await showFigure(page, id, solution);
       await expect(figure.locator(`[data-goal="${name}"]`)).toHaveAttribute('data-reached');

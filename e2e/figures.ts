@@ -46,6 +46,18 @@ export async function showFigure(page: Page, figure: string, state: string): Pro
   });
 }
 
+/** Moves the player to a moment, or by default to the final frame. Returns the index of that final frame. */
+export function seekTo(figure: Locator, moment = Infinity): Promise<number> {
+  return figure.evaluate((element, index) => {
+    const slider = element.querySelector<HTMLInputElement>('[data-player] input');
+    if (!slider) return 0;
+    // React ignores a value that is set through the element's own property.
+    Reflect.set(HTMLInputElement.prototype, 'value', Math.min(index, Number(slider.max)), slider);
+    slider.dispatchEvent(new Event('input', { bubbles: true }));
+    return Number(slider.max);
+  }, moment);
+}
+
 /** The figure's step counter, such as `Step 2 of 5`. */
 export function stepOf(figure: Locator): Locator {
   return figure.getByText(/^Step \d+ of \d+$/);

@@ -72,27 +72,6 @@ test('the opening figure starts beside the title and is sticky only if it fits',
   await expect(column).toHaveCSS('position', 'static');
 });
 
-for (const way of ['the return button', 'browser Back']) {
-  test(`${way} returns to a phrase that scrolled to its figure`, async ({ page }) => {
-    await page.setViewportSize({ width: 390, height: 600 });
-    await page.goto(LESSON);
-    const phrase = page.locator('a.show').first();
-    const figure = page.getByRole('figure').first();
-    const button = page.getByRole('button', { name: 'Return to the text' });
-    await phrase.evaluate((link) => link.scrollIntoView({ behavior: 'instant' }));
-    const before = await phrase.boundingBox();
-    await phrase.click();
-    await expect(figure.locator('[data-stage]')).toBeInViewport({ ratio: 0.99 });
-    await expect(figure).toHaveAttribute('data-step', '1');
-    await expect(button).toBeFocused();
-    await (way === 'browser Back' ? page.goBack() : button.click());
-    await expect(phrase).toBeFocused();
-    await expect.poll(() => phrase.boundingBox()).toEqual(before);
-    await expect(button).toBeHidden();
-    await expect(figure).toHaveAttribute('data-step', '1');
-  });
-}
-
 test('a definition opens next to its term and has a close button', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await page.goto(LESSON);

@@ -3,7 +3,7 @@ import { countPlaywright, countVitest, type Counts } from './counts.ts';
 
 /** Vitest files that a plain `npm test` skips. Playwright tests are tagged `@slow` instead. */
 const SLOW_FILES = [
-  'src/figures/scenarios.test.ts',
+  'src/figures/testing/scenarios.test.ts',
   'src/inspect/diagnose/snapshot/index.test.ts',
   'tools/conformance/advice/**',
   'tools/conformance/examples.test.ts',

@@ -37,7 +37,7 @@ export const together =
     for (const gesture of gestures) await gesture(figure);
   };
 
-/** Performs a gesture inside the Options menu. */
+/** Performs a gesture inside the Options panel. */
 export const option = (gesture: Gesture): Gesture => together(press('Options'), gesture, press('Options'));
 
 export const flip =
