@@ -1,4 +1,4 @@
-/** `npm run cards`: redraws outdated social cards from the built site and records their fingerprints. */
+/** `npm run cards`: redraws outdated social cards and the README's animation from the built site. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { chromium } from '@playwright/test';
@@ -7,10 +7,12 @@ import { cardOf, COURSE } from '#site/course-map.ts';
 import { listen } from '../serve/listen.mjs';
 import { findProgram } from '../setup/programs.mjs';
 import { basePathIn, site } from '../serve/site.ts';
+import { recordAnimation } from './animation.ts';
 import { DRAWING, fingerprint } from './fingerprint.ts';
 
 const FINGERPRINTS_FILE = 'tools/cards/fingerprints.json';
 const FOLDER = 'public/cards';
+const ANIMATION = { figure: 'claim-race', file: 'docs/race.gif', lesson: '/r4-01/zrangebyscore-promotion/' };
 const STYLE = readFileSync('tools/cards/card.css', 'utf8');
 
 const before = existsSync(FINGERPRINTS_FILE)
@@ -42,6 +44,12 @@ for (const { url, file, hash, base } of pages) {
     .toBuffer();
   writeFileSync(file, png);
   console.log(`${file}: ${(png.length / 1000).toFixed(0)} kB`);
+}
+const lesson = pages.find(({ url }) => url === ANIMATION.lesson)!;
+if (before[lesson.url] !== lesson.hash || !existsSync(ANIMATION.file)) {
+  const url = `http://localhost:${port}${lesson.base}embed/${ANIMATION.figure}/`;
+  writeFileSync(ANIMATION.file, await recordAnimation(browser, url));
+  console.log(ANIMATION.file);
 }
 await browser.close();
 close();
