@@ -13,12 +13,13 @@ export function hydrateNow(element: Element): void {
   void island?.start();
 }
 
+function hydrateShown(): void {
+  for (const part of document.querySelectorAll('astro-island[ssr] > :first-child'))
+    if (!part.closest('details:not([open])')) hydrateNow(part);
+}
+
 /** Tab skips disabled controls, so a reader who uses it needs every figure and question to be ready. */
 export function hydrateForKeyboard(): void {
-  const hydrateShown = (): void => {
-    for (const part of document.querySelectorAll('astro-island[ssr] > :first-child'))
-      if (!part.closest('details:not([open])')) hydrateNow(part);
-  };
   addEventListener('keydown', ({ key }) => {
     if (key !== 'Tab') return;
     hydrateShown();

@@ -24,10 +24,7 @@ export async function recordAnimation(browser: Browser, url: string): Promise<Bu
   }
   await page.close();
 
-  const delay = frames
-    .map(() => FRAME_MS)
-    .with(0, HOLD.start)
-    .with(-1, HOLD.end);
+  const delay = [HOLD.start, ...frames.slice(2).map(() => FRAME_MS), HOLD.end];
   return sharp(frames, { join: { animated: true } })
     .gif({ delay, dither: 0, interFrameMaxError: 4 })
     .toBuffer();

@@ -44,7 +44,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
   const view = isPrinting ? initialView : liveView;
   const isAtStart = isPrinting || replay.log().length === 0;
   const playback = usePlayback(view);
-  const { frame, liveTime } = playback;
+  const { frame, liveTime, stage } = playback;
   const isMidway = playback.index < playback.end;
   const playhead = useMemo(() => ({ time: frame.time ?? 0, liveTime }), [frame.time, liveTime]);
 
@@ -104,7 +104,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
               Close
             </Button>
           </div>
-          <div data-stage ref={playback.stage}>
+          <div data-stage ref={stage}>
             <SpeedContext key={String(isPrinting)} value={speed}>
               <PlayheadContext value={playhead}>
                 {'Panel' in definition ? (
