@@ -1,25 +1,26 @@
 import { Button, Choice, NumberField } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { Drawing, HEIGHT } from './Drawing.tsx';
-import { PlayButton } from './PlayButton.tsx';
-import { clock, type ClockActions, type ClockState } from './scenario.ts';
+import type { ClockState } from './delayed-set.ts';
+import { Drawing } from './Drawing.tsx';
+import { HEIGHT } from './layout.ts';
+import { clock, type ClockActions } from './scenario.ts';
 
 type Props = PartProps<ClockState, ClockActions>;
 
-function Actions(props: Props): ReactNode {
+function Actions({ frame: { state }, act }: Props): ReactNode {
   return (
     <>
-      <Button main onClick={() => props.act('claim')}>
-        Claim due jobs
+      <Button main onClick={() => act('play')}>
+        Play
       </Button>
-      <PlayButton {...props} />
+      <Button onClick={() => act('claim')}>{state.worker === 'crashed' ? 'Restart worker' : 'Claim due jobs'}</Button>
     </>
   );
 }
 
 function Options({ frame: { state }, act }: Props): ReactNode {
-  const { scoring, jobs, now } = clock.actions;
+  const { scoring, jobs, now, worker } = clock.actions;
   return (
     <>
       <Choice
@@ -34,6 +35,12 @@ function Options({ frame: { state }, act }: Props): ReactNode {
         value={state.size}
         onChange={(value) => act('jobs', value)}
       />
+      <Choice
+        label="Worker"
+        options={worker.params[0].labels}
+        value={state.worker === 'crashed' ? 'crashed' : 'asleep'}
+        onChange={(value) => act('worker', value)}
+      />
       <NumberField
         label="now, in Unix seconds"
         {...now.params[0]}
@@ -46,9 +53,11 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 
 export default defineFigure(clock, {
   title: 'Delayed jobs and the clock',
-  description: 'Jobs sit on a time axis at their due times. A worker claims those that the clock has passed.',
-  prompt: 'Drag the clock forward.',
+  description:
+    'Jobs sit on a time axis at their due times. A worker wakes, reads the jobs that the clock has passed, claims them and sleeps until the next one is due.',
+  prompt: 'Drag the clock forward, or press Play.',
   keyCommands: ['ZRANGEBYSCORE', 'ZADD', 'ZCOUNT'],
+  hasPlayer: true,
   height: HEIGHT,
   Drawing,
   Actions,

@@ -1,12 +1,15 @@
 import { drag, fill, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Claim due jobs'),
-  option(fill('now, in Unix seconds', 1_706_648_640)),
+  press('Play'),
   option(press('EchoMQ scores')),
-  drag('Due time of survey'),
-  option(press('10,000')),
+  option(fill('now, in Unix seconds', 1_706_648_640)),
+  press('Claim due jobs'),
   drag('now'),
+  drag('Due time of survey'),
+  option(press('Crashed')),
+  press('Play'),
+  option(press('10,000')),
 ];
 
 export const goals = {

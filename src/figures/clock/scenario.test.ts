@@ -4,7 +4,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { JOBS } from '../shared/data/jobs.ts';
 import { CROWD } from './crowd.ts';
-import { FIRST_SECOND, LAST_SECOND, clock, keyOf, timeOf, type ClockState } from './scenario.ts';
+import { FIRST_SECOND, LAST_SECOND, keyOf, timeOf, type ClockState } from './delayed-set.ts';
+import { clock } from './scenario.ts';
 
 const at = (link: string): ReturnType<Replay<ClockState, never>['view']>['frame'] =>
   new Replay(clock, link).view().frame;
@@ -57,6 +58,30 @@ test('merges a drag of one job into one step, but keeps drags of different jobs 
 test('records how late each job was, and never reschedules a claimed job', () => {
   expect(at('1.claim').state).toMatchObject({ claimed: ['invoice', 'welcome'], lateness: [45_000, 135_000] });
   expect(scores(`1.claim.move-welcome-${LAST_SECOND}`)).toEqual(scores('1.claim'));
+});
+
+test('the worker wakes, reads and claims before it sleeps, and reading removes nothing', () => {
+  const { moments, frame } = new Replay(clock, '1.claim').view();
+  const story = [...moments, frame].map(({ state, keys }) => [state.worker, keys.sortedSet(keyOf('seconds')).length]);
+  expect(story).toEqual([
+    ['awake', 6],
+    ['reading', 6],
+    ['claiming', 4],
+    ['asleep', 4],
+  ]);
+});
+
+test('Play sleeps until each due time, so only the overdue jobs are late', () => {
+  const { moments, frame } = new Replay(clock, '1.play').view();
+  const reads = moments.filter(({ state }) => state.worker === 'reading');
+  expect(reads.map(({ time }) => time! - FIRST_SECOND)).toEqual([195, 240, 390, 480]);
+  expect(frame.state.lateness).toEqual([0, 0, 0, 0, 45_000, 135_000]);
+  expect(at('1.play.play').state).toEqual(frame.state);
+});
+
+test('with a crashed worker, every job comes due and none runs until it restarts', () => {
+  expect(at('1.worker-crashed.play').state).toMatchObject({ now: LAST_SECOND, due: 6, claimed: [] });
+  expect(at('1.worker-crashed.play.claim').state).toMatchObject({ worker: 'asleep', due: 0 });
 });
 
 let real: RealRedis;
