@@ -1,7 +1,18 @@
-import { Button, Choice, Switch } from '#ui/controls/index.ts';
-import { defineFigure } from '#ui/figure/index.ts';
+import { Button, Choice } from '#ui/controls/index.ts';
+import { defineFigure, type PartProps } from '#ui/figure/index.ts';
+import type { ReactNode } from 'react';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { twoReadings } from './scenario.ts';
+import { ALL_JOBS, keyOf, twoReadings, type TwoReadingsActions, type TwoReadingsState } from './scenario.ts';
+
+function Actions({ frame: { state, keys }, act }: PartProps<TwoReadingsState, TwoReadingsActions>): ReactNode {
+  const [head] = keys.sortedSet(keyOf(state.reading));
+  const mustWait = head && state.reading === 'delayed' && ALL_JOBS.get(head.member)!.due > state.now;
+  return (
+    <Button main onClick={() => (head ? act(mustWait ? 'wait' : 'take') : act('jobs', state.size))}>
+      {head ? (mustWait ? 'Wait, then take' : 'Take next') : 'Start again'}
+    </Button>
+  );
+}
 
 export default defineFigure(twoReadings, {
   title: 'Same jobs, different score',
@@ -11,18 +22,7 @@ export default defineFigure(twoReadings, {
   keyCommands: ['ZRANGE', 'ZRANGEBYSCORE', 'ZREM', 'ZPOPMIN'],
   height: HEIGHT,
   Drawing,
-  Actions: ({ frame, act }) => (
-    <>
-      <Switch
-        main
-        checked={frame.state.reading === 'prioritized'}
-        onChange={(isOn) => act('reading', isOn ? 'prioritized' : 'delayed')}
-      >
-        Score by priority
-      </Switch>
-      <Button onClick={() => act('take')}>Take next</Button>
-    </>
-  ),
+  Actions,
   Options: ({ frame, act }) => (
     <Choice
       label="Jobs"

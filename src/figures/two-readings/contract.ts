@@ -1,9 +1,12 @@
-import { flip, option, press, type Gesture } from '../testing/contract.ts';
+import { option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
+  press('Score by priority'),
   press('Take next'),
-  flip('Score by priority'),
-  press('Take reset'),
+  press('Score by time'),
+  press('Take next'),
+  press('Take next'),
+  press('Wait, then take'),
   option(press('200')),
 ];
 

@@ -22,6 +22,13 @@ test('takes a delayed job only when due, and a prioritised job immediately', () 
   expect(frameAfter('1.reading-prioritized.take').sentence).toBe('The worker took `reset`: priority 1, arrival 6.');
 });
 
+test('waits for the head when nothing is due', () => {
+  expect(frameAfter('1.take.take.wait').sentence).toBe(
+    'The worker waited 45 s for `welcome` to come due, then took it.',
+  );
+  expect(order('1.take.take.wait.take')).toEqual(['reminder', 'reset']);
+});
+
 test('does not restore taken jobs when the reading changes', () => {
   expect(order('1.take.reading-prioritized')).toEqual(['reset', 'welcome', 'invoice', 'reminder', 'survey']);
   expect(frameAfter(`1.reading-prioritized${'.take'.repeat(7)}`).sentence).toMatch(/The set is empty/);

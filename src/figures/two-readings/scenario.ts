@@ -5,7 +5,7 @@ import { oneOf, type Scenario, type ActionContext, type Result } from '#replay/i
 import { addDelayed } from '#emq/steps/add.ts';
 import { readDue } from '#emq/steps/promote.ts';
 import { OPENS, type Job } from '../shared/data/jobs.ts';
-import { clockTime, code } from '#ui/words.ts';
+import { clockTime, code, duration } from '#ui/words.ts';
 
 export type Reading = 'delayed' | 'prioritized';
 
@@ -15,6 +15,8 @@ export type Size = 'few' | 'crowd';
 export interface TwoReadingsState {
   readonly reading: Reading;
   readonly size: Size;
+  /** The worker's clock, in Unix ms. */
+  readonly now: number;
   /** The jobs that the worker has taken, in order. */
   readonly taken: readonly string[];
 }
@@ -22,11 +24,12 @@ export interface TwoReadingsState {
 export type TwoReadingsActions = {
   reading: readonly [Reading];
   take: readonly [];
+  wait: readonly [];
   jobs: readonly [Size];
 };
 
-/** The worker's clock: two of the six emails are due. */
-export const NOW = OPENS + 195_000;
+/** At first, two of the six emails are due. */
+const START = OPENS + 195_000;
 
 const IDLE = 'newsletter';
 const URGENT = 'reset';
@@ -92,7 +95,7 @@ function take({ send, state }: ActionContext<TwoReadingsState>): Result<TwoReadi
       sentence: `The worker took ${code(popped.member)}: priority ${tier}, arrival ${arrival}.`,
     };
   }
-  const [due] = readDue(send, MAIL, NOW, 1);
+  const [due] = readDue(send, MAIL, state.now, 1);
   if (due !== undefined) {
     send('ZREM', MAIL.delayed, due);
     return {
@@ -102,14 +105,26 @@ function take({ send, state }: ActionContext<TwoReadingsState>): Result<TwoReadi
   }
   const [head] = scoredMembers(send('ZRANGE', MAIL.delayed, 0, 0, 'WITHSCORES'));
   const wait = head ? `: ${code(head.member)} has to wait until ${clockTime(fireTime(head.score))}` : '';
-  return { state, sentence: `At ${clockTime(NOW)} nothing is due${wait}.` };
+  return { state, sentence: `At ${clockTime(state.now)} nothing is due${wait}.` };
+}
+
+/** Moves the clock on to the head's due time, and takes it. */
+function waitAndTake(context: ActionContext<TwoReadingsState>): Result<TwoReadingsState> {
+  const { prepare, state } = context;
+  const [head] = scoredMembers(prepare('ZRANGE', MAIL.delayed, 0, 0, 'WITHSCORES'));
+  if (!head || fireTime(head.score) <= state.now) return take(context);
+  const now = fireTime(head.score);
+  return {
+    ...take({ ...context, state: { ...state, now } }),
+    sentence: `The worker waited ${duration(now - state.now)} for ${code(head.member)} to come due, then took it.`,
+  };
 }
 
 /** The same emails, scored by due time or by priority. */
 export const twoReadings: Scenario<TwoReadingsState, TwoReadingsActions> = {
   id: 'two-readings',
   watch: ({ reading }) => [keyOf(reading)],
-  start: (context) => score(context, { reading: 'delayed', size: 'few', taken: [] }, MAILS),
+  start: (context) => score(context, { reading: 'delayed', size: 'few', now: START, taken: [] }, MAILS),
   actions: {
     reading: {
       params: [oneOf({ delayed: 'time', prioritized: 'priority' })],
@@ -119,10 +134,11 @@ export const twoReadings: Scenario<TwoReadingsState, TwoReadingsActions> = {
       params: [oneOf({ few: '6', crowd: '200' })],
       run(context, size) {
         removeAll(context);
-        return score(context, { ...context.state, size, taken: [] }, JOBS_OF[size]);
+        return score(context, { ...context.state, size, now: START, taken: [] }, JOBS_OF[size]);
       },
     },
     take: { params: [], run: take },
+    wait: { params: [], run: waitAndTake },
   },
   goals: [
     {
@@ -132,6 +148,7 @@ export const twoReadings: Scenario<TwoReadingsState, TwoReadingsActions> = {
         const left = new Set(keys.sortedSet(keyOf(reading)).map(({ member }) => member));
         return left.has(IDLE) && !left.has(URGENT);
       },
+      needsReset: ({ state }) => state.size === 'crowd' || state.taken.includes(IDLE),
     },
   ],
 };
