@@ -2,7 +2,7 @@ import { Button, Choice, NumberField, Select } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { MORE_JOBS, pollOrSleep, type PollOrSleepActions, type PollOrSleepState } from './scenario.ts';
+import { FIRST_INTERVAL, MORE_JOBS, pollOrSleep, type PollOrSleepActions, type PollOrSleepState } from './scenario.ts';
 
 type Props = PartProps<PollOrSleepState, PollOrSleepActions>;
 
@@ -13,25 +13,22 @@ const INTERVALS = [10, 100, 1_000, 10_000, 30_000];
 const DELAYS = [3, 11, 50, 2];
 
 function Actions({ frame: { state }, act }: Props): ReactNode {
-  const delay = DELAYS[MORE_JOBS.findIndex((name) => state.jobs.every(({ id }) => id !== name))];
   const slower = INTERVALS.find((ms) => ms > state.interval);
   const faster = INTERVALS.findLast((ms) => ms < state.interval);
   return (
     <>
-      <Button main disabled={!slower} onClick={() => act('poll', slower!)}>
-        Poll less
+      <Button main onClick={() => act('watch', slower ?? FIRST_INTERVAL)}>
+        {slower ? 'Poll less' : 'Start again'}
       </Button>
-      <Button disabled={!faster} onClick={() => act('poll', faster!)}>
+      <Button disabled={!faster} onClick={() => act('watch', faster!)}>
         Poll more
-      </Button>
-      <Button disabled={!delay} onClick={() => act('add', delay!)}>
-        Add a job
       </Button>
     </>
   );
 }
 
 function Options({ frame: { state }, act }: Props): ReactNode {
+  const delay = DELAYS[MORE_JOBS.findIndex((name) => state.jobs.every(({ id }) => id !== name))];
   return (
     <>
       <NumberField
@@ -52,6 +49,9 @@ function Options({ frame: { state }, act }: Props): ReactNode {
         value={state.marker}
         onChange={(value) => act('marker', value)}
       />
+      <Button disabled={!delay} onClick={() => act('add', delay!)}>
+        Add a job
+      </Button>
     </>
   );
 }
@@ -59,9 +59,10 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(pollOrSleep, {
   title: 'Polling versus sleeping',
   description:
-    'Two workers handle the same jobs for one minute. One polls at a fixed interval; the other sleeps until the head is due.',
+    'Two workers handle the same jobs for one minute. One polls at a fixed interval; the other sleeps until the head is due. Bars compare how many commands they send and how late their jobs run.',
   prompt: 'Can polling be both cheap and on time?',
   keyCommands: ['ZRANGEBYSCORE', 'BZPOPMIN'],
+  hasPlayer: true,
   height: HEIGHT,
   Drawing,
   Actions,

@@ -1,5 +1,6 @@
-import { Bar, Dot, Label, Line, Path } from '#ui/drawing/index.ts';
-import { Fragment, type ReactNode } from 'react';
+import { Label, Line, TimedPath } from '#ui/drawing/index.ts';
+import { pairs } from 'd3-array';
+import type { ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
 import { ENDS, type PlannedJob, type Run } from './workers.ts';
 
@@ -9,46 +10,65 @@ interface TimelineProps {
   readonly x: (ms: number) => number;
   /** The baseline. */
   readonly y: number;
-  /** Draws an arc over each sleep. */
+  /** The time of the current frame. */
+  readonly time: number;
+  /** Shades each sleep. */
   readonly hasSleeps?: boolean;
 }
 
-/** A worker’s minute: a tick for each wake, and a red bar from each job’s due time until it is claimed. */
-export function Timeline({ run, jobs, x, y, hasSleeps }: TimelineProps): ReactNode {
+const TICK = 24;
+
+/** A worker’s minute so far: a tick for each wake, a red bar while a job is overdue and a green dot when it runs. */
+export function Timeline({ run, jobs, x, y, time, hasSleeps }: TimelineProps): ReactNode {
   // Thousands of polls can share a few hundred pixels.
   const ticks = [...new Set(run.wakes.map(({ at }) => Math.round(x(at))))];
-  const sleeps = ticks.slice(1).map((end, index) => ({ start: ticks[index]!, end }));
+  const sleeps = hasSleeps ? pairs([...ticks, x(ENDS)]) : [];
+  const waits = jobs.map(({ id, due }) => ({ due, ran: due + run.lateness[id]! }));
+  const spans = (all: readonly (readonly [number, number])[], now: number, top: number, height: number): string =>
+    all
+      .map(([start, end]) => (start < x(now) ? `M${start},${top}H${Math.min(end, x(now))}v${height}H${start}z` : ''))
+      .join('');
   return (
     <>
-      <Line from={{ x: x(OPENS), y }} to={{ x: x(ENDS), y }} weight={1} />
-      {hasSleeps && (
-        <>
-          <Path
-            d={sleeps
-              .map(({ start, end }) => `M${start},${y}C${start},${y - 36} ${end},${y - 36} ${end},${y}`)
-              .join('')}
-            tone="due"
-            fill="tint"
-            weight={0.5}
-            instant
-          />
-          {sleeps.map(
-            ({ start, end }) =>
-              end - start > 58 && (
-                <Label key={start} x={(start + end) / 2} y={y - 24} anchor="middle" tone="due">
-                  asleep
-                </Label>
-              ),
-          )}
-        </>
+      <TimedPath d={(now) => spans(sleeps, now, y - TICK + 2, TICK - 2)} tone="due" fill="tint" weight={0} />
+      {sleeps.map(
+        ([start, end]) =>
+          end - start > 40 &&
+          end <= x(time) + 1 && (
+            <Label key={start} x={(start + end) / 2} y={y - TICK + 3} anchor="middle" tone="due">
+              sleep
+            </Label>
+          ),
       )}
-      <Path d={ticks.map((tick) => `M${tick},${y}v-22`).join('')} tone="ink" weight={1.25} instant />
-      {jobs.map(({ id, due }) => (
-        <Fragment key={id}>
-          <Bar x={x(due)} y={y - 5} width={x(due + run.lateness[id]!) - x(due)} height={10} tone="lost" />
-          <Dot x={x(due)} y={y} tone="due" />
-        </Fragment>
-      ))}
+      <Line from={{ x: x(OPENS), y }} to={{ x: x(ENDS), y }} weight={1} instant />
+      <TimedPath
+        d={(now) => ticks.map((tick) => (tick <= Math.round(x(now)) ? `M${tick},${y}v${-TICK}` : '')).join('')}
+        tone="ink"
+        weight={1.25}
+      />
+      <TimedPath
+        d={(now) =>
+          spans(
+            waits.map(({ due, ran }) => [x(due), x(ran)] as const),
+            now,
+            y - 4,
+            8,
+          )
+        }
+        tone="lost"
+        fill="solid"
+        weight={0}
+      />
+      <TimedPath
+        d={(now) => waits.map(({ due }) => (due <= now ? `M${x(due)},${y}h0` : '')).join('')}
+        tone="due"
+        weight={9}
+      />
+      <TimedPath
+        d={(now) => waits.map(({ ran }) => (ran <= now && ran < ENDS ? `M${x(ran)},${y}h0` : '')).join('')}
+        tone="success"
+        weight={12}
+      />
     </>
   );
 }

@@ -3,9 +3,10 @@ import { choose, drag, option, press, type Gesture } from '../testing/contract.t
 export const gestures: readonly Gesture[] = [
   press('Poll less'),
   option(choose('Longest sleep', '20')),
-  press('Add a job'),
+  option(press('Add a job')),
   drag('Time between polls'),
   option(press('No')),
+  press('Poll more'),
 ];
 
 export const goals = { 'punctual-poller': '1.poll-100', 'late-sleeper': '1.marker-off.add-3' };

@@ -79,6 +79,24 @@ test('the run goes on past the minute until every job is taken, but counts only 
   expect({ commands, lateness, wakes: wakes.length }).toEqual({ commands: 2, lateness: { last: 21_000 }, wakes: 2 });
 });
 
+test('plays the minute: a job stays in the poller’s set until the next poll', () => {
+  const { moments, frame } = new Replay(pollOrSleep, '1.watch-10000').view();
+  expect(moments.map(({ time, keys }) => [time! - OPENS, keys.sortedSet(MAIL.delayed).length])).toEqual([
+    [0, 4],
+    [23_417, 4],
+    [30_000, 3],
+    [31_503, 3],
+    [40_000, 1],
+    [48_860, 1],
+    [50_000, 0],
+  ]);
+  expect(frame.keys.sortedSet(MAIL.delayed)).toEqual(frameAfter().keys.sortedSet(MAIL.delayed));
+});
+
+test('shows only the polls that it counts', () => {
+  expect(frameAfter('1.poll-30000').state.poller.wakes).toHaveLength(2);
+});
+
 test('refuses a fifth added job', () => {
   expect(frameAfter(`1${'.add-5'.repeat(5)}`).sentence).toMatch(/no room/);
 });

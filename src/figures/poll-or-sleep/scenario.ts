@@ -4,7 +4,19 @@ import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#r
 import { readDue } from '#emq/steps/promote.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 import { code, count, duration, roughly } from '#ui/words.ts';
-import { addWithMarker, block, poll, readHead, sleep, sleepFor, type PlannedJob, type Run } from './workers.ts';
+import { playMinute } from './play-minute.ts';
+import {
+  addWithMarker,
+  block,
+  ENDS,
+  MINUTE,
+  poll,
+  readHead,
+  sleep,
+  sleepFor,
+  type PlannedJob,
+  type Run,
+} from './workers.ts';
 
 /** Whether the sleeper blocks on the marker, or just sleeps. */
 export type Marker = 'on' | 'off';
@@ -23,6 +35,8 @@ export interface PollOrSleepState {
 export type PollOrSleepActions = {
   /** In ms. */
   poll: readonly [interval: number];
+  /** Like `poll`, but plays the minute. */
+  watch: readonly [interval: number];
   /** In seconds, as a select’s value. */
   sleep: readonly [longest: string];
   marker: readonly [Marker];
@@ -43,6 +57,9 @@ const AT_START = [
 /** The reader’s jobs are all added before any job can be due. */
 const FIRST_ADD = OPENS + 3_000;
 const BETWEEN_ADDS = 200;
+/** In ms. */
+export const FIRST_INTERVAL = 1_000;
+const INTERVAL = whole(10, MINUTE);
 
 /** In ms. */
 export function worstLateness({ lateness }: Run): number {
@@ -61,6 +78,10 @@ function pollerSentence({ interval, poller }: PollOrSleepState): string {
 function sleeperSentence({ longest, marker, sleeper }: PollOrSleepState): string {
   const how = marker === 'on' ? 'with' : 'without';
   return `Sleeping up to ${longest} s ${how} wake-ups costs ${count(sleeper.commands, 'command')}, and ${lateWords(sleeper)}.`;
+}
+
+function withInterval({ state, budget }: ActionContext<PollOrSleepState>, interval: number): PollOrSleepState {
+  return { ...state, interval, poller: poll(state.jobs, interval, budget) };
 }
 
 /** Simulates the sleeper with the new settings. */
@@ -91,7 +112,7 @@ function add(context: ActionContext<PollOrSleepState>, delay: number): Result<Po
   const { state, send, prepare, budget } = context;
   const nth = state.jobs.length - AT_START.length;
   const id = MORE_JOBS[nth];
-  if (id === undefined) return { state, sentence: 'This figure has no room for more jobs.' };
+  if (id === undefined) return { state, sentence: 'This figure has no room for more jobs.', time: ENDS };
   const added = FIRST_ADD + nth * BETWEEN_ADDS;
   const job = { id, added, due: added + delay * 1000 };
   const timeout = sleepFor(lastAdded(state.jobs), readHead(prepare), state.longest * 1000);
@@ -104,6 +125,7 @@ function add(context: ActionContext<PollOrSleepState>, delay: number): Result<Po
   const late = (run: Run): string => (run.lateness[id] === 0 ? 'on time' : `${duration(run.lateness[id]!)} late`);
   return {
     state: next,
+    time: ENDS,
     sentence: `Adding ${code(id)} ${waking} the sleeper, which runs it ${late(next.sleeper)}. The poller is ${late(next.poller)}.`,
   };
 }
@@ -117,20 +139,28 @@ export const pollOrSleep: Scenario<PollOrSleepState, PollOrSleepActions> = {
     for (const job of AT_START) addWithMarker(context.prepare, job);
     // The sleeper has heard of them: the marker is popped.
     block(context.prepare, 1);
-    const interval = 1_000;
+    const interval = FIRST_INTERVAL;
     const poller = poll(AT_START, interval, context.budget);
     const state = runSleeper(context, { interval, longest: 10, marker: 'on', jobs: AT_START, poller });
     fallAsleep(context, state);
-    return { state, sentence: 'One worker polls every second. The other sleeps until the head is due.' };
+    return { state, sentence: 'One worker polls every second. The other sleeps until the head is due.', time: ENDS };
   },
   actions: {
     poll: {
-      params: [whole(10, 60_000)],
+      params: [INTERVAL],
       continuous: true,
       run(context, interval) {
-        const state = { ...context.state, interval, poller: poll(context.state.jobs, interval, context.budget) };
+        const state = withInterval(context, interval);
         pollAround(context, state);
-        return { state, sentence: pollerSentence(state) };
+        return { state, sentence: pollerSentence(state), time: ENDS };
+      },
+    },
+    watch: {
+      params: [INTERVAL],
+      run(context, interval) {
+        const state = withInterval(context, interval);
+        playMinute(context, state);
+        return { state, sentence: pollerSentence(state), time: ENDS };
       },
     },
     sleep: {
@@ -138,7 +168,7 @@ export const pollOrSleep: Scenario<PollOrSleepState, PollOrSleepActions> = {
       run(context, longest) {
         const state = runSleeper(context, { ...context.state, longest: Number(longest) });
         fallAsleep(context, state);
-        return { state, sentence: sleeperSentence(state) };
+        return { state, sentence: sleeperSentence(state), time: ENDS };
       },
     },
     marker: {
@@ -146,7 +176,7 @@ export const pollOrSleep: Scenario<PollOrSleepState, PollOrSleepActions> = {
       run(context, marker) {
         const state = runSleeper(context, { ...context.state, marker });
         fallAsleep(context, state);
-        return { state, sentence: sleeperSentence(state) };
+        return { state, sentence: sleeperSentence(state), time: ENDS };
       },
     },
     add: { params: [whole(1, 50)], run: add },
@@ -154,7 +184,7 @@ export const pollOrSleep: Scenario<PollOrSleepState, PollOrSleepActions> = {
   goals: [
     {
       name: 'punctual-poller',
-      text: 'Keep polling delays under 100 ms.',
+      text: 'Keep the poller under 100 ms late.',
       isReached: ({ state }) => worstLateness(state.poller) < 100,
     },
     {

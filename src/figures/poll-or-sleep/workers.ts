@@ -36,10 +36,12 @@ export interface Wake {
 
 /** The result of simulating one worker. */
 export interface Run {
-  /** Up to and including the end of the minute. */
+  /** Within the minute. */
   readonly wakes: readonly Wake[];
   /** How many commands it sent within the minute. */
   readonly commands: number;
+  /** When it sent each of them. */
+  readonly sentAt: readonly number[];
   /** The same total, split by command name. */
   readonly commandCounts: Readonly<Record<string, number>>;
   /** How late each job was taken, in ms. */
@@ -76,6 +78,7 @@ class Simulation {
   readonly #coming: PlannedJob[];
   readonly #due: ReadonlyMap<string, number>;
   readonly #wakes: Wake[] = [];
+  readonly #sentAt: number[] = [];
   readonly #lateness: Record<string, number> = {};
   readonly #commandCounts: Record<string, number> = {};
 
@@ -98,7 +101,10 @@ class Simulation {
 
   readonly send: Send = (...words) => {
     const name = String(words[0]);
-    if (this.now < ENDS) this.#commandCounts[name] = (this.#commandCounts[name] ?? 0) + 1;
+    if (this.now < ENDS) {
+      this.#commandCounts[name] = (this.#commandCounts[name] ?? 0) + 1;
+      this.#sentAt.push(this.now);
+    }
     return this.call(...words);
   };
 
@@ -121,12 +127,17 @@ class Simulation {
   }
 
   note(kind: Wake['kind']): void {
-    if (this.now <= ENDS) this.#wakes.push({ at: this.now, kind });
+    if (this.now < ENDS) this.#wakes.push({ at: this.now, kind });
   }
 
   get run(): Run {
-    const commands = Object.values(this.#commandCounts).reduce((total, sent) => total + sent, 0);
-    return { wakes: this.#wakes, commands, commandCounts: this.#commandCounts, lateness: this.#lateness };
+    return {
+      wakes: this.#wakes,
+      commands: this.#sentAt.length,
+      sentAt: this.#sentAt,
+      commandCounts: this.#commandCounts,
+      lateness: this.#lateness,
+    };
   }
 }
 
