@@ -1,30 +1,34 @@
 import {
+  anchor,
   Arrow,
   Bar,
   Dot,
+  grid,
   Handle,
+  inset,
   Item,
   Job,
   KeyList,
   Label,
   Lane,
-  Line,
   Slot,
   Worker,
+  type Rect,
   type Tone,
 } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { ordinal } from '#ui/words.ts';
 import { range } from 'd3-array';
-import { scaleBand, scaleLinear } from 'd3-scale';
+import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
-import { TRAY_HEIGHT, WorkerTray } from '../shared/drawings/WorkerTray.tsx';
+import { Customer } from './Customer.tsx';
 import { INITIAL_SCORES, KEY, SCORES, URGENT, type SmallestFirstActions, type SmallestFirstState } from './scenario.ts';
 
-export const HEIGHT = { wide: 350, narrow: 364 };
-const WORKER_WIDTH = 120;
+export const HEIGHT = { wide: 400, narrow: 424 };
+const COUNT = Object.keys(INITIAL_SCORES).length;
+const CUSTOMER_HEIGHT = 54;
 
-const toneOf = (job: string): Tone => (job === URGENT ? 'priority' : 'due');
+const toneOf = (job: string): Tone => (job === URGENT ? 'priority' : 'muted');
 
 export function Drawing({
   frame,
@@ -34,55 +38,52 @@ export function Drawing({
   isNarrow,
 }: DrawingProps<SmallestFirstState, SmallestFirstActions>): ReactNode {
   const jobs = frame.keys.sortedSet(KEY);
-  const taken = frame.state.taken.map(({ member, score }) => ({
-    name: member,
-    detail: `score ${score}`,
-    tone: toneOf(member),
-  }));
+  const { taken } = frame.state;
 
-  const set = isNarrow ? { x: 0, y: TRAY_HEIGHT + 26 } : { x: WORKER_WIDTH + 56, y: 0 };
-  const card = isNarrow ? { width: 84, height: 36 } : { width: 96, height: 46 };
+  const top = CUSTOMER_HEIGHT + (isNarrow ? 6 : 12);
+  const worker = isNarrow ? { x: 0, y: top, width, height: 74 } : { x: 0, y: top, width: 120, height: height - top };
+  const set = isNarrow ? { x: 0, y: top + worker.height + 20 } : { x: worker.width + 44, y: top };
+  const rows = { y: set.y + (isNarrow ? 42 : 46), height: height - set.y - (isNarrow ? 48 : 58) };
+  const card = grid({ x: set.x + 10, width: 96, ...rows }, { rows: COUNT, gap: isNarrow ? 6 : 12 });
+  const cell = isNarrow
+    ? grid(inset(worker, 5), { columns: 3, rows: 2, gap: 4 })
+    : grid({ x: 12, width: 96, ...rows }, { rows: COUNT, gap: 12 });
+  // On a narrow stage, the worker's name takes the first cell.
+  const slot = (rank: number): Rect => cell(isNarrow ? rank + 1 : rank);
+
   const pillWidth = isNarrow ? 56 : 98;
-  const cardX = set.x + 12;
-  const barX = cardX + card.width;
+  const barX = anchor(card(0), 'right').x;
   const x = scaleLinear([SCORES.min, SCORES.max], [barX + pillWidth / 2 + 10, width - pillWidth / 2 - 8]);
-  const ranks = range(Object.keys(INITIAL_SCORES).length);
-  const rows = scaleBand(ranks, [set.y + 48, height - 2]).round(true);
-  const middle = (rank: number): number => rows(rank)! + card.height / 2;
-  const arrow = isNarrow
-    ? { from: { x: 54, y: set.y }, to: { x: 54, y: TRAY_HEIGHT + 4 } }
-    : {
-        from: { x: WORKER_WIDTH + 14, y: middle(taken.length) },
-        to: { x: WORKER_WIDTH + 3, y: middle(taken.length) },
-      };
+  const sent = taken.findIndex(({ member }) => member === URGENT);
 
   return (
     <>
-      <Lane {...set} width={width - set.x} height={height - set.y} tone="due" label="Redis sorted set" />
-      <Label x={width - 12} y={set.y + 6} anchor="end" tone="due">
+      <Lane {...set} width={width - set.x} height={height - set.y} label="Redis sorted set" />
+      <Label x={width - 12} y={set.y + 6} anchor="end">
         {jobs.length > 0 ? 'ordered by score' : 'empty'}
       </Label>
-      {jobs.length > 0 && !isNarrow && (
-        <Line from={{ x: cardX, y: middle(0) }} to={arrow.from} curve="horizontal" tone="ink" weight={2} />
-      )}
-      {jobs.length > 0 && <Arrow {...arrow} tone="ink" weight={2} />}
+      <Worker {...worker} />
+      {jobs.length > 0 &&
+        (isNarrow ? (
+          <Arrow from={{ x: width / 2, y: set.y }} to={{ x: width / 2, y: set.y - 17 }} tone="ink" weight={2} />
+        ) : (
+          <Arrow from={anchor(card(0), 'left')} to={anchor(slot(0), 'right', 15)} tone="ink" weight={2} />
+        ))}
       <KeyList name={KEY} members={jobs} marks={(_, rank) => ({ head: rank === 0 })}>
         {({ member, score }, rank) => (
           <>
             <Job
               name={member}
-              x={cardX}
-              y={rows(rank)!}
-              {...card}
+              {...card(rank)}
               tone={toneOf(member)}
               {...(rank === 0 && { look: 'filled', badge: 'next' })}
             />
             {/* The row glides to its new rank while the handle follows the pointer. */}
-            <Item x={0} y={middle(rank)} width={width} height={0}>
+            <Item x={0} y={anchor(card(rank), 'centre').y} width={width} height={0}>
               {range(score + 1, SCORES.max + 1).map((notch) => (
                 <Dot key={notch} x={x(notch)} y={0} radius={2} tone={toneOf(member)} instant />
               ))}
-              <Bar x={barX - 3} y={-5} width={x(score) - barX} height={10} tone={toneOf(member)} instant />
+              <Bar x={barX - 3} y={-4} width={x(score) - barX} height={8} tone={toneOf(member)} instant />
               <Handle
                 label={`Score of ${member}`}
                 text={String(score)}
@@ -99,24 +100,29 @@ export function Drawing({
           </>
         )}
       </KeyList>
-      {isNarrow ? (
-        <WorkerTray jobs={taken} />
-      ) : (
-        <>
-          <Worker x={0} y={0} width={WORKER_WIDTH} height={height} />
-          {ranks.slice(taken.length).map((rank) => (
-            <Fragment key={rank}>
-              <Slot x={12} y={rows(rank)!} {...card} />
-              <Label x={WORKER_WIDTH / 2} y={middle(rank) - 9} anchor="middle">
-                runs {ordinal(rank + 1)}
-              </Label>
-            </Fragment>
-          ))}
-          {taken.map((job, rank) => (
-            <Job key={job.name} id={job.name} {...job} x={12} y={rows(rank)!} {...card} />
-          ))}
-        </>
-      )}
+      {range(taken.length, COUNT).map((rank) => (
+        <Fragment key={rank}>
+          <Slot {...slot(rank)} />
+          <Label x={anchor(slot(rank), 'centre').x} y={anchor(slot(rank), 'centre').y - 9} anchor="middle">
+            runs {ordinal(rank + 1)}
+          </Label>
+        </Fragment>
+      ))}
+      {taken.map(({ member, score }, rank) => (
+        <Job
+          key={member}
+          id={member}
+          name={member}
+          detail={!isNarrow && `score ${score}`}
+          tone={toneOf(member)}
+          {...slot(rank)}
+        />
+      ))}
+      <Customer
+        box={{ x: 0, y: 0, width, height: CUSTOMER_HEIGHT }}
+        ahead={jobs.findIndex(({ member }) => member === URGENT)}
+        sentFrom={sent === -1 ? undefined : slot(sent)}
+      />
     </>
   );
 }

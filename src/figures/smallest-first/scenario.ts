@@ -10,12 +10,19 @@ export interface SmallestFirstState {
 export type SmallestFirstActions = {
   score: readonly [job: string, score: number];
   run: readonly [];
+  again: readonly [];
 };
 
 export const KEY = 'jobs';
 export const URGENT = 'password';
 export const SCORES = whole(1, 10);
 export const INITIAL_SCORES = { newsletter: 3, report: 5, invoice: 6, backup: 8, password: 9 };
+
+function addJobs({ prepare, send }: ActionContext<unknown>): Result<SmallestFirstState> {
+  for (const [job, score] of Object.entries(INITIAL_SCORES)) prepare('ZADD', KEY, score, job);
+  send('ZRANGE', KEY, 0, 0);
+  return { state: { taken: [] }, sentence: '`password` is stuck at the back of the queue.' };
+}
 
 function setScore(
   { send, prepare, state }: ActionContext<SmallestFirstState>,
@@ -34,7 +41,7 @@ function setScore(
 
 function runNext({ send, state }: ActionContext<SmallestFirstState>): Result<SmallestFirstState> {
   const [job] = scoredMembers(send('ZPOPMIN', KEY));
-  if (!job) return { state, sentence: 'Every job has run. Press Reset to start again.' };
+  if (!job) return { state, sentence: 'Every job has run, so the set is empty.' };
   return {
     state: { taken: [...state.taken, job] },
     sentence: `The worker took ${code(job.member)}, because ${job.score} was the smallest score.`,
@@ -45,20 +52,19 @@ function runNext({ send, state }: ActionContext<SmallestFirstState>): Result<Sma
 export const smallestFirst: Scenario<SmallestFirstState, SmallestFirstActions> = {
   id: 'smallest-first',
   watch: () => [KEY],
-  start({ prepare, send }) {
-    for (const [job, score] of Object.entries(INITIAL_SCORES)) prepare('ZADD', KEY, score, job);
-    send('ZRANGE', KEY, 0, 0);
-    return { state: { taken: [] }, sentence: '`password` is stuck at the back of the queue.' };
-  },
+  start: addJobs,
   actions: {
     score: { params: [oneOf(Object.keys(INITIAL_SCORES)), SCORES], continuous: 'per-target', run: setScore },
     run: { params: [], run: runNext },
+    again: { params: [], run: addJobs },
   },
   goals: [
     {
       name: 'jump-ahead',
       text: 'Run `password` while other jobs are still waiting.',
       isReached: ({ state, keys }) => state.taken.at(-1)?.member === URGENT && keys.sortedSet(KEY).length > 0,
+      needsReset: ({ state, keys }) =>
+        keys.sortedSet(KEY).length < 2 || state.taken.some(({ member }) => member === URGENT),
     },
   ],
 };
