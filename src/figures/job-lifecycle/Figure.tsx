@@ -1,6 +1,7 @@
 import { Button } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing } from './Drawing.tsx';
+import { isFinished } from './job-states.ts';
 import { HEIGHT } from './layout.ts';
 import { jobLifecycle } from './scenario.ts';
 
@@ -15,10 +16,10 @@ export default defineFigure(jobLifecycle, {
   Actions: ({ frame, act }) => (
     <>
       <Button main onClick={() => act('next')}>
-        Next step
+        {isFinished(frame.state.visited.at(-1)!) ? 'Start again' : 'Next step'}
       </Button>
       <Button disabled={frame.state.visited.at(-1) !== 'active'} onClick={() => act('throw')}>
-        Throw an error
+        Throw error
       </Button>
     </>
   ),

@@ -1,6 +1,14 @@
-import { press, type Gesture } from '../testing/contract.ts';
+import { flip, press, type Gesture } from '../testing/contract.ts';
 
-export const gestures: readonly Gesture[] = [press('Next step'), press('Next step'), press('Throw an error')];
+export const gestures: readonly Gesture[] = [
+  press('Next step'),
+  press('Next step'),
+  press('Next step'),
+  flip('priority'),
+  press('Next step'),
+  press('Next step'),
+  press('Throw error'),
+];
 
 export const goals = {
   fail: '1.next.next.throw.next.next.throw',

@@ -10,6 +10,10 @@ export function isList(state: JobState): boolean {
   return state === 'wait' || state === 'active';
 }
 
+export function isFinished(state: JobState): boolean {
+  return state === 'completed' || state === 'failed';
+}
+
 /** The state whose key holds the job's id, if any. */
 export function findJob(send: Send, id: string): JobState | undefined {
   return JOB_STATES.find((state) =>

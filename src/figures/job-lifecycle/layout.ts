@@ -1,7 +1,7 @@
 import type { Point, Rect, StageSize } from '#ui/drawing/index.ts';
 import type { JobState } from './job-states.ts';
 
-export const HEIGHT = { wide: 372, narrow: 524 };
+export const HEIGHT = { wide: 400, narrow: 424 };
 
 export type Stop = JobState | 'producer';
 
@@ -35,42 +35,40 @@ function route(source: Stop, target: JobState, label: string, from: Point, to: P
 
 /** Positions the producer, the six keys and the arrows between them, so that no two arrows cross. */
 export function layOut({ width, isNarrow }: StageSize): Layout {
-  const size = isNarrow ? { width: 124, height: 62 } : { width: (width - 140) / 3, height: 84 };
+  const size = isNarrow
+    ? { width: Math.min((width - 40) / 3, 92), height: 64 }
+    : { width: (width - 140) / 3, height: 92 };
   const box = (column: number, wideY: number, narrowY: number): Rect => ({
     x: (column * (width - size.width)) / 2,
     y: isNarrow ? narrowY : wideY,
     ...size,
   });
-  const producer = { x: 0, y: 0, width, height: isNarrow ? 84 : 60 };
-  const delayed = box(1, 122, 136);
-  const wait = box(0, 122, 236);
-  const prioritized = box(2, 122, 236);
-  const active = box(1, 286, 360);
-  const completed = box(0, 286, 460);
-  const failed = box(2, 286, 460);
+  const producer = { x: 0, y: 0, width, height: isNarrow ? 108 : 88 };
+  const wait = box(0, 134, 138);
+  const delayed = box(1, 134, 138);
+  const prioritized = box(2, 134, 138);
+  const active = box(1, 308, 268);
+  const completed = box(0, 308, 360);
+  const failed = box(2, 308, 360);
 
-  const add = (target: JobState, label: string, to: Point): Route =>
-    route('producer', target, label, { x: to.x, y: bottom(producer).y }, to);
-  const inset = isNarrow ? 0.3 : 0.5;
-  const shift = isNarrow ? 54 : 72;
+  const add = (target: JobState, to: Point): Route =>
+    route('producer', target, '', { x: to.x, y: bottom(producer).y }, to);
+  const [take, shift] = isNarrow ? ['taken', 36] : ['a worker takes it', 92];
   const routes = [
-    add('wait', 'default', top(wait, inset)),
-    add('delayed', '{ delay }', top(delayed)),
-    add('prioritized', '{ priority }', top(prioritized, 1 - inset)),
-    route('wait', 'active', 'new Worker()', bottom(wait, 0.75), top(active, 0.2), -shift, 6),
-    route('prioritized', 'active', 'new Worker()', bottom(prioritized, 0.25), top(active, 0.8), shift, 6),
+    add('wait', top(wait)),
+    add('delayed', top(delayed)),
+    add('prioritized', top(prioritized)),
+    route('delayed', 'wait', 'due', left(delayed), right(wait), 0, -15),
+    route('delayed', 'prioritized', 'due', right(delayed), left(prioritized), 0, -15),
+    route('wait', 'active', take, bottom(wait), top(active, 0.15), -shift, 8),
+    route('prioritized', 'active', take, bottom(prioritized), top(active, 0.85), shift, 8),
+    route('active', 'delayed', isNarrow ? 'retry' : 'throw, then retry', top(active), bottom(delayed), 0, 0),
     ...(isNarrow
       ? [
-          route('delayed', 'wait', 'due', bottom(delayed, 0.2), top(wait, 0.75), -28, -4),
-          route('delayed', 'prioritized', 'due', bottom(delayed, 0.8), top(prioritized, 0.25), 28, -4),
-          route('active', 'delayed', 'retry', top(active), bottom(delayed), 0, 44),
-          route('active', 'completed', 'return', bottom(active, 0.2), top(completed, 0.75), -36, -4),
-          route('active', 'failed', 'throw', bottom(active, 0.8), top(failed, 0.25), 36, -4),
+          route('active', 'completed', 'return', left(active), top(completed), -26, -10),
+          route('active', 'failed', 'throw', right(active), top(failed), 26, -10),
         ]
       : [
-          route('delayed', 'wait', 'due', left(delayed), right(wait), 0, -15),
-          route('delayed', 'prioritized', 'due', right(delayed), left(prioritized), 0, -15),
-          route('active', 'delayed', 'throw, then retry', top(active), bottom(delayed)),
           route('active', 'completed', 'return', left(active), right(completed), 0, -15),
           route('active', 'failed', 'throw', right(active), left(failed), 0, -15),
         ]),
