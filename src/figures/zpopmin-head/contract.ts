@@ -1,10 +1,11 @@
-import { press, tap, type Gesture } from '../testing/contract.ts';
+import { press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Take the next job'),
-  tap('job-2'),
-  press('Add a job with priority 4'),
+  press('Take the next job'),
   press('Add a job with no priority'),
+  press('Add a job with priority 1'),
+  press('Add a job with priority 1'),
   press('Take the next job'),
 ];
 

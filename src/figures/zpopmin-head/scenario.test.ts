@@ -29,3 +29,7 @@ test('a job added during popping takes its place by tier and arrival', () => {
   expect(after('1.pop.add-1.pop.pop.pop').active.slice(0, 3)).toEqual(['job-6', 'job-4', 'job-2']);
   expect(after('1.pop.add-0.pop').active[0]).toBe('job-6');
 });
+
+test('starts again with the original jobs', () => {
+  expect(after(`${pops(6)}.again`)).toEqual(after(''));
+});

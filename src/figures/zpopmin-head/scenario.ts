@@ -13,6 +13,7 @@ export interface WaitFirstState {
 
 export type WaitFirstActions = {
   pop: readonly [];
+  again: readonly [];
   add: readonly [tier: number];
 };
 
@@ -24,6 +25,15 @@ function add(run: Send, id: string, tier: number): string {
   return tier === 0
     ? `${code(id)} has no priority, so it joins the wait list, ahead of every job that has one.`
     : `${code(id)} joins priority ${tier} with arrival number ${number}.`;
+}
+
+function start({ prepare, send }: ActionContext<unknown>): Result<WaitFirstState> {
+  prepare('DEL', MAIL.wait, MAIL.prioritized, MAIL.active, MAIL.pc);
+  for (const [id, tier] of Object.entries(INITIAL_JOBS)) add(tier === 0 ? send : prepare, id, tier);
+  return {
+    state: { priorities: INITIAL_JOBS },
+    sentence: '`job-5` was added last. It has no priority, so it is in the wait list.',
+  };
 }
 
 function pop({ send, prepare, state }: ActionContext<WaitFirstState>): Result<WaitFirstState> {
@@ -50,17 +60,10 @@ function pop({ send, prepare, state }: ActionContext<WaitFirstState>): Result<Wa
 export const zpopminHead: Scenario<WaitFirstState, WaitFirstActions> = {
   id: 'zpopmin-head',
   watch: () => [MAIL.wait, MAIL.prioritized, MAIL.active, MAIL.pc],
-  start({ prepare, send }) {
-    for (const [id, tier] of Object.entries(INITIAL_JOBS)) add(prepare, id, tier);
-    send('ZCARD', MAIL.prioritized);
-    send('LLEN', MAIL.wait);
-    return {
-      state: { priorities: INITIAL_JOBS },
-      sentence: '`job-5` was added last, without a priority.',
-    };
-  },
+  start,
   actions: {
     pop: { params: [], run: pop },
+    again: { params: [], run: start },
     add: {
       params: [whole(0, 4)],
       run({ send, state }, tier) {
@@ -72,9 +75,12 @@ export const zpopminHead: Scenario<WaitFirstState, WaitFirstActions> = {
   goals: [
     {
       name: 'starve-urgent',
-      text: 'Take three jobs before any prioritized job runs.',
-      isReached: ({ keys, state }) =>
-        keys.list(MAIL.active).length >= 3 && keys.list(MAIL.active).every((job) => state.priorities[job] === 0),
+      text: 'Take three jobs in a row while priority 1 waits.',
+      isReached({ keys, state: { priorities } }) {
+        const latest = keys.list(MAIL.active).slice(0, 3);
+        const isUrgentWaiting = keys.sortedSet(MAIL.prioritized).some(({ member }) => priorities[member] === 1);
+        return isUrgentWaiting && latest.length === 3 && latest.every((job) => priorities[job] === 0);
+      },
     },
     {
       name: 'from-one',

@@ -1,5 +1,14 @@
 import { press, type Gesture } from '../testing/contract.ts';
 
-export const gestures: readonly Gesture[] = [press('ZPOPMIN'), press('Add a job with priority 2'), press('Take alert')];
+export const gestures: readonly Gesture[] = [
+  press('ZPOPMIN'),
+  press('ZPOPMIN'),
+  press('Add a job with priority 1'),
+  press('Add a job with priority 2'),
+  press('Add a job with priority 2'),
+  press('Add a job with priority 2'),
+  press('ZPOPMIN'),
+  press('ZPOPMIN'),
+];
 
 export const goals = { starve: '1.add-1.add-2.pop.pop.pop.pop.pop.pop', 'in-between': '1.pop.pop.pop.add-1.pop' };

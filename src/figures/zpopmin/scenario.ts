@@ -2,22 +2,36 @@ import { MAIL } from '#emq/keys.ts';
 import { unpackPrioritized } from '#emq/scores.ts';
 import { addPrioritized } from '#emq/steps/add.ts';
 import { takeJob } from '#emq/steps/attempt.ts';
+import { scoredMembers } from '#redis/index.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { code, count } from '#ui/words.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';
 
 export interface ZpopminState {
-  /** Every job added so far, with its priority. */
-  readonly priorities: Readonly<Record<string, number>>;
+  /** How many jobs have been added so far. */
+  readonly added: number;
+  /** The scores that `ZPOPMIN` returned, by job. */
+  readonly poppedScores: Readonly<Record<string, number>>;
 }
 
 export type ZpopminActions = {
   pop: readonly [];
   add: readonly [priority: number];
+  again: readonly [];
 };
 
 /** In arrival order. */
 const INITIAL_JOBS = { invoice: 2, reset: 1, digest: 3, alert: 1, receipt: 2 };
+
+function start({ prepare, send }: ActionContext<unknown>): Result<ZpopminState> {
+  prepare('DEL', MAIL.prioritized, MAIL.active, MAIL.pc);
+  for (const [id, tier] of Object.entries(INITIAL_JOBS)) addPrioritized(prepare, MAIL, { id, tier });
+  const [head] = scoredMembers(send('ZRANGE', MAIL.prioritized, 0, 0, 'WITHSCORES'));
+  return {
+    state: { added: Object.keys(INITIAL_JOBS).length, poppedScores: {} },
+    sentence: `${code(head!.member)} has the smallest score, so it is the head.`,
+  };
+}
 
 function pop(context: ActionContext<ZpopminState>): Result<ZpopminState> {
   const { state } = context;
@@ -25,15 +39,18 @@ function pop(context: ActionContext<ZpopminState>): Result<ZpopminState> {
   const taken = takeJob(hiding(context, 'RPOPLPUSH'), MAIL);
   if (taken?.score === undefined) return { state, sentence: 'The set is empty, so `ZPOPMIN` returns nothing.' };
   const { tier, arrival } = unpackPrioritized(taken.score);
-  return { state, sentence: `${code(taken.id)} had the smallest score: priority ${tier}, arrival ${arrival}.` };
+  return {
+    state: { ...state, poppedScores: { ...state.poppedScores, [taken.id]: taken.score } },
+    sentence: `The worker pops ${code(taken.id)}, which had the smallest score: priority ${tier}, arrival ${arrival}.`,
+  };
 }
 
 function add({ send, prepare, state }: ActionContext<ZpopminState>, priority: number): Result<ZpopminState> {
-  const id = `job-${Object.keys(state.priorities).length + 1}`;
+  const id = `job-${state.added + 1}`;
   addPrioritized(send, MAIL, { id, tier: priority });
   const overtaken = Number(prepare('ZREVRANK', MAIL.prioritized, id));
   return {
-    state: { priorities: { ...state.priorities, [id]: priority } },
+    state: { ...state, added: state.added + 1 },
     sentence: `${code(id)} joins the back of priority ${priority}${overtaken > 0 ? `, ahead of ${count(overtaken, 'older job')}` : ''}.`,
   };
 }
@@ -42,23 +59,18 @@ function add({ send, prepare, state }: ActionContext<ZpopminState>, priority: nu
 export const zpopmin: Scenario<ZpopminState, ZpopminActions> = {
   id: 'zpopmin',
   watch: () => [MAIL.prioritized, MAIL.active, MAIL.pc],
-  start({ prepare, send }) {
-    for (const [id, tier] of Object.entries(INITIAL_JOBS)) addPrioritized(prepare, MAIL, { id, tier });
-    send('ZRANGE', MAIL.prioritized, 0, 0);
-    return {
-      state: { priorities: INITIAL_JOBS },
-      sentence: 'Each job’s score is shown under it. The head has the smallest.',
-    };
-  },
+  start,
   actions: {
     pop: { params: [], run: pop },
     add: { params: [whole(1, 3)], run: add },
+    again: { params: [], run: start },
   },
   goals: [
     {
       name: 'starve',
-      text: 'Pop six jobs without `digest` getting its turn.',
+      text: 'Pop six jobs while `digest` waits.',
       isReached: ({ keys }) => keys.list(MAIL.active).length >= 6 && !keys.list(MAIL.active).includes('digest'),
+      needsReset: ({ keys }) => keys.list(MAIL.active).includes('digest'),
     },
     {
       name: 'in-between',
@@ -67,6 +79,7 @@ export const zpopmin: Scenario<ZpopminState, ZpopminActions> = {
         const newestFirst = keys.list(MAIL.active);
         return newestFirst.indexOf('invoice') - newestFirst.indexOf('receipt') > 1;
       },
+      needsReset: ({ keys }) => keys.list(MAIL.active).includes('receipt'),
     },
   ],
 };
