@@ -1,20 +1,24 @@
 import { MAIL } from '#emq/keys.ts';
 import { unpackPrioritized } from '#emq/scores.ts';
 import { toText } from '#redis/index.ts';
-import { Dot, Item, Job, KeyList, Label, Line, Score, useBeat } from '#ui/drawing/index.ts';
+import { Dot, Item, Job, KeyList, Label, Line, Score } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { ordinal } from '#ui/words.ts';
 import { scaleBand } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
 import type { CounterToggleActions, CounterToggleState } from './scenario.ts';
 
-export const HEIGHT = 366;
-const COUNTER_HEIGHT = 72;
-const HEADINGS = 92;
-const REORDER_BEAT = 5;
-const ROWS = 116;
+export const HEIGHT = { wide: 350, narrow: 336 };
+const COUNTER_HEIGHT = 62;
+const HEADINGS = 70;
+const ROWS = 92;
 
-export function Drawing({ frame, width, isNarrow }: DrawingProps<CounterToggleState, CounterToggleActions>): ReactNode {
+export function Drawing({
+  frame,
+  width,
+  height,
+  isNarrow,
+}: DrawingProps<CounterToggleState, CounterToggleActions>): ReactNode {
   const { counter, arrivals } = frame.state;
   const isOn = counter === 'on';
   const jobs = frame.keys.sortedSet(MAIL.prioritized);
@@ -23,18 +27,15 @@ export function Drawing({ frame, width, isNarrow }: DrawingProps<CounterToggleSt
   const scoreWidth = isNarrow ? 104 : width / 3;
   const scoreX = width - scoreWidth;
   const runX = scoreX - card.width - (isNarrow ? 6 : 12);
-  const counterX = (card.width + runX) / 2;
-  const counterWidth = isNarrow ? 96 : 144;
-  const rows = scaleBand(arrivals.keys(), [ROWS, HEIGHT + (arrivals.length > 4 ? 0 : 12)]);
+  // Close to the jobs, so that each number sits on its own job's line while the lines still cross.
+  const counterX = card.width + (isNarrow ? 19 : 30);
+  const counterWidth = isNarrow ? 84 : 132;
+  const rows = scaleBand(arrivals.keys(), [ROWS, height + (arrivals.length > 3 ? 2 : 20)]);
   const top = (index: number): number => Math.round(rows(index)!);
   const middle = (index: number): number => top(index) + card.height / 2;
 
-  // The jobs take one number per beat, and only then change places.
-  const beat = useBeat(counter);
-  const isNumbering = isOn && beat < REORDER_BEAT;
-  const issued = Math.min(beat + 1, Number(frame.keys.string(MAIL.pc)));
-  const turnOf = (member: string): number => (isNumbering ? arrivals.indexOf(member) : 0);
-  const runOrder = isNumbering ? arrivals.toSorted() : jobs.map(({ member }) => member);
+  const issued = Number(frame.keys.string(MAIL.pc) ?? 0);
+  const runOrder = jobs.map(({ member }) => member);
   const source = { x: counterX, y: COUNTER_HEIGHT - 24 };
 
   return (
@@ -49,9 +50,9 @@ export function Drawing({ frame, width, isNarrow }: DrawingProps<CounterToggleSt
       >
         <code>INCR pc</code> <b>{isOn ? issued : 'off'}</b>
       </Item>
-      <Label x={width} y={isNarrow ? 18 : 28} anchor="end" tone="ink" width={isNarrow ? 134 : undefined}>
-        score = <b data-tone="priority">priority</b> × 2³²
-        {isOn && (
+      <Label x={width} y={22} anchor="end" tone="ink" width={width - counterX - counterWidth / 2 - 8}>
+        score = <b data-tone="priority">priority</b>&nbsp;×&nbsp;2³²
+        {jobs.some(({ score }) => unpackPrioritized(score).arrival > 0) && (
           <>
             {' '}
             +&nbsp;<b data-tone="arrival">arrival</b>
@@ -61,26 +62,28 @@ export function Drawing({ frame, width, isNarrow }: DrawingProps<CounterToggleSt
       <Label x={0} y={HEADINGS}>
         {isNarrow ? 'Added' : 'Arrival order'}
       </Label>
-      {isOn && (
+      {issued > 0 && (
         <Line
           from={{ x: counterX, y: COUNTER_HEIGHT }}
-          to={{ x: counterX, y: middle(arrivals.length - 1) }}
+          to={{ x: counterX, y: middle(issued - 1) }}
           tone="arrival"
           dashed
         />
       )}
       {arrivals.map((member, index) => (
         <Fragment key={member}>
-          <Line
-            from={{ x: card.width, y: middle(index) }}
-            to={{ x: runX, y: middle(runOrder.indexOf(member)) }}
-            curve="horizontal"
-            tone={index === 0 ? 'priority' : 'muted'}
-            weight={index === 0 ? 3.5 : 2}
-          />
+          {runOrder.includes(member) && (
+            <Line
+              from={{ x: card.width, y: middle(index) }}
+              to={{ x: runX, y: middle(runOrder.indexOf(member)) }}
+              curve="horizontal"
+              tone={index === 0 ? 'priority' : 'muted'}
+              weight={index === 0 ? 3.5 : 2}
+            />
+          )}
           <Job name={toText(member)} detail={ordinal(index + 1)} x={0} y={top(index)} {...card} tone="priority" />
-          {isOn && (
-            <Dot x={counterX} y={middle(index)} from={source} order={turnOf(member)} radius={14} tone="arrival" hollow>
+          {index < issued && (
+            <Dot x={counterX} y={middle(index)} from={source} radius={14} tone="arrival" hollow>
               {index + 1}
             </Dot>
           )}
@@ -96,9 +99,8 @@ export function Drawing({ frame, width, isNarrow }: DrawingProps<CounterToggleSt
         arrival
       </Label>
       <KeyList name={MAIL.prioritized} members={jobs} marks={(_, rank) => ({ head: rank === 0 })}>
-        {({ member, score }) => {
+        {({ member, score }, rank) => {
           const { tier, arrival } = unpackPrioritized(score);
-          const rank = runOrder.indexOf(member);
           return (
             <>
               <Job
@@ -118,17 +120,16 @@ export function Drawing({ frame, width, isNarrow }: DrawingProps<CounterToggleSt
                 score={score}
                 fields={[
                   { name: 'priority', value: tier, tone: 'priority' },
-                  { name: 'arrival', value: !isOn && arrival, tone: 'muted' },
+                  { name: 'arrival', value: arrival === 0 && arrival, tone: 'muted' },
                 ]}
               />
-              {isOn && (
+              {arrival > 0 && (
                 <Item
                   className="arrival-ticket"
                   x={width - scoreWidth / 2 + 1.5}
                   y={top(rank)}
                   width={scoreWidth / 2 - 1.5}
-                  from={{ x: source.x - scoreWidth / 4, y: source.y - 13 }}
-                  order={turnOf(member)}
+                  from={{ x: counterX - scoreWidth / 4, y: middle(arrival - 1) - 13 }}
                   tone="arrival"
                 >
                   <b>{arrival}</b>

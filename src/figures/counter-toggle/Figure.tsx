@@ -51,6 +51,7 @@ export default defineFigure(counterToggle, {
     'Lines join the order in which jobs were added to the order in which they run. They cross unless a counter breaks the tie.',
   prompt: 'Turn the counter on.',
   keyCommands: ['INCR', 'ZADD'],
+  hasPlayer: true,
   height: HEIGHT,
   Drawing,
   Actions,

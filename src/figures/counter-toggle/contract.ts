@@ -7,4 +7,4 @@ export const gestures: readonly Gesture[] = [
   flip('INCR counter'),
 ];
 
-export const goals = { 'first-come': '1.counter-on', 'jump-the-queue': '1.add-Zulu' };
+export const goals = { 'first-come': '1.counter-on.add-Zulu', 'jump-the-queue': '1.add-Zulu' };

@@ -24,3 +24,9 @@ test('refuses an empty name, a duplicate and a sixth job', () => {
   expect(members('1.counter-on.add-.add-zeta')).toEqual(members('1.counter-on'));
   expect(members('1.add-a.add-b.add-c')).toEqual(members('1.add-a.add-b'));
 });
+
+test('hands out one number per moment, and only then reorders the set', () => {
+  const { moments } = new Replay(counterToggle, '1.counter-on').view();
+  expect(moments.map(({ keys }) => keys.string(MAIL.pc))).toEqual(['1', '2', '3']);
+  for (const { keys } of moments) expect(keys.sortedSet(MAIL.prioritized)).toEqual(members(''));
+});

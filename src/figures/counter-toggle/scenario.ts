@@ -1,6 +1,5 @@
 import { MAIL } from '#emq/keys.ts';
 import { prioritizedScore } from '#emq/scores.ts';
-import { addPrioritized } from '#emq/steps/add.ts';
 import { toBytes, type Send } from '#redis/index.ts';
 import { oneOf, type ActionContext, type Frame, type Result, type Scenario } from '#replay/index.ts';
 import { ordinal } from '#ui/words.ts';
@@ -23,19 +22,41 @@ const INITIAL_JOBS = ['zeta', 'alpha', 'mid'];
 const MAX_JOBS = 5;
 export const MAX_NAME_LENGTH = 12;
 
-function addJob(send: Send, counter: Counter, id: string): void {
-  if (counter === 'on') addPrioritized(send, MAIL, { id, tier: PRIORITY });
-  else send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, 0), id);
+/** How long a job takes to collect its number, in ms. */
+const TICKET_MS = 1200;
+
+function addAllTied(prepare: Send, send: Send, arrivals: readonly string[]): Result<CounterToggleState> {
+  prepare('DEL', MAIL.prioritized, MAIL.pc);
+  for (const id of arrivals) send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, 0), id);
+  return {
+    state: { counter: 'off', arrivals },
+    sentence: 'All the scores are equal, so Redis orders the jobs by name.',
+  };
 }
 
-function addAll({ prepare, send }: ActionContext<unknown>, state: CounterToggleState): Result<CounterToggleState> {
-  prepare('DEL', MAIL.prioritized, MAIL.pc);
-  for (const id of state.arrivals) addJob(send, state.counter, id);
-  const sentence =
-    state.counter === 'on'
-      ? 'Every job gets the next number from the counter, so the jobs run in the order they were added.'
-      : 'All the scores are equal, so Redis orders the jobs by name.';
-  return { state, sentence };
+/** Every job takes a number before any score changes, so the set is reordered in a single step. */
+function numberAll({
+  prepare,
+  send,
+  moment,
+  state: { arrivals },
+}: ActionContext<CounterToggleState>): Result<CounterToggleState> {
+  addAllTied(prepare, prepare, arrivals);
+  const state: CounterToggleState = { counter: 'on', arrivals };
+  const scores = arrivals.flatMap((id, index) => {
+    const number = Number(send('INCR', MAIL.pc));
+    const isLast = index === arrivals.length - 1;
+    moment({
+      state,
+      sentence: isLast
+        ? 'Every job has its number, but the scores still tie until the numbers are added.'
+        : 'Each job takes the next number from the counter, in arrival order.',
+      ms: isLast ? 2 * TICKET_MS : TICKET_MS,
+    });
+    return [prioritizedScore(PRIORITY, number), id];
+  });
+  send('ZADD', MAIL.prioritized, ...scores);
+  return { state, sentence: 'The numbers are now part of the scores, so the jobs run in the order they were added.' };
 }
 
 /** Why a job with this name cannot be added, if it cannot. */
@@ -45,15 +66,21 @@ export function problemWithName({ arrivals }: CounterToggleState, name: string):
   return arrivals.includes(toBytes(name)) ? 'That name is taken: members of a sorted set are unique.' : undefined;
 }
 
-function add({ send, prepare, state }: ActionContext<CounterToggleState>, name: string): Result<CounterToggleState> {
+function add(
+  { send, prepare, moment, state }: ActionContext<CounterToggleState>,
+  name: string,
+): Result<CounterToggleState> {
   const problem = problemWithName(state, name);
   if (problem) return { state, sentence: problem };
   const id = toBytes(name);
-  addJob(send, state.counter, id);
+  const added = { ...state, arrivals: [...state.arrivals, id] };
+  const number = state.counter === 'on' ? Number(send('INCR', MAIL.pc)) : 0;
+  if (number > 0) moment({ state: added, sentence: `Your job takes number ${number}.`, ms: TICKET_MS });
+  send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, number), id);
   const rank = Number(prepare('ZRANK', MAIL.prioritized, id));
   const reason = state.counter === 'on' ? 'it has the highest arrival number' : 'that is where its name sorts';
   return {
-    state: { ...state, arrivals: [...state.arrivals, id] },
+    state: added,
     sentence: `Your job runs ${ordinal(rank + 1)}, because ${reason}.`,
   };
 }
@@ -64,20 +91,29 @@ const headOf = ({ keys }: Frame<CounterToggleState>): string | undefined => keys
 export const counterToggle: Scenario<CounterToggleState, CounterToggleActions> = {
   id: 'counter-toggle',
   watch: () => [MAIL.prioritized, MAIL.pc],
-  start: (context) => addAll(context, { counter: 'off', arrivals: INITIAL_JOBS }),
+  start: ({ prepare, send }) => addAllTied(prepare, send, INITIAL_JOBS),
   actions: {
     counter: {
       params: [oneOf(['on', 'off'])],
-      run: (context, counter) => addAll(context, { ...context.state, counter }),
+      run: (context, counter) =>
+        counter === 'on' ? numberAll(context) : addAllTied(context.prepare, context.send, context.state.arrivals),
     },
     add: { params: [{ ...oneOf<string>(['Zulu', '10', 'mid']), maxLength: MAX_NAME_LENGTH }], run: add },
   },
   goals: [
-    { name: 'first-come', text: 'Make `zeta` run first.', isReached: (frame) => headOf(frame) === 'zeta' },
+    {
+      name: 'first-come',
+      text: 'Add a job that sorts first by name but runs last.',
+      isReached: ({ keys, state }) => keys.sortedSet(MAIL.prioritized).at(-1)?.member === state.arrivals.toSorted()[0],
+      needsReset: ({ state: { arrivals } }) =>
+        arrivals.length === MAX_JOBS && arrivals.at(-1) !== arrivals.toSorted()[0],
+    },
     {
       name: 'jump-the-queue',
-      text: 'Add a job of your own and make it run first.',
+      text: 'Make a job of your own run first.',
       isReached: (frame) => frame.state.arrivals.indexOf(headOf(frame) ?? '') >= INITIAL_JOBS.length,
+      needsReset: ({ state: { arrivals } }) =>
+        arrivals.length === MAX_JOBS && INITIAL_JOBS.includes(arrivals.toSorted()[0]!),
     },
   ],
 };
