@@ -1,143 +1,115 @@
 import { MAIL } from '#emq/keys.ts';
-import { SCORES_PER_TIER, unpackPrioritized } from '#emq/scores.ts';
+import { SCORES_PER_TIER } from '#emq/scores.ts';
 import type { ScoredMember } from '#redis/index.ts';
-import { Bar, Dot, Handle, Job, KeyList, Label, Lane, Line, priorityTone } from '#ui/drawing/index.ts';
+import { Handle, Item, Job, KeyList, Label, Lane, Line, useStage } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { ordinal } from '#ui/words.ts';
-import { scaleBand, scaleLinear } from 'd3-scale';
+import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
-import {
-  COUNTER_BITS,
-  MINE,
-  SMALL_MULTIPLIER,
-  TIER_BITS,
-  type PackBitsActions,
-  type PackBitsState,
-} from './scenario.ts';
+import { abbreviate, Odometer } from './Odometer.tsx';
+import { MINE, SMALL_MULTIPLIER, type PackBitsActions, type PackBitsState } from './scenario.ts';
 
-export const HEIGHT = 404;
-/** The top of each number line's priority bands. */
-const CRAMPED_Y = 62;
-const ROOMY_Y = 274;
-const BAND_HEIGHT = 40;
-const PRIORITIES = [1, 2, 3];
-/** In priorities. Scores beyond either end are drawn at that end. */
-const DOMAIN = [0.92, 4.08];
+export const HEIGHT = 380;
+const SMALL_Y = 52;
+const LARGE_Y = 228;
+const MAX_DRAG = 3 * SMALL_MULTIPLIER - 1;
+/** Keeps the handle over its position at both ends of the track. */
+const TRACK_INSET = 59;
 
-export function Drawing({ frame, act, width, isNarrow }: DrawingProps<PackBitsState, PackBitsActions>): ReactNode {
-  const { tier, counter, score, cramped } = frame.state;
-  const members = frame.keys.sortedSet(MAIL.prioritized);
-  const priorities = new Map(members.map((job) => [job.member, unpackPrioritized(job.score).tier]));
-  const x = scaleLinear(DOMAIN, [0, width]).clamp(true);
-  const slots = scaleBand(members.keys(), [0, width]).paddingInner(isNarrow ? 0.07 : 0.12);
-  const handlePriority = PRIORITIES.includes(tier) ? tier : 1;
-  const maxArrival = (PRIORITIES.length + 1 - handlePriority) * SMALL_MULTIPLIER - 1;
-
-  function bands(y: number, multiplier: number): ReactNode {
-    return PRIORITIES.map((priority) => (
-      <Fragment key={priority}>
-        <Lane x={x(priority)} y={y} width={x(2) - x(1) - 2} height={BAND_HEIGHT} tone={priorityTone(priority)} />
-        <Label x={x(priority + 0.5)} y={y + 1} anchor="middle" tone={priorityTone(priority)}>
-          <b>Priority {priority}</b>
-          <br />
-          {multiplier === SMALL_MULTIPLIER
-            ? `${priority * multiplier}–${(priority + 1) * multiplier - 1}`
-            : isNarrow
-              ? '2³² scores'
-              : '4.3 billion scores'}
-        </Label>
-      </Fragment>
-    ));
-  }
-
-  function card(job: ScoredMember, rank: number, y: number, multiplier: number): ReactNode {
-    const priority = priorities.get(job.member)!;
-    const isMine = job.member === MINE;
-    const hasOverflowed = isMine && counter >= multiplier;
-    const tone = hasOverflowed ? 'lost' : priorityTone(priority);
-    const point = { x: x(job.score / multiplier), y: y + BAND_HEIGHT + 3 };
-    const top = point.y + 42;
-    return (
-      <Fragment key={job.member}>
-        {isMine && (
-          <Bar
-            x={x(priority)}
-            y={point.y - 3}
-            width={point.x - x(priority)}
-            height={6}
-            instant
-            tone={hasOverflowed ? 'lost' : 'arrival'}
-          />
-        )}
-        <Line
-          from={point}
-          to={{ x: slots(rank)! + slots.bandwidth() / 2, y: top }}
-          curve="vertical"
-          tone={tone}
-          weight={isMine ? 3 : 1}
-          instant={isMine}
-        />
-        <Dot {...point} tone={tone} radius={isMine ? 6 : 3} instant />
-        <Job
-          name={job.member}
-          detail={String(job.score).length <= (isNarrow ? 5 : 11) ? String(job.score) : ordinal(rank + 1)}
-          x={slots(rank)!}
-          y={top}
-          width={slots.bandwidth()}
-          tone={tone}
-          look={isMine ? 'filled' : undefined}
-          badge={hasOverflowed && !isNarrow ? 'overflow' : undefined}
-        />
-      </Fragment>
-    );
-  }
-
-  function formula(y: number, multiplier: string, result: number): ReactNode {
-    return (
-      <Label x={0} y={y} tone="ink">
-        <b>Multiplier {multiplier}</b>
-        {(!isNarrow || (tier < 10 && counter < 10_000)) && (
-          <>
-            : <b data-tone={priorityTone(tier)}>{tier}</b> × {multiplier} + <b data-tone="arrival">{counter}</b>
-          </>
-        )}
-        {!isNarrow && ` = ${result}`}
-      </Label>
-    );
-  }
-
+export function Drawing({ frame, act, width }: DrawingProps<PackBitsState, PackBitsActions>): ReactNode {
+  const { counter, cramped } = frame.state;
   return (
     <>
-      {formula(0, String(SMALL_MULTIPLIER), tier * SMALL_MULTIPLIER + counter)}
-      {!isNarrow && (
-        <Label x={width} y={0} anchor="end">
-          Jobs run left to right
-        </Label>
-      )}
-      {bands(CRAMPED_Y, SMALL_MULTIPLIER)}
+      <Line from={{ x: 2, y: 17 }} to={{ x: width - 2, y: 17 }} weight={3} instant />
       <Handle
         label="Arrival of mine"
         text={String(counter)}
-        value={Math.min(counter, maxArrival)}
+        value={Math.min(counter, MAX_DRAG)}
         min={1}
-        max={maxArrival}
-        scale={scaleLinear([0, SMALL_MULTIPLIER], [x(handlePriority), x(handlePriority + 1)])}
-        y={CRAMPED_Y - 36}
-        width={counter < 10_000 ? 118 : 170}
+        max={MAX_DRAG}
+        scale={scaleLinear([0, MAX_DRAG], [TRACK_INSET, width - TRACK_INSET])}
+        y={2}
+        width={counter < 10_000 ? 2 * TRACK_INSET : 170}
         onChange={(value) => act('counter', value)}
       >
         arrival {counter}
       </Handle>
-      {cramped.map((job, rank) => card(job, rank, CRAMPED_Y, SMALL_MULTIPLIER))}
-      <Line from={{ x: 0, y: ROOMY_Y - 68 }} to={{ x: width, y: ROOMY_Y - 68 }} weight={0.5} />
-      {formula(ROOMY_Y - 54, '2³²', score)}
-      <Label x={0} y={ROOMY_Y - 32}>
-        {TIER_BITS} bits for the priority, {COUNTER_BITS} for the arrival
+      <Packing y={SMALL_Y} multiplier={SMALL_MULTIPLIER} arrival={counter} jobs={cramped} />
+      <Line from={{ x: 0, y: LARGE_Y - 12 }} to={{ x: width, y: LARGE_Y - 12 }} weight={0.5} instant />
+      <Packing
+        y={LARGE_Y}
+        multiplier={SCORES_PER_TIER}
+        arrival={counter}
+        jobs={frame.keys.sortedSet(MAIL.prioritized)}
+      />
+    </>
+  );
+}
+
+interface PackingProps {
+  readonly y: number;
+  readonly multiplier: number;
+  /** The arrival number of `mine`. */
+  readonly arrival: number;
+  /** Scored with this multiplier, in run order. */
+  readonly jobs: readonly ScoredMember[];
+}
+
+/** The score of `mine` with one multiplier, above the queue that results. */
+function Packing({ y, multiplier, arrival, jobs }: PackingProps): ReactNode {
+  const { width, isNarrow } = useStage();
+  const isSmall = multiplier === SMALL_MULTIPLIER;
+  const name = isSmall ? String(multiplier) : '2³²';
+  const carry = Math.floor(arrival / multiplier);
+  const { score } = jobs.find(({ member }) => member === MINE)!;
+  const priorities = jobs.map((job) => Math.floor(job.score / multiplier));
+  const pitch = (width + 4) / jobs.length;
+  const padding = isNarrow ? pitch / 24 : 14;
+  const top = y + 90;
+
+  const card = ({ member }: ScoredMember, rank: number): ReactNode => (
+    <Job
+      key={member}
+      id={`${member} × ${name}`}
+      name={member}
+      x={rank * pitch + padding}
+      y={top + 25}
+      width={pitch - 4 - 2 * padding}
+      height={30}
+      tone={member !== MINE ? 'muted' : carry > 0 ? 'lost' : 'priority'}
+      look={member === MINE ? 'filled' : undefined}
+    />
+  );
+
+  return (
+    <>
+      <Label x={0} y={y} tone="ink" strong>
+        Multiplier {name}
       </Label>
-      {bands(ROOMY_Y, SCORES_PER_TIER)}
-      <KeyList name={MAIL.prioritized} members={members} marks={(_, rank) => ({ head: rank === 0 })}>
-        {(job, rank) => card(job, rank, ROOMY_Y, SCORES_PER_TIER)}
-      </KeyList>
+      <Label x={width} y={y} anchor="end" tone={carry > 0 ? 'lost' : 'success'} strong>
+        <code>{MINE}</code> {carry > 0 ? 'loses' : 'keeps'} its priority
+      </Label>
+      <Odometer y={y + 38} {...{ score, multiplier, name, carry }} />
+      {[...new Set(priorities)].map((priority) => {
+        const x = priorities.indexOf(priority) * pitch;
+        const span = (priorities.lastIndexOf(priority) + 1) * pitch - 4 - x;
+        return (
+          <Fragment key={priority}>
+            <Lane x={x} y={top} width={span} height={62} tone="priority" />
+            <Item x={x + span / 2} y={top + 4}>
+              <Label x={0} y={0} anchor="middle" tone="priority">
+                {priority < 10 ? `priority ${priority}` : abbreviate(priority)}
+              </Label>
+            </Item>
+          </Fragment>
+        );
+      })}
+      {isSmall ? (
+        jobs.map(card)
+      ) : (
+        <KeyList name={MAIL.prioritized} members={jobs} marks={(_, rank) => ({ head: rank === 0 })}>
+          {card}
+        </KeyList>
+      )}
     </>
   );
 }

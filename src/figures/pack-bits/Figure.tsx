@@ -6,9 +6,10 @@ import { packBits, SKIP } from './scenario.ts';
 export default defineFigure(packBits, {
   title: 'Priority × multiplier + arrival',
   description:
-    'The same five jobs on two number lines. With a multiplier of 1000, a large arrival number pushes the job `mine` into the next priority. With 2³², the job keeps its priority.',
+    'The score of the job `mine` as an odometer, for each of two multipliers, with the queue that results. With 1000, a four-digit arrival number carries into the priority, and the job runs behind a less urgent one. With 2³², the job keeps its priority.',
   prompt: 'Drag the arrival number past 1000.',
   keyCommands: ['INCR', 'ZADD'],
+  hasPlayer: true,
   height: HEIGHT,
   Drawing,
   Actions: ({ act }) => (
@@ -30,7 +31,7 @@ export default defineFigure(packBits, {
         value={frame.state.counter}
         onChange={(value) => act('counter', value)}
       />
-      <Button onClick={() => act('fill')}>Fill all 53 bits</Button>
+      <Button onClick={() => act('fill')}>Use the largest values</Button>
     </>
   ),
 });

@@ -4,7 +4,7 @@ export const gestures: readonly Gesture[] = [
   press('Arrive 1500 jobs later'),
   drag('Arrival of mine'),
   option(fill('Priority', 1)),
-  option(press('Fill all 53 bits')),
+  option(press('Use the largest values')),
 ];
 
 export const goals = { collide: '1.counter-1004', 'urgent-last': '1.tier-1.counter-2500' };

@@ -62,3 +62,9 @@ test.each([
   const { score } = frameAfter(`1.tier-${tier}.counter-${counter}`).state;
   expect(await runBullmqFunction(real, GET_PRIORITY_SCORE, MAIL.pc, tier)).toBe(score);
 });
+
+test('skipping ahead pauses on either side of the carry', () => {
+  const { moments } = new Replay(packBits, '1.skip').view();
+  const scores = moments.map(({ state }) => state.cramped.find(({ member }) => member === 'mine')?.score);
+  expect(scores).toEqual([2500, 2999, 3000]);
+});

@@ -27,8 +27,8 @@ export const SMALL_MULTIPLIER = 1000;
 /** Enough arrivals to land in the middle of the next priority. */
 export const SKIP = 1500;
 const SCRATCH_KEY = 'times-1000';
-export const COUNTER_BITS = 32;
-export const TIER_BITS = 21;
+const COUNTER_BITS = 32;
+const TIER_BITS = 21;
 /** The reader's job. */
 export const MINE = 'mine';
 const START = { tier: 2, counter: 5 };
@@ -55,12 +55,29 @@ function compare({ prepare }: ActionContext<unknown>): Result<PackBitsState> {
   }
   const cramped = scoredMembers(prepare('ZRANGE', SCRATCH_KEY, 0, -1, 'WITHSCORES'));
   prepare('DEL', SCRATCH_KEY);
+  const state = { tier, counter, score, cramped };
+  return { state, sentence: explain(state) };
+}
+
+function explain({ tier, counter, cramped }: PackBitsState): string {
   const carry = Math.floor(counter / SMALL_MULTIPLIER);
-  const sentence =
-    carry === 0
-      ? `Arrival ${counter} is smaller than both multipliers, so the job \`mine\` stays in priority ${tier}.`
-      : `With × ${SMALL_MULTIPLIER}, the job \`mine\` overflows into priority ${tier + carry}. With × 2³², it stays in priority ${tier}.`;
-  return { state: { tier, counter, score, cramped }, sentence };
+  if (carry === 0) return `Arrival ${counter} fits under both multipliers, so \`mine\` keeps priority ${tier}.`;
+  const ahead = cramped[cramped.findIndex(({ member }) => member === MINE) - 1]?.member;
+  const overtaker = OTHERS.find((job) => job.id === ahead && job.tier > tier);
+  return overtaker
+    ? `With × ${SMALL_MULTIPLIER}, \`mine\` now runs after \`${overtaker.id}\`, a priority ${overtaker.tier} job. With × 2³², it keeps priority ${tier}.`
+    : `With × ${SMALL_MULTIPLIER}, arrival ${counter} carries into the priority and turns ${tier} into ${tier + carry}.`;
+}
+
+/** Counts up by `SKIP`, pausing on either side of the next carry. */
+function skip(context: ActionContext<PackBitsState>): Result<PackBitsState> {
+  const { tier, counter } = context.state;
+  const carry = (Math.floor(counter / SMALL_MULTIPLIER) + 1) * SMALL_MULTIPLIER;
+  const halfway = carry - SMALL_MULTIPLIER / 2;
+  for (const stop of [halfway, carry - 1, carry].filter((value) => value > counter)) {
+    context.moment({ ...pack(context, tier, stop), ms: stop === carry ? 2600 : 1600 });
+  }
+  return pack(context, tier, counter + SKIP);
 }
 
 function flip(context: ActionContext<PackBitsState>, bit: number): Result<PackBitsState> {
@@ -81,7 +98,7 @@ export const packBits: Scenario<PackBitsState, PackBitsActions> = {
     return pack(context, START.tier, START.counter);
   },
   actions: {
-    skip: { params: [], run: (context) => pack(context, context.state.tier, context.state.counter + SKIP) },
+    skip: { params: [], run: skip },
     // Only released links use `flip` and `later`.
     flip: { params: [whole(0, COUNTER_BITS + TIER_BITS - 1)], run: flip },
     later: {
@@ -112,13 +129,13 @@ export const packBits: Scenario<PackBitsState, PackBitsActions> = {
   goals: [
     {
       name: 'collide',
-      text: 'Use Options to make the job `mine` tie across priorities.',
+      text: 'Use Options to tie `mine` with `bulk`, which scores 3004.',
       isReached: ({ state: { tier, counter } }) =>
         OTHERS.some((job) => job.tier !== tier && (job.tier - tier) * SMALL_MULTIPLIER === counter - job.counter),
     },
     {
       name: 'urgent-last',
-      text: 'Make the job `mine` run last at priority 1.',
+      text: 'Give `mine` priority 1 in Options, and make it run last.',
       isReached: ({ state }) => state.tier === 1 && state.cramped.at(-1)?.member === MINE,
     },
   ],
