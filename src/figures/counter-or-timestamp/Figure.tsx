@@ -1,23 +1,22 @@
-import { Switch } from '#ui/controls/index.ts';
+import { Button } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { counterOrTimestamp } from './scenario.ts';
+import { counterOrTimestamp, timestampsTie } from './scenario.ts';
 
 export default defineFigure(counterOrTimestamp, {
   title: 'Two jobs in one millisecond',
   description:
-    'Two jobs arrive on a timeline of three milliseconds. Within one millisecond their timestamps tie and they run in name order. A counter keeps them in arrival order.',
-  prompt: 'Use a counter instead, or drag the jobs apart.',
+    'Two jobs arrive on a timeline of three milliseconds, and two tie-breakers are compared side by side. Within one millisecond the timestamps tie and the jobs run in name order. A counter always keeps them in arrival order.',
+  prompt: 'Drag `ant` into the next millisecond.',
   keyCommands: ['INCR', 'ZADD'],
   height: HEIGHT,
   Drawing,
-  Actions: ({ frame, act }) => (
-    <Switch
-      main
-      checked={frame.state.tieBreaker === 'counter'}
-      onChange={(isOn) => act('by', isOn ? 'counter' : 'timestamp')}
-    >
-      INCR counter
-    </Switch>
-  ),
+  Actions({ frame, act }) {
+    const isTied = timestampsTie(frame.state);
+    return (
+      <Button main onClick={() => act('apart', isTied ? 'next' : 'same')}>
+        {isTied ? 'Move them apart' : 'Move them together'}
+      </Button>
+    );
+  },
 });

@@ -1,9 +1,15 @@
-import { drag, flip, type Gesture } from '../testing/contract.ts';
+import { drag, press, type Gesture } from '../testing/contract.ts';
+
+const dragTo =
+  (job: string, us: number): Gesture =>
+  (figure) =>
+    figure.getByRole('slider', { name: `Arrival time of ${job}` }).fill(String(us));
 
 export const gestures: readonly Gesture[] = [
-  drag('Arrival time of yak'),
+  press('Move them apart'),
+  dragTo('ant', 1800),
+  dragTo('yak', 1200),
   drag('Arrival time of ant'),
-  flip('INCR counter'),
 ];
 
-export const goals = { 'told-apart': '1.second-1200', 'far-tie': '1.first-10.second-990' };
+export const goals = { 'told-apart': '1.first-980.second-1020', 'far-tie': '1.first-10.second-990' };

@@ -15,3 +15,10 @@ test('keeps arrival order across milliseconds, or with a counter', () => {
   for (const link of ['1.apart-next', '1.by-counter', '1.by-counter.apart-next'])
     expect(order(link)).toEqual([FIRST, SECOND]);
 });
+
+test('works out both orders, whichever tie-breaker scores the real key', () => {
+  for (const link of ['', '1.by-counter']) {
+    const { orders } = new Replay(counterOrTimestamp, link).view().frame.state;
+    expect(orders).toEqual({ timestamp: members(''), counter: members('1.by-counter') });
+  }
+});

@@ -1,6 +1,6 @@
 import { MAIL } from '#emq/keys.ts';
 import { prioritizedScore } from '#emq/scores.ts';
-import { scoredMembers } from '#redis/index.ts';
+import { scoredMembers, type ScoredMember, type Send } from '#redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { addPrioritized } from '#emq/steps/add.ts';
 import { code } from '#ui/words.ts';
@@ -11,11 +11,17 @@ export type TieBreaker = 'timestamp' | 'counter';
 /** How far apart the two jobs arrive: in one millisecond, or in two. */
 export type Apart = 'same' | 'next';
 
-export interface CounterOrTimestampState {
+interface Settings {
+  /** Which one scores the real key. Only links change it, because both are always drawn. */
   readonly tieBreaker: TieBreaker;
   /** When each of the two jobs arrives, in µs from the start of the ruler. */
   readonly first: number;
   readonly second: number;
+}
+
+export interface CounterOrTimestampState extends Settings {
+  /** The set as Redis orders it with each tie-breaker. */
+  readonly orders: Readonly<Record<TieBreaker, readonly ScoredMember[]>>;
 }
 
 export type CounterOrTimestampActions = {
@@ -34,7 +40,7 @@ export const RULER_MS = 3;
 const MAX_US = RULER_MS * 1000 - 1;
 
 /** Both jobs in arrival order, with their timestamps in Unix ms. */
-export function arrivals({ first, second }: CounterOrTimestampState): { id: string; us: number; ms: number }[] {
+export function arrivals({ first, second }: Settings): { id: string; us: number; ms: number }[] {
   return [
     { id: FIRST, us: first },
     { id: SECOND, us: second },
@@ -43,25 +49,31 @@ export function arrivals({ first, second }: CounterOrTimestampState): { id: stri
     .map(({ id, us }) => ({ id, us, ms: RULER_START + Math.floor(us / 1000) }));
 }
 
-function addBoth(
-  { prepare, send }: ActionContext<unknown>,
-  state: CounterOrTimestampState,
-): Result<CounterOrTimestampState> {
-  prepare('DEL', MAIL.prioritized, MAIL.pc);
-  const arrived = arrivals(state);
-  for (const { id, ms } of arrived) {
-    if (state.tieBreaker === 'counter') addPrioritized(send, MAIL, { id, tier: TIER });
-    else send('ZADD', MAIL.prioritized, prioritizedScore(TIER, ms), id);
+export function timestampsTie({ orders: { timestamp } }: CounterOrTimestampState): boolean {
+  return timestamp[0]?.score === timestamp[1]?.score;
+}
+
+function addBoth({ prepare, send }: ActionContext<unknown>, settings: Settings): Result<CounterOrTimestampState> {
+  function orderBy(tieBreaker: TieBreaker, run: Send): readonly ScoredMember[] {
+    prepare('DEL', MAIL.prioritized, MAIL.pc);
+    for (const { id, ms } of arrivals(settings)) {
+      if (tieBreaker === 'counter') addPrioritized(run, MAIL, { id, tier: TIER });
+      else run('ZADD', MAIL.prioritized, prioritizedScore(TIER, ms), id);
+    }
+    return scoredMembers(prepare('ZRANGE', MAIL.prioritized, 0, -1, 'WITHSCORES'));
   }
-  const [head, last] = scoredMembers(prepare('ZRANGE', MAIL.prioritized, 0, -1, 'WITHSCORES'));
-  const winner = code(head!.member);
-  if (head!.score === last!.score)
-    return { state, sentence: `The timestamps tie, so the jobs sort by name and ${winner} runs first.` };
-  const reason =
-    state.tieBreaker === 'counter'
-      ? '`INCR` gives each job its own number'
-      : 'The jobs arrive in different milliseconds';
-  return { state, sentence: `${reason}, so ${winner} keeps its lead.` };
+  const orders = { timestamp: orderBy('timestamp', prepare), counter: orderBy('counter', prepare) };
+  orderBy(settings.tieBreaker, send);
+
+  const state = { ...settings, orders };
+  const earlier = code(orders.counter[0]!.member);
+  if (!timestampsTie(state))
+    return { state, sentence: `The jobs arrive in different milliseconds, so ${earlier} runs first either way.` };
+  const sentence =
+    settings.tieBreaker === 'counter'
+      ? `The timestamps tie, but \`INCR\` gives each job its own number, so ${earlier} keeps its lead.`
+      : `The timestamps tie, so ${code(orders.timestamp[0]!.member)} runs first by name. The counter keeps the order.`;
+  return { state, sentence };
 }
 
 /** Two jobs of one tier that arrive almost together, told apart by a timestamp or by a counter. */
@@ -93,17 +105,13 @@ export const counterOrTimestamp: Scenario<CounterOrTimestampState, CounterOrTime
   goals: [
     {
       name: 'told-apart',
-      text: 'Keep the arrival order without the counter.',
-      isReached: ({ state, keys }) =>
-        state.tieBreaker === 'timestamp' && keys.sortedSet(MAIL.prioritized)[0]?.member === arrivals(state)[0]!.id,
+      text: 'Get different timestamps under 100 µs apart.',
+      isReached: ({ state }) => !timestampsTie(state) && Math.abs(state.first - state.second) < 100,
     },
     {
       name: 'far-tie',
       text: 'Get a tie between jobs added over 900 µs apart.',
-      isReached: ({ state, keys }) => {
-        const [head, last] = keys.sortedSet(MAIL.prioritized);
-        return head?.score === last?.score && Math.abs(state.first - state.second) > 900;
-      },
+      isReached: ({ state }) => timestampsTie(state) && Math.abs(state.first - state.second) > 900,
     },
   ],
 };
