@@ -8,10 +8,10 @@ import { scaleBand, scaleLinear, scalePoint } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
 import { exactScoreOf, JOBS, TIERS, tiesWithAnother, type EdgeActions, type EdgeState } from './scenario.ts';
 
-export const HEIGHT = 392;
+export const HEIGHT = 380;
 const ADDED_Y = 104;
-const LINE_Y = 226;
-const RUN_Y = 322;
+const LINE_Y = 220;
+const RUN_Y = 312;
 /** Marks the break in the number line between the smallest and largest arrivals. */
 const BREAK = -1;
 
@@ -116,7 +116,6 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState,
               curve="vertical"
               tone={offset === stored ? 'muted' : 'lost'}
               weight={2}
-              order={1}
             />
           </Fragment>
         );
@@ -135,7 +134,6 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState,
                 curve="vertical"
                 tone={isTied ? 'lost' : 'muted'}
                 weight={2}
-                order={3}
               />
               <Job
                 name={member}
@@ -145,7 +143,6 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState,
                 width={slots.bandwidth()}
                 tone={isTied || JOBS[rank] !== member ? 'lost' : 'success'}
                 badge={isTied ? 'tie' : undefined}
-                order={3}
               />
             </>
           );

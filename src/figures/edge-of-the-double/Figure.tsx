@@ -1,3 +1,4 @@
+import { MAX_PRIORITY } from '#emq/scores.ts';
 import { Button, Switch } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
@@ -7,13 +8,13 @@ export default defineFigure(edgeOfTheDouble, {
   title: 'The gaps beyond 2⁵³',
   description:
     'Six jobs land on a number line of the scores that a double can hold. Beyond 2⁵³ the odd numbers are missing, so jobs share a score and run out of order.',
-  prompt: 'Add 1 to the priority.',
+  prompt: 'Find the smallest priority at which jobs tie.',
   height: HEIGHT,
   Drawing,
   Actions: ({ frame, act }) => (
     <>
-      <Button main disabled={frame.state.tier === TIERS.max} onClick={() => act('next')}>
-        Priority + 1
+      <Button main onClick={() => (frame.state.tier === TIERS.max ? act('tier', MAX_PRIORITY) : act('next'))}>
+        {frame.state.tier === TIERS.max ? 'Start again' : 'Priority + 1'}
       </Button>
       <Switch checked={frame.state.reach > 0} onChange={(isOn) => (isOn ? act('wrap') : act('counters', 'start'))}>
         Counter at 2³²
