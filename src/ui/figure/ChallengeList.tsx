@@ -19,8 +19,8 @@ export function ChallengeList({ challenges, isHidden }: ChallengeListProps): Rea
         {all.map(({ name, text, isReached }) => (
           <li key={name} data-goal={name} data-reached={isReached || undefined} hidden={name !== shown}>
             <span className="visually-hidden">{isReached ? 'Completed: ' : 'Challenge: '}</span>
-            {needsReset && !isReached && 'Reset, then: '}
             <Prose text={text} />
+            {needsReset && !isReached && ' Reset first.'}
           </li>
         ))}
       </ol>
