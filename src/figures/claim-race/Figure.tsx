@@ -1,7 +1,8 @@
 import { Button, Choice, NumberField, Switch } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { Drawing, HEIGHT } from './Drawing.tsx';
+import { Drawing } from './Drawing.tsx';
+import { HEIGHT } from './layout.ts';
 import { claimRace, type RaceActions, type RaceState } from './scenario.ts';
 
 type Props = PartProps<RaceState, RaceActions>;
@@ -13,9 +14,6 @@ function Actions({ frame: { state }, act }: Props): ReactNode {
     <>
       <Button main onClick={() => act('finish')}>
         Race
-      </Button>
-      <Button disabled={state.race.turns.length === 0} onClick={() => act('again')}>
-        Clear
       </Button>
       <Switch checked={state.race.rule !== 'ignore'} onChange={(isOn) => act('rule', isOn ? 'obey' : 'ignore')}>
         Check reply
@@ -53,9 +51,9 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(claimRace, {
   title: 'Workers race for one payment',
   description:
-    'Each worker reads the due jobs, then removes them. Redis runs their commands one at a time, from top to bottom.',
+    'Two workers read the same due job from Redis, and each gets a copy. Only one ZREM returns 1. A worker that ignores its 0 charges the customer’s card a second time.',
   prompt: 'Run the race, or step each worker yourself.',
-  keyCommands: ['ZRANGEBYSCORE', 'ZREM'],
+  hasPlayer: true,
   height: HEIGHT,
   Drawing,
   Actions,

@@ -1,12 +1,14 @@
 import { fill, flip, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Step worker B'),
   press('Race'),
   flip('Check reply'),
-  press('Clear'),
+  press('Step worker B'),
+  option(press('Try every order')),
+  flip('Check reply'),
   option(fill('Number of workers', 3)),
   press('Step worker C'),
+  press('Race'),
   option(press('Try every order')),
 ];
 

@@ -1,5 +1,5 @@
-import { Simulator } from '#redis/index.ts';
-import { raceCommands, runTwice, startRace, takeTurn, turnsEach, undoTurn, type Rule } from './race.ts';
+import { Simulator, type Send } from '#redis/index.ts';
+import { raceCommands, runTwice, startRace, takeTurn, turnsEach, undoTurn, type Race, type Rule } from './race.ts';
 
 /** The worker’s index for each turn. */
 export type Order = readonly number[];
@@ -48,9 +48,20 @@ export function survey(workers: number, jobs: number): Survey {
   return made;
 }
 
-function tryAll(workers: number, jobs: number, rule: Rule): Tried {
+/** Reruns a race in another order, on a simulator of its own. */
+export function raceInOrder({ workers, jobs, rule }: Race, order: Order): Race {
+  const send = connect();
+  const start = startRace(send, { workers: workers.length, jobs, rule });
+  return order.reduce((race, worker) => takeTurn(send, race, worker), start);
+}
+
+function connect(): Send {
   const redis = new Simulator({ commands: raceCommands });
-  const send = (...words: readonly (string | number)[]) => redis.call(...words.map(String));
+  return (...words) => redis.call(...words.map(String));
+}
+
+function tryAll(workers: number, jobs: number, rule: Rule): Tried {
+  const send = connect();
   const orders = [...interleavings(workers, turnsEach({ rule, jobs }))];
   /** The state after each turn, so that consecutive orders can share their common prefix. */
   const races = [startRace(send, { workers, jobs, rule })];

@@ -1,5 +1,6 @@
 import { Replay } from '#replay/index.ts';
 import { expect, test } from 'vitest';
+import { holdings } from './holdings.ts';
 import { KEY } from './race.ts';
 import { claimRace } from './scenario.ts';
 
@@ -38,7 +39,7 @@ test('a worker that finds nothing reads again, and has no more turns than the ot
 
 test('a survey leaves the current race unchanged', () => {
   expect(after('1.workers-3.survey').sentence).toBe(
-    'Unsafe orders: 72 of 90 ignoring the reply, 0 checking it, 0 with a script.',
+    'When workers ignore the reply, a job runs twice in 72 of the 90 possible orders.',
   );
   expect(after('1.turn-0.survey').state.race.turns).toHaveLength(1);
 });
@@ -61,7 +62,7 @@ test('runs a whole order in one step, and restarts', () => {
     'ZREM',
   ]);
   expect(state.race.turns).toEqual([]);
-  expect(exchanges.map(({ reply }) => reply)).toEqual([['pay', '1706648998']]);
+  expect(exchanges.map(({ reply }) => reply)).toEqual([['pay']]);
   expect(sentence).toBe('The race starts again. Choose which worker goes first.');
   expect(after('1.order-script-3').sentence).toBe('There is no order 3 here.');
 });
@@ -78,4 +79,30 @@ test('three workers can run one job three times', () => {
 test('stops following an opened order after a different turn', () => {
   expect(after('1.survey.open-1.turn-1').state.opened).toBeUndefined();
   expect(after('1.survey.open-1.turn-0').state.opened?.number).toBe(1);
+});
+
+test('plays the race one event at a time', () => {
+  const shown = new Replay(claimRace, '1.finish')
+    .view()
+    .moments.map(({ state, keys }) => [
+      keys.sortedSet(KEY).length,
+      ...[0, 1].map((worker) => holdings(state.race, worker, state.isReplyPending).get('pay')),
+    ]);
+  expect(shown).toEqual([
+    [1, undefined, undefined],
+    [1, 'seen', undefined],
+    [1, 'seen', 'seen'],
+    [0, 'owned', 'seen'],
+    [0, 'ran', 'seen'],
+    [0, 'ran', 'refused'],
+  ]);
+});
+
+test('a step after the end starts a new race', () => {
+  expect(after('1.finish.step-1').state.race).toEqual(after('1.turn-1').state.race);
+});
+
+test('the survey follows the rule until the next race', () => {
+  expect(after('1.survey.rule-obey').sentence).toContain('none of the 6');
+  expect(after('1.survey.step-0').state.isSurveyShown).toBe(false);
 });

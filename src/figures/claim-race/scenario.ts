@@ -3,6 +3,7 @@ import { code, count, list } from '#ui/words.ts';
 import { interleavings, survey, type Order, type Survey } from './interleavings.ts';
 import {
   KEY,
+  PAYMENT,
   hasTurn,
   isOver,
   remainingTurns,
@@ -22,10 +23,15 @@ export interface RaceState {
   readonly opened: { readonly number: number; readonly order: Order } | undefined;
   /** Set once every interleaving has been tried. */
   readonly survey: Survey | undefined;
+  /** Whether the drawing shows every order instead of one race. */
+  readonly isSurveyShown: boolean;
+  /** Set in the moment between the last turn's reply and what its worker does about it. */
+  readonly isReplyPending: boolean;
 }
 
 export type RaceActions = {
   turn: readonly [worker: number];
+  step: readonly [worker: number];
   next: readonly [];
   workers: readonly [number];
   jobs: readonly [number];
@@ -42,6 +48,9 @@ const RULES: Readonly<Record<Rule, string>> = {
   obey: 'A worker runs a job only if its `ZREM` returns 1.',
   script: 'One script reads and removes the jobs, so no other worker can interrupt.',
 };
+
+/** How long each moment of a race is shown, in ms. */
+const PACE = { start: 800, command: 1_400, run: 1_200 };
 
 const MIN_WORKERS = 2;
 const MAX_WORKERS = 3;
@@ -65,9 +74,14 @@ function race(
   order: Order = [],
 ): Race {
   let raced = startRace(prepare, setup);
-  for (const worker of order) if (hasTurn(raced, worker)) raced = takeTurn(prepare, raced, worker);
-  send('ZRANGE', KEY, 0, -1, 'WITHSCORES');
+  for (const worker of order) if (hasTurn(raced, worker)) raced = takeTurn(send, raced, worker);
+  if (raced.turns.length === 0) send('ZRANGE', KEY, 0, -1);
   return raced;
+}
+
+/** The state that shows a race. */
+function showing(raced: Race, tried?: Survey): RaceState {
+  return { race: raced, opened: undefined, survey: tried, isSurveyShown: false, isReplyPending: false };
 }
 
 function setupOf({ race: { workers, jobs, rule } }: Pick<RaceState, 'race'>): Parameters<typeof startRace>[1] {
@@ -78,7 +92,7 @@ function startAgain(context: ActionContext<RaceState>, change: { workers?: numbe
   const raced = race(context, { ...setupOf(context.state), ...change });
   const { length } = raced.workers;
   return {
-    state: { race: raced, opened: undefined, survey: undefined },
+    state: showing(raced),
     sentence: `${length} workers, ${count(raced.jobs, 'due job')}. Choose which worker goes first.`,
   };
 }
@@ -89,7 +103,14 @@ function turn({ send, state }: ActionContext<RaceState>, worker: number): Result
   // Stop following the opened order once the reader departs from it.
   const opened = state.opened?.order[state.race.turns.length] === worker ? state.opened : undefined;
   const end = isOver(raced) ? ` ${verdict(raced)}` : '';
-  return { state: { ...state, race: raced, opened }, sentence: `${sentenceFor(raced)}${end}` };
+  return { state: { ...showing(raced, state.survey), opened }, sentence: `${sentenceFor(raced)}${end}` };
+}
+
+/** Takes one turn, in a new race if the last one is over. */
+function step(context: ActionContext<RaceState>, worker: number): Result<RaceState> {
+  const { state, prepare } = context;
+  if (!isOver(state.race) || worker >= state.race.workers.length) return turn(context, worker);
+  return turn({ ...context, state: showing(startRace(prepare, setupOf(state)), state.survey) }, worker);
 }
 
 /** What the last turn did. */
@@ -106,12 +127,22 @@ function sentenceFor({ rule, turns }: Race): string {
     const found = reply as string[];
     return found.length === 0
       ? `${who} reads, and nothing is due.`
-      : `${who} reads ${list(found.map(code))}. Nothing is claimed yet.`;
+      : turns.some((other) => other.worker !== worker)
+        ? `Reading removes nothing, so ${who} sees ${list(found.map(code))} too.`
+        : `${who} reads the due jobs and sees ${list(found.map(code))}.`;
   }
   if (reply === 1) return `${who}’s \`ZREM\` returns 1, so it owns ${code(String(job))}.`;
   return rule === 'ignore'
     ? `${who}’s \`ZREM\` returns 0, but it runs the job anyway.`
     : `${who}’s \`ZREM\` returns 0, so it skips the job.`;
+}
+
+/** What a worker does once its claim has been answered. */
+function consequence({ worker, reply, runs }: Turn): string {
+  const who = nameOf(worker);
+  if (runs.length === 0) return `${who} checks the reply and skips the job.`;
+  if (reply === 0) return `${who} ignores the 0 and runs ${list(runs.map(code))} anyway.`;
+  return `${who} runs ${list(runs.map(code))}${runs.includes(PAYMENT) ? ', which charges the card' : ''}.`;
 }
 
 function verdict(raced: Race): string {
@@ -131,7 +162,7 @@ function next(context: ActionContext<RaceState>): Result<RaceState> {
 function again(context: ActionContext<RaceState>): Result<RaceState> {
   const { state } = context;
   return {
-    state: { ...state, race: race(context, setupOf(state)), opened: undefined },
+    state: showing(race(context, setupOf(state)), state.survey),
     sentence: 'The race starts again. Choose which worker goes first.',
   };
 }
@@ -143,19 +174,22 @@ function changeRule(context: ActionContext<RaceState>, rule: Rule): Result<RaceS
     { ...setupOf(state), rule },
     state.race.turns.map(({ worker }) => worker),
   );
+  if (state.isSurveyShown) return tryAll({ ...context, state: showing(raced) });
   const outcome = isOver(raced) ? ` ${verdict(raced)}` : '';
-  return { state: { ...state, race: raced, opened: undefined }, sentence: RULES[rule] + outcome };
+  return { state: showing(raced, state.survey), sentence: RULES[rule] + outcome };
 }
 
 /** Tries every order without changing the current race. */
 function tryAll({ state, send }: ActionContext<RaceState>): Result<RaceState> {
   const { workers, jobs } = setupOf(state);
   const tried = survey(workers, jobs);
-  const { ignore, obey, script } = tried;
+  const { rule } = state.race;
+  const { orders, bad } = tried[rule];
+  const how = { ignore: 'ignore the reply', obey: 'check the reply', script: 'use a script' }[rule];
   send('ZCARD', KEY);
   return {
-    state: { ...state, survey: tried },
-    sentence: `Unsafe orders: ${ignore.bad.length} of ${ignore.orders.length} ignoring the reply, ${obey.bad.length} checking it, ${script.bad.length} with a script.`,
+    state: { ...state, survey: tried, isSurveyShown: true },
+    sentence: `When workers ${how}, a job runs twice in ${bad.length || 'none'} of the ${orders.length} possible orders.`,
   };
 }
 
@@ -166,7 +200,7 @@ function open(context: ActionContext<RaceState>, number: number): Result<RaceSta
   if (!order) return { state, sentence: `There is no bad order ${number} here.` };
   const raced = race(context, { ...setupOf(state), rule: 'ignore' });
   return {
-    state: { ...state, race: raced, opened: { number, order } },
+    state: { ...showing(raced, state.survey), opened: { number, order } },
     sentence: `Bad order ${number} of ${bad.length}: ${order.map(nameOf).join(' ')}. Step the workers in this order.`,
   };
 }
@@ -180,16 +214,32 @@ function runOrder(context: ActionContext<RaceState>, rule: Rule, number: number)
   let raced = startRace(prepare, setup);
   for (const worker of order) raced = takeTurn(send, raced, worker);
   return {
-    state: { ...state, race: raced, opened: undefined },
+    state: showing(raced, state.survey),
     sentence: `The order is ${order.map(nameOf).join(' ')}. ${verdict(raced)}`,
   };
 }
 
 /** Runs the remaining turns, or the whole race again if it is over. */
-function finish({ state, send, prepare }: ActionContext<RaceState>): Result<RaceState> {
-  let raced = isOver(state.race) ? startRace(prepare, setupOf(state)) : state.race;
-  for (const worker of remainingTurns(raced)) raced = takeTurn(send, raced, worker);
-  return { state: { ...state, race: raced, opened: undefined }, sentence: `${RULES[raced.rule]} ${verdict(raced)}` };
+function finish(context: ActionContext<RaceState>): Result<RaceState> {
+  const { state, send, moment } = context;
+  let raced = isOver(state.race) || state.race.turns.length === 0 ? race(context, setupOf(state)) : state.race;
+  const record = (sentence: string, ms: number, isReplyPending = false): void =>
+    moment({ state: { ...showing(raced, state.survey), isReplyPending }, sentence, ms });
+  if (raced.turns.length === 0) record('The workers poll Redis at almost the same time.', PACE.start);
+  let sentence = '';
+  for (const worker of remainingTurns(raced)) {
+    raced = takeTurn(send, raced, worker);
+    const last = raced.turns.at(-1)!;
+    const isClaim = last.command[0] === 'ZREM' || last.runs.length > 0;
+    if (isClaim) {
+      const refusal = `${nameOf(worker)}’s \`ZREM\` returns 0, because the job has already gone.`;
+      record(last.reply === 0 ? refusal : sentenceFor(raced), PACE.command, true);
+    }
+    sentence = isClaim ? consequence(last) : sentenceFor(raced);
+    if (!isOver(raced)) record(sentence, isClaim ? PACE.run : PACE.command);
+  }
+  const charges = timesText(runTwice(raced).get(PAYMENT) ?? 1);
+  return { state: showing(raced, state.survey), sentence: `${sentence} The customer pays ${charges}.` };
 }
 
 /** Workers that race for the due jobs of one delayed set, in an order that the reader chooses. */
@@ -200,12 +250,13 @@ export const claimRace: Scenario<RaceState, RaceActions> = {
   start(context) {
     const raced = race(context, { workers: MIN_WORKERS, jobs: 1, rule: 'ignore' });
     return {
-      state: { race: raced, opened: undefined, survey: undefined },
+      state: showing(raced),
       sentence: '`pay` is due, and two workers are about to look for it.',
     };
   },
   actions: {
     turn: { params: [whole(0, MAX_WORKERS - 1)], run: turn },
+    step: { params: [whole(0, MAX_WORKERS - 1)], run: step },
     next: { params: [], run: next },
     workers: {
       params: [whole(MIN_WORKERS, MAX_WORKERS)],
@@ -225,8 +276,9 @@ export const claimRace: Scenario<RaceState, RaceActions> = {
   goals: [
     {
       name: 'twice',
-      text: 'Make one job run twice.',
-      isReached: ({ state }) => runTwice(state.race).size > 0,
+      text: 'Use Step so that A charges second.',
+      isReached: ({ state }) =>
+        state.race.turns.some(({ worker, reply, runs }) => worker === 0 && reply === 0 && runs.includes(PAYMENT)),
     },
     {
       name: 'lucky',
