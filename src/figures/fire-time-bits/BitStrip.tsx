@@ -38,7 +38,7 @@ export function BitStrip({ score, flipped, y }: BitStripProps): ReactNode {
         <Dot x={x(flipped)! + x.bandwidth() / 2} y={y - 7} radius={3} />
       )}
       <Label x={0} y={y + 23} tone="due">
-        In binary: <b>{bits.length - SLOT_BITS} time bits</b>
+        in binary: <b>{bits.length - SLOT_BITS} time bits</b>
       </Label>
       <Label x={width} y={y + 23} anchor="end" tone={lost > 0 ? 'lost' : 'arrival'} strong>
         {lost > 0 ? `${count(lost, 'slot bit')} lost` : `${SLOT_BITS} slot bits`}

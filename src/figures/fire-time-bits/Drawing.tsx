@@ -1,30 +1,24 @@
 import { MAIL } from '#emq/keys.ts';
 import { fireTime, SCORES_PER_MS } from '#emq/scores.ts';
-import {
-  Arrow,
-  Job,
-  KeyList,
-  Label,
-  Lane,
-  Line,
-  Score,
-  Slot,
-  useStage,
-  type Drag,
-  type Point,
-} from '#ui/drawing/index.ts';
+import { anchor, Job, KeyList, Label, Lane, Slot, type Drag, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { timeInFull } from '#ui/words.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
-import { BitStrip } from './BitStrip.tsx';
-import { MAX_DUE, MINE, VISIBLE_MS, type FireTimeActions, type FireTimeState } from './scenario.ts';
+import { EARLIER, MAX_DUE, MINE, VISIBLE_MS, type FireTimeActions, type FireTimeState } from './scenario.ts';
+import { Sum } from './Sum.tsx';
 
-export const HEIGHT = 396;
-const LANE_HEIGHT = 192;
-const SUM_TOP = 230;
+export const HEIGHT = { wide: 410, narrow: 420 };
+const TOP = 42;
+const CELL_HEIGHT = 48;
+const COLUMNS = 5;
+/** The width of the gap that stands for the slots that aren't drawn. */
+const BREAK = 14;
+/** Scores are counted from `invoice`'s millisecond while it is this close, so that they hold still as the rows scroll. */
+const NEARBY_MS = 20;
 
+/** A row for each millisecond and a column for each slot, so the scores count up in reading order. */
 export function Drawing({
   frame: { state, keys },
   act,
@@ -34,125 +28,103 @@ export function Drawing({
   const { firstMs } = state;
   const due = fireTime(state.score);
   const jobs = keys.sortedSet(MAIL.delayed);
-  const laneWidth = width / VISIBLE_MS;
-  const centre = scaleLinear([firstMs, firstMs + 1], [laneWidth / 2, 1.5 * laneWidth]);
   const milliseconds = range(firstMs, firstMs + VISIBLE_MS);
-  const format = (score: number): string =>
-    isNarrow && score >= 1e6 ? `…${BigInt(score).toString().slice(-6)}` : BigInt(score).toString();
+  const visible = jobs.filter(({ score }) => milliseconds.includes(fireTime(score)));
+  const neighbour = jobs.find(({ member, score }) => member === EARLIER && Math.abs(fireTime(score) - due) < NEARBY_MS);
+  const baseMs = neighbour ? fireTime(neighbour.score) : firstMs;
+  const offset = (ms: number, slot: number): string => {
+    const distance = (ms - baseMs) * SCORES_PER_MS + slot;
+    return `${distance < 0 ? '−' : '+'}${Math.abs(distance)}`;
+  };
+
+  const slots = [...new Set([0, SCORES_PER_MS - 1, ...visible.map(({ score }) => score % SCORES_PER_MS), 1, 2, 3])]
+    .slice(0, COLUMNS)
+    .toSorted((a, b) => a - b);
+  const afterBreaks = slots.filter((slot, index) => index > 0 && slot > slots[index - 1]! + 1);
+  const [left, pitch, labelHeight, gap] = isNarrow ? [4, 77, 22, 3] : [124, 66, 7, 8];
+  const columnWidth = (width - left - BREAK * afterBreaks.length) / COLUMNS;
+  const rowTop = scaleLinear([firstMs, firstMs + 1], [TOP, TOP + pitch]);
+  const cell = (ms: number, slot: number): Rect => ({
+    x: left + columnWidth * slots.indexOf(slot) + BREAK * afterBreaks.filter((other) => other <= slot).length,
+    y: rowTop(ms) + labelHeight,
+    width: columnWidth - gap,
+    height: CELL_HEIGHT,
+  });
   const drag: Drag = {
     label: `Due time of ${MINE}`,
     text: timeInFull(due),
+    axis: 'y',
     value: due,
     min: firstMs,
     max: Math.min(firstMs + VISIBLE_MS - 1, MAX_DUE),
-    scale: centre,
+    scale: rowTop,
     onChange: (ms) => act('move', ms),
   };
   return (
     <>
-      {milliseconds.map((ms, index) => (
-        <Fragment key={ms - firstMs}>
-          <Lane
-            x={index * laneWidth + 2}
-            y={0}
-            width={laneWidth - 4}
-            height={LANE_HEIGHT}
-            tone={ms === due ? 'due' : 'muted'}
-          />
-          <Label x={centre(ms)} y={6} anchor="middle" tone="due" strong>
-            {new Date(ms).toISOString().slice(11, -1)}
-          </Label>
-          <Label x={centre(ms)} y={24} anchor="middle">
-            {SCORES_PER_MS} slots
-          </Label>
-          {!jobs.some(({ score }) => fireTime(score) === ms) && (
-            <>
-              <Slot x={centre(ms) - 40} y={50} width={80} height={44} />
-              <Label x={centre(ms)} y={63} anchor="middle">
-                slot 0
-              </Label>
-              <Label x={centre(ms)} y={96} anchor="middle">
-                <code>{format(ms * SCORES_PER_MS)}</code>
-              </Label>
-            </>
-          )}
-          {index > 0 && !isNarrow && (
-            <>
-              <Arrow from={{ x: centre(ms - 1) + 52, y: 33 }} to={{ x: centre(ms) - 52, y: 33 }} tone="due" />
-              <Label x={index * laneWidth} y={8} anchor="middle" tone="ink" strong backdrop>
-                + {SCORES_PER_MS}
-              </Label>
-            </>
-          )}
-        </Fragment>
+      <Label x={0} y={0}>
+        Scores, counted from {String(BigInt(baseMs) * BigInt(SCORES_PER_MS))}
+      </Label>
+      {slots.map((slot) => (
+        <Label key={slot} x={anchor(cell(firstMs, slot), 'top').x} y={TOP - 21} anchor="middle" tone="arrival" strong>
+          {slot > 99 && columnWidth < 64 ? slot : `slot ${slot}`}
+        </Label>
       ))}
+      {milliseconds.map((ms) => {
+        const [date, time] = timeInFull(ms).split(' ');
+        return (
+          <Fragment key={ms - firstMs}>
+            <Lane x={0} y={rowTop(ms)} width={width} height={pitch - 4} tone={ms === due ? 'due' : 'muted'} />
+            <Label x={10} y={rowTop(ms) + (isNarrow ? 2 : ms === due ? 13 : 22)} tone="due" strong>
+              {time}
+            </Label>
+            {ms === due && (
+              <Label x={isNarrow ? 106 : 10} y={rowTop(ms) + (isNarrow ? 2 : 31)}>
+                {date}
+              </Label>
+            )}
+            {afterBreaks.map((slot) => (
+              <Label key={slot} x={cell(ms, slot).x - (BREAK + gap) / 2} y={cell(ms, slot).y + 12} anchor="middle">
+                …
+              </Label>
+            ))}
+            {slots.map((slot) => {
+              const exact = BigInt(ms) * BigInt(SCORES_PER_MS) + BigInt(slot);
+              if (visible.some(({ score }) => BigInt(score) === exact)) return null;
+              const isLost = BigInt(Number(exact)) !== exact;
+              return (
+                <Fragment key={slot}>
+                  {ms === due && <Slot {...cell(ms, slot)} tone={isLost ? 'lost' : undefined} />}
+                  <Label {...anchor(cell(ms, slot), 'top', -15)} anchor="middle" tone={isLost ? 'lost' : 'muted'}>
+                    {isLost ? <s>{offset(ms, slot)}</s> : offset(ms, slot)}
+                  </Label>
+                </Fragment>
+              );
+            })}
+          </Fragment>
+        );
+      })}
       <KeyList name={MAIL.delayed} members={jobs} marks={(_, rank) => ({ head: rank === 0 })}>
         {(job) => {
-          const ms = fireTime(job.score);
-          if (!milliseconds.includes(ms)) return null;
-          const neighbours = jobs.filter(({ score }) => fireTime(score) === ms);
-          const hasRoom = neighbours.length < 3;
-          const isTied = neighbours.some((other) => other !== job && other.score === job.score);
+          if (!visible.includes(job)) return null;
+          const [ms, slot] = [fireTime(job.score), job.score % SCORES_PER_MS];
+          const ties = visible.filter(({ score }) => score === job.score);
+          const box = cell(ms, slot);
+          const height = box.height / ties.length;
           return (
             <Job
               name={job.member}
-              detail={`slot ${job.score % SCORES_PER_MS}`}
-              score={hasRoom ? format(job.score) : undefined}
-              x={centre(ms) - 40}
-              y={50 + neighbours.indexOf(job) * (hasRoom ? 70 : 47)}
-              width={80}
-              tone={isTied ? 'lost' : 'due'}
+              detail={ties.length === 1 && offset(ms, slot)}
+              {...box}
+              y={box.y + height * ties.indexOf(job)}
+              height={height}
+              tone={ties.length > 1 ? 'lost' : 'due'}
               {...(job.member === MINE && { drag, look: 'filled' })}
             />
           );
         }}
       </KeyList>
-      <Sum score={state.score} from={{ x: centre(due), y: LANE_HEIGHT }} />
-      <BitStrip score={state.score} flipped={state.flipped} y={HEIGHT - 42} />
-    </>
-  );
-}
-
-/** The score worked out in decimal. */
-function Sum({ score, from }: { readonly score: number; readonly from: Point }): ReactNode {
-  const { width, isNarrow } = useStage();
-  const [total, timeWidth, slotWidth] = isNarrow ? [280, 146, 54] : [400, 220, 90];
-  const left = (width - total) / 2;
-  const slotLeft = left + total - slotWidth;
-  const y = SUM_TOP + 22;
-  return (
-    <>
-      <Line from={from} to={{ x: left + timeWidth / 2, y: SUM_TOP - 1 }} curve="vertical" tone="due" />
-      <Label x={left + timeWidth / 2} y={SUM_TOP} anchor="middle" tone="due">
-        due time in Unix ms
-      </Label>
-      <Score
-        x={left}
-        y={y}
-        width={timeWidth}
-        height={36}
-        fields={[{ name: 'due time', value: fireTime(score), tone: 'due' }]}
-      />
-      <Label x={(left + timeWidth + slotLeft) / 2} y={y + 9} anchor="middle" tone="ink" strong>
-        × {SCORES_PER_MS} +
-      </Label>
-      <Label x={slotLeft + slotWidth / 2} y={SUM_TOP} anchor="middle" tone="arrival">
-        slot
-      </Label>
-      <Score
-        x={slotLeft}
-        y={y}
-        width={slotWidth}
-        height={36}
-        fields={[{ name: 'slot', value: score % SCORES_PER_MS, tone: 'arrival' }]}
-      />
-      <Score
-        x={left}
-        y={y + 42}
-        width={total}
-        height={36}
-        fields={[{ name: MINE, value: `= score ${BigInt(score)}`, tone: 'ink' }]}
-      />
+      <Sum score={state.score} base={baseMs * SCORES_PER_MS} flipped={state.flipped} />
     </>
   );
 }

@@ -14,7 +14,7 @@ function Actions({ act }: Props): ReactNode {
       <Button main onClick={() => act('postpone')}>
         1 ms later
       </Button>
-      <Button onClick={() => act('overflow')}>Jump to 2040</Button>
+      <Button onClick={() => act('hasten')}>Earlier</Button>
     </>
   );
 }
@@ -46,6 +46,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
         value={state.later}
         onChange={(value) => act('later', value)}
       />
+      <Button onClick={() => act('overflow')}>Jump to 2040</Button>
     </>
   );
 }
@@ -53,7 +54,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(fireTimeBits, {
   title: 'From due time to score',
   description:
-    'Each millisecond has 4096 possible scores. The score of `report` is its due time × 4096, plus its slot in that millisecond.',
+    'A grid of scores, with a row for each millisecond and a column for each of its 4096 slots. The score of `report` is its due time × 4096, plus its slot in that millisecond.',
   prompt: 'Drag `report` to another millisecond.',
   keyCommands: ['ZADD'],
   height: HEIGHT,

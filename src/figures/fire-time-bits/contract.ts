@@ -2,7 +2,9 @@ import { drag, fill, option, press, type Gesture } from '../testing/contract.ts'
 
 export const gestures: readonly Gesture[] = [
   press('1 ms later'),
-  press('Jump to 2040'),
+  press('1 ms later'),
+  option(press('Jump to 2040')),
+  press('Earlier'),
   drag('Due time of report'),
   option(fill('Earlier jobs with this due time', 4095)),
   option(press('Yes')),

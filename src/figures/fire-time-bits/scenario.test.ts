@@ -71,6 +71,12 @@ test('moves only `report`, and keeps it in view', () => {
   expect(frameAfter('1.postpone.postpone').state.firstMs).toBe(1_706_648_460_000);
 });
 
+test('an earlier millisecond sorts first, whatever the slots', () => {
+  const { keys, state } = frameAfter('1.hasten');
+  expect(keys.sortedSet(MAIL.delayed).map(({ member }) => member)).toEqual(['report', 'invoice']);
+  expect(state.firstMs).toBe(1_706_648_459_999);
+});
+
 test('the two jobs tie in 2040, even after one was moved', () => {
   const scores = frameAfter('1.postpone.overflow')
     .keys.sortedSet(MAIL.delayed)

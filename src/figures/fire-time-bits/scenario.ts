@@ -34,12 +34,13 @@ export type FireTimeActions = {
   next: readonly [];
   move: readonly [ms: number];
   postpone: readonly [];
+  hasten: readonly [];
   overflow: readonly [];
 };
 
 export const VISIBLE_MS = 3;
 export const MINE = 'report';
-const EARLIER = 'invoice';
+export const EARLIER = 'invoice';
 const LATER = 'later';
 
 /** In 2109, when scores start to step by 4. */
@@ -68,11 +69,12 @@ function schedule(
   if (highest !== undefined) prepare('ZADD', MAIL.delayed, highest, EARLIER);
   addDelayed(send, MAIL, { id: MINE, due });
   const early = readDue(send, MAIL, due - 1);
+  const score = Number(prepare('ZSCORE', MAIL.delayed, MINE));
   const state = {
     ...wanted,
-    score: Number(prepare('ZSCORE', MAIL.delayed, MINE)),
+    score,
     flipped: undefined,
-    firstMs: Math.max(due - 1, 0),
+    firstMs: due,
   };
   return { state, sentence: sentence(state, early.includes(MINE)) };
 }
@@ -115,7 +117,7 @@ function move({ state, send, prepare }: ActionContext<FireTimeState>, due: numbe
   const slot = score % SCORES_PER_MS;
   return {
     state: { ...dueAt(state, due), before: slot, score, flipped: undefined, firstMs: scrollTo(state, fireTime(score)) },
-    sentence: `${code(MINE)} takes slot ${slot} of its new millisecond. Each millisecond adds 4096 to the score.`,
+    sentence: `${code(MINE)} takes slot ${slot} of its new millisecond. Each millisecond’s scores start 4096 higher.`,
   };
 }
 
@@ -132,7 +134,8 @@ function sentence({ timestamp, delay, before, score }: FireTimeState, isEarly: b
   const ms = fireTime(score);
   const sweep = isEarly ? ' A sweep takes it 1 ms early.' : '';
   if (ms !== due) return `Rounding puts ${code(MINE)} in the wrong millisecond.${sweep}`;
-  if (wanted !== BigInt(score)) return `Past 2⁵³, adding 1 is lost to rounding, so ${code(MINE)} ties.${sweep}`;
+  if (wanted !== BigInt(score))
+    return `In ${new Date(due).getUTCFullYear()}, odd scores no longer fit, so ${code(MINE)} ties.${sweep}`;
   return `${code(MINE)} gets slot ${before} of its millisecond.${sweep}`;
 }
 
@@ -142,11 +145,12 @@ export const fireTimeBits: Scenario<FireTimeState, FireTimeActions> = {
   watch: () => [MAIL.delayed],
   start: (context) => ({
     state: schedule(context, START).state,
-    sentence: 'Jobs with the same due time are ordered by slot. Two hidden jobs have slots 0 and 1.',
+    sentence: 'Each millisecond has 4096 scores, so jobs with the same due time still get a score each.',
   }),
   actions: {
     move: { params: [whole(0, MAX_DUE)], continuous: true, run: move },
     postpone: { params: [], run: (context) => move(context, Math.min(fireTime(context.state.score) + 1, MAX_DUE)) },
+    hasten: { params: [], run: (context) => move(context, Math.max(fireTime(context.state.score) - 1, 0)) },
     overflow: { params: [], run: (context) => schedule(context, { ...START, timestamp: Date.UTC(2040, 0) }) },
     flip: { params: [whole(0, HIGHEST_BIT)], run: flip },
     due: {
