@@ -1,25 +1,22 @@
 import { MAIL } from '#emq/keys.ts';
-import { dueBound, fireTime } from '#emq/scores.ts';
-import { Arrow, DragInput, Item, Job, KeyList, Label, Lane, Line, Path, Slot, type Rect } from '#ui/drawing/index.ts';
+import { dueBound } from '#emq/scores.ts';
+import { Arrow, Job, KeyList, Label, Lane, Line, Path, Slot, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { count, roughly } from '#ui/words.ts';
+import { count } from '#ui/words.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
-import './limit.css';
+import { VerticalHandle } from '../shared/drawings/VerticalHandle.tsx';
+import { Cost, COST_HEIGHT } from './Cost.tsx';
 import { promotionSweep, type SweepActions, type SweepState } from './scenario.ts';
 
-export const HEIGHT = 392;
-const ROWS = { top: 48, bottom: HEIGHT - 15 };
+export const HEIGHT = 380;
+const LANE_HEIGHT = HEIGHT - COST_HEIGHT - 14;
+const ROWS = { top: 28, bottom: LANE_HEIGHT - 4 };
 const GUTTER = 30;
 /** How many members of each key are listed, starting with the next to leave. */
-const LISTED = { delayed: 7, wait: 4 };
+const LISTED = 7;
 const DOTS_PER_ROW = 50;
-
-function dueText(msUntilDue: number): string {
-  if (msUntilDue === 0) return 'due now';
-  return msUntilDue > 0 ? `in ${roughly(msUntilDue)}` : `${roughly(-msUntilDue)} late`;
-}
 
 /** Every job keeps its row, so a sweep moves it straight across. */
 export function Drawing({
@@ -28,160 +25,136 @@ export function Drawing({
   width,
   isNarrow,
 }: DrawingProps<SweepState, SweepActions>): ReactNode {
-  const { now, limit, batch, missed, sweptTotals } = state;
+  const { now, limit, batch, missed, running } = state;
   const hasCards = state.size === 'few';
   const delayed = keys.sortedSet(MAIL.delayed);
   const wait = keys.list(MAIL.wait);
-  const swept = wait.length;
-  const total = swept + delayed.length;
+  const held = running?.held ?? [];
+  const removed = wait.length + held.length;
+  const total = removed + delayed.length;
   const due = delayed.filter(({ score }) => score <= dueBound(now)).length;
   const y = scaleLinear([0, total], [ROWS.top, ROWS.bottom]);
-  const gap = width * 0.29;
-  const laneWidth = (width - GUTTER - gap) / 2;
+  const laneWidth = (width - GUTTER) * (isNarrow ? 0.31 : 0.3);
+  const waitLeft = width - laneWidth;
   const gapLeft = GUTTER + laneWidth;
-  const waitLeft = gapLeft + gap;
-  const inset = isNarrow ? 4 : 16;
-  const cell = (left: number, row: number): Rect => ({
-    x: left + inset,
+  const gap = waitLeft - gapLeft;
+  const heldLeft = gapLeft + (gap - laneWidth) / 2;
+  const margin = isNarrow ? 4 : 24;
+  const cell = (left: number, row: number, rows = 1): Rect => ({
+    x: left + margin,
     y: y(row) + 3,
-    width: laneWidth - 2 * inset,
-    height: y(1) - y(0) - 6,
+    width: laneWidth - 2 * margin,
+    height: Math.max(y(rows) - y(0) - 6, 0),
   });
   const dots = (left: number, from: number, to: number): string =>
     range(from, to)
       .map((index) => {
         const column = index % DOTS_PER_ROW;
-        return `M${(left + inset + ((laneWidth - 2 * inset) * (column + 0.5)) / DOTS_PER_ROW).toFixed(1)},${y(index - column + DOTS_PER_ROW / 2).toFixed(1)}h0`;
+        const x = left + margin + ((laneWidth - 2 * margin) * (column + 0.5)) / DOTS_PER_ROW;
+        return `M${x.toFixed(1)},${y(index - column + DOTS_PER_ROW / 2).toFixed(1)}h0`;
       })
       .join('');
-  const waitingCard = (name: string): ReactNode => {
-    const row = swept - 1 - wait.indexOf(name);
-    const sweep = sweptTotals.findIndex((sum) => row < sum);
-    return (
-      hasCards && (
-        <Job
-          key={name}
-          id={name}
-          name={name}
-          detail={`sweep ${sweep + 1}`}
-          tone="success"
-          order={row - (sweptTotals[sweep - 1] ?? 0)}
-          {...cell(waitLeft, row)}
-        />
-      )
-    );
-  };
-  const reach = Math.min(limit, delayed.length);
-  const batchMiddle = y(swept + batch.length / 2);
-  const pillWidth = Math.min(104, gap + 10);
-  const step = hasCards ? 1 : Math.min(DOTS_PER_ROW, delayed.length);
+  const start = state.sweptTotals.at(-1) ?? 0;
+  const [batchTop, batchBottom] = [y(start), y(start + batch.length)];
+  const arrowY = (batchTop + batchBottom) / 2;
+  const pillWidth = Math.min(104, gap + 6);
+  const reachable = Math.max(due - missed.length, batch.length);
+  const step = hasCards ? 1 : Math.min(DOTS_PER_ROW, reachable);
+  const dotSize = Math.min(laneWidth / 70, 3);
   return (
     <>
-      <Lane x={GUTTER} y={0} width={laneWidth} height={HEIGHT} tone="due" label="Delayed" />
-      <Label x={GUTTER + 10} y={24}>
-        {due} due
-      </Label>
-      <Lane x={waitLeft} y={0} width={laneWidth} height={HEIGHT} label="Wait list" />
-      <Label x={waitLeft + 10} y={24}>
-        {swept} ready
-      </Label>
-      <Line from={{ x: GUTTER, y: y(swept + due) }} to={{ x: gapLeft, y: y(swept + due) }} tone="ink" weight={2} />
-      <Label x={0} y={y(swept + due) - 10} tone="ink" strong>
+      <Lane x={GUTTER} y={0} width={laneWidth} height={LANE_HEIGHT} />
+      <Lane x={GUTTER} y={0} width={laneWidth} height={y(removed + due)} tone="due" label="Delayed" />
+      <Lane x={waitLeft} y={0} width={laneWidth} height={LANE_HEIGHT} label="Wait list" />
+      <Line from={{ x: GUTTER, y: y(removed + due) }} to={{ x: gapLeft, y: y(removed + due) }} tone="due" weight={2} />
+      <Label x={0} y={y(removed + due) - 10} tone="due" strong>
         now
       </Label>
+      <Label x={gapLeft + gap / 2} y={6} anchor="middle" tone={missed.length > 0 && !running ? 'lost' : 'ink'} strong>
+        {running ? 'Redis is busy' : missed.length > 0 ? `${missed.length} missed` : `${count(due, 'job')} due`}
+      </Label>
       {hasCards ? (
-        <>
-          {wait.toReversed().map((name, row) => (
-            <Job key={name} name={name} detail="moved" look="ghost" tone="muted" order={3} {...cell(GUTTER, row)} />
-          ))}
-          {batch.map((name, index) => (
-            <Slot key={name} {...cell(waitLeft, swept + index)} />
-          ))}
-        </>
+        range(wait.length, start + batch.length).map((row) => <Slot key={row} {...cell(waitLeft, row)} />)
       ) : (
         <>
-          <Path d={dots(GUTTER, swept, swept + due)} tone="due" weight={laneWidth / 70} instant />
-          <Path d={dots(GUTTER, swept + due, total)} weight={laneWidth / 100} instant />
-          <Path d={dots(waitLeft, 0, swept)} tone="success" weight={laneWidth / 70} instant />
-          {batch.length > 0 && <Slot {...cell(waitLeft, swept)} height={y(batch.length) - y(0)} />}
+          <Path d={dots(GUTTER, removed, removed + due)} tone="due" weight={dotSize} instant />
+          <Path d={dots(GUTTER, removed + due, total)} weight={dotSize} instant />
+          <Path d={dots(heldLeft, wait.length, removed)} tone="due" weight={dotSize} instant />
+          <Path d={dots(waitLeft, 0, wait.length)} tone="success" weight={dotSize} instant />
+          {batch.length > 0 && <Slot {...cell(waitLeft, start, batch.length)} instant />}
         </>
       )}
-      {batch.length > 0 && (
+      {held.length > 0 && (
         <Arrow
-          from={{ x: gapLeft + 10, y: batchMiddle }}
-          to={{ x: waitLeft - 3, y: batchMiddle }}
+          from={{ x: heldLeft + laneWidth - margin + 2, y: y(wait.length + 0.5) }}
+          to={{ x: waitLeft + margin - 2, y: y(wait.length + 0.5) }}
           tone="ink"
           weight={2}
         />
       )}
-      {batch.length > 0 && (
-        <Label
-          x={gapLeft + gap / 2 + 4}
-          y={Math.min(batchMiddle - 24, y(swept + reach) - 36)}
-          anchor="middle"
-          tone="ink"
-        >
-          {isNarrow ? count(batch.length, 'job') : `moves ${count(batch.length, 'job')}`}
-        </Label>
-      )}
-      {delayed.length > 0 && (
+      {batch.length > 0 && held.length === 0 && (!running || wait.length === start) && (
         <>
           <Path
-            d={`M${gapLeft + 2},${y(swept)}h8V${y(swept + reach)}h-8H${gapLeft + gap / 2}`}
+            d={`M${gapLeft + 2},${batchTop + 2}h8V${batchBottom}h-8H${gapLeft + gap / 2}`}
             tone="ink"
             weight={2}
             instant
           />
-          <Item
-            className="pill sweep-limit"
-            x={gapLeft + (gap - pillWidth) / 2}
-            y={y(swept + reach) - 15}
-            width={pillWidth}
-            height={30}
+          <Arrow
+            from={{ x: gapLeft + 10, y: Math.min(arrowY, batchBottom - 22) }}
+            to={{ x: waitLeft - 3, y: Math.min(arrowY, batchBottom - 22) }}
+            tone="ink"
+            weight={2}
             instant
+          />
+          <VerticalHandle
+            label="Batch size"
+            text={`LIMIT ${limit}`}
+            x={gapLeft + (gap - pillWidth) / 2}
+            width={pillWidth}
+            value={batch.length}
+            min={step}
+            step={step}
+            max={Math.min(reachable, promotionSweep.actions.limit.params[0].max)}
+            scale={scaleLinear([0, 1], [y(start), y(start + 1)])}
+            onChange={(value) => act('limit', value)}
           >
-            <b aria-hidden="true">LIMIT {limit}</b>
-            <DragInput
-              label="Batch size"
-              text={`LIMIT ${limit}`}
-              axis="y"
-              value={reach}
-              min={step}
-              step={step}
-              max={Math.min(delayed.length, promotionSweep.actions.limit.params[0].max)}
-              scale={y}
-              onChange={(value) => act('limit', value)}
-            />
-          </Item>
+            LIMIT {limit}
+          </VerticalHandle>
         </>
       )}
       <KeyList
         name={MAIL.delayed}
         label="The earliest delayed jobs"
-        members={delayed.slice(0, LISTED.delayed)}
+        members={delayed.slice(0, LISTED)}
         marks={(_, rank) => ({ head: rank === 0, due: rank < due })}
       >
-        {({ member, score }, rank) =>
+        {({ member }, rank) =>
           hasCards && (
             <Job
               name={member}
-              detail={missed.includes(member) ? 'missed' : dueText(fireTime(score) - now)}
-              tone={missed.includes(member) ? 'lost' : 'due'}
-              look={rank < due ? 'filled' : undefined}
-              {...cell(GUTTER, swept + rank)}
+              tone={missed.includes(member) ? 'lost' : rank < due ? 'due' : 'muted'}
+              look={batch.includes(member) ? 'filled' : undefined}
+              {...cell(GUTTER, removed + rank)}
             />
           )
         }
       </KeyList>
-      {wait.slice(0, -LISTED.wait).map(waitingCard)}
+      {hasCards &&
+        held.map((name, index) => (
+          <Job key={name} id={name} name={name} tone="due" look="filled" {...cell(heldLeft, wait.length + index)} />
+        ))}
       <KeyList
         name={MAIL.wait}
         label="The next jobs on the wait list"
-        members={wait.slice(-LISTED.wait)}
+        members={wait.slice(-LISTED)}
         marks={(name) => ({ head: name === wait.at(-1) })}
       >
-        {waitingCard}
+        {(name) =>
+          hasCards && <Job name={name} tone="success" {...cell(waitLeft, wait.length - 1 - wait.indexOf(name))} />
+        }
       </KeyList>
+      <Cost state={state} total={total} />
     </>
   );
 }

@@ -9,10 +9,11 @@ type Props = PartProps<SweepState, SweepActions>;
 const { actions } = promotionSweep;
 
 function Actions({ frame: { state }, act }: Props): ReactNode {
+  const isDone = state.batch.length === 0 && state.sweptTotals.length > 0;
   return (
     <>
-      <Button main onClick={() => act('sweep')}>
-        Sweep
+      <Button main onClick={() => (isDone ? act('backlog', state.size) : act('sweep'))}>
+        {isDone ? 'Refill' : 'Sweep'}
       </Button>
       <Switch checked={state.size === 'many'} onChange={(isOn) => act('backlog', isOn ? 'many' : 'few')}>
         2500 jobs
@@ -48,9 +49,10 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 
 export default defineFigure(promotionSweep, {
   title: 'Draining a backlog in batches',
-  description: 'Each sweep moves the earliest due jobs from the delayed set to the wait list, up to its LIMIT.',
+  description:
+    'Each sweep moves the earliest due jobs from the delayed set to the wait list, up to its LIMIT. A timeline shows other clients waiting until each sweep ends, so a larger batch keeps them waiting longer.',
   prompt: 'Sweep, or drag LIMIT to resize the batch.',
-  keyCommands: ['ZRANGEBYSCORE', 'ZREM'],
+  hasPlayer: true,
   height: HEIGHT,
   Drawing,
   Actions,

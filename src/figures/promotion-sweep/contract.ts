@@ -1,10 +1,13 @@
 import { drag, fill, flip, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  drag('Batch size'),
   press('Sweep'),
-  option(fill('LIMIT', 7)),
+  press('Sweep'),
+  press('Refill'),
+  drag('Batch size'),
   option(press('now × 4096')),
+  option(fill('LIMIT', 7)),
+  press('Sweep'),
   flip('2500 jobs'),
   press('Sweep'),
 ];

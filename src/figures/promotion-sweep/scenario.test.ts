@@ -15,7 +15,7 @@ test('moves up to LIMIT jobs to the wait list, earliest first', () => {
   expect(keys.list(MAIL.wait)).toEqual(['bill', 'report', 'mail']);
   expect(exchanges.map(({ command }) => command[0])).toEqual(['ZRANGEBYSCORE', 'ZREM', 'LPUSH', 'LPUSH', 'LPUSH']);
   expect(exchanges[1]?.reply).toBe(3);
-  expect(sentence).toBe('Sweep 1 moved 3 jobs, earliest first, and left 3 due jobs behind.');
+  expect(sentence).toBe('Sweep 1 moved 3 jobs and left 3 due jobs behind. Now the other clients get their turn.');
 });
 
 test('includes every slot of the current millisecond and none of the next', () => {
@@ -53,4 +53,20 @@ test('follows the clock, and picks up missed jobs a millisecond later', () => {
   expect(after(`1.now-${NOW - 3}.limit-7`).state.batch).toEqual(['mail', 'report', 'bill']);
   expect(after(`1.bound-first.limit-7.now-${NOW + 1}`).state.batch).toHaveLength(7);
   expect(after(`1.now-${NOW - 3}.sweep.sweep`).sentence).toBe('Sweep 2 found nothing to move.');
+});
+
+test('mid-sweep, each job is delayed, held by the script or waiting', () => {
+  const counts = new Replay(promotionSweep, '1.sweep')
+    .view()
+    .moments.map(({ keys, state }) => [
+      keys.sortedSet(MAIL.delayed).length,
+      state.running?.held.length,
+      keys.list(MAIL.wait).length,
+    ]);
+  expect(counts).toEqual([
+    [7, 0, 0],
+    [4, 3, 0],
+    [4, 2, 1],
+    [4, 1, 2],
+  ]);
 });

@@ -25,6 +25,8 @@ export interface SweepState {
   readonly batch: readonly string[];
   /** Jobs that are due but score above the bound. */
   readonly missed: readonly string[];
+  /** Set during a sweep, with the jobs that it has removed but not yet pushed. */
+  readonly running?: { readonly held: readonly string[] };
 }
 
 export type SweepActions = {
@@ -59,6 +61,11 @@ const FIRST_LIMIT: Readonly<Record<Size, number>> = { few: 3, many: MAX_PROMOTED
 /** How far the reader may set the clock, in Unix ms. */
 const LAST_MS = NOW + 3;
 
+/** A large batch is shown in this many parts. */
+const MAX_PUSH_MOMENTS = 7;
+/** How long a sweep's pushes take to play, at most, in ms. */
+const PUSH_MS = { each: 900, total: 3_600 };
+
 /** The score up to which a sweep reads. @param now in Unix ms */
 export function boundScore(bound: Bound, now: number): number {
   return bound === 'last' ? dueBound(now) : millisecondBand(now).min;
@@ -87,27 +94,54 @@ function look({ send }: ActionContext<unknown>, wanted: Omit<SweepState, 'batch'
   const missed = wanted.bound === 'last' ? [] : (send('ZRANGEBYSCORE', MAIL.delayed, ...unread) as string[]);
   const named = `With LIMIT ${wanted.limit}, the next sweep will move ${count(batch.length, 'job')}.`;
   const late = missed.length === 0 ? '' : ` Its bound misses ${list(missed.map(code))}.`;
-  return { state: { ...wanted, batch, missed }, sentence: named + late };
+  return { state: { ...wanted, batch, missed }, sentence: named + late, time: wanted.sweptTotals.at(-1) ?? 0 };
 }
 
 /** Sweeps with the reader’s bound and limit. These jobs have no priority or hash. */
-function sweep({ send, prepare, state }: ActionContext<SweepState>): Result<SweepState> {
+function sweep({ send, prepare, moment, state }: ActionContext<SweepState>): Result<SweepState> {
   const number = state.sweptTotals.length + 1;
   const jobs = range(send, state);
+  // Time is measured in jobs moved.
+  const start = state.sweptTotals.at(-1) ?? 0;
+  const holding = (held: readonly string[]): SweepState => ({ ...state, running: { held } });
   if (jobs.length > 0) {
+    moment({
+      state: holding([]),
+      sentence: `The sweep reads ${count(jobs.length, 'due job')}, starting with the earliest.`,
+      time: start,
+      ms: 1_200,
+    });
     send('ZREM', MAIL.delayed, ...jobs);
-    for (const id of jobs) enqueue(send, MAIL, { id, tier: 0 });
+    moment({
+      state: holding(jobs),
+      sentence: 'It removes the whole batch. Redis serves no other client until the sweep ends.',
+      time: start + 0.5,
+      ms: 1_600,
+    });
+    const stride = Math.ceil(jobs.length / MAX_PUSH_MOMENTS);
+    for (const [index, id] of jobs.entries()) {
+      enqueue(send, MAIL, { id, tier: 0 });
+      const pushed = index + 1;
+      if (pushed % stride > 0 || pushed === jobs.length) continue;
+      moment({
+        state: holding(jobs.slice(pushed)),
+        sentence: 'It pushes each job onto the wait list, while more clients queue up.',
+        time: start + pushed + 0.5,
+        ms: Math.min(PUSH_MS.each, (PUSH_MS.total * stride) / jobs.length),
+      });
+    }
   }
   const left = countDue(prepare, MAIL, state.now);
   return {
     state: {
       ...state,
-      sweptTotals: [...state.sweptTotals, (state.sweptTotals.at(-1) ?? 0) + jobs.length],
+      sweptTotals: [...state.sweptTotals, start + jobs.length],
       batch: range(prepare, state),
     },
+    time: start + jobs.length,
     sentence:
       jobs.length > 0
-        ? `Sweep ${number} moved ${count(jobs.length, 'job')}, earliest first, and left ${count(left, 'due job')} behind.`
+        ? `Sweep ${number} moved ${count(jobs.length, 'job')} and left ${count(left, 'due job')} behind. Now the other clients get their turn.`
         : `Sweep ${number} found nothing${left > 0 ? `, because its bound misses ${count(left, 'due job')}` : ' to move'}.`,
   };
 }
