@@ -6,11 +6,11 @@ import { clockTime, count, ordinal } from '#ui/words.ts';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
 import { DUE, jobName, NAMES, slotOf, type BandActions, type BandState } from './scenario.ts';
-import { occupiedRuns, slotsAtTop } from './slots.ts';
+import { occupiedRuns, pileOf, slotsAtTop } from './slots.ts';
 
-export const HEIGHT = { wide: 336, narrow: 410 };
+export const HEIGHT = { wide: 350, narrow: 410 };
 const VISIBLE_SLOTS = 7;
-const VISIBLE_TIES = 2;
+const VISIBLE_TIES = 3;
 const LAST_SLOT = SCORES_PER_MS - 1;
 
 export function Drawing({
@@ -21,33 +21,29 @@ export function Drawing({
   isNarrow,
 }: DrawingProps<BandState, BandActions>): ReactNode {
   const jobs = keys.sortedSet(MAIL.delayed);
-  const slots = slotsAtTop(jobs, VISIBLE_SLOTS);
+  const newest = jobName(state.added - 1);
+  const ties = jobs.filter(({ score }) => slotOf(score) === LAST_SLOT);
+  const pile = pileOf(ties, newest, VISIBLE_TIES);
+  // On a phone the pile takes rows from the other slots.
+  const slots = slotsAtTop(jobs, VISIBLE_SLOTS - (isNarrow ? Math.max(pile.length - 1, 0) : 0));
   const first = slots[0]!.slot;
   const highest = jobs.length > 0 ? slotOf(jobs.at(-1)!.score) : -1;
   const next = Math.min(highest + 1, LAST_SLOT);
-  const ties = slots.at(-1)!.members;
-  const lane = isNarrow ? { y: 76, height: 278 } : { y: 110, height: 142 };
+  const lane = isNarrow ? { y: 76, height: 278 } : { y: 110, height: 158 };
   const pitch = (width - 10) / VISIBLE_SLOTS;
-  const cell = (slot: number, tie = 0): Rect =>
-    isNarrow
-      ? {
-          x: 92 + 82 * tie,
-          y: lane.y + 30 + 35 * (slot - first),
-          width: slot === LAST_SLOT && ties.length > 1 ? 78 : 160,
-          height: 29,
-        }
-      : {
-          x: 7 + pitch * (slot - first),
-          y: lane.y + 36 + 31 * tie,
-          width: pitch - 4,
-          height: slot === LAST_SLOT && ties.length > 1 ? 27 : 58,
-        };
-  const target = cell(next);
+  const cell = (slot: number, tie = 0): Rect => {
+    if (isNarrow) return { x: 92, y: lane.y + 32 + 35 * (slot - first + tie), width: width - 132, height: 28 };
+    const isPiled = slot === LAST_SLOT && pile.length > 1;
+    const bottom = lane.y + 112 - 35 * tie;
+    const cardHeight = isPiled ? 28 : 62;
+    return { x: 8 + pitch * (slot - first), y: bottom - cardHeight, width: pitch - 8, height: cardHeight };
+  };
+  const target = cell(next, next === LAST_SLOT ? Math.max(pile.length - 1, 0) : 0);
   const producerLeft = isNarrow ? 0 : width / 2 - 145;
   const waiting = { x: isNarrow ? width - 98 : producerLeft + 192, y: 9 };
   const rule = highest < 0 ? 'empty, so slot 0' : `highest is ${highest}, so slot ${next}`;
   const tone = highest === LAST_SLOT ? 'lost' : 'arrival';
-  const entry = { x: 258, y: target.y + 14 };
+  const entry = { x: width - 32, y: target.y + 14 };
   const strip = scaleLinear([0, SCORES_PER_MS], [0, width - 2]);
   const stripTop = height - 36;
   return (
@@ -62,17 +58,17 @@ export function Drawing({
         width={isNarrow ? width : 290}
         height={44}
       />
-      <Job key={state.added} name={jobName(state.added)} look="ghost" order={3} {...waiting} />
+      <Job key={state.added} name={jobName(state.added)} look="ghost" {...waiting} />
       <Path
-        d={`M8,${lane.y + lane.height}H${width - 8}L${strip(first + VISIBLE_SLOTS)},${stripTop}H${strip(first)}Z`}
+        d={`M8,${lane.y + lane.height}H${width - 8}L${strip(first + slots.length)},${stripTop}H${strip(first)}Z`}
         fill="tint"
         weight={0.5}
       />
       <Lane x={0} width={width} {...lane} tone="due" label={`All due at ${clockTime(DUE)}.000`} />
       {isNarrow ? (
         <>
-          <Line from={{ x: width - 12, y: 44 }} to={{ x: width - 12, y: entry.y }} tone={tone} weight={2} order={3} />
-          <Arrow from={{ x: width - 12, y: entry.y }} to={entry} tone={tone} weight={2} order={3} />
+          <Line from={{ x: width - 12, y: 44 }} to={{ x: width - 12, y: entry.y }} tone={tone} weight={2} />
+          <Arrow from={{ x: width - 12, y: entry.y }} to={entry} tone={tone} weight={2} />
         </>
       ) : (
         <Arrow
@@ -81,7 +77,6 @@ export function Drawing({
           curve="vertical"
           tone={tone}
           weight={2}
-          order={3}
         />
       )}
       <Label x={isNarrow ? width - 20 : waiting.x + 28} y={51} anchor="end" tone={tone} strong backdrop>
@@ -92,7 +87,7 @@ export function Drawing({
         return (
           <Fragment key={slot}>
             <Score
-              {...(isNarrow ? { x: 8, y: box.y + 1, width: 78 } : { x: box.x, y: lane.y + 104, width: box.width })}
+              {...(isNarrow ? { x: 8, y: box.y + 1, width: 78 } : { x: box.x, y: lane.y + 122, width: box.width })}
               fields={[
                 {
                   name: slot < 100 ? '' : 'slot',
@@ -103,8 +98,8 @@ export function Drawing({
             />
             {members.length === 0 && <Slot {...box} tone={slot === next ? 'arrival' : undefined} />}
             {isHole && (
-              <Label x={box.x + box.width / 2} y={box.y + box.height / 2 - 9} anchor="middle" tone="lost">
-                skipped
+              <Label x={box.x + box.width / 2} y={box.y + box.height / 2 - 9} anchor="middle">
+                not reused
               </Label>
             )}
           </Fragment>
@@ -113,7 +108,7 @@ export function Drawing({
       <KeyList
         name={MAIL.delayed}
         label="Jobs in the highest slots"
-        members={slots.flatMap(({ members }) => members.slice(0, VISIBLE_TIES))}
+        members={slots.flatMap(({ slot, members }) => (slot === LAST_SLOT ? pile : members))}
         marks={(job) => ({ head: job === jobs[0] })}
       >
         {(job) => {
@@ -123,17 +118,30 @@ export function Drawing({
             <Job
               name={member}
               detail={!isNarrow && !isTied && `${first < 90 ? 'runs ' : ''}${ordinal(jobs.indexOf(job) + 1)}`}
-              {...cell(slotOf(score), isTied ? ties.indexOf(job) : 0)}
+              {...cell(slotOf(score), isTied ? pile.indexOf(job) : 0)}
               from={waiting}
               tone={isTied ? 'lost' : 'due'}
-              look={member === jobName(state.added - 1) ? 'filled' : undefined}
+              look={member === newest ? 'filled' : undefined}
               press={
-                NAMES.includes(member) ? { label: `Remove ${member}`, onPress: () => act('remove', member) } : undefined
+                NAMES.includes(member)
+                  ? { label: `Remove ${member}`, icon: 'close', onPress: () => act('remove', member) }
+                  : undefined
               }
             />
           );
         }}
       </KeyList>
+      {ties.length > 1 && (
+        <Label
+          {...(isNarrow
+            ? { x: 47, y: cell(LAST_SLOT, 1).y + 5, anchor: 'middle' }
+            : { x: target.x - 8, y: lane.y + 18, anchor: 'end' })}
+          tone="lost"
+          strong
+        >
+          {ties.length > pile.length ? `${pile.length} of ${ties.length}` : ties.length} tied
+        </Label>
+      )}
       <Path d={`M0,${stripTop}H${width}v12H0z`} fill="tint" weight={0.5} instant />
       {occupiedRuns(jobs).map((run) => (
         <Bar
@@ -149,7 +157,7 @@ export function Drawing({
         0
       </Label>
       <Label x={width / 2} y={height - 18} anchor="middle">
-        {count(jobs.length, 'job')} in {SCORES_PER_MS} slots{ties.length > 1 && `, ${ties.length} tied`}
+        {count(jobs.length, 'job')} in {SCORES_PER_MS} slots
       </Label>
       <Label x={width} y={height - 18} anchor="end">
         {LAST_SLOT}

@@ -12,7 +12,7 @@ function Actions({ act }: Props): ReactNode {
       <Button main onClick={() => act('add')}>
         Add a job
       </Button>
-      <Button onClick={() => act('fill')}>Fill to the end</Button>
+      <Button onClick={() => act('fill')}>Fill slots</Button>
     </>
   );
 }
@@ -22,7 +22,7 @@ export default defineFigure(sameMillisecondBand, {
   description:
     'Jobs that are due in the same millisecond fill numbered slots. A new job takes the slot after the highest one in use.',
   prompt: 'Add a job, or tap one to remove it.',
-  keyCommands: ['ZREVRANGEBYSCORE', 'ZADD'],
+  keyCommands: ['ZADD'],
   height: HEIGHT,
   Drawing,
   Actions,

@@ -2,8 +2,11 @@ import { press, tap, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Add a job'),
-  tap('report'),
-  press('Fill to the end'),
+  tap('survey'),
+  press('Fill slots'),
+  press('Add a job'),
+  press('Add a job'),
+  press('Add a job'),
   press('Add a job'),
 ];
 

@@ -3,8 +3,8 @@ import { GET_DELAYED_SCORE, runBullmqFunction } from '#emq/testing/bullmq-functi
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
-import { occupiedRuns, slotsAtTop } from './slots.ts';
-import { BAND, DUE, hasHole, slotOf, sameMillisecondBand } from './scenario.ts';
+import { occupiedRuns, pileOf, slotsAtTop } from './slots.ts';
+import { BAND, DUE, slotOf, sameMillisecondBand } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(sameMillisecondBand, link).view().frame;
 const membersAfter = (link: string) => frameAfter(link).keys.sortedSet(MAIL.delayed);
@@ -82,12 +82,19 @@ test('finds the highest slots, the holes and the occupied ranges', () => {
   expect(slotsAfter('1.fill').at(-1)).toBe('4095: 0');
   expect(slotsAfter('1.fill.add.add').at(-1)).toBe('4095: 2');
   expect(slotsAfter('1.remove-report.remove-invoice.remove-survey.remove-backup')[0]).toBe('0: 0');
-  expect(
-    ['', '1.remove-backup', '1.remove-report', '1.remove-survey'].map((link) => hasHole(membersAfter(link))),
-  ).toEqual([false, false, true, true]);
   expect(occupiedRuns(membersAfter('1.remove-survey'))).toEqual([
     { first: 0, last: 1 },
     { first: 3, last: 3 },
   ]);
   expect(occupiedRuns(membersAfter('1.fill.add.add'))).toEqual([{ first: 0, last: 4095 }]);
+});
+
+test('a pile of ties always includes the newest job', () => {
+  const ties = membersAfter(`1.fill${'.add'.repeat(5)}`).filter(({ score }) => score === BAND.max);
+  expect(pileOf(ties, 'resize', 3).map(({ member }) => member)).toEqual(['audit', 'digest', 'resize']);
+});
+
+test('a slot counts as skipped only when a job is added above it', () => {
+  const links = ['1.remove-survey.add', '1.add.remove-survey', '1.remove-backup.add', '1.fill.add.add'];
+  expect(links.map((link) => frameAfter(link).state.hasSkipped)).toEqual([true, false, false, false]);
 });

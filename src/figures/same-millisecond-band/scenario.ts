@@ -1,7 +1,7 @@
 import { code, count } from '#ui/words.ts';
 import { MAIL } from '#emq/keys.ts';
 import { delayedScore, millisecondBand } from '#emq/scores.ts';
-import { scoredMembers, type ScoredMember } from '#redis/index.ts';
+import { scoredMembers } from '#redis/index.ts';
 import { oneOf, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { addDelayed } from '#emq/steps/add.ts';
 import { OPENS } from '../shared/data/jobs.ts';
@@ -9,6 +9,8 @@ import { OPENS } from '../shared/data/jobs.ts';
 export interface BandState {
   /** How many jobs were added, one at a time. */
   readonly added: number;
+  /** Whether a job has been added while a lower slot was free. */
+  readonly hasSkipped: boolean;
 }
 
 export type BandActions = {
@@ -40,11 +42,6 @@ export function slotOf(score: number): number {
   return score - BAND.min;
 }
 
-/** Whether a slot below the highest one is free. @param members in the set's order */
-export function hasHole(members: readonly ScoredMember[]): boolean {
-  return members.some(({ score }, rank) => slotOf(score) > (rank === 0 ? 0 : slotOf(members[rank - 1]!.score) + 1));
-}
-
 /** @param index in insertion order, from 0 */
 export function jobName(index: number): string {
   return NAMES[index] ?? `job-${index + 1}`;
@@ -58,7 +55,8 @@ function add({ state, send, prepare }: ActionContext<BandState>): Result<BandSta
   const free =
     slotOf(score) === 0 ? 'because no other job has this due time' : 'one above the highest in use, so it runs last';
   const why = ties === 0 ? free : `the last one. It ties with ${count(ties, 'job')}, so Redis sorts them by name`;
-  return { state: { added: state.added + 1 }, sentence: `${code(id)} gets slot ${slotOf(score)}, ${why}.` };
+  const hasSkipped = state.hasSkipped || Number(prepare('ZCOUNT', MAIL.delayed, BAND.min, `(${score}`)) < slotOf(score);
+  return { state: { added: state.added + 1, hasSkipped }, sentence: `${code(id)} gets slot ${slotOf(score)}, ${why}.` };
 }
 
 /** Adds jobs until only the last slot is free. */
@@ -89,9 +87,9 @@ export const sameMillisecondBand: Scenario<BandState, BandActions> = {
   watch: () => [MAIL.delayed],
   start({ prepare, send }) {
     for (const id of NAMES.slice(0, AT_START)) addDelayed(prepare, MAIL, { id, due: DUE });
-    send('ZRANGE', MAIL.delayed, 0, -1, 'WITHSCORES');
+    send('ZRANGE', MAIL.delayed, 0, -1);
     return {
-      state: { added: AT_START },
+      state: { added: AT_START, hasSkipped: false },
       sentence: 'Four jobs share a due time. Their slots keep them in the order they were added.',
     };
   },
@@ -104,7 +102,7 @@ export const sameMillisecondBand: Scenario<BandState, BandActions> = {
     {
       name: 'hole',
       text: 'Make a new job skip an empty slot.',
-      isReached: ({ state, keys }) => state.added > AT_START && hasHole(keys.sortedSet(MAIL.delayed)),
+      isReached: ({ state }) => state.hasSkipped,
     },
     {
       name: 'tie',

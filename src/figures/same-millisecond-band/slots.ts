@@ -22,6 +22,13 @@ export function slotsAtTop(members: readonly ScoredMember[], size: number): Slot
   });
 }
 
+/** At most `size` of the tied jobs, in set order, always including the newest. */
+export function pileOf(ties: readonly ScoredMember[], newest: string, size: number): readonly ScoredMember[] {
+  const others = ties.filter(({ member }) => member !== newest);
+  const hidden = new Set(others.slice(size - (ties.length - others.length)));
+  return ties.filter((job) => !hidden.has(job));
+}
+
 /** The ranges of consecutive occupied slots. @param members in set order */
 export function occupiedRuns(members: readonly ScoredMember[]): { first: number; last: number }[] {
   const runs: { first: number; last: number }[] = [];
