@@ -15,7 +15,7 @@ test('promotes a job from the middle of the set and routes it by priority', () =
   const ranked = frameAfter('1.promote-alert');
   expect(ranked.keys.sortedSet(MAIL.delayed).map(({ member }) => member)).toEqual(['report', 'digest', 'resize']);
   expect(ranked.keys.sortedSet(MAIL.prioritized)[0]).toEqual({ member: 'alert', score: 2 ** 32 + 2 });
-  expect(ranked.sentence).toBe('`alert` skips its delay and joins the prioritized set. No other job moves.');
+  expect(ranked.sentence).toBe('`alert` skips its delay, but it still waits behind `bill`.');
   expect(frameAfter('1.promote-resize').keys.list(MAIL.wait)).toEqual(['resize', 'bill']);
 });
 
@@ -64,4 +64,13 @@ test('matches BullMQ’s scripts for single and bulk promotion', async () => {
   // Only promote-9 writes the hash.
   expect(redis.call('HGET', jobKey(MAIL, 'alert'), 'delay')).toBe('0');
   expect(redis.call('HGET', jobKey(MAIL, 'report'), 'delay')).toBe('5000');
+});
+
+test('the script holds the job between removing it and routing it', () => {
+  const { moments } = new Replay(promoteOne, '1.promote-alert').view();
+  expect(moments.map(({ state }) => state.held?.isRouted)).toEqual([false, true]);
+  for (const { keys } of moments) {
+    expect(keys.sortedSet(MAIL.delayed)).toHaveLength(3);
+    expect(keys.sortedSet(MAIL.prioritized)).toHaveLength(1);
+  }
 });

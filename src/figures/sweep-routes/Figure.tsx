@@ -1,19 +1,26 @@
+import { MAIL } from '#emq/keys.ts';
 import { Button, NumberField } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
-import { Drawing, HEIGHT } from './Drawing.tsx';
-import { sweepRoutes, type SweepActions, type SweepState } from './scenario.ts';
+import { ROUTES_HEIGHT } from '../shared/drawings/PromotionRoutes.tsx';
+import { Drawing } from './Drawing.tsx';
+import { LAST_SECOND, sweepRoutes, type SweepActions, type SweepState } from './scenario.ts';
 
 type Props = PartProps<SweepState, SweepActions>;
 
 const { actions } = sweepRoutes;
 
-function Actions({ act }: Props): ReactNode {
+function Actions({ frame: { keys, state }, act }: Props): ReactNode {
+  const isDone =
+    state.worker === 'done' && (keys.sortedSet(MAIL.delayed).length === 0 || state.now >= OPENS + LAST_SECOND * 1000);
   return (
-    <Button main onClick={() => act('sweep')}>
-      Sweep
-    </Button>
+    <>
+      <Button main onClick={() => act(isDone ? 'again' : 'finish')}>
+        {isDone ? 'Start again' : 'Finish job'}
+      </Button>
+      <Button onClick={() => act('sweep')}>Sweep</Button>
+    </>
   );
 }
 
@@ -36,9 +43,9 @@ export default defineFigure(sweepRoutes, {
   title: 'Who moves a due job?',
   description:
     'Due jobs stay in the delayed set until a worker’s script sweeps them to the wait list or the prioritized set.',
-  prompt: 'Drag the clock, then let the worker sweep.',
-  keyCommands: ['ZREM', 'ZADD', 'LPUSH'],
-  height: HEIGHT,
+  prompt: 'Let the worker finish its job, or drag the clock.',
+  hasPlayer: true,
+  height: ROUTES_HEIGHT,
   Drawing,
   Actions,
   Options,

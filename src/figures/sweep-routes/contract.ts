@@ -1,6 +1,9 @@
 import { drag, option, press, tap, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
+  press('Finish job'),
+  press('Finish job'),
+  press('Start again'),
   option(press('Add a job')),
   tap('digest'),
   drag('now'),

@@ -84,3 +84,14 @@ test('matches BullMQ’s script', async () => {
   expect(redis.call('HGET', jobKey(MAIL, 'alert'), 'delay')).toBe('0');
   expect(redis.call('HGET', jobKey(MAIL, 'resize'), 'delay')).toBe('11000');
 });
+
+test('nothing moves until the worker calls, and then each job passes through the fork', () => {
+  const { moments, frame } = new Replay(sweepRoutes, '1.finish').view();
+  const busy = moments.filter(({ state }) => state.worker === 'busy');
+  expect(busy.map(({ keys }) => keys.sortedSet(MAIL.delayed).length)).toEqual([4, 4, 4, 4]);
+  expect(moments.flatMap(({ state }) => state.held ?? [])).toEqual(['report', 'digest', 'alert']);
+  expect(frame.keys.sortedSet(MAIL.prioritized)).toEqual(
+    frameAfter('1.clock-8.sweep').keys.sortedSet(MAIL.prioritized),
+  );
+  expect(delayedAfter('1.finish.again')).toEqual(delayedAfter(''));
+});

@@ -1,133 +1,145 @@
 import { MAIL } from '#emq/keys.ts';
 import { dueBound } from '#emq/scores.ts';
 import type { KeyView } from '#replay/index.ts';
-import {
-  Arrow,
-  Dot,
-  Handle,
-  Job,
-  KeyList,
-  Label,
-  Lane,
-  Line,
-  Path,
-  TimeAxis,
-  priorityTone,
-  stackRows,
-  useStage,
-  type Drag,
-  type JobProps,
-  type Point,
-} from '#ui/drawing/index.ts';
-import { clockTime } from '#ui/words.ts';
+import { Button } from '#ui/controls/index.ts';
+import { Item, Job, KeyList, Label, Lane, priorityTone, Slot, useStage } from '#ui/drawing/index.ts';
+import type { Drag, JobProps, Rect } from '#ui/drawing/index.ts';
+import { clockTime, count, dueIn, duration } from '#ui/words.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
-import { priorityText, type DelayedJob } from '../scenarios/delayed-jobs.ts';
 import { OPENS } from '../data/jobs.ts';
+import { priorityText, type DelayedJob } from '../scenarios/delayed-jobs.ts';
+import { VerticalHandle } from './VerticalHandle.tsx';
 
 interface DelayedTimelineProps {
   readonly keys: KeyView;
-  /** Those that have left the delayed set are drawn as ghosts. */
+  /** Those that have left the delayed set leave an empty slot. */
   readonly jobs: readonly DelayedJob[];
   /** In Unix ms. */
   readonly now: number;
-  readonly axisY: number;
-  /** Makes the clock draggable, up to `max` in Unix ms. */
+  /** Shows a draggable clock, which goes up to `max` in Unix ms. */
   readonly clock?: Pick<Drag, 'max' | 'onChange'>;
-  readonly press: (job: DelayedJob) => JobProps['press'];
-  /** The jobs that just left, and where their arrows end. */
-  readonly leaving: readonly string[];
-  readonly exit: Point;
+  /** Jobs that a script has removed but not yet looked at. */
+  readonly removed?: readonly string[];
+  readonly press: (job: DelayedJob) => NonNullable<JobProps['press']>;
+  /** Where there is room, the press is a button with this text beside the card. */
+  readonly buttonText?: string;
 }
 
 const TOP = 34;
-const CARD = { width: 78, height: 40 };
+/** The room that the clock's handle takes between the due jobs and the rest. */
+const HANDLE_ROOM = 38;
+const SECOND = 1000;
 
-/** The delayed set, with each job at its due time. */
+/** The width of the delayed set's column, which starts at the stage's left edge. */
+export function delayedWidth(stageWidth: number): number {
+  return Math.max(stageWidth * 0.3, 90);
+}
+
+/** The delayed set as a column, with time running downwards. */
 export function DelayedTimeline({
   keys,
   jobs,
   now,
-  axisY,
   clock,
+  removed,
   press,
-  leaving,
-  exit,
+  buttonText,
 }: DelayedTimelineProps): ReactNode {
-  const { width, isNarrow } = useStage();
-  const end = Math.max(OPENS + 12_000, now, ...jobs.map(({ due }) => due));
-  const x = scaleLinear([OPENS, end], [28, width - CARD.width / 2]);
+  const stage = useStage();
+  const width = delayedWidth(stage.width);
+  const isRoomy = width >= 190;
   const delayed = keys.sortedSet(MAIL.delayed);
-  const isDelayed = ({ id }: DelayedJob): boolean => delayed.some(({ member }) => member === id);
-  const rows = stackRows(
-    jobs.map(({ due }) => x(due)),
-    CARD.width + 2,
+  const rows = jobs.toSorted((a, b) => a.due - b.due);
+  const end = Math.max(OPENS + 12 * SECOND, now, ...jobs.map(({ due }) => due));
+  const room = stage.height - TOP - (clock ? HANDLE_ROOM : 0);
+  const pitch = Math.min(room / rows.length, clock ? 50 : Infinity);
+  // Each job has its own row, and the spare height is shared out by time, so the handle never covers a card.
+  const spare = scaleLinear([OPENS, end], [0, room - pitch * rows.length]);
+  const handleY = (time: number): number =>
+    TOP + spare(time) + pitch * rows.filter(({ due }) => due <= time).length + HANDLE_ROOM / 2 - 4;
+  const seconds = range(OPENS, end + 1, SECOND);
+  const hasDetail = pitch >= 44;
+  const box = (job: DelayedJob): Rect => ({
+    x: 7,
+    y: TOP + spare(job.due) + pitch * rows.indexOf(job) + (clock && job.due > now ? HANDLE_ROOM : 0),
+    width: isRoomy ? width - 100 : width - 14,
+    height: Math.min(pitch - 8, 42),
+  });
+  const card = (job: DelayedJob, props: Partial<JobProps>): ReactNode => (
+    <Job
+      name={job.id}
+      detail={hasDetail && priorityText(job.priority)}
+      tone={priorityTone(job.priority)}
+      {...box(job)}
+      {...props}
+    />
   );
-  const top = (job: DelayedJob): number => axisY - 6 - (CARD.height + 5) * (rows[jobs.indexOf(job)]! + 1);
-  const hidden = jobs.filter((job) => isDelayed(job) && top(job) < TOP).length;
-
-  function card(job: DelayedJob, props: Partial<JobProps>): ReactNode {
-    const dot = { x: x(job.due), y: axisY };
-    return (
-      top(job) >= TOP && (
-        <>
-          <Line from={{ ...dot, y: top(job) + CARD.height }} to={dot} />
-          <Dot {...dot} radius={4} tone="due" hollow={job.due > now} />
-          <Job name={job.id} x={dot.x - CARD.width / 2} y={top(job)} {...CARD} {...props} />
-        </>
-      )
-    );
-  }
-
   return (
     <>
-      <Lane x={0} y={TOP} width={x(now)} height={axisY - TOP} tone="due" label={x(now) > 50 && 'Due'} instant />
-      <Label {...(x(now) > width / 2 ? { x: 0 } : { x: width, anchor: 'end' })} y={6} strong>
-        {hidden > 0 ? `${hidden} more` : 'Delayed set'}
+      <Lane x={0} y={0} width={width} height={stage.height} />
+      {clock && <Lane x={0} y={0} width={width} height={handleY(now)} tone="due" instant />}
+      <Label x={10} y={6} tone="due" strong>
+        {isRoomy ? 'Delayed set' : 'Delayed'}
       </Label>
-      <TimeAxis scale={x} y={axisY} ticks={range(OPENS, end + 1, isNarrow && end > OPENS + 13_000 ? 8_000 : 4_000)} />
-      {clock ? (
-        <Handle
+      {clock && !isRoomy && rows.every((job) => box(job).y > TOP + 14) && handleY(now) > TOP + 24 && (
+        <Label x={10} y={24} tone="due">
+          {count(delayed.filter(({ score }) => score <= dueBound(now)).length, 'job')} due
+        </Label>
+      )}
+      {rows.map((job) => {
+        const isDelayed = delayed.some(({ member }) => member === job.id);
+        const { x, y, height } = box(job);
+        return (
+          <Fragment key={job.id}>
+            {!isDelayed && <Slot {...box(job)} />}
+            {removed?.includes(job.id) && card(job, { id: job.id, look: 'ghost' })}
+            {!clock && (
+              <Label x={x + 3} y={y + height + 3} tone="due" strong={!isDelayed}>
+                {isDelayed ? dueIn(job.due - now) : `${duration(job.due - now)} early`}
+              </Label>
+            )}
+            {isDelayed && clock && isRoomy && (
+              <Label x={width - 46} y={y + height / 2 - 9} anchor="middle" tone="due" strong={job.due <= now}>
+                {job.due <= now ? 'due' : clockTime(job.due)}
+              </Label>
+            )}
+          </Fragment>
+        );
+      })}
+      {clock && (
+        <VerticalHandle
           label="now"
           text={clockTime(now)}
+          x={0}
+          width={width}
           value={now}
           min={OPENS}
           max={Math.min(clock.max, end)}
-          step={1000}
-          scale={x}
-          y={0}
-          lineTo={axisY}
+          step={SECOND}
+          scale={scaleLinear(seconds, seconds.map(handleY))}
           onChange={clock.onChange}
         >
-          now {clockTime(now)}
-        </Handle>
-      ) : (
-        <>
-          <Line from={{ x: x(now), y: 26 }} to={{ x: x(now), y: axisY }} tone="ink" weight={2} />
-          <Label x={x(now)} y={6} anchor="middle" tone="ink" strong>
-            now
-          </Label>
-        </>
+          {width > 124 && 'now '}
+          {clockTime(now)}
+        </VerticalHandle>
       )}
-      {jobs
-        .filter((job) => !isDelayed(job))
-        .map((job) => (
-          <Fragment key={job.id}>
-            {card(job, { look: 'ghost', tone: 'muted', detail: 'moved', order: 3 })}
-            {leaving.includes(job.id) && <Path d={`M${x(job.due)},${axisY + 27}v12H${exit.x}`} tone="ink" weight={2} />}
-          </Fragment>
-        ))}
-      {leaving.length > 0 && <Arrow from={{ ...exit, y: axisY + 39 }} to={exit} tone="ink" weight={2} />}
       <KeyList name={MAIL.delayed} members={delayed} marks={({ score }) => ({ due: score <= dueBound(now) })}>
         {({ member }) => {
           const job = jobs.find(({ id }) => id === member)!;
-          return card(job, {
-            detail: priorityText(job.priority),
-            tone: priorityTone(job.priority),
-            look: job.due <= now ? 'filled' : undefined,
-            press: press(job),
-          });
+          if (!buttonText || !isRoomy) return card(job, { press: press(job) });
+          const { label, onPress } = press(job);
+          return (
+            <>
+              {card(job, {})}
+              <Item x={width - 86} y={box(job).y + 5} width={78} height={32}>
+                <Button aria-label={label} onClick={onPress}>
+                  {buttonText}
+                </Button>
+              </Item>
+            </>
+          );
         }}
       </KeyList>
     </>

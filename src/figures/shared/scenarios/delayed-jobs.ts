@@ -28,8 +28,9 @@ export const DELAYED: readonly DelayedJob[] = [
 export const WAITING = 'bill';
 export const RANKED = { id: 'audit', tier: 2 };
 
-/** Creates the initial queue. */
+/** Creates the initial queue, replacing any other. */
 export function setUp({ prepare }: ActionContext<unknown>): void {
+  prepare('DEL', MAIL.delayed, MAIL.wait, MAIL.prioritized, MAIL.pc);
   prepare('LPUSH', MAIL.wait, WAITING);
   addPrioritized(prepare, MAIL, RANKED);
   for (const job of DELAYED) {
@@ -47,6 +48,6 @@ export function priorityText(priority: number): string {
   return priority === 0 ? 'no priority' : `priority ${priority}`;
 }
 
-export function destination({ tier }: Promoted): string {
+export function destination({ tier }: Pick<Promoted, 'tier'>): string {
   return tier === 0 ? 'the back of the wait list' : 'the prioritized set';
 }
