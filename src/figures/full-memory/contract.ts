@@ -1,12 +1,12 @@
-import { press, type Gesture } from '../testing/contract.ts';
+import { option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Add 4 jobs'),
-  press('allkeys-lru'),
+  option(press('allkeys-lru')),
   press('Add 4 jobs'),
   press('Run invoice'),
-  (figure) => figure.getByRole('slider', { name: 'Finished jobs to keep' }).press('ArrowLeft'),
-  press('Clean finished'),
+  press('4'),
+  press('Clean up'),
 ];
 
 export const goals = {

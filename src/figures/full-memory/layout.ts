@@ -1,39 +1,41 @@
-import { JOB, type Rect, type StageSize } from '#ui/drawing/index.ts';
+import { grid, inset, type Rect, type StageSize } from '#ui/drawing/index.ts';
+import { CAPACITY } from './model.ts';
+import { BATCH } from './scenario.ts';
 
-export const HEIGHT = { wide: 410, narrow: 580 };
-export const ROWS = 4;
-const TOP = 50;
-const HEADER = 52;
-const TRAY_HEIGHT = 82;
+export const HEIGHT = 380;
+export const COLUMNS = 2;
+const ROWS = CAPACITY / COLUMNS;
+const TANK = { y: 62, height: 266 };
+const BOX_HEADER = 32;
 
-interface Layout extends Readonly<Record<'memory' | 'producer' | 'evicted' | 'worker', Rect>> {
-  /** Cells are numbered from top to bottom, then from left to right. */
-  readonly memoryCell: (index: number) => Rect;
+export interface Layout extends Readonly<Record<'tank' | 'producer' | 'evicted' | 'rim', Rect>> {
+  /** Cells are numbered from the bottom of the tank. */
+  readonly tankCell: (index: number) => Rect;
   readonly producerCell: (index: number) => Rect;
   readonly evictedCell: (index: number) => Rect;
 }
 
-export function layOut({ width, height, isNarrow }: StageSize): Layout {
-  const gap = isNarrow ? 6 : 8;
-  const cardHeight = isNarrow ? JOB.height : 41;
-  const pitch = cardHeight + gap;
-  const side = { x: width - 140, width: 140 };
-  const memory = { x: 0, y: TOP, width: isNarrow ? width : side.x - 48, height: HEADER + ROWS * pitch + 2 };
-  const tray = { x: 0, y: TOP + memory.height + (isNarrow ? 24 : 28), width, height: TRAY_HEIGHT };
-  const evicted = isNarrow ? { ...tray, y: tray.y + TRAY_HEIGHT + gap } : { ...tray, width: (width - gap) / 2 };
-  const cell = (box: Rect, across: number, top = 31): Rect => {
-    const column = (box.width - gap - 4) / 4;
-    return { x: gap + across * column, y: box.y + top, width: column - gap, height: cardHeight };
-  };
-  const memoryCell = (index: number): Rect => cell(memory, Math.floor(index / ROWS), HEADER + (index % ROWS) * pitch);
+function stackIn(box: Rect): (index: number) => Rect {
+  return grid(
+    { ...inset(box, 8), y: box.y + BOX_HEADER, height: box.height - BOX_HEADER - 8 },
+    { rows: BATCH, gap: 5 },
+  );
+}
+
+export function layOut({ width, isNarrow }: StageSize): Layout {
+  const side = Math.round(width * (isNarrow ? 0.34 : 0.22));
+  const x = side + (isNarrow ? 16 : 48);
+  const tank = { ...TANK, x, width: isNarrow ? width - x - 2 : width - 2 * x + 24 };
+  const producer = { x: 0, y: 0, width: side, height: 160 };
+  const evicted = { ...producer, y: TANK.y + TANK.height - producer.height };
+  const cell = grid(inset(tank, 8, 6), { columns: COLUMNS, rows: ROWS, gap: 5 });
   return {
-    memory,
+    tank,
+    producer,
     evicted,
-    producer: isNarrow ? tray : { ...memory, ...side },
-    worker: isNarrow ? { ...tray, y: height - 76, height: 76 } : { ...evicted, x: evicted.width + gap },
-    memoryCell,
-    producerCell: (index) =>
-      isNarrow ? cell(tray, index) : { ...memoryCell(index), x: side.x + 10, width: side.width - 20 },
-    evictedCell: (index) => cell(evicted, index),
+    rim: { ...cell(0), y: TANK.y - 33 },
+    tankCell: (index) => cell((ROWS - 1 - Math.floor(index / COLUMNS)) * COLUMNS + (index % COLUMNS)),
+    producerCell: stackIn(producer),
+    evictedCell: stackIn(evicted),
   };
 }

@@ -39,3 +39,15 @@ test('volatile-lru evicts the lock and still refuses jobs', () => {
     fault: 'missing-lock',
   });
 });
+
+test('the tank fills one job at a time, and refusals come only once it is full', () => {
+  const { moments } = new Replay(fullMemory, '1.add').view();
+  expect(moments.map(({ state }) => [state.incoming, state.stored.length, state.refused])).toEqual([
+    ['11', 14, 0],
+    [undefined, 15, 0],
+    ['12', 15, 0],
+    [undefined, 16, 0],
+    [undefined, 16, 1],
+    [undefined, 16, 2],
+  ]);
+});

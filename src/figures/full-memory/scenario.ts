@@ -16,7 +16,7 @@ export const KEEP_ALL = CAPACITY - NAMED_JOBS.length;
 const FINISHED_AT_START = 10;
 const DAY = 86_400_000;
 
-export type Fault = 'empty-data' | 'missing-lock' | 'missing-key';
+type Fault = 'empty-data' | 'missing-lock' | 'missing-key';
 
 export interface MemoryState extends Memory {
   /** The worker's `removeOnComplete` count. */
@@ -25,8 +25,12 @@ export interface MemoryState extends Memory {
   readonly now: number;
   /** The number of the producer's next job. */
   readonly next: number;
+  /** How many jobs in the last batch were accepted. */
+  readonly accepted: number;
   /** How many jobs in the last batch were refused. */
   readonly refused: number;
+  /** A new job that is in memory but has not finished yet. Only moments have one. */
+  readonly incoming?: string;
   /** The evicted keys of jobs that had not finished. */
   readonly lost: readonly string[];
   /** What went wrong in the worker's last job. */
@@ -46,6 +50,9 @@ export type MemoryActions = {
 type Context = ActionContext<MemoryState>;
 
 const keyOf = (name: string): string => jobKey(MAIL, name);
+/** The producer's jobs have numbers for ids. */
+export const displayName = (id: string): string => (/^\d/.test(id) ? `job ${id}` : id);
+const nameOf = (id: string): string => code(displayName(id));
 const without = (names: readonly string[], gone: readonly string[]): string[] =>
   names.filter((name) => !gone.includes(name));
 
@@ -73,14 +80,41 @@ function complete(send: Send, state: MemoryState, job: string): MemoryState {
   return state.keep === KEEP_ALL ? after : removeFinished(send, after, -state.keep - 1);
 }
 
-function addJob({ send, prepare, state }: Context): MemoryState {
+function addJob({ send, prepare, moment, state }: Context): MemoryState {
   const { isAccepted, evicted } = admit(state);
   const unfinished = evicted.filter((name) => prepare('ZSCORE', MAIL.completed, name) === null);
-  const after = { ...deleteKeys(send, state, evicted), lost: [...state.lost, ...unfinished] };
-  if (!isAccepted) return { ...after, refused: state.refused + 1 };
+  const before = { ...deleteKeys(send, state, evicted), lost: [...state.lost, ...unfinished] };
+  if (evicted.length > 0) {
+    const victims = list(evicted.map(nameOf));
+    moment({
+      state: before,
+      sentence: `Redis is full, so it evicts ${victims}.`,
+      ms: unfinished.length > 0 ? 1200 : 600,
+    });
+  }
+  if (!isAccepted) {
+    const refusal = { ...before, refused: state.refused + 1 };
+    const name = nameOf(String(state.next + state.refused));
+    send('ZCARD', MAIL.completed);
+    moment({ state: refusal, sentence: `There is no room for ${name}, so Redis refuses it.`, ms: 1200 });
+    return refusal;
+  }
   const job = String(state.next);
+  const added = { ...before, next: state.next + 1, accepted: state.accepted + 1 };
   send('HSET', keyOf(job), 'name', 'email');
-  return complete(send, { ...after, next: state.next + 1 }, job);
+  moment({
+    state: { ...added, incoming: job },
+    sentence: `Redis stores ${nameOf(job)}, and a worker runs it.`,
+    ms: 800,
+  });
+  const after = complete(send, added, job);
+  moment({ state: after, sentence: describeFinish(job, added.stored.length + 1 - after.stored.length), ms: 900 });
+  return after;
+}
+
+function describeFinish(job: string, removed: number): string {
+  const result = removed > 0 ? `and BullMQ removes ${count(removed, 'finished job')}` : 'but it stays in memory';
+  return `The worker finishes ${nameOf(job)}, ${result}.`;
 }
 
 function describeBatch(before: MemoryState, { lost, refused, stored, keep }: MemoryState): string {
@@ -100,7 +134,7 @@ function describeBatch(before: MemoryState, { lost, refused, stored, keep }: Mem
 }
 
 function addBatch(context: Context): Result<MemoryState> {
-  let state: MemoryState = { ...context.state, refused: 0, fault: undefined };
+  let state: MemoryState = { ...context.state, accepted: 0, refused: 0, fault: undefined };
   for (let added = 0; added < BATCH; added++) state = addJob({ ...context, state });
   return report(context.send, state, describeBatch(context.state, state));
 }
@@ -163,12 +197,14 @@ export const fullMemory: Scenario<MemoryState, MemoryActions> = {
       keep: KEEP_ALL,
       now: OPENS,
       next: 1,
+      accepted: 0,
       refused: 0,
       lost: [],
       fault: undefined,
       hasRecovered: false,
     };
-    while (state.next <= FINISHED_AT_START) state = addJob({ ...context, send: prepare, state });
+    while (state.next <= FINISHED_AT_START)
+      state = addJob({ ...context, send: prepare, moment: () => undefined, state });
     return report(send, state, `${FINISHED_AT_START} jobs have finished, but they are all still in memory.`);
   },
   actions: {
@@ -201,10 +237,11 @@ export const fullMemory: Scenario<MemoryState, MemoryActions> = {
       name: 'steady',
       text: 'Keep adding jobs until 30 have run, with none lost.',
       isReached: ({ state }) => state.next > 30 && state.lost.length === 0,
+      needsReset: ({ state }) => state.lost.length > 0,
     },
     {
       name: 'empty-data',
-      text: 'Get a delayed job evicted, then tap it to run it.',
+      text: 'Use Options to get a delayed job evicted, then run it.',
       isReached: ({ state }) => state.fault === 'empty-data',
     },
     {
