@@ -1,11 +1,10 @@
-import { drag, flip, press, type Gesture } from '../testing/contract.ts';
+import { flip, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Move the crash'),
-  flip('Idempotency key'),
-  press('LMOVE'),
-  drag('Crash point'),
-  press('ZREM'),
+  press('Try next'),
+  flip('Idempotent'),
+  press('LMOVE, crash after the charge'),
+  press('ZREM, crash before the charge'),
 ];
 
 export const goals = {

@@ -7,8 +7,8 @@ export type MethodName = 'zrem' | 'lmove' | 'lease';
 
 /** A way to take a job from a home-made queue. */
 interface Method {
-  /** The caption of each step, if the step changes Redis. */
-  readonly captions: { readonly claim: string; readonly finish?: string };
+  /** Completes “Worker A claims the job …”. */
+  readonly claimsBy: string;
   readonly add: (send: Send) => void;
   /** Returns whether it got the job. `now` is in seconds. */
   readonly claim: (send: Send, now: number) => boolean;
@@ -21,18 +21,18 @@ function hasDueJob(send: Send, now: number): boolean {
 
 export const METHODS: Readonly<Record<MethodName, Method>> = {
   zrem: {
-    captions: { claim: 'ZREM' },
+    claimsBy: 'by removing it from Redis',
     add: (send) => send('ZADD', 'jobs', 0, JOB_ID),
     claim: (send, now) => hasDueJob(send, now) && send('ZREM', 'jobs', JOB_ID) === 1,
   },
   lmove: {
-    captions: { claim: 'LMOVE', finish: 'LREM' },
+    claimsBy: 'by moving it to `active`',
     add: (send) => send('LPUSH', 'jobs', JOB_ID),
     claim: (send) => send('LMOVE', 'jobs', 'active', 'RIGHT', 'LEFT') === JOB_ID,
     finish: (send) => send('LREM', 'active', 1, JOB_ID),
   },
   lease: {
-    captions: { claim: 'sets lease', finish: 'ZREM' },
+    claimsBy: `with a ${LEASE_SECONDS}-second lease`,
     add: (send) => send('ZADD', 'jobs', 0, JOB_ID),
     // These two workers never overlap. Concurrent workers would need both commands in one script.
     claim: (send, now) => hasDueJob(send, now) && send('ZADD', 'jobs', 'XX', 'CH', now + LEASE_SECONDS, JOB_ID) === 1,

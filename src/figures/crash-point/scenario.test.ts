@@ -29,3 +29,18 @@ test('LMOVE leaves the job in the active list', () => {
 test('the crash point wraps around after the last step', () => {
   expect(after('1.next.next.next').state.crash).toBe(0);
 });
+
+test('the second charge comes after the crash, and the verdict comes last', () => {
+  const { moments, frame } = new Replay(crashPoint, '1.next').view();
+  expect(moments.map(({ state }) => `${state.phase} ${state.charges}`)).toEqual([
+    'running 0',
+    'running 0',
+    'running 1',
+    'crashed 1',
+    'later 1',
+    'later 1',
+    'later 2',
+  ]);
+  expect(Object.values(moments.at(-1)!.state.verdicts)).toEqual(['once']);
+  expect(Object.values(frame.state.verdicts)).toEqual(['once', 'twice']);
+});

@@ -1,4 +1,3 @@
-import type { Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { LEASE_SECONDS, METHODS, type MethodName } from './methods.ts';
 
@@ -15,29 +14,73 @@ interface Settings {
   readonly isIdempotent: boolean;
 }
 
+/** How a case ends: the number of charges, or what became of a job that never finished. */
+export type Verdict = 'once' | 'twice' | 'lost' | 'stuck';
+
+export const caseName = ({ method, crash, isIdempotent }: Settings): string => `${method} ${crash} ${isIdempotent}`;
+
 export interface CrashState extends Settings {
+  /** `later` starts when worker B arrives. */
+  readonly phase: 'running' | 'crashed' | 'later';
   /** The steps that each worker completed. */
   readonly completed: readonly [a: readonly Step[], b: readonly Step[]];
   /** How many times the handler asked for the payment. */
   readonly requests: number;
   /** How many of those requests the payment service accepted. */
   readonly charges: number;
-  readonly outcome: 'done' | 'lost' | 'stuck';
+  /** Undefined until the run ends. */
+  readonly outcome: 'done' | 'lost' | 'stuck' | undefined;
+  /** The cases tried so far, by {@link caseName}. */
+  readonly verdicts: Readonly<Record<string, Verdict>>;
 }
 
 export type CrashActions = {
   crash: readonly [steps: number];
   next: readonly [];
+  try: readonly [MethodName, steps: number];
   method: readonly [MethodName];
   idempotent: readonly ['on' | 'off'];
 };
 
-/** Runs a worker through `steps` at `now` seconds, and returns the steps that it completed. */
-function work(send: Send, method: MethodName, now: number, steps: readonly Step[]): readonly Step[] {
-  const { claim, finish } = METHODS[method];
-  if (!steps.includes('claim') || !claim(send, now)) return [];
-  if (steps.includes('finish')) finish?.(send);
-  return steps;
+const STEP_MS = 1100;
+const NOT_STARTED = { phase: 'running', completed: [[], []], requests: 0, charges: 0, outcome: undefined } as const;
+
+function describeStep({ method, requests, charges }: CrashState, worker: string, step: Step): string {
+  if (step === 'claim') return `Worker ${worker} claims \`pay\` ${METHODS[method].claimsBy}.`;
+  if (step === 'finish') return `Worker ${worker} finishes the job.`;
+  if (requests > charges) return `Worker ${worker} asks for the payment with the same key, so it is ignored.`;
+  return `Worker ${worker} charges the customer${charges > 1 ? ' again' : ''}.`;
+}
+
+function withStep(state: CrashState, worker: 0 | 1, step: Step): CrashState {
+  const [a, b] = state.completed;
+  const requests = state.requests + Number(step === 'charge');
+  return {
+    ...state,
+    completed: worker === 0 ? [[...a, step], b] : [a, [...b, step]],
+    requests,
+    charges: state.isIdempotent ? Math.min(requests, 1) : requests,
+  };
+}
+
+/** Runs worker A (0) or B (1) through `steps`, unless it finds no job to claim. */
+function work(
+  { send, moment }: ActionContext<CrashState>,
+  from: CrashState,
+  worker: 0 | 1,
+  steps: readonly Step[],
+): CrashState {
+  const { claim, finish } = METHODS[from.method];
+  let state = from;
+  for (const step of steps) {
+    if (step === 'claim' && !claim(send, worker * LEASE_SECONDS)) break;
+    if (step === 'finish') finish?.(send);
+    state = withStep(state, worker, step);
+    // Worker B's last step is the final frame.
+    if (worker === 0 || step !== 'finish')
+      moment({ state, sentence: describeStep(state, worker === 0 ? 'A' : 'B', step), ms: STEP_MS });
+  }
+  return state;
 }
 
 function explain({ completed: [a, b], requests, charges, outcome }: CrashState): string {
@@ -49,40 +92,54 @@ function explain({ completed: [a, b], requests, charges, outcome }: CrashState):
   return `Its lease expires, and worker B ${charges > 1 ? 'charges the customer again' : 'takes over the job'}.`;
 }
 
-function run({ send, prepare }: ActionContext<unknown>, settings: Settings): Result<CrashState> {
-  const { method, crash, isIdempotent } = settings;
+function run(context: ActionContext<CrashState>): Result<CrashState> {
+  const { send, prepare, moment } = context;
+  const { method, crash, verdicts } = context.state;
+  const crashes = `Worker A crashes ${CRASH_POINTS[crash]}.`;
   prepare('DEL', 'jobs', 'active');
   METHODS[method].add(send);
-  const completed = [work(send, method, 0, STEPS.slice(0, crash)), work(send, method, LEASE_SECONDS, STEPS)] as const;
-  const requests = completed.filter((steps) => steps.includes('charge')).length;
+  let state: CrashState = { ...context.state, ...NOT_STARTED };
+  moment({ state, sentence: '`pay` is waiting in Redis.', ms: 700 });
+  state = { ...work(context, state, 0, STEPS.slice(0, crash)), phase: 'crashed' };
+  moment({ state, sentence: crashes, ms: 1300 });
+  state = { ...state, phase: 'later' };
+  moment({
+    state,
+    sentence: `${LEASE_SECONDS} seconds later, worker B looks for a job.`,
+    skipped: `${LEASE_SECONDS} s skipped`,
+    ms: 1300,
+  });
+  state = work(context, state, 1, STEPS);
   const isStuck = prepare('EXISTS', 'jobs', 'active') !== 0;
-  const state: CrashState = {
-    ...settings,
-    completed,
-    requests,
-    charges: isIdempotent ? Math.min(requests, 1) : requests,
-    outcome: isStuck ? 'stuck' : requests === 0 ? 'lost' : 'done',
-  };
-  return { state, sentence: `Worker A crashes ${CRASH_POINTS[crash]}. ${explain(state)}` };
+  const outcome = isStuck ? 'stuck' : state.requests === 0 ? 'lost' : 'done';
+  const verdict = outcome === 'done' ? (state.charges > 1 ? 'twice' : 'once') : outcome;
+  state = { ...state, outcome, verdicts: { ...verdicts, [caseName(state)]: verdict } };
+  return { state, sentence: `${crashes} ${explain(state)}` };
 }
 
 const change = (context: ActionContext<CrashState>, settings: Partial<Settings>): Result<CrashState> =>
-  run(context, { ...context.state, ...settings });
+  run({ ...context, state: { ...context.state, ...settings } });
+
+const METHOD = oneOf({ zrem: 'ZREM', lmove: 'LMOVE', lease: 'Lease' });
+const CRASH = whole(0, STEPS.length);
 
 /** One worker crashes part of the way through a payment, and another looks for work later. */
 export const crashPoint: Scenario<CrashState, CrashActions> = {
   id: 'crash-point',
   watch: () => ['jobs', 'active'],
-  start: (context) => run(context, { method: 'lease', crash: 1, isIdempotent: false }),
+  start: (context) =>
+    run({ ...context, state: { ...NOT_STARTED, method: 'lease', crash: 1, isIdempotent: false, verdicts: {} } }),
   actions: {
-    crash: { params: [whole(0, STEPS.length)], continuous: true, run: (context, crash) => change(context, { crash }) },
+    crash: { params: [CRASH], continuous: true, run: (context, crash) => change(context, { crash }) },
     next: { params: [], run: (context) => change(context, { crash: (context.state.crash + 1) % CRASH_POINTS.length }) },
+    try: { params: [METHOD, CRASH], run: (context, method, crash) => change(context, { method, crash }) },
     method: {
-      params: [oneOf({ zrem: 'ZREM', lmove: 'LMOVE', lease: 'Lease' })],
+      params: [METHOD],
       run: (context, method) => change(context, { method }),
     },
     idempotent: {
       params: [oneOf(['on', 'off'])],
+      immediate: true,
       run: (context, value) => change(context, { isIdempotent: value === 'on' }),
     },
   },
