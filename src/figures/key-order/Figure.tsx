@@ -1,18 +1,20 @@
 import { Button } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { JobRoute } from './JobRoute.tsx';
-import { KeySlots } from './KeySlots.tsx';
+import { KeyWires } from './KeyWires.tsx';
+import { HEIGHT } from './layout.ts';
 import { keyOrder } from './scenario.ts';
 
 export default defineFigure(keyOrder, {
   title: 'A script reads its keys by position',
   description:
-    'The nine keys that a client passes to `promote-9`, what the script expects, and where the job `alert` ends up.',
-  prompt: 'Run the script with the keys in this order.',
-  height: { wide: 344, narrow: 494 },
+    'The nine keys that a client sends to `promote-9` and the nine that it expects, joined by wires that cross where the orders differ, and where the job `alert` ends up.',
+  prompt: 'Run the script. Then tap two keys to swap them.',
+  hasPlayer: true,
+  height: HEIGHT,
   Drawing: (props) => (
     <>
-      <KeySlots {...props} />
+      <KeyWires {...props} />
       <JobRoute {...props} />
     </>
   ),

@@ -15,7 +15,7 @@ test('promote-9 expects its keys in the order that its header lists', () => {
 
 test('the order used by promote/3 fails after the ZREM and loses the job', () => {
   const { sentence, exchanges } = frameAfter('1.run');
-  expect(exchanges[0]).toEqual({ command: ['ZREM', MAIL.delayed, 'alert'], reply: 1 });
+  expect(exchanges[1]).toEqual({ command: ['ZREM', MAIL.delayed, 'alert'], reply: 1 });
   expect(sentence).toBe(
     'The script read `prioritized` as `meta` and failed. It had already removed `alert`, so the job is lost.',
   );
@@ -56,4 +56,13 @@ test('moving a key shifts the rest and resets the queue', () => {
   expect(state.given.slice(0, 5)).toEqual(['delayed', 'wait', 'meta', 'pc', 'prioritized']);
   expect(sentence).toBe('`KEYS[3]` is now `meta`, but the script expects `paused`.');
   expect(holdersAfter('1.run.meta-3')).toEqual(['delayed']);
+});
+
+test('the job leaves `delayed` before the script reaches the wrong key', () => {
+  const { moments } = new Replay(keyOrder, '1.run').view();
+  expect(moments.map(({ state: { outcome } }) => [outcome?.reading, outcome?.holder, outcome?.brokeAt])).toEqual([
+    [undefined, MAIL.delayed, undefined],
+    [1, undefined, undefined],
+    [4, undefined, 4],
+  ]);
 });

@@ -24,13 +24,14 @@ export const shortName = (key: string): string => key.slice(MAIL[''].length);
 export const EXPECTED = scriptKeys('promote', MAIL, {}).map(shortName);
 
 interface Outcome {
-  readonly reply: Reply;
+  /** Undefined while the script is running. */
+  readonly reply: Reply | undefined;
   /** The key that now holds the job, if any. */
   readonly holder: string | undefined;
-  /** The position in KEYS, from 1, that made the script fail. */
+  /** The position in KEYS, from 1, that the script is using. */
+  readonly reading: number | undefined;
+  /** The position that made the script fail. */
   readonly brokeAt: number | undefined;
-  /** The keys that the script used before it stopped. */
-  readonly touched: readonly string[];
 }
 
 export interface KeyOrderState {
@@ -79,25 +80,46 @@ function swap(context: ActionContext<KeyOrderState>, from: number, to: number): 
 
 const scripting = new Scripting();
 
-function run({ state: { given }, prepare, send }: ActionContext<KeyOrderState>): Result<KeyOrderState> {
+function run({ state: { given }, prepare, send, moment }: ActionContext<KeyOrderState>): Result<KeyOrderState> {
   const keys = given.map(fullName);
   resetQueue(prepare);
   const { traces } = scripting.record(() => prepare('EVAL', promote.content, keys.length, ...keys, MAIL[''], JOB.id));
   const { commands, reply } = traces[0]!;
   // Replay the commands one by one, so that they appear in the log.
   resetQueue(prepare);
-  for (const { words } of commands) send(...words);
-
-  const added = commands.find(({ words, reply: got }) => words[0] === 'ZADD' && words[3] === JOB.id && got === 1);
-  const last = commands.at(-1)!;
-  const outcome = {
-    reply,
-    // The script finds the job's hash through ARGV, so reading the priority doesn't count.
-    touched: commands.filter(({ words }) => words[0] !== 'HGET').map(({ words }) => words[1]!),
-    holder: commands[0]!.reply === 1 ? added?.words[1] : MAIL.delayed,
-    brokeAt: last.reply instanceof ErrorReply ? keys.indexOf(last.words[1]!) + 1 : undefined,
-  };
+  let outcome: Outcome = { reply: undefined, holder: MAIL.delayed, reading: undefined, brokeAt: undefined };
+  send('ZRANGE', MAIL.delayed, 0, -1);
+  moment({ state: { given, outcome }, sentence: 'The script gets nine keys, and knows them only by their position.' });
+  for (const { words, reply: got } of commands) {
+    send(...words);
+    // The script finds the job's hash through ARGV, so these don't use a position.
+    if (words[0] === 'HGET' || words[0] === 'HSET') continue;
+    const reading = keys.indexOf(words[1]!) + 1;
+    const movesJob = got === 1 && words.at(-1) === JOB.id;
+    outcome = {
+      reply: undefined,
+      reading,
+      holder: !movesJob ? outcome.holder : words[0] === 'ZREM' ? undefined : words[1],
+      brokeAt: got instanceof ErrorReply ? reading : undefined,
+    };
+    const effect = outcome.brokeAt
+      ? 'fails with `WRONGTYPE`'
+      : movesJob
+        ? `${words[0] === 'ZREM' ? 'removes' : 'adds'} \`alert\``
+        : `sends ${code(words[0]!)}`;
+    moment({
+      state: { given, outcome },
+      sentence: `${describeRead(given, reading)} The script ${effect}.`,
+      ms: movesJob || outcome.brokeAt ? 1700 : 800,
+    });
+  }
+  outcome = { ...outcome, reply, reading: undefined };
   return { state: { given, outcome }, sentence: sentenceFor(outcome, given) };
+}
+
+function describeRead(given: readonly KeyName[], place: number): string {
+  const [name, expected] = [given[place - 1]!, EXPECTED[place - 1]!];
+  return `\`KEYS[${place}]\` is ${code(name)}, ${name === expected ? 'as expected' : `not ${code(expected)}`}.`;
 }
 
 function sentenceFor({ reply, holder, brokeAt }: Outcome, given: readonly KeyName[]): string {
