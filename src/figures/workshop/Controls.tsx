@@ -1,4 +1,3 @@
-import { MAIL } from '#emq/keys.ts';
 import { Button, Choice, Field, Select, Switch } from '#ui/controls/index.ts';
 import type { PartProps } from '#ui/figure/index.ts';
 import { useHydrated } from '#ui/use-page.ts';
@@ -11,30 +10,19 @@ type Props = PartProps<WorkshopState, WorkshopActions>;
 const TOOLS = { email: 'Email', schedule: 'Schedule', clock: 'Clock', redis: 'Redis' } as const;
 const PANELS = { email: AddEmail, schedule: Schedule, clock: Clock, redis: CommandLine };
 
-/** One tool at a time, followed by the worker's buttons. */
+/** One tool at a time. The worker's buttons are on the drawing. */
 export function Controls(props: Props): ReactNode {
-  const { frame, act } = props;
   const [tool, setTool] = useState<keyof typeof TOOLS>('email');
-  const isIdle = frame.keys.list(MAIL.active).length === 0;
   return (
     <>
-      <div className="workshop-tools">
-        <Choice label="Tools" options={TOOLS} value={tool} onChange={setTool} />
-        <div className="workshop-panels">
-          {Object.entries(PANELS).map(([name, Panel]) => (
-            <div key={name} inert={name !== tool}>
-              <Panel {...props} />
-            </div>
-          ))}
-        </div>
+      <Choice label="Tools" options={TOOLS} value={tool} onChange={setTool} />
+      <div className="workshop-panels">
+        {Object.entries(PANELS).map(([name, Panel]) => (
+          <div key={name} inert={name !== tool}>
+            <Panel {...props} />
+          </div>
+        ))}
       </div>
-      <Button onClick={() => act('take')}>Take next job</Button>
-      <Button disabled={isIdle} onClick={() => act('finish')}>
-        Complete
-      </Button>
-      <Button disabled={isIdle} onClick={() => act('fail')}>
-        Fail
-      </Button>
     </>
   );
 }

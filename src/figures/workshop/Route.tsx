@@ -1,62 +1,60 @@
 import { MAIL } from '#emq/keys.ts';
 import { fireTime, unpackPrioritized } from '#emq/scores.ts';
-import { Actor, Arrow, JOB, Label, Path, Worker, type Rect } from '#ui/drawing/index.ts';
+import { Arrow, JOB, Label, Path, priorityTone, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { narrowLayout, slotsIn, wideLayout, type Layout } from './layout.ts';
-import { BOARD, displayName, dueLabel, isPaused, READERS, weekTime, type WorkshopState } from './queue.ts';
+import { MailApp, QueueWorker } from './Actors.tsx';
+import { CARD_HEIGHT, narrowLayout, slotsIn, wideLayout, type Layout, type Revealed } from './layout.ts';
+import { BOARD, displayName, dueLabel, jobsOf, READERS, type WorkshopState } from './queue.ts';
 import { PROMOTABLE, type WorkshopActions } from './scenario.ts';
 import { Station } from './Station.tsx';
 
 type Props = DrawingProps<WorkshopState, WorkshopActions>;
+type PartProps = Props & Layout & { readonly shown: Revealed };
+
+function revealedIn({ keys, state }: Props['frame']): Revealed {
+  return {
+    repeat: keys.sortedSet(MAIL.repeat).length > 0,
+    board: jobsOf(keys, 'completed').length > 0 || keys.sortedSet(BOARD).some(({ score }) => score !== 0),
+    failed: jobsOf(keys, 'failed').length > 0,
+    retry: state.hasFailed || jobsOf(keys, 'active').length > 0,
+  };
+}
 
 /** The queue's keys, in the order a job passes through them. */
 export function Route(props: Props): ReactNode {
-  const layout = (props.isNarrow ? narrowLayout : wideLayout)(props.width);
+  const shown = revealedIn(props.frame);
+  const parts = { ...props, ...(props.isNarrow ? narrowLayout : wideLayout)(props.width, shown), shown };
   return (
     <>
-      <Backdrop {...layout} now={props.frame.state.now} />
-      <Scheduled {...props} {...layout} />
-      <Ready {...props} {...layout} />
-      <Taken {...props} {...layout} />
-      <Leaderboard {...props} {...layout} />
+      {Object.entries(parts.arrows).map(([name, arrow]) => (
+        <Arrow key={name} {...arrow} />
+      ))}
+      {shown.retry && <RetryPath {...parts} />}
+      <MailApp {...parts} />
+      <Scheduled {...parts} />
+      <Ready {...parts} />
+      <QueueWorker {...parts} />
+      <Finished {...parts} />
+      <Leaderboard {...parts} />
     </>
   );
 }
 
-function Backdrop({ app, arrows, retry, now }: Layout & { readonly now: number }): ReactNode {
-  const [, turn, lastTurn, end] = retry;
-  const clock = <b className={app && app.width > 200 ? 'workshop-clock' : undefined}>{weekTime(now)}</b>;
+function RetryPath({ retry, isNarrow }: PartProps): ReactNode {
+  const [start, turn, lastTurn, end] = retry;
   return (
     <>
-      {Object.entries(arrows).map(([name, arrow]) => (
-        <Arrow key={name} {...arrow} />
-      ))}
-      <Path
-        d={`M${retry
-          .slice(0, -1)
-          .map(({ x, y }) => `${x},${y}`)
-          .join('L')}`}
-        tone="lost"
-        dashed
-      />
+      <Path d={`M${[start, turn, lastTurn].map(({ x, y }) => `${x},${y}`).join('L')}`} tone="lost" dashed />
       <Arrow from={lastTurn} to={end} tone="lost" />
-      {app ? (
-        <>
-          <Actor kind="server" name="Mail app" status={clock} {...app} />
-          <Label x={(turn.x + lastTurn.x) / 2} y={turn.y - 14} anchor="middle" tone="lost" backdrop>
-            retry after a backoff
-          </Label>
-        </>
+      {isNarrow ? (
+        <Label x={turn.x - 5} y={end.y + 35} anchor="end" tone="lost">
+          retry
+        </Label>
       ) : (
-        <>
-          <Label x={0} y={0} tone="ink">
-            {clock}
-          </Label>
-          <Label x={turn.x - 5} y={end.y + 42} anchor="end" tone="lost">
-            retry
-          </Label>
-        </>
+        <Label x={(turn.x + lastTurn.x) / 2} y={turn.y - 10} anchor="middle" tone="lost" backdrop>
+          retry after a backoff
+        </Label>
       )}
     </>
   );
@@ -66,9 +64,9 @@ function Scheduled({
   frame: { keys, state },
   act,
   isNarrow,
-  app,
-  boxes: { repeat, delayed },
-}: Props & Layout): ReactNode {
+  shown,
+  boxes: { app, repeat, delayed },
+}: PartProps): ReactNode {
   const jobs = keys.sortedSet(MAIL.delayed);
   const isDue = (score: number): boolean => fireTime(score) <= state.now;
   return (
@@ -77,8 +75,9 @@ function Scheduled({
         name={MAIL.repeat}
         title="repeat"
         note="schedules"
+        isHidden={!shown.repeat}
         box={repeat}
-        slots={slotsIn(repeat, JOB.height)}
+        slots={slotsIn(repeat, CARD_HEIGHT)}
         members={keys.sortedSet(MAIL.repeat)}
         card={({ member, score }) => ({
           id: `schedule ${member}`,
@@ -90,10 +89,10 @@ function Scheduled({
       <Station
         name={MAIL.delayed}
         title="delayed"
-        note="by due time"
+        note={jobs.length > 0 ? '' : 'by due time'}
         tone="due"
         box={delayed}
-        slots={slotsIn(delayed, JOB.height).slice(0, PROMOTABLE)}
+        slots={slotsIn(delayed, CARD_HEIGHT).slice(0, PROMOTABLE)}
         members={jobs}
         marks={({ score }) => ({ due: isDue(score) })}
         card={({ member, score }, rank) => ({
@@ -103,27 +102,23 @@ function Scheduled({
           press: { label: `Promote ${displayName(member)}`, onPress: () => act('promote', rank) },
         })}
       />
-      {jobs.length > 0 && (
-        <Label
-          x={delayed.x + delayed.width / 2}
-          y={isNarrow ? 0 : delayed.y + delayed.height - 26}
-          anchor="middle"
-          tone="due"
-        >
-          {delayed.width > 170 ? 'Tap a job to promote it' : 'Tap to promote'}
+      {jobs.length > 0 && !isNarrow && (
+        <Label x={delayed.x + delayed.width / 2} y={delayed.y + delayed.height - 26} anchor="middle" tone="due">
+          Tap to promote
         </Label>
       )}
     </>
   );
 }
 
-function Ready({ frame: { keys }, isNarrow, app, boxes }: Props & Layout): ReactNode {
+function Ready({ frame: { keys }, isNarrow, boxes }: PartProps): ReactNode {
   const wait = keys.list(MAIL.wait).map((member) => ({ member }));
   // The wait list is served from its right end, and before any prioritised job.
   const isWaitHead = (index: number): boolean => index === wait.length - 1;
   const isPriorityHead = (rank: number): boolean => rank === 0 && wait.length === 0;
   // The head is drawn nearest the worker.
-  const slots = (box: Rect): Rect[] => (isNarrow ? slotsIn(box, JOB.height) : slotsIn(box, JOB.height).toReversed());
+  const slots = (box: Rect): Rect[] =>
+    slotsIn(box, CARD_HEIGHT).toSorted((a, b) => a.y - b.y || (isNarrow ? a.x - b.x : b.x - a.x));
   return (
     <>
       <Station
@@ -136,7 +131,11 @@ function Ready({ frame: { keys }, isNarrow, app, boxes }: Props & Layout): React
         members={wait}
         reversed
         marks={(_, index) => ({ head: isWaitHead(index) })}
-        card={(_, index) => ({ detail: 'no priority', look: isWaitHead(index) ? 'filled' : undefined, from: app })}
+        card={(_, index) => ({
+          detail: 'no priority',
+          look: isWaitHead(index) ? 'filled' : undefined,
+          from: boxes.app,
+        })}
       />
       <Station
         name={MAIL.prioritized}
@@ -150,35 +149,18 @@ function Ready({ frame: { keys }, isNarrow, app, boxes }: Props & Layout): React
         card={({ score }, rank) => ({
           detail: `priority ${unpackPrioritized(score).tier}`,
           look: isPriorityHead(rank) ? 'filled' : undefined,
-          from: app,
+          tone: priorityTone(unpackPrioritized(score).tier),
+          from: boxes.app,
         })}
       />
     </>
   );
 }
 
-function Taken({ frame: { keys }, isNarrow, boxes }: Props & Layout): ReactNode {
-  const active = keys.list(MAIL.active).map((member) => ({ member }));
-  const cardHeight = isNarrow ? JOB.compactHeight : JOB.height;
-  const statusHeight = isNarrow ? 4 : 26;
-  const cardArea = { ...boxes.active, y: boxes.active.y + statusHeight, height: boxes.active.height - statusHeight };
+function Finished({ frame: { keys }, isNarrow, boxes, shown }: PartProps): ReactNode {
+  const cardHeight = isNarrow ? JOB.compactHeight : CARD_HEIGHT;
   return (
     <>
-      <Worker
-        {...boxes.active}
-        inline={isNarrow}
-        tone={isPaused(keys) ? 'lost' : undefined}
-        status={isPaused(keys) ? 'paused' : active.length > 0 ? `${active.length} active` : 'idle'}
-      />
-      <Station
-        name={MAIL.active}
-        tone="ink"
-        box={cardArea}
-        slots={slotsIn(cardArea, cardHeight)}
-        members={active}
-        marks={() => ({ claimed: true })}
-        card={(_, index) => ({ look: index === 0 ? 'filled' : undefined })}
-      />
       <Station
         name={MAIL.completed}
         title="completed"
@@ -193,6 +175,8 @@ function Taken({ frame: { keys }, isNarrow, boxes }: Props & Layout): ReactNode 
         name={MAIL.failed}
         title="failed"
         note="after 3 attempts"
+        tone="lost"
+        isHidden={!shown.failed}
         box={boxes.failed}
         slots={slotsIn(boxes.failed, cardHeight)}
         members={keys.sortedSet(MAIL.failed)}
@@ -203,12 +187,12 @@ function Taken({ frame: { keys }, isNarrow, boxes }: Props & Layout): ReactNode 
   );
 }
 
-function Leaderboard({ frame: { keys }, act, boxes: { board } }: Props & Layout): ReactNode {
+function Leaderboard({ frame: { keys }, act, shown, boxes: { board } }: PartProps): ReactNode {
   return (
     <Station
       name={BOARD}
       title="Emails opened"
-      note="tap to add one"
+      isHidden={!shown.board}
       box={board}
       slots={slotsIn(board, JOB.compactHeight, board.width / (READERS.length + 1))}
       members={keys.sortedSet(BOARD)}
@@ -218,7 +202,7 @@ function Leaderboard({ frame: { keys }, act, boxes: { board } }: Props & Layout)
         return {
           id: `reader ${member}`,
           name: `${displayName(member)} ${score}`,
-          press: reader && { label: `Record an open for ${reader}`, onPress: () => act('open', reader) },
+          press: reader && { label: `Record an open for ${reader}`, icon: 'add', onPress: () => act('open', reader) },
         };
       }}
     />

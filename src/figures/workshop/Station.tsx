@@ -13,6 +13,8 @@ interface StationProps<M extends { readonly member: string }> extends Omit<
   /** Follows the title if there is room. */
   readonly note?: string;
   readonly tone?: Tone;
+  /** Lists the members for screen readers without drawing anything. */
+  readonly isHidden?: boolean;
   /** Fills the slots starting with the last member. */
   readonly reversed?: boolean;
   readonly card?: (member: M, index: number) => Partial<JobProps>;
@@ -22,7 +24,8 @@ const CHARACTER_WIDTH = 6.6;
 
 /** One key on the route: its lane, the cards that fit and a count of the rest. */
 export function Station<M extends { readonly member: string }>(props: StationProps<M>): ReactNode {
-  const { box, slots, title, note, tone = 'muted', reversed, card, ...list } = props;
+  const { box, slots, title, note, tone = 'muted', isHidden, reversed, card, ...list } = props;
+  if (isHidden) return <KeyList {...list} />;
   const overflow = list.members.length - slots.length;
   const hasNote = note && `${title} ${note}`.length * CHARACTER_WIDTH < box.width - 36;
   return (
@@ -36,7 +39,7 @@ export function Station<M extends { readonly member: string }>(props: StationPro
           </Label>
         </>
       )}
-      {overflow > 0 && (
+      {title && overflow > 0 && (
         <Label x={box.x + box.width - 4} y={box.y + 5} anchor="end" tone="ink" strong>
           +{overflow}
         </Label>

@@ -23,7 +23,7 @@ const ENDINGS = {
 };
 
 /** The current task with its hints, or the ending of a round. */
-export function TaskPanel({ challenges: { all, current }, open }: TasksProps): ReactNode {
+export function TaskPanel({ challenges: { all, current, needsReset }, open }: TasksProps): ReactNode {
   useSavedSession(open);
   const [hasStartedBonus, setStartedBonus] = useState(false);
   const [hint, setHint] = useState({ task: '', index: 0 });
@@ -40,7 +40,7 @@ export function TaskPanel({ challenges: { all, current }, open }: TasksProps): R
   } = task
     ? {
         heading: `${task.isExtra ? 'Bonus' : 'Task'} ${round.indexOf(task) + 1} of ${round.length}`,
-        text: task.text,
+        text: needsReset ? `${task.mishap} Press “Restart task” to try again.` : task.text,
         note: hints[hintIndex],
       }
     : ENDINGS[isBetweenRounds ? 'main' : 'bonus'];
@@ -51,8 +51,8 @@ export function TaskPanel({ challenges: { all, current }, open }: TasksProps): R
   }
 
   return (
-    <div>
-      <div className="workshop-task" data-complete={!task || undefined}>
+    <div className="workshop-header">
+      <div className="workshop-task" data-complete={!task || undefined} data-failed={needsReset || undefined}>
         <div className="workshop-progress">
           <b>{heading}</b>
           <ol aria-hidden="true">
@@ -68,7 +68,7 @@ export function TaskPanel({ challenges: { all, current }, open }: TasksProps): R
           </ol>
         </div>
         <div className="workshop-brief" role="status">
-          <p className="card-prompt" key={heading}>
+          <p className="card-prompt" key={text}>
             <Prose text={text} />
           </p>
           {note && (

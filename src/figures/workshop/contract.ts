@@ -1,10 +1,17 @@
-import { press, type Gesture } from '../testing/contract.ts';
+import { press, together, type Gesture } from '../testing/contract.ts';
+
+const select =
+  (name: string, label: string): Gesture =>
+  (figure) =>
+    figure.getByRole('combobox', { name }).selectOption({ label });
 
 export const gestures: readonly Gesture[] = [
-  press('Add job'),
+  together(select('Job', 'news-ann'), select('Priority', '10'), press('Add job')),
+  together(select('Job', 'reset-bob'), select('Priority', '1'), press('Add job')),
   press('Take next job'),
   press('Fail'),
-  press('Take next job'),
+  together(select('Job', 'remind-ann'), select('Send', 'in 24 h'), press('Add job')),
+  together(press('Schedule'), press('Start a server')),
 ];
 
 export { SOLUTIONS as goals } from './solutions.ts';

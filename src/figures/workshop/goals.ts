@@ -3,7 +3,7 @@ import { fireTime, unpackPrioritized } from '#emq/scores.ts';
 import type { Frame, Goal } from '#replay/index.ts';
 import { HOUR, slotOf } from '../shared/data/hours.ts';
 import { DIGEST, mondayAfter } from './digest.ts';
-import { BOARD, jobsOf, PARTS, type Part, type WorkshopState } from './queue.ts';
+import { BOARD, isAdded, jobsOf, PARTS, type Part, type WorkshopState } from './queue.ts';
 
 type At = Frame<WorkshopState>;
 
@@ -30,7 +30,19 @@ const opened = ({ keys }: At): Record<string, number> =>
 const replaced = ({ keys, state }: At): number =>
   Number(keys.string(MAIL.id) ?? 0) - state.refused - PARTS.reduce((sum, part) => sum + jobsOf(keys, part).length, 0);
 
-export const GOALS: readonly Goal<WorkshopState>[] = [
+const isReminderDelayed = ({ keys, state }: At): boolean =>
+  keys
+    .sortedSet(MAIL.delayed)
+    .some(({ member, score }) => member === 'remind-ann' && fireTime(score) > state.now + 23 * HOUR);
+
+const hasEnded = (at: At, id: string): boolean => isIn(at, 'completed', id) || isIn(at, 'failed', id);
+
+interface Task extends Goal<WorkshopState> {
+  /** What went wrong, if `needsReset` holds. */
+  readonly mishap?: string;
+}
+
+export const GOALS: readonly Task[] = [
   {
     name: 'reminder',
     text: 'Ann’s trial ends tomorrow. Queue her reminder now, without letting a worker send it today.',
@@ -38,10 +50,9 @@ export const GOALS: readonly Goal<WorkshopState>[] = [
       'Which key holds jobs that a worker can’t take yet?',
       'Under Email, add `remind-ann` with Send set to “in 24 h”.',
     ],
-    isReached: ({ keys, state }) =>
-      keys
-        .sortedSet(MAIL.delayed)
-        .some(({ member, score }) => member === 'remind-ann' && fireTime(score) > state.now + 23 * HOUR),
+    isReached: isReminderDelayed,
+    needsReset: (at) => isAdded(at.keys, 'remind-ann') && !isReminderDelayed(at),
+    mishap: 'Ann’s reminder would go out today, a day early.',
   },
   {
     name: 'digest',
@@ -62,6 +73,8 @@ export const GOALS: readonly Goal<WorkshopState>[] = [
     isReached: ({ keys }) =>
       jobsOf(keys, 'prioritized').join(' ').endsWith('news-ann news-bob news-cat') &&
       unpackPrioritized(keys.sortedSet(MAIL.prioritized).at(-3)?.score ?? 0).tier > 1,
+    needsReset: (at) => ['news-ann', 'news-bob', 'news-cat'].some((id) => isIn(at, 'wait', id) || hasEnded(at, id)),
+    mishap: 'Urgent email can no longer overtake every newsletter.',
   },
   {
     name: 'password',
@@ -72,6 +85,8 @@ export const GOALS: readonly Goal<WorkshopState>[] = [
     ],
     isReached: ({ keys }) =>
       jobsOf(keys, 'prioritized')[0] === 'reset-bob' && keys.sortedSet(MAIL.prioritized).length > 1,
+    needsReset: ({ keys }) => isAdded(keys, 'reset-bob') && jobsOf(keys, 'prioritized')[0] !== 'reset-bob',
+    mishap: 'Bob’s reset is not at the head of `prioritized`.',
   },
   {
     name: 'taken',
@@ -84,9 +99,11 @@ export const GOALS: readonly Goal<WorkshopState>[] = [
     text: 'The mail provider times out on Bob’s reset. Free the worker without losing his email.',
     hints: [
       'Each job gets three attempts. Follow the dashed arrow.',
-      'Press Fail. The job waits out its backoff in `delayed`.',
+      'Press the worker’s Fail button. The job waits out its backoff in `delayed`.',
     ],
     isReached: (at) => isIn(at, 'delayed', 'reset-bob'),
+    needsReset: (at) => hasEnded(at, 'reset-bob'),
+    mishap: 'Bob’s reset has finished, so it won’t be retried.',
   },
   {
     name: 'meanwhile',
@@ -105,6 +122,8 @@ export const GOALS: readonly Goal<WorkshopState>[] = [
       'Under Clock, press “+1 s”. Then take the next job and complete it.',
     ],
     isReached: (at) => isIn(at, 'completed', 'reset-bob') && !isIn(at, 'completed', 'news-bob'),
+    needsReset: (at) => isIn(at, 'completed', 'news-bob'),
+    mishap: 'Bob got his newsletter before his reset.',
   },
   {
     name: 'board',

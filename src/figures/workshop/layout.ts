@@ -1,22 +1,27 @@
-import type { Point, Rect } from '#ui/drawing/index.ts';
+import { grid, type Point, type Rect } from '#ui/drawing/index.ts';
 import type { Part } from './queue.ts';
 
-export const HEIGHT = { wide: 284, narrow: 434 };
+export const HEIGHT = { wide: 326, narrow: 420 };
+
+/** The parts that stay hidden until they are needed. Their neighbours take up the space. */
+export type Revealed = Readonly<Record<'repeat' | 'board' | 'failed' | 'retry', boolean>>;
 
 export interface Layout {
-  readonly boxes: Readonly<Record<Part | 'repeat' | 'board', Rect>>;
-  /** The producer. Phones have no room for it. */
-  readonly app?: Rect;
+  readonly boxes: Readonly<Record<Part | 'app' | 'repeat' | 'board', Rect>>;
   readonly arrows: Readonly<Record<string, { from: Point; to: Point }>>;
   /** The corners of the path from the worker back to `delayed`. */
   readonly retry: readonly [Point, Point, Point, Point];
+  /** Where the worker's jobs and its three buttons go. */
+  readonly activeSlots: readonly Rect[];
+  readonly workerButton: (index: number) => Rect;
 }
 
 /** Lane heights in px, for full and compact cards. */
-const ROW = 78;
+const ROW = 74;
 const COMPACT_ROW = 60;
+export const CARD_HEIGHT = 40;
 /** The space between an arrow and its box. */
-const CLEARANCE = 3;
+const CLEARANCE = 2;
 
 const left = (box: Rect, y = box.y + box.height / 2): Point => ({ x: box.x - CLEARANCE, y });
 const right = (box: Rect, y = box.y + box.height / 2): Point => ({ x: box.x + box.width + CLEARANCE, y });
@@ -35,70 +40,91 @@ function down(from: Rect, to: Rect): { from: Point; to: Point } {
 }
 
 /** Jobs travel from left to right. */
-export function wideLayout(width: number): Layout {
-  const gap = Math.round(width * 0.042);
-  const side = Math.max(Math.round(width * 0.2), 112);
-  const workerWidth = Math.max(Math.round(width * 0.11), 100);
-  const upper = { y: ROW + 22, height: ROW };
-  const lower = { y: upper.y + ROW + 6, height: ROW };
-  const both = { y: upper.y, height: 2 * ROW + 6 };
+export function wideLayout(width: number, shown: Revealed): Layout {
+  const gap = Math.round(width * 0.038);
+  const side = Math.max(Math.round(width * 0.18), 106);
+  const workerWidth = Math.max(Math.round(width * 0.17), 116);
+  const both = { y: ROW + 24, height: 206 };
+  const upper = { y: both.y, height: ROW + 4 };
+  const lower = { y: upper.y + upper.height + 6, height: both.height - upper.height - 6 };
   const ready = { x: side + gap, width: width - 2 * side - workerWidth - 3 * gap };
   const finished = { x: width - side, width: side };
 
-  const repeat = { x: 0, y: 0, width: side, height: ROW };
-  const app = { ...ready, y: 0, height: ROW - 14 };
   const delayed = { x: 0, width: side, ...both };
   const wait = { ...ready, ...upper };
   const prioritized = { ...ready, ...lower };
   const active = { x: finished.x - gap - workerWidth, width: workerWidth, ...both };
-  const completed = { ...finished, ...upper };
-  const failed = { ...finished, ...lower };
-  const board = { x: active.x, y: 0, width: width - active.x, height: app.height };
-  const y = HEIGHT.wide - 4;
+  const completed = { ...finished, ...both, ...(shown.failed && { height: lower.height }) };
+  const failed = { ...finished, y: both.y + lower.height + 6, height: upper.height };
+  const repeat = { x: 0, y: 0, width: side, height: ROW };
+  const board = { x: width - Math.max(Math.round(width * 0.3), 190), y: 0, height: ROW };
+  const appX = shown.repeat ? ready.x : 0;
+  const app = { x: appX, y: 0, width: (shown.board ? board.x - 8 : width) - appX, height: ROW };
+  const y = HEIGHT.wide - 6;
   return {
-    boxes: { repeat, delayed, wait, prioritized, active, completed, failed, board },
-    app,
+    boxes: {
+      app,
+      repeat,
+      delayed,
+      wait,
+      prioritized,
+      active,
+      completed,
+      failed,
+      board: { ...board, width: width - board.x },
+    },
     arrows: {
-      upsert: { from: left(app), to: right(repeat, left(app).y) },
-      schedule: down(repeat, delayed),
-      addDelayed: { from: bottom(app, app.x), to: right(delayed, delayed.y) },
+      ...(shown.repeat && { upsert: { from: left(app), to: right(repeat) }, schedule: down(repeat, delayed) }),
+      addDelayed: shown.repeat ? { from: bottom(app, app.x), to: right(delayed, delayed.y) } : down(app, delayed),
       add: down(app, wait),
       toWait: across(delayed, wait),
       toPrioritized: across(delayed, prioritized),
       fromWait: across(wait, active),
       fromPrioritized: across(prioritized, active),
       complete: across(active, completed),
-      fail: across(active, failed),
+      ...(shown.failed && { fail: across(active, failed) }),
     },
     retry: [bottom(active), { ...bottom(active), y }, { ...bottom(delayed), y }, bottom(delayed)],
+    activeSlots: [{ x: active.x + 8, y: active.y + 36, width: workerWidth - 16, height: CARD_HEIGHT }],
+    workerButton: grid(
+      { x: active.x + 8, y: active.y + 90, width: workerWidth - 16, height: 108 },
+      { rows: 3, gap: 6 },
+    ),
   };
 }
 
 /** Jobs travel from top to bottom. */
-export function narrowLayout(width: number): Layout {
-  const inner = width - 16;
-  const first = { x: 0, width: 96 };
-  const repeat = { ...first, y: 22, height: ROW };
-  const delayed = { ...repeat, x: 114, width: inner - 114 };
-  const wait = { ...first, y: 124, height: ROW };
-  const prioritized = { ...wait, x: 102, width: inner - 102 };
-  const active = { x: 0, y: 222, width: inner, height: COMPACT_ROW + 4 };
-  const failed = { ...first, y: 306, height: COMPACT_ROW };
-  const completed = { ...prioritized, y: failed.y, height: COMPACT_ROW };
-  const board = { x: 0, y: HEIGHT.narrow - COMPACT_ROW, width: inner, height: COMPACT_ROW };
+export function narrowLayout(width: number, shown: Revealed): Layout {
+  const inner = width - (shown.retry ? 14 : 0);
+  const first = { x: 0, width: 110 };
+  const second = { x: 116, width: inner - 116 };
+  const app = { x: 0, y: 0, width: shown.board ? 120 : width, height: COMPACT_ROW };
+  const board = { ...app, x: 126, width: width - 126 };
+  const repeat = { x: 0, width: 100, y: 76, height: ROW };
+  const delayed = { ...repeat, ...second };
+  const wait = { ...first, y: 166, height: ROW };
+  const prioritized = { ...wait, ...second };
+  const active = { x: 0, y: 256, width: inner, height: 88 };
+  const failed = { ...first, y: HEIGHT.narrow - COMPACT_ROW, height: COMPACT_ROW };
+  const completed = { ...failed, width: inner, ...(shown.failed && second) };
   const x = width - 1;
   return {
-    boxes: { repeat, delayed, wait, prioritized, active, completed, failed, board },
+    boxes: { app, repeat, delayed, wait, prioritized, active, completed, failed, board },
     arrows: {
-      schedule: across(repeat, delayed),
-      toWait: { from: bottom(delayed, delayed.x), to: top(wait, wait.width - 8) },
+      ...(shown.repeat ? { upsert: down(app, repeat), schedule: across(repeat, delayed) } : { add: down(app, wait) }),
+      addDelayed: shown.board
+        ? { from: bottom(app, app.width - 8), to: top(delayed, app.width + 4) }
+        : down(app, delayed),
+      toWait: { from: bottom(delayed, delayed.x + 2), to: top(wait, wait.width - 8) },
       toPrioritized: down(delayed, prioritized),
       fromWait: down(wait, active),
       fromPrioritized: down(prioritized, active),
       complete: down(active, completed),
-      fail: down(active, failed),
+      ...(shown.failed && { fail: down(active, failed) }),
     },
     retry: [right(active), { ...right(active), x }, { ...right(delayed), x }, right(delayed)],
+    activeSlots: [{ x: inner - 110, y: active.y + 6, width: 104, height: 26 }],
+    workerButton: grid({ x: 6, y: active.y + 38, width: inner - 12, height: 44 }, { columns: 3, gap: 6 }),
   };
 }
 
@@ -106,7 +132,7 @@ const HEADER = 28;
 const GAP = 6;
 
 /** The card positions that fit under a box's heading, row by row. Sizes are in px. */
-export function slotsIn(box: Rect, height: number, minWidth = 86): Rect[] {
+export function slotsIn(box: Rect, height: number, minWidth = 87): Rect[] {
   const columns = Math.max(Math.floor((box.width - GAP) / (minWidth + GAP)), 1);
   const rows = Math.floor((box.height - HEADER) / (height + GAP));
   const pitch = (box.width - GAP) / columns;

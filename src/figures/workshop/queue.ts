@@ -9,6 +9,9 @@ import { DIGEST } from './digest.ts';
 export const BOARD = 'board:opened';
 export const READERS = ['ann', 'bob', 'cat'] as const;
 
+/** The emails that the reader can add. */
+export const MAILS = ['remind-ann', 'news-ann', 'news-bob', 'news-cat', 'reset-bob'] as const;
+
 /** The keys that can hold a job. */
 export const PARTS = ['wait', 'prioritized', 'delayed', 'active', 'completed', 'failed'] as const;
 export type Part = (typeof PARTS)[number];
@@ -20,12 +23,19 @@ export interface WorkshopState {
   readonly refused: number;
   /** Whether the last upsert removed a digest that was already due. */
   readonly isRunLost: boolean;
+  /** Whether an attempt has failed. */
+  readonly hasFailed: boolean;
 }
 
 /** Job ids in the key's own order. */
 export function jobsOf(keys: KeyView, part: Part): readonly string[] {
   if (part === 'wait' || part === 'active') return keys.list(MAIL[part]);
   return keys.sortedSet(MAIL[part]).map(({ member }) => member);
+}
+
+/** Whether a job is anywhere in the queue, which stops it from being added again. */
+export function isAdded(keys: KeyView, id: string): boolean {
+  return PARTS.some((part) => jobsOf(keys, part).includes(id));
 }
 
 export function isPaused(keys: KeyView): boolean {

@@ -12,7 +12,7 @@ import { hiding } from '../shared/scenarios/hiding.ts';
 import { HOUR, slotOf } from '../shared/data/hours.ts';
 import { declared, DIGEST, mondayAfter, SCHEDULES, type ScheduleName } from './digest.ts';
 import { GOALS } from './goals.ts';
-import { BOARD, displayName, READERS, START, weekTime, type WorkshopState } from './queue.ts';
+import { BOARD, displayName, MAILS, READERS, START, weekTime, type WorkshopState } from './queue.ts';
 
 const DELAYS = { none: 0, hour: HOUR, day: 24 * HOUR };
 const SPANS = { quarter: 250, second: 1_000, hour: HOUR };
@@ -21,7 +21,7 @@ const BACKOFF = { type: 'exponential', delay: 1_000, jitter: 0.5 };
 /** How many of the earliest delayed jobs can be promoted from the drawing. */
 export const PROMOTABLE = 3;
 
-type Mail = 'remind-ann' | 'news-ann' | 'news-bob' | 'news-cat' | 'reset-bob';
+type Mail = (typeof MAILS)[number];
 type Delay = keyof typeof DELAYS;
 type Priority = '0' | '1' | '10';
 type Span = keyof typeof SPANS | 'next';
@@ -115,13 +115,14 @@ function take(context: Context): Outcome {
 }
 
 /** Ends the most recently taken job. */
-function withActive(context: Context, end: (id: string) => string): Outcome {
+function withActive(context: Context, changes: Partial<WorkshopState>, end: (id: string) => string): Outcome {
   const [id] = context.prepare('LRANGE', MAIL.active, 0, 0) as string[];
-  return { state: context.state, sentence: id === undefined ? 'No job is active.' : end(id) };
+  if (id === undefined) return { state: context.state, sentence: 'No job is active.' };
+  return { state: { ...context.state, ...changes }, sentence: end(id) };
 }
 
 function finish(context: Context): Outcome {
-  return withActive(context, (id) => {
+  return withActive(context, {}, (id) => {
     completeJob(brief(context), MAIL, id, context.state.now);
     return `${nameOf(id)} was sent.`;
   });
@@ -132,7 +133,7 @@ function retryDelay(attempt: number): number | undefined {
 }
 
 function fail(context: Context): Outcome {
-  return withActive(context, (id) => {
+  return withActive(context, { hasFailed: true }, (id) => {
     const tier = Number(context.prepare('HGET', jobKey(MAIL, id), 'priority'));
     const { attempt, delay } = failJob(brief(context), MAIL, { id, tier }, context.state.now, retryDelay)!;
     return delay === undefined
@@ -204,18 +205,18 @@ export const workshop: Scenario<WorkshopState, WorkshopActions> = {
   id: 'workshop',
   watch: () => [...Object.values(MAIL), BOARD],
   now: ({ now }) => now,
-  start({ send }) {
-    send('ZADD', BOARD, 0, 'ann', 0, 'bob', 0, 'cat');
+  start({ send, prepare }) {
+    prepare('ZADD', BOARD, 0, 'ann', 0, 'bob', 0, 'cat');
     send('EXISTS', MAIL.wait, MAIL.prioritized, MAIL.delayed);
     return {
-      state: { now: START, refused: 0, isRunLost: false },
+      state: { now: START, refused: 0, isRunLost: false, hasFailed: false },
       sentence: `It is ${weekTime(START)}, and the queue is empty.`,
     };
   },
   actions: {
     add: {
       params: [
-        oneOf(['remind-ann', 'news-ann', 'news-bob', 'news-cat', 'reset-bob']),
+        oneOf(MAILS),
         oneOf({ none: 'now', hour: 'in 1 h', day: 'in 24 h' }),
         oneOf<Priority>({ 0: 'none', 1: '1', 10: '10' }),
       ],
