@@ -8,7 +8,7 @@ import type { SourceLine } from './source-lines.ts';
 import { SourcePane } from './SourcePane.tsx';
 import { watchedKeys, type Walkthrough } from './walkthrough.ts';
 
-interface DebuggerProps extends Omit<PartProps<ScriptState, ScriptActions>, 'tick' | 'isBusy'> {
+interface DebuggerProps extends Pick<PartProps<ScriptState, ScriptActions>, 'frame' | 'act'> {
   readonly walkthrough: Walkthrough;
   readonly lines: readonly SourceLine[];
 }

@@ -6,6 +6,9 @@ import { Locals } from './Locals.tsx';
 import { Pairs } from './Pairs.tsx';
 import { useKeepInView } from './use-keep-in-view.ts';
 
+/** The job id and delay that BullMQ's client derives from a run time it doesn't have. */
+const PLACEHOLDER = /repeat:[^:]+:undefined|delay = -?nan/;
+
 interface KeysPaneProps {
   readonly watched: readonly string[];
   readonly keys: KeyView;
@@ -21,6 +24,7 @@ interface KeysPaneProps {
 export function KeysPane({ watched, keys, locals, touched, places, goTo }: KeysPaneProps): ReactNode {
   const pane = useRef<HTMLDivElement>(null);
   const written = watched.findIndex((key) => touched.includes(key));
+  const noteAt = locals.findIndex(({ value }) => PLACEHOLDER.test(value)) + 1;
   useKeepInView(pane, written === -1 ? '' : `.script-key:nth-child(${written + 1})`);
   return (
     // Scrollable regions must be focusable.
@@ -34,7 +38,14 @@ export function KeysPane({ watched, keys, locals, touched, places, goTo }: KeysP
       ))}
       <div className="script-key">
         <p>Locals</p>
-        <Locals locals={locals} />
+        {noteAt > 0 && <Locals locals={locals.slice(0, noteAt)} />}
+        {noteAt > 0 && (
+          <p className="script-note">
+            BullMQ really sends <code>undefined</code> and <code>nan</code> here. With <code>every</code>, the client
+            doesn’t know the next run time, so the script works it out and replaces both.
+          </p>
+        )}
+        <Locals locals={locals.slice(noteAt)} />
       </div>
     </div>
   );

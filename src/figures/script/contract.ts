@@ -1,7 +1,11 @@
 import { press, type Gesture } from '../testing/contract.ts';
 import type { WalkthroughName } from './walkthroughs/index.ts';
 
-export const gestures: readonly Gesture[] = [press('Next stop'), press('Next stop'), press('Finish')];
+export const gestures: readonly Gesture[] = [
+  press('Next stop'),
+  (figure) => figure.getByRole('button', { name: /^Stop 3/ }).click(),
+  press('Finish'),
+];
 
 /** Link text that solves each walkthrough’s challenge. */
 export const solutions: Readonly<Record<WalkthroughName, string>> = {

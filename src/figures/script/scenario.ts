@@ -3,7 +3,7 @@ import type { Scripts } from '#emq/scripts.ts';
 import { toText, type Budget } from '#redis/index.ts';
 import { whole, type Frame, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { describeStep } from './describe-step.ts';
-import { buildTour, type Stop } from './tour/build-tour.ts';
+import { BEFORE_START, buildTour, OPENING_TEXT, type Stop } from './tour/build-tour.ts';
 import { firstValues, watchedKeys, type Moment, type Walkthrough, type Values } from './walkthrough.ts';
 import { positionAfter, runScript, sentBefore, type ScriptRun } from './run-script.ts';
 import type { SourceLine } from './source-lines.ts';
@@ -19,7 +19,7 @@ interface Recording {
 export interface ScriptState extends Recording {
   /** How many steps of the trace have run. */
   readonly position: number;
-  /** The index of the tour's current stop; undefined in the debugger. */
+  /** The index of the tour's current stop, or `BEFORE_START`; undefined in the debugger. */
   readonly stop: number | undefined;
 }
 
@@ -81,7 +81,11 @@ export function scriptScenario(
       sent: ({ position, run }) =>
         run.trace.commands.slice(0, sentBefore(run, position)).map(({ words, reply }) => ({ command: words, reply })),
     },
-    start: (context) => showStop(context, record(Object.values(firstValues(walkthrough)), context.budget), 0),
+    start(context) {
+      const recording = record(Object.values(firstValues(walkthrough)), context.budget);
+      restoreKeys(context, recording.run, 0, undefined);
+      return { state: { ...recording, position: 0, stop: BEFORE_START }, sentence: OPENING_TEXT };
+    },
     actions: {
       stop: { params: [INDEX], run: (context, index) => showStop(context, context.state, index) },
       rerun: {
@@ -132,10 +136,15 @@ function openingOf({ opensAfter }: Walkthrough, run: ScriptRun): number {
   return index === -1 ? run.trace.steps.length : positionAfter(run, index);
 }
 
-/** Rebuilds the keys at a position. @param shown the index of the command to put in the command line */
-function restoreKeys({ prepare, send }: ActionContext<unknown>, run: ScriptRun, position: number, shown: number): void {
+/** Rebuilds the keys at a position. @param shown the index of the command to put in the command line, if any */
+function restoreKeys(
+  { prepare, send }: ActionContext<unknown>,
+  run: ScriptRun,
+  position: number,
+  shown: number | undefined,
+): void {
   const sent = run.trace.commands.slice(0, sentBefore(run, position)).map(({ words }) => words);
   prepare('FLUSHALL');
   for (const [index, words] of [...run.before, ...sent].entries())
-    (index === run.before.length + shown ? send : prepare)(...words);
+    (index - run.before.length === shown ? send : prepare)(...words);
 }

@@ -10,6 +10,7 @@ import { scriptScenario, type ScriptActions, type ScriptState } from './scenario
 import { loadLineRuns } from './script-files.ts';
 import './script.css';
 import { sourceLines } from './source-lines.ts';
+import { openingStop } from './tour/build-tour.ts';
 import { stageHeight, Tour } from './tour/Tour.tsx';
 import { loadWalkthrough, type WalkthroughName } from './walkthroughs/index.ts';
 
@@ -24,7 +25,7 @@ export async function scriptFigure(name: WalkthroughName): Promise<FigureCompone
   const { wide, narrow } = stageHeight(walkthrough);
 
   function Panel({ frame, act }: Props): ReactNode {
-    const { stops, stop } = frame.state;
+    const { run, stops, stop } = frame.state;
     return (
       <div className="script-panel" style={{ '--wide': `${wide}px`, '--narrow': `${narrow}px` } as CSSProperties}>
         {stop === undefined ? (
@@ -33,6 +34,7 @@ export async function scriptFigure(name: WalkthroughName): Promise<FigureCompone
           <Tour
             {...{ walkthrough, lines, stops }}
             current={stop}
+            stop={stops[stop] ?? openingStop(run, frame.keys)}
             keys={frame.keys}
             onSelect={(index) => act('stop', index)}
           />
@@ -77,14 +79,21 @@ function Actions({ frame, act }: Props): ReactNode {
   );
   return (
     <>
-      <Button
-        main
-        aria-label={isDebugging ? 'Next command' : 'Next stop'}
-        disabled={isDebugging ? position === end : stop === stops.length - 1}
-        onClick={() => (isDebugging ? act('to', positionAfter(run, sentBefore(run, position))) : act('stop', stop + 1))}
-      >
-        Next
-      </Button>
+      {(isDebugging ? position === end : stop === stops.length - 1) ? (
+        <Button main aria-label="Start again" onClick={() => act(isDebugging ? 'to' : 'stop', 0)}>
+          Again
+        </Button>
+      ) : (
+        <Button
+          main
+          aria-label={isDebugging ? 'Next command' : 'Next stop'}
+          onClick={() =>
+            isDebugging ? act('to', positionAfter(run, sentBefore(run, position))) : act('stop', stop + 1)
+          }
+        >
+          Next
+        </Button>
+      )}
       <Button
         disabled={position === end}
         onClick={() => (isDebugging ? act('to', end) : act('stop', stops.length - 1))}

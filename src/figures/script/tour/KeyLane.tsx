@@ -1,6 +1,6 @@
 import type { KeyView } from '#replay/index.ts';
 import type { ReactNode } from 'react';
-import { Item, Job, KeyList, Label, Lane, useStage } from '#ui/drawing/index.ts';
+import { Item, Job, KeyList, Label, useStage, type Tone } from '#ui/drawing/index.ts';
 import { keyOf, type Walkthrough } from '../walkthrough.ts';
 import type { Stop } from './build-tour.ts';
 import { cardsOf, type Card } from './cards.ts';
@@ -22,6 +22,8 @@ const ROLES: Readonly<Record<LaneName, string>> = {
   hash: 'hash fields',
 };
 
+const TONES: Readonly<Partial<Record<LaneName, Tone>>> = { delayed: 'due', prioritized: 'priority', pc: 'arrival' };
+
 /** An estimate in px, because the server cannot measure text. Digits are wider than average. */
 function textWidth({ name, detail = '' }: Card): number {
   return Math.ceil(Math.max(8.4 * name.length, 5.2 * detail.length + 2.6 * detail.replaceAll(/\D/g, '').length));
@@ -39,6 +41,7 @@ interface KeyLaneProps {
 export function KeyLane({ walkthrough, lane, keys, stop, y }: KeyLaneProps): ReactNode {
   const { width, isNarrow } = useStage();
   const key = keyOf(walkthrough, lane);
+  const tone = TONES[lane] ?? 'ink';
   const isTouched = stop.touched.includes(key);
   const { hashFields = [] } = walkthrough.tour;
   const before = cardsOf(stop.before, key, lane, hashFields, isNarrow);
@@ -64,8 +67,8 @@ export function KeyLane({ walkthrough, lane, keys, stop, y }: KeyLaneProps): Rea
     if (index < first || index >= first + capacity) return null;
     const card = cards[index]!;
     const isRemoved = removed.includes(card);
-    // A ghost keeps the job's id, so the job travels on from here, unless the same command already moved it.
-    const id = isRemoved && stop.touched.length > 1 ? `${member} ghost` : member;
+    // A ghost gives up the job's id if the job is drawn elsewhere: in the script, or in the key that it moved to.
+    const id = isRemoved && (stop.held.includes(member) || stop.touched.length > 1) ? `${member} ghost` : member;
     return (
       <Job
         key={member}
@@ -84,14 +87,15 @@ export function KeyLane({ walkthrough, lane, keys, stop, y }: KeyLaneProps): Rea
 
   return (
     <>
-      <Lane
+      <Item
+        className={isTouched ? 'band tour-touched' : 'band'}
         x={0}
         y={y}
         width={width}
         height={LANE_PITCH[isNarrow ? 'narrow' : 'wide'] - GAP}
-        tone={isTouched ? (stop.hasFailed ? 'lost' : 'arrival') : 'muted'}
+        tone={isTouched && stop.hasFailed ? 'lost' : tone}
       />
-      <Item x={10} y={y + (isNarrow ? 3 : 7)} className="tour-key">
+      <Item x={10} y={y + (isNarrow ? 3 : 7)} className="tour-key" tone={tone}>
         <b>
           <code>{lane === 'hash' ? walkthrough.job : lane}</code>
         </b>{' '}

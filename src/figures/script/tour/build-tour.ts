@@ -1,9 +1,13 @@
+import { MAIL } from '#emq/keys.ts';
 import { ErrorReply, Redis } from '#redis/index.ts';
 import { KeyView } from '#replay/key-view.ts';
 import { positionAfter, type ScriptRun } from '../run-script.ts';
 import type { SourceLine } from '../source-lines.ts';
 import { keyOf, watchedKeys, type Walkthrough } from '../walkthrough.ts';
 import type { StopDefinition } from './stop.ts';
+
+export const OPENING_TEXT = 'These are the keys that the script will find.';
+const JOB_KEYS = [MAIL.delayed, MAIL.wait, MAIL.prioritized, MAIL.active];
 
 interface Anchor {
   /** How many steps of the trace have run. */
@@ -23,7 +27,28 @@ export interface Stop extends Anchor {
   readonly mentioned: readonly string[];
   /** The watched keys before the highlighted line. */
   readonly before: KeyView;
+  /** The jobs that the script has removed from one key and not yet added to another. */
+  readonly held: readonly string[];
   readonly hasFailed: boolean;
+}
+
+/** The stop index of the queue before the script runs. */
+export const BEFORE_START = -1;
+
+/** What the tour shows before its first stop: the first line to run, and the untouched keys. */
+export function openingStop({ trace }: ScriptRun, keys: KeyView): Stop {
+  return {
+    position: 0,
+    line: trace.steps[0]!.line,
+    command: -1,
+    title: 'Before the script runs',
+    text: OPENING_TEXT,
+    touched: [],
+    mentioned: [],
+    before: keys,
+    held: [],
+    hasFailed: false,
+  };
 }
 
 /** Resolves a walkthrough's stops against one run. The last stop also runs the rest of the script. */
@@ -61,12 +86,23 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
           touched: isCommand ? watched.filter((key) => words.includes(key)) : [],
           mentioned: words.slice(-1).concat(Array.isArray(reply) ? reply.map(String) : []),
           before: isCommand ? snapshots[anchor.command]! : keys,
+          held: heldAt(snapshots, anchor.command + 1),
           hasFailed: reply instanceof ErrorReply,
         },
       ];
     })
     .toSorted((a, b) => a.position - b.position);
-  return [...stops.slice(0, -1), { ...stops.at(-1)!, position: steps.length }];
+  return [...stops.slice(0, -1), { ...stops.at(-1)!, position: steps.length, held: [] }];
+}
+
+function jobsIn(keys: KeyView): string[] {
+  return JOB_KEYS.flatMap((key) => [...keys.list(key), ...keys.sortedSet(key).map(({ member }) => member)]);
+}
+
+/** The jobs that are in no key in one snapshot, but are both before and after it. */
+function heldAt(snapshots: readonly KeyView[], index: number): string[] {
+  const [present, final] = [snapshots[index]!, snapshots.at(-1)!].map((keys) => new Set(jobsIn(keys)));
+  return jobsIn(snapshots[0]!).filter((job) => !present!.has(job) && final!.has(job));
 }
 
 /** The keys before the script, and then after each of its commands. */

@@ -40,7 +40,7 @@ export function cardsOf(
 }
 
 /** Shortens a scheduled run's id, `repeat:NAME:TIME`. */
-function jobCard(member: string): Card {
+export function jobCard(member: string): Card {
   const [, scheduler, time] = member.split(':');
   return time ? { member, name: `${scheduler} run`, detail: clockTime(Number(time)) } : { member, name: member };
 }

@@ -89,3 +89,13 @@ test('Back moves by stop in the tour and by line in the debugger', async () => {
   await replay.back();
   expect(replay.view().frame.state).toMatchObject({ stop: undefined, position: 19 });
 });
+
+test('the tour opens before the first command, and a job stays in view between two keys', async () => {
+  const { replay } = await open('moveToActive');
+  const { state, exchanges } = replay.view().frame;
+  expect([state.position, exchanges]).toEqual([0, []]);
+  expect(state.stops.filter(({ held }) => held.length > 0).map(({ title }) => title)).toContain(
+    'Pop the smallest score',
+  );
+  expect(state.stops.at(-1)!.held).toEqual([]);
+});
