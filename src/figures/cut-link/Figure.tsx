@@ -1,33 +1,38 @@
 import { Button } from '#ui/controls/index.ts';
-import { defineFigure } from '#ui/figure/index.ts';
+import { defineFigure, type PartProps } from '#ui/figure/index.ts';
+import type { ReactNode } from 'react';
 import { Drawing } from './Drawing.tsx';
 import { HEIGHT } from './layout.ts';
-import { cutLink } from './scenario.ts';
+import type { CutState } from './outcome.ts';
+import { cutLink, type CutActions } from './scenario.ts';
+
+/** As wide as the two endings together, so that the row always wraps in the same way. */
+const ALONE = { minWidth: '14em' };
+
+function Actions({ act, frame }: PartProps<CutState, CutActions>): ReactNode {
+  const { setup, ending } = frame.state.settings;
+  const isChoosing = setup !== 'healthy' && !ending;
+  return (
+    <>
+      <Button
+        main
+        style={isChoosing ? undefined : ALONE}
+        onClick={() => (ending ? act('again') : act('end', 'failover'))}
+      >
+        {ending ? 'Start again' : isChoosing ? 'Fail over' : 'Cut a link and fail over'}
+      </Button>
+      {isChoosing && <Button onClick={() => act('end', 'reconnect')}>Reconnect</Button>}
+    </>
+  );
+}
 
 export default defineFigure(cutLink, {
   title: 'Broken links and failover',
   description:
-    'A producer, a worker and a replica each have a link to the primary Redis server. While links are cut, one job becomes due and another is added.',
-  prompt: 'Fail over to the replica, or tap a link to cut it.',
+    'A producer, a worker and a replica each have a link to the primary Redis server. While links are cut, a payment becomes due and an email is added. The customer shows what the worker ran.',
+  prompt: 'Watch a failover, or choose which links to cut.',
+  hasPlayer: true,
   height: HEIGHT,
   Drawing,
-  Actions: ({
-    act,
-    frame: {
-      state: { settings },
-    },
-  }) => (
-    <>
-      <Button
-        main
-        style={{ minWidth: '7em' }}
-        onClick={() => (settings.ending ? act('rewind') : act('end', 'failover'))}
-      >
-        {settings.ending ? 'Try again' : 'Fail over'}
-      </Button>
-      <Button disabled={settings.ending !== undefined} onClick={() => act('end', 'reconnect')}>
-        Reconnect
-      </Button>
-    </>
-  ),
+  Actions,
 });

@@ -1,13 +1,14 @@
 import { press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Fail over'),
+  press('Cut a link and fail over'),
+  press('Start again'),
   press('Cut the worker’s link'),
+  press('Cut the producer’s link'),
   press('Reconnect'),
-  press('Try again'),
 ];
 export const goals = {
-  'only-late': '1.toggle-worker.end-reconnect',
-  'only-lost': '1.toggle-worker.end-failover',
-  'only-repeated': '1.toggle-producer.end-failover',
+  'only-late': '1.cut-worker.end-reconnect',
+  'only-lost': '1.cut-worker.cut-replica.end-failover',
+  'only-repeated': '1.cut-producer.cut-replica.end-failover',
 };

@@ -1,65 +1,88 @@
-import { JOB, type Point, type Rect, type StageSize } from '#ui/drawing/index.ts';
+import { anchor, grid, type Point, type Rect, type StageSize } from '#ui/drawing/index.ts';
 import type { Server } from './outcome.ts';
 import type { Link } from './simulation.ts';
 
-export const HEIGHT = { wide: 300, narrow: 474 };
+export const HEIGHT = { wide: 364, narrow: 380 };
 const PADDING = 8;
 
-interface Box {
+export interface Box {
   readonly rect: Rect;
   readonly card: (index: number) => Rect;
 }
 
-interface Layout extends Readonly<Record<Link | Server, Box>> {
-  readonly links: Readonly<Record<Link, { readonly from: Point; readonly to: Point }>>;
+export interface Route {
+  readonly from: Point;
+  readonly to: Point;
+  readonly curve?: 'vertical';
 }
 
-function row(rect: Rect, count: number, indent = 0): Box {
-  const step = (rect.width - indent - PADDING) / count;
-  const y = rect.y + rect.height - PADDING - JOB.height;
-  return {
-    rect,
-    card: (index) => ({ x: rect.x + indent + PADDING + index * step, y, width: step - PADDING, height: JOB.height }),
-  };
+export interface Layout extends Readonly<Record<Link | Server | 'customer', Box>> {
+  readonly routes: Readonly<Record<Link | 'customer', Route>>;
 }
 
-function column(rect: Rect, top: number): Box {
-  const size = { width: rect.width - 2 * PADDING, height: JOB.height };
-  return {
-    rect,
-    card: (index) => ({ x: rect.x + PADDING, y: rect.y + top + index * (JOB.height + PADDING), ...size }),
+/** A box whose cards fill what its heading leaves free. */
+function box(rect: Rect, { top = PADDING, left = PADDING, columns = 1, rows = 1 }): Box {
+  const area = {
+    x: rect.x + left,
+    y: rect.y + top,
+    width: rect.width - left - PADDING,
+    height: rect.height - top - PADDING,
   };
+  return { rect, card: grid(area, { columns, rows, gap: 5 }) };
+}
+
+const across = (from: Box, to: Box): Route => ({
+  from: anchor(from.rect, 'right', 1),
+  to: anchor(to.rect, 'left', 2),
+});
+const down = (from: Box, to: Box, x?: number): Route => ({
+  from: { ...anchor(from.rect, 'bottom', 1), ...(x !== undefined && { x }) },
+  to: { ...anchor(to.rect, 'top', 2), ...(x !== undefined && { x }) },
+  curve: 'vertical',
+});
+
+function narrowLayout(width: number, live: Server): Layout {
+  const server = { y: 108, width: (width - 68) / 2, height: 134 };
+  const servers = {
+    primary: box({ x: 0, ...server }, { top: 47, rows: 2 }),
+    replica: box({ x: width - server.width, ...server }, { top: 47, rows: 2 }),
+  };
+  const producer = box({ x: 0, y: 0, width, height: 54 }, { left: 108, columns: 2 });
+  const worker = box({ x: 0, y: 296, width: 90, height: 84 }, { top: 32 });
+  const customer = box({ x: 108, y: 296, width: width - 108, height: 84 }, { top: 32, columns: 3 });
+  const x = live === 'primary' ? 45 : undefined;
+  const routes = {
+    producer: down(producer, servers[live], x ?? anchor(servers.replica.rect, 'top').x),
+    worker: down(servers[live], worker, x),
+    replica: across(servers.primary, servers.replica),
+    customer: across(worker, customer),
+  };
+  return { ...servers, producer, worker, customer, routes };
+}
+
+function wideLayout(width: number, live: Server): Layout {
+  const [top, bottom] = [
+    { y: 0, height: 150 },
+    { y: 214, height: 150 },
+  ];
+  const server = { x: width * 0.33, width: width * 0.24 };
+  const right = { x: width * 0.7, width: width * 0.3 };
+  const servers = {
+    primary: box({ ...server, ...top }, { top: 50, rows: 2 }),
+    replica: box({ ...server, ...bottom }, { top: 50, rows: 2 }),
+  };
+  const producer = box({ x: 0, width: width * 0.2, ...top }, { top: 50, rows: 2 });
+  const worker = box({ ...right, ...top }, { top: 50, columns: 2, rows: 2 });
+  const customer = box({ ...right, ...bottom }, { top: 50, columns: 2, rows: 2 });
+  const routes = {
+    producer: across(producer, servers[live]),
+    worker: across(servers[live], worker),
+    replica: down(servers.primary, servers.replica),
+    customer: down(worker, customer),
+  };
+  return { ...servers, producer, worker, customer, routes };
 }
 
 /** Jobs flow from left to right, or downwards on a phone. The clients' links lead to the live server. */
-export function layoutOf({ width, isNarrow }: StageSize, live: Server): Layout {
-  if (isNarrow) {
-    const server = { y: 132, width: (width - 72) / 2, height: 154 };
-    const x = live === 'primary' ? server.width / 2 : width - server.width / 2;
-    return {
-      producer: row({ x: 0, y: 0, width, height: 60 }, 2, 96),
-      primary: column({ x: 0, ...server }, 50),
-      replica: column({ x: width - server.width, ...server }, 50),
-      worker: row({ x: 0, y: 358, width, height: 88 }, 3),
-      links: {
-        producer: { from: { x, y: 60 }, to: { x, y: 132 } },
-        worker: { from: { x, y: 286 }, to: { x, y: 358 } },
-        replica: { from: { x: server.width, y: 208 }, to: { x: width - server.width, y: 208 } },
-      },
-    };
-  }
-  const side = Math.max(116, width * 0.17);
-  const server = { x: width * 0.32, width: width * 0.36, height: 90 };
-  const y = live === 'primary' ? 45 : 229;
-  return {
-    producer: column({ x: 0, y: 67, width: side, height: 140 }, 36),
-    primary: row({ y: 0, ...server }, 2),
-    replica: row({ y: 184, ...server }, 2),
-    worker: column({ x: width - side, y: 41, width: side, height: 192 }, 36),
-    links: {
-      producer: { from: { x: side, y: 137 }, to: { x: server.x, y } },
-      worker: { from: { x: server.x + server.width, y }, to: { x: width - side, y: 137 } },
-      replica: { from: { x: width / 2, y: 90 }, to: { x: width / 2, y: 184 } },
-    },
-  };
-}
+export const layoutOf = ({ width, isNarrow }: StageSize, live: Server): Layout =>
+  (isNarrow ? narrowLayout : wideLayout)(width, live);

@@ -1,30 +1,56 @@
 import { oneOf } from '#replay/index.ts';
 import prebuiltRuns from 'virtual:lab-runs/cut-link';
 import { labScenario } from '../shared/scenarios/lab-scenario.ts';
-import { cutLinks, liveServer, lostJob, repeatedAttempt, writesOn, type CutState } from './outcome.ts';
-import { KEYS, LINKS, simulation, type Ending, type Link, type Settings, type Summary } from './simulation.ts';
+import {
+  instantOf,
+  lateAttempt,
+  liveServer,
+  lostJob,
+  repeatedAttempt,
+  writesOn,
+  type CutState,
+  type Instant,
+} from './outcome.ts';
+import {
+  HEALTHY,
+  KEYS,
+  LINKS,
+  losesWrites,
+  simulation,
+  type Ending,
+  type Link,
+  type Settings,
+  type Summary,
+} from './simulation.ts';
+import { beatsOf, describe } from './story.ts';
 
 export interface CutActions {
-  toggle: readonly [link: Link];
+  cut: readonly [link: Link];
   end: readonly [ending: Ending];
+  again: readonly [];
+  /** Released links use these two, which stop the clock just before the outage ends. */
+  toggle: readonly [link: Link];
   rewind: readonly [];
 }
 
-function describeOutage({ run, settings }: CutState): string {
-  const worker = run.attempts.length > 0 ? 'The worker ran `charge`' : 'The worker can’t take `charge`';
-  const producer = run.added.includes('email') ? 'added' : 'is waiting to add';
-  const replica = settings.cut.includes('replica') ? 'was already cut off' : 'is up to date';
-  return `${worker}, and the producer ${producer} \`email\`. The replica ${replica}.`;
+const flip = (cut: readonly Link[], link: Link): Link[] =>
+  LINKS.filter((other) => cut.includes(other) !== (other === link));
+
+/** If the reader has not chosen a link, the outage cuts the replica's. */
+const cutsOf = ({ setup, cut }: Settings): readonly Link[] => (setup === 'healthy' ? ['replica'] : cut);
+
+function cutsAfterEnding(settings: Settings): readonly Link[] {
+  if (!settings.ending) return cutsOf(settings);
+  return losesWrites(settings) ? ['replica'] : [];
 }
 
-function describeEnding(state: CutState): string {
-  const lost = lostJob(state);
-  const repeated = repeatedAttempt(state);
-  const damage = [repeated && `\`${repeated.id}\` ran twice`, lost && `\`${lost}\` was lost`].filter(Boolean);
-  if (damage.length > 0) return `The replica took over with old data, so ${damage.join(' and ')}.`;
-  const cause = state.settings.ending === 'failover' ? 'The replica had every write' : 'All the links are up';
-  const late = state.run.attempts.find(({ secondsLate }) => secondsLate > 0);
-  return `${cause}. Each job ran once${late ? `, but \`${late.id}\` was ${late.secondsLate} s late` : ''}.`;
+function damageOf(state: CutState): Readonly<Record<'isLost' | 'isRepeated' | 'isLate', boolean>> {
+  const end = instantOf(state);
+  return {
+    isLost: Boolean(lostJob(end)),
+    isRepeated: Boolean(repeatedAttempt(end)),
+    isLate: Boolean(lateAttempt(end)),
+  };
 }
 
 export const cutLink = labScenario<Settings, Summary, CutActions>({
@@ -33,37 +59,57 @@ export const cutLink = labScenario<Settings, Summary, CutActions>({
   prebuiltRuns,
   watch: () => Object.values(KEYS),
   actions: {
-    toggle: {
-      params: [oneOf(LINKS)],
-      // Dropping the ending rewinds to the outage.
-      update: (settings, link) => ({
-        cut: LINKS.filter((other) => cutLinks(settings).includes(other) !== (other === link)),
-      }),
+    cut: { params: [oneOf(LINKS)], update: ({ cut }, link) => ({ cut: flip(cut, link), setup: 'cutting' }) },
+    end: {
+      params: [oneOf(['failover', 'reconnect'])],
+      update: (settings, ending) => ({ cut: cutsOf(settings), ending }),
     },
-    rewind: { params: [], update: ({ cut }) => ({ cut }) },
-    end: { params: [oneOf(['failover', 'reconnect'])], update: ({ cut }, ending) => ({ cut, ending }) },
+    again: { params: [], update: () => HEALTHY },
+    toggle: { params: [oneOf(LINKS)], update: (settings, link) => ({ cut: flip(cutsAfterEnding(settings), link) }) },
+    rewind: { params: [], update: (settings) => ({ cut: cutsOf(settings) }) },
   },
-  show({ state, send }) {
-    for (const { words } of writesOn(liveServer(state), state)) send(...words);
+  show({ state, send, prepare, moment }) {
+    let previous: Instant | undefined;
+    /** Brings the simulator, which stands for the live server, up to an instant. */
+    function advanceTo(instant: Instant): void {
+      const server = liveServer(instant);
+      const writes = writesOn(server, instant);
+      if (previous && liveServer(previous) !== server) {
+        prepare('DEL', ...Object.values(KEYS));
+        for (const { words } of writes) prepare(...words);
+        send('ZRANGE', KEYS.delayed, 0, -1);
+      } else {
+        for (const { at, words } of writes) if (!previous || at > previous.now) send(...words);
+      }
+      previous = instant;
+    }
+    const end = instantOf(state);
+    for (const { time, sentence } of beatsOf(end)) {
+      advanceTo(instantOf(state, time));
+      moment({ state, time, sentence, ms: 1400 });
+    }
+    advanceTo(end);
     send('ZRANGE', state.settings.ending ? KEYS.completed : KEYS.delayed, 0, -1);
-    return state.settings.ending ? describeEnding(state) : describeOutage(state);
+    return { state, time: end.now, sentence: describe(end) };
   },
   goals: [
     {
       name: 'only-late',
       text: 'Make `charge` run late without losing a job.',
-      isReached: ({ state }) =>
-        !lostJob(state) && !repeatedAttempt(state) && state.run.attempts.some(({ secondsLate }) => secondsLate > 0),
+      isReached({ state }) {
+        const { isLost, isRepeated, isLate } = damageOf(state);
+        return isLate && !isLost && !isRepeated;
+      },
     },
     {
       name: 'only-lost',
       text: 'Lose `email`, but run `charge` only once.',
-      isReached: ({ state }) => lostJob(state) !== undefined && !repeatedAttempt(state),
+      isReached: ({ state }) => damageOf(state).isLost && !damageOf(state).isRepeated,
     },
     {
       name: 'only-repeated',
       text: 'Run `charge` twice without losing `email`.',
-      isReached: ({ state }) => repeatedAttempt(state) !== undefined && !lostJob(state),
+      isReached: ({ state }) => damageOf(state).isRepeated && !damageOf(state).isLost,
     },
   ],
 });

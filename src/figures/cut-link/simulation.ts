@@ -10,32 +10,44 @@ export type Ending = 'failover' | 'reconnect';
 
 export interface Settings {
   readonly cut: readonly Link[];
-  /** Missing while the outage is still going on. */
+  /** Set until the clock starts: `healthy` at first, and `cutting` once the reader has touched a link. */
+  readonly setup?: 'healthy' | 'cutting';
+  /** Missing until the outage is over. */
   readonly ending?: Ending;
 }
 
+export interface Attempt {
+  readonly id: string;
+  readonly at: number;
+  readonly secondsLate: number;
+}
+
+/** Times are in ms since the start of the run. */
 export interface Summary {
   /** What the producer and the worker wrote to `KEYS`. */
   readonly writes: readonly Pick<Write, 'at' | 'words'>[];
   /** The jobs whose `add()` has resolved. */
-  readonly added: readonly string[];
-  readonly attempts: readonly { readonly id: string; readonly secondsLate: number }[];
+  readonly added: readonly { readonly id: string; readonly at: number }[];
+  readonly attempts: readonly Attempt[];
 }
 
 export const JOBS = ['charge', 'email'] as const;
 export const KEYS = { delayed: MAIL.delayed, completed: MAIL.completed } as const;
 /** In ms. During the outage, `charge` becomes due and the producer adds `email`. */
 export const OUTAGE = { from: 1000, to: 6500 } as const;
-const DURATION = 15_000;
+export const CHARGE_DUE = 2000;
+export const EMAIL_ADDED = 3000;
+export const DURATION = 15_000;
+export const HEALTHY: Settings = { cut: [], setup: 'healthy' };
 
 const PRODUCER = `
 import { Queue } from 'bullmq';
 import { setTimeout as sleep } from 'node:timers/promises';
 const queue = new Queue('mail', { prefix: 'emq', connection: {} }).on('error', () => {});
-for (const [jobId, delay] of [['charge', 2000], ['email', 8000]]) {
+for (const [jobId, delay] of [['charge', ${CHARGE_DUE}], ['email', 8000]]) {
   await queue.add(jobId, { due: Date.now() + delay }, { jobId, delay });
   console.log(jobId);
-  await sleep(3000);
+  await sleep(${EMAIL_ADDED});
 }`;
 
 const WORKER = `
@@ -58,18 +70,18 @@ await rollback.exec();`;
 
 export const losesWrites = ({ cut, ending }: Settings): boolean => ending === 'failover' && cut.includes('replica');
 
+const CLIENT_CUTS: readonly (readonly Link[])[] = [['producer'], ['worker'], ['producer', 'worker']];
+
 export const simulation: LabSimulation<Settings, Summary> = {
+  // Every distinct run, so that the figure never needs the lab's runtime.
   prebuilt: [
-    { cut: ['replica'] },
-    { cut: ['replica'], ending: 'failover' },
-    { cut: ['replica'], ending: 'reconnect' },
-    { cut: ['worker'] },
-    { cut: ['worker'], ending: 'reconnect' },
-    { cut: ['producer'] },
+    HEALTHY,
+    ...CLIENT_CUTS.map((cut) => ({ cut })),
+    ...[[], ...CLIENT_CUTS].map((cut): Settings => ({ cut: [...cut, 'replica'], ending: 'failover' })),
   ],
   spec: (settings) => ({
     ...DEFAULT_SETTINGS,
-    duration: settings.ending ? DURATION : OUTAGE.to,
+    duration: DURATION,
     files: [
       { name: 'producer.js', source: PRODUCER },
       { name: 'worker.js', source: WORKER },
@@ -85,17 +97,16 @@ export const simulation: LabSimulation<Settings, Summary> = {
       })),
   }),
   summarise({ record, lines }) {
-    const printedBy = (name: string): string[] =>
-      lines.filter(({ process }) => process === name).map(({ text }) => text);
+    const printedBy = (name: string): typeof lines => lines.filter(({ process }) => process === name);
     return {
       writes: record.writes
         .map(decodeWrite)
         .filter(({ process, words }) => process !== 'replica.js' && Object.values<string>(KEYS).includes(words[1]!))
         .map(({ at, words }) => ({ at, words })),
-      added: printedBy('producer.js'),
-      attempts: printedBy('worker.js').map((text) => {
+      added: printedBy('producer.js').map(({ text, at }) => ({ id: text, at })),
+      attempts: printedBy('worker.js').map(({ text, at }) => {
         const [id = '', ms] = text.split(' ');
-        return { id, secondsLate: Math.round(Number(ms) / 1000) };
+        return { id, at, secondsLate: Math.round(Number(ms) / 1000) };
       }),
     };
   },
