@@ -1,7 +1,8 @@
 import { Button, Choice } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { Drawing, HEIGHT } from './Drawing.tsx';
+import { Drawing } from './Drawing.tsx';
+import { HEIGHT } from './layout.ts';
 import { stalledJob, type StalledActions, type StalledState } from './scenario.ts';
 
 type Props = PartProps<StalledState, StalledActions>;
@@ -13,7 +14,6 @@ function Actions({ act }: Props): ReactNode {
         Kill worker A
       </Button>
       <Button onClick={() => act('freeze')}>Freeze</Button>
-      <Button onClick={() => act('sigterm')}>SIGTERM</Button>
     </>
   );
 }
@@ -22,6 +22,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
   const { lock, interval } = stalledJob.actions;
   return (
     <>
+      <Button onClick={() => act('sigterm')}>Send SIGTERM</Button>
       <Choice
         label="lockDuration"
         options={lock.params[0].labels}
@@ -43,7 +44,8 @@ export default defineFigure(stalledJob, {
   description:
     'A timeline of two workers, a job’s lock and the stalled checks. If worker A stops renewing the lock, a check recovers the job and worker B runs it again.',
   prompt: 'Kill worker A before it finishes.',
-  keyCommands: ['RPUSH'],
+  keyCommands: ['RPUSH', 'ZADD'],
+  hasPlayer: true,
   height: HEIGHT,
   Drawing,
   Actions,

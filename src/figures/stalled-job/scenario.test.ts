@@ -1,7 +1,8 @@
+import { Replay } from '#replay/index.ts';
 import { expect, test } from 'vitest';
 import { frameOf } from '../testing/frame-of.ts';
 import { recoverySeconds, stalledJob } from './scenario.ts';
-import { COMPLETED } from './simulation.ts';
+import { COMPLETED, FAULT_RANGE } from './simulation.ts';
 
 test('recovers a killed worker’s job at the second check after its last renewal', async () => {
   const { state } = await frameOf(stalledJob, '1.kill');
@@ -31,4 +32,20 @@ test.each([
 test('recovers sooner with a short lock and frequent checks, and later with a long lock', async () => {
   expect(recoverySeconds((await frameOf(stalledJob, '1.kill.lock-10.interval-10')).state)).toBe(13);
   expect(recoverySeconds((await frameOf(stalledJob, '1.kill.lock-60')).state)).toBe(83);
+});
+
+test('the moments show the crash, the mark, the expiry and the recovery before the job completes', () => {
+  const { moments } = new Replay(stalledJob, '1.kill').view();
+  expect(moments.map(({ time }) => time)).toEqual([0, 25, 48, 52.4, 65, 78]);
+  expect(moments.flatMap(({ keys }) => keys.sortedSet(COMPLETED))).toEqual([]);
+  const firstRecovery = moments.find(({ exchanges }) => exchanges.some(({ command }) => command[0] === 'RPUSH'));
+  expect(firstRecovery?.time).toBe(78);
+});
+
+test.each(['kill', 'freeze'])('dragging after %s needs no BullMQ run', (fault) => {
+  const replay = new Replay(stalledJob, `1.${fault}`);
+  for (let at = FAULT_RANGE.min; at <= FAULT_RANGE.max; at++) {
+    replay.act('at', at);
+    expect(replay.view()).toMatchObject({ isBusy: false, frame: { state: { settings: { at } } } });
+  }
 });

@@ -1,8 +1,10 @@
+import { jobKey, MAIL } from '#emq/keys.ts';
 import { setCommands } from '#redis/commands/set.ts';
 import { oneOf, whole } from '#replay/index.ts';
 import prebuiltRuns from 'virtual:lab-runs/stalled-job';
 import { labScenario, type LabState } from '../shared/scenarios/lab-scenario.ts';
-import { COMPLETED, JOB_SECONDS, simulation, type Settings, type Summary } from './simulation.ts';
+import { beatsOf } from './beats.ts';
+import { COMPLETED, FAULT_RANGE, simulation, timelineSeconds, type Settings, type Summary } from './simulation.ts';
 
 export type StalledState = LabState<Settings, Summary>;
 
@@ -14,6 +16,8 @@ export interface StalledActions {
   lock: readonly [seconds: '10' | '30' | '60'];
   interval: readonly [seconds: '10' | '30'];
 }
+
+const LOCK = `${jobKey(MAIL, 'invoice')}:lock`;
 
 /** Whole seconds from the fault to the second run, or Infinity if there is none. */
 export const recoverySeconds = ({ settings, run }: StalledState): number =>
@@ -47,27 +51,46 @@ export const stalledJob = labScenario<Settings, Summary, StalledActions>({
     freeze: { params: [], update: (settings) => ({ ...settings, fault: 'freeze' }) },
     sigterm: { params: [], update: (settings) => ({ ...settings, fault: 'sigterm' }) },
     at: {
-      params: [whole(2, JOB_SECONDS - 2)],
+      params: [whole(FAULT_RANGE.min, FAULT_RANGE.max)],
       continuous: true,
       update: (settings, at) => ({ ...settings, at, fault: settings.fault === 'none' ? 'kill' : settings.fault }),
     },
     lock: {
       params: [oneOf({ '10': '10 s', '30': '30 s', '60': '60 s' })],
+      immediate: true,
       update: (settings, seconds) => ({ ...settings, lockDuration: Number(seconds) }),
     },
     interval: {
       params: [oneOf({ '10': '10 s', '30': '30 s' })],
+      immediate: true,
       update: (settings, seconds) => ({ ...settings, stalledInterval: Number(seconds) }),
     },
   },
-  show({ state, send }) {
-    for (const words of state.run.commands) send(...words);
-    return describe(state);
+  show({ state, send, prepare, moment }) {
+    const { settings, run } = state;
+    const end = timelineSeconds(settings);
+    const unsent = [...run.commands];
+    function sendUntil(time: number): void {
+      while (unsent[0] && unsent[0][0] <= time) send(...unsent.shift()!.slice(1));
+    }
+    const beats = beatsOf(settings, run);
+    for (const [index, { time, sentence, isExpiry }] of beats.entries()) {
+      sendUntil(time);
+      if (isExpiry) {
+        // This simulator's clock stands still, so it would never expire the lock itself.
+        prepare('DEL', LOCK);
+        send('EXISTS', LOCK);
+      }
+      const seconds = (beats[index + 1]?.time ?? end) - time;
+      moment({ state, time, sentence, ms: Math.min(Math.max(seconds * 60, 1200), 1600) });
+    }
+    sendUntil(Infinity);
+    return { state, time: end, sentence: describe(state) };
   },
   goals: [
     {
       name: 'quick-recovery',
-      text: 'Time the crash so that the job restarts within 30 s.',
+      text: 'Recover from a crash within 30 s.',
       isReached: ({ state }) => state.settings.fault === 'kill' && recoverySeconds(state) <= 30,
     },
     {

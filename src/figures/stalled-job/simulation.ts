@@ -2,6 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { decodeWrite, splitKey, type Write } from '#lab/record/write.ts';
 import type { RunResult } from '#lab/runtime/run-result.ts';
 import { DEFAULT_SETTINGS, type RunSpec } from '#lab/runtime/run-spec.ts';
+import { range } from 'd3-array';
 import type { LabSimulation } from '../shared/scenarios/lab-simulation.ts';
 
 /** Times are in seconds, counted from when the job is added. */
@@ -32,11 +33,13 @@ export interface Summary {
   readonly marks: readonly Period[];
   /** The start of the error that worker A got when it tried to complete the job. */
   readonly error: string | undefined;
-  readonly commands: readonly (readonly string[])[];
+  readonly commands: readonly (readonly [at: number, ...words: string[]])[];
 }
 
 export const JOB_SECONDS = 40;
 export const FREEZE_SECONDS = 32;
+/** The seconds at which the reader can interrupt worker A. */
+export const FAULT_RANGE = { min: 2, max: JOB_SECONDS - 2 } as const;
 export const COMPLETED = MAIL.completed;
 
 /** In ms. B starts first, so it runs the checks. A has been blocked for longer when the job arrives, so it takes it. */
@@ -117,14 +120,22 @@ function summarise({ record, lines, processes }: RunResult): Summary {
     error: lines.find(({ text }) => text.includes('moveToFinished'))?.text.split(' for job')[0],
     commands: writes
       .filter((write) => LOGGED_KEYS.has(keyOf(write)) || write.words[2] === 'stc')
-      .map(({ words }) => words),
+      .map(({ at, words }): Summary['commands'][number] => [toSeconds(at), ...words]),
   };
 }
 
 const INITIAL: Settings = { fault: 'none', at: 25, lockDuration: 30, stalledInterval: 30 };
 
 export const simulation: LabSimulation<Settings, Summary> = {
-  prebuilt: [INITIAL, { ...INITIAL, fault: 'kill' }, { ...INITIAL, fault: 'freeze' }, { ...INITIAL, fault: 'sigterm' }],
+  // Every position of the handle, so that the drawing follows a drag. The runs are alike, so they compress well.
+  prebuilt: [
+    INITIAL,
+    // SIGTERM looks the same wherever the handle is.
+    { ...INITIAL, fault: 'sigterm' },
+    ...(['kill', 'freeze'] as const).flatMap((fault) =>
+      range(FAULT_RANGE.min, FAULT_RANGE.max + 1).map((at) => ({ ...INITIAL, fault, at })),
+    ),
+  ],
   spec,
   summarise,
 };

@@ -1,0 +1,43 @@
+import { FREEZE_SECONDS, type Period, type Settings, type Summary } from './simulation.ts';
+
+interface Beat {
+  readonly time: number;
+  readonly sentence: string;
+  readonly isExpiry?: true;
+}
+
+const FAULTS = {
+  kill: 'Worker A dies, so nothing renews the lock.',
+  freeze: 'Worker A freezes, so it can’t renew the lock.',
+  sigterm: 'Worker A receives `SIGTERM`, but it keeps working.',
+};
+/** In seconds. A shorter wait for the next check gets no moment of its own. */
+const LONG_WAIT = 15;
+
+/** The time in the `stalled` set that ended with the job's recovery, if there was one. */
+export const finalMark = ({ marks, attempts }: Summary): Period | undefined =>
+  marks.find(({ to }) => to === attempts[1]?.from);
+
+/** The events of a run that get a moment, in order. */
+export function beatsOf({ fault, at }: Settings, run: Summary): Beat[] {
+  const [first, second] = run.attempts;
+  const mark = finalMark(run);
+  const beats: Beat[] = [{ time: first.from, sentence: 'Worker A takes `invoice` and keeps renewing its lock.' }];
+  if (fault !== 'none') beats.push({ time: at, sentence: FAULTS[fault] });
+  if (fault === 'freeze') beats.push({ time: at + FREEZE_SECONDS, sentence: 'Worker A resumes its work.' });
+  if (run.error) beats.push({ time: first.to, sentence: 'Worker A finishes, but its result is rejected.' });
+  if (mark) beats.push({ time: mark.from, sentence: 'A check marks the job as possibly stalled.' });
+  if (second) {
+    beats.push(
+      { time: first.unlockedAt, sentence: 'The lock expires, but the job stays in `active`.', isExpiry: true },
+      { time: second.from, sentence: 'A check recovers the job, and worker B starts it again.' },
+    );
+    if (fault === 'kill' && second.from - first.unlockedAt > LONG_WAIT) {
+      const time = Math.round((first.unlockedAt + second.from) / 2);
+      beats.push({ time, sentence: 'Worker B stays idle until the next check.' });
+    }
+  } else {
+    beats.push({ time: first.to, sentence: 'Worker A completes the job and releases the lock.' });
+  }
+  return beats.toSorted((a, b) => a.time - b.time);
+}
