@@ -1,51 +1,53 @@
 import { MAIL } from '#emq/keys.ts';
-import { Bar, Handle, Job, KeyList, Label, Lane, Worker } from '#ui/drawing/index.ts';
+import { Axis, KeyList, Label, Lane, Timed, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { count } from '#ui/words.ts';
+import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { AlertChart, CHART_HEIGHT } from './AlertChart.tsx';
-import { ageAt, waitingAt, type MonitorState } from './metrics.ts';
-import { RANGES, type MonitorActions } from './scenario.ts';
+import { METRICS, waitingAt, type MonitorState } from './metrics.ts';
+import type { MonitorActions } from './scenario.ts';
 import { TIMES } from './simulation.ts';
 
-type Props = DrawingProps<MonitorState, MonitorActions>;
+const GUTTER = 72;
+const WORKER = { y: 21, height: 10 };
+const TOPS = { count: 44, age: 58 + CHART_HEIGHT };
+const AXIS = TOPS.age + CHART_HEIGHT + 3;
+export const HEIGHT = AXIS + 27;
 
-const GUTTER = 84;
-const TOPS = { count: 28, age: 40 + CHART_HEIGHT };
-const PLAYHEAD_Y = TOPS.age + CHART_HEIGHT + 12;
-const QUEUE = { y: PLAYHEAD_Y + 36, height: 80 };
-export const HEIGHT = QUEUE.y + QUEUE.height;
-
-export function Drawing(props: Props): ReactNode {
-  const {
-    frame: { state },
-    act,
-    width,
-    isNarrow,
-  } = props;
+export function Drawing({
+  frame: { state },
+  act,
+  width,
+  isNarrow,
+}: DrawingProps<MonitorState, MonitorActions>): ReactNode {
   const { isKilled, now } = state.settings;
-  const x = scaleLinear([0, TIMES.end], [GUTTER, width - 1]);
-  const periods = [
-    { from: TIMES.burst, to: TIMES.calm, tone: 'muted', text: 'Harmless burst' },
-    {
-      from: TIMES.kill,
-      to: TIMES.end,
-      tone: isKilled ? 'lost' : 'muted',
-      text: isKilled ? 'Worker is dead' : 'Quiet period',
-    },
-  ] as const;
+  const x = scaleLinear([0, TIMES.end], [GUTTER, width - 4]);
+  const death = isKilled ? TIMES.kill : TIMES.end;
+  const elapsed =
+    (from: number, to: number) =>
+    (time: number): Rect => ({
+      ...WORKER,
+      x: x(from),
+      width: Math.max(x(Math.min(time, to)) - x(from), 0),
+    });
   return (
     <>
-      {periods.map(({ from, to, tone, text }) => (
-        <div key={from}>
-          <Label x={x((from + to) / 2)} y={0} anchor="middle" tone={tone} strong>
-            {text}
-          </Label>
-          <Bar x={x(from)} y={21} width={x(to) - x(from)} height={4} tone={tone} />
-        </div>
-      ))}
-      {(['count', 'age'] as const).map((metric) => (
+      <Label x={0} y={WORKER.y - 4} tone="ink" strong>
+        Worker
+      </Label>
+      <Lane {...elapsed(0, TIMES.end)(TIMES.end)} />
+      <Timed className="solid" tone="success" at={elapsed(0, death)} />
+      <Timed className="solid" tone="lost" at={elapsed(death, TIMES.end)} />
+      <Label x={x(0)} y={0} tone="success" strong>
+        {isNarrow ? 'healthy' : 'healthy, with a burst of jobs'}
+      </Label>
+      {isKilled && now >= TIMES.kill && (
+        <Label x={x(TIMES.kill)} y={0} tone="lost" strong>
+          {isNarrow ? 'dead' : 'dead, in a quiet period'}
+        </Label>
+      )}
+      {METRICS.map((metric) => (
         <AlertChart
           key={metric}
           {...{ metric, state, x, isNarrow }}
@@ -53,83 +55,14 @@ export function Drawing(props: Props): ReactNode {
           onChange={(value) => act(metric, value)}
         />
       ))}
-      <Label x={0} y={PLAYHEAD_Y + 6}>
-        Time
-      </Label>
-      <Bar x={x(0)} y={PLAYHEAD_Y + 14} width={x(TIMES.end) - x(0)} height={2} />
-      <Handle
-        label="Time"
-        text={`${now} seconds`}
-        value={now}
-        {...RANGES.now}
-        scale={x}
-        y={PLAYHEAD_Y}
-        lineTo={TOPS.count + 22}
-        width={92}
-        onChange={(second) => act('now', second)}
-      >
-        at {now} s
-      </Handle>
-      <QueueAtPlayhead {...props} />
-    </>
-  );
-}
-
-function QueueAtPlayhead({ frame: { state }, width, isNarrow }: Props): ReactNode {
-  const { isKilled, now } = state.settings;
-  const waiting = waitingAt(state.run, now);
-  const isDead = isKilled && now >= TIMES.kill;
-  const left = 104;
-  const pitch = isNarrow ? 60 : 104;
-  const room = width - left - 4;
-  // Jobs that have no room for a card become thin bars, so that a long queue still looks long.
-  const barPitch = isNarrow ? 3.5 : 8;
-  const cards = Math.floor((room - waiting.length * barPitch) / (pitch - barPitch));
-  return (
-    <>
-      <Worker x={0} {...QUEUE} width={92} tone={isDead ? 'lost' : 'success'} status={isDead ? 'dead' : 'healthy'} />
-      <Lane
-        x={left - 8}
-        {...QUEUE}
-        width={width - left + 8}
-        label={`${count(waiting.length, 'job')} waiting at ${now} s`}
+      <Axis scale={x} y={AXIS} ticks={range(0, TIMES.end, 60)} format={(second) => `${second / 60} min`} />
+      <KeyList
+        name={MAIL.wait}
+        label="Waiting jobs, newest first"
+        members={waitingAt(state.run, now)
+          .map(([id]) => id)
+          .toReversed()}
       />
-      {!isNarrow && waiting.length > cards && (
-        <Label x={width - 10} y={QUEUE.y + 6} anchor="end">
-          Each bar is one job
-        </Label>
-      )}
-      <KeyList name={MAIL.wait} label="Waiting jobs, newest first" members={waiting.map(([id]) => id).toReversed()}>
-        {(id, index) => {
-          const rank = waiting.length - 1 - index;
-          const y = QUEUE.y + 28;
-          if (rank >= cards) {
-            return (
-              <>
-                <Bar
-                  x={left + cards * pitch + (rank - cards) * barPitch}
-                  y={y}
-                  width={barPitch / 2}
-                  height={44}
-                  instant
-                />
-                <span className="visually-hidden">job {id}</span>
-              </>
-            );
-          }
-          return (
-            <Job
-              name={`job ${id}`}
-              detail={`${isNarrow ? '' : rank === 0 ? 'oldest: ' : 'waited '}${ageAt(waiting[rank]!, now)} s`}
-              x={left + rank * pitch}
-              y={y}
-              width={pitch - 5}
-              look={rank === 0 ? 'filled' : undefined}
-              instant
-            />
-          );
-        }}
-      </KeyList>
     </>
   );
 }

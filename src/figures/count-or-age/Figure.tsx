@@ -6,17 +6,18 @@ import { countOrAge } from './scenario.ts';
 export default defineFigure(countOrAge, {
   title: 'Two alerts on one queue',
   description:
-    'Two charts show the same five minutes: the number of waiting jobs and the age of the oldest one. Each has an alert threshold.',
-  prompt: 'Kill the worker during the quiet period.',
+    'Two charts follow a harmless burst and then a dead worker. They show the number of waiting jobs and the age of the oldest one. Each has an alert threshold.',
+  prompt: 'Kill the worker and see which alert notices.',
   isIntroducing: ({ state }) => !state.settings.isKilled,
   keyCommands: ['LLEN', 'HGET'],
+  hasPlayer: true,
   height: HEIGHT,
   Drawing,
   Actions({ frame, act }) {
     const { isKilled } = frame.state.settings;
     return (
-      <Button main onClick={() => act(isKilled ? 'spare' : 'kill')}>
-        {isKilled ? 'Undo the kill' : 'Kill the worker'}
+      <Button main style={{ minWidth: '9.5em' }} onClick={() => act(isKilled ? 'spare' : 'kill')}>
+        {isKilled ? 'Start again' : 'Kill the worker'}
       </Button>
     );
   },

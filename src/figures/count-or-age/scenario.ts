@@ -2,7 +2,7 @@ import { jobKey, MAIL } from '#emq/keys.ts';
 import { DEFAULT_SETTINGS } from '#lab/runtime/run-spec.ts';
 import prebuiltRuns from 'virtual:lab-runs/count-or-age';
 import { labScenario } from '../shared/scenarios/lab-scenario.ts';
-import { evaluateAlert, waitingAt, type Metric, type MonitorState } from './metrics.ts';
+import { evaluateAlert, METRICS, waitingAt, type Metric, type MonitorState } from './metrics.ts';
 import { simulation, TIMES, type Settings, type Wait } from './simulation.ts';
 
 export interface MonitorActions {
@@ -20,10 +20,29 @@ export const RANGES = {
 } as const;
 
 function describeAlert(state: MonitorState, metric: Metric): string {
-  const { hasFalseAlarm, caughtAfter } = evaluateAlert(state, metric);
-  if (!state.settings.isKilled) return hasFalseAlarm ? 'fires for a harmless burst' : 'doesn’t fire';
-  if (caughtAfter === undefined) return hasFalseAlarm ? 'fires only for the burst' : 'never fires';
-  return hasFalseAlarm ? 'fires both times' : 'fires only for the outage';
+  const { falseAlarmAt, caughtAfter } = evaluateAlert(state, metric);
+  const hasFalseAlarm = falseAlarmAt !== undefined;
+  if (caughtAfter !== undefined) return hasFalseAlarm ? 'fires both times' : `fires ${caughtAfter} s into the outage`;
+  if (hasFalseAlarm) return state.settings.isKilled ? 'fires only for the burst' : 'fires for a harmless burst';
+  return 'stays quiet';
+}
+
+/** What happens between the peak of the burst and the playhead, by second. */
+function beatsOf(state: MonitorState): (readonly [second: number, sentence: string])[] {
+  if (!state.settings.isKilled) return [];
+  const beats = new Map<number, string>([
+    [TIMES.peak, 'The worker is healthy, and it works through the burst.'],
+    [TIMES.calm, 'The queue is empty, and few jobs arrive.'],
+    [TIMES.kill, 'The worker dies in a quiet period.'],
+    [TIMES.kill + 45, 'The count stays low, but the oldest job keeps ageing.'],
+    [TIMES.end - 35, 'The worker is still dead, and only a few jobs are waiting.'],
+  ]);
+  for (const metric of METRICS) {
+    const { falseAlarmAt = 0, caughtAfter } = evaluateAlert(state, metric);
+    if (falseAlarmAt > TIMES.peak) beats.set(falseAlarmAt, `The ${metric} alert fires, although nothing is wrong.`);
+    if (caughtAfter !== undefined) beats.set(TIMES.kill + caughtAfter, `The ${metric} alert catches the outage.`);
+  }
+  return [...beats].filter(([second]) => second < state.settings.now).toSorted(([a], [b]) => a - b);
 }
 
 /** One run of a real worker, watched by an alert on the job count and an alert on the oldest job's age. */
@@ -39,15 +58,28 @@ export const countOrAge = labScenario<Settings, readonly Wait[], MonitorActions>
     count: { params: [RANGES.count], continuous: true, update: (settings, count) => ({ ...settings, count }) },
     age: { params: [RANGES.age], continuous: true, update: (settings, age) => ({ ...settings, age }) },
   },
-  show({ state, prepare, send }) {
-    for (const [id, from] of waitingAt(state.run, state.settings.now)) {
-      prepare('HSET', jobKey(MAIL, id), 'timestamp', DEFAULT_SETTINGS.startTime + from);
-      prepare('LPUSH', MAIL.wait, id);
+  show({ state, prepare, send, moment }) {
+    let jobKeys: string[] = [];
+    /** Rebuilds the queue as it was at that second, and reads both metrics. */
+    function measure(second: number): void {
+      const waiting = waitingAt(state.run, second);
+      prepare('DEL', MAIL.wait, ...jobKeys);
+      jobKeys = waiting.map(([id]) => jobKey(MAIL, id));
+      for (const [id, from] of waiting) {
+        prepare('HSET', jobKey(MAIL, id), 'timestamp', DEFAULT_SETTINGS.startTime + from);
+        prepare('LPUSH', MAIL.wait, id);
+      }
+      send('LLEN', MAIL.wait);
+      const [oldest] = send('LRANGE', MAIL.wait, -1, -1) as string[];
+      if (oldest) send('HGET', jobKey(MAIL, oldest), 'timestamp');
     }
-    send('LLEN', MAIL.wait);
-    const [oldest] = send('LRANGE', MAIL.wait, -1, -1) as string[];
-    if (oldest) send('HGET', jobKey(MAIL, oldest), 'timestamp');
-    return `The count alert ${describeAlert(state, 'count')}. The age alert ${describeAlert(state, 'age')}.`;
+    for (const [now, sentence] of beatsOf(state)) {
+      measure(now);
+      moment({ state: { ...state, settings: { ...state.settings, now } }, time: now, sentence, ms: 1350 });
+    }
+    measure(state.settings.now);
+    const sentence = `The count alert ${describeAlert(state, 'count')}. The age alert ${describeAlert(state, 'age')}.`;
+    return { state, time: state.settings.now, sentence };
   },
   goals: [
     {
@@ -59,9 +91,9 @@ export const countOrAge = labScenario<Settings, readonly Wait[], MonitorActions>
       name: 'fast-and-quiet',
       text: 'Catch the outage within 60 s, with no false alarms.',
       isReached({ state }) {
-        const alerts = [evaluateAlert(state, 'count'), evaluateAlert(state, 'age')];
+        const alerts = METRICS.map((metric) => evaluateAlert(state, metric));
         return (
-          alerts.every(({ hasFalseAlarm }) => !hasFalseAlarm) &&
+          alerts.every(({ falseAlarmAt }) => falseAlarmAt === undefined) &&
           alerts.some(({ caughtAfter = Infinity }) => caughtAfter <= 60)
         );
       },
