@@ -1,14 +1,14 @@
-import { drag, press, type Gesture } from '../testing/contract.ts';
+import { drag, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Run for an hour'),
-  press('Ageing'),
+  press('Play an hour'),
   drag('High-priority arrivals'),
-  press('Separate queues'),
+  option(press('Ageing')),
+  press('Play an hour'),
 ];
 
 export const goals = {
   'spare-capacity': '1.hour.high-7',
-  'idle-worker': '1.hour.hour.low-1.policy-separate',
-  'everyone-waits': '1.policy-ageing.hour.hour.hour.low-6',
+  'idle-worker': '1.hour.hour.low-1',
+  'everyone-waits': '1.hour.hour.hour.low-6',
 };

@@ -2,9 +2,12 @@ import { runSource } from '#lab/runtime/testing/run-source.ts';
 import { Replay } from '#replay/index.ts';
 import { expect, test } from 'vitest';
 import { starvation, type StarvationState } from './scenario.ts';
-import { FIRST_ARRIVAL, JOB_MINUTES, PENALTY, WORKER_STARTS } from './traffic.ts';
+import { FIRST_ARRIVAL, JOB_MINUTES, PENALTY, trafficAt, WORKER_STARTS, type Traffic } from './traffic.ts';
 
-const at = (link: string): StarvationState => new Replay(starvation, link).view().frame.state;
+function at(link: string): StarvationState & Traffic {
+  const { state } = new Replay(starvation, link).view().frame;
+  return { ...state, ...state.outcomes[state.policy] };
+}
 const lowRuns = (link: string): number => at(link).runs.filter(({ tier }) => tier === 'low').length;
 
 test('starves low-priority jobs only under strict priority with no spare capacity', () => {
@@ -18,6 +21,25 @@ test('has the same backlog with ageing, and a larger one with separate queues', 
   expect(at('1.hour.hour.hour').waiting).toHaveLength(17);
   expect(at('1.hour.hour.hour.policy-ageing').waiting).toHaveLength(17);
   expect(at('1.hour.hour.hour.policy-separate').waiting.length).toBeGreaterThan(17);
+});
+
+test('each moment of an hour draws the jobs that are in Redis', () => {
+  const { moments } = new Replay(starvation, '1.policy-ageing.high-13.hour').view();
+  expect(moments.reduce((total, { ms }) => total + ms, 0)).toBe(6600);
+  for (const { state, keys } of moments) {
+    const drawn = trafficAt(state.outcomes.ageing, state.now).waiting.map(({ id }) => id);
+    expect(
+      keys
+        .sortedSet('jobs')
+        .map(({ member }) => member)
+        .toSorted(),
+    ).toEqual(drawn.toSorted());
+  }
+});
+
+test.each(['1.hour', '1.hour.hour', '1.hour.hour.hour'])('watching wins no challenge: %s', (link) => {
+  const { frame } = new Replay(starvation, link).view();
+  expect(starvation.goals!.filter(({ isReached }) => isReached(frame))).toEqual([]);
 });
 
 test.each([

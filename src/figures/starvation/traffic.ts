@@ -22,13 +22,13 @@ export interface Settings {
   readonly now: number;
 }
 
-interface Arrival {
+export interface Arrival {
   readonly id: string;
   readonly tier: Tier;
   readonly addedAt: number;
 }
 
-interface Run extends Arrival {
+export interface Run extends Arrival {
   readonly worker: number;
   readonly startedAt: number;
 }
@@ -39,17 +39,30 @@ export interface Traffic {
   readonly runs: readonly Run[];
 }
 
-const keyOf = (policy: Policy, tier: Tier): string => (policy === 'separate' ? `jobs:${tier}` : 'jobs');
+export const keyOf = (policy: Policy, tier: Tier): string => (policy === 'separate' ? `jobs:${tier}` : 'jobs');
 export const keysOf = (policy: Policy): string[] => [...new Set(TIERS.map((tier) => keyOf(policy, tier)))];
 
-function scoreOf(policy: Policy, { tier, addedAt }: Arrival): number {
+export function scoreOf(policy: Policy, { tier, addedAt }: Arrival): number {
   if (policy === 'strict') return TIERS.indexOf(tier) + 1;
   return policy === 'ageing' ? addedAt + PENALTY[tier] : addedAt;
 }
 
-export function isIdle(runs: readonly Run[], worker: number, now: number): boolean {
-  return !runs.some((run) => run.worker === worker && now < run.startedAt + JOB_MINUTES);
+/** The job that a worker is running at that minute, if any. */
+export function runningAt(runs: readonly Run[], worker: number, minute: number): Run | undefined {
+  return runs.find((run) => run.worker === worker && run.startedAt <= minute && minute < run.startedAt + JOB_MINUTES);
 }
+
+/** The same traffic at an earlier minute. */
+export function trafficAt({ waiting, runs }: Traffic, minute: number): Traffic {
+  return {
+    waiting: [...runs.filter(({ startedAt }) => startedAt > minute), ...waiting]
+      .filter(({ addedAt }) => addedAt <= minute)
+      .toSorted((a, b) => a.addedAt - b.addedAt),
+    runs: runs.filter(({ startedAt }) => startedAt <= minute),
+  };
+}
+
+export const countLow = ({ runs }: Traffic): number => runs.filter(({ tier }) => tier === 'low').length;
 
 /** Runs evenly spaced arrivals and two workers until `now`, on empty keys. `senderAt` supplies each minute's `Send`. */
 export function runTraffic({ policy, rates, now }: Settings, senderAt: (minute: number) => Send): Traffic {
@@ -66,7 +79,7 @@ export function runTraffic({ policy, rates, now }: Settings, senderAt: (minute: 
       waiting.set(id, job);
     }
     for (const [worker, start] of WORKER_STARTS.entries()) {
-      if (minute < start || !isIdle(runs, worker, minute)) continue;
+      if (minute < start || runningAt(runs, worker, minute)) continue;
       const key = keyOf(policy, TIERS[worker]!);
       // An idle worker sleeps instead of polling.
       if (![...waiting.values()].some(({ tier }) => keyOf(policy, tier) === key)) continue;
