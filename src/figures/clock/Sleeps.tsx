@@ -5,6 +5,7 @@ import type { Layout } from './layout.ts';
 
 /** How far the control points of an arc are from the axis, in px. */
 const BULGE = 30;
+const LABEL_HALF_WIDTH = 38;
 
 /** The worker's past sleeps, as hops along the axis from one due time to the next. */
 export function Sleeps({
@@ -19,17 +20,17 @@ export function Sleeps({
       ({ x, y }) => `${x},${y}`,
     );
     const { x, y } = point((from + to) / 2, BULGE);
-    // On a vertical axis, the jobs that have just come due are where the latest label would be.
-    const isCovered = isVertical && state.due > 0 && to === state.now;
+    const isClaimed = to < state.now || state.due === 0;
+    // On a vertical axis, the jobs that have just come due are where the arc would be.
+    if (isVertical && !isClaimed) return null;
+    const label = isVertical ? { x, y: y - 9 } : { x: Math.min(x, point(state.now).x - LABEL_HALF_WIDTH), y: y - 13 };
     return (
       <Fragment key={from}>
         <Path d={`M${start}C${rest.join(' ')}`} tone="due" dashed instant />
-        {!isCovered && (
-          <Label x={x} y={y - (isVertical ? 9 : 13)} anchor={isVertical ? 'start' : 'middle'} tone="due">
-            slept {to - from} s
-          </Label>
-        )}
-        {(to < state.now || state.due === 0) && <Dot {...point(to)} tone="success" instant />}
+        <Label {...label} anchor={isVertical ? 'start' : 'middle'} tone="due">
+          slept {to - from} s
+        </Label>
+        {isClaimed && <Dot {...point(to)} tone="success" instant />}
       </Fragment>
     );
   });

@@ -33,11 +33,11 @@ export function Drawing({
   const lefts = jobs.map(({ due }) => Math.min(Math.max(x(due) - CARD.width / 2, 0), width - CARD.width));
   const tops = stackRows(lefts, CARD.width + 1).map((row) => AXIS - 6 - CARD.pitch * (row + 1));
   const workers = [
-    { name: 'Poller', status: isNarrow ? 'asks at each tick' : 'asks Redis at every tick', run: poller, box: POLLER },
+    { name: 'Poller', status: isNarrow ? 'asks each tick' : 'asks Redis at every tick', run: poller, box: POLLER },
     {
       name: 'Sleeper',
       status: isNarrow
-        ? `until a job is due, or ${state.longest} s`
+        ? `wakes when due, or in ${state.longest} s`
         : `wakes when the next job is due, or after ${state.longest} s`,
       run: sleeper,
       box: SLEEPER,
@@ -91,7 +91,7 @@ export function Drawing({
         />
       )}
       <Label x={width - MARGIN} y={POLLER.y + 9} anchor="end" tone="success">
-        ● {isNarrow ? 'runs' : 'a job runs'}
+        ● job runs
       </Label>
       <Handle
         label="Time between polls"

@@ -33,7 +33,7 @@ export function Timeline({ run, jobs, x, y, time, hasSleeps }: TimelineProps): R
       <TimedPath d={(now) => spans(sleeps, now, y - TICK + 2, TICK - 2)} tone="due" fill="tint" weight={0} />
       {sleeps.map(
         ([start, end]) =>
-          end - start > 40 &&
+          end - start > 46 &&
           end <= x(time) + 1 && (
             <Label key={start} x={(start + end) / 2} y={y - TICK + 3} anchor="middle" tone="due">
               sleep
