@@ -117,7 +117,7 @@ export function Drawing({
           return (
             <Job
               name={member}
-              detail={!isNarrow && !isTied && `${first < 90 ? 'runs ' : ''}${ordinal(jobs.indexOf(job) + 1)}`}
+              detail={!isNarrow && first < 90 && `runs ${ordinal(jobs.indexOf(job) + 1)}`}
               {...cell(slotOf(score), isTied ? pile.indexOf(job) : 0)}
               from={waiting}
               tone={isTied ? 'lost' : 'due'}
@@ -134,12 +134,12 @@ export function Drawing({
       {ties.length > 1 && (
         <Label
           {...(isNarrow
-            ? { x: 47, y: cell(LAST_SLOT, 1).y + 5, anchor: 'middle' }
+            ? { x: 47, y: cell(LAST_SLOT, 1).y + 5, anchor: 'middle', width: 72 }
             : { x: target.x - 8, y: lane.y + 18, anchor: 'end' })}
           tone="lost"
           strong
         >
-          {ties.length > pile.length ? `${pile.length} of ${ties.length}` : ties.length} tied
+          {ties.length} tied{ties.length > pile.length && `, ${pile.length}\u00a0shown`}
         </Label>
       )}
       <Path d={`M0,${stripTop}H${width}v12H0z`} fill="tint" weight={0.5} instant />

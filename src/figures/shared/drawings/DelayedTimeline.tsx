@@ -51,6 +51,7 @@ export function DelayedTimeline({
   const width = delayedWidth(stage.width);
   const isRoomy = width >= 190;
   const delayed = keys.sortedSet(MAIL.delayed);
+  const dueCount = delayed.filter(({ score }) => score <= dueBound(now)).length;
   const rows = jobs.toSorted((a, b) => a.due - b.due);
   const end = Math.max(OPENS + 12 * SECOND, now, ...jobs.map(({ due }) => due));
   const room = stage.height - TOP - (clock ? HANDLE_ROOM : 0);
@@ -83,9 +84,9 @@ export function DelayedTimeline({
       <Label x={10} y={6} tone="due" strong>
         {isRoomy ? 'Delayed set' : 'Delayed'}
       </Label>
-      {clock && !isRoomy && rows.every((job) => box(job).y > TOP + 14) && handleY(now) > TOP + 24 && (
+      {clock && !isRoomy && dueCount > 0 && rows.every((job) => box(job).y > TOP + 14) && handleY(now) > TOP + 24 && (
         <Label x={10} y={24} tone="due">
-          {count(delayed.filter(({ score }) => score <= dueBound(now)).length, 'job')} due
+          {count(dueCount, 'job')} due
         </Label>
       )}
       {rows.map((job) => {
