@@ -1,19 +1,20 @@
 import { Button, Choice, Switch } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { Drawing, HEIGHT } from './Drawing.tsx';
-import { upsert, type UpsertActions, type UpsertState } from './scenario.ts';
+import { Drawing } from './Drawing.tsx';
+import { HEIGHT } from './layout.ts';
+import { FLEET, isComparing, upsert, type UpsertActions, type UpsertState } from './scenario.ts';
 
 type Props = PartProps<UpsertState, UpsertActions>;
 
-function Actions({ act }: Props): ReactNode {
+function Actions({ frame: { state }, act }: Props): ReactNode {
+  const isFirst = isComparing(state) && state.history.length < FLEET;
   return (
     <>
-      <Button main onClick={() => act('deploy')}>
+      <Button main onClick={() => act(isFirst ? 'fleet' : 'deploy')}>
         Deploy
       </Button>
-      <Button onClick={() => act('boot')}>Add server</Button>
-      <Button onClick={() => act('ask')}>Fetch job</Button>
+      <Button onClick={() => act('boot')}>Boot one</Button>
     </>
   );
 }
@@ -37,8 +38,10 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(upsert, {
   title: 'Each boot replaces the job',
   description:
-    'Servers upsert one schedule as they boot. Each replaces the pending job, which avoids duplicates but can delete an overdue run.',
-  prompt: 'Deploy four more servers.',
+    'Five servers declare one schedule as they boot. Plain adds would leave five jobs, while each upsert replaces the pending job and leaves one. A boot after the due time deletes the overdue run.',
+  prompt: 'Deploy, then deploy again to pass 21:00.',
+  isIntroducing: ({ state }) => isComparing(state),
+  hasPlayer: true,
   keyCommands: ['ZREM', 'ZADD'],
   height: HEIGHT,
   Drawing,

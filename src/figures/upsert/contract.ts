@@ -2,8 +2,9 @@ import { drag, flip, option, press, type Gesture } from '../testing/contract.ts'
 
 export const gestures: readonly Gesture[] = [
   press('Deploy'),
+  press('Deploy'),
   option(press('every 60 min')),
-  press('Add server'),
+  press('Boot one'),
   drag('now'),
   press('Fetch job'),
   option(flip('Queue paused')),

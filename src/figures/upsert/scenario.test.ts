@@ -4,8 +4,8 @@ import type { Taken } from '#emq/queue.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Both, nextSlot, START } from '#emq/testing/both.ts';
-import { HOUR, MINUTE, nextAtMinute } from '../shared/data/hours.ts';
-import { CODES, EARLIEST, upsert, type CodeName } from './scenario.ts';
+import { HOUR, hourAndMinute, MINUTE, nextAtMinute, slotOf } from '../shared/data/hours.ts';
+import { CODES, EARLIEST, hasLostRun, upsert, type CodeName } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(upsert, link).view().frame;
 
@@ -22,6 +22,7 @@ test.each([
   ['1.boot', 'replaces the 21:00 job instead of adding a duplicate'],
   ['1.clock-45.boot', 'The 21:15 boot replaced the overdue 21:00 job with one for 22:00'],
   ['1.deploy', 'The 21:03 boot replaced the overdue 21:00 job with one for 22:00'],
+  ['1.fleet', '5 servers leave only 1 job'],
   ['1.code-past.boot', 'replaces the 21:00 job with one for 21:30'],
   ['1.code-hour.boot', 'replaces the 21:00 job with one for 20:45'],
   ['1.code-hour.boot.clock-45.boot', 'replaces the 20:45 job instead'],
@@ -35,6 +36,26 @@ test('deploys four servers six minutes apart', () => {
   expect(frameAfter('1.deploy').state).toEqual(
     frameAfter('1.clock-21.boot.clock-27.boot.clock-33.boot.clock-39.boot').state,
   );
+});
+
+test('shows the job pending, then due, and only then lost', () => {
+  const replay = new Replay(upsert);
+  replay.act('deploy');
+  expect(
+    replay
+      .view()
+      .moments.map(({ time, state, keys }) => [
+        hourAndMinute(time!),
+        keys.sortedSet(MAIL.delayed).map(({ member }) => hourAndMinute(slotOf(member))),
+        state.history.some(hasLostRun),
+      ]),
+  ).toEqual([
+    ['20:45', ['21:00'], false],
+    ['20:51', ['21:00'], false],
+    ['20:57', ['21:00'], false],
+    ['21:00', ['21:00'], false],
+    ['21:03', ['22:00'], true],
+  ]);
 });
 
 let both: Both;

@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { completeJob, takeJob } from '#emq/steps/attempt.ts';
 import { countDue, sweep } from '#emq/steps/promote.ts';
 import { scheduleNext, upsertScheduler } from '#emq/steps/schedule.ts';
-import type { Send } from '#redis/index.ts';
+import { scoredMembers, type Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { count } from '#ui/words.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';
@@ -17,9 +17,11 @@ export const CODES = {
 } as const satisfies Record<string, { readonly every: number } | { readonly minute: number }>;
 export type CodeName = keyof typeof CODES;
 
-/** One server's upsert. Times are in Unix ms. */
-export interface Boot {
+/** The creation of one job, by a server's upsert or by the worker. Times are in Unix ms. */
+export interface Creation {
   readonly time: number;
+  /** The server's number, from 1. Undefined for the worker. */
+  readonly server?: number | undefined;
   /** The slot of the job it created. */
   readonly slot: number;
   /** The slot of the job it deleted, if any. */
@@ -27,7 +29,7 @@ export interface Boot {
 }
 
 /** Whether a boot replaced a due job with a future one. */
-export function hasLostRun({ time, slot, replaced }: Boot): boolean {
+export function hasLostRun({ time, slot, replaced }: Creation): boolean {
   return replaced !== undefined && replaced <= time && slot > time;
 }
 
@@ -38,12 +40,24 @@ export interface UpsertState {
   /** The schedule declared by the most recent boot. */
   readonly declared: CodeName;
   readonly isPaused: boolean;
-  readonly boots: readonly Boot[];
+  /** Oldest first. */
+  readonly history: readonly Creation[];
+  /** Whether the reader has gone beyond booting the first servers. */
+  readonly isExploring: boolean;
+}
+
+/** How many servers the opening comparison boots. */
+export const FLEET = 5;
+
+/** The figure opens by comparing upserts with plain adds, and only then introduces the clock and the worker. */
+export function isComparing({ isExploring, history }: UpsertState): boolean {
+  return !isExploring && history.length <= FLEET;
 }
 
 export type UpsertActions = {
   clock: readonly [minutes: number];
   boot: readonly [];
+  fleet: readonly [];
   deploy: readonly [];
   ask: readonly [];
   code: readonly [CodeName];
@@ -54,6 +68,7 @@ export type UpsertActions = {
 export const EARLIEST = FIRST - HOUR / 2;
 const MINUTES = (LAST + HOUR / 2 - EARLIEST) / MINUTE;
 const DEPLOY = { servers: 4, gap: 6 * MINUTE };
+const FLEET_GAP = 2 * MINUTE;
 
 /** Hides bookkeeping commands from the log. */
 function shown(context: ActionContext<unknown>): Send {
@@ -70,14 +85,15 @@ function boot(context: ActionContext<UpsertState>): Result<UpsertState> {
   const { state } = context;
   const run = declare(shown(context), state.code, state.now);
   if (!run) return { state, sentence: 'The upsert is rejected because that slot already has a job.' };
-  const booted = { time: state.now, slot: run.slot, replaced: run.replaced };
+  const server = (state.history.findLast((entry) => entry.server)?.server ?? 0) + 1;
+  const booted = { time: state.now, server, slot: run.slot, replaced: run.replaced };
   return {
-    state: { ...state, declared: state.code, boots: [...state.boots, booted] },
+    state: { ...state, declared: state.code, history: [...state.history, booted] },
     sentence: describeBoot(booted, state.isPaused),
   };
 }
 
-function describeBoot(booted: Boot, isPaused: boolean): string {
+function describeBoot(booted: Creation, isPaused: boolean): string {
   const next = hourAndMinute(booted.slot);
   if (booted.replaced === undefined) {
     return isPaused
@@ -92,20 +108,55 @@ function describeBoot(booted: Boot, isPaused: boolean): string {
     : `The upsert replaces the ${old} job with one for ${next}.`;
 }
 
-/** Boots servers one after another while the clock runs. */
-function deploy(context: ActionContext<UpsertState>): Result<UpsertState> {
-  let result = { state: context.state, sentence: '' };
-  for (let server = 0; server < DEPLOY.servers; server += 1) {
-    const now = Math.min(result.state.now + DEPLOY.gap, EARLIEST + MINUTES * MINUTE);
-    result = boot({ ...context, state: { ...result.state, now } });
+/** Boots servers `gap` ms apart, with a moment for each boot and for a job that becomes due in between. */
+function bootInTurn(context: ActionContext<UpsertState>, servers: number, gap: number): Result<UpsertState> {
+  const { send, moment } = context;
+  const [head] = scoredMembers(send('ZRANGE', MAIL.delayed, 0, 0, 'WITHSCORES'));
+  let due = head && slotOf(head.member);
+  let result: Result<UpsertState> = { state: context.state, sentence: 'A deploy begins.' };
+  for (let booted = 0; booted < servers; booted += 1) {
+    const { state, sentence } = result;
+    const isLoss = booted > 0 && hasLostRun(state.history.at(-1)!);
+    moment({ state, sentence, time: state.now, ms: booted === 0 ? 800 : isLoss ? 2400 : 1300 });
+    const now = Math.min(state.now + gap, EARLIEST + MINUTES * MINUTE);
+    if (due !== undefined && state.now < due && due < now) {
+      countDue(send, MAIL, due);
+      const reason = state.isPaused ? 'the queue is paused' : 'the worker is busy';
+      moment({
+        state: { ...state, now: due },
+        sentence: `The ${hourAndMinute(due)} job is due, but ${reason}.`,
+        time: due,
+        ms: 1500,
+      });
+    }
+    result = boot({ ...context, state: { ...state, now } });
+    due = result.state.history.at(-1)!.slot;
   }
-  const culprit = result.state.boots.slice(context.state.boots.length).find(hasLostRun);
-  return culprit ? { ...result, sentence: describeBoot(culprit, result.state.isPaused) } : result;
+  return { ...result, time: result.state.now };
+}
+
+/** Boots the rest of the first servers, before the job is due. */
+function fleet(context: ActionContext<UpsertState>): Result<UpsertState> {
+  const result = bootInTurn(context, Math.max(FLEET - context.state.history.length, 1), FLEET_GAP);
+  if (!isComparing(result.state)) return result;
+  const pending = Number(context.prepare('ZCARD', MAIL.delayed));
+  return {
+    ...result,
+    sentence: `Each upsert replaced the previous job, so ${FLEET} servers leave only ${count(pending, 'job')}.`,
+  };
+}
+
+function deploy(context: ActionContext<UpsertState>): Result<UpsertState> {
+  const state = { ...context.state, isExploring: true };
+  const result = bootInTurn({ ...context, state }, DEPLOY.servers, DEPLOY.gap);
+  const culprit = result.state.history.slice(state.history.length).find(hasLostRun);
+  return culprit ? { ...result, sentence: describeBoot(culprit, state.isPaused) } : result;
 }
 
 /** The worker finishes its job and fetches another. */
 function ask(context: ActionContext<UpsertState>): Result<UpsertState> {
-  const { state, prepare } = context;
+  const { prepare } = context;
+  const state = { ...context.state, isExploring: true };
   const { now, declared, isPaused } = state;
   for (const running of prepare('LRANGE', MAIL.active, 0, -1) as string[]) completeJob(prepare, MAIL, running, now);
   const send = shown(context);
@@ -122,13 +173,16 @@ function ask(context: ActionContext<UpsertState>): Result<UpsertState> {
   const then = next
     ? `and schedules the next for ${hourAndMinute(next.slot)}`
     : 'but schedules nothing, because a newer job exists';
-  return { state, sentence: `The worker takes the ${hourAndMinute(slotOf(taken.id))} job ${then}.` };
+  return {
+    state: next ? { ...state, history: [...state.history, { time: now, slot: next.slot }] } : state,
+    sentence: `The worker takes the ${hourAndMinute(slotOf(taken.id))} job ${then}.`,
+  };
 }
 
 /** Servers that each upsert the same schedule when they boot. */
 export const upsert: Scenario<UpsertState, UpsertActions> = {
   id: 'upsert',
-  watch: () => [MAIL.repeat, MAIL.delayed, MAIL.wait, MAIL.active],
+  watch: () => [MAIL.repeat, MAIL.delayed, MAIL.wait, MAIL.active, MAIL.completed],
   now: ({ now }) => now,
   start({ prepare, send }) {
     const now = FIRST - 15 * MINUTE;
@@ -136,7 +190,14 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
     send('ZRANGE', MAIL.repeat, 0, -1, 'WITHSCORES');
     send('ZRANGE', MAIL.delayed, 0, -1, 'WITHSCORES');
     return {
-      state: { now, code: 'full', declared: 'full', isPaused: false, boots: [{ time: now, slot }] },
+      state: {
+        now,
+        code: 'full',
+        declared: 'full',
+        isPaused: false,
+        history: [{ time: now, server: 1, slot }],
+        isExploring: false,
+      },
       sentence: 'Each server upserts the hourly `digest` when it boots.',
     };
   },
@@ -148,19 +209,23 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
         const now = EARLIEST + minutes * MINUTE;
         const due = countDue(send, MAIL, now);
         return {
-          state: { ...state, now },
+          state: { ...state, now, isExploring: true },
           sentence: `At ${hourAndMinute(now)}, ${count(due, 'delayed job')} ${due === 1 ? 'is' : 'are'} due.`,
         };
       },
     },
     boot: { params: [], run: boot },
+    fleet: { params: [], run: fleet },
     deploy: { params: [], run: deploy },
     ask: { params: [], run: ask },
     code: {
       params: [oneOf({ full: '0 * * * *', past: '30 * * * *', hour: 'every 60 min', longer: 'every 90 min' })],
       run({ state, send }, code) {
         send('ZRANGE', MAIL.repeat, 0, -1, 'WITHSCORES');
-        return { state: { ...state, code }, sentence: 'The new schedule takes effect at the next boot.' };
+        return {
+          state: { ...state, code, isExploring: true },
+          sentence: 'The new schedule takes effect at the next boot.',
+        };
       },
     },
     pause: {
@@ -170,7 +235,7 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
         if (isPaused) send('HSET', MAIL.meta, 'paused', 1);
         else send('HDEL', MAIL.meta, 'paused');
         return {
-          state: { ...state, isPaused },
+          state: { ...state, isPaused, isExploring: true },
           sentence: isPaused ? 'The queue is paused, so the worker gets no jobs.' : 'The queue has resumed.',
         };
       },
@@ -180,12 +245,16 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
     {
       name: 'lost',
       text: 'Lose the 22:00 run.',
-      isReached: ({ state }) => state.boots.some((booted) => hasLostRun(booted) && booted.replaced === FIRST + HOUR),
+      isReached: ({ state }) => state.history.some((booted) => hasLostRun(booted) && booted.replaced === FIRST + HOUR),
+      needsReset: ({ keys }) =>
+        [...keys.list(MAIL.active), ...keys.sortedSet(MAIL.completed).map(({ member }) => member)].some(
+          (id) => slotOf(id) === FIRST + HOUR,
+        ),
     },
     {
       name: 'survives',
       text: 'Make an overdue job survive a boot.',
-      isReached: ({ state }) => state.boots.some(({ time, slot, replaced }) => slot === replaced && slot < time),
+      isReached: ({ state }) => state.history.some(({ time, slot, replaced }) => slot === replaced && slot < time),
     },
     {
       name: 'duplicate',

@@ -1,0 +1,58 @@
+import { Dot, Handle, Label, Path, TimeAxis, Timed, TimedText } from '#ui/drawing/index.ts';
+import type { DrawingProps } from '#ui/figure/index.ts';
+import { scaleLinear } from 'd3-scale';
+import type { ReactNode } from 'react';
+import { FIRST, HOUR, hourAndMinute, MINUTE } from '../shared/data/hours.ts';
+import { FOOT } from './layout.ts';
+import { EARLIEST, upsert, type UpsertActions, type UpsertState } from './scenario.ts';
+
+/** `pending` and `lost` are slots, in Unix ms. */
+type Props = DrawingProps<UpsertState, UpsertActions> & {
+  readonly pending: readonly number[];
+  readonly lost: readonly number[];
+};
+
+const TOP = FOOT + 6;
+const AXIS = FOOT + 52;
+
+/** The clock, with a tick for each boot and a dot for each job's due time. */
+export function Timeline({ frame: { state }, act, width, isMidway, pending, lost }: Props): ReactNode {
+  const end = Math.max(FIRST + HOUR, state.now, ...pending) + HOUR / 4;
+  const x = scaleLinear([EARLIEST, end], [20, width - 20]).clamp(true);
+  const boots = state.history.filter(({ server }) => server).map(({ time }) => `M${x(time)},${AXIS}v-11`);
+  return (
+    <>
+      <TimeAxis scale={x} y={AXIS} />
+      <Path d={boots.join('')} tone="ink" weight={2} instant />
+      {[...new Set([...pending, ...lost])].map((slot) => (
+        <Dot key={slot} x={x(slot)} y={AXIS} radius={6} tone={pending.includes(slot) ? 'due' : 'lost'} instant />
+      ))}
+      {isMidway ? (
+        <Timed
+          at={(time) => ({ x: x(time) - 1, y: TOP + 26, width: 2, height: AXIS - TOP - 26 })}
+          className="solid"
+          tone="ink"
+        >
+          <Label x={0} y={-20} anchor="middle" tone="ink" strong>
+            <TimedText text={hourAndMinute} />
+          </Label>
+        </Timed>
+      ) : (
+        <Handle
+          label="now"
+          text={hourAndMinute(state.now)}
+          {...upsert.actions.clock.params[0]}
+          step={3}
+          value={(state.now - EARLIEST) / MINUTE}
+          scale={scaleLinear([0, (end - EARLIEST) / MINUTE], x.range())}
+          y={TOP}
+          lineTo={AXIS}
+          width={108}
+          onChange={(minutes) => act('clock', minutes)}
+        >
+          now {hourAndMinute(state.now)}
+        </Handle>
+      )}
+    </>
+  );
+}
