@@ -1,5 +1,12 @@
-import { choose, press, type Gesture } from '../testing/contract.ts';
+import { choose, drag, option, press, type Gesture } from '../testing/contract.ts';
 
-export const gestures: readonly Gesture[] = [press('Next query'), choose('Find', 'the lowest user (pop)')];
+export const gestures: readonly Gesture[] = [
+  press('Next query'),
+  drag('First user'),
+  press('Next query'),
+  option(choose('Find', 'all users, 21:01 to 21:04')),
+  option(choose('Find', 'names starting with “lo”')),
+  option(choose('Find', 'the lowest user (pop)')),
+];
 
 export const goals = { nobody: '1.all-time' };

@@ -2,14 +2,24 @@ import { prioritizedScore } from '#emq/scores.ts';
 import type { Arg } from '#replay/index.ts';
 import { FIRST_SECOND, KEYS, type Event, type Packing } from './events.ts';
 
+/** What to call the two ends of a range. */
+type Ends = readonly [from: string, to: string];
+/** The first and last user ids of a range. */
+export type Users = readonly [from: number, to: number];
+
 /** The closest single command, and why it falls short if it does. */
 interface Attempt {
   readonly command: readonly Arg[];
   readonly but?: string;
+  /** Replaces the question's `ends` if the command cannot express them. */
+  readonly ends?: Ends;
 }
 
-interface Question {
+export interface Question {
   readonly text: string;
+  readonly ends?: Ends;
+  /** Set if it asks for all the events of these users. */
+  readonly users?: Users;
   /** The events that a correct reply contains. */
   readonly wanted: (events: readonly Event[]) => readonly Event[];
   readonly attempts: Readonly<Record<Packing, Attempt>>;
@@ -20,7 +30,7 @@ const byScore = (key: string, min: Arg, max: Arg): Arg[] => ['ZRANGEBYSCORE', ke
 const byLex = (key: string, min: string, max: string): Arg[] => ['ZRANGEBYLEX', key, min, max];
 
 const BYTES = 'Members sort as text, so 100 comes before 20, 7 and 9.';
-const BACKWARDS = 'As text, `99:` sorts before `9:`, so the range is empty.';
+const BACKWARDS = 'As text, `99:` sorts before `9:`, so the range ends before it starts.';
 const BUCKET = 'Its score holds only the user, so it cannot filter by time.';
 const NOT_FIRST = 'The events are sorted by user, not by this field.';
 const UNEQUAL = '`ZRANGEBYLEX` needs equal scores.';
@@ -29,36 +39,37 @@ const ONE = FIRST_SECOND + 60;
 const TWO = FIRST_SECOND + 120;
 const FOUR = FIRST_SECOND + 240;
 
-export const QUESTIONS = {
-  user: {
-    text: 'events of user 100',
-    wanted: (events) => events.filter(({ user }) => user === 100),
+/** Asks for every event of a range of users. @param but why the range fails as text, if it does */
+function aboutUsers([from, to]: Users, but?: string): Question {
+  return {
+    text: from === to ? `events of user ${from}` : `users ${from} to ${to}`,
+    ends: [String(from), String(to)],
+    users: [from, to],
+    wanted: (events) => events.filter(({ user }) => user >= from && user <= to),
     attempts: {
-      score: { command: byScore(score, prioritizedScore(100, 0), `(${prioritizedScore(101, 0)}`) },
-      member: { command: byLex(member, '[user:100:', '(user:100:\xff') },
-      hybrid: { command: byScore(hybrid, 100, 100) },
+      score: { command: byScore(score, prioritizedScore(from, 0), `(${prioritizedScore(to + 1, 0)}`) },
+      member: { command: byLex(member, `[user:${from}:`, `(user:${to}:\xff`), ...(but !== undefined && { but }) },
+      hybrid: { command: byScore(hybrid, from, to) },
     },
-  },
+  };
+}
+
+export const QUESTIONS = {
+  user: aboutUsers([100, 100]),
   window: {
     text: 'user 100, 21:00 to 21:02',
+    ends: ['21:00', '21:02'],
     wanted: (events) => events.filter(({ user, at }) => user === 100 && at >= FIRST_SECOND && at < TWO),
     attempts: {
       score: { command: byScore(score, prioritizedScore(100, FIRST_SECOND), `(${prioritizedScore(100, TWO)}`) },
       member: { command: byLex(member, `[user:100:${FIRST_SECOND}`, `(user:100:${TWO}`) },
-      hybrid: { command: byScore(hybrid, 100, 100), but: BUCKET },
+      hybrid: { command: byScore(hybrid, 100, 100), but: BUCKET, ends: ['100', '100'] },
     },
   },
-  users: {
-    text: 'users 9 to 99',
-    wanted: (events) => events.filter(({ user }) => user >= 9 && user <= 99),
-    attempts: {
-      score: { command: byScore(score, prioritizedScore(9, 0), `(${prioritizedScore(100, 0)}`) },
-      member: { command: byLex(member, '[user:9:', '(user:99:\xff'), but: BACKWARDS },
-      hybrid: { command: byScore(hybrid, 9, 99) },
-    },
-  },
+  users: aboutUsers([9, 99], BACKWARDS),
   time: {
     text: 'all users, 21:01 to 21:04',
+    ends: ['21:01', '21:04'],
     wanted: (events) => events.filter(({ at }) => at >= ONE && at < FOUR),
     attempts: {
       score: { command: byScore(score, ONE, `(${FOUR}`), but: NOT_FIRST },
@@ -68,6 +79,7 @@ export const QUESTIONS = {
   },
   names: {
     text: 'names starting with “lo”',
+    ends: ['lo', 'lo…'],
     wanted: (events) => events.filter(({ name }) => name.startsWith('lo')),
     attempts: {
       score: { command: byLex(score, '[lo', '(lo\xff'), but: UNEQUAL },
@@ -89,8 +101,13 @@ export const QUESTIONS = {
 export type QuestionId = keyof typeof QUESTIONS;
 export const QUESTION_IDS = Object.keys(QUESTIONS) as QuestionId[];
 
-/** The read-only queries, in teaching order. */
-const TOUR: readonly QuestionId[] = ['user', 'users', 'window', 'time', 'names'];
+/** A listed query, or the range of users that the reader has dragged. */
+export function questionOf({ id, users }: { readonly id: QuestionId; readonly users?: Users | undefined }): Question {
+  return users ? aboutUsers(users, BYTES) : QUESTIONS[id];
+}
+
+/** The queries that the main button steps through. The others are left for the challenge. */
+const TOUR: readonly QuestionId[] = ['user', 'users', 'window'];
 
 export function nextQuestion(id: QuestionId): QuestionId {
   return TOUR[(TOUR.indexOf(id) + 1) % TOUR.length]!;

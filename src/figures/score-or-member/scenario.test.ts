@@ -1,6 +1,7 @@
 import { Replay } from '#replay/index.ts';
 import { expect, test } from 'vitest';
-import { PACKINGS } from './events.ts';
+import { KEYS, PACKINGS, packed } from './events.ts';
+import { gapsOf, orderOf } from './order.ts';
 import { QUESTIONS, QUESTION_IDS } from './questions.ts';
 import { scoreOrMember } from './scenario.ts';
 
@@ -64,4 +65,23 @@ test('says when a reply is only right by luck', () => {
   expect(frameAfter('1.ask-pop-hybrid.ask-pop-hybrid.ask-time-hybrid').sentence).toMatch(
     /`hybrid` is only right by luck/,
   );
+});
+
+test('a dragged range of users picks up a stray user as text', () => {
+  const { state, sentence } = frameAfter('1.range-20-99');
+  expect(state.answers.member?.returned).toEqual(['user:20:1706648450:share', 'user:7:1706648420:export']);
+  expect(sentence).toMatch(/^The second layout fails\. Members sort as text/);
+});
+
+test('draws each range around exactly the members that Redis returns', () => {
+  for (const id of QUESTION_IDS) {
+    const { state } = frameAfter(`1.all-${id}`);
+    for (const packing of PACKINGS) {
+      const members = orderOf(packing).map((event) => packed(event, packing)[1]);
+      const stored = frameAfter('').keys.sortedSet(KEYS[packing]);
+      expect(members).toEqual(stored.map(({ member }) => member));
+      const gaps = gapsOf(QUESTIONS[id].attempts[packing].command, packing);
+      if (gaps) expect(members.slice(...gaps), `${id} ${packing}`).toEqual(state.answers[packing]!.returned);
+    }
+  }
 });

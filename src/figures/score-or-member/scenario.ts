@@ -1,7 +1,7 @@
-import { oneOf, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
+import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { code } from '#ui/words.ts';
 import { EVENTS, KEYS, PACKINGS, packed, type Packing } from './events.ts';
-import { QUESTIONS, QUESTION_IDS, type QuestionId } from './questions.ts';
+import { QUESTION_IDS, questionOf, type QuestionId, type Users } from './questions.ts';
 
 /** The members that a query returned, and those it should have. */
 export interface Answer {
@@ -12,6 +12,8 @@ export interface Answer {
 export interface AskedState {
   /** The latest query. */
   readonly id: QuestionId;
+  /** Replaces that query with a range of users. */
+  readonly users?: Users | undefined;
   /** The reply from each set queried so far. */
   readonly answers: Readonly<Partial<Record<Packing, Answer>>>;
 }
@@ -19,12 +21,15 @@ export interface AskedState {
 export type AskedActions = {
   ask: readonly [QuestionId, Packing];
   all: readonly [QuestionId];
+  range: Users;
 };
+
+const POSITIONS = { score: 'first', member: 'second', hybrid: 'third' };
 
 type Context = ActionContext<AskedState | undefined>;
 
-function ask({ send, prepare, state }: Context, id: QuestionId, packing: Packing): Result<AskedState> {
-  const { wanted, attempts } = QUESTIONS[id];
+function ask({ send, prepare, state }: Context, id: QuestionId, packing: Packing, users?: Users): Result<AskedState> {
+  const { wanted, attempts } = questionOf({ id, users });
   const attempt = attempts[packing];
   const memberOf = (event: (typeof EVENTS)[number]): string => packed(event, packing)[1];
   const there = EVENTS.filter((event) => prepare('ZSCORE', KEYS[packing], memberOf(event)) !== null);
@@ -36,21 +41,27 @@ function ask({ send, prepare, state }: Context, id: QuestionId, packing: Packing
     wanted: wanted(there).map(memberOf),
   };
   return {
-    state: { id, answers: { ...(state?.id === id && state.answers), [packing]: answer } },
-    sentence: verdict(packing, answer, 'but' in attempt ? attempt.but : undefined),
+    state: {
+      id,
+      users,
+      answers: { ...(state?.id === id && state.users === users && state.answers), [packing]: answer },
+    },
+    sentence: verdict(packing, answer, attempt.but),
   };
 }
 
-function askAll(context: Context, id: QuestionId): Result<AskedState> {
+function askAll(context: Context, id: QuestionId, users?: Users): Result<AskedState> {
   const state = PACKINGS.reduce<AskedState | undefined>(
-    (asked, packing) => ask({ ...context, state: asked }, id, packing).state,
+    (asked, packing) => ask({ ...context, state: asked }, id, packing, users).state,
     undefined,
   )!;
   const wrong = PACKINGS.filter((packing) => !isRight(state.answers[packing]!));
   if (!wrong[0]) return { state, sentence: 'All three layouts return exactly the right events.' };
-  const attempt = QUESTIONS[id].attempts[wrong[0]];
-  const summary = ['One layout fails.', 'Two layouts fail.', 'All three layouts fail.'][wrong.length - 1]!;
-  return { state, sentence: 'but' in attempt ? `${summary} ${attempt.but}` : summary };
+  const attempt = questionOf(state).attempts[wrong[0]];
+  const summary = [`The ${POSITIONS[wrong[0]]} layout fails.`, 'Two layouts fail.', 'All three layouts fail.'][
+    wrong.length - 1
+  ]!;
+  return { state, sentence: attempt.but ? `${summary} ${attempt.but}` : summary };
 }
 
 /** Whether a read returned what was asked for, and nothing else. */
@@ -78,11 +89,16 @@ export const scoreOrMember: Scenario<AskedState, AskedActions> = {
   actions: {
     ask: { params: [oneOf(QUESTION_IDS), oneOf(PACKINGS)], run: ask },
     all: { params: [oneOf(QUESTION_IDS)], run: askAll },
+    range: {
+      params: [whole(1, 100), whole(1, 100)],
+      continuous: true,
+      run: (context, from, to) => askAll(context, 'users', [from, to]),
+    },
   },
   goals: [
     {
       name: 'nobody',
-      text: 'Find a query that none of the layouts can answer.',
+      text: 'In Options, find a query that all three fail.',
       isReached: ({ state: { answers } }) => {
         const given = Object.values(answers);
         return given.length === PACKINGS.length && !given.some(isRight);
