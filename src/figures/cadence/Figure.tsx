@@ -1,7 +1,6 @@
 import { Button, NumberField, Switch } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { runsOf } from './runs.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
 import { cadence, type CadenceActions, type CadenceState } from './scenario.ts';
 
@@ -10,12 +9,12 @@ type Props = PartProps<CadenceState, CadenceActions>;
 function Actions({ frame: { state }, act }: Props): ReactNode {
   return (
     <>
-      <Switch main checked={state.concurrency > 1} onChange={(isOn) => act('concurrency', isOn ? 3 : 1)}>
+      <Button main onClick={() => act('play')}>
+        Run
+      </Button>
+      <Switch checked={state.concurrency > 1} onChange={(isOn) => act('concurrency', isOn ? 3 : 1)}>
         Concurrency
       </Switch>
-      <Button disabled={state.runs.length === runsOf(state).length} onClick={() => act('take')}>
-        Next run
-      </Button>
     </>
   );
 }
@@ -49,8 +48,9 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(cadence, {
   title: 'When a run outlasts its interval',
   description:
-    'A job is due every minute. Slow runs start late and skip slots at concurrency 1, and overlap at higher concurrency.',
-  prompt: 'Turn concurrency on.',
+    'A timeline with one row for each minute at which a job is due. Slow runs start late and skip slots at concurrency 1, and overlap at higher concurrency.',
+  prompt: 'Run the schedule, then resize the first bar.',
+  hasPlayer: true,
   keyCommands: ['ZSCORE', 'ZADD'],
   height: HEIGHT,
   Drawing,

@@ -1,11 +1,12 @@
 import { drag, fill, flip, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Next run'),
+  press('Run'),
   flip('Concurrency'),
   drag('Run time'),
-  drag('Worker downtime'),
+  option(fill('Downtime, in seconds', 290)),
   option(fill('Concurrency limit', 2)),
+  drag('Worker downtime'),
 ];
 
 export const goals = { 'skip-one': '1.length-30.absence-90', three: '1.concurrency-3.length-150' };

@@ -45,6 +45,11 @@ export function runsOf({ length, absence, concurrency }: Plan): Run[] {
   }
 }
 
+/** A slot's number on the timeline, from 1. */
+export function numberOf(slot: number): number {
+  return (slot - OPENS) / EVERY + 1;
+}
+
 /** The slots that never get a job. */
 export function skippedSlots(runs: readonly Run[]): number[] {
   return runs.flatMap(({ slot, next }) =>
@@ -65,6 +70,7 @@ export function overlapsOf(runs: readonly Run[]): { from: number; to: number; ac
     .filter(({ active }) => active > 1);
 }
 
-function activeAt(runs: readonly Run[], time: number): number {
+/** How many runs are active at a time. */
+export function activeAt(runs: readonly Run[], time: number): number {
   return runs.filter(({ taken, ended }) => taken <= time && ended > time).length;
 }

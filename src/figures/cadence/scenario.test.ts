@@ -15,11 +15,18 @@ const sentenceAfter = (link: string): string => new Replay(cadence, link).view()
 const minutes = (moments: readonly number[]): number[] => moments.map((ms) => (ms - OPENS) / MINUTE);
 
 test('schedules from the previous slot, regardless of lateness or duration', () => {
-  expect(sentenceAfter('1.take')).toBe('The 21:00:00 job starts on time. The next is due at 21:01:00.');
-  expect(sentenceAfter('1.take.take')).toBe('The 21:01:00 job starts 30 s late. The next is due at 21:02:00.');
-  expect(sentenceAfter('1.take.take.take.take')).toBe(
-    'The 21:03:00 job starts 1 min 30 s late. The next is due at 21:05:00, and 1 slot is skipped.',
-  );
+  expect(sentenceAfter('1.take')).toBe('Run 1 started on time.');
+  expect(sentenceAfter('1.take.take')).toBe('Run 2 started 30 s late.');
+  expect(sentenceAfter('1.take.take.take.take')).toBe('Run 4 started 90 s late, so run 5 is skipped.');
+});
+
+test('plays one moment for each run, in which Redis holds only the next slot', () => {
+  const replay = new Replay(cadence);
+  replay.act('play');
+  const { moments } = replay.view();
+  expect(minutes(moments.map(({ time }) => time!))).toEqual([0, 1.5, 3, 4.5, 6, 7.5]);
+  expect(minutes(moments.map(({ keys }) => keys.sortedSet('emq:mail:repeat')[0]!.score))).toEqual([1, 2, 3, 5, 6, 8]);
+  expect(moments.map(({ state }) => skippedSlots(state.runs).length)).toEqual([0, 0, 0, 1, 1, 2]);
 });
 
 test('long runs skip slots at concurrency 1 and overlap above it', () => {

@@ -1,16 +1,19 @@
 import { MAIL } from '#emq/keys.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
-import { clockTime, count, duration } from '#ui/words.ts';
+import { count, list } from '#ui/words.ts';
 import { OPENS } from '../shared/data/jobs.ts';
-import { mostAtOnce, runsOf, skippedSlots, type Plan, type Run } from './runs.ts';
+import { EVERY, mostAtOnce, numberOf, runsOf, skippedSlots, SPAN, type Plan, type Run } from './runs.ts';
 
 export interface CadenceState extends Plan {
   /** The runs started so far. */
   readonly runs: readonly Run[];
+  /** Whether the reader has set an outage, even one of no length. Its handle is hidden until then. */
+  readonly hasOutage: boolean;
 }
 
 export type CadenceActions = {
   take: readonly [];
+  play: readonly [];
   /** In s. */
   length: readonly [seconds: number];
   /** In s. */
@@ -20,35 +23,56 @@ export type CadenceActions = {
 
 const ID = 'digest';
 
-/** Starts the next run, which overwrites its slot with the following one. */
-function take({ send, state }: ActionContext<CadenceState>): Result<CadenceState> {
-  const runs = runsOf(state).slice(0, state.runs.length + 1);
-  if (runs.length === state.runs.length) return { state, sentence: 'The timeline ends here. Reset to start again.' };
-  const { slot, taken, next } = runs.at(-1)!;
+const END = OPENS + SPAN;
+/** How long one interval takes to play, in ms. */
+const PACE = 1000;
+
+/** Starts a run, which overwrites its slot with the following one. @returns the result as the next run is about to start */
+function startRun(
+  { send, moment }: ActionContext<CadenceState>,
+  state: CadenceState,
+): { readonly sentence: string; readonly time: number } {
+  const run = state.runs.at(-1)!;
   send('ZSCORE', MAIL.repeat, ID);
-  send('ZADD', MAIL.repeat, next, ID);
-  const late = taken === slot ? 'on time' : `${duration(taken - slot)} late`;
-  const skipped = skippedSlots(runs.slice(-1)).length;
-  const past = skipped === 0 ? '' : `, and ${count(skipped, 'slot')} ${skipped === 1 ? 'is' : 'are'} skipped`;
-  return {
-    state: { ...state, runs },
-    sentence: `The ${clockTime(slot)} job starts ${late}. The next is due at ${clockTime(next)}${past}.`,
-  };
+  send('ZADD', MAIL.repeat, run.next, ID);
+  const late = run.taken === run.slot ? 'on time' : `${(run.taken - run.slot) / 1000} s late`;
+  const skipped = skippedSlots([run]).map((slot) => String(numberOf(slot)));
+  const result = skipped.length === 1 ? `run ${skipped[0]} is` : `runs ${list(skipped)} are`;
+  const sentence = `Run ${numberOf(run.slot)} starts ${late}${skipped.length > 0 ? `, so ${result} skipped` : ''}.`;
+  const until = runsOf(state)[state.runs.length]?.taken ?? END;
+  const least = skipped.length > 0 ? 1500 : 400;
+  moment({ state, sentence, time: run.taken, ms: Math.max(((until - run.taken) / EVERY) * PACE, least) });
+  return { sentence: sentence.replace('starts', 'started'), time: until };
 }
 
-/** Replays the whole timeline with new settings. */
-function change({ send, prepare, state }: ActionContext<CadenceState>, changed: Partial<Plan>): Result<CadenceState> {
-  const plan = { ...state, ...changed };
+function take(context: ActionContext<CadenceState>): Result<CadenceState> {
+  const { state } = context;
+  const runs = runsOf(state).slice(0, state.runs.length + 1);
+  if (runs.length === state.runs.length) return { state, sentence: 'The timeline ends here.', time: END };
+  const next = { ...state, runs };
+  return { state: next, ...startRun(context, next) };
+}
+
+/** Plays the whole timeline from the start, with any new settings. */
+function play(context: ActionContext<CadenceState>, changed: Partial<CadenceState> = {}): Result<CadenceState> {
+  const plan = { ...context.state, ...changed };
   const runs = runsOf(plan);
-  const { slot, next } = runs.at(-1)!;
-  prepare('ZADD', MAIL.repeat, slot, ID);
-  send('ZSCORE', MAIL.repeat, ID);
-  send('ZADD', MAIL.repeat, next, ID);
+  context.send('ZADD', MAIL.repeat, OPENS, ID);
+  if (plan.absence > 0) {
+    context.moment({
+      state: { ...plan, runs: [] },
+      sentence: 'The worker is down, so run 1 has to wait.',
+      time: OPENS,
+      ms: (plan.absence / EVERY) * PACE,
+    });
+  }
+  for (const index of runs.keys()) startRun(context, { ...plan, runs: runs.slice(0, index + 1) });
   const most = mostAtOnce(runs);
   const crowd = most === 1 ? 'never overlap' : `overlap, up to ${most} at a time`;
   return {
     state: { ...plan, runs },
     sentence: `At concurrency ${plan.concurrency}, runs of ${plan.length / 1000} s ${crowd}, with ${count(skippedSlots(runs).length, 'slot')} skipped.`,
+    time: END,
   };
 }
 
@@ -59,29 +83,35 @@ export const cadence: Scenario<CadenceState, CadenceActions> = {
   start({ send }) {
     send('ZADD', MAIL.repeat, OPENS, ID);
     return {
-      state: { length: 90_000, absence: 0, concurrency: 1, runs: [] },
-      sentence: 'Run 4 starts after 21:04, too late to schedule run 5.',
+      state: { length: 90_000, absence: 0, concurrency: 1, runs: [], hasOutage: false },
+      sentence: '`digest` is due every 60 s, but each run takes 90 s.',
+      time: OPENS,
     };
   },
   actions: {
     take: { params: [], run: take },
+    play: { params: [], run: (context) => play(context) },
     length: {
       params: [whole(5, 240)],
       continuous: true,
-      run: (context, seconds) => change(context, { length: seconds * 1000 }),
+      run: (context, seconds) => play(context, { length: seconds * 1000 }),
     },
     absence: {
       params: [whole(0, 300)],
       continuous: true,
-      run: (context, seconds) => change(context, { absence: seconds * 1000 }),
+      run: (context, seconds) => play(context, { absence: seconds * 1000, hasOutage: true }),
     },
-    concurrency: { params: [whole(1, 3)], run: (context, concurrency) => change(context, { concurrency }) },
+    concurrency: {
+      params: [whole(1, 3)],
+      immediate: true,
+      run: (context, concurrency) => play(context, { concurrency }),
+    },
   },
   goals: [
     {
       name: 'skip-one',
-      text: 'Skip exactly one slot.',
-      isReached: ({ state }) => skippedSlots(runsOf(state)).length === 1,
+      text: 'Skip exactly one of the eight slots.',
+      isReached: ({ state }) => state.runs.length === runsOf(state).length && skippedSlots(state.runs).length === 1,
     },
     {
       name: 'three',
