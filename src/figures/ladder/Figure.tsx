@@ -1,22 +1,37 @@
-import { Button } from '#ui/controls/index.ts';
+import { Button, ButtonGroup } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { ladder } from './scenario.ts';
+import { ladder, MORE_JOBS } from './scenario.ts';
 
 export default defineFigure(ladder, {
   title: 'Priority first, then arrival',
   description:
-    'One queue is drawn as four priority lanes. Lower priority numbers run first, and jobs within a lane run in arrival order.',
+    'One queue in run order, drawn as a staircase with a column for each priority. Lower priority numbers run first, and jobs with the same priority run in arrival order.',
   prompt: 'Add an urgent job, or drag a job to another priority.',
   keyCommands: ['INCR', 'ZADD', 'ZPOPMIN'],
   height: HEIGHT,
   Drawing,
-  Actions: ({ act }) => (
+  Actions: ({ frame: { state }, act }) => (
     <>
-      <Button main onClick={() => act('add', 1)}>
-        Add an urgent job
-      </Button>
+      {state.added < MORE_JOBS.length ? (
+        <Button main onClick={() => act('enqueue', 1)}>
+          Add urgent
+        </Button>
+      ) : (
+        <Button main onClick={() => act('again')}>
+          Start again
+        </Button>
+      )}
       <Button onClick={() => act('pop')}>Take next</Button>
     </>
+  ),
+  Options: ({ act }) => (
+    <ButtonGroup label="Add a job with priority">
+      {[1, 2, 3, 4].map((tier) => (
+        <Button key={tier} aria-label={`Add a job with priority ${tier}`} onClick={() => act('enqueue', tier)}>
+          {tier}
+        </Button>
+      ))}
+    </ButtonGroup>
   ),
 });

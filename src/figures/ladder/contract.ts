@@ -1,9 +1,11 @@
-import { drag, press, type Gesture } from '../testing/contract.ts';
+import { drag, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Add a job with priority 2'),
+  press('Add urgent'),
   drag('Priority of digest'),
   press('Take next'),
+  option(press('Add a job with priority 4')),
+  press('Add urgent'),
 ];
 
 export const goals = { 'behind-equals': '1.move-report-2' };
