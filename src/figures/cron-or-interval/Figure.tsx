@@ -11,8 +11,9 @@ function Actions({ frame: { state, keys }, act }: Props): ReactNode {
   const { to } = spanOf(state.change);
   return (
     <>
-      <Button main disabled={state.now === to} onClick={() => act('day')}>
-        Next day
+      {/* Choosing the same clock change rewinds to its Saturday. */}
+      <Button main onClick={() => (state.now === to ? act('change', state.change) : act('day'))}>
+        {state.now === to ? 'Start again' : 'Next day'}
       </Button>
       <Button disabled={keys.sortedSet(MAIL.repeat)[0]!.score > to} onClick={() => act('next')}>
         Next run

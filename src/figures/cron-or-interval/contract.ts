@@ -2,8 +2,10 @@ import { drag, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Next day'),
-  drag('now'),
+  press('Next day'),
   option(press('Unset (UTC)')),
+  press('Start again'),
+  drag('now'),
   press('Next run'),
   option(press('October')),
 ];

@@ -9,13 +9,11 @@ type Props = PartProps<NextRunState, NextRunActions>;
 
 function Actions({ frame, act }: Props): ReactNode {
   const [job] = frame.keys.sortedSet(MAIL.delayed);
+  const hasEnded = nextPoll(frame.state.now, job) === undefined;
   return (
     <>
-      <Button main disabled={nextPoll(frame.state.now, job) === undefined} onClick={() => act('take')}>
-        Next run
-      </Button>
-      <Button disabled={!job} onClick={() => act('remove')}>
-        Delete job
+      <Button main onClick={() => act(hasEnded ? 'again' : 'take')}>
+        {hasEnded ? 'Start again' : 'Next run'}
       </Button>
       <Button onClick={() => act('declare')}>Redeploy</Button>
     </>
@@ -26,7 +24,7 @@ export default defineFigure(nextRun, {
   title: 'Each run creates the next',
   description:
     'An hourly schedule has one delayed job. The worker that takes it creates the next, so deleting it breaks the chain.',
-  prompt: 'Skip to the next run.',
+  prompt: 'Skip to the next run, or tap the job to delete it.',
   keyCommands: ['ZADD'],
   height: HEIGHT,
   Drawing,

@@ -1,9 +1,9 @@
 import { press, tap, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  tap('repeat:report:1706648400000'),
   press('Next run'),
-  press('Delete job'),
+  press('Next run'),
+  tap('repeat:report:1706655600000'),
   press('Next run'),
   press('Redeploy'),
 ];

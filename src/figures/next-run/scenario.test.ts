@@ -89,3 +89,11 @@ test('matches BullMQ on a real server', async () => {
   await take(START + 3 * HOUR);
   await expectSame('take');
 });
+
+test('starts again from the first job', () => {
+  const { state, keys } = new Replay(nextRun, '1.take.remove.take.again').view().frame;
+  const first = new Replay(nextRun).view().frame;
+  expect(state).toEqual(first.state);
+  expect(keys.sortedSet(MAIL.delayed)).toEqual(first.keys.sortedSet(MAIL.delayed));
+  expect(keys.sortedSet(MAIL.completed)).toEqual([]);
+});

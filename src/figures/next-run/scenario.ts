@@ -1,10 +1,11 @@
-import { MAIL } from '#emq/keys.ts';
+import { jobKey, MAIL } from '#emq/keys.ts';
 import { fireTime } from '#emq/scores.ts';
 import { completeJob, takeJob } from '#emq/steps/attempt.ts';
 import { sweep } from '#emq/steps/promote.ts';
 import { scheduleNext, upsertScheduler } from '#emq/steps/schedule.ts';
 import { scoredMembers, type ScoredMember, type Send } from '#redis/index.ts';
 import type { ActionContext, Result, Scenario } from '#replay/index.ts';
+import { range } from 'd3-array';
 import { hiding } from '../shared/scenarios/hiding.ts';
 import { FIRST, HOUR, hourAndMinute, LAST, MINUTE } from '../shared/data/hours.ts';
 
@@ -27,6 +28,7 @@ export type NextRunActions = {
   take: readonly [];
   remove: readonly [];
   declare: readonly [];
+  again: readonly [];
 };
 
 /** Hides bookkeeping commands from the log. */
@@ -92,25 +94,36 @@ function declare(context: ActionContext<NextRunState>): Result<NextRunState> {
   };
 }
 
+function start({ prepare, send }: Pick<ActionContext<unknown>, 'prepare' | 'send'>): Result<NextRunState> {
+  const now = FIRST - 15 * MINUTE;
+  upsertScheduler(prepare, MAIL, REPORT, now);
+  send('ZRANGE', MAIL.repeat, 0, -1, 'WITHSCORES');
+  send('ZRANGE', MAIL.delayed, 0, -1, 'WITHSCORES');
+  return {
+    state: { now, missed: 0, deleted: [], chained: [] },
+    sentence: '`report` runs every hour, but only its 21:00 job exists.',
+  };
+}
+
 /** A schedule in which each run creates the next. */
 export const nextRun: Scenario<NextRunState, NextRunActions> = {
   id: 'next-run',
   watch: () => [MAIL.repeat, MAIL.delayed, MAIL.active, MAIL.completed],
   now: ({ now }) => now,
-  start({ prepare, send }) {
-    const now = FIRST - 15 * MINUTE;
-    upsertScheduler(prepare, MAIL, REPORT, now);
-    send('ZRANGE', MAIL.repeat, 0, -1, 'WITHSCORES');
-    send('ZRANGE', MAIL.delayed, 0, -1, 'WITHSCORES');
-    return {
-      state: { now, missed: 0, deleted: [], chained: [] },
-      sentence: '`report` runs every hour, but only its 21:00 job exists.',
-    };
-  },
+  start,
   actions: {
     take: { params: [], run: take },
     remove: { params: [], run: remove },
     declare: { params: [], run: declare },
+    again: {
+      params: [],
+      run(context) {
+        const jobs = range(FIRST, LAST + 2 * HOUR, HOUR).map((slot) => jobKey(MAIL, `repeat:${REPORT.id}:${slot}`));
+        const sets = [MAIL.repeat, MAIL.delayed, MAIL.active, MAIL.completed];
+        context.prepare('DEL', ...sets, `${MAIL.repeat}:${REPORT.id}`, ...jobs);
+        return start(context);
+      },
+    },
   },
   goals: [
     {
