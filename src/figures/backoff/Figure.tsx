@@ -1,7 +1,7 @@
 import { Button, NumberField } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { backoff, finalRetry } from './scenario.ts';
+import { backoff } from './scenario.ts';
 
 const [DELAY] = backoff.actions.delay.params;
 const [ATTEMPTS] = backoff.actions.attempts.params;
@@ -9,17 +9,18 @@ const [ATTEMPTS] = backoff.actions.attempts.params;
 export default defineFigure(backoff, {
   title: 'Each delay is twice the last',
   description:
-    'Retries are shown on a time axis, with each gap twice the last. The final retry can run long after the outage has ended.',
+    'A job hops along a time axis from one retry to the next, and each hop is twice as long as the last. The final retry can run long after the outage has ended.',
   prompt: 'Run the retries, then drag the outage.',
+  hasPlayer: true,
   height: HEIGHT,
   Drawing,
   Actions: ({ frame: { state }, act }) => (
     <>
-      <Button main disabled={state.current === finalRetry(state)} onClick={() => act('run')}>
-        Run the retries
+      <Button main onClick={() => act('run')}>
+        Run
       </Button>
       <Button disabled={state.attempts === ATTEMPTS.max} onClick={() => act('attempts', state.attempts + 1)}>
-        Add an attempt
+        Add attempt
       </Button>
     </>
   ),

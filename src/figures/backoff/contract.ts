@@ -1,8 +1,8 @@
 import { drag, fill, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Run the retries'),
-  press('Add an attempt'),
+  press('Run'),
+  press('Add attempt'),
   drag('Outage length'),
   option(fill('Base delay, in ms', 60_000)),
 ];

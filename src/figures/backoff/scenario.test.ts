@@ -1,9 +1,10 @@
 import { MAIL } from '#emq/keys.ts';
 import { fireTime } from '#emq/scores.ts';
 import { Replay } from '#replay/index.ts';
+import { sum } from 'd3-array';
 import { expect, test } from 'vitest';
 import { OPENS } from '../shared/data/jobs.ts';
-import { backoff, JOB, retriesOf } from './scenario.ts';
+import { backoff, JOB, retriesOf, type BackoffState } from './scenario.ts';
 
 const viewOf = async (link: string): Promise<ReturnType<Replay<unknown, never>['view']>> => {
   const replay = new Replay(backoff);
@@ -29,7 +30,7 @@ test('scores the job by the time of its next retry', async () => {
   const { keys, sentence } = (await viewOf('1.fail.fail')).frame;
   const [{ member, score } = { member: '', score: 0 }, ...others] = keys.sortedSet(MAIL.delayed);
   expect([member, fireTime(score), others]).toEqual([JOB, OPENS + 7000, []]);
-  expect(sentence).toBe('The service is down. `invoice` waits 4 s for retry 3 of 5.');
+  expect(sentence).toBe('`invoice` waits 4 s for retry 3 of 5, and the service is still down.');
   expect(await sentenceAfter(`1.attempts-2.fail`)).toMatch(/^This is the last attempt/);
 });
 
@@ -46,7 +47,7 @@ test('skips removed actions in old links', async () => {
 test.each([
   ['1.run', 'retry 5 of 5, which runs 13 s after'],
   ['1.run.outage-7000', 'retry 3 of 5, which runs just as'],
-  ['1.outage-32000', 'the job will fail'],
+  ['1.outage-32000', 'the job fails'],
   ['1.attempts-20.outage-345600000', 'retry 19 of 19, which runs 2.07 days after'],
 ])('%s reports "%s"', async (link, text) => {
   expect(await sentenceAfter(link)).toContain(text);
@@ -54,4 +55,17 @@ test.each([
 
 test('extends the outage to cover every failed attempt', async () => {
   expect((await viewOf('1.run.delay-2000')).frame.state).toMatchObject({ current: 5, outage: 34_000 });
+});
+
+test('plays each wait for twice as long as the last, with the job scored by its next retry', async () => {
+  const { moments } = await viewOf('1.run');
+  const waits = [1, 2, 3, 4, 5].map((retry) =>
+    moments.filter(({ state }) => (state as BackoffState).current === retry),
+  );
+  const lengths = waits.map((wait) => sum(wait, ({ ms }) => ms));
+  expect(lengths.map((ms) => Math.round(ms / lengths[0]!))).toEqual([1, 2, 4, 8, 16]);
+  expect(waits.map(([first]) => fireTime(first!.keys.sortedSet(MAIL.delayed)[0]!.score) - OPENS)).toEqual([
+    1000, 3000, 7000, 15_000, 31_000,
+  ]);
+  expect(moments.find(({ sentence }) => sentence.startsWith('The service is back'))?.time).toBe(18_000);
 });

@@ -3,9 +3,14 @@ import { MAIL } from '#emq/keys.ts';
 import { delayedScore } from '#emq/scores.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { code, roughly } from '#ui/words.ts';
+import { range, sort } from 'd3-array';
 import { OPENS } from '../shared/data/jobs.ts';
 
 export const JOB = 'invoice';
+/** How long a whole run takes to watch, in ms. Each wait gets its share, so each hop takes twice as long as the last. */
+const RUN_MS = 7000;
+/** A long wait is split into moments, so that one step covers at most this share of a run. */
+const LONGEST_STEP = 1 / 7;
 
 interface Retry {
   /** In ms, from the failure before it. */
@@ -23,6 +28,8 @@ export interface BackoffState {
   readonly current: number;
   /** How long the service is down, in ms. */
   readonly outage: number;
+  /** The playhead, in ms after the first failure. */
+  readonly now: number;
 }
 
 export type BackoffActions = {
@@ -44,41 +51,67 @@ export function retriesOf({ delay: base, attempts }: Pick<BackoffState, 'delay' 
 }
 
 /** The number of the first retry after the outage, or of the last retry if none gets that far. */
-export function finalRetry(state: BackoffState): number {
+function finalRetry(state: BackoffState): number {
   return retriesOf(state).findIndex(({ at }) => at >= state.outage) + 1 || state.attempts - 1;
 }
 
-function describeRetry(state: BackoffState): string {
-  const { attempts, current, outage } = state;
-  const { delay, at } = retriesOf(state)[current - 1]!;
+function describeRetry({ attempts, current, outage, now }: BackoffState, { delay, at }: Retry): string {
+  if (now < at) return `${code(JOB)} has just failed, so it waits ${roughly(delay)} before its first retry.`;
   const wait = `${code(JOB)} waits ${roughly(delay)} for retry ${current} of ${attempts - 1}`;
   if (at >= outage)
     return `${wait}, which runs ${at === outage ? 'just as' : `${roughly(at - outage)} after`} the service recovers.`;
   return current === attempts - 1
-    ? `${wait}. The service will still be down, so the job will fail.`
-    : `The service is down. ${wait}.`;
+    ? `${wait}. The service is still down, so the job fails.`
+    : `${wait}, and the service is still down.`;
 }
 
+/** Schedules the current retry. Once the playhead has left the first failure, it goes to that retry's due time. */
 function delayJob({ prepare, send }: ActionContext<unknown>, settings: BackoffState): Result<BackoffState> {
-  const { delay, at } = retriesOf(settings)[settings.current - 1]!;
+  const retry = retriesOf(settings)[settings.current - 1]!;
   // The outage has to cover every attempt that has already failed.
-  const failedAt = at - delay;
-  const state = settings.outage > failedAt ? settings : { ...settings, outage: failedAt + Math.round(delay / 8) };
+  const failedAt = retry.at - retry.delay;
+  const outage = settings.outage > failedAt ? settings.outage : failedAt + Math.round(retry.delay / 8);
+  const state = { ...settings, outage, now: settings.now === 0 ? 0 : retry.at };
   prepare('DEL', MAIL.delayed);
-  send('ZADD', MAIL.delayed, delayedScore(OPENS + at, undefined), JOB);
-  return { state, sentence: describeRetry(state) };
+  send('ZADD', MAIL.delayed, delayedScore(OPENS + retry.at, undefined), JOB);
+  return { state, sentence: describeRetry(state, retry), time: state.now };
+}
+
+/** Schedules a retry and records the wait for it. @param span how much time `RUN_MS` stands for, in ms */
+function waitForRetry(context: ActionContext<unknown>, settings: BackoffState, span: number): Result<BackoffState> {
+  const { delay, at } = retriesOf(settings)[settings.current - 1]!;
+  const result = delayJob(context, { ...settings, now: at });
+  const { outage } = result.state;
+  const steps = Math.ceil(delay / (span * LONGEST_STEP));
+  const times = range(steps).map((step) => at - delay + (step * delay) / steps);
+  const stops = sort(new Set(outage < at ? [...times, outage] : times));
+  for (const [index, now] of stops.entries()) {
+    context.moment({
+      state: { ...result.state, now },
+      sentence:
+        now < outage
+          ? `The service is down. Each time ${code(JOB)} fails, it waits twice as long.`
+          : `The service is back, but ${code(JOB)} isn’t due until ${roughly(at)}.`,
+      time: now,
+      ms: (RUN_MS * ((stops[index + 1] ?? at) - now)) / span,
+    });
+  }
+  return result;
 }
 
 function runRetries(context: ActionContext<BackoffState>, outage: number): Result<BackoffState> {
   const state = { ...context.state, outage };
-  return delayJob(context, { ...state, current: finalRetry(state) });
+  const last = finalRetry(state);
+  const { at } = retriesOf(state)[last - 1]!;
+  for (const current of range(1, last)) waitForRetry(context, { ...state, current }, at);
+  return waitForRetry(context, { ...state, current: last }, at);
 }
 
 /** A job that backs off exponentially during an outage. */
 export const backoff: Scenario<BackoffState, BackoffActions> = {
   id: 'backoff',
   watch: () => [MAIL.delayed],
-  start: (context) => delayJob(context, { delay: 1000, attempts: 6, current: 1, outage: 18_000 }),
+  start: (context) => delayJob(context, { delay: 1000, attempts: 6, current: 1, outage: 18_000, now: 0 }),
   actions: {
     run: { params: [], run: (context) => runRetries(context, context.state.outage) },
     outage: { params: [whole(1, 1e12)], continuous: true, run: runRetries },
@@ -86,8 +119,10 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
       params: [],
       run(context) {
         const { state } = context;
-        if (state.current < state.attempts - 1) return delayJob(context, { ...state, current: state.current + 1 });
-        return { state, sentence: 'This is the last attempt. If it fails, the job moves to the failed set.' };
+        const next = retriesOf(state)[state.current];
+        if (next) return waitForRetry(context, { ...state, current: state.current + 1 }, 2 * next.delay);
+        const sentence = 'This is the last attempt. If it fails, the job moves to the failed set.';
+        return { state, sentence, time: state.now };
       },
     },
     delay: {

@@ -22,7 +22,7 @@ export function Outage({ service, bottom, ...drag }: OutageProps): ReactNode {
   const [wider, { status, ...narrower }] = down.width > up.width ? [down, up] : [up, down];
   return (
     <>
-      <Lane x={0} y={BELOW_SERVICE} width={edge} height={bottom - BELOW_SERVICE} tone="lost" hatched instant />
+      <Lane x={0} y={STRIP.y} width={edge} height={bottom - STRIP.y} tone="lost" instant />
       <Actor kind="service" name={service} {...wider} status={wider.width > 164 && wider.status} inline instant />
       <Lane {...narrower} instant />
       {narrower.width > 44 && (
