@@ -1,4 +1,4 @@
-import { Button, Choice, Switch } from '#ui/controls/index.ts';
+import { Button, Choice } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
 import { herd } from './scenario.ts';
@@ -6,26 +6,25 @@ import { herd } from './scenario.ts';
 export default defineFigure(herd, {
   title: '1000 jobs fail together',
   description:
-    'A histogram of retries. Without jitter they arrive in waves that crash the service. Jitter spreads them out.',
-  prompt: 'Turn jitter on.',
+    'Two crowds of jobs retry against a service. Without jitter they arrive in waves that crash it. With jitter they arrive a few at a time, and it serves them all.',
+  prompt: 'Retry the jobs, then drag the jitter.',
+  hasPlayer: true,
   height: HEIGHT,
   Drawing,
-  Actions: ({ frame: { state }, act }) => (
-    <>
-      <Switch main checked={state.jitter > 0} onChange={(isOn) => act('jitter', isOn ? 100 : 0)}>
-        Jitter
-      </Switch>
-      <Button disabled={state.jitter === 0} onClick={() => act('outage')}>
-        Run again
-      </Button>
-    </>
+  Actions: ({ act }) => (
+    <Button main onClick={() => act('play')}>
+      Retry the jobs
+    </Button>
   ),
   Options: ({ frame: { state }, act }) => (
-    <Choice
-      label="Base delay"
-      options={herd.actions.delay.params[0].labels}
-      value={String(state.delay)}
-      onChange={(ms) => act('delay', ms)}
-    />
+    <>
+      <Choice
+        label="Base delay"
+        options={herd.actions.delay.params[0].labels}
+        value={String(state.delay)}
+        onChange={(ms) => act('delay', ms)}
+      />
+      <Button onClick={() => act('outage')}>Pick new random delays</Button>
+    </>
   ),
 });

@@ -1,9 +1,10 @@
-import { drag, flip, option, press, type Gesture } from '../testing/contract.ts';
+import { option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  flip('Jitter'),
-  press('Run again'),
-  drag('Earliest retry'),
+  press('Retry the jobs'),
+  (figure) => figure.getByRole('slider', { name: 'Jitter' }).press('Home'),
+  option(press('Pick new random delays')),
+  (figure) => figure.getByRole('slider', { name: 'Jitter' }).press('PageUp'),
   option(press('2 s')),
 ];
 

@@ -3,6 +3,7 @@ import { fireTime } from '#emq/scores.ts';
 import { addDelayed } from '#emq/steps/add.ts';
 import { Redis, scoredMembers, seededRandom } from '#redis/index.ts';
 import { Replay } from '#replay/index.ts';
+import { sum } from 'd3-array';
 import { createRequire } from 'node:module';
 import { afterEach, expect, test, vi } from 'vitest';
 import { OPENS } from '../shared/data/jobs.ts';
@@ -98,12 +99,22 @@ test('stops an over-long link and reports the step', async () => {
 });
 
 test('every wave crashes the service without jitter, and none does with full jitter', () => {
-  expect(frameAfter('').state.traffic).toMatchObject({ crashes: [1000, 3000, 7000], served: 0 });
-  expect(frameAfter('1.jitter-100').state.traffic).toMatchObject({ crashes: [], served: JOBS });
+  expect(frameAfter('').state.plain).toMatchObject({ crashes: [1000, 3000, 7000], served: 0 });
+  expect(frameAfter('1.jitter-100').state.jittered).toMatchObject({ crashes: [], served: JOBS });
 });
 
 test('jobs that hit a crash succeed in a later, thinner wave', () => {
-  const { crashes, served, loads } = frameAfter('1.jitter-30').state.traffic;
+  const { crashes, served, loads } = frameAfter('1.jitter-30').state.jittered;
   expect([crashes.length, served]).toEqual([1, JOBS]);
   expect(loads.at(-1)!.at).toBeGreaterThan(2000);
+});
+
+test('plays both crowds under one playhead, and counts the jobs that have come due so far', () => {
+  const { moments } = new Replay(herd, '1.play').view();
+  const crash = moments.find(({ sentence }) => sentence.includes('crash'))!;
+  expect(crash.time).toBe(crash.state.plain.crashes[0]);
+  const { time = 0, state, exchanges } = moments[3]!;
+  const served = sum(state.jittered.loads, ({ at, jobs }) => (at <= time ? jobs : 0));
+  // A job with no delay skips the delayed set.
+  expect(exchanges.at(-1)!.reply).toBe(served - (JOBS - state.times.length));
 });
