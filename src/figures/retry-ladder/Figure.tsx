@@ -1,31 +1,31 @@
 import { numbersIn } from '#replay/index.ts';
 import { Button, Select } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
+import { NAMES } from './attempts.ts';
 import { Queue } from './Queue.tsx';
 import { retryLadder } from './scenario.ts';
-import { AXIS, Timelines } from './Timelines.tsx';
+import { heightOf, Timelines } from './Timelines.tsx';
 
 export default defineFigure(retryLadder, {
   title: 'Three attempts, one outage',
   description:
-    'A job’s attempts on a time axis with no backoff, a fixed one and an exponential one. Only an attempt after the outage succeeds.',
+    'A job’s attempts on a time axis with no backoff, a fixed one and an exponential one. Only an attempt after the outage succeeds. Stepping shows the queue under one backoff.',
   prompt: 'Run the attempts, then drag the outage.',
   keyCommands: ['ZADD', 'LREM', 'ZPOPMIN'],
-  height: { wide: AXIS + 118, narrow: AXIS + 174 },
+  hasPlayer: true,
+  height: heightOf(NAMES.length),
   Drawing: (props) => (
     <>
       <Timelines {...props} />
-      <Queue {...props} top={AXIS + 36} />
+      <Queue {...props} top={heightOf(1) + 4} />
     </>
   ),
   Actions: ({ frame: { state }, act }) => (
     <>
-      <Button main disabled={state.isFinished} onClick={() => act('run')}>
-        Run all attempts
+      <Button main onClick={() => act('race')}>
+        Run all three
       </Button>
-      <Button disabled={state.isFinished} onClick={() => act('step')}>
-        Step
-      </Button>
+      <Button onClick={() => (state.isFinished ? act('backoff', state.backoff) : act('step'))}>Step</Button>
     </>
   ),
   Options: ({ frame: { state }, act }) => (

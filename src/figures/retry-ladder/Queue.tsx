@@ -1,14 +1,18 @@
 import { MAIL } from '#emq/keys.ts';
-import { Job, KeyList, Label, Lane, type Tone } from '#ui/drawing/index.ts';
+import { Choice } from '#ui/controls/index.ts';
+import { grid, Item, Job, KeyList, Lane, type Tone } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { sum } from 'd3-array';
 import { Fragment, type ReactNode } from 'react';
-import { LABELS, UNLUCKY, type RetryActions, type RetryState } from './scenario.ts';
+import '../shared/drawings/mode-row.css';
+import { UNLUCKY } from './attempts.ts';
+import type { RetryActions, RetryState } from './scenario.ts';
 
 type Props = DrawingProps<RetryState, RetryActions> & { readonly top: number };
 
-/** Where each job is under the selected backoff. */
-export function Queue({ frame: { keys, state }, width, height, isNarrow, top }: Props): ReactNode {
+const CHOICES = { none: 'No backoff', fixed: 'Fixed', exponential: 'Exponential' };
+
+/** Where each job is under the selected backoff. While the backoffs are compared, the keys are only listed. */
+export function Queue({ frame: { keys, state }, act, width, height, isNarrow, top }: Props): ReactNode {
   const lanes: readonly { label: string; key: string; tone: Tone }[] = [
     { label: 'Waiting', key: state.tier === 0 ? MAIL.wait : MAIL.prioritized, tone: 'muted' },
     { label: 'Active', key: MAIL.active, tone: 'ink' },
@@ -17,29 +21,35 @@ export function Queue({ frame: { keys, state }, width, height, isNarrow, top }: 
       ? { label: 'Sent', key: MAIL.completed, tone: 'success' }
       : { label: 'Failed', key: MAIL.failed, tone: 'lost' },
   ];
-  const columns = isNarrow ? [1, 1, 1, 1] : [3, 3, 1, 1];
+  const isDrawn = !state.made;
+  const laneTop = top + 52;
   const gap = isNarrow ? 3 : 6;
-  const pitch = (width - 7 * gap) / sum(columns);
+  const cell = grid({ x: 0, y: laneTop, width, height: height - laneTop }, { columns: lanes.length, gap });
   return (
     <>
-      <Label x={0} y={top}>
-        Three workers, <b>{LABELS[state.backoff].toLowerCase()}</b>
-      </Label>
+      {isDrawn && (
+        <Item className="mode-row" x={0} y={top} width={width} instant>
+          <Choice label="Backoff" options={CHOICES} value={state.backoff} onChange={(name) => act('backoff', name)} />
+        </Item>
+      )}
       {lanes.map(({ label, key, tone }, lane) => {
-        const left = pitch * sum(columns.slice(0, lane)) + 2 * gap * lane;
+        const box = cell(lane);
         const isList = key === MAIL.wait || key === MAIL.active;
         const members = isList ? keys.list(key).map((member) => ({ member })) : keys.sortedSet(key);
         const position = (index: number): number => (isList ? members.length - 1 - index : index);
+        const draw = ({ member }: { readonly member: string }, index: number): ReactNode => (
+          <Job
+            name={member}
+            x={box.x + gap}
+            y={box.y + 30 + 32 * position(index)}
+            width={box.width - 2 * gap}
+            tone={member === UNLUCKY ? tone : 'muted'}
+            look={member === UNLUCKY ? 'filled' : undefined}
+          />
+        );
         return (
           <Fragment key={label}>
-            <Lane
-              x={left}
-              y={top + 22}
-              width={pitch * columns[lane]! + gap}
-              height={height - top - 22}
-              label={label}
-              tone={tone}
-            />
+            {isDrawn && <Lane {...box} label={label} tone={tone} />}
             <KeyList
               name={key}
               members={members}
@@ -47,18 +57,8 @@ export function Queue({ frame: { keys, state }, width, height, isNarrow, top }: 
                 claimed: key === MAIL.active,
                 head: label === 'Waiting' && position(index) === 0,
               })}
-            >
-              {({ member }, index) => (
-                <Job
-                  name={member}
-                  x={left + gap + (isNarrow ? 0 : pitch * position(index))}
-                  y={top + 50 + (isNarrow ? 29 * position(index) : 0)}
-                  width={pitch - gap}
-                  tone={member === UNLUCKY ? tone : 'muted'}
-                  look={member === UNLUCKY ? 'filled' : undefined}
-                />
-              )}
-            </KeyList>
+              {...(isDrawn && { children: draw })}
+            />
           </Fragment>
         );
       })}

@@ -1,10 +1,11 @@
 import { drag, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Step'),
-  press('Run all attempts'),
+  press('Run all three'),
   drag('Outage length'),
-  press('Exponential backoff'),
+  press('Step'),
+  press('Step'),
+  press('Exponential'),
   press('Step'),
 ];
 

@@ -3,7 +3,8 @@ import { backoffDelay } from '#emq/backoff.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Both } from '#emq/testing/both.ts';
-import { ATTEMPTS, attemptTimes, BACKOFFS, OTHERS, UNLUCKY, retryLadder, type BackoffName } from './scenario.ts';
+import { ATTEMPTS, attemptTimes, BACKOFFS, NAMES, UNLUCKY } from './attempts.ts';
+import { OTHERS, retryLadder } from './scenario.ts';
 
 const START = 1_706_648_400_000;
 const frameAfter = (link: string) => new Replay(retryLadder, link).view().frame;
@@ -54,6 +55,28 @@ test.each([
   expect(attemptTimes(name, outage).at(-1)).toBe(end);
 });
 
+test('plays each attempt at its time, and sends the email only at the end', () => {
+  const { moments, frame } = new Replay(retryLadder, '1.race').view();
+  expect(moments.map(({ time, state: { made } }) => [time, ...NAMES.map((name) => made?.[name])])).toEqual([
+    [0, 1, 1, 1],
+    [0, 2, 1, 1],
+    [0, 3, 1, 1],
+    [1000, 3, 2, 2],
+    [2000, 3, 3, 2],
+    [2500, 3, 3, 2],
+  ]);
+  const lastKeys = [...moments, frame].map(
+    ({ exchanges }) => exchanges.findLast(({ command }) => command[0] === 'ZADD')!.command[1],
+  );
+  expect(lastKeys.slice(2)).toEqual([
+    MAIL.failed,
+    'emq:fixed:delayed',
+    'emq:fixed:failed',
+    'emq:fixed:failed',
+    'emq:exponential:completed',
+  ]);
+});
+
 let both: Both;
 beforeAll(async () => {
   both = await Both.start();
@@ -72,7 +95,6 @@ async function realPicture(): Promise<unknown> {
   };
 }
 
-const NAMES = Object.keys(BACKOFFS) as BackoffName[];
 test.each(NAMES.flatMap((name) => [0, 1, 3].map((tier) => ({ name, tier }))))(
   'backoff $name, priority $tier: matches BullMQ',
   async ({ name, tier }) => {

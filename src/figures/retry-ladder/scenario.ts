@@ -1,4 +1,3 @@
-import { backoffDelay, type Backoff } from '#emq/backoff.ts';
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { fireTime } from '#emq/scores.ts';
 import { scoredMembers } from '#redis/index.ts';
@@ -9,20 +8,12 @@ import { sweep } from '#emq/steps/promote.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 import { code, duration } from '#ui/words.ts';
+import { ATTEMPTS, delayAfter, LABELS, lastAttempt, NAMES, UNLUCKY, type BackoffName } from './attempts.ts';
+import { endOfRace, madeBy, raceEvents, type Made } from './race.ts';
+import { runSideQueues } from './side-queues.ts';
 
-/** The job that fails, and those that wait behind it. */
-export const UNLUCKY = 'invoice';
+/** The jobs that wait behind the one that fails. */
 export const OTHERS = ['digest', 'survey'] as const;
-/** Includes the first run. */
-export const ATTEMPTS = 3;
-
-export const BACKOFFS = {
-  none: undefined,
-  fixed: { type: 'fixed', delay: 1000 },
-  exponential: { type: 'exponential', delay: 1000 },
-} as const satisfies Record<string, Backoff | undefined>;
-export type BackoffName = keyof typeof BACKOFFS;
-export const LABELS = { none: 'No backoff', fixed: 'Fixed backoff', exponential: 'Exponential backoff' } as const;
 export const OUTAGE = whole(100, 4000);
 
 export interface RetryState {
@@ -36,12 +27,19 @@ export interface RetryState {
   /** How long the mail server is down, in ms. */
   readonly outage: number;
   readonly isFinished: boolean;
+  /** Set while the figure compares all three backoffs, instead of showing the queue under one. */
+  readonly made?: Made | undefined;
+}
+
+export function attemptsMade({ failed, isFinished }: RetryState): number {
+  return isFinished ? Math.min(failed + 1, ATTEMPTS) : failed;
 }
 
 export type RetryActions = {
   fail: readonly [];
   step: readonly [];
   run: readonly [];
+  race: readonly [];
   outage: readonly [ms: number];
   pass: readonly [];
   take: readonly [];
@@ -64,21 +62,6 @@ function begin(
   };
 }
 
-/** How long the job waits after a failed attempt, in ms; undefined when that was the last. */
-function delayAfter(attempt: number, backoff: BackoffName): number | undefined {
-  if (attempt >= ATTEMPTS) return undefined;
-  const policy = BACKOFFS[backoff];
-  return policy ? backoffDelay(policy, attempt, { random: () => 0 }) : 0;
-}
-
-/** When each attempt runs, in ms after the first, until one succeeds or none is left. */
-export function attemptTimes(backoff: BackoffName, outage: number): number[] {
-  const times = [0];
-  while (times.length < ATTEMPTS && times.at(-1)! < outage)
-    times.push(times.at(-1)! + delayAfter(times.length, backoff)!);
-  return times;
-}
-
 function fail({ send, state }: ActionContext<RetryState>): Result<RetryState> {
   const { backoff, tier, now } = state;
   const failed = failJob(send, MAIL, { id: UNLUCKY, tier }, now, (attempt) => delayAfter(attempt, backoff));
@@ -99,8 +82,8 @@ function outcome(delay: number | undefined): string {
 
 /** Advances the clock to the job's due time and promotes it. */
 function pass(context: ActionContext<RetryState>): Result<RetryState> {
-  const { prepare, state } = context;
-  const [head] = scoredMembers(prepare('ZRANGE', MAIL.delayed, 0, 0, 'WITHSCORES'));
+  const { send, state } = context;
+  const [head] = scoredMembers(send('ZRANGE', MAIL.delayed, 0, 0, 'WITHSCORES'));
   if (!head) return { state, sentence: 'The delayed set is empty.' };
   const now = fireTime(head.score);
   sweep(hiding(context, 'HGET', 'HSET'), MAIL, now);
@@ -126,7 +109,10 @@ function take({ send, state }: ActionContext<RetryState>): Result<RetryState> {
 /** Makes the queue's next move. */
 function step(context: ActionContext<RetryState>): Result<RetryState> {
   const { send, prepare, state } = context;
-  if (state.isFinished) return { state, sentence: 'The job has finished. Choose a backoff to start again.' };
+  if (state.isFinished) {
+    send('ZRANGE', state.failed < ATTEMPTS ? MAIL.completed : MAIL.failed, 0, -1);
+    return { state, sentence: 'The job has finished. Choose a backoff to start again.' };
+  }
   if (prepare('ZCARD', MAIL.delayed) !== 0) return pass(context);
   if (!(prepare('LRANGE', MAIL.active, 0, -1) as string[]).includes(UNLUCKY)) return take(context);
   if (state.now - OPENS < state.outage) return fail(context);
@@ -137,10 +123,35 @@ function step(context: ActionContext<RetryState>): Result<RetryState> {
   };
 }
 
+/** Plays the rest of the outage under every backoff. The watched keys follow the selected one. */
 function runToEnd(context: ActionContext<RetryState>): Result<RetryState> {
   let { state } = context;
+  let before = madeBy(-1, state.outage);
+  for (const { made, ...event } of raceEvents(state.outage)) {
+    if (made[state.backoff] < attemptsMade(state)) continue;
+    while (!state.isFinished && attemptsMade(state) < made[state.backoff]) ({ state } = step({ ...context, state }));
+    runSideQueues(context, before, made);
+    before = made;
+    context.moment({ ...event, state: { ...state, made } });
+  }
   while (!state.isFinished) ({ state } = step({ ...context, state }));
-  return { state, sentence: `Immediate retries all hit the outage. ${describeSurvivors(state.outage)}` };
+  const time = endOfRace(state.outage);
+  const made = madeBy(time, state.outage);
+  runSideQueues(context, before, made);
+  return {
+    state: { ...state, made },
+    sentence: `Immediate retries all hit the outage. ${describeSurvivors(state.outage)}`,
+    time,
+  };
+}
+
+function runFromStart(context: ActionContext<RetryState>, changes: Partial<RetryState>): Result<RetryState> {
+  return runToEnd({ ...context, state: begin(context, { ...context.state, ...changes }).state });
+}
+
+/** Shows the queue after one of its moves. */
+function inQueue({ state, sentence }: Result<RetryState>): Result<RetryState> {
+  return { state: { ...state, made: undefined }, sentence, time: state.now - OPENS };
 }
 
 function describeSurvivors(outage: number): string {
@@ -150,39 +161,38 @@ function describeSurvivors(outage: number): string {
     : 'Neither backoff outlasts it.';
 }
 
-const lastAttempt = (backoff: BackoffName, outage: number): number => attemptTimes(backoff, outage).at(-1)!;
-
 /** A job that retries during an outage until it succeeds or runs out of attempts. */
 export const retryLadder: Scenario<RetryState, RetryActions> = {
   id: 'retry-ladder',
   watch: () => [MAIL.wait, MAIL.prioritized, MAIL.pc, MAIL.active, MAIL.delayed, MAIL.failed, MAIL.completed],
   now: ({ now }) => now,
-  start: (context) => begin(context, { backoff: 'none', tier: 1, outage: 2500 }),
+  start(context) {
+    const { state, sentence } = begin(context, { backoff: 'none', tier: 1, outage: 2500 });
+    return { state: { ...state, made: madeBy(-1, state.outage) }, sentence };
+  },
   actions: {
-    fail: { params: [], run: fail },
-    pass: { params: [], run: pass },
-    take: { params: [], run: take },
-    step: { params: [], run: step },
+    fail: { params: [], run: (context) => inQueue(fail(context)) },
+    pass: { params: [], run: (context) => inQueue(pass(context)) },
+    take: { params: [], run: (context) => inQueue(take(context)) },
+    step: { params: [], run: (context) => inQueue(step(context)) },
     run: { params: [], run: runToEnd },
-    outage: {
-      params: [OUTAGE],
-      continuous: true,
-      run: (context, outage) => runToEnd({ ...context, state: begin(context, { ...context.state, outage }).state }),
-    },
+    race: { params: [], run: (context) => runFromStart(context, {}) },
+    outage: { params: [OUTAGE], continuous: true, run: (context, outage) => runFromStart(context, { outage }) },
     backoff: { params: [oneOf(LABELS)], run: (context, backoff) => begin(context, { ...context.state, backoff }) },
     tier: { params: [whole(0, 4)], run: (context, tier) => begin(context, { ...context.state, tier }) },
   },
   goals: [
     {
       name: 'fixed-wins',
-      text: 'Make the fixed backoff deliver the email first.',
+      text: 'Make the fixed backoff send it first.',
       isReached: ({ state: { outage } }) =>
         lastAttempt('fixed', outage) >= outage && lastAttempt('fixed', outage) < lastAttempt('exponential', outage),
     },
     {
       name: 'delayed',
-      text: 'Select a backoff and still lose the job.',
-      isReached: ({ state, keys }) => keys.sortedSet(MAIL.failed).length > 0 && state.now > OPENS,
+      text: 'Make all three lose the email.',
+      isReached: ({ state: { isFinished, outage } }) =>
+        isFinished && NAMES.every((name) => lastAttempt(name, outage) < outage),
     },
   ],
 };
