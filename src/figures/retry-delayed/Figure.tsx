@@ -1,4 +1,3 @@
-import { MAIL } from '#emq/keys.ts';
 import { Button } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
@@ -8,12 +7,13 @@ export default defineFigure(retryDelayed, {
   title: 'Where a retry waits',
   description:
     'A failed job moves from its worker into the delayed set. Its due time is the time of the failure plus the backoff.',
-  prompt: 'Fail the job, then drag the failure time.',
+  prompt: 'Fail the job, then drag either handle.',
   keyCommands: ['LREM', 'ZADD'],
+  hasPlayer: true,
   height: HEIGHT,
   Drawing,
-  Actions: ({ frame, act }) => (
-    <Button main disabled={frame.keys.list(MAIL.active).length === 0} onClick={() => act('fail')}>
+  Actions: ({ act }) => (
+    <Button main onClick={() => act('fail')}>
       Fail the job
     </Button>
   ),

@@ -16,3 +16,12 @@ test.each([
   expect([member, fireTime(score)]).toEqual([JOB, OPENS + seconds * 1000]);
   expect(keys.list(MAIL.active)).toEqual([]);
 });
+
+test('keeps the job active until the worker has worked out its due time', () => {
+  const { moments } = new Replay(retryDelayed, '1.fail').view();
+  expect(moments.map(({ state, time, keys }) => [state.phase, time, keys.list(MAIL.active)])).toEqual([
+    ['running', 0, [JOB]],
+    ['failed', 18, [JOB]],
+    ['backing-off', 18, [JOB]],
+  ]);
+});

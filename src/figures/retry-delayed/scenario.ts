@@ -17,6 +17,8 @@ export interface DelayedState {
   readonly failsAt: number;
   /** In seconds. */
   readonly backoff: number;
+  /** The worker works out the backoff before it moves the job. */
+  readonly phase: 'running' | 'failed' | 'backing-off' | 'delayed';
 }
 
 export type DelayedActions = {
@@ -35,14 +37,29 @@ function resetQueue(send: Send): void {
 
 /** Replays the first failure with new settings. */
 function fail(
-  { prepare, send, state: previous }: ActionContext<DelayedState>,
+  { prepare, send, moment, state: previous }: ActionContext<DelayedState>,
   changes: Partial<DelayedState>,
 ): Result<DelayedState> {
   const state = { ...previous, ...changes };
   const { failsAt, backoff } = state;
   resetQueue(prepare);
+  send('LRANGE', MAIL.active, 0, -1);
+  moment({ state: { ...state, phase: 'running' }, sentence: `The worker runs ${code(JOB)}.`, time: 0, ms: 1400 });
+  moment({
+    state: { ...state, phase: 'failed' },
+    sentence: `At ${timeAt(failsAt)}, the attempt fails.`,
+    time: failsAt,
+  });
+  moment({
+    state: { ...state, phase: 'backing-off' },
+    sentence: `The ${backoff} s backoff starts from the failure, so the retry is due at ${timeAt(failsAt + backoff)}.`,
+  });
   failJob(send, MAIL, { id: JOB, tier: 0 }, OPENS + failsAt * 1000, () => backoff * 1000);
-  return { state, sentence: `${code(JOB)} is now an ordinary delayed job, due ${backoff} s after it failed.` };
+  return {
+    state: { ...state, phase: 'delayed' },
+    sentence: `${code(JOB)} is now an ordinary delayed job, due ${backoff} s after it failed.`,
+    time: failsAt,
+  };
 }
 
 /** A failed job joins the jobs that are already in the delayed set. */
@@ -53,7 +70,7 @@ export const retryDelayed: Scenario<DelayedState, DelayedActions> = {
     resetQueue(prepare);
     send('ZRANGE', MAIL.delayed, 0, -1);
     return {
-      state: { failsAt: 18, backoff: 20 },
+      state: { failsAt: 18, backoff: 20, phase: 'running' },
       sentence: `${code(JOB)} is running. Two other jobs are scheduled for later.`,
     };
   },
