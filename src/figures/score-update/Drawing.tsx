@@ -1,125 +1,84 @@
-import { Arrow, Bar, Item, Job, JOB, KeyList, Label, Lane, Slot, type Rect } from '#ui/drawing/index.ts';
+import { Arrow, grid, Handle, Job, KeyList, Label, Path } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { scaleBand, scaleLinear } from 'd3-scale';
+import { range } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
-import { hourAndMinute } from '../shared/data/hours.ts';
 import { BOARD } from '../shared/data/players.ts';
-import { unpackPoints } from './packed.ts';
-import {
-  pointsIn,
-  RESULTS,
-  scoreUpdate,
-  type Rule,
-  type ScoreUpdateActions,
-  type ScoreUpdateState,
-} from './scenario.ts';
+import { Board, RULES, toneOf } from './Board.tsx';
+import { POINTS, type ScoreUpdateActions, type ScoreUpdateState } from './scenario.ts';
 
-type Props = DrawingProps<ScoreUpdateState, ScoreUpdateActions>;
+export const HEIGHT = { wide: 380, narrow: 424 };
+const RESULTS_TOP = 26;
+const RESULT_HEIGHT = 40;
+/** The middle of the slider, and the line that carries its result to every board. */
+const RAIL = 88;
+const BUS = 111;
+const PILL = 132;
 
-const COMMANDS: Readonly<Record<Rule, string>> = {
-  last: 'ZADD',
-  best: 'ZADD GT',
-  sum: 'ZINCRBY',
-  earliest: 'earliest wins ties',
-};
-const RESULTS_TOP = 22;
-const GAP = 10;
-/** The points that fill a bar. */
-const FULL = 185;
-export const HEIGHT = { wide: 344, narrow: 456 };
-
-export function Drawing(props: Props): ReactNode {
+export function Drawing(props: DrawingProps<ScoreUpdateState, ScoreUpdateActions>): ReactNode {
   const { frame, act, width, height, isNarrow } = props;
-  const { written } = frame.state;
+  const { written, results } = frame.state;
   const latest = written.at(-1)!;
-  const x = scaleBand(RESULTS.keys(), [0, width]).paddingInner(0.1);
-  const [columns, rows, top] = isNarrow ? [2, 2, 104] : [4, 1, 124];
-  const size = { width: (width + GAP) / columns - GAP, height: (height - top + GAP) / rows - GAP };
+  const { player, points } = results[latest]!;
+  const tone = toneOf(player);
+  const card = grid(
+    { x: 0, y: RESULTS_TOP, width: width - 6, height: RESULT_HEIGHT },
+    { columns: results.length, gap: isNarrow ? 5 : 12 },
+  );
+  const x = scaleLinear([POINTS.min, POINTS.max], [PILL / 2, width - PILL / 2]);
+  const box = isNarrow
+    ? grid({ x: 16, y: BUS + 7, width: width - 16, height: height - BUS - 7 }, { rows: RULES.length, gap: 5 })
+    : grid({ x: 0, y: BUS + 24, width, height: height - BUS - 24 }, { columns: RULES.length, gap: 10 });
+  // Each board's branch of the bus.
+  const branches = range(RULES.length).map((index) => {
+    const { x: left, y: top, width: across, height: down } = box(index);
+    return isNarrow
+      ? { from: { x: 1, y: top + down / 2 }, to: { x: left - 2, y: top + down / 2 } }
+      : { from: { x: left + across / 2, y: BUS }, to: { x: left + across / 2, y: top - 3 } };
+  });
+  const [first, last] = [branches[0]!.from, branches.at(-1)!.from];
   return (
     <>
       <Label x={0} y={0}>
         Game results, oldest first
       </Label>
-      {RESULTS.map(({ player, points, at }, number) => {
-        const card = { name: player, detail: points, x: x(number)!, y: RESULTS_TOP, width: x.bandwidth() };
+      {results.map((result, number) => {
+        const isWritten = written.includes(number);
+        const label = `Write ${result.points} for ${result.player}`;
         return (
           <Job
-            key={at}
-            {...card}
-            look={written.includes(number) ? (number === latest ? 'filled' : undefined) : 'ghost'}
-            tone={number === latest ? 'success' : 'ink'}
-            press={{ label: `Write ${points} for ${player}`, onPress: () => act('write', number) }}
+            key={result.at}
+            name={result.player}
+            detail={result.points}
+            {...card(number)}
+            look={isWritten ? (number === latest ? 'filled' : undefined) : 'ghost'}
+            tone={toneOf(result.player)}
+            press={isWritten ? undefined : { label, onPress: () => act('write', number) }}
           />
         );
       })}
-      {(Object.keys(COMMANDS) as Rule[]).map((rule, index) => {
-        const box = {
-          x: (index % columns) * (size.width + GAP),
-          y: top + Math.floor(index / columns) * (size.height + GAP),
-          ...size,
-        };
-        return (
-          <div key={rule}>
-            {index < columns && (
-              <Arrow
-                from={{ x: x(latest)! + x.bandwidth() / 2, y: RESULTS_TOP + JOB.height }}
-                to={{ x: box.x + box.width / 2, y: top - 3 }}
-                curve="vertical"
-                tone="success"
-              />
-            )}
-            <Board {...props} rule={rule} box={box} />
-          </div>
-        );
-      })}
+      <Path d={`M2,${RAIL}H${width - 2}`} weight={2} instant />
+      <Path d={`M${x(points)},${RAIL}V${BUS}H${first.x}L${last.x},${last.y}`} tone={tone} instant />
+      <Handle
+        label="Points in the latest result"
+        text={`${player} scores ${points}`}
+        {...POINTS}
+        step={5}
+        value={points}
+        scale={x}
+        y={RAIL - 15}
+        width={PILL}
+        onChange={(value) => act('points', value)}
+      >
+        {player} scores {points}
+      </Handle>
+      {RULES.map((rule, index) => (
+        <Fragment key={rule}>
+          <Arrow {...branches[index]!} tone={tone} instant />
+          <Board {...props} rule={rule} box={box(index)} />
+        </Fragment>
+      ))}
       <KeyList name={BOARD} label="The picked board, lowest score first" members={frame.keys.sortedSet(BOARD)} />
-    </>
-  );
-}
-
-function Board({ frame: { state }, act, rule, box }: Props & { readonly rule: Rule; readonly box: Rect }): ReactNode {
-  const name = scoreUpdate.actions.rule.params[0].labels[rule];
-  const results = state.written.map((number) => RESULTS[number]!);
-  const length = scaleLinear([0, FULL], [0, box.width - 16]);
-  const pitch = (box.height - JOB.height - 10) / state.boards[rule].length;
-  const isPicked = rule === state.rule;
-  return (
-    <>
-      <Lane {...box} />
-      <Job
-        name={name}
-        detail={COMMANDS[rule]}
-        {...box}
-        height={JOB.height}
-        look={isPicked ? 'filled' : undefined}
-        press={{ label: isPicked ? `${name}, picked` : `Pick ${name}`, onPress: () => act('rule', rule) }}
-      />
-      {state.boards[rule].map(({ member, score }, rank) => {
-        const points = pointsIn(score, rule);
-        const best = Math.max(...results.filter(({ player }) => player === member).map((result) => result.points));
-        const isLost = points < best;
-        const highlight = member === results.at(-1)!.player ? 'success' : 'muted';
-        const tone = isLost ? 'lost' : highlight;
-        const y = box.y + JOB.height + 8 + rank * pitch;
-        const bar = { x: box.x + 8, y: y + 20, height: pitch - 28, order: 2 };
-        return (
-          <Fragment key={member}>
-            <Item x={bar.x} y={y} width={box.width - 10} tone={tone} order={2}>
-              <b>
-                {member} {points}
-              </b>
-              {isLost && (
-                <>
-                  , lost <s>{best}</s>
-                </>
-              )}
-              {rule === 'earliest' && ` at ${hourAndMinute(unpackPoints(score).at * 1000)}`}
-            </Item>
-            {isLost && <Slot {...bar} width={length(best)} tone="lost" />}
-            <Bar {...bar} width={length(points)} tone={tone} />
-          </Fragment>
-        );
-      })}
     </>
   );
 }

@@ -1,11 +1,13 @@
-import { press, type Gesture } from '../testing/contract.ts';
+import { drag, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Write next result'),
-  press('Write 65 for cat'),
-  press('Pick Best'),
-  press('Pick Total'),
   press('Write next result'),
+  press('Write 65 for cat'),
+  press('Best ZADD GT'),
+  drag('Points in the latest result'),
+  press('Write next result'),
+  press('Start again'),
 ];
 
 export const goals = {

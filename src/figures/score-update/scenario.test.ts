@@ -29,6 +29,12 @@ test('best + time is independent of write order', () => {
   expect(boards[0]).toEqual(boards[1]);
 });
 
+test('changing the latest result replaces it on every board', () => {
+  const { state, keys } = new Replay(scoreUpdate, '1.rule-sum.write-3.points-100').view().frame;
+  expect(Object.values(state.boards).map(([leader]) => leader!.member)).toEqual(['ann', 'ann', 'ann', 'ann']);
+  expect(keys.sortedSet(BOARD).at(-1)).toEqual({ member: 'ann', score: 190 });
+});
+
 const AT = 1_706_648_400;
 
 test('packs exactly below 2^21 points and loses seconds from there on', () => {

@@ -10,7 +10,9 @@ export type Rule = 'last' | 'best' | 'sum' | 'earliest';
 
 export interface ScoreUpdateState {
   readonly rule: Rule;
-  /** Indexes into `RESULTS`, in the order written. */
+  /** The reader can change the points of the latest one. */
+  readonly results: readonly GameResult[];
+  /** Indexes into `results`, in the order written. */
   readonly written: readonly number[];
   /** The board under each rule, leader first. */
   readonly boards: Readonly<Record<Rule, readonly ScoredMember[]>>;
@@ -19,6 +21,8 @@ export interface ScoreUpdateState {
 export type ScoreUpdateActions = {
   write: readonly [result: number];
   rule: readonly [Rule];
+  points: readonly [number];
+  again: readonly [];
 };
 
 interface GameResult {
@@ -29,7 +33,7 @@ interface GameResult {
 }
 
 /** Oldest first, a minute apart. */
-export const RESULTS: readonly GameResult[] = (
+const RESULTS: readonly GameResult[] = (
   [
     ['ann', 90],
     ['bob', 70],
@@ -42,6 +46,7 @@ export const RESULTS: readonly GameResult[] = (
 ).map(([player, points], index) => ({ player, points, at: OPENS / 1000 + 60 * index }));
 /** How many results are already written at the start. */
 const AT_START = 3;
+export const POINTS = whole(0, 100);
 
 function write(send: Send, rule: Rule, { player, points, at }: GameResult, key = BOARD): void {
   if (rule === 'last') send('ZADD', key, points, player);
@@ -55,28 +60,57 @@ export function pointsIn(score: number, rule: Rule): number {
   return rule === 'earliest' ? unpackPoints(score).points : score;
 }
 
+/** A player's best result so far. */
+export function bestOf({ results, written }: ScoreUpdateState, name: string): number {
+  return Math.max(...written.map((number) => (results[number]!.player === name ? results[number]!.points : 0)));
+}
+
+/** Writes the first results to an empty board. */
+function begin({ send, prepare }: ActionContext<unknown>): Result<ScoreUpdateState> {
+  const written = [...RESULTS.keys()].slice(0, AT_START);
+  prepare('DEL', BOARD);
+  for (const number of written) write(send, 'last', RESULTS[number]!);
+  return {
+    state: { rule: 'last', results: RESULTS, written, boards: compareRules(prepare, RESULTS.slice(0, AT_START)) },
+    sentence: 'After one game each, the boards agree. Then `ann` has a bad game.',
+  };
+}
+
 function writeResult(
   { state, send, prepare }: ActionContext<ScoreUpdateState>,
   number: number,
 ): Result<ScoreUpdateState> {
-  const { rule, written } = state;
-  const result = RESULTS[number]!;
-  const { player, points } = result;
-  if (written.includes(number)) return { state, sentence: 'That result has already been written.' };
-  write(send, rule, result);
-  const after = [...written, number];
-  const boards = compareRules(prepare, after);
+  const { rule, results } = state;
+  const { player, points } = results[number]!;
+  if (state.written.includes(number)) return { state, sentence: 'That result has already been written.' };
+  write(send, rule, results[number]!);
+  const written = [...state.written, number];
+  const boards = compareRules(
+    prepare,
+    written.map((index) => results[index]!),
+  );
   const kept = (name: Rule): number => boards[name].find(({ member }) => member === player)!.score;
   return {
-    state: { rule, written: after, boards },
+    state: { ...state, written, boards },
     sentence: `${code(player)} scores ${points}. Plain ${code('ZADD')} stores ${kept('last')}, ${code('GT')} keeps ${kept('best')} and ${code('ZINCRBY')} makes it ${kept('sum')}.`,
   };
+}
+
+/** Takes back the latest result and writes it again with other points. */
+function changePoints(context: ActionContext<ScoreUpdateState>, points: number): Result<ScoreUpdateState> {
+  const { state, prepare } = context;
+  const latest = state.written.at(-1)!;
+  const written = state.written.slice(0, -1);
+  const results = state.results.with(latest, { ...state.results[latest]!, points });
+  prepare('DEL', BOARD);
+  for (const number of written) write(prepare, state.rule, results[number]!);
+  return writeResult({ ...context, state: { ...state, results, written } }, latest);
 }
 
 /** Rebuilds the board under another rule. */
 function changeRule({ state, send, prepare }: ActionContext<ScoreUpdateState>, rule: Rule): Result<ScoreUpdateState> {
   prepare('DEL', BOARD);
-  for (const number of state.written) write(send, rule, RESULTS[number]!);
+  for (const number of state.written) write(send, rule, state.results[number]!);
   const players = prepare('ZRANGE', BOARD, 0, -1, 'REV') as string[];
   return { state: { ...state, rule }, sentence: `Ranked by ${DESCRIPTIONS[rule]}, ${code(players[0]!)} leads.` };
 }
@@ -89,10 +123,10 @@ const DESCRIPTIONS: Readonly<Record<Rule, string>> = {
 };
 
 /** Builds every rule's board in a temporary key. */
-function compareRules(send: Send, written: readonly number[]): ScoreUpdateState['boards'] {
+function compareRules(send: Send, results: readonly GameResult[]): ScoreUpdateState['boards'] {
   const key = `${BOARD}:preview`;
   const build = (rule: Rule): ScoredMember[] => {
-    for (const number of written) write(send, rule, RESULTS[number]!, key);
+    for (const result of results) write(send, rule, result, key);
     const members = scoredMembers(send('ZRANGE', key, 0, -1, 'REV', 'WITHSCORES'));
     send('DEL', key);
     return members;
@@ -104,26 +138,23 @@ const isComplete = ({ state }: Frame<ScoreUpdateState>): boolean => state.writte
 
 /** Whether every player's score is their personal best. */
 function areBest({ state, keys }: Frame<ScoreUpdateState>): boolean {
-  return keys.sortedSet(BOARD).every(({ member, score }) => {
-    const results = RESULTS.filter(({ player }) => player === member).map(({ points }) => points);
-    return pointsIn(score, state.rule) === Math.max(...results);
-  });
+  return keys.sortedSet(BOARD).every(({ member, score }) => pointsIn(score, state.rule) === bestOf(state, member));
+}
+
+function doesAnnWinTie({ state, keys }: Frame<ScoreUpdateState>): boolean {
+  const [first, second] = keys.sortedSet(BOARD).toReversed();
+  return first!.member === 'ann' && pointsIn(first!.score, state.rule) === pointsIn(second!.score, state.rule);
 }
 
 /** The same game results written under four rules. */
 export const scoreUpdate: Scenario<ScoreUpdateState, ScoreUpdateActions> = {
   id: 'score-update',
   watch: () => [BOARD],
-  start({ send, prepare }) {
-    const written = [...RESULTS.keys()].slice(0, AT_START);
-    for (const number of written) write(send, 'last', RESULTS[number]!);
-    return {
-      state: { rule: 'last', written, boards: compareRules(prepare, written) },
-      sentence: 'After one game each, the boards agree. Then `ann` has a bad game.',
-    };
-  },
+  start: begin,
   actions: {
     write: { params: [whole(0, RESULTS.length - 1)], run: writeResult },
+    points: { params: [POINTS], continuous: true, run: changePoints },
+    again: { params: [], run: begin },
     rule: {
       params: [oneOf({ last: 'Latest', best: 'Best', sum: 'Total', earliest: 'Best + time' })],
       run: changeRule,
@@ -132,13 +163,16 @@ export const scoreUpdate: Scenario<ScoreUpdateState, ScoreUpdateActions> = {
   goals: [
     {
       name: 'best',
-      text: 'Write every result, then tap a high-score board.',
+      text: 'Write them all and pick a high-score board.',
       isReached: (frame) => isComplete(frame) && areBest(frame),
     },
     {
       name: 'earliest',
-      text: 'Write all seven results and make `ann` win.',
-      isReached: (frame) => isComplete(frame) && areBest(frame) && frame.keys.sortedSet(BOARD).at(-1)!.member === 'ann',
+      text: 'Write all seven results and make `ann` win a tie.',
+      isReached: (frame) => isComplete(frame) && areBest(frame) && doesAnnWinTie(frame),
+      // Only the latest result can be changed back.
+      needsReset: ({ state: { results, written } }) =>
+        written.slice(0, -1).some((number) => results[number]!.points !== RESULTS[number]!.points),
     },
   ],
 };
