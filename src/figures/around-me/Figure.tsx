@@ -7,13 +7,14 @@ import { aroundMe, type AroundActions, type AroundState } from './scenario.ts';
 type Props = PartProps<AroundState, AroundActions>;
 
 function Actions({ frame: { state }, act }: Props): ReactNode {
+  const other = state.player === 'ann' ? 'dan' : 'ann';
   return (
     <>
-      <Button main disabled={state.player === 'ann'} onClick={() => act('open', 'ann')}>
-        View ann
+      <Button main onClick={() => act('open', other)}>
+        View {other}
       </Button>
       <Switch checked={state.way !== 'plain'} onChange={(isOn) => act('way', isOn ? 'clamped' : 'plain')}>
-        Clamp start to 0
+        Clamp
       </Switch>
     </>
   );
@@ -40,7 +41,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(aroundMe, {
   title: 'The players around me',
   description:
-    'A range of the leaderboard fills a player’s page. Near the top, its start index is negative and wraps to the end of the board.',
+    'A window on the leaderboard fills a player’s page. Near the top, its start index is negative and wraps to the end of the board.',
   keyCommands: ['ZREVRANK', 'ZRANGE'],
   height: HEIGHT,
   Drawing,

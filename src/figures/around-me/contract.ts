@@ -1,11 +1,13 @@
-import { fill, flip, option, press, tap, type Gesture } from '../testing/contract.ts';
+import { drag, fill, flip, option, press, tap, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('View ann'),
+  flip('Clamp'),
+  tap('gus'),
+  drag('Window'),
   option(fill('Players on each side', 6)),
-  flip('Clamp start to 0'),
+  flip('Clamp'),
   option(fill('Players on each side', 2)),
-  tap('eve'),
   option(flip('Change score between reads')),
   option(press('Lua script')),
 ];

@@ -24,3 +24,7 @@ test('omits a player who scores between the reads, unless a script makes them at
   expect(after('1.scores-yes.way-script').exchanges.map(({ command }) => command[0])).toEqual(['ZINCRBY', 'EVAL']);
   expect(after('1.scores-yes.way-script').state.shown).toEqual(['dan', 'ann', 'bob']);
 });
+
+test('names only the ranks that exist', () => {
+  expect(after('1.slide-gus').sentence).toBe('`gus` has rank 6, so the page shows ranks 4 to 6.');
+});

@@ -25,12 +25,15 @@ export interface AroundState {
 
 export type AroundActions = {
   open: readonly [player: string];
+  slide: readonly [player: string];
   way: readonly [Way];
   side: readonly [number];
   scores: readonly ['yes' | 'no'];
 };
 
 const PLAYERS = { ann: 97, bob: 91, cat: 84, dan: 76, eve: 65, fay: 52, gus: 40 };
+/** In rank order, before anyone scores. */
+export const NAMES = Object.keys(PLAYERS);
 /** Enough points to take the lead from any rank. */
 const JUMP = 60;
 
@@ -85,11 +88,11 @@ export function isMissing({ player, shown }: Pick<AroundState, 'player' | 'shown
 }
 
 function sentence(state: AroundState): string {
-  const { player, rank, first, side, way, scores } = state;
+  const { player, rank, first, shown, way, scores } = state;
   const name = code(player);
-  const range = `ranks ${first} to ${rank + side}`;
+  const range = `ranks ${first} to ${first + shown.length - 1}`;
   if (first < 0)
-    return `The page shows ${count(state.shown.length, 'player')}, because Redis counts index ${first} from the end of the board.`;
+    return `The page shows ${count(shown.length, 'player')}, because Redis counts index ${first} from the end of the board.`;
   if (isMissing(state)) return `${name} took the lead between the two reads, so rank ${rank} is stale.`;
   if (way === 'script' && scores) return `The script is atomic, so ${name} cannot score between its two reads.`;
   return `${name} ${scores ? 'had' : 'has'} rank ${rank}, so the page shows ${range}.`;
@@ -103,7 +106,12 @@ export const aroundMe: Scenario<AroundState, AroundActions> = {
   start: (context) => open(context, { player: 'dan', way: 'plain', side: 2, scores: false }),
   actions: {
     open: {
-      params: [oneOf(Object.keys(PLAYERS))],
+      params: [oneOf(NAMES)],
+      run: (context, player) => open(context, { ...context.state, player }),
+    },
+    slide: {
+      params: [oneOf(NAMES)],
+      continuous: true,
       run: (context, player) => open(context, { ...context.state, player }),
     },
     way: {
@@ -125,7 +133,7 @@ export const aroundMe: Scenario<AroundState, AroundActions> = {
   goals: [
     {
       name: 'missing',
-      text: 'Find another player whose page is broken.',
+      text: 'Find another broken page.',
       isReached: ({ state }) => state.player !== 'ann' && isMissing(state),
     },
     {
