@@ -60,17 +60,20 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<BoardState
           const hasScored = member === scorer;
           const isOvertaken = rank > top && rank <= top + overtaken;
           const before = length(hasScored ? score - POINTS : score);
-          const bar = { y: y(rank) - 11, height: 22, order: 1 };
+          const bar = { y: y(rank) - 11, height: 22 };
           return (
             <>
               <Job
                 name={member}
                 {...CARD}
                 y={y(rank) - CARD.height / 2}
-                order={1}
                 tone={hasScored ? 'success' : 'ink'}
                 look={hasScored ? 'filled' : undefined}
-                press={{ label: `Award ${POINTS} points to ${member}`, onPress: () => act('score', member) }}
+                press={{
+                  label: `Award ${POINTS} points to ${member}`,
+                  icon: 'add',
+                  onPress: () => act('score', member),
+                }}
               />
               <Bar x={BARS} width={before} {...bar} tone={hasScored ? 'success' : 'muted'} />
               {hasScored && (
@@ -82,7 +85,7 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<BoardState
                   tone="success"
                 />
               )}
-              <Item x={BARS + length(score) + 6} y={y(rank) - 9} order={1} tone="ink">
+              <Item x={BARS + length(score) + 6} y={y(rank) - 9} tone="ink">
                 <b>{score}</b>
               </Item>
               {hasScored && (

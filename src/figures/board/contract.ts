@@ -1,6 +1,6 @@
 import { press, tap, type Gesture } from '../testing/contract.ts';
 
-export const gestures: readonly Gesture[] = [tap('eve'), press('Give eve 10 points'), press('Add player'), tap('gus')];
+export const gestures: readonly Gesture[] = [press('Give eve 10 points'), tap('dan'), press('Add player'), tap('gus')];
 
 export const goals = {
   'not-first': '1.score-ann.score-dan',

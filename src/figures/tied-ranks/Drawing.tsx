@@ -76,7 +76,6 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<TiedState,
               {...span(group)}
               y={FLOOR + row * ROW + 30}
               height={30}
-              order={row}
               fields={[
                 { name: list(group.map(({ member }) => member)), value: ordinal(rank), tone: toneOf(group[0]!.score) },
               ]}

@@ -3,7 +3,7 @@ import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { BOARD } from '../shared/data/players.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { tiedRanks, type TiedActions, type TiedState } from './scenario.ts';
+import { PLAYERS, POINTS, tiedRanks, type TiedActions, type TiedState } from './scenario.ts';
 
 type Props = PartProps<TiedState, TiedActions>;
 
@@ -11,9 +11,10 @@ function Actions({ frame, act }: Props): ReactNode {
   const players = frame.keys.sortedSet(BOARD);
   const dan = players.find(({ member }) => member === 'dan')!;
   const next = players.find(({ score }) => score > dan.score);
+  const canReturn = !next && dan.score !== PLAYERS.dan;
   return (
-    <Button main disabled={!next} onClick={() => act('dan', next!.score)}>
-      Move dan up
+    <Button main onClick={() => act('dan', next?.score ?? (canReturn ? PLAYERS.dan : POINTS.min))}>
+      Move dan {next ? 'up' : 'back'}
     </Button>
   );
 }

@@ -6,7 +6,7 @@ import { BOARD } from '../shared/data/players.ts';
 /** A second set holding each distinct score once. */
 export const SCORES = 'board:scores';
 
-const PLAYERS = { ann: 95, bob: 90, cat: 90, dan: 80, eve: 70 };
+export const PLAYERS = { ann: 95, bob: 90, cat: 90, dan: 80, eve: 70 };
 type Player = keyof typeof PLAYERS;
 export const POINTS = whole(0, 100);
 
