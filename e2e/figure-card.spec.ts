@@ -52,8 +52,8 @@ test('dragging past a challenge’s answer does not complete it', async ({ page 
 });
 
 test('the focus moves to the primary action when a pressed card leaves', async ({ page }) => {
-  const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');
-  await figure.locator('[data-member="reset"] button').press('Enter');
+  const figure = await openFigure(page, 'same-millisecond-band', '/r4-01/score-is-the-fire-time/');
+  await figure.locator('[data-member] button').first().press('Enter');
   await expect(figure.locator('[data-main]')).toBeFocused();
 });
 

@@ -1,4 +1,5 @@
 /** Behaviour shared by the figures that run BullMQ. */
+import type { Locator } from '@playwright/test';
 import { ANOTHER_SITE, articleWith } from './another-site.ts';
 import { openFigure } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
@@ -8,7 +9,16 @@ const RUNTIME = '**/lab-worker.*.js';
 
 test.use({ expectedFaults: new RegExp(`^request: ${ANOTHER_SITE}|Failed to load resource`) });
 
-test('the first press needs no runtime, and the handle keeps moving while the runtime loads', async ({ page }) => {
+/** Picks a setting that the build has not run in advance. */
+async function chooseShortLock(figure: Locator): Promise<Locator> {
+  await figure.getByRole('button', { name: 'Options' }).click();
+  const choice = figure.getByRole('group', { name: 'lockDuration' }).getByRole('button', { name: '10 s' });
+  await choice.click();
+  return choice;
+}
+
+test('the first press and the handle need no runtime, and other settings wait for it', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   const download = Promise.withResolvers<void>();
   await page.route(RUNTIME, (route) => download.promise.then(() => route.continue()));
   const figure = await openFigure(page, 'stalled-job', LESSON);
@@ -16,33 +26,36 @@ test('the first press needs no runtime, and the handle keeps moving while the ru
   await figure.getByRole('button', { name: 'Kill worker A' }).click();
   await expect(announcement).toContainText('53 s');
 
-  const handle = figure.getByRole('slider');
+  const handle = figure.locator('[data-stage]').getByRole('slider');
   for (let press = 0; press < 5; press++) await handle.press('ArrowLeft');
   await expect(handle).toHaveValue('20');
-  await expect(figure.getByText('Running BullMQ…')).toBeVisible();
-  download.resolve();
   await expect(announcement).toContainText('28 s');
-  await expect(figure).toHaveAttribute('data-step', '2');
+
+  await chooseShortLock(figure);
+  await expect(figure.getByText('Running BullMQ…')).toBeVisible();
+  await handle.press('ArrowLeft');
+  await expect(handle).toHaveValue('19');
+  download.resolve();
+  await expect(figure).toHaveAttribute('data-step', '4');
 });
 
 test('a failed download keeps the state, and the next attempt works', async ({ page }) => {
   await page.route(RUNTIME, (route) => route.abort(), { times: 1 });
   const figure = await openFigure(page, 'stalled-job', LESSON);
-  const handle = figure.getByRole('slider');
-  await handle.press('ArrowLeft');
+  const choice = await chooseShortLock(figure);
   await expect(figure.getByRole('alert')).toContainText('needs a connection');
-  await expect(handle).toHaveValue('25');
-  await handle.press('ArrowLeft');
-  await expect(figure.locator('[aria-live="polite"]')).toContainText('54 s');
+  await expect(choice).toHaveAttribute('aria-pressed', 'false');
+  await choice.click();
+  await expect(choice).toHaveAttribute('aria-pressed', 'true');
 });
 
 test('an embed on another site can run BullMQ', async ({ page, baseURL }) => {
-  const embed = new URL('/embed/stalled-job/?stalled-job=1.at-20', baseURL);
+  const embed = new URL('/embed/stalled-job/?stalled-job=1.kill.lock-10.interval-10', baseURL);
   const host = await articleWith(`<iframe src="${embed}" width="800" height="700"></iframe>`);
   await page.goto(host.address);
   const figure = page.frameLocator('iframe').locator('figure');
   await wake(figure);
-  await expect(figure).toContainText('28 s');
+  await expect(figure).toContainText('13 s');
   host.close();
 });
 

@@ -102,7 +102,7 @@ test('Lua loads when the stepper scrolls into view, and a failed download can be
   await page.getByRole('heading', { name: 'Going deeper' }).click();
   await script.scrollIntoViewIfNeeded();
   await expect(line(script)).toHaveCount(1);
-  await expect(script.getByText('Look for due jobs')).toBeVisible();
+  await expect(script.getByText('Before the script runs')).toBeVisible();
   await page.unroute(SCRIPT);
   await tryAgain(script);
   await wake(script);
