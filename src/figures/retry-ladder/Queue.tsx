@@ -1,9 +1,8 @@
 import { MAIL } from '#emq/keys.ts';
-import { Choice } from '#ui/controls/index.ts';
-import { grid, Item, Job, KeyList, Lane, type Tone } from '#ui/drawing/index.ts';
+import { grid, Job, KeyList, Lane, type Tone } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { Fragment, type ReactNode } from 'react';
-import '../shared/drawings/mode-row.css';
+import { ModeRow } from '../shared/drawings/ModeRow.tsx';
 import { UNLUCKY } from './attempts.ts';
 import type { RetryActions, RetryState } from './scenario.ts';
 
@@ -28,9 +27,13 @@ export function Queue({ frame: { keys, state }, act, width, height, isNarrow, to
   return (
     <>
       {isDrawn && (
-        <Item className="mode-row" x={0} y={top} width={width} instant>
-          <Choice label="Backoff" options={CHOICES} value={state.backoff} onChange={(name) => act('backoff', name)} />
-        </Item>
+        <ModeRow
+          area={{ x: 0, y: top, width }}
+          label="Backoff"
+          options={CHOICES}
+          value={state.backoff}
+          onChange={(name) => act('backoff', name)}
+        />
       )}
       {lanes.map(({ label, key, tone }, lane) => {
         const box = cell(lane);
