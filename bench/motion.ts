@@ -14,7 +14,9 @@ await inBrowser('/r4/?two-readings=1.jobs-crowd#two-readings', async (page) => {
   await figure.and(page.locator('[data-step="1"]')).waitFor();
   console.log(`${FLIPS} flips; frames in ms:`);
   for (let flip = 0; flip < FLIPS; flip += 1) {
-    const frames = await framesAfterPressing(figure.getByRole('switch', { name: 'Score by priority' }));
+    const frames = await framesAfterPressing(
+      figure.getByRole('button', { name: `Score by ${flip % 2 === 0 ? 'priority' : 'time'}` }),
+    );
     const sorted = frames.toSorted((a, b) => a - b);
     const late = frames.filter((frame) => frame > TWO_FRAMES).length;
     console.log(

@@ -17,7 +17,7 @@ test.describe('on another site', () => {
     test.slow();
     // On this page the figure has an opening of its own.
     const figure = await openFigure(page, 'clock', '/r4-01/');
-    await figure.getByRole('button', { name: 'Claim due jobs' }).click();
+    await figure.getByRole('button', { name: 'Restart worker' }).click();
     const copy = async (what: string): Promise<string> => {
       await page.evaluate(() => navigator.clipboard.writeText(''));
       await (await shareItem(figure, `Copy ${what}`)).click();

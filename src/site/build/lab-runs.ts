@@ -17,7 +17,12 @@ const CACHE = '.astro/lab-runs';
 
 function hashFiles(files: readonly string[]): string {
   const hash = createHash('sha256');
-  for (const file of ['package-lock.json', 'node_modules/bullmq/package.json', 'src/lab/runtime/bundle-libraries.ts', ...files])
+  for (const file of [
+    'package-lock.json',
+    'node_modules/bullmq/package.json',
+    'src/lab/runtime/bundle-libraries.ts',
+    ...files,
+  ])
     hash.update(existsSync(file) ? readFileSync(file) : file);
   return hash.digest('hex');
 }

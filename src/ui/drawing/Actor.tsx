@@ -10,7 +10,7 @@ const ICONS = {
   user: 'M8 8a3 3 0 1 0 0-6 3 3 0 0 0 0 6zM2.5 14.5c0-5.5 11-5.5 11 0',
 } as const;
 
-export interface ActorProps extends Rect, Pick<ItemProps, 'tone' | 'order' | 'instant' | 'from'> {
+export interface ActorProps extends Rect, Pick<ItemProps, 'tone' | 'instant' | 'from'> {
   readonly kind: keyof typeof ICONS;
   readonly name: string;
   /** What it is doing, such as `asleep` or `down`. */

@@ -7,7 +7,6 @@ export { Job, JOB, type JobProps } from './Job.tsx';
 export { KeyList } from './KeyList.tsx';
 export { Label } from './Label.tsx';
 export { anchor, centred, grid, inset } from './layout.ts';
-export { useBeat } from './motion.ts';
 export { Arrow, Line, Path } from './paths.tsx';
 export { Timed, TimedPath, TimedText } from './playhead.tsx';
 export { Score } from './Score.tsx';

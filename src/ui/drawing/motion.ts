@@ -1,15 +1,11 @@
 import { animateValue, mix, type MotionValue } from 'framer-motion';
-import { createContext, use, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { createContext, use, useLayoutEffect, useRef, useState } from 'react';
 import { useStage } from './stage-context.ts';
 
 /** How long a move takes at normal speed. */
 const MOVE_MS = 450;
-const BEAT = 0.15;
-const LAST_BEAT = 5;
 
 export interface Timing {
-  /** When it moves within a step, from 0 (the default) to 5. Follow the order of the commands. */
-  readonly order?: number | undefined;
   /** Skips the animation. Set it on anything that tracks a drag. */
   readonly instant?: boolean | undefined;
 }
@@ -67,21 +63,4 @@ export function useTween<Value extends Record<string, number | string>>(tween: T
   }, [key]);
   const [read] = useState(() => () => shown.current);
   return read;
-}
-
-/**
- * Counts beats from 0 whenever `trigger` changes, for text that changes in step with `order`.
- * Returns Infinity after the last beat, on first render and with reduced motion.
- */
-export function useBeat(trigger: unknown): number {
-  const { isStill } = useStage();
-  const [current, setCurrent] = useState({ trigger, beat: Infinity });
-  if (current.trigger !== trigger) setCurrent({ trigger, beat: isStill ? Infinity : 0 });
-  useEffect(() => {
-    if (current.beat === Infinity) return;
-    const beat = current.beat < LAST_BEAT ? current.beat + 1 : Infinity;
-    const timer = setTimeout(() => setCurrent({ ...current, beat }), BEAT * 1000);
-    return () => clearTimeout(timer);
-  }, [current]);
-  return current.beat;
 }
