@@ -61,6 +61,15 @@ export default defineConfig({
     { files: ['src/lab/exercises/*/index.ts'], rules: { 'import/default': 'off' } },
     // Steps of a test, and requests to one server, come one after the other on purpose.
     {
+      // A recipe is copied on its own, so it keeps its helpers inside and takes the demo's names as parameters.
+      files: ['examples/**'],
+      rules: {
+        'no-shadow': 'off',
+        'no-unused-vars': ['error', { ignoreRestSiblings: true, varsIgnorePattern: '^migrateRepeatable$' }],
+        'unicorn/consistent-function-scoping': 'off',
+      },
+    },
+    {
       files: ['**/*.{test,spec}.ts', 'src/**/testing/**', 'e2e/**', 'tools/**', 'bench/**', 'examples/**'],
       rules: { 'no-await-in-loop': 'off' },
     },

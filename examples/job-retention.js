@@ -29,23 +29,23 @@ async function runTenJobs(worker) {
 async function cleanOldJobs(queue, ageMs) {
   const cutoff = Date.now() - ageMs;
   let kept = 0;
-  for (;;) {
+  let jobs;
+  do {
     const oldest = await queue.getJobs(['failed'], kept, kept + 99, true);
-    const jobs = oldest.filter((job) => job?.finishedOn <= cutoff);
-    if (jobs.length === 0) break;
-    for (const job of jobs) {
-      // Removing a flow's failed child would release its parent.
-      const isRemoved =
-        !job.parentKey &&
-        (await queue.remove(job.id, { removeChildren: false }).catch(keep));
-      if (!isRemoved) kept++;
-    }
-  }
-  while ((await queue.clean(ageMs, 1000, 'completed')).length > 0);
+    jobs = oldest.filter((job) => job?.finishedOn <= cutoff);
+    for (const job of jobs) if (!(await tryRemove(job))) kept++;
+  } while (jobs.length > 0);
 
-  function keep(error) {
-    // BullMQ refuses to remove a scheduler's latest job.
-    if (!error.message.includes('job scheduler')) throw error;
+  do jobs = await queue.clean(ageMs, 1000, 'completed');
+  while (jobs.length > 0);
+
+  async function tryRemove(job) {
+    // Removing a flow's failed child would release its parent.
+    if (job.parentKey) return false;
+    return queue.remove(job.id, { removeChildren: false }).catch((error) => {
+      // BullMQ refuses to remove a scheduler's latest job.
+      if (!error.message.includes('job scheduler')) throw error;
+    });
   }
 }
 // #endregion

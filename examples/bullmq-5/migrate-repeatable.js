@@ -20,6 +20,7 @@ async function migrateRepeatable(queue, key, id) {
     throw new Error(`${key} is already a scheduler.`);
   }
 
+  // The last three options belong to this run alone.
   const { repeat, prevMillis, jobId, delay, timestamp, ...opts } = job.opts;
   const { pattern, every, tz, endDate, limit, count } = repeat;
   const schedule = {

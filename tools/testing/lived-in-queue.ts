@@ -14,8 +14,8 @@ export const BULLMQ_VERSIONS: readonly { readonly version: string; readonly bull
 ];
 
 const HOUR = 3_600_000;
-const LISTS = ['wait', 'paused', 'active'];
-const SETS = ['prioritized', 'delayed', 'waiting-children', 'completed', 'failed', 'repeat'];
+const LISTS = new Set(['wait', 'paused', 'active']);
+const SETS = new Set(['prioritized', 'delayed', 'waiting-children', 'completed', 'failed', 'repeat']);
 /** Bookkeeping that any operation may touch. */
 const BOOKKEEPING = /^bull:[^:]+:(?:events|marker|id|pc|stalled|stalled-check)$/;
 
@@ -176,8 +176,8 @@ export async function takeInventory(server: RealRedis): Promise<Inventory> {
   for (const [index, key] of keys.entries()) {
     const [, queue, suffix = ''] = /^bull:([^:]+):(.+)$/.exec(key) ?? [];
     const value = values[index] as string[];
-    if (LISTS.includes(suffix)) for (const id of value) record(`${queue}:${id}`, suffix, '');
-    else if (SETS.includes(suffix))
+    if (LISTS.has(suffix)) for (const id of value) record(`${queue}:${id}`, suffix, '');
+    else if (SETS.has(suffix))
       for (const [id, score] of pairs(value))
         record(suffix === 'repeat' ? `${queue}:repeat:${id}` : `${queue}:${id}`, suffix, score);
     else record(key.replace(/^bull:/, ''), '', UNORDERED[types[index]!]?.(value) ?? value);
@@ -185,8 +185,9 @@ export async function takeInventory(server: RealRedis): Promise<Inventory> {
   return entries;
 }
 
+const describe = (entry?: { state: string }): string => (entry ? entry.state || 'stored' : 'gone');
+
 export function compareInventories(before: Inventory, after: Inventory): Record<string, string> {
-  const describe = (entry?: { state: string }): string => (entry ? entry.state || 'stored' : 'gone');
   const changes: Record<string, string> = {};
   for (const name of new Set([...before.keys(), ...after.keys()])) {
     const [old, now] = [before.get(name), after.get(name)];

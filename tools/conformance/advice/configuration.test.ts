@@ -23,19 +23,19 @@ async function infoOf(server: RealRedis): Promise<Record<string, string>> {
   return Object.fromEntries(lines.map((line) => line.split(':')));
 }
 
-describe('turning on the append-only file', () => {
-  async function restartWithAof(prepare: (server: RealRedis) => Promise<unknown>) {
-    const server = await startServer();
-    await app.reset(server);
-    await server.call('SAVE');
-    await prepare(server);
-    const before = await takeInventory(server);
-    process.kill(Number((await infoOf(server)).process_id), 'SIGKILL');
-    await server.died.catch(() => {});
-    const restarted = await startServer('--appendonly', 'yes', '--dir', dirname(server.socketPath));
-    return { before, after: await takeInventory(restarted) };
-  }
+async function restartWithAof(prepare: (server: RealRedis) => Promise<unknown>) {
+  const server = await startServer();
+  await app.reset(server);
+  await server.call('SAVE');
+  await prepare(server);
+  const before = await takeInventory(server);
+  process.kill(Number((await infoOf(server)).process_id), 'SIGKILL');
+  await server.died.catch(() => {});
+  const restarted = await startServer('--appendonly', 'yes', '--dir', dirname(server.socketPath));
+  return { before, after: await takeInventory(restarted) };
+}
 
+describe('turning on the append-only file', () => {
   test('with only a restart empties the database, despite its snapshot', async () => {
     const { before, after } = await restartWithAof(async () => {});
     expect(before.size).toBeGreaterThan(5000);

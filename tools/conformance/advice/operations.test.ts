@@ -247,6 +247,25 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       expect((await queue.getJob(await nextRunOf('heartbeat'))).data).toEqual({ beat: true });
     });
 
+    test('removing all but the newest waiting run clears the duplicates in a paused queue', async () => {
+      await queue.pause();
+      const start = Date.now();
+      const clock = vi.spyOn(Date, 'now');
+      for (const minute of [0, 1, 2]) {
+        clock.mockReturnValue(start + minute * 60_000);
+        await queue.upsertJobScheduler('sync', { every: 60_000 });
+      }
+      clock.mockRestore();
+      const newest = await nextRunOf('sync');
+      const runs = async () => (await queue.getWaiting()).filter((job) => job.repeatJobKey === 'sync');
+      const duplicates = (await runs()).filter(({ id }) => id !== newest);
+      expect(duplicates).toHaveLength(version === 'pinned' ? 2 : 0);
+      expect(await app.changesFrom(() => Promise.all(duplicates.map((job) => job.remove())))).toEqual(
+        Object.fromEntries(duplicates.map(({ id }) => [`mail:${id}`, 'wait → gone'])),
+      );
+      expect((await runs()).map(({ id }) => id)).toEqual([newest]);
+    });
+
     test('removeJobScheduler() removes only the scheduler and its next run', async () => {
       const run = await nextRunOf('monthly');
       expect(await app.changesFrom(() => queue.removeJobScheduler('monthly'))).toEqual({
