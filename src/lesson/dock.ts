@@ -28,7 +28,7 @@ export function openDock(figure: HTMLElement, phrase: HTMLElement): void {
   const listeners = new AbortController();
   const { signal } = listeners;
   const { innerWidth: width } = window;
-  addEventListener('keydown', ({ key }) => key === 'Escape' && closeDock(), { signal });
+  document.addEventListener('keydown', ({ key }) => key === 'Escape' && closeDock(), { signal });
   addEventListener('beforeprint', closeDock, { signal });
   // A phone's toolbar changes the height on every scroll, which is no reason to close.
   addEventListener('resize', () => innerWidth !== width && closeDock(), { signal });

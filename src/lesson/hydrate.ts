@@ -20,7 +20,7 @@ function hydrateShown(): void {
 
 /** Tab skips disabled controls, so a reader who uses it needs every figure and question to be ready. */
 export function hydrateForKeyboard(): void {
-  addEventListener('keydown', ({ key }) => {
+  document.addEventListener('keydown', ({ key }) => {
     if (key !== 'Tab') return;
     hydrateShown();
     document.addEventListener('toggle', hydrateShown, { capture: true, once: true });
