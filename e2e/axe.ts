@@ -14,18 +14,22 @@ export const COLOURS = ['color-contrast', 'link-in-text-block'];
 /**
  * Fails with what is wrong and where, if axe finds the page short of the rules.
  * @param rules their names, or the tags of many
+ * @param selector the part of the page to check
  */
-export async function expectNoAxeViolations(page: Page, rules = ALL): Promise<void> {
+export async function expectNoAxeViolations(page: Page, rules = ALL, selector = 'html'): Promise<void> {
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE);
-  const found = await page.evaluate(async (runOnly) => {
-    // A report without what is well is quicker.
-    const { violations } = await (window as unknown as { axe: typeof axe }).axe.run({
-      runOnly,
-      resultTypes: ['violations'],
-    });
-    return violations.flatMap(({ id, nodes }) =>
-      nodes.map(({ html, failureSummary }) => `${id}: ${html}\n${failureSummary}`),
-    );
-  }, rules);
+  const found = await page.evaluate(
+    async ([runOnly, context]) => {
+      // A report without what is well is quicker.
+      const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(context, {
+        runOnly,
+        resultTypes: ['violations'],
+      });
+      return violations.flatMap(({ id, nodes }) =>
+        nodes.map(({ html, failureSummary }) => `${id}: ${html}\n${failureSummary}`),
+      );
+    },
+    [rules, selector] as const,
+  );
   expect(found).toEqual([]);
 }

@@ -4,7 +4,7 @@ import type { FrameLocator, Page } from '@playwright/test';
 import { figureNames } from '#figures/testing/registration.ts';
 import { ANOTHER_SITE, articleWith } from './another-site.ts';
 import { expectNoAxeViolations } from './axe.ts';
-import { contentOf, openFigure, shareItem, stepOf } from './figures.ts';
+import { contentOf, openFigure, seekTo, shareItem, stepOf } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
 
 test.describe('on another site', () => {
@@ -18,6 +18,7 @@ test.describe('on another site', () => {
     // On this page the figure has an opening of its own.
     const figure = await openFigure(page, 'clock', '/r4-01/');
     await figure.getByRole('button', { name: 'Restart worker' }).click();
+    await seekTo(figure);
     const copy = async (what: string): Promise<string> => {
       await page.evaluate(() => navigator.clipboard.writeText(''));
       await (await shareItem(figure, `Copy ${what}`)).click();

@@ -4,8 +4,8 @@ export const gestures: readonly Gesture[] = [
   press('Take the next job'),
   press('Take the next job'),
   press('Add a job with no priority'),
-  press('Add a job with priority 1'),
-  press('Add a job with priority 1'),
+  press('Add priority 1 job'),
+  press('Add priority 1 job'),
   press('Take the next job'),
 ];
 

@@ -20,7 +20,7 @@ export function ChallengeList({ challenges, isHidden }: ChallengeListProps): Rea
           <li key={name} data-goal={name} data-reached={isReached || undefined} hidden={name !== shown}>
             <span className="visually-hidden">{isReached ? 'Completed: ' : 'Challenge: '}</span>
             <Prose text={text} />
-            {needsReset && !isReached && ' Reset first.'}
+            {needsReset && !isReached && ' Press Reset first.'}
           </li>
         ))}
       </ol>
