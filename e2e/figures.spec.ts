@@ -1,5 +1,6 @@
 /** What must hold for every figure. Behaviour that the card provides is tested once, in figure-card.spec.ts. */
 import { press } from '#figures/testing/contract.ts';
+import { expectNoAxeViolations } from './axe.ts';
 import {
   FIGURES,
   contentOf,
@@ -42,6 +43,7 @@ for (const { id, page: path, gestures, goals } of FIGURES) {
       await expect(figure).not.toHaveAttribute('data-step', step!);
       await seekTo(figure);
       await expect(figure.locator('[aria-live="polite"]')).not.toBeEmpty();
+      await expect(figure.locator('[data-main]')).toBeEnabled();
       states.push(await contentOf(figure));
     }
     expect(states[1]).not.toEqual(states[0]);
@@ -53,6 +55,8 @@ for (const { id, page: path, gestures, goals } of FIGURES) {
     await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
     await wake(figure);
     await expect.poll(() => contentOf(figure)).toEqual(states.at(-1));
+
+    await expectNoAxeViolations(page, undefined, `figure[id="${id}"]`);
 
     const takeSnapshot = await snapshotsOf(page, id);
     const isOpening = (await page.locator('figure[data-figure]').first().getAttribute('id')) === id;
