@@ -1,6 +1,6 @@
 import { MAIL } from '#emq/keys.ts';
 import { fireTime, SCORES_PER_MS } from '#emq/scores.ts';
-import { anchor, Job, KeyList, Label, Lane, Slot, type Drag, type Rect } from '#ui/drawing/index.ts';
+import { anchor, Arrow, Job, KeyList, Label, Lane, Path, Slot, type Drag, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { timeInFull } from '#ui/words.ts';
 import { range } from 'd3-array';
@@ -25,19 +25,21 @@ export function Drawing({
   width,
   isNarrow,
 }: DrawingProps<FireTimeState, FireTimeActions>): ReactNode {
-  const { firstMs } = state;
+  const { firstMs, wantedSlot } = state;
   const due = fireTime(state.score);
   const jobs = keys.sortedSet(MAIL.delayed);
   const milliseconds = range(firstMs, firstMs + VISIBLE_MS);
   const visible = jobs.filter(({ score }) => milliseconds.includes(fireTime(score)));
   const neighbour = jobs.find(({ member, score }) => member === EARLIER && Math.abs(fireTime(score) - due) < NEARBY_MS);
   const baseMs = neighbour ? fireTime(neighbour.score) : firstMs;
+  const baseTime = timeInFull(baseMs).split(' ')[1]!;
   const offset = (ms: number, slot: number): string => {
     const distance = (ms - baseMs) * SCORES_PER_MS + slot;
     return `${distance < 0 ? '−' : '+'}${Math.abs(distance)}`;
   };
 
-  const slots = [...new Set([0, SCORES_PER_MS - 1, ...visible.map(({ score }) => score % SCORES_PER_MS), 1, 2, 3])]
+  const used = visible.map(({ score }) => score % SCORES_PER_MS);
+  const slots = [...new Set([0, SCORES_PER_MS - 1, ...used, wantedSlot ?? 1, 1, 2, 3])]
     .slice(0, COLUMNS)
     .toSorted((a, b) => a - b);
   const afterBreaks = slots.filter((slot, index) => index > 0 && slot > slots[index - 1]! + 1);
@@ -63,7 +65,7 @@ export function Drawing({
   return (
     <>
       <Label x={0} y={0}>
-        Scores, counted from {String(BigInt(baseMs) * BigInt(SCORES_PER_MS))}
+        Scores, counted from {baseTime}
       </Label>
       {slots.map((slot) => (
         <Label key={slot} x={anchor(cell(firstMs, slot), 'top').x} y={TOP - 21} anchor="middle" tone="arrival" strong>
@@ -91,10 +93,12 @@ export function Drawing({
             {slots.map((slot) => {
               const exact = BigInt(ms) * BigInt(SCORES_PER_MS) + BigInt(slot);
               if (visible.some(({ score }) => BigInt(score) === exact)) return null;
+              if (ms !== due) return <Slot key={slot} {...cell(ms, slot)} />;
+              if (slot === wantedSlot) return <Rounded key={slot} {...cell(ms, slot)} />;
               const isLost = BigInt(Number(exact)) !== exact;
               return (
                 <Fragment key={slot}>
-                  {ms === due && <Slot {...cell(ms, slot)} tone={isLost ? 'lost' : undefined} />}
+                  <Slot {...cell(ms, slot)} tone={isLost ? 'lost' : undefined} />
                   <Label {...anchor(cell(ms, slot), 'top', -15)} anchor="middle" tone={isLost ? 'lost' : 'muted'}>
                     {isLost ? <s>{offset(ms, slot)}</s> : offset(ms, slot)}
                   </Label>
@@ -124,7 +128,23 @@ export function Drawing({
           );
         }}
       </KeyList>
-      <Sum score={state.score} base={baseMs * SCORES_PER_MS} flipped={state.flipped} />
+      <Sum state={state} offset={offset(due, state.score % SCORES_PER_MS)} baseTime={baseTime} />
+    </>
+  );
+}
+
+/** The slot that the job asked for, with an arrow towards the one that it got. */
+function Rounded({ x, y, width, height }: Rect): ReactNode {
+  const turn = { x: x + width / 2, y: y + height * 0.75 };
+  return (
+    <>
+      <Job name={MINE} look="ghost" tone="lost" x={x} y={y} width={width} height={height / 2} />
+      <Path
+        d={`M${turn.x + 12},${y + height / 2}Q${turn.x + 12},${turn.y} ${turn.x},${turn.y}`}
+        tone="lost"
+        weight={2}
+      />
+      <Arrow from={turn} to={{ x: x + 5, y: turn.y }} tone="lost" weight={2} />
     </>
   );
 }

@@ -2,36 +2,34 @@ import { fireTime, SCORES_PER_MS } from '#emq/scores.ts';
 import { Item, Label, Score, useStage } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
 import { BitStrip } from './BitStrip.tsx';
-import { MINE } from './scenario.ts';
+import { MINE, type FireTimeState } from './scenario.ts';
 import './sum.css';
 
 const HEIGHT = 142;
-/** A slot has up to four digits. */
-const SLOT_DIGITS = 4;
 
 interface SumProps {
-  readonly score: number;
-  /** The digits that differ from this score are emphasised. */
-  readonly base: number;
-  readonly flipped: number | undefined;
+  readonly state: FireTimeState;
+  /** The score as its card shows it, counted from the first score of `baseTime`. */
+  readonly offset: string;
+  readonly baseTime: string;
 }
 
-/** The two parts of a score, the result and its bits, along the bottom of the drawing. */
-export function Sum({ score, base, flipped }: SumProps): ReactNode {
+/** The two parts of a score and the result, along the bottom of the drawing. */
+export function Sum({ state: { score, wantedSlot, flipped }, offset, baseTime }: SumProps): ReactNode {
   const { width, height, isNarrow } = useStage();
   const y = height - HEIGHT;
   const slotWidth = width * 0.22;
   const timeWidth = width - slotWidth - (isNarrow ? 76 : 110);
-  const [digits, baseDigits] = [String(BigInt(score)), String(BigInt(base))];
-  const changed = digits.split('').findIndex((digit, index) => digit !== baseDigits[index]);
-  const split = Math.max(Math.min(changed < 0 ? Infinity : changed, digits.length - SLOT_DIGITS), 0);
+  const slot = score % SCORES_PER_MS;
+  // The bits only matter once one is flipped, or the slot or the double is full.
+  const hasBits = flipped !== undefined || slot === SCORES_PER_MS - 1 || !Number.isSafeInteger(score + SCORES_PER_MS);
   return (
     <>
       <Label x={timeWidth / 2} y={y} anchor="middle" tone="due">
         {MINE}’s due time in ms
       </Label>
       <Label x={width - slotWidth / 2} y={y} anchor="middle" tone="arrival">
-        its slot
+        {wantedSlot === undefined ? 'its slot' : 'next slot'}
       </Label>
       <Score
         x={0}
@@ -48,13 +46,28 @@ export function Sum({ score, base, flipped }: SumProps): ReactNode {
         y={y + 20}
         width={slotWidth}
         height={32}
-        fields={[{ name: 'slot', value: score % SCORES_PER_MS, tone: 'arrival' }]}
+        fields={[{ name: 'slot', value: wantedSlot ?? slot, tone: 'arrival' }]}
       />
-      <Item className="fire-time-score" x={0} y={y + 58} width={width} height={32} instant>
-        = score {digits.slice(0, split)}
-        <b>{digits.slice(split)}</b>
-      </Item>
-      <BitStrip score={score} flipped={flipped} y={y + 101} />
+      {wantedSlot === undefined ? (
+        <Item className="fire-time-score" x={0} y={y + 58} width={width} height={32} instant>
+          = score {String(BigInt(score))}
+        </Item>
+      ) : (
+        <Label x={width / 2} y={y + 56} anchor="middle" tone="ink">
+          = score <s>{String(BigInt(score) + BigInt(wantedSlot - slot))}</s>
+          <br />
+          <b>rounded to {String(BigInt(score))}</b>
+        </Label>
+      )}
+      {hasBits ? (
+        <BitStrip score={score} flipped={flipped} y={y + 101} />
+      ) : (
+        <Label x={width / 2} y={y + 94} anchor="middle">
+          which is <b>{offset}</b>, counting from
+          <br />
+          the first score of {baseTime}
+        </Label>
+      )}
     </>
   );
 }

@@ -25,9 +25,11 @@ test('up to 2039-09-07T15:47:35.551Z every discriminator is exact; a millisecond
   for (const before of [0, 1, 3, 4095]) expect(scoreAfter(`1.edge.next.before-${before}`)).toBe(2 ** 53);
 });
 
-test('past the edge a sweep takes a job one millisecond early, and a job can inherit a later one’s millisecond', () => {
-  expect(frameAfter('1.edge.next').sentence).not.toContain('early');
-  expect(frameAfter('1.edge.next.next').sentence).toMatch(/takes it 1 ms early\.$/);
+test('past the edge a job is rounded onto its neighbour, or can inherit a later one’s millisecond', () => {
+  expect(frameAfter('1.edge').state.wantedSlot).toBeUndefined();
+  for (const link of ['1.overflow', '1.overflow.postpone.hasten']) {
+    expect(frameAfter(link).sentence).toContain('asks for slot 1 and is rounded onto `invoice`');
+  }
   const inherited = frameAfter(`1.timestamp-${2 ** 41}.delay-100.before-0.later-there`);
   expect(inherited.state.score).toBe(millisecondBand(2 ** 41 + 101).min);
   expect(inherited.sentence).toContain('wrong millisecond');
@@ -109,11 +111,15 @@ test.each([1_706_648_460_000, 2 ** 41 - 1, 2 ** 41, 2 ** 41 + 100])(
     await real.call('DEL', MAIL.delayed);
     await addOnServer('later', due + 1);
     expect(await addOnServer('report', due)).toBe(scoreAfter(link(0, 'there')));
-
-    // The bound of a sweep that runs a millisecond early, as Lua computes it on the server.
-    const sweep = 'return redis.call("ZRANGEBYSCORE", KEYS[1], 0, (ARGV[1] + 1) * 0x1000 - 1)';
-    const early = await real.call('EVAL', sweep, '1', MAIL.delayed, String(due - 1));
-    const { sentence } = frameAfter(link(0, 'there'));
-    expect(sentence.includes('1 ms early')).toBe((early as string[]).includes('report'));
   },
 );
+
+test.each([
+  [2 ** 41 - 1, []],
+  [2 ** 41 + 1, ['report']],
+])('on the real server a sweep 1 ms before %i takes %j', async (due, taken) => {
+  await addOnServer('report', due);
+  // The bound of a sweep, as Lua computes it on the server.
+  const sweep = 'return redis.call("ZRANGEBYSCORE", KEYS[1], 0, (ARGV[1] + 1) * 0x1000 - 1)';
+  expect(await real.call('EVAL', sweep, '1', MAIL.delayed, String(due - 1))).toEqual(taken);
+});

@@ -1,8 +1,8 @@
 import { MAIL } from '#emq/keys.ts';
 import { SCORES_PER_MS, delayedScore, fireTime, millisecondBand } from '#emq/scores.ts';
+import type { Send } from '#redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { addDelayed } from '#emq/steps/add.ts';
-import { readDue } from '#emq/steps/promote.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 import { code } from '#ui/words.ts';
 
@@ -17,6 +17,8 @@ export interface FireTimeState {
   readonly later: 'there' | 'none';
   /** The score as Redis stores it. */
   readonly score: number;
+  /** The slot that it asked for, if rounding gave it another in the same millisecond. */
+  readonly wantedSlot: number | undefined;
   /** The bit that this step flipped, counted from 0. */
   readonly flipped: number | undefined;
   /** The first millisecond in view. */
@@ -56,10 +58,16 @@ export const SLOT_BITS = 12;
 const HIGHEST_BIT = 54;
 export const MAX_DUE = 2 ** (HIGHEST_BIT + 1 - SLOT_BITS) - 1;
 
-/** Rebuilds the set, then checks whether a sweep would take the job 1 ms early. */
+/** The job asks for the slot after `invoice`'s, so a tie past the edge means that it was rounded down. */
+function roundedFrom(prepare: Send, due: number, score: number): number | undefined {
+  const isTie = Number(prepare('ZSCORE', MAIL.delayed, EARLIER)) === score;
+  return isTie && due >= EDGE && fireTime(score) === due ? (score % SCORES_PER_MS) + 1 : undefined;
+}
+
+/** Rebuilds the set. */
 function schedule(
   { prepare, send, budget }: ActionContext<unknown>,
-  wanted: Omit<FireTimeState, 'score' | 'flipped' | 'firstMs'>,
+  wanted: Omit<FireTimeState, 'score' | 'wantedSlot' | 'flipped' | 'firstMs'>,
 ): Result<FireTimeState> {
   const due = wanted.timestamp + wanted.delay;
   prepare('DEL', MAIL.delayed);
@@ -68,15 +76,18 @@ function schedule(
   const highest = lastOf(due, wanted.before);
   if (highest !== undefined) prepare('ZADD', MAIL.delayed, highest, EARLIER);
   addDelayed(send, MAIL, { id: MINE, due });
-  const early = readDue(send, MAIL, due - 1);
   const score = Number(prepare('ZSCORE', MAIL.delayed, MINE));
   const state = {
     ...wanted,
     score,
+    wantedSlot: roundedFrom(prepare, due, score),
     flipped: undefined,
     firstMs: due,
   };
-  return { state, sentence: sentence(state, early.includes(MINE)) };
+  return {
+    state,
+    sentence: describeRounding(state) ?? `${code(MINE)} gets slot ${score % SCORES_PER_MS} of its millisecond.`,
+  };
 }
 
 /** Changes the due time, keeping the delay unless the timestamp would go out of range. */
@@ -91,8 +102,9 @@ function flip({ state, send }: ActionContext<FireTimeState>, bit: number): Resul
   const score = Number(send('ZSCORE', MAIL.delayed, MINE));
   const due = fireTime(score);
   const before = score - millisecondBand(due).min;
+  const wantedSlot = score === state.score ? before + 2 ** bit : undefined;
   return {
-    state: { ...dueAt(state, due), before, score, flipped: bit, firstMs: scrollTo(state, due) },
+    state: { ...dueAt(state, due), before, score, wantedSlot, flipped: bit, firstMs: scrollTo(state, due) },
     sentence: `Flipping bit ${bit} ${whatMoved(state.score, score)}.`,
   };
 }
@@ -115,9 +127,19 @@ function move({ state, send, prepare }: ActionContext<FireTimeState>, due: numbe
   addDelayed(send, MAIL, { id: MINE, due });
   const score = Number(prepare('ZSCORE', MAIL.delayed, MINE));
   const slot = score % SCORES_PER_MS;
+  const moved = {
+    ...dueAt(state, due),
+    before: slot,
+    score,
+    wantedSlot: roundedFrom(prepare, due, score),
+    flipped: undefined,
+    firstMs: scrollTo(state, fireTime(score)),
+  };
   return {
-    state: { ...dueAt(state, due), before: slot, score, flipped: undefined, firstMs: scrollTo(state, fireTime(score)) },
-    sentence: `${code(MINE)} takes slot ${slot} of its new millisecond. Each millisecond’s scores start 4096 higher.`,
+    state: moved,
+    sentence:
+      describeRounding(moved) ??
+      `${code(MINE)} takes slot ${slot} of its new millisecond. Each millisecond’s scores start 4096 higher.`,
   };
 }
 
@@ -128,15 +150,11 @@ function lastOf(due: number, count: number): number | undefined {
   return score;
 }
 
-function sentence({ timestamp, delay, before, score }: FireTimeState, isEarly: boolean): string {
+function describeRounding({ timestamp, delay, score, wantedSlot }: FireTimeState): string | undefined {
   const due = timestamp + delay;
-  const wanted = BigInt(due) * BigInt(SCORES_PER_MS) + BigInt(before);
-  const ms = fireTime(score);
-  const sweep = isEarly ? ' A sweep takes it 1 ms early.' : '';
-  if (ms !== due) return `Rounding puts ${code(MINE)} in the wrong millisecond.${sweep}`;
-  if (wanted !== BigInt(score))
-    return `In ${new Date(due).getUTCFullYear()}, odd scores no longer fit, so ${code(MINE)} ties.${sweep}`;
-  return `${code(MINE)} gets slot ${before} of its millisecond.${sweep}`;
+  if (fireTime(score) !== due) return `Rounding puts ${code(MINE)} in the wrong millisecond.`;
+  if (wantedSlot === undefined) return undefined;
+  return `In ${new Date(due).getUTCFullYear()}, odd scores no longer fit. ${code(MINE)} asks for slot ${wantedSlot} and is rounded onto ${code(EARLIER)}.`;
 }
 
 /** How a delayed job’s score is built, and when a double can no longer hold it. */
@@ -194,7 +212,7 @@ export const fireTimeBits: Scenario<FireTimeState, FireTimeActions> = {
     },
     {
       name: 'last-slot',
-      text: 'Use Options to set all 12 slot bits to 1.',
+      text: 'Use Options to give `report` the last slot.',
       isReached: ({ state }) => state.score % SCORES_PER_MS === SCORES_PER_MS - 1,
     },
   ],
