@@ -9,7 +9,6 @@ export default defineFigure(scoreOrMember, {
   description:
     'The same six events in three sorted sets, with user and time in the score, in the member, or one in each. A query reads one continuous range, so the order of a set decides what it can find. As text, user 100 sorts before user 9.',
   prompt: 'Try the next query, or drag an end of the range.',
-  keyCommands: ['ZRANGEBYSCORE', 'ZRANGEBYLEX', 'ZPOPMIN'],
   height: HEIGHT,
   Drawing,
   Actions: ({ frame, act }) => (

@@ -1,5 +1,5 @@
 import type { Frame } from '#replay/index.ts';
-import { Dot, Item, Job, KeyList, Label, Lane, priorityTone, useStage, type Rect } from '#ui/drawing/index.ts';
+import { Dot, Item, Job, KeyList, Label, Lane, useStage, type Rect } from '#ui/drawing/index.ts';
 import { clockTime } from '#ui/words.ts';
 import { Fragment, type ReactNode } from 'react';
 import { EVENTS, KEYS, packed, type Event, type Packing } from './events.ts';
@@ -11,12 +11,13 @@ import './wrong-mark.css';
 
 export const TILE_HEIGHT = 44;
 const MARGIN = 3;
-const USERS = [...new Set(EVENTS.map(({ user }) => user))];
+/** A field's colour says whether it is stored in the score or in the member. */
+const TONES = { score: 'due', member: 'arrival' } as const;
 const TITLES = {
-  score: { title: 'In the score', order: 'user × 2³² + time, sorted as a number' },
-  member: { title: 'In the member', order: '“user:id:time”, sorted as text' },
-  hybrid: { title: 'One in each', order: 'the score is the user, and the member is “time”' },
-};
+  score: { part: 'score', fields: 'user and time', more: ', sorted as the number user × 2³² + time' },
+  member: { part: 'member', fields: 'user and time', more: ', sorted as text' },
+  hybrid: { part: 'score', fields: 'user', more: '' },
+} as const;
 
 /** The position of the gap that has this many members before it. */
 export const gapX = (gap: number, width: number): number => MARGIN + (gap * (width - 2 * MARGIN)) / EVENTS.length;
@@ -45,6 +46,7 @@ export function PackedSet({
   const question = questionOf(state);
   const { command, ends = question.ends } = question.attempts[packing];
   const answer = state.answers[packing];
+  const title = TITLES[packing];
   const gaps = answer && gapsOf(command, packing);
   const tone = !answer ? 'muted' : isRight(answer) ? 'success' : 'lost';
   const events = orderOf(packing);
@@ -64,15 +66,27 @@ export function PackedSet({
     const isWrong = isReturned !== answer?.wanted.includes(members[rank]!);
     const [name, rest] = sortKey(event, packing, isNarrow);
     const box = tile(rank);
+    const detail = state.id === 'names' ? (isNarrow ? `${event.name.slice(0, 2)}…` : event.name) : rest;
+    const look = isReturned ? 'filled' : isPopped ? 'crossed' : isWrong ? 'ghost' : undefined;
+    const half = { ...box, height: box.height / 2 };
     return (
       <>
-        <Job
-          name={name}
-          detail={state.id === 'names' ? (isNarrow ? `${event.name.slice(0, 2)}…` : event.name) : rest}
-          tone={priorityTone(USERS.length - USERS.indexOf(event.user))}
-          look={isReturned ? 'filled' : isPopped ? 'crossed' : isWrong ? 'ghost' : undefined}
-          {...box}
-        />
+        {packing === 'hybrid' ? (
+          <>
+            <Job name={name} tone={TONES.score} look={look} {...half} />
+            <Job
+              id={`member:${event.name}`}
+              name=""
+              detail={detail}
+              tone={TONES.member}
+              look={look}
+              {...half}
+              y={box.y + half.height}
+            />
+          </>
+        ) : (
+          <Job name={name} detail={detail} tone={TONES[packing]} look={look} {...box} />
+        )}
         {isWrong && (
           <Item className="wrong-mark" x={box.x + box.width / 2} y={box.y - 5} instant>
             <Dot x={0} y={0} radius={9} tone="lost" instant>
@@ -87,10 +101,15 @@ export function PackedSet({
   return (
     <>
       <Lane x={0} y={y} width={width} height={height} tone={tone === 'lost' ? tone : 'muted'} />
-      <Label x={10} y={y + 6} tone="ink">
-        <b>{TITLES[packing].title}</b>
-        {isNarrow ? packing === 'member' && ', as text' : `: ${TITLES[packing].order}`}
+      <Label x={10} y={y + 6} tone={TONES[title.part]}>
+        <b>{title.part}:</b> {title.fields}
+        {!isNarrow && title.more}
       </Label>
+      {packing === 'hybrid' && (
+        <Label x={88} y={y + 6} tone={TONES.member}>
+          <b>member:</b> time
+        </Label>
+      )}
       {answer && (
         <Label x={width - 10} y={y + 6} anchor="end" tone={tone} strong>
           {verdict(answer)}
@@ -102,6 +121,7 @@ export function PackedSet({
           to={gapX(gaps[1], width)}
           y={tiles}
           height={TILE_HEIGHT}
+          isBackwards={packing === 'member' && ends[1] < ends[0]}
           names={hasHandles ? undefined : ends.map((end) => (packing === 'member' ? `“${end}”` : end))}
         />
       )}
@@ -119,13 +139,13 @@ export function PackedSet({
 /** The part of an event that its set sorts by first, and the part that breaks ties. */
 function sortKey({ user, at }: Event, packing: Packing, isShort: boolean): readonly [string, string] {
   const time = clockTime(at * 1000).slice(0, 'hh:mm'.length);
-  if (isShort) return [packing === 'member' ? `“${user}”` : String(user), time];
-  return [packing === 'member' ? `“user:${user}”` : `user ${user}`, packing === 'score' ? time : `“${time}”`];
+  if (packing === 'member') return [isShort ? `${user}:` : `user:${user}:`, time];
+  return [isShort ? String(user) : `user ${user}`, time];
 }
 
 function verdict(answer: Answer): string {
   const { returned, wanted } = answer;
-  if (isRight(answer)) return `✓ finds ${wanted.length} of ${wanted.length}`;
+  if (isRight(answer)) return `✓ finds ${wanted.length}`;
   const missed = wanted.filter((member) => !returned.includes(member)).length;
-  return missed > 0 ? `✗ misses ${missed} of ${wanted.length}` : `✗ ${returned.length - wanted.length} too many`;
+  return missed > 0 ? `✗ misses ${missed}` : `✗ ${returned.length - wanted.length} too many`;
 }

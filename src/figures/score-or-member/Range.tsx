@@ -8,6 +8,8 @@ interface RangeProps {
   /** The row of members that it encloses. */
   readonly y: number;
   readonly height: number;
+  /** Whether its end sorts before its start. */
+  readonly isBackwards: boolean;
   readonly names: readonly string[] | undefined;
 }
 
@@ -15,11 +17,28 @@ const PADDING = 5;
 const RADIUS = 11;
 /** The room that the name of an end needs, in px. */
 const NAME_WIDTH = 76;
+const END_WIDTH = 90;
 
 /** A frame around the members in a range, which closes to a line if the range is empty. */
-export function Range({ from, to, y, height, names }: RangeProps): ReactNode {
+export function Range({ from, to, y, height, isBackwards, names }: RangeProps): ReactNode {
   const { width } = useStage();
   const [top, bottom] = [y - PADDING, y + height + PADDING];
+  if (isBackwards) {
+    const bracket = (x: number, side: number): string =>
+      `M${x + side * 14},${top}H${x + side * 2}V${bottom}H${x + side * 14}`;
+    const start = Math.min(from + 4, width - END_WIDTH);
+    return (
+      <>
+        <Path d={bracket(to, -1) + bracket(from, 1)} tone="lost" weight={2} />
+        <Label x={Math.min(to - 4, start - 10)} y={bottom + 1} anchor="end" tone="lost" strong>
+          ends at {names?.[1]}
+        </Label>
+        <Label x={start} y={bottom + 1} tone="lost" strong>
+          starts at {names?.[0]}
+        </Label>
+      </>
+    );
+  }
   const right = Math.max(from, to);
   const isEmpty = right === from;
   const r = Math.min(RADIUS, right - from);

@@ -1,6 +1,7 @@
 import { prioritizedScore } from '#emq/scores.ts';
 import type { Arg } from '#replay/index.ts';
-import { FIRST_SECOND, KEYS, type Event, type Packing } from './events.ts';
+import { code } from '#ui/words.ts';
+import { EVENTS, FIRST_SECOND, KEYS, type Event, type Packing } from './events.ts';
 
 /** What to call the two ends of a range. */
 type Ends = readonly [from: string, to: string];
@@ -30,7 +31,6 @@ const byScore = (key: string, min: Arg, max: Arg): Arg[] => ['ZRANGEBYSCORE', ke
 const byLex = (key: string, min: string, max: string): Arg[] => ['ZRANGEBYLEX', key, min, max];
 
 const BYTES = 'Members sort as text, so 100 comes before 20, 7 and 9.';
-const BACKWARDS = 'As text, `99:` sorts before `9:`, so the range ends before it starts.';
 const BUCKET = 'Its score holds only the user, so it cannot filter by time.';
 const NOT_FIRST = 'The events are sorted by user, not by this field.';
 const UNEQUAL = '`ZRANGEBYLEX` needs equal scores.';
@@ -39,8 +39,20 @@ const ONE = FIRST_SECOND + 60;
 const TWO = FIRST_SECOND + 120;
 const FOUR = FIRST_SECOND + 240;
 
-/** Asks for every event of a range of users. @param but why the range fails as text, if it does */
-function aboutUsers([from, to]: Users, but?: string): Question {
+/** Why a range of users goes wrong as text, if it does. */
+function textFault([from, to]: Users): string | undefined {
+  const [start, end] = [`${from}:`, `${to}:`];
+  if (end < start) return `As text, ${code(end)} sorts before ${code(start)}, so the range ends before it starts.`;
+  const isInside = (user: number): boolean => `${user}:` >= start && `${user}:` <= end;
+  const stray = EVENTS.find(({ user }) => isInside(user) !== (user >= from && user <= to));
+  if (!stray) return undefined;
+  const where = isInside(stray.user) ? 'sorts' : 'does not sort';
+  return `Text sorts by character, so ${code(`${stray.user}:`)} ${where} between ${code(start)} and ${code(end)}.`;
+}
+
+/** Asks for every event of a range of users. */
+function aboutUsers([from, to]: Users): Question {
+  const but = textFault([from, to]);
   return {
     text: from === to ? `events of user ${from}` : `users ${from} to ${to}`,
     ends: [String(from), String(to)],
@@ -48,7 +60,11 @@ function aboutUsers([from, to]: Users, but?: string): Question {
     wanted: (events) => events.filter(({ user }) => user >= from && user <= to),
     attempts: {
       score: { command: byScore(score, prioritizedScore(from, 0), `(${prioritizedScore(to + 1, 0)}`) },
-      member: { command: byLex(member, `[user:${from}:`, `(user:${to}:\xff`), ...(but !== undefined && { but }) },
+      member: {
+        command: byLex(member, `[user:${from}:`, `(user:${to}:\xff`),
+        ends: [`${from}:`, `${to}:`],
+        ...(but !== undefined && { but }),
+      },
       hybrid: { command: byScore(hybrid, from, to) },
     },
   };
@@ -66,7 +82,7 @@ export const QUESTIONS = {
       hybrid: { command: byScore(hybrid, 100, 100), but: BUCKET, ends: ['100', '100'] },
     },
   },
-  users: aboutUsers([9, 99], BACKWARDS),
+  users: aboutUsers([9, 99]),
   time: {
     text: 'all users, 21:01 to 21:04',
     ends: ['21:01', '21:04'],
@@ -103,7 +119,7 @@ export const QUESTION_IDS = Object.keys(QUESTIONS) as QuestionId[];
 
 /** A listed query, or the range of users that the reader has dragged. */
 export function questionOf({ id, users }: { readonly id: QuestionId; readonly users?: Users | undefined }): Question {
-  return users ? aboutUsers(users, BYTES) : QUESTIONS[id];
+  return users ? aboutUsers(users) : QUESTIONS[id];
 }
 
 /** The queries that the main button steps through. The others are left for the challenge. */

@@ -70,7 +70,8 @@ test('says when a reply is only right by luck', () => {
 test('a dragged range of users picks up a stray user as text', () => {
   const { state, sentence } = frameAfter('1.range-20-99');
   expect(state.answers.member?.returned).toEqual(['user:20:1706648450:share', 'user:7:1706648420:export']);
-  expect(sentence).toMatch(/^The second layout fails\. Members sort as text/);
+  expect(sentence).toBe('The second layout fails. Text sorts by character, so `7:` sorts between `20:` and `99:`.');
+  expect(frameAfter('1.range-20-99').exchanges.at(-1)?.command[1]).toBe(KEYS.member);
 });
 
 test('draws each range around exactly the members that Redis returns', () => {

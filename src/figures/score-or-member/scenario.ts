@@ -51,13 +51,16 @@ function ask({ send, prepare, state }: Context, id: QuestionId, packing: Packing
 }
 
 function askAll(context: Context, id: QuestionId, users?: Users): Result<AskedState> {
-  const state = PACKINGS.reduce<AskedState | undefined>(
+  // The card shows the last command, so the layout that the sentence explains goes last.
+  const { attempts } = questionOf({ id, users });
+  const explained = PACKINGS.find((packing) => attempts[packing].but) ?? 'hybrid';
+  const state = [...PACKINGS.filter((packing) => packing !== explained), explained].reduce<AskedState | undefined>(
     (asked, packing) => ask({ ...context, state: asked }, id, packing, users).state,
     undefined,
   )!;
   const wrong = PACKINGS.filter((packing) => !isRight(state.answers[packing]!));
   if (!wrong[0]) return { state, sentence: 'All three layouts return exactly the right events.' };
-  const attempt = questionOf(state).attempts[wrong[0]];
+  const attempt = attempts[wrong[0]];
   const summary = [`The ${POSITIONS[wrong[0]]} layout fails.`, 'Two layouts fail.', 'All three layouts fail.'][
     wrong.length - 1
   ]!;
