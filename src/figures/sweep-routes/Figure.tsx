@@ -1,15 +1,18 @@
 import { MAIL } from '#emq/keys.ts';
-import { Button, NumberField } from '#ui/controls/index.ts';
+import { Button, NumberField, Select } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
+import { range } from 'd3-array';
 import type { ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
 import { ROUTES_HEIGHT } from '../shared/drawings/PromotionRoutes.tsx';
+import { priorityText } from '../shared/scenarios/delayed-jobs.ts';
 import { Drawing } from './Drawing.tsx';
-import { LAST_SECOND, sweepRoutes, type SweepActions, type SweepState } from './scenario.ts';
+import { LAST_SECOND, MAX_PRIORITY, sweepRoutes, type SweepActions, type SweepState } from './scenario.ts';
 
 type Props = PartProps<SweepState, SweepActions>;
 
 const { actions } = sweepRoutes;
+const PRIORITIES = Object.fromEntries(range(MAX_PRIORITY + 1).map((priority) => [priority, priorityText(priority)]));
 
 function Actions({ frame: { keys, state }, act }: Props): ReactNode {
   const isDone =
@@ -24,7 +27,7 @@ function Actions({ frame: { keys, state }, act }: Props): ReactNode {
   );
 }
 
-function Options({ frame: { state }, act }: Props): ReactNode {
+function Options({ frame: { state, keys }, act }: Props): ReactNode {
   return (
     <>
       <NumberField
@@ -33,6 +36,16 @@ function Options({ frame: { state }, act }: Props): ReactNode {
         value={(state.now - OPENS) / 1000}
         onChange={(value) => act('clock', value)}
       />
+      {keys.sortedSet(MAIL.delayed).map(({ member }) => (
+        <Select
+          key={member}
+          label={`Give ${member}`}
+          options={Object.keys(PRIORITIES)}
+          labels={PRIORITIES}
+          value={String(state.jobs.find(({ id }) => id === member)!.priority)}
+          onChange={(priority) => act('prioritize', member, Number(priority))}
+        />
+      ))}
       <Button onClick={() => act('add', 0, 'fifo')}>Add a job</Button>
       <Button onClick={() => act('add', 0, 'lifo')}>Add a job with lifo</Button>
     </>

@@ -1,11 +1,11 @@
-import { drag, option, press, tap, type Gesture } from '../testing/contract.ts';
+import { choose, drag, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Finish job'),
   press('Finish job'),
   press('Start again'),
   option(press('Add a job')),
-  tap('digest'),
+  option(choose('Give digest', 'priority 1')),
   drag('now'),
   press('Sweep'),
   option(press('Add a job with lifo')),

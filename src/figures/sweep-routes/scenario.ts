@@ -191,7 +191,7 @@ export const sweepRoutes: Scenario<SweepState, SweepActions> = {
     },
     {
       name: 'all-wait',
-      text: 'Edit priorities to sweep all four jobs to `wait`.',
+      text: 'Use Options to sweep all four jobs to `wait`.',
       isReached: ({ state: { moved } }) => moved.length >= DELAYED.length && moved.every(({ tier }) => tier === 0),
       needsReset: ({ keys }) => keys.sortedSet(MAIL.delayed).length < DELAYED.length,
     },

@@ -4,7 +4,7 @@ import type { KeyView } from '#replay/index.ts';
 import { Button } from '#ui/controls/index.ts';
 import { Item, Job, KeyList, Label, Lane, priorityTone, Slot, useStage } from '#ui/drawing/index.ts';
 import type { Drag, JobProps, Rect } from '#ui/drawing/index.ts';
-import { clockTime, count, dueIn, duration } from '#ui/words.ts';
+import { clockTime, dueIn, duration } from '#ui/words.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
@@ -22,7 +22,7 @@ interface DelayedTimelineProps {
   readonly clock?: Pick<Drag, 'max' | 'onChange'>;
   /** Jobs that a script has removed but not yet looked at. */
   readonly removed?: readonly string[];
-  readonly press: (job: DelayedJob) => NonNullable<JobProps['press']>;
+  readonly press?: (job: DelayedJob) => NonNullable<JobProps['press']>;
   /** Where there is room, the press is a button with this text beside the card. */
   readonly buttonText?: string;
 }
@@ -30,6 +30,8 @@ interface DelayedTimelineProps {
 const TOP = 34;
 /** The room that the clock's handle takes between the due jobs and the rest. */
 const HANDLE_ROOM = 38;
+/** The height of a due time that goes above its card. */
+const TIME_HEIGHT = 18;
 const SECOND = 1000;
 
 /** The width of the delayed set's column, which starts at the stage's left edge. */
@@ -51,22 +53,23 @@ export function DelayedTimeline({
   const width = delayedWidth(stage.width);
   const isRoomy = width >= 190;
   const delayed = keys.sortedSet(MAIL.delayed);
-  const dueCount = delayed.filter(({ score }) => score <= dueBound(now)).length;
   const rows = jobs.toSorted((a, b) => a.due - b.due);
   const end = Math.max(OPENS + 12 * SECOND, now, ...jobs.map(({ due }) => due));
   const room = stage.height - TOP - (clock ? HANDLE_ROOM : 0);
-  const pitch = Math.min(room / rows.length, clock ? 50 : Infinity);
+  const pitch = Math.min(room / rows.length, clock ? (isRoomy ? 50 : 66) : Infinity);
+  const timeRoom = clock && !isRoomy && pitch >= 44 ? TIME_HEIGHT : 0;
+  const cardHeight = Math.min(pitch - (timeRoom ? timeRoom + 4 : 8), 42);
   // Each job has its own row, and the spare height is shared out by time, so the handle never covers a card.
   const spare = scaleLinear([OPENS, end], [0, room - pitch * rows.length]);
   const handleY = (time: number): number =>
-    TOP + spare(time) + pitch * rows.filter(({ due }) => due <= time).length + HANDLE_ROOM / 2 - 4;
+    TOP + spare(time) + pitch * rows.filter(({ due }) => due <= time).length + HANDLE_ROOM / 2 - (timeRoom ? 2 : 4);
   const seconds = range(OPENS, end + 1, SECOND);
-  const hasDetail = pitch >= 44;
+  const hasDetail = cardHeight >= 36;
   const box = (job: DelayedJob): Rect => ({
     x: 7,
-    y: TOP + spare(job.due) + pitch * rows.indexOf(job) + (clock && job.due > now ? HANDLE_ROOM : 0),
+    y: TOP + timeRoom + spare(job.due) + pitch * rows.indexOf(job) + (clock && job.due > now ? HANDLE_ROOM : 0),
     width: isRoomy ? width - 100 : width - 14,
-    height: Math.min(pitch - 8, 42),
+    height: cardHeight,
   });
   const card = (job: DelayedJob, props: Partial<JobProps>): ReactNode => (
     <Job
@@ -84,11 +87,6 @@ export function DelayedTimeline({
       <Label x={10} y={6} tone="due" strong>
         {isRoomy ? 'Delayed set' : 'Delayed'}
       </Label>
-      {clock && !isRoomy && dueCount > 0 && rows.every((job) => box(job).y > TOP + 14) && handleY(now) > TOP + 24 && (
-        <Label x={10} y={24} tone="due">
-          {count(dueCount, 'job')} due
-        </Label>
-      )}
       {rows.map((job) => {
         const isDelayed = delayed.some(({ member }) => member === job.id);
         const { x, y, height } = box(job);
@@ -99,6 +97,18 @@ export function DelayedTimeline({
             {!clock && (
               <Label x={x + 3} y={y + height + 3} tone="due" strong={!isDelayed}>
                 {isDelayed ? dueIn(job.due - now) : `${duration(job.due - now)} early`}
+              </Label>
+            )}
+            {timeRoom > 0 && (
+              <Label
+                x={width / 2}
+                y={y - timeRoom}
+                anchor="middle"
+                tone={isDelayed ? 'due' : 'muted'}
+                strong={isDelayed && job.due <= now}
+              >
+                {width >= 100 && 'due '}
+                {clockTime(job.due)}
               </Label>
             )}
             {isDelayed && clock && isRoomy && (
@@ -122,13 +132,14 @@ export function DelayedTimeline({
           scale={scaleLinear(seconds, seconds.map(handleY))}
           onChange={clock.onChange}
         >
-          {width > 124 && 'now '}
+          now{width > 124 ? ' ' : <br />}
           {clockTime(now)}
         </VerticalHandle>
       )}
       <KeyList name={MAIL.delayed} members={delayed} marks={({ score }) => ({ due: score <= dueBound(now) })}>
         {({ member }) => {
           const job = jobs.find(({ id }) => id === member)!;
+          if (!press) return card(job, {});
           if (!buttonText || !isRoomy) return card(job, { press: press(job) });
           const { label, onPress } = press(job);
           return (
