@@ -1,4 +1,4 @@
-import { Button, Choice } from '#ui/controls/index.ts';
+import { Button, Choice, Switch } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { MAIL } from '#emq/keys.ts';
@@ -38,6 +38,9 @@ function Options({ frame: { state }, act }: Props): ReactNode {
         value={state.zone}
         onChange={(value) => act('zone', value)}
       />
+      <Switch checked={state.showsBackup} onChange={(isOn) => act('backup', isOn ? 'shown' : 'hidden')}>
+        Show the 02:30 backup
+      </Switch>
     </>
   );
 }
@@ -47,7 +50,7 @@ export default defineFigure(cronOrInterval, {
   description:
     'A calendar of the weekend when Berlin changes its clocks. A cron job stays at 09:00, while a 24-hour interval shifts by an hour.',
   prompt: 'Skip to Sunday, when the clocks change.',
-  keyCommands: ['ZADD', 'ZRANGE'],
+  keyCommands: ['ZADD'],
   height: HEIGHT,
   Drawing,
   Actions,

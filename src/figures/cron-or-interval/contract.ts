@@ -1,4 +1,4 @@
-import { drag, option, press, type Gesture } from '../testing/contract.ts';
+import { drag, flip, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Next day'),
@@ -7,6 +7,7 @@ export const gestures: readonly Gesture[] = [
   press('Start again'),
   drag('now'),
   press('Next run'),
+  option(flip('Show the 02:30 backup')),
   option(press('October')),
 ];
 

@@ -40,6 +40,16 @@ test('skips a day at a time', () => {
   expect(sentenceAfter('1.day.day')).toMatch(/^On Monday, `digest` ran at 09:00 after 24 hours/);
 });
 
+test('mentions `backup` only once it is in view', () => {
+  expect(sentenceAfter('1.now-20')).toContain('the next run is `digest`');
+  expect(sentenceAfter('1.backup-shown.now-20')).toContain('the next run is `backup`');
+});
+
+test('explains why a pattern in UTC moves', () => {
+  expect(sentenceAfter('1.zone-utc')).toContain('moves from 10:00 to 11:00 in Berlin');
+  expect(sentenceAfter('1.change-october.zone-utc')).toContain('moves from 11:00 to 10:00 in Berlin');
+});
+
 test('Berlin time matches Intl', () => {
   const clock = new Intl.DateTimeFormat('en-GB', {
     timeZone: 'Europe/Berlin',

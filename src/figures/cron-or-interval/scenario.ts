@@ -4,6 +4,7 @@ import { nextEverySlot } from '#emq/steps/schedule.ts';
 import { scoredMembers, type ScoredMember, type Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Frame, type Result, type Scenario } from '#replay/index.ts';
 import { code, list } from '#ui/words.ts';
+import { least } from 'd3-array';
 import { CHANGES, HOUR, berlinDay, berlinHour, type Change } from './berlin.ts';
 import { EVERY, type Zone } from './schedulers.ts';
 
@@ -12,6 +13,8 @@ export interface CronOrIntervalState {
   readonly zone: Zone;
   /** In Unix ms. */
   readonly now: number;
+  /** `backup` is always scheduled, but stays out of view until the reader asks for it or steps to its run. */
+  readonly showsBackup: boolean;
 }
 
 export type CronOrIntervalActions = {
@@ -21,6 +24,7 @@ export type CronOrIntervalActions = {
   day: readonly [];
   change: readonly [Change];
   zone: readonly [Zone];
+  backup: readonly ['shown' | 'hidden'];
 };
 
 const IDS = ['digest', 'report', 'backup'] as const;
@@ -61,9 +65,11 @@ export function runsOf(
 
 /** Runs everything due by `state.now`. Each run updates its scheduler's entry. */
 function runUntil({ send, prepare }: ActionContext<unknown>, state: CronOrIntervalState): Result<CronOrIntervalState> {
-  const running = IDS.filter((id) => runsOf(id, state)[1] === state.now);
+  const shown = IDS.filter((id) => state.showsBackup || id !== 'backup');
+  const running = shown.filter((id) => runsOf(id, state)[1] === state.now);
   for (const id of IDS) (running.includes(id) ? send : prepare)('ZADD', MAIL.repeat, runsOf(id, state)[2], id);
-  const [head] = scoredMembers(send('ZRANGE', MAIL.repeat, 0, -1, 'WITHSCORES'));
+  const entries = shown.map((member) => ({ member, score: Number(send('ZSCORE', MAIL.repeat, member)) }));
+  const head = least(entries, ({ score }) => score);
   return {
     state,
     sentence: `${berlinDay(state.now)}, ${berlinHour(state.now)} in Berlin: ${whatRuns(running, state) ?? nextUp(head!)}.`,
@@ -94,6 +100,20 @@ function skipDay(context: ActionContext<CronOrIntervalState>): Result<CronOrInte
   return { state, sentence: `On ${berlinDay(state.now)}, ${list(runs)}.` };
 }
 
+function setZone(context: ActionContext<CronOrIntervalState>, zone: Zone): Result<CronOrIntervalState> {
+  const { state } = runUntil(context, { ...context.state, zone });
+  const [saturday, sunday] = slotsOf('digest', state)
+    .filter((slot) => slot > spanOf(state.change).from)
+    .map(berlinHour);
+  return {
+    state,
+    sentence:
+      saturday === sunday
+        ? `The pattern follows Berlin’s clocks, so ${code('digest')} stays at ${sunday}.`
+        : `UTC has no clock change, so ${code('digest')} at 09:00 UTC moves from ${saturday} to ${sunday} in Berlin.`,
+  };
+}
+
 function readHead(send: Send): ScoredMember {
   return scoredMembers(send('ZRANGE', MAIL.repeat, 0, 0, 'WITHSCORES'))[0]!;
 }
@@ -109,7 +129,12 @@ export const cronOrInterval: Scenario<CronOrIntervalState, CronOrIntervalActions
   watch: () => [MAIL.repeat],
   now: ({ now }) => now,
   start(context) {
-    const { state } = runUntil(context, { change: 'march', zone: 'berlin', now: spanOf('march').from });
+    const { state } = runUntil(context, {
+      change: 'march',
+      zone: 'berlin',
+      now: spanOf('march').from,
+      showsBackup: false,
+    });
     return { state, sentence: 'On Saturday, `digest` and `report` both run at 09:00.' };
   },
   actions: {
@@ -123,8 +148,9 @@ export const cronOrInterval: Scenario<CronOrIntervalState, CronOrIntervalActions
       params: [],
       run(context) {
         const { state } = context;
-        const { score } = readHead(context.prepare);
-        if (score <= spanOf(state.change).to) return runUntil(context, { ...state, now: score });
+        const { member, score } = readHead(context.prepare);
+        const showsBackup = state.showsBackup || member === 'backup';
+        if (score <= spanOf(state.change).to) return runUntil(context, { ...state, now: score, showsBackup });
         return { state, sentence: 'The timeline ends here. Reset to start again.' };
       },
     },
@@ -135,7 +161,11 @@ export const cronOrInterval: Scenario<CronOrIntervalState, CronOrIntervalActions
     },
     zone: {
       params: [oneOf({ berlin: 'Europe/Berlin', utc: 'Unset (UTC)' })],
-      run: (context, zone) => runUntil(context, { ...context.state, zone }),
+      run: setZone,
+    },
+    backup: {
+      params: [oneOf(['shown', 'hidden'])],
+      run: (context, view) => runUntil(context, { ...context.state, showsBackup: view === 'shown' }),
     },
   },
   goals: [
