@@ -11,7 +11,7 @@ type Props = DrawingProps<UpsertState, UpsertActions> & { readonly pending: numb
 
 /** What the same boots would leave if each added a plain job, and the emails that either approach would send. */
 export function Comparison({ pending, ...props }: Props): ReactNode {
-  const { history } = props.frame.state;
+  const { added: dueTimes } = props.frame.state;
   const added = column(props, 0);
   const servers = column(props, 1);
   return (
@@ -22,19 +22,19 @@ export function Comparison({ pending, ...props }: Props): ReactNode {
         <br />
         adds a job
       </Label>
-      {history.map(({ slot, server }, row) => (
-        <Fragment key={server}>
+      {range(dueTimes.length).map((row) => (
+        <Fragment key={row}>
           <Arrow from={anchor(servers.card(row), 'left', 2)} to={anchor(added.card(row), 'right', 3)} />
           <Job
             name="digest"
-            detail={row === 0 ? `for ${hourAndMinute(slot)}` : 'duplicate'}
+            detail={row === 0 ? `for ${hourAndMinute(dueTimes[row]!)}` : 'duplicate'}
             tone={row === 0 ? 'due' : 'lost'}
             look="filled"
             {...added.card(row)}
           />
         </Fragment>
       ))}
-      <Inbox under={added.box} emails={history.length} />
+      <Inbox under={added.box} emails={dueTimes.length} />
       <Label {...anchor(servers.box, 'bottom', 24)} anchor="middle" tone="ink">
         At {hourAndMinute(FIRST)},
         <br />

@@ -11,7 +11,7 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = {
-  lost: '1.deploy.clock-99.boot',
+  lost: '1.clock-60.boot',
   survives: '1.code-hour.boot.clock-45.boot',
   duplicate: '1.pause-paused.clock-45.ask.boot',
 };

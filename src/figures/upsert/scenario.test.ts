@@ -38,6 +38,15 @@ test('deploys four servers six minutes apart', () => {
   );
 });
 
+test('plain adds leave a job for each server', () => {
+  expect(frameAfter('1.fleet').state.added.map(hourAndMinute)).toEqual(Array.from({ length: 5 }, () => '21:00'));
+});
+
+test('deploying again and again wins no challenge', () => {
+  const frame = frameAfter(`1.fleet${'.deploy'.repeat(16)}`);
+  expect(upsert.goals!.filter(({ isReached }) => isReached(frame))).toEqual([]);
+});
+
 test('shows the job pending, then due, and only then lost', () => {
   const replay = new Replay(upsert);
   replay.act('deploy');

@@ -7,6 +7,7 @@ import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#r
 import { count } from '#ui/words.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';
 import { FIRST, HOUR, hourAndMinute, LAST, MINUTE, nextAtMinute, slotOf } from '../shared/data/hours.ts';
+import { plainAdds } from './plain-adds.ts';
 
 /** The schedules the app can declare: an interval in ms, or the minute of an hourly cron pattern. */
 export const CODES = {
@@ -42,6 +43,8 @@ export interface UpsertState {
   readonly isPaused: boolean;
   /** Oldest first. */
   readonly history: readonly Creation[];
+  /** The due times of the jobs that the opening boots would leave if each called `add`. */
+  readonly added: readonly number[];
   /** Whether the reader has gone beyond booting the first servers. */
   readonly isExploring: boolean;
 }
@@ -87,8 +90,15 @@ function boot(context: ActionContext<UpsertState>): Result<UpsertState> {
   if (!run) return { state, sentence: 'The upsert is rejected because that slot already has a job.' };
   const server = (state.history.findLast((entry) => entry.server)?.server ?? 0) + 1;
   const booted = { time: state.now, server, slot: run.slot, replaced: run.replaced };
+  const history = [...state.history, booted];
+  const added = isComparing({ ...state, history })
+    ? plainAdds(
+        context.prepare,
+        history.map(({ slot }) => slot),
+      )
+    : state.added;
   return {
-    state: { ...state, declared: state.code, history: [...state.history, booted] },
+    state: { ...state, declared: state.code, history, added },
     sentence: describeBoot(booted, state.isPaused),
   };
 }
@@ -196,6 +206,7 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
         declared: 'full',
         isPaused: false,
         history: [{ time: now, server: 1, slot }],
+        added: plainAdds(prepare, [slot]),
         isExploring: false,
       },
       sentence: 'Each server upserts the hourly `digest` when it boots.',
@@ -244,12 +255,9 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
   goals: [
     {
       name: 'lost',
-      text: 'Lose the 22:00 run.',
-      isReached: ({ state }) => state.history.some((booted) => hasLostRun(booted) && booted.replaced === FIRST + HOUR),
-      needsReset: ({ keys }) =>
-        [...keys.list(MAIL.active), ...keys.sortedSet(MAIL.completed).map(({ member }) => member)].some(
-          (id) => slotOf(id) === FIRST + HOUR,
-        ),
+      text: 'Lose a run that is at least 30 minutes overdue.',
+      isReached: ({ state }) =>
+        state.history.some((booted) => hasLostRun(booted) && booted.time - booted.replaced! >= 30 * MINUTE),
     },
     {
       name: 'survives',
