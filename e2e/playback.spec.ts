@@ -17,7 +17,8 @@ test('a race plays from its start, and reveals its outcome only at the end', asy
   const end = await moment(figure).getAttribute('max');
   await moment(figure).press('Home');
   await expect(figure.locator('ol[data-key="delayed_queue"] > [data-member="pay"]')).toHaveCount(1);
-  await expect(figure.locator('[data-wire] .command-summary')).not.toContainText('ZREM');
+  await button(figure, 'All commands').click();
+  await expect(figure.locator('[data-wire]')).not.toContainText('ZREM');
   await expect(figure.locator('[data-reached]')).toHaveCount(0);
   await expect(announced(figure)).toHaveText((await sentence(figure).textContent())!);
   await expectNoAxeViolations(page);

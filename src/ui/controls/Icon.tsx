@@ -14,7 +14,6 @@ const PATHS = {
   pause: 'M5.5 3v10m5-10v10',
   play: 'M5 3v10l8-5z',
   reset: 'M3 2.5V6h3.5M3.2 6A5.2 5.2 0 1 1 3 9.5',
-  share: 'M8 10V2M5 4.5 8 2l3 2.5M3 8.5v5h10v-5',
 } as const;
 
 export function Icon({ name }: { readonly name: keyof typeof PATHS }): ReactNode {

@@ -9,6 +9,8 @@ interface CommandLogProps {
   readonly exchanges: readonly Exchange[];
   /** The ones to choose the summary from. */
   readonly latestExchanges: readonly Exchange[];
+  /** How many of the step's commands playback has not reached yet. */
+  readonly pending: number;
   /** More buttons for the same row. */
   readonly children: ReactNode;
   readonly keyCommands: readonly string[] | undefined;
@@ -19,12 +21,14 @@ interface CommandLogProps {
 export function CommandLog({
   exchanges,
   latestExchanges,
+  pending,
   keyCommands,
   transcript,
   children,
 }: CommandLogProps): ReactNode {
   const [isOpen, setOpen] = useState(false);
-  const log = formatExchanges(isOpen ? transcript().flatMap((step) => step.exchanges) : exchanges);
+  const all = isOpen ? transcript().flatMap((step) => step.exchanges) : undefined;
+  const log = formatExchanges(all?.slice(0, all.length - pending) ?? exchanges);
   return (
     <div className="card-commands">
       <div className="card-disclosures">

@@ -151,6 +151,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
       <CommandLog
         exchanges={frame.exchanges}
         latestExchanges={playback.latestExchanges}
+        pending={view.frame.exchanges.length - frame.exchanges.length}
         keyCommands={keyCommands}
         transcript={replay.transcript}
       >
