@@ -1,10 +1,10 @@
 import { option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Take next'),
   press('Score by priority'),
   press('Take next'),
   press('Score by time'),
+  press('Take next'),
   press('Take next'),
   press('Wait, then take'),
   option(press('200')),

@@ -19,7 +19,9 @@ test('takes a delayed job only when due, and a prioritised job immediately', () 
   expect(frameAfter('1.take.take.take').sentence).toBe(
     'At 21:03:15 nothing is due: `welcome` has to wait until 21:04:00.',
   );
-  expect(frameAfter('1.reading-prioritized.take').sentence).toBe('The worker took `reset`: priority 1, arrival 6.');
+  expect(frameAfter('1.reading-prioritized.take').sentence).toBe(
+    'The worker took `reset`, whose score packs two numbers: priority 1 × 2³² + arrival 6.',
+  );
 });
 
 test('waits for the head when nothing is due', () => {

@@ -55,7 +55,9 @@ const CROWD: readonly Job[] = Array.from({ length: 200 }, (_, index) => ({
 export const JOBS_OF: Readonly<Record<Size, readonly Job[]>> = { few: MAILS, crowd: CROWD };
 export const ALL_JOBS = new Map([...MAILS, ...CROWD].map((job) => [job.id, job]));
 /** Arrival numbers count from 1 in either list. */
-const ARRIVALS = new Map([MAILS, CROWD].flatMap((jobs) => jobs.map(({ id }, index) => [id, index + 1] as const)));
+export const ARRIVALS = new Map(
+  [MAILS, CROWD].flatMap((jobs) => jobs.map(({ id }, index) => [id, index + 1] as const)),
+);
 
 /** Adds the jobs with the scores of the current reading. */
 function score(
@@ -68,11 +70,11 @@ function score(
     if (reading === 'delayed') addDelayed(prepare, MAIL, job);
     else prepare('ZADD', MAIL.prioritized, prioritizedScore(job.tier, ARRIVALS.get(job.id)!), job.id);
   }
-  const [head] = scoredMembers(send('ZRANGE', keyOf(reading), 0, 0, 'WITHSCORES'));
+  const [head] = send('ZRANGE', keyOf(reading), 0, 0) as string[];
   const meaning = reading === 'delayed' ? 'due time' : 'priority';
   return {
     state,
-    sentence: head ? `With ${meaning} as the score, ${code(head.member)} is first.` : 'The set is empty.',
+    sentence: head ? `With ${meaning} as the score, ${code(head)} is first.` : 'The set is empty.',
   };
 }
 
@@ -92,7 +94,7 @@ function take({ send, state }: ActionContext<TwoReadingsState>): Result<TwoReadi
     const { tier, arrival } = unpackPrioritized(popped.score);
     return {
       state: { ...state, taken: [...state.taken, popped.member] },
-      sentence: `The worker took ${code(popped.member)}: priority ${tier}, arrival ${arrival}.`,
+      sentence: `The worker took ${code(popped.member)}, whose score packs two numbers: priority ${tier} × 2³² + arrival ${arrival}.`,
     };
   }
   const [due] = readDue(send, MAIL, state.now, 1);
@@ -143,7 +145,7 @@ export const twoReadings: Scenario<TwoReadingsState, TwoReadingsActions> = {
   goals: [
     {
       name: 'reset-first',
-      text: 'Make the worker take `reset` before `newsletter`.',
+      text: 'Run the priority 1 job before `newsletter`.',
       isReached: ({ state: { reading }, keys }) => {
         const left = new Set(keys.sortedSet(keyOf(reading)).map(({ member }) => member));
         return left.has(IDLE) && !left.has(URGENT);
