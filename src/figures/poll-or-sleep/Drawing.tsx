@@ -9,7 +9,7 @@ import { OPENS } from '../shared/data/jobs.ts';
 import type { PollOrSleepActions, PollOrSleepState } from './scenario.ts';
 import { Timeline } from './Timeline.tsx';
 import { Totals } from './Totals.tsx';
-import { ENDS, MINUTE } from './workers.ts';
+import { DRAIN_DELAY, ENDS, MINUTE } from './workers.ts';
 
 export const HEIGHT = 380;
 const CARD = { width: 72, height: 24, pitch: 26 };
@@ -17,7 +17,7 @@ const AXIS = 84;
 const POLLER = { y: 114, height: 146 };
 const SLEEPER = { y: 266, height: 114 };
 /** From the top of a worker to its timeline. */
-const BASELINE = 58;
+const BASELINE = 60;
 const MARGIN = 14;
 
 export function Drawing({
@@ -33,11 +33,11 @@ export function Drawing({
   const lefts = jobs.map(({ due }) => Math.min(Math.max(x(due) - CARD.width / 2, 0), width - CARD.width));
   const tops = stackRows(lefts, CARD.width + 1).map((row) => AXIS - 6 - CARD.pitch * (row + 1));
   const workers = [
-    { name: 'Poller', status: isNarrow ? 'asks each tick' : 'asks Redis at every tick', run: poller, box: POLLER },
+    { name: 'Poller', status: isNarrow ? undefined : 'asks Redis at a fixed interval', run: poller, box: POLLER },
     {
       name: 'Sleeper',
       status: isNarrow
-        ? `wakes when due, or in ${state.longest} s`
+        ? `until due, ${state.longest} s max`
         : `wakes when the next job is due, or after ${state.longest} s`,
       run: sleeper,
       box: SLEEPER,
@@ -90,8 +90,14 @@ export function Drawing({
           tone="due"
         />
       )}
+      <Label x={width - MARGIN - 80} y={POLLER.y + 9} anchor="end" tone="ink">
+        • command
+      </Label>
       <Label x={width - MARGIN} y={POLLER.y + 9} anchor="end" tone="success">
         ● job runs
+      </Label>
+      <Label x={width - MARGIN} y={SLEEPER.y + 9} anchor="end">
+        {duration(DRAIN_DELAY)} {width < 340 ? 'idle' : 'if no jobs'}
       </Label>
       <Handle
         label="Time between polls"

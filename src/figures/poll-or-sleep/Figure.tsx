@@ -59,7 +59,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(pollOrSleep, {
   title: 'Polling versus sleeping',
   description:
-    'Two workers handle the same jobs for one minute. One polls at a fixed interval; the other sleeps until the head is due. Bars compare how many commands they send and how late their jobs run.',
+    'Two workers handle the same jobs for one minute. One polls at a fixed interval; the other sleeps until the head is due. Each dot is a command, and bars compare how many commands they send and how late their jobs run.',
   prompt: 'Can polling be both cheap and on time?',
   keyCommands: ['ZRANGEBYSCORE', 'BZPOPMIN'],
   hasPlayer: true,

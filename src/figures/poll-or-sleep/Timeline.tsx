@@ -1,7 +1,8 @@
 import { Label, Line, TimedPath } from '#ui/drawing/index.ts';
-import { pairs } from 'd3-array';
+import { pairs, range } from 'd3-array';
 import type { ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
+import { stackCommands } from './stacks.ts';
 import { ENDS, type PlannedJob, type Run } from './workers.ts';
 
 interface TimelineProps {
@@ -16,13 +17,22 @@ interface TimelineProps {
   readonly hasSleeps?: boolean;
 }
 
-const TICK = 24;
+const SLEEP_HEIGHT = 22;
+/** A command's dot. A stack holds no more than `most`, so very fast polling fills the lane. */
+const PIP = { size: 4, pitch: 5, lift: 10, most: 5 };
 
-/** A worker’s minute so far: a tick for each wake, a red bar while a job is overdue and a green dot when it runs. */
+/** A worker’s minute so far: a dot for each command, a red bar while a job is overdue and a green dot when it runs. */
 export function Timeline({ run, jobs, x, y, time, hasSleeps }: TimelineProps): ReactNode {
-  // Thousands of polls can share a few hundred pixels.
-  const ticks = [...new Set(run.wakes.map(({ at }) => Math.round(x(at))))];
-  const sleeps = hasSleeps ? pairs([...ticks, x(ENDS)]) : [];
+  const stacks = stackCommands(run.sentAt, x, PIP.size).map(({ x: left, at, count }) => ({
+    at,
+    d: range(Math.min(count, PIP.most))
+      .map((row) => `M${left.toFixed(1)},${y - PIP.lift - row * PIP.pitch}h0`)
+      .join(''),
+  }));
+  const wakes = hasSleeps ? [...new Set(run.wakes.map(({ at }) => at))] : [];
+  const sleeps = pairs([...wakes, ENDS]).map(
+    ([start, end]) => [x(start) + 3, Math.max(x(start) + 3, x(end) - 3)] as const,
+  );
   const waits = jobs.map(({ id, due }) => ({ due, ran: due + run.lateness[id]! }));
   const spans = (all: readonly (readonly [number, number])[], now: number, top: number, height: number): string =>
     all
@@ -30,22 +40,21 @@ export function Timeline({ run, jobs, x, y, time, hasSleeps }: TimelineProps): R
       .join('');
   return (
     <>
-      <TimedPath d={(now) => spans(sleeps, now, y - TICK + 2, TICK - 2)} tone="due" fill="tint" weight={0} />
-      {sleeps.map(
-        ([start, end]) =>
-          end - start > 46 &&
-          end <= x(time) + 1 && (
-            <Label key={start} x={(start + end) / 2} y={y - TICK + 3} anchor="middle" tone="due">
-              sleep
+      <TimedPath d={(now) => spans(sleeps, now, y - SLEEP_HEIGHT, SLEEP_HEIGHT)} tone="due" fill="tint" weight={0} />
+      {pairs(wakes).map(([start, end]) => {
+        const length = `${Number(((end - start) / 1000).toFixed(1))} s`;
+        const text = [`sleep ${length}`, length].find((words) => words.length * 6.5 + 10 < x(end) - x(start));
+        return (
+          text &&
+          end <= time && (
+            <Label key={start} x={(x(start) + x(end)) / 2} y={y - SLEEP_HEIGHT + 1} anchor="middle" tone="due">
+              {text}
             </Label>
-          ),
-      )}
+          )
+        );
+      })}
       <Line from={{ x: x(OPENS), y }} to={{ x: x(ENDS), y }} weight={1} instant />
-      <TimedPath
-        d={(now) => ticks.map((tick) => (tick <= Math.round(x(now)) ? `M${tick},${y}v${-TICK}` : '')).join('')}
-        tone="ink"
-        weight={1.25}
-      />
+      <TimedPath d={(now) => stacks.map(({ at, d }) => (at <= now ? d : '')).join('')} tone="ink" weight={PIP.size} />
       <TimedPath
         d={(now) =>
           spans(

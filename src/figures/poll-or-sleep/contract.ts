@@ -1,12 +1,12 @@
 import { choose, drag, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Poll less'),
+  press('Poll more'),
   option(choose('Longest sleep', '20')),
   option(press('Add a job')),
   drag('Time between polls'),
   option(press('No')),
-  press('Poll more'),
+  press('Poll less'),
 ];
 
 export const goals = { 'punctual-poller': '1.poll-100', 'late-sleeper': '1.marker-off.add-3' };

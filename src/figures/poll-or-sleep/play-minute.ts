@@ -19,7 +19,10 @@ const nameAll = (jobs: readonly PlannedJob[]): string =>
 const timeText = (time: number): string => `${((time - OPENS) / 1000).toFixed(1)} s`;
 
 /** Records the minute on the poller's copy of the set, then puts the jobs back for the next run. */
-export function playMinute({ send, prepare, moment }: ActionContext<PollOrSleepState>, state: PollOrSleepState): void {
+export function playMinute(
+  { send, prepare, moment }: Omit<ActionContext<PollOrSleepState>, 'state'>,
+  state: PollOrSleepState,
+): void {
   const { jobs, interval, poller, sleeper } = state;
   const original = scoredMembers(prepare('ZRANGE', MAIL.delayed, 0, -1, 'WITHSCORES'));
   const foundAt = ({ id, due }: PlannedJob): number => due + poller.lateness[id]!;

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 import { worstLateness, pollOrSleep } from './scenario.ts';
+import { stackCommands } from './stacks.ts';
 import { MINUTE, poll, sleep, type PlannedJob } from './workers.ts';
 
 const frameAfter = (link = '') => new Replay(pollOrSleep, link).view().frame;
@@ -77,6 +78,11 @@ test('checks 6 times a minute while a job is delayed', () => {
 test('the run goes on past the minute until every job is taken, but counts only the minute', () => {
   const { commands, lateness, wakes } = poll([job('last', 59_000)], 40_000);
   expect({ commands, lateness, wakes: wakes.length }).toEqual({ commands: 2, lateness: { last: 21_000 }, wakes: 2 });
+});
+
+test('stacks the commands of each wake-up', () => {
+  const stacks = stackCommands(frameAfter().state.sleeper.sentAt, (ms) => (ms - OPENS) / 200, 4);
+  expect(stacks.map(({ count }) => count)).toEqual([4, 3, 3, 4, 5, 3, 4, 3, 3]);
 });
 
 test('plays the minute: a job stays in the poller’s set until the next poll', () => {

@@ -1,7 +1,6 @@
 import { MAIL } from '#emq/keys.ts';
 import { blockingCommands } from '#redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
-import { readDue } from '#emq/steps/promote.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 import { code, count, duration, roughly } from '#ui/words.ts';
 import { playMinute } from './play-minute.ts';
@@ -35,7 +34,7 @@ export interface PollOrSleepState {
 export type PollOrSleepActions = {
   /** In ms. */
   poll: readonly [interval: number];
-  /** Like `poll`, but plays the minute. */
+  /** Like `poll`, but plays the minute straight away. */
   watch: readonly [interval: number];
   /** In seconds, as a select’s value. */
   sleep: readonly [longest: string];
@@ -68,20 +67,22 @@ export function worstLateness({ lateness }: Run): number {
 
 function lateWords(run: Run): string {
   const late = worstLateness(run);
-  return late === 0 ? 'every job is on time' : `jobs are up to ${roughly(late)} late`;
+  return late === 0 ? 'every job ran on time' : `jobs ran up to ${roughly(late)} late`;
 }
 
 function pollerSentence({ interval, poller }: PollOrSleepState): string {
-  return `Polling every ${duration(interval)} costs ${count(poller.commands, 'command')} a minute, and ${lateWords(poller)}.`;
+  return `A minute of polling every ${duration(interval)} took ${count(poller.commands, 'command')}, and ${lateWords(poller)}.`;
 }
 
 function sleeperSentence({ longest, marker, sleeper }: PollOrSleepState): string {
   const how = marker === 'on' ? 'with' : 'without';
-  return `Sleeping up to ${longest} s ${how} wake-ups costs ${count(sleeper.commands, 'command')}, and ${lateWords(sleeper)}.`;
+  return `Sleeping up to ${longest} s ${how} wake-ups took ${count(sleeper.commands, 'command')}, and ${lateWords(sleeper)}.`;
 }
 
-function withInterval({ state, budget }: ActionContext<PollOrSleepState>, interval: number): PollOrSleepState {
-  return { ...state, interval, poller: poll(state.jobs, interval, budget) };
+function pollEvery(context: ActionContext<PollOrSleepState>, interval: number): Result<PollOrSleepState> {
+  const state = { ...context.state, interval, poller: poll(context.state.jobs, interval, context.budget) };
+  playMinute(context, state);
+  return { state, sentence: pollerSentence(state), time: ENDS };
 }
 
 /** Simulates the sleeper with the new settings. */
@@ -98,14 +99,6 @@ function fallAsleep({ send }: ActionContext<unknown>, { longest, marker, jobs }:
 
 function lastAdded(jobs: readonly PlannedJob[]): number {
   return jobs.at(-1)?.added ?? OPENS;
-}
-
-/** Sends the last empty poll and the first that finds a job. */
-function pollAround({ send }: ActionContext<unknown>, { interval, jobs }: PollOrSleepState): void {
-  const firstDue = Math.min(...jobs.map(({ due }) => due));
-  const finds = OPENS + Math.ceil((firstDue - OPENS) / interval) * interval;
-  readDue(send, MAIL, finds - interval);
-  readDue(send, MAIL, finds);
 }
 
 function add(context: ActionContext<PollOrSleepState>, delay: number): Result<PollOrSleepState> {
@@ -142,27 +135,16 @@ export const pollOrSleep: Scenario<PollOrSleepState, PollOrSleepActions> = {
     const interval = FIRST_INTERVAL;
     const poller = poll(AT_START, interval, context.budget);
     const state = runSleeper(context, { interval, longest: 10, marker: 'on', jobs: AT_START, poller });
-    fallAsleep(context, state);
-    return { state, sentence: 'One worker polls every second. The other sleeps until the head is due.', time: ENDS };
+    playMinute(context, state);
+    return {
+      state,
+      sentence: 'For one minute, one worker polled every second. The other slept until the head was due.',
+      time: ENDS,
+    };
   },
   actions: {
-    poll: {
-      params: [INTERVAL],
-      continuous: true,
-      run(context, interval) {
-        const state = withInterval(context, interval);
-        pollAround(context, state);
-        return { state, sentence: pollerSentence(state), time: ENDS };
-      },
-    },
-    watch: {
-      params: [INTERVAL],
-      run(context, interval) {
-        const state = withInterval(context, interval);
-        playMinute(context, state);
-        return { state, sentence: pollerSentence(state), time: ENDS };
-      },
-    },
+    poll: { params: [INTERVAL], continuous: true, run: pollEvery },
+    watch: { params: [INTERVAL], run: pollEvery },
     sleep: {
       params: [oneOf(['1', '2', '5', '10', '20', '30', '60'])],
       run(context, longest) {

@@ -18,7 +18,7 @@ import { OPENS } from '../shared/data/jobs.ts';
 export const MINUTE = 60_000;
 export const ENDS = OPENS + MINUTE;
 /** How long bullmq's worker blocks when nothing is delayed (`drainDelay`). */
-const DRAIN_DELAY = 5_000;
+export const DRAIN_DELAY = 5_000;
 
 /** A delayed job. Times are Unix ms. */
 export interface PlannedJob {
