@@ -3,16 +3,9 @@ import { Bar, inset, Item, Label, Lane, Path, Slot, type Rect, type Tone } from 
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
-import { hourAndMinute } from '../shared/data/hours.ts';
-import { unpackPoints } from './packed.ts';
-import {
-  bestOf,
-  pointsIn,
-  scoreUpdate,
-  type Rule,
-  type ScoreUpdateActions,
-  type ScoreUpdateState,
-} from './scenario.ts';
+import { rowsOf } from './rows.ts';
+import { scoreUpdate, type Rule, type ScoreUpdateActions, type ScoreUpdateState } from './scenario.ts';
+import './score-update.css';
 
 type Props = DrawingProps<ScoreUpdateState, ScoreUpdateActions> & { readonly rule: Rule; readonly box: Rect };
 
@@ -26,16 +19,21 @@ const FULL = 185;
 const CROWN = 'v-9l3.5,4l3,-6l3,6l3.5,-4v9z';
 const CROWN_WIDTH = 19;
 const NAME_WIDTH = 56;
+/** Room for a note after the longest bar on phones. */
+const NOTE_WIDTH = 36;
 
 /** One leaderboard, leader first: a column on wide screens and a row on phones. */
-export function Board({ frame: { state }, act, isNarrow, rule, box }: Props): ReactNode {
-  const players = state.boards[rule];
+export function Board({ frame: { state }, act, width, isNarrow, rule, box }: Props): ReactNode {
+  const players = rowsOf(state, rule, width < 340);
   const header = isNarrow ? { ...inset(box, 4), width: 88 } : { ...inset(box, 6), height: 46 };
   const list = isNarrow
     ? { x: box.x + 98, y: box.y + 5, width: box.width - 104, height: box.height - 6 }
     : { x: box.x + 10, y: box.y + 64, width: box.width - 20, height: box.height - 64 };
   const barX = list.x + (isNarrow ? CROWN_WIDTH + NAME_WIDTH : 0);
-  const length = scaleLinear([0, Math.max(FULL, state.boards.sum[0]!.score)], [0, list.x + list.width - barX]);
+  const length = scaleLinear(
+    [0, Math.max(FULL, state.boards.sum[0]!.score)],
+    [0, list.x + list.width - barX - (isNarrow ? NOTE_WIDTH : 0)],
+  );
   return (
     <>
       <Lane {...box} />
@@ -47,37 +45,41 @@ export function Board({ frame: { state }, act, isNarrow, rule, box }: Props): Re
           </span>
         </Button>
       </Item>
-      <Path d={`M${list.x + 1},${list.y + 14}${CROWN}`} tone={toneOf(players[0]!.member)} fill="solid" weight={1} />
-      {players.map(({ member, score }, rank) => {
-        const points = pointsIn(score, rule);
-        const best = bestOf(state, member);
-        const isLost = points < best;
+      {players.map(({ member, points, lost, write, note }, rank) => {
+        const tone = toneOf(member);
         const y = list.y + (rank * list.height) / players.length;
-        const bar = { x: barX, ...(isNarrow ? { y: y + 2, height: 14 } : { y: y + 21, height: 26 }) };
+        const bar = { x: barX, ...(isNarrow ? { y: y + 2, height: 14 } : { y: y + 20, height: 22 }) };
+        const segment = (from: number, to: number): Rect => ({
+          ...bar,
+          x: barX + length(from),
+          width: length(to - from),
+        });
+        const notePosition = isNarrow ? { x: barX + length(lost ?? points) + 5, y } : { x: barX, y: y + 44 };
         return (
           <Fragment key={member}>
-            <Item x={list.x + (isNarrow || rank === 0 ? CROWN_WIDTH : 0)} y={y} tone={toneOf(member)}>
+            {write && <Lane x={list.x - 4} y={y - 2} width={list.width + 8} height={isNarrow ? 22 : 67} tone={tone} />}
+            <Item x={list.x + (isNarrow || rank === 0 ? CROWN_WIDTH : 0)} y={y} tone={tone}>
               <b>
                 {member}&nbsp;{points}
               </b>
             </Item>
-            {isLost && (
-              <>
-                <Slot {...bar} x={bar.x + length(points)} width={length(best - points)} tone="lost" />
-                <Label x={barX + length(best) + 5} y={bar.y + bar.height / 2 - 9} tone="lost" strong>
-                  was {best}
-                </Label>
-              </>
-            )}
-            {rule === 'earliest' && (
-              <Label x={barX + length(points) + 5} y={bar.y + bar.height / 2 - 9}>
-                {hourAndMinute(unpackPoints(score).at * 1000)}
+            <Item {...segment(0, points)} tone={tone} className="solid earlier-points" />
+            {write &&
+              (write.isRefused ? (
+                <Slot {...segment(write.from, write.to)} tone="ink" />
+              ) : (
+                <Bar {...segment(write.from, write.to)} tone={tone} />
+              ))}
+            {lost !== undefined && <Slot {...segment(points, lost)} tone="lost" />}
+            {note && (
+              <Label {...notePosition} tone={lost === undefined ? 'ink' : 'lost'} strong={write !== undefined}>
+                {note}
               </Label>
             )}
-            <Bar {...bar} width={length(points)} tone={toneOf(member)} />
           </Fragment>
         );
       })}
+      <Path d={`M${list.x + 1},${list.y + 14}${CROWN}`} tone={toneOf(players[0]!.member)} fill="solid" weight={1} />
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { Arrow, grid, Handle, Job, KeyList, Label, Path } from '#ui/drawing/index.ts';
+import { anchor, Arrow, grid, Handle, Job, KeyList, Label, Path } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
@@ -7,12 +7,14 @@ import { BOARD } from '../shared/data/players.ts';
 import { Board, RULES, toneOf } from './Board.tsx';
 import { POINTS, type ScoreUpdateActions, type ScoreUpdateState } from './scenario.ts';
 
-export const HEIGHT = { wide: 380, narrow: 424 };
-const RESULTS_TOP = 26;
-const RESULT_HEIGHT = 40;
+export const HEIGHT = { wide: 420, narrow: 424 };
+const RESULTS_TOP = 22;
+const RESULT_HEIGHT = 38;
+/** The line from the latest result's card to its slider. */
+const LINK = 67;
 /** The middle of the slider, and the line that carries its result to every board. */
-const RAIL = 88;
-const BUS = 111;
+const RAIL = 90;
+const BUS = 112;
 const PILL = 132;
 
 export function Drawing(props: DrawingProps<ScoreUpdateState, ScoreUpdateActions>): ReactNode {
@@ -36,6 +38,7 @@ export function Drawing(props: DrawingProps<ScoreUpdateState, ScoreUpdateActions
       ? { from: { x: 1, y: top + down / 2 }, to: { x: left - 2, y: top + down / 2 } }
       : { from: { x: left + across / 2, y: BUS }, to: { x: left + across / 2, y: top - 3 } };
   });
+  const source = anchor(card(latest), 'bottom');
   const [first, last] = [branches[0]!.from, branches.at(-1)!.from];
   return (
     <>
@@ -57,8 +60,23 @@ export function Drawing(props: DrawingProps<ScoreUpdateState, ScoreUpdateActions
           />
         );
       })}
-      <Path d={`M2,${RAIL}H${width - 2}`} weight={2} instant />
-      <Path d={`M${x(points)},${RAIL}V${BUS}H${first.x}L${last.x},${last.y}`} tone={tone} instant />
+      <Path d={`M16,${RAIL}H${width - 30}`} weight={2} instant />
+      {x(points) - PILL / 2 > 14 && (
+        <Label x={0} y={RAIL - 9}>
+          {POINTS.min}
+        </Label>
+      )}
+      {x(points) + PILL / 2 < width - 28 && (
+        <Label x={width} y={RAIL - 9} anchor="end">
+          {POINTS.max}
+        </Label>
+      )}
+      <Path
+        d={`M${source.x},${source.y}V${LINK}H${x(points)}V${BUS}H${first.x}L${last.x},${last.y}`}
+        tone={tone}
+        weight={2}
+        instant
+      />
       <Handle
         label="Points in the latest result"
         text={`${player} scores ${points}`}

@@ -35,6 +35,11 @@ test('changing the latest result replaces it on every board', () => {
   expect(keys.sortedSet(BOARD).at(-1)).toEqual({ member: 'ann', score: 190 });
 });
 
+test('GT keeps a record only when it refuses the write', () => {
+  expect(new Replay(scoreUpdate, '1.write-3').view().frame.sentence).toContain('`GT` keeps 90');
+  expect(new Replay(scoreUpdate, '1.write-4').view().frame.sentence).toContain('`GT` raises 70 to 90');
+});
+
 const AT = 1_706_648_400;
 
 test('packs exactly below 2^21 points and loses seconds from there on', () => {

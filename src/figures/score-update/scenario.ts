@@ -16,6 +16,8 @@ export interface ScoreUpdateState {
   readonly written: readonly number[];
   /** The board under each rule, leader first. */
   readonly boards: Readonly<Record<Rule, readonly ScoredMember[]>>;
+  /** The same boards before the latest write. */
+  readonly before: ScoreUpdateState['boards'];
 }
 
 export type ScoreUpdateActions = {
@@ -71,7 +73,13 @@ function begin({ send, prepare }: ActionContext<unknown>): Result<ScoreUpdateSta
   prepare('DEL', BOARD);
   for (const number of written) write(send, 'last', RESULTS[number]!);
   return {
-    state: { rule: 'last', results: RESULTS, written, boards: compareRules(prepare, RESULTS.slice(0, AT_START)) },
+    state: {
+      rule: 'last',
+      results: RESULTS,
+      written,
+      boards: compareRules(prepare, RESULTS.slice(0, AT_START)),
+      before: compareRules(prepare, RESULTS.slice(0, AT_START - 1)),
+    },
     sentence: 'After one game each, the boards agree. Then `ann` has a bad game.',
   };
 }
@@ -90,9 +98,15 @@ function writeResult(
     written.map((index) => results[index]!),
   );
   const kept = (name: Rule): number => boards[name].find(({ member }) => member === player)!.score;
+  const before = compareRules(
+    prepare,
+    state.written.map((index) => results[index]!),
+  );
+  const record = before.best.find(({ member }) => member === player)?.score;
+  const verb = record === undefined ? 'stores' : points > record ? `raises ${record} to` : 'keeps';
   return {
-    state: { ...state, written, boards },
-    sentence: `${code(player)} scores ${points}. Plain ${code('ZADD')} stores ${kept('last')}, ${code('GT')} keeps ${kept('best')} and ${code('ZINCRBY')} makes it ${kept('sum')}.`,
+    state: { ...state, written, boards, before },
+    sentence: `${code(player)} scores ${points}. Plain ${code('ZADD')} stores ${kept('last')}, ${code('GT')} ${verb} ${kept('best')} and ${code('ZINCRBY')} makes it ${kept('sum')}.`,
   };
 }
 
@@ -163,7 +177,7 @@ export const scoreUpdate: Scenario<ScoreUpdateState, ScoreUpdateActions> = {
   goals: [
     {
       name: 'best',
-      text: 'Write them all and pick a high-score board.',
+      text: 'Write all, then pick a high-score board.',
       isReached: (frame) => isComplete(frame) && areBest(frame),
     },
     {
