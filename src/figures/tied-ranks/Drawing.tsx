@@ -1,4 +1,4 @@
-import { Job, JOB, KeyList, Label, Lane, Score, type Tone } from '#ui/drawing/index.ts';
+import { Item, Job, JOB, KeyList, Label, Lane, type Tone } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count, list, ordinal } from '#ui/words.ts';
 import { groups } from 'd3-array';
@@ -6,6 +6,7 @@ import { scaleBand, scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
 import { BOARD } from '../shared/data/players.ts';
 import { POINTS, ranksOf, SCORES, type TiedActions, type TiedState } from './scenario.ts';
+import './tied-ranks.css';
 
 const FLOOR = 210;
 const ROW = 58;
@@ -19,6 +20,7 @@ const y = scaleLinear([POINTS.min, POINTS.max], [FLOOR, JOB.height + 2]);
 
 export function Drawing({ frame, act, width, isNarrow }: DrawingProps<TiedState, TiedActions>): ReactNode {
   const players = frame.keys.sortedSet(BOARD);
+  const { featured } = frame.state;
   const ranked = players.toReversed();
   const x = scaleBand(
     ranked.map(({ member }) => member),
@@ -26,7 +28,7 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<TiedState,
   ).paddingInner(0.07);
   const cardWidth = Math.min(x.bandwidth(), JOB.width);
   const isTied = (points: number): boolean => players.filter(({ score }) => score === points).length > 1;
-  const toneOf = (points: number): Tone => (isTied(points) ? 'arrival' : 'muted');
+  const toneOf = (points: number): Tone => (isTied(points) ? 'arrival' : 'ink');
   const span = (group: typeof ranked): { x: number; width: number } => ({
     x: x(group[0]!.member)!,
     width: x.bandwidth() + (group.length - 1) * x.step(),
@@ -51,7 +53,8 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<TiedState,
             x={x(member)! + (x.bandwidth() - cardWidth) / 2}
             y={y(score) - JOB.height}
             width={cardWidth}
-            tone={isTied(score) ? 'arrival' : 'ink'}
+            tone={toneOf(score)}
+            look={member === featured ? 'filled' : undefined}
             drag={{
               label: `${member}’s points`,
               text: count(score, 'point'),
@@ -71,15 +74,18 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<TiedState,
             <b>{name}:</b> {rule}
           </Label>
           {groups(ranked, (player) => ranksOf(players, player)[method]).map(([rank, group]) => (
-            <Score
+            <Item
               key={rank}
               {...span(group)}
               y={FLOOR + row * ROW + 30}
               height={30}
-              fields={[
-                { name: list(group.map(({ member }) => member)), value: ordinal(rank), tone: toneOf(group[0]!.score) },
-              ]}
-            />
+              tone={toneOf(group[0]!.score)}
+              className={group.some(({ member }) => member === featured) ? 'rank-cell is-featured' : 'rank-cell'}
+              instant
+            >
+              <span className="visually-hidden">{list(group.map(({ member }) => member))} </span>
+              <b>{ordinal(rank)}</b>
+            </Item>
           ))}
         </Fragment>
       ))}

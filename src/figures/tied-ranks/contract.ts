@@ -1,6 +1,11 @@
 import { drag, press, type Gesture } from '../testing/contract.ts';
 
-export const gestures: readonly Gesture[] = [press('Move dan up'), drag('eve’s points'), drag('ann’s points')];
+export const gestures: readonly Gesture[] = [
+  press('Move dan up'),
+  drag('eve’s points'),
+  press('Move dan up'),
+  drag('ann’s points'),
+];
 
 export const goals = {
   'three-places': '1.dan-95',

@@ -10,11 +10,12 @@ const after = (link: string) => new Replay(tiedRanks, link).view().frame;
 test('breaks ties in reverse lexicographic order', () => {
   const { keys, sentence } = after('1.dan-90');
   expect(keys.sortedSet(BOARD).map(({ member }) => member)).toEqual(['eve', 'bob', 'cat', 'dan', 'ann']);
-  expect(sentence).toBe('`dan` ties with `bob` and `cat`, and is 2nd by name.');
+  expect(sentence).toBe('`dan` ties with `cat` and `bob`, and is 2nd by all three methods.');
 });
 
 test('names the player whose ranks all differ', () => {
-  expect(after('1.dan-95').sentence).toContain('`bob` ranks 4th, 3rd and 2nd.');
+  expect(after('1.dan-95').sentence).toContain('`bob` is 4th (ordinal), 3rd (shared) and 2nd (dense).');
+  expect(after('1.dan-95').state.featured).toBe('bob');
 });
 
 const scoresAfter = (link: string): string[] =>

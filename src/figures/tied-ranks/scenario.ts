@@ -10,7 +10,10 @@ export const PLAYERS = { ann: 95, bob: 90, cat: 90, dan: 80, eve: 70 };
 type Player = keyof typeof PLAYERS;
 export const POINTS = whole(0, 100);
 
-export type TiedState = null;
+export interface TiedState {
+  /** The player whose ranks the sentence describes. */
+  readonly featured: string;
+}
 
 /** One action per player, so that drags of different players stay separate steps. */
 export type TiedActions = Record<Player, readonly [points: number]>;
@@ -53,25 +56,32 @@ function setPoints({ send, prepare }: ActionContext<TiedState>, player: string, 
   send('ZADD', BOARD, points, player);
   prepare('ZADD', SCORES, points, points);
   if (prepare('ZCOUNT', BOARD, before, before) === 0) prepare('ZREM', SCORES, before);
-  const { ordinal: rank } = readRanks(send, player)!;
+  const ranks = readRanks(send, player)!;
   const members = scoredMembers(prepare('ZRANGE', BOARD, 0, -1, 'WITHSCORES'));
-  const disputed = findDisputed(members);
   const ties = members
+    .toReversed()
     .filter(({ member, score }) => score === points && member !== player)
     .map(({ member }) => code(member));
-  const result =
-    ties.length > 0
-      ? `ties with ${list(ties)}, and is ${ordinal(rank)} by name`
-      : `is ${ordinal(rank)} with ${count(points, 'point')}`;
-  const aside = disputed
-    ? ` ${code(disputed.member)} ranks ${list(Object.values(ranksOf(members, disputed)).map(ordinal))}.`
-    : '';
-  return { state: null, sentence: `${code(player)} ${result}.${aside}` };
+  const result = `${code(player)} ${ties.length > 0 ? `ties with ${list(ties)}` : `has ${count(points, 'point')}`}`;
+  const disputed = allDiffer(ranks) ? undefined : findDisputed(members);
+  return {
+    state: { featured: disputed?.member ?? player },
+    sentence: disputed
+      ? `${result}. Now ${code(disputed.member)} is ${describeRanks(ranksOf(members, disputed))}.`
+      : `${result}, and is ${describeRanks(ranks)}.`,
+  };
 }
+
+function describeRanks(ranks: Ranks): string {
+  if (ranks.ordinal === ranks.dense) return `${ordinal(ranks.ordinal)} by all three methods`;
+  return list(Object.entries(ranks).map(([method, rank]) => `${ordinal(rank)} (${method})`));
+}
+
+const allDiffer = (ranks: Ranks): boolean => new Set(Object.values(ranks)).size === 3;
 
 /** A player whose three ranks all differ. */
 function findDisputed(members: readonly ScoredMember[]): ScoredMember | undefined {
-  return members.find((player) => new Set(Object.values(ranksOf(members, player))).size === 3);
+  return members.find((player) => allDiffer(ranksOf(members, player)));
 }
 
 const action = (player: string): Scenario<TiedState, TiedActions>['actions'][Player] => ({
@@ -89,8 +99,11 @@ export const tiedRanks: Scenario<TiedState, TiedActions> = {
       prepare('ZADD', BOARD, points, player);
       prepare('ZADD', SCORES, points, points);
     }
-    send('ZRANGE', BOARD, 90, 90, 'BYSCORE');
-    return { state: null, sentence: '`bob` and `cat` tie. The board lists ties from Z to A, so `cat` wins.' };
+    send('ZRANGE', BOARD, 90, 90, 'BYSCORE', 'REV');
+    return {
+      state: { featured: 'bob' },
+      sentence: '`bob` ties with `cat`, but Redis lists him 3rd, because ties go from Z to A.',
+    };
   },
   actions: { ann: action('ann'), bob: action('bob'), cat: action('cat'), dan: action('dan'), eve: action('eve') },
   goals: [
