@@ -1,10 +1,10 @@
-import { Arrow, Axis, Handle, KeyList, Label, Timed, Worker } from '#ui/drawing/index.ts';
+import { Arrow, Axis, Dot, Handle, KeyList, Label, Lane, Timed, Worker } from '#ui/drawing/index.ts';
 import { useEagerValue, type DrawingProps } from '#ui/figure/index.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import './playhead-line.css';
-import { NARROW, PADDING, RUN_HEIGHT, WIDE } from './layout.ts';
+import { LANE_GAP, NARROW, PADDING, RUN_HEIGHT, WIDE } from './layout.ts';
 import { Checks, Lock } from './RedisRows.tsx';
 import { stalledJob, type StalledActions, type StalledState } from './scenario.ts';
 import { COMPLETED, timelineSeconds } from './simulation.ts';
@@ -28,21 +28,34 @@ export function Drawing(props: DrawingProps<StalledState, StalledActions>): Reac
     <>
       <Worker name="Worker A" x={0} y={rows.boxA} width={width} height={rows.runA - rows.boxA + RUN_HEIGHT + PADDING} />
       <Worker name="Worker B" x={0} y={rows.boxB} width={width} height={rows.runB - rows.boxB + RUN_HEIGHT + PADDING} />
-      {isMidway && (
-        <Timed
-          className="band playhead-line"
-          tone="muted"
-          at={(time) => ({ x: x(time), y: rows.runA, width: 1.5, height: rows.boxB - rows.runA })}
-        />
-      )}
+      <Lane x={0} y={rows.lockLane} width={width} height={rows.checksLane - rows.lockLane - LANE_GAP} instant />
+      <Lane x={0} y={rows.checksLane} width={width} height={rows.boxB - rows.checksLane - LANE_GAP} instant />
+      {isMidway &&
+        // The playhead is drawn in pieces, so that it crosses no labels.
+        [
+          { y: rows.runA, height: RUN_HEIGHT },
+          { y: rows.lock - rows.lockHeight, height: rows.lockHeight },
+          { y: rows.checks - 7, height: 14 },
+        ].map((piece) => (
+          <Timed
+            key={piece.y}
+            className="band playhead-line"
+            tone="muted"
+            at={(time) => ({ ...piece, x: x(time), width: 1.5 })}
+          />
+        ))}
+      <Label x={width - 10} y={rows.lockLane + 3} anchor="end">
+        renewal
+      </Label>
+      <Dot x={width - 67} y={rows.lockLane + 12} radius={3.5} instant />
       <FirstRun {...row} y={rows.runA} />
-      <Label x={7} y={rows.lockName} backdrop>
+      <Label x={10} y={rows.lockName}>
         <b data-tone="ink">Job’s lock</b>
         {separator}
         {settings.lockDuration} s TTL
       </Label>
       <Lock {...row} y={rows.lock} height={rows.lockHeight} />
-      <Label x={7} y={rows.checksName} backdrop>
+      <Label x={10} y={rows.checksName}>
         <b data-tone="ink">Stalled check</b>
         {separator}every {settings.stalledInterval} s
       </Label>

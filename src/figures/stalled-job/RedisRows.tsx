@@ -7,6 +7,8 @@ import type { Attempt } from './simulation.ts';
 const circle = (x: number, y: number, radius: number): string =>
   `M${x - radius},${y}a${radius},${radius} 0 1 0 ${2 * radius},0a${radius},${radius} 0 1 0 ${-2 * radius},0`;
 
+const flag = (x: number, y: number): string => `M${x},${y - 6}v-15l12,4.5l-12,4.5`;
+
 function Baseline({ x, y }: Pick<RowProps, 'x' | 'y'>): ReactNode {
   return <Line from={{ x: x(0), y }} to={{ x: x.range()[1]!, y }} weight={1} instant />;
 }
@@ -21,7 +23,7 @@ export function Lock({
 }: RowProps & { readonly height: number }): ReactNode {
   const [first, second] = run.attempts;
   const top = y - height;
-  const renewals = first.lockedAt.slice(1);
+  const renewals = run.attempts.flatMap((attempt) => attempt?.lockedAt.slice(1) ?? []);
   function outline({ lockedAt, unlockedAt }: Attempt, time: number): string {
     const teeth = lockedAt
       .filter((at) => at <= time)
@@ -40,51 +42,67 @@ export function Lock({
         tone="ink"
         fill="solid"
       />
-      <Label x={x(0)} y={top - 22}>
-        {renewals.some((at) => at <= now) ? 'A renews it' : 'A holds it'}
+      <Label x={x(0) + 5} y={y - 19} tone="ink" strong>
+        A
       </Label>
       {second && now >= first.unlockedAt && (
         <>
           <Dot x={x(first.unlockedAt)} y={y} tone="lost" instant />
-          <Label x={x(first.unlockedAt)} y={y + 4} anchor="middle" tone="lost" strong>
+          <Label x={x(first.unlockedAt)} y={y + 2} anchor="middle" tone="lost" strong>
             expires
           </Label>
         </>
       )}
       {second && now >= second.from && (
-        <Label x={Math.max(x(second.from), x(0) + 80)} y={top - 22}>
-          B holds it
+        <Label x={x(second.from) + 5} y={y - 19} tone="ink" strong>
+          B
         </Label>
       )}
     </>
   );
 }
 
-/** Each stalled check, and a thick line for as long as the job is marked. */
+/** Each stalled check. A flag is its mark on the job, which turns hollow when a renewal clears it. */
 export function Checks({ state: { run }, now, x, y }: RowProps): ReactNode {
   const mark = finalMark(run);
-  const labelY = y - 27;
-  const markX = x((mark ?? run.marks[0])?.from ?? 0) - 20;
-  const marked = (time: number): string =>
-    run.marks.map(({ from, to }) => (from <= time ? `M${x(from)},${y}H${x(Math.min(to, time))}` : '')).join('');
+  const labelY = y + 6;
+  const flags = (time: number, isCleared: boolean): string =>
+    run.marks
+      .filter((period) => period.from <= time && (period !== mark && period.to <= time) === isCleared)
+      .map(({ from }) => flag(x(from), y))
+      .join('');
   return (
     <>
       <Baseline x={x} y={y} />
-      <TimedPath d={marked} tone="ink" weight={4} />
+      {mark && (
+        <TimedPath
+          d={(time) => (mark.from <= time ? `M${x(mark.from)},${y}H${x(Math.min(mark.to, time))}` : '')}
+          tone="ink"
+          weight={3}
+        />
+      )}
+      <TimedPath d={(time) => flags(time, true)} />
+      <TimedPath d={(time) => flags(time, false)} tone="ink" fill="solid" />
       <TimedPath
-        d={(time) => run.checks.map((at) => (at <= time ? circle(x(at), y, 6) : '')).join('')}
+        d={(time) => run.checks.map((at) => (at <= time ? circle(x(at), y, 5) : '')).join('')}
         tone="ink"
         fill="tint"
       />
-      {now >= ((mark ?? run.marks[0])?.from ?? Infinity) && (
-        <Label x={Math.max(markX, 0)} y={labelY} tone="ink" backdrop>
-          {mark ? 'marks job' : 'marks job until the next renewal'}
+      {mark && now >= mark.from ? (
+        <Label x={Math.max(Math.min(x(mark.from) + 30, x(mark.to) - 8), 70)} y={labelY} anchor="end" tone="ink">
+          marks job
         </Label>
+      ) : (
+        now >= (run.marks[0]?.from ?? Infinity) && (
+          <Label x={x(0)} y={labelY}>
+            marks job; a renewal clears the mark
+          </Label>
+        )
       )}
       {mark && now >= mark.to && (
         <>
           <Dot x={x(mark.to)} y={y} radius={7} instant />
-          <Label x={Math.max(x(mark.to) - 20, Math.max(markX, 0) + 72)} y={labelY} tone="ink" strong backdrop>
+          <Label x={Math.max(x(mark.to) + 8, 78)} y={labelY} tone="ink" strong>
             recovers it
           </Label>
         </>

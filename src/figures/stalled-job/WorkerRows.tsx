@@ -89,7 +89,7 @@ export function SecondRun({ state, ...row }: RowProps): ReactNode {
   const left = x(at);
   const right = (time: number): number => Math.max(Math.min(x(time), x(second.from) - 4), left);
   const room = x(second.from) - left;
-  const prefix = room > 170 ? 'job is stuck for ' : room > 100 ? 'stuck for ' : '';
+  const prefix = room > 170 ? 'the job waits for ' : room > 96 ? 'job waits ' : '';
   return (
     <>
       <TimedPath d={(time) => `M${left},${y + 23}v10m0,-5H${right(time)}m0,-5v10`} tone="lost" weight={2} />

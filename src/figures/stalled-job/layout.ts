@@ -4,6 +4,7 @@ import type { StalledState } from './scenario.ts';
 export const HEIGHT = { wide: 364, narrow: 380 };
 export const RUN_HEIGHT = 39;
 export const PADDING = 5;
+export const LANE_GAP = 4;
 
 /** Row names are beside the timeline on wide screens, and above each row on phones. */
 export const WIDE = {
@@ -11,11 +12,13 @@ export const WIDE = {
   handle: 0,
   boxA: 38,
   runA: 43,
-  lockName: 134,
-  lock: 184,
-  lockHeight: 64,
-  checksName: 228,
-  checks: 247,
+  lockLane: 92,
+  lockName: 130,
+  lock: 182,
+  lockHeight: 62,
+  checksLane: 208,
+  checksName: 222,
+  checks: 240,
   boxB: 276,
   runB: 281,
   axis: 337,
@@ -25,11 +28,13 @@ export const NARROW: typeof WIDE = {
   handle: 31,
   boxA: 0,
   runA: 66,
-  lockName: 114,
-  lock: 196,
-  lockHeight: 42,
-  checksName: 216,
-  checks: 262,
+  lockLane: 114,
+  lockName: 117,
+  lock: 179,
+  lockHeight: 38,
+  checksLane: 203,
+  checksName: 206,
+  checks: 248,
   boxB: 277,
   runB: 305,
   axis: 354,
