@@ -28,9 +28,16 @@ export function Drawing(props: Props): ReactNode {
         Workers
       </Label>
       <Label x={queueLeft(isNarrow)} y={HEADINGS}>
-        {isNarrow ? 'Queue (taller is older)' : 'Queue: each bar is a job, and it grows while it waits'}
+        {width < 330
+          ? 'Taller is older'
+          : width < 680
+            ? 'Queue (taller is older)'
+            : 'Queue: each bar is a job, and it grows while it waits'}
       </Label>
-      <Label x={width - 8} y={HEADINGS} anchor="end" tone="ink" strong>
+      <Label x={width - 8} y={HEADINGS} anchor="end" tone={TIER_LOOKS.low.tone} strong>
+        {isNarrow ? 'Low started' : 'Low-priority started'}
+      </Label>
+      <Label x={width} y={0} anchor="end" tone="ink" strong>
         <TimedText text={timeOfDay} />
       </Label>
       {(['strict', 'ageing', 'separate'] as const).map((policy, index) => (
@@ -52,7 +59,8 @@ function Arrivals({ frame, act, isNarrow, tier, box }: Props & { readonly tier: 
     <>
       <Path d={`M${box.x + 1},2h9v14h-9z`} tone={tone} fill={fill} instant />
       <Label x={box.x + 17} y={0} tone={tone} strong>
-        {name}-priority {isNarrow ? 'jobs' : 'jobs arriving'}
+        {name}
+        {box.width > 150 && (isNarrow ? ' priority' : '-priority jobs arriving')}
       </Label>
       <Bar x={box.x} y={37} width={box.width} height={2} />
       <Handle

@@ -7,7 +7,7 @@ import { CLOSES, OPENS } from './traffic.ts';
 export default defineFigure(starvation, {
   title: 'The same jobs under three policies',
   description:
-    'High-priority and low-priority jobs arrive under strict priority, ageing and separate queues. Each waiting job is a bar that grows as it waits, and each policy counts the low-priority jobs that its two workers have started.',
+    'High-priority and low-priority jobs arrive under strict priority, ageing and separate queues. Each waiting job is a bar that grows as it waits, and each policy piles up the low-priority jobs that its two workers have started.',
   prompt: 'Play an hour and watch the low-priority jobs.',
   keyCommands: ['ZPOPMIN'],
   hasPlayer: true,

@@ -2,16 +2,22 @@ import { Arrow, Item, Job, JOB, Label, Line, TimedPath, TimedText, type Rect } f
 import type { ReactNode } from 'react';
 import { queueBars } from './queue-bars.ts';
 import { POLICIES, type StarvationState } from './scenario.ts';
+import { StartedPile } from './StartedPile.tsx';
 import { TIER_LOOKS } from './tiers.ts';
 import { countLow, HOUR, keysOf, OPENS, PENALTY, runningAt, TIERS, trafficAt, type Policy } from './traffic.ts';
 
 const PADDING = 8;
-const HEADER = 31;
+const HEADER = 33;
 const ARROW = 20;
 const RULES: Readonly<Record<Policy, string>> = {
   strict: 'high always goes first',
   ageing: `low goes first if it is ${PENALTY.low} min older`,
   separate: 'one worker each',
+};
+const SHORT_RULES: typeof RULES = {
+  strict: 'high first',
+  ageing: `low first if ${PENALTY.low} min older`,
+  separate: '1 worker each',
 };
 const cardWidth = (isNarrow: boolean): number => (isNarrow ? 42 : 72);
 export const queueLeft = (isNarrow: boolean): number => PADDING + cardWidth(isNarrow) + ARROW;
@@ -28,7 +34,7 @@ export function PolicyRow({ state, policy, box, isNarrow }: PolicyRowProps): Rea
   const traffic = state.outcomes[policy];
   const started = countLow(trafficAt(traffic, state.now));
   const card = cardWidth(isNarrow);
-  const resultWidth = isNarrow ? 78 : 132;
+  const resultWidth = isNarrow ? 70 : 140;
   const body = { y: box.y + HEADER, height: box.height - HEADER - PADDING };
   const bottom = body.y + body.height;
   const [left, right] = [queueLeft(isNarrow), box.width - resultWidth - PADDING];
@@ -49,18 +55,16 @@ export function PolicyRow({ state, policy, box, isNarrow }: PolicyRowProps): Rea
   function backlog(time: number): string {
     const { waiting } = trafficAt(traffic, time);
     const oldest = Math.floor(time - (waiting[0]?.addedAt ?? time));
-    if (box.width < 330) return `oldest: ${oldest} min`;
-    return `${waiting.length} waiting, ${isNarrow ? 'oldest' : 'the oldest for'} ${oldest} min`;
+    return `${waiting.length} waiting${box.width < 680 ? '' : `, oldest ${oldest} min`}`;
   }
-  const resultTone = started > 0 ? 'success' : state.now >= OPENS + HOUR / 2 ? 'lost' : 'muted';
 
   return (
     <>
       <Item {...box} className="actor is-inline" tone={policy === state.policy ? 'ink' : undefined} instant>
         <b>{POLICIES[policy]}</b>
-        {box.width >= 680 && <span>{RULES[policy]}</span>}
+        <span>{(box.width < 340 ? SHORT_RULES : RULES)[policy]}</span>
       </Item>
-      <Label x={isNarrow ? box.width - PADDING : right} y={box.y + 8} anchor="end" tone="ink">
+      <Label x={right - 4} y={box.width < 680 ? body.y - 2 : box.y + 8} anchor="end">
         <TimedText text={backlog} />
       </Label>
       {workers.map((point, worker) => {
@@ -106,18 +110,11 @@ export function PolicyRow({ state, policy, box, isNarrow }: PolicyRowProps): Rea
           </div>
         );
       })}
-      <Label
-        x={box.width - resultWidth / 2 - 4}
-        y={isNarrow ? body.y + 2 : box.y + 20}
-        anchor="middle"
-        tone={resultTone}
-      >
-        <b style={{ fontSize: 22, lineHeight: '22px' }}>{started}</b>
-        <br />
-        low-priority
-        <br />
-        started
-      </Label>
+      <StartedPile
+        started={started}
+        isOverdue={state.now >= OPENS + HOUR / 2}
+        box={{ ...body, x: right + 10, width: resultWidth - 10 }}
+      />
     </>
   );
 }
