@@ -3,6 +3,7 @@ import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import './crash-point.css';
 import { layOut, type Layout } from './layout.ts';
+import { LeaseTimer } from './LeaseTimer.tsx';
 import { JOB_ID, LEASE_SECONDS } from './methods.ts';
 import { Outcomes } from './Outcomes.tsx';
 import type { CrashActions, CrashState } from './scenario.ts';
@@ -13,7 +14,7 @@ type PartProps = Props & { readonly layout: Layout };
 type Look = Pick<JobProps, 'detail' | 'tone' | 'look'>;
 
 const WORKERS = ['Worker A', 'Worker B'];
-const CARD = { top: 31, height: 40 };
+const CARD = { top: 29, height: 40 };
 
 export function Drawing(props: Props): ReactNode {
   const layout = layOut(props);
@@ -42,12 +43,21 @@ function jobLook({ state, keys }: Props['frame']): Look {
 }
 
 function RedisBox({ frame, layout: { redis, stepX } }: PartProps): ReactNode {
-  const width = 112;
-  const x = Math.min(stepX(0) - width / 2, redis.width - width - 10);
+  const width = Math.min(redis.width - 52, 112);
+  const deadline = frame.keys.sortedSet('jobs')[0]?.score ?? 0;
+  const x = Math.min(stepX(0) - width / 2, redis.width - width - 8);
   return (
     <>
       <Actor kind="server" name="Redis" {...redis} />
       <Job name={JOB_ID} {...jobLook(frame)} x={x} y={redis.y + CARD.top} width={width} height={CARD.height} />
+      {deadline > 0 && (
+        <LeaseTimer
+          x={x - 22}
+          y={redis.y + CARD.top + CARD.height / 2}
+          deadline={deadline}
+          isExpired={deadline <= (frame.time ?? 0)}
+        />
+      )}
       <KeyList name="jobs" members={[...frame.keys.sortedSet('jobs'), ...frame.keys.list('jobs')]} />
       <KeyList name="active" members={frame.keys.list('active')} />
     </>

@@ -1,5 +1,5 @@
 import { Button } from '#ui/controls/index.ts';
-import { Item, Label } from '#ui/drawing/index.ts';
+import { Item, Label, Line } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { Fragment, type ReactNode } from 'react';
 import type { Layout } from './layout.ts';
@@ -16,13 +16,20 @@ const VERDICTS = {
 };
 
 /** Every claim method against every crash point. Pressing a cell runs that case and fills it in. */
-export function Outcomes({ frame: { state }, act, isNarrow, layout: { outcomeCell, crashX } }: Props): ReactNode {
+export function Outcomes({
+  frame: { state },
+  act,
+  width,
+  isNarrow,
+  layout: { outcomeCell, crashX },
+}: Props): ReactNode {
   const [{ words, labels }] = crashPoint.actions.method.params;
-  const headingY = outcomeCell(0, 0).y - (isNarrow ? 40 : 23);
+  const headingY = outcomeCell(0, 0).y - (isNarrow ? 38 : 23);
   return (
     <>
-      <Label x={0} y={headingY} width={isNarrow ? 66 : undefined}>
-        Worker A crashes…
+      <Line from={{ x: 0, y: headingY - 5 }} to={{ x: width, y: headingY - 5 }} weight={1} instant />
+      <Label x={0} y={headingY}>
+        {isNarrow ? 'A crashes…' : 'Worker A crashes…'}
       </Label>
       {HEADINGS.map((heading, crash) => (
         <Label
@@ -41,11 +48,11 @@ export function Outcomes({ frame: { state }, act, isNarrow, layout: { outcomeCel
         <Fragment key={method}>
           <Label
             x={0}
-            y={outcomeCell(row, 0).y + 7}
+            y={outcomeCell(row, 0).y + (isNarrow ? 4 : 7)}
             tone={method === state.method ? 'ink' : 'muted'}
             strong={method === state.method}
           >
-            {!isNarrow && 'Claim: '}
+            {isNarrow ? <div>Claim by</div> : 'Claim: '}
             {labels[method]}
           </Label>
           {CRASH_POINTS.map((point, crash) => {

@@ -1,7 +1,7 @@
-import { Arrow, Dot, Label, Lane, Line, Path, type Rect } from '#ui/drawing/index.ts';
+import { Arrow, Dot, Label, Lane, Line, Path, useStage, type Rect } from '#ui/drawing/index.ts';
 import { Fragment, type ReactNode } from 'react';
 import type { Layout } from './layout.ts';
-import { LEASE_SECONDS } from './methods.ts';
+import { LEASE_SECONDS, METHODS } from './methods.ts';
 import { STEPS, type CrashState } from './scenario.ts';
 
 interface TrackProps {
@@ -33,7 +33,9 @@ export function Track({ state, worker, layout: { tracks, redis, gutter, crashX, 
   const box = tracks[worker];
   const done = state.completed[worker];
   const isBroken = worker === 0 && state.phase !== 'running';
-  const y = box.y + 36;
+  const { isNarrow } = useStage();
+  const labelY = box.y + (box.height - 42) / 2;
+  const y = labelY + 31;
   const start = gutter + 8;
   const breakX = crashX(state.crash);
   const reached = isBroken ? breakX : done.length > 0 ? stepX(done.length - 1) : start;
@@ -43,7 +45,7 @@ export function Track({ state, worker, layout: { tracks, redis, gutter, crashX, 
     <>
       <Lane {...box} width={isBroken ? breakX : box.width} instant />
       {isBroken && <Lane {...box} x={breakX} width={box.width - breakX} tone="lost" hatched instant />}
-      <Label x={8} y={box.y + 8} tone={isBroken ? 'lost' : 'muted'}>
+      <Label x={8} y={box.y + box.height / 2 - 18} tone={isBroken ? 'lost' : 'muted'}>
         <b data-tone="ink">Worker {worker === 0 ? 'A' : 'B'}</b>
         <div>{statusOf(state, worker)}</div>
       </Label>
@@ -51,12 +53,19 @@ export function Track({ state, worker, layout: { tracks, redis, gutter, crashX, 
       {reached > start && <Line from={{ x: start, y }} to={{ x: reached, y }} tone="ink" weight={3} />}
       {isBroken && <Path d={crack(breakX, box)} tone="lost" fill="solid" instant />}
       {STEPS.map((step, index) => {
+        const command = step !== 'charge' && METHODS[state.method].commands[step];
         const isDone = done.includes(step);
         const tone = !isDone ? 'muted' : step === 'charge' && isDuplicate ? 'lost' : 'ink';
         return (
           <Fragment key={step}>
-            <Label x={stepX(index)} y={box.y + 5} anchor="middle" tone={tone}>
+            <Label x={stepX(index)} y={labelY} anchor="middle" tone={tone}>
               {step}
+              {!isNarrow && command && (
+                <>
+                  {' '}
+                  <code>{command}</code>
+                </>
+              )}
             </Label>
             <Dot x={stepX(index)} y={y} radius={10} hollow={!isDone} tone={tone}>
               {isDone && '✓'}

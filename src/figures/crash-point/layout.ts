@@ -2,9 +2,9 @@ import type { Rect, StageSize } from '#ui/drawing/index.ts';
 import { CRASH_POINTS } from './scenario.ts';
 
 export const HEIGHT = 380;
-const TRACK_HEIGHT = 52;
-const BOXES = { y: 72, height: 78 };
-const OUTCOMES = { y: 276, pitch: 36 };
+/** On a phone, the workers give up some height so that the grid's cells are big enough to tap. */
+const WIDE = { track: 52, gap: 20, boxes: 76, outcomes: 274, pitch: 36, cell: 32 };
+const NARROW: typeof WIDE = { track: 44, gap: 16, boxes: 74, outcomes: 244, pitch: 46, cell: 44 };
 
 export interface Layout {
   readonly tracks: readonly [a: Rect, b: Rect];
@@ -22,23 +22,25 @@ export function layOut({ width, isNarrow }: StageSize): Layout {
   const gutter = isNarrow ? 70 : 120;
   const pitch = (width - gutter) / CRASH_POINTS.length;
   const crashX = (crash: number): number => gutter + (crash + 0.5) * pitch;
-  const track = { x: 0, width, height: TRACK_HEIGHT };
+  const rows = isNarrow ? NARROW : WIDE;
+  const track = { x: 0, width, height: rows.track };
+  const boxes = { y: rows.track + rows.gap, height: rows.boxes };
   const divide = crashX(1);
   return {
     tracks: [
       { ...track, y: 0 },
-      { ...track, y: BOXES.y + BOXES.height + BOXES.y - TRACK_HEIGHT },
+      { ...track, y: boxes.y + boxes.height + rows.gap },
     ],
-    redis: { ...BOXES, x: 0, width: divide - 4 },
-    customer: { ...BOXES, x: divide + 4, width: width - divide - 4 },
+    redis: { ...boxes, x: 0, width: divide - 4 },
+    customer: { ...boxes, x: divide + 4, width: width - divide - 4 },
     gutter,
     crashX,
     stepX: (step) => crashX(step + 0.5),
     outcomeCell: (row, crash) => ({
       x: gutter + crash * pitch + 2,
-      y: OUTCOMES.y + row * OUTCOMES.pitch,
+      y: rows.outcomes + row * rows.pitch,
       width: pitch - 4,
-      height: OUTCOMES.pitch - 4,
+      height: rows.cell,
     }),
   };
 }

@@ -44,3 +44,9 @@ test('the second charge comes after the crash, and the verdict comes last', () =
   expect(Object.values(moments.at(-1)!.state.verdicts)).toEqual(['once']);
   expect(Object.values(frame.state.verdicts)).toEqual(['once', 'twice']);
 });
+
+test('the lease runs down after the crash, and then worker B looks for a job', () => {
+  const { moments } = new Replay(crashPoint, '1.next').view();
+  expect(moments.map(({ time }) => time)).toEqual([0, 0, 0, 0, 30, 30, 30]);
+  expect(moments[4]!.exchanges.at(-1)!.command[0]).toBe('ZRANGE');
+});

@@ -49,7 +49,9 @@ function describeStep({ method, requests, charges }: CrashState, worker: string,
   if (step === 'claim') return `Worker ${worker} claims \`pay\` ${METHODS[method].claimsBy}.`;
   if (step === 'finish') return `Worker ${worker} finishes the job.`;
   if (requests > charges) return `Worker ${worker} asks for the payment with the same key, so it is ignored.`;
-  return `Worker ${worker} charges the customer${charges > 1 ? ' again' : ''}.`;
+  return charges > 1
+    ? `Worker ${worker} charges the customer again.`
+    : `Worker ${worker} charges the customer. Redis has only seen the claim.`;
 }
 
 function withStep(state: CrashState, worker: 0 | 1, step: Step): CrashState {
@@ -78,7 +80,12 @@ function work(
     state = withStep(state, worker, step);
     // Worker B's last step is the final frame.
     if (worker === 0 || step !== 'finish')
-      moment({ state, sentence: describeStep(state, worker === 0 ? 'A' : 'B', step), ms: STEP_MS });
+      moment({
+        state,
+        sentence: describeStep(state, worker === 0 ? 'A' : 'B', step),
+        time: worker * LEASE_SECONDS,
+        ms: STEP_MS,
+      });
   }
   return state;
 }
@@ -97,24 +104,28 @@ function run(context: ActionContext<CrashState>): Result<CrashState> {
   const { method, crash, verdicts } = context.state;
   const crashes = `Worker A crashes ${CRASH_POINTS[crash]}.`;
   prepare('DEL', 'jobs', 'active');
-  METHODS[method].add(send);
+  const { add, look } = METHODS[method];
+  add(send);
   let state: CrashState = { ...context.state, ...NOT_STARTED };
-  moment({ state, sentence: '`pay` is waiting in Redis.', ms: 700 });
+  moment({ state, sentence: '`pay` is waiting in Redis.', time: 0, ms: 700 });
+  if (crash > 0) look?.(send, 0);
   state = { ...work(context, state, 0, STEPS.slice(0, crash)), phase: 'crashed' };
-  moment({ state, sentence: crashes, ms: 1300 });
+  moment({ state, sentence: crashes, time: 0, ms: 1800 });
   state = { ...state, phase: 'later' };
+  const mayClaim = look?.(send, LEASE_SECONDS) ?? true;
   moment({
     state,
     sentence: `${LEASE_SECONDS} seconds later, worker B looks for a job.`,
+    time: LEASE_SECONDS,
     skipped: `${LEASE_SECONDS} s skipped`,
     ms: 1300,
   });
-  state = work(context, state, 1, STEPS);
+  if (mayClaim) state = work(context, state, 1, STEPS);
   const isStuck = prepare('EXISTS', 'jobs', 'active') !== 0;
   const outcome = isStuck ? 'stuck' : state.requests === 0 ? 'lost' : 'done';
   const verdict = outcome === 'done' ? (state.charges > 1 ? 'twice' : 'once') : outcome;
   state = { ...state, outcome, verdicts: { ...verdicts, [caseName(state)]: verdict } };
-  return { state, sentence: `${crashes} ${explain(state)}` };
+  return { state, time: LEASE_SECONDS, sentence: `${crashes} ${explain(state)}` };
 }
 
 const change = (context: ActionContext<CrashState>, settings: Partial<Settings>): Result<CrashState> =>
