@@ -8,7 +8,7 @@ import { keyOrder } from './scenario.ts';
 export default defineFigure(keyOrder, {
   title: 'A script reads its keys by position',
   description:
-    'The nine keys that a client sends to `promote-9` and the nine that it expects, joined by wires that cross where the orders differ, and where the job `alert` ends up.',
+    'The nine keys that a client sends to `promote-9` and the nine that it expects, paired by position and marked where they differ, and where the job `alert` ends up.',
   prompt: 'Run the script. Then tap two keys to swap them.',
   hasPlayer: true,
   height: HEIGHT,

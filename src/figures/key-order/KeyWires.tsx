@@ -1,22 +1,11 @@
-import {
-  anchor,
-  Arrow,
-  inset,
-  Job,
-  KeyList,
-  Label,
-  Lane,
-  Line,
-  Slot,
-  type Rect,
-  type Tone,
-} from '#ui/drawing/index.ts';
+import { anchor, Arrow, inset, Job, KeyList, Label, Lane, Slot, type Rect, type Tone } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { Fragment, useState, type ReactNode } from 'react';
+import './key-wires.css';
 import { layOut } from './layout.ts';
 import { EXPECTED, fullName, type KeyOrderActions, type KeyOrderState } from './scenario.ts';
 
-/** The keys as sent and as expected. A wire joins each key to its proper position, and pressing two keys swaps them. */
+/** The keys as sent and as expected. Each wire runs straight across, because only position counts, and pressing two keys swaps them. */
 export function KeyWires(props: DrawingProps<KeyOrderState, KeyOrderActions>): ReactNode {
   const { frame, act, isNarrow } = props;
   const { given, outcome } = frame.state;
@@ -25,11 +14,9 @@ export function KeyWires(props: DrawingProps<KeyOrderState, KeyOrderActions>): R
   const { row } = layOut(props);
   const hasRoom = row(0).width > 460;
   const slotWidth = hasRoom ? 160 : 98;
-  const sent = (index: number): Rect => ({ ...row(index), width: hasRoom ? 120 : 88 });
+  const sent = (index: number): Rect => ({ ...row(index), width: hasRoom ? 120 : row(0).width >= 330 ? 108 : 88 });
   const slot = (index: number): Rect => ({ ...row(index), x: row(index).width - slotWidth, width: slotWidth });
   const current = outcome?.brokeAt ?? outcome?.reading;
-  // The client sends one key that the script has no use for, in place of one that it leaves out.
-  const spare = EXPECTED.findIndex((name) => !given.some((key) => key === name));
 
   function choose(index: number): void {
     setSelection(selected === undefined ? { given, index } : undefined);
@@ -39,13 +26,14 @@ export function KeyWires(props: DrawingProps<KeyOrderState, KeyOrderActions>): R
     if (selected === undefined) return `Select ${given[index]}, read as ${EXPECTED[index]}`;
     return selected === index ? `Deselect ${given[index]}` : `Swap with ${given[index]}, read as ${EXPECTED[index]}`;
   }
-  function toneAt(index: number): 'lost' | 'success' | 'ink' {
+  function toneAt(index: number): Tone {
     if (outcome?.brokeAt === index + 1) return 'lost';
+    if (current !== undefined && current !== index + 1) return 'muted';
     return given[index] === EXPECTED[index] ? 'success' : 'ink';
   }
 
   return (
-    <>
+    <div className="key-wires">
       {current !== undefined && <Lane {...inset(row(current - 1), -3)} tone={toneAt(current - 1)} />}
       <Label x={0} y={0} tone="ink" strong>
         {selected === undefined ? 'Client sends' : 'Swap it with…'}
@@ -54,17 +42,16 @@ export function KeyWires(props: DrawingProps<KeyOrderState, KeyOrderActions>): R
         Script expects
       </Label>
       {given.map((name, index) => {
-        const target = EXPECTED.indexOf(name);
-        const isStraight = target === index;
+        if (current === index + 1) return null;
+        const isMatch = name === EXPECTED[index];
         return (
-          <Line
-            key={name}
-            from={anchor(sent(index), 'right')}
-            to={anchor(slot(target === -1 ? spare : target), 'left')}
-            curve="horizontal"
-            tone={isStraight ? 'success' : index === selected ? 'ink' : 'muted'}
-            weight={isStraight || index === selected ? 2.5 : 1.5}
-            dashed={target === -1}
+          <Wire
+            key={EXPECTED[index]}
+            from={sent(index)}
+            to={slot(index)}
+            tone={current !== undefined ? 'muted' : isMatch ? 'success' : 'lost'}
+            weight={current === undefined ? 1.5 : 1}
+            text={isMatch || current !== undefined ? undefined : 'wrong key'}
           />
         );
       })}
@@ -72,7 +59,7 @@ export function KeyWires(props: DrawingProps<KeyOrderState, KeyOrderActions>): R
         const box = slot(index);
         return (
           <Fragment key={expected}>
-            <Slot {...box} tone={toneAt(index) === 'ink' ? undefined : toneAt(index)} />
+            <Slot {...box} tone={['ink', 'muted'].includes(toneAt(index)) ? undefined : toneAt(index)} />
             <Label x={box.x + 8} y={box.y + box.height / 2 - 9} tone={toneAt(index)}>
               <span data-tone="muted">{hasRoom ? `KEYS[${index + 1}]` : index + 1}</span> <b>{expected}</b>
             </Label>
@@ -80,7 +67,8 @@ export function KeyWires(props: DrawingProps<KeyOrderState, KeyOrderActions>): R
         );
       })}
       {current !== undefined && (
-        <Read
+        <Wire
+          weight={3}
           from={sent(current - 1)}
           to={slot(current - 1)}
           tone={toneAt(current - 1)}
@@ -98,26 +86,28 @@ export function KeyWires(props: DrawingProps<KeyOrderState, KeyOrderActions>): R
           />
         )}
       </KeyList>
-    </>
+    </div>
   );
 }
 
-interface ReadProps {
+interface WireProps {
   readonly from: Rect;
   readonly to: Rect;
   readonly tone: Tone;
-  readonly text: string;
+  readonly weight: number;
+  readonly text: string | undefined;
 }
 
-/** The script reads straight across, wherever the key's wire leads. */
-function Read({ from, to, tone, text }: ReadProps): ReactNode {
+function Wire({ from, to, tone, weight, text }: WireProps): ReactNode {
   const [start, end] = [anchor(from, 'right'), anchor(to, 'left', 2)];
   return (
     <>
-      <Arrow from={start} to={end} tone={tone} weight={3} />
-      <Label x={(start.x + end.x) / 2} y={start.y - 9} anchor="middle" tone={tone} backdrop strong>
-        {text}
-      </Label>
+      <Arrow from={start} to={end} tone={tone} weight={weight} />
+      {text && (
+        <Label x={(start.x + end.x) / 2} y={start.y - 9} anchor="middle" tone={tone} backdrop strong={weight > 2}>
+          {text}
+        </Label>
+      )}
     </>
   );
 }
