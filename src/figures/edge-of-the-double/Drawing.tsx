@@ -1,34 +1,17 @@
 import { MAIL } from '#emq/keys.ts';
 import { MAX_PRIORITY, SCORES_PER_TIER } from '#emq/scores.ts';
-import { Arrow, Dot, Handle, Job, KeyList, Label, Lane, Line } from '#ui/drawing/index.ts';
+import { Arrow, Handle, Job, KeyList, Label, Lane, Line } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { ordinal } from '#ui/words.ts';
-import { range } from 'd3-array';
-import { scaleBand, scaleLinear, scalePoint } from 'd3-scale';
+import { scaleLinear, scalePoint } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
-import { exactScoreOf, JOBS, TIERS, tiesWithAnother, type EdgeActions, type EdgeState } from './scenario.ts';
+import { NumberLine, offsetParts } from './NumberLine.tsx';
+import { counterOf, exactScoreOf, JOBS, TIERS, tiesWithAnother, type EdgeActions, type EdgeState } from './scenario.ts';
 
 export const HEIGHT = 380;
 const ADDED_Y = 104;
 const LINE_Y = 220;
 const RUN_Y = 312;
-/** Marks the break in the number line between the smallest and largest arrivals. */
-const BREAK = -1;
-
-/** The stretch of the number line that the jobs need, as offsets from the priority's first score. */
-function visibleOffsets(reach: number): number[] {
-  if (reach === 0) return range(0, JOBS.length + 2);
-  return [
-    ...range(0, Math.max(reach, 2)),
-    BREAK,
-    ...range(SCORES_PER_TIER + reach - JOBS.length - 1, SCORES_PER_TIER + 1),
-  ];
-}
-
-function offsetLabel(offset: number): string {
-  if (offset === SCORES_PER_TIER) return '2³²';
-  return offset > SCORES_PER_TIER / 2 ? `−${SCORES_PER_TIER - offset}` : `+${offset}`;
-}
 
 function comparisonWithLimit(score: number): string {
   if (score === 2 ** 53) return '=';
@@ -41,13 +24,28 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState,
   const base = tier * SCORES_PER_TIER;
   const priorityX = scaleLinear([TIERS.min - 0.5, TIERS.max + 0.5], [0, width]);
   const edge = priorityX(MAX_PRIORITY + 0.5);
-  const x = scalePoint(visibleOffsets(reach), [16, width - 16]);
-  const radius = Math.min(16, x.step() / 2);
-  const slots = scaleBand(JOBS.keys(), [0, width])
-    .paddingInner(isNarrow ? 0.1 : 0.25)
-    .paddingOuter(isNarrow ? 0 : 0.7);
-  const centre = (index: number): number => slots(index)! + slots.bandwidth() / 2;
-  const isExact = (offset: number): boolean => BigInt(base + offset) === BigInt(base) + BigInt(offset);
+  const jobs = JOBS.map((id) => {
+    const counter = counterOf(id, reach);
+    return {
+      id,
+      counter,
+      offset: Number(exactScoreOf(id, frame.state) - BigInt(base)),
+      stored: members.find(({ member }) => member === id)!.score - base,
+      hasWrapped: counter >= SCORES_PER_TIER,
+    };
+  });
+  const isWrapping = jobs.some(({ hasWrapped }) => hasWrapped);
+  const offsets = jobs.flatMap(({ counter, offset, stored }) => [Math.min(counter, SCORES_PER_TIER), offset, stored]);
+  const x = scalePoint(
+    [0, ...offsets].toSorted((a, b) => a - b),
+    [0, width],
+  ).padding(0.5);
+  const radius = Math.min(20, x.step() / 2 - 3);
+  // The first column is for +0, so that each job is in line with its own arrival number.
+  const pitch = width / (JOBS.length + 1);
+  const cardWidth = pitch * (isNarrow ? 0.95 : 0.8);
+  const centre = (index: number): number => (index + 1.5) * pitch;
+  const runCentre = (rank: number): number => centre(isWrapping ? rank - 1 : rank);
 
   return (
     <>
@@ -75,47 +73,26 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState,
           {tier} × 2³² {comparisonWithLimit(base)} 2⁵³
         </b>
       </Label>
-      {x.domain().map((offset) =>
-        offset === BREAK ? (
-          <Label key={offset} x={x(offset)!} y={LINE_Y - 12} anchor="middle">
-            …
-          </Label>
-        ) : isExact(offset) ? (
-          <Fragment key={offset}>
-            <Line
-              from={{ x: Math.max(x(offset)! - x.step() / 2, 0), y: LINE_Y }}
-              to={{ x: Math.min(x(offset)! + x.step() / 2, width), y: LINE_Y }}
-              tone="arrival"
-              weight={3}
-            />
-            <Dot x={x(offset)!} y={LINE_Y} radius={radius} tone="arrival" hollow>
-              {offsetLabel(offset)}
-            </Dot>
-          </Fragment>
-        ) : (
-          <Label key={offset} x={x(offset)!} y={LINE_Y - 9} anchor="middle" tone="lost">
-            <s>{offsetLabel(offset)}</s>
-          </Label>
-        ),
-      )}
-      {JOBS.map((id, index) => {
-        const offset = Number(exactScoreOf(id, frame.state) - BigInt(base));
-        const stored = members.find(({ member }) => member === id)!.score - base;
+      <NumberLine base={base} x={x} y={LINE_Y} radius={radius} />
+      {jobs.map(({ id, counter, offset, stored, hasWrapped }, index) => {
+        const isAstray = isWrapping ? hasWrapped : offset !== stored;
         return (
           <Fragment key={id}>
             <Job
               name={id}
-              detail={`${offset > SCORES_PER_TIER / 2 ? '2³²' : ''}${offsetLabel(offset)}`}
-              x={slots(index)!}
+              detail={counter > SCORES_PER_TIER ? `2³²+${offset}` : offsetParts(counter).join('')}
+              x={centre(index) - cardWidth / 2}
               y={ADDED_Y}
-              width={slots.bandwidth()}
+              width={cardWidth}
+              tone={hasWrapped ? 'lost' : 'ink'}
+              look={hasWrapped ? 'filled' : undefined}
             />
             <Arrow
               from={{ x: centre(index), y: ADDED_Y + 44 }}
               to={{ x: x(stored)! + 9 * (offset - stored), y: LINE_Y - radius - 3 }}
               curve="vertical"
-              tone={offset === stored ? 'muted' : 'lost'}
-              weight={2}
+              tone={isAstray ? 'lost' : 'muted'}
+              weight={hasWrapped ? 3.5 : isWrapping ? 1 : 2}
             />
           </Fragment>
         );
@@ -126,22 +103,25 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState,
       <KeyList name={MAIL.prioritized} members={members} marks={(_, rank) => ({ head: rank === 0 })}>
         {({ member, score }, rank) => {
           const isTied = tiesWithAnother(member, members);
+          const { hasWrapped } = jobs.find(({ id }) => id === member)!;
+          const isWrong = isWrapping ? hasWrapped : isTied;
           return (
             <>
               <Line
                 from={{ x: x(score - base)!, y: LINE_Y + radius }}
-                to={{ x: centre(rank), y: RUN_Y }}
+                to={{ x: runCentre(rank), y: RUN_Y }}
                 curve="vertical"
-                tone={isTied ? 'lost' : 'muted'}
-                weight={2}
+                tone={isWrong ? 'lost' : 'muted'}
+                weight={hasWrapped ? 3.5 : isWrapping ? 1 : 2}
               />
               <Job
                 name={member}
                 detail={ordinal(rank + 1)}
-                x={slots(rank)!}
+                x={runCentre(rank) - cardWidth / 2}
                 y={RUN_Y}
-                width={slots.bandwidth()}
-                tone={isTied || JOBS[rank] !== member ? 'lost' : 'success'}
+                width={cardWidth}
+                tone={isWrong ? 'lost' : isWrapping ? 'ink' : 'success'}
+                look={hasWrapped ? 'filled' : undefined}
                 badge={isTied ? 'tie' : undefined}
               />
             </>

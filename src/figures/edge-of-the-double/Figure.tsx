@@ -8,7 +8,7 @@ export default defineFigure(edgeOfTheDouble, {
   title: 'The gaps beyond 2⁵³',
   description:
     'Six jobs land on a number line of the scores that a double can hold. Beyond 2⁵³ the odd numbers are missing, so jobs share a score and run out of order.',
-  prompt: 'Find the smallest priority at which jobs tie.',
+  prompt: 'Raise the priority by one.',
   height: HEIGHT,
   Drawing,
   Actions: ({ frame, act }) => (
@@ -16,7 +16,7 @@ export default defineFigure(edgeOfTheDouble, {
       <Button main onClick={() => (frame.state.tier === TIERS.max ? act('tier', MAX_PRIORITY) : act('next'))}>
         {frame.state.tier === TIERS.max ? 'Start again' : 'Priority + 1'}
       </Button>
-      <Switch checked={frame.state.reach > 0} onChange={(isOn) => (isOn ? act('wrap') : act('counters', 'start'))}>
+      <Switch checked={frame.state.reach > 0} onChange={(isOn) => (isOn ? act('overflow') : act('counters', 'start'))}>
         Counter at 2³²
       </Switch>
     </>

@@ -1,5 +1,5 @@
 import { drag, flip, press, type Gesture } from '../testing/contract.ts';
 
-export const gestures: readonly Gesture[] = [drag('Priority'), press('Priority + 1'), flip('Counter at 2³²')];
+export const gestures: readonly Gesture[] = [press('Priority + 1'), drag('Priority'), flip('Counter at 2³²')];
 
-export const goals = { 'first-tie': '1.tier-2097152', wrap: '1.wrap' };
+export const goals = { 'first-tie': '1.overflow.next', wrap: '1.overflow' };

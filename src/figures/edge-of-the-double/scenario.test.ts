@@ -69,3 +69,7 @@ test.each(Array.from({ length: REACH.max + 1 }, (_, reach) => reach))(
     }
   },
 );
+
+test('the switch wraps the counter below 2^53, where nothing is rounded', () => {
+  expect(membersAfter('1.next.overflow')).toEqual(membersAfter('1.reach-2'));
+});

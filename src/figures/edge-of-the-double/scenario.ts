@@ -19,6 +19,8 @@ export type EdgeActions = {
   counters: readonly [Counters];
   reach: readonly [reach: number];
   wrap: readonly [];
+  /** Wraps the counter at a priority whose scores are exact, so that there is one fault to see. */
+  overflow: readonly [];
   next: readonly [];
 };
 
@@ -85,6 +87,10 @@ export const edgeOfTheDouble: Scenario<EdgeState, EdgeActions> = {
         addAll(context, { ...context.state, reach: counters === 'wrap' ? THREE_WRAPPED : REACH.min }),
     },
     wrap: { params: [], run: (context) => addAll(context, { ...context.state, reach: ONE_WRAPPED }) },
+    overflow: {
+      params: [],
+      run: (context) => addAll(context, { tier: Math.min(context.state.tier, MAX_PRIORITY), reach: ONE_WRAPPED }),
+    },
     next: {
       params: [],
       run: (context) => addAll(context, { ...context.state, tier: Math.min(context.state.tier + 1, TIERS.max) }),
@@ -97,17 +103,14 @@ export const edgeOfTheDouble: Scenario<EdgeState, EdgeActions> = {
   },
   goals: [
     {
-      name: 'first-tie',
-      text: 'Find the smallest priority at which jobs tie.',
-      isReached: ({ keys, state }) => {
-        const members = keys.sortedSet(MAIL.prioritized);
-        return state.tier === MAX_PRIORITY + 1 && JOBS.some((id) => tiesWithAnother(id, members));
-      },
-    },
-    {
       name: 'wrap',
       text: 'Make a later job overtake `zoe`.',
       isReached: ({ keys }) => keys.sortedSet(MAIL.prioritized)[0]?.member !== JOBS[0],
+    },
+    {
+      name: 'first-tie',
+      text: 'Give another job the same score as `zoe`.',
+      isReached: ({ keys }) => tiesWithAnother(JOBS[0], keys.sortedSet(MAIL.prioritized)),
     },
   ],
 };
