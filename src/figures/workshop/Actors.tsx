@@ -32,6 +32,11 @@ export function MailApp({ frame: { keys, state }, isNarrow, boxes: { app } }: Pr
           {count(outbox.length, 'email')} to add
         </Label>
       )}
+      {room > 0 && outbox.length > room && (
+        <Label x={app.x + app.width - 8} y={y - 22} anchor="end" tone="ink" strong>
+          +{outbox.length - room}
+        </Label>
+      )}
       {outbox.slice(0, room).map((id, index) => (
         <Job
           key={id}

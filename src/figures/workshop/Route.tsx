@@ -12,12 +12,11 @@ import { Station } from './Station.tsx';
 type Props = DrawingProps<WorkshopState, WorkshopActions>;
 type PartProps = Props & Layout & { readonly shown: Revealed };
 
-function revealedIn({ keys, state }: Props['frame']): Revealed {
+function revealedIn({ keys }: Props['frame']): Revealed {
   return {
     repeat: keys.sortedSet(MAIL.repeat).length > 0,
     board: jobsOf(keys, 'completed').length > 0 || keys.sortedSet(BOARD).some(({ score }) => score !== 0),
     failed: jobsOf(keys, 'failed').length > 0,
-    retry: state.hasFailed || jobsOf(keys, 'active').length > 0,
   };
 }
 
@@ -30,7 +29,7 @@ export function Route(props: Props): ReactNode {
       {Object.entries(parts.arrows).map(([name, arrow]) => (
         <Arrow key={name} {...arrow} />
       ))}
-      {shown.retry && <RetryPath {...parts} />}
+      <RetryPath {...parts} />
       <MailApp {...parts} />
       <Scheduled {...parts} />
       <Ready {...parts} />
@@ -41,19 +40,20 @@ export function Route(props: Props): ReactNode {
   );
 }
 
-function RetryPath({ retry, isNarrow }: PartProps): ReactNode {
+function RetryPath({ frame, retry, isNarrow }: PartProps): ReactNode {
   const [start, turn, lastTurn, end] = retry;
+  const tone = frame.state.hasFailed ? 'lost' : 'muted';
   return (
     <>
-      <Path d={`M${[start, turn, lastTurn].map(({ x, y }) => `${x},${y}`).join('L')}`} tone="lost" dashed />
-      <Arrow from={lastTurn} to={end} tone="lost" />
+      <Path d={`M${[start, turn, lastTurn].map(({ x, y }) => `${x},${y}`).join('L')}`} tone={tone} dashed />
+      <Arrow from={lastTurn} to={end} tone={tone} />
       {isNarrow ? (
-        <Label x={turn.x - 5} y={end.y + 35} anchor="end" tone="lost">
+        <Label x={turn.x - 5} y={end.y + 35} anchor="end" tone={tone}>
           retry
         </Label>
       ) : (
-        <Label x={(turn.x + lastTurn.x) / 2} y={turn.y - 10} anchor="middle" tone="lost" backdrop>
-          retry after a backoff
+        <Label x={(turn.x + lastTurn.x) / 2} y={turn.y - 10} anchor="middle" tone={tone} backdrop>
+          a failed job retries after a backoff
         </Label>
       )}
     </>
@@ -124,7 +124,7 @@ function Ready({ frame: { keys }, isNarrow, boxes }: PartProps): ReactNode {
       <Station
         name={MAIL.wait}
         title="wait"
-        note="served first"
+        note={isNarrow ? 'first' : 'served first'}
         tone="ink"
         box={boxes.wait}
         slots={slots(boxes.wait)}
@@ -140,7 +140,7 @@ function Ready({ frame: { keys }, isNarrow, boxes }: PartProps): ReactNode {
       <Station
         name={MAIL.prioritized}
         title="prioritized"
-        note="served when wait is empty"
+        note={boxes.prioritized.width < 290 ? 'served second' : 'served when wait is empty'}
         tone="priority"
         box={boxes.prioritized}
         slots={slots(boxes.prioritized)}

@@ -4,7 +4,7 @@ import type { Part } from './queue.ts';
 export const HEIGHT = { wide: 326, narrow: 420 };
 
 /** The parts that stay hidden until they are needed. Their neighbours take up the space. */
-export type Revealed = Readonly<Record<'repeat' | 'board' | 'failed' | 'retry', boolean>>;
+export type Revealed = Readonly<Record<'repeat' | 'board' | 'failed', boolean>>;
 
 export interface Layout {
   readonly boxes: Readonly<Record<Part | 'app' | 'repeat' | 'board', Rect>>;
@@ -22,6 +22,8 @@ const COMPACT_ROW = 60;
 export const CARD_HEIGHT = 40;
 /** The space between an arrow and its box. */
 const CLEARANCE = 2;
+/** The space left beside a box for the arrow from the app to `prioritized`. */
+const BYPASS = 24;
 
 const left = (box: Rect, y = box.y + box.height / 2): Point => ({ x: box.x - CLEARANCE, y });
 const right = (box: Rect, y = box.y + box.height / 2): Point => ({ x: box.x + box.width + CLEARANCE, y });
@@ -51,7 +53,7 @@ export function wideLayout(width: number, shown: Revealed): Layout {
   const finished = { x: width - side, width: side };
 
   const delayed = { x: 0, width: side, ...both };
-  const wait = { ...ready, ...upper };
+  const wait = { x: ready.x + BYPASS, width: ready.width - BYPASS, ...upper };
   const prioritized = { ...ready, ...lower };
   const active = { x: finished.x - gap - workerWidth, width: workerWidth, ...both };
   const completed = { ...finished, ...both, ...(shown.failed && { height: lower.height }) };
@@ -77,6 +79,7 @@ export function wideLayout(width: number, shown: Revealed): Layout {
       ...(shown.repeat && { upsert: { from: left(app), to: right(repeat) }, schedule: down(repeat, delayed) }),
       addDelayed: shown.repeat ? { from: bottom(app, app.x), to: right(delayed, delayed.y) } : down(app, delayed),
       add: down(app, wait),
+      addPrioritized: { from: bottom(app, ready.x + BYPASS / 3), to: top(prioritized, ready.x + BYPASS / 3) },
       toWait: across(delayed, wait),
       toPrioritized: across(delayed, prioritized),
       fromWait: across(wait, active),
@@ -95,13 +98,13 @@ export function wideLayout(width: number, shown: Revealed): Layout {
 
 /** Jobs travel from top to bottom. */
 export function narrowLayout(width: number, shown: Revealed): Layout {
-  const inner = width - (shown.retry ? 14 : 0);
+  const inner = width - 14;
   const first = { x: 0, width: 110 };
   const second = { x: 116, width: inner - 116 };
   const app = { x: 0, y: 0, width: shown.board ? 120 : width, height: COMPACT_ROW };
   const board = { ...app, x: 126, width: width - 126 };
   const repeat = { x: 0, width: 100, y: 76, height: ROW };
-  const delayed = { ...repeat, ...second };
+  const delayed = { ...repeat, x: second.x + BYPASS, width: second.width - BYPASS };
   const wait = { ...first, y: 166, height: ROW };
   const prioritized = { ...wait, ...second };
   const active = { x: 0, y: 256, width: inner, height: 88 };
@@ -112,10 +115,12 @@ export function narrowLayout(width: number, shown: Revealed): Layout {
     boxes: { app, repeat, delayed, wait, prioritized, active, completed, failed, board },
     arrows: {
       ...(shown.repeat ? { upsert: down(app, repeat), schedule: across(repeat, delayed) } : { add: down(app, wait) }),
-      addDelayed: shown.board
-        ? { from: bottom(app, app.width - 8), to: top(delayed, app.width + 4) }
-        : down(app, delayed),
-      toWait: { from: bottom(delayed, delayed.x + 2), to: top(wait, wait.width - 8) },
+      addDelayed: shown.board ? { from: bottom(app, app.width), to: top(delayed, delayed.x) } : down(app, delayed),
+      addPrioritized: {
+        from: bottom(app, Math.min(second.x + BYPASS / 2, app.width - 8)),
+        to: top(prioritized, second.x + BYPASS / 2),
+      },
+      toWait: { from: left(delayed, delayed.y + 56), to: top(wait, wait.width - 14) },
       toPrioritized: down(delayed, prioritized),
       fromWait: down(wait, active),
       fromPrioritized: down(prioritized, active),
