@@ -3,7 +3,8 @@ import type { ReactNode } from 'react';
 import { Item, Job, KeyList, Label, useStage, type Tone } from '#ui/drawing/index.ts';
 import { keyOf, type Walkthrough } from '../walkthrough.ts';
 import type { Stop } from './build-tour.ts';
-import { cardsOf, type Card } from './cards.ts';
+import { cardsOf, startingTone, type Card } from './cards.ts';
+import { NOW_WIDTH, NowLine, Padlock } from './LaneMarks.tsx';
 import type { LaneName } from './stop.ts';
 
 /** In px, including the gap above a lane. */
@@ -61,6 +62,9 @@ export function KeyLane({ walkthrough, lane, keys, stop, y }: KeyLaneProps): Rea
   const start = left + (first > 0 ? OVERFLOW_WIDTH : 0);
   const hiddenAfter = cards.length - first - capacity;
   const top = y + (isNarrow ? 24 : 5);
+  const dueBound = lane === 'delayed' && cards.length * pitch + NOW_WIDTH <= room ? stop.dueBound : undefined;
+  const dueCount =
+    dueBound === undefined ? Infinity : keys.sortedSet(key).filter(({ score }) => score <= dueBound).length;
 
   function draw(member: string): ReactNode {
     const index = cards.findIndex((card) => card.member === member);
@@ -75,9 +79,9 @@ export function KeyLane({ walkthrough, lane, keys, stop, y }: KeyLaneProps): Rea
         id={id}
         name={card.name}
         detail={isRemoved ? 'removed' : card.detail}
-        tone={card.tone}
+        tone={card.tone ?? startingTone(stop.start, member)}
         look={isRemoved ? 'ghost' : isFilled(card) ? 'filled' : undefined}
-        x={start + (index - first) * pitch}
+        x={start + (index - first) * pitch + (index >= dueCount ? NOW_WIDTH : 0)}
         y={top}
         width={pitch - GAP}
         height={40}
@@ -109,8 +113,12 @@ export function KeyLane({ walkthrough, lane, keys, stop, y }: KeyLaneProps): Rea
         </KeyList>
       )}
       {removed.map(({ member }) => draw(member))}
+      {dueBound !== undefined && <NowLine x={start + dueCount * pitch} y={top} dueBound={dueBound} />}
+      {lane === 'active' && stop.lockMs !== undefined && (
+        <Padlock x={start + cards.length * pitch} y={top} ms={stop.lockMs} />
+      )}
       {cards.length === 0 && (
-        <Label x={left + 4} y={top + 11}>
+        <Label x={left + 4 + (dueBound === undefined ? 0 : NOW_WIDTH)} y={top + 11}>
           empty
         </Label>
       )}

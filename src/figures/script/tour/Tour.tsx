@@ -7,7 +7,7 @@ import { LuaCode } from '../LuaCode.tsx';
 import type { SourceLine } from '../source-lines.ts';
 import type { Walkthrough } from '../walkthrough.ts';
 import type { Stop } from './build-tour.ts';
-import { jobCard } from './cards.ts';
+import { jobCard, startingTone } from './cards.ts';
 import { excerpt } from './excerpt.ts';
 import { KeyLane, LANE_PITCH } from './KeyLane.tsx';
 import './tour.css';
@@ -63,7 +63,7 @@ export function Tour({ walkthrough, lines, stops, current, stop, keys, onSelect 
           return (
             <>
               <Excerpt lines={lines} stop={stop} height={codeHeight} />
-              <Held jobs={stop.held} />
+              <Held stop={stop} />
               {lanes.map((lane, index) => (
                 <KeyLane key={lane} {...{ walkthrough, lane, keys, stop }} y={codeHeight + 6 + index * pitch} />
               ))}
@@ -83,7 +83,7 @@ export function Tour({ walkthrough, lines, stops, current, stop, keys, onSelect 
 }
 
 /** Jobs between two keys exist only in the script's variables, so they are drawn on its code. */
-function Held({ jobs }: { readonly jobs: readonly string[] }): ReactNode {
+function Held({ stop: { held: jobs, start } }: { readonly stop: Stop }): ReactNode {
   const { width, isNarrow } = useStage();
   const shown = jobs.slice(0, isNarrow ? 1 : 2);
   const rest = jobs.length - shown.length;
@@ -100,6 +100,7 @@ function Held({ jobs }: { readonly jobs: readonly string[] }): ReactNode {
           key={job}
           id={job}
           name={jobCard(job).name}
+          tone={startingTone(start, job)}
           look="filled"
           x={x + index * HELD_PITCH}
           y={4}

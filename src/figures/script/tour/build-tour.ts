@@ -30,6 +30,12 @@ export interface Stop extends Anchor {
   /** The jobs that the script has removed from one key and not yet added to another. */
   readonly held: readonly string[];
   readonly hasFailed: boolean;
+  /** The watched keys before the script. */
+  readonly start: KeyView;
+  /** The highest score that is due, if the highlighted line looks for due jobs. */
+  readonly dueBound?: number | undefined;
+  /** How long the lock lasts, if the highlighted line takes one. */
+  readonly lockMs?: number | undefined;
 }
 
 /** The stop index of the queue before the script runs. */
@@ -46,6 +52,7 @@ export function openingStop({ trace }: ScriptRun, keys: KeyView): Stop {
     touched: [],
     mentioned: [],
     before: keys,
+    start: keys,
     held: [],
     hasFailed: false,
   };
@@ -78,6 +85,8 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
       const local = (name: string): string =>
         steps[anchor.position]?.locals.findLast((variable) => variable.name === name)?.value ?? '';
       const isCommand = commands[anchor.command]?.line === anchor.line;
+      const [verb, target = ''] = isCommand ? words : [];
+      const isLock = verb === 'SET' && target.endsWith(':lock');
       return [
         {
           ...anchor,
@@ -88,6 +97,13 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
           before: isCommand ? snapshots[anchor.command]! : keys,
           held: heldAt(snapshots, anchor.command + 1),
           hasFailed: reply instanceof ErrorReply,
+          start: snapshots[0]!,
+          dueBound: verb === 'ZRANGEBYSCORE' && target === MAIL.delayed ? Number(words[3]) : undefined,
+          ...(isLock && {
+            lockMs: Number(words.at(-1)),
+            touched: [MAIL.active],
+            mentioned: target.split(':').slice(-2, -1),
+          }),
         },
       ];
     })

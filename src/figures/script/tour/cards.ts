@@ -1,3 +1,4 @@
+import { MAIL } from '#emq/keys.ts';
 import { fireTime, SCORES_PER_MS, unpackPrioritized } from '#emq/scores.ts';
 import type { KeyView } from '#replay/index.ts';
 import { priorityTone, type Tone } from '#ui/drawing/index.ts';
@@ -43,6 +44,12 @@ export function cardsOf(
 export function jobCard(member: string): Card {
   const [, scheduler, time] = member.split(':');
   return time ? { member, name: `${scheduler} run`, detail: clockTime(Number(time)) } : { member, name: member };
+}
+
+/** A job that began in `prioritized` keeps its priority's colour wherever the script moves it. */
+export function startingTone(start: KeyView, job: string): Tone | undefined {
+  const entry = start.sortedSet(MAIL.prioritized).find(({ member }) => member === job);
+  return entry && priorityTone(unpackPrioritized(entry.score).tier);
 }
 
 function scoredCard(lane: LaneName, member: string, score: number, isNarrow: boolean): Card {

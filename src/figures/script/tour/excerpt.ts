@@ -22,7 +22,8 @@ export function excerpt(
   let [start, end] = [current - 1, current];
   for (let round = 0; round < maxRows; round += 1) {
     if (fits(start, end + 1)) end += 1;
-    if (fits(start - 1, end)) start -= 1;
+    // A wrapped line before the current one, often a function's signature, would draw the eye away from it.
+    if (fits(start - 1, end) && layOut(lines.slice(start - 1, end), columns)[0]!.rows.length === 1) start -= 1;
   }
   return layOut(lines.slice(start, end), columns);
 }
