@@ -2,4 +2,4 @@ import { drag, flip, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [press('Priority + 1'), drag('Priority'), flip('Counter at 2³²')];
 
-export const goals = { 'first-tie': '1.overflow.next', wrap: '1.overflow' };
+export const goals = { wrap: '1.overflow', 'first-tie': '1.overflow.next' };
