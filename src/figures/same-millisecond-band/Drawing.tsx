@@ -108,11 +108,12 @@ export function Drawing({
       <KeyList
         name={MAIL.delayed}
         label="Jobs in the highest slots"
-        members={slots.flatMap(({ slot, members }) => (slot === LAST_SLOT ? pile : members))}
+        members={slotsAtTop(jobs, VISIBLE_SLOTS).flatMap(({ slot, members }) => (slot === LAST_SLOT ? pile : members))}
         marks={(job) => ({ head: job === jobs[0] })}
       >
         {(job) => {
           const { member, score } = job;
+          if (slotOf(score) < first) return null;
           const isTied = ties.length > 1 && ties.includes(job);
           return (
             <Job

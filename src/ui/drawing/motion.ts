@@ -55,7 +55,8 @@ export function useTween<Value extends Record<string, number | string>>(tween: T
     const animation = animateValue({
       keyframes: [0, 1],
       duration: MOVE_MS / speed,
-      ease: 'easeInOut',
+      // Labels change immediately, so a slow start would leave a card where they say it no longer is.
+      ease: 'easeOut',
       onUpdate: (progress) => show(progress < 1 ? { ...between(progress) } : target),
     });
     return () => animation.stop();

@@ -62,7 +62,6 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
   const parts: PartProps<State, Actions> = {
     frame,
     act: replay.act,
-    replay: playback.restart,
     isMidway,
     isBusy: view.isBusy,
   };

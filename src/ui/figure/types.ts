@@ -9,8 +9,6 @@ export interface PartProps<State, Actions extends ActionArgs<Actions>> {
   readonly frame: Frame<State>;
   /** Runs an action and announces the result. */
   readonly act: Replay<State, Actions>['act'];
-  /** Replays the last action's moments from the start, without adding a step. */
-  readonly replay: () => void;
   /** Whether the player is in the middle of an action. */
   readonly isMidway: boolean;
   /** Whether the next frame is still being computed. */

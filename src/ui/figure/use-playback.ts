@@ -23,7 +23,6 @@ export interface Playback<State> {
   readonly stage: RefObject<HTMLDivElement | null>;
   /** Resumes, or starts again from the first moment if playback has ended. */
   readonly play: () => void;
-  readonly restart: () => void;
   readonly pause: () => void;
   readonly seek: (index: number) => void;
 }
@@ -80,7 +79,6 @@ export function usePlayback<State>({ frame, moments, isProcess, isWatched }: Rep
     liveTime,
     stage,
     play: () => goTo(index < end ? index : 0, true),
-    restart: () => goTo(0, true),
     pause: () => goTo(index, false),
     seek(at) {
       goTo(at, false);
