@@ -7,7 +7,7 @@ import type { CutState } from './outcome.ts';
 import { cutLink, type CutActions } from './scenario.ts';
 
 /** As wide as the two endings together, so that the row always wraps in the same way. */
-const ALONE = { minWidth: '14em' };
+const ALONE = { minWidth: 'min(14em, 80cqw)' };
 
 function Actions({ act, frame }: PartProps<CutState, CutActions>): ReactNode {
   const { setup, ending } = frame.state.settings;

@@ -57,6 +57,8 @@ export function Drawing({
   const start = state.sweptTotals.at(-1) ?? 0;
   const [batchTop, batchBottom] = [y(start), y(start + batch.length)];
   const arrowY = (batchTop + batchBottom) / 2;
+  // A tiny batch puts its handle where the status normally is.
+  const statusY = batch.length > 0 && batchBottom < 44 ? 64 : 6;
   const pillWidth = Math.min(104, gap + 6);
   const reachable = Math.max(due - missed.length, batch.length);
   const step = hasCards ? 1 : Math.min(DOTS_PER_ROW, reachable);
@@ -70,7 +72,13 @@ export function Drawing({
       <Label x={0} y={y(removed + due) - 10} tone="due" strong>
         now
       </Label>
-      <Label x={gapLeft + gap / 2} y={6} anchor="middle" tone={missed.length > 0 && !running ? 'lost' : 'ink'} strong>
+      <Label
+        x={gapLeft + gap / 2}
+        y={statusY}
+        anchor="middle"
+        tone={missed.length > 0 && !running ? 'lost' : 'ink'}
+        strong
+      >
         {running ? 'Redis is busy' : missed.length > 0 ? `${missed.length} missed` : `${count(due, 'job')} due`}
       </Label>
       {hasCards ? (
