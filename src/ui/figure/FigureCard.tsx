@@ -1,16 +1,14 @@
 import { Replay, type ActionArgs, type Scenario } from '#replay/index.ts';
-import { useId, useMemo, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
+import { useCallback, useId, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { Button } from '../controls/index.ts';
-import { PlayheadContext, SpeedContext } from '../drawing/motion.ts';
-import { Stage } from '../drawing/Stage.tsx';
 import { Prose } from '../Prose.tsx';
 import { usePrinting } from '../use-page.ts';
 import './card.css';
 import { CommandLog } from './CommandLog.tsx';
 import './dock.css';
+import { FigureStage } from './FigureStage.tsx';
 import { HistoryButtons } from './HistoryButtons.tsx';
 import { LiveRegion } from './LiveRegion.tsx';
-import { useSpeed } from './playback-speed.ts';
 import { Player } from './Player.tsx';
 import { ShareMenu } from './ShareMenu.tsx';
 import { StatusLine } from './StatusLine.tsx';
@@ -46,7 +44,6 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
   const playback = usePlayback(view);
   const { frame, liveTime, stage } = playback;
   const isMidway = playback.index < playback.end;
-  const playhead = useMemo(() => ({ time: frame.time ?? 0, liveTime }), [frame.time, liveTime]);
 
   const figure = useRef<HTMLElement>(null);
   const focusHandlers = useKeptFocus(figure);
@@ -54,10 +51,10 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
   useFigureLinks(id, replay);
   const guess = useGuess(scenario.guess, replay, view.frame, isAtStart);
   const challenges = useChallenges(scenario, isSettled ? frame : undefined, isAtStart, Tasks !== undefined);
-  const [copied, setCopied] = useState({ count: 0, turn: -1 });
   const turn = view.announcement.turn + playback.seeks;
+  const [copies, setCopies] = useState(0);
+  const onCopied = useCallback(() => setCopies((count) => count + 1), []);
   const titleId = useId();
-  const speed = useSpeed();
 
   const parts: PartProps<State, Actions> = {
     frame,
@@ -85,12 +82,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
         </span>
       </figcaption>
       <div className="card-menus">
-        <ShareMenu
-          id={id}
-          names={{ title, embed, parameter: scenario.id }}
-          replay={replay}
-          onCopied={() => setCopied({ count: copied.count + 1, turn })}
-        />
+        <ShareMenu id={id} title={title} embed={embed} parameter={scenario.id} replay={replay} onCopied={onCopied} />
       </div>
       {Tasks && <Tasks challenges={challenges} open={replay.open} />}
       <div className="card-slot">
@@ -104,15 +96,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
             </Button>
           </div>
           <div data-stage ref={stage}>
-            <SpeedContext key={String(isPrinting)} value={speed}>
-              <PlayheadContext value={playhead}>
-                {'Panel' in definition ? (
-                  <definition.Panel {...parts} />
-                ) : (
-                  <Stage height={definition.height}>{(size) => <definition.Drawing {...parts} {...size} />}</Stage>
-                )}
-              </PlayheadContext>
-            </SpeedContext>
+            <FigureStage key={String(isPrinting)} definition={definition} liveTime={liveTime} {...parts} />
           </div>
           {definition.hasPlayer && <Player playback={playback} />}
           <StatusLine
@@ -127,18 +111,17 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
         </div>
       </div>
       <LiveRegion
-        turn={turn + copied.count + challenges.completions}
+        turn={turn + challenges.completions}
+        copies={copies}
         isWaiting={playback.isPlaying}
         sentences={
-          copied.turn === turn
-            ? ['Copied to the clipboard.']
-            : isMidway
-              ? [frame.sentence]
-              : [
-                  guess.verdict?.text,
-                  view.announcement.text || (playback.seeks > 0 ? frame.sentence : ''),
-                  challenges.announcement,
-                ]
+          isMidway
+            ? [frame.sentence]
+            : [
+                guess.verdict?.text,
+                view.announcement.text || (playback.seeks > 0 ? frame.sentence : ''),
+                challenges.announcement,
+              ]
         }
       />
       <div className="card-bar">

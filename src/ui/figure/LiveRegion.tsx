@@ -9,12 +9,15 @@ interface LiveRegionProps {
   /** Postpones the announcement, so that playback announces only its outcome. */
   readonly isWaiting: boolean;
   readonly sentences: readonly (string | undefined)[];
+  /** How many times something has been copied. Each is announced too. */
+  readonly copies: number;
 }
 
-export function LiveRegion({ turn, isWaiting, sentences }: LiveRegionProps): ReactNode {
-  const [spoken, setSpoken] = useState<{ readonly turn: number; readonly text: string }>();
+export function LiveRegion({ turn, isWaiting, sentences, copies }: LiveRegionProps): ReactNode {
+  const [spoken, setSpoken] = useState({ turn, copies, text: '' });
+  if (spoken.copies !== copies) setSpoken({ turn, copies, text: 'Copied to the clipboard.' });
   const speak = useEffectEvent(() =>
-    setSpoken({ turn, text: sentences.filter(Boolean).join(' ').replaceAll('`', '') }),
+    setSpoken({ turn, copies, text: sentences.filter(Boolean).join(' ').replaceAll('`', '') }),
   );
   useEffect(() => {
     if (turn === 0 || isWaiting) return;
@@ -23,7 +26,7 @@ export function LiveRegion({ turn, isWaiting, sentences }: LiveRegionProps): Rea
   }, [turn, isWaiting]);
   return (
     <p className="visually-hidden" role="status" aria-live="polite">
-      {spoken?.turn === turn && <span>{spoken.text}</span>}
+      {spoken.turn === turn && spoken.text && <span key={copies}>{spoken.text}</span>}
     </p>
   );
 }

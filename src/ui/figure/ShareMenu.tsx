@@ -1,20 +1,19 @@
 import type { Replay } from '#replay/index.ts';
-import type { ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import { CopyText } from '../controls/CopyText.tsx';
 import { Menu } from '../controls/index.ts';
 import { ToPlayground } from '../controls/ToPlayground.tsx';
 import { embedCode, type FigureNames } from './embed-code.ts';
 import { transcriptText } from './transcript-text.ts';
 
-interface ShareMenuProps {
+interface ShareMenuProps extends FigureNames {
   /** The figure's element id. */
   readonly id: string;
-  readonly names: FigureNames;
   readonly replay: Pick<Replay<unknown, Record<string, never>>, 'link' | 'linkWithOpening' | 'transcript' | 'session'>;
   readonly onCopied: () => void;
 }
 
-export function ShareMenu({ id, names, replay, onCopied }: ShareMenuProps): ReactNode {
+export const ShareMenu = memo(function ShareMenu({ id, replay, onCopied, ...names }: ShareMenuProps): ReactNode {
   const link = (): string => figureUrl(id, replay.link());
   const embed = (): string => embedCode(names, replay.linkWithOpening(), document.getElementById(id)!.offsetHeight);
   const text = (): string => transcriptText(names.title, link(), replay.transcript());
@@ -26,7 +25,7 @@ export function ShareMenu({ id, names, replay, onCopied }: ShareMenuProps): Reac
       <ToPlayground session={replay.session} />
     </Menu>
   );
-}
+});
 
 /** The current page with this figure's state and no other's. */
 function figureUrl(id: string, state: string): string {
