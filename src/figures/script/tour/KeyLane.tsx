@@ -4,7 +4,7 @@ import { Item, Job, KeyList, Label, useStage, type Tone } from '#ui/drawing/inde
 import { keyOf, type Walkthrough } from '../walkthrough.ts';
 import type { Stop } from './build-tour.ts';
 import { cardsOf, startingTone, type Card } from './cards.ts';
-import { NOW_WIDTH, NowLine, Padlock } from './LaneMarks.tsx';
+import { NowLine, nowLineWidth, Padlock } from './LaneMarks.tsx';
 import type { LaneName } from './stop.ts';
 
 /** In px, including the gap above a lane. */
@@ -62,7 +62,8 @@ export function KeyLane({ walkthrough, lane, keys, stop, y }: KeyLaneProps): Rea
   const start = left + (first > 0 ? OVERFLOW_WIDTH : 0);
   const hiddenAfter = cards.length - first - capacity;
   const top = y + (isNarrow ? 24 : 5);
-  const dueBound = lane === 'delayed' && cards.length * pitch + NOW_WIDTH <= room ? stop.dueBound : undefined;
+  const nowWidth = stop.dueBound === undefined ? 0 : nowLineWidth(stop.dueBound);
+  const dueBound = lane === 'delayed' && cards.length * pitch + nowWidth <= room ? stop.dueBound : undefined;
   const dueCount =
     dueBound === undefined ? Infinity : keys.sortedSet(key).filter(({ score }) => score <= dueBound).length;
 
@@ -81,7 +82,7 @@ export function KeyLane({ walkthrough, lane, keys, stop, y }: KeyLaneProps): Rea
         detail={isRemoved ? 'removed' : card.detail}
         tone={card.tone ?? startingTone(stop.start, member)}
         look={isRemoved ? 'ghost' : isFilled(card) ? 'filled' : undefined}
-        x={start + (index - first) * pitch + (index >= dueCount ? NOW_WIDTH : 0)}
+        x={start + (index - first) * pitch + (index >= dueCount ? nowWidth : 0)}
         y={top}
         width={pitch - GAP}
         height={40}
@@ -118,7 +119,7 @@ export function KeyLane({ walkthrough, lane, keys, stop, y }: KeyLaneProps): Rea
         <Padlock x={start + cards.length * pitch} y={top} ms={stop.lockMs} />
       )}
       {cards.length === 0 && (
-        <Label x={left + 4 + (dueBound === undefined ? 0 : NOW_WIDTH)} y={top + 11}>
+        <Label x={left + 4 + (dueBound === undefined ? 0 : nowWidth)} y={top + 11}>
           empty
         </Label>
       )}

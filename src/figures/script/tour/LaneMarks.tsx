@@ -3,19 +3,22 @@ import { Bar, Label, Path, type Point } from '#ui/drawing/index.ts';
 import { clockTime } from '#ui/words.ts';
 import type { ReactNode } from 'react';
 
-/** The space that the now line and its label take, in px. */
-export const NOW_WIDTH = 80;
+/** The space that the now line and its label take, in px. A time with milliseconds needs more. */
+export function nowLineWidth(dueBound: number): number {
+  return fireTime(dueBound) % 1000 === 0 ? 80 : 108;
+}
 
 /** Divides the jobs that are due from those that are not. */
 export function NowLine({ x, y, dueBound }: Point & { readonly dueBound: number }): ReactNode {
+  const right = x + nowLineWidth(dueBound);
   return (
     <>
-      <Label x={x + NOW_WIDTH - 16} y={y + 2} anchor="end" tone="ink">
+      <Label x={right - 16} y={y + 2} anchor="end" tone="ink">
         <b>now</b>
         <br />
         {clockTime(fireTime(dueBound))}
       </Label>
-      <Bar x={x + NOW_WIDTH - 11} y={y} width={3} height={40} tone="ink" />
+      <Bar x={right - 11} y={y} width={3} height={40} tone="ink" />
     </>
   );
 }
