@@ -66,7 +66,7 @@ test('zpopmin-head: popping to empty gives the sequence that a bullmq worker tak
     expect(await active()).toEqual(await real.call('LRANGE', 'emq:mail:active', '0', '-1'));
     await expect(figure.getByText(`counter: ${(await real.call('GET', 'emq:mail:pc')) ?? 'deleted'}`)).toBeVisible();
   }
-  await figure.getByRole('button', { name: 'Add a job with priority 1' }).click();
+  await figure.getByRole('button', { name: 'Add priority 1 job' }).click();
   await queue.add('job', {}, { jobId: 'job-6', priority: 1 });
   const shown = await membersOf(figure, PRIORITIZED);
   expect(shown.flatMap(({ member, score }) => [member, score])).toEqual(

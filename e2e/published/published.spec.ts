@@ -34,7 +34,7 @@ test('a copied link opens the figure as it was, and the playground takes it alon
   await figure.getByRole('button', { name: 'Take next' }).click();
   const content = await contentOf(figure);
   await (await shareItem(figure, 'Copy link')).click();
-  await expect(figure.getByText('Copied')).toBeVisible();
+  await expect(figure.getByText('Copied', { exact: true })).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(new URL(link).pathname).toBe('/x/r4-03/');
 
@@ -132,7 +132,7 @@ test('a copied embed shows its figure', async ({ page }) => {
   await figure.getByRole('button', { name: 'Take next' }).click();
   const content = await contentOf(figure);
   await (await shareItem(figure, 'Copy embed')).click();
-  await expect(figure.getByText('Copied')).toBeVisible();
+  await expect(figure.getByText('Copied', { exact: true })).toBeVisible();
   const code = await page.evaluate(() => navigator.clipboard.readText());
   const [, address = ''] = /src="([^"]+)"/.exec(code) ?? [];
   expect(new URL(address).pathname).toBe('/x/embed/ladder/');
