@@ -1,21 +1,29 @@
-import { compile, IMPORT_META, METER, type CompiledProgram } from './compile.ts';
-import { createGlobals, STANDARD_GLOBALS } from './node/globals.ts';
-import { createRequire } from './node/require.ts';
+import { compile, IMPORT_META, METER } from './compile.ts';
+import { createGlobals, STANDARD_GLOBALS, type Globals } from './node/globals.ts';
+import { createRequire, type Require } from './node/require.ts';
+import type { ProgramFile } from './run-spec.ts';
 import { programUrl } from './stack.ts';
 import type { VirtualProcess } from './virtual-process.ts';
 
-/** Compiles a process's file and starts its top level. */
-export function evaluateProgram(process: VirtualProcess): void {
-  const { meter, name } = process;
-  let program: CompiledProgram;
-  try {
-    program = compile(process.machine.file);
-  } catch (error) {
-    const { message, loc } = error as SyntaxError & { loc?: { line: number } };
-    process.handleException(new SyntaxError(message.replace(/ \(\d+:\d+\)$/, '')), loc?.line);
-    return;
-  }
-  const globals = createGlobals(process);
+export interface EvaluateOptions {
+  readonly globals?: Globals;
+  readonly require?: Require;
+  /** False if the file is imported instead of run. Defaults to true. */
+  readonly isMain?: boolean;
+}
+
+interface LinkedProgram {
+  readonly isModule: boolean;
+  readonly link: (this: Globals) => (...locals: unknown[]) => () => Promise<void>;
+}
+
+/** A file that starts many times is compiled once. */
+const programs = new WeakMap<ProgramFile, LinkedProgram>();
+
+/** Compiles a process's file and starts its top level. The exports are complete once `isEvaluating` is false again. */
+export function evaluateProgram(process: VirtualProcess, options: EvaluateOptions = {}): { exports: object } {
+  const { meter, machine, name } = process;
+  const { globals = createGlobals(process), require = createRequire(process, globals), isMain = true } = options;
   const module = { exports: {} };
   const filename = `/${name}`;
   const locals = {
@@ -24,18 +32,23 @@ export function evaluateProgram(process: VirtualProcess): void {
     Math: globals.Math,
     Date: globals.Date,
     [METER]: meter,
-    [IMPORT_META]: { url: `file://${filename}`, filename, dirname: '/', main: true },
-    require: Object.assign(createRequire(process, globals), { main: module }),
+    [IMPORT_META]: { url: `file://${filename}`, filename, dirname: '/', main: isMain },
+    require: Object.assign(require, { main: isMain ? module : undefined }),
     module,
     exports: module.exports,
     __filename: filename,
     __dirname: '/',
   };
-  // The wrapper stays on the first line so that stack traces have the reader's line numbers.
-  const wrapper = `(function () { with (this) return (${Object.keys(locals).join()}) => async function () {`;
-  // oxlint-disable-next-line no-eval -- running the reader's code is the purpose of the lab
-  const link = (0, eval)(`${wrapper}${program.body}\n} })\n//# sourceURL=${programUrl(name)}`);
-  const main: () => Promise<void> = link.call(globals)(...Object.values(locals));
+  let program: LinkedProgram;
+  try {
+    program = programs.get(machine.file) ?? linkProgram(machine.file, Object.keys(locals));
+    programs.set(machine.file, program);
+  } catch (error) {
+    const { message, loc } = error as SyntaxError & { loc?: { line: number } };
+    process.handleException(new SyntaxError(message.replace(/ \(\d+:\d+\)$/, '')), loc?.line);
+    return module;
+  }
+  const main = program.link.call(globals)(...Object.values(locals));
   const start = async (): Promise<void> => {
     process.isEvaluating = true;
     try {
@@ -48,4 +61,13 @@ export function evaluateProgram(process: VirtualProcess): void {
   };
   // Node evaluates an ES module in a microtask, which puts its promise callbacks ahead of process.nextTick.
   void (program.isModule ? Promise.resolve().then(start) : start());
+  return module;
+}
+
+function linkProgram(file: ProgramFile, locals: readonly string[]): LinkedProgram {
+  const { body, isModule } = compile(file);
+  // The wrapper stays on the first line so that stack traces have the reader's line numbers.
+  const wrapper = `(function () { with (this) return (${locals.join()}) => async function () {`;
+  // oxlint-disable-next-line no-eval -- running the reader's code is the purpose of the lab
+  return { isModule, link: (0, eval)(`${wrapper}${body}\n} })\n//# sourceURL=${programUrl(file.name)}`) };
 }

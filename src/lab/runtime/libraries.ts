@@ -1,4 +1,5 @@
 import source from 'virtual:lab-libraries';
+import type { Meter } from './meter.ts';
 import type { Globals } from './node/globals.ts';
 import { Socket, type SocketOptions } from './node/socket.ts';
 import type { VirtualProcess } from './virtual-process.ts';
@@ -12,9 +13,16 @@ export interface Libraries {
 /** Compiled once and called once per process. */
 let factory: Function | undefined;
 
-/** Evaluates a copy of bullmq and ioredis that sees only this process's clock, timers and sockets. */
-export function loadLibraries(process: VirtualProcess, globals: Globals, builtins: Record<string, unknown>): Libraries {
-  const modules = { ...builtins, ...createInternalModules(process) };
+/**
+ * Evaluates a copy of bullmq and ioredis that sees only these globals.
+ * @param getProcess the process that owns new sockets and is charged for commands
+ */
+export function loadLibraries(
+  getProcess: () => VirtualProcess,
+  globals: Globals,
+  builtins: Record<string, unknown>,
+): Libraries {
+  const modules = { ...builtins, ...createInternalModules(getProcess) };
   const module = { exports: {} as Libraries };
   const scope = {
     ...globals,
@@ -33,12 +41,12 @@ export function loadLibraries(process: VirtualProcess, globals: Globals, builtin
   const { bullmq, ioredis, scripts } = module.exports;
 
   // The server would see these too late: a loop that never awaits can fill the memory before anything is sent.
-  const { meter } = process;
-  observeCalls(bullmq.Queue.prototype, 'add', () => meter.count('jobs'));
-  observeCalls(bullmq.Queue.prototype, 'addBulk', (jobs) => meter.count('jobs', Array.isArray(jobs) ? jobs.length : 0));
-  observeCalls(bullmq.FlowProducer.prototype, 'add', () => meter.count('jobs'));
-  observeCalls(ioredis.Redis.prototype, 'connect', () => meter.count('connections'));
-  observeCalls(ioredis.Redis.prototype, 'sendCommand', () => meter.count('commandsPerTurn'));
+  const count: Meter['count'] = (limit, amount) => getProcess().meter.count(limit, amount);
+  observeCalls(bullmq.Queue.prototype, 'add', () => count('jobs'));
+  observeCalls(bullmq.Queue.prototype, 'addBulk', (jobs) => count('jobs', Array.isArray(jobs) ? jobs.length : 0));
+  observeCalls(bullmq.FlowProducer.prototype, 'add', () => count('jobs'));
+  observeCalls(ioredis.Redis.prototype, 'connect', () => count('connections'));
+  observeCalls(ioredis.Redis.prototype, 'sendCommand', () => count('commandsPerTurn'));
   // A copy has no __esModule flag, so a default import works as it does in Node.
   return { bullmq: { ...bullmq }, ioredis, scripts };
 }
@@ -56,8 +64,8 @@ function refuseProcessorFile(): never {
 }
 
 /** Built-in modules with only what the libraries need, which is too little to offer to programs. */
-function createInternalModules(process: VirtualProcess): Record<string, unknown> {
-  const connect = (options: SocketOptions): Socket => new Socket(process, options);
+function createInternalModules(getProcess: () => VirtualProcess): Record<string, unknown> {
+  const connect = (options: SocketOptions): Socket => new Socket(getProcess(), options);
   return {
     // Treating every host as an IP address avoids DNS lookups.
     net: { createConnection: connect, isIP: () => 4 },

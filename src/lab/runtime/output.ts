@@ -22,6 +22,11 @@ export class Output {
     return this.#length > LIMITS.outputLength ? 'outputLength' : undefined;
   }
 
+  /** Forgets what was printed, so that the limits apply afresh. */
+  reset(): void {
+    this.lines.length = this.#lineCount = this.#length = 0;
+  }
+
   print(line: ConsoleLine): void {
     this.lines.push(line);
     this.#onLine?.(line);

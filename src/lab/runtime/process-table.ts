@@ -1,6 +1,6 @@
 import { seededRandom } from '#redis/numbers/random.ts';
 import { evaluateProgram } from './evaluate.ts';
-import type { Fault } from './run-spec.ts';
+import type { Fault, RunSpec } from './run-spec.ts';
 import { VirtualProcess, type Machine, type World } from './virtual-process.ts';
 
 const FIRST_PID = 1001;
@@ -11,9 +11,8 @@ export class ProcessTable {
   readonly #world: World;
   #pendingStarts = 0;
 
-  constructor(world: World) {
+  constructor(world: World, { files, faults, seed, duration }: RunSpec) {
     this.#world = world;
-    const { files, faults, seed, duration } = world.spec;
     const seeds = seededRandom(seed);
     for (const file of files) {
       // Separate sequences, so that editing one file does not change another's random numbers.

@@ -4,7 +4,7 @@ import { channelCommands } from '#redis/server/channel-commands.ts';
 import { Server } from '#redis/server/server.ts';
 import { RecordingRedis } from '../record/recording-redis.ts';
 import { permissiveCommands } from './connection-commands.ts';
-import { openHost } from './host.ts';
+import { openHost, runExclusively } from './host.ts';
 import { limitJobs } from './job-limit.ts';
 import { LIMITS } from './limits.ts';
 import { Output } from './output.ts';
@@ -13,7 +13,7 @@ import type { ConsoleLine, RunResult } from './run-result.ts';
 import type { RunSpec } from './run-spec.ts';
 import { Scheduler } from './scheduler.ts';
 import { validateSpec } from './validate-spec.ts';
-import type { VirtualProcess, World } from './virtual-process.ts';
+import type { Network, VirtualProcess, World } from './virtual-process.ts';
 
 export interface RunOptions {
   readonly onLine?: ((line: ConsoleLine) => void) | undefined;
@@ -24,20 +24,12 @@ export interface RunOptions {
 const MAX_SCRIPT_UNITS = 50_000_000;
 const TURNS_PER_PROGRESS = 500;
 
-let previousRun: Promise<unknown> = Promise.resolve();
-
 /**
  * Runs programs against an empty simulator on a virtual clock. This evaluates their code and is not a sandbox.
  * Rejects if the spec is invalid. The programs' own errors are part of the result.
  */
 export function run(spec: RunSpec, options: RunOptions = {}): Promise<RunResult> {
-  // Unhandled rejections are reported per thread, so runs must not overlap.
-  const result = previousRun.then(() => simulate(validateSpec(spec), options));
-  previousRun = result.then(
-    () => {},
-    () => {},
-  );
-  return result;
+  return runExclusively(() => simulate(validateSpec(spec), options));
 }
 
 async function simulate(spec: RunSpec, { onLine, onProgress }: RunOptions): Promise<RunResult> {
@@ -54,9 +46,9 @@ async function simulate(spec: RunSpec, { onLine, onProgress }: RunOptions): Prom
     { now, schedule: (ms, callback) => scheduler.schedule(scheduler.now + ms, callback) },
     { commands: { ...channelCommands, ...permissiveCommands } },
   );
-  const world = { spec, scheduler, redis, server, output };
-  const table = new ProcessTable(world);
-  await runUntilDone(world, table, onProgress);
+  const world = { spec, scheduler, network: createNetwork(server, redis), output };
+  const table = new ProcessTable(world, spec);
+  await runUntilDone({ ...world, redis }, table, onProgress);
   for (const process of table.processes) process.flushOutput();
   return {
     lines: output.lines,
@@ -71,8 +63,25 @@ async function simulate(spec: RunSpec, { onLine, onProgress }: RunOptions): Prom
   };
 }
 
+/** Tells the record which process each request came from. */
+function createNetwork(server: Server, redis: RecordingRedis): Network {
+  return {
+    latency: 1,
+    connect(client) {
+      const connection = server.connect(client);
+      return {
+        receive(bytes) {
+          redis.process = client.address;
+          connection.receive(bytes);
+        },
+        close: () => connection.close(),
+      };
+    },
+  };
+}
+
 async function runUntilDone(
-  { spec, scheduler, server, output }: World,
+  { spec, scheduler, redis, output }: World & { readonly spec: RunSpec; readonly redis: RecordingRedis },
   table: ProcessTable,
   onProgress: RunOptions['onProgress'],
 ): Promise<void> {
@@ -91,7 +100,7 @@ async function runUntilDone(
         if (turns > LIMITS.turns) output.reportLimit('turns', { at: scheduler.now });
       } else if (scheduler.nextTime <= spec.duration) {
         scheduler.advance();
-        if (server.redis.db.names.size > LIMITS.keys) output.reportLimit('keys', { at: scheduler.now });
+        if (redis.db.names.size > LIMITS.keys) output.reportLimit('keys', { at: scheduler.now });
       } else {
         scheduler.now = spec.duration;
         break;

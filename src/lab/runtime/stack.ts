@@ -11,6 +11,16 @@ export function lineInStack(error: unknown): number | undefined {
   return match ? Number(match[1]) : undefined;
 }
 
+/** The innermost line of the reader's file on the call stack, if there is one. */
+export function callingLine(): number | undefined {
+  // V8 keeps ten frames by default, and a library can use them all.
+  const limit = Error.stackTraceLimit;
+  Error.stackTraceLimit = 50;
+  const error = new Error('A stack trace.');
+  Error.stackTraceLimit = limit;
+  return lineInStack(error);
+}
+
 /** Removes stack frames in the bundled libraries and the lab itself from printed text. */
 export function hideInternalFrames(text: string): string {
   return text.replaceAll(/\n {4,}at .*(?::\d+:\d+\)?|<anonymous>\))/g, (frame) =>

@@ -1,7 +1,6 @@
 import EventEmitter from 'events/events.js';
 import { inspect } from 'node-inspect-extracted';
-import type { Server } from '#redis/server/server.ts';
-import type { RecordingRedis } from '../record/recording-redis.ts';
+import type { Client, Connection } from '#redis/server/connection.ts';
 import type { Host } from './host.ts';
 import { HALT, Meter } from './meter.ts';
 import type { Output } from './output.ts';
@@ -10,12 +9,18 @@ import type { ProgramFile, RunSpec } from './run-spec.ts';
 import type { Scheduler } from './scheduler.ts';
 import { lineInStack } from './stack.ts';
 
+/** A process's way to Redis. */
+export interface Network {
+  /** The ms that a request takes to arrive. At 0, it arrives during the write. Replies take no time. */
+  readonly latency: number;
+  connect(client: Client): Pick<Connection, 'receive' | 'close'>;
+}
+
 /** What the processes of a run share. */
 export interface World {
-  readonly spec: RunSpec;
+  readonly spec: Pick<RunSpec, 'files' | 'startTime' | 'timeZone'>;
   readonly scheduler: Scheduler;
-  readonly redis: RecordingRedis;
-  readonly server: Server;
+  readonly network: Network;
   readonly output: Output;
 }
 
@@ -225,10 +230,9 @@ export class VirtualProcess {
       for (const tick of this.#ticks) this.attempt(tick);
       this.#ticks.length = 0;
       await host.settle();
-      // Chromium reports unhandled rejections one task later. Waiting for that slows a long run, so a lone
-      // process stops doing it once the reader's code has been idle for a while.
+      // Waiting for rejections slows a long run, so a lone process stops once the reader's code has been idle a while.
       this.#quietTurns = this.meter.steps > 0 ? 0 : this.#quietTurns + 1;
-      if (this.#quietTurns < MAX_QUIET_TURNS || this.world.spec.files.length > 1) await host.settle();
+      if (this.#quietTurns < MAX_QUIET_TURNS || this.world.spec.files.length > 1) await host.awaitRejections();
     } while (this.#ticks.length > 0);
     /* oxlint-enable no-await-in-loop */
   }

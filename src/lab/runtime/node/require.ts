@@ -9,19 +9,20 @@ import { util } from './util.ts';
 
 const BULLMQ_SCRIPT = /^bullmq\/dist\/(?:cjs|esm)\/scripts(?:\/|$)/;
 
-/** The `require` of a reader's program. Imports are compiled to it. */
-export function createRequire(process: VirtualProcess, globals: Globals): (name: string) => unknown {
+export type Require = (name: string) => unknown;
+
+/** Node's built-in modules by name, without the `node:` prefix. */
+export function createBuiltins(process: VirtualProcess, globals: Globals): Record<string, unknown> {
   const { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate } = globals;
   const timers = { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate };
   const promises = createTimerPromises(timers, () => process.now);
-  const builtins: Record<string, unknown> = {
+  return {
     assert,
     'assert/strict': assert.strict,
     buffer: { Buffer, constants: { MAX_STRING_LENGTH: 2 ** 29 - 24 } },
     console: globals.console,
     crypto: globals.crypto,
     events,
-    module: { createRequire: () => importModule },
     os: { EOL: '\n', hostname: () => process.name, availableParallelism: () => 1 },
     perf_hooks: { performance: globals.performance },
     process: globals.process,
@@ -29,6 +30,14 @@ export function createRequire(process: VirtualProcess, globals: Globals): (name:
     'timers/promises': promises,
     url: { URL, URLSearchParams, fileURLToPath: (url: string) => decodeURIComponent(new URL(url).pathname) },
     util,
+  };
+}
+
+/** The `require` of a reader's program. Imports are compiled to it. */
+export function createRequire(process: VirtualProcess, globals: Globals): Require {
+  const builtins: Record<string, unknown> = {
+    ...createBuiltins(process, globals),
+    module: { createRequire: () => importModule },
   };
   let libraries: Libraries | undefined;
 
@@ -38,7 +47,7 @@ export function createRequire(process: VirtualProcess, globals: Globals): (name:
     const library = BULLMQ_SCRIPT.test(name)
       ? 'scripts'
       : (['bullmq', 'ioredis'] as const).find((known) => known === name);
-    if (library) return (libraries ??= loadLibraries(process, globals, builtins))[library];
+    if (library) return (libraries ??= loadLibraries(() => process, globals, builtins))[library];
     const available = ['bullmq', 'ioredis', ...Object.keys(builtins).map((known) => `node:${known}`)].join(', ');
     const hint = name.startsWith('.') ? ' Each file is a separate process.' : '';
     throw Object.assign(new Error(`Cannot import '${name}' in the lab.${hint} Available modules: ${available}.`), {

@@ -1,11 +1,7 @@
 import { Buffer, isAscii } from './buffer.ts';
 import EventEmitter from 'events/events.js';
-import type { Connection } from '#redis/server/connection.ts';
 import { LIMITS } from '../limits.ts';
-import type { VirtualProcess } from '../virtual-process.ts';
-
-/** The ms that a request takes to reach the server. Replies take none. */
-const LATENCY = 1;
+import type { Network, VirtualProcess } from '../virtual-process.ts';
 
 export interface SocketOptions {
   readonly host?: string;
@@ -18,7 +14,7 @@ export class Socket extends EventEmitter {
   writable = true;
   destroyed = false;
   readonly #process: VirtualProcess;
-  #connection: Connection | undefined;
+  #connection: ReturnType<Network['connect']> | undefined;
   #received = '';
   #isClosing = false;
 
@@ -33,7 +29,7 @@ export class Socket extends EventEmitter {
 
   write(data: string | Uint8Array): boolean {
     const bytes = toByteString(data);
-    if (this.writable) this.#send(() => this.#deliver(bytes));
+    if (this.writable) this.#send(() => this.#connection?.receive(bytes));
     return true;
   }
 
@@ -50,8 +46,7 @@ export class Socket extends EventEmitter {
 
   /** Cuts the connection from outside. Requests that are already on their way still arrive. */
   drop(): void {
-    const { scheduler } = this.#process.world;
-    scheduler.schedule(scheduler.now + LATENCY, () => this.#close());
+    this.#transmit(() => this.#close());
   }
 
   ref(): void {
@@ -68,13 +63,13 @@ export class Socket extends EventEmitter {
   resume(): void {}
 
   #send(arrive: () => void): void {
-    const { scheduler } = this.#process.world;
-    this.#process.perform(() => scheduler.schedule(scheduler.now + LATENCY, arrive));
+    this.#process.perform(() => this.#transmit(arrive));
   }
 
-  #deliver(bytes: string): void {
-    this.#process.world.redis.process = this.#process.name;
-    this.#connection?.receive(bytes);
+  #transmit(arrive: () => void): void {
+    const { scheduler, network } = this.#process.world;
+    if (network.latency === 0) arrive();
+    else scheduler.schedule(scheduler.now + network.latency, arrive);
   }
 
   #connect(address: string, port: number): void {
@@ -85,7 +80,7 @@ export class Socket extends EventEmitter {
       this.#close(Object.assign(new Error(`connect ECONNREFUSED ${address}:${port}`), details));
       return;
     }
-    this.#connection = world.server.connect({
+    this.#connection = world.network.connect({
       address: name,
       send: (bytes) => this.#receive(bytes),
       hangUp: () => this.#close(),
