@@ -5,6 +5,7 @@ import { countPlaywright, countVitest, type Counts } from './counts.ts';
 const SLOW_FILES = [
   'src/figures/testing/scenarios.test.ts',
   'src/inspect/diagnose/snapshot/index.test.ts',
+  'src/lab/checker/queue/independent.test.ts',
   'tools/conformance/advice/**',
   'tools/conformance/examples.test.ts',
   'tools/conformance/production/**',

@@ -3,13 +3,13 @@ import { withBase } from '#base-path.ts';
 import { keepLabOffline } from '#offline/lab-cache.ts';
 import type { ConsoleLine, RunResult } from '../runtime/run-result.ts';
 import type { RunSpec } from '../runtime/run-spec.ts';
-import { createMessageValidator } from './messages.ts';
+import { createMessageValidator, type Tasks } from './messages.ts';
 import { startWatchdog } from './watchdog.ts';
 
 export interface SandboxOptions {
   readonly signal?: AbortSignal;
   readonly onLine?: (line: ConsoleLine) => void;
-  /** @param at virtual ms since the start of the run */
+  /** @param at virtual ms since the start of a run, or the step that the queue checker has reached */
   readonly onProgress?: (at: number) => void;
 }
 
@@ -23,10 +23,19 @@ let workerScript: string | undefined;
  * @throws the signal's reason if it aborts
  * @throws {Error} with a message for the reader if the lab cannot load, the spec is invalid or the watchdog fires
  */
-export async function runInSandbox(spec: RunSpec, options: SandboxOptions): Promise<RunResult> {
+export function runInSandbox(spec: RunSpec, options: SandboxOptions): Promise<RunResult> {
+  return askSandbox('result', spec, options);
+}
+
+/** Like {@link runInSandbox}, for any of the worker's tasks. */
+export async function askSandbox<T extends keyof Tasks>(
+  type: T,
+  input: Tasks[T]['input'],
+  options: SandboxOptions,
+): Promise<Tasks[T]['output']> {
   const sandbox = new Sandbox();
   try {
-    return await sandbox.run(spec, options);
+    return await sandbox.ask(type, input, options);
   } finally {
     sandbox.close();
   }
@@ -39,11 +48,15 @@ export class Sandbox {
   readonly #failures = new MessageChannel();
 
   /** Throws like {@link runInSandbox}, after which the sandbox must be closed. Runs must not overlap. */
-  async run(spec: RunSpec, { signal, onLine, onProgress }: SandboxOptions = {}): Promise<RunResult> {
+  async ask<T extends keyof Tasks>(
+    type: T,
+    input: Tasks[T]['input'],
+    { signal, onLine, onProgress }: SandboxOptions = {},
+  ): Promise<Tasks[T]['output']> {
     signal?.throwIfAborted();
     const lifetime = new AbortController();
     try {
-      return await new Promise<RunResult>((resolve, reject) => {
+      return await new Promise<Tasks[T]['output']>((resolve, reject) => {
         const fail = (message: string): void => reject(new Error(message));
         signal?.addEventListener('abort', () => reject(signal.reason), { signal: lifetime.signal });
 
@@ -56,14 +69,15 @@ export class Sandbox {
             recordProgress();
             if (message.type === 'line') onLine?.(message.line);
             else if (message.type === 'progress') onProgress?.(message.at);
-            else if (message.type === 'result') resolve(message.result);
-            else fail(message.message);
+            else if (message.type === 'failure') fail(message.message);
+            else if (message.type === type) resolve(message.result);
+            else fail('The run sent output that the lab did not ask for.');
           });
           listen(this.#failures.port1, lifetime.signal, (reason) =>
             fail(`The lab’s worker crashed: ${String(reason ?? 'no reason given').slice(0, 1000)}`),
           );
         };
-        this.#send(spec, lifetime.signal).then(watch).catch(reject);
+        this.#send({ type, input }, lifetime.signal).then(watch).catch(reject);
       });
     } finally {
       lifetime.abort();
@@ -77,8 +91,8 @@ export class Sandbox {
     this.#frame.remove();
   }
 
-  async #send(spec: RunSpec, signal: AbortSignal): Promise<void> {
-    if (this.#frame.isConnected) return this.#output.port1.postMessage(spec);
+  async #send(request: object, signal: AbortSignal): Promise<void> {
+    if (this.#frame.isConnected) return this.#output.port1.postMessage(request);
     const [sandbox, script] = await Promise.all([openSandbox(this.#frame), fetchWorkerScript(signal)]).catch(
       (cause: unknown) => {
         throw new Error(LOAD_FAILURE, { cause });
@@ -86,7 +100,7 @@ export class Sandbox {
     );
     signal.throwIfAborted();
     // An opaque origin cannot be named as the target.
-    sandbox.postMessage({ script, spec }, '*', [this.#output.port2, this.#failures.port2]);
+    sandbox.postMessage({ script, spec: request }, '*', [this.#output.port2, this.#failures.port2]);
     void keepLabOffline();
   }
 }

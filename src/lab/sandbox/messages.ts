@@ -1,11 +1,24 @@
 /** What the worker sends. A program shares the worker with the runtime and could forge any of it. */
 import * as v from 'valibot';
+import { costsSchema, reportSchema, type CheckRequest, type Costs, type Report } from '../checker/queue/report.ts';
 import type { ConsoleLine, RunResult } from '../runtime/run-result.ts';
+import type { ProgramFile, RunSpec } from '../runtime/run-spec.ts';
+
+/** What the worker can be asked to do, by the type of the message that answers it. */
+export interface Tasks {
+  readonly result: { readonly input: RunSpec; readonly output: RunResult };
+  readonly report: { readonly input: CheckRequest; readonly output: Report };
+  readonly costs: { readonly input: ProgramFile; readonly output: Costs };
+}
+
+export type WorkerRequest = {
+  [T in keyof Tasks]: { readonly type: T; readonly input: Tasks[T]['input'] };
+}[keyof Tasks];
 
 export type WorkerMessage =
   | { readonly type: 'line'; readonly line: ConsoleLine }
   | { readonly type: 'progress'; readonly at: number }
-  | { readonly type: 'result'; readonly result: RunResult }
+  | { [T in keyof Tasks]: { readonly type: T; readonly result: Tasks[T]['output'] } }[keyof Tasks]
   | { readonly type: 'failure'; readonly message: string };
 
 /** Above the runtime's own limits, which an ordinary program reaches first. */
@@ -60,6 +73,8 @@ const schema = v.variant('type', [
   v.object({ type: v.literal('line'), line }),
   v.object({ type: v.literal('progress'), at: time }),
   v.object({ type: v.literal('result'), result }),
+  v.object({ type: v.literal('report'), result: reportSchema }),
+  v.object({ type: v.literal('costs'), result: costsSchema }),
   v.object({ type: v.literal('failure'), message: text }),
 ]);
 
@@ -84,8 +99,8 @@ function overLimit(limit: number, unit: string): WorkerMessage {
 
 /** How much text a message adds to the console. */
 function countCharacters(message: WorkerMessage): number {
-  if (message.type === 'progress') return 0;
   if (message.type === 'failure') return message.message.length;
+  if (message.type !== 'line' && message.type !== 'result') return 0;
   const entries = message.type === 'line' ? [message.line] : [...message.result.lines, ...message.result.errors];
   return entries
     .flatMap((entry) => Object.values(entry))

@@ -1,20 +1,27 @@
-/** The worker's entry point. It receives the first spec along with a port, and any further specs through that port. */
-import type { RunSpec } from '../runtime/run-spec.ts';
-import { run } from '../runtime/run.ts';
-import type { WorkerMessage } from './messages.ts';
+/** The worker's entry point. It receives the first request along with a port, and any further ones through that port. */
+import { checkQueue } from '../checker/queue/check-queue.ts';
+import { measureCosts } from '../checker/queue/measure-costs.ts';
+import { run, type RunOptions } from '../runtime/run.ts';
+import type { WorkerMessage, WorkerRequest } from './messages.ts';
 
 const PROGRESS_INTERVAL_MS = 100;
 
 // A program could use these to flood the page's thread or start more threads, which would delay Stop.
 for (const name of ['postMessage', 'Worker', 'BroadcastChannel']) Reflect.deleteProperty(globalThis, name);
 
-async function runAndReport(spec: RunSpec, port: MessagePort): Promise<void> {
+async function perform({ type, input }: WorkerRequest, options: RunOptions): Promise<WorkerMessage> {
+  if (type === 'result') return { type, result: await run(input, options) };
+  if (type === 'report') return { type, result: await checkQueue(input, options.onProgress) };
+  return { type, result: await measureCosts(input, () => options.onProgress?.(0)) };
+}
+
+async function runAndReport(request: WorkerRequest, port: MessagePort): Promise<void> {
   // Bound now, before the program can replace them.
   const send: (message: WorkerMessage) => void = port.postMessage.bind(port);
   const now = performance.now.bind(performance);
   let reportedAt = -Infinity;
   try {
-    const result = await run(spec, {
+    const answer = await perform(request, {
       // Not batched: the program's next statement may never return.
       onLine: (line) => send({ type: 'line', line }),
       onProgress: (at) => {
@@ -23,16 +30,16 @@ async function runAndReport(spec: RunSpec, port: MessagePort): Promise<void> {
         send({ type: 'progress', at });
       },
     });
-    send({ type: 'result', result });
+    send(answer);
   } catch (error) {
     send({ type: 'failure', message: error instanceof Error ? error.message : String(error) });
   }
 }
 
-function start({ data: spec, ports: [port] }: MessageEvent<RunSpec>): void {
-  port!.addEventListener('message', ({ data }: MessageEvent<RunSpec>) => void runAndReport(data, port!));
+function start({ data: request, ports: [port] }: MessageEvent<WorkerRequest>): void {
+  port!.addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => void runAndReport(data, port!));
   port!.start();
-  void runAndReport(spec, port!);
+  void runAndReport(request, port!);
 }
 
 addEventListener('message', start, { once: true });

@@ -37,7 +37,7 @@ async function runInBrowser(spec: RunSpec): Promise<RunResult> {
   });
   const sandbox = idleSandboxes.pop() ?? new client.Sandbox();
   try {
-    const result = await sandbox.run(spec);
+    const result = await sandbox.ask('result', spec);
     idleSandboxes.push(sandbox);
     return result;
   } catch (error) {

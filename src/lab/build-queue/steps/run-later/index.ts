@@ -1,0 +1,21 @@
+import type { Step } from '../step.ts';
+import solution from './solution.js?raw';
+
+export const runLater: Step = {
+  name: 'run-later',
+  label: 'Run later',
+  title: 'Run a job later',
+  task: [
+    'A producer calls `add()` to schedule a job `delay` milliseconds from now. A worker calls `take()`, which removes the earliest job that is due and returns its id, or `null` if there is none. A job must never be taken early, and must be available within a second of its due time.',
+    '`redis` is a real ioredis client, and the keys are your choice. The producer and the worker are separate processes that share only Redis, and the producer may exit as soon as `add()` returns. Ids are unique strings, and all clocks agree.',
+  ],
+  lesson: { title: 'The sorted set as a clock', url: '/r4-01/' },
+  hints: [
+    'A sorted set keeps its members in order of score. Which score would put the next job first?',
+    'Use the due time, `Date.now() + delay`, as the score. The jobs that are due are then those whose score is at most `Date.now()`.',
+    "`await redis.zadd(key, score, id)` adds a job. `await redis.zrangebyscore(key, '-inf', now, 'LIMIT', 0, 1)` returns an array with the first due id, and `await redis.zrem(key, id)` removes it.",
+  ],
+  solution,
+  explanation:
+    'With due times as scores, the sorted set is a timetable. Nothing has to happen when a job becomes due, because `take()` simply asks for the first score that is not in the future.',
+};

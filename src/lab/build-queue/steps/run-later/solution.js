@@ -1,0 +1,10 @@
+export async function add(redis, id, { delay = 0 } = {}) {
+  await redis.zadd('delayed', Date.now() + delay, id);
+}
+
+export async function take(redis) {
+  const [id] = await redis.zrangebyscore('delayed', '-inf', Date.now(), 'LIMIT', 0, 1);
+  if (!id) return null;
+  await redis.zrem('delayed', id);
+  return id;
+}

@@ -1,0 +1,22 @@
+import type { Step } from '../step.ts';
+import solution from './solution.js?raw';
+
+export const sleep: Step = {
+  name: 'sleep',
+  label: 'Sleep',
+  title: 'Sleep until the next job',
+  task: [
+    'A worker that polls every millisecond wastes nearly all of its calls. Add a function that tells it when to wake up.',
+    { code: 'export async function nextDue(redis) {}' },
+    'Return the earliest due time of any delayed job as a number of Unix milliseconds, even if that time has passed. Return `null` if the queue is empty. We call it before any `take()`, and it must leave the jobs in the queue.',
+  ],
+  lesson: { title: 'Sleep until the head is due', url: '/r4-01/sleep-until-the-head/' },
+  hints: [
+    'The answer is already in Redis. It is the score of the head of your sorted set.',
+    'Ask by rank instead of by score, so that it makes no difference whether the job is due.',
+    "`await redis.zrange(key, 0, 0, 'WITHSCORES')` returns `[id, score]`, or an empty array. The score is a string.",
+  ],
+  solution,
+  explanation:
+    'The head of the set is the only job that matters, so one cheap read replaces all that polling. A real worker also caps its sleep, because a producer may add an earlier job in the meantime.',
+};
