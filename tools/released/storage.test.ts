@@ -1,15 +1,17 @@
 /** Opens each release's lab link and localStorage items. progress.test.ts opens its progress. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { FileDraft } from '#lab/drafts/file-draft.ts';
 import { EXERCISES } from '#lab/exercises/catalogue.ts';
 import { run } from '#lab/runtime/run.ts';
-import { listDrafts, type Draft } from '#lab/share/drafts.ts';
+import { listDrafts, type Draft } from '#lab/drafts/store.ts';
 import { decodeLink } from '#lab/share/link.ts';
 import { QUESTIONS } from '#lesson/questions/index.ts';
 import { getMisses } from '#reader/misses.ts';
 import { getRoute } from '#reader/route.ts';
+import { createStorage } from '../testing/storage.ts';
 import { RELEASES, storedUnder } from './releases.ts';
 
-/** The theme and the text of exercise drafts need a browser, so e2e/moved.spec.ts opens those. */
+/** The theme needs a browser, so e2e/moved.spec.ts tests that. */
 const TESTED_KEYS = /^(?:progress|starlight-theme|route|missed-questions|lab-draft:.+|exercise-.+)$/;
 
 describe.each(RELEASES)('$name', (release) => {
@@ -17,7 +19,7 @@ describe.each(RELEASES)('$name', (release) => {
 
   describe('localStorage', () => {
     beforeEach(() => {
-      vi.stubGlobal('localStorage', { ...stored, getItem: (key: string) => stored[key] ?? null });
+      vi.stubGlobal('localStorage', createStorage(stored));
       vi.stubGlobal('location', { search: '' });
     });
     afterEach(() => vi.unstubAllGlobals());
@@ -40,8 +42,11 @@ describe.each(RELEASES)('$name', (release) => {
       expect(listDrafts()).toContainEqual({ key: `lab-draft:${id}`, title, savedAt, spec });
     });
 
-    test.each(storedUnder('exercise-', release))('still has an exercise for the draft of %s', (name) => {
-      expect([...EXERCISES.keys()]).toContain(name);
+    test.each(storedUnder('exercise-', release))('opens the exercise draft of %s whole', (name, source) => {
+      vi.stubGlobal('window', new EventTarget());
+      const draft = new FileDraft(`exercise/${name}`, EXERCISES.get(name)!.starter);
+      draft.subscribe(() => {})();
+      expect(draft.getState().file.source).toBe(source);
     });
   });
 

@@ -4,26 +4,43 @@ import { markSolved } from '#reader/exercises.ts';
 import { updateProgress } from '#reader/progress-store.ts';
 import { Button } from '#ui/controls/buttons.tsx';
 import { Prose } from '#ui/Prose.tsx';
+import { DraftStatus } from '../drafts/DraftStatus.tsx';
+import { useDraft } from '../drafts/use-draft.ts';
+import { runInSandbox } from '../sandbox/client.ts';
 import { Console } from '../ui/Console.tsx';
 import { Editor } from '../ui/Editor.tsx';
 import { RunView } from '../ui/timeline/RunView.tsx';
+import { useRun, type Run, type Task } from '../ui/use-run.ts';
 import { EXERCISES } from './catalogue.ts';
+import { checkExercise, SEEDS, type Verdict } from './check.ts';
 import type { Exercise, Finding } from './exercise.ts';
-import { useCheck } from './use-check.ts';
-import { useDraft } from './use-draft.ts';
+
+interface Attempt {
+  readonly exercise: Exercise;
+  readonly source: string;
+}
+
+const CHECK: Task<Attempt, Verdict> = {
+  run: ({ exercise, source }, { signal, onProgress }) =>
+    checkExercise(exercise, source, (spec) => {
+      onProgress?.(SEEDS.indexOf(spec.seed));
+      return runInSandbox(spec, { signal });
+    }),
+  getErrors: ({ result }) => result.errors,
+};
 
 /** An opened exercise: the editor, the verdict, help, and the run that was judged. */
 export function ExercisePanel({ name }: { readonly name: string }): ReactNode {
   const exercise = EXERCISES.get(name)!;
   const { starter, harness } = exercise;
-  const { source, isSaved, setSource } = useDraft(name, starter.source);
+  const draft = useDraft(`exercise/${name}`, starter);
+  const { source } = draft.file;
   const [discarded, setDiscarded] = useState<string>();
-  const { state, status, verdict, start, stop } = useCheck(exercise, () =>
-    updateProgress((progress) => markSolved(progress, withoutBase(window.location.pathname), name)),
-  );
+  const run = useRun(CHECK);
+  const { state, result: verdict } = run;
   const isUnchanged = source === starter.source;
   const canUndoReset = isUnchanged && discarded !== undefined;
-  const error = verdict?.result.errors.find(({ process }) => process !== harness.name);
+  const errorLine = verdict?.result.errors.find(({ process }) => process !== harness.name)?.line;
   // Typing should not redraw the timeline.
   const output = useMemo(
     () =>
@@ -36,20 +53,28 @@ export function ExercisePanel({ name }: { readonly name: string }): ReactNode {
     [verdict],
   );
 
+  async function check(): Promise<void> {
+    const outcome = await run.start({ exercise, source });
+    if (outcome?.passed) updateProgress((progress) => markSolved(progress, withoutBase(location.pathname), name));
+  }
   function toggleReset(): void {
-    setSource(canUndoReset ? discarded : starter.source);
+    draft.store.edit(canUndoReset ? discarded : starter.source);
     setDiscarded(canUndoReset ? undefined : source);
   }
 
   return (
     <div className="exercise-panel" data-lab-state={state}>
-      <Editor file={{ name: starter.name, source }} onChange={setSource} errorLine={error?.line} />
-      {!isSaved && <p role="alert">This browser could not save your draft. Copy your code before you leave.</p>}
+      <Editor
+        file={draft.file}
+        onChange={draft.store.edit}
+        mark={errorLine === undefined ? undefined : { line: errorLine }}
+      />
+      <DraftStatus {...draft} />
       <div className="exercise-actions">
-        <Button main disabled={state === 'running'} onClick={() => void start(source)}>
+        <Button main disabled={state === 'running'} onClick={() => void check()}>
           Check
         </Button>
-        <Button disabled={state !== 'running'} onClick={stop}>
+        <Button disabled={state !== 'running'} onClick={run.stop}>
           Stop
         </Button>
         <Button disabled={isUnchanged && !canUndoReset} onClick={toggleReset}>
@@ -57,7 +82,7 @@ export function ExercisePanel({ name }: { readonly name: string }): ReactNode {
         </Button>
       </div>
       <div className="exercise-verdict" role="status" aria-label="Result" data-passed={verdict?.passed}>
-        <p>{status || 'Edit the code, or press Check first to see it go wrong.'}</p>
+        <p>{describeCheck(run)}</p>
         {verdict && <Findings findings={verdict.findings} />}
         {verdict?.passed && (
           <div className="exercise-explanation">
@@ -69,6 +94,13 @@ export function ExercisePanel({ name }: { readonly name: string }): ReactNode {
       {output}
     </div>
   );
+}
+
+function describeCheck({ state, input, progress, errors, result }: Run<Attempt, Verdict>): string {
+  if (state === 'running') return `Checking run ${progress + 1} of ${SEEDS.length}…`;
+  if (result?.passed) return `Solved. Your fix passed all ${SEEDS.length} runs. In the last one:`;
+  if (result) return `Not fixed yet. In run ${SEEDS.indexOf(result.spec.seed) + 1} of ${SEEDS.length}:`;
+  return errors[0]?.message ?? (input ? 'Stopped.' : 'Edit the code, or press Check first to see it go wrong.');
 }
 
 function Findings({ findings }: { readonly findings: readonly Finding[] }): ReactNode {

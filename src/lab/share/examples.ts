@@ -1,5 +1,5 @@
 import { DEFAULT_SETTINGS } from '../runtime/run-spec.ts';
-import type { Program } from './drafts.ts';
+import type { Program } from '../drafts/store.ts';
 import { SCENARIOS } from './scenarios.ts';
 
 /** Loads a scenario or a file from `examples/`. Rejects with a message for the reader. */

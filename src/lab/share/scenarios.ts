@@ -1,5 +1,5 @@
 import { DEFAULT_SETTINGS, type Fault } from '../runtime/run-spec.ts';
-import type { Program } from './drafts.ts';
+import type { Program } from '../drafts/store.ts';
 
 const header = (imported: string): string => `import { ${imported} } from 'bullmq';
 import { setTimeout as sleep } from 'node:timers/promises';

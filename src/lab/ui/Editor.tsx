@@ -11,7 +11,7 @@ import {
 import { flushSync } from 'react-dom';
 import { fetchCode } from '#ui/fetch-code.ts';
 import type { ProgramFile } from '../runtime/run-spec.ts';
-import type { CodeView } from './code-view.ts';
+import type { CodeView, LineMark } from './code-view.ts';
 
 export interface EditorHandle {
   /** Focuses the editor and moves the cursor to a 1-based line. */
@@ -21,13 +21,13 @@ export interface EditorHandle {
 interface EditorProps {
   readonly file: ProgramFile;
   readonly onChange: (source: string) => void;
-  /** A 1-based line to mark until the next edit. */
-  readonly errorLine?: number | undefined;
+  /** It stays until the next edit. */
+  readonly mark?: LineMark | undefined;
   readonly ref?: Ref<EditorHandle>;
 }
 
 /** A code editor that shows plain text until CodeMirror has loaded. Size it with `--editor-height`. */
-export function Editor({ file: { name, source }, onChange, errorLine, ref }: EditorProps): ReactNode {
+export function Editor({ file: { name, source }, onChange, mark, ref }: EditorProps): ReactNode {
   const host = useRef<HTMLDivElement>(null);
   const [view, setView] = useState<CodeView>();
   const reportChange = useEffectEvent(onChange);
@@ -51,8 +51,12 @@ export function Editor({ file: { name, source }, onChange, errorLine, ref }: Edi
     };
   }, []);
   useLayoutEffect(() => view?.show(name, source), [view, name, source]);
-  useLayoutEffect(() => view?.markError(name, errorLine), [view, name, errorLine]);
-  useImperativeHandle(ref, () => ({ goToLine: (line) => view?.goToLine(line) }), [view]);
+  const { line, note, isNeutral } = mark ?? {};
+  useLayoutEffect(
+    () => view?.mark(name, line === undefined ? undefined : { line, note, isNeutral }),
+    [view, name, line, note, isNeutral],
+  );
+  useImperativeHandle(ref, () => ({ goToLine: (number) => view?.goToLine(number) }), [view]);
 
   return (
     <div className="lab-editor" translate="no">

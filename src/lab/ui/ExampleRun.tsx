@@ -5,7 +5,7 @@ import { DEFAULT_SETTINGS, type ProgramFile } from '../runtime/run-spec.ts';
 import { Console } from './Console.tsx';
 import { loadLabStyles } from './load-styles.ts';
 import { RunView } from './timeline/RunView.tsx';
-import { useRun, type Run } from './use-run.ts';
+import { RUN_PROGRAM, useRun, type Run } from './use-run.ts';
 
 interface ExampleRunProps {
   readonly file: ProgramFile;
@@ -30,12 +30,12 @@ export async function mountExampleRun(container: Element, props: ExampleRunProps
 }
 
 function ExampleRun({ file, button, status }: ExampleRunProps): ReactNode {
-  const { state, spec, lines, errors, result, start, stop } = useRun();
+  const { state, input: spec, lines, errors, result, start, stop } = useRun(RUN_PROGRAM);
   const isRunning = state === 'running';
 
-  useEffect(() => start({ ...DEFAULT_SETTINGS, files: [file] }), [file, start]);
+  useEffect(() => void start({ ...DEFAULT_SETTINGS, files: [file] }), [file, start]);
   useEffect(() => {
-    const toggle = (): void => (isRunning ? stop() : spec && start(spec));
+    const toggle = (): void => void (isRunning ? stop() : spec && start(spec));
     button.addEventListener('click', toggle);
     return () => button.removeEventListener('click', toggle);
   }, [button, isRunning, spec, start, stop]);

@@ -1,12 +1,14 @@
-import { useEffect, useRef, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { CopyText } from '#ui/controls/CopyText.tsx';
 import { Button, Field, Menu } from '#ui/controls/index.ts';
 import { download } from '#ui/download.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { useHydrated } from '#ui/use-page.ts';
+import { describeDraft } from '../drafts/store.ts';
 import type { ProgramFile } from '../runtime/run-spec.ts';
 import { encodeLink } from '../share/link.ts';
 import { SCENARIOS } from '../share/scenarios.ts';
+import { OpenFile } from './OpenFile.tsx';
 import type { Workspace, WorkspaceState } from './workspace.ts';
 
 /** Names of files in `examples/`, by the heading they appear under. */
@@ -22,9 +24,6 @@ interface ProgramBarProps {
 export function ProgramBar({ workspace, state, examples }: ProgramBarProps): ReactNode {
   const { spec, draft, drafts, example } = state;
   const isHydrated = useHydrated();
-  const input = useRef<HTMLInputElement>(null);
-  // A file may have been chosen before hydration.
-  useEffect(() => openChosenFiles(input.current!, workspace), [workspace]);
 
   function createLink(): Promise<string> {
     const link = encodeLink(spec).then((text) => `${location.origin}${location.pathname}#${text}`);
@@ -68,9 +67,9 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
           <option value="" disabled>
             {drafts.length === 0 ? 'None yet' : 'Choose a draft'}
           </option>
-          {drafts.map(({ key, title, savedAt }) => (
-            <option key={key} value={key}>
-              {title} · {new Date(savedAt).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })}
+          {drafts.map((other) => (
+            <option key={other.key} value={other.key}>
+              {describeDraft(other)}
             </option>
           ))}
         </select>
@@ -79,15 +78,7 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
         <Button data-quiet disabled={!draft} onClick={() => workspace.discardDraft(draft!)}>
           Delete draft
         </Button>
-        <label className="control lab-open">
-          Open a file
-          <input
-            ref={input}
-            type="file"
-            multiple
-            onChange={(event) => openChosenFiles(event.currentTarget, workspace)}
-          />
-        </label>
+        <OpenFile multiple onOpen={(files) => workspace.openFiles(files)} />
         <Menu label="Share">
           <CopyText what="link" text={createLink} />
           {spec.files.map((file) => (
@@ -102,12 +93,6 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
       </div>
     </div>
   );
-}
-
-function openChosenFiles(input: HTMLInputElement, workspace: Workspace): void {
-  if (input.files?.length) workspace.openFiles([...input.files]);
-  // Otherwise choosing the same file again would not count as a change.
-  input.value = '';
 }
 
 function downloadFile(file: ProgramFile, button: Element): void {

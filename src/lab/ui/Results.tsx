@@ -19,7 +19,7 @@ interface ResultsProps {
 export function Results({ run, isStale, onAddFault, onSelectError }: ResultsProps): ReactNode {
   const status = useRef<HTMLParagraphElement>(null);
   const [timeline, setTimeline] = useState<typeof import('./timeline/RunView.tsx')>();
-  const hasStarted = run.spec !== undefined;
+  const hasStarted = run.input !== undefined;
   useEffect(() => {
     if (hasStarted) void fetchCode(status.current, () => import('./timeline/RunView.tsx'), setTimeline);
   }, [hasStarted]);
@@ -36,10 +36,10 @@ export function Results({ run, isStale, onAddFault, onSelectError }: ResultsProp
         {describeRun(run)} {hasStarted && isStale && 'Run again to see your changes.'}
       </p>
       <Console lines={run.lines} errors={run.errors} onSelectError={onSelectError} />
-      {timeline && run.spec && run.result ? (
+      {timeline && run.input && run.result ? (
         // A program can forge a record that has the right shape but cannot be drawn.
         <FigureBoundary figure="lab-timeline" id="lab-timeline">
-          <timeline.RunView spec={run.spec} result={run.result} onAddFault={addFault} />
+          <timeline.RunView spec={run.input} result={run.result} onAddFault={addFault} />
         </FigureBoundary>
       ) : (
         <div className="lab-placeholder">
@@ -55,9 +55,9 @@ export function Results({ run, isStale, onAddFault, onSelectError }: ResultsProp
   );
 }
 
-function describeRun({ state, spec, result }: Run): string {
+function describeRun({ state, input, result }: Run): string {
   if (state === 'running') return 'Running…';
   if (state === 'error') return 'The run reported an error.';
   if (result) return `Finished after ${formatSpan(Math.round(result.endedAt))} of virtual time.`;
-  return spec ? 'Stopped.' : 'Press Run to start the clock.';
+  return input ? 'Stopped.' : 'Press Run to start the clock.';
 }

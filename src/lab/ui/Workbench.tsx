@@ -11,7 +11,7 @@ import { ProcessTabs } from './ProcessTabs.tsx';
 import { Results } from './Results.tsx';
 import { Settings } from './Settings.tsx';
 import { SpanField } from './SpanField.tsx';
-import { useRun } from './use-run.ts';
+import { RUN_PROGRAM, useRun } from './use-run.ts';
 import type { Workspace } from './workspace.ts';
 
 interface WorkbenchProps {
@@ -23,17 +23,17 @@ interface WorkbenchProps {
 /** Edits and runs one program. */
 export function Workbench({ spec, isOpening, workspace }: WorkbenchProps): ReactNode {
   const { save } = workspace;
-  const run = useRun();
+  const run = useRun(RUN_PROGRAM);
   const editor = useRef<EditorHandle>(null);
   const [tab, setTab] = useState(0);
   const selected = Math.min(tab, spec.files.length - 1);
   const file = spec.files[selected]!;
-  const isUnchanged = run.spec?.files.some(({ source }) => source === file.source);
+  const isUnchanged = run.input?.files.some(({ source }) => source === file.source);
   const errorLine = isUnchanged ? run.errors.find(({ process }) => process === file.name)?.line : undefined;
 
   function start(next: RunSpec): void {
     save(next);
-    run.start(next);
+    void run.start(next);
   }
   function startOnShortcut(event: KeyboardEvent): void {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || isOpening) return;
@@ -67,7 +67,7 @@ export function Workbench({ spec, isOpening, workspace }: WorkbenchProps): React
           <Editor
             ref={editor}
             file={file}
-            errorLine={errorLine}
+            mark={errorLine === undefined ? undefined : { line: errorLine }}
             onChange={(source) => save(withFileChange(spec, file.name, { source }))}
           />
         </ProcessTabs>
@@ -89,7 +89,7 @@ export function Workbench({ spec, isOpening, workspace }: WorkbenchProps): React
           />
           <Settings spec={spec} onChange={save} />
         </div>
-        <Results run={run} isStale={run.spec !== spec} onAddFault={addFault} onSelectError={goToError} />
+        <Results run={run} isStale={run.input !== spec} onAddFault={addFault} onSelectError={goToError} />
       </section>
     </div>
   );

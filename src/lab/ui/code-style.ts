@@ -41,7 +41,18 @@ export const theme: Extension = [
     '.cm-line': { padding: '0 1ch' },
     '.cm-gutters': { border: 'none', background: 'none', color: 'var(--ink-2)' },
     '.cm-lineNumbers .cm-gutterElement': { minWidth: '5ch', padding: '0 1ch' },
+    '.cm-current': { '--note': 'var(--ink)', background: 'var(--due-fill)', boxShadow: 'inset 3px 0 var(--due)' },
+    '[data-note]': { display: 'flow-root' },
+    '[data-note]::after': {
+      content: 'attr(data-note)',
+      float: 'right',
+      paddingLeft: '2ch',
+      color: 'var(--note)',
+      fontFamily: 'var(--font-sans)',
+      fontWeight: '600',
+    },
     '.cm-error': {
+      '--note': 'var(--lost)',
       background: 'color-mix(in oklab, var(--lost) 10%, var(--card))',
       boxShadow: 'inset 3px 0 var(--lost)',
     },

@@ -3,11 +3,20 @@ import { EditorState, StateEffect, StateField, Transaction, type Extension, type
 import { Decoration, EditorView, keymap, lineNumbers, type DecorationSet } from '@codemirror/view';
 import { language, theme } from './code-style.ts';
 
-const setErrorMark = StateEffect.define<DecorationSet>();
-const errorMark = StateField.define<DecorationSet>({
+export interface LineMark {
+  /** 1-based. 0 marks nothing. */
+  readonly line: number;
+  /** A few words to show at the end of the line, which is then scrolled into view. */
+  readonly note?: string | undefined;
+  /** Marks the line as the current one instead of as an error. */
+  readonly isNeutral?: boolean | undefined;
+}
+
+const setMark = StateEffect.define<DecorationSet>();
+const lineMark = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update: (mark, { effects, docChanged }) =>
-    effects.find((effect) => effect.is(setErrorMark))?.value ?? (docChanged ? Decoration.none : mark),
+    effects.find((effect) => effect.is(setMark))?.value ?? (docChanged ? Decoration.none : mark),
   provide: (field) => EditorView.decorations.from(field),
 });
 
@@ -32,7 +41,7 @@ export class CodeView {
     const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
     this.#view = new EditorView({ root, parent: root });
     this.#extensions = [
-      [language, theme, keys, errorMark, history(), lineNumbers(), EditorView.lineWrapping],
+      [language, theme, keys, lineMark, history(), lineNumbers(), EditorView.lineWrapping],
       EditorView.updateListener.of(({ docChanged, state, transactions }) => {
         if (docChanged && !transactions[0]?.annotation(Transaction.remote)) onChange(state.doc.toString());
       }),
@@ -57,10 +66,22 @@ export class CodeView {
     });
   }
 
-  markError(name: string, line: number | undefined): void {
+  mark(name: string, mark: LineMark | undefined): void {
     if (name !== this.#name) return;
-    const marks = line === undefined ? [] : Decoration.line({ class: 'cm-error' }).range(this.#lineAt(line).from);
-    this.#view.dispatch({ effects: setErrorMark.of(Decoration.set(marks)) });
+    const view = this.#view;
+    if (!mark?.line) return view.dispatch({ effects: setMark.of(Decoration.none) });
+    const { from } = this.#lineAt(mark.line);
+    const attributes = {
+      class: mark.isNeutral ? 'cm-current' : 'cm-error',
+      ...(mark.note && { 'data-note': mark.note }),
+    };
+    view.dispatch({ effects: setMark.of(Decoration.set(Decoration.line({ attributes }).range(from))) });
+    if (!mark.note) return;
+    // CodeMirror's own scrollIntoView would move the page too.
+    const { scrollDOM } = view;
+    const { top, bottom } = view.lineBlockAt(from);
+    const isVisible = top >= scrollDOM.scrollTop && bottom + 40 <= scrollDOM.scrollTop + scrollDOM.clientHeight;
+    if (!isVisible) scrollDOM.scrollTop = top - scrollDOM.clientHeight / 2;
   }
 
   goToLine(line: number): void {

@@ -8,9 +8,11 @@ import {
   isCurrent,
   listDrafts,
   saveDraft,
+  UNSAVED_WARNING,
+  watchDrafts,
   type Draft,
   type Program,
-} from '../share/drafts.ts';
+} from '../drafts/store.ts';
 import { withoutFile } from '../share/edit-spec.ts';
 import { loadExample } from '../share/examples.ts';
 import { decodeLink } from '../share/link.ts';
@@ -39,7 +41,7 @@ export interface WorkspaceState extends Opened {
 
 const DEFAULT: Opened = { ...SCENARIOS.outage, example: 'outage' };
 const UNSAVED: Notice = {
-  text: 'Your browser’s storage is full or blocked. Download your files or copy a link before you leave.',
+  text: `${UNSAVED_WARNING} Download your files or copy a link before you leave.`,
   isProblem: true,
 };
 
@@ -57,15 +59,8 @@ export class Workspace {
     const listeners = new AbortController();
     const { signal } = listeners;
     window.addEventListener('hashchange', () => this.#openLink(), { signal });
-    window.addEventListener('storage', (event) => this.#followStorage(event), { signal });
     window.addEventListener('pagehide', () => keepText('lab', this.#state.draft?.key), { signal });
-    window.addEventListener(
-      'beforeunload',
-      (event) => {
-        if (hasUnsavedDrafts()) event.preventDefault();
-      },
-      { signal },
-    );
+    watchDrafts((event) => this.#followStorage(event), signal);
 
     const drafts = listDrafts();
     const draft = drafts.find(({ key }) => key === keptText('lab')) ?? drafts[0];

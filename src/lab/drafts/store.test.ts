@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { createStorage } from '../../../tools/testing/storage.ts';
 import { DEFAULT_SETTINGS } from '../runtime/run-spec.ts';
-import { hasUnsavedDrafts, listDrafts, saveDraft, type Program } from './drafts.ts';
-import fixture from './fixtures/draft-1.json';
+import { hasUnsavedDrafts, listDrafts, saveDraft, type Program } from './store.ts';
+import fixture from './draft-1.json';
 
 const program = (source: string): Program => ({
   title: 'a',
@@ -12,13 +13,7 @@ const sources = (): string[] =>
     .map(({ spec }) => spec.files[0]!.source)
     .toSorted();
 
-beforeEach(() => {
-  const storage: Record<string, unknown> = {
-    getItem: (key: string) => storage[key] ?? null,
-    setItem: (key: string, text: string) => (storage[key] = text),
-  };
-  vi.stubGlobal('localStorage', storage);
-});
+beforeEach(() => void vi.stubGlobal('localStorage', createStorage()));
 afterEach(() => vi.unstubAllGlobals());
 
 test('a version 1 draft opens beside unreadable ones', () => {

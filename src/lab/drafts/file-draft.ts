@@ -1,0 +1,90 @@
+import { withBase } from '#base-path.ts';
+import { read, write } from '#reader/storage.ts';
+import { DEFAULT_SETTINGS, type ProgramFile } from '../runtime/run-spec.ts';
+import { deleteDraft, hasUnsavedDrafts, listDrafts, saveDraft, watchDrafts, type Draft } from './store.ts';
+
+export interface FileDraftState {
+  readonly file: ProgramFile;
+  /** Undefined while the file is the starter. */
+  readonly draft: Draft | undefined;
+  /** Every version, newest first. */
+  readonly drafts: readonly Draft[];
+  /** False if storage is full or blocked. */
+  readonly isSaved: boolean;
+}
+
+const TITLE = 'Your code';
+
+/** The one file of an exercise or tutorial, as a store for `useSyncExternalStore`. It is saved on every edit. */
+export class FileDraft {
+  #state: FileDraftState;
+  #notify: (() => void) | undefined;
+  readonly #owner: string;
+  readonly #starter: ProgramFile;
+
+  /** @param owner `exercise/NAME` or `build` */
+  constructor(owner: string, starter: ProgramFile) {
+    this.#owner = owner;
+    this.#starter = starter;
+    this.#state = { file: starter, draft: undefined, drafts: [], isSaved: true };
+  }
+
+  readonly getState = (): FileDraftState => this.#state;
+
+  /** Opens the newest version, then follows other tabs. Supports one subscriber. */
+  readonly subscribe = (notify: () => void): (() => void) => {
+    this.#notify = notify;
+    const listeners = new AbortController();
+    watchDrafts(() => this.#followStorage(), listeners.signal);
+    this.#migrate();
+    this.#show(listDrafts(this.#owner)[0]);
+    return () => listeners.abort();
+  };
+
+  /** If another tab has changed this version without this one noticing, both are kept. */
+  readonly edit = (source: string): void => {
+    const { file, draft } = this.#state;
+    this.#show(this.#save(draft?.title ?? TITLE, { ...file, source }, draft));
+  };
+
+  /** Starts a new version and keeps the current one. */
+  add(title: string, file: ProgramFile): void {
+    this.#show(this.#save(title, file));
+  }
+
+  /** Saving it again makes it the one that opens next time. */
+  open(draft: Draft): void {
+    this.#show(saveDraft(draft, draft));
+  }
+
+  #save(title: string, file: ProgramFile, previous?: Draft): Draft | undefined {
+    const draft = saveDraft({ title, owner: this.#owner, spec: { ...DEFAULT_SETTINGS, files: [file] } }, previous);
+    // An untouched starter is not kept, so that a later release can improve it.
+    if (file.source !== this.#starter.source || listDrafts(this.#owner).length > 1) return draft;
+    deleteDraft(draft);
+    return undefined;
+  }
+
+  /** Exercises used to store their text under a key of their own, which stays until the copy is safe. */
+  #migrate(): void {
+    const key = withBase(`/${this.#owner.replace('exercise/', 'exercise-')}`).slice(1);
+    const source = this.#owner.startsWith('exercise/') ? read(key) : null;
+    if (source === null) return;
+    this.#save(TITLE, { ...this.#starter, source });
+    if (!hasUnsavedDrafts()) write(key, null);
+  }
+
+  #followStorage(): void {
+    const drafts = listDrafts(this.#owner);
+    const { draft } = this.#state;
+    // Code whose draft was deleted elsewhere stays in the editor, and the next edit saves it again.
+    const current = draft ? (drafts.find(({ key }) => key === draft.key) ?? draft) : drafts[0];
+    this.#show(current);
+  }
+
+  #show(draft: Draft | undefined): void {
+    const file = draft?.spec.files[0] ?? this.#starter;
+    this.#state = { file, draft, drafts: listDrafts(this.#owner), isSaved: !hasUnsavedDrafts() };
+    this.#notify?.();
+  }
+}
