@@ -3,11 +3,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page, Request } from '@playwright/test';
 import { expect, wake } from './fixtures.ts';
 import { test } from './one-tab.ts';
-import { PAGES, sweepTags } from './pages.ts';
+import { EDITOR_PAGES, PAGES, sweepTags } from './pages.ts';
 
 /** Bytes as sent (compressed), JavaScript, CSS, fonts and HTML together, with the first figure live. */
 const MAX_BYTES = 250_000;
-/** The lab opens with a code editor instead of a figure. */
+/** These pages open with a code editor instead of a figure. */
 const MAX_LAB_BYTES = 270_000;
 /** Chromium's layout shift score. Anything smaller is imperceptible. */
 const MAX_SHIFT = 0.01;
@@ -44,7 +44,7 @@ const table: Record<string, Record<string, number>> = {};
 test.afterAll(() => console.table(table));
 
 for (const path of PAGES) {
-  const maxBytes = path === '/lab/' ? MAX_LAB_BYTES : MAX_BYTES;
+  const maxBytes = EDITOR_PAGES.includes(path) ? MAX_LAB_BYTES : MAX_BYTES;
   const tag = sweepTags(path);
   test(`${path} sends at most ${maxBytes / 1000} kB and loads without layout shift`, { tag }, async ({ page }) => {
     // The page loads twice, with delayed responses.

@@ -1,6 +1,6 @@
 /** Released addresses, saved sessions and drafts on the built site. Links are replayed in full in tools/released. */
 import type { Locator, Page } from '@playwright/test';
-import type { Program } from '#lab/share/drafts.ts';
+import type { Program } from '#lab/drafts/store.ts';
 import { parseItem } from '#reader/move-table.ts';
 import { MOVES } from '#reader/moves.ts';
 import { redirectFor } from '#reader/redirect.ts';

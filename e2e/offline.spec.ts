@@ -8,7 +8,7 @@ import { IDLE_MS } from '#offline/idle-gate.ts';
 import { site } from '../tools/serve/site.ts';
 import { expect, wake } from './fixtures.ts';
 import { NO_ANSWER, test, untilKept } from './hosted.ts';
-import { PAGES } from './pages.ts';
+import { EDITOR_PAGES, PAGES } from './pages.ts';
 import { searchFor } from './reading.ts';
 
 // Chromium logs the status of the 404 page, and of what a page asks for while its server changes.
@@ -20,7 +20,7 @@ test('the whole site works offline after one visit', { tag: '@slow' }, async ({ 
   await untilKept(page);
   await context.setOffline(true);
   // The lab is cached on first use: see published/lab.spec.ts.
-  for (const path of PAGES.filter((other) => other !== '/lab/'))
+  for (const path of PAGES.filter((other) => !EDITOR_PAGES.includes(other)))
     expect((await page.goto(path, { waitUntil: 'commit' }))!.status(), path).toBe(200);
   await context.setOffline(false);
 

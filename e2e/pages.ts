@@ -11,3 +11,6 @@ export const PAGES = globSync('**/*.html', { cwd: 'dist', exclude: ['embed/**', 
 export function sweepTags(path: string): string[] {
   return ['/', '/r4/'].includes(path) ? [] : ['@slow'];
 }
+
+/** The pages that open with the code editor. They are heavier, and are cached on first use. */
+export const EDITOR_PAGES = ['/build/', '/lab/'];

@@ -1,4 +1,5 @@
 /** What readers with Firefox and with Safari's engine do: read every page, work a figure, the playground, the inspector. */
+import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { listen } from '../../tools/serve/listen.mjs';
 import { findProgram, OPTIONAL } from '../../tools/setup/programs.mjs';
@@ -28,6 +29,8 @@ const focusButton = (words: string): boolean => {
   button?.focus();
   return button !== undefined && !button.disabled && document.activeElement === button;
 };
+const stepsPassed = () => document.querySelector<HTMLElement>('[data-steps-passed]')?.dataset.stepsPassed;
+
 /** The second at which the clock's now line is. */
 const now = (): number => document.querySelector<HTMLInputElement>('#clock .pill input')!.valueAsNumber;
 
@@ -164,6 +167,32 @@ for (const [name, start] of Object.entries(START)) {
       } finally {
         probe.close();
       }
+    });
+
+    test('Build a queue finds a race on its line, and passes a correct queue', async () => {
+      const check = async (step: string): Promise<void> => {
+        await engine.inPage(
+          (source) => {
+            const transfer = new DataTransfer();
+            transfer.items.add(new File([source], 'queue.js'));
+            const field = document.querySelector<HTMLInputElement>('.build input[type="file"]')!;
+            field.files = transfer.files;
+            field.dispatchEvent(new Event('change', { bubbles: true }));
+          },
+          readFileSync(`src/lab/build-queue/steps/${step}/solution.js`, 'utf8'),
+        );
+        await eventually(() => document.querySelector('[data-steps-passed]') === null).toBe(true);
+        await eventually(textOf, '.build-notice').toContain('Opened queue.js');
+        await pressByKeyboard('Check all steps');
+      };
+      await engine.goto(`${base}/build/`);
+      await eventually(countAsleep).toBe(0);
+      await check('run-later');
+      await eventually(stepsPassed).toBe('1');
+      await eventually(textOf, '.diagram [data-faulty]').toMatch(/ZREM delayed invoice line\s8/);
+      await check('crashes');
+      await expect.poll(() => engine.inPage(stepsPassed), { timeout: 90_000 }).toBe('6');
+      expect(await engine.inPage(faults)).toEqual([]);
     });
 
     test('the inspector reads a sample and a UTF-16 file', async () => {

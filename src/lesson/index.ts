@@ -1,5 +1,6 @@
 /** What the MDX of a lesson may use. */
 export { default as Beside } from './Beside.astro';
+export { default as BuildStep } from './BuildStep.astro';
 export { default as Contrast } from './Contrast.astro';
 export { default as Cron } from './Cron.astro';
 export { default as Deeper } from './Deeper.astro';

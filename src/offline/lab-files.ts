@@ -14,7 +14,9 @@ export function collectLabFiles(files: Set<string>): Plugin {
         return (chunk?.facadeModuleId ?? chunk?.moduleIds.at(-1) ?? '').replaceAll('\\', '/').includes(folder);
       };
       const entries = [...chunks.keys()].filter((name) => chunks.get(name)!.isEntry);
-      const course = new Set(entries.filter((name) => !startsIn(name, '/src/lab/ui/')));
+      const course = new Set(
+        entries.filter((name) => !startsIn(name, '/src/lab/ui/') && !startsIn(name, '/src/lab/build-queue/')),
+      );
       // Iterating over a set also visits what is added on the way.
       for (const name of course) {
         const { imports = [], dynamicImports = [] } = chunks.get(name) ?? {};

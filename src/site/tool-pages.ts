@@ -8,6 +8,13 @@ export const TOOL_PAGES = {
     // Directly after the last lesson.
     order: 0,
   },
+  build: {
+    title: 'Build a queue',
+    description:
+      'Build a delayed priority queue on Redis in six steps, and watch the race or the crash that breaks your code.',
+    claim: 'Write a queue in six steps. We look for the race or the crash that breaks it.',
+    order: 1,
+  },
   lab: {
     title: 'Lab',
     description:

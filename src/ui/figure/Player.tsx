@@ -3,13 +3,13 @@ import { Button, IconButton } from '../controls/index.ts';
 import { useHydrated } from '../use-page.ts';
 import { cycleSpeed, useSpeed } from './playback-speed.ts';
 import './player.css';
-import type { Playback } from './use-playback.ts';
+import type { Playable, Playback } from './use-playback.ts';
 
 /** More marks than this would blur into a line. */
 const MAX_MARKS = 24;
 
 /** Pause, scrub, step and speed. It keeps its place while there is nothing to play, so that the controls never move. */
-export function Player({ playback }: { readonly playback: Playback<unknown> }): ReactNode {
+export function Player({ playback }: { readonly playback: Playback<Playable> }): ReactNode {
   const { frame, index, end, isPlaying, progress, play, pause, seek } = playback;
   const speed = useSpeed();
   const isHydrated = useHydrated();

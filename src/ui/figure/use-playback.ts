@@ -1,13 +1,25 @@
-import type { Exchange, Frame, Moment, ReplayView } from '#replay/index.ts';
+import type { Exchange, Frame, Moment } from '#replay/index.ts';
 import { useMotionValue, type MotionValue } from 'framer-motion';
 import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
 import { useReducedMotion } from '../use-page.ts';
 import { useTicker } from '../use-ticker.ts';
 import { useSpeed } from './playback-speed.ts';
 
+/** What playback needs to know about a frame. */
+export type Playable = Pick<Frame<unknown>, 'exchanges' | 'time'>;
+type Timing = Pick<Moment<unknown>, 'ms' | 'skipped'>;
+
+export interface Recording<F extends Playable> {
+  /** The final frame. A new one starts playback if the action is a process and the reader is watching. */
+  readonly frame: F;
+  readonly moments: readonly (F & Timing)[];
+  readonly isProcess: boolean;
+  readonly isWatched: boolean;
+}
+
 /** The reader's position among an action's moments. The final frame comes after the last of them. */
-export interface Playback<State> {
-  readonly frame: Frame<State> & Partial<Pick<Moment<State>, 'skipped'>>;
+export interface Playback<F extends Playable> {
+  readonly frame: F & Pick<Timing, 'skipped'>;
   /** The commands that led to this frame, since the last frame that sent any. */
   readonly latestExchanges: readonly Exchange[];
   readonly index: number;
@@ -27,7 +39,7 @@ export interface Playback<State> {
   readonly seek: (index: number) => void;
 }
 
-export function usePlayback<State>({ frame, moments, isProcess, isWatched }: ReplayView<State>): Playback<State> {
+export function usePlayback<F extends Playable>({ frame, moments, isProcess, isWatched }: Recording<F>): Playback<F> {
   const end = moments.length;
   const isStill = useReducedMotion();
   const speed = useSpeed();
@@ -41,7 +53,7 @@ export function usePlayback<State>({ frame, moments, isProcess, isWatched }: Rep
     setPosition(position);
   }
   const { index, isPlaying } = position;
-  const frameAt = (at: number): Frame<State> => moments[at] ?? frame;
+  const frameAt = (at: number): F => moments[at] ?? frame;
   const goTo = (at: number, keepsPlaying: boolean): void =>
     setPosition({ frame, index: at, isPlaying: keepsPlaying && at < end });
 

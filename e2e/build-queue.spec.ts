@@ -1,0 +1,104 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { expectNoAxeViolations } from './axe.ts';
+import { expect, test } from './fixtures.ts';
+
+const solution = (step: string): string => readFileSync(`src/lab/build-queue/steps/${step}/solution.js`, 'utf8');
+const editorOf = (page: Page) => page.getByRole('textbox', { name: /^Code of queue/ });
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).press('Enter');
+
+async function type(page: Page, source: string): Promise<void> {
+  await editorOf(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(source);
+}
+
+const open = (page: Page, content: string | Buffer) =>
+  page
+    .getByLabel('Open a file')
+    .setInputFiles({ name: 'mine.js', mimeType: 'text/javascript', buffer: Buffer.from(content) });
+
+test('on a small phone, a reader passes a step, watches a race, fixes it and gets credit', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 640 });
+  const result = page.getByRole('region', { name: 'Result' });
+  await page.goto('/r4-01/');
+  await page.getByRole('link', { name: 'step 1: Run a job later' }).click();
+  await type(page, solution('run-later'));
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await expect(result).toContainText('Step 1 passes.');
+  await press(page, 'Next: Two workers');
+  await expect(page.getByRole('heading', { name: 'Add a second worker' })).toBeFocused();
+
+  await press(page, 'Check');
+  await expect(result.getByText('Both workers got invoice.')).toBeInViewport();
+  await expect(editorOf(page).locator('[data-note="Worker B got 0 here"]')).toContainText('zrem');
+  const moment = result.getByRole('slider', { name: 'Moment' });
+  const diagram = result.getByRole('group', { name: 'Sequence diagram' });
+  await moment.press('Home');
+  await expect(diagram.getByRole('listitem')).toHaveCount(1);
+  await expect(result.getByRole('group', { name: 'Your keys' })).toContainText('invoice');
+  await diagram.getByText("add('invoice'").click();
+  await expect(diagram.getByText(/^ZADD delayed/)).toBeVisible();
+  await moment.press('ArrowRight');
+  await moment.press('ArrowRight');
+  await expect(editorOf(page).locator('[data-note="Worker A"]')).toContainText('zrangebyscore');
+  await moment.press('End');
+  await result.getByText('This run as text').click();
+  await expect(result.getByText('Worker B sends ZREM delayed invoice and gets 0. (Line 8)')).toBeVisible();
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  await expectNoAxeViolations(page);
+
+  await type(page, solution('two-workers'));
+  await press(page, 'Check');
+  await expect(result).toContainText(/Step 2 passes.*all \d+ orders/);
+  await press(page, 'Replay the run that failed before');
+  await expect(result.getByRole('button', { name: 'Pause' })).toBeVisible();
+  await moment.press('End');
+  await expect(diagram.getByRole('listitem').last()).toContainText('Worker B: take() → null');
+
+  await page.goto('/build/');
+  await expect(page.getByRole('heading', { name: 'Sleep until the next job' })).toBeVisible();
+  await expect(editorOf(page)).toContainText('removed === 1');
+  await page.goto('/');
+  await expect(page.getByText('2 of 6 steps of Build a queue passed.')).toBeVisible();
+});
+
+test('an opened file is checked through all steps, measured and downloaded', async ({ page }) => {
+  test.slow();
+  const passed = page.locator('[data-steps-passed]');
+  await page.goto('/build/');
+  await open(page, solution('sleep'));
+  await press(page, 'Check all steps');
+  await expect(passed).toHaveAttribute('data-steps-passed', '3', { timeout: 30_000 });
+  await expect(page.getByRole('heading', { name: 'Let urgent jobs go first' })).toBeVisible();
+
+  await open(page, solution('crashes'));
+  await expect(passed).toHaveCount(0);
+  await press(page, 'Check all steps');
+  await expect(passed).toHaveAttribute('data-steps-passed', '6', { timeout: 60_000 });
+  await press(page, 'See what you built');
+  await expect(page.getByRole('row', { name: 'Round trips 4 4 4 4' })).toBeVisible({ timeout: 60_000 });
+  await expectNoAxeViolations(page);
+  const download = page.waitForEvent('download');
+  await press(page, 'Download your queue');
+  expect((await download).suggestedFilename()).toBe('queue.mjs');
+});
+
+test('a reader’s code survives our code, a bad file, a second tab and Stop', async ({ page, context }) => {
+  await page.goto('/build/#step-4');
+  const other = await context.newPage();
+  await other.goto('/build/');
+  await expect(editorOf(other)).toBeVisible();
+  await type(page, '/(a+)+$/.test("a".repeat(99) + "b"); // mine');
+  await expect(editorOf(other)).toContainText('// mine');
+  await press(page, 'Check');
+  await press(page, 'Stop');
+  await expect(page.getByRole('region', { name: 'Result' })).toContainText('Stopped.');
+
+  await open(page, ' '.repeat(500_000));
+  await expect(page.getByText('mine.js was not opened because it is over the limit')).toBeVisible();
+  await press(page, 'Start from our code');
+  await expect(editorOf(page)).toContainText('nextDue');
+  await page.reload();
+  await page.getByRole('combobox', { name: 'Your versions' }).selectOption({ index: 1 });
+  await expect(editorOf(page)).toContainText('// mine');
+});

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { describeCoverage } from './describe-coverage.ts';
+
+const scenario = (orders?: number, isComplete = true) => ({ title: '', orders, runs: 1, isComplete });
+
+test.each([
+  [[scenario()], '1 case'],
+  [[scenario(1)], '1 case, the only order'],
+  [[scenario(), scenario(6), scenario(1200)], '3 cases, all 1,206 orders'],
+  [[scenario(6), scenario(500, false)], '2 cases, 506 orders, before a limit cut the search short'],
+])('describes coverage %#', (scenarios, text) => {
+  expect(describeCoverage(scenarios)).toBe(text);
+});
