@@ -58,6 +58,11 @@ export default defineConfig({
       files: ['src/lab/exercises/*/*.js', 'src/lab/build-queue/**/*.js', 'src/lab/checker/queue/fixtures/**'],
       rules: { 'no-await-in-loop': 'off', 'no-new': 'off', 'no-unused-vars': 'off' },
     },
+    // These stand for readers' code, in their own style.
+    {
+      files: ['src/lab/checker/queue/fixtures/**'],
+      rules: { 'unicorn/no-array-sort': 'off', 'unicorn/consistent-function-scoping': 'off' },
+    },
     { files: ['src/lab/exercises/*/index.ts', 'src/lab/build-queue/**/*.ts'], rules: { 'import/default': 'off' } },
     // Steps of a test, and requests to one server, come one after the other on purpose.
     {

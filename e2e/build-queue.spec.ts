@@ -50,7 +50,7 @@ test('on a small phone, a reader passes a step, watches a race, fixes it and get
   await type(page, solution('two-workers'));
   await press(page, 'Check');
   await expect(result).toContainText(/Step 2 passes.*all \d+ orders/);
-  await press(page, 'Replay the run that failed before');
+  await press(page, 'Replay the failure that you fixed');
   await expect(result.getByRole('button', { name: 'Pause' })).toBeVisible();
   await moment.press('End');
   await expect(diagram.getByRole('listitem').last()).toContainText('Worker B: take() → null');

@@ -24,7 +24,7 @@ export function StepList({ current, passed, onSelect }: StepListProps): ReactNod
                 onClick={() => onSelect(step)}
               >
                 <span className="build-badge" aria-hidden="true">
-                  {isPassed ? '✓' : step === ENDING ? '→' : step}
+                  {step === ENDING ? '→' : step}
                 </span>
                 <span className="build-step-label">{label}</span>
                 {isPassed && <span className="visually-hidden">, passed</span>}

@@ -52,7 +52,7 @@ export function Verdict({ run, isStale, onMark, onNext }: VerdictProps): ReactNo
           )}
           {result.fixed && (
             <Button aria-expanded={isWatchingFix} onClick={() => setWatched(isWatchingFix ? undefined : result)}>
-              Replay the run that failed before
+              Replay the failure that you fixed
             </Button>
           )}
         </div>

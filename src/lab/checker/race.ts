@@ -10,6 +10,7 @@ export type Move = string;
 /** Holds back the commands that are ready until a sleeping process wakes. */
 export const WAIT: Move = 'wait';
 export const CRASH: Move = 'crash';
+const TICK: Move = 'tick';
 const PAUSE: Move = 'pause';
 
 /**
@@ -19,6 +20,13 @@ const PAUSE: Move = 'pause';
  */
 export type Chooser = (options: readonly Move[], getState: () => string, footprint?: Footprint) => Move | undefined;
 
+export interface RaceSettings {
+  /** A call whose process may crash after any of its commands. */
+  readonly victim?: Call | undefined;
+  /** Lets one millisecond pass between any two commands, so that the processes read different times. */
+  readonly mayTick?: boolean;
+}
+
 /** The longest that a command is held back while another process sleeps, in ms. */
 const MAX_HOLD = 5000;
 const MAX_COMMANDS_IN_PAUSE = 100;
@@ -27,16 +35,20 @@ const TIMESTAMP = new RegExp(`^\\(?${String(START_TIME).slice(0, 5)}\\d{8}`);
 
 /**
  * Runs the calls that have been started, one command at a time, until all have returned.
- * @param victim a call whose process may crash after any of its commands
  */
-export async function race(trial: Trial, choose: Chooser, victim?: Call): Promise<void> {
+export async function race(
+  trial: Trial,
+  choose: Chooser,
+  { victim, mayTick = false }: RaceSettings = {},
+): Promise<void> {
   const holdUntil = trial.now + MAX_HOLD;
   const retries = new Retries(trial);
   const getState = (options: readonly Move[]): string =>
     JSON.stringify([
-      [trial.now, trial.redis.dump(), options],
+      [trial.now, trial.redis.dump(), options, isTickLeft],
       trial.actors.map(({ name, gate }) => [name, gate.history, gate.held.length, gate.watchState]),
     ]);
+  let isTickLeft = mayTick;
   let lastSender: Actor | undefined;
   let footprint: Footprint | undefined;
   trial.recorder?.startRace();
@@ -50,6 +62,7 @@ export async function race(trial: Trial, choose: Chooser, victim?: Call): Promis
     const sleepers = eager.filter((actor) => !senders.includes(actor));
     const options = eager.filter((actor) => senders.includes(actor)).map(({ name }) => name);
     if (options.length > 0 && sleepers.length > 0 && canHold(trial, holdUntil)) options.push(WAIT);
+    if (isTickLeft && lastSender && options.length > 1) options.push(TICK);
     if (victim && lastSender?.call === victim) {
       if (options.length === 0) options.push(senders[0]?.name ?? WAIT);
       options.push(CRASH);
@@ -63,6 +76,9 @@ export async function race(trial: Trial, choose: Chooser, victim?: Call): Promis
       retries.note(lastSender, request, effects);
       // Whether a crash is on offer depends on who moved last, so no two moves can then be swapped.
       if (!victim && options.length > 0) footprint = footprintOf(request, effects);
+    } else if (move === TICK) {
+      isTickLeft = false;
+      trial.advance(trial.now + 1);
     } else if (move === CRASH) trial.stop(victim!.actor.name, 'crashes');
     else trial.advance();
   }

@@ -25,6 +25,9 @@ export function Ending({ file, ref }: EndingProps): ReactNode {
   const isRunning = [yours, ours].some(({ state }) => state === 'running');
   const hasGaps = yours.result?.some(({ perJob }) => !perJob);
 
+  const [small, large] = (yours.result ?? []).map(({ perJob }) => perJob?.work);
+  const growth = small && large ? Math.round(large / small) : 1;
+
   function downloadFile(button: Element): void {
     void fetchCode(
       button,
@@ -85,6 +88,9 @@ export function Ending({ file, ref }: EndingProps): ReactNode {
         <p className="build-context" role="status">
           {isRunning ? 'Measuring…' : (yours.errors[0] ?? ours.errors[0])?.message}
           {!isRunning && hasGaps && 'A dash means that your queue failed or reached a limit. Try Check all steps.'}
+          {!isRunning &&
+            growth >= 3 &&
+            `Your queue does ${grouped(growth)} times the work with the larger backlog. Look for a read that returns every due job.`}
         </p>
         <p className="build-context">
           Commands include those inside scripts. A work unit is about one argument, one member read or one step of a
@@ -94,8 +100,8 @@ export function Ending({ file, ref }: EndingProps): ReactNode {
       <section>
         <h2>Run it on real Redis</h2>
         <p>
-          The download is your file with a small producer and worker at its end. With Redis running, start it like this.
-          A TypeScript file ends in <code>.mts</code> and needs Node 22.18 or later.
+          The download is your file with a small producer and worker at its end. If it is TypeScript, its name ends in{' '}
+          <code>.mts</code> and it needs Node 22.18 or later. With Redis running, start it like this:
         </p>
         <pre translate="no">{'npm install ioredis\nnode queue.mjs'}</pre>
         <p>

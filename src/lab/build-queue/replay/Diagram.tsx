@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef, type ReactNode } from 'react';
+import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import type { Row, TracedCommand } from '../../checker/trace/trace.ts';
 
 interface DiagramProps {
@@ -9,6 +9,9 @@ interface DiagramProps {
   readonly index: number;
   readonly isPlaying: boolean;
 }
+
+/** The status line has the whole reply. */
+const MAX_REPLY = 36;
 
 type Side = 'left' | 'right';
 
@@ -21,6 +24,7 @@ function sideOf(actor: string, actors: readonly string[]): Side {
 /** Clients on either side of Redis, with time running down the page. */
 export function Diagram({ rows, job, index, isPlaying }: DiagramProps): ReactNode {
   const scroller = useRef<HTMLDivElement>(null);
+  const [isScrolled, setScrolled] = useState(false);
   const actors = [...new Set(rows.flatMap(({ actor }) => actor ?? []))];
   const headOf = (side: Side): string | undefined => {
     const names = actors.filter((actor) => sideOf(actor, actors) === side);
@@ -33,12 +37,21 @@ export function Diagram({ rows, job, index, isPlaying }: DiagramProps): ReactNod
   }, [index]);
 
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it must be scrollable by keyboard
-    <div ref={scroller} className="diagram" role="group" aria-label="Sequence diagram" tabIndex={0} translate="no">
+    <div
+      ref={scroller}
+      className="diagram"
+      role="group"
+      aria-label="Sequence diagram"
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it must be scrollable by keyboard
+      tabIndex={0}
+      translate="no"
+      onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop > 8)}
+    >
       <div className="diagram-head">
         <b>{headOf('left')}</b>
         <b>Redis</b>
         <b>{headOf('right')}</b>
+        {isScrolled && <small aria-hidden="true">↑ Scroll up for the start</small>}
       </div>
       <ol data-playing={isPlaying || undefined}>
         {rows.map((row, position) => {
@@ -51,6 +64,7 @@ export function Diagram({ rows, job, index, isPlaying }: DiagramProps): ReactNod
               key={position}
               data-kind={row.kind}
               data-side={side}
+              data-guest={(row.actor === 'Producer' && side !== undefined && headOf(side) === 'Worker A') || undefined}
               data-faulty={row.isFaulty || undefined}
               data-future={position > index || undefined}
               aria-current={position === index ? 'step' : undefined}
@@ -101,7 +115,9 @@ function RowContent({ row, isNamed }: { readonly row: Row; readonly isNamed: boo
         <span className="diagram-request">{request}</span>
       )}
       <span className="diagram-arrows" data-answered={(reply !== undefined && reply !== 'blocked') || undefined} />
-      {reply !== undefined && <code className="diagram-reply">{reply}</code>}
+      {reply !== undefined && (
+        <code className="diagram-reply">{reply.length > MAX_REPLY ? `${reply.slice(0, MAX_REPLY)}…` : reply}</code>
+      )}
     </>
   );
 }

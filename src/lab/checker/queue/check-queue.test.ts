@@ -26,8 +26,8 @@ describe('a race', () => {
       mark: { line: 8, text: 'Worker B got 0 here' },
     });
     expect(failure.trace.rows.slice(2).map(({ actor, label, reply, line }) => [actor, label, reply, line])).toEqual([
-      ['Worker A', 'ZRANGEBYSCORE delayed', '[invoice]', 6],
-      ['Worker B', 'ZRANGEBYSCORE delayed', '[invoice]', 6],
+      ['Worker A', 'ZRANGEBYSCORE delayed …', '[invoice]', 6],
+      ['Worker B', 'ZRANGEBYSCORE delayed …', '[invoice]', 6],
       ['Worker A', 'ZREM delayed invoice', '1', 8],
       ['Worker A', 'take()', "'invoice'", undefined],
       ['Worker B', 'ZREM delayed invoice', '0', 8],
@@ -53,6 +53,17 @@ describe('a race', () => {
     );
     expect((await check(source)).text).toContain('Both workers got');
     expect((await check(source.replace('i < 20 && ', ''))).stepsPassed).toBe(2);
+  });
+
+  test.each([
+    ['XX', 'Date.now()'],
+    ['GT', 'Date.now()'],
+    ['XX', 'now'],
+  ])('is found in a claim by ZADD %s at %s, which only works within one millisecond', async (flag, time) => {
+    const claim = `const removed = await redis.zadd('delayed', 'XX', '${flag}', 'CH', ${time} + 30_000, id);`;
+    const source = patch(inTake('const now = Date.now();'), [REMOVE, claim]);
+    const { text } = await check(`${source} export const finish = (redis, id) => redis.zrem('delayed', id);`);
+    expect(text).toContain('Both workers got');
   });
 
   test('that is too large to search is reported as cut short', async () => {
@@ -140,13 +151,21 @@ describe('a clear message explains', () => {
 
   test('a job that is stuck, with its key and its deadline', async () => {
     const { failure } = await check(patch(solution(2), ['Date.now() + delay', 'Date.now() + delay * 1000']));
-    expect(failure.explanation).toBe('A worker should have had `reminder` by 2.5 s, but it is still in `delayed`.');
+    expect(failure.explanation).toBe('A worker should have had `reminder` by 2.5 s. Its id appears only in `delayed`.');
     expect(failure.trace.rows.at(-1)).toMatchObject({ kind: 'deadline', places: ['delayed'] });
+  });
+
+  test('a job that an earlier take() dropped, with the command that dropped it', async () => {
+    const { failure } = await check(
+      inTake("const [job, due] = await redis.zpopmin('delayed'); return due <= Date.now() ? job : null;"),
+    );
+    expect(failure.explanation).toContain('Worker A’s `ZPOPMIN delayed` removed it from `delayed`');
+    expect(failure.mark).toEqual({ line: 5, text: 'Worker A removed the job here' });
   });
 
   test('a tie, with the score', async () => {
     expect((await check(solution(4), 5)).text).toMatch(
-      /`alpha` was taken before `zeta`.*In `ready`, both had the score/,
+      /`alpha` was taken before `zeta`.*In `ready`, `alpha` and `zeta` both had the score/,
     );
   });
 });

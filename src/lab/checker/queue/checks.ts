@@ -53,7 +53,7 @@ const arrivesOnTime =
 
 const runLater: Check[] = [
   {
-    title: 'No job runs early',
+    title: 'Jobs run on time, and never early',
     scenarios: {
       'a job due in 1.5 s, whose producer exits': arrivesOnTime(1500),
       'an empty queue': (queue) => queue.drain(),
@@ -135,6 +135,7 @@ const twoWorkers: Check[] = [
       'two delayed jobs': races([INVOICE, RECEIPT]),
       'one delayed job and one with no delay': races([INVOICE, ['receipt']]),
       'two jobs with no delay': races([['invoice'], ['receipt']]),
+      'workers that are a millisecond apart': races([INVOICE], { isStaggered: true }),
       'a worker that gets nothing and asks again': races([INVOICE], { asksAgain: true }),
       'a worker that pauses while the other retries': races([INVOICE], { pauses: true }),
     },
@@ -161,7 +162,7 @@ const sleep: Check[] = [
     title: '`nextDue()` gives the earliest due time',
     scenarios: {
       'an empty queue': (queue) => queue.checkNextDue(),
-      'three jobs, before and after they are due': reportsDueTimes([
+      'jobs added one by one, before and after they are due': reportsDueTimes([
         ['late', { delay: 9000 }],
         ['soon', { delay: 5123 }],
         ['later', { delay: 10_500 }],
@@ -431,7 +432,7 @@ const crashes: Check[] = [
   {
     title: 'Leases hold with two workers',
     scenarios: {
-      'a race for a job whose lease has run out': recovers([['invoice']], BOTH, {}, expireLease),
+      'a race for a job whose lease has run out': recovers([['invoice']], BOTH, { isStaggered: true }, expireLease),
       'a race whose winner finishes the job': recovers([INVOICE], BOTH, {}),
       'a race whose winner crashes': recovers([INVOICE], BOTH, { keeps: true }),
       'a crash in the middle of a race': recovers([INVOICE], BOTH, { mayCrash: true }),

@@ -1,4 +1,4 @@
-import { code } from '#ui/words.ts';
+import { code, list } from '#ui/words.ts';
 import { clip } from '../describe-error.ts';
 import type { Failure } from '../failure.ts';
 import type { Recorder } from '../trace/recorder.ts';
@@ -31,14 +31,17 @@ export function explainFailure({ message, details }: Failure, rows: readonly Row
   if (!suspect) return { message, explanation };
   const { row, text, cause } = suspect;
   if (cause) row.isFaulty = true;
-  return { message, explanation: explanation ?? cause, mark: { line: row.line!, text } };
+  const full = last.kind === 'deadline' && cause ? `${explanation} ${cause}` : (explanation ?? cause);
+  return { message, explanation: full, mark: { line: row.line!, text } };
 }
 
 function findSuspect(rows: readonly Row[], last: Row): Suspect | undefined {
   if (last.kind === 'deadline') {
     const crash = rows.findLast(({ kind, label }) => kind === 'stop' && label === 'crashes');
-    const row = crash && listCommandsBefore(rows, crash).at(-1);
-    return row && { row, text: `${row.actor} crashed after this` };
+    const crashed = crash && listCommandsBefore(rows, crash).at(-1);
+    const removal = findRemoval(rows);
+    if (!crashed) return removal;
+    return { ...(removal?.row === crashed && removal), row: crashed, text: `${crashed.actor} crashed after this` };
   }
   const sent = listCommandsBefore(rows, last);
   const refused = sent.find((row) => row.isFaulty && row !== last);
@@ -55,6 +58,17 @@ function findSuspect(rows: readonly Row[], last: Row): Suspect | undefined {
   return row && { row, text: `${row.actor} got ${clip(row.reply ?? 'no reply', 24)} here` };
 }
 
+/** The command that took the job out of a key, if nothing has put it anywhere since. */
+function findRemoval(rows: readonly Row[]): Suspect | undefined {
+  const exchanges = rows.filter(({ kind }) => kind === 'exchange');
+  const index = exchanges.findLastIndex(({ places }, i) => i > 0 && `${places}` !== `${exchanges[i - 1]!.places}`);
+  const [before, row] = [exchanges[index - 1]?.places ?? [], exchanges[index]];
+  if (!row?.line || row.places.some((key) => !before.includes(key))) return undefined;
+  const keys = list(before.filter((key) => !row.places.includes(key)).map(code));
+  const cause = `${row.actor}’s ${code(row.label)} removed it from ${keys}, and nothing put it anywhere else.`;
+  return { row, text: `${row.actor} removed the job here`, cause };
+}
+
 /** The commands of the call that `end` belongs to, up to and including it. */
 function listCommandsBefore(rows: readonly Row[], end: Row): Row[] {
   const own = rows.slice(0, rows.indexOf(end) + 1).filter(({ actor }) => actor === end.actor);
@@ -67,11 +81,12 @@ function listCommandsBefore(rows: readonly Row[], end: Row): Row[] {
 function compareScores({ jobs, events }: Recorder): string | undefined {
   if (jobs.length !== 2) return undefined;
   for (const { name, members } of events.toReversed().flatMap(({ snapshot }) => snapshot.keys)) {
-    const [waiting, taken] = jobs.map((id) => members.find(({ job }) => job === id)?.score);
-    if (waiting === undefined || taken === undefined) continue;
-    if (waiting === taken)
-      return `In ${code(name)}, both had the score ${taken}, so Redis sorted them lexicographically.`;
-    return `In ${code(name)}, ${code(jobs[1]!)} had the score ${taken} and ${code(jobs[0]!)} had ${waiting}.`;
+    const [waiting, taken] = jobs.map((id) => members.find(({ job }) => job === id));
+    if (waiting?.score === undefined || taken?.score === undefined) continue;
+    const first = `In ${code(name)}, ${code(taken.name)}`;
+    if (waiting.score !== taken.score)
+      return `${first} had the score ${taken.score} and ${code(waiting.name)} had ${waiting.score}.`;
+    return `${first} and ${code(waiting.name)} both had the score ${taken.score}. Redis sorts ties lexicographically.`;
   }
   return undefined;
 }

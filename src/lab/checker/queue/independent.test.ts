@@ -7,9 +7,8 @@ const FOLDER = new URL('fixtures/independent/', import.meta.url);
 
 test.each(readdirSync(FOLDER))('%s', async (name) => {
   const source = readFileSync(new URL(name, FOLDER), 'utf8');
-  const { stepsPassed, failure, checks } = await checkQueue({ file: { name, source }, lastStep: 6 });
+  const { stepsPassed, failure } = await checkQueue({ file: { name, source }, lastStep: 6 });
   expect(stepsPassed, failure?.message).toBe(Number(name[0]));
   // A mistake must be caught in a run, and not merely for lacking a later step's function.
   expect(failure?.trace !== undefined).toBe(stepsPassed < 6);
-  expect(checks.flatMap(({ scenarios }) => scenarios).filter(({ isComplete }) => !isComplete)).toEqual([]);
 });

@@ -33,7 +33,7 @@ export const byDueTime: OrderRule = (waiting, taken) =>
 
 export const byPriority: OrderRule = (waiting, taken, now) =>
   waiting.priority < taken.priority && waiting.dueBy < now
-    ? `has priority ${waiting.priority} rather than ${taken.priority}`
+    ? `is more urgent (priority ${waiting.priority} against ${taken.priority})`
     : undefined;
 
 /** Tracks the jobs of one trial and judges everything that `take()` returns. */

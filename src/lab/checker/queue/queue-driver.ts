@@ -20,6 +20,8 @@ export interface RaceOptions {
   readonly mayCrash?: boolean;
   /** Has the last worker call `take()` a second time if it gets nothing. */
   readonly asksAgain?: boolean;
+  /** Starts the workers a millisecond apart, and lets another pass at any point. */
+  readonly isStaggered?: boolean;
   /** Tries only the orders in which the first worker pauses once, for as long as the second needs. */
   readonly pauses?: boolean;
 }
@@ -111,18 +113,22 @@ export class QueueDriver {
 
   /** Has the workers call `take()` at the same moment, in the order of commands that the search picks. */
   async race(workers: readonly string[], options: RaceOptions = {}): Promise<void> {
-    const { keeps = false, mayCrash = false, asksAgain = false, pauses = false } = options;
+    const { keeps = false, mayCrash = false, asksAgain = false, pauses = false, isStaggered = false } = options;
     const actors: Actor[] = [];
     for (const worker of workers) actors.push(await this.trial.start(worker));
     const [first, last] = [actors[0]!, actors.at(-1)!];
     this.ledger.rules = [];
     for (const actor of actors) {
+      if (isStaggered && actor !== first) {
+        await this.trial.settle();
+        this.trial.advance(this.trial.now + 1);
+      }
       this.#startTake(actor, keeps || (mayCrash && actor === first), (job) => {
         if (!job && asksAgain && actor === last) this.#startTake(actor, keeps);
       });
     }
     if (pauses) await overtake(this.trial, this.#choose, first, last);
-    else await race(this.trial, this.#choose, mayCrash ? first.call : undefined);
+    else await race(this.trial, this.#choose, { victim: mayCrash ? first.call : undefined, mayTick: isStaggered });
   }
 
   /**

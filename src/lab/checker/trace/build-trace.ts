@@ -30,8 +30,17 @@ export function buildTrace(recorder: Recorder, source: string, end: Snapshot, fa
   const lastCall = failure && events.findLast(({ kind }) => kind !== 'stop')?.call;
   // When jobs come out in the wrong order, the calls that added them matter more than a long take().
   const isAboutOrder = jobs.length > 1 && lastCall !== undefined && lastCall.commands > MAX_COMMANDS_ABOUT_ORDER;
-  const isDetailed = (call: Call): boolean => (call === lastCall && !isAboutOrder) || raced.has(call);
-  const relevant = [...byCall].filter(([call, own]) => isDetailed(call) || !isIdle(call, own)).map(([call]) => call);
+  const moves = events.filter(
+    ({ snapshot }, index) => index > 0 && `${snapshot.places}` !== `${events[index - 1]!.snapshot.places}`,
+  );
+  // A job that never came was last seen in the take() that last moved it.
+  const lastMover =
+    failure?.details.deadline === undefined ? undefined : moves.findLast(({ call }) => call?.name === 'take')?.call;
+  const isDetailed = (call: Call): boolean =>
+    (call === lastCall && !isAboutOrder) || call === lastMover || raced.has(call);
+  const relevant = [...byCall]
+    .filter(([call, own]) => isDetailed(call) || !isIdle(call, own, moves))
+    .map(([call]) => call);
   const shown = new Set(relevant.slice(-MAX_CALLS));
   const logs = new Set(events.filter(({ kind }) => kind === 'log').slice(-MAX_LOGS));
 
@@ -76,11 +85,10 @@ export function buildTrace(recorder: Recorder, source: string, end: Snapshot, fa
   return { job: jobs[0], rows: rows.flatMap((row, index) => [...describeGap(rows[index - 1], row), row]) };
 }
 
-/** Whether a call found nothing and changed nothing that lasted. */
-function isIdle({ outcome }: Call, events: readonly TraceEvent[]): boolean {
+/** Whether a call returned null and left the job where it was. */
+function isIdle({ outcome }: Call, events: readonly TraceEvent[], moves: readonly TraceEvent[]): boolean {
   const isEmpty = outcome !== undefined && 'value' in outcome && outcome.value === null;
-  const isUnchanged = events.every(({ snapshot }) => `${snapshot.places}` === `${events[0]!.snapshot.places}`);
-  return isEmpty && isUnchanged && events.every(({ kind }) => kind !== 'stop');
+  return isEmpty && events.every((event) => event.kind !== 'stop' && !moves.includes(event));
 }
 
 function describeResult({ actor, snapshot }: TraceEvent, call: Call): Row {
@@ -98,9 +106,9 @@ function describeCall(event: TraceEvent, call: Call, commands: readonly TracedCo
 }
 
 function describeDeadline(end: Snapshot, job: string, deadline: number): Row {
-  const place = end.places.length > 0 ? `is still in ${list(end.places.map(code))}` : 'is not in any key';
+  const place = end.places.length > 0 ? `appears only in ${list(end.places.map(code))}` : 'is not in any key';
   const label = `Deadline missed at ${formatElapsed(deadline)}`;
-  const sentence = `A worker should have had ${code(job)} by ${formatElapsed(deadline)}, but it ${place}.`;
+  const sentence = `A worker should have had ${code(job)} by ${formatElapsed(deadline)}. Its id ${place}.`;
   return { ...end, kind: 'deadline', label, sentence, commands: [], isFaulty: true };
 }
 

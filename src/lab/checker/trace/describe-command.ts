@@ -7,7 +7,7 @@ import { mentions } from './snapshot.ts';
 import type { TracedCommand } from './trace.ts';
 
 export interface DescribedCommand extends TracedCommand {
-  /** Only the name, the key and any job ids. */
+  /** The name, the key and any job ids, with an ellipsis for the rest. */
   readonly label: string;
   /** What a script or transaction ran. */
   readonly commands: TracedCommand[];
@@ -35,8 +35,9 @@ export function describeCommand(event: CommandEvent, source: string, ids: readon
     const commands = effects.map((effect) => describeInner(effect, undefined));
     return { ...common, label: 'MULTI … EXEC', text: 'MULTI … EXEC', commands };
   }
-  const essential = words.filter((word, index) => index < 2 || ids.some((id) => mentions(word, id)));
-  return { ...common, label: clip(formatWords(essential), 60), text: formatWords(words), commands: [] };
+  const essential = words.map((word, index) => (index < 2 || ids.some((id) => mentions(word, id)) ? word : '...'));
+  const label = formatWords(essential).replaceAll(/(?: \.{3})+/g, ' …');
+  return { ...common, label: clip(label, 60), text: formatWords(words), commands: [] };
 }
 
 function describeInner({ words, reply }: { words: readonly string[]; reply: Reply }, line?: number): TracedCommand {

@@ -27,8 +27,8 @@ export const crashes: Step = {
     blocks: [
       'Redis runs a Lua script from start to finish, with no other command in between, even if the client that sent it dies. This one moves the due members of one set to another, and returns the first.',
       { code: SCRIPT },
-      '`KEYS` and `ARGV` hold the arguments as strings, so use `tonumber()` before you calculate. Lists start at index 1, and `#ids` is a list’s length. Declare variables with `local`, and write a helper as `local function name(x) … end`. `2^32` is a power, `~=` means “not equal” and `--` starts a comment.',
-      'A missing list item is `nil`, and an empty reply from Redis is `false`. Both fail an `if`, and both reach JavaScript as `null`.',
+      '`KEYS` and `ARGV` hold the arguments as strings, so use `tonumber()` before you calculate. Lists start at index 1, and `#ids` is a list’s length. Declare variables with `local`, and write a helper as `local function name(x) … end`. The operators `&&`, `||`, `!` and `!==` are written `and`, `or`, `not` and `~=`. `2^32` is a power, and `--` starts a comment.',
+      'Only `nil` and `false` fail an `if`, so 0 and an empty list count as true. Compare a count with `== 1`, and test a list with `ids[1]`. A missing list item is `nil`, a missing key or field is `false`, and both reach JavaScript as `null`.',
     ],
   },
   lesson: { title: 'At-least-once delivery', url: '/production/at-least-once/' },

@@ -15,7 +15,7 @@ export const priority: Step = {
     blocks: [
       'It is tempting to pack the priority and the due time into one score. Suppose that `backup` has priority 5 and is due at 9:00, and `reset` has priority 1 and is due at 9:05.',
       'At 9:02, `backup` must come first, because `reset` isn’t due. At 9:06, `reset` must come first, because it is more urgent. The right order changed although nobody wrote anything, and a sorted set only changes its order when you write to it.',
-      'If the due time is the major part of the score, priority only breaks ties within one millisecond. If priority is the major part, the head may be a job that isn’t due, and the due jobs are scattered over 100 ranges. So you need a set for each question: “Is it due?” and “Which is the most urgent?”',
+      'If the due time is the major part of the score, priority only breaks ties within one millisecond. If priority is the major part, the head may be a job that isn’t due, and the due jobs are scattered over 100 ranges. You could read every due job and sort them yourself, but that gets slower as the backlog grows. The usual answer is a set for each question: “Is it due?” and “Which is the most urgent?”',
     ],
   },
   lesson: { title: 'Priority with composite scores', url: '/r4-03/' },

@@ -6,8 +6,8 @@ export const runLater: Step = {
   label: 'Run later',
   title: 'Run a job later',
   task: [
-    'A producer calls `add()` to schedule a job `delay` milliseconds from now. A worker calls `take()`, which removes the earliest job that is due and returns its id, or `null` if there is none. A job must never be taken early, and must be available within a second of its due time.',
-    '`redis` is a real ioredis client, and the keys are your choice. The producer and the worker are separate processes that share only Redis, and the producer may exit as soon as `add()` returns. Ids are unique strings, and all clocks agree.',
+    'A producer calls `add()` to schedule a job `delay` ms from now. A worker calls `take()` to remove the earliest due job and get its id, or `null` if none is due. A job may be up to a second late, but never early.',
+    '`redis` is a real ioredis client, and the keys are your choice. The two processes share only Redis, and the producer may exit once `add()` returns. Ids are unique strings, and all clocks agree.',
   ],
   lesson: { title: 'The sorted set as a clock', url: '/r4-01/' },
   hints: [
