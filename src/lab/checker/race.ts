@@ -33,9 +33,7 @@ const MAX_COMMANDS_IN_PAUSE = 100;
 /** Unix times of the trial, which differ between otherwise identical retries. */
 const TIMESTAMP = new RegExp(`^\\(?${String(START_TIME).slice(0, 5)}\\d{8}`);
 
-/**
- * Runs the calls that have been started, one command at a time, until all have returned.
- */
+/** Runs the calls that have been started, one command at a time, until all have returned. */
 export async function race(
   trial: Trial,
   choose: Chooser,
