@@ -1,6 +1,6 @@
 /** Follows each route from the home page to the review. */
 import type { Locator, Page } from '@playwright/test';
-import { pose } from '#lesson/posed.ts';
+import { pose } from '#lesson/quiz/posed.ts';
 import type { QuestionName } from '#lesson/questions/index.ts';
 import { questionsOn } from '#site/build/course-files.ts';
 import { CORE_PATH, ROUTES } from '#site/routes.ts';

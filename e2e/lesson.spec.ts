@@ -1,6 +1,6 @@
 /** What a lesson holds beside its figures: blocks that run, predictions, terms, real code. */
 import type { Locator, Page } from '@playwright/test';
-import { solve } from '#lesson/question.ts';
+import { solve } from '#lesson/quiz/question.ts';
 import { QUESTIONS, type QuestionName } from '#lesson/questions/index.ts';
 import { expect, wake } from './fixtures.ts';
 import { test } from './one-tab.ts';

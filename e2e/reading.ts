@@ -1,7 +1,7 @@
 /** What a reader does with a lesson. */
 import type { Locator, Page } from '@playwright/test';
-import { solve } from '#lesson/question.ts';
-import { QUESTIONS, type QuestionName } from '#lesson/questions/index.ts';
+import type { QuestionName } from '#lesson/questions/index.ts';
+import { pose } from '#lesson/quiz/posed.ts';
 import { expect, wake } from './fixtures.ts';
 
 /** Moves an item of a prediction with the keyboard alone. */
@@ -14,12 +14,11 @@ export async function moveTo(prediction: Locator, item: string, place: number): 
   }
 }
 
-/** Answers a question correctly. Lessons show the variant with seed 1. */
-export async function answerRightly(prediction: Locator, seed = 1): Promise<void> {
+/** Answers a question correctly. */
+export async function answerRightly(prediction: Locator): Promise<void> {
   await wake(prediction);
   const name = (await prediction.getAttribute('data-predict')) as QuestionName;
-  const question = QUESTIONS[name](seed);
-  const { answer } = solve(question);
+  const { asked: question, answer } = pose(name, Number(await prediction.getAttribute('data-seed')));
   switch (question.kind) {
     case 'pick':
       // Once an answer has been checked, the option's name includes its mark.

@@ -1,4 +1,4 @@
-import { typedLine } from '#lesson/typed-line.ts';
+import { typedLine } from '#lesson/commands/typed-line.ts';
 import { grouped } from '#redis/index.ts';
 import { pastedLines, type PastedLine } from './pasted-lines.ts';
 

@@ -5,7 +5,7 @@ import { REDIS_COMMANDS } from '#redis/commands/real-commands.ts';
 import { commandAction, Replay, type Action } from '#replay/index.ts';
 import { clock } from '#figures/clock/scenario.ts';
 import { ladder } from '#figures/ladder/scenario.ts';
-import { sessionOf } from '#lesson/typed.ts';
+import { sessionOf } from '#lesson/commands/typed.ts';
 import { CLOCK_START } from './cli.ts';
 import { EXAMPLE } from './example.ts';
 import { decodeSession, linkOf } from './link.ts';

@@ -15,6 +15,13 @@ export const TOOL_PAGES = {
     claim: 'Write a queue in six steps. We look for the race or the crash that breaks it.',
     order: 1,
   },
+  'on-call': {
+    title: 'On call',
+    description:
+      'Six BullMQ incidents to diagnose. Read the logs, examine the keys in Redis, name the cause and fix the code.',
+    claim: 'Something is wrong with a queue. Find out what, and fix it.',
+    order: 2,
+  },
   lab: {
     title: 'Lab',
     description:

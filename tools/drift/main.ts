@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, globSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { bullmqVersion } from '#lesson/bullmq-lua.ts';
+import { bullmqVersion } from '#lesson/code/bullmq-lua.ts';
 import { excerptRequests } from '#lesson/testing/mdx.ts';
 import { driftOfExcerpts, driftOfScripts, type LuaPackage } from './compare.ts';
 import { findVersionMentions } from './versions.ts';

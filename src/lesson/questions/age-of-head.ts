@@ -1,5 +1,5 @@
 import { MAIL } from '#emq/keys.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { elements } from './elements.ts';
 import { JOB_IDS, prioritizeJob } from './jobs.ts';
 import { randomOf } from './random.ts';

@@ -4,7 +4,7 @@ import { takeJob } from '#emq/steps/attempt.ts';
 import { sweep } from '#emq/steps/promote.ts';
 import { hourAndMinute, MINUTE } from '#figures/shared/data/hours.ts';
 import { OPENS } from '#figures/shared/data/jobs.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { delayJob } from './jobs.ts';
 import { TASK_IDS } from './delayed-jobs.ts';
 import { randomOf } from './random.ts';

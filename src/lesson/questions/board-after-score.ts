@@ -1,5 +1,5 @@
 import { BOARD } from '#figures/shared/data/players.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { elements } from './elements.ts';
 import { addPlayers, players } from './players.ts';
 import { randomOf } from './random.ts';

@@ -1,6 +1,6 @@
 import { MAIL } from '#emq/keys.ts';
 import { takeJob } from '#emq/steps/attempt.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { prioritizeJob } from './jobs.ts';
 import { PRIORITY_JOB_IDS } from './priority-job-ids.ts';
 import { randomOf } from './random.ts';

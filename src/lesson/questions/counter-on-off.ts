@@ -1,6 +1,6 @@
 import { MAIL } from '#emq/keys.ts';
 import { prioritizedScore } from '#emq/scores.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { PRIORITY_JOB_IDS } from './priority-job-ids.ts';
 import { randomOf } from './random.ts';
 import { elements } from './elements.ts';

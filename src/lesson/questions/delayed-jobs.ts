@@ -1,4 +1,4 @@
-import type { Words } from '../question.ts';
+import type { Words } from '../quiz/question.ts';
 import type { Random } from './random.ts';
 
 /** Ids that the delayed-queue figures don't use, so that a question never contradicts the figure beside it. */

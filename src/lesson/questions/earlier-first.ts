@@ -1,6 +1,6 @@
 import { BOARD } from '#figures/shared/data/players.ts';
 import { packPoints } from '#figures/score-update/packed.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { elements } from './elements.ts';
 import { NAMES } from './players.ts';
 import { randomOf } from './random.ts';

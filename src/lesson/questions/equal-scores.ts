@@ -1,4 +1,4 @@
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { randomOf } from './random.ts';
 import { elements } from './elements.ts';
 

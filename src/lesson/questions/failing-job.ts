@@ -1,6 +1,6 @@
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { OPENS } from '#figures/shared/data/jobs.ts';
-import type { Words } from '../question.ts';
+import type { Words } from '../quiz/question.ts';
 
 /** When the job fails, in Unix ms. */
 export const FAILS_AT = OPENS;

@@ -1,7 +1,7 @@
 import { SCORES_PER_MS, millisecondBand } from '#emq/scores.ts';
 import { OPENS } from '#figures/shared/data/jobs.ts';
 import { hex } from '#emq/bits.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { TASK_IDS } from './delayed-jobs.ts';
 import { randomOf } from './random.ts';
 import { elements } from './elements.ts';

@@ -1,6 +1,6 @@
 import { MAIL } from '#emq/keys.ts';
 import { berlinHour } from '#figures/cron-or-interval/berlin.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { JOB_IDS } from './jobs.ts';
 import { randomOf } from './random.ts';
 

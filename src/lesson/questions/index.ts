@@ -1,4 +1,4 @@
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { addedWhileAsleep } from './added-while-asleep.ts';
 import { ageingOrder } from './ageing-order.ts';
 import { ageAlertDelay } from './age-alert-delay.ts';
@@ -42,6 +42,7 @@ import { priorityToLead } from './priority-to-lead.ts';
 import { promotedWhere } from './promoted-where.ts';
 import { rangeAround } from './range-around.ts';
 import { ranksChanged } from './ranks-changed.ts';
+import { REASONING } from './reasoning/index.ts';
 import { recoveredJob } from './recovered-job.ts';
 import { retryAmongDelayed } from './retry-among-delayed.ts';
 import { retryDelay } from './retry-delay.ts';
@@ -63,8 +64,9 @@ import { widestSpread } from './widest-spread.ts';
 import { zaddReply } from './zadd-reply.ts';
 import { zremOnes } from './zrem-ones.ts';
 
-/** Every kind of question by the name a lesson uses. */
+/** Every question, by the name that lessons and saved progress use. */
 export const QUESTIONS = {
+  ...REASONING,
   'added-while-asleep': addedWhileAsleep,
   'ageing-order': ageingOrder,
   'age-alert-delay': ageAlertDelay,

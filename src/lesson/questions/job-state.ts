@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { addDelayed, enqueue } from '#emq/steps/add.ts';
 import { findJob } from '#figures/job-lifecycle/job-states.ts';
 import { OPENS } from '#figures/shared/data/jobs.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { JOB_IDS } from './jobs.ts';
 import { randomOf } from './random.ts';
 

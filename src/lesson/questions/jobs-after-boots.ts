@@ -1,7 +1,7 @@
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { upsertScheduler } from '#emq/steps/schedule.ts';
 import { FIRST, HOUR, hourAndMinute, MINUTE } from '#figures/shared/data/hours.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { JOB_IDS } from './jobs.ts';
 import { randomOf } from './random.ts';
 

@@ -1,6 +1,6 @@
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { delayedScore, prioritizedScore } from '#emq/scores.ts';
-import type { Words } from '../question.ts';
+import type { Words } from '../quiz/question.ts';
 
 /** Ids that a queue would accept: neither whole numbers nor with a colon in them. */
 export const JOB_IDS = [

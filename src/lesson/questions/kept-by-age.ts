@@ -1,5 +1,5 @@
 import { list } from '#ui/words.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { randomOf } from './random.ts';
 
 /** How many completed jobs an age limit leaves in a queue that has gone quiet. */

@@ -1,4 +1,4 @@
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { randomOf } from './random.ts';
 
 /** How many low-priority jobs are left when they only get the capacity that high-priority jobs don't use. */

@@ -1,6 +1,6 @@
 import { SCORES_PER_MS } from '#emq/scores.ts';
 import { OPENS } from '#figures/shared/data/jobs.ts';
-import type { QuestionMaker, Words } from '../question.ts';
+import type { QuestionMaker, Words } from '../quiz/question.ts';
 import { TASK_IDS } from './delayed-jobs.ts';
 import { randomOf } from './random.ts';
 import { elements } from './elements.ts';

@@ -1,5 +1,5 @@
 import { SCORES_PER_MS, delayedScore, millisecondBand } from '#emq/scores.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { TASK_IDS } from './delayed-jobs.ts';
 import { randomOf } from './random.ts';
 import { elements } from './elements.ts';

@@ -1,7 +1,7 @@
 import { MAIL } from '#emq/keys.ts';
 import { prioritizedScore } from '#emq/scores.ts';
 import { takeJob } from '#emq/steps/attempt.ts';
-import type { QuestionMaker, Words } from '../question.ts';
+import type { QuestionMaker, Words } from '../quiz/question.ts';
 import { PRIORITY_JOB_IDS } from './priority-job-ids.ts';
 import { randomOf } from './random.ts';
 

@@ -3,7 +3,7 @@ import { takeJob } from '#emq/steps/attempt.ts';
 import { sweep } from '#emq/steps/promote.ts';
 import { OPENS } from '#figures/shared/data/jobs.ts';
 import { list } from '#ui/words.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { delayJob, prioritizeJob } from './jobs.ts';
 import { TASK_IDS } from './delayed-jobs.ts';
 import { randomOf } from './random.ts';

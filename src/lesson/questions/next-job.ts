@@ -1,7 +1,7 @@
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { scheduleNext } from '#emq/steps/schedule.ts';
 import { FIRST, HOUR, hourAndMinute, slotOf } from '#figures/shared/data/hours.ts';
-import type { QuestionMaker, Words } from '../question.ts';
+import type { QuestionMaker, Words } from '../quiz/question.ts';
 import { elements } from './elements.ts';
 import { JOB_IDS } from './jobs.ts';
 import { randomOf } from './random.ts';

@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { takeJob } from '#emq/steps/attempt.ts';
 import { promote } from '#emq/steps/promote.ts';
 import { OPENS } from '#figures/shared/data/jobs.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { delayJob, prioritizeJob } from './jobs.ts';
 import { TASK_IDS } from './delayed-jobs.ts';
 import { randomOf } from './random.ts';

@@ -1,6 +1,6 @@
 import { MAX_PRIORITY } from '#emq/scores.ts';
 import { code, list } from '#ui/words.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { PRIORITY_JOB_IDS } from './priority-job-ids.ts';
 import { randomOf } from './random.ts';
 import { elements } from './elements.ts';

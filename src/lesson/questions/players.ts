@@ -1,5 +1,5 @@
 import { BOARD } from '#figures/shared/data/players.ts';
-import type { Words } from '../question.ts';
+import type { Words } from '../quiz/question.ts';
 import type { Random } from './random.ts';
 
 /** Different from the figures' players, because questions give them other scores. */

@@ -1,7 +1,7 @@
 import { MAIL } from '#emq/keys.ts';
 import { prioritizedScore } from '#emq/scores.ts';
 import { takeJob } from '#emq/steps/attempt.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { randomOf } from './random.ts';
 import { JOB_IDS } from './jobs.ts';
 

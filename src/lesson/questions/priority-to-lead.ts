@@ -1,6 +1,6 @@
 import { MAIL } from '#emq/keys.ts';
 import { addPrioritized } from '#emq/steps/add.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { elements } from './elements.ts';
 import { prioritizeJob } from './jobs.ts';
 import { PRIORITY_JOB_IDS } from './priority-job-ids.ts';

@@ -2,7 +2,7 @@ import type { Send } from '#redis/index.ts';
 import { MAIL } from '#emq/keys.ts';
 import { promote, promoteAll } from '#emq/steps/promote.ts';
 import { OPENS } from '#figures/shared/data/jobs.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { TASK_IDS } from './delayed-jobs.ts';
 import { randomOf } from './random.ts';
 import { delayJob } from './jobs.ts';

@@ -1,12 +1,14 @@
-import { readFileSync, readdirSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ErrorReply } from '#redis/index.ts';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
-import { isRight, readNumber, startingOrder } from '../answer.ts';
-import { solve } from '../question.ts';
+import { isRight, readNumber, startingOrder } from '../quiz/answer.ts';
+import { solve } from '../quiz/question.ts';
 import { expectSameReplies } from '../testing/same-replies.ts';
+import { pose } from '../quiz/posed.ts';
 import { QUESTIONS } from './index.ts';
+import { REASONING } from './reasoning/index.ts';
 
 const SEEDS = Array.from({ length: 200 }, (_, index) => index + 1);
 
@@ -17,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => real.stop());
 
 const FOLDER = 'src/lesson/questions';
-const files = readdirSync(FOLDER).filter((file) =>
+const files = globSync('*.ts', { cwd: FOLDER }).filter((file) =>
   readFileSync(`${FOLDER}/${file}`, 'utf8').match(/^export const \w+: QuestionMaker = /m),
 );
 
@@ -29,7 +31,35 @@ test.each(files)('%s is in index.ts', (file) => {
   ).toContain(name);
 });
 
-describe.each(Object.entries(QUESTIONS))('%s', (name, make) => {
+/** The share of variants that the most common value has. */
+const topShare = (values) =>
+  Math.max(
+    ...Map.groupBy(values, String)
+      .values()
+      .map((group) => group.length),
+  ) / values.length;
+
+describe.each(Object.keys(REASONING))('%s', (name) => {
+  const { asked, answer } = pose(name, 1);
+
+  test('has feedback for each of at least two wrong options', () => {
+    const wrong = asked.options.filter((option) => option !== answer[0]);
+    expect(wrong.length).toBeGreaterThanOrEqual(2);
+    for (const text of [asked.why, ...asked.options, ...wrong.map((option) => asked.feedback[option])]) {
+      expect(text).toMatch(/[.?]$/);
+      expect(text.split('`').length % 2).toBe(1);
+    }
+  });
+
+  test('does not give its answer away by length', () => {
+    const longestWrong = Math.max(
+      ...asked.options.filter((option) => option !== answer[0]).map(({ length }) => length),
+    );
+    expect(answer[0].length).toBeLessThanOrEqual(longestWrong * 1.1);
+  });
+});
+
+describe.each(Object.entries(QUESTIONS).filter(([name]) => !(name in REASONING)))('%s', (name, make) => {
   const asked = SEEDS.map((seed) => make(seed));
 
   test('has one right answer among those that can be given', () => {
@@ -71,16 +101,14 @@ describe.each(Object.entries(QUESTIONS))('%s', (name, make) => {
     expect(texts[6]).toBe(JSON.stringify(make(7)));
   });
 
-  test('cannot be guessed: the answer is not always in the same place', () => {
-    const places = asked.map((question) => {
-      const { answer } = solve(question);
-      if (question.kind === 'pick') return question.options.indexOf(answer[0]!);
-      if (question.kind === 'order') return question.items.indexOf(answer[0]!);
-      return answer[0];
+  test('cannot be guessed, because neither its answer nor the answer’s position hardly varies', () => {
+    const variants = SEEDS.map((seed) => pose(name, seed));
+    expect(topShare(variants.map(({ answer }) => answer))).toBeLessThanOrEqual(0.6);
+    const positions = variants.map(({ asked: shown, answer }) => {
+      const listed = shown.kind === 'pick' ? shown.options : shown.kind === 'order' ? shown.items : undefined;
+      return listed ? answer.map((item) => listed.indexOf(item)) : answer;
     });
-    // The last of a ladder's jobs and the plain one of a sequence go first by what the question is about.
-    const expected = ['pop-sequence'].includes(name) ? 1 : 2;
-    expect(new Set(places).size).toBeGreaterThanOrEqual(expected);
+    expect(topShare(positions)).toBeLessThanOrEqual(0.6);
   });
 
   test('gets the same replies from the real server', async () => {

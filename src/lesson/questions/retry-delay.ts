@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { backoffDelay } from '#emq/backoff.ts';
 import { fireTime } from '#emq/scores.ts';
 import { failJob } from '#emq/steps/attempt.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { randomOf } from './random.ts';
 import { FAILS_AT, makeActive, times } from './failing-job.ts';
 import { JOB_IDS } from './jobs.ts';

@@ -1,7 +1,7 @@
 import { MAIL } from '#emq/keys.ts';
 import { prioritizedScore } from '#emq/scores.ts';
 import { failJob } from '#emq/steps/attempt.ts';
-import type { QuestionMaker, Words } from '../question.ts';
+import type { QuestionMaker, Words } from '../quiz/question.ts';
 import { randomOf } from './random.ts';
 import { elements } from './elements.ts';
 import { FAILS_AT, makeActive } from './failing-job.ts';

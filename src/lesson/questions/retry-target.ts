@@ -1,7 +1,7 @@
 import { MAIL } from '#emq/keys.ts';
 import { failJob } from '#emq/steps/attempt.ts';
 import { list } from '#ui/words.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { randomOf } from './random.ts';
 import { FAILS_AT, makeActive } from './failing-job.ts';
 import { JOB_IDS } from './jobs.ts';

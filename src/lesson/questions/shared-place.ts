@@ -1,5 +1,5 @@
 import { BOARD } from '#figures/shared/data/players.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { NAMES } from './players.ts';
 import { randomOf } from './random.ts';
 

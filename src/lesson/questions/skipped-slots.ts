@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { nextEverySlot } from '#emq/steps/schedule.ts';
 import { FIRST, MINUTE } from '#figures/shared/data/hours.ts';
 import { clockTime } from '#ui/words.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { JOB_IDS } from './jobs.ts';
 import { randomOf } from './random.ts';
 

@@ -1,7 +1,7 @@
 import { MAIL } from '#emq/keys.ts';
 import { CHANGES, HOUR, berlinHour } from '#figures/cron-or-interval/berlin.ts';
 import { list } from '#ui/words.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { elements } from './elements.ts';
 import { JOB_IDS } from './jobs.ts';
 import { randomOf } from './random.ts';

@@ -1,5 +1,5 @@
 import { SCORES_PER_TIER } from '#emq/scores.ts';
-import type { Words } from '../question.ts';
+import type { Words } from '../quiz/question.ts';
 
 interface PrioritizedJob {
   readonly id: string;

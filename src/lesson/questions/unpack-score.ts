@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { SCORES_PER_TIER, prioritizedScore, unpackPrioritized } from '#emq/scores.ts';
 import { hex } from '#emq/bits.ts';
 import { list } from '#ui/words.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { PRIORITY_JOB_IDS } from './priority-job-ids.ts';
 import { randomOf } from './random.ts';
 import { elements } from './elements.ts';

@@ -1,6 +1,6 @@
 import { SCORES_PER_MS, prioritizedScore } from '#emq/scores.ts';
 import { OPENS } from '#figures/shared/data/jobs.ts';
-import type { QuestionMaker } from '../question.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
 import { TASK_IDS } from './delayed-jobs.ts';
 import { randomOf, type Random } from './random.ts';
 

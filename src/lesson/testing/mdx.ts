@@ -1,5 +1,5 @@
 import { runInNewContext } from 'node:vm';
-import type { ExcerptRequest } from '../real-code.ts';
+import type { ExcerptRequest } from '../code/real-code.ts';
 
 export interface Block {
   readonly code: string;

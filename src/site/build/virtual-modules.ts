@@ -2,7 +2,7 @@ import type { Plugin } from 'vite';
 import { cronSlots } from '#figures/cron-or-interval/cron-slots.ts';
 import { lineRuns } from '#figures/script/line-runs.ts';
 import { bundleLibraries } from '#lab/runtime/bundle-libraries.ts';
-import { readBullmqLua } from '#lesson/bullmq-lua.ts';
+import { readBullmqLua } from '#lesson/code/bullmq-lua.ts';
 import { prebuildLabRuns } from './lab-runs.ts';
 
 /** Data modules computed at build time, by id prefix. Each loader receives the rest of the id. */

@@ -1,6 +1,6 @@
 import { useState, type MouseEvent, type ReactNode } from 'react';
 import { withBase } from '#base-path.ts';
-import { QuestionForm } from '#lesson/Prediction.tsx';
+import { QuestionForm } from '#lesson/quiz/Prediction.tsx';
 import { addMisses, removeMiss } from '#reader/misses.ts';
 import { markAnswered } from '#reader/progress.ts';
 import { updateProgress } from '#reader/progress-store.ts';
@@ -23,7 +23,7 @@ export function Quiz({ round, onRestart }: QuizProps): ReactNode {
   const question = round[index];
   if (!question) return <Results round={round} marks={marks} onRestart={onRestart} />;
 
-  const { name, posed, lesson } = question;
+  const { name, seed, posed, lesson } = question;
   const nextLabel = index === round.length - 1 ? 'See your results' : 'Next question';
 
   function mark(isCorrect: boolean): void {
@@ -41,6 +41,7 @@ export function Quiz({ round, onRestart }: QuizProps): ReactNode {
       <QuestionForm
         key={index}
         name={name}
+        seed={seed}
         posed={posed}
         label={`Question ${index + 1} of ${round.length}`}
         takesFocus

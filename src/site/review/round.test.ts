@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { pose } from '#lesson/posed.ts';
+import { pose } from '#lesson/quiz/posed.ts';
 import { QUESTIONS, type QuestionName } from '#lesson/questions/index.ts';
 import { createRound } from './round.ts';
 

@@ -1,8 +1,9 @@
 import { formatCommand, formatReply, toText } from '#redis/index.ts';
 import type { Exchange } from '#replay/index.ts';
 import { solve, type Answer, type Question } from './question.ts';
-import { QUESTIONS, type QuestionName } from './questions/index.ts';
-import type { Answered } from './typed.ts';
+import { QUESTIONS, type QuestionName } from '../questions/index.ts';
+import { randomOf } from '../questions/random.ts';
+import type { Answered } from '../commands/typed.ts';
 
 /** What is asked, without the commands that find the answer. */
 export type Asked<Any extends Question = Question> = Any extends Question ? Omit<Any, 'given' | 'answer'> : never;
@@ -16,12 +17,23 @@ export interface Posed {
   readonly evidence: readonly Answered[];
 }
 
-/** Makes a question of a kind, and answers it. */
+const SHUFFLE_OFFSET = 100_003;
+
+/** Generates a variant of a question and solves it. */
 export function pose(name: QuestionName, seed: number): Posed {
-  const question = QUESTIONS[name](seed);
+  const question = shuffleOptions(QUESTIONS[name](seed), seed);
   const { given, answer: _, ...asked } = question;
   const { answer, evidence } = solve(question);
   return { asked, given: given.map((words) => typedAs(words.map(String))), answer, evidence: evidence.map(exchanged) };
+}
+
+/** Numbers are easier to scan in order, and sorting them gives nothing away either. */
+function shuffleOptions(question: Question, seed: number): Question {
+  if (question.kind !== 'pick') return question;
+  const isNumeric = question.options.every((option) => /^-?[\d.]+$/.test(option));
+  // The generator draws from the same seed, so reusing it would tie the order to the answer.
+  const shuffled = randomOf(seed + SHUFFLE_OFFSET).shuffled(question.options);
+  return { ...question, options: isNumeric ? shuffled.toSorted((a, b) => Number(a) - Number(b)) : shuffled };
 }
 
 function exchanged({ command, reply }: Exchange): Answered {

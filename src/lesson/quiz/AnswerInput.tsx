@@ -1,5 +1,6 @@
 import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
 import { Button, TextField } from '#ui/controls/index.ts';
+import { Prose } from '#ui/Prose.tsx';
 import type { Asked } from './posed.ts';
 import type { Answer } from './question.ts';
 
@@ -19,6 +20,7 @@ export function AnswerInput({ question, answer, solution, onChange }: AnswerInpu
       return (
         <PickInput
           options={question.options}
+          isProse={question.isProse ?? false}
           picked={first}
           correct={solution?.[0]}
           onChange={(option) => onChange([option])}
@@ -43,12 +45,13 @@ export function AnswerInput({ question, answer, solution, onChange }: AnswerInpu
 
 interface PickInputProps {
   readonly options: readonly string[];
+  readonly isProse: boolean;
   readonly picked: string | undefined;
   readonly correct: string | undefined;
   readonly onChange: (option: string) => void;
 }
 
-function PickInput({ options, picked, correct, onChange }: PickInputProps): ReactNode {
+function PickInput({ options, isProse, picked, correct, onChange }: PickInputProps): ReactNode {
   const name = useId();
   return options.map((option) => (
     <label
@@ -57,7 +60,13 @@ function PickInput({ options, picked, correct, onChange }: PickInputProps): Reac
       data-correct={correct !== undefined && [correct, picked].includes(option) ? option === correct : undefined}
     >
       <input type="radio" name={name} checked={option === picked} onChange={() => onChange(option)} />
-      <code>{option}</code>
+      {isProse ? (
+        <span>
+          <Prose text={option} />
+        </span>
+      ) : (
+        <code>{option}</code>
+      )}
     </label>
   ));
 }

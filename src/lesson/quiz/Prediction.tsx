@@ -8,10 +8,10 @@ import { Evidence, Explanation } from './Explanation.tsx';
 import { Prose } from '#ui/Prose.tsx';
 import type { Asked, Posed } from './posed.ts';
 import type { Answer } from './question.ts';
-import type { QuestionName } from './questions/index.ts';
-import { Transcript } from './Transcript.tsx';
+import type { QuestionName } from '../questions/index.ts';
+import { Transcript } from '../commands/Transcript.tsx';
 
-/** Detail of the `predict` event, dispatched on `document` for every answer. */
+/** Detail of the `predict` event, dispatched on `document` for the first answer to each variant. */
 export interface PredictDetail {
   readonly question: QuestionName;
   readonly right: boolean;
@@ -21,11 +21,13 @@ interface PredictionProps {
   readonly name: QuestionName;
   /** Rendered at build time. The question generators load when the reader asks for another. */
   readonly first: Posed;
+  readonly firstSeed: number;
 }
 
 /** Asks the reader to predict a result, with unlimited variants. */
-export function Prediction({ name, first }: PredictionProps): ReactNode {
-  const [{ posed, seed }, setPosed] = useState({ posed: first, seed: 1 });
+export function Prediction({ name, first, firstSeed }: PredictionProps): ReactNode {
+  const [{ posed, seed }, setPosed] = useState({ posed: first, seed: firstSeed });
+  const revealedSeed = useRef<number>(undefined);
   function next({ currentTarget }: MouseEvent): void {
     void fetchCode(
       currentTarget,
@@ -33,18 +35,31 @@ export function Prediction({ name, first }: PredictionProps): ReactNode {
       ({ pose }) => setPosed({ posed: pose(name, seed + 1), seed: seed + 1 }),
     );
   }
+  const isReasoning = first.asked.kind === 'pick' && first.asked.isProse;
   function report(right: boolean): void {
+    // Checking reveals the answer, so a second attempt at the same variant proves nothing.
+    if (revealedSeed.current === seed) return;
+    revealedSeed.current = seed;
     document.dispatchEvent(new CustomEvent<PredictDetail>('predict', { detail: { question: name, right } }));
   }
   return (
-    <QuestionForm key={seed} name={name} posed={posed} label="Predict" takesFocus={seed > 1} onAnswer={report}>
-      <Button onClick={next}>Try another</Button>
+    <QuestionForm
+      key={seed}
+      name={name}
+      seed={seed}
+      posed={posed}
+      label={isReasoning ? 'Explain' : 'Predict'}
+      takesFocus={seed > firstSeed}
+      onAnswer={report}
+    >
+      {!isReasoning && <Button onClick={next}>Try another</Button>}
     </QuestionForm>
   );
 }
 
 interface QuestionFormProps {
   readonly name: QuestionName;
+  readonly seed: number;
   readonly posed: Posed;
   readonly label: string;
   readonly takesFocus: boolean;
@@ -54,7 +69,15 @@ interface QuestionFormProps {
 }
 
 /** One variant of a question, which is marked and explained when the reader checks an answer. */
-export function QuestionForm({ name, posed, label, takesFocus, onAnswer, children }: QuestionFormProps): ReactNode {
+export function QuestionForm({
+  name,
+  seed,
+  posed,
+  label,
+  takesFocus,
+  onAnswer,
+  children,
+}: QuestionFormProps): ReactNode {
   const { asked, given } = posed;
   const isHydrated = useHydrated();
   const [answer, setAnswer] = useState(() => firstAnswer(posed));
@@ -88,6 +111,7 @@ export function QuestionForm({ name, posed, label, takesFocus, onAnswer, childre
       translate={isHydrated ? 'yes' : 'no'}
       className="predict not-content"
       data-predict={name}
+      data-seed={seed}
       aria-labelledby={titleId}
       onSubmit={check}
     >
@@ -95,7 +119,8 @@ export function QuestionForm({ name, posed, label, takesFocus, onAnswer, childre
       <p id={titleId} className="predict-prompt" tabIndex={-1} ref={prompt}>
         <Prose text={asked.prompt} />
       </p>
-      {given.length > 0 && (
+      {asked.listing && <Listing source={asked.listing} />}
+      {given.length > 0 && !asked.hidesGiven && (
         <>
           <p className="control-label">Starting from an empty database:</p>
           <pre translate="no">
@@ -116,13 +141,9 @@ export function QuestionForm({ name, posed, label, takesFocus, onAnswer, childre
         {children}
       </div>
       <div role="status">
-        {checked && (
-          <div key={checked.turn}>
-            {problem ?? <Explanation posed={posed} isCorrect={isRight(asked, checked.answer, posed.answer)} />}
-          </div>
-        )}
+        {checked && <div key={checked.turn}>{problem ?? <Explanation posed={posed} attempt={checked.answer} />}</div>}
       </div>
-      {isMarked && <Evidence lines={posed.evidence} />}
+      {isMarked && <Evidence lines={[...(asked.hidesGiven ? given : []), ...posed.evidence]} />}
       <noscript>
         <details>
           <summary>Show the answer</summary>
@@ -130,6 +151,17 @@ export function QuestionForm({ name, posed, label, takesFocus, onAnswer, childre
         </details>
       </noscript>
     </form>
+  );
+}
+
+function Listing({ source }: { readonly source: string }): ReactNode {
+  return (
+    <pre className="predict-listing" translate="no">
+      {source.split('\n').map((line, index) => (
+        // oxlint-disable-next-line react/no-array-index-key -- lines repeat, and are never reordered
+        <span key={index} data-line={index + 1}>{`${line}\n`}</span>
+      ))}
+    </pre>
   );
 }
 

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { bullmqVersion } from './bullmq-lua.ts';
+import { bullmqVersion } from '../code/bullmq-lua.ts';
 import { SOURCES, type Source } from './sources.ts';
 
 const lessons = globSync('content/**/*.mdx').map((file) => readFileSync(file, 'utf8'));

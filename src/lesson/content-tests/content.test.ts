@@ -1,12 +1,13 @@
 import { globSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ErrorReply, Redis } from '#redis/index.ts';
-import { RealRedis } from '../../tools/testing/real-redis.ts';
-import { GLOSSARY, termsIn } from './glossary.ts';
-import { redisBlocks } from './testing/mdx.ts';
-import { QUESTIONS } from './questions/index.ts';
-import { expectSameReplies } from './testing/same-replies.ts';
-import { runTyped, typedLines } from './typed.ts';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { GLOSSARY, termsIn } from '../reference/glossary.ts';
+import { redisBlocks } from '../testing/mdx.ts';
+import { QUESTIONS } from '../questions/index.ts';
+import { REASONING } from '../questions/reasoning/index.ts';
+import { expectSameReplies } from '../testing/same-replies.ts';
+import { runTyped, typedLines } from '../commands/typed.ts';
 
 let real: RealRedis;
 beforeAll(async () => {
@@ -46,12 +47,26 @@ describe.each(globSync('content/**/*.mdx'))('%s', (file) => {
     }
   });
 
+  if (/^code: /m.test(mdx)) {
+    test('asks one question about a cause or a fix, outside “Going deeper”', () => {
+      const mainLine = mdx.replaceAll(/<Deeper\b.*?<\/Deeper>/gs, '');
+      expect(Object.keys(REASONING).filter((name) => mainLine.includes(`question="${name}"`))).toHaveLength(1);
+    });
+  }
+
   test('every term is in the glossary and is defined once', () => {
     const terms = termsIn(mdx);
     expect(Object.keys(GLOSSARY)).toEqual(expect.arrayContaining(terms));
     expect(new Set(terms).size).toBe(terms.length);
     expect(mdx.match(/<Term\b/g) ?? []).toHaveLength(terms.length);
   });
+});
+
+test('every question is asked in exactly one lesson', () => {
+  const asked = globSync('content/**/*.mdx').flatMap((file) =>
+    Array.from(readFileSync(file, 'utf8').matchAll(/<Predict\s+question="([^"]+)"/g), ([, name]) => name),
+  );
+  expect(asked.toSorted()).toEqual(Object.keys(QUESTIONS).toSorted());
 });
 
 test('every term of the glossary is used on some page', () => {

@@ -5,24 +5,29 @@ import type { Exchange } from '#replay/index.ts';
 export type Words = readonly (string | number)[];
 
 interface Common {
-  /** What is asked, in a sentence or two. What stands between backticks is set as code. */
+  /** A sentence or two. Text may contain `code` in backticks. */
   readonly prompt: string;
-  /** Commands that have run already; the reader sees them, but not their replies. */
+  /** A short program to show under the prompt, with line numbers. */
+  readonly listing?: string;
+  /** Commands that have already run. The reader sees them, but not their replies. */
   readonly given: readonly Words[];
-  /**
-   * Finds the right answer by running commands and reading their replies. Those commands and replies are also what a
-   * reader who answered is shown.
-   * @returns the option, the number or the items in order
-   */
+  /** Shows `given` only after the answer, because it would give the answer away. The prompt must then be enough. */
+  readonly hidesGiven?: boolean;
+  /** Finds the right answer. The commands that it sends are shown afterwards as evidence. */
   readonly answer: (send: Send) => Answer;
-  /** One sentence: why it is so. May have code between backticks. */
+  /** Why the answer is right, in a sentence or two. */
   readonly why: string;
 }
 
-/** One of several. */
+/** Multiple choice. */
 export interface PickQuestion extends Common {
   readonly kind: 'pick';
+  /** They are shuffled, unless they are all numbers. */
   readonly options: readonly string[];
+  /** Whether the options are sentences. Otherwise each is set as code. */
+  readonly isProse?: boolean;
+  /** What is wrong with an option, for the reader who picks it. */
+  readonly feedback?: Readonly<Record<string, string>>;
 }
 
 /** A number to be typed. */
@@ -36,13 +41,13 @@ export interface NumberQuestion extends Common {
 export interface OrderQuestion extends Common {
   readonly kind: 'order';
   readonly items: readonly string[];
-  /** What stands at the top and at the bottom, such as `first out`. */
+  /** The labels of the top and the bottom, such as `first out`. */
   readonly ends: readonly [first: string, last: string];
 }
 
 export type Question = PickQuestion | NumberQuestion | OrderQuestion;
 
-/** A kind of question: another seed gives another question of that kind, the same seed the same. Seeds count from 1. */
+/** Returns the same variant for the same seed. Seeds count from 1. */
 export type QuestionMaker = (seed: number) => Question;
 
 /** What a reader answers: one option or number, or the items in order. */
