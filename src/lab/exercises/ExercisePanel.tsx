@@ -11,7 +11,6 @@ import { Console } from '../ui/Console.tsx';
 import { Editor } from '../ui/Editor.tsx';
 import { RunView } from '../ui/timeline/RunView.tsx';
 import { useRun, type Run, type Task } from '../ui/use-run.ts';
-import { EXERCISES } from './catalogue.ts';
 import { checkExercise, SEEDS, type Verdict } from './check.ts';
 import type { Exercise, Finding } from './exercise.ts';
 
@@ -29,9 +28,14 @@ const CHECK: Task<Attempt, Verdict> = {
   getErrors: ({ result }) => result.errors,
 };
 
+interface ExercisePanelProps {
+  /** Progress and the draft are stored under this name. */
+  readonly name: string;
+  readonly exercise: Exercise;
+}
+
 /** An opened exercise: the editor, the verdict, help, and the run that was judged. */
-export function ExercisePanel({ name }: { readonly name: string }): ReactNode {
-  const exercise = EXERCISES.get(name)!;
+export function ExercisePanel({ name, exercise }: ExercisePanelProps): ReactNode {
   const { starter, harness } = exercise;
   const draft = useDraft(`exercise/${name}`, starter);
   const { source } = draft.file;
