@@ -37,6 +37,7 @@ test('sorts lessons numerically and other pages by order, skipping drafts', () =
     'dive /r4-01/a/',
     'page /review/',
     'page /build/',
+    'page /on-call/',
     'page /notes/',
     'page /lab/',
     'page /playground/',
