@@ -5,18 +5,13 @@ const connection = {
   host: process.env.REDIS_HOST ?? '127.0.0.1',
   port: Number(process.env.REDIS_PORT ?? 6379),
 };
-
-// #region shown
-const queue = new Queue('course-starved-job-demo', {
-  connection,
-  defaultJobOptions: { priority: 3 },
-});
-// #endregion
+const queue = new Queue('course-starved-job-demo', { connection });
 // This demo wipes its queue, so it refuses to run on a real one.
 if (!/^course-.+-demo$/.test(queue.name)) {
   throw new Error(`Refusing to wipe ${queue.name}. Name it course-*-demo.`);
 }
 await queue.obliterate({ force: true });
+
 // #region shown
 const worker = new Worker(queue.name, null, { connection });
 
@@ -27,7 +22,7 @@ async function addAlertAndRunOneJob() {
   await job.moveToCompleted('sent', 'lock-token', false);
 }
 
-const digest = await queue.add('digest', {});
+const digest = await queue.add('digest', {}, { priority: 3 });
 for (let i = 0; i < 3; i++) await addAlertAndRunOneJob();
 
 const counts = await queue.getCountsPerPriority([3]);

@@ -1,5 +1,6 @@
-// Upserts a schedule only when it has changed, so that a restart keeps the pending job.
+// Comparing only a schedule's options misses a deleted job, so a restart does not revive it.
 import { Queue } from 'bullmq';
+import { Redis } from 'ioredis';
 
 const connection = {
   host: process.env.REDIS_HOST ?? '127.0.0.1',
@@ -10,25 +11,25 @@ const queue = new Queue('course-upsert-on-change-demo', { connection });
 if (!/^course-.+-demo$/.test(queue.name)) {
   throw new Error(`Refusing to wipe ${queue.name}. Name it course-*-demo.`);
 }
+const redis = new Redis(connection);
 await queue.obliterate({ force: true });
 
 // #region shown
-async function ensureSchedule(id, { pattern, tz }) {
-  const stored = await queue.getJobScheduler(id);
-  if (stored?.pattern === pattern && stored?.tz === tz) {
-    return 'unchanged, so the pending job is kept';
-  }
-  await queue.upsertJobScheduler(id, { pattern, tz });
-  return 'upserted';
-}
+const hourly = { every: 3_600_000, startDate: Date.now() + 3_600_000 };
+const job = await queue.upsertJobScheduler('report', hourly);
+await redis.zrem(queue.toKey('delayed'), job.id); // The mistake.
 
-// Three servers boot, and the third has a new schedule.
-for (const pattern of ['0 * * * *', '0 * * * *', '30 * * * *']) {
-  const schedule = { pattern, tz: 'UTC' };
-  console.log(pattern, await ensureSchedule('digest', schedule));
-}
-console.log(`pending jobs: ${await queue.count()}`);
+// A server restarts, and sees no reason to upsert.
+const stored = await queue.getJobScheduler('report');
+console.log('schedule unchanged:', stored.every === hourly.every);
+console.log('state of its job:', await queue.getJobState(job.id));
+console.log('pending jobs:', await queue.count());
+
+await queue.upsertJobScheduler('report', hourly);
+console.log('pending jobs after an upsert:', await queue.count());
 // #endregion
 
+await redis.del(queue.toKey(job.id));
 await queue.obliterate({ force: true });
 await queue.close();
+await redis.quit();
