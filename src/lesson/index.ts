@@ -1,10 +1,8 @@
 /** What the MDX of a lesson may use. */
 export { default as Beside } from './components/Beside.astro';
 export { default as BuildStep } from './components/BuildStep.astro';
-export { default as Contrast } from './components/Contrast.astro';
 export { default as Cron } from './commands/Cron.astro';
 export { default as Deeper } from './components/Deeper.astro';
-export { default as EchoMQ } from './components/EchoMQ.astro';
 export { default as Example } from './code/Example.astro';
 export { default as Exercise } from './components/Exercise.astro';
 export { default as Predict } from './quiz/Predict.astro';
@@ -14,4 +12,3 @@ export { default as Recipe } from './code/Recipe.astro';
 export { default as Redis } from './commands/Redis.astro';
 export { default as Show } from './components/Show.astro';
 export { default as Term } from './components/Term.astro';
-export { default as Textbook } from './components/Textbook.astro';

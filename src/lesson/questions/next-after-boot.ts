@@ -28,7 +28,15 @@ export const nextAfterBoot: QuestionMaker = (seed) => {
       ['HSET', jobKey(MAIL, job), 'priority', 0],
       place,
     ],
+    hidesGiven: true,
     options: shuffled([hour, now, hour + HOUR, hour + 2 * HOUR]).map(hourAndMinute),
+    feedback: {
+      [hourAndMinute(now)]: 'Upserting an unchanged schedule doesn’t start a run.',
+      ...(isWaiting &&
+        (isInterval
+          ? { [hourAndMinute(hour + HOUR)]: 'Only a cron pattern loses its overdue run.' }
+          : { [hourAndMinute(hour)]: 'The upsert deletes that job, even though it hasn’t run yet.' })),
+    },
     answer(send) {
       const timing = isInterval ? { every: HOUR } : { slot: nextAtMinute(0, now) };
       upsertScheduler(send, MAIL, { id, tier: 0, ...timing }, now);

@@ -18,9 +18,17 @@ export const nextIntervalSlot: QuestionMaker = (seed) => {
     kind: 'pick',
     prompt: `\`${id}\` is scheduled with \`every: ${MINUTE}\`. The job due at ${clockTime(slot)} starts ${late / 1000} s late and takes ${length / 1000} s. When is the next run due?`,
     given: [['ZADD', MAIL.repeat, slot, id!]],
+    hidesGiven: true,
     options: shuffled([slot + MINUTE, slot + late + MINUTE, slot + late + length, slot + late + length + MINUTE]).map(
       clockTime,
     ),
+    feedback: {
+      [clockTime(slot + late + MINUTE)]:
+        'That counts from when the run actually started, so every delay would shift the schedule.',
+      [clockTime(slot + late + length)]: 'That is when this run finishes.',
+      [clockTime(slot + late + length + MINUTE)]:
+        'That is what a loop would do if it slept for a minute after each run.',
+    },
     answer(send) {
       const last = Number(send('ZSCORE', MAIL.repeat, id!));
       send('ZADD', MAIL.repeat, nextEverySlot(last, { every: MINUTE }, last + late).slot, id!);

@@ -15,6 +15,12 @@ export const packedScore: QuestionMaker = (seed) => {
     prompt: `A queue scores jobs as priority × M + arrival number, and its arrival numbers go up to ${highest}. Which of these is the smallest M that keeps every priority 1 job ahead of priority 2?`,
     given: [],
     options: MULTIPLIERS.map(String),
+    feedback: Object.fromEntries(
+      MULTIPLIERS.filter((multiplier) => multiplier < highest).map((multiplier) => [
+        multiplier,
+        `The last priority 1 job would score ${multiplier + highest}, but priority 2 would start at ${2 * multiplier}.`,
+      ]),
+    ),
     answer(send) {
       const isWideEnough = (multiplier: number): boolean => {
         const key = `packed-${multiplier}`;

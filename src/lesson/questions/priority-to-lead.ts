@@ -1,32 +1,42 @@
-import { MAIL } from '#emq/keys.ts';
-import { addPrioritized } from '#emq/steps/add.ts';
 import type { QuestionMaker } from '../quiz/question.ts';
 import { elements } from './elements.ts';
-import { prioritizeJob } from './jobs.ts';
+import { smallScore } from './small-score.ts';
 import { PRIORITY_JOB_IDS } from './priority-job-ids.ts';
 import { randomOf } from './random.ts';
 
-/** Which priority puts a new job before two that wait: a smaller number than theirs, not the same. */
+const POSITIONS = ['first', 'second', 'third', 'last'] as const;
+
+/** Which priority gives a new job a certain position, given that it lines up behind jobs with the same priority. */
 export const priorityToLead: QuestionMaker = (seed) => {
   const { between, some, shuffled } = randomOf(seed);
-  const [mine, urgent, other] = some(3, PRIORITY_JOB_IDS) as [string, string, string];
-  const tier = between(2, 9);
-  const later = tier + between(2, 9);
-  const options = shuffled([tier - 1, tier, later, later + 1]).map(String);
+  const [mine, ...others] = some(4, PRIORITY_JOB_IDS) as [string, ...string[]];
+  const lowest = between(2, 6);
+  const waiting = shuffled(others.map((id, index) => ({ id, priority: lowest + index })));
+  const rank = seed % 3;
+  // One option for each position.
+  const options = POSITIONS.map((_, index) => String(lowest - 1 + index));
+  const [a, b, c] = waiting.map(({ id, priority }) => `\`${id}\` with priority ${priority}`);
   return {
     kind: 'pick',
-    prompt: `Two jobs are waiting: \`${urgent}\` with priority ${tier} and \`${other}\` with priority ${later}. Which priority would make a new job, \`${mine}\`, run before both?`,
-    given: [[urgent, tier] as const, [other, later] as const].flatMap(([id, priority], index) =>
-      prioritizeJob({ id, tier: priority, arrival: index + 1 }),
-    ),
+    prompt: `Three jobs are waiting: ${a}, ${b} and ${c}. Which priority would make a new job, \`${mine}\`, run ${POSITIONS[rank]}?`,
+    given: waiting.map(({ id, priority }, index) => ['ZADD', 'jobs', smallScore(priority, index + 1), id]),
+    hidesGiven: true,
     options,
+    feedback: Object.fromEntries(
+      options
+        .map((priority, index) => {
+          const place = index === 0 ? 'ahead of all three jobs' : `behind \`${others[index - 1]}\``;
+          return [priority, `With priority ${priority}, \`${mine}\` would run ${POSITIONS[index]}, ${place}.`] as const;
+        })
+        .toSpliced(rank, 1),
+    ),
     answer(send) {
-      const leads = (priority: string): boolean => {
-        addPrioritized(send, MAIL, { id: mine, tier: Number(priority) });
-        return elements(send('ZRANGE', MAIL.prioritized, 0, 0))[0] === mine;
+      const givesPosition = (priority: string): boolean => {
+        send('ZADD', 'jobs', smallScore(Number(priority), waiting.length + 1), mine);
+        return elements(send('ZRANGE', 'jobs', 0, -1))[rank] === mine;
       };
-      return [options.find(leads)!];
+      return [options.find(givesPosition)!];
     },
-    why: 'Lower numbers run first. Matching the most urgent priority isn’t enough, because a new job lines up behind older jobs with the same priority.',
+    why: 'Lower numbers run first, and a new job lines up behind older jobs with the same priority.',
   };
 };

@@ -23,6 +23,7 @@ export const sundayOrder: QuestionMaker = (seed) => {
     kind: 'order',
     prompt: `On Saturday, ${list(jobs.map(({ id, ran }) => `\`${id}\` ran at ${berlinHour(ran)}`))}. \`${interval.id}\` runs on a 24-hour interval, and the others use daily cron patterns in local time. Overnight, the clocks go ${change === 'march' ? 'forward' : 'back'} an hour. In what order do they run on Sunday?`,
     given: jobs.map(({ id, ran }) => ['ZADD', MAIL.repeat, ran, id]),
+    hidesGiven: true,
     items: shuffled(jobs.map(({ id }) => id)),
     ends: ['first', 'last'],
     answer(send) {
