@@ -27,6 +27,12 @@ export function questionsOn({ file }: { readonly file: string }, { skipDeeper = 
   return [...new Set([...matches].map(({ groups }) => groups!['name']!))];
 }
 
+/** The names of the questions that a page asks only inside `<Deeper>`. */
+export function optionalQuestionsOn(page: { readonly file: string }): readonly string[] {
+  const mainLine = questionsOn(page, { skipDeeper: true });
+  return questionsOn(page).filter((name) => !mainLine.includes(name));
+}
+
 /** The name of a page's exercise, if it has one. */
 export function exerciseOn({ file }: { readonly file: string }): string | undefined {
   return /<Exercise\s+name="([^"]+)"/.exec(readFileSync(file, 'utf8'))?.[1];

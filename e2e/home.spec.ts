@@ -1,0 +1,127 @@
+/** The home page: its cards, and where it sends a new reader, a returning one and one who has finished. */
+import type { Locator, Page } from '@playwright/test';
+import { INCIDENTS } from '#lab/on-call/incidents/index.ts';
+import { markSolved } from '#reader/exercises.ts';
+import { EMPTY_PROGRESS, markAnswered, markOpened, markReached, markRead, type Progress } from '#reader/progress.ts';
+import { COURSE, coursePage, LESSONS, pagesInside } from '#site/course-map.ts';
+import { CORE_PATH } from '#site/routes.ts';
+import { COLOURS, expectNoAxeViolations } from './axe.ts';
+import { expect, test } from './fixtures.ts';
+
+const PRIORITIES = ['/r4-03/', ...pagesInside(coursePage('/r4-03/')!).map(({ url }) => url)];
+const ALL = LESSONS.map(({ url }) => url);
+
+const having = (read: readonly string[]): Progress => markOpened(read.reduce(markRead, EMPTY_PROGRESS), read.at(-1)!);
+const link = (page: Page, name: string): Locator => page.getByRole('main').getByRole('link', { name, exact: true });
+const card = (page: Page, name: string): Locator =>
+  page.getByRole('listitem').filter({ has: page.getByRole('heading', { name, exact: true }) });
+
+/** Stores progress as another tab would. */
+async function store(page: Page, progress: Progress, route = 'full'): Promise<void> {
+  const items = { progress: JSON.stringify(progress), route };
+  await page.evaluate((entries) => {
+    for (const [key, value] of entries) localStorage.setItem(key, value);
+    dispatchEvent(new Event('storage'));
+  }, Object.entries(items));
+}
+
+function boxesOf(parts: Locator): Promise<number[][]> {
+  return parts.evaluateAll((elements) =>
+    elements.map((element) => {
+      const { x, y, height } = element.getBoundingClientRect();
+      return [x, y + scrollY, height].map(Math.round);
+    }),
+  );
+}
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('reaches every page of the course', async ({ page }) => {
+    await page.goto('/');
+    await expect(link(page, 'Start the course')).toHaveAttribute('href', '/basics/?route=core');
+    for (const expander of await page.locator('course-card summary').all()) await expander.press('Enter');
+    for (const { url } of COURSE.slice(1))
+      await expect(page.locator(`.sl-markdown-content a[href="${url}"]:visible`).first(), url).toBeVisible();
+  });
+});
+
+test('a module card starts, continues and then reviews its module', async ({ page }) => {
+  await page.goto('/');
+  await expect(link(page, 'Start: Priorities')).toHaveAttribute('href', '/r4-03/');
+
+  await store(page, markAnswered(having(['/r4-03/']), '/r4-03/', 'a-retired-question'));
+  await expect(link(page, 'Continue: Priorities')).toHaveAttribute('href', PRIORITIES[1]!);
+  await card(page, 'Priorities').getByText(`1 of ${PRIORITIES.length} lessons read`).click();
+  await expect(card(page, 'Priorities').getByRole('link', { name: /min · read · 1 question answered/ })).toBeVisible();
+
+  await store(page, having(PRIORITIES));
+  await expect(link(page, 'Review: Priorities')).toHaveAttribute('href', '/review/?module=r4-03');
+});
+
+test('counts workshop tasks and incidents', async ({ page }) => {
+  await page.goto('/');
+  const withTask = markReached(EMPTY_PROGRESS, '/r4-06/', 'workshop/reminder');
+  await store(page, markSolved(withTask, '/on-call/', INCIDENTS[0]!.name));
+  await expect(card(page, 'Workshop').locator('summary')).toContainText(/1 of \d+ tasks completed/);
+  await expect(card(page, 'On call')).toContainText(`1 of ${INCIDENTS.length} incidents resolved`);
+  await expect(link(page, 'Continue: On call')).toHaveAttribute('href', `/on-call/#${INCIDENTS[1]!.name}`);
+});
+
+test('acknowledges each finished route and leads to something new', async ({ page }) => {
+  await page.goto('/');
+  const next = link(page, 'Continue the course');
+  await store(page, having(CORE_PATH.slice(0, 2)), 'core');
+  await expect(next).toHaveAttribute('href', CORE_PATH[2]!);
+  await expect(card(page, 'Core path')).toContainText(`2 of ${CORE_PATH.length} lessons read`);
+
+  await store(page, having(CORE_PATH), 'core');
+  await expect(next).toHaveAccessibleDescription(/^Core path complete/);
+  await expect(next).toHaveAttribute('href', `${ALL.find((url) => !CORE_PATH.includes(url))}?route=full`);
+  await expect(card(page, 'Core path')).toContainText('Complete');
+
+  await store(page, having(ALL));
+  await expect(next).toBeHidden();
+  await expect(link(page, 'Build a queue').first()).toHaveAccessibleDescription(/^Full course complete.*On call/);
+  await expect(card(page, 'Full course')).toContainText('Complete');
+});
+
+test('opening a card leaves the rest of its row as it was', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.goto('/');
+  const neighbour = card(page, 'Schedulers').locator('.face, details');
+  const before = await boxesOf(neighbour);
+  await card(page, 'Delayed jobs').locator('summary').press('Enter');
+  await expect(card(page, 'Delayed jobs').getByRole('link', { name: /R4\.01\.1 · \d+ min/ })).toBeVisible();
+  expect(await boxesOf(neighbour)).toEqual(before);
+});
+
+for (const width of [320, 768, 1200]) {
+  test(`progress moves nothing at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 900 });
+    await page.goto('/');
+    await page.evaluate(async () => void (await document.fonts.ready));
+    const parts = page.locator('left-off > *, route-card > *, course-card > *');
+    const before = await boxesOf(parts);
+    const longest = LESSONS.toSorted((a, b) => b.title.length - a.title.length)[0]!;
+    for (const progress of [markOpened(having(ALL.slice(0, 1)), longest.url), having(CORE_PATH), having(ALL)]) {
+      await store(page, progress);
+      await expect(link(page, 'Start the course')).toBeHidden();
+      expect(await boxesOf(parts)).toEqual(before);
+    }
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+  });
+}
+
+test('open cards are accessible on a phone, in both themes', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/');
+  await store(page, having(CORE_PATH), 'core');
+  for (const expander of await page.locator('course-card summary').all()) await expander.press('Enter');
+  const targets = await boxesOf(page.locator('course-card :is(.action, summary, .entries a)'));
+  expect(Math.min(...targets.map(([, , height]) => height!))).toBeGreaterThanOrEqual(44);
+  await expectNoAxeViolations(page, undefined, 'main');
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await expectNoAxeViolations(page, COLOURS, 'main');
+});

@@ -1,0 +1,81 @@
+/** The home page's cards, derived from the course. Reads files, so it cannot run in a browser. */
+import { STEPS } from '#lab/build-queue/steps/index.ts';
+import { anchorOf } from '#lab/build-queue/use-steps.ts';
+import { INCIDENTS } from '#lab/on-call/incidents/index.ts';
+import { BUILD_PATH } from '#reader/build-steps.ts';
+import { activitiesOn } from '../build/activities.ts';
+import { coursePage, type CoursePage } from '../course-map.ts';
+import { BLURBS } from './blurbs.ts';
+import type { Part, Track } from './track.ts';
+
+/** A row of a card's expanded list. */
+export interface Entry {
+  readonly title: string;
+  readonly url: string;
+  /** Missing for a step or an incident. */
+  readonly lesson?: CoursePage;
+}
+
+export interface Card {
+  readonly track: Track;
+  /** The secondary label: `R4.01 · 45 min`. */
+  readonly label: string;
+  readonly problem: string;
+  readonly entries: readonly Entry[];
+}
+
+type Group = [first: CoursePage, ...rest: CoursePage[]];
+
+export const slugOf = (url: string): string => url.replaceAll('/', '');
+
+/** One card for each module with its dives, and one for each run of chapter pages, such as the introduction. */
+export function moduleCards(lessons: readonly CoursePage[]): Card[] {
+  const groups: Group[] = [];
+  for (const page of lessons) {
+    const group = groups.at(-1);
+    if (group && (page.kind === 'dive' || (page.kind === 'chapter' && group[0].kind === 'chapter'))) group.push(page);
+    else groups.push([page]);
+  }
+  return groups.map(moduleCard);
+}
+
+function moduleCard(pages: Group): Card {
+  const [{ url, title, claim, kind }] = pages;
+  const { name, problem } = BLURBS[url] ?? { name: title, problem: claim };
+  const activities = pages.map(activitiesOn);
+  // A module that is a single page of tasks has a segment for each task.
+  const tasks = pages.length === 1 ? activities[0]!.tasks : [];
+  const parts =
+    tasks.length > 0 ? tasks.map((id) => ({ id, url })) : pages.map((page) => ({ id: page.url, url: page.url }));
+  const round = kind === 'module' ? `/review/?module=${slugOf(url)}` : '/review/';
+  const review = activities.some(({ questions }) => questions.length > 0) ? round : undefined;
+  const code = pages.find(({ displayCode }) => displayCode)?.displayCode;
+  const total = pages.reduce((sum, { minutes = 0 }) => sum + minutes, 0);
+  return {
+    track: { name, url, unit: tasks.length > 0 ? 'task' : 'lesson', parts, review },
+    label: [code, `${total} min`].filter(Boolean).join(' · '),
+    problem,
+    entries: pages.map((lesson) => ({ title: lesson.title, url: lesson.url, lesson })),
+  };
+}
+
+function practiceCard(url: string, label: string, unit: Track['unit'], entries: readonly (Entry & Part)[]): Card {
+  const { title, claim } = coursePage(url)!;
+  const parts = entries.map((entry) => ({ id: entry.id, url: entry.url }));
+  return { track: { name: title, url, unit, parts }, label, problem: claim, entries };
+}
+
+export const PRACTICE_CARDS: readonly Card[] = [
+  practiceCard(
+    BUILD_PATH,
+    'Write the code',
+    'step',
+    STEPS.map(({ name, title }, index) => ({ id: name, title, url: `${BUILD_PATH}#${anchorOf(index + 1)}` })),
+  ),
+  practiceCard(
+    '/on-call/',
+    'Find the bug',
+    'incident',
+    INCIDENTS.map(({ name, title }) => ({ id: name, title, url: `/on-call/#${name}` })),
+  ),
+];

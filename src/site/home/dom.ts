@@ -1,0 +1,18 @@
+/** Shared by the home page's custom elements. */
+import { withBase } from '#base-path.ts';
+import { getProgress, watchProgress } from '#reader/progress-store.ts';
+import { getRoute, watchRoute } from '#reader/route.ts';
+import type { Reader } from './next-step.ts';
+import type { Link } from './track.ts';
+
+/** Calls the listener now, and whenever the reader's progress or route changes. */
+export function watchReader(listener: (reader: Reader) => void): void {
+  const notify = (): void => listener({ progress: getProgress(), route: getRoute() });
+  watchProgress(notify);
+  watchRoute(notify);
+}
+
+export function setLink(anchor: HTMLAnchorElement, { label, url }: Link): void {
+  anchor.textContent = label;
+  anchor.href = withBase(url);
+}

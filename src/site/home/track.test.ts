@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { markStepPassed } from '#reader/build-steps.ts';
+import { markSolved } from '#reader/exercises.ts';
+import { EMPTY_PROGRESS, markAnswered, markOpened, markReached, markRead, type Progress } from '#reader/progress.ts';
+import { trackState, type Track } from './track.ts';
+
+const MODULE: Track = {
+  name: 'Module',
+  url: '/a/',
+  unit: 'lesson',
+  parts: ['/a/', '/b/', '/c/'].map((url) => ({ id: url, url })),
+  review: '/review/?module=a',
+};
+const PARTS = ['x', 'y'].map((id) => ({ id, url: `/p/#${id}` }));
+
+const having = (...read: string[]): Progress => read.reduce(markRead, EMPTY_PROGRESS);
+
+test('offers to start a module that the reader has not touched', () => {
+  expect(trackState(markOpened(having('/other/'), '/other/'), MODULE)).toEqual({
+    done: [false, false, false],
+    summary: '3 lessons',
+    action: { label: 'Start', url: '/a/' },
+  });
+});
+
+test.each([
+  ['after the lesson just read', markOpened(having('/b/'), '/b/'), '/c/'],
+  ['with a skipped lesson', markOpened(having('/b/', '/c/'), '/c/'), '/a/'],
+  ['with a lesson that was only opened', markOpened(EMPTY_PROGRESS, '/b/'), '/b/'],
+  ['with a lesson that has only an answer', markAnswered(EMPTY_PROGRESS, '/a/', 'q'), '/a/'],
+])('continues %s', (_, progress, url) => {
+  expect(trackState(progress, MODULE).action).toEqual({ label: 'Continue', url });
+});
+
+test('offers the round of a finished module, or the module itself if it has none', () => {
+  const progress = having('/a/', '/b/', '/c/');
+  expect(trackState(progress, MODULE)).toMatchObject({
+    summary: '3 of 3 lessons read',
+    action: { label: 'Review', url: '/review/?module=a' },
+  });
+  expect(trackState(progress, { ...MODULE, review: undefined }).action).toEqual({ label: 'Revisit', url: '/a/' });
+});
+
+test.each([
+  ['step', markStepPassed(EMPTY_PROGRESS, 'x'), '1 of 2 steps passed'],
+  ['incident', markSolved(EMPTY_PROGRESS, '/p/', 'x'), '1 of 2 incidents resolved'],
+] as const)('continues with the first open %s', (unit, progress, summary) => {
+  expect(trackState(progress, { name: 'Practice', url: '/p/', unit, parts: PARTS })).toEqual({
+    done: [true, false],
+    summary,
+    action: { label: 'Continue', url: '/p/#y' },
+  });
+});
+
+test('counts the tasks of a workshop, whether or not its page has been read', () => {
+  const track: Track = { ...MODULE, unit: 'task', parts: ['w/x', 'w/y'].map((id) => ({ id, url: '/a/' })) };
+  expect(trackState(having('/a/'), track)).toMatchObject({ summary: '2 tasks', action: { label: 'Continue' } });
+  expect(trackState(markReached(EMPTY_PROGRESS, '/a/', 'w/y'), track)).toMatchObject({
+    done: [false, true],
+    summary: '1 of 2 tasks completed',
+  });
+});
