@@ -22,7 +22,7 @@ for (const jobId of ['report', 'invoice', 'survey', 'backup']) {
 
   const score = Number(await redis.zscore(queue.keys.delayed, jobId));
   const due = new Date(Math.floor(score / 4096));
-  console.log(due.toISOString(), `slot ${score % 4096}`, jobId);
+  console.log(due.toISOString(), `tie-breaker ${score % 4096}`, jobId);
 }
 // #endregion
 

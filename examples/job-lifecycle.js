@@ -21,14 +21,16 @@ async function show(job) {
 
 // The producer passes a name, some data and options.
 await show(await queue.add('invoice', {}));
-await show(await queue.add('password', {}, { priority: 1 }));
+await show(await queue.add('reminder', {}, { delay: 1000 }));
 await show(await queue.add('report', {}, { delay: 3_600_000 }));
 
 // The worker calls its handler, show(), for each job.
 const worker = new Worker(queue.name, show, { connection });
 // #endregion
 
-await new Promise((resolve) => worker.once('drained', resolve));
+await new Promise((resolve) => {
+  worker.on('completed', (job) => job.name === 'reminder' && resolve());
+});
 await worker.close();
 await queue.obliterate();
 await queue.close();

@@ -13,7 +13,7 @@ if (!/^course-.+-demo$/.test(queue.name)) {
 await queue.obliterate({ force: true });
 
 // #region shown
-await queue.add('bill', {});
+await queue.add('refund', {}, { priority: 1 });
 await queue.add('audit', {}, { priority: 2 });
 const options = { jobId: 'alert', priority: 1, delay: 8000 };
 const alert = await queue.add('alert', {}, options);

@@ -26,6 +26,7 @@ export const arrivalAfterSweep: QuestionMaker = (seed) => {
     kind: 'order',
     prompt: `Three jobs have priority ${tier}. \`${delayed}\` is due at ${at(0)}, but isn’t promoted until ${at(sweptAt)}. ${adds.join(' and ')}, both without a delay. If none of them has started yet, in what order will they run?`,
     given: delayJob({ id: delayed, priority: tier, due: OPENS }),
+    hidesGiven: true,
     items: shuffled(ids),
     ends: ['first', 'last'],
     answer(send) {
