@@ -18,6 +18,7 @@ export const retryDelay: QuestionMaker = (seed) => {
     kind: 'number',
     prompt: `\`${id}\` uses \`backoff: { type: '${type}', delay: ${1000 * seconds} }\` and has already failed ${times(failures)}. It now fails again. How many seconds does BullMQ wait before retrying it?`,
     given: makeActive(id, failures),
+    hidesGiven: true,
     label: 'Seconds',
     answer(send) {
       failJob(send, MAIL, { id, tier: 0 }, FAILS_AT, (attempt) =>

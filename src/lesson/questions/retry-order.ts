@@ -22,6 +22,7 @@ export const retryOrder: QuestionMaker = (seed) => {
       ...waiting.map((job, index): Words => ['ZADD', MAIL.prioritized, prioritizedScore(job.tier, index + 2), job.id]),
       ...makeActive(unlucky!, 0),
     ],
+    hidesGiven: true,
     items: shuffled([unlucky!, ...others]),
     ends: ['first', 'last'],
     answer(send) {
