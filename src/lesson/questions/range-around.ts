@@ -16,11 +16,16 @@ export const rangeAround: QuestionMaker = (seed) => {
   const side = between(1, 2);
   const first = rank - side;
   const said = (from: number, to: number): string => names.slice(Math.max(from, 0), to + 1).join(', ');
+  const feedback =
+    first < 0
+      ? { [said(first, rank + side)]: `Redis doesn’t treat ${first} as 0. It counts back from the last player.` }
+      : { [NOBODY]: 'Neither index is negative here, so the start comes before the stop.' };
   return {
     kind: 'pick',
     prompt: `\`${names[rank]}\` is at rank ${rank} on this leaderboard. Which players does \`ZRANGE board ${first} ${rank + side} REV\` return?`,
     given: addPlayers(all),
     options: shuffled([...new Set([said(first, rank + side), said(rank, rank + side), NOBODY, said(0, 3)])]),
+    feedback,
     answer: (send) => [elements(send('ZRANGE', BOARD, first, rank + side, 'REV')).join(', ') || NOBODY],
     why: 'Ranks start at 0, and a range includes both ends. A negative index counts back from the last player, so it can put the start after the stop and make the range empty.',
   };
