@@ -6,9 +6,16 @@ import { hydrateNow } from './hydrate.ts';
 /** Space around a revealed drawing, in px. */
 const MARGIN = 8;
 
+/** How much of the window the header will cover after scrolling this far. Scrolling up brings it back. */
+function headerHeight(afterScrolling: number): number {
+  const { height = 0, bottom = 0 } = document.querySelector('.masthead')?.getBoundingClientRect() ?? {};
+  if (afterScrolling === 0) return Math.max(bottom, 0);
+  return afterScrolling < 0 ? height : 0;
+}
+
 function isVisible(element: Element, afterScrolling = 0): boolean {
   const { top, bottom } = element.getBoundingClientRect();
-  return top >= afterScrolling && bottom <= innerHeight + afterScrolling;
+  return top >= afterScrolling + headerHeight(afterScrolling) && bottom <= innerHeight + afterScrolling;
 }
 
 /** Scrolls a little if that puts both on screen, and docks the drawing otherwise. */
@@ -19,7 +26,8 @@ function revealFigure(figure: HTMLElement, phrase: HTMLElement): void {
   const view = figure.querySelector('.card-view') ?? figure;
   if (isVisible(view)) return;
   const { top, bottom } = view.getBoundingClientRect();
-  const distance = Math.min(top - MARGIN, Math.max(bottom + MARGIN - innerHeight, 0));
+  const distance =
+    top < headerHeight(0) ? top - MARGIN - headerHeight(-1) : Math.min(top - MARGIN, bottom + MARGIN - innerHeight);
   if (isVisible(phrase, distance) && isVisible(view, distance)) scrollBy({ top: distance });
   else openDock(figure, phrase);
 }

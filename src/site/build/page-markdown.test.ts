@@ -1,4 +1,9 @@
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
+import type { Posed } from '#lesson/quiz/posed.ts';
+import { Prediction } from '#lesson/quiz/Prediction.tsx';
+import { QUESTIONS, type QuestionName } from '#lesson/questions/index.ts';
 import { pageMarkdown } from './page-markdown.ts';
 
 const convert = (html: string): string => pageMarkdown(`<main>${html}</main>`, '/r4/').trim();
@@ -34,4 +39,39 @@ test.each([
 
 test('omits the command log when it is empty', () => {
   expect(figure('<figcaption>A</figcaption>')).toBe('Figure: A');
+});
+
+test('keeps the folded sources under their own heading', () => {
+  const fold = '<details><summary><h2>Sources</h2></summary><ul><li>Redis</li></ul></details>';
+  expect(convert(`<div class="back-matter">${fold}</div>`)).toBe('## Sources\n\n- Redis');
+});
+
+function question(first: Posed): string {
+  const name = Object.keys(QUESTIONS)[0] as QuestionName;
+  return convert(renderToStaticMarkup(createElement(Prediction, { name, first, firstSeed: 3 })));
+}
+
+test('numbers the lines of a question’s listing and lists its options as prose', () => {
+  const options = ['Line 1, because `a` is late.', 'Line 3.'];
+  const markdown = question({
+    asked: { kind: 'pick', prompt: 'Which line?', listing: 'a();\n\n  b();', options, isProse: true, why: 'It races.' },
+    given: [],
+    answer: ['Line 3.'],
+    evidence: [],
+  });
+  expect(markdown).toContain('```\n 1  a();\n 2  \n 3    b();\n```');
+  expect(markdown).toContain('- Line 1, because `a` is late.\n- Line 3.');
+  expect(markdown).toContain('The answer is “Line 3.” It races.');
+});
+
+test.each([true, false])('follows the page when a question’s hidesGiven is %s', (hidesGiven) => {
+  const markdown = question({
+    asked: { kind: 'number', prompt: 'How many?', label: 'Jobs', hidesGiven, why: 'One was added.' },
+    given: [{ command: 'ZADD jobs 1 a', comment: '' }],
+    answer: ['1'],
+    evidence: [],
+  });
+  expect(markdown.includes('> ZADD jobs 1 a')).toBe(!hidesGiven);
+  expect(markdown.includes('Starting from an empty database')).toBe(!hidesGiven);
+  expect(markdown).toContain('The answer is `1`. One was added.');
 });

@@ -14,12 +14,18 @@ const RULES: readonly (readonly [selector: string, rewrite: (node: Element) => v
   // The playground and the inspector have no static content.
   ['astro-island[client=load]', drop],
   ['.command', ({ children }) => children.unshift(text('> '))],
+  // An option may refer to a line by its number.
+  [
+    '.predict-listing > [data-line]',
+    (line) => line.children.unshift(text(`${String(line.properties.dataLine).padStart(2)}  `)),
+  ],
   ['pre[data-language]', flattenCodeBlock],
   ['sup', (node) => spellOut(node, '^')],
   ['sub', (node) => spellOut(node, '_')],
   ['.predict-option', (option) => replaceWith(option, 'li', ...option.children)],
   ['fieldset:has(> li)', (options) => replaceWith(options, 'ul', ...options.children)],
   ['input, label:has(input)', drop],
+  ['.back-matter summary', (heading) => (heading.tagName = 'div')],
   ['summary, .predict-kicker', (line) => replaceWith(line, 'p', element('strong', ...line.children))],
   ['td li:not(:last-child)', ({ children }) => children.push(text('; '))],
   ['td :is(ol, li, del, ins)', (node) => (node.tagName = 'span')],

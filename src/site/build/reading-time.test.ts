@@ -9,6 +9,10 @@ test('adds time for figures, questions and code', () => {
   expect(estimateMinutes(TWO_MINUTES + activities + code)).toBe(6);
 });
 
+test('allows five minutes for an exercise, and none for a build step', () => {
+  expect(estimateMinutes(`${TWO_MINUTES}<Exercise name="a" /><BuildStep name="b" />`)).toBe(7);
+});
+
 test('ignores frontmatter and Going deeper', () => {
   const deeper = `<Deeper topics="a">\n${TWO_MINUTES}<Clock client:visible /></Deeper>`;
   expect(estimateMinutes(`---\nclaim: ${TWO_MINUTES}\n---\n${deeper}\n${TWO_MINUTES}`)).toBe(2);
