@@ -15,15 +15,18 @@ interface PromptProps {
   readonly session: CliSession;
   readonly view: Pick<Shown, 'keys' | 'queued'>;
   /** Called when a command seems to be coming, and when a script does. */
-  readonly prepare: () => void;
-  readonly prepareScripts: () => void;
+  readonly prepare?: () => void;
+  readonly prepareScripts?: () => void;
   /** Whether something has been running for so long that one may want to stop it. */
-  readonly isSlow: boolean;
-  readonly stop: () => void;
+  readonly isSlow?: boolean;
+  readonly stop?: () => void;
+  /** The command that the hint suggests looking up. */
+  readonly topic?: string;
 }
 
 /** Where commands are typed. */
-export function Prompt({ session, view, prepare, prepareScripts, isSlow, stop }: PromptProps): ReactNode {
+export function Prompt(props: PromptProps): ReactNode {
+  const { session, view, prepare, prepareScripts, isSlow = false, stop, topic = 'ZADD' } = props;
   const usable = useHydrated();
   const hintId = useId();
   const field = useRef<HTMLTextAreaElement>(null);
@@ -50,7 +53,7 @@ export function Prompt({ session, view, prepare, prepareScripts, isSlow, stop }:
     setProblem('');
     setTabLeaves(false);
     setSpoken('');
-    if (/^\s*(?:eval|script)/i.test(text)) prepareScripts();
+    if (/^\s*(?:eval|script)/i.test(text)) prepareScripts?.();
   }
 
   function run(text: string): void {
@@ -130,7 +133,7 @@ export function Prompt({ session, view, prepare, prepareScripts, isSlow, stop }:
         {named ? (
           <code>{heading(named)}</code>
         ) : (
-          'Press Enter to run, Up or Down for history, and Tab to complete (twice to move on). Try HELP ZADD.'
+          `Press Enter to run, Up or Down for history, and Tab to complete (twice to move on). Try HELP ${topic}.`
         )}
       </p>
       <div className="prompt-stop" data-shown={isSlow || undefined} ref={stopButton}>

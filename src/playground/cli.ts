@@ -11,6 +11,7 @@ import {
   shortReply,
   toText,
   type PrintLimits,
+  type RedisOptions,
   type Reply,
 } from '#redis/index.ts';
 import { REDIS_COMMANDS } from '#redis/commands/real-commands.ts';
@@ -78,6 +79,12 @@ const CLOSED = 'Error: Server closed the connection';
 const MAX_UNITS = 10_000_000;
 const UNITS_PER_COMMAND = 100;
 
+interface CliOptions {
+  readonly createRedis?: (options: RedisOptions) => Redis;
+  /** Formats a reply, or returns undefined to print it as redis-cli does. */
+  readonly format?: (words: readonly string[], reply: Reply) => string | undefined;
+}
+
 /** A redis-cli and the server it is connected to, with a clock of its own and no other client. */
 export class Cli {
   readonly redis: Redis;
@@ -87,6 +94,7 @@ export class Cli {
   trace: Trace | undefined;
   readonly #server: Server;
   readonly #scripting: Scripting | undefined;
+  readonly #format: CliOptions['format'];
   readonly #decoder = new ReplyDecoder();
   #connection: Connection;
   #isClosed = false;
@@ -94,10 +102,14 @@ export class Cli {
   #sent = '';
 
   /** @param scripting what runs Lua; without it there are no commands that do */
-  constructor(scripting?: new () => Scripting) {
+  constructor(
+    scripting?: new () => Scripting,
+    { createRedis = (options) => new Redis(options), format }: CliOptions = {},
+  ) {
+    this.#format = format;
     this.#scripting = scripting && new scripting();
     const now = (): number => this.now;
-    this.redis = new Redis({ now, commands: this.#scripting?.commands ?? {}, budget: new Budget(MAX_UNITS) });
+    this.redis = createRedis({ now, commands: this.#scripting?.commands ?? {}, budget: new Budget(MAX_UNITS) });
     this.#server = new Server(this.redis, { now, schedule: () => () => {} });
     this.#connection = this.#connect();
   }
@@ -140,7 +152,7 @@ export class Cli {
     const { result, traces } = this.#scripting?.record(ask) ?? { result: ask(), traces: [] };
     this.trace = traces.length === 1 ? traces[0] : undefined;
     const { reply, remark } = result;
-    const output = reply === undefined ? CLOSED : print(words, reply);
+    const output = reply === undefined ? CLOSED : (this.#format?.(words, reply) ?? print(words, reply));
     const hasScript = (this.trace?.steps.length ?? 0) > 0;
     return { kind: 'command', command, output, remark, hasScript };
   }

@@ -21,6 +21,8 @@ export interface Shown {
 const MAX_LINES = 200;
 const MAX_CHARS = 50_000;
 
+type CliFactory = (scripting: (new () => Scripting) | undefined) => Cli;
+
 type OnAction = (done: number, shown: () => Shown) => void;
 
 const SCRIPT_COMMANDS = /^(?:eval|eval_ro|evalsha|evalsha_ro|script|command)$/i;
@@ -37,12 +39,19 @@ export function isScript(action: Action | undefined): boolean {
  */
 export class Simulation {
   #scripting: (new () => Scripting) | undefined;
-  #cli = new Cli();
+  readonly #createCli: CliFactory;
+  #cli: Cli;
   #done: Action[] = [];
   /** The last ones, of those that were done. */
   #lines: Line[] = [];
   #keys: { readonly cli: Cli; readonly writes: number; readonly shown: KeysShown } | undefined;
   #script: TracedScript | undefined;
+
+  /** @param createCli makes the server that every replay starts from, which is empty by default */
+  constructor(createCli: CliFactory = (scripting) => new Cli(scripting)) {
+    this.#createCli = createCli;
+    this.#cli = createCli(undefined);
+  }
 
   /** Takes what runs scripts; a log with an action that {@link isScript} needs it. */
   useScripting(scripting: new () => Scripting): void {
@@ -76,7 +85,7 @@ export class Simulation {
   /** The script that an action ran, at one of its lines. @param at the action's place in the log */
   scriptView(log: readonly Action[], at: number, position: number): ScriptView {
     const upTo = log.slice(0, at + 1);
-    if (!this.#script?.isOf(upTo)) this.#script = new TracedScript(upTo, () => new Cli(this.#scripting));
+    if (!this.#script?.isOf(upTo)) this.#script = new TracedScript(upTo, () => this.#createCli(this.#scripting));
     return this.#script.view(position);
   }
 
@@ -109,7 +118,7 @@ export class Simulation {
   }
 
   #beginAgain(): void {
-    this.#cli = new Cli(this.#scripting);
+    this.#cli = this.#createCli(this.#scripting);
     this.#done = [];
     this.#lines = [];
   }

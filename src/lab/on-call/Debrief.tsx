@@ -1,0 +1,48 @@
+import type { ReactNode } from 'react';
+import { withBase } from '#base-path.ts';
+import { Prose } from '#ui/Prose.tsx';
+import type { Incident } from './incident.ts';
+import type { IncidentSummary } from './incidents/index.ts';
+import type { KeyTools } from './key-tools.ts';
+import type { Scene } from './scene.ts';
+
+interface DebriefProps extends Pick<KeyTools, 'Exchange'> {
+  readonly incident: Incident;
+  readonly scene: Scene;
+  readonly next: IncidentSummary | undefined;
+}
+
+export function Debrief({ incident: { evidence, reading }, scene, next, Exchange }: DebriefProps): ReactNode {
+  return (
+    <>
+      <p>These commands settle it, and they work the same way on a real queue.</p>
+      <ol className="incident-evidence">
+        {evidence.map(({ command, meaning }) => (
+          <li key={command}>
+            <Exchange scene={scene} command={command} />
+            <p>
+              <Prose text={meaning} />
+            </p>
+          </li>
+        ))}
+      </ol>
+      <ul className="incident-reading" aria-label="Further reading">
+        {reading.map(({ path, title }) => (
+          <li key={path}>
+            <a href={withBase(path)}>Read: {title}</a>
+          </li>
+        ))}
+      </ul>
+      <div className="incident-actions">
+        {next && (
+          <a className="control" data-main href={`#${next.name}`}>
+            Next: {next.title}
+          </a>
+        )}
+        <a className="control" href="#incidents">
+          All incidents
+        </a>
+      </div>
+    </>
+  );
+}

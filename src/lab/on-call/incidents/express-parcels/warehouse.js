@@ -1,0 +1,61 @@
+// Orders parcels, releases the held ones at 08:30, and packs one at a time.
+import { Worker } from 'bullmq';
+import { Redis } from 'ioredis';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+const MINUTE = 60_000;
+const connection = { host: 'localhost' };
+const redis = new Redis(connection);
+const start = Date.now();
+const parcels = [];
+const until = (minutes) => sleep(start + minutes * MINUTE - Date.now());
+const send = (request) => redis.rpush('requests', JSON.stringify(request));
+
+async function order(service) {
+  const parcel = `P-${101 + parcels.length}`;
+  const readyAt = service === 'economy' ? start + 30 * MINUTE : Date.now();
+  parcels.push({ parcel, service, readyAt, starts: [] });
+  if (service !== 'economy') console.log(`new ${service} order ${parcel}`);
+  await send({ action: 'add', parcel, service });
+}
+
+async function pack({ data }) {
+  const found = parcels.find(({ parcel }) => parcel === data.parcel);
+  found?.starts.push(Date.now());
+  console.log(`packing ${data.parcel} (${found?.service})`);
+  await sleep((4 + Math.random()) * MINUTE);
+}
+const worker = new Worker('packing', pack, {
+  connection,
+  lockDuration: 10 * MINUTE,
+  stalledInterval: 10 * MINUTE,
+});
+
+await order('express');
+const held = 11 + Math.floor(Math.random() * 3);
+for (let n = 0; n < held; n++) await order('economy');
+console.log(`${held} economy orders held for the afternoon`);
+await until(10 + Math.random() * 5);
+await order('standard');
+
+await until(30);
+console.log('the supervisor released the held orders');
+await send({ action: 'release' });
+for (const [minute, service] of [
+  [32, 'standard'],
+  [36, 'express'],
+  [44, 'express'],
+]) {
+  await until(minute + Math.random() * 3);
+  await order(service);
+}
+await until(60);
+console.log('the morning van left');
+
+await until(65 + Math.random() * 5);
+await order('express');
+await order('standard');
+
+await until(150);
+console.log('report', JSON.stringify(parcels));
+process.exit(0);

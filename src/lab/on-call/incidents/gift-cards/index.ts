@@ -1,0 +1,98 @@
+import { expectNone, patch } from '../../../exercises/exercise.ts';
+import { formatSpan } from '../../format-time.ts';
+import { HOUR, MINUTE, type Incident } from '../../incident.ts';
+import harness from './shop.js?raw';
+import starter from './webhook.js?raw';
+
+interface Report {
+  /** Times are in Unix ms. */
+  readonly orders: readonly { readonly order: string; readonly paidAt: number; readonly issued: readonly number[] }[];
+  /** Keys that still mention an order after two days. */
+  readonly leftovers: readonly string[];
+}
+
+export const incident: Incident<Report> = {
+  queue: 'bull:cards',
+  calledAt: 5 * MINUTE,
+  cause: 'The job was added twice with the same id, and the first had been deleted by then.',
+  wrongCauses: [
+    {
+      text: 'The job was added twice with automatic ids, so BullMQ saw two unrelated jobs.',
+      feedback:
+        'Automatic ids are numbers. These jobs are named after their orders, and their `opts` include a `jobId`.',
+    },
+    {
+      text: 'The job was added once, but it threw an error after issuing the card and was retried.',
+      feedback: 'The hash of `order-502` has `atm` (attempts made) set to 1, and no `failedReason`.',
+    },
+    {
+      text: 'The job was added once, but the worker lost its lock and the stalled job ran again.',
+      feedback: 'There is no `stalled` event, and the hash of `order-502` has no `stc` (times stalled) field.',
+    },
+    {
+      text: 'The job was added twice with the same id, which BullMQ only rejects until it finishes.',
+      feedback:
+        'Look at `order-503` in the `events` stream. It had already completed when it was added again, and BullMQ ignored the repeat with a `duplicated` event.',
+    },
+  ],
+  evidence: [
+    {
+      command: 'HGETALL bull:cards:order-502',
+      meaning:
+        'This job ran once, and it was only added at the time of the second card. Its `opts` say to keep just three completed jobs.',
+    },
+    {
+      command: 'XRANGE bull:cards:events - +',
+      meaning:
+        '`order-502` was added twice, and three other jobs completed in between. `order-503` was also repeated, but its job still existed, so that repeat only caused a `duplicated` event.',
+    },
+  ],
+  reading: [
+    { path: '/production/at-least-once/', title: 'At-least-once delivery' },
+    { path: '/production/memory/', title: 'When Redis fills up' },
+  ],
+  exercise: {
+    title: 'A job id only blocks duplicates while the job exists',
+    symptom:
+      'The provider called the webhook again a minute later. By then, three newer jobs had completed, so `removeOnComplete` had deleted the first job and freed its id.',
+    goal: 'Issue exactly one card per order, within a minute. The provider can repeat a call for up to an hour, and the webhook restarts once. Memory is short, so Redis must not keep anything about an order for more than two days.',
+    hints: [
+      'How long three jobs last depends on how busy the shop is, and the same is true of any other count. The provider’s limit is a time.',
+      '`removeOnComplete` also accepts an `age` in seconds. Alternatively, `deduplication` takes an `id` and a `ttl` in milliseconds.',
+    ],
+    starter: { name: 'webhook.js', source: starter },
+    solution: patch(starter, [
+      '    jobId: order,\n',
+      '    jobId: order,\n    deduplication: { id: order, ttl: 24 * 60 * 60 * 1000 },\n',
+    ]),
+    explanation:
+      'Redis has to remember an order for as long as its call can be repeated, however busy the shop is. A deduplication key with a `ttl` does that, and so does keeping completed jobs by `age`. Neither stops a retry or a stall from running the handler twice, so issuing a card should be idempotent too.',
+    harness: { name: 'shop.js', source: harness },
+    settings: () => ({
+      startTime: Date.UTC(2024, 1, 14, 10),
+      duration: 50 * HOUR,
+      faults: [
+        { kind: 'kill', process: 'webhook.js', at: 30 * MINUTE },
+        { kind: 'start', process: 'webhook.js', at: 30 * MINUTE + 10_000 },
+      ],
+    }),
+    judge: ({ orders, leftovers }) => [
+      expectNone(
+        orders.filter(({ issued }) => issued.length > 1),
+        'No order got a second card.',
+        ({ order, issued }, count) =>
+          `${count} of ${orders.length} orders got a second card. For \`${order}\`, it came ${formatSpan(issued[1]! - issued[0]!)} after the first.`,
+      ),
+      expectNone(
+        orders.filter(({ paidAt, issued: [at = Infinity] }) => at > paidAt + MINUTE),
+        `All ${orders.length} orders got a card within a minute.`,
+        ({ order }) => `\`${order}\` did not get a card within a minute.`,
+      ),
+      expectNone(
+        leftovers.toSorted(),
+        'Nothing about an order was kept for more than two days.',
+        (key) => `After two days, \`${key}\` still held an old order.`,
+      ),
+    ],
+  },
+};

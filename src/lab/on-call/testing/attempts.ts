@@ -1,0 +1,149 @@
+type Edit = readonly [before: string, after: string];
+
+/** Fixes that a reader might try, as edits to the starter. */
+interface Attempts {
+  readonly symptom: RegExp;
+  readonly wrong: Readonly<Record<string, readonly [feedback: RegExp, ...Edit[]]>>;
+  /** Correct fixes that work differently from the solution. */
+  readonly sound: Readonly<Record<string, readonly Edit[]>>;
+}
+
+const schedule = (options: string): Edit => ['{ every: DAY, startDate }', `{ ${options} }`];
+const key = (value: string): Edit => [
+  'callBank({ order, dollars });',
+  `callBank({ order, dollars, idempotencyKey: ${value} });`,
+];
+const beforePaying = (code: string): Edit => ['await callBank(', `${code} await callBank(`];
+const release = (code: string): Edit => ['await queue.promoteJobs();', code];
+const cancel = (code: string): Edit => ["await redis.zremrangebyscore('bull:texts:delayed', from, to);", code];
+const delay = (value: string): Edit => ['job.delay + 2 * MINUTE', value];
+const keep = (value: string): Edit => ['{ count: 3 }', value];
+const addIf = (condition: string): Edit => ['await queue.add(', `if (${condition}) await queue.add(`];
+
+export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
+  'lunch-menu': {
+    symptom: /^On Sun 30 Mar, the menu went out at 12:00 London time/,
+    wrong: {
+      'a pattern with no time zone': [/12:00/, schedule("pattern: '0 11 * * *'")],
+      'starting an hour earlier': [/Fri 28 Mar.* 10:00/, ['setHours(11', 'setHours(10']],
+      'a time zone on the interval': [/12:00/, schedule("every: DAY, startDate, tz: 'Europe/London'")],
+      'a zone with no daylight saving time': [/12:00/, schedule("pattern: '0 11 * * *', tz: 'Etc/GMT'")],
+      'sending at both times': [/2 times/, schedule("pattern: '0 10,11 * * *'")],
+    },
+    sound: {
+      'reading the time in London every hour': [
+        [
+          "await queue.upsertJobScheduler('lunch', schedule, { name: 'send-menu' });",
+          `const london = new Intl.DateTimeFormat('en-GB', { timeZone: 'Europe/London', hour: '2-digit' });
+          while (true) {
+            await new Promise((resolve) => setTimeout(resolve, 3_600_000 - (Date.now() % 3_600_000)));
+            if (london.format(Date.now()) === '11') await queue.add('send-menu', {});
+          }`,
+        ],
+      ],
+    },
+  },
+  refunds: {
+    symptom: /^Order 7731 was owed \$18 and got \$36/,
+    wrong: {
+      'never retrying': [/7736.*nothing/, beforePaying('if (job.attemptsMade > 0) return;')],
+      'a flag set before paying': [/7736.*nothing/, beforePaying("if (await redis.set(job.data.refundId, 1, 'NX'))")],
+      'a longer timeout': [/got \$36/, ['replyTo, 5', 'replyTo, 25']],
+      'a new key for each attempt': [/got \$36/, key('randomUUID()')],
+      'the order and amount as the key': [/7735 was owed \$18 and got \$9/, key('`${order}:${dollars}`')],
+      'the job id as the key': [/7737.*nothing/, key('job.id')],
+    },
+    sound: {
+      'a random key saved with the job, and a longer timeout': [
+        beforePaying('if (!job.data.key) await job.updateData({ ...job.data, key: randomUUID() });'),
+        key('job.data.key'),
+        ['replyTo, 5', 'replyTo, 60'],
+      ],
+    },
+  },
+  'express-parcels': {
+    symptom: /\(economy\) while `P-116` \(standard\) was waiting/,
+    wrong: {
+      'a larger priority number': [/was waiting/, ['economy: 10', 'economy: 1000']],
+      'ignoring the release': [/not been packed/, release('')],
+      'never holding parcels': [/before the release/, ['priority, delay }', 'priority }']],
+      'releasing only the first ten': [
+        /not been packed/,
+        release('for (const job of await queue.getDelayed(0, 9)) await job.promote();'),
+      ],
+      'pushing new orders to the front of wait': [
+        /\(standard\) while `P-\d+` \(express\)/,
+        ['priority, delay }', 'delay, lifo: true }'],
+      ],
+    },
+    sound: {
+      'changing each delay to zero': [release('for (const job of await queue.getDelayed()) await job.changeDelay(0);')],
+    },
+  },
+  reminders: {
+    symptom: /^The 11:00 reminders never went out/,
+    wrong: {
+      'not cancelling': [/still went out/, cancel('')],
+      'moving the reminders off the hour': [/08:00 reminders were late/, ["'0 * * * *'", "'5 * * * *'"]],
+      'removing every offer that is due then': [
+        /was not cancelled/,
+        cancel(`for (const id of await redis.zrangebyscore('bull:texts:delayed', from, to))
+          if (!id.startsWith('repeat:')) await queue.remove(id);`),
+      ],
+      'removing only the ids': [
+        /^The hash `bull:texts:\d+` was left behind/,
+        cancel(`for (const job of await queue.getDelayed())
+          if (job.data.campaign === campaign) await redis.zrem('bull:texts:delayed', job.id);`),
+      ],
+    },
+    sound: {
+      'recording each campaign’s job ids': [
+        [
+          "await queue.add('offer', { campaign, patient }, { delay });",
+          "await redis.sadd(campaign, (await queue.add('offer', { campaign, patient }, { delay })).id);",
+        ],
+        cancel('for (const id of await redis.smembers(campaign)) await queue.remove(id);'),
+      ],
+    },
+  },
+  auction: {
+    symptom: /^`lot-17` should have closed at 20:02:00, but it closed at 20:59/,
+    wrong: {
+      'a delay of two minutes': [/closed at 19:59/, delay('2 * MINUTE')],
+      'the closing time as the delay': [/still open/, delay('endsAt')],
+      'a formula that only works for the first extension': [
+        /`lot-19`/,
+        delay('job.timestamp + job.delay + 2 * MINUTE - Date.now()'),
+      ],
+      'adding the job again with the same id': [
+        /closed at 20:00:00/,
+        ['await job.changeDelay(job.delay + 2 * MINUTE);', 'await openLot({ lot, endsAt });'],
+      ],
+    },
+    sound: {
+      'replacing the job': [
+        ['await job.changeDelay(job.delay + 2 * MINUTE);', 'await job.remove(); await openLot({ lot, endsAt });'],
+      ],
+    },
+  },
+  'gift-cards': {
+    symptom: /For `order-502`, it came 1 min 5 s after the first/,
+    wrong: {
+      'a slightly larger count': [/second card/, keep('{ count: 10 }')],
+      'a much larger count': [/^After two days/, keep('{ count: 1000 }')],
+      'too short an age': [/second card/, keep('{ age: 1800 }')],
+      'an age in milliseconds': [/^After two days/, keep('{ age: 3_600_000 }')],
+      'deduplication without a ttl': [/second card/, ['jobId: order', 'deduplication: { id: order }']],
+      'deduplicating by customer': [/did not get/, ['jobId: order', 'deduplication: { id: customer, ttl: 7_200_000 }']],
+      'remembering orders in the process': [/second card/, addIf('!globalThis[order] && (globalThis[order] = true)')],
+      'remembering orders for ever': [/^After two days, `seen`/, addIf("await redis.sadd('seen', order)")],
+    },
+    sound: {
+      'keeping completed jobs for two hours': [keep('{ age: 7200 }')],
+      'a deduplication key and no completed jobs': [
+        keep('true'),
+        ['jobId: order', 'deduplication: { id: order, ttl: 3_600_000 }'],
+      ],
+    },
+  },
+};

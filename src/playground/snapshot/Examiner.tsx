@@ -1,0 +1,64 @@
+import { useState, useSyncExternalStore, type ReactNode } from 'react';
+import type { Scene } from '#lab/on-call/scene.ts';
+import { Button, ButtonGroup } from '#ui/controls/index.ts';
+import type { CommandLine } from '../cli.ts';
+import { Prompt } from '../Prompt.tsx';
+import { CliSession } from '../session.ts';
+import { Simulation } from '../simulation.ts';
+import { Transcript } from '../Transcript.tsx';
+import { AnnotatedReply } from './AnnotatedReply.tsx';
+import { listKeys, readCommand, STARTERS } from './key-guide.ts';
+import { Snapshot } from './snapshot.ts';
+
+const renderReply = (line: CommandLine): ReactNode => <AnnotatedReply line={line} />;
+
+function openSession(scene: Scene): CliSession {
+  const simulation = new Simulation(() => new Snapshot(scene));
+  return new CliSession((log) => simulation.replay(log), { log: [], shown: simulation.replay([]).shown });
+}
+
+/** A read-only prompt on a scene's keys. Every key can also be read with one press, without typing. */
+export function Examiner({ scene }: { readonly scene: Scene }): ReactNode {
+  const { queue } = scene;
+  const [session] = useState(() => openSession(scene));
+  const view = useSyncExternalStore(session.subscribe, session.view);
+  const { text, turn } = view.announcement;
+  const run = (command: readonly string[]): void => void session.run([command]);
+  return (
+    <div className="snapshot" translate="no">
+      <div className="snapshot-guide">
+        <ButtonGroup label="Start with">
+          {STARTERS.map(([label, suffix, type]) => (
+            <Button key={label} onClick={() => run(readCommand(`${queue}:${suffix}`, type))}>
+              {label}
+            </Button>
+          ))}
+        </ButtonGroup>
+        <p className="control-label">
+          All {view.keys.count} keys, which start with <code>{queue}:</code>
+        </p>
+        <ul className="snapshot-keys" aria-label="Keys">
+          {listKeys(view.keys.pictures, queue).map(({ key, suffix, role, command }) => (
+            <li key={key}>
+              <Button onClick={() => run(command)}>
+                <code>{suffix}</code> <span>{role}</span>
+              </Button>
+            </li>
+          ))}
+        </ul>
+      </div>
+      <div className="snapshot-cli">
+        <Transcript lines={view.lines} hidden={view.hidden} renderReply={renderReply} scrollsTo="start" />
+        <Prompt session={session} view={view} topic="ZRANGE" />
+        {view.problem && (
+          <p key={turn} className="figure-note" role="alert">
+            {view.problem}
+          </p>
+        )}
+        <p className="visually-hidden" role="status">
+          {text && <span key={turn}>{text}</span>}
+        </p>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,40 @@
+import { isBelievable } from '#emq/score-meaning.ts';
+import { fireTime, SCORES_PER_TIER, unpackPrioritized } from '#emq/scores.ts';
+import { formatMoment, formatSpan } from '#lab/on-call/format-time.ts';
+
+/** The fields of BullMQ's hashes whose names don't explain them. */
+const FIELDS: ReadonlyMap<string, string> = new Map([
+  ['timestamp', 'added'],
+  ['processedOn', 'last started'],
+  ['ats', 'attempts started'],
+  ['atm', 'attempts made'],
+  ['stc', 'times stalled'],
+  ['rjk', 'its scheduler'],
+  ['ic', 'jobs created so far'],
+]);
+const SPANS = new Set(['delay', 'every', 'offset']);
+
+/** Explains one line of a command's reply, or returns '' if there is nothing to decode. */
+export function annotate(command: string, line: string): string {
+  const [, field = '', value = line] = /^\s*\d+# "(.*?)" => "(.*)"$/.exec(line) ?? [];
+  if (SPANS.has(field)) return Number(value) > 0 ? formatSpan(Number(value)) : '';
+  // A number inside JSON or a stream entry is labelled with its name.
+  const numbers = [...value.matchAll(/(?:(\w+)(?:\\":|=))?(?<![\d.])(\d{10,16})(?!\d)/g)].flatMap(
+    ([, name, digits]) => {
+      const meaning = decode(command, Number(digits));
+      if (!meaning) return [];
+      return name && name !== 'jobId' ? `${name} ${meaning}` : meaning;
+    },
+  );
+  return [FIELDS.get(field), [...new Set(numbers)].join(', ')].filter(Boolean).join(' ');
+}
+
+function decode(command: string, number: number): string | undefined {
+  if (/:prioritized\b/.test(command) && number >= SCORES_PER_TIER) {
+    const { tier, arrival } = unpackPrioritized(number);
+    return `priority ${tier}, arrival ${arrival}`;
+  }
+  if (isBelievable(fireTime(number))) return `due ${formatMoment(fireTime(number))}`;
+  if (isBelievable(number)) return formatMoment(number);
+  return /^time$/i.test(command) ? formatMoment(number * 1000) : undefined;
+}

@@ -1,0 +1,83 @@
+import { describe, expect, test } from 'vitest';
+import type { Scene } from '#lab/on-call/scene.ts';
+import { encodeWrite } from '#lab/record/write.ts';
+import { annotate } from './annotate.ts';
+import { Snapshot } from './snapshot.ts';
+
+const START = Date.UTC(2024, 0, 30, 21);
+const SCENE: Scene = {
+  queue: 'q',
+  startTime: START,
+  now: START + 60_000,
+  logs: [],
+  writes: [
+    'RPUSH list a',
+    'ZADD set 1 a',
+    'HSET hash f v',
+    'XADD log * event added',
+    'SET brief 1 EX 5',
+    'SET lock 1 EX 90',
+  ]
+    .map((command) => ({ at: 1000, process: 'main.js', words: command.split(' ') }))
+    .map(encodeWrite),
+};
+
+describe('a snapshot', () => {
+  test('has the keys and the clock of the end of the run', () => {
+    const snapshot = new Snapshot(SCENE);
+    expect(snapshot.ask('EXISTS brief').output).toBe('(integer) 0');
+    expect(snapshot.ask('TTL lock').output).toBe('(integer) 31');
+    expect(snapshot.ask('HGETALL hash').output).toBe('1# "f" => "v"');
+    expect(snapshot.ask('XRANGE log - +').output).toBe(`1) ${START + 1000}-0 event=added`);
+    expect(snapshot.ask('HGETALL list').output).toContain('WRONGTYPE');
+  });
+
+  test.each([
+    ['del list'],
+    ['FLUSHALL'],
+    ['GETDEL lock'],
+    ['EXPIRE list 0'],
+    ['BLPOP list 0'],
+    ['BZPOPMIN set 0'],
+    ['BLMOVE list other LEFT LEFT 0'],
+    ['MULTI', 'DEL list', 'EXEC'],
+    [`EVAL "return redis.call('DEL', 'list')" 0`],
+    [`EVAL "return redis.pcall('ZREM', 'set', 'a')" 0`],
+  ])('refuses %s', (...commands) => {
+    const snapshot = new Snapshot(SCENE);
+    expect(commands.map((command) => snapshot.ask(command).output).at(-1)).toMatch(/READONLY \w+ is a write command/);
+    expect(snapshot.ask('EXISTS list set lock').output).toBe('(integer) 3');
+  });
+
+  test('allows transactions, scripts and blocking commands that only read', () => {
+    const snapshot = new Snapshot(SCENE);
+    expect(['MULTI', 'LLEN list', 'EXEC'].map((command) => snapshot.ask(command).output).at(-1)).toBe('1) (integer) 1');
+    expect(snapshot.ask(`EVAL "return redis.call('ZCARD', 'set')" 0`).output).toBe('(integer) 1');
+    expect(snapshot.ask('XREAD BLOCK 0 STREAMS log $')).toMatchObject({
+      output: '(nil)',
+      remark: expect.stringContaining('copy of the keys'),
+    });
+  });
+
+  test('stops an endless script and carries on', () => {
+    const snapshot = new Snapshot(SCENE);
+    expect(snapshot.ask('EVAL "while true do end" 0').output).toContain('(error)');
+    expect(snapshot.ask('LLEN list').output).toBe('(integer) 1');
+  });
+});
+
+test.each([
+  ['ZRANGE q:delayed 0 -1 WITHSCORES', `2) "${START * 4096 + 1}"`, 'due Tue 30 Jan 21:00:00'],
+  ['ZRANGE q:prioritized 0 -1 WITHSCORES', '2) "21474836481"', 'priority 5, arrival 1'],
+  ['ZRANGE q:completed 0 -1', `1) "repeat:lunch:${START}"`, 'Tue 30 Jan 21:00:00'],
+  ['TIME', `1) "${START / 1000}"`, 'Tue 30 Jan 21:00:00'],
+  ['HGETALL q:1', ` 4# "timestamp" => "${START}"`, 'added Tue 30 Jan 21:00:00'],
+  ['HGETALL q:1', `2# "data" => "{\\"endsAt\\":${START}}"`, 'endsAt Tue 30 Jan 21:00:00'],
+  ['HGETALL q:1', '5# "delay" => "3719994"', '1 h 2 min'],
+  ['HGETALL q:1', '5# "delay" => "0"', ''],
+  ['HGETALL q:1', '9# "atm" => "2"', 'attempts made'],
+  ['LLEN q:wait', '(integer) 7', ''],
+  ['ECHO 99999999999999999999', '"99999999999999999999"', ''],
+])('annotates %s: %s', (command, line, note) => {
+  expect(annotate(command, line)).toBe(note);
+});

@@ -1,0 +1,59 @@
+import type { Scene } from '#lab/on-call/scene.ts';
+import { decodeWrite } from '#lab/record/write.ts';
+import { Scripting } from '#lua/index.ts';
+import { ErrorReply, Redis, type Reply } from '#redis/index.ts';
+import { commandAction, type Action } from '#replay/index.ts';
+import { Cli, type CommandLine, type Line } from '../cli.ts';
+import { readLines } from '../lines.ts';
+import { formatCompactly } from './format-compactly.ts';
+
+/** Scripts run on the page's thread here, so an endless loop must be stopped quickly. */
+const MAX_SCRIPT_UNITS = 100_000;
+
+const NO_CLIENTS = 'This is a copy of the keys, so the application’s connections and workers are not part of it.';
+
+class BriefScripting extends Scripting {
+  constructor() {
+    super({ maxUnits: MAX_SCRIPT_UNITS });
+  }
+}
+
+/** Transactions, scripts and blocking pops all end up in `run`, so none of them can get around the check. */
+class Replica extends Redis {
+  /** Runs a recorded write. */
+  restore(words: readonly string[]): void {
+    super.run(words);
+  }
+
+  override run(words: readonly string[]): Reply {
+    const name = words[0] ?? '';
+    if (!this.command(name)?.write) return super.run(words);
+    return new ErrorReply(`READONLY ${name.toUpperCase()} is a write command, and this copy of the keys is read-only.`);
+  }
+}
+
+/** A redis-cli on the keys that a run left, with the clock stopped at the end of the run. */
+export class Snapshot extends Cli {
+  constructor({ writes, startTime, now }: Scene) {
+    super(BriefScripting, { createRedis: (options) => new Replica(options), format: formatCompactly });
+    for (const { at, words } of writes.map(decodeWrite)) {
+      this.now = startTime + at;
+      (this.redis as Replica).restore(words);
+    }
+    this.now = now;
+  }
+
+  override do(action: Action): Line {
+    const line = super.do(action);
+    const isAboutClients = line.kind === 'command' && /^(?:client list|info|xread .*block)/i.test(line.command);
+    return isAboutClients ? { ...line, remark: NO_CLIENTS } : line;
+  }
+
+  /** Runs one command, written as it would be typed. Throws if it is not one. */
+  ask(command: string): CommandLine {
+    const [words] = readLines(command).commands;
+    const line = words && this.do(commandAction(words));
+    if (line?.kind !== 'command') throw new Error(`Not a Redis command: ${command}`);
+    return line;
+  }
+}
