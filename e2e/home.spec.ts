@@ -63,7 +63,7 @@ test('counts workshop tasks and incidents', async ({ page }) => {
   await page.goto('/');
   const withTask = markReached(EMPTY_PROGRESS, '/r4-06/', 'workshop/reminder');
   await store(page, markSolved(withTask, '/on-call/', INCIDENTS[0]!.name));
-  await expect(card(page, 'Workshop').locator('summary')).toContainText(/1 of \d+ tasks completed/);
+  await expect(card(page, 'Workshop').locator('summary')).toContainText(/1 of \d+ tasks done/);
   await expect(card(page, 'On call')).toContainText(`1 of ${INCIDENTS.length} incidents resolved`);
   await expect(link(page, 'Continue: On call')).toHaveAttribute('href', `/on-call/#${INCIDENTS[1]!.name}`);
 });

@@ -1,9 +1,8 @@
 import { GOALS } from '#figures/workshop/goals.ts';
 import type { CoursePage } from '../course-map.ts';
 import type { Activities } from '../lesson-mark.ts';
+import { WORKSHOP_PATH } from '../routes.ts';
 import { exerciseOn, optionalQuestionsOn, questionsOn } from './course-files.ts';
-
-const WORKSHOP_PATH = '/r4-06/';
 
 const storedName = ({ name }: { readonly name: string }): string => `workshop/${name}`;
 

@@ -23,8 +23,11 @@ test('lists every lesson once, in reading order', () => {
   expect(CARDS.flatMap(({ entries }) => entries.map(({ lesson }) => lesson))).toEqual(LESSONS);
 });
 
-test('puts the primer and the chapter on one card, whose review covers the lessons read so far', () => {
-  expect(CARDS[0]!.track).toMatchObject({ parts: [{ url: '/basics/' }, { url: '/r4/' }], review: '/review/' });
+test('puts the primer and the chapter on one card', () => {
+  expect(CARDS[0]!.track).toMatchObject({
+    parts: [{ url: '/basics/' }, { url: '/r4/' }],
+    review: '/review/?module=r4',
+  });
 });
 
 test('gives the workshop a segment for each main task', () => {

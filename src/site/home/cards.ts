@@ -47,7 +47,8 @@ function moduleCard(pages: Group): Card {
   const tasks = pages.length === 1 ? activities[0]!.tasks : [];
   const parts =
     tasks.length > 0 ? tasks.map((id) => ({ id, url })) : pages.map((page) => ({ id: page.url, url: page.url }));
-  const round = kind === 'module' ? `/review/?module=${slugOf(url)}` : '/review/';
+  // The introduction's round is named after the chapter, which follows the primer.
+  const round = `/review/?module=${slugOf(kind === 'module' ? url : pages.at(-1)!.url)}`;
   const review = activities.some(({ questions }) => questions.length > 0) ? round : undefined;
   const code = pages.find(({ displayCode }) => displayCode)?.displayCode;
   const total = pages.reduce((sum, { minutes = 0 }) => sum + minutes, 0);

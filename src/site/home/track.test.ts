@@ -57,6 +57,6 @@ test('counts the tasks of a workshop, whether or not its page has been read', ()
   expect(trackState(having('/a/'), track)).toMatchObject({ summary: '2 tasks', action: { label: 'Continue' } });
   expect(trackState(markReached(EMPTY_PROGRESS, '/a/', 'w/y'), track)).toMatchObject({
     done: [false, true],
-    summary: '1 of 2 tasks completed',
+    summary: '1 of 2 tasks done',
   });
 });

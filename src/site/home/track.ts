@@ -39,7 +39,7 @@ export interface TrackState {
 const UNITS = {
   lesson: { verb: 'read', isDone: (progress: Progress, { id }: Part) => isRead(progress, id) },
   task: {
-    verb: 'completed',
+    verb: 'done',
     isDone: (progress: Progress, { id, url }: Part) => pageProgress(progress, url).goals.includes(id),
   },
   step: { verb: 'passed', isDone: (progress: Progress, { id }: Part) => isStepPassed(progress, id) },
