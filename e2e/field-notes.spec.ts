@@ -61,3 +61,26 @@ test('the key order figure stays closed until a link points to it', async ({ pag
   await page.goto(`${PAGE}#keys-go-by-position`);
   await expect(page.locator('#key-order')).toBeVisible();
 });
+
+test('the index links to every note without a replay too', async ({ page }) => {
+  await page.goto(PAGE);
+  const notes = await page
+    .locator('.field-note:not(:has(.outcome))')
+    .evaluateAll((sections) => sections.map(({ id }) => `#${id}`));
+  const links = await page
+    .getByRole('navigation', { name: 'Notes by symptom' })
+    .getByRole('link')
+    .evaluateAll((anchors) => anchors.map((anchor) => anchor.getAttribute('href')));
+  expect(notes).toContain('#econnreset');
+  expect(links).toEqual(expect.arrayContaining(notes));
+});
+
+test('a symptom leads to its note and a recipe', async ({ page }) => {
+  await page.goto(PAGE);
+  const name = /^A parent job is stuck in waiting-children/;
+  await page.getByRole('list', { name: 'Gets stuck' }).getByRole('link', { name }).click();
+  await expect(page.getByRole('heading', { name })).toBeInViewport();
+  await page.locator('#stuck-parent').getByText('Show the fix in code').click();
+  const example = page.getByRole('group', { name: 'Example: fix-stuck-parent' });
+  await expect(example.getByRole('button', { name: 'Copy recipe' })).toBeVisible();
+});

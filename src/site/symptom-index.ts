@@ -29,7 +29,7 @@ export function indexBySymptom(mdx: string, lessons: readonly Lesson[] = []): Sy
   const sections = lessons.flatMap(({ url, symptoms }) =>
     symptoms.map(({ group, text, section }) => ({ group, text, href: `${url}#${section}` })),
   );
-  const notes = [...mdx.matchAll(/<FieldNote\s+id="([^"]+)"([^>]*)>\s*(?:## (.+))?/g)].flatMap(
+  const notes = [...mdx.matchAll(/<(?:Field|Short)Note\s+id="([^"]+)"([^>]*)>\s*(?:### (.+))?/g)].flatMap(
     ([, id = '', props = '', text]) => {
       const groups = /symptoms="([^"]+)"/.exec(props)?.[1]?.split(' ');
       if (!text || !groups?.every((group) => SYMPTOM_GROUPS.includes(group))) {

@@ -13,8 +13,8 @@ import { diagnoseTroubles, type CheckedKey } from './trouble-diagnoses.ts';
 type Description = Pick<Diagnosis, 'id' | 'title' | 'evidence'> & Partial<Diagnosis>;
 
 const SYSTEM_LESSONS: Partial<Record<SystemName, string>> = {
-  Sidekiq: '/production/#sidekiq-jobs-are-late-or-lost',
-  RQ: '/production/#an-rq-job-is-past-due-in-the-scheduled-registry',
+  Sidekiq: '/field-notes/#sidekiq',
+  RQ: '/field-notes/#an-rq-job',
 };
 
 /** What a key’s name suggests when its layout is unknown. */

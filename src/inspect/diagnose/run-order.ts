@@ -7,15 +7,15 @@ export type Rule = Blocker | 'wait' | 'due' | 'prioritized' | 'due-prioritized' 
 export const RULES: Readonly<Record<Exclude<Rule, 'unknown'>, { readonly title: string; readonly href: string }>> = {
   paused: {
     title: 'If the queue is paused, no new jobs start.',
-    href: '/production/monitoring/#jobs-are-stuck-in-waiting-because-the-queue-is-paused',
+    href: '/field-notes/#queue-is-paused',
   },
   concurrency: {
     title: 'If the queue has reached its global `concurrency` limit, no new jobs start until an active job finishes.',
-    href: '/production/starvation/#jobs-run-in-parallel-instead-of-one-at-a-time',
+    href: '/field-notes/#one-at-a-time',
   },
   'rate-limit': {
     title: 'If the queue is rate-limited, no new jobs start until the limit resets.',
-    href: '/production/starvation/#rate-limits-and-429-too-many-requests',
+    href: '/field-notes/#rate-limit-429',
   },
   wait: {
     title: 'Workers empty the `wait` list first, taking jobs from its right-hand end.',

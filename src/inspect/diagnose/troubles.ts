@@ -60,7 +60,7 @@ export const TROUBLES = {
     severity: 'problem',
     why: 'If a job’s id is still in the queue after its hash has been deleted, BullMQ’s Node worker runs the job anyway, with no name and with `data` set to `{}`.',
     fix: 'Only delete jobs with `job.remove()`. If Redis is evicting keys, make room and then set its policy to `noeviction`.',
-    href: '/production/memory/#jobs-vanish-or-run-with-empty-data',
+    href: '/field-notes/#jobs-vanish',
     affects: ({ queue, elements }, index) => queue!.job(elements[index]!.member)?.exists === false,
   },
   'no-lock': {

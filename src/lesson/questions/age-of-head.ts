@@ -21,6 +21,7 @@ export const ageOfHead: QuestionMaker = (seed) => {
     label: 'Minutes',
     prompt: `Three BullMQ jobs are waiting: ${a}, ${b} and ${c}. A health check reads only the first member of \`prioritized\`. What age does it report?`,
     given: jobs.flatMap(prioritizeJob),
+    hidesGiven: true,
     answer(send) {
       const [head] = elements(send('ZRANGE', MAIL.prioritized, 0, 0));
       return [String(jobs.find(({ id }) => id === head)!.age)];

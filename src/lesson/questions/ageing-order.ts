@@ -18,6 +18,7 @@ export const ageingOrder: QuestionMaker = (seed) => {
     kind: 'order',
     prompt: `A queue scores each job by the minute it arrives, plus ${penalty} if it has low priority. The low-priority job \`${low}\` arrives at minute ${arrival}. Three high-priority jobs follow: ${arrivals}. If all four are still waiting, in what order will they run?`,
     given: [['ZADD', 'jobs', score, low], ...high.map(({ id, minute }) => ['ZADD', 'jobs', minute, id])],
+    hidesGiven: true,
     items: shuffled([low, ...others]),
     ends: ['first', 'last'],
     answer: (send) => elements(send('ZRANGE', 'jobs', 0, -1)),

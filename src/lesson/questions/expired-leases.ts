@@ -6,7 +6,7 @@ export const expiredLeases: QuestionMaker = (seed) => {
   const { between, some } = randomOf(seed);
   const jobs = some(4, ['pay', 'email', 'report', 'invoice', 'backup']);
   const [renewed, finished] = some(2, jobs) as [string, string];
-  const start = 10 * between(10, 80);
+  const start = 10 * between(3, 9);
   const now = start + 5 + 10 * between(1, 3);
   return {
     kind: 'number',

@@ -7,7 +7,7 @@ import { randomOf } from './random.ts';
 export const runsAfterFailover: QuestionMaker = (seed) => {
   const { some, shuffled, between } = randomOf(seed);
   const ids = some(4, JOB_IDS);
-  const [before, after, , added] = ids;
+  const [before, after, next, added] = ids as [string, string, string, string];
   const lowest = between(2, 6);
   return {
     kind: 'pick',
@@ -17,6 +17,11 @@ export const runsAfterFailover: QuestionMaker = (seed) => {
       ['ZPOPMIN', 'jobs'],
     ],
     options: shuffled(ids),
+    feedback: {
+      [before]: `The replica copied the pop that removed \`${before}\` before it lost its link.`,
+      [next]: `That would be next if the replica knew that \`${after}\` had finished, but only the old primary did.`,
+      [added]: `Only the old primary had \`${added}\`. It replied to the producer without waiting for the replica.`,
+    },
     answer: (send) => elements(send('ZPOPMIN', 'jobs')).slice(0, 1),
     why: `The replica saw \`${before}\` being popped but missed everything after that, so \`${after}\` runs again and \`${added}\` is lost.`,
   };

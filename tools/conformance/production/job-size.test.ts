@@ -1,17 +1,17 @@
-/** Checks the bytes-per-job table in content/production/memory.mdx with a smaller sample of jobs. */
+/** Checks the bytes-per-job table in content/field-notes.mdx with a smaller sample of jobs. */
 import { readFileSync } from 'node:fs';
 import { Queue } from 'bullmq';
 import { expect, onTestFinished, test } from 'vitest';
 import { RealRedis } from '../../testing/real-redis.ts';
 
-const LESSON = readFileSync('content/production/memory.mdx', 'utf8');
+const NOTES = readFileSync('content/field-notes.mdx', 'utf8');
 /** Like a million, this is just under a power of two, so Redis's hash tables are about as full. */
 const JOBS = 7800;
 const BATCH = 100;
 const OPTIONS = { delay: 3_600_000, attempts: 3, backoff: { type: 'exponential', delay: 1000 } };
 
 function readRow(label: string): number[] {
-  const row = LESSON.split('\n').find((line) => line.startsWith(`| ${label} `));
+  const row = NOTES.split('\n').find((line) => line.startsWith(`| ${label} `));
   if (!row) throw new Error(`The table has no row for "${label}".`);
   return row
     .split('|')

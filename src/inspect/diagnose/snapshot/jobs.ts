@@ -21,7 +21,7 @@ export function missingHash(facts: Facts): Finding | undefined {
       `There is no job hash for ${names(missing.map(({ id }) => id))}. A worker that takes such a job runs it with empty data.`,
     ],
     fix: 'Check for eviction and for code that deletes or expires job keys. Then add the lost jobs again from your own records.',
-    lesson: '/production/memory/#jobs-vanish-or-run-with-empty-data',
+    lesson: '/field-notes/#jobs-vanish',
   };
 }
 
@@ -83,7 +83,7 @@ export function waitingChildren(facts: Facts): Finding | undefined {
       'By default, a failed child blocks its parent indefinitely. The children may be in other queues.',
     ],
     fix: 'Find the children with `job.getDependencies()` and take a snapshot of their queue. Retry failed children rather than removing them, which would release the parent. In new flows, use `failParentOnFailure`.',
-    lesson: LESSONS.failedJobs,
+    lesson: '/field-notes/#stuck-parent',
   };
 }
 

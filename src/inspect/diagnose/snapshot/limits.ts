@@ -4,8 +4,8 @@ import { REACTION_TIME, readyJobs, readySince, SAME_SCRIPT, SECOND, type Facts, 
 import { describeLastStart, describeLoad, jobs, jobsAre, since } from './phrases.ts';
 
 const KEEPING_UP = 5 * SECOND;
-const PAUSE_LESSON = '/production/monitoring/#jobs-are-stuck-in-waiting-because-the-queue-is-paused';
-const RATE_LESSON = '/production/starvation/#rate-limits-and-429-too-many-requests';
+const PAUSE_LESSON = '/field-notes/#queue-is-paused';
+const RATE_LESSON = '/field-notes/#rate-limit-429';
 
 export function paused(facts: Facts): Finding | undefined {
   const { meta, bullPaused, events } = facts;
@@ -107,7 +107,7 @@ export function concurrencyReached(facts: Facts): Finding | undefined {
         'If a worker has just died, its jobs count towards the limit until they are requeued.',
     ],
     fix: 'If the limit is too low, raise it with `queue.setGlobalConcurrency()` or call `queue.removeGlobalConcurrency()`. Adding workers won’t help.',
-    lesson: '/production/starvation/#jobs-run-in-parallel-instead-of-one-at-a-time',
+    lesson: '/field-notes/#one-at-a-time',
   };
 }
 

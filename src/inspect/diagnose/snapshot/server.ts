@@ -21,7 +21,7 @@ export function unreadable({ errors, queue }: Facts): Finding | undefined {
       `The script couldn’t run ${names(refused.map(({ command }) => command))}, so its counts are unreliable.`,
     ],
     fix: `Connect as a user who can read ${asCode(`${queue}:*`)}. On a cluster, the name or prefix must include the queue’s hash tag, as in \`{mail}\`.`,
-    lesson: '/production/connections/#connection-errors',
+    lesson: '/field-notes/#connection-errors',
   };
 }
 
@@ -125,7 +125,7 @@ export function replica({ server }: Facts): Finding | undefined {
     title: `This snapshot comes from a ${isConnected ? '' : 'disconnected '}replica.`,
     evidence: ['A replica’s data can be out of date, and workers can’t take jobs from a read-only server.'],
     fix: 'Run the command on the primary, and check that your workers connect to the primary too.',
-    lesson: '/production/connections/#readonly-you-cant-write-against-a-read-only-replica',
+    lesson: '/field-notes/#readonly',
   };
 }
 

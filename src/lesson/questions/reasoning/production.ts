@@ -1,1 +1,130 @@
-export const PRODUCTION = {};
+import { reasoning } from './reasoning.ts';
+
+export const PRODUCTION = {
+  'order-without-job': reasoning({
+    prompt:
+      'Accounts are stored in Postgres and jobs in Redis. The server that runs this code is sometimes killed without warning, and a few accounts never get set up. Which change guarantees that you get both the account and its job, or neither?',
+    listing: `const account = await db.insertAccount(form);
+await queue.add('set-up', { id: account.id });`,
+    answer: 'Insert the job into a Postgres table, in the same transaction as the account.',
+    why: 'A process can die between any two writes to different servers. Only a single transaction saves both or neither, and Redis can’t take part in it.',
+    mistakes: {
+      'Run both lines inside a Postgres transaction, and commit it after line 2.':
+        'A rollback doesn’t reach Redis. If the server dies just before the commit, you have a job for an account that doesn’t exist.',
+      'Wrap line 2 in `try` and `catch`, and delete the account if it throws.':
+        'A killed process doesn’t throw an error. It just stops, so the `catch` block never runs.',
+      'Add the job with `attempts: 5` and a backoff, so that BullMQ retries it.':
+        'Retries only help a job that is already in Redis. These jobs were never added.',
+    },
+  }),
+
+  'line-that-loses-lock': reasoning({
+    prompt:
+      'A BullMQ worker with the default 30-second lock runs this handler. It never crashes, but every job ends with “Missing lock for job”. Which line is responsible?',
+    listing: `async function handler(job) {
+  const zip = await download(job.data.url); // 120 s
+  const files = unzipSync(zip); // 45 s
+  await Promise.all(files.map(upload)); // 60 s
+}`,
+    answer: 'Line 3, because no timer can fire while it is running.',
+    why: 'The worker renews its lock from a timer. Timers keep firing while the handler awaits the network, but 45 seconds of synchronous work outlasts the lock.',
+    mistakes: {
+      'Line 2, because it takes four times as long as the lock lasts.':
+        'The event loop is free during the download, so the worker keeps renewing the lock, however long it takes.',
+      'Line 4, because the parallel uploads compete for one lock.':
+        'The lock belongs to the job, and the uploads never touch it. They only wait for the network, so renewals would continue.',
+      'No single line, because the whole job must fit in 30 seconds.':
+        '`lockDuration` isn’t a time limit for the job. A job can run for hours as long as its worker keeps renewing the lock.',
+    },
+  }),
+
+  'refund-twice': reasoning({
+    prompt:
+      'The payment service ignores any request whose `idempotencyKey` it has seen before. Even so, a customer was refunded twice after a worker crashed in this handler. Which change prevents that without ever losing a refund?',
+    listing: `async function handler(job) {
+  const { returnId, amount } = job.data;
+  const idempotencyKey = crypto.randomUUID();
+  await payments.refund({ amount, idempotencyKey });
+}`,
+    answer: 'Build the key from `returnId` instead of generating a random one.',
+    why: 'Line 3 makes a new key on every run, so the second run looks like a different refund. The key has to identify the work, and be the same each time.',
+    mistakes: {
+      'Add the job with a `jobId` built from `returnId`, so that it is unique.':
+        'A `jobId` stops the job from being added twice. This job was added once, and ran again when its lock expired.',
+      'Set a Redis flag after line 4, and return early if it is already set.':
+        'The worker can crash after the refund but before it sets the flag, and then the second run refunds again.',
+      'Set a Redis flag before line 4, and return early if it is already set.':
+        'That prevents the repeat, but a crash between setting the flag and calling the service loses the refund.',
+    },
+  }),
+
+  'ageing-under-overload': reasoning({
+    prompt:
+      'Every minute, 6 urgent jobs and 4 exports arrive, and the workers finish 8 jobs. Exports were falling behind, so you started scoring jobs by arrival time, plus 30 minutes for an export. Now urgent jobs wait longer every hour too. Why?',
+    answer: 'The backlog is still growing, and old exports now sort ahead of new urgent jobs.',
+    why: 'Ten jobs arrive for every eight that finish, so two more are left waiting each minute, in any order. Ageing shares that delay with the urgent jobs, and only more capacity removes it.',
+    mistakes: {
+      'The penalty is too short, and a two-hour penalty would stop all the waits from growing.':
+        'A longer penalty only postpones the problem. Once the oldest export has waited two hours, urgent jobs start falling behind again.',
+      'The workers now spend part of their time updating the scores of waiting jobs.':
+        'No score is ever updated. An old job moves towards the front because newer jobs get higher scores.',
+      'Scores rise with the clock, and a worker waits longer before it takes a high score.':
+        'These scores only set the order. A free worker takes the lowest one immediately, however large it is.',
+    },
+  }),
+
+  'full-of-delayed-jobs': reasoning({
+    prompt:
+      'Redis is refusing new jobs with an OOM error. It holds one BullMQ queue, whose jobs each carry 2 kB of data, and `getJobCounts()` returns this. Which step gives you lasting room without losing any work?',
+    listing: `{
+  waiting: 12,
+  delayed: 2_400_000,
+  completed: 100,
+  failed: 3,
+}`,
+    answer: 'Raise `maxmemory`, and put only an id in each new job.',
+    why: 'Almost all the memory holds jobs that haven’t run yet, so nothing can safely be deleted. You need more memory now, and smaller jobs from here on.',
+    mistakes: {
+      'Clean out the completed jobs, and set `removeOnComplete`.':
+        'That is the usual cure, but there are only 100 completed jobs here. Retention never touches a delayed job.',
+      'Switch to `allkeys-lru`, so that Redis drops unused keys.':
+        'The errors would stop, but the unused keys are the delayed jobs’ hashes. Those jobs would run with empty data.',
+      'Add more workers, so that the backlog is cleared sooner.':
+        'Only 12 jobs are ready to run. A delayed job stays in memory until its due time, however many workers are idle.',
+    },
+  }),
+
+  'failover-with-aof': reasoning({
+    prompt:
+      'Your Redis primary and its replica both have the append-only file (AOF) turned on. A call to `queue.add()` succeeds, and a moment later the primary’s machine dies. The replica takes over, but the job isn’t there. Why?',
+    answer: 'The primary replied before the write had reached the replica.',
+    why: 'Replication is asynchronous, and each server’s AOF only records the writes that it has received. The AOF protects you when the same server restarts, but not when another one takes over.',
+    mistakes: {
+      'The primary hadn’t yet flushed that write to the AOF on its disk.':
+        'Flushing it wouldn’t have helped. The replica gets writes over the network, and never reads the primary’s AOF.',
+      'The replica went back to its last snapshot when it took over.':
+        'A replica doesn’t reload anything when it takes over. It carries on with the data that it has in memory.',
+      'The client was still holding the command in its offline queue.':
+        '`queue.add()` only succeeds once Redis has replied, so the command had already left the client and run on the primary.',
+    },
+  }),
+
+  'silent-health-check': reasoning({
+    prompt:
+      '`checkHealth()` reports any job that has waited more than five minutes, and this alert fired correctly in a load test. One night, every handler hangs on a request with no timeout. Jobs pile up for hours, but nobody is paged. Why?',
+    listing: `worker.on('completed', async () => {
+  const problems = await checkHealth();
+  if (problems.length > 0) await page(problems);
+});`,
+    answer: 'The check only runs when a job completes, and none does.',
+    why: 'Line 1 makes the check depend on the thing that it is meant to watch. Run it on a timer, in a separate process.',
+    mistakes: {
+      'The hung jobs are active, so there is no waiting job to report.':
+        'The hung jobs are active, but the jobs behind them are waiting. The check would have reported those if it had run.',
+      'The pending requests block the event loop, so line 2 can’t finish.':
+        'Awaiting a request leaves the event loop free. Line 2 would finish normally, but it is never reached.',
+      'The hung jobs keep stalling, which resets the age of the queue.':
+        'A worker that is only awaiting a request keeps renewing its locks, so nothing stalls, and the waiting jobs keep getting older.',
+    },
+  }),
+};

@@ -44,6 +44,6 @@ export const CELERY = {
     cause:
       'A received task may still have to wait for its ETA or a free process. If the same id is received again, the task was retried or redelivered.',
     fix: 'If an id repeats about once an hour, raise `visibility_timeout` above your longest delay and running time.',
-    lesson: '/production/#celery-eta-tasks-run-repeatedly',
+    lesson: '/field-notes/#celery',
   },
 } satisfies Record<string, KnownMessage>;

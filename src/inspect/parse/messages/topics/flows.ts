@@ -16,7 +16,7 @@ export const FLOWS = {
     title: 'A child job already belongs to another parent.',
     cause: 'A job with the same id exists, and a job can only have one parent.',
     fix: 'Give each flow’s children their own ids.',
-    lesson: '/production/at-least-once/#a-job-with-the-same-jobid-is-not-added',
+    lesson: '/field-notes/#same-jobid',
   },
   'children-pending': {
     patterns: ['Job … has pending dependencies'],
@@ -36,6 +36,6 @@ export const FLOWS = {
     title: 'A parent job couldn’t complete because a child failed.',
     cause: 'With `failParentOnFailure`, a child’s failure also fails its parent.',
     fix: 'Read the child’s `failedReason`, fix the cause and retry the child.',
-    lesson: '/production/at-least-once/#what-happens-to-failed-jobs-and-how-to-retry-them',
+    lesson: '/field-notes/#stuck-parent',
   },
 } satisfies Record<string, KnownMessage>;

@@ -68,7 +68,7 @@ export const JOB_STATE = {
     title: '`retry()` was called on a job that wasn’t in `failed`.',
     cause: 'The job may be waiting for an automatic retry, or someone may have retried it already.',
     fix: "Check `job.getState()` first. To rerun a completed job in BullMQ, call `job.retry('completed')`.",
-    lesson: '/production/at-least-once/#job-is-not-in-the-failed-state',
+    lesson: '/field-notes/#not-failed',
   },
   'not-delayed': {
     patterns: ['Job … is not in the delayed state', 'is not in the delayed state', 'is not in a delayed state'],
@@ -104,7 +104,7 @@ export const JOB_STATE = {
     title: '`waitUntilFinished()` timed out.',
     cause: 'No completion or failure event arrived in time. The timeout doesn’t cancel the job, so it may still run.',
     fix: 'Check `job.getState()`, and make sure that the worker and `QueueEvents` use the same server, prefix and queue name.',
-    lesson: '/production/connections/#the-worker-never-picks-up-any-jobs',
+    lesson: '/field-notes/#never-picks-up',
   },
   'control-signal': {
     patterns: [
@@ -118,7 +118,7 @@ export const JOB_STATE = {
     cause:
       'BullMQ uses errors such as `RateLimitError` and `DelayedError` as signals, and doesn’t count them as failures.',
     fix: 'If you catch one of these errors, throw it again unchanged so that the worker receives it.',
-    lesson: '/production/starvation/#rate-limits-and-429-too-many-requests',
+    lesson: '/field-notes/#rate-limit-429',
   },
   'listener-leak': {
     patterns: [
@@ -132,6 +132,6 @@ export const JOB_STATE = {
     title: 'A queue or Redis client has many event listeners.',
     cause: 'This is harmless if a fixed number of queues share a client, but it is a leak if the number keeps growing.',
     fix: 'Create queues and add listeners once per process. If you expect this many, raise the limit with `setMaxListeners()`.',
-    lesson: '/production/connections/#err-max-number-of-clients-reached',
+    lesson: '/field-notes/#max-clients',
   },
 } satisfies Record<string, KnownMessage>;

@@ -28,7 +28,7 @@ export const SCHEDULERS = {
     title: 'A repeatable job uses a format that BullMQ 6 doesn’t support.',
     cause: 'The worker can’t schedule the next job, so the schedule stops.',
     fix: 'Using BullMQ 5, read each old schedule’s name, data and options from its pending job, and create a scheduler with `upsertJobScheduler()`. Only then call `removeRepeatableByKey()`, which deletes that job.',
-    lesson: '/production/#repeatable-jobs-stop-after-an-upgrade',
+    lesson: '/field-notes/#stop-after-an-upgrade',
   },
   'schedule-collision': {
     patterns: ['Cannot create job scheduler iteration'],

@@ -16,7 +16,7 @@ export const SIDEKIQ = {
     title: 'Sidekiq shut down before its jobs had finished.',
     cause: 'When the shutdown timeout expires, Sidekiq requeues unfinished jobs, which then run again from the start.',
     fix: 'Make the jobs safe to repeat. Split up long jobs, or raise both Sidekiq’s `-t` timeout and your platform’s grace period.',
-    lesson: '/production/#sidekiq-jobs-are-late-or-lost',
+    lesson: '/field-notes/#sidekiq',
   },
   'sidekiq-quiet': {
     patterns: ['sidekiq … of # busy] stopping', 'Received TSTP, no longer accepting new work'],
