@@ -15,7 +15,10 @@ interface DebriefProps extends Pick<KeyTools, 'Exchange'> {
 export function Debrief({ incident: { evidence, reading }, scene, next, Exchange }: DebriefProps): ReactNode {
   return (
     <>
-      <p>These commands settle it, and they work the same way on a real queue.</p>
+      <p>
+        These commands settle it. They work on a real queue too, but if it is large, ask for a small range rather than
+        the whole key.
+      </p>
       <ol className="incident-evidence">
         {evidence.map(({ command, meaning }) => (
           <li key={command}>

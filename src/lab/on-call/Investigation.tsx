@@ -52,8 +52,8 @@ export function Investigation({ name, incident, scene, tools: { Examiner, Exchan
     <>
       <Step number={1} title="Read the logs">
         <p>
-          It is now {formatTime(scene.now).slice(0, 5)} on {formatDay(scene.now)}. All times in the logs and the keys
-          are in UTC.
+          It is now {formatTime(scene.now).slice(0, 5)} UTC on {formatDay(scene.now)}. All times in the logs and the
+          keys are in UTC.
         </p>
         <Logs logs={scene.logs} />
       </Step>

@@ -4,7 +4,11 @@ import { getProgress, watchProgress } from '#reader/progress-store.ts';
 
 type Mount = (container: Element, name: string) => Promise<void>;
 
-const LABELS: Readonly<Record<IncidentState, string>> = { open: 'Open', diagnosed: 'Diagnosed', solved: '✓ Solved' };
+const LABELS: Readonly<Record<IncidentState, string>> = {
+  open: 'Unsolved',
+  diagnosed: 'Diagnosed',
+  solved: '✓ Solved',
+};
 
 /** @param mount loads an incident's steps, the first time that it is opened */
 export function startOnCall(root: HTMLElement, mount: Mount): void {

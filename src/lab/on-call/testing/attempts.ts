@@ -131,7 +131,7 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
     wrong: {
       'a slightly larger count': [/second card/, keep('{ count: 10 }')],
       'a much larger count': [/^After two days/, keep('{ count: 1000 }')],
-      'too short an age': [/second card/, keep('{ age: 1800 }')],
+      'too short an age': [/second card/, keep('{ age: 3500 }')],
       'an age in milliseconds': [/^After two days/, keep('{ age: 3_600_000 }')],
       'deduplication without a ttl': [/second card/, ['jobId: order', 'deduplication: { id: order }']],
       'deduplicating by customer': [/did not get/, ['jobId: order', 'deduplication: { id: customer, ttl: 7_200_000 }']],

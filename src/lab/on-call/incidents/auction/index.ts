@@ -53,7 +53,10 @@ export const incident: Incident<readonly Lot[]> = {
     },
   ],
   reading: [
-    { path: '/r4-01/', title: 'The sorted set as a clock' },
+    {
+      path: '/r4-01/promote-one-by-name/#cancel-or-reschedule-a-delayed-job',
+      title: 'Cancel or reschedule a delayed job',
+    },
     { path: '/field-notes/#changed-delay', title: 'A job runs late after changeDelay()' },
   ],
   exercise: {

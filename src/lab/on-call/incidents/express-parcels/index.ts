@@ -37,7 +37,7 @@ function findOvertakes(parcels: readonly Parcel[]): { at: number; taken: Parcel;
 export const incident: Incident<readonly Parcel[]> = {
   queue: 'bull:packing',
   calledAt: 61 * MINUTE,
-  cause: 'The economy jobs have the right priority, but were moved to where it doesn’t count.',
+  cause: 'The release moved the economy jobs to the wait list, even though they have a priority.',
   wrongCauses: [
     {
       text: 'The economy jobs were added with no priority, so they outrank every job that has one.',
@@ -75,7 +75,7 @@ export const incident: Incident<readonly Parcel[]> = {
     },
   ],
   reading: [
-    { path: '/r4-01/promote-one-by-name/', title: 'Promote one job by name' },
+    { path: '/r4-01/promote-one-by-name/#promote-all-delayed-jobs', title: 'Promote all delayed jobs' },
     { path: '/r4-03/zpopmin/#the-wait-list-comes-first', title: 'The wait list comes first' },
   ],
   exercise: {

@@ -37,19 +37,23 @@ export const incident: Incident<Report> = {
   ],
   evidence: [
     {
-      command: 'HGETALL bull:cards:order-502',
-      meaning:
-        'This job ran once, and it was only added at the time of the second card. Its `opts` say to keep just three completed jobs.',
+      command: 'XRANGE bull:cards:events - + COUNT 9',
+      meaning: '`order-502` was added and completed at the time of the first card.',
     },
     {
-      command: 'XRANGE bull:cards:events - +',
+      command: 'HMGET bull:cards:order-502 timestamp atm opts',
       meaning:
-        '`order-502` was added twice, and three other jobs completed in between. `order-503` was also repeated, but its job still existed, so that repeat only caused a `duplicated` event.',
+        'But the job that now has that id was added a minute later, and it ran only once. So it is a second job, and its `opts` say to keep just three completed jobs.',
+    },
+    {
+      command: 'ZRANGE bull:cards:completed 0 -1',
+      meaning:
+        'Only the last three are left. Orders 503 to 505 pushed the first `order-502` out, which made its id free again.',
     },
   ],
   reading: [
-    { path: '/production/at-least-once/', title: 'At-least-once delivery' },
-    { path: '/production/memory/', title: 'When Redis fills up' },
+    { path: '/production/memory/#set-a-retention-limit', title: 'Set a retention limit' },
+    { path: '/field-notes/#deduplication', title: 'How to prevent duplicate jobs' },
   ],
   exercise: {
     title: 'A job id only blocks duplicates while the job exists',

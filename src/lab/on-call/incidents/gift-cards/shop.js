@@ -40,12 +40,12 @@ await pay('eve');
 
 // A rush, with a restart of the webhook at 10:30, and some very late repeats.
 await until(10);
-await pay('fay', 59 * MINUTE);
+await pay('fay', 59.9 * MINUTE);
 await pay('fay');
 for (let n = 1; n <= 12; n++) {
   await pay(`guest-${n}`, (1 + Math.random() * 58) * MINUTE);
 }
-await until(66);
+await until(69.7);
 await pay('gus');
 
 await until(49 * 60);

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Scene } from '#lab/on-call/scene.ts';
 import { encodeWrite } from '#lab/record/write.ts';
 import { annotate } from './annotate.ts';
-import { Snapshot } from './snapshot.ts';
+import { ReadOnlyCli } from './read-only-cli.ts';
 
 const START = Date.UTC(2024, 0, 30, 21);
 const SCENE: Scene = {
@@ -22,14 +22,14 @@ const SCENE: Scene = {
     .map(encodeWrite),
 };
 
-describe('a snapshot', () => {
+describe('the read-only prompt', () => {
   test('has the keys and the clock of the end of the run', () => {
-    const snapshot = new Snapshot(SCENE);
-    expect(snapshot.ask('EXISTS brief').output).toBe('(integer) 0');
-    expect(snapshot.ask('TTL lock').output).toBe('(integer) 31');
-    expect(snapshot.ask('HGETALL hash').output).toBe('1# "f" => "v"');
-    expect(snapshot.ask('XRANGE log - +').output).toBe(`1) ${START + 1000}-0 event=added`);
-    expect(snapshot.ask('HGETALL list').output).toContain('WRONGTYPE');
+    const cli = new ReadOnlyCli(SCENE);
+    expect(cli.ask('EXISTS brief').output).toBe('(integer) 0');
+    expect(cli.ask('TTL lock').output).toBe('(integer) 31');
+    expect(cli.ask('HGETALL hash').output).toBe('1# "f" => "v"');
+    expect(cli.ask('XRANGE log - +').output).toBe(`1) ${START + 1000}-0 event=added`);
+    expect(cli.ask('HGETALL list').output).toContain('WRONGTYPE');
   });
 
   test.each([
@@ -44,25 +44,25 @@ describe('a snapshot', () => {
     [`EVAL "return redis.call('DEL', 'list')" 0`],
     [`EVAL "return redis.pcall('ZREM', 'set', 'a')" 0`],
   ])('refuses %s', (...commands) => {
-    const snapshot = new Snapshot(SCENE);
-    expect(commands.map((command) => snapshot.ask(command).output).at(-1)).toMatch(/READONLY \w+ is a write command/);
-    expect(snapshot.ask('EXISTS list set lock').output).toBe('(integer) 3');
+    const cli = new ReadOnlyCli(SCENE);
+    expect(commands.map((command) => cli.ask(command).output).at(-1)).toMatch(/READONLY \w+ is a write command/);
+    expect(cli.ask('EXISTS list set lock').output).toBe('(integer) 3');
   });
 
   test('allows transactions, scripts and blocking commands that only read', () => {
-    const snapshot = new Snapshot(SCENE);
-    expect(['MULTI', 'LLEN list', 'EXEC'].map((command) => snapshot.ask(command).output).at(-1)).toBe('1) (integer) 1');
-    expect(snapshot.ask(`EVAL "return redis.call('ZCARD', 'set')" 0`).output).toBe('(integer) 1');
-    expect(snapshot.ask('XREAD BLOCK 0 STREAMS log $')).toMatchObject({
+    const cli = new ReadOnlyCli(SCENE);
+    expect(['MULTI', 'LLEN list', 'EXEC'].map((command) => cli.ask(command).output).at(-1)).toBe('1) (integer) 1');
+    expect(cli.ask(`EVAL "return redis.call('ZCARD', 'set')" 0`).output).toBe('(integer) 1');
+    expect(cli.ask('XREAD BLOCK 0 STREAMS log $')).toMatchObject({
       output: '(nil)',
       remark: expect.stringContaining('copy of the keys'),
     });
   });
 
   test('stops an endless script and carries on', () => {
-    const snapshot = new Snapshot(SCENE);
-    expect(snapshot.ask('EVAL "while true do end" 0').output).toContain('(error)');
-    expect(snapshot.ask('LLEN list').output).toBe('(integer) 1');
+    const cli = new ReadOnlyCli(SCENE);
+    expect(cli.ask('EVAL "while true do end" 0').output).toContain('(error)');
+    expect(cli.ask('LLEN list').output).toBe('(integer) 1');
   });
 });
 

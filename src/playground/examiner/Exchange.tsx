@@ -1,14 +1,14 @@
 import { useMemo, type ReactNode } from 'react';
 import type { Scene } from '#lab/on-call/scene.ts';
 import { AnnotatedReply } from './AnnotatedReply.tsx';
-import { Snapshot } from './snapshot.ts';
+import { ReadOnlyCli } from './read-only-cli.ts';
 
 /** One command, and the reply that the scene's keys give. */
 export function Exchange({ scene, command }: { readonly scene: Scene; readonly command: string }): ReactNode {
-  const line = useMemo(() => new Snapshot(scene).ask(command), [scene, command]);
+  const line = useMemo(() => new ReadOnlyCli(scene).ask(command), [scene, command]);
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a long reply scrolls
-    <div className="transcript snapshot-exchange" role="group" aria-label={command} tabIndex={0} translate="no">
+    <div className="transcript examiner-exchange" role="group" aria-label={command} tabIndex={0} translate="no">
       <output aria-live="off">
         <b>{line.command}</b>
         {'\n'}

@@ -1,4 +1,4 @@
-import { Fragment, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { CommandLine } from '../cli.ts';
 import { annotate } from './annotate.ts';
 
@@ -8,16 +8,15 @@ export function AnnotatedReply({ line: { command, output } }: { readonly line: C
     const note = annotate(command, text);
     return (
       // oxlint-disable-next-line react/no-array-index-key -- a reply never changes
-      <Fragment key={index}>
+      <span key={index} className="examiner-line">
         {text}
         {note && (
           <>
             {' '}
-            <span className="snapshot-note">{note}</span>
+            <span className="examiner-note">{note}</span>
           </>
         )}
-        {'\n'}
-      </Fragment>
+      </span>
     );
   });
 }

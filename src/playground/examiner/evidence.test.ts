@@ -5,7 +5,7 @@ import { recordScene } from '#lab/on-call/scene.ts';
 import { run } from '#lab/runtime/run.ts';
 import { MAX_KEYS } from '../pictures.ts';
 import { annotate } from './annotate.ts';
-import { Snapshot } from './snapshot.ts';
+import { ReadOnlyCli } from './read-only-cli.ts';
 
 /** What an incident's text says about its run. Replies are matched with their annotations. */
 interface Claims {
@@ -19,7 +19,6 @@ interface Claims {
 
 const EMPTY = /^\(empty array\)$/;
 const without = (pattern: string): RegExp => new RegExp(`^1# (?!.*(?:${pattern}))`, 's');
-const NO_STALL = /^ 1\) (?!.*stalled)/s;
 
 const CLAIMS: Record<string, Claims> = {
   'lunch-menu': {
@@ -77,10 +76,14 @@ const CLAIMS: Record<string, Claims> = {
   'gift-cards': {
     logs: /10:00:\d\d issued card \w+ to bob.*10:01:\d\d issued card \w+ to bob/s,
     evidence: [
-      /^(?!.*(?:failedReason|"stc")).*jobId.*count\\":3.*added Wed 14 Feb 10:01.*"atm" => "1"/s,
-      /completed jobId=order-502.*completed jobId=order-503.*duplicated jobId=order-503.*completed jobId=order-504.*completed jobId=order-505.*added jobId=order-502/s,
+      /added jobId=order-502.*\n.*\n.*\n.*completed jobId=order-502.*Wed 14 Feb 10:00:\d\d$/,
+      /Wed 14 Feb 10:01:\d\d\n2\) "1"\n.*jobId.*count\\":3/,
+      /^1\) "order-504"\n2\) "order-505"\n3\) "order-502"$/,
     ],
-    feedback: { 'XRANGE bull:cards:events - +': NO_STALL },
+    feedback: {
+      'HGETALL bull:cards:order-502': /^(?!.*(?:failedReason|"stc")).*"atm" => "1"/s,
+      'XRANGE bull:cards:events - +': /^(?!.*stalled).*completed jobId=order-503.*duplicated jobId=order-503/s,
+    },
   },
 };
 
@@ -88,9 +91,9 @@ describe.each([...INCIDENT_DETAILS])('%s', (name, incident) => {
   test('the logs and the keys show what the text says', { timeout: 30_000 }, async () => {
     const { logs, evidence, feedback } = CLAIMS[name]!;
     const scene = await recordScene(incident, run);
-    const snapshot = new Snapshot(scene);
+    const cli = new ReadOnlyCli(scene);
     const ask = (command: string): string =>
-      snapshot.ask(command).output.replaceAll(/^.*$/gm, (line) => `${line} ${annotate(command, line)}`.trimEnd());
+      cli.ask(command).output.replaceAll(/^.*$/gm, (line) => `${line} ${annotate(command, line)}`.trimEnd());
 
     expect(scene.logs.map(({ time, text }) => `${formatTime(time)} ${text}\n`).join('')).toMatch(logs);
     expect(scene.logs.length).toBeLessThanOrEqual(20);
@@ -100,7 +103,7 @@ describe.each([...INCIDENT_DETAILS])('%s', (name, incident) => {
     for (const [command, pattern] of Object.entries(feedback)) expect(ask(command), command).toMatch(pattern);
 
     // The list of keys assumes both of these.
-    const keys = [...snapshot.redis.db.keys()];
+    const keys = [...examiner.redis.db.keys()];
     expect(keys.length).toBeLessThanOrEqual(MAX_KEYS);
     expect(keys.filter((key) => !key.startsWith(`${scene.queue}:`))).toEqual([]);
   });

@@ -1,3 +1,4 @@
+import { formatMoment } from '#lab/on-call/format-time.ts';
 import type { Content } from '#redis/index.ts';
 import { count } from '#ui/words.ts';
 import type { KeyPicture } from '../pictures.ts';
@@ -64,6 +65,9 @@ function describeKey({ content, size }: KeyPicture, suffix: string): string {
   if (content.type === 'string') return suffix.endsWith(':lock') ? 'lock' : 'string';
   if (content.type === 'stream') return count(size, 'event');
   if (content.type !== 'hash') return count(size, suffix === 'repeat' ? 'scheduler' : 'job');
+  // The id of a scheduler's job ends with its due time.
+  const [, due] = /^repeat:.*:(\d+)$/.exec(suffix) ?? [];
+  if (due) return `due ${formatMoment(Number(due)).slice(0, -3)}`;
   const fields = new Map(content.pairs);
   return fields.has('timestamp') ? `${fields.get('name')} job` : 'scheduler';
 }

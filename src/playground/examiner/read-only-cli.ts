@@ -33,7 +33,7 @@ class Replica extends Redis {
 }
 
 /** A redis-cli on the keys that a run left, with the clock stopped at the end of the run. */
-export class Snapshot extends Cli {
+export class ReadOnlyCli extends Cli {
   constructor({ writes, startTime, now }: Scene) {
     super(BriefScripting, { createRedis: (options) => new Replica(options), format: formatCompactly });
     for (const { at, words } of writes.map(decodeWrite)) {

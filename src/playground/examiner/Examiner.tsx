@@ -8,12 +8,12 @@ import { Simulation } from '../simulation.ts';
 import { Transcript } from '../Transcript.tsx';
 import { AnnotatedReply } from './AnnotatedReply.tsx';
 import { listKeys, readCommand, STARTERS } from './key-guide.ts';
-import { Snapshot } from './snapshot.ts';
+import { ReadOnlyCli } from './read-only-cli.ts';
 
 const renderReply = (line: CommandLine): ReactNode => <AnnotatedReply line={line} />;
 
 function openSession(scene: Scene): CliSession {
-  const simulation = new Simulation(() => new Snapshot(scene));
+  const simulation = new Simulation(() => new ReadOnlyCli(scene));
   return new CliSession((log) => simulation.replay(log), { log: [], shown: simulation.replay([]).shown });
 }
 
@@ -25,8 +25,8 @@ export function Examiner({ scene }: { readonly scene: Scene }): ReactNode {
   const { text, turn } = view.announcement;
   const run = (command: readonly string[]): void => void session.run([command]);
   return (
-    <div className="snapshot" translate="no">
-      <div className="snapshot-guide">
+    <div className="examiner" translate="no">
+      <div className="examiner-guide">
         <ButtonGroup label="Start with">
           {STARTERS.map(([label, suffix, type]) => (
             <Button key={label} onClick={() => run(readCommand(`${queue}:${suffix}`, type))}>
@@ -37,7 +37,7 @@ export function Examiner({ scene }: { readonly scene: Scene }): ReactNode {
         <p className="control-label">
           All {view.keys.count} keys, which start with <code>{queue}:</code>
         </p>
-        <ul className="snapshot-keys" aria-label="Keys">
+        <ul className="examiner-keys" aria-label="Keys">
           {listKeys(view.keys.pictures, queue).map(({ key, suffix, role, command }) => (
             <li key={key}>
               <Button onClick={() => run(command)}>
@@ -47,7 +47,7 @@ export function Examiner({ scene }: { readonly scene: Scene }): ReactNode {
           ))}
         </ul>
       </div>
-      <div className="snapshot-cli">
+      <div className="examiner-cli">
         <Transcript lines={view.lines} hidden={view.hidden} renderReply={renderReply} scrollsTo="start" />
         <Prompt session={session} view={view} topic="ZRANGE" />
         {view.problem && (

@@ -1,0 +1,113 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { INCIDENTS } from '#lab/on-call/incidents/index.ts';
+import { expectNoAxeViolations } from './axe.ts';
+import { expect, test } from './fixtures.ts';
+
+/** Opening an incident and checking a fix both run a program in the lab. */
+const RUN = { timeout: 60_000 };
+
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).press('Enter');
+const step = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
+const card = (page: Page, title: string) => page.getByRole('listitem').filter({ hasText: title });
+
+async function storeSolved(page: Page, names: readonly string[]): Promise<void> {
+  const goals = names.map((name) => `exercise/${name}`);
+  const progress = { version: 2, last: null, pages: { '/on-call/': { read: false, right: [], goals } } };
+  await page.addInitScript((text) => {
+    // The lab's sandboxed frames have no storage.
+    if (window === top) localStorage.progress ??= text;
+  }, JSON.stringify(progress));
+}
+
+test('on a small phone, a reader takes the last incident from complaint to debrief', async ({ page }) => {
+  test.slow();
+  const title = 'The auction that wouldn’t end';
+  await page.setViewportSize({ width: 320, height: 640 });
+  await storeSolved(
+    page,
+    INCIDENTS.map(({ name }) => name).filter((name) => name !== 'auction'),
+  );
+  await page.goto('/on-call/');
+  await expect(page.getByText('5 of 6 solved')).toBeVisible();
+  await page.getByRole('link', { name: title }).press('Enter');
+  await expect(page.getByRole('heading', { name: title })).toBeFocused();
+  await expect(page.getByRole('group', { name: 'Logs' })).toContainText('bid on lot-17, ends at 20:02', RUN);
+
+  const transcript = page.getByRole('region', { name: 'Transcript' });
+  await page.getByRole('textbox', { name: 'Command' }).fill('DEL bull:auctions:delayed');
+  await page.keyboard.press('Enter');
+  await expect(transcript).toContainText('DEL is a write command');
+  await press(page, 'Delayed');
+  await expect(transcript).toContainText('due Sat 10 Feb 20:59');
+  await press(page, /^lot-17/);
+  await expect(transcript).toContainText('1 h 2 min');
+
+  await page.getByRole('radio', { name: /no worker has asked/ }).check();
+  await press(page, 'Check my diagnosis');
+  await expect(step(page, 'Name the cause')).toContainText('Ruled out. The job is not overdue');
+  await expect(page.getByRole('main')).not.toContainText('changeDelay');
+  await expectNoAxeViolations(page);
+  await page.getByRole('radio', { name: /whole length/ }).check();
+  await press(page, 'Check my diagnosis');
+  await expect(page.locator(':focus')).toContainText('Diagnosed.');
+
+  // The diagnosis is remembered.
+  await page.reload();
+  const editor = page.getByRole('textbox', { name: /^Code of bids/ });
+  await expect(editor).toBeVisible(RUN);
+  const starter = readFileSync('src/lab/on-call/incidents/auction/bids.js', 'utf8');
+  await editor.press('ControlOrMeta+a');
+  await page.keyboard.insertText(starter.replace('job.delay + 2 * MINUTE', 'endsAt - Date.now()'));
+  await press(page, 'Check');
+  await expect(page.getByRole('status', { name: 'Result' })).toContainText('Solved.', RUN);
+
+  await press(page, 'Read the debrief');
+  await expect(page.getByRole('heading', { name: 'Debrief' })).toBeFocused();
+  await expect(step(page, 'Debrief').getByRole('group', { name: /^ZSCORE/ })).toContainText('due Sat 10 Feb 20:59');
+  await expect(step(page, 'Your shift is over')).toContainText('the end of the course');
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  await expectNoAxeViolations(page);
+
+  await page.goBack();
+  await expect(page.getByRole('link', { name: title })).toBeFocused();
+  await expect(card(page, title)).toContainText('Solved');
+  await expect(page.getByText('6 of 6 solved')).toBeVisible();
+});
+
+for (const { name, title } of INCIDENTS) {
+  test(`${name} opens from a link, and reveals its cause without giving credit`, { tag: '@slow' }, async ({ page }) => {
+    test.slow();
+    await page.goto(`/on-call/#${name}`);
+    await expect(page.getByRole('heading', { name: title })).toBeVisible();
+    await expect(page.getByRole('radio')).toHaveCount(5, RUN);
+    await press(page, 'Show me the cause');
+    await press(page, 'Skip to the debrief');
+
+    const links = page.getByRole('list', { name: 'Further reading' }).getByRole('link');
+    await expect(links.first()).toBeVisible();
+    for (const link of await links.all()) {
+      const [path, anchor] = (await link.getAttribute('href'))!.split('#');
+      const response = await page.request.get(path!);
+      expect(response.ok(), path).toBe(true);
+      if (anchor) expect((await response.text()).includes(`id="${anchor}"`), anchor).toBe(true);
+    }
+
+    await step(page, 'Debrief').getByRole('link', { name: 'All incidents' }).click();
+    await expect(card(page, title)).toContainText('Unsolved');
+  });
+}
+
+test.describe('without a connection', () => {
+  test.use({ serviceWorkers: 'block', expectedFaults: /load|fetch|import/i });
+
+  test('an incident says that it failed to load, and can be tried again', async ({ page, context }) => {
+    await page.goto('/on-call/', { waitUntil: 'networkidle' });
+    await context.setOffline(true);
+    await page.getByRole('link', { name: INCIDENTS[0]!.title }).click();
+    await expect(page.getByRole('status').filter({ hasText: 'failed to load' })).toBeVisible();
+    await context.setOffline(false);
+    await press(page, 'Try again');
+    await expect(page.getByRole('group', { name: 'Logs' })).toBeVisible(RUN);
+  });
+});
