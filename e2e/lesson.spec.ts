@@ -1,10 +1,13 @@
 /** What a lesson holds beside its figures: blocks that run, predictions, terms, real code. */
 import type { Locator, Page } from '@playwright/test';
-import { solve } from '#lesson/quiz/question.ts';
-import { QUESTIONS, type QuestionName } from '#lesson/questions/index.ts';
+import { readFileSync } from 'node:fs';
+import { pose, type Posed } from '#lesson/quiz/posed.ts';
+import type { QuestionName } from '#lesson/questions/index.ts';
+import { questionsOn } from '#site/build/course-files.ts';
+import { LESSONS } from '#site/course-map.ts';
 import { expect, wake } from './fixtures.ts';
 import { test } from './one-tab.ts';
-import { moveTo } from './reading.ts';
+import { answerRightly, answerWrongly, moveTo, posedIn } from './reading.ts';
 
 const FIFO = '/r4-03/fifo-within-a-tier/';
 
@@ -15,12 +18,32 @@ async function openBlock(page: Page, address: string): Promise<Locator> {
   return block;
 }
 
-async function openPrediction(page: Page, address: string, name: QuestionName): Promise<Locator> {
-  await page.goto(address);
-  const prediction = page.locator(`[data-predict="${name}"]`);
-  await wake(prediction);
-  return prediction;
+/** Opens the first question in the main line of a lesson that suits a test, so that lessons can change their questions. */
+async function findQuestion(page: Page, suits: (posed: Posed) => boolean): Promise<Locator> {
+  for (const lesson of LESSONS) {
+    const mdx = readFileSync(lesson.file, 'utf8');
+    for (const name of questionsOn(lesson, { skipDeeper: true })) {
+      const seed = Number(new RegExp(String.raw`question="${name}"\s+seed=\{(\d+)`).exec(mdx)?.[1] ?? 1);
+      if (!suits(pose(name as QuestionName, seed))) continue;
+      await page.goto(lesson.url);
+      const prediction = page.locator(`[data-predict="${name}"]`);
+      await expect(prediction).toHaveAttribute('data-seed', String(seed));
+      return prediction;
+    }
+  }
+  throw new Error('No lesson asks a question that suits this test.');
 }
+
+async function openQuestion(page: Page, suits: (posed: Posed) => boolean): Promise<Posed & { prediction: Locator }> {
+  const prediction = await findQuestion(page, suits);
+  await wake(prediction);
+  return { ...(await posedIn(prediction)), prediction };
+}
+
+const isGeneratedPick = ({ asked, evidence }: Posed): boolean =>
+  asked.kind === 'pick' && !asked.isProse && evidence.length > 0;
+/** Text as it is displayed, without the marks around code. */
+const shown = (text: string): string => text.replaceAll('`', '');
 
 test.describe('a block of commands', () => {
   test('is edited and run in place by keyboard alone, and reset', async ({ page }) => {
@@ -92,48 +115,70 @@ test('a cron pattern has the runs that the build found, until another one is ask
 });
 
 test.describe('a prediction', () => {
-  test('marks the right option after a wrong answer, and allows another try', async ({ page }) => {
-    const prediction = await openPrediction(page, FIFO, 'counter-on-off');
-    const { answer } = solve(QUESTIONS['counter-on-off'](1));
-    await page.evaluate(() => {
-      const heard: unknown[] = [];
-      Object.assign(window, { heard });
-      document.addEventListener('predict', (event) => heard.push((event as CustomEvent).detail));
-    });
-    const check = prediction.getByRole('button', { name: 'Check' });
+  test('marks the right option after a wrong answer, and shows the commands that prove it', async ({ page }) => {
+    const { prediction, answer, evidence } = await openQuestion(page, isGeneratedPick);
     const status = prediction.getByRole('status');
-
-    await check.click();
+    await prediction.getByRole('button', { name: 'Check' }).click();
     await expect(status).toHaveText('Choose an answer first.');
 
-    await prediction
-      .getByRole('radio')
-      .and(prediction.locator(`:not(label:has-text("${answer[0]}") input)`))
-      .first()
-      .check();
-    await check.click();
-    await expect(status).toContainText('Not quite.');
+    await answerWrongly(prediction);
     await expect(status).toContainText(`The answer is ${answer[0]}.`);
-    await expect(prediction.locator('label[data-correct="true"]')).toHaveText(answer[0]);
+    await expect(prediction.locator('label[data-correct="true"]')).toHaveText(answer[0]!);
     const transcript = prediction.locator('details pre');
     await expect(transcript).toBeHidden();
     await prediction.getByText('Show the commands').click();
-    await expect(transcript).toContainText(`1) "${answer[0]}"`);
+    await expect(transcript).toBeVisible();
+    await expect(transcript).toContainText(evidence.at(-1)!.command);
 
-    await prediction.getByRole('radio', { name: answer[0]! }).check();
+    await prediction.locator('label[data-correct="true"]').click();
     await expect(status).toBeEmpty();
-    await check.click();
-    await expect(status).toContainText('Correct.');
-    expect(await page.evaluate(() => (window as unknown as { heard: unknown[] }).heard)).toEqual([
-      { question: 'counter-on-off', right: false },
-      { question: 'counter-on-off', right: true },
-    ]);
+  });
+
+  test('gives no credit for copying the revealed answer, but does for a new variant', async ({ page }) => {
+    const { prediction } = await openQuestion(page, isGeneratedPick);
+    const credited = (): Promise<string[]> =>
+      page.evaluate(() => JSON.parse(localStorage.getItem('progress')!).pages[location.pathname]?.right ?? []);
+    const [name, seed] = [await prediction.getAttribute('data-predict'), await prediction.getAttribute('data-seed')];
+    await answerWrongly(prediction);
+    await answerRightly(prediction);
+    expect(await credited()).toEqual([]);
+
+    await prediction.getByRole('button', { name: 'Try another' }).press('Enter');
+    await expect(prediction).toHaveAttribute('data-seed', String(Number(seed) + 1));
+    await expect(prediction.locator('.predict-prompt')).toBeFocused();
+    await expect(prediction.getByRole('radio', { checked: true })).toHaveCount(0);
+    await answerRightly(prediction);
+    expect(await credited()).toEqual([name]);
+  });
+
+  test('that asks for a reason addresses the wrong option that was chosen', async ({ page }) => {
+    const { prediction, asked } = await openQuestion(
+      page,
+      (posed) => posed.asked.kind === 'pick' && posed.asked.isProse === true,
+    );
+    const chosen = await answerWrongly(prediction);
+    const { [chosen]: feedback, ...others } = (asked.kind === 'pick' && asked.feedback) || {};
+    await expect(prediction.getByRole('status')).toContainText(shown(feedback!));
+    for (const other of Object.values(others)) await expect(prediction).not.toContainText(shown(other));
+  });
+
+  test('holds back commands that give the answer away until it is checked', async ({ page }) => {
+    const { prediction, given } = await openQuestion(
+      page,
+      (posed) => posed.asked.hidesGiven === true && posed.given.length > 0,
+    );
+    await expect(prediction).not.toContainText(given[0]!.command);
+    await answerRightly(prediction);
+    await prediction.getByText('Show the commands').click();
+    for (const { command } of given) await expect(prediction).toContainText(command, { useInnerText: true });
   });
 
   test('typed is judged as a number', async ({ page }) => {
-    const prediction = await openPrediction(page, '/r4-03/zpopmin/', 'counter-after-empty');
-    const { answer } = solve(QUESTIONS['counter-after-empty'](1));
-    const input = prediction.getByRole('textbox', { name: 'Arrival number' });
+    const { prediction, answer } = await openQuestion(
+      page,
+      (posed) => posed.asked.kind === 'number' && /^\d+$/.test(posed.answer[0]!),
+    );
+    const input = prediction.getByRole('textbox');
     const status = prediction.getByRole('status');
     await input.fill('many');
     await input.press('Enter');
@@ -144,8 +189,7 @@ test.describe('a prediction', () => {
   });
 
   test('is put in order by keyboard, each move spoken', async ({ page }) => {
-    const prediction = await openPrediction(page, FIFO, 'equal-scores');
-    const { answer } = solve(QUESTIONS['equal-scores'](1));
+    const { prediction, answer } = await openQuestion(page, ({ asked }) => asked.kind === 'order');
     await prediction.getByRole('button', { name: 'Check' }).click();
     await expect(prediction).toContainText('Not quite.');
     for (const [place, item] of answer.entries()) await moveTo(prediction, item, place);
@@ -155,20 +199,6 @@ test.describe('a prediction', () => {
       .press('Enter');
     await expect(prediction.getByRole('status').first()).toHaveText(`${answer.at(-1)} is already at the bottom.`);
     await prediction.getByRole('button', { name: 'Check' }).press('Enter');
-    await expect(prediction).toContainText('Correct.');
-  });
-
-  test('gives another of its kind, and goes there', async ({ page }) => {
-    const prediction = await openPrediction(page, FIFO, 'counter-on-off');
-    const first = await prediction.locator('.predict-prompt').innerText();
-    await prediction.getByRole('radio').first().check();
-    await prediction.getByRole('button', { name: 'Try another' }).press('Enter');
-    await expect(prediction.locator('.predict-prompt')).toBeFocused();
-    expect(await prediction.locator('.predict-prompt').innerText()).not.toBe(first);
-    await expect(prediction.getByRole('radio', { checked: true })).toHaveCount(0);
-    const { answer } = solve(QUESTIONS['counter-on-off'](2));
-    await prediction.getByRole('radio', { name: answer[0]! }).check();
-    await prediction.getByRole('button', { name: 'Check' }).click();
     await expect(prediction).toContainText('Correct.');
   });
 });
@@ -211,10 +241,10 @@ test.describe('without JavaScript', () => {
     await page.goto(FIFO);
     await expect(page.locator('.redis-block').first().locator('output')).toContainText('1) "zeta"');
     await expect(page.getByRole('button', { name: 'Edit and run' }).first()).toBeDisabled();
-    const prediction = page.locator('[data-predict="counter-on-off"]');
+    const prediction = await findQuestion(page, isGeneratedPick);
     await expect(prediction.getByRole('button', { name: 'Check' })).toBeDisabled();
     await prediction.locator('summary').click();
-    const { answer } = solve(QUESTIONS['counter-on-off'](1));
+    const { answer } = await posedIn(prediction);
     await expect(prediction.locator('details')).toContainText(`The answer is ${answer[0]}.`);
   });
 });

@@ -11,7 +11,7 @@ function plain(text: string): string {
   return words.replaceAll(/[^\p{L}\p{N}]+/gu, '');
 }
 
-for (const { url, title, code } of COURSE) {
+for (const { url, title, code, sources } of COURSE) {
   test(`${url}index.md has every command and the recap of its page, and its links lead somewhere`, () => {
     const [html, markdown] = [read(`${url}index.html`), read(`${url}index.md`)];
     expect(markdown).toMatch(/^# /);
@@ -23,6 +23,8 @@ for (const { url, title, code } of COURSE) {
       ...html.matchAll(/<b class="wire-command">(.*?)<\/b>/gs),
     ].map(([, part = '']) => part);
     if (code) expect(parts.length).toBeGreaterThan(html.includes('<figure data-figure') ? 1 : 0);
+    if (sources.length > 0) expect(markdown).toContain('\n## Sources\n');
+    expect(markdown).not.toContain('End of the lesson');
     const isInstrument = url === '/playground/';
     expect(isInstrument ? [] : parts.filter((part) => !said.includes(plain(part)))).toEqual([]);
 

@@ -19,6 +19,8 @@ test('a printed lesson has its text, its code in whole lines, and its addresses,
   await expect(page.getByRole('banner')).toBeHidden();
 
   const source = page.locator('section[aria-labelledby="sources"] a').first();
+  await expect(source).toBeVisible();
+  await expect(page.getByRole('navigation', { name: 'What to do next' })).toBeHidden();
   const address = await source.evaluate((link) => getComputedStyle(link, '::after').content);
   expect(address).toContain(await source.getAttribute('href'));
   const cut = await page

@@ -1,7 +1,7 @@
 /** What a reader does with a lesson. */
 import type { Locator, Page } from '@playwright/test';
+import { pose, type Posed } from '#lesson/quiz/posed.ts';
 import type { QuestionName } from '#lesson/questions/index.ts';
-import { pose } from '#lesson/quiz/posed.ts';
 import { expect, wake } from './fixtures.ts';
 
 /** Moves an item of a prediction with the keyboard alone. */
@@ -14,11 +14,28 @@ export async function moveTo(prediction: Locator, item: string, place: number): 
   }
 }
 
+/** The variant that a question is showing, with its answer. */
+export async function posedIn(prediction: Locator): Promise<Posed> {
+  const name = (await prediction.getAttribute('data-predict')) as QuestionName;
+  return pose(name, Number(await prediction.getAttribute('data-seed')));
+}
+
+/** Checks a wrong option of a multiple-choice question, and returns that option. */
+export async function answerWrongly(prediction: Locator): Promise<string> {
+  await wake(prediction);
+  const { asked, answer } = await posedIn(prediction);
+  if (asked.kind !== 'pick') throw new Error(`Not multiple choice: ${asked.prompt}`);
+  const index = asked.options.findIndex((option) => option !== answer[0]);
+  await prediction.getByRole('radio').nth(index).check();
+  await prediction.getByRole('button', { name: 'Check' }).click();
+  await expect(prediction).toContainText('Not quite.');
+  return asked.options[index]!;
+}
+
 /** Answers a question correctly. */
 export async function answerRightly(prediction: Locator): Promise<void> {
   await wake(prediction);
-  const name = (await prediction.getAttribute('data-predict')) as QuestionName;
-  const { asked: question, answer } = pose(name, Number(await prediction.getAttribute('data-seed')));
+  const { asked: question, answer } = await posedIn(prediction);
   switch (question.kind) {
     case 'pick':
       // Once an answer has been checked, the option's name includes its mark.
@@ -44,12 +61,21 @@ export async function searchFor(page: Page, command: string): Promise<void> {
   await expect(page).toHaveTitle(new RegExp(command));
 }
 
+/** The part of a lesson's ending with its status and its Next link. */
+export const endingOf = (page: Page): Locator => page.getByRole('navigation', { name: 'What to do next' });
+
+export const nextLink = (page: Page): Locator => page.getByRole('main').locator('a[rel="next"]');
+
+/** Waits for the load event too, because a partly parsed page is missing some of its questions. */
+export const arriveAt = (page: Page, path: string): Promise<void> =>
+  page.waitForURL(({ pathname }) => pathname === path);
+
 /** Comes to the end of the lesson that is open, and waits until the page has noticed. */
 export async function readToTheEnd(page: Page): Promise<void> {
   const path = new URL(page.url()).pathname;
   // What wakes on the way may be taller than it was, and push the end out of sight again.
   await expect(async () => {
-    await page.getByRole('heading', { name: 'Sources', exact: true }).scrollIntoViewIfNeeded();
+    await endingOf(page).scrollIntoViewIfNeeded();
     const progress = await page.evaluate(() => JSON.parse(localStorage.getItem('progress') ?? '{}'));
     expect(progress.pages?.[path]?.read).toBe(true);
   }).toPass();

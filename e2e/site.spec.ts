@@ -39,21 +39,9 @@ for (const path of PAGES) {
 
 const LESSON = '/r4-03/fifo-within-a-tier/';
 
-test('the lesson menu opens at the current page and closes again', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/r4-06/');
-  const menu = page.getByRole('navigation', { name: 'Lessons' });
-  await page.getByRole('button', { name: 'Lessons' }).click();
-  await expect(menu.locator('[aria-current]')).toBeFocused();
-  await expect(menu.locator('[aria-current]')).toBeInViewport();
-  await expectNoAxeViolations(page);
-  await menu.getByRole('button', { name: 'Close' }).click();
-  await expect(menu).toBeHidden();
-});
-
 test('the opening figure starts beside the title and is sticky only if it fits', async ({ page }) => {
   await page.goto(LESSON);
-  await expect(page.getByRole('navigation', { name: 'Breadcrumb' })).toContainText('Lesson 2 of 3');
+  await expect(page.getByRole('navigation', { name: 'Breadcrumb' })).toContainText('Lesson 3 of 4');
   const column = page.locator('.hero > .pair-figure');
   for (const [width, min, max] of [
     [1199, 562, 800],
@@ -137,7 +125,7 @@ test('translation changes prose but leaves figures and command blocks working', 
   await block.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(block).toContainText('(integer) 4711');
 
-  const card = page.locator('[data-predict="counter-on-off"]');
+  const card = page.locator('[data-predict]:has([type="radio"])').first();
   await wake(card);
   for (const option of (await card.getByRole('radio').all()).slice(0, 2)) {
     await page.evaluate(translatePage);

@@ -1,4 +1,4 @@
-import { ROUTE_NAMES, type Route } from '#reader/route.ts';
+import type { Route } from '#reader/route.ts';
 import { COURSE, LESSONS, pagesInside, type CoursePage } from './course-map.ts';
 
 /** These lessons must make sense without the others. */
@@ -47,7 +47,7 @@ export interface LessonGroup {
 /** A lesson that is not on the core path belongs to its module on either route. */
 export function groupOf(lesson: CoursePage, route: Route): LessonGroup {
   if (route === 'core' && CORE_PATH.includes(lesson.url))
-    return { kind: 'core', title: ROUTE_NAMES.core, lessons: CORE_PATH, review: '/review/?route=core' };
+    return { kind: 'core', title: 'Core path', lessons: CORE_PATH, review: '/review/?route=core' };
   const module = LESSONS.find(
     (page) => page.kind === 'module' && (page === lesson || pagesInside(page).includes(lesson)),
   );

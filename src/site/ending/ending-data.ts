@@ -1,7 +1,6 @@
 /** Gathers what a lesson's ending needs from the course's source, so it cannot run in a browser. */
-import { GOALS } from '#figures/workshop/goals.ts';
 import type { Route } from '#reader/route.ts';
-import { questionsOn } from '../build/course-files.ts';
+import { activitiesOn } from '../build/activities.ts';
 import { LESSONS, type CoursePage } from '../course-map.ts';
 import { adjacentPages, describePosition, groupOf, WORKSHOP_PATH } from '../routes.ts';
 import { cardFor, toPageLink, type Card, type PageLink } from './card.ts';
@@ -20,15 +19,10 @@ export interface EndingData {
   readonly lessons: readonly PageLink[];
 }
 
-const WORKSHOP_TASKS = GOALS.filter(({ isExtra }) => !isExtra).map(({ name }) => `workshop/${name}`);
-
 export function gatherEnding(lesson: CoursePage): EndingData {
+  const { questions, tasks } = activitiesOn(lesson);
   return {
-    work: {
-      path: lesson.url,
-      questions: questionsOn(lesson, { skipDeeper: true }),
-      tasks: lesson.url === WORKSHOP_PATH ? WORKSHOP_TASKS : [],
-    },
+    work: { path: lesson.url, questions, tasks },
     routes: { core: gatherRoute(lesson, 'core'), full: gatherRoute(lesson, 'full') },
     lessons: LESSONS.map(toPageLink),
   };

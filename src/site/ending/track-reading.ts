@@ -22,7 +22,13 @@ export function trackVisit(path: string): void {
  */
 export function trackArrival(path: string, ending: HTMLElement, onApproach: (isApproaching: boolean) => void): void {
   const finish = (): void => updateProgress((progress) => markRead(progress, path));
-  let wasBelow = false;
+  const { top } = ending.getBoundingClientRect();
+  // A link to the recap or the sources scrolls the page by itself, which is not reading.
+  const target = document.getElementById(location.hash.slice(1));
+  const isLinkedToEnd = target !== null && top - target.getBoundingClientRect().top < innerHeight;
+  // On a slow connection, the reader may get to the end before this script does.
+  let wasBelow = !isLinkedToEnd && top + scrollY > innerHeight;
+
   const observer = new IntersectionObserver((entries) => {
     for (const { isIntersecting, boundingClientRect } of entries) {
       if (wasBelow && isIntersecting) finish();
@@ -31,10 +37,6 @@ export function trackArrival(path: string, ending: HTMLElement, onApproach: (isA
     onApproach(wasBelow);
   });
   const observe = (): void => observer.observe(ending);
-
-  // A link to the recap or the sources scrolls the page by itself, which is not reading.
-  const target = document.getElementById(location.hash.slice(1));
-  const isLinkedToEnd = target && ending.getBoundingClientRect().top - target.getBoundingClientRect().top < innerHeight;
   if (isLinkedToEnd) for (const type of INPUT_EVENTS) addEventListener(type, observe, { once: true, passive: true });
   else observe();
   // Finishing can change where Next leads, so it waits until the link has been followed.

@@ -1,0 +1,72 @@
+/** The end of a lesson: when it counts as read, what it offers, and its folded sections. */
+import type { Page } from '@playwright/test';
+import { EMPTY_PROGRESS, markRead } from '#reader/progress.ts';
+import { WORKSHOP_PATH } from '#site/routes.ts';
+import { expect, test } from './fixtures.ts';
+import { endingOf, nextLink, readToTheEnd } from './reading.ts';
+
+const LAST_OF_MODULE = '/r4-03/zpopmin/';
+
+async function haveRead(page: Page, lessons: readonly string[]): Promise<void> {
+  const progress = JSON.stringify(lessons.reduce(markRead, EMPTY_PROGRESS));
+  await page.addInitScript((text) => void (localStorage['progress'] ??= text), progress);
+}
+
+/** Lets intersection observers report, then returns the pages that are marked as read. */
+async function readPages(page: Page): Promise<string[]> {
+  return page.evaluate(async () => {
+    for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
+    const pages: Record<string, { read: boolean }> = JSON.parse(localStorage['progress']).pages;
+    return Object.keys(pages).filter((path) => pages[path]!.read);
+  });
+}
+
+test('links to a skipped lesson, and acknowledges the module once that is read too', async ({ page }) => {
+  await haveRead(page, ['/r4-03/', '/r4-03/packing-two-keys/']);
+  await page.goto(LAST_OF_MODULE);
+  await readToTheEnd(page);
+  const ending = endingOf(page);
+  await expect(ending).toContainText('Lesson complete');
+  await expect(ending).toContainText('You have 1 lesson left in this module');
+  await ending.getByRole('link', { name: 'FIFO within a tier' }).click();
+  await page.waitForURL(/fifo/);
+
+  // The cards are in place before the reader arrives, so they do not move under a finger.
+  const cards = ['Review this module', 'Backoff and retry', 'Build a queue, step 5'];
+  await expect(ending.getByRole('link')).toContainText(cards);
+  const { height } = (await ending.boundingBox())!;
+  await readToTheEnd(page);
+  await expect(ending).toContainText('Module complete');
+  expect((await ending.boundingBox())!.height).toBeCloseTo(height, 1);
+  await expect(ending.getByRole('link').first()).toHaveAttribute('href', '/review/?module=r4-03');
+});
+
+for (const id of ['sources', 'related']) {
+  test(`a link to #${id} opens that section without marking the lesson as read`, async ({ page }) => {
+    const entry = page.locator(`section[aria-labelledby="${id}"] li`).first();
+    await page.goto(`${LAST_OF_MODULE}#${id}`);
+    await expect(entry).toBeInViewport();
+    expect(await readPages(page)).toEqual([]);
+    await page.locator(`#${id}`).click();
+    await expect(entry).toBeHidden();
+  });
+}
+
+test('does not call the workshop complete because its end was reached', async ({ page }) => {
+  await page.goto(WORKSHOP_PATH);
+  await endingOf(page).scrollIntoViewIfNeeded();
+  await expect(endingOf(page)).toContainText('Workshop not started 0 of 12 tasks');
+  await nextLink(page).click();
+  await page.waitForURL('/production/');
+  expect(await readPages(page)).toEqual([]);
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('offers the next lesson and opens linked sources', async ({ page }) => {
+    await page.goto(`${LAST_OF_MODULE}#sources`);
+    await expect(page.locator('section[aria-labelledby="sources"] li').first()).toBeVisible();
+    await expect(endingOf(page).getByRole('link')).toHaveAttribute('href', '/r4-04/');
+  });
+});
