@@ -12,10 +12,13 @@ interface DebriefProps extends Pick<KeyTools, 'Exchange'> {
   readonly next: IncidentSummary | undefined;
 }
 
-export function Debrief({ incident: { evidence, reading }, scene, next, Exchange }: DebriefProps): ReactNode {
+export function Debrief({ incident: { exercise, evidence, reading }, scene, next, Exchange }: DebriefProps): ReactNode {
   return (
     <>
       <p>
+        <strong>
+          <Prose text={exercise.title} />.
+        </strong>{' '}
         These commands settle it. They work on a real queue too, but if it is large, ask for a small range rather than
         the whole key.
       </p>

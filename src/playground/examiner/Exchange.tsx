@@ -7,8 +7,7 @@ import { ReadOnlyCli } from './read-only-cli.ts';
 export function Exchange({ scene, command }: { readonly scene: Scene; readonly command: string }): ReactNode {
   const line = useMemo(() => new ReadOnlyCli(scene).ask(command), [scene, command]);
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a long reply scrolls
-    <div className="transcript examiner-exchange" role="group" aria-label={command} tabIndex={0} translate="no">
+    <div className="transcript examiner-exchange" role="group" aria-label={command} translate="no">
       <output aria-live="off">
         <b>{line.command}</b>
         {'\n'}

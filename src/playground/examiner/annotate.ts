@@ -17,6 +17,8 @@ const SPANS = new Set(['delay', 'every', 'offset']);
 /** Explains one line of a command's reply, or returns '' if there is nothing to decode. */
 export function annotate(command: string, line: string): string {
   const [, field = '', value = line] = /^\s*\d+# "(.*?)" => "(.*)"$/.exec(line) ?? [];
+  // Its times repeat those of the other fields.
+  if (field === 'opts') return '';
   if (SPANS.has(field)) return Number(value) > 0 ? formatSpan(Number(value)) : '';
   // A number inside JSON or a stream entry is labelled with its name.
   const numbers = [...value.matchAll(/(?:(\w+)(?:\\":|=))?(?<![\d.])(\d{10,16})(?!\d)/g)].flatMap(

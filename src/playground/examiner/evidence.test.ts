@@ -103,7 +103,7 @@ describe.each([...INCIDENT_DETAILS])('%s', (name, incident) => {
     for (const [command, pattern] of Object.entries(feedback)) expect(ask(command), command).toMatch(pattern);
 
     // The list of keys assumes both of these.
-    const keys = [...examiner.redis.db.keys()];
+    const keys = [...cli.redis.db.keys()];
     expect(keys.length).toBeLessThanOrEqual(MAX_KEYS);
     expect(keys.filter((key) => !key.startsWith(`${scene.queue}:`))).toEqual([]);
   });

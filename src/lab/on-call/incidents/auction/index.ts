@@ -60,7 +60,7 @@ export const incident: Incident<readonly Lot[]> = {
     { path: '/field-notes/#changed-delay', title: 'A job runs late after changeDelay()' },
   ],
   exercise: {
-    title: 'changeDelay() counts from now',
+    title: '`changeDelay()` counts from now',
     symptom:
       'The bid at 19:57 changed the delay from 60 minutes to 62. A new delay counts from the moment you change it, so the job is now due at 20:59.',
     goal: 'Close every lot once, no earlier than its closing time and at most 2 seconds after it. A lot can be extended several times.',

@@ -79,7 +79,7 @@ export const incident: Incident<readonly Parcel[]> = {
     { path: '/r4-03/zpopmin/#the-wait-list-comes-first', title: 'The wait list comes first' },
   ],
   exercise: {
-    title: 'promoteJobs() ignores priority',
+    title: '`promoteJobs()` ignores priority',
     symptom:
       'The release pushed every held job onto the `wait` list, whatever its priority. A worker empties that list before it looks at `prioritized`.',
     goal: 'The packer must always take the most urgent parcel that is ready. Hold economy parcels until the release at 08:30, and pack every parcel once by 10:30.',
