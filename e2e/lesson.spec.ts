@@ -157,7 +157,8 @@ test.describe('a prediction', () => {
       (posed) => posed.asked.kind === 'pick' && posed.asked.isProse === true,
     );
     const chosen = await answerWrongly(prediction);
-    const { [chosen]: feedback, ...others } = (asked.kind === 'pick' && asked.feedback) || {};
+    const all: Readonly<Record<string, string>> = (asked.kind === 'pick' && asked.feedback) || {};
+    const { [chosen]: feedback, ...others } = all;
     await expect(prediction.getByRole('status')).toContainText(shown(feedback!));
     for (const other of Object.values(others)) await expect(prediction).not.toContainText(shown(other));
   });

@@ -33,7 +33,7 @@ function gatherRoute(lesson: CoursePage, route: Route): RouteData {
   const { prev, next } = adjacentPages(lesson.url, route);
   const caption = [
     lesson.url === WORKSHOP_PATH
-      ? 'The workshop is complete when every task is done'
+      ? 'Do every task to complete the workshop'
       : `${describePosition(lesson, route)} · ${group.title}`,
     route === 'core' && group.kind !== 'core' && 'Not on the core path',
   ];
