@@ -1,6 +1,6 @@
-import { contentOf, toText } from '#redis/index.ts';
+import { toText } from '#redis/index.ts';
 import type { Keyspace } from '#redis/structures/keyspace.ts';
-import type { Value } from '#redis/structures/value.ts';
+import { listEntries, type Entry } from '../../record/list-entries.ts';
 import { clip } from '../describe-error.ts';
 import { START_TIME, type Trial } from '../trial.ts';
 import { formatElapsed } from './format-elapsed.ts';
@@ -38,14 +38,16 @@ export function takeSnapshot({ redis: { db }, now }: Trial, jobs: readonly strin
 
 function describeKey(db: Keyspace, key: string, jobs: readonly string[]): TracedKey {
   const value = db.get(key)!;
-  const members = listMembers(value).map((member) => ({
-    ...member,
-    job: jobs.find(
-      (id) =>
-        mentions(member.name, id) ||
-        (typeof value !== 'string' && value.type === 'stream' && mentions(member.detail, id)),
-    ),
-  }));
+  const members = listEntries(value, MAX_SEARCHED)
+    .map(toMember)
+    .map((member) => ({
+      ...member,
+      job: jobs.find(
+        (id) =>
+          mentions(member.name, id) ||
+          (typeof value !== 'string' && value.type === 'stream' && mentions(member.detail, id)),
+      ),
+    }));
   const type = typeof value === 'string' ? 'string' : value.type.replace('zset', 'sorted set');
   const expireAt = db.expireAt(key);
   return {
@@ -56,27 +58,15 @@ function describeKey(db: Keyspace, key: string, jobs: readonly string[]): Traced
   };
 }
 
-function listMembers(value: Value): Member[] {
-  const content = contentOf(value, MAX_SEARCHED);
-  switch (content.type) {
-    case 'string':
-      return [toMember(content.value)];
-    case 'zset':
-      return content.members.map(({ member, score }) => ({ ...toMember(member, String(score)), score }));
-    case 'hash':
-      return content.pairs.map(([field, text]) => toMember(field, text));
-    case 'stream':
-      return content.rows.map(({ id, fields }) => toMember(id, fields.join(' ')));
-    default:
-      return content.elements.map((element) => toMember(element));
-  }
-}
-
 /** A Unix time is shown on the run's clock too, where it can be compared with the rows. */
-function toMember(name: string, detail = ''): Member {
+function toMember({ name, detail, ...rest }: Entry): Member {
   const elapsed = Number(detail) - START_TIME;
   const isTime = elapsed >= 0 && elapsed < TWO_MONTHS;
-  return { name: shorten(name), detail: isTime ? `${formatElapsed(elapsed)} (${shorten(detail)})` : shorten(detail) };
+  return {
+    ...rest,
+    name: shorten(name),
+    detail: isTime ? `${formatElapsed(elapsed)} (${shorten(detail)})` : shorten(detail),
+  };
 }
 
 const shorten = (bytes: string): string => clip(toText(bytes.slice(0, 400)), 100);

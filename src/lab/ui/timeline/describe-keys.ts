@@ -1,11 +1,12 @@
 import { fireTime, unpackPrioritized } from '#emq/scores.ts';
-import { contentOf, toText } from '#redis/index.ts';
+import { toText } from '#redis/index.ts';
 import { Hash } from '#redis/structures/hash.ts';
 import type { Keyspace } from '#redis/structures/keyspace.ts';
 import { List } from '#redis/structures/list.ts';
-import { typeName, type Value } from '#redis/structures/value.ts';
+import { typeName } from '#redis/structures/value.ts';
 import type { Tone } from '#ui/drawing/index.ts';
 import { STATE_KEYS } from '../../record/job-tracker.ts';
+import { listEntries, type Entry } from '../../record/list-entries.ts';
 import { splitKey } from '../../record/write.ts';
 import { roughTime, LOOKS } from './format.ts';
 
@@ -57,7 +58,9 @@ export function describeKey(
   const [queue, suffix] = splitKey(key);
   const state = queues.has(queue) ? STATE_KEYS.get(suffix) : undefined;
   const isFromEnd = state !== undefined && value instanceof List;
-  const cards = isFromEnd ? value.range(-MAX_CARDS, -1).map((id) => card(id)) : cardsOf(value);
+  const cards = isFromEnd
+    ? value.range(-MAX_CARDS, -1).map((name) => toCard({ name, detail: '' }))
+    : listEntries(value, MAX_CARDS).map(toCard);
 
   function asJob(entry: Card): Card {
     const hash = db.get(`${queue}:${entry.member}`);
@@ -84,24 +87,8 @@ export function describeKey(
   };
 }
 
-function cardsOf(value: Value): Card[] {
-  const content = contentOf(value, MAX_CARDS);
-  switch (content.type) {
-    case 'string':
-      return [card(content.value)];
-    case 'zset':
-      return content.members.map(({ member, score }) => ({ ...card(member, String(score)), score }));
-    case 'hash':
-      return content.pairs.map(([field, text]) => card(field, text));
-    case 'stream':
-      return content.rows.map(({ id, fields }) => card(id, fields.join(' ')));
-    default:
-      return content.elements.map((element) => card(element));
-  }
-}
-
-function card(member: string, detail = ''): Card {
-  return { member, name: shorten(member), detail: shorten(detail) };
+function toCard({ name, detail, ...rest }: Entry): Card {
+  return { ...rest, member: name, name: shorten(name), detail: shorten(detail) };
 }
 
 function shorten(bytes: string): string {
