@@ -9,6 +9,7 @@ test('an exercise loads on demand, judges a fix, keeps the draft and counts towa
   const card = page.getByRole('region', { name: 'The reset email waits behind newsletters' });
   const editor = card.getByRole('textbox', { name: /api\.js/ });
   const result = card.getByRole('status', { name: 'Result' });
+  const explanation = card.getByText(/^Why our fix works: A job with no priority runs before any job that has one/);
   const press = (name: string): Promise<void> => card.getByRole('button', { name, exact: true }).click();
   async function type(source: string): Promise<void> {
     await editor.press('ControlOrMeta+a');
@@ -18,9 +19,10 @@ test('an exercise loads on demand, judges a fix, keeps the draft and counts towa
   await page.goto('/r4-03/zpopmin/');
   await card.scrollIntoViewIfNeeded();
   expect(labRequests()).toEqual([]);
+  await expect(explanation).toBeHidden();
   await press('Open the exercise');
   await press('Check');
-  await expect(result).toContainText(/Not fixed yet.*ann waited 1\d\.\d s/);
+  await expect(result).toContainText(/Not fixed yet.*ann waited \d\d\.\d s/);
   await expect(card.getByRole('log')).toContainText('sending reset to ann');
   await expect(card.getByText('✓ Solved')).toBeHidden();
   expect(labRequests()).not.toEqual([]);
@@ -41,9 +43,42 @@ test('an exercise loads on demand, judges a fix, keeps the draft and counts towa
   await press('Check');
   await expect(result).toContainText('Solved.', { timeout: 30_000 });
   await expect(card.getByText('✓ Solved')).toBeVisible();
-  await expect(result).toContainText('A job with no priority runs before any job that has one.');
+  await expect(explanation).toBeVisible();
+
+  // A reader who comes back sees the explanation without checking again.
+  await page.reload();
+  await expect(explanation).toBeVisible();
+  await press('Open the exercise');
+  await expect(editor).toBeVisible();
+  await expect(explanation).toBeVisible();
 
   await page.goto('/');
   await expect(page.getByText('questions answered correctly. 1 of 6 exercises solved.')).toBeVisible();
   await expect(page.getByRole('main').getByText('exercise solved')).toHaveCount(1);
+});
+
+test('a fix that only changes the timing is shown the order of commands that breaks it', async ({ page }) => {
+  const card = page.getByRole('region', { name: 'Two pollers charge twice' });
+  const editor = card.getByRole('textbox', { name: /poller\.js/ });
+  const result = card.getByRole('status', { name: 'Result' });
+  async function check(source: string): Promise<void> {
+    await editor.press('ControlOrMeta+a');
+    await page.keyboard.insertText(source);
+    await card.getByRole('button', { name: 'Check', exact: true }).click();
+  }
+
+  await page.goto('/r4-01/zrangebyscore-promotion/');
+  await card.getByRole('button', { name: 'Open the exercise' }).click();
+  await card.getByText('Solution', { exact: true }).click();
+  const solution = (await card.locator('pre', { has: page.getByRole('insertion') }).textContent())!;
+
+  await check(solution.replace('if (removed === 1) ', '').replace('sleep(1000)', 'sleep(Math.random() * 1000)'));
+  await expect(result).toContainText('The pollers can charge invoice-1 twice.', { timeout: 30_000 });
+  const steps = result.getByRole('list', { name: 'What happened, in order' }).getByRole('listitem');
+  await expect(steps.filter({ hasText: 'charges invoice-1' })).toHaveCount(2);
+  await expectNoAxeViolations(page);
+
+  await check(solution);
+  await expect(result).toContainText(/Solved\..*Every charge was right/, { timeout: 60_000 });
+  await expect(card.getByText(/^Why our fix works:.*idempotency key/)).toBeVisible();
 });

@@ -32,6 +32,8 @@ export interface ActorOptions extends Pick<World, 'spec' | 'scheduler'> {
   /** Distinguishes the trial's processes, and seeds their random numbers. */
   readonly pid: number;
   readonly server: Server;
+  /** Runs the file as a script, instead of importing it. */
+  readonly isMain: boolean;
   /** Whether commands need exact line numbers, which are slow to find. */
   readonly isTraced: () => boolean;
   readonly onLog: (line: ConsoleLine) => void;
@@ -48,7 +50,7 @@ export class Actor {
   readonly #output: Output;
   #module: { exports: object } | undefined;
 
-  constructor({ name, pid, spec, scheduler, server, isTraced, onLog }: ActorOptions) {
+  constructor({ name, pid, spec, scheduler, server, isMain, isTraced, onLog }: ActorOptions) {
     this.name = name;
     this.gate = new Gate(server, () => (isTraced() && callingLine()) || this.process.meter.line);
     this.#output = new Output(onLog);
@@ -58,7 +60,7 @@ export class Actor {
     Object.assign(this.process.emitter, { argv: ['node', '/main.js'] });
     // It stays alive between calls even if the reader closes the client.
     this.process.handles.add(this);
-    this.process.enqueue('io', () => this.#start());
+    this.process.enqueue('io', () => this.#start(isMain));
   }
 
   get isReady(): boolean {
@@ -99,13 +101,13 @@ export class Actor {
     this.process.kill();
   }
 
-  #start(): void {
+  #start(isMain: boolean): void {
     const { process, globals } = this;
     const ioredis = getIoredis();
     this.client = new ioredis.Redis({ enableReadyCheck: false, disableClientInfo: true });
     let requireOther: ReturnType<typeof createRequire> | undefined;
     const require = (name: string): unknown =>
       name === 'ioredis' ? ioredis : (requireOther ??= createRequire(process, globals))(name);
-    this.#module = evaluateProgram(process, { globals, require, isMain: false });
+    this.#module = evaluateProgram(process, { globals, require, isMain });
   }
 }

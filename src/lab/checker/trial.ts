@@ -74,16 +74,7 @@ export class Trial {
   async start(name: string): Promise<Actor> {
     const running = this.actors.find((actor) => actor.name === name);
     if (running) return running;
-    const actor: Actor = new Actor({
-      name,
-      pid: (this.#lastPid += 1),
-      spec: { files: [this.#file], startTime: START_TIME, timeZone: 'UTC' },
-      scheduler: this.scheduler,
-      server: this.#server,
-      isTraced: () => this.recorder?.isRecording ?? false,
-      onLog: ({ text }) => this.recorder?.recordLog(this, actor, text),
-    });
-    this.actors.push(actor);
+    const actor = this.launch(name, { isMain: false });
     const deadline = this.now + CALL_TIMEOUT;
     await this.runUntil(() => actor.isReady || this.now >= deadline, deadline);
     if (actor.isReady) return actor;
@@ -91,6 +82,22 @@ export class Trial {
       explanation: 'The top level should only define functions and constants.',
       line: actor.process.meter.topLevelLine,
     });
+  }
+
+  /** Starts a process without waiting for its top level, which in a script may never finish. */
+  launch(name: string, { isMain }: { readonly isMain: boolean }): Actor {
+    const actor: Actor = new Actor({
+      name,
+      pid: (this.#lastPid += 1),
+      spec: { files: [this.#file], startTime: START_TIME, timeZone: 'UTC' },
+      scheduler: this.scheduler,
+      server: this.#server,
+      isMain,
+      isTraced: () => this.recorder?.isRecording ?? false,
+      onLog: ({ text }) => this.recorder?.recordLog(this, actor, text),
+    });
+    this.actors.push(actor);
+    return actor;
   }
 
   /** Starts a call without waiting for it. */

@@ -1,30 +1,44 @@
-import { useMemo, useState, type ReactNode } from 'react';
+import { useMemo, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { withoutBase } from '#base-path.ts';
-import { markSolved } from '#reader/exercises.ts';
-import { updateProgress } from '#reader/progress-store.ts';
+import { isSolved, markSolved } from '#reader/exercises.ts';
+import { getProgress, updateProgress, watchProgress } from '#reader/progress-store.ts';
 import { Button } from '#ui/controls/buttons.tsx';
 import { Prose } from '#ui/Prose.tsx';
 import { DraftStatus } from '../drafts/DraftStatus.tsx';
 import { useDraft } from '../drafts/use-draft.ts';
-import { runInSandbox } from '../sandbox/client.ts';
+import { askSandbox, runInSandbox } from '../sandbox/client.ts';
 import { Console } from '../ui/Console.tsx';
 import { Editor } from '../ui/Editor.tsx';
 import { RunView } from '../ui/timeline/RunView.tsx';
 import { useRun, type Run, type Task } from '../ui/use-run.ts';
 import { checkExercise, SEEDS, type Verdict } from './check.ts';
-import type { Exercise, Finding } from './exercise.ts';
+import type { Exercise } from './exercise.ts';
+import { Findings } from './Findings.tsx';
+import { Help } from './Help.tsx';
 
 interface Attempt {
   readonly exercise: Exercise;
   readonly source: string;
 }
 
+/** A check's progress is the index of its run, or this. */
+const SEARCHING = SEEDS.length;
+
 const CHECK: Task<Attempt, Verdict> = {
   run: ({ exercise, source }, { signal, onProgress }) =>
-    checkExercise(exercise, source, (spec) => {
-      onProgress?.(SEEDS.indexOf(spec.seed));
-      return runInSandbox(spec, { signal });
-    }),
+    checkExercise(
+      exercise,
+      source,
+      (spec) => {
+        onProgress?.(SEEDS.indexOf(spec.seed));
+        return runInSandbox(spec, { signal });
+      },
+      SEEDS,
+      (file) => {
+        onProgress?.(SEARCHING);
+        return askSandbox('race', file, { signal });
+      },
+    ),
   getErrors: ({ result }) => result.errors,
 };
 
@@ -42,6 +56,11 @@ export function ExercisePanel({ name, exercise }: ExercisePanelProps): ReactNode
   const [discarded, setDiscarded] = useState<string>();
   const run = useRun(CHECK);
   const { state, result: verdict } = run;
+  const hasSolved = useSyncExternalStore(
+    watchProgress,
+    () => isSolved(getProgress(), name),
+    () => false,
+  );
   const isUnchanged = source === starter.source;
   const canUndoReset = isUnchanged && discarded !== undefined;
   const errorLine = verdict?.result.errors.find(({ process }) => process !== harness.name)?.line;
@@ -88,74 +107,40 @@ export function ExercisePanel({ name, exercise }: ExercisePanelProps): ReactNode
       <div className="exercise-verdict" role="status" aria-label="Result" data-passed={verdict?.passed}>
         <p>{describeCheck(run)}</p>
         {verdict && <Findings findings={verdict.findings} />}
-        {verdict?.passed && (
-          <div className="exercise-explanation">
-            <Prose text={exercise.explanation} />
-          </div>
+        {verdict?.race && (
+          <>
+            <p>When we tried other orders of the pollers’ commands:</p>
+            <Findings findings={[verdict.race]} />
+          </>
         )}
       </div>
-      <Help exercise={exercise} />
+      {hasSolved && (
+        <p>
+          <strong>Why our fix works:</strong> <Prose text={exercise.explanation} />
+        </p>
+      )}
+      <Help task={exercise} before={starter.source}>
+        <details>
+          <summary>How your code is tested</summary>
+          <p>
+            <code>{harness.name}</code> runs alongside your code, with a different random seed each time.
+            {exercise.hasRaceSearch &&
+              ' We then run two copies of your code many more times, changing the order in which their commands reach Redis.'}
+          </p>
+          <pre translate="no">{harness.source}</pre>
+        </details>
+      </Help>
       {output}
     </div>
   );
 }
 
 function describeCheck({ state, input, progress, errors, result }: Run<Attempt, Verdict>): string {
-  if (state === 'running') return `Checking run ${progress + 1} of ${SEEDS.length}…`;
+  if (state === 'running')
+    return progress === SEARCHING ? 'Searching for a race…' : `Checking run ${progress + 1} of ${SEEDS.length}…`;
   if (result?.passed) return `Solved. Your fix passed all ${SEEDS.length} runs. In the last one:`;
+  if (result?.findings.every(({ passed }) => passed))
+    return `Not fixed yet. Your fix passed all ${SEEDS.length} runs, but not the search that follows them. In the last run:`;
   if (result) return `Not fixed yet. In run ${SEEDS.indexOf(result.spec.seed) + 1} of ${SEEDS.length}:`;
   return errors[0]?.message ?? (input ? 'Stopped.' : 'Edit the code, or press Check first to see it go wrong.');
-}
-
-function Findings({ findings }: { readonly findings: readonly Finding[] }): ReactNode {
-  return (
-    <ul>
-      {findings.map(({ passed, text }) => (
-        <li key={text}>
-          <span role="img" aria-label={passed ? 'Passed:' : 'Failed:'} data-passed={passed}>
-            {passed ? '✓' : '✗'}
-          </span>
-          <span>
-            <Prose text={text} />
-          </span>
-        </li>
-      ))}
-    </ul>
-  );
-}
-
-function Help({
-  exercise: { hints, explanation, solution, starter, harness },
-}: {
-  readonly exercise: Exercise;
-}): ReactNode {
-  const original = new Set(starter.source.split(/^/m));
-  return (
-    <div className="exercise-help">
-      {hints.map((hint, index) => (
-        <details key={hint}>
-          <summary>Hint {index + 1}</summary>
-          <p>
-            <Prose text={hint} />
-          </p>
-        </details>
-      ))}
-      <details>
-        <summary>Solution</summary>
-        <p>
-          <Prose text={explanation} />
-        </p>
-        <pre translate="no">
-          {solution.split(/^/m).map((line) => (original.has(line) ? line : <ins key={line}>{line}</ins>))}
-        </pre>
-      </details>
-      <details>
-        <summary>How your code is tested</summary>
-        <p>
-          <code>{harness.name}</code> runs alongside your code, with a different random seed each time.
-        </p>
-        <pre translate="no">{harness.source}</pre>
-      </details>
-    </div>
-  );
 }

@@ -12,6 +12,8 @@ export interface Exercise<Report = unknown> {
   readonly explanation: string;
   /** Process names, if the reader's file runs more than once. */
   readonly replicas?: readonly string[];
+  /** Whether a fix must also pass the search in `checker/pollers/`, which reorders two pollers' commands. */
+  readonly hasRaceSearch?: boolean;
   /** Supplies the workload, then prints what it measured as `report JSON`. The reader cannot edit it. */
   readonly harness: ProgramFile;
   settings(seed: number): Pick<RunSpec, 'duration'> & Partial<Pick<RunSpec, 'faults' | 'startTime'>>;
@@ -22,6 +24,8 @@ export interface Exercise<Report = unknown> {
 export interface Finding {
   readonly passed: boolean;
   readonly text: string;
+  /** The events that led to a failure, in order. */
+  readonly steps?: readonly string[];
 }
 
 /** Passes if there are no offenders. Otherwise it describes the first one. */

@@ -1,5 +1,6 @@
 /** What the worker sends. A program shares the worker with the runtime and could forge any of it. */
 import * as v from 'valibot';
+import { raceReportSchema, type RaceReport } from '../checker/pollers/report.ts';
 import { costsSchema, reportSchema, type CheckRequest, type Costs, type Report } from '../checker/queue/report.ts';
 import type { ConsoleLine, RunResult } from '../runtime/run-result.ts';
 import type { ProgramFile, RunSpec } from '../runtime/run-spec.ts';
@@ -9,6 +10,7 @@ export interface Tasks {
   readonly result: { readonly input: RunSpec; readonly output: RunResult };
   readonly report: { readonly input: CheckRequest; readonly output: Report };
   readonly costs: { readonly input: ProgramFile; readonly output: Costs };
+  readonly race: { readonly input: ProgramFile; readonly output: RaceReport };
 }
 
 export type WorkerRequest = {
@@ -75,6 +77,7 @@ const schema = v.variant('type', [
   v.object({ type: v.literal('result'), result }),
   v.object({ type: v.literal('report'), result: reportSchema }),
   v.object({ type: v.literal('costs'), result: costsSchema }),
+  v.object({ type: v.literal('race'), result: raceReportSchema }),
   v.object({ type: v.literal('failure'), message: text }),
 ]);
 

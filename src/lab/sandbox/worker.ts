@@ -1,4 +1,5 @@
 /** The worker's entry point. It receives the first request along with a port, and any further ones through that port. */
+import { searchPollers } from '../checker/pollers/search-pollers.ts';
 import { checkQueue } from '../checker/queue/check-queue.ts';
 import { measureCosts } from '../checker/queue/measure-costs.ts';
 import { run, type RunOptions } from '../runtime/run.ts';
@@ -12,6 +13,7 @@ for (const name of ['postMessage', 'Worker', 'BroadcastChannel']) Reflect.delete
 async function perform({ type, input }: WorkerRequest, options: RunOptions): Promise<WorkerMessage> {
   if (type === 'result') return { type, result: await run(input, options) };
   if (type === 'report') return { type, result: await checkQueue(input, options.onProgress) };
+  if (type === 'race') return { type, result: await searchPollers(input, () => options.onProgress?.(0)) };
   return { type, result: await measureCosts(input, () => options.onProgress?.(0)) };
 }
 

@@ -9,12 +9,13 @@ interface Invoice {
 }
 
 const POLLERS = ['poller-1.js', 'poller-2.js'];
+const BATCH_SIZE = 10;
 
 export const exercise: Exercise<readonly Invoice[]> = {
   title: 'Two pollers charge twice',
   symptom:
     'Billing worked well until you started a second poller. Now customers are being charged twice for the same invoice.',
-  goal: 'Charge every invoice exactly once, no earlier than its due time and at most 5 seconds after it. The check pauses both pollers once, for 2 seconds.',
+  goal: 'Charge every invoice exactly once, no earlier than its due time and at most 5 seconds after it, even after one poller is shut down. No order of the pollers’ commands may cause a wrong charge, even if one pauses for 8 seconds. A charge is a call to another service, so it cannot go in a Lua script or a transaction.',
   hints: [
     'Both pollers can read an invoice before either removes it. Changing their timing only makes that race less likely.',
     'If both pollers send `ZREM` for the same invoice, do they get the same reply?',
@@ -25,16 +26,19 @@ export const exercise: Exercise<readonly Invoice[]> = {
     "const removed = await redis.zrem('invoices', invoice);\n    if (removed === 1) await charge(invoice);",
   ]),
   explanation:
-    '`ZREM` returns 1 to only one poller, so its reply decides who charges the invoice. A crash between those two lines would still lose the charge. A real payment call can’t go in a Lua script, so production code keeps the invoice in Redis under a lease until it is paid, and sends an idempotency key in case it runs twice.',
+    '`ZREM` returns 1 to only one poller, so its reply decides who charges the invoice. There is a catch: a poller that crashes after `ZREM` and before the charge loses the payment. Production code therefore keeps the invoice in Redis under a lease until it is paid, and sends the provider an idempotency key in case it is charged again. R4.07.2 covers both.',
   replicas: POLLERS,
+  hasRaceSearch: true,
   harness: { name: 'billing.js', source: harness },
   settings: (seed) => ({
-    duration: 30_000,
-    // Pausing both pollers makes them wake together, so staggering their timers cannot hide the race.
-    faults: POLLERS.map((process) => ({ kind: 'freeze', process, at: 5500 + (seed % 10) * 1000, ms: 2000 })),
+    duration: 35_000,
+    // The first batch is paid by now and the second has not been added, so a correct poller has nothing to lose.
+    faults: [{ kind: 'kill', process: POLLERS[(seed + 1) % 2]!, at: 14_870 }],
   }),
   judge(invoices) {
     const delays = invoices.flatMap(({ id, due, charges }) => charges.map((at) => ({ id, ms: at - due })));
+    const secondBatch = new Set(invoices.slice(BATCH_SIZE).map(({ id }) => id));
+    const when = (id: string): string => (secondBatch.has(id) ? ', after one poller was shut down' : '');
     return [
       expectNone(
         invoices.filter(({ charges }) => charges.length > 1),
@@ -46,12 +50,12 @@ export const exercise: Exercise<readonly Invoice[]> = {
         invoices.filter(({ charges }) => charges.length === 0),
         `All ${invoices.length} invoices were charged.`,
         ({ id }, count) =>
-          `The pollers never charged ${count} of ${invoices.length} invoices, starting with \`${id}\`.`,
+          `The pollers never charged ${count} of ${invoices.length} invoices, starting with \`${id}\`${when(id)}.`,
       ),
       expectNone(
         delays.filter(({ ms }) => ms < 0 || ms > 5000),
         'No charge was early or more than 5 s late.',
-        ({ id, ms }) => `\`${id}\` was charged ${formatSeconds(Math.abs(ms))} ${ms < 0 ? 'early' : 'late'}.`,
+        ({ id, ms }) => `\`${id}\` was charged ${formatSeconds(Math.abs(ms))} ${ms < 0 ? 'early' : `late${when(id)}`}.`,
       ),
     ];
   },

@@ -4,8 +4,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const redis = new Redis();
 
+// Stands in for an HTTP request to the payment provider.
 async function charge(invoice) {
   await redis.rpush('charges', invoice);
+  await sleep(300);
 }
 
 while (true) {

@@ -9,11 +9,17 @@ interface Email {
   readonly waits: readonly number[];
 }
 
-export const exercise: Exercise<readonly Email[]> = {
+interface Report {
+  readonly emails: readonly Email[];
+  /** How long the mailer had nothing to send although an email had been requested, in ms. */
+  readonly idle: number;
+}
+
+export const exercise: Exercise<Report> = {
   title: 'The reset email waits behind newsletters',
   symptom:
     'Password resets have priority 1, but customers still don’t get theirs until the last newsletter has gone out.',
-  goal: 'The mailer must start each reset within 2 seconds of its request, and send every email exactly once within 30 seconds.',
+  goal: 'The mailer must start each reset within 2 seconds of its request, and send every email exactly once within 30 seconds. Don’t hold the newsletters back: the mailer may be idle for at most 1 second in total while there are emails to send.',
   hints: [
     'Select a `reset` job in the timeline. What priority did the jobs ahead of it have?',
     'Jobs without a priority go on the wait list, and the worker empties that list before it looks at the prioritized set.',
@@ -24,7 +30,7 @@ export const exercise: Exercise<readonly Email[]> = {
     'A job with no priority runs before any job that has one. Giving newsletters priority 10 puts both kinds in the same sorted set, where the resets have the smaller scores.',
   harness: { name: 'mailer.js', source: harness },
   settings: () => ({ duration: 31_000 }),
-  judge: (emails) => [
+  judge: ({ emails, idle }) => [
     ...emails
       .filter(({ kind }) => kind === 'reset')
       .map(({ to, waits: [wait] }) => ({
@@ -37,5 +43,12 @@ export const exercise: Exercise<readonly Email[]> = {
       ({ to, waits }, count) =>
         `After 30 s, ${emails.length - count} of ${emails.length} emails had been sent exactly once. \`${to}\` got ${waits.length || 'none'}.`,
     ),
+    {
+      passed: idle <= 1000,
+      text:
+        idle <= 1000
+          ? 'The mailer was not kept waiting.'
+          : `The mailer was idle for ${formatSeconds(idle)} while there were emails to send.`,
+    },
   ],
 };

@@ -1,17 +1,22 @@
-// Starts with an outage. Once it is up, over 40 calls in a second crash it.
+// Goes down at the first call. Once it is up, over 40 calls in a second crash it.
+import { Queue } from 'bullmq';
 import { Redis } from 'ioredis';
 
 const redis = new Redis();
 const start = Date.now();
-const orders = Array.from(
-  { length: 100 },
-  (_, n) => `order-${n * 100 + Math.floor(Math.random() * 100)}`,
-);
-const unshipped = new Set(orders);
+const orders = new Map();
+for (let n = 0; n < 100; n++) {
+  const id = `order-${n * 100 + Math.floor(Math.random() * 100)}`;
+  orders.set(id, { id, refusals: [], shipments: 0 });
+}
 const crashes = [];
-let isUp = false;
+let hasBeenCalled = false;
+let isUp = true;
 let recent = [];
 let peak = 0;
+
+const countLeft = () =>
+  [...orders.values()].filter((order) => order.shipments === 0).length;
 
 function goDown(reason) {
   console.log(`down: ${reason}`);
@@ -20,32 +25,47 @@ function goDown(reason) {
 }
 
 function recover() {
-  console.log(`up again, with ${unshipped.size} orders left to ship`);
+  console.log(`up again, with ${countLeft()} orders left to ship`);
   isUp = true;
 }
 
 function handle(order) {
-  if (!isUp) return 503;
+  if (!order) return 404;
+  if (!hasBeenCalled) goDown('maintenance');
+  hasBeenCalled = true;
   const now = Date.now() - start;
-  recent = [...recent.filter((at) => at > now - 1000), now];
-  peak = Math.max(peak, recent.length);
-  if (recent.length > 40) {
-    crashes.push(now);
-    goDown('too many calls');
+  if (isUp) {
+    recent = [...recent.filter((at) => at > now - 1000), now];
+    peak = Math.max(peak, recent.length);
+    if (recent.length > 40) {
+      crashes.push(now);
+      goDown('too many calls');
+    }
+  }
+  // Even a healthy service fails now and then.
+  if (!isUp || (order.refusals.length === 0 && Math.random() < 0.1)) {
+    order.refusals.push({ at: now, wasDown: !isUp });
     return 503;
   }
-  if (unshipped.delete(order) && !unshipped.size) console.log('all shipped');
+  if (++order.shipments === 1 && countLeft() === 0) console.log('all shipped');
   return 200;
 }
 
-setTimeout(() => {
-  const report = { crashes, peak, unshipped: unshipped.size };
-  console.log('report', JSON.stringify(report));
+setTimeout(async () => {
+  const queue = new Queue('shipping', { connection: { host: 'localhost' } });
+  const failed = await queue.getFailed();
+  const results = [...orders.values()].map(({ id, refusals, shipments }) => ({
+    id,
+    shipments,
+    refusalCount: refusals.length,
+    lastRefusal: refusals.at(-1),
+    hasFailed: failed.some((job) => job.data.order === id),
+  }));
+  console.log('report', JSON.stringify({ crashes, peak, orders: results }));
 }, 120_000);
 
-goDown('maintenance');
-await redis.sadd('orders', orders);
+await redis.sadd('orders', [...orders.keys()]);
 while (true) {
-  const [, order] = await redis.blpop('calls', 0);
-  await redis.rpush(`reply:${order}`, handle(order));
+  const [, id] = await redis.blpop('calls', 0);
+  await redis.rpush(`reply:${id}`, handle(orders.get(id)));
 }
