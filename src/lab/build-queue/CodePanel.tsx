@@ -3,11 +3,11 @@ import { withBase } from '#base-path.ts';
 import { Button } from '#ui/controls/buttons.tsx';
 import { DraftStatus } from '../drafts/DraftStatus.tsx';
 import type { OpenDraft } from '../drafts/use-draft.ts';
+import { Help } from '../exercises/Help.tsx';
 import { readFiles } from '../share/open-files.ts';
 import type { LineMark } from '../ui/code-view.ts';
 import { Editor } from '../ui/Editor.tsx';
 import { OpenFile } from '../ui/OpenFile.tsx';
-import { Help } from './StepText.tsx';
 import { fileBefore, STEPS } from './steps/index.ts';
 
 interface CodePanelProps {
@@ -91,9 +91,13 @@ export function CodePanel({ step, draft, mark, isRunning, onCheck, onStop }: Cod
       </div>
       <Help
         key={step}
-        step={STEPS[step - 1]!}
+        task={STEPS[step - 1]!}
         before={fileBefore(step).source}
-        onUseSolution={() => addVersion(`Our solution to step ${step}`, fileBefore(step + 1))}
+        action={
+          <Button onClick={() => addVersion(`Our solution to step ${step}`, fileBefore(step + 1))}>
+            Open this solution
+          </Button>
+        }
       />
     </div>
   );

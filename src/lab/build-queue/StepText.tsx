@@ -1,5 +1,4 @@
 import type { ReactNode, Ref } from 'react';
-import { Button } from '#ui/controls/buttons.tsx';
 import { Prose } from '#ui/Prose.tsx';
 import type { Block, Step } from './steps/step.ts';
 
@@ -17,36 +16,6 @@ export function Task({ step, ref }: { readonly step: Step; readonly ref: Ref<HTM
           <Blocks blocks={background.blocks} />
         </details>
       )}
-    </div>
-  );
-}
-
-interface HelpProps {
-  readonly step: Step;
-  /** Our code before this step, against which the solution's changes are marked. */
-  readonly before: string;
-  readonly onUseSolution: () => void;
-}
-
-export function Help({ step: { hints, solution, explanation }, before, onUseSolution }: HelpProps): ReactNode {
-  const original = new Set(before.split(/^/m));
-  return (
-    <div className="exercise-help build-help">
-      {hints.map((hint, index) => (
-        <details key={hint}>
-          <summary>Hint {index + 1}</summary>
-          <Blocks blocks={[hint]} />
-        </details>
-      ))}
-      <details>
-        <summary>Solution</summary>
-        <Blocks blocks={[explanation]} />
-        <pre translate="no">
-          {/* oxlint-disable-next-line react/no-array-index-key -- lines repeat, and are never reordered */}
-          {solution.split(/^/m).map((line, index) => (original.has(line) ? line : <ins key={index}>{line}</ins>))}
-        </pre>
-        <Button onClick={onUseSolution}>Open this solution</Button>
-      </details>
     </div>
   );
 }

@@ -41,7 +41,7 @@ export function Verdict({ run, isStale, onMark, onNext }: VerdictProps): ReactNo
     <section className="build-card build-verdict" aria-label="Result">
       <div ref={status} className="build-status" role="status">
         <Status run={run} />
-        {hasStarted && isStale && state !== 'running' && <p>You have changed the code since. Check it again.</p>}
+        {hasStarted && isStale && state !== 'running' && <p>Your code has changed since this check. Check it again.</p>}
       </div>
       {result && (result.fixed || !result.failure) && (
         <div className="build-actions">
@@ -88,7 +88,7 @@ function Status({ run: { state, input, progress, errors, result } }: { readonly 
           </p>
         )}
         <p className="build-context">
-          <Prose text={replay ? `${place}, with ${replay.scenario}.` : `${place}.`} />
+          <Prose text={replay ? `${place}. Test case: ${replay.scenario}.` : `${place}.`} />
           {mark && !trace && ` See line ${mark.line}.`}
         </p>
       </>

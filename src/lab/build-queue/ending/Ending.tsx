@@ -105,8 +105,8 @@ export function Ending({ file, ref }: EndingProps): ReactNode {
         </p>
         <pre translate="no">{'npm install ioredis\nnode queue.mjs'}</pre>
         <p>
-          It uses database 15 on your own machine unless you set <code>REDIS_URL</code>, and it refuses a database that
-          already holds other keys.
+          It uses database 15 on your own machine unless you set <code>REDIS_URL</code>. The first run refuses a
+          database that already holds keys. Later runs treat that database as their own, so keep other data out of it.
         </p>
         <div className="build-actions">
           <Button main onClick={(event) => downloadFile(event.currentTarget)}>

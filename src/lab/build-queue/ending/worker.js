@@ -1,6 +1,14 @@
 // A producer and a worker, which run only if you start this file with Node. They need ioredis and a Redis server.
 if (process.argv[1]?.endsWith(decodeURIComponent(import.meta.url.split('/').pop()))) {
-  void import(import.meta.url).then(async ({ add, take, nextDue, finish }) => {
+  void import(import.meta.url).then(async (queue) => {
+    const steps = { add: 1, take: 1, nextDue: 3, finish: 6 };
+    const missing = Object.entries(steps).filter(([name]) => typeof queue[name] !== 'function');
+    if (missing.length > 0) {
+      const names = missing.map(([name, step]) => `${name}() from step ${step}`).join(', ');
+      console.error(`This demo needs a finished queue. Your file does not export these yet: ${names}.`);
+      process.exit(1);
+    }
+    const { add, take, nextDue, finish } = queue;
     const { Redis } = await import('ioredis');
     const { setTimeout: sleep } = await import('node:timers/promises');
     const url = process.env.REDIS_URL ?? 'redis://127.0.0.1:6379/15';
@@ -10,7 +18,7 @@ if (process.argv[1]?.endsWith(decodeURIComponent(import.meta.url.split('/').pop(
       process.exit(1);
     });
 
-    // The queue's keys have plain names, so keep it out of any database that holds other data.
+    // The queue's keys have plain names, so it only moves into a database that is empty.
     const marker = 'course-build-demo';
     if ((await redis.dbsize()) > 0 && !(await redis.exists(marker))) {
       console.error('That database is not empty. Set REDIS_URL to one that is.');
