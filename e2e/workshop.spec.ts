@@ -33,7 +33,7 @@ const BY_BUTTONS: Readonly<Record<string, readonly Move[]>> = {
   failed: [press('Fail')],
   meanwhile: [send, recordOpens('ann')],
   'in-time': [press('Clock', '+1 s'), send],
-  board: [recordOpens('ann', 'ann', 'bob', 'bob', 'bob', 'cat')],
+  board: [recordOpens('bob')],
   monday: [press('Clock', 'Skip to next job'), take],
   deploy: [
     press('Schedule'),
@@ -46,8 +46,9 @@ const BY_BUTTONS: Readonly<Record<string, readonly Move[]>> = {
 const BY_COMMANDS: Readonly<Record<string, readonly string[]>> = {
   reminder: ['ZADD emq:mail:delayed 7356874752000000 remind-ann'],
   digest: [
-    'INCRBY emq:mail:id 3',
     'ZADD emq:mail:repeat 1796029200000 digest',
+    'ZADD emq:mail:delayed 7356535603200000 repeat:digest:1796029200000',
+    'ZREM emq:mail:delayed repeat:digest:1796029200000',
     'ZADD emq:mail:delayed 7356535603200000 repeat:digest:1796029200000',
   ],
   newsletter: ['ZADD emq:mail:prioritized 42949672961 news-ann 42949672962 news-bob 42949672963 news-cat'],
@@ -72,7 +73,7 @@ const BY_COMMANDS: Readonly<Record<string, readonly string[]>> = {
   ],
   closed: [
     'DEL emq:mail:repeat emq:mail:delayed emq:mail:active emq:mail:prioritized',
-    'ZADD emq:mail:completed 1796634000000 remind-ann',
+    'ZADD emq:mail:completed 1796634000000 remind-ann 1796634000000 news-bob 1796634000000 news-cat',
   ],
 };
 
@@ -91,6 +92,8 @@ test('the buttons solve all twelve tasks and lead to the ending', async ({ page 
   await press('Start the bonus round')(figure);
   await expect(figure.getByText('Bonus 1 of 4')).toBeVisible();
   await expect(figure).toHaveAttribute('data-step', '0');
+  await page.goto('/');
+  await expect(page.getByText(/^1 of \d+ lessons read.* 12 of 12 workshop tasks completed/)).toBeVisible();
 });
 
 test('typed commands solve all twelve tasks', { tag: '@slow' }, async ({ page }) => {

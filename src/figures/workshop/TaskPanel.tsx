@@ -1,7 +1,10 @@
+import { withoutBase } from '#base-path.ts';
+import { markRead } from '#reader/progress.ts';
+import { updateProgress } from '#reader/progress-store.ts';
 import { Button } from '#ui/controls/index.ts';
 import type { TasksProps } from '#ui/figure/index.ts';
 import { Prose } from '#ui/Prose.tsx';
-import { useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { GOALS } from './goals.ts';
 import { startingState } from './solutions.ts';
 import { useSavedSession } from './use-saved-session.ts';
@@ -23,7 +26,7 @@ const ENDINGS = {
 };
 
 /** The current task with its hints, or the ending of a round. */
-export function TaskPanel({ challenges: { all, current, needsReset }, open }: TasksProps): ReactNode {
+export function TaskPanel({ challenges: { all, current, needsReset, justCompleted }, open }: TasksProps): ReactNode {
   useSavedSession(open);
   const [hasStartedBonus, setStartedBonus] = useState(false);
   const [hint, setHint] = useState({ task: '', index: 0 });
@@ -31,6 +34,7 @@ export function TaskPanel({ challenges: { all, current, needsReset }, open }: Ta
   const isBetweenRounds = current === BONUS[0]!.name && !hasStartedBonus;
   const task = isBetweenRounds ? undefined : GOALS.find(({ name }) => name === current);
   const round = isBetweenRounds || (task && !task.isExtra) ? MAIN : BONUS;
+  const takeaway = GOALS.find(({ name }) => name === justCompleted)?.takeaway;
   const hints = task?.hints ?? [];
   const hintIndex = hint.task === task?.name ? hint.index : -1;
   const {
@@ -41,9 +45,15 @@ export function TaskPanel({ challenges: { all, current, needsReset }, open }: Ta
     ? {
         heading: `${task.isExtra ? 'Bonus' : 'Task'} ${round.indexOf(task) + 1} of ${round.length}`,
         text: needsReset ? `${task.mishap} Press “Restart task” to try again.` : task.text,
-        note: hints[hintIndex],
+        note: hints[hintIndex] ?? (takeaway && `✓ ${takeaway}`),
       }
     : ENDINGS[isBetweenRounds ? 'main' : 'bonus'];
+
+  const isFinished = !MAIN.some(({ name }) => name === current);
+  useEffect(() => {
+    // The tasks are this lesson, so finishing them counts as reading it.
+    if (isFinished) updateProgress((progress) => markRead(progress, withoutBase(location.pathname)));
+  }, [isFinished]);
 
   function restart(): void {
     if (isBetweenRounds) setStartedBonus(true);

@@ -3,7 +3,7 @@ import { fireTime, unpackPrioritized } from '#emq/scores.ts';
 import type { Frame, Goal } from '#replay/index.ts';
 import { HOUR, slotOf } from '../shared/data/hours.ts';
 import { DIGEST, mondayAfter } from './digest.ts';
-import { BOARD, isAdded, jobsOf, PARTS, type Part, type WorkshopState } from './queue.ts';
+import { BOARD, isAdded, isDigest, jobsOf, MAILS, PARTS, type Part, type WorkshopState } from './queue.ts';
 
 type At = Frame<WorkshopState>;
 
@@ -17,7 +17,7 @@ const planned = ({ keys }: At): number | undefined =>
 const digests = ({ keys }: At, ...parts: readonly Part[]): number[] =>
   parts
     .flatMap((part) => jobsOf(keys, part))
-    .filter((id) => id.startsWith(`repeat:${DIGEST}:`))
+    .filter(isDigest)
     .map(slotOf);
 
 /** Whether a time is a Monday at this hour, UTC. */
@@ -26,10 +26,6 @@ const isMonday = (slot: number, hour: number): boolean => slot === mondayAfter(s
 const opened = ({ keys }: At): Record<string, number> =>
   Object.fromEntries(keys.sortedSet(BOARD).map(({ member, score }) => [member, score]));
 
-/** The number of jobs that were created and then replaced by an upsert. */
-const replaced = ({ keys, state }: At): number =>
-  Number(keys.string(MAIL.id) ?? 0) - state.refused - PARTS.reduce((sum, part) => sum + jobsOf(keys, part).length, 0);
-
 const isReminderDelayed = ({ keys, state }: At): boolean =>
   keys
     .sortedSet(MAIL.delayed)
@@ -37,15 +33,21 @@ const isReminderDelayed = ({ keys, state }: At): boolean =>
 
 const hasEnded = (at: At, id: string): boolean => isIn(at, 'completed', id) || isIn(at, 'failed', id);
 
+/** Whether an email can no longer be sent, because it has been deleted or has no attempts left. */
+const isLost = (at: At, id: string): boolean => !isAdded(at.keys, id) || isIn(at, 'failed', id);
+
 interface Task extends Goal<WorkshopState> {
   /** What went wrong, if `needsReset` holds. */
   readonly mishap?: string;
+  /** Why it worked. Shown until the reader’s next action. */
+  readonly takeaway?: string;
 }
 
 export const GOALS: readonly Task[] = [
   {
     name: 'reminder',
-    text: 'Ann’s trial ends tomorrow. Queue her reminder now, without letting a worker send it today.',
+    takeaway: 'The reminder waits in `delayed`, scored by its due time.',
+    text: 'Ann’s trial ends tomorrow. Queue her reminder without letting a worker send it today.',
     hints: [
       'Which key holds jobs that a worker can’t take yet?',
       'Under Email, add `remind-ann` with Send set to “in 24 h”.',
@@ -56,15 +58,17 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'digest',
+    takeaway: 'No duplicate: the second upsert replaced the first one’s job.',
     text: 'Two servers each schedule the Monday 09:00 digest on startup. Will customers get it twice? Find out.',
     hints: [
       'Each server sends an upsert. Watch `delayed` as the second one starts.',
       'Under Schedule, choose “Mondays 09:00” and start a server twice.',
     ],
-    isReached: (at) => isMonday(planned(at) ?? 0, 9) && digests(at, 'delayed').length === 1 && replaced(at) > 0,
+    isReached: (at) => isMonday(planned(at) ?? 0, 9) && digests(at, 'delayed').length === 1 && at.state.upserts > 1,
   },
   {
     name: 'newsletter',
+    takeaway: 'The newsletters share a priority, so they keep their arrival order.',
     text: 'Last week’s newsletter held up urgent email. Queue this one for Ann, Bob and Cat, in that order, so urgent jobs can go first.',
     hints: [
       'Nothing overtakes a job in `wait`. Larger priority numbers run later.',
@@ -78,6 +82,7 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'password',
+    takeaway: 'The lower priority number gave Bob’s reset the lower score.',
     text: 'Bob is locked out, and three newsletters are already queued. Give his password reset a priority that puts it first.',
     hints: [
       'Equal priorities run in arrival order, so a tie isn’t enough.',
@@ -90,55 +95,67 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'taken',
-    text: 'Bob’s reset is first in line, but nothing is happening. Make the worker start it.',
+    takeaway: 'Bob’s reset moved to `active`, because a worker asked for a job.',
+    text: 'Bob’s reset is first in line, but nothing is happening. Predict which key it moves to, then start it.',
     hints: ['Redis never pushes a job to a worker. The worker has to ask.', 'Press “Take next job”.'],
     isReached: (at) => isIn(at, 'active', 'reset-bob'),
+    needsReset: (at) => isLost(at, 'reset-bob') || hasEnded(at, 'reset-bob'),
+    mishap: 'Bob’s reset is not waiting in the queue.',
   },
   {
     name: 'failed',
-    text: 'The mail provider times out on Bob’s reset. Free the worker without losing his email.',
+    takeaway: 'The retry waits in `delayed` until its backoff ends.',
+    text: 'The mail provider times out on Bob’s reset. Free the worker without losing the email. Where will it go?',
     hints: [
       'Each job gets three attempts. Follow the dashed arrow.',
       'Press the worker’s Fail button. The job waits out its backoff in `delayed`.',
     ],
     isReached: (at) => isIn(at, 'delayed', 'reset-bob'),
-    needsReset: (at) => hasEnded(at, 'reset-bob'),
-    mishap: 'Bob’s reset has finished, so it won’t be retried.',
+    needsReset: (at) => isLost(at, 'reset-bob') || hasEnded(at, 'reset-bob'),
+    mishap: 'Bob’s reset is no longer in the queue, so it won’t be retried.',
   },
   {
     name: 'meanwhile',
+    takeaway: 'A job in `delayed` holds up nothing else.',
     text: 'Does Bob’s retry block the queue? Prove it doesn’t: get Ann’s newsletter sent and opened.',
     hints: [
       'The worker ignores a delayed job until it is due.',
       'Take and complete `news-ann`, then tap `ann` under “Emails opened”.',
     ],
     isReached: (at) => isIn(at, 'completed', 'news-ann') && (opened(at)['ann'] ?? 0) > 0,
+    needsReset: (at) => isLost(at, 'news-ann'),
+    mishap: 'Ann’s newsletter is missing or has no attempts left.',
   },
   {
     name: 'in-time',
+    takeaway: 'Once it was due, the retry got its priority back.',
     text: 'Bob is about to get his newsletter before his urgent reset. Work out why, and deliver the reset first.',
     hints: [
       'Priority has no effect in `delayed`. When is the retry due?',
       'Under Clock, press “+1 s”. Then take the next job and complete it.',
     ],
     isReached: (at) => isIn(at, 'completed', 'reset-bob') && !isIn(at, 'completed', 'news-bob'),
-    needsReset: (at) => isIn(at, 'completed', 'news-bob'),
-    mishap: 'Bob got his newsletter before his reset.',
+    needsReset: (at) => isIn(at, 'completed', 'news-bob') || isLost(at, 'reset-bob'),
+    mishap: 'Bob’s reset can no longer reach him before his newsletter.',
   },
   {
     name: 'board',
-    text: 'The logs show three opens each for Ann and Bob, and one for Cat. Correct the leaderboard. Who wins the tie?',
+    takeaway: 'A tie was enough: read backwards, `bob` comes before `ann`.',
+    text: 'Ann leads “Emails opened”. Does Bob have to beat her score to take first place? Record the fewest opens that put him there.',
     hints: [
-      'Each open is a `ZINCRBY`. Tied scores are ordered by name.',
-      'Tap the names under “Emails opened” until they read `bob 3`, `ann 3`, `cat 1`.',
+      'Tied scores are ordered by name, and a leaderboard reads the set backwards.',
+      'Tap `bob` under “Emails opened” until his score equals Ann’s.',
     ],
     isReached(at) {
-      const { ann, bob, cat } = opened(at);
-      return ann === 3 && bob === 3 && cat === 1;
+      const { ann = 0, bob = 0, cat = 0 } = opened(at);
+      return bob === ann && bob > cat;
     },
+    needsReset: (at) => (opened(at)['bob'] ?? 0) > (opened(at)['ann'] ?? 0),
+    mishap: 'Bob has more opens than he needs.',
   },
   {
     name: 'monday',
+    takeaway: 'Taking one run of a schedule creates the next.',
     text: 'Next week’s digest is nowhere in the queue. Find out what creates it, without starting another server.',
     hints: [
       'A schedule has one pending job at a time. What happens when it runs?',
@@ -148,6 +165,7 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'deploy',
+    takeaway: 'The same scheduler id replaced the 09:00 job.',
     text: 'Marketing wants the digest an hour earlier. Move it without leaving a stray 09:00 run behind.',
     hints: [
       'An upsert with the same scheduler id replaces the pending job.',
@@ -163,9 +181,11 @@ export const GOALS: readonly Task[] = [
       'Tap `remind-ann` and remove the schedule. Then take and complete the remaining jobs.',
     ],
     isReached: (at) =>
-      isIn(at, 'completed', 'remind-ann') &&
+      MAILS.every((id) => isIn(at, 'completed', id)) &&
       planned(at) === undefined &&
       (['wait', 'active', 'delayed', 'prioritized'] as const).every((part) => jobsOf(at.keys, part).length === 0),
+    needsReset: (at) => MAILS.some((id) => isLost(at, id)),
+    mishap: 'An email is missing or has no attempts left, so it can’t be sent.',
   },
   {
     name: 'stray-run',

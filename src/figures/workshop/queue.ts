@@ -19,8 +19,8 @@ export type Part = (typeof PARTS)[number];
 export interface WorkshopState {
   /** In Unix ms. */
   readonly now: number;
-  /** Adds rejected as duplicates. They still increment the id counter. */
-  readonly refused: number;
+  /** How often the digest has been scheduled, by a server or by a typed `ZADD`. */
+  readonly upserts: number;
   /** Whether the last upsert removed a digest that was already due. */
   readonly isRunLost: boolean;
   /** Whether an attempt has failed. */
@@ -42,9 +42,11 @@ export function isPaused(keys: KeyView): boolean {
   return keys.hash(MAIL.meta).some(([field]) => field === 'paused');
 }
 
+export const isDigest = (id: string): boolean => id.startsWith(`repeat:${DIGEST}:`);
+
 /** Shortens the digest's generated job ids. */
 export function displayName(id: string): string {
-  return id.startsWith(`repeat:${DIGEST}:`) ? DIGEST : toText(id);
+  return isDigest(id) ? DIGEST : toText(id);
 }
 
 /** Monday 2026-11-30, 08:00:00 UTC. */

@@ -43,6 +43,31 @@ test('does not mistake a duplicate add for a second server', () => {
   expect(isReached('digest', '1.boot-monday9.boot-monday9')).toBe(true);
 });
 
+const typed = (...lines) =>
+  lines.map((line) => `.command-${line.replaceAll(/[^a-z\d]/gi, (c) => `_${c.charCodeAt(0).toString(16)}`)}`).join('');
+const needsReset = (name, link) => workshop.goals.find((goal) => goal.name === name).needsReset(after(link));
+
+test('accepts a typed upsert, but only the second time', () => {
+  const job = 'repeat:digest:1796029200000';
+  const upsert = typed('ZADD emq:mail:repeat 1796029200000 digest', `ZADD emq:mail:delayed 7356535603200000 ${job}`);
+  expect(isReached('digest', `1${upsert}`)).toBe(false);
+  expect(isReached('digest', `1${upsert}${typed(`ZREM emq:mail:delayed ${job}`)}${upsert}`)).toBe(true);
+});
+
+test('does not count deleted email as sent', () => {
+  const link = `${startingState('closed')}.promote-0.retire.finish.take.finish${typed('DEL emq:mail:prioritized')}`;
+  expect([isReached('closed', link), needsReset('closed', link)]).toEqual([false, true]);
+});
+
+test.each([
+  ['in-time', 'take.finish'],
+  ['in-time', 'pass-second.take.fail.promote-0.take.fail'],
+  ['board', 'open-bob.open-bob'],
+])('flags the dead end in %s after %s', (name, steps) => {
+  expect(needsReset(name, startingState(name))).toBe(false);
+  expect(needsReset(name, `${startingState(name)}.${steps}`)).toBe(true);
+});
+
 test('does not count a digest as lost if its replacement runs immediately', () => {
   expect(isReached('lost-run', '1.boot-every90.pass-quarter.boot-every60')).toBe(false);
 });

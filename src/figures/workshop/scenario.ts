@@ -12,7 +12,7 @@ import { hiding } from '../shared/scenarios/hiding.ts';
 import { HOUR, slotOf } from '../shared/data/hours.ts';
 import { declared, DIGEST, mondayAfter, SCHEDULES, type ScheduleName } from './digest.ts';
 import { GOALS } from './goals.ts';
-import { BOARD, displayName, MAILS, READERS, START, weekTime, type WorkshopState } from './queue.ts';
+import { BOARD, displayName, isDigest, MAILS, READERS, START, weekTime, type WorkshopState } from './queue.ts';
 
 const DELAYS = { none: 0, hour: HOUR, day: 24 * HOUR };
 const SPANS = { quarter: 250, second: 1_000, hour: HOUR };
@@ -77,7 +77,7 @@ function add(context: Context, id: Mail, delay: Delay, priority: Priority): Outc
   send('INCR', MAIL.id);
   if (send('EXISTS', jobKey(MAIL, id)) === 1) {
     return {
-      state: { ...state, refused: state.refused + 1 },
+      state,
       sentence: `${code(id)} already exists, so nothing was added. Go back to add it with other options.`,
     };
   }
@@ -169,7 +169,7 @@ function boot(context: Context, schedule: ScheduleName): Outcome {
       ? 'scheduled the digest'
       : 'replaced the pending digest';
   return {
-    state: { ...state, isRunLost },
+    state: { ...state, isRunLost, upserts: state.upserts + 1 },
     sentence: `The server’s upsert ${outcome}. Next run: ${weekTime(slot)}.`,
   };
 }
@@ -195,7 +195,12 @@ function command({ send, state }: Context, line: string): Outcome {
   if (!words) return { state, sentence: 'That command has an unclosed quote.' };
   if (words.length === 0) return { state, sentence: 'Type a command, such as `ZRANGE`.' };
   const isRefused = send(...words) instanceof ErrorReply;
-  return { state, sentence: `Redis ${isRefused ? 'rejected' : 'ran'} your command. Its reply is below.` };
+  const [name = '', key] = words;
+  const isUpsert = !isRefused && /^zadd$/i.test(name) && key === MAIL.delayed && words.some(isDigest);
+  return {
+    state: { ...state, upserts: state.upserts + Number(isUpsert) },
+    sentence: `Redis ${isRefused ? 'rejected' : 'ran'} your command. Its reply is below.`,
+  };
 }
 
 const nameOf = (id: string): string => code(displayName(id));
@@ -209,7 +214,7 @@ export const workshop: Scenario<WorkshopState, WorkshopActions> = {
     prepare('ZADD', BOARD, 0, 'ann', 0, 'bob', 0, 'cat');
     send('EXISTS', MAIL.wait, MAIL.prioritized, MAIL.delayed);
     return {
-      state: { now: START, refused: 0, isRunLost: false, hasFailed: false },
+      state: { now: START, upserts: 0, isRunLost: false, hasFailed: false },
       sentence: `It is ${weekTime(START)}, and the queue is empty.`,
     };
   },

@@ -7,7 +7,7 @@ const STEPS = [
   ['failed', 'fail'],
   ['meanwhile', 'take.finish.open-ann'],
   ['in-time', 'pass-second.take.finish'],
-  ['board', 'open-ann.open-ann.open-bob.open-bob.open-cat.open-bob'],
+  ['board', 'open-bob'],
   ['monday', 'pass-next.take'],
   ['deploy', 'boot-monday8'],
   ['closed', 'promote-0.retire.finish.take.finish.take.finish.take.finish'],
