@@ -5,11 +5,13 @@ import { addMisses, removeMiss } from '#reader/misses.ts';
 import { markAnswered } from '#reader/progress.ts';
 import { updateProgress } from '#reader/progress-store.ts';
 import { Button } from '#ui/controls/index.ts';
-import type { ReviewQuestion, Round } from './round.ts';
+import { count } from '#ui/words.ts';
+import type { Round } from './round.ts';
+import type { ReviewQuestion } from './selection.ts';
 
 interface QuizProps {
   readonly round: Round;
-  /** Starts another round, with all the questions unless a selection is given. */
+  /** Starts another round, on the whole topic unless a selection is given. */
   readonly onRestart: (event: MouseEvent, selection?: readonly ReviewQuestion[]) => void;
 }
 
@@ -73,7 +75,7 @@ function Results({ round, marks, onRestart }: QuizProps & { readonly marks: Mark
       <h2 tabIndex={-1} ref={focus}>
         {marks.size > 0 ? `You got ${marks.size - missed.length} of ${marks.size} right` : 'No questions answered'}
       </h2>
-      {skipped > 0 && <p>{`You skipped ${skipped} ${skipped === 1 ? 'question' : 'questions'}.`}</p>}
+      {skipped > 0 && <p>{`You skipped ${count(skipped, 'question')}.`}</p>}
       {skipped === 0 && missed.length === 0 && (
         <p>Well done. Come back in a week to see how much you still remember.</p>
       )}
@@ -95,7 +97,7 @@ function Results({ round, marks, onRestart }: QuizProps & { readonly marks: Mark
             Retry missed questions
           </Button>
         )}
-        <Button onClick={onRestart}>Start again</Button>
+        <Button onClick={onRestart}>Another round</Button>
       </div>
     </div>
   );

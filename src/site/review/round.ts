@@ -1,24 +1,40 @@
-import { pose, type Posed } from '#lesson/quiz/posed.ts';
-import type { QuestionName } from '#lesson/questions/index.ts';
 import { randomOf } from '#lesson/questions/random.ts';
-
-export interface ReviewQuestion {
-  readonly name: QuestionName;
-  readonly lesson: { readonly url: string; readonly title: string };
-}
+import { pose, type Posed } from '#lesson/quiz/posed.ts';
+import { hasAnswered, ROUND_LENGTH, type History, type ReviewQuestion } from './selection.ts';
 
 export type Round = readonly (ReviewQuestion & { readonly seed: number; readonly posed: Posed })[];
 
-/** Shuffles the questions, puts the missed ones first and picks a variant of each. */
-export function createRound(questions: readonly ReviewQuestion[], misses: readonly string[], seed: number): Round {
+/**
+ * Picks at most {@link ROUND_LENGTH} questions, and a variant of each. Missed questions come first, then those that
+ * have never been answered.
+ * @param recent the questions of earlier rounds, which come last unless they were missed
+ */
+export function createRound(
+  questions: readonly ReviewQuestion[],
+  history: History,
+  recent: readonly string[],
+  seed: number,
+): Round {
+  function rank(question: ReviewQuestion): number {
+    if (history.misses.includes(question.name)) return 0;
+    if (recent.includes(question.name)) return 3;
+    return hasAnswered(history, question) ? 2 : 1;
+  }
   return randomOf(seed)
     .shuffled(questions)
-    .toSorted((a, b) => Number(misses.includes(b.name)) - Number(misses.includes(a.name)))
-    .map((question) => ({ ...question, seed, posed: freshVariant(question.name, seed) }));
+    .toSorted((a, b) => rank(a) - rank(b))
+    .slice(0, ROUND_LENGTH)
+    .map((question) => {
+      const fresh = freshSeed(question, seed);
+      return { ...question, seed: fresh, posed: pose(question.name, fresh) };
+    });
 }
 
-/** Avoids the variant that the lesson shows. Consecutive seeds always differ, so one retry is enough. */
-function freshVariant(name: QuestionName, seed: number): Posed {
-  const posed = pose(name, seed);
-  return JSON.stringify(posed) === JSON.stringify(pose(name, 1)) ? pose(name, seed + 1) : posed;
+/** Avoids the variant that the lesson opens with. Consecutive seeds differ, so one retry is enough. */
+function freshSeed({ name, lessonSeed }: ReviewQuestion, seed: number): number {
+  const situation = (variant: number): string => {
+    const { asked, given } = pose(name, variant);
+    return JSON.stringify([asked.prompt, given]);
+  };
+  return situation(seed) === situation(lessonSeed) ? seed + 1 : seed;
 }
