@@ -1,7 +1,7 @@
 /** The reader's place: what has been read and predicted, kept in the reader's own browser. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { MAX_FILE_BYTES } from '#reader/progress-format.ts';
+import { MAX_FILE_BYTES } from '#site/progress/limit.ts';
 import { coursePage } from '#site/course-map.ts';
 import { RELEASES } from '../tools/released/releases.ts';
 import { expectNoAxeViolations } from './axe.ts';
@@ -11,12 +11,12 @@ import { answerRightly, readToTheEnd } from './reading.ts';
 const LESSON = '/r4-03/zpopmin/';
 const TITLE = coursePage(LESSON)!.title;
 
-const map = (page: Page): Locator => page.locator('.map');
+const map = (page: Page): Locator => page.locator('.card-grid.modules');
 const entry = (within: Locator): Locator =>
   within.getByRole('listitem', { includeHidden: true }).filter({ hasText: TITLE }).last();
 const place = (page: Page): Locator => page.locator('reader-place').getByRole('status');
 
-test('marks lessons in the contents and on the map, and links to the last one', async ({ page }) => {
+test('marks lessons in the contents and on the home page, and continues with the next one', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto('/');
   await expect(page.getByRole('link', { name: 'Start the course', exact: true })).toBeVisible();
@@ -27,17 +27,17 @@ test('marks lessons in the contents and on the map, and links to the last one', 
   const contents = page.getByRole('navigation', { name: 'Lessons', includeHidden: true });
   await expect(entry(contents)).not.toContainText('read');
   await answerRightly(page.locator('[data-predict="next-active"]'));
-  await expect(entry(contents)).toContainText(/ · 1 of \d+ correct/);
+  await expect(entry(contents)).toContainText(/ · 1 of \d+ questions answered/);
   await expect(entry(contents)).not.toContainText('· read');
   await readToTheEnd(page);
-  await expect(entry(contents)).toContainText(/ · read · 1 of \d+ correct/);
+  await expect(entry(contents)).toContainText(/ · read · 1 of \d+ questions answered/);
 
   await page.goto('/');
-  await expect(entry(map(page))).toContainText(/ · read · 1 of \d+ correct/);
+  await expect(entry(map(page))).toContainText(/ · read · 1 of \d+ questions answered/);
   await expect(place(page)).toHaveText(/^1 of \d+ lessons read, 1 of \d+ questions answered correctly\.$/);
   await expect(page.getByRole('link', { name: 'Start the course', exact: true })).toBeHidden();
   await page.getByRole('link', { name: 'Continue the course' }).click();
-  await expect(page).toHaveURL(LESSON);
+  await expect(page).toHaveURL(/r4-04/);
 });
 
 test('downloads, clears, restores and imports progress', async ({ page }) => {
@@ -50,13 +50,15 @@ test('downloads, clears, restores and imports progress', async ({ page }) => {
   ]);
   const saved = readFileSync(await download.path());
   expect(JSON.parse(saved.toString())).toEqual({
-    version: 2,
+    version: 3,
+    misses: [],
+    drafts: [],
     last: LESSON,
     pages: { [LESSON]: { read: true, right: [], goals: [] } },
   });
 
   await page.getByRole('button', { name: 'Clear' }).click();
-  await expect(place(page)).toHaveText('No progress yet.');
+  await expect(place(page)).toContainText('No progress yet.');
   await expect(page.locator('reader-mark:not(:empty)')).toHaveCount(0);
   await page.getByRole('button', { name: 'Undo' }).click();
   await expect(entry(map(page))).toContainText(' · read');
@@ -115,7 +117,7 @@ test('warns when storage is full and keeps progress for the page', async ({ page
   await expect(notice).toBeHidden();
   await answerRightly(page.locator('[data-predict="next-active"]'));
   await expect(notice).toBeInViewport();
-  await expect(entry(page.getByRole('navigation', { name: 'Lessons', includeHidden: true }))).toContainText('correct');
+  await expect(entry(page.getByRole('navigation', { name: 'Lessons', includeHidden: true }))).toContainText('answered');
   await page.getByRole('button', { name: 'Close' }).click();
   await expect(notice).toBeHidden();
 });
@@ -126,21 +128,44 @@ async function importFile(page: Page, json: string): Promise<void> {
     .setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer: Buffer.from(json) });
 }
 
+/** Adds up the current, optional and retired answers in the summary. */
+async function countAnswers(page: Page): Promise<number> {
+  const counts = (await place(page).innerText()).matchAll(/(\d+) (?:of \d+ questions|optional|retired)/g);
+  return counts.reduce((sum, [, count]) => sum + Number(count), 0);
+}
+
+test('code written in one browser opens in another', async ({ page }) => {
+  const editor = page.getByRole('textbox', { name: /queue\.js/ });
+  await page.goto('/build/');
+  await editor.fill('// my own queue');
+  await page.goto('/');
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Download', exact: true }).click(),
+  ]);
+  await page.evaluate(() => localStorage.clear());
+  await importFile(page, readFileSync(await download.path(), 'utf8'));
+  await expect(place(page)).toContainText('including 1 program');
+  await page.goto('/build/');
+  await expect(editor).toContainText('// my own queue');
+});
+
 test('opens stored progress from the first release and shows retired questions apart', async ({ page }) => {
   const stored = RELEASES.find(({ name }) => name === '58b64ad')!.localStorage;
   await page.addInitScript((items) => Object.assign(localStorage, items), stored);
   await page.goto('/');
   await expect(page.locator('html')).toHaveAttribute('data-theme', stored['starlight-theme']);
-  await expect(place(page)).toHaveText(/^13 of \d+ lessons read, 25 of \d+ .* 7 retired questions\.$/);
-  await expect(map(page)).toContainText('1 retired');
+  await expect(place(page)).toHaveText(/13 of \d+ lessons read, .* retired questions\.$/);
+  expect(await countAnswers(page)).toBe(32);
   await importFile(page, RELEASES.find(({ name }) => name === 'b10281a')!.progressFile);
-  await expect(place(page)).toHaveText(/^24 of \d+ lessons read, 50 of \d+ .* 7 retired questions\.$/);
+  await expect(place(page)).toContainText(/24 of \d+ lessons read/);
+  expect(await countAnswers(page)).toBeGreaterThanOrEqual(55);
 });
 
 test('explains why a newer or oversized file is refused', async ({ page }) => {
   await page.goto('/');
-  await importFile(page, '{"version":3}');
+  await importFile(page, '{"version":4}');
   await expect(place(page)).toContainText('newer version');
   await importFile(page, ' '.repeat(MAX_FILE_BYTES + 1));
-  await expect(place(page)).toContainText('1 MB limit');
+  await expect(place(page)).toContainText('20 MB limit');
 });

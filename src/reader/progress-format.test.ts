@@ -1,6 +1,6 @@
-import { describe, expect, test, vi } from 'vitest';
-import { EMPTY_PROGRESS, markAnswered, markOpened, markRead, mergeProgress } from './progress.ts';
-import { MAX_FILE_BYTES, parseProgress, readProgressFile } from './progress-format.ts';
+import { describe, expect, test } from 'vitest';
+import { EMPTY_PROGRESS, markAnswered, markOpened, markRead } from './progress.ts';
+import { parseProgress } from './progress-format.ts';
 
 const A = '/r4-03/zpopmin/';
 const B = '/r4/';
@@ -58,34 +58,5 @@ describe('parseProgress', () => {
     '{"version":1,"last":null,"pages":{"__proto__":{"read":true,"right":[]}}}',
   ])('rejects %s', (json) => {
     expect(parseProgress(json)).toEqual({ error: 'invalid' });
-  });
-});
-
-describe('readProgressFile', () => {
-  test('recognises a newer version, whatever its shape', async () => {
-    expect(await readProgressFile(new Blob(['{"version":3}']))).toEqual({ error: 'newer' });
-  });
-
-  test('accepts a file at the limit and refuses a larger one without reading it', async () => {
-    const json = JSON.stringify(EMPTY_PROGRESS).padEnd(MAX_FILE_BYTES);
-    expect(await readProgressFile(new Blob([json]))).toEqual({ progress: EMPTY_PROGRESS });
-    const file = new Blob([json, ' ']);
-    const text = vi.spyOn(file, 'text');
-    expect(await readProgressFile(file)).toEqual({ error: 'too-large' });
-    expect(text).not.toHaveBeenCalled();
-  });
-
-  test('reports a file that cannot be read', async () => {
-    const file = new Blob([]);
-    vi.spyOn(file, 'text').mockRejectedValue(new DOMException('gone', 'NotFoundError'));
-    expect(await readProgressFile(file)).toEqual({ error: 'unreadable' });
-  });
-
-  test('keeps all of 15,000 unknown pages', async () => {
-    const page = { read: true, right: ['a#b'], goals: [] };
-    const pages = Object.fromEntries(Array.from({ length: 15_000 }, (_, index) => [`/${index}/`, page]));
-    const json = JSON.stringify({ ...EMPTY_PROGRESS, pages });
-    const { progress } = await readProgressFile(new Blob([json]));
-    expect(JSON.stringify(mergeProgress(EMPTY_PROGRESS, progress!))).toBe(json);
   });
 });

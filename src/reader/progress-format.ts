@@ -2,11 +2,7 @@
 import { moves, type MoveTable } from './move-table.ts';
 import { addEntries, EMPTY_PROGRESS, PROGRESS_VERSION, type PageEntry, type Progress } from './progress.ts';
 
-/** Far more than a finished course needs, and well within the localStorage quota. */
-export const MAX_FILE_BYTES = 1_000_000;
-export const MAX_FILE_SIZE = `${MAX_FILE_BYTES / 1_000_000} MB`;
-
-export type ProgressError = 'invalid' | 'newer' | 'too-large' | 'unreadable';
+export type ProgressError = 'invalid' | 'newer';
 
 export type ParsedProgress =
   | { readonly progress: Progress; readonly error?: never }
@@ -25,21 +21,17 @@ interface StoredProgress {
   readonly pages: Readonly<Record<string, StoredPage>>;
 }
 
-/** Never rejects. A file over {@link MAX_FILE_BYTES} is refused without being read. */
-export async function readProgressFile(file: Blob): Promise<ParsedProgress> {
-  if (file.size > MAX_FILE_BYTES) return { error: 'too-large' };
-  const json = await file.text().catch(() => undefined);
-  return json === undefined ? { error: 'unreadable' } : parseProgress(json);
-}
-
 /** Parses any released version in linear time. Unknown and retired entries are kept. */
 export function parseProgress(json: string, table: MoveTable = moves): ParsedProgress {
-  let value: unknown;
   try {
-    value = JSON.parse(json);
+    return toProgress(JSON.parse(json), table);
   } catch {
     return { error: 'invalid' };
   }
+}
+
+/** Like {@link parseProgress}, for a value that has been parsed already. */
+export function toProgress(value: unknown, table: MoveTable = moves): ParsedProgress {
   if (isRecord(value) && isVersion(value['version']) && value['version'] > PROGRESS_VERSION) return { error: 'newer' };
   return isStoredProgress(value) ? { progress: migrate(value, table) } : { error: 'invalid' };
 }
@@ -85,10 +77,10 @@ function isStoredPage(value: unknown): value is StoredPage {
 
 const isVersion = (value: unknown): value is number => Number.isInteger(value) && Number(value) >= 1;
 
-const isStringArray = (value: unknown): value is string[] =>
+export const isStringArray = (value: unknown): value is string[] =>
   Array.isArray(value) && value.every((item) => typeof item === 'string');
 
-const isRecord = (value: unknown): value is Record<string, unknown> =>
+export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** A path is looked up once per answer, so an unbounded one would make parsing quadratic. */

@@ -7,7 +7,6 @@ import {
   hasProgress,
   EMPTY_PROGRESS,
   pageProgress,
-  summariseProgress,
   mergeProgress,
 } from './progress.ts';
 
@@ -46,14 +45,4 @@ test('merges both sides and keeps the last lesson of the first', () => {
 test('records a challenge once', () => {
   const twice = markReached(markReached(EMPTY_PROGRESS, A, 'clock/four-due'), A, 'clock/four-due');
   expect(pageProgress(twice, A).goals).toEqual(['clock/four-due']);
-});
-
-test('counts retired questions apart from current ones, and ignores unknown lessons', () => {
-  const page = { read: true, right: ['current', 'retired'], goals: [] };
-  const progress = { ...EMPTY_PROGRESS, pages: { [A]: page, '/gone/': { ...page, right: ['other'] } } };
-  expect(summariseProgress(progress, { [A]: ['current', 'unanswered'], [B]: ['other'] })).toEqual({
-    read: 1,
-    right: 1,
-    retired: 2,
-  });
 });

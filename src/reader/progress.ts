@@ -61,24 +61,3 @@ function mergePages(parts: readonly Partial<PageProgress>[]): PageProgress {
     goals: [...new Set(parts.flatMap(({ goals = [] }) => goals))],
   };
 }
-
-export interface ProgressSummary {
-  readonly read: number;
-  readonly right: number;
-  /** Correct answers to questions that are no longer asked; not included in `right`. */
-  readonly retired: number;
-}
-
-/** @param lessons the current questions of each lesson, keyed by path */
-export function summariseProgress(
-  { pages }: Progress,
-  lessons: Readonly<Record<string, readonly string[]>>,
-): ProgressSummary {
-  const summary = { read: 0, right: 0, retired: 0 };
-  for (const [path, { read, right }] of Object.entries(pages)) {
-    const questions = lessons[path];
-    if (read && questions) summary.read += 1;
-    for (const name of right) summary[questions?.includes(name) ? 'right' : 'retired'] += 1;
-  }
-  return summary;
-}

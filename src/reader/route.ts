@@ -12,11 +12,14 @@ const EVENTS = ['routechange', 'storage', 'pageshow'];
 /** A choice that could not be stored. A figure link may remove it from the URL. */
 let unsaved: Route | undefined;
 
-const parseRoute = (text: string | null): Route | undefined => (text === 'core' || text === 'full' ? text : undefined);
+export const parseRoute = (text: unknown): Route | undefined => (text === 'core' || text === 'full' ? text : undefined);
 
 export const getLinkedRoute = (): Route | undefined => parseRoute(new URLSearchParams(location.search).get('route'));
 
-export const getRoute = (): Route => unsaved ?? getLinkedRoute() ?? parseRoute(read(KEY)) ?? 'full';
+/** Undefined until the reader has chosen one. */
+export const getChosenRoute = (): Route | undefined => unsaved ?? getLinkedRoute() ?? parseRoute(read(KEY));
+
+export const getRoute = (): Route => getChosenRoute() ?? 'full';
 
 export function setRoute(route: Route): void {
   // URLSearchParams would re-encode the figures' state.

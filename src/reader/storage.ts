@@ -18,3 +18,11 @@ export function write(key: string, text: string | null): boolean {
     return false;
   }
 }
+
+export function listKeys(prefix: string): string[] {
+  try {
+    return Object.keys(localStorage).filter((key) => key.startsWith(prefix));
+  } catch {
+    return []; // storage is blocked
+  }
+}

@@ -1,6 +1,5 @@
-import { withBase } from '#base-path.ts';
-import { read, write } from '#reader/storage.ts';
 import { DEFAULT_SETTINGS, type ProgramFile } from '../runtime/run-spec.ts';
+import { migrateExerciseDraft } from './migrate.ts';
 import { deleteDraft, hasUnsavedDrafts, listDrafts, saveDraft, watchDrafts, type Draft } from './store.ts';
 
 export interface FileDraftState {
@@ -36,7 +35,7 @@ export class FileDraft {
     this.#notify = notify;
     const listeners = new AbortController();
     watchDrafts(() => this.#followStorage(), listeners.signal);
-    this.#migrate();
+    migrateExerciseDraft(this.#owner, this.#starter);
     this.#show(listDrafts(this.#owner)[0]);
     return () => listeners.abort();
   };
@@ -63,15 +62,6 @@ export class FileDraft {
     if (file.source !== this.#starter.source || listDrafts(this.#owner).length > 1) return draft;
     deleteDraft(draft);
     return undefined;
-  }
-
-  /** Exercises used to store their text under a key of their own, which stays until the copy is safe. */
-  #migrate(): void {
-    const key = withBase(`/${this.#owner.replace('exercise/', 'exercise-')}`).slice(1);
-    const source = this.#owner.startsWith('exercise/') ? read(key) : null;
-    if (source === null) return;
-    this.#save(TITLE, { ...this.#starter, source });
-    if (!hasUnsavedDrafts()) write(key, null);
   }
 
   #followStorage(): void {

@@ -1,5 +1,5 @@
 import { withBase } from '#base-path.ts';
-import { read, write } from '#reader/storage.ts';
+import { listKeys, read, write } from '#reader/storage.ts';
 import type { RunSpec } from '../runtime/run-spec.ts';
 import { ifValid } from '../share/edit-spec.ts';
 
@@ -10,11 +10,14 @@ export interface Program {
   readonly owner?: string | undefined;
 }
 
-export interface Draft extends Program {
-  /** Its localStorage key. */
-  readonly key: string;
+export interface SavedProgram extends Program {
   /** In Unix ms. */
   readonly savedAt: number;
+}
+
+export interface Draft extends SavedProgram {
+  /** Its localStorage key. */
+  readonly key: string;
 }
 
 const PREFIX = withBase('/lab-draft:').slice(1);
@@ -30,13 +33,15 @@ export const hasUnsavedDrafts = (): boolean => unsaved.size > 0;
 /** Whether storage still holds this version of the draft. */
 export const isCurrent = ({ key, spec }: Draft): boolean => isSame(spec, readDraft(key)?.spec);
 
-/** One owner's drafts, newest first. Unreadable drafts are skipped and left in storage. */
-export function listDrafts(owner?: string): Draft[] {
-  return [...new Set([...storedKeys(), ...unsaved.keys()])]
+/** Newest first. Unreadable drafts are skipped and left in storage. */
+export function listAllDrafts(): Draft[] {
+  return [...new Set([...listKeys(PREFIX), ...unsaved.keys()])]
     .flatMap((key) => readDraft(key) ?? [])
-    .filter((draft) => draft.owner === owner)
     .toSorted((a, b) => b.savedAt - a.savedAt);
 }
+
+/** One owner's drafts, newest first. */
+export const listDrafts = (owner?: string): Draft[] => listAllDrafts().filter((draft) => draft.owner === owner);
 
 /** Replaces `previous`, unless another tab has changed it. Otherwise adds a draft, if there is no identical one. */
 export function saveDraft({ title, spec, owner }: Program, previous?: Draft, savedAt = Date.now()): Draft {
@@ -44,12 +49,36 @@ export function saveDraft({ title, spec, owner }: Program, previous?: Draft, sav
     previous && isCurrent(previous)
       ? previous
       : listDrafts(owner).find((draft) => draft.title === title && isSame(spec, draft.spec));
-  const key = replaced?.key ?? PREFIX + Math.random().toString(36).slice(2);
-  const content = { title, savedAt, spec, owner };
-  const draft = { key, ...content };
-  if (write(key, JSON.stringify({ version: VERSION, ...content }))) unsaved.delete(key);
-  else unsaved.set(key, draft);
+  const draft = { key: replaced?.key ?? createKey(), title, savedAt, spec, owner };
+  if (writeDraft(draft)) unsaved.delete(draft.key);
+  else unsaved.set(draft.key, draft);
   return draft;
+}
+
+/** Adds a draft without looking for an identical one. Returns false, and keeps nothing, if storage refuses it. */
+export const addDraft = (program: SavedProgram): boolean => writeDraft({ ...program, key: createKey() });
+
+/** The stored form of a draft, which the progress file uses too. */
+export const toStored = ({ title, savedAt, spec, owner }: SavedProgram): object => ({
+  version: VERSION,
+  title,
+  savedAt,
+  spec,
+  owner,
+});
+
+/** Validates an untrusted value in the stored form. */
+export function fromStored(value: unknown): SavedProgram | undefined {
+  try {
+    const { version, title, savedAt, spec, owner } = value as SavedProgram & { version: unknown };
+    const texts = [title, owner ?? '', ...spec.files.map(({ source }) => source)];
+    if (version !== VERSION || !Number.isFinite(savedAt) || texts.some((text) => typeof text !== 'string'))
+      return undefined;
+    // Code that has grown too long to run must still open.
+    return ifValid(spec) && { title, savedAt, spec, owner };
+  } catch {
+    return undefined;
+  }
 }
 
 export function deleteDraft({ key }: Draft): void {
@@ -77,23 +106,16 @@ export function describeDraft({ title, savedAt }: Draft): string {
 function readDraft(key: string): Draft | undefined {
   if (unsaved.has(key)) return unsaved.get(key);
   try {
-    const { version, title, savedAt, spec, owner } = JSON.parse(read(key)!) as Draft & { version: unknown };
-    const texts = [title, ...spec.files.map(({ source }) => source)];
-    if (version !== VERSION || texts.some((text) => typeof text !== 'string')) return undefined;
-    // Code that has grown too long to run must still open.
-    return ifValid(spec) && { key, title, savedAt, spec, owner };
+    const program = fromStored(JSON.parse(read(key)!));
+    return program && { key, ...program };
   } catch {
     return undefined;
   }
 }
 
-function storedKeys(): string[] {
-  try {
-    return Object.keys(localStorage).filter((key) => key.startsWith(PREFIX));
-  } catch {
-    return []; // Storage is blocked.
-  }
-}
+const createKey = (): string => PREFIX + Math.random().toString(36).slice(2);
+
+const writeDraft = (draft: Draft): boolean => write(draft.key, JSON.stringify(toStored(draft)));
 
 function isSame(a: RunSpec, b: RunSpec | undefined): boolean {
   return JSON.stringify(a) === JSON.stringify(b);

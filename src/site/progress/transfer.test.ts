@@ -1,0 +1,136 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { FileDraft } from '#lab/drafts/file-draft.ts';
+import { listDrafts, saveDraft } from '#lab/drafts/store.ts';
+import { DEFAULT_SETTINGS } from '#lab/runtime/run-spec.ts';
+import { addMisses, getMisses } from '#reader/misses.ts';
+import { EMPTY_PROGRESS, markRead } from '#reader/progress.ts';
+import { getProgress, updateProgress } from '#reader/progress-store.ts';
+import { getRoute, setRoute } from '#reader/route.ts';
+import { RELEASES } from '../../../tools/released/releases.ts';
+import { createStorage } from '../../../tools/testing/storage.ts';
+import { formatFile, readFile } from './file-format.ts';
+import { MAX_FILE_BYTES } from './limit.ts';
+import fixture from './progress-3.json';
+import { createBackup, importProgress } from './transfer.ts';
+
+const STARTER = { name: 'queue.js', source: '' };
+const useNewBrowser = (items) => vi.stubGlobal('localStorage', createStorage(items));
+const save = (source, owner, savedAt) =>
+  saveDraft(
+    { title: 'Mine', owner, spec: { ...DEFAULT_SETTINGS, files: [{ ...STARTER, source }] } },
+    undefined,
+    savedAt,
+  );
+const downloadFile = () => new Blob([formatFile(createBackup())]);
+const fileOf = (value) => new Blob([JSON.stringify(value)]);
+const sourcesOf = (owner) => listDrafts(owner).map(({ spec }) => spec.files[0].source);
+
+beforeEach(() => {
+  useNewBrowser();
+  vi.stubGlobal('window', new EventTarget());
+  vi.stubGlobal('location', new URL('http://localhost/'));
+  vi.stubGlobal('history', { replaceState() {} });
+  vi.stubGlobal('dispatchEvent', () => {});
+});
+afterEach(() => {
+  useNewBrowser();
+  updateProgress(() => EMPTY_PROGRESS);
+  vi.unstubAllGlobals();
+});
+
+test('a download carries progress, the route, missed questions and every kind of draft', async () => {
+  useNewBrowser({ 'exercise-high-scores': 'from an earlier release' });
+  updateProgress((progress) => markRead(progress, '/r4/'));
+  setRoute('core');
+  addMisses(['ladder-order']);
+  save('lab');
+  save('build', 'build');
+  const file = downloadFile();
+
+  useNewBrowser();
+  expect(await importProgress(file)).toBe('Loaded the file, including 3 programs.');
+  expect([getProgress().pages['/r4/'].read, getRoute(), getMisses()]).toEqual([true, 'core', ['ladder-order']]);
+  expect([undefined, 'build', 'exercise/high-scores'].flatMap(sourcesOf)).toEqual([
+    'lab',
+    'build',
+    'from an earlier release',
+  ]);
+});
+
+test('an import overwrites nothing, even with newer code, and a second import adds nothing', async () => {
+  setRoute('core');
+  save('theirs', 'build', 2000);
+  const file = downloadFile();
+
+  useNewBrowser();
+  setRoute('full');
+  save('mine', 'build', 1000);
+  expect(await importProgress(file)).toContain('it stays open');
+  expect(await importProgress(file)).toBe('Loaded the file.');
+  const editor = new FileDraft('build', STARTER);
+  editor.subscribe(() => {});
+  expect([editor.getState().file.source, sourcesOf('build'), getRoute()]).toEqual(['mine', ['mine', 'theirs'], 'full']);
+});
+
+test('a download from a full browser can be imported', async () => {
+  // Five million characters of three bytes each.
+  for (let index = 0; index < 5; index++) save(String(index).padEnd(1_048_576, '語'));
+  const file = downloadFile();
+  useNewBrowser();
+  expect(await importProgress(file)).toBe('Loaded the file, including 5 programs.');
+});
+
+test('says when storage has no room for the code', async () => {
+  save('lab');
+  const file = downloadFile();
+  useNewBrowser();
+  vi.spyOn(Object.getPrototypeOf(localStorage), 'setItem').mockImplementation(() => {
+    throw new Error('full');
+  });
+  expect(await importProgress(file)).toContain('1 program could not be saved');
+});
+
+test('opens version 3 and every earlier release’s file', async () => {
+  expect(await importProgress(fileOf(fixture))).toBe('Loaded the file, including 2 programs.');
+  for (const { progressFile } of RELEASES)
+    expect(await importProgress(new Blob([progressFile]))).toBe('Loaded the file.');
+});
+
+test.each([
+  ['a newer version, whatever its shape', { version: 4 }, 'newer version'],
+  ['a damaged draft', { ...fixture, drafts: [...fixture.drafts, { version: 1 }] }, 'damaged'],
+  ['damaged missed questions', { ...fixture, misses: [1] }, 'damaged'],
+  ['other JSON', null, 'not a progress file'],
+])('refuses %s and changes nothing', async (_, value, reason) => {
+  expect(await importProgress(fileOf(value))).toContain(reason);
+  expect(Object.keys(localStorage)).toEqual([]);
+});
+
+test('refuses a file that would make the next download too large', async () => {
+  const withAnswer = (letter) =>
+    fileOf({ ...EMPTY_PROGRESS, pages: { '/': { read: true, right: [letter.repeat(MAX_FILE_BYTES * 0.6)] } } });
+  expect(await importProgress(withAnswer('a'))).toBe('Loaded the file.');
+  expect(await importProgress(withAnswer('b'))).toContain('Together with what you have here');
+});
+
+test('accepts a file at the limit and refuses a larger one without reading it', async () => {
+  const json = JSON.stringify(EMPTY_PROGRESS).padEnd(MAX_FILE_BYTES);
+  expect((await readFile(new Blob([json]))).backup.progress).toEqual(EMPTY_PROGRESS);
+  const file = new Blob([json, ' ']);
+  const text = vi.spyOn(file, 'text');
+  expect(await readFile(file)).toEqual({ error: 'too-large' });
+  expect(text).not.toHaveBeenCalled();
+});
+
+test('reports a file that cannot be read', async () => {
+  const file = new Blob([]);
+  vi.spyOn(file, 'text').mockRejectedValue(new DOMException('gone', 'NotFoundError'));
+  expect(await readFile(file)).toEqual({ error: 'unreadable' });
+});
+
+test('keeps all of 15,000 unknown pages', async () => {
+  const page = { read: true, right: ['a#b'], goals: [] };
+  const pages = Object.fromEntries(Array.from({ length: 15_000 }, (_, index) => [`/${index}/`, page]));
+  await importProgress(fileOf({ ...EMPTY_PROGRESS, pages }));
+  expect(JSON.stringify(getProgress().pages)).toBe(JSON.stringify(pages));
+});

@@ -1,0 +1,57 @@
+/** Downloads and imports everything that the reader has made. Loaded on demand. */
+import { importDrafts, type ImportCounts } from '#lab/drafts/import.ts';
+import { migrateExerciseDraft } from '#lab/drafts/migrate.ts';
+import { listAllDrafts } from '#lab/drafts/store.ts';
+import { EXERCISES } from '#lab/exercises/catalogue.ts';
+import { addMisses, getMisses } from '#reader/misses.ts';
+import { mergeProgress } from '#reader/progress.ts';
+import { getProgress, updateProgress } from '#reader/progress-store.ts';
+import { getChosenRoute, setRoute } from '#reader/route.ts';
+import { download } from '#ui/download.ts';
+import { count } from '#ui/words.ts';
+import { formatFile, readFile, type Backup, type FileError } from './file-format.ts';
+import { MAX_FILE_BYTES, MAX_FILE_SIZE } from './limit.ts';
+
+const ERRORS: Record<FileError | 'too-much', string> = {
+  invalid: 'That is not a progress file from this course, or it is damaged.',
+  newer: 'That file is from a newer version of the course. Update the course, then load it again.',
+  'too-large': `That file is larger than the ${MAX_FILE_SIZE} limit.`,
+  'too-much': `Together with what you have here, that file would be over the ${MAX_FILE_SIZE} limit.`,
+  unreadable: 'That file could not be read.',
+};
+
+export function createBackup(): Backup {
+  for (const [name, { starter }] of EXERCISES) migrateExerciseDraft(`exercise/${name}`, starter);
+  return { progress: getProgress(), route: getChosenRoute(), misses: getMisses(), drafts: listAllDrafts() };
+}
+
+export function downloadProgress(): void {
+  download('time-delay-priority.json', formatFile(createBackup()));
+}
+
+/** Merges a file into what is here, or changes nothing. Resolves with a message for the reader, and never rejects. */
+export async function importProgress(file: Blob): Promise<string> {
+  const { backup, error } = await readFile(file);
+  if (error) return refuse(error);
+  const current = createBackup();
+  const progress = mergeProgress(current.progress, backup.progress);
+  // Progress that storage refuses is kept in memory, so it could otherwise grow into a download that cannot be loaded.
+  if (new Blob([formatFile({ ...current, progress })]).size > MAX_FILE_BYTES) return refuse('too-much');
+  addMisses(backup.misses);
+  if (backup.route && !current.route) setRoute(backup.route);
+  updateProgress(() => progress);
+  return describeImport(importDrafts(backup.drafts));
+}
+
+const refuse = (error: keyof typeof ERRORS): string => `${ERRORS[error]} Your progress has not changed.`;
+
+function describeImport({ added, alternatives, failed }: ImportCounts): string {
+  return [
+    added > 0 ? `Loaded the file, including ${count(added, 'program')}.` : 'Loaded the file.',
+    alternatives > 0 && 'Where you already had code, it stays open, and the file’s version is listed beside it.',
+    failed > 0 &&
+      `${count(failed, 'program')} could not be saved because browser storage is full or blocked, so keep the file.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
