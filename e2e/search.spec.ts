@@ -18,6 +18,21 @@ test('puts an expected page in the top three for nine in ten queries', () => {
   expect(missed.length / queries.length, missed.join('\n')).toBeLessThanOrEqual(0.1);
 });
 
+test('the first result for each method or option name contains that name', () => {
+  const topics = JSON.parse(readFileSync('dist/search.json', 'utf8')) as Topic[];
+  const engine = new SearchEngine(topics);
+  const prose = topics.flatMap(({ sections }) => sections.map(({ text }) => text)).join(' ');
+  const names = [...new Set(prose.match(/\b[a-z]+[A-Z]\w+/g))];
+  expect(names).toContain('moveToDelayed');
+  const missed = names.filter((name) => {
+    const { section } = engine.search(`queue.${name}()`).results[0] ?? {};
+    return !JSON.stringify(section ?? '')
+      .toLowerCase()
+      .includes(name.toLowerCase());
+  });
+  expect(missed).toEqual([]);
+});
+
 test('loads on demand, works by keyboard and treats the query as text', async ({ page }) => {
   const requests: string[] = [];
   page.on('request', (request) => requests.push(new URL(request.url()).pathname));

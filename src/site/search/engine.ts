@@ -1,13 +1,16 @@
 import MiniSearch from 'minisearch';
 import { stemmer } from 'stemmer';
+import { namePatterns, withoutReceivers } from './method-names.ts';
 import type { Section, Topic } from './sections.ts';
-import { synonymsOf, termsOf, wordsOf } from './vocabulary.ts';
+import { partsOf, synonymsOf, termsOf, wordsOf } from './vocabulary.ts';
 
 export const MAX_QUERY_LENGTH = 200;
 const MAX_RESULTS = 10;
 /** Results that score less than this fraction of the best one are noise. */
 const CUTOFF = 0.3;
 const SYNONYM_WEIGHT = 0.6;
+/** Favours a section that contains a method name from the query over one that only has similar words. */
+const NAME_BOOST = 3;
 
 export interface Result {
   readonly topic: Topic;
@@ -48,18 +51,28 @@ export class SearchEngine {
   }
 
   search(query: string): Findings {
-    const words = [...new Set(wordsOf(query.slice(0, MAX_QUERY_LENGTH)))];
+    const typed = query.slice(0, MAX_QUERY_LENGTH);
+    const text = withoutReceivers(typed);
+    const names = namePatterns(typed);
+    // The parts of a name that the course never mentions may still describe a topic.
+    const fallback = text
+      .split(/\W+/)
+      .filter((name) => !this.#byTopic.search(stemmer(name.toLowerCase())).length)
+      .flatMap(partsOf);
+    const words = [...new Set(wordsOf([text, ...fallback].join(' ')))];
     const expanded = words.map((word) => this.#expand(word));
     const sectionScores = scoreDocuments(this.#bySection, expanded);
     const topicScores = scoreDocuments(this.#byTopic, expanded);
-    const scoreOf = ({ url }: Section): number => sectionScores.get(url) ?? 0;
+    const boostOf = (section: Section): number =>
+      names.some((name) => name.test(`${section.heading} ${section.text} ${section.code}`)) ? NAME_BOOST : 1;
+    const scoreOf = (section: Section): number => (sectionScores.get(section.url) ?? 0) * boostOf(section);
     const ranked = this.#topics
       .map((topic) => {
         const section = topic.sections.reduce((best, next) => (scoreOf(next) > scoreOf(best) ? next : best));
         return {
           topic,
           section,
-          score: topic.weight * (scoreOf(section) + (topicScores.get(topic.sections[0]!.url) ?? 0)),
+          score: topic.weight * (scoreOf(section) + boostOf(section) * (topicScores.get(topic.sections[0]!.url) ?? 0)),
         };
       })
       .toSorted((a, b) => b.score - a.score);

@@ -80,11 +80,13 @@ export function wordsOf(text: string): string[] {
   return (normalised.match(/[\p{L}\d]{2,}|\d/gu) ?? []).filter((word) => !STOP_WORDS.has(word));
 }
 
-/** Stems to index. `changeDelay` is also indexed as `change` and `delay`. */
-export function termsOf(text: string): string[] {
-  const parts = text.match(/\b[A-Z]?[a-z]+[A-Z]\w*/g)?.flatMap((name) => name.split(/(?=[A-Z])/)) ?? [];
-  return wordsOf([text, ...parts].join(' ')).map((word) => stemmer(word));
-}
+/** The words inside each camel-case name, such as `change` and `Delay` for `changeDelay`. */
+export const partsOf = (text: string): string[] =>
+  text.match(/\b[A-Z]?[a-z]+[A-Z]\w*/g)?.flatMap((name) => name.split(/(?=[A-Z])/)) ?? [];
+
+/** Stems to index. A camel-case name is indexed whole and by its parts. */
+export const termsOf = (text: string): string[] =>
+  wordsOf([text, ...partsOf(text)].join(' ')).map((word) => stemmer(word));
 
 export const synonymsOf = (stem: string): string[] =>
   SYNONYMS.filter((group) => group.includes(stem))
