@@ -166,7 +166,7 @@ test('going back from a lesson or a shared link restores the paste', async ({ pa
   await input(page).fill(waiting('theirs'));
   const link = await copy(page, 'link');
   await input(page).fill(waiting('mine'));
-  await page.getByRole('link', { name: 'Read the lesson' }).first().click();
+  await page.getByRole('link', { name: 'Read the explanation' }).first().click();
   await expect(page).toHaveURL(/zpopmin/);
   await page.goBack();
   await expect(headline(page)).toContainText('mine is next');

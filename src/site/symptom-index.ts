@@ -5,7 +5,7 @@ const LABELS = {
   stuck: 'Gets stuck',
   lost: 'Gets lost',
   error: 'Fails with an error',
-  other: 'Other queues and older versions',
+  other: 'Other tools and older versions',
 };
 
 export const SYMPTOM_GROUPS: readonly string[] = Object.keys(LABELS);

@@ -35,7 +35,7 @@ function formatSubject({ queue, diagnoses, notRuledOut, commands }: Subject, sit
       [
         `**${escapeProse(title)}**`,
         ...[...evidence, ...(fix ? [fix] : [])].map(escapeProse),
-        `[Read the lesson](${site}${lesson})`,
+        `[Read the explanation](${site}${lesson})`,
       ].join(' '),
     ),
     ...(notRuledOut.length > 0

@@ -45,7 +45,7 @@ export function Findings({ result: { subjects, error } }: { readonly result: Ins
 }
 
 function LeadFinding({ evidence, fix, lesson }: Diagnosis): ReactNode {
-  const link = <a href={withBase(lesson)}>Read the lesson</a>;
+  const link = <a href={withBase(lesson)}>Read the explanation</a>;
   return (
     <div className="inspector-lead">
       {evidence.length > 0 && (
@@ -82,7 +82,7 @@ function OtherFinding({ severity, title, evidence, fix = '', lesson }: Diagnosis
         <Severity level={severity} /> <Prose text={title} />
       </h4>
       <p>
-        <Prose text={[...evidence, fix].join(' ')} /> <a href={withBase(lesson)}>Read the lesson</a>
+        <Prose text={[...evidence, fix].join(' ')} /> <a href={withBase(lesson)}>Read the explanation</a>
       </p>
     </li>
   );

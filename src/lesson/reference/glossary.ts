@@ -74,6 +74,11 @@ export const GLOSSARY = {
     meaning:
       'A Lua program that Redis runs atomically. It receives keys and arguments, calls commands and returns a reply.',
   },
+  hash: {
+    term: 'hash',
+    meaning:
+      'A Redis key that holds named fields, like a small object. `HSET` writes a field and `HGET` reads it. Each job keeps its data and options in a hash.',
+  },
   'hash-tag': {
     term: 'hash tag',
     meaning:
@@ -226,7 +231,7 @@ export const GLOSSARY = {
   slot: {
     term: 'slot',
     meaning:
-      'The time a repeating job is scheduled for. Even if the job starts late, the next slot is calculated from the scheduled time.',
+      'The time a repeating job is scheduled for. Even if the job starts late, the next slot is calculated from the scheduled time. A hash slot in Redis Cluster is unrelated, and so are the numbered slots that the figures draw for a delayed job’s tie-breaker.',
   },
   concurrency: {
     term: 'concurrency',

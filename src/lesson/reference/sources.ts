@@ -53,6 +53,11 @@ export const SOURCES = {
     from: 'Redis documentation, commands',
     url: 'https://redis.io/docs/latest/commands/zrevrank/',
   },
+  'redis-zremrangebyscore': {
+    title: 'ZREMRANGEBYSCORE',
+    from: 'Redis documentation, commands',
+    url: 'https://redis.io/docs/latest/commands/zremrangebyscore/',
+  },
   'redis-zremrangebyrank': {
     title: 'ZREMRANGEBYRANK',
     from: 'Redis documentation, commands',
@@ -162,6 +167,16 @@ export const SOURCES = {
     title: 'Global concurrency',
     from: 'BullMQ documentation, guide, queues',
     url: 'https://docs.bullmq.io/guide/queues/global-concurrency',
+  },
+  'bullmq-pro-groups': {
+    title: 'Group concurrency',
+    from: 'BullMQ Pro documentation',
+    url: 'https://docs.bullmq.io/bullmq-pro/groups/concurrency',
+  },
+  'bullmq-step-jobs': {
+    title: 'Process step jobs',
+    from: 'BullMQ documentation, patterns',
+    url: 'https://docs.bullmq.io/patterns/process-step-jobs',
   },
   'bullmq-stalled': {
     title: 'Stalled Jobs',
