@@ -55,7 +55,12 @@ export default defineConfig({
     ...importRules,
     // Exercise programs are unfinished scripts, imported as text.
     {
-      files: ['src/lab/exercises/*/*.js', 'src/lab/build-queue/**/*.js', 'src/lab/checker/queue/fixtures/**'],
+      files: [
+        'src/lab/exercises/*/*.js',
+        'src/lab/on-call/incidents/*/*.js',
+        'src/lab/build-queue/**/*.js',
+        'src/lab/checker/queue/fixtures/**',
+      ],
       rules: { 'no-await-in-loop': 'off', 'no-new': 'off', 'no-unused-vars': 'off' },
     },
     // These stand for readers' code, in their own style.
@@ -63,7 +68,10 @@ export default defineConfig({
       files: ['src/lab/checker/queue/fixtures/**'],
       rules: { 'unicorn/no-array-sort': 'off', 'unicorn/consistent-function-scoping': 'off' },
     },
-    { files: ['src/lab/exercises/*/index.ts', 'src/lab/build-queue/**/*.ts'], rules: { 'import/default': 'off' } },
+    {
+      files: ['src/lab/exercises/*/index.ts', 'src/lab/on-call/incidents/*/index.ts', 'src/lab/build-queue/**/*.ts'],
+      rules: { 'import/default': 'off' },
+    },
     // Steps of a test, and requests to one server, come one after the other on purpose.
     {
       // A recipe is copied on its own, so it keeps its helpers inside and takes the demo's names as parameters.
