@@ -29,7 +29,7 @@ export const INTRODUCTION = {
       'Its delay only counts down while a worker is up. It will run at 09:23.':
         'Nothing counts down. The score records a fixed due time, 09:05, whether or not a worker is running.',
       'The worker missed its due time. It won’t run unless you add it again.':
-        'A worker asks for every job that is due by now, with no lower bound, so it finds this one however late it is.',
+        'A worker asks for every job that is due by now, so it finds this one however late it is.',
       'Redis only checks the set now and then. It will move to `wait` shortly.':
         'Redis never checks the set, because it doesn’t know that the scores are times. Only a worker moves due jobs.',
     },

@@ -41,12 +41,12 @@ return ahead + 1;`,
 
   'everyone-above-the-leader': reasoning({
     prompt:
-      'A “players to beat” panel lists up to three players just above you. It works for everyone except the leader, whose page takes seconds to load. What does line 3 return for the leader, and why?',
+      'A “players to beat” panel lists up to three players just above you. It works for everyone except the leader. What does line 3 return for the leader, and why?',
     listing: `const rank = await redis.zrevrank('board', player);
 const start = Math.max(rank - 3, 0);
 return redis.zrange('board', start, rank - 1, 'REV');`,
     answer: 'Every player, because a stop of −1 means the last one.',
-    why: 'The leader has rank 0, so the range is 0 to −1, which is the whole leaderboard. Either index can go negative. Return an empty list when the rank is 0.',
+    why: 'The leader has rank 0, so the range is 0 to −1, which is the whole leaderboard. Return an empty list when the rank is 0.',
     mistakes: {
       'Nobody, because the stop comes before the start.':
         'Redis converts negative indexes before it compares them, and −1 becomes the rank of the last player.',

@@ -36,7 +36,7 @@ await redis.zadd('jobs', score, id);`,
 
   'second-server-jumps-ahead': reasoning({
     prompt:
-      'This code kept each priority first in, first out on one server. Then you started a second server, and its new jobs overtook hour-old jobs with the same priority. Which change restores the order?',
+      'This code kept each priority first in, first out on one server. Then you started a second server, and its new jobs overtook hour-old jobs with the same priority. Which change would have prevented that?',
     listing: `let counter = 0;
 
 async function addJob(id, priority) {

@@ -7,7 +7,7 @@ export const PRODUCTION = {
     listing: `const account = await db.insertAccount(form);
 await queue.add('set-up', { id: account.id });`,
     answer: 'Insert the job into a Postgres table, in the same transaction as the account.',
-    why: 'A process can die between any two writes to different servers. Only a single transaction saves both or neither, and Redis can’t take part in it.',
+    why: 'A process can die between any two writes to different servers. Only a single transaction saves both or neither, and Redis can’t take part in it. The workers then take their jobs from that table.',
     mistakes: {
       'Run both lines inside a Postgres transaction, and commit it after line 2.':
         'A rollback doesn’t reach Redis. If the server dies just before the commit, you have a job for an account that doesn’t exist.',
@@ -46,13 +46,13 @@ await queue.add('set-up', { id: account.id });`,
   const idempotencyKey = crypto.randomUUID();
   await payments.refund({ amount, idempotencyKey });
 }`,
-    answer: 'Build the key from `returnId` instead of generating a random one.',
+    answer: 'Build the key from `returnId` alone, with no random part.',
     why: 'Line 3 makes a new key on every run, so the second run looks like a different refund. The key has to identify the work, and be the same each time.',
     mistakes: {
       'Add the job with a `jobId` built from `returnId`, so that it is unique.':
         'A `jobId` stops the job from being added twice. This job was added once, and ran again when its lock expired.',
-      'Set a Redis flag after line 4, and return early if it is already set.':
-        'The worker can crash after the refund but before it sets the flag, and then the second run refunds again.',
+      'Build the key from `returnId` and the time when the handler started.':
+        'The second run starts at a different time, so it gets a different key and refunds the customer again.',
       'Set a Redis flag before line 4, and return early if it is already set.':
         'That prevents the repeat, but a crash between setting the flag and calling the service loses the refund.',
     },
@@ -62,7 +62,7 @@ await queue.add('set-up', { id: account.id });`,
     prompt:
       'Every minute, 6 urgent jobs and 4 exports arrive, and the workers finish 8 jobs. Exports were falling behind, so you started scoring jobs by arrival time, plus 30 minutes for an export. Now urgent jobs wait longer every hour too. Why?',
     answer: 'The backlog is still growing, and old exports now sort ahead of new urgent jobs.',
-    why: 'Ten jobs arrive for every eight that finish, so two more are left waiting each minute, in any order. Ageing shares that delay with the urgent jobs, and only more capacity removes it.',
+    why: 'Ten jobs arrive for every eight that finish, so two more are left waiting each minute, whichever order they run in. Ageing shares that delay with the urgent jobs, and only more capacity removes it.',
     mistakes: {
       'The penalty is too short, and a two-hour penalty would stop all the waits from growing.':
         'A longer penalty only postpones the problem. Once the oldest export has waited two hours, urgent jobs start falling behind again.',
@@ -75,7 +75,7 @@ await queue.add('set-up', { id: account.id });`,
 
   'full-of-delayed-jobs': reasoning({
     prompt:
-      'Redis is refusing new jobs with an OOM error. It holds one BullMQ queue, whose jobs each carry 2 kB of data, and `getJobCounts()` returns this. Which step gives you lasting room without losing any work?',
+      'Redis is refusing new jobs with an OOM error. It holds one BullMQ queue, whose jobs each carry 2 kB of data, and `getJobCounts()` returns this. Which step fixes that for the long term without losing any work?',
     listing: `{
   waiting: 12,
   delayed: 2_400_000,

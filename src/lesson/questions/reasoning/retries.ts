@@ -35,8 +35,8 @@ new Worker(queue.name, async (job) => {
         'Shorter delays use up the attempts sooner. With that cap, the 20th attempt fails less than an hour into the outage.',
       'Leave the backoff as it is, and allow 200 attempts.':
         'The job already has enough attempts. After 12 hours, the gap between two of them is about nine hours.',
-      'Start the backoff at 10 ms, and allow 200 attempts.':
-        'A smaller base only adds a few quick retries at the start. The delay still doubles until it is about as long as the outage.',
+      'Start the backoff at five minutes, and allow 200 attempts.':
+        'Only the first delay is five minutes. It still doubles after every attempt, until it is about as long as the outage.',
     },
   }),
 
