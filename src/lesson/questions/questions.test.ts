@@ -39,6 +39,15 @@ const topShare = (values) =>
       .map((group) => group.length),
   ) / values.length;
 
+test('reasoning questions with the same seed have their answers in different positions', () => {
+  for (const seed of SEEDS) {
+    const posed = Object.keys(REASONING).map((name) => pose(name, seed));
+    const positions = posed.map(({ asked, answer }) => asked.options.indexOf(answer[0]));
+    // Lessons open with seed 1.
+    expect(topShare(positions)).toBeLessThanOrEqual(seed === 1 ? 0.4 : 0.6);
+  }
+});
+
 describe.each(Object.keys(REASONING))('%s', (name) => {
   const { asked, answer } = pose(name, 1);
 

@@ -24,7 +24,10 @@ export function Explanation({ posed: { asked, answer }, attempt }: ExplanationPr
   return (
     <p className="predict-feedback" data-correct={isCorrect}>
       {isCorrect !== undefined && <strong>{isCorrect ? 'Correct.' : 'Not quite.'} </strong>}
-      <Prose text={isCorrect ? asked.why : [mistake, solution, asked.why].filter(Boolean).join(' ')} />
+      {mistake && <Prose text={`${mistake} `} />}
+      <span className={mistake && 'predict-solution'}>
+        <Prose text={isCorrect ? asked.why : `${solution} ${asked.why}`} />
+      </span>
     </p>
   );
 }

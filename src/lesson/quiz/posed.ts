@@ -17,22 +17,23 @@ export interface Posed {
   readonly evidence: readonly Answered[];
 }
 
-const SHUFFLE_OFFSET = 100_003;
-
 /** Generates a variant of a question and solves it. */
 export function pose(name: QuestionName, seed: number): Posed {
-  const question = shuffleOptions(QUESTIONS[name](seed), seed);
+  const question = shuffleOptions(QUESTIONS[name](seed), hashOf(`${name} ${seed}`));
   const { given, answer: _, ...asked } = question;
   const { answer, evidence } = solve(question);
   return { asked, given: given.map((words) => typedAs(words.map(String))), answer, evidence: evidence.map(exchanged) };
 }
 
+/** Shuffling by the seed alone would give every question with that seed its answer in the same position. */
+const hashOf = (text: string): number =>
+  [...text].reduce((hash, letter) => (hash * 31 + letter.charCodeAt(0)) % 1_000_003, 0);
+
 /** Numbers are easier to scan in order, and sorting them gives nothing away either. */
 function shuffleOptions(question: Question, seed: number): Question {
   if (question.kind !== 'pick') return question;
   const isNumeric = question.options.every((option) => /^-?[\d.]+$/.test(option));
-  // The generator draws from the same seed, so reusing it would tie the order to the answer.
-  const shuffled = randomOf(seed + SHUFFLE_OFFSET).shuffled(question.options);
+  const shuffled = randomOf(seed).shuffled(question.options);
   return { ...question, options: isNumeric ? shuffled.toSorted((a, b) => Number(a) - Number(b)) : shuffled };
 }
 

@@ -1,5 +1,4 @@
 import type { QuestionMaker } from '../../quiz/question.ts';
-import { randomOf } from '../random.ts';
 
 /** A question that asks why, which line or which fix. Text may contain `code` in backticks. */
 export interface Reasoning {
@@ -12,13 +11,13 @@ export interface Reasoning {
   readonly mistakes: Readonly<Record<string, string>>;
 }
 
-/** Its variants differ only in the order of the options. */
+/** It has one variant, whose options `pose` shuffles. */
 export function reasoning({ answer, mistakes, ...text }: Reasoning): QuestionMaker {
-  return (seed) => ({
+  return () => ({
     ...text,
     kind: 'pick',
     isProse: true,
-    options: randomOf(seed).shuffled([answer, ...Object.keys(mistakes)]),
+    options: [answer, ...Object.keys(mistakes)],
     feedback: mistakes,
     given: [],
     answer: () => [answer],
