@@ -7,6 +7,7 @@ import { listDrafts, type Draft } from '#lab/drafts/store.ts';
 import { decodeLink } from '#lab/share/link.ts';
 import { QUESTIONS } from '#lesson/questions/index.ts';
 import { getMisses } from '#reader/misses.ts';
+import { MOVES } from '#reader/moves.ts';
 import { getRoute } from '#reader/route.ts';
 import { createStorage } from '../testing/storage.ts';
 import { RELEASES, storedUnder } from './releases.ts';
@@ -33,7 +34,8 @@ describe.each(RELEASES)('$name', (release) => {
     if (stored['missed-questions']) {
       test('keeps the missed questions', () => {
         expect(getMisses().join(' ')).toBe(stored['missed-questions']);
-        expect(Object.keys(QUESTIONS)).toEqual(expect.arrayContaining(getMisses()));
+        const retired = MOVES.filter(({ kind, to }) => kind === 'question' && !to).map(({ from }) => from.slice(1));
+        expect([...Object.keys(QUESTIONS), ...retired]).toEqual(expect.arrayContaining(getMisses()));
       });
     }
 

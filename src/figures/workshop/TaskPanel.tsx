@@ -45,7 +45,7 @@ export function TaskPanel({ challenges: { all, current, needsReset, justComplete
     ? {
         heading: `${task.isExtra ? 'Bonus' : 'Task'} ${round.indexOf(task) + 1} of ${round.length}`,
         text: needsReset ? `${task.mishap} Press “Restart task” to try again.` : task.text,
-        note: hints[hintIndex] ?? (takeaway && `✓ ${takeaway}`),
+        note: hints[hintIndex] ?? (takeaway && `✓ Last task. ${takeaway}`),
       }
     : ENDINGS[isBetweenRounds ? 'main' : 'bonus'];
 

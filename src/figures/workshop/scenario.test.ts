@@ -106,7 +106,6 @@ test('rejects a newsletter that no priority can overtake', () => {
 });
 
 test('the first task is flagged once the reminder can go out early', () => {
-  const { needsReset } = workshop.goals![0]!;
   const links = ['', '1.add-remind_2dann-day-0', '1.add-remind_2dann-none-0', '1.add-remind_2dann-none-0.take'];
-  expect(links.map((link) => needsReset!(after(link)))).toEqual([false, false, true, true]);
+  expect(links.map((link) => needsReset('reminder', link))).toEqual([false, false, true, true]);
 });

@@ -23,6 +23,8 @@ const save = (source, owner, savedAt) =>
   );
 const downloadFile = () => new Blob([formatFile(createBackup())]);
 const fileOf = (value) => new Blob([JSON.stringify(value)]);
+const withAnswer = (letter) =>
+  fileOf({ ...EMPTY_PROGRESS, pages: { '/': { read: true, right: [letter.repeat(MAX_FILE_BYTES * 0.6)] } } });
 const sourcesOf = (owner) => listDrafts(owner).map(({ spec }) => spec.files[0].source);
 
 beforeEach(() => {
@@ -107,8 +109,6 @@ test.each([
 });
 
 test('refuses a file that would make the next download too large', async () => {
-  const withAnswer = (letter) =>
-    fileOf({ ...EMPTY_PROGRESS, pages: { '/': { read: true, right: [letter.repeat(MAX_FILE_BYTES * 0.6)] } } });
   expect(await importProgress(withAnswer('a'))).toBe('Loaded the file.');
   expect(await importProgress(withAnswer('b'))).toContain('Together with what you have here');
 });
