@@ -20,11 +20,15 @@ export async function expectNoAxeViolations(page: Page, rules = ALL, selector = 
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE);
   const found = await page.evaluate(
     async ([runOnly, context]) => {
+      // Whatever has scrolled under the header would count as too small a target.
+      const header = document.querySelector<HTMLElement>('.masthead');
+      header?.style.setProperty('position', 'static');
       // A report without what is well is quicker.
       const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(context, {
         runOnly,
         resultTypes: ['violations'],
       });
+      header?.style.removeProperty('position');
       return violations.flatMap(({ id, nodes }) =>
         nodes.map(({ html, failureSummary }) => `${id}: ${html}\n${failureSummary}`),
       );

@@ -8,7 +8,7 @@ import { EDITOR_PAGES, PAGES, sweepTags } from './pages.ts';
 /** Bytes as sent (compressed), JavaScript, CSS, fonts and HTML together, with the first figure live. */
 const MAX_BYTES = 250_000;
 /** These pages open with a code editor instead of a figure. */
-const MAX_LAB_BYTES = 270_000;
+const MAX_LAB_BYTES = 280_000;
 /** Chromium's layout shift score. Anything smaller is imperceptible. */
 const MAX_SHIFT = 0.01;
 

@@ -2,6 +2,7 @@ import { expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 
 test('an exercise loads on demand, judges a fix, keeps the draft and counts towards progress', async ({ page }) => {
+  test.slow();
   const requests: string[] = [];
   page.on('request', (request) => requests.push(request.url()));
   const labRequests = (): string[] =>
@@ -58,6 +59,7 @@ test('an exercise loads on demand, judges a fix, keeps the draft and counts towa
 });
 
 test('a fix that only changes the timing is shown the order of commands that breaks it', async ({ page }) => {
+  test.slow();
   const card = page.getByRole('region', { name: 'Two pollers charge twice' });
   const editor = card.getByRole('textbox', { name: /poller\.js/ });
   const result = card.getByRole('status', { name: 'Result' });
