@@ -6,6 +6,8 @@ import { Button } from '#ui/controls/buttons.tsx';
 import { Prose } from '#ui/Prose.tsx';
 import { DraftStatus } from '../drafts/DraftStatus.tsx';
 import { useDraft } from '../drafts/use-draft.ts';
+import { formatMoment } from '../on-call/format-time.ts';
+import { DEFAULT_SETTINGS } from '../runtime/run-spec.ts';
 import { askSandbox, runInSandbox } from '../sandbox/client.ts';
 import { Console } from '../ui/Console.tsx';
 import { Editor } from '../ui/Editor.tsx';
@@ -69,6 +71,9 @@ export function ExercisePanel({ name, exercise }: ExercisePanelProps): ReactNode
     () =>
       verdict && (
         <>
+          <p className="exercise-output-title">
+            <strong>Output of this run.</strong> {describeTimes(verdict.spec.startTime)}
+          </p>
           <Console lines={verdict.result.lines} errors={verdict.result.errors} />
           <RunView spec={verdict.spec} result={verdict.result} />
         </>
@@ -133,6 +138,12 @@ export function ExercisePanel({ name, exercise }: ExercisePanelProps): ReactNode
       {output}
     </div>
   );
+}
+
+/** Findings give clock times when an exercise sets its own start, so the reader needs that start to compare them. */
+function describeTimes(startTime: number): string {
+  const start = startTime === DEFAULT_SETTINGS.startTime ? '' : ` (${formatMoment(startTime)} UTC)`;
+  return `Each line shows the time elapsed since the run began${start}.`;
 }
 
 function describeCheck({ state, input, progress, errors, result }: Run<Attempt, Verdict>): string {

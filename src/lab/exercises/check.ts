@@ -1,5 +1,5 @@
 import type { RaceReport } from '../checker/pollers/report.ts';
-import type { ConsoleLine, RunResult } from '../runtime/run-result.ts';
+import type { ConsoleLine, RunError, RunResult } from '../runtime/run-result.ts';
 import { DEFAULT_SETTINGS, type ProgramFile, type RunSpec } from '../runtime/run-spec.ts';
 import type { Exercise, Finding } from './exercise.ts';
 
@@ -55,10 +55,15 @@ async function checkRuns(exercise: Exercise, source: string, run: Runner, seeds:
 }
 
 function judgeRun(exercise: Exercise, { errors: [error] }: RunResult, report: ConsoleLine | undefined): Finding[] {
-  if (error) return [{ passed: false, text: `The run hit an error. ${error.message}` }];
+  if (error) return [{ passed: false, text: `The run hit an error${locateError(exercise, error)}. ${error.message}` }];
   if (!report)
     return [{ passed: false, text: `The run ended before \`${exercise.harness.name}\` finished measuring.` }];
   return exercise.judge(JSON.parse(report.text.slice(REPORT_PREFIX.length)));
+}
+
+function locateError({ harness }: Exercise, { process, line }: RunError): string {
+  if (line === undefined) return '';
+  return ` on line ${line} of ${process === harness.name ? `\`${harness.name}\`` : 'your code'}`;
 }
 
 function judgeRace({ orders, failure }: RaceReport): Finding {

@@ -19,8 +19,8 @@ export function Debrief({ incident: { exercise, evidence, reading }, scene, next
         <strong>
           <Prose text={exercise.title} />.
         </strong>{' '}
-        These commands settle it. They work on a real queue too, but if it is large, ask for a small range rather than
-        the whole key.
+        These commands show the cause. They work on a real queue too, but if it is large, ask for a small range rather
+        than the whole key.
       </p>
       <ol className="incident-evidence">
         {evidence.map(({ command, meaning }) => (

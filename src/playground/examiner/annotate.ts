@@ -13,6 +13,7 @@ const FIELDS: ReadonlyMap<string, string> = new Map([
   ['ic', 'jobs created so far'],
 ]);
 const SPANS = new Set(['delay', 'every', 'offset']);
+const STREAM_ENTRY = /^\s*\d+\) \d+-\d+ /;
 
 /** Explains one line of a command's reply, or returns '' if there is nothing to decode. */
 export function annotate(command: string, line: string): string {
@@ -22,13 +23,21 @@ export function annotate(command: string, line: string): string {
   if (SPANS.has(field)) return Number(value) > 0 ? formatSpan(Number(value)) : '';
   // A number inside JSON or a stream entry is labelled with its name.
   const numbers = [...value.matchAll(/(?:(\w+)(?:\\":|=))?(?<![\d.])(\d{10,16})(?!\d)/g)].flatMap(
-    ([, name, digits]) => {
+    ({ 1: name, 2: digits, index }) => {
       const meaning = decode(command, Number(digits));
       if (!meaning) return [];
+      if (STREAM_ENTRY.test(line)) return `${labelEventTime(name, line.slice(0, index))} ${meaning}`.trimStart();
       return name && name !== 'jobId' ? `${name} ${meaning}` : meaning;
     },
   );
   return [FIELDS.get(field), [...new Set(numbers)].join(', ')].filter(Boolean).join(' ');
+}
+
+/** An event can hold three times: its own id, the end of a scheduled job's id, and a due time named `delay`. */
+function labelEventTime(name: string | undefined, before: string): string {
+  if (name) return name === 'delay' ? 'delayed until' : name;
+  if (/^\s*\d+\) $/.test(before)) return 'logged';
+  return /=repeat:\S*$/.test(before) ? 'job scheduled for' : '';
 }
 
 function decode(command: string, number: number): string | undefined {

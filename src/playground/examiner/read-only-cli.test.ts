@@ -6,7 +6,7 @@ import { ReadOnlyCli } from './read-only-cli.ts';
 
 const START = Date.UTC(2024, 0, 30, 21);
 const SCENE: Scene = {
-  queue: 'q',
+  queue: 'bull:q',
   startTime: START,
   now: START + 60_000,
   logs: [],
@@ -14,6 +14,7 @@ const SCENE: Scene = {
     'RPUSH list a',
     'ZADD set 1 a',
     'HSET hash f v',
+    'HSET bull:q:repeat:lunch every 1',
     'XADD log * event added',
     'SET brief 1 EX 5',
     'SET lock 1 EX 90',
@@ -59,6 +60,17 @@ describe('the read-only prompt', () => {
     });
   });
 
+  test.each(['hgetall repeat:lunch', 'HGET q:repeat:lunch every'])('suggests the full key for %s', (command) => {
+    expect(new ReadOnlyCli(SCENE).ask(command).remark).toBe('Did you mean bull:q:repeat:lunch?');
+  });
+
+  test.each(['HGETALL bull:q:repeat:lunch', 'HGETALL other', 'ZSCORE set repeat:lunch', 'ECHO repeat:lunch'])(
+    'suggests no key for %s',
+    (command) => {
+      expect(new ReadOnlyCli(SCENE).ask(command).remark ?? '').not.toContain('Did you mean');
+    },
+  );
+
   test('stops an endless script and carries on', () => {
     const cli = new ReadOnlyCli(SCENE);
     expect(cli.ask('EVAL "while true do end" 0').output).toContain('(error)');
@@ -76,6 +88,11 @@ test.each([
   ['HGETALL q:1', '5# "delay" => "3719994"', '1 h 2 min'],
   ['HGETALL q:1', '5# "delay" => "0"', ''],
   ['HGETALL q:1', '9# "atm" => "2"', 'attempts made'],
+  [
+    'XRANGE q:events - +',
+    `12) ${START}-0 event=delayed jobId=repeat:lunch:${START + 60_000} delay=${START + 60_000}`,
+    'logged Tue 30 Jan 21:00:00, job scheduled for Tue 30 Jan 21:01:00, delayed until Tue 30 Jan 21:01:00',
+  ],
   ['LLEN q:wait', '(integer) 7', ''],
   ['ECHO 99999999999999999999', '"99999999999999999999"', ''],
 ])('annotates %s: %s', (command, line, note) => {

@@ -34,8 +34,11 @@ class Replica extends Redis {
 
 /** A redis-cli on the keys that a run left, with the clock stopped at the end of the run. */
 export class ReadOnlyCli extends Cli {
-  constructor({ writes, startTime, now }: Scene) {
+  readonly #queue: string;
+
+  constructor({ queue, writes, startTime, now }: Scene) {
     super(BriefScripting, { createRedis: (options) => new Replica(options), format: formatCompactly });
+    this.#queue = queue;
     for (const { at, words } of writes.map(decodeWrite)) {
       this.now = startTime + at;
       (this.redis as Replica).restore(words);
@@ -45,8 +48,19 @@ export class ReadOnlyCli extends Cli {
 
   override do(action: Action): Line {
     const line = super.do(action);
-    const isAboutClients = line.kind === 'command' && /^(?:client list|info|xread .*block)/i.test(line.command);
-    return isAboutClients ? { ...line, remark: NO_CLIENTS } : line;
+    if (line.kind !== 'command') return line;
+    if (/^(?:client list|info|xread .*block)/i.test(line.command)) return { ...line, remark: NO_CLIENTS };
+    const key = this.#findIntendedKey(line.command);
+    return key ? { ...line, remark: `Did you mean ${key}?` } : line;
+  }
+
+  /** The key that a command's first argument names, if all or part of the queue's prefix was left off. */
+  #findIntendedKey(command: string): string | undefined {
+    const [name = '', typed] = readLines(command).commands[0] ?? [];
+    const keys = new Set(this.redis.db.keys());
+    if (!typed || keys.has(typed) || /^(?:echo|ping)$/i.test(name)) return undefined;
+    const [prefix] = this.#queue.split(':');
+    return [this.#queue, prefix].map((start) => `${start}:${typed}`).find((key) => keys.has(key));
   }
 
   /** Runs one command, written as it would be typed. Throws if it is not one. */

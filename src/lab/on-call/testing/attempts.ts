@@ -8,6 +8,7 @@ interface Attempts {
   readonly sound: Readonly<Record<string, readonly Edit[]>>;
 }
 
+const LONDON = "pattern: '0 11 * * *', tz: 'Europe/London'";
 const schedule = (options: string): Edit => ['{ every: DAY, startDate }', `{ ${options} }`];
 const key = (value: string): Edit => [
   'callBank({ order, dollars });',
@@ -29,9 +30,17 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
       'a time zone on the interval': [/12:00/, schedule("every: DAY, startDate, tz: 'Europe/London'")],
       'a zone with no daylight saving time': [/12:00/, schedule("pattern: '0 11 * * *', tz: 'Etc/GMT'")],
       'sending at both times': [/2 times/, schedule("pattern: '0 10,11 * * *'")],
-    },
-    sound: {
-      'reading the time in London every hour': [
+      'a limit that outlasts the check': [/^The scheduler has a `limit`/, schedule(`${LONDON}, limit: 7`)],
+      'an end date after the check': [
+        /^The scheduler has a `limit`/,
+        schedule(`${LONDON}, endDate: startDate + 30 * DAY`),
+      ],
+      'starting the day after tomorrow': [
+        /^On Sat 29 Mar, the menu never/,
+        schedule(`${LONDON}, startDate: startDate + DAY`),
+      ],
+      'reading the time in London every hour, with no scheduler': [
+        /^After the five days, no scheduler/,
         [
           "await queue.upsertJobScheduler('lunch', schedule, { name: 'send-menu' });",
           `const london = new Intl.DateTimeFormat('en-GB', { timeZone: 'Europe/London', hour: '2-digit' });
@@ -42,6 +51,9 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
         ],
       ],
     },
+    sound: {
+      'keeping the start date': [schedule(`${LONDON}, startDate`)],
+    },
   },
   refunds: {
     symptom: /^Order 7731 was owed \$18 and got \$36/,
@@ -50,8 +62,9 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
       'a flag set before paying': [/7736.*nothing/, beforePaying("if (await redis.set(job.data.refundId, 1, 'NX'))")],
       'a longer timeout': [/got \$36/, ['replyTo, 5', 'replyTo, 25']],
       'a new key for each attempt': [/got \$36/, key('randomUUID()')],
-      'the order and amount as the key': [/7735 was owed \$18 and got \$9/, key('`${order}:${dollars}`')],
-      'the job id as the key': [/7737.*nothing/, key('job.id')],
+      'the order and amount as the key': [/7735 was owed \$27 and got \$9/, key('`${order}:${dollars}`')],
+      'the job id as the key': [/7735 was owed \$27 and got \$18.*6 orders were underpaid/, key('job.id')],
+      'the order and job id as the key': [/^Order 7735 was owed \$27 and got \$18\.$/, key("order + '-' + job.id")],
     },
     sound: {
       'a random key saved with the job, and a longer timeout': [
@@ -66,6 +79,11 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
     wrong: {
       'a larger priority number': [/was waiting/, ['economy: 10', 'economy: 1000']],
       'ignoring the release': [/not been packed/, release('')],
+      'a fixed due time instead of the release': [
+        /didn’t start one then/,
+        ['setHours(14, 0', 'setHours(8, 30'],
+        release(''),
+      ],
       'never holding parcels': [/before the release/, ['priority, delay }', 'priority }']],
       'releasing only the first ten': [
         /not been packed/,
@@ -136,7 +154,10 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
       'deduplication without a ttl': [/second card/, ['jobId: order', 'deduplication: { id: order }']],
       'deduplicating by customer': [/did not get/, ['jobId: order', 'deduplication: { id: customer, ttl: 7_200_000 }']],
       'remembering orders in the process': [/second card/, addIf('!globalThis[order] && (globalThis[order] = true)')],
-      'remembering orders for ever': [/^After two days, `seen`/, addIf("await redis.sadd('seen', order)")],
+      'remembering orders for ever': [
+        /^After two days and ten new orders, `seen`/,
+        addIf("await redis.sadd('seen', order)"),
+      ],
     },
     sound: {
       'keeping completed jobs for two hours': [keep('{ age: 7200 }')],

@@ -20,15 +20,15 @@ const describe = ({ lot, endsAt, closes: [closedAt] }: Lot): string =>
 export const incident: Incident<readonly Lot[]> = {
   queue: 'bull:auctions',
   calledAt: 80 * MINUTE,
-  cause: 'The late bid gave the job the auction’s whole length as its delay, starting from the bid.',
+  cause: 'The countdown started again, and it is now running for the whole length of the auction.',
   wrongCauses: [
     {
-      text: 'The late bid gave the job the new closing time as its delay, rather than a duration.',
+      text: 'A Unix timestamp was passed to BullMQ where it expects a duration in milliseconds.',
       feedback:
         'A Unix time used as a delay would put the job more than 50 years away. Its score in `delayed` says that it is due this evening.',
     },
     {
-      text: 'The late bid was handled by a server whose clock is nearly an hour ahead of the rest.',
+      text: 'One of the website’s servers has a clock that is nearly an hour ahead of the others.',
       feedback:
         'A fast clock would shift the due time without making the delay any longer. Look at the `delay` field of `lot-17`, and remember that there were under five minutes to go.',
     },
@@ -37,7 +37,7 @@ export const incident: Incident<readonly Lot[]> = {
       feedback: 'The job is not overdue, because its score in `delayed` is still in the future.',
     },
     {
-      text: 'The job ran at 20:02 and threw an error, and it is now waiting out a long backoff.',
+      text: 'The handler threw an error on its first attempt, and the retry has a long backoff.',
       feedback: 'The hash of `lot-17` has no `processedOn`, `atm` or `failedReason`, so the job has never started.',
     },
   ],

@@ -16,7 +16,7 @@ interface Parcel {
   readonly starts: readonly number[];
 }
 
-/** How long a new order may take to reach the queue, in ms. */
+/** How long a new order or a release may take to reach the queue, in ms. */
 const GRACE = 2000;
 
 const describe = ({ parcel, service }: Parcel): string => `\`${parcel}\` (${service})`;
@@ -32,6 +32,14 @@ function findOvertakes(parcels: readonly Parcel[]): { at: number; taken: Parcel;
     ),
   );
   return overtakes.toSorted((a, b) => a.at - b.at);
+}
+
+/** The packer has nothing else to do at the release, so some parcel should start at once. */
+function findIgnoredReleases(parcels: readonly Parcel[]): Parcel[] {
+  const starts = parcels.flatMap((parcel) => parcel.starts);
+  return parcels.filter(
+    ({ service, readyAt }) => service === 'economy' && !starts.some((at) => at >= readyAt && at <= readyAt + GRACE),
+  );
 }
 
 export const incident: Incident<readonly Parcel[]> = {
@@ -82,7 +90,7 @@ export const incident: Incident<readonly Parcel[]> = {
     title: '`promoteJobs()` ignores priority',
     symptom:
       'The release pushed every held job onto the `wait` list, whatever its priority. A worker empties that list before it looks at `prioritized`.',
-    goal: 'The packer must always take the most urgent parcel that is ready. Hold economy parcels until the release at 08:30, and pack every parcel once by 10:30.',
+    goal: 'The packer must always take the most urgent parcel that is ready. Hold economy parcels until the supervisor releases them, which happens at a different time in each run, and start on them straight away. Pack every parcel once by 10:30.',
     hints: [
       'Adding the jobs works correctly. Is there another way to move a job out of `delayed`?',
       '`job.promote()` respects the job’s priority, and `queue.getDelayed()` returns the jobs that are being held.',
@@ -107,6 +115,12 @@ export const incident: Incident<readonly Parcel[]> = {
         parcels.filter(({ readyAt, starts }) => starts.some((at) => at < readyAt)),
         'Economy parcels were held until the release.',
         (parcel) => `${describe(parcel)} was packed before the release.`,
+      ),
+      expectNone(
+        findIgnoredReleases(parcels),
+        'Packing began as soon as they were released.',
+        ({ readyAt }) =>
+          `The supervisor released the parcels at ${formatTime(readyAt)}, but the packer didn’t start one then.`,
       ),
       expectNone(
         parcels.filter(({ starts }) => starts.length !== 1),

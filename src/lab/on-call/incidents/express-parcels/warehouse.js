@@ -1,4 +1,4 @@
-// Orders parcels, releases the held ones at 08:30, and packs one at a time.
+// Orders parcels, releases the held ones at some point, and packs one at a time.
 import { Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -13,7 +13,7 @@ const send = (request) => redis.rpush('requests', JSON.stringify(request));
 
 async function order(service) {
   const parcel = `P-${101 + parcels.length}`;
-  const readyAt = service === 'economy' ? start + 30 * MINUTE : Date.now();
+  const readyAt = service === 'economy' ? undefined : Date.now();
   parcels.push({ parcel, service, readyAt, starts: [] });
   if (service !== 'economy') console.log(`new ${service} order ${parcel}`);
   await send({ action: 'add', parcel, service });
@@ -38,7 +38,8 @@ console.log(`${held} economy orders held for the afternoon`);
 await until(10 + Math.random() * 5);
 await order('standard');
 
-await until(30);
+await until(27 + Math.random() * 5);
+for (const parcel of parcels) parcel.readyAt ??= Date.now();
 console.log('the supervisor released the held orders');
 await send({ action: 'release' });
 for (const [minute, service] of [

@@ -7,30 +7,30 @@ import starter from './webhook.js?raw';
 interface Report {
   /** Times are in Unix ms. */
   readonly orders: readonly { readonly order: string; readonly paidAt: number; readonly issued: readonly number[] }[];
-  /** Keys that still mention an order after two days. */
+  /** Keys, other than streams, that mention an old order after two days and ten new orders. */
   readonly leftovers: readonly string[];
 }
 
 export const incident: Incident<Report> = {
   queue: 'bull:cards',
   calledAt: 5 * MINUTE,
-  cause: 'The job was added twice with the same id, and the first had been deleted by then.',
+  cause: 'Old jobs are cleared out so quickly that the order’s id was free to use again.',
   wrongCauses: [
     {
-      text: 'The job was added twice with automatic ids, so BullMQ saw two unrelated jobs.',
+      text: 'Nothing identifies the order to BullMQ, so each call made an unrelated job.',
       feedback:
-        'Automatic ids are numbers. These jobs are named after their orders, and their `opts` include a `jobId`.',
+        'Without a `jobId`, a job gets a number as its id. These jobs are named after their orders, and their `opts` include one.',
     },
     {
-      text: 'The job was added once, but it threw an error after issuing the card and was retried.',
+      text: 'The handler threw an error after it had issued the card, and it was retried.',
       feedback: 'The hash of `order-502` has `atm` (attempts made) set to 1, and no `failedReason`.',
     },
     {
-      text: 'The job was added once, but the worker lost its lock and the stalled job ran again.',
+      text: 'The worker lost its lock partway through, and the stalled job ran again.',
       feedback: 'There is no `stalled` event, and the hash of `order-502` has no `stc` (times stalled) field.',
     },
     {
-      text: 'The job was added twice with the same id, which BullMQ only rejects until it finishes.',
+      text: 'A duplicate is only rejected while the original is still waiting or running.',
       feedback:
         'Look at `order-503` in the `events` stream. It had already completed when it was added again, and BullMQ ignored the repeat with a `duplicated` event.',
     },
@@ -59,7 +59,7 @@ export const incident: Incident<Report> = {
     title: 'A job id only blocks duplicates while the job exists',
     symptom:
       'The provider called the webhook again a minute later. By then, three newer jobs had completed, so `removeOnComplete` had deleted the first job and freed its id.',
-    goal: 'Issue exactly one card per order, within a minute. The provider can repeat a call for up to an hour, and the webhook restarts once. Memory is short, so Redis must not keep anything about an order for more than two days.',
+    goal: 'Issue exactly one card per order, within a minute. The provider can repeat a call for up to an hour, and the webhook restarts once. Memory is short, so old orders must be cleared out. Two days later, after ten new orders, no key except the `events` stream may still mention an old one.',
     hints: [
       'How long three jobs last depends on how busy the shop is, and the same is true of any other count. The provider’s limit is a time.',
       '`removeOnComplete` also accepts an `age` in seconds. Alternatively, `deduplication` takes an `id` and a `ttl` in milliseconds.',
@@ -70,7 +70,7 @@ export const incident: Incident<Report> = {
       '    jobId: order,\n    deduplication: { id: order, ttl: 24 * 60 * 60 * 1000 },\n',
     ]),
     explanation:
-      'Redis has to remember an order for as long as its call can be repeated, however busy the shop is. A deduplication key with a `ttl` does that, and so does keeping completed jobs by `age`. Neither stops a retry or a stall from running the handler twice, so issuing a card should be idempotent too.',
+      'Redis has to remember an order for as long as its call can be repeated, however busy the shop is. A deduplication key with a `ttl` does that, and so does keeping completed jobs by `age`, although BullMQ only removes those when another job completes. Neither stops a retry or a stall from running the handler twice, so issuing a card should be idempotent too.',
     harness: { name: 'shop.js', source: harness },
     settings: () => ({
       startTime: Date.UTC(2024, 1, 14, 10),
@@ -94,8 +94,8 @@ export const incident: Incident<Report> = {
       ),
       expectNone(
         leftovers.toSorted(),
-        'Nothing about an order was kept for more than two days.',
-        (key) => `After two days, \`${key}\` still held an old order.`,
+        'After two days and ten new orders, no key outside the `events` stream mentioned an old order.',
+        (key) => `After two days and ten new orders, \`${key}\` still mentioned an old order.`,
       ),
     ],
   },

@@ -1,4 +1,4 @@
-import { patch } from '../../../exercises/exercise.ts';
+import { patch, type Finding } from '../../../exercises/exercise.ts';
 import { formatDay } from '../../format-time.ts';
 import { DAY, HOUR, type Incident } from '../../incident.ts';
 import harness from './mailer.js?raw';
@@ -8,11 +8,35 @@ import starter from './server.js?raw';
 interface Report {
   readonly start: number;
   readonly sent: readonly number[];
+  /** Whether a scheduler has a run pending after the last day. */
+  readonly hasNextRun: boolean;
+  /** Whether a scheduler has a `limit` or an `endDate`. */
+  readonly hasEnd: boolean;
 }
 
 /** Fridays before the clocks change in London. */
 const STARTS = [Date.UTC(2026, 2, 27, 8), Date.UTC(2025, 2, 28, 8), Date.UTC(2025, 9, 24, 8)];
 const LONDON = new Intl.DateTimeFormat('en-GB', { timeZone: 'Europe/London', timeStyle: 'short' });
+
+function judgeDays({ start, sent }: Report): Finding[] {
+  return [0, 1, 2, 3, 4].flatMap((offset) => {
+    const day = formatDay(start + offset * DAY);
+    const times = sent.filter((time) => formatDay(time) === day).map((time) => LONDON.format(time));
+    // A pattern first fires after its `startDate`, so a fix that keeps the starter's begins on the second day.
+    if (offset === 0 && times.length === 0) return [];
+    const outcome = ['never went out', `went out at ${times[0]} London time`][times.length];
+    return {
+      passed: times.length === 1 && times[0] === '11:00',
+      text: `On ${day}, the menu ${outcome ?? `went out ${times.length} times`}.`,
+    };
+  });
+}
+
+function judgeFuture({ hasNextRun, hasEnd }: Report): Finding {
+  if (hasEnd) return { passed: false, text: 'The scheduler has a `limit` or an `endDate`, so the menu will stop.' };
+  if (!hasNextRun) return { passed: false, text: 'After the five days, no scheduler had another run pending.' };
+  return { passed: true, text: 'The scheduler has another run pending, and no limit or end date.' };
+}
 
 export const incident: Incident<Report> = {
   queue: 'bull:menus',
@@ -53,7 +77,7 @@ export const incident: Incident<Report> = {
     title: 'An interval ignores daylight saving time',
     symptom:
       'The job runs every 24 hours, at 11:00 UTC. That was also 11:00 in London until Sunday, when the clocks went forward.',
-    goal: 'Send the menu once a day at 11:00 London time. The check runs for five days at a time, across clock changes in both spring and autumn.',
+    goal: 'Make the scheduler send the menu once a day at 11:00 London time, starting today or tomorrow, with no limit or end date. The check runs for five days at a time, across clock changes in both spring and autumn.',
     hints: [
       'No interval can work, because the day on which the clocks change is 23 or 25 hours long. What is the other kind of schedule?',
       'A cron `pattern` is evaluated in the server’s time zone, unless you pass a name such as `Europe/London` as `tz`.',
@@ -68,15 +92,6 @@ export const incident: Incident<Report> = {
       'A cron pattern describes a time of day, and `tz` says whose clock to read it from. You need both, because a pattern alone would follow the server, which stays on UTC all year.',
     harness: { name: 'mailer.js', source: harness },
     settings: (seed) => ({ startTime: STARTS[seed % STARTS.length]!, duration: 5 * DAY }),
-    judge: ({ start, sent }) =>
-      [0, 1, 2, 3, 4].map((offset) => {
-        const day = formatDay(start + offset * DAY);
-        const times = sent.filter((time) => formatDay(time) === day).map((time) => LONDON.format(time));
-        const outcome = ['never went out', `went out at ${times[0]} London time`][times.length];
-        return {
-          passed: times.length === 1 && times[0] === '11:00',
-          text: `On ${day}, the menu ${outcome ?? `went out ${times.length} times`}.`,
-        };
-      }),
+    judge: (report) => [...judgeDays(report), judgeFuture(report)],
   },
 };

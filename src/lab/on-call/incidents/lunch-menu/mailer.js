@@ -1,8 +1,9 @@
 // Sends the menu for five days, and records when it went out.
-import { Worker } from 'bullmq';
+import { Queue, Worker } from 'bullmq';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const HOUR = 3_600_000;
+const connection = { host: 'localhost' };
 const sent = [];
 
 // A worker normally polls every 10 seconds, which is slow to simulate for days.
@@ -20,7 +21,7 @@ async function sendMenu() {
   console.log('menu sent');
 }
 const worker = new QuietWorker('menus', sendMenu, {
-  connection: { host: 'localhost' },
+  connection,
   drainDelay: 3600,
   lockDuration: HOUR,
   stalledInterval: HOUR,
@@ -28,5 +29,11 @@ const worker = new QuietWorker('menus', sendMenu, {
 
 const start = Date.now();
 await sleep(5 * 24 * HOUR - 4 * HOUR);
-console.log('report', JSON.stringify({ start, sent }));
+
+// The schedule has to carry on after these five days.
+const schedulers = await new Queue('menus', { connection }).getJobSchedulers();
+const pending = schedulers.filter(({ next }) => next > Date.now());
+const hasNextRun = pending.length > 0;
+const hasEnd = schedulers.some(({ limit, endDate }) => limit || endDate);
+console.log('report', JSON.stringify({ start, sent, hasNextRun, hasEnd }));
 process.exit(0);

@@ -62,9 +62,11 @@ await sleep(5 * 60_000);
 
 // The queue is recreated, so its job ids start again at 1.
 await queue.obliterate({ force: true });
-for (let order = 7737; order <= 7742; order++) {
+for (let order = 7737; order <= 7741; order++) {
   await approve(order, between(5, 40), ['request', 'reply'][between(0, 3)]);
 }
+// A third mug comes back. Like the first, its refund is job 6.
+await approve(7735, 9);
 
 await deadline;
 console.log('report', JSON.stringify([...orders.values()]));

@@ -5,7 +5,7 @@ import { randomUUID } from 'node:crypto';
 
 const connection = { host: 'localhost' };
 
-// A job's data looks like { refundId: 'R-1', order: 7731, dollars: 18 }.
+// A job's data looks like { refundId: 'R-2', order: 7731, dollars: 18 }.
 async function refund(job) {
   const { order, dollars } = job.data;
   await callBank({ order, dollars });

@@ -33,16 +33,16 @@ const wasDelivered = ({ patients, sent, sendAt }: Campaign): boolean =>
 export const incident: Incident<Report> = {
   queue: 'bull:texts',
   calledAt: 7 * HOUR,
-  cause: 'The scheduler’s next job was deleted from Redis before any worker could take it.',
+  cause: 'The scheduler’s next job was taken out of the queue before a worker could run it.',
   wrongCauses: [
     {
       text: 'The worker never came back after the deploy, so nothing is promoting the due jobs.',
       feedback:
-        'Without a worker, the 11:00 job would be sitting overdue in `delayed`. Nothing in that set is overdue, and `stalled-check` shows that a worker was running after 13:00.',
+        'Without a worker, the 11:00 job would be sitting overdue in `delayed`. Nothing in that set is overdue, and `stalled-check` shows that a worker made its hourly check less than an hour ago.',
     },
     {
-      text: 'The scheduler itself was removed, and its next job was deleted along with it.',
-      feedback: 'The scheduler is still listed in the `repeat` set, and its hash still exists.',
+      text: 'Someone removed the scheduler itself, so nothing is left to create the hourly jobs.',
+      feedback: 'Removing a scheduler takes it out of the `repeat` set, and `reminders` is still listed there.',
     },
     {
       text: 'The scheduler has a limit or an end date, and it has created its last job.',
@@ -75,10 +75,10 @@ export const incident: Incident<Report> = {
     { path: '/field-notes/#zrem-kills-schedule', title: 'How to revive a stopped schedule' },
   ],
   exercise: {
-    title: 'Deleting one run ends a schedule',
+    title: 'Removing one run ends a schedule',
     symptom:
       'Cancelling the 11:00 campaign also took the 11:00 reminder job out of `delayed`. Each run is created when a worker takes the previous one, so the chain ended there.',
-    goal: 'Send reminders on every hour from 08:00 to 17:00. A cancelled campaign must send nothing and leave no job hashes behind, and every other campaign must go out on time.',
+    goal: 'Keep the reminders going out once an hour, on the hour. A cancelled campaign must send nothing and leave no job hashes behind, and every other campaign must go out on time.',
     hints: [
       'A score only says when a job is due. What else could be due at the same time as a campaign?',
       '`queue.getDelayed()` returns jobs with their `data`, and `job.remove()` deletes both the id and the hash.',
