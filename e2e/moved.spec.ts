@@ -80,12 +80,13 @@ for (const release of RELEASES) {
   test(`restores the theme, route and missed questions that ${name} saved`, async ({ page }) => {
     await openWithStorage(page, '/review/', release);
     await expect(page.locator('html')).toHaveAttribute('data-theme', stored['starlight-theme']!);
-    const route = stored['route'] === 'core' ? 'Core path' : 'Full course';
-    await expect(page.locator('.review').getByRole('button', { name: route, pressed: true })).toBeVisible();
     const misses = stored['missed-questions']?.split(' ');
     await expect(page.locator('.review')).toContainText(
-      misses ? `${misses.length > 1 ? `${misses.length} questions` : 'question'} you got wrong` : 'random order',
+      misses ? `${misses.length > 1 ? `${misses.length} questions` : 'a question'} that you got wrong` : 'answered yet',
     );
+    await page.goto('/r4/');
+    const route = stored['route'] === 'core' ? 'Core path' : 'Full course';
+    await expect(page.getByRole('button', { name: route, pressed: true })).toBeVisible();
   });
 
   for (const [exercise, source] of storedUnder('exercise-', release)) {

@@ -5,10 +5,9 @@ import { EXERCISES } from '#lab/exercises/catalogue.ts';
 import { run } from '#lab/runtime/run.ts';
 import { listDrafts, type Draft } from '#lab/drafts/store.ts';
 import { decodeLink } from '#lab/share/link.ts';
-import { QUESTIONS } from '#lesson/questions/index.ts';
 import { getMisses } from '#reader/misses.ts';
-import { MOVES } from '#reader/moves.ts';
 import { getRoute } from '#reader/route.ts';
+import { REVIEW_QUESTIONS } from '#site/review/topics.ts';
 import { createStorage } from '../testing/storage.ts';
 import { RELEASES, storedUnder } from './releases.ts';
 
@@ -34,8 +33,8 @@ describe.each(RELEASES)('$name', (release) => {
     if (stored['missed-questions']) {
       test('keeps the missed questions', () => {
         expect(getMisses().join(' ')).toBe(stored['missed-questions']);
-        const retired = MOVES.filter(({ kind, to }) => kind === 'question' && !to).map(({ from }) => from.slice(1));
-        expect([...Object.keys(QUESTIONS), ...retired]).toEqual(expect.arrayContaining(getMisses()));
+        const known = REVIEW_QUESTIONS.flatMap(({ name, replaces }) => [name, ...replaces]);
+        expect(known).toEqual(expect.arrayContaining(getMisses()));
       });
     }
 

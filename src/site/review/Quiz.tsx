@@ -25,14 +25,14 @@ export function Quiz({ round, onRestart }: QuizProps): ReactNode {
   const question = round[index];
   if (!question) return <Results round={round} marks={marks} onRestart={onRestart} />;
 
-  const { name, seed, posed, lesson } = question;
+  const { name, seed, posed, lesson, replaces } = question;
   const nextLabel = index === round.length - 1 ? 'See your results' : 'Next question';
 
   function mark(isCorrect: boolean): void {
     if (marks.has(name)) return;
     setMarks(new Map(marks).set(name, isCorrect));
     if (isCorrect) {
-      removeMiss(name);
+      for (const missed of [name, ...replaces]) removeMiss(missed);
       updateProgress((progress) => markAnswered(progress, lesson.url, name));
     } else addMisses([name]);
   }

@@ -11,6 +11,7 @@ import { Quiz } from './Quiz.tsx';
 import type { Round } from './round.ts';
 import {
   defaultTopic,
+  hasMissed,
   READ_SO_FAR,
   ROUND_LENGTH,
   selectQuestions,
@@ -88,9 +89,9 @@ export function Review({ questions, topics }: ReviewProps): ReactNode {
   );
 }
 
-function describeRound(pool: readonly ReviewQuestion[], { misses }: History): string {
+function describeRound(pool: readonly ReviewQuestion[], history: History): string {
   if (pool.length === 0) return 'Finish a lesson first, or choose another topic.';
-  const missed = Math.min(ROUND_LENGTH, pool.filter(({ name }) => misses.includes(name)).length);
+  const missed = Math.min(ROUND_LENGTH, pool.filter((question) => hasMissed(history, question)).length);
   const order =
     missed > 0
       ? `You’ll start with ${missed === 1 ? 'a question' : `${missed} questions`} that you got wrong earlier.`

@@ -25,6 +25,11 @@ describe('selectQuestions', () => {
     expect(lessonsOf(selectQuestions(ALL, undefined, history))).toEqual(['/r4/', missed.lesson.url]);
   });
 
+  test('replaces a missed question that has been retired with one from the same lesson', () => {
+    const selected = selectQuestions(ALL, undefined, { ...NEW_READER, misses: ['job-state'] });
+    expect(selected).toMatchObject([{ lesson: { url: '/basics/' } }]);
+  });
+
   test('includes an optional question only once the reader has tried it', () => {
     const optional = [{ ...ALL[0], isOptional: true }];
     const history = havingRead([ALL[0].lesson.url]);

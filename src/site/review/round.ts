@@ -1,6 +1,6 @@
 import { randomOf } from '#lesson/questions/random.ts';
 import { pose, type Posed } from '#lesson/quiz/posed.ts';
-import { hasAnswered, ROUND_LENGTH, type History, type ReviewQuestion } from './selection.ts';
+import { hasAnswered, hasMissed, ROUND_LENGTH, type History, type ReviewQuestion } from './selection.ts';
 
 export type Round = readonly (ReviewQuestion & { readonly seed: number; readonly posed: Posed })[];
 
@@ -16,7 +16,7 @@ export function createRound(
   seed: number,
 ): Round {
   function rank(question: ReviewQuestion): number {
-    if (history.misses.includes(question.name)) return 0;
+    if (hasMissed(history, question)) return 0;
     if (recent.includes(question.name)) return 3;
     return hasAnswered(history, question) ? 2 : 1;
   }

@@ -16,6 +16,8 @@ export interface ReviewQuestion {
   readonly lessonSeed: number;
   /** Whether it is inside “Going deeper”. */
   readonly isOptional: boolean;
+  /** Retired questions from the same lesson. A reader who missed one is asked this instead. */
+  readonly replaces: readonly string[];
 }
 
 /** A module or a route. `/review/?module=ID` selects it. */
@@ -34,6 +36,9 @@ export interface History {
 export const hasAnswered = ({ progress }: History, { name, lesson }: ReviewQuestion): boolean =>
   pageProgress(progress, lesson.url).right.includes(name);
 
+export const hasMissed = ({ misses }: History, { name, replaces }: ReviewQuestion): boolean =>
+  [name, ...replaces].some((missed) => misses.includes(missed));
+
 /**
  * An optional question is included only if the reader has tried it.
  * @param topic undefined for the lessons read so far, plus any other questions that the reader has tried
@@ -44,9 +49,9 @@ export function selectQuestions(
   history: History,
 ): ReviewQuestion[] {
   return questions.filter((question) => {
-    const { name, lesson, isOptional } = question;
+    const { lesson, isOptional } = question;
     if (topic && !topic.lessons.includes(lesson.url)) return false;
-    if (history.misses.includes(name) || hasAnswered(history, question)) return true;
+    if (hasMissed(history, question) || hasAnswered(history, question)) return true;
     return !isOptional && (topic !== undefined || isRead(history.progress, lesson.url));
   });
 }

@@ -1,11 +1,18 @@
 /** What a review can cover. Built from the lessons' source, so it cannot run in a browser. */
 import { readFileSync } from 'node:fs';
 import type { QuestionName } from '#lesson/questions/index.ts';
+import { REASONING } from '#lesson/questions/reasoning/index.ts';
+import { MOVES } from '#reader/moves.ts';
 import { ROUTE_NAMES } from '#reader/route.ts';
 import { questionsOn } from '../build/course-files.ts';
 import { LESSONS, pagesInside, type CoursePage } from '../course-map.ts';
 import { CORE_PATH } from '../routes.ts';
 import type { ReviewQuestion, Topic } from './selection.ts';
+
+const retiredFrom = (url: string): string[] =>
+  MOVES.filter(({ kind, from, to }) => kind === 'question' && to === null && from.startsWith(`${url}#`)).map(
+    ({ from }) => from.slice(url.length + 1),
+  );
 
 export const REVIEW_QUESTIONS: readonly ReviewQuestion[] = LESSONS.flatMap((lesson) => {
   const mdx = readFileSync(lesson.file, 'utf8');
@@ -15,6 +22,7 @@ export const REVIEW_QUESTIONS: readonly ReviewQuestion[] = LESSONS.flatMap((less
     lesson: { url: lesson.url, title: lesson.title },
     lessonSeed: Number(new RegExp(String.raw`question="${name}"\s+seed=\{(\d+)`).exec(mdx)?.[1] ?? 1),
     isOptional: !required.includes(name),
+    replaces: name in REASONING ? retiredFrom(lesson.url) : [],
   }));
 });
 
