@@ -7,25 +7,25 @@ import { expect, test } from './fixtures.ts';
 const LESSON = '/r4-03/zpopmin/';
 
 /** Clicks a phrase that is far below its figure. */
-async function clickDistantPhrase(page: Page) {
-  const phrase = page.locator('a[data-figure-to-show="zpopmin"]:visible').last();
+async function clickDistantPhrase(page: Page, figure = 'zpopmin') {
+  const phrase = page.locator(`a[data-figure-to-show="${figure}"]:visible`).last();
   await phrase.evaluate((link) => link.scrollIntoView({ block: 'end', behavior: 'instant' }));
   await phrase.click();
   return phrase;
 }
 
-for (const [side, width, height] of [
-  ['bottom', 390, 664],
-  ['side', 1440, 800],
+for (const [side, width, height, lesson, figure] of [
+  ['bottom', 390, 664, LESSON, 'zpopmin'],
+  ['side', 1440, 800, '/r4-02/upsert-no-duplicates/', 'upsert'],
 ] as const) {
   test(`at ${width} px, the drawing docks at the ${side} without covering the phrase`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    await page.goto(LESSON);
-    const phrase = await clickDistantPhrase(page);
+    await page.goto(lesson);
+    const phrase = await clickDistantPhrase(page, figure);
     const dock = page.locator('[data-dock]');
     await expect(dock).toHaveAttribute('data-dock', side);
     await expect(dock.locator('[data-stage]')).toBeInViewport({ ratio: 0.99 });
-    await expect(page.locator('#zpopmin')).not.toHaveAttribute('data-step', '0');
+    await expect(page.locator(`#${figure}`)).not.toHaveAttribute('data-step', '0');
     await expect(phrase).toBeFocused();
     const isUncovered = () =>
       page.evaluate(() => {
