@@ -1,6 +1,6 @@
 import { defineConfig, type OxlintOverride } from 'oxlint';
 
-/** What each module of `src/` may import. */
+/** What each module of `src/` may import, besides `lib`. */
 const MODULES: Record<string, readonly string[]> = {
   pages: ['inspect', 'playground', 'site', 'lesson', 'figures', 'lab', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
   inspect: ['figures', 'lab', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
@@ -16,10 +16,11 @@ const MODULES: Record<string, readonly string[]> = {
   emq: ['lua', 'redis'],
   lua: ['redis'],
   redis: [],
+  lib: [],
 };
 
 const importRules = Object.entries(MODULES).map(([name, below]): OxlintOverride => {
-  const forbidden = Object.keys(MODULES).filter((other) => other !== name && !below.includes(other));
+  const forbidden = Object.keys(MODULES).filter((other) => other !== name && other !== 'lib' && !below.includes(other));
   return {
     files: [`src/${name}/**`],
     rules: {

@@ -1,41 +1,10 @@
+import { formatDuration, MINUTE } from '#lib/time.ts';
 import { quote, toPlainText } from '#redis/index.ts';
-
-const SECOND = 1000;
-const MINUTE = 60 * SECOND;
-const HOUR = 60 * MINUTE;
-const DAY = 24 * HOUR;
-/** The mean length of a Gregorian year. */
-const YEAR = 365.2425 * DAY;
-const UNITS = [
-  [DAY, 'd'],
-  [HOUR, 'h'],
-  [MINUTE, 'min'],
-  [SECOND, 's'],
-] as const;
-
-/** Formats a length of time in ms with at most two units: `3 h 20 min`, `400 d`, `56.9 years`. */
-export function formatDuration(ms: number): string {
-  // Years differ in length, so they are never combined with days.
-  if (ms >= 2 * YEAR) return `${Math.floor((10 * ms) / YEAR) / 10} years`;
-  const largest = UNITS.findIndex(([size]) => ms >= size);
-  return largest === -1 ? `${ms} ms` : inUnits(ms, UNITS.slice(largest, largest + 2));
-}
 
 /** Formats an offset from now in ms: `in 3 h 20 min`, `5 s ago`. */
 export function fromNow(ms: number): string {
   if (!Number.isFinite(ms)) return ms > 0 ? 'never' : 'infinitely long ago';
-  return ms > 0 ? `in ${formatDuration(ms)}` : `${formatDuration(Math.abs(ms))} ago`;
-}
-
-function inUnits(span: number, units: readonly (readonly [number, string])[]): string {
-  let rest = span;
-  const words: string[] = [];
-  for (const [size, name] of units) {
-    const whole = Math.floor(rest / size);
-    if (whole > 0) words.push(`${whole} ${name}`);
-    rest -= whole * size;
-  }
-  return words.join(' ');
+  return ms > 0 ? `in ${formatDuration(ms, 'coarse')}` : `${formatDuration(Math.abs(ms), 'coarse')} ago`;
 }
 
 /** Formats Unix ms as ISO 8601, or returns undefined if it is out of range. */

@@ -1,7 +1,8 @@
+import { formatDuration } from '#lib/time.ts';
 import type { Content } from '#redis/index.ts';
 import { memo, type ReactNode } from 'react';
 import { Chip } from '#ui/drawing/Chip.tsx';
-import { count as counted, duration } from '#ui/words.ts';
+import { count as counted } from '#ui/words.ts';
 import { MAX_ELEMENTS, MAX_KEYS, type KeyPicture, type KeysShown } from './pictures.ts';
 import { readable, shorten } from './text.ts';
 import { SortedSet } from './SortedSet.tsx';
@@ -61,7 +62,7 @@ const KeyCard = memo(function KeyCard({ picture, now }: KeyCardProps): ReactNode
         <b>{name}</b>{' '}
         <span>
           {content.type}, {counted(size, ELEMENT[content.type])}
-          {expireAt !== undefined && `, expires in ${remaining(expireAt - now)}`}
+          {expireAt !== undefined && `, expires in ${formatDuration(expireAt - now, 'coarse')}`}
         </span>
       </p>
       <Shape name={name} content={content} now={now} />
@@ -73,12 +74,6 @@ const KeyCard = memo(function KeyCard({ picture, now }: KeyCardProps): ReactNode
     </div>
   );
 });
-
-const DAY = 86_400_000;
-
-function remaining(ms: number): string {
-  return ms < DAY ? duration(ms) : counted(Math.floor(ms / DAY), 'day');
-}
 
 interface ShapeProps {
   readonly name: string;

@@ -1,3 +1,4 @@
+import { DAY } from '#lib/time.ts';
 import { isTime, timeOf, type TimeMeaning } from '#emq/score-meaning.ts';
 import { unpackPrioritized } from '#emq/scores.ts';
 import type { ScoredMember } from '#redis/index.ts';
@@ -22,7 +23,6 @@ import { drawnAs } from './pictures.ts';
 
 const ROW = 42;
 const AXIS = 30;
-const DAY = 86_400_000;
 /** Larger sets change without animation, which keeps long sessions responsive. */
 const MAX_ANIMATED = 12;
 

@@ -1,9 +1,8 @@
+import { MINUTE } from '#lib/time.ts';
 import { delayedScore, prioritizedScore } from '#emq/scores.ts';
 import { MAIL } from '#emq/keys.ts';
 import { commandAction, type Action } from '#replay/index.ts';
 import { CLOCK_START } from './cli.ts';
-
-const MINUTE = 60_000;
 
 /** Where a reader who brings nothing starts: a small queue, with a key of each shape that a lesson draws. */
 export const EXAMPLE: readonly Action[] = [

@@ -9,7 +9,7 @@ import {
   type Action,
   type Decoded,
 } from '#replay/index.ts';
-import { unwrapLink } from '#link-envelope.ts';
+import { unwrapLink } from '#lib/link-envelope.ts';
 import { MAX_TIME } from './text.ts';
 
 const MAX_STEPS = 2_000;

@@ -1,5 +1,5 @@
 /** The questions that the reader got wrong. They have their own key, so older releases can still read progress. */
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import { read, write } from './storage.ts';
 
 const KEY = withBase('/missed-questions').slice(1);

@@ -1,5 +1,5 @@
 /** Persists progress in localStorage, and reports when it cannot be saved or read. */
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import { hasProgress, EMPTY_PROGRESS, mergeProgress, type Progress } from './progress.ts';
 import { parseProgress } from './progress-format.ts';
 import { read, write } from './storage.ts';

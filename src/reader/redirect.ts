@@ -1,4 +1,4 @@
-import { percentDecode } from '#link-envelope.ts';
+import { percentDecode } from '#lib/link-envelope.ts';
 import { moves, type MoveTable } from './move-table.ts';
 
 /** A figure's state starts with its version, which tells it apart from tracking parameters. */

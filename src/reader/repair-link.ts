@@ -1,4 +1,4 @@
-import { LINK_VERSION, percentDecode } from '#link-envelope.ts';
+import { LINK_VERSION, percentDecode } from '#lib/link-envelope.ts';
 
 /**
  * Repairs the URL around a link's state, so that the state reaches its figure and the page scrolls there.

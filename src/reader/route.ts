@@ -1,5 +1,5 @@
 /** The reader's route through the course. Links choose it with `?route=`, which stays in the URL if storage fails. */
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import { read, write } from './storage.ts';
 
 export type Route = 'core' | 'full';

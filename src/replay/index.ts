@@ -18,7 +18,7 @@ export type {
   Step,
 } from './scenario.ts';
 export { clockAction, commandAction, encodeSession, noteAction } from './session-link.ts';
-export { MAX_LINK } from '#link-envelope.ts';
+export { MAX_LINK } from '#lib/link-envelope.ts';
 export type { Decoded, Replayable, Replayed } from './replayable.ts';
 export type { Position } from './stepping.ts';
 export { TimeMachine, type View } from './time-machine.ts';

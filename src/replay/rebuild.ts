@@ -1,7 +1,7 @@
 import { contentOf, type Content, type Simulator } from '#redis/index.ts';
 import { formatScore } from '#redis/numbers/score.ts';
 import type { Action } from './action.ts';
-import { MAX_LINK } from '#link-envelope.ts';
+import { MAX_LINK } from '#lib/link-envelope.ts';
 import { clockAction, commandAction, encodeSession, noteAction } from './session-link.ts';
 
 type Words = readonly string[];

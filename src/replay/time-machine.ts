@@ -11,7 +11,7 @@ import {
 import { append, appliedActions, historyOf, seek, type History } from './history.ts';
 import type { Replayable, Replayed } from './replayable.ts';
 import { Stepping, type Position } from './stepping.ts';
-import { Store } from './store.ts';
+import { Store } from '#lib/store.ts';
 import { TaskQueue, type Pending } from './task-queue.ts';
 
 interface Status extends Position {

@@ -1,8 +1,9 @@
+import { formatDuration } from '#lib/time.ts';
 import { backoffDelay } from '#emq/backoff.ts';
 import { MAIL } from '#emq/keys.ts';
 import { delayedScore } from '#emq/scores.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
-import { code, roughly } from '#ui/words.ts';
+import { code } from '#ui/words.ts';
 import { range, sort } from 'd3-array';
 import { OPENS } from '../shared/data/jobs.ts';
 
@@ -56,10 +57,11 @@ function finalRetry(state: BackoffState): number {
 }
 
 function describeRetry({ attempts, current, outage, now }: BackoffState, { delay, at }: Retry): string {
-  if (now < at) return `${code(JOB)} has just failed, so it waits ${roughly(delay)} before its first retry.`;
-  const wait = `${code(JOB)} waits ${roughly(delay)} for retry ${current} of ${attempts - 1}`;
+  if (now < at)
+    return `${code(JOB)} has just failed, so it waits ${formatDuration(delay, 'rough')} before its first retry.`;
+  const wait = `${code(JOB)} waits ${formatDuration(delay, 'rough')} for retry ${current} of ${attempts - 1}`;
   if (at >= outage)
-    return `${wait}, which runs ${at === outage ? 'just as' : `${roughly(at - outage)} after`} the service recovers.`;
+    return `${wait}, which runs ${at === outage ? 'just as' : `${formatDuration(at - outage, 'rough')} after`} the service recovers.`;
   return current === attempts - 1
     ? `${wait}. The service is still down, so the job fails.`
     : `${wait}, and the service is still down.`;
@@ -91,7 +93,7 @@ function waitForRetry(context: ActionContext<unknown>, settings: BackoffState, s
       sentence:
         now < outage
           ? `The service is down. Each time ${code(JOB)} fails, it waits twice as long.`
-          : `The service is back, but ${code(JOB)} isn’t due until ${roughly(at)}.`,
+          : `The service is back, but ${code(JOB)} isn’t due until ${formatDuration(at, 'rough')}.`,
       time: now,
       ms: (RUN_MS * ((stops[index + 1] ?? at) - now)) / span,
     });

@@ -1,7 +1,8 @@
 /** Checks the lesson's tables on the simulator and with BullMQ on a real server. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { HOUR, MINUTE } from '#lib/time.ts';
 import { Both } from '#emq/testing/both.ts';
-import { hourAndMinute, HOUR, MINUTE } from '../shared/data/hours.ts';
+import { hourAndMinute } from '../shared/data/hours.ts';
 import { simulatedWorld } from '../shared/scenarios/schedule-world.ts';
 import { realWorld } from '../testing/real-world.ts';
 import { CLOCKS, LIMITS, pauseWith, runsWith, SCHEDULES } from './limits.ts';

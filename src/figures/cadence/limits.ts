@@ -1,6 +1,7 @@
 // oxlint-disable no-await-in-loop -- each run follows from the one before it
+import { HOUR, MINUTE } from '#lib/time.ts';
 import type { RepeatOptions } from '#emq/job-scheduler.ts';
-import { FIRST, HOUR, MINUTE, slotOf } from '../shared/data/hours.ts';
+import { FIRST, slotOf } from '../shared/data/hours.ts';
 import { BEGINS, type World } from '../shared/scenarios/schedule-world.ts';
 
 /** Computes the lesson's tables of schedule limits and clock skew. */

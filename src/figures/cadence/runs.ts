@@ -1,8 +1,8 @@
+import { MINUTE } from '#lib/time.ts';
 import { nextEverySlot } from '#emq/steps/schedule.ts';
 import { pairs } from 'd3-array';
 import { OPENS } from '../shared/data/jobs.ts';
 
-export const MINUTE = 60_000;
 /** The schedule's interval, in ms. */
 export const EVERY = MINUTE;
 /** The length of the timeline, in ms. */

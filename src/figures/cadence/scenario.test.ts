@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { MINUTE } from '#lib/time.ts';
 import { Both, START } from '#emq/testing/both.ts';
 import { realSlots } from '#emq/testing/real-slots.ts';
 import { Replay } from '#replay/index.ts';
@@ -6,7 +7,7 @@ import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { OPENS } from '../shared/data/jobs.ts';
-import { EVERY, MINUTE, mostAtOnce, overlapsOf, runsOf, skippedSlots, type Plan } from './runs.ts';
+import { EVERY, mostAtOnce, overlapsOf, runsOf, skippedSlots, type Plan } from './runs.ts';
 import { cadence } from './scenario.ts';
 
 const sentenceAfter = (link: string): string => new Replay(cadence, link).view().frame.sentence;

@@ -1,6 +1,7 @@
 /** What the worker does, moment by moment. */
+import { formatDuration } from '#lib/time.ts';
 import type { ActionContext, Result } from '#replay/index.ts';
-import { clockTime, code, count, duration, list } from '#ui/words.ts';
+import { clockTime, code, count, list } from '#ui/words.ts';
 import {
   dueRange,
   fill,
@@ -61,7 +62,7 @@ function work({ send, prepare, moment }: Context, before: ClockState, ms: number
 function describeNext(state: ClockState): string {
   if (state.due > 0) return `It has ${count(state.due, 'due job')} left to claim.`;
   const sleep = untilNextWake(state);
-  return sleep === undefined ? 'The set is empty.' : `It can sleep for ${duration(sleep)}.`;
+  return sleep === undefined ? 'The set is empty.' : `It can sleep for ${formatDuration(sleep)}.`;
 }
 
 /** One turn of the worker's loop. A crashed worker restarts. */

@@ -1,4 +1,4 @@
-export const HOUR = 3_600_000;
+import { HOUR } from '#lib/time.ts';
 
 /** Berlin's DST changes in 2026, in Unix ms. */
 export const CHANGES = { march: Date.UTC(2026, 2, 29, 1), october: Date.UTC(2026, 9, 25, 1) } as const;

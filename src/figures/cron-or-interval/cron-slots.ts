@@ -1,5 +1,6 @@
+import { HOUR } from '#lib/time.ts';
 import { nextSlot } from '#emq/next-slot.ts';
-import { CHANGES, HOUR } from './berlin.ts';
+import { CHANGES } from './berlin.ts';
 import { PATTERNS, ZONES, type CronSlots } from './schedulers.ts';
 
 /** Computes the figure's cron slots at build time, which keeps cron-parser out of the page. */

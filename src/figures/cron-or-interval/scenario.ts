@@ -1,11 +1,12 @@
 import cronSlots from 'virtual:cron-slots';
+import { HOUR } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { nextEverySlot } from '#emq/steps/schedule.ts';
 import { scoredMembers, type ScoredMember, type Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Frame, type Result, type Scenario } from '#replay/index.ts';
 import { code, list } from '#ui/words.ts';
 import { least } from 'd3-array';
-import { CHANGES, HOUR, berlinDay, berlinHour, type Change } from './berlin.ts';
+import { CHANGES, berlinDay, berlinHour, type Change } from './berlin.ts';
 import { EVERY, type Zone } from './schedulers.ts';
 
 export interface CronOrIntervalState {

@@ -1,4 +1,5 @@
-import { HOUR, type Change } from './berlin.ts';
+import { HOUR } from '#lib/time.ts';
+import { type Change } from './berlin.ts';
 
 export const PATTERNS = { digest: '0 9 * * *', backup: '30 2 * * *' } as const;
 /** The interval of `report`, in ms. */

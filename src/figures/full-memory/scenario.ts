@@ -1,3 +1,4 @@
+import { DAY } from '#lib/time.ts';
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { delayedScores } from '#emq/scores.ts';
 import type { Send } from '#redis/index.ts';
@@ -14,7 +15,6 @@ export const BATCH = 4;
 /** The top of the retention range, which stands for no limit. */
 export const KEEP_ALL = CAPACITY - NAMED_JOBS.length;
 const FINISHED_AT_START = 10;
-const DAY = 86_400_000;
 
 type Fault = 'empty-data' | 'missing-lock' | 'missing-key';
 

@@ -1,10 +1,10 @@
 /** Checks the scheduler lessons' claims against BullMQ on a real server. */
 import { Queue } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { HOUR } from '#lib/time.ts';
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { Both } from '#emq/testing/both.ts';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
-import { HOUR } from '../shared/data/hours.ts';
 import { BEGINS } from '../shared/scenarios/schedule-world.ts';
 import { realWorld } from '../testing/real-world.ts';
 

@@ -1,8 +1,8 @@
+import { HOUR, MINUTE } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Both, START } from '#emq/testing/both.ts';
-import { HOUR, MINUTE } from '../shared/data/hours.ts';
 import { LENGTH, nextRun, REPORT } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(nextRun, link).view().frame;

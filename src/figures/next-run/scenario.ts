@@ -1,3 +1,4 @@
+import { HOUR, MINUTE } from '#lib/time.ts';
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { fireTime } from '#emq/scores.ts';
 import { completeJob, takeJob } from '#emq/steps/attempt.ts';
@@ -7,7 +8,7 @@ import { scoredMembers, type ScoredMember, type Send } from '#redis/index.ts';
 import type { ActionContext, Result, Scenario } from '#replay/index.ts';
 import { range } from 'd3-array';
 import { hiding } from '../shared/scenarios/hiding.ts';
-import { FIRST, HOUR, hourAndMinute, LAST, MINUTE } from '../shared/data/hours.ts';
+import { FIRST, hourAndMinute, LAST } from '../shared/data/hours.ts';
 
 export const REPORT = { id: 'report', tier: 0, every: HOUR, startDate: FIRST };
 /** How long a report takes, in ms. */

@@ -1,7 +1,7 @@
+import { formatDuration, MINUTE } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { Axis, Dot, Handle, Job, KeyList, Label, Line, stackRows, Timed, Worker } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { duration, roughly } from '#ui/words.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
@@ -9,7 +9,7 @@ import { OPENS } from '../shared/data/jobs.ts';
 import type { PollOrSleepActions, PollOrSleepState } from './scenario.ts';
 import { Timeline } from './Timeline.tsx';
 import { Totals } from './Totals.tsx';
-import { DRAIN_DELAY, ENDS, MINUTE } from './workers.ts';
+import { DRAIN_DELAY, ENDS } from './workers.ts';
 
 export const HEIGHT = 380;
 const CARD = { width: 72, height: 24, pitch: 26 };
@@ -97,11 +97,11 @@ export function Drawing({
         ● job runs
       </Label>
       <Label x={width - MARGIN} y={SLEEPER.y + 9} anchor="end">
-        {duration(DRAIN_DELAY)} {width < 340 ? 'idle' : 'if no jobs'}
+        {formatDuration(DRAIN_DELAY)} {width < 340 ? 'idle' : 'if no jobs'}
       </Label>
       <Handle
         label="Time between polls"
-        text={duration(interval)}
+        text={formatDuration(interval)}
         value={interval}
         min={250}
         max={MINUTE}
@@ -111,7 +111,7 @@ export function Drawing({
         lineTo={POLLER.y + BASELINE}
         onChange={(ms) => act('poll', ms)}
       >
-        every {roughly(interval)}
+        every {formatDuration(interval, 'rough')}
       </Handle>
     </>
   );

@@ -1,5 +1,6 @@
+import { formatDuration } from '#lib/time.ts';
 import { Item, Label, Timed, TimedText, type Rect, type Tone } from '#ui/drawing/index.ts';
-import { count, roughly } from '#ui/words.ts';
+import { count } from '#ui/words.ts';
 import { bisectRight } from 'd3-array';
 import type { ReactNode } from 'react';
 import './poll-or-sleep.css';
@@ -40,7 +41,7 @@ export function Totals({ run, state: { jobs, poller, sleeper }, x, y, width }: T
         width={half}
         tone="lost"
         share={(now) => late(now) / latest}
-        text={(now) => (late(now) > 0 ? `up to ${roughly(late(now))} late` : 'nothing late')}
+        text={(now) => (late(now) > 0 ? `up to ${formatDuration(late(now), 'rough')} late` : 'nothing late')}
       />
     </>
   );

@@ -1,8 +1,9 @@
+import { formatDuration } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { readDue } from '#emq/steps/promote.ts';
 import { scoredMembers } from '#redis/index.ts';
 import type { ActionContext } from '#replay/index.ts';
-import { code, duration, list, roughly } from '#ui/words.ts';
+import { code, list } from '#ui/words.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 import type { PollOrSleepState } from './scenario.ts';
 import { ENDS, type PlannedJob } from './workers.ts';
@@ -35,11 +36,11 @@ export function playMinute(
     const found = jobs.filter((job) => foundAt(job) === time);
     if (found.length > 0) {
       const late = time - Math.min(...found.map(({ due }) => due));
-      return `At ${timeText(time)} the poller found ${nameAll(found)}, ${late > 0 ? `${roughly(late)} late` : 'on time'}.`;
+      return `At ${timeText(time)} the poller found ${nameAll(found)}, ${late > 0 ? `${formatDuration(late, 'rough')} late` : 'on time'}.`;
     }
     const due = jobs.filter((job) => job.due === time);
     if (due.length === 0)
-      return `The poller asks Redis every ${duration(interval)}. The sleeper waits for the first due time.`;
+      return `The poller asks Redis every ${formatDuration(interval)}. The sleeper waits for the first due time.`;
     const who = sleeper.lateness[due[0]!.id] === 0 ? 'Only the sleeper' : 'Neither worker';
     return `At ${timeText(time)} ${nameAll(due)} came due. ${who} woke up in time.`;
   }

@@ -1,3 +1,4 @@
+import { MINUTE } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { Replay } from '#replay/index.ts';
 import { Queue, Worker } from 'bullmq';
@@ -6,7 +7,7 @@ import { RealRedis } from '../../../tools/testing/real-redis.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 import { worstLateness, pollOrSleep } from './scenario.ts';
 import { stackCommands } from './stacks.ts';
-import { MINUTE, poll, sleep, type PlannedJob } from './workers.ts';
+import { poll, sleep, type PlannedJob } from './workers.ts';
 
 const frameAfter = (link = '') => new Replay(pollOrSleep, link).view().frame;
 const bullmq = { longest: 10_000, hasMarker: true };

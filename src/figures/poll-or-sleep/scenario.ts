@@ -1,21 +1,11 @@
+import { formatDuration, MINUTE } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { blockingCommands } from '#redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#replay/index.ts';
 import { OPENS } from '../shared/data/jobs.ts';
-import { code, count, duration, roughly } from '#ui/words.ts';
+import { code, count } from '#ui/words.ts';
 import { playMinute } from './play-minute.ts';
-import {
-  addWithMarker,
-  block,
-  ENDS,
-  MINUTE,
-  poll,
-  readHead,
-  sleep,
-  sleepFor,
-  type PlannedJob,
-  type Run,
-} from './workers.ts';
+import { addWithMarker, block, ENDS, poll, readHead, sleep, sleepFor, type PlannedJob, type Run } from './workers.ts';
 
 /** Whether the sleeper blocks on the marker, or just sleeps. */
 export type Marker = 'on' | 'off';
@@ -67,11 +57,11 @@ export function worstLateness({ lateness }: Run): number {
 
 function lateWords(run: Run): string {
   const late = worstLateness(run);
-  return late === 0 ? 'every job ran on time' : `jobs ran up to ${roughly(late)} late`;
+  return late === 0 ? 'every job ran on time' : `jobs ran up to ${formatDuration(late, 'rough')} late`;
 }
 
 function pollerSentence({ interval, poller }: PollOrSleepState): string {
-  return `A minute of polling every ${duration(interval)} took ${count(poller.commands, 'command')}, and ${lateWords(poller)}.`;
+  return `A minute of polling every ${formatDuration(interval)} took ${count(poller.commands, 'command')}, and ${lateWords(poller)}.`;
 }
 
 function sleeperSentence({ longest, marker, sleeper }: PollOrSleepState): string {
@@ -115,7 +105,7 @@ function add(context: ActionContext<PollOrSleepState>, delay: number): Result<Po
   const jobs = [...state.jobs, job];
   const next = runSleeper(context, { ...state, jobs, poller: poll(jobs, state.interval, budget) });
   const waking = state.marker === 'on' ? 'wakes' : 'does not wake';
-  const late = (run: Run): string => (run.lateness[id] === 0 ? 'on time' : `${duration(run.lateness[id]!)} late`);
+  const late = (run: Run): string => (run.lateness[id] === 0 ? 'on time' : `${formatDuration(run.lateness[id]!)} late`);
   return {
     state: next,
     time: ENDS,

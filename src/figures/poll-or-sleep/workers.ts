@@ -1,3 +1,4 @@
+import { MINUTE } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { fireTime } from '#emq/scores.ts';
 import {
@@ -15,7 +16,6 @@ import { OPENS } from '../shared/data/jobs.ts';
 
 /** A polling and a sleeping worker, each on its own simulator and virtual clock. */
 
-export const MINUTE = 60_000;
 export const ENDS = OPENS + MINUTE;
 /** How long bullmq's worker blocks when nothing is delayed (`drainDelay`). */
 export const DRAIN_DELAY = 5_000;

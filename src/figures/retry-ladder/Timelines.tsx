@@ -1,6 +1,7 @@
+import { formatDuration } from '#lib/time.ts';
 import { Axis, Dot, Job, Label, Line, Timed, TimedPath } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { count, duration } from '#ui/words.ts';
+import { count } from '#ui/words.ts';
 import { pairs } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
@@ -78,7 +79,7 @@ function Row({ frame: { state }, width, isNarrow, name, top, x }: RowProps): Rea
             <Fragment key={from}>
               <Line from={{ x: x(from), y: track }} to={{ x: x(to), y: track }} tone="due" dashed instant />
               <Label x={x((from + to) / 2)} y={track + 7} anchor="middle" tone="due" strong>
-                wait {duration(to - from)}
+                wait {formatDuration(to - from)}
               </Label>
             </Fragment>
           ))}

@@ -1,5 +1,5 @@
-import { duration } from '#ui/words.ts';
 import { sort } from 'd3-array';
+import { formatDuration } from '#lib/time.ts';
 import { ATTEMPTS, attemptTimes, lastAttempt, NAMES, type BackoffName } from './attempts.ts';
 
 /** How many attempts the job has made under each backoff. */
@@ -49,7 +49,7 @@ function describe(time: number, outage: number): string {
   const { fixed } = madeBy(time, outage);
   if (!attemptTimes('fixed', outage).includes(time)) return 'The mail server is back.';
   if (fixed < ATTEMPTS)
-    return `After ${duration(time)}, both backoffs fail again. The exponential one doubles its wait.`;
+    return `After ${formatDuration(time)}, both backoffs fail again. The exponential one doubles its wait.`;
   return time < outage
     ? 'The fixed backoff uses its last attempt while the server is still down.'
     : 'The server is back, so the fixed backoff’s last attempt succeeds.';

@@ -1,3 +1,4 @@
+import { formatDuration } from '#lib/time.ts';
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { fireTime } from '#emq/scores.ts';
 import { scoredMembers } from '#redis/index.ts';
@@ -7,7 +8,7 @@ import { completeJob, failJob, takeJob } from '#emq/steps/attempt.ts';
 import { sweep } from '#emq/steps/promote.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';
 import { OPENS } from '../shared/data/jobs.ts';
-import { code, duration } from '#ui/words.ts';
+import { code } from '#ui/words.ts';
 import { ATTEMPTS, delayAfter, LABELS, lastAttempt, NAMES, UNLUCKY, type BackoffName } from './attempts.ts';
 import { endOfRace, madeBy, raceEvents, type Made } from './race.ts';
 import { runSideQueues } from './side-queues.ts';
@@ -77,7 +78,7 @@ function fail({ send, state }: ActionContext<RetryState>): Result<RetryState> {
 
 function outcome(delay: number | undefined): string {
   if (delay === undefined) return 'moves to the failed set';
-  return delay > 0 ? `waits ${duration(delay)} in the delayed set` : 'goes straight to the back of the queue';
+  return delay > 0 ? `waits ${formatDuration(delay)} in the delayed set` : 'goes straight to the back of the queue';
 }
 
 /** Advances the clock to the job's due time and promotes it. */
@@ -89,7 +90,7 @@ function pass(context: ActionContext<RetryState>): Result<RetryState> {
   sweep(hiding(context, 'HGET', 'HSET'), MAIL, now);
   return {
     state: { ...state, now },
-    sentence: `At ${duration(now - OPENS)}, ${code(head.member)} is due and joins the back of the queue.`,
+    sentence: `At ${formatDuration(now - OPENS)}, ${code(head.member)} is due and joins the back of the queue.`,
   };
 }
 

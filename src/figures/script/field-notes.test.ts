@@ -1,4 +1,5 @@
 /** Checks each field note’s claim on a real server. */
+import { HOUR } from '#lib/time.ts';
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { loadScripts } from '#emq/scripts.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -9,7 +10,6 @@ import { NOTE_NAMES, loadWalkthrough, type NoteName } from './walkthroughs/index
 import { NOW, runScript } from './run-script.ts';
 
 const TIER = 2 ** 32;
-const HOUR = 3_600_000;
 const DUE = 1_706_648_460_000;
 const BAND = DUE * 4096;
 const AFTER_2039 = 2 ** 41;

@@ -1,3 +1,4 @@
+import { formatDuration } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { fireTime, prioritizedScore, unpackPrioritized } from '#emq/scores.ts';
 import { scoredMembers } from '#redis/index.ts';
@@ -5,7 +6,7 @@ import { oneOf, type Scenario, type ActionContext, type Result } from '#replay/i
 import { addDelayed } from '#emq/steps/add.ts';
 import { readDue } from '#emq/steps/promote.ts';
 import { OPENS, type Job } from '../shared/data/jobs.ts';
-import { clockTime, code, duration } from '#ui/words.ts';
+import { clockTime, code } from '#ui/words.ts';
 
 export type Reading = 'delayed' | 'prioritized';
 
@@ -118,7 +119,7 @@ function waitAndTake(context: ActionContext<TwoReadingsState>): Result<TwoReadin
   const now = fireTime(head.score);
   return {
     ...take({ ...context, state: { ...state, now } }),
-    sentence: `The worker waited ${duration(now - state.now)} for ${code(head.member)} to come due, then took it.`,
+    sentence: `The worker waited ${formatDuration(now - state.now)} for ${code(head.member)} to come due, then took it.`,
   };
 }
 

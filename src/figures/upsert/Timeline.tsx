@@ -1,8 +1,9 @@
+import { HOUR, MINUTE } from '#lib/time.ts';
 import { Dot, Handle, Label, Path, TimeAxis, Timed, TimedText } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
-import { FIRST, HOUR, hourAndMinute, MINUTE } from '../shared/data/hours.ts';
+import { FIRST, hourAndMinute } from '../shared/data/hours.ts';
 import { FOOT } from './layout.ts';
 import { EARLIEST, upsert, type UpsertActions, type UpsertState } from './scenario.ts';
 

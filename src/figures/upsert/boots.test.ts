@@ -1,10 +1,11 @@
 /** Checks the lesson's tables on the simulator and with BullMQ on a real server. */
+import { HOUR } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { Queue } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Both } from '#emq/testing/both.ts';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
-import { HOUR, hourAndMinute } from '../shared/data/hours.ts';
+import { hourAndMinute } from '../shared/data/hours.ts';
 import { simulatedWorld, type World } from '../shared/scenarios/schedule-world.ts';
 import { realWorld as worldOf } from '../testing/real-world.ts';
 import { bootAgain, bootChanged, CHANGES, SCHEDULES, SITUATIONS } from './boots.ts';

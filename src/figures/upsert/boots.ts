@@ -1,5 +1,6 @@
+import { HOUR, MINUTE } from '#lib/time.ts';
 import type { RepeatOptions } from '#emq/job-scheduler.ts';
-import { FIRST, HOUR, MINUTE } from '../shared/data/hours.ts';
+import { FIRST } from '../shared/data/hours.ts';
 import { BEGINS, type World } from '../shared/scenarios/schedule-world.ts';
 
 /** Computes the lesson's upsert tables with the real scripts. */

@@ -1,8 +1,8 @@
 /** Checks the scheduler lessons' warnings, and their fixes, with BullMQ on a real server. */
 import { Queue, Worker, type RepeatOptions } from 'bullmq';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { HOUR } from '#lib/time.ts';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
-import { HOUR } from '../shared/data/hours.ts';
 
 const HOURLY = { pattern: '0 * * * *', tz: 'UTC' };
 const NIGHTLY = { pattern: '30 2 * * *', tz: 'Europe/Berlin' };

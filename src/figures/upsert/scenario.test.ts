@@ -1,10 +1,11 @@
 import fc from 'fast-check';
+import { HOUR, MINUTE } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import type { Taken } from '#emq/queue.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Both, nextSlot, START } from '#emq/testing/both.ts';
-import { HOUR, hourAndMinute, MINUTE, nextAtMinute, slotOf } from '../shared/data/hours.ts';
+import { hourAndMinute, nextAtMinute, slotOf } from '../shared/data/hours.ts';
 import { CODES, EARLIEST, hasLostRun, upsert, type CodeName } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(upsert, link).view().frame;

@@ -1,3 +1,4 @@
+import { HOUR, MINUTE } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { completeJob, takeJob } from '#emq/steps/attempt.ts';
 import { countDue, sweep } from '#emq/steps/promote.ts';
@@ -6,7 +7,7 @@ import { scoredMembers, type Send } from '#redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#replay/index.ts';
 import { count } from '#ui/words.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';
-import { FIRST, HOUR, hourAndMinute, LAST, MINUTE, nextAtMinute, slotOf } from '../shared/data/hours.ts';
+import { FIRST, hourAndMinute, LAST, nextAtMinute, slotOf } from '../shared/data/hours.ts';
 import { plainAdds } from './plain-adds.ts';
 
 /** The schedules the app can declare: an interval in ms, or the minute of an hourly cron pattern. */

@@ -1,4 +1,4 @@
-import { withoutBase } from '#base-path.ts';
+import { withoutBase } from '#lib/base-path.ts';
 import { markRead } from '#reader/progress.ts';
 import { updateProgress } from '#reader/progress-store.ts';
 import { Button } from '#ui/controls/index.ts';

@@ -1,8 +1,6 @@
+import { HOUR, MINUTE, WEEK } from '#lib/time.ts';
 import type { Scheduler } from '#emq/steps/schedule.ts';
-import { HOUR, MINUTE } from '../shared/data/hours.ts';
 
-const DAY = 24 * HOUR;
-const WEEK = 7 * DAY;
 /** A Monday at 00:00 UTC, in Unix ms. */
 const A_MONDAY = Date.UTC(2026, 10, 30);
 

@@ -1,7 +1,8 @@
+import { HOUR } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { fireTime, unpackPrioritized } from '#emq/scores.ts';
 import type { Frame, Goal } from '#replay/index.ts';
-import { HOUR, slotOf } from '../shared/data/hours.ts';
+import { slotOf } from '../shared/data/hours.ts';
 import { DIGEST, mondayAfter } from './digest.ts';
 import { BOARD, isAdded, isDigest, jobsOf, MAILS, PARTS, type Part, type WorkshopState } from './queue.ts';
 

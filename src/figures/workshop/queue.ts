@@ -1,8 +1,9 @@
+import { formatDuration, HOUR, WEEK } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { toText } from '#redis/index.ts';
 import type { KeyView } from '#replay/index.ts';
-import { clockTime, roughly } from '#ui/words.ts';
-import { HOUR, hourAndMinute } from '../shared/data/hours.ts';
+import { clockTime } from '#ui/words.ts';
+import { hourAndMinute } from '../shared/data/hours.ts';
 import { DIGEST } from './digest.ts';
 
 /** A leaderboard of emails opened per reader. It is not one of the queue's keys. */
@@ -52,7 +53,6 @@ export function displayName(id: string): string {
 /** Monday 2026-11-30, 08:00:00 UTC. */
 export const START = Date.UTC(2026, 10, 30, 8);
 const MIDNIGHT = START - 8 * HOUR;
-const WEEK = 7 * 24 * HOUR;
 
 /** Formats Unix ms as `Mon 09:00:00` in the first week, then `Mon 7 Dec 09:00`. Invalid dates stay numbers. */
 export function weekTime(ms: number): string {
@@ -66,7 +66,7 @@ export function weekTime(ms: number): string {
 /** A due time short enough for a card: `due`, `in 750 ms`, `Tue 08:00` or `7 Dec 09:00`. Both times are Unix ms. */
 export function dueLabel(due: number, now: number): string {
   if (due <= now) return 'due';
-  if (due - now < HOUR / 2) return `in ${roughly(Math.ceil(due - now))}`;
+  if (due - now < HOUR / 2) return `in ${formatDuration(Math.ceil(due - now), 'rough')}`;
   const date = new Date(due);
   if (Number.isNaN(date.getTime())) return 'never';
   const [weekday, day, month] = date.toUTCString().split(/,? /);

@@ -1,3 +1,4 @@
+import { HOUR } from '#lib/time.ts';
 import { backoffDelay } from '#emq/backoff.ts';
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { dueBound, fireTime } from '#emq/scores.ts';
@@ -9,7 +10,7 @@ import { ErrorReply, scoredMembers, splitArgs, toBytes, type Send } from '#redis
 import { oneOf, whole, type ActionContext, type Arg, type Result, type Scenario } from '#replay/index.ts';
 import { code, count } from '#ui/words.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';
-import { HOUR, slotOf } from '../shared/data/hours.ts';
+import { slotOf } from '../shared/data/hours.ts';
 import { declared, DIGEST, mondayAfter, SCHEDULES, type ScheduleName } from './digest.ts';
 import { GOALS } from './goals.ts';
 import { BOARD, displayName, isDigest, MAILS, READERS, START, weekTime, type WorkshopState } from './queue.ts';

@@ -1,11 +1,11 @@
 /** What a job’s fields show about its past runs. */
+import { quantity } from '#ui/words.ts';
+import { formatDuration } from '#lib/time.ts';
 import { isBelievable } from '#emq/score-meaning.ts';
 import { countTraces, numberField, parseOptions } from '../model/job-fields.ts';
 import type { PastedKey } from '../model/pasted-key.ts';
-import { formatDuration } from '../words.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { LESSONS } from './lessons.ts';
-import { quantity } from './phrases.ts';
 
 export interface Status extends Partial<Omit<Diagnosis, 'title'>> {
   /** Completes “The job `a` …”. */
@@ -57,7 +57,7 @@ function timeStart(hash: PastedKey): Status | undefined {
   // The `delay` field is reset when the job leaves `delayed`, but `opts` keeps the original.
   const options = parseOptions(hash.field('opts'));
   const due = Math.max(added, added + (options?.delay ?? 0), options?.prevMillis ?? 0);
-  const gap = formatDuration(Math.abs(started - due));
+  const gap = formatDuration(Math.abs(started - due), 'coarse');
   const predicate = `started ${gap} ${started < due ? 'before' : 'after'} it was ${due > added ? 'due' : 'added'}`;
   if (Math.abs(started - due) < START_TOLERANCE) return { predicate };
   if (started < due) {

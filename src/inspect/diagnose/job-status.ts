@@ -1,14 +1,16 @@
+import { quantity } from '#ui/words.ts';
+import { formatDuration } from '#lib/time.ts';
 import { isBelievable } from '#emq/score-meaning.ts';
 import { fireTime } from '#emq/scores.ts';
 import { toText } from '#redis/index.ts';
 import { numberField } from '../model/job-fields.ts';
 import { PastedKey } from '../model/pasted-key.ts';
 import { JOB_FIELDS, LIVE_PARTS, UNNAMED_JOB, type PastedQueue } from '../model/pasted-queue.ts';
-import { asCode, formatDuration } from '../words.ts';
+import { asCode } from '../words.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { describeStart, outcomeAfterError, type Status } from './job-history.ts';
 import { LESSONS } from './lessons.ts';
-import { formatDue, formatPast, jobCode, quantity } from './phrases.ts';
+import { formatDue, formatPast, jobCode } from './phrases.ts';
 import { MAX_DIAGNOSED } from './subject.ts';
 
 interface Job {
@@ -57,7 +59,7 @@ function timestampAsDelay({ hash, part = 'delayed' }: Job): Status | undefined {
   return {
     id: 'timestamp-as-delay',
     severity: 'problem',
-    predicate: `has a delay of ${formatDuration(delay)}`,
+    predicate: `has a delay of ${formatDuration(delay, 'coarse')}`,
     evidence: ['Its `delay` looks like a timestamp, but the option is the number of milliseconds to wait.'],
     fix: 'Pass `dueTime - Date.now()` as the delay, and correct this job with `job.changeDelay()`.',
     lesson: LESSONS.dueTime,
@@ -72,7 +74,7 @@ function delayed({ id, hash, queue, part, now }: Job): Status | undefined {
   const evidence = ['This time comes from its score in `delayed`.'];
   if (Number.isFinite(drift) && Math.abs(drift) > TOLERANCE) {
     evidence.push(
-      `Its \`timestamp + delay\` is ${formatDuration(Math.abs(drift))} ${drift > 0 ? 'earlier' : 'later'}. Retries and \`changeDelay()\` cause this, because they keep the original timestamp.`,
+      `Its \`timestamp + delay\` is ${formatDuration(Math.abs(drift), 'coarse')} ${drift > 0 ? 'earlier' : 'later'}. Retries and \`changeDelay()\` cause this, because they keep the original timestamp.`,
     );
   }
   return { predicate: formatDue(due, now), evidence, lesson: LESSONS.dueTime };
@@ -105,7 +107,7 @@ function finished({ id, hash, queue, part, now }: Job): Status | undefined {
   const outcome = set ?? (reason ? outcomeAfterError(hash) : 'completed');
   if (outcome === 'completed') {
     if (reason) evidence.push('That error is from an earlier attempt. A successful retry doesn’t clear it.');
-    if (duration >= 0) evidence.push(`Its last run took ${formatDuration(duration)}.`);
+    if (duration >= 0) evidence.push(`Its last run took ${formatDuration(duration, 'coarse')}.`);
     const status = reason
       ? { id: 'job-recovered', predicate: `succeeded on a retry${when}` }
       : { predicate: `finished${when}` };
@@ -199,7 +201,7 @@ function fromHash({ id, hash, queue, part, now }: Job): Status | undefined {
   const progress = hash.field('processedOn') === null ? ' and hasn’t started' : '';
   if (added) return { predicate: `was added at ${formatPast(added, now)}${progress}`, evidence };
   const delay = numberField(hash, 'delay');
-  return delay ? { predicate: `has a delay of ${formatDuration(delay)}`, evidence } : undefined;
+  return delay ? { predicate: `has a delay of ${formatDuration(delay, 'coarse')}`, evidence } : undefined;
 }
 
 /** An unusual start leads the answer only if the job has finished and has no other diagnosis. */

@@ -1,11 +1,12 @@
 /** Diagnoses keys outside BullMQ: other queue systems, home-made queues and leaderboards. */
+import { quantity } from '#ui/words.ts';
 import { isTime, timeOf } from '#emq/score-meaning.ts';
 import { positionAt, type KeyListing } from '../model/key-listing.ts';
 import type { SystemName } from '../model/other-layouts.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { LESSONS } from './lessons.ts';
 import { MEANINGS } from './number.ts';
-import { formatDue, formatMoment, jobCode, keyCode, quantity } from './phrases.ts';
+import { formatDue, formatMoment, jobCode, keyCode } from './phrases.ts';
 import { shellLine } from './shell-command.ts';
 import { bySeverity, type PasteContext, type Subject } from './subject.ts';
 import { diagnoseTroubles, type CheckedKey } from './trouble-diagnoses.ts';

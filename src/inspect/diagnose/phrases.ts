@@ -1,4 +1,4 @@
-import { list } from '#ui/words.ts';
+import { list, quantity } from '#ui/words.ts';
 import { jobName } from '../model/job-name.ts';
 import { asCode, fromNow, memberName, utc } from '../words.ts';
 
@@ -7,10 +7,6 @@ const MAX_NAMED_JOBS = 3;
 export const keyCode = (name: string): string => asCode(memberName(name));
 export const jobCode = (member: string): string => asCode(jobName(member));
 export const formatCount = (count: number): string => count.toLocaleString('en-GB');
-
-/** `1 job`, `5,140 jobs`. */
-export const quantity = (count: number, noun: string): string =>
-  `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;
 
 /** Names the first few jobs and counts the rest. */
 export function listJobs(members: readonly string[]): string {

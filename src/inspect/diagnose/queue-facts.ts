@@ -1,11 +1,11 @@
 import { group } from 'd3-array';
 /** Observations about a BullMQ queue as a whole. Each returns undefined if the paste does not support it. */
+import { formatDuration } from '#lib/time.ts';
 import { isBelievable } from '#emq/score-meaning.ts';
 import { list } from '#ui/words.ts';
 import { CLEAN_THEN_LIMIT } from '../advice.ts';
 import { repeatedJob } from '../model/job-name.ts';
 import type { Part, PastedQueue } from '../model/pasted-queue.ts';
-import { formatDuration } from '../words.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { LESSONS } from './lessons.ts';
 import { formatCount, formatDue, formatPast, jobCode, listJobs } from './phrases.ts';
@@ -93,7 +93,9 @@ export function describeLimiter(queue: PastedQueue): Diagnosis | undefined {
     id: 'limiter-in-use',
     severity: 'warning',
     title: 'A rate limit is in use and may have been reached.',
-    evidence: [`The \`limiter\` counter exists${timeToLive ? ` and resets in ${formatDuration(timeToLive)}` : ''}.`],
+    evidence: [
+      `The \`limiter\` counter exists${timeToLive ? ` and resets in ${formatDuration(timeToLive, 'coarse')}` : ''}.`,
+    ],
     fix: 'Compare the counter with the `max` of your rate limit.',
     lesson: RULES['rate-limit'].href,
   };

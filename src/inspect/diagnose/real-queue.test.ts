@@ -3,11 +3,11 @@ import { execFile } from 'node:child_process';
 import { inspect, promisify } from 'node:util';
 import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { formatDuration } from '#lib/time.ts';
 import { formatCommand } from '#redis/index.ts';
 import { findRedisCli, RealRedis } from '../../../tools/testing/real-redis.ts';
 import { Inspection, type InspectionResult } from '../inspection.ts';
 import { diagnoseText } from '../testing/diagnose-text.ts';
-import { formatDuration } from '../words.ts';
 
 const redisCli = findRedisCli();
 const run = promisify(execFile);
@@ -196,7 +196,7 @@ test('takes the due time from the score after changeDelay', async () => {
   expect(title).toContain(new Date(Math.floor(Number(score) / 4096)).toISOString());
   const drift = Math.floor(Number(score) / 4096) - Number(timestamp) - Number(delay);
   expect(drift).toBeGreaterThanOrEqual(30_000);
-  expect(evidence[1]).toContain(`\`timestamp + delay\` is ${formatDuration(drift)} earlier`);
+  expect(evidence[1]).toContain(`\`timestamp + delay\` is ${formatDuration(drift, 'coarse')} earlier`);
 });
 
 test('a leftover hash blocks its id, as the diagnosis says', async () => {

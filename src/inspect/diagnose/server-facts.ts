@@ -1,11 +1,11 @@
+import { quantity } from '#ui/words.ts';
+import { formatDuration } from '#lib/time.ts';
 import { CLEAN_THEN_LIMIT, TURN_ON_AOF } from '../advice.ts';
 import { PERSISTENCE } from '../parse/messages/lessons.ts';
 import type { ServerFacts } from '../parse/messages/server-facts.ts';
 import { MESSAGES, type MessageId } from '../parse/messages/table.ts';
-import { formatDuration } from '../words.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { LESSONS } from './lessons.ts';
-import { quantity } from './phrases.ts';
 
 type Rule = (facts: Readonly<ServerFacts>) => Diagnosis | undefined;
 
@@ -131,7 +131,7 @@ const RULES: readonly Rule[] = [
       severity: 'warning',
       title: 'A worker may be stuck in a blocking command.',
       evidence: [
-        `A connection has been waiting in \`BZPOPMIN\` or \`BRPOPLPUSH\` for ${formatDuration(seconds * 1000)}. By default, a BullMQ worker repeats that command at least every 10 seconds.`,
+        `A connection has been waiting in \`BZPOPMIN\` or \`BRPOPLPUSH\` for ${formatDuration(seconds * 1000, 'coarse')}. By default, a BullMQ worker repeats that command at least every 10 seconds.`,
         'This is normal if you set a long `drainDelay`, or if the connection belongs to another program.',
       ],
       fix: 'If delayed jobs are overdue, restart the worker and upgrade BullMQ.',
@@ -165,7 +165,7 @@ const NOTES: readonly Rule[] = [
       severity: 'note',
       title: 'Redis started recently and has no append-only file.',
       evidence: [
-        `It had been running for ${formatDuration(uptime * 1000)}. If it crashed before that, it lost any jobs added since its last save.`,
+        `It had been running for ${formatDuration(uptime * 1000, 'coarse')}. If it crashed before that, it lost any jobs added since its last save.`,
       ],
       fix: TURN_ON_AOF,
       lesson: PERSISTENCE,

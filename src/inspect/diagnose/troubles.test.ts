@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { HOUR } from '#lib/time.ts';
 import { queueKeys } from '#emq/keys.ts';
 import { delayedScore, prioritizedScore } from '#emq/scores.ts';
 import { Redis, type Reply } from '#redis/index.ts';
@@ -7,7 +8,6 @@ import { pasted } from '../testing/pasted.ts';
 import { decodePriority } from './element-checks.ts';
 
 const NOW = Date.UTC(2026, 10, 30);
-const HOUR = 3_600_000;
 const keys = queueKeys('mail');
 const due = (ms: number): number => delayedScore(ms, undefined);
 

@@ -1,13 +1,14 @@
+import { formatDuration } from '#lib/time.ts';
 import { fireTime } from '#emq/scores.ts';
-import { list } from '#ui/words.ts';
+import { list, quantity } from '#ui/words.ts';
 import type { PastedKey } from '../model/pasted-key.ts';
 import type { PastedQueue } from '../model/pasted-queue.ts';
-import { asCode, formatDuration, fromNow } from '../words.ts';
+import { asCode, fromNow } from '../words.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { decodePriority } from './element-checks.ts';
 import type { Gap } from './gaps.ts';
 import type { NextJob } from './next-job.ts';
-import { formatDue, jobCode, quantity } from './phrases.ts';
+import { formatDue, jobCode } from './phrases.ts';
 import { RULES } from './run-order.ts';
 
 interface Facts extends NextJob {
@@ -46,7 +47,7 @@ const VERDICTS: Readonly<Record<keyof typeof RULES, Verdict>> = {
     severity: 'warning',
     title: ({ queue }) => {
       const remaining = queue.part('limiter')!.timeToLive;
-      return `The queue is rate-limited${remaining ? ` for another ${formatDuration(remaining)}` : ''}.`;
+      return `The queue is rate-limited${remaining ? ` for another ${formatDuration(remaining, 'coarse')}` : ''}.`;
     },
     evidence: ({ queue }) => {
       const max = queue.part('meta')?.field('max');

@@ -1,4 +1,4 @@
-import { decodeText } from '#decode-text.ts';
+import { decodeText } from '#lib/decode-text.ts';
 import { checkSize, LIMITS } from './limits.ts';
 
 /** Binary formats that people open by mistake, identified by their first bytes. */

@@ -1,7 +1,7 @@
 import { createSatteriMarkdownProcessor } from '@astrojs/markdown-satteri';
 import { describe, expect, test } from 'vitest';
 import type { PackedSet } from '#emq/score-meaning.ts';
-import { MAX_LINK } from '#link-envelope.ts';
+import { MAX_LINK } from '#lib/link-envelope.ts';
 import { openLink } from '../../../tools/released/open-link.ts';
 import type { Findings } from '../diagnose/findings.ts';
 import { diagnoseInput } from '../diagnose/input.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { deflateText } from '#deflate-text.ts';
-import { wrapLink } from '#link-envelope.ts';
+import { deflateText } from '#lib/deflate-text.ts';
+import { wrapLink } from '#lib/link-envelope.ts';
 import { diagnoseInput } from '../diagnose/input.ts';
 import { parseInput } from '../parse/input.ts';
 import { LIMITS } from '../parse/limits.ts';

@@ -1,5 +1,5 @@
-import { deflateText, inflateText } from '#deflate-text.ts';
-import { MAX_LINK, unwrapLink, wrapLink } from '#link-envelope.ts';
+import { deflateText, inflateText } from '#lib/deflate-text.ts';
+import { MAX_LINK, unwrapLink, wrapLink } from '#lib/link-envelope.ts';
 import { checkSize, LIMITS } from '../parse/limits.ts';
 
 const LEGACY = { versions: ['1', '2'], trailingData: /^-*/ };

@@ -1,7 +1,7 @@
 // Findings have no unique id, and are replaced together rather than reordered.
 // oxlint-disable react/no-array-index-key
 import { Fragment, type ReactNode } from 'react';
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import { Prose } from '#ui/Prose.tsx';
 import type { Diagnosis } from '../diagnose/diagnosis.ts';
 import type { InspectionResult } from '../inspection.ts';

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import { CopyText } from '#ui/controls/CopyText.tsx';
 import type { InspectionInput } from '../inspection.ts';
 import type { ShareRequest } from '../share/index.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import { isLinkText } from '#link-envelope.ts';
+import { isLinkText } from '#lib/link-envelope.ts';
 import { keepText, keptText } from '#ui/kept-text.ts';
 import type { InspectionInput } from '../inspection.ts';
 import { readTextFile } from '../parse/file.ts';

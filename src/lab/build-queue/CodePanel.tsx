@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import { Button } from '#ui/controls/buttons.tsx';
 import { DraftStatus } from '../drafts/DraftStatus.tsx';
 import type { OpenDraft } from '../drafts/use-draft.ts';

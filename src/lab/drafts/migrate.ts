@@ -1,4 +1,4 @@
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import { read, write } from '#reader/storage.ts';
 import { DEFAULT_SETTINGS, type ProgramFile } from '../runtime/run-spec.ts';
 import { hasUnsavedDrafts, saveDraft } from './store.ts';

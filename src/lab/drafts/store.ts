@@ -1,4 +1,4 @@
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import { listKeys, read, write } from '#reader/storage.ts';
 import type { RunSpec } from '../runtime/run-spec.ts';
 import { ifValid } from '../share/edit-spec.ts';

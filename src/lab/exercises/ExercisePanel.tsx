@@ -1,5 +1,5 @@
 import { useMemo, useState, useSyncExternalStore, type ReactNode } from 'react';
-import { withoutBase } from '#base-path.ts';
+import { withoutBase } from '#lib/base-path.ts';
 import { isSolved, markSolved } from '#reader/exercises.ts';
 import { getProgress, updateProgress, watchProgress } from '#reader/progress-store.ts';
 import { Button } from '#ui/controls/buttons.tsx';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import { Prose } from '#ui/Prose.tsx';
 import type { Incident } from './incident.ts';
 import type { IncidentSummary } from './incidents/index.ts';

@@ -25,7 +25,3 @@ export interface Evidence {
   readonly command: string;
   readonly meaning: string;
 }
-
-export const MINUTE = 60_000;
-export const HOUR = 60 * MINUTE;
-export const DAY = 24 * HOUR;

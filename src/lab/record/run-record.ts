@@ -5,6 +5,8 @@ export interface RunRecord {
   /** When each process first asked each queue for a job. */
   readonly workers: readonly { readonly process: string; readonly queue: string; readonly from: number }[];
   readonly holds: readonly Hold[];
+  /** Adds that were ignored, one entry for each job that they duplicated. */
+  readonly duplicates?: readonly Duplicate[];
   /** Every command that changed a key, including those inside scripts. Read them with `decodeWrite`. */
   readonly writes: readonly string[];
   /** When `writes` reached its limit, if it did. */
@@ -23,6 +25,8 @@ export interface JobRecord {
   /** In order, and never empty. Each `active` span is one attempt. */
   readonly spans: readonly Span[];
   readonly removedAt?: number;
+  /** In a flow, the job that waits for this one. */
+  readonly parent?: { readonly queue: string; readonly id: string };
   /** Indices into the record's `writes`. */
   readonly writes: readonly number[];
 }
@@ -47,6 +51,14 @@ export interface Span {
   readonly outcome?: 'completed' | 'failed' | 'stalled';
   /** The message of a failed attempt. */
   readonly error?: string;
+}
+
+export interface Duplicate {
+  readonly queue: string;
+  /** The job that already existed. */
+  readonly id: string;
+  readonly reason: 'job-id' | 'deduplication';
+  readonly count: number;
 }
 
 /** A period in which a queue handed out no jobs. */

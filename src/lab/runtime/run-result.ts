@@ -8,8 +8,19 @@ export interface RunResult {
   /** Earlier than the duration if every process has exited or a limit was reached. */
   readonly endedAt: number;
   readonly record: RunRecord;
-  /** One entry per start of a process. `endedAt` is missing if it was still running. */
-  readonly processes: readonly { readonly name: string; readonly startedAt: number; readonly endedAt?: number }[];
+  /** One entry per start of a process. */
+  readonly processes: readonly ProcessRun[];
+  /** Where the run may differ from Node or Redis, such as a command that the lab lacks. */
+  readonly notices?: readonly RunError[];
+}
+
+export interface ProcessRun {
+  readonly name: string;
+  readonly startedAt: number;
+  /** Missing if it was still running. */
+  readonly endedAt?: number;
+  /** Present if the program ended itself with a code other than 0. */
+  readonly exitCode?: number;
 }
 
 export interface ConsoleLine {

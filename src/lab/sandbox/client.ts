@@ -1,5 +1,5 @@
 import workerPath from 'virtual:lab-worker';
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import { keepLabOffline } from '#offline/lab-cache.ts';
 import type { ConsoleLine, RunResult } from '../runtime/run-result.ts';
 import type { RunSpec } from '../runtime/run-spec.ts';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { deflateText } from '#deflate-text.ts';
+import { deflateText } from '#lib/deflate-text.ts';
 import { DEFAULT_SETTINGS } from '../runtime/run-spec.ts';
 import { EXAMPLE_NAMES } from './example-files.ts';
 import { loadExample } from './examples.ts';

@@ -1,5 +1,5 @@
-import { deflateText, inflateText } from '#deflate-text.ts';
-import { MAX_LINK, unwrapLink, wrapLink } from '#link-envelope.ts';
+import { deflateText, inflateText } from '#lib/deflate-text.ts';
+import { MAX_LINK, unwrapLink, wrapLink } from '#lib/link-envelope.ts';
 import type { RunSpec } from '../runtime/run-spec.ts';
 import { validateSpec } from '../runtime/validate-spec.ts';
 

@@ -1,4 +1,4 @@
-import { decodeText } from '#decode-text.ts';
+import { decodeText } from '#lib/decode-text.ts';
 import { LIMITS } from '../runtime/limits.ts';
 import type { ProgramFile } from '../runtime/run-spec.ts';
 

@@ -1,9 +1,9 @@
 import { useId, type KeyboardEvent, type ReactNode } from 'react';
+import { formatDuration } from '#lib/time.ts';
 import { Button, Menu, TextField } from '#ui/controls/index.ts';
 import { LIMITS } from '../runtime/limits.ts';
 import { ifValid, withFileChange, withNewFile, type SpecProps } from '../share/edit-spec.ts';
 import { SpanField } from './SpanField.tsx';
-import { formatSpan } from './time-span.ts';
 
 interface ProcessTabsProps extends SpecProps {
   readonly selected: number;
@@ -45,7 +45,7 @@ export function ProcessTabs({ spec, selected, onChange, onSelect, onRemove, chil
               onClick={() => onSelect(index)}
               onKeyDown={move}
             >
-              {name} {startAt > 0 && <span>+{formatSpan(startAt)}</span>}
+              {name} {startAt > 0 && <span>+{formatDuration(startAt)}</span>}
             </Button>
           ))}
         </div>

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { formatDuration } from '#lib/time.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { FigureBoundary } from '#ui/figure/FigureBoundary.tsx';
 import type { RunError } from '../runtime/run-result.ts';
 import type { Fault } from '../runtime/run-spec.ts';
 import { Console } from './Console.tsx';
-import { formatSpan } from './time-span.ts';
 import type { Run } from './use-run.ts';
 
 interface ResultsProps {
@@ -58,6 +58,6 @@ export function Results({ run, isStale, onAddFault, onSelectError }: ResultsProp
 function describeRun({ state, input, result }: Run): string {
   if (state === 'running') return 'Running…';
   if (state === 'error') return 'The run reported an error.';
-  if (result) return `Finished after ${formatSpan(Math.round(result.endedAt))} of virtual time.`;
+  if (result) return `Finished after ${formatDuration(Math.round(result.endedAt))} of virtual time.`;
   return input ? 'Stopped.' : 'Press Run to start the clock.';
 }

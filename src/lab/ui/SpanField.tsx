@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
+import { formatDuration, parseDuration } from '#lib/time.ts';
 import { TextField } from '#ui/controls/fields.tsx';
 import { LIMITS } from '../runtime/limits.ts';
-import { formatSpan, parseSpan } from './time-span.ts';
 
 interface SpanFieldProps {
   readonly label: string;
@@ -13,16 +13,16 @@ interface SpanFieldProps {
 /** A length of time, typed with its unit. Props are in ms. */
 export function SpanField({ value, min = 0, ...rest }: SpanFieldProps): ReactNode {
   function read(text: string): number | undefined {
-    const ms = parseSpan(text);
+    const ms = parseDuration(text);
     return ms !== undefined && ms >= min && ms <= LIMITS.duration ? ms : undefined;
   }
-  const problem = `Enter a time such as 90 s, 10 min or 2 h, up to ${formatSpan(LIMITS.duration)}.`;
+  const problem = `Enter a time such as 90 s, 10 min or 2 h, up to ${formatDuration(LIMITS.duration)}.`;
   return (
     <TextField
       {...rest}
       className="lab-span"
       inputMode="text"
-      value={formatSpan(value)}
+      value={formatDuration(value)}
       read={read}
       problem={problem}
     />

@@ -1,4 +1,4 @@
-import { isLinkText } from '#link-envelope.ts';
+import { isLinkText } from '#lib/link-envelope.ts';
 import { keepText, keptText } from '#ui/kept-text.ts';
 import { DEFAULT_SETTINGS, type RunSpec } from '../runtime/run-spec.ts';
 import { validateSpec } from '../runtime/validate-spec.ts';

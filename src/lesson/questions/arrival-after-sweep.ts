@@ -1,8 +1,9 @@
+import { MINUTE } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { addPrioritized } from '#emq/steps/add.ts';
 import { takeJob } from '#emq/steps/attempt.ts';
 import { sweep } from '#emq/steps/promote.ts';
-import { hourAndMinute, MINUTE } from '#figures/shared/data/hours.ts';
+import { hourAndMinute } from '#figures/shared/data/hours.ts';
 import { OPENS } from '#figures/shared/data/jobs.ts';
 import type { QuestionMaker } from '../quiz/question.ts';
 import { delayJob } from './jobs.ts';

@@ -1,6 +1,7 @@
+import { HOUR, MINUTE } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { nextEverySlot } from '#emq/steps/schedule.ts';
-import { FIRST, HOUR, hourAndMinute, MINUTE, nextAtMinute } from '#figures/shared/data/hours.ts';
+import { FIRST, hourAndMinute, nextAtMinute } from '#figures/shared/data/hours.ts';
 import type { QuestionMaker } from '../quiz/question.ts';
 import { elements } from './elements.ts';
 import { JOB_IDS } from './jobs.ts';

@@ -1,7 +1,8 @@
+import { HOUR, MINUTE } from '#lib/time.ts';
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { delayedScore } from '#emq/scores.ts';
 import { upsertScheduler } from '#emq/steps/schedule.ts';
-import { FIRST, HOUR, hourAndMinute, MINUTE, nextAtMinute } from '#figures/shared/data/hours.ts';
+import { FIRST, hourAndMinute, nextAtMinute } from '#figures/shared/data/hours.ts';
 import type { QuestionMaker, Words } from '../quiz/question.ts';
 import { JOB_IDS } from './jobs.ts';
 import { randomOf } from './random.ts';

@@ -1,6 +1,7 @@
+import { MINUTE } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { nextEverySlot } from '#emq/steps/schedule.ts';
-import { FIRST, MINUTE } from '#figures/shared/data/hours.ts';
+import { FIRST } from '#figures/shared/data/hours.ts';
 import { clockTime } from '#ui/words.ts';
 import type { QuestionMaker } from '../quiz/question.ts';
 import { JOB_IDS } from './jobs.ts';

@@ -1,12 +1,12 @@
+import { DAY, HOUR } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
-import { CHANGES, HOUR, berlinHour } from '#figures/cron-or-interval/berlin.ts';
+import { CHANGES, berlinHour } from '#figures/cron-or-interval/berlin.ts';
 import { list } from '#ui/words.ts';
 import type { QuestionMaker } from '../quiz/question.ts';
 import { elements } from './elements.ts';
 import { JOB_IDS } from './jobs.ts';
 import { randomOf } from './random.ts';
 
-const DAY = 24 * HOUR;
 /** Between two runs of a morning: no time that is an hour earlier or later meets another. */
 const BETWEEN = (2 / 3) * HOUR;
 

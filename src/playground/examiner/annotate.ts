@@ -1,6 +1,7 @@
+import { formatDuration } from '#lib/time.ts';
 import { isBelievable } from '#emq/score-meaning.ts';
 import { fireTime, SCORES_PER_TIER, unpackPrioritized } from '#emq/scores.ts';
-import { formatMoment, formatSpan } from '#lab/on-call/format-time.ts';
+import { formatMoment } from '#lab/on-call/format-time.ts';
 
 /** The fields of BullMQ's hashes whose names don't explain them. */
 const FIELDS: ReadonlyMap<string, string> = new Map([
@@ -20,7 +21,7 @@ export function annotate(command: string, line: string): string {
   const [, field = '', value = line] = /^\s*\d+# "(.*?)" => "(.*)"$/.exec(line) ?? [];
   // Its times repeat those of the other fields.
   if (field === 'opts') return '';
-  if (SPANS.has(field)) return Number(value) > 0 ? formatSpan(Number(value)) : '';
+  if (SPANS.has(field)) return Number(value) > 0 ? formatDuration(Number(value), 'coarse') : '';
   // A number inside JSON or a stream entry is labelled with its name.
   const numbers = [...value.matchAll(/(?:(\w+)(?:\\":|=))?(?<![\d.])(\d{10,16})(?!\d)/g)].flatMap(
     ({ 1: name, 2: digits, index }) => {

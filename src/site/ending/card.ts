@@ -1,5 +1,5 @@
 /** A link that is drawn as a card. */
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import type { Route } from '#reader/route.ts';
 
 export interface Card {

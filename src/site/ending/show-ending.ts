@@ -1,5 +1,5 @@
 /** Keeps a lesson's ending in step with the reader's progress and route. */
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import { isRead } from '#reader/completion.ts';
 import { markRead } from '#reader/progress.ts';
 import { getProgress, isUnsaved, watchProgress } from '#reader/progress-store.ts';

@@ -1,4 +1,5 @@
 /** The line and the bar that open a lesson's ending. */
+import { quantity } from '#ui/words.ts';
 import { isRead } from '#reader/completion.ts';
 import { pageProgress, type Progress } from '#reader/progress.ts';
 
@@ -44,7 +45,7 @@ export function describeStatus(
   return {
     heading: read ? (milestone ?? 'Lesson complete') : 'End of the lesson',
     isComplete: read,
-    tally: correct > 0 ? `${correct} of ${questions.length} question${questions.length === 1 ? '' : 's'}` : '',
+    tally: correct > 0 ? `${correct} of ${quantity(questions.length, 'question')}` : '',
     segments: group.map((lesson) => isRead(progress, lesson)),
   };
 }

@@ -1,5 +1,5 @@
 /** What the header's Practice and Tools menus list. */
-import { withoutBase } from '#base-path.ts';
+import { withoutBase } from '#lib/base-path.ts';
 import { COURSE } from '../course-map.ts';
 import { CLOSING_PATH, WORKSHOP_PATH } from '../routes.ts';
 

@@ -1,5 +1,5 @@
 /** Shared by the home page's custom elements. */
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import { getProgress, watchProgress } from '#reader/progress-store.ts';
 import { getRoute, watchRoute } from '#reader/route.ts';
 import type { Reader } from './next-step.ts';

@@ -1,5 +1,5 @@
 import { useState, type MouseEvent, type ReactNode } from 'react';
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import { QuestionForm } from '#lesson/quiz/Prediction.tsx';
 import { addMisses, removeMiss } from '#reader/misses.ts';
 import { markAnswered } from '#reader/progress.ts';

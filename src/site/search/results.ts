@@ -1,4 +1,4 @@
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import { SearchEngine, type Findings, type Result } from './engine.ts';
 import { excerptOf } from './excerpt.ts';
 import type { Topic } from './sections.ts';

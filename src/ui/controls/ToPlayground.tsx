@@ -1,4 +1,4 @@
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import type { ReactNode, SyntheticEvent } from 'react';
 
 interface ToPlaygroundProps {

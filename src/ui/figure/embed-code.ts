@@ -1,4 +1,4 @@
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 
 export interface FigureNames {
   readonly title: string;

@@ -1,5 +1,5 @@
 /** One playback speed for the whole site, remembered between visits. */
-import { withBase } from '#base-path.ts';
+import { withBase } from '#lib/base-path.ts';
 import { read, write } from '#reader/storage.ts';
 import { useSyncExternalStore } from 'react';
 

@@ -1,4 +1,4 @@
-import { withoutBase } from '#base-path.ts';
+import { withoutBase } from '#lib/base-path.ts';
 import { getProgress, updateProgress, watchProgress } from '#reader/progress-store.ts';
 import { markReached, pageProgress } from '#reader/progress.ts';
 import type { Frame, Goal } from '#replay/index.ts';

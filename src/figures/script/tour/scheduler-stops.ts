@@ -1,5 +1,6 @@
 /** Stops for the code that BullMQ's scheduler scripts share. */
-import { clockTime, code, count, roughly } from '#ui/words.ts';
+import { formatDuration } from '#lib/time.ts';
+import { clockTime, code, count } from '#ui/words.ts';
 import type { StopDefinition } from './stop.ts';
 
 /** A run's id ends in its due time. */
@@ -17,7 +18,7 @@ export const compareInterval: StopDefinition = {
   title: 'Has the interval changed?',
   explain: ({ local }) =>
     local('prevEvery') === local('every')
-      ? `The interval is still ${roughly(Number(local('every')))}, so the schedule keeps its rhythm.`
+      ? `The interval is still ${formatDuration(Number(local('every')), 'rough')}, so the schedule keeps its rhythm.`
       : `The stored interval ${code(local('prevEvery'))} does not equal ${code(local('every'))}, so the schedule restarts from now.`,
 };
 

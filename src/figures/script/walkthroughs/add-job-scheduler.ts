@@ -1,3 +1,4 @@
+import { HOUR } from '#lib/time.ts';
 import {
   compareInterval,
   delayRun,
@@ -7,8 +8,6 @@ import {
   saveNextTime,
 } from '../tour/scheduler-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
-
-const HOUR = 3_600_000;
 
 export default defineWalkthrough({
   title: 'An upsert replaces the pending run',

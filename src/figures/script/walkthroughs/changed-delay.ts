@@ -1,9 +1,7 @@
+import { HOUR, MINUTE } from '#lib/time.ts';
 import { fireTime } from '#emq/scores.ts';
 import { addDelayed, findSlot, removeByName, storeDelay, wakeWorker } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
-
-const HOUR = 3_600_000;
-const MINUTE = 60_000;
 
 export default defineWalkthrough({
   title: 'A new delay counts from the change',

@@ -1,8 +1,7 @@
+import { DAY } from '#lib/time.ts';
 import { MAX_PRIORITY } from '#emq/scores.ts';
 import type { Field } from '../walkthrough.ts';
 import { NOW } from '../run-script.ts';
-
-const DAY = 86_400_000;
 
 /** Inputs for the reader’s job, `yours`. */
 

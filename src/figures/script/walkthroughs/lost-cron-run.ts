@@ -1,8 +1,7 @@
+import { HOUR } from '#lib/time.ts';
 import { delayRun, findScheduler, removePendingRun, saveNextTime } from '../tour/scheduler-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { NOW } from '../run-script.ts';
-
-const HOUR = 3_600_000;
 
 export default defineWalkthrough({
   title: 'A restart deletes the run that is due',

@@ -1,10 +1,9 @@
+import { HOUR } from '#lib/time.ts';
 import { clockTime } from '#ui/words.ts';
 import { NOW } from '../run-script.ts';
 import { delayRun, enqueueRun, findScheduler, saveNextTime } from '../tour/scheduler-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { firstRunOf } from './first-run.ts';
-
-const HOUR = 3_600_000;
 
 export default defineWalkthrough({
   title: 'An hourly schedule keeps its daily offset',

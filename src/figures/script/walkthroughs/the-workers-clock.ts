@@ -1,8 +1,7 @@
+import { DAY } from '#lib/time.ts';
 import { findDue, pushToWait, removeDue, returnWakeTime, tryWait } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { delay } from './fields.ts';
-
-const DAY = 86_400_000;
 
 export default defineWalkthrough({
   title: 'The worker’s clock decides what is due',

@@ -1,9 +1,8 @@
+import { HOUR, MINUTE } from '#lib/time.ts';
 import { OPENS } from './jobs.ts';
 
 /** Times for the hourly schedule examples, in Unix ms. */
 
-export const MINUTE = 60_000;
-export const HOUR = 60 * MINUTE;
 /** The first hourly slot. */
 export const FIRST = OPENS;
 export const LAST = FIRST + 5 * HOUR;

@@ -1,10 +1,11 @@
+import { formatDuration, SECOND } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { dueBound } from '#emq/scores.ts';
 import type { KeyView } from '#replay/index.ts';
 import { Button } from '#ui/controls/index.ts';
 import { Item, Job, KeyList, Label, Lane, priorityTone, Slot, useStage } from '#ui/drawing/index.ts';
 import type { Drag, JobProps, Rect } from '#ui/drawing/index.ts';
-import { clockTime, dueIn, duration } from '#ui/words.ts';
+import { clockTime, dueIn } from '#ui/words.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
@@ -32,7 +33,6 @@ const TOP = 34;
 const HANDLE_ROOM = 38;
 /** The height of a due time that goes above its card. */
 const TIME_HEIGHT = 18;
-const SECOND = 1000;
 
 /** The width of the delayed set's column, which starts at the stage's left edge. */
 export function delayedWidth(stageWidth: number): number {
@@ -96,7 +96,7 @@ export function DelayedTimeline({
             {removed?.includes(job.id) && card(job, { id: job.id, look: 'ghost' })}
             {!clock && (
               <Label x={x + 3} y={y + height + 3} tone="due" strong={!isDelayed}>
-                {isDelayed ? dueIn(job.due - now) : `${duration(job.due - now)} early`}
+                {isDelayed ? dueIn(job.due - now) : `${formatDuration(job.due - now)} early`}
               </Label>
             )}
             {timeRoom > 0 && (

@@ -1,5 +1,5 @@
+import { formatDuration } from '#lib/time.ts';
 import { Actor, Handle, Label, Lane, useStage, type Drag } from '#ui/drawing/index.ts';
-import { roughly } from '#ui/words.ts';
 import type { ReactNode } from 'react';
 
 const STRIP = { y: 36, height: 34 };
@@ -33,13 +33,13 @@ export function Outage({ service, bottom, ...drag }: OutageProps): ReactNode {
       <Handle
         {...drag}
         label="Outage length"
-        text={roughly(drag.value)}
+        text={formatDuration(drag.value, 'rough')}
         value={value}
         y={2}
         lineTo={BELOW_SERVICE}
         width={156}
       >
-        outage: {roughly(drag.value)}
+        outage: {formatDuration(drag.value, 'rough')}
       </Handle>
     </>
   );

@@ -1,10 +1,11 @@
+import { MINUTE } from '#lib/time.ts';
 import { MAIL } from '#emq/keys.ts';
 import { Queue } from '#emq/queue.ts';
 import { loadScripts, SCRIPT_NAMES } from '#emq/scripts.ts';
 import { nextSlot } from '#emq/next-slot.ts';
 import { Scripting } from '#lua/index.ts';
 import { Redis } from '#redis/index.ts';
-import { FIRST, MINUTE } from '../data/hours.ts';
+import { FIRST } from '../data/hours.ts';
 
 type Calls = 'add' | 'fail' | 'getJob' | 'moveToActive' | 'pause' | 'updateJobScheduler' | 'upsertJobScheduler';
 

@@ -1,9 +1,8 @@
+import { MINUTE, SECOND } from '#lib/time.ts';
 import { fireTime } from '#emq/scores.ts';
 import type { Snapshot, SnapshotJob } from '../../snapshot/schema.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 
-export const SECOND = 1000;
-export const MINUTE = 60 * SECOND;
 /** How long a free worker may take to react to a job. */
 export const REACTION_TIME = SECOND;
 /** Times this close together may have been recorded by the same script. */

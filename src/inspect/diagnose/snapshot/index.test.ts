@@ -2,12 +2,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { FlowProducer, Queue, Worker, type JobsOptions, type Processor, type WorkerOptions } from 'bullmq';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { HOUR } from '#lib/time.ts';
 import { RealRedis } from '../../../../tools/testing/real-redis.ts';
 import type { Snapshot } from '../../snapshot/schema.ts';
 import { takeSnapshot } from '../../testing/take-snapshot.ts';
 import { diagnoseSnapshot } from './index.ts';
 
-const HOUR = 3_600_000;
 const PATIENCE = { timeout: 20_000, interval: 10 };
 
 let real: RealRedis;

@@ -1,7 +1,8 @@
 /** Rules about the jobs themselves. */
-import { asCode, formatDuration } from '../../words.ts';
+import { formatDuration, MINUTE } from '#lib/time.ts';
+import { asCode } from '../../words.ts';
 import { LESSONS } from '../lessons.ts';
-import { dueTime, MINUTE, readyJobs, readySince, type Facts, type Finding } from './facts.ts';
+import { dueTime, readyJobs, readySince, type Facts, type Finding } from './facts.ts';
 import { describePossibleLimit } from './limits.ts';
 import { describeLastStart, describeLoad, describeStalledCheck, jobsAre, names, since } from './phrases.ts';
 
@@ -114,7 +115,7 @@ export function healthy(facts: Facts): Finding {
     evidence: [
       describeLoad(facts),
       describeLastStart(facts),
-      dueIn > 0 && Number.isFinite(dueIn) && `The next delayed job is due in ${formatDuration(dueIn)}.`,
+      dueIn > 0 && Number.isFinite(dueIn) && `The next delayed job is due in ${formatDuration(dueIn, 'coarse')}.`,
       describePossibleLimit(facts),
       isIdle && describeStalledCheck(facts),
       facts.priorities.length > 1 && 'Less urgent jobs will wait until all of the more urgent ones have started.',

@@ -1,6 +1,6 @@
 /** Rules about settings that stop workers from taking jobs. */
-import { formatDuration } from '../../words.ts';
-import { REACTION_TIME, readyJobs, readySince, SAME_SCRIPT, SECOND, type Facts, type Finding } from './facts.ts';
+import { formatDuration, SECOND } from '#lib/time.ts';
+import { REACTION_TIME, readyJobs, readySince, SAME_SCRIPT, type Facts, type Finding } from './facts.ts';
 import { describeLastStart, describeLoad, jobs, jobsAre, since } from './phrases.ts';
 
 const KEEPING_UP = 5 * SECOND;
@@ -44,7 +44,7 @@ export function manualRateLimit(facts: Facts): Finding | undefined {
     severity: facts.runnable > 0 && facts.keys.active.count === 0 ? 'problem' : 'note',
     title: 'The queue is rate-limited by a call to `rateLimit()`.',
     evidence: [
-      `The \`limiter\` key holds the value that \`rateLimit()\` writes, and expires in ${formatDuration(limiterTtl)}.`,
+      `The \`limiter\` key holds the value that \`rateLimit()\` writes, and expires in ${formatDuration(limiterTtl, 'coarse')}.`,
       describeLoad(facts),
       facts.meta.max === undefined && 'Only workers with a `limiter` option obey this limit.',
     ],
@@ -60,7 +60,7 @@ export function globalRateLimit(facts: Facts): Finding | undefined {
     severity: 'problem',
     title: 'The queue has reached its global rate limit.',
     evidence: [
-      `The limit is ${jobs(max)} every ${formatDuration(duration)}.`,
+      `The limit is ${jobs(max)} every ${formatDuration(duration, 'coarse')}.`,
       describeCounter(facts),
       describeLoad(facts),
     ],
@@ -150,5 +150,5 @@ function isCounting(facts: Facts): boolean {
 }
 
 function describeCounter({ limiterCount, limiterTtl = 0 }: Facts): string {
-  return `The \`limiter\` key has counted ${jobs(Number(limiterCount))} and resets in ${formatDuration(limiterTtl)}.`;
+  return `The \`limiter\` key has counted ${jobs(Number(limiterCount))} and resets in ${formatDuration(limiterTtl, 'coarse')}.`;
 }

@@ -1,6 +1,6 @@
-import { list } from '#ui/words.ts';
-import { asCode, formatDuration } from '../../words.ts';
-import { quantity } from '../phrases.ts';
+import { formatDuration } from '#lib/time.ts';
+import { list, quantity } from '#ui/words.ts';
+import { asCode } from '../../words.ts';
 import type { Facts } from './facts.ts';
 
 const MAX_NAMES = 5;
@@ -24,7 +24,7 @@ export function names(all: readonly string[]): string {
 
 /** The time between a moment in Unix ms and the snapshot. */
 export function since(time: number, { now }: Facts): string {
-  return formatDuration(Math.max(0, Math.round(now - time)));
+  return formatDuration(Math.max(0, Math.round(now - time)), 'coarse');
 }
 
 export function describeLoad({ runnable, keys: { active } }: Facts): string {

@@ -1,6 +1,7 @@
+import { MINUTE, SECOND } from '#lib/time.ts';
 import type { Snapshot, SnapshotJob } from '../../snapshot/schema.ts';
 import { asCode } from '../../words.ts';
-import { MINUTE, readySince, SECOND, type Facts, type Finding } from './facts.ts';
+import { readySince, type Facts, type Finding } from './facts.ts';
 import { jobs, jobsAre, since } from './phrases.ts';
 
 /** Jobs added this close together count as one batch, which is expected to drain in priority order. */

@@ -1,19 +1,18 @@
 /** Rules about workers that are missing, dead or occupied. */
+import { formatDuration, MINUTE, SECOND } from '#lib/time.ts';
 import { MAX_PROMOTED } from '#emq/steps/promote.ts';
 import type { SnapshotJob } from '../../snapshot/schema.ts';
-import { asCode, formatDuration } from '../../words.ts';
+import { asCode } from '../../words.ts';
 import { LESSONS } from '../lessons.ts';
 import {
   dueTime,
   isLocked,
   latest,
-  MINUTE,
   queuedBy,
   REACTION_TIME,
   readyJobs,
   readySince,
   SAME_SCRIPT,
-  SECOND,
   type Facts,
   type Finding,
 } from './facts.ts';
@@ -72,7 +71,7 @@ export function lockNotRenewed(facts: Facts): Finding | undefined {
       ? 'A worker seems to have died or frozen during a job.'
       : 'A worker may be using a short lock, or it may have died during a job.',
     evidence: [
-      `The lock on job ${asCode(job.id)} expires in ${formatDuration(job.lockTtl!)}. With the default \`lockDuration\`, a live worker would have renewed it by now.`,
+      `The lock on job ${asCode(job.id)} expires in ${formatDuration(job.lockTtl!, 'coarse')}. With the default \`lockDuration\`, a live worker would have renewed it by now.`,
       CONFIRM,
     ],
     fix: 'Check whether the worker crashed or is blocking its event loop. If the lock expires, the job stalls and another worker can run it again.',

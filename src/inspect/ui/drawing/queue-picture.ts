@@ -1,4 +1,5 @@
 /** Decides what the drawing shows. It marks a fault only if the diagnosis reports it. */
+import { formatDuration } from '#lib/time.ts';
 import { unpackPrioritized } from '#emq/scores.ts';
 import { priorityTone, type Tone } from '#ui/drawing/tone.ts';
 import type { Diagnosis } from '../../diagnose/diagnosis.ts';
@@ -7,7 +8,6 @@ import { deadScheduler } from '../../diagnose/snapshot/schedulers.ts';
 import { starved } from '../../diagnose/snapshot/starvation.ts';
 import { lockNotRenewed, stalled } from '../../diagnose/snapshot/workers.ts';
 import type { Snapshot, SnapshotJob } from '../../snapshot/schema.ts';
-import { formatDuration } from '../../words.ts';
 
 export interface Card {
   readonly id: string;
@@ -205,7 +205,7 @@ function toGroup(
 
 /** Keeps only the largest unit, to fit on a card. */
 function shortDuration(ms: number): string {
-  return formatDuration(Math.max(0, Math.round(ms)))
+  return formatDuration(Math.max(0, Math.round(ms)), 'coarse')
     .split(' ', 2)
     .join(' ')
     .replace(/(?:\.\d)? years/, ' y');

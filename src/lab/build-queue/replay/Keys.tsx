@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { formatElapsed } from '../../checker/trace/format-elapsed.ts';
+import { formatDuration } from '#lib/time.ts';
 import type { Row } from '../../checker/trace/trace.ts';
 
 /** The reader's keys after a row. The jobs that the failure is about are filled in. */
@@ -7,7 +7,7 @@ export function Keys({ row: { at, keys, keyCount } }: { readonly row: Row }): Re
   return (
     <div className="replay-keys" role="group" aria-label="Your keys" translate="no">
       <p>
-        <b>Your keys at {formatElapsed(at)}</b> {keyCount === 0 && 'Redis is empty.'}
+        <b>Your keys at {formatDuration(at)}</b> {keyCount === 0 && 'Redis is empty.'}
         {keyCount > keys.length && `${keys.length} of ${keyCount}`}
       </p>
       {keys.map(({ name, type, size, members }) => (

@@ -1,9 +1,9 @@
+import { formatDuration } from '#lib/time.ts';
 import { code } from '#ui/words.ts';
 import { clip } from '../describe-error.ts';
 import type { Request } from '../gate.ts';
 import type { Effect } from '../observed-redis.ts';
 import { describeCommand } from '../trace/describe-command.ts';
-import { formatElapsed } from '../trace/format-elapsed.ts';
 
 export type PollerEvent = { readonly poller: string } & (
   | { readonly kind: 'command'; readonly request: Request; readonly effects: readonly Effect[] }
@@ -42,7 +42,7 @@ function mergePauses(events: readonly PollerEvent[]): PollerEvent[] {
 
 function describeEvent(event: PollerEvent): string {
   const poller = code(event.poller);
-  if (event.kind === 'pause') return `${poller} pauses for ${formatElapsed(event.ms)}.`;
+  if (event.kind === 'pause') return `${poller} pauses for ${formatDuration(event.ms)}.`;
   if (event.kind === 'charge') return `${poller} charges ${code(clip(event.invoice, 60))}.`;
   const { label, reply } = describeCommand({ ...event, scripts: [] }, '', ['invoice']);
   return `${poller} sends ${code(label)} and ${reply === 'blocked' ? 'waits' : `gets ${code(reply)}`}.`;

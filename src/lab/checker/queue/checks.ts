@@ -1,4 +1,5 @@
 /** What each step of "Build a queue" demands. The page's tasks must state everything that is tested here. */
+import { DAY, HOUR } from '#lib/time.ts';
 import { byDueTime, byPriority, LEASE, TOLERANCE } from './ledger.ts';
 import { PRODUCER, WORKER_A, WORKER_B, type JobOptions, type QueueDriver, type RaceOptions } from './queue-driver.ts';
 
@@ -19,8 +20,6 @@ export interface StepChecks {
 
 type Jobs = readonly (readonly [id: string, options?: JobOptions])[];
 
-const HOUR = 3_600_000;
-const DAY = 24 * HOUR;
 const BOTH = [WORKER_A, WORKER_B];
 
 /* oxlint-disable no-await-in-loop -- jobs are added one after another */

@@ -1,8 +1,8 @@
+import { formatDuration } from '#lib/time.ts';
 import { code } from '#ui/words.ts';
 import type { Call } from '../actor.ts';
 import { describeValue } from '../describe-error.ts';
 import { Failure } from '../failure.ts';
-import { formatElapsed } from '../trace/format-elapsed.ts';
 
 /** What the checker knows about a job. Times are in ms since the start of the trial. */
 export interface Job {
@@ -28,7 +28,7 @@ const SAME_MOMENT = 10_000;
 
 export const byDueTime: OrderRule = (waiting, taken) =>
   waiting.delay > 0 && taken.delay > 0 && waiting.priority === taken.priority && waiting.dueBy < taken.dueFrom
-    ? `was due ${formatElapsed(taken.dueFrom - waiting.dueBy)} earlier`
+    ? `was due ${formatDuration(taken.dueFrom - waiting.dueBy)} earlier`
     : undefined;
 
 export const byPriority: OrderRule = (waiting, taken, now) =>
@@ -79,13 +79,13 @@ export class Ledger {
     const { id, taken, dueFrom } = job;
     const details = { jobs: [id] };
     if (now < dueFrom)
-      throw new Failure(`${code(id)} was taken ${formatElapsed(dueFrom - now)} before it was due.`, details);
+      throw new Failure(`${code(id)} was taken ${formatDuration(dueFrom - now)} before it was due.`, details);
     if (taken && taken.by !== actor.name && now - taken.from < SAME_MOMENT)
       throw new Failure(`Both workers got ${code(id)}.`, details);
     if (taken && now - taken.from < SAME_MOMENT) throw new Failure(`${actor.name} got ${code(id)} twice.`, details);
     if (job.isFinished) throw new Failure(`${code(id)} came back although it was finished.`, details);
     if (taken && now - taken.from < LEASE - TOLERANCE)
-      throw new Failure(`${code(id)} came back after only ${formatElapsed(now - taken.from)}.`, {
+      throw new Failure(`${code(id)} came back after only ${formatDuration(now - taken.from)}.`, {
         ...details,
         explanation: `${taken.by} had ${LEASE / 1000} s to finish it.`,
       });

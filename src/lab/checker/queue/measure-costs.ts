@@ -1,3 +1,4 @@
+import { DAY } from '#lib/time.ts';
 import { runExclusively } from '../../runtime/host.ts';
 import type { ProgramFile } from '../../runtime/run-spec.ts';
 import { follow } from '../search.ts';
@@ -13,7 +14,6 @@ const MEASURED_JOBS = 20;
 const MAX_COMMANDS_PER_PHASE = 20_000;
 const MAX_WORK_PER_PHASE = 5_000_000;
 const PRIORITIES = 5;
-const DAY = 86_400_000;
 
 /* oxlint-disable no-await-in-loop -- jobs are added and taken one after another */
 

@@ -1,9 +1,9 @@
+import { formatDuration } from '#lib/time.ts';
 import { code } from '#ui/words.ts';
 import type { Actor } from '../actor.ts';
 import { describeValue } from '../describe-error.ts';
 import { Failure } from '../failure.ts';
 import { overtake, race, type Chooser } from '../race.ts';
-import { formatElapsed } from '../trace/format-elapsed.ts';
 import { START_TIME, type Trial } from '../trial.ts';
 import { LEASE, Ledger, TOLERANCE, type Job } from './ledger.ts';
 
@@ -150,7 +150,7 @@ export class QueueDriver {
         if (!job) break;
         missing.delete(job);
         if (trial.now > Math.max(askedAt, deadline) + TOLERANCE)
-          throw new Failure(`${code(job.id)} took ${formatElapsed(trial.now - since)} to come back.`, {
+          throw new Failure(`${code(job.id)} took ${formatDuration(trial.now - since)} to come back.`, {
             jobs: [job.id],
           });
       }

@@ -1,10 +1,10 @@
+import { formatDuration } from '#lib/time.ts';
 import { grouped } from '#redis/index.ts';
 import { code, list } from '#ui/words.ts';
 import type { Call } from '../actor.ts';
 import { describeValue } from '../describe-error.ts';
 import type { Failure } from '../failure.ts';
 import { describeCommand } from './describe-command.ts';
-import { formatElapsed } from './format-elapsed.ts';
 import type { Recorder, TraceEvent } from './recorder.ts';
 import type { Snapshot } from './snapshot.ts';
 import type { Row, Trace, TracedCommand } from './trace.ts';
@@ -107,14 +107,14 @@ function describeCall(event: TraceEvent, call: Call, commands: readonly TracedCo
 
 function describeDeadline(end: Snapshot, job: string, deadline: number): Row {
   const place = end.places.length > 0 ? `appears only in ${list(end.places.map(code))}` : 'is not in any key';
-  const label = `Deadline missed at ${formatElapsed(deadline)}`;
-  const sentence = `A worker should have had ${code(job)} by ${formatElapsed(deadline)}. Its id ${place}.`;
+  const label = `Deadline missed at ${formatDuration(deadline)}`;
+  const sentence = `A worker should have had ${code(job)} by ${formatDuration(deadline)}. Its id ${place}.`;
   return { ...end, kind: 'deadline', label, sentence, commands: [], isFaulty: true };
 }
 
 function describeGap(previous: Row | undefined, { at, kind }: Row): Row[] {
   if (!previous || kind === 'deadline' || at - previous.at < MIN_GAP) return [];
-  return [note({ ...previous, at }, `${formatElapsed(at - previous.at)} later`)];
+  return [note({ ...previous, at }, `${formatDuration(at - previous.at)} later`)];
 }
 
 function note({ at, keys, keyCount, places }: Snapshot, label: string): Row {

@@ -1,9 +1,9 @@
+import { formatDuration } from '#lib/time.ts';
 import { toText } from '#redis/index.ts';
 import type { Keyspace } from '#redis/structures/keyspace.ts';
 import { listEntries, type Entry } from '../../record/list-entries.ts';
 import { clip } from '../describe-error.ts';
 import { START_TIME, type Trial } from '../trial.ts';
-import { formatElapsed } from './format-elapsed.ts';
 import type { Row, TracedKey } from './trace.ts';
 
 export type Snapshot = Pick<Row, 'at' | 'keys' | 'keyCount' | 'places'>;
@@ -52,7 +52,7 @@ function describeKey(db: Keyspace, key: string, jobs: readonly string[]): Traced
   const expireAt = db.expireAt(key);
   return {
     name: shorten(key),
-    type: expireAt === undefined ? type : `${type}, expires at ${formatElapsed(Number(expireAt) - START_TIME)}`,
+    type: expireAt === undefined ? type : `${type}, expires at ${formatDuration(Number(expireAt) - START_TIME)}`,
     size: typeof value === 'string' ? 1 : value.size,
     members: members.filter(({ job }, index) => index < MAX_MEMBERS || job !== undefined),
   };
@@ -65,7 +65,7 @@ function toMember({ name, detail, ...rest }: Entry): Member {
   return {
     ...rest,
     name: shorten(name),
-    detail: isTime ? `${formatElapsed(elapsed)} (${shorten(detail)})` : shorten(detail),
+    detail: isTime ? `${formatDuration(elapsed)} (${shorten(detail)})` : shorten(detail),
   };
 }
 

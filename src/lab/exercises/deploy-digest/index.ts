@@ -1,3 +1,4 @@
+import { MINUTE } from '#lib/time.ts';
 import { seededRandom } from '#redis/numbers/random.ts';
 import { clockTime } from '#ui/words.ts';
 import type { Fault } from '../../runtime/run-spec.ts';
@@ -14,7 +15,6 @@ interface Report {
   readonly pending: readonly { readonly dueIn: number; readonly addedAfter: number; readonly hasEnd: boolean }[];
 }
 
-const MINUTE = 60_000;
 /** The minutes that are judged. Each has a deploy. */
 const MINUTES = [1, 2, 3, 4, 5];
 /** In ms since the start. The last deploy is over by then. */

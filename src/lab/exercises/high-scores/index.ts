@@ -1,4 +1,5 @@
-import { code, roughly } from '#ui/words.ts';
+import { formatDuration } from '#lib/time.ts';
+import { code } from '#ui/words.ts';
 import { expectNone, patch, type Exercise } from '../exercise.ts';
 import starter from './board.js?raw';
 import harness from './game.js?raw';
@@ -70,7 +71,7 @@ function describeMistake(rounds: readonly Round[]): string | undefined {
 }
 
 function compareResults(better: Round, worse: Round): string {
-  const gap = roughly(Math.abs(better.playedAt - worse.playedAt) * 1000);
+  const gap = formatDuration(Math.abs(better.playedAt - worse.playedAt) * 1000, 'rough');
   const when = `${gap} ${better.playedAt < worse.playedAt ? 'earlier' : 'later'}`;
   return better.points === worse.points
     ? `Both have a best of ${better.points}, but ${code(better.player)} got there ${when}.`

@@ -1,4 +1,5 @@
-const DAY = 86_400_000;
+import { DAY } from '#lib/time.ts';
+
 const MAX_TIME = 8.64e15;
 const formats = new Map<string, Intl.DateTimeFormat>();
 

@@ -1,10 +1,11 @@
-import { withBase } from '#base-path.ts';
+import { formatDuration } from '#lib/time.ts';
+import { withBase } from '#lib/base-path.ts';
 import { shortCommand } from '#redis/index.ts';
 import { memo, type ReactNode } from 'react';
 import type { JobRecord } from '../../record/run-record.ts';
 import { decodeWrite } from '../../record/write.ts';
 import { explainSpan, LESSONS } from './explain.ts';
-import { formatTime, jobLabel, lookOf, LOOKS, roughTime } from './format.ts';
+import { jobLabel, lookOf, LOOKS, roughTime } from './format.ts';
 import type { Run } from './layout.ts';
 import { usePaging } from './use-paging.tsx';
 
@@ -57,7 +58,7 @@ export const JobStory = memo(function JobStory({
             return (
               <li key={index}>
                 <span>
-                  {formatTime(at)}, {process}
+                  {formatDuration(at)}, {process}
                 </span>{' '}
                 {shortCommand(words, { elements: 16, bytes: 240 })}
               </li>

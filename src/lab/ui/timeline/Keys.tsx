@@ -1,10 +1,10 @@
+import { formatDuration } from '#lib/time.ts';
 import { grouped, toBytes } from '#redis/index.ts';
 import { Toggle } from '#ui/controls/index.ts';
 import { Job, JOB, KeyList, Label, Lane, Stage, useStage } from '#ui/drawing/index.ts';
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { KeyReplay } from '../../record/key-replay.ts';
 import { describeKey, listKeys, type KeyDescription } from './describe-keys.ts';
-import { formatTime } from './format.ts';
 import type { Run } from './layout.ts';
 import { CHARACTER_WIDTH } from './marks.tsx';
 import { usePaging } from './use-paging.tsx';
@@ -56,7 +56,7 @@ export function Keys({ run, at }: { readonly run: Run; readonly at: number }): R
   return (
     <div className="run-panel run-keys" role="group" aria-label="Keys" aria-busy={snapshot?.at !== target}>
       <div className="run-toolbar">
-        <b>Keys at {formatTime(snapshot?.at ?? target)}</b>
+        <b>Keys at {formatDuration(snapshot?.at ?? target)}</b>
         {queues.size > 0 && (
           <Toggle pressed={withInternal} onChange={setWithInternal}>
             All keys

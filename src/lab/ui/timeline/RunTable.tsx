@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
+import { formatDuration } from '#lib/time.ts';
 import type { JobRecord } from '../../record/run-record.ts';
-import { describeFault, formatTime, jobLabel, LOOKS } from './format.ts';
+import { describeFault, jobLabel, LOOKS } from './format.ts';
 import { isFinished, type Run } from './layout.ts';
 import { usePaging } from './use-paging.tsx';
 
@@ -44,8 +45,8 @@ export function RunTable({ run: { spec, result }, jobs, selected, onSelect }: Ru
                 {LOOKS[span.state].label}
                 {span.outcome && span.outcome !== 'completed' && `, then ${span.outcome}`}
               </td>
-              <td>{formatTime(span.from)}</td>
-              <td>{!isFinished(span) && (span.to === undefined ? 'the end' : formatTime(span.to))}</td>
+              <td>{formatDuration(span.from)}</td>
+              <td>{!isFinished(span) && (span.to === undefined ? 'the end' : formatDuration(span.to))}</td>
               <td>{span.state === 'active' && span.process}</td>
               <td>{job.queue}</td>
             </tr>
@@ -58,7 +59,7 @@ export function RunTable({ run: { spec, result }, jobs, selected, onSelect }: Ru
           <tr key={key}>
             <th scope="row">{name}</th>
             <td>{text}</td>
-            <td>{formatTime(at)}</td>
+            <td>{formatDuration(at)}</td>
           </tr>
         ))}
       </Table>

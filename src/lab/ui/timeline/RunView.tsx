@@ -1,3 +1,5 @@
+import { quantity } from '#ui/words.ts';
+import { formatDuration } from '#lib/time.ts';
 import { grouped } from '#redis/index.ts';
 import { Button, Field, Toggle } from '#ui/controls/index.ts';
 import { rollups } from 'd3-array';
@@ -5,7 +7,7 @@ import { useCallback, useMemo, useState, type ReactNode } from 'react';
 import type { JobRecord } from '../../record/run-record.ts';
 import type { Fault } from '../../runtime/run-spec.ts';
 import { FaultForm } from './FaultForm.tsx';
-import { countOf, formatTime, jobLabel, lookOf, LOOKS } from './format.ts';
+import { jobLabel, lookOf, LOOKS } from './format.ts';
 import { JobStory } from './JobStory.tsx';
 import { Keys } from './Keys.tsx';
 import { isFinished, timeStep, type Run } from './layout.ts';
@@ -91,11 +93,11 @@ export function RunView({ spec, result, onAddFault }: RunViewProps): ReactNode {
           </div>
         )}
         {jobsEndAt !== undefined && (
-          <p className="figure-note">The record is full, so jobs are only shown up to {formatTime(jobsEndAt)}.</p>
+          <p className="figure-note">The record is full, so jobs are only shown up to {formatDuration(jobsEndAt)}.</p>
         )}
         {writesEndAt !== undefined && (
           <p className="figure-note">
-            The record is full, so keys and commands are only shown up to {formatTime(writesEndAt)}.
+            The record is full, so keys and commands are only shown up to {formatDuration(writesEndAt)}.
           </p>
         )}
         <p aria-live="polite">
@@ -134,7 +136,7 @@ function describeJobs(jobs: readonly JobRecord[]): string {
     (spans) => spans.length,
     (span) => (span.to === undefined || isFinished(span) ? LOOKS[span.state].label : 'removed'),
   );
-  const total = countOf(jobs.length, 'job');
+  const total = quantity(jobs.length, 'job');
   return endings.length === 1
     ? `${total} ${endings[0]![0]}`
     : `${total}: ${endings.map(([label, count]) => `${grouped(count)} ${label}`).join(', ')}`;

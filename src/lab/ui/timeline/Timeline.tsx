@@ -1,9 +1,10 @@
+import { formatDuration } from '#lib/time.ts';
 import { Handle, Label, Stage, useStage } from '#ui/drawing/index.ts';
 import { group, max, sum } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { useMemo, type ComponentProps, type CSSProperties, type ReactNode } from 'react';
 import type { JobRecord } from '../../record/run-record.ts';
-import { formatTime, jobLabel, lookOf, LOOKS, type Look } from './format.ts';
+import { jobLabel, lookOf, LOOKS, type Look } from './format.ts';
 import {
   isFinished,
   multiplesIn,
@@ -132,14 +133,14 @@ function Plot({
   const [, end] = wholeRun(run.result);
   const surface = useZoom(period, end, left, right, onPeriodChange);
   const step = timeStep(period, PLAYHEAD_STEPS);
-  const time = formatTime(playhead);
+  const time = formatDuration(playhead);
   return (
     <>
       {ticks(period, right - left).map((at) => (
         <div key={at} aria-hidden="true">
           <span className="run-gridline" style={{ left: x(at), top: AXIS_HEIGHT - 2, bottom: PLAYHEAD_HEIGHT }} />
-          <Label x={Math.min(x(at), width - formatTime(at).length * 3.3)} y={0} anchor="middle">
-            {formatTime(at)}
+          <Label x={Math.min(x(at), width - formatDuration(at).length * 3.3)} y={0} anchor="middle">
+            {formatDuration(at)}
           </Label>
         </div>
       ))}
@@ -176,6 +177,6 @@ function ticks(period: Period, width: number): number[] {
     const step = timeStep(period, count);
     const times = multiplesIn(period, step);
     const spacing = (step / (to - from)) * width;
-    if (count <= 1 || times.every((at) => formatTime(at).length * CHARACTER_WIDTH + 10 < spacing)) return times;
+    if (count <= 1 || times.every((at) => formatDuration(at).length * CHARACTER_WIDTH + 10 < spacing)) return times;
   }
 }

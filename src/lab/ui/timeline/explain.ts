@@ -1,6 +1,6 @@
-import { list } from '#ui/words.ts';
+import { list, quantity } from '#ui/words.ts';
 import type { JobRecord, Span } from '../../record/run-record.ts';
-import { countOf, describeFault, roughTime } from './format.ts';
+import { describeFault, roughTime } from './format.ts';
 import { faultEnd, isFinished, type Period, type Run } from './layout.ts';
 
 export const LESSONS = {
@@ -53,7 +53,7 @@ function explainState(run: Run, job: JobRecord, index: number): Explanation {
     case 'completed':
       return { text: 'Completed.' };
     case 'failed':
-      return { text: `Failed after ${countOf(attempts, 'attempt')}.` };
+      return { text: `Failed after ${quantity(attempts, 'attempt')}.` };
   }
 }
 
@@ -105,7 +105,7 @@ function explainWait(run: Run, job: JobRecord, index: number): Explanation {
   if (to === from && ahead.size === 0 && next?.state === 'active') {
     return { text: `Queued${priority} and picked up immediately.`, lesson };
   }
-  const behind = list([...ahead].map(([kind, jobs]) => countOf(jobs.size, 'job') + kind));
+  const behind = list([...ahead].map(([kind, jobs]) => quantity(jobs.size, 'job') + kind));
   const reasons = to - from < NOTICEABLE ? [] : obstacles(run, job, [from, to], ahead.size === 0);
   return {
     text: [`${waited(run, span)}${priority}${behind && `, behind ${behind}`}.`, ...reasons].join(' '),

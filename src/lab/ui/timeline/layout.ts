@@ -1,4 +1,5 @@
 import { bisectRight, range, tickStep } from 'd3-array';
+import { DAY } from '#lib/time.ts';
 import type { JobRecord, Span } from '../../record/run-record.ts';
 import { decodeWrite, type Write } from '../../record/write.ts';
 import type { RunResult } from '../../runtime/run-result.ts';
@@ -85,7 +86,6 @@ function counter(spans: readonly Pick<Span, 'from' | 'to'>[]): (at: number) => n
 }
 
 const CLOCK_STEPS = [15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600, 43_200].map((s) => s * 1000);
-const DAY = 86_400_000;
 
 /** A round interval, in ms, that divides a period into at most about `count` parts. */
 export function timeStep([from, to]: Period, count: number): number {

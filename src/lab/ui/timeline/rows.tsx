@@ -1,7 +1,8 @@
+import { formatDuration } from '#lib/time.ts';
 import { useStage } from '#ui/drawing/index.ts';
 import { memo, type MouseEvent, type ReactNode } from 'react';
 import type { JobRecord, Span } from '../../record/run-record.ts';
-import { describeFault, formatTime, jobLabel, lookOf, LOOKS, roughTime, type Look } from './format.ts';
+import { describeFault, jobLabel, lookOf, LOOKS, roughTime, type Look } from './format.ts';
 import { faultEnd, isFinished, MAX_SLOTS, type ProcessRow, type Run } from './layout.ts';
 import { Bars, CHARACTER_WIDTH, Counts, extentStyle, isInView, Outcome, WriteTicks, type TimeScale } from './marks.tsx';
 
@@ -147,7 +148,7 @@ export const WorkerRow = memo(function WorkerRow({ x, run, row, onPress }: Worke
             key={fault.key}
             className="run-fault"
             role="img"
-            aria-label={`${text} at ${formatTime(fault.at)}`}
+            aria-label={`${text} at ${formatDuration(fault.at)}`}
             data-tone={fault.kind === 'start' ? 'ink' : 'lost'}
             style={extentStyle(x, fault.at, faultEnd(fault))}
           >

@@ -1,6 +1,6 @@
+import { formatDuration, HOUR, MINUTE } from '#lib/time.ts';
 import { expectNone, patch } from '../../../exercises/exercise.ts';
-import { formatSpan } from '../../format-time.ts';
-import { HOUR, MINUTE, type Incident } from '../../incident.ts';
+import { type Incident } from '../../incident.ts';
 import harness from './shop.js?raw';
 import starter from './webhook.js?raw';
 
@@ -85,7 +85,7 @@ export const incident: Incident<Report> = {
         orders.filter(({ issued }) => issued.length > 1),
         'No order got a second card.',
         ({ order, issued }, count) =>
-          `${count} of ${orders.length} orders got a second card. For \`${order}\`, it came ${formatSpan(issued[1]! - issued[0]!)} after the first.`,
+          `${count} of ${orders.length} orders got a second card. For \`${order}\`, it came ${formatDuration(issued[1]! - issued[0]!, 'coarse')} after the first.`,
       ),
       expectNone(
         orders.filter(({ paidAt, issued: [at = Infinity] }) => at > paidAt + MINUTE),

@@ -1,6 +1,7 @@
+import { DAY, HOUR } from '#lib/time.ts';
 import { patch, type Finding } from '../../../exercises/exercise.ts';
 import { formatDay } from '../../format-time.ts';
-import { DAY, HOUR, type Incident } from '../../incident.ts';
+import { type Incident } from '../../incident.ts';
 import harness from './mailer.js?raw';
 import starter from './server.js?raw';
 

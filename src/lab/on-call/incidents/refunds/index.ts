@@ -1,5 +1,6 @@
+import { HOUR, MINUTE } from '#lib/time.ts';
 import { expectNone, patch } from '../../../exercises/exercise.ts';
-import { HOUR, MINUTE, type Incident } from '../../incident.ts';
+import { type Incident } from '../../incident.ts';
 import harness from './bank.js?raw';
 import starter from './worker.js?raw';
 

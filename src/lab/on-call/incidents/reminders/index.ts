@@ -1,6 +1,7 @@
+import { HOUR, MINUTE } from '#lib/time.ts';
 import { expectNone, patch } from '../../../exercises/exercise.ts';
 import { formatTime } from '../../format-time.ts';
-import { HOUR, MINUTE, type Incident } from '../../incident.ts';
+import { type Incident } from '../../incident.ts';
 import starter from './api.js?raw';
 import harness from './clinic.js?raw';
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { fromFragment, toFragment } from '#inspect/share/link.ts';
 import { decodeSession } from '#playground/link.ts';
 import { commandAction, decodeLog, encodeLog, encodeSession, oneOf, type AnyScenario } from './replay/index.ts';
-import { isLinkText } from './link-envelope.ts';
+import { isLinkText } from '#lib/link-envelope.ts';
 
 const SEEDED = { seed: 1, numRuns: 40 };
 const CUT_SHORT = { problem: expect.stringContaining('cut short') };
