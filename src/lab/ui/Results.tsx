@@ -13,6 +13,8 @@ interface ResultsProps {
   readonly isStale: boolean;
   readonly onAddFault: (fault: Fault) => void;
   readonly onSelectError: (error: RunError) => void;
+  /** Sets the duration of a run, in ms, and runs the program again. */
+  readonly onRunFor: (duration: number) => void;
 }
 
 /** The console, and the timeline, whose code is fetched during the first run. */
