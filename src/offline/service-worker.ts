@@ -71,7 +71,7 @@ async function activate(event: ExtendableEvent): Promise<void> {
 }
 
 /** Assets with a content hash in their names. */
-const HASHED = /\/_astro\/|\.pf_\w+$/;
+const HASHED = /\/_astro\//;
 /** Caches of outdated assets are named after the tabs that may still request them. */
 const RETAINED_PREFIX = `${cacheNames.precache} for `;
 

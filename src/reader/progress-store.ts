@@ -1,5 +1,6 @@
 /** Persists progress in localStorage, and reports when it cannot be saved or read. */
 import { withBase } from '#lib/base-path.ts';
+import { Store } from '#lib/store.ts';
 import { hasProgress, EMPTY_PROGRESS, mergeProgress, type Progress } from './progress.ts';
 import { parseProgress } from './progress-format.ts';
 import { read, write } from './storage.ts';
@@ -14,28 +15,28 @@ const EXTERNAL_EVENTS = ['storage', 'pageshow'];
 
 /** Dozens of elements read progress on each change, so each stored value is parsed once. */
 const parsed = new Map<string, { text: string; progress: Progress | undefined }>();
-const listeners = new Set<() => void>();
 /** Progress that could not be saved. It lasts until the page is closed. */
-let unsaved: Progress | undefined;
+const memory = new Store<{ readonly unsaved?: Progress | undefined }>({});
 
 /** The current progress, including unsaved changes. */
 export function getProgress(): Progress {
   // An older release may have backed up a format that this one can read.
   return (
-    [unsaved, load(KEY), load(BACKUP_KEY)].reduce((a, b) => (a && b ? mergeProgress(a, b) : (a ?? b))) ?? EMPTY_PROGRESS
+    [memory.get().unsaved, load(KEY), load(BACKUP_KEY)].reduce((a, b) => (a && b ? mergeProgress(a, b) : (a ?? b))) ??
+    EMPTY_PROGRESS
   );
 }
 
 /** Applies a change and saves it. Does not throw if saving fails; see {@link isUnsaved}. */
 export function updateProgress(change: (progress: Progress) => Progress): void {
   const next = change(getProgress());
-  unsaved = backUpUnreadable() && write(KEY, JSON.stringify(next)) ? undefined : next;
+  const unsaved = backUpUnreadable() && write(KEY, JSON.stringify(next)) ? undefined : next;
   if (!unsaved && unreadableAt(BACKUP_KEY) === null) write(BACKUP_KEY, null);
-  notify();
+  memory.set({ unsaved });
 }
 
 /** Whether closing the page would lose progress. */
-export const isUnsaved = (): boolean => unsaved !== undefined && hasProgress(unsaved);
+export const isUnsaved = (): boolean => hasProgress(memory.get().unsaved ?? EMPTY_PROGRESS);
 
 /** The stored value that could not be parsed, or null. */
 export const getUnreadable = (): string | null => unreadableAt(BACKUP_KEY) ?? unreadableAt(KEY);
@@ -49,17 +50,13 @@ export function discardUnreadable(): void {
 
 /** Calls the listener now and after each change, including changes in other tabs. Returns an unsubscribe function. */
 export function watchProgress(listener: () => void): () => void {
-  listeners.add(listener);
+  const unsubscribe = memory.subscribe(listener);
   for (const event of EXTERNAL_EVENTS) window.addEventListener(event, listener);
   listener();
   return () => {
-    listeners.delete(listener);
+    unsubscribe();
     for (const event of EXTERNAL_EVENTS) window.removeEventListener(event, listener);
   };
-}
-
-function notify(): void {
-  for (const listener of listeners) listener();
 }
 
 function load(key: string): Progress | undefined {

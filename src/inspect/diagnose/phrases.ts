@@ -26,3 +26,9 @@ export const formatDue = (time: number, now: number): string =>
 
 /** Like {@link formatMoment}, for something that has happened, possibly after the paste’s clock was read. */
 export const formatPast = (time: number, now: number): string => (time >= now && utc(time)) || formatMoment(time, now);
+
+/** Uses powers of 1,024, as INFO does. */
+export function formatBytes(bytes: number): string {
+  const [unit, size] = bytes >= 2 ** 30 ? ['GB', 2 ** 30] : bytes >= 2 ** 20 ? ['MB', 2 ** 20] : ['kB', 2 ** 10];
+  return `${Number((bytes / size).toFixed(1))} ${unit}`;
+}

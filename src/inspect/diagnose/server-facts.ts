@@ -2,6 +2,7 @@ import { quantity } from '#ui/words.ts';
 import { formatDuration } from '#lib/time.ts';
 import { CLEAN_THEN_LIMIT, TURN_ON_AOF } from '../advice.ts';
 import { PERSISTENCE } from '../parse/messages/lessons.ts';
+import { formatBytes } from './phrases.ts';
 import type { ServerFacts } from '../parse/messages/server-facts.ts';
 import { MESSAGES, type MessageId } from '../parse/messages/table.ts';
 import type { Diagnosis } from './diagnosis.ts';
@@ -14,12 +15,6 @@ const NEARLY_FULL = 0.9;
 const LONG_WAIT_SECONDS = 60;
 const RECENT_START_SECONDS = 600;
 const TAKE_SNAPSHOT = 'If you use BullMQ, run the snapshot command to check the queue itself.';
-
-/** Uses powers of 1,024, as INFO does. */
-function formatBytes(bytes: number): string {
-  const [unit, size] = bytes >= 2 ** 30 ? ['GB', 2 ** 30] : bytes >= 2 ** 20 ? ['MB', 2 ** 20] : ['kB', 2 ** 10];
-  return `${Number((bytes / size).toFixed(1))} ${unit}`;
-}
 
 /** Reuses the advice for a known message. The shared id lets the two be merged. */
 function fromTable(id: MessageId, evidence: string, overrides?: Partial<Diagnosis>): Diagnosis {

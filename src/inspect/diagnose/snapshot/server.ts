@@ -3,6 +3,7 @@ import { list } from '#ui/words.ts';
 import { CLEAN_THEN_LIMIT, SWITCH_TO_NOEVICTION } from '../../advice.ts';
 import { asCode } from '../../words.ts';
 import { LESSONS } from '../lessons.ts';
+import { formatBytes } from '../phrases.ts';
 import type { Facts, Finding } from './facts.ts';
 import { describeOtherQueues, jobs, names } from './phrases.ts';
 
@@ -76,7 +77,7 @@ export function memoryFull({ server, keys }: Facts): Finding | undefined {
     severity: isFull ? 'problem' : 'warning',
     title: isFull ? 'Redis has reached its memory limit.' : 'Redis is close to its memory limit.',
     evidence: [
-      `It is using ${megabytes(used)}, and \`maxmemory\` is ${megabytes(maxMemory)}.`,
+      `It is using ${formatBytes(used)}, and \`maxmemory\` is ${formatBytes(maxMemory)}.`,
       policy === 'noeviction'
         ? 'At the limit, Redis refuses new jobs, and idle workers can’t take waiting ones.'
         : 'At the limit, Redis evicts keys, and refuses writes when it has none left to evict.',
@@ -150,8 +151,4 @@ export function timingUnknown({ errors }: Facts): Finding | undefined {
     fix: 'Connect as a user who can run `TIME` and `XREVRANGE`.',
     lesson: LESSONS.healthCheck,
   };
-}
-
-function megabytes(bytes: number): string {
-  return `${(bytes / 2 ** 20).toLocaleString('en', { maximumSignificantDigits: 4 })} MB`;
 }

@@ -38,7 +38,10 @@ const MATCHERS: readonly Matcher[] = MESSAGE_IDS.flatMap((id, rank) =>
   MESSAGES[id].patterns.map((pattern) => ({ id, rank, ...compile(pattern) })),
 );
 
-/** Matchers are indexed by the first characters of their keyword, so one pass over a text finds the few to try. */
+/**
+ * Matchers are indexed by the first characters of their keyword, so one pass over a text finds the few to try.
+ * A single regular expression of all the keywords takes about 1.7 times as long on a large log.
+ */
 const HASHED_LENGTH = 4;
 const HASH_MASK = 0xffff;
 /** Shifts a character into a rolling hash of the last four. The low bits of a letter are the same in either case. */
