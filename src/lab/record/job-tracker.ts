@@ -3,7 +3,7 @@ import { pairs, toText, type Reply } from '#redis/index.ts';
 import type { Keyspace } from '#redis/structures/keyspace.ts';
 import { List } from '#redis/structures/list.ts';
 import { SortedSet } from '#redis/structures/sorted-set.ts';
-import type { JobRecord, JobState, Span } from './run-record.ts';
+import type { JobRecord, JobState, Mutable, Span } from './run-record.ts';
 import { fieldOf, splitKey, type Write } from './write.ts';
 
 /** The state of the jobs in each of a queue's keys, in the order that a job passes through them. */
@@ -17,8 +17,6 @@ export const STATE_KEYS: ReadonlyMap<string, JobState> = new Map([
   ['failed', 'failed'],
 ]);
 const MAX_TEXT = 1000;
-
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 interface Tracked {
   readonly record: Mutable<Omit<JobRecord, 'spans' | 'writes'>> & { spans: Mutable<Span>[]; writes: number[] };
@@ -138,6 +136,12 @@ export class JobTracker {
       const reason = fieldOf(words, 2, 'failedReason');
       if (reason !== undefined) endAttempt(job, 'failed', reason);
     }
+    const parentKey = fieldOf(words, 2, 'parentKey');
+    const child = parentKey === undefined ? undefined : this.#byHash.get(key);
+    if (child) {
+      const [queue, id] = splitJobKey(parentKey!);
+      child.record.parent = { queue: toText(queue), id: toText(id) };
+    }
   }
 
   /** Only the event says how a job ended if it is removed as it finishes. */
@@ -209,6 +213,12 @@ function endAttempt(job: Tracked, outcome: NonNullable<Span['outcome']>, error: 
   if (!attempt) return;
   attempt.outcome ??= outcome;
   if (error !== undefined) attempt.error ??= excerpt(error);
+}
+
+/** The ids of a scheduler's jobs contain colons. */
+function splitJobKey(key: string): [queue: string, id: string] {
+  const colon = key.indexOf(':repeat:');
+  return colon === -1 ? splitKey(key) : [key.slice(0, colon), key.slice(colon + 1)];
 }
 
 function excerpt(bytes: string): string {

@@ -60,6 +60,24 @@ test('records who held a job, and its own commands', async () => {
   expect(commands.filter((command) => command.startsWith('LPUSH'))).toEqual(['LPUSH {app}:v2:mail:wait 2']);
 });
 
+test('links a child to its parent', async () => {
+  const { result } = await runProgram([
+    `await new FlowProducer(options).add({
+       name: 'n', queueName: 'reports', opts: { jobId: 'p' }, children: [{ name: 'n', queueName: 'mail' }] });`,
+  ]);
+  expect(result.record.jobs.map(({ parent }) => parent)).toEqual([undefined, { queue: '{app}:v2:reports', id: 'p' }]);
+});
+
+test.each([
+  [`{ jobId: 'a' }`, [{ id: 'a', reason: 'job-id', count: 2 }]],
+  [`{ deduplication: { id: 'd' } }`, [{ id: '1', reason: 'deduplication', count: 2 }]],
+  [`{ delay: 900, deduplication: { id: 'd', replace: true } }`, []],
+  [`{ deduplication: { id: 'd', keepLastIfActive: true } }`, []],
+])('counts the ignored adds with %s', async (opts, expected) => {
+  const { result } = await runProgram([`work(); for (const _ of [1, 2, 3]) { await add(${opts}); await sleep(99); }`]);
+  expect(result.record.duplicates).toMatchObject(expected);
+});
+
 test('measures a delayed job’s due time from the start of the run', async () => {
   const { record } = (await runProgram(['await sleep(2000); await add({ delay: 5000 });'])).result;
   expect(record.jobs[0]!.spans).toMatchObject([{ state: 'delayed', dueAt: 7000 }]);

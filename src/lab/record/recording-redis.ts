@@ -1,5 +1,6 @@
 import { ErrorReply, Redis, type RedisOptions, type Reply } from '#redis/index.ts';
 import { nextVersion } from '#redis/structures/value.ts';
+import { DuplicateTracker } from './duplicate-tracker.ts';
 import { JobTracker } from './job-tracker.ts';
 import { QueueTracker } from './queue-tracker.ts';
 import type { RunRecord } from './run-record.ts';
@@ -23,6 +24,7 @@ export class RecordingRedis extends Redis {
   readonly #limits: typeof LIMITS;
   readonly #jobs: JobTracker;
   readonly #queues = new QueueTracker();
+  readonly #duplicates = new DuplicateTracker(this.db);
   readonly #writes: string[] = [];
   #characters = 0;
   #writesEndAt: number | undefined;
@@ -39,7 +41,8 @@ export class RecordingRedis extends Redis {
   get record(): RunRecord {
     const { workers, holds } = this.#queues;
     const ends = { writesEndAt: this.#writesEndAt, jobsEndAt: this.#jobsEndAt };
-    return { jobs: this.#jobs.jobs, workers, holds, writes: this.#writes, ...ends };
+    const { duplicates } = this.#duplicates;
+    return { jobs: this.#jobs.jobs, workers, holds, duplicates, writes: this.#writes, ...ends };
   }
 
   override run(words: readonly string[]): Reply {
@@ -77,7 +80,9 @@ export class RecordingRedis extends Redis {
       if (this.#characters > this.#limits.writeCharacters) this.#writesEndAt = write.at;
       else index = this.#writes.push(encoded) - 1;
     }
-    if (this.#jobsEndAt === undefined) this.#jobs.observe(name, write, reply, index);
+    if (this.#jobsEndAt !== undefined) return reply;
+    this.#jobs.observe(name, write, reply, index);
+    this.#duplicates.observe(name, write);
     return reply;
   }
 

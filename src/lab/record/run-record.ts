@@ -68,3 +68,6 @@ export interface Hold {
   readonly from: number;
   readonly to?: number;
 }
+
+/** A part of the record that a tracker is still filling in. */
+export type Mutable<T> = { -readonly [K in keyof T]: T[K] };

@@ -51,6 +51,7 @@ const job = v.looseObject({
   data: text,
   spans: v.pipe(v.array(span), v.nonEmpty()),
   removedAt: v.optional(time),
+  parent: v.optional(v.object({ queue: text, id: text })),
   writes: v.array(v.number()),
 });
 
@@ -58,6 +59,9 @@ const record = v.looseObject({
   jobs: v.array(job),
   workers: v.array(v.looseObject({ process: text, queue: text, from: time })),
   holds: v.array(v.looseObject({ queue: text, kind: text, from: time, to: v.optional(v.number()) })),
+  duplicates: v.optional(
+ v.array(v.object({ queue: text, id: text, reason: v.picklist(['job-id', 'deduplication']), count: time })),
+),
   writes: v.array(text),
   writesEndAt: v.optional(time),
   jobsEndAt: v.optional(time),
@@ -67,7 +71,8 @@ const result = v.looseObject({
   lines: v.pipe(v.array(line), v.maxLength(MAX_MESSAGES)),
   errors: v.pipe(v.array(error), v.maxLength(MAX_MESSAGES)),
   endedAt: time,
-  processes: v.array(v.looseObject({ name: text, startedAt: time, endedAt: v.optional(time) })),
+  processes: v.array(v.looseObject({ name: text, startedAt: time, endedAt: v.optional(time), exitCode: v.optional(v.number()) })),
+  notices: v.optional(v.pipe(v.array(error), v.maxLength(MAX_MESSAGES))),
   record,
 });
 
@@ -104,7 +109,7 @@ function overLimit(limit: number, unit: string): WorkerMessage {
 function countCharacters(message: WorkerMessage): number {
   if (message.type === 'failure') return message.message.length;
   if (message.type !== 'line' && message.type !== 'result') return 0;
-  const entries = message.type === 'line' ? [message.line] : [...message.result.lines, ...message.result.errors];
+  const entries = message.type === 'line' ? [message.line] : [...message.result.lines, ...message.result.errors, ...(message.result.notices ?? [])];
   return entries
     .flatMap((entry) => Object.values(entry))
     .reduce<number>((sum, value) => sum + (typeof value === 'string' ? value.length : 0), 0);
