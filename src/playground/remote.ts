@@ -1,14 +1,15 @@
+import { Store } from '#lib/store.ts';
 import { commonPrefix } from '#replay/history.ts';
 import type { Action, Replayed } from '#replay/index.ts';
 import { changed, type Message, type Question, type ShownChange, type Subject } from './messages.ts';
 import type { Shown } from './simulation.ts';
 import type { ScriptView } from './traced-script.ts';
 
-/** How the worker does: it answers soon, or something in it takes so long that one may want to stop it, or it is not there. */
+/** `slow` means that a request has run long enough to offer Stop, and `missing` that the worker failed to load. */
 export type WorkerState = 'quick' | 'slow' | 'missing';
 
-/** After so long, in ms, a reader can stop what runs. */
-const PATIENCE = 150;
+/** How long a request runs before the reader can stop it, in ms. */
+const SLOW_AFTER = 150;
 
 type Answer = Extract<Message, { readonly kind: 'replayed' | 'answer' | 'failed' }>;
 
@@ -21,47 +22,43 @@ interface Asked {
   readonly stop: () => void;
 }
 
-/** A log, and what it came to. */
-interface Start {
+/** A log and its result. */
+interface Checkpoint {
   readonly log: readonly Action[];
   readonly shown: Shown;
 }
 
-/** A simulation in a worker: what runs there keeps no page waiting, and can be stopped. */
+/** A simulation in a worker: commands never block the page, and can be stopped. */
 export class RemoteSimulation {
   readonly #create: () => Worker;
   #worker: Worker | undefined;
-  #hasArrived = false;
-  #state: WorkerState = 'quick';
-  readonly #listeners = new Set<() => void>();
+  #isReady = false;
+  readonly #store = new Store<{ readonly state: WorkerState }>({ state: 'quick' });
   readonly #asked = new Map<number, Asked>();
   #lastId = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The log that the worker has. */
   #log: readonly Action[] = [];
-  /** What was answered last, and what the worker has told since of a log that it does. */
-  #last: Start;
-  #told: Start;
+  /** The last complete replay, and the latest result from the worker, which may be a progress report. */
+  #completed: Checkpoint;
+  #latest: Checkpoint;
 
   /**
    * @param create starts the worker
-   * @param start what has been shown without it
+   * @param start what the page shows before the worker starts
    */
-  constructor(create: () => Worker, start: Start) {
+  constructor(create: () => Worker, start: Checkpoint) {
     this.#create = create;
-    this.#last = start;
-    this.#told = start;
+    this.#completed = start;
+    this.#latest = start;
   }
 
-  readonly state = (): WorkerState => this.#state;
+  readonly state = (): WorkerState => this.#store.get().state;
 
-  /** @returns the function that ends the subscription */
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  };
+  /** @returns a function that unsubscribes */
+  readonly subscribe = (listener: () => void): (() => void) => this.#store.subscribe(listener);
 
-  /** As {@link Simulation.replay}. What is stopped has been done up to the action that was running. */
+  /** As {@link Simulation.replay}. If it is stopped, the result covers the actions before the one that was running. */
   readonly replay = (log: readonly Action[]): Promise<Replayed<Shown>> =>
     new Promise((resolve, reject) => {
       const asked: Asked = {
@@ -69,10 +66,10 @@ export class RemoteSimulation {
         of: { what: 'replay' },
         settle: (answer) => {
           if (answer.kind !== 'replayed') return reject(new Error(answer.kind === 'failed' ? answer.why : ''));
-          this.#last = this.#take(log.slice(0, answer.stopped?.at ?? log.length), answer.shown);
-          resolve({ shown: this.#last.shown, stopped: answer.stopped });
+          this.#completed = this.#applyChange(log.slice(0, answer.stopped?.at ?? log.length), answer.shown);
+          resolve({ shown: this.#completed.shown, stopped: answer.stopped });
         },
-        stop: () => resolve(this.#stopped(log)),
+        stop: () => resolve(this.#partialResult(log)),
       };
       this.#ask(asked);
     });
@@ -84,23 +81,23 @@ export class RemoteSimulation {
   readonly scriptView = (log: readonly Action[], at: number, position: number): Promise<ScriptView> =>
     this.#answerTo(log, { what: 'script view', at, position });
 
-  /** Starts the worker, which somebody is about to need: whoever only reads the page does without. */
+  /** Starts the worker just before it is needed, so that people who only read the page never load it. */
   readonly prepare = (): void => {
-    if (this.#state !== 'missing') this.start();
+    if (this.state() !== 'missing') this.start();
   };
 
-  /** Fetches what runs scripts, which the reader seems about to need. */
+  /** Preloads the Lua interpreter. */
   readonly prepareScripts = (): void => this.#post(0, { log: this.#log, of: { what: 'scripts' } });
 
-  /** Starts the worker, if it does not run, again where it did not arrive. */
+  /** Starts the worker unless it is running. This also retries after it failed to load. */
   readonly start = (): void => {
     if (this.#worker) return;
     this.#log = [];
     this.#setState('quick');
     try {
       const worker = this.#create();
-      worker.addEventListener('message', ({ data }: MessageEvent<Message>) => this.#hear(data));
-      worker.addEventListener('error', () => this.#lose());
+      worker.addEventListener('message', ({ data }: MessageEvent<Message>) => this.#handleMessage(data));
+      worker.addEventListener('error', () => this.#handleCrash());
       this.#worker = worker;
     } catch {
       return this.#setState('missing');
@@ -108,24 +105,24 @@ export class RemoteSimulation {
     for (const [id, asked] of this.#asked) this.#post(id, asked);
   };
 
-  /** Ends all that runs, at once. */
+  /** Stops every pending request immediately. */
   readonly stop = (): void => {
     const asked = [...this.#asked.values()];
-    this.#end();
+    this.#terminate();
     this.#asked.clear();
     this.#setState('quick');
     for (const { stop } of asked) stop();
   };
 
-  #take(log: readonly Action[], change: ShownChange): Start {
-    this.#told = { log, shown: changed(this.#told.shown, change) };
-    return this.#told;
+  #applyChange(log: readonly Action[], change: ShownChange): Checkpoint {
+    this.#latest = { log, shown: changed(this.#latest.shown, change) };
+    return this.#latest;
   }
 
-  /** What is left of a log that was stopped: as much of it as has been shown or told, at once. */
-  async #stopped(log: readonly Action[]): Promise<Replayed<Shown>> {
+  /** The result of a stopped replay: the longest prefix of its log whose result is already known. */
+  async #partialResult(log: readonly Action[]): Promise<Replayed<Shown>> {
     const why = 'you stopped it';
-    const [known] = [this.#last, this.#told]
+    const [known] = [this.#completed, this.#latest]
       .filter((start) => commonPrefix(start.log, log) === start.log.length)
       .toSorted((a, b) => b.log.length - a.log.length);
     if (known) return { shown: known.shown, stopped: { at: known.log.length, why } };
@@ -150,7 +147,7 @@ export class RemoteSimulation {
     // Starting the worker posts whatever was asked.
     if (!this.#worker) return this.prepare();
     this.#post(this.#lastId, asked);
-    if (isFirst) this.#watch();
+    if (isFirst) this.#startSlowTimer();
   }
 
   #post(id: number, { log, of }: Pick<Asked, 'log' | 'of'>): void {
@@ -160,39 +157,38 @@ export class RemoteSimulation {
     this.#worker?.postMessage(question);
   }
 
-  #hear(message: Message): void {
-    if (message.kind === 'missing') return this.#miss();
+  #handleMessage(message: Message): void {
+    if (message.kind === 'missing') return this.#handleLoadFailure();
     if (message.kind === 'ready') {
-      this.#hasArrived = true;
-      if (this.#asked.size > 0) this.#watch();
+      this.#isReady = true;
+      if (this.#asked.size > 0) this.#startSlowTimer();
       return;
     }
     const asked = this.#asked.get(message.id);
     if (message.kind === 'progress') {
-      if (asked) this.#take(asked.log.slice(0, message.done), message.shown);
+      if (asked) this.#applyChange(asked.log.slice(0, message.done), message.shown);
       return;
     }
     this.#asked.delete(message.id);
-    if (this.#asked.size === 0) this.#rest();
+    if (this.#asked.size === 0) this.#clearSlowTimer();
     asked?.settle(message);
   }
 
-  /** Tells, when what was asked takes long. */
-  #watch(): void {
-    if (!this.#hasArrived) return;
+  #startSlowTimer(): void {
+    if (!this.#isReady) return;
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#setState('slow'), PATIENCE);
+    this.#timer = setTimeout(() => this.#setState('slow'), SLOW_AFTER);
   }
 
-  #rest(): void {
+  #clearSlowTimer(): void {
     clearTimeout(this.#timer);
     this.#setState('quick');
   }
 
-  /** The worker has ended by itself, or not begun. */
-  #lose(): void {
-    if (!this.#hasArrived) return this.#miss();
-    this.#end();
+  /** An error before the worker is ready means that it failed to load. */
+  #handleCrash(): void {
+    if (!this.#isReady) return this.#handleLoadFailure();
+    this.#terminate();
     this.#setState('quick');
     const lost = [...this.#asked];
     this.#asked.clear();
@@ -200,22 +196,20 @@ export class RemoteSimulation {
       settle({ kind: 'failed', id, why: 'the simulator crashed, possibly because it ran out of memory' });
   }
 
-  /** Code has not arrived: what was asked waits until the reader tries again. */
-  #miss(): void {
-    this.#end();
+  /** Pending requests are kept until the reader tries again. */
+  #handleLoadFailure(): void {
+    this.#terminate();
     this.#setState('missing');
   }
 
-  #end(): void {
+  #terminate(): void {
     clearTimeout(this.#timer);
     this.#worker?.terminate();
     this.#worker = undefined;
-    this.#hasArrived = false;
+    this.#isReady = false;
   }
 
   #setState(state: WorkerState): void {
-    if (state === this.#state) return;
-    this.#state = state;
-    for (const listener of this.#listeners) listener();
+    if (state !== this.state()) this.#store.set({ state });
   }
 }

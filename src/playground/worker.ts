@@ -2,24 +2,24 @@ import type { Action } from '#replay/index.ts';
 import { changeOf, type Message, type Question, type ShownChange } from './messages.ts';
 import { isScript, Simulation, type Shown } from './simulation.ts';
 
-/** The worker of a playground: it answers one question after the other. */
+/** The playground’s worker, which answers questions one at a time. */
 
-/** So often, in ms, is the page told how far a log is done, and before a script, as long as that takes little time. */
-const PAUSE = 50;
+/** The time between progress reports, in ms. One is also sent before each script, unless reporting is taking too long. */
+const PROGRESS_INTERVAL = 50;
 
 const simulation = new Simulation();
 let canRunScripts = false;
 let log: readonly Action[] = [];
-/** As the page has it. */
+/** The page’s copy of the result. */
 let shown: Shown | undefined;
-/** Ends when all that was asked is answered. */
+/** Resolves when every question so far has been answered. */
 let busy: Promise<void> = Promise.resolve();
 
 function post(message: Message): void {
   postMessage(message);
 }
 
-/** Fetches what runs scripts, if it is not here. @throws where it does not arrive */
+/** Loads the Lua interpreter once. @throws if it fails to load */
 async function prepareScripts(): Promise<void> {
   if (canRunScripts) return;
   const { Scripting } = await import('#lua/index.ts');
@@ -32,7 +32,7 @@ async function answer({ id, keep, add, of }: Question): Promise<void> {
   try {
     if (of.what === 'scripts' || log.some(isScript)) await prepareScripts();
   } catch {
-    // Who runs a script is told; who seemed about to is not.
+    // A failed preload is not reported, because the reader has not run a script yet.
     return of.what === 'scripts' ? undefined : post({ kind: 'missing' });
   }
   try {
@@ -46,21 +46,21 @@ async function answer({ id, keep, add, of }: Question): Promise<void> {
 }
 
 function replay(id: number): void {
-  const begun = performance.now();
-  let told = -Infinity;
-  let telling = 0;
+  const startedAt = performance.now();
+  let reportedAt = -Infinity;
+  let timeSpentReporting = 0;
   const replayed = simulation.replay(log, (done, sofar) => {
     const now = performance.now();
-    if (now - told < PAUSE && !isScript(log[done])) return;
-    if (telling > PAUSE + (now - begun) / 4) return;
+    if (now - reportedAt < PROGRESS_INTERVAL && !isScript(log[done])) return;
+    if (timeSpentReporting > PROGRESS_INTERVAL + (now - startedAt) / 4) return;
     post({ kind: 'progress', id, done, shown: show(sofar()) });
-    told = now;
-    telling += performance.now() - now;
+    reportedAt = now;
+    timeSpentReporting += performance.now() - now;
   });
   post({ kind: 'replayed', id, shown: show(replayed.shown), stopped: replayed.stopped });
 }
 
-/** What of it the page does not have yet. */
+/** Returns only what differs from the page’s copy. */
 function show(next: Shown): ShownChange {
   const change = changeOf(shown, next);
   shown = next;
