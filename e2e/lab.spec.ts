@@ -13,7 +13,7 @@ async function expectState(page: Page, state: string): Promise<void> {
 }
 
 async function run(page: Page, state = 'done'): Promise<void> {
-  await page.getByRole('button', { name: 'Run' }).click();
+  await button(page, 'Run').click();
   await expectState(page, state);
 }
 
@@ -107,7 +107,7 @@ test('drafts survive reloads, a second tab, examples and opened files', async ({
   await other.goto('/lab/');
   await expect(editor(other)).toHaveText('first');
   await type(other, 'second');
-  await expect(drafts(page).getByRole('option', { name: 'outage' })).toHaveCount(2);
+  await expect(drafts(page).getByRole('option', { name: 'Untitled program' })).toHaveCount(2);
   await Promise.all([page.reload(), other.reload()]);
   await expect(editor(page)).toHaveText('first');
   await expect(editor(other)).toHaveText('second');
@@ -124,4 +124,55 @@ test('drafts survive reloads, a second tab, examples and opened files', async ({
   await button(page, 'Delete draft').click();
   await button(page, 'Undo').click();
   await expect(editor(page)).toHaveText('first');
+});
+
+test('a new program starts blank, and the previous one stays in the drafts', async ({ page }) => {
+  await button(page, 'New fault').click();
+  const previous = await drafts(page).inputValue();
+  await button(page, 'New program').click();
+  await expect(page.getByRole('tab')).toHaveText(['main.js']);
+  await expect(editor(page)).toHaveText('');
+  await expect(page.getByRole('group', { name: 'Fault 1' })).toBeHidden();
+  await expect(page.getByRole('textbox', { name: 'Duration' })).toHaveValue('10 min');
+  await drafts(page).selectOption(previous);
+  await expect(page.getByRole('group', { name: 'Fault 1' })).toBeVisible();
+});
+
+const ON_THE_EXAMPLES_QUEUE = `import { Queue } from 'bullmq';
+const mine = new Queue('course-emails-demo', { connection: {} });
+const job = await mine.add('welcome', {});
+setTimeout(async () => console.log('the job is', await job.getState()), 5000);`;
+
+for (const isClearedFirst of [false, true]) {
+  test(`code pasted ${isClearedFirst ? 'into a cleared tab' : 'over a tab'} runs without the example`, async ({
+    page,
+  }) => {
+    await editor(page).press('ControlOrMeta+a');
+    if (isClearedFirst) await page.keyboard.press('Delete');
+    await page.keyboard.insertText(ON_THE_EXAMPLES_QUEUE);
+    await expect(page.getByText('Moved your code to a new program')).toBeVisible();
+    await expect(editor(page)).toBeFocused();
+    await run(page);
+    await expect(output(page)).toHaveText('the job is waiting');
+
+    await button(page, 'Undo').click();
+    await expect(page.getByRole('tab')).toHaveText(['producer.js', 'worker.js']);
+    await run(page);
+    await expect(output(page)).toContainText('the job is failed');
+  });
+}
+
+test('an invalid duration restores the earlier one instead of leaving its prefix', async ({ page }) => {
+  const duration = page.getByRole('textbox', { name: 'Duration' });
+  for (const text of ['2 weeks', '45 d']) {
+    await duration.selectText();
+    await duration.pressSequentially(text);
+    await expect(duration).toHaveAccessibleDescription(/^Enter a time such as/);
+    await duration.press('Tab');
+    await expect(duration).toHaveValue('20 min');
+  }
+  await duration.selectText();
+  await duration.pressSequentially('3 hours');
+  await duration.press('Tab');
+  await expect(duration).toHaveValue('3 h');
 });

@@ -1,3 +1,4 @@
+import { Store } from '#lib/store.ts';
 import { DEFAULT_SETTINGS, type ProgramFile } from '../runtime/run-spec.ts';
 import { migrateExerciseDraft } from './migrate.ts';
 import { deleteDraft, hasUnsavedDrafts, listDrafts, saveDraft, watchDrafts, type Draft } from './store.ts';
@@ -16,8 +17,7 @@ const TITLE = 'Your code';
 
 /** The one file of an exercise or tutorial, as a store for `useSyncExternalStore`. It is saved on every edit. */
 export class FileDraft {
-  #state: FileDraftState;
-  #notify: (() => void) | undefined;
+  readonly #store: Store<FileDraftState>;
   readonly #owner: string;
   readonly #starter: ProgramFile;
 
@@ -25,24 +25,27 @@ export class FileDraft {
   constructor(owner: string, starter: ProgramFile) {
     this.#owner = owner;
     this.#starter = starter;
-    this.#state = { file: starter, draft: undefined, drafts: [], isSaved: true };
+    this.#store = new Store<FileDraftState>({ file: starter, draft: undefined, drafts: [], isSaved: true });
   }
 
-  readonly getState = (): FileDraftState => this.#state;
+  readonly getState = (): FileDraftState => this.#store.get();
 
-  /** Opens the newest version, then follows other tabs. Supports one subscriber. */
-  readonly subscribe = (notify: () => void): (() => void) => {
-    this.#notify = notify;
+  /** Opens the newest version, then follows other tabs. */
+  readonly subscribe = (listener: () => void): (() => void) => {
+    const unsubscribe = this.#store.subscribe(listener);
     const listeners = new AbortController();
     watchDrafts(() => this.#followStorage(), listeners.signal);
     migrateExerciseDraft(this.#owner, this.#starter);
     this.#show(listDrafts(this.#owner)[0]);
-    return () => listeners.abort();
+    return () => {
+      unsubscribe();
+      listeners.abort();
+    };
   };
 
   /** If another tab has changed this version without this one noticing, both are kept. */
   readonly edit = (source: string): void => {
-    const { file, draft } = this.#state;
+    const { file, draft } = this.getState();
     this.#show(this.#save(draft?.title ?? TITLE, { ...file, source }, draft));
   };
 
@@ -66,7 +69,7 @@ export class FileDraft {
 
   #followStorage(): void {
     const drafts = listDrafts(this.#owner);
-    const { draft } = this.#state;
+    const { draft } = this.getState();
     // Code whose draft was deleted elsewhere stays in the editor, and the next edit saves it again.
     const current = draft ? (drafts.find(({ key }) => key === draft.key) ?? draft) : drafts[0];
     this.#show(current);
@@ -74,7 +77,6 @@ export class FileDraft {
 
   #show(draft: Draft | undefined): void {
     const file = draft?.spec.files[0] ?? this.#starter;
-    this.#state = { file, draft, drafts: listDrafts(this.#owner), isSaved: !hasUnsavedDrafts() };
-    this.#notify?.();
+    this.#store.set({ file, draft, drafts: listDrafts(this.#owner), isSaved: !hasUnsavedDrafts() });
   }
 }

@@ -32,10 +32,12 @@ export function withFileChange(spec: RunSpec, name: string, change: Partial<Prog
   };
 }
 
+/** Drops the faults of any file that is gone. */
+export function withFiles(spec: RunSpec, files: readonly ProgramFile[]): RunSpec {
+  return { ...spec, files, faults: spec.faults.filter((fault) => files.some(({ name }) => name === fault.process)) };
+}
+
 export function withoutFile(spec: RunSpec, name: string): RunSpec {
-  return {
-    ...spec,
-    files: spec.files.filter((file) => file.name !== name),
-    faults: spec.faults.filter((fault) => fault.process !== name),
-  };
+  const files = spec.files.filter((file) => file.name !== name);
+  return withFiles(spec, files);
 }

@@ -1,4 +1,4 @@
-import { DEFAULT_SETTINGS } from '../runtime/run-spec.ts';
+import { DEFAULT_SETTINGS, type ProgramFile } from '../runtime/run-spec.ts';
 import type { Program } from '../drafts/store.ts';
 import { SCENARIOS } from './scenarios.ts';
 
@@ -11,4 +11,17 @@ export async function loadExample(name: string): Promise<Program> {
   const source = readExample(name);
   if (source === undefined) throw new Error(`There is no example called “${name.slice(0, 60)}”.`);
   return { title: name, spec: { ...DEFAULT_SETTINGS, files: [{ name: `${name}.js`, source }] } };
+}
+
+/** The scenario that a program started from. Drafts keep the title, so this also works on a later visit. */
+export function findScenario(title: string): Program | undefined {
+  return Object.values<Program>(SCENARIOS).find((scenario) => scenario.title === title);
+}
+
+/** Whether a program still has the code of the example that it is named after. Its settings may differ. */
+export async function isUneditedExample(title: string, files: readonly ProgramFile[]): Promise<boolean> {
+  const example =
+    files[0]?.name === `${title}.js` ? await loadExample(title).catch(() => undefined) : findScenario(title);
+  const originals = example?.spec.files ?? [];
+  return files.length === originals.length && files.every(({ source }, index) => source === originals[index]?.source);
 }

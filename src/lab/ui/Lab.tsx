@@ -1,8 +1,8 @@
-import { useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
+import { useEffect, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { Button } from '#ui/controls/index.ts';
+import { Workspace } from '../workspace/workspace.ts';
 import { ProgramBar, type ExampleGroups } from './ProgramBar.tsx';
 import { Workbench } from './Workbench.tsx';
-import { Workspace } from './workspace.ts';
 import './console.css';
 import './editor.css';
 import './timeline/timeline.css';
@@ -11,6 +11,7 @@ import './lab.css';
 export function Lab({ examples }: { readonly examples: ExampleGroups }): ReactNode {
   const [workspace] = useState(() => new Workspace());
   const state = useSyncExternalStore(workspace.subscribe, workspace.getState, workspace.getState);
+  useEffect(() => workspace.connect(), [workspace]);
   const { notice } = state;
   const message = useRef<HTMLParagraphElement>(null);
 
@@ -27,12 +28,12 @@ export function Lab({ examples }: { readonly examples: ExampleGroups }): ReactNo
           {notice ? (
             <b>{notice.text}</b>
           ) : (
-            'Each tab is a separate process. Your edits are saved in this browser as you type.'
+            'Each tab is a process, unless another tab imports it. Your edits are saved in this browser.'
           )}
         </p>
         {notice?.undo && <Button onClick={undo}>Undo</Button>}
       </div>
-      <Workbench key={state.generation} spec={state.spec} isOpening={state.isOpening} workspace={workspace} />
+      <Workbench key={state.generation} state={state} workspace={workspace} />
     </div>
   );
 }

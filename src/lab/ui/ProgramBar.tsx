@@ -8,8 +8,9 @@ import { describeDraft } from '../drafts/store.ts';
 import type { ProgramFile } from '../runtime/run-spec.ts';
 import { encodeLink } from '../share/link.ts';
 import { SCENARIOS } from '../share/scenarios.ts';
+import type { WorkspaceState } from '../workspace/state.ts';
+import type { Workspace } from '../workspace/workspace.ts';
 import { OpenFile } from './OpenFile.tsx';
-import type { Workspace, WorkspaceState } from './workspace.ts';
 
 /** Names of files in `examples/`, by the heading they appear under. */
 export type ExampleGroups = Readonly<Record<string, readonly string[]>>;
@@ -78,6 +79,7 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
         <Button data-quiet disabled={!draft} onClick={() => workspace.discardDraft(draft!)}>
           Delete draft
         </Button>
+        <Button onClick={() => workspace.createProgram()}>New program</Button>
         <OpenFile multiple onOpen={(files) => workspace.openFiles(files)} />
         <Menu label="Share">
           <CopyText what="link" text={createLink} />

@@ -1,10 +1,12 @@
 import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { Button } from '#ui/controls/index.ts';
+import { LIMITS } from '../runtime/limits.ts';
 import type { RunError } from '../runtime/run-result.ts';
 import type { Fault, RunSpec } from '../runtime/run-spec.ts';
 import { validateSpec } from '../runtime/validate-spec.ts';
-import { withFileChange } from '../share/edit-spec.ts';
+import type { WorkspaceState } from '../workspace/state.ts';
+import type { Workspace } from '../workspace/workspace.ts';
 import { Editor, type EditorHandle } from './Editor.tsx';
 import { FaultList } from './FaultList.tsx';
 import { ProcessTabs } from './ProcessTabs.tsx';
@@ -12,16 +14,15 @@ import { Results } from './Results.tsx';
 import { Settings } from './Settings.tsx';
 import { SpanField } from './SpanField.tsx';
 import { RUN_PROGRAM, useRun } from './use-run.ts';
-import type { Workspace } from './workspace.ts';
 
 interface WorkbenchProps {
-  readonly spec: RunSpec;
-  readonly isOpening: boolean;
+  readonly state: WorkspaceState;
   readonly workspace: Workspace;
 }
 
 /** Edits and runs one program. */
-export function Workbench({ spec, isOpening, workspace }: WorkbenchProps): ReactNode {
+export function Workbench({ state, workspace }: WorkbenchProps): ReactNode {
+  const { spec, isOpening } = state;
   const { save } = workspace;
   const run = useRun(RUN_PROGRAM);
   const editor = useRef<EditorHandle>(null);
@@ -47,6 +48,9 @@ export function Workbench({ spec, isOpening, workspace }: WorkbenchProps): React
       workspace.reportError(error);
     }
   }
+  function runFor(duration: number): void {
+    start({ ...spec, duration: Math.min(Math.ceil(duration), LIMITS.duration) });
+  }
   function goToError({ process, line = 1 }: RunError): void {
     const index = spec.files.findIndex(({ name }) => name === process);
     if (index === -1) return;
@@ -68,7 +72,7 @@ export function Workbench({ spec, isOpening, workspace }: WorkbenchProps): React
             ref={editor}
             file={file}
             mark={errorLine === undefined ? undefined : { line: errorLine }}
-            onChange={(source) => save(withFileChange(spec, file.name, { source }))}
+            onChange={(source) => workspace.editSource(file.name, source)}
           />
         </ProcessTabs>
         <FaultList spec={spec} onChange={save} />
@@ -89,7 +93,13 @@ export function Workbench({ spec, isOpening, workspace }: WorkbenchProps): React
           />
           <Settings spec={spec} onChange={save} />
         </div>
-        <Results run={run} isStale={run.input !== spec} onAddFault={addFault} onSelectError={goToError} />
+        <Results
+          run={run}
+          isStale={run.input !== spec}
+          onAddFault={addFault}
+          onSelectError={goToError}
+          onRunFor={runFor}
+        />
       </section>
     </div>
   );

@@ -1,4 +1,4 @@
-import { useId, useState, type ComponentProps, type CSSProperties, type ReactNode } from 'react';
+import { useId, useRef, useState, type ComponentProps, type CSSProperties, type ReactNode } from 'react';
 import type { LabelledProps } from './buttons.tsx';
 import { useHydrated } from '../use-page.ts';
 import './controls.css';
@@ -73,17 +73,32 @@ interface TextFieldProps<T> extends Omit<ComponentProps<'input'>, 'value' | 'onC
   readonly onChange: (value: T) => void;
 }
 
-/** Applies each valid value as it is typed, and shows `problem` for an invalid one. */
+/**
+ * Applies each valid value as it is typed. Invalid text shows `problem` and restores the value from before the edit,
+ * so that `45 d` does not leave its valid prefix `45` behind.
+ */
 export function TextField<T>({ label, value, read, problem, onChange, ...rest }: TextFieldProps<T>): ReactNode {
   const isHydrated = useHydrated();
   const [draft, setDraft] = useState<string>();
+  /** The text from before the edit, once a typed value has replaced it. */
+  const replaced = useRef<string>(undefined);
   const problemId = useId();
   const isBad = draft !== undefined && read(draft) === undefined;
 
   function change(text: string): void {
     setDraft(text);
     const wanted = read(text);
-    if (wanted !== undefined) onChange(wanted);
+    if (wanted === undefined) return restore();
+    replaced.current ??= String(value);
+    onChange(wanted);
+  }
+  function restore(): void {
+    const earlier = replaced.current === undefined ? undefined : read(replaced.current);
+    if (earlier !== undefined) onChange(earlier);
+  }
+  function finish(): void {
+    replaced.current = undefined;
+    setDraft(undefined);
   }
 
   return (
@@ -97,7 +112,7 @@ export function TextField<T>({ label, value, read, problem, onChange, ...rest }:
         aria-describedby={isBad ? problemId : undefined}
         disabled={!isHydrated}
         onChange={(event) => change(event.currentTarget.value)}
-        onBlur={() => setDraft(undefined)}
+        onBlur={finish}
       />
       {isBad && (
         <span id={problemId} className="control-problem">
