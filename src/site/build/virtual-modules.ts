@@ -1,12 +1,15 @@
 import type { Plugin } from 'vite';
 import { cronSlots } from '#figures/cron-or-interval/cron-slots.ts';
 import { lineRuns } from '#figures/script/line-runs.ts';
+import { readBullmqApi } from '#lab/analysis/read-api.ts';
 import { bundleLibraries } from '#lab/runtime/bundle-libraries.ts';
 import { readBullmqLua } from '#lesson/code/bullmq-lua.ts';
 import { prebuildLabRuns } from './lab-runs.ts';
 
 /** Data modules computed at build time, by id prefix. Each loader receives the rest of the id. */
 const MODULES: Readonly<Record<string, (rest: string, watchFile: (file: string) => void) => unknown>> = {
+  /** BullMQ's options and methods, for the editor and the option checks. */
+  'virtual:bullmq-api': readBullmqApi,
   /** The run times of the figure's cron patterns. */
   'virtual:cron-slots': cronSlots,
   /** The source text of bullmq and ioredis, for the lab. */
