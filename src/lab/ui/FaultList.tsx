@@ -1,19 +1,8 @@
 import { useRef, type ReactNode } from 'react';
-import { Button, Select } from '#ui/controls/index.ts';
+import { Button } from '#ui/controls/index.ts';
 import { LIMITS } from '../runtime/limits.ts';
-import type { Fault } from '../runtime/run-spec.ts';
 import type { SpecProps } from '../share/edit-spec.ts';
-import { SpanField } from './SpanField.tsx';
-
-const LABELS: Record<Fault['kind'], string> = {
-  kill: 'Kill',
-  sigterm: 'SIGTERM',
-  freeze: 'Freeze',
-  disconnect: 'Disconnect',
-  skew: 'Skew clock',
-  start: 'Start',
-};
-const KINDS = Object.keys(LABELS) as Fault['kind'][];
+import { FaultFields } from './FaultFields.tsx';
 
 export function FaultList({ spec, onChange }: SpecProps): ReactNode {
   const { faults } = spec;
@@ -41,46 +30,20 @@ export function FaultList({ spec, onChange }: SpecProps): ReactNode {
           New fault
         </Button>
       </div>
-      {faults.map((fault, index) => {
-        const change = (next: Fault): void => onChange({ ...spec, faults: faults.with(index, next) });
-        return (
-          // oxlint-disable-next-line react/no-array-index-key -- every part of a fault can be edited
-          <div key={index} className="lab-row" role="group" aria-label={`Fault ${index + 1}`}>
-            <Select
-              label="Action"
-              options={KINDS}
-              labels={LABELS}
-              value={fault.kind}
-              onChange={(kind) => change(withKind(fault, kind))}
-            />
-            <Select
-              label="Process"
-              options={names}
-              value={fault.process}
-              onChange={(process) => change({ ...fault, process })}
-            />
-            <SpanField label="At" value={fault.at} onChange={(at) => change({ ...fault, at })} />
-            {'ms' in fault && (
-              <SpanField
-                label={fault.kind === 'skew' ? 'By' : 'For'}
-                min={fault.kind === 'skew' ? -LIMITS.duration : 1}
-                value={fault.ms}
-                onChange={(ms) => change({ ...fault, ms })}
-              />
-            )}
+      {faults.map((fault, index) => (
+        // oxlint-disable-next-line react/no-array-index-key -- every part of a fault can be edited
+        <div key={index} className="lab-row" role="group" aria-label={`Fault ${index + 1}`}>
+          <FaultFields
+            spec={spec}
+            fault={fault}
+            onChange={(next) => onChange({ ...spec, faults: faults.with(index, next) })}
+          >
             <Button data-quiet aria-label={`Remove fault ${index + 1}`} onClick={() => remove(index)}>
               Remove
             </Button>
-            {fault.at > spec.duration && <p className="control-problem">The run ends before this fault.</p>}
-          </div>
-        );
-      })}
+          </FaultFields>
+        </div>
+      ))}
     </div>
   );
-}
-
-function withKind({ at, process }: Fault, kind: Fault['kind']): Fault {
-  return kind === 'freeze' || kind === 'disconnect' || kind === 'skew'
-    ? { at, process, kind, ms: 60_000 }
-    : { at, process, kind };
 }

@@ -2,15 +2,19 @@ import { quantity } from '#ui/words.ts';
 import { formatDuration } from '#lib/time.ts';
 import { grouped } from '#redis/index.ts';
 import { Button, Field, Toggle } from '#ui/controls/index.ts';
+import { Prose } from '#ui/Prose.tsx';
 import { rollups } from 'd3-array';
 import { useCallback, useMemo, useState, type ReactNode } from 'react';
 import type { JobRecord } from '../../record/run-record.ts';
 import type { Fault } from '../../runtime/run-spec.ts';
+import { formatClock, needsClock } from './clock.ts';
+import { describeNextDue, phasesOf } from './due.ts';
 import { FaultForm } from './FaultForm.tsx';
-import { jobLabel, lookOf, LOOKS } from './format.ts';
+import { arrangeJobs } from './flows.ts';
+import { jobLabel, LOOKS } from './format.ts';
 import { JobStory } from './JobStory.tsx';
 import { Keys } from './Keys.tsx';
-import { isFinished, timeStep, type Run } from './layout.ts';
+import { isFinished, recordEnd, timeStep, type Run } from './layout.ts';
 import { RunTable } from './RunTable.tsx';
 import { MAX_JOB_ROWS, Timeline } from './Timeline.tsx';
 import { usePaging } from './use-paging.tsx';
@@ -33,10 +37,14 @@ export function RunView({ spec, result, onAddFault }: RunViewProps): ReactNode {
   const [target, setTarget] = useState<{ process: string; at?: number }>();
 
   const isLarge = jobs.length > MAX_JOB_ROWS;
+  const nodes = useMemo(() => arrangeJobs(jobs), [jobs]);
+  const end = recordEnd(result);
   const found = useMemo(
-    () => (isLarge && query ? jobs.filter((job) => matches(job, query)) : jobs),
-    [jobs, isLarge, query],
+    () => (isLarge && query ? nodes.filter(({ job }) => matches(job, query, end)) : nodes),
+    [nodes, isLarge, query, end],
   );
+  const clock = useMemo(() => (needsClock(run) ? run.spec : undefined), [run]);
+  const nextDue = useMemo(() => describeNextDue(run), [run]);
   const page = usePaging(found, isLarge ? MAX_JOB_ROWS / 2 : MAX_JOB_ROWS, 'jobs');
   const summary = useMemo(() => describeJobs(jobs), [jobs]);
   const selected = chosen && jobs.includes(chosen) ? chosen : undefined;
@@ -64,11 +72,12 @@ export function RunView({ spec, result, onAddFault }: RunViewProps): ReactNode {
           </div>
         </div>
         {isTable ? (
-          <RunTable run={run} jobs={found} selected={selected} onSelect={toggle} />
+          <RunTable run={run} nodes={found} clock={clock} selected={selected} onSelect={toggle} />
         ) : (
           <Timeline
             run={run}
-            jobs={page.items}
+            nodes={page.items}
+            clock={clock}
             period={period}
             playhead={playhead}
             selected={selected}
@@ -91,6 +100,13 @@ export function RunView({ spec, result, onAddFault }: RunViewProps): ReactNode {
             {found.length === 0 && <span>No jobs match.</span>}
             {!isTable && page.controls}
           </div>
+        )}
+        {(clock ?? nextDue) && (
+          <p className="run-clock">
+            The run starts on {formatClock(spec, 0)}
+            {spec.timeZone !== 'UTC' && `, and clock times are in ${spec.timeZone}`}.{' '}
+            {nextDue && <Prose text={nextDue} />}
+          </p>
         )}
         {jobsEndAt !== undefined && (
           <p className="figure-note">The record is full, so jobs are only shown up to {formatDuration(jobsEndAt)}.</p>
@@ -115,7 +131,7 @@ export function RunView({ spec, result, onAddFault }: RunViewProps): ReactNode {
         <FaultForm
           process={target.process}
           at={Math.min(target.at === undefined ? playhead : Math.round(target.at / step) * step, spec.duration)}
-          duration={spec.duration}
+          spec={spec}
           onAdd={onAddFault}
           onClose={() => setTarget(undefined)}
         />
@@ -124,8 +140,9 @@ export function RunView({ spec, result, onAddFault }: RunViewProps): ReactNode {
   );
 }
 
-function matches(job: JobRecord, query: string): boolean {
-  const text = `${job.name} #${job.id} ${job.queue} ${job.spans.map(lookOf).join(' ')}`;
+function matches(job: JobRecord, query: string, end: number): boolean {
+  const looks = job.spans.flatMap((span) => phasesOf(span, end).map(({ look }) => look));
+  const text = `${job.name} #${job.id} ${job.queue} ${looks.join(' ')}`;
   return text.toLowerCase().includes(query.trim().toLowerCase());
 }
 

@@ -4,30 +4,45 @@ import { group, max, sum } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { useMemo, type ComponentProps, type CSSProperties, type ReactNode } from 'react';
 import type { JobRecord } from '../../record/run-record.ts';
-import { jobLabel, lookOf, LOOKS, type Look } from './format.ts';
+import { formatClock, readClock, type ClockSettings } from './clock.ts';
+import { FlowLinks } from './FlowLinks.tsx';
+import { indentOf, type JobNode } from './flows.ts';
+import { jobLabel, LOOKS, type Look } from './format.ts';
+import { holdRows } from './holds.ts';
+import { JobRow } from './JobRow.tsx';
 import {
   isFinished,
-  multiplesIn,
+  MAX_SLOTS,
   PLAYHEAD_STEPS,
   processRows,
+  recordEnd,
+  ROW,
   timeStep,
   wholeRun,
   type Period,
   type Run,
 } from './layout.ts';
-import { CHARACTER_WIDTH, Outcome, type TimeScale } from './marks.tsx';
-import { JobRow, processHeight, ROW, StateRow, WorkerRow } from './rows.tsx';
+import { Legend } from './Legend.tsx';
+import { CHARACTER_WIDTH, type TimeScale } from './marks.tsx';
+import { HoldRow, processHeight, StateRow, WorkerRow } from './rows.tsx';
+import { axisTicks, tickWidth } from './ticks.ts';
 import { useZoom } from './use-zoom.ts';
 
 /** A run with more jobs is summarised, and lists its jobs a page at a time. */
 export const MAX_JOB_ROWS = 12;
-const AXIS_HEIGHT = 24;
+/** The table lists the holds of any further queues. */
+const MAX_HOLD_ROWS = 8;
+const DATE_HEIGHT = 18;
 const PLAYHEAD_HEIGHT = 38;
+
+const axisHeight = (clock: ClockSettings | undefined): number => 24 + (clock ? DATE_HEIGHT : 0);
 
 interface TimelineProps {
   readonly run: Run;
   /** The jobs that get a row. */
-  readonly jobs: readonly JobRecord[];
+  readonly nodes: readonly JobNode[];
+  /** Without it, times count from the start of the run. */
+  readonly clock: ClockSettings | undefined;
   readonly period: Period;
   readonly playhead: number;
   readonly selected: JobRecord | undefined;
@@ -38,16 +53,23 @@ interface TimelineProps {
 }
 
 export function Timeline(props: TimelineProps): ReactNode {
-  const { run, jobs, selected, onSelect, onPressWorker } = props;
-  const { record, endedAt } = run.result;
+  const { run, nodes, clock, selected, onSelect, onPressWorker } = props;
+  const { record } = run.result;
+  const end = recordEnd(run.result);
+  const allHolds = useMemo(() => holdRows(record), [record]);
+  const holds = allHolds.slice(0, MAX_HOLD_ROWS);
   const workers = useMemo(() => processRows(run), [run]);
-  const { looks, states } = useMemo(() => summarise(record.jobs), [record]);
-  const jobsHeight = (states.length > 0 ? MAX_JOB_ROWS / 2 : jobs.length) * ROW.job;
+  const states = useMemo(() => summarise(record.jobs), [record]);
+  const jobsHeight = (states.length > 0 ? MAX_JOB_ROWS / 2 : nodes.length) * ROW.job;
   const height =
-    states.length * ROW.counts + jobsHeight + sum(workers, (row) => processHeight(run, row) + ROW.gap) + 2 * ROW.gap;
+    states.length * ROW.counts +
+    holds.length * ROW.job +
+    jobsHeight +
+    sum(workers, (row) => processHeight(run, row) + ROW.gap) +
+    2 * ROW.gap;
   return (
     <>
-      <Stage height={AXIS_HEIGHT + height + PLAYHEAD_HEIGHT} instant>
+      <Stage height={axisHeight(clock) + height + PLAYHEAD_HEIGHT} instant>
         {() => (
           <Plot {...props}>
             {(x) => (
@@ -55,14 +77,19 @@ export function Timeline(props: TimelineProps): ReactNode {
                 {states.map((state) => (
                   <StateRow key={state.look} x={x} {...state} />
                 ))}
-                <div style={{ height: jobsHeight + 2 * ROW.gap, paddingTop: ROW.gap }}>
-                  {jobs.map((job) => (
+                {holds.map((row) => (
+                  <HoldRow key={`${row[0]!.kind} ${row[0]!.queue}`} x={x} holds={row} end={run.result.endedAt} />
+                ))}
+                <div className="run-jobs" style={{ height: jobsHeight + ROW.gap, marginTop: ROW.gap }}>
+                  <FlowLinks x={x} nodes={nodes} />
+                  {nodes.map((node) => (
                     <JobRow
-                      key={job.spans[0]!.order}
+                      key={node.job.spans[0]!.order}
+                      {...node}
                       x={x}
-                      job={job}
-                      end={record.jobsEndAt ?? endedAt}
-                      isSelected={job === selected}
+                      end={end}
+                      clock={clock}
+                      isSelected={node.job === selected}
                       onSelect={onSelect}
                     />
                   ))}
@@ -75,43 +102,28 @@ export function Timeline(props: TimelineProps): ReactNode {
           </Plot>
         )}
       </Stage>
-      <div className="run-legend" aria-hidden="true">
-        {looks.map((look) => (
-          <span key={look}>
-            {look === 'completed' ? (
-              <Outcome look={look} />
-            ) : (
-              <span className="run-bar" data-look={look} data-tone={LOOKS[look].tone} />
-            )}
-            {LOOKS[look].label}
-          </span>
-        ))}
-      </div>
+      <Legend run={run} hasCharts={states.length > 0 || workers.some(({ slots }) => slots > MAX_SLOTS)} />
+      {allHolds.length > holds.length && (
+        <p className="figure-note">More queues were paused or rate-limited than fit here. The table lists them all.</p>
+      )}
     </>
   );
 }
 
-function summarise(jobs: readonly JobRecord[]): {
-  looks: Look[];
-  states: Omit<ComponentProps<typeof StateRow>, 'x'>[];
-} {
-  const all = jobs.flatMap((job) => job.spans);
-  const used = new Set(all.map(lookOf));
-  const byState = group(jobs.length > MAX_JOB_ROWS ? all : [], ({ state }): Look => state);
-  const looks = Object.keys(LOOKS) as Look[];
-  return {
-    looks: looks.filter((look) => used.has(look)),
-    states: looks.flatMap((look) => {
-      // Finished jobs add up, even if they are removed.
-      const spans = byState.get(look)?.map((span) => (isFinished(span) ? { from: span.from } : span));
-      return spans ? { look, spans } : [];
-    }),
-  };
+function summarise(jobs: readonly JobRecord[]): Omit<ComponentProps<typeof StateRow>, 'x'>[] {
+  const byState = group(jobs.length > MAX_JOB_ROWS ? jobs.flatMap((job) => job.spans) : [], ({ state }): Look => state);
+  return (Object.keys(LOOKS) as Look[]).flatMap((look) => {
+    // Finished jobs add up, even if they are removed.
+    const spans = byState.get(look)?.map((span) => (isFinished(span) ? { from: span.from } : span));
+    return spans ? { look, spans } : [];
+  });
 }
 
 /** The axis, gestures and playhead around the rows. */
 function Plot({
   run,
+  nodes,
+  clock,
   period,
   playhead,
   onPeriodChange,
@@ -127,40 +139,51 @@ function Plot({
       ) ?? 0,
     [run],
   );
-  const left = Math.round(Math.min(Math.max(longestName, 9) * CHARACTER_WIDTH + 22, width * (isNarrow ? 0.31 : 0.22)));
+  const indent = indentOf(max(nodes, ({ depth }) => depth) ?? 0);
+  const left = Math.round(
+    Math.min(Math.max(longestName, 9) * CHARACTER_WIDTH + 22 + indent, width * (isNarrow ? 0.31 : 0.22)),
+  );
   const right = width - 24;
   const x = useMemo(() => scaleLinear(period, [left, right]).clamp(true), [period, left, right]);
   const [, end] = wholeRun(run.result);
   const surface = useZoom(period, end, left, right, onPeriodChange);
   const step = timeStep(period, PLAYHEAD_STEPS);
-  const time = formatDuration(playhead);
+  const elapsed = formatDuration(playhead);
+  const reading = clock && readClock(clock, playhead);
+  const time = reading ? `${reading.date}, ${reading.time} ${reading.zone}` : elapsed;
+  const top = axisHeight(clock);
+  const ticks = useMemo(() => axisTicks(period, right - left, clock), [period, left, right, clock]);
   return (
     <>
-      {ticks(period, right - left).map((at) => (
-        <div key={at} aria-hidden="true">
-          <span className="run-gridline" style={{ left: x(at), top: AXIS_HEIGHT - 2, bottom: PLAYHEAD_HEIGHT }} />
-          <Label x={Math.min(x(at), width - formatDuration(at).length * 3.3)} y={0} anchor="middle">
-            {formatDuration(at)}
-          </Label>
-        </div>
-      ))}
-      <div
-        ref={surface}
-        className="run-rows"
-        style={{ paddingTop: AXIS_HEIGHT, '--names': `${left}px` } as CSSProperties}
-      >
+      {ticks.map((tick) => {
+        const middle = Math.min(x(tick.at), width - tickWidth(tick) * 0.44);
+        return (
+          <div key={tick.at} aria-hidden="true">
+            <span className="run-gridline" style={{ left: x(tick.at), top: top - 2, bottom: PLAYHEAD_HEIGHT }} />
+            {tick.date && (
+              <Label x={middle} y={0} anchor="middle" strong>
+                {tick.date}
+              </Label>
+            )}
+            <Label x={middle} y={clock ? DATE_HEIGHT : 0} anchor="middle">
+              {tick.label}
+            </Label>
+          </div>
+        );
+      })}
+      <div ref={surface} className="run-rows" style={{ paddingTop: top, '--names': `${left}px` } as CSSProperties}>
         {children(x)}
       </div>
       <Handle
         label="Playhead"
-        text={time}
+        text={clock ? `${elapsed}, ${formatClock(clock, playhead)}` : elapsed}
         value={playhead}
         min={0}
         max={Math.ceil(end / step) * step}
         step={step}
         scale={x.copy().clamp(false)}
         y={height - 30}
-        lineTo={AXIS_HEIGHT}
+        lineTo={top}
         width={Math.max(time.length * CHARACTER_WIDTH + 40, 96)}
         onChange={(at) => onPlayheadChange(Math.min(at, end))}
       >
@@ -168,15 +191,4 @@ function Plot({
       </Handle>
     </>
   );
-}
-
-/** As many round times as fit `width` px with their labels. */
-function ticks(period: Period, width: number): number[] {
-  const [from, to] = period;
-  for (let count = Math.min(width / 45, 12); ; count -= 0.5) {
-    const step = timeStep(period, count);
-    const times = multiplesIn(period, step);
-    const spacing = (step / (to - from)) * width;
-    if (count <= 1 || times.every((at) => formatDuration(at).length * CHARACTER_WIDTH + 10 < spacing)) return times;
-  }
 }

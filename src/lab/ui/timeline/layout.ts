@@ -4,6 +4,7 @@ import type { JobRecord, Span } from '../../record/run-record.ts';
 import { decodeWrite, type Write } from '../../record/write.ts';
 import type { RunResult } from '../../runtime/run-result.ts';
 import type { Fault, RunSpec } from '../../runtime/run-spec.ts';
+import { visibleHolds } from './holds.ts';
 
 export interface Run {
   readonly spec: RunSpec;
@@ -12,6 +13,9 @@ export interface Run {
 
 /** In ms since the start of the run. */
 export type Period = readonly [from: number, to: number];
+
+/** Heights in px. */
+export const ROW = { job: 30, counts: 52, slot: 24, faults: 20, gap: 6 } as const;
 
 /** The closest zoom, in ms. */
 export const MIN_PERIOD = 5;
@@ -31,6 +35,11 @@ export function wholeRun({ endedAt }: RunResult): Period {
   return [0, Math.max(Math.ceil(endedAt), MIN_PERIOD)];
 }
 
+/** The last moment at which the states of jobs are known. */
+export function recordEnd({ record, endedAt }: RunResult): number {
+  return record.jobsEndAt ?? endedAt;
+}
+
 /** The part of a run in which something happened, without the idle time around it. */
 export function activePeriod({ spec, result }: Run): Period {
   const { jobs, writes } = result.record;
@@ -43,7 +52,12 @@ export function activePeriod({ spec, result }: Run): Period {
   for (const span of jobs.flatMap((job) => job.spans)) {
     include(span.from);
     if (!isFinished(span)) include(span.to ?? (span.state === 'active' ? end : span.from));
+    // Leave room after the due time of a job that nothing promoted, to show that it is overdue.
+    if (span.to === undefined && span.dueAt !== undefined && span.dueAt > span.from && span.dueAt <= end) {
+      include(span.dueAt + (span.dueAt - span.from) / 2);
+    }
   }
+  for (const hold of visibleHolds(result.record)) include(hold.from);
   if (jobs.length === 0) for (const write of [writes[0], writes.at(-1)]) if (write) include(decodeWrite(write).at);
   for (const fault of spec.faults) if (fault.at <= end) [fault.at, faultEnd(fault)].forEach(include);
   if (first >= last) return [0, end];

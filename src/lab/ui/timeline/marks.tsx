@@ -1,12 +1,13 @@
 import { grouped } from '#redis/index.ts';
 import type { Tone } from '#ui/drawing/index.ts';
-import { range } from 'd3-array';
+import { mean, range } from 'd3-array';
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import { area, curveStepAfter } from 'd3-shape';
 import type { ReactNode } from 'react';
 import type { Span } from '../../record/run-record.ts';
 import type { Write } from '../../record/write.ts';
-import { LOOKS, type Look } from './format.ts';
+import { meansFrom, MIN_BAR_WIDTH } from './density.ts';
+import { LOOKS, roughNumber, type Look } from './format.ts';
 import { peaksFrom } from './layout.ts';
 
 /** From ms to px. It is clamped, so that a bar's label stays in view. */
@@ -14,6 +15,7 @@ export type TimeScale = ScaleLinear<number, number>;
 
 export const CHARACTER_WIDTH = 7.5;
 const CAPITAL_WIDTH = 10;
+const DOT_SPACING = 5;
 
 export function isInView(x: TimeScale, from: number, to = from): boolean {
   const [start, end] = x.domain();
@@ -22,6 +24,10 @@ export function isInView(x: TimeScale, from: number, to = from): boolean {
 
 export function extentStyle(x: TimeScale, from: number, to: number): { left: number; width: number } {
   return { left: x(from), width: x(to) - x(from) };
+}
+
+export function firstThatFits(labels: readonly string[], width: number): string | undefined {
+  return labels.find((text) => text.length * CHARACTER_WIDTH + 10 < width);
 }
 
 export interface TimeBar {
@@ -40,8 +46,8 @@ export function Bars({ x, bars }: { readonly x: TimeScale; readonly bars: readon
   for (const { from, to, top, look, labels } of bars) {
     if (!isInView(x, from, to) || x(to) < (drawnTo.get(look + top) ?? 0)) continue;
     drawnTo.set(look + top, x(to) + 3);
-    const width = Math.max(x(to) - x(from) - 1, 4);
-    const label = labels().find((text) => text.length * CHARACTER_WIDTH + 10 < width);
+    const width = Math.max(x(to) - x(from) - 1, MIN_BAR_WIDTH);
+    const label = firstThatFits(labels(), width);
     drawn.push(
       <span
         key={drawn.length}
@@ -89,21 +95,31 @@ interface CountsProps {
   readonly spans: readonly Pick<Span, 'from' | 'to'>[];
 }
 
-/** How many spans overlap over time, scaled to the highest count in view. */
+/** How many spans overlap over time. The area is the mean in each px, and dots mark peaks too brief to raise it. */
 export function Counts({ x, height, tone, spans, isTotal }: CountsProps): ReactNode {
   const [left, right] = x.range() as [number, number];
   const columns = range(left, right + 1);
-  const peaks = peaksFrom(spans, columns.map(x.invert));
+  const times = columns.map(x.invert);
+  const peaks = peaksFrom(spans, times);
+  const means = isTotal ? peaks : meansFrom(spans, times);
   const most = Math.max(...peaks);
   const y = scaleLinear([0, most || 1], [height - 3, 19]);
   const outline = area<number>((_, i) => columns[i]!, y(0), y).curve(curveStepAfter);
+  const dots = range(0, columns.length, DOT_SPACING).flatMap((i) => {
+    const top = y(Math.max(...peaks.slice(i, i + DOT_SPACING)));
+    const areaTop = y(Math.max(...means.slice(Math.max(i - 1, 0), i + DOT_SPACING + 1)));
+    return areaTop - top > 3 ? `M${columns[i]! + DOT_SPACING / 2} ${top}h0` : [];
+  });
+  const label = isTotal ? `total ${grouped(most)}` : `peak ${grouped(most)}`;
+  const text = dots.length > 0 ? `${label}, average ${roughNumber(mean(means)!)}` : label;
   const peakX = columns[peaks.indexOf(most)]!;
   return (
     <svg className="run-counts" data-tone={tone} height={height}>
-      <path d={outline(peaks)!} />
-      <path d={outline.lineY1()(peaks)!} />
-      <text x={Math.max(peakX, left + 12)} y={14} textAnchor={peakX > right - 90 ? 'end' : 'start'}>
-        {isTotal ? 'total' : 'peak'} {grouped(most)}
+      <path d={outline(means)!} />
+      <path d={outline.lineY1()(means)!} />
+      <path className="run-peaks" d={dots.join('')} />
+      <text x={Math.min(Math.max(peakX, left + 12), right - text.length * CHARACTER_WIDTH)} y={14}>
+        {text}
       </text>
     </svg>
   );

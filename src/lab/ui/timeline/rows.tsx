@@ -1,13 +1,12 @@
 import { formatDuration } from '#lib/time.ts';
 import { useStage } from '#ui/drawing/index.ts';
+import { quantity } from '#ui/words.ts';
 import { memo, type MouseEvent, type ReactNode } from 'react';
-import type { JobRecord, Span } from '../../record/run-record.ts';
-import { describeFault, jobLabel, lookOf, LOOKS, roughTime, type Look } from './format.ts';
-import { faultEnd, isFinished, MAX_SLOTS, type ProcessRow, type Run } from './layout.ts';
-import { Bars, CHARACTER_WIDTH, Counts, extentStyle, isInView, Outcome, WriteTicks, type TimeScale } from './marks.tsx';
-
-/** Heights in px. */
-export const ROW = { job: 30, counts: 52, slot: 24, faults: 20, gap: 6 } as const;
+import type { Hold, Span } from '../../record/run-record.ts';
+import { Attempts } from './Attempts.tsx';
+import { describeFault, lengthLabels, LOOKS, type Look } from './format.ts';
+import { faultEnd, MAX_SLOTS, ROW, type ProcessRow, type Run } from './layout.ts';
+import { Bars, CHARACTER_WIDTH, Counts, extentStyle, isInView, WriteTicks, type TimeScale } from './marks.tsx';
 
 function attemptsHeight({ slots }: ProcessRow): number {
   return slots > MAX_SLOTS ? ROW.counts : Math.max(slots, 1) * ROW.slot + 10;
@@ -17,51 +16,57 @@ export function processHeight({ spec }: Run, row: ProcessRow): number {
   return attemptsHeight(row) + (spec.faults.some(({ process }) => process === row.name) ? ROW.faults : 0);
 }
 
-interface JobRowProps {
-  readonly x: TimeScale;
-  readonly job: JobRecord;
-  readonly end: number;
-  readonly isSelected: boolean;
-  readonly onSelect: (job: JobRecord) => void;
+interface RowNameProps {
+  readonly text: string;
+  /** For screen readers. Defaults to the text. */
+  readonly spoken?: string;
+  /** In px. */
+  readonly indent?: number;
 }
 
-export const JobRow = memo(function JobRow({ x, job, end, isSelected, onSelect }: JobRowProps): ReactNode {
-  const bars = job.spans
-    .filter((span) => !isFinished(span) && (span.to !== span.from || span.state === 'active' || job.spans.length === 1))
-    .map((span) => {
-      const { from, to = end } = span;
-      const { label } = LOOKS[lookOf(span)];
-      const labels = (): string[] =>
-        span.to === undefined || to - from < 1 ? [label] : [`${label} ${roughTime(to - from)}`, roughTime(to - from)];
-      return { from, to, top: 4, look: lookOf(span), labels };
-    });
-  const last = job.spans.at(-1)!;
-  return (
-    <div className="run-row" style={{ height: ROW.job }}>
-      <button type="button" title={`${job.queue}:${job.id}`} aria-pressed={isSelected} onClick={() => onSelect(job)}>
-        <RowName text={jobLabel(job)} />
-      </button>
-      <div aria-hidden="true">
-        <Bars x={x} bars={bars} />
-        {isFinished(last) && isInView(x, last.from) && <Outcome look={last.state} left={x(last.from) + 5} />}
-      </div>
-    </div>
-  );
-});
-
 /** Shortens a name in the middle, because names often differ only at the end. */
-function RowName({ text }: { readonly text: string }): ReactNode {
+export function RowName({ text, spoken = text, indent = 0 }: RowNameProps): ReactNode {
   const tail = /(?: #.{1,5}|-.)$/u.exec(text)?.[0] ?? '';
   return (
     <>
-      <span className="visually-hidden">{text}</span>
-      <b className="run-name" aria-hidden="true">
+      <span className="visually-hidden">{spoken}</span>
+      <b className="run-name" aria-hidden="true" style={{ paddingLeft: 5 + indent }}>
         <span>{text.slice(0, text.length - tail.length)}</span>
         {tail}
       </b>
     </>
   );
 }
+
+interface HoldRowProps {
+  readonly x: TimeScale;
+  /** Of one queue and one kind. */
+  readonly holds: readonly Hold[];
+  readonly end: number;
+}
+
+/** When a queue was paused or rate-limited. */
+export const HoldRow = memo(function HoldRow({ x, holds, end }: HoldRowProps): ReactNode {
+  const { queue, kind } = holds[0]!;
+  const { label } = LOOKS[kind];
+  const name = queue.slice(queue.lastIndexOf(':') + 1);
+  const bars = holds.map(({ from, to }) => ({
+    from,
+    to: Math.min(to ?? end, end),
+    top: 4,
+    look: kind,
+    labels: () => lengthLabels(label, from, to).toSpliced(1, 0, label),
+  }));
+  const times = holds.length === 1 ? 'once' : quantity(holds.length, 'time');
+  return (
+    <div className="run-row" style={{ height: ROW.job }}>
+      <RowName text={name} spoken={`The queue ${name} was ${label} ${times}.`} />
+      <div aria-hidden="true">
+        <Bars x={x} bars={bars} />
+      </div>
+    </div>
+  );
+});
 
 interface StateRowProps {
   readonly x: TimeScale;
@@ -99,13 +104,6 @@ export const WorkerRow = memo(function WorkerRow({ x, run, row, onPress }: Worke
     .map((fault, key) => ({ ...fault, key }))
     .filter((fault) => fault.process === name && isInView(x, fault.at, faultEnd(fault)))
     .toSorted((a, b) => a.at - b.at);
-  const bars = attempts.map(({ job, span, from, to, slot }) => ({
-    from,
-    to,
-    top: 6 + slot * ROW.slot,
-    look: lookOf(span),
-    labels: () => [jobLabel(job), `#${job.id}`],
-  }));
 
   function press({ clientX, currentTarget, detail }: MouseEvent): void {
     const offset = clientX - currentTarget.getBoundingClientRect().left;
@@ -134,7 +132,7 @@ export const WorkerRow = memo(function WorkerRow({ x, run, row, onPress }: Worke
         {slots > MAX_SLOTS ? (
           <Counts x={x} height={ROW.counts} tone="success" spans={attempts} />
         ) : (
-          <Bars x={x} bars={bars} />
+          <Attempts x={x} attempts={attempts} />
         )}
       </div>
       {faults.map((fault, i) => {

@@ -1,0 +1,14 @@
+import { groups } from 'd3-array';
+import type { Hold, RunRecord } from '../../record/run-record.ts';
+
+/** `obliterate()` pauses a queue for a round trip or two, which is not worth showing. */
+const MIN_PAUSE = 5;
+
+export function visibleHolds({ holds }: RunRecord): Hold[] {
+  return holds.filter(({ kind, from, to = Infinity }) => kind !== 'paused' || to - from >= MIN_PAUSE);
+}
+
+/** One list for each queue and kind of hold, because a queue can be paused and rate-limited at the same time. */
+export function holdRows(record: RunRecord): Hold[][] {
+  return groups(visibleHolds(record), ({ queue, kind }) => `${kind} ${queue}`).map(([, holds]) => holds);
+}
