@@ -1,0 +1,72 @@
+import { LIMITS } from '../runtime/limits.ts';
+import type { ProgramFile } from '../runtime/run-spec.ts';
+import { applyEdits, type Step } from './edits.ts';
+import { callUnusedFunctions } from './steps/calls.ts';
+import { declareConnections, insertConnections } from './steps/connections.ts';
+import { addCounterparts } from './steps/counterparts.ts';
+import { addImports } from './steps/imports.ts';
+import { addLogging } from './steps/logging.ts';
+import { replaceMissingModules, usesOtherLibrary } from './steps/modules.ts';
+import { declareObjects } from './steps/objects.ts';
+import { addStandIns } from './steps/stand-ins.ts';
+import { parseSource } from './syntax/source.ts';
+
+/** Characters in all tabs together. This runs while the reader types, and fragments are far shorter. */
+export const MAX_LENGTH = 30_000;
+
+export interface Completion {
+  files: ProgramFile[];
+  /** Phrases for a sentence, such as "a connection". Names are in backticks. */
+  additions: string[];
+}
+
+function complete(files: readonly ProgramFile[]): Completion | undefined {
+  let tabs = files.map(parseSource);
+  if (tabs.some(usesOtherLibrary)) return undefined;
+  const additions: string[] = [];
+
+  /** The text is parsed again after each step, so a step treats added code like the reader's. */
+  function apply(step: Step): boolean {
+    for (const tab of tabs) tab.tabs = tabs;
+    const edits = step(tabs);
+    for (const name of new Set(edits.map(({ file }) => file))) {
+      const index = tabs.findIndex(({ file }) => file.name === name);
+      const file = tabs[index]?.file ?? { name, source: '' };
+      const own = edits.filter((edit) => edit.file === name);
+      const tab = parseSource({ ...file, source: applyEdits(file.source, own) });
+      tabs = index === -1 ? [...tabs, tab] : tabs.with(index, tab);
+    }
+    additions.push(...edits.flatMap((edit) => edit.additions));
+    return edits.length > 0;
+  }
+
+  const hasReplacedModule = apply(replaceMissingModules);
+  const hasObjects = apply(declareObjects);
+  const described = additions.length;
+  apply(addStandIns);
+  // A module's stand-ins are already mentioned, and there can be many of them.
+  if (hasReplacedModule && additions.length - described > 3) additions.splice(described, Infinity, 'other stand-ins');
+  apply(callUnusedFunctions);
+  const hasCounterparts = apply(addCounterparts);
+  apply((current) => insertConnections(current, hasObjects || hasCounterparts));
+  apply(declareConnections);
+  apply(addImports);
+  if (additions.length === 0) return undefined;
+  apply(addLogging);
+  return { files: tabs.map(({ file }) => file), additions: [...new Set(additions)] };
+}
+
+/**
+ * Adds what a fragment needs in order to run, by reading its text. Returns undefined if nothing is missing, or if the
+ * code is too long, does not parse or is written for another library.
+ */
+export function completeProgram(files: readonly ProgramFile[]): Completion | undefined {
+  const length = files.reduce((sum, { source }) => sum + source.length, 0);
+  if (files.length > LIMITS.files || length > MAX_LENGTH) return undefined;
+  try {
+    return complete(files);
+  } catch {
+    // A syntax error, or nesting too deep for the stack. The editor and the run report those.
+    return undefined;
+  }
+}

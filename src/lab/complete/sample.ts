@@ -1,0 +1,85 @@
+import { toLiteral } from './edits.ts';
+import type { Shape } from './shape.ts';
+
+/** Plausible values, by the last words of a name. The first match wins. */
+const VALUES: readonly (readonly [RegExp, string])[] = [
+  [/^(?:is|has|should|was) .*(?:err|fail|limit|abort|cancel|stop|clos|shut)|^(?:err|error|failed)$|\bfail$/, 'false'],
+  [/^(?:is|has|should|can|was) |\b(?:ok|success|enabled|valid)$/, 'true'],
+  [/\b(?:email|email address|to|from|recipient)$/, "'ada@example.com'"],
+  [/\bredis ur[il]$/, "'redis://127.0.0.1:6379'"],
+  [/\b(?:ur[il]|link|endpoint|webhook)$/, "'https://example.com/1'"],
+  [/\bhost$/, "'127.0.0.1'"],
+  [/\bport$/, '6379'],
+  [/\b(?:cron|pattern|cron expression)$/, "'* * * * *'"],
+  [/\b(?:tz|time ?zone)$/, "'UTC'"],
+  [/\b(?:delay|duration|ms|millis|milliseconds|timeout|ttl|interval|every)$/, '1000'],
+  [/\b(?:timestamp|now)$/, 'Date.now()'],
+  [/\b(?:date|time|at)$/, 'new Date(Date.now() + 5000)'],
+  [/^(?:max|min|num) |\b(?:count|limit|amount|total|price|quantity|size|attempts|retries|concurrency)$/, '3'],
+  [/\b(?:priority|score|seconds|number|index|progress|width|height|[a-cinxy])$/, '3'],
+  [/\b(?:data|payload|opts|options|config|settings|params)$/, '{}'],
+];
+
+const wordsOf = (name: string): string =>
+  name
+    .replaceAll(/([a-z\d])([A-Z])/g, '$1 $2')
+    .replaceAll(/[_$]+/g, ' ')
+    .trim()
+    .toLowerCase();
+
+export const toKebabCase = (name: string): string => wordsOf(name).replaceAll(' ', '-');
+
+const indent = (code: string): string => code.replaceAll(/^/gm, '  ');
+
+function plainValue(name: string, { type, alias, comparisons }: Shape): string {
+  const [compared] = comparisons;
+  if (compared !== undefined && compared !== '') return toLiteral(compared);
+  if (type === 'object') return '{}';
+  const known = [name, alias ?? ''].map((word) => VALUES.find(([pattern]) => pattern.test(wordsOf(word)))?.[1]);
+  const value = known.find(Boolean);
+  if (type === 'number') return value && /^\d|Date/.test(value) ? value : '3';
+  if (type === 'string' && !value?.startsWith("'")) return toLiteral(toKebabCase(name));
+  if (type === 'boolean' && !value) return 'true';
+  return value ?? toLiteral(`${toKebabCase(name).replace(/-id$/, '')}-1`);
+}
+
+function sampleFunction(path: string, name: string, result: Shape, wait: string): string {
+  const returned = result.isRead ? sampleValue(result.alias ?? name, result, wait, `${path}()`) : undefined;
+  if (!result.isAwaited && returned) return `() => ${returned.startsWith('{') ? `(${returned})` : returned}`;
+  const log = `console.log(${toLiteral(`called ${path}()`)})`;
+  if (!result.isAwaited) return `() => ${log}`;
+  return `async () => {\n${indent([`${log};`, wait, ...(returned ? [`return ${returned};`] : [])].join('\n'))}\n}`;
+}
+
+/**
+ * Code for a value that has a shape.
+ * @param wait the statement with which an async function takes some time
+ * @param path how a function names itself in its log line
+ */
+export function sampleValue(name: string, shape: Shape, wait: string, path = name): string {
+  const { properties, result, item, tuple } = shape;
+  const members = (of: Shape): (readonly [string, string])[] =>
+    [...of.properties].map(([key, part]) => [
+      /^[a-z_$][\w$]*$/i.test(key) ? key : toLiteral(key),
+      sampleValue(key, part, wait, `${path}.${key}`),
+    ]);
+  if (shape.isClass) {
+    if (/(?:Error|Exception)$/.test(name)) return 'class extends Error {}';
+    const fields = [
+      ...members(shape).map(([key, value]) => `static ${key} = ${value};`),
+      ...(result ? members(result) : []).map(([key, value]) => `${key} = ${value};`),
+    ];
+    return fields.length === 0 ? 'class {}' : `class {\n${indent(fields.join('\n'))}\n}`;
+  }
+  const entries = members(shape).map(([key, value]) => `${key}: ${value}`);
+  const line = `{ ${entries.join(', ')} }`;
+  const object = line.length > 70 || line.includes('\n') ? `{\n${indent(entries.join(',\n'))},\n}` : line;
+  if (result) {
+    const callable = sampleFunction(path, name, result, wait);
+    return properties.size > 0 ? `Object.assign(${callable}, ${object})` : callable;
+  }
+  if (properties.size > 0) return object;
+  if (tuple) return `[${tuple.map(([part, partShape]) => sampleValue(part, partShape, wait)).join(', ')}]`;
+  if (item && shape.type !== 'string') return `[${sampleValue(item.alias ?? name.replace(/s$/, ''), item, wait)}]`;
+  return plainValue(name, shape);
+}

@@ -1,0 +1,97 @@
+import type { AnyNode } from 'acorn';
+import { afterImports, claimName, insertBlock, type Edit, type Step } from '../edits.ts';
+import { findMissingNames } from '../names.ts';
+import { bindingOf, isAvailableAt, propertyOf, resolve } from '../syntax/resolve.ts';
+import { sourceOf, textOf, type Source } from '../syntax/source.ts';
+import { methodCallsIn, statementOf } from '../syntax/tree.ts';
+import { findInstances, keyOfAddress, OPTIONS_INDEX, type Instance } from '../usage.ts';
+
+const ADDRESS = ["host: process.env.REDIS_HOST ?? '127.0.0.1'", 'port: Number(process.env.REDIS_PORT ?? 6379)'];
+
+/** Whether all of an object's properties can be read from the text. */
+function isLiteral(node: AnyNode, depth = 0): boolean {
+  const value = resolve(node);
+  return (
+    depth < 4 &&
+    value.type === 'ObjectExpression' &&
+    value.properties.every((part) => part.type === 'Property' || isLiteral(part.argument, depth + 1))
+  );
+}
+
+function lacksConnection({ kind, node, options }: Instance): boolean {
+  if (node.arguments.some(({ type }) => type === 'SpreadElement') || !textOf(node).endsWith(')')) return false;
+  if (!options) return kind === 'FlowProducer' || node.arguments.length > 0;
+  return isLiteral(options) && !propertyOf(options, 'connection');
+}
+
+/** The connection that the rest of the program uses, so that everything reaches the same server and database. */
+function chooseConnection(instance: Instance, all: readonly Instance[]): string {
+  const source = sourceOf(instance.node);
+  const key = instance.address && keyOfAddress(instance.address);
+  const sameQueue = all.filter(({ address }) => address && keyOfAddress(address) === key);
+  const used = [...sameQueue, ...all].flatMap(({ options }) => propertyOf(options, 'connection') ?? []);
+  const declared = [...source.topLevel].flatMap(([name, { id }]) =>
+    /^(?:connection|redis(?:Connection|Options|Config))$/.test(name) ? id : [],
+  );
+  const chosen = [...used.flatMap((node) => [node, resolve(node)]), ...declared].find(
+    (node) =>
+      isAvailableAt(node, source, statementOf(instance.node).start) &&
+      // A copy from another tab must not depend on a name that is still to be declared there.
+      (sourceOf(node) === source || node.type === 'ObjectExpression'),
+  );
+  if (!chosen) {
+    const isFree = !source.nodes.some((node) => node.type === 'Identifier' && node.name === 'connection' && bindingOf(node));
+    return isFree ? 'connection' : claimName(source, 'redisConnection');
+  }
+  const text = textOf(chosen);
+  const value = resolve(chosen);
+  const isClosed = methodCallsIn(source.nodes).some(({ object, method }) => /^(?:quit|disconnect)$/.test(method) && textOf(object) === text);
+  const retries = value.type === 'NewExpression' && !/maxRetriesPerRequest:\s*null/.test(textOf(value));
+  // A worker refuses a client that limits its retries, and it cannot use one that has been closed.
+  const needsOwn = (instance.kind === 'Worker' || instance.kind === 'QueueEvents') && (isClosed || retries);
+  return needsOwn ? `{ ...${text}.options, maxRetriesPerRequest: null }` : text;
+}
+
+function insertOption(instance: Instance, connection: string): Edit {
+  const { kind, node, options } = instance;
+  const { name: file, source: text } = sourceOf(node).file;
+  const option = connection === 'connection' ? connection : `connection: ${connection}`;
+  const additions = ['a connection'];
+  if (options?.type === 'ObjectExpression') {
+    const space = /^\s*/.exec(text.slice(options.start + 1))?.[0] ?? '';
+    const inserted = options.properties.length === 0 && !space ? ` ${option} ` : `${space}${option},${space ? '' : ' '}`;
+    return { file, from: options.start + 1, text: inserted, additions };
+  }
+  if (options) return { file, from: options.start, to: options.end, text: `{ ${option}, ...${textOf(options)} }`, additions };
+  const last = node.arguments.at(-1);
+  if (!last) return { file, from: node.end - 1, text: `{ ${option} }`, additions };
+  const padding = ', null'.repeat(OPTIONS_INDEX[kind] - node.arguments.length);
+  // A type assertion or a bracket may follow the last argument.
+  const rest = text.slice(last.end, node.end - 1);
+  const from = /^\s*(?:,|\/[/*]|$)/.test(rest) ? last.end : last.end + rest.replace(/,?\s*$/, '').length;
+  return { file, from, text: `${padding}, { ${option} }`, additions };
+}
+
+/** Gives a connection to everything that has none. */
+export function insertConnections(tabs: readonly Source[], hasAddedCode: boolean): Edit[] {
+  const all = findInstances(tabs);
+  const lacking = all.filter(lacksConnection);
+  // A queue connects to localhost by default. It is changed only so that it stays on the same server as the rest.
+  if (!hasAddedCode && !lacking.some(({ kind }) => kind === 'Worker' || kind === 'QueueEvents')) return [];
+  return lacking.map((instance) => insertOption(instance, chooseConnection(instance, all)));
+}
+
+/** Declares connection options and ioredis clients. */
+export const declareConnections: Step = (tabs) =>
+  tabs.flatMap((source) => {
+    const usesBullMq = findInstances(tabs).length > 0;
+    const declarations = findMissingNames(source).flatMap(({ name, role }) => {
+      if (role !== 'client' && role !== 'connection') return [];
+      const options = role === 'client' && usesBullMq ? [...ADDRESS, 'maxRetriesPerRequest: null'] : ADDRESS;
+      const object = `{\n${options.map((option) => `  ${option},\n`).join('')}}`;
+      return `const ${name} = ${role === 'client' ? `new Redis(${object})` : object};`;
+    });
+    if (declarations.length === 0) return [];
+    const block = ['// Added: where to find Redis.', ...declarations].join('\n');
+    return insertBlock(source, afterImports(source), block, ['a connection']);
+  });

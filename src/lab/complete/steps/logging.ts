@@ -1,0 +1,38 @@
+import type { AnyNode } from 'acorn';
+import { after, insertBlock, type Step } from '../edits.ts';
+import { nodesWithin, resolve } from '../syntax/resolve.ts';
+import { sourceOf, textOf } from '../syntax/source.ts';
+import { isFunction, isInFunction, methodCallsIn, parentOf, statementOf, variableOf } from '../syntax/tree.ts';
+import { findInstances } from '../usage.ts';
+
+/** Whether a handler, or a function that it calls, prints something. */
+function hasOutput(handler: AnyNode): boolean {
+  const called = nodesWithin(handler).flatMap((node) => (node.type === 'CallExpression' ? resolve(node.callee) : []));
+  return [handler, ...called].some((node) => /\b(?:console|logger)\.(?:log|info)\b/.test(textOf(node)));
+}
+
+/** Reports the jobs of workers that would otherwise print nothing. */
+export const addLogging: Step = (tabs) => {
+  const isReported = methodCallsIn(tabs.flatMap(({ nodes }) => nodes)).some(
+    ({ method, call }) => method === 'on' && /\.on\(\s*['"`]completed[^]*(?:console|logger)\./.test(textOf(call)),
+  );
+  if (isReported) return [];
+  return findInstances(tabs).flatMap(({ kind, node }) => {
+    const handler = kind === 'Worker' && node.arguments[1] ? resolve(node.arguments[1]) : undefined;
+    if (!isFunction(handler) || hasOutput(handler)) return [];
+    const source = sourceOf(node);
+    const additions = ['a log line for each job'];
+    const listeners = [
+      ".on('completed', (job) => console.log('completed', job.name))",
+      ".on('failed', (job, error) => console.log('failed', job?.name, error.message))",
+    ];
+    const comment = '// Added: a log line for each job.';
+    const worker = variableOf(node);
+    if (worker && !isInFunction(node) && source.topLevel.get(worker)?.id.start === parentOf(node)?.start) {
+      const block = [comment, ...listeners.map((listener) => `${worker}${listener};`)].join('\n');
+      return insertBlock(source, after(source, statementOf(node)), block, additions);
+    }
+    const text = [comment, ...listeners].map((line) => `\n  ${line}`).join('');
+    return { file: source.file.name, from: node.end, text, additions };
+  });
+};

@@ -1,0 +1,130 @@
+import type { AnyNode } from 'acorn';
+import type { Binding } from './scopes.ts';
+import { sourceOf, textOf, type Source } from './source.ts';
+import { ancestorsOf, keyOf, parentOf, statementOf } from './tree.ts';
+
+/** Stops at definitions that refer to each other. */
+const MAX_DEPTH = 12;
+
+export const bindingOf = (node: AnyNode): Binding | undefined => sourceOf(node).bindings.get(node);
+
+/** The module that an `import` statement or a call of `require` names. */
+export function moduleOf(node: AnyNode | null | undefined): string | undefined {
+  if (node?.type === 'ImportDeclaration') return String(node.source.value);
+  if (node?.type === 'AwaitExpression' && node.argument.type === 'ImportExpression') {
+    return node.argument.source.type === 'Literal' ? String(node.argument.source.value) : undefined;
+  }
+  if (node?.type !== 'CallExpression' || textOf(node.callee) !== 'require') return undefined;
+  return node.arguments[0]?.type === 'Literal' ? String(node.arguments[0].value) : undefined;
+}
+
+const stemOf = (path: string): string => path.replace(/^.*\//, '').replace(/\.[cm]?[jt]s$/, '');
+
+export function findTab(from: Source, module: string): Source | undefined {
+  if (!module.startsWith('.')) return undefined;
+  return from.tabs.find((tab) => tab !== from && stemOf(tab.file.name) === stemOf(module));
+}
+
+/** Where an imported value comes from. Its name is `default` for a whole module too. */
+export function importOf(node: AnyNode): { module: string; name: string } | undefined {
+  const from = (origin: AnyNode | null | undefined, name = 'default'): ReturnType<typeof importOf> => {
+    const module = moduleOf(origin);
+    return module === undefined ? undefined : { module, name };
+  };
+  if (node.type === 'MemberExpression') {
+    const whole = node.object.type === 'MemberExpression' ? undefined : importOf(node.object);
+    return whole?.name === 'default' ? { module: whole.module, name: keyOf(node) ?? '' } : undefined;
+  }
+  const id = bindingOf(node)?.id;
+  if (!id) return from(node);
+  const [parent, grandparent, declarator] = ancestorsOf(id);
+  if (parent?.type === 'ImportSpecifier') return from(grandparent, textOf(parent.imported));
+  if (parent?.type === 'VariableDeclarator') {
+    const { init } = parent;
+    return init?.type === 'MemberExpression' ? from(init.object, keyOf(init)) : from(init);
+  }
+  if (parent?.type === 'Property' && declarator?.type === 'VariableDeclarator') {
+    return from(declarator.init, keyOf(parent));
+  }
+  return from(grandparent);
+}
+
+function findExport(tab: Source, name: string): AnyNode | undefined {
+  for (const node of tab.nodes) {
+    if (node.type === 'ExportDefaultDeclaration' && name === 'default') return node.declaration;
+    if (node.type === 'ExportSpecifier' && textOf(node.exported) === name) return node.local;
+    if (node.type !== 'AssignmentExpression') continue;
+    const target = textOf(node.left).replace(/^module\./, '');
+    if (target === (name === 'default' ? 'exports' : `exports.${name}`)) return node.right;
+    if (target === 'exports' && node.right.type === 'ObjectExpression') {
+      const property = node.right.properties.find((part) => keyOf(part) === name);
+      if (property?.type === 'Property') return property.value;
+    }
+  }
+  return tab.topLevel.get(name)?.id;
+}
+
+function assignedTo(targets: readonly AnyNode[]): AnyNode | undefined {
+  const values = targets.flatMap((target) => {
+    const parent = parentOf(target);
+    return parent?.type === 'AssignmentExpression' && parent.left === target ? parent.right : [];
+  });
+  return values.length === 1 ? values[0] : undefined;
+}
+
+function definitionOf(node: AnyNode, depth: number): AnyNode | undefined {
+  if (node.type !== 'Identifier' && node.type !== 'MemberExpression') return undefined;
+  const imported = importOf(node);
+  const tab = imported && findTab(sourceOf(node), imported.module);
+  if (imported) return tab && findExport(tab, imported.name);
+  if (node.type === 'MemberExpression') return propertyOf(node.object, keyOf(node) ?? '', depth + 1);
+  const binding = bindingOf(node);
+  const parent = binding && parentOf(binding.id);
+  if (parent?.type === 'FunctionDeclaration' && parent.id === binding?.id) return parent;
+  return parent?.type === 'VariableDeclarator' ? (parent.init ?? assignedTo(binding?.references ?? [])) : undefined;
+}
+
+/** Follows variables, properties and imports between tabs to the expression that gives a value. */
+export function resolve(node: AnyNode, depth = 0): AnyNode {
+  const definition = depth < MAX_DEPTH ? definitionOf(node, depth) : undefined;
+  return definition ? resolve(definition, depth + 1) : node;
+}
+
+/** The value of a property of an object literal, as it is written there. */
+export function propertyOf(object: AnyNode | null | undefined, key: string, depth = 0): AnyNode | undefined {
+  const literal = object && depth < MAX_DEPTH ? resolve(object, depth) : undefined;
+  if (literal?.type !== 'ObjectExpression') return undefined;
+  for (const part of literal.properties.toReversed()) {
+    if (part.type === 'Property' && keyOf(part) === key) return part.value;
+    const spread = part.type === 'SpreadElement' && propertyOf(part.argument, key, depth + 3);
+    if (spread) return spread;
+  }
+  return undefined;
+}
+
+export function constantOf(node: AnyNode): string | number | undefined {
+  const value = resolve(node);
+  if (value.type === 'TemplateLiteral' && value.expressions.length === 0) return value.quasis[0]?.value.cooked ?? '';
+  if (value.type === 'MemberExpression') {
+    return sourceOf(node)
+      .tabs.map(({ enums }) => enums.get(textOf(value)))
+      .find((member) => member !== undefined);
+  }
+  if (value.type !== 'Literal') return undefined;
+  return typeof value.value === 'string' || typeof value.value === 'number' ? value.value : undefined;
+}
+
+export const nodesWithin = (outer: AnyNode): AnyNode[] =>
+  sourceOf(outer).nodes.filter(({ start, end }) => start >= outer.start && end <= outer.end);
+
+/** Whether a copy of an expression would mean the same at a position in a file's top level. */
+export function isAvailableAt(expression: AnyNode, source: Source, position: number): boolean {
+  return nodesWithin(expression).every((node) => {
+    if (node.type === 'ThisExpression' || node.type === 'AwaitExpression') return false;
+    const binding = bindingOf(node);
+    if (!binding) return true;
+    if (sourceOf(node) !== source || !binding.isTopLevel) return false;
+    const statement = statementOf(binding.id);
+    return statement.type === 'ImportDeclaration' || statement.end <= position;
+  });
+}
