@@ -22,7 +22,7 @@ test('a reader explores a run on the timeline and adds a fault', async ({ page }
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   await button('video-1 #1').click();
   await expect(view.getByRole('group', { name: 'Selected job' })).toContainText('worker-a.js was killed');
-  await expect(view.getByRole('link', { name: 'A stalled job runs twice' })).toBeVisible();
+  await expect(view.getByRole('link', { name: 'Stalled jobs' })).toBeVisible();
   await expectNoAxeViolations(page);
   await page.emulateMedia({ colorScheme: 'dark' });
   await expectNoAxeViolations(page, COLOURS);
@@ -81,8 +81,8 @@ test('due times, pauses and parents are drawn, and listed in the table', async (
     await queue.resume();
     new Worker('mail', () => sleep(100), { connection });`,
   );
-  await expect(view.getByText('overdue 6 s')).toBeVisible();
-  await expect(view.getByText('paused 8 s')).toBeVisible();
+  await expect(view.getByText('overdue 6 s').filter({ visible: true })).toBeVisible();
+  await expect(view.getByText('paused 8 s').filter({ visible: true })).toBeVisible();
   await expect(view.getByRole('button', { name: /^cover #\w{4}, child of bind #\w{4}$/ })).toBeVisible();
   await expectNoAxeViolations(page);
 

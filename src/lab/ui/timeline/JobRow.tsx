@@ -1,4 +1,3 @@
-import { formatDuration } from '#lib/time.ts';
 import { useStage } from '#ui/drawing/index.ts';
 import { memo, type ReactNode } from 'react';
 import type { JobRecord } from '../../record/run-record.ts';
@@ -13,8 +12,7 @@ import { RowName } from './rows.tsx';
 interface JobRowProps extends JobNode {
   readonly x: TimeScale;
   readonly end: number;
-  /** Only if the timeline shows clock times. */
-  readonly clock: ClockSettings | undefined;
+  readonly clock: ClockSettings;
   readonly isSelected: boolean;
   readonly onSelect: (job: JobRecord) => void;
 }
@@ -69,8 +67,7 @@ export const JobRow = memo(function JobRow(props: JobRowProps): ReactNode {
   );
 });
 
-function describeDue(at: number, clock: ClockSettings | undefined): string[] {
-  if (!clock) return [`delayed until ${formatDuration(at, 'coarse')}`, `due at ${formatDuration(at, 'coarse')}`];
+function describeDue(at: number, clock: ClockSettings): string[] {
   const short = formatClock(clock, at, 'short');
   return [`due ${formatClock(clock, at)}`, `due ${short}`, `due ${short.split(' ').at(-2)}`];
 }

@@ -8,7 +8,7 @@ import { formatClock, readClock, type ClockSettings } from './clock.ts';
 import { FlowLinks } from './FlowLinks.tsx';
 import { indentOf, type JobNode } from './flows.ts';
 import { jobLabel, LOOKS, type Look } from './format.ts';
-import { holdRows } from './holds.ts';
+import { holdLabel, holdRows } from './holds.ts';
 import { JobRow } from './JobRow.tsx';
 import {
   isFinished,
@@ -57,7 +57,10 @@ export function Timeline(props: TimelineProps): ReactNode {
   const { record } = run.result;
   const end = recordEnd(run.result);
   const allHolds = useMemo(() => holdRows(record), [record]);
-  const holds = allHolds.slice(0, MAX_HOLD_ROWS);
+  const holds = useMemo(
+    () => allHolds.slice(0, MAX_HOLD_ROWS).map((row) => ({ holds: row, name: holdLabel(row[0]!, record) })),
+    [allHolds, record],
+  );
   const workers = useMemo(() => processRows(run), [run]);
   const states = useMemo(() => summarise(record.jobs), [record]);
   const jobsHeight = (states.length > 0 ? MAX_JOB_ROWS / 2 : nodes.length) * ROW.job;
@@ -71,14 +74,14 @@ export function Timeline(props: TimelineProps): ReactNode {
     <>
       <Stage height={axisHeight(clock) + height + PLAYHEAD_HEIGHT} instant>
         {() => (
-          <Plot {...props}>
+          <Plot {...props} holdNames={holds.map(({ name }) => name)}>
             {(x) => (
               <>
                 {states.map((state) => (
                   <StateRow key={state.look} x={x} {...state} />
                 ))}
                 {holds.map((row) => (
-                  <HoldRow key={`${row[0]!.kind} ${row[0]!.queue}`} x={x} holds={row} end={run.result.endedAt} />
+                  <HoldRow key={`${row.name} ${row.holds[0]!.queue}`} x={x} {...row} end={run.result.endedAt} />
                 ))}
                 <div className="run-jobs" style={{ height: jobsHeight + ROW.gap, marginTop: ROW.gap }}>
                   <FlowLinks x={x} nodes={nodes} />
@@ -88,7 +91,7 @@ export function Timeline(props: TimelineProps): ReactNode {
                       {...node}
                       x={x}
                       end={end}
-                      clock={clock}
+                      clock={run.spec}
                       isSelected={node.job === selected}
                       onSelect={onSelect}
                     />
@@ -128,8 +131,12 @@ function Plot({
   playhead,
   onPeriodChange,
   onPlayheadChange,
+  holdNames,
   children,
-}: TimelineProps & { readonly children: (x: TimeScale) => ReactNode }): ReactNode {
+}: TimelineProps & {
+  readonly holdNames: readonly string[];
+  readonly children: (x: TimeScale) => ReactNode;
+}): ReactNode {
   const { width, height, isNarrow } = useStage();
   const longestName = useMemo(
     () =>
@@ -141,7 +148,10 @@ function Plot({
   );
   const indent = indentOf(max(nodes, ({ depth }) => depth) ?? 0);
   const left = Math.round(
-    Math.min(Math.max(longestName, 9) * CHARACTER_WIDTH + 22 + indent, width * (isNarrow ? 0.31 : 0.22)),
+    Math.min(
+      Math.max(longestName, 9, ...holdNames.map(({ length }) => length)) * CHARACTER_WIDTH + 22 + indent,
+      width * (isNarrow ? 0.31 : 0.22),
+    ),
   );
   const right = width - 24;
   const x = useMemo(() => scaleLinear(period, [left, right]).clamp(true), [period, left, right]);

@@ -111,7 +111,8 @@ export function Counts({ x, height, tone, spans, isTotal }: CountsProps): ReactN
     return areaTop - top > 3 ? `M${columns[i]! + DOT_SPACING / 2} ${top}h0` : [];
   });
   const label = isTotal ? `total ${grouped(most)}` : `peak ${grouped(most)}`;
-  const text = dots.length > 0 ? `${label}, average ${roughNumber(mean(means)!)}` : label;
+  const average = mean(means)!;
+  const text = dots.length > 0 ? `${label}, average ${average < 0.001 ? '< 0.001' : roughNumber(average)}` : label;
   const peakX = columns[peaks.indexOf(most)]!;
   return (
     <svg className="run-counts" data-tone={tone} height={height}>

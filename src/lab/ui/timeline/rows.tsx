@@ -42,25 +42,25 @@ interface HoldRowProps {
   readonly x: TimeScale;
   /** Of one queue and one kind. */
   readonly holds: readonly Hold[];
+  readonly name: string;
   readonly end: number;
 }
 
 /** When a queue was paused or rate-limited. */
-export const HoldRow = memo(function HoldRow({ x, holds, end }: HoldRowProps): ReactNode {
+export const HoldRow = memo(function HoldRow({ x, holds, name, end }: HoldRowProps): ReactNode {
   const { queue, kind } = holds[0]!;
-  const { label } = LOOKS[kind];
-  const name = queue.slice(queue.lastIndexOf(':') + 1);
+  const { label, tone } = LOOKS[kind];
   const bars = holds.map(({ from, to }) => ({
     from,
     to: Math.min(to ?? end, end),
     top: 4,
     look: kind,
-    labels: () => lengthLabels(label, from, to).toSpliced(1, 0, label),
+    labels: () => lengthLabels(label, from, to),
   }));
   const times = holds.length === 1 ? 'once' : quantity(holds.length, 'time');
   return (
-    <div className="run-row" style={{ height: ROW.job }}>
-      <RowName text={name} spoken={`The queue ${name} was ${label} ${times}.`} />
+    <div className="run-row" data-tone={tone} style={{ height: ROW.job }}>
+      <RowName text={name} spoken={`The queue ${queue} was ${label} ${times}.`} />
       <div aria-hidden="true">
         <Bars x={x} bars={bars} />
       </div>
