@@ -78,6 +78,7 @@ describe('accepts', () => {
     "let delay = '5s'; delay = parse(delay); queue.add('a', {}, { delay })",
     "new Queue('a', { defaultJobOptions: { failParentOnFailure: true }, connection: { anything: 1 } })",
     "queue.getJob(1); queue.setMaxListeners(1); queue.getJobs(['active']); queue.toString()",
+    "queue.add('a', {}).catch(report)",
     'queue.flush = () => {}; queue.flush()',
     "const a = { ...b }, b = { ...a }; const f = () => f(); queue.add('a', f(), a)",
     "queue.add('a', {}, { ",
@@ -95,9 +96,9 @@ describe('accepts', () => {
     JSON.stringify(scenarios, (key, value) => (key === 'source' && sources.push(['scenario', value]), value));
     expect(paths.length).toBeGreaterThan(30);
     expect(sources.length).toBeGreaterThan(paths.length);
-    expect(
-      sources.flatMap(([path, source]) => findOptionProblems(source).map(({ text }) => `${path}: ${text}`)),
-    ).toEqual([]);
+    const reported = sources.filter(([, source]) => findOptionProblems(source).length > 0).map(([path]) => path);
+    // One is written for BullMQ 5, and the other demonstrates an interval that is a string.
+    expect(reported.toSorted()).toEqual(['examples/bullmq-5/migrate-repeatable.js', 'examples/fix-parse-interval.js']);
   });
 });
 
@@ -108,6 +109,6 @@ test('the installed BullMQ has none of the names that are reported as removed', 
     for (const name of Object.keys(options)) expect(names).not.toContain(name);
   }
   for (const [className, methods] of Object.entries(REMOVED_METHODS))
-    for (const name of Object.keys(methods)) expect(name in bullmq[className].prototype, name).toBe(false);
+    for (const name of Object.keys(methods)) expect(name in Reflect.get(bullmq, className).prototype, name).toBe(false);
   for (const name of Object.keys(REMOVED_CLASSES)) expect(bullmq).not.toHaveProperty(name);
 });

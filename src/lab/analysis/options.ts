@@ -111,6 +111,8 @@ function checkType(file: SourceFile, { node, type: { kinds }, owner, isArgument 
 function checkMethod(file: SourceFile, { className, method, isGuess }: Call): Finding[] {
   if (!method) return [];
   const name = file.text(method);
+  // A job and a promise of one are not told apart.
+  if (/^(?:then|catch|finally)$/.test(name)) return [];
   const isAssigned = (): boolean =>
     file.all('AssignmentExpression').some(({ firstChild }) => file.text(firstChild?.lastChild) === name);
   const removed = own(REMOVED_METHODS[className] ?? {}, name);

@@ -9,6 +9,9 @@ import type { ApiClass, BullmqApi, Kind, Member, Option, Shape, ValueType } from
 const ANYTHING: ValueType = { kinds: [] };
 let cached: BullmqApi | undefined;
 
+const indexedType = (type: TypeScript.Type): TypeScript.Type | undefined =>
+  type.getNumberIndexType() ?? type.getStringIndexType();
+
 /** Reads the options and methods of the installed BullMQ from its type declarations. */
 export function readBullmqApi(): BullmqApi {
   return (cached ??= read());
@@ -60,9 +63,6 @@ function read(): BullmqApi {
     const records = parts.filter((part) => kindOf(part) === 'object' && isPlainData(part));
     return records.length > 0 ? { kinds, shape: shapeOf(type, records) } : { kinds };
   }
-
-  const indexedType = (type: TypeScript.Type): TypeScript.Type | undefined =>
-    type.getNumberIndexType() ?? type.getStringIndexType();
 
   const isPlainData = (type: TypeScript.Type): boolean =>
     type.getSymbol()?.name !== 'Error' &&

@@ -8,6 +8,8 @@ const FUNCTION = /^(?:ArrowFunction|FunctionExpression|FunctionDeclaration|Metho
 const SCOPE = /^(?:Script|Block|ForStatement|CatchClause|SwitchBody)$/;
 const PUNCTUATION = /^(?:[()[\]{},;]|LineComment|BlockComment)$/;
 
+export const parseSource = (source: string): Tree => typeScript.parse(source);
+
 export const isFunction = (node: SyntaxNode): boolean => FUNCTION.test(node.name);
 
 /** A node's children, without brackets, commas and comments. */
@@ -45,10 +47,10 @@ export class SourceFile {
   readonly #nodes = new Map<string, SyntaxNode[]>();
   readonly #definitions = new Map<string, { node: SyntaxNode; from: number; to: number }[]>();
 
-  constructor(source: string, tree: Tree = typeScript.parse(source)) {
+  constructor(source: string) {
     this.source = source;
-    this.tree = tree;
-    tree.iterate({ enter: ({ name, node }) => append(this.#nodes, name, node) });
+    this.tree = parseSource(source);
+    this.tree.iterate({ enter: ({ name, node }) => append(this.#nodes, name, node) });
     for (const node of this.all('VariableDefinition')) {
       const scope = scopeOf(node);
       const { from, to } = !scope || scope.name === 'Script' ? { from: 0, to: source.length } : scope;

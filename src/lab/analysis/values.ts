@@ -81,7 +81,7 @@ function assignedTo(file: SourceFile, node: SyntaxNode): SyntaxNode[] {
   const definition = definitionOf(file, node);
   const declaration = definition?.parent;
   if (declaration?.name === 'FunctionDeclaration') return [declaration];
-  const initial = definition && /Declaration$/.test(declaration!.name) ? initialiserOf(definition) : undefined;
+  const initial = definition && declaration!.name.endsWith('Declaration') ? initialiserOf(definition) : undefined;
   if (initial && declaration?.firstChild?.name === 'const') return [initial];
   const homeOf = (name: SyntaxNode): number | undefined =>
     (node.name === 'MemberExpression' ? classOf(name) : definitionOf(file, name))?.from;

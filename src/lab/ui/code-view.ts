@@ -1,5 +1,13 @@
 import { history, historyKeymap, indentLess, indentMore, standardKeymap, toggleComment } from '@codemirror/commands';
-import { EditorState, StateEffect, StateField, Transaction, type Extension, type Line } from '@codemirror/state';
+import {
+  Compartment,
+  EditorState,
+  StateEffect,
+  StateField,
+  Transaction,
+  type Extension,
+  type Line,
+} from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers, type DecorationSet } from '@codemirror/view';
 import { language, theme } from './code-style.ts';
 
@@ -29,12 +37,16 @@ const keys = keymap.of([
   { key: 'Mod-/', run: toggleComment },
 ]);
 
+const helpSlot = new Compartment();
+
 /** A CodeMirror view that keeps a cursor and an undo history for each file name. */
 export class CodeView {
   readonly #view: EditorView;
   readonly #extensions: Extension;
   readonly #states = new Map<string, EditorState>();
   #name: string | undefined;
+  #help: Extension | undefined;
+  #isDestroyed = false;
 
   constructor(host: HTMLElement, onChange: (source: string) => void) {
     // In a shadow root CodeMirror uses a constructed stylesheet. Elsewhere it adds a <style>, which the CSP blocks.
@@ -42,7 +54,10 @@ export class CodeView {
     this.#view = new EditorView({ root, parent: root });
     this.#extensions = [
       [language, theme, keys, lineMark, history(), lineNumbers(), EditorView.lineWrapping],
+      helpSlot.of([]),
+      EditorView.domEventObservers({ focus: () => void this.#loadHelp() }),
       EditorView.updateListener.of(({ docChanged, state, transactions }) => {
+        if (docChanged) void this.#loadHelp();
         if (docChanged && !transactions[0]?.annotation(Transaction.remote)) onChange(state.doc.toString());
       }),
     ];
@@ -58,6 +73,7 @@ export class CodeView {
       const label = EditorView.contentAttributes.of({ 'aria-label': `Code of ${name}`, tabindex: '0' });
       view.setState(this.#states.get(name) ?? EditorState.create({ doc, extensions: [this.#extensions, label] }));
       view.scrollDOM.scrollTop = 0;
+      this.#enableHelp();
     }
     if (doc.eq(view.state.doc)) return;
     view.dispatch({
@@ -92,7 +108,22 @@ export class CodeView {
   }
 
   destroy(): void {
+    this.#isDestroyed = true;
     this.#view.destroy();
+  }
+
+  async #loadHelp(): Promise<void> {
+    if (this.#help) return;
+    // The editor works without it, so a failed download is not worth interrupting the reader for.
+    const code = await import('./code-help.ts').catch(() => undefined);
+    this.#help ??= code?.help;
+    this.#enableHelp();
+  }
+
+  /** Each file has its own state, which may be older than the download. */
+  #enableHelp(): void {
+    if (!this.#help || this.#isDestroyed || helpSlot.get(this.#view.state) === this.#help) return;
+    this.#view.dispatch({ effects: helpSlot.reconfigure(this.#help) });
   }
 
   /** Clamped, because the file may have been shortened since the run. */
