@@ -1,27 +1,8 @@
 import { contentOf } from '#redis/index.ts';
 import type { Value } from '#redis/structures/value.ts';
+import { entriesOf, type Entry } from '#ui/keys/entries.ts';
 
-/** One member, field, element or stream entry. Its texts are byte strings. */
-export interface Entry {
-  readonly name: string;
-  /** The score, the field's value or the entry's fields. Empty for other types. */
-  readonly detail: string;
-  readonly score?: number;
-}
+export type { Entry };
 
-/** The first entries of a value of any type, in the value's own order. A string has one. */
-export function listEntries(value: Value, max: number): Entry[] {
-  const content = contentOf(value, max);
-  switch (content.type) {
-    case 'string':
-      return [{ name: content.value, detail: '' }];
-    case 'zset':
-      return content.members.map(({ member, score }) => ({ name: member, detail: String(score), score }));
-    case 'hash':
-      return content.pairs.map(([name, detail]) => ({ name, detail }));
-    case 'stream':
-      return content.rows.map(({ id, fields }) => ({ name: id, detail: fields.join(' ') }));
-    default:
-      return content.elements.map((name) => ({ name, detail: '' }));
-  }
-}
+/** The first entries of a value of any type, in the value's own order. */
+export const listEntries = (value: Value, max: number): Entry[] => entriesOf(contentOf(value, max));
