@@ -453,8 +453,8 @@ test('a set of ten thousand is drawn in part, and says so', async ({ page }) => 
     `EVAL "for i = 1, 10000 do redis.call('ZADD', KEYS[1], i, 'job-' .. i) end return redis.call('ZCARD', KEYS[1])" 1 z`,
   );
   await expect(parts.transcript).toContainText('(integer) 10000');
-  await expect(parts.keys).toContainText('zset, 10000 members');
-  await expect(parts.keys).toContainText('Showing the first 40 of 10000.');
+  await expect(parts.keys).toContainText('sorted set, 10,000 members');
+  await expect(parts.keys).toContainText('Showing the first 40 of 10,000.');
   expect((await membersOf(parts.root, 'z')).length).toBe(40);
 });
 

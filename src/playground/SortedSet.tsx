@@ -1,25 +1,13 @@
 import { DAY } from '#lib/time.ts';
-import { isTime, timeOf, type TimeMeaning } from '#emq/score-meaning.ts';
-import { unpackPrioritized } from '#emq/scores.ts';
-import type { ScoredMember } from '#redis/index.ts';
-import {
-  Axis,
-  Bar,
-  Dot,
-  Item,
-  Job,
-  KeyList,
-  Label,
-  Lane,
-  priorityTone,
-  Stage,
-  useStage,
-  type JobProps,
-} from '#ui/drawing/index.ts';
+import { isTime } from '#emq/score-meaning.ts';
+import type { Content } from '#redis/index.ts';
+import { Axis, Bar, Dot, Item, Job, KeyList, Label, Lane, Stage, useStage } from '#ui/drawing/index.ts';
+import type { Card } from '#ui/keys/cards.ts';
+import { describeKey } from '#ui/keys/describe-key.ts';
 import { clockTime } from '#ui/words.ts';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
-import { drawnAs } from './pictures.ts';
+import { readable } from './text.ts';
 
 const ROW = 42;
 const AXIS = 30;
@@ -28,29 +16,29 @@ const MAX_ANIMATED = 12;
 
 interface SortedSetProps {
   readonly name: string;
-  readonly members: readonly ScoredMember[];
+  readonly content: Content;
   /** In Unix ms. */
   readonly now: number;
 }
 
 /** One row per member, with the score decoded as a time or a priority if it looks like one. */
-export function SortedSet({ name, members, now }: SortedSetProps): ReactNode {
-  const meaning = drawnAs(name, members);
+export function SortedSet({ name, content, now }: SortedSetProps): ReactNode {
+  const { meaning, cards } = describeKey(name, content, { now, decode: readable });
   return (
-    <Stage height={members.length * ROW + (isTime(meaning) ? AXIS : 0)} instant={members.length > MAX_ANIMATED}>
+    <Stage height={cards.length * ROW + (isTime(meaning) ? AXIS : 0)} instant={cards.length > MAX_ANIMATED}>
       {() =>
         isTime(meaning) ? (
-          <Timeline {...{ name, members, now, meaning }} />
+          <Timeline name={name} cards={cards} now={now} />
         ) : (
-          <KeyList name={name} members={members} marks={(_, rank) => ({ head: rank === 0 })}>
-            {(entry, rank) => {
-              const { tier, arrival } = unpackPrioritized(entry.score);
-              const decoded =
-                meaning === 'prioritized'
-                  ? { text: `priority ${tier} · arrival ${arrival}`, tone: priorityTone(tier) }
-                  : { text: `rank ${rank}` };
-              return <Row {...entry} {...decoded} rank={rank} look={rank === 0 ? 'filled' : undefined} />;
-            }}
+          <KeyList name={name} members={cards} marks={(_, rank) => ({ head: rank === 0 })}>
+            {(card, rank) => (
+              <Row
+                card={card}
+                rank={rank}
+                text={meaning === 'number' ? `rank ${rank}` : card.detail}
+                isFilled={rank === 0}
+              />
+            )}
           </KeyList>
         )
       }
@@ -60,17 +48,27 @@ export function SortedSet({ name, members, now }: SortedSetProps): ReactNode {
 
 const cardWidth = (stageWidth: number): number => Math.round(0.34 * stageWidth);
 
-interface RowProps extends ScoredMember, Pick<JobProps, 'tone' | 'look'> {
+interface RowProps {
+  readonly card: Card;
   readonly rank: number;
   /** What the score means. */
-  readonly text?: string;
+  readonly text?: string | undefined;
+  readonly isFilled: boolean | undefined;
 }
 
-function Row({ member, score, rank, text, ...style }: RowProps): ReactNode {
+function Row({ card: { name, score, tone = 'ink' }, rank, text, isFilled }: RowProps): ReactNode {
   const width = cardWidth(useStage().width);
   return (
     <>
-      <Job name={member} x={0} y={rank * ROW + 6} width={width} height={32} {...style} />
+      <Job
+        name={name}
+        x={0}
+        y={rank * ROW + 6}
+        width={width}
+        height={32}
+        tone={tone}
+        look={isFilled ? 'filled' : undefined}
+      />
       <Item x={width + 12} y={rank * ROW + 4}>
         {text && (
           <Label x={0} y={0} tone="ink">
@@ -85,27 +83,27 @@ function Row({ member, score, rank, text, ...style }: RowProps): ReactNode {
   );
 }
 
-function Timeline({ name, members, now, meaning }: SortedSetProps & { readonly meaning: TimeMeaning }): ReactNode {
+function Timeline({ name, cards, now }: Omit<SortedSetProps, 'content'> & { readonly cards: Card[] }): ReactNode {
   const { width, height } = useStage();
-  const times = members.map(({ score }) => timeOf(score, meaning));
+  const times = cards.map(({ time }) => time!);
   const from = Math.min(now, ...times);
   const to = Math.max(now, ...times, from + 1);
   const left = cardWidth(width) + 6;
   const x = scaleLinear([from, to], [left + 24, width - 44]);
-  const next = times.findIndex((time) => time > now);
+  const next = cards.findIndex(({ isDue }) => !isDue);
   return (
     <>
       <Lane x={left} y={4} width={x(now) - left} height={height - AXIS - 4} tone="due" instant />
       <Axis scale={x} y={height - AXIS} ticks={[from, to]} format={to - from < DAY ? clockTime : isoDate} />
-      <KeyList name={name} members={members} marks={(_, rank) => ({ due: times[rank]! <= now, head: rank === next })}>
-        {(entry, rank) => {
+      <KeyList name={name} members={cards} marks={({ isDue }, rank) => ({ due: isDue, head: rank === next })}>
+        {(card, rank) => {
           const time = times[rank]!;
           return (
             <>
-              <Row {...entry} rank={rank} tone="due" look={time <= now ? 'filled' : undefined} />
+              <Row card={{ ...card, tone: 'due' }} rank={rank} isFilled={card.isDue} />
               <Bar x={left} y={rank * ROW + 13.5} width={x(time) - left} height={1} tone="due" instant />
-              <Dot x={x(time)} y={rank * ROW + 14} tone="due" hollow={time > now} instant />
-              {(time <= now || rank === next) && (
+              <Dot x={x(time)} y={rank * ROW + 14} tone="due" hollow={!card.isDue} instant />
+              {(card.isDue || rank === next) && (
                 <Label x={x(time) + 9} y={rank * ROW + 5} tone="due">
                   {rank === next ? 'next' : 'due'}
                 </Label>

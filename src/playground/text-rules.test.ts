@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { clockAction, commandAction, encodeSession, noteAction, type Action } from '#replay/index.ts';
 import { commonBeginning, complete } from './complete.ts';
+import { inferMeaning } from '#ui/keys/describe-key.ts';
 import { decodeSession } from './link.ts';
-import { drawnAs } from './pictures.ts';
 import { formatClock, MAX_TIME, parseClock, readable } from './text.ts';
 
 const members = (...scores: number[]) => scores.map((score, at) => ({ member: `m${at}`, score }));
@@ -86,7 +86,7 @@ test.each([
   ['emq:mail:delayed', members(6990432092160000, Infinity), 'number'],
   ['jobs', members(Infinity), 'number'],
 ])('a set is drawn by its name and scores: %s', (key, set, meaning) => {
-  expect(drawnAs(key, set)).toBe(meaning);
+  expect(inferMeaning(key, set)).toBe(meaning);
 });
 
 test('a clock is read as it is written, in part, or in Unix ms', () => {
