@@ -1,6 +1,8 @@
 import type { Local } from '#lua/index.ts';
 import { toText } from '#redis/index.ts';
 import type { KeyView } from '#replay/index.ts';
+import { toCards } from '#ui/keys/cards.ts';
+import { KeyCards } from '#ui/keys/KeyCards.tsx';
 import { useRef, type ReactNode } from 'react';
 import { Locals } from './Locals.tsx';
 import { Pairs } from './Pairs.tsx';
@@ -69,30 +71,18 @@ function KeyName({ name, place, goTo }: KeyNameProps): ReactNode {
 
 function KeyContents({ name, keys }: { readonly name: string; readonly keys: KeyView }): ReactNode {
   const text = keys.string(name);
-  const members = keys.sortedSet(name);
-  const elements = [...keys.list(name), ...keys.set(name)];
+  const cards = [
+    ...toCards({ type: 'zset', members: keys.sortedSet(name) }).map((card, rank) => ({ ...card, isHead: rank === 0 })),
+    ...toCards({ type: 'list', elements: [...keys.list(name), ...keys.set(name)] }),
+  ];
   const fields = keys.hash(name);
   if (fields.length > 0)
     return <Pairs of={name} pairs={fields.map(([field, value]) => [toText(field), toText(value)])} />;
-  const isMissing = text === undefined && members.length === 0 && elements.length === 0;
   return (
     <>
       {text !== undefined && <b> = {text}</b>}
-      {isMissing && ' (nil)'}
-      <ol data-key={name} data-value={text && toText(text)} aria-label={name}>
-        {members.map(({ member, score }, rank) => (
-          <li key={member} data-member={toText(member)} data-score={score} data-head={rank === 0 || undefined}>
-            <span className="script-member">{toText(member)}</span> {score}
-          </li>
-        ))}
-        {elements.map((element, index) => (
-          // A list may hold an element twice.
-          // oxlint-disable-next-line react/no-array-index-key
-          <li key={`${element} ${index}`} data-member={toText(element)}>
-            <span className="script-member">{toText(element)}</span>
-          </li>
-        ))}
-      </ol>
+      {text === undefined && cards.length === 0 && ' (nil)'}
+      <KeyCards name={name} cards={cards} value={text && toText(text)} />
     </>
   );
 }
