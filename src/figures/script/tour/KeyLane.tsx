@@ -1,9 +1,10 @@
 import type { KeyView } from '#replay/index.ts';
 import type { ReactNode } from 'react';
 import { Item, Job, KeyList, Label, useStage, type Tone } from '#ui/drawing/index.ts';
+import type { Card } from '#ui/keys/cards.ts';
 import { keyOf, type Walkthrough } from '../walkthrough.ts';
 import type { Stop } from './build-tour.ts';
-import { cardsOf, startingTone, type Card } from './cards.ts';
+import { cardsOf, startingTone } from './cards.ts';
 import { NowLine, nowLineWidth, Padlock } from './LaneMarks.tsx';
 import type { LaneName } from './stop.ts';
 

@@ -2,12 +2,13 @@ import type { KeyView } from '#replay/index.ts';
 import type { ReactNode } from 'react';
 import { Button } from '#ui/controls/index.ts';
 import { Job, Label, Stage, useStage } from '#ui/drawing/index.ts';
+import { labelJob } from '#ui/keys/cards.ts';
 import { Prose } from '#ui/Prose.tsx';
 import { LuaCode } from '../LuaCode.tsx';
 import type { SourceLine } from '../source-lines.ts';
 import type { Walkthrough } from '../walkthrough.ts';
 import type { Stop } from './build-tour.ts';
-import { jobCard, startingTone } from './cards.ts';
+import { startingTone } from './cards.ts';
 import { excerpt } from './excerpt.ts';
 import { KeyLane, LANE_PITCH } from './KeyLane.tsx';
 import './tour.css';
@@ -99,7 +100,7 @@ function Held({ stop: { held: jobs, start } }: { readonly stop: Stop }): ReactNo
         <Job
           key={job}
           id={job}
-          name={jobCard(job).name}
+          name={labelJob(job).name}
           tone={startingTone(start, job)}
           look="filled"
           x={x + index * HELD_PITCH}
