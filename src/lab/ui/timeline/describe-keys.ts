@@ -1,35 +1,26 @@
-import { fireTime, unpackPrioritized } from '#emq/scores.ts';
-import { toText } from '#redis/index.ts';
+import { contentOf, toBytes, toText, type Content } from '#redis/index.ts';
 import { Hash } from '#redis/structures/hash.ts';
 import type { Keyspace } from '#redis/structures/keyspace.ts';
 import { List } from '#redis/structures/list.ts';
-import { typeName } from '#redis/structures/value.ts';
 import type { Tone } from '#ui/drawing/index.ts';
+import { describeKey, labelSize } from '#ui/keys/describe-key.ts';
+import type { ListedCard } from '#ui/keys/KeyCards.tsx';
 import { STATE_KEYS } from '../../record/job-tracker.ts';
-import { listEntries, type Entry } from '../../record/list-entries.ts';
 import { splitKey } from '../../record/write.ts';
 import { roughTime, LOOKS } from './format.ts';
 
-export interface Card {
-  readonly member: string;
-  readonly score?: number;
+export interface KeyLane {
   readonly name: string;
-  readonly detail?: string;
-  readonly isFilled?: boolean;
-}
-
-export interface KeyDescription {
-  readonly name: string;
-  readonly type: string;
-  readonly size: number;
+  /** The key's type and size. */
+  readonly summary: string;
   readonly tone: Tone;
-  /** The first few members, in the key's own order. */
-  readonly cards: readonly Card[];
-  /** For a queue's lists, which are served from the right: `cards` are then the last few. */
-  readonly isFromEnd: boolean;
+  readonly cards: readonly ListedCard[];
+  /** True for a queue's lists, which are served from the right. */
+  readonly isReversed: boolean;
 }
 
 const MAX_CARDS = 12;
+const MAX_BYTES = 1000;
 
 /** The queues' state keys, then the program's own keys, then optionally the rest of BullMQ's. */
 export function listKeys(db: Keyspace, queues: ReadonlySet<string>, withInternal: boolean): string[] {
@@ -47,50 +38,47 @@ function isInQueue(key: string, queues: ReadonlySet<string>): boolean {
 }
 
 /** @param at in ms since `startTime`, which is in Unix ms */
-export function describeKey(
+export function describeLane(
   db: Keyspace,
   key: string,
   queues: ReadonlySet<string>,
   startTime: number,
   at: number,
-): KeyDescription {
+): KeyLane {
   const value = db.get(key) ?? '';
   const [queue, suffix] = splitKey(key);
   const state = queues.has(queue) ? STATE_KEYS.get(suffix) : undefined;
-  const isFromEnd = state !== undefined && value instanceof List;
-  const cards = isFromEnd
-    ? value.range(-MAX_CARDS, -1).map((name) => toCard({ name, detail: '' }))
-    : listEntries(value, MAX_CARDS).map(toCard);
+  const tone = state && state !== 'completed' ? LOOKS[state].tone : 'muted';
+  const isReversed = state !== undefined && value instanceof List;
+  const content: Content = isReversed
+    ? { type: 'list', elements: value.range(-MAX_CARDS, -1) }
+    : contentOf(value, MAX_CARDS);
+  const isDecoded = state !== undefined && (suffix === 'delayed' || suffix === 'prioritized');
+  const { cards } = describeKey(key, content, {
+    ...(!isDecoded && { meaning: 'number' }),
+    now: startTime + at,
+    labelTime: (time) => `due ${roughTime(time - startTime)}`,
+    priorityLabel: 'priority-only',
+    isQueue: isReversed,
+    decode,
+  });
 
-  function asJob(entry: Card): Card {
-    const hash = db.get(`${queue}:${entry.member}`);
+  function asJob(card: ListedCard): ListedCard {
+    const hash = db.get(`${queue}:${toBytes(card.member)}`);
     const name = hash instanceof Hash ? hash.get('name') : undefined;
-    const job = {
-      ...entry,
-      name: name ? shorten(name) : entry.name,
-      detail: `#${entry.name}`,
-      isFilled: state === 'active',
+    return {
+      ...card,
+      name: name ? decode(name) : card.name,
+      ...(!isDecoded && { detail: `#${card.name}` }),
+      tone,
+      isFilled: state === 'active' || card.isDue,
     };
-    if (entry.score === undefined) return job;
-    if (suffix === 'prioritized') return { ...job, detail: `priority ${unpackPrioritized(entry.score).tier}` };
-    const dueAt = fireTime(entry.score) - startTime;
-    return suffix === 'delayed' ? { ...job, detail: `due ${roughTime(dueAt)}`, isFilled: dueAt <= at } : job;
   }
 
-  return {
-    name: toText(key),
-    type: typeName(value).replace('zset', 'sorted set'),
-    size: typeof value === 'string' ? 1 : value.size,
-    tone: state && state !== 'completed' ? LOOKS[state].tone : 'muted',
-    cards: state ? cards.map(asJob) : cards,
-    isFromEnd,
-  };
+  const summary = labelSize(content.type, typeof value === 'string' ? value.length : value.size);
+  return { name: toText(key), summary, tone, cards: state ? cards.map(asJob) : cards, isReversed };
 }
 
-function toCard({ name, detail, ...rest }: Entry): Card {
-  return { ...rest, member: name, name: shorten(name), detail: shorten(detail) };
-}
-
-function shorten(bytes: string): string {
-  return toText(bytes.slice(0, 200));
+function decode(bytes: string): string {
+  return toText(bytes.slice(0, MAX_BYTES));
 }
