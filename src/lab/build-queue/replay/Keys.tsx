@@ -1,6 +1,11 @@
 import type { ReactNode } from 'react';
 import { formatDuration } from '#lib/time.ts';
+import { KeyCards, type ListedCard } from '#ui/keys/KeyCards.tsx';
 import type { Row } from '../../checker/trace/trace.ts';
+
+function toCard({ name, detail, score, job }: Row['keys'][number]['members'][number]): ListedCard {
+  return { member: name, name, detail, score, ...(job !== undefined && { tone: 'due', isFilled: true }) };
+}
 
 /** The reader's keys after a row. The jobs that the failure is about are filled in. */
 export function Keys({ row: { at, keys, keyCount } }: { readonly row: Row }): ReactNode {
@@ -15,14 +20,7 @@ export function Keys({ row: { at, keys, keyCount } }: { readonly row: Row }): Re
           <span>
             <code>{name}</code> <small>{members.length < size ? `${type}, ${members.length} of ${size}` : type}</small>
           </span>
-          <ol data-key={name}>
-            {members.map((member, index) => (
-              // oxlint-disable-next-line react/no-array-index-key -- a list may hold the same member twice
-              <li key={index} data-member={member.name} data-score={member.score} data-job={member.job}>
-                <b>{member.name}</b> {member.detail}
-              </li>
-            ))}
-          </ol>
+          <KeyCards name={name} cards={members.map(toCard)} />
         </div>
       ))}
     </div>
