@@ -1,9 +1,9 @@
 /** Decides what the drawing shows. It marks a fault only if the diagnosis reports it. */
-import { formatDuration } from '#lib/time.ts';
-import { unpackPrioritized } from '#emq/scores.ts';
-import { priorityTone, type Tone } from '#ui/drawing/tone.ts';
+import type { Tone } from '#ui/drawing/tone.ts';
+import { decodeScore } from '#ui/keys/cards.ts';
+import { labelDueTime, shortDuration } from '#ui/keys/relative-time.ts';
 import type { Diagnosis } from '../../diagnose/diagnosis.ts';
-import { deriveFacts, dueTime, isLocked, readyJobs, readySince, type Facts } from '../../diagnose/snapshot/facts.ts';
+import { deriveFacts, isLocked, readyJobs, readySince, type Facts } from '../../diagnose/snapshot/facts.ts';
 import { deadScheduler } from '../../diagnose/snapshot/schedulers.ts';
 import { starved } from '../../diagnose/snapshot/starvation.ts';
 import { lockNotRenewed, stalled } from '../../diagnose/snapshot/workers.ts';
@@ -89,13 +89,10 @@ function delayedGroups(facts: Facts, findFault: FindFault): JobGroup[] {
   const dead = facts.schedulers.filter((scheduler) => deadScheduler({ ...facts, schedulers: [scheduler] }));
   return [
     toGroup('By due time', facts.keys.delayed, (job) => {
-      const left = dueTime(job) - facts.now;
-      const detail = left > 0 ? `due in ${shortDuration(left)}` : `${shortDuration(-left)} late`;
-      return {
-        detail: Number.isFinite(left) ? detail : 'no due time',
-        tone: 'due',
-        look: left > 0 ? undefined : 'filled',
-      };
+      const { now } = facts;
+      const labelTime = (time: number): string => labelDueTime(time, now);
+      const { detail, isDue } = decodeScore(scoreOf(job), { meaning: 'delayed', now, labelTime });
+      return { detail, tone: 'due', look: isDue ? 'filled' : undefined };
     }),
     {
       label: 'Schedulers',
@@ -106,7 +103,7 @@ function delayedGroups(facts: Facts, findFault: FindFault): JobGroup[] {
   ];
 }
 
-const priorityOf = ({ score }: SnapshotJob): number => unpackPrioritized(Number(score)).tier;
+const scoreOf = ({ score = 'inf' }: SnapshotJob): number => Number(score.replace('inf', 'Infinity'));
 
 function waitingGroups(facts: Facts, findFault: FindFault): JobGroup[] {
   const { wait, paused, prioritized, 'waiting-children': parents } = facts.keys;
@@ -126,12 +123,12 @@ function waitingGroups(facts: Facts, findFault: FindFault): JobGroup[] {
   const tierGroups = tiers
     .filter((tier) => byImportance.indexOf(tier) < MAX_PRIORITIES)
     .map((tier): JobGroup => {
-      const priority = priorityOf(tier.job);
+      const { priority, tone = 'priority' } = decodeScore(scoreOf(tier.job), { meaning: 'prioritized' });
       const jobs = [tier.job, ...prioritized.jobs.slice(tier.ahead + 1, tier.ahead + tier.count)];
       const finding = starved({ ...facts, priorities: [tier] });
       const fault = finding && findFault({ starved: 'starved' });
       return {
-        ...toGroup(`Priority ${priority}`, { count: tier.count, jobs }, describe(priorityTone(priority))),
+        ...toGroup(`Priority ${priority}`, { count: tier.count, jobs }, describe(tone)),
         fault: fault && finding.severity !== 'problem' ? { text: 'starved?', tone: 'arrival' } : fault,
       };
     });
@@ -201,12 +198,4 @@ function toGroup(
     ...(job.missing && { detail: 'no data', tone: 'lost', look: 'crossed' }),
   }));
   return { label, count, cards };
-}
-
-/** Keeps only the largest unit, to fit on a card. */
-function shortDuration(ms: number): string {
-  return formatDuration(Math.max(0, Math.round(ms)), 'coarse')
-    .split(' ', 2)
-    .join(' ')
-    .replace(/(?:\.\d)? years/, ' y');
 }
