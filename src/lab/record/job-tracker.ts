@@ -3,6 +3,7 @@ import { pairs, toText, type Reply } from '#redis/index.ts';
 import type { Keyspace } from '#redis/structures/keyspace.ts';
 import { List } from '#redis/structures/list.ts';
 import { SortedSet } from '#redis/structures/sorted-set.ts';
+import { countAttempt, createJob, endAttempt, readFailure, readParent, type JobDraft } from './job-fields.ts';
 import type { JobRecord, JobState, Mutable, Span } from './run-record.ts';
 import { fieldOf, splitKey, type Write } from './write.ts';
 
@@ -16,13 +17,13 @@ export const STATE_KEYS: ReadonlyMap<string, JobState> = new Map([
   ['completed', 'completed'],
   ['failed', 'failed'],
 ]);
-const MAX_TEXT = 1000;
 
 interface Tracked {
-  readonly record: Mutable<Omit<JobRecord, 'spans' | 'writes'>> & { spans: Mutable<Span>[]; writes: number[] };
+  readonly record: JobDraft;
   /** The list or sorted set that holds the job. */
   location?: { readonly key: string; readonly id: string } | undefined;
   isHashDeleted?: boolean;
+  deferredFailure?: string | undefined;
 }
 
 /** Follows BullMQ jobs from key to key. It watches the keys rather than the events, so manual edits show up too. */
@@ -55,6 +56,9 @@ export class JobTracker {
       case 'HSET':
       case 'HMSET':
         this.#setFields(key, words);
+        break;
+      case 'HINCRBY':
+        if (words[2] === 'atm' && this.#byHash.has(key)) countAttempt(this.#byHash.get(key)!.record, Number(reply));
         break;
       case 'LPUSH':
       case 'RPUSH':
@@ -126,21 +130,16 @@ export class JobTracker {
 
   #setFields(key: string, words: readonly string[]): void {
     const job = this.#byHash.get(key);
-    const name = fieldOf(words, 2, 'name');
-    if (name !== undefined && fieldOf(words, 2, 'opts') !== undefined) {
+    const record = createJob(words);
+    if (record) {
       if (job?.location) this.#leave(job.location.key, job.location.id);
       this.#delete(key);
-      const data = excerpt(fieldOf(words, 2, 'data') ?? '');
-      this.#byHash.set(key, { record: { queue: '', id: '', name: excerpt(name), data, spans: [], writes: [] } });
-    } else if (job?.location?.key.endsWith(':active')) {
-      const reason = fieldOf(words, 2, 'failedReason');
-      if (reason !== undefined) endAttempt(job, 'failed', reason);
-    }
-    const parentKey = fieldOf(words, 2, 'parentKey');
-    const child = parentKey === undefined ? undefined : this.#byHash.get(key);
-    if (child) {
-      const [queue, id] = splitJobKey(parentKey!);
-      child.record.parent = { queue: toText(queue), id: toText(id) };
+      this.#byHash.set(key, { record });
+      readParent(record, words);
+    } else if (job) {
+      job.deferredFailure = fieldOf(words, 2, 'defa') ?? job.deferredFailure;
+      if (job.location?.key.endsWith(':active')) readFailure(job.record, words, job.deferredFailure);
+      readParent(job.record, words);
     }
   }
 
@@ -153,7 +152,7 @@ export class JobTracker {
     const id = fieldOf(words, from, 'jobId') ?? '';
     const job = this.#byHash.get(`${queue}:${id}`);
     if (!job) return;
-    endAttempt(job, event, fieldOf(words, from, 'failedReason'));
+    endAttempt(job.record, event, fieldOf(words, from, 'failedReason'));
     if (event !== 'stalled' && !job.location) this.#enter(`${queue}:${event}`, id);
   }
 
@@ -206,21 +205,4 @@ export class JobTracker {
     const { index } = this.#current;
     if (job && index !== undefined && job.record.writes.at(-1) !== index) job.record.writes.push(index);
   }
-}
-
-function endAttempt(job: Tracked, outcome: NonNullable<Span['outcome']>, error: string | undefined): void {
-  const attempt = job.record.spans.findLast(({ state }) => state === 'active');
-  if (!attempt) return;
-  attempt.outcome ??= outcome;
-  if (error !== undefined) attempt.error ??= excerpt(error);
-}
-
-/** The ids of a scheduler's jobs contain colons. */
-function splitJobKey(key: string): [queue: string, id: string] {
-  const colon = key.indexOf(':repeat:');
-  return colon === -1 ? splitKey(key) : [key.slice(0, colon), key.slice(colon + 1)];
-}
-
-function excerpt(bytes: string): string {
-  return toText(bytes).slice(0, MAX_TEXT);
 }

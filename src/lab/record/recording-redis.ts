@@ -39,10 +39,10 @@ export class RecordingRedis extends Redis {
   }
 
   get record(): RunRecord {
-    const { workers, holds } = this.#queues;
+    const { workers, holds, concurrencyLimits } = this.#queues;
     const ends = { writesEndAt: this.#writesEndAt, jobsEndAt: this.#jobsEndAt };
     const { duplicates } = this.#duplicates;
-    return { jobs: this.#jobs.jobs, workers, holds, duplicates, writes: this.#writes, ...ends };
+    return { jobs: this.#jobs.jobs, workers, holds, concurrencyLimits, duplicates, writes: this.#writes, ...ends };
   }
 
   override run(words: readonly string[]): Reply {

@@ -5,6 +5,10 @@ export interface RunRecord {
   /** When each process first asked each queue for a job. */
   readonly workers: readonly { readonly process: string; readonly queue: string; readonly from: number }[];
   readonly holds: readonly Hold[];
+  /** The periods in which a queue had a global concurrency. */
+  readonly concurrencyLimits?: readonly ConcurrencyLimit[];
+  /** Every change to a `Worker`, in order. These come from the processes rather than from Redis. */
+  readonly workerStates?: readonly WorkerState[];
   /** Adds that were ignored, one entry for each job that they duplicated. */
   readonly duplicates?: readonly Duplicate[];
   /** Every command that changed a key, including those inside scripts. Read them with `decodeWrite`. */
@@ -22,11 +26,16 @@ export interface JobRecord {
   readonly name: string;
   /** As JSON, cut off after 1,000 characters. */
   readonly data: string;
-  /** In order, and never empty. Each `active` span is one attempt. */
+  /** In order, and never empty. Each `active` span is one run, which may or may not use an attempt. */
   readonly spans: readonly Span[];
   readonly removedAt?: number;
   /** In a flow, the job that waits for this one. */
   readonly parent?: { readonly queue: string; readonly id: string };
+  /** What its failure does to its parent. Missing if the parent keeps waiting. */
+  readonly onFailure?: 'fail-parent' | 'continue-parent' | 'ignore';
+  /** Its `attempts` option, if it has one. */
+  readonly maxAttempts?: number;
+  readonly hasBackoff?: boolean;
   /** Indices into the record's `writes`. */
   readonly writes: readonly number[];
 }
@@ -51,6 +60,10 @@ export interface Span {
   readonly outcome?: 'completed' | 'failed' | 'stalled';
   /** The message of a failed attempt. */
   readonly error?: string;
+  /** BullMQ's `attemptsMade` after an `active` span. Missing if the span used no attempt. */
+  readonly attempt?: number;
+  /** A failure that rules out a retry. A `deferred` one was decided earlier, so the handler did not run. */
+  readonly failure?: 'unrecoverable' | 'deferred';
 }
 
 export interface Duplicate {
@@ -67,6 +80,28 @@ export interface Hold {
   readonly kind: 'paused' | 'rate-limited';
   readonly from: number;
   readonly to?: number;
+  /** For a rate limit that was set with `rateLimit()`. */
+  readonly isManual?: boolean;
+}
+
+export interface ConcurrencyLimit {
+  readonly queue: string;
+  readonly limit: number;
+  readonly from: number;
+  readonly to?: number;
+}
+
+/** It lasts until the same worker's next state, or until its process ends. */
+export interface WorkerState {
+  /** With its prefix, but without its database. */
+  readonly queue: string;
+  readonly process: string;
+  /** Tells the workers of a run apart. */
+  readonly worker: number;
+  readonly from: number;
+  readonly state: 'not-started' | 'running' | 'rate-limited' | 'paused' | 'closed';
+  /** Missing if the worker has no handler, so that the program fetches jobs itself. */
+  readonly concurrency?: number | undefined;
 }
 
 /** A part of the record that a tracker is still filling in. */

@@ -17,6 +17,12 @@ test.each([
   { type: 'line', line: { ...line, text: {} } },
   { type: 'result', result: { ...result, errors: [null] } },
   { type: 'result', result: { ...result, record: { ...record, jobs: [{}] } } },
+  { type: 'result', result: { ...result, notices: [{ at: 0, message: {} }] } },
+  { type: 'result', result: { ...result, processes: [{ name: 'a', startedAt: 0, exitCode: '1' }] } },
+  ...['duplicates', 'concurrencyLimits', 'workerStates'].map((field) => ({
+    type: 'result',
+    result: { ...result, record: { ...record, [field]: [{ queue: 'bull:mail' }] } },
+  })),
 ])('rejects %j', (data) => {
   expect(createMessageValidator()(data)).toHaveProperty('message', expect.stringContaining('could not read'));
 });

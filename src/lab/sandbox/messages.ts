@@ -42,6 +42,8 @@ const span = v.looseObject({
   priority: v.optional(v.number()),
   outcome: v.optional(v.picklist(['completed', 'failed', 'stalled'])),
   error: v.optional(text),
+  attempt: v.optional(v.number()),
+  failure: v.optional(v.picklist(['unrecoverable', 'deferred'])),
 });
 
 const job = v.looseObject({
@@ -52,16 +54,34 @@ const job = v.looseObject({
   spans: v.pipe(v.array(span), v.nonEmpty()),
   removedAt: v.optional(time),
   parent: v.optional(v.object({ queue: text, id: text })),
+  onFailure: v.optional(v.picklist(['fail-parent', 'continue-parent', 'ignore'])),
+  maxAttempts: v.optional(v.number()),
+  hasBackoff: v.optional(v.boolean()),
   writes: v.array(v.number()),
+});
+
+const period = { queue: text, from: time, to: v.optional(v.number()) };
+
+const workerState = v.object({
+  queue: text,
+  process: text,
+  worker: v.number(),
+  from: time,
+  state: v.picklist(['not-started', 'running', 'rate-limited', 'paused', 'closed']),
+  concurrency: v.optional(v.number()),
 });
 
 const record = v.looseObject({
   jobs: v.array(job),
   workers: v.array(v.looseObject({ process: text, queue: text, from: time })),
-  holds: v.array(v.looseObject({ queue: text, kind: text, from: time, to: v.optional(v.number()) })),
+  holds: v.array(
+    v.looseObject({ ...period, kind: v.picklist(['paused', 'rate-limited']), isManual: v.optional(v.boolean()) }),
+  ),
+  concurrencyLimits: v.optional(v.array(v.object({ ...period, limit: v.number() }))),
+  workerStates: v.optional(v.array(workerState)),
   duplicates: v.optional(
- v.array(v.object({ queue: text, id: text, reason: v.picklist(['job-id', 'deduplication']), count: time })),
-),
+    v.array(v.object({ queue: text, id: text, reason: v.picklist(['job-id', 'deduplication']), count: time })),
+  ),
   writes: v.array(text),
   writesEndAt: v.optional(time),
   jobsEndAt: v.optional(time),
@@ -71,7 +91,9 @@ const result = v.looseObject({
   lines: v.pipe(v.array(line), v.maxLength(MAX_MESSAGES)),
   errors: v.pipe(v.array(error), v.maxLength(MAX_MESSAGES)),
   endedAt: time,
-  processes: v.array(v.looseObject({ name: text, startedAt: time, endedAt: v.optional(time), exitCode: v.optional(v.number()) })),
+  processes: v.array(
+    v.looseObject({ name: text, startedAt: time, endedAt: v.optional(time), exitCode: v.optional(v.number()) }),
+  ),
   notices: v.optional(v.pipe(v.array(error), v.maxLength(MAX_MESSAGES))),
   record,
 });
@@ -109,7 +131,10 @@ function overLimit(limit: number, unit: string): WorkerMessage {
 function countCharacters(message: WorkerMessage): number {
   if (message.type === 'failure') return message.message.length;
   if (message.type !== 'line' && message.type !== 'result') return 0;
-  const entries = message.type === 'line' ? [message.line] : [...message.result.lines, ...message.result.errors, ...(message.result.notices ?? [])];
+  const entries =
+    message.type === 'line'
+      ? [message.line]
+      : [...message.result.lines, ...message.result.errors, ...(message.result.notices ?? [])];
   return entries
     .flatMap((entry) => Object.values(entry))
     .reduce<number>((sum, value) => sum + (typeof value === 'string' ? value.length : 0), 0);

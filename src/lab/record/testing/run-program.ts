@@ -4,7 +4,7 @@ import { DEFAULT_SETTINGS, type Fault, type RunSpec } from '../../runtime/run-sp
 import { run } from '../../runtime/run.ts';
 
 const PRELUDE = `
-import { FlowProducer, Queue, Worker } from 'bullmq';
+import { DelayedError, FlowProducer, Queue, UnrecoverableError, WaitingChildrenError, Worker } from 'bullmq';
 import Redis from 'ioredis';
 import { setTimeout as sleep } from 'node:timers/promises';
 const options = { connection: {}, prefix: '{app}:v2' };

@@ -2,10 +2,12 @@ import { formatDuration } from '#lib/time.ts';
 import { withBase } from '#lib/base-path.ts';
 import { shortCommand } from '#redis/index.ts';
 import { memo, type ReactNode } from 'react';
+import { LESSONS } from '../../explain/lessons.ts';
+import { WaitParts } from '../../explain/WaitParts.tsx';
 import type { JobRecord } from '../../record/run-record.ts';
 import { decodeWrite } from '../../record/write.ts';
-import { explainSpan, LESSONS } from './explain.ts';
-import { jobLabel, lookOf, LOOKS, roughTime } from './format.ts';
+import { explainDuplicates, explainSpan, formatClockTime } from './explain.ts';
+import { isScheduled, jobLabel, lookOf, LOOKS, roughTime } from './format.ts';
 import type { Run } from './layout.ts';
 import { usePaging } from './use-paging.tsx';
 
@@ -25,7 +27,9 @@ export const JobStory = memo(function JobStory({
   const spans = usePaging(shown, 12, 'steps');
   const writes = usePaging(job.writes, 20, 'commands');
   const steps = spans.items.map(([i, span]) => ({ span, ...explainSpan(run, job, i) }));
-  const lessons = [...new Set(steps.flatMap(({ lesson }) => lesson ?? []))];
+  const duplicates = explainDuplicates(run, job);
+  const explanations = [...steps.flatMap((step) => [...step.parts, step]), ...duplicates];
+  const lessons = [...new Set(explanations.flatMap(({ lesson }) => lesson ?? []))];
   return (
     <div className="run-panel" role="group" aria-label="Selected job">
       <div className="run-toolbar">
@@ -34,17 +38,25 @@ export const JobStory = memo(function JobStory({
           {job.queue}:{job.id}
         </code>
       </div>
+      {isScheduled(job) && <p>The run started at {formatClockTime(run, 0)}.</p>}
       <ol className="run-steps">
-        {steps.map(({ span, text }) => (
+        {steps.map(({ span, text, parts, isTotalled }) => (
           <li key={span.order}>
-            <b data-tone={LOOKS[lookOf(span)].tone}>{roughTime(span.from)}</b> <span>{text}</span>
+            <b data-tone={LOOKS[lookOf(span)].tone}>{roughTime(span.from)}</b>{' '}
+            <div>
+              {text}
+              <WaitParts parts={parts} isTotalled={isTotalled} />
+            </div>
           </li>
         ))}
       </ol>
       {spans.controls}
+      {duplicates.map(({ text }) => (
+        <p key={text}>{text}</p>
+      ))}
       <div className="run-toolbar">
         <span>Learn more:</span>
-        {(lessons.length > 0 ? lessons : (['basics'] as const)).map((lesson) => (
+        {(lessons.length > 0 ? lessons : (['lifecycle'] as const)).map((lesson) => (
           <a key={lesson} href={withBase(LESSONS[lesson].path)}>
             {LESSONS[lesson].title}
           </a>

@@ -1,207 +1,145 @@
 import { list, quantity } from '#ui/words.ts';
+import { listChildren } from '../../explain/account.ts';
+import { describeAttempt, describeFailure } from '../../explain/describe-attempt.ts';
+import { describeWait, type DescribedWait } from '../../explain/describe-wait.ts';
+import type { Explanation } from '../../explain/lessons.ts';
+import { intervalOf, NOTICEABLE, type Run } from '../../explain/wait.ts';
 import type { JobRecord, Span } from '../../record/run-record.ts';
-import { describeFault, roughTime } from './format.ts';
-import { faultEnd, isFinished, type Period, type Run } from './layout.ts';
+import { describeFault, isScheduled, jobLabel, roughTime } from './format.ts';
+import { isFinished } from './layout.ts';
 
-export const LESSONS = {
-  basics: { title: 'Sorted sets and job queues', path: '/basics/' },
-  delay: { title: 'The score is the fire-time', path: '/r4-01/score-is-the-fire-time/' },
-  sweep: { title: 'Workers run the sweep', path: '/r4-01/sweep-on-the-workers-path/' },
-  promote: { title: 'Promote one job by name', path: '/r4-01/promote-one-by-name/' },
-  schedule: { title: 'Start-to-start cadence', path: '/r4-02/start-to-start/' },
-  priority: { title: 'Priority with composite scores', path: '/r4-03/' },
-  backoff: { title: 'Backoff and retry', path: '/r4-04/' },
-  noPriority: { title: 'Jobs without a priority run first', path: '/field-notes/#no-priority-first' },
-  stalled: { title: 'A stalled job runs twice', path: '/field-notes/#stalled-jumps' },
-  skew: { title: 'Clock skew', path: '/field-notes/#the-workers-clock' },
-  limiter: { title: 'Rate-limited jobs', path: '/field-notes/#rate-limited-tie' },
-} as const;
-
-export interface Explanation {
-  readonly text: string;
-  readonly lesson?: keyof typeof LESSONS | undefined;
-}
-
-/** A shorter delay than this, in ms, may be just round trips and timer resolution. */
-const NOTICEABLE = 20;
+export type Step = Explanation & DescribedWait;
 
 /** Says what happened during one of a job's spans, using only what the record shows. */
-export function explainSpan(run: Run, job: JobRecord, index: number): Explanation {
+export function explainSpan(run: Run, job: JobRecord, index: number): Step {
   const span = job.spans[index]!;
   const { text, lesson } = explainState(run, job, index);
-  if (span.to === undefined || span.to === job.spans[index + 1]?.from) return { text, lesson };
+  const { parts, isTotalled } = describeWait(run, job, span);
+  // A delay that ended on time needs no breakdown.
+  const isOnTime = span.dueAt !== undefined && intervalOf(run, span).to - span.dueAt < NOTICEABLE;
+  return { text: text + explainRemoval(job, index), lesson, parts: isOnTime ? [] : parts, isTotalled };
+}
+
+/** The adds that BullMQ ignored because this job existed. */
+export function explainDuplicates({ result }: Run, job: JobRecord): Explanation[] {
+  const { jobs, duplicates = [] } = result.record;
+  return duplicates
+    .filter(({ queue, id }) => queue === job.queue && id === job.id)
+    .map(({ count, reason }) => {
+      const isReused = jobs.some((other) => other !== job && other.id === job.id && other.queue === job.queue);
+      const ignored = `${quantity(count, 'more add')} ${count === 1 ? 'was ignored as a duplicate' : 'were ignored as duplicates'}`;
+      const existing = isReused ? 'a job with this id' : 'this job';
+      return reason === 'job-id'
+        ? { text: `${ignored}, because ${existing} already had the same jobId.`, lesson: 'sameId' }
+        : { text: `${ignored}, because ${existing} had the same deduplication id.`, lesson: 'deduplication' };
+    });
+}
+
+function explainRemoval(job: JobRecord, index: number): string {
+  const span = job.spans[index]!;
+  const next = job.spans[index + 1];
+  if (span.to === undefined) return '';
+  if (span.to === next?.from)
+    return span.state === 'failed' ? ` It was retried manually at ${roughTime(span.to)}.` : '';
   const isOrphan = job.removedAt !== span.to && !isFinished(span);
   const when = span.to === span.from ? 'immediately' : `at ${roughTime(span.to)}`;
-  return {
-    text: `${text} ${isOrphan ? `Taken out of the queue ${when}, but its hash was left` : `Removed ${when}`}.`,
-    lesson,
-  };
+  return isOrphan ? ` Taken out of the queue ${when}, but its hash was left.` : ` Removed ${when}.`;
 }
 
 function explainState(run: Run, job: JobRecord, index: number): Explanation {
   const span = job.spans[index]!;
-  const attempts = job.spans.slice(0, index + 1).filter(({ state }) => state === 'active').length;
   switch (span.state) {
     case 'delayed':
       return explainDelay(run, job, index);
     case 'waiting':
       return explainWait(run, job, index);
     case 'active':
-      return explainAttempt(run, span, attempts);
+      return describeAttempt(run, job, index);
     case 'waiting-children':
-      return { text: `${waited(run, span)} for its children.` };
+      return explainChildren(run, job, span);
     case 'completed':
       return { text: 'Completed.' };
     case 'failed':
-      return { text: `Failed after ${quantity(attempts, 'attempt')}.` };
+      return describeFailure(job, index);
   }
 }
 
+const DELAYS = { backoff: 'Backed off', postpone: 'Postponed', schedule: 'Scheduled', delay: 'Delayed' } as const;
+
 function explainDelay(run: Run, job: JobRecord, index: number): Explanation {
   const span = job.spans[index]!;
-  const next = job.spans[index + 1];
-  const [from, to] = periodOf(run, span);
+  const [previous, next] = [job.spans[index - 1], job.spans[index + 1]];
+  const { from, to } = intervalOf(run, span);
   const { dueAt = from } = span;
-  const isRetry = job.spans[index - 1]?.outcome === 'failed';
-  const lesson = isRetry ? 'backoff' : job.id.startsWith('repeat:') ? 'schedule' : 'delay';
-  const due = `${{ backoff: 'Backed off', schedule: 'Scheduled', delay: 'Delayed' }[lesson]}, due at ${roughTime(dueAt)}.`;
-  if (next?.state === 'delayed') return { text: `${due} Then its delay was changed.`, lesson };
+  let lesson: keyof typeof DELAYS = isScheduled(job) ? 'schedule' : 'delay';
+  if (previous?.state === 'active') lesson = previous.outcome === 'failed' ? 'backoff' : 'postpone';
+  const isAfterRun = span.to === undefined && dueAt > run.result.endedAt;
+  const clock = isScheduled(job) || isAfterRun ? formatClockTime(run, dueAt) : undefined;
+  const when =
+    clock && dueAt >= 0 ? `${clock}, ${roughTime(dueAt)} after the start of the run` : (clock ?? roughTime(dueAt));
+  const due = `${DELAYS[lesson]}, due at ${when}.`;
+  if (isAfterRun) return { text: `${due} The run ended ${roughTime(dueAt - run.result.endedAt)} before that.`, lesson };
+  if (next?.state === 'delayed') return { text: `${due} Then its delay was changed.`, lesson: 'reschedule' };
 
-  const overdueFrom = Math.max(dueAt, from);
-  const skew = run.spec.faults.findLast(
-    (fault) => fault.kind === 'skew' && fault.process === next?.process && fault.at <= to,
-  );
-  const clock = skew ? ` ${skew.process} had its ${describeFault(skew)}.` : '';
   if (next && to < dueAt) {
-    return {
-      text: `${due} ${next.process} promoted it ${roughTime(dueAt - to)} early.${clock}`,
-      lesson: skew ? 'skew' : 'promote',
-    };
+    const skew = run.spec.faults.findLast(
+      (fault) => fault.kind === 'skew' && fault.process === next.process && fault.at <= to,
+    );
+    const promoted = `${due} ${next.process} promoted it ${roughTime(dueAt - to)} early.`;
+    if (!skew) return { text: promoted, lesson: 'promote' };
+    return { text: `${promoted} ${skew.process} had its ${describeFault(skew)}.`, lesson: 'skew' };
   }
-  if (to - overdueFrom < NOTICEABLE) return { text: due, lesson };
-  const late = `It was overdue for ${roughTime(to - overdueFrom)}, because a job is only promoted when a worker asks for work.`;
+  const overdue = to - Math.max(dueAt, from);
+  if (overdue < NOTICEABLE) return { text: due, lesson };
   return {
-    text: [due, late + clock, ...obstacles(run, job, [overdueFrom, to], true)].join(' '),
-    lesson: skew ? 'skew' : 'sweep',
+    text: `${due} It was overdue for ${roughTime(overdue)}, because a job is only promoted when a worker asks for work.`,
+    lesson: 'overdue',
   };
 }
 
 function explainWait(run: Run, job: JobRecord, index: number): Explanation {
   const span = job.spans[index]!;
-  const next = job.spans[index + 1];
-  const [from, to] = periodOf(run, span);
-  const ahead = new Map<string, Set<JobRecord>>();
-  for (const other of run.result.record.jobs) {
-    if (other.queue !== job.queue) continue;
-    other.spans.forEach((start, i) => {
-      if (start.state !== 'active' || start.order < span.order || start.from > to) return;
-      if (next && start.order >= next.order) return;
-      const kind = comparePriority(span.priority, other.spans[i - 1]?.priority);
-      ahead.set(kind, (ahead.get(kind) ?? new Set()).add(other));
-    });
-  }
+  const { from, to } = intervalOf(run, span);
   const priority = span.priority ? ` with priority ${span.priority}` : '';
-  const lesson = ahead.has(NO_PRIORITY) ? 'noPriority' : span.priority ? 'priority' : undefined;
-  if (to === from && ahead.size === 0 && next?.state === 'active') {
-    return { text: `Queued${priority} and picked up immediately.`, lesson };
-  }
-  const behind = list([...ahead].map(([kind, jobs]) => quantity(jobs.size, 'job') + kind));
-  const reasons = to - from < NOTICEABLE ? [] : obstacles(run, job, [from, to], ahead.size === 0);
+  const isPrompt = to - from < NOTICEABLE && job.spans[index + 1]?.state === 'active';
   return {
-    text: [`${waited(run, span)}${priority}${behind && `, behind ${behind}`}.`, ...reasons].join(' '),
-    lesson: lesson ?? (heldFor(run, job, 'rate-limited', [from, to]) > 0 ? 'limiter' : undefined),
+    text: isPrompt ? `Queued${priority} and picked up immediately.` : `${waited(run, span)}${priority}.`,
+    lesson: span.priority ? 'priority' : undefined,
   };
 }
 
-const NO_PRIORITY = ' without a priority';
+const RELEASES = {
+  'fail-parent': 'which fails the parent too',
+  'continue-parent': 'which lets the parent start at once',
+  ignore: 'which the parent was set to ignore',
+} as const;
 
-function comparePriority(own: number | undefined, other: number | undefined): string {
-  if (!own) return '';
-  if (!other) return NO_PRIORITY;
-  return other === own ? ' with the same priority' : ` with a ${other < own ? 'smaller' : 'larger'} priority number`;
-}
-
-function explainAttempt(run: Run, span: Span, number: number): Explanation {
-  const [from, to] = periodOf(run, span);
-  const held = `Attempt ${number}: ${span.process} held it for ${roughTime(to - from)}`;
-  const faults = faultsDuring(run, [span.process], [from, to]);
-  if (span.outcome === 'stalled') {
-    return {
-      text: [`${held}.`, ...faults, 'Its lock expired, so the stalled-job check put it back.'].join(' '),
-      lesson: 'stalled',
-    };
-  }
-  let ending = '.';
-  if (span.outcome === 'failed') ending = span.error ? `, and it failed with “${span.error}”.` : ', and it failed.';
-  else if (span.to === undefined) ending = ', until the run ended.';
-  else if (!span.outcome) ending = ' without finishing it.';
-  return { text: [held + ending, ...faults].join(' ') };
-}
-
-/** What stood between a job and the queue's workers during a period. */
-function obstacles(run: Run, job: JobRecord, period: Period, mentionBusy: boolean): string[] {
-  const { record, processes } = run.result;
-  const workers = record.workers.filter(({ queue }) => queue === job.queue);
-  const lives = workers.flatMap(({ process, from }) =>
-    processes
-      .filter(({ name }) => name === process)
-      .map(({ startedAt, endedAt = Infinity }): Period => [Math.max(startedAt, from), endedAt]),
+function explainChildren(run: Run, job: JobRecord, span: Span): Explanation {
+  const { from, to } = intervalOf(run, span);
+  const failed = listChildren(run, job).filter(
+    ({ onFailure, spans }) =>
+      onFailure && spans.some((own) => own.state === 'failed' && own.from >= from && own.from <= to),
   );
-  const others = mentionBusy
-    ? record.jobs.filter(({ queue }) => queue === job.queue).flatMap(({ spans }) => spans)
-    : [];
-  const durations = {
-    'No worker was running': period[1] - period[0] - overlap(lives, period),
-    'The queue was paused': heldFor(run, job, 'paused', period),
-    'The queue was rate-limited': heldFor(run, job, 'rate-limited', period),
-    'Other jobs were active': overlap(
-      others.filter(({ state }) => state === 'active').map((span) => periodOf(run, span)),
-      period,
-    ),
+  const failures = Object.entries(RELEASES).flatMap(([option, effect]) => {
+    const children = failed.filter(({ onFailure }) => onFailure === option);
+    if (children.length === 0) return [];
+    return `${children.length > 3 ? quantity(children.length, 'child job') : list(children.map((child) => jobLabel(child)))} failed, ${effect}.`;
+  });
+  return {
+    text: [`${waited(run, span)} for its children.`, ...failures].join(' '),
+    lesson: failed.length > 0 ? 'stuckParent' : undefined,
   };
-  return [
-    ...Object.entries(durations)
-      .filter(([, ms]) => ms >= NOTICEABLE)
-      .map(([what, ms]) => `${what} for ${ms === period[1] - period[0] ? 'all' : roughTime(ms)} of that time.`),
-    ...faultsDuring(
-      run,
-      workers.map(({ process }) => process),
-      period,
-    ),
-  ];
-}
-
-function heldFor(run: Run, job: JobRecord, kind: string, period: Period): number {
-  const holds = run.result.record.holds.filter((hold) => hold.queue === job.queue && hold.kind === kind);
-  return overlap(
-    holds.map((hold) => periodOf(run, hold)),
-    period,
-  );
-}
-
-function faultsDuring({ spec }: Run, processes: readonly string[], [from, to]: Period): string[] {
-  return spec.faults
-    .filter(
-      (fault) => fault.kind !== 'skew' && processes.includes(fault.process) && fault.at < to && faultEnd(fault) >= from,
-    )
-    .map((fault) => `At ${roughTime(fault.at)}, ${fault.process} was ${describeFault(fault)}.`);
-}
-
-/** How many ms of a period are covered by at least one of the others. */
-function overlap(others: readonly Period[], [from, to]: Period): number {
-  let [total, reached] = [0, from];
-  for (const [start, end] of others.toSorted((a, b) => a[0] - b[0])) {
-    total += Math.max(0, Math.min(end, to) - Math.max(start, reached));
-    reached = Math.max(reached, end);
-  }
-  return total;
-}
-
-function periodOf({ result }: Run, { from, to }: Pick<Span, 'from' | 'to'>): Period {
-  return [from, to ?? result.record.jobsEndAt ?? result.endedAt];
 }
 
 function waited(run: Run, span: Span): string {
-  const [from, to] = periodOf(run, span);
+  const { from, to } = intervalOf(run, span);
   return `${span.to === undefined ? 'By the end, it had waited' : 'Waited'} ${roughTime(to - from)}`;
+}
+
+/** A moment of the run in its time zone, such as `02:30:00 on 31 Jan 2024 (UTC)`, if a date can hold it. */
+export function formatClockTime({ spec: { startTime, timeZone } }: Run, at: number): string | undefined {
+  const date = new Date(startTime + at);
+  if (Number.isNaN(date.getTime())) return undefined;
+  const day = date.toLocaleDateString('en-GB', { timeZone, dateStyle: 'medium' });
+  return `${date.toLocaleTimeString('en-GB', { timeZone })} on ${day} (${timeZone})`;
 }

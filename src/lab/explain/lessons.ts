@@ -1,0 +1,57 @@
+function note(id: string, title: string): Lesson {
+  return { title, path: `/field-notes/#${id}` };
+}
+
+interface Lesson {
+  readonly title: string;
+  readonly path: string;
+}
+
+/** Where an explanation sends the reader to learn more. */
+export const LESSONS = {
+  lifecycle: { title: 'The job lifecycle', path: '/basics/#the-job-lifecycle-six-states' },
+  delay: { title: 'The score is the fire-time', path: '/r4-01/score-is-the-fire-time/' },
+  overdue: {
+    title: 'Why overdue jobs stay delayed',
+    path: '/r4-01/sweep-on-the-workers-path/#why-overdue-jobs-stay-delayed',
+  },
+  promote: { title: 'Run a delayed job now', path: '/r4-01/promote-one-by-name/#run-a-delayed-job-now' },
+  reschedule: {
+    title: 'Reschedule a delayed job',
+    path: '/r4-01/promote-one-by-name/#cancel-or-reschedule-a-delayed-job',
+  },
+  schedule: { title: 'How the next job is scheduled', path: '/r4-02/#how-the-next-job-is-scheduled' },
+  priority: { title: 'A lower priority number runs first', path: '/r4-03/#a-lower-priority-number-runs-first' },
+  backoff: { title: 'When is a retry due?', path: '/r4-04/back-into-the-delayed-set/#when-is-a-retry-due' },
+  postpone: {
+    title: 'Postpone a job',
+    path: '/r4-04/back-into-the-delayed-set/#postpone-a-job-with-movetodelayed-and-delayederror',
+  },
+  noBackoff: {
+    title: 'Why your backoff is not working',
+    path: '/r4-04/exponential-backoff/#why-your-backoff-is-not-working',
+  },
+  failed: { title: 'What happens to failed jobs', path: '/r4-04/#what-happens-to-failed-jobs' },
+  backlog: { title: 'The backlog keeps growing', path: '/production/starvation/#the-backlog-keeps-growing' },
+  stalled: { title: 'Stalled jobs', path: '/production/stalled-jobs/' },
+  stuckActive: { title: 'Jobs are stuck in active', path: '/production/stalled-jobs/#jobs-are-stuck-in-active' },
+  stalledTooOften: {
+    title: 'A job stalls too often',
+    path: '/production/stalled-jobs/#job-stalled-more-than-allowable-limit',
+  },
+  connections: { title: 'Connections and failover', path: '/production/connections/' },
+  noPriority: note('no-priority-first', 'Jobs without a priority run first'),
+  skew: note('the-workers-clock', 'Clock skew'),
+  noWorker: note('never-picks-up', 'The worker never picks up any jobs'),
+  paused: note('queue-is-paused', 'A paused queue'),
+  concurrency: note('one-at-a-time', 'Worker concurrency and global concurrency'),
+  rateLimit: note('rate-limit-429', 'Rate limits'),
+  stuckParent: note('stuck-parent', 'A parent is stuck after a child fails'),
+  sameId: note('same-jobid', 'A job with the same jobId is not added'),
+  deduplication: note('deduplication', 'Deduplication'),
+} as const satisfies Record<string, Lesson>;
+
+export interface Explanation {
+  readonly text: string;
+  readonly lesson?: keyof typeof LESSONS | undefined;
+}
