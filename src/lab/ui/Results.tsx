@@ -1,7 +1,9 @@
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { formatDuration } from '#lib/time.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { FigureBoundary } from '#ui/figure/FigureBoundary.tsx';
+import { list, quantity } from '#ui/words.ts';
+import type { Note } from '../notes/note.ts';
 import type { RunError } from '../runtime/run-result.ts';
 import type { Fault } from '../runtime/run-spec.ts';
 import { Console } from './Console.tsx';
@@ -17,14 +19,22 @@ interface ResultsProps {
   readonly onRunFor: (duration: number) => void;
 }
 
-/** The console, and the timeline, whose code is fetched during the first run. */
-export function Results({ run, isStale, onAddFault, onSelectError }: ResultsProps): ReactNode {
+/** The console, the notes and the timeline. The code of the last two is fetched during the first run. */
+export function Results({ run, isStale, onAddFault, onSelectError, onRunFor }: ResultsProps): ReactNode {
   const status = useRef<HTMLParagraphElement>(null);
   const [timeline, setTimeline] = useState<typeof import('./timeline/RunView.tsx')>();
-  const hasStarted = run.input !== undefined;
+  const [notesCode, setNotesCode] = useState<typeof import('../notes/Notes.tsx')>();
+  const { state, input, result } = run;
+  const hasStarted = input !== undefined;
   useEffect(() => {
-    if (hasStarted) void fetchCode(status.current, () => import('./timeline/RunView.tsx'), setTimeline);
+    if (!hasStarted) return;
+    void fetchCode(status.current, () => import('../notes/Notes.tsx'), setNotesCode);
+    void fetchCode(status.current, () => import('./timeline/RunView.tsx'), setTimeline);
   }, [hasStarted]);
+  const notes = useMemo(
+    () => (input && state !== 'running' ? notesCode?.findNotes(input, result) : undefined),
+    [notesCode, state, input, result],
+  );
 
   function addFault(fault: Fault): void {
     // The new run replaces the timeline, including the focused control.
@@ -32,16 +42,23 @@ export function Results({ run, isStale, onAddFault, onSelectError }: ResultsProp
     onAddFault(fault);
   }
 
+  function runFor(duration: number): void {
+    // The new run removes the note, including the focused button.
+    status.current?.focus();
+    onRunFor(duration);
+  }
+
   return (
     <div className="lab-results">
       <p ref={status} role="status" tabIndex={-1}>
-        {describeRun(run)} {hasStarted && isStale && 'Run again to see your changes.'}
+        {describeRun(run)} {notes && summariseNotes(notes)} {hasStarted && isStale && 'Run again to see your changes.'}
       </p>
       <Console lines={run.lines} errors={run.errors} onSelectError={onSelectError} />
-      {timeline && run.input && run.result ? (
+      {notesCode && notes && <notesCode.Notes notes={notes} onSelectError={onSelectError} onRunFor={runFor} />}
+      {timeline && input && result ? (
         // A program can forge a record that has the right shape but cannot be drawn.
         <FigureBoundary figure="lab-timeline" id="lab-timeline">
-          <timeline.RunView spec={run.input} result={run.result} onAddFault={addFault} />
+          <timeline.RunView spec={input} result={result} onAddFault={addFault} />
         </FigureBoundary>
       ) : (
         <div className="lab-placeholder">
@@ -60,6 +77,18 @@ export function Results({ run, isStale, onAddFault, onSelectError }: ResultsProp
 function describeRun({ state, input, result }: Run): string {
   if (state === 'running') return 'Running…';
   if (state === 'error') return 'The run reported an error.';
-  if (result) return `Finished after ${formatDuration(Math.round(result.endedAt))} of virtual time.`;
-  return input ? 'Stopped.' : 'Press Run to start the clock.';
+  if (!result) return input ? 'Stopped.' : 'Press Run to start the clock.';
+  const elapsed = `after ${formatDuration(Math.round(result.endedAt))} of virtual time`;
+  const exits = result.processes.flatMap(({ name, exitCode }) =>
+    exitCode ? `${name} exited with code ${exitCode}` : [],
+  );
+  return exits.length > 0 ? `Ended ${elapsed}, and ${list([...new Set(exits)])}.` : `Finished ${elapsed}.`;
+}
+
+/** The notes are not a live region, so the status line announces what matters in them. */
+function summariseNotes(notes: readonly Note[]): string {
+  const warnings = notes.filter(({ level }) => level === 'warning').length;
+  const sentences = notes.flatMap(({ status }) => status ?? []);
+  if (warnings > 0) sentences.push(`There ${warnings === 1 ? 'is' : 'are'} ${quantity(warnings, 'warning')} below.`);
+  return sentences.join(' ');
 }
