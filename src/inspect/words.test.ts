@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { asCode, fromNow, local, memberName, utc } from './words.ts';
 
 test.each([
-  [0, '0 ms ago'],
+  [0, '0 s ago'],
   [-1, '1 ms ago'],
   [999, 'in 999 ms'],
   [61_000, 'in 1 min 1 s'],

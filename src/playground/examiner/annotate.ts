@@ -1,4 +1,4 @@
-import { formatDuration } from '#lib/time.ts';
+import { formatDuration, SECOND } from '#lib/time.ts';
 import { isBelievable } from '#emq/score-meaning.ts';
 import { fireTime, SCORES_PER_TIER, unpackPrioritized } from '#emq/scores.ts';
 import { formatMoment } from '#lab/on-call/format-time.ts';
@@ -21,7 +21,10 @@ export function annotate(command: string, line: string): string {
   const [, field = '', value = line] = /^\s*\d+# "(.*?)" => "(.*)"$/.exec(line) ?? [];
   // Its times repeat those of the other fields.
   if (field === 'opts') return '';
-  if (SPANS.has(field)) return Number(value) > 0 ? formatDuration(Number(value), 'coarse') : '';
+  if (SPANS.has(field))
+    return Number(value) > 0
+      ? formatDuration(Number(value) < SECOND ? Number(value) : Math.round(Number(value) / SECOND) * SECOND)
+      : '';
   // A number inside JSON or a stream entry is labelled with its name.
   const numbers = [...value.matchAll(/(?:(\w+)(?:\\":|=))?(?<![\d.])(\d{10,16})(?!\d)/g)].flatMap(
     ({ 1: name, 2: digits, index }) => {

@@ -23,7 +23,7 @@ const without = (pattern: string): RegExp => new RegExp(`^1# (?!.*(?:${pattern})
 const CLAIMS: Record<string, Claims> = {
   'lunch-menu': {
     logs: /^(?:11:00:00 sending.*\n.* menu sent\n){4}$/,
-    evidence: [/due Tue 1 Apr 11:00:00$/, /^(?!.*"(?:pattern|tz)").*"every" => "86400000" 24 h/s],
+    evidence: [/due Tue 1 Apr 11:00:00$/, /^(?!.*"(?:pattern|tz)").*"every" => "86400000" 1 d/s],
     feedback: {
       [`HGETALL bull:menus:repeat:lunch:${Date.UTC(2025, 2, 31, 11)}`]:
         /^(?!.*failedReason).*last started Mon 31 Mar 11:00:00.*"atm" => "1"/s,
