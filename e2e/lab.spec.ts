@@ -165,6 +165,7 @@ for (const isClearedFirst of [false, true]) {
 test('an invalid duration restores the earlier one instead of leaving its prefix', async ({ page }) => {
   const duration = page.getByRole('textbox', { name: 'Duration' });
   for (const text of ['2 weeks', '45 d']) {
+    await duration.click();
     await duration.selectText();
     await duration.pressSequentially(text);
     await expect(duration).toHaveAccessibleDescription(/^Enter a time such as/);
@@ -175,4 +176,23 @@ test('an invalid duration restores the earlier one instead of leaving its prefix
   await duration.pressSequentially('3 hours');
   await duration.press('Tab');
   await expect(duration).toHaveValue('3 h');
+});
+
+test('one click completes a snippet and runs it, and Undo restores the snippet', async ({ page }) => {
+  const snippet =
+    "await queue.add('reminder', {}, { delay: 60_000 }); console.log('delayed:', await queue.getDelayedCount());";
+  await button(page, 'New program').click();
+  await editor(page).click();
+  await page.keyboard.insertText(snippet);
+  await expect(page.getByRole('status').filter({ hasText: 'The lab can add' })).toContainText('a connection');
+  await expectNoAxeViolations(page);
+
+  await button(page, 'Complete this program').press('Enter');
+  await expectState(page, 'done');
+  await expect(output(page)).toContainText('delayed: 1');
+  await expect(editor(page)).toContainText('new Queue(');
+  await expect(button(page, 'Undo')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(editor(page)).toHaveText(snippet);
+  await expect(button(page, 'Complete this program')).toBeFocused();
 });

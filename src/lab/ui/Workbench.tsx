@@ -3,10 +3,12 @@ import { flushSync } from 'react-dom';
 import { Button } from '#ui/controls/index.ts';
 import { LIMITS } from '../runtime/limits.ts';
 import type { RunError } from '../runtime/run-result.ts';
-import type { Fault, RunSpec } from '../runtime/run-spec.ts';
+import type { Fault, ProgramFile, RunSpec } from '../runtime/run-spec.ts';
 import { validateSpec } from '../runtime/validate-spec.ts';
+import { withFiles } from '../share/edit-spec.ts';
 import type { WorkspaceState } from '../workspace/state.ts';
 import type { Workspace } from '../workspace/workspace.ts';
+import { CompletionOffer } from './CompletionOffer.tsx';
 import { Editor, type EditorHandle } from './Editor.tsx';
 import { FaultList } from './FaultList.tsx';
 import { ProcessTabs } from './ProcessTabs.tsx';
@@ -51,6 +53,11 @@ export function Workbench({ state, workspace }: WorkbenchProps): ReactNode {
   function runFor(duration: number): void {
     start({ ...spec, duration: Math.min(Math.ceil(duration), LIMITS.duration) });
   }
+  function complete(files: readonly ProgramFile[]): void {
+    const isChanged = files.map(({ source }, index) => source !== spec.files[index]?.source);
+    if (!isChanged[selected]) setTab(isChanged.indexOf(true));
+    start(withFiles(spec, files));
+  }
   function goToError({ process, line = 1 }: RunError): void {
     const index = spec.files.findIndex(({ name }) => name === process);
     if (index === -1) return;
@@ -93,6 +100,13 @@ export function Workbench({ state, workspace }: WorkbenchProps): ReactNode {
           />
           <Settings spec={spec} onChange={save} />
         </div>
+        <CompletionOffer
+          title={state.title}
+          files={spec.files}
+          isActive={state.isTouched && state.example === undefined && run.state !== 'running'}
+          onComplete={complete}
+          onUndo={(files) => save(withFiles(spec, files))}
+        />
         <Results
           run={run}
           isStale={run.input !== spec}
