@@ -84,7 +84,7 @@ function advise({ job, dueAt }: Pending): string[] {
   if (dueAt >= LIMITS.duration) {
     return [`A run can last at most ${quantity(LIMITS.duration / DAY, 'day')}, so ${shortcut}.`];
   }
-  return dueAt > 2 * DAY ? [`A run that long is slow to simulate, so you may prefer to ${shortcut}.`] : [];
+  return dueAt > DAY / 2 ? [`A run that long can be slow or reach a limit, so you may prefer to ${shortcut}.`] : [];
 }
 
 function describeMoment({ startTime, timeZone }: RunSpec, at: number): string {
