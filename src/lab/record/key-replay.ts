@@ -2,7 +2,7 @@ import { Redis } from '#redis/index.ts';
 import type { Keyspace } from '#redis/structures/keyspace.ts';
 import { decodeWrite } from './write.ts';
 
-/** Rebuilds the keys at any moment of a run by replaying its writes. */
+/** Rebuilds the keys of database 0 at any moment of a run by replaying its writes. */
 export class KeyReplay {
   readonly #writes: readonly string[];
   readonly #startTime: number;
@@ -30,7 +30,7 @@ export class KeyReplay {
       if (write.at > at) break;
       if (left === 0) return undefined;
       this.#at = write.at;
-      this.#redis.run(write.words);
+      if (!write.database) this.#redis.run(write.words);
       this.#next += 1;
     }
     this.#at = at;

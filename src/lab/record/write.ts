@@ -5,16 +5,18 @@ export interface Write {
   readonly process: string;
   /** Byte strings. */
   readonly words: readonly string[];
+  /** Missing for database 0. */
+  readonly database?: number;
 }
 
 /** One string per write takes far less memory than an object, and is quicker to post between threads. */
-export function encodeWrite({ at, process, words }: Write): string {
-  return JSON.stringify([at, process, words]);
+export function encodeWrite({ at, process, words, database }: Write): string {
+  return JSON.stringify(database ? [at, process, words, database] : [at, process, words]);
 }
 
 export function decodeWrite(encoded: string): Write {
-  const [at, process, words] = JSON.parse(encoded) as [number, string, string[]];
-  return { at, process, words };
+  const [at, process, words, database] = JSON.parse(encoded) as [number, string, string[], number?];
+  return database ? { at, process, words, database } : { at, process, words };
 }
 
 /** Splits `bull:mail:wait` into `bull:mail` and `wait`. */

@@ -14,7 +14,7 @@ function answerSubcommands(replies: Readonly<Record<string, Reply>>): Connection
   };
 }
 
-/** Makes any credentials, database number, sentinel or cluster setting lead to the one simulator. */
+/** Makes any credentials, sentinel or cluster setting lead to the one simulator. The checker has a single database. */
 export const permissiveCommands: ConnectionCommandTable = {
   auth: { arity: -2, run: () => OK },
   select: { arity: 2, run: () => OK },

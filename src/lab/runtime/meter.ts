@@ -9,7 +9,7 @@ const SLOW_READS = 100_000;
 
 /** Counts the work that a process does in one turn of its event loop. Compiled programs call it. */
 export class Meter {
-  /** The last line that started to run, and the last one outside any function. */
+  /** The last line that started to run, and the last one outside any function, as positions (see `position.ts`). */
   line = 0;
   topLevelLine = 0;
   steps = 0;

@@ -1,10 +1,14 @@
 import { LIMITS, limitMessage, type RunLimit } from './limits.ts';
 import type { ConsoleLine, RunError } from './run-result.ts';
 
-/** Collects a run's lines and errors. */
+const MAX_NOTICES = 50;
+const MAX_NOTICE_LENGTH = 500;
+
+/** Collects a run's lines, errors and notices. */
 export class Output {
   readonly lines: ConsoleLine[] = [];
   readonly errors: RunError[] = [];
+  readonly notices: RunError[] = [];
   hasReachedLimit = false;
   #lineCount = 0;
   #length = 0;
@@ -30,6 +34,13 @@ export class Output {
   print(line: ConsoleLine): void {
     this.lines.push(line);
     this.#onLine?.(line);
+  }
+
+  /** Notes a difference from Node or Redis. A message that has been noted already is ignored. */
+  addNotice(notice: RunError): void {
+    const message = notice.message.slice(0, MAX_NOTICE_LENGTH);
+    if (this.notices.length < MAX_NOTICES && this.notices.every((known) => known.message !== message))
+      this.notices.push({ ...notice, message });
   }
 
   reportLimit(limit: RunLimit, place: Omit<RunError, 'message'>): void {

@@ -1,5 +1,6 @@
 import { seededRandom } from '#redis/numbers/random.ts';
 import { evaluateProgram } from './evaluate.ts';
+import { findEntries } from './modules/graph.ts';
 import type { Fault, RunSpec } from './run-spec.ts';
 import { VirtualProcess, type Machine, type World } from './virtual-process.ts';
 
@@ -14,9 +15,17 @@ export class ProcessTable {
   constructor(world: World, { files, faults, seed, duration }: RunSpec) {
     this.#world = world;
     const seeds = seededRandom(seed);
+    const entries = findEntries(files);
     for (const file of files) {
       // Separate sequences, so that editing one file does not change another's random numbers.
       const machine = { file, random: seededRandom(Math.floor(seeds() * 2 ** 32)), skew: 0, offlineUntil: 0 };
+      if (!entries.includes(file)) {
+        if (file.startAt || faults.some((fault) => fault.process === file.name)) {
+          const message = `\`${file.name}\` is loaded by another tab and has no process of its own, so its start time and faults have no effect.`;
+          world.output.addNotice({ at: 0, message, process: file.name });
+        }
+        continue;
+      }
       const start: Fault = { kind: 'start', process: file.name, at: file.startAt ?? 0 };
       for (const fault of [start, ...faults]) {
         if (fault.process !== file.name || fault.at > duration) continue;

@@ -10,7 +10,7 @@ export interface RunSpec {
   readonly seed: number;
 }
 
-/** A JavaScript or TypeScript file that runs as one process. */
+/** A JavaScript or TypeScript file that runs as one process, unless another file imports it. */
 export interface ProgramFile {
   /** Unique within the run, such as `worker.js`. */
   readonly name: string;

@@ -48,6 +48,10 @@ describe('errors', () => {
     ['enum E { A }; const e: E = E.A; throw new RangeError(E[e])', 'RangeError: A'],
     ['setTimeout(() => null.x, 5)', 'TypeError'],
     ['Promise.reject(new Error("lost"))', 'Error: lost'],
+    ['function f() { await g(); }', 'Add async'],
+    ['[1].map((x) => f(await x))', 'Add async'],
+    ['function f() { for await (const x of y); }', 'Add async'],
+    ['export function f() { await (g()); }', 'Add async'],
     ['throw 42', 'Uncaught 42'],
     ['import express from "express"', 'Available modules: bullmq, ioredis'],
     ['new Worker("q")', 'Worker is not defined'],
@@ -93,6 +97,31 @@ describe('errors', () => {
 
 describe('processes', () => {
   const BUSY = `setTimeout(console.log, 10, 'timer'); const end = Date.now() + 5000; while (Date.now() < end); console.log('done');`;
+
+  test.each([
+    ['process.exit(1)', 1],
+    ['process.exitCode = 3', 3],
+    ['process.exitCode = 3; setTimeout(() => process.exit())', 3],
+    ['process.on("exit", () => { process.exitCode = 4; })', 4],
+    ['process.exitCode = 3; process.exit(0)', undefined],
+    ['process.exitCode = 3; setInterval(() => {}, 1e5)', undefined],
+    ['throw new Error("reported as an error")', undefined],
+  ])('%s has the exit code %s', async (source, exitCode) => {
+    expect((await runSource(source)).processes[0].exitCode).toBe(exitCode);
+  });
+
+  test('a timer that is too long fires immediately, with the warning that explains why', async () => {
+    expect(timed(await runSource('setTimeout(console.log, 2 ** 31, "fired")'))).toEqual([
+      '0 (node:1001) TimeoutOverflowWarning: 2147483648 does not fit into a 32-bit signed integer.',
+      '0 Timeout duration was set to 1.',
+      '1 fired',
+    ]);
+  });
+
+  test.each(['process.memoryUsage()', 'crypto.createHash("md5")'])('%s gives one notice', async (call) => {
+    const { errors, notices } = await runSource(`\n${call};\n${call}`);
+    expect({ errors, notices }).toMatchObject({ errors: [], notices: [{ process: 'app.js', line: 2 }] });
+  });
 
   test('a busy-wait blocks only its own process', async () => {
     const files = [

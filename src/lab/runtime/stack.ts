@@ -1,14 +1,19 @@
-const PROGRAM_FRAME = /lab:\/\/\/\S+?:(\d+):\d+/;
+const PROGRAM_FRAME = /(lab:\/\/\/\S+?):(\d+):\d+/;
 
 /** The name of a reader's file in stack traces. */
 export function programUrl(name: string): string {
   return `lab:///${encodeURIComponent(name).replaceAll("'", '%27')}`;
 }
 
-/** The innermost line of the reader's file in an error's stack, if there is one. */
-export function lineInStack(error: unknown): number | undefined {
+/** The innermost frame of the reader's files in an error's stack, if there is one. */
+export function frameInStack(error: unknown): { readonly url: string; readonly line: number } | undefined {
   const match = error instanceof Error ? PROGRAM_FRAME.exec(String(error.stack)) : null;
-  return match ? Number(match[1]) : undefined;
+  return match ? { url: match[1]!, line: Number(match[2]) } : undefined;
+}
+
+/** The line of {@link frameInStack}, for a program with a single file. */
+export function lineInStack(error: unknown): number | undefined {
+  return frameInStack(error)?.line;
 }
 
 /** The innermost line of the reader's file on the call stack, if there is one. */

@@ -4,16 +4,17 @@ import type { Client, Connection } from '#redis/server/connection.ts';
 import type { Host } from './host.ts';
 import { HALT, Meter } from './meter.ts';
 import type { Output } from './output.ts';
-import type { ConsoleLine } from './run-result.ts';
+import { describePosition, findPosition } from './position.ts';
+import type { ConsoleLine, RunError } from './run-result.ts';
 import type { ProgramFile, RunSpec } from './run-spec.ts';
 import type { Scheduler } from './scheduler.ts';
-import { lineInStack } from './stack.ts';
 
 /** A process's way to Redis. */
 export interface Network {
   /** The ms that a request takes to arrive. At 0, it arrives during the write. Replies take no time. */
   readonly latency: number;
-  connect(client: Client): Pick<Connection, 'receive' | 'close'>;
+  /** @param address the host and port that the program asked for */
+  connect(client: Client, address?: string): Pick<Connection, 'receive' | 'close'>;
 }
 
 /** What the processes of a run share. */
@@ -44,6 +45,8 @@ export class VirtualProcess {
   readonly meter: Meter;
   readonly startedAt: number;
   endedAt: number | undefined;
+  /** The code that the program chose to exit with. A crash is reported as an error instead. */
+  exitCode = 0;
   /** The object that the program knows as `process`. */
   readonly emitter: EventEmitter & { exitCode?: number } = new EventEmitter();
   /** The timers and sockets that keep the process alive. */
@@ -54,6 +57,7 @@ export class VirtualProcess {
   #blockedUntil = 0;
   #quietTurns = 0;
   #isExiting = false;
+  #hasCrashed = false;
   readonly #phases = { timers: [] as Task[], io: [] as Task[], immediates: [] as Task[] };
   /** The rest of the current pass through the phases, last task first. */
   #pass: Task[] = [];
@@ -67,7 +71,7 @@ export class VirtualProcess {
     this.pid = pid;
     this.startedAt = world.scheduler.now;
     this.meter = new Meter((limit) =>
-      world.output.reportLimit(limit, { at: world.scheduler.now, process: this.name, line: this.meter.line }),
+      world.output.reportLimit(limit, { at: world.scheduler.now, ...this.#locate(this.meter.line) }),
     );
   }
 
@@ -130,6 +134,11 @@ export class VirtualProcess {
     });
   }
 
+  /** Tells the reader that the line which is running behaves differently in Node. */
+  addNotice(message: string): void {
+    this.world.output.addNotice({ at: this.now, message, ...this.#locate(this.meter.line) });
+  }
+
   flushOutput(): void {
     for (const stream of ['stdout', 'stderr'] as const) {
       const text = this.#partialLines[stream];
@@ -179,7 +188,7 @@ export class VirtualProcess {
     }
     this.#crash(
       fatal instanceof Error ? `${fatal.name}: ${fatal.message}` : `Uncaught ${inspect(fatal)}`,
-      lineInStack(fatal) ?? fallbackLine,
+      findPosition(this.world.spec.files, fatal) ?? fallbackLine,
     );
   }
 
@@ -199,9 +208,15 @@ export class VirtualProcess {
   exit(code = this.emitter.exitCode ?? 0): void {
     if (!this.#isExiting) {
       this.#isExiting = true;
+      this.emitter.exitCode = code;
       this.attempt(() => this.emitter.emit('exit', code));
-    }
-    this.perform(() => this.kill());
+    } else this.emitter.exitCode = code;
+    // An `exit` listener can still change the code. The operating system keeps its lowest byte.
+    const exitCode = this.#hasCrashed ? 0 : Number(this.emitter.exitCode) & 0xff;
+    this.perform(() => {
+      this.exitCode = exitCode;
+      this.kill();
+    });
     this.meter.isHalted = true;
   }
 
@@ -212,13 +227,13 @@ export class VirtualProcess {
     for (const socket of this.sockets) socket.drop();
   }
 
-  #crash(message: string, line: number): void {
-    const error = {
-      at: this.now,
-      message: message.slice(0, MAX_MESSAGE_LENGTH),
-      process: this.name,
-      ...(line > 0 && { line }),
-    };
+  #locate(position: number): Pick<RunError, 'process' | 'line'> {
+    return { process: this.name, ...describePosition(this.world.spec.files, position) };
+  }
+
+  #crash(message: string, position: number): void {
+    const error = { at: this.now, message: message.slice(0, MAX_MESSAGE_LENGTH), ...this.#locate(position) };
+    this.#hasCrashed = true;
     this.perform(() => this.world.output.errors.push(error));
     this.exit(1);
   }

@@ -64,9 +64,13 @@ export class Sandbox {
           if (lifetime.signal.aborted) return;
           const recordProgress = startWatchdog(lifetime.signal, fail);
           const validate = createMessageValidator();
+          let hasStarted = false;
           listen(this.#output.port1, lifetime.signal, (data) => {
             const message = validate(data);
             recordProgress();
+            const isStartSignal = !hasStarted && message.type === 'progress';
+            hasStarted = true;
+            if (isStartSignal) return;
             if (message.type === 'line') onLine?.(message.line);
             else if (message.type === 'progress') onProgress?.(message.at);
             else if (message.type === 'failure') fail(message.message);

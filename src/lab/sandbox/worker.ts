@@ -22,6 +22,8 @@ async function runAndReport(request: WorkerRequest, port: MessagePort): Promise<
   const send: (message: WorkerMessage) => void = port.postMessage.bind(port);
   const now = performance.now.bind(performance);
   let reportedAt = -Infinity;
+  // The first message tells the page that start-up is over.
+  send({ type: 'progress', at: 0 });
   try {
     const answer = await perform(request, {
       // Not batched: the program's next statement may never return.

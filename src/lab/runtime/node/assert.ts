@@ -1,5 +1,5 @@
-import { dequal } from 'dequal';
 import { inspect } from 'node-inspect-extracted';
+import { isDeepEqual, isDeepStrictEqual } from './deep-equal.ts';
 
 type Message = string | Error;
 
@@ -28,7 +28,7 @@ function comparisons(relation: string, holds: (actual: unknown, expected: unknow
 }
 
 function isMatch(actual: unknown, expected: unknown): boolean {
-  return expected instanceof RegExp ? expected.test(String(actual)) : dequal(actual, expected);
+  return expected instanceof RegExp ? expected.test(String(actual)) : isDeepStrictEqual(actual, expected);
 }
 
 function isExpectedError(error: unknown, expected: unknown): boolean {
@@ -64,7 +64,8 @@ function rejects(action: unknown, expected?: unknown, message: Message = 'Missin
 
 const [equal, notEqual] = comparisons('loosely equal', (a, b) => a == b || Object.is(a, b));
 const [strictEqual, notStrictEqual] = comparisons('equal', Object.is);
-const [deepEqual, notDeepEqual] = comparisons('deeply equal', dequal);
+const [deepEqual, notDeepEqual] = comparisons('loosely deep-equal', isDeepEqual);
+const [deepStrictEqual, notDeepStrictEqual] = comparisons('deeply equal', isDeepStrictEqual);
 const [match, doesNotMatch] = comparisons('match', isMatch);
 const shared = {
   AssertionError,
@@ -72,10 +73,8 @@ const shared = {
   fail,
   strictEqual,
   notStrictEqual,
-  deepEqual,
-  notDeepEqual,
-  deepStrictEqual: deepEqual,
-  notDeepStrictEqual: notDeepEqual,
+  deepStrictEqual,
+  notDeepStrictEqual,
   match,
   doesNotMatch,
   throws,
@@ -85,7 +84,12 @@ const shared = {
   ifError: (value: unknown) =>
     ok(value === null || value === undefined, `ifError got unwanted exception: ${String(value)}`),
 };
-const strict = Object.assign(ok.bind(undefined), shared, { equal: strictEqual, notEqual: notStrictEqual });
+const strict = Object.assign(ok.bind(undefined), shared, {
+  equal: strictEqual,
+  notEqual: notStrictEqual,
+  deepEqual: deepStrictEqual,
+  notDeepEqual: notDeepStrictEqual,
+});
 
 /** The common assertions of `node:assert`, with shorter messages. */
-export const assert = Object.assign(ok.bind(undefined), shared, { equal, notEqual, strict });
+export const assert = Object.assign(ok.bind(undefined), shared, { equal, notEqual, deepEqual, notDeepEqual, strict });

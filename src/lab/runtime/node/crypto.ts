@@ -38,6 +38,40 @@ function wrapHash(state: { update(bytes: Uint8Array): unknown; digest(): Uint8Ar
 
 const createHash = (name: string): Hash => wrapHash(findAlgorithm(name).create());
 
+/** Only `digest`, because the browser's own methods finish in real time, which the virtual clock does not wait for. */
+const subtle = {
+  async digest(algorithm: string | { name: string }, data: ArrayBuffer | ArrayBufferView): Promise<ArrayBuffer> {
+    const bytes = ArrayBuffer.isView(data)
+      ? new Uint8Array(data.buffer, data.byteOffset, data.byteLength)
+      : new Uint8Array(data);
+    return Uint8Array.from(findAlgorithm(typeof algorithm === 'string' ? algorithm : algorithm.name)(bytes)).buffer;
+  },
+  ...Object.fromEntries(
+    'decrypt deriveBits deriveKey encrypt exportKey generateKey importKey sign unwrapKey verify wrapKey'
+      .split(' ')
+      .map((name) => [name, () => Promise.reject(new Error(`The lab has crypto.subtle.digest, but not ${name}.`))]),
+  ),
+};
+
+const WEB_CRYPTO = new Set(['getRandomValues', 'randomUUID', 'subtle']);
+
+/** The global `crypto`. Saved programs may use the functions of `node:crypto` on it, so those work but give a notice. */
+export function createWebCrypto(random: () => number, addNotice: (message: string) => void): object {
+  const webCrypto = {};
+  for (const [name, value] of Object.entries(createCrypto(random))) {
+    const get = (): unknown => {
+      addNotice(`In Node, the global \`crypto\` has no \`${name}\`. Import it from \`node:crypto\`.`);
+      return value;
+    };
+    Object.defineProperty(
+      webCrypto,
+      name,
+      WEB_CRYPTO.has(name) ? { value, writable: true, enumerable: true } : { get },
+    );
+  }
+  return webCrypto;
+}
+
 /** Hashes and seeded random values from `node:crypto`. */
 export function createCrypto(random: () => number): object {
   const below = (limit: number): number => Math.floor(random() * limit);
@@ -47,6 +81,7 @@ export function createCrypto(random: () => number): object {
     return view;
   };
   return {
+    subtle,
     createHash,
     createHmac: (name: string, key: Data) => wrapHash(hmac.create(findAlgorithm(name), toBytes(key))),
     hash: (name: string, data: Data, encoding = 'hex') => createHash(name).update(data).digest(encoding),

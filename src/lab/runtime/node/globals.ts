@@ -2,7 +2,7 @@ import { Buffer } from './buffer.ts';
 import { LIMITS } from '../limits.ts';
 import type { VirtualProcess } from '../virtual-process.ts';
 import { createConsole } from './console.ts';
-import { createCrypto } from './crypto.ts';
+import { createWebCrypto } from './crypto.ts';
 import { createDateGlobals } from './date.ts';
 import { createProcessObject } from './process.ts';
 import { createTimers, type Timers } from './timers.ts';
@@ -45,7 +45,7 @@ export function createGlobals(process: VirtualProcess): Globals {
     Buffer,
     process: processObject,
     console: createConsole(process),
-    crypto: createCrypto(machine.random),
+    crypto: createWebCrypto(machine.random, (message) => process.addNotice(message)),
     Math: extend(Math, { random: machine.random }),
     performance: {
       timeOrigin: startTime + machine.skew + process.startedAt,

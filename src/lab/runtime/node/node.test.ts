@@ -59,6 +59,41 @@ const PROGRAMS = {
     globalThis.shared = '😀'
     export const value = 1
     console.log(process(1)(2), n, new A().f(), shared, typeof import.meta.url, value, Map)`,
+  'deep equality': `
+    import assert from 'node:assert'; import { isDeepStrictEqual } from 'node:util';
+    class Job { id = 1 } class Later extends Date {}
+    const cycle = (n) => { const a = { n }; a.self = a; return a; }, symbol = Symbol();
+    const create = () => [
+      1, '1', 0, -0, NaN, null, undefined, '', [], {}, [1], ['1'], [,], [undefined], { id: 1 }, { id: '1' }, new Job(),
+      { id: undefined }, { [symbol]: 1 }, Object.create(null), new Date(0), new Date(1), structuredClone(new Date(0)), new Later(0),
+      new Error('a'), new Error('b'), new TypeError('a'), new Error('a', { cause: 1 }), Object.assign(new Error('a'), { code: 1 }),
+      /a/, /a/g, new Number(1), new Number(2), new Map([[1, 2], [3, 4]]), new Map([[3, 4], [1, 2]]), new Map([[1, '2'], [3, 4]]),
+      new Map([[{ a: 1 }, new Date(0)]]), new Map([[{ a: 1 }, new Date(1)]]), new Set([{}, { a: 1 }]), new Set([{}, {}]), new Set([1]),
+      new Set(['1']), Buffer.from('a'), Buffer.from('b'), Uint8Array.of(97), Uint8Array.of(1).buffer, Uint8Array.of(2).buffer,
+      new URL('redis://a'), new URL('redis://b'), new WeakMap(), cycle(1), cycle(2), () => {},
+    ];
+    const checks = [assert.deepEqual, assert.deepStrictEqual, assert.strict.deepEqual, (a, b) => assert(isDeepStrictEqual(a, b))];
+    for (const [i, a] of create().entries()) for (const check of checks)
+      console.log(i, create().flatMap((b, j) => { try { check(a, b); return j; } catch { return []; } }).join() || 'none');`,
+  paths: `
+    import path from 'node:path';
+    const paths = ['', '.', '..', '/', 'a', '/a', 'a/', '/a/b.c.js', '../a/./b/..', '.env', 'a//b/', '/../a.'];
+    for (const a of paths) {
+      console.log(JSON.stringify([path.normalize(a), path.dirname(a), path.basename(a, '.js'), path.extname(a), path.parse(a), path.format(path.parse(a))]));
+      console.log(paths.map((b) => [path.join(a, b), path.resolve('/', a, b), path.relative('/' + a, '/' + b)]).join(' '));
+    }`,
+  'a module without imports': `
+    process.nextTick(console.log, 'tick'); Promise.resolve('promise').then(console.log);
+    const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode('a'));
+    await new Promise((done) => setTimeout(done, 5));
+    console.log(Buffer.from(digest).toString('hex'), Object.keys(process.memoryUsage()));`,
+  'a signal by number': `
+    const timer = setTimeout(() => {}, 5000);
+    process.on('SIGTERM', (name) => { console.log(name); clearTimeout(timer); }); process.kill(process.pid, 15);`,
+  createRequire: `
+    import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);
+    import { format } from 'node:util';
+    console.log(format('require(%s)', require('node:path').sep), { require: 1 });`,
   CommonJS: `
     undeclared = require('node:util').format('%i', 1.5); console.log(undeclared); delete undeclared;
     Promise.resolve('promise').then(console.log); process.nextTick(console.log, 'tick');`,

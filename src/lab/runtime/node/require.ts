@@ -1,13 +1,19 @@
 import { Buffer } from './buffer.ts';
 import { loadLibraries, type Libraries } from '../libraries.ts';
+import { explainUnsupported } from '../modules/unsupported.ts';
 import type { VirtualProcess } from '../virtual-process.ts';
 import { assert } from './assert.ts';
+import { createCrypto } from './crypto.ts';
+import { createDotenv } from './dotenv.ts';
 import { events } from './events.ts';
 import type { Globals } from './globals.ts';
+import { path } from './path.ts';
+import type { ProcessObject } from './process.ts';
 import { createTimerPromises } from './timer-promises.ts';
 import { util } from './util.ts';
 
 const BULLMQ_SCRIPT = /^bullmq\/dist\/(?:cjs|esm)\/scripts(?:\/|$)/;
+const PATH_ALIAS = /^(?:[@~]\/|#|src\/)/;
 
 export type Require = (name: string) => unknown;
 
@@ -21,9 +27,11 @@ export function createBuiltins(process: VirtualProcess, globals: Globals): Recor
     'assert/strict': assert.strict,
     buffer: { Buffer, constants: { MAX_STRING_LENGTH: 2 ** 29 - 24 } },
     console: globals.console,
-    crypto: globals.crypto,
+    crypto: { ...createCrypto(process.machine.random), webcrypto: globals.crypto },
     events,
     os: { EOL: '\n', hostname: () => process.name, availableParallelism: () => 1 },
+    path,
+    'path/posix': path,
     perf_hooks: { performance: globals.performance },
     process: globals.process,
     timers: { ...timers, promises },
@@ -33,12 +41,10 @@ export function createBuiltins(process: VirtualProcess, globals: Globals): Recor
   };
 }
 
-/** The `require` of a reader's program. Imports are compiled to it. */
+/** Loads the packages and built-in modules that a program can import. The module loader adds tabs and `node:module`. */
 export function createRequire(process: VirtualProcess, globals: Globals): Require {
-  const builtins: Record<string, unknown> = {
-    ...createBuiltins(process, globals),
-    module: { createRequire: () => importModule },
-  };
+  const builtins = createBuiltins(process, globals);
+  const dotenv = createDotenv(process.world.spec.files, (globals.process as ProcessObject).env);
   let libraries: Libraries | undefined;
 
   function importModule(name: string): unknown {
@@ -48,11 +54,19 @@ export function createRequire(process: VirtualProcess, globals: Globals): Requir
       ? 'scripts'
       : (['bullmq', 'ioredis'] as const).find((known) => known === name);
     if (library) return (libraries ??= loadLibraries(() => process, globals, builtins))[library];
-    const available = ['bullmq', 'ioredis', ...Object.keys(builtins).map((known) => `node:${known}`)].join(', ');
-    const hint = name.startsWith('.') ? ' Each file is a separate process.' : '';
-    throw Object.assign(new Error(`Cannot import '${name}' in the lab.${hint} Available modules: ${available}.`), {
-      code: 'MODULE_NOT_FOUND',
-    });
+    if (name === 'dotenv') return dotenv;
+    if (/^dotenv\/config(?:\.js)?$/.test(name)) {
+      dotenv.config();
+      return {};
+    }
+    const builtinNames = [...Object.keys(builtins), 'module'].toSorted().map((known) => `node:${known}`);
+    const available = ['bullmq', 'ioredis', 'dotenv', ...builtinNames].join(', ');
+    const hint = PATH_ALIAS.test(name)
+      ? ` To import a tab, use a relative path such as './${path.basename(name)}'.`
+      : '';
+    const message =
+      explainUnsupported(name) ?? `Cannot import '${name}' in the lab.${hint} Available modules: ${available}.`;
+    throw Object.assign(new Error(message), { code: 'MODULE_NOT_FOUND' });
   }
   return importModule;
 }

@@ -80,11 +80,10 @@ export class Socket extends EventEmitter {
       this.#close(Object.assign(new Error(`connect ECONNREFUSED ${address}:${port}`), details));
       return;
     }
-    this.#connection = world.network.connect({
-      address: name,
-      send: (bytes) => this.#receive(bytes),
-      hangUp: () => this.#close(),
-    });
+    this.#connection = world.network.connect(
+      { address: name, send: (bytes) => this.#receive(bytes), hangUp: () => this.#close() },
+      `${address}:${port}`,
+    );
     this.#process.enqueue('io', () => {
       if (this.destroyed) return;
       this.connecting = false;

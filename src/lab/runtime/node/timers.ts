@@ -102,6 +102,14 @@ export function createTimers(process: VirtualProcess): Timers {
     }
   }
 
+  function clampDelay(ms = 1): number {
+    if (ms > MAX_DELAY) {
+      const warning = `TimeoutOverflowWarning: ${ms} does not fit into a 32-bit signed integer.\nTimeout duration was set to 1.`;
+      process.nextTick(() => process.write('stderr', `(node:${process.pid}) ${warning}\n`));
+    }
+    return ms >= 1 && ms <= MAX_DELAY ? Math.trunc(ms) : 1;
+  }
+
   const clear: Clear = (timer) => void (timer instanceof Timeout ? timer : pending.get(Number(timer)))?.close();
   return {
     setTimeout: (callback, ms, ...args) => new Timeout('timeout', callback, clampDelay(ms), args),
@@ -111,8 +119,4 @@ export function createTimers(process: VirtualProcess): Timers {
     clearInterval: clear,
     clearImmediate: clear,
   };
-}
-
-function clampDelay(ms = 1): number {
-  return ms >= 1 && ms <= MAX_DELAY ? Math.trunc(ms) : 1;
 }

@@ -1,5 +1,5 @@
-import { dequal } from 'dequal';
 import { format, formatWithOptions, inspect, stripVTControlCharacters } from 'node-inspect-extracted';
+import { isDeepStrictEqual } from './deep-equal.ts';
 
 export const PROMISIFY_CUSTOM = Symbol.for('nodejs.util.promisify.custom');
 
@@ -21,7 +21,7 @@ export const util = {
   TextDecoder,
   TextEncoder,
   promisify: Object.assign(promisify, { custom: PROMISIFY_CUSTOM }),
-  isDeepStrictEqual: dequal,
+  isDeepStrictEqual,
   deprecate: (original: Function): Function => original,
   debuglog: () => (): void => {},
   // Output is not a terminal.
