@@ -10,6 +10,8 @@ interface Slot extends Interval {
   readonly holder: string;
 }
 
+/** What an ordinary round trip looks like, if it is short. */
+const ROUND_TRIPS = new Set<Cause>(['unknown', 'worker-asleep']);
 const BLOCKED_BY_JOBS = new Set<Cause>(['global-concurrency', 'slots-held', 'jobs-ahead', 'children', 'failed-child']);
 
 /** Splits one of a job's spans into consecutive parts with a cause each. A span that is not a wait has none. */
@@ -57,7 +59,7 @@ function accountForQueue(run: Run, job: JobRecord, span: Span, period: Interval,
 
     let reason = findReason({ conditions: [...conditions], activeCount: active.size, held });
     // A worker fills its free slots one round trip at a time.
-    const isFilling = reason.cause === 'unknown' && step.to - lastOvertakenAt < NOTICEABLE;
+    const isFilling = ROUND_TRIPS.has(reason.cause) && step.to - lastOvertakenAt < NOTICEABLE;
     if (isFilling || (reason.cause === 'slots-held' && lastOvertakenAt > -Infinity)) reason = { cause: 'jobs-ahead' };
     parts.add(step, reason, active, taken);
   }
@@ -108,7 +110,7 @@ class Parts {
 
   finish(): WaitPart[] {
     return this.#parts.map((part) =>
-      part.cause === 'unknown' && part.to - part.from < NOTICEABLE ? { ...part, cause: 'round-trip' } : part,
+      ROUND_TRIPS.has(part.cause) && part.to - part.from < NOTICEABLE ? { ...part, cause: 'round-trip' } : part,
     );
   }
 }

@@ -15,6 +15,7 @@ const MAX_RECONNECT_DELAY = 20 * SECOND;
 
 const KINDS: Readonly<Record<WorkerState['state'], Condition['kind']>> = {
   running: 'worker',
+  asleep: 'worker',
   'rate-limited': 'worker',
   'not-started': 'worker-not-started',
   paused: 'worker-paused',
@@ -33,7 +34,7 @@ export function listActive(run: Run, queue: string): Blocker[] {
 
 /** @param dueAt for a delayed job, because each worker judges that by its own clock */
 export function listConditions(run: Run, queue: string, active: readonly Blocker[], dueAt?: number): Condition[] {
-  const { holds, concurrencyLimits = [] } = run.result.record;
+  const { holds, concurrencyLimits = [], busyPeriods = [] } = run.result.record;
   return [
     ...holds
       .filter((hold) => hold.queue === queue)
@@ -43,6 +44,7 @@ export function listConditions(run: Run, queue: string, active: readonly Blocker
     ...concurrencyLimits
       .filter((limit) => limit.queue === queue)
       .map(({ limit, from, to = Infinity }): Condition => ({ kind: 'global-concurrency', limit, from, to })),
+    ...busyPeriods.map((period): Condition => ({ kind: 'event-loop-blocked', ...period })),
     ...listWorkers(run, queue),
     ...listFaults(run, active, dueAt),
   ];
@@ -57,7 +59,7 @@ function listWorkers(run: Run, queue: string): Condition[] {
     const to = state === 'closed' ? Infinity : Math.min(nextChange.get(worker) ?? Infinity, endedAt);
     nextChange.set(worker, from);
     conditions.push({ kind: KINDS[state], process, limit: concurrency, from, to });
-    if (state === 'rate-limited') conditions.push({ kind: 'worker-rate-limited', process, from, to });
+    if (state === 'rate-limited' || state === 'asleep') conditions.push({ kind: `worker-${state}`, process, from, to });
     if (isLast && to < Infinity) conditions.push({ kind: 'process-ended', process, from: to, to: Infinity });
   }
   return conditions;

@@ -93,6 +93,16 @@ function describeGroup(run: Run, job: JobRecord, span: Span, group: Group): Expl
         text: `${worker} was sleeping until the end of a rate limit that it had run into.`,
         lesson: 'rateLimit',
       };
+    case 'worker-asleep':
+      return {
+        text: `${worker} had a free slot but was asleep. An idle worker only checks the queue when Redis wakes it or its sleep times out.`,
+        lesson: 'asleep',
+      };
+    case 'event-loop-blocked':
+      return {
+        text: `Synchronous code was blocking the event loop of ${process}, so its worker could not fill a free slot.`,
+        lesson: 'stalled',
+      };
     case 'global-concurrency': {
       const holders = limit ? `, and it was taken up by ${nameBlockers(group)}` : '';
       return { text: `The queue’s global concurrency was ${limit}${holders}.`, lesson: 'concurrency' };
@@ -122,7 +132,7 @@ function describeGroup(run: Run, job: JobRecord, span: Span, group: Group): Expl
         text:
           span.state === 'waiting-children'
             ? 'The cause is unknown: the record shows no unfinished child.'
-            : 'The cause is unknown. A worker seemed to have a free slot but did not ask for a job, as happens when it is asleep or its event loop is blocked.',
+            : 'The cause is unknown. A worker seemed to have a free slot but did not ask for a job.',
       };
   }
 }

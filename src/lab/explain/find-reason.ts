@@ -45,7 +45,13 @@ export function findReason({ conditions, activeCount, held }: Moment): Reason {
   const free = available.filter(({ process = '' }) => {
     return (held.get(process) ?? 0) < countSlots(available.filter((worker) => worker.process === process));
   });
-  if (free.length > 0) return find(['worker-rate-limited', 'reconnecting'], free) ?? { cause: 'unknown' };
+  if (free.length > 0) {
+    return (
+      find(['event-loop-blocked'], free) ??
+      find(['reconnecting'], free) ??
+      find(['worker-rate-limited', 'worker-asleep'], free) ?? { cause: 'unknown' }
+    );
+  }
   const isKnown = available.every((worker) => worker.limit !== undefined);
   return { cause: 'slots-held', limit: isKnown ? countSlots(available) : undefined };
 }

@@ -15,6 +15,10 @@ export const LESSONS = {
     title: 'Why overdue jobs stay delayed',
     path: '/r4-01/sweep-on-the-workers-path/#why-overdue-jobs-stay-delayed',
   },
+  asleep: {
+    title: 'How an idle worker is woken',
+    path: '/r4-01/sleep-until-the-head/#wake-the-worker-with-a-blocking-pop',
+  },
   promote: { title: 'Run a delayed job now', path: '/r4-01/promote-one-by-name/#run-a-delayed-job-now' },
   reschedule: {
     title: 'Reschedule a delayed job',

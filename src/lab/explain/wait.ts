@@ -22,6 +22,8 @@ export type WorkerCause =
   | 'worker-closed'
   | 'process-ended'
   | 'worker-rate-limited'
+  | 'worker-asleep'
+  | 'event-loop-blocked'
   | 'clock-behind'
   | 'reconnecting';
 

@@ -9,6 +9,7 @@ export interface RunRecord {
   readonly concurrencyLimits?: readonly ConcurrencyLimit[];
   /** Every change to a `Worker`, in order. These come from the processes rather than from Redis. */
   readonly workerStates?: readonly WorkerState[];
+  readonly busyPeriods?: readonly BusyPeriod[];
   /** Adds that were ignored, one entry for each job that they duplicated. */
   readonly duplicates?: readonly Duplicate[];
   /** Every command that changed a key, including those inside scripts. Read them with `decodeWrite`. */
@@ -91,6 +92,13 @@ export interface ConcurrencyLimit {
   readonly to?: number;
 }
 
+/** A period in which a process's own code blocked its event loop. */
+export interface BusyPeriod {
+  readonly process: string;
+  readonly from: number;
+  readonly to: number;
+}
+
 /** It lasts until the same worker's next state, or until its process ends. */
 export interface WorkerState {
   /** With its prefix, but without its database. */
@@ -99,7 +107,8 @@ export interface WorkerState {
   /** Tells the workers of a run apart. */
   readonly worker: number;
   readonly from: number;
-  readonly state: 'not-started' | 'running' | 'rate-limited' | 'paused' | 'closed';
+  /** An `asleep` worker has a free slot and is blocked on the marker key. */
+  readonly state: 'not-started' | 'running' | 'asleep' | 'rate-limited' | 'paused' | 'closed';
   /** Missing if the worker has no handler, so that the program fetches jobs itself. */
   readonly concurrency?: number | undefined;
 }

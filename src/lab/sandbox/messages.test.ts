@@ -19,7 +19,7 @@ test.each([
   { type: 'result', result: { ...result, record: { ...record, jobs: [{}] } } },
   { type: 'result', result: { ...result, notices: [{ at: 0, message: {} }] } },
   { type: 'result', result: { ...result, processes: [{ name: 'a', startedAt: 0, exitCode: '1' }] } },
-  ...['duplicates', 'concurrencyLimits', 'workerStates'].map((field) => ({
+  ...['duplicates', 'concurrencyLimits', 'workerStates', 'busyPeriods'].map((field) => ({
     type: 'result',
     result: { ...result, record: { ...record, [field]: [{ queue: 'bull:mail' }] } },
   })),

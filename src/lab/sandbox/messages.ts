@@ -67,7 +67,7 @@ const workerState = v.object({
   process: text,
   worker: v.number(),
   from: time,
-  state: v.picklist(['not-started', 'running', 'rate-limited', 'paused', 'closed']),
+  state: v.picklist(['not-started', 'running', 'asleep', 'rate-limited', 'paused', 'closed']),
   concurrency: v.optional(v.number()),
 });
 
@@ -78,6 +78,7 @@ const record = v.looseObject({
     v.looseObject({ ...period, kind: v.picklist(['paused', 'rate-limited']), isManual: v.optional(v.boolean()) }),
   ),
   concurrencyLimits: v.optional(v.array(v.object({ ...period, limit: v.number() }))),
+  busyPeriods: v.optional(v.array(v.object({ process: text, from: time, to: v.number() }))),
   workerStates: v.optional(v.array(workerState)),
   duplicates: v.optional(
     v.array(v.object({ queue: text, id: text, reason: v.picklist(['job-id', 'deduplication']), count: time })),
