@@ -76,8 +76,10 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
         </select>
       </Field>
       <div className="lab-program-actions">
-        <Button data-quiet disabled={!draft} onClick={() => workspace.discardDraft(draft!)}>
-          Delete draft
+        <Button data-quiet aria-label="Delete draft" disabled={!draft} onClick={() => workspace.discardDraft(draft!)}>
+          <span>
+            Delete<span className="lab-wide-only"> draft</span>
+          </span>
         </Button>
         <Button onClick={() => workspace.createProgram()}>New program</Button>
         <OpenFile multiple onOpen={(files) => workspace.openFiles(files)} />
