@@ -1,7 +1,7 @@
 import { formatDuration } from '#lib/time.ts';
-import { toText } from '#redis/index.ts';
+import { contentOf, toText } from '#redis/index.ts';
 import type { Keyspace } from '#redis/structures/keyspace.ts';
-import { listEntries, type Entry } from '../../record/list-entries.ts';
+import { entriesOf, type Entry } from '#ui/keys/entries.ts';
 import { clip } from '../describe-error.ts';
 import { START_TIME, type Trial } from '../trial.ts';
 import type { Row, TracedKey } from './trace.ts';
@@ -38,7 +38,7 @@ export function takeSnapshot({ redis: { db }, now }: Trial, jobs: readonly strin
 
 function describeKey(db: Keyspace, key: string, jobs: readonly string[]): TracedKey {
   const value = db.get(key)!;
-  const members = listEntries(value, MAX_SEARCHED)
+  const members = entriesOf(contentOf(value, MAX_SEARCHED))
     .map(toMember)
     .map((member) => ({
       ...member,

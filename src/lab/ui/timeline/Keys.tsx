@@ -52,7 +52,7 @@ export function Keys({ run, at }: { readonly run: Run; readonly at: number }): R
   }, [replay, target, queues, withInternal, start, startTime]);
 
   return (
-    <div className="run-panel run-keys" role="group" aria-label="Keys" aria-busy={snapshot?.at !== target}>
+    <div className="run-panel" role="group" aria-label="Keys" aria-busy={snapshot?.at !== target}>
       <div className="run-toolbar">
         <b>Keys at {formatDuration(snapshot?.at ?? target)}</b>
         {queues.size > 0 && (
