@@ -41,7 +41,7 @@ export function copyValue(node: AnyNode, source: Source, position: number): stri
 }
 
 /** Gives code the quotes and semicolons that the file uses. */
-function restyle(code: string, { nodes, program, file: { source: text } }: Source): string {
+export function restyle(code: string, { nodes, program, file: { source: text } }: Source): string {
   const firstString = nodes.find((node) => node.type === 'Literal' && typeof node.value === 'string');
   const statements = program.body.filter(({ type }) => /^(?:Expression|Variable|Import)/.test(type));
   const omitsSemicolons =
@@ -64,6 +64,13 @@ export function insertBlock(source: Source, position: number, code: string, addi
   return { file: name, from: position, text: isFirst ? `${block}\n\n` : `\n\n${block}${gap}`, additions };
 }
 
+/** Turns a top-level statement into a comment that ends with the reason. */
+export function commentOut(source: Source, statement: AnyNode, reason: string, additions: readonly string[]): Edit {
+  const lineBreak = /^[ \t]*(?:\/\/|\r?\n|$)/.test(source.file.source.slice(statement.end)) ? '' : '\n';
+  const text = `${textOf(statement).replaceAll(/^/gm, '// ')} // ${reason}${lineBreak}`;
+  return { file: source.file.name, from: statement.start, to: statement.end, text, additions };
+}
+
 /** The position after a statement and any comment on its last line. */
 export function after(source: Source, statement: AnyNode | undefined): number {
   const text = source.file.source;
@@ -76,7 +83,7 @@ export function before(source: Source, nodes: readonly AnyNode[]): number {
   if (nodes.length === 0) return source.file.source.trimEnd().length;
   const start = Math.min(...nodes.map((node) => statementOf(node).start));
   const previous = source.program.body.findLast(({ end }) => end <= start);
-  return after(source, previous);
+  return Math.max(after(source, previous), Math.min(afterImports(source), start));
 }
 
 function isPreamble(statement: AnyNode): boolean {
@@ -88,7 +95,10 @@ function isPreamble(statement: AnyNode): boolean {
 export function afterImports(source: Source): number {
   const { body } = source.program;
   const index = body.findIndex((statement) => !isPreamble(statement));
-  return after(source, index === -1 ? body.at(-1) : body[index - 1]);
+  const position = after(source, index === -1 ? body.at(-1) : body[index - 1]);
+  // Stand-ins belong below the imports that they replace.
+  const gap = source.file.source.slice(position, body[index]?.start);
+  return position + (/^[^]*\/\/ Replaced, because .*/.exec(gap)?.[0].length ?? 0);
 }
 
 /** A name that the file neither declares at its top level nor uses. It is added to `taken`. */

@@ -2,13 +2,15 @@ import { LIMITS } from '../runtime/limits.ts';
 import type { ProgramFile } from '../runtime/run-spec.ts';
 import { applyEdits, type Step } from './edits.ts';
 import { callUnusedFunctions } from './steps/calls.ts';
-import { declareConnections, insertConnections } from './steps/connections.ts';
+import { declareConnections, hasConnectionGap, insertConnections } from './steps/connections.ts';
 import { addCounterparts } from './steps/counterparts.ts';
 import { addImports } from './steps/imports.ts';
-import { addLogging } from './steps/logging.ts';
+import { addLogging, printResults } from './steps/logging.ts';
 import { replaceMissingModules, usesOtherLibrary } from './steps/modules.ts';
 import { declareObjects } from './steps/objects.ts';
+import { removeQueueSchedulers } from './steps/queue-scheduler.ts';
 import { addStandIns } from './steps/stand-ins.ts';
+import { summarise } from './summarise.ts';
 import { parseSource } from './syntax/source.ts';
 
 /** Characters in all tabs together. This runs while the reader types, and fragments are far shorter. */
@@ -23,11 +25,11 @@ export interface Completion {
 function complete(files: readonly ProgramFile[]): Completion | undefined {
   let tabs = files.map(parseSource);
   if (tabs.some(usesOtherLibrary)) return undefined;
+  for (const tab of tabs) tab.tabs = tabs;
   const additions: string[] = [];
 
   /** The text is parsed again after each step, so a step treats added code like the reader's. */
   function apply(step: Step): boolean {
-    for (const tab of tabs) tab.tabs = tabs;
     const edits = step(tabs);
     for (const name of new Set(edits.map(({ file }) => file))) {
       const index = tabs.findIndex(({ file }) => file.name === name);
@@ -36,24 +38,25 @@ function complete(files: readonly ProgramFile[]): Completion | undefined {
       const tab = parseSource({ ...file, source: applyEdits(file.source, own) });
       tabs = index === -1 ? [...tabs, tab] : tabs.with(index, tab);
     }
+    for (const tab of tabs) tab.tabs = tabs;
     additions.push(...edits.flatMap((edit) => edit.additions));
     return edits.length > 0;
   }
 
-  const hasReplacedModule = apply(replaceMissingModules);
+  apply(replaceMissingModules);
+  apply(removeQueueSchedulers);
+  const hadConnectionGap = hasConnectionGap(tabs);
   const hasObjects = apply(declareObjects);
-  const described = additions.length;
   apply(addStandIns);
-  // A module's stand-ins are already mentioned, and there can be many of them.
-  if (hasReplacedModule && additions.length - described > 3) additions.splice(described, Infinity, 'other stand-ins');
   apply(callUnusedFunctions);
   const hasCounterparts = apply(addCounterparts);
-  apply((current) => insertConnections(current, hasObjects || hasCounterparts));
+  apply((current) => insertConnections(current, hasObjects || hasCounterparts, hadConnectionGap));
   apply(declareConnections);
   apply(addImports);
   if (additions.length === 0) return undefined;
   apply(addLogging);
-  return { files: tabs.map(({ file }) => file), additions: [...new Set(additions)] };
+  apply(printResults);
+  return { files: tabs.map(({ file }) => file), additions: summarise(additions) };
 }
 
 /**

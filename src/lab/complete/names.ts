@@ -75,7 +75,8 @@ export type Role = 'queue' | 'worker' | 'events' | 'flow' | 'job' | 'client' | '
 
 function isConnectionOption(use: Identifier): boolean {
   const parent = parentOf(use);
-  if (parent?.type === 'NewExpression') return /^(?:IO)?Redis$/i.test(textOf(parent.callee)) && !/ur[il]|port|host/i.test(use.name);
+  if (parent?.type === 'NewExpression')
+    return /^(?:IO)?Redis$/i.test(textOf(parent.callee)) && !/ur[il]|port|host/i.test(use.name);
   if (parent?.type === 'SpreadElement') return /connection|redis/i.test(use.name);
   return parent?.type === 'Property' && keyOf(parent) === 'connection';
 }
@@ -110,7 +111,9 @@ export function roleOf(name: string, uses: readonly Identifier[]): Role {
   if (/^job$|[a-z]Job$/.test(name) && hasMembers && !methods.some((method) => /^(?:start|stop)$/.test(method))) {
     return 'job';
   }
-  const isCommonCommand = methods.some((method) => /^(?:get|set|del|multi|pipeline|publish|subscribe|eval)$/.test(method));
+  const isCommonCommand = methods.some((method) =>
+    /^(?:get|set|del|multi|pipeline|publish|subscribe|eval)$/.test(method),
+  );
   return (REDIS_NAME.test(name) && methods.length > 0) || (name === 'client' && isCommonCommand) ? 'client' : 'other';
 }
 

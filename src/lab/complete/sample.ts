@@ -1,12 +1,23 @@
 import { toLiteral } from './edits.ts';
 import type { Shape } from './shape.ts';
 
+const HOST = "process.env.REDIS_HOST ?? '127.0.0.1'";
+const PORT = 'Number(process.env.REDIS_PORT ?? 6379)';
+export const REDIS_OPTIONS = [`host: ${HOST}`, `port: ${PORT}`];
+
+const CLIENT_METHOD = /^(?:quit|disconnect|duplicate|on|set|ping|zadd|hset|incr)$/;
+
 /** Plausible values, by the last words of a name. The first match wins. */
 const VALUES: readonly (readonly [RegExp, string])[] = [
   [/^(?:is|has|should|was) .*(?:err|fail|limit|abort|cancel|stop|clos|shut)|^(?:err|error|failed)$|\bfail$/, 'false'],
   [/^(?:is|has|should|can|was) |\b(?:ok|success|enabled|valid)$/, 'true'],
   [/\b(?:email|email address|to|from|recipient)$/, "'ada@example.com'"],
-  [/\bredis ur[il]$/, "'redis://127.0.0.1:6379'"],
+  [/\bredis ur[il]$/, "process.env.REDIS_URL ?? 'redis://127.0.0.1:6379'"],
+  [/^(?:connection|redis)$/, `{ ${REDIS_OPTIONS.join(', ')} }`],
+  [/\bredis (?:host|hostname)$/, HOST],
+  [/\bredis port$/, PORT],
+  [/\bredis (?:password|pass|username|user|tls)$/, 'undefined'],
+  [/\b(?:db|redis database)$/, '0'],
   [/\b(?:ur[il]|link|endpoint|webhook)$/, "'https://example.com/1'"],
   [/\bhost$/, "'127.0.0.1'"],
   [/\bport$/, '6379'],
@@ -31,14 +42,17 @@ export const toKebabCase = (name: string): string => wordsOf(name).replaceAll(' 
 
 const indent = (code: string): string => code.replaceAll(/^/gm, '  ');
 
-function plainValue(name: string, { type, alias, comparisons }: Shape): string {
+function plainValue(name: string, path: string, { type, alias, comparisons }: Shape): string {
   const [compared] = comparisons;
   if (compared !== undefined && compared !== '') return toLiteral(compared);
-  if (type === 'object') return '{}';
-  const known = [name, alias ?? ''].map((word) => VALUES.find(([pattern]) => pattern.test(wordsOf(word)))?.[1]);
+  const isRedisSetting = /redis/i.test(path);
+  const known = [...(isRedisSetting ? [`redis ${name}`] : []), name, alias ?? ''].map(
+    (word) => VALUES.find(([pattern]) => pattern.test(wordsOf(word)))?.[1],
+  );
   const value = known.find(Boolean);
-  if (type === 'number') return value && /^\d|Date/.test(value) ? value : '3';
-  if (type === 'string' && !value?.startsWith("'")) return toLiteral(toKebabCase(name));
+  if (type === 'object') return value?.startsWith('{') ? value : '{}';
+  if (type === 'number') return value && /^\d|Date|Number/.test(value) ? value : '3';
+  if (type === 'string' && !value?.endsWith("'")) return toLiteral(toKebabCase(name));
   if (type === 'boolean' && !value) return 'true';
   return value ?? toLiteral(`${toKebabCase(name).replace(/-id$/, '')}-1`);
 }
@@ -71,6 +85,8 @@ export function sampleValue(name: string, shape: Shape, wait: string, path = nam
     ];
     return fields.length === 0 ? 'class {}' : `class {\n${indent(fields.join('\n'))}\n}`;
   }
+  const isClient = /connection|redis/i.test(name) && [...properties.keys()].some((key) => CLIENT_METHOD.test(key));
+  if (isClient) return `new Redis({ ${REDIS_OPTIONS.join(', ')}, maxRetriesPerRequest: null })`;
   const entries = members(shape).map(([key, value]) => `${key}: ${value}`);
   const line = `{ ${entries.join(', ')} }`;
   const object = line.length > 70 || line.includes('\n') ? `{\n${indent(entries.join(',\n'))},\n}` : line;
@@ -81,5 +97,5 @@ export function sampleValue(name: string, shape: Shape, wait: string, path = nam
   if (properties.size > 0) return object;
   if (tuple) return `[${tuple.map(([part, partShape]) => sampleValue(part, partShape, wait)).join(', ')}]`;
   if (item && shape.type !== 'string') return `[${sampleValue(item.alias ?? name.replace(/s$/, ''), item, wait)}]`;
-  return plainValue(name, shape);
+  return plainValue(name, path, shape);
 }

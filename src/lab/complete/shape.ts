@@ -7,7 +7,7 @@ import { asMethodCall, isFunction, keyOf, parentOf } from './syntax/tree.ts';
 export interface Shape {
   readonly properties: Map<string, Shape>;
   /** Constants that it is compared with. */
-  readonly comparisons: Set<string | number>;
+  comparisons: Set<string | number>;
   /** What a call returns, if it is called. */
   result?: Shape;
   /** Its items, if it is iterated. */
@@ -27,6 +27,9 @@ const STRING_METHOD = /^(?:to(?:Upper|Lower)Case|trim|split|replace(?:All)?|(?:s
 const MAX_DEPTH = 40;
 
 const createShape = (): Shape => ({ properties: new Map(), comparisons: new Set() });
+
+const constantsOf = (nodes: readonly (AnyNode | null | undefined)[]): (string | number)[] =>
+  nodes.flatMap((node) => (node && constantOf(node)) ?? []);
 
 function property(shape: Shape, key: string): Shape {
   if (!shape.properties.has(key)) shape.properties.set(key, createShape());
@@ -96,10 +99,6 @@ export function inferShape(uses: readonly AnyNode[], patterns: readonly AnyNode[
     const parent = parentOf(node);
     if (!parent || seen.has(node) || depth > MAX_DEPTH) return;
     seen.add(node);
-    const compare = (other: AnyNode | null | undefined): void => {
-      const constant = other ? constantOf(other) : undefined;
-      if (constant !== undefined) shape.comparisons.add(constant);
-    };
     if (parent.type === 'ReturnStatement' || isFunction(parent)) shape.isAwaited = true;
     else if (!/^(?:Await|Chain)Expression$|^ExpressionStatement$/.test(parent.type)) shape.isRead = true;
     switch (parent.type) {
@@ -127,11 +126,15 @@ export function inferShape(uses: readonly AnyNode[], patterns: readonly AnyNode[
         if (parent.left.type !== 'VariableDeclaration') return;
         return bind(parent.left.declarations[0]?.id, (shape.item ??= createShape()), depth);
       case 'SwitchStatement':
-        return parent.cases.forEach(({ test }) => compare(test));
+        // The first case is a better place to start than a loop's condition for stopping.
+        shape.comparisons = new Set([...constantsOf(parent.cases.map(({ test }) => test)), ...shape.comparisons]);
+        return;
       case 'BinaryExpression':
         if (parent.operator === 'instanceof') shape.isClass ||= parent.right === node;
-        else if (/^[!=]=/.test(parent.operator)) compare(parent.left === node ? parent.right : parent.left);
-        else if (/^[-*/%<>]/.test(parent.operator)) shape.type = 'number';
+        else if (/^[!=]=/.test(parent.operator)) {
+          for (const constant of constantsOf([parent.left === node ? parent.right : parent.left]))
+            shape.comparisons.add(constant);
+        } else if (/^[-*/%<>]/.test(parent.operator)) shape.type = 'number';
         return;
       case 'ClassDeclaration':
       case 'ClassExpression':

@@ -98,16 +98,23 @@ export function copyAddress(
 /** Code runs when the program starts, only in response to a job, or never. */
 export type Reach = 'start' | 'job' | 'never';
 
-/** Every use of a function, in any tab, other than an export. Undefined if it has no name. */
+/** Every use of a function or class, in any tab, other than an export. Undefined if it has no name. */
 function usesOf(fn: AnyNode, tabs: readonly Source[]): AnyNode[] | undefined {
   const parent = parentOf(fn);
-  const id = fn.type === 'FunctionDeclaration' ? fn.id : parent?.type === 'VariableDeclarator' ? parent.id : undefined;
+  const id =
+    fn.type === 'FunctionDeclaration' || fn.type === 'ClassDeclaration'
+      ? fn.id
+      : parent?.type === 'VariableDeclarator'
+        ? parent.id
+        : undefined;
   if (id?.type !== 'Identifier') return undefined;
   const elsewhere = tabs.flatMap(({ nodes, topLevel, bindings }) =>
     bindings.has(id)
       ? []
       : [
-          ...[...topLevel.values()].flatMap((binding) => (resolve(binding.id) === fn ? binding.references : [])),
+          ...[...topLevel.values()].flatMap((binding) =>
+            resolve(binding.id) === fn || resolve(binding.id) === id ? binding.references : [],
+          ),
           ...nodes.filter((node) => node.type === 'MemberExpression' && keyOf(node) === id.name),
         ],
   );
@@ -125,11 +132,13 @@ export function reachOf(node: AnyNode, tabs: readonly Source[], seen = new Set<A
   if (isFunction(node) || node.type === 'Identifier') {
     const { method = '', call, object } = asMethodCall(parent) ?? {};
     if (parent.type === 'NewExpression' && classOf(parent.callee) === 'Worker') return 'job';
-    if (method === 'on' && object && /^(?:Worker|QueueEvents)$/.test(asInstance(resolve(object))?.kind ?? '')) return 'job';
+    if (method === 'on' && object && /^(?:Worker|QueueEvents)$/.test(asInstance(resolve(object))?.kind ?? ''))
+      return 'job';
     // The lab has no HTTP, so nothing calls a route's handler.
-    if (/^(?:get|post|put|patch|delete|all)$/.test(method) && /^['"`]\//.test(textOf(call!.arguments[0]!))) return 'never';
+    if (/^(?:get|post|put|patch|delete|all)$/.test(method) && /^['"`]\//.test(textOf(call!.arguments[0]!)))
+      return 'never';
   }
-  const uses = isFunction(node) ? usesOf(node, tabs) : undefined;
+  const uses = isFunction(node) || node.type === 'ClassDeclaration' ? usesOf(node, tabs) : undefined;
   if (!uses) return reachOf(parent, tabs, seen);
   if (seen.has(node)) return 'never';
   seen.add(node);

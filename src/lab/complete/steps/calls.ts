@@ -4,9 +4,41 @@ import { before, insertBlock, waitFor, type Step } from '../edits.ts';
 import { sampleValue } from '../sample.ts';
 import { inferShape } from '../shape.ts';
 import { sourceOf } from '../syntax/source.ts';
-import { ancestorsOf, isFunction, variableOf } from '../syntax/tree.ts';
+import { ancestorsOf, isFunction, variableOf, type FunctionNode } from '../syntax/tree.ts';
 import { WORK_MS } from '../templates.ts';
 import { findInstances, findProducers, reachOf } from '../usage.ts';
+
+/** Undefined if the function takes a queue or a connection, which cannot be made up. */
+function sampleArguments(fn: FunctionNode | undefined): string | undefined {
+  const parameters = fn?.params ?? [];
+  if (parameters.some((node) => node.type === 'Identifier' && /(?:queue|connection|redis|client)$/i.test(node.name))) {
+    return undefined;
+  }
+  return parameters
+    .slice(0, parameters.findLastIndex(({ type }) => !/^(?:Assignment|Rest)/.test(type)) + 1)
+    .map((parameter) => {
+      const shape = inferShape([], [parameter]);
+      return sampleValue(shape.alias ?? 'options', shape, waitFor(sourceOf(parameter), WORK_MS));
+    })
+    .join(', ');
+}
+
+/** A call to a top-level function, or to a method of a top-level class. */
+function describeCall(fn: FunctionNode): { name: string; text: string } | undefined {
+  const values = sampleArguments(fn);
+  if (values === undefined) return undefined;
+  const [method, , owner] = ancestorsOf(fn);
+  if (method?.type !== 'MethodDefinition' || owner?.type !== 'ClassDeclaration' || !owner.id) {
+    const name = variableOf(fn) ?? fn.id?.name;
+    return name && sourceOf(fn).topLevel.has(name) ? { name, text: `${name}(${values})` } : undefined;
+  }
+  if (method.kind === 'constructor') return { name: owner.id.name, text: `new ${owner.id.name}(${values})` };
+  const constructor = owner.body.body.find((part) => part.type === 'MethodDefinition' && part.kind === 'constructor');
+  const needed = sampleArguments(constructor?.type === 'MethodDefinition' ? constructor.value : undefined);
+  if (method.key.type !== 'Identifier' || (!method.static && needed === undefined)) return undefined;
+  const object = method.static ? owner.id.name : `new ${owner.id.name}(${needed})`;
+  return { name: method.key.name, text: `${object}.${method.key.name}(${values})` };
+}
 
 /** Calls the functions that start workers or add jobs, if nothing else in the program does either. */
 export const callUnusedFunctions: Step = (tabs) => {
@@ -20,20 +52,10 @@ export const callUnusedFunctions: Step = (tabs) => {
     });
   });
   return [...new Set(unused)].flatMap((fn) => {
-    if (!isFunction(fn)) return [];
+    const call = isFunction(fn) ? describeCall(fn) : undefined;
+    if (!call) return [];
     const source = sourceOf(fn);
-    const name = variableOf(fn) ?? fn.id?.name;
-    if (!name || !source.topLevel.has(name)) return [];
-    const values = fn.params
-      .slice(0, fn.params.findLastIndex(({ type }) => !/^(?:Assignment|Rest)/.test(type)) + 1)
-      .map((parameter) => {
-        const shape = inferShape([], [parameter]);
-        return sampleValue(shape.alias ?? 'options', shape, waitFor(source, WORK_MS));
-      });
-    // A function that takes a queue or a connection cannot be given made-up arguments.
-    const needsRealValue = fn.params.some((parameter) => parameter.type === 'Identifier' && /queue$|connection|redis/i.test(parameter.name));
-    if (needsRealValue) return [];
-    const block = `// Added: a call, because nothing else runs this function.\n${name}(${values.join(', ')});`;
-    return insertBlock(source, before(source, []), block, [`a call to ${code(name)}`]);
+    const block = `// Added: a call, because nothing else runs this code.\n${call.text};`;
+    return insertBlock(source, before(source, []), block, [`a call to ${code(call.name)}`]);
   });
 };

@@ -1,12 +1,11 @@
 import type { AnyNode } from 'acorn';
 import { afterImports, claimName, insertBlock, type Edit, type Step } from '../edits.ts';
 import { findMissingNames } from '../names.ts';
+import { REDIS_OPTIONS } from '../sample.ts';
 import { bindingOf, isAvailableAt, propertyOf, resolve } from '../syntax/resolve.ts';
 import { sourceOf, textOf, type Source } from '../syntax/source.ts';
 import { methodCallsIn, statementOf } from '../syntax/tree.ts';
 import { findInstances, keyOfAddress, OPTIONS_INDEX, type Instance } from '../usage.ts';
-
-const ADDRESS = ["host: process.env.REDIS_HOST ?? '127.0.0.1'", 'port: Number(process.env.REDIS_PORT ?? 6379)'];
 
 /** Whether all of an object's properties can be read from the text. */
 function isLiteral(node: AnyNode, depth = 0): boolean {
@@ -40,29 +39,34 @@ function chooseConnection(instance: Instance, all: readonly Instance[]): string 
       (sourceOf(node) === source || node.type === 'ObjectExpression'),
   );
   if (!chosen) {
-    const isFree = !source.nodes.some((node) => node.type === 'Identifier' && node.name === 'connection' && bindingOf(node));
+    const isFree = !source.nodes.some(
+      (node) => node.type === 'Identifier' && node.name === 'connection' && bindingOf(node),
+    );
     return isFree ? 'connection' : claimName(source, 'redisConnection');
   }
   const text = textOf(chosen);
   const value = resolve(chosen);
-  const isClosed = methodCallsIn(source.nodes).some(({ object, method }) => /^(?:quit|disconnect)$/.test(method) && textOf(object) === text);
+  const isClosed = methodCallsIn(source.nodes).some(
+    ({ object, method }) => /^(?:quit|disconnect)$/.test(method) && textOf(object) === text,
+  );
   const retries = value.type === 'NewExpression' && !/maxRetriesPerRequest:\s*null/.test(textOf(value));
   // A worker refuses a client that limits its retries, and it cannot use one that has been closed.
   const needsOwn = (instance.kind === 'Worker' || instance.kind === 'QueueEvents') && (isClosed || retries);
   return needsOwn ? `{ ...${text}.options, maxRetriesPerRequest: null }` : text;
 }
 
-function insertOption(instance: Instance, connection: string): Edit {
+function insertOption(instance: Instance, connection: string, additions: readonly string[]): Edit {
   const { kind, node, options } = instance;
   const { name: file, source: text } = sourceOf(node).file;
   const option = connection === 'connection' ? connection : `connection: ${connection}`;
-  const additions = ['a connection'];
   if (options?.type === 'ObjectExpression') {
     const space = /^\s*/.exec(text.slice(options.start + 1))?.[0] ?? '';
-    const inserted = options.properties.length === 0 && !space ? ` ${option} ` : `${space}${option},${space ? '' : ' '}`;
+    const inserted =
+      options.properties.length === 0 && !space ? ` ${option} ` : `${space}${option},${space ? '' : ' '}`;
     return { file, from: options.start + 1, text: inserted, additions };
   }
-  if (options) return { file, from: options.start, to: options.end, text: `{ ${option}, ...${textOf(options)} }`, additions };
+  if (options)
+    return { file, from: options.start, to: options.end, text: `{ ${option}, ...${textOf(options)} }`, additions };
   const last = node.arguments.at(-1);
   if (!last) return { file, from: node.end - 1, text: `{ ${option} }`, additions };
   const padding = ', null'.repeat(OPTIONS_INDEX[kind] - node.arguments.length);
@@ -72,13 +76,20 @@ function insertOption(instance: Instance, connection: string): Edit {
   return { file, from, text: `${padding}, { ${option} }`, additions };
 }
 
-/** Gives a connection to everything that has none. */
-export function insertConnections(tabs: readonly Source[], hasAddedCode: boolean): Edit[] {
+export const hasConnectionGap = (tabs: readonly Source[]): boolean => findInstances(tabs).some(lacksConnection);
+
+/**
+ * Gives a connection to everything that has none.
+ * @param hadGap whether that includes the reader's own code, and so deserves a mention
+ */
+export function insertConnections(tabs: readonly Source[], hasAddedCode: boolean, hadGap: boolean): Edit[] {
   const all = findInstances(tabs);
   const lacking = all.filter(lacksConnection);
   // A queue connects to localhost by default. It is changed only so that it stays on the same server as the rest.
   if (!hasAddedCode && !lacking.some(({ kind }) => kind === 'Worker' || kind === 'QueueEvents')) return [];
-  return lacking.map((instance) => insertOption(instance, chooseConnection(instance, all)));
+  return lacking.map((instance) =>
+    insertOption(instance, chooseConnection(instance, all), hadGap ? ['a connection'] : []),
+  );
 }
 
 /** Declares connection options and ioredis clients. */
@@ -87,7 +98,8 @@ export const declareConnections: Step = (tabs) =>
     const usesBullMq = findInstances(tabs).length > 0;
     const declarations = findMissingNames(source).flatMap(({ name, role }) => {
       if (role !== 'client' && role !== 'connection') return [];
-      const options = role === 'client' && usesBullMq ? [...ADDRESS, 'maxRetriesPerRequest: null'] : ADDRESS;
+      const options =
+        role === 'client' && usesBullMq ? [...REDIS_OPTIONS, 'maxRetriesPerRequest: null'] : REDIS_OPTIONS;
       const object = `{\n${options.map((option) => `  ${option},\n`).join('')}}`;
       return `const ${name} = ${role === 'client' ? `new Redis(${object})` : object};`;
     });

@@ -4,9 +4,28 @@ import { LIMITS } from '../../runtime/limits.ts';
 import { after, before, claimName, insertBlock, waitFor, type Edit, type Step } from '../edits.ts';
 import { importOf, resolve } from '../syntax/resolve.ts';
 import { parseSource, sourceOf, textOf, type Source } from '../syntax/source.ts';
-import { ancestorsOf, asMethodCall, isFunction, isInFunction, methodCallsIn, parentOf, statementOf, variableOf } from '../syntax/tree.ts';
+import {
+  ancestorsOf,
+  asMethodCall,
+  isFunction,
+  isInFunction,
+  methodCallsIn,
+  parentOf,
+  statementOf,
+  variableOf,
+} from '../syntax/tree.ts';
 import { jobShapeOf, sampleJobs, WORK_MS, workerCode } from '../templates.ts';
-import { classOf, copyAddress, findInstances, findProducers, keyOfAddress, queueNameOf, reachOf, type Instance, type QueueAddress } from '../usage.ts';
+import {
+  classOf,
+  copyAddress,
+  findInstances,
+  findProducers,
+  keyOfAddress,
+  queueNameOf,
+  reachOf,
+  type Instance,
+  type QueueAddress,
+} from '../usage.ts';
 
 const labelOf = (address: QueueAddress): string => code(queueNameOf(address) ?? textOf(address.name));
 
@@ -45,10 +64,14 @@ function addWorker(address: QueueAddress, tabs: readonly Source[]): Edit[] {
   const block = ({ name, options }: { name: string; options: string }, source: Source): string =>
     `// Added: a worker, so that the jobs run.\n${workerCode(name, options, waitFor(source, WORK_MS))}`;
   // A module's worker would start in every process that imports it, so a tab that adds jobs is preferred.
-  const producer = findProducers(tabs).find((found) => found.address && keyOfAddress(found.address) === keyOfAddress(address));
+  const producer = findProducers(tabs).find(
+    (found) => found.address && keyOfAddress(found.address) === keyOfAddress(address),
+  );
   for (const source of new Set([producer ? sourceOf(producer.node) : home, home])) {
     if (exitsEarly(source) || !canConstruct(source, 'Worker')) continue;
-    const waits = findWaits(source).filter((node) => source !== home || node.start > address.name.start || isInFunction(address.name));
+    const waits = findWaits(source).filter(
+      (node) => source !== home || node.start > address.name.start || isInFunction(address.name),
+    );
     const position = before(source, waits);
     const copy = copyAddress(address, source, position);
     if (copy) return [insertBlock(source, position, block(copy, source), additions)];
@@ -66,7 +89,10 @@ function addProducer(instance: Instance, address: QueueAddress, all: readonly In
   const isWorker = instance.kind === 'Worker';
   // Jobs must be there before the worker is stopped or asked for one.
   const stops = methodCallsIn(source.nodes)
-    .filter(({ call, object, method }) => /^(?:close|pause|run|getNextJob)$/.test(method) && !isInFunction(call) && resolve(object) === instance.node)
+    .filter(
+      ({ call, object, method }) =>
+        /^(?:close|pause|run|getNextJob)$/.test(method) && !isInFunction(call) && resolve(object) === instance.node,
+    )
     .map(({ call }) => call);
   const isInspected = instance.kind === 'Queue' && !isInFunction(instance.node);
   const position = isInspected ? after(source, statementOf(instance.node)) : before(source, stops);
@@ -97,7 +123,9 @@ function addProducer(instance: Instance, address: QueueAddress, all: readonly In
 type Addressed<T> = T & { readonly address: QueueAddress };
 
 /** The first item for each queue. */
-function byQueue<T extends { readonly address: QueueAddress | undefined }>(items: readonly T[]): Map<string, Addressed<T>> {
+function byQueue<T extends { readonly address: QueueAddress | undefined }>(
+  items: readonly T[],
+): Map<string, Addressed<T>> {
   const found = new Map<string, Addressed<T>>();
   for (const item of items) {
     const { address } = item;
@@ -115,7 +143,8 @@ export const addCounterparts: Step = (tabs) => {
   const others = byQueue(instances.filter(({ kind }) => kind !== 'Worker'));
   const started = byQueue(starters);
   const fed = byQueue(producers.filter(({ reach }) => reach !== 'never'));
-  const isComputed = ({ address }: { address: QueueAddress | undefined }): boolean => !address || queueNameOf(address) === undefined;
+  const isComputed = ({ address }: { address: QueueAddress | undefined }): boolean =>
+    !address || queueNameOf(address) === undefined;
 
   const idle = [...workers].filter(([key]) => !(starters.length > 0 ? fed : started).has(key));
   // With no producer to go by, the queues that the program opens show which ones it means.
@@ -124,7 +153,9 @@ export const addCounterparts: Step = (tabs) => {
   // A worker on one queue and jobs on another is a mistake that the reader needs to see.
   if (unserved.length > 0 && idle.some(([key]) => starters.length > 0 || !others.has(key))) return [];
 
-  const hasSubclass = tabs.some(({ nodes }) => nodes.some((node) => 'superClass' in node && node.superClass && classOf(node.superClass)));
+  const hasSubclass = tabs.some(({ nodes }) =>
+    nodes.some((node) => 'superClass' in node && node.superClass && classOf(node.superClass)),
+  );
   if (hasSubclass) return [];
   const hasUnknownQueue = starters.some(({ address }) => !address);
   const isBare = workers.size === 0 && starters.length === 0;
@@ -132,10 +163,14 @@ export const addCounterparts: Step = (tabs) => {
   const needJobs = isBare ? [...others] : starters.some(isComputed) ? [] : downstream.length > 0 ? downstream : idle;
   const mayServeAny = [...workers].some(([key, worker]) => isComputed(worker) && !fed.has(key) && starters.length > 0);
   const withJobs = [...fed, ...(isBare || (hasUnknownQueue && workers.size === 0) ? others : [])];
-  const needWorkers = withJobs.filter(([key, item]) => !workers.has(key) && !mayServeAny && !(isComputed(item) && workers.size > 0));
+  const needWorkers = withJobs.filter(
+    ([key, item]) => !workers.has(key) && !mayServeAny && !(isComputed(item) && workers.size > 0),
+  );
   const taken = new Set<string>();
   return [
-    ...[...new Map<string, { address: QueueAddress }>(needWorkers).values()].flatMap(({ address }) => addWorker(address, tabs)),
+    ...[...new Map<string, { address: QueueAddress }>(needWorkers).values()].flatMap(({ address }) =>
+      addWorker(address, tabs),
+    ),
     ...needJobs.flatMap(([, instance]) => addProducer(instance, instance.address, instances, taken)),
   ];
 };

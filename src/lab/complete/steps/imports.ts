@@ -28,7 +28,9 @@ function importInto(source: Source): Edit[] {
   });
   if (wanted.length === 0) return [];
   const { isCommonJs, file } = source;
-  const additions = [`${wanted.length === 1 ? 'an import' : 'imports'} of ${list(wanted.map(({ local }) => code(local)))}`];
+  const additions = [
+    `${wanted.length === 1 ? 'an import' : 'imports'} of ${list(wanted.map(({ local }) => code(local)))}`,
+  ];
   const edits: Edit[] = [];
   const lines: string[] = [];
   const addLine = (names: string, module: string): number =>

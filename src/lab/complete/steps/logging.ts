@@ -1,8 +1,16 @@
 import type { AnyNode } from 'acorn';
-import { after, insertBlock, type Step } from '../edits.ts';
+import { after, insertBlock, restyle, type Step } from '../edits.ts';
 import { nodesWithin, resolve } from '../syntax/resolve.ts';
 import { sourceOf, textOf } from '../syntax/source.ts';
-import { isFunction, isInFunction, methodCallsIn, parentOf, statementOf, variableOf } from '../syntax/tree.ts';
+import {
+  asMethodCall,
+  isFunction,
+  isInFunction,
+  methodCallsIn,
+  parentOf,
+  statementOf,
+  variableOf,
+} from '../syntax/tree.ts';
 import { findInstances } from '../usage.ts';
 
 /** Whether a handler, or a function that it calls, prints something. */
@@ -33,6 +41,30 @@ export const addLogging: Step = (tabs) => {
       return insertBlock(source, after(source, statementOf(node)), block, additions);
     }
     const text = [comment, ...listeners].map((line) => `\n  ${line}`).join('');
-    return { file: source.file.name, from: node.end, text, additions };
+    return { file: source.file.name, from: node.end, text: restyle(text, source), additions };
   });
 };
+
+/** These return whole jobs, which would fill the console. */
+const JOB_GETTER = /^get(?:Jobs?|NextJob|Flow|Waiting(?:Children)?|Active|Delayed|Completed|Failed|Prioritized)$/;
+const QUERY = /^(?:get|is|count|export|mget|hm?get|[zlx](?:rev)?ran|zscore|[zs]card|smembers|ttl)/;
+
+/** Prints the answers that a fragment asks for and then leaves unused. */
+export const printResults: Step = (tabs) =>
+  tabs.flatMap((source) =>
+    [...source.topLevel].flatMap(([name, { id, references }]) => {
+      const declarator = parentOf(id);
+      const value = declarator?.type === 'VariableDeclarator' ? declarator.init : undefined;
+      const method = value?.type === 'AwaitExpression' ? (asMethodCall(value.argument)?.method ?? '') : '';
+      const statement = statementOf(id);
+      const isUnused = references.length === 0 && statement.type === 'VariableDeclaration';
+      if (!isUnused || !QUERY.test(method) || JOB_GETTER.test(method)) return [];
+      const text = restyle(`\nconsole.log({ ${name} });`, source) + ' // Added, to show the result.';
+      return {
+        file: source.file.name,
+        from: after(source, statement),
+        text,
+        additions: ['a log line for each result'],
+      };
+    }),
+  );

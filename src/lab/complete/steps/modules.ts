@@ -1,7 +1,7 @@
 import { code } from '#ui/words.ts';
-import type { Edit, Step } from '../edits.ts';
+import { commentOut, type Edit, type Step } from '../edits.ts';
 import { findTab, moduleOf } from '../syntax/resolve.ts';
-import { textOf, type Source } from '../syntax/source.ts';
+import type { Source } from '../syntax/source.ts';
 import { statementOf } from '../syntax/tree.ts';
 
 /** Node's own modules are not replaced, whether or not the lab has them. */
@@ -27,9 +27,6 @@ export const replaceMissingModules: Step = (tabs) =>
           : statement.start === node.start;
       if (!isAlone) return [];
       const reason = module.startsWith('.') ? 'no tab provides it' : 'the lab does not have it';
-      const lineBreak = /^[ \t]*(?:\/\/|\r?\n|$)/.test(source.file.source.slice(statement.end)) ? '' : '\n';
-      const text = `${textOf(statement).replaceAll(/^/gm, '// ')} // Replaced, because ${reason}.${lineBreak}`;
-      const additions = [`a stand-in for ${code(module)}`];
-      return [{ file: source.file.name, from: statement.start, to: statement.end, text, additions }];
+      return [commentOut(source, statement, `Replaced, because ${reason}.`, [`a stand-in for ${code(module)}`])];
     }),
   );

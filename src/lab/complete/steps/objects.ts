@@ -48,7 +48,8 @@ function inferAddress(missing: MissingName, source: Source, position: number): {
   const unclaimed = known.filter(
     (address) =>
       !isQueue ||
-      (!declared.includes(keyOfAddress(address)) && !queues.some((queue) => isSimilar(stemOf(queue), queueNameOf(address)))),
+      (!declared.includes(keyOfAddress(address)) &&
+        !queues.some((queue) => isSimilar(stemOf(queue), queueNameOf(address)))),
   );
   const mayGuess = !isQueue || stem === '' || queues[0]?.name === missing.name;
   const address =

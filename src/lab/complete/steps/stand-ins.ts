@@ -11,8 +11,11 @@ function declare({ name, uses }: MissingName, source: Source): { declaration: st
   if (uses.some(isAssigned)) return { declaration: `let ${name};`, addition: `a declaration of ${code(name)}` };
   const shape = inferShape(uses);
   const keys = [...shape.properties.keys()];
-  const isLogger = /log/i.test(name) && keys.length > 0 && keys.every((key) => /^(?:log|info|warn|error|debug)$/.test(key));
-  const isChanged = uses.some((use) => /^(?:Update|Assignment)Expression$/.test(parentOf(use)!.type) && parentOf(use)!.start === use.start);
+  const isLogger =
+    /log/i.test(name) && keys.length > 0 && keys.every((key) => /^(?:log|info|warn|error|debug)$/.test(key));
+  const isChanged = uses.some(
+    (use) => /^(?:Update|Assignment)Expression$/.test(parentOf(use)!.type) && parentOf(use)!.start === use.start,
+  );
   const value = isLogger ? 'console' : isChanged ? '0' : sampleValue(name, shape, waitFor(source, WORK_MS));
   return {
     declaration: `${isChanged ? 'let' : 'const'} ${name} = ${value};`,

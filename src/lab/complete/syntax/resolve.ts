@@ -1,7 +1,8 @@
 import type { AnyNode } from 'acorn';
+import { resolveTab } from '../../runtime/modules/resolve-tab.ts';
 import type { Binding } from './scopes.ts';
 import { sourceOf, textOf, type Source } from './source.ts';
-import { ancestorsOf, keyOf, parentOf, statementOf } from './tree.ts';
+import { ancestorsOf, isFunction, keyOf, parentOf, statementOf, type FunctionNode } from './tree.ts';
 
 /** Stops at definitions that refer to each other. */
 const MAX_DEPTH = 12;
@@ -18,11 +19,13 @@ export function moduleOf(node: AnyNode | null | undefined): string | undefined {
   return node.arguments[0]?.type === 'Literal' ? String(node.arguments[0].value) : undefined;
 }
 
-const stemOf = (path: string): string => path.replace(/^.*\//, '').replace(/\.[cm]?[jt]s$/, '');
-
 export function findTab(from: Source, module: string): Source | undefined {
-  if (!module.startsWith('.')) return undefined;
-  return from.tabs.find((tab) => tab !== from && stemOf(tab.file.name) === stemOf(module));
+  const file = resolveTab(
+    module,
+    from.file,
+    from.tabs.map((tab) => tab.file),
+  );
+  return from.tabs.find((tab) => tab.file === file);
 }
 
 /** Where an imported value comes from. Its name is `default` for a whole module too. */
@@ -72,7 +75,41 @@ function assignedTo(targets: readonly AnyNode[]): AnyNode | undefined {
   return values.length === 1 ? values[0] : undefined;
 }
 
+/** The value of `this.name`, if the class sets it in one place. */
+function fieldOf(member: AnyNode): AnyNode | undefined {
+  const body = ancestorsOf(member).find((node) => node.type === 'ClassBody');
+  const field = body?.body.find((part) => part.type === 'PropertyDefinition' && textOf(part.key) === keyOf(member));
+  if (field?.type === 'PropertyDefinition' && field.value) return field.value;
+  const uses = body ? nodesWithin(body).filter((node) => node.type === 'MemberExpression') : [];
+  return assignedTo(uses.filter((use) => textOf(use) === textOf(member)));
+}
+
+/** The argument for a parameter, if its function is called in one place. */
+function argumentFor(parameter: AnyNode, fn: FunctionNode): AnyNode | undefined {
+  const owner = parentOf(fn);
+  const id = owner?.type === 'VariableDeclarator' ? owner.id : fn.id;
+  const [use, ...others] = (id && bindingOf(id)?.references) ?? [];
+  const call = use && others.length === 0 ? parentOf(use) : undefined;
+  if (call?.type !== 'CallExpression' || call.callee !== use) return undefined;
+  return call.arguments[fn.params.findIndex((candidate) => candidate === parameter)];
+}
+
+/** What a function such as `getQueue` or `createQueue` returns. */
+function resultOf(fn: AnyNode): AnyNode | undefined {
+  if (!isFunction(fn)) return undefined;
+  if (fn.body.type !== 'BlockStatement') return fn.body;
+  const last = fn.body.body.at(-1);
+  return last?.type === 'ReturnStatement' ? (last.argument ?? undefined) : undefined;
+}
+
 function definitionOf(node: AnyNode, depth: number): AnyNode | undefined {
+  if (node.type === 'CallExpression') {
+    const result = resultOf(resolve(node.callee, depth + 4));
+    // Any other result may differ from one call to the next.
+    const value = result && resolve(result, depth + 4);
+    return value?.type === 'NewExpression' ? value : undefined;
+  }
+  if (node.type === 'MemberExpression' && node.object.type === 'ThisExpression') return fieldOf(node);
   if (node.type !== 'Identifier' && node.type !== 'MemberExpression') return undefined;
   const imported = importOf(node);
   const tab = imported && findTab(sourceOf(node), imported.module);
@@ -81,6 +118,7 @@ function definitionOf(node: AnyNode, depth: number): AnyNode | undefined {
   const binding = bindingOf(node);
   const parent = binding && parentOf(binding.id);
   if (parent?.type === 'FunctionDeclaration' && parent.id === binding?.id) return parent;
+  if (binding && isFunction(parent)) return argumentFor(binding.id, parent);
   return parent?.type === 'VariableDeclarator' ? (parent.init ?? assignedTo(binding?.references ?? [])) : undefined;
 }
 

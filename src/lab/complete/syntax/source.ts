@@ -48,7 +48,7 @@ function parseEitherLanguage(text: string): Pick<Source, 'program' | 'enums'> {
 
 /** @throws {SyntaxError} */
 export function parseSource(file: ProgramFile): Source {
-  const { program, enums } = parseEitherLanguage(file.source);
+  const { program, enums } = parseEitherLanguage(file.name.endsWith('.json') ? '' : file.source);
   const nodes = linkTree(program);
   const scopes = findScopes(nodes);
   const uses = (name: string): readonly Identifier[] => scopes.undeclared.get(name) ?? [];

@@ -8,10 +8,7 @@ import type {
 } from 'acorn';
 
 export type FunctionNode =
-  | FunctionDeclaration
-  | AnonymousFunctionDeclaration
-  | FunctionExpression
-  | ArrowFunctionExpression;
+  FunctionDeclaration | AnonymousFunctionDeclaration | FunctionExpression | ArrowFunctionExpression;
 
 const parents = new WeakMap<AnyNode, AnyNode>();
 
