@@ -1,6 +1,6 @@
 /** Works out which expressions are BullMQ's classes and their instances. */
 import { CLASS_NAMES, type ClassName } from './api-types.ts';
-import { closest, isFunction, partsOf, unwrap, type SourceFile, type SyntaxNode } from './source-file.ts';
+import { closest, isFunction, partsOf, perFile, unwrap, type SourceFile, type SyntaxNode } from './source-file.ts';
 import { definitionOf, initialiserOf, valuesOf } from './values.ts';
 
 export const asClassName = (name: string | undefined): ClassName | undefined =>
@@ -8,8 +8,7 @@ export const asClassName = (name: string | undefined): ClassName | undefined =>
 
 const LOADS_BULLMQ = /^(?:require|import)\(\s*['"]bullmq['"]\s*\)$/;
 /** Bull has the same names with different options, and the run already says that it is not supported. */
-const isBullProgram = ({ source }: SourceFile): boolean =>
-  /(?:from|require\()\s*['"](?:@nestjs\/)?bull['"]/.test(source);
+const isBullProgram = perFile(({ source }) => /(?:from|require\()\s*['"](?:@nestjs\/)?bull['"]/.test(source));
 
 const importOf = (definition: SyntaxNode): SyntaxNode | undefined =>
   closest(definition, ({ name }) => name === 'ImportDeclaration');
@@ -78,17 +77,19 @@ function isJobParameter(file: SourceFile, definition: SyntaxNode, depth: number)
   const list = definition.parent;
   if (list?.name !== 'ParamList' || partsOf(list)[0]?.from !== definition.from) return false;
   const owner = list.parent!;
-  const isOwner = (node: SyntaxNode): boolean => isFunction(node) && node.from === owner.from;
   const outer = owner.parent?.name === 'ArgList' ? owner.parent.parent! : undefined;
   const listener = outer && methodCallOf(outer);
   if (listener && /^(?:active|completed|failed|progress)$/.test(file.name(argumentsOf(outer)[0])))
     return classOf(file, listener.receiver, depth) === 'Worker';
-  return file
-    .all('NewExpression')
-    .some(
-      (node) => valuesOf(file, argumentsOf(node)[1]).some(isOwner) && exportNameOf(file, partsOf(node)[1]) === 'Worker',
-    );
+  return processorsOf(file).has(owner.from);
 }
+
+/** The positions of the functions that are passed to `new Worker()`. */
+const processorsOf = perFile((file) => {
+  const workers = file.all('NewExpression').filter((node) => exportNameOf(file, partsOf(node)[1]) === 'Worker');
+  const processors = workers.flatMap((node) => valuesOf(file, argumentsOf(node)[1])).filter(isFunction);
+  return new Set(processors.map(({ from }) => from));
+});
 
 /** Goes by the name of a variable that comes from elsewhere: undeclared, a parameter or imported from another tab. */
 export function guessClassOf(file: SourceFile, expression: SyntaxNode): ClassName | undefined {

@@ -85,6 +85,10 @@ describe('accepts', () => {
     '['.repeat(20_000),
   ])('case %#', (line) => expect(findOptionProblems(HEADER + line)).toEqual([]));
 
+  test('another kind of queue that takes its options second', () => {
+    expect(findOptionProblems("const fill = (queue) => queue.add('a', { delay: 5 });")).toEqual([]);
+  });
+
   test('a program for Bull', () => {
     const source = "const Queue = require('bull'); const queue = new Queue('a', { redis: {} }); queue.process(run);";
     expect(findOptionProblems(source)).toEqual([]);

@@ -7,7 +7,7 @@ import { explainRemoved, isJobOption, suggestFix } from './explain-option.ts';
 import { argumentsOf, exportNameOf } from './instances.ts';
 import { findNearest } from './nearest.ts';
 import { REMOVED_CLASSES, REMOVED_METHODS } from './removed.ts';
-import { partsOf, SourceFile, type SyntaxNode } from './source-file.ts';
+import { partsOf, perFile, SourceFile, type SyntaxNode } from './source-file.ts';
 import { findCalls, findUses, type Call, type Use } from './uses.ts';
 import { propertiesOf, valuesOf } from './values.ts';
 
@@ -123,8 +123,17 @@ function checkMethod(file: SourceFile, { className, method, isGuess }: Call): Fi
   return [[method, meant ? `${text} Did you mean ${code(meant)}?` : text]];
 }
 
+/** The property names that a file reads, other than from a job's options. */
+const namesReadIn = perFile((file) => {
+  const members = file.all('PropertyName').filter(({ parent }) => !/opts\??\.\w+$/.test(file.text(parent)));
+  const destructured = file.all('PatternProperty').map(({ firstChild }) => firstChild);
+  return new Set([...members, ...destructured].map((node) => file.text(node)));
+});
+
 /** Finds `queue.add(name, options)`, where the options become the job's data. */
-function checkData(file: SourceFile, { node, className, method }: Call): Finding[] {
+function checkData(file: SourceFile, { node, className, method, isGuess }: Call): Finding[] {
+  // Other queues, including the one in Build a queue, do take their options second.
+  if (isGuess && !file.source.includes('bullmq')) return [];
   const [name, data, options] = argumentsOf(node);
   if (className !== 'Queue' || file.text(method) !== 'add' || options || name?.name === 'ObjectExpression') return [];
   const properties = valuesOf(file, data).flatMap((object) => propertiesOf(file, object));
@@ -133,12 +142,7 @@ function checkData(file: SourceFile, { node, className, method }: Call): Finding
   const telling = hasOnlyOptions
     ? /^(?:delay|attempts|repeat|backoff|lifo|deduplication|removeOn\w+)$/
     : /^(?:backoff|removeOnComplete|removeOnFail)$/;
-  const isRead = (option: string): boolean =>
-    file
-      .all('PropertyName')
-      .some((read) => file.text(read) === option && !/opts\??\.\w+$/.test(file.text(read.parent))) ||
-    file.all('PatternProperty').some((read) => file.text(read.firstChild) === option);
-  const found = properties.find((property) => telling.test(property.name) && !isRead(property.name));
+  const found = properties.find((property) => telling.test(property.name) && !namesReadIn(file).has(property.name));
   if (!found) return [];
   const advice = 'Options go in the third argument: `add(name, data, options)`.';
   return [[found.key, `${code(found.name)} is in the job's data, so BullMQ does not treat it as an option. ${advice}`]];

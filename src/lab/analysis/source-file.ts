@@ -73,15 +73,25 @@ export class SourceFile {
 
   /** The innermost definition of a name that is in scope at a position. */
   findDefinition(name: string, position: number): SyntaxNode | undefined {
-    return this.#definitions
-      .get(name)
-      ?.filter(({ from, to }) => from <= position && position <= to)
-      .toSorted((a, b) => b.from - a.from)[0]?.node;
+    // Of the scopes around a position, the innermost is the last to start.
+    let found: { node: SyntaxNode; from: number } | undefined;
+    for (const scope of this.#definitions.get(name) ?? [])
+      if (scope.from <= position && position <= scope.to && scope.from > (found?.from ?? -1)) found = scope;
+    return found?.node;
   }
 
   namesAt(position: number): string[] {
     return [...this.#definitions.keys()].filter((name) => this.findDefinition(name, position));
   }
+}
+
+/** Computes something once for each file, so that long files don't take quadratic time. */
+export function perFile<Value>(compute: (file: SourceFile) => Value): (file: SourceFile) => Value {
+  const cache = new WeakMap<SourceFile, Value>();
+  return (file) => {
+    if (!cache.has(file)) cache.set(file, compute(file));
+    return cache.get(file)!;
+  };
 }
 
 function append<Item>(lists: Map<string, Item[]>, key: string, item: Item): void {

@@ -1,5 +1,5 @@
 /** Follows expressions to the places in the file where their values are written. */
-import { closest, isFunction, partsOf, unwrap, type SourceFile, type SyntaxNode } from './source-file.ts';
+import { closest, isFunction, partsOf, perFile, unwrap, type SourceFile, type SyntaxNode } from './source-file.ts';
 
 export interface Property {
   readonly name: string;
@@ -33,14 +33,13 @@ export function definitionOf(file: SourceFile, node: SyntaxNode): SyntaxNode | u
 const classOf = (node: SyntaxNode): SyntaxNode | undefined => closest(node, ({ name }) => name === 'ClassBody');
 
 /** Each file's resolved expressions. An entry is empty while it is being resolved, which ends cycles. */
-const resolved = new WeakMap<SourceFile, Map<string, SyntaxNode[]>>();
+const resolvedIn = perFile(() => new Map<string, SyntaxNode[]>());
 
 /** The expressions that a node can evaluate to. What can't be followed is returned as it is. */
 export function valuesOf(file: SourceFile, expression: SyntaxNode | null | undefined): SyntaxNode[] {
   if (!expression) return [];
   const node = unwrap(expression);
-  const known = resolved.get(file) ?? new Map<string, SyntaxNode[]>();
-  resolved.set(file, known);
+  const known = resolvedIn(file);
   const key = `${node.from}-${node.to}`;
   if (!known.has(key)) {
     known.set(key, []);

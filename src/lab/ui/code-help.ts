@@ -82,6 +82,16 @@ const theme = EditorView.theme({
   '.cm-completionMatchedText': { textDecoration: 'none', fontWeight: '700' },
   '.cm-completionDetail': { marginLeft: '1ch', color: 'var(--ink-2)', fontStyle: 'normal' },
   '.cm-tooltip.cm-completionInfo': { ...TEXT, padding: 'var(--space-2)' },
+  // With no room beside the list, the description goes under it instead of covering the next option.
+  '.cm-tooltip.cm-completionInfo[class*=-narrow]': {
+    position: 'static',
+    width: '0',
+    minWidth: '100%',
+    borderWidth: 'var(--hairline) 0 0',
+    borderRadius: '0',
+    background: 'none',
+    boxShadow: 'none',
+  },
   '.cm-diagnostic': { ...TEXT, padding: 'var(--space-2)' },
   '.cm-diagnostic-error': { borderLeft: '3px solid var(--lost)' },
   '.cm-diagnostic-warning': { borderLeft: '3px solid var(--arrival)' },

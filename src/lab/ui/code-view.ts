@@ -57,7 +57,8 @@ export class CodeView {
       helpSlot.of([]),
       EditorView.domEventObservers({ focus: () => void this.#loadHelp() }),
       EditorView.updateListener.of(({ docChanged, state, transactions }) => {
-        if (docChanged) void this.#loadHelp();
+        // A draft that opens with the page is a change too, but nobody is using the editor yet.
+        if (docChanged && navigator.userActivation.hasBeenActive) void this.#loadHelp();
         if (docChanged && !transactions[0]?.annotation(Transaction.remote)) onChange(state.doc.toString());
       }),
     ];
