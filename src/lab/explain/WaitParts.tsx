@@ -16,7 +16,7 @@ export function WaitParts({ parts, isTotalled }: DescribedWait): ReactNode {
             key={sum(parts.slice(0, i))}
             style={{ '--offset': shareOf(parts.slice(0, i)), '--share': shareOf([part]) } as CSSProperties}
           >
-            <strong>{roughTime(part.ms)}:</strong> {part.text}
+            <strong>For {roughTime(part.ms)}:</strong> {part.text}
           </li>
         ))}
       </ol>
