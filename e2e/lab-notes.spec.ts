@@ -8,7 +8,11 @@ const queue = new Queue('mail', { connection });
 `;
 
 const notes = (page: Page): Locator => page.locator('[data-lab-notes]');
-const status = (page: Page): Locator => page.getByRole('region', { name: 'Results' }).getByRole('status').first();
+const status = (page: Page): Locator =>
+  page
+    .getByRole('region', { name: 'Results' })
+    .getByRole('status')
+    .filter({ hasText: /virtual time|Running/ });
 
 async function run(page: Page, source: string): Promise<void> {
   await page.goto('/lab/');

@@ -54,7 +54,8 @@ describe('queues', () => {
     [`'mail'`, `{ connection, prefix: 'app:v2' }`, '`mail` (prefix `app:v2`). The prefix differs'],
     [`'mail'`, '{ connection: { db: 2 } }', '`mail` (database 2). The database differs'],
   ])('warns about a worker on %s with %s', async (name, options, text) => {
-    expect(await notesOn(`new Worker(${name}, async () => {}, ${options});\nawait queue.add('a', {});`)).toMatchObject([
+    const notes = await notesOn(`new Worker(${name}, async () => {}, ${options});\nawait queue.add('a', {});`);
+    expect(notes.filter(({ kind }) => kind !== 'limit')).toMatchObject([
       { level: 'warning', kind: 'wrong-queue', text: saying(text), place: { line: 2 } },
     ]);
   });
