@@ -8,7 +8,8 @@ const queue = new Queue('mail', { connection });
 // Instead of queue.process(handler). The worker also emits 'completed' and 'failed'.
 new Worker('mail', async (job) => console.log(job.data), { connection });
 // Instead of queue.add(data, options). Every job has a name.
-await queue.add('welcome', { to: 'ada' }, { delay: 200 });`;
+await queue.add('welcome', { to: 'ada' }, { delay: 200 });
+`;
 
 const NODE_REDIS = `The lab does not support the redis package (node-redis), only ioredis. The equivalent is:
 
@@ -17,7 +18,8 @@ import Redis from 'ioredis';
 const client = new Redis(process.env.REDIS_URL);
 // Commands are in lower case and take the same arguments as in redis-cli.
 await client.zadd('scores', 10, 'ada');
-console.log(await client.zrange('scores', 0, -1, 'WITHSCORES'));`;
+console.log(await client.zrange('scores', 0, -1, 'WITHSCORES'));
+`;
 
 const WITHOUT_DECORATORS = `import { Queue, Worker } from 'bullmq';
 const connection = { host: '127.0.0.1', port: 6379 };
@@ -27,7 +29,8 @@ const worker = new Worker('mail', async (job) => console.log(job.data), { connec
 worker.on('completed', (job) => console.log(job.id, 'completed'));
 // Instead of @InjectQueue('mail').
 const queue = new Queue('mail', { connection });
-await queue.add('welcome', { to: 'ada' });`;
+await queue.add('welcome', { to: 'ada' });
+`;
 
 export const NEST = `The lab does not support NestJS. The equivalent in plain BullMQ is:\n\n${WITHOUT_DECORATORS}`;
 

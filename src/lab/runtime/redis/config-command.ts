@@ -64,7 +64,7 @@ export function createConfigCommand(notify: Notify): ConnectionCommand {
         throw new ErrorReply(`ERR CONFIG SET failed (possibly related to argument '${name}') - ${problem}`);
       }
       if (current.get(name) !== value)
-        notices.push(`\`CONFIG SET ${name}\` replied OK but changed nothing. This is a limit of the lab: ${reason}.`);
+        notices.push(`\`CONFIG SET ${name}\` replied OK but changed nothing in the lab, because ${reason}.`);
     }
     for (const notice of notices) notify(notice);
     return OK;

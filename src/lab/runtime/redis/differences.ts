@@ -11,8 +11,8 @@ export const NOTICES = {
     'On a real cluster, a queue’s name or prefix needs a hash tag, such as `{mail}`.',
   sentinel: 'The lab simulates Sentinel with a single server, so there are no replicas and no failover.',
   info: 'The lab’s `INFO` has only a few fields. A real server also reports its memory use, persistence and statistics.',
-  selectInScript: 'A script cannot select another database here. This is a limit of the lab, and Redis 7.2 allows it.',
-  keyView: 'The timeline shows the keys of database 0 only. This is a limit of the lab.',
+  selectInScript: 'A script cannot select another database here. Redis 7.2 allows it.',
+  keyView: 'The timeline shows the keys of database 0 only.',
   servers: (first: string, second: string): string =>
     `The program connects to both \`${first}\` and \`${second}\`. The lab has only one Redis server, ` +
     'so these connections share their keys. Two real servers would not.',
@@ -23,7 +23,7 @@ const UNKNOWN = /^-ERR unknown (?:command '([^']*)'|subcommand '([^']*)'\. Try (
 function noticeMissing(words: readonly string[], notify: Notify): void {
   if (!isRedisCommand(words)) return;
   const name = words.join(' ').toUpperCase();
-  notify(`\`${name}\` is a real Redis command that the simulator does not have. This is a limit of the lab.`);
+  notify(`\`${name}\` is a real Redis command, but the lab does not simulate it.`);
 }
 
 /** Looks at an encoded reply for the refusal of a command that Redis has. */
