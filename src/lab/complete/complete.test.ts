@@ -182,6 +182,11 @@ test.each<[string, string | Record<string, string>, string[]]>([
     `const connection = connect();\nawait new Queue('a', { connection }).add('x', {});\nawait connection.quit();`,
     ['bull:a x'],
   ],
+  [
+    'a method that takes the name of the queue',
+    `class Jobs { static async put(topic) { await new Queue(topic).add('x', {}); } }\nawait Jobs.put('mail');`,
+    ['bull:mail x'],
+  ],
   ['a route', `app.post('/orders', async (req) => { await orderQueue.add('x', req.body); });`, ['bull:order example']],
   ['a producer that exits', `await queue.add('x', {});\nprocess.exit(0);`, ['bull:my-queue x']],
   [

@@ -15,6 +15,8 @@ import { parseSource } from './syntax/source.ts';
 
 /** Characters in all tabs together. This runs while the reader types, and fragments are far shorter. */
 export const MAX_LENGTH = 30_000;
+/** Different names, including globals. With more, the result would be mostly stand-ins. */
+const MAX_UNDECLARED = 80;
 
 export interface Completion {
   files: ProgramFile[];
@@ -25,6 +27,7 @@ export interface Completion {
 function complete(files: readonly ProgramFile[]): Completion | undefined {
   let tabs = files.map(parseSource);
   if (tabs.some(usesOtherLibrary)) return undefined;
+  if (tabs.reduce((sum, { undeclared }) => sum + undeclared.size, 0) > MAX_UNDECLARED) return undefined;
   for (const tab of tabs) tab.tabs = tabs;
   const additions: string[] = [];
 

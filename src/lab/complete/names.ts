@@ -81,6 +81,9 @@ function isConnectionOption(use: Identifier): boolean {
   return parent?.type === 'Property' && keyOf(parent) === 'connection';
 }
 
+// Sets have `add` too, and many things have `clean`.
+const isQueueMethod = (method: string): boolean => METHODS.queue.has(method) && !/^(?:add|clean)$/.test(method);
+
 /** What an undeclared name stands for, judging by its methods and then by the name itself. */
 export function roleOf(name: string, uses: readonly Identifier[]): Role {
   if (findImport(name, uses)) return 'import';
@@ -95,8 +98,6 @@ export function roleOf(name: string, uses: readonly Identifier[]): Role {
   if (has('job')) return 'job';
   if (has('worker')) return 'worker';
   const isQueueName = /queue\w?$|^q$/i.test(name);
-  // Sets have `add` too, and many things have `clean`.
-  const isQueueMethod = (method: string): boolean => METHODS.queue.has(method) && !/^(?:add|clean)$/.test(method);
   if (methods.some(isQueueMethod) || adds.some((list) => list.length > 1 && /^['"`]/.test(textOf(list[0]!)))) {
     return 'queue';
   }

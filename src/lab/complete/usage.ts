@@ -98,6 +98,12 @@ export function copyAddress(
 /** Code runs when the program starts, only in response to a job, or never. */
 export type Reach = 'start' | 'job' | 'never';
 
+const isExport = (use: AnyNode): boolean =>
+  parentOf(use)!.type.startsWith('Export') ||
+  ancestorsOf(use)
+    .slice(0, 3)
+    .some((node) => node.type === 'AssignmentExpression' && /^(?:module\.)?exports\b/.test(textOf(node.left)));
+
 /** Every use of a function or class, in any tab, other than an export. Undefined if it has no name. */
 function usesOf(fn: AnyNode, tabs: readonly Source[]): AnyNode[] | undefined {
   const parent = parentOf(fn);
@@ -118,13 +124,10 @@ function usesOf(fn: AnyNode, tabs: readonly Source[]): AnyNode[] | undefined {
           ...nodes.filter((node) => node.type === 'MemberExpression' && keyOf(node) === id.name),
         ],
   );
-  const isExport = (use: AnyNode): boolean =>
-    /^Export/.test(parentOf(use)!.type) ||
-    ancestorsOf(use)
-      .slice(0, 3)
-      .some((node) => node.type === 'AssignmentExpression' && /^(?:module\.)?exports\b/.test(textOf(node.left)));
   return [...(bindingOf(id)?.references ?? []), ...elsewhere].filter((use) => !isExport(use));
 }
+
+const MAX_CALLERS = 12;
 
 export function reachOf(node: AnyNode, tabs: readonly Source[], seen = new Set<AnyNode>()): Reach {
   const parent = parentOf(node);
@@ -141,7 +144,8 @@ export function reachOf(node: AnyNode, tabs: readonly Source[], seen = new Set<A
   const uses = isFunction(node) || node.type === 'ClassDeclaration' ? usesOf(node, tabs) : undefined;
   if (!uses) return reachOf(parent, tabs, seen);
   if (seen.has(node)) return 'never';
-  seen.add(node);
-  const reaches = uses.map((use) => reachOf(use, tabs, seen));
-  return reaches.includes('start') ? 'start' : reaches.includes('job') ? 'job' : 'never';
+  // Following every caller would be slow, and code with this many is unlikely to be unused.
+  if (seen.add(node).size > MAX_CALLERS) return 'start';
+  const reaches = new Set(uses.map((use) => reachOf(use, tabs, seen)));
+  return reaches.has('start') ? 'start' : reaches.has('job') ? 'job' : 'never';
 }

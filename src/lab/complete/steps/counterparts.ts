@@ -35,10 +35,11 @@ function canConstruct(source: Source, name: string): boolean {
   return !id || importOf(id)?.module === 'bullmq';
 }
 
+const isExceptional = (node: AnyNode): boolean =>
+  /^(?:CatchClause|IfStatement)$/.test(node.type) || /^(?:on|once|catch)$/.test(asMethodCall(node)?.method ?? '');
+
 /** Whether the program ends itself in the normal course of events, and not just after a signal or an error. */
 function exitsEarly(source: Source): boolean {
-  const isExceptional = (node: AnyNode): boolean =>
-    /^(?:CatchClause|IfStatement)$/.test(node.type) || /^(?:on|once|catch)$/.test(asMethodCall(node)?.method ?? '');
   return methodCallsIn(source.nodes).some(
     ({ call }) =>
       textOf(call.callee) === 'process.exit' &&
@@ -58,11 +59,12 @@ function findWaits(source: Source): AnyNode[] {
   });
 }
 
+const workerBlock = ({ name, options }: { name: string; options: string }, source: Source): string =>
+  `// Added: a worker, so that the jobs run.\n${workerCode(name, options, waitFor(source, WORK_MS))}`;
+
 function addWorker(address: QueueAddress, tabs: readonly Source[]): Edit[] {
   const home = sourceOf(address.name);
   const additions = [`a worker for ${labelOf(address)}`];
-  const block = ({ name, options }: { name: string; options: string }, source: Source): string =>
-    `// Added: a worker, so that the jobs run.\n${workerCode(name, options, waitFor(source, WORK_MS))}`;
   // A module's worker would start in every process that imports it, so a tab that adds jobs is preferred.
   const producer = findProducers(tabs).find(
     (found) => found.address && keyOfAddress(found.address) === keyOfAddress(address),
@@ -74,14 +76,14 @@ function addWorker(address: QueueAddress, tabs: readonly Source[]): Edit[] {
     );
     const position = before(source, waits);
     const copy = copyAddress(address, source, position);
-    if (copy) return [insertBlock(source, position, block(copy, source), additions)];
+    if (copy) return [insertBlock(source, position, workerBlock(copy, source), additions)];
   }
   // The worker needs a process of its own.
   const name = ['worker.js', 'added-worker.js'].find((free) => tabs.every(({ file }) => file.name !== free));
   if (!name || tabs.length >= LIMITS.files) return [];
   const empty = parseSource({ name, source: '' });
   const copy = copyAddress(address, empty, 0);
-  return copy ? [{ file: name, from: 0, text: `${block(copy, empty)}\n`, additions }] : [];
+  return copy ? [{ file: name, from: 0, text: `${workerBlock(copy, empty)}\n`, additions }] : [];
 }
 
 function addProducer(instance: Instance, address: QueueAddress, all: readonly Instance[], taken: Set<string>): Edit[] {
@@ -134,6 +136,9 @@ function byQueue<T extends { readonly address: QueueAddress | undefined }>(
   return found;
 }
 
+const isComputed = ({ address }: { address: QueueAddress | undefined }): boolean =>
+  !address || queueNameOf(address) === undefined;
+
 /** Adds a worker for each queue that has jobs, and a producer for each worker that has none. */
 export const addCounterparts: Step = (tabs) => {
   const instances = findInstances(tabs);
@@ -143,8 +148,6 @@ export const addCounterparts: Step = (tabs) => {
   const others = byQueue(instances.filter(({ kind }) => kind !== 'Worker'));
   const started = byQueue(starters);
   const fed = byQueue(producers.filter(({ reach }) => reach !== 'never'));
-  const isComputed = ({ address }: { address: QueueAddress | undefined }): boolean =>
-    !address || queueNameOf(address) === undefined;
 
   const idle = [...workers].filter(([key]) => !(starters.length > 0 ? fed : started).has(key));
   // With no producer to go by, the queues that the program opens show which ones it means.

@@ -29,6 +29,8 @@ function positionFor(source: Source, uses: readonly AnyNode[]): number {
   return before(source, [...uses, ...calls]);
 }
 
+const isSimilar = (word: string, other = ''): boolean => word !== '' && toKebabCase(other).includes(word);
+
 /** Works out from the rest of the program which queue a name belongs to. */
 function inferAddress(missing: MissingName, source: Source, position: number): { name: string; options: string } {
   const { tabs } = source;
@@ -43,18 +45,18 @@ function inferAddress(missing: MissingName, source: Source, position: number): {
     return { name: toLiteral(stem && !isOwn ? stem : 'next-step'), options: '' };
   }
   const known = [...instances, ...findProducers(tabs)].flatMap(({ address }) => address ?? []);
-  const declared = instances.flatMap(({ kind, address }) => (kind === 'Queue' && address ? keyOfAddress(address) : []));
-  const isSimilar = (word: string, other = ''): boolean => word !== '' && toKebabCase(other).includes(word);
-  const unclaimed = known.filter(
+  const declared = new Set(
+    instances.flatMap(({ kind, address }) => (kind === 'Queue' && address ? keyOfAddress(address) : [])),
+  );
+  const unclaimed = known.find(
     (address) =>
       !isQueue ||
-      (!declared.includes(keyOfAddress(address)) &&
-        !queues.some((queue) => isSimilar(stemOf(queue), queueNameOf(address)))),
+      (!declared.has(keyOfAddress(address)) && !queues.some((queue) => isSimilar(stemOf(queue), queueNameOf(address)))),
   );
   const mayGuess = !isQueue || stem === '' || queues[0]?.name === missing.name;
   const address =
     known.find((candidate) => isSimilar(stem, queueNameOf(candidate))) ??
-    (mayGuess ? (unclaimed[0] ?? (stem === '' ? known[0] : undefined)) : undefined);
+    (mayGuess ? (unclaimed ?? (stem === '' ? known[0] : undefined)) : undefined);
   const copy = address && copyAddress(address, source, position);
   if (copy) return copy;
   const sibling = isQueue ? undefined : (queues.find((queue) => stemOf(queue) === stem) ?? queues[0]);
@@ -63,8 +65,8 @@ function inferAddress(missing: MissingName, source: Source, position: number): {
 
 function declareJob(missing: MissingName, source: Source, position: number, taken: Set<string>): string {
   const { name, options } = inferAddress(missing, source, position);
-  const methods = methodCallsOn(missing.uses).map(({ method }) => method);
-  const isDelayed = methods.includes('promote') || methods.includes('changeDelay');
+  const methods = new Set(methodCallsOn(missing.uses).map(({ method }) => method));
+  const isDelayed = methods.has('promote') || methods.has('changeDelay');
   const declared = findInstances([source]).find(
     ({ kind, node }) => kind === 'Queue' && !isInFunction(node) && statementOf(node).end <= position,
   );
@@ -76,7 +78,7 @@ function declareJob(missing: MissingName, source: Source, position: number, take
     ...(existing ? [] : [`const ${queue} = new Queue(${name}${options});`]),
     `const ${missing.name} = await ${queue}.add(${job}${isDelayed ? ', { delay: 60_000 }' : ''});`,
   ];
-  if (methods.includes('retry')) {
+  if (methods.has('retry')) {
     const fail = "if (job.attemptsStarted === 1) throw new Error('the first attempt fails');";
     const worker = claimName(source, 'worker', taken);
     lines.push(
@@ -95,9 +97,9 @@ function declare(missing: MissingName, source: Source, position: number, taken: 
   const { name, options } = inferAddress(missing, source, position);
   if (missing.role === 'queue') return ['a queue', `${start} new Queue(${name}${options});`];
   if (missing.role === 'events') return ['a listener for events', `${start} new QueueEvents(${name}${options});`];
-  const methods = methodCallsOn(missing.uses).map(({ method }) => method);
-  if (methods.includes('getNextJob')) return ['a worker', `${start} new Worker(${name}, null${options});`];
-  const all = methods.includes('run') ? `, { autorun: false${options ? `,${options.slice(3)}` : ' }'}` : options;
+  const methods = new Set(methodCallsOn(missing.uses).map(({ method }) => method));
+  if (methods.has('getNextJob')) return ['a worker', `${start} new Worker(${name}, null${options});`];
+  const all = methods.has('run') ? `, { autorun: false${options ? `,${options.slice(3)}` : ' }'}` : options;
   return ['a worker', `${start} ${workerCode(name, all, waitFor(source, WORK_MS))}`];
 }
 

@@ -28,28 +28,35 @@ export function findTab(from: Source, module: string): Source | undefined {
   return from.tabs.find((tab) => tab.file === file);
 }
 
-/** Where an imported value comes from. Its name is `default` for a whole module too. */
-export function importOf(node: AnyNode): { module: string; name: string } | undefined {
-  const from = (origin: AnyNode | null | undefined, name = 'default'): ReturnType<typeof importOf> => {
-    const module = moduleOf(origin);
-    return module === undefined ? undefined : { module, name };
-  };
+interface Import {
+  readonly module: string;
+  /** `default` for a whole module too. */
+  readonly name: string;
+}
+
+function toImport(origin: AnyNode | null | undefined, name = 'default'): Import | undefined {
+  const module = moduleOf(origin);
+  return module === undefined ? undefined : { module, name };
+}
+
+/** Where an imported value comes from. */
+export function importOf(node: AnyNode): Import | undefined {
   if (node.type === 'MemberExpression') {
     const whole = node.object.type === 'MemberExpression' ? undefined : importOf(node.object);
     return whole?.name === 'default' ? { module: whole.module, name: keyOf(node) ?? '' } : undefined;
   }
   const id = bindingOf(node)?.id;
-  if (!id) return from(node);
+  if (!id) return toImport(node);
   const [parent, grandparent, declarator] = ancestorsOf(id);
-  if (parent?.type === 'ImportSpecifier') return from(grandparent, textOf(parent.imported));
+  if (parent?.type === 'ImportSpecifier') return toImport(grandparent, textOf(parent.imported));
   if (parent?.type === 'VariableDeclarator') {
     const { init } = parent;
-    return init?.type === 'MemberExpression' ? from(init.object, keyOf(init)) : from(init);
+    return init?.type === 'MemberExpression' ? toImport(init.object, keyOf(init)) : toImport(init);
   }
   if (parent?.type === 'Property' && declarator?.type === 'VariableDeclarator') {
-    return from(declarator.init, keyOf(parent));
+    return toImport(declarator.init, keyOf(parent));
   }
-  return from(grandparent);
+  return toImport(grandparent);
 }
 
 function findExport(tab: Source, name: string): AnyNode | undefined {
@@ -88,7 +95,10 @@ function fieldOf(member: AnyNode): AnyNode | undefined {
 function argumentFor(parameter: AnyNode, fn: FunctionNode): AnyNode | undefined {
   const owner = parentOf(fn);
   const id = owner?.type === 'VariableDeclarator' ? owner.id : fn.id;
-  const [use, ...others] = (id && bindingOf(id)?.references) ?? [];
+  const [use, ...others]: readonly AnyNode[] =
+    owner?.type === 'MethodDefinition'
+      ? sourceOf(fn).nodes.filter((node) => node.type === 'MemberExpression' && keyOf(node) === textOf(owner.key))
+      : ((id && bindingOf(id)?.references) ?? []);
   const call = use && others.length === 0 ? parentOf(use) : undefined;
   if (call?.type !== 'CallExpression' || call.callee !== use) return undefined;
   return call.arguments[fn.params.findIndex((candidate) => candidate === parameter)];

@@ -39,7 +39,7 @@ function namesIn(pattern: AnyNode | null | undefined): Identifier[] {
 function isReference(node: Identifier): boolean {
   const parent = parentOf(node)!;
   if (parent.type === 'MemberExpression') return parent.object === node || parent.computed;
-  if ('key' in parent && parent.key === node) return parent.computed || parent.value === node;
+  if ('key' in parent && 'computed' in parent && parent.key === node) return parent.computed || parent.value === node;
   if (parent.type === 'ExportSpecifier') {
     const declaration = parentOf(parent);
     return parent.local === node && declaration?.type === 'ExportNamedDeclaration' && !declaration.source;
