@@ -4,7 +4,7 @@ import { LESSONS } from '#inspect/diagnose/lessons.ts';
 import { parseItem } from '#reader/move-table.ts';
 import { expect, test } from './fixtures.ts';
 
-const SOURCES = ['src/inspect/**/*.{ts,tsx}', 'src/lab/ui/**/*.{ts,tsx}'];
+const SOURCES = ['src/inspect/**/*.{ts,tsx}', 'src/lab/{ui,explain,notes}/**/*.{ts,tsx}'];
 /** A string literal that starts with a path, such as `'/r4/#anchor'`. */
 const PATH_LITERAL = /(['"`])(\/[a-z][^\s'"`]*)\1/g;
 

@@ -113,7 +113,7 @@ for (const release of RELEASES) {
     test(`runs the lab link that ${name} shared`, async ({ page }) => {
       await page.goto(lab.link);
       await expect(page.getByText('This code came from a link')).toBeVisible();
-      await page.getByRole('button', { name: 'Run' }).click();
+      await page.getByRole('button', { name: 'Run', exact: true }).click();
       await expect(page.locator('[data-lab-state]')).toHaveAttribute('data-lab-state', 'done', { timeout: 30_000 });
       await expect(page.locator('[data-lab-console]')).toHaveText(lab.console);
     });

@@ -2,12 +2,12 @@ function note(id: string, title: string): Lesson {
   return { title, path: `/field-notes/#${id}` };
 }
 
-interface Lesson {
+export interface Lesson {
   readonly title: string;
   readonly path: string;
 }
 
-/** Where an explanation sends the reader to learn more. */
+/** Where an explanation or a note sends the reader to learn more. */
 export const LESSONS = {
   lifecycle: { title: 'The job lifecycle', path: '/basics/#the-job-lifecycle-six-states' },
   delay: { title: 'The score is the fire-time', path: '/r4-01/score-is-the-fire-time/' },
@@ -25,6 +25,7 @@ export const LESSONS = {
     path: '/r4-01/promote-one-by-name/#cancel-or-reschedule-a-delayed-job',
   },
   schedule: { title: 'How the next job is scheduled', path: '/r4-02/#how-the-next-job-is-scheduled' },
+  cron: { title: 'Cron or interval', path: '/r4-02/cron-or-interval/' },
   priority: { title: 'A lower priority number runs first', path: '/r4-03/#a-lower-priority-number-runs-first' },
   backoff: { title: 'When is a retry due?', path: '/r4-04/back-into-the-delayed-set/#when-is-a-retry-due' },
   postpone: {

@@ -3,7 +3,8 @@ import { code, quantity } from '#ui/words.ts';
 import type { JobRecord } from '../record/run-record.ts';
 import { LIMITS } from '../runtime/limits.ts';
 import type { RunSpec } from '../runtime/run-spec.ts';
-import { LESSONS, type FinishedRun, type Note } from './note.ts';
+import { LESSONS } from '../explain/lessons.ts';
+import type { FinishedRun, Note } from './note.ts';
 import { hasStarted } from './queues.ts';
 
 interface Pending {
@@ -42,7 +43,7 @@ export function noteDueJobs(run: FinishedRun): Note[] {
       text: [status, when, ...(hasRunOut ? advise(first) : [])].join(' '),
       status: hasRunOut ? status : undefined,
       reruns,
-      lesson: hasFailed ? LESSONS.retry : isScheduled(job) ? LESSONS.schedule : LESSONS.delay,
+      lesson: hasFailed ? LESSONS.backoff : isScheduled(job) ? LESSONS.cron : LESSONS.delay,
     },
   ];
 }

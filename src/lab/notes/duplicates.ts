@@ -1,5 +1,6 @@
 import { code, quantity } from '#ui/words.ts';
-import { LESSONS, type FinishedRun, type Note } from './note.ts';
+import { LESSONS } from '../explain/lessons.ts';
+import type { FinishedRun, Note } from './note.ts';
 import { describeQueue } from './queue-address.ts';
 
 /** Ignoring a duplicate is what `jobId` and `deduplication` are for, so these notes are never warnings. */

@@ -2,7 +2,8 @@ import { code, list, quantity } from '#ui/words.ts';
 import type { JobRecord } from '../record/run-record.ts';
 import type { ProgramFile } from '../runtime/run-spec.ts';
 import { findLines, findOnlyLine } from './find-line.ts';
-import { LESSONS, type FinishedRun, type Note } from './note.ts';
+import { LESSONS } from '../explain/lessons.ts';
+import type { FinishedRun, Note } from './note.ts';
 import { describeQueue } from './queue-address.ts';
 
 /** The failed attempts in one queue whose messages differ only in their numbers. */
@@ -90,7 +91,7 @@ function noteBug(group: Failures, files: readonly ProgramFile[]): Note {
 
 function noteFailure(group: Failures, files: readonly ProgramFile[]): Note {
   const { message } = group;
-  const lesson = message.startsWith('job stalled more than') ? LESSONS.stalled : LESSONS.retry;
+  const lesson = message.startsWith('job stalled more than') ? LESSONS.stalledTooOften : LESSONS.failed;
   return {
     level: 'info',
     kind: 'failure',

@@ -1,3 +1,4 @@
+import type { Lesson } from '../explain/lessons.ts';
 import type { RunResult } from '../runtime/run-result.ts';
 import type { RunSpec } from '../runtime/run-spec.ts';
 
@@ -28,19 +29,3 @@ export interface FinishedRun {
   readonly spec: RunSpec;
   readonly result: RunResult;
 }
-
-export interface Lesson {
-  readonly title: string;
-  readonly path: string;
-}
-
-export const LESSONS = {
-  lifecycle: { title: 'The job lifecycle', path: '/basics/#the-job-lifecycle-six-states' },
-  prefixes: { title: 'Key prefixes', path: '/basics/#bullmq-echomq-and-key-prefixes' },
-  noWorker: { title: 'Delayed jobs are stuck and never run', path: '/field-notes/#nobody-fires' },
-  sameId: { title: 'A job with the same jobId is not added', path: '/field-notes/#same-jobid' },
-  delay: { title: 'The score is the fire-time', path: '/r4-01/score-is-the-fire-time/' },
-  schedule: { title: 'Cron or interval', path: '/r4-02/cron-or-interval/' },
-  retry: { title: 'Backoff and retry', path: '/r4-04/' },
-  stalled: { title: 'Stalled jobs', path: '/production/stalled-jobs/#job-stalled-more-than-allowable-limit' },
-} as const satisfies Record<string, Lesson>;

@@ -1,7 +1,8 @@
 import { list, quantity } from '#ui/words.ts';
 import type { JobRecord, RunRecord } from '../record/run-record.ts';
 import { findOnlyLine } from './find-line.ts';
-import { LESSONS, type FinishedRun, type Note } from './note.ts';
+import { LESSONS } from '../explain/lessons.ts';
+import type { FinishedRun, Note } from './note.ts';
 import { describeQueue, differingParts, parseQueue } from './queue-address.ts';
 
 type Worker = RunRecord['workers'][number];
@@ -73,7 +74,7 @@ function noteWrongQueue(
       `The worker in ${worker.process} was listening to ${describeQueue(worker.queue, parts)}. ` +
       `The ${differences} ${parts.length === 1 ? 'differs' : 'differ'}, so these are two separate queues.`,
     place: findOnlyLine(files, (text) => /\bnew (\w+\.)?Worker\b/.test(text)),
-    lesson: parts.includes('prefix') ? LESSONS.prefixes : undefined,
+    lesson: parts.includes('prefix') ? LESSONS.noWorker : undefined,
   };
 }
 
@@ -89,7 +90,7 @@ function noteNoWorker(queues: readonly (readonly JobRecord[])[], workers: readon
     text:
       `${quantity(jobs.length, 'job')} ${jobs.length === 1 ? 'was' : 'were'} added to ${listQueues(jobs)}, ` +
       `but no worker was listening to ${queues.length === 1 ? 'that queue' : 'those queues'}. ${advice}`,
-    lesson: jobs.some(({ spans }) => spans.at(-1)?.state === 'delayed') ? LESSONS.noWorker : LESSONS.lifecycle,
+    lesson: jobs.some(({ spans }) => spans.at(-1)?.state === 'delayed') ? LESSONS.overdue : LESSONS.lifecycle,
   };
 }
 

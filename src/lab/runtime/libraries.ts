@@ -47,6 +47,7 @@ export function loadLibraries(
   observeCalls(bullmq.FlowProducer.prototype, 'add', () => count('jobs'));
   observeCalls(ioredis.Redis.prototype, 'connect', () => count('connections'));
   observeCalls(ioredis.Redis.prototype, 'sendCommand', () => count('commandsPerTurn'));
+  getProcess().world.workers?.watch(bullmq.Worker.prototype, getProcess);
   // A copy has no __esModule flag, so a default import works as it does in Node.
   return { bullmq: { ...bullmq }, ioredis, scripts };
 }

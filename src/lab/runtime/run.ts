@@ -1,3 +1,4 @@
+import { WorkerTracker } from '../record/worker-tracker.ts';
 import { openHost, runExclusively } from './host.ts';
 import { LIMITS } from './limits.ts';
 import { Output } from './output.ts';
@@ -27,7 +28,8 @@ async function simulate(spec: RunSpec, { onLine, onProgress }: RunOptions): Prom
   const scheduler = new Scheduler();
   const output = new Output(onLine);
   const network = new LabServer(spec, scheduler, output);
-  const world = { spec, scheduler, network, output };
+  const workers = new WorkerTracker();
+  const world = { workers, spec, scheduler, network, output };
   const table = new ProcessTable(world, spec);
   await runUntilDone(world, table, onProgress);
   for (const process of table.processes) process.flushOutput();
@@ -35,7 +37,7 @@ async function simulate(spec: RunSpec, { onLine, onProgress }: RunOptions): Prom
     lines: output.lines,
     errors: output.errors,
     endedAt: scheduler.now,
-    record: network.finish(),
+    record: { ...network.finish(), workerStates: workers.states, busyPeriods: workers.busyPeriods },
     notices: output.notices,
     processes: table.processes.map(({ name, startedAt, endedAt, exitCode }) => ({
       name,

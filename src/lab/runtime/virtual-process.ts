@@ -1,6 +1,7 @@
 import EventEmitter from 'events/events.js';
 import { inspect } from 'node-inspect-extracted';
 import type { Client, Connection } from '#redis/server/connection.ts';
+import type { WorkerTracker } from '../record/worker-tracker.ts';
 import type { Host } from './host.ts';
 import { HALT, Meter } from './meter.ts';
 import type { Output } from './output.ts';
@@ -23,6 +24,7 @@ export interface World {
   readonly scheduler: Scheduler;
   readonly network: Network;
   readonly output: Output;
+  readonly workers?: WorkerTracker;
 }
 
 /** Where a file runs. Its clock and network outlast a restart. */
@@ -95,6 +97,7 @@ export class VirtualProcess {
   }
 
   block(ms: number): void {
+    this.world.workers?.addBusyPeriod(this.name, this.now, this.now + Math.ceil(ms));
     this.#blockedUntil = this.now + Math.ceil(ms);
   }
 

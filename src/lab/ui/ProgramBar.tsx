@@ -86,7 +86,7 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
         <Menu label="Share">
           <CopyText what="link" text={createLink} />
           {spec.files.map((file) => (
-            <Button key={file.name} onClick={(event) => downloadFile(file, event.currentTarget)}>
+            <Button key={file.name} onClick={(event) => downloadFile(file, spec.files, event.currentTarget)}>
               Download {file.name}
             </Button>
           ))}
@@ -99,12 +99,12 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
   );
 }
 
-function downloadFile(file: ProgramFile, button: Element): void {
+function downloadFile(file: ProgramFile, tabs: readonly ProgramFile[], button: Element): void {
   void fetchCode(
     button,
     () => import('../share/node-file.ts'),
     ({ toNodeFile }) => {
-      const { name, source } = toNodeFile(file);
+      const { name, source } = toNodeFile(file, tabs);
       download(name, source, 'application/octet-stream');
     },
   );
