@@ -277,3 +277,20 @@ test.each(globSync('examples/*.js'))('%s lacks at most a worker', (path) => {
   const allowed = source.includes('new Worker') ? [] : [/^a worker for /, /^an import of `Worker`$/];
   expect(additions.filter((addition) => !allowed.some((pattern) => pattern.test(addition)))).toEqual([]);
 });
+
+test.each([
+  'module.exports = { send: async (to) => queue.add("welcome", { to }) };',
+  'exports.send = async (to) => queue.add("welcome", { to });',
+])('calls an unused CommonJS export: %s', async (line) => {
+  const { completed } = await completeAndRun(
+    `const { Queue } = require("bullmq");\nconst queue = new Queue("mail");\n${line}`,
+  );
+  expect(completed).toEqual(['bull:mail welcome']);
+});
+
+test('completes TypeScript with a typed catch clause', async () => {
+  const { completed } = await completeAndRun(
+    `try { await queue.add('welcome', {}); } catch (error: any) { throw error; }`,
+  );
+  expect(completed).toHaveLength(1);
+});

@@ -104,8 +104,28 @@ const isExport = (use: AnyNode): boolean =>
     .slice(0, 3)
     .some((node) => node.type === 'AssignmentExpression' && /^(?:module\.)?exports\b/.test(textOf(node.left)));
 
+/** For a function in `module.exports = { … }` or `exports.name = …`, its name and the expression that refers to it. */
+export function asCommonJsExport(fn: AnyNode): { name: string; path: string } | undefined {
+  const parent = parentOf(fn);
+  const isProperty = parent?.type === 'Property' && parent.key.type === 'Identifier';
+  const assignment = isProperty ? parentOf(parentOf(parent)!) : parent;
+  if (assignment?.type !== 'AssignmentExpression') return undefined;
+  const path = textOf(assignment.left) + (isProperty ? `.${textOf(parent.key)}` : '');
+  const name = /^(?:module\.)?exports\.([\w$]+)$/.exec(path)?.[1];
+  return name ? { name, path } : undefined;
+}
+
 /** Every use of a function or class, in any tab, other than an export. Undefined if it has no name. */
 function usesOf(fn: AnyNode, tabs: readonly Source[]): AnyNode[] | undefined {
+  const exported = asCommonJsExport(fn);
+  // Another tab may call it under any name, so it only counts as unused in a program with one tab.
+  if (exported && tabs.length === 1) {
+    const isUse = (node: AnyNode): boolean =>
+      node.type === 'MemberExpression' &&
+      keyOf(node) === exported.name &&
+      node !== (parentOf(fn) as { left?: AnyNode }).left;
+    return tabs[0]!.nodes.filter(isUse);
+  }
   const parent = parentOf(fn);
   const id =
     fn.type === 'FunctionDeclaration' || fn.type === 'ClassDeclaration'

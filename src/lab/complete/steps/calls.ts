@@ -6,7 +6,7 @@ import { inferShape } from '../shape.ts';
 import { sourceOf } from '../syntax/source.ts';
 import { ancestorsOf, isFunction, variableOf, type FunctionNode } from '../syntax/tree.ts';
 import { WORK_MS } from '../templates.ts';
-import { findInstances, findProducers, reachOf } from '../usage.ts';
+import { asCommonJsExport, findInstances, findProducers, reachOf } from '../usage.ts';
 
 /** Undefined if the function takes a queue or a connection, which cannot be made up. */
 function sampleArguments(fn: FunctionNode | undefined): string | undefined {
@@ -23,10 +23,12 @@ function sampleArguments(fn: FunctionNode | undefined): string | undefined {
     .join(', ');
 }
 
-/** A call to a top-level function, or to a method of a top-level class. */
+/** A call to a top-level or exported function, or to a method of a top-level class. */
 function describeCall(fn: FunctionNode): { name: string; text: string } | undefined {
   const values = sampleArguments(fn);
   if (values === undefined) return undefined;
+  const exported = asCommonJsExport(fn);
+  if (exported) return { name: exported.name, text: `${exported.path}(${values})` };
   const [method, , owner] = ancestorsOf(fn);
   if (method?.type !== 'MethodDefinition' || owner?.type !== 'ClassDeclaration' || !owner.id) {
     const name = variableOf(fn) ?? fn.id?.name;

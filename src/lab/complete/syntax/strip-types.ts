@@ -10,7 +10,11 @@ export interface StrippedSource {
 }
 
 /** Replaces TypeScript's syntax with spaces, so that a position in the result is also one in the reader's text. */
-export function stripTypes(text: string): StrippedSource {
+export function stripTypes(source: string): StrippedSource {
+  // Lezer's grammar has no type annotation in a catch clause.
+  const text = source.replaceAll(/(?<=\bcatch\s*\(\s*[\w$]+\s*):\s*(?:any|unknown)/g, (type) =>
+    ' '.repeat(type.length),
+  );
   const characters = text.split('');
   const enums = new Map<string, string | number>();
   const blank = (from: number, to: number, replacement = ''): false => {
