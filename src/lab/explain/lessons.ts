@@ -1,7 +1,3 @@
-function note(id: string, title: string): Lesson {
-  return { title, path: `/field-notes/#${id}` };
-}
-
 export interface Lesson {
   readonly title: string;
   readonly path: string;
@@ -45,15 +41,15 @@ export const LESSONS = {
     path: '/production/stalled-jobs/#job-stalled-more-than-allowable-limit',
   },
   connections: { title: 'Connections and failover', path: '/production/connections/' },
-  noPriority: note('no-priority-first', 'Jobs without a priority run first'),
-  skew: note('the-workers-clock', 'Clock skew'),
-  noWorker: note('never-picks-up', 'The worker never picks up any jobs'),
-  paused: note('queue-is-paused', 'A paused queue'),
-  concurrency: note('one-at-a-time', 'Worker concurrency and global concurrency'),
-  rateLimit: note('rate-limit-429', 'Rate limits'),
-  stuckParent: note('stuck-parent', 'A parent is stuck after a child fails'),
-  sameId: note('same-jobid', 'A job with the same jobId is not added'),
-  deduplication: note('deduplication', 'Deduplication'),
+  noPriority: { title: 'Jobs without a priority run first', path: '/field-notes/#no-priority-first' },
+  skew: { title: 'Clock skew', path: '/field-notes/#the-workers-clock' },
+  noWorker: { title: 'The worker never picks up any jobs', path: '/field-notes/#never-picks-up' },
+  paused: { title: 'A paused queue', path: '/field-notes/#queue-is-paused' },
+  concurrency: { title: 'Worker concurrency and global concurrency', path: '/field-notes/#one-at-a-time' },
+  rateLimit: { title: 'Rate limits', path: '/field-notes/#rate-limit-429' },
+  stuckParent: { title: 'A parent is stuck after a child fails', path: '/field-notes/#stuck-parent' },
+  sameId: { title: 'A job with the same jobId is not added', path: '/field-notes/#same-jobid' },
+  deduplication: { title: 'Deduplication', path: '/field-notes/#deduplication' },
 } as const satisfies Record<string, Lesson>;
 
 export interface Explanation {
