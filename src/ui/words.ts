@@ -1,12 +1,14 @@
 import { formatDuration } from '#lib/time.ts';
 
-/** `1 job`, `5,140 jobs`, `0 jobs`. */
-export function quantity(number: number, noun: string): string {
-  return `${number.toLocaleString('en-GB')} ${noun}${number === 1 ? '' : 's'}`;
-}
+const plural = (number: number, noun: string): string => (number === 1 ? noun : `${noun}s`);
 
-/** Like {@link quantity}, but with `no jobs` for zero. */
-export const count = (number: number, noun: string): string => (number === 0 ? `no ${noun}s` : quantity(number, noun));
+/** `1 job`, `5,140 jobs`, `0 jobs`. */
+export const quantity = (number: number, noun: string): string =>
+  `${number.toLocaleString('en-GB')} ${plural(number, noun)}`;
+
+/** For figures, whose numbers sit beside scores and have no separators: `4095 jobs`, `no jobs`. */
+export const count = (number: number, noun: string): string =>
+  `${number === 0 ? 'no' : number} ${plural(number, noun)}`;
 
 /** `a`, `a and b`, `a, b and c`. */
 export function list(words: readonly string[]): string {
