@@ -6,6 +6,8 @@ const SLOW_FILES = [
   'src/figures/testing/scenarios.test.ts',
   'src/inspect/diagnose/snapshot/index.test.ts',
   'src/lab/checker/queue/independent.test.ts',
+  'src/lab/exercises/*/attempts.test.ts',
+  'src/lab/on-call/incidents/incidents.test.ts',
   'tools/conformance/advice/**',
   'tools/conformance/examples.test.ts',
   'tools/conformance/production/**',
