@@ -80,6 +80,8 @@ for (const { id, page: path, gestures, goals } of FIGURES) {
     await press('Reset')(figure);
     await expect.poll(() => contentOf(figure)).toEqual(states[0]);
     await page.setViewportSize(SCREENS[1]);
+    // A key pressed while the drawing changes its layout would be lost.
+    await takeSnapshot();
     await gestures[0](figure);
     await expect.poll(() => contentOf(figure)).toEqual(states[1]);
     const final = await takeSnapshot();

@@ -1,7 +1,6 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { roughTime } from '../ui/timeline/format.ts';
 import type { DescribedWait } from './describe-wait.ts';
-import './wait-parts.css';
 
 /** The causes of one wait, each under a bar that shows its share. */
 export function WaitParts({ parts, isTotalled }: DescribedWait): ReactNode {

@@ -5,7 +5,6 @@ import { KeyCards } from '#ui/keys/KeyCards.tsx';
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { KeyReplay } from '../../record/key-replay.ts';
 import { describeLane, listKeys, type KeyLane } from './describe-keys.ts';
-import './keys.css';
 import type { Run } from './layout.ts';
 import { usePaging } from './use-paging.tsx';
 
