@@ -34,7 +34,8 @@ export function TaskPanel({ challenges: { all, current, needsReset, justComplete
   const isBetweenRounds = current === BONUS[0]!.name && !hasStartedBonus;
   const task = isBetweenRounds ? undefined : GOALS.find(({ name }) => name === current);
   const round = isBetweenRounds || (task && !task.isExtra) ? MAIN : BONUS;
-  const takeaway = GOALS.find(({ name }) => name === justCompleted)?.takeaway;
+  const completed = MAIN.findIndex(({ name }) => name === justCompleted);
+  const takeaway = MAIN[completed]?.takeaway;
   const hints = task?.hints ?? [];
   const hintIndex = hint.task === task?.name ? hint.index : -1;
   const {
@@ -45,7 +46,7 @@ export function TaskPanel({ challenges: { all, current, needsReset, justComplete
     ? {
         heading: `${task.isExtra ? 'Bonus' : 'Task'} ${round.indexOf(task) + 1} of ${round.length}`,
         text: needsReset ? `${task.mishap} Press “Restart task” to try again.` : task.text,
-        note: hints[hintIndex] ?? (takeaway && `✓ Last task. ${takeaway}`),
+        note: hints[hintIndex] ?? (takeaway && `✓ Task ${completed + 1}: ${takeaway}`),
       }
     : ENDINGS[isBetweenRounds ? 'main' : 'bonus'];
 
