@@ -9,6 +9,16 @@ export { expect };
 export const test = base.extend<{ faults: void; expectedFaults: RegExp | undefined }>({
   /** The faults that a test provokes. */
   expectedFaults: [undefined, { option: true }],
+  page: async ({ page }, use) => {
+    // Controls are disabled until they hydrate. Unlike click(), press() doesn't wait for that and would lose the key.
+    const locators: Locator = Object.getPrototypeOf(page.locator('body'));
+    const { press } = locators;
+    locators.press = function (this: Locator, ...args) {
+      return press.apply(this.locator(':scope:not(:disabled)'), args);
+    };
+    await use(page);
+    locators.press = press;
+  },
   faults: [
     async ({ context, baseURL, expectedFaults }, use) => {
       const faults: string[] = [];
