@@ -1,6 +1,6 @@
 /** The inspector and the lab create their lesson links at run time, so links.ts cannot find them in the built pages. */
 import { globSync, readFileSync } from 'node:fs';
-import { LESSONS } from '#inspect/diagnose/lessons.ts';
+import { LESSONS } from '#inspect/lessons.ts';
 import { parseItem } from '#reader/move-table.ts';
 import { expect, test } from './fixtures.ts';
 

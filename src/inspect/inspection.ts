@@ -1,13 +1,13 @@
 import type { PackedSet, ScoreMeaning } from '#emq/score-meaning.ts';
 import { UNNAMED_PREFIX } from './model/pasted-queue.ts';
-import { diagnoseInput } from './diagnose/input.ts';
-import type { Findings, KeyFindings } from './diagnose/findings.ts';
-import { readingsOf, type NumberReading } from './diagnose/number.ts';
+import { diagnoseInput } from './findings.ts';
+import type { Findings, KeyFindings } from './describe/index.ts';
+import { readingsOf, type NumberReading } from './describe/number.ts';
 import { parseInput, type ParsedInput } from './parse/input.ts';
 import type { Problem } from './parse/index.ts';
 import { positionAt, type Element } from './model/key-listing.ts';
 import { exportInput, type ShareRequest } from './share/index.ts';
-import { troublesAt, type TroubleName } from './diagnose/troubles.ts';
+import { troublesAt, type TroubleName } from './describe/troubles.ts';
 
 /** The number of elements on one page of a listing. */
 export const PAGE_SIZE = 100;

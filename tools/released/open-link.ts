@@ -1,6 +1,6 @@
 /** Opens a link as the site would, but without a browser. */
 import type { ScriptState } from '#figures/script/scenario.ts';
-import { diagnoseInput } from '#inspect/diagnose/input.ts';
+import { diagnoseInput } from '#inspect/findings.ts';
 import { parseInput } from '#inspect/parse/input.ts';
 import { fromFragment } from '#inspect/share/link.ts';
 import { Scripting } from '#lua/index.ts';

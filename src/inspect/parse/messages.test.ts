@@ -5,7 +5,7 @@ import { formatMessages } from '../share/messages.ts';
 import { readPaste } from './index.ts';
 import { extractMessages } from './messages.ts';
 import { matchMessage } from './messages/match.ts';
-import { MESSAGE_IDS, MESSAGES } from './messages/table.ts';
+import { MESSAGE_IDS, MESSAGES } from '../rules/messages/table.ts';
 
 function readSamples(path: string): { name: string; text: string; answer: string }[] {
   const [, ...samples] = readFileSync(new URL(path, import.meta.url), 'utf8').split(/^## /m);

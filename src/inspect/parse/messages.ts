@@ -3,7 +3,7 @@ import { readEntry } from './messages/entries.ts';
 import { blankCrashReport, extractErrors, type FoundMessage } from './messages/errors.ts';
 import type { ServerFacts } from './messages/server-facts.ts';
 import { blankSurroundingInfo, extractServerOutput } from './messages/server-output.ts';
-import { MESSAGE_IDS, type MessageId } from './messages/table.ts';
+import { MESSAGE_IDS, type MessageId } from '../rules/messages/table.ts';
 
 const NUMBER_EXCEPT_PORT = /\d(?<!\d\d|[\w\]]:\d)\d*/g;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { quote, toBytes } from '#redis/index.ts';
-import { diagnoseSnapshot } from '../diagnose/snapshot/index.ts';
+import { diagnoseSnapshot } from '../rules/index.ts';
 import { buildSnapshotCommand, buildSnapshotFileCommand } from '../snapshot/command.ts';
 import fixture from '../snapshot/fixtures/version-1.txt?raw';
 import { serialiseSnapshot } from '../snapshot/schema.ts';

@@ -1,5 +1,5 @@
 import type { PackedSet } from '#emq/score-meaning.ts';
-import { diagnoseInput } from '../diagnose/input.ts';
+import { diagnoseInput } from '../findings.ts';
 import { buildModel } from '../model/paste-model.ts';
 import type { ParsedInput } from '../parse/input.ts';
 import { removeCredentials } from './credentials.ts';

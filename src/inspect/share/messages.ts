@@ -1,6 +1,6 @@
 import type { FoundMessages } from '../parse/messages.ts';
 import { SOURCE_LABELS } from '../parse/messages/errors.ts';
-import { MESSAGES } from '../parse/messages/table.ts';
+import { MESSAGES } from '../rules/messages/table.ts';
 
 /** Writes canonical text that `extractMessages` reads back to the same result. It is empty if nothing was found. */
 export function formatMessages({ messages, server }: FoundMessages): string {

@@ -1,5 +1,5 @@
-import type { Findings } from '../diagnose/findings.ts';
-import type { Subject } from '../diagnose/subject.ts';
+import type { Findings } from '../describe/index.ts';
+import type { Subject } from '../subject.ts';
 import { asCode, utc } from '../words.ts';
 
 /** How much of the transcript a report quotes. The length leaves room for a whole snapshot. */

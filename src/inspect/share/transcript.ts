@@ -1,6 +1,6 @@
 import { formatCommand, formatReply, quote, type Reply } from '#redis/index.ts';
 import { formatScore } from '#redis/numbers/score.ts';
-import { shellLine } from '../diagnose/shell-command.ts';
+import { shellLine } from '../shell-command.ts';
 import type { Content, PastedReply } from '../parse/index.ts';
 import type { ParsedInput } from '../parse/input.ts';
 import { shapeOf } from '../parse/shape.ts';

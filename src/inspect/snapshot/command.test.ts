@@ -6,7 +6,7 @@ import { Scripting } from '#lua/index.ts';
 import { Redis } from '#redis/index.ts';
 import { startCluster } from '../../../tools/testing/real-cluster.ts';
 import { findRedisCli, RealRedis } from '../../../tools/testing/real-redis.ts';
-import { diagnoseSnapshot } from '../diagnose/snapshot/index.ts';
+import { diagnoseSnapshot } from '../rules/index.ts';
 import { parseSnapshot, takeSnapshot } from '../testing/take-snapshot.ts';
 import { buildSnapshotCommand, buildSnapshotFileCommand, SNAPSHOT_SCRIPT } from './command.ts';
 

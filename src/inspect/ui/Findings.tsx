@@ -3,7 +3,7 @@
 import { Fragment, type ReactNode } from 'react';
 import { withBase } from '#lib/base-path.ts';
 import { Prose } from '#ui/Prose.tsx';
-import type { Diagnosis } from '../diagnose/diagnosis.ts';
+import type { Diagnosis } from '../diagnosis.ts';
 import type { InspectionResult } from '../inspection.ts';
 import { QueueDrawing } from './drawing/QueueDrawing.tsx';
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { SCORE_FIELDS } from '#emq/score-meaning.ts';
-import { describeReading, MEANINGS } from '../diagnose/number.ts';
+import { describeReading, MEANINGS } from '../describe/number.ts';
 import type { InspectionResult } from '../inspection.ts';
 import { local } from '../words.ts';
 import { BitRuler } from './BitRuler.tsx';

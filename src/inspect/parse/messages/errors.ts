@@ -2,7 +2,7 @@ import { hasQueueFields, returnsData, type CommandContext, type PasteLines } fro
 import type { Entry } from './entries.ts';
 import { roleOfField, splitFragments, type Role } from './fragments.ts';
 import { matchMessage, mayContainMessage } from './match.ts';
-import type { MessageId } from './table.ts';
+import type { MessageId } from '../../rules/messages/table.ts';
 
 export interface FoundMessage {
   readonly id: MessageId;

@@ -1,4 +1,4 @@
-import { MESSAGE_IDS, MESSAGES, type MessageId } from './table.ts';
+import { MESSAGE_IDS, MESSAGES, type MessageId } from '../../rules/messages/table.ts';
 
 interface Matcher {
   readonly id: MessageId;

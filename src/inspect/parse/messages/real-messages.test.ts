@@ -6,7 +6,7 @@ import { Redis as IORedis } from 'ioredis';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { findRedisCli, RealRedis } from '../../../../tools/testing/real-redis.ts';
 import { extractMessages } from '../messages.ts';
-import type { MessageId } from './table.ts';
+import type { MessageId } from '../../rules/messages/table.ts';
 
 let real: RealRedis;
 let client: IORedis;

@@ -3,7 +3,7 @@ import { formatScore } from '#redis/numbers/score.ts';
 import { collectKeys } from '../../model/collect-keys.ts';
 import type { Content, PastedReply } from '../../parse/index.ts';
 import { matchMessage } from '../../parse/messages/match.ts';
-import { MESSAGES } from '../../parse/messages/table.ts';
+import { MESSAGES } from '../../rules/messages/table.ts';
 import { shapeOf } from '../../parse/shape.ts';
 import { numberIn } from '../../parse/text.ts';
 import { writtenBy } from '../../parse/written.ts';

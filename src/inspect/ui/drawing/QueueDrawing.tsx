@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from 'react';
-import type { Diagnosis } from '../../diagnose/diagnosis.ts';
+import type { Diagnosis } from '../../diagnosis.ts';
 import type { Snapshot } from '../../snapshot/schema.ts';
 import { JobCards } from './JobCards.tsx';
 import './queue-drawing.css';

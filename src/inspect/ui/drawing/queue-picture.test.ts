@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { prioritizedScore } from '#emq/scores.ts';
-import { diagnoseSnapshot } from '../../diagnose/snapshot/index.ts';
+import { diagnoseSnapshot } from '../../rules/index.ts';
 import type { Snapshot } from '../../snapshot/schema.ts';
 import { parseSnapshot } from '../../testing/take-snapshot.ts';
 import { buildSamples } from '../samples.ts';

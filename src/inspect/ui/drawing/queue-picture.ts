@@ -2,11 +2,11 @@
 import type { Tone } from '#ui/drawing/tone.ts';
 import { decodeScore } from '#ui/keys/cards.ts';
 import { labelDueTime, shortDuration } from '#ui/keys/relative-time.ts';
-import type { Diagnosis } from '../../diagnose/diagnosis.ts';
-import { deriveFacts, isLocked, readyJobs, readySince, type Facts } from '../../diagnose/snapshot/facts.ts';
-import { deadScheduler } from '../../diagnose/snapshot/schedulers.ts';
-import { starved } from '../../diagnose/snapshot/starvation.ts';
-import { lockNotRenewed, stalled } from '../../diagnose/snapshot/workers.ts';
+import type { Diagnosis } from '../../diagnosis.ts';
+import { deriveFacts, isLocked, readyJobs, readySince, type Facts } from '../../rules/facts.ts';
+import { deadScheduler } from '../../rules/schedulers.ts';
+import { starved } from '../../rules/starvation.ts';
+import { lockNotRenewed, stalled } from '../../rules/workers.ts';
 import type { Snapshot, SnapshotJob } from '../../snapshot/schema.ts';
 
 export interface Card {

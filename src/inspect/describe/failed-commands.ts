@@ -1,0 +1,88 @@
+import type { PastedReply } from '../parse/index.ts';
+import { matchMessage } from '../parse/messages/match.ts';
+import { asCode } from '../words.ts';
+import type { Diagnosis } from '../diagnosis.ts';
+import { LESSONS } from '../lessons.ts';
+import { keyCode } from './phrases.ts';
+
+export interface FailedCommand {
+  readonly diagnosis: Diagnosis;
+  /** The command to run instead. */
+  readonly correction?: readonly string[];
+}
+
+/** A bounded read for each of a BullMQ queue’s keys. */
+const READ_COMMANDS: readonly (readonly [parts: RegExp, read: (key: string) => readonly string[]])[] = [
+  [/:(?:wait|active|paused)$/, (key) => ['LRANGE', key, '-10', '-1']],
+  [
+    /:(?:delayed|prioritized|completed|failed|repeat|waiting-children|marker|priority)$/,
+    (key) => ['ZRANGE', key, '0', '9', 'WITHSCORES'],
+  ],
+  [/:meta$/, (key) => ['HGETALL', key]],
+  [/:(?:pc|id|limiter|lock)$/, (key) => ['GET', key]],
+  [/:stalled$/, (key) => ['SRANDMEMBER', key, '10']],
+  [/:events$/, (key) => ['XREVRANGE', key, '+', '-', 'COUNT', '10']],
+];
+
+/** Explains a command that was rejected or looked in the wrong place. */
+export function diagnoseFailure({ command = [], content }: PastedReply, isBullKey: boolean): FailedCommand | undefined {
+  const [verb = '', key = '', ...args] = command;
+  if (content.kind === 'error' && content.message.includes('WRONGTYPE') && key) {
+    const read = isBullKey ? READ_COMMANDS.find(([parts]) => parts.test(key))?.[1] : undefined;
+    const correction = read && read(key)[0] !== verb.toUpperCase() ? read(key) : ['TYPE', key];
+    const title = `${asCode(verb.toUpperCase())} doesn’t work on the key ${keyCode(key)}.`;
+    return {
+      diagnosis: warning(
+        'wrong-type',
+        title,
+        'The key holds a different data type.',
+        `Run \`${correction[0]}\` instead.`,
+      ),
+      correction,
+    };
+  }
+  if (content.kind === 'error') {
+    // The table of messages explains the errors that it knows.
+    if (matchMessage(content.message)) return undefined;
+    return {
+      diagnosis: warning(
+        'command-failed',
+        `A command failed with ${asCode(content.message)}.`,
+        'The reply doesn’t show the state of any jobs.',
+      ),
+    };
+  }
+  if (content.kind !== 'nothing' && !(content.kind === 'value' && content.value === '0')) return undefined;
+  if (/^keys$/i.test(verb)) {
+    return {
+      diagnosis: warning(
+        'no-keys',
+        `No key in this database matches ${keyCode(key)}.`,
+        'The command only searches one database on one server.',
+        'Check the queue’s name and prefix, or select another database with `-n`.',
+      ),
+    };
+  }
+  if (!isBullKey || !key.endsWith(':waiting')) return undefined;
+  const wait = key.replace(/waiting$/, 'wait');
+  return {
+    diagnosis: warning(
+      'wrong-key',
+      'BullMQ’s list of waiting jobs is called `wait`.',
+      `BullMQ doesn’t use ${keyCode(key)}, so the empty reply says nothing about the queue.`,
+      'Read the `wait` list instead.',
+    ),
+    correction: /^l/i.test(verb) ? [verb, wait, ...args] : ['LLEN', wait],
+  };
+}
+
+function warning(id: string, title: string, evidence: string, fix?: string): Diagnosis {
+  return {
+    id,
+    severity: 'warning',
+    title,
+    evidence: [evidence],
+    fix,
+    lesson: id === 'wrong-type' ? '/basics/' : LESSONS.noWorker,
+  };
+}

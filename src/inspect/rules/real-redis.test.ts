@@ -1,0 +1,365 @@
+/** Puts real BullMQ queues into each state and diagnoses their snapshots. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { FlowProducer, Queue, Worker, type JobsOptions, type Processor, type WorkerOptions } from 'bullmq';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { HOUR } from '#lib/time.ts';
+import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import type { Snapshot } from '../snapshot/schema.ts';
+import { takeSnapshot } from '../testing/take-snapshot.ts';
+import { diagnoseSnapshot } from './index.ts';
+
+const PATIENCE = { timeout: 20_000, interval: 10 };
+
+let real: RealRedis;
+let queue: Queue;
+const workers: Worker[] = [];
+
+beforeEach(async () => {
+  real = await RealRedis.start();
+  queue = new Queue('mail', real.queueOptions);
+  await queue.waitUntilReady();
+});
+afterEach(async () => {
+  await Promise.all(workers.splice(0).map((worker) => worker.close(true)));
+  await queue.close();
+  await real.stop();
+});
+
+const succeed = async (): Promise<void> => {};
+const fail = (): Promise<void> => Promise.reject(new Error('refused'));
+const hang = (): Promise<void> => new Promise(() => {});
+
+async function work(processor: Processor = succeed, options: Partial<WorkerOptions> = {}): Promise<Worker> {
+  const worker = new Worker('mail', processor, { ...real.queueOptions, ...options }).on('error', () => {});
+  workers.push(worker);
+  await worker.waitUntilReady();
+  await until(({ stalledCheckTtl }) => stalledCheckTtl !== -2);
+  return worker;
+}
+
+function add(count: number, opts: JobsOptions = {}) {
+  return queue.addBulk(Array.from({ length: count }, () => ({ name: 'email', data: {}, opts })));
+}
+
+function until(isReached: (snapshot: Snapshot) => boolean): Promise<Snapshot> {
+  return vi.waitUntil(async () => {
+    const snapshot = await takeSnapshot(real);
+    return isReached(snapshot) && snapshot;
+  }, PATIENCE);
+}
+
+/** Diagnoses a snapshot as if it had been taken this many ms after its last event, however busy this machine is. */
+function verdicts(snapshot: Snapshot, elapsed = 0): string[] {
+  const now = (snapshot.events.newest ?? snapshot.now!) + elapsed;
+  return diagnoseSnapshot({ ...snapshot, now }).map(({ id, severity }) => `${severity}: ${id}`);
+}
+
+const diagnose = async (elapsed = 0): Promise<string[]> => verdicts(await takeSnapshot(real), elapsed);
+const evidence = (snapshot: Snapshot): string => diagnoseSnapshot(snapshot)[0]!.evidence.join(' ');
+
+describe('limits', () => {
+  test('a pause explains waiting and overdue jobs', async () => {
+    await queue.pause();
+    await add(3);
+    await add(1, { delay: 1, timestamp: Date.now() - HOUR });
+    expect(await diagnose()).toEqual(['problem: paused']);
+    expect(await diagnose(HOUR)).toEqual(['problem: paused']);
+  });
+
+  test('the paused list of older versions', async () => {
+    await add(3);
+    await real.call('RENAME', 'emq:mail:wait', 'emq:mail:paused');
+    expect((await diagnose())[0]).toBe('problem: left-in-paused');
+    await real.call('SET', 'emq:mail:meta-paused', '1');
+    expect(await diagnose()).toEqual(['problem: paused']);
+  });
+
+  test.each(['worker', 'global'])('a %s rate limit', async (kind) => {
+    await add(5);
+    if (kind === 'global') await queue.setGlobalRateLimit(2, HOUR);
+    await work(succeed, kind === 'worker' ? { limiter: { max: 2, duration: HOUR } } : {});
+    const snapshot = await until(({ keys }) => keys.completed.count === 2);
+    expect(verdicts(snapshot)).toEqual([`problem: ${kind}-rate-limit`]);
+    expect(verdicts({ ...snapshot, stalledCheckTtl: -2 }, HOUR / 2)).toEqual([
+      `problem: ${kind}-rate-limit`,
+      'note: no-recent-worker',
+    ]);
+  });
+
+  test('a worker rate limit while slow jobs are active', async () => {
+    await add(6);
+    await work((job) => (job.id === '1' ? sleep(200) : hang()), {
+      concurrency: 5,
+      limiter: { max: 1, duration: HOUR },
+    });
+    await until(({ keys }) => keys.completed.count === 1);
+    await sleep(100);
+    await queue.removeRateLimitKey();
+    await work(hang, { concurrency: 5, limiter: { max: 1, duration: HOUR } });
+    expect(verdicts(await until(({ keys }) => keys.active.count === 1))).toEqual(['warning: worker-rate-limit']);
+  });
+
+  test('global concurrency is no problem while the queue keeps up', async () => {
+    await queue.setGlobalConcurrency(1);
+    await work((job) => (job.id === '4' ? hang() : succeed()));
+    await add(5);
+    const snapshot = await until(({ starts }) => starts.length === 4);
+    expect(verdicts(snapshot)).toEqual(['healthy: healthy']);
+    expect(verdicts(snapshot, 6000)).toEqual(['problem: concurrency']);
+  });
+
+  test('a manual rate limit', async () => {
+    await add(3);
+    await work(
+      async () => {
+        await queue.rateLimit(HOUR);
+        throw Worker.RateLimitError();
+      },
+      { limiter: { max: 100, duration: 1000 } },
+    );
+    expect(verdicts(await until(({ starts }) => !!starts[0]?.ended))).toEqual(['problem: manual-rate-limit']);
+  });
+
+  test('global concurrency, unless a stalled job holds the slot', async () => {
+    await queue.setGlobalConcurrency(2);
+    await add(5);
+    await work(hang, { concurrency: 5 });
+    expect(verdicts(await until(({ keys }) => keys.active.count === 2))).toEqual(['problem: concurrency']);
+    await real.call('DEL', 'emq:mail:1:lock');
+    expect(await diagnose()).toEqual(['problem: stalled']);
+  });
+});
+
+describe('workers', () => {
+  test.each([{}, { priority: 3 }, { timestamp: 1e12 }])('no worker for jobs with %o', async (options) => {
+    await add(3, options);
+    expect(await diagnose()).toEqual(['problem: no-worker']);
+  });
+
+  test('suspicion grows after a worker stops', async () => {
+    await (await work()).close();
+    await add(3);
+    expect(await diagnose()).toEqual(['note: no-worker']);
+    expect(await diagnose(2000)).toEqual(['warning: no-worker']);
+    expect(await diagnose(15_000)).toEqual(['problem: no-worker']);
+  });
+
+  test.each([0, HOUR])('overdue jobs, backdated by %i ms', async (age) => {
+    await add(2, { delay: 20, timestamp: Date.now() - age });
+    expect(verdicts(await until(({ dueCount }) => dueCount === 2), 50)).toEqual(['problem: overdue']);
+  });
+
+  test('a worker whose clock is behind', async () => {
+    await add(1, { delay: HOUR });
+    await add(5);
+    await work();
+    const snapshot = await until(({ keys }) => keys.completed.count === 5);
+    snapshot.keys.delayed.jobs[0]!.score = String((snapshot.now! - HOUR) * 4096);
+    expect(verdicts({ ...snapshot, dueCount: 1 })[0]).toBe('problem: not-promoted');
+  });
+
+  test('a killed worker looks busy, then misses a renewal, then stalls its job', async () => {
+    await add(3);
+    const worker = await work(hang);
+    const snapshot = await until(({ keys }) => keys.active.count === 1);
+    await worker.close(true);
+    expect(verdicts(snapshot)).toEqual(['note: workers-busy']);
+    Object.assign(snapshot.keys.active.jobs[0]!, { lockTtl: 10_000, processedOn: snapshot.events.newest });
+    expect(verdicts(snapshot, 20_000)).toEqual(['warning: lock-not-renewed']);
+    await real.call('DEL', 'emq:mail:1:lock', 'emq:mail:stalled-check');
+    expect(await diagnose(HOUR)).toEqual(['problem: stalled']);
+    await work(succeed, { stalledInterval: 50 });
+    expect(verdicts(await until(({ keys }) => keys.completed.count === 3))).toEqual(['warning: recently-stalled']);
+  });
+
+  test('a short lock raises no alarm when its worker misses a stalled check', async () => {
+    await add(1);
+    await work(hang);
+    const snapshot = await until(({ keys }) => keys.active.count === 1);
+    snapshot.keys.active.jobs[0]!.lockTtl = 2700;
+    expect(verdicts(snapshot, 27_000)).toEqual(['note: workers-busy']);
+    expect(verdicts({ ...snapshot, stalledCheckTtl: -2 }, 90_000)).toEqual(['note: lock-not-renewed']);
+  });
+
+  test('overdue jobs behind a busy worker', async () => {
+    await add(1);
+    await work(hang);
+    await until(({ keys }) => keys.active.count === 1);
+    await add(2, { delay: 1 });
+    const [diagnosis] = diagnoseSnapshot(await until(({ dueCount }) => dueCount === 2));
+    expect(diagnosis?.title).toBe('Delayed jobs are overdue while the workers appear to be busy.');
+  });
+
+  test('repeated stalls come before the failures that they cause', async () => {
+    await add(3);
+    await work(hang, { concurrency: 10, lockDuration: 500, stalledInterval: 50, skipLockRenewal: true });
+    const snapshot = await until(({ keys }) => keys.failed.count === 3);
+    expect(verdicts(snapshot)).toEqual(['problem: recently-stalled', 'problem: failing']);
+  });
+
+  test('a stream of quick jobs that suddenly stops', async () => {
+    await add(5);
+    await work((job) => (job.id === '3' ? hang() : succeed()));
+    const snapshot = await until(({ starts }) => starts.length === 3);
+    expect(diagnoseSnapshot({ ...snapshot, now: snapshot.now! + 15_000 })[0]?.title).toMatch(/stopped finishing/);
+  });
+
+  test('a hung handler', async () => {
+    await add(3);
+    await work(hang);
+    const snapshot = await until(({ keys }) => keys.active.count === 1);
+    expect(verdicts(snapshot, 60_000)).toEqual(['warning: workers-busy']);
+    expect(verdicts(snapshot, HOUR)).toEqual(['problem: long-running']);
+  });
+});
+
+describe('jobs', () => {
+  describe.each([{ priority: 1 }, {}, { priority: 1, removeOnComplete: true }])(
+    'starvation by jobs with %o',
+    (urgent) => {
+      test.each([
+        [4000, 'warning'],
+        [HOUR, 'problem'],
+      ])('after %i ms is a %s', async (age, severity) => {
+        await add(2, { priority: 10, timestamp: Date.now() - age });
+        await add(2, urgent);
+        await work((job) => (job.id === '70' ? hang() : add(1, urgent).then(succeed)));
+        expect(verdicts(await until(({ starts }) => starts[0]?.job.id === '70'))).toEqual([`${severity}: starved`]);
+      });
+    },
+  );
+
+  test.each(['hash', 'entry', 'hash and entry'])('a scheduler that lost its job’s %s', async (lost) => {
+    const job = await queue.upsertJobScheduler('digest', { pattern: '0 0 1 1 *' });
+    expect(await diagnose()).toEqual(['note: no-recent-worker']);
+    if (lost.includes('hash')) await real.call('DEL', `emq:mail:${job.id}`);
+    if (lost.includes('entry')) await real.call('DEL', 'emq:mail:delayed');
+    expect((await diagnose())[0]).toBe('problem: dead-scheduler');
+    await real.call('DEL', `emq:mail:${job.id}`);
+    await queue.upsertJobScheduler('digest', { pattern: '0 0 1 1 *' });
+    expect(await diagnose()).toEqual(['note: no-recent-worker']);
+  });
+
+  test.each([{}, { removeOnFail: true }, { attempts: 2 }])('every job fails, with %o', async (options) => {
+    await add(6, options);
+    await work(fail);
+    expect(verdicts(await until(({ keys }) => keys.wait.count + keys.active.count === 0))).toEqual([
+      'problem: failing',
+    ]);
+  });
+
+  test('a missing job hash', async () => {
+    await add(2, { delay: HOUR });
+    await real.call('DEL', 'emq:mail:2');
+    expect((await diagnose())[0]).toBe('problem: missing-hash');
+  });
+
+  test('a parent with a failed child', async () => {
+    const flows = new FlowProducer(real.queueOptions);
+    await flows.add({ name: 'parent', queueName: 'mail', children: [{ name: 'child', queueName: 'mail' }] });
+    await flows.close();
+    await work(fail);
+    expect(verdicts(await until(({ keys }) => keys.failed.count === 1))[0]).toBe('warning: waiting-children');
+  });
+});
+
+describe('the server', () => {
+  test('full memory', async () => {
+    await add(3);
+    await real.call('CONFIG', 'SET', 'maxmemory', '500kb');
+    await expect(queue.add('email', {})).rejects.toThrow('OOM');
+    expect(await diagnose()).toEqual(['problem: memory-full', 'note: no-recent-worker']);
+  });
+
+  test('an eviction policy and many finished jobs', async () => {
+    await work();
+    await real.call('EVAL', 'for i = 1, 1e5 do redis.call("ZADD", KEYS[1], i, i) end', '1', 'emq:mail:completed');
+    await real.call('CONFIG', 'SET', 'maxmemory-policy', 'allkeys-lru');
+    expect(await diagnose()).toEqual(['warning: eviction-policy', 'warning: finished-jobs']);
+  });
+
+  test.each([
+    ['mails', 'emq'],
+    ['mail', 'bull'],
+  ])('the name %s with the prefix %s suggests the real queue', async (name, prefix) => {
+    await add(2000);
+    const snapshot = await takeSnapshot(real, name, prefix);
+    expect(verdicts(snapshot)).toEqual(['problem: not-found']);
+    expect(evidence(snapshot)).toMatch(/`emq:mail`.*only part/);
+  });
+
+  test('a queue that was never used points to other databases', async () => {
+    await real.pipeline([
+      ['SELECT', '3'],
+      ['SET', 'emq:mail:id', '1'],
+      ['SELECT', '0'],
+    ]);
+    const snapshot = await until(({ hasMeta }) => hasMeta);
+    expect(verdicts(snapshot)).toEqual(['warning: not-found']);
+    expect(evidence(snapshot)).toContain('database 3');
+  });
+
+  test.each(['wait', 'prioritized', 'meta', 'events', 'repeat', '1'])('the key %s has the wrong type', async (key) => {
+    await add(1);
+    await real.call('SET', `emq:mail:${key}`, 'text');
+    expect(await diagnose()).toEqual(['problem: wrong-type']);
+  });
+
+  test.each([
+    ['~emq:mail:* -@dangerous -scan -@write', ['problem: no-worker', 'note: info-denied']],
+    ['~* -time', ['problem: no-worker', 'warning: timing-unknown']],
+    ['~emq:mail:meta', ['warning: unreadable']],
+  ])('a user restricted to %s', async (rules, expected) => {
+    await add(1);
+    await real.call('ACL', 'SETUSER', 'reader', 'on', 'nopass', '+@all', ...rules.split(' '));
+    await real.call('AUTH', 'reader', 'any');
+    expect(await diagnose()).toEqual(expected);
+  });
+});
+
+describe('a healthy queue', () => {
+  test('is idle after a scheduler reaches its limit', async () => {
+    await queue.upsertJobScheduler('twice', { every: 50, limit: 2 });
+    await add(1, { delay: HOUR });
+    await work();
+    expect(verdicts(await until(({ keys }) => keys.completed.count === 2), HOUR / 2)).toEqual([
+      'healthy: healthy',
+      'note: ended-scheduler',
+    ]);
+  });
+
+  test('has parents waiting while their children run', async () => {
+    const flows = new FlowProducer(real.queueOptions);
+    const children = ['first', 'second'].map((name) => ({ name, queueName: 'mail' }));
+    await flows.add({ name: 'parent', queueName: 'mail', children });
+    await flows.close();
+    await work((job) => (job.name === 'first' ? succeed() : hang()));
+    expect(verdicts(await until(({ starts }) => starts.length === 2))).toEqual(['healthy: healthy']);
+  });
+
+  const LOADS: Record<string, (round: number) => Promise<unknown> | false> = {
+    'a draining backlog': (round) => round === 0 && Promise.all([9, 5, 0].map((priority) => add(150, { priority }))),
+    'mixed priorities': (round) => add(2, { priority: round % 4, removeOnComplete: round % 3 === 0 }),
+    retries: (round) => add(1, round % 2 ? { attempts: 2, backoff: 10, priority: 2 } : {}),
+    'promoted old jobs': (round) => add(2, { priority: round % 3, timestamp: Date.now() - HOUR, delay: HOUR + 10 }),
+    schedulers: (round) => round < 3 && queue.upsertJobScheduler(`tick${round}`, { every: 40 }),
+    'generous global limits': () =>
+      Promise.all([queue.setGlobalConcurrency(50), queue.setGlobalRateLimit(1e5, HOUR), add(2)]),
+    'a generous worker limiter': () => add(1),
+  };
+
+  test.each(Object.entries(LOADS))('raises no alarm with %s', async (name, produce) => {
+    await work((job) => (job.opts.attempts === 2 && job.attemptsMade === 0 ? fail() : sleep(4)), {
+      concurrency: 4,
+      ...(name.includes('limiter') && { limiter: { max: 1e5, duration: HOUR } }),
+    });
+    const seen = new Set<string>();
+    for (let round = 0; round < 80; round += 1) {
+      await produce(round);
+      await sleep(round % 8);
+      for (const verdict of await diagnose()) seen.add(verdict);
+    }
+    expect([...seen].filter((verdict) => /^(?:problem|warning)/.test(verdict))).toEqual([]);
+    expect(seen).toContain('healthy: healthy');
+  });
+});
