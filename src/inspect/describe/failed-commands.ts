@@ -1,11 +1,15 @@
-import type { PastedReply } from '../parse/index.ts';
+import { matchesGlob } from '#redis/arguments/glob.ts';
+import type { PastedQueue } from '../model/pasted-queue.ts';
+import type { Paste, PastedReply } from '../parse/index.ts';
 import { matchMessage } from '../parse/messages/match.ts';
 import { asCode } from '../words.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { LESSONS } from '../lessons.ts';
+import { shellLine } from '../shell-command.ts';
+import { bySeverity, generalSubject, MAX_DIAGNOSED, type Subject } from '../subject.ts';
 import { keyCode } from './phrases.ts';
 
-export interface FailedCommand {
+interface FailedCommand {
   readonly diagnosis: Diagnosis;
   /** The command to run instead. */
   readonly correction?: readonly string[];
@@ -24,8 +28,35 @@ const READ_COMMANDS: readonly (readonly [parts: RegExp, read: (key: string) => r
   [/:events$/, (key) => ['XREVRANGE', key, '+', '-', 'COUNT', '10']],
 ];
 
+/** Reports recent failed commands, except those followed by another attempt on the same key. */
+export function failedCommands({ replies, connection }: Paste, queues: readonly PastedQueue[]): Subject {
+  const latest = new Map(replies.slice(-MAX_DIAGNOSED).map((reply) => [reply.command?.[1] ?? '', reply]));
+  const failures = [...latest].flatMap(([key, reply]) => {
+    const failure = diagnoseFailure(
+      reply,
+      queues.some(({ keyPrefix }) => key.startsWith(keyPrefix)),
+    );
+    if (!failure) return [];
+    // An earlier search may have found the queue in another database.
+    const isElsewhere =
+      failure.diagnosis.id === 'no-keys' &&
+      queues.some((queue) => queue.part('meta')?.exists && matchesGlob(key, `${queue.keyPrefix}meta`));
+    // If the reader carried on, the later replies matter more.
+    const severity = reply === replies.at(-1) && !isElsewhere ? failure.diagnosis.severity : 'note';
+    return [{ ...failure, diagnosis: { ...failure.diagnosis, severity } }];
+  });
+  return generalSubject(
+    failures.map(({ diagnosis }) => diagnosis).toSorted(bySeverity),
+    failures.flatMap(({ correction }) =>
+      correction
+        ? [{ line: shellLine(correction, connection), purpose: 'Replaces the command that didn’t work.' }]
+        : [],
+    ),
+  );
+}
+
 /** Explains a command that was rejected or looked in the wrong place. */
-export function diagnoseFailure({ command = [], content }: PastedReply, isBullKey: boolean): FailedCommand | undefined {
+function diagnoseFailure({ command = [], content }: PastedReply, isBullKey: boolean): FailedCommand | undefined {
   const [verb = '', key = '', ...args] = command;
   if (content.kind === 'error' && content.message.includes('WRONGTYPE') && key) {
     const read = isBullKey ? READ_COMMANDS.find(([parts]) => parts.test(key))?.[1] : undefined;

@@ -1,19 +1,16 @@
 import type { PackedSet } from '#emq/score-meaning.ts';
-import { matchesGlob } from '#redis/arguments/glob.ts';
 import { buildModel } from '../model/paste-model.ts';
 import type { PastedKey } from '../model/pasted-key.ts';
-import type { PastedQueue } from '../model/pasted-queue.ts';
 import type { Paste } from '../parse/index.ts';
 import { asCode } from '../words.ts';
 import { examine } from './element-checks.ts';
-import { diagnoseFailure } from './failed-commands.ts';
+import { failedCommands } from './failed-commands.ts';
 import { nextJob } from './next-job.ts';
 import { diagnoseNumber } from './number.ts';
 import { diagnoseOtherKeys, nextInList } from './other-keys.ts';
 import { diagnosePartialQueue } from './partial-queue.ts';
 import { diagnosePrefixes } from './prefixes.ts';
-import { shellLine } from '../shell-command.ts';
-import { bySeverity, generalSubject, MAX_DIAGNOSED, rankSubjects, type Subject } from '../subject.ts';
+import { generalSubject, MAX_DIAGNOSED, rankSubjects, type Subject } from '../subject.ts';
 import type { CheckedKey } from './trouble-diagnoses.ts';
 import { findTroubles } from './troubles.ts';
 import { locateNextJob } from './verdicts.ts';
@@ -102,33 +99,6 @@ function detailOf({ key }: CheckedKey): number {
   if (key.elements.length > 0) return holdsJobs ? 4 : 2;
   if (key.source.size) return holdsJobs ? 3 : 2;
   return key.set || key.list || key.name.endsWith(':paused') ? 1 : 0;
-}
-
-/** Reports recent failed commands, except those followed by another attempt on the same key. */
-function failedCommands({ replies, connection }: Paste, queues: readonly PastedQueue[]): Subject {
-  const latest = new Map(replies.slice(-MAX_DIAGNOSED).map((reply) => [reply.command?.[1] ?? '', reply]));
-  const failures = [...latest].flatMap(([key, reply]) => {
-    const failure = diagnoseFailure(
-      reply,
-      queues.some(({ keyPrefix }) => key.startsWith(keyPrefix)),
-    );
-    if (!failure) return [];
-    // An earlier search may have found the queue in another database.
-    const isElsewhere =
-      failure.diagnosis.id === 'no-keys' &&
-      queues.some((queue) => queue.part('meta')?.exists && matchesGlob(key, `${queue.keyPrefix}meta`));
-    // If the reader carried on, the later replies matter more.
-    const severity = reply === replies.at(-1) && !isElsewhere ? failure.diagnosis.severity : 'note';
-    return [{ ...failure, diagnosis: { ...failure.diagnosis, severity } }];
-  });
-  return generalSubject(
-    failures.map(({ diagnosis }) => diagnosis).toSorted(bySeverity),
-    failures.flatMap(({ correction }) =>
-      correction
-        ? [{ line: shellLine(correction, connection), purpose: 'Replaces the command that didn’t work.' }]
-        : [],
-    ),
-  );
 }
 
 export function headlineOf(subjects: readonly Subject[], { replies }: Paste): string {
