@@ -77,3 +77,21 @@ test('the playground prints its keys without clipping them', async ({ page }) =>
   const keys = page.getByRole('region', { name: 'Keys', exact: true });
   expect(await keys.evaluate((pane) => pane.scrollHeight - pane.clientHeight)).toBe(0);
 });
+
+test('the inspector prints its job cards inside their groups', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.goto('/inspect/');
+  await page.getByRole('button', { name: 'Starved jobs' }).click();
+  const figure = page.getByRole('figure');
+  await expect(figure.getByRole('list', { name: 'Priority 2' })).toBeVisible();
+  // No script runs between the layout for paper and printing, so the cards are measured as soon as the width changes.
+  const misplaced = await figure.evaluate((drawing) => {
+    drawing.style.width = '680px';
+    return [...drawing.querySelectorAll('.job')]
+      .filter(
+        (card) => card.getBoundingClientRect().bottom > card.closest('.queue-group')!.getBoundingClientRect().bottom,
+      )
+      .map(({ textContent }) => textContent);
+  });
+  expect(misplaced).toEqual([]);
+});
