@@ -59,15 +59,15 @@ function applyCommand(
   const args = command.slice(1);
   const [name, ...rest] = args;
   if (name === undefined) return;
-  const isKeyCommand = Object.hasOwn(KEY_COMMANDS, verb);
+  const applyReply = KEY_COMMANDS[verb];
   if (content.kind === 'error') {
     // A rejected command changes nothing, but its key can still identify the queue.
-    if (isKeyCommand) keyOf(name);
+    if (applyReply) keyOf(name);
   } else if (verb === 'KEYS' && !cut) applyKeys(name, content, keys, keyOf);
   else if (verb === 'SCAN' || verb === 'KEYS') for (const key of membersOf(content)) keyOf(key).markPresent();
   else if (verb === 'DEL' || verb === 'UNLINK') for (const key of args) keyOf(key).markMissing();
   else if (cut && cut !== 'middle' && content.kind !== 'value') applyTruncated(keyOf(name), verb, rest, content, cut);
-  else if (isKeyCommand) KEY_COMMANDS[verb]!(keyOf(name), rest, content);
+  else if (applyReply) applyReply(keyOf(name), rest, content);
   else if (verb.startsWith('EVAL') && args[1] === '1') applyMembers(keyOf(args[2] ?? ''), [], content);
   else if (verb === 'RENAME') {
     const [target = ''] = rest;
@@ -80,7 +80,7 @@ function applyCommand(
 }
 
 /** Converts a TIME reply to Unix ms. Its two numbers may have been parsed as a member and a score. */
-function serverTime(content: Content): number | undefined {
+export function serverTime(content: Content): number | undefined {
   const [pair] = content.kind === 'scored' ? content.entries : [];
   const [seconds, micros] = pair ? [Number(pair.member), pair.score] : membersOf(content).map(Number);
   const ms = seconds! * 1000 + Math.floor(micros! / 1000);

@@ -107,9 +107,7 @@ export const KEY_COMMANDS: Readonly<Record<string, ApplyReply>> = {
 
 /** Removes popped elements. If nothing else is known about the key, lists them so that they can be decoded. */
 function applyPopped(key: PastedKey, _: readonly string[], content: Content): void {
-  const scored = content.kind === 'scored' ? content.entries.map(({ member }) => member) : membersOf(content);
-  const popped = content.kind === 'value' ? [content.value] : scored;
-  if (key.exists) key.remove(popped);
+  if (key.exists) key.remove(content.kind === 'value' ? [content.value] : membersOf(content));
   else applyMembers(key, [], content);
 }
 

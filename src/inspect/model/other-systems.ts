@@ -11,7 +11,7 @@ interface Signature {
 }
 
 /** The first match wins. */
-export const SIGNATURES: readonly Signature[] = [
+const SIGNATURES: readonly Signature[] = [
   { system: 'Faktory', fields: ['jid', 'jobtype'] },
   { system: 'Sidekiq', key: /(?:^|[:_{-])sidekiq[:_}-]/i, fields: ['jid', 'class'] },
   { system: 'resque-scheduler', key: /(?:^|:)delayed_queue_schedule$/ },
@@ -33,16 +33,17 @@ const SIDEKIQ_REGISTRY = /^(?:queues|processes)$/;
 
 const sampleOf = (key: PastedKey): string | undefined => key.entries[0]?.member ?? key.ids[0];
 
+/** Searches the text of a serialised job instead of parsing it, because people often shorten payloads. */
+export const identifyJob = (job: string): Signature | undefined =>
+  SIGNATURES.find(({ fields }) => fields?.every((field) => job.includes(`"${field}"`)));
+
 /** Finds the keys that belong to queue systems other than BullMQ. */
 export function identifySystems(keys: readonly PastedKey[]): ReadonlyMap<PastedKey, SystemName> {
   const candidates = keys.filter(({ name }) => !BULLMQ_KEY.test(name));
   const systems = new Map<PastedKey, SystemName>();
   for (const key of candidates) {
-    const job = sampleOf(key) ?? '';
-    // Search the text instead of parsing it, because people often shorten payloads.
     const signature =
-      SIGNATURES.find(({ fields }) => fields?.every((field) => job.includes(`"${field}"`))) ??
-      SIGNATURES.find(({ key: pattern }) => pattern?.test(key.name));
+      identifyJob(sampleOf(key) ?? '') ?? SIGNATURES.find(({ key: pattern }) => pattern?.test(key.name));
     if (signature) systems.set(key, signature.system);
   }
   // Generic names such as `queue:default` and `unacked` are explained by the other keys in the paste.

@@ -1,3 +1,4 @@
+import { max } from 'd3-array';
 import type { ScoredMember } from '#redis/index.ts';
 import { parseDouble } from '#redis/numbers/score.ts';
 import type { Content } from '../parse/index.ts';
@@ -73,7 +74,7 @@ function endsOf(start: number, stop: number, count: number): readonly [isFromFir
 /** Applies a range selected by score. Workers ignore negative due times, so a range from 0 includes the head. */
 export function applyScoreRange(
   key: PastedKey,
-  [min = '', max = '']: readonly string[],
+  [from = '', to = '']: readonly string[],
   options: readonly string[],
   content: Content,
   isReversed = false,
@@ -82,8 +83,8 @@ export function applyScoreRange(
   const [offset, maximum] = limit === -1 ? [0, Infinity] : options.slice(limit + 1, limit + 3).map(Number);
   const count = sizeOf(content) ?? 0;
   const isComplete = offset === 0 && (maximum! < 0 || count < maximum!);
-  const isFromHead = (parseDouble(min.replace('(', '')) ?? Infinity) <= 0;
-  const upTo = parseDouble(max.replace('(', '')) ?? -Infinity;
+  const isFromHead = (parseDouble(from.replace('(', '')) ?? Infinity) <= 0;
+  const upTo = parseDouble(to.replace('(', '')) ?? -Infinity;
   const isFromTop = upTo === Infinity;
   if (count > 0) key.reverseRanks = isReversed ? ranksFrom(isFromTop ? offset! : -1, content) : undefined;
   if (content.kind === 'scored') {
@@ -99,12 +100,9 @@ export function applyScoreRange(
 export const hasOption = (options: readonly string[], name: string): boolean =>
   options.some((option) => option.toUpperCase() === name);
 
-function highestScore(entries: readonly ScoredMember[]): number {
-  return entries.reduce((maximum, { score }) => Math.max(maximum, score), -Infinity);
-}
+const highestScore = (entries: readonly ScoredMember[]): number | undefined => max(entries, ({ score }) => score);
 
 /** Numbers the members of a reply from `start`. A negative start reveals no ranks. */
 function ranksFrom(start: number, content: Content): ReadonlyMap<string, number> {
-  const members = content.kind === 'scored' ? content.entries.map(({ member }) => member) : membersOf(content);
-  return new Map(start >= 0 ? members.map((member, index) => [member, start + index]) : []);
+  return new Map(start >= 0 ? membersOf(content).map((member, index) => [member, start + index]) : []);
 }

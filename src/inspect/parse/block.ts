@@ -6,13 +6,12 @@ import type { FormatParser } from './formats/format.ts';
 import { parseLiteral } from './formats/literal.ts';
 import { parseNumbered } from './formats/numbered.ts';
 import { isQuoted, oneLine, parseMarkedScalar, parseNullable } from './formats/scalar.ts';
-import { listOf } from './formats/table-cells.ts';
 import { parseTable } from './formats/table.ts';
 import { isNoise } from './noise.ts';
 import { isCode, isProse } from './prose.ts';
 import { isLarge, isNumeric } from './score.ts';
 import { returnsScalar, shapeOf } from './shape.ts';
-import { isDict, isList, isNil, isWord, type Reading, type Value, type Word } from './value.ts';
+import { isDict, isList, isNil, isWord, listOf, type Reading, type Value, type Word } from './value.ts';
 import { writtenBy } from './written.ts';
 
 /** The replies to commands that were sent together. */
@@ -132,12 +131,7 @@ function matchRawLines(lines: readonly string[], section: Section): Block {
     toRawReply(words, output.slice(next, (next += counts[at] ?? filled - known))),
   );
   if (!values.every((value, at) => canReturn(commands[at]!.words, value))) return unmatched;
-  return {
-    replies: values.map((value) => ({ values: [value], end })),
-    isAmbiguous: false,
-    hasSeveralReplies: unmatched.hasSeveralReplies,
-    end,
-  };
+  return { ...unmatched, replies: values.map((value) => ({ values: [value], end })), isAmbiguous: false };
 }
 
 function findRawOutput(lines: readonly string[], { commands, first, end }: Section): Word[] {
@@ -163,5 +157,5 @@ function toRawReply(words: readonly string[], items: readonly Word[]): Value {
   if (returnsScalar(words)) return first;
   if (countElements(words) === undefined && items.every(isNil)) return listOf([]);
   const isEntry = shapeOf(words) === 'stream' && /^\d+-\d+$/.test(first.bytes);
-  return isEntry ? { kind: 'list', items: [listOf(items)], line: first.line } : listOf(items);
+  return isEntry ? listOf([listOf(items)]) : listOf(items);
 }

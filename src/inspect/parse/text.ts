@@ -18,7 +18,7 @@ export function numberIn(text: string): number | undefined {
   if (plain !== undefined) return plain;
   if (DATE.test(text)) return parseTime(text);
   const [, separator] = GROUPED.exec(text) ?? [];
-  if (separator !== undefined) return parseDouble(ungrouped(text, separator));
+  if (separator !== undefined) return parseDouble(text.replaceAll(separator, '').replace(',', '.'));
   return DECIMAL_COMMA.test(text) ? parseDouble(text.replace(',', '.')) : undefined;
 }
 
@@ -26,10 +26,6 @@ export function numberIn(text: string): number | undefined {
 export function parseTime(text: string): number | undefined {
   const time = Date.parse(text);
   return Number.isNaN(time) ? undefined : time;
-}
-
-function ungrouped(text: string, separator: string): string {
-  return text.replaceAll(separator, '').replace(',', '.');
 }
 
 const SIMPLE_ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', a: '\x07', f: '\f' };

@@ -26,6 +26,8 @@ export const isList = (value: Value | undefined): value is List => value?.kind =
 export const isNil = (value: Value | undefined): boolean => value?.kind === 'nil';
 export const isDict = (value: Value | undefined): value is Dict => value?.kind === 'dict';
 
+export const listOf = (items: readonly Value[]): List => ({ kind: 'list', items, line: items[0]?.line ?? 0 });
+
 /** Whether more than half of the items pass the test. */
 export function areMostly<T>(items: readonly T[], test: (item: T) => boolean): boolean {
   let missing = Math.floor(items.length / 2) + 1;

@@ -1,4 +1,4 @@
-import type { ScoredMember } from '#redis/index.ts';
+import { pairs, type ScoredMember } from '#redis/index.ts';
 import type { Content } from './paste.ts';
 import { numberIn } from './text.ts';
 
@@ -20,7 +20,7 @@ export function writtenBy(words: readonly string[]): Content | undefined {
     }
     case 'hset':
     case 'hmset':
-      return { kind: 'fields', fields: pairFields(words) };
+      return { kind: 'fields', fields: new Map(pairs(words.slice(2))) };
     case 'rpush':
     case 'sadd':
       return { kind: 'members', members: words.slice(2) };
@@ -31,10 +31,4 @@ export function writtenBy(words: readonly string[]): Content | undefined {
     default:
       return undefined;
   }
-}
-
-function pairFields(words: readonly string[]): ReadonlyMap<string, string> {
-  const fields = new Map<string, string>();
-  for (let at = 2; at + 1 < words.length; at += 2) fields.set(words[at]!, words[at + 1]!);
-  return fields;
 }

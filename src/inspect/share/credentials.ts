@@ -1,10 +1,12 @@
 import { toBytes, toText } from '#redis/index.ts';
+import { membersOf } from '../model/reply-content.ts';
 import type { PastedReply } from '../parse/index.ts';
 import type { ParsedInput } from '../parse/input.ts';
 import { MAX_DEPTH } from '../parse/value.ts';
 import { fieldType, isQueueName } from './rebuild/fields.ts';
 import { rebuildInput } from './rebuild/index.ts';
 import { REMOVED } from './rebuild/policy.ts';
+import { sequentialAliases } from './redact/aliases.ts';
 
 const SECRET =
   'pass(?:word|wd|phrase)?|pwd|secret|token|auth|authorization|credentials?|cookies?|jwt|(?:api|access|account|private|secret)[ _-]?key';
@@ -31,12 +33,10 @@ const PASSWORD_SETTING = /^(?:requirepass|masterauth|primaryauth|tls-(?:client-)
 /** Builds the input for an unredacted copy, which keeps ids and job data. */
 export function removeCredentials(input: ParsedInput): ParsedInput {
   // Placeholders are numbered so that different ids and keys stay different.
-  const placeholders = new Map<string, string>();
+  const placeholderFor = sequentialAliases('removed');
   const maskName = (name: string): string => {
     const masked = mask(name);
-    if (masked !== REMOVED || name === REMOVED) return masked;
-    if (!placeholders.has(name)) placeholders.set(name, `removed-${placeholders.size + 1}`);
-    return placeholders.get(name)!;
+    return masked === REMOVED && name !== REMOVED ? placeholderFor(name) : masked;
   };
   return rebuildInput(input, {
     includes: (reply) => !listsCredentials(reply),
@@ -62,12 +62,7 @@ function maskField(name: string, value: string, key: string | undefined): readon
 
 /** Detects settings, or the arguments of a login, that were parsed as a list or sorted set. */
 function listsCredentials({ command, content }: PastedReply): boolean {
-  const words =
-    content.kind === 'scored'
-      ? content.entries.map(({ member }) => member)
-      : content.kind === 'members'
-        ? content.members
-        : [];
+  const words = membersOf(content);
   if (words.some((word) => PASSWORD_SETTING.test(word))) return true;
   const login = content.kind === 'members' ? /^(?:passwords?|auth2?|setuser|-a|--pass)$/i : /^\W*password\W*$|_PASS/;
   return !command && words.some((word) => login.test(word));

@@ -19,7 +19,7 @@ export function BitRuler({ value, fields }: BitRulerProps): ReactNode {
         <em>Score</em> {String(score)} <span>= {hex(score)}</span>
       </p>
       {unpackBits(score, fields).map((field) => (
-        <p key={field.name} className="bit-field" data-field={field.name}>
+        <p key={field.name} className="bit-field">
           {field.name} <b>{String(field.value)}</b> ({field.bits} bits)
           <code>
             {field.value

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { isTime, timeOf, type ScoreMeaning } from '#emq/score-meaning.ts';
-import { fireTime, SCORES_PER_MS, unpackPrioritized } from '#emq/scores.ts';
+import { SCORES_PER_MS, unpackPrioritized } from '#emq/scores.ts';
 import { formatScore } from '#redis/numbers/score.ts';
 import { Chip } from '#ui/drawing/Chip.tsx';
 import { ordinal } from '#ui/words.ts';
@@ -19,14 +19,12 @@ interface ElementRowProps {
 
 export function ElementRow({ entry, meaning = 'number', now }: ElementRowProps): ReactNode {
   const { member, score, position, isNext, troubles } = entry;
-  const isDue = score !== undefined && meaning === 'delayed' && score >= 0 && fireTime(score) <= now;
   return (
     <li
       value={position}
       data-member={memberName(member)}
       data-score={score === undefined ? undefined : formatScore(score)}
       data-head={isNext || undefined}
-      data-due={isDue || undefined}
     >
       <p className="inspector-row">
         {position !== undefined && <span className="inspector-position">{ordinal(position)}</span>}{' '}

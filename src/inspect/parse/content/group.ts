@@ -1,5 +1,5 @@
 import { areFields } from '../fields.ts';
-import { areMostly, isDict, isList, isNil, isWord, type List, type Value } from '../value.ts';
+import { areMostly, isDict, isList, isNil, isWord, listOf, type List, type Value } from '../value.ts';
 import { findEmbedded } from './embedded.ts';
 import { isStream, withoutCursor } from './interpret.ts';
 import { isEntry } from './scored.ts';
@@ -9,7 +9,7 @@ const WRAPPERS = new Set(['result', 'data', 'value', 'elements']);
 
 /** Groups parsed values into replies. Member-score rows merge into one, while pipelines and job lists are split. */
 export function groupReplies(values: readonly Value[]): readonly Value[] {
-  if (values.length > 1 && areMostly(values, isEntry)) return [{ kind: 'list', items: values, line: values[0]!.line }];
+  if (values.length > 1 && areMostly(values, isEntry)) return [listOf(values)];
   const held = values.map((value) => findEmbedded(value));
   if (held.some(({ length }) => length > 0))
     return values.flatMap((value, at): readonly Value[] => (held[at]!.length > 0 ? held[at]! : [value]));

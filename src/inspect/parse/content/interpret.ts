@@ -30,15 +30,15 @@ export function interpretReply(value: Value, command: readonly string[], problem
     problems.add(value.line, `${command[0]!.toUpperCase()} describes the server, not a queue. ${SNAPSHOT_HINT}`);
     return undefined;
   }
+  const name = command[0]?.toLowerCase() ?? '';
   const [last] = isList(value) ? value.items : [];
   // Only the newest event's id is needed, because it holds the time.
-  if (/^xrevrange$/i.test(command[0] ?? '') && isList(last) && isWord(last.items[0]))
+  if (name === 'xrevrange' && isList(last) && isWord(last.items[0]))
     return { kind: 'value', value: last.items[0].bytes };
   if (shape === 'stream' || isStream(value)) {
     problems.add(value.line, `This stream shows past events, not waiting jobs. ${SNAPSHOT_HINT}`);
     return undefined;
   }
-  const name = command[0]?.toLowerCase() ?? '';
   const inner = withoutCursor(value, name);
   if (isList(inner) && name === 'hmget') return toFields(zipNames(command.slice(2), inner));
   if (isList(inner) && name === 'zmscore') return toScored(zipNames(command.slice(2), inner), problems);
@@ -77,7 +77,7 @@ export function isStream(value: Value): boolean {
   const [first] = isList(value) ? value.items : [];
   if (!isList(first) || first.items.length !== 2 || isWord(first.items[1])) return false;
   const [id, rest] = first.items;
-  return (isWord(id) && /^\d+-\d+$/.test(id.bytes)) || (rest !== undefined && isWord(id) && isStream(rest));
+  return isWord(id) && (/^\d+-\d+$/.test(id.bytes) || isStream(rest!));
 }
 
 /** Drops the cursor from a SCAN-style reply, which --raw and --csv flatten into one list. */

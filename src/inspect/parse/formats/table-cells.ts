@@ -1,6 +1,6 @@
 import { toBytes } from '#redis/index.ts';
 import { closingQuote, numberIn, quotedBytes } from '../text.ts';
-import type { Value, Word } from '../value.ts';
+import type { Word } from '../value.ts';
 
 export type Row = readonly Word[];
 
@@ -17,8 +17,6 @@ export const MEMBER_HEADER = /^(?:member|element|value|job|id|job[ _]?id|name|ke
 
 /** Whether a line is blank, a rule, a row of empty cells or psql's row count. */
 export const isRule = (line: string): boolean => /^(?:[\s|+:=,;"\u2500-\u257F-]*|\(\d+ rows?\))$/.test(line);
-
-export const listOf = (row: Row): Value => ({ kind: 'list', items: row, line: row[0]?.line ?? 0 });
 
 /** Splits a line into cells. A quoted cell may contain the separator. `keepsEdges` keeps outer tabs. */
 export function splitCells(text: string, separator: Separator, line: number, keepsEdges = false): Word[] {

@@ -2,9 +2,9 @@ import { isNoise } from '../noise.ts';
 import { isProse } from '../prose.ts';
 import { isLarge, MIN_LARGE_SCORE, scoreOf } from '../score.ts';
 import { excerpt } from '../text.ts';
-import type { Note, Value } from '../value.ts';
+import { listOf, type Note, type Value } from '../value.ts';
 import { isNumbered } from './numbered.ts';
-import { isRule, listOf, type Row } from './table-cells.ts';
+import { isRule, type Row } from './table-cells.ts';
 
 const MAX_CELL_LINES = 50;
 const TOTAL = /^(?:(?:grand |sub-?)?totals?|sum|summe|gesamt|totale|totaal|somme|suma):?$/i;
@@ -77,6 +77,5 @@ export function dropTotals(all: readonly Row[]): Rows {
 
 /** Builds a list of [member, score] pairs from two columns. */
 export function pairsOf(rows: readonly Row[], member: number, score: number): Value {
-  const items = rows.map((row) => listOf(row[member] && row[score] ? [row[member], row[score]] : row.slice(0, 1)));
-  return { kind: 'list', items, line: rows[0]?.[0]?.line ?? 0 };
+  return listOf(rows.map((row) => listOf(row[member] && row[score] ? [row[member], row[score]] : row.slice(0, 1))));
 }

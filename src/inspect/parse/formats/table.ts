@@ -1,10 +1,10 @@
+import { sum } from 'd3-array';
 import { areFields, countedPart, isJob } from '../fields.ts';
-import { isLarge, isNumeric } from '../score.ts';
+import { isLarge, isNumeric, scoreOf } from '../score.ts';
 import { shapeOf } from '../shape.ts';
-import { numberIn } from '../text.ts';
-import { areMostly, type Reading, type Value } from '../value.ts';
+import { areMostly, listOf, type Reading, type Value } from '../value.ts';
 import type { FormatParser } from './format.ts';
-import { isRule, listOf, MEMBER_HEADER, SCORE_HEADER, SEPARATORS, splitCells, type Row } from './table-cells.ts';
+import { isRule, MEMBER_HEADER, SCORE_HEADER, SEPARATORS, splitCells, type Row } from './table-cells.ts';
 import { collectRows, dropTotals, isRow, pairsOf } from './table-rows.ts';
 
 const INDEX_HEADER = /^(?:index|#|id \(total.*)$/i;
@@ -83,9 +83,8 @@ function inferLayout(sample: readonly Row[]): ((rows: readonly Row[]) => Value[]
 
 /** Picks the numeric column with the largest values, since ids are smaller than scores. */
 function largest(columns: readonly number[], rows: readonly Row[]): number | undefined {
-  const sum = (column: number): number =>
-    rows.reduce((total, row) => total + Math.abs(numberIn(row[column]?.bytes ?? '') ?? 0), 0);
-  return columns.toSorted((a, b) => sum(b) - sum(a) || b - a)[0];
+  const total = (column: number): number => sum(rows, (row) => Math.abs(scoreOf(row[column]) ?? 0));
+  return columns.toSorted((a, b) => total(b) - total(a) || b - a)[0];
 }
 
 function isFieldTable(rows: readonly Row[], header: readonly string[]): boolean {

@@ -44,8 +44,7 @@ export function splitFragments(text: string, isRelevant: (text: string) => boole
   const enclosing: (Role | undefined)[] = [];
   let outside = '';
   let position = 0;
-  TOKEN.lastIndex = 0;
-  for (let match = TOKEN.exec(text); match; match = TOKEN.exec(text)) {
+  for (const match of text.matchAll(TOKEN)) {
     const [token] = match;
     const outer = enclosing.at(-1);
     const inherited = outer === 'message' ? undefined : outer;

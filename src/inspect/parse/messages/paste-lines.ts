@@ -40,7 +40,7 @@ export class PasteLines {
   }
 
   blank(start: number, end = start + 1): void {
-    for (let at = start; at < Math.min(end, this.#rest.length); at += 1) this.#rest[at] = '';
+    this.#rest.fill('', start, end);
     this.#isChanged = true;
   }
 

@@ -1,6 +1,6 @@
 import { toBytes, toText } from '#redis/index.ts';
 import { formatScore } from '#redis/numbers/score.ts';
-import { collectKeys } from '../../model/collect-keys.ts';
+import { serverTime } from '../../model/collect-keys.ts';
 import type { Content, PastedReply } from '../../parse/index.ts';
 import { matchMessage } from '../../parse/messages/match.ts';
 import { MESSAGES } from '../../rules/messages/table.ts';
@@ -80,8 +80,8 @@ function rebuildValue(value: string, command: readonly string[], policy: Policy)
 }
 
 function rebuildTime(content: Content, policy: Policy): Content {
-  const { clock } = collectKeys({ replies: [{ command: ['TIME'], content }], problems: [] });
-  const time = clock && policy.number(clock.time, 'time');
+  const now = serverTime(content);
+  const time = now === undefined ? undefined : policy.number(now, 'time');
   if (time === undefined) return UNANSWERED;
   return { kind: 'members', members: [Math.floor(time / 1000), (time % 1000) * 1000].map(String) };
 }

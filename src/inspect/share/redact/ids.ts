@@ -1,6 +1,6 @@
 import { isBelievable } from '#emq/score-meaning.ts';
 import { repeatedJob } from '../../model/job-name.ts';
-import { SIGNATURES } from '../../model/other-systems.ts';
+import { identifyJob } from '../../model/other-systems.ts';
 import type { Alias } from './aliases.ts';
 
 const SCHEDULED_JOB = /^repeat:(.+):(\d{13})$/s;
@@ -28,9 +28,7 @@ export function redactId(id: string, aliasId: Alias, aliasName: Alias): string {
   const scheduled = parseScheduledId(id);
   if (scheduled) return `repeat:${aliasKey(scheduled.scheduler, aliasId)}:${scheduled.time}`;
   const alias = aliasKey(id, aliasId) + (id.includes(REPLACEMENT_CHARACTER) ? REPLACEMENT_CHARACTER : '');
-  const fields =
-    id.includes('"') &&
-    SIGNATURES.find((signature) => signature.fields?.every((field) => id.includes(`"${field}"`)))?.fields;
+  const fields = id.includes('"') && identifyJob(id)?.fields;
   if (!fields) return alias;
   // The id comes first so that it decides the order.
   return JSON.stringify(

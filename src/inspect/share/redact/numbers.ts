@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { isBelievable, MANY_ADDS, plainTime } from '#emq/score-meaning.ts';
 import { fireTime, MAX_PRIORITY, SCORES_PER_TIER } from '#emq/scores.ts';
 import { decodePriority } from '../../describe/element-checks.ts';
@@ -39,7 +40,7 @@ function isCardNumber(digits: string): boolean {
   const terms = Array.from(digits, Number)
     .toReversed()
     .map((digit, at) => digit * (1 + (at % 2)));
-  return terms.reduce((sum, term) => sum + (term > 9 ? term - 9 : term), 0) % 10 === 0;
+  return sum(terms, (term) => (term > 9 ? term - 9 : term)) % 10 === 0;
 }
 
 /** Rounds scores to two significant digits, then separates them just enough to keep their order. */
