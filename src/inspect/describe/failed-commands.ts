@@ -8,12 +8,7 @@ import { LESSONS } from '../lessons.ts';
 import { shellLine } from '../shell-command.ts';
 import { bySeverity, generalSubject, MAX_DIAGNOSED, type Subject } from '../subject.ts';
 import { keyCode } from './phrases.ts';
-
-interface FailedCommand {
-  readonly diagnosis: Diagnosis;
-  /** The command to run instead. */
-  readonly correction?: readonly string[];
-}
+import { diagnoseBounds, findMissingScores, type Advice } from './range-advice.ts';
 
 /** A bounded read for each of a BullMQ queue’s keys. */
 const READ_COMMANDS: readonly (readonly [parts: RegExp, read: (key: string) => readonly string[]])[] = [
@@ -28,13 +23,13 @@ const READ_COMMANDS: readonly (readonly [parts: RegExp, read: (key: string) => r
   [/:events$/, (key) => ['XREVRANGE', key, '+', '-', 'COUNT', '10']],
 ];
 
-/** Reports recent failed commands, except those followed by another attempt on the same key. */
+/** Reports recent failed commands, except those followed by another attempt on the same key, and missing scores. */
 export function failedCommands({ replies, connection }: Paste, queues: readonly PastedQueue[]): Subject {
   const latest = new Map(replies.slice(-MAX_DIAGNOSED).map((reply) => [reply.command?.[1] ?? '', reply]));
   const failures = [...latest].flatMap(([key, reply]) => {
     const failure = diagnoseFailure(
       reply,
-      queues.some(({ keyPrefix }) => key.startsWith(keyPrefix)),
+      queues.find(({ keyPrefix }) => key.startsWith(keyPrefix)),
     );
     if (!failure) return [];
     // An earlier search may have found the queue in another database.
@@ -45,21 +40,24 @@ export function failedCommands({ replies, connection }: Paste, queues: readonly 
     const severity = reply === replies.at(-1) && !isElsewhere ? failure.diagnosis.severity : 'note';
     return [{ ...failure, diagnosis: { ...failure.diagnosis, severity } }];
   });
+  // A corrected range already has `WITHSCORES`.
+  const corrected = new Set(failures.map(({ correction }) => correction?.[1]));
+  const unscored = findMissingScores(replies).filter(({ correction }) => !corrected.has(correction?.[1]));
+  const advice: readonly Advice[] = [...failures, ...unscored.slice(-MAX_DIAGNOSED)];
   return generalSubject(
-    failures.map(({ diagnosis }) => diagnosis).toSorted(bySeverity),
-    failures.flatMap(({ correction }) =>
-      correction
-        ? [{ line: shellLine(correction, connection), purpose: 'Replaces the command that didn’t work.' }]
-        : [],
+    advice.map(({ diagnosis }) => diagnosis).toSorted(bySeverity),
+    advice.flatMap(({ correction, purpose = 'Replaces the command that didn’t work.' }) =>
+      correction ? [{ line: shellLine(correction, connection), purpose }] : [],
     ),
   );
 }
 
 /** Explains a command that was rejected or looked in the wrong place. */
-function diagnoseFailure({ command = [], content }: PastedReply, isBullKey: boolean): FailedCommand | undefined {
+function diagnoseFailure(reply: PastedReply, queue: PastedQueue | undefined): Advice | undefined {
+  const { command = [], content } = reply;
   const [verb = '', key = '', ...args] = command;
   if (content.kind === 'error' && content.message.includes('WRONGTYPE') && key) {
-    const read = isBullKey ? READ_COMMANDS.find(([parts]) => parts.test(key))?.[1] : undefined;
+    const read = queue ? READ_COMMANDS.find(([parts]) => parts.test(key))?.[1] : undefined;
     const correction = read && read(key)[0] !== verb.toUpperCase() ? read(key) : ['TYPE', key];
     const title = `${asCode(verb.toUpperCase())} doesn’t work on the key ${keyCode(key)}.`;
     return {
@@ -72,9 +70,11 @@ function diagnoseFailure({ command = [], content }: PastedReply, isBullKey: bool
       correction,
     };
   }
+  // The table of messages explains the errors that it knows.
+  if (content.kind === 'error' && matchMessage(content.message)) return undefined;
+  const misread = diagnoseBounds(reply, queue);
+  if (misread) return misread;
   if (content.kind === 'error') {
-    // The table of messages explains the errors that it knows.
-    if (matchMessage(content.message)) return undefined;
     return {
       diagnosis: warning(
         'command-failed',
@@ -94,7 +94,7 @@ function diagnoseFailure({ command = [], content }: PastedReply, isBullKey: bool
       ),
     };
   }
-  if (!isBullKey || !key.endsWith(':waiting')) return undefined;
+  if (!queue || !key.endsWith(':waiting')) return undefined;
   const wait = key.replace(/waiting$/, 'wait');
   return {
     diagnosis: warning(

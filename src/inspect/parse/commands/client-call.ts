@@ -8,6 +8,11 @@ const REQUEST = /\bcurl\b.*?(?:https?:\/\/[^/\s]+\/(\w+\/[^\s"'?]+)|\[([^\]]+)\]
 const LITERAL_KEY = /^\s*(?:\w+=)?\[?[bfru]?["'`]/i;
 const ARGUMENT =
   /"([^"\\]*(?:\\.[^"\\]*)*)"|'([^'\\]*(?:\\.[^'\\]*)*)'|`([^`]*)`|(?<![\w.])([+-]?(?:\d+(?:\.\d+)?|inf))(?![\w.])/g;
+/** The options of ZRANGE, as clients spell them in named arguments. */
+const RANGE_OPTIONS = Object.entries({
+  BYSCORE: /\bby_?score\W+true|\bby\W+score\b/i,
+  REV: /\b(?:rev|desc)\W+true/i,
+});
 const WITH_SCORES = /_?with_?scores?$/i;
 
 /**
@@ -29,7 +34,10 @@ export function parseClientCall(line: string): readonly string[] | undefined {
   if (!isRedisCommand([name])) return parseClientCall(rest);
   if (!LITERAL_KEY.test(rest)) return [];
   const hasScores = WITH_SCORES.test(method) || /(?:with_?scores\W+|-?\d, )true/i.test(rest);
-  return [toBytes(name.toUpperCase()), ...words, ...(hasScores ? ['WITHSCORES'] : [])];
+  const options = RANGE_OPTIONS.flatMap(([option, named]) =>
+    /^zrange$/i.test(name) && named.test(rest) ? [option] : [],
+  );
+  return [toBytes(name.toUpperCase()), ...words, ...options, ...(hasScores ? ['WITHSCORES'] : [])];
 }
 
 const parseArguments = (args: string): readonly string[] =>
