@@ -1,6 +1,7 @@
 import { isBelievable, isTime, scoreMeaning, type PackedSet } from '#emq/score-meaning.ts';
 import { areCounts, countedPart } from '../parse/fields.ts';
 import type { Content } from '../parse/index.ts';
+import { parseOptions } from './job-fields.ts';
 import type { PastedKey } from './pasted-key.ts';
 import { JOB_FIELDS, UNNAMED_JOB, UNNAMED_PREFIX } from './pasted-queue.ts';
 
@@ -42,8 +43,11 @@ export function applyUnnamedFields(
   if (isPaused) keyOf(`${prefix}meta`).recordFields([['paused', isPaused === 'true' ? '1' : null]]);
   const isBareJob =
     fields.size === (fields.has('data') ? 3 : 2) && fields.has('name') && isBelievable(Number(fields.get('timestamp')));
-  if (isBareJob || (fields.has('timestamp') && JOB_FIELDS.some((name) => fields.has(name))))
-    keyOf(prefix + (fields.get('id') ?? UNNAMED_JOB)).recordFields(fields, true);
+  const isJob = isBareJob || (fields.has('timestamp') && JOB_FIELDS.some((name) => fields.has(name)));
+  const delay = fields.has('delay') ? 0 : (parseOptions(fields.get('opts'))?.delay ?? 0);
+  const job = delay ? new Map(fields).set('delay', String(delay)) : fields;
+  // Options on their own only reveal a fault if the delay is a date.
+  if (isJob || isBelievable(delay)) keyOf(prefix + (fields.get('id') ?? UNNAMED_JOB)).recordFields(job, isJob);
   else if (key !== undefined && next > 0) keyOf(`${prefix}repeat`).recordScores([{ member: key, score: next }]);
   else if (areCounts([...fields.keys()]) && counts.every(([, count]) => count >= 0)) {
     for (const [part, count] of counts) keyOf(prefix + part).recordSize(count);

@@ -13,6 +13,8 @@ const QUEUE_KEY = /^[^'"]+:(?:wait|active|delayed|prioritized|completed|failed|m
 /** Unlike `name`, `delay` or `concurrency`, these fields are unlikely in code and configuration. */
 const STATE_FIELDS =
   `opts opts.maxLenEvents paused isPaused processedOn finishedOn failedReason attemptsMade atm jid`.split(' ');
+/** A parent’s unfinished children: job keys, an empty list, or the placeholder in a redacted copy. */
+const CHILDREN = /^(?:\["[^":]*:[^"]+:|\[\]$|\(removed\)$)/;
 const SETTING = /^(?:[A-Z]+_[A-Z_]+|port|databases|maxclients)$|(?:memory|[a-z_.-][bB]ytes|[_.-](?:size|limit|len))$/;
 /** Syntax that pairs members with scores deliberately, unlike `port 6379` or `retries: 3`. */
 const EXPLICIT_PAIRS = /^(?:=>? |\{:ok, )?(?:[[("]|array\b|[^\s{]+$)|^[^{(]*(?:[\t|│─]|[,;](?! [a-z]))|\bscores?\b/i;
@@ -74,6 +76,7 @@ const isPlausible = ({ member, score }: ScoredMember): boolean =>
 function isQueueState(fields: ReadonlyMap<string, string>): boolean {
   const names = [...fields.keys()];
   if (areCounts(names) || STATE_FIELDS.some((name) => fields.has(name))) return true;
+  if (CHILDREN.test(fields.get('unprocessed') ?? '')) return true;
   if (fields.has('timestamp')) return ['id', 'name', 'data', 'delay', 'priority'].some((name) => fields.has(name));
   return fields.has('key') && fields.has('next');
 }

@@ -7,6 +7,10 @@ import { closeBracket, keyOf, openBracket, type Bracket } from './literal-bracke
 /** A label before a value: `delayed:`, `const jobs =`, `=>`, or log text before a JSON object or string array. */
 const LABEL =
   /^\s*(?:[^"'[{(]{0,80}?(?:=>|[=:]) +|[^"{]{1,200}(?<=[\w:=]\s*)(?=\{".*\}(?:\W{0,20}|[^"{}[\]]{0,200})$)|[\w.: -]{1,80} (?=[[(]+ ?b?["']))?/;
+/** A property that was copied without the job, or the list of dependencies, around it. */
+const FRAGMENT =
+  /^\s*["']?(?:opt(?:ion)?s["']?: *\{|(?:processed["']?: *\{|unprocessed["']?: *\[) *(?:$|[\]}]|["'][^"':]*:))/;
+const PROPERTY = /^\s*["']?\w+["']?:/;
 /** A type name before a bracket: `Map(1) {`, `array:1 [`, `Array (`, `%{`, `[Object: null prototype] {`. */
 const TYPE =
   /(?:<ref \*\d+> *)?(?:\[Object: null prototype\]|[%&]|[%#&]?[A-Za-z_][\w.\\]*(?:\(\d+\)|:\d+)?(?:<[\w *]+>)?) *(?=[[{(])/y;
@@ -29,6 +33,7 @@ const MAX_WRAPPED_LINES = 50;
 
 /** Leniently parses arrays and objects from JSON, JavaScript, Python, Ruby, Elixir, Go or PHP, even if truncated. */
 export function parseLiteral(lines: readonly string[], at: number, end: number): Reading | undefined {
+  if (FRAGMENT.test(lines[at]!)) return new LiteralParser(lines, at, end).readProperties();
   const [label] = LABEL.exec(lines[at]!) ?? [''];
   return beginsLiteral(lines[at]!) ? new LiteralParser(lines, at, end).read(label.length) : undefined;
 }
@@ -63,6 +68,8 @@ class LiteralParser {
   #isQuotedJson = false;
   #beginsInside = false;
   #isCut = false;
+  /** The object whose opening brace was not pasted. */
+  #implied: Bracket | undefined;
 
   constructor(lines: readonly string[], at: number, end: number) {
     this.#lines = lines;
@@ -70,6 +77,12 @@ class LiteralParser {
     this.#line = at;
     this.#root = openBracket('', '', at);
     this.#open = this.#root;
+  }
+
+  readProperties(): Reading {
+    this.#enter('{', '');
+    this.#implied = this.#open;
+    return this.read(0);
   }
 
   read(start: number): Reading {
@@ -102,6 +115,8 @@ class LiteralParser {
     while (next < this.#end && this.#lines[next]!.trim() === '') next += 1;
     if (next >= this.#end || (this.#open === this.#root && isNoise(this.#lines[next]!))) return undefined;
     if (this.#lines[next]!.startsWith('```')) return undefined;
+    if (this.#open === this.#implied)
+      return /,\s*$/.test(this.#text) && PROPERTY.test(this.#lines[next]!) ? next : undefined;
     const continues =
       this.#open !== this.#root || /^\s*[\]})]/.test(this.#lines[next]!) || beginsLiteral(this.#lines[next]!);
     return continues ? next : undefined;

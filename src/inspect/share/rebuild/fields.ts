@@ -16,7 +16,7 @@ const NAMES: Partial<Record<FieldType, string>> = {
   queue: 'queueQualifiedName',
   options: 'opts',
   traces: 'stacktrace',
-  opaque: 'data progress returnvalue returnValue failedReason parent parentKey pattern tz version',
+  opaque: 'data progress returnvalue returnValue failedReason parent parentKey unprocessed pattern tz version',
 };
 const TYPES = new Map(
   Object.entries(NAMES).flatMap(([type, names]) => names.split(' ').map((name) => [name, type as FieldType] as const)),
