@@ -5,6 +5,7 @@ import { checkSize } from './limits.ts';
 import { extractMessages, type FoundMessages } from './messages.ts';
 import type { Paste } from './paste.ts';
 import { extractSnapshots } from './snapshot.ts';
+import { findSourceCode } from './source-code.ts';
 
 /** Everything that was recognised in the reader’s text. */
 export interface ParsedInput {
@@ -17,10 +18,21 @@ export interface ParsedInput {
   readonly error?: string | undefined;
 }
 
-/** Runs the parsers from the strictest to the most lenient. Each sees only what the ones before it left. */
+/** Source code is set aside, because its strings and objects can look like errors and jobs. */
 export function parseInput(text: string): ParsedInput {
   const tooLarge = checkSize(text);
   if (tooLarge) return { ...parseInput(''), error: tooLarge };
+  const code = findSourceCode(text);
+  const parsed = parseOutput(text);
+  if (!code) return parsed;
+  const hasData = code.mayBeData && parsed.paste.replies.some(({ content }) => content.kind !== 'unanswered');
+  const kept = code.isAlone && !hasData ? parseOutput('') : parsed;
+  const { replies, problems } = kept.paste;
+  return { ...kept, paste: { ...kept.paste, problems: replies.length > 0 ? problems : [], code: code.text } };
+}
+
+/** Runs the parsers from the strictest to the most lenient. Each sees only what the ones before it left. */
+function parseOutput(text: string): ParsedInput {
   const { snapshots, problems, rest: withoutSnapshots } = extractSnapshots(text);
   const { rest, ...messages } = extractMessages(withoutSnapshots);
   const paste = readPaste(rest);

@@ -10,6 +10,8 @@ export interface Paste {
   readonly time?: number | undefined;
   /** Non-secret redis-cli arguments for the last connection in the paste, as unquoted text. */
   readonly connection?: readonly string[] | undefined;
+  /** The JavaScript or TypeScript that makes up most of the paste. */
+  readonly code?: string | undefined;
 }
 
 /** Input that was skipped or could not be read. */

@@ -4,6 +4,7 @@ import { CopyText } from '#ui/controls/CopyText.tsx';
 import { Button } from '#ui/controls/index.ts';
 import { Prose } from '#ui/Prose.tsx';
 import type { InspectionResult } from '../inspection.ts';
+import { OpenInLab } from './OpenInLab.tsx';
 
 interface NextStepsProps {
   readonly result: InspectionResult;
@@ -12,9 +13,10 @@ interface NextStepsProps {
 
 /** What the input leaves open, and how to find out. */
 export function NextSteps({
-  result: { subjects, keys, numbers, isRecognised },
+  result: { subjects, keys, numbers, isRecognised, code },
   onTakeSnapshot,
 }: NextStepsProps): ReactNode {
+  if (code && !isRecognised) return <OpenInLab source={code} />;
   const gaps = new Map(subjects.flatMap(({ notRuledOut }) => notRuledOut).map((gap) => [gap.text, gap.lesson]));
   const commands = new Map(subjects.flatMap((subject) => subject.commands).map(({ line, purpose }) => [line, purpose]));
   const hasData = keys.length + numbers.length > 0 || subjects.some(({ snapshot, system }) => snapshot ?? system);
