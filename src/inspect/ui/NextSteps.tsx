@@ -23,6 +23,24 @@ export function NextSteps({
   const needsSnapshot = !hasData || subjects.some(({ kind, snapshot }) => kind === 'bullmq' && !snapshot);
   return (
     <>
+      {commands.size > 0 && (
+        <section>
+          <h3>What to run next</h3>
+          <ul className="inspector-list">
+            {Array.from(commands, ([line, purpose]) => (
+              <li key={line}>
+                <code>{line}</code>
+                <p className="control-label">
+                  <Prose text={purpose} />
+                </p>
+              </li>
+            ))}
+          </ul>
+          <div className="inspector-row">
+            <CopyText what="these commands" text={() => [...commands.keys()].join('\n')} />
+          </div>
+        </section>
+      )}
       {(needsSnapshot || gaps.size > 0) && (
         <section className="inspector-gaps">
           <h3>{isRecognised ? 'What this input can’t rule out' : 'What to try instead'}</h3>
@@ -50,24 +68,6 @@ export function NextSteps({
               <p>The command in step 1 checks a BullMQ queue’s jobs, limits and workers together.</p>
             </div>
           )}
-        </section>
-      )}
-      {commands.size > 0 && (
-        <section>
-          <h3>What to run next</h3>
-          <ul className="inspector-list">
-            {Array.from(commands, ([line, purpose]) => (
-              <li key={line}>
-                <code>{line}</code>
-                <p className="control-label">
-                  <Prose text={purpose} />
-                </p>
-              </li>
-            ))}
-          </ul>
-          <div className="inspector-row">
-            <CopyText what="these commands" text={() => [...commands.keys()].join('\n')} />
-          </div>
         </section>
       )}
     </>
