@@ -60,6 +60,8 @@ export interface InspectionResult extends Pick<
   readonly error: string | undefined;
   /** The non-secret redis-cli options in the input. */
   readonly connection: readonly string[] | undefined;
+  /** Pasted JavaScript or TypeScript. */
+  readonly code: string | undefined;
   readonly problems: readonly Problem[];
   /** Numbers pasted on their own, with their possible meanings. */
   readonly numbers: readonly { readonly number: number; readonly readings: readonly NumberReading[] }[];
@@ -102,6 +104,7 @@ export class Inspection {
       subjects,
       error: this.#parsed.error,
       connection: this.#parsed.paste.connection,
+      code: this.#parsed.paste.code,
       problems: this.#parsed.paste.problems.slice(0, MAX_ITEMS),
       numbers: numbers.map((number) => ({ number, readings: readingsOf(number, now) })),
       keys: keys.slice(0, MAX_ITEMS).map(summarise),

@@ -5,6 +5,7 @@ import type { Paste } from '../parse/index.ts';
 import { asCode } from '../words.ts';
 import { examine } from './element-checks.ts';
 import { failedCommands } from './failed-commands.ts';
+import { describeFragments } from './job-fragments.ts';
 import { nextJob } from './next-job.ts';
 import { diagnoseNumber } from './number.ts';
 import { diagnoseOtherKeys, nextInList } from './other-keys.ts';
@@ -63,6 +64,7 @@ export function diagnosePaste(paste: Paste, pastedAt: number, readAs?: PackedSet
       ),
     ),
     generalSubject(diagnosePrefixes(queues.map(({ queue }) => queue))),
+    describeFragments(paste),
     ...otherGroups.map((group) => diagnoseOtherKeys(group, context)),
     generalSubject(numbers.map((number) => diagnoseNumber(number, now))),
     failedCommands(paste, model.queues),
@@ -101,8 +103,9 @@ function detailOf({ key }: CheckedKey): number {
   return key.set || key.list || key.name.endsWith(':paused') ? 1 : 0;
 }
 
-export function headlineOf(subjects: readonly Subject[], { replies }: Paste): string {
+export function headlineOf(subjects: readonly Subject[], { replies, code }: Paste): string {
   const [first] = subjects;
+  if (!first && code) return 'This looks like JavaScript or TypeScript code.';
   if (!first)
     return replies.some(({ command }) => command)
       ? 'These commands and replies were not recognised as queue data.'
