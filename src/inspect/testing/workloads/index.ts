@@ -6,7 +6,7 @@ import { SNAPSHOT_SCRIPT } from '../../snapshot/command.ts';
 import { isCalm, isWarmedUp, type Moment } from './effects.ts';
 import { FAULTY, STEADY, UNSTEADY, type Picker, type Scenario, type Traffic } from './kinds.ts';
 
-/** A `steady` queue must be called healthy, an `unsteady` one must not get a problem, and a `faulty` one is not healthy. */
+/** A `steady` queue must be called healthy and a `faulty` one must not. An `unsteady` one must only avoid a problem. */
 export type Truth = 'steady' | 'unsteady' | 'faulty';
 
 export interface Workload {
@@ -44,13 +44,14 @@ export function generateWorkloads(seed: number, count: number): Workload[] {
   return Array.from({ length: count }, (_, index) => {
     const { name, group, create } = KINDS[index % KINDS.length]!;
     const scenario = create(pick);
-    // Simulating a day takes seconds, so hourly traffic is rare unless the kind asks for it.
+    // Simulating a day takes seconds, and longer while locks are renewed, so hourly traffic is rare and light.
     const isSlowest = (seed + index) % 23 === 0;
-    const { minInterval = 0, maxInterval = Math.max(minInterval, isSlowest ? Infinity : 300_000) } = scenario;
+    const slowest = scenario.traffic?.load ? 60_000 : isSlowest ? Infinity : 300_000;
+    const { minInterval = 0, maxInterval = Math.max(minInterval, slowest) } = scenario;
     const intervals = INTERVALS.filter((ms) => minInterval <= ms && ms <= maxInterval);
     const interval = isSlowest ? intervals.at(-1)! : pick(...intervals);
     const traffic: Traffic = {
-      load: pick(0.02, 0.1, 0.3, 0.5, 0.7),
+      load: interval > 300_000 ? pick(0.001, 0.05) : pick(0.02, 0.1, 0.3, 0.5, 0.7),
       workers: interval > 60_000 ? 1 : pick(1, 1, 2),
       concurrency: interval > 60_000 ? pick(1, 2) : pick(1, 1, 2, 5, 10),
       isPoisson: pick(false, true),
@@ -148,7 +149,7 @@ const producerSource = (workload: Workload): string => `${sharedSource(workload)
     time += (isFaulty() ? interval : leadInterval) * (isPoisson ? exponential() : 1);
   }`;
 
-/** A longer `drainDelay` only saves an idle worker from polling, which would take most of a slow workload’s time. */
+/** With slow traffic an idle worker blocks for longer than usual, because its polling would take most of the time. */
 const workerSource = (workload: Workload, index: number): string => `${sharedSource(workload)}
   const index = ${index};
   let count = 0;
@@ -156,7 +157,8 @@ const workerSource = (workload: Workload, index: number): string => `${sharedSou
   async function handle(job, token) {
     ${workload.scenario.handle ?? `await work(); if (job.data.fails) throw new Error('The mail server refused it');`}
   }
+  const drainDelay = interval > 5000 ? 3600 : 5;
+  if (interval > 5000) Object.defineProperty(Worker.prototype, 'maximumBlockTimeout', { value: drainDelay });
   const start = (options, name = 'mail') =>
-    new Worker(name, handle, { connection, concurrency, drainDelay: interval > 5000 ? 3600 : 5, ...options })
-      .on('error', () => {});
+    new Worker(name, handle, { connection, concurrency, drainDelay, ...options }).on('error', () => {});
   ${workload.scenario.start ?? 'start();'}`;

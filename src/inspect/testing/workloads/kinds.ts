@@ -26,11 +26,11 @@ export interface Traffic {
   readonly isPoisson: boolean;
   readonly isVariable: boolean;
   readonly removeOnComplete: boolean | number;
-  /** The number of arrivals before the onset, which is when a fault begins. */
+  /** Roughly how many arrivals come before the onset, which is when a fault begins and the snapshots are timed from. */
   readonly lead: number;
 }
 
-export type Picker = <const T>(...choices: T[]) => T;
+export type Picker = <const T extends readonly unknown[]>(...choices: T) => T[number];
 type Kinds = Readonly<Record<string, (pick: Picker) => Scenario>>;
 
 const SCHEDULER = `await queue.upsertJobScheduler('tick', { every: 3 * interval }, { name: 'tick' });`;
@@ -39,7 +39,6 @@ const DELAYED = `await add({ delay: Math.max(120_000, 3 * interval) });`;
 const flows = (pick: Picker, fails: string): Scenario => ({
   add: `if (n % 3 === 0) await addFlow('${pick('mail', 'parts')}', ${fails});`,
   start: `start(); start({}, 'parts');`,
-  maxInterval: 60_000,
 });
 
 const limiter = (max: number, headroom: number): string =>
@@ -47,15 +46,14 @@ const limiter = (max: number, headroom: number): string =>
 
 export const STEADY: Kinds = {
   plain: () => ({}),
-  fast: () => ({ maxInterval: 100, traffic: { lead: 150 } }),
-  hourly: (pick) => ({ minInterval: 3_600_000, traffic: { load: pick(0.001, 0.02, 0.3), workers: 1, concurrency: 1 } }),
+  fast: () => ({ maxInterval: 100, traffic: { lead: 80 } }),
+  slow: (pick) => ({ minInterval: pick(300_000, 3_600_000) }),
   priorities: () => ({ add: `await add({ priority: [0, 1, 5, 100][Math.floor(Math.random() * 4)] });` }),
   'delayed jobs': (pick) => ({
     add: `await add({ delay: chance(${pick(0.2, 1)}) ? Math.ceil(Math.random() * 10 * interval) : 0 });
       if (n % 20 === 0) await add({ delay: ${pick(1, 30, 90)} * 86_400_000 });`,
-    maxInterval: 60_000,
   }),
-  scheduler: (pick) => ({ setup: SCHEDULER, add: pick('', 'if (n % 2) await add();'), maxInterval: 60_000 }),
+  scheduler: (pick) => ({ setup: SCHEDULER, add: pick('', 'if (n % 2) await add();') }),
   'occasional failures': (pick) => ({ add: `await add({}, { fails: chance(${pick(0.01, 0.02)}) });` }),
   'occasional retries': (pick) => ({
     add: `await add({ attempts: 3, backoff: ${pick('0', '1000', '2 * interval')} });`,
@@ -81,7 +79,6 @@ export const STEADY: Kinds = {
   'postponed jobs': (pick) => ({
     handle: `if (job.attemptsStarted > 1 || !chance(${pick(0.1, 0.5)})) return work();
       await job.moveToDelayed(Date.now() + 3 * interval, token); throw new DelayedError();`,
-    maxInterval: 60_000,
   }),
 };
 
@@ -125,7 +122,6 @@ const failures = (pick: Picker, options: string): Scenario => ({
 
 const absurdDelays = (pick: Picker, delay: string): Scenario => ({
   add: `await add({ delay: isFaulty() && chance(${pick(0.2, 1)}) ? ${delay} : ${pick('0', 'interval')} });`,
-  maxInterval: 60_000,
   when: effects.hasAbsurdDelays,
 });
 
@@ -162,7 +158,8 @@ export const FAULTY: Kinds = {
       setup: `queue = new Queue(${pick(`'mails', { connection }`, `'mail', { connection, prefix: 'app' }`)});`,
     }),
   'paused queue': () => waits({ setup: `onset().then(() => queue.pause());` }),
-  'all slots hung': () => waits({ handle: `await (isFaulty() ? new Promise(() => {}) : work());` }),
+  'all slots hung': () =>
+    waits({ maxInterval: 300_000, handle: `await (isFaulty() ? new Promise(() => {}) : work());` }),
   'some slots hung': (pick) => ({
     minInterval: 15_000,
     traffic: { load: 0.15, concurrency: pick(4, 8) },
@@ -183,7 +180,7 @@ export const FAULTY: Kinds = {
     const traffic = { load: pick(0.02, 0.3), concurrency: pick(1, 2) };
     const globalLimit = { setup: `onset().then(() => queue.setGlobalRateLimit(...Object.values(${limit})));`, traffic };
     const workerLimit = { start: `start({ limiter: ${limit} });`, traffic: { ...traffic, lead: 0 } };
-    return waits({ minInterval: 5000, ...pick<Scenario>(globalLimit, workerLimit) });
+    return waits({ minInterval: 5000, ...pick(globalLimit, workerLimit) });
   },
   'low global concurrency': (pick) =>
     waits({
@@ -204,13 +201,13 @@ export const FAULTY: Kinds = {
   'starved by lifo': (pick) => starvation(pick, '{ lifo: true }', '{}'),
   'scheduler without its job': (pick) => ({
     minInterval: 1000,
-    maxInterval: 60_000,
     setup: `${SCHEDULER} onset(4).then(() => redis.del('bull:mail:delayed'));`,
     add: pick('', 'if (n % 2) await add();'),
     when: effects.hasMissedRuns,
   }),
   'blocked event loop': (pick) => ({
     minInterval: 60_000,
+    maxInterval: 300_000,
     traffic: { load: 0.02 },
     handle: `if (!isFaulty() || !chance(${pick(0.3, 0.6)})) return work();
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ${pick(35_000, 70_000)});`,
@@ -231,7 +228,6 @@ export const FAULTY: Kinds = {
     when: effects.hasStuckParent,
   }),
   'deleted job hashes': (pick) => ({
-    maxInterval: 60_000,
     add: `const { id } = await add({ delay: 10 * interval });
       if (isFaulty() && chance(${pick(0.4, 1)}) && (await redis.del('bull:mail:' + id))) console.log('lost');`,
     handle: `if (job.data.n === undefined) throw new Error('The job has no data'); await work();`,
