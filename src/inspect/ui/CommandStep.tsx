@@ -5,11 +5,13 @@ import { download } from '#ui/download.ts';
 import { Prose } from '#ui/Prose.tsx';
 import { useHydrated } from '#ui/use-page.ts';
 import { parseConnection } from '../parse/connection.ts';
+import { splitConnection } from '../shell-command.ts';
 import {
   buildSnapshotCommand,
   buildSnapshotFileCommand,
   SNAPSHOT_FILE_NAME,
   SNAPSHOT_SCRIPT,
+  snapshotKey,
 } from '../snapshot/command.ts';
 import { describeConnection, EMPTY_FORM, type SnapshotForm } from './snapshot-form.ts';
 
@@ -35,10 +37,13 @@ export function CommandStep({ form, nameRef, onEdit }: CommandStepProps): ReactN
     prefix: form.prefix.trim() || EMPTY_FORM.prefix,
     connection: parseConnection(form.connection),
   };
+  const { container, options } = splitConnection(target.connection);
+  const usesEvalOption = shell !== 'posix' && container.length === 0;
+  const evalCommand = isRedis6 ? 'EVAL' : 'EVAL_RO';
   const command =
     shell === 'posix'
-      ? buildSnapshotCommand(target, isRedis6 ? 'EVAL' : 'EVAL_RO')
-      : buildSnapshotFileCommand(target, shell);
+      ? buildSnapshotCommand(target, evalCommand)
+      : buildSnapshotFileCommand(target, shell, evalCommand);
   const bind = (field: keyof SnapshotForm): ComponentProps<'input'> => ({
     type: 'text',
     value: form[field],
@@ -64,7 +69,7 @@ export function CommandStep({ form, nameRef, onEdit }: CommandStepProps): ReactN
         <Field label="Connection options (optional)">
           <input
             {...bind('connection')}
-            placeholder="-h host -p 6380, or a URL"
+            placeholder="-h host, a URL or docker exec …"
             aria-invalid={!isUnderstood}
             aria-describedby={noteId}
           />
@@ -75,7 +80,7 @@ export function CommandStep({ form, nameRef, onEdit }: CommandStepProps): ReactN
       </p>
       <div className="inspector-row inspector-shell">
         <Choice label="Shell" options={SHELLS} value={shell} onChange={setShell} />
-        {shell === 'posix' && (
+        {!usesEvalOption && (
           <label className="inspector-check">
             <input type="checkbox" checked={isRedis6} disabled={!isHydrated} onChange={() => setRedis6(!isRedis6)} />
             Redis 6.2
@@ -84,7 +89,10 @@ export function CommandStep({ form, nameRef, onEdit }: CommandStepProps): ReactN
       </div>
       {command === undefined ? (
         <p role="alert" className="figure-note">
-          This shell can’t quote the name, prefix or options safely. Run the Linux command in WSL or Git Bash instead.
+          {container.length > 0 && options.includes('--askpass')
+            ? 'This shell can’t send the script to a container while it asks for a password.'
+            : 'This shell can’t quote the name, prefix or options safely.'}{' '}
+          Run the Linux command in WSL or Git Bash instead.
         </p>
       ) : (
         <>
@@ -116,6 +124,13 @@ export function CommandStep({ form, nameRef, onEdit }: CommandStepProps): ReactN
               payloads.
             </p>
           </div>
+          {usesEvalOption && (
+            <p className="control-label">
+              <code>--eval</code> sends <code>EVAL</code>, so an ACL user needs read and write permission for{' '}
+              <code>{snapshotKey(target)}</code>, although nothing is written. If your user is read-only, run the Linux
+              command in WSL or Git Bash instead.
+            </p>
+          )}
         </>
       )}
       <p aria-live="polite" className="visually-hidden">

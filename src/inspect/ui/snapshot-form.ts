@@ -1,7 +1,9 @@
 import type { InspectionResult } from '../inspection.ts';
 import { CLI, parseCliArguments } from '../parse/commands/cli-options.ts';
 import { shellWords } from '../parse/commands/shell-words.ts';
-import { parseConnection } from '../parse/connection.ts';
+import { parseConnection, toCommandLine } from '../parse/connection.ts';
+import { OMITTED_WRAPPER } from '../parse/container.ts';
+import { quotePath, splitConnection, type Client } from '../shell-command.ts';
 import { asCode } from '../words.ts';
 
 export type SnapshotForm = Readonly<Record<'name' | 'prefix' | 'connection', string>>;
@@ -18,25 +20,45 @@ export function prefillForm(form: SnapshotForm, { subjects, connection }: Inspec
 /** Says which of the typed options the command uses. It never repeats the others, which may be secret. */
 export function describeConnection(text: string): { readonly note: string; readonly isUnderstood: boolean } {
   const kept = parseConnection(text);
-  const isUnderstood = isFullyParsed(text.trim(), kept);
+  const client = splitConnection(kept);
+  const { container, options, isElsewhere } = client;
+  const used = kept.filter((word) => word !== OMITTED_WRAPPER);
+  const isUnderstood = !isElsewhere && isFullyParsed(text, client);
+  const needsPassword = options.includes('--askpass');
   const sentences = [
-    kept.length > 0 && `The command uses ${asCode(joinOptions(kept))}.`,
-    kept.includes('--askpass') && 'It will ask for your password.',
-    !isUnderstood &&
-      'Some of what you entered was not understood and was left out. Use `-h host -p port` or a `redis://` URL.',
+    container.length + options.length > 0 && `The command uses ${asCode(joinOptions(used))}.`,
+    needsPassword && 'It will ask for your password.',
+    ...(container.length > 0
+      ? [
+          needsPassword && 'Don’t redirect its output to a file, because that would hide the prompt.',
+          needsPassword &&
+            container.at(-1) === '--' &&
+            'If a proxy refuses the command as too long (HTTP 414), open a shell in the pod and run it there without the prefix.',
+          options.some((word) => word.startsWith('~')) &&
+            '`~` means your home folder on this machine, so use the full path of a file in the container.',
+        ]
+      : []),
+    isElsewhere
+      ? 'Part of your command, such as `ssh`, `sh -c` or an unknown option, can’t be kept. Open a shell on that machine or in that container and run the command there, or it may reach the wrong Redis.'
+      : !isUnderstood &&
+        'Some of what you entered was not understood and was left out. Use `-h host -p port`, a `redis://` URL, or a `docker exec` or `kubectl exec` command.',
   ];
   return { note: sentences.filter(Boolean).join(' '), isUnderstood };
 }
 
 const joinOptions = (words: readonly string[]): string =>
-  words.map((word) => (/[ \\]/.test(word) ? `'${word}'` : word)).join(' ');
+  words.map((word) => (word === OMITTED_WRAPPER ? word : quotePath(word))).join(' ');
 
 /** Defaults and passwords, which are left out on purpose. */
 const OMITTED = /^(?:-h 127\.0\.0\.1|-p 6379|-n 0|--user default|(?:-a|--pass|--password|--no-auth-warning) .*)$/;
+/** A program in front of redis-cli, which could run it anywhere. */
+const UNKNOWN_WRAPPER = /^(?!sudo\b|.*[$#%>❯](?: |$))[a-z][\w.-]*(?: |$)/;
 
-function isFullyParsed(text: string, kept: readonly string[]): boolean {
+function isFullyParsed(text: string, { container, options: kept }: Client): boolean {
+  const parts = (container.length > 0 ? toCommandLine(text) : text.trim()).split(CLI);
+  if (container.length === 0 && parts.length > 1 && UNKNOWN_WRAPPER.test(parts[0]!)) return false;
   const hasAddress = kept.includes('-h') || kept.includes('-s') || /127\.0\.0\.1(?::\d+)?(?:$|[\s/>'"])/.test(text);
-  const { words, rest } = shellWords(text.split(CLI).at(-1)!);
+  const { words, rest } = shellWords(parts.at(-1)!);
   const startsWithAddress = words[0]?.startsWith('-') === false;
   if (startsWithAddress && !hasAddress) return false;
   const { options, command } = parseCliArguments(words.slice(startsWithAddress ? 1 : 0));

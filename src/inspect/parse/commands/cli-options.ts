@@ -1,5 +1,7 @@
-/** Matches the program's name in a shell command. */
-export const CLI = /(?:^|[\s/\\"'`(;&|@>])(?:redis\d?|valkey|keydb)-cli(?:\.exe)?(?=$|[\s"'`])/;
+/** Matches the program's name in a shell command, but not a container of the same name in front of it. */
+export const CLI = /(?:^|[\s/\\"'`(;&|@>])(?:redis\d?|valkey|keydb)-cli(?:\.exe)?(?=$|[\s"'`])(?! (?:-- )?\w+-cli\b)/;
+/** Matches a whole word that names the program, with or without an absolute path. */
+export const PROGRAM = /^(?:\/[\w./-]*\/)?(?:redis\d?|valkey|keydb)-cli$/;
 
 const TAKES_VALUE = new Set(
   `-h -p -t -s -a -u -r -i -n -d -D -X --user --pass --password --sni --cacert --cacertdir --cert --key --tls-ciphers

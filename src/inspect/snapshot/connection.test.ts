@@ -1,0 +1,124 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { findRedisCli, RealRedis } from '../../../tools/testing/real-redis.ts';
+import { parseConnection } from '../parse/connection.ts';
+import { parseInput } from '../parse/input.ts';
+import { shellLine } from '../shell-command.ts';
+import {
+  buildSnapshotCommand,
+  buildSnapshotFileCommand,
+  SNAPSHOT_FILE_NAME,
+  SNAPSHOT_SCRIPT,
+  type SnapshotTarget,
+} from './command.ts';
+
+/** Records its arguments, and runs the client that follows them. Like the real tools, it passes stdin on request. */
+const FAKE_TOOL = `#!/bin/sh
+printf '%s ' "$@" > "$HOME/arguments"
+input=/dev/null
+while [ "$1" != redis-cli ]; do
+  case $1 in -i | -it | -T) input= ;; esac
+  shift
+done
+shift
+[ -z "$input" ] || exec < "$input"
+exec redis-cli -s "$HOME/my redis.sock" "$@"
+`;
+
+const home = mkdtempSync(join(tmpdir(), 'home-'));
+let real: RealRedis;
+beforeAll(async () => {
+  real = await RealRedis.start();
+  await real.call('LPUSH', 'bull:mail:wait', '1');
+  mkdirSync(join(home, 'bin'));
+  for (const tool of ['docker', 'kubectl']) writeFileSync(join(home, 'bin', tool), FAKE_TOOL, { mode: 0o755 });
+  symlinkSync(findRedisCli(), join(home, 'bin/redis-cli'));
+  symlinkSync(real.socketPath, join(home, 'my redis.sock'));
+  writeFileSync(join(home, SNAPSHOT_FILE_NAME), SNAPSHOT_SCRIPT);
+});
+afterAll(async () => {
+  await real.stop();
+  rmSync(home, { recursive: true });
+});
+
+const isRedis6 = (): boolean => real.name.startsWith('Redis 6');
+const targetOf = (typed: string): SnapshotTarget => ({
+  prefix: 'bull',
+  name: 'mail',
+  connection: parseConnection(typed),
+});
+const ping = (typed: string): string => shellLine(['PING'], parseConnection(typed));
+const lastArguments = (): string => readFileSync(join(home, 'arguments'), 'utf8');
+const countWaiting = (output: string): number | undefined => parseInput(output).snapshots[0]?.keys.wait?.count;
+
+/** Only the fake tools are on the path. */
+function run(line = '', input = ''): string {
+  const env = { HOME: home, PATH: join(home, 'bin') };
+  return spawnSync('/bin/sh', ['-c', line], { cwd: home, env, input, encoding: 'utf8' }).stdout;
+}
+
+test.each([
+  '-s ~/"my redis.sock"',
+  'docker exec -it redis',
+  'docker compose -p exec exec redis redis-cli',
+  'kubectl -n prod exec -it pod -c redis -- redis-cli',
+])('the snapshot and follow-up commands reach Redis through %j', (typed) => {
+  const target = targetOf(typed);
+  for (const command of isRedis6() ? (['EVAL'] as const) : (['EVAL', 'EVAL_RO'] as const)) {
+    const line = buildSnapshotCommand(target, command);
+    const transcript = `$ ${line}\n${run(line)}`;
+    expect(countWaiting(transcript)).toBe(1);
+    expect(parseInput(transcript).paste).toMatchObject({ connection: target.connection, problems: [] });
+  }
+  expect(run(shellLine(['LLEN', 'bull:mail:wait'], target.connection))).toBe('1\n');
+});
+
+test('kubectl’s arguments, which travel in a URL, don’t include the script', () => {
+  run(buildSnapshotCommand(targetOf('kubectl exec pod')));
+  expect(lastArguments()).toBe('exec -i pod -- redis-cli -X script EVAL_RO script 1 bull:mail:meta ');
+});
+
+test('a container gets a terminal only to ask for a password', async () => {
+  await real.call('ACL', 'SETUSER', 'app', 'on', '>hunter2', '~*', '+@all');
+  const target = targetOf('kubectl exec pod -- redis-cli --user app -a hunter2');
+  expect(countWaiting(run(buildSnapshotCommand(target, 'EVAL'), 'hunter2\n'))).toBe(1);
+  expect(lastArguments()).toMatch(/^exec -it pod -- redis-cli --user app --askpass EVAL /);
+  expect(buildSnapshotFileCommand(target, 'cmd')).toBeUndefined();
+  expect(ping('docker exec -it redis')).toBe('docker exec redis redis-cli PING');
+  expect(ping('docker-compose exec redis')).toBe('docker-compose exec -T redis redis-cli PING');
+  expect(ping('docker compose exec -T redis redis-cli -a x')).toBe(
+    'docker compose exec redis redis-cli --askpass PING',
+  );
+});
+
+test('the Windows commands send the script to a container', () => {
+  const target = targetOf('docker exec redis');
+  // This line means the same in sh.
+  expect(countWaiting(run(buildSnapshotFileCommand(target, 'cmd', isRedis6() ? 'EVAL' : 'EVAL_RO')))).toBe(1);
+  expect(buildSnapshotFileCommand(target, 'powershell')).toMatch(/^Get-Content -Raw \S+ \| docker exec -i redis /);
+});
+
+test('`~/` is expanded in a path, but not in a key', () => {
+  const target = { ...targetOf('--cacert "~/my ca.pem"'), prefix: '~/a' };
+  expect(buildSnapshotFileCommand(target, 'powershell')).toMatch(/ "\$HOME\/my ca.pem" .* '~\/a:mail:meta'$/);
+  expect(buildSnapshotFileCommand(target, 'cmd')).toMatch(/ "%USERPROFILE%\/my ca.pem" .* "~\/a:mail:meta"$/);
+  expect(shellLine(['GET', '~/a'], target.connection)).toBe("redis-cli --cacert ~/'my ca.pem' GET '~/a'");
+});
+
+test('a follow-up command says where to run it if the wrapper was lost', () => {
+  expect(ping('ssh prod redis-cli -n 2')).toMatch(/^redis-cli -n 2 PING # run this on/);
+});
+
+test('`--eval` needs write permission for the meta key, and the inline command does not', async ({ skip }) => {
+  skip(isRedis6(), 'Read-only key permissions need Redis 7.');
+  await real.call(...'ACL SETUSER reader on >pw %R~* +@read +@scripting +time +info'.split(' '));
+  const target = targetOf(`-s ${real.socketPath} --user reader --askpass`);
+  const withEval = (): string => run(buildSnapshotFileCommand(target, 'cmd'), 'pw\n');
+  expect(countWaiting(run(buildSnapshotCommand(target), 'pw\n'))).toBe(1);
+  expect(withEval()).toContain('NOPERM');
+  await real.call('ACL', 'SETUSER', 'reader', '%RW~bull:mail:meta');
+  expect(countWaiting(withEval())).toBe(1);
+});
