@@ -20,6 +20,8 @@ export interface InspectionInput {
   readonly pastedAt: number;
   /** How to read scores pasted without a command; guessed by default. */
   readonly readAs?: PackedSet | undefined;
+  /** Where the text came from. A `link` must not choose the server or container that the reader’s commands reach. */
+  readonly source?: string;
 }
 
 /** Selects one page of a key’s elements. */
@@ -82,7 +84,8 @@ export class Inspection {
 
   constructor(input: InspectionInput) {
     this.input = input;
-    this.#parsed = parseInput(input.text);
+    const parsed = parseInput(input.text);
+    this.#parsed = input.source === 'link' ? { ...parsed, paste: { ...parsed.paste, connection: undefined } } : parsed;
     this.#findings = diagnoseInput(this.#parsed, input.pastedAt, input.readAs);
   }
 
