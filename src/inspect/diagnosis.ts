@@ -2,8 +2,11 @@
 export interface Diagnosis {
   /** The rule or message that produced it, such as `paused`. */
   readonly id: string;
-  /** A `problem` is affecting jobs now, a `warning` may or could, and a `note` is no cause for alarm. */
-  readonly severity: 'problem' | 'warning' | 'note' | 'healthy';
+  /**
+   * A `problem` is harming jobs now, a `warning` may or could, and a `note` is no cause for alarm. A snapshot that
+   * nothing explains is either `healthy` or `inconclusive`.
+   */
+  readonly severity: 'problem' | 'warning' | 'note' | 'inconclusive' | 'healthy';
   /** One short sentence. */
   readonly title: string;
   /** What in the input supports it and what that means, as full sentences. */
@@ -12,4 +15,29 @@ export interface Diagnosis {
   readonly fix?: string | undefined;
   /** The path of the section that explains it. */
   readonly lesson: string;
+  /** Marks a note as background, which neither explains a symptom nor keeps a queue from being healthy. */
+  readonly isAside?: boolean;
+  /** The first few jobs or schedulers that it concerns, as byte strings. */
+  readonly jobIds?: readonly string[] | undefined;
+}
+
+const RANKS = { problem: 0, warning: 1, note: 2, inconclusive: 3, healthy: 4, aside: 5 } as const;
+
+type Ranked = Pick<Diagnosis, 'severity' | 'isAside'>;
+
+const rankOf = ({ severity, isAside }: Ranked): number => RANKS[isAside && severity === 'note' ? 'aside' : severity];
+
+/** The one ranking, which puts the most important first. */
+export const bySeverity = (a: Ranked, b: Ranked): number => rankOf(a) - rankOf(b);
+
+export const isAlarm = ({ severity }: Ranked): boolean => severity === 'problem' || severity === 'warning';
+
+/** Ranks diagnoses, and combines the evidence of those that have the same id. */
+export function mergeDiagnoses(diagnoses: readonly Diagnosis[]): Diagnosis[] {
+  const merged = new Map<string, Diagnosis>();
+  for (const diagnosis of diagnoses.toSorted(bySeverity)) {
+    const first = merged.get(diagnosis.id) ?? diagnosis;
+    merged.set(first.id, { ...first, evidence: [...new Set([...first.evidence, ...diagnosis.evidence])] });
+  }
+  return [...merged.values()];
 }

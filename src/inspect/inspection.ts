@@ -1,13 +1,13 @@
 import type { PackedSet, ScoreMeaning } from '#emq/score-meaning.ts';
 import { UNNAMED_PREFIX } from './model/pasted-queue.ts';
-import { diagnoseInput } from './findings.ts';
-import type { Findings, KeyFindings } from './describe/index.ts';
+import type { KeyFindings } from './describe/index.ts';
+import { diagnoseInput, type Findings } from './findings.ts';
 import { readingsOf, type NumberReading } from './describe/number.ts';
 import { parseInput, type ParsedInput } from './parse/input.ts';
 import type { Problem } from './parse/index.ts';
 import { positionAt, type Element } from './model/key-listing.ts';
 import { exportInput, type ShareRequest } from './share/index.ts';
-import { troublesAt, type TroubleName } from './describe/troubles.ts';
+import type { TroubleName } from './rules/troubles.ts';
 
 /** The number of elements on one page of a listing. */
 export const PAGE_SIZE = 100;
@@ -113,7 +113,7 @@ export class Inspection {
       keys: keys.slice(0, MAX_ITEMS).map(summarise),
       key: keyIndex,
       pageSize: PAGE_SIZE,
-      listed: indices?.length ?? key?.key.elements.length ?? 0,
+      listed: indices?.size ?? key?.key.elements.length ?? 0,
       entries: key ? entriesOf(key, indices, (page - 1) * PAGE_SIZE) : [],
     };
   }
@@ -129,16 +129,16 @@ function summarise({ key: { name, elements, meaning }, troubles }: KeyFindings):
     name: name === '' || name.startsWith(UNNAMED_PREFIX) ? undefined : name,
     count: elements.length,
     meaning,
-    troubles: Array.from(troubles, ([trouble, indices]) => [trouble, indices.length] as const),
+    troubles: Array.from(troubles, ([trouble, indices]) => [trouble, indices.size] as const),
   };
 }
 
 function entriesOf(
-  { key, next }: KeyFindings,
-  indices: readonly number[] | undefined,
+  { key, next, troubles }: KeyFindings,
+  indices: ReadonlySet<number> | undefined,
   start: number,
 ): readonly Entry[] {
-  const all = indices ?? [...key.elements.keys()];
+  const all = [...(indices ?? key.elements.keys())];
   // A reversed range is listed as Redis returned it, leader first.
   return (key.source.reverseRanks ? all.toReversed() : all).slice(start, start + PAGE_SIZE).map((index) => {
     const element = key.elements[index]!;
@@ -147,7 +147,7 @@ function entriesOf(
       index,
       position: positionAt(key, index),
       isNext: element.member === next,
-      troubles: troublesAt(key, index),
+      troubles: [...troubles.keys()].filter((name) => troubles.get(name)!.has(index)),
     };
   });
 }

@@ -32,4 +32,10 @@ export const LESSONS = {
   stallLimit: '/production/stalled-jobs/#job-stalled-more-than-allowable-limit',
   paused: '/field-notes/#queue-is-paused',
   evicted: '/field-notes/#jobs-vanish',
+  backlog: '/production/starvation/#the-backlog-keeps-growing',
+  concurrency: '/field-notes/#one-at-a-time',
+  rateLimit: '/field-notes/#rate-limit-429',
+  lostSchedule: '/field-notes/#zrem-kills-schedule',
+  duplicateIds: '/field-notes/#same-jobid',
+  oddPriorities: '/r4-03/packing-two-keys/#negative-fractional-and-ignored-priorities',
 } as const;

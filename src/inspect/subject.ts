@@ -1,6 +1,6 @@
-import type { PasteClock } from './model/collect-keys.ts';
+import type { Vital } from './rules/vitals.ts';
 import type { Snapshot } from './snapshot/schema.ts';
-import type { Diagnosis } from './diagnosis.ts';
+import { bySeverity, type Diagnosis } from './diagnosis.ts';
 
 /** The conclusions about one queue, one unrelated key, or the rest of the paste. */
 export interface Subject {
@@ -13,6 +13,7 @@ export interface Subject {
   readonly system?: string | undefined;
   /** Most important first. Only a snapshot can be `healthy`, because other pastes show part of a queue. */
   readonly diagnoses: readonly Diagnosis[];
+  readonly vitals?: readonly Vital[] | undefined;
   readonly notRuledOut: readonly Possibility[];
   /** Shell commands that correct a mistake or read another system’s keys. */
   readonly commands: readonly { readonly line: string; readonly purpose: string }[];
@@ -26,28 +27,15 @@ export interface Possibility {
   readonly lesson: string;
 }
 
-export interface PasteContext {
-  /** The paste’s own clock, or else the time when it was pasted, in Unix ms. */
-  readonly now: number;
-  readonly clock: PasteClock | undefined;
-  readonly connection: readonly string[] | undefined;
-}
-
 /** The most queues, keys, jobs or numbers of each kind that are diagnosed. */
 export const MAX_DIAGNOSED = 20;
-
-const SEVERITIES: readonly Diagnosis['severity'][] = ['problem', 'warning', 'note', 'healthy'];
-
-export const bySeverity = (a: Diagnosis, b: Diagnosis): number =>
-  SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity);
 
 export function generalSubject(diagnoses: readonly Diagnosis[], commands: Subject['commands'] = []): Subject {
   return { kind: 'other', diagnoses, notRuledOut: [], commands };
 }
 
-/** Drops subjects without a diagnosis, and puts the most severe first. */
+/** Drops subjects without a diagnosis, and puts the most important first. A snapshot outranks notes on other input. */
 export function rankSubjects(subjects: readonly Subject[]): Subject[] {
-  return subjects
-    .filter(({ diagnoses }) => diagnoses.length > 0)
-    .toSorted((a, b) => bySeverity(a.diagnoses[0]!, b.diagnoses[0]!));
+  const leadOf = ({ diagnoses, snapshot }: Subject): Diagnosis => ({ ...diagnoses[0]!, isAside: !snapshot });
+  return subjects.filter(({ diagnoses }) => diagnoses.length > 0).toSorted((a, b) => bySeverity(leadOf(a), leadOf(b)));
 }

@@ -3,11 +3,11 @@ import type { PastedQueue } from '../model/pasted-queue.ts';
 import type { Paste, PastedReply } from '../parse/index.ts';
 import { matchMessage } from '../parse/messages/match.ts';
 import { asCode } from '../words.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import { bySeverity, type Diagnosis } from '../diagnosis.ts';
 import { LESSONS } from '../lessons.ts';
+import { keyCode } from '../phrases.ts';
 import { shellLine } from '../shell-command.ts';
-import { bySeverity, generalSubject, MAX_DIAGNOSED, type Subject } from '../subject.ts';
-import { keyCode } from './phrases.ts';
+import { generalSubject, MAX_DIAGNOSED, type Subject } from '../subject.ts';
 import { diagnoseBounds, findMissingScores, type Advice } from './range-advice.ts';
 
 /** A bounded read for each of a BullMQ queue’s keys. */

@@ -233,7 +233,7 @@ describe('easily misread input', () => {
     [
       'a paused list left after resuming',
       `${WAIT}> HMGET emq:mail:meta paused concurrency max\n1) (nil)\n2) (nil)\n3) (nil)\n> LLEN emq:mail:paused\n(integer) 3`,
-      'The job `18` is next in line.',
+      'left behind by an earlier pause',
     ],
     [
       'a limiter with no expiry',

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ErrorReply } from '#redis/index.ts';
 import { diagnoseText, exchange, NOW } from '../testing/diagnose-text.ts';
-import type { Findings } from './index.ts';
+import type { Findings } from '../findings.ts';
 
 const diagnoseFile = (name: string): Findings =>
   diagnoseText(readFileSync(new URL(`../testing/pastes/${name}`, import.meta.url), 'utf8'));

@@ -11,7 +11,7 @@ test.each([
   ['"opts": {\n  "attempts": 3,\n  "delay": 5000\n},', 'a delay of 5 s and up to 3 attempts'],
   ['  opts: { attempts: 0, priority: 2 },', 'no delay and no retries'],
   ['{"name":"send","options":{"delay":60000,"jobId":"a"}}', 'a delay of 1 min'],
-  [`"opts": { "delay": ${NOW} }`, 'has a delay of 56.9 years'],
+  [`"opts": { "delay": ${NOW} }`, 'a timestamp as its delay'],
   [`"opts": {\n  "delay": 5000\n},\n"id": "4",\n"timestamp": ${NOW}`, 'is due at 2026-11-30T00:00:05'],
   [`{"job":{"id":"4","options":{"delay":5000},"timestamp":${NOW}}}`, 'is due at 2026-11-30T00:00:05'],
 ])('reads the options in %j, and in its copies', async (text, expected) => {

@@ -6,7 +6,7 @@ import { LESSONS } from '../lessons.ts';
 import { parseJson, parseOptions } from '../model/job-fields.ts';
 import type { Paste, PastedReply } from '../parse/index.ts';
 import { generalSubject, type Subject } from '../subject.ts';
-import { keyCode } from './phrases.ts';
+import { keyCode } from '../phrases.ts';
 
 const MAX_NAMED = 3;
 

@@ -1,6 +1,5 @@
 import { quantity } from '#ui/words.ts';
 import { formatDuration } from '#lib/time.ts';
-import { isBelievable } from '#emq/score-meaning.ts';
 import { fireTime } from '#emq/scores.ts';
 import { toText } from '#redis/index.ts';
 import { numberField } from '../model/job-fields.ts';
@@ -10,7 +9,7 @@ import { asCode } from '../words.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { describeStart, outcomeAfterError, type Status } from './job-history.ts';
 import { LESSONS } from '../lessons.ts';
-import { formatDue, formatPast, jobCode } from './phrases.ts';
+import { formatDue, formatPast, jobCode } from '../phrases.ts';
 import { MAX_DIAGNOSED } from '../subject.ts';
 
 interface Job {
@@ -26,7 +25,6 @@ const TOLERANCE = 1;
 
 /** The first rule that applies describes the job. */
 const STATUS_RULES: readonly ((job: Job) => Status | undefined)[] = [
-  timestampAsDelay,
   delayed,
   leftover,
   finished,
@@ -51,19 +49,6 @@ export function diagnoseJobs(queue: PastedQueue, now: number): readonly Diagnosi
     const title = `The job ${id === UNNAMED_JOB ? '' : `${jobCode(id)} `}${predicate}.`;
     return [{ id: 'job', severity: 'note', title, evidence: [], lesson: LESSONS.runOrder, ...details }];
   });
-}
-
-function timestampAsDelay({ hash, part = 'delayed' }: Job): Status | undefined {
-  const delay = numberField(hash, 'delay');
-  if (!delay || !isBelievable(delay) || part !== 'delayed' || numberField(hash, 'processedOn')) return undefined;
-  return {
-    id: 'timestamp-as-delay',
-    severity: 'problem',
-    predicate: `has a delay of ${formatDuration(delay, 'coarse')}`,
-    evidence: ['Its `delay` looks like a timestamp, but the option is the number of milliseconds to wait.'],
-    fix: 'Pass `dueTime - Date.now()` as the delay, and correct this job with `job.changeDelay()`.',
-    lesson: LESSONS.dueTime,
-  };
 }
 
 function delayed({ id, hash, queue, part, now }: Job): Status | undefined {

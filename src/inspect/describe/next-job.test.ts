@@ -5,6 +5,7 @@ import { delayedScore, prioritizedScore } from '#emq/scores.ts';
 import { loadScripts } from '#emq/scripts.ts';
 import { Scripting } from '#lua/index.ts';
 import { Redis, seededRandom } from '#redis/index.ts';
+import { factsFromReplies } from '../facts/from-replies.ts';
 import { collectKeys } from '../model/collect-keys.ts';
 import { nextJob, type NextJob } from './next-job.ts';
 import { findQueues } from '../model/find-queues.ts';
@@ -79,7 +80,8 @@ function randomQueue(random: () => number): Redis {
 
 function next(redis: Redis, commands: readonly Words[]): NextJob {
   const collected = collectKeys(pasted((...words) => redis.call(...words), commands));
-  return nextJob(findQueues(collected.keys)[0]!, NOW);
+  const queue = findQueues(collected.keys)[0]!;
+  return nextJob(queue, factsFromReplies(queue, NOW, undefined));
 }
 
 const taken = (redis: Redis): string | undefined =>

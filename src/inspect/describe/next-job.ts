@@ -3,7 +3,8 @@ import { MAX_PROMOTED } from '#emq/steps/promote.ts';
 import type { ScoredMember } from '#redis/index.ts';
 import type { PastedQueue } from '../model/pasted-queue.ts';
 import { inSetOrder } from '../model/set-order.ts';
-import { findBlocker } from './blockers.ts';
+import type { QueueFacts } from '../facts/types.ts';
+import { findBlockers, type Blocker } from '../rules/limits.ts';
 import type { Gap } from './gaps.ts';
 import type { Rule } from './run-order.ts';
 
@@ -17,12 +18,15 @@ export interface NextJob {
   readonly entry?: ScoredMember | undefined;
 }
 
-/** Predicts the job that BullMQ’s `moveToActive` script returns at `now` (Unix ms). It promotes due jobs first. */
-export function nextJob(queue: PastedQueue, now: number): NextJob {
-  const { rule, gaps } = findBlocker(queue);
-  const isExpiryUnknown = rule === 'rate-limit' && queue.part('limiter')?.timeToLive === undefined;
+/** Predicts the job that BullMQ’s `moveToActive` script returns now. It promotes due jobs first. */
+export function nextJob(queue: PastedQueue, facts: QueueFacts): NextJob {
+  const blockers = findBlockers(facts);
+  const names = Object.keys(blockers) as Blocker[];
+  const rule = names.find((name) => blockers[name]);
+  const gaps = names.filter((name) => blockers[name] === undefined);
+  const isExpiryUnknown = rule === 'rate-limit' && facts.limiter?.ttl === undefined;
   if (rule) return { job: undefined, rule, gaps: isExpiryUnknown ? [...gaps, 'limiter-expiry'] : gaps };
-  const next = nextReady(queue, now);
+  const next = nextReady(queue, facts.now);
   return { ...next, gaps: [...gaps, ...next.gaps] };
 }
 

@@ -3,13 +3,17 @@ import { quantity } from '#ui/words.ts';
 import { isTime, timeOf } from '#emq/score-meaning.ts';
 import { positionAt, type KeyListing } from '../model/key-listing.ts';
 import type { SystemName } from '../model/other-layouts.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import { bySeverity, type Diagnosis } from '../diagnosis.ts';
 import { LESSONS } from '../lessons.ts';
 import { MEANINGS } from './number.ts';
-import { formatDue, formatMoment, jobCode, keyCode } from './phrases.ts';
+import { formatDue, formatMoment, jobCode, keyCode } from '../phrases.ts';
 import { shellLine } from '../shell-command.ts';
-import { bySeverity, type PasteContext, type Subject } from '../subject.ts';
-import { diagnoseTroubles, type CheckedKey } from './trouble-diagnoses.ts';
+import type { Subject } from '../subject.ts';
+import { factsOfKey } from '../facts/from-replies.ts';
+import type { PasteClock } from '../model/collect-keys.ts';
+import type { Paste } from '../parse/index.ts';
+import { toDiagnosis, type NamedFinding } from '../rules/finding.ts';
+import { checkScores } from '../rules/scores.ts';
 
 type Description = Pick<Diagnosis, 'id' | 'title' | 'evidence'> & Partial<Diagnosis>;
 
@@ -36,17 +40,34 @@ const RQ_STATUSES: ReadonlyMap<string, string> = new Map([
   ['failed', 'Call `job.latest_result()` to see the error.'],
 ]);
 
-/** @param keys all of one system’s keys, or keys that belong to no known system */
-export function diagnoseOtherKeys(keys: readonly CheckedKey[], context: PasteContext): Subject {
-  const listings = keys.map(({ key }) => key);
+/** Runs the score checks that make sense outside BullMQ. `now` is in Unix ms. */
+export function checkOtherKey(key: KeyListing, now: number, clock: PasteClock | undefined): NamedFinding[] {
+  const { meaning, system, set } = key;
+  // Outside a queue, a large score is not evidence of BullMQ’s format.
+  if (meaning === 'delayed' || meaning === 'prioritized') return [];
+  const context = { now, scope: set?.overdueFix ? 'due-times' : undefined, noun: system ? 'job' : 'member' } as const;
+  return checkScores(factsOfKey(key, clock), context).map((finding) => {
+    if (finding.id !== 'overdue') return finding;
+    const evidence = finding.evidence.with(1, `${system} normally moves a due job out of this set promptly.`);
+    return { ...finding, evidence, fix: set?.overdueFix };
+  });
+}
+
+/** @param listings all of one system’s keys, or keys that belong to no known system */
+export function diagnoseOtherKeys(
+  listings: readonly KeyListing[],
+  findings: readonly NamedFinding[],
+  now: number,
+  connection: Paste['connection'],
+): Subject {
   const { system } = listings[0]!;
   const lesson = system ? LESSONS.otherSystems : LESSONS.sortedSets;
-  const troubles = keys
-    .flatMap((key) => diagnoseTroubles(key, context))
-    .map((diagnosis) => ({ ...diagnosis, lesson: (system && SYSTEM_LESSONS[system]) ?? lesson }));
+  const troubles = findings.map((finding) =>
+    toDiagnosis({ ...finding, lesson: (system && SYSTEM_LESSONS[system]) ?? lesson }),
+  );
   const descriptions = listings
     .toSorted((a, b) => celeryList(a).priority - celeryList(b).priority)
-    .map((key): Diagnosis => ({ severity: 'note', lesson, ...describeKey(key, listings, context.now) }));
+    .map((key): Diagnosis => ({ severity: 'note', lesson, ...describeKey(key, listings, now) }));
   return {
     kind: 'other',
     system,
@@ -57,7 +78,7 @@ export function diagnoseOtherKeys(keys: readonly CheckedKey[], context: PasteCon
     commands: listings.flatMap((key) => {
       const command = followUp(key);
       return command
-        ? [{ line: shellLine(command, context.connection), purpose: `Shows the front of ${keyCode(key.name)}.` }]
+        ? [{ line: shellLine(command, connection), purpose: `Shows the front of ${keyCode(key.name)}.` }]
         : [];
     }),
   };

@@ -1,26 +1,17 @@
 import { toText } from '#redis/index.ts';
 import { UNNAMED_PREFIX, type PastedQueue } from '../model/pasted-queue.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import { bySeverity, type Diagnosis } from '../diagnosis.ts';
 import { describeGaps, type Gap } from './gaps.ts';
 import { diagnoseJobs } from './job-status.ts';
 import { LESSONS } from '../lessons.ts';
 import type { NextJob } from './next-job.ts';
-import {
-  describeCounts,
-  describeDuplicateSchedules,
-  describeIdleBacklog,
-  describeKeyPurpose,
-  describeLastEvent,
-  describeLimiter,
-  describeNextSchedule,
-  describeRetention,
-} from './queue.ts';
-import { bySeverity, type PasteContext, type Subject } from '../subject.ts';
-import { diagnoseTroubles, type CheckedKey } from './trouble-diagnoses.ts';
+import { describeCounts, describeKeyPurpose, describeLastEvent, describeNextSchedule } from './queue.ts';
+import type { Assessment } from '../rules/index.ts';
+import type { Subject } from '../subject.ts';
 import { diagnoseNextJob } from './verdicts.ts';
 
-const INCONCLUSIVE: Diagnosis = {
-  id: 'inconclusive',
+const NO_JOB_STATE: Diagnosis = {
+  id: 'no-job-state',
   severity: 'note',
   title: 'The paste doesn’t show the state of the queue’s jobs.',
   evidence: [],
@@ -41,25 +32,18 @@ const UNKNOWN_LIBRARY: Diagnosis = {
 export function diagnosePartialQueue(
   queue: PastedQueue,
   next: NextJob,
-  keys: readonly CheckedKey[],
-  context: PasteContext,
+  { diagnoses: found, vitals }: Assessment,
+  now: number,
 ): Subject {
-  const { now } = context;
   const verdict = diagnoseNextJob(next, queue, now);
-  const isBlocked = verdict !== undefined && verdict.severity !== 'note';
-  // A verdict leads only if it names a cause or a job.
-  const isSpecific = isBlocked || (next.job ?? next.entry) !== undefined;
-  const isReady = verdict?.id === 'wait' || verdict?.id === 'prioritized';
+  // A verdict leads only if it names a job.
+  const isSpecific = (next.job ?? next.entry) !== undefined;
   const diagnoses = [
     queue.isAmbiguous && UNKNOWN_LIBRARY,
+    ...found,
     isSpecific && verdict,
-    next.gaps.includes('rate-limit') && describeLimiter(queue),
-    isReady && describeIdleBacklog(queue),
-    describeDuplicateSchedules(queue),
-    ...keys.flatMap((key) => diagnoseTroubles(key, context)),
     ...diagnoseJobs(queue, now),
     describeNextSchedule(queue, now),
-    describeRetention(queue),
     describeCounts(queue),
     !isSpecific && (verdict ?? describeKeyPurpose(queue)),
     describeLastEvent(queue, now),
@@ -67,7 +51,8 @@ export function diagnosePartialQueue(
   return {
     kind: 'bullmq',
     queue: queue.keyPrefix === UNNAMED_PREFIX ? undefined : { name: toText(queue.name), prefix: toText(queue.prefix) },
-    diagnoses: diagnoses.length > 0 ? diagnoses.toSorted(bySeverity) : [INCONCLUSIVE],
+    diagnoses: diagnoses.length > 0 ? diagnoses.toSorted(bySeverity) : [NO_JOB_STATE],
+    vitals,
     notRuledOut: describeGaps([...next.gaps, ...workerGaps(queue)]),
     commands: [],
   };

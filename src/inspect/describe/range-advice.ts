@@ -7,7 +7,7 @@ import { LESSONS } from '../lessons.ts';
 import type { PastedQueue } from '../model/pasted-queue.ts';
 import type { PastedReply } from '../parse/index.ts';
 import { MIN_LARGE_SCORE } from '../parse/score.ts';
-import { keyCode } from './phrases.ts';
+import { keyCode } from '../phrases.ts';
 
 export interface Advice {
   readonly diagnosis: Diagnosis;

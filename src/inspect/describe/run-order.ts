@@ -1,4 +1,5 @@
-import type { Blocker } from './blockers.ts';
+import { LESSONS } from '../lessons.ts';
+import type { Blocker } from '../rules/limits.ts';
 
 /** The reason why a worker gets a particular job, or none. */
 export type Rule = Blocker | 'wait' | 'due' | 'prioritized' | 'due-prioritized' | 'not-due' | 'empty' | 'unknown';
@@ -7,15 +8,15 @@ export type Rule = Blocker | 'wait' | 'due' | 'prioritized' | 'due-prioritized' 
 export const RULES: Readonly<Record<Exclude<Rule, 'unknown'>, { readonly title: string; readonly href: string }>> = {
   paused: {
     title: 'If the queue is paused, no new jobs start.',
-    href: '/field-notes/#queue-is-paused',
+    href: LESSONS.paused,
   },
   concurrency: {
     title: 'If the queue has reached its global `concurrency` limit, no new jobs start until an active job finishes.',
-    href: '/field-notes/#one-at-a-time',
+    href: LESSONS.concurrency,
   },
   'rate-limit': {
     title: 'If the queue is rate-limited, no new jobs start until the limit resets.',
-    href: '/field-notes/#rate-limit-429',
+    href: LESSONS.rateLimit,
   },
   wait: {
     title: 'Workers empty the `wait` list first, taking jobs from its right-hand end.',

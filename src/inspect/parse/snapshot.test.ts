@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { quote, toBytes } from '#redis/index.ts';
-import { diagnoseSnapshot } from '../rules/index.ts';
 import { buildSnapshotCommand, buildSnapshotFileCommand } from '../snapshot/command.ts';
 import fixture from '../snapshot/fixtures/version-1.txt?raw';
+import current from '../snapshot/fixtures/version-2.txt?raw';
 import { serialiseSnapshot } from '../snapshot/schema.ts';
-import { parseSnapshot } from '../testing/take-snapshot.ts';
+import { diagnoseSnapshot, parseSnapshot } from '../testing/take-snapshot.ts';
 import { extractSnapshots } from './snapshot.ts';
 
 const raw = fixture.trim();
@@ -13,8 +13,24 @@ const target = { name: 'mail', prefix: 'bull' };
 const echo = (prompt: string): string => `$ ${buildSnapshotCommand(target).replaceAll('\n', `\n${prompt}`)}`;
 
 test('a stored version 1 snapshot keeps every field and its diagnosis', () => {
-  expect({ queueSnapshot: snapshot }).toEqual(JSON.parse(raw.replaceAll('{}', '[]')));
+  const { server, ...fields } = JSON.parse(raw.replaceAll('{}', '[]')).queueSnapshot;
+  const info = {
+    used_memory: server.usedMemory,
+    maxmemory: server.maxMemory,
+    mem_not_counted_for_evict: server.exemptMemory,
+    evicted_keys: server.evictedKeys,
+    maxmemory_policy: server.policy,
+    cluster_enabled: 0,
+  };
+  expect(snapshot).toEqual({ ...fields, version: 2, info, databases: server.databases });
   expect(diagnoseSnapshot(snapshot)[0]?.id).toBe('paused');
+});
+
+test('a stored version 2 snapshot keeps every field', () => {
+  const { info, ...fields } = JSON.parse(current.replaceAll('{}', '[]')).queueSnapshot;
+  const { info: parsed, ...rest } = parseSnapshot(current);
+  expect(rest).toEqual({ ...fields, meta: {} });
+  expect(Object.fromEntries(Object.entries(parsed!).map(([name, value]) => [name, String(value)]))).toEqual(info);
 });
 
 test.each([
@@ -57,7 +73,7 @@ test.each([raw, '(error) NOPERM denied'])('blanks a cut-off echo and stacked pro
 test.each([
   ['a missing end', raw.slice(0, -40), 'incomplete'],
   ['a missing start', raw.slice(40), 'incomplete'],
-  ['a newer version', '{"queueSnapshot":{"version":2}}', 'version 2'],
+  ['a newer version', '{"queueSnapshot":{"version":3}}', 'version 3'],
   ['a missing field', raw.replace('"hasMeta"', '"other"'), '`hasMeta`'],
   ['invalid JSON', raw.replace(',', ',,'), 'damaged'],
   ['the command alone', `${echo('')}\n$ `, 'without its output'],

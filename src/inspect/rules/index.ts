@@ -1,88 +1,225 @@
-import type { Snapshot } from '../snapshot/schema.ts';
-import type { Diagnosis } from '../diagnosis.ts';
-import { deriveFacts, type Facts, type Finding } from './facts.ts';
+import { list } from '#ui/words.ts';
+import { bySeverity, isAlarm, mergeDiagnoses, type Diagnosis } from '../diagnosis.ts';
+import type { Facts, ObservedQueue, QueueFacts } from '../facts/types.ts';
+import { LESSONS } from '../lessons.ts';
+import * as active from './active-jobs.ts';
+import { failing } from './failures.ts';
+import { toDiagnosis, type Finding, type NamedFinding } from './finding.ts';
 import * as jobs from './jobs.ts';
 import * as limits from './limits.ts';
-import { deadScheduler, endedScheduler } from './schedulers.ts';
-import * as server from './server.ts';
-import { starved } from './starvation.ts';
+import * as lookup from './lookup.ts';
+import { describeLoad } from './phrases.ts';
+import * as schedulers from './schedulers.ts';
+import { checkDueTimes, checkOtherScores } from './scores.ts';
+import { OTHER_SERVER_RULES, WRITE_RULES } from './server.ts';
+import { overtaken, starved } from './starvation.ts';
+import { SIGNS, type Sign, type Vital } from './vitals.ts';
+import { backlog } from './waiting.ts';
 import * as workers from './workers.ts';
+
+type AnyFacts = Facts<QueueFacts | undefined>;
+type Check<Queue> = (queue: Queue, server: Facts['server']) => Finding | readonly Finding[] | undefined;
 
 interface Rule {
   readonly id: string;
-  readonly check: (facts: Facts) => Finding | undefined;
-  /** Later rules that would only report its consequences. They still appear if they are more severe. */
+  readonly check: (facts: AnyFacts) => ReturnType<Check<never>>;
+  /** The vital signs that it makes worrying, or unknown if it is only a note. */
+  readonly signs?: readonly Sign[];
+  /** Later findings that would only be its consequences. They still appear if they are more severe. */
   readonly explains?: readonly string[];
-  /** The rest of the snapshot can’t be trusted if this rule applies. */
+  /** The queue’s other facts can’t be trusted if this rule applies. */
   readonly isFinal?: boolean;
-  /** Its notes are compatible with a healthy queue. */
-  readonly isAside?: boolean;
 }
 
-const WAITING = ['no-worker', 'overdue', 'workers-busy', 'backlog'];
-const STOPPED = [...WAITING, 'starved', 'no-recent-worker', 'not-promoted'];
-const LIMITS = ['concurrency', 'worker-rate-limit'];
+export interface Assessment {
+  /** Most important first. */
+  readonly diagnoses: readonly Diagnosis[];
+  /** Missing if the input shows none of them. */
+  readonly vitals: readonly Vital[] | undefined;
+  /** Every finding, including those that a cause explains. */
+  readonly findings: readonly NamedFinding[];
+}
+
+function ofQueue(check: Check<QueueFacts>): Rule['check'] {
+  return ({ queue, server }) => queue && check(queue, server);
+}
+
+/** For a rule that needs to know what the queue has been doing. */
+function ofActivity(check: Check<ObservedQueue>): Rule['check'] {
+  return ({ queue, server }) => queue?.activity && check({ ...queue, activity: queue.activity }, server);
+}
+
+function ofServer(rules: typeof WRITE_RULES): Rule['check'] {
+  return ({ queue, server }) => rules.flatMap((rule) => rule(server, queue) ?? []);
+}
+
+const WAITING = ['backlog', 'overdue', 'late-schedule'];
+const STOPPED = [...WAITING, 'no-worker', 'not-promoted', 'left-delayed', 'no-recent-worker', 'starved', 'overtaken'];
+const LIMITS = ['concurrency', 'rate-limit', 'worker-rate-limit'];
 
 /** Causes come before their consequences. */
 const RULES: readonly Rule[] = [
-  { id: 'unreadable', check: server.unreadable, isFinal: true },
-  { id: 'wrong-type', check: server.wrongKeyType, isFinal: true },
-  { id: 'replica', check: server.replica, explains: [...STOPPED, 'stalled', 'lock-not-renewed'], isAside: true },
-  { id: 'memory-full', check: server.memoryFull, explains: ['no-worker', 'overdue', 'finished-jobs'] },
-  { id: 'not-found', check: server.notFound, explains: STOPPED },
-  { id: 'paused', check: limits.paused, explains: [...STOPPED, ...LIMITS, 'left-in-paused'] },
-  { id: 'left-in-paused', check: limits.leftInPaused, explains: WAITING },
-  { id: 'stalled', check: workers.stalled, explains: [...STOPPED, ...LIMITS, 'lock-not-renewed', 'recently-stalled'] },
-  { id: 'lock-not-renewed', check: workers.lockNotRenewed, explains: [...STOPPED, 'long-running'] },
-  { id: 'manual-rate-limit', check: limits.manualRateLimit, explains: WAITING },
-  { id: 'global-rate-limit', check: limits.globalRateLimit, explains: WAITING },
-  { id: 'long-running', check: workers.longRunning, explains: [...WAITING, 'worker-rate-limit'] },
-  { id: 'concurrency', check: limits.concurrencyReached, explains: [...WAITING, 'worker-rate-limit'] },
-  { id: 'worker-rate-limit', check: limits.workerRateLimit, explains: WAITING },
-  { id: 'missing-hash', check: jobs.missingHash },
-  { id: 'no-worker', check: workers.noWorker, explains: STOPPED },
-  { id: 'overdue', check: workers.overdue, explains: STOPPED },
-  { id: 'not-promoted', check: workers.notPromoted },
-  { id: 'dead-scheduler', check: deadScheduler },
-  { id: 'recently-stalled', check: jobs.recentlyStalled },
-  { id: 'failing', check: jobs.failing },
-  { id: 'starved', check: starved, explains: WAITING },
-  { id: 'workers-busy', check: workers.workersBusy, explains: ['backlog'] },
-  { id: 'waiting-children', check: jobs.waitingChildren },
-  { id: 'backlog', check: jobs.backlog },
-  { id: 'timing-unknown', check: server.timingUnknown },
-  { id: 'eviction-policy', check: server.evictionPolicy },
-  { id: 'finished-jobs', check: server.finishedJobs, isAside: true },
-  { id: 'no-recent-worker', check: workers.noRecentWorker },
-  { id: 'ended-scheduler', check: endedScheduler, isAside: true },
-  { id: 'info-denied', check: server.infoDenied, isAside: true },
+  {
+    id: 'writes',
+    check: ofServer(WRITE_RULES),
+    signs: ['writes'],
+    explains: [...STOPPED, 'no-lock', 'lock-not-renewed'],
+  },
+  { id: 'unreadable', check: ofActivity(lookup.unreadable), isFinal: true },
+  { id: 'wrong-type', check: ofActivity(lookup.wrongKeyType), isFinal: true },
+  { id: 'not-found', check: ofActivity(lookup.notFound), explains: STOPPED },
+  { id: 'paused', check: ofQueue(limits.paused), signs: ['waits'], explains: [...STOPPED, ...LIMITS] },
+  { id: 'left-in-paused', check: ofQueue(limits.leftInPaused), signs: ['waits'], explains: STOPPED },
+  {
+    id: 'no-lock',
+    check: ofQueue(active.stalled),
+    signs: ['workers'],
+    explains: [...STOPPED, ...LIMITS, 'lock-not-renewed', 'long-running', 'recently-stalled'],
+  },
+  {
+    id: 'lock-not-renewed',
+    check: ofActivity(active.lockNotRenewed),
+    signs: ['workers'],
+    explains: [...STOPPED, ...LIMITS, 'long-running'],
+  },
+  { id: 'long-running', check: ofActivity(active.longRunning), signs: ['workers'], explains: [...WAITING, ...LIMITS] },
+  { id: 'rate-limit', check: ofQueue(limits.rateLimitReached), signs: ['waits'], explains: WAITING },
+  {
+    id: 'concurrency',
+    check: ofQueue(limits.concurrencyReached),
+    signs: ['waits'],
+    explains: [...WAITING, 'worker-rate-limit'],
+  },
+  { id: 'no-hash', check: ofQueue(jobs.missingHash), signs: ['success'] },
+  { id: 'clock-skew', check: ofActivity(workers.clockSkew), signs: ['dueTimes'], explains: ['early-jobs'] },
+  { id: 'early-jobs', check: ofActivity(workers.earlyJobs), signs: ['dueTimes'] },
+  { id: 'no-worker', check: ofQueue(workers.noWorker), signs: ['workers', 'waits'], explains: STOPPED },
+  { id: 'worker-rate-limit', check: ofQueue(limits.workerRateLimit), signs: ['waits'], explains: WAITING },
+  { id: 'left-delayed', check: ofActivity(workers.leftDelayed), signs: ['waits'], explains: WAITING },
+  { id: 'no-next-run', check: ofQueue(schedulers.deadScheduler), signs: ['dueTimes'] },
+  { id: 'recently-stalled', check: ofActivity(active.recentlyStalled), signs: ['workers'] },
+  { id: 'failing', check: ofActivity(failing), signs: ['success'] },
+  { id: 'duplicate-adds', check: ofActivity(jobs.duplicateAdds), signs: ['throughput'] },
+  { id: 'starved', check: ofActivity(starved), signs: ['waits'], explains: WAITING },
+  { id: 'overtaken', check: ofActivity(overtaken), signs: ['waits'], explains: WAITING },
+  { id: 'backlog', check: ofActivity(backlog), signs: ['waits'], explains: WAITING },
+  { id: 'several-schedules', check: ofQueue(schedulers.severalSchedules) },
+  { id: 'due-times', check: ofQueue(checkDueTimes), signs: ['dueTimes'] },
+  { id: 'scores', check: ofQueue(checkOtherScores) },
+  { id: 'late-schedule', check: ofQueue(schedulers.lateScheduler), signs: ['waits'] },
+  { id: 'waiting-children', check: ofActivity(jobs.waitingChildren), signs: ['waits'] },
+  {
+    id: 'timing-unknown',
+    check: ofActivity(lookup.timingUnknown),
+    signs: ['workers', 'waits', 'throughput', 'dueTimes'],
+  },
+  { id: 'server', check: ofServer(OTHER_SERVER_RULES) },
+  { id: 'finished-jobs', check: ofQueue(jobs.finishedJobs) },
+  { id: 'no-recent-worker', check: ofActivity(workers.noRecentWorker), signs: ['workers'] },
+  { id: 'ended-scheduler', check: ofQueue(schedulers.endedScheduler) },
+  { id: 'info-denied', check: ofActivity(lookup.infoDenied) },
 ];
 
-const RANK = { problem: 0, warning: 1, healthy: 2, note: 3 } as const;
+interface Match {
+  readonly rule: Rule;
+  readonly finding: NamedFinding;
+}
 
-/** Returns at least one diagnosis, ordered by severity and then from cause to consequence. */
-export function diagnoseSnapshot(snapshot: Snapshot): Diagnosis[] {
-  const facts = deriveFacts(snapshot);
-  const found: (Rule & { readonly finding: Finding })[] = [];
+/**
+ * Applies every rule to the facts. Nothing else can call a queue healthy.
+ * @param isContradicted whether the rest of the input reports a problem that may concern this queue
+ */
+export function assess(facts: AnyFacts, isContradicted = false): Assessment {
+  const findings: NamedFinding[] = [];
+  const matches: Match[] = [];
   for (const rule of RULES) {
-    const finding = rule.check(facts);
-    if (!finding) continue;
-    const isExplained = found.some(
-      (cause) =>
-        !isAside(cause) && cause.explains?.includes(rule.id) && RANK[cause.finding.severity] <= RANK[finding.severity],
-    );
-    if (!isExplained) found.push({ ...rule, finding });
-    if (rule.isFinal) break;
+    for (const found of [rule.check(facts) ?? []].flat()) {
+      const finding = { id: rule.id, ...found };
+      findings.push(finding);
+      const isExplained = matches.some(
+        (cause) => cause.rule.explains?.includes(finding.id) && bySeverity(cause.finding, finding) <= 0,
+      );
+      if (!isExplained) matches.push({ rule, finding });
+    }
+    if (matches.at(-1)?.rule.isFinal) break;
   }
-  const diagnoses = found.map(({ id, finding }) => toDiagnosis(id, finding));
-  if (found.every(isAside)) diagnoses.push(toDiagnosis('healthy', jobs.healthy(facts)));
-  return diagnoses.toSorted((a, b) => RANK[a.severity] - RANK[b.severity]);
+  const diagnoses = mergeDiagnoses(matches.map(({ finding }) => toDiagnosis(finding)));
+  if (matches.at(-1)?.rule.isFinal) return { diagnoses, vitals: undefined, findings };
+
+  const vitals = (Object.keys(SIGNS) as Sign[]).map((sign) => measure(sign, facts, matches));
+  const { queue } = facts;
+  if (queue?.activity && diagnoses.every(isBackground))
+    diagnoses.unshift(toDiagnosis(conclude({ ...queue, activity: queue.activity }, vitals, isContradicted)));
+  const isInformative = queue?.activity ?? vitals.some(({ state }) => state === 'worrying');
+  return { diagnoses, vitals: isInformative ? vitals : undefined, findings };
 }
 
-function isAside(match: Rule & { readonly finding: Finding }): boolean {
-  return match.isAside === true && match.finding.severity === 'note';
+function isBackground(finding: Pick<Diagnosis, 'severity' | 'isAside'>): boolean {
+  return !!finding.isAside && !isAlarm(finding);
 }
 
-function toDiagnosis(id: string, finding: Finding): Diagnosis {
-  return { id, ...finding, evidence: finding.evidence.filter((sentence) => sentence !== false) };
+function measure(sign: Sign, facts: AnyFacts, matches: readonly Match[]): Vital {
+  const [label, read] = SIGNS[sign];
+  const [state, value] = read(facts);
+  const [worst] = matches
+    // An overdue job has a plausible due time, but hasn’t started promptly.
+    .filter(({ rule, finding }) => (finding.id === 'overdue' ? sign === 'waits' : rule.signs?.includes(sign)))
+    .map(({ finding }) => finding)
+    .filter((finding) => !isBackground(finding))
+    .toSorted(bySeverity);
+  if (!worst) return { label, state, value };
+  const fallback = facts.queue?.activity || state !== 'unknown' ? value : worst.title.slice(0, -1);
+  return {
+    label,
+    state: isAlarm(worst) || state === 'worrying' ? 'worrying' : 'unknown',
+    value: worst.value ?? fallback,
+  };
+}
+
+/** The verdict on a snapshot that no finding explains. */
+function conclude(queue: ObservedQueue, vitals: readonly Vital[], isContradicted: boolean): NamedFinding {
+  const { runnable, keys, activity } = queue;
+  const unconfirmed = vitals.filter(({ state }) => state !== 'fine');
+  const evidence = [
+    describeLoad(queue),
+    keys.active.count > keys.active.jobs.length &&
+      `Only the oldest ${keys.active.jobs.length} active jobs were checked.`,
+    !activity.hasAllSchedulers && `Only the earliest ${queue.schedulers.length} schedulers were checked.`,
+  ];
+  const lesson = LESSONS.healthCheck;
+  if (unconfirmed.length === 0 && !isContradicted)
+    return {
+      id: 'healthy',
+      severity: 'healthy',
+      title: 'The queue looks healthy.',
+      evidence: ['All six vital signs are fine.', ...evidence],
+      lesson,
+    };
+  if (unconfirmed.length === 0) {
+    const reason = 'The other findings may be from an earlier time, or from a client that can’t reach this server.';
+    return {
+      id: 'inconclusive',
+      severity: 'inconclusive',
+      title: 'The snapshot itself shows no problem.',
+      evidence: [reason],
+      lesson,
+    };
+  }
+  const claims = unconfirmed.map(
+    ({ label }) => `that ${label.replace(/^(?!Redis)./, (letter) => letter.toLowerCase())}`,
+  );
+  const isIdle = runnable + keys.active.count === 0;
+  return {
+    id: 'inconclusive',
+    severity: 'inconclusive',
+    title: 'No known cause was found, but not everything could be checked.',
+    evidence: [`The snapshot can’t confirm ${list(claims).replace(/ and (?=that)/, ' or ')}.`, ...evidence],
+    fix:
+      activity.history === undefined
+        ? 'This snapshot comes from an older version of the command. Run the one on this page, which checks more.'
+        : isIdle
+          ? 'Take another snapshot while jobs are arriving. If some should be arriving now, check the producer’s logs, and that it uses the same server, database, prefix and queue name.'
+          : 'Take another snapshot in a few minutes, when more jobs have had time to finish.',
+    lesson,
+  };
 }

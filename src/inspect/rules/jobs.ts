@@ -1,128 +1,109 @@
-/** Rules about the jobs themselves. */
-import { formatDuration, MINUTE } from '#lib/time.ts';
-import { asCode } from '../words.ts';
+/** Rules about jobs that are lost, ignored, blocked or kept. */
+import { quantity } from '#ui/words.ts';
+import { CLEAN_THEN_LIMIT } from '../advice.ts';
+import { readyJobs, tally } from '../facts/jobs.ts';
+import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
-import { dueTime, readyJobs, readySince, type Facts, type Finding } from './facts.ts';
-import { describePossibleLimit } from './limits.ts';
-import { describeLastStart, describeLoad, describeStalledCheck, jobsAre, names, since } from './phrases.ts';
+import { jobCode } from '../phrases.ts';
+import type { Finding } from './finding.ts';
+import { duration, jobsAre, names } from './phrases.ts';
+import { TROUBLES } from './troubles.ts';
+import { HARMFUL_WAIT } from './waiting.ts';
 
-const LONG_WAIT = 5 * MINUTE;
+const MANY_FINISHED_JOBS = 10_000;
 
-export function missingHash(facts: Facts): Finding | undefined {
+export function missingHash(queue: QueueFacts): Finding | undefined {
+  const { keys, schedulers } = queue;
   // The scheduler rules report these jobs.
-  const scheduled = new Set(facts.schedulers.filter(({ ic }) => ic !== undefined).map(({ job }) => job.id));
-  const missing = [...readyJobs(facts), ...facts.keys.delayed.jobs, ...facts.keys.active.jobs].filter(
-    (job) => job.missing && !scheduled.has(job.id),
+  const scheduled = new Set(schedulers.map(({ id, score }) => `repeat:${id}:${score}`));
+  const jobs = [...readyJobs(queue), ...keys.delayed.jobs, ...keys.active.jobs].filter(
+    ({ id, missing }) => missing && !scheduled.has(id),
   );
-  if (missing.length === 0) return undefined;
+  if (jobs.length === 0) return undefined;
+  const isConfirmed = jobs.some(({ isUnconfirmed }) => !isUnconfirmed);
   return {
-    severity: 'problem',
-    title: 'The queue lists jobs whose data is gone.',
+    severity: isConfirmed ? 'problem' : 'warning',
+    title: isConfirmed
+      ? 'The queue lists jobs whose data is gone.'
+      : 'Jobs may have lost their data, or may have been removed between the commands.',
+    jobs,
     evidence: [
-      `There is no job hash for ${names(missing.map(({ id }) => id))}. A worker that takes such a job runs it with empty data.`,
+      `There is no job hash for ${names(jobs)}.`,
+      TROUBLES['no-hash'].why,
+      !isConfirmed && 'List the jobs again to see whether their ids are still there.',
     ],
-    fix: 'Check for eviction and for code that deletes or expires job keys. Then add the lost jobs again from your own records.',
-    lesson: '/field-notes/#jobs-vanish',
+    fix: 'Check for eviction and for code that deletes or expires job keys, and only delete jobs with `job.remove()`. Then add the lost jobs again from your own records.',
+    lesson: LESSONS.evicted,
   };
 }
 
-export function failing(facts: Facts): Finding | undefined {
-  const { keys, starts, events } = facts;
-  const lastSuccess = events.completed ?? keys.completed.jobs[0]?.finishedOn ?? 0;
-  const attempts = starts.filter(
-    ({ ended, job }) => ended && ended.at > lastSuccess && (ended.outcome === 'failed' || job.atm),
-  );
-  const failures =
-    starts.length > 0
-      ? attempts.map(({ job }) => job)
-      : keys.failed.jobs.filter(({ finishedOn = 0 }) => finishedOn > lastSuccess);
-  if (failures.length < (lastSuccess ? 5 : 1)) return undefined;
-  const final = attempts.filter(({ ended }) => ended?.outcome === 'failed').length;
-  const isWidespread = final >= (lastSuccess ? 10 : 3);
-  const isPersistent = !lastSuccess && failures.filter(({ atm = 0 }) => atm > 2).length >= 3;
+export function duplicateAdds({ now, activity: { history = '', duplicate } }: ObservedQueue): Finding | undefined {
+  const adds = history.replaceAll(/[^nd]/g, '');
+  const [streak, ignored] = [/^d*/.exec(adds)![0].length, tally(adds, 'd')];
+  const isCommon = ignored >= adds.length / 4;
+  if (!duplicate || (streak < 2 && !isCommon)) return undefined;
+  // Reusing the id of a job that has yet to run is a usual way to deduplicate.
+  const { id, finishedOn = Infinity, missing, timestamp } = duplicate.job;
+  const isFinished = finishedOn <= duplicate.at || (!missing && timestamp === undefined);
+  const summary = isCommon ? `${ignored} of the last ${adds.length} adds` : `The last ${streak} adds`;
   return {
-    severity: isWidespread ? 'problem' : isPersistent ? 'warning' : 'note',
-    title: isWidespread ? 'Every recent job has failed.' : 'The latest attempts on record have failed.',
+    severity: isFinished && (isCommon ? ignored : streak) >= 3 ? 'warning' : 'note',
+    title: 'Recent adds were ignored as duplicates.',
+    value: `${summary} were ignored`,
     evidence: [
-      `The handler didn’t succeed for ${names(failures.map(({ id }) => id))}, and the snapshot shows no job completing since.`,
-      `${jobsAre(keys.failed.count)} in \`failed\`.`,
-      describeLastStart(facts),
+      `${summary} used the id of an existing job, most recently ${duration(now - duplicate.at)} before the snapshot. \`add()\` returns normally, but creates nothing.`,
+      isFinished
+        ? `Job ${jobCode(id)} had already finished, and it blocks its id for as long as it is kept.`
+        : `Job ${jobCode(id)} hadn’t finished yet, so this is expected if you use \`jobId\` to avoid duplicates.`,
     ],
-    fix: 'Read `failedReason` on one of these jobs, which the snapshot leaves out. After fixing the cause, call `job.retry()` on the jobs you want. `queue.retryJobs()` retries every stored failure, however old, and ignores priorities, as `job.retry()` does before BullMQ 6.4.',
-    lesson: LESSONS.failedJobs,
+    fix: 'If these jobs should run, give each one its own `jobId` or leave the option out, and add the ignored jobs again. To skip a job only while an equal one is pending, use the `deduplication` option.',
+    lesson: LESSONS.duplicateIds,
   };
 }
 
-export function recentlyStalled(facts: Facts): Finding | undefined {
-  const sampled = [...readyJobs(facts), ...facts.keys.active.jobs, ...facts.starts.map(({ job }) => job)];
-  const stalled = sampled.filter(({ stc }) => stc);
-  if (stalled.length === 0) return undefined;
-  // By default, a job fails when it stalls for the second time.
-  const isFailing = facts.starts.some(
-    ({ job: { stc = 0 }, ended }) => stc > 1 && ended?.outcome === 'failed' && ended.at > (facts.events.completed ?? 0),
-  );
+export function waitingChildren({ now, keys, runnable }: ObservedQueue): Finding | undefined {
+  const { count, jobs: parents } = keys['waiting-children'];
+  const [oldest] = parents;
+  if (!oldest) return undefined;
+  const blocked = parents.filter(({ failedChildren }) => failedChildren);
+  const waited = now - oldest.score!;
+  // Older snapshots don’t look at the children, so any failure since the parent was added may be one of them.
+  const mayBeBlocked =
+    oldest.failedChildren === undefined &&
+    (keys.failed.jobs[0]?.finishedOn ?? 0) >= (oldest.timestamp ?? oldest.score!);
+  if (blocked.length === 0 && !mayBeBlocked && waited < HARMFUL_WAIT) return undefined;
+  const isIdle = runnable + keys.active.count === 0;
   return {
-    severity: isFailing ? 'problem' : 'warning',
-    title: isFailing ? 'Jobs are failing after stalling repeatedly.' : 'Jobs have stalled and may have run twice.',
-    evidence: [`The stalled check requeued ${names(stalled.map(({ id }) => id))} after a lock expired.`],
-    fix: 'Look for worker crashes, deploys that skip `worker.close()`, and handlers that block the event loop.',
-    lesson: '/production/stalled-jobs/#job-stalled-more-than-allowable-limit',
-  };
-}
-
-export function waitingChildren(facts: Facts): Finding | undefined {
-  const { count, jobs } = facts.keys['waiting-children'];
-  if (count === 0) return undefined;
-  const isIdle = facts.runnable + facts.keys.active.count === 0;
-  const isSuspect = facts.keys.failed.count > 0 || facts.now - Number(jobs[0]?.score) >= LONG_WAIT;
-  if (!isIdle && !isSuspect) return undefined;
-  return {
-    severity: isIdle && isSuspect ? 'warning' : 'note',
-    title: 'Parent jobs are waiting for their children.',
+    severity: blocked.length > 0 || (mayBeBlocked && isIdle) ? 'warning' : 'note',
+    title:
+      blocked.length > 0
+        ? 'Parent jobs are blocked by failed children.'
+        : 'Parent jobs are waiting for their children.',
+    value: `A parent has waited ${duration(waited)} for its children`,
+    // Children that are running in this queue explain the wait.
+    isAside: !isIdle && !mayBeBlocked && oldest.failedChildren === 0,
+    jobs: blocked,
     evidence: [
-      `${jobsAre(count)} in \`waiting-children\`, starting with ${names(jobs.map(({ id }) => id))}.`,
-      'By default, a failed child blocks its parent indefinitely. The children may be in other queues.',
+      `${jobsAre(count)} in \`waiting-children\`. Job ${jobCode(oldest.id)} has been there for ${duration(waited)}.`,
+      blocked.length > 0 ? `A child of ${names(blocked)} has failed.` : 'The children may be in other queues.',
+      'By default, a failed child blocks its parent indefinitely.',
     ],
     fix: 'Find the children with `job.getDependencies()` and take a snapshot of their queue. Retry failed children rather than removing them, which would release the parent. In new flows, use `failParentOnFailure`.',
     lesson: '/field-notes/#stuck-parent',
   };
 }
 
-export function backlog(facts: Facts): Finding | undefined {
-  const job = readyJobs(facts).find((ready) => facts.now - readySince(ready, facts) >= LONG_WAIT);
-  if (!job || facts.keys.active.count === 0) return undefined;
+export function finishedJobs({ keys: { completed, failed } }: QueueFacts): Finding | undefined {
+  const total = completed.count + failed.count;
+  if (total < MANY_FINISHED_JOBS) return undefined;
   return {
-    severity: 'note',
-    title: 'The workers are processing a backlog.',
+    severity: total < 10 * MANY_FINISHED_JOBS ? 'note' : 'warning',
+    isAside: true,
+    title: 'Finished jobs may be piling up.',
     evidence: [
-      describeLoad(facts),
-      `Job ${asCode(job.id)} has waited ${since(readySince(job, facts), facts)}.`,
-      describeLastStart(facts),
-      describePossibleLimit(facts),
+      `The queue keeps ${quantity(total, 'job')} in \`completed\` and \`failed\`. By default, BullMQ never removes them.`,
     ],
-    fix: 'Take another snapshot in a few minutes. If the backlog has grown, raise `concurrency` or add workers.',
-    lesson: '/production/starvation/#the-backlog-keeps-growing',
-  };
-}
-
-export function healthy(facts: Facts): Finding {
-  const { active, delayed } = facts.keys;
-  const isIdle = facts.runnable + active.count === 0;
-  const dueIn = delayed.jobs[0] ? dueTime(delayed.jobs[0]) - facts.now : 0;
-  return {
-    severity: 'healthy',
-    title: isIdle ? 'The queue is idle and looks healthy.' : 'The queue looks healthy.',
-    evidence: [
-      describeLoad(facts),
-      describeLastStart(facts),
-      dueIn > 0 && Number.isFinite(dueIn) && `The next delayed job is due in ${formatDuration(dueIn, 'coarse')}.`,
-      describePossibleLimit(facts),
-      isIdle && describeStalledCheck(facts),
-      facts.priorities.length > 1 && 'Less urgent jobs will wait until all of the more urgent ones have started.',
-      active.truncated && `Only the oldest ${active.jobs.length} active jobs were checked.`,
-      facts.prioritiesTruncated && `Only the ${facts.priorities.length} least urgent priorities were checked.`,
-      facts.schedulersTruncated && `Only the earliest ${facts.schedulers.length} schedulers were checked.`,
-    ],
-    lesson: LESSONS.healthCheck,
+    fix: CLEAN_THEN_LIMIT,
+    lesson: LESSONS.memory,
   };
 }

@@ -1,31 +1,55 @@
-/** Rules about settings that stop workers from taking jobs. */
-import { formatDuration, SECOND } from '#lib/time.ts';
-import { REACTION_TIME, readyJobs, readySince, SAME_SCRIPT, type Facts, type Finding } from './facts.ts';
-import { describeLastStart, describeLoad, jobs, jobsAre, since } from './phrases.ts';
+/** Rules about settings that stop workers from taking jobs. Their severity depends on the wait that they cause. */
+import { quantity } from '#ui/words.ts';
+import { SAME_SCRIPT } from '../facts/activity.ts';
+import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
+import { LESSONS } from '../lessons.ts';
+import type { Finding } from './finding.ts';
+import { describeLastStart, describeLoad, duration, jobsAre } from './phrases.ts';
+import { describeBacklog, isPrompt, rateWait, REACTION_TIME } from './waiting.ts';
 
-const KEEPING_UP = 5 * SECOND;
-const PAUSE_LESSON = '/field-notes/#queue-is-paused';
-const RATE_LESSON = '/field-notes/#rate-limit-429';
+export type Blocker = 'paused' | 'concurrency' | 'rate-limit';
 
-export function paused(facts: Facts): Finding | undefined {
-  const { meta, bullPaused, events } = facts;
-  if (meta.paused === undefined && !bullPaused) return undefined;
+const PAUSE_SIGNS = {
+  flag: 'The `meta` hash has a `paused` field',
+  bull: 'Bull’s `meta-paused` key exists',
+  list: 'Jobs are in the `paused` list, where Bull and older BullMQ versions keep them during a pause',
+} as const;
+
+/** Whether each setting is stopping every worker, or undefined if the input doesn’t settle it. */
+export function findBlockers(queue: QueueFacts): Readonly<Record<Blocker, boolean | undefined>> {
+  const { pause, concurrency, rateLimit, limiter, keys } = queue;
+  const { count, isExact } = keys.active;
+  const hasFreeSlot = concurrency === Infinity || (isExact && count < (concurrency ?? 1));
+  // Without a global limit, `max` is a worker option that Redis doesn’t store.
+  const max = isManualLimit(queue) ? 0 : rateLimit?.max;
   return {
-    severity: 'problem',
-    title: 'The queue is paused.',
-    evidence: [
-      `${bullPaused ? 'Bull’s `meta-paused` key exists' : 'The `meta` hash has a `paused` field'}, so workers take no new jobs.`,
-      events.paused !== undefined && `The queue was paused ${since(events.paused, facts)} before the snapshot.`,
-      describeLoad(facts),
-      !facts.hasRecentWorker && 'There is also no recent sign of a worker.',
-    ],
-    fix: 'Call `queue.resume()`. The pause is stored in Redis, so restarting workers doesn’t clear it.',
-    lesson: PAUSE_LESSON,
+    paused: pause === undefined ? undefined : pause !== false,
+    concurrency: count >= (concurrency ?? Infinity) || (hasFreeSlot ? false : undefined),
+    'rate-limit': limiter === null ? false : limiter?.count && max !== undefined ? limiter.count >= max : undefined,
   };
 }
 
-export function leftInPaused({ keys }: Facts): Finding | undefined {
-  if (keys.paused.count === 0) return undefined;
+export function paused(queue: QueueFacts): Finding | undefined {
+  const { pause, now, activity } = queue;
+  if (!pause) return undefined;
+  const pausedAt = activity?.events.paused;
+  return {
+    severity: 'problem',
+    title: 'The queue is paused.',
+    value: 'The queue is paused',
+    evidence: [
+      `${PAUSE_SIGNS[pause]}, so workers take no new jobs.`,
+      pausedAt !== undefined && `The queue was paused ${duration(now - pausedAt)} before the snapshot.`,
+      describeLoad(queue),
+      activity?.hasRecentWorker === false && 'There is also no recent sign of a worker.',
+    ],
+    fix: 'Call `queue.resume()`. The pause is stored in Redis, so restarting workers doesn’t clear it.',
+    lesson: LESSONS.paused,
+  };
+}
+
+export function leftInPaused({ pause, keys }: QueueFacts): Finding | undefined {
+  if (pause !== false || keys.paused.count === 0) return undefined;
   return {
     severity: 'problem',
     title: 'Jobs were left behind by an earlier pause.',
@@ -33,122 +57,104 @@ export function leftInPaused({ keys }: Facts): Finding | undefined {
       `${jobsAre(keys.paused.count)} in the \`paused\` list, which workers don’t read, although the queue isn’t paused.`,
     ],
     fix: 'Call `queue.resume()` from BullMQ 6, which merges that list into `wait`.',
-    lesson: PAUSE_LESSON,
+    lesson: LESSONS.paused,
   };
 }
 
-export function manualRateLimit(facts: Facts): Finding | undefined {
-  const { limiterTtl = 0 } = facts;
-  if (!isManualLimit(facts) || limiterTtl <= 0) return undefined;
+export function concurrencyReached(queue: QueueFacts): Finding | undefined {
+  if (!findBlockers(queue).concurrency || isEmpty(queue)) return undefined;
   return {
-    severity: facts.runnable > 0 && facts.keys.active.count === 0 ? 'problem' : 'note',
-    title: 'The queue is rate-limited by a call to `rateLimit()`.',
-    evidence: [
-      `The \`limiter\` key holds the value that \`rateLimit()\` writes, and expires in ${formatDuration(limiterTtl, 'coarse')}.`,
-      describeLoad(facts),
-      facts.meta.max === undefined && 'Only workers with a `limiter` option obey this limit.',
-    ],
-    fix: 'Wait for the limit to expire, or call `queue.removeRateLimitKey()`. Check that you pass `rateLimit()` a duration in milliseconds.',
-    lesson: RATE_LESSON,
-  };
-}
-
-export function globalRateLimit(facts: Facts): Finding | undefined {
-  const { max, duration = 0 } = facts.meta;
-  if (!isCounting(facts) || max === undefined || Number(facts.limiterCount) < max) return undefined;
-  return {
-    severity: 'problem',
-    title: 'The queue has reached its global rate limit.',
-    evidence: [
-      `The limit is ${jobs(max)} every ${formatDuration(duration, 'coarse')}.`,
-      describeCounter(facts),
-      describeLoad(facts),
-    ],
-    fix: 'If the limit is too low, raise it with `queue.setGlobalRateLimit()` or call `queue.removeGlobalRateLimit()`. A worker’s own `limiter` must have the same duration. Adding workers won’t help.',
-    lesson: RATE_LESSON,
-  };
-}
-
-export function workerRateLimit(facts: Facts): Finding | undefined {
-  if (!isCounting(facts) || facts.meta.max !== undefined) return undefined;
-  const isStuck = facts.stuckFor >= REACTION_TIME;
-  const isIdle = facts.keys.active.count === 0;
-  const hasFreeSlot = isIdle || (isStuck && facts.lastFinish > facts.lastStart);
-  if (!hasFreeSlot && !wasSlotLeftEmpty(facts)) return undefined;
-  // A BullMQ worker takes its next job in the script that finishes the last one, unless something forbids it.
-  const wasPassedOver = facts.hasMeta && facts.ready > 0 && facts.runnableSince < (facts.events.completed ?? 0);
-  const isLikely = isStuck || wasPassedOver;
-  const severity = hasFreeSlot ? 'problem' : 'warning';
-  return {
-    severity: isLikely ? severity : 'note',
-    title: `The workers’ rate limit ${isLikely ? 'is probably' : 'may be'} holding jobs back.`,
-    evidence: [
-      describeCounter(facts),
-      describeLoad(facts),
-      `Redis doesn’t store the workers’ \`limiter.max\`. If yours is above ${facts.limiterCount}, the workers are busy or have stopped.`,
-    ],
-    fix: 'Wait for the counter to reset, or raise `limiter.max` on every worker. All workers share the counter, so adding more won’t help.',
-    lesson: RATE_LESSON,
-  };
-}
-
-export function concurrencyReached(facts: Facts): Finding | undefined {
-  const { concurrency = Infinity } = facts.meta;
-  if (facts.runnable === 0 || facts.keys.active.count < concurrency) return undefined;
-  if (isKeepingUp(facts)) return undefined;
-  return {
-    severity: 'problem',
+    ...rateLimiting(queue),
     title: 'The queue has reached its global concurrency limit.',
     evidence: [
-      `Only ${jobs(concurrency)} can be active at a time across all workers.`,
-      describeLoad(facts),
-      describeLastStart(facts),
-      facts.stuckFor >= REACTION_TIME &&
-        'If a worker has just died, its jobs count towards the limit until they are requeued.',
+      `Only ${quantity(queue.concurrency!, 'job')} can be active at a time across all workers.`,
+      ...describeBacklog(queue),
+      describeLastStart(queue),
     ],
     fix: 'If the limit is too low, raise it with `queue.setGlobalConcurrency()` or call `queue.removeGlobalConcurrency()`. Adding workers won’t help.',
-    lesson: '/field-notes/#one-at-a-time',
+    lesson: LESSONS.concurrency,
   };
 }
 
-/** The caveat for a queue whose workers are active while their limiter is counting. */
-export function describePossibleLimit(facts: Facts): string | false {
-  return (
-    isCounting(facts) &&
-    facts.meta.max === undefined &&
-    `${describeCounter(facts)} If that count reaches your \`limiter.max\`, the rate limit holds jobs back until then.`
-  );
+export function rateLimitReached(queue: QueueFacts): Finding | undefined {
+  const { rateLimit, limiter } = queue;
+  if (!findBlockers(queue)['rate-limit']) return undefined;
+  if (isManualLimit(queue)) {
+    return {
+      ...rateLimiting(queue, limiter?.ttl),
+      title: `The queue is rate-limited${limiter?.ttl ? ` for another ${duration(limiter.ttl)}` : ''} by a call to \`rateLimit()\`.`,
+      evidence: [
+        'The `limiter` key holds the value that `rateLimit()` writes.',
+        ...describeBacklog(queue),
+        !rateLimit && 'Only workers with a `limiter` option obey this limit.',
+      ],
+      fix: 'Wait for the limit to expire, or call `queue.removeRateLimitKey()`. Check that you pass `rateLimit()` a duration in milliseconds.',
+      lesson: LESSONS.rateLimit,
+    };
+  }
+  if (isEmpty(queue)) return undefined;
+  return {
+    ...rateLimiting(queue, limiter?.ttl),
+    title: 'The queue has reached its global rate limit.',
+    evidence: [
+      `The limit is ${quantity(rateLimit!.max, 'job')}${rateLimit!.duration ? ` every ${duration(rateLimit!.duration)}` : ''}.`,
+      describeCounter(queue),
+      ...describeBacklog(queue),
+    ],
+    fix: 'If the limit is too low, raise it with `queue.setGlobalRateLimit()` or call `queue.removeGlobalRateLimit()`. A worker’s own `limiter` must have the same duration. Adding workers won’t help.',
+    lesson: LESSONS.rateLimit,
+  };
 }
 
-/** Whether no job started when the last one completed, although jobs were ready. */
-function wasSlotLeftEmpty({
-  events: { completed = 0, resumed = 0 },
-  now,
-  ready,
-  runnableSince,
-  lastFinish,
-  starts,
-}: Facts): boolean {
-  const couldStart = ready > 0 && Math.max(runnableSince, resumed) < completed;
+export function workerRateLimit(queue: QueueFacts): Finding | undefined {
+  const { limiter, activity, keys } = queue;
+  if (!limiter || findBlockers(queue)['rate-limit'] !== undefined) return undefined;
+  // Bull moves the jobs that it holds back to `delayed`.
+  const isHeldByBull = !!activity?.isBull && keys.delayed.count > 0;
+  const isLikely = isHeldByBull || (!!activity && isSlotUnused({ ...queue, activity }));
+  if (activity && !isHeldByBull && (queue.runnable === 0 || (!isLikely && keys.active.count > 0))) return undefined;
+  return {
+    ...rateLimiting(queue, isLikely ? limiter.ttl : 0),
+    ...(isHeldByBull && { isAside: false }),
+    title: isLikely
+      ? 'The workers’ rate limit is probably holding jobs back.'
+      : 'A rate limit is in use and may have been reached.',
+    evidence: [
+      describeCounter(queue),
+      isHeldByBull && `${jobsAre(keys.delayed.count)} in \`delayed\`, which is where Bull holds rate-limited jobs.`,
+      ...describeBacklog(queue),
+      'Redis doesn’t store the workers’ `limiter.max`. If the count is below yours, the workers are busy or have stopped.',
+    ],
+    fix: 'Wait for the counter to reset. If the limit is too low, raise `limiter.max` on every worker. All workers share the counter, so adding more won’t help.',
+    lesson: LESSONS.rateLimit,
+  };
+}
+
+/** A limit that only delays jobs briefly is doing its job. */
+function rateLimiting(queue: QueueFacts, heldFor = 0): Pick<Finding, 'severity' | 'isAside'> {
+  return { severity: rateWait(queue, heldFor), isAside: isPrompt(queue, heldFor) };
+}
+
+/** Whether a worker was free to take a ready job but didn’t. */
+function isSlotUnused({ now, ready, keys, activity }: ObservedQueue): boolean {
+  const { events, starts, stuckFor, runnableSince, lastStart, lastFinish } = activity;
+  if (stuckFor >= REACTION_TIME && (keys.active.count === 0 || lastFinish > lastStart)) return true;
+  // A BullMQ worker takes its next job in the script that finishes the last one, unless something forbids it.
+  const { completed = 0, resumed = 0 } = events;
+  const couldStart = ready > 0 && Math.max(runnableSince, resumed) < completed && completed === lastFinish;
   const wasRefilled = starts.some(({ at }) => Math.abs(at - completed) <= SAME_SCRIPT);
-  return couldStart && !wasRefilled && completed === lastFinish && now - completed > SAME_SCRIPT;
+  return couldStart && (keys.active.count === 0 || (!wasRefilled && now - completed > SAME_SCRIPT));
 }
 
-/** Whether jobs are finishing, and the few that are waiting have only just arrived. */
-function isKeepingUp(facts: Facts): boolean {
-  const finished = facts.starts.filter(({ ended }) => ended && facts.now - ended.at < KEEPING_UP).length;
-  return facts.runnable <= finished && readyJobs(facts).every((job) => facts.now - readySince(job, facts) < KEEPING_UP);
+function isEmpty({ runnable, activity }: QueueFacts): boolean {
+  return activity !== undefined && runnable === 0;
 }
 
-function isManualLimit({ limiterCount }: Facts): boolean {
-  return Number(limiterCount) >= Number.MAX_SAFE_INTEGER;
+function isManualLimit({ limiter }: QueueFacts): boolean {
+  return (limiter?.count ?? 0) >= Number.MAX_SAFE_INTEGER;
 }
 
-/** Whether a limiter is counting starts while jobs wait. */
-function isCounting(facts: Facts): boolean {
-  return facts.runnable > 0 && facts.limiterCount !== undefined && (facts.limiterTtl ?? 0) > 0 && !isManualLimit(facts);
-}
-
-function describeCounter({ limiterCount, limiterTtl = 0 }: Facts): string {
-  return `The \`limiter\` key has counted ${jobs(Number(limiterCount))} and resets in ${formatDuration(limiterTtl, 'coarse')}.`;
+function describeCounter({ limiter }: QueueFacts): string {
+  const { count, ttl } = limiter!;
+  return `The \`limiter\` key ${count ? `has counted ${quantity(count, 'job')}` : 'exists'}${ttl ? ` and resets in ${duration(ttl)}` : ''}.`;
 }

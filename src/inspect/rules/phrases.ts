@@ -1,56 +1,72 @@
 import { formatDuration } from '#lib/time.ts';
-import { list, quantity } from '#ui/words.ts';
+import { quantity } from '#ui/words.ts';
+import { dueTime, tally } from '../facts/jobs.ts';
+import type { Job, ObservedQueue, QueueFacts } from '../facts/types.ts';
+import { jobCode, listJobs } from '../phrases.ts';
 import { asCode } from '../words.ts';
-import type { Facts } from './facts.ts';
 
-const MAX_NAMES = 5;
-
-/** `1 job`, `5,140 jobs`. */
-export function jobs(count: number): string {
-  return quantity(count, 'job');
-}
+export const CONFIRM = 'It is too early to be sure, so take another snapshot in 30 seconds.';
 
 /** `1 job is`, `2 jobs are`, `No jobs are`, to start a sentence. */
 export function jobsAre(count: number): string {
-  return count === 0 ? 'No jobs are' : `${jobs(count)} ${count === 1 ? 'is' : 'are'}`;
+  return count === 0 ? 'No jobs are' : `${quantity(count, 'job')} ${count === 1 ? 'is' : 'are'}`;
 }
 
-/** Lists the first few distinct names as code. */
-export function names(all: readonly string[]): string {
-  const distinct = [...new Set(all)];
-  const more = distinct.length - MAX_NAMES;
-  return list([...distinct.slice(0, MAX_NAMES).map(asCode), ...(more > 0 ? [`${more} more`] : [])]);
+/** Lists the first few distinct ids as code. */
+export function names(jobs: readonly Job[]): string {
+  return listJobs([...new Set(jobs.map(({ id }) => id))]);
 }
 
-/** The time between a moment in Unix ms and the snapshot. */
-export function since(time: number, { now }: Facts): string {
-  return formatDuration(Math.max(0, Math.round(now - time)), 'coarse');
+/** Formats a duration in ms. */
+export function duration(ms: number): string {
+  return formatDuration(Math.max(0, Math.round(ms)), 'coarse');
 }
 
-export function describeLoad({ runnable, keys: { active } }: Facts): string {
-  return `${jobsAre(runnable)} ready to run, and ${active.count || 'none'} ${active.count === 1 ? 'is' : 'are'} active.`;
+export function describeLoad({ runnable, activity, keys: { active } }: QueueFacts): string | false {
+  return (
+    !!activity &&
+    `${jobsAre(runnable)} ready to run, and ${active.count || 'none'} ${active.count === 1 ? 'is' : 'are'} active.`
+  );
 }
 
-export function describeLastStart(facts: Facts): string | false {
-  return Number.isFinite(facts.lastStart) && `A job last started ${since(facts.lastStart, facts)} before the snapshot.`;
+export function describeLastStart({ now, activity }: QueueFacts): string | false {
+  const lastStart = activity?.lastStart ?? -Infinity;
+  return Number.isFinite(lastStart) && `A job last started ${duration(now - lastStart)} before the snapshot.`;
 }
 
-export function describeStalledCheck({ hasStalledCheck }: Facts): string {
-  return hasStalledCheck
+export function describeWait({ runnable, activity }: QueueFacts): string | false {
+  return !!activity && runnable > 0 && `The oldest sampled job has waited ${duration(activity.longestWait)}.`;
+}
+
+/** `104 jobs arrived and 50 started in 2 min`, or undefined if the snapshot doesn’t count them. */
+export function formatFlow({ now, activity: { history, events } }: ObservedQueue): string | undefined {
+  if (!history || events.oldest === undefined) return undefined;
+  return `${quantity(tally(history, 'w'), 'job')} arrived and ${tally(history, 'ar')} started in the last ${duration(now - events.oldest)}`;
+}
+
+export function describeOverdue({ now, keys, ready, runnable }: QueueFacts): string | false {
+  const head = keys.delayed.jobs.find((job) => dueTime(job) >= 0);
+  if (!head || runnable === ready) return false;
+  return `${jobsAre(runnable - ready)} overdue in \`delayed\`. Job ${jobCode(head.id)} was due ${duration(now - dueTime(head))} before the snapshot.`;
+}
+
+export function describeStalledCheck({ activity }: QueueFacts): string | false {
+  if (!activity) return false;
+  return activity.hasStalledCheck
     ? 'A worker recently set the `stalled-check` key, although by default that key can outlive the worker by 30 seconds.'
     : 'The `stalled-check` key, which running workers set every 30 seconds by default, is missing.';
 }
 
 /** Names the queues that the scan found, starting with those most like this one. */
-export function describeOtherQueues({ scan, queue }: Facts): string | false {
-  if (!scan?.queues.length) return false;
-  const wanted = letterPairs(queue);
+export function describeOtherQueues({ lookup }: QueueFacts): string | false {
+  if (!lookup?.scan?.queues.length) return false;
+  const wanted = letterPairs(lookup.queue);
   const similarity = (other: string): number => {
     const pairs = letterPairs(other);
-    return [...pairs].filter((pair) => wanted.has(pair)).length / (pairs.size + wanted.size);
+    return pairs.intersection(wanted).size / (pairs.size + wanted.size);
   };
-  const closest = scan.queues.toSorted((a, b) => similarity(b) - similarity(a));
-  return `This database also has queue keys under ${names(closest)}.`;
+  const closest = lookup.scan.queues.toSorted((a, b) => similarity(b) - similarity(a));
+  return `This database also has queue keys under ${listJobs(closest, asCode)}.`;
 }
 
 /** The pairs of adjacent letters in a queue’s name, ignoring its prefix. */

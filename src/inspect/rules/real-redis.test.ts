@@ -2,11 +2,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { FlowProducer, Queue, Worker, type JobsOptions, type Processor, type WorkerOptions } from 'bullmq';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { HOUR } from '#lib/time.ts';
+import { DAY, HOUR, MINUTE } from '#lib/time.ts';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import type { Diagnosis } from '../diagnosis.ts';
 import type { Snapshot } from '../snapshot/schema.ts';
-import { takeSnapshot } from '../testing/take-snapshot.ts';
-import { diagnoseSnapshot } from './index.ts';
+import { diagnoseSnapshot, takeSnapshot } from '../testing/take-snapshot.ts';
 
 const PATIENCE = { timeout: 20_000, interval: 10 };
 
@@ -49,13 +49,17 @@ function until(isReached: (snapshot: Snapshot) => boolean): Promise<Snapshot> {
 }
 
 /** Diagnoses a snapshot as if it had been taken this many ms after its last event, however busy this machine is. */
-function verdicts(snapshot: Snapshot, elapsed = 0): string[] {
+function diagnoseLater(snapshot: Snapshot, elapsed = 0): readonly Diagnosis[] {
   const now = (snapshot.events.newest ?? snapshot.now!) + elapsed;
-  return diagnoseSnapshot({ ...snapshot, now }).map(({ id, severity }) => `${severity}: ${id}`);
+  // Every test server has only just started.
+  return diagnoseSnapshot({ ...snapshot, now }).filter(({ id }) => id !== 'recent-start');
 }
 
+const verdicts = (snapshot: Snapshot, elapsed = 0): string[] =>
+  diagnoseLater(snapshot, elapsed).map(({ id, severity }) => `${severity}: ${id}`);
 const diagnose = async (elapsed = 0): Promise<string[]> => verdicts(await takeSnapshot(real), elapsed);
 const evidence = (snapshot: Snapshot): string => diagnoseSnapshot(snapshot)[0]!.evidence.join(' ');
+const ago = (ms: number): JobsOptions => ({ timestamp: Date.now() - ms });
 
 describe('limits', () => {
   test('a pause explains waiting and overdue jobs', async () => {
@@ -79,11 +83,11 @@ describe('limits', () => {
     if (kind === 'global') await queue.setGlobalRateLimit(2, HOUR);
     await work(succeed, kind === 'worker' ? { limiter: { max: 2, duration: HOUR } } : {});
     const snapshot = await until(({ keys }) => keys.completed.count === 2);
-    expect(verdicts(snapshot)).toEqual([`problem: ${kind}-rate-limit`]);
-    expect(verdicts({ ...snapshot, stalledCheckTtl: -2 }, HOUR / 2)).toEqual([
-      `problem: ${kind}-rate-limit`,
-      'note: no-recent-worker',
-    ]);
+    const id = kind === 'global' ? 'rate-limit' : 'worker-rate-limit';
+    expect(verdicts(snapshot)).toEqual([`warning: ${id}`]);
+    // The same limit does no harm if it resets soon.
+    expect(verdicts({ ...snapshot, limiterTtl: 30_000 })).toEqual([`note: ${id}`]);
+    expect(verdicts({ ...snapshot, limiterTtl: 500 })).toEqual(['healthy: healthy', `note: ${id}`]);
   });
 
   test('a worker rate limit while slow jobs are active', async () => {
@@ -104,29 +108,32 @@ describe('limits', () => {
     await work((job) => (job.id === '4' ? hang() : succeed()));
     await add(5);
     const snapshot = await until(({ starts }) => starts.length === 4);
-    expect(verdicts(snapshot)).toEqual(['healthy: healthy']);
-    expect(verdicts(snapshot, 6000)).toEqual(['problem: concurrency']);
+    expect(verdicts(snapshot)).toEqual(['healthy: healthy', 'note: concurrency']);
   });
 
-  test('a manual rate limit', async () => {
+  test.each([
+    [MINUTE, 'note'],
+    [HOUR, 'warning'],
+    [Date.now(), 'problem'],
+  ])('a manual rate limit of %i ms is a %s', async (duration, severity) => {
     await add(3);
     await work(
       async () => {
-        await queue.rateLimit(HOUR);
+        await queue.rateLimit(duration);
         throw Worker.RateLimitError();
       },
       { limiter: { max: 100, duration: 1000 } },
     );
-    expect(verdicts(await until(({ starts }) => !!starts[0]?.ended))).toEqual(['problem: manual-rate-limit']);
+    expect(verdicts(await until(({ starts }) => !!starts[0]?.ended))).toEqual([`${severity}: rate-limit`]);
   });
 
   test('global concurrency, unless a stalled job holds the slot', async () => {
     await queue.setGlobalConcurrency(2);
-    await add(5);
+    await add(5, ago(HOUR));
     await work(hang, { concurrency: 5 });
-    expect(verdicts(await until(({ keys }) => keys.active.count === 2))).toEqual(['problem: concurrency']);
+    expect(verdicts(await until(({ keys }) => keys.active.count === 2))).toEqual(['warning: concurrency']);
     await real.call('DEL', 'emq:mail:1:lock');
-    expect(await diagnose()).toEqual(['problem: stalled']);
+    expect(await diagnose()).toEqual(['problem: no-lock']);
   });
 });
 
@@ -146,7 +153,7 @@ describe('workers', () => {
 
   test.each([0, HOUR])('overdue jobs, backdated by %i ms', async (age) => {
     await add(2, { delay: 20, timestamp: Date.now() - age });
-    expect(verdicts(await until(({ dueCount }) => dueCount === 2), 50)).toEqual(['problem: overdue']);
+    expect(verdicts(await until(({ dueCount }) => dueCount === 2), 2000)).toEqual(['problem: not-promoted']);
   });
 
   test('a worker whose clock is behind', async () => {
@@ -155,7 +162,7 @@ describe('workers', () => {
     await work();
     const snapshot = await until(({ keys }) => keys.completed.count === 5);
     snapshot.keys.delayed.jobs[0]!.score = String((snapshot.now! - HOUR) * 4096);
-    expect(verdicts({ ...snapshot, dueCount: 1 })[0]).toBe('problem: not-promoted');
+    expect(verdicts({ ...snapshot, dueCount: 1 })[0]).toBe('problem: left-delayed');
   });
 
   test('a killed worker looks busy, then misses a renewal, then stalls its job', async () => {
@@ -163,11 +170,11 @@ describe('workers', () => {
     const worker = await work(hang);
     const snapshot = await until(({ keys }) => keys.active.count === 1);
     await worker.close(true);
-    expect(verdicts(snapshot)).toEqual(['note: workers-busy']);
+    expect(verdicts(snapshot)).toEqual(['inconclusive: inconclusive']);
     Object.assign(snapshot.keys.active.jobs[0]!, { lockTtl: 10_000, processedOn: snapshot.events.newest });
     expect(verdicts(snapshot, 20_000)).toEqual(['warning: lock-not-renewed']);
     await real.call('DEL', 'emq:mail:1:lock', 'emq:mail:stalled-check');
-    expect(await diagnose(HOUR)).toEqual(['problem: stalled']);
+    expect(await diagnose(HOUR)).toEqual(['problem: no-lock']);
     await work(succeed, { stalledInterval: 50 });
     expect(verdicts(await until(({ keys }) => keys.completed.count === 3))).toEqual(['warning: recently-stalled']);
   });
@@ -177,7 +184,7 @@ describe('workers', () => {
     await work(hang);
     const snapshot = await until(({ keys }) => keys.active.count === 1);
     snapshot.keys.active.jobs[0]!.lockTtl = 2700;
-    expect(verdicts(snapshot, 27_000)).toEqual(['note: workers-busy']);
+    expect(verdicts(snapshot, 27_000)).toEqual(['inconclusive: inconclusive']);
     expect(verdicts({ ...snapshot, stalledCheckTtl: -2 }, 90_000)).toEqual(['note: lock-not-renewed']);
   });
 
@@ -186,7 +193,7 @@ describe('workers', () => {
     await work(hang);
     await until(({ keys }) => keys.active.count === 1);
     await add(2, { delay: 1 });
-    const [diagnosis] = diagnoseSnapshot(await until(({ dueCount }) => dueCount === 2));
+    const [diagnosis] = diagnoseLater(await until(({ dueCount }) => dueCount === 2), 30_000);
     expect(diagnosis?.title).toBe('Delayed jobs are overdue while the workers appear to be busy.');
   });
 
@@ -201,15 +208,26 @@ describe('workers', () => {
     await add(5);
     await work((job) => (job.id === '3' ? hang() : succeed()));
     const snapshot = await until(({ starts }) => starts.length === 3);
-    expect(diagnoseSnapshot({ ...snapshot, now: snapshot.now! + 15_000 })[0]?.title).toMatch(/stopped finishing/);
+    expect(verdicts(snapshot, 15_000)).toEqual(['note: long-running']);
   });
 
   test('a hung handler', async () => {
     await add(3);
     await work(hang);
     const snapshot = await until(({ keys }) => keys.active.count === 1);
-    expect(verdicts(snapshot, 60_000)).toEqual(['warning: workers-busy']);
-    expect(verdicts(snapshot, HOUR)).toEqual(['problem: long-running']);
+    expect(verdicts(snapshot, 60_000)).toEqual(['note: long-running']);
+    expect(verdicts(snapshot, HOUR)).toEqual(['warning: long-running']);
+    expect(verdicts(snapshot, DAY)).toEqual(['problem: long-running']);
+  });
+
+  test('progress is a sign of life', async () => {
+    await add(1);
+    await work((job) => job.updateProgress(5).then(hang));
+    const snapshot = await until(({ keys }) => !!keys.active.jobs[0]?.progressAt);
+    const [job] = snapshot.keys.active.jobs;
+    job.processedOn = snapshot.starts[0].job.processedOn = snapshot.starts[0].at -= HOUR;
+    expect(verdicts(snapshot, 10_000)).toEqual(['inconclusive: inconclusive']);
+    expect(verdicts(snapshot, 10 * MINUTE)).toEqual(['warning: long-running']);
   });
 });
 
@@ -218,7 +236,8 @@ describe('jobs', () => {
     'starvation by jobs with %o',
     (urgent) => {
       test.each([
-        [4000, 'warning'],
+        [20_000, 'note'],
+        [2 * MINUTE, 'warning'],
         [HOUR, 'problem'],
       ])('after %i ms is a %s', async (age, severity) => {
         await add(2, { priority: 10, timestamp: Date.now() - age });
@@ -234,7 +253,7 @@ describe('jobs', () => {
     expect(await diagnose()).toEqual(['note: no-recent-worker']);
     if (lost.includes('hash')) await real.call('DEL', `emq:mail:${job.id}`);
     if (lost.includes('entry')) await real.call('DEL', 'emq:mail:delayed');
-    expect((await diagnose())[0]).toBe('problem: dead-scheduler');
+    expect((await diagnose())[0]).toBe('problem: no-next-run');
     await real.call('DEL', `emq:mail:${job.id}`);
     await queue.upsertJobScheduler('digest', { pattern: '0 0 1 1 *' });
     expect(await diagnose()).toEqual(['note: no-recent-worker']);
@@ -248,10 +267,36 @@ describe('jobs', () => {
     ]);
   });
 
+  test('an old failure stays old after a bulk add', async () => {
+    await work((job) => (job.id === '1' ? fail() : succeed()), { removeOnComplete: { count: 0 } });
+    await add(21);
+    await until(({ history }) => history!.replaceAll(/[^cf]/g, '').length === 21);
+    await add(120, { delay: HOUR });
+    expect(await diagnose()).toEqual(['healthy: healthy']);
+    await add(600, { delay: HOUR });
+    expect(await diagnose()).toEqual(['inconclusive: inconclusive']);
+  });
+
+  test('adds that reuse the id of a finished job', async () => {
+    await work();
+    await add(1, { jobId: 'sync' });
+    await until(({ keys }) => keys.completed.count === 1);
+    await add(5, { jobId: 'sync' });
+    expect(await diagnose()).toEqual(['warning: duplicate-adds']);
+  });
+
+  test.each([
+    [0, 'warning: seconds-as-delay'],
+    [DAY, 'note: no-recent-worker'],
+  ])('a delay that is %i ms from the time in seconds', async (offset, verdict) => {
+    await add(1, { delay: (Math.floor(Date.now() / 1000) | 1) + 60 + offset });
+    expect((await diagnose())[0]).toBe(verdict);
+  });
+
   test('a missing job hash', async () => {
     await add(2, { delay: HOUR });
     await real.call('DEL', 'emq:mail:2');
-    expect((await diagnose())[0]).toBe('problem: missing-hash');
+    expect((await diagnose())[0]).toBe('problem: no-hash');
   });
 
   test('a parent with a failed child', async () => {
@@ -263,12 +308,59 @@ describe('jobs', () => {
   });
 });
 
+describe('Bull and older BullMQ', () => {
+  /** Renames the counters as those versions store them. */
+  async function useOldNames(id: string): Promise<void> {
+    for (const [name, old] of Object.entries({ atm: 'attemptsMade', stc: 'stalledCounter' })) {
+      const value = await real.call('HGET', `emq:mail:${id}`, name);
+      if (value)
+        await real.pipeline([
+          ['HSET', `emq:mail:${id}`, old, String(value)],
+          ['HDEL', `emq:mail:${id}`, name],
+        ]);
+    }
+  }
+  const removeBullMqKeys = () => real.call('DEL', 'emq:mail:meta', 'emq:mail:events', 'emq:mail:marker');
+
+  test('jobs that failed by stalling, with and without events', async () => {
+    await add(4);
+    await work((job) => (job.id === '1' ? succeed() : hang()), {
+      concurrency: 10,
+      lockDuration: 500,
+      stalledInterval: 50,
+      skipLockRenewal: true,
+    });
+    await until(({ keys }) => keys.failed.count === 3);
+    for (const id of '1234') await useOldNames(id);
+    expect((await diagnose())[0]).toBe('problem: recently-stalled');
+    await removeBullMqKeys();
+    expect((await diagnose())[0]).toBe('problem: recently-stalled');
+  });
+
+  test('attempts that all fail and are retried, with and without events', async () => {
+    await add(6, { attempts: 5, backoff: HOUR });
+    await work(fail);
+    await until(({ keys }) => keys.delayed.count === 6);
+    for (const id of '123456') await useOldNames(id);
+    expect((await diagnose())[0]).toBe('warning: failing');
+    await removeBullMqKeys();
+    expect((await diagnose())[0]).toBe('warning: failing');
+  });
+
+  test('Bull holds rate-limited jobs in delayed', async () => {
+    await add(19, { delay: MINUTE });
+    await removeBullMqKeys();
+    await real.call('SET', 'emq:mail:limiter', '1', 'PX', '60000');
+    expect((await diagnose())[0]).toBe('note: worker-rate-limit');
+  });
+});
+
 describe('the server', () => {
   test('full memory', async () => {
     await add(3);
     await real.call('CONFIG', 'SET', 'maxmemory', '500kb');
     await expect(queue.add('email', {})).rejects.toThrow('OOM');
-    expect(await diagnose()).toEqual(['problem: memory-full', 'note: no-recent-worker']);
+    expect(await diagnose()).toEqual(['problem: out-of-memory']);
   });
 
   test('an eviction policy and many finished jobs', async () => {
@@ -307,7 +399,7 @@ describe('the server', () => {
 
   test.each([
     ['~emq:mail:* -@dangerous -scan -@write', ['problem: no-worker', 'note: info-denied']],
-    ['~* -time', ['problem: no-worker', 'warning: timing-unknown']],
+    ['~* -time', ['problem: no-worker', 'note: timing-unknown']],
     ['~emq:mail:meta', ['warning: unreadable']],
   ])('a user restricted to %s', async (rules, expected) => {
     await add(1);
@@ -318,12 +410,12 @@ describe('the server', () => {
 });
 
 describe('a healthy queue', () => {
-  test('is idle after a scheduler reaches its limit', async () => {
+  test('is idle, which proves nothing, after a scheduler reaches its limit', async () => {
     await queue.upsertJobScheduler('twice', { every: 50, limit: 2 });
     await add(1, { delay: HOUR });
     await work();
     expect(verdicts(await until(({ keys }) => keys.completed.count === 2), HOUR / 2)).toEqual([
-      'healthy: healthy',
+      'inconclusive: inconclusive',
       'note: ended-scheduler',
     ]);
   });

@@ -1,54 +1,83 @@
-import type { Snapshot } from '../snapshot/schema.ts';
-import { readyJobs, type Facts, type Finding } from './facts.ts';
+import { group } from 'd3-array';
+import type { QueueFacts } from '../facts/types.ts';
+import { LESSONS } from '../lessons.ts';
+import { repeatedJob } from '../model/job-name.ts';
+import { formatDue, keyCode, listJobs } from '../phrases.ts';
+import type { Finding } from './finding.ts';
 import { names } from './phrases.ts';
+import { CLOCK_DOUBTS } from './scores.ts';
+import { MAX_LATENESS, TROUBLES } from './troubles.ts';
+import { isPrompt } from './waiting.ts';
 
-type Scheduler = Snapshot['schedulers'][number];
-
-export function deadScheduler(facts: Facts): Finding | undefined {
-  const dead = facts.schedulers.filter((scheduler) => hasNoPendingJob(scheduler, facts) && !hasEnded(scheduler, facts));
+export function deadScheduler({ schedulers, activity }: QueueFacts): Finding | undefined {
+  const dead = schedulers.filter(({ hasNextJob, hasEnded }) => hasNextJob === false && !hasEnded);
   if (dead.length === 0) return undefined;
-  // Legacy entries don’t store their limit, and a cron pattern may have no run left before its end date.
-  const mayHaveEnded = dead.every(({ ic, endDate, every }) => ic === undefined || (endDate && !every));
-  const leftovers = dead.filter(({ job }) => !job.missing).map(({ job }) => `${facts.queue}:${job.id}`);
+  const mayHaveEnded = dead.every((scheduler) => scheduler.mayHaveEnded);
+  const leftovers = dead.flatMap(({ leftoverKey }) => leftoverKey ?? []);
   return {
     severity: mayHaveEnded ? 'warning' : 'problem',
-    title: 'A job scheduler has stopped producing jobs.',
+    title: `A job scheduler ${mayHaveEnded ? 'may have' : 'has'} stopped producing jobs.`,
+    value: 'A scheduler has no next job',
+    jobs: dead,
     evidence: [
-      `The \`repeat\` set lists ${names(dead.map(({ id }) => id))} with no pending job.`,
+      `The \`repeat\` set lists ${names(dead)} with no pending job.`,
       'A worker creates the next job when it starts the current one, so a schedule can’t continue once that job is gone.',
-      leftovers.length > 0 && `A leftover job hash remains at ${names(leftovers)}.`,
-      mayHaveEnded && 'This is expected if the schedule has had its last run before a `limit` or `endDate`.',
-      facts.schedulersTruncated && `Only the earliest ${facts.schedulers.length} schedulers were checked.`,
+      leftovers.length > 0 && `A leftover job hash remains at ${listJobs(leftovers, keyCode)}.`,
+      mayHaveEnded &&
+        `This is expected if the schedule has had its last run before a \`limit\` or \`endDate\`${activity ? '' : ', or if its job ran between the commands'}.`,
     ],
     fix: 'Call `queue.upsertJobScheduler()` again with the same id. If it reports that the job id already exists, delete that job’s leftover hash first. On older versions, add the repeatable job again.',
     lesson: '/r4-02/#how-the-next-job-is-scheduled',
   };
 }
 
-export function endedScheduler(facts: Facts): Finding | undefined {
-  const ended = facts.schedulers.filter((scheduler) => hasNoPendingJob(scheduler, facts) && hasEnded(scheduler, facts));
-  if (ended.length === 0) return undefined;
+export function lateScheduler(queue: QueueFacts): Finding | undefined {
+  const { schedulers, now } = queue;
+  const late = schedulers.filter(
+    ({ score = now, hasNextJob, hasEnded }) => score < now - MAX_LATENESS && hasNextJob !== false && !hasEnded,
+  );
+  if (!late[0]) return undefined;
+  const { score, clockDoubt } = late[0];
   return {
-    severity: 'note',
-    title: 'A job scheduler has reached its limit or end date.',
-    evidence: [`No more jobs will be created for ${names(ended.map(({ id }) => id))}.`],
-    lesson: '/r4-02/start-to-start/#start-dates-end-dates-and-limits',
+    // Behind slow jobs, a wait of a few minutes is normal.
+    severity: queue.runnable > 0 && isPrompt(queue) ? 'note' : 'warning',
+    isAside: true,
+    title: `The scheduler${late.length > 1 ? 's' : ''} ${names(late)} ${clockDoubt ? 'may be' : late.length > 1 ? 'are' : 'is'} overdue.`,
+    jobs: late,
+    evidence: [
+      `The next run ${formatDue(score!, now)}.`,
+      TROUBLES['late-schedule'].why,
+      !!clockDoubt && CLOCK_DOUBTS[clockDoubt],
+    ],
+    fix: 'Check that a worker is free and that the scheduler’s next job still exists.',
+    lesson: LESSONS.lostSchedule,
   };
 }
 
-function hasNoPendingJob({ job, ic, score }: Scheduler, facts: Facts): boolean {
-  const { wait, paused, prioritized, active, delayed } = facts.keys;
-  const isFullySampled = [wait, paused, prioritized, active].every(({ truncated }) => !truncated);
-  const sampled = [...readyJobs(facts), ...active.jobs, ...delayed.jobs];
-  if (job.score !== undefined) return job.missing === true;
-  // The id of a legacy repeatable job contains an MD5 hash, so only its time can be matched.
-  if (ic === undefined)
-    return (
-      isFullySampled && !delayed.truncated && active.count === 0 && !sampled.some(({ id }) => id.endsWith(`:${score}`))
-    );
-  return job.missing || job.finishedOn !== undefined || (isFullySampled && !sampled.some(({ id }) => id === job.id));
+export function severalSchedules({ schedulers }: QueueFacts): Finding | undefined {
+  const duplicates = [...group(schedulers, ({ id }) => repeatedJob(id) ?? id).values()].find(
+    ({ length }) => length > 1,
+  );
+  if (!duplicates) return undefined;
+  return {
+    severity: 'warning',
+    title: 'Several schedules have the same job name.',
+    evidence: [
+      `Their keys are ${names(duplicates)}. Changing a job’s \`repeat\` options adds a schedule without removing the old one.`,
+    ],
+    fix: 'If you only want one, remove the others with `queue.removeRepeatableByKey()` (Bull, or BullMQ 5 and earlier).',
+    lesson: LESSONS.schedulers,
+  };
 }
 
-function hasEnded({ ic = 0, limit = Infinity, endDate = Infinity }: Scheduler, { now }: Facts): boolean {
-  return ic >= limit || endDate <= now;
+export function endedScheduler({ schedulers }: QueueFacts): Finding | undefined {
+  const ended = schedulers.filter(({ hasNextJob, hasEnded }) => hasNextJob === false && hasEnded);
+  if (ended.length === 0) return undefined;
+  return {
+    severity: 'note',
+    isAside: true,
+    title: 'A job scheduler has reached its limit or end date.',
+    evidence: [`No more jobs will be created for ${names(ended)}.`],
+    lesson: '/r4-02/start-to-start/#start-dates-end-dates-and-limits',
+  };
 }

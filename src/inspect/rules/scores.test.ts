@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { HOUR } from '#lib/time.ts';
+import { DAY, HOUR } from '#lib/time.ts';
 import { queueKeys } from '#emq/keys.ts';
 import { delayedScore, prioritizedScore } from '#emq/scores.ts';
 import { Redis, type Reply } from '#redis/index.ts';
 import { diagnosePaste } from '../describe/index.ts';
 import { pasted } from '../testing/pasted.ts';
-import { decodePriority } from '../describe/element-checks.ts';
+import { decodePriority } from './score-formats.ts';
 
 const NOW = Date.UTC(2026, 10, 30);
 const keys = queueKeys('mail');
@@ -21,7 +21,7 @@ function troublesIn(before: readonly Words[], commands: readonly Words[]): Recor
   const { keys: found } = diagnosePaste(pasted(call, commands), NOW);
   return Object.fromEntries(
     found.flatMap(({ key, troubles }) =>
-      Array.from(troubles, ([name, ranks]) => [name, ranks.map((rank) => key.elements[rank]!.member)]),
+      Array.from(troubles, ([name, ranks]) => [name, Array.from(ranks, (rank) => key.elements[rank]!.member)]),
     ),
   );
 }
@@ -34,7 +34,9 @@ function troublesOf(key: string, ...scores: number[]): Record<string, readonly s
 
 describe('a delayed set', () => {
   test('accepts normal scores', () => {
-    expect(troublesOf(keys.delayed, due(NOW - 59_000), due(NOW + 1), due(NOW + 1) + 1, due(2 ** 41 - 1))).toEqual({});
+    expect(troublesOf(keys.delayed, due(NOW - 59_000), due(NOW + 1), due(NOW + 1) + 1, due(NOW + 400 * DAY))).toEqual(
+      {},
+    );
   });
 
   test('flags jobs that are over a minute late', () => {
@@ -43,7 +45,6 @@ describe('a delayed set', () => {
 
   test('flags raw timestamps', () => {
     expect(troublesOf(keys.delayed, NOW / 1000, NOW, due(NOW + 1))).toEqual({
-      overdue: ['a', 'b'],
       'raw-timestamp': ['a', 'b'],
     });
   });
@@ -52,12 +53,20 @@ describe('a delayed set', () => {
     expect(Date.UTC(2039, 8, 7, 15, 47, 35, 552)).toBe(2 ** 41);
     expect(troublesOf(keys.delayed, due(2 ** 41 - 1), due(2 ** 41), due(2 ** 41) + 1)).toEqual({
       'after-2039': ['b', 'c'],
-      'equal-scores': ['b', 'c'],
+      'far-ahead': ['a', 'b', 'c'],
     });
   });
 
   test('flags a due time built by string concatenation', () => {
     expect(troublesOf(keys.delayed, due(Number(`${NOW}60000`)))).toEqual({ 'no-date': ['a'] });
+  });
+
+  test.each([
+    ['a timestamp', NOW + 60_000, 'timestamp-as-delay'],
+    ['milliseconds multiplied by 1,000', 1000 * DAY, 'far-ahead'],
+    ['a timestamp in microseconds', NOW * 1000, 'no-date'],
+  ])('names the cause when the delay is %s', (_, delay, trouble) => {
+    expect(troublesOf(keys.delayed, due(NOW + delay))).toEqual({ [trouble]: ['a'] });
   });
 
   test('flags scores that never become due', () => {
@@ -71,11 +80,10 @@ describe('a prioritized set', () => {
     expect(troublesOf(keys.prioritized, ...scores, prioritizedScore(2, 2 ** 32 - 1))).toEqual({});
   });
 
-  test('flags priority 2^21 and the ties it causes', () => {
+  test('flags priorities from 2^21', () => {
     const scores = [1, 2, 3, 4, 5, 6].map((arrival) => prioritizedScore(2 ** 21, arrival));
     expect(troublesOf(keys.prioritized, ...scores)).toEqual({
       'tier-past-2-21': ['a', 'b', 'c', 'd', 'e', 'f'],
-      'equal-scores': ['c', 'd', 'e'],
     });
   });
 

@@ -1,11 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseSnapshot } from '../testing/take-snapshot.ts';
-import { deriveFacts } from './facts.ts';
-import { memoryFull } from './server.ts';
+import { assess } from './index.ts';
 
 const MB = 2 ** 20;
-const SNAPSHOT = parseSnapshot(readFileSync('src/inspect/snapshot/fixtures/version-1.txt', 'utf8'));
 
 // Redis doesn't count replica and AOF buffers towards maxmemory.
 test.each([
@@ -14,6 +10,6 @@ test.each([
   { used: 100, exempt: 20, severity: undefined },
   { used: 120, exempt: 20, severity: 'problem' },
 ])('$used MB used, with $exempt MB exempt from a 100 MB limit, gives $severity', ({ used, exempt, severity }) => {
-  const server = { ...SNAPSHOT.server!, usedMemory: used * MB, exemptMemory: exempt * MB, maxMemory: 100 * MB };
-  expect(memoryFull(deriveFacts({ ...SNAPSHOT, server }))?.severity).toBe(severity);
+  const server = { used_memory: used * MB, mem_not_counted_for_evict: exempt * MB, maxmemory: 100 * MB };
+  expect(assess({ server, queue: undefined }).diagnoses[0]?.severity).toBe(severity);
 });

@@ -1,154 +1,230 @@
-/** Rules about the server, and about whether the snapshot found the queue. */
-import { list } from '#ui/words.ts';
-import { CLEAN_THEN_LIMIT, SWITCH_TO_NOEVICTION } from '../advice.ts';
-import { asCode } from '../words.ts';
+/** Rules about the server. They reuse the id and advice of the matching error message, so that the two can merge. */
+import { MINUTE, SECOND } from '#lib/time.ts';
+import { quantity } from '#ui/words.ts';
+import { CLEAN_THEN_LIMIT, TURN_ON_AOF } from '../advice.ts';
+import { memoryUse } from '../facts/server.ts';
+import type { Facts, QueueFacts } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
-import { formatBytes } from '../describe/phrases.ts';
-import type { Facts, Finding } from './facts.ts';
-import { describeOtherQueues, jobs, names } from './phrases.ts';
+import { formatBytes } from '../phrases.ts';
+import type { Finding, NamedFinding } from './finding.ts';
+import { MESSAGES, type MessageId } from './messages/table.ts';
+import { duration } from './phrases.ts';
+
+type Server = Facts['server'];
+type ServerRule = (server: Server, queue?: QueueFacts) => NamedFinding | undefined;
 
 const NEARLY_FULL = 0.9;
 const FULL = 0.99;
-const MANY_FINISHED_JOBS = 10_000;
-const OPTIONAL_COMMANDS = new Set(['INFO', 'SCAN', 'TIME', 'XREVRANGE']);
+/** Well above the 10 seconds for which a worker can block by default. */
+const LONG_BLOCK = MINUTE;
+const RECENT_START = 10 * MINUTE;
+const RECENT_WRITE = 5 * SECOND;
 
-export function unreadable({ errors, queue }: Facts): Finding | undefined {
-  const refused = errors.filter(({ command, wrongType }) => !wrongType && !OPTIONAL_COMMANDS.has(command));
-  if (refused.length === 0) return undefined;
-  return {
-    severity: 'warning',
-    title: 'Redis refused to read some of the queue’s keys.',
-    evidence: [
-      `The script couldn’t run ${names(refused.map(({ command }) => command))}, so its counts are unreliable.`,
-    ],
-    fix: `Connect as a user who can read ${asCode(`${queue}:*`)}. On a cluster, the name or prefix must include the queue’s hash tag, as in \`{mail}\`.`,
-    lesson: '/field-notes/#connection-errors',
-  };
+function fromTable(id: MessageId, finding: Partial<Finding> & Pick<Finding, 'evidence'>): NamedFinding {
+  const { severity, title, fix, lesson } = MESSAGES[id];
+  return { severity, title, fix, lesson, ...finding, id };
 }
 
-export function wrongKeyType({ errors }: Facts): Finding | undefined {
-  const keys = errors.flatMap((error) => error.wrongType ?? []);
-  if (keys.length === 0) return undefined;
-  return {
-    severity: 'problem',
-    title: 'A queue key has the wrong type.',
-    evidence: [`Redis replied \`WRONGTYPE\` for ${names(keys)}, and BullMQ would get the same error.`],
-    fix: 'Check whether another program uses this prefix, or whether a custom job id matches a key name such as `wait`. Then rename the conflicting key.',
-    lesson: LESSONS.noWorker,
-  };
-}
-
-export function notFound(facts: Facts): Finding | undefined {
-  const { queue, hasMeta, hasStalledCheck, scan, server } = facts;
-  const isInUse =
-    facts.hasIdCounter || facts.schedulers.length > 0 || Object.values(facts.keys).some(({ count }) => count > 0);
-  if (isInUse) return undefined;
-  const exists = hasMeta || hasStalledCheck || facts.bullPaused;
-  const databases = server?.databases ?? [];
-  return {
-    severity: hasStalledCheck ? 'note' : exists ? 'warning' : 'problem',
-    title: exists
-      ? `No job has been added to ${asCode(queue)}.`
-      : `This database has no queue called ${asCode(queue)}.`,
-    evidence: [
-      'There are no jobs under this prefix and name, and no `id` counter.',
-      hasStalledCheck
-        ? 'A worker was recently listening to this queue.'
-        : hasMeta && 'The `meta` key exists, but `new Queue()` creates that key even for a mistyped name.',
-      describeOtherQueues(facts),
-      !!scan?.truncated && 'The search for other queues covered only part of the database.',
-      databases.length > (exists || scan?.queues.length ? 1 : 0) &&
-        `The server has keys in ${list(databases.map((db) => `database ${db}`))}. Choose a database with \`-n\`.`,
-      !!server?.cluster && 'Only one node of the cluster was searched.',
-    ],
-    fix: 'If you expected jobs, check that this command, the producer and the worker use the same server, database, prefix and queue name. Names are case-sensitive.',
-    lesson: LESSONS.noWorker,
-  };
-}
-
-export function memoryFull({ server, keys }: Facts): Finding | undefined {
-  const { usedMemory = 0, exemptMemory = 0, maxMemory, oomErrors = 0, policy } = server ?? {};
-  const used = usedMemory - exemptMemory;
-  if (!maxMemory || used < NEARLY_FULL * maxMemory) return undefined;
+const memoryFull: ServerRule = (server) => {
+  const use = memoryUse(server) ?? 0;
+  if (use < NEARLY_FULL) return undefined;
   // Usage drops below the limit again when a refused client’s buffers are freed.
-  const isFull = used >= FULL * maxMemory || oomErrors > 0;
-  const finished = keys.completed.count + keys.failed.count;
-  return {
+  const isFull = use >= FULL || !!server.errorstat_OOM;
+  return fromTable('out-of-memory', {
     severity: isFull ? 'problem' : 'warning',
-    title: isFull ? 'Redis has reached its memory limit.' : 'Redis is close to its memory limit.',
+    title: `Redis ${isFull ? 'has reached' : 'is close to'} its memory limit.`,
+    value: `Memory is ${Math.round(100 * use)}% full`,
     evidence: [
-      `It is using ${formatBytes(used)}, and \`maxmemory\` is ${formatBytes(maxMemory)}.`,
-      policy === 'noeviction'
-        ? 'At the limit, Redis refuses new jobs, and idle workers can’t take waiting ones.'
+      `It is using ${formatBytes(use * server.maxmemory!)}, and \`maxmemory\` is ${formatBytes(server.maxmemory!)}.`,
+      server.maxmemory_policy === 'noeviction'
+        ? 'At the limit, Redis refuses new jobs. In BullMQ, idle workers can’t take waiting ones either.'
         : 'At the limit, Redis evicts keys, and refuses writes when it has none left to evict.',
-      oomErrors > 0 && 'It has returned OOM errors since its statistics were last reset.',
-      finished > 0 && `This queue keeps ${jobs(finished)} in \`completed\` and \`failed\`.`,
     ],
     fix: `Raise \`maxmemory\` or delete data, then add any refused jobs again. ${CLEAN_THEN_LIMIT}`,
-    lesson: '/production/memory/#oom-command-not-allowed-how-to-recover',
+  });
+};
+
+const saveFailed: ServerRule = ({ rdb_last_bgsave_status: snapshot, aof_last_write_status: log }) => {
+  if (snapshot !== 'err' && log !== 'err') return undefined;
+  const what = log === 'err' ? 'write to the append-only file' : 'background save';
+  return fromTable('save-failed', {
+    value: `The last ${what} failed`,
+    evidence: [`The last ${what} failed. By default, Redis then refuses writes.`],
+  });
+};
+
+const noReplicas: ServerRule = ({ min_slaves_good_slaves: available, role = 'master' }) => {
+  // INFO only has this field while `min-replicas-to-write` is at least 1.
+  if (available !== 0 || role !== 'master') return undefined;
+  return fromTable('too-few-replicas', {
+    title: 'Redis is refusing writes because no replica is available.',
+    value: 'No replica is available',
+    evidence: [`${MESSAGES['too-few-replicas'].cause} None is responding now.`],
+  });
+};
+
+const replica: ServerRule = ({ role = 'master', master_link_status: link }) => {
+  if (role === 'master') return undefined;
+  return fromTable('replica', {
+    severity: link === 'down' ? 'problem' : 'warning',
+    title: `This server is a ${link === 'down' ? 'disconnected ' : ''}replica.`,
+    value: 'This server is a replica',
+    evidence: ['A replica’s data can be out of date, and producers and workers that connect to it can’t write.'],
+    fix: 'Run the command on the primary, and check that your producers and workers connect to the primary too.',
+  });
+};
+
+const loading: ServerRule = (server) =>
+  server.loading === 1
+    ? fromTable('loading', { value: 'Still loading its data', evidence: [MESSAGES.loading.cause] })
+    : undefined;
+
+/** The counters don’t show when a write was refused, so they only warn if the cause may still be there. */
+function refusals(
+  counter: keyof Server & `errorstat_${string}`,
+  id: MessageId,
+  reason: string,
+  isOver: (server: Server, queue?: QueueFacts) => boolean,
+): ServerRule {
+  return (server, queue) => {
+    const count = server[counter];
+    if (!count) return undefined;
+    const evidence = `Redis has refused ${quantity(count, 'command')} ${reason} since its statistics were last reset.`;
+    const title = `Redis has refused writes ${reason}.`;
+    if (!isOver(server, queue))
+      return fromTable(id, {
+        severity: 'warning',
+        title,
+        value: `${quantity(count, 'command')} refused`,
+        evidence: [evidence],
+      });
+    return fromTable(id, {
+      severity: 'note',
+      isAside: true,
+      title,
+      evidence: [evidence, 'The counter doesn’t show when, but the cause has gone.'],
+      fix: 'If jobs are missing, check your producers’ logs for these errors.',
+    });
   };
 }
 
-export function evictionPolicy({ server }: Facts): Finding | undefined {
-  if (!server?.policy || server.policy === 'noeviction') return undefined;
-  return {
-    severity: 'warning',
-    title: 'The eviction policy lets Redis delete queue keys.',
-    evidence: [
-      `With ${asCode(server.policy)}, a full server can delete ${server.policy.startsWith('volatile') ? 'the locks of running jobs' : 'jobs, or whole sets of jobs'}.`,
-      server.maxMemory === 0 && 'Nothing is evicted while `maxmemory` stays at 0.',
-      !!server.evictedKeys && `The server’s count of evicted keys is ${server.evictedKeys.toLocaleString('en')}.`,
-    ],
-    fix: SWITCH_TO_NOEVICTION,
-    lesson: '/production/memory/#important-eviction-policy-is-volatile-lru',
-  };
-}
+/** The rules that say whether Redis accepts writes. */
+export const WRITE_RULES: readonly ServerRule[] = [
+  memoryFull,
+  saveFailed,
+  noReplicas,
+  replica,
+  loading,
+  refusals('errorstat_OOM', 'out-of-memory', 'for lack of memory', (server) => (memoryUse(server) ?? 1) < NEARLY_FULL),
+  refusals(
+    'errorstat_MISCONF',
+    'save-failed',
+    'after a failed save',
+    (server) => server.rdb_last_bgsave_status === 'ok' && !saveFailed(server),
+  ),
+  refusals('errorstat_READONLY', 'replica', 'while it was a replica', ({ role }) => role === 'master'),
+  // INFO doesn’t say how many replicas are required, so only a recent write shows that there are enough.
+  refusals(
+    'errorstat_NOREPLICAS',
+    'too-few-replicas',
+    'because too few replicas were available',
+    ({ role, min_slaves_good_slaves: available }, queue) =>
+      available === undefined
+        ? role !== undefined
+        : available > 0 && !!queue && queue.now - (queue.activity?.events.newest ?? 0) < RECENT_WRITE,
+  ),
+];
 
-export function finishedJobs({ keys: { completed, failed } }: Facts): Finding | undefined {
-  const total = completed.count + failed.count;
-  if (total < MANY_FINISHED_JOBS) return undefined;
-  return {
-    severity: total < 10 * MANY_FINISHED_JOBS ? 'note' : 'warning',
-    title: 'Finished jobs may be piling up.',
-    evidence: [
-      `The queue keeps ${jobs(completed.count)} in \`completed\` and ${jobs(failed.count)} in \`failed\`. By default, BullMQ never removes them.`,
-    ],
-    fix: CLEAN_THEN_LIMIT,
-    lesson: '/production/memory/#why-redis-memory-keeps-growing',
-  };
-}
-
-export function replica({ server }: Facts): Finding | undefined {
-  if (!server?.replicaLink) return undefined;
-  const isConnected = server.replicaLink === 'up';
-  return {
-    severity: isConnected ? 'note' : 'problem',
-    title: `This snapshot comes from a ${isConnected ? '' : 'disconnected '}replica.`,
-    evidence: ['A replica’s data can be out of date, and workers can’t take jobs from a read-only server.'],
-    fix: 'Run the command on the primary, and check that your workers connect to the primary too.',
-    lesson: '/field-notes/#readonly',
-  };
-}
-
-export function infoDenied({ server }: Facts): Finding | undefined {
-  if (server) return undefined;
-  return {
-    severity: 'note',
-    title: 'Memory and the eviction policy weren’t checked.',
-    evidence: ['The server refused `INFO`, so the snapshot can’t rule out a full server or evicted keys.'],
-    fix: 'Check both in your provider’s console, or connect as a user who can run `INFO`.',
-    lesson: LESSONS.healthCheck,
-  };
-}
-
-export function timingUnknown({ errors }: Facts): Finding | undefined {
-  const refused = errors.filter((error) => !error.wrongType && ['TIME', 'XREVRANGE'].includes(error.command));
-  if (refused.length === 0) return undefined;
-  return {
-    severity: 'warning',
-    title: 'The snapshot can’t reliably tell whether jobs are late.',
-    evidence: [`The server refused ${names(refused.map(({ command }) => command))}, so job ages are estimates.`],
-    fix: 'Connect as a user who can run `TIME` and `XREVRANGE`.',
-    lesson: LESSONS.healthCheck,
-  };
-}
+export const OTHER_SERVER_RULES: readonly ServerRule[] = [
+  ({ evicted_keys: evicted }) => {
+    if (!evicted) return undefined;
+    return {
+      id: 'evicted-keys',
+      severity: 'warning',
+      title: `Redis has evicted ${quantity(evicted, 'key')}.`,
+      evidence: ['The counter doesn’t show which keys were deleted or when, so the queue may have lost jobs or locks.'],
+      fix: 'Make room in Redis, and only then switch to `noeviction` if you haven’t already. Add any lost jobs again from your own records.',
+      lesson: LESSONS.evicted,
+    };
+  },
+  ({ maxmemory_policy: policy = 'noeviction', maxmemory: limit }) => {
+    if (policy === 'noeviction') return undefined;
+    const victims = policy.startsWith('volatile')
+      ? 'keys that have a TTL, including the locks of running jobs'
+      : 'any key, including jobs that haven’t run';
+    return fromTable('eviction-policy', {
+      evidence: [
+        `With \`${policy}\`, a full server can evict ${victims}.`,
+        limit === 0 &&
+          'This server reports no memory limit, so the policy only applies if you or your provider set one.',
+      ],
+    });
+  },
+  ({ redis_mode: mode }) => {
+    if (mode !== 'sentinel') return undefined;
+    return {
+      id: 'sentinel',
+      severity: 'warning',
+      title: 'This server is a sentinel.',
+      evidence: ['A sentinel monitors other Redis servers and stores no jobs.'],
+      fix: 'Run `SENTINEL MASTERS` to find the primary, and inspect that server instead.',
+      lesson: MESSAGES['sentinels-unreachable'].lesson,
+    };
+  },
+  ({ connected_clients: clients, maxclients: limit }) => {
+    if (!clients || !limit || clients < limit * NEARLY_FULL) return undefined;
+    return fromTable('max-clients', {
+      ...(clients < limit && { severity: 'warning', title: 'Redis is close to its connection limit.' }),
+      evidence: [`Redis has ${quantity(clients, 'client')} and allows ${quantity(limit, 'connection')}.`],
+    });
+  },
+  ({ rejected_connections: rejected, connected_clients: clients, maxclients: limit }) => {
+    if (!rejected) return undefined;
+    return fromTable('max-clients', {
+      severity: clients && limit && clients < limit / 2 ? 'note' : 'warning',
+      isAside: true,
+      title: 'Redis has rejected connections.',
+      evidence: [
+        `Redis has rejected ${quantity(rejected, 'connection')}, which usually means that it reached \`maxclients\`. The counter doesn’t show when.`,
+      ],
+    });
+  },
+  ({ redis_version: version }) => {
+    const [major = Infinity, minor = 0] = version?.split('.').map(Number) ?? [];
+    if (major > 6 || (major === 6 && minor >= 2)) return undefined;
+    return fromTable(major < 5 ? 'version-unsupported' : 'version-old', {
+      severity: 'warning',
+      evidence: [
+        `The server reports version ${version}. BullMQ needs 5.0 and recommends 6.2, although Bull runs on older versions.`,
+      ],
+    });
+  },
+  ({ listed_longest_wait_seconds: seconds = 0 }) => {
+    if (seconds * SECOND <= LONG_BLOCK) return undefined;
+    return {
+      id: 'long-blocked-client',
+      severity: 'warning',
+      title: 'A worker may be stuck in a blocking command.',
+      evidence: [
+        `A connection has been waiting in \`BZPOPMIN\` or \`BRPOPLPUSH\` for ${duration(seconds * SECOND)}. By default, a BullMQ worker repeats that command at least every 10 seconds.`,
+        'This is normal if you set a long `drainDelay`, or if the connection belongs to another program.',
+      ],
+      fix: 'If delayed jobs are overdue, restart the worker and upgrade BullMQ.',
+      lesson: MESSAGES['reply-timeout'].lesson,
+    };
+  },
+  ({ uptime_in_seconds: uptime = Infinity, aof_enabled: aof }) => {
+    if (uptime * SECOND > RECENT_START || aof !== 0) return undefined;
+    return {
+      id: 'recent-start',
+      severity: 'note',
+      isAside: true,
+      title: 'Redis started recently and has no append-only file.',
+      evidence: [
+        `It had been running for ${duration(uptime * SECOND)}. If it crashed before that, it lost any jobs added since its last save.`,
+      ],
+      fix: TURN_ON_AOF,
+      lesson: LESSONS.persistence,
+    };
+  },
+];

@@ -1,239 +1,166 @@
-/** Rules about workers that are missing, dead or occupied. */
-import { formatDuration, MINUTE, SECOND } from '#lib/time.ts';
+/** Rules about workers that are missing, or whose clocks are wrong. */
+import { SECOND } from '#lib/time.ts';
 import { MAX_PROMOTED } from '#emq/steps/promote.ts';
-import type { SnapshotJob } from '../snapshot/schema.ts';
-import { asCode } from '../words.ts';
+import { dueTime, readyJobs } from '../facts/jobs.ts';
+import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
+import type { Finding } from './finding.ts';
+import { findBlockers } from './limits.ts';
 import {
-  dueTime,
-  isLocked,
-  latest,
-  queuedBy,
-  REACTION_TIME,
-  readyJobs,
-  readySince,
-  SAME_SCRIPT,
-  type Facts,
-  type Finding,
-} from './facts.ts';
-import { describePossibleLimit } from './limits.ts';
-import {
+  CONFIRM,
   describeLastStart,
   describeLoad,
   describeOtherQueues,
+  describeOverdue,
   describeStalledCheck,
+  describeWait,
+  duration,
   jobsAre,
   names,
-  since,
 } from './phrases.ts';
+import { REACTION_TIME } from './waiting.ts';
 
-const DEFAULT_LOCK = 30 * SECOND;
-/** A default lock is renewed before half of it has run out. */
-const LOW_LOCK = DEFAULT_LOCK / 2 - REACTION_TIME;
 /** An idle worker looks for jobs at least this often by default. */
 const LONGEST_BLOCK = 10 * SECOND;
-const LONG_RUN = 5 * MINUTE;
+/** Far more than synchronised clocks differ by, or than a command takes to reach Redis. */
+const MAX_SKEW = 5 * SECOND;
+const SYNCHRONISE_CLOCKS =
+  'Check the clocks of the producers, the workers and the Redis server, and synchronise them with NTP.';
 const START_WORKER =
   'Check that a worker is running, isn’t paused, and uses the same server, database, prefix and queue name.';
-const PROMOTION = 'A due job stays in `delayed` until a worker asks for its next job.';
-const CONFIRM = 'It is too early to be sure, so take another snapshot in 30 seconds.';
 
-export function stalled(facts: Facts): Finding | undefined {
-  // Bull locks a job one round trip after making it active.
-  const isBeingClaimed = !facts.hasMeta && facts.hasStalledCheck;
-  const unlocked = facts.keys.active.jobs.filter((job) => !isLocked(job) && !(isBeingClaimed && !job.processedOn));
-  if (unlocked.length === 0) return undefined;
-  return {
-    severity: 'problem',
-    title: unlocked.length === 1 ? 'An active job has stalled.' : 'Active jobs have stalled.',
-    evidence: [
-      `${jobsAre(unlocked.length)} active without a lock: ${names(unlocked.map(({ id }) => id))}.`,
-      facts.keys.active.truncated && `Only the oldest ${facts.keys.active.jobs.length} active jobs were checked.`,
-      'A lock expires when its worker dies, loses its connection or blocks the event loop.',
-      describeStalledCheck(facts),
-    ],
-    fix: 'Make sure that a worker is running without `skipStalledCheck`. It will requeue stalled jobs in about a minute, so they may run twice. Then look for crashes or CPU-heavy handlers.',
-    lesson: LESSONS.stuckActive,
-  };
-}
-
-export function lockNotRenewed(facts: Facts): Finding | undefined {
-  const expiring = facts.keys.active.jobs.filter(({ lockTtl = -2 }) => lockTtl >= 0 && lockTtl < LOW_LOCK);
-  const neverRenewed = expiring.find((job) => hasOriginalLock(job, facts));
-  // Once a lock has been renewed, a dead worker looks the same as a live one with a short `lockDuration`.
-  const isSilent =
-    !facts.hasStalledCheck && facts.now - Math.max(facts.lastStart, facts.lastFinish) > DEFAULT_LOCK - LOW_LOCK;
-  const job = neverRenewed ?? (isSilent ? expiring[0] : undefined);
-  if (!job) return undefined;
-  return {
-    severity: neverRenewed || facts.stuckFor >= DEFAULT_LOCK ? 'warning' : 'note',
-    title: neverRenewed
-      ? 'A worker seems to have died or frozen during a job.'
-      : 'A worker may be using a short lock, or it may have died during a job.',
-    evidence: [
-      `The lock on job ${asCode(job.id)} expires in ${formatDuration(job.lockTtl!, 'coarse')}. With the default \`lockDuration\`, a live worker would have renewed it by now.`,
-      CONFIRM,
-    ],
-    fix: 'Check whether the worker crashed or is blocking its event loop. If the lock expires, the job stalls and another worker can run it again.',
-    lesson: '/production/stalled-jobs/#why-recovery-takes-about-a-minute',
-  };
-}
-
-export function noWorker(facts: Facts): Finding | undefined {
-  const severity = facts.ready > 0 && rateInactivity(facts);
+export function noWorker(queue: QueueFacts): Finding | undefined {
+  const { ready, activity } = queue;
+  const severity = rateInactivity(queue);
   if (!severity) return undefined;
-  const oldest = Math.min(...readyJobs(facts).map((job) => readySince(job, facts)));
+  const common = [
+    describeStalledCheck(queue),
+    describeOtherQueues(queue),
+    !!activity && severity !== 'problem' && CONFIRM,
+  ];
+  if (ready === 0) {
+    return {
+      id: 'not-promoted',
+      severity,
+      title: 'Delayed jobs are overdue, and no worker has promoted them.',
+      evidence: [
+        describeOverdue(queue),
+        'A due job stays in `delayed` until a worker asks for its next job.',
+        ...common,
+      ],
+      fix: `${START_WORKER} If so, compare its clock with the server’s.`,
+      lesson: '/r4-01/sweep-on-the-workers-path/#why-overdue-jobs-stay-delayed',
+    };
+  }
   return {
     severity,
-    title: severity === 'problem' ? 'No worker is taking jobs from this queue.' : 'There may be no worker taking jobs.',
+    title:
+      severity === 'problem' ? 'No worker is taking jobs from this queue.' : 'Jobs are waiting, but none is active.',
     evidence: [
-      describeLoad(facts),
-      `The oldest sampled job has waited ${since(oldest, facts)}.`,
-      describeOverdue(facts),
-      facts.hasMarker && 'The wake-up marker is still set, and an idle worker would have taken it immediately.',
-      describeStalledCheck(facts),
-      describeLastStart(facts),
-      describeOtherQueues(facts),
-      severity !== 'problem' && CONFIRM,
+      describeLoad(queue) ||
+        'A free worker normally takes a waiting job immediately. If you get the same result again, either no worker is running or something is holding the workers back.',
+      describeWait(queue),
+      describeOverdue(queue),
+      !!activity?.hasMarker && 'The wake-up marker is still set, and an idle worker would have taken it immediately.',
+      describeLastStart(queue),
+      ...common,
     ],
     fix: START_WORKER,
     lesson: LESSONS.noWorker,
   };
 }
 
-export function overdue(facts: Facts): Finding | undefined {
-  const [head] = facts.keys.delayed.jobs;
-  const severity = facts.ready === 0 && !!facts.dueCount && rateInactivity(facts);
-  if (!head || !severity || (severity === 'note' && facts.now - dueTime(head) < REACTION_TIME)) return undefined;
-  return {
-    severity,
-    title: 'Delayed jobs are overdue, and no worker has promoted them.',
-    evidence: [
-      describeOverdue(facts),
-      PROMOTION,
-      describeStalledCheck(facts),
-      describeOtherQueues(facts),
-      severity !== 'problem' && CONFIRM,
-    ],
-    fix: `${START_WORKER} If so, compare its clock with the server’s.`,
-    lesson: '/r4-01/sweep-on-the-workers-path/#why-overdue-jobs-stay-delayed',
-  };
+/** How serious it is that jobs are runnable while none is active. */
+function rateInactivity(queue: QueueFacts): Finding['severity'] | undefined {
+  const { keys, ready, runnable, limiter, activity } = queue;
+  const isBlocked = Object.values(findBlockers(queue)).includes(true);
+  if (runnable === 0 || !keys.active.isExact || keys.active.count > 0 || isBlocked) return undefined;
+  const mayBeLimited = !!limiter && !queue.rateLimit;
+  if (!activity) return mayBeLimited ? undefined : 'warning';
+  const { hasRecentWorker, hasStalledCheck, hasMarker, isBull, stuckFor } = activity;
+  if (mayBeLimited) return hasRecentWorker ? undefined : 'warning';
+  if (!hasRecentWorker && (ready > 0 || stuckFor >= REACTION_TIME)) return 'problem';
+  if (stuckFor > LONGEST_BLOCK + REACTION_TIME) return 'problem';
+  if (stuckFor >= REACTION_TIME) return hasStalledCheck ? 'warning' : 'problem';
+  // A missing marker means that a worker has just been woken.
+  return ready > 0 && (hasMarker || isBull) ? 'note' : undefined;
 }
 
-export function notPromoted(facts: Facts): Finding | undefined {
-  const [head] = facts.keys.delayed.jobs;
-  if (!head || !facts.dueCount || facts.dueCount > MAX_PROMOTED) return undefined;
-  const expectedBy = latest([dueTime(head) + LONGEST_BLOCK, queuedBy(head, facts)]);
-  if (facts.starts.filter(({ at }) => at > expectedBy).length < 2) return undefined;
+export function leftDelayed(queue: ObservedQueue): Finding | undefined {
+  const due = queue.runnable - queue.ready;
+  const head = queue.keys.delayed.jobs.find((job) => dueTime(job) >= 0);
+  if (!head || due === 0 || due > MAX_PROMOTED) return undefined;
+  const expectedBy = Math.max(dueTime(head) + LONGEST_BLOCK, head.readyAt!);
+  if (queue.activity.starts.filter(({ at }) => at > expectedBy).length < 2) return undefined;
   return {
     severity: 'problem',
     title: 'Workers are taking jobs but leaving overdue ones delayed.',
     evidence: [
-      describeOverdue(facts),
-      describeLastStart(facts),
+      describeOverdue(queue),
+      describeLastStart(queue),
       'Each worker uses its own clock to decide which jobs are due.',
     ],
     fix: 'Check whether the workers’ clocks are behind the server’s. On BullMQ 1, run a `QueueScheduler`.',
-    lesson: '/r4-01/sweep-on-the-workers-path/#clock-skew-makes-jobs-early-or-late',
+    lesson: LESSONS.clockSkew,
   };
 }
 
-export function longRunning(facts: Facts): Finding | undefined {
-  const job = facts.keys.active.jobs.find(isLocked);
-  if (job?.processedOn === undefined) return undefined;
-  if (facts.now - job.processedOn < Math.max(LONG_RUN, 3 * longestRecentRun(facts))) return undefined;
+export function clockSkew(queue: ObservedQueue): Finding | undefined {
+  const { now, keys, activity } = queue;
+  // `processedOn` is the worker’s time for a job’s latest start, and the event is the server’s.
+  const skewed = activity.starts
+    .filter((start, index, all) => all.findIndex(({ job }) => job.id === start.job.id) === index)
+    .map(({ at, job }) => ({ job, skew: (job.processedOn ?? at) - at }))
+    .filter(({ skew }) => Math.abs(skew) > MAX_SKEW);
+  // A timestamp in the past may be deliberate, but one in the future can’t be.
+  const early = [...readyJobs(queue), ...keys.delayed.jobs, ...activity.starts.map(({ job }) => job)]
+    .map((job) => ({ job, skew: (job.timestamp ?? 0) - (job.queuedAt ?? now) }))
+    .filter(({ skew }) => skew > MAX_SKEW);
+  const [owner, found] = skewed.length > 1 ? ['worker', skewed] : ['producer', early];
+  if (found.length < 2 || queue.lookup?.errors.some(({ command }) => command === 'TIME')) return undefined;
+  const { skew } = found[0]!;
   return {
-    severity: facts.stuckFor >= LONG_RUN ? 'problem' : 'warning',
-    title: 'A worker is running a very long job and may be hung.',
+    severity: 'warning',
+    title: `A ${owner}’s clock is about ${duration(Math.abs(skew))} ${skew > 0 ? 'ahead of' : 'behind'} the server’s.`,
+    value: `Clocks differ by ${duration(Math.abs(skew))}`,
     evidence: [
-      `Job ${asCode(job.id)} has been active for ${since(job.processedOn, facts)}. It won’t stall as long as its worker renews the lock.`,
-      describeLoad(facts),
-      describeOverdue(facts),
+      `The times that it recorded for ${names(found.map(({ job }) => job))} disagree with Redis’s own.`,
+      'Producers set due times and workers check them, so delayed jobs run early or late if their clocks differ.',
     ],
-    fix: 'If the job should have finished, restart its worker and add a timeout to the handler. Otherwise, raise `concurrency` or add workers so that other jobs can run.',
-    lesson: LESSONS.stuckActive,
+    fix: SYNCHRONISE_CLOCKS,
+    lesson: LESSONS.clockSkew,
   };
 }
 
-export function workersBusy(facts: Facts): Finding | undefined {
-  const [job] = facts.keys.active.jobs;
-  if (!job) return undefined;
-  const lastProgress = Math.max(facts.lastStart, facts.lastFinish);
-  const isUsualPace = facts.now - lastProgress < Math.max(REACTION_TIME, 2 * longestRecentRun(facts));
-  const [nextDue] = facts.keys.delayed.jobs;
-  const overdueFor = nextDue && facts.dueCount ? facts.now - latest([dueTime(nextDue), queuedBy(nextDue, facts)]) : 0;
-  if (Number.isFinite(facts.lastFinish) && isUsualPace && overdueFor < LONGEST_BLOCK) return undefined;
+export function earlyJobs({ activity: { history = '' } }: ObservedQueue): Finding | undefined {
+  const streak = /^e*/.exec(history.replaceAll(/[^ep]/g, ''))![0].length;
+  if (streak < 3) return undefined;
   return {
-    severity: facts.stuckFor >= DEFAULT_LOCK && !isUsualPace ? 'warning' : 'note',
-    title: busyTitle(facts, overdueFor),
+    severity: 'note',
+    title: 'Delayed jobs are being released before they are due.',
+    value: `The last ${streak} delayed jobs were released early`,
     evidence: [
-      describeLoad(facts),
-      job.processedOn !== undefined && `Job ${asCode(job.id)} has been active for ${since(job.processedOn, facts)}.`,
-      describeOverdue(facts),
-      !!facts.dueCount && PROMOTION,
-      describePossibleLimit(facts),
-      'A hung handler looks the same, and so does a worker that has just died, until its lock expires and the job stalls.',
+      `By the server’s clock, the last ${streak} jobs to leave \`delayed\` did so more than 5 seconds early.`,
+      'This is expected if your code calls `job.promote()`. Otherwise, a worker’s clock is ahead or a producer’s is behind.',
     ],
-    fix: 'Take another snapshot in 30 seconds. If jobs are finishing too slowly, raise `concurrency` or add workers. If none finish, check the handler.',
-    lesson: LESSONS.stuckActive,
+    fix: SYNCHRONISE_CLOCKS,
+    lesson: LESSONS.clockSkew,
   };
 }
 
-export function noRecentWorker(facts: Facts): Finding | undefined {
-  if (facts.hasRecentWorker) return undefined;
-  const [next] = facts.keys.delayed.jobs;
+export function noRecentWorker(queue: ObservedQueue): Finding | undefined {
+  if (queue.activity.hasRecentWorker) return undefined;
+  const { count } = queue.keys.delayed;
   return {
     severity: 'note',
     title: 'There is no recent sign of a worker.',
     evidence: [
-      describeLoad(facts),
-      !!next && `${jobsAre(facts.keys.delayed.count)} delayed and will need a worker when due.`,
-      describeStalledCheck(facts),
+      describeLoad(queue),
+      count > 0 && `${jobsAre(count)} delayed and will need a worker when due.`,
+      describeStalledCheck(queue),
       'A live worker can also miss one check, or turn the checks off with `skipStalledCheck`.',
     ],
     fix: START_WORKER,
     lesson: LESSONS.noWorker,
   };
-}
-
-function busyTitle(facts: Facts, overdueFor: number): string {
-  if (facts.runnable === 0) return 'A job is active, and its worker appears to be busy.';
-  if (facts.ready === 0 || overdueFor >= LONGEST_BLOCK)
-    return 'Delayed jobs are overdue while the workers appear to be busy.';
-  const hasStopped =
-    Number.isFinite(facts.lastFinish) && facts.stuckFor > Math.max(REACTION_TIME, 5 * longestRecentRun(facts));
-  return hasStopped
-    ? 'Jobs have stopped finishing. A worker may be running a slow job, or it may have died.'
-    : 'Jobs are waiting while the workers appear to be busy.';
-}
-
-/** How serious it is that jobs are runnable while none is active. */
-function rateInactivity(facts: Facts): Finding['severity'] | undefined {
-  if (facts.keys.active.count > 0) return undefined;
-  if (!facts.hasRecentWorker || facts.stuckFor > LONGEST_BLOCK + REACTION_TIME) return 'problem';
-  if (facts.stuckFor >= REACTION_TIME) return facts.hasStalledCheck ? 'warning' : 'problem';
-  // A missing marker means that a worker has just been woken.
-  return facts.hasMarker || facts.ready === 0 || !facts.hasMeta ? 'note' : undefined;
-}
-
-/** Whether the job’s lock expires one default `lockDuration` after the job started. */
-function hasOriginalLock({ id, lockTtl = 0, processedOn = Infinity }: SnapshotJob, { now, starts }: Facts): boolean {
-  const lockedAt = now + lockTtl - DEFAULT_LOCK;
-  const start = starts.find(({ job }) => job.id === id);
-  // `processedOn` comes from the worker’s clock, so it needs a wider margin.
-  return start ? Math.abs(lockedAt - start.at) < SAME_SCRIPT : Math.abs(lockedAt - processedOn) < REACTION_TIME / 2;
-}
-
-function longestRecentRun({ starts, keys }: Facts): number {
-  return Math.max(
-    0,
-    ...starts.map(({ at, ended }) => (ended?.outcome === 'completed' ? ended.at - at : 0)),
-    ...keys.completed.jobs.map(({ processedOn = Infinity, finishedOn = 0 }) => finishedOn - processedOn),
-  );
-}
-
-function describeOverdue(facts: Facts): string | false {
-  const [head] = facts.keys.delayed.jobs;
-  if (!head || !facts.dueCount) return false;
-  return `${jobsAre(facts.dueCount)} overdue in \`delayed\`. Job ${asCode(head.id)} was due ${since(dueTime(head), facts)} before the snapshot.`;
 }

@@ -4,9 +4,7 @@ import { MESSAGES } from '../rules/messages/table.ts';
 
 /** Writes canonical text that `extractMessages` reads back to the same result. It is empty if nothing was found. */
 export function formatMessages({ messages, server }: FoundMessages): string {
-  const facts = Object.entries(server).map(
-    ([name, value]) => `${name}:${Array.isArray(value) ? value.join('.') : value}`,
-  );
+  const facts = Object.entries(server).map(([name, value]) => `${name}:${value}`);
   return [
     ...facts.toSorted(),
     ...messages.map(({ id, source }) => SOURCE_LABELS[source] + MESSAGES[id].patterns[0]),

@@ -1,4 +1,4 @@
-import type { Findings } from '../describe/index.ts';
+import type { Findings } from '../findings.ts';
 import type { Subject } from '../subject.ts';
 import { asCode, utc } from '../words.ts';
 
@@ -28,7 +28,7 @@ export function formatReport(
     .join('\n\n');
 }
 
-function formatSubject({ queue, diagnoses, notRuledOut, commands }: Subject, site: string): string[] {
+function formatSubject({ queue, diagnoses, vitals, notRuledOut, commands }: Subject, site: string): string[] {
   return [
     ...(queue ? [`Queue ${asCode(queue.name)}`] : []),
     ...diagnoses.map(({ title, evidence, fix, lesson }) =>
@@ -38,6 +38,9 @@ function formatSubject({ queue, diagnoses, notRuledOut, commands }: Subject, sit
         `[Read the explanation](${site}${lesson})`,
       ].join(' '),
     ),
+    ...(vitals
+      ? [vitals.map(({ label, state, value }) => `- ${label}: **${state}**. ${escapeProse(value)}.`).join('\n')]
+      : []),
     ...(notRuledOut.length > 0
       ? ['Not ruled out:', notRuledOut.map(({ text }) => `- ${escapeProse(text)}`).join('\n')]
       : []),

@@ -22,11 +22,11 @@ export function snapshotKeys(snapshot: Snapshot): PastedKey[] {
     if (timeToLive > 0) keyOf(suffix).timeToLive = timeToLive;
   };
 
-  for (const [part, { count, jobs }] of Object.entries(snapshot.keys)) {
+  for (const [part, { count, jobs, last = [] }] of Object.entries(snapshot.keys)) {
     keyOf(part).size = count;
     // A snapshot lists jobs from the right-hand end of a list.
     if (/^(?:wait|paused|active)$/.test(part)) keyOf(part).ids = jobs.map(({ id }) => toBytes(id)).toReversed();
-    else addScores(part, jobs);
+    else addScores(part, [...jobs, ...last]);
   }
   const oldest = snapshot.priorities.map(({ job }) => job);
   const scheduled = snapshot.schedulers.map(({ job }) => job);
@@ -36,7 +36,8 @@ export function snapshotKeys(snapshot: Snapshot): PastedKey[] {
   addHash('meta', snapshot.meta);
   addString('limiter', snapshot.limiterCount, snapshot.limiterTtl);
   if (snapshot.bullPaused) addString('meta-paused', '1');
-  for (const job of [...Object.values(snapshot.keys).flatMap(({ jobs }) => jobs), ...oldest, ...scheduled]) {
+  const sampled = Object.values(snapshot.keys).flatMap(({ jobs, last = [] }) => [...jobs, ...last]);
+  for (const job of [...sampled, ...oldest, ...scheduled]) {
     const { id, timestamp, priority, delay, processedOn, finishedOn, atm, stc, lockTtl = -2 } = job;
     addHash(id, { timestamp, priority, delay, processedOn, finishedOn, atm, stc });
     if (lockTtl !== -2) addString(`${id}:lock`, REMOVED, lockTtl);

@@ -6,8 +6,7 @@ import { Scripting } from '#lua/index.ts';
 import { Redis } from '#redis/index.ts';
 import { startCluster } from '../../../tools/testing/real-cluster.ts';
 import { findRedisCli, RealRedis } from '../../../tools/testing/real-redis.ts';
-import { diagnoseSnapshot } from '../rules/index.ts';
-import { parseSnapshot, takeSnapshot } from '../testing/take-snapshot.ts';
+import { diagnoseSnapshot, parseSnapshot, takeSnapshot } from '../testing/take-snapshot.ts';
 import { buildSnapshotCommand, buildSnapshotFileCommand, SNAPSHOT_SCRIPT } from './command.ts';
 
 let real: RealRedis;
@@ -75,27 +74,34 @@ test('the output has no names, payloads, results, failure reasons or lock tokens
   await (await take()).moveToCompleted('SECRET', 'SECRET', false);
   await (await take()).moveToFailed(new Error('SECRET'), 'SECRET', false);
   await (await take()).updateProgress({ step: 'SECRET' });
+  await queue.add('SECRET', 'SECRET', { jobId: 'twice', delay: 60_000 });
+  await queue.add('SECRET', 'SECRET', { jobId: 'twice' });
   await queue.upsertJobScheduler('digest', { every: 1000 }, { name: 'SECRET', data: 'SECRET' });
   const output = await runCommand(real, 'private');
-  expect(parseSnapshot(output).starts).toHaveLength(3);
+  expect(parseSnapshot(output)).toMatchObject({
+    starts: { length: 3 },
+    duplicate: { job: { id: 'twice' } },
+    keys: { active: { jobs: [{ hasProgress: true, progressAt: expect.any(Number) }] } },
+  });
   expect(output).not.toContain('SECRET');
 });
 
 test('samples are bounded and flagged, and scores keep every digit', async () => {
   const queue = openQueue(real, 'large');
   await queue.addBulk(
-    Array.from({ length: 150 }, (_, i) => ({ name: 'email', data: {}, opts: { priority: 2 ** 21 - 1 - i } })),
+    Array.from({ length: 600 }, (_, i) => ({ name: 'email', data: {}, opts: { priority: 2 ** 21 - 1 - i } })),
   );
   for (let i = 0; i < 21; i += 1) await queue.upsertJobScheduler(`s${i}`, { every: 1000 });
   const snapshot = await takeSnapshot(real, 'large');
   expect(snapshot).toMatchObject({
-    keys: { prioritized: { count: 150, truncated: true } },
+    keys: { prioritized: { count: 600, truncated: true } },
     events: { truncated: true },
     prioritiesTruncated: true,
     schedulersTruncated: true,
   });
   expect(snapshot.priorities).toHaveLength(10);
-  expect(snapshot.priorities[0]).toMatchObject({ ahead: 149, job: { score: '9007194959773697' } });
+  expect(snapshot.history).toHaveLength(1000);
+  expect(snapshot.priorities[0]).toMatchObject({ ahead: 599, job: { score: '9007194959773697' } });
 });
 
 test('a hash-tagged queue is read on a cluster', async ({ skip }) => {

@@ -1,7 +1,8 @@
 /** The stored format that snapshot.lua returns, described in docs/snapshot.md. Times and durations are in ms. */
 import * as v from 'valibot';
+import { parseServerFields } from '../parse/messages/server-facts.ts';
 
-export const SNAPSHOT_VERSION = 1;
+export const SNAPSHOT_VERSION = 2;
 
 const number = v.pipe(v.number(), v.finite());
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -38,11 +39,17 @@ const job = v.object({
   isParent: v.optional(v.boolean()),
   /** For active jobs only: -2 means that there is no lock. */
   lockTtl: optionalNumber,
+  /** For active jobs only: whether it has ever reported progress, and when, if that event was sampled. */
+  hasProgress: v.optional(v.boolean()),
+  progressAt: optionalNumber,
+  /** For waiting parents only: the failures among up to ten of its unprocessed children. */
+  failedChildren: optionalNumber,
 });
 
-const key = v.object({ count, jobs: luaArray(job), truncated: v.boolean() });
+/** `last` samples the far end of a truncated `wait`, `delayed` or `prioritized`. */
+const key = v.object({ count, jobs: luaArray(job), truncated: v.boolean(), last: v.optional(luaArray(job)) });
 
-export const snapshotSchema = v.object({
+const currentSchema = v.object({
   version: v.literal(SNAPSHOT_VERSION),
   /** `prefix:name`. */
   queue: v.string(),
@@ -88,7 +95,7 @@ export const snapshotSchema = v.object({
   stalledCheckTtl: optionalNumber,
   limiterCount: v.optional(v.pipe(v.string(), v.digits())),
   limiterTtl: optionalNumber,
-  /** The period that the sampled events cover, and the latest time of four kinds of event. */
+  /** The period that the sampled events cover, and the latest time of five kinds of event. */
   events: v.object({
     oldest: optionalNumber,
     newest: optionalNumber,
@@ -96,8 +103,20 @@ export const snapshotSchema = v.object({
     resumed: optionalNumber,
     completed: optionalNumber,
     failed: optionalNumber,
+    stalled: optionalNumber,
+    /** The mean and longest successful attempt, and the longest time between two starts. */
+    meanRun: optionalNumber,
+    longestRun: optionalNumber,
+    longestGap: optionalNumber,
     truncated: v.boolean(),
   }),
+  /**
+   * A letter for each sampled event, newest first: `n`ew job, `d`uplicate, `w`aiting, `a`ctive, active and later
+   * `r`equeued, `c`ompleted, `f`ailed, delayed and later `p`romoted, or promoted over 5 seconds `e`arly.
+   */
+  history: v.optional(v.pipe(v.string(), v.regex(/^[ndwarcfpe]{0,1000}$/))),
+  /** The latest add that was ignored, and the job that already had its id. */
+  duplicate: v.optional(v.object({ at: number, job })),
   /** The latest `active` events, newest first. */
   starts: luaArray(
     v.object({
@@ -106,26 +125,39 @@ export const snapshotSchema = v.object({
       ended: v.optional(v.object({ at: number, outcome: v.picklist(['completed', 'failed', 'requeued']) })),
     }),
   ),
-  /** Missing if INFO was refused. */
-  server: v.optional(
-    v.object({
-      usedMemory: optionalNumber,
-      maxMemory: optionalNumber,
-      exemptMemory: optionalNumber,
-      evictedKeys: optionalNumber,
-      oomErrors: optionalNumber,
-      policy: v.optional(v.string()),
-      replicaLink: v.optional(v.string()),
-      cluster: v.boolean(),
-      databases: luaArray(count),
-    }),
-  ),
+  /** Fields of INFO. Missing, like the databases that hold keys, if INFO was refused. */
+  info: v.optional(v.pipe(v.record(v.string(), v.unknown()), v.transform(parseServerFields))),
+  databases: v.optional(luaArray(count)),
   scan: v.optional(v.object({ queues: luaArray(v.string()), truncated: v.boolean() })),
   /** Refused commands. `wrongType` names the key if its type was the reason. */
   errors: luaArray(v.object({ command: v.string(), wrongType: v.optional(v.string()) })),
 });
 
-export type Snapshot = v.InferOutput<typeof snapshotSchema>;
+/** Moves the server fields of version 1 to their INFO names. The facts that it lacks stay unknown. */
+function upgrade(stored: Record<string, unknown>): unknown {
+  if (stored['version'] !== 1) return stored;
+  const server = stored['server'] as Record<string, unknown> | undefined;
+  const info = server && {
+    used_memory: server['usedMemory'],
+    maxmemory: server['maxMemory'],
+    mem_not_counted_for_evict: server['exemptMemory'],
+    evicted_keys: server['evictedKeys'],
+    errorstat_OOM: server['oomErrors'],
+    maxmemory_policy: server['policy'],
+    role: server['replicaLink'] && 'replica',
+    master_link_status: server['replicaLink'],
+    cluster_enabled: Number(server['cluster']),
+  };
+  return { ...stored, version: SNAPSHOT_VERSION, info, databases: server?.['databases'] };
+}
+
+export const snapshotSchema: v.GenericSchema<unknown, Snapshot> = v.pipe(
+  v.looseObject({}),
+  v.transform(upgrade),
+  currentSchema,
+);
+
+export type Snapshot = v.InferOutput<typeof currentSchema>;
 export type SnapshotJob = v.InferOutput<typeof job>;
 
 /** Writes a snapshot on one line, in the form that the script returns. */

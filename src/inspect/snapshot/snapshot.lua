@@ -1,7 +1,7 @@
 -- queue-snapshot: describes one BullMQ queue. It writes nothing and returns no job data.
 local queue = KEYS[1]:sub(1, -6) -- KEYS[1] is prefix:name:meta
-local out = {version = 1, queue = queue, errors = {}}
-local queuedAt = {}
+local out = {version = 2, queue = queue, errors = {}}
+local queuedAt, promotedAt, progressAt = {}, {}, {}
 
 -- Records a refused command and carries on.
 local function call(command, ...)
@@ -26,31 +26,31 @@ end
 
 local function readJob(id, score)
   local job = readNumbers(id, "timestamp", "priority", "processedOn", "finishedOn", "atm", "stc")
+  local old = readNumbers(id, "attemptsMade", "stalledCounter") -- Bull and older BullMQ
+  job.atm, job.stc = job.atm or old.attemptsMade, job.stc or old.stalledCounter
   local options = read("HGET", id, "opts") or ""
   job.id, job.score = id, score
-  job.delay = number(options:gsub("backoff.:%b{}", ""), "%pdelay.:([1-9]%d*)")
+  job.delay = number(options:gsub("backoff.:%b{}", ""), "%pdelay.:([1-9][%d.e+]*)")
   job.queuedAt = queuedAt[id]
   job.missing = not exists(id) or nil
   job.isParent = exists(id .. ":processed") or nil
   return job
 end
 
--- Server time and memory
+-- The server
 local time, info = call("TIME"), call("INFO")
 out.now = time and time[1] * 1000 + math.floor(time[2] / 1000)
 if info then
-  out.server = {
-    usedMemory = number(info, "used_memory:(%d+)"),
-    maxMemory = number(info, "%smaxmemory:(%d+)"),
-    exemptMemory = number(info, "not_counted_for_evict:(%d+)"),
-    evictedKeys = number(info, "evicted_keys:(%d+)"),
-    oomErrors = number(info, "OOM:count=(%d+)"),
-    policy = info:match("maxmemory_policy:(%S+)"),
-    replicaLink = info:match("master_link_status:(%a+)"),
-    cluster = info:find("cluster_enabled:1") ~= nil,
-    databases = {},
-  }
-  for db in info:gmatch("db(%d+):keys") do table.insert(out.server.databases, tonumber(db)) end
+  out.info, out.databases = {}, {}
+  local names = [[redis_version uptime_in_seconds connected_clients blocked_clients maxclients role
+    rejected_connections used_memory maxmemory maxmemory_policy mem_not_counted_for_evict evicted_keys
+    aof_enabled aof_last_write_status rdb_last_bgsave_status master_link_status min_slaves_good_slaves
+    cluster_enabled errorstat_OOM errorstat_MISCONF errorstat_NOREPLICAS errorstat_READONLY]]
+  for name in names:gmatch("%S+") do
+    local _, last = info:find(string.char(10) .. name .. ":", 1, true)
+    out.info[name] = last and info:match("^%S*", last + 1):match("[%w.-]*$")
+  end
+  for db in info:gmatch("db(%d+):keys") do table.insert(out.databases, tonumber(db)) end
 end
 
 -- Settings and signs of a worker
@@ -64,61 +64,101 @@ out.limiterCount = (read("GET", "limiter") or ""):match("^%d+$")
 out.limiterTtl = read("PTTL", "limiter")
 out.dueCount = out.now and countBelow("delayed", (out.now + 1) * 4096)
 
--- The latest events, newest first: at most 200, or about 250 kB
-local events, starts, ended = {}, {}, {}
-local function noteEvent(name, id, at)
-  events.newest = events.newest or at
-  events.oldest = at
-  if name == "active" and #starts < 12 then
-    table.insert(starts, {job = id, at = at, ended = ended[id]})
+-- The latest events, newest first: those of 100 finished jobs, but at most 1,000 or about 250 kB
+local LETTERS = {added = "n", duplicated = "d", waiting = "w", active = "a", completed = "c", failed = "f"}
+local events, starts, history, ended, nextStart = {}, {}, {}, {}, nil
+local finished, runs, totalRun = 0, 0, 0
+local function noteEvent(name, id, at, dueAt)
+  local letter = LETTERS[name]
+  events.newest, events.oldest = events.newest or at, at
+  if name == "active" then
+    local outcome = ended[id] and ended[id].outcome
+    if outcome == "requeued" then letter = "r" end
+    if outcome == "completed" then
+      runs, totalRun = runs + 1, totalRun + ended[id].at - at
+      events.meanRun = math.floor(totalRun / runs)
+      events.longestRun = math.max(events.longestRun or 0, ended[id].at - at)
+    end
+    events.longestGap, nextStart = math.max(events.longestGap or 0, (nextStart or at) - at), at
+    if #starts < 12 then table.insert(starts, {job = id, at = at, ended = ended[id]}) end
   elseif name == "waiting" or name == "delayed" then
-    queuedAt[id] = queuedAt[id] or at
-    ended[id] = {at = at, outcome = "requeued"}
-  elseif name == "completed" or name == "failed" or name == "paused" or name == "resumed" then
+    if dueAt and promotedAt[id] then letter = promotedAt[id] < dueAt - 5000 and "e" or "p" end
+    queuedAt[id], ended[id] = queuedAt[id] or at, {at = at, outcome = "requeued"}
+    promotedAt[id] = name == "waiting" and at or nil
+  elseif name == "completed" or name == "failed" then
+    events[name], ended[id], finished = events[name] or at, {at = at, outcome = name}, finished + 1
+  elseif name == "progress" then
+    progressAt[id] = progressAt[id] or at
+  elseif name == "duplicated" and id:find("^repeat:") then
+    letter = nil -- Schedulers rely on this.
+  elseif name == "duplicated" then
+    out.duplicate = out.duplicate or {at = at, job = readJob(id)}
+  elseif name == "paused" or name == "resumed" or name == "stalled" then
     events[name] = events[name] or at
-    ended[id] = {at = at, outcome = name}
   end
+  history[#history + 1] = letter
 end
 
 local cursor, bytes = "+", 0
-for _ = 1, 50 do
-  local page = read("XREVRANGE", "events", cursor, "-", "COUNT", 4) or {}
+for _ = 1, 200 do
+  local page = read("XREVRANGE", "events", cursor, "-", "COUNT", 5) or {}
   for _, entry in ipairs(page) do
-    local id, values = unpack(entry)
-    local fields = {}
+    local fields, values = {}, entry[2]
     for i = 2, #values, 2 do
-      fields[values[i - 1]] = values[i]
-      bytes = bytes + #values[i]
+      fields[values[i - 1]], bytes = values[i], bytes + #values[i]
     end
-    noteEvent(fields.event, fields.jobId or "", number(id, "%d+"))
-    cursor = "(" .. id
+    noteEvent(fields.event or "", fields.jobId or "", number(entry[1], "%d+"), number(fields.delay, "^%d+$"))
   end
-  events.truncated = #page == 4
-  if #page < 4 or bytes > 250000 then break end
+  events.truncated = #page == 5
+  if #page < 5 or bytes > 250000 or finished >= 100 then break end
+  local ms, sequence = page[5][1]:match("(%d+)%-(%d+)") -- Redis 6.0 has no exclusive ranges.
+  cursor = sequence == "0" and ("%.0f"):format(ms - 1) or ("%s-%.0f"):format(ms, sequence - 1)
 end
 for _, start in ipairs(starts) do start.job = readJob(start.job) end
-out.events, out.starts = events, starts
+out.events, out.starts, out.history = events, starts, table.concat(history)
 
--- The size and first jobs of each key
+-- The size of each key, its first jobs, and the last ones where that matters
+local function readList(key, from, to)
+  local jobs, markers = {}, 0
+  for _, id in ipairs(read("LRANGE", key, from, to) or {}) do
+    if id:find("^0:") then markers = markers + 1 else table.insert(jobs, 1, readJob(id)) end
+  end
+  return jobs, markers
+end
+
+local function readSet(command, key, from, to)
+  local jobs, rows = {}, read(command, key, from, to, "WITHSCORES") or {}
+  for i = 1, #rows, 2 do table.insert(jobs, readJob(rows[i], rows[i + 1])) end
+  return jobs
+end
+
 out.keys = {}
 for key, limit in pairs({wait = 5, paused = 5, active = 20}) do
-  local count = read("LLEN", key) or 0
-  local jobs = {}
-  for _, id in ipairs(read("LRANGE", key, -limit, -1) or {}) do
-    local isMarker = id:find("^0:")
-    if isMarker then count = count - 1 else table.insert(jobs, 1, readJob(id)) end
-  end
+  local jobs, markers = readList(key, -limit, -1)
+  local count = (read("LLEN", key) or 0) - markers
   out.keys[key] = {count = count, jobs = jobs, truncated = count > #jobs}
 end
-for _, job in ipairs(out.keys.active.jobs) do job.lockTtl = read("PTTL", job.id .. ":lock") end
+out.keys.wait.last = out.keys.wait.truncated and readList("wait", 0, 2) or nil
+for _, job in ipairs(out.keys.active.jobs) do
+  job.lockTtl, job.progressAt = read("PTTL", job.id .. ":lock"), progressAt[job.id]
+  job.hasProgress = read("HEXISTS", job.id, "progress") == 1
+end
 
 for _, key in ipairs({"prioritized", "delayed", "waiting-children", "completed", "failed"}) do
   local count = read("ZCARD", key) or 0
-  local isFinished = key == "completed" or key == "failed"
-  local rows = read(isFinished and "ZREVRANGE" or "ZRANGE", key, 0, 4, "WITHSCORES") or {}
-  local jobs = {}
-  for i = 1, #rows, 2 do table.insert(jobs, readJob(rows[i], rows[i + 1])) end
-  out.keys[key] = {count = count, jobs = jobs, truncated = count > #jobs}
+  local jobs = readSet((key == "completed" or key == "failed") and "ZREVRANGE" or "ZRANGE", key, 0, 4)
+  local last = count > 5 and (key == "delayed" or key == "prioritized") and readSet("ZRANGE", key, -3, -1)
+  out.keys[key] = {count = count, jobs = jobs, truncated = count > #jobs, last = last or nil}
+end
+
+-- A child that has finished but is still a dependency has failed. Its queue may not be readable.
+for _, parent in ipairs(out.keys["waiting-children"].jobs) do
+  parent.failedChildren = 0
+  for _, child in ipairs(read("SRANDMEMBER", parent.id .. ":dependencies", 10) or {}) do
+    if redis.pcall("HEXISTS", child, "finishedOn") == 1 then
+      parent.failedChildren = parent.failedChildren + 1
+    end
+  end
 end
 
 -- The oldest job of each priority, least urgent first
@@ -156,7 +196,8 @@ local function isQueue(name, suffix)
 end
 
 local hasWorker = out.stalledCheckTtl ~= -2 or #starts > 0
-local scan = not (out.hasIdCounter and hasWorker) and call("SCAN", 0, "COUNT", 1000)
+local canScan = not (info or ""):find("dragonfly") -- Older versions can deadlock.
+local scan = canScan and not (out.hasIdCounter and hasWorker) and call("SCAN", 0, "COUNT", 1000)
 if scan then
   local queues, seen = {}, {[queue] = true}
   for i, key in ipairs(scan[2]) do

@@ -1,6 +1,5 @@
 import { formatReply, type Reply } from '#redis/index.ts';
-import type { Findings } from '../describe/index.ts';
-import { diagnoseInput } from '../findings.ts';
+import { diagnoseInput, type Findings } from '../findings.ts';
 import { parseInput } from '../parse/input.ts';
 
 export const NOW = Date.UTC(2026, 10, 30);

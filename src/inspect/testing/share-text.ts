@@ -15,6 +15,7 @@ const readFolder = (path: string): Sample[] =>
   readdirSync(new URL(path, import.meta.url)).map((name) => ({ name, text: read(path + name) }));
 
 export const SNAPSHOT_TEXT: string = read('../snapshot/fixtures/version-1.txt');
+export const CURRENT_SNAPSHOT_TEXT: string = read('../snapshot/fixtures/version-2.txt');
 export const PRIVATE_SAMPLES: readonly Sample[] = readFolder('../share/fixtures/private/');
 
 /** Every paste and message fixture. */

@@ -1,5 +1,7 @@
 import { toBytes, toText, type Reply } from '#redis/index.ts';
+import { factsFromSnapshot } from '../facts/from-snapshot.ts';
 import { extractSnapshots } from '../parse/snapshot.ts';
+import { assess, type Assessment } from '../rules/index.ts';
 import { SNAPSHOT_SCRIPT, snapshotKey } from '../snapshot/command.ts';
 import type { Snapshot } from '../snapshot/schema.ts';
 
@@ -9,6 +11,9 @@ export function parseSnapshot(output: string): Snapshot {
   if (!snapshots[0]) throw new Error(`${problems[0]?.message ?? 'No snapshot.'}\n${output}`);
   return snapshots[0];
 }
+
+export const diagnoseSnapshot = (snapshot: Snapshot): Assessment['diagnoses'] =>
+  assess(factsFromSnapshot(snapshot)).diagnoses;
 
 /** Runs the snapshot script on a real or simulated server. */
 export async function takeSnapshot(

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Button, ButtonGroup, Choice, NumberField, Toggle } from '#ui/controls/index.ts';
-import { TROUBLES } from '../describe/troubles.ts';
+import { TROUBLES } from '../rules/troubles.ts';
 import type { InspectionResult, KeySummary } from '../inspection.ts';
 import { memberName } from '../words.ts';
 import { ElementRow } from './ElementRow.tsx';

@@ -6,8 +6,15 @@ import { Prose } from '#ui/Prose.tsx';
 import type { Diagnosis } from '../diagnosis.ts';
 import type { InspectionResult } from '../inspection.ts';
 import { QueueDrawing } from './drawing/QueueDrawing.tsx';
+import { Vitals } from './Vitals.tsx';
 
-const SEVERITIES = { problem: 'Problem', warning: 'Warning', note: 'Note', healthy: 'Healthy' } as const;
+const SEVERITIES = {
+  problem: 'Problem',
+  warning: 'Warning',
+  note: 'Note',
+  inconclusive: 'Inconclusive',
+  healthy: 'Healthy',
+} as const;
 
 export function Severity({ level }: { readonly level: Diagnosis['severity'] }): ReactNode {
   return (
@@ -19,13 +26,15 @@ export function Severity({ level }: { readonly level: Diagnosis['severity'] }): 
 
 /** Explains the headline in full, then lists the other findings. */
 export function Findings({ result: { subjects, error } }: { readonly result: InspectionResult }): ReactNode {
-  return subjects.map(({ diagnoses, snapshot, queue, system }, index) => {
+  return subjects.map(({ diagnoses, vitals, snapshot, queue, system }, index) => {
     const lead = index === 0 && !error ? diagnoses[0] : undefined;
     const others = diagnoses.slice(lead ? 1 : 0);
     const drawing = snapshot && <QueueDrawing snapshot={snapshot} diagnoses={diagnoses} />;
     const owner = subjects.length > 1 && (queue ? <code>{`${queue.prefix}:${queue.name}`}</code> : system);
+    const signs = vitals && <Vitals vitals={vitals} owner={queue && owner} />;
     return (
       <Fragment key={index}>
+        {lead && signs}
         {lead && <LeadFinding {...lead} />}
         {lead && drawing}
         {others.length > 0 && (
@@ -38,6 +47,7 @@ export function Findings({ result: { subjects, error } }: { readonly result: Ins
             </ul>
           </section>
         )}
+        {!lead && snapshot && signs}
         {!lead && drawing}
       </Fragment>
     );

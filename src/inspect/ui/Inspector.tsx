@@ -1,5 +1,4 @@
 import { useRef, useState, type DragEvent, type ReactNode } from 'react';
-import type { InspectionResult } from '../inspection.ts';
 import { CommandStep } from './CommandStep.tsx';
 import './inspect.css';
 import { PasteStep } from './PasteStep.tsx';
@@ -20,14 +19,11 @@ export function Inspector({ samples }: { readonly samples: Samples }): ReactNode
   const nameField = useRef<HTMLInputElement>(null);
   const [prefilled, setPrefilled] = useState(EMPTY_FORM);
   const [edited, setEdited] = useState<Partial<SnapshotForm>>({});
-  // Someone else’s link must not choose the server that the reader’s password is sent to.
-  const prefill = (form: SnapshotForm, result: InspectionResult): SnapshotForm =>
-    prefillForm(form, input.source !== 'link' ? result : { ...result, connection: undefined });
   const inspection = useInspection(input, (result) => {
-    if (input.source !== 'sample') setPrefilled((form) => prefill(form, result));
+    if (input.source !== 'sample') setPrefilled((form) => prefillForm(form, result));
   });
   // A sample fills in the form only while it is shown.
-  const suggested = inspection.result ? prefill(prefilled, inspection.result) : prefilled;
+  const suggested = inspection.result ? prefillForm(prefilled, inspection.result) : prefilled;
 
   function dropFile(event: DragEvent): void {
     const file = event.dataTransfer.files[0];

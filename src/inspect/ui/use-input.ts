@@ -69,9 +69,11 @@ export function useInput(): InputState {
 }
 
 function useSavedInput(input: PageInput, restore: (input: PageInput) => void): void {
-  const save = useEffectEvent(() =>
-    keepText(STORAGE_KEY, input.text === '' ? undefined : `${input.pastedAt} ${input.text}`),
-  );
+  const save = useEffectEvent(() => {
+    // A link’s text would come back as the reader’s own, and its connection would then be trusted.
+    if (input.source !== 'link')
+      keepText(STORAGE_KEY, input.text === '' ? undefined : `${input.pastedAt} ${input.text}`);
+  });
   useEffect(() => {
     const [, pastedAt, text] = /^(\d+) ([^]*)$/.exec(keptText(STORAGE_KEY) ?? '') ?? [];
     if (text !== undefined && !isLinkText(location.hash.slice(1)))

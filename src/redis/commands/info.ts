@@ -8,7 +8,7 @@ const SECTIONS: Readonly<Record<string, (context: Context) => Fields>> = {
   Server: () => ({ redis_version: REDIS_VERSION, redis_mode: 'standalone' }),
   Clients: ({ clients }) => ({ connected_clients: clients.connected, blocked_clients: clients.blocked }),
   Memory: () => ({ maxmemory: 0, maxmemory_policy: 'noeviction' }),
-  Persistence: () => ({ loading: 0 }),
+  Persistence: () => ({ loading: 0, rdb_last_bgsave_status: 'ok' }),
   Replication: () => ({ role: 'master', connected_slaves: 0 }),
   Cluster: () => ({ cluster_enabled: 0 }),
   Keyspace: ({ db }) => (db.size === 0 ? {} : { db0: `keys=${db.size},expires=${db.expiringCount},avg_ttl=0` }),

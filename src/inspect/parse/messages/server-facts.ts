@@ -9,6 +9,10 @@ const NUMBER_FIELDS = [
   'mem_not_counted_for_evict',
   'evicted_keys',
   'errorstat_OOM',
+  'errorstat_MISCONF',
+  'errorstat_NOREPLICAS',
+  'errorstat_READONLY',
+  'min_slaves_good_slaves',
   'loading',
   'aof_enabled',
   'cluster_enabled',
@@ -35,6 +39,7 @@ const ENUM_FIELDS = {
   ],
   redis_mode: ['standalone', 'cluster', 'sentinel'],
   role: ['master', 'slave', 'replica'],
+  master_link_status: ['up', 'down'],
   rdb_last_bgsave_status: ['ok', 'err'],
   aof_last_write_status: ['ok', 'err'],
   /** Marks INFO output, which may have none of the other fields. */
@@ -44,7 +49,7 @@ const ENUM_FIELDS = {
 /** Allow-listed numbers and enums, named as in INFO. Sizes are in bytes. */
 export type ServerFacts = { [Name in (typeof NUMBER_FIELDS)[number]]?: number } & {
   -readonly [Name in keyof typeof ENUM_FIELDS]?: (typeof ENUM_FIELDS)[Name][number];
-} & { redis_version?: readonly [major: number, minor: number, patch: number] };
+} & { redis_version?: string };
 
 const ALIASES: Readonly<Record<string, keyof ServerFacts>> = {
   'maxmemory-policy': 'maxmemory_policy',
@@ -54,7 +59,8 @@ const ALIASES: Readonly<Record<string, keyof ServerFacts>> = {
   maxmemory_human: 'maxmemory',
 };
 
-const NAMES = ['redis_version', ...NUMBER_FIELDS, ...Object.keys(ENUM_FIELDS), ...Object.keys(ALIASES)].join('|');
+const FIELDS = ['redis_version', ...NUMBER_FIELDS, ...Object.keys(ENUM_FIELDS)] as readonly (keyof ServerFacts)[];
+const NAMES = [...FIELDS, ...Object.keys(ALIASES)].join('|');
 const FIELD = new RegExp(
   String.raw`(?:^|["'{,] ?)(${NAMES})["']?(?: ?(?:=>|[:=,]) ?|\s{1,40}(?:\d+\) )?)\n?["']?(?:count=)?([\w.-]{1,20})(?=$|["'}]|,(?!\d)| [}#])`,
   'gm',
@@ -68,14 +74,17 @@ export const mayContainFacts = (text: string): boolean => FIELD_NAME.test(text);
 
 function parseValue(name: keyof ServerFacts, text: string): ServerFacts[keyof ServerFacts] {
   if (name in ENUM_FIELDS) return ENUM_FIELDS[name as keyof typeof ENUM_FIELDS].find((value) => value === text);
-  if (name === 'redis_version') {
-    const parts = /^(\d{1,3})\.(\d{1,3})(?:\.(\d{1,3}))?$/.exec(text);
-    return parts ? [Number(parts[1]), Number(parts[2]), Number(parts[3] ?? 0)] : undefined;
-  }
+  if (name === 'redis_version') return /^\d{1,3}(?:\.\d{1,3}){1,2}$/.exec(text)?.[0];
   if (name === 'aof_enabled' && /^(?:yes|no)$/.test(text)) return Number(text === 'yes');
   const [, digits, unit] = /^(\d+(?:\.\d+)?)([kmgt])?b?$/.exec(text.toLowerCase()) ?? [];
   const value = Math.round(Number(digits) * 1024 ** (unit ? 'kmgt'.indexOf(unit) + 1 : 0));
   return value < 1e14 ? value : undefined;
+}
+
+/** Keeps the known fields that have valid values. */
+export function parseServerFields(fields: Readonly<Record<string, unknown>>): ServerFacts {
+  const known = FIELDS.map((name) => [name, parseValue(name, String(fields[name]))] as const);
+  return Object.fromEntries(known.filter(([, value]) => value !== undefined));
 }
 
 /**
@@ -96,7 +105,7 @@ export function collectFields(text: string, facts: ServerFacts): number {
     const previous = facts[name];
     const isRounded = field.endsWith('_human') && Math.abs(Number(previous) - Number(value)) <= Number(value) / 100;
     if (isRounded) continue;
-    if (previous !== undefined && String(previous) !== String(value)) facts.conflicting_values = 1;
+    if (previous !== undefined && previous !== value) facts.conflicting_values = 1;
     Object.assign(facts, { [name]: value });
   }
   return count;

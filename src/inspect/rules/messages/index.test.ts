@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest';
-import { extractMessages } from '../../parse/messages.ts';
+import { diagnoseText } from '../../testing/diagnose-text.ts';
 import { CLUSTER } from './topics/cluster.ts';
 import { DISCONNECTION } from './topics/disconnection.ts';
 import { NETWORK } from './topics/network.ts';
 import { SERVER } from './topics/server.ts';
 import type { Diagnosis } from '../../diagnosis.ts';
-import { diagnoseMessages } from './index.ts';
 
-const diagnose = (text: string): Diagnosis[] => diagnoseMessages(extractMessages(text));
+const diagnose = (text: string): Diagnosis[] =>
+  diagnoseText(text)
+    .subjects.filter(({ kind }) => kind === 'other')
+    .flatMap(({ diagnoses }) => diagnoses);
 
 test.each([
   ['hello', ''],
@@ -27,6 +29,10 @@ test.each([
   ['used_memory:100\nmaxmemory:100\nmem_not_counted_for_evict:50', 'note server-info'],
   ['used_memory:100\nmaxmemory:0', 'note server-info'],
   ['errorstat_OOM:count=3', 'warning out-of-memory'],
+  ['used_memory:10\nmaxmemory:100\nerrorstat_OOM:count=3', 'note server-info, note out-of-memory'],
+  ['role:master\nmin_slaves_good_slaves:0', 'problem too-few-replicas'],
+  ['role:master\nmin_slaves_good_slaves:1\nerrorstat_NOREPLICAS:count=3', 'warning too-few-replicas'],
+  ['role:slave\nmaster_link_status:down', 'problem replica'],
   ['evicted_keys:3', 'warning evicted-keys'],
   ['rdb_last_bgsave_status:err', 'problem save-failed'],
   ['role:slave\nloading:1', 'warning replica, warning loading'],

@@ -1,9 +1,6 @@
-import type { FoundMessages } from '../../parse/messages.ts';
 import type { FoundMessage } from '../../parse/messages/errors.ts';
 import { MESSAGE_IDS, MESSAGES } from './table.ts';
-import type { Diagnosis } from '../../diagnosis.ts';
-import { diagnoseServerFacts } from '../../describe/server-facts.ts';
-import { bySeverity } from '../../subject.ts';
+import { bySeverity, mergeDiagnoses, type Diagnosis } from '../../diagnosis.ts';
 
 const RECORDED_ON_JOB = 'This error was recorded when a job failed, and its cause may since have been fixed.';
 
@@ -37,18 +34,18 @@ const rank = ({ id }: Diagnosis): number =>
 
 /**
  * Returns one diagnosis per cause. The most severe come first, and within a severity, causes precede their effects.
+ * @param found what the rules found in the server’s details
  * @param hasRecovered whether the pasted job later succeeded, which reduces its errors to notes
  */
-export function diagnoseMessages({ messages, server }: FoundMessages, hasRecovered = false): Diagnosis[] {
+export function diagnoseMessages(
+  messages: readonly FoundMessage[],
+  found: readonly Diagnosis[],
+  hasRecovered = false,
+): Diagnosis[] {
   const explained = messages.map((message): Diagnosis =>
     hasRecovered && message.source === 'job'
       ? { ...explain(message), severity: 'note', fix: undefined }
       : explain(message),
   );
-  const merged = new Map<string, Diagnosis>();
-  for (const diagnosis of [...explained, ...diagnoseServerFacts(server)].toSorted(bySeverity)) {
-    const first = merged.get(diagnosis.id) ?? diagnosis;
-    merged.set(first.id, { ...first, evidence: [...new Set([...first.evidence, ...diagnosis.evidence])] });
-  }
-  return [...merged.values()].toSorted((a, b) => bySeverity(a, b) || rank(a) - rank(b));
+  return mergeDiagnoses([...explained, ...found]).toSorted((a, b) => bySeverity(a, b) || rank(a) - rank(b));
 }

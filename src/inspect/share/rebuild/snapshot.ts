@@ -1,26 +1,28 @@
 import { toBytes, toText } from '#redis/index.ts';
 import { formatScore, parseDouble } from '#redis/numbers/score.ts';
+import type { ServerFacts } from '../../parse/messages/server-facts.ts';
 import type { Snapshot, SnapshotJob } from '../../snapshot/schema.ts';
 import type { NumberKind, Policy } from './policy.ts';
 
-const EVICTION_POLICY = /^(?:noeviction|(?:allkeys|volatile)-(?:lru|lfu|lrm|random|ttl))$/;
 const SCRIPT_COMMAND =
-  /^(?:TIME|INFO|SCAN|EXISTS|PTTL|(?:HM?)?GET|L(?:LEN|RANGE)|Z(?:SCORE|COUNT|CARD|RANGE)|[XZ]REVRANGE)$/;
+  /^(?:TIME|INFO|SCAN|H?EXISTS|SRANDMEMBER|PTTL|(?:HM?)?GET|L(?:LEN|RANGE)|Z(?:SCORE|COUNT|CARD|RANGE)|[XZ]REVRANGE)$/;
+
+/** The names and words are already allow-listed, which leaves the numbers. */
+export function rebuildServerFacts(server: ServerFacts, policy: Policy): ServerFacts {
+  const kept = Object.entries(server).filter(
+    ([name, value]) =>
+      typeof value !== 'number' || policy.number(value, name.includes('mem') ? 'bytes' : 'counter') !== undefined,
+  );
+  return Object.fromEntries(kept);
+}
 
 /** Names every field explicitly, so that one added to the schema is never shared by accident. */
 export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
-  const { keys, meta, events, server, scan, limiterCount } = snapshot;
+  const { keys, meta, events, duplicate, scan, limiterCount } = snapshot;
   const text = (kind: 'id' | 'key' | 'queue' | 'text', value: string): string => toText(policy[kind](toBytes(value)));
-  const known = (pattern: RegExp, value: string): string => (pattern.test(value) ? value : text('text', value));
   const number = (kind: NumberKind) => (value: number | undefined) =>
     value === undefined ? undefined : policy.number(value, kind);
-  const [time, duration, count, counter, bytes] = [
-    number('time'),
-    number('duration'),
-    number('count'),
-    number('counter'),
-    number('bytes'),
-  ];
+  const [time, duration, count, counter] = [number('time'), number('duration'), number('count'), number('counter')];
   // A size is required, so an implausible one is rounded like a score.
   const size = (value: number): number => count(value) ?? policy.score(value);
   const score = (value: string, part = ''): string =>
@@ -39,11 +41,15 @@ export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
     stc: count(source.stc),
     isParent: source.isParent,
     lockTtl: duration(source.lockTtl),
+    hasProgress: source.hasProgress,
+    progressAt: time(source.progressAt),
+    failedChildren: count(source.failedChildren),
   });
   const key = (part: keyof typeof keys): typeof keys.wait => ({
     count: size(keys[part].count),
     jobs: keys[part].jobs.map((source) => job(source, part)),
     truncated: keys[part].truncated,
+    last: keys[part].last?.map((source) => job(source, part)),
   });
 
   return {
@@ -97,8 +103,15 @@ export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
       resumed: time(events.resumed),
       completed: time(events.completed),
       failed: time(events.failed),
+      stalled: time(events.stalled),
+      meanRun: duration(events.meanRun),
+      longestRun: duration(events.longestRun),
+      longestGap: duration(events.longestGap),
       truncated: events.truncated,
     },
+    history: snapshot.history,
+    duplicate:
+      duplicate && time(duplicate.at) !== undefined ? { at: duplicate.at, job: job(duplicate.job) } : undefined,
     starts: snapshot.starts
       .filter(({ at, ended }) => time(at) !== undefined && (!ended || time(ended.at) !== undefined))
       .map(({ at, ended, job: started }) => ({
@@ -106,20 +119,11 @@ export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
         job: job(started),
         ended: ended && { at: ended.at, outcome: ended.outcome },
       })),
-    server: server && {
-      usedMemory: bytes(server.usedMemory),
-      maxMemory: bytes(server.maxMemory),
-      exemptMemory: bytes(server.exemptMemory),
-      evictedKeys: counter(server.evictedKeys),
-      oomErrors: counter(server.oomErrors),
-      policy: server.policy && known(EVICTION_POLICY, server.policy),
-      replicaLink: server.replicaLink && known(/^(?:up|down)$/, server.replicaLink),
-      cluster: server.cluster,
-      databases: server.databases.flatMap((database) => count(database) ?? []),
-    },
+    info: snapshot.info && rebuildServerFacts(snapshot.info, policy),
+    databases: snapshot.databases?.flatMap((database) => count(database) ?? []),
     scan: scan && { queues: scan.queues.map((name) => text('queue', name)), truncated: scan.truncated },
     errors: snapshot.errors.map(({ command, wrongType }) => ({
-      command: known(SCRIPT_COMMAND, command),
+      command: SCRIPT_COMMAND.test(command) ? command : text('text', command),
       wrongType: wrongType && text('key', wrongType),
     })),
   };

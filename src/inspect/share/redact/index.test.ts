@@ -2,7 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseInput } from '../../parse/input.ts';
 import { exchange } from '../../testing/diagnose-text.ts';
-import { PRIVATE_SAMPLES, SAMPLES, shareEverything, shareText, SNAPSHOT_TEXT } from '../../testing/share-text.ts';
+import {
+  CURRENT_SNAPSHOT_TEXT,
+  PRIVATE_SAMPLES,
+  SAMPLES,
+  shareEverything,
+  shareText,
+  SNAPSHOT_TEXT,
+} from '../../testing/share-text.ts';
 import { orderedAliases } from './aliases.ts';
 
 const WORD = 'quokka';
@@ -47,11 +54,16 @@ describe('planted secrets', () => {
     }
   });
 
-  test('are removed from every string and number of a snapshot', async () => {
-    const text = SNAPSHOT_TEXT.replace('"cluster"', '"replicaLink":"up","cluster"').replace(
-      '"errors":{}',
-      '"errors":[{"command":"HMGET","wrongType":"emq:mail:7"}],"scan":{"queues":["bull:sms"],"truncated":false}',
-    );
+  test.each([
+    [1, SNAPSHOT_TEXT],
+    [2, CURRENT_SNAPSHOT_TEXT],
+  ])('are removed from every string and number of a version %i snapshot', { timeout: 120_000 }, async (_, stored) => {
+    const text = stored
+      .replace('"cluster"', '"replicaLink":"up","cluster"')
+      .replace(
+        '"errors":{}',
+        '"errors":[{"command":"HMGET","wrongType":"emq:mail:7"}],"scan":{"queues":["bull:sms"],"truncated":false}',
+      );
     expect(parseInput(text).snapshots).toHaveLength(1);
     for (const planted of SECRETS.flatMap((secret) => plant(text, /\w+/g, secret))) {
       const isName = /"queue":"(?:emq:quokka|quokka:mail)"/.test(planted);

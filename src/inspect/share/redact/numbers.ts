@@ -1,7 +1,7 @@
 import { sum } from 'd3-array';
 import { isBelievable, MANY_ADDS, plainTime } from '#emq/score-meaning.ts';
 import { fireTime, MAX_PRIORITY, SCORES_PER_TIER } from '#emq/scores.ts';
-import { decodePriority } from '../../describe/element-checks.ts';
+import { decodePriority } from '../../rules/score-formats.ts';
 import type { NumberKind } from '../rebuild/policy.ts';
 
 const MAXIMUM = { count: 1e8, counter: 1e10, duration: 1e11, bytes: 2 ** 41 } as const;

@@ -1,5 +1,6 @@
 import { Fragment, type ReactNode } from 'react';
-import type { Diagnosis } from '../../diagnosis.ts';
+import { isAlarm, type Diagnosis } from '../../diagnosis.ts';
+import { memoryUse } from '../../facts/server.ts';
 import type { Snapshot } from '../../snapshot/schema.ts';
 import { JobCards } from './JobCards.tsx';
 import './queue-drawing.css';
@@ -73,10 +74,11 @@ function QueueColumn({ title, count, groups }: Column): ReactNode {
   );
 }
 
-function MemoryGauge({ snapshot: { server }, diagnoses }: QueueDrawingProps): ReactNode {
-  if (!server?.maxMemory || server.usedMemory === undefined) return null;
-  const severity = diagnoses.find(({ id }) => id === 'memory-full')?.severity;
-  const percent = Math.round((100 * (server.usedMemory - (server.exemptMemory ?? 0))) / server.maxMemory);
+function MemoryGauge({ snapshot: { info }, diagnoses }: QueueDrawingProps): ReactNode {
+  const use = info && memoryUse(info);
+  if (!use) return null;
+  const severity = diagnoses.find((diagnosis) => diagnosis.id === 'out-of-memory' && isAlarm(diagnosis))?.severity;
+  const percent = Math.round(100 * use);
   return (
     <p
       className="queue-memory inspector-row"

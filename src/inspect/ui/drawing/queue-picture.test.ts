@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { prioritizedScore } from '#emq/scores.ts';
-import { diagnoseSnapshot } from '../../rules/index.ts';
 import type { Snapshot } from '../../snapshot/schema.ts';
-import { parseSnapshot } from '../../testing/take-snapshot.ts';
+import { diagnoseSnapshot, parseSnapshot } from '../../testing/take-snapshot.ts';
 import { buildSamples } from '../samples.ts';
 import { pictureQueue, type Column } from './queue-picture.ts';
 

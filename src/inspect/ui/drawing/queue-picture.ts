@@ -1,13 +1,14 @@
 /** Decides what the drawing shows. It marks a fault only if the diagnosis reports it. */
+import { MINUTE } from '#lib/time.ts';
 import type { Tone } from '#ui/drawing/tone.ts';
 import { decodeScore } from '#ui/keys/cards.ts';
 import { labelDueTime, shortDuration } from '#ui/keys/relative-time.ts';
-import type { Diagnosis } from '../../diagnosis.ts';
-import { deriveFacts, isLocked, readyJobs, readySince, type Facts } from '../../rules/facts.ts';
-import { deadScheduler } from '../../rules/schedulers.ts';
-import { starved } from '../../rules/starvation.ts';
-import { lockNotRenewed, stalled } from '../../rules/workers.ts';
-import type { Snapshot, SnapshotJob } from '../../snapshot/schema.ts';
+import { isAlarm, type Diagnosis } from '../../diagnosis.ts';
+import { factsFromSnapshot } from '../../facts/from-snapshot.ts';
+import { isLocked, readyJobs } from '../../facts/jobs.ts';
+import type { Job, KeyFacts, ObservedQueue } from '../../facts/types.ts';
+import type { Snapshot } from '../../snapshot/schema.ts';
+import { memberName } from '../../words.ts';
 
 export interface Card {
   readonly id: string;
@@ -40,162 +41,168 @@ export interface Column {
   readonly barrier?: Fault | undefined;
 }
 
-/** Returns the label of the most important diagnosis among the given ids. */
-type FindFault = (labels: Readonly<Record<string, string>>) => Fault | undefined;
+/** Labels by diagnosis id. */
+type Labels = Readonly<Record<string, string>>;
 
-const BARRIERS = {
+const BARRIERS: Labels = {
   paused: 'Paused',
   'left-in-paused': 'Left paused',
-  'manual-rate-limit': 'Rate limit',
-  'global-rate-limit': 'Global rate limit',
+  'rate-limit': 'Rate limit',
   'worker-rate-limit': 'Worker rate limit',
   concurrency: 'Concurrency limit',
   'no-worker': 'No worker',
   'no-recent-worker': 'No worker',
 };
+const ACTIVE_FAULTS: Labels = { 'no-lock': 'stalled', 'lock-not-renewed': 'frozen', 'long-running': 'hung' };
+const DELAYED_FAULTS: Labels = Object.fromEntries(
+  ['timestamp-as-delay', 'seconds-as-delay', 'far-ahead', 'no-date', 'never-due'].map((id) => [id, 'wrong due time']),
+);
 const MAX_PRIORITIES = 3;
 
 /** Returns the columns in the order that jobs pass through them. */
 export function pictureQueue(snapshot: Snapshot, diagnoses: readonly Diagnosis[]): readonly Column[] {
-  const facts = deriveFacts(snapshot);
-  const { delayed, active, completed, failed, 'waiting-children': parents } = facts.keys;
-  const findFault: FindFault = (labels) => {
-    const found = diagnoses.find(({ id }) => id in labels);
-    if (!found) return undefined;
-    return found.severity === 'problem'
-      ? { text: labels[found.id]!, tone: 'lost' }
-      : { text: `${labels[found.id]}?`, tone: 'arrival' };
-  };
+  const { queue } = factsFromSnapshot(snapshot);
+  const { now, keys } = queue;
+  const { delayed, active, completed, failed, 'waiting-children': parents } = keys;
+  const find = (labels: Labels): Fault | undefined => findFault(diagnoses, labels);
+  const finished = (tone: Tone) => (job: Job) => ({
+    detail: job.finishedOn === undefined ? 'finished' : `${shortDuration(now - job.finishedOn)} ago`,
+    tone,
+  });
+  const dead = queue.schedulers.filter(({ id }) => findFault(diagnoses, { 'no-next-run': '' }, id));
   const columns: Column[] = [
-    { title: 'Delayed', count: delayed.count, groups: delayedGroups(facts, findFault) },
+    {
+      title: 'Delayed',
+      count: delayed.count,
+      groups: [
+        toGroup('By due time', delayed, diagnoses, DELAYED_FAULTS, ({ score = Infinity }) => {
+          const { detail, isDue } = decodeScore(score, {
+            meaning: 'delayed',
+            now,
+            labelTime: (time) => labelDueTime(time, now),
+          });
+          return { detail, tone: 'due', look: isDue ? 'filled' : undefined };
+        }),
+        toGroup('Schedulers', { count: dead.length, jobs: dead }, diagnoses, { 'no-next-run': 'stopped' }, () => ({
+          detail: 'no next job',
+          tone: 'lost',
+          look: 'crossed',
+        })),
+      ],
+    },
     {
       title: 'Waiting',
-      count: facts.ready + parents.count,
-      groups: waitingGroups(facts, findFault),
-      barrier: findFault({ overdue: 'No worker', 'not-promoted': 'Not promoted' }),
+      count: queue.ready + parents.count,
+      groups: waitingGroups(queue, diagnoses),
+      barrier: find({ 'not-promoted': 'No worker', 'left-delayed': 'Not promoted' }),
     },
-    { title: 'Active', count: active.count, groups: [activeGroup(facts, findFault)], barrier: findFault(BARRIERS) },
+    {
+      title: 'Active',
+      count: active.count,
+      groups: [
+        toGroup('Taken by workers', active, diagnoses, ACTIVE_FAULTS, (job) => ({
+          detail: job.processedOn === undefined ? 'active' : `active ${shortDuration(now - job.processedOn)}`,
+          tone: 'ink',
+          look: isLocked(job) ? 'filled' : 'ghost',
+          lock: { isHeld: isLocked(job), text: describeLock(job) },
+        })),
+      ],
+      barrier: find(BARRIERS),
+    },
     {
       title: 'Finished',
       count: completed.count + failed.count,
-      groups: finishedGroups(facts, findFault),
-      barrier: active.jobs.some(isLocked) || active.truncated ? undefined : findFault({ stalled: 'Lock lost' }),
+      groups: [
+        toGroup('Completed', completed, diagnoses, {}, finished('success')),
+        { ...toGroup('Failed', failed, diagnoses, {}, finished('lost')), fault: find({ failing: 'failing' }) },
+      ],
+      barrier:
+        active.jobs.some(isLocked) || active.count > active.jobs.length ? undefined : find({ 'no-lock': 'Lock lost' }),
     },
   ];
   return columns.map((column) => ({ ...column, groups: column.groups.filter(({ count }) => count > 0) }));
 }
 
-function delayedGroups(facts: Facts, findFault: FindFault): JobGroup[] {
-  const dead = facts.schedulers.filter((scheduler) => deadScheduler({ ...facts, schedulers: [scheduler] }));
-  return [
-    toGroup('By due time', facts.keys.delayed, (job) => {
-      const { now } = facts;
-      const labelTime = (time: number): string => labelDueTime(time, now);
-      const { detail, isDue } = decodeScore(scoreOf(job), { meaning: 'delayed', now, labelTime });
-      return { detail, tone: 'due', look: isDue ? 'filled' : undefined };
-    }),
-    {
-      label: 'Schedulers',
-      count: dead.length,
-      cards: dead.map(({ id }) => ({ id, detail: 'no next job', tone: 'lost', look: 'crossed' })),
-      fault: findFault({ 'dead-scheduler': 'stopped' }),
-    },
-  ];
+/** Labels the most important of the given diagnoses, or of those that name a job. */
+function findFault(diagnoses: readonly Diagnosis[], labels: Labels, jobId?: string): Fault | undefined {
+  const found = diagnoses.find(({ id, jobIds }) => id in labels && (jobId === undefined || jobIds?.includes(jobId)));
+  if (!found) return undefined;
+  const text = labels[found.id]!;
+  if (found.severity === 'problem') return { text, tone: 'lost' };
+  // A limit that has been reached is a fact, however little harm it does.
+  if (found.id === 'concurrency' || found.id === 'rate-limit')
+    return { text, tone: isAlarm(found) ? 'arrival' : 'muted' };
+  return { text: `${text}?`, tone: 'arrival' };
 }
 
-const scoreOf = ({ score = 'inf' }: SnapshotJob): number => Number(score.replace('inf', 'Infinity'));
+function waitingGroups(queue: ObservedQueue, diagnoses: readonly Diagnosis[]): JobGroup[] {
+  const { wait, paused, prioritized, 'waiting-children': parents } = queue.keys;
+  const waited = ({ readyAt = queue.now }: Job): number => Math.max(0, queue.now - readyAt);
+  const longest = Math.max(MINUTE, ...readyJobs(queue).map(waited));
+  const toWaiting = (label: string, key: Sample, tone: Tone): JobGroup =>
+    toGroup(label, key, diagnoses, { starved: 'starved', overtaken: 'overtaken' }, (job) => ({
+      detail: `waited ${shortDuration(waited(job))}`,
+      tone,
+      wait: waited(job) / longest,
+    }));
+  const decode = ({ score = Infinity }: Job): ReturnType<typeof decodeScore> =>
+    decodeScore(score, { meaning: 'prioritized' });
 
-function waitingGroups(facts: Facts, findFault: FindFault): JobGroup[] {
-  const { wait, paused, prioritized, 'waiting-children': parents } = facts.keys;
-  const waited = (job: SnapshotJob): number => Math.max(0, facts.now - readySince(job, facts));
-  const longest = Math.max(60_000, ...readyJobs(facts).map(waited));
-  const describe = (tone: Tone) => (job: SnapshotJob) => ({
-    detail: `waited ${shortDuration(waited(job))}`,
-    tone,
-    wait: waited(job) / longest,
-  });
-
-  const tiers = facts.priorities.toReversed();
+  const tiers = queue.activity.priorities.toReversed();
   const starvedTiers = tiers
-    .filter((tier) => starved({ ...facts, priorities: [tier] }))
+    .filter(({ job }) => findFault(diagnoses, { starved: '' }, job.id))
     .toSorted((a, b) => waited(b.job) - waited(a.job));
   const byImportance = [...new Set([tiers[0], ...starvedTiers, ...tiers])];
   const tierGroups = tiers
     .filter((tier) => byImportance.indexOf(tier) < MAX_PRIORITIES)
-    .map((tier): JobGroup => {
-      const { priority, tone = 'priority' } = decodeScore(scoreOf(tier.job), { meaning: 'prioritized' });
-      const jobs = [tier.job, ...prioritized.jobs.slice(tier.ahead + 1, tier.ahead + tier.count)];
-      const finding = starved({ ...facts, priorities: [tier] });
-      const fault = finding && findFault({ starved: 'starved' });
-      return {
-        ...toGroup(`Priority ${priority}`, { count: tier.count, jobs }, describe(tone)),
-        fault: fault && finding.severity !== 'problem' ? { text: 'starved?', tone: 'arrival' } : fault,
-      };
+    .map(({ job, count }) => {
+      const { priority, tone = 'priority' } = decode(job);
+      const jobs = prioritized.jobs.filter((other) => decode(other).priority === priority);
+      return toWaiting(`Priority ${priority}`, { count, jobs }, tone);
     });
   // The script samples priorities from the least urgent end, so it may not reach the head.
   const ahead = tiers[0]?.ahead ?? prioritized.count;
   return [
-    toGroup('Paused list', paused, describe('ink')),
-    toGroup('No priority', wait, describe('ink')),
-    toGroup('Most urgent', { count: ahead, jobs: prioritized.jobs.slice(0, ahead) }, describe('priority')),
+    toWaiting('Paused list', paused, 'ink'),
+    toWaiting('No priority', wait, 'ink'),
+    toWaiting('Most urgent', { count: ahead, jobs: prioritized.jobs.slice(0, ahead) }, 'priority'),
     ...tierGroups,
     {
       label: 'Other priorities',
       count: tierGroups.reduce((left, { count }) => left - count, prioritized.count - ahead),
       cards: [],
     },
-    toGroup('Waiting for children', parents, () => ({ detail: 'parent', tone: 'muted', look: 'ghost' })),
+    toGroup('Waiting for children', parents, diagnoses, { 'waiting-children': 'blocked' }, () => ({
+      detail: 'parent',
+      tone: 'muted',
+      look: 'ghost',
+    })),
   ];
 }
 
-function activeGroup(facts: Facts, findFault: FindFault): JobGroup {
-  const { active } = facts.keys;
-  const alone = (job: SnapshotJob): Facts => ({
-    ...facts,
-    keys: { ...facts.keys, active: { ...active, jobs: [job] } },
-  });
-  const toneOf = (job: SnapshotJob): Tone =>
-    stalled(alone(job)) ? 'lost' : lockNotRenewed(alone(job)) ? 'arrival' : 'ink';
-  // Only a few cards fit, so the ones in trouble come first.
-  const jobs = ['lost', 'arrival', 'ink'].flatMap((tone) => active.jobs.filter((job) => toneOf(job) === tone));
-  return {
-    ...toGroup('Taken by workers', { ...active, jobs }, (job) => ({
-      detail: job.processedOn === undefined ? 'active' : `active ${shortDuration(facts.now - job.processedOn)}`,
-      tone: toneOf(job),
-      look: isLocked(job) ? 'filled' : 'ghost',
-      lock: { isHeld: isLocked(job), text: describeLock(job) },
-    })),
-    fault: findFault({ stalled: 'stalled', 'lock-not-renewed': 'frozen', 'long-running': 'slow' }),
-  };
-}
-
-function describeLock({ lockTtl = -2 }: SnapshotJob): string {
+function describeLock({ lockTtl = -2 }: Job): string {
   if (lockTtl >= 0) return `TTL ${shortDuration(lockTtl)}`;
   return lockTtl === -1 ? 'no expiry' : 'no lock';
 }
 
-function finishedGroups({ keys, now }: Facts, findFault: FindFault): JobGroup[] {
-  const describe =
-    (tone: Tone) =>
-    ({ finishedOn }: SnapshotJob) => ({
-      detail: finishedOn === undefined ? 'finished' : `${shortDuration(now - finishedOn)} ago`,
-      tone,
-    });
-  return [
-    toGroup('Completed', keys.completed, describe('success')),
-    { ...toGroup('Failed', keys.failed, describe('lost')), fault: findFault({ failing: 'all failing' }) },
-  ];
-}
+type Sample = Pick<KeyFacts, 'count' | 'jobs'>;
 
+/** Only a few cards fit, so the jobs that the labelled diagnoses name come first. */
 function toGroup(
   label: string,
-  { count, jobs }: { readonly count: number; readonly jobs: readonly SnapshotJob[] },
-  describe: (job: SnapshotJob) => Omit<Card, 'id'>,
+  { count, jobs }: Sample,
+  diagnoses: readonly Diagnosis[],
+  labels: Labels,
+  describe: (job: Job) => Omit<Card, 'id'>,
 ): JobGroup {
-  const cards = jobs.map((job): Card => ({
-    id: job.id,
+  const marked = jobs
+    .map((job) => ({ job, fault: findFault(diagnoses, labels, job.id) }))
+    .toSorted((a, b) => Number(!a.fault) - Number(!b.fault));
+  const cards = marked.map(({ job, fault }): Card => ({
+    id: memberName(job.id),
     ...describe(job),
+    ...(fault && { tone: fault.tone }),
     ...(job.missing && { detail: 'no data', tone: 'lost', look: 'crossed' }),
   }));
-  return { label, count, cards };
+  return { label, count, cards, fault: marked[0]?.fault };
 }

@@ -57,7 +57,7 @@ export const AUTHENTICATION = {
     severity: 'problem',
     title: 'The Redis user lacks a permission.',
     cause: 'Its access control list (ACL) doesn’t allow a command, key or channel that the client used.',
-    fix: 'Run `ACL LOG` as an administrator to see what was denied. The snapshot needs to run scripts, call `TIME` and read the queue’s keys. BullMQ also needs to write to them.',
+    fix: 'Run `ACL LOG` as an administrator to see what was denied. The snapshot needs to run scripts, call `TIME` and read the queue’s keys. With `--eval` or `EVAL`, it also needs read and write permission (`%RW`) for the queue’s `meta` key. BullMQ also needs to write to them.',
     lesson: LESSONS.connectionErrors,
   },
   'protected-mode': {

@@ -26,7 +26,7 @@ export const CLI = {
     severity: 'problem',
     title: '`redis-cli` can’t open the script file.',
     cause: 'The path after `--eval` is relative to the folder in which `redis-cli` runs.',
-    fix: 'Download the script and run the command from the same folder. If `redis-cli` runs in a container, copy the file there first.',
+    fix: 'Download the script and run the command from the same folder. If `redis-cli` runs in a container, enter your `docker exec` or `kubectl exec` command under “Connection options”.',
     lesson: LESSONS.inspector,
   },
   'cli-without-tls': {

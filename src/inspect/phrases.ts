@@ -1,6 +1,6 @@
 import { list, quantity } from '#ui/words.ts';
-import { jobName } from '../model/job-name.ts';
-import { asCode, fromNow, memberName, utc } from '../words.ts';
+import { jobName } from './model/job-name.ts';
+import { asCode, fromNow, memberName, utc } from './words.ts';
 
 const MAX_NAMED_JOBS = 3;
 
@@ -8,10 +8,13 @@ export const keyCode = (name: string): string => asCode(memberName(name));
 export const jobCode = (member: string): string => asCode(jobName(member));
 export const formatCount = (count: number): string => count.toLocaleString('en-GB');
 
-/** Names the first few jobs and counts the rest. */
-export function listJobs(members: readonly string[]): string {
+/** Names the first few jobs, or other names with their own `format`, and counts the rest. */
+export function listJobs(members: readonly string[], format = jobCode): string {
   const rest = members.length - MAX_NAMED_JOBS;
-  return list([...members.slice(0, MAX_NAMED_JOBS).map(jobCode), ...(rest > 0 ? [quantity(rest, 'other')] : [])]);
+  return list([
+    ...members.slice(0, MAX_NAMED_JOBS).map((member) => format(member)),
+    ...(rest > 0 ? [quantity(rest, 'other')] : []),
+  ]);
 }
 
 /** `2024-01-30T21:01:00.000Z (5 min ago)`. Both times are in Unix ms. */

@@ -1,0 +1,110 @@
+/** Works out what a queue has been doing from a snapshot’s sample of events. */
+import { max, mean } from 'd3-array';
+import { MINUTE } from '#lib/time.ts';
+import type { Snapshot, SnapshotJob } from '../snapshot/schema.ts';
+import { dueTime, isLocked, latest, readyJobs, tally } from './jobs.ts';
+import type { Activity, Job, QueueFacts, Start } from './types.ts';
+
+/** Times this close together, in ms, may have been recorded by the same script. */
+export const SAME_SCRIPT = 50;
+
+export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (job: SnapshotJob) => Job): Activity {
+  const { now, keys } = queue;
+  const { events, history, duplicate, stalledCheckTtl = -2 } = snapshot;
+  // Events use the server’s clock, so they take precedence over the times that workers write.
+  const hasAllOutcomes = snapshot.starts.length > 0;
+  const starts = hasAllOutcomes
+    ? snapshot.starts.map((start) => ({ ...start, job: toJob(start.job) }))
+    : storedStarts(queue, events);
+  const lastStart = starts[0]?.at ?? -Infinity;
+  const lastFinish = latest([events.completed, events.failed, ...starts.map(({ ended }) => ended?.at)]);
+  const runs = starts.flatMap(({ at, ended }) => (ended?.outcome === 'completed' ? [ended.at - at] : []));
+
+  const ready = readyJobs(queue);
+  const due = keys.delayed.jobs.filter((job) => dueTime(job) >= 0 && dueTime(job) <= now);
+  const readyTimes = [...ready, ...due].map(({ readyAt = now }) => readyAt);
+  const longestWait = now - Math.min(now, ...readyTimes);
+  const runnableSince = Math.min(
+    now,
+    ...ready.map((job) => queuedBy(job, events) ?? now),
+    ...due.map((job) => job.readyAt!),
+  );
+  const hasStalledCheck = stalledCheckTtl >= 0;
+  const { delayed } = snapshot.keys;
+  return {
+    events,
+    history,
+    starts,
+    lastStart,
+    lastFinish,
+    outcomes: outcomesOf(starts, hasAllOutcomes ? history : undefined),
+    hasAllOutcomes,
+    trend: history === undefined ? undefined : trendOf(history, now - latest(readyTimes) > longestWait / 2),
+    longestRun: max([events.longestRun, ...runs], (run) => run),
+    meanRun: events.meanRun ?? mean(runs),
+    duplicate: duplicate && { at: duplicate.at, job: toJob(duplicate.job) },
+    priorities: snapshot.priorities.map((tier) => ({ ...tier, job: toJob(tier.job) })),
+    longestWait,
+    runnableSince,
+    stuckFor: now - latest([runnableSince, lastStart, lastFinish, events.resumed]),
+    hasMarker: snapshot.hasMarker,
+    hasStalledCheck,
+    hasRecentWorker:
+      hasStalledCheck || keys.active.jobs.some(isLocked) || now - Math.max(lastStart, lastFinish) < MINUTE,
+    isBull: !snapshot.hasMeta && events.newest === undefined,
+    hasAllSchedulers: !snapshot.schedulersTruncated,
+    hasLastDueTime: !delayed.truncated || delayed.last !== undefined,
+  };
+}
+
+/** The latest time at which a job can have entered its key. Bull has no events, so its times are estimates. */
+export function queuedBy(job: Omit<Job, 'score'>, events: Snapshot['events']): number | undefined {
+  return job.queuedAt ?? events.oldest ?? job.processedOn ?? (job.timestamp && job.timestamp + (job.delay ?? 0));
+}
+
+/** Rebuilds the latest starts from job hashes, for Bull or after a bulk add has filled the sample of events. */
+function storedStarts({ keys }: QueueFacts, events: Snapshot['events']): Start[] {
+  const { active, completed, failed, delayed, wait } = keys;
+  // Before this time, one kind of outcome may be missing from the samples.
+  const from = latest([
+    ...[completed, failed].map(({ count, jobs }) => (count > jobs.length ? jobs.at(-1)?.finishedOn : undefined)),
+    completed.count === 0 ? events.oldest : undefined,
+  ]);
+  return [
+    ...startsOf(active.jobs),
+    ...startsOf(completed.jobs, 'completed'),
+    ...startsOf(failed.jobs, 'failed'),
+    ...startsOf([...delayed.jobs, ...wait.jobs], 'requeued'),
+  ]
+    .filter(({ ended }) => !ended || ended.at >= from)
+    .toSorted((a, b) => b.at - a.at);
+}
+
+function outcomesOf(starts: readonly Start[], history: string | undefined): string {
+  const ends = starts.flatMap(({ ended }) => ended ?? []).toSorted((a, b) => b.at - a.at);
+  // Postponing a job emits the same events as a retry, but doesn’t count as an attempt.
+  const hasRetries = starts.some(
+    ({ ended, job: { attempts = 0, finishedOn } }) => ended?.outcome === 'requeued' && attempts > (finishedOn ? 1 : 0),
+  );
+  return (history ?? ends.map(({ outcome }) => outcome[0]).join('')).replaceAll(hasRetries ? /[^cfr]/g : /[^cf]/g, '');
+}
+
+/** Compares arrivals with starts. Growth must show in both halves of the history, so that one batch doesn’t count. */
+function trendOf(history: string, haveArrivalsStopped: boolean): Activity['trend'] {
+  const starts = Array.from(history.matchAll(/[ar]/g), ({ index }) => index + 1);
+  if (starts.length < 2) return haveArrivalsStopped ? 'shrinking' : undefined;
+  const middle = starts[Math.floor(starts.length / 2) - 1];
+  const [newer, older] = [history.slice(0, middle), history.slice(middle, starts.at(-1))].map(
+    (half) => tally(half, 'w') / tally(half, 'ar'),
+  );
+  if (newer! > 1.05 && older! > 1.05) return 'growing';
+  return newer! < 0.75 ? 'shrinking' : 'steady';
+}
+
+function startsOf(jobs: readonly Job[], outcome?: NonNullable<Start['ended']>['outcome']): Start[] {
+  return jobs.flatMap((job) =>
+    job.processedOn
+      ? [{ at: job.processedOn, job, ended: outcome && { at: job.finishedOn ?? job.processedOn, outcome } }]
+      : [],
+  );
+}

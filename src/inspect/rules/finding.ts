@@ -1,0 +1,25 @@
+import type { Diagnosis } from '../diagnosis.ts';
+import type { Job } from '../facts/types.ts';
+
+/** What a rule concludes. Evidence that doesn’t apply is `false`. */
+export interface Finding extends Omit<Diagnosis, 'id' | 'evidence' | 'jobIds'> {
+  /** Defaults to the id of the rule. */
+  readonly id?: string;
+  readonly evidence: readonly (string | false)[];
+  /** The jobs or schedulers to mark in the drawing and in listings. */
+  readonly jobs?: readonly Job[];
+  /** Replaces the value of the vital sign that the rule concerns. */
+  readonly value?: string;
+}
+
+export type NamedFinding = Finding & { readonly id: string };
+
+const MAX_JOB_IDS = 50;
+
+export function toDiagnosis({ evidence, jobs, ...finding }: NamedFinding): Diagnosis {
+  return {
+    ...finding,
+    evidence: evidence.filter((sentence) => sentence !== false),
+    jobIds: jobs?.slice(0, MAX_JOB_IDS).map(({ id }) => id),
+  };
+}

@@ -1,0 +1,86 @@
+/** How much harm a wait does, whatever its cause. docs/snapshot.md gives the reasons for the thresholds. */
+import { DAY, MINUTE, SECOND } from '#lib/time.ts';
+import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
+import { LESSONS } from '../lessons.ts';
+import type { Finding } from './finding.ts';
+import { describeLastStart, describeLoad, describeOverdue, describeWait, duration, formatFlow } from './phrases.ts';
+
+/** How long a free worker may take to react to a job. */
+export const REACTION_TIME = SECOND;
+export const PROMPT_WAIT = 10 * SECOND;
+export const LONG_WAIT = MINUTE;
+export const HARMFUL_WAIT = 5 * MINUTE;
+/** Even a backlog that is shrinking is worth a warning after this long. */
+const VERY_LONG_WAIT = 30 * MINUTE;
+
+/**
+ * Whether the runnable jobs are known to be waiting only briefly. Slow jobs make a longer wait normal.
+ * @param heldFor how much longer a limit will hold them back, in ms
+ */
+export function isPrompt({ runnable, keys, activity }: QueueFacts, heldFor = 0): boolean {
+  if (!activity) return false;
+  const { longestWait, meanRun = 0 } = activity;
+  const expected = keys.active.count > 0 ? (runnable * meanRun) / keys.active.count : 0;
+  return Math.max(longestWait + heldFor, expected) <= Math.max(PROMPT_WAIT, 3.5 * meanRun);
+}
+
+/** Whether a wait, in ms, is too long for a burst of jobs to explain. */
+export function isLongWait({ activity }: ObservedQueue, wait = activity.longestWait): boolean {
+  return wait >= Math.max(LONG_WAIT, 5 * (activity.meanRun ?? 0));
+}
+
+/**
+ * Rates the wait of the runnable jobs. It is only a note if the input doesn’t show how long they have waited.
+ * @param heldFor how much longer a limit will hold them back, in ms
+ */
+export function rateWait(queue: QueueFacts, heldFor = 0): Finding['severity'] {
+  // No quota lasts this long, so the duration is probably a timestamp.
+  if (heldFor > DAY) return 'problem';
+  if (!queue.activity) return heldFor >= VERY_LONG_WAIT ? 'warning' : 'note';
+  const { longestWait, trend, longestRun = 0 } = queue.activity;
+  const isDeep = queue.runnable >= Math.max(10, 3 * queue.keys.active.count);
+  if (trend === 'growing' && isDeep && longestWait >= Math.max(HARMFUL_WAIT, 10 * longestRun)) return 'problem';
+  if (trend === 'growing' && isDeep && longestWait >= PROMPT_WAIT) return 'warning';
+  const isLong = isLongWait({ ...queue, activity: queue.activity });
+  const isVeryLong = longestWait + heldFor >= Math.max(VERY_LONG_WAIT, 10 * longestRun);
+  return isVeryLong || (trend !== 'shrinking' && (isLong || heldFor >= HARMFUL_WAIT)) ? 'warning' : 'note';
+}
+
+/** Says how long jobs have waited, and whether that is getting better or worse. */
+export function describeBacklog(queue: QueueFacts): readonly (string | false)[] {
+  const { activity } = queue;
+  const flow = activity && queue.runnable > 0 && formatFlow({ ...queue, activity });
+  const trends = {
+    growing: ', and the backlog is growing',
+    shrinking: ', and few or none are arriving now',
+    steady: '',
+  };
+  return [describeLoad(queue), describeWait(queue), !!flow && `${flow}${trends[activity.trend ?? 'steady']}.`];
+}
+
+export function backlog(queue: ObservedQueue): Finding | undefined {
+  const { keys, runnable, ready, limiter, rateLimit, activity } = queue;
+  if (keys.active.count === 0 || isPrompt(queue)) return undefined;
+  const isMoving = activity.trend === 'shrinking' && Number.isFinite(activity.lastFinish);
+  return {
+    severity: rateWait(queue),
+    title:
+      ready === 0
+        ? 'Delayed jobs are overdue while the workers appear to be busy.'
+        : activity.trend === 'growing'
+          ? 'Jobs are arriving faster than the workers finish them.'
+          : isMoving
+            ? 'The workers are working through a backlog.'
+            : 'A backlog of jobs is waiting for busy workers.',
+    evidence: [
+      ...describeBacklog(queue),
+      describeOverdue(queue),
+      runnable > ready && 'A due job stays in `delayed` until a worker asks for its next job.',
+      describeLastStart(queue),
+      !!activity.meanRun && `Recent jobs took ${duration(activity.meanRun)} on average.`,
+      !!limiter && !rateLimit && 'The workers also have a rate limit, which holds jobs back whenever it is reached.',
+    ],
+    fix: `${activity.trend === 'growing' ? 'Raise' : 'Take another snapshot in a few minutes. If the backlog has grown, raise'} \`concurrency\` or add workers, after checking that the services which the handler calls can take the extra load.`,
+    lesson: LESSONS.backlog,
+  };
+}
