@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { Queue } from 'bullmq';
 import { LIMITS } from '#inspect/parse/limits.ts';
@@ -83,14 +83,23 @@ test('a link fills in the queue but not the server', async ({ page }) => {
   await expect(command(page)).not.toContainText('other.example');
 });
 
-test('every section that a diagnosis links to exists', () => {
-  const source = globSync('src/inspect/**/*.ts')
-    .map((file) => readFileSync(file, 'utf8'))
-    .join('');
-  const links = [...source.matchAll(/'(\/[\w/-]+\/)#([\w-]+)'/g)];
-  expect(links.length).toBeGreaterThan(0);
-  const broken = links.filter(([, path, id]) => !readFileSync(`dist${path}index.html`, 'utf8').includes(`id="${id}"`));
-  expect(broken.map(([link]) => link)).toEqual([]);
+test('a queue is only called healthy if every vital sign is fine', async ({ page }) => {
+  const signs = page.getByRole('list', { name: 'Vital signs' }).getByRole('listitem');
+  await press(page, 'Healthy queue');
+  await expect(headline(page)).toHaveText('The queue looks healthy.');
+  await expect(signs).toHaveText(Array(6).fill(/Fine\./));
+  expect(await copy(page, 'report')).toContain('- Jobs succeed: **fine**.');
+
+  await input(page).fill(`${await input(page).inputValue()}\nError: job stalled more than allowable limit`);
+  await expect(headline(page)).toContainText('stalled');
+  await expect(page.getByText('Healthy', { exact: true })).toHaveCount(0);
+
+  await input(page).fill(readFileSync('src/inspect/testing/snapshots/refused-writes.txt', 'utf8'));
+  await expect(headline(page)).toContainText('No known cause was found');
+  await expect(signs.filter({ hasText: 'Redis accepts writes' })).toContainText('Unknown.');
+
+  await press(page, 'Starved jobs');
+  await expect(signs.filter({ hasText: 'Jobs start promptly' })).toContainText(/Worrying\..*waited 11 min/);
 });
 
 test('both steps fit on a laptop’s first screen', async ({ page }) => {

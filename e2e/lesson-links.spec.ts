@@ -6,7 +6,7 @@ import { expect, test } from './fixtures.ts';
 
 const SOURCES = ['src/inspect/**/*.{ts,tsx}', 'src/lab/{ui,explain,notes}/**/*.{ts,tsx}'];
 /** A string literal that starts with a path, such as `'/r4/#anchor'`. */
-const PATH_LITERAL = /(['"`])(\/[a-z][^\s'"`]*)\1/g;
+const PATH_LITERAL = /(['"`])(\/(?!dev\/)[a-z][^\s'"`]*)\1/g;
 
 test('every lesson link in the inspector and the lab leads to a built page and anchor', async ({ request }) => {
   const links = globSync(SOURCES)

@@ -34,7 +34,9 @@ export function failing(queue: ObservedQueue): Finding | undefined {
     jobs.some(({ attempts: made = 0 }) => made >= 3);
   const isFrequent = hasFailures(finished, 3, 0.15) || hasFailures(finished.slice(0, 10), 5, 0.5);
   const isSuspect =
-    hasFailures(finished, finished.length < 5 ? 1 : 2, 0.1) ||
+    hasFailures(finished, 3, 0.1) ||
+    hasFailures(finished, 2, 0.15) ||
+    hasFailures(finished, 1, 0.25) ||
     hasFailures(finished.slice(0, 10), 3, 0) ||
     finished.startsWith('ff');
   const areAttemptsFailing = hasFailures(attempts.slice(0, 20), 5, 0.75);

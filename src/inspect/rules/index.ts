@@ -192,7 +192,10 @@ function conclude(queue: ObservedQueue, vitals: readonly Vital[], isContradicted
       id: 'healthy',
       severity: 'healthy',
       title: 'The queue looks healthy.',
-      evidence: ['All six vital signs are fine.', ...evidence],
+      evidence: [
+        ...evidence,
+        'A snapshot can’t show whether the handlers do the right thing, or whether the producers add every job that they should.',
+      ],
       lesson,
     };
   if (unconfirmed.length === 0) {

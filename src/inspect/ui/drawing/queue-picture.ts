@@ -53,7 +53,7 @@ const BARRIERS: Labels = {
   'no-worker': 'No worker',
   'no-recent-worker': 'No worker',
 };
-const ACTIVE_FAULTS: Labels = { 'no-lock': 'stalled', 'lock-not-renewed': 'frozen', 'long-running': 'hung' };
+const ACTIVE_FAULTS: Labels = { 'no-lock': 'stalled', 'lock-not-renewed': 'frozen', 'long-running': 'not finishing' };
 const DELAYED_FAULTS: Labels = Object.fromEntries(
   ['timestamp-as-delay', 'seconds-as-delay', 'far-ahead', 'no-date', 'never-due'].map((id) => [id, 'wrong due time']),
 );
