@@ -115,3 +115,12 @@ describe('scores in place of positions', () => {
     },
   );
 });
+
+test('does not take part of a computed bound for the bound', () => {
+  const { subjects } = diagnoseText(
+    "> await redis.zrangebyscore('bull:mail:delayed', 0, Date.now() * 4096)\n[ '7', '8' ]",
+  );
+  expect(subjects.flatMap(({ commands }) => commands)).toMatchObject([
+    { line: 'redis-cli ZRANGE bull:mail:delayed 0 9 WITHSCORES' },
+  ]);
+});

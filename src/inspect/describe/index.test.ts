@@ -62,6 +62,18 @@ describe('commands that ran at different moments', () => {
     ['overdue by a later clock', late + time, 'overdue', 'warning'],
     ['overdue and then finished', time + late + finished, 'moved-on', 'note'],
     ['overdue while paused', time + late + paused, 'paused', 'problem'],
+    [
+      'a paused Bull queue',
+      exchange('HGETALL bull:q:meta', []) + exchange('LLEN bull:q:paused', 40),
+      'paused',
+      'problem',
+    ],
+    [
+      'a limiter while nothing is active',
+      wait + exchange('LLEN bull:q:active', 0) + exchange('GET bull:q:limiter', '1'),
+      'no-worker',
+      'warning',
+    ],
     ['waiting and then active', wait + active, 'moved-on', 'note'],
     ['a list that has shrunk', wait + exchange('LLEN bull:q:wait', 1), 'counts', 'note'],
     ['a missing lock', active + noLock, 'no-lock', 'warning'],
@@ -89,4 +101,14 @@ test.each([
   expect(subjects.flatMap(({ commands }) => commands)).toMatchObject([
     { line: `redis-cli -h cache.example -n 2 --askpass ${command}` },
   ]);
+});
+
+test.each([
+  [NOW, 'timestamp-as-delay'],
+  [NOW * 1000, 'no-date'],
+  [NOW / 1000 + 61, 'seconds-as-delay'],
+  [86_400_000_000, 'far-ahead'],
+])('names the cause of a delay of %i in a job’s hash', (delay, id) => {
+  const { subjects } = diagnoseText(exchange('HGETALL bull:q:7', ['timestamp', String(NOW), 'delay', String(delay)]));
+  expect(subjects[0].diagnoses[0].id).toBe(id);
 });

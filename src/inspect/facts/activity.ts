@@ -86,16 +86,16 @@ function outcomesOf(starts: readonly Start[], history: string | undefined): stri
   const hasRetries = starts.some(
     ({ ended, job: { attempts = 0, finishedOn } }) => ended?.outcome === 'requeued' && attempts > (finishedOn ? 1 : 0),
   );
-  return (history ?? ends.map(({ outcome }) => outcome[0]).join('')).replaceAll(hasRetries ? /[^cfr]/g : /[^cf]/g, '');
+  return (history ?? ends.map(({ outcome }) => outcome[0]).join('')).replaceAll(hasRetries ? /[^cfrs]/g : /[^cf]/g, '');
 }
 
 /** Compares arrivals with starts. Growth must show in both halves of the history, so that one batch doesn’t count. */
 function trendOf(history: string, haveArrivalsStopped: boolean): Activity['trend'] {
-  const starts = Array.from(history.matchAll(/[ar]/g), ({ index }) => index + 1);
+  const starts = Array.from(history.matchAll(/[ars]/g), ({ index }) => index + 1);
   if (starts.length < 2) return haveArrivalsStopped ? 'shrinking' : undefined;
   const middle = starts[Math.floor(starts.length / 2) - 1];
   const [newer, older] = [history.slice(0, middle), history.slice(middle, starts.at(-1))].map(
-    (half) => tally(half, 'w') / tally(half, 'ar'),
+    (half) => tally(half, 'w') / tally(half, 'ars'),
   );
   if (newer! > 1.05 && older! > 1.05) return 'growing';
   return newer! < 0.75 ? 'shrinking' : 'steady';

@@ -1,3 +1,4 @@
+import { SCORES_PER_MS } from '#emq/scores.ts';
 import type { PasteClock } from '../model/collect-keys.ts';
 import { numberField } from '../model/job-fields.ts';
 import { listKey, type KeyListing } from '../model/key-listing.ts';
@@ -38,10 +39,13 @@ export function factsFromReplies(queue: PastedQueue, now: number, clock: PasteCl
     rateLimit: typeof max === 'string' ? { max: Number(max), duration: Number(meta('duration')) || undefined } : max,
     limiter: toLimiter(queue.part('limiter')),
     arrivals: Number(queue.part('pc')?.value) || undefined,
-    unlisted: queue.jobIds.flatMap((id) => {
+    unlisted: queue.jobIds.flatMap((id, index) => {
       const hash = queue.job(id)!;
       const isPending = hash.fields.size > 0 && !numberField(hash, 'processedOn') && !queue.locate(id);
-      return isPending ? [{ id, delay: numberField(hash, 'delay') }] : [];
+      const [timestamp, delay = 0] = [numberField(hash, 'timestamp'), numberField(hash, 'delay')];
+      const dueAt = (timestamp ?? now) + delay;
+      // The score is a guess, so it must not tie with another or make the job overdue.
+      return isPending && dueAt > now ? [{ id, timestamp, delay, score: dueAt * SCORES_PER_MS + index }] : [];
     }),
   };
 }
@@ -56,6 +60,7 @@ export function factsOfKey({ source, elements, meaning, queue }: KeyListing, clo
         id,
         score,
         missing: hash?.exists === false,
+        timestamp: hash && numberField(hash, 'timestamp'),
         delay: hash && numberField(hash, 'delay'),
         lockTtl: lock?.exists === false ? -2 : undefined,
         isUnconfirmed: [hash, lock].some((key) => key?.exists === false && key.readAt > source.listedAt),
@@ -73,8 +78,11 @@ export function factsOfKey({ source, elements, meaning, queue }: KeyListing, clo
 function findPause(queue: PastedQueue): QueueFacts['pause'] {
   if (queue.part('meta-paused')?.exists) return 'bull';
   const flag = queue.part('meta')?.field('paused');
-  if (flag !== undefined) return flag !== null && 'flag';
-  return queue.part('paused')?.exists ? 'list' : undefined;
+  if (typeof flag === 'string') return 'flag';
+  // Bull has no `meta` hash, so a missing flag only counts if the hash may exist.
+  const isFlagOff = flag === null && queue.part('meta')!.exists !== false;
+  if (!isFlagOff && queue.part('paused')?.exists) return 'list';
+  return flag === null ? false : undefined;
 }
 
 function toLimiter(key: PastedKey | undefined): QueueFacts['limiter'] {

@@ -107,7 +107,7 @@ export interface Activity extends Unknown<{
   readonly starts: readonly Start[];
   readonly lastStart: number;
   readonly lastFinish: number;
-  /** How recent attempts ended, newest first: completed, failed for good, or failed and will be retried. */
+  /** How recent attempts ended, newest first: `c`, `f`, and for a failure that was retried, `r` or `s`. */
   readonly outcomes: string;
   /** False if the outcomes come from stored jobs, which leaves out any that were removed. */
   readonly hasAllOutcomes: boolean;

@@ -26,7 +26,8 @@ export function parseInput(text: string): ParsedInput {
   const parsed = parseOutput(text);
   if (!code) return parsed;
   const hasData = code.mayBeData && parsed.paste.replies.some(({ content }) => content.kind !== 'unanswered');
-  const kept = code.isAlone && !hasData ? parseOutput('') : parsed;
+  const messages = { messages: extractMessages(code.withoutStrings).messages, server: {} };
+  const kept = code.isAlone && !hasData ? { ...parseOutput(''), messages } : parsed;
   const { replies, problems } = kept.paste;
   return { ...kept, paste: { ...kept.paste, problems: replies.length > 0 ? problems : [], code: code.text } };
 }

@@ -10,6 +10,7 @@ import { extractSnapshots } from './snapshot.ts';
 const raw = fixture.trim();
 const snapshot = parseSnapshot(raw);
 const target = { name: 'mail', prefix: 'bull' };
+const inPod = { ...target, connection: 'kubectl exec redis-0 -- redis-cli'.split(' ') };
 const echo = (prompt: string): string => `$ ${buildSnapshotCommand(target).replaceAll('\n', `\n${prompt}`)}`;
 
 test('a stored version 1 snapshot keeps every field and its diagnosis', () => {
@@ -77,6 +78,14 @@ test.each([
   ['a missing field', raw.replace('"hasMeta"', '"other"'), '`hasMeta`'],
   ['invalid JSON', raw.replace(',', ',,'), 'damaged'],
   ['the command alone', `${echo('')}\n$ `, 'without its output'],
+  ...(['EVAL', 'EVAL_RO'] as const).flatMap((command) => [
+    [`the kubectl ${command} command alone`, buildSnapshotCommand(inPod, command), 'without its output'],
+    ...(['cmd', 'powershell'] as const).map((shell) => [
+      `the kubectl ${command} command for ${shell} alone`,
+      buildSnapshotFileCommand(inPod, shell, command)!,
+      'without its output',
+    ]),
+  ]),
   ['the Windows command alone', buildSnapshotFileCommand(target, 'cmd')!, 'without its output'],
 ])('explains %s', (_, text, message) => {
   expect(extractSnapshots(text)).toMatchObject({

@@ -18,7 +18,7 @@ const SNAPSHOT_FIELD =
   /"(?:stalledCheckTtl|hasIdCounter|(?:priorities|schedulers)Truncated|bullPaused|limiterTtl|hasMarker)\\?":/;
 const SCRIPT_START = /-- ?queue-snapshot:/;
 const COMMAND_END =
-  /\{queueSnapshot ?= ?out\}(?:.{0,80}?' ?1.{0,500}?:meta'?|.{0,60}?"\)\))?|(--eval).{0,200}?queue-snapshot\.lua.{0,500}?:meta['"]?/g;
+  /\{queueSnapshot ?= ?out\}(?:.{0,80}?' ?[1|].{0,700}?:meta'?|.{0,60}?"\)\))?|(--eval.{0,200}?(?:queue-snapshot\.lua|\/dev\/stdin)|-X ?script).{0,500}?:meta['"]?(?: ?< ?queue-snapshot\.lua)?/g;
 const REPLY_START = /(?:> ){0,200}(?:\{ ?\\?"queueSnapshot|\(error\)|ERR |NOAUTH|NOPERM|Could not connect)/;
 /** Some shells print all their continuation prompts on the line of the reply. */
 const STACKED_PROMPTS = /^(?:[$#] )?(?:> ){2,200}/gm;

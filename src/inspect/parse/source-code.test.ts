@@ -19,7 +19,7 @@ test.each([
   "const ids = await redis.zrange('bull:mail:delayed', 0, -1)",
   "await flow.add({\n  name: 'a',\n  opts: { delay: 5000, timestamp: 1706648460000 },\n});",
   "worker.on('error', (error) => {\n  if (error.message.includes('Missing lock for job 1. moveToFinished')) return;\n});",
-  "// Fixes connect ECONNREFUSED 127.0.0.1:6379\nconst redis = new IORedis(url);\nthrow new Error('job stalled more than allowable limit');",
+  "const redis = new IORedis(url);\nthrow new Error('job stalled more than allowable limit');",
   "@Processor('mail')\nexport class Mail extends WorkerHost {\n  async process(job: Job<Data>): Promise<void> {}\n}",
   '    attempts: 3,\n  });\n  await worker.close();\n}',
   "const { Queue } = require('bullmq')\r\nconst queue = new Queue('mail')\r\n",
@@ -55,4 +55,11 @@ test('keeps the data in every fixture', () => {
     const answered = readPaste(text).replies.filter(({ content }) => content.kind !== 'unanswered');
     if (paste.code) expect(paste.replies).toEqual(expect.arrayContaining(answered));
   }
+});
+
+test.each([
+  "const worker = new Worker('mail', async (job) => {\n  await send(job.data);\n\njob stalled more than allowable limit",
+  "// Error: job stalled more than allowable limit\nconst worker = new Worker('mail', send);\nawait worker.run();",
+])('keeps an error that comes with code: %j', (text) => {
+  expect(parseInput(text)).toMatchObject({ messages: { messages: [{ id: 'stall-limit' }] }, paste: { code: text } });
 });

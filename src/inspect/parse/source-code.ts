@@ -2,6 +2,8 @@
 export interface SourceCode {
   /** Without any Markdown around it. */
   readonly text: string;
+  /** The paste without its string literals, in which an error message is not a report of that error. */
+  readonly withoutStrings: string;
   /** Whether the paste has nothing else, such as an error or the program’s output. */
   readonly isAlone: boolean;
   /** Whether it only has literals and one-line calls, which can be a way to show data. */
@@ -27,13 +29,13 @@ const STATEMENT =
   /^(?:(?:import|export|const|let|var|await|async|return|throw|function|class|interface|enum|type|declare|new|private|public|protected|static) [^ ]|(?:if|for|while|switch|catch) ?(?:await )?\(|(?:try|else|do|finally)\b.*\{|@?[\w$.?]+(?:<.*>)?\(|[\w$.]+ [-+|?]*= |\((?:async|\(|function)|[)\]}.?:|&]|""(?:;|$)(?<=;)|(?:break|continue|return);|\w+(?:\+\+|--))/;
 const DATA = /^(?:(?:const|let|var) \w+ = [[{]|(?:await )?\w+\.\w+\(.*\);?$)/;
 
+const isComment = (token: string): boolean => /^[/#]/.test(token);
+
 /** Returns undefined for anything else, including stack traces, logs and REPL sessions that quote code. */
 export function findSourceCode(paste: string): SourceCode | undefined {
   const head = paste.slice(0, MAX_LENGTH).replaceAll('\r', '').trimEnd();
-  const lines = head
-    .replaceAll(/^```.*/gm, '')
-    .replace(STRING_OR_COMMENT, (found) => (/^[/#]/.test(found) ? '' : '""'))
-    .split('\n');
+  const unfenced = head.replaceAll(/^```.*/gm, '');
+  const lines = unfenced.replace(STRING_OR_COMMENT, (found) => (isComment(found) ? '' : '""')).split('\n');
   const count = { code: 0, other: 0 };
   let [isCode, isJavaScript, mayBeData] = [false, false, true];
   let [depth, indent] = [0, Infinity];
@@ -59,6 +61,7 @@ export function findSourceCode(paste: string): SourceCode | undefined {
   const endsInComment = /^\s*\/\/|\*\/$/.test(head.slice(head.lastIndexOf('\n') + 1));
   return {
     text: blocks.length > 0 ? blocks.join('\n') : paste,
+    withoutStrings: unfenced.replace(STRING_OR_COMMENT, (found) => (isComment(found) ? found : '""')),
     isAlone: count.other === 0 && !endsInComment && paste.length <= MAX_LENGTH,
     mayBeData,
   };

@@ -7,7 +7,7 @@ import { describeLastStart, jobsAre, names } from './phrases.ts';
 
 /** Whether at least `count` of the outcomes are failures, and they make up at least `share` of them. */
 function hasFailures(outcomes: string, count: number, share: number): boolean {
-  const failures = tally(outcomes, 'fr');
+  const failures = tally(outcomes, 'frs');
   return failures >= count && failures >= share * outcomes.length;
 }
 
@@ -22,7 +22,7 @@ export function currentOutcomes({ activity: { outcomes } }: ObservedQueue): stri
 export function failing(queue: ObservedQueue): Finding | undefined {
   const { now, keys, activity } = queue;
   const attempts = currentOutcomes(queue);
-  const finished = attempts.replaceAll('r', '');
+  const finished = attempts.replaceAll(/[rs]/g, '');
   const failedStarts = activity.starts.filter(({ ended }) => ended && ended.outcome !== 'completed');
   const jobs = failedStarts.map(({ job }) => job);
 
@@ -40,7 +40,12 @@ export function failing(queue: ObservedQueue): Finding | undefined {
     hasFailures(finished.slice(0, 10), 3, 0) ||
     finished.startsWith('ff');
   const areAttemptsFailing = hasFailures(attempts.slice(0, 20), 5, 0.75);
-  const areRetriesCommon = hasFailures(attempts.slice(0, 40), 3, 0.4) || hasFailures(attempts.slice(0, 10), 6, 0);
+  // Retries that go on to succeed do little harm, so it takes more of them to raise a doubt.
+  const unresolved = attempts.replaceAll('s', '');
+  const areRetriesCommon =
+    hasFailures(unresolved, 5, 0.15) ||
+    hasFailures(unresolved.slice(0, 20), 5, 0) ||
+    hasFailures(attempts.slice(0, 40), 3, 0.4);
   if (!isWidespread && !isFrequent && !isSuspect && !areAttemptsFailing && !areRetriesCommon) return undefined;
 
   // Stored jobs overstate the share of failures if successful ones are removed.
@@ -49,7 +54,7 @@ export function failing(queue: ObservedQueue): Finding | undefined {
   const isWarning = (isReliable && isFrequent) || (areAttemptsFailing && (isReliable || attempts.includes('r')));
   const isAboutJobs = isWidespread || isFrequent || (isSuspect && !areAttemptsFailing);
   const sample = isAboutJobs ? worstWindow(finished) : worstWindow(attempts);
-  const summary = `${tally(sample, 'fr')} of the last ${sample.length} ${isAboutJobs ? 'jobs' : 'attempts'}${isReliable ? '' : ' on record'} failed`;
+  const summary = `${tally(sample, 'frs')} of the last ${sample.length} ${isAboutJobs ? 'jobs' : 'attempts'}${isReliable ? '' : ' on record'} failed`;
   return {
     severity: isProblem ? 'problem' : isWarning ? 'warning' : 'note',
     title: sample.length === 1 ? 'The only recent job has failed.' : `${summary}.`,
@@ -82,5 +87,5 @@ function worstWindow(outcomes: string): string {
 }
 
 function failureShare(outcomes: string): number {
-  return tally(outcomes, 'fr') / outcomes.length;
+  return tally(outcomes, 'frs') / outcomes.length;
 }

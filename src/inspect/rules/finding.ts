@@ -10,16 +10,25 @@ export interface Finding extends Omit<Diagnosis, 'id' | 'evidence' | 'jobIds'> {
   readonly jobs?: readonly Job[];
   /** Replaces the value of the vital sign that the rule concerns. */
   readonly value?: string;
+  /** Replaces the rule’s list of consequences. */
+  readonly explains?: readonly string[];
 }
 
 export type NamedFinding = Finding & { readonly id: string };
 
 const MAX_JOB_IDS = 50;
 
-export function toDiagnosis({ evidence, jobs, ...finding }: NamedFinding): Diagnosis {
+export function toDiagnosis(finding: NamedFinding): Diagnosis {
+  const { id, severity, title, fix, lesson, isAside = false, jobs } = finding;
+  const evidence = finding.evidence.filter((sentence) => sentence !== false);
   return {
-    ...finding,
-    evidence: evidence.filter((sentence) => sentence !== false),
-    jobIds: jobs?.slice(0, MAX_JOB_IDS).map(({ id }) => id),
+    id,
+    severity,
+    title,
+    evidence,
+    fix,
+    lesson,
+    isAside,
+    jobIds: jobs?.slice(0, MAX_JOB_IDS).map((job) => job.id),
   };
 }

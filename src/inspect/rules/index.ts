@@ -137,7 +137,9 @@ export function assess(facts: AnyFacts, isContradicted = false): Assessment {
       const finding = { id: rule.id, ...found };
       findings.push(finding);
       const isExplained = matches.some(
-        (cause) => cause.rule.explains?.includes(finding.id) && bySeverity(cause.finding, finding) <= 0,
+        (cause) =>
+          (cause.finding.explains ?? cause.rule.explains)?.includes(finding.id) &&
+          bySeverity(cause.finding, finding) <= 0,
       );
       if (!isExplained) matches.push({ rule, finding });
     }

@@ -40,7 +40,7 @@ export function missingHash(queue: QueueFacts): Finding | undefined {
 export function duplicateAdds({ now, activity: { history = '', duplicate } }: ObservedQueue): Finding | undefined {
   const adds = history.replaceAll(/[^nd]/g, '');
   const [streak, ignored] = [/^d*/.exec(adds)![0].length, tally(adds, 'd')];
-  const isCommon = ignored >= adds.length / 4;
+  const isCommon = ignored > 0 && ignored >= adds.length / 4;
   if (!duplicate || (streak < 2 && !isCommon)) return undefined;
   // Reusing the id of a job that has yet to run is a usual way to deduplicate.
   const { id, finishedOn = Infinity, missing, timestamp } = duplicate.job;
@@ -66,7 +66,7 @@ export function waitingChildren({ now, keys, runnable }: ObservedQueue): Finding
   const [oldest] = parents;
   if (!oldest) return undefined;
   const blocked = parents.filter(({ failedChildren }) => failedChildren);
-  const waited = now - oldest.score!;
+  const waited = now - (oldest.score ?? now);
   // Older snapshots don’t look at the children, so any failure since the parent was added may be one of them.
   const mayBeBlocked =
     oldest.failedChildren === undefined &&
@@ -80,8 +80,6 @@ export function waitingChildren({ now, keys, runnable }: ObservedQueue): Finding
         ? 'Parent jobs are blocked by failed children.'
         : 'Parent jobs are waiting for their children.',
     value: `A parent has waited ${duration(waited)} for its children`,
-    // Children that are running in this queue explain the wait.
-    isAside: !isIdle && !mayBeBlocked && oldest.failedChildren === 0,
     jobs: blocked,
     evidence: [
       `${jobsAre(count)} in \`waiting-children\`. Job ${jobCode(oldest.id)} has been there for ${duration(waited)}.`,

@@ -57,15 +57,16 @@ afterEach(async () => {
 
 const changeDelay = async (delay: unknown) => (await queue.getJob('later')).changeDelay(delay);
 
+async function failSave(): Promise<void> {
+  // Redis can't replace a directory with its dump file.
+  mkdirSync(join(dirname(real.socketPath), 'dump.rdb'));
+  await real.call('CONFIG', 'SET', 'save', '3600 1');
+  await call('BGSAVE');
+  await expect.poll(() => call('INFO persistence'), { timeout: 20_000 }).toContain('rdb_last_bgsave_status:err');
+}
+
 const FAULTS: Record<string, () => Promise<unknown>> = {
-  'save-failed': async () => {
-    // Redis can't replace a directory with its dump file.
-    mkdirSync(join(dirname(real.socketPath), 'dump.rdb'));
-    await real.call('CONFIG', 'SET', 'save', '3600 1');
-    await call('BGSAVE');
-    await expect.poll(() => call('INFO persistence'), { timeout: 20_000 }).toContain('rdb_last_bgsave_status:err');
-    await expectRefusal('MISCONF');
-  },
+  'save-failed': () => failSave().then(() => expectRefusal('MISCONF')),
   'too-few-replicas': () => call('CONFIG SET min-replicas-to-write 1').then(() => expectRefusal('NOREPLICAS')),
   'out-of-memory': () => call('CONFIG SET maxmemory 500kb').then(() => expectRefusal('OOM')),
   // Nothing listens on port 0, so the server becomes a replica without connecting anywhere.
@@ -111,6 +112,15 @@ test.each(Object.keys(FAULTS))('a snapshot finds %s, and everything else that co
   await expect
     .poll(async () => alarmsIn(await snapshotText()), { timeout: 20_000 })
     .toEqual(expect.arrayContaining(pasted));
+});
+
+test('a failed save that stops no writes doesn’t hide a missing worker', async () => {
+  await call('CONFIG SET stop-writes-on-bgsave-error no');
+  await failSave();
+  await FAULTS['no-worker']();
+  await expect
+    .poll(async () => alarmsIn(await snapshotText()), { timeout: 20_000 })
+    .toEqual(expect.arrayContaining(['save-failed', 'no-worker']));
 });
 
 test('refused writes become a note once their cause has gone', async () => {

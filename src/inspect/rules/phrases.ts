@@ -41,7 +41,7 @@ export function describeWait({ runnable, activity }: QueueFacts): string | false
 /** `104 jobs arrived and 50 started in 2 min`, or undefined if the snapshot doesn’t count them. */
 export function formatFlow({ now, activity: { history, events } }: ObservedQueue): string | undefined {
   if (!history || events.oldest === undefined) return undefined;
-  return `${quantity(tally(history, 'w'), 'job')} arrived and ${tally(history, 'ar')} started in the last ${duration(now - events.oldest)}`;
+  return `${quantity(tally(history, 'w'), 'job')} arrived and ${tally(history, 'ars')} started in the last ${duration(now - events.oldest)}`;
 }
 
 export function describeOverdue({ now, keys, ready, runnable }: QueueFacts): string | false {

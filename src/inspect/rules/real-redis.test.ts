@@ -308,6 +308,35 @@ describe('jobs', () => {
   });
 });
 
+describe('parents whose children are in another queue', () => {
+  async function addParents(count: number, opts: JobsOptions = {}): Promise<void> {
+    const flows = new FlowProducer(real.queueOptions);
+    for (let i = 0; i < count; i++)
+      await flows.add({ name: 'parent', queueName: 'mail', opts, children: [{ name: 'child', queueName: 'parts' }] });
+    await flows.close();
+    await add(2);
+    await work();
+    await until(({ keys }) => keys.completed.count === 2);
+  }
+
+  test('cast doubt on a busy queue once they have waited long', async () => {
+    await addParents(2, ago(DAY));
+    expect(await diagnose()).toEqual(['note: waiting-children']);
+  });
+
+  test('are found blocked at the far end of the set too', async () => {
+    await addParents(12);
+    expect(await diagnose()).toEqual(['healthy: healthy']);
+    const parts = new Worker('parts', null, real.queueOptions);
+    workers.push(parts);
+    for (let i = 0; i < 12; i++) {
+      const child = await parts.getNextJob('token');
+      if (i >= 6) await child.moveToFailed(new Error('refused'), 'token', false);
+    }
+    expect(await diagnose()).toEqual(['warning: waiting-children']);
+  });
+});
+
 describe('Bull and older BullMQ', () => {
   /** Renames the counters as those versions store them. */
   async function useOldNames(id: string): Promise<void> {

@@ -47,7 +47,8 @@ export function checkScores(facts: KeyFacts, { now, scope, noun = 'job', arrival
       isAside: true,
       title: `${subject}${doubt ? 'may be overdue' : check.predicate[isPlural ? 1 : 0]}.`,
       jobs,
-      ...(dueAt > now && { value: dueAt < Infinity ? `A job ${due}` : 'A job is never due' }),
+      ...(id !== 'overdue' &&
+        dueAt > -Infinity && { value: id === 'never-due' ? 'A job is never due' : `A job ${due}` }),
       evidence: [
         check.severity !== 'note' &&
           id !== 'two-kinds' &&

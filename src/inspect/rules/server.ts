@@ -15,6 +15,7 @@ type ServerRule = (server: Server, queue?: QueueFacts) => NamedFinding | undefin
 
 const NEARLY_FULL = 0.9;
 const FULL = 0.99;
+const CLIENT_BUFFERS = 2 * 2 ** 20;
 /** Well above the 10 seconds for which a worker can block by default. */
 const LONG_BLOCK = MINUTE;
 const RECENT_START = 10 * MINUTE;
@@ -25,11 +26,15 @@ function fromTable(id: MessageId, finding: Partial<Finding> & Pick<Finding, 'evi
   return { severity, title, fix, lesson, ...finding, id };
 }
 
+function hasRecentWrite(queue: QueueFacts | undefined): boolean {
+  return !!queue && queue.now - (queue.activity?.events.newest ?? 0) < RECENT_WRITE;
+}
+
 const memoryFull: ServerRule = (server) => {
   const use = memoryUse(server) ?? 0;
   if (use < NEARLY_FULL) return undefined;
   // Usage drops below the limit again when a refused client’s buffers are freed.
-  const isFull = use >= FULL || !!server.errorstat_OOM;
+  const isFull = use >= FULL || (!!server.errorstat_OOM && (1 - use) * server.maxmemory! < CLIENT_BUFFERS);
   return fromTable('out-of-memory', {
     severity: isFull ? 'problem' : 'warning',
     title: `Redis ${isFull ? 'has reached' : 'is close to'} its memory limit.`,
@@ -44,12 +49,21 @@ const memoryFull: ServerRule = (server) => {
   });
 };
 
-const saveFailed: ServerRule = ({ rdb_last_bgsave_status: snapshot, aof_last_write_status: log }) => {
+const saveFailed: ServerRule = (server, queue) => {
+  const { rdb_last_bgsave_status: snapshot, aof_last_write_status: log, errorstat_MISCONF: refused } = server;
   if (snapshot !== 'err' && log !== 'err') return undefined;
   const what = log === 'err' ? 'write to the append-only file' : 'background save';
+  const mayBeWriting = !refused && hasRecentWrite(queue);
   return fromTable('save-failed', {
+    severity: mayBeWriting ? 'warning' : 'problem',
     value: `The last ${what} failed`,
-    evidence: [`The last ${what} failed. By default, Redis then refuses writes.`],
+    evidence: [
+      `The last ${what} failed. By default, Redis then refuses writes.`,
+      mayBeWriting &&
+        'None has been refused yet. If `stop-writes-on-bgsave-error` is off, a restart will lose everything since the last successful save.',
+    ],
+    // A running worker would have had a write refused.
+    ...(!refused && { explains: [] }),
   });
 };
 
@@ -129,9 +143,7 @@ export const WRITE_RULES: readonly ServerRule[] = [
     'too-few-replicas',
     'because too few replicas were available',
     ({ role, min_slaves_good_slaves: available }, queue) =>
-      available === undefined
-        ? role !== undefined
-        : available > 0 && !!queue && queue.now - (queue.activity?.events.newest ?? 0) < RECENT_WRITE,
+      available === undefined ? role !== undefined : available > 0 && hasRecentWrite(queue),
   ),
 ];
 

@@ -88,7 +88,7 @@ const measureWaits = ofRecentWork((queue) => {
 
 const measureSuccess = ofRecentWork((queue) => {
   const { hasAllOutcomes, events } = queue.activity;
-  const finished = currentOutcomes(queue).replaceAll('r', '');
+  const finished = currentOutcomes(queue).replaceAll(/[rs]/g, '');
   if (finished.length === 0) return ['unknown', 'No job has finished recently'];
   const value =
     finished === 'c' ? 'The last job succeeded' : `${tally(finished, 'c')} of the last ${finished.length} succeeded`;
@@ -104,7 +104,7 @@ const measureThroughput = ofRecentWork((queue) => {
   if (queue.runnable <= Math.max(3, queue.keys.active.count) && isPrompt(queue)) return ['fine', flow];
   if (trend === 'growing') return [isLongWait(queue) ? 'worrying' : 'unknown', flow];
   const isMoving = trend !== undefined && queue.activity.stuckFor < MINUTE;
-  return [isMoving && (trend === 'shrinking' || queue.runnable <= tally(history, 'ar')) ? 'fine' : 'unknown', flow];
+  return [isMoving && (trend === 'shrinking' || queue.runnable <= tally(history, 'ars')) ? 'fine' : 'unknown', flow];
 });
 
 const measureDueTimes: Measure = ({ queue }) => {

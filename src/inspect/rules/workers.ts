@@ -75,10 +75,10 @@ function rateInactivity(queue: QueueFacts): Finding['severity'] | undefined {
   const { keys, ready, runnable, limiter, activity } = queue;
   const isBlocked = Object.values(findBlockers(queue)).includes(true);
   if (runnable === 0 || !keys.active.isExact || keys.active.count > 0 || isBlocked) return undefined;
-  const mayBeLimited = !!limiter && !queue.rateLimit;
-  if (!activity) return mayBeLimited ? undefined : 'warning';
+  if (!activity) return 'warning';
   const { hasRecentWorker, hasStalledCheck, hasMarker, isBull, stuckFor } = activity;
-  if (mayBeLimited) return hasRecentWorker ? undefined : 'warning';
+  // The workers may be obeying a rate limit of their own.
+  if (limiter && !queue.rateLimit) return hasRecentWorker ? undefined : 'warning';
   if (!hasRecentWorker && (ready > 0 || stuckFor >= REACTION_TIME)) return 'problem';
   if (stuckFor > LONGEST_BLOCK + REACTION_TIME) return 'problem';
   if (stuckFor >= REACTION_TIME) return hasStalledCheck ? 'warning' : 'problem';

@@ -46,7 +46,7 @@ const job = v.object({
   failedChildren: optionalNumber,
 });
 
-/** `last` samples the far end of a truncated `wait`, `delayed` or `prioritized`. */
+/** `last` samples the far end of a truncated `wait`, `delayed`, `prioritized` or `waiting-children`. */
 const key = v.object({ count, jobs: luaArray(job), truncated: v.boolean(), last: v.optional(luaArray(job)) });
 
 const currentSchema = v.object({
@@ -111,10 +111,11 @@ const currentSchema = v.object({
     truncated: v.boolean(),
   }),
   /**
-   * A letter for each sampled event, newest first: `n`ew job, `d`uplicate, `w`aiting, `a`ctive, active and later
-   * `r`equeued, `c`ompleted, `f`ailed, delayed and later `p`romoted, or promoted over 5 seconds `e`arly.
+   * A letter for each sampled event, newest first: `n`ew job, `d`uplicate, `w`aiting, `c`ompleted or `f`ailed. A start
+   * is `a`, or `r` if the job was then requeued, or `s` if it was requeued but has since succeeded. A delay is `p` if
+   * the job was later promoted, or `e` if that happened more than 5 seconds early.
    */
-  history: v.optional(v.pipe(v.string(), v.regex(/^[ndwarcfpe]{0,1000}$/))),
+  history: v.optional(v.pipe(v.string(), v.regex(/^[ndwcfarspe]{0,1000}$/))),
   /** The latest add that was ignored, and the job that already had its id. */
   duplicate: v.optional(v.object({ at: number, job })),
   /** The latest `active` events, newest first. */

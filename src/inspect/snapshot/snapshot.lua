@@ -30,7 +30,7 @@ local function readJob(id, score)
   job.atm, job.stc = job.atm or old.attemptsMade, job.stc or old.stalledCounter
   local options = read("HGET", id, "opts") or ""
   job.id, job.score = id, score
-  job.delay = number(options:gsub("backoff.:%b{}", ""), "%pdelay.:([1-9][%d.e+]*)")
+  job.delay = number(options:gsub("backoff.:%b{}", ""), "[{,].delay.:([1-9][%d.e+]*)")
   job.queuedAt = queuedAt[id]
   job.missing = not exists(id) or nil
   job.isParent = exists(id .. ":processed") or nil
@@ -66,14 +66,14 @@ out.dueCount = out.now and countBelow("delayed", (out.now + 1) * 4096)
 
 -- The latest events, newest first: those of 100 finished jobs, but at most 1,000 or about 250 kB
 local LETTERS = {added = "n", duplicated = "d", waiting = "w", active = "a", completed = "c", failed = "f"}
-local events, starts, history, ended, nextStart = {}, {}, {}, {}, nil
+local events, starts, history, ended, succeeded, nextStart = {}, {}, {}, {}, {}, nil
 local finished, runs, totalRun = 0, 0, 0
 local function noteEvent(name, id, at, dueAt)
   local letter = LETTERS[name]
   events.newest, events.oldest = events.newest or at, at
   if name == "active" then
     local outcome = ended[id] and ended[id].outcome
-    if outcome == "requeued" then letter = "r" end
+    if outcome == "requeued" then letter = succeeded[id] and "s" or "r" end
     if outcome == "completed" then
       runs, totalRun = runs + 1, totalRun + ended[id].at - at
       events.meanRun = math.floor(totalRun / runs)
@@ -87,6 +87,7 @@ local function noteEvent(name, id, at, dueAt)
     promotedAt[id] = name == "waiting" and at or nil
   elseif name == "completed" or name == "failed" then
     events[name], ended[id], finished = events[name] or at, {at = at, outcome = name}, finished + 1
+    succeeded[id] = name == "completed"
   elseif name == "progress" then
     progressAt[id] = progressAt[id] or at
   elseif name == "duplicated" and id:find("^repeat:") then
@@ -146,19 +147,22 @@ end
 
 for _, key in ipairs({"prioritized", "delayed", "waiting-children", "completed", "failed"}) do
   local count = read("ZCARD", key) or 0
-  local jobs = readSet((key == "completed" or key == "failed") and "ZREVRANGE" or "ZRANGE", key, 0, 4)
-  local last = count > 5 and (key == "delayed" or key == "prioritized") and readSet("ZRANGE", key, -3, -1)
+  local isFinished = key == "completed" or key == "failed"
+  local jobs = readSet(isFinished and "ZREVRANGE" or "ZRANGE", key, 0, 4)
+  local last = count > 5 and not isFinished and readSet("ZRANGE", key, -3, -1)
   out.keys[key] = {count = count, jobs = jobs, truncated = count > #jobs, last = last or nil}
 end
 
 -- A child that has finished but is still a dependency has failed. Its queue may not be readable.
-for _, parent in ipairs(out.keys["waiting-children"].jobs) do
-  parent.failedChildren = 0
-  for _, child in ipairs(read("SRANDMEMBER", parent.id .. ":dependencies", 10) or {}) do
-    if redis.pcall("HEXISTS", child, "finishedOn") == 1 then
-      parent.failedChildren = parent.failedChildren + 1
-    end
+local function countFailedChildren(id)
+  local count = 0
+  for _, child in ipairs(read("SRANDMEMBER", id .. ":dependencies", 10) or {}) do
+    if redis.pcall("HEXISTS", child, "finishedOn") == 1 then count = count + 1 end
   end
+  return count
+end
+for _, parents in ipairs({out.keys["waiting-children"].jobs, out.keys["waiting-children"].last}) do
+  for _, parent in ipairs(parents) do parent.failedChildren = countFailedChildren(parent.id) end
 end
 
 -- The oldest job of each priority, least urgent first

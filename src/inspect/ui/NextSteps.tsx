@@ -23,6 +23,7 @@ export function NextSteps({
   const needsSnapshot = !hasData || subjects.some(({ kind, snapshot }) => kind === 'bullmq' && !snapshot);
   return (
     <>
+      {code && <OpenInLab source={code} />}
       {commands.size > 0 && (
         <section>
           <h3>What to run next</h3>

@@ -6,8 +6,9 @@ const CALL = /[\w)\]](?:\.|->|::)(\w+)!?\((.*)$/;
 const REQUEST = /\bcurl\b.*?(?:https?:\/\/[^/\s]+\/(\w+\/[^\s"'?]+)|\[([^\]]+)\])/;
 /** Matches arguments that start with a literal key. */
 const LITERAL_KEY = /^\s*(?:\w+=)?\[?[bfru]?["'`]/i;
+/** A string, or a number that isn’t part of an expression such as `Date.now() * 4096`. */
 const ARGUMENT =
-  /"([^"\\]*(?:\\.[^"\\]*)*)"|'([^'\\]*(?:\\.[^'\\]*)*)'|`([^`]*)`|(?<![\w.])([+-]?(?:\d+(?:\.\d+)?|inf))(?![\w.])/g;
+  /"([^"\\]*(?:\\.[^"\\]*)*)"|'([^'\\]*(?:\\.[^'\\]*)*)'|`([^`]*)`|(?<![\w.]|[*/] ?|[\w)] [+-] )([+-]?(?:\d+(?:\.\d+)?|inf))(?![\w.]| ?[*/])/g;
 /** The options of ZRANGE, as clients spell them in named arguments. */
 const RANGE_OPTIONS = Object.entries({
   BYSCORE: /\bby_?score\W+true|\bby\W+score\b/i,

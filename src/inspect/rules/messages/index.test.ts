@@ -30,6 +30,7 @@ test.each([
   ['used_memory:100\nmaxmemory:0', 'note server-info'],
   ['errorstat_OOM:count=3', 'warning out-of-memory'],
   ['used_memory:10\nmaxmemory:100\nerrorstat_OOM:count=3', 'note server-info, note out-of-memory'],
+  ['used_memory:910000000\nmaxmemory:1000000000\nerrorstat_OOM:count=1', 'warning out-of-memory'],
   ['role:master\nmin_slaves_good_slaves:0', 'problem too-few-replicas'],
   ['role:master\nmin_slaves_good_slaves:1\nerrorstat_NOREPLICAS:count=3', 'warning too-few-replicas'],
   ['role:slave\nmaster_link_status:down', 'problem replica'],

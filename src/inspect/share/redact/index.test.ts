@@ -96,6 +96,7 @@ test.each([
   ['shop:mail:prioritized', 'shop:mail:prioritized'],
   ['user:ada:active', 'prefix-1:queue-1:active'],
   ['bull:customer-4711:wait', 'bull:queue-1:wait'],
+  ['bull:mail:7:dependencies', 'bull:key-1:key-2:dependencies'],
   ['bull:mail:ada:failed', 'bull:prefix-1:queue-1:failed'],
 ])('shares the key %s as %s', async (key, expected) => {
   expect(await shareText(exchange(`ZCARD ${key}`, 1), 'paste', true)).toContain(` ${expected}\n`);

@@ -117,7 +117,8 @@ export class KeyRedactor {
   }
 
   #segment(segment: string, system: string | undefined): string {
-    if (isPart(segment) || DEFAULT_PREFIX.test(segment) || SYSTEM_WORDS.has(segment)) return segment;
+    if (isPart(segment) || DEFAULT_PREFIX.test(segment) || SYSTEM_WORDS.has(segment) || JOB_SUFFIX.test(`:${segment}`))
+      return segment;
     if (!system) return this.#aliasSegment(segment);
     if (system === 'Celery' && /^\d$/.test(segment)) return segment;
     if (system === 'Sidekiq' && /sidekiq/i.test(segment)) return `sidekiq-${this.#aliasSegment(segment)}`;

@@ -38,10 +38,16 @@ export const CLI = {
     lesson: LESSONS.inspector,
   },
   'eval-ro-unknown': {
-    patterns: ["ERR unknown command 'EVAL_RO'", "unknown command 'EVAL_RO'", "Command is not available: 'EVAL_RO'"],
+    patterns: [
+      "ERR unknown command 'EVAL_RO'",
+      "unknown command 'EVAL_RO'",
+      "Command is not available: 'EVAL_RO'",
+      "Unrecognized option or bad number of args for: '-X'",
+    ],
     severity: 'problem',
     title: 'This server doesn’t have the `EVAL_RO` command.',
-    cause: '`EVAL_RO` was added in Redis 7.0, and some hosted services leave it out.',
+    cause:
+      '`EVAL_RO` and redis-cli’s `-X` option were added in Redis 7.0, and some hosted services leave `EVAL_RO` out.',
     fix: 'Choose “Redis 6.2” in the form and run the new command, which sends the same read-only script with `EVAL`.',
     lesson: LESSONS.inspector,
   },
