@@ -34,10 +34,11 @@ export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (jo
   return {
     events,
     history,
+    recent: snapshot.recent,
     starts,
     lastStart,
     lastFinish,
-    outcomes: outcomesOf(starts, hasAllOutcomes ? history : undefined),
+    outcomes: outcomesOf(starts, keys.delayed.jobs, hasAllOutcomes ? history : undefined),
     hasAllOutcomes,
     trend: history === undefined ? undefined : trendOf(history, now - latest(readyTimes) > longestWait / 2),
     longestRun: max([events.longestRun, ...runs], (run) => run),
@@ -80,11 +81,12 @@ function storedStarts({ keys }: QueueFacts, events: Snapshot['events']): Start[]
     .toSorted((a, b) => b.at - a.at);
 }
 
-function outcomesOf(starts: readonly Start[], history: string | undefined): string {
+function outcomesOf(starts: readonly Start[], delayed: readonly Job[], history: string | undefined): string {
   const ends = starts.flatMap(({ ended }) => ended ?? []).toSorted((a, b) => b.at - a.at);
-  // Postponing a job emits the same events as a retry, but doesn’t count as an attempt.
-  const hasRetries = starts.some(
-    ({ ended, job: { attempts = 0, finishedOn } }) => ended?.outcome === 'requeued' && attempts > (finishedOn ? 1 : 0),
+  // Postponing a job emits the same events as a retry, but doesn’t count as an attempt. A stall does in BullMQ 4.
+  const requeued = starts.filter(({ ended }) => ended?.outcome === 'requeued').map(({ job }) => job);
+  const hasRetries = (requeued.length > 0 ? requeued : delayed).some(
+    ({ attempts = 0, stalls = 0, finishedOn }) => attempts - stalls > (finishedOn ? 1 : 0),
   );
   return (history ?? ends.map(({ outcome }) => outcome[0]).join('')).replaceAll(hasRetries ? /[^cfrs]/g : /[^cf]/g, '');
 }

@@ -112,6 +112,7 @@ function toScheduler(
   return {
     id: toBytes(id),
     score: toScore(score),
+    every,
     hasNextJob: !isLost,
     hasEnded: (ic ?? 0) >= limit || (endDate ?? Infinity) <= now,
     // Legacy entries don’t store their limit, and a cron pattern may have no run left before its end date.

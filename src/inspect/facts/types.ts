@@ -39,7 +39,7 @@ export interface Job extends Unknown<{
 }
 
 export interface Scheduler
-  extends Job, Pick<KeyFacts, 'clockDoubt'>, Unknown<{ hasNextJob: boolean; leftoverKey: string }> {
+  extends Job, Pick<KeyFacts, 'clockDoubt'>, Unknown<{ hasNextJob: boolean; every: number; leftoverKey: string }> {
   readonly hasEnded: boolean;
   /** The input can’t tell a lost job from the normal end of the schedule. */
   readonly mayHaveEnded: boolean;
@@ -100,6 +100,7 @@ export interface Activity extends Unknown<{
   /** The longest and the mean duration of recent successful attempts. */
   longestRun: number;
   meanRun: number;
+  recent: NonNullable<Snapshot['recent']>;
   duplicate: { readonly at: number; readonly job: Job };
 }> {
   readonly events: Snapshot['events'];

@@ -6,7 +6,16 @@ import type { Job, ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
 import { jobCode } from '../phrases.ts';
 import type { Finding } from './finding.ts';
-import { CONFIRM, describeLoad, describeStalledCheck, describeWait, duration, jobsAre, names } from './phrases.ts';
+import {
+  CONFIRM,
+  describeLoad,
+  describeStalledCheck,
+  describeWait,
+  duration,
+  examples,
+  jobsAre,
+  names,
+} from './phrases.ts';
 import { HARMFUL_WAIT, LONG_WAIT, PROMPT_WAIT, REACTION_TIME } from './waiting.ts';
 
 const DEFAULT_LOCK = 30 * SECOND;
@@ -102,7 +111,7 @@ export function longRunning(queue: ObservedQueue): Finding | undefined {
   return {
     severity: isHarmful ? 'problem' : isLikely ? 'warning' : 'note',
     title: `${subject} ${names(jobs)} ${verb} been active for a long time${isLikely ? ' and may be hung' : ''}.`,
-    value: `${jobsAre(jobs.length)} still active after ${duration(now - latest(jobs.map(startOf)))}`,
+    value: `A job has been active for ${duration(now - Math.min(...jobs.map(startOf)))}`,
     jobs,
     evidence: [
       `Job ${jobCode(jobs[0].id)} started ${duration(now - startOf(jobs[0]))} before the snapshot, and the snapshot shows no recent progress from it.`,
@@ -130,10 +139,12 @@ export function recentlyStalled(queue: ObservedQueue): Finding | undefined {
     severity: isFailing ? 'problem' : 'warning',
     title: isFailing ? 'Jobs are failing after stalling repeatedly.' : 'Jobs have stalled and may have run twice.',
     value: 'Jobs have stalled recently',
+    explains: isFailing ? ['no-lock', 'lock-not-renewed', 'failing', 'earlier-failures', 'postponed'] : [],
     evidence: [
       jobs.length > 0
-        ? `The stalled check found ${names(jobs)} without a lock.`
+        ? `The stalled check found jobs without a lock, including ${examples(jobs)}.`
         : `A job stalled ${duration(now - activity.events.stalled!)} before the snapshot.`,
+      isFailing && `${jobsAre(keys.failed.count)} in \`failed\`.`,
     ],
     fix: 'Look for worker crashes, deploys that skip `worker.close()`, and handlers that block the event loop.',
     lesson: LESSONS.stallLimit,

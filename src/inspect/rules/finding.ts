@@ -8,7 +8,7 @@ export interface Finding extends Omit<Diagnosis, 'id' | 'evidence' | 'jobIds'> {
   readonly evidence: readonly (string | false)[];
   /** The jobs or schedulers to mark in the drawing and in listings. */
   readonly jobs?: readonly Job[];
-  /** Replaces the value of the vital sign that the rule concerns. */
+  /** Replaces the value of the first vital sign that the rule concerns. */
   readonly value?: string;
   /** Replaces the rule’s list of consequences. */
   readonly explains?: readonly string[];

@@ -1,18 +1,16 @@
-import { list } from '#ui/words.ts';
 import { bySeverity, isAlarm, mergeDiagnoses, type Diagnosis } from '../diagnosis.ts';
 import type { Facts, ObservedQueue, QueueFacts } from '../facts/types.ts';
-import { LESSONS } from '../lessons.ts';
 import * as active from './active-jobs.ts';
-import { failing } from './failures.ts';
+import { earlierFailures, failing, postponed } from './failures.ts';
 import { toDiagnosis, type Finding, type NamedFinding } from './finding.ts';
 import * as jobs from './jobs.ts';
 import * as limits from './limits.ts';
 import * as lookup from './lookup.ts';
-import { describeLoad } from './phrases.ts';
 import * as schedulers from './schedulers.ts';
 import { checkDueTimes, checkOtherScores } from './scores.ts';
 import { OTHER_SERVER_RULES, WRITE_RULES } from './server.ts';
 import { overtaken, starved } from './starvation.ts';
+import { conclude } from './verdict.ts';
 import { SIGNS, type Sign, type Vital } from './vitals.ts';
 import { backlog } from './waiting.ts';
 import * as workers from './workers.ts';
@@ -70,11 +68,12 @@ const RULES: readonly Rule[] = [
   { id: 'not-found', check: ofActivity(lookup.notFound), explains: STOPPED },
   { id: 'paused', check: ofQueue(limits.paused), signs: ['waits'], explains: [...STOPPED, ...LIMITS] },
   { id: 'left-in-paused', check: ofQueue(limits.leftInPaused), signs: ['waits'], explains: STOPPED },
+  { id: 'recently-stalled', check: ofActivity(active.recentlyStalled), signs: ['workers'] },
   {
     id: 'no-lock',
     check: ofQueue(active.stalled),
     signs: ['workers'],
-    explains: [...STOPPED, ...LIMITS, 'lock-not-renewed', 'long-running', 'recently-stalled'],
+    explains: [...STOPPED, ...LIMITS, 'lock-not-renewed', 'long-running'],
   },
   {
     id: 'lock-not-renewed',
@@ -83,6 +82,7 @@ const RULES: readonly Rule[] = [
     explains: [...STOPPED, ...LIMITS, 'long-running'],
   },
   { id: 'long-running', check: ofActivity(active.longRunning), signs: ['workers'], explains: [...WAITING, ...LIMITS] },
+  { id: 'postponed', check: ofActivity(postponed), signs: ['success'] },
   { id: 'rate-limit', check: ofQueue(limits.rateLimitReached), signs: ['waits'], explains: WAITING },
   {
     id: 'concurrency',
@@ -97,8 +97,9 @@ const RULES: readonly Rule[] = [
   { id: 'worker-rate-limit', check: ofQueue(limits.workerRateLimit), signs: ['waits'], explains: WAITING },
   { id: 'left-delayed', check: ofActivity(workers.leftDelayed), signs: ['waits'], explains: WAITING },
   { id: 'no-next-run', check: ofQueue(schedulers.deadScheduler), signs: ['dueTimes'] },
-  { id: 'recently-stalled', check: ofActivity(active.recentlyStalled), signs: ['workers'] },
-  { id: 'failing', check: ofActivity(failing), signs: ['success'] },
+  { id: 'failing', check: ofActivity(failing), signs: ['success'], explains: ['earlier-failures'] },
+  { id: 'earlier-failures', check: ofActivity(earlierFailures), signs: ['success'] },
+  { id: 'failing-scheduler', check: ofQueue(schedulers.failingScheduler), signs: ['success'] },
   { id: 'duplicate-adds', check: ofActivity(jobs.duplicateAdds), signs: ['throughput'] },
   { id: 'starved', check: ofActivity(starved), signs: ['waits'], explains: WAITING },
   { id: 'overtaken', check: ofActivity(overtaken), signs: ['waits'], explains: WAITING },
@@ -126,7 +127,7 @@ interface Match {
 }
 
 /**
- * Applies every rule to the facts. Nothing else can call a queue healthy.
+ * Applies every rule to the facts.
  * @param isContradicted whether the rest of the input reports a problem that may concern this queue
  */
 export function assess(facts: AnyFacts, isContradicted = false): Assessment {
@@ -166,65 +167,14 @@ function measure(sign: Sign, facts: AnyFacts, matches: readonly Match[]): Vital 
   const [worst] = matches
     // An overdue job has a plausible due time, but hasn’t started promptly.
     .filter(({ rule, finding }) => (finding.id === 'overdue' ? sign === 'waits' : rule.signs?.includes(sign)))
-    .map(({ finding }) => finding)
-    .filter((finding) => !isBackground(finding))
-    .toSorted(bySeverity);
+    .filter(({ finding }) => !isBackground(finding))
+    .toSorted((a, b) => bySeverity(a.finding, b.finding));
   if (!worst) return { label, state, value };
-  const fallback = facts.queue?.activity || state !== 'unknown' ? value : worst.title.slice(0, -1);
+  const { rule, finding } = worst;
+  const measured = facts.queue?.activity || state !== 'unknown' ? value : finding.title.slice(0, -1);
   return {
     label,
-    state: isAlarm(worst) || state === 'worrying' ? 'worrying' : 'unknown',
-    value: worst.value ?? fallback,
-  };
-}
-
-/** The verdict on a snapshot that no finding explains. */
-function conclude(queue: ObservedQueue, vitals: readonly Vital[], isContradicted: boolean): NamedFinding {
-  const { runnable, keys, activity } = queue;
-  const unconfirmed = vitals.filter(({ state }) => state !== 'fine');
-  const evidence = [
-    describeLoad(queue),
-    keys.active.count > keys.active.jobs.length &&
-      `Only the oldest ${keys.active.jobs.length} active jobs were checked.`,
-    !activity.hasAllSchedulers && `Only the earliest ${queue.schedulers.length} schedulers were checked.`,
-  ];
-  const lesson = LESSONS.healthCheck;
-  if (unconfirmed.length === 0 && !isContradicted)
-    return {
-      id: 'healthy',
-      severity: 'healthy',
-      title: 'The queue looks healthy.',
-      evidence: [
-        ...evidence,
-        'A snapshot can’t show whether the handlers do the right thing, or whether the producers add every job that they should.',
-      ],
-      lesson,
-    };
-  if (unconfirmed.length === 0) {
-    const reason = 'The other findings may be from an earlier time, or from a client that can’t reach this server.';
-    return {
-      id: 'inconclusive',
-      severity: 'inconclusive',
-      title: 'The snapshot itself shows no problem.',
-      evidence: [reason],
-      lesson,
-    };
-  }
-  const claims = unconfirmed.map(
-    ({ label }) => `that ${label.replace(/^(?!Redis)./, (letter) => letter.toLowerCase())}`,
-  );
-  const isIdle = runnable + keys.active.count === 0;
-  return {
-    id: 'inconclusive',
-    severity: 'inconclusive',
-    title: 'No known cause was found, but not everything could be checked.',
-    evidence: [`The snapshot can’t confirm ${list(claims).replace(/ and (?=that)/, ' or ')}.`, ...evidence],
-    fix:
-      activity.history === undefined
-        ? 'This snapshot comes from an older version of the command. Run the one on this page, which checks more.'
-        : isIdle
-          ? 'Take another snapshot while jobs are arriving. If some should be arriving now, check the producer’s logs, and that it uses the same server, database, prefix and queue name.'
-          : 'Take another snapshot in a few minutes, when more jobs have had time to finish.',
-    lesson,
+    state: isAlarm(finding) || state === 'worrying' ? 'worrying' : 'unknown',
+    value: (rule.signs?.[0] === sign && finding.value) || measured,
   };
 }

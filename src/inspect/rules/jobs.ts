@@ -6,7 +6,7 @@ import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
 import { jobCode } from '../phrases.ts';
 import type { Finding } from './finding.ts';
-import { duration, jobsAre, names } from './phrases.ts';
+import { duration, examples, jobsAre, names } from './phrases.ts';
 import { TROUBLES } from './troubles.ts';
 import { HARMFUL_WAIT } from './waiting.ts';
 
@@ -43,11 +43,13 @@ export function duplicateAdds({ now, activity: { history = '', duplicate } }: Ob
   const isCommon = ignored > 0 && ignored >= adds.length / 4;
   if (!duplicate || (streak < 2 && !isCommon)) return undefined;
   // Reusing the id of a job that has yet to run is a usual way to deduplicate.
-  const { id, finishedOn = Infinity, missing, timestamp } = duplicate.job;
+  const { id, finishedOn = Infinity, missing, timestamp, delay } = duplicate.job;
   const isFinished = finishedOn <= duplicate.at || (!missing && timestamp === undefined);
   const summary = isCommon ? `${ignored} of the last ${adds.length} adds` : `The last ${streak} adds`;
   return {
     severity: isFinished && (isCommon ? ignored : streak) >= 3 ? 'warning' : 'note',
+    // A delayed job can hold its id for long enough to swallow attempts to reschedule it.
+    isAside: !isFinished && !delay,
     title: 'Recent adds were ignored as duplicates.',
     value: `${summary} were ignored`,
     evidence: [
@@ -83,7 +85,9 @@ export function waitingChildren({ now, keys, runnable }: ObservedQueue): Finding
     jobs: blocked,
     evidence: [
       `${jobsAre(count)} in \`waiting-children\`. Job ${jobCode(oldest.id)} has been there for ${duration(waited)}.`,
-      blocked.length > 0 ? `A child of ${names(blocked)} has failed.` : 'The children may be in other queues.',
+      blocked.length > 0
+        ? `The parents with a failed child include ${examples(blocked)}.`
+        : 'The children may be in other queues.',
       'By default, a failed child blocks its parent indefinitely.',
     ],
     fix: 'Find the children with `job.getDependencies()` and take a snapshot of their queue. Retry failed children rather than removing them, which would release the parent. In new flows, use `failParentOnFailure`.',

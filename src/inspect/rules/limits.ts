@@ -88,7 +88,7 @@ export function rateLimitReached(queue: QueueFacts): Finding | undefined {
         ...describeBacklog(queue),
         !rateLimit && 'Only workers with a `limiter` option obey this limit.',
       ],
-      fix: 'Wait for the limit to expire, or call `queue.removeRateLimitKey()`. Check that you pass `rateLimit()` a duration in milliseconds.',
+      fix: 'If a service asked for this pause, let it expire, and lower the workers’ `limiter.max` if it keeps happening. Only if the duration is a mistake, such as a timestamp, call `queue.removeRateLimitKey()`.',
       lesson: LESSONS.rateLimit,
     };
   }

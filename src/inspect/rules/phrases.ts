@@ -17,6 +17,11 @@ export function names(jobs: readonly Job[]): string {
   return listJobs([...new Set(jobs.map(({ id }) => id))]);
 }
 
+/** Like {@link names}, for a sample of jobs whose size means nothing. */
+export function examples(jobs: readonly Job[]): string {
+  return listJobs([...new Set(jobs.map(({ id }) => id))].slice(0, 3));
+}
+
 /** Formats a duration in ms. */
 export function duration(ms: number): string {
   return formatDuration(Math.max(0, Math.round(ms)), 'coarse');
@@ -38,10 +43,10 @@ export function describeWait({ runnable, activity }: QueueFacts): string | false
   return !!activity && runnable > 0 && `The oldest sampled job has waited ${duration(activity.longestWait)}.`;
 }
 
-/** `104 jobs arrived and 50 started in 2 min`, or undefined if the snapshot doesn’t count them. */
+/** `104 jobs became ready and 50 started in 2 min`, or undefined if the snapshot doesn’t count them. Retries count again. */
 export function formatFlow({ now, activity: { history, events } }: ObservedQueue): string | undefined {
   if (!history || events.oldest === undefined) return undefined;
-  return `${quantity(tally(history, 'w'), 'job')} arrived and ${tally(history, 'ars')} started in the last ${duration(now - events.oldest)}`;
+  return `${quantity(tally(history, 'w'), 'job')} became ready and ${tally(history, 'ars')} started in ${duration(now - events.oldest)}`;
 }
 
 export function describeOverdue({ now, keys, ready, runnable }: QueueFacts): string | false {

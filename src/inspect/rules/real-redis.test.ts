@@ -1,6 +1,14 @@
 /** Puts real BullMQ queues into each state and diagnoses their snapshots. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { FlowProducer, Queue, Worker, type JobsOptions, type Processor, type WorkerOptions } from 'bullmq';
+import {
+  DelayedError,
+  FlowProducer,
+  Queue,
+  Worker,
+  type JobsOptions,
+  type Processor,
+  type WorkerOptions,
+} from 'bullmq';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { DAY, HOUR, MINUTE } from '#lib/time.ts';
 import { RealRedis } from '../../../tools/testing/real-redis.ts';
@@ -197,11 +205,11 @@ describe('workers', () => {
     expect(diagnosis?.title).toBe('Delayed jobs are overdue while the workers appear to be busy.');
   });
 
-  test('repeated stalls come before the failures that they cause', async () => {
+  test('repeated stalls explain the failures that they cause', async () => {
     await add(3);
     await work(hang, { concurrency: 10, lockDuration: 500, stalledInterval: 50, skipLockRenewal: true });
     const snapshot = await until(({ keys }) => keys.failed.count === 3);
-    expect(verdicts(snapshot)).toEqual(['problem: recently-stalled', 'problem: failing']);
+    expect(verdicts(snapshot)).toEqual(['problem: recently-stalled']);
   });
 
   test('a stream of quick jobs that suddenly stops', async () => {
@@ -275,6 +283,43 @@ describe('jobs', () => {
     expect(await diagnose()).toEqual(['healthy: healthy']);
     await add(600, { delay: HOUR });
     expect(await diagnose()).toEqual(['inconclusive: inconclusive']);
+  });
+
+  test('a burst of failures before the sampled events', async () => {
+    await add(250);
+    await work((job) => (Number(job.id) <= 120 ? fail() : succeed()), { removeOnComplete: { count: 0 } });
+    await until(({ keys }) => keys.wait.count + keys.active.count === 0);
+    expect((await diagnose())[0]).toMatch(/earlier-failures/);
+  });
+
+  test('a scheduled job that fails among many that succeed', async () => {
+    await work();
+    const { id } = await queue.upsertJobScheduler('report', { every: DAY, startDate: Date.now() + HOUR });
+    await add(30);
+    await until(({ keys }) => keys.completed.count === 30);
+    const next = Number(id.split(':').at(-1));
+    const failRun = (daysAgo: number) =>
+      real.call('ZADD', 'emq:mail:failed', String(next - daysAgo * DAY), `repeat:report:${next - daysAgo * DAY}`);
+    await Promise.all([2, 3].map(failRun));
+    expect(await diagnose()).toEqual(['healthy: healthy']);
+    await failRun(1);
+    expect(await diagnose()).toEqual(['warning: failing-scheduler']);
+  });
+
+  test('jobs that are postponed for ever', async () => {
+    await add(12);
+    await work(async (job, token) => {
+      if (job.id === '1') return;
+      await job.moveToDelayed(Date.now() + MINUTE, token);
+      throw new DelayedError();
+    });
+    expect(verdicts(await until(({ keys }) => keys.delayed.count === 11))).toEqual(['note: postponed']);
+  });
+
+  test('results that fill the sample of events', async () => {
+    await add(12);
+    await work(async () => 'x'.repeat(200_000));
+    expect(verdicts(await until(({ keys }) => keys.completed.count === 12))).toEqual(['healthy: healthy']);
   });
 
   test('adds that reuse the id of a finished job', async () => {

@@ -54,6 +54,28 @@ export function lateScheduler(queue: QueueFacts): Finding | undefined {
   };
 }
 
+/** A few failed runs are easily lost among the other jobs of a busy queue. */
+export function failingScheduler({ schedulers, keys }: QueueFacts): Finding | undefined {
+  const failures = group(keys.failed.jobs, ({ id }) => /^repeat:(.+):\d+$/s.exec(id)?.[1]);
+  const failing = schedulers.filter(({ id, score = Infinity, every = Infinity }) => {
+    const runs = failures.get(id)?.map((job) => Number(job.id.split(':').at(-1))) ?? [];
+    const [last, previous] = runs.toSorted((a, b) => b - a);
+    // The next run is at most one period after the last failure, so no run has succeeded since.
+    return previous !== undefined && score - last! <= Math.min(every, last! - previous);
+  });
+  if (failing.length === 0) return undefined;
+  return {
+    severity: 'warning',
+    title: `The latest runs of the scheduler${failing.length > 1 ? 's' : ''} ${names(failing)} have failed.`,
+    value: 'A scheduled job keeps failing',
+    evidence: [
+      'The `failed` set holds its latest run and at least one before that. A failure doesn’t stop the schedule.',
+    ],
+    fix: 'Read `failedReason` on one of those jobs, and fix the cause before the next run.',
+    lesson: LESSONS.failedJobs,
+  };
+}
+
 export function severalSchedules({ schedulers }: QueueFacts): Finding | undefined {
   const duplicates = [...group(schedulers, ({ id }) => repeatedJob(id) ?? id).values()].find(
     ({ length }) => length > 1,

@@ -2,7 +2,7 @@
 import { isTime, timeOf } from '#emq/score-meaning.ts';
 import type { KeyFacts, QueueFacts } from '../facts/types.ts';
 import { UNNAMED_JOB } from '../model/pasted-queue.ts';
-import { formatDue } from '../phrases.ts';
+import { formatCount, formatDue } from '../phrases.ts';
 import { fromNow } from '../words.ts';
 import type { NamedFinding } from './finding.ts';
 import { duration, names } from './phrases.ts';
@@ -57,6 +57,9 @@ export function checkScores(facts: KeyFacts, { now, scope, noun = 'job', arrival
           `${isPlural ? 'The earliest' : 'It'} ${due}.`,
         id === 'timestamp-as-delay' && Number.isNaN(dueAt) && `Its delay is ${duration(jobs[0].delay!)}.`,
         why,
+        facts.count > all.length &&
+          check.severity !== 'note' &&
+          `Only ${all.length} of the key’s ${formatCount(facts.count)} members were checked, so others may be affected too.`,
         !!doubt && CLOCK_DOUBTS[doubt],
       ],
       fix: check.fix,

@@ -1,13 +1,12 @@
 /** The measurements that must all be fine before a queue is called healthy. */
-import { MINUTE } from '#lib/time.ts';
+import { MINUTE, SECOND } from '#lib/time.ts';
 import { quantity } from '#ui/words.ts';
 import { dueTime, isLocked, latest, tally } from '../facts/jobs.ts';
 import { memoryUse } from '../facts/server.ts';
 import type { Facts, ObservedQueue, QueueFacts } from '../facts/types.ts';
-import { fromNow } from '../words.ts';
 import { currentOutcomes } from './failures.ts';
 import { duration, formatFlow, jobsAre } from './phrases.ts';
-import { isLongWait, isPrompt, REACTION_TIME } from './waiting.ts';
+import { isLongWait, isPrompt, rateWait, REACTION_TIME } from './waiting.ts';
 
 export interface Vital {
   /** What is true when the sign is fine. */
@@ -22,6 +21,8 @@ export type Sign = keyof typeof SIGNS;
 type Reading = readonly [state: Vital['state'], value: string];
 type Measure = (facts: Facts<QueueFacts | undefined>) => Reading;
 
+/** Even the busiest queue may pause for this long. */
+const QUIET_SPELL = 20 * SECOND;
 const NOT_SHOWN: Reading = ['unknown', 'Not shown by this input'];
 const OLD_SNAPSHOT: Reading = ['unknown', 'Not recorded by this older snapshot'];
 
@@ -33,7 +34,7 @@ function ofRecentWork(measure: (queue: ObservedQueue) => Reading): Measure {
     const idleFor = queue.now - Math.max(lastStart, lastFinish);
     const isExpected =
       queue.schedulers.some(({ hasNextJob }) => hasNextJob) ||
-      idleFor <= Math.max(MINUTE, 4 * (events.longestGap ?? 0));
+      idleFor <= Math.max(QUIET_SPELL, 4 * (events.longestGap ?? 0));
     const [state, value] = measure({ ...queue, activity: queue.activity });
     if (state !== 'fine' || queue.keys.active.count > 0 || (isExpected && idleFor < Infinity)) return [state, value];
     return ['unknown', idleFor < Infinity ? `No job has run for ${duration(idleFor)}` : 'No recent job to judge by'];
@@ -87,24 +88,29 @@ const measureWaits = ofRecentWork((queue) => {
 });
 
 const measureSuccess = ofRecentWork((queue) => {
-  const { hasAllOutcomes, events } = queue.activity;
+  const { hasAllOutcomes, events, recent, isBull } = queue.activity;
   const finished = currentOutcomes(queue).replaceAll(/[rs]/g, '');
+  // Large results or frequent progress can leave room for only a few jobs in the sample of events.
+  const isTooFew = events.truncated && finished.length < 5;
+  if (isTooFew && !isBull && recent && recent.completed >= Math.max(5, 10 * recent.failed))
+    return ['fine', `${quantity(recent.completed, 'job')} completed recently, and ${recent.failed || 'none'} failed`];
   if (finished.length === 0) return ['unknown', 'No job has finished recently'];
   const value =
     finished === 'c' ? 'The last job succeeded' : `${tally(finished, 'c')} of the last ${finished.length} succeeded`;
   if (!hasAllOutcomes) return ['unknown', `${value}, but failures may have been removed`];
-  return [events.truncated && finished.length < 5 ? 'unknown' : 'fine', value];
+  return isTooFew ? ['unknown', `${value}, which is too few to judge by`] : ['fine', value];
 });
 
 const measureThroughput = ofRecentWork((queue) => {
-  const { history, trend, isBull } = queue.activity;
+  const { history, trend, isBull, stuckFor, meanRun = 0 } = queue.activity;
   const flow = formatFlow(queue);
   if (history === undefined) return OLD_SNAPSHOT;
   if (!flow) return ['unknown', isBull ? 'Bull doesn’t record arrivals' : 'No recent arrivals on record'];
-  if (queue.runnable <= Math.max(3, queue.keys.active.count) && isPrompt(queue)) return ['fine', flow];
-  if (trend === 'growing') return [isLongWait(queue) ? 'worrying' : 'unknown', flow];
-  const isMoving = trend !== undefined && queue.activity.stuckFor < MINUTE;
-  return [isMoving && (trend === 'shrinking' || queue.runnable <= tally(history, 'ars')) ? 'fine' : 'unknown', flow];
+  const isShallow = queue.runnable <= Math.max(3, queue.keys.active.count);
+  if (isPrompt(queue)) return [isShallow || trend !== 'growing' ? 'fine' : 'unknown', flow];
+  if (trend === 'shrinking' && stuckFor <= Math.max(QUIET_SPELL, 3 * meanRun)) return ['fine', flow];
+  const isBehind = trend === 'growing' || tally(history, 'w') > 1.1 * tally(history, 'ars');
+  return [isBehind && rateWait(queue) !== 'note' ? 'worrying' : 'unknown', flow];
 });
 
 const measureDueTimes: Measure = ({ queue }) => {
@@ -114,10 +120,7 @@ const measureDueTimes: Measure = ({ queue }) => {
   if (!queue || last?.score === undefined) return NOT_SHOWN;
   const due = dueTime(last) - queue.now;
   if (queue.activity?.hasLastDueTime ?? (isExact && count === jobs.length))
-    return [
-      'fine',
-      due === Infinity ? 'The last job is never due' : `The last job ${due > 0 ? 'is' : 'was'} due ${fromNow(due)}`,
-    ];
+    return ['fine', due > 0 ? `The furthest is ${duration(due)} away` : 'No due time is in the future'];
   return ['unknown', `Only ${jobs.length} of ${isExact ? quantity(count, 'job') : 'the jobs'} checked`];
 };
 

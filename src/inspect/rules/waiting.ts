@@ -52,7 +52,7 @@ export function describeBacklog(queue: QueueFacts): readonly (string | false)[] 
   const flow = activity && queue.runnable > 0 && formatFlow({ ...queue, activity });
   const trends = {
     growing: ', and the backlog is growing',
-    shrinking: ', and few or none are arriving now',
+    shrinking: ', and the backlog is no longer growing',
     steady: '',
   };
   return [describeLoad(queue), describeWait(queue), !!flow && `${flow}${trends[activity.trend ?? 'steady']}.`];

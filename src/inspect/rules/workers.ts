@@ -18,7 +18,7 @@ import {
   jobsAre,
   names,
 } from './phrases.ts';
-import { REACTION_TIME } from './waiting.ts';
+import { LONG_WAIT, REACTION_TIME } from './waiting.ts';
 
 /** An idle worker looks for jobs at least this often by default. */
 const LONGEST_BLOCK = 10 * SECOND;
@@ -42,6 +42,7 @@ export function noWorker(queue: QueueFacts): Finding | undefined {
     return {
       id: 'not-promoted',
       severity,
+      value: 'None has taken the due jobs',
       title: 'Delayed jobs are overdue, and no worker has promoted them.',
       evidence: [
         describeOverdue(queue),
@@ -54,6 +55,7 @@ export function noWorker(queue: QueueFacts): Finding | undefined {
   }
   return {
     severity,
+    value: 'None has taken the waiting jobs',
     title:
       severity === 'problem' ? 'No worker is taking jobs from this queue.' : 'Jobs are waiting, but none is active.',
     evidence: [
@@ -80,6 +82,9 @@ function rateInactivity(queue: QueueFacts): Finding['severity'] | undefined {
   // The workers may be obeying a rate limit of their own.
   if (limiter && !queue.rateLimit) return hasRecentWorker ? undefined : 'warning';
   if (!hasRecentWorker && (ready > 0 || stuckFor >= REACTION_TIME)) return 'problem';
+  // Code that fetches jobs by hand leaves regular gaps.
+  if (stuckFor >= REACTION_TIME && stuckFor <= (activity.events.longestGap ?? 0) && activity.longestWait < LONG_WAIT)
+    return 'warning';
   if (stuckFor > LONGEST_BLOCK + REACTION_TIME) return 'problem';
   if (stuckFor >= REACTION_TIME) return hasStalledCheck ? 'warning' : 'problem';
   // A missing marker means that a worker has just been woken.

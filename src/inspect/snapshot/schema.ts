@@ -116,6 +116,8 @@ const currentSchema = v.object({
    * the job was later promoted, or `e` if that happened more than 5 seconds early.
    */
   history: v.optional(v.pipe(v.string(), v.regex(/^[ndwcfarspe]{0,1000}$/))),
+  /** The stored failures of the last five minutes, and the stored completions since the first of them. */
+  recent: v.optional(v.object({ firstFailure: optionalNumber, failed: count, completed: count })),
   /** The latest add that was ignored, and the job that already had its id. */
   duplicate: v.optional(v.object({ at: number, job })),
   /** The latest `active` events, newest first. */

@@ -153,6 +153,15 @@ for _, key in ipairs({"prioritized", "delayed", "waiting-children", "completed",
   out.keys[key] = {count = count, jobs = jobs, truncated = count > #jobs, last = last or nil}
 end
 
+-- On a busy queue the events cover only seconds, so count five minutes of stored outcomes too
+local since = out.now and ("%.0f"):format(out.now - 300000)
+local first = since and (read("ZRANGEBYSCORE", "failed", since, "+inf", "WITHSCORES", "LIMIT", 0, 1) or {})[2]
+out.recent = since and {
+  firstFailure = tonumber(first or ""),
+  failed = read("ZCOUNT", "failed", since, "+inf") or 0,
+  completed = read("ZCOUNT", "completed", first or since, "+inf") or 0,
+}
+
 -- A child that has finished but is still a dependency has failed. Its queue may not be readable.
 local function countFailedChildren(id)
   local count = 0

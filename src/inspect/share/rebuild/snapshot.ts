@@ -5,7 +5,7 @@ import type { Snapshot, SnapshotJob } from '../../snapshot/schema.ts';
 import type { NumberKind, Policy } from './policy.ts';
 
 const SCRIPT_COMMAND =
-  /^(?:TIME|INFO|SCAN|H?EXISTS|SRANDMEMBER|PTTL|(?:HM?)?GET|L(?:LEN|RANGE)|Z(?:SCORE|COUNT|CARD|RANGE)|[XZ]REVRANGE)$/;
+  /^(?:TIME|INFO|SCAN|H?EXISTS|SRANDMEMBER|PTTL|(?:HM?)?GET|L(?:LEN|RANGE)|Z(?:SCORE|COUNT|CARD|RANGE(?:BYSCORE)?)|[XZ]REVRANGE)$/;
 
 /** The names and words are already allow-listed, which leaves the numbers. */
 export function rebuildServerFacts(server: ServerFacts, policy: Policy): ServerFacts {
@@ -18,7 +18,7 @@ export function rebuildServerFacts(server: ServerFacts, policy: Policy): ServerF
 
 /** Names every field explicitly, so that one added to the schema is never shared by accident. */
 export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
-  const { keys, meta, events, duplicate, scan, limiterCount } = snapshot;
+  const { keys, meta, events, recent, duplicate, scan, limiterCount } = snapshot;
   const text = (kind: 'id' | 'key' | 'queue' | 'text', value: string): string => toText(policy[kind](toBytes(value)));
   const number = (kind: NumberKind) => (value: number | undefined) =>
     value === undefined ? undefined : policy.number(value, kind);
@@ -110,6 +110,11 @@ export function rebuildSnapshot(snapshot: Snapshot, policy: Policy): Snapshot {
       truncated: events.truncated,
     },
     history: snapshot.history,
+    recent: recent && {
+      firstFailure: time(recent.firstFailure),
+      failed: size(recent.failed),
+      completed: size(recent.completed),
+    },
     duplicate:
       duplicate && time(duplicate.at) !== undefined ? { at: duplicate.at, job: job(duplicate.job) } : undefined,
     starts: snapshot.starts
