@@ -53,8 +53,9 @@ function rateJobs(jobs: string): Finding['severity'] | undefined {
 
 /** Rates all attempts. Retries that go on to succeed do little harm, so it takes more of them to matter. */
 function rateAttempts(attempts: string, { now, activity }: ObservedQueue): Finding['severity'] | undefined {
-  const isRepeated = activity.starts.some(({ job }) => (job.attempts ?? 0) >= 3);
-  if (/^[fr]{10}/.test(attempts) && isRepeated && now - (activity.events.completed ?? 0) >= MINUTE) return 'problem';
+  const retried = activity.starts.map(({ job }) => job).filter(({ attempts: made = 0 }) => made >= 3);
+  const failingSince = activity.events.completed ?? Math.min(...retried.map(({ timestamp = now }) => timestamp));
+  if (/^[fr]{10}/.test(attempts) && retried.length > 0 && now - failingSince >= MINUTE) return 'problem';
   const unresolved = attempts.replaceAll('s', '');
   if (hasFailures(attempts, { count: 5, share: 0.75, size: 20 }) || hasFailures(unresolved, { count: 20, share: 0.3 }))
     return 'warning';
@@ -137,7 +138,7 @@ export function postponed({ now, activity }: ObservedQueue): Finding | undefined
     title: 'Jobs keep being put back instead of finishing.',
     value: summary,
     evidence: [
-      `${summary}, and those jobs haven’t completed since. The latest starts were ${examples(starts.map(({ job }) => job))}.`,
+      `${summary}, and those jobs haven’t completed since. The latest to start was ${examples(starts.slice(0, 1).map(({ job }) => job))}.`,
       'A handler does this with `moveToDelayed()` or `rateLimit()`. Neither uses up an attempt, so it can go on for ever.',
     ],
     fix: 'Check that what these jobs are waiting for can still happen, such as an API accepting requests again. Make the handler give up when `job.attemptsStarted` gets too high.',

@@ -97,6 +97,7 @@ const measureSuccess = ofRecentWork((queue) => {
   if (finished.length === 0) return ['unknown', 'No job has finished recently'];
   const value =
     finished === 'c' ? 'The last job succeeded' : `${tally(finished, 'c')} of the last ${finished.length} succeeded`;
+  if (/^f{3,}$/.test(finished) && queue.keys.completed.count > 0) return ['worrying', value];
   if (!hasAllOutcomes) return ['unknown', `${value}, but failures may have been removed`];
   return isTooFew ? ['unknown', `${value}, which is too few to judge by`] : ['fine', value];
 });
