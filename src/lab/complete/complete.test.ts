@@ -294,3 +294,132 @@ test('completes TypeScript with a typed catch clause', async () => {
   );
   expect(completed).toHaveLength(1);
 });
+
+describe('a client that is named like the class', () => {
+  test.each([
+    [`await IORedis.zadd('s', 1, 'a');`, ['zadd 1']],
+    [`await Redis.set('k', 'v');\nconsole.log(await Redis.get('k'));`, ['v']],
+    [`await Redis.set('k', 'v');\nconsole.log(await IORedis.get('k'));`, ['v']],
+    [`import Redis from './redis';\nconst count = await Redis.zcard('s');`, ['{ count: 0 }']],
+    [`console.log(await new IORedis().ping());`, ['PONG']],
+    [`const redis = Redis.getInstance();\nconsole.log(await redis.incr('n'));`, ['1']],
+    [`new Worker('a', async () => console.log(await IORedis.incr('n')), { connection: IORedis });`, ['1']],
+    [`new Worker('a', async (job) => console.log(job.name), { connection: Redis });`, ['example']],
+  ])('%s', async (source, expected) => {
+    expect((await completeAndRun(source)).printed).toEqual(expected);
+  });
+});
+
+describe('pipelines and transactions', () => {
+  test.each([
+    `await redis.pipeline().set('a', 1).incr('a').exec();`,
+    `const replies = await db.multi().set('a', 1).incr('a').exec();`,
+    `const [, [, n]] = await IORedis.multi([['set', 'a', 1], ['incr', 'a']]).exec();`,
+    `const p = client.pipeline();\np.set('a', 1);\np.incr('a');\np.exec((error, replies) => {});`,
+    `pipeline.set('a', 1);\npipeline.incr('a');\nawait pipeline.exec();\nconsole.log('done');`,
+    `await tx.set('a', 1).incr('a').exec();`,
+    `const tx = redis.multi();\ntx.set('a', 1).incr('a');`,
+    `export async function save(redis, key) { return redis.multi().set(key, 1).incr(key).exec(); }`,
+    `import Redis from 'ioredis';\nawait new Redis().multi().set('a', 1).incr('a').exec();`,
+  ])('prints the replies once: %s', async (source) => {
+    const { printed } = await completeAndRun(source);
+    expect(printed.filter((line) => line.includes("[ [ null, 'OK' ], [ null, 2 ] ]"))).toHaveLength(1);
+  });
+
+  test('does not take another library’s pipeline for a Redis client', async () => {
+    expect((await completeAndRun(`await models.pipeline('sentiment');`)).printed).toEqual(['called models.pipeline()']);
+  });
+
+  test('leaves a regular expression alone', () => {
+    expect(completeProgram(toFiles(`const pattern = /a/;\npattern.exec('a');`))).toBeUndefined();
+  });
+});
+
+describe('compiled TypeScript', () => {
+  const HEADER = `"use strict";
+var __importDefault = (this && this.__importDefault) || function (mod) {
+    return (mod && mod.__esModule) ? mod : { "default": mod };
+};
+Object.defineProperty(exports, "__esModule", { value: true });
+`;
+
+  test.each<[string, string | Record<string, string>, string[]]>([
+    [
+      'a worker with missing modules',
+      `${HEADER}exports.worker = exports.connection = void 0;
+const bullmq_1 = require("bullmq");
+const ioredis_1 = __importDefault(require("ioredis"));
+const config_1 = require("./config");
+const logger_1 = __importDefault(require("./logger"));
+const mailer_1 = require("./mailer");
+exports.connection = new ioredis_1.default(config_1.config.redisUrl, { maxRetriesPerRequest: null });
+exports.worker = new bullmq_1.Worker(config_1.QUEUE_NAME, async (job) => {
+    const { id } = await (0, mailer_1.send)(job.data.to);
+    logger_1.default.info(id, await exports.connection.incr("sent"));
+}, { connection: exports.connection });
+//# sourceMappingURL=worker.js.map`,
+      ['bull:queue-name example'],
+    ],
+    [
+      'an exported queue and function',
+      `${HEADER}exports.mailQueue = exports.NAME = void 0;
+exports.invite = invite;
+const bullmq_1 = require("bullmq");
+const redis_1 = __importDefault(require("./redis"));
+exports.NAME = "mail";
+exports.mailQueue = new bullmq_1.Queue(exports.NAME, { connection: redis_1.default });
+async function invite(user) { await exports.mailQueue.add("invite", { to: user.email }); }`,
+      ['bull:mail invite'],
+    ],
+    [
+      'a function that is called through its export',
+      `${HEADER}exports.send = void 0;
+const queues_1 = require("./queues");
+const send = async () => { await queues_1.smsQueue.add("code", {}); };
+exports.send = send;
+(0, exports.send)();`,
+      ['bull:sms code'],
+    ],
+    [
+      'helpers from tslib',
+      `const tslib_1 = require("tslib");
+const bullmq_1 = require("bullmq");
+const ioredis_1 = tslib_1.__importDefault(require("ioredis"));
+const db_1 = require("./db");
+const connection = new ioredis_1.default({ maxRetriesPerRequest: null });
+new bullmq_1.Worker("a", (job) => tslib_1.__awaiter(void 0, void 0, void 0, function* () {
+    const user = yield (0, db_1.findUser)(job.data.id);
+    console.log(user.email.toUpperCase());
+}), { connection });`,
+      ['bull:a example'],
+    ],
+    [
+      'output for ES5',
+      `${HEADER}var bullmq_1 = require("bullmq");
+var connection_1 = require("./connection");
+var processor_1 = __importDefault(require("./processor"));
+var names_1 = require("./names");
+exports.default = new bullmq_1.Worker(names_1.Queues.Mail, processor_1.default, { connection: connection_1.connection });`,
+      ['bull:mail example'],
+    ],
+    [
+      'an excerpt without its imports',
+      `const connection = new ioredis_1.default();
+exports.queue = new bullmq_1.Queue("a", { connection });
+exports.queue.add("x", {});`,
+      ['bull:a x'],
+    ],
+    [
+      'a queue in another tab',
+      {
+        'queue.js': `${HEADER}exports.mail = void 0;\nconst bullmq_1 = require("bullmq");\nexports.mail = new bullmq_1.Queue("mail");`,
+        'api.js': `${HEADER}const queue_1 = require("./queue");\nqueue_1.mail.add("x", {});`,
+      },
+      ['bull:mail x'],
+    ],
+  ])('runs %s', async (_, program, expected) => {
+    const { completed, printed } = await completeAndRun(program);
+    expect(completed).toEqual(expected);
+    expect(printed).not.toEqual([]);
+  });
+});

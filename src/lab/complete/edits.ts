@@ -1,7 +1,7 @@
 import type { AnyNode } from 'acorn';
-import { constantOf, isAvailableAt, moduleOf } from './syntax/resolve.ts';
-import { textOf, type Source } from './syntax/source.ts';
-import { statementOf } from './syntax/tree.ts';
+import { constantOf, isAvailableAt, isExportPlaceholder, moduleOf } from './syntax/resolve.ts';
+import { sourceOf, textOf, type Source } from './syntax/source.ts';
+import { parentOf, statementOf } from './syntax/tree.ts';
 
 export interface Edit {
   /** The tab's name. A tab is created if there is none. */
@@ -86,10 +86,23 @@ export function before(source: Source, nodes: readonly AnyNode[]): number {
   return Math.max(after(source, previous), Math.min(afterImports(source), start));
 }
 
+/** What `tsc` writes above the imports: its helpers, and the exports that exist from the start. */
+function isCompilerPreamble(statement: AnyNode): boolean {
+  const text = textOf(statement);
+  const exported = /^exports\.[\w$]+ = ([\w$]+);$/.exec(text)?.[1];
+  const id = sourceOf(statement).topLevel.get(exported ?? '')?.id;
+  if (id) return parentOf(id)?.type === 'FunctionDeclaration';
+  return (
+    /^(?:var __\w+ = \(this &&|Object\.defineProperty\(exports, .__esModule)/.test(text) ||
+    isExportPlaceholder(statement)
+  );
+}
+
 function isPreamble(statement: AnyNode): boolean {
+  if (isCompilerPreamble(statement)) return true;
   if (statement.type === 'VariableDeclaration') return statement.declarations.every(({ init }) => moduleOf(init));
   if (statement.type !== 'ExpressionStatement') return statement.type === 'ImportDeclaration';
-  return statement.directive !== undefined || /^(?:require\(|dotenv\.)/.test(textOf(statement));
+  return statement.directive !== undefined || /^(?:require\(|dotenv[._])/.test(textOf(statement));
 }
 
 export function afterImports(source: Source): number {

@@ -1,7 +1,9 @@
 import { LIMITS } from '../runtime/limits.ts';
 import type { ProgramFile } from '../runtime/run-spec.ts';
 import { applyEdits, type Step } from './edits.ts';
+import { findBatchRuns } from './redis.ts';
 import { callUnusedFunctions } from './steps/calls.ts';
+import { declareHelpers, restoreImportedNames } from './steps/compiled.ts';
 import { declareConnections, hasConnectionGap, insertConnections } from './steps/connections.ts';
 import { addCounterparts } from './steps/counterparts.ts';
 import { addImports } from './steps/imports.ts';
@@ -9,9 +11,11 @@ import { addLogging, printResults } from './steps/logging.ts';
 import { replaceMissingModules, usesOtherLibrary } from './steps/modules.ts';
 import { declareObjects } from './steps/objects.ts';
 import { removeQueueSchedulers } from './steps/queue-scheduler.ts';
+import { printReplies, printsNothing, sendBatches } from './steps/replies.ts';
 import { addStandIns } from './steps/stand-ins.ts';
 import { summarise } from './summarise.ts';
 import { parseSource } from './syntax/source.ts';
+import { findInstances } from './usage.ts';
 
 /** Characters in all tabs together. This runs while the reader types, and fragments are far shorter. */
 export const MAX_LENGTH = 30_000;
@@ -46,7 +50,10 @@ function complete(files: readonly ProgramFile[]): Completion | undefined {
     return edits.length > 0;
   }
 
+  const isSilent = printsNothing(tabs);
   apply(replaceMissingModules);
+  apply(restoreImportedNames);
+  apply(declareHelpers);
   apply(removeQueueSchedulers);
   const hadConnectionGap = hasConnectionGap(tabs);
   const hasObjects = apply(declareObjects);
@@ -56,9 +63,13 @@ function complete(files: readonly ProgramFile[]): Completion | undefined {
   apply((current) => insertConnections(current, hasObjects || hasCounterparts, hadConnectionGap));
   apply(declareConnections);
   apply(addImports);
-  if (additions.length === 0) return undefined;
+  if (findInstances(tabs).length === 0) apply(sendBatches);
+  // Without jobs there is no timeline, so a silent pipeline would leave nothing to look at.
+  const showsNothing = isSilent && findInstances(tabs).length === 0 && findBatchRuns(tabs).length > 0;
+  if (additions.length === 0 && !showsNothing) return undefined;
   apply(addLogging);
   apply(printResults);
+  apply((current) => printReplies(current, isSilent));
   return { files: tabs.map(({ file }) => file), additions: summarise(additions) };
 }
 

@@ -1,6 +1,7 @@
 import type { Identifier } from 'acorn';
+import { isCommand, isRedisClass, isRedisClassName, isUsedAsClass, REDIS_COMMAND, startsBatch } from './redis.ts';
 import { textOf, type Source } from './syntax/source.ts';
-import { keyOf, methodCallsOn, parentOf } from './syntax/tree.ts';
+import { keyOf, methodCallsOn, parentOf, statementOf } from './syntax/tree.ts';
 
 const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 
@@ -17,8 +18,9 @@ const GLOBALS = words(`
   URLSearchParams TextEncoder TextDecoder AbortController AbortSignal Event EventTarget CustomEvent DOMException Headers
   Request Response FormData WebSocket MessageChannel BroadcastChannel ReadableStream WritableStream TransformStream`);
 
-/** A stand-in for one of these would hide that the code needs another version of BullMQ. */
-const UNAVAILABLE = /^(?:QueueScheduler|Bull|Queue3|(?:Queue|Worker|Job|FlowProducer|QueueEvents)Pro)$/;
+/** A stand-in for one of these would hide that the code needs another version of BullMQ, or a compiler's helper. */
+const UNAVAILABLE =
+  /^(?:QueueScheduler|Bull|Queue3|(?:Queue|Worker|Job|FlowProducer|QueueEvents)Pro|__(?:generator|rest|assign|decorate|spreadArray))$/;
 
 const EXPORTS: readonly (readonly [module: string, names: ReadonlySet<string>])[] = [
   [
@@ -40,7 +42,7 @@ export interface KnownImport {
 export function findImport(name: string, uses: readonly Identifier[]): KnownImport | undefined {
   const [module] = EXPORTS.find(([, names]) => names.has(name)) ?? [];
   if (module) return { module, name };
-  if (/^(?:IO)?Redis$/i.test(name) && /^[A-Z]/.test(name)) return { module: 'ioredis', name: 'default' };
+  if (isRedisClassName(name) && uses.some(isUsedAsClass)) return { module: 'ioredis', name: 'default' };
   if (name === 'assert') return { module: 'node:assert', name: 'default' };
   if (name === 'path' && methodCallsOn(uses).some(({ method }) => /^(?:join|resolve|\w+name)$/.test(method))) {
     return { module: 'node:path', name: 'default' };
@@ -67,16 +69,14 @@ const METHODS = {
   shared: words('on once off close pause resume isPaused disconnect waitUntilReady rateLimit remove count run'),
 };
 
-const REDIS_COMMAND =
-  /^(?:z(?:add|range|rev|rem|score|card|count|incr|pop|rank|scan|union|inter)\w*|h(?:m?[gs]et|getall|del|incrby)|[lr](?:push|pop)|b[lrz]pop\w*|s(?:add|members|ismember)|x(?:add|read|range)\w*|lrange|setex|setnx|p?expire|incr|incrby|m[gs]et|defineCommand|scanStream)$/i;
 const REDIS_NAME = /redis|^(?:connection|conn|pub|sub|publisher|subscriber)$/i;
 
-export type Role = 'queue' | 'worker' | 'events' | 'flow' | 'job' | 'client' | 'connection' | 'import' | 'other';
+export type Role =
+  'queue' | 'worker' | 'events' | 'flow' | 'job' | 'client' | 'batch' | 'connection' | 'import' | 'other';
 
 function isConnectionOption(use: Identifier): boolean {
   const parent = parentOf(use);
-  if (parent?.type === 'NewExpression')
-    return /^(?:IO)?Redis$/i.test(textOf(parent.callee)) && !/ur[il]|port|host/i.test(use.name);
+  if (parent?.type === 'NewExpression') return isRedisClass(parent.callee) && !/ur[il]|port|host/i.test(use.name);
   if (parent?.type === 'SpreadElement') return /connection|redis/i.test(use.name);
   return parent?.type === 'Property' && keyOf(parent) === 'connection';
 }
@@ -90,7 +90,15 @@ export function roleOf(name: string, uses: readonly Identifier[]): Role {
   const calls = methodCallsOn(uses);
   const methods = calls.map(({ method }) => method);
   const has = (kind: keyof typeof METHODS): boolean => methods.some((method) => METHODS[kind].has(method));
-  if (methods.some((method) => REDIS_COMMAND.test(method))) return 'client';
+  const isBatchName = /^(?:pipe(?:line)?|multi|tx|transaction)$/.test(name);
+  // Other databases have transactions with `get` and `set` too.
+  const isBatchMethod = (method: string): boolean =>
+    method === 'exec' || (name.startsWith('t') ? REDIS_COMMAND.test(method) : isCommand(method));
+  const isSent = uses.some((use) => textOf(statementOf(use)).includes('.exec('));
+  if (isBatchName && methods.length > 0 && (isSent || methods.some(isBatchMethod))) return 'batch';
+  if (methods.some((method) => REDIS_COMMAND.test(method)) || calls.some(startsBatch)) return 'client';
+  // A wrapper that hands out a client is not one itself.
+  if (methods.some((method) => /^get(?:Instance|Client|Connection)$/.test(method))) return 'other';
   if (uses.some(isConnectionOption)) return methods.length > 0 ? 'client' : 'connection';
   const adds = calls.filter(({ method }) => method === 'add').map(({ call }) => call.arguments);
   const isFlow = adds.some(([first]) => first?.type === 'ObjectExpression' && /\bqueueName\b/.test(textOf(first)));

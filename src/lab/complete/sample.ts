@@ -5,7 +5,7 @@ const HOST = "process.env.REDIS_HOST ?? '127.0.0.1'";
 const PORT = 'Number(process.env.REDIS_PORT ?? 6379)';
 export const REDIS_OPTIONS = [`host: ${HOST}`, `port: ${PORT}`];
 
-const CLIENT_METHOD = /^(?:quit|disconnect|duplicate|on|set|ping|zadd|hset|incr)$/;
+const CLIENT_METHOD = /^(?:quit|disconnect|duplicate|on|set|ping|zadd|hset|incr|multi|pipeline)$/;
 
 /** Plausible values, by the last words of a name. The first match wins. */
 const VALUES: readonly (readonly [RegExp, string])[] = [

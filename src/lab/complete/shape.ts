@@ -83,7 +83,7 @@ export function inferShape(uses: readonly AnyNode[], patterns: readonly AnyNode[
     const target = resolve(callee);
     const isListener = index === 1 && /^(?:on|once)$/.test(asMethodCall(call)?.method ?? '');
     const isCallback = index === 0 && /^set(?:Timeout|Interval)$|\.(?:then|catch|map|forEach)$/.test(textOf(callee));
-    const bullMqClass = /^(?:Queue|QueueEvents|Worker|FlowProducer)$/.exec(textOf(callee))?.[0];
+    const bullMqClass = /\b(?:Queue|QueueEvents|Worker|FlowProducer)$/.exec(textOf(callee))?.[0];
     if (isFunction(target)) bind(target.params[index], shape, depth);
     else if (isListener || isCallback) shape.result ??= createShape();
     else if (bullMqClass === 'Worker' && index === 1) (shape.result ??= createShape()).isAwaited = true;
@@ -100,8 +100,10 @@ export function inferShape(uses: readonly AnyNode[], patterns: readonly AnyNode[
     if (!parent || seen.has(node) || depth > MAX_DEPTH) return;
     seen.add(node);
     if (parent.type === 'ReturnStatement' || isFunction(parent)) shape.isAwaited = true;
-    else if (!/^(?:Await|Chain)Expression$|^ExpressionStatement$/.test(parent.type)) shape.isRead = true;
+    else if (!/^(?:Await|Yield|Chain)Expression$|^ExpressionStatement$/.test(parent.type)) shape.isRead = true;
     switch (parent.type) {
+      // Compiled TypeScript may have `yield` in place of `await`.
+      case 'YieldExpression':
       case 'AwaitExpression':
         shape.isAwaited = true;
         return follow(parent, shape, depth);

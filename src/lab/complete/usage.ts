@@ -1,6 +1,6 @@
 import type { AnyNode, NewExpression } from 'acorn';
 import { copyValue } from './edits.ts';
-import { bindingOf, constantOf, importOf, propertyOf, resolve } from './syntax/resolve.ts';
+import { bindingOf, constantOf, importOf, isOwnExport, propertyOf, resolve } from './syntax/resolve.ts';
 import { textOf, type Source } from './syntax/source.ts';
 import { ancestorsOf, asMethodCall, isFunction, keyOf, methodCallsIn, parentOf } from './syntax/tree.ts';
 
@@ -98,11 +98,13 @@ export function copyAddress(
 /** Code runs when the program starts, only in response to a job, or never. */
 export type Reach = 'start' | 'job' | 'never';
 
-const isExport = (use: AnyNode): boolean =>
-  parentOf(use)!.type.startsWith('Export') ||
-  ancestorsOf(use)
-    .slice(0, 3)
-    .some((node) => node.type === 'AssignmentExpression' && /^(?:module\.)?exports\b/.test(textOf(node.left)));
+function isExport(use: AnyNode): boolean {
+  const owner = ancestorsOf(use).find(({ type }) => type !== 'Property' && type !== 'ObjectExpression')!;
+  return (
+    owner.type.startsWith('Export') ||
+    (owner.type === 'AssignmentExpression' && /^(?:module\.)?exports\b/.test(textOf(owner.left)))
+  );
+}
 
 /** For a function in `module.exports = { … }` or `exports.name = …`, its name and the expression that refers to it. */
 export function asCommonJsExport(fn: AnyNode): { name: string; path: string } | undefined {
@@ -121,9 +123,7 @@ function usesOf(fn: AnyNode, tabs: readonly Source[]): AnyNode[] | undefined {
   // Another tab may call it under any name, so it only counts as unused in a program with one tab.
   if (exported && tabs.length === 1) {
     const isUse = (node: AnyNode): boolean =>
-      node.type === 'MemberExpression' &&
-      keyOf(node) === exported.name &&
-      node !== (parentOf(fn) as { left?: AnyNode }).left;
+      node.type === 'MemberExpression' && keyOf(node) === exported.name && !isExport(node);
     return tabs[0]!.nodes.filter(isUse);
   }
   const parent = parentOf(fn);
@@ -136,7 +136,7 @@ function usesOf(fn: AnyNode, tabs: readonly Source[]): AnyNode[] | undefined {
   if (id?.type !== 'Identifier') return undefined;
   const elsewhere = tabs.flatMap(({ nodes, topLevel, bindings }) =>
     bindings.has(id)
-      ? []
+      ? nodes.filter((node) => isOwnExport(node) && keyOf(node) === id.name)
       : [
           ...[...topLevel.values()].flatMap((binding) =>
             resolve(binding.id) === fn || resolve(binding.id) === id ? binding.references : [],

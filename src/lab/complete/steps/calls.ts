@@ -1,22 +1,33 @@
 import type { AnyNode } from 'acorn';
 import { code } from '#ui/words.ts';
 import { before, insertBlock, waitFor, type Step } from '../edits.ts';
-import { sampleValue } from '../sample.ts';
+import { findBatchRuns, nameRedisClass } from '../redis.ts';
+import { REDIS_OPTIONS, sampleValue } from '../sample.ts';
 import { inferShape } from '../shape.ts';
 import { sourceOf } from '../syntax/source.ts';
 import { ancestorsOf, isFunction, variableOf, type FunctionNode } from '../syntax/tree.ts';
 import { WORK_MS } from '../templates.ts';
 import { asCommonJsExport, findInstances, findProducers, reachOf } from '../usage.ts';
 
-/** Undefined if the function takes a queue or a connection, which cannot be made up. */
+const isBatchClient = (parameter: AnyNode): boolean =>
+  ['pipeline', 'multi'].some((method) => inferShape([], [parameter]).properties.get(method)?.result);
+
+/** Undefined if the function takes a queue or a connection, which cannot be made up unless it is used as a plain client. */
 function sampleArguments(fn: FunctionNode | undefined): string | undefined {
   const parameters = fn?.params ?? [];
-  if (parameters.some((node) => node.type === 'Identifier' && /(?:queue|connection|redis|client)$/i.test(node.name))) {
+  if (
+    parameters.some(
+      (node) =>
+        node.type === 'Identifier' && /(?:queue|connection|redis|client)$/i.test(node.name) && !isBatchClient(node),
+    )
+  ) {
     return undefined;
   }
   return parameters
     .slice(0, parameters.findLastIndex(({ type }) => !/^(?:Assignment|Rest)/.test(type)) + 1)
     .map((parameter) => {
+      if (isBatchClient(parameter))
+        return `new ${nameRedisClass(sourceOf(parameter))}({ ${REDIS_OPTIONS.join(', ')} })`;
       const shape = inferShape([], [parameter]);
       return sampleValue(shape.alias ?? 'options', shape, waitFor(sourceOf(parameter), WORK_MS));
     })
@@ -42,10 +53,11 @@ function describeCall(fn: FunctionNode): { name: string; text: string } | undefi
   return { name: method.key.name, text: `${object}.${method.key.name}(${values})` };
 }
 
-/** Calls the functions that start workers or add jobs, if nothing else in the program does either. */
+/** Calls the functions that start workers, add jobs or send pipelines, if nothing else in the program does. */
 export const callUnusedFunctions: Step = (tabs) => {
   const workers = findInstances(tabs).filter(({ kind }) => kind === 'Worker');
-  const unused = [workers, findProducers(tabs)].flatMap((group): AnyNode[] => {
+  const batches = findInstances(tabs).length === 0 ? findBatchRuns(tabs).map(({ call }) => ({ node: call })) : [];
+  const unused = [workers, findProducers(tabs), batches].flatMap((group): AnyNode[] => {
     const nodes: AnyNode[] = group.map(({ node }) => node);
     if (nodes.some((node) => reachOf(node, tabs) === 'start')) return [];
     return nodes.flatMap((node) => {

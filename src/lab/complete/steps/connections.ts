@@ -1,6 +1,7 @@
 import type { AnyNode } from 'acorn';
 import { afterImports, claimName, insertBlock, type Edit, type Step } from '../edits.ts';
 import { findMissingNames } from '../names.ts';
+import { nameRedisClass } from '../redis.ts';
 import { REDIS_OPTIONS } from '../sample.ts';
 import { bindingOf, isAvailableAt, propertyOf, resolve } from '../syntax/resolve.ts';
 import { sourceOf, textOf, type Source } from '../syntax/source.ts';
@@ -92,16 +93,17 @@ export function insertConnections(tabs: readonly Source[], hasAddedCode: boolean
   );
 }
 
-/** Declares connection options and ioredis clients. */
+/** Declares connection options, ioredis clients, pipelines and transactions. */
 export const declareConnections: Step = (tabs) =>
   tabs.flatMap((source) => {
     const usesBullMq = findInstances(tabs).length > 0;
     const declarations = findMissingNames(source).flatMap(({ name, role }) => {
-      if (role !== 'client' && role !== 'connection') return [];
+      if (role !== 'client' && role !== 'batch' && role !== 'connection') return [];
       const options =
         role === 'client' && usesBullMq ? [...REDIS_OPTIONS, 'maxRetriesPerRequest: null'] : REDIS_OPTIONS;
       const object = `{\n${options.map((option) => `  ${option},\n`).join('')}}`;
-      return `const ${name} = ${role === 'client' ? `new Redis(${object})` : object};`;
+      const batch = role === 'batch' ? `.${name.startsWith('pipe') ? 'pipeline' : 'multi'}()` : '';
+      return `const ${name} = ${role === 'connection' ? object : `new ${nameRedisClass(source)}(${object})${batch}`};`;
     });
     if (declarations.length === 0) return [];
     const block = ['// Added: where to find Redis.', ...declarations].join('\n');

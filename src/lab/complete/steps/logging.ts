@@ -47,7 +47,7 @@ export const addLogging: Step = (tabs) => {
 
 /** These return whole jobs, which would fill the console. */
 const JOB_GETTER = /^get(?:Jobs?|NextJob|Flow|Waiting(?:Children)?|Active|Delayed|Completed|Failed|Prioritized)$/;
-const QUERY = /^(?:get|is|count|export|mget|hm?get|[zlx](?:rev)?ran|zscore|[zs]card|smembers|ttl)/;
+const QUERY = /^(?:get|is|count|export|mget|hm?get|[zlx](?:rev)?ran|zscore|[zs]card|smembers|ttl|exec$)/;
 
 /** Prints the answers that a fragment asks for and then leaves unused. */
 export const printResults: Step = (tabs) =>

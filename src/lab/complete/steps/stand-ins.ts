@@ -1,6 +1,7 @@
 import { code } from '#ui/words.ts';
 import { afterImports, insertBlock, waitFor, type Step } from '../edits.ts';
 import { findMissingNames, isAssigned, type MissingName } from '../names.ts';
+import { nameRedisClass } from '../redis.ts';
 import { sampleValue } from '../sample.ts';
 import { inferShape } from '../shape.ts';
 import type { Source } from '../syntax/source.ts';
@@ -18,7 +19,7 @@ function declare({ name, uses }: MissingName, source: Source): { declaration: st
   );
   const value = isLogger ? 'console' : isChanged ? '0' : sampleValue(name, shape, waitFor(source, WORK_MS));
   return {
-    declaration: `${isChanged ? 'let' : 'const'} ${name} = ${value};`,
+    declaration: `${isChanged ? 'let' : 'const'} ${name} = ${value.replaceAll('new Redis(', `new ${nameRedisClass(source)}(`)};`,
     addition: `${isLogger || /=>|^class/.test(value) ? 'a stand-in' : 'a value'} for ${code(name)}`,
   };
 }

@@ -15,7 +15,9 @@ export function moduleOf(node: AnyNode | null | undefined): string | undefined {
   if (node?.type === 'AwaitExpression' && node.argument.type === 'ImportExpression') {
     return node.argument.source.type === 'Literal' ? String(node.argument.source.value) : undefined;
   }
-  if (node?.type !== 'CallExpression' || textOf(node.callee) !== 'require') return undefined;
+  if (node?.type !== 'CallExpression') return undefined;
+  if (/^(?:\w+\.)?__import(?:Default|Star)$/.test(textOf(node.callee))) return moduleOf(node.arguments[0]);
+  if (textOf(node.callee) !== 'require') return undefined;
   return node.arguments[0]?.type === 'Literal' ? String(node.arguments[0].value) : undefined;
 }
 
@@ -59,13 +61,20 @@ export function importOf(node: AnyNode): Import | undefined {
   return toImport(grandparent);
 }
 
+/** Compiled TypeScript starts with `exports.a = exports.b = void 0`, and assigns the real values later. */
+export const isExportPlaceholder = (node: AnyNode): boolean => /^(?:exports\.[\w$]+ = )+void 0;?$/.test(textOf(node));
+
+/** Whether an expression is `exports.name`, which is how compiled TypeScript refers to a file's own exports. */
+export const isOwnExport = (node: AnyNode): boolean =>
+  node.type === 'MemberExpression' && textOf(node.object) === 'exports';
+
 function findExport(tab: Source, name: string): AnyNode | undefined {
   for (const node of tab.nodes) {
     if (node.type === 'ExportDefaultDeclaration' && name === 'default') return node.declaration;
     if (node.type === 'ExportSpecifier' && textOf(node.exported) === name) return node.local;
-    if (node.type !== 'AssignmentExpression') continue;
+    if (node.type !== 'AssignmentExpression' || isExportPlaceholder(node)) continue;
     const target = textOf(node.left).replace(/^module\./, '');
-    if (target === (name === 'default' ? 'exports' : `exports.${name}`)) return node.right;
+    if (target === `exports.${name}` || (target === 'exports' && name === 'default')) return node.right;
     if (target === 'exports' && node.right.type === 'ObjectExpression') {
       const property = node.right.properties.find((part) => keyOf(part) === name);
       if (property?.type === 'Property') return property.value;
@@ -120,6 +129,8 @@ function definitionOf(node: AnyNode, depth: number): AnyNode | undefined {
     return value?.type === 'NewExpression' ? value : undefined;
   }
   if (node.type === 'MemberExpression' && node.object.type === 'ThisExpression') return fieldOf(node);
+  if (node.type === 'SequenceExpression') return node.expressions.at(-1);
+  if (isOwnExport(node)) return findExport(sourceOf(node), keyOf(node) ?? '');
   if (node.type !== 'Identifier' && node.type !== 'MemberExpression') return undefined;
   const imported = importOf(node);
   const tab = imported && findTab(sourceOf(node), imported.module);
@@ -169,6 +180,8 @@ export const nodesWithin = (outer: AnyNode): AnyNode[] =>
 export function isAvailableAt(expression: AnyNode, source: Source, position: number): boolean {
   return nodesWithin(expression).every((node) => {
     if (node.type === 'ThisExpression' || node.type === 'AwaitExpression') return false;
+    if (isOwnExport(node))
+      return sourceOf(node) === source && (findExport(source, keyOf(node) ?? '')?.end ?? 0) <= position;
     const binding = bindingOf(node);
     if (!binding) return true;
     if (sourceOf(node) !== source || !binding.isTopLevel) return false;
