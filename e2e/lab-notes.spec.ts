@@ -47,7 +47,11 @@ test('runs until a scheduled job is due', async ({ page }) => {
 await queue.upsertJobScheduler('nightly', { pattern: '30 21 * * *' });`,
   );
   await expect(status(page)).toContainText('The duration ran out before a job was due.');
-  await expect(notes(page)).toContainText('30 January 2024 at 21:30:00 (UTC)');
+  await expect(notes(page)).toContainText('nightly is due on Tue 30 Jan 2024, 21:30 UTC');
+  await expect(notes(page)).not.toContainText('The duration ran out');
+  const timeline = page.getByRole('group', { name: 'Timeline', exact: true });
+  await expect(timeline).toContainText('The run starts on');
+  await expect(timeline).not.toContainText('is due on');
   await notes(page).getByRole('button', { name: 'Run until it is due' }).press('Enter');
   await expect(status(page)).toBeFocused();
   await expect(page.locator('[data-lab-console]')).toContainText('tidied', { timeout: 30_000 });

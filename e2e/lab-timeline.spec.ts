@@ -98,7 +98,7 @@ test('a schedule is shown in clock time', async ({ page }) => {
     `await queue.upsertJobScheduler('nightly', { pattern: '30 2 * * *' });
     new Worker('mail', async () => {}, { connection });`,
   );
-  await expect(view).toContainText('nightly is due on Wed 31 Jan 2024, 02:30 UTC');
+  await expect(view).toContainText('The run starts on Tue 30 Jan 2024, 21:00 UTC');
   const playhead = view.getByRole('slider', { name: 'Playhead' });
   await playhead.press('Home');
   await expect(playhead).toHaveAttribute('aria-valuetext', '0 s, Tue 30 Jan 2024, 21:00 UTC');

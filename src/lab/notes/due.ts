@@ -1,10 +1,11 @@
-import { DAY, formatDuration, MINUTE } from '#lib/time.ts';
+import { DAY, MINUTE } from '#lib/time.ts';
 import { code, quantity } from '#ui/words.ts';
+import type { Run } from '../explain/wait.ts';
 import type { JobRecord } from '../record/run-record.ts';
 import { LIMITS } from '../runtime/limits.ts';
-import type { RunSpec } from '../runtime/run-spec.ts';
+import { describeTimeAfterRun } from '../ui/timeline/clock.ts';
 import { LESSONS } from '../explain/lessons.ts';
-import type { FinishedRun, Note } from './note.ts';
+import type { Note } from './note.ts';
 import { hasStarted } from './queues.ts';
 
 interface Pending {
@@ -13,7 +14,7 @@ interface Pending {
 }
 
 /** One note for all the jobs that were not yet due when the run ended. */
-export function noteDueJobs(run: FinishedRun): Note[] {
+export function noteDueJobs(run: Run): Note[] {
   const { spec, result } = run;
   if (result.record.jobsEndAt !== undefined) return [];
   const hasRunOut = result.endedAt >= spec.duration;
@@ -26,8 +27,10 @@ export function noteDueJobs(run: FinishedRun): Note[] {
   const isSeveral = pending.length > 1;
   const ending = hasRunOut ? 'The duration ran out' : 'The program exited';
   const status = `${ending} before ${isSeveral ? `${quantity(pending.length, 'job')} were` : 'a job was'} due.`;
-  const subject = isSeveral ? `The first, ${code(job.name)},` : code(job.name);
-  const when = `${subject} is due ${hasStarted(job) ? 'again ' : ''}${describeMoment(spec, dueAt)}.`;
+  const subject = isSeveral
+    ? `The first of ${quantity(pending.length, 'delayed job')}, ${code(job.name)},`
+    : code(job.name);
+  const when = `${subject} is due ${hasStarted(job) ? 'again ' : ''}${describeTimeAfterRun(run, dueAt)}.`;
   const targets = last.dueAt - dueAt > MINUTE ? [first, last] : [first];
   const labels = isSeveral ? ['the first', 'the last'] : ['it'];
   const reruns = targets.flatMap((target, index) =>
@@ -40,7 +43,8 @@ export function noteDueJobs(run: FinishedRun): Note[] {
     {
       level: 'info',
       kind: 'due',
-      text: [status, when, ...(hasRunOut ? advise(first) : [])].join(' '),
+      // The status line says that the duration ran out, so the note does not repeat it.
+      text: (hasRunOut ? [when, ...advise(first)] : [status, when]).join(' '),
       status: hasRunOut ? status : undefined,
       reruns,
       lesson: hasFailed ? LESSONS.backoff : isScheduled(job) ? LESSONS.cron : LESSONS.delay,
@@ -56,7 +60,7 @@ function seriesOf(job: JobRecord): string {
 }
 
 /** In order of due time. A series always has a next job, so it only counts if it has never run. */
-function findPending({ result }: FinishedRun): Pending[] {
+function findPending({ result }: Run): Pending[] {
   const { jobs } = result.record;
   const firstRuns = new Map<string, number>();
   for (const job of jobs) {
@@ -86,13 +90,4 @@ function advise({ job, dueAt }: Pending): string[] {
     return [`A run can last at most ${quantity(LIMITS.duration / DAY, 'day')}, so ${shortcut}.`];
   }
   return dueAt > DAY / 2 ? [`A run that long can be slow or reach a limit, so you may prefer to ${shortcut}.`] : [];
-}
-
-function describeMoment({ startTime, timeZone }: RunSpec, at: number): string {
-  const date = new Date(startTime + at);
-  const offset = `${formatDuration(at, 'coarse')} after the start of the run`;
-  // A delay can be too long for a date.
-  if (Number.isNaN(date.getTime())) return offset;
-  const day = date.toLocaleDateString('en-GB', { timeZone, dateStyle: 'full' }).replace(',', '');
-  return `on ${day} at ${date.toLocaleTimeString('en-GB', { timeZone })} (${timeZone}), ${offset}`;
 }

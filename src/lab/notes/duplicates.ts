@@ -1,10 +1,11 @@
 import { code, quantity } from '#ui/words.ts';
+import type { Run } from '../explain/wait.ts';
 import { LESSONS } from '../explain/lessons.ts';
-import type { FinishedRun, Note } from './note.ts';
+import type { Note } from './note.ts';
 import { describeQueue } from './queue-address.ts';
 
 /** Ignoring a duplicate is what `jobId` and `deduplication` are for, so these notes are never warnings. */
-export function noteDuplicates({ result }: FinishedRun): Note[] {
+export function noteDuplicates({ result }: Run): Note[] {
   // A scheduler chooses its own ids, and relies on repeats being ignored.
   const duplicates = (result.record.duplicates ?? []).filter(({ id }) => !id.startsWith('repeat:'));
   return [...Map.groupBy(duplicates, ({ queue, reason }) => `${reason} ${queue}`).values()].map((group): Note => {

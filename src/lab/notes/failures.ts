@@ -1,9 +1,11 @@
 import { code, list, quantity } from '#ui/words.ts';
+import type { Run } from '../explain/wait.ts';
 import type { JobRecord } from '../record/run-record.ts';
 import type { ProgramFile } from '../runtime/run-spec.ts';
+import { explainClassAsClient } from './class-as-client.ts';
 import { findLines, findOnlyLine } from './find-line.ts';
 import { LESSONS } from '../explain/lessons.ts';
-import type { FinishedRun, Note } from './note.ts';
+import type { Note } from './note.ts';
 import { describeQueue } from './queue-address.ts';
 
 /** The failed attempts in one queue whose messages differ only in their numbers. */
@@ -22,7 +24,7 @@ const BUG =
   /is not (a function|a constructor|iterable)|^Cannot (read|set|destructure) propert|^(undefined|null) is not an object|^can't access (property|lexical)|before initialization|^Assignment to constant|^invalid assignment to const|^WRONGTYPE |^ERR wrong number of arguments/;
 
 /** One note for each kind of error that failed an attempt. */
-export function noteFailures({ spec, result }: FinishedRun): Note[] {
+export function noteFailures({ spec, result }: Run): Note[] {
   const groups = new Map<string, Failures>();
   for (const job of result.record.jobs) {
     for (const { outcome, error: message = '', process } of job.spans) {
@@ -78,14 +80,17 @@ function noteBug(group: Failures, files: readonly ProgramFile[]): Note {
   const word = name ?? property?.[1] ?? property?.[2];
   const isUse = (text: string): boolean => word !== undefined && text.split(/[^\w$]+/).includes(word);
   const own = files.filter((file) => file.name === group.process);
-  const cause = name === undefined ? 'The handler has a bug.' : `The handler uses ${code(name)}, which is not defined.`;
+  const known = explainClassAsClient(group.message, files);
+  const cause =
+    known?.text ??
+    (name === undefined ? 'The handler has a bug.' : `The handler uses ${code(name)}, which is not defined.`);
   return {
     level: 'warning',
     kind: 'failure',
     text: `${cause} ${describeFailures(group)}`,
     quote: group.message,
     // Every use of an undefined name is wrong, so the first will do.
-    place: name === undefined ? findOnlyLine(own, isUse) : findLines([...own, ...files], isUse)[0],
+    place: known?.place ?? (name === undefined ? findOnlyLine(own, isUse) : findLines([...own, ...files], isUse)[0]),
   };
 }
 

@@ -128,7 +128,7 @@ describe('jobs that are not due yet', () => {
     const source = `${WORKER} await queue.upsertJobScheduler('nightly', { pattern: '30 22 * * *' });`;
     const settings = { timeZone: 'Europe/Berlin' };
     const [note] = await notesOn(source, settings);
-    expect(note?.text).toContain('`nightly` is due on Tuesday 30 January 2024 at 22:30:00 (Europe/Berlin)');
+    expect(note?.text).toMatch(/^`nightly` is due on Tue 30 Jan 2024, 22:30 CET, which is .* after the run ends\.$/);
     expect(note?.status).toBe('The duration ran out before a job was due.');
     expect(await notesOn(source, { ...settings, duration: note!.reruns![0]!.duration })).toEqual([]);
   });
@@ -159,4 +159,13 @@ test('reports a limit of the lab once', async () => {
   const source = `import Redis from 'ioredis'; const redis = new Redis();
     for (const key of ['a', 'b']) await redis.call('MEMORY', 'USAGE', key).catch(() => {});`;
   expect(await notesOn(source, {}, '')).toMatchObject([{ level: 'info', kind: 'limit', text: saying('MEMORY') }]);
+});
+
+test.each([
+  ['at the top level', `await IORedis.get('a');`],
+  ['in a handler', `new Worker('mail', () => IORedis.get('a'), { connection }); await queue.add('a', {});`],
+])('explains a command that is called on the ioredis class %s', async (_, source) => {
+  const notes = await notesOn(`import IORedis from 'ioredis';\n${source}`);
+  expect(notes[0]).toMatchObject({ level: 'warning', text: saying('calls `get` on the class') });
+  expect(JSON.stringify(notes)).not.toContain('The handler has a bug');
 });

@@ -1,13 +1,15 @@
 import { formatDuration } from '#lib/time.ts';
 import { quantity } from '#ui/words.ts';
+import type { Run } from '../explain/wait.ts';
 import { findOptionProblems } from '../analysis/options.ts';
 import type { RunResult } from '../runtime/run-result.ts';
 import type { RunSpec } from '../runtime/run-spec.ts';
+import { explainClassAsClient } from './class-as-client.ts';
 import { noteDueJobs } from './due.ts';
 import { noteDuplicates } from './duplicates.ts';
 import { noteFailures } from './failures.ts';
 import { findOnlyLine } from './find-line.ts';
-import type { FinishedRun, Note } from './note.ts';
+import type { Note } from './note.ts';
 import { noteQueues } from './queues.ts';
 
 const MAX_PER_KIND = 5;
@@ -16,7 +18,7 @@ const SIGNAL_EXIT_CODES = new Set([130, 143]);
 
 /** The notes on a run, warnings first. A run that was stopped has no result, so only its source is checked. */
 export function findNotes(spec: RunSpec, result: RunResult | undefined): Note[] {
-  const finders = [noteExits, noteQueues, noteFailures, noteLimits, noteDueJobs, noteDuplicates];
+  const finders = [noteErrors, noteExits, noteQueues, noteFailures, noteLimits, noteDueJobs, noteDuplicates];
   const notes = [...noteOptions(spec), ...(result ? finders.flatMap((find) => find({ spec, result })) : [])];
   const ordered = (['warning', 'info'] as const).flatMap((level) => notes.filter((note) => note.level === level));
   return [...Map.groupBy(ordered, ({ level, kind }) => `${level} ${kind}`).values()].flatMap(shorten);
@@ -41,7 +43,15 @@ function noteOptions({ files }: RunSpec): Note[] {
   }));
 }
 
-function noteExits({ spec, result }: FinishedRun): Note[] {
+/** An uncaught error is already in the console, so it only gets a note if there is something to add. */
+function noteErrors({ spec, result }: Run): Note[] {
+  return [...new Set(result.errors.map(({ message }) => message))].flatMap((message): Note[] => {
+    const known = explainClassAsClient(message, spec.files);
+    return known ? [{ level: 'warning', kind: 'option', ...known }] : [];
+  });
+}
+
+function noteExits({ spec, result }: Run): Note[] {
   // An uncaught error is already in the console.
   const exits = result.processes.filter(
     ({ name, exitCode }) => exitCode && !result.errors.some(({ process }) => process === name),
@@ -63,7 +73,7 @@ function noteExits({ spec, result }: FinishedRun): Note[] {
   });
 }
 
-function noteLimits({ result }: FinishedRun): Note[] {
+function noteLimits({ result }: Run): Note[] {
   return [...Map.groupBy(result.notices ?? [], ({ message }) => message)].map(([text, same]): Note => {
     const { process, line } = same[0]!;
     const place = process === undefined || line === undefined ? undefined : { process, line };

@@ -1,6 +1,4 @@
 import type { Lesson } from '../explain/lessons.ts';
-import type { RunResult } from '../runtime/run-result.ts';
-import type { RunSpec } from '../runtime/run-spec.ts';
 
 /** Something worth knowing about a run that the program itself may not print. */
 export interface Note {
@@ -23,9 +21,4 @@ export interface Note {
 export interface Place {
   readonly process: string;
   readonly line: number;
-}
-
-export interface FinishedRun {
-  readonly spec: RunSpec;
-  readonly result: RunResult;
 }

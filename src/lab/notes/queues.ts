@@ -1,8 +1,9 @@
 import { list, quantity } from '#ui/words.ts';
+import type { Run } from '../explain/wait.ts';
 import type { JobRecord, RunRecord } from '../record/run-record.ts';
 import { findOnlyLine } from './find-line.ts';
 import { LESSONS } from '../explain/lessons.ts';
-import type { FinishedRun, Note } from './note.ts';
+import type { Note } from './note.ts';
 import { describeQueue, differingParts, parseQueue } from './queue-address.ts';
 
 type Worker = RunRecord['workers'][number];
@@ -12,7 +13,7 @@ const MAX_NAMES = 3;
 export const hasStarted = ({ spans }: JobRecord): boolean => spans.some(({ state }) => state === 'active');
 
 /** Notes on jobs without a worker, and workers without a job. */
-export function noteQueues(run: FinishedRun): Note[] {
+export function noteQueues(run: Run): Note[] {
   const { jobs, workers, jobsEndAt } = run.result.record;
   // A worker may have started after the record stopped.
   if (jobsEndAt !== undefined) return [];
@@ -56,13 +57,7 @@ function hasSimilarName(first: string, second: string): boolean {
   return !isNumbered && start + end > 2 && Math.max(a.length, b.length) - start - end <= 2;
 }
 
-function noteWrongQueue(
-  { spec }: FinishedRun,
-  queue: string,
-  jobs: number,
-  worker: Worker,
-  level: Note['level'],
-): Note {
+function noteWrongQueue({ spec }: Run, queue: string, jobs: number, worker: Worker, level: Note['level']): Note {
   const parts = differingParts(queue, worker.queue);
   const differences = list(parts.map((part) => (part === 'name' ? 'queue name' : part)));
   const files = spec.files.filter(({ name }) => name === worker.process);
@@ -94,7 +89,7 @@ function noteNoWorker(queues: readonly (readonly JobRecord[])[], workers: readon
   };
 }
 
-function noteNoJobs({ spec, result }: FinishedRun): Note[] {
+function noteNoJobs({ spec, result }: Run): Note[] {
   const { workers } = result.record;
   // A program that only uses ioredis is not expected to have jobs.
   if (workers.length === 0 && !spec.files.some(({ source }) => /['"]bullmq['"]/.test(source))) return [];

@@ -58,7 +58,12 @@ export function Results({ run, isStale, onAddFault, onSelectError, onRunFor }: R
       {timeline && input && result ? (
         // A program can forge a record that has the right shape but cannot be drawn.
         <FigureBoundary figure="lab-timeline" id="lab-timeline">
-          <timeline.RunView spec={input} result={result} onAddFault={addFault} />
+          <timeline.RunView
+            spec={input}
+            result={result}
+            onAddFault={addFault}
+            hasDueNote={notes?.some(({ kind }) => kind === 'due') ?? true}
+          />
         </FigureBoundary>
       ) : (
         <div className="lab-placeholder">

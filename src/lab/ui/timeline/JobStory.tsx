@@ -2,13 +2,14 @@ import { formatDuration } from '#lib/time.ts';
 import { withBase } from '#lib/base-path.ts';
 import { shortCommand } from '#redis/index.ts';
 import { memo, type ReactNode } from 'react';
+import type { Run } from '../../explain/wait.ts';
 import { LESSONS } from '../../explain/lessons.ts';
 import { WaitParts } from '../../explain/WaitParts.tsx';
 import type { JobRecord } from '../../record/run-record.ts';
 import { decodeWrite } from '../../record/write.ts';
-import { explainDuplicates, explainSpan, formatClockTime } from './explain.ts';
+import { formatClock } from './clock.ts';
+import { explainDuplicates, explainSpan } from './explain.ts';
 import { isScheduled, jobLabel, lookOf, LOOKS, roughTime } from './format.ts';
-import type { Run } from './layout.ts';
 import { usePaging } from './use-paging.tsx';
 
 /** Why a job ran when it did, with the commands that moved it. */
@@ -38,7 +39,7 @@ export const JobStory = memo(function JobStory({
           {job.queue}:{job.id}
         </code>
       </div>
-      {isScheduled(job) && <p>The run started at {formatClockTime(run, 0)}.</p>}
+      {isScheduled(job) && <p>The run started on {formatClock(run.spec, 0)}.</p>}
       <ol className="run-steps">
         {steps.map(({ span, text, parts, isTotalled }) => (
           <li key={span.order}>

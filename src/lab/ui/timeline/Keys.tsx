@@ -3,9 +3,9 @@ import { toBytes } from '#redis/index.ts';
 import { Toggle } from '#ui/controls/index.ts';
 import { KeyCards } from '#ui/keys/KeyCards.tsx';
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import type { Run } from '../../explain/wait.ts';
 import { KeyReplay } from '../../record/key-replay.ts';
 import { describeLane, listKeys, type KeyLane } from './describe-keys.ts';
-import type { Run } from './layout.ts';
 import { usePaging } from './use-paging.tsx';
 
 const KEYS_PER_PAGE = 5;

@@ -1,8 +1,9 @@
 import { memo, type ReactNode } from 'react';
+import type { Run } from '../../explain/wait.ts';
 import { phasesOf, reachedDueTime } from './due.ts';
 import { LOOKS, type Look } from './format.ts';
 import { visibleHolds } from './holds.ts';
-import { recordEnd, type Run } from './layout.ts';
+import { recordEnd } from './layout.ts';
 import { Outcome } from './marks.tsx';
 
 /** Names the marks that a run uses. The table gives screen readers the same facts. */

@@ -1,12 +1,13 @@
 import type { ReactNode } from 'react';
 import { formatDuration } from '#lib/time.ts';
+import type { Run } from '../../explain/wait.ts';
 import type { JobRecord } from '../../record/run-record.ts';
 import { formatClock, type ClockSettings } from './clock.ts';
 import { phasesOf } from './due.ts';
 import type { JobNode } from './flows.ts';
 import { describeFault, jobLabel, LOOKS } from './format.ts';
 import { visibleHolds } from './holds.ts';
-import { isFinished, recordEnd, type Run } from './layout.ts';
+import { isFinished, recordEnd } from './layout.ts';
 import { usePaging } from './use-paging.tsx';
 
 interface RunTableProps {

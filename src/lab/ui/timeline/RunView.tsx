@@ -5,6 +5,7 @@ import { Button, Field, Toggle } from '#ui/controls/index.ts';
 import { Prose } from '#ui/Prose.tsx';
 import { rollups } from 'd3-array';
 import { useCallback, useMemo, useState, type ReactNode } from 'react';
+import type { Run } from '../../explain/wait.ts';
 import type { JobRecord } from '../../record/run-record.ts';
 import type { Fault } from '../../runtime/run-spec.ts';
 import { formatClock, needsClock } from './clock.ts';
@@ -14,7 +15,7 @@ import { arrangeJobs } from './flows.ts';
 import { jobLabel, LOOKS } from './format.ts';
 import { JobStory } from './JobStory.tsx';
 import { Keys } from './Keys.tsx';
-import { isFinished, recordEnd, timeStep, type Run } from './layout.ts';
+import { isFinished, recordEnd, timeStep } from './layout.ts';
 import { RunTable } from './RunTable.tsx';
 import { MAX_JOB_ROWS, Timeline } from './Timeline.tsx';
 import { usePaging } from './use-paging.tsx';
@@ -23,10 +24,12 @@ import { useViewport } from './use-viewport.ts';
 interface RunViewProps extends Run {
   /** Without it, faults are only drawn. */
   readonly onAddFault?: ((fault: Fault) => void) | undefined;
+  /** Whether a note beside the timeline already says when the next job is due. */
+  readonly hasDueNote?: boolean;
 }
 
 /** A finished run: its timeline or table, the keys at the playhead and an explanation of the selected job. */
-export function RunView({ spec, result, onAddFault }: RunViewProps): ReactNode {
+export function RunView({ spec, result, onAddFault, hasDueNote }: RunViewProps): ReactNode {
   const run = useMemo(() => ({ spec, result }), [spec, result]);
   const { jobs, writesEndAt, jobsEndAt } = result.record;
   const viewport = useViewport(run);
@@ -44,7 +47,7 @@ export function RunView({ spec, result, onAddFault }: RunViewProps): ReactNode {
     [nodes, isLarge, query, end],
   );
   const clock = useMemo(() => (needsClock(run) ? run.spec : undefined), [run]);
-  const nextDue = useMemo(() => describeNextDue(run), [run]);
+  const nextDue = useMemo(() => (hasDueNote ? undefined : describeNextDue(run)), [run, hasDueNote]);
   const page = usePaging(found, isLarge ? MAX_JOB_ROWS / 2 : MAX_JOB_ROWS, 'jobs');
   const summary = useMemo(() => describeJobs(jobs), [jobs]);
   const selected = chosen && jobs.includes(chosen) ? chosen : undefined;

@@ -3,6 +3,7 @@ import { Handle, Label, Stage, useStage } from '#ui/drawing/index.ts';
 import { group, max, sum } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { useMemo, type ComponentProps, type CSSProperties, type ReactNode } from 'react';
+import type { Run } from '../../explain/wait.ts';
 import type { JobRecord } from '../../record/run-record.ts';
 import { formatClock, readClock, type ClockSettings } from './clock.ts';
 import { FlowLinks } from './FlowLinks.tsx';
@@ -20,7 +21,6 @@ import {
   timeStep,
   wholeRun,
   type Period,
-  type Run,
 } from './layout.ts';
 import { Legend } from './Legend.tsx';
 import { CHARACTER_WIDTH, type TimeScale } from './marks.tsx';

@@ -1,7 +1,8 @@
-import { HOUR, SECOND } from '#lib/time.ts';
+import { formatDuration, HOUR, SECOND } from '#lib/time.ts';
+import type { Run } from '../../explain/wait.ts';
 import type { RunSpec } from '../../runtime/run-spec.ts';
 import { isScheduled } from './format.ts';
-import { activePeriod, type Run } from './layout.ts';
+import { activePeriod } from './layout.ts';
 
 export type ClockSettings = Pick<RunSpec, 'startTime' | 'timeZone'>;
 
@@ -62,4 +63,13 @@ export function formatClock(settings: ClockSettings, at: number, form: 'full' | 
   const rounded = Math.round((settings.startTime + at) / SECOND) * SECOND - settings.startTime;
   const { weekday, date, year, time, zone } = readClock(settings, rounded);
   return `${form === 'full' ? `${weekday} ${date} ${year}` : date}, ${time} ${zone}`;
+}
+
+/** False if a mistaken delay has put a moment beyond the range of a date. */
+export const hasDate = ({ startTime }: ClockSettings, at: number): boolean => Math.abs(startTime + at) <= MAX_TIME;
+
+/** `on Wed 31 Jan 2024, 02:30 UTC, which is 5 h 28 min after the run ends` */
+export function describeTimeAfterRun({ spec, result }: Run, at: number): string {
+  const gap = `${formatDuration(at - result.endedAt, 'coarse')} after the run ends`;
+  return hasDate(spec, at) ? `on ${formatClock(spec, at)}, which is ${gap}` : gap;
 }

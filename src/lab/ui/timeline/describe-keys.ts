@@ -57,7 +57,7 @@ export function describeLane(
   const { cards } = describeKey(key, content, {
     ...(!isDecoded && { meaning: 'number' }),
     now: startTime + at,
-    labelTime: (time) => `due ${roughTime(time - startTime)}`,
+    labelTime: (time) => `due at ${roughTime(time - startTime)}`,
     priorityLabel: 'priority-only',
     isQueue: isReversed,
     decode,

@@ -1,10 +1,9 @@
-import { formatDuration } from '#lib/time.ts';
 import { code, quantity } from '#ui/words.ts';
 import { least } from 'd3-array';
+import type { Run } from '../../explain/wait.ts';
 import type { JobRecord, Span } from '../../record/run-record.ts';
-import { formatClock } from './clock.ts';
+import { describeTimeAfterRun } from './clock.ts';
 import { jobLabel, lookOf, type Look } from './format.ts';
-import type { Run } from './layout.ts';
 
 /** Even an idle worker needs a few round trips to promote a job, so it is not overdue until this many ms have passed. */
 const PROMOTION_TIME = 10;
@@ -39,14 +38,15 @@ export function dueAfter({ spans }: JobRecord, end: number): number | undefined 
 }
 
 /** Says when the first of the jobs that the run was too short for is due. Names are in backticks. */
-export function describeNextDue({ spec, result: { record, endedAt } }: Run): string | undefined {
+export function describeNextDue(run: Run): string | undefined {
+  const { record, endedAt } = run.result;
   if (record.jobsEndAt !== undefined) return undefined;
   const later = record.jobs.filter((job) => dueAfter(job, endedAt) !== undefined);
   const next = least(later, (job) => dueAfter(job, endedAt)!);
   if (!next) return undefined;
   const at = dueAfter(next, endedAt)!;
   const others = later.length - 1;
-  const when = `${formatClock(spec, at)}, which is ${formatDuration(at - endedAt, 'coarse')} after the run ends`;
+  const when = describeTimeAfterRun(run, at);
   const rest = others > 0 ? ` ${quantity(others, 'other job')} ${others === 1 ? 'is' : 'are'} not due yet either.` : '';
-  return `${code(jobLabel(next))} is due on ${when}.${rest}`;
+  return `${code(jobLabel(next))} is due ${when}.${rest}`;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { tellStory } from '../../explain/testing/tell-story.ts';
 import { runProgram } from '../../record/testing/run-program.ts';
-import { formatClockTime } from './explain.ts';
+import { describeTimeAfterRun, formatClock } from './clock.ts';
 
 const THROW_429 = `async (job) => {
   if (job.attemptsStarted > 1) return;
@@ -75,7 +75,7 @@ test.each([
   ],
   [/retried manually at 1.* Attempt 2/, 'const job = await add(); work(fail); await sleep(1000); await job.retry();'],
   [
-    /due at 02:30:00 on 31 Jan 2024 \(UTC\), 5 h 30 min after the start of the run\. The run ended 5 h 28 min before/,
+    /due on Wed 31 Jan 2024, 02:30 UTC, 5 h 30 min after the start of the run\. The run ended 5 h 28 min before/,
     `await queue.upsertJobScheduler('nightly', { pattern: '30 2 * * *' }); work();`,
   ],
   [/its hash was left/, `await add({ delay: 500 }); await new Redis().zrem(queue.toKey('delayed'), '1');`],
@@ -104,8 +104,6 @@ test.each([
 
 test('gives clock times in the zone of the run', async () => {
   const { spec, result } = await runProgram(['']);
-  expect(formatClockTime({ spec: { ...spec, timeZone: 'Asia/Tokyo' }, result }, 0)).toBe(
-    '06:00:00 on 31 Jan 2024 (Asia/Tokyo)',
-  );
-  expect(formatClockTime({ spec, result }, 1e17)).toBeUndefined();
+  expect(formatClock({ ...spec, timeZone: 'Asia/Tokyo' }, 0)).toBe('Wed 31 Jan 2024, 06:00 GMT+9');
+  expect(describeTimeAfterRun({ spec, result }, 1e17)).toMatch(/^\S+ years after the run ends$/);
 });

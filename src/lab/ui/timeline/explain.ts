@@ -5,6 +5,7 @@ import { describeWait, type DescribedWait } from '../../explain/describe-wait.ts
 import type { Explanation } from '../../explain/lessons.ts';
 import { intervalOf, NOTICEABLE, type Run } from '../../explain/wait.ts';
 import type { JobRecord, Span } from '../../record/run-record.ts';
+import { formatClock, hasDate } from './clock.ts';
 import { describeFault, isScheduled, jobLabel, roughTime } from './format.ts';
 import { isFinished } from './layout.ts';
 
@@ -74,10 +75,10 @@ function explainDelay(run: Run, job: JobRecord, index: number): Explanation {
   let lesson: keyof typeof DELAYS = isScheduled(job) ? 'schedule' : 'delay';
   if (previous?.state === 'active') lesson = previous.outcome === 'failed' ? 'backoff' : 'postpone';
   const isAfterRun = span.to === undefined && dueAt > run.result.endedAt;
-  const clock = isScheduled(job) || isAfterRun ? formatClockTime(run, dueAt) : undefined;
+  const clock = (isScheduled(job) || isAfterRun) && hasDate(run.spec, dueAt) ? formatClock(run.spec, dueAt) : undefined;
   const when =
     clock && dueAt >= 0 ? `${clock}, ${roughTime(dueAt)} after the start of the run` : (clock ?? roughTime(dueAt));
-  const due = `${DELAYS[lesson]}, due at ${when}.`;
+  const due = `${DELAYS[lesson]}, due ${clock ? 'on' : 'at'} ${when}.`;
   if (isAfterRun) return { text: `${due} The run ended ${roughTime(dueAt - run.result.endedAt)} before that.`, lesson };
   if (next?.state === 'delayed') return { text: `${due} Then its delay was changed.`, lesson: 'reschedule' };
 
@@ -134,12 +135,4 @@ function explainChildren(run: Run, job: JobRecord, span: Span): Explanation {
 function waited(run: Run, span: Span): string {
   const { from, to } = intervalOf(run, span);
   return `${span.to === undefined ? 'By the end, it had waited' : 'Waited'} ${roughTime(to - from)}`;
-}
-
-/** A moment of the run in its time zone, such as `02:30:00 on 31 Jan 2024 (UTC)`, if a date can hold it. */
-export function formatClockTime({ spec: { startTime, timeZone } }: Run, at: number): string | undefined {
-  const date = new Date(startTime + at);
-  if (Number.isNaN(date.getTime())) return undefined;
-  const day = date.toLocaleDateString('en-GB', { timeZone, dateStyle: 'medium' });
-  return `${date.toLocaleTimeString('en-GB', { timeZone })} on ${day} (${timeZone})`;
 }

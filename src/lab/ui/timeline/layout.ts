@@ -1,15 +1,11 @@
 import { bisectRight, range, tickStep } from 'd3-array';
 import { DAY } from '#lib/time.ts';
+import type { Run } from '../../explain/wait.ts';
 import type { JobRecord, Span } from '../../record/run-record.ts';
 import { decodeWrite, type Write } from '../../record/write.ts';
 import type { RunResult } from '../../runtime/run-result.ts';
-import type { Fault, RunSpec } from '../../runtime/run-spec.ts';
+import type { Fault } from '../../runtime/run-spec.ts';
 import { visibleHolds } from './holds.ts';
-
-export interface Run {
-  readonly spec: RunSpec;
-  readonly result: RunResult;
-}
 
 /** In ms since the start of the run. */
 export type Period = readonly [from: number, to: number];

@@ -2,10 +2,11 @@ import { formatDuration } from '#lib/time.ts';
 import { useStage } from '#ui/drawing/index.ts';
 import { quantity } from '#ui/words.ts';
 import { memo, type MouseEvent, type ReactNode } from 'react';
+import type { Run } from '../../explain/wait.ts';
 import type { Hold, Span } from '../../record/run-record.ts';
 import { Attempts } from './Attempts.tsx';
 import { describeFault, lengthLabels, LOOKS, type Look } from './format.ts';
-import { faultEnd, MAX_SLOTS, ROW, type ProcessRow, type Run } from './layout.ts';
+import { faultEnd, MAX_SLOTS, ROW, type ProcessRow } from './layout.ts';
 import { Bars, CHARACTER_WIDTH, Counts, extentStyle, isInView, WriteTicks, type TimeScale } from './marks.tsx';
 
 function attemptsHeight({ slots }: ProcessRow): number {

@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react';
-import { activePeriod, busiestMoment, MIN_PERIOD, wholeRun, type Period, type Run } from './layout.ts';
+import type { Run } from '../../explain/wait.ts';
+import { activePeriod, busiestMoment, MIN_PERIOD, wholeRun, type Period } from './layout.ts';
 
 interface Viewport {
   readonly period: Period;
