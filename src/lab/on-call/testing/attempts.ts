@@ -16,6 +16,11 @@ const key = (value: string): Edit => [
 ];
 const beforePaying = (code: string): Edit => ['await callBank(', `${code} await callBank(`];
 const release = (code: string): Edit => ['await queue.promoteJobs();', code];
+const promoteThen = (code: string): string =>
+  `const jobs = await queue.getDelayed(); await queue.promoteJobs(); ${code}`;
+const RESTORE_EACH = 'for (const job of jobs) await job.changePriority({ priority: 10 });';
+const RESTORE_ALL = 'jobs.map((job) => job.changePriority({ priority: 10 }))';
+const BRIEFLY_IN_WAIT = /^During the release at \S+, `P-\d+` \(economy\) was next in the `wait` list.*\(standard\)/;
 const cancel = (code: string): Edit => ["await redis.zremrangebyscore('bull:texts:delayed', from, to);", code];
 const delay = (value: string): Edit => ['job.delay + 2 * MINUTE', value];
 const keep = (value: string): Edit => ['{ count: 3 }', value];
@@ -89,6 +94,23 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
         /not been packed/,
         release('for (const job of await queue.getDelayed(0, 9)) await job.promote();'),
       ],
+      'restoring each priority after promoteJobs()': [BRIEFLY_IN_WAIT, release(promoteThen(RESTORE_EACH))],
+      'restoring all the priorities together': [
+        BRIEFLY_IN_WAIT,
+        release(promoteThen(`await Promise.all(${RESTORE_ALL});`)),
+      ],
+      'restoring the priorities without waiting for promoteJobs()': [
+        BRIEFLY_IN_WAIT,
+        release(`const jobs = await queue.getDelayed(); await Promise.all([queue.promoteJobs(), ...${RESTORE_ALL}]);`),
+      ],
+      'restoring the priority of whatever is in wait': [
+        BRIEFLY_IN_WAIT,
+        release(`await queue.promoteJobs(); const jobs = await queue.getWaiting(); ${RESTORE_EACH}`),
+      ],
+      'resuming the queue before the priorities are restored': [
+        BRIEFLY_IN_WAIT,
+        release(`await queue.pause(); ${promoteThen('await queue.resume();')} ${RESTORE_EACH}`),
+      ],
       'pushing new orders to the front of wait': [
         /\(standard\) while `P-\d+` \(express\)/,
         ['priority, delay }', 'delay, lifo: true }'],
@@ -96,6 +118,14 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
     },
     sound: {
       'changing each delay to zero': [release('for (const job of await queue.getDelayed()) await job.changeDelay(0);')],
+      'pausing the queue until the priorities are restored': [
+        release(`await queue.pause(); ${promoteThen(RESTORE_EACH)} await queue.resume();`),
+      ],
+      'holding the parcels in a list until the release': [
+        ['await queue.add(', "if (delay) await redis.rpush('held', parcel); else await queue.add("],
+        release(`for (let parcel; (parcel = await redis.lpop('held')); )
+          await queue.add('economy', { parcel }, { priority: 10 });`),
+      ],
     },
   },
   reminders: {

@@ -14,7 +14,10 @@ interface Parcel {
   readonly service: (typeof SERVICES)[number];
   /** When it was ordered, or released if it was held. */
   readonly readyAt: number;
+  readonly deadline: number;
   readonly starts: readonly number[];
+  /** When it was seen at the head of the wait list, during the second release. */
+  readonly nextInWaitAt?: number;
 }
 
 /** How long a new order or a release may take to reach the queue, in ms. */
@@ -22,10 +25,13 @@ const GRACE = 2000;
 
 const describe = ({ parcel, service }: Parcel): string => `\`${parcel}\` (${service})`;
 
-/** Every time that the packer started one parcel while a more urgent one was ready, earliest first. */
-function findOvertakes(parcels: readonly Parcel[]): { at: number; taken: Parcel; skipped: Parcel }[] {
+/** Each of a parcel's `times` at which a more urgent one was ready, earliest first. */
+function findOvertakes(
+  parcels: readonly Parcel[],
+  times: (parcel: Parcel) => readonly number[],
+): { at: number; taken: Parcel; skipped: Parcel }[] {
   const overtakes = parcels.flatMap((taken) =>
-    taken.starts.flatMap((at) =>
+    times(taken).flatMap((at) =>
       parcels
         .filter(({ service }) => SERVICES.indexOf(service) < SERVICES.indexOf(taken.service))
         .filter(({ readyAt, starts: [start = Infinity] }) => readyAt + GRACE < at && at < start)
@@ -35,12 +41,13 @@ function findOvertakes(parcels: readonly Parcel[]): { at: number; taken: Parcel;
   return overtakes.toSorted((a, b) => a.at - b.at);
 }
 
-/** The packer has nothing else to do at the release, so some parcel should start at once. */
+/** The packer has nothing else to do at the first release, so some parcel should start at once. */
 function findIgnoredReleases(parcels: readonly Parcel[]): Parcel[] {
   const starts = parcels.flatMap((parcel) => parcel.starts);
-  return parcels.filter(
-    ({ service, readyAt }) => service === 'economy' && !starts.some((at) => at >= readyAt && at <= readyAt + GRACE),
-  );
+  return parcels
+    .filter(({ service }) => service === 'economy')
+    .slice(0, 1)
+    .filter(({ readyAt }) => !starts.some((at) => at >= readyAt && at <= readyAt + GRACE));
 }
 
 export const incident: Incident<readonly Parcel[]> = {
@@ -91,7 +98,7 @@ export const incident: Incident<readonly Parcel[]> = {
     title: '`promoteJobs()` ignores priority',
     symptom:
       'The release pushed every held job onto the `wait` list, whatever its priority. A worker empties that list before it looks at `prioritized`.',
-    goal: 'The packer must always take the most urgent parcel that is ready. Hold economy parcels until the supervisor releases them, which happens at a different time in each run, and start on them straight away. Pack every parcel once by 10:30.',
+    goal: 'The packer must always take the most urgent parcel that is ready, even if it becomes free in the middle of a release. Hold economy parcels until the supervisor’s next release (there are two, at different times in each run), and then let the packer start on them straight away. Pack every parcel once by 10:30, or by 11:00 for the last orders, which arrive at 10:30.',
     hints: [
       'Adding the jobs works correctly. Is there another way to move a job out of `delayed`?',
       '`job.promote()` respects the job’s priority, and `queue.getDelayed()` returns the jobs that are being held.',
@@ -104,13 +111,19 @@ export const incident: Incident<readonly Parcel[]> = {
     explanation:
       '`job.promote()` puts a job that has a priority into `prioritized`, where more urgent jobs can overtake it. In production, skip jobs that have a `repeatJobKey`, and expect an error for any job that becomes due during the loop.',
     harness: { name: 'warehouse.js', source: harness },
-    settings: () => ({ startTime: Date.UTC(2024, 1, 8, 8), duration: 3 * HOUR }),
+    settings: () => ({ startTime: Date.UTC(2024, 1, 8, 8), duration: 3 * HOUR + MINUTE }),
     judge: (parcels) => [
       expectNone(
-        findOvertakes(parcels),
+        findOvertakes(parcels, ({ starts }) => starts),
         'The packer always took the most urgent parcel.',
         ({ at, taken, skipped }) =>
           `At ${formatTime(at)}, the packer took ${describe(taken)} while ${describe(skipped)} was waiting.`,
+      ),
+      expectNone(
+        findOvertakes(parcels, ({ nextInWaitAt }) => (nextInWaitAt === undefined ? [] : [nextInWaitAt])),
+        'The release never put an economy parcel ahead of a more urgent one.',
+        ({ at, taken, skipped }) =>
+          `During the release at ${formatTime(at)}, ${describe(taken)} was next in the \`wait\` list, ahead of ${describe(skipped)}. A packer that became free at that moment would have taken it, so restoring its priority afterwards is too late.`,
       ),
       expectNone(
         parcels.filter(({ readyAt, starts }) => starts.some((at) => at < readyAt)),
@@ -124,10 +137,12 @@ export const incident: Incident<readonly Parcel[]> = {
           `The supervisor released the parcels at ${formatTime(readyAt)}, but the packer didn’t start one then.`,
       ),
       expectNone(
-        parcels.filter(({ starts }) => starts.length !== 1),
+        parcels.filter(({ starts, deadline }) => starts.length !== 1 || starts[0]! > deadline),
         `All ${parcels.length} parcels were packed once.`,
         (parcel) =>
-          `By 10:30, ${describe(parcel)} had ${parcel.starts.length === 0 ? 'not been packed' : 'been packed more than once'}.`,
+          parcel.starts.length > 1
+            ? `${describe(parcel)} was packed more than once.`
+            : `By ${formatTime(parcel.deadline).slice(0, 5)}, ${describe(parcel)} had not been packed.`,
       ),
     ],
   },
