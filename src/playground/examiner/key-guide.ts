@@ -46,17 +46,20 @@ export interface ListedKey {
   readonly command: readonly string[];
 }
 
-/** Jobs and schedulers come first, because the starter commands cover most of the other keys. */
+const QUEUE_KEYS: readonly string[] = [...STARTERS.map(([, suffix]) => suffix), ...ROLES.keys()];
+
+function rankKey({ suffix }: ListedKey): number {
+  return QUEUE_KEYS.includes(suffix) ? QUEUE_KEYS.indexOf(suffix) : QUEUE_KEYS.length;
+}
+
+/** The queue's own keys come first, because a phone shows only a few rows and there can be dozens of jobs. */
 export function listKeys(pictures: readonly KeyPicture[], queue: string): ListedKey[] {
   const keys = pictures.map((picture) => {
     const { key, content } = picture;
     const suffix = key.slice(queue.length + 1);
-    const isNamed = content.type === 'hash' && !ROLES.has(suffix);
-    return { key, suffix, role: describeKey(picture, suffix), command: readCommand(key, content.type), isNamed };
+    return { key, suffix, role: describeKey(picture, suffix), command: readCommand(key, content.type) };
   });
-  return keys.toSorted(
-    (a, b) => Number(b.isNamed) - Number(a.isNamed) || a.key.localeCompare(b.key, 'en', { numeric: true }),
-  );
+  return keys.toSorted((a, b) => rankKey(a) - rankKey(b) || a.key.localeCompare(b.key, 'en', { numeric: true }));
 }
 
 function describeKey({ content, size }: KeyPicture, suffix: string): string {
