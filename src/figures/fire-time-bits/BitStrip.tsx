@@ -15,7 +15,7 @@ interface BitStripProps {
 
 /** The score in binary, with a filled cell for each 1. Bits that a double cannot hold are red. */
 export function BitStrip({ score, flipped, y }: BitStripProps): ReactNode {
-  const { width } = useStage();
+  const { width, isNarrow } = useStage();
   const bits = [...BigInt(score).toString(2).padStart(DOUBLE_BITS, '0')].toReversed();
   const lost = bits.length - DOUBLE_BITS;
   const x = scaleBand(range(bits.length), [width, 0]).paddingInner(0.25);
@@ -38,10 +38,11 @@ export function BitStrip({ score, flipped, y }: BitStripProps): ReactNode {
         <Dot x={x(flipped)! + x.bandwidth() / 2} y={y - 7} radius={3} />
       )}
       <Label x={0} y={y + 23} tone="due">
-        in binary: <b>{bits.length - SLOT_BITS} time bits</b>
+        {!isNarrow && 'in binary: '}
+        <b>{bits.length - SLOT_BITS} time bits</b>
       </Label>
       <Label x={width} y={y + 23} anchor="end" tone={lost > 0 ? 'lost' : 'arrival'} strong>
-        {lost > 0 ? `${count(lost, 'slot bit')} lost` : `${SLOT_BITS} slot bits`}
+        {lost > 0 ? `${count(lost, 'tie-breaker bit')} lost` : `${SLOT_BITS} tie-breaker bits`}
       </Label>
     </>
   );

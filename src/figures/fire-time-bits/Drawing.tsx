@@ -9,8 +9,9 @@ import { Fragment, type ReactNode } from 'react';
 import { EARLIER, MAX_DUE, MINE, VISIBLE_MS, type FireTimeActions, type FireTimeState } from './scenario.ts';
 import { Sum } from './Sum.tsx';
 
-export const HEIGHT = { wide: 410, narrow: 420 };
-const TOP = 42;
+export const HEIGHT = { wide: 410, narrow: 438 };
+/** On a phone, the heading of the columns needs a line of its own. */
+const TOP = { wide: 42, narrow: 60 };
 const CELL_HEIGHT = 48;
 const COLUMNS = 5;
 /** The width of the gap that stands for the slots that aren't drawn. */
@@ -45,7 +46,8 @@ export function Drawing({
   const afterBreaks = slots.filter((slot, index) => index > 0 && slot > slots[index - 1]! + 1);
   const [left, pitch, labelHeight, gap] = isNarrow ? [4, 77, 22, 3] : [124, 66, 7, 8];
   const columnWidth = (width - left - BREAK * afterBreaks.length) / COLUMNS;
-  const rowTop = scaleLinear([firstMs, firstMs + 1], [TOP, TOP + pitch]);
+  const top = isNarrow ? TOP.narrow : TOP.wide;
+  const rowTop = scaleLinear([firstMs, firstMs + 1], [top, top + pitch]);
   const cell = (ms: number, slot: number): Rect => ({
     x: left + columnWidth * slots.indexOf(slot) + BREAK * afterBreaks.filter((other) => other <= slot).length,
     y: rowTop(ms) + labelHeight,
@@ -67,9 +69,12 @@ export function Drawing({
       <Label x={0} y={0}>
         Scores, counted from {baseTime}
       </Label>
+      <Label x={isNarrow ? width / 2 : 10} y={21} anchor={isNarrow ? 'middle' : 'start'} tone="arrival" strong>
+        tie-breaker
+      </Label>
       {slots.map((slot) => (
-        <Label key={slot} x={anchor(cell(firstMs, slot), 'top').x} y={TOP - 21} anchor="middle" tone="arrival" strong>
-          {slot > 99 && columnWidth < 64 ? slot : `slot ${slot}`}
+        <Label key={slot} x={anchor(cell(firstMs, slot), 'top').x} y={top - 21} anchor="middle" tone="arrival" strong>
+          {slot}
         </Label>
       ))}
       {milliseconds.map((ms) => {

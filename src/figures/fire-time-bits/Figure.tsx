@@ -54,7 +54,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(fireTimeBits, {
   title: 'From due time to score',
   description:
-    'A grid of scores, with a row for each millisecond and a column for each of its 4096 slots. The score of `report` is its due time × 4096, plus its slot in that millisecond.',
+    'A grid of scores, with a row for each millisecond and a column for each of its 4096 tie-breakers. The score of `report` is its due time × 4096, plus its tie-breaker.',
   prompt: 'Drag `report` to another millisecond.',
   keyCommands: ['ZADD'],
   height: HEIGHT,

@@ -28,8 +28,8 @@ export function Sum({ state: { score, wantedSlot, flipped }, offset, baseTime }:
       <Label x={timeWidth / 2} y={y} anchor="middle" tone="due">
         {MINE}’s due time in ms
       </Label>
-      <Label x={width - slotWidth / 2} y={y} anchor="middle" tone="arrival">
-        {wantedSlot === undefined ? 'its slot' : 'next slot'}
+      <Label x={isNarrow ? width : width - slotWidth / 2} y={y} anchor={isNarrow ? 'end' : 'middle'} tone="arrival">
+        {wantedSlot === undefined ? 'tie-breaker' : 'next tie-breaker'}
       </Label>
       <Score
         x={0}
@@ -46,7 +46,7 @@ export function Sum({ state: { score, wantedSlot, flipped }, offset, baseTime }:
         y={y + 20}
         width={slotWidth}
         height={32}
-        fields={[{ name: 'slot', value: wantedSlot ?? slot, tone: 'arrival' }]}
+        fields={[{ name: 'tie-breaker', value: wantedSlot ?? slot, tone: 'arrival' }]}
       />
       {wantedSlot === undefined ? (
         <Item className="fire-time-score" x={0} y={y + 58} width={width} height={32} instant>

@@ -14,7 +14,7 @@ test('the score is ms × 4096 + discriminator, and the floor gives the milliseco
   const { state, sentence } = frameAfter('1.before-3');
   expect(state.score).toBe(6_990_432_092_160_003);
   expect(fireTime(state.score)).toBe(state.timestamp + state.delay);
-  expect(sentence).toBe('`report` gets slot 3 of its millisecond.');
+  expect(sentence).toBe('`report` gets tie-breaker 3 in its millisecond.');
   expect(frameAfter('').state.score / 0x1000).toBe(1_706_648_460_000.0007);
 });
 
@@ -28,7 +28,7 @@ test('up to 2039-09-07T15:47:35.551Z every discriminator is exact; a millisecond
 test('past the edge a job is rounded onto its neighbour, or can inherit a later one’s millisecond', () => {
   expect(frameAfter('1.edge').state.wantedSlot).toBeUndefined();
   for (const link of ['1.overflow', '1.overflow.postpone.hasten']) {
-    expect(frameAfter(link).sentence).toContain('asks for slot 1 and is rounded onto `invoice`');
+    expect(frameAfter(link).sentence).toContain('asks for tie-breaker 1 and is rounded onto `invoice`');
   }
   const inherited = frameAfter(`1.timestamp-${2 ** 41}.delay-100.before-0.later-there`);
   expect(inherited.state.score).toBe(millisecondBand(2 ** 41 + 101).min);
@@ -122,4 +122,9 @@ test.each([
   // The bound of a sweep, as Lua computes it on the server.
   const sweep = 'return redis.call("ZRANGEBYSCORE", KEYS[1], 0, (ARGV[1] + 1) * 0x1000 - 1)';
   expect(await real.call('EVAL', sweep, '1', MAIL.delayed, String(due - 1))).toEqual(taken);
+});
+
+test.each(['1.before-2', '1.postpone', '1.flip-0', '1.overflow'])('%s uses the lesson’s term, tie-breaker', (link) => {
+  expect(frameAfter(link).sentence).toMatch(/tie-breaker/);
+  expect(frameAfter(link).sentence).not.toMatch(/slot/);
 });

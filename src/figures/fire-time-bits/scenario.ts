@@ -86,7 +86,7 @@ function schedule(
   };
   return {
     state,
-    sentence: describeRounding(state) ?? `${code(MINE)} gets slot ${score % SCORES_PER_MS} of its millisecond.`,
+    sentence: describeRounding(state) ?? `${code(MINE)} gets tie-breaker ${score % SCORES_PER_MS} in its millisecond.`,
   };
 }
 
@@ -112,7 +112,7 @@ function flip({ state, send }: ActionContext<FireTimeState>, bit: number): Resul
 function whatMoved(from: number, to: number): string {
   if (to === from) return 'changes nothing, because a double this large cannot hold it';
   const moved = fireTime(to) - fireTime(from);
-  if (moved === 0) return 'changes the slot but not the due time';
+  if (moved === 0) return 'changes the tie-breaker but not the due time';
   return `moves the job ${Math.abs(moved)} ms ${moved < 0 ? 'earlier' : 'later'}`;
 }
 
@@ -139,7 +139,7 @@ function move({ state, send, prepare }: ActionContext<FireTimeState>, due: numbe
     state: moved,
     sentence:
       describeRounding(moved) ??
-      `${code(MINE)} takes slot ${slot} of its new millisecond. Each millisecond’s scores start 4096 higher.`,
+      `${code(MINE)} gets tie-breaker ${slot} in its new millisecond. Each millisecond’s scores start 4096 higher.`,
   };
 }
 
@@ -154,7 +154,7 @@ function describeRounding({ timestamp, delay, score, wantedSlot }: FireTimeState
   const due = timestamp + delay;
   if (fireTime(score) !== due) return `Rounding puts ${code(MINE)} in the wrong millisecond.`;
   if (wantedSlot === undefined) return undefined;
-  return `In ${new Date(due).getUTCFullYear()}, odd scores no longer fit. ${code(MINE)} asks for slot ${wantedSlot} and is rounded onto ${code(EARLIER)}.`;
+  return `In ${new Date(due).getUTCFullYear()}, odd scores no longer fit. ${code(MINE)} asks for tie-breaker ${wantedSlot} and is rounded onto ${code(EARLIER)}.`;
 }
 
 /** How a delayed job’s score is built, and when a double can no longer hold it. */
@@ -212,7 +212,7 @@ export const fireTimeBits: Scenario<FireTimeState, FireTimeActions> = {
     },
     {
       name: 'last-slot',
-      text: 'Use Options to give `report` the last slot.',
+      text: 'Use Options to get tie-breaker 4095.',
       isReached: ({ state }) => state.score % SCORES_PER_MS === SCORES_PER_MS - 1,
     },
   ],

@@ -41,7 +41,7 @@ export function Drawing({
   const target = cell(next, next === LAST_SLOT ? Math.max(pile.length - 1, 0) : 0);
   const producerLeft = isNarrow ? 0 : width / 2 - 145;
   const waiting = { x: isNarrow ? width - 98 : producerLeft + 192, y: 9 };
-  const rule = highest < 0 ? 'empty, so slot 0' : `highest is ${highest}, so slot ${next}`;
+  const rule = highest < 0 ? 'empty, so it gets 0' : `highest is ${highest}, so it gets ${next}`;
   const tone = highest === LAST_SLOT ? 'lost' : 'arrival';
   const entry = { x: width - 32, y: target.y + 14 };
   const strip = scaleLinear([0, SCORES_PER_MS], [0, width - 2]);
@@ -64,7 +64,7 @@ export function Drawing({
         fill="tint"
         weight={0.5}
       />
-      <Lane x={0} width={width} {...lane} tone="due" label={`All due at ${clockTime(DUE)}.000`} />
+      <Lane x={0} width={width} {...lane} tone="due" label={`Tie-breakers for ${clockTime(DUE)}.000`} />
       {isNarrow ? (
         <>
           <Line from={{ x: width - 12, y: 44 }} to={{ x: width - 12, y: entry.y }} tone={tone} weight={2} />
@@ -80,7 +80,7 @@ export function Drawing({
         />
       )}
       <Label x={isNarrow ? width - 20 : waiting.x + 28} y={51} anchor="end" tone={tone} strong backdrop>
-        {highest === LAST_SLOT ? `full, so slot ${LAST_SLOT} again` : rule}
+        {highest === LAST_SLOT ? `full, so it gets ${LAST_SLOT} again` : rule}
       </Label>
       {slots.map(({ slot, members, isHole }) => {
         const box = cell(slot);
@@ -88,13 +88,7 @@ export function Drawing({
           <Fragment key={slot}>
             <Score
               {...(isNarrow ? { x: 8, y: box.y + 1, width: 78 } : { x: box.x, y: lane.y + 122, width: box.width })}
-              fields={[
-                {
-                  name: slot < 100 ? '' : 'slot',
-                  value: slot < 100 ? `slot ${slot}` : slot,
-                  tone: members.length > 0 ? 'arrival' : 'muted',
-                },
-              ]}
+              fields={[{ name: 'tie-breaker', value: slot, tone: members.length > 0 ? 'arrival' : 'muted' }]}
             />
             {members.length === 0 && <Slot {...box} tone={slot === next ? 'arrival' : undefined} />}
             {isHole && (
@@ -107,7 +101,7 @@ export function Drawing({
       })}
       <KeyList
         name={MAIL.delayed}
-        label="Jobs in the highest slots"
+        label="Jobs with the highest tie-breakers"
         members={slotsAtTop(jobs, VISIBLE_SLOTS).flatMap(({ slot, members }) => (slot === LAST_SLOT ? pile : members))}
         marks={(job) => ({ head: job === jobs[0] })}
       >
@@ -158,7 +152,7 @@ export function Drawing({
         0
       </Label>
       <Label x={width / 2} y={height - 18} anchor="middle">
-        {count(jobs.length, 'job')} in {SCORES_PER_MS} slots
+        {count(jobs.length, 'job')}, {SCORES_PER_MS} tie-breakers
       </Label>
       <Label x={width} y={height - 18} anchor="end">
         {LAST_SLOT}

@@ -12,15 +12,15 @@ function Actions({ act }: Props): ReactNode {
       <Button main onClick={() => act('add')}>
         Add a job
       </Button>
-      <Button onClick={() => act('fill')}>Fill slots</Button>
+      <Button onClick={() => act('fill')}>Fill it up</Button>
     </>
   );
 }
 
 export default defineFigure(sameMillisecondBand, {
-  title: 'One millisecond, 4096 slots',
+  title: 'One millisecond, 4096 scores',
   description:
-    'Jobs that are due in the same millisecond fill numbered slots. A new job takes the slot after the highest one in use.',
+    'Jobs that are due in the same millisecond each get a tie-breaker. A new job gets the number after the highest one in use.',
   prompt: 'Add a job, or tap one to remove it.',
   keyCommands: ['ZADD'],
   height: HEIGHT,

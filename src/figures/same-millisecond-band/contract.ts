@@ -3,7 +3,7 @@ import { press, tap, type Gesture } from '../testing/contract.ts';
 export const gestures: readonly Gesture[] = [
   press('Add a job'),
   tap('survey'),
-  press('Fill slots'),
+  press('Fill it up'),
   press('Add a job'),
   press('Add a job'),
   press('Add a job'),

@@ -24,8 +24,10 @@ async function addOnServer(member: string): Promise<void> {
 
 test('describes an empty and a full millisecond', () => {
   const empty = '1.remove-report.remove-invoice.remove-survey.remove-backup';
-  expect(frameAfter(`${empty}.add`).sentence).toBe('`welcome` gets slot 0, because no other job has this due time.');
-  expect(frameAfter('1.fill.add.remove-report').sentence).toContain('The last slot is still taken');
+  expect(frameAfter(`${empty}.add`).sentence).toBe(
+    '`welcome` gets tie-breaker 0, because no other job has this due time.',
+  );
+  expect(frameAfter('1.fill.add.remove-report').sentence).toContain('The last tie-breaker is still taken');
 });
 
 test('skips the hole left by a removed job', async () => {
@@ -48,7 +50,9 @@ test('skips the hole left by a removed job', async () => {
 test('the 4096th job takes the last slot; from the 4097th on they tie, and bytes decide', async () => {
   const filled = membersAfter('1.fill');
   expect(filled.length).toBe(4095);
-  expect(frameAfter('1.fill').sentence).toBe('This millisecond has 4095 jobs, and only the last slot is available.');
+  expect(frameAfter('1.fill').sentence).toBe(
+    'This millisecond has 4095 jobs, and only the last tie-breaker is available.',
+  );
   expect(assignmentsAfter('1.fill.add').at(-1)).toEqual(['welcome', 4095]);
   expect(assignmentsAfter('1.fill.add.add.add').slice(-4)).toEqual([
     ['j-4094', 4094],
@@ -98,3 +102,11 @@ test('a slot counts as skipped only when a job is added above it', () => {
   const links = ['1.remove-survey.add', '1.add.remove-survey', '1.remove-backup.add', '1.fill.add.add'];
   expect(links.map((link) => frameAfter(link).state.hasSkipped)).toEqual([true, false, false, false]);
 });
+
+test.each(['1', '1.add', '1.remove-report', '1.fill', '1.fill.add.add'])(
+  '%s uses the lesson’s term, tie-breaker',
+  (link) => {
+    expect(frameAfter(link).sentence).toMatch(/tie-breaker/);
+    expect(frameAfter(link).sentence).not.toMatch(/slot/);
+  },
+);

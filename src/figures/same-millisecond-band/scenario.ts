@@ -56,7 +56,10 @@ function add({ state, send, prepare }: ActionContext<BandState>): Result<BandSta
     slotOf(score) === 0 ? 'because no other job has this due time' : 'one above the highest in use, so it runs last';
   const why = ties === 0 ? free : `the last one. It ties with ${count(ties, 'job')}, so Redis sorts them by name`;
   const hasSkipped = state.hasSkipped || Number(prepare('ZCOUNT', MAIL.delayed, BAND.min, `(${score}`)) < slotOf(score);
-  return { state: { added: state.added + 1, hasSkipped }, sentence: `${code(id)} gets slot ${slotOf(score)}, ${why}.` };
+  return {
+    state: { added: state.added + 1, hasSkipped },
+    sentence: `${code(id)} gets tie-breaker ${slotOf(score)}, ${why}.`,
+  };
 }
 
 /** Adds jobs until only the last slot is free. */
@@ -68,16 +71,16 @@ function fill({ state, send, prepare }: ActionContext<BandState>): Result<BandSt
   }
   if (pairs.length > 0) prepare('ZADD', MAIL.delayed, ...pairs);
   const jobs = Number(send('ZCOUNT', MAIL.delayed, BAND.min, BAND.max));
-  const left = pairs.length > 0 ? 'only the last slot is available' : 'there was nothing to fill';
+  const left = pairs.length > 0 ? 'only the last tie-breaker is available' : 'there was nothing to fill';
   return { state, sentence: `This millisecond has ${count(jobs, 'job')}, and ${left}.` };
 }
 
 function remove({ state, send, prepare }: ActionContext<BandState>, id: string): Result<BandState> {
   if (send('ZREM', MAIL.delayed, id) === 0) return { state, sentence: `There is no ${code(id)} to remove.` };
   const [highest] = scoredMembers(prepare('ZRANGE', MAIL.delayed, -1, -1, 'WITHSCORES'));
-  let next = 'The other jobs keep their slots.';
-  if (!highest) next = 'All the slots are free, so the next job gets slot 0.';
-  else if (highest.score === BAND.max) next = 'The last slot is still taken, so the next job will tie.';
+  let next = 'The other jobs keep their tie-breakers.';
+  if (!highest) next = 'No jobs are left, so the next job gets tie-breaker 0.';
+  else if (highest.score === BAND.max) next = 'The last tie-breaker is still taken, so the next job will tie.';
   return { state, sentence: `${code(id)} is gone. ${next}` };
 }
 
@@ -90,7 +93,7 @@ export const sameMillisecondBand: Scenario<BandState, BandActions> = {
     send('ZRANGE', MAIL.delayed, 0, -1);
     return {
       state: { added: AT_START, hasSkipped: false },
-      sentence: 'Four jobs share a due time. Their slots keep them in the order they were added.',
+      sentence: 'Four jobs share a due time. Their tie-breakers keep them in the order they were added.',
     };
   },
   actions: {
@@ -101,7 +104,7 @@ export const sameMillisecondBand: Scenario<BandState, BandActions> = {
   goals: [
     {
       name: 'hole',
-      text: 'Make a new job skip an empty slot.',
+      text: 'Make a new job skip an unused tie-breaker.',
       isReached: ({ state }) => state.hasSkipped,
     },
     {
