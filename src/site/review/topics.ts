@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import type { QuestionName } from '#lesson/questions/index.ts';
 import { REASONING } from '#lesson/questions/reasoning/index.ts';
 import { MOVES } from '#reader/moves.ts';
-import { ROUTE_NAMES } from '#reader/route.ts';
+import type { Route } from '#reader/route.ts';
 import { questionsOn } from '../build/course-files.ts';
-import { LESSONS, pagesInside, type CoursePage } from '../course-map.ts';
-import { CORE_PATH } from '../routes.ts';
+import { coursePage, LESSONS, type CoursePage } from '../course-map.ts';
+import { groupOf, ROUTES } from '../routes.ts';
 import type { ReviewQuestion, Topic } from './selection.ts';
 
 const retiredFrom = (url: string): string[] =>
@@ -26,14 +26,13 @@ export const REVIEW_QUESTIONS: readonly ReviewQuestion[] = LESSONS.flatMap((less
   }));
 });
 
-const urlsOf = (pages: readonly CoursePage[]): string[] => pages.map(({ url }) => url);
+function topicOf(id: string, lesson: CoursePage, route: Route): Topic {
+  const { title, lessons } = groupOf(lesson, route);
+  return { id, title, lessons };
+}
 
 export const TOPICS: readonly Topic[] = [
-  { id: 'core', title: ROUTE_NAMES.core, lessons: CORE_PATH },
-  { id: 'r4', title: 'Introduction', lessons: urlsOf(LESSONS.filter(({ kind }) => kind === 'chapter')) },
-  ...LESSONS.filter(({ kind }) => kind === 'module').map((module) => ({
-    id: module.url.slice(1, -1),
-    title: module.title,
-    lessons: urlsOf([module, ...pagesInside(module)]),
-  })),
+  topicOf('core', ROUTES.core[0]!, 'core'),
+  topicOf('r4', coursePage('/r4/')!, 'full'),
+  ...LESSONS.filter(({ kind }) => kind === 'module').map((module) => topicOf(module.url.slice(1, -1), module, 'full')),
 ];
