@@ -57,7 +57,7 @@ export function describeLane(
   const { cards } = describeKey(key, content, {
     ...(!isDecoded && { meaning: 'number' }),
     now: startTime + at,
-    labelTime: (time) => `due at ${roughTime(time - startTime)}`,
+    labelTime: (time) => labelMoment(time - startTime),
     priorityLabel: 'priority-only',
     isQueue: isReversed,
     decode,
@@ -77,6 +77,12 @@ export function describeLane(
 
   const summary = labelSize(content.type, typeof value === 'string' ? value.length : value.size);
   return { name: toText(key), summary, tone, cards: state ? cards.map(asJob) : cards, isReversed };
+}
+
+/** `due at 2 s`, on the same clock as the panel's heading. A long time leaves no room for "due" on a phone. */
+function labelMoment(at: number): string {
+  const moment = `at ${roughTime(at)}`;
+  return moment.length > 11 ? moment : `due ${moment}`;
 }
 
 function decode(bytes: string): string {
