@@ -33,7 +33,7 @@ async function measure(label: string, name: string): Promise<void> {
     size = reply.length;
   }
   times.sort((a, b) => a - b);
-  console.log(`${label.padEnd(12)}median ${times[(RUNS - 1) / 2]} ms, worst ${times.at(-1)} ms, ${size} bytes`);
+  console.log(`${label.padEnd(14)}median ${times[(RUNS - 1) / 2]} ms, worst ${times.at(-1)} ms, ${size} bytes`);
 }
 
 try {
@@ -44,6 +44,8 @@ try {
   await measure('No worker', 'mail');
   for (let i = 0; i < 100; i++) await worker.getNextJob('token');
   await measure('Busy', 'mail');
+  await queue.addBulk(Array.from({ length: 600 }, () => ({ name: 'email', data: {} })));
+  await measure('1,000 events', 'mail');
   await measure('Wrong name', 'mial');
 } finally {
   await worker.close(true);

@@ -353,17 +353,17 @@ describe('jobs', () => {
   });
 });
 
-describe('parents whose children are in another queue', () => {
-  async function addParents(count: number, opts: JobsOptions = {}): Promise<void> {
-    const flows = new FlowProducer(real.queueOptions);
-    for (let i = 0; i < count; i++)
-      await flows.add({ name: 'parent', queueName: 'mail', opts, children: [{ name: 'child', queueName: 'parts' }] });
-    await flows.close();
-    await add(2);
-    await work();
-    await until(({ keys }) => keys.completed.count === 2);
-  }
+async function addParents(count: number, opts: JobsOptions = {}): Promise<void> {
+  const flows = new FlowProducer(real.queueOptions);
+  for (let i = 0; i < count; i++)
+    await flows.add({ name: 'parent', queueName: 'mail', opts, children: [{ name: 'child', queueName: 'parts' }] });
+  await flows.close();
+  await add(2);
+  await work();
+  await until(({ keys }) => keys.completed.count === 2);
+}
 
+describe('parents whose children are in another queue', () => {
   test('cast doubt on a busy queue once they have waited long', async () => {
     await addParents(2, ago(DAY));
     expect(await diagnose()).toEqual(['note: waiting-children']);
@@ -382,20 +382,20 @@ describe('parents whose children are in another queue', () => {
   });
 });
 
-describe('Bull and older BullMQ', () => {
-  /** Renames the counters as those versions store them. */
-  async function useOldNames(id: string): Promise<void> {
-    for (const [name, old] of Object.entries({ atm: 'attemptsMade', stc: 'stalledCounter' })) {
-      const value = await real.call('HGET', `emq:mail:${id}`, name);
-      if (value)
-        await real.pipeline([
-          ['HSET', `emq:mail:${id}`, old, String(value)],
-          ['HDEL', `emq:mail:${id}`, name],
-        ]);
-    }
+/** Renames the counters as those versions store them. */
+async function useOldNames(id: string): Promise<void> {
+  for (const [name, old] of Object.entries({ atm: 'attemptsMade', stc: 'stalledCounter' })) {
+    const value = await real.call('HGET', `emq:mail:${id}`, name);
+    if (value)
+      await real.pipeline([
+        ['HSET', `emq:mail:${id}`, old, String(value)],
+        ['HDEL', `emq:mail:${id}`, name],
+      ]);
   }
-  const removeBullMqKeys = () => real.call('DEL', 'emq:mail:meta', 'emq:mail:events', 'emq:mail:marker');
+}
+const removeBullMqKeys = () => real.call('DEL', 'emq:mail:meta', 'emq:mail:events', 'emq:mail:marker');
 
+describe('Bull and older BullMQ', () => {
   test('jobs that failed by stalling, with and without events', async () => {
     await add(4);
     await work((job) => (job.id === '1' ? succeed() : hang()), {

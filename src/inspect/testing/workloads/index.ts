@@ -54,9 +54,9 @@ export function generateWorkloads(seed: number, count: number): Workload[] {
       load: interval > 300_000 ? pick(0.001, 0.05) : pick(0.02, 0.1, 0.3, 0.5, 0.7),
       workers: interval > 60_000 ? 1 : pick(1, 1, 2),
       concurrency: interval > 60_000 ? pick(1, 2) : pick(1, 1, 2, 5, 10),
-      isPoisson: pick<boolean>(false, true),
-      isVariable: pick<boolean>(false, true),
-      removeOnComplete: pick<boolean | number>(false, false, true, 10),
+      isPoisson: pick(false, true),
+      isVariable: pick(false, true),
+      removeOnComplete: pick(false, false, true, 10),
       lead: group === 'faulty' ? pick(0, 12, 25) : 0,
       ...scenario.traffic,
     };

@@ -115,7 +115,7 @@ export const UNSTEADY: Kinds = {
 const waits = (scenario: Scenario): Scenario => ({ minInterval: 500, when: effects.hasLongWait, ...scenario });
 
 const failures = (pick: Picker, options: string): Scenario => ({
-  add: `await add({ removeOnFail: ${pick<boolean | number>(false, false, true, 3)}, ${options} },
+  add: `await add({ removeOnFail: ${pick(false, false, true, 3)}, ${options} },
     { fails: isFaulty() && chance(${pick(0.25, 0.4, 0.8, 1)}) });`,
   when: effects.hasFailures,
 });

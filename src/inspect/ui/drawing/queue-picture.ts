@@ -145,8 +145,6 @@ function waitingGroups(queue: ObservedQueue, diagnoses: readonly Diagnosis[]): J
       tone,
       wait: waited(job) / longest,
     }));
-  const decode = ({ score = Infinity }: Job): ReturnType<typeof decodeScore> =>
-    decodeScore(score, { meaning: 'prioritized' });
 
   const tiers = queue.activity.priorities.toReversed();
   const starvedTiers = tiers
@@ -156,8 +154,8 @@ function waitingGroups(queue: ObservedQueue, diagnoses: readonly Diagnosis[]): J
   const tierGroups = tiers
     .filter((tier) => byImportance.indexOf(tier) < MAX_PRIORITIES)
     .map(({ job, count }) => {
-      const { priority, tone = 'priority' } = decode(job);
-      const jobs = prioritized.jobs.filter((other) => decode(other).priority === priority);
+      const { priority, tone = 'priority' } = decodePrioritized(job);
+      const jobs = prioritized.jobs.filter((other) => decodePrioritized(other).priority === priority);
       return toWaiting(`Priority ${priority}`, { count, jobs }, tone);
     });
   // The script samples priorities from the least urgent end, so it may not reach the head.
@@ -178,6 +176,10 @@ function waitingGroups(queue: ObservedQueue, diagnoses: readonly Diagnosis[]): J
       look: 'ghost',
     })),
   ];
+}
+
+function decodePrioritized({ score = Infinity }: Job): ReturnType<typeof decodeScore> {
+  return decodeScore(score, { meaning: 'prioritized' });
 }
 
 function describeLock({ lockTtl = -2 }: Job): string {
