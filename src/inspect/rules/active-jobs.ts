@@ -1,5 +1,6 @@
 /** Rules about active jobs whose workers have died, frozen or hung. */
 import { HOUR, MINUTE, SECOND } from '#lib/time.ts';
+import { quantity } from '#ui/words.ts';
 import { SAME_SCRIPT } from '../facts/activity.ts';
 import { isLocked, latest, readyJobs, tally } from '../facts/jobs.ts';
 import type { Job, ObservedQueue, QueueFacts } from '../facts/types.ts';
@@ -110,17 +111,17 @@ export function longRunning(queue: ObservedQueue): Finding | undefined {
   const [subject, verb] = jobs.length === 1 ? ['Job', 'has'] : ['Jobs', 'have'];
   return {
     severity: isHarmful ? 'problem' : isLikely ? 'warning' : 'note',
-    title: `${subject} ${names(jobs)} ${verb} been active for a long time${isLikely ? ' and may be hung' : ''}.`,
-    value: `A job has been active for ${duration(now - Math.min(...jobs.map(startOf)))}`,
+    title: `${subject} ${names(jobs)} ${verb} been active for ${jobs.length > 1 ? 'at least ' : ''}${duration(now - latest(jobs.map(startOf)))}${isLikely ? ' and may be hung' : ''}.`,
+    value: `${quantity(jobs.length, 'job')} ${verb} run for a long time without progress`,
     jobs,
     evidence: [
-      `Job ${jobCode(jobs[0].id)} started ${duration(now - startOf(jobs[0]))} before the snapshot, and the snapshot shows no recent progress from it.`,
+      `The snapshot shows no recent progress from ${jobs.length === 1 ? 'it' : 'them'}.`,
       longestRun !== undefined && `The slowest job that finished recently took ${duration(longestRun)}.`,
       describeLoad(queue),
       describeWait(queue),
       'A hung job keeps its slot, and doesn’t stall as long as its worker renews the lock. A worker that has just died looks the same until the lock expires.',
     ],
-    fix: 'If these jobs should have finished, add a timeout to the handler. Then kill their worker, because `worker.close()` waits for them. They will stall and run again. If they are just slow, call `job.updateProgress()` as they go, and give other jobs enough `concurrency`.',
+    fix: 'If they are hung, kill the worker that holds them, because `worker.close()` would wait for ever. Its active jobs then run again, so check first that repeating them is safe. Add a timeout to the handler too. If they are just slow, call `job.updateProgress()` as they go, and give other jobs enough `concurrency`.',
     lesson: LESSONS.stuckActive,
   };
 }

@@ -28,7 +28,7 @@ export function starved(queue: ObservedQueue): Finding | undefined {
     evidence: [
       `${jobsAre(count)} waiting at this priority. Job ${jobCode(job.id)} is the oldest and has waited ${duration(waited)}.`,
       `At least ${quantity(overtakers.length, 'job')} arrived after it and started before it.`,
-      ahead + keys.wait.count > 0 && `${jobsAre(ahead + keys.wait.count)} still ahead of it.`,
+      ahead + keys.wait.count > 0 && `${jobsAre(ahead + keys.wait.count)} more urgent, and still ahead of it.`,
       overtakers.some(({ priority }) => priority === 0) &&
         'Jobs without a priority are overtaking it, because they run before every prioritised job.',
       severity !== 'problem' &&

@@ -51,7 +51,7 @@ export const TROUBLES = {
       scopes: ['delayed', 'due-times'],
       predicate: ['is overdue', 'are overdue'],
       severity: 'problem',
-      fix: 'Keep a worker running with the same queue name and prefix as the producer.',
+      fix: 'Check that a worker is running with the same queue name and prefix as the producer, and that it isn’t busy or held back by a pause or a limit.',
       // A raw timestamp decodes to 1970, so its lateness is meaningless.
       affects: ({ score, dueAt, readyAt = dueAt }, { now, meaning }) =>
         score >= 0 && readyAt < now - MAX_LATENESS && !(meaning === 'delayed' && plainTime(score)),

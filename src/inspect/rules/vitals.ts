@@ -24,7 +24,7 @@ type Measure = (facts: Facts<QueueFacts | undefined>) => Reading;
 /** Even the busiest queue may pause for this long. */
 const QUIET_SPELL = 20 * SECOND;
 const NOT_SHOWN: Reading = ['unknown', 'Not shown by this input'];
-const OLD_SNAPSHOT: Reading = ['unknown', 'Not recorded by this older snapshot'];
+const OLD_SNAPSHOT: Reading = ['unknown', 'Needs the current version of the command'];
 
 /** Measures recent work, which says nothing about a queue that has since gone quiet. */
 function ofRecentWork(measure: (queue: ObservedQueue) => Reading): Measure {

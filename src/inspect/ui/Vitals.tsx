@@ -13,7 +13,7 @@ export function Vitals({ vitals, owner }: { readonly vitals: readonly Vital[]; r
         {vitals.map(({ label, state, value }) => (
           <li key={label} data-state={state}>
             <i aria-hidden="true">{STATES[state][0]}</i>
-            <b>{label}</b>{' '}
+            <b>{state === 'fine' ? label : `${label}?`}</b>{' '}
             <span>
               <em>{STATES[state][1]}.</em> <Prose text={value} />.
             </span>
