@@ -7,6 +7,8 @@ export const LIMITS = {
   faults: 100,
   /** In ms. */
   duration: 31 * 86_400_000,
+  /** In ms, either way. */
+  skew: 3650 * 86_400_000,
   jobs: 50_000,
   keys: 200_000,
   lines: 10_000,

@@ -46,7 +46,7 @@ function readFault(value: unknown, names: readonly string[]): Fault {
   if (kind === 'start' || kind === 'kill' || kind === 'sigterm') return { at, process, kind };
   if (kind === 'freeze' || kind === 'disconnect')
     return { at, process, kind, ms: readInteger(ms, 'The length of a fault in ms', 0) };
-  if (kind === 'skew') return { at, process, kind, ms: readInteger(ms, 'Clock skew in ms', -LIMITS.duration) };
+  if (kind === 'skew') return { at, process, kind, ms: readInteger(ms, 'Clock skew in ms', -LIMITS.skew, LIMITS.skew) };
   throw new Error('A fault must be start, kill, sigterm, freeze, disconnect or skew.');
 }
 

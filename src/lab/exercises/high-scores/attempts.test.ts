@@ -16,6 +16,9 @@ testAttempts(exercise, {
     'a multiplier that lasts eight years': [OVERFLOW, scoreBy('points * 2 ** 28 - playedAt')],
     'playedAt in milliseconds': [OVERFLOW, scoreBy('points * 2 ** 32 + (2 ** 32 - 1 - playedAt * 1000)')],
     'Date.now() in milliseconds': [OVERFLOW, scoreBy('points * 2 ** 32 + (2 ** 32 - 1 - Date.now())')],
+    'its own clock in ms, with room for 116 days': [OVERFLOW, scoreBy('points * 1e10 - Date.now()')],
+    'its own clock in seconds, with room for three years': [OVERFLOW, scoreBy('points * 1e8 - Date.now() / 1000')],
+    'its own clock in ms, with room for nine years': [OVERFLOW, scoreBy('points * 2 ** 38 - Date.now()')],
     'a multiplier that leaves no precision for the time': [TIE, scoreBy('points * 2 ** 50 - playedAt')],
     'a time that wraps around': [TIE, scoreBy('points * 1e6 - (playedAt % 1e6)')],
     'a time in minutes': [/got there \d s earlier/, scoreBy('points * 2 ** 32 - Math.floor(playedAt / 60)')],
@@ -36,6 +39,7 @@ testAttempts(exercise, {
     'a decimal multiplier': [scoreBy('points * 1e10 - playedAt')],
     'the time as a fraction': [scoreBy('points + 1 - playedAt / 1e10')],
     'the board’s own clock in seconds': [scoreBy('points * 2 ** 32 - Math.floor(Date.now() / 1000)')],
+    'its own clock in ms, with room for 17 years': [scoreBy('points * 2 ** 39 - Date.now()')],
     'milliseconds with enough room for them': [scoreBy('points * 2 ** 42 - playedAt * 1000')],
   },
 });

@@ -13,8 +13,7 @@ interface Round {
   readonly ranking?: string;
 }
 
-/** The furthest that the lab can move a clock, in ms. */
-const MONTH = 31 * 86_400_000;
+const TEN_YEARS = 3650 * 86_400_000;
 
 export const exercise: Exercise<readonly Round[]> = {
   title: 'The champion drops down the leaderboard',
@@ -38,9 +37,8 @@ export const exercise: Exercise<readonly Round[]> = {
     faults: [
       { kind: 'kill', process: 'board.js', at: 31_200 },
       { kind: 'start', process: 'board.js', at: 31_500 },
-      // Two months pass on the board's own clock, so that `Date.now()` overflows 32 bits as it would in production.
-      { kind: 'skew', process: 'board.js', at: 0, ms: -MONTH },
-      { kind: 'skew', process: 'board.js', at: 31_300, ms: MONTH },
+      // The board's own clock covers the ten years too, so that a score based on `Date.now()` needs as much room.
+      { kind: 'skew', process: 'board.js', at: 31_300, ms: TEN_YEARS },
     ],
   }),
   judge: (rounds) => [
