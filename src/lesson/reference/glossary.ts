@@ -231,7 +231,7 @@ export const GLOSSARY = {
   slot: {
     term: 'slot',
     meaning:
-      'The time a repeating job is scheduled for. Even if the job starts late, the next slot is calculated from the scheduled time. A hash slot in Redis Cluster is unrelated, and so are the numbered slots that the figures draw for a delayed job’s tie-breaker.',
+      'The time a repeating job is scheduled for. Even if the job starts late, the next slot is calculated from the scheduled time. A hash slot in Redis Cluster is unrelated.',
   },
   concurrency: {
     term: 'concurrency',

@@ -117,7 +117,7 @@ export const findSlot: StopDefinition = {
   explain({ args, reply }) {
     const [job, score] = reply as readonly string[];
     const found = job
-      ? `The highest it finds is slot ${Number(score) % SCORES_PER_MS}, held by ${code(job)}.`
+      ? `The highest it finds is tie-breaker ${Number(score) % SCORES_PER_MS}, held by ${code(job)}.`
       : 'They are all free.';
     return `The script checks the 4096 scores for the due time, ${dueTime(args[1])}. ${found}`;
   },

@@ -11,7 +11,7 @@ export default defineWalkthrough({
   scripts: ['addDelayedJob'],
   watch: ['delayed'],
   fields: {
-    place: { label: 'Highest slot in use', min: 0, max: 4095, first: 4094 },
+    place: { label: 'Highest tie-breaker', min: 0, max: 4095, first: 4094 },
   },
   tour: {
     lanes: ['delayed'],
