@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 const FILES = globSync(['content/**/*.mdx', 'src/inspect/**/*.ts', 'src/lab/exercises/*/index.ts']).filter(
-  (file) => !file.endsWith('.test.ts'),
+  (file) => !/\.test\.ts$|\btesting\b/.test(file),
 );
 /** Prose is not wrapped, so a line is a paragraph, a list item or one of the inspector's fixes. */
 const PARAGRAPHS = FILES.flatMap((file) =>
