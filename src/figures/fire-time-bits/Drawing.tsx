@@ -9,9 +9,9 @@ import { Fragment, type ReactNode } from 'react';
 import { EARLIER, MAX_DUE, MINE, VISIBLE_MS, type FireTimeActions, type FireTimeState } from './scenario.ts';
 import { Sum } from './Sum.tsx';
 
-export const HEIGHT = { wide: 410, narrow: 438 };
+export const HEIGHT = { wide: 410, narrow: 426 };
 /** On a phone, the heading of the columns needs a line of its own. */
-const TOP = { wide: 42, narrow: 60 };
+const TOP = { wide: 42, narrow: 57 };
 const CELL_HEIGHT = 48;
 const COLUMNS = 5;
 /** The width of the gap that stands for the slots that aren't drawn. */
@@ -44,7 +44,7 @@ export function Drawing({
     .slice(0, COLUMNS)
     .toSorted((a, b) => a - b);
   const afterBreaks = slots.filter((slot, index) => index > 0 && slot > slots[index - 1]! + 1);
-  const [left, pitch, labelHeight, gap] = isNarrow ? [4, 77, 22, 3] : [124, 66, 7, 8];
+  const [left, pitch, labelHeight, gap] = isNarrow ? [4, 74, 20, 3] : [124, 66, 7, 8];
   const columnWidth = (width - left - BREAK * afterBreaks.length) / COLUMNS;
   const top = isNarrow ? TOP.narrow : TOP.wide;
   const rowTop = scaleLinear([firstMs, firstMs + 1], [top, top + pitch]);
@@ -69,7 +69,13 @@ export function Drawing({
       <Label x={0} y={0}>
         Scores, counted from {baseTime}
       </Label>
-      <Label x={isNarrow ? width / 2 : 10} y={21} anchor={isNarrow ? 'middle' : 'start'} tone="arrival" strong>
+      <Label
+        x={isNarrow ? width / 2 : 10}
+        y={isNarrow ? 18 : 21}
+        anchor={isNarrow ? 'middle' : 'start'}
+        tone="arrival"
+        strong
+      >
         tie-breaker
       </Label>
       {slots.map((slot) => (
