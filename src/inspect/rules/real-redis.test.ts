@@ -280,8 +280,17 @@ describe('jobs', () => {
     await add(21);
     await until(({ history }) => history!.replaceAll(/[^cf]/g, '').length === 21);
     await add(120, { delay: HOUR });
-    expect(await diagnose()).toEqual(['healthy: healthy']);
+    await expect.poll(() => diagnose(), PATIENCE).toEqual(['healthy: healthy']);
     await add(600, { delay: HOUR });
+    expect(await diagnose()).toEqual(['inconclusive: inconclusive']);
+  });
+
+  test('a retried job that has been waiting since before the sampled events', async () => {
+    await add(1, { priority: 10 });
+    await add(121);
+    await work((job) => (job.id === '122' ? hang() : succeed()));
+    await until(({ starts }) => starts[0]?.job.id === '122');
+    await real.call('HSET', 'emq:mail:1', 'processedOn', String(Date.now() - HOUR), 'atm', '1');
     expect(await diagnose()).toEqual(['inconclusive: inconclusive']);
   });
 

@@ -1,7 +1,7 @@
 /** The measurements that must all be fine before a queue is called healthy. */
 import { MINUTE, SECOND } from '#lib/time.ts';
 import { quantity } from '#ui/words.ts';
-import { dueTime, isLocked, latest, tally } from '../facts/jobs.ts';
+import { dueTime, isLocked, latest, readyJobs, tally } from '../facts/jobs.ts';
 import { memoryUse } from '../facts/server.ts';
 import type { Facts, ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { currentOutcomes } from './failures.ts';
@@ -77,6 +77,10 @@ const measureWorkers: Measure = ({ server, queue }) => {
 const measureWaits = ofRecentWork((queue) => {
   const { starts, longestWait } = queue.activity;
   if (queue.runnable > 0) {
+    // The hash of a retried job doesn’t say when it became ready again, and a busy queue’s events cover only seconds.
+    const retried = readyJobs(queue).find(({ queuedAt, processedOn }) => !queuedAt && processedOn);
+    if (retried && isPrompt(queue) && isLongWait(queue, queue.now - retried.processedOn!))
+      return ['unknown', `A retried job has waited for up to ${duration(queue.now - retried.processedOn!)}`];
     const value = `The oldest job has waited ${duration(longestWait)}`;
     return [isPrompt(queue) ? 'fine' : isLongWait(queue) ? 'worrying' : 'unknown', value];
   }

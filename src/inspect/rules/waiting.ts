@@ -1,4 +1,4 @@
-/** How much harm a wait does, whatever its cause. docs/snapshot.md gives the reasons for the thresholds. */
+/** How much harm a wait does, whatever its cause. docs/diagnosis.md gives the reasons for the thresholds. */
 import { DAY, MINUTE, SECOND } from '#lib/time.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
@@ -34,7 +34,7 @@ export function isLongWait({ activity }: ObservedQueue, wait = activity.longestW
  * @param heldFor how much longer a limit will hold them back, in ms
  */
 export function rateWait(queue: QueueFacts, heldFor = 0): Finding['severity'] {
-  // No quota lasts this long, so the duration is probably a timestamp.
+  // Few quotas last this long, so the duration is probably a timestamp.
   if (heldFor > DAY) return 'problem';
   if (!queue.activity) return heldFor >= VERY_LONG_WAIT ? 'warning' : 'note';
   const { longestWait, trend, longestRun = 0 } = queue.activity;
