@@ -36,7 +36,10 @@ function ofRecentWork(measure: (queue: ObservedQueue) => Reading): Measure {
       queue.schedulers.some(({ hasNextJob }) => hasNextJob) ||
       idleFor <= Math.max(QUIET_SPELL, 4 * (events.longestGap ?? 0));
     const [state, value] = measure({ ...queue, activity: queue.activity });
-    if (state !== 'fine' || queue.keys.active.count > 0 || (isExpected && idleFor < Infinity)) return [state, value];
+    const { jobs: active } = queue.keys.active;
+    if (state === 'fine' && active.length > 0 && !active.some(isLocked))
+      return ['unknown', 'No worker holds the active jobs'];
+    if (state !== 'fine' || active.length > 0 || (isExpected && idleFor < Infinity)) return [state, value];
     return ['unknown', idleFor < Infinity ? `No job has run for ${duration(idleFor)}` : 'No recent job to judge by'];
   };
 }

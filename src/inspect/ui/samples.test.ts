@@ -16,3 +16,11 @@ test.each([
   expect(result.headline).toContain(headline);
   expect(result.problems).toEqual([]);
 });
+
+test('no sign about recent work is fine once every active job has lost its lock', () => {
+  const [{ vitals }] = new Inspection({ text: samples['Stalled jobs']!, pastedAt: 0 }).result().subjects;
+  expect(vitals.filter(({ state }) => state === 'fine').map(({ label }) => label)).toEqual([
+    'Redis accepts writes',
+    'Due times are plausible',
+  ]);
+});
