@@ -30,6 +30,8 @@ const rankOf = ({ severity, isAside }: Ranked): number => RANKS[isAside && sever
 /** The one ranking, which puts the most important first. */
 export const bySeverity = (a: Ranked, b: Ranked): number => rankOf(a) - rankOf(b);
 
+export const isAtLeastAsSevere = (a: Ranked, b: Ranked): boolean => bySeverity(a, b) <= 0;
+
 export const isAlarm = ({ severity }: Ranked): boolean => severity === 'problem' || severity === 'warning';
 
 /** Ranks diagnoses, and combines the evidence of those that have the same id. */

@@ -1,7 +1,7 @@
 import type { PackedSet } from '#emq/score-meaning.ts';
 import { diagnosePaste, type PasteFindings } from './describe/index.ts';
 import { describeServer } from './describe/server.ts';
-import { bySeverity, isAlarm, mergeDiagnoses, type Diagnosis } from './diagnosis.ts';
+import { isAlarm, isAtLeastAsSevere, mergeDiagnoses } from './diagnosis.ts';
 import { factsFromSnapshot } from './facts/from-snapshot.ts';
 import type { Paste } from './parse/index.ts';
 import type { ParsedInput } from './parse/input.ts';
@@ -37,7 +37,9 @@ export function diagnoseInput(input: ParsedInput, pastedAt: number, readAs?: Pac
     // A failed command allows a more specific answer than the table of messages.
   ]).filter(
     (diagnosis) =>
-      !replied.some((other) => other.id === diagnosis.id && (other.id === 'wrong-type' || covers(other, diagnosis))),
+      !replied.some(
+        (other) => other.id === diagnosis.id && (other.id === 'wrong-type' || isAtLeastAsSevere(other, diagnosis)),
+      ),
   );
   const others = [...findings.subjects, { ...generalSubject(general), vitals: server.vitals }];
 
@@ -47,11 +49,12 @@ export function diagnoseInput(input: ParsedInput, pastedAt: number, readAs?: Pac
       others.some((other) => (!other.queue || isAbout(other, snapshot)) && other.diagnoses.some(isAlarm)),
     ),
   );
-  const reported = (subject: Subject): readonly Diagnosis[] =>
-    observed.flatMap(({ snapshot, diagnoses }) => (!subject.queue || isAbout(subject, snapshot!) ? diagnoses : []));
   const remaining = others.map((subject): Subject => {
+    const reported = observed.flatMap(({ snapshot, diagnoses }) =>
+      !subject.queue || isAbout(subject, snapshot!) ? diagnoses : [],
+    );
     const diagnoses = subject.diagnoses.filter(
-      (diagnosis) => !reported(subject).some((other) => other.id === diagnosis.id && covers(other, diagnosis)),
+      (diagnosis) => !reported.some((other) => other.id === diagnosis.id && isAtLeastAsSevere(other, diagnosis)),
     );
     // A snapshot is complete, so replies about its queue only add the faults that it doesn’t show.
     if (snapshots.some((snapshot) => isAbout(subject, snapshot))) return generalSubject(diagnoses.filter(isAlarm));
@@ -65,11 +68,6 @@ export function diagnoseInput(input: ParsedInput, pastedAt: number, readAs?: Pac
     headline: error ?? headlineOf(subjects, paste),
     subjects,
   };
-}
-
-/** Whether one diagnosis is at least as severe as another. */
-function covers(diagnosis: Diagnosis, other: Diagnosis): boolean {
-  return bySeverity(diagnosis, other) <= 0;
 }
 
 function snapshotSubject(snapshot: Snapshot, isContradicted: boolean): Subject {

@@ -1,4 +1,4 @@
-import { bySeverity, isAlarm, mergeDiagnoses, type Diagnosis } from '../diagnosis.ts';
+import { bySeverity, isAlarm, isAtLeastAsSevere, mergeDiagnoses, type Diagnosis } from '../diagnosis.ts';
 import type { Facts, ObservedQueue, QueueFacts } from '../facts/types.ts';
 import * as active from './active-jobs.ts';
 import { earlierFailures, failing, postponed } from './failures.ts';
@@ -140,7 +140,7 @@ export function assess(facts: AnyFacts, isContradicted = false): Assessment {
       const isExplained = matches.some(
         (cause) =>
           (cause.finding.explains ?? cause.rule.explains)?.includes(finding.id) &&
-          bySeverity(cause.finding, finding) <= 0,
+          isAtLeastAsSevere(cause.finding, finding),
       );
       if (!isExplained) matches.push({ rule, finding });
     }

@@ -64,7 +64,7 @@ export function leftInPaused({ pause, keys }: QueueFacts): Finding | undefined {
 export function concurrencyReached(queue: QueueFacts): Finding | undefined {
   if (!findBlockers(queue).concurrency || isEmpty(queue)) return undefined;
   return {
-    ...rateLimiting(queue),
+    ...gradeLimit(queue),
     title: 'The queue has reached its global concurrency limit.',
     evidence: [
       `Only ${quantity(queue.concurrency!, 'job')} can be active at a time across all workers.`,
@@ -81,7 +81,7 @@ export function rateLimitReached(queue: QueueFacts): Finding | undefined {
   if (!findBlockers(queue)['rate-limit']) return undefined;
   if (isManualLimit(queue)) {
     return {
-      ...rateLimiting(queue, limiter?.ttl),
+      ...gradeLimit(queue, limiter?.ttl),
       title: `The queue is rate-limited${limiter?.ttl ? ` for another ${duration(limiter.ttl)}` : ''} by a call to \`rateLimit()\`.`,
       evidence: [
         'The `limiter` key holds the value that `rateLimit()` writes.',
@@ -94,7 +94,7 @@ export function rateLimitReached(queue: QueueFacts): Finding | undefined {
   }
   if (isEmpty(queue)) return undefined;
   return {
-    ...rateLimiting(queue, limiter?.ttl),
+    ...gradeLimit(queue, limiter?.ttl),
     title: 'The queue has reached its global rate limit.',
     evidence: [
       `The limit is ${quantity(rateLimit!.max, 'job')}${rateLimit!.duration ? ` every ${duration(rateLimit!.duration)}` : ''}.`,
@@ -114,7 +114,7 @@ export function workerRateLimit(queue: QueueFacts): Finding | undefined {
   const isLikely = isHeldByBull || (!!activity && isSlotUnused({ ...queue, activity }));
   if (activity && !isHeldByBull && (queue.runnable === 0 || (!isLikely && keys.active.count > 0))) return undefined;
   return {
-    ...rateLimiting(queue, isLikely ? limiter.ttl : 0),
+    ...gradeLimit(queue, isLikely ? limiter.ttl : 0),
     ...(isHeldByBull && { isAside: false }),
     title: isLikely
       ? 'The workers’ rate limit is probably holding jobs back.'
@@ -131,7 +131,7 @@ export function workerRateLimit(queue: QueueFacts): Finding | undefined {
 }
 
 /** A limit that only delays jobs briefly is doing its job. */
-function rateLimiting(queue: QueueFacts, heldFor = 0): Pick<Finding, 'severity' | 'isAside'> {
+function gradeLimit(queue: QueueFacts, heldFor = 0): Pick<Finding, 'severity' | 'isAside'> {
   return { severity: rateWait(queue, heldFor), isAside: isPrompt(queue, heldFor) };
 }
 
