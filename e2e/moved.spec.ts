@@ -99,10 +99,18 @@ for (const release of RELEASES) {
   }
 
   for (const [id, json] of storedUnder('lab-draft:', release)) {
+    const { owner, spec } = JSON.parse(json) as Program;
+    if (owner === 'build') {
+      test(`restores the build draft ${id} that ${name} saved`, async ({ page }) => {
+        await openWithStorage(page, '/build/', release);
+        await expectSource(page.getByRole('textbox'), spec.files[0]!.source);
+      });
+      continue;
+    }
     test(`restores the lab draft ${id} that ${name} saved`, async ({ page }) => {
       await openWithStorage(page, '/lab/', release);
       await page.getByRole('combobox', { name: 'Your drafts' }).selectOption(`lab-draft:${id}`);
-      for (const file of (JSON.parse(json) as Program).spec.files) {
+      for (const file of spec.files) {
         await page.getByRole('tab', { name: file.name }).click();
         await expectSource(page.getByRole('textbox', { name: `Code of ${file.name}` }), file.source);
       }

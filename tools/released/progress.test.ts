@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest';
+import { STEPS } from '#lab/build-queue/steps/index.ts';
+import { toStored } from '#lab/drafts/store.ts';
+import { BUILD_PATH } from '#reader/build-steps.ts';
 import { moves, parseItem, type Item } from '#reader/move-table.ts';
 import { MOVES } from '#reader/moves.ts';
 import { parseProgress } from '#reader/progress-format.ts';
 import { pageProgress, type Progress } from '#reader/progress.ts';
 import { questionsOn } from '#site/build/course-files.ts';
 import { coursePage } from '#site/course-map.ts';
+import { readFile } from '#site/progress/file-format.ts';
 import { figuresOn, loadScenario } from './figures.ts';
 import { RELEASES } from './releases.ts';
 
@@ -16,17 +20,18 @@ const FIELDS = [
 async function exists(kind: 'question' | 'challenge', { path, name }: Item): Promise<boolean> {
   const page = coursePage(path);
   if (kind === 'question') return page !== undefined && questionsOn(page).includes(name);
+  if (path === BUILD_PATH) return STEPS.some((step) => `build/${step.name}` === name);
   const scenarios = await Promise.all(figuresOn(path).map(loadScenario));
   return scenarios.some(({ id, goals }) => goals?.some((goal) => `${id}/${goal.name}` === name));
 }
 
 describe.each(RELEASES)('$name', ({ progressFile, localStorage }) => {
   test.each([
-    ['downloaded', progressFile],
-    ['stored', localStorage.progress],
-  ])('%s progress opens whole', async (_, json) => {
+    ['downloaded', progressFile, async (json) => (await readFile(new Blob([json]))).backup],
+    ['stored', localStorage.progress, parseProgress],
+  ])('%s progress opens whole', async (_, json, open) => {
     const { version, last, pages } = JSON.parse(json) as Progress;
-    const progress = parseProgress(json).progress!;
+    const progress = (await open(json)).progress;
     const [before, after] = [pages, progress.pages].map((all) => Object.values(all).flatMap(({ goals = [] }) => goals));
     expect(after).toHaveLength(before.length);
     expect(coursePage(progress.last!)?.url).toBe(moves.resolvePage(last!, version));
@@ -46,6 +51,13 @@ describe.each(RELEASES)('$name', ({ progressFile, localStorage }) => {
       }
     }
     expect(parseProgress(JSON.stringify(progress))).toEqual({ progress });
+  });
+
+  test('the downloaded file keeps its drafts and missed questions', async () => {
+    const { drafts = [], misses = [] } = JSON.parse(progressFile);
+    const { backup } = await readFile(new Blob([progressFile]));
+    expect(backup.misses).toEqual(misses);
+    expect(backup.drafts.map(toStored)).toEqual(drafts);
   });
 });
 

@@ -39,8 +39,8 @@ describe.each(RELEASES)('$name', (release) => {
     }
 
     test.each(storedUnder('lab-draft:', release))('opens the lab draft %s whole', (id, json) => {
-      const { title, savedAt, spec } = JSON.parse(json) as Draft;
-      expect(listDrafts()).toContainEqual({ key: `lab-draft:${id}`, title, savedAt, spec });
+      const { title, savedAt, spec, owner } = JSON.parse(json) as Draft;
+      expect(listDrafts(owner)).toContainEqual({ key: `lab-draft:${id}`, title, savedAt, spec, owner });
     });
 
     test.each(storedUnder('exercise-', release))('opens the exercise draft of %s whole', (name, source) => {
