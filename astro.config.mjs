@@ -15,7 +15,7 @@ import { readDeployment } from './src/site/build/deployment.ts';
 import { sitemapIntegrations } from './src/site/build/sitemap.ts';
 import { virtualModules } from './src/site/build/virtual-modules.ts';
 import { searchData } from './src/site/search/integration.ts';
-import { licenceNotices } from './tools/build/licence-notices.ts';
+import { licenceNotices } from './scripts/build/licence-notices.ts';
 
 /** @param {string} name */
 const override = (name) => `./src/site/overrides/${name}.astro`;
@@ -36,7 +36,7 @@ export default defineConfig({
   build: { inlineStylesheets: 'never' },
   vite: {
     plugins: [virtualModules, clientMoves, labWorker([licences.plugin])],
-    // See tools/build/vite.mjs.
+    // See scripts/build/vite.mjs.
     resolve: { preserveSymlinks: true },
     // ES workers can load code on demand.
     worker: { format: 'es' },

@@ -84,7 +84,15 @@ export default defineConfig({
       },
     },
     {
-      files: ['**/*.{test,spec}.ts', 'src/**/testing/**', 'e2e/**', 'tools/**', 'bench/**', 'examples/**'],
+      files: [
+        '**/*.{test,spec}.ts',
+        'src/**/testing/**',
+        'e2e/**',
+        'scripts/**',
+        'tests/**',
+        'bench/**',
+        'examples/**',
+      ],
       rules: { 'no-await-in-loop': 'off' },
     },
   ],

@@ -1,5 +1,5 @@
 import { defineConfig } from '@playwright/test';
-import { findProgram } from './tools/setup/programs.mjs';
+import { findProgram } from './scripts/setup/programs.mjs';
 
 /** Tests run against the built site on a free port, or with BASE_URL against a server that is already there. */
 const { BASE_URL, SITE_PORT } = process.env;
@@ -40,7 +40,7 @@ export default defineConfig({
   },
   ...(BASE_URL === undefined && {
     webServer: {
-      command: 'node tools/serve/serve.ts',
+      command: 'node scripts/serve/serve.ts',
       env: { PORT: '0' },
       // Playwright puts what the group has matched into process.env.SITE_PORT, before it reads this file for the tests.
       wait: { stdout: /localhost:(?<site_port>\d+)/ },

@@ -3,11 +3,11 @@ import { virtualModules } from './src/site/build/virtual-modules.ts';
 
 export default defineConfig({
   plugins: [virtualModules],
-  // See tools/build/vite.mjs.
+  // See scripts/build/vite.mjs.
   resolve: { preserveSymlinks: true },
   test: {
     environment: 'node',
-    include: ['src/**/*.test.ts', 'tools/**/*.test.ts', 'bench/**/*.test.ts'],
+    include: ['src/**/*.test.ts', '{scripts,tests}/**/*.test.ts', 'bench/**/*.test.ts'],
     // Most files run faster than a process starts, so they share one. A test must restore any shared object it mocks.
     isolate: false,
     // The default leaves one core free, which means a single worker on a two-core machine.

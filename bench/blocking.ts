@@ -1,7 +1,7 @@
 // Measures how long BullMQ calls block a private Redis server: the longest SLOWLOG entry that each call causes.
 import { Queue } from 'bullmq';
 import { Redis } from 'ioredis';
-import { RealRedis } from '../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 
 const JOBS = 100_000;
 const BATCH = 1000;

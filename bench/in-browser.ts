@@ -1,7 +1,7 @@
 import { chromium, type Page } from '@playwright/test';
-import { listen } from '../tools/serve/listen.mjs';
-import { findProgram } from '../tools/setup/programs.mjs';
-import { site } from '../tools/serve/site.ts';
+import { listen } from '../scripts/serve/listen.mjs';
+import { findProgram } from '../scripts/setup/programs.mjs';
+import { site } from '../scripts/serve/site.ts';
 
 /** Opens a page of the built site (`npm run build`) in the system's Chromium, hands it over, and closes both. */
 export async function inBrowser(address: string, measure: (page: Page) => Promise<void>): Promise<void> {

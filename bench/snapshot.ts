@@ -1,7 +1,7 @@
 // Measures the server time of the inspector's snapshot script on a queue of a million jobs, from SLOWLOG.
 import { readFileSync } from 'node:fs';
 import { Queue, Worker } from 'bullmq';
-import { RealRedis } from '../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 
 const JOBS = 1_000_000;
 const BATCH = 10_000;

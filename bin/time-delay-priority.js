@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Node does not run TypeScript inside node_modules, so packing compiles tools/package/cli.ts to lib/cli.js.
+// Node does not run TypeScript inside node_modules, so packing compiles scripts/package/cli.ts to lib/cli.js.
 import { existsSync, readFileSync } from 'node:fs';
 
 const root = new URL('../', import.meta.url);

@@ -1,4 +1,4 @@
-import { listen } from '../tools/serve/listen.mjs';
+import { listen } from '../scripts/serve/listen.mjs';
 
 /** The course is on `localhost`: to a browser this is another site. */
 export const ANOTHER_SITE = 'http://127.0.0.1';

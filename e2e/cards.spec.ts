@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { cardOf, COURSE } from '#site/course-map.ts';
-import { fingerprint } from '../tools/cards/fingerprint.ts';
+import { fingerprint } from '../scripts/cards/fingerprint.ts';
 
 test('every page has a card, which shows its title, claim and hero as they are now', () => {
-  const madeOf = JSON.parse(readFileSync('tools/cards/fingerprints.json', 'utf8')) as Record<string, string>;
+  const madeOf = JSON.parse(readFileSync('scripts/cards/fingerprints.json', 'utf8')) as Record<string, string>;
   const outdated = COURSE.filter(
     ({ url }) => madeOf[url] !== fingerprint(readFileSync(`dist${url}index.html`, 'utf8')),
   );

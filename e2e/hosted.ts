@@ -1,7 +1,7 @@
 import type { RequestListener } from 'node:http';
 import type { Page } from '@playwright/test';
-import { listen } from '../tools/serve/listen.mjs';
-import { site } from '../tools/serve/site.ts';
+import { listen } from '../scripts/serve/listen.mjs';
+import { site } from '../scripts/serve/site.ts';
 import { test as base } from './fixtures.ts';
 
 interface Host {

@@ -4,7 +4,7 @@ import type { Locator, Page } from '@playwright/test';
 import { Queue } from 'bullmq';
 import { LIMITS } from '#inspect/parse/limits.ts';
 import { toFragment } from '#inspect/share/link.ts';
-import { findRedisCli, RealRedis } from '../tools/testing/real-redis.ts';
+import { findRedisCli, RealRedis } from '#tests/helpers/real-redis.ts';
 import { COLOURS, expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 
@@ -137,7 +137,7 @@ test('lists elements in Redis’s order, decodes them and filters them', async (
 
 test('released links list the same elements', async ({ page }) => {
   const links: { link: string; keys: string[] }[] = JSON.parse(
-    readFileSync('tools/released/fixtures/b10281a/links.json', 'utf8'),
+    readFileSync('tests/released/fixtures/b10281a/links.json', 'utf8'),
   );
   const describeLists = (): Promise<string[]> =>
     page.locator('.inspector ol[data-key]').evaluateAll((lists) =>

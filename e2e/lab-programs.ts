@@ -1,6 +1,6 @@
 /** Programs and page helpers for the tests of the lab's sandbox. */
 import type { Page } from '@playwright/test';
-import { listen } from '../tools/serve/listen.mjs';
+import { listen } from '../scripts/serve/listen.mjs';
 import { expect } from './fixtures.ts';
 
 /** A lesson with an example, relative to the base path. */

@@ -1,4 +1,4 @@
-/** Released addresses, saved sessions and drafts on the built site. Links are replayed in full in tools/released. */
+/** Released addresses, saved sessions and drafts on the built site. Links are replayed in full in tests/released. */
 import type { Locator, Page } from '@playwright/test';
 import type { Program } from '#lab/drafts/store.ts';
 import { parseItem } from '#reader/move-table.ts';
@@ -6,7 +6,7 @@ import { MOVES } from '#reader/moves.ts';
 import { redirectFor } from '#reader/redirect.ts';
 import { exerciseOn } from '#site/build/course-files.ts';
 import { COURSE } from '#site/course-map.ts';
-import { RELEASES, storedUnder, type Release } from '../tools/released/releases.ts';
+import { RELEASES, storedUnder, type Release } from '#tests/released/releases.ts';
 import { positionOf } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
 

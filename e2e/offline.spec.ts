@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { makeOffline } from '#offline/integration.ts';
 import { IDLE_MS } from '#offline/idle-gate.ts';
-import { site } from '../tools/serve/site.ts';
+import { site } from '../scripts/serve/site.ts';
 import { expect, wake } from './fixtures.ts';
 import { NO_ANSWER, test, untilKept } from './hosted.ts';
 import { EDITOR_PAGES, PAGES } from './pages.ts';

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { Redis } from 'ioredis';
 import manifest from '../package.json' with { type: 'json' };
-import { bundleCli } from '../tools/package/bundle.mjs';
-import { Child } from '../tools/testing/child.ts';
+import { bundleCli } from '../scripts/package/bundle.mjs';
+import { Child } from '#tests/helpers/child.ts';
 import { wake } from './fixtures.ts';
 
 // Keeps the tests in one worker, so that the package is installed once.

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { MAX_FILE_BYTES } from '#site/progress/limit.ts';
 import { coursePage } from '#site/course-map.ts';
-import { RELEASES } from '../tools/released/releases.ts';
+import { RELEASES } from '#tests/released/releases.ts';
 import { expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 import { answerRightly, readToTheEnd } from './reading.ts';

@@ -1,4 +1,4 @@
-import { readRecipe } from '../tools/testing/recipe.ts';
+import { readRecipe } from '#tests/helpers/recipe.ts';
 import { expect, test } from './fixtures.ts';
 
 test('“Copy recipe” copies the recipe without its demo, and “Copy whole file” includes the guard', async ({ page }) => {

@@ -7,7 +7,7 @@ import { loadWalkthrough } from '#figures/script/walkthroughs/index.ts';
 import { runScript, sentBefore } from '#figures/script/run-script.ts';
 import { option, press } from '#figures/testing/contract.ts';
 import { keyspace } from '#emq/testing/keyspace.ts';
-import { RealRedis } from '../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { membersOf, openFigure, showFigure } from './figures.ts';
 import { expect } from './fixtures.ts';
 import { test } from './one-tab.ts';

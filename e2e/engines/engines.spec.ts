@@ -1,8 +1,8 @@
 /** What readers with Firefox and with Safari's engine do: read every page, work a figure, the playground, the inspector. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { listen } from '../../tools/serve/listen.mjs';
-import { findProgram, OPTIONAL } from '../../tools/setup/programs.mjs';
+import { listen } from '../../scripts/serve/listen.mjs';
+import { findProgram, OPTIONAL } from '../../scripts/setup/programs.mjs';
 import { articleWith } from '../another-site.ts';
 import { countAsleep } from '../fixtures.ts';
 import { LESSON, replaceProgram, startIsolationProbe, UNCOUNTED_LOOP } from '../lab-programs.ts';

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { RequestListener } from 'node:http';
-import { site } from '../../tools/serve/site.ts';
+import { site } from '../../scripts/serve/site.ts';
 
 /** Keeps what goes wrong in a page in `window.faults`: before any other script runs, since drivers do not tell. */
 const WATCH = `

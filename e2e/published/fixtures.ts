@@ -1,5 +1,5 @@
-import { listen } from '../../tools/serve/listen.mjs';
-import { site } from '../../tools/serve/site.ts';
+import { listen } from '../../scripts/serve/listen.mjs';
+import { site } from '../../scripts/serve/site.ts';
 import { test as base } from '../fixtures.ts';
 
 /** The course as `npm test -- published` has built it, for https://example.org/x/. */

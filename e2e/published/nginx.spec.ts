@@ -4,8 +4,8 @@ import { Agent, createServer, request, type IncomingMessage } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { findProgram } from '../../tools/setup/programs.mjs';
-import { site } from '../../tools/serve/site.ts';
+import { findProgram } from '../../scripts/setup/programs.mjs';
+import { site } from '../../scripts/serve/site.ts';
 import { FOLDER } from './fixtures.ts';
 import { startNginx } from './nginx.ts';
 

@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { Child } from '../../tools/testing/child.ts';
+import { Child } from '#tests/helpers/child.ts';
 
 /** Where Debian puts the module that sends .br files. */
 const BROTLI = '/usr/lib/nginx/modules/ngx_http_brotli_static_module.so';

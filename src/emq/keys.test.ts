@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startCluster } from '../../tools/testing/real-cluster.ts';
+import { startCluster } from '#tests/helpers/real-cluster.ts';
 import { queueKeys } from './keys.ts';
 import { scriptKeys } from './scripts.ts';
 

@@ -2,7 +2,7 @@ import { FlowProducer, Queue as BullQueue, RedisQueueBackend, Worker } from 'bul
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { Scripting } from '#lua/index.ts';
 import { ErrorReply, Redis } from '#redis/index.ts';
-import { RealRedis } from '../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { loadScripts, SCRIPT_NAMES } from './scripts.ts';
 import { installed, SCRIPT_FILES } from './testing/installed.ts';
 import { keyspace } from './testing/keyspace.ts';

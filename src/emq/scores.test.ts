@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { delayedScore, fireTime, millisecondBand, prioritizedScore, unpackPrioritized } from './scores.ts';
 import { GET_DELAYED_SCORE, GET_PRIORITY_SCORE, runBullmqFunction } from './testing/bullmq-function.ts';
 

@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { RealRedis } from '../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { fromByteArray } from '#redis/protocol/bytes.ts';
 import { Scripting } from '#lua/index.ts';
 import { Redis } from '#redis/index.ts';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { Redis, Status, type Reply } from '#redis/index.ts';
 import { readAll } from '#redis/read-all.ts';
-import { findRedisCli, RealRedis } from '../../tools/testing/real-redis.ts';
+import { findRedisCli, RealRedis } from '#tests/helpers/real-redis.ts';
 import { cliScript } from './cli.ts';
 
 const NOW = 1_706_648_400_000;

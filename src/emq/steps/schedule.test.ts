@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import type { StoredJob } from '../job.ts';
 import type { RepeatOptions } from '../job-scheduler.ts';
 import type { Taken } from '../queue.ts';

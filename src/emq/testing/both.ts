@@ -4,7 +4,7 @@ import { defaultRepeatStrategy } from 'bullmq';
 import { expect, vi } from 'vitest';
 import { Scripting } from '#lua/index.ts';
 import { Redis, scoredMembers, type Reply, type ScoredMember, type Send } from '#redis/index.ts';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import type { NextSlot } from '../job-scheduler.ts';
 import type { Refusal } from '../script-runner.ts';
 import { loadScripts, SCRIPT_NAMES, type Scripts } from '../scripts.ts';

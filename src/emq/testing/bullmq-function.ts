@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { RealRedis } from '../../../tools/testing/real-redis.ts';
+import type { RealRedis } from '#tests/helpers/real-redis.ts';
 
 /**
  * Runs one of bullmq's own Lua functions on the real server.

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import type { Redis } from '#redis/index.ts';
-import type { RealRedis } from '../../../tools/testing/real-redis.ts';
+import type { RealRedis } from '#tests/helpers/real-redis.ts';
 import { keyspace } from './keyspace.ts';
 
 const A_WHILE = 600_000;

@@ -1,5 +1,5 @@
 import { Job as BullJob, Queue as BullQueue, Worker, type JobsOptions } from 'bullmq';
-import type { RealRedis } from '../../../tools/testing/real-redis.ts';
+import type { RealRedis } from '#tests/helpers/real-redis.ts';
 import { jobFromHash, type StoredJob } from '../job.ts';
 import type { JobOptions } from '../job-options.ts';
 import type { JobTemplate, RepeatOptions } from '../job-scheduler.ts';

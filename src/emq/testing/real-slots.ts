@@ -1,6 +1,6 @@
 import { Queue, Worker, type RepeatOptions } from 'bullmq';
 import { vi } from 'vitest';
-import type { RealRedis } from '../../../tools/testing/real-redis.ts';
+import type { RealRedis } from '#tests/helpers/real-redis.ts';
 
 interface Plan {
   /** When the scheduler is added, in Unix ms. */

@@ -1,7 +1,7 @@
 /** Checks the lessons' claims about retries against the real Node worker. */
 import { Queue, UnrecoverableError, Worker, type JobsOptions, type WorkerOptions } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 
 let real: RealRedis;
 beforeAll(async () => {

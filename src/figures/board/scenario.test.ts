@@ -1,6 +1,6 @@
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { BOARD } from '../shared/data/players.ts';
 import { board } from './scenario.ts';
 

@@ -5,7 +5,7 @@ import { realSlots } from '#emq/testing/real-slots.ts';
 import { Replay } from '#replay/index.ts';
 import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 import { EVERY, mostAtOnce, overlapsOf, runsOf, skippedSlots, type Plan } from './runs.ts';
 import { cadence } from './scenario.ts';

@@ -2,7 +2,7 @@
 import { Simulator } from '#redis/index.ts';
 import { Redis as Connection } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { interleavings, type Order } from './interleavings.ts';
 import { raceCommands, runTwice, startRace, takeTurn, turnsEach, type Race, type Rule } from './race.ts';
 

@@ -1,7 +1,7 @@
 import { scoredMembers } from '#redis/index.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { JOBS } from '../shared/data/jobs.ts';
 import { CROWD } from './crowd.ts';
 import { FIRST_SECOND, LAST_SECOND, keyOf, timeOf, type ClockState } from './delayed-set.ts';

@@ -2,7 +2,7 @@ import { HOUR } from '#lib/time.ts';
 import { realSlots } from '#emq/testing/real-slots.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { CHANGES, berlinDay, berlinHour } from './berlin.ts';
 import { EVERY, PATTERNS, ZONES } from './schedulers.ts';
 import { cronOrInterval, slotsOf } from './scenario.ts';

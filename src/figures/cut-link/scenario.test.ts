@@ -4,7 +4,7 @@ import { frameOf } from '../testing/frame-of.ts';
 import { cutLink } from './scenario.ts';
 import { JOBS, KEYS } from './simulation.ts';
 
-// tools/conformance/production/connections.test.ts compares every ending with real servers.
+// tests/conformance/production/connections.test.ts compares every ending with real servers.
 
 test.each(['1', '1.cut-worker', '1.cut-producer.cut-replica', '1.end-failover.again'])(
   'nothing has happened yet after %s',

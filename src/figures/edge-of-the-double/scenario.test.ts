@@ -3,7 +3,7 @@ import { MAX_PRIORITY } from '#emq/scores.ts';
 import { GET_PRIORITY_SCORE, runBullmqFunction } from '#emq/testing/bullmq-function.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { JOBS, TIERS, REACH, counterOf, edgeOfTheDouble } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(edgeOfTheDouble, link).view().frame;

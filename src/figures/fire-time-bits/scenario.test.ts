@@ -3,7 +3,7 @@ import { fireTime, millisecondBand } from '#emq/scores.ts';
 import { GET_DELAYED_SCORE, runBullmqFunction } from '#emq/testing/bullmq-function.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { timeInFull } from '#ui/words.ts';
 import { fireTimeBits } from './scenario.ts';
 

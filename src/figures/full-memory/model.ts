@@ -1,6 +1,6 @@
 /**
  * A model of `maxmemory`: all jobs are the same size, other keys take no space, and LRU is exact.
- * tools/conformance/production/memory.test.ts confirms each outcome on a real server.
+ * tests/conformance/production/memory.test.ts confirms each outcome on a real server.
  */
 
 /** In jobs. */

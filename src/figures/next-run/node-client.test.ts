@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { HOUR } from '#lib/time.ts';
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { Both } from '#emq/testing/both.ts';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { BEGINS } from '../shared/scenarios/schedule-world.ts';
 import { realWorld } from '../testing/real-world.ts';
 

@@ -3,7 +3,7 @@ import { MAX_PRIORITY } from '#emq/scores.ts';
 import { GET_PRIORITY_SCORE, runBullmqFunction } from '#emq/testing/bullmq-function.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { MAX_COUNTER, packBits } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(packBits, link).view().frame;

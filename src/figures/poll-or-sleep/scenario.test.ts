@@ -3,7 +3,7 @@ import { MAIL } from '#emq/keys.ts';
 import { Replay } from '#replay/index.ts';
 import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 import { worstLateness, pollOrSleep } from './scenario.ts';
 import { stackCommands } from './stacks.ts';

@@ -2,7 +2,7 @@ import { MAIL } from '#emq/keys.ts';
 import { GET_DELAYED_SCORE, runBullmqFunction } from '#emq/testing/bullmq-function.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { occupiedRuns, pileOf, slotsAtTop } from './slots.ts';
 import { BAND, DUE, slotOf, sameMillisecondBand } from './scenario.ts';
 

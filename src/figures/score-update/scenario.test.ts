@@ -3,7 +3,7 @@ import { Scripting } from '#lua/index.ts';
 import { ErrorReply, Redis } from '#redis/index.ts';
 import { Replay } from '#replay/index.ts';
 import { expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { BOARD } from '../shared/data/players.ts';
 import { ADD_POINTS, packPoints, unpackPoints } from './packed.ts';
 import { pointsIn, scoreUpdate, type Rule } from './scenario.ts';

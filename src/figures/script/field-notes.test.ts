@@ -3,7 +3,7 @@ import { HOUR } from '#lib/time.ts';
 import { jobKey, MAIL } from '#emq/keys.ts';
 import { loadScripts } from '#emq/scripts.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { keyspace } from '#emq/testing/keyspace.ts';
 import { firstValues, type Values } from './walkthrough.ts';
 import { NOTE_NAMES, loadWalkthrough, type NoteName } from './walkthroughs/index.ts';

@@ -1,7 +1,7 @@
 /** Checks the field notes against BullMQ's own client and worker on a real server. */
 import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 
 let real: RealRedis;
 beforeAll(async () => {

@@ -6,7 +6,7 @@ import { Redis, toText, type Reply } from '#redis/index.ts';
 import { Replay } from '#replay/index.ts';
 import { existsSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { keyspace, plain } from '#emq/testing/keyspace.ts';
 import { firstValues, type Walkthrough, type Values } from './walkthrough.ts';
 import { WALKTHROUGH_NAMES, loadWalkthrough, type WalkthroughName } from './walkthroughs/index.ts';

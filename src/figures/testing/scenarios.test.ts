@@ -4,7 +4,7 @@ import { Replay, type AnyScenario, type Arg, type Frame } from '#replay/index.ts
 import { anyAction } from '#replay/testing/any-action.ts';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 
 /** What every scenario promises, tried with anything a reader may do; and each command it sends, tried on the real server: one that its simulator lacks would be refused here alone. */
 

@@ -1,7 +1,7 @@
 import { ErrorReply } from '#redis/index.ts';
 import { Replay } from '#replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { BOARD } from '../shared/data/players.ts';
 import { SCORES, readRanks, ranksOf, tiedRanks } from './scenario.ts';
 

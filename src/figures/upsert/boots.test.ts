@@ -4,7 +4,7 @@ import { MAIL } from '#emq/keys.ts';
 import { Queue } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Both } from '#emq/testing/both.ts';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { hourAndMinute } from '../shared/data/hours.ts';
 import { simulatedWorld, type World } from '../shared/scenarios/schedule-world.ts';
 import { realWorld as worldOf } from '../testing/real-world.ts';

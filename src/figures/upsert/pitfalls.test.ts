@@ -2,7 +2,7 @@
 import { Queue, Worker, type RepeatOptions } from 'bullmq';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { HOUR } from '#lib/time.ts';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 
 const HOURLY = { pattern: '0 * * * *', tz: 'UTC' };
 const NIGHTLY = { pattern: '30 2 * * *', tz: 'Europe/Berlin' };

@@ -1,7 +1,7 @@
 import { Queue } from 'bullmq';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { splitArgs, type Reply } from '#redis/index.ts';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { diagnoseText, exchange, NOW } from '../testing/diagnose-text.ts';
 
 const DELAYED = 'bull:mail:delayed';

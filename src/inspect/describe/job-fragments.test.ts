@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 import { FlowProducer } from 'bullmq';
 import { expect, test } from 'vitest';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { diagnoseText, exchange, NOW } from '../testing/diagnose-text.ts';
 import { shareText } from '../testing/share-text.ts';
 

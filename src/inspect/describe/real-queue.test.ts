@@ -5,7 +5,7 @@ import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { formatDuration } from '#lib/time.ts';
 import { formatCommand } from '#redis/index.ts';
-import { findRedisCli, RealRedis } from '../../../tools/testing/real-redis.ts';
+import { findRedisCli, RealRedis } from '#tests/helpers/real-redis.ts';
 import { Inspection, type InspectionResult } from '../inspection.ts';
 import { diagnoseText } from '../testing/diagnose-text.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '#redis/index.ts';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { inSetOrder } from './set-order.ts';
 
 test('sorts entries in the same order as Redis', async () => {

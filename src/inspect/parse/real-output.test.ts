@@ -5,7 +5,7 @@ import { Queue } from 'bullmq';
 import { Redis as IORedis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { pairs, scoredMembers, toBytes, type Reply, type ScoredMember } from '#redis/index.ts';
-import { findRedisCli, RealRedis } from '../../../tools/testing/real-redis.ts';
+import { findRedisCli, RealRedis } from '#tests/helpers/real-redis.ts';
 import { readPaste, type Content } from './index.ts';
 
 const redisCli = findRedisCli();

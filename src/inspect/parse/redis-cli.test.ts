@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ScoredMember } from '#redis/index.ts';
-import { findRedisCli, RealRedis } from '../../../tools/testing/real-redis.ts';
+import { findRedisCli, RealRedis } from '#tests/helpers/real-redis.ts';
 import { readPaste } from './index.ts';
 
 const redisCli = findRedisCli();

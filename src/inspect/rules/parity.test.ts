@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { Queue, Worker } from 'bullmq';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { HOUR } from '#lib/time.ts';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { isAlarm } from '../diagnosis.ts';
 import { serialiseSnapshot } from '../snapshot/schema.ts';
 import { diagnoseText, exchange } from '../testing/diagnose-text.ts';

@@ -11,7 +11,7 @@ import {
 } from 'bullmq';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { DAY, HOUR, MINUTE } from '#lib/time.ts';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import type { Snapshot } from '../snapshot/schema.ts';
 import { diagnoseSnapshot, takeSnapshot } from '../testing/take-snapshot.ts';

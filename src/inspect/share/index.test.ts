@@ -2,7 +2,7 @@ import { createSatteriMarkdownProcessor } from '@astrojs/markdown-satteri';
 import { describe, expect, test } from 'vitest';
 import type { PackedSet } from '#emq/score-meaning.ts';
 import { MAX_LINK } from '#lib/link-envelope.ts';
-import { openLink } from '../../../tools/released/open-link.ts';
+import { openLink } from '#tests/released/open-link.ts';
 import { diagnoseInput, type Findings } from '../findings.ts';
 import { parseInput } from '../parse/input.ts';
 import { diagnoseText, exchange, NOW } from '../testing/diagnose-text.ts';

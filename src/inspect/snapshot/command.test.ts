@@ -4,8 +4,8 @@ import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { Scripting } from '#lua/index.ts';
 import { Redis } from '#redis/index.ts';
-import { startCluster } from '../../../tools/testing/real-cluster.ts';
-import { findRedisCli, RealRedis } from '../../../tools/testing/real-redis.ts';
+import { startCluster } from '#tests/helpers/real-cluster.ts';
+import { findRedisCli, RealRedis } from '#tests/helpers/real-redis.ts';
 import { diagnoseSnapshot, parseSnapshot, takeSnapshot } from '../testing/take-snapshot.ts';
 import { buildSnapshotCommand, buildSnapshotFileCommand, SNAPSHOT_SCRIPT } from './command.ts';
 

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { findRedisCli, RealRedis } from '../../../tools/testing/real-redis.ts';
+import { findRedisCli, RealRedis } from '#tests/helpers/real-redis.ts';
 import { parseConnection } from '../parse/connection.ts';
 import { parseInput } from '../parse/input.ts';
 import { shellLine } from '../shell-command.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { createStorage } from '../../../tools/testing/storage.ts';
+import { createStorage } from '#tests/helpers/storage.ts';
 import fixture from './build-draft-1.json';
 import { FileDraft } from './file-draft.ts';
 import { deleteDraft, listDrafts } from './store.ts';

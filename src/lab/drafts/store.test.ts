@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { createStorage } from '../../../tools/testing/storage.ts';
+import { createStorage } from '#tests/helpers/storage.ts';
 import { DEFAULT_SETTINGS } from '../runtime/run-spec.ts';
 import { hasUnsavedDrafts, listDrafts, saveDraft, type Program } from './store.ts';
 import fixture from './draft-1.json';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { createStorage } from '../../../tools/testing/storage.ts';
+import { createStorage } from '#tests/helpers/storage.ts';
 import { listDrafts } from '../drafts/store.ts';
 import { DEFAULT_SETTINGS } from '../runtime/run-spec.ts';
 import { isUneditedExample } from '../share/examples.ts';

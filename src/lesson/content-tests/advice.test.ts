@@ -1,4 +1,4 @@
-/** Risky advice must come with its condition wherever it appears. tools/conformance/advice shows why. */
+/** Risky advice must come with its condition wherever it appears. tests/conformance/advice shows why. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 

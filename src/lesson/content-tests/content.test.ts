@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ErrorReply, Redis } from '#redis/index.ts';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { GLOSSARY, termsIn } from '../reference/glossary.ts';
 import { redisBlocks } from '../testing/mdx.ts';
 import { QUESTIONS } from '../questions/index.ts';

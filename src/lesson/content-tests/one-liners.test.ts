@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { expect, test } from 'vitest';
-import { onPath } from '../../../tools/setup/programs.mjs';
+import { onPath } from '../../../scripts/setup/programs.mjs';
 
 /** What runs a line of each language, and gives what it prints. */
 const RUN: Readonly<Record<string, (line: string) => string>> = {

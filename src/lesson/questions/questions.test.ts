@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ErrorReply } from '#redis/index.ts';
-import { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { isRight, readNumber, startingOrder } from '../quiz/answer.ts';
 import { solve } from '../quiz/question.ts';
 import { expectSameReplies } from '../testing/same-replies.ts';

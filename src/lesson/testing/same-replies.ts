@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { Redis } from '#redis/index.ts';
-import { withScores } from '../../../tools/differential/compare.ts';
-import type { RealRedis } from '../../../tools/testing/real-redis.ts';
+import { withScores } from '#tests/differential/compare.ts';
+import type { RealRedis } from '#tests/helpers/real-redis.ts';
 
 /** Fails unless an empty simulator and the real server, emptied, give the same reply to each command. */
 export async function expectSameReplies(real: RealRedis, commands: readonly (readonly string[])[]): Promise<void> {

@@ -3,7 +3,7 @@
  * spaces the reply on the wire with its line breaks as spaces. Without a command a client looks at what has come since;
  * without a reply nothing has. `wait` lets so many ms pass; `close` hangs up.
  *
- * The replies are the real server's, on which `tools/conformance/dialogues.test.ts` tries them as it does on the simulator.
+ * The replies are the real server's, on which `tests/conformance/dialogues.test.ts` tries them as it does on the simulator.
  */
 export const dialogues: Readonly<Record<string, string>> = {
   'whoever waits is served, key by key as the keys got something, at each key in the order of arrival': String.raw`

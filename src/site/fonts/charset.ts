@@ -1,6 +1,6 @@
 /*
  * The characters in the subsetted fonts. Others fall back to a system font, so charset.test.ts rejects them in lessons.
- * To add one, list it here, run `node tools/build/fonts.mjs` and commit the fonts.
+ * To add one, list it here, run `node scripts/build/fonts.mjs` and commit the fonts.
  */
 
 const BASIC_LATIN = Array.from({ length: 95 }, (_, at) => String.fromCodePoint(0x20 + at)).join('');

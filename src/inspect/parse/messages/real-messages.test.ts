@@ -4,7 +4,7 @@ import { inspect } from 'node:util';
 import { Queue, RedisConnection, Worker, type Job } from 'bullmq';
 import { Redis as IORedis } from 'ioredis';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { findRedisCli, RealRedis } from '../../../../tools/testing/real-redis.ts';
+import { findRedisCli, RealRedis } from '#tests/helpers/real-redis.ts';
 import { extractMessages } from '../messages.ts';
 import type { MessageId } from '../../rules/messages/table.ts';
 

@@ -1,0 +1,110 @@
+/** The recommended connection options, through a link that breaks. */
+import { runSource } from '#lab/runtime/testing/run-source.ts';
+import { Worker } from 'bullmq';
+import { Redis as Redis6 } from 'ioredis-6';
+import { dirname } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describe, expect, test, vi } from 'vitest';
+import { FaultyLink } from '../../helpers/faulty-link.ts';
+import { BULLMQ_VERSIONS } from '../../helpers/lived-in-queue.ts';
+import { RealRedis } from '../../helpers/real-redis.ts';
+import { loadRecipe } from '../../helpers/recipe.ts';
+
+const connectionOptions = loadRecipe('connection-settings');
+const until = (condition) => vi.waitUntil(condition, { timeout: 40_000, interval: 20 });
+
+async function startLinkedServer(onTestFinished) {
+  const server = await RealRedis.start();
+  const link = await FaultyLink.start(server.socketPath);
+  onTestFinished(() => link.stop().then(() => server.stop()));
+  return { server, link, options: connectionOptions({ ...link.address, retryStrategy: () => 50 }) };
+}
+
+describe.concurrent.each(BULLMQ_VERSIONS)('a producer on BullMQ $version', ({ bullmq }) => {
+  async function openQueue(connection, onTestFinished) {
+    const queue = new bullmq.Queue('mail', { connection }).on('error', () => {});
+    onTestFinished(() => queue.disconnect());
+    await queue.add('first', {}, { jobId: 'first' });
+    return queue;
+  }
+
+  test('needs commandTimeout to fail when the server goes silent', async ({ onTestFinished }) => {
+    const { link, options } = await startLinkedServer(onTestFinished);
+    const withDeadline = await openQueue(options.producer, onTestFinished);
+    const without = await openQueue({ ...options.producer, commandTimeout: undefined }, onTestFinished);
+    link.silence(/./);
+    const hanging = without.add('a', {}).catch(String);
+    await expect(withDeadline.add('b', {})).rejects.toThrow('Command timed out');
+    expect(await Promise.race([hanging, sleep(200, 'still waiting')])).toBe('still waiting');
+    link.cut();
+  });
+
+  test.for([
+    [undefined, 2],
+    ['order-42', 1],
+  ])('with jobId %s, an add() whose reply is lost creates %i jobs', async ([jobId, count], { onTestFinished }) => {
+    const { server, link, options } = await startLinkedServer(onTestFinished);
+    const queue = await openQueue({ ...options.producer, commandTimeout: 50_000 }, onTestFinished);
+    link.dropReplies();
+    const adding = queue.add('pay', {}, { jobId });
+    await until(async () => (await server.call('LLEN', 'bull:mail:wait')) === 2);
+    link.cut();
+    link.routeTo(server.socketPath);
+    await adding;
+    expect(await queue.count()).toBe(1 + count);
+  });
+
+  test('gives different jobs the same automatic id after lost writes', async ({ onTestFinished }) => {
+    const { server } = await startLinkedServer(onTestFinished);
+    const before = await openQueue({ path: server.socketPath }, onTestFinished);
+    await server.call('SAVE');
+    const lost = await before.add('pay', { order: 1 });
+    await before.close();
+    const restored = await RealRedis.start(null, '--dir', dirname(server.socketPath));
+    onTestFinished(() => restored.stop());
+    const after = new bullmq.Queue('mail', { connection: { path: restored.socketPath } });
+    expect((await after.add('pay', { order: 2 })).id).toBe(lost.id);
+    await after.close();
+  });
+});
+
+describe.concurrent('socketTimeout after one dropped connection', () => {
+  const socketTimeout = 3000;
+
+  async function dropConnection(createConnection, onTestFinished) {
+    const { server, options } = await startLinkedServer(onTestFinished);
+    const connection = createConnection({ ...options.worker, socketTimeout, maxRetriesPerRequest: null });
+    const timeouts = [];
+    const worker = new Worker('mail', async () => {}, { connection, drainDelay: 1 });
+    worker.on('error', ({ message }) => message.includes('Socket timeout') && timeouts.push(message));
+    onTestFinished(() => worker.close(true).then(() => connection.disconnect?.()));
+    await until(async () => String(await server.call('INFO', 'clients')).includes('blocked_clients:1'));
+    await server.call('CLIENT', 'KILL', 'TYPE', 'normal');
+    return timeouts;
+  }
+
+  test('fires on a healthy server with ioredis 5.11.1', async ({ onTestFinished }) => {
+    const timeouts = await dropConnection((options) => options, onTestFinished);
+    await vi.waitFor(() => expect(timeouts.length).toBeGreaterThan(0), { timeout: 40_000 });
+  });
+
+  test('does not fire on ioredis 6.0.0', async ({ onTestFinished }) => {
+    const timeouts = await dropConnection((options) => new Redis6(options).on('error', () => {}), onTestFinished);
+    await sleep(2 * socketTimeout);
+    expect(timeouts).toEqual([]);
+  });
+});
+
+test('on ioredis 5.11.1, the socket timeouts then keep coming', async () => {
+  const { printed } = await runSource(
+    `import { Worker } from 'bullmq';
+    const worker = new Worker('mail', async () => {}, { connection: { socketTimeout: 30_000 } });
+    worker.on('error', (error) => console.log(error.message));`,
+    { duration: 300_000, faults: [{ kind: 'disconnect', process: 'app.js', at: 2000, ms: 10 }] },
+  );
+  expect(printed.filter((line) => line.startsWith('Socket timeout')).length).toBeGreaterThan(5);
+});
+
+test('the recipe leaves socketTimeout off, because it must work on ioredis 5', () => {
+  expect(JSON.stringify(connectionOptions({}))).not.toContain('socketTimeout');
+});

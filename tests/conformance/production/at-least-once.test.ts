@@ -1,0 +1,227 @@
+/** Checks the advice in content/production/at-least-once.mdx with BullMQ on a real server. */
+import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { Queue, Worker, type Job, type WorkerOptions } from 'bullmq';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { DEFAULT_SETTINGS } from '#lab/runtime/run-spec.ts';
+import { run } from '#lab/runtime/run.ts';
+import { RealRedis } from '../../helpers/real-redis.ts';
+
+const HOUR = 3_600_000;
+const TOKEN = 'token';
+
+let real: RealRedis;
+let queue: Queue;
+/** Only takes a job when asked. */
+let manual: Worker;
+beforeAll(async () => {
+  real = await RealRedis.start();
+});
+afterAll(() => real.stop());
+beforeEach(async () => {
+  queue = new Queue(randomUUID(), real.queueOptions);
+  manual = new Worker(queue.name, null, { ...real.queueOptions, lockDuration: HOUR });
+  await Promise.all([queue.waitUntilReady(), manual.waitUntilReady()]);
+  return () => Promise.all([manual.close(), queue.close()]);
+});
+
+const take = async (): Promise<Job> => (await manual.getNextJob(TOKEN, { block: false }))!;
+const waitingData = async (): Promise<unknown[]> => (await queue.getWaiting()).map((job) => job.data);
+const waitForState = (job: Job, state: string): Promise<void> =>
+  expect.poll(() => job.getState(), { timeout: 50_000 }).toBe(state);
+
+async function finish(job: Job, state: string): Promise<void> {
+  if (state === 'failed') await job.moveToFailed(new Error('declined'), TOKEN, false);
+  else await job.moveToCompleted(null, TOKEN, false);
+}
+
+function startWorker(handler: (job: Job) => unknown, options: Partial<WorkerOptions> = {}): void {
+  const worker = new Worker(queue.name, async (job) => handler(job), { ...real.queueOptions, ...options });
+  onTestFinished(() => worker.close());
+}
+
+/** Expires one of the queue's keys now, instead of waiting for its TTL. */
+async function expire(key: string): Promise<void> {
+  expect(await real.call('PTTL', queue.toKey(key))).toBeGreaterThan(0);
+  await real.call('PEXPIRE', queue.toKey(key), '0');
+}
+
+describe('a lease', () => {
+  test('goes to one worker if the claim is a script, and to both if it is not', async () => {
+    const script = `
+      local job = redis.call('ZRANGE', KEYS[1], '-inf', ARGV[1], 'BYSCORE', 'LIMIT', 0, 1)[1]
+      if job then redis.call('ZADD', KEYS[1], ARGV[1] + 30, job) end
+      return job`;
+    await real.call('ZADD', 'jobs', '0', 'pay');
+    const claims = ['0', '1', '30'].map((now) => ['EVAL', script, '1', 'jobs', now]);
+    expect(await real.pipeline(claims)).toEqual(['pay', null, 'pay']);
+    const reads = ['60', '61'].map((now) => ['ZRANGE', 'jobs', '-inf', now, 'BYSCORE']);
+    const writes = ['90', '91'].map((deadline) => ['ZADD', 'jobs', 'XX', 'CH', deadline, 'pay']);
+    expect(await real.pipeline([...reads, ...writes])).toEqual([['pay'], ['pay'], 1, 1]);
+  });
+
+  test('is neither shortened nor revived by a renewal with XX GT', async () => {
+    await real.call('ZADD', 'leases', '45', 'pay');
+    expect(await real.call('ZADD', 'leases', 'XX', 'GT', 'CH', '40', 'pay', '60', 'finished')).toBe(0);
+  });
+});
+
+describe('a repeated job', () => {
+  test('counts a stall, whatever its jobId and deduplication id', async () => {
+    const job = await queue.add('pay', {}, { jobId: 'order-42', deduplication: { id: 'pay' } });
+    await expire(`${(await take()).id}:lock`);
+    const runs: unknown[] = [];
+    startWorker(({ stalledCounter, attemptsMade }) => runs.push({ stalledCounter, attemptsMade }), {
+      stalledInterval: 20,
+    });
+    await waitForState(job, 'completed');
+    expect(runs).toEqual([{ stalledCounter: 1, attemptsMade: 0 }]);
+  });
+
+  test('counts an attempt after an error', async () => {
+    const { id } = await queue.add('pay', {}, { attempts: 2 });
+    await finish(await take(), 'failed');
+    expect(await take()).toMatchObject({ id, stalledCounter: 0, attemptsMade: 1 });
+  });
+
+  test('fails instead with maxStalledCount: 0', async () => {
+    const job = await queue.add('pay', {});
+    await expire(`${(await take()).id}:lock`);
+    let runs = 0;
+    startWorker(() => (runs += 1), { stalledInterval: 20, maxStalledCount: 0 });
+    await waitForState(job, 'failed');
+    expect(runs).toBe(0);
+  });
+});
+
+describe.each(['completed', 'failed'])('a %s job', (state) => {
+  const jobId = 'order-42';
+
+  test('blocks its jobId until it is removed', async () => {
+    await queue.add('pay', 1, { jobId });
+    await finish(await take(), state);
+    await queue.add('pay', 2, { jobId });
+    expect(await queue.getJobState(jobId)).toBe(state);
+    expect(await queue.getJob(jobId)).toMatchObject({ data: 1 });
+    await queue.remove(jobId);
+    await queue.add('pay', 3, { jobId });
+    expect(await waitingData()).toEqual([3]);
+  });
+
+  test.each([
+    ['removeOnComplete', 'completed'],
+    ['removeOnFail', 'failed'],
+  ])('frees its jobId with %s only if it %s', async (option, removedState) => {
+    await queue.add('pay', 1, { jobId, [option]: true });
+    await finish(await take(), state);
+    await queue.add('pay', 2, { jobId });
+    expect(await waitingData()).toEqual(state === removedState ? [2] : []);
+  });
+
+  test('frees its deduplication id in simple mode', async () => {
+    const options = { deduplication: { id: 'sync' } };
+    await queue.add('sync', 1, options);
+    await queue.add('sync', 2, options);
+    const job = await take();
+    await queue.add('sync', 3, options);
+    await finish(job, state);
+    await queue.add('sync', 4, options);
+    expect(await waitingData()).toEqual([4]);
+  });
+});
+
+test.each([
+  ['42', 'Custom Id cannot be integers'],
+  ['order:42', 'Custom Id cannot contain :'],
+])('the jobId %s is rejected', async (jobId, message) => {
+  await expect(queue.add('pay', {}, { jobId })).rejects.toThrow(message);
+});
+
+describe('deduplication', () => {
+  test('throttles until the ttl runs out, even after the job has finished', async () => {
+    const options = { deduplication: { id: 'sync', ttl: HOUR } };
+    await queue.add('sync', 1, options);
+    await finish(await take(), 'completed');
+    await queue.add('sync', 2, options);
+    await expire('de:sync');
+    await queue.add('sync', 3, options);
+    expect(await waitingData()).toEqual([3]);
+  });
+
+  test('debounces by replacing the job and restarting its delay', async () => {
+    const options = { delay: HOUR, deduplication: { id: 'sync', ttl: HOUR, extend: true, replace: true } };
+    const timestamp = (await queue.add('sync', 1, options)).timestamp + 1000;
+    const { id } = await queue.add('sync', 2, { ...options, timestamp });
+    expect(await queue.getDelayed()).toMatchObject([{ data: 2 }]);
+    expect(Number(await real.call('ZSCORE', queue.toKey('delayed'), id!)) / 4096).toBe(timestamp + HOUR);
+  });
+
+  test('runs the latest update afterwards with keepLastIfActive', async () => {
+    const options = { deduplication: { id: 'sync', keepLastIfActive: true } };
+    await queue.add('sync', 1, options);
+    const job = await take();
+    await queue.add('sync', 2, options);
+    await queue.add('sync', 3, options);
+    expect(await waitingData()).toEqual([]);
+    await finish(job, 'completed');
+    expect(await waitingData()).toEqual([3]);
+  });
+
+  test('reports the blocking job’s id, and accepts a new job once the key is removed', async () => {
+    const options = { deduplication: { id: 'sync' } };
+    const { id } = await queue.add('sync', 1, options);
+    expect(await queue.getDeduplicationJobId('sync')).toBe(id);
+    await queue.removeDeduplicationKey('sync');
+    await queue.add('sync', 2, options);
+    expect(await waitingData()).toEqual([1, 2]);
+  });
+});
+
+describe('retrying', () => {
+  test('does not happen by default, even when a new worker starts', async () => {
+    const { id } = await queue.add('pay', {});
+    await finish(await take(), 'failed');
+    startWorker(() => null);
+    await waitForState(await queue.add('later', {}), 'completed');
+    expect(await queue.getFailed(0, 99)).toMatchObject([{ id, failedReason: 'declined', attemptsStarted: 1 }]);
+  });
+
+  test.each([
+    ['job.retry()', 1, (job: Job) => job.retry()],
+    ['queue.retryJobs()', 1, () => queue.retryJobs()],
+    ['resetAttemptsMade', 3, (job: Job) => job.retry('failed', { resetAttemptsMade: true })],
+  ])('with %s restores %i of 3 attempts', async (_, extra, retry) => {
+    const job = await queue.add('pay', {}, { attempts: 3 });
+    let runs = 0;
+    startWorker(() => {
+      runs += 1;
+      throw new Error('declined');
+    });
+    await waitForState(job, 'failed');
+    await retry(job);
+    await waitForState(job, 'failed');
+    expect(runs).toBe(3 + extra);
+  });
+
+  test.each([
+    [{ removeOnFail: true }, 'Missing key for job'],
+    [{ attempts: 2, backoff: HOUR }, 'is not in the failed state'],
+  ])('is refused after one failure with %o', async (options, message) => {
+    const job = await queue.add('pay', {}, options);
+    await finish(await take(), 'failed');
+    await expect(job.retry()).rejects.toThrow(message);
+  });
+
+  test('can rerun a completed job', async () => {
+    const job = await queue.add('pay', 1);
+    await finish(await take(), 'completed');
+    await job.retry('completed');
+    expect(await waitingData()).toEqual([1]);
+  });
+});
+
+test('the example charges twice without its idempotency key', async () => {
+  const source = readFileSync('examples/retry-a-payment.js', 'utf8').replace(/charge\(`.+`\)/, 'charge()');
+  const { lines } = await run({ ...DEFAULT_SETTINGS, files: [{ name: 'main', source }] });
+  expect(lines.at(-1)?.text).toBe('runs: 2, charges: 2');
+});

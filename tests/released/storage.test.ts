@@ -1,0 +1,61 @@
+/** Opens each release's lab link and localStorage items. progress.test.ts opens its progress. */
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { FileDraft } from '#lab/drafts/file-draft.ts';
+import { EXERCISES } from '#lab/exercises/catalogue.ts';
+import { run } from '#lab/runtime/run.ts';
+import { listDrafts, type Draft } from '#lab/drafts/store.ts';
+import { decodeLink } from '#lab/share/link.ts';
+import { getMisses } from '#reader/misses.ts';
+import { getRoute } from '#reader/route.ts';
+import { REVIEW_QUESTIONS } from '#site/review/topics.ts';
+import { createStorage } from '../helpers/storage.ts';
+import { RELEASES, storedUnder } from './releases.ts';
+
+/** The theme needs a browser, so e2e/moved.spec.ts tests that. */
+const TESTED_KEYS = /^(?:progress|starlight-theme|route|missed-questions|lab-draft:.+|exercise-.+)$/;
+
+describe.each(RELEASES)('$name', (release) => {
+  const { lab, localStorage: stored } = release;
+
+  describe('localStorage', () => {
+    beforeEach(() => {
+      vi.stubGlobal('localStorage', createStorage(stored));
+      vi.stubGlobal('location', { search: '' });
+    });
+    afterEach(() => vi.unstubAllGlobals());
+
+    test('has no item that goes untested', () => {
+      expect(Object.keys(stored).filter((key) => !TESTED_KEYS.test(key))).toEqual([]);
+    });
+
+    if (stored['route']) test('keeps the route', () => expect(getRoute()).toBe(stored['route']));
+
+    if (stored['missed-questions']) {
+      test('keeps the missed questions', () => {
+        expect(getMisses().join(' ')).toBe(stored['missed-questions']);
+        const known = REVIEW_QUESTIONS.flatMap(({ name, replaces }) => [name, ...replaces]);
+        expect(known).toEqual(expect.arrayContaining(getMisses()));
+      });
+    }
+
+    test.each(storedUnder('lab-draft:', release))('opens the lab draft %s whole', (id, json) => {
+      const { title, savedAt, spec, owner } = JSON.parse(json) as Draft;
+      expect(listDrafts(owner)).toContainEqual({ key: `lab-draft:${id}`, title, savedAt, spec, owner });
+    });
+
+    test.each(storedUnder('exercise-', release))('opens the exercise draft of %s whole', (name, source) => {
+      vi.stubGlobal('window', new EventTarget());
+      const draft = new FileDraft(`exercise/${name}`, EXERCISES.get(name)!.starter);
+      draft.subscribe(() => {})();
+      expect(draft.getState().file.source).toBe(source);
+    });
+  });
+
+  if (lab) {
+    test('the lab link prints the same output', async () => {
+      const { lines, errors } = await run(await decodeLink(lab.link.split('#')[1]!));
+      expect(errors).toEqual([]);
+      expect(lines.map(({ text }) => text).join('\n')).toBe(lab.console);
+    });
+  }
+});
