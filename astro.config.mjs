@@ -3,8 +3,8 @@ import { satteri } from '@astrojs/markdown-satteri';
 import react from '@astrojs/react';
 import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
-import { bundleLibraries } from './src/lab/runtime/bundle-libraries.ts';
-import { offline } from './src/offline/integration.ts';
+import { bundleLibraries } from './src/site/build/bundle-libraries.ts';
+import { offline } from './src/site/offline/integration.ts';
 import { clientMoves } from './src/site/build/client-moves.ts';
 import { contentSecurityPolicy } from './src/site/build/content-security-policy.ts';
 import { navigation } from './src/site/build/navigation.ts';
@@ -47,7 +47,10 @@ export default defineConfig({
         // These modules have no side effects, so unused re-exports can be dropped.
         treeshake: {
           moduleSideEffects: [
-            { test: /[\\/]src[\\/](?:redis|lua|emq|replay|playground)[\\/][^?]*\.ts$/, sideEffects: false },
+            {
+              test: /[\\/]src[\\/](?:engine|tools[\\/]playground|workbench[\\/]prompt)[\\/][^?]*\.ts$/,
+              sideEffects: false,
+            },
           ],
         },
         onLog(level, log, report) {

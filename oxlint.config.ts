@@ -57,20 +57,24 @@ export default defineConfig({
     // Exercise programs are unfinished scripts, imported as text.
     {
       files: [
-        'src/lab/exercises/*/*.js',
-        'src/lab/on-call/incidents/*/*.js',
-        'src/lab/build-queue/**/*.js',
-        'src/lab/checker/queue/fixtures/**',
+        'src/practice/exercises/*/*.js',
+        'src/practice/on-call/incidents/*/*.js',
+        'src/practice/build/**/*.js',
+        'src/engine/checker/queue/fixtures/**',
       ],
       rules: { 'no-await-in-loop': 'off', 'no-new': 'off', 'no-unused-vars': 'off' },
     },
     // These stand for readers' code, in their own style.
     {
-      files: ['src/lab/checker/queue/fixtures/**'],
+      files: ['src/engine/checker/queue/fixtures/**'],
       rules: { 'unicorn/no-array-sort': 'off', 'unicorn/consistent-function-scoping': 'off' },
     },
     {
-      files: ['src/lab/exercises/*/index.ts', 'src/lab/on-call/incidents/*/index.ts', 'src/lab/build-queue/**/*.ts'],
+      files: [
+        'src/practice/exercises/*/index.ts',
+        'src/practice/on-call/incidents/*/index.ts',
+        'src/practice/build/**/*.ts',
+      ],
       rules: { 'import/default': 'off' },
     },
     // Steps of a test, and requests to one server, come one after the other on purpose.

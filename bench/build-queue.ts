@@ -21,7 +21,7 @@ function clickAndTime(button: HTMLElement): Promise<number> {
 await inBrowser('/build/', async (page) => {
   for (const [index, name] of STEPS.entries()) {
     await page.getByRole('navigation', { name: 'Steps' }).getByRole('button').nth(index).click();
-    await page.getByLabel('Open a file').setInputFiles(`src/lab/build-queue/steps/${name}/solution.js`);
+    await page.getByLabel('Open a file').setInputFiles(`src/practice/build/steps/${name}/solution.js`);
     const check = page.getByRole('button', { name: 'Check', exact: true, disabled: false });
     const times: number[] = [];
     for (let run = 0; run < RUNS; run += 1) times.push(await check.evaluate(clickAndTime));

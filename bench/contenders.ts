@@ -1,9 +1,9 @@
 import { createRequire } from 'node:module';
 import RedisMock from 'ioredis-mock';
 import TlhunterSortedSet from 'tlhunter-sorted-set';
-import { isBeforeMember, type ScoredMember } from '#redis/structures/ordered-members.ts';
-import { Redis } from '#redis/redis.ts';
-import { SortedSet } from '#redis/structures/sorted-set.ts';
+import { isBeforeMember, type ScoredMember } from '#engine/redis/structures/ordered-members.ts';
+import { Redis } from '#engine/redis/redis.ts';
+import { SortedSet } from '#engine/redis/structures/sorted-set.ts';
 import { SkipList } from './skip-list.ts';
 
 // Its types say otherwise, but the class is not the default export that Node sees.

@@ -1,7 +1,7 @@
 /** Measures what must not depend on how much the keyspace holds: `npm run bench:keyspace`. */
 import { performance } from 'node:perf_hooks';
-import { Redis } from '#redis/index.ts';
-import { Server } from '#redis/server/server.ts';
+import { Redis } from '#engine/redis/index.ts';
+import { Server } from '#engine/redis/server/server.ts';
 
 const SAMPLES = 200;
 

@@ -1,5 +1,5 @@
 import { Bench } from 'tinybench';
-import type { ScoredMember } from '#redis/structures/sorted-set.ts';
+import type { ScoredMember } from '#engine/redis/structures/sorted-set.ts';
 import type { Contender } from './contenders.ts';
 
 /** So much processor time the filling of a set may take, in ms. */

@@ -3,8 +3,8 @@
  * for the small sizes only.
  */
 import { parseArgs } from 'node:util';
-import { seededRandom } from '#redis/numbers/random.ts';
-import type { ScoredMember } from '#redis/structures/sorted-set.ts';
+import { seededRandom } from '#engine/redis/numbers/random.ts';
+import type { ScoredMember } from '#engine/redis/structures/sorted-set.ts';
 import { contenders } from './contenders.ts';
 import { fill, FILL_LIMIT, measure, OPERATION_LIMIT, type Operation } from './measure.ts';
 

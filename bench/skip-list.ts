@@ -1,5 +1,5 @@
-import { isBeforeMember, type ScoredMember, type IsBefore } from '#redis/structures/ordered-members.ts';
-import { seededRandom } from '#redis/numbers/random.ts';
+import { isBeforeMember, type ScoredMember, type IsBefore } from '#engine/redis/structures/ordered-members.ts';
+import { seededRandom } from '#engine/redis/numbers/random.ts';
 
 const MAX_HEIGHT = 32;
 /** The share of the towers on one level that reach the next one too. */

@@ -6,7 +6,7 @@ import { RealRedis } from '#tests/helpers/real-redis.ts';
 const JOBS = 1_000_000;
 const BATCH = 10_000;
 const RUNS = 101;
-const SCRIPT = readFileSync(new URL('../src/inspect/snapshot/snapshot.lua', import.meta.url), 'utf8');
+const SCRIPT = readFileSync(new URL('../src/engine/diagnosis/snapshot/snapshot.lua', import.meta.url), 'utf8');
 
 /** Writes jobs in BullMQ's layout, much faster than its client can. */
 const FILL = `

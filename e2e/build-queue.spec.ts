@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 
-const solution = (step: string): string => readFileSync(`src/lab/build-queue/steps/${step}/solution.js`, 'utf8');
+const solution = (step: string): string => readFileSync(`src/practice/build/steps/${step}/solution.js`, 'utf8');
 const editorOf = (page: Page) => page.getByRole('textbox', { name: /^Code of queue/ });
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).press('Enter');
 

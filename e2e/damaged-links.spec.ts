@@ -1,4 +1,4 @@
-import { toFragment } from '#inspect/share/link.ts';
+import { toFragment } from '#engine/diagnosis/share/link.ts';
 import { positionOf } from './figures.ts';
 import { expect, test } from './fixtures.ts';
 

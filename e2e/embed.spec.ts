@@ -1,7 +1,7 @@
 /** A figure on another site's page: it works there, its frame is as high as it is, and no other page may be framed. */
 import { globSync, readFileSync } from 'node:fs';
 import type { FrameLocator, Page } from '@playwright/test';
-import { figureNames } from '#figures/testing/registration.ts';
+import { figureNames } from '#course/figures/testing/registration.ts';
 import { ANOTHER_SITE, articleWith } from './another-site.ts';
 import { expectNoAxeViolations } from './axe.ts';
 import { contentOf, openFigure, seekTo, shareItem, stepOf } from './figures.ts';

@@ -1,6 +1,6 @@
 /** The end of a lesson: when it counts as read, what it offers, and its folded sections. */
 import type { Page } from '@playwright/test';
-import { EMPTY_PROGRESS, markRead } from '#reader/progress.ts';
+import { EMPTY_PROGRESS, markRead } from '#progress/progress.ts';
 import { WORKSHOP_PATH } from '#site/routes.ts';
 import { expect, test } from './fixtures.ts';
 import { endingOf, nextLink, readToTheEnd } from './reading.ts';

@@ -1,4 +1,4 @@
-import { NOTE_NAMES } from '#figures/script/walkthroughs/index.ts';
+import { NOTE_NAMES } from '#course/figures/script/walkthroughs/index.ts';
 import { expect, wake } from './fixtures.ts';
 import { test } from './one-tab.ts';
 

@@ -1,5 +1,5 @@
 /** The card and the drawing kit, tested through a few figures. */
-import { press } from '#figures/testing/contract.ts';
+import { press } from '#course/figures/testing/contract.ts';
 import type { Locator } from '@playwright/test';
 import { expectNoAxeViolations } from './axe.ts';
 import { membersOf, openFigure } from './figures.ts';

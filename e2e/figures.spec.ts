@@ -1,5 +1,5 @@
 /** What must hold for every figure. Behaviour that the card provides is tested once, in figure-card.spec.ts. */
-import { press } from '#figures/testing/contract.ts';
+import { press } from '#course/figures/testing/contract.ts';
 import { expectNoAxeViolations } from './axe.ts';
 import {
   FIGURES,

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import type { Gesture } from '#figures/testing/contract.ts';
-import { figureUses, type FigureUse } from '#figures/testing/registration.ts';
+import type { Gesture } from '#course/figures/testing/contract.ts';
+import { figureUses, type FigureUse } from '#course/figures/testing/registration.ts';
 import { urlOf } from '#site/build/course-files.ts';
 import { wake } from './fixtures.ts';
 import { findLayoutFaults } from './layout-faults.ts';
@@ -24,7 +24,10 @@ for (const use of figureUses()) {
 
 export const FIGURES: readonly FigureCase[] = await Promise.all(
   [...uses.values()].map(async ({ figure, file }) => {
-    const { gestures, goals = {} } = (await import(`#figures/${figure}/contract.ts`)) as Pick<FigureCase, 'gestures'> &
+    const { gestures, goals = {} } = (await import(`#course/figures/${figure}/contract.ts`)) as Pick<
+      FigureCase,
+      'gestures'
+    > &
       Partial<FigureCase>;
     return { id: figure, page: urlOf(file), gestures, goals };
   }),

@@ -1,8 +1,8 @@
 /** The home page: its cards, and where it sends a new reader, a returning one and one who has finished. */
 import type { Locator, Page } from '@playwright/test';
-import { INCIDENTS } from '#lab/on-call/incidents/index.ts';
-import { markSolved } from '#reader/exercises.ts';
-import { EMPTY_PROGRESS, markAnswered, markOpened, markReached, markRead, type Progress } from '#reader/progress.ts';
+import { INCIDENTS } from '#practice/on-call/incidents/index.ts';
+import { markSolved } from '#progress/exercises.ts';
+import { EMPTY_PROGRESS, markAnswered, markOpened, markReached, markRead, type Progress } from '#progress/progress.ts';
 import { COURSE, coursePage, LESSONS, pagesInside } from '#site/course-map.ts';
 import { CORE_PATH } from '#site/routes.ts';
 import { COLOURS, expectNoAxeViolations } from './axe.ts';

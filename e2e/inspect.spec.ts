@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { Queue } from 'bullmq';
-import { LIMITS } from '#inspect/parse/limits.ts';
-import { toFragment } from '#inspect/share/link.ts';
+import { LIMITS } from '#engine/diagnosis/parse/limits.ts';
+import { toFragment } from '#engine/diagnosis/share/link.ts';
 import { findRedisCli, RealRedis } from '#tests/helpers/real-redis.ts';
 import { COLOURS, expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
@@ -68,7 +68,9 @@ test('builds commands for Redis 6.2 and Windows, without the password', async ({
   await press(page, 'Windows PowerShell');
   await expect(command(page)).toHaveText('redis-cli -h cache --askpass --eval queue-snapshot.lua bull:my-queue:meta');
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download script')]);
-  expect(readFileSync(await download.path(), 'utf8')).toBe(readFileSync('src/inspect/snapshot/snapshot.lua', 'utf8'));
+  expect(readFileSync(await download.path(), 'utf8')).toBe(
+    readFileSync('src/engine/diagnosis/snapshot/snapshot.lua', 'utf8'),
+  );
 });
 
 test('the command expands for reading', async ({ page }) => {
@@ -94,7 +96,7 @@ test('a queue is only called healthy if every vital sign is fine', async ({ page
   await expect(headline(page)).toContainText('stalled');
   await expect(page.getByText('Healthy', { exact: true })).toHaveCount(0);
 
-  await input(page).fill(readFileSync('src/inspect/testing/snapshots/refused-writes.txt', 'utf8'));
+  await input(page).fill(readFileSync('src/engine/diagnosis/testing/snapshots/refused-writes.txt', 'utf8'));
   await expect(headline(page)).toContainText('No known cause was found');
   await expect(signs.filter({ hasText: 'Redis accepts writes' })).toContainText('Unknown.');
 

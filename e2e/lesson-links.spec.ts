@@ -1,10 +1,14 @@
 /** The inspector and the lab create their lesson links at run time, so links.ts cannot find them in the built pages. */
 import { globSync, readFileSync } from 'node:fs';
-import { LESSONS } from '#inspect/lessons.ts';
-import { parseItem } from '#reader/move-table.ts';
+import { LESSONS } from '#engine/diagnosis/lessons.ts';
+import { parseItem } from '#progress/move-table.ts';
 import { expect, test } from './fixtures.ts';
 
-const SOURCES = ['src/inspect/**/*.{ts,tsx}', 'src/lab/{ui,explain,notes}/**/*.{ts,tsx}'];
+const SOURCES = [
+  'src/engine/{diagnosis,runtime/explain}/**/*.ts',
+  'src/tools/{inspector,lab,lab/notes}/*.{ts,tsx}',
+  'src/workbench/timeline/*.{ts,tsx}',
+];
 /** A string literal that starts with a path, such as `'/r4/#anchor'`. */
 const PATH_LITERAL = /(['"`])(\/(?!dev\/)[a-z][^\s'"`]*)\1/g;
 

@@ -1,8 +1,8 @@
 /** What a lesson holds beside its figures: blocks that run, predictions, terms, real code. */
 import type { Locator, Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { pose, type Posed } from '#lesson/quiz/posed.ts';
-import type { QuestionName } from '#lesson/questions/index.ts';
+import { pose, type Posed } from '#course/lesson/quiz/posed.ts';
+import type { QuestionName } from '#course/lesson/questions/index.ts';
 import { questionsOn } from '#site/build/course-files.ts';
 import { LESSONS } from '#site/course-map.ts';
 import { expect, wake } from './fixtures.ts';

@@ -1,9 +1,9 @@
 /** Released addresses, saved sessions and drafts on the built site. Links are replayed in full in tests/released. */
 import type { Locator, Page } from '@playwright/test';
-import type { Program } from '#lab/drafts/store.ts';
-import { parseItem } from '#reader/move-table.ts';
-import { MOVES } from '#reader/moves.ts';
-import { redirectFor } from '#reader/redirect.ts';
+import type { Program } from '#workbench/drafts/store.ts';
+import { parseItem } from '#progress/move-table.ts';
+import { MOVES } from '#progress/moves.ts';
+import { redirectFor } from '#progress/redirect.ts';
 import { exerciseOn } from '#site/build/course-files.ts';
 import { COURSE } from '#site/course-map.ts';
 import { RELEASES, storedUnder, type Release } from '#tests/released/releases.ts';
@@ -26,11 +26,11 @@ test('every released or moved route and anchor resolves', async ({ request }) =>
   const problems: string[] = [];
   for (const address of new Set([...RELEASES.flatMap(({ addresses }) => addresses), ...MOVED])) {
     if (!(await exists(parseItem(address).path)) || !(await exists(redirectFor(address) ?? address))) {
-      problems.push(`${address} is gone: add it to src/reader/moves.ts`);
+      problems.push(`${address} is gone: add it to src/progress/moves.ts`);
     }
   }
   for (const address of MOVED.filter((from) => from.includes('#'))) {
-    if (await exists(address)) problems.push(`${address} exists, but src/reader/moves.ts redirects away from it`);
+    if (await exists(address)) problems.push(`${address} exists, but src/progress/moves.ts redirects away from it`);
   }
   expect(problems).toEqual([]);
 });

@@ -3,8 +3,8 @@ import { cpSync, globSync, mkdtempSync, readFileSync, renameSync, rmSync, writeF
 import type { RequestListener } from 'node:http';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { makeOffline } from '#offline/integration.ts';
-import { IDLE_MS } from '#offline/idle-gate.ts';
+import { makeOffline } from '#site/offline/integration.ts';
+import { IDLE_MS } from '#site/offline/idle-gate.ts';
 import { site } from '../scripts/serve/site.ts';
 import { expect, wake } from './fixtures.ts';
 import { NO_ANSWER, test, untilKept } from './hosted.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { INCIDENTS } from '#lab/on-call/incidents/index.ts';
+import { INCIDENTS } from '#practice/on-call/incidents/index.ts';
 import { expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 
@@ -56,7 +56,7 @@ test('on a small phone, a reader takes the last incident from complaint to debri
   await page.reload();
   const editor = page.getByRole('textbox', { name: /^Code of bids/ });
   await expect(editor).toBeVisible(RUN);
-  const starter = readFileSync('src/lab/on-call/incidents/auction/bids.js', 'utf8');
+  const starter = readFileSync('src/practice/on-call/incidents/auction/bids.js', 'utf8');
   await editor.press('ControlOrMeta+a');
   await page.keyboard.insertText(starter.replace('job.delay + 2 * MINUTE', 'endsAt - Date.now()'));
   await press(page, 'Check');

@@ -1,5 +1,5 @@
 import { globSync } from 'node:fs';
-import { moves } from '#reader/move-table.ts';
+import { moves } from '#progress/move-table.ts';
 
 /** The path of every built page, such as `/r4/` or `/404.html`, except redirects and pages meant for frames. */
 export const PAGES = globSync('**/*.html', { cwd: 'dist', exclude: ['embed/**', 'lab-sandbox.html'] })

@@ -1,7 +1,7 @@
 /** What a reader does with a lesson. */
 import type { Locator, Page } from '@playwright/test';
-import { pose, type Posed } from '#lesson/quiz/posed.ts';
-import type { QuestionName } from '#lesson/questions/index.ts';
+import { pose, type Posed } from '#course/lesson/quiz/posed.ts';
+import type { QuestionName } from '#course/lesson/questions/index.ts';
 import { expect, wake } from './fixtures.ts';
 
 /** Moves an item of a prediction with the keyboard alone. */

@@ -1,12 +1,12 @@
 /** The browser beside a real redis-server: what a figure shows is what the server does. */
 import type { Locator } from '@playwright/test';
 import { Queue, Worker } from 'bullmq';
-import { loadScripts } from '#emq/scripts.ts';
-import { firstValues, watchedKeys } from '#figures/script/walkthrough.ts';
-import { loadWalkthrough } from '#figures/script/walkthroughs/index.ts';
-import { runScript, sentBefore } from '#figures/script/run-script.ts';
-import { option, press } from '#figures/testing/contract.ts';
-import { keyspace } from '#emq/testing/keyspace.ts';
+import { loadScripts } from '#engine/queue/scripts.ts';
+import { firstValues, watchedKeys } from '#course/figures/script/walkthrough.ts';
+import { loadWalkthrough } from '#course/figures/script/walkthroughs/index.ts';
+import { runScript, sentBefore } from '#course/figures/script/run-script.ts';
+import { option, press } from '#course/figures/testing/contract.ts';
+import { keyspace } from '#engine/queue/testing/keyspace.ts';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { membersOf, openFigure, showFigure } from './figures.ts';
 import { expect } from './fixtures.ts';

@@ -179,7 +179,7 @@ for (const [name, start] of Object.entries(START)) {
             field.files = transfer.files;
             field.dispatchEvent(new Event('change', { bubbles: true }));
           },
-          readFileSync(`src/lab/build-queue/steps/${step}/solution.js`, 'utf8'),
+          readFileSync(`src/practice/build/steps/${step}/solution.js`, 'utf8'),
         );
         await eventually(() => document.querySelector('[data-steps-passed]') === null).toBe(true);
         await eventually(textOf, '.build-notice').toContain('Opened queue.js');

@@ -1,6 +1,6 @@
 /** The course works under a path as it does at the root of a host, and says where it is published. */
 import { existsSync, readFileSync } from 'node:fs';
-import { redirectFor } from '#reader/redirect.ts';
+import { redirectFor } from '#progress/redirect.ts';
 import { COURSE } from '#site/course-map.ts';
 import { contentOf, openFigure, shareItem, stepOf } from '../figures.ts';
 import { expect, wake } from '../fixtures.ts';

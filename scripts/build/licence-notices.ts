@@ -3,7 +3,7 @@ import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AstroIntegration } from 'astro';
 import type { Plugin } from 'vite';
-import { bundleLibraries } from '#lab/runtime/bundle-libraries.ts';
+import { bundleLibraries } from '#site/build/bundle-libraries.ts';
 
 const OUTPUT = 'third-party-licences.txt';
 const FONTS = 'src/site/fonts';

@@ -1,4 +1,4 @@
-import { cutExcerpt, type Excerpt, type ExcerptRequest, type ReadLua } from '#lesson/code/real-code.ts';
+import { cutExcerpt, type Excerpt, type ExcerptRequest, type ReadLua } from '#course/lesson/code/real-code.ts';
 
 /** The Lua files of one version of bullmq. */
 export interface LuaPackage {

@@ -6,7 +6,7 @@ import type { Drift } from './compare.ts';
 /** What a copy of the project does without; its packages are reached by links. */
 const LEFT_OUT = new Set(['.astro', '.git', 'dist', 'node_modules', 'test-results']);
 /** Compares the addresses of BullMQ's sources with the installed version, which is no fact about it. */
-const NO_FACT = 'src/lesson/reference/sources.test.ts';
+const NO_FACT = 'src/course/lesson/reference/sources.test.ts';
 
 /**
  * Runs every test that reaches bullmq, in a copy of the project that has another version of it.

@@ -3,11 +3,11 @@ import { countPlaywright, countVitest, type Counts } from './counts.ts';
 
 /** Vitest files that a plain `npm test` skips. Playwright tests are tagged `@slow` instead. */
 const SLOW_FILES = [
-  'src/figures/testing/scenarios.test.ts',
-  'src/inspect/rules/{parity,real-redis,workloads}.test.ts',
-  'src/lab/checker/queue/independent.test.ts',
-  'src/lab/exercises/*/attempts.test.ts',
-  'src/lab/on-call/incidents/incidents.test.ts',
+  'src/course/figures/testing/scenarios.test.ts',
+  'src/engine/diagnosis/rules/{parity,real-redis,workloads}.test.ts',
+  'src/engine/checker/queue/independent.test.ts',
+  'src/practice/exercises/*/attempts.test.ts',
+  'src/practice/on-call/incidents/incidents.test.ts',
   'tests/conformance/advice/**',
   'tests/conformance/examples.test.ts',
   'tests/conformance/production/**',

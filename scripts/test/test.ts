@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { bullmqVersion } from '#lesson/code/bullmq-lua.ts';
+import { bullmqVersion } from '#course/lesson/code/bullmq-lua.ts';
 import { closingLine, type Counts } from './counts.ts';
 import { keepMeasured } from './measured.ts';
 import { planRun, type Plan } from './plan.ts';

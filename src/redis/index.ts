@@ -1,23 +1,35 @@
-export { Budget, BudgetSpent } from './budget.ts';
-export { readAll } from './read-all.ts';
-export { Redis, type RedisOptions } from './redis.ts';
-export { Simulator, type SimulatorOptions } from './simulator.ts';
-export { blockingCommands } from './commands/blocking.ts';
-export { queueCommands } from './commands/queue.ts';
-export { ErrorReply, pairs, scoredMembers, Status, type Reply, type Send } from './protocol/reply.ts';
-export type { ScoredMember } from './structures/ordered-members.ts';
-export { toBytes, toPlainText, toText } from './protocol/bytes.ts';
+/** The released exports, at their released path. New code imports `#engine/redis/index.ts`. */
 export {
+  blockingCommands,
+  Budget,
+  BudgetSpent,
+  type Content,
+  contentOf,
+  ErrorReply,
   formatCommand,
   formatReply,
   grouped,
+  isRedisCommand,
+  pairs,
+  type PrintLimits,
+  queueCommands,
   quote,
+  readAll,
+  Redis,
+  type RedisOptions,
+  type Reply,
+  type ScoredMember,
+  scoredMembers,
+  seededRandom,
+  type Send,
   shortCommand,
   shortReply,
-  type PrintLimits,
-} from './protocol/cli.ts';
-export { isRedisCommand } from './commands/real-commands.ts';
-export { seededRandom } from './numbers/random.ts';
-export { splitArgs } from './protocol/split-args.ts';
-export { contentOf, type Content } from './structures/value.ts';
-export { WatchedKeys } from './structures/watched-keys.ts';
+  Simulator,
+  type SimulatorOptions,
+  splitArgs,
+  Status,
+  toBytes,
+  toPlainText,
+  toText,
+  WatchedKeys,
+} from '#engine/redis/index.ts';

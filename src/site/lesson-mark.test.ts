@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { addEntries, EMPTY_PROGRESS, type PageProgress } from '#reader/progress.ts';
+import { addEntries, EMPTY_PROGRESS, type PageProgress } from '#progress/progress.ts';
 import { describeLessonProgress, type Activities } from './lesson-mark.ts';
 
 const LESSON: Activities = {

@@ -1,7 +1,7 @@
 /** Words a reader's progress in one lesson, for the lesson menu and the home page. */
-import { isSolved } from '#reader/exercises.ts';
-import { pageProgress, type Progress } from '#reader/progress.ts';
-import { count } from '#ui/words.ts';
+import { isSolved } from '#progress/exercises.ts';
+import { pageProgress, type Progress } from '#progress/progress.ts';
+import { count } from '#lib/words.ts';
 
 /** What there is to do in a lesson. */
 export interface Activities {

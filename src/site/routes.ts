@@ -1,4 +1,4 @@
-import type { Route } from '#reader/route.ts';
+import type { Route } from '#progress/route.ts';
 import { COURSE, LESSONS, pagesInside, type CoursePage } from './course-map.ts';
 
 /** These lessons must make sense without the others. */

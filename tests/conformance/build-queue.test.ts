@@ -5,10 +5,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { Redis } from 'ioredis';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
-import { withWorker } from '#lab/build-queue/ending/with-worker.ts';
-import { fileBefore } from '#lab/build-queue/steps/index.ts';
-import { checkQueue } from '#lab/checker/queue/check-queue.ts';
-import { patch } from '#lab/exercises/exercise.ts';
+import { withWorker } from '#practice/build/ending/with-worker.ts';
+import { fileBefore } from '#practice/build/steps/index.ts';
+import { checkQueue } from '#engine/checker/queue/check-queue.ts';
+import { patch } from '#practice/exercises/exercise.ts';
 import { RealRedis } from '../helpers/real-redis.ts';
 
 let real: RealRedis;

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { Scripting } from '#lua/index.ts';
-import { COMMANDS as HELP } from '#playground/help.ts';
-import { commands } from '#redis/commands/index.ts';
-import { Redis, Status, type Reply } from '#redis/index.ts';
-import { REDIS_COMMANDS } from '#redis/commands/real-commands.ts';
-import { ReplyDecoder } from '#redis/protocol/resp-client.ts';
-import { channelCommands } from '#redis/server/channel-commands.ts';
-import { Server } from '#redis/server/server.ts';
+import { Scripting } from '#engine/lua/index.ts';
+import { COMMANDS as HELP } from '#workbench/prompt/help.ts';
+import { commands } from '#engine/redis/commands/index.ts';
+import { Redis, Status, type Reply } from '#engine/redis/index.ts';
+import { REDIS_COMMANDS } from '#engine/redis/commands/real-commands.ts';
+import { ReplyDecoder } from '#engine/redis/protocol/resp-client.ts';
+import { channelCommands } from '#engine/redis/server/channel-commands.ts';
+import { Server } from '#engine/redis/server/server.ts';
 import { generators } from '../differential/generators.ts';
 import { RealRedis } from '../helpers/real-redis.ts';
 import { ADDED_IN_7_2 } from '../helpers/version-differences.ts';
@@ -35,7 +35,7 @@ function outline(info: Reply): unknown {
   return { name, arity, access, keys: [first, last, step] };
 }
 
-const TESTS = new URL('../../src/redis/commands/', import.meta.url);
+const TESTS = new URL('../../src/engine/redis/commands/', import.meta.url);
 const tests = readdirSync(TESTS)
   .filter((name) => name.endsWith('.test.ts'))
   .map((name) => readFileSync(new URL(name, TESTS), 'utf8'))
@@ -43,9 +43,11 @@ const tests = readdirSync(TESTS)
 
 test('every command has a unit test, a generator and a line of help', () => {
   const missing = Object.keys(commands).flatMap((name) => [
-    ...(new RegExp(`['"\`]${name}[ '"\`]`, 'i').test(tests) ? [] : [`${name}: a test in src/redis/commands/*.test.ts`]),
+    ...(new RegExp(`['"\`]${name}[ '"\`]`, 'i').test(tests)
+      ? []
+      : [`${name}: a test in src/engine/redis/commands/*.test.ts`]),
     ...(Object.hasOwn(generators, name) ? [] : [`${name}: a generator in tests/differential/`]),
-    ...(HELP.has(name.toUpperCase()) ? [] : [`${name}: a line in src/playground/help-table.ts`]),
+    ...(HELP.has(name.toUpperCase()) ? [] : [`${name}: a line in src/workbench/prompt/help-table.ts`]),
   ]);
   expect(missing, 'what is missing').toEqual([]);
 });

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect, type NetConnectOpts, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { dialogues, turnsOf, type Turn } from '#redis/testing/dialogues.ts';
+import { dialogues, turnsOf, type Turn } from '#engine/redis/testing/dialogues.ts';
 import { RealRedis } from '../helpers/real-redis.ts';
 import { startSimulator, type Simulator } from '../helpers/simulator.ts';
 import type { VersionDifferences } from '../helpers/version-differences.ts';

@@ -5,8 +5,8 @@ import { connect, createServer } from 'node:net';
 import { createInterface } from 'node:readline';
 import { pipeline } from 'node:stream';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { DEFAULT_SETTINGS } from '#lab/runtime/run-spec.ts';
-import { run } from '#lab/runtime/run.ts';
+import { DEFAULT_SETTINGS } from '#engine/runtime/run-spec.ts';
+import { run } from '#engine/runtime/run.ts';
 import { RealRedis } from '../helpers/real-redis.ts';
 
 const PRELUDE = `

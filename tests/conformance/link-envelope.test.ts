@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { fromFragment, toFragment } from '#inspect/share/link.ts';
-import { decodeSession } from '#playground/link.ts';
-import { commandAction, decodeLog, encodeLog, encodeSession, oneOf, type AnyScenario } from '#replay/index.ts';
+import { fromFragment, toFragment } from '#engine/diagnosis/share/link.ts';
+import { decodeSession } from '#workbench/prompt/link.ts';
+import { commandAction, decodeLog, encodeLog, encodeSession, oneOf, type AnyScenario } from '#engine/replay/index.ts';
 import { isLinkText } from '#lib/link-envelope.ts';
 
 const SEEDED = { seed: 1, numRuns: 40 };

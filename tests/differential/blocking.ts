@@ -1,5 +1,5 @@
-import { ErrorReply, type Redis, type Reply } from '#redis/index.ts';
-import { parseTimeout } from '#redis/arguments/timeout.ts';
+import { ErrorReply, type Redis, type Reply } from '#engine/redis/index.ts';
+import { parseTimeout } from '#engine/redis/arguments/timeout.ts';
 import { NIL_ARRAY, withScores, type Comparison } from './compare.ts';
 import type { Generator, Generators } from './generator.ts';
 import { counted, many, maybe, oneOf, row, weighted, type Words } from './grammar.ts';

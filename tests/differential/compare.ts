@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { Status, type Redis, type Reply } from '#redis/index.ts';
+import { Status, type Redis, type Reply } from '#engine/redis/index.ts';
 import type { RealRedis } from '../helpers/real-redis.ts';
 import type { Words } from './grammar.ts';
 

@@ -1,11 +1,11 @@
 // oxlint-disable no-await-in-loop -- each step of a scan needs the cursor of the one before
 import { randomInt } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { formatReply } from '#redis/protocol/cli.ts';
-import type { Command } from '#redis/commands/command.ts';
-import { commands } from '#redis/commands/index.ts';
-import { OK, type Reply } from '#redis/protocol/reply.ts';
-import { Redis } from '#redis/index.ts';
+import { formatReply } from '#engine/redis/protocol/cli.ts';
+import type { Command } from '#engine/redis/commands/command.ts';
+import { commands } from '#engine/redis/commands/index.ts';
+import { OK, type Reply } from '#engine/redis/protocol/reply.ts';
+import { Redis } from '#engine/redis/index.ts';
 import { RealRedis } from '../helpers/real-redis.ts';
 import { NIL_ARRAY } from './compare.ts';
 import { fuzz, reproduction } from './fuzz.ts';

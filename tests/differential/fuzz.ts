@@ -1,8 +1,8 @@
 // oxlint-disable no-await-in-loop -- one sequence after the other, on one server
 import fc from 'fast-check';
-import { commands } from '#redis/commands/index.ts';
-import { formatCommand, formatReply } from '#redis/protocol/cli.ts';
-import type { Redis } from '#redis/index.ts';
+import { commands } from '#engine/redis/commands/index.ts';
+import { formatCommand, formatReply } from '#engine/redis/protocol/cli.ts';
+import type { Redis } from '#engine/redis/index.ts';
 import type { RealRedis } from '../helpers/real-redis.ts';
 import { sequenceOf } from './generators.ts';
 import type { Words } from './grammar.ts';

@@ -1,5 +1,5 @@
 import type fc from 'fast-check';
-import type { Redis } from '#redis/index.ts';
+import type { Redis } from '#engine/redis/index.ts';
 import type { RealRedis } from '../helpers/real-redis.ts';
 import type { Comparison } from './compare.ts';
 import type { Words } from './grammar.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Budget, BudgetSpent, Redis } from '#redis/index.ts';
+import { Budget, BudgetSpent, Redis } from '#engine/redis/index.ts';
 import { generators } from './generators.ts';
 import type { Words } from './grammar.ts';
 

@@ -1,4 +1,4 @@
-import type { Redis, Reply } from '#redis/index.ts';
+import type { Redis, Reply } from '#engine/redis/index.ts';
 import { exact, isContained, isSameBag, type Comparison } from './compare.ts';
 import type { Generator } from './generator.ts';
 import { oneOf, options, row, weighted, type Part, type Words } from './grammar.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import type { Redis, Reply } from '#redis/index.ts';
-import { MemberSet } from '#redis/structures/member-set.ts';
+import type { Redis, Reply } from '#engine/redis/index.ts';
+import { MemberSet } from '#engine/redis/structures/member-set.ts';
 import { exact, pickedFrom, unordered, type Comparison } from './compare.ts';
 import type { Generator, Generators } from './generator.ts';
 import { counted, many, maybe, oneOf, options, row, weighted, type Words } from './grammar.ts';

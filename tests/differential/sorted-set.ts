@@ -1,7 +1,7 @@
 import fc from 'fast-check';
-import type { Redis, Reply } from '#redis/index.ts';
-import { formatScore } from '#redis/numbers/score.ts';
-import { SortedSet } from '#redis/structures/sorted-set.ts';
+import type { Redis, Reply } from '#engine/redis/index.ts';
+import { formatScore } from '#engine/redis/numbers/score.ts';
+import { SortedSet } from '#engine/redis/structures/sorted-set.ts';
 import type { RealRedis } from '../helpers/real-redis.ts';
 import { pickedFrom, withScores } from './compare.ts';
 import type { Generator, Generators } from './generator.ts';

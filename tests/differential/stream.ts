@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { Stream } from '#redis/structures/stream.ts';
+import { Stream } from '#engine/redis/structures/stream.ts';
 import { exact, type Comparison } from './compare.ts';
 import type { Generator, Generators } from './generator.ts';
 import { many, maybe, nothing, oneOf, options, row, weighted } from './grammar.ts';

@@ -1,8 +1,8 @@
 // oxlint-disable no-await-in-loop -- one history after the other, on one server
 import { randomInt } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { formatCommand } from '#redis/protocol/cli.ts';
-import { Redis, seededRandom } from '#redis/index.ts';
+import { formatCommand } from '#engine/redis/protocol/cli.ts';
+import { Redis, seededRandom } from '#engine/redis/index.ts';
 import { RealRedis } from '../helpers/real-redis.ts';
 import type { Words } from './grammar.ts';
 

@@ -1,10 +1,10 @@
 // oxlint-disable no-await-in-loop -- one sequence after the other, on one server
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { CommandTable } from '#redis/commands/command.ts';
-import { commands } from '#redis/commands/index.ts';
-import { Redis, splitArgs, WatchedKeys } from '#redis/index.ts';
-import { OK } from '#redis/protocol/reply.ts';
+import type { CommandTable } from '#engine/redis/commands/command.ts';
+import { commands } from '#engine/redis/commands/index.ts';
+import { Redis, splitArgs, WatchedKeys } from '#engine/redis/index.ts';
+import { OK } from '#engine/redis/protocol/reply.ts';
 import { RealRedis } from '../helpers/real-redis.ts';
 import { NIL_ARRAY } from './compare.ts';
 import { reproduction } from './fuzz.ts';

@@ -3,7 +3,7 @@ import * as pinned from 'bullmq';
 import * as five from 'bullmq-5';
 import { Redis } from 'ioredis';
 import { createHash } from 'node:crypto';
-import type { Status } from '#redis/protocol/reply.ts';
+import type { Status } from '#engine/redis/protocol/reply.ts';
 import { RealRedis } from './real-redis.ts';
 
 export type BullMQ = typeof pinned;

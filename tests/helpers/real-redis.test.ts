@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { ErrorReply, Status } from '#redis/index.ts';
-import { ReplyDecoder } from '#redis/protocol/resp-client.ts';
+import { ErrorReply, Status } from '#engine/redis/index.ts';
+import { ReplyDecoder } from '#engine/redis/protocol/resp-client.ts';
 import { RealRedis } from './real-redis.ts';
 
 const NIL_ARRAY = new Status('(nil array)');

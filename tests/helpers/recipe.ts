@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';
-import { parseRecipe } from '#lesson/code/example-source.ts';
+import { parseRecipe } from '#course/lesson/code/example-source.ts';
 
 /** What “Copy recipe” gives a reader for a file in `examples/`. */
 export function readRecipe(example: string): string {

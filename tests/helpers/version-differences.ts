@@ -3,7 +3,7 @@
  * module instead of checking versions. Observed on Redis 7.0, 7.2 and 8.8 and on Valkey 9.1.
  */
 import { createHash } from 'node:crypto';
-import { ErrorReply, type Reply } from '#redis/protocol/reply.ts';
+import { ErrorReply, type Reply } from '#engine/redis/protocol/reply.ts';
 
 /** Servers grouped by behaviour. Every Redis after 7.2 counts as `redis-8`. */
 export type ServerFamily = 'redis-7.0' | 'redis-7.2' | 'redis-8' | 'valkey';

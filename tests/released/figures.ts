@@ -1,16 +1,16 @@
 /** Finds the scenario behind each figure on a page without loading its drawing. */
 import { readFileSync } from 'node:fs';
-import { loadScripts } from '#emq/scripts.ts';
-import { scriptScenario } from '#figures/script/scenario.ts';
-import { loadLineRuns } from '#figures/script/script-files.ts';
-import { sourceLines } from '#figures/script/source-lines.ts';
-import { loadWalkthrough, type WalkthroughName } from '#figures/script/walkthroughs/index.ts';
-import { figureUses } from '#figures/testing/registration.ts';
-import { toText } from '#redis/index.ts';
-import type { AnyScenario } from '#replay/index.ts';
+import { loadScripts } from '#engine/queue/scripts.ts';
+import { scriptScenario } from '#course/figures/script/scenario.ts';
+import { loadLineRuns } from '#course/figures/script/script-files.ts';
+import { sourceLines } from '#course/figures/script/source-lines.ts';
+import { loadWalkthrough, type WalkthroughName } from '#course/figures/script/walkthroughs/index.ts';
+import { figureUses } from '#course/figures/testing/registration.ts';
+import { toText } from '#engine/redis/index.ts';
+import type { AnyScenario } from '#engine/replay/index.ts';
 
 export interface PlacedFigure {
-  /** The folder in src/figures. */
+  /** The folder in src/course/figures. */
   readonly figure: string;
   /** Its anchor and query parameter. */
   readonly id: string;
@@ -38,7 +38,7 @@ export function figuresOn(path: string): PlacedFigure[] {
 
 export async function loadScenario({ figure, walkthrough: name = 'moveToActive' }: PlacedFigure): Promise<AnyScenario> {
   if (figure !== 'script') {
-    const exported: Record<string, AnyScenario> = await import(`../../src/figures/${figure}/scenario.ts`);
+    const exported: Record<string, AnyScenario> = await import(`../../src/course/figures/${figure}/scenario.ts`);
     return Object.values(exported).find(({ id }) => id === figure)!;
   }
   const walkthrough = await loadWalkthrough(name as WalkthroughName);

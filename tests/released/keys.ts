@@ -1,6 +1,6 @@
 /** Compares Redis keys with the text in which the fixtures record them. */
 import { createHash } from 'node:crypto';
-import { toText, type Content } from '#redis/index.ts';
+import { toText, type Content } from '#engine/redis/index.ts';
 
 /** Longer keys are recorded as their first members, a count and a digest. */
 const MAX_MEMBERS = 12;

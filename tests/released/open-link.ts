@@ -1,15 +1,15 @@
 /** Opens a link as the site would, but without a browser. */
-import type { ScriptState } from '#figures/script/scenario.ts';
-import { diagnoseInput } from '#inspect/findings.ts';
-import { parseInput } from '#inspect/parse/input.ts';
-import { fromFragment } from '#inspect/share/link.ts';
-import { Scripting } from '#lua/index.ts';
-import { CliSession } from '#playground/session.ts';
-import { Simulation } from '#playground/simulation.ts';
-import { redirectFor } from '#reader/redirect.ts';
-import { contentOf, type Content } from '#redis/index.ts';
-import { Frames } from '#replay/frames.ts';
-import { decodeLog, Replay } from '#replay/index.ts';
+import type { ScriptState } from '#course/figures/script/scenario.ts';
+import { diagnoseInput } from '#engine/diagnosis/findings.ts';
+import { parseInput } from '#engine/diagnosis/parse/input.ts';
+import { fromFragment } from '#engine/diagnosis/share/link.ts';
+import { Scripting } from '#engine/lua/index.ts';
+import { CliSession } from '#workbench/prompt/session.ts';
+import { Simulation } from '#workbench/prompt/simulation.ts';
+import { redirectFor } from '#progress/redirect.ts';
+import { contentOf, type Content } from '#engine/redis/index.ts';
+import { Frames } from '#engine/replay/frames.ts';
+import { decodeLog, Replay } from '#engine/replay/index.ts';
 import { figuresOn, loadScenario } from './figures.ts';
 
 export interface Opened {
@@ -39,7 +39,7 @@ export async function openSession(path: string, key: string, text: string): Prom
 
 async function openFigure(path: string, query: URLSearchParams): Promise<Opened> {
   const placed = figuresOn(path).find(({ id }) => query.has(id));
-  if (!placed) throw new Error(`${path} has no figure for ?${query}: add it to src/reader/moves.ts`);
+  if (!placed) throw new Error(`${path} has no figure for ?${query}: add it to src/progress/moves.ts`);
   const scenario = await loadScenario(placed);
   const replay = new Replay(scenario, placed.opening);
   await replay.open(query.get(placed.id)!);

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { STEPS } from '#lab/build-queue/steps/index.ts';
-import { toStored } from '#lab/drafts/store.ts';
-import { BUILD_PATH } from '#reader/build-steps.ts';
-import { moves, parseItem, type Item } from '#reader/move-table.ts';
-import { MOVES } from '#reader/moves.ts';
-import { parseProgress } from '#reader/progress-format.ts';
-import { pageProgress, type Progress } from '#reader/progress.ts';
+import { STEPS } from '#practice/build/steps/index.ts';
+import { toStored } from '#workbench/drafts/store.ts';
+import { BUILD_PATH } from '#progress/build-steps.ts';
+import { moves, parseItem, type Item } from '#progress/move-table.ts';
+import { MOVES } from '#progress/moves.ts';
+import { parseProgress } from '#progress/progress-format.ts';
+import { pageProgress, type Progress } from '#progress/progress.ts';
 import { questionsOn } from '#site/build/course-files.ts';
 import { coursePage } from '#site/course-map.ts';
 import { readFile } from '#site/progress/file-format.ts';
@@ -45,7 +45,7 @@ describe.each(RELEASES)('$name', ({ progressFile, localStorage }) => {
           const item = moves.resolve(kind, { path, name }, version);
           expect(pageProgress(progress, item.path)[field]).toContain(item.name);
           expect
-            .soft(await exists(kind, item), `check ${kind} ${path}#${name} in src/reader/moves.ts`)
+            .soft(await exists(kind, item), `check ${kind} ${path}#${name} in src/progress/moves.ts`)
             .toBe(!item.isRetired);
         }
       }

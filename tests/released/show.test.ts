@@ -1,7 +1,7 @@
 /** A `<Show>` phrase is a link to a figure on its own page, so it must replay like a released link. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { Replay } from '#replay/index.ts';
+import { Replay } from '#engine/replay/index.ts';
 import { contentFiles, urlOf } from '#site/build/course-files.ts';
 import { figuresOn, loadScenario } from './figures.ts';
 

@@ -1,12 +1,12 @@
 /** Opens each release's lab link and localStorage items. progress.test.ts opens its progress. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { FileDraft } from '#lab/drafts/file-draft.ts';
-import { EXERCISES } from '#lab/exercises/catalogue.ts';
-import { run } from '#lab/runtime/run.ts';
-import { listDrafts, type Draft } from '#lab/drafts/store.ts';
-import { decodeLink } from '#lab/share/link.ts';
-import { getMisses } from '#reader/misses.ts';
-import { getRoute } from '#reader/route.ts';
+import { FileDraft } from '#workbench/drafts/file-draft.ts';
+import { EXERCISES } from '#practice/exercises/catalogue.ts';
+import { run } from '#engine/runtime/run.ts';
+import { listDrafts, type Draft } from '#workbench/drafts/store.ts';
+import { decodeLink } from '#tools/lab/share/link.ts';
+import { getMisses } from '#progress/misses.ts';
+import { getRoute } from '#progress/route.ts';
 import { REVIEW_QUESTIONS } from '#site/review/topics.ts';
 import { createStorage } from '../helpers/storage.ts';
 import { RELEASES, storedUnder } from './releases.ts';

@@ -1,4 +1,4 @@
-import { GOALS } from '#figures/workshop/goals.ts';
+import { GOALS } from '#course/figures/workshop/goals.ts';
 import type { CoursePage } from '../course-map.ts';
 import type { Activities } from '../lesson-mark.ts';
 import { WORKSHOP_PATH } from '../routes.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { MoveTable, parseItem } from '#reader/move-table.ts';
-import { MOVES } from '#reader/moves.ts';
-import { redirectFor } from '#reader/redirect.ts';
+import { MoveTable, parseItem } from '#progress/move-table.ts';
+import { MOVES } from '#progress/moves.ts';
+import { redirectFor } from '#progress/redirect.ts';
 import { headingMovesOn, SHARED_MOVES } from './client-moves.ts';
 
 test('redirects the same way with a page’s own moves as with the whole table', () => {

@@ -1,7 +1,7 @@
 /** Most moves are renamed headings, so browsers receive only the headings of the page they are on. */
 import type { Plugin } from 'vite';
-import { moves, MoveTable, parseItem } from '#reader/move-table.ts';
-import { MOVES, type Move } from '#reader/moves.ts';
+import { moves, MoveTable, parseItem } from '#progress/move-table.ts';
+import { MOVES, type Move } from '#progress/moves.ts';
 
 /** The moves that every page needs in order to read progress and figure links. */
 export const SHARED_MOVES: readonly Move[] = MOVES.filter(({ kind }) => kind !== 'heading');
@@ -25,7 +25,7 @@ export const clientMoves: Plugin = {
   name: 'client-moves',
   enforce: 'pre',
   load: (id, options) =>
-    !options?.ssr && id.endsWith('/src/reader/moves.ts')
+    !options?.ssr && id.endsWith('/src/progress/moves.ts')
       ? `export const MOVES = ${JSON.stringify(SHARED_MOVES)};`
       : undefined,
 };

@@ -1,6 +1,6 @@
 import { parseFrontmatter } from 'astro/markdown';
 import { z } from 'astro/zod';
-import { SOURCE_IDS } from '#lesson/reference/sources.ts';
+import { SOURCE_IDS } from '#course/lesson/reference/sources.ts';
 import { SYMPTOM_GROUPS } from '../symptom-index.ts';
 
 const text = z
@@ -12,7 +12,7 @@ const text = z
 
 const CODE_FORMAT = 'must look like R4 (chapter), R4.03 (module) or R4.03.2 (dive)';
 const sourceId = z.enum(SOURCE_IDS, {
-  error: ({ input }) => `"${String(input)}" is not in src/lesson/reference/sources.ts`,
+  error: ({ input }) => `"${String(input)}" is not in src/course/lesson/reference/sources.ts`,
 });
 
 /** The fields that the course adds to Starlight's frontmatter. See docs/lessons.md. */

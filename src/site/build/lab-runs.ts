@@ -5,7 +5,7 @@ import { runnerImport, type Plugin } from 'vite';
 
 const ENTRY = 'virtual:prebuild-lab-runs';
 
-const quoted = (file: string): string => JSON.stringify(resolve('src/figures', file));
+const quoted = (file: string): string => JSON.stringify(resolve('src/course/figures', file));
 
 interface LabRuns {
   readonly runs: unknown[];
@@ -20,7 +20,7 @@ function hashFiles(files: readonly string[]): string {
   for (const file of [
     'package-lock.json',
     'node_modules/bullmq/package.json',
-    'src/lab/runtime/bundle-libraries.ts',
+    'src/site/build/bundle-libraries.ts',
     ...files,
   ])
     hash.update(existsSync(file) ? readFileSync(file) : file);

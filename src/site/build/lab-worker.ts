@@ -42,7 +42,7 @@ async function bundleWorker(plugins: Plugin[]): Promise<string> {
     build: {
       write: false,
       rolldownOptions: {
-        input: 'src/lab/sandbox/worker.ts',
+        input: 'src/workbench/sandbox/worker.ts',
         // Class names appear in errors and console output.
         output: { format: 'iife', strict: true, keepNames: true },
       },

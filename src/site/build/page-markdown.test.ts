@@ -1,9 +1,9 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import type { Posed } from '#lesson/quiz/posed.ts';
-import { Prediction } from '#lesson/quiz/Prediction.tsx';
-import { QUESTIONS, type QuestionName } from '#lesson/questions/index.ts';
+import type { Posed } from '#course/lesson/quiz/posed.ts';
+import { Prediction } from '#course/lesson/quiz/Prediction.tsx';
+import { QUESTIONS, type QuestionName } from '#course/lesson/questions/index.ts';
 import { pageMarkdown } from './page-markdown.ts';
 
 const convert = (html: string): string => pageMarkdown(`<main>${html}</main>`, '/r4/').trim();

@@ -1,9 +1,9 @@
 import type { Plugin } from 'vite';
-import { cronSlots } from '#figures/cron-or-interval/cron-slots.ts';
-import { lineRuns } from '#figures/script/line-runs.ts';
-import { readBullmqApi } from '#lab/analysis/read-api.ts';
-import { bundleLibraries } from '#lab/runtime/bundle-libraries.ts';
-import { readBullmqLua } from '#lesson/code/bullmq-lua.ts';
+import { cronSlots } from '#course/figures/cron-or-interval/cron-slots.ts';
+import { lineRuns } from '#course/figures/script/line-runs.ts';
+import { readBullmqApi } from '#workbench/analysis/read-api.ts';
+import { bundleLibraries } from './bundle-libraries.ts';
+import { readBullmqLua } from '#course/lesson/code/bullmq-lua.ts';
 import { prebuildLabRuns } from './lab-runs.ts';
 
 /** Data modules computed at build time, by id prefix. Each loader receives the rest of the id. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { expectSameReplies } from '#lesson/testing/same-replies.ts';
-import { ErrorReply, Redis } from '#redis/index.ts';
+import { expectSameReplies } from '#course/lesson/testing/same-replies.ts';
+import { ErrorReply, Redis } from '#engine/redis/index.ts';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
 
 test('every Redis command on the cheat sheet runs on a real server', async () => {

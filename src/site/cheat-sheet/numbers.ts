@@ -1,7 +1,14 @@
 /** The cheat sheet's limits and worked examples, computed by the code that is tested against BullMQ. */
-import { backoffDelay } from '#emq/backoff.ts';
-import { delayedScore, fireTime, MAX_PRIORITY, prioritizedScore, SCORES_PER_MS, SCORES_PER_TIER } from '#emq/scores.ts';
-import { MAX_PROMOTED } from '#emq/steps/promote.ts';
+import { backoffDelay } from '#engine/queue/backoff.ts';
+import {
+  delayedScore,
+  fireTime,
+  MAX_PRIORITY,
+  prioritizedScore,
+  SCORES_PER_MS,
+  SCORES_PER_TIER,
+} from '#engine/queue/scores.ts';
+import { MAX_PROMOTED } from '#engine/queue/steps/promote.ts';
 
 const MAX_EXACT = Number.MAX_SAFE_INTEGER + 1;
 

@@ -1,5 +1,5 @@
-/** Registers the service worker (`src/offline/`) and offers a reload when this page has been updated. */
-import { ACTIVITY_CHANNEL, IdleGate } from '#offline/idle-gate.ts';
+/** Registers the service worker (`src/site/offline/`) and offers a reload when this page has been updated. */
+import { ACTIVITY_CHANNEL, IdleGate } from '../offline/idle-gate.ts';
 
 /** The Network Information API is missing from TypeScript's DOM types. */
 interface Connection {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { EMPTY_PROGRESS, markOpened, markRead } from '#reader/progress.ts';
+import { EMPTY_PROGRESS, markOpened, markRead } from '#progress/progress.ts';
 import { planAfterReview } from './after-review.ts';
 
 const COURSE = { lessons: ['/a/', '/b/', '/c/', '/d/'].map((url) => ({ url, title: url })), core: ['/a/', '/c/'] };

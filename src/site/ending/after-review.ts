@@ -1,7 +1,7 @@
 /** Decides where Next leads from the review page. */
-import { isRead, nextUnread } from '#reader/completion.ts';
-import type { Progress } from '#reader/progress.ts';
-import type { Route } from '#reader/route.ts';
+import { isRead, nextUnread } from '#progress/completion.ts';
+import type { Progress } from '#progress/progress.ts';
+import type { Route } from '#progress/route.ts';
 import { cardFor, type Card, type PageLink } from './card.ts';
 
 export interface Course {

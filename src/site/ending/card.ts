@@ -1,6 +1,6 @@
 /** A link that is drawn as a card. */
 import { withBase } from '#lib/base-path.ts';
-import type { Route } from '#reader/route.ts';
+import type { Route } from '#progress/route.ts';
 
 export interface Card {
   /** Without the site's base path. */

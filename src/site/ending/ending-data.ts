@@ -1,5 +1,5 @@
 /** Gathers what a lesson's ending needs from the course's source, so it cannot run in a browser. */
-import type { Route } from '#reader/route.ts';
+import type { Route } from '#progress/route.ts';
 import { activitiesOn } from '../build/activities.ts';
 import { LESSONS, type CoursePage } from '../course-map.ts';
 import { adjacentPages, describePosition, groupOf, WORKSHOP_PATH } from '../routes.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { EMPTY_PROGRESS, markRead } from '#reader/progress.ts';
-import type { Route } from '#reader/route.ts';
+import { EMPTY_PROGRESS, markRead } from '#progress/progress.ts';
+import type { Route } from '#progress/route.ts';
 import { coursePage, LESSONS } from '../course-map.ts';
 import { CORE_PATH, WORKSHOP_PATH } from '../routes.ts';
 import { gatherEnding } from './ending-data.ts';

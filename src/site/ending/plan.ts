@@ -1,7 +1,7 @@
 /** Decides what the end of a lesson acknowledges and offers. It runs at build time and in the browser. */
-import { hasFinished, isRead, nextUnread } from '#reader/completion.ts';
-import type { Progress } from '#reader/progress.ts';
-import type { Route } from '#reader/route.ts';
+import { hasFinished, isRead, nextUnread } from '#progress/completion.ts';
+import type { Progress } from '#progress/progress.ts';
+import type { Route } from '#progress/route.ts';
 import type { LessonGroup } from '../routes.ts';
 import { cardFor, type Card, type PageLink } from './card.ts';
 

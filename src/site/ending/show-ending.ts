@@ -1,9 +1,9 @@
 /** Keeps a lesson's ending in step with the reader's progress and route. */
 import { withBase } from '#lib/base-path.ts';
-import { isRead } from '#reader/completion.ts';
-import { markRead } from '#reader/progress.ts';
-import { getProgress, isUnsaved, watchProgress } from '#reader/progress-store.ts';
-import { getRoute, watchRoute } from '#reader/route.ts';
+import { isRead } from '#progress/completion.ts';
+import { markRead } from '#progress/progress.ts';
+import { getProgress, isUnsaved, watchProgress } from '#progress/progress-store.ts';
+import { getRoute, watchRoute } from '#progress/route.ts';
 import { showCard } from './card.ts';
 import type { EndingData } from './ending-data.ts';
 import { planEnding, type Plan } from './plan.ts';

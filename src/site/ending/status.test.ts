@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { EMPTY_PROGRESS, markAnswered, markReached, markRead } from '#reader/progress.ts';
+import { EMPTY_PROGRESS, markAnswered, markReached, markRead } from '#progress/progress.ts';
 import { coursePage } from '../course-map.ts';
 import { WORKSHOP_PATH } from '../routes.ts';
 import { gatherEnding } from './ending-data.ts';

@@ -1,7 +1,7 @@
 /** The line and the bar that open a lesson's ending. */
-import { quantity } from '#ui/words.ts';
-import { isRead } from '#reader/completion.ts';
-import { pageProgress, type Progress } from '#reader/progress.ts';
+import { quantity } from '#lib/words.ts';
+import { isRead } from '#progress/completion.ts';
+import { pageProgress, type Progress } from '#progress/progress.ts';
 
 export interface Status {
   readonly heading: string;

@@ -1,8 +1,8 @@
 /** Records what the reader does in a lesson: opening it, answering its questions and reaching its end. */
-import type { PredictDetail } from '#lesson/quiz/Prediction.tsx';
-import { addMisses } from '#reader/misses.ts';
-import { markAnswered, markOpened, markRead } from '#reader/progress.ts';
-import { updateProgress } from '#reader/progress-store.ts';
+import type { PredictDetail } from '#course/lesson/quiz/Prediction.tsx';
+import { addMisses } from '#progress/misses.ts';
+import { markAnswered, markOpened, markRead } from '#progress/progress.ts';
+import { updateProgress } from '#progress/progress-store.ts';
 
 const INPUT_EVENTS = ['wheel', 'pointerdown', 'keydown'];
 

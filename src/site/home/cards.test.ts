@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { GOALS } from '#figures/workshop/goals.ts';
+import { GOALS } from '#course/figures/workshop/goals.ts';
 import { coursePage, LESSONS, type CoursePage } from '../course-map.ts';
 import { BLURBS } from './blurbs.ts';
 import { moduleCards, PRACTICE_CARDS, slugOf, type Card } from './cards.ts';

@@ -1,8 +1,8 @@
 /** The home page's cards, derived from the course. Reads files, so it cannot run in a browser. */
-import { STEPS } from '#lab/build-queue/steps/index.ts';
-import { anchorOf } from '#lab/build-queue/use-steps.ts';
-import { INCIDENTS } from '#lab/on-call/incidents/index.ts';
-import { BUILD_PATH } from '#reader/build-steps.ts';
+import { STEPS } from '#practice/build/steps/index.ts';
+import { anchorOf } from '#practice/build/use-steps.ts';
+import { INCIDENTS } from '#practice/on-call/incidents/index.ts';
+import { BUILD_PATH } from '#progress/build-steps.ts';
 import { activitiesOn } from '../build/activities.ts';
 import { coursePage, type CoursePage } from '../course-map.ts';
 import { BLURBS } from './blurbs.ts';

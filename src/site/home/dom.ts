@@ -1,7 +1,7 @@
 /** Shared by the home page's custom elements. */
 import { withBase } from '#lib/base-path.ts';
-import { getProgress, watchProgress } from '#reader/progress-store.ts';
-import { getRoute, watchRoute } from '#reader/route.ts';
+import { getProgress, watchProgress } from '#progress/progress-store.ts';
+import { getRoute, watchRoute } from '#progress/route.ts';
 import type { Reader } from './next-step.ts';
 import type { Link } from './track.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { markStepPassed } from '#reader/build-steps.ts';
-import { markSolved } from '#reader/exercises.ts';
-import { EMPTY_PROGRESS, markOpened, markRead, type Progress } from '#reader/progress.ts';
+import { markStepPassed } from '#progress/build-steps.ts';
+import { markSolved } from '#progress/exercises.ts';
+import { EMPTY_PROGRESS, markOpened, markRead, type Progress } from '#progress/progress.ts';
 import { nextStep, routeState, type Outline } from './next-step.ts';
 
 const FULL = ['/a/', '/b/', '/c/', '/d/', '/e/'];

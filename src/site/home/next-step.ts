@@ -1,7 +1,7 @@
 /** Where the home page's main button and its route cards lead. */
-import { hasFinished, isRead, nextUnread } from '#reader/completion.ts';
-import type { Progress } from '#reader/progress.ts';
-import { ROUTE_NAMES, type Route } from '#reader/route.ts';
+import { hasFinished, isRead, nextUnread } from '#progress/completion.ts';
+import type { Progress } from '#progress/progress.ts';
+import { ROUTE_NAMES, type Route } from '#progress/route.ts';
 import { hasBegun, trackState, type Link, type Track } from './track.ts';
 
 export interface Reader {

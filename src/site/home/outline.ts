@@ -1,4 +1,4 @@
-import type { Route } from '#reader/route.ts';
+import type { Route } from '#progress/route.ts';
 import { LESSONS } from '../course-map.ts';
 import { describeLength, ROUTES } from '../routes.ts';
 import { PRACTICE_CARDS } from './cards.ts';

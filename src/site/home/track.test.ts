@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { markStepPassed } from '#reader/build-steps.ts';
-import { markSolved } from '#reader/exercises.ts';
-import { EMPTY_PROGRESS, markAnswered, markOpened, markReached, markRead, type Progress } from '#reader/progress.ts';
+import { markStepPassed } from '#progress/build-steps.ts';
+import { markSolved } from '#progress/exercises.ts';
+import { EMPTY_PROGRESS, markAnswered, markOpened, markReached, markRead, type Progress } from '#progress/progress.ts';
 import { trackState, type Track } from './track.ts';
 
 const MODULE: Track = {

@@ -1,9 +1,9 @@
 /** How far a reader is through one card of the home page, and where the card should take them. */
-import { isStepPassed } from '#reader/build-steps.ts';
-import { isRead, nextUnread } from '#reader/completion.ts';
-import { isSolved } from '#reader/exercises.ts';
-import { pageProgress, type Progress } from '#reader/progress.ts';
-import { count } from '#ui/words.ts';
+import { isStepPassed } from '#progress/build-steps.ts';
+import { isRead, nextUnread } from '#progress/completion.ts';
+import { isSolved } from '#progress/exercises.ts';
+import { pageProgress, type Progress } from '#progress/progress.ts';
+import { count } from '#lib/words.ts';
 
 export interface Link {
   readonly label: string;

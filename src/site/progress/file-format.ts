@@ -1,8 +1,8 @@
 /** The progress file. Version 3 is the stored progress plus the route, missed questions and drafts. */
-import { fromStored, toStored, type SavedProgram } from '#lab/drafts/store.ts';
-import { PROGRESS_VERSION, type Progress } from '#reader/progress.ts';
-import { isRecord, isStringArray, toProgress, type ProgressError } from '#reader/progress-format.ts';
-import { parseRoute, type Route } from '#reader/route.ts';
+import { fromStored, toStored, type SavedProgram } from '#workbench/drafts/store.ts';
+import { PROGRESS_VERSION, type Progress } from '#progress/progress.ts';
+import { isRecord, isStringArray, toProgress, type ProgressError } from '#progress/progress-format.ts';
+import { parseRoute, type Route } from '#progress/route.ts';
 import { MAX_FILE_BYTES } from './limit.ts';
 
 const FILE_VERSION = 3;
@@ -17,7 +17,8 @@ export interface Backup {
 export type FileError = ProgressError | 'too-large' | 'unreadable';
 
 export type ParsedFile =
-  { readonly backup: Backup; readonly error?: never } | { readonly backup?: never; readonly error: FileError };
+  | { readonly backup: Backup; readonly error?: never }
+  | { readonly backup?: never; readonly error: FileError };
 
 /** Not indented, so that the file is no larger than what the browser stored. */
 export function formatFile({ progress, route, misses, drafts }: Backup): string {

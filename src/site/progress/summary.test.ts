@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { EMPTY_PROGRESS } from '#reader/progress.ts';
+import { EMPTY_PROGRESS } from '#progress/progress.ts';
 import { describeProgress } from './summary.ts';
 
 const SYLLABUS = {

@@ -1,6 +1,6 @@
-import { hasFinished, isRead } from '#reader/completion.ts';
-import { hasProgress, type Progress } from '#reader/progress.ts';
-import { count } from '#ui/words.ts';
+import { hasFinished, isRead } from '#progress/completion.ts';
+import { hasProgress, type Progress } from '#progress/progress.ts';
+import { count } from '#lib/words.ts';
 
 /** Everything that a reader can complete. */
 export interface Syllabus {

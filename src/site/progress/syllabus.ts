@@ -1,6 +1,6 @@
 /** Reads the lessons' source, so it cannot run in a browser. */
-import { STEPS } from '#lab/build-queue/steps/index.ts';
-import { INCIDENTS } from '#lab/on-call/incidents/index.ts';
+import { STEPS } from '#practice/build/steps/index.ts';
+import { INCIDENTS } from '#practice/on-call/incidents/index.ts';
 import { activitiesOn } from '../build/activities.ts';
 import { LESSONS } from '../course-map.ts';
 import { CORE_PATH } from '../routes.ts';

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { FileDraft } from '#lab/drafts/file-draft.ts';
-import { listDrafts, saveDraft } from '#lab/drafts/store.ts';
-import { DEFAULT_SETTINGS } from '#lab/runtime/run-spec.ts';
-import { addMisses, getMisses } from '#reader/misses.ts';
-import { EMPTY_PROGRESS, markRead } from '#reader/progress.ts';
-import { getProgress, updateProgress } from '#reader/progress-store.ts';
-import { getRoute, setRoute } from '#reader/route.ts';
+import { FileDraft } from '#workbench/drafts/file-draft.ts';
+import { listDrafts, saveDraft } from '#workbench/drafts/store.ts';
+import { DEFAULT_SETTINGS } from '#engine/runtime/run-spec.ts';
+import { addMisses, getMisses } from '#progress/misses.ts';
+import { EMPTY_PROGRESS, markRead } from '#progress/progress.ts';
+import { getProgress, updateProgress } from '#progress/progress-store.ts';
+import { getRoute, setRoute } from '#progress/route.ts';
 import { RELEASES } from '#tests/released/releases.ts';
 import { createStorage } from '#tests/helpers/storage.ts';
 import { formatFile, readFile } from './file-format.ts';

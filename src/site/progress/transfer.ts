@@ -1,14 +1,14 @@
 /** Downloads and imports everything that the reader has made. Loaded on demand. */
-import { importDrafts, type ImportCounts } from '#lab/drafts/import.ts';
-import { migrateExerciseDraft } from '#lab/drafts/migrate.ts';
-import { listAllDrafts } from '#lab/drafts/store.ts';
-import { EXERCISES } from '#lab/exercises/catalogue.ts';
-import { addMisses, getMisses } from '#reader/misses.ts';
-import { mergeProgress } from '#reader/progress.ts';
-import { getProgress, updateProgress } from '#reader/progress-store.ts';
-import { getChosenRoute, setRoute } from '#reader/route.ts';
+import { importDrafts, type ImportCounts } from '#workbench/drafts/import.ts';
+import { migrateExerciseDraft } from '#workbench/drafts/migrate.ts';
+import { listAllDrafts } from '#workbench/drafts/store.ts';
+import { EXERCISES } from '#practice/exercises/catalogue.ts';
+import { addMisses, getMisses } from '#progress/misses.ts';
+import { mergeProgress } from '#progress/progress.ts';
+import { getProgress, updateProgress } from '#progress/progress-store.ts';
+import { getChosenRoute, setRoute } from '#progress/route.ts';
 import { download } from '#ui/download.ts';
-import { count } from '#ui/words.ts';
+import { count } from '#lib/words.ts';
 import { formatFile, readFile, type Backup, type FileError } from './file-format.ts';
 import { MAX_FILE_BYTES, MAX_FILE_SIZE } from './limit.ts';
 

@@ -1,11 +1,11 @@
 import { useState, type MouseEvent, type ReactNode } from 'react';
 import { withBase } from '#lib/base-path.ts';
-import { QuestionForm } from '#lesson/quiz/Prediction.tsx';
-import { addMisses, removeMiss } from '#reader/misses.ts';
-import { markAnswered } from '#reader/progress.ts';
-import { updateProgress } from '#reader/progress-store.ts';
+import { QuestionForm } from '#course/lesson/quiz/Prediction.tsx';
+import { addMisses, removeMiss } from '#progress/misses.ts';
+import { markAnswered } from '#progress/progress.ts';
+import { updateProgress } from '#progress/progress-store.ts';
 import { Button } from '#ui/controls/index.ts';
-import { count } from '#ui/words.ts';
+import { count } from '#lib/words.ts';
 import type { Round } from './round.ts';
 import type { ReviewQuestion } from './selection.ts';
 

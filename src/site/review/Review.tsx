@@ -1,12 +1,12 @@
 import { useState, type MouseEvent, type ReactNode } from 'react';
-import { getMisses } from '#reader/misses.ts';
-import { EMPTY_PROGRESS } from '#reader/progress.ts';
-import { getProgress } from '#reader/progress-store.ts';
-import { getRoute } from '#reader/route.ts';
+import { getMisses } from '#progress/misses.ts';
+import { EMPTY_PROGRESS } from '#progress/progress.ts';
+import { getProgress } from '#progress/progress-store.ts';
+import { getRoute } from '#progress/route.ts';
 import { Button, Select } from '#ui/controls/index.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { useHydrated } from '#ui/use-page.ts';
-import { count } from '#ui/words.ts';
+import { count } from '#lib/words.ts';
 import { Quiz } from './Quiz.tsx';
 import type { Round } from './round.ts';
 import {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { pose } from '#lesson/quiz/posed.ts';
-import { REASONING } from '#lesson/questions/reasoning/index.ts';
-import { EMPTY_PROGRESS, markAnswered, markRead } from '#reader/progress.ts';
+import { pose } from '#course/lesson/quiz/posed.ts';
+import { REASONING } from '#course/lesson/questions/reasoning/index.ts';
+import { EMPTY_PROGRESS, markAnswered, markRead } from '#progress/progress.ts';
 import { LESSONS } from '../course-map.ts';
 import { createRound } from './round.ts';
 import { defaultTopic, READ_SO_FAR, selectQuestions } from './selection.ts';

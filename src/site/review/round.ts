@@ -1,5 +1,5 @@
-import { randomOf } from '#lesson/questions/random.ts';
-import { pose, type Posed } from '#lesson/quiz/posed.ts';
+import { randomOf } from '#course/lesson/questions/random.ts';
+import { pose, type Posed } from '#course/lesson/quiz/posed.ts';
 import { hasAnswered, hasMissed, ROUND_LENGTH, type History, type ReviewQuestion } from './selection.ts';
 
 export type Round = readonly (ReviewQuestion & { readonly seed: number; readonly posed: Posed })[];

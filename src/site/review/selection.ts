@@ -1,8 +1,8 @@
 /** Decides which questions a review may ask. */
-import type { QuestionName } from '#lesson/questions/index.ts';
-import { hasFinished, isRead } from '#reader/completion.ts';
-import { pageProgress, type Progress } from '#reader/progress.ts';
-import type { Route } from '#reader/route.ts';
+import type { QuestionName } from '#course/lesson/questions/index.ts';
+import { hasFinished, isRead } from '#progress/completion.ts';
+import { pageProgress, type Progress } from '#progress/progress.ts';
+import type { Route } from '#progress/route.ts';
 
 export const ROUND_LENGTH = 10;
 

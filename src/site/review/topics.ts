@@ -1,9 +1,9 @@
 /** What a review can cover. Built from the lessons' source, so it cannot run in a browser. */
 import { readFileSync } from 'node:fs';
-import type { QuestionName } from '#lesson/questions/index.ts';
-import { REASONING } from '#lesson/questions/reasoning/index.ts';
-import { MOVES } from '#reader/moves.ts';
-import type { Route } from '#reader/route.ts';
+import type { QuestionName } from '#course/lesson/questions/index.ts';
+import { REASONING } from '#course/lesson/questions/reasoning/index.ts';
+import { MOVES } from '#progress/moves.ts';
+import type { Route } from '#progress/route.ts';
 import { questionsOn } from '../build/course-files.ts';
 import { coursePage, LESSONS, type CoursePage } from '../course-map.ts';
 import { groupOf, ROUTES } from '../routes.ts';

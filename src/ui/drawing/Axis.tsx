@@ -1,7 +1,7 @@
 import type { ScaleLinear } from 'd3-scale';
 import { utcTicks } from 'd3-time';
 import type { ReactNode } from 'react';
-import { clockTime } from '../words.ts';
+import { clockTime } from '#lib/words.ts';
 import { Label } from './Label.tsx';
 import { Path } from './paths.tsx';
 

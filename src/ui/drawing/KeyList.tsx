@@ -1,4 +1,4 @@
-import { toText } from '#redis/index.ts';
+import { toText } from '#engine/redis/index.ts';
 import { AnimatePresence, usePresence } from 'framer-motion';
 import { createContext, useEffect, type ReactNode } from 'react';
 import { useStage } from './stage-context.ts';

@@ -1,4 +1,4 @@
-import type { Exchange, TranscriptEntry } from '#replay/index.ts';
+import type { Exchange, TranscriptEntry } from '#engine/replay/index.ts';
 import { useState, type ReactNode } from 'react';
 import { IconButton } from '../controls/index.ts';
 import { formatExchanges } from './format-exchanges.ts';

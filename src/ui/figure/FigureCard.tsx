@@ -1,4 +1,4 @@
-import { Replay, type ActionArgs, type Scenario } from '#replay/index.ts';
+import { Replay, type ActionArgs, type Scenario } from '#engine/replay/index.ts';
 import { useCallback, useId, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { Button } from '../controls/index.ts';
 import { Prose } from '../Prose.tsx';

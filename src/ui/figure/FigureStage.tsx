@@ -1,4 +1,4 @@
-import type { ActionArgs } from '#replay/index.ts';
+import type { ActionArgs } from '#engine/replay/index.ts';
 import type { MotionValue } from 'framer-motion';
 import { memo, useMemo, type ReactNode } from 'react';
 import { PlayheadContext, SpeedContext } from '../drawing/motion.ts';

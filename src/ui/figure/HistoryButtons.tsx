@@ -1,4 +1,4 @@
-import type { Position, TimeMachine } from '#replay/index.ts';
+import type { Position, TimeMachine } from '#engine/replay/index.ts';
 import type { ReactNode } from 'react';
 import { IconButton } from '../controls/index.ts';
 

@@ -1,4 +1,4 @@
-import type { Replay } from '#replay/index.ts';
+import type { Replay } from '#engine/replay/index.ts';
 import { memo, type ReactNode } from 'react';
 import { CopyText } from '../controls/CopyText.tsx';
 import { Menu } from '../controls/index.ts';

@@ -1,4 +1,4 @@
-import type { ReplayView } from '#replay/index.ts';
+import type { ReplayView } from '#engine/replay/index.ts';
 import type { ReactNode } from 'react';
 import { Button } from '../controls/index.ts';
 import { Prose } from '../Prose.tsx';

@@ -1,4 +1,4 @@
-import type { ActionArgs, Scenario } from '#replay/index.ts';
+import type { ActionArgs, Scenario } from '#engine/replay/index.ts';
 import type { ReactNode } from 'react';
 import { FigureBoundary } from './FigureBoundary.tsx';
 import { FigureCard } from './FigureCard.tsx';

@@ -1,5 +1,5 @@
-import { shortCommand, shortReply } from '#redis/index.ts';
-import type { Exchange } from '#replay/index.ts';
+import { shortCommand, shortReply } from '#engine/redis/index.ts';
+import type { Exchange } from '#engine/replay/index.ts';
 
 const MAX_EXCHANGES = 40;
 const COMMAND_LIMITS = { elements: 24, bytes: 2_000 };

@@ -1,6 +1,6 @@
 /** One playback speed for the whole site, remembered between visits. */
 import { withBase } from '#lib/base-path.ts';
-import { read, write } from '#reader/storage.ts';
+import { read, write } from '#progress/storage.ts';
 import { useSyncExternalStore } from 'react';
 
 /** In the order that the button cycles through them. */

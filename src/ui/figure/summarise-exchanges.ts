@@ -1,5 +1,5 @@
-import { formatReply, shortCommand, toText, type Reply } from '#redis/index.ts';
-import type { Exchange } from '#replay/index.ts';
+import { formatReply, shortCommand, toText, type Reply } from '#engine/redis/index.ts';
+import type { Exchange } from '#engine/replay/index.ts';
 
 const MAX_COMMANDS = 2;
 const MAX_ELEMENTS = 6;

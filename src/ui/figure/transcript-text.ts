@@ -1,4 +1,4 @@
-import type { TranscriptEntry } from '#replay/index.ts';
+import type { TranscriptEntry } from '#engine/replay/index.ts';
 import { formatExchanges } from './format-exchanges.ts';
 
 /** A plain-text transcript: each step’s sentence, commands and replies. @param link opens the last step */

@@ -1,4 +1,4 @@
-import type { ActionArgs, Frame, Replay } from '#replay/index.ts';
+import type { ActionArgs, Frame, Replay } from '#engine/replay/index.ts';
 import type { ReactNode } from 'react';
 import type { StageHeight, StageSize } from '../drawing/index.ts';
 import type { Challenges } from './use-challenges.ts';

@@ -1,7 +1,7 @@
 import { withoutBase } from '#lib/base-path.ts';
-import { getProgress, updateProgress, watchProgress } from '#reader/progress-store.ts';
-import { markReached, pageProgress } from '#reader/progress.ts';
-import type { Frame, Goal } from '#replay/index.ts';
+import { getProgress, updateProgress, watchProgress } from '#progress/progress-store.ts';
+import { markReached, pageProgress } from '#progress/progress.ts';
+import type { Frame, Goal } from '#engine/replay/index.ts';
 import { useEffect, useState, useSyncExternalStore } from 'react';
 
 export interface Challenges {

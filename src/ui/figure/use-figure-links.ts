@@ -1,4 +1,4 @@
-import type { TimeMachine } from '#replay/index.ts';
+import type { TimeMachine } from '#engine/replay/index.ts';
 import { useEffect } from 'react';
 
 /** Detail of the `show-figure` event, which a phrase in the prose dispatches on `document`. */

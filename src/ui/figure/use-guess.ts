@@ -1,4 +1,4 @@
-import type { Frame, Guess, TimeMachine } from '#replay/index.ts';
+import type { Frame, Guess, TimeMachine } from '#engine/replay/index.ts';
 import { useState } from 'react';
 
 export interface OpenGuess {

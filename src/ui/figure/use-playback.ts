@@ -1,4 +1,4 @@
-import type { Exchange, Frame, Moment } from '#replay/index.ts';
+import type { Exchange, Frame, Moment } from '#engine/replay/index.ts';
 import { useMotionValue, type MotionValue } from 'framer-motion';
 import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
 import { useReducedMotion } from '../use-page.ts';

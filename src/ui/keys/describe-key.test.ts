@@ -1,9 +1,9 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { timeOf } from '#emq/score-meaning.ts';
-import { delayedScore, prioritizedScore } from '#emq/scores.ts';
-import { toBytes, type Content } from '#redis/index.ts';
+import { timeOf } from '#engine/queue/score-meaning.ts';
+import { delayedScore, prioritizedScore } from '#engine/queue/scores.ts';
+import { toBytes, type Content } from '#engine/redis/index.ts';
 import { decodeScore, labelJob, toCards, type CardOptions } from './cards.ts';
 import { describeKey, labelSize } from './describe-key.ts';
 import { KeyCards } from './KeyCards.tsx';

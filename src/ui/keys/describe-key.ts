@@ -1,6 +1,6 @@
-import { scoreMeaning, type ScoreMeaning } from '#emq/score-meaning.ts';
-import type { Content, ScoredMember } from '#redis/index.ts';
-import { quantity } from '../words.ts';
+import { scoreMeaning, type ScoreMeaning } from '#engine/queue/score-meaning.ts';
+import type { Content, ScoredMember } from '#engine/redis/index.ts';
+import { quantity } from '#lib/words.ts';
 import { toCards, type Card, type CardOptions } from './cards.ts';
 
 const ENTRY_NOUNS: Readonly<Record<Content['type'], string>> = {

@@ -1,5 +1,5 @@
 /** The recommended connection options, through a link that breaks. */
-import { runSource } from '#lab/runtime/testing/run-source.ts';
+import { runSource } from '#engine/runtime/testing/run-source.ts';
 import { Worker } from 'bullmq';
 import { Redis as Redis6 } from 'ioredis-6';
 import { dirname } from 'node:path';

@@ -3,8 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { Queue, Worker, type Job, type WorkerOptions } from 'bullmq';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { DEFAULT_SETTINGS } from '#lab/runtime/run-spec.ts';
-import { run } from '#lab/runtime/run.ts';
+import { DEFAULT_SETTINGS } from '#engine/runtime/run-spec.ts';
+import { run } from '#engine/runtime/run.ts';
 import { RealRedis } from '../../helpers/real-redis.ts';
 
 const HOUR = 3_600_000;

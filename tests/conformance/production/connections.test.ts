@@ -1,7 +1,7 @@
-import { LINKS, simulation, type Link } from '#figures/cut-link/simulation.ts';
-import { simulate } from '#figures/shared/scenarios/lab-simulation.ts';
-import type { Fault } from '#lab/runtime/run-spec.ts';
-import { runSource } from '#lab/runtime/testing/run-source.ts';
+import { LINKS, simulation, type Link } from '#course/figures/cut-link/simulation.ts';
+import { simulate } from '#course/figures/shared/scenarios/lab-simulation.ts';
+import type { Fault } from '#engine/runtime/run-spec.ts';
+import { runSource } from '#engine/runtime/testing/run-source.ts';
 import { Queue, Worker, type QueueOptions, type RedisOptions, type WorkerOptions } from 'bullmq';
 import { Redis } from 'ioredis';
 import { connect } from 'node:net';

@@ -1,4 +1,4 @@
-import { runSource } from '#lab/runtime/testing/run-source.ts';
+import { runSource } from '#engine/runtime/testing/run-source.ts';
 import { Queue, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { once } from 'node:events';

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Queue, Worker } from 'bullmq';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { Fault } from '#lab/runtime/run-spec.ts';
-import { runSource } from '#lab/runtime/testing/run-source.ts';
+import type { Fault } from '#engine/runtime/run-spec.ts';
+import { runSource } from '#engine/runtime/testing/run-source.ts';
 import { RealRedis } from '../../helpers/real-redis.ts';
 
 interface Setup {

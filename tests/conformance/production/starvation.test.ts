@@ -1,4 +1,4 @@
-import { runSource } from '#lab/runtime/testing/run-source.ts';
+import { runSource } from '#engine/runtime/testing/run-source.ts';
 import { describe, expect, test } from 'vitest';
 
 /** Checks the advice in content/production/starvation.mdx with BullMQ on the lab's virtual clock. */

@@ -1,0 +1,71 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { fireTime } from '#engine/queue/scores.ts';
+import { Replay } from '#engine/replay/index.ts';
+import { sum } from 'd3-array';
+import { expect, test } from 'vitest';
+import { OPENS } from '../shared/data/jobs.ts';
+import { backoff, JOB, retriesOf, type BackoffState } from './scenario.ts';
+
+const viewOf = async (link: string): Promise<ReturnType<Replay<unknown, never>['view']>> => {
+  const replay = new Replay(backoff);
+  await replay.open(link);
+  return replay.view();
+};
+const sentenceAfter = async (link: string): Promise<string> => (await viewOf(link)).frame.sentence;
+
+test('doubles each delay', () => {
+  const retries = retriesOf({ delay: 1000, attempts: 6 });
+  expect(retries.map(({ delay }) => delay)).toEqual([1000, 2000, 4000, 8000, 16_000]);
+  expect(retries.map(({ at }) => at)).toEqual([1000, 3000, 7000, 15_000, 31_000]);
+});
+
+test('has no cap, so retry 20 waits six days', () => {
+  const { delay, at } = retriesOf({ delay: 1000, attempts: 21 }).at(-1)!;
+  expect(delay).toBe(524_288_000);
+  expect(delay / 86_400_000).toBeCloseTo(6.07);
+  expect(at / 86_400_000).toBeCloseTo(12.14);
+});
+
+test('scores the job by the time of its next retry', async () => {
+  const { keys, sentence } = (await viewOf('1.fail.fail')).frame;
+  const [{ member, score } = { member: '', score: 0 }, ...others] = keys.sortedSet(MAIL.delayed);
+  expect([member, fireTime(score), others]).toEqual([JOB, OPENS + 7000, []]);
+  expect(sentence).toBe('`invoice` waits 4 s for retry 3 of 5, and the service is still down.');
+  expect(await sentenceAfter(`1.attempts-2.fail`)).toMatch(/^This is the last attempt/);
+});
+
+test('clamps the current retry when attempts are reduced', async () => {
+  expect((await viewOf('1.fail.fail.fail.attempts-3')).frame.state).toMatchObject({ attempts: 3, current: 2 });
+});
+
+test('skips removed actions in old links', async () => {
+  const { frame, problem } = await viewOf('1.jobs-1000.delay-2000.jitter-50.fail');
+  expect(frame.state).toMatchObject({ delay: 2000, attempts: 6, current: 2 });
+  expect(problem).toContain('this figure has no step “jobs”');
+});
+
+test.each([
+  ['1.run', 'retry 5 of 5, which runs 13 s after'],
+  ['1.run.outage-7000', 'retry 3 of 5, which runs just as'],
+  ['1.outage-32000', 'the job fails'],
+  ['1.attempts-20.outage-345600000', 'retry 19 of 19, which runs 2.07 days after'],
+])('%s reports "%s"', async (link, text) => {
+  expect(await sentenceAfter(link)).toContain(text);
+});
+
+test('extends the outage to cover every failed attempt', async () => {
+  expect((await viewOf('1.run.delay-2000')).frame.state).toMatchObject({ current: 5, outage: 34_000 });
+});
+
+test('plays each wait for twice as long as the last, with the job scored by its next retry', async () => {
+  const { moments } = await viewOf('1.run');
+  const waits = [1, 2, 3, 4, 5].map((retry) =>
+    moments.filter(({ state }) => (state as BackoffState).current === retry),
+  );
+  const lengths = waits.map((wait) => sum(wait, ({ ms }) => ms));
+  expect(lengths.map((ms) => Math.round(ms / lengths[0]!))).toEqual([1, 2, 4, 8, 16]);
+  expect(waits.map(([first]) => fireTime(first!.keys.sortedSet(MAIL.delayed)[0]!.score) - OPENS)).toEqual([
+    1000, 3000, 7000, 15_000, 31_000,
+  ]);
+  expect(moments.find(({ sentence }) => sentence.startsWith('The service is back'))?.time).toBe(18_000);
+});

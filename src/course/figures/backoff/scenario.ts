@@ -1,0 +1,162 @@
+import { formatDuration } from '#lib/time.ts';
+import { backoffDelay } from '#engine/queue/backoff.ts';
+import { MAIL } from '#engine/queue/keys.ts';
+import { delayedScore } from '#engine/queue/scores.ts';
+import { whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
+import { code } from '#lib/words.ts';
+import { range, sort } from 'd3-array';
+import { OPENS } from '../shared/data/jobs.ts';
+
+export const JOB = 'invoice';
+/** How long a whole run takes to watch, in ms. Each wait gets its share, so each hop takes twice as long as the last. */
+const RUN_MS = 7000;
+/** A long wait is split into moments, so that one step covers at most this share of a run. */
+const LONGEST_STEP = 1 / 7;
+
+interface Retry {
+  /** In ms, from the failure before it. */
+  readonly delay: number;
+  /** In ms after the first failure. */
+  readonly at: number;
+}
+
+export interface BackoffState {
+  /** The base delay, in ms. */
+  readonly delay: number;
+  /** Includes the first run. */
+  readonly attempts: number;
+  /** Which retry the job waits for, from 1. */
+  readonly current: number;
+  /** How long the service is down, in ms. */
+  readonly outage: number;
+  /** The playhead, in ms after the first failure. */
+  readonly now: number;
+}
+
+export type BackoffActions = {
+  fail: readonly [];
+  run: readonly [];
+  outage: readonly [ms: number];
+  delay: readonly [ms: number];
+  attempts: readonly [number];
+};
+
+/** The retry schedule, assuming that each attempt fails as soon as it is due. */
+export function retriesOf({ delay: base, attempts }: Pick<BackoffState, 'delay' | 'attempts'>): Retry[] {
+  let at = 0;
+  return Array.from({ length: attempts - 1 }, (_, index) => {
+    const delay = backoffDelay({ type: 'exponential', delay: base }, index + 1, { random: () => 0 });
+    at += delay;
+    return { delay, at };
+  });
+}
+
+/** The number of the first retry after the outage, or of the last retry if none gets that far. */
+function finalRetry(state: BackoffState): number {
+  return retriesOf(state).findIndex(({ at }) => at >= state.outage) + 1 || state.attempts - 1;
+}
+
+function describeRetry({ attempts, current, outage, now }: BackoffState, { delay, at }: Retry): string {
+  if (now < at)
+    return `${code(JOB)} has just failed, so it waits ${formatDuration(delay, 'rough')} before its first retry.`;
+  const wait = `${code(JOB)} waits ${formatDuration(delay, 'rough')} for retry ${current} of ${attempts - 1}`;
+  if (at >= outage)
+    return `${wait}, which runs ${at === outage ? 'just as' : `${formatDuration(at - outage, 'rough')} after`} the service recovers.`;
+  return current === attempts - 1
+    ? `${wait}. The service is still down, so the job fails.`
+    : `${wait}, and the service is still down.`;
+}
+
+/** Schedules the current retry. Once the playhead has left the first failure, it goes to that retry's due time. */
+function delayJob({ prepare, send }: ActionContext<unknown>, settings: BackoffState): Result<BackoffState> {
+  const retry = retriesOf(settings)[settings.current - 1]!;
+  // The outage has to cover every attempt that has already failed.
+  const failedAt = retry.at - retry.delay;
+  const outage = settings.outage > failedAt ? settings.outage : failedAt + Math.round(retry.delay / 8);
+  const state = { ...settings, outage, now: settings.now === 0 ? 0 : retry.at };
+  prepare('DEL', MAIL.delayed);
+  send('ZADD', MAIL.delayed, delayedScore(OPENS + retry.at, undefined), JOB);
+  return { state, sentence: describeRetry(state, retry), time: state.now };
+}
+
+/** Schedules a retry and records the wait for it. @param span how much time `RUN_MS` stands for, in ms */
+function waitForRetry(context: ActionContext<unknown>, settings: BackoffState, span: number): Result<BackoffState> {
+  const { delay, at } = retriesOf(settings)[settings.current - 1]!;
+  const result = delayJob(context, { ...settings, now: at });
+  const { outage } = result.state;
+  const steps = Math.ceil(delay / (span * LONGEST_STEP));
+  const times = range(steps).map((step) => at - delay + (step * delay) / steps);
+  const stops = sort(new Set(outage < at ? [...times, outage] : times));
+  for (const [index, now] of stops.entries()) {
+    context.moment({
+      state: { ...result.state, now },
+      sentence:
+        now < outage
+          ? `The service is down. Each time ${code(JOB)} fails, it waits twice as long.`
+          : `The service is back, but ${code(JOB)} isn’t due until ${formatDuration(at, 'rough')}.`,
+      time: now,
+      ms: (RUN_MS * ((stops[index + 1] ?? at) - now)) / span,
+    });
+  }
+  return result;
+}
+
+function runRetries(context: ActionContext<BackoffState>, outage: number): Result<BackoffState> {
+  const state = { ...context.state, outage };
+  const last = finalRetry(state);
+  const { at } = retriesOf(state)[last - 1]!;
+  for (const current of range(1, last)) waitForRetry(context, { ...state, current }, at);
+  return waitForRetry(context, { ...state, current: last }, at);
+}
+
+/** A job that backs off exponentially during an outage. */
+export const backoff: Scenario<BackoffState, BackoffActions> = {
+  id: 'backoff',
+  watch: () => [MAIL.delayed],
+  start: (context) => delayJob(context, { delay: 1000, attempts: 6, current: 1, outage: 18_000, now: 0 }),
+  actions: {
+    run: { params: [], run: (context) => runRetries(context, context.state.outage) },
+    outage: { params: [whole(1, 1e12)], continuous: true, run: runRetries },
+    fail: {
+      params: [],
+      run(context) {
+        const { state } = context;
+        const next = retriesOf(state)[state.current];
+        if (next) return waitForRetry(context, { ...state, current: state.current + 1 }, 2 * next.delay);
+        const sentence = 'This is the last attempt. If it fails, the job moves to the failed set.';
+        return { state, sentence, time: state.now };
+      },
+    },
+    delay: {
+      params: [whole(100, 600_000)],
+      continuous: true,
+      run: (context, delay) => delayJob(context, { ...context.state, delay }),
+    },
+    attempts: {
+      params: [whole(2, 21)],
+      continuous: true,
+      run: (context, attempts) =>
+        delayJob(context, { ...context.state, attempts, current: Math.min(context.state.current, attempts - 1) }),
+    },
+  },
+  goals: [
+    {
+      name: 'minute-late',
+      text: 'Make `invoice` over a minute late.',
+      isReached: ({ state }) => retriesOf(state)[state.current - 1]!.at - state.outage > 60_000,
+    },
+    {
+      name: 'hours',
+      text: 'Use Options to schedule retry 4 between 1 h and 2 h.',
+      isReached({ state }) {
+        const { at = 0 } = retriesOf(state)[3] ?? {};
+        return at >= 3_600_000 && at <= 7_200_000;
+      },
+    },
+    {
+      name: 'days',
+      text: 'Make the job wait six days with a 1 s base delay.',
+      isReached: ({ state }) => state.delay === 1000 && retriesOf(state).at(-1)!.delay >= 6 * 86_400_000,
+    },
+  ],
+};

@@ -1,0 +1,122 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
+import { count, list } from '#lib/words.ts';
+import { OPENS } from '../shared/data/jobs.ts';
+import { EVERY, mostAtOnce, numberOf, runsOf, skippedSlots, SPAN, type Plan, type Run } from './runs.ts';
+
+export interface CadenceState extends Plan {
+  /** The runs started so far. */
+  readonly runs: readonly Run[];
+  /** Whether the reader has set an outage, even one of no length. Its handle is hidden until then. */
+  readonly hasOutage: boolean;
+}
+
+export type CadenceActions = {
+  take: readonly [];
+  play: readonly [];
+  /** In s. */
+  length: readonly [seconds: number];
+  /** In s. */
+  absence: readonly [seconds: number];
+  concurrency: readonly [number];
+};
+
+const ID = 'digest';
+
+const END = OPENS + SPAN;
+/** How long one interval takes to play, in ms. */
+const PACE = 1000;
+
+/** Starts a run, which overwrites its slot with the following one. @returns the result as the next run is about to start */
+function startRun(
+  { send, moment }: ActionContext<CadenceState>,
+  state: CadenceState,
+): { readonly sentence: string; readonly time: number } {
+  const run = state.runs.at(-1)!;
+  send('ZSCORE', MAIL.repeat, ID);
+  send('ZADD', MAIL.repeat, run.next, ID);
+  const late = run.taken === run.slot ? 'on time' : `${(run.taken - run.slot) / 1000} s late`;
+  const skipped = skippedSlots([run]).map((slot) => String(numberOf(slot)));
+  const result = skipped.length === 1 ? `run ${skipped[0]} is` : `runs ${list(skipped)} are`;
+  const sentence = `Run ${numberOf(run.slot)} starts ${late}${skipped.length > 0 ? `, so ${result} skipped` : ''}.`;
+  const until = runsOf(state)[state.runs.length]?.taken ?? END;
+  const least = skipped.length > 0 ? 1500 : 400;
+  moment({ state, sentence, time: run.taken, ms: Math.max(((until - run.taken) / EVERY) * PACE, least) });
+  return { sentence: sentence.replace('starts', 'started'), time: until };
+}
+
+function take(context: ActionContext<CadenceState>): Result<CadenceState> {
+  const { state } = context;
+  const runs = runsOf(state).slice(0, state.runs.length + 1);
+  if (runs.length === state.runs.length) return { state, sentence: 'The timeline ends here.', time: END };
+  const next = { ...state, runs };
+  return { state: next, ...startRun(context, next) };
+}
+
+/** Plays the whole timeline from the start, with any new settings. */
+function play(context: ActionContext<CadenceState>, changed: Partial<CadenceState> = {}): Result<CadenceState> {
+  const plan = { ...context.state, ...changed };
+  const runs = runsOf(plan);
+  context.send('ZADD', MAIL.repeat, OPENS, ID);
+  if (plan.absence > 0) {
+    context.moment({
+      state: { ...plan, runs: [] },
+      sentence: 'The worker is down, so run 1 has to wait.',
+      time: OPENS,
+      ms: (plan.absence / EVERY) * PACE,
+    });
+  }
+  for (const index of runs.keys()) startRun(context, { ...plan, runs: runs.slice(0, index + 1) });
+  const most = mostAtOnce(runs);
+  const crowd = most === 1 ? 'never overlap' : `overlap, up to ${most} at a time`;
+  return {
+    state: { ...plan, runs },
+    sentence: `At concurrency ${plan.concurrency}, runs of ${plan.length / 1000} s ${crowd}, with ${count(skippedSlots(runs).length, 'slot')} skipped.`,
+    time: END,
+  };
+}
+
+/** An interval schedule whose worker can be slow, late or concurrent. */
+export const cadence: Scenario<CadenceState, CadenceActions> = {
+  id: 'cadence',
+  watch: () => [MAIL.repeat],
+  start({ send }) {
+    send('ZADD', MAIL.repeat, OPENS, ID);
+    return {
+      state: { length: 90_000, absence: 0, concurrency: 1, runs: [], hasOutage: false },
+      sentence: '`digest` is due every 60 s, but each run takes 90 s.',
+      time: OPENS,
+    };
+  },
+  actions: {
+    take: { params: [], run: take },
+    play: { params: [], run: (context) => play(context) },
+    length: {
+      params: [whole(5, 240)],
+      continuous: true,
+      run: (context, seconds) => play(context, { length: seconds * 1000 }),
+    },
+    absence: {
+      params: [whole(0, 300)],
+      continuous: true,
+      run: (context, seconds) => play(context, { absence: seconds * 1000, hasOutage: true }),
+    },
+    concurrency: {
+      params: [whole(1, 3)],
+      immediate: true,
+      run: (context, concurrency) => play(context, { concurrency }),
+    },
+  },
+  goals: [
+    {
+      name: 'skip-one',
+      text: 'Skip exactly one of the eight slots.',
+      isReached: ({ state }) => state.runs.length === runsOf(state).length && skippedSlots(state.runs).length === 1,
+    },
+    {
+      name: 'three',
+      text: 'Make three runs overlap.',
+      isReached: ({ state }) => mostAtOnce(state.runs) === 3,
+    },
+  ],
+};

@@ -1,0 +1,98 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { timeOf as timeOfScore } from '#engine/queue/score-meaning.ts';
+import { delayedScores, dueBound } from '#engine/queue/scores.ts';
+import { scoredMembers, type ScoredMember, type Send } from '#engine/redis/index.ts';
+import type { ActionContext, Result } from '#engine/replay/index.ts';
+import { clockTime, count } from '#lib/words.ts';
+import { CLOSES, JOBS, OPENS, type Job } from '../shared/data/jobs.ts';
+import { CROWD } from './crowd.ts';
+
+/** Unix seconds, or EchoMQ's milliseconds × 4096 plus a tie-breaker. */
+export type Scoring = 'seconds' | 'echomq';
+export type Size = 'few' | 'crowd';
+
+export type Activity = 'asleep' | 'awake' | 'reading' | 'claiming' | 'crashed';
+
+export interface ClockState {
+  readonly scoring: Scoring;
+  readonly size: Size;
+  /** In Unix seconds. */
+  readonly now: number;
+  readonly worker: Activity;
+  /** How many jobs are due. */
+  readonly due: number;
+  /** The first job that is not due yet. */
+  readonly nextWake: ScoredMember | undefined;
+  /** Newest first. */
+  readonly claimed: readonly string[];
+  /** How late each job in `claimed` was, in ms. */
+  readonly lateness: readonly number[];
+  /** When the worker slept during the last Play, in Unix seconds. */
+  readonly sleeps: readonly { readonly from: number; readonly to: number }[];
+}
+
+type Settings = Omit<ClockState, 'due' | 'nextWake'>;
+
+export const FIRST_SECOND = OPENS / 1000;
+export const LAST_SECOND = CLOSES / 1000;
+export const START_SECOND = FIRST_SECOND + 195;
+
+export function keyOf(scoring: Scoring): string {
+  return scoring === 'seconds' ? 'delayed_queue' : MAIL.delayed;
+}
+
+/** A score's due time, in Unix ms. */
+export function timeOf(score: number, scoring: Scoring): number {
+  return timeOfScore(score, scoring === 'seconds' ? 'seconds' : 'delayed');
+}
+
+/** The ms until the next job comes due, if there is one. */
+export function untilNextWake({ nextWake, scoring, now }: ClockState): number | undefined {
+  return nextWake && timeOf(nextWake.score, scoring) - now * 1000;
+}
+
+export function dueRange({ scoring, now }: Settings): readonly [key: string, min: string, max: number] {
+  return scoring === 'seconds' ? [keyOf(scoring), '-inf', now] : [keyOf(scoring), '0', dueBound(now * 1000)];
+}
+
+function zaddArguments(jobs: readonly Pick<Job, 'id' | 'due'>[], scoring: Scoring): readonly string[] {
+  const dues = jobs.map(({ due }) => due);
+  const scores = scoring === 'echomq' ? delayedScores(dues) : dues.map((due) => Math.floor(due / 1000));
+  return jobs.flatMap(({ id }, index) => [String(scores[index]), id]);
+}
+
+/** Cached, because every change of settings adds the jobs again. */
+const crowdArguments: Partial<Record<Scoring, readonly string[]>> = {};
+
+/** Replaces the set with a fresh batch of jobs. */
+export function fill(
+  { prepare, send }: ActionContext<unknown>,
+  { scoring, size, now, worker }: Omit<Settings, 'claimed' | 'lateness' | 'sleeps'>,
+): Result<ClockState> {
+  const args =
+    size === 'few' ? zaddArguments(JOBS, scoring) : (crowdArguments[scoring] ??= zaddArguments(CROWD, scoring));
+  prepare('DEL', keyOf('seconds'), keyOf('echomq'));
+  prepare('ZADD', keyOf(scoring), ...args);
+  return read(send, { scoring, size, now, worker, claimed: [], lateness: [], sleeps: [] });
+}
+
+/** The first job that is not due yet. */
+export function readNext(send: Send, settings: Settings): ScoredMember | undefined {
+  const [key, , max] = dueRange(settings);
+  return scoredMembers(send('ZRANGEBYSCORE', key, `(${max}`, '+inf', 'WITHSCORES', 'LIMIT', 0, 1))[0];
+}
+
+/** Compares the set with the clock. */
+export function read(send: Send, settings: Settings): Result<ClockState> {
+  const nextWake = readNext(send, settings);
+  const due =
+    settings.size === 'few'
+      ? (send('ZRANGEBYSCORE', ...dueRange(settings)) as string[]).length
+      : Number(send('ZCOUNT', ...dueRange(settings)));
+  const crash = settings.worker === 'crashed' ? ' The worker has crashed, so nothing runs.' : '';
+  return {
+    state: { ...settings, due, nextWake },
+    sentence: `It is ${clockTime(settings.now * 1000)}, and ${count(due, 'job')} ${due === 1 ? 'is' : 'are'} due.${crash}`,
+    time: settings.now,
+  };
+}

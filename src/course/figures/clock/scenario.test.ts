@@ -1,0 +1,135 @@
+import { scoredMembers } from '#engine/redis/index.ts';
+import { Replay } from '#engine/replay/index.ts';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
+import { JOBS } from '../shared/data/jobs.ts';
+import { CROWD } from './crowd.ts';
+import { FIRST_SECOND, LAST_SECOND, keyOf, timeOf, type ClockState } from './delayed-set.ts';
+import { clock } from './scenario.ts';
+
+const at = (link: string): ReturnType<Replay<ClockState, never>['view']>['frame'] =>
+  new Replay(clock, link).view().frame;
+const scores = (link: string): number[] => {
+  const frame = at(link);
+  return frame.keys.sortedSet(keyOf(frame.state.scoring)).map(({ score }) => score);
+};
+
+test('due is what stands at or left of now, and the next wake is the first to the right', () => {
+  const frame = at('1.now-1706648550');
+  expect(frame.exchanges.at(-1)?.reply).toEqual(['welcome', 'invoice']);
+  expect(frame.state.due).toBe(2);
+  expect(frame.state.nextWake?.member).toBe('digest');
+  expect(frame.sentence).toBe('It is 21:02:30, and 2 jobs are due.');
+});
+
+test('before the first job nothing is due, after the last there is no next wake', () => {
+  expect(at('1.now-1706648400').state.due).toBe(0);
+  const end = at('1.now-1706649000');
+  expect(end.state.due).toBe(JOBS.length);
+  expect(end.state.nextWake).toBeUndefined();
+});
+
+test('in textbook seconds two jobs share a score, in EchoMQ’s none do', () => {
+  expect(new Set(scores('')).size).toBe(JOBS.length - 1);
+  expect(new Set(scores('1.scoring-echomq')).size).toBe(JOBS.length);
+});
+
+test('both scorings name the same times, and EchoMQ keeps the order of adding within a millisecond', () => {
+  const echomq = at('1.scoring-echomq').keys.sortedSet(keyOf('echomq'));
+  for (const { member, score } of echomq) {
+    expect(timeOf(score, 'echomq')).toBe(JOBS.find(({ id }) => id === member)?.due);
+  }
+  expect(echomq.map(({ member }) => member)).toEqual(['welcome', 'invoice', 'report', 'digest', 'survey', 'backup']);
+});
+
+test('merges a drag of one job into one step, but keeps drags of different jobs apart', () => {
+  const replay = new Replay(clock);
+  replay.act('move', 'backup', FIRST_SECOND + 30);
+  replay.act('move', 'backup', FIRST_SECOND + 10);
+  replay.act('move', 'survey', FIRST_SECOND);
+  const { length, frame } = replay.view();
+  expect(length).toBe(2);
+  expect(frame.keys.sortedSet(keyOf('seconds')).slice(0, 2)).toEqual([
+    { member: 'survey', score: FIRST_SECOND },
+    { member: 'backup', score: FIRST_SECOND + 10 },
+  ]);
+});
+
+test('records how late each job was, and never reschedules a claimed job', () => {
+  expect(at('1.claim').state).toMatchObject({ claimed: ['invoice', 'welcome'], lateness: [45_000, 135_000] });
+  expect(scores(`1.claim.move-welcome-${LAST_SECOND}`)).toEqual(scores('1.claim'));
+});
+
+test('the worker wakes, reads and claims before it sleeps, and reading removes nothing', () => {
+  const { moments, frame } = new Replay(clock, '1.claim').view();
+  const story = [...moments, frame].map(({ state, keys }) => [state.worker, keys.sortedSet(keyOf('seconds')).length]);
+  expect(story).toEqual([
+    ['awake', 6],
+    ['reading', 6],
+    ['claiming', 4],
+    ['asleep', 4],
+  ]);
+});
+
+test('Play sleeps until each due time, so only the overdue jobs are late', () => {
+  const { moments, frame } = new Replay(clock, '1.play').view();
+  const reads = moments.filter(({ state }) => state.worker === 'reading');
+  expect(reads.map(({ time }) => time! - FIRST_SECOND)).toEqual([195, 240, 390, 480]);
+  expect(frame.state.lateness).toEqual([0, 0, 0, 0, 45_000, 135_000]);
+  expect(at('1.play.play').state).toEqual(frame.state);
+});
+
+test('with a crashed worker, every job comes due and none runs until it restarts', () => {
+  expect(at('1.worker-crashed.play').state).toMatchObject({ now: LAST_SECOND, due: 6, claimed: [] });
+  expect(at('1.worker-crashed.play.claim').state).toMatchObject({ worker: 'asleep', due: 0 });
+});
+
+let real: RealRedis;
+beforeAll(async () => {
+  real = await RealRedis.start();
+});
+afterAll(() => real.stop());
+
+test.each(['seconds', 'echomq'] as const)(
+  'ten thousand jobs in %s: the replies are the real server’s',
+  async (scoring) => {
+    const key = keyOf(scoring);
+    const replay = new Replay(clock, `1.scoring-${scoring}.jobs-crowd`);
+    const members = replay.view().frame.keys.sortedSet(key);
+    expect(members.length).toBe(CROWD.length);
+    await real.call('DEL', key);
+    await real.pipeline(members.map(({ member, score }) => ['ZADD', key, String(score), member]));
+    for (const now of [FIRST_SECOND, FIRST_SECOND + 180, FIRST_SECOND + 300, LAST_SECOND]) {
+      replay.act('now', now);
+      const { state, exchanges } = replay.view().frame;
+      expect(exchanges.map(({ command }) => command[0])).toEqual(['ZRANGEBYSCORE', 'ZCOUNT']);
+      const [next, due] = await real.pipeline(exchanges.map(({ command }) => command));
+      expect(state.due).toBe(due);
+      expect(scoredMembers(next!)).toEqual(state.nextWake ? [state.nextWake] : []);
+      expect(members[state.due]).toEqual(state.nextWake);
+    }
+  },
+);
+
+test('dragging through ten thousand jobs reads two replies and looks at no key again', () => {
+  const replay = new Replay(clock, '1.jobs-crowd');
+  const { keys } = replay.view().frame;
+  for (let now = FIRST_SECOND; now <= LAST_SECOND; now += 1) {
+    replay.act('now', now);
+    expect(replay.view().frame.keys).toBe(keys);
+  }
+  expect(replay.view().length).toBe(1);
+});
+
+test('a link that switches to ten thousand jobs and back again and again stops early, and says where', async () => {
+  const replay = new Replay(clock);
+  await replay.open(`1${'.jobs-crowd.jobs-few'.repeat(200)}`);
+  const { position, length, problem, frame } = replay.view();
+  expect(length).toBe(400);
+  expect(problem).toMatch(new RegExp(`^Stopped at step ${position} of 400: `));
+  // Who tries both sizes a few times is not stopped.
+  expect(position).toBeGreaterThan(10);
+  expect(position).toBeLessThan(60);
+  expect(frame.keys.sortedSet(keyOf('seconds'))).toHaveLength(frame.state.size === 'few' ? JOBS.length : CROWD.length);
+  expect(replay.link().match(/jobs-/g)).toHaveLength(position);
+});

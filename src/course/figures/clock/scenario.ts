@@ -1,0 +1,103 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { addDelayed } from '#engine/queue/steps/add.ts';
+import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
+import { clockTime, code } from '#lib/words.ts';
+import { JOBS } from '../shared/data/jobs.ts';
+import {
+  fill,
+  FIRST_SECOND,
+  keyOf,
+  LAST_SECOND,
+  read,
+  START_SECOND,
+  untilNextWake,
+  type ClockState,
+  type Scoring,
+  type Size,
+} from './delayed-set.ts';
+import { claim, play } from './worker.ts';
+
+export type ClockActions = {
+  now: readonly [seconds: number];
+  scoring: readonly [Scoring];
+  jobs: readonly [Size];
+  claim: readonly [];
+  play: readonly [];
+  worker: readonly ['asleep' | 'crashed'];
+  move: readonly [job: string, seconds: number];
+};
+
+const TIME = whole(FIRST_SECOND, LAST_SECOND);
+
+function reschedule(
+  { send, prepare, state }: ActionContext<ClockState>,
+  job: string,
+  seconds: number,
+): Result<ClockState> {
+  const key = keyOf(state.scoring);
+  if (prepare('ZSCORE', key, job) === null)
+    return { state, sentence: `${code(job)} is not in the set.`, time: state.now };
+  if (state.scoring === 'seconds') send('ZADD', key, 'XX', seconds, job);
+  else {
+    send('ZREM', key, job);
+    addDelayed(send, MAIL, { id: job, due: seconds * 1000 });
+  }
+  return {
+    ...read(prepare, state),
+    sentence: `${code(job)} is now due at ${clockTime(seconds * 1000)}, so its score is ${String(prepare('ZSCORE', key, job))}.`,
+  };
+}
+
+const SCORING_SENTENCES: Readonly<Record<Scoring, string>> = {
+  seconds: 'Each score is a due time in Unix seconds.',
+  echomq: 'Each score encodes a due time in milliseconds.',
+};
+
+/** A delayed set read against a clock that the reader moves. */
+export const clock: Scenario<ClockState, ClockActions> = {
+  id: 'clock',
+  watch: ({ scoring }) => [keyOf(scoring)],
+  now: ({ now }) => now * 1000,
+  start: (context) => fill(context, { scoring: 'seconds', size: 'few', now: START_SECOND, worker: 'asleep' }),
+  actions: {
+    now: { params: [TIME], continuous: true, run: ({ send, state }, now) => read(send, { ...state, now, sleeps: [] }) },
+    scoring: {
+      params: [oneOf({ seconds: 'Unix seconds', echomq: 'EchoMQ scores' })],
+      run: (context, scoring) => ({
+        ...fill(context, { ...context.state, scoring }),
+        sentence: SCORING_SENTENCES[scoring],
+      }),
+    },
+    jobs: {
+      params: [oneOf({ few: '6', crowd: '10,000' })],
+      run: (context, size) => fill(context, { ...context.state, size }),
+    },
+    claim: { params: [], run: claim },
+    play: { params: [], run: play },
+    worker: {
+      params: [oneOf({ asleep: 'Healthy', crashed: 'Crashed' })],
+      run: ({ send, state }, worker) => read(send, { ...state, worker }),
+    },
+    move: { params: [oneOf(JOBS.map(({ id }) => id)), TIME], continuous: 'per-target', run: reschedule },
+  },
+  goals: [
+    {
+      name: 'four-due',
+      text: 'Make exactly four jobs due.',
+      isReached: ({ state }) => state.size === 'few' && state.due === 4,
+      needsReset: ({ state }) => state.size === 'crowd' || JOBS.length - state.claimed.length < 4,
+    },
+    {
+      name: 'sleep-90',
+      text: 'Leave exactly 90 s until the next job is due.',
+      isReached: ({ state }) => untilNextWake(state) === 90_000,
+      needsReset: ({ state }) => state.size === 'crowd' || state.claimed.length === JOBS.length,
+    },
+    {
+      name: 'overtake',
+      text: 'Make the worker claim `backup` before `digest`.',
+      isReached: ({ state: { claimed } }) => claimed.indexOf('backup') > claimed.indexOf('digest'),
+      needsReset: ({ state }) => state.size === 'crowd' || state.claimed.includes('digest'),
+    },
+  ],
+};

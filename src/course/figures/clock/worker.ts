@@ -1,0 +1,115 @@
+/** What the worker does, moment by moment. */
+import { formatDuration } from '#lib/time.ts';
+import type { ActionContext, Result } from '#engine/replay/index.ts';
+import { clockTime, code, count, list } from '#lib/words.ts';
+import {
+  dueRange,
+  fill,
+  keyOf,
+  LAST_SECOND,
+  read,
+  readNext,
+  START_SECOND,
+  timeOf,
+  untilNextWake,
+  type ClockState,
+} from './delayed-set.ts';
+
+type Context = ActionContext<ClockState>;
+
+const BATCH_SIZE = 10;
+/** How long each part of the worker's loop is shown, in ms. Once the reader has seen the loop, it speeds up. */
+const PACE = { first: 1000, later: 700, sleep: 1000 };
+/** Without a worker, the clock runs for this long per second of its own, in ms. */
+const MS_PER_SECOND = 12;
+/** With 10,000 jobs, the count of due jobs is refreshed this often, in seconds. */
+const CROWD_STEP = 10;
+
+const nameAll = (jobs: readonly string[]): string => (jobs.length > 3 ? `${jobs.length} jobs` : list(jobs.map(code)));
+
+function wake({ moment }: Context, state: ClockState): void {
+  const sentence = state.worker === 'crashed' ? 'The worker restarts.' : 'The worker wakes up.';
+  moment({ state: { ...state, worker: 'awake' }, sentence, time: state.now, ms: PACE.later });
+}
+
+/** Reads the due jobs, removes them and looks up the next due time. */
+function work({ send, prepare, moment }: Context, before: ClockState, ms: number): Result<ClockState> {
+  const { now: time, scoring } = before;
+  const key = keyOf(scoring);
+  const jobs = send('ZRANGEBYSCORE', ...dueRange(before), 'LIMIT', 0, BATCH_SIZE) as string[];
+  const names = nameAll(jobs);
+  const sentence = `At ${clockTime(time * 1000)} the worker asks what is due, and finds ${names || 'nothing'}.`;
+  moment({ state: { ...before, worker: 'reading' }, sentence, time, ms });
+
+  const lateness = jobs.map((job) => time * 1000 - timeOf(Number(prepare('ZSCORE', key, job)), scoring));
+  if (names) send('ZREM', key, ...jobs);
+  const { state } = read(prepare, {
+    ...before,
+    worker: 'claiming',
+    claimed: [...jobs.toReversed(), ...before.claimed],
+    lateness: [...lateness.toReversed(), ...before.lateness],
+  });
+  if (names) moment({ state, sentence: `The worker claims ${names}.`, ms });
+
+  if (state.due === 0) readNext(send, state);
+  return {
+    state: { ...state, worker: state.due > 0 ? 'awake' : 'asleep' },
+    sentence: `The worker ${names ? `claimed ${names}` : 'found nothing due'}. ${describeNext(state)}`,
+    time,
+  };
+}
+
+function describeNext(state: ClockState): string {
+  if (state.due > 0) return `It has ${count(state.due, 'due job')} left to claim.`;
+  const sleep = untilNextWake(state);
+  return sleep === undefined ? 'The set is empty.' : `It can sleep for ${formatDuration(sleep)}.`;
+}
+
+/** One turn of the worker's loop. A crashed worker restarts. */
+export function claim(context: Context): Result<ClockState> {
+  wake(context, context.state);
+  return work(context, context.state, PACE.first);
+}
+
+/** Runs the worker's loop until the set is empty. */
+function runWorker(context: Context, start: ClockState): Result<ClockState> {
+  wake(context, start);
+  let { state } = work(context, start, PACE.first);
+  for (let sleep = untilNextWake(state); sleep !== undefined; sleep = untilNextWake(state)) {
+    const next = code(state.nextWake!.member);
+    context.moment({ state, sentence: `The worker sleeps until ${next} is due.`, ms: PACE.sleep });
+    const now = state.now + sleep / 1000;
+    const woken = read(context.prepare, { ...state, now, sleeps: [...state.sleeps, { from: state.now, to: now }] });
+    ({ state } = work(context, woken.state, PACE.later));
+  }
+  const onTime = state.lateness.filter((late) => late === 0).length;
+  const sentence =
+    onTime > 0
+      ? `By sleeping until each due time, the worker claimed ${count(onTime, 'job')} exactly on time.`
+      : 'The worker claimed every job, but they were all overdue.';
+  return { state, sentence, time: state.now };
+}
+
+/** Runs the clock to the end of the axis while nothing claims the jobs. */
+function runClock({ send, moment }: Context, start: ClockState): Result<ClockState> {
+  const sentence = 'Jobs come due as the clock runs, but they stay in the set because no worker asks for them.';
+  let { state } = read(send, start);
+  while (state.now < LAST_SECOND) {
+    const seconds = state.size === 'crowd' ? CROWD_STEP : (untilNextWake(state) ?? Infinity) / 1000;
+    const now = Math.min(state.now + seconds, LAST_SECOND);
+    moment({ state, sentence, time: state.now, ms: (now - state.now) * MS_PER_SECOND });
+    ({ state } = read(send, { ...state, now }));
+  }
+  return read(send, state);
+}
+
+/** Lets time pass. If there is nothing left to watch, it starts again first. */
+export function play(context: Context): Result<ClockState> {
+  const { state } = context;
+  const isEmpty = state.due === 0 && !state.nextWake;
+  const start = isEmpty ? fill({ ...context, send: context.prepare }, { ...state, now: START_SECOND }).state : state;
+  // A batch at a time would never catch up with 10,000 jobs, so there only the clock runs.
+  if (state.worker !== 'crashed' && state.size === 'few') return runWorker(context, start);
+  const worker = state.worker === 'crashed' ? 'crashed' : 'asleep';
+  return runClock(context, { ...start, worker, now: start.now === LAST_SECOND ? START_SECOND : start.now });
+}

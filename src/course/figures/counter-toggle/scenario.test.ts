@@ -1,0 +1,32 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { Replay } from '#engine/replay/index.ts';
+import { expect, test } from 'vitest';
+import { counterToggle } from './scenario.ts';
+
+const members = (link: string) => new Replay(counterToggle, link).view().frame.keys.sortedSet(MAIL.prioritized);
+
+test('off: all scores equal, member order; on: arrival order', () => {
+  const off = members('');
+  expect(off.map(({ member }) => member)).toEqual(['alpha', 'mid', 'zeta']);
+  expect(new Set(off.map(({ score }) => score)).size).toBe(1);
+
+  const on = members('1.counter-on');
+  expect(on.map(({ member }) => member)).toEqual(['zeta', 'alpha', 'mid']);
+  expect(new Set(on.map(({ score }) => score)).size).toBe(3);
+});
+
+test('sorts a custom name by its bytes, or last when the counter is on', () => {
+  expect(members('1.add-Zulu')[0].member).toBe('Zulu');
+  expect(members('1.add-Zulu.counter-on').at(-1)).toEqual({ member: 'Zulu', score: 2 ** 32 + 4 });
+});
+
+test('refuses an empty name, a duplicate and a sixth job', () => {
+  expect(members('1.counter-on.add-.add-zeta')).toEqual(members('1.counter-on'));
+  expect(members('1.add-a.add-b.add-c')).toEqual(members('1.add-a.add-b'));
+});
+
+test('hands out one number per moment, and only then reorders the set', () => {
+  const { moments } = new Replay(counterToggle, '1.counter-on').view();
+  expect(moments.map(({ keys }) => keys.string(MAIL.pc))).toEqual(['1', '2', '3']);
+  for (const { keys } of moments) expect(keys.sortedSet(MAIL.prioritized)).toEqual(members(''));
+});

@@ -1,0 +1,52 @@
+import { Replay } from '#engine/replay/index.ts';
+import { expect, test } from 'vitest';
+import { CRASH_POINTS, crashPoint } from './scenario.ts';
+
+const after = (link: string) => new Replay(crashPoint, link).view().frame;
+
+test.each([
+  ['zrem', 'off', ['1 done', '0 lost', '1 done', '1 done']],
+  ['zrem', 'on', ['1 done', '0 lost', '1 done', '1 done']],
+  ['lmove', 'off', ['1 done', '0 stuck', '1 stuck', '1 done']],
+  ['lmove', 'on', ['1 done', '0 stuck', '1 stuck', '1 done']],
+  ['lease', 'off', ['1 done', '1 done', '2 done', '1 done']],
+  ['lease', 'on', ['1 done', '1 done', '1 done', '1 done']],
+])('counts the charges at every crash point for %s with idempotency %s', (method, idempotent, expected) => {
+  const states = CRASH_POINTS.map(
+    (_, crash) => after(`1.method-${method}.idempotent-${idempotent}.crash-${crash}`).state,
+  );
+  expect(states.map(({ charges, outcome }) => `${charges} ${outcome}`)).toEqual(expected);
+});
+
+test.each(['zrem', 'lmove', 'lease'])('Redis sees the same commands on either side of the charge with %s', (method) => {
+  expect(after(`1.method-${method}.crash-1`).exchanges).toEqual(after(`1.method-${method}.crash-2`).exchanges);
+});
+
+test('LMOVE leaves the job in the active list', () => {
+  expect(after('1.method-lmove').keys.list('active')).toEqual(['pay']);
+});
+
+test('the crash point wraps around after the last step', () => {
+  expect(after('1.next.next.next').state.crash).toBe(0);
+});
+
+test('the second charge comes after the crash, and the verdict comes last', () => {
+  const { moments, frame } = new Replay(crashPoint, '1.next').view();
+  expect(moments.map(({ state }) => `${state.phase} ${state.charges}`)).toEqual([
+    'running 0',
+    'running 0',
+    'running 1',
+    'crashed 1',
+    'later 1',
+    'later 1',
+    'later 2',
+  ]);
+  expect(Object.values(moments.at(-1)!.state.verdicts)).toEqual(['once']);
+  expect(Object.values(frame.state.verdicts)).toEqual(['once', 'twice']);
+});
+
+test('the lease runs down after the crash, and then worker B looks for a job', () => {
+  const { moments } = new Replay(crashPoint, '1.next').view();
+  expect(moments.map(({ time }) => time)).toEqual([0, 0, 0, 0, 30, 30, 30]);
+  expect(moments[4]!.exchanges.at(-1)!.command[0]).toBe('ZRANGE');
+});

@@ -1,0 +1,58 @@
+import { Button, Choice, Switch } from '#ui/controls/index.ts';
+import { defineFigure, type PartProps } from '#ui/figure/index.ts';
+import type { ReactNode } from 'react';
+import { MAIL } from '#engine/queue/keys.ts';
+import { Drawing, HEIGHT } from './Drawing.tsx';
+import { cronOrInterval, spanOf, type CronOrIntervalActions, type CronOrIntervalState } from './scenario.ts';
+
+type Props = PartProps<CronOrIntervalState, CronOrIntervalActions>;
+
+function Actions({ frame: { state, keys }, act }: Props): ReactNode {
+  const { to } = spanOf(state.change);
+  return (
+    <>
+      {/* Choosing the same clock change rewinds to its Saturday. */}
+      <Button main onClick={() => (state.now === to ? act('change', state.change) : act('day'))}>
+        {state.now === to ? 'Start again' : 'Next day'}
+      </Button>
+      <Button disabled={keys.sortedSet(MAIL.repeat)[0]!.score > to} onClick={() => act('next')}>
+        Next run
+      </Button>
+    </>
+  );
+}
+
+function Options({ frame: { state }, act }: Props): ReactNode {
+  const { change, zone } = cronOrInterval.actions;
+  return (
+    <>
+      <Choice
+        label="Clock change"
+        options={change.params[0].labels}
+        value={state.change}
+        onChange={(value) => act('change', value)}
+      />
+      <Choice
+        label="Cron time zone"
+        options={zone.params[0].labels}
+        value={state.zone}
+        onChange={(value) => act('zone', value)}
+      />
+      <Switch checked={state.showsBackup} onChange={(isOn) => act('backup', isOn ? 'shown' : 'hidden')}>
+        Show the 02:30 backup
+      </Switch>
+    </>
+  );
+}
+
+export default defineFigure(cronOrInterval, {
+  title: 'At 09:00, or every 24 hours?',
+  description:
+    'A calendar of the weekend when Berlin changes its clocks. A cron job stays at 09:00, while a 24-hour interval shifts by an hour.',
+  prompt: 'Skip to Sunday, when the clocks change.',
+  keyCommands: ['ZADD'],
+  height: HEIGHT,
+  Drawing,
+  Actions,
+  Options,
+});

@@ -1,0 +1,184 @@
+import cronSlots from 'virtual:cron-slots';
+import { HOUR } from '#lib/time.ts';
+import { MAIL } from '#engine/queue/keys.ts';
+import { nextEverySlot } from '#engine/queue/steps/schedule.ts';
+import { scoredMembers, type ScoredMember, type Send } from '#engine/redis/index.ts';
+import { oneOf, whole, type ActionContext, type Frame, type Result, type Scenario } from '#engine/replay/index.ts';
+import { code, list } from '#lib/words.ts';
+import { least } from 'd3-array';
+import { CHANGES, berlinDay, berlinHour, type Change } from './berlin.ts';
+import { EVERY, type Zone } from './schedulers.ts';
+
+export interface CronOrIntervalState {
+  readonly change: Change;
+  readonly zone: Zone;
+  /** In Unix ms. */
+  readonly now: number;
+  /** `backup` is always scheduled, but stays out of view until the reader asks for it or steps to its run. */
+  readonly showsBackup: boolean;
+}
+
+export type CronOrIntervalActions = {
+  /** In half hours from the start of the timeline. */
+  now: readonly [halfHours: number];
+  next: readonly [];
+  day: readonly [];
+  change: readonly [Change];
+  zone: readonly [Zone];
+  backup: readonly ['shown' | 'hidden'];
+};
+
+const IDS = ['digest', 'report', 'backup'] as const;
+export type SchedulerId = (typeof IDS)[number];
+
+export const HALF_HOUR = HOUR / 2;
+/** How long before the DST change the timeline starts. */
+const BEFORE = 20 * HOUR;
+const SPAN = 60 * HOUR;
+
+/** The timeline's range, in Unix ms. */
+export function spanOf(change: Change): { readonly from: number; readonly to: number } {
+  const from = CHANGES[change] - BEFORE;
+  return { from, to: from + SPAN };
+}
+
+/** A scheduler's slots, extending past both ends of the timeline, in Unix ms. */
+export function slotsOf(
+  id: SchedulerId,
+  { change, zone }: Pick<CronOrIntervalState, 'change' | 'zone'>,
+): readonly number[] {
+  if (id !== 'report') return cronSlots[change][zone][id];
+  // It was added at nine on a Thursday, and ran immediately.
+  const slots = [cronSlots[change].berlin.digest[0]!];
+  while (slots.length < 6) slots.push(nextEverySlot(slots.at(-1), { every: EVERY }, slots.at(-1)!).slot);
+  return slots;
+}
+
+/** A scheduler's last two runs and its next one, in Unix ms. */
+export function runsOf(
+  id: SchedulerId,
+  state: CronOrIntervalState,
+): readonly [before: number, last: number, next: number] {
+  const slots = slotsOf(id, state);
+  const next = slots.findIndex((slot) => slot > state.now);
+  return [slots[next - 2]!, slots[next - 1]!, slots[next]!];
+}
+
+/** Runs everything due by `state.now`. Each run updates its scheduler's entry. */
+function runUntil({ send, prepare }: ActionContext<unknown>, state: CronOrIntervalState): Result<CronOrIntervalState> {
+  const shown = IDS.filter((id) => state.showsBackup || id !== 'backup');
+  const running = shown.filter((id) => runsOf(id, state)[1] === state.now);
+  for (const id of IDS) (running.includes(id) ? send : prepare)('ZADD', MAIL.repeat, runsOf(id, state)[2], id);
+  const entries = shown.map((member) => ({ member, score: Number(send('ZSCORE', MAIL.repeat, member)) }));
+  const head = least(entries, ({ score }) => score);
+  return {
+    state,
+    sentence: `${berlinDay(state.now)}, ${berlinHour(state.now)} in Berlin: ${whatRuns(running, state) ?? nextUp(head!)}.`,
+  };
+}
+
+function whatRuns(running: readonly SchedulerId[], state: CronOrIntervalState): string | undefined {
+  const [first, ...others] = running;
+  if (first === undefined) return undefined;
+  if (others.length > 0) return `${list(running.map(code))} run`;
+  const [before, last] = runsOf(first, state);
+  return `${code(first)} runs, ${(last - before) / HOUR} h after its last run`;
+}
+
+function nextUp({ member, score }: ScoredMember): string {
+  return `the next run is ${code(member)}, on ${berlinDay(score)} at ${berlinHour(score)}`;
+}
+
+/** Skips to tomorrow evening, when all of that day's runs are over. */
+function skipDay(context: ActionContext<CronOrIntervalState>): Result<CronOrIntervalState> {
+  const { change, now } = context.state;
+  const { to } = spanOf(change);
+  const { state } = runUntil(context, { ...context.state, now: berlinDay(now) === 'Saturday' ? to - 24 * HOUR : to });
+  const runs = (['digest', 'report'] as const).map((id) => {
+    const [before, last] = runsOf(id, state);
+    return `${code(id)} ran at ${berlinHour(last)} after ${(last - before) / HOUR} hours`;
+  });
+  return { state, sentence: `On ${berlinDay(state.now)}, ${list(runs)}.` };
+}
+
+function setZone(context: ActionContext<CronOrIntervalState>, zone: Zone): Result<CronOrIntervalState> {
+  const { state } = runUntil(context, { ...context.state, zone });
+  const [saturday, sunday] = slotsOf('digest', state)
+    .filter((slot) => slot > spanOf(state.change).from)
+    .map(berlinHour);
+  return {
+    state,
+    sentence:
+      saturday === sunday
+        ? `The pattern follows Berlin’s clocks, so ${code('digest')} stays at ${sunday}.`
+        : `UTC has no clock change, so ${code('digest')} at 09:00 UTC moves from ${saturday} to ${sunday} in Berlin.`,
+  };
+}
+
+function readHead(send: Send): ScoredMember {
+  return scoredMembers(send('ZRANGE', MAIL.repeat, 0, 0, 'WITHSCORES'))[0]!;
+}
+
+/** The Berlin time of a scheduler's last run. */
+function lastHour({ state }: Frame<CronOrIntervalState>, id: SchedulerId): string {
+  return berlinHour(runsOf(id, state)[1]);
+}
+
+/** Two cron patterns and an interval across a DST change. */
+export const cronOrInterval: Scenario<CronOrIntervalState, CronOrIntervalActions> = {
+  id: 'cron-or-interval',
+  watch: () => [MAIL.repeat],
+  now: ({ now }) => now,
+  start(context) {
+    const { state } = runUntil(context, {
+      change: 'march',
+      zone: 'berlin',
+      now: spanOf('march').from,
+      showsBackup: false,
+    });
+    return { state, sentence: 'On Saturday, `digest` and `report` both run at 09:00.' };
+  },
+  actions: {
+    now: {
+      params: [whole(0, SPAN / HALF_HOUR)],
+      continuous: true,
+      run: (context, halfHours) =>
+        runUntil(context, { ...context.state, now: spanOf(context.state.change).from + halfHours * HALF_HOUR }),
+    },
+    next: {
+      params: [],
+      run(context) {
+        const { state } = context;
+        const { member, score } = readHead(context.prepare);
+        const showsBackup = state.showsBackup || member === 'backup';
+        if (score <= spanOf(state.change).to) return runUntil(context, { ...state, now: score, showsBackup });
+        return { state, sentence: 'The timeline ends here. Reset to start again.' };
+      },
+    },
+    day: { params: [], run: skipDay },
+    change: {
+      params: [oneOf({ march: 'March', october: 'October' })],
+      run: (context, change) => runUntil(context, { ...context.state, change, now: spanOf(change).from }),
+    },
+    zone: {
+      params: [oneOf({ berlin: 'Europe/Berlin', utc: 'Unset (UTC)' })],
+      run: setZone,
+    },
+    backup: {
+      params: [oneOf(['shown', 'hidden'])],
+      run: (context, view) => runUntil(context, { ...context.state, showsBackup: view === 'shown' }),
+    },
+  },
+  goals: [
+    {
+      name: 'eight',
+      text: 'Use Options to make `report` run at 08:00.',
+      isReached: (frame) => lastHour(frame, 'report') === '08:00',
+    },
+    {
+      name: 'eleven',
+      text: 'Make `0 9 * * *` fire at 11:00 in Berlin.',
+      isReached: (frame) => lastHour(frame, 'digest') === '11:00',
+    },
+  ],
+};

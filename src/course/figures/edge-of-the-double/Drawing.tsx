@@ -1,0 +1,133 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { MAX_PRIORITY, SCORES_PER_TIER } from '#engine/queue/scores.ts';
+import { Arrow, Handle, Job, KeyList, Label, Lane, Line } from '#ui/drawing/index.ts';
+import type { DrawingProps } from '#ui/figure/index.ts';
+import { ordinal } from '#lib/words.ts';
+import { scaleLinear, scalePoint } from 'd3-scale';
+import { Fragment, type ReactNode } from 'react';
+import { NumberLine, offsetParts } from './NumberLine.tsx';
+import { counterOf, exactScoreOf, JOBS, TIERS, tiesWithAnother, type EdgeActions, type EdgeState } from './scenario.ts';
+
+export const HEIGHT = 380;
+const ADDED_Y = 104;
+const LINE_Y = 220;
+const RUN_Y = 312;
+
+function comparisonWithLimit(score: number): string {
+  if (score === 2 ** 53) return '=';
+  return score < 2 ** 53 ? '<' : '>';
+}
+
+export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState, EdgeActions>): ReactNode {
+  const { tier, reach } = frame.state;
+  const members = frame.keys.sortedSet(MAIL.prioritized);
+  const base = tier * SCORES_PER_TIER;
+  const priorityX = scaleLinear([TIERS.min - 0.5, TIERS.max + 0.5], [0, width]);
+  const edge = priorityX(MAX_PRIORITY + 0.5);
+  const jobs = JOBS.map((id) => {
+    const counter = counterOf(id, reach);
+    return {
+      id,
+      counter,
+      offset: Number(exactScoreOf(id, frame.state) - BigInt(base)),
+      stored: members.find(({ member }) => member === id)!.score - base,
+      hasWrapped: counter >= SCORES_PER_TIER,
+    };
+  });
+  const isWrapping = jobs.some(({ hasWrapped }) => hasWrapped);
+  const offsets = jobs.flatMap(({ counter, offset, stored }) => [Math.min(counter, SCORES_PER_TIER), offset, stored]);
+  const x = scalePoint(
+    [0, ...offsets].toSorted((a, b) => a - b),
+    [0, width],
+  ).padding(0.5);
+  const radius = Math.min(20, x.step() / 2 - 3);
+  // The first column is for +0, so that each job is in line with its own arrival number.
+  const pitch = width / (JOBS.length + 1);
+  const cardWidth = pitch * (isNarrow ? 0.95 : 0.8);
+  const centre = (index: number): number => (index + 1.5) * pitch;
+  const runCentre = (rank: number): number => centre(isWrapping ? rank - 1 : rank);
+
+  return (
+    <>
+      <Lane x={0} y={36} width={edge - 2} height={30} tone="success" label="Scores below 2⁵³" />
+      <Lane x={edge} y={36} width={width - edge} height={30} tone="lost" />
+      <Label x={width - 10} y={42} anchor="end" tone="lost" strong>
+        {isNarrow ? 'Above: even only' : 'Above 2⁵³, a double skips odd numbers'}
+      </Label>
+      <Handle
+        label="Priority"
+        text={String(tier)}
+        {...TIERS}
+        value={tier}
+        scale={priorityX}
+        y={0}
+        lineTo={42}
+        width={148}
+        onChange={(value) => act('tier', value)}
+      >
+        priority {tier}
+      </Handle>
+      <Label x={width / 2} y={ADDED_Y - 24} anchor="middle">
+        Scores start at{' '}
+        <b>
+          {tier} × 2³² {comparisonWithLimit(base)} 2⁵³
+        </b>
+      </Label>
+      <NumberLine base={base} x={x} y={LINE_Y} radius={radius} />
+      {jobs.map(({ id, counter, offset, stored, hasWrapped }, index) => {
+        const isAstray = isWrapping ? hasWrapped : offset !== stored;
+        return (
+          <Fragment key={id}>
+            <Job
+              name={id}
+              detail={counter > SCORES_PER_TIER ? `2³²+${offset}` : offsetParts(counter).join('')}
+              x={centre(index) - cardWidth / 2}
+              y={ADDED_Y}
+              width={cardWidth}
+              tone={hasWrapped ? 'lost' : 'ink'}
+              look={hasWrapped ? 'filled' : undefined}
+            />
+            <Arrow
+              from={{ x: centre(index), y: ADDED_Y + 44 }}
+              to={{ x: x(stored)! + 9 * (offset - stored), y: LINE_Y - radius - 3 }}
+              curve="vertical"
+              tone={isAstray ? 'lost' : 'muted'}
+              weight={hasWrapped ? 3.5 : isWrapping ? 1 : 2}
+            />
+          </Fragment>
+        );
+      })}
+      <Label x={width / 2} y={HEIGHT - 19} anchor="middle">
+        Run order
+      </Label>
+      <KeyList name={MAIL.prioritized} members={members} marks={(_, rank) => ({ head: rank === 0 })}>
+        {({ member, score }, rank) => {
+          const isTied = tiesWithAnother(member, members);
+          const { hasWrapped } = jobs.find(({ id }) => id === member)!;
+          const isWrong = isWrapping ? hasWrapped : isTied;
+          return (
+            <>
+              <Line
+                from={{ x: x(score - base)!, y: LINE_Y + radius }}
+                to={{ x: runCentre(rank), y: RUN_Y }}
+                curve="vertical"
+                tone={isWrong ? 'lost' : 'muted'}
+                weight={hasWrapped ? 3.5 : isWrapping ? 1 : 2}
+              />
+              <Job
+                name={member}
+                detail={ordinal(rank + 1)}
+                x={runCentre(rank) - cardWidth / 2}
+                y={RUN_Y}
+                width={cardWidth}
+                tone={isWrong ? 'lost' : isWrapping ? 'ink' : 'success'}
+                look={hasWrapped ? 'filled' : undefined}
+                badge={isTied ? 'tie' : undefined}
+              />
+            </>
+          );
+        }}
+      </KeyList>
+    </>
+  );
+}

@@ -1,0 +1,121 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { MAX_PRIORITY, unpackPrioritized } from '#engine/queue/scores.ts';
+import { scoredMembers } from '#engine/redis/index.ts';
+import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
+import { addPrioritized, changePriority } from '#engine/queue/steps/add.ts';
+import { code, count } from '#lib/words.ts';
+import { JOBS, type Job } from '../shared/data/jobs.ts';
+
+/** Names for jobs that the reader adds, in this order. */
+export const MORE_JOBS = ['audit', 'refund', 'resize', 'export', 'ping', 'archive'].concat(
+  Array.from({ length: 30 }, (_, index) => `job${13 + index}`),
+);
+/** Released links rely on `add` doing nothing after this many jobs, so the buttons use `enqueue`. */
+const ADD_LIMIT = 6;
+
+export type LadderState = {
+  /** How many of `MORE_JOBS` were added. */
+  readonly added: number;
+  /** The jobs that the worker has taken, in order. */
+  readonly taken: readonly Pick<Job, 'id' | 'tier'>[];
+  /** The job that was just added or moved. */
+  readonly latest?: string | undefined;
+};
+
+export type LadderActions = {
+  add: readonly [tier: number];
+  enqueue: readonly [tier: number];
+  again: readonly [];
+  change: readonly [id: string, tier: number];
+  move: readonly [id: string, tier: number];
+  pop: readonly [];
+};
+
+const IDS = [...JOBS.map(({ id }) => id), ...MORE_JOBS];
+
+function pop({ state, send }: ActionContext<LadderState>): Result<LadderState> {
+  const [job] = scoredMembers(send('ZPOPMIN', MAIL.prioritized));
+  if (!job) return { state, sentence: 'The set is empty, so `ZPOPMIN` returns nothing.' };
+  const { tier, arrival } = unpackPrioritized(job.score);
+  return {
+    state: { ...state, latest: undefined, taken: [...state.taken, { id: job.member, tier }] },
+    sentence: `The worker took ${code(job.member)}: priority ${tier}, arrival ${arrival}.`,
+  };
+}
+
+function add(
+  { state, send, prepare }: ActionContext<LadderState>,
+  tier: number,
+  limit = Infinity,
+): Result<LadderState> {
+  const id = MORE_JOBS[state.added];
+  if (id === undefined || state.added >= limit) return { state, sentence: 'There are no more jobs to add.' };
+  addPrioritized(send, MAIL, { id, tier });
+  const overtaken = Number(prepare('ZREVRANK', MAIL.prioritized, id));
+  return {
+    state: { ...state, added: state.added + 1, latest: id },
+    sentence: `${code(id)} joins the back of priority ${tier}${overtaken > 0 ? `, overtaking ${count(overtaken, 'older job')}` : ''}.`,
+  };
+}
+
+function change({ state, send }: ActionContext<LadderState>, id: string, tier: number): Result<LadderState> {
+  const arrival = changePriority(send, MAIL, { id, tier });
+  if (arrival === undefined) return { state, sentence: `${code(id)} is not in the queue.` };
+  return {
+    state: { ...state, latest: id },
+    sentence: `${code(id)} gets a new arrival number, ${arrival}, so it joins the back of priority ${tier}.`,
+  };
+}
+
+function start({ prepare, send }: Pick<ActionContext<unknown>, 'prepare' | 'send'>): Result<LadderState> {
+  for (const job of JOBS) addPrioritized(prepare, MAIL, job);
+  send('ZRANGE', MAIL.prioritized, 0, 0);
+  return {
+    state: { added: 0, taken: [] },
+    sentence: '`report` arrived first, but the two jobs with priority 1 run before it.',
+  };
+}
+
+/** Prioritised jobs by composite score. */
+export const ladder: Scenario<LadderState, LadderActions> = {
+  id: 'ladder',
+  watch: () => [MAIL.prioritized, MAIL.pc],
+  start,
+  actions: {
+    add: { params: [whole(1, MAX_PRIORITY)], run: (context, tier) => add(context, tier, ADD_LIMIT) },
+    enqueue: { params: [whole(1, 4)], run: add },
+    again: {
+      params: [],
+      run(context) {
+        context.prepare('DEL', MAIL.prioritized, MAIL.pc);
+        return start(context);
+      },
+    },
+    change: { params: [oneOf(IDS), whole(1, MAX_PRIORITY)], run: change },
+    move: { params: [oneOf(IDS), whole(1, 4)], continuous: 'per-target', run: change },
+    pop: { params: [], run: pop },
+  },
+  goals: [
+    {
+      name: 'behind-equals',
+      text: 'Swap two original jobs of equal priority.',
+      needsReset({ state }) {
+        const tiers = JOBS.filter(({ id }) => !state.taken.some((job) => job.id === id)).map(({ tier }) => tier);
+        return new Set(tiers).size === tiers.length;
+      },
+      isReached: ({ keys }) => {
+        const order = keys.sortedSet(MAIL.prioritized);
+        const isBehind = (id: string, other: string): boolean =>
+          order.findIndex(({ member }) => member === id) > order.findIndex(({ member }) => member === other);
+        const isStill = ({ id, tier }: Job): boolean =>
+          order.some(({ member, score }) => member === id && unpackPrioritized(score).tier === tier);
+        // They were added in the order of JOBS.
+        return JOBS.some((job, index) =>
+          JOBS.slice(index + 1).some(
+            (later) => later.tier === job.tier && isStill(job) && isStill(later) && isBehind(job.id, later.id),
+          ),
+        );
+      },
+    },
+  ],
+};

@@ -1,0 +1,32 @@
+import { Button } from '#ui/controls/index.ts';
+import { defineFigure, type PartProps } from '#ui/figure/index.ts';
+import type { ReactNode } from 'react';
+import { MAIL } from '#engine/queue/keys.ts';
+import { Drawing, HEIGHT } from './Drawing.tsx';
+import { nextRun, nextPoll, type NextRunActions, type NextRunState } from './scenario.ts';
+
+type Props = PartProps<NextRunState, NextRunActions>;
+
+function Actions({ frame, act }: Props): ReactNode {
+  const [job] = frame.keys.sortedSet(MAIL.delayed);
+  const hasEnded = nextPoll(frame.state.now, job) === undefined;
+  return (
+    <>
+      <Button main onClick={() => act(hasEnded ? 'again' : 'take')}>
+        {hasEnded ? 'Start again' : 'Next run'}
+      </Button>
+      <Button onClick={() => act('declare')}>Redeploy</Button>
+    </>
+  );
+}
+
+export default defineFigure(nextRun, {
+  title: 'Each run creates the next',
+  description:
+    'An hourly schedule has one delayed job. The worker that takes it creates the next, so deleting it breaks the chain.',
+  prompt: 'Skip to the next run, or tap the job to delete it.',
+  keyCommands: ['ZADD'],
+  height: HEIGHT,
+  Drawing,
+  Actions,
+});

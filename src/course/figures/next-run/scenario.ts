@@ -1,0 +1,141 @@
+import { HOUR, MINUTE } from '#lib/time.ts';
+import { jobKey, MAIL } from '#engine/queue/keys.ts';
+import { fireTime } from '#engine/queue/scores.ts';
+import { completeJob, takeJob } from '#engine/queue/steps/attempt.ts';
+import { sweep } from '#engine/queue/steps/promote.ts';
+import { scheduleNext, upsertScheduler } from '#engine/queue/steps/schedule.ts';
+import { scoredMembers, type ScoredMember, type Send } from '#engine/redis/index.ts';
+import type { ActionContext, Result, Scenario } from '#engine/replay/index.ts';
+import { range } from 'd3-array';
+import { hiding } from '../shared/scenarios/hiding.ts';
+import { FIRST, hourAndMinute, LAST } from '../shared/data/hours.ts';
+
+export const REPORT = { id: 'report', tier: 0, every: HOUR, startDate: FIRST };
+/** How long a report takes, in ms. */
+export const LENGTH = 20_000;
+
+export interface NextRunState {
+  /** In Unix ms. */
+  readonly now: number;
+  /** How many hours passed without a job. */
+  readonly missed: number;
+  /** The slots whose jobs were deleted, in Unix ms. */
+  readonly deleted: readonly number[];
+  /** The slots whose jobs were created by the previous run, in Unix ms. */
+  readonly chained: readonly number[];
+}
+
+export type NextRunActions = {
+  take: readonly [];
+  remove: readonly [];
+  declare: readonly [];
+  again: readonly [];
+};
+
+/** Hides bookkeeping commands from the log. */
+function shown(context: ActionContext<unknown>): Send {
+  return hiding(context, 'HGET', 'HSET', 'HMGET', 'EXISTS', 'ZSCORE', 'ZREVRANGEBYSCORE', 'ZPOPMIN', 'DEL');
+}
+
+function nextJob({ prepare }: ActionContext<unknown>): ScoredMember | undefined {
+  return scoredMembers(prepare('ZRANGE', MAIL.delayed, 0, 0, 'WITHSCORES'))[0];
+}
+
+/** When the worker next polls, in Unix ms: at the due time, or at five past if there is no job. Undefined at the end. */
+export function nextPoll(now: number, job: ScoredMember | undefined): number | undefined {
+  if (job) return fireTime(job.score) < LAST ? fireTime(job.score) : undefined;
+  const next = Math.floor(now / HOUR) * HOUR + HOUR + 5 * MINUTE;
+  return next < LAST + HOUR / 2 ? next : undefined;
+}
+
+function take(context: ActionContext<NextRunState>): Result<NextRunState> {
+  const { state, prepare } = context;
+  const now = nextPoll(state.now, nextJob(context));
+  if (now === undefined) return { state, sentence: 'The timeline ends here. Reset to start again.' };
+  for (const running of prepare('LRANGE', MAIL.active, 0, -1) as string[]) {
+    completeJob(prepare, MAIL, running, state.now + LENGTH);
+  }
+  const send = shown(context);
+  sweep(send, MAIL, now);
+  const taken = takeJob(send, MAIL);
+  const time = hourAndMinute(now);
+  if (!taken) {
+    return {
+      state: { ...state, now, missed: state.missed + 1 },
+      sentence: `At ${time} there is no job to run, so nothing creates the next one.`,
+    };
+  }
+  const next = scheduleNext(send, MAIL, { id: taken.id, tier: 0 }, now)!;
+  return {
+    state: { ...state, now, chained: [...state.chained, next.slot] },
+    sentence: `The worker takes the ${time} job and creates the ${hourAndMinute(next.slot)} job before it starts work.`,
+  };
+}
+
+function remove(context: ActionContext<NextRunState>): Result<NextRunState> {
+  const { state, send } = context;
+  const job = nextJob(context);
+  if (!job) return { state, sentence: 'There is no job to delete.' };
+  send('ZREM', MAIL.delayed, job.member);
+  return {
+    state: { ...state, deleted: [...state.deleted, fireTime(job.score)] },
+    sentence: `The ${hourAndMinute(fireTime(job.score))} job is gone, but the schedule still lists it as the next run.`,
+  };
+}
+
+function declare(context: ActionContext<NextRunState>): Result<NextRunState> {
+  const { state } = context;
+  const { slot, replaced } = upsertScheduler(shown(context), MAIL, REPORT, state.now)!;
+  return {
+    state,
+    sentence:
+      replaced === undefined
+        ? `The app upserts its schedule, which starts a new chain at ${hourAndMinute(slot)}.`
+        : `The app upserts its schedule, which replaces the ${hourAndMinute(slot)} job.`,
+  };
+}
+
+function start({ prepare, send }: Pick<ActionContext<unknown>, 'prepare' | 'send'>): Result<NextRunState> {
+  const now = FIRST - 15 * MINUTE;
+  upsertScheduler(prepare, MAIL, REPORT, now);
+  send('ZRANGE', MAIL.repeat, 0, -1, 'WITHSCORES');
+  send('ZRANGE', MAIL.delayed, 0, -1, 'WITHSCORES');
+  return {
+    state: { now, missed: 0, deleted: [], chained: [] },
+    sentence: '`report` runs every hour, but only its 21:00 job exists.',
+  };
+}
+
+/** A schedule in which each run creates the next. */
+export const nextRun: Scenario<NextRunState, NextRunActions> = {
+  id: 'next-run',
+  watch: () => [MAIL.repeat, MAIL.delayed, MAIL.active, MAIL.completed],
+  now: ({ now }) => now,
+  start,
+  actions: {
+    take: { params: [], run: take },
+    remove: { params: [], run: remove },
+    declare: { params: [], run: declare },
+    again: {
+      params: [],
+      run(context) {
+        const jobs = range(FIRST, LAST + 2 * HOUR, HOUR).map((slot) => jobKey(MAIL, `repeat:${REPORT.id}:${slot}`));
+        const sets = [MAIL.repeat, MAIL.delayed, MAIL.active, MAIL.completed];
+        context.prepare('DEL', ...sets, `${MAIL.repeat}:${REPORT.id}`, ...jobs);
+        return start(context);
+      },
+    },
+  },
+  goals: [
+    {
+      name: 'stopped',
+      text: 'Make an hour pass without a report.',
+      isReached: ({ state }) => state.missed > 0,
+    },
+    {
+      name: 'revived',
+      text: 'Get the stopped schedule going again.',
+      isReached: ({ state, keys }) => state.missed > 0 && keys.sortedSet(MAIL.delayed).length > 0,
+    },
+  ],
+};

@@ -1,0 +1,70 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { MAX_PRIORITY } from '#engine/queue/scores.ts';
+import { GET_PRIORITY_SCORE, runBullmqFunction } from '#engine/queue/testing/bullmq-function.ts';
+import { Replay } from '#engine/replay/index.ts';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
+import { MAX_COUNTER, packBits } from './scenario.ts';
+
+const frameAfter = (link: string) => new Replay(packBits, link).view().frame;
+const orderAfter = (link: string) =>
+  frameAfter(link)
+    .keys.sortedSet(MAIL.prioritized)
+    .map(({ member }) => member);
+
+let real: RealRedis;
+beforeAll(async () => {
+  real = await RealRedis.start();
+});
+afterAll(() => real.stop());
+
+test('unpacks both fields from the score', () => {
+  expect(frameAfter('1.tier-3.counter-42').state).toMatchObject({ tier: 3, counter: 42, score: 12_884_901_930 });
+});
+
+test('arrival 1505 overflows a multiplier of 1000 but not 2^32', () => {
+  expect(frameAfter('1.skip').state.cramped.slice(-2)).toEqual([
+    { member: 'bulk', score: 3004 },
+    { member: 'mine', score: 3505 },
+  ]);
+  expect(orderAfter('1.skip').slice(-2)).toEqual(['mine', 'bulk']);
+});
+
+test('orders by priority and then arrival, up to the largest arrival', () => {
+  expect(orderAfter('')).toEqual(['urgent', 'mine', 'early', 'late', 'bulk']);
+  expect(orderAfter(`1.tier-1.counter-${MAX_COUNTER}`)).toEqual(['urgent', 'mine', 'early', 'late', 'bulk']);
+  expect(orderAfter('1.tier-2.counter-6')).toEqual(['urgent', 'mine', 'early', 'late', 'bulk']);
+  expect(orderAfter('1.tier-2.counter-8')).toEqual(['urgent', 'early', 'mine', 'late', 'bulk']);
+});
+
+test('flipping a bit changes the score by its value and is reversible', () => {
+  const { score } = frameAfter('').state;
+  for (let bit = 0; bit < 53; bit += 1) {
+    expect(Math.abs(frameAfter(`1.flip-${bit}`).state.score - score)).toBe(2 ** bit);
+    expect(frameAfter(`1.flip-${bit}.flip-${bit}`).state.score).toBe(score);
+  }
+});
+
+test('wraps the arrival to 0 without changing the priority', () => {
+  expect(frameAfter(`1.counter-${MAX_COUNTER}.later`).state).toMatchObject({ tier: 2, counter: 0 });
+});
+
+test('the highest tier and the last arrival fill all 53 bits', () => {
+  expect(frameAfter('1.fill').state.score).toBe(2 ** 53 - 1);
+});
+
+test.each([
+  [3, 42],
+  [1, MAX_COUNTER],
+  [MAX_PRIORITY, MAX_COUNTER],
+])('bullmq’s own function gives tier %i, arrival %i the same score on the real server', async (tier, counter) => {
+  await real.call('SET', MAIL.pc, String(counter - 1));
+  const { score } = frameAfter(`1.tier-${tier}.counter-${counter}`).state;
+  expect(await runBullmqFunction(real, GET_PRIORITY_SCORE, MAIL.pc, tier)).toBe(score);
+});
+
+test('skipping ahead pauses on either side of the carry', () => {
+  const { moments } = new Replay(packBits, '1.skip').view();
+  const scores = moments.map(({ state }) => state.cramped.find(({ member }) => member === 'mine')?.score);
+  expect(scores).toEqual([2500, 2999, 3000]);
+});

@@ -1,0 +1,142 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { MAX_PRIORITY, SCORES_PER_TIER, unpackPrioritized } from '#engine/queue/scores.ts';
+import { addPrioritized } from '#engine/queue/steps/add.ts';
+import { scoredMembers, type ScoredMember } from '#engine/redis/index.ts';
+import { whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
+
+export interface PackBitsState {
+  readonly tier: number;
+  /** The arrival number, modulo 2³². */
+  readonly counter: number;
+  readonly score: number;
+  /** The same jobs, scored with the small multiplier. */
+  readonly cramped: readonly ScoredMember[];
+}
+
+export type PackBitsActions = {
+  flip: readonly [bit: number];
+  skip: readonly [];
+  later: readonly [];
+  tier: readonly [tier: number];
+  counter: readonly [counter: number];
+  fill: readonly [];
+};
+
+export const MAX_COUNTER = SCORES_PER_TIER - 1;
+export const SMALL_MULTIPLIER = 1000;
+/** Enough arrivals to land in the middle of the next priority. */
+export const SKIP = 1500;
+const SCRATCH_KEY = 'times-1000';
+const COUNTER_BITS = 32;
+const TIER_BITS = 21;
+/** The reader's job. */
+export const MINE = 'mine';
+const START = { tier: 2, counter: 5 };
+const OTHERS = [
+  { id: 'urgent', tier: 1, counter: 6 },
+  { id: 'early', tier: 2, counter: 7 },
+  { id: 'late', tier: 2, counter: 9 },
+  { id: 'bulk', tier: 3, counter: 4 },
+];
+
+/** Adds the reader's job as `addPrioritizedJob-9` would if INCR returned `counter`. */
+function pack(context: ActionContext<unknown>, tier: number, counter: number): Result<PackBitsState> {
+  context.prepare('SET', MAIL.pc, counter - 1);
+  addPrioritized(context.send, MAIL, { id: MINE, tier });
+  return compare(context);
+}
+
+/** Has Redis order the same jobs with the small multiplier, leaving no key behind. */
+function compare({ prepare }: ActionContext<unknown>): Result<PackBitsState> {
+  const score = Number(prepare('ZSCORE', MAIL.prioritized, MINE));
+  const { tier, arrival: counter } = unpackPrioritized(score);
+  for (const job of [...OTHERS, { id: MINE, tier, counter }]) {
+    prepare('ZADD', SCRATCH_KEY, job.tier * SMALL_MULTIPLIER + job.counter, job.id);
+  }
+  const cramped = scoredMembers(prepare('ZRANGE', SCRATCH_KEY, 0, -1, 'WITHSCORES'));
+  prepare('DEL', SCRATCH_KEY);
+  const state = { tier, counter, score, cramped };
+  return { state, sentence: explain(state) };
+}
+
+function explain({ tier, counter, cramped }: PackBitsState): string {
+  const carry = Math.floor(counter / SMALL_MULTIPLIER);
+  if (carry === 0) return `Arrival ${counter} fits under both multipliers, so \`mine\` keeps priority ${tier}.`;
+  const ahead = cramped[cramped.findIndex(({ member }) => member === MINE) - 1]?.member;
+  const overtaker = OTHERS.find((job) => job.id === ahead && job.tier > tier);
+  return overtaker
+    ? `With × ${SMALL_MULTIPLIER}, \`mine\` now runs after \`${overtaker.id}\`, a priority ${overtaker.tier} job. With × 2³², it keeps priority ${tier}.`
+    : `With × ${SMALL_MULTIPLIER}, arrival ${counter} carries into the priority and turns ${tier} into ${tier + carry}.`;
+}
+
+/** Counts up by `SKIP`, pausing on either side of the next carry. */
+function skip(context: ActionContext<PackBitsState>): Result<PackBitsState> {
+  const { tier, counter } = context.state;
+  const carry = (Math.floor(counter / SMALL_MULTIPLIER) + 1) * SMALL_MULTIPLIER;
+  const halfway = carry - SMALL_MULTIPLIER / 2;
+  for (const stop of [halfway, carry - 1, carry].filter((value) => value > counter)) {
+    context.moment({ ...pack(context, tier, stop), ms: stop === carry ? 2600 : 1600 });
+  }
+  return pack(context, tier, counter + SKIP);
+}
+
+function flip(context: ActionContext<PackBitsState>, bit: number): Result<PackBitsState> {
+  context.send('ZADD', MAIL.prioritized, String(BigInt(context.state.score) ^ (1n << BigInt(bit))), MINE);
+  return compare(context);
+}
+
+/** Two numbers packed in one score, and taken out again. */
+export const packBits: Scenario<PackBitsState, PackBitsActions> = {
+  id: 'pack-bits',
+  watch: () => [MAIL.prioritized],
+  start(context) {
+    const { prepare } = context;
+    for (const { counter, ...job } of OTHERS) {
+      prepare('SET', MAIL.pc, counter - 1);
+      addPrioritized(prepare, MAIL, job);
+    }
+    return pack(context, START.tier, START.counter);
+  },
+  actions: {
+    skip: { params: [], run: skip },
+    // Only released links use `flip` and `later`.
+    flip: { params: [whole(0, COUNTER_BITS + TIER_BITS - 1)], run: flip },
+    later: {
+      params: [],
+      run(context) {
+        const { tier, counter } = context.state;
+        // Skip the numbers that the other jobs already have.
+        let next = counter + 1;
+        while (OTHERS.some((other) => other.counter === next)) next += 1;
+        return pack(context, tier, next);
+      },
+    },
+    tier: {
+      params: [whole(1, MAX_PRIORITY)],
+      continuous: true,
+      run: (context, tier) => pack(context, tier, context.state.counter),
+    },
+    counter: {
+      params: [whole(1, MAX_COUNTER)],
+      continuous: true,
+      run: (context, counter) => pack(context, context.state.tier, counter),
+    },
+    fill: {
+      params: [],
+      run: (context) => pack(context, MAX_PRIORITY, MAX_COUNTER),
+    },
+  },
+  goals: [
+    {
+      name: 'collide',
+      text: 'Use Options to tie `mine` with `bulk`, which scores 3004.',
+      isReached: ({ state: { tier, counter } }) =>
+        OTHERS.some((job) => job.tier !== tier && (job.tier - tier) * SMALL_MULTIPLIER === counter - job.counter),
+    },
+    {
+      name: 'urgent-last',
+      text: 'Give `mine` priority 1 in Options, and make it run last.',
+      isReached: ({ state }) => state.tier === 1 && state.cramped.at(-1)?.member === MINE,
+    },
+  ],
+};

@@ -1,0 +1,121 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { countDue, promote, promoteAll } from '#engine/queue/steps/promote.ts';
+import type { Send } from '#engine/redis/index.ts';
+import { oneOf, type KeyView, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
+import { DELAYED, destination, priorityText, RANKED, setUp, WAITING } from '../shared/scenarios/delayed-jobs.ts';
+import { hiding } from '../shared/scenarios/hiding.ts';
+import { OPENS } from '../shared/data/jobs.ts';
+import { code, count, list } from '#lib/words.ts';
+
+export interface PromoteState {
+  /** The jobs that were promoted by name, in order. */
+  readonly promoted: readonly string[];
+  /** The job that this step failed to promote. */
+  readonly refused: string | undefined;
+  /** The jobs that this step moved. */
+  readonly moved: readonly string[];
+  /** Mid-script: the job that has been removed, and whether its priority has been read. */
+  readonly held?: { readonly id: string; readonly isRouted: boolean };
+}
+
+export type PromoteActions = {
+  promote: readonly [id: string];
+  all: readonly [];
+  again: readonly [];
+};
+
+/** Includes two jobs that are not delayed. */
+const IDS = [...DELAYED.map(({ id }) => id), WAITING, RANKED.id];
+
+/** Sends the script's commands, and records a moment when it has removed the job and when it has read its priority. */
+function recording(context: ActionContext<PromoteState>, id: string): Send {
+  const send = hiding(context, 'HSET');
+  const record = (isRouted: boolean, sentence: string): void =>
+    context.moment({
+      state: { ...context.state, refused: undefined, moved: [], held: { id, isRouted } },
+      sentence,
+      ms: 1_800,
+    });
+  return (...words) => {
+    const reply = send(...words);
+    if (words[0] === 'ZREM' && reply === 1) record(false, `The script removes ${code(id)} by name, before it is due.`);
+    if (words[0] === 'HGET') {
+      const tier = Number(reply);
+      record(true, `It has ${priorityText(tier)}, so it goes to ${destination({ tier })}.`);
+    }
+    return reply;
+  };
+}
+
+function promoteByName(context: ActionContext<PromoteState>, id: string): Result<PromoteState> {
+  const { state, prepare } = context;
+  const promoted = promote(recording(context, id), MAIL, id);
+  if (!promoted) {
+    return {
+      state: { ...state, refused: id, moved: [] },
+      sentence: `${code(id)} is not in the delayed set, so nothing moves and the script returns −3.`,
+    };
+  }
+  const ready = [
+    ...(prepare('LRANGE', MAIL.wait, 0, -1) as string[]).toReversed(),
+    ...(prepare('ZRANGE', MAIL.prioritized, 0, -1) as string[]),
+  ];
+  const ahead = ready.slice(0, ready.indexOf(id));
+  return {
+    state: { promoted: [...state.promoted, id], refused: undefined, moved: [id] },
+    sentence: `${code(id)} skips its delay, but it still waits behind ${list(ahead.map(code))}.`,
+  };
+}
+
+function promoteEvery({ state, send }: ActionContext<PromoteState>): Result<PromoteState> {
+  const jobs = promoteAll(send, MAIL);
+  return {
+    state: { ...state, refused: undefined, moved: jobs },
+    sentence: `${code('queue.promoteJobs()')} moved ${count(jobs.length, 'job')} to the wait list, ignoring priorities.`,
+  };
+}
+
+/** Ready jobs in run order: the wait list, then the prioritized set. */
+export function runOrder(keys: KeyView): string[] {
+  return [...keys.list(MAIL.wait).toReversed(), ...keys.sortedSet(MAIL.prioritized).map(({ member }) => member)];
+}
+
+function begin(context: ActionContext<unknown>): Result<PromoteState> {
+  setUp(context);
+  const jobs = Number(context.send('ZCARD', MAIL.delayed));
+  const due = countDue(context.send, MAIL, OPENS);
+  return {
+    state: { promoted: [], refused: undefined, moved: [] },
+    sentence: `${count(jobs, 'job')} are delayed, and ${count(due, 'job')} are due yet.`,
+  };
+}
+
+/** Promotes a delayed job by name, regardless of its due time. */
+export const promoteOne: Scenario<PromoteState, PromoteActions> = {
+  id: 'promote-one',
+  watch: () => [MAIL.delayed, MAIL.wait, MAIL.prioritized, MAIL.pc],
+  start: begin,
+  actions: {
+    promote: { params: [oneOf(IDS)], run: promoteByName },
+    all: { params: [], run: promoteEvery },
+    again: { params: [], run: begin },
+  },
+  goals: [
+    {
+      name: 'twice',
+      text: 'Try to promote the same job twice.',
+      isReached: ({ state: { promoted, refused } }) => refused !== undefined && promoted.includes(refused),
+      needsReset: ({ state, keys }) =>
+        !state.promoted.includes('alert') && !keys.sortedSet(MAIL.delayed).some(({ member }) => member === 'alert'),
+    },
+    {
+      name: 'tier-2-first',
+      text: 'Use Options to get `report` ahead of `alert`.',
+      needsReset: ({ keys }) => keys.sortedSet(MAIL.prioritized).some(({ member }) => member === 'report'),
+      isReached({ keys }) {
+        const ready = runOrder(keys);
+        return ready.includes('alert') && ready.includes('report') && ready.indexOf('report') < ready.indexOf('alert');
+      },
+    },
+  ],
+};

@@ -1,0 +1,199 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { delayedScore, dueBound, millisecondBand } from '#engine/queue/scores.ts';
+import type { Send } from '#engine/redis/index.ts';
+import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
+import { addDelayed, enqueue } from '#engine/queue/steps/add.ts';
+import { countDue, MAX_PROMOTED, readDelayed } from '#engine/queue/steps/promote.ts';
+import { OPENS } from '../shared/data/jobs.ts';
+import { code, count, list } from '#lib/words.ts';
+
+/** Seven jobs around the current millisecond, or a ten-minute backlog. */
+export type Size = 'few' | 'many';
+
+/** The highest score a sweep takes: the last one of the current millisecond, or, by mistake, its first. */
+export type Bound = 'last' | 'first';
+
+export interface SweepState {
+  readonly size: Size;
+  /** The worker’s clock, in Unix ms. */
+  readonly now: number;
+  readonly bound: Bound;
+  readonly limit: number;
+  /** The running total of moved jobs after each sweep. */
+  readonly sweptTotals: readonly number[];
+  /** The jobs that the next sweep would move. */
+  readonly batch: readonly string[];
+  /** Jobs that are due but score above the bound. */
+  readonly missed: readonly string[];
+  /** Set during a sweep, with the jobs that it has removed but not yet pushed. */
+  readonly running?: { readonly held: readonly string[] };
+}
+
+export type SweepActions = {
+  sweep: readonly [];
+  limit: readonly [limit: number];
+  now: readonly [ms: number];
+  bound: readonly [Bound];
+  backlog: readonly [Size];
+};
+
+/** 2024-01-30 21:10:00 UTC. */
+export const NOW = OPENS + 600_000;
+
+/** In the order in which they were added. Three are due in one millisecond, the last one in the next. */
+const FEW = [
+  { id: 'mail', due: NOW - 5 },
+  { id: 'report', due: NOW - 5 },
+  { id: 'bill', due: NOW - 3 },
+  { id: 'digest', due: NOW },
+  { id: 'survey', due: NOW },
+  { id: 'refund', due: NOW },
+  { id: 'audit', due: NOW + 1 },
+];
+
+/** Spreads 2500 jobs over ten minutes. */
+const MS_BETWEEN = 240;
+const MANY = Array.from({ length: 2_500 }, (_, index) => ({ id: `j${index + 1}`, due: OPENS + MS_BETWEEN * index }));
+
+/** The limit that each backlog starts with. */
+const FIRST_LIMIT: Readonly<Record<Size, number>> = { few: 3, many: MAX_PROMOTED };
+
+/** How far the reader may set the clock, in Unix ms. */
+const LAST_MS = NOW + 3;
+
+/** A large batch is shown in this many parts. */
+const MAX_PUSH_MOMENTS = 7;
+/** How long a sweep's pushes take to play, at most, in ms. */
+const PUSH_MS = { each: 900, total: 3_600 };
+
+/** The score up to which a sweep reads. @param now in Unix ms */
+export function boundScore(bound: Bound, now: number): number {
+  return bound === 'last' ? dueBound(now) : millisecondBand(now).min;
+}
+
+/** Builds a backlog, with no sweep yet. */
+function fill(context: ActionContext<unknown>, size: Size, bound: Bound): Result<SweepState> {
+  const { prepare } = context;
+  prepare('DEL', MAIL.delayed, MAIL.wait);
+  if (size === 'few') for (const job of FEW) addDelayed(prepare, MAIL, job);
+  else prepare('ZADD', MAIL.delayed, ...MANY.flatMap(({ id, due }) => [delayedScore(due, undefined), id]));
+  return look(context, { size, now: NOW, bound, limit: FIRST_LIMIT[size], sweptTotals: [] });
+}
+
+type Reach = Pick<SweepState, 'now' | 'bound' | 'limit'>;
+
+/** The jobs that one sweep takes. */
+function range(run: Send, { now, bound, limit }: Reach): string[] {
+  return readDelayed(run, MAIL, boundScore(bound, now), limit);
+}
+
+/** Previews the next sweep. */
+function look({ send }: ActionContext<unknown>, wanted: Omit<SweepState, 'batch' | 'missed'>): Result<SweepState> {
+  const batch = range(send, wanted);
+  const unread = [`(${boundScore('first', wanted.now)}`, boundScore('last', wanted.now)];
+  const missed = wanted.bound === 'last' ? [] : (send('ZRANGEBYSCORE', MAIL.delayed, ...unread) as string[]);
+  const named = `With LIMIT ${wanted.limit}, the next sweep will move ${count(batch.length, 'job')}.`;
+  const late = missed.length === 0 ? '' : ` Its bound misses ${list(missed.map(code))}.`;
+  return { state: { ...wanted, batch, missed }, sentence: named + late, time: wanted.sweptTotals.at(-1) ?? 0 };
+}
+
+/** Sweeps with the reader’s bound and limit. These jobs have no priority or hash. */
+function sweep({ send, prepare, moment, state }: ActionContext<SweepState>): Result<SweepState> {
+  const number = state.sweptTotals.length + 1;
+  const jobs = range(send, state);
+  // Time is measured in jobs moved.
+  const start = state.sweptTotals.at(-1) ?? 0;
+  const holding = (held: readonly string[]): SweepState => ({ ...state, running: { held } });
+  if (jobs.length > 0) {
+    moment({
+      state: holding([]),
+      sentence: `The sweep reads ${count(jobs.length, 'due job')}, starting with the earliest.`,
+      time: start,
+      ms: 1_200,
+    });
+    send('ZREM', MAIL.delayed, ...jobs);
+    moment({
+      state: holding(jobs),
+      sentence: 'It removes the whole batch. Redis serves no other client until the sweep ends.',
+      time: start + 0.5,
+      ms: 1_600,
+    });
+    const stride = Math.ceil(jobs.length / MAX_PUSH_MOMENTS);
+    for (const [index, id] of jobs.entries()) {
+      enqueue(send, MAIL, { id, tier: 0 });
+      const pushed = index + 1;
+      if (pushed % stride > 0 || pushed === jobs.length) continue;
+      moment({
+        state: holding(jobs.slice(pushed)),
+        sentence: 'It pushes each job onto the wait list, while more clients queue up.',
+        time: start + pushed + 0.5,
+        ms: Math.min(PUSH_MS.each, (PUSH_MS.total * stride) / jobs.length),
+      });
+    }
+  }
+  const left = countDue(prepare, MAIL, state.now);
+  return {
+    state: {
+      ...state,
+      sweptTotals: [...state.sweptTotals, start + jobs.length],
+      batch: range(prepare, state),
+    },
+    time: start + jobs.length,
+    sentence:
+      jobs.length > 0
+        ? `Sweep ${number} moved ${count(jobs.length, 'job')} and left ${count(left, 'due job')} behind. Now the other clients get their turn.`
+        : `Sweep ${number} found nothing${left > 0 ? `, because its bound misses ${count(left, 'due job')}` : ' to move'}.`,
+  };
+}
+
+/** A backlog of due jobs, drained by sweep after sweep. */
+export const promotionSweep: Scenario<SweepState, SweepActions> = {
+  id: 'promotion-sweep',
+  watch: () => [MAIL.delayed, MAIL.wait],
+  now: ({ now }) => now,
+  start(context) {
+    const { state } = fill(context, 'few', 'last');
+    return {
+      state,
+      sentence: `${count(countDue(context.prepare, MAIL, NOW), 'job')} are due. LIMIT caps each sweep, because sweeps block Redis.`,
+    };
+  },
+  actions: {
+    sweep: { params: [], run: sweep },
+    limit: {
+      params: [whole(1, MAX_PROMOTED)],
+      continuous: true,
+      run: (context, limit) => look(context, { ...context.state, limit }),
+    },
+    now: {
+      params: [whole(OPENS, LAST_MS)],
+      continuous: true,
+      run: (context, now) => look(context, { ...context.state, now }),
+    },
+    bound: {
+      params: [oneOf({ last: '(now + 1) × 4096 − 1', first: 'now × 4096' })],
+      run: (context, bound) => look(context, { ...context.state, bound }),
+    },
+    backlog: {
+      params: [oneOf({ few: 'seven jobs', many: '2500 jobs' })],
+      run: (context, size) => fill(context, size, context.state.bound),
+    },
+  },
+  goals: [
+    {
+      name: 'drained',
+      text: 'Drain the 2500 jobs in three sweeps.',
+      isReached: ({ state, keys }) =>
+        state.size === 'many' && state.sweptTotals.length === 3 && keys.sortedSet(MAIL.delayed).length === 0,
+    },
+    {
+      name: 'missed',
+      text: 'Use Options to make sweeps miss due jobs. Sweep the rest.',
+      isReached: ({ state: { bound, sweptTotals, batch, missed }, keys }) =>
+        bound === 'first' &&
+        sweptTotals.length > 0 &&
+        batch.length === 0 &&
+        keys.sortedSet(MAIL.delayed).some(({ member }) => missed.includes(member)),
+    },
+  ],
+};

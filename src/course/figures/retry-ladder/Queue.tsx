@@ -1,0 +1,70 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { grid, Job, KeyList, Lane, type Tone } from '#ui/drawing/index.ts';
+import type { DrawingProps } from '#ui/figure/index.ts';
+import { Fragment, type ReactNode } from 'react';
+import { ModeRow } from '../shared/drawings/ModeRow.tsx';
+import { UNLUCKY } from './attempts.ts';
+import type { RetryActions, RetryState } from './scenario.ts';
+
+type Props = DrawingProps<RetryState, RetryActions> & { readonly top: number };
+
+const CHOICES = { none: 'No backoff', fixed: 'Fixed', exponential: 'Exponential' };
+
+/** Where each job is under the selected backoff. While the backoffs are compared, the keys are only listed. */
+export function Queue({ frame: { keys, state }, act, width, height, isNarrow, top }: Props): ReactNode {
+  const lanes: readonly { label: string; key: string; tone: Tone }[] = [
+    { label: 'Waiting', key: state.tier === 0 ? MAIL.wait : MAIL.prioritized, tone: 'muted' },
+    { label: 'Active', key: MAIL.active, tone: 'ink' },
+    { label: 'Delayed', key: MAIL.delayed, tone: 'due' },
+    keys.sortedSet(MAIL.completed).length > 0
+      ? { label: 'Sent', key: MAIL.completed, tone: 'success' }
+      : { label: 'Failed', key: MAIL.failed, tone: 'lost' },
+  ];
+  const isDrawn = !state.made;
+  const laneTop = top + 52;
+  const gap = isNarrow ? 3 : 6;
+  const cell = grid({ x: 0, y: laneTop, width, height: height - laneTop }, { columns: lanes.length, gap });
+  return (
+    <>
+      {isDrawn && (
+        <ModeRow
+          area={{ x: 0, y: top, width }}
+          label="Backoff"
+          options={CHOICES}
+          value={state.backoff}
+          onChange={(name) => act('backoff', name)}
+        />
+      )}
+      {lanes.map(({ label, key, tone }, lane) => {
+        const box = cell(lane);
+        const isList = key === MAIL.wait || key === MAIL.active;
+        const members = isList ? keys.list(key).map((member) => ({ member })) : keys.sortedSet(key);
+        const position = (index: number): number => (isList ? members.length - 1 - index : index);
+        const draw = ({ member }: { readonly member: string }, index: number): ReactNode => (
+          <Job
+            name={member}
+            x={box.x + gap}
+            y={box.y + 30 + 32 * position(index)}
+            width={box.width - 2 * gap}
+            tone={member === UNLUCKY ? tone : 'muted'}
+            look={member === UNLUCKY ? 'filled' : undefined}
+          />
+        );
+        return (
+          <Fragment key={label}>
+            {isDrawn && <Lane {...box} label={label} tone={tone} />}
+            <KeyList
+              name={key}
+              members={members}
+              marks={(_, index) => ({
+                claimed: key === MAIL.active,
+                head: label === 'Waiting' && position(index) === 0,
+              })}
+              {...(isDrawn && { children: draw })}
+            />
+          </Fragment>
+        );
+      })}
+    </>
+  );
+}

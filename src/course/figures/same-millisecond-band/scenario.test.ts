@@ -1,0 +1,112 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { GET_DELAYED_SCORE, runBullmqFunction } from '#engine/queue/testing/bullmq-function.ts';
+import { Replay } from '#engine/replay/index.ts';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
+import { occupiedRuns, pileOf, slotsAtTop } from './slots.ts';
+import { BAND, DUE, slotOf, sameMillisecondBand } from './scenario.ts';
+
+const frameAfter = (link: string) => new Replay(sameMillisecondBand, link).view().frame;
+const membersAfter = (link: string) => frameAfter(link).keys.sortedSet(MAIL.delayed);
+const assignmentsAfter = (link: string) => membersAfter(link).map(({ member, score }) => [member, slotOf(score)]);
+
+let real: RealRedis;
+beforeAll(async () => {
+  real = await RealRedis.start();
+});
+afterAll(() => real.stop());
+
+/** Adds a job on the real server with the score that bullmq's own function gives it. */
+async function addOnServer(member: string): Promise<void> {
+  const score = await runBullmqFunction(real, GET_DELAYED_SCORE, MAIL.delayed, DUE);
+  await real.call('ZADD', MAIL.delayed, String(score), member);
+}
+
+test('describes an empty and a full millisecond', () => {
+  const empty = '1.remove-report.remove-invoice.remove-survey.remove-backup';
+  expect(frameAfter(`${empty}.add`).sentence).toBe(
+    '`welcome` gets tie-breaker 0, because no other job has this due time.',
+  );
+  expect(frameAfter('1.fill.add.remove-report').sentence).toContain('The last tie-breaker is still taken');
+});
+
+test('skips the hole left by a removed job', async () => {
+  expect(assignmentsAfter('1.remove-survey.add')).toEqual([
+    ['report', 0],
+    ['invoice', 1],
+    ['backup', 3],
+    ['welcome', 4],
+  ]);
+  // Removing the highest job frees its slot for reuse.
+  expect(assignmentsAfter('1.remove-backup.add').at(-1)).toEqual(['welcome', 3]);
+
+  for (const id of ['report', 'invoice', 'survey', 'backup']) await addOnServer(id);
+  await real.call('ZREM', MAIL.delayed, 'survey');
+  await addOnServer('welcome');
+  const scores = (await real.call('ZRANGE', MAIL.delayed, '0', '-1', 'WITHSCORES')) as string[];
+  expect(scores).toEqual(membersAfter('1.remove-survey.add').flatMap(({ member, score }) => [member, String(score)]));
+});
+
+test('the 4096th job takes the last slot; from the 4097th on they tie, and bytes decide', async () => {
+  const filled = membersAfter('1.fill');
+  expect(filled.length).toBe(4095);
+  expect(frameAfter('1.fill').sentence).toBe(
+    'This millisecond has 4095 jobs, and only the last tie-breaker is available.',
+  );
+  expect(assignmentsAfter('1.fill.add').at(-1)).toEqual(['welcome', 4095]);
+  expect(assignmentsAfter('1.fill.add.add.add').slice(-4)).toEqual([
+    ['j-4094', 4094],
+    ['digest', 4095],
+    ['refund', 4095],
+    ['welcome', 4095],
+  ]);
+  expect(frameAfter('1.fill.add.add').sentence).toContain('It ties with 1 job');
+
+  await real.call('DEL', MAIL.delayed);
+  await real.call('ZADD', MAIL.delayed, ...filled.flatMap(({ member, score }) => [String(score), member]));
+  for (const id of ['welcome', 'refund', 'digest']) await addOnServer(id);
+  expect(await real.call('ZRANGE', MAIL.delayed, '-4', '-1')).toEqual(['j-4094', 'digest', 'refund', 'welcome']);
+  expect(await real.call('ZCOUNT', MAIL.delayed, String(BAND.max), String(BAND.max))).toBe(3);
+});
+
+test('finds the highest slots, the holes and the occupied ranges', () => {
+  const slotsAfter = (link: string) =>
+    slotsAtTop(membersAfter(link), 7).map(({ slot, members, isHole }) =>
+      isHole ? 'hole' : `${slot}: ${members.length}`,
+    );
+  expect(slotsAfter('1.remove-survey.remove-report.add')).toEqual([
+    'hole',
+    '1: 1',
+    'hole',
+    '3: 1',
+    '4: 1',
+    '5: 0',
+    '6: 0',
+  ]);
+  expect(slotsAfter('1.fill').at(-1)).toBe('4095: 0');
+  expect(slotsAfter('1.fill.add.add').at(-1)).toBe('4095: 2');
+  expect(slotsAfter('1.remove-report.remove-invoice.remove-survey.remove-backup')[0]).toBe('0: 0');
+  expect(occupiedRuns(membersAfter('1.remove-survey'))).toEqual([
+    { first: 0, last: 1 },
+    { first: 3, last: 3 },
+  ]);
+  expect(occupiedRuns(membersAfter('1.fill.add.add'))).toEqual([{ first: 0, last: 4095 }]);
+});
+
+test('a pile of ties always includes the newest job', () => {
+  const ties = membersAfter(`1.fill${'.add'.repeat(5)}`).filter(({ score }) => score === BAND.max);
+  expect(pileOf(ties, 'resize', 3).map(({ member }) => member)).toEqual(['audit', 'digest', 'resize']);
+});
+
+test('a slot counts as skipped only when a job is added above it', () => {
+  const links = ['1.remove-survey.add', '1.add.remove-survey', '1.remove-backup.add', '1.fill.add.add'];
+  expect(links.map((link) => frameAfter(link).state.hasSkipped)).toEqual([true, false, false, false]);
+});
+
+test.each(['1', '1.add', '1.remove-report', '1.fill', '1.fill.add.add'])(
+  '%s uses the lesson’s term, tie-breaker',
+  (link) => {
+    expect(frameAfter(link).sentence).toMatch(/tie-breaker/);
+    expect(frameAfter(link).sentence).not.toMatch(/slot/);
+  },
+);

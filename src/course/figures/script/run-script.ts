@@ -1,0 +1,88 @@
+import { Queue } from '#engine/queue/queue.ts';
+import type { Scripts } from '#engine/queue/scripts.ts';
+import { Scripting, type Trace } from '#engine/lua/index.ts';
+import { Budget, Redis, type Reply } from '#engine/redis/index.ts';
+import { nextAtMinute } from '../shared/data/hours.ts';
+import { OPENS } from '../shared/data/jobs.ts';
+import type { Walkthrough, QueueSetup, Values } from './walkthrough.ts';
+
+export interface ScriptRun {
+  /** The commands that set up the queue. */
+  readonly before: readonly (readonly string[])[];
+  readonly trace: Trace;
+}
+
+/** When every setup begins, in Unix ms. */
+export const NOW = OPENS;
+
+/** Logs every command, with a script’s own commands in place of its EVAL. */
+class RecordingRedis extends Redis {
+  readonly log: (readonly string[])[] = [];
+
+  override call(...words: string[]): Reply {
+    if (words[0] !== 'EVAL') this.log.push(words);
+    return super.call(...words);
+  }
+}
+
+/** Runs a walkthrough on a fresh simulator and traces its script. */
+export function runScript(
+  walkthrough: Walkthrough,
+  scripts: Scripts,
+  values: Values,
+  budget = new Budget(),
+): ScriptRun {
+  const scripting = new Scripting();
+  let now = NOW;
+  const redis = new RecordingRedis({ now: () => now, commands: scripting.commands, budget });
+  const queueAhead = (ms: number): Queue =>
+    new Queue(redis, 'mail', { scripts, now: () => now + ms, nextSlot: nextFullHour });
+  const setup: QueueSetup = {
+    queue: queueAhead(0),
+    queueAhead,
+    scripts,
+    call: (...words) => void redis.call(...words),
+    pass(ms) {
+      const keys = [...redis.db.keys()];
+      now += ms;
+      // The figure’s clock stands still, so expiry is replayed as a DEL.
+      for (const key of keys) if (redis.db.get(key) === undefined) redis.log.push(['DEL', key]);
+    },
+  };
+  walkthrough.setUp(setup, values);
+  const before = [...redis.log];
+  const begun = performance.now();
+  const { result: thrown, traces } = scripting.record(() => thrownBy(() => walkthrough.run(setup, values)));
+  // Read by bench/trace.ts.
+  performance.measure(`${walkthrough.file}, traced`, { start: begun });
+  const [trace] = traces;
+  // A script’s own errors are already in the trace, as its reply.
+  if (!trace) throw thrown ?? new Error('the walkthrough ran no script');
+  return { before, trace };
+}
+
+/** How many commands the script has sent at a position. */
+export function sentBefore({ trace }: ScriptRun, position: number): number {
+  return trace.steps[position]?.sent ?? trace.commands.length;
+}
+
+/** The first position after the command with this index, or else the end. */
+export function positionAfter({ trace: { steps } }: ScriptRun, command: number): number {
+  const position = steps.findIndex(({ sent }) => sent > command);
+  return position === -1 ? steps.length : position;
+}
+
+/** Handles the only pattern in use, to avoid loading cron-parser. */
+function nextFullHour(pattern: string, after: number): number {
+  if (pattern !== '0 * * * *') throw new Error(`Walkthroughs do not support the pattern ${pattern}`);
+  return nextAtMinute(0, after);
+}
+
+function thrownBy(action: () => void): unknown {
+  try {
+    action();
+    return undefined;
+  } catch (error) {
+    return error;
+  }
+}

@@ -1,0 +1,108 @@
+import { loadScripts } from '#engine/queue/scripts.ts';
+import { toText } from '#engine/redis/index.ts';
+import type { CSSProperties, ReactNode } from 'react';
+import { Button, NumberField, Switch } from '#ui/controls/index.ts';
+import { defineFigure, type FigureComponent, type PartProps } from '#ui/figure/index.ts';
+import { code } from '#lib/words.ts';
+import { Debugger } from './Debugger.tsx';
+import { positionAfter, sentBefore } from './run-script.ts';
+import { scriptScenario, type ScriptActions, type ScriptState } from './scenario.ts';
+import { loadLineRuns } from './script-files.ts';
+import './script.css';
+import { sourceLines } from './source-lines.ts';
+import { openingStop } from './tour/build-tour.ts';
+import { stageHeight, Tour } from './tour/Tour.tsx';
+import { loadWalkthrough, type WalkthroughName } from './walkthroughs/index.ts';
+
+type Props = PartProps<ScriptState, ScriptActions>;
+
+/** Loads a walkthrough and its scripts, and creates the figure. */
+export async function scriptFigure(name: WalkthroughName): Promise<FigureComponent> {
+  const walkthrough = await loadWalkthrough(name);
+  const { title, file, fields } = walkthrough;
+  const [scripts, runs] = await Promise.all([loadScripts(...walkthrough.scripts), loadLineRuns(file)]);
+  const lines = sourceLines(toText(scripts[walkthrough.scripts[0]!]!.content), runs);
+  const { wide, narrow } = stageHeight(walkthrough);
+
+  function Panel({ frame, act }: Props): ReactNode {
+    const { run, stops, stop } = frame.state;
+    return (
+      <div className="script-panel" style={{ '--wide': `${wide}px`, '--narrow': `${narrow}px` } as CSSProperties}>
+        {stop === undefined ? (
+          <Debugger {...{ walkthrough, lines, frame, act }} />
+        ) : (
+          <Tour
+            {...{ walkthrough, lines, stops }}
+            current={stop}
+            stop={stops[stop] ?? openingStop(run, frame.keys)}
+            keys={frame.keys}
+            onSelect={(index) => act('stop', index)}
+          />
+        )}
+      </div>
+    );
+  }
+
+  function Options({ frame, act }: Props): ReactNode {
+    const { values, stop } = frame.state;
+    return Object.entries(fields).map(([field, { label, min, max }]) => (
+      <NumberField
+        key={field}
+        label={label}
+        min={min}
+        max={max}
+        value={values[field] ?? 0}
+        onChange={(value) => act(stop === undefined ? 'job' : 'rerun', ...Object.values({ ...values, [field]: value }))}
+      />
+    ));
+  }
+
+  return defineFigure(scriptScenario(walkthrough, scripts, lines), {
+    title,
+    description: `A guided tour of BullMQ’s ${code(file)}. Each stop shows a few lines of the script and the keys they use.`,
+    prompt: 'Press Next to follow the script.',
+    isIntroducing: ({ state: { stop, stops } }) => stop !== undefined && stop < stops.length - 1,
+    embed: `script/${name}`,
+    Panel,
+    Actions,
+    Options,
+  });
+}
+
+function Actions({ frame, act }: Props): ReactNode {
+  const { run, position, stops, stop } = frame.state;
+  const end = run.trace.steps.length;
+  const isDebugging = stop === undefined;
+  const latestStop = Math.max(
+    stops.findLastIndex((passed) => passed.position <= position),
+    0,
+  );
+  return (
+    <>
+      {(isDebugging ? position === end : stop === stops.length - 1) ? (
+        <Button main aria-label="Start again" onClick={() => act(isDebugging ? 'to' : 'stop', 0)}>
+          Again
+        </Button>
+      ) : (
+        <Button
+          main
+          aria-label={isDebugging ? 'Next command' : 'Next stop'}
+          onClick={() =>
+            isDebugging ? act('to', positionAfter(run, sentBefore(run, position))) : act('stop', stop + 1)
+          }
+        >
+          Next
+        </Button>
+      )}
+      <Button
+        disabled={position === end}
+        onClick={() => (isDebugging ? act('to', end) : act('stop', stops.length - 1))}
+      >
+        Finish
+      </Button>
+      <Switch checked={isDebugging} onChange={(isOn) => (isOn ? act('to', position) : act('stop', latestStop))}>
+        Debugger
+      </Switch>
+    </>
+  );
+}

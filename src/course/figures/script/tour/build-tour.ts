@@ -1,0 +1,134 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { ErrorReply, Redis } from '#engine/redis/index.ts';
+import { KeyView } from '#engine/replay/key-view.ts';
+import { positionAfter, type ScriptRun } from '../run-script.ts';
+import type { SourceLine } from '../source-lines.ts';
+import { keyOf, watchedKeys, type Walkthrough } from '../walkthrough.ts';
+import type { StopDefinition } from './stop.ts';
+
+export const OPENING_TEXT = 'These are the keys that the script will find.';
+const JOB_KEYS = [MAIL.delayed, MAIL.wait, MAIL.prioritized, MAIL.active];
+
+interface Anchor {
+  /** How many steps of the trace have run. */
+  readonly position: number;
+  /** The source line to highlight. */
+  readonly line: number;
+  /** The index of the latest command. */
+  readonly command: number;
+}
+
+export interface Stop extends Anchor {
+  readonly title: string;
+  readonly text: string;
+  /** The keys that the highlighted line uses. */
+  readonly touched: readonly string[];
+  /** Its last argument and its reply, to highlight the members that they name. */
+  readonly mentioned: readonly string[];
+  /** The watched keys before the highlighted line. */
+  readonly before: KeyView;
+  /** The jobs that the script has removed from one key and not yet added to another. */
+  readonly held: readonly string[];
+  readonly hasFailed: boolean;
+  /** The watched keys before the script. */
+  readonly start: KeyView;
+  /** The highest score that is due, if the highlighted line looks for due jobs. */
+  readonly dueBound?: number | undefined;
+  /** How long the lock lasts, if the highlighted line takes one. */
+  readonly lockMs?: number | undefined;
+}
+
+/** The stop index of the queue before the script runs. */
+export const BEFORE_START = -1;
+
+/** What the tour shows before its first stop: the first line to run, and the untouched keys. */
+export function openingStop({ trace }: ScriptRun, keys: KeyView): Stop {
+  return {
+    position: 0,
+    line: trace.steps[0]!.line,
+    command: -1,
+    title: 'Before the script runs',
+    text: OPENING_TEXT,
+    touched: [],
+    mentioned: [],
+    before: keys,
+    start: keys,
+    held: [],
+    hasFailed: false,
+  };
+}
+
+/** Resolves a walkthrough's stops against one run. The last stop also runs the rest of the script. */
+export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: readonly SourceLine[]): readonly Stop[] {
+  const { steps, commands } = run.trace;
+  const watched = watchedKeys(walkthrough);
+  const snapshots = snapshotsOf(run, watched);
+
+  function locate({ at }: StopDefinition): Anchor | undefined {
+    const command = commands.findIndex(({ words, line }) =>
+      'line' in at
+        ? lines[line - 1]!.text.includes(at.line)
+        : words[0] === at.command && words[1] === keyOf(walkthrough, at.key),
+    );
+    if (commands[command]) return { position: positionAfter(run, command), line: commands[command].line, command };
+    const position = steps.findIndex(({ line }) => 'line' in at && lines[line - 1]!.text.includes(at.line));
+    const step = steps[position];
+    return step && { position, line: step.line, command: step.sent - 1 };
+  }
+
+  const stops = walkthrough.tour.stops
+    .flatMap((definition): Stop[] => {
+      const anchor = locate(definition);
+      if (!anchor) return [];
+      const { words = [], reply = null } = commands[anchor.command] ?? {};
+      const keys = snapshots[anchor.command + 1]!;
+      const local = (name: string): string =>
+        steps[anchor.position]?.locals.findLast((variable) => variable.name === name)?.value ?? '';
+      const isCommand = commands[anchor.command]?.line === anchor.line;
+      const [verb, target = ''] = isCommand ? words : [];
+      const isLock = verb === 'SET' && target.endsWith(':lock');
+      return [
+        {
+          ...anchor,
+          title: definition.title,
+          text: definition.explain({ args: words.slice(2), reply, keys, local }),
+          touched: isCommand ? watched.filter((key) => words.includes(key)) : [],
+          mentioned: words.slice(-1).concat(Array.isArray(reply) ? reply.map(String) : []),
+          before: isCommand ? snapshots[anchor.command]! : keys,
+          held: heldAt(snapshots, anchor.command + 1),
+          hasFailed: reply instanceof ErrorReply,
+          start: snapshots[0]!,
+          dueBound: verb === 'ZRANGEBYSCORE' && target === MAIL.delayed ? Number(words[3]) : undefined,
+          ...(isLock && {
+            lockMs: Number(words.at(-1)),
+            touched: [MAIL.active],
+            mentioned: target.split(':').slice(-2, -1),
+          }),
+        },
+      ];
+    })
+    .toSorted((a, b) => a.position - b.position);
+  return [...stops.slice(0, -1), { ...stops.at(-1)!, position: steps.length, held: [] }];
+}
+
+function jobsIn(keys: KeyView): string[] {
+  return JOB_KEYS.flatMap((key) => [...keys.list(key), ...keys.sortedSet(key).map(({ member }) => member)]);
+}
+
+/** The jobs that are in no key in one snapshot, but are both before and after it. */
+function heldAt(snapshots: readonly KeyView[], index: number): string[] {
+  const [present, final] = [snapshots[index]!, snapshots.at(-1)!].map((keys) => new Set(jobsIn(keys)));
+  return jobsIn(snapshots[0]!).filter((job) => !present!.has(job) && final!.has(job));
+}
+
+/** The keys before the script, and then after each of its commands. */
+export function snapshotsOf({ before, trace }: ScriptRun, keys: readonly string[]): readonly KeyView[] {
+  const redis = new Redis();
+  for (const words of before) redis.call(...words);
+  const snapshots = [new KeyView(redis, keys)];
+  for (const { words } of trace.commands) {
+    redis.call(...words);
+    snapshots.push(KeyView.of(redis, keys, snapshots.at(-1)));
+  }
+  return snapshots;
+}

@@ -1,0 +1,43 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import type { KeyView } from '#engine/replay/index.ts';
+import type { Tone } from '#ui/drawing/index.ts';
+import { decodeScore, labelJob, toCards, type Card } from '#ui/keys/cards.ts';
+import { clockTime } from '#lib/words.ts';
+import type { LaneName } from './stop.ts';
+
+const TIME_FIELDS = new Set(['timestamp', 'processedOn']);
+
+/** A key's contents, with the job that is served next first. */
+export function cardsOf(
+  keys: KeyView,
+  key: string,
+  lane: LaneName,
+  hashFields: readonly string[],
+  isNarrow: boolean,
+): readonly Card[] {
+  if (lane === 'pc') return [{ member: 'pc', name: keys.string(key) ?? '0', tone: 'arrival' }];
+  if (lane === 'hash') {
+    const fields = toCards({ type: 'hash', pairs: keys.hash(key) });
+    return hashFields
+      .flatMap((field) => fields.filter(({ name }) => name === field))
+      .map((card) => (TIME_FIELDS.has(card.name) ? { ...card, detail: clockTime(Number(card.detail)) } : card));
+  }
+  const meaning = lane === 'delayed' || lane === 'prioritized' ? lane : 'milliseconds';
+  const cards = [
+    ...toCards({ type: 'list', elements: keys.list(key) }, { isQueue: true }),
+    ...toCards({ type: 'zset', members: keys.sortedSet(key) }, { meaning }),
+  ];
+  return cards.map((card) => {
+    const { member, score, priority } = card;
+    if (score === undefined) return { ...card, ...labelJob(member) };
+    if (lane === 'marker') return { ...card, name: 'wake up', ...(score === 0 && { detail: 'now' }) };
+    if (priority === undefined) return { ...card, name: labelJob(member).name };
+    return isNarrow || priority > 99 ? { ...card, ...decodeScore(score, { meaning, priorityLabel: 'compact' }) } : card;
+  });
+}
+
+/** A job that began in `prioritized` keeps its priority's colour wherever the script moves it. */
+export function startingTone(start: KeyView, job: string): Tone | undefined {
+  const entry = start.sortedSet(MAIL.prioritized).find(({ member }) => member === job);
+  return entry && decodeScore(entry.score, { meaning: 'prioritized' }).tone;
+}

@@ -1,0 +1,101 @@
+import { loadScripts } from '#engine/queue/scripts.ts';
+import { toText } from '#engine/redis/index.ts';
+import { Replay } from '#engine/replay/index.ts';
+import { expect, test } from 'vitest';
+import { solutions } from '../contract.ts';
+import { scriptScenario } from '../scenario.ts';
+import { loadLineRuns } from '../script-files.ts';
+import { sourceLines } from '../source-lines.ts';
+import { keyOf, watchedKeys } from '../walkthrough.ts';
+import { loadWalkthrough, WALKTHROUGH_NAMES, type WalkthroughName } from '../walkthroughs/index.ts';
+import { excerpt } from './excerpt.ts';
+
+/** In ms. Some scheduler branches run only exactly on a slot. */
+const SLOT_TIMES = [60_000, 120_000];
+
+async function open(name: WalkthroughName, link = '') {
+  const walkthrough = await loadWalkthrough(name);
+  const scripts = await loadScripts(...walkthrough.scripts);
+  const lines = sourceLines(toText(scripts[walkthrough.scripts[0]!]!.content), await loadLineRuns(walkthrough.file));
+  const scenario = scriptScenario(walkthrough, scripts, lines);
+  return { walkthrough, lines, scenario, replay: new Replay(scenario, link) };
+}
+
+test.each(WALKTHROUGH_NAMES)('%s: every stop is reachable and fits, at any extreme of the inputs', async (name) => {
+  const { walkthrough, lines, replay } = await open(name);
+  const { lanes, stops } = walkthrough.tour;
+  expect(watchedKeys(walkthrough)).toEqual(expect.arrayContaining(lanes.map((lane) => keyOf(walkthrough, lane))));
+  let inputs: number[][] = [[]];
+  for (const { first, min, max } of Object.values(walkthrough.fields)) {
+    inputs = inputs.flatMap((others) =>
+      [...new Set([first, min, max, ...SLOT_TIMES.filter((ms) => min < ms && ms < max)])].map((value) =>
+        others.concat(value),
+      ),
+    );
+  }
+  const reached = new Set<string>();
+  for (const values of inputs) {
+    replay.reset();
+    replay.act('rerun', ...values);
+    await replay.settled();
+    expect(replay.view().problem).toBe('');
+    for (const { title, text, line } of replay.view().frame.state.stops) {
+      reached.add(title);
+      expect(text).not.toMatch(/undefined|NaN|null|``| {2}/);
+      expect(text.length, text).toBeLessThanOrEqual(125);
+      const shown = excerpt(lines, line, 30, 7);
+      const rows = shown.flatMap((source) => source.rows);
+      expect(rows.length).toBeLessThanOrEqual(7);
+      expect(rows.filter((row) => row.length > 30)).toEqual([]);
+      expect(rows.join('').replaceAll(/\s/g, '')).toContain(lines[line - 1]!.text.replaceAll(/\s/g, ''));
+    }
+  }
+  expect(stops.map(({ title }) => title).filter((title) => !reached.has(title))).toEqual([]);
+});
+
+test.each(WALKTHROUGH_NAMES)('%s: the challenge takes more than following the tour', async (name) => {
+  const { scenario, replay } = await open(name);
+  const { text, isReached } = scenario.goals![0]!;
+  for (const index of replay.view().frame.state.stops.keys()) {
+    replay.act('stop', index);
+    await replay.settled();
+    expect(isReached(replay.view().frame)).toBe(false);
+  }
+  await replay.open(`${solutions[name].replace('job', 'rerun')}.stop-99`);
+  expect(isReached(replay.view().frame)).toBe(!text.includes('debugger'));
+});
+
+test.each<[WalkthroughName, string, string]>([
+  ['addPrioritizedJob', '1.stop-3', 'priority 1 × 2³² + arrival 4, which puts it behind `welcome`'],
+  [
+    'addPrioritizedJob',
+    '1.rerun-4-1706648400000.stop-3',
+    'priority 4 × 2³² + arrival 4, which puts it behind `backup`',
+  ],
+  ['promote', '1.rerun-1-0', 'returns −3'],
+  ['updateJobScheduler', '1.stop-2', 'skips 21:01:00'],
+  ['updateJobScheduler', '1.rerun-0.stop-2', 'has not been missed'],
+  ['interval-as-text', '1.stop-1', '`60000` does not equal `"60000"`'],
+])('%s at %s explains what happened in that run', async (name, link, text) => {
+  expect((await open(name, link)).replay.view().frame.sentence).toContain(text);
+});
+
+test('Back moves by stop in the tour and by line in the debugger', async () => {
+  const { replay } = await open('moveToActive');
+  await replay.open('1.stop-1.stop-2');
+  await replay.back();
+  expect(replay.view()).toMatchObject({ position: 1, frame: { state: { stop: 1 } } });
+  replay.act('to', 20);
+  await replay.back();
+  expect(replay.view().frame.state).toMatchObject({ stop: undefined, position: 19 });
+});
+
+test('the tour opens before the first command, and a job stays in view between two keys', async () => {
+  const { replay } = await open('moveToActive');
+  const { state, exchanges } = replay.view().frame;
+  expect([state.position, exchanges]).toEqual([0, []]);
+  expect(state.stops.filter(({ held }) => held.length > 0).map(({ title }) => title)).toContain(
+    'Pop the smallest score',
+  );
+  expect(state.stops.at(-1)!.held).toEqual([]);
+});

@@ -1,0 +1,65 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { Button, NumberField, Select } from '#ui/controls/index.ts';
+import { defineFigure, type PartProps } from '#ui/figure/index.ts';
+import { range } from 'd3-array';
+import type { ReactNode } from 'react';
+import { OPENS } from '../shared/data/jobs.ts';
+import { ROUTES_HEIGHT } from '../shared/drawings/PromotionRoutes.tsx';
+import { priorityText } from '../shared/scenarios/delayed-jobs.ts';
+import { Drawing } from './Drawing.tsx';
+import { LAST_SECOND, MAX_PRIORITY, sweepRoutes, type SweepActions, type SweepState } from './scenario.ts';
+
+type Props = PartProps<SweepState, SweepActions>;
+
+const { actions } = sweepRoutes;
+const PRIORITIES = Object.fromEntries(range(MAX_PRIORITY + 1).map((priority) => [priority, priorityText(priority)]));
+
+function Actions({ frame: { keys, state }, act }: Props): ReactNode {
+  const isDone =
+    state.worker === 'done' && (keys.sortedSet(MAIL.delayed).length === 0 || state.now >= OPENS + LAST_SECOND * 1000);
+  return (
+    <>
+      <Button main onClick={() => act(isDone ? 'again' : 'finish')}>
+        {isDone ? 'Start again' : 'Finish job'}
+      </Button>
+      <Button onClick={() => act('sweep')}>Sweep</Button>
+    </>
+  );
+}
+
+function Options({ frame: { state, keys }, act }: Props): ReactNode {
+  return (
+    <>
+      <NumberField
+        label="now, in seconds after 21:00"
+        {...actions.clock.params[0]}
+        value={(state.now - OPENS) / 1000}
+        onChange={(value) => act('clock', value)}
+      />
+      {keys.sortedSet(MAIL.delayed).map(({ member }) => (
+        <Select
+          key={member}
+          label={`Give ${member}`}
+          options={Object.keys(PRIORITIES)}
+          labels={PRIORITIES}
+          value={String(state.jobs.find(({ id }) => id === member)!.priority)}
+          onChange={(priority) => act('prioritize', member, Number(priority))}
+        />
+      ))}
+      <Button onClick={() => act('add', 0, 'fifo')}>Add a job</Button>
+      <Button onClick={() => act('add', 0, 'lifo')}>Add a job with lifo</Button>
+    </>
+  );
+}
+
+export default defineFigure(sweepRoutes, {
+  title: 'Who moves a due job?',
+  description:
+    'Due jobs stay in the delayed set until a worker’s script sweeps them to the wait list or the prioritized set.',
+  prompt: 'Let the worker finish its job, or drag the clock.',
+  hasPlayer: true,
+  height: ROUTES_HEIGHT,
+  Drawing,
+  Actions,
+  Options,
+});

@@ -1,0 +1,199 @@
+import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
+import type { Send } from '#engine/redis/index.ts';
+import { jobKey, MAIL } from '#engine/queue/keys.ts';
+import { addDelayed, type ReadyJob } from '#engine/queue/steps/add.ts';
+import { countDue, sweep, type Promoted } from '#engine/queue/steps/promote.ts';
+import {
+  DELAYED,
+  destination,
+  priorityText,
+  setUp,
+  writeHash,
+  type DelayedJob,
+} from '../shared/scenarios/delayed-jobs.ts';
+import { hiding } from '../shared/scenarios/hiding.ts';
+import { OPENS } from '../shared/data/jobs.ts';
+import { clockTime, code, count } from '#lib/words.ts';
+
+export type Lifo = 'fifo' | 'lifo';
+
+export interface SweepState {
+  /** The worker’s clock, in Unix ms. */
+  readonly now: number;
+  /** Every job that has been delayed, including those already swept. */
+  readonly jobs: readonly DelayedJob[];
+  /** The jobs that this step moved, in order. */
+  readonly moved: readonly ReadyJob[];
+  readonly worker: 'busy' | 'calling' | 'done';
+  /** Mid-sweep: the job that is being routed, and those that have been removed and are waiting their turn. */
+  readonly held?: string;
+  readonly removed?: readonly string[];
+}
+
+export type SweepActions = {
+  clock: readonly [seconds: number];
+  add: readonly [priority: number, lifo: Lifo];
+  sweep: readonly [];
+  finish: readonly [];
+  again: readonly [];
+  prioritize: readonly [id: string, priority: number];
+};
+
+/** Names for jobs that the reader adds, in this order. */
+const MORE_IDS = ['export', 'refund', 'ping', 'sync'] as const;
+/** How far the reader may set the clock, in seconds after the start. */
+export const LAST_SECOND = 20;
+/** The delay of a job that the reader adds, in ms. */
+export const DELAY = 4_000;
+/** The highest priority number that the reader may give. */
+export const MAX_PRIORITY = 3;
+
+/** How much longer the worker's current job takes, in seconds. */
+const BUSY_SECONDS = 3;
+
+function look({ send }: ActionContext<unknown>, now: number, jobs: readonly DelayedJob[]): Result<SweepState> {
+  const due = countDue(send, MAIL, now);
+  return {
+    state: { now, jobs, moved: [], worker: 'busy' },
+    sentence: `At ${clockTime(now)}, ${count(due, 'job')} ${due === 1 ? 'is' : 'are'} due. Nothing moves until a worker sweeps.`,
+  };
+}
+
+function add({ state, send, prepare }: ActionContext<SweepState>, priority: number, lifo: boolean): Result<SweepState> {
+  const id = MORE_IDS[state.jobs.length - DELAYED.length];
+  if (id === undefined) return { state, sentence: 'This figure has no room for more jobs.' };
+  const job = { id, priority, lifo, due: state.now + DELAY };
+  writeHash(prepare, job, DELAY);
+  addDelayed(send, MAIL, job);
+  return {
+    state: { ...state, jobs: [...state.jobs, job], moved: [], worker: 'busy' },
+    sentence: `${code(id)} is due at ${clockTime(job.due)}. Its score says nothing about its priority.`,
+  };
+}
+
+/** Gives a delayed job another priority as `changePriority-7` does: in its hash, and nowhere else. */
+function prioritize(
+  { state, send, prepare }: ActionContext<SweepState>,
+  id: string,
+  priority: number,
+): Result<SweepState> {
+  if (prepare('ZSCORE', MAIL.delayed, id) === null) {
+    return { state, sentence: `${code(id)} is not delayed.` };
+  }
+  send('HSET', jobKey(MAIL, id), 'priority', priority);
+  return {
+    state: {
+      ...state,
+      jobs: state.jobs.map((job) => (job.id === id ? { ...job, priority } : job)),
+      moved: [],
+      worker: 'busy',
+    },
+    sentence: `${code(id)} now has ${priorityText(priority)}. That is stored in its hash, so its score is unchanged.`,
+  };
+}
+
+function describeMoves(promoted: readonly Promoted[]): string {
+  if (promoted.length === 1) return `${code(promoted[0]!.id)} to ${destination(promoted[0]!)}`;
+  const toWait = promoted.filter(({ tier }) => tier === 0).length;
+  return `${count(toWait, 'job')} to the wait list and ${count(promoted.length - toWait, 'job')} to the prioritized set`;
+}
+
+/** Sends a sweep's commands, and records a moment as each job reaches the fork and as it lands. */
+function recording(context: ActionContext<SweepState>): Send {
+  const { state, moment } = context;
+  const send = hiding(context, 'HSET');
+  let removed: readonly string[] = [];
+  let moved: readonly ReadyJob[] = [];
+  let job: ReadyJob | undefined;
+  return (...words) => {
+    const reply = send(...words);
+    const [name] = words;
+    const calling = { ...state, worker: 'calling', moved } as const;
+    if (name === 'ZRANGEBYSCORE') {
+      removed = reply as string[];
+      const sentence = `The worker calls Redis for its next job, and the script finds ${count(removed.length, 'due job')}.`;
+      if (removed.length > 0) moment({ state: calling, sentence, ms: 1_500 });
+    } else if (name === 'HGET') {
+      job = { id: removed[0]!, tier: Number(reply) };
+      removed = removed.slice(1);
+      const sentence = `${code(job.id)} has ${priorityText(job.tier)}, so it goes to ${destination(job)}.`;
+      moment({ state: { ...calling, removed, held: job.id }, sentence, ms: 900 });
+    } else if (job && (name === 'LPUSH' || name === 'ZADD')) {
+      moved = [...moved, job];
+      if (removed.length > 0) moment({ state: { ...calling, removed, moved }, ms: 700 });
+    }
+    return reply;
+  };
+}
+
+function callWorker(context: ActionContext<SweepState>): Result<SweepState> {
+  const { state } = context;
+  const moved = sweep(recording(context), MAIL, state.now);
+  return {
+    state: { ...state, moved, worker: 'done' },
+    sentence:
+      moved.length === 0
+        ? 'Nothing is due, so the sweep ends after one read.'
+        : `The worker swept ${describeMoves(moved)}.`,
+  };
+}
+
+/** Lets the clock run while the worker finishes its job, and then sweeps. */
+function finish(context: ActionContext<SweepState>): Result<SweepState> {
+  const end = Math.min(context.state.now + BUSY_SECONDS * 1000, OPENS + LAST_SECOND * 1000);
+  let { state } = context;
+  for (let { now } = state; now <= end; now += 1000) {
+    ({ state } = look(context, now, state.jobs));
+    context.moment({
+      state,
+      sentence: 'While the worker is busy, due jobs stay in the delayed set.',
+      ms: now === end ? 1_100 : 400,
+    });
+  }
+  return callWorker({ ...context, state });
+}
+
+function begin(context: ActionContext<unknown>): Result<SweepState> {
+  setUp(context);
+  return look(context, OPENS + 5_000, DELAYED);
+}
+
+/** A worker’s sweep routes each due job by its priority. */
+export const sweepRoutes: Scenario<SweepState, SweepActions> = {
+  id: 'sweep-routes',
+  watch: () => [MAIL.delayed, MAIL.wait, MAIL.prioritized, MAIL.pc],
+  now: ({ now }) => now,
+  start: begin,
+  actions: {
+    clock: {
+      params: [whole(0, LAST_SECOND)],
+      continuous: true,
+      run: (context, seconds) => look(context, OPENS + seconds * 1000, context.state.jobs),
+    },
+    add: {
+      params: [whole(0, 3), oneOf(['fifo', 'lifo'])],
+      run: (context, priority, lifo) => add(context, priority, lifo === 'lifo'),
+    },
+    sweep: { params: [], run: callWorker },
+    finish: { params: [], run: finish },
+    again: { params: [], run: begin },
+    prioritize: {
+      params: [oneOf([...DELAYED.map(({ id }) => id), ...MORE_IDS]), whole(0, MAX_PRIORITY)],
+      run: prioritize,
+    },
+  },
+  goals: [
+    {
+      name: 'one-each',
+      text: 'Sweep exactly one job each way.',
+      isReached: ({ state: { moved } }) => moved.length === 2 && moved.filter(({ tier }) => tier === 0).length === 1,
+      needsReset: ({ keys }) => keys.sortedSet(MAIL.delayed).length < 2,
+    },
+    {
+      name: 'all-wait',
+      text: 'Use Options to sweep all four jobs to `wait`.',
+      isReached: ({ state: { moved } }) => moved.length >= DELAYED.length && moved.every(({ tier }) => tier === 0),
+      needsReset: ({ keys }) => keys.sortedSet(MAIL.delayed).length < DELAYED.length,
+    },
+  ],
+};

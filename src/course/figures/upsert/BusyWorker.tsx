@@ -1,0 +1,39 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { Button } from '#ui/controls/index.ts';
+import { anchor, Item, Job, KeyList, Label, Slot, Worker } from '#ui/drawing/index.ts';
+import type { DrawingProps } from '#ui/figure/index.ts';
+import type { ReactNode } from 'react';
+import { hourAndMinute, slotOf } from '../shared/data/hours.ts';
+import { column, ROWS } from './layout.ts';
+import type { UpsertActions, UpsertState } from './scenario.ts';
+
+/** `lost` is the slot of the latest lost run. */
+type Props = DrawingProps<UpsertState, UpsertActions> & { readonly lost: number | undefined };
+
+/** The worker, which stays busy until the reader makes it fetch a job. */
+export function BusyWorker({ lost, ...props }: Props): ReactNode {
+  const { keys, state } = props.frame;
+  const { box, card } = column(props, 2);
+  const active = keys.list(MAIL.active);
+  return (
+    <>
+      <Worker {...box} status={state.isPaused ? 'paused' : 'busy'} />
+      {state.isPaused || active.length > 0 ? (
+        <Slot {...card(1)} />
+      ) : (
+        <Job name="other job" detail="running" tone="muted" {...card(1)} />
+      )}
+      <KeyList name={MAIL.active} members={active} marks={() => ({ claimed: true })}>
+        {(id) => <Job name="digest" detail={`for ${hourAndMinute(slotOf(id))}`} tone="success" {...card(1)} />}
+      </KeyList>
+      {lost !== undefined && (
+        <Label {...anchor(card(2), 'centre')} width={card(2).width} anchor="middle" tone="lost" strong>
+          ✗ Never gets the {hourAndMinute(lost)} job
+        </Label>
+      )}
+      <Item {...card(ROWS - 1, 44)}>
+        <Button onClick={() => props.act('ask')}>Fetch job</Button>
+      </Item>
+    </>
+  );
+}

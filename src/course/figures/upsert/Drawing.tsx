@@ -1,0 +1,110 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { dueBound } from '#engine/queue/scores.ts';
+import { Actor, anchor, Arrow, Job, KeyList, Label, Lane, Slot, type JobProps } from '#ui/drawing/index.ts';
+import type { DrawingProps } from '#ui/figure/index.ts';
+import { range } from 'd3-array';
+import { Fragment, type ReactNode } from 'react';
+import { hourAndMinute, slotOf } from '../shared/data/hours.ts';
+import { BusyWorker } from './BusyWorker.tsx';
+import { Comparison } from './Comparison.tsx';
+import { column, ROWS } from './layout.ts';
+import { rowsOf, type Row } from './rows.ts';
+import { hasLostRun, isComparing, type UpsertActions, type UpsertState } from './scenario.ts';
+import { Timeline } from './Timeline.tsx';
+
+const SERVER_HEIGHT = 36;
+
+/** One row for each job that was created, beside the server that created it. */
+export function Drawing(props: DrawingProps<UpsertState, UpsertActions>): ReactNode {
+  const { frame, isNarrow } = props;
+  const { keys, state } = frame;
+  const first = isComparing(state) ? 1 : 0;
+  const servers = column(props, first);
+  const jobs = column(props, first + 1);
+  const delayed = keys.sortedSet(MAIL.delayed);
+  const waiting = keys.list(MAIL.wait);
+  const pending = [...delayed.map(({ member }) => member), ...waiting].map(slotOf);
+  const rows = rowsOf(state.history, pending, ROWS);
+  const lost = state.history.filter(hasLostRun).map(({ replaced }) => replaced!);
+  const drawPending = (id: string, note: string | false): ReactNode => {
+    const row = rows.findIndex(({ slot, fate }) => slot === slotOf(id) && fate === 'pending');
+    const time = hourAndMinute(slotOf(id));
+    const detail = note ? (isNarrow ? note : `${time}, ${note}`) : `for ${time}`;
+    return row >= 0 && <Job name="digest" detail={detail} tone="due" look="filled" {...jobs.card(row)} />;
+  };
+
+  return (
+    <>
+      <Lane {...jobs.box} />
+      <Label {...anchor(jobs.box, 'top', -6)} anchor="middle" tone="ink">
+        <b>With upsert</b>
+        <br />
+        replaces a job
+      </Label>
+      <Label {...anchor(servers.box, 'top', -6)} anchor="middle" tone="ink">
+        <b>Servers</b>
+        <br />
+        boot in turn
+      </Label>
+      {isComparing(state) ? (
+        <Comparison {...props} pending={pending.length} />
+      ) : (
+        <>
+          <BusyWorker {...props} lost={lost.at(-1)} />
+          <Timeline {...props} pending={pending} lost={lost} />
+        </>
+      )}
+      {range(rows.length, ROWS).map((row) => (
+        <Slot key={row} {...servers.card(row, SERVER_HEIGHT)} />
+      ))}
+      {rows.map((entry, row) => {
+        const box = servers.card(row, SERVER_HEIGHT);
+        const time = hourAndMinute(entry.time);
+        const isLatest = row === rows.length - 1;
+        const isCulprit = hasLostRun(entry);
+        const name = entry.server ? `Server ${entry.server}` : 'Worker';
+        const hasRoom = box.width > 150;
+        return (
+          <Fragment key={entry.index}>
+            <Actor
+              kind={entry.server ? 'server' : 'worker'}
+              name={hasRoom ? name : time}
+              status={hasRoom && time}
+              tone={isCulprit ? 'lost' : isLatest ? 'ink' : undefined}
+              inline
+              {...box}
+            />
+            <Arrow
+              from={anchor(box, 'right', 2)}
+              to={anchor(jobs.card(row), 'left', 3)}
+              tone={entry.fate === 'pending' ? 'due' : 'muted'}
+              weight={entry.fate === 'pending' ? 2.5 : 1.5}
+            />
+            {isCulprit && rows[row - 1]?.fate === 'lost' && (
+              <Arrow
+                from={{ x: box.x + box.width, y: box.y + 6 }}
+                to={{ x: jobs.card(row).x - 2, y: jobs.card(row).y - 14 }}
+                tone="lost"
+                weight={2.5}
+              />
+            )}
+            {entry.fate !== 'pending' && <Job name="digest" {...pastJob(entry)} {...jobs.card(row)} />}
+          </Fragment>
+        );
+      })}
+      <KeyList name={MAIL.repeat} members={keys.sortedSet(MAIL.repeat)} />
+      <KeyList name={MAIL.delayed} members={delayed} marks={({ score }) => ({ due: score <= dueBound(state.now) })}>
+        {({ member }) => drawPending(member, slotOf(member) <= state.now && 'now due')}
+      </KeyList>
+      <KeyList name={MAIL.wait} members={waiting} marks={(_, index) => ({ head: index === waiting.length - 1 })}>
+        {(id) => drawPending(id, 'in wait')}
+      </KeyList>
+    </>
+  );
+}
+
+function pastJob({ fate, slot }: Row): Pick<JobProps, 'detail' | 'tone' | 'look'> {
+  if (fate === 'lost') return { detail: `${hourAndMinute(slot)} lost`, tone: 'lost', look: 'crossed' };
+  if (fate === 'taken') return { detail: 'taken', tone: 'success', look: 'ghost' };
+  return { detail: 'replaced', tone: 'muted', look: 'crossed' };
+}

@@ -1,0 +1,139 @@
+import fc from 'fast-check';
+import { HOUR, MINUTE } from '#lib/time.ts';
+import { MAIL } from '#engine/queue/keys.ts';
+import type { Taken } from '#engine/queue/queue.ts';
+import { Replay } from '#engine/replay/index.ts';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { Both, nextSlot, START } from '#engine/queue/testing/both.ts';
+import { hourAndMinute, nextAtMinute, slotOf } from '../shared/data/hours.ts';
+import { CODES, EARLIEST, hasLostRun, upsert, type CodeName } from './scenario.ts';
+
+const frameAfter = (link: string) => new Replay(upsert, link).view().frame;
+
+test('nextAtMinute matches cron-parser', () => {
+  fc.assert(
+    fc.property(fc.constantFrom(0, 30), fc.integer({ min: -HOUR, max: 24 * HOUR }), (minute, ms) => {
+      expect(nextAtMinute(minute, START + ms)).toBe(nextSlot(`${minute} * * * *`, START + ms, 'UTC'));
+    }),
+  );
+  expect(nextAtMinute(0, START)).toBe(START + HOUR);
+});
+
+test.each([
+  ['1.boot', 'replaces the 21:00 job instead of adding a duplicate'],
+  ['1.clock-45.boot', 'The 21:15 boot replaced the overdue 21:00 job with one for 22:00'],
+  ['1.deploy', 'The 21:03 boot replaced the overdue 21:00 job with one for 22:00'],
+  ['1.fleet', '5 servers leave only 1 job'],
+  ['1.code-past.boot', 'replaces the 21:00 job with one for 21:30'],
+  ['1.code-hour.boot', 'replaces the 21:00 job with one for 20:45'],
+  ['1.code-hour.boot.clock-45.boot', 'replaces the 20:45 job instead'],
+  ['1.clock-45.ask.boot', 'replaces the 22:00 job instead'],
+  ['1.pause-paused.clock-45.ask.boot', 'misses the waiting job and adds another for 22:00'],
+])('%s: %s', (link, sentence) => {
+  expect(frameAfter(link).sentence).toContain(sentence);
+});
+
+test('deploys four servers six minutes apart', () => {
+  expect(frameAfter('1.deploy').state).toEqual(
+    frameAfter('1.clock-21.boot.clock-27.boot.clock-33.boot.clock-39.boot').state,
+  );
+});
+
+test('plain adds leave a job for each server', () => {
+  expect(frameAfter('1.fleet').state.added.map(hourAndMinute)).toEqual(Array.from({ length: 5 }, () => '21:00'));
+});
+
+test('deploying again and again wins no challenge', () => {
+  const frame = frameAfter(`1.fleet${'.deploy'.repeat(16)}`);
+  expect(upsert.goals!.filter(({ isReached }) => isReached(frame))).toEqual([]);
+});
+
+test('shows the job pending, then due, and only then lost', () => {
+  const replay = new Replay(upsert);
+  replay.act('deploy');
+  expect(
+    replay
+      .view()
+      .moments.map(({ time, state, keys }) => [
+        hourAndMinute(time!),
+        keys.sortedSet(MAIL.delayed).map(({ member }) => hourAndMinute(slotOf(member))),
+        state.history.some(hasLostRun),
+      ]),
+  ).toEqual([
+    ['20:45', ['21:00'], false],
+    ['20:51', ['21:00'], false],
+    ['20:57', ['21:00'], false],
+    ['21:00', ['21:00'], false],
+    ['21:03', ['22:00'], true],
+  ]);
+});
+
+let both: Both;
+beforeAll(async () => {
+  both = await Both.start();
+});
+afterAll(() => both.stop());
+
+const declared = (name: CodeName) => {
+  const code = CODES[name];
+  return 'every' in code ? { every: code.every } : { pattern: `${code.minute} * * * *`, tz: 'UTC' };
+};
+
+/** A reader's action. A number advances the clock by that many minutes. */
+const move: fc.Arbitrary<string | number> = fc.constantFrom(
+  ...Array.from({ length: 4 }, () => 'boot'),
+  ...Array.from({ length: 3 }, () => 'ask'),
+  15,
+  45,
+  60,
+  90,
+  ...Object.keys(CODES).map((name) => `code-${name}`),
+  'pause-paused',
+  'pause-running',
+);
+
+/** Runs an action on both servers and returns its link text. */
+async function act(done: string | number, state: { minutes: number; code: CodeName }): Promise<string> {
+  if (typeof done === 'number') {
+    const minutes = Math.min(state.minutes + done, 360);
+    await both.advance((minutes - state.minutes) * MINUTE);
+    state.minutes = minutes;
+    return `clock-${minutes}`;
+  }
+  const [action, argument] = done.split('-');
+  if (action === 'code') state.code = argument as CodeName;
+  if (action === 'pause') await both.must(argument === 'paused' ? 'pause' : 'resume');
+  if (action === 'boot') await both.run('upsertJobScheduler', 'digest', declared(state.code));
+  if (action === 'ask') {
+    for (const id of (await both.call('LRANGE', MAIL.active, '0', '-1')) as string[]) {
+      // The worker has kept its lock meanwhile.
+      await both.call('SET', `${MAIL['']}${id}:lock`, 'token');
+      await both.must('complete', id, 'token');
+    }
+    const { job } = (await both.must('moveToActive', 'token')) as Taken;
+    if (job) await both.must('updateJobScheduler', job.id);
+  }
+  return done;
+}
+
+test('matches BullMQ on a real server for random actions', async () => {
+  await fc.assert(
+    fc.asyncProperty(fc.array(move, { minLength: 4, maxLength: 12 }), async (moves) => {
+      await both.reset();
+      const state = { minutes: 15, code: 'full' as CodeName };
+      await both.advance(EARLIEST + state.minutes * MINUTE - START);
+      await act('boot', state);
+      let link = '1';
+      for (const done of moves) {
+        link += `.${await act(done, state)}`;
+        const { keys } = frameAfter(link);
+        for (const key of [MAIL.repeat, MAIL.delayed])
+          expect(keys.sortedSet(key), link).toEqual(await both.scored(key));
+        for (const key of [MAIL.wait, MAIL.active]) {
+          expect(keys.list(key), link).toEqual(await both.call('LRANGE', key, '0', '-1'));
+        }
+      }
+    }),
+    { numRuns: 40, seed: 2 },
+  );
+});

@@ -1,0 +1,104 @@
+import { withoutBase } from '#lib/base-path.ts';
+import { markRead } from '#progress/progress.ts';
+import { updateProgress } from '#progress/progress-store.ts';
+import { Button } from '#ui/controls/index.ts';
+import type { TasksProps } from '#ui/figure/index.ts';
+import { Prose } from '#ui/Prose.tsx';
+import { useEffect, useState, type ReactNode } from 'react';
+import { GOALS } from './goals.ts';
+import { startingState } from './solutions.ts';
+import { useSavedSession } from './use-saved-session.ts';
+
+const MAIN = GOALS.filter(({ isExtra }) => !isExtra);
+const BONUS = GOALS.filter(({ isExtra }) => isExtra);
+
+const ENDINGS = {
+  main: {
+    heading: 'Workshop complete',
+    text: 'Every email went out, and Bob is back in his account.',
+    note: 'You kept the queue running. Now find four ways to break it.',
+  },
+  bonus: {
+    heading: 'Bonus round complete',
+    text: 'You reproduced all four incidents.',
+    note: 'Next time a schedule misbehaves, compare `repeat` with `delayed`.',
+  },
+};
+
+/** The current task with its hints, or the ending of a round. */
+export function TaskPanel({ challenges: { all, current, needsReset, justCompleted }, open }: TasksProps): ReactNode {
+  useSavedSession(open);
+  const [hasStartedBonus, setStartedBonus] = useState(false);
+  const [hint, setHint] = useState({ task: '', index: 0 });
+
+  const isBetweenRounds = current === BONUS[0]!.name && !hasStartedBonus;
+  const task = isBetweenRounds ? undefined : GOALS.find(({ name }) => name === current);
+  const round = isBetweenRounds || (task && !task.isExtra) ? MAIN : BONUS;
+  const completed = MAIN.findIndex(({ name }) => name === justCompleted);
+  const takeaway = MAIN[completed]?.takeaway;
+  const hints = task?.hints ?? [];
+  const hintIndex = hint.task === task?.name ? hint.index : -1;
+  const {
+    heading,
+    text,
+    note = '',
+  } = task
+    ? {
+        heading: `${task.isExtra ? 'Bonus' : 'Task'} ${round.indexOf(task) + 1} of ${round.length}`,
+        text: needsReset ? `${task.mishap} Press “Restart task” to try again.` : task.text,
+        note: hints[hintIndex] ?? (takeaway && `✓ Task ${completed + 1}: ${takeaway}`),
+      }
+    : ENDINGS[isBetweenRounds ? 'main' : 'bonus'];
+
+  const isFinished = !MAIN.some(({ name }) => name === current);
+  useEffect(() => {
+    // The tasks are this lesson, so finishing them counts as reading it.
+    if (isFinished) updateProgress((progress) => markRead(progress, withoutBase(location.pathname)));
+  }, [isFinished]);
+
+  function restart(): void {
+    if (isBetweenRounds) setStartedBonus(true);
+    open(startingState(current));
+  }
+
+  return (
+    <div className="workshop-header">
+      <div className="workshop-task" data-complete={!task || undefined} data-failed={needsReset || undefined}>
+        <div className="workshop-progress">
+          <b>{heading}</b>
+          <ol aria-hidden="true">
+            {all.map(({ name, isReached }) => (
+              <li
+                key={name}
+                data-goal={name}
+                data-reached={isReached || undefined}
+                data-next={name === task?.name || undefined}
+                hidden={!round.some((goal) => goal.name === name)}
+              />
+            ))}
+          </ol>
+        </div>
+        <div className="workshop-brief" role="status">
+          <p className="card-prompt" key={text}>
+            <Prose text={text} />
+          </p>
+          {note && (
+            <p key={note}>
+              <Prose text={note} />
+            </p>
+          )}
+        </div>
+        <div className="workshop-help">
+          {task && (
+            <Button onClick={() => setHint({ task: task.name, index: (hintIndex + 1) % hints.length })}>
+              {hintIndex === 0 ? 'Solution' : 'Hint'}
+            </Button>
+          )}
+          <Button onClick={restart}>
+            {task ? 'Restart task' : isBetweenRounds ? 'Start the bonus round' : 'Clear the queue'}
+          </Button>
+        </div>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,93 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { unpackPrioritized } from '#engine/queue/scores.ts';
+import type { Send } from '#engine/redis/index.ts';
+import { whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
+import { enqueue } from '#engine/queue/steps/add.ts';
+import { takeJob } from '#engine/queue/steps/attempt.ts';
+import { code } from '#lib/words.ts';
+
+export interface WaitFirstState {
+  /** Every job added so far, with its priority. */
+  readonly priorities: Readonly<Record<string, number>>;
+}
+
+export type WaitFirstActions = {
+  pop: readonly [];
+  again: readonly [];
+  add: readonly [tier: number];
+};
+
+/** In arrival order. Priority 0 means none. */
+const INITIAL_JOBS = { 'job-1': 2, 'job-2': 1, 'job-3': 3, 'job-4': 1, 'job-5': 0 };
+
+function add(run: Send, id: string, tier: number): string {
+  const number = enqueue(run, MAIL, { id, tier });
+  return tier === 0
+    ? `${code(id)} has no priority, so it joins the wait list, ahead of every job that has one.`
+    : `${code(id)} joins priority ${tier} with arrival number ${number}.`;
+}
+
+function start({ prepare, send }: ActionContext<unknown>): Result<WaitFirstState> {
+  prepare('DEL', MAIL.wait, MAIL.prioritized, MAIL.active, MAIL.pc);
+  for (const [id, tier] of Object.entries(INITIAL_JOBS)) add(tier === 0 ? send : prepare, id, tier);
+  return {
+    state: { priorities: INITIAL_JOBS },
+    sentence: '`job-5` was added last. It has no priority, so it is in the wait list.',
+  };
+}
+
+function pop({ send, prepare, state }: ActionContext<WaitFirstState>): Result<WaitFirstState> {
+  const hadCounter = prepare('EXISTS', MAIL.pc) === 1;
+  const taken = takeJob(send, MAIL);
+  if (!taken) {
+    const counter = hadCounter ? ', so the script deletes the counter `pc`. Arrival numbers restart at 1' : '';
+    return { state, sentence: `The queue is empty${counter}.` };
+  }
+  const { id, score } = taken;
+  if (score === undefined)
+    return {
+      state,
+      sentence: `The worker checks the wait list first, so it takes ${code(id)}, which has no priority.`,
+    };
+  const { tier, arrival } = unpackPrioritized(score);
+  return {
+    state,
+    sentence: `The wait list is empty, so the worker pops ${code(id)}: priority ${tier}, arrival ${arrival}.`,
+  };
+}
+
+/** A worker that takes job after job: the wait list, then the smallest score. */
+export const zpopminHead: Scenario<WaitFirstState, WaitFirstActions> = {
+  id: 'zpopmin-head',
+  watch: () => [MAIL.wait, MAIL.prioritized, MAIL.active, MAIL.pc],
+  start,
+  actions: {
+    pop: { params: [], run: pop },
+    again: { params: [], run: start },
+    add: {
+      params: [whole(0, 4)],
+      run({ send, state }, tier) {
+        const id = `job-${Object.keys(state.priorities).length + 1}`;
+        return { state: { priorities: { ...state.priorities, [id]: tier } }, sentence: add(send, id, tier) };
+      },
+    },
+  },
+  goals: [
+    {
+      name: 'starve-urgent',
+      text: 'Take three jobs in a row while priority 1 waits.',
+      isReached({ keys, state: { priorities } }) {
+        const latest = keys.list(MAIL.active).slice(0, 3);
+        const isUrgentWaiting = keys.sortedSet(MAIL.prioritized).some(({ member }) => priorities[member] === 1);
+        return isUrgentWaiting && latest.length === 3 && latest.every((job) => priorities[job] === 0);
+      },
+    },
+    {
+      name: 'from-one',
+      text: 'Make the arrival numbers restart at 1.',
+      isReached: ({ keys }) =>
+        keys.list(MAIL.wait).length + keys.sortedSet(MAIL.prioritized).length === 0 &&
+        keys.string(MAIL.pc) === undefined,
+    },
+  ],
+};

@@ -1,0 +1,28 @@
+import { MAIL } from '#engine/queue/keys.ts';
+import { Replay } from '#engine/replay/index.ts';
+import { expect, test } from 'vitest';
+import { zpopmin } from './scenario.ts';
+
+const after = (link) => new Replay(zpopmin, link).view().frame;
+
+test('the first press sends ZPOPMIN', () => {
+  expect(after('1.pop').exchanges[0]).toEqual({
+    command: ['ZPOPMIN', MAIL.prioritized],
+    reply: ['reset', '4294967298'],
+  });
+});
+
+test('pops by priority and then arrival, including jobs added in between', () => {
+  const { keys } = after('1.pop.add-2.pop.pop.add-1.pop.pop.pop.pop.pop');
+  expect(keys.list(MAIL.active).toReversed().join(' ')).toBe('reset alert invoice job-7 receipt job-6 digest');
+});
+
+test('remembers the score of a popped job, so that it can be drawn in the worker', () => {
+  expect(after('1.pop').state.poppedScores).toEqual({ reset: 2 ** 32 + 2 });
+});
+
+test('starts again with the original jobs and scores', () => {
+  const { keys } = after('1.pop.add-2.again');
+  expect(keys.sortedSet(MAIL.prioritized)).toEqual(after('').keys.sortedSet(MAIL.prioritized));
+  expect(keys.list(MAIL.active)).toEqual([]);
+});

@@ -1,0 +1,128 @@
+import { useId, useState, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react';
+import { Button, Field } from '#ui/controls/index.ts';
+import { ToPlayground } from '#ui/controls/ToPlayground.tsx';
+import { fetchCode } from '#ui/fetch-code.ts';
+import { count } from '#lib/words.ts';
+import { Transcript } from './Transcript.tsx';
+import type { Answered } from './typed.ts';
+
+interface Props {
+  /** The lesson's commands with their replies, computed at build time. */
+  readonly lines: readonly Answered[];
+  /** Setup commands, folded away above the block. */
+  readonly setup: readonly Answered[];
+}
+
+const sourceOf = (lines: readonly Answered[]): string =>
+  lines.map(({ command, comment }) => command + comment).join('\n');
+
+const MAX_CHARS = 20_000;
+const MAX_ROWS = 16;
+
+/** Editable commands and their replies. Each run starts from an empty database. */
+export function RedisBlock({ lines: initialLines, setup }: Props): ReactNode {
+  const code = sourceOf(initialLines);
+  const before = sourceOf(setup);
+  const editorId = useId();
+  const hintId = useId();
+  const [editing, setEditing] = useState(false);
+  const [draft, setDraft] = useState(code);
+  const [run, setRun] = useState({ code, lines: initialLines, turn: 0 });
+  // Most readers never edit a block, so the full command set loads on demand.
+  const [runner, setRunner] = useState<typeof import('./typed.ts')>();
+
+  function toggleEditor({ currentTarget }: MouseEvent): void {
+    setEditing(!editing);
+    if (!runner) void fetchCode(currentTarget, () => import('./typed.ts'), setRunner);
+  }
+
+  function runAgain(text: string): void {
+    setDraft(text);
+    setRun({ code: text, lines: runner!.runTyped(text, { before, now: Date.now }), turn: run.turn + 1 });
+  }
+
+  function runOnEnter(event: KeyboardEvent): void {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    runAgain(draft);
+  }
+
+  return (
+    <div className="redis-block" role="group" aria-label="Redis commands" translate="no">
+      <div className="redis-bar">
+        {before ? <Setup lines={setup} /> : <p>Starts with an empty database</p>}
+        <Button aria-expanded={editing} aria-controls={editorId} onClick={toggleEditor}>
+          Edit and run
+        </Button>
+      </div>
+      <div id={editorId} className="redis-editor" hidden={!editing}>
+        {editing && runner && (
+          <>
+            <Editor text={draft} hintId={hintId} onChange={setDraft} onKeyDown={runOnEnter} />
+            <div className="redis-actions">
+              <Button onClick={() => runAgain(draft)}>Run</Button>
+              <Button onClick={() => runAgain(code)}>Reset</Button>
+              <span id={hintId} className="control-label">
+                {draft.length < MAX_CHARS
+                  ? 'Press Ctrl + Enter to run.'
+                  : `You have reached the limit of ${MAX_CHARS} characters.`}
+              </span>
+              <ToPlayground session={() => runner.sessionOf(run.code, before)} />
+            </div>
+          </>
+        )}
+      </div>
+      <pre>
+        <output aria-live="polite">
+          {/* A new key makes a reply that comes out the same be spoken again. */}
+          <span key={run.turn}>{run.lines.length > 0 ? <Transcript lines={run.lines} /> : 'No commands to run.'}</span>
+        </output>
+      </pre>
+    </div>
+  );
+}
+
+interface EditorProps {
+  readonly text: string;
+  readonly hintId: string;
+  readonly onChange: (text: string) => void;
+  readonly onKeyDown: (event: KeyboardEvent) => void;
+}
+
+function Editor({ text, hintId, onChange, onKeyDown }: EditorProps): ReactNode {
+  const [rows] = useState(() => Math.min(text.split('\n').length + 1, MAX_ROWS));
+  return (
+    <Field label="Commands, one per line">
+      <textarea
+        value={text}
+        rows={rows}
+        maxLength={MAX_CHARS}
+        wrap="off"
+        spellCheck={false}
+        autoCapitalize="off"
+        autoComplete="off"
+        aria-describedby={hintId}
+        ref={focus}
+        onChange={(event) => onChange(event.currentTarget.value)}
+        onKeyDown={onKeyDown}
+      />
+    </Field>
+  );
+}
+
+/** The reader asked for the editor, so that is where the keys go. */
+function focus(element: HTMLElement | null): void {
+  element?.focus();
+}
+
+function Setup({ lines }: Pick<Props, 'lines'>): ReactNode {
+  const commands = lines.filter(({ command }) => command !== '');
+  return (
+    <details>
+      <summary>After {count(commands.length, 'command')}</summary>
+      <pre>
+        <Transcript lines={lines} />
+      </pre>
+    </details>
+  );
+}

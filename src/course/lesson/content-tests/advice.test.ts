@@ -1,0 +1,39 @@
+/** Risky advice must come with its condition wherever it appears. tests/conformance/advice shows why. */
+import { globSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+
+const FILES = globSync([
+  'content/**/*.mdx',
+  'src/engine/diagnosis/**/*.ts',
+  'src/practice/exercises/*/index.ts',
+]).filter((file) => !/\.test\.ts$|\btesting\b/.test(file));
+/** Prose is not wrapped, so a line is a paragraph, a list item or one of the inspector's fixes. */
+const PARAGRAPHS = FILES.flatMap((file) =>
+  readFileSync(file, 'utf8')
+    .split('\n')
+    .map((text) => ({ file, text })),
+);
+
+test.each([
+  ['setting removeOnFail', /\b(?:set|use|need)\b[^.]*`removeOnFail`/i, /flow/],
+  ['turning on the AOF', /appendonly yes/, /live server|^3\. /],
+  ['switching to noeviction', /\b(?:set|use|run|switch)\b[^.]*noeviction`/i, /(?:make|leave) room/i],
+  ['cleaning in batches', /clean\(0, 1000, [^)]+\)` until/, /until it returns no ids/],
+  ['setting socketTimeout', /\b(?:set|use|keep)\b[^.]*`socketTimeout/i, /ioredis 6|version 6 or later of ioredis/],
+  ['retryJobs()', /`queue\.retryJobs\(\)`/, /priorit.*however old|however old.*priorit/],
+  ['removeOrphanedJobs()', /removeOrphanedJobs/, /lost jobs.*`wait` is short/],
+  ['setGlobalRateLimit()', /setGlobalRateLimit/, /same duration/],
+  [
+    'migrating repeatable jobs',
+    /upsertJobScheduler.*removeRepeatableByKey|removeRepeatableByKey.*upsert/,
+    /pending job/,
+  ],
+  ['choosing an idempotency key', /\bsend(?:ing)? [^.]*idempotency key\W*(?:\(|\/Show)/, /order number/],
+  ['tagging a queue’s name', /\b(?:put|add) (?:a|the) .{0,30}tag.*\{mail\}/i, /\{app\}/],
+  ['debouncing', /keepLastIfActive/, /5\.56.*5\.72/],
+  ['WaitingError', /throw a `WaitingError`/, /5\.55/],
+])('advice on %s states its condition', (_, advice, condition) => {
+  const paragraphs = PARAGRAPHS.filter(({ text }) => advice.test(text));
+  expect(paragraphs).not.toEqual([]);
+  expect(paragraphs.filter(({ text }) => !condition.test(text))).toEqual([]);
+});

@@ -1,0 +1,61 @@
+import type { Send } from '#engine/redis/index.ts';
+import { MAIL } from '#engine/queue/keys.ts';
+import { promote, promoteAll } from '#engine/queue/steps/promote.ts';
+import { OPENS } from '#course/figures/shared/data/jobs.ts';
+import type { QuestionMaker } from '../quiz/question.ts';
+import { TASK_IDS } from './delayed-jobs.ts';
+import { randomOf } from './random.ts';
+import { delayJob } from './jobs.ts';
+
+const OTHERS_STAY = 'Promoting one job doesn’t move any other, even one that is due earlier.';
+
+/** Where a delayed job is after `job.promote()` or `queue.promoteJobs()`. */
+export const promotedWhere: QuestionMaker = (seed) => {
+  const { between, some, shuffled } = randomOf(seed);
+  const [id, other] = some(2, TASK_IDS) as [string, string];
+  const priority = between(0, 2) === 0 ? 0 : between(1, 4);
+  const calls: readonly (readonly [said: string, run: (send: Send) => void, feedback: Record<string, string>])[] = [
+    [
+      `\`job.promote()\` on \`${id}\``,
+      (send) => promote(send, MAIL, id),
+      {
+        delayed: '`job.promote()` doesn’t wait for the due time.',
+        ...(priority === 0
+          ? { prioritized: 'Promoting a job doesn’t give it a priority.' }
+          : { wait: 'A job keeps its priority when you promote it by name.' }),
+      },
+    ],
+    [
+      `\`job.promote()\` on \`${other}\``,
+      (send) => promote(send, MAIL, other),
+      { wait: OTHERS_STAY, prioritized: OTHERS_STAY },
+    ],
+    [
+      '`queue.promoteJobs()`',
+      (send) => promoteAll(send, MAIL),
+      {
+        delayed: '`queue.promoteJobs()` moves every delayed job, whether or not it is due.',
+        prioritized: '`queue.promoteJobs()` never reads a job’s priority.',
+      },
+    ],
+  ];
+  const [said, run, feedback] = calls[seed % calls.length]!;
+  const described = priority === 0 ? 'no priority' : `priority ${priority}`;
+  return {
+    kind: 'pick',
+    prompt: `Two delayed jobs aren’t due yet, and \`${id}\` has ${described}. Where is \`${id}\` after you call ${said}?`,
+    given: shuffled([
+      [id, priority],
+      [other, between(0, 2)],
+    ] as const).flatMap(([job, its]) => delayJob({ id: job, priority: its, due: OPENS + between(1000, 90_000) })),
+    hidesGiven: true,
+    options: ['delayed', 'wait', 'prioritized'],
+    feedback,
+    answer(send) {
+      run(send);
+      if (send('ZSCORE', MAIL.delayed, id) !== null) return ['delayed'];
+      return [send('LPOS', MAIL.wait, id) === null ? 'prioritized' : 'wait'];
+    },
+    why: '`job.promote()` moves only the job you call it on: to `prioritized` if it has a priority, and to `wait` otherwise. `queue.promoteJobs()` moves every delayed job to `wait`, ignoring priorities.',
+  };
+};

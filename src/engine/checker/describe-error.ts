@@ -1,0 +1,31 @@
+import { inspect } from 'node-inspect-extracted';
+import { lineInStack } from '#engine/runtime/stack.ts';
+import type { Call } from './actor.ts';
+import { Failure } from './failure.ts';
+
+const MAX_LENGTH = 300;
+const SCRIPT_PLACE = / script: [\da-f]{40}.*$/;
+
+/** Shortens the reader's text for a sentence. A backtick would end the code span around it. */
+export function clip(text: string, length = MAX_LENGTH): string {
+  return (text.length > length ? `${text.slice(0, length)}…` : text).replaceAll('`', "'");
+}
+
+/** A value as `console.log` would show it, on one line. */
+export const describeValue = (value: unknown): string => clip(inspect(value, { breakLength: Infinity, depth: 1 }), 80);
+
+/** Explains an error that a call threw. */
+export function describeError({ name, actor }: Call, error: unknown): Failure {
+  if (!(error instanceof Error)) return new Failure(`\`${name}()\` threw \`${describeValue(error)}\`.`);
+  const message = clip(String(error.message).replace(SCRIPT_PLACE, ''));
+  if (/Script stopped/.test(message))
+    return new Failure(`The Lua script in \`${name}()\` never ends.`, { explanation: 'Look for an endless loop.' });
+  if (/user_script/.test(error.message))
+    return new Failure(`The Lua script in \`${name}()\` failed.`, { explanation: `Redis said: \`${message}\`` });
+  if (error.name === 'ReplyError')
+    return new Failure(`Redis refused a command from \`${name}()\`.`, { explanation: `It said: \`${message}\`` });
+  return new Failure(`\`${name}()\` threw an error.`, {
+    explanation: `\`${clip(String(error.name))}: ${message}\``,
+    line: lineInStack(error) ?? actor.process.meter.line,
+  });
+}

@@ -1,0 +1,116 @@
+import { formatDuration } from '#lib/time.ts';
+import { code } from '#lib/words.ts';
+import type { Call } from '../actor.ts';
+import { describeValue } from '../describe-error.ts';
+import { Failure } from '../failure.ts';
+
+/** What the checker knows about a job. Times are in ms since the start of the trial. */
+export interface Job {
+  readonly id: string;
+  readonly delay: number;
+  readonly priority: number;
+  /** `add()` may read the clock at any point of its call, so the due time is a range. */
+  readonly dueFrom: number;
+  readonly dueBy: number;
+  taken?: { readonly by: string; readonly from: number };
+  isFinished?: boolean;
+}
+
+/** Explains why `waiting` should have been taken before `taken`, or returns undefined if either may go first. */
+export type OrderRule = (waiting: Job, taken: Job, now: number) => string | undefined;
+
+export const LEASE = 30_000;
+/** How far a lease may be off, and how long a due job may be withheld, in ms. */
+export const TOLERANCE = 1000;
+
+/** Two takes this close together are described as a duplicate, and not as a lease that is too short. */
+const SAME_MOMENT = 10_000;
+
+export const byDueTime: OrderRule = (waiting, taken) =>
+  waiting.delay > 0 && taken.delay > 0 && waiting.priority === taken.priority && waiting.dueBy < taken.dueFrom
+    ? `was due ${formatDuration(taken.dueFrom - waiting.dueBy)} earlier`
+    : undefined;
+
+export const byPriority: OrderRule = (waiting, taken, now) =>
+  waiting.priority < taken.priority && waiting.dueBy < now
+    ? `is more urgent (priority ${waiting.priority} against ${taken.priority})`
+    : undefined;
+
+/** Tracks the jobs of one trial and judges everything that `take()` returns. */
+export class Ledger {
+  /** The order is judged only while there is one worker. */
+  rules: readonly OrderRule[] = [];
+  readonly #jobs = new Map<string, Job>();
+  /** In the order they were added. */
+  readonly unfinished = new Set<Job>();
+
+  readonly byArrival: OrderRule = (waiting, taken) => {
+    const jobs = [...this.unfinished];
+    const isTie = waiting.delay === 0 && taken.delay === 0 && waiting.priority === taken.priority;
+    return isTie && jobs.indexOf(waiting) < jobs.indexOf(taken) ? 'was added first' : undefined;
+  };
+
+  get waiting(): Job[] {
+    return [...this.unfinished].filter(({ taken }) => !taken);
+  }
+
+  add(job: Job): void {
+    this.#jobs.set(job.id, job);
+    this.unfinished.add(job);
+  }
+
+  finish(job: Job): void {
+    job.isFinished = true;
+    this.unfinished.delete(job);
+  }
+
+  /** Counts every unfinished job as waiting again. Call it once the leases must have run out. */
+  expireLeases(): void {
+    for (const job of this.unfinished) delete job.taken;
+  }
+
+  /**
+   * Records the result of a `take()` that returned at `now`.
+   * @throws {Failure} if the worker should not have got it
+   */
+  take(value: unknown, { actor, startedAt }: Call, now: number): Job | undefined {
+    if (value === null) return undefined;
+    const job = this.#find(value);
+    const { id, taken, dueFrom } = job;
+    const details = { jobs: [id] };
+    if (now < dueFrom)
+      throw new Failure(`${code(id)} was taken ${formatDuration(dueFrom - now)} before it was due.`, details);
+    if (taken && taken.by !== actor.name && now - taken.from < SAME_MOMENT)
+      throw new Failure(`Both workers got ${code(id)}.`, details);
+    if (taken && now - taken.from < SAME_MOMENT) throw new Failure(`${actor.name} got ${code(id)} twice.`, details);
+    if (job.isFinished) throw new Failure(`${code(id)} came back although it was finished.`, details);
+    if (taken && now - taken.from < LEASE - TOLERANCE)
+      throw new Failure(`${code(id)} came back after only ${formatDuration(now - taken.from)}.`, {
+        ...details,
+        explanation: `${taken.by} had ${LEASE / 1000} s to finish it.`,
+      });
+    if (!taken) this.#checkOrder(job, startedAt);
+    job.taken = { by: actor.name, from: startedAt };
+    return job;
+  }
+
+  #find(value: unknown): Job {
+    const job = typeof value === 'string' ? this.#jobs.get(value) : undefined;
+    if (job) return job;
+    const problem = typeof value === 'string' ? ', which is not the id of any job' : ' instead of an id or `null`';
+    throw new Failure(`\`take()\` returned ${code(describeValue(value))}${problem}.`, {
+      explanation: 'It must return the string that was passed to `add()`, or `null` if no job is due.',
+      jobs: this.waiting.slice(0, 1).map(({ id }) => id),
+    });
+  }
+
+  #checkOrder(job: Job, now: number): void {
+    for (const waiting of this.waiting) {
+      const reason = this.rules.map((rule) => rule(waiting, job, now)).find(Boolean);
+      if (!reason) continue;
+      throw new Failure(`${code(job.id)} was taken before ${code(waiting.id)}, which ${reason}.`, {
+        jobs: [waiting.id, job.id],
+      });
+    }
+  }
+}

@@ -1,0 +1,26 @@
+import { fireTime } from '#engine/queue/scores.ts';
+import type { Job, QueueFacts } from './types.ts';
+
+/** The known jobs in `wait`, `paused` and `prioritized`. */
+export function readyJobs({ keys }: Pick<QueueFacts, 'keys'>): Job[] {
+  return [...keys.wait.jobs, ...keys.paused.jobs, ...keys.prioritized.jobs];
+}
+
+/** The due time of a job in `delayed`, in Unix ms, or NaN if its score is unknown. */
+export function dueTime({ score = Number.NaN }: Job): number {
+  return fireTime(score);
+}
+
+export function isLocked({ lockTtl = -2 }: Job): boolean {
+  return lockTtl !== -2;
+}
+
+/** The latest of the known times, or -Infinity. */
+export function latest(times: readonly (number | undefined)[]): number {
+  return Math.max(...times.filter((time) => time !== undefined));
+}
+
+/** Counts the given letters in a history of events or outcomes. */
+export function tally(history: string, letters: string): number {
+  return Array.from(history).filter((letter) => letters.includes(letter)).length;
+}

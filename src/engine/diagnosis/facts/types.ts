@@ -1,0 +1,132 @@
+/** What any input shows. `undefined` means unknown, times are in Unix ms, and durations are in ms. */
+import type { ScoreMeaning } from '#engine/queue/score-meaning.ts';
+import type { ServerFacts } from '../parse/messages/server-facts.ts';
+import type { Snapshot } from '../snapshot/schema.ts';
+
+type Unknown<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undefined };
+
+export interface Facts<Queue = QueueFacts> {
+  /** Empty if the input says nothing about the server. */
+  readonly server: Readonly<ServerFacts>;
+  readonly queue: Queue;
+}
+
+export interface Job extends Unknown<{
+  score: number;
+  /** The job has no hash. */
+  missing: boolean;
+  timestamp: number;
+  priority: number;
+  delay: number;
+  processedOn: number;
+  finishedOn: number;
+  attempts: number;
+  stalls: number;
+  /** Its latest `waiting` or `delayed` event. */
+  queuedAt: number;
+  /** When a worker could first have taken it, at the latest. */
+  readyAt: number;
+  /** -2 means that there is no lock. */
+  lockTtl: number;
+  hasProgress: boolean;
+  progressAt: number;
+  failedChildren: number;
+  /** Its missing lock or hash may only mean that the job was changing state. */
+  isUnconfirmed: boolean;
+}> {
+  /** A byte string. */
+  readonly id: string;
+}
+
+export interface Scheduler
+  extends Job, Pick<KeyFacts, 'clockDoubt'>, Unknown<{ hasNextJob: boolean; every: number; leftoverKey: string }> {
+  readonly hasEnded: boolean;
+  /** The input can’t tell a lost job from the normal end of the schedule. */
+  readonly mayHaveEnded: boolean;
+}
+
+export interface KeyFacts extends Unknown<{
+  meaning: ScoreMeaning;
+  /** Set if `now` may be long after the key was read. */
+  clockDoubt: 'missing' | 'later';
+}> {
+  /** A lower bound, unless `isExact` is set. */
+  readonly count: number;
+  readonly isExact: boolean;
+  /** The known jobs. Scored ones are in Redis’s order, except that a snapshot lists finished jobs newest first. */
+  readonly jobs: readonly Job[];
+}
+
+export interface QueueFacts extends Unknown<{
+  /** What shows that the queue is paused. */
+  pause: 'flag' | 'bull' | 'list' | false;
+  /** Infinity if there is no global limit. */
+  concurrency: number;
+  /** The global rate limit and the counter that all limits share. `null` means that there is none. */
+  rateLimit: { readonly max: number; readonly duration: number | undefined } | null;
+  limiter: Unknown<{ count: number; ttl: number }> | null;
+  /** The arrival counter of `prioritized`. */
+  arrivals: number;
+  /** Jobs whose hashes are known, but not their keys. */
+  unlisted: readonly Job[];
+  /** Only a snapshot has these, because they need every key to be read at the same moment. */
+  activity: Activity;
+  lookup: Pick<Snapshot, 'queue' | 'errors' | 'scan' | 'databases' | 'hasMeta' | 'hasIdCounter'>;
+}> {
+  readonly now: number;
+  readonly keys: Readonly<Record<keyof Snapshot['keys'], KeyFacts>>;
+  readonly schedulers: readonly Scheduler[];
+  /** At least this many jobs are in `wait`, `paused` and `prioritized`. */
+  readonly ready: number;
+  /** Ready jobs, plus delayed jobs that are known to be due. */
+  readonly runnable: number;
+}
+
+/** A queue that was read by a snapshot. */
+export type ObservedQueue = QueueFacts & { readonly activity: Activity };
+
+export interface Start {
+  readonly at: number;
+  readonly job: Job;
+  readonly ended?: { readonly at: number; readonly outcome: 'completed' | 'failed' | 'requeued' } | undefined;
+}
+
+/** What the queue has been doing. -Infinity means never. */
+export interface Activity extends Unknown<{
+  /** See {@link Snapshot.history}. */
+  history: string;
+  /** Whether the number of ready jobs has been rising or falling. */
+  trend: 'growing' | 'steady' | 'shrinking';
+  /** The longest and the mean duration of recent successful attempts. */
+  longestRun: number;
+  meanRun: number;
+  recent: NonNullable<Snapshot['recent']>;
+  duplicate: { readonly at: number; readonly job: Job };
+}> {
+  readonly events: Snapshot['events'];
+  /** Newest first. */
+  readonly starts: readonly Start[];
+  readonly lastStart: number;
+  readonly lastFinish: number;
+  /** How recent attempts ended, newest first: `c`, `f`, and for a failure that was retried, `r` or `s`. */
+  readonly outcomes: string;
+  /** False if the outcomes come from stored jobs, which leaves out any that were removed. */
+  readonly hasAllOutcomes: boolean;
+  /** The oldest job of each priority, least urgent first. `ahead` counts the prioritised jobs that are more urgent. */
+  readonly priorities: readonly { readonly count: number; readonly ahead: number; readonly job: Job }[];
+  /** How long the oldest known runnable job has waited, or 0 if there is none. */
+  readonly longestWait: number;
+  /** Since when jobs have certainly been runnable, and for how long none has started or finished meanwhile. */
+  readonly runnableSince: number;
+  readonly stuckFor: number;
+  readonly hasMarker: boolean;
+  /** A live worker leaves the key unset for a whole interval if its timer fires just before the key expires. */
+  readonly hasStalledCheck: boolean;
+  /** Whether a worker was alive in about the last minute. It may have died since. */
+  readonly hasRecentWorker: boolean;
+  /** Whether the queue belongs to Bull, which has no event stream. */
+  readonly isBull: boolean;
+  readonly hasAllSchedulers: boolean;
+  /** Whether the last job in `delayed` is among the known ones. */
+  readonly hasLastDueTime: boolean;
+}

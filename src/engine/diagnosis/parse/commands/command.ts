@@ -1,0 +1,135 @@
+import { isRedisCommand, splitArgs, toBytes } from '#engine/redis/index.ts';
+import { isNoise } from '../noise.ts';
+import type { Cut } from '../value.ts';
+import { CLI, parseCliArguments } from './cli-options.ts';
+import { parseClientCall } from './client-call.ts';
+import { shellWords } from './shell-words.ts';
+
+/** A command as it was typed. */
+export interface Command {
+  /** Byte strings. Empty for a bare prompt, another program, or a command that cannot be determined. */
+  readonly words: readonly string[];
+  /** Whether redis-cli prints one element per line. */
+  readonly isRaw: boolean;
+  /** The part of the output that a pipe removed. */
+  readonly cut?: Cut | undefined;
+  /** The next command on the same shell line. */
+  readonly next?: Command | undefined;
+  /** Whether a loop or `-r` sends it repeatedly. */
+  readonly repeats?: boolean;
+  /** Whether it may have run separately from the command above: it has its own prompt, or prints nothing. */
+  readonly isSeparate?: boolean;
+  /** Whether it reaches Redis even though `words` could not be determined. */
+  readonly isOpaque?: boolean;
+}
+
+const NONE: Command = { words: [], isRaw: false };
+const OPAQUE: Command = { ...NONE, isOpaque: true };
+const PRINTS = /^\s*(?:console\.|print|puts |var_dump|dump|echo )/;
+/** Only this many characters are searched for a prompt or redis-cli. */
+const MAX_PROMPT_LENGTH = 1000;
+
+const PROMPT =
+  /^\s*((?:redis|valkey)\S* \S+|not connected|[^\s"'<=>]*(?: ?\[\d+\])?(?:\((?:TX|subscribed mode)\))?)>+ ?(.*)$/;
+/** Prompts that only redis-cli shows: an address, its name, a database or a state. */
+const IS_REDIS = /^(?:redis|valkey|not connected|\[\d+\]$|\(TX\)$)|:\d+(?: ?\[\d+\])?(?:\([\w ]+\))?$/;
+const SHELL =
+  /^\s*(?:\([\w.-]+\) )?(?:\[?[\w.-]+@[\w.-]+[: ]\S*? ?[$#%>]|PS [^>]*>|[A-Z]:\\[^>]*>|[$%❯➜]|(?:ba|z)?sh-[\d.]+[$#]|[/~]\S* [$#%])(?: +(.*)|)$/;
+/** Replies and MONITOR lines can mention redis-cli without being commands. */
+const REPLY = /^\s*(?:["'{]|\[\s*["'{[]|\d+[)#~.] |\d+$|\d{9,11}\.\d+ \[)/;
+const BARE = /^\s*([A-Za-z]{3,20}) +([^\s/].*)$/;
+/** Command names that cannot be mistaken for English words in lower case. */
+const UNAMBIGUOUS_NAME =
+  /^(?:b?z|h(?:get|mget|scan|vals|keys)|[lx](?:range|len|index|pos)|s(?:members|card|scan)|p?ttl)/;
+
+/** Finds a command after a prompt, in a redis-cli invocation, in a client call or on its own. */
+export function parseCommand(pasted: string): Command | undefined {
+  const line = /[–—−`]/.test(pasted.slice(0, MAX_PROMPT_LENGTH)) ? normaliseCommand(pasted) : pasted;
+  const head = line.slice(0, MAX_PROMPT_LENGTH);
+  if (isReply(head)) return undefined;
+  const cli = head.includes('-cli') ? CLI.exec(head) : undefined;
+  if (cli) {
+    const command = shellCommand(line.slice(0, cli.index), line.slice(cli.index + cli[0].length));
+    // `>>` is PowerShell's continuation prompt.
+    return command && { ...command, isSeparate: /(?:[$#%❯➜]|[^>]>)(?: |$)/.test(head.slice(0, cli.index + 1)) };
+  }
+  const [, prompt, rest = ''] = PROMPT.exec(line) ?? [];
+  if (prompt !== undefined && isRedisCommand([firstWord(rest)])) return { ...splitCommand(rest), isSeparate: true };
+  const call = parseClientCall(head);
+  if (call) return { words: call, isRaw: false, isSeparate: !PRINTS.test(head), isOpaque: call.length === 0 };
+  // `> await queue.getJobCounts()`
+  if (prompt !== undefined && /\w\.\w+\(/.test(rest)) return NONE;
+  if (prompt !== undefined && IS_REDIS.test(prompt)) return { ...splitCommand(rest), isSeparate: true };
+  const shell = SHELL.exec(head);
+  return shell ? { ...(bareCommand(shell[1] ?? '') ?? NONE), isSeparate: true } : bareCommand(line);
+}
+
+/** Whether a line is clearly part of a reply. */
+export const isReply = (line: string): boolean => REPLY.test(line);
+
+/** Extracts a command from inline code and restores hyphens that a chat turned into dashes. */
+function normaliseCommand(line: string): string {
+  const [, code = ''] = /`([^`]+)`/.exec(line) ?? [];
+  const text = isRedisCommand([firstWord(code)]) ? code : line;
+  return text.replaceAll(/(?<=\s)[–—](?=[a-z])/g, '--').replaceAll(/(?<=\s)[–—−](?=\d)/g, '-');
+}
+
+/** Excludes function names, as in `$redis->lRange(…)`. */
+const firstWord = (text: string): string => /^\s*(\w*)(?![\w(])/.exec(text)?.[1] ?? '';
+
+function bareCommand(line: string): Command | undefined {
+  // A table row for a job named `auth` ends in a score.
+  if (/^\s*(?:TIME\s*$|auth +(?!\d{10})\S+(?: \S+)?$|hello \d auth |config set |acl setuser )/.test(line))
+    return splitCommand(line);
+  const [, name, rest] = BARE.exec(line) ?? [];
+  if (!name || !rest || !isRedisCommand([name]) || isNoise(line)) return undefined;
+  const isCommand = name === name.toUpperCase() || /[:*]/.test(rest) || UNAMBIGUOUS_NAME.test(name);
+  return isCommand ? splitCommand(`${name} ${rest}`) : undefined;
+}
+
+/** Splits as redis-cli does, but tolerates an unclosed quote. */
+export function splitCommand(text: string): Command {
+  const bytes = toBytes(text.trim());
+  return { words: splitArgs(bytes) ?? bytes.split(/\s+/).map((word) => word.replace(/^"|"$/g, '')), isRaw: false };
+}
+
+/** Takes the text on either side of `redis-cli`. */
+function shellCommand(before: string, after: string): Command | undefined {
+  const { words, rest: behind } = shellWords(after);
+  const [, rest = behind, others = ''] = /^(.*?)(?:;|&&)(.*)$/.exec(behind) ?? [];
+  const { options, command } = parseCliArguments(words);
+  if (options.has('--scan'))
+    return { words: ['SCAN', '0', 'MATCH', toBytes(options.get('--pattern') || '*')], isRaw: true };
+  const cut = cutBy(rest);
+  const isLoop = /;\s*do\b/.test(before);
+  if (cut === 'all' || (isLoop && after.includes('$'))) return OPAQUE;
+  // The line only mentions redis-cli: “I ran redis-cli and got this”.
+  if (command.length > 0 && !isRedisCommand(command.slice(0, 1)) && !/:./.test(command[1] ?? '')) return undefined;
+  if (command.length > 0) {
+    const next = others.includes('-cli') ? parseCommand(others.slice(0, MAX_PROMPT_LENGTH)) : undefined;
+    return {
+      words: command.map(toBytes),
+      isRaw: options.has('--raw'),
+      cut,
+      next,
+      repeats: isLoop || options.has('-r'),
+    };
+  }
+  const sent = /^\s*<<<\s*(.*)$/.exec(rest)?.[1] ?? findEchoedText(before);
+  return sent === undefined ? NONE : { ...splitCommand(shellWords(sent).words.join(' ')), isRaw: true };
+}
+
+/** Returns the part of the output that a pipe removes: `all` if lines are counted or fed to other commands. */
+function cutBy(rest: string): Cut | 'all' | undefined {
+  const [, program = 'cat', args = ''] = /^[^|]*\|\s*(\w+)(.*)$/.exec(rest) ?? [];
+  const isCount = program === 'wc' || (program === 'grep' && /^ (?:-\w+ )*-\w*c/.test(args));
+  if (isCount || (program === 'xargs' && /-cli\b/.test(args))) return 'all';
+  if (/^(?:cat|tee|less|more|xargs|column|paste|jq)$/.test(program)) return undefined;
+  return program === 'head' ? 'end' : program === 'tail' ? 'start' : 'anywhere';
+}
+
+/** `echo "ZRANGE …" | ` */
+function findEchoedText(before: string): string | undefined {
+  const piped = before.slice(0, Math.max(0, before.lastIndexOf('|')));
+  return /\b(?:echo|printf) +(?:-\w+ +)*(.*)$/.exec(piped)?.[1];
+}

@@ -1,0 +1,160 @@
+import { toText } from '#engine/redis/index.ts';
+import { areCounts, areFields } from '../fields.ts';
+import type { Content } from '../paste.ts';
+import { Problems, SNAPSHOT_HINT } from '../problems.ts';
+import { isNumeric, MIN_LARGE_SCORE, scoreOf } from '../score.ts';
+import { shapeOf } from '../shape.ts';
+import { numberIn } from '../text.ts';
+import { areMostly, isDict, isList, isNil, isWord, type Dict, type List, type Value, type Word } from '../value.ts';
+import { isEntry, parseEntryObject, toScored } from './scored.ts';
+import { stringify } from './stringify.ts';
+
+/** A large number that a spreadsheet has rounded, losing the digits needed to decode it. */
+const ROUNDED = /^\d[.,]\d{1,5}e\+1\d$/i;
+
+/**
+ * Interprets a reply by its command or, if `command` is empty, by its structure. Reports a problem and returns
+ * undefined if the reply is unusable.
+ */
+export function interpretReply(value: Value, command: readonly string[], problems: Problems): Content | undefined {
+  const rounded = findRounded(value);
+  if (rounded) {
+    problems.add(rounded.line, 'A spreadsheet has rounded this score. Expected all of its digits', rounded.bytes);
+    return { kind: 'unanswered' };
+  }
+  if (isWord(value)) return wordContent(value, command, problems);
+  const isEmpty = isDict(value) ? value.entries.length === 0 : value.items.length === 0;
+  if (isEmpty) return { kind: 'nothing' };
+  const shape = shapeOf(command);
+  if (shape === 'report') {
+    problems.add(value.line, `${command[0]!.toUpperCase()} describes the server, not a queue. ${SNAPSHOT_HINT}`);
+    return undefined;
+  }
+  const name = command[0]?.toLowerCase() ?? '';
+  const [last] = isList(value) ? value.items : [];
+  // Only the newest event's id is needed, because it holds the time.
+  if (name === 'xrevrange' && isList(last) && isWord(last.items[0]))
+    return { kind: 'value', value: last.items[0].bytes };
+  if (shape === 'stream' || isStream(value)) {
+    problems.add(value.line, `This stream shows past events, not waiting jobs. ${SNAPSHOT_HINT}`);
+    return undefined;
+  }
+  const inner = withoutCursor(value, name);
+  if (isList(inner) && name === 'hmget') return toFields(zipNames(command.slice(2), inner));
+  if (isList(inner) && name === 'zmscore') return toScored(zipNames(command.slice(2), inner), problems);
+  if (isList(inner) && /^b?zm?pop/.test(name)) return toScored(withoutKey(inner), problems);
+  if (shape === 'scored') return toScored(inner, problems);
+  if (shape === 'members') return toMembers(inner);
+  if (shape === 'fields') return toFields(inner);
+  return inferContent(inner, problems);
+}
+
+function findRounded(value: Value): Word | undefined {
+  if (isWord(value)) return ROUNDED.test(value.bytes) ? value : undefined;
+  for (const held of isList(value) ? value.items : value.entries) {
+    const found = findRounded('kind' in held ? held : held[1]);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+function wordContent({ kind, bytes, line }: Word, command: readonly string[], problems: Problems): Content | undefined {
+  if (kind === 'nil') return { kind: 'nothing' };
+  // The error for an unknown command echoes its arguments, which may be credentials.
+  if (kind === 'error')
+    return {
+      kind: 'error',
+      message: toText(command.length > 0 ? bytes : bytes.replace(/(unknown (?:sub)?command|HELLO option).*/i, '$1')),
+    };
+  if (shapeOf(command) === 'members') return { kind: 'members', members: [bytes] };
+  if (command.length > 0 || numberIn(bytes) !== undefined) return { kind: 'value', value: bytes };
+  problems.addUnrecognised(line, toText(bytes));
+  return undefined;
+}
+
+/** Matches an entry id such as `1706648460123-0` with its fields. XREAD nests them under the stream's name. */
+export function isStream(value: Value): boolean {
+  const [first] = isList(value) ? value.items : [];
+  if (!isList(first) || first.items.length !== 2 || isWord(first.items[1])) return false;
+  const [id, rest] = first.items;
+  return isWord(id) && (/^\d+-\d+$/.test(id.bytes) || isStream(rest!));
+}
+
+/** Drops the cursor from a SCAN-style reply, which --raw and --csv flatten into one list. */
+export function withoutCursor(value: List | Dict, name: string): List | Dict {
+  if (isDict(value)) {
+    const isScan = value.entries.some(([key]) => key === 'cursor');
+    return (isScan && value.entries.map(([, held]) => held).find((held) => !isWord(held))) || value;
+  }
+  const [cursor, inner] = value.items;
+  if (!isWord(cursor) || !/^\d+$/.test(cursor.bytes)) return value;
+  if (value.items.length === 2 && inner && !isWord(inner)) return inner;
+  return /^[zhs]?scan$/.test(name) ? { ...value, items: value.items.slice(1) } : value;
+}
+
+/** BZPOPMIN and ZMPOP return the key first. */
+function withoutKey(list: List): List {
+  const [key, inner] = list.items;
+  if (isWord(key) && isList(inner)) return inner;
+  return isWord(key) && list.items.length === 3 ? { ...list, items: list.items.slice(1) } : list;
+}
+
+/** Pairs each requested name with its value. */
+function zipNames(names: readonly string[], { items, line }: List): List {
+  const text = (bytes: string): Word => ({ kind: 'text', bytes, line });
+  const pairs = names.flatMap((name, at) => (items[at] && !isNil(items[at]) ? [text(name), items[at]] : []));
+  return { kind: 'list', items: pairs, line };
+}
+
+function inferContent(value: List | Dict, problems: Problems): Content | undefined {
+  if (isDict(value)) {
+    const names = value.entries.map(([key]) => key);
+    const isScored =
+      value.entries.every(([, held]) => scoreOf(held) !== undefined) && !areFields(names) && !areCounts(names);
+    return isScored || parseEntryObject(value) ? toScored(value, problems) : toFields(value);
+  }
+  const { items } = value;
+  if (!items.every(isWord)) {
+    if (areMostly(items, isEntry)) return toScored(value, problems);
+    problems.add(value.line, `This nested reply was not recognised. ${SNAPSHOT_HINT}`);
+    return undefined;
+  }
+  const even = items.filter((_, at) => at % 2 === 0);
+  const odd = items.filter((_, at) => at % 2 === 1);
+  if (areFields(even.map(({ bytes }) => bytes))) return toFields(value);
+  return areScores(odd, even) || areScores(even, odd) ? toScored(value, problems) : toMembers(value);
+}
+
+/** Whether `words` are the scores of `others`. Numeric ids are told apart by their magnitude. */
+function areScores(words: readonly Word[], others: readonly Word[]): boolean {
+  const present = words.filter(({ kind }) => kind !== 'gap');
+  if (others.length === 0 || !areMostly(present, isNumeric)) return false;
+  if (others.some((word) => word.kind !== 'gap' && scoreOf(word) === undefined)) return true;
+  const [score = 0, other = 0] = [words, others].map((part) => scoreOf(part.find(({ kind }) => kind !== 'gap')) ?? 0);
+  return score >= MIN_LARGE_SCORE && Math.abs(Math.log10(score / other)) > 1;
+}
+
+function toMembers(value: List | Dict): Content {
+  const items = isList(value) ? value.items.flatMap((item) => (isList(item) ? item.items : [item])) : [value];
+  const present = items.filter((item) => item.kind !== 'gap' && !isNil(item));
+  return { kind: 'members', members: present.map(stringify) };
+}
+
+function toFields(value: List | Dict): Content {
+  if (isDict(value))
+    return {
+      kind: 'fields',
+      // A null property corresponds to a missing hash field.
+      fields: new Map(value.entries.flatMap(([key, held]) => (isNil(held) ? [] : [[key, stringify(held)]]))),
+    };
+  const { items } = value;
+  const pairs = items.every(isList) ? items.map((item) => item.items) : chunkPairs(items);
+  const found = pairs.filter(([field]) => field && field.kind !== 'gap');
+  return {
+    kind: 'fields',
+    fields: new Map(found.map(([field, held]) => [stringify(field!), held ? stringify(held) : ''])),
+  };
+}
+
+const chunkPairs = (items: readonly Value[]): Value[][] =>
+  Array.from({ length: Math.ceil(items.length / 2) }, (_, at) => items.slice(2 * at, 2 * at + 2));

@@ -1,0 +1,147 @@
+import { MINUTE } from '#lib/time.ts';
+import { quantity } from '#lib/words.ts';
+import { tally } from '../facts/jobs.ts';
+import type { ObservedQueue } from '../facts/types.ts';
+import { LESSONS } from '../lessons.ts';
+import type { Finding } from './finding.ts';
+import { describeLastStart, duration, examples, jobsAre } from './phrases.ts';
+import { HARMFUL_WAIT } from './waiting.ts';
+
+const RETRY_ADVICE =
+  'Read `failedReason` on one of the failed jobs, which the snapshot leaves out. After fixing the cause, call `job.retry()` on the jobs you want. `queue.retryJobs()` retries every stored failure, however old, and ignores priorities, as `job.retry()` does before BullMQ 6.4.';
+const BACKOFF_ADVICE =
+  'Read `failedReason` on one of these jobs, which the snapshot leaves out. Jobs that have attempts left will run again by themselves, so fix the cause before those run out.';
+const REMOVED_ADVICE =
+  'The failed jobs weren’t kept, so log the worker’s `failed` event to see the error. After fixing the cause, add the jobs again from your own records.';
+
+const countFailures = (outcomes: string): number => tally(outcomes, 'frs');
+const failureShare = (outcomes: string): number => countFailures(outcomes) / outcomes.length;
+
+/** Whether at least `count` of the latest `size` outcomes are failures, and they make up at least `share` of them. */
+function hasFailures(outcomes: string, { count = 1, share = 0, size = Infinity }): boolean {
+  const sample = outcomes.slice(0, size);
+  return countFailures(sample) >= count && failureShare(sample) >= share;
+}
+
+/** Drops earlier outcomes if the latest run of successes would have had a chance below 1 in 1,000 at their rate. */
+export function currentOutcomes({ activity: { outcomes } }: ObservedQueue): string {
+  const streak = /^c*/.exec(outcomes)![0];
+  const hasRecovered =
+    streak.length >= 10 && (1 - failureShare(outcomes.slice(streak.length))) ** streak.length < 0.001;
+  return hasRecovered ? streak : outcomes;
+}
+
+/** Rates the jobs that completed or failed for good. */
+function rateJobs(jobs: string): Finding['severity'] | undefined {
+  if (/^f{3,}$/.test(jobs) || (hasFailures(jobs, { count: 5, share: 0.5, size: 20 }) && !jobs.startsWith('ccccc')))
+    return 'problem';
+  const warnings = [
+    { count: 3, share: 0.15 },
+    { count: 10, share: 0.1 },
+    { count: 5, size: 10 },
+  ];
+  if (warnings.some((limit) => hasFailures(jobs, limit))) return 'warning';
+  const doubts = [
+    { count: 3, share: 0.1 },
+    { count: 2, share: 0.15 },
+    { share: 0.25 },
+    { count: 3, size: 10 },
+    { count: 2, size: 2 },
+  ];
+  return doubts.some((limit) => hasFailures(jobs, limit)) ? 'note' : undefined;
+}
+
+/** Rates all attempts. Retries that go on to succeed do little harm, so it takes more of them to matter. */
+function rateAttempts(attempts: string, { now, activity }: ObservedQueue): Finding['severity'] | undefined {
+  const retried = activity.starts.map(({ job }) => job).filter(({ attempts: made = 0 }) => made >= 3);
+  const failingSince = activity.events.completed ?? Math.min(...retried.map(({ timestamp = now }) => timestamp));
+  if (/^[fr]{10}/.test(attempts) && retried.length > 0 && now - failingSince >= MINUTE) return 'problem';
+  const unresolved = attempts.replaceAll('s', '');
+  if (hasFailures(attempts, { count: 5, share: 0.75, size: 20 }) || hasFailures(unresolved, { count: 20, share: 0.3 }))
+    return 'warning';
+  const isCommon =
+    hasFailures(unresolved, { count: 5, share: 0.15 }) || hasFailures(unresolved, { count: 5, size: 20 });
+  return isCommon || hasFailures(attempts, { count: 3, share: 0.4, size: 40 }) ? 'note' : undefined;
+}
+
+export function failing(queue: ObservedQueue): Finding | undefined {
+  const { keys, activity } = queue;
+  const attempts = currentOutcomes(queue);
+  const finished = attempts.replaceAll(/[rs]/g, '');
+  const [ofJobs, ofAttempts] = [rateJobs(finished), finished === attempts ? undefined : rateAttempts(attempts, queue)];
+  const worst = (['problem', 'warning', 'note'] as const).find((level) => level === ofJobs || level === ofAttempts);
+  if (!worst) return undefined;
+
+  // Stored jobs overstate the share of failures if successful ones are removed.
+  const isReliable = activity.hasAllOutcomes || keys.completed.count > 0;
+  const storedSeverity = worst !== 'note' && (isReliable || attempts.includes('r')) ? 'warning' : 'note';
+  const sample = worstWindow(worst === ofJobs ? finished : attempts);
+  const summary = `${countFailures(sample)} of the last ${sample.length} ${worst === ofJobs ? 'jobs' : 'attempts'}${isReliable ? '' : ' on record'} failed`;
+  const jobs = activity.starts.filter(({ ended }) => ended && ended.outcome !== 'completed').map(({ job }) => job);
+  const isRetrying = finished !== attempts;
+  return {
+    severity: activity.hasAllOutcomes ? worst : storedSeverity,
+    title: sample.length === 1 ? 'The only recent job has failed.' : `${summary}.`,
+    value: summary,
+    evidence: [
+      jobs.length > 0 && `The latest failures include ${examples(jobs)}.`,
+      isRetrying &&
+        `Failed attempts are being retried, and ${jobsAre(keys.delayed.count).toLowerCase()} in \`delayed\`.`,
+      `${jobsAre(keys.failed.count)} in \`failed\`.`,
+      !isReliable && 'Successful jobs may have been removed, so this doesn’t show what share of all jobs fail.',
+      describeLastStart(queue),
+    ],
+    fix: keys.failed.count > 0 ? RETRY_ADVICE : isRetrying ? BACKOFF_ADVICE : REMOVED_ADVICE,
+    lesson: LESSONS.failedJobs,
+  };
+}
+
+/** All of the outcomes, unless the latest ones are much worse. */
+function worstWindow(outcomes: string): string {
+  return [20, 10]
+    .map((size) => outcomes.slice(0, size))
+    .reduce((worst, recent) => (failureShare(recent) > failureShare(worst) + 0.15 ? recent : worst), outcomes);
+}
+
+/** Finds failures that came in a burst, before the sampled events or the latest run of successes. */
+export function earlierFailures({ now, keys, activity }: ObservedQueue): Finding | undefined {
+  const { recent: { failed, completed, firstFailure } = {}, history = '', events } = activity;
+  if (!failed || failed < 10 || firstFailure === undefined || events.oldest === undefined) return undefined;
+  // Completed jobs may have been removed, so their number is also estimated from the current rate.
+  const estimate = tally(history, 'c') * Math.max(1, (now - firstFailure) / Math.max(1, now - events.oldest));
+  const share = failed / (failed + Math.max(completed ?? 0, estimate));
+  if (share < 0.1) return undefined;
+  const summary = `${quantity(failed, 'job')} failed in the last ${duration(now - firstFailure)}`;
+  return {
+    severity: share < 0.25 ? 'note' : 'warning',
+    title: `${summary}.`,
+    value: summary,
+    evidence: [
+      `That is roughly ${Math.round(100 * share)}% of the jobs that finished in that time, including ${examples(keys.failed.jobs)}.`,
+      'The latest jobs have mostly succeeded, so the cause may have gone, or it may come and go.',
+    ],
+    fix: RETRY_ADVICE,
+    lesson: LESSONS.failedJobs,
+  };
+}
+
+/** Finds jobs that keep starting and being put back without failing. */
+export function postponed({ now, activity }: ObservedQueue): Finding | undefined {
+  const { history = '', outcomes, events, starts, longestWait } = activity;
+  const [putBack, started] = [tally(history, 'r'), tally(history, 'ars')];
+  if (putBack < 10 || putBack <= started / 2 || tally(history, 's') >= putBack / 2 || outcomes.includes('r'))
+    return undefined;
+  const isBlocked = Math.min(longestWait, now - (events.completed ?? 0)) >= HARMFUL_WAIT;
+  const summary = `${putBack} of the last ${started} starts ended with the job being put back`;
+  return {
+    severity: isBlocked ? 'problem' : 'note',
+    title: 'Jobs keep being put back instead of finishing.',
+    value: summary,
+    evidence: [
+      `${summary}, and those jobs haven’t completed since. The latest to start was ${examples(starts.slice(0, 1).map(({ job }) => job))}.`,
+      'A handler does this with `moveToDelayed()` or `rateLimit()`. Neither uses up an attempt, so it can go on for ever.',
+    ],
+    fix: 'Check that what these jobs are waiting for can still happen, such as an API accepting requests again. Make the handler give up when `job.attemptsStarted` gets too high.',
+    lesson: LESSONS.failedJobs,
+  };
+}

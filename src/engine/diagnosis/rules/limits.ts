@@ -1,0 +1,160 @@
+/** Rules about settings that stop workers from taking jobs. Their severity depends on the wait that they cause. */
+import { quantity } from '#lib/words.ts';
+import { SAME_SCRIPT } from '../facts/activity.ts';
+import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
+import { LESSONS } from '../lessons.ts';
+import type { Finding } from './finding.ts';
+import { describeLastStart, describeLoad, duration, jobsAre } from './phrases.ts';
+import { describeBacklog, isPrompt, rateWait, REACTION_TIME } from './waiting.ts';
+
+export type Blocker = 'paused' | 'concurrency' | 'rate-limit';
+
+const PAUSE_SIGNS = {
+  flag: 'The `meta` hash has a `paused` field',
+  bull: 'Bull’s `meta-paused` key exists',
+  list: 'Jobs are in the `paused` list, where Bull and older BullMQ versions keep them during a pause',
+} as const;
+
+/** Whether each setting is stopping every worker, or undefined if the input doesn’t settle it. */
+export function findBlockers(queue: QueueFacts): Readonly<Record<Blocker, boolean | undefined>> {
+  const { pause, concurrency, rateLimit, limiter, keys } = queue;
+  const { count, isExact } = keys.active;
+  const hasFreeSlot = concurrency === Infinity || (isExact && count < (concurrency ?? 1));
+  // Without a global limit, `max` is a worker option that Redis doesn’t store.
+  const max = isManualLimit(queue) ? 0 : rateLimit?.max;
+  return {
+    paused: pause === undefined ? undefined : pause !== false,
+    concurrency: count >= (concurrency ?? Infinity) || (hasFreeSlot ? false : undefined),
+    'rate-limit': limiter === null ? false : limiter?.count && max !== undefined ? limiter.count >= max : undefined,
+  };
+}
+
+export function paused(queue: QueueFacts): Finding | undefined {
+  const { pause, now, activity } = queue;
+  if (!pause) return undefined;
+  const pausedAt = activity?.events.paused;
+  return {
+    severity: 'problem',
+    title: 'The queue is paused.',
+    value: 'The queue is paused',
+    evidence: [
+      `${PAUSE_SIGNS[pause]}, so workers take no new jobs.`,
+      pausedAt !== undefined && `The queue was paused ${duration(now - pausedAt)} before the snapshot.`,
+      describeLoad(queue),
+      activity?.hasRecentWorker === false && 'There is also no recent sign of a worker.',
+    ],
+    fix: 'Call `queue.resume()`. The pause is stored in Redis, so restarting workers doesn’t clear it.',
+    lesson: LESSONS.paused,
+  };
+}
+
+export function leftInPaused({ pause, keys }: QueueFacts): Finding | undefined {
+  if (pause !== false || keys.paused.count === 0) return undefined;
+  return {
+    severity: 'problem',
+    title: 'Jobs were left behind by an earlier pause.',
+    evidence: [
+      `${jobsAre(keys.paused.count)} in the \`paused\` list, which workers don’t read, although the queue isn’t paused.`,
+    ],
+    fix: 'Call `queue.resume()` from BullMQ 6, which merges that list into `wait`.',
+    lesson: LESSONS.paused,
+  };
+}
+
+export function concurrencyReached(queue: QueueFacts): Finding | undefined {
+  if (!findBlockers(queue).concurrency || isEmpty(queue)) return undefined;
+  return {
+    ...gradeLimit(queue),
+    title: 'The queue has reached its global concurrency limit.',
+    evidence: [
+      `Only ${quantity(queue.concurrency!, 'job')} can be active at a time across all workers.`,
+      ...describeBacklog(queue),
+      describeLastStart(queue),
+    ],
+    fix: 'If the limit is too low, raise it with `queue.setGlobalConcurrency()` or call `queue.removeGlobalConcurrency()`. Adding workers won’t help.',
+    lesson: LESSONS.concurrency,
+  };
+}
+
+export function rateLimitReached(queue: QueueFacts): Finding | undefined {
+  const { rateLimit, limiter } = queue;
+  if (!findBlockers(queue)['rate-limit']) return undefined;
+  if (isManualLimit(queue)) {
+    return {
+      ...gradeLimit(queue, limiter?.ttl),
+      title: `The queue is rate-limited${limiter?.ttl ? ` for another ${duration(limiter.ttl)}` : ''} by a call to \`rateLimit()\`.`,
+      evidence: [
+        'The `limiter` key holds the value that `rateLimit()` writes.',
+        ...describeBacklog(queue),
+        !rateLimit && 'Only workers with a `limiter` option obey this limit.',
+      ],
+      fix: 'If a service asked for this pause, let it expire, and lower the workers’ `limiter.max` if it keeps happening. Only if the duration is a mistake, such as a timestamp, call `queue.removeRateLimitKey()`.',
+      lesson: LESSONS.rateLimit,
+    };
+  }
+  if (isEmpty(queue)) return undefined;
+  return {
+    ...gradeLimit(queue, limiter?.ttl),
+    title: 'The queue has reached its global rate limit.',
+    evidence: [
+      `The limit is ${quantity(rateLimit!.max, 'job')}${rateLimit!.duration ? ` every ${duration(rateLimit!.duration)}` : ''}.`,
+      describeCounter(queue),
+      ...describeBacklog(queue),
+    ],
+    fix: 'If the limit is too low, raise it with `queue.setGlobalRateLimit()` or call `queue.removeGlobalRateLimit()`. A worker’s own `limiter` must have the same duration. Adding workers won’t help.',
+    lesson: LESSONS.rateLimit,
+  };
+}
+
+export function workerRateLimit(queue: QueueFacts): Finding | undefined {
+  const { limiter, activity, keys } = queue;
+  if (!limiter || findBlockers(queue)['rate-limit'] !== undefined) return undefined;
+  // Bull moves the jobs that it holds back to `delayed`.
+  const isHeldByBull = !!activity?.isBull && keys.delayed.count > 0;
+  const isLikely = isHeldByBull || (!!activity && isSlotUnused({ ...queue, activity }));
+  if (activity && !isHeldByBull && (queue.runnable === 0 || (!isLikely && keys.active.count > 0))) return undefined;
+  return {
+    ...gradeLimit(queue, isLikely ? limiter.ttl : 0),
+    ...(isHeldByBull && { isAside: false }),
+    title: isLikely
+      ? 'The workers’ rate limit is probably holding jobs back.'
+      : 'A rate limit is in use and may have been reached.',
+    evidence: [
+      describeCounter(queue),
+      isHeldByBull && `${jobsAre(keys.delayed.count)} in \`delayed\`, which is where Bull holds rate-limited jobs.`,
+      ...describeBacklog(queue),
+      'Redis doesn’t store the workers’ `limiter.max`. If the count is below yours, the workers are busy or have stopped.',
+    ],
+    fix: 'Wait for the counter to reset. If the limit is too low, raise `limiter.max` on every worker. All workers share the counter, so adding more won’t help.',
+    lesson: LESSONS.rateLimit,
+  };
+}
+
+/** A limit that only delays jobs briefly is doing its job. */
+function gradeLimit(queue: QueueFacts, heldFor = 0): Pick<Finding, 'severity' | 'isAside'> {
+  return { severity: rateWait(queue, heldFor), isAside: isPrompt(queue, heldFor) };
+}
+
+/** Whether a worker was free to take a ready job but didn’t. */
+function isSlotUnused({ now, ready, keys, activity }: ObservedQueue): boolean {
+  const { events, starts, stuckFor, runnableSince, lastStart, lastFinish } = activity;
+  if (stuckFor >= REACTION_TIME && (keys.active.count === 0 || lastFinish > lastStart)) return true;
+  // A BullMQ worker takes its next job in the script that finishes the last one, unless something forbids it.
+  const { completed = 0, resumed = 0 } = events;
+  const couldStart = ready > 0 && Math.max(runnableSince, resumed) < completed && completed === lastFinish;
+  const wasRefilled = starts.some(({ at }) => Math.abs(at - completed) <= SAME_SCRIPT);
+  return couldStart && (keys.active.count === 0 || (!wasRefilled && now - completed > SAME_SCRIPT));
+}
+
+function isEmpty({ runnable, activity }: QueueFacts): boolean {
+  return activity !== undefined && runnable === 0;
+}
+
+function isManualLimit({ limiter }: QueueFacts): boolean {
+  return (limiter?.count ?? 0) >= Number.MAX_SAFE_INTEGER;
+}
+
+function describeCounter({ limiter }: QueueFacts): string {
+  const { count, ttl } = limiter!;
+  return `The \`limiter\` key ${count ? `has counted ${quantity(count, 'job')}` : 'exists'}${ttl ? ` and resets in ${duration(ttl)}` : ''}.`;
+}

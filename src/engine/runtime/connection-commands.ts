@@ -1,0 +1,23 @@
+import { ErrorReply, OK, type Reply } from '#engine/redis/protocol/reply.ts';
+import type { ConnectionCommand, ConnectionCommandTable } from '#engine/redis/server/context.ts';
+
+const HOST = '127.0.0.1';
+const PORT = 6379;
+
+function answerSubcommands(replies: Readonly<Record<string, Reply>>): ConnectionCommand {
+  return {
+    arity: -2,
+    run: (_, [name = '']) =>
+      Object.hasOwn(replies, name.toLowerCase())
+        ? replies[name.toLowerCase()]!
+        : new ErrorReply('ERR the lab simulates a single server'),
+  };
+}
+
+/** Makes any credentials, sentinel or cluster setting lead to the one simulator. The checker has a single database. */
+export const permissiveCommands: ConnectionCommandTable = {
+  auth: { arity: -2, run: () => OK },
+  select: { arity: 2, run: () => OK },
+  sentinel: answerSubcommands({ 'get-master-addr-by-name': [HOST, String(PORT)], sentinels: [] }),
+  cluster: answerSubcommands({ slots: [[0, 16_383, [HOST, PORT, 'lab']]], info: 'cluster_state:ok\r\n' }),
+};

@@ -1,0 +1,55 @@
+/** Tells the reader where the simulator differs from a real server. */
+import type { CommandTable } from '#engine/redis/commands/command.ts';
+import { isRedisCommand } from '#engine/redis/commands/real-commands.ts';
+import { connectionCommands } from '#engine/redis/server/command-table.ts';
+
+export type Notify = (message: string) => void;
+
+export const NOTICES = {
+  cluster:
+    'The lab simulates Redis Cluster with a single node, so there are no redirections or `CROSSSLOT` errors. ' +
+    'On a real cluster, a queue’s name or prefix needs a hash tag, such as `{mail}`.',
+  sentinel: 'The lab simulates Sentinel with a single server, so there are no replicas and no failover.',
+  info: 'The lab’s `INFO` has only a few fields. A real server also reports its memory use, persistence and statistics.',
+  selectInScript: 'A script cannot select another database here. Redis 7.2 allows it.',
+  keyView: 'The timeline shows the keys of database 0 only.',
+  servers: (first: string, second: string): string =>
+    `The program connects to both \`${first}\` and \`${second}\`. The lab has only one Redis server, ` +
+    'so these connections share their keys. Two real servers would not.',
+} as const;
+
+const UNKNOWN = /^-ERR unknown (?:command '([^']*)'|subcommand '([^']*)'\. Try (\w+) HELP)/;
+
+function noticeMissing(words: readonly string[], notify: Notify): void {
+  if (!isRedisCommand(words)) return;
+  const name = words.join(' ').toUpperCase();
+  notify(`\`${name}\` is a real Redis command, but the lab does not simulate it.`);
+}
+
+/** Looks at an encoded reply for the refusal of a command that Redis has. */
+export function checkReply(bytes: string, notify: Notify): void {
+  if (!bytes.startsWith('-')) return;
+  const [, command, subcommand, parent] = UNKNOWN.exec(bytes) ?? [];
+  if (command) noticeMissing([command], notify);
+  else if (parent && subcommand) noticeMissing([parent, subcommand], notify);
+}
+
+/** Wraps the scripting commands, because a script's error does not name the command that was missing. */
+export function checkScripts(scripting: CommandTable, notify: Notify): CommandTable {
+  const checked: Record<string, CommandTable[string]> = {};
+  for (const [name, original] of Object.entries(scripting)) {
+    checked[name] = {
+      ...original,
+      run(context, args) {
+        const command: typeof context.command = (called) => {
+          const found = context.command(called);
+          // Redis does not allow connection commands in a script either.
+          if (!found && !Object.hasOwn(connectionCommands, called.toLowerCase())) noticeMissing([called], notify);
+          return found;
+        };
+        return original.run({ ...context, command }, args);
+      },
+    };
+  }
+  return checked;
+}

@@ -1,0 +1,96 @@
+import { useRef, useState, type ReactNode } from 'react';
+import { flushSync } from 'react-dom';
+import { markStepPassed } from '#progress/build-steps.ts';
+import { updateProgress } from '#progress/progress-store.ts';
+import type { CheckRequest, Replay, Report } from '#engine/checker/queue/report.ts';
+import { useDraft } from '#workbench/drafts/use-draft.ts';
+import { askSandbox } from '#workbench/sandbox/client.ts';
+import type { LineMark } from '#workbench/editor/code-view.ts';
+import { useRun, type Task as SandboxTask } from '#workbench/sandbox/use-run.ts';
+import { CodePanel } from './CodePanel.tsx';
+import { Ending } from './ending/Ending.tsx';
+import { StepList } from './StepList.tsx';
+import { fileBefore, STEPS } from './steps/index.ts';
+import { Task } from './StepText.tsx';
+import { ENDING, useSteps } from './use-steps.ts';
+import { Verdict, type CheckRun } from './Verdict.tsx';
+import '#workbench/exercise.css';
+import '#workbench/editor/editor.css';
+import './build-queue.css';
+
+const CHECK: SandboxTask<CheckRequest, Report> = { run: (request, options) => askSandbox('report', request, options) };
+
+/** @param children the part of the ending that does not depend on the reader's code */
+export function BuildQueue({ children }: { readonly children: ReactNode }): ReactNode {
+  const { current, passed, select } = useSteps();
+  const draft = useDraft('build', fileBefore(1));
+  const run = useRun(CHECK);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const lastFailure = useRef<Replay>(undefined);
+  const [playhead, setPlayhead] = useState<LineMark>();
+  const { file } = draft;
+  const isStale = run.input?.file.source !== file.source;
+  const fault = run.result?.failure?.mark;
+
+  async function check(which: 'step' | 'all'): Promise<void> {
+    const lastStep = which === 'all' ? STEPS.length : current;
+    const report = await run.start({ file, lastStep, replay: lastFailure.current });
+    if (!report) return;
+    lastFailure.current = report.failure?.replay ?? (report.failure && !report.fixed ? lastFailure.current : undefined);
+    // A reader who starts from our code has not earned the steps before it.
+    const earned = STEPS.slice(which === 'all' ? 0 : current - 1, report.stepsPassed);
+    if (earned.length > 0)
+      updateProgress((progress) => earned.reduce((sum, { name }) => markStepPassed(sum, name), progress));
+    if (which === 'all') select(report.failure?.step || STEPS.length);
+  }
+  function goTo(step: number): void {
+    flushSync(() => select(step));
+    heading.current?.focus();
+  }
+
+  // Another step's result would be misread as this one's.
+  const isForThisStep = run.input?.lastStep === current || run.state === 'running' || isAllSteps(run, current);
+  return (
+    <div className="build not-content" data-steps-passed={isStale ? undefined : countStepsPassed(run)}>
+      <StepList current={current} passed={passed} onSelect={select} />
+      {current !== ENDING && (
+        <div className="build-workspace">
+          <Task ref={heading} step={STEPS[current - 1]!} />
+          <CodePanel
+            step={current}
+            draft={draft}
+            mark={
+              isStale || !isForThisStep ? undefined : (playhead ?? (fault && { line: fault.line, note: fault.text }))
+            }
+            isRunning={run.state === 'running'}
+            onCheck={(which) => void check(which)}
+            onStop={run.stop}
+          />
+          <Verdict
+            run={isForThisStep ? run : { ...run, ...NO_RUN }}
+            isStale={isStale}
+            onMark={setPlayhead}
+            onNext={goTo}
+          />
+        </div>
+      )}
+      <div className="build-ending" hidden={current !== ENDING}>
+        {current === ENDING && <Ending ref={heading} file={file} />}
+        {children}
+      </div>
+    </div>
+  );
+}
+
+const NO_RUN = { state: 'idle', input: undefined, errors: [], result: undefined } as const;
+
+/** Whether the run checked every step and stopped at this one, or could not finish. */
+function isAllSteps({ input, result }: CheckRun, step: number): boolean {
+  return input?.lastStep === STEPS.length && (!result || result.failure?.step === step);
+}
+
+/** Undefined until a check of all the steps has ended. */
+function countStepsPassed({ state, input, result, progress }: CheckRun): number | undefined {
+  if (input?.lastStep !== STEPS.length) return undefined;
+  return state === 'error' ? Math.max(progress - 1, 0) : result?.stepsPassed;
+}

@@ -1,0 +1,138 @@
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { Button } from '#ui/controls/buttons.tsx';
+import { fetchCode } from '#ui/fetch-code.ts';
+import { Prose } from '#ui/Prose.tsx';
+import type { CheckRequest, Report } from '#engine/checker/queue/report.ts';
+import type { LineMark } from '#workbench/editor/code-view.ts';
+import type { Run } from '#workbench/sandbox/use-run.ts';
+import { Badge, CheckList } from './CheckList.tsx';
+import { describeOrders } from './describe-coverage.ts';
+import { STEPS } from './steps/index.ts';
+
+export type CheckRun = Run<CheckRequest, Report>;
+
+interface VerdictProps {
+  readonly run: CheckRun;
+  /** Whether the file has changed since it was checked. */
+  readonly isStale: boolean;
+  /** Called with the line that playback has reached, and with undefined at its end. */
+  readonly onMark: (mark: LineMark | undefined) => void;
+  readonly onNext: (step: number) => void;
+}
+
+/** The outcome of a check. The code that draws a run is fetched during the first one. */
+export function Verdict({ run, isStale, onMark, onNext }: VerdictProps): ReactNode {
+  const { state, input, result } = run;
+  const status = useRef<HTMLDivElement>(null);
+  const [player, setPlayer] = useState<typeof import('./replay/Replay.tsx')>();
+  const [watched, setWatched] = useState<Report>();
+  const hasStarted = input !== undefined;
+  useEffect(() => {
+    if (hasStarted) void fetchCode(status.current, () => import('./replay/Replay.tsx'), setPlayer);
+  }, [hasStarted]);
+  // On a phone the result is below the editor, where nobody would notice it.
+  useEffect(() => {
+    if (state === 'done' || state === 'error') status.current?.scrollIntoView({ block: 'nearest' });
+  }, [state]);
+
+  const isWatchingFix = result !== undefined && watched === result;
+  const trace = isWatchingFix ? result.fixed : result?.failure?.trace;
+  return (
+    <section className="build-card build-verdict" aria-label="Result">
+      <div ref={status} className="build-status" role="status">
+        <Status run={run} />
+        {hasStarted && isStale && state !== 'running' && <p>Your code has changed since this check. Check it again.</p>}
+      </div>
+      {result && (result.fixed || !result.failure) && (
+        <div className="build-actions">
+          {!result.failure && (
+            <Button main onClick={() => onNext(result.stepsPassed + 1)}>
+              {result.stepsPassed < STEPS.length ? `Next: ${STEPS[result.stepsPassed]!.label}` : 'See what you built'}
+            </Button>
+          )}
+          {result.fixed && (
+            <Button aria-expanded={isWatchingFix} onClick={() => setWatched(isWatchingFix ? undefined : result)}>
+              Replay the failure that you fixed
+            </Button>
+          )}
+        </div>
+      )}
+      {player && trace && (
+        <player.Replay
+          key={String(isWatchingFix)}
+          trace={trace}
+          source={input!.file.source}
+          isFixed={isWatchingFix}
+          onMark={onMark}
+        />
+      )}
+      {result ? <CheckList checks={result.checks} /> : <Placeholder />}
+    </section>
+  );
+}
+
+function Status({ run: { state, input, progress, errors, result } }: { readonly run: CheckRun }): ReactNode {
+  if (state === 'running') return <p>Checking step {Math.max(progress, 1)}…</p>;
+  if (errors[0]) return <Headline passed={false} text={errors[0].message} />;
+  if (!result) return <p>{input ? 'Stopped.' : 'Press Check, and we will try to break your queue.'}</p>;
+  const { failure, stepsPassed, checks } = result;
+  if (failure) {
+    const { step, message, explanation, mark, trace, replay } = failure;
+    const place = `Step ${step}${step < input!.lastStep ? ` (${STEPS[step - 1]?.label}) fails` : ''}`;
+    return (
+      <>
+        <Headline passed={false} text={message} />
+        {explanation && (
+          <p>
+            <Prose text={explanation} />
+          </p>
+        )}
+        <p className="build-context">
+          <Prose text={replay ? `${place}. Test case: ${replay.scenario}.` : `${place}.`} />
+          {mark && !trace && ` See line ${mark.line}.`}
+        </p>
+      </>
+    );
+  }
+  const scenarios = checks.flatMap((check) => check.scenarios);
+  const orders = describeOrders(scenarios);
+  const isComplete = scenarios.every((scenario) => scenario.isComplete);
+  const steps = stepsPassed === STEPS.length ? 'All six steps pass' : `Step ${stepsPassed} passes`;
+  return (
+    <>
+      <Headline passed text={isComplete ? `${steps}.` : `${steps}, as far as we could search.`} />
+      <p className="build-context">
+        We tried {scenarios.length} cases
+        {orders && `. In the races${stepsPassed === STEPS.length ? ' and crashes' : ''}, we covered ${orders}`}.
+      </p>
+      <p>
+        <b>In our solution: </b>
+        <Prose text={STEPS[stepsPassed - 1]?.explanation ?? ''} />
+      </p>
+    </>
+  );
+}
+
+function Headline({ passed, text }: { readonly passed: boolean; readonly text: string }): ReactNode {
+  return (
+    <p className="build-headline">
+      <Badge passed={passed} />
+      <span>
+        <Prose text={text} />
+      </span>
+    </p>
+  );
+}
+
+function Placeholder(): ReactNode {
+  return (
+    <div className="build-placeholder">
+      <svg viewBox="0 0 240 120" aria-hidden="true">
+        <rect x="100" y="0" width="40" height="120" rx="6" fill="var(--due-fill)" stroke="none" />
+        <path d="M8 0v120M232 0v120M8 22h88l-6-4m6 4-6 4M232 56h-88l6-4m-6 4 6 4M8 90h88l-6-4m6 4-6 4" />
+        <path d="M96 34H8M144 68h88M96 102H8" strokeDasharray="4 4" />
+      </svg>
+      <p>If we find a run that goes wrong, you can watch it here, one command at a time.</p>
+    </div>
+  );
+}

@@ -1,0 +1,42 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { checkQueue } from '#engine/checker/queue/check-queue.ts';
+import { STEP_CHECKS } from '#engine/checker/queue/checks.ts';
+import { runSource } from '#engine/runtime/testing/run-source.ts';
+import { COUNTERPARTS } from '../ending/counterparts.ts';
+import { fileBefore, STEPS } from './index.ts';
+
+test.each([0, ...STEP_CHECKS.map((_, index) => index + 1)])(
+  'our code after step %i passes that many steps',
+  async (step) => {
+    const { stepsPassed } = await checkQueue({ file: fileBefore(step + 1), lastStep: STEPS.length });
+    expect(stepsPassed).toBe(step);
+  },
+);
+
+test.each(STEPS)('$name and its lesson link to each other', ({ name, lesson }) => {
+  const file = [`content${lesson.url}index.mdx`, `content${lesson.url.slice(0, -1)}.mdx`].find((path) =>
+    existsSync(path),
+  );
+  const mdx = readFileSync(file, 'utf8');
+  expect(mdx).toContain(`title: ${lesson.title}\n`);
+  expect(mdx).toContain(`<BuildStep name="${name}" />`);
+});
+
+test('the Lua example does what its text says', async () => {
+  const { code } = STEPS.at(-1).background.blocks.find((block) => block.code);
+  const { printed } = await runSource(`import Redis from 'ioredis';
+    const redis = new Redis();
+    await redis.zadd('a', 1, 'x', 2, 'y', Date.now() + 9000, 'z');
+    ${code}
+    console.log(first, ...(await redis.zrange('b', 0, -1)), await redis.eval(MOVE, 2, 'a', 'b', Date.now()));
+    process.exit();`);
+  expect(printed).toEqual(['x x y null']);
+});
+
+test('the ending names scripts that BullMQ has', () => {
+  const missing = COUNTERPARTS.flatMap(({ scripts }) => scripts).filter(
+    (name) => !existsSync(`node_modules/bullmq/dist/esm/commands/${name}.lua`),
+  );
+  expect(missing).toEqual([]);
+});

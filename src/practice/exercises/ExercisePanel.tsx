@@ -1,0 +1,157 @@
+import { useMemo, useState, useSyncExternalStore, type ReactNode } from 'react';
+import { withoutBase } from '#lib/base-path.ts';
+import { isSolved, markSolved } from '#progress/exercises.ts';
+import { getProgress, updateProgress, watchProgress } from '#progress/progress-store.ts';
+import { Button } from '#ui/controls/buttons.tsx';
+import { Prose } from '#ui/Prose.tsx';
+import { DraftStatus } from '#workbench/drafts/DraftStatus.tsx';
+import { useDraft } from '#workbench/drafts/use-draft.ts';
+import { formatMoment } from '#lib/format-time.ts';
+import { DEFAULT_SETTINGS } from '#engine/runtime/run-spec.ts';
+import { askSandbox, runInSandbox } from '#workbench/sandbox/client.ts';
+import { Console } from '#workbench/Console.tsx';
+import { Editor } from '#workbench/editor/Editor.tsx';
+import { RunView } from '#workbench/timeline/RunView.tsx';
+import { useRun, type Run, type Task } from '#workbench/sandbox/use-run.ts';
+import { checkExercise, SEEDS, type Verdict } from './check.ts';
+import type { Exercise } from './exercise.ts';
+import { Findings } from './Findings.tsx';
+import { Help } from './Help.tsx';
+
+interface Attempt {
+  readonly exercise: Exercise;
+  readonly source: string;
+}
+
+/** A check's progress is the index of its run, or this. */
+const SEARCHING = SEEDS.length;
+
+const CHECK: Task<Attempt, Verdict> = {
+  run: ({ exercise, source }, { signal, onProgress }) =>
+    checkExercise(
+      exercise,
+      source,
+      (spec) => {
+        onProgress?.(SEEDS.indexOf(spec.seed));
+        return runInSandbox(spec, { signal });
+      },
+      SEEDS,
+      (file) => {
+        onProgress?.(SEARCHING);
+        return askSandbox('race', file, { signal });
+      },
+    ),
+  getErrors: ({ result }) => result.errors,
+};
+
+interface ExercisePanelProps {
+  /** Progress and the draft are stored under this name. */
+  readonly name: string;
+  readonly exercise: Exercise;
+}
+
+/** An opened exercise: the editor, the verdict, help, and the run that was judged. */
+export function ExercisePanel({ name, exercise }: ExercisePanelProps): ReactNode {
+  const { starter, harness } = exercise;
+  const draft = useDraft(`exercise/${name}`, starter);
+  const { source } = draft.file;
+  const [discarded, setDiscarded] = useState<string>();
+  const run = useRun(CHECK);
+  const { state, result: verdict } = run;
+  const hasSolved = useSyncExternalStore(
+    watchProgress,
+    () => isSolved(getProgress(), name),
+    () => false,
+  );
+  const isUnchanged = source === starter.source;
+  const canUndoReset = isUnchanged && discarded !== undefined;
+  const errorLine = verdict?.result.errors.find(({ process }) => process !== harness.name)?.line;
+  // Typing should not redraw the timeline.
+  const output = useMemo(
+    () =>
+      verdict && (
+        <>
+          <p className="exercise-output-title">
+            <strong>Output of this run.</strong> {describeTimes(verdict.spec.startTime)}
+          </p>
+          <Console lines={verdict.result.lines} errors={verdict.result.errors} />
+          <RunView spec={verdict.spec} result={verdict.result} />
+        </>
+      ),
+    [verdict],
+  );
+
+  async function check(): Promise<void> {
+    const outcome = await run.start({ exercise, source });
+    if (outcome?.passed) updateProgress((progress) => markSolved(progress, withoutBase(location.pathname), name));
+  }
+  function toggleReset(): void {
+    draft.store.edit(canUndoReset ? discarded : starter.source);
+    setDiscarded(canUndoReset ? undefined : source);
+  }
+
+  return (
+    <div className="exercise-panel" data-lab-state={state}>
+      <Editor
+        file={draft.file}
+        onChange={draft.store.edit}
+        mark={errorLine === undefined ? undefined : { line: errorLine }}
+      />
+      <DraftStatus {...draft} />
+      <div className="exercise-actions">
+        <Button main disabled={state === 'running'} onClick={() => void check()}>
+          Check
+        </Button>
+        <Button disabled={state !== 'running'} onClick={run.stop}>
+          Stop
+        </Button>
+        <Button disabled={isUnchanged && !canUndoReset} onClick={toggleReset}>
+          {canUndoReset ? 'Undo reset' : 'Reset code'}
+        </Button>
+      </div>
+      <div className="exercise-verdict" role="status" aria-label="Result" data-passed={verdict?.passed}>
+        <p>{describeCheck(run)}</p>
+        {verdict && <Findings findings={verdict.findings} />}
+        {verdict?.race && (
+          <>
+            <p>When we tried other orders of the pollers’ commands:</p>
+            <Findings findings={[verdict.race]} />
+          </>
+        )}
+      </div>
+      {hasSolved && (
+        <p>
+          <strong>Why our fix works:</strong> <Prose text={exercise.explanation} />
+        </p>
+      )}
+      <Help task={exercise} before={starter.source}>
+        <details>
+          <summary>How your code is tested</summary>
+          <p>
+            <code>{harness.name}</code> runs alongside your code, with a different random seed each time.
+            {exercise.hasRaceSearch &&
+              ' We then run two copies of your code many more times, changing the order in which their commands reach Redis.'}
+          </p>
+          <pre translate="no">{harness.source}</pre>
+        </details>
+      </Help>
+      {output}
+    </div>
+  );
+}
+
+/** Findings give clock times when an exercise sets its own start, so the reader needs that start to compare them. */
+function describeTimes(startTime: number): string {
+  const start = startTime === DEFAULT_SETTINGS.startTime ? '' : ` (${formatMoment(startTime)} UTC)`;
+  return `Each line shows the time elapsed since the run began${start}.`;
+}
+
+function describeCheck({ state, input, progress, errors, result }: Run<Attempt, Verdict>): string {
+  if (state === 'running')
+    return progress === SEARCHING ? 'Searching for a race…' : `Checking run ${progress + 1} of ${SEEDS.length}…`;
+  if (result?.passed) return `Solved. Your fix passed all ${SEEDS.length} runs. In the last one:`;
+  if (result?.findings.every(({ passed }) => passed))
+    return `Not fixed yet. Your fix passed all ${SEEDS.length} runs, but not the search that follows them. In the last run:`;
+  if (result) return `Not fixed yet. In run ${SEEDS.indexOf(result.spec.seed) + 1} of ${SEEDS.length}:`;
+  return errors[0]?.message ?? (input ? 'Stopped.' : 'Edit the code, or press Check first to see it go wrong.');
+}

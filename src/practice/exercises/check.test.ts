@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { run } from '#engine/runtime/run.ts';
+import { EXERCISES } from './catalogue.ts';
+import { checkExercise } from './check.ts';
+
+test('every exercise is tested with wrong and sound fixes', () => {
+  const tested = Object.keys(import.meta.glob('./*/attempts.test.ts')).map((path) => path.split('/')[1]);
+  expect(tested).toEqual([...EXERCISES.keys()]);
+});
+
+test('an exercise about a race is never solved without the search', async () => {
+  const exercise = EXERCISES.get('double-charge')!;
+  await expect(checkExercise(exercise, exercise.solution, run)).rejects.toThrow('searchPollers');
+});
+
+test('a fix has to pass with every seed, without an error', async () => {
+  const exercise = EXERCISES.get('high-scores')!;
+  const verdict = await checkExercise(exercise, exercise.solution, (spec) =>
+    run(
+      spec.seed < 3
+        ? spec
+        : { ...spec, files: [...spec.files, { name: 'bug.js', source: "throw new Error('oops');" }] },
+    ),
+  );
+  expect(verdict).toMatchObject({
+    passed: false,
+    spec: { seed: 3 },
+    findings: [{ text: expect.stringContaining('oops') }],
+  });
+});

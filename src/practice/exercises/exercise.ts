@@ -1,0 +1,50 @@
+import type { ProgramFile, RunSpec } from '#engine/runtime/run-spec.ts';
+
+/** A broken program and the means to judge a fix. Text may contain `code` in backticks. */
+export interface Exercise<Report = unknown> {
+  readonly title: string;
+  readonly symptom: string;
+  /** States everything that `judge` requires. */
+  readonly goal: string;
+  readonly hints: readonly string[];
+  readonly starter: ProgramFile;
+  readonly solution: string;
+  readonly explanation: string;
+  /** Process names, if the reader's file runs more than once. */
+  readonly replicas?: readonly string[];
+  /** Whether a fix must also pass the search in `checker/pollers/`, which reorders two pollers' commands. */
+  readonly hasRaceSearch?: boolean;
+  /** Supplies the workload, then prints what it measured as `report JSON`. The reader cannot edit it. */
+  readonly harness: ProgramFile;
+  settings(seed: number): Pick<RunSpec, 'duration'> & Partial<Pick<RunSpec, 'faults' | 'startTime'>>;
+  judge(report: Report): Finding[];
+}
+
+/** What was observed about one requirement. */
+export interface Finding {
+  readonly passed: boolean;
+  readonly text: string;
+  /** The events that led to a failure, in order. */
+  readonly steps?: readonly string[];
+}
+
+/** Passes if there are no offenders. Otherwise it describes the first one. */
+export function expectNone<T>(
+  offenders: readonly T[],
+  success: string,
+  describe: (first: T, count: number) => string,
+): Finding {
+  const passed = offenders.length === 0;
+  return { passed, text: passed ? success : describe(offenders[0]!, offenders.length) };
+}
+
+/** Rounds up, so that a missed deadline never looks as if it was met. */
+export const formatSeconds = (ms: number): string => `${(Math.ceil(ms / 100) / 10).toFixed(1)} s`;
+
+/** Applies `[before, after]` replacements to a program. Throws if `before` is not found. */
+export function patch(source: string, ...edits: readonly (readonly [string, string])[]): string {
+  return edits.reduce((text, [before, after]) => {
+    if (!text.includes(before)) throw new Error(`The program does not contain ${before}`);
+    return text.replace(before, () => after);
+  }, source);
+}

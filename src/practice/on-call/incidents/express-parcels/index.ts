@@ -1,0 +1,149 @@
+import { HOUR, MINUTE } from '#lib/time.ts';
+import { expectNone, patch } from '#practice/exercises/exercise.ts';
+import { formatTime } from '#lib/format-time.ts';
+import { type Incident } from '../../incident.ts';
+import starter from './dispatch.js?raw';
+import harness from './warehouse.js?raw';
+
+/** From the most urgent to the least. */
+const SERVICES = ['express', 'standard', 'economy'] as const;
+
+/** Times are in Unix ms. */
+interface Parcel {
+  readonly parcel: string;
+  readonly service: (typeof SERVICES)[number];
+  /** When it was ordered, or released if it was held. */
+  readonly readyAt: number;
+  readonly deadline: number;
+  readonly starts: readonly number[];
+  /** When it was seen at the head of the wait list, during the second release. */
+  readonly nextInWaitAt?: number;
+}
+
+/** How long a new order or a release may take to reach the queue, in ms. */
+const GRACE = 2000;
+
+const describe = ({ parcel, service }: Parcel): string => `\`${parcel}\` (${service})`;
+
+/** Each of a parcel's `times` at which a more urgent one was ready, earliest first. */
+function findOvertakes(
+  parcels: readonly Parcel[],
+  times: (parcel: Parcel) => readonly number[],
+): { at: number; taken: Parcel; skipped: Parcel }[] {
+  const overtakes = parcels.flatMap((taken) =>
+    times(taken).flatMap((at) =>
+      parcels
+        .filter(({ service }) => SERVICES.indexOf(service) < SERVICES.indexOf(taken.service))
+        .filter(({ readyAt, starts: [start = Infinity] }) => readyAt + GRACE < at && at < start)
+        .map((skipped) => ({ at, taken, skipped })),
+    ),
+  );
+  return overtakes.toSorted((a, b) => a.at - b.at);
+}
+
+/** The packer has nothing else to do at the first release, so some parcel should start at once. */
+function findIgnoredReleases(parcels: readonly Parcel[]): Parcel[] {
+  const starts = parcels.flatMap((parcel) => parcel.starts);
+  return parcels
+    .filter(({ service }) => service === 'economy')
+    .slice(0, 1)
+    .filter(({ readyAt }) => !starts.some((at) => at >= readyAt && at <= readyAt + GRACE));
+}
+
+export const incident: Incident<readonly Parcel[]> = {
+  queue: 'bull:packing',
+  calledAt: 61 * MINUTE,
+  cause: 'The release moved the economy jobs to the wait list, even though they have a priority.',
+  wrongCauses: [
+    {
+      text: 'The economy jobs were added with no priority, so they outrank every job that has one.',
+      feedback:
+        'That would produce the same order, but look at the hash of an economy job such as `P-110`. Both its `priority` field and its original `opts` say 10.',
+    },
+    {
+      text: 'The priorities are the wrong way round, so economy jobs have the smallest number.',
+      feedback:
+        'Express jobs have priority 1 and economy jobs have 10. The smaller number runs first, so that is right.',
+    },
+    {
+      text: 'The express jobs were held by mistake, and are still waiting for their delay to end.',
+      feedback: 'The `delayed` set is empty, and `P-117` has a `delay` of 0.',
+    },
+    {
+      text: 'The release raised the economy jobs to priority 1, and they win the tie by being older.',
+      feedback:
+        'If so, they would be at the front of the `prioritized` set. They are not in it at all, and their hashes still say priority 10.',
+    },
+  ],
+  evidence: [
+    {
+      command: 'ZRANGE bull:packing:prioritized 0 -1 WITHSCORES',
+      meaning: 'The express jobs are at the front of `prioritized`, as they should be. No economy job is in this set.',
+    },
+    {
+      command: 'LRANGE bull:packing:wait 0 -1',
+      meaning: 'The economy jobs are in `wait`, which a worker empties before it looks at `prioritized`.',
+    },
+    {
+      command: 'HMGET bull:packing:P-110 name priority',
+      meaning:
+        'They do have a priority, so `add()` did not put them there. They were moved out of `delayed` by something that ignored it.',
+    },
+  ],
+  reading: [
+    { path: '/r4-01/promote-one-by-name/#promote-all-delayed-jobs', title: 'Promote all delayed jobs' },
+    { path: '/r4-03/zpopmin/#the-wait-list-comes-first', title: 'The wait list comes first' },
+  ],
+  exercise: {
+    title: '`promoteJobs()` ignores priority',
+    symptom:
+      'The release pushed every held job onto the `wait` list, whatever its priority. A worker empties that list before it looks at `prioritized`.',
+    goal: 'The packer must always take the most urgent parcel that is ready, even if it becomes free in the middle of a release. Hold economy parcels until the supervisor’s next release (there are two, at different times in each run), and then let the packer start on them straight away. Pack every parcel once by 10:30, or by 11:00 for the last orders, which arrive at 10:30.',
+    hints: [
+      'Adding the jobs works correctly. Is there another way to move a job out of `delayed`?',
+      '`job.promote()` respects the job’s priority, and `queue.getDelayed()` returns the jobs that are being held.',
+    ],
+    starter: { name: 'dispatch.js', source: starter },
+    solution: patch(starter, [
+      'await queue.promoteJobs();',
+      'for (const job of await queue.getDelayed()) await job.promote();',
+    ]),
+    explanation:
+      '`job.promote()` puts a job that has a priority into `prioritized`, where more urgent jobs can overtake it. In production, skip jobs that have a `repeatJobKey`, and expect an error for any job that becomes due during the loop.',
+    harness: { name: 'warehouse.js', source: harness },
+    settings: () => ({ startTime: Date.UTC(2024, 1, 8, 8), duration: 3 * HOUR + MINUTE }),
+    judge: (parcels) => [
+      expectNone(
+        findOvertakes(parcels, ({ starts }) => starts),
+        'The packer always took the most urgent parcel.',
+        ({ at, taken, skipped }) =>
+          `At ${formatTime(at)}, the packer took ${describe(taken)} while ${describe(skipped)} was waiting.`,
+      ),
+      expectNone(
+        findOvertakes(parcels, ({ nextInWaitAt }) => (nextInWaitAt === undefined ? [] : [nextInWaitAt])),
+        'The release never put an economy parcel ahead of a more urgent one.',
+        ({ at, taken, skipped }) =>
+          `During the release at ${formatTime(at)}, ${describe(taken)} was next in the \`wait\` list, ahead of ${describe(skipped)}. A packer that became free at that moment would have taken it, so restoring its priority afterwards is too late.`,
+      ),
+      expectNone(
+        parcels.filter(({ readyAt, starts }) => starts.some((at) => at < readyAt)),
+        'Economy parcels were held until the release.',
+        (parcel) => `${describe(parcel)} was packed before the release.`,
+      ),
+      expectNone(
+        findIgnoredReleases(parcels),
+        'Packing began as soon as they were released.',
+        ({ readyAt }) =>
+          `The supervisor released the parcels at ${formatTime(readyAt)}, but the packer didn’t start one then.`,
+      ),
+      expectNone(
+        parcels.filter(({ starts, deadline }) => starts.length !== 1 || starts[0]! > deadline),
+        `All ${parcels.length} parcels were packed once.`,
+        (parcel) =>
+          parcel.starts.length > 1
+            ? `${describe(parcel)} was packed more than once.`
+            : `By ${formatTime(parcel.deadline).slice(0, 5)}, ${describe(parcel)} had not been packed.`,
+      ),
+    ],
+  },
+};

@@ -1,0 +1,102 @@
+import { formatDuration, HOUR, MINUTE } from '#lib/time.ts';
+import { expectNone, patch } from '#practice/exercises/exercise.ts';
+import { type Incident } from '../../incident.ts';
+import harness from './shop.js?raw';
+import starter from './webhook.js?raw';
+
+interface Report {
+  /** Times are in Unix ms. */
+  readonly orders: readonly { readonly order: string; readonly paidAt: number; readonly issued: readonly number[] }[];
+  /** Keys, other than streams, that mention an old order after two days and ten new orders. */
+  readonly leftovers: readonly string[];
+}
+
+export const incident: Incident<Report> = {
+  queue: 'bull:cards',
+  calledAt: 5 * MINUTE,
+  cause: 'Old jobs are cleared out so quickly that the order’s id was free to use again.',
+  wrongCauses: [
+    {
+      text: 'Nothing identifies the order to BullMQ, so each call made an unrelated job.',
+      feedback:
+        'Without a `jobId`, a job gets a number as its id. These jobs are named after their orders, and their `opts` include one.',
+    },
+    {
+      text: 'The handler threw an error after it had issued the card, and it was retried.',
+      feedback: 'The hash of `order-502` has `atm` (attempts made) set to 1, and no `failedReason`.',
+    },
+    {
+      text: 'The worker lost its lock partway through, and the stalled job ran again.',
+      feedback: 'There is no `stalled` event, and the hash of `order-502` has no `stc` (times stalled) field.',
+    },
+    {
+      text: 'A duplicate is only rejected while the original is still waiting or running.',
+      feedback:
+        'Look at `order-503` in the `events` stream. It had already completed when it was added again, and BullMQ ignored the repeat with a `duplicated` event.',
+    },
+  ],
+  evidence: [
+    {
+      command: 'XRANGE bull:cards:events - + COUNT 9',
+      meaning: '`order-502` was added and completed at the time of the first card.',
+    },
+    {
+      command: 'HMGET bull:cards:order-502 timestamp atm opts',
+      meaning:
+        'But the job that now has that id was added a minute later, and it ran only once. So it is a second job, and its `opts` say to keep just three completed jobs.',
+    },
+    {
+      command: 'ZRANGE bull:cards:completed 0 -1',
+      meaning:
+        'Only the last three are left. Orders 503 to 505 pushed the first `order-502` out, which made its id free again.',
+    },
+  ],
+  reading: [
+    { path: '/production/memory/#set-a-retention-limit', title: 'Set a retention limit' },
+    { path: '/field-notes/#deduplication', title: 'How to prevent duplicate jobs' },
+  ],
+  exercise: {
+    title: 'A job id only blocks duplicates while the job exists',
+    symptom:
+      'The provider called the webhook again a minute later. By then, three newer jobs had completed, so `removeOnComplete` had deleted the first job and freed its id.',
+    goal: 'Issue exactly one card per order, within a minute. The provider can repeat a call for up to an hour, and the webhook restarts once. Memory is short, so old orders must be cleared out. Two days later, after ten new orders, no key except the `events` stream may still mention an old one.',
+    hints: [
+      'How long three jobs last depends on how busy the shop is, and the same is true of any other count. The provider’s limit is a time.',
+      '`removeOnComplete` also accepts an `age` in seconds. Alternatively, `deduplication` takes an `id` and a `ttl` in milliseconds.',
+    ],
+    starter: { name: 'webhook.js', source: starter },
+    solution: patch(starter, [
+      '    jobId: order,\n',
+      '    jobId: order,\n    deduplication: { id: order, ttl: 24 * 60 * 60 * 1000 },\n',
+    ]),
+    explanation:
+      'Redis has to remember an order for as long as its call can be repeated, however busy the shop is. A deduplication key with a `ttl` does that, and so does keeping completed jobs by `age`, although BullMQ only removes those when another job completes. Neither stops a retry or a stall from running the handler twice, so issuing a card should be idempotent too.',
+    harness: { name: 'shop.js', source: harness },
+    settings: () => ({
+      startTime: Date.UTC(2024, 1, 14, 10),
+      duration: 50 * HOUR,
+      faults: [
+        { kind: 'kill', process: 'webhook.js', at: 30 * MINUTE },
+        { kind: 'start', process: 'webhook.js', at: 30 * MINUTE + 10_000 },
+      ],
+    }),
+    judge: ({ orders, leftovers }) => [
+      expectNone(
+        orders.filter(({ issued }) => issued.length > 1),
+        'No order got a second card.',
+        ({ order, issued }, count) =>
+          `${count} of ${orders.length} orders got a second card. For \`${order}\`, it came ${formatDuration(issued[1]! - issued[0]!, 'coarse')} after the first.`,
+      ),
+      expectNone(
+        orders.filter(({ paidAt, issued: [at = Infinity] }) => at > paidAt + MINUTE),
+        `All ${orders.length} orders got a card within a minute.`,
+        ({ order }) => `\`${order}\` did not get a card within a minute.`,
+      ),
+      expectNone(
+        leftovers.toSorted(),
+        'After two days and ten new orders, no key outside the `events` stream mentioned an old order.',
+        (key) => `After two days and ten new orders, \`${key}\` still mentioned an old order.`,
+      ),
+    ],
+  },
+};

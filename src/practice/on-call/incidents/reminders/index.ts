@@ -1,0 +1,125 @@
+import { HOUR, MINUTE } from '#lib/time.ts';
+import { expectNone, patch } from '#practice/exercises/exercise.ts';
+import { formatTime } from '#lib/format-time.ts';
+import { type Incident } from '../../incident.ts';
+import starter from './api.js?raw';
+import harness from './clinic.js?raw';
+
+/** Times are in Unix ms. */
+interface Report {
+  readonly reminders: readonly number[];
+  readonly campaigns: readonly Campaign[];
+  /** Hashes of jobs that are in none of the queue's lists or sets. */
+  readonly leftovers: readonly string[];
+}
+
+interface Campaign {
+  readonly campaign: string;
+  readonly sendAt: number;
+  readonly patients: readonly string[];
+  readonly isCancelled: boolean;
+  readonly sent: readonly { readonly patient: string; readonly at: number }[];
+}
+
+const START = Date.UTC(2024, 0, 30, 7, 30);
+/** 08:00 to 17:00. */
+const HOURS = Array.from({ length: 10 }, (_, index) => START + (index + 0.5) * HOUR);
+
+const isOnTime = (at: number, due: number): boolean => at >= due && at < due + MINUTE;
+
+const wasDelivered = ({ patients, sent, sendAt }: Campaign): boolean =>
+  sent.length === patients.length &&
+  patients.every((name) => sent.some(({ patient, at }) => patient === name && isOnTime(at, sendAt)));
+
+export const incident: Incident<Report> = {
+  queue: 'bull:texts',
+  calledAt: 7 * HOUR,
+  cause: 'The scheduler’s next job was taken out of the queue before a worker could run it.',
+  wrongCauses: [
+    {
+      text: 'The worker never came back after the deploy, so nothing is promoting the due jobs.',
+      feedback:
+        'Without a worker, the 11:00 job would be sitting overdue in `delayed`. Nothing in that set is overdue, and `stalled-check` shows that a worker made its hourly check less than an hour ago.',
+    },
+    {
+      text: 'Someone removed the scheduler itself, so nothing is left to create the hourly jobs.',
+      feedback: 'Removing a scheduler takes it out of the `repeat` set, and `reminders` is still listed there.',
+    },
+    {
+      text: 'The scheduler has a limit or an end date, and it has created its last job.',
+      feedback:
+        'The hash `bull:texts:repeat:reminders` has no `limit` or `endDate`, and the scheduler did create a job for 11:00.',
+    },
+    {
+      text: 'The 11:00 job failed, so the scheduler never got as far as creating the next one.',
+      feedback:
+        'The `failed` set is empty, and the 11:00 job has no `processedOn`, so it never started. A failure wouldn’t stop a schedule anyway, because the next job is created before the handler runs.',
+    },
+  ],
+  evidence: [
+    {
+      command: 'ZRANGE bull:texts:repeat 0 -1 WITHSCORES',
+      meaning: 'The scheduler still exists, but its next run was due hours ago.',
+    },
+    {
+      command: 'ZRANGE bull:texts:delayed 0 -1 WITHSCORES',
+      meaning: 'That run should be in `delayed`, with an id that starts with `repeat:`. Only campaign jobs are there.',
+    },
+    {
+      command: `HMGET bull:texts:repeat:reminders:${START + 3.5 * HOUR} name processedOn`,
+      meaning:
+        'The job’s hash exists, and it never started. BullMQ would have deleted the hash too, so other code removed the id. Jobs 5 and 6, from the cancelled campaign, were due at the same time and were left in the same state.',
+    },
+  ],
+  reading: [
+    { path: '/r4-02/', title: 'Schedulers and repeatable jobs' },
+    { path: '/field-notes/#zrem-kills-schedule', title: 'How to revive a stopped schedule' },
+  ],
+  exercise: {
+    title: 'Removing one run ends a schedule',
+    symptom:
+      'Cancelling the 11:00 campaign also took the 11:00 reminder job out of `delayed`. Each run is created when a worker takes the previous one, so the chain ended there.',
+    goal: 'Keep the reminders going out once an hour, on the hour. A cancelled campaign must send nothing and leave no job hashes behind, and every other campaign must go out on time.',
+    hints: [
+      'A score only says when a job is due. What else could be due at the same time as a campaign?',
+      '`queue.getDelayed()` returns jobs with their `data`, and `job.remove()` deletes both the id and the hash.',
+    ],
+    starter: { name: 'api.js', source: starter },
+    solution: patch(starter, [
+      starter.slice(starter.indexOf('  // One command'), starter.indexOf('}\n\n// Requests')),
+      `  for (const job of await queue.getDelayed()) {
+    if (job.data.campaign === campaign) await job.remove();
+  }
+`,
+    ]),
+    explanation:
+      'Choose jobs by what they are rather than when they are due, and remove them through BullMQ, which deletes their hashes and refuses to delete a scheduler’s next run. On a large queue, record each campaign’s job ids so that you don’t have to load every job. In production, you would also need to revive the schedule that has already stopped.',
+    harness: { name: 'clinic.js', source: harness },
+    settings: () => ({ startTime: START, duration: 11 * HOUR }),
+    judge: ({ reminders, campaigns, leftovers }) => [
+      expectNone(
+        HOURS.map((hour) => ({ hour, runs: reminders.filter((at) => at >= hour && at < hour + HOUR) })).filter(
+          ({ hour, runs }) => runs.length !== 1 || !isOnTime(runs[0]!, hour),
+        ),
+        'Reminders went out once on every hour.',
+        ({ hour, runs }) =>
+          `The ${formatTime(hour).slice(0, 5)} reminders ${['never went out', 'were late'][runs.length] ?? `went out ${runs.length} times`}.`,
+      ),
+      expectNone(
+        campaigns.filter(({ isCancelled, sent }) => isCancelled && sent.length > 0),
+        'The cancelled campaigns sent nothing.',
+        ({ campaign }) => `\`${campaign}\` was cancelled, but it still went out.`,
+      ),
+      expectNone(
+        campaigns.filter((campaign) => !campaign.isCancelled && !wasDelivered(campaign)),
+        'The other campaigns went out on time.',
+        ({ campaign }) => `\`${campaign}\` was not cancelled, but it didn’t reach each patient once and on time.`,
+      ),
+      expectNone(
+        leftovers.toSorted(),
+        'No job hashes were left behind.',
+        (key) => `The hash \`${key}\` was left behind after its job was removed.`,
+      ),
+    ],
+  },
+};

@@ -1,0 +1,71 @@
+import type { ReactNode } from 'react';
+import { isTime, timeOf, type ScoreMeaning } from '#engine/queue/score-meaning.ts';
+import { SCORES_PER_MS, unpackPrioritized } from '#engine/queue/scores.ts';
+import { formatScore } from '#engine/redis/numbers/score.ts';
+import { Chip } from '#ui/drawing/Chip.tsx';
+import { ordinal } from '#lib/words.ts';
+import { decodePriority } from '#engine/diagnosis/rules/score-formats.ts';
+import { TROUBLES } from '#engine/diagnosis/rules/troubles.ts';
+import type { Entry } from '#engine/diagnosis/inspection.ts';
+import { jobName } from '#engine/diagnosis/model/job-name.ts';
+import { fromNow, local, memberName, part, utc } from '#engine/diagnosis/words.ts';
+
+interface ElementRowProps {
+  readonly entry: Entry;
+  readonly meaning: ScoreMeaning | undefined;
+  /** In Unix ms. */
+  readonly now: number;
+}
+
+export function ElementRow({ entry, meaning = 'number', now }: ElementRowProps): ReactNode {
+  const { member, score, position, isNext, troubles } = entry;
+  return (
+    <li
+      value={position}
+      data-member={memberName(member)}
+      data-score={score === undefined ? undefined : formatScore(score)}
+      data-head={isNext || undefined}
+    >
+      <p className="inspector-row">
+        {position !== undefined && <span className="inspector-position">{ordinal(position)}</span>}{' '}
+        <Chip>{jobName(member)}</Chip>
+        {isNext && <b> next in line</b>}
+        {troubles.length > 0 && (
+          <span className="control-problem"> {troubles.map((name) => TROUBLES[name].title).join(' · ')}</span>
+        )}
+      </p>
+      {score !== undefined && (
+        <dl>
+          {Object.entries({ ...decodeScore(score, meaning, now), score: formatScore(score) }).map(([name, value]) => (
+            <div key={name}>
+              <dt>{name}</dt>
+              <dd>{value}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
+    </li>
+  );
+}
+
+function decodeScore(score: number, meaning: ScoreMeaning, now: number): Record<string, ReactNode> {
+  if (meaning === 'number') return {};
+  if (!isTime(meaning)) {
+    const priority = decodePriority(score);
+    const { tier, arrival } = unpackPrioritized(score);
+    return {
+      ...(Number.isInteger(priority) && priority >= 0
+        ? { tier: part(tier) }
+        : { priority: part(priority).replace('-', '−') }),
+      ...(priority === tier && { arrival: part(arrival) }),
+    };
+  }
+  const ms = timeOf(score, meaning);
+  const date = utc(ms);
+  return {
+    when: fromNow(ms - now),
+    UTC: date ? <time dateTime={date}>{date}</time> : 'no date',
+    'local time': local(ms) ?? 'no date',
+    ...(meaning === 'delayed' && { discriminator: part(score - ms * SCORES_PER_MS) }),
+  };
+}

@@ -1,0 +1,84 @@
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { isLinkText } from '#lib/link-envelope.ts';
+import { keepText, keptText } from '#ui/kept-text.ts';
+import type { InspectionInput } from '#engine/diagnosis/inspection.ts';
+import { readTextFile } from '#engine/diagnosis/parse/file.ts';
+import { checkSize } from '#engine/diagnosis/parse/limits.ts';
+import { fromFragment } from '#engine/diagnosis/share/link.ts';
+
+const STORAGE_KEY = 'inspected';
+const BROKEN_LINK = 'This link could not be read because part of it is missing. Ask the sender to share it again.';
+
+export interface PageInput extends InspectionInput {
+  readonly source: 'typed' | 'pasted' | 'sample' | 'link' | 'restored';
+}
+
+export interface InputState {
+  readonly input: PageInput;
+  /** Why the latest text, file or link was refused. The input is unchanged. */
+  readonly refusal: string | undefined;
+  readonly setText: (text: string, source: PageInput['source']) => void;
+  readonly openFile: (file: File) => Promise<void>;
+}
+
+/** The text to inspect, which comes from the reader, a file, a link or an earlier visit in this tab. */
+export function useInput(): InputState {
+  const [input, setInput] = useState<PageInput>({ text: '', pastedAt: 0, source: 'typed' });
+  const [refusal, setRefusal] = useState<string>();
+  const beforeLink = useRef(input);
+  // Stops a slow file or link from replacing newer input.
+  const latestRequest = useRef(0);
+
+  function setText(text: string, source: PageInput['source']): void {
+    latestRequest.current += 1;
+    const tooLarge = checkSize(text);
+    setRefusal(tooLarge);
+    if (tooLarge) return;
+    // Otherwise a reload would bring back the link’s text.
+    if (location.hash !== '') history.replaceState(history.state, '', location.pathname);
+    setInput({ text, pastedAt: Date.now(), source });
+  }
+
+  async function openFile(file: File): Promise<void> {
+    const request = (latestRequest.current += 1);
+    const text = await readTextFile(file).catch((error: Error) => error);
+    if (request !== latestRequest.current) return;
+    if (typeof text === 'string') setText(text, 'pasted');
+    else setRefusal(text.message);
+  }
+
+  const openLink = useEffectEvent(async (): Promise<void> => {
+    const request = (latestRequest.current += 1);
+    const fragment = location.hash.slice(1);
+    const linked = await fromFragment(fragment);
+    if (request !== latestRequest.current) return;
+    setRefusal(!linked && isLinkText(fragment) ? BROKEN_LINK : undefined);
+    if (input.source !== 'link') beforeLink.current = input;
+    if (linked) setInput({ text: linked.text, pastedAt: linked.at ?? Date.now(), source: 'link' });
+    else if (fragment === '' && input.source === 'link') setInput(beforeLink.current);
+  });
+  useEffect(() => {
+    const listener = (): void => void openLink();
+    listener();
+    window.addEventListener('hashchange', listener);
+    return () => window.removeEventListener('hashchange', listener);
+  }, []);
+  useSavedInput(input, setInput);
+
+  return { input, refusal, setText, openFile };
+}
+
+function useSavedInput(input: PageInput, restore: (input: PageInput) => void): void {
+  const save = useEffectEvent(() => {
+    // A link’s text would come back as the reader’s own, and its connection would then be trusted.
+    if (input.source !== 'link')
+      keepText(STORAGE_KEY, input.text === '' ? undefined : `${input.pastedAt} ${input.text}`);
+  });
+  useEffect(() => {
+    const [, pastedAt, text] = /^(\d+) ([^]*)$/.exec(keptText(STORAGE_KEY) ?? '') ?? [];
+    if (text !== undefined && !isLinkText(location.hash.slice(1)))
+      restore({ text, pastedAt: Number(pastedAt), source: 'restored' });
+    window.addEventListener('pagehide', save);
+    return () => window.removeEventListener('pagehide', save);
+  }, [restore]);
+}

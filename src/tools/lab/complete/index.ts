@@ -1,0 +1,89 @@
+import { LIMITS } from '#engine/runtime/limits.ts';
+import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import { applyEdits, type Step } from './edits.ts';
+import { findBatchRuns } from './redis.ts';
+import { callUnusedFunctions } from './steps/calls.ts';
+import { declareHelpers, restoreImportedNames } from './steps/compiled.ts';
+import { declareConnections, hasConnectionGap, insertConnections } from './steps/connections.ts';
+import { addCounterparts } from './steps/counterparts.ts';
+import { addImports } from './steps/imports.ts';
+import { addLogging, printResults } from './steps/logging.ts';
+import { replaceMissingModules, usesOtherLibrary } from './steps/modules.ts';
+import { declareObjects } from './steps/objects.ts';
+import { removeQueueSchedulers } from './steps/queue-scheduler.ts';
+import { printReplies, printsNothing, sendBatches } from './steps/replies.ts';
+import { addStandIns } from './steps/stand-ins.ts';
+import { summarise } from './summarise.ts';
+import { parseSource } from './syntax/source.ts';
+import { findInstances } from './usage.ts';
+
+/** Characters in all tabs together. This runs while the reader types, and fragments are far shorter. */
+export const MAX_LENGTH = 30_000;
+/** Different names, including globals. With more, the result would be mostly stand-ins. */
+const MAX_UNDECLARED = 80;
+
+export interface Completion {
+  files: ProgramFile[];
+  /** Phrases for a sentence, such as "a connection". Names are in backticks. */
+  additions: string[];
+}
+
+function complete(files: readonly ProgramFile[]): Completion | undefined {
+  let tabs = files.map(parseSource);
+  if (tabs.some(usesOtherLibrary)) return undefined;
+  if (tabs.reduce((sum, { undeclared }) => sum + undeclared.size, 0) > MAX_UNDECLARED) return undefined;
+  for (const tab of tabs) tab.tabs = tabs;
+  const additions: string[] = [];
+
+  /** The text is parsed again after each step, so a step treats added code like the reader's. */
+  function apply(step: Step): boolean {
+    const edits = step(tabs);
+    for (const name of new Set(edits.map(({ file }) => file))) {
+      const index = tabs.findIndex(({ file }) => file.name === name);
+      const file = tabs[index]?.file ?? { name, source: '' };
+      const own = edits.filter((edit) => edit.file === name);
+      const tab = parseSource({ ...file, source: applyEdits(file.source, own) });
+      tabs = index === -1 ? [...tabs, tab] : tabs.with(index, tab);
+    }
+    for (const tab of tabs) tab.tabs = tabs;
+    additions.push(...edits.flatMap((edit) => edit.additions));
+    return edits.length > 0;
+  }
+
+  const isSilent = printsNothing(tabs);
+  apply(replaceMissingModules);
+  apply(restoreImportedNames);
+  apply(declareHelpers);
+  apply(removeQueueSchedulers);
+  const hadConnectionGap = hasConnectionGap(tabs);
+  const hasObjects = apply(declareObjects);
+  apply(addStandIns);
+  apply(callUnusedFunctions);
+  const hasCounterparts = apply(addCounterparts);
+  apply((current) => insertConnections(current, hasObjects || hasCounterparts, hadConnectionGap));
+  apply(declareConnections);
+  apply(addImports);
+  if (findInstances(tabs).length === 0) apply(sendBatches);
+  // Without jobs there is no timeline, so a silent pipeline would leave nothing to look at.
+  const showsNothing = isSilent && findInstances(tabs).length === 0 && findBatchRuns(tabs).length > 0;
+  if (additions.length === 0 && !showsNothing) return undefined;
+  apply(addLogging);
+  apply(printResults);
+  apply((current) => printReplies(current, isSilent));
+  return { files: tabs.map(({ file }) => file), additions: summarise(additions) };
+}
+
+/**
+ * Adds what a fragment needs in order to run, by reading its text. Returns undefined if nothing is missing, or if the
+ * code is too long, does not parse or is written for another library.
+ */
+export function completeProgram(files: readonly ProgramFile[]): Completion | undefined {
+  const length = files.reduce((sum, { source }) => sum + source.length, 0);
+  if (files.length > LIMITS.files || length > MAX_LENGTH) return undefined;
+  try {
+    return complete(files);
+  } catch {
+    // A syntax error, or nesting too deep for the stack. The editor and the run report those.
+    return undefined;
+  }
+}

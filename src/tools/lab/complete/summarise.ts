@@ -1,0 +1,19 @@
+import { list } from '#lib/words.ts';
+
+const MAX_NAMES = 4;
+
+/** Joins phrases of one kind, so that "a worker for `a`" and "a worker for `b`" become "workers for `a` and `b`". */
+export function summarise(additions: readonly string[]): string[] {
+  const groups = new Map<string, string[]>();
+  for (const addition of new Set(additions)) {
+    const [, noun = addition, name] = /^a ([\w-]+) for (`.*`)$/.exec(addition) ?? [];
+    groups.set(noun, name ? [...(groups.get(noun) ?? []), name] : []);
+  }
+  return [...groups].map(([noun, names]) => {
+    if (names.length === 0) return noun;
+    if (names.length === 1) return `a ${noun} for ${list(names)}`;
+    const shown =
+      names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES - 1), `${names.length - MAX_NAMES + 1} others`] : names;
+    return `${noun}s for ${list(shown)}`;
+  });
+}

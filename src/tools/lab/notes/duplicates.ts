@@ -1,0 +1,27 @@
+import { code, quantity } from '#lib/words.ts';
+import type { Run } from '#engine/runtime/explain/wait.ts';
+import { LESSONS } from '#engine/runtime/explain/lessons.ts';
+import type { Note } from './note.ts';
+import { describeQueue } from './queue-address.ts';
+
+/** Ignoring a duplicate is what `jobId` and `deduplication` are for, so these notes are never warnings. */
+export function noteDuplicates({ result }: Run): Note[] {
+  // A scheduler chooses its own ids, and relies on repeats being ignored.
+  const duplicates = (result.record.duplicates ?? []).filter(({ id }) => !id.startsWith('repeat:'));
+  return [...Map.groupBy(duplicates, ({ queue, reason }) => `${reason} ${queue}`).values()].map((group): Note => {
+    const { queue, id, reason } = group[0]!;
+    const total = group.reduce((sum, { count }) => sum + count, 0);
+    const ignored = `${quantity(total, 'add')} to ${describeQueue(queue)} ${total === 1 ? 'was ignored as a duplicate' : 'were ignored as duplicates'}`;
+    const original = group.length === 1 ? `job ${code(id)}` : `${quantity(group.length, 'job')}, such as ${code(id)}`;
+    const why =
+      reason === 'job-id'
+        ? 'A `jobId` stays in use until its job is removed, even after the job has finished.'
+        : 'That is what the `deduplication` option asks for.';
+    return {
+      level: 'info',
+      kind: 'duplicate',
+      text: `${ignored} of ${original}. ${why}`,
+      lesson: reason === 'job-id' ? LESSONS.sameId : undefined,
+    };
+  });
+}

@@ -1,0 +1,82 @@
+import { formatDuration } from '#lib/time.ts';
+import { quantity } from '#lib/words.ts';
+import type { Run } from '#engine/runtime/explain/wait.ts';
+import { findOptionProblems } from '#workbench/analysis/options.ts';
+import type { RunResult } from '#engine/runtime/run-result.ts';
+import type { RunSpec } from '#engine/runtime/run-spec.ts';
+import { explainClassAsClient } from './class-as-client.ts';
+import { noteDueJobs } from './due.ts';
+import { noteDuplicates } from './duplicates.ts';
+import { noteFailures } from './failures.ts';
+import { findOnlyLine } from './find-line.ts';
+import type { Note } from './note.ts';
+import { noteQueues } from './queues.ts';
+
+const MAX_PER_KIND = 5;
+/** By convention, a program that handles SIGINT or SIGTERM exits with 128 plus the signal's number. */
+const SIGNAL_EXIT_CODES = new Set([130, 143]);
+
+/** The notes on a run, warnings first. A run that was stopped has no result, so only its source is checked. */
+export function findNotes(spec: RunSpec, result: RunResult | undefined): Note[] {
+  const finders = [noteErrors, noteExits, noteQueues, noteFailures, noteLimits, noteDueJobs, noteDuplicates];
+  const notes = [...noteOptions(spec), ...(result ? finders.flatMap((find) => find({ spec, result })) : [])];
+  const ordered = (['warning', 'info'] as const).flatMap((level) => notes.filter((note) => note.level === level));
+  return [...Map.groupBy(ordered, ({ level, kind }) => `${level} ${kind}`).values()].flatMap(shorten);
+}
+
+function shorten(notes: readonly Note[]): readonly Note[] {
+  if (notes.length <= MAX_PER_KIND + 1) return notes;
+  const { level, kind } = notes[0]!;
+  const text = `${quantity(notes.length - MAX_PER_KIND, 'more note')} of this kind are not shown.`;
+  return [...notes.slice(0, MAX_PER_KIND), { level, kind, text }];
+}
+
+function noteOptions({ files }: RunSpec): Note[] {
+  const problems = files.flatMap(({ name, source }) =>
+    findOptionProblems(source).map(({ line, text }) => ({ text, place: { process: name, line } })),
+  );
+  return [...Map.groupBy(problems, ({ text }) => text)].map(([text, same]) => ({
+    level: 'warning',
+    kind: 'option',
+    text: same.length > 1 ? `${text} This appears in ${same.length} places.` : text,
+    place: same[0]?.place,
+  }));
+}
+
+/** An uncaught error is already in the console, so it only gets a note if there is something to add. */
+function noteErrors({ spec, result }: Run): Note[] {
+  return [...new Set(result.errors.map(({ message }) => message))].flatMap((message): Note[] => {
+    const known = explainClassAsClient(message, spec.files);
+    return known ? [{ level: 'warning', kind: 'option', ...known }] : [];
+  });
+}
+
+function noteExits({ spec, result }: Run): Note[] {
+  // An uncaught error is already in the console.
+  const exits = result.processes.filter(
+    ({ name, exitCode }) => exitCode && !result.errors.some(({ process }) => process === name),
+  );
+  return [...Map.groupBy(exits, ({ name, exitCode }) => `${exitCode} ${name}`).values()].map((same): Note => {
+    const { name, exitCode = 0, endedAt = result.endedAt } = same[0]!;
+    const isSignal = SIGNAL_EXIT_CODES.has(exitCode);
+    const when = same.length > 1 ? `on ${same.length} occasions` : `after ${formatDuration(endedAt)}`;
+    const meaning = isSignal
+      ? 'That code usually means it was asked to stop.'
+      : 'Any code other than 0 reports a failure.';
+    const files = spec.files.filter((file) => file.name === name);
+    return {
+      level: isSignal ? 'info' : 'warning',
+      kind: 'exit',
+      text: `${name} exited with code ${exitCode} ${when}. ${meaning}`,
+      place: findOnlyLine(files, (text) => /\bexit\((?!0?\))|\bexitCode\s*=(?!=|\s*0)/.test(text)),
+    };
+  });
+}
+
+function noteLimits({ result }: Run): Note[] {
+  return [...Map.groupBy(result.notices ?? [], ({ message }) => message)].map(([text, same]): Note => {
+    const { process, line } = same[0]!;
+    const place = process === undefined || line === undefined ? undefined : { process, line };
+    return { level: 'info', kind: 'limit', text, place };
+  });
+}

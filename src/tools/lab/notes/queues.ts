@@ -1,0 +1,107 @@
+import { list, quantity } from '#lib/words.ts';
+import type { Run } from '#engine/runtime/explain/wait.ts';
+import type { JobRecord, RunRecord } from '#engine/runtime/record/run-record.ts';
+import { findOnlyLine } from './find-line.ts';
+import { LESSONS } from '#engine/runtime/explain/lessons.ts';
+import type { Note } from './note.ts';
+import { describeQueue, differingParts, parseQueue } from './queue-address.ts';
+
+type Worker = RunRecord['workers'][number];
+
+const MAX_NAMES = 3;
+
+export const hasStarted = ({ spans }: JobRecord): boolean => spans.some(({ state }) => state === 'active');
+
+/** Notes on jobs without a worker, and workers without a job. */
+export function noteQueues(run: Run): Note[] {
+  const { jobs, workers, jobsEndAt } = run.result.record;
+  // A worker may have started after the record stopped.
+  if (jobsEndAt !== undefined) return [];
+  // After a crash, the error already explains why half of the program is missing.
+  const hasCrashed = run.result.errors.length > 0;
+  if (jobs.length === 0) return hasCrashed ? [] : noteNoJobs(run);
+
+  const byQueue = Map.groupBy(jobs, ({ queue }) => queue);
+  const served = new Set(workers.map(({ queue }) => queue));
+  const idle = workers.filter(({ queue }) => !byQueue.has(queue));
+  const hasAnyStarted = jobs.some(hasStarted);
+  const notes: Note[] = [];
+  const unserved: JobRecord[][] = [];
+  for (const [queue, added] of byQueue) {
+    if (served.has(queue) || added.some(hasStarted)) continue;
+    const isNamesake = (worker: Worker): boolean => !differingParts(queue, worker.queue).includes('name');
+    const left = added.filter(({ spans }) => spans.at(-1)?.to === undefined);
+    const worker = idle.find(isNamesake) ?? idle.find((other) => hasSimilarName(queue, other.queue));
+    // Next to queues that work, an unrelated idle worker may be a coincidence: nobody reads a dead-letter queue.
+    const suspect = worker ?? (hasCrashed || hasAnyStarted ? undefined : idle[0]);
+    const other = suspect ?? (left.length > 0 ? workers.find(isNamesake) : undefined);
+    if (other) notes.push(noteWrongQueue(run, queue, added.length, other, suspect ? 'warning' : 'info'));
+    else if (left.length > 0 && !hasCrashed) unserved.push(left);
+  }
+  return unserved.length > 0 ? [...notes, noteNoWorker(unserved, workers)] : notes;
+}
+
+/** Whether two names differ only in case, punctuation or a few letters, as `email` and `Emails` do. */
+function hasSimilarName(first: string, second: string): boolean {
+  const [a = '', b = ''] = [first, second].map((queue) =>
+    parseQueue(queue)
+      .name.toLowerCase()
+      .replaceAll(/queue|[^\p{L}\d]/gu, ''),
+  );
+  const shorter = Math.min(a.length, b.length);
+  let [start, end] = [0, 0];
+  while (start < shorter && a[start] === b[start]) start += 1;
+  while (start + end < shorter && a.at(-1 - end) === b.at(-1 - end)) end += 1;
+  // Numbered queues, such as shards, are alike on purpose.
+  const isNumbered = a !== b && a.replaceAll(/\d/g, '') === b.replaceAll(/\d/g, '');
+  return !isNumbered && start + end > 2 && Math.max(a.length, b.length) - start - end <= 2;
+}
+
+function noteWrongQueue({ spec }: Run, queue: string, jobs: number, worker: Worker, level: Note['level']): Note {
+  const parts = differingParts(queue, worker.queue);
+  const differences = list(parts.map((part) => (part === 'name' ? 'queue name' : part)));
+  const files = spec.files.filter(({ name }) => name === worker.process);
+  return {
+    level,
+    kind: 'wrong-queue',
+    text:
+      `${quantity(jobs, 'job')} in ${describeQueue(queue, parts)} never ran. ` +
+      `The worker in ${worker.process} was listening to ${describeQueue(worker.queue, parts)}. ` +
+      `The ${differences} ${parts.length === 1 ? 'differs' : 'differ'}, so these are two separate queues.`,
+    place: findOnlyLine(files, (text) => /\bnew (\w+\.)?Worker\b/.test(text)),
+    lesson: parts.includes('prefix') ? LESSONS.noWorker : undefined,
+  };
+}
+
+function noteNoWorker(queues: readonly (readonly JobRecord[])[], workers: readonly Worker[]): Note {
+  const jobs = queues.flat();
+  const advice =
+    workers.length === 0
+      ? 'A job only runs when a `Worker` with the same queue name takes it.'
+      : `The workers were listening to ${listQueues(workers)}.`;
+  return {
+    level: 'info',
+    kind: 'no-worker',
+    text:
+      `${quantity(jobs.length, 'job')} ${jobs.length === 1 ? 'was' : 'were'} added to ${listQueues(jobs)}, ` +
+      `but no worker was listening to ${queues.length === 1 ? 'that queue' : 'those queues'}. ${advice}`,
+    lesson: jobs.some(({ spans }) => spans.at(-1)?.state === 'delayed') ? LESSONS.overdue : LESSONS.lifecycle,
+  };
+}
+
+function noteNoJobs({ spec, result }: Run): Note[] {
+  const { workers } = result.record;
+  // A program that only uses ioredis is not expected to have jobs.
+  if (workers.length === 0 && !spec.files.some(({ source }) => /['"]bullmq['"]/.test(source))) return [];
+  const text =
+    workers.length > 0
+      ? `No job was added, so there was nothing to process in ${listQueues(workers)}. Create a \`Queue\` with the same name and call \`add()\` on it.`
+      : 'No job was added during this run. If the call to `add()` is inside a function, check that something calls that function.';
+  return [{ level: 'info', kind: 'no-jobs', text, lesson: LESSONS.lifecycle }];
+}
+
+function listQueues(items: readonly { readonly queue: string }[]): string {
+  const names = [...new Set(items.map(({ queue }) => queue))];
+  const shown = names.slice(0, MAX_NAMES).map((queue) => describeQueue(queue));
+  return list(names.length > MAX_NAMES ? [...shown, quantity(names.length - MAX_NAMES, 'other queue')] : shown);
+}

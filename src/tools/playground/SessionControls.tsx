@@ -1,0 +1,68 @@
+import { useState, type ReactNode } from 'react';
+import type { Action, View } from '#engine/replay/index.ts';
+import { CopyText } from '#ui/controls/CopyText.tsx';
+import { Button } from '#ui/controls/index.ts';
+import { EXAMPLE } from './example.ts';
+import { linkOf } from '#workbench/prompt/link.ts';
+import type { RemoteSimulation } from './remote.ts';
+import type { CliSession } from '#workbench/prompt/session.ts';
+import type { Shown } from '#workbench/prompt/simulation.ts';
+import { addressOf } from './use-address.ts';
+
+interface SessionControlsProps {
+  readonly session: CliSession;
+  readonly simulation: RemoteSimulation;
+  /** Undefined if the session is too long for a link. */
+  readonly link: string | undefined;
+  readonly view: View<Shown>;
+  /** Called before the session goes back or forward. */
+  readonly onMove: () => void;
+}
+
+/** Buttons that undo, redo, replace and share the session. */
+export function SessionControls({ session, simulation, link, view, onMove }: SessionControlsProps): ReactNode {
+  const { position, length, isBusy } = view;
+  const [previousLog, setPreviousLog] = useState<readonly Action[]>([]);
+  const move = (direction: 'back' | 'forward') => (): void => {
+    onMove();
+    session[direction]();
+  };
+  const replaceLog = (log: readonly Action[], announcement: string): void => {
+    setPreviousLog(session.log());
+    session.begin(log, announcement);
+  };
+  return (
+    <div className="figure-steps" role="group" aria-label="Session">
+      {/* A command that is still running can be undone too. */}
+      <Button onClick={move('back')} disabled={position === 0 && !isBusy}>
+        Back
+      </Button>
+      <Button onClick={move('forward')} disabled={position === length && !isBusy}>
+        Forward
+      </Button>
+      <Button onClick={() => replaceLog([], 'Session cleared.')} disabled={length === 0 && !isBusy}>
+        Clear
+      </Button>
+      <Button onClick={() => replaceLog(EXAMPLE, 'Example loaded.')}>Load example</Button>
+      {previousLog.length > 0 && (
+        <Button onClick={() => replaceLog(previousLog, 'Previous session restored.')}>Restore session</Button>
+      )}
+      {link === undefined ? (
+        <span className="control-problem">This session is too long for a link. Copy it as a script instead.</span>
+      ) : (
+        <CopyText what="link" text={() => whenSettled(session, (log) => addressOf(linkOf(log) ?? ''))} />
+      )}
+      <CopyText what="as redis-cli script" text={() => whenSettled(session, simulation.script)} />
+      <span className="control-label">The script recreates these keys on an empty server.</span>
+    </div>
+  );
+}
+
+/** Converts the log to text once all pending commands have finished. */
+function whenSettled(
+  session: CliSession,
+  convert: (log: readonly Action[]) => string | Promise<string>,
+): string | Promise<string> {
+  const settled = session.settled();
+  return settled ? settled.then(() => convert(session.log())) : convert(session.log());
+}

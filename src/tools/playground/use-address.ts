@@ -1,0 +1,81 @@
+import { useEffect, useRef } from 'react';
+import { encodeSession } from '#engine/replay/index.ts';
+import { keepText, keptText } from '#ui/kept-text.ts';
+import { EXAMPLE } from './example.ts';
+import { decodeSession, linkOf } from '#workbench/prompt/link.ts';
+import type { CliSession } from '#workbench/prompt/session.ts';
+
+/** The playground's URL for the given link text. */
+export function addressOf(link: string): string {
+  const url = new URL(window.location.href);
+  url.search = '';
+  url.hash = link;
+  return url.href;
+}
+
+/** The link text in the URL's fragment; empty if there is none or the fragment is an anchor. */
+function linkInUrl(): string {
+  const hash = window.location.hash.slice(1);
+  return document.getElementById(hash) ? '' : hash;
+}
+
+const STORAGE_KEY = 'playground';
+
+/** Browsers rate-limit `history.replaceState`. */
+const URL_THROTTLE_MS = 400;
+
+/**
+ * Opens the session in the URL, then keeps the URL in sync with it.
+ * @param isChanged whether the reader has done anything
+ */
+export function useAddress(session: CliSession, link: string | undefined, isChanged: boolean): void {
+  const written = useRef('');
+  /** The saved session while it is being restored, so that leaving early does not lose it. */
+  const restoring = useRef<string>(undefined);
+  const writtenAt = useRef(-Infinity);
+  useEffect(() => {
+    const open = (): void => {
+      const text = linkInUrl();
+      if (text === written.current || text === '') return;
+      written.current = text;
+      session.open(text);
+    };
+    // sessionStorage holds a session that is too long for the URL or was replaced there by an anchor.
+    const kept = keptText(STORAGE_KEY);
+    const log = kept === undefined ? undefined : decodeSession(kept, Infinity).log;
+    if (log) {
+      written.current = linkOf(log) ?? '';
+      window.history.replaceState(window.history.state, '', addressOf(written.current));
+      restoring.current = kept;
+      void session.begin(log)?.then(() => {
+        restoring.current = undefined;
+      });
+    }
+    open();
+    window.addEventListener('hashchange', open);
+    return () => window.removeEventListener('hashchange', open);
+  }, [session]);
+
+  useEffect(() => {
+    const keep = (): void => {
+      const current = session.link();
+      const isInUrl = current === encodeSession(decodeSession(linkInUrl()).log ?? EXAMPLE);
+      keepText(STORAGE_KEY, restoring.current ?? (isInUrl ? undefined : current));
+    };
+    window.addEventListener('pagehide', keep);
+    return () => window.removeEventListener('pagehide', keep);
+  }, [session]);
+
+  useEffect(() => {
+    if (!isChanged) return;
+    const timer = setTimeout(
+      () => {
+        written.current = link ?? '';
+        writtenAt.current = performance.now();
+        window.history.replaceState(window.history.state, '', addressOf(written.current));
+      },
+      writtenAt.current + URL_THROTTLE_MS - performance.now(),
+    );
+    return () => clearTimeout(timer);
+  }, [link, isChanged]);
+}

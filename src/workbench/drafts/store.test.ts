@@ -1,0 +1,45 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { createStorage } from '#tests/helpers/storage.ts';
+import { DEFAULT_SETTINGS } from '#engine/runtime/run-spec.ts';
+import { hasUnsavedDrafts, listDrafts, saveDraft, type Program } from './store.ts';
+import fixture from './draft-1.json';
+
+const program = (source: string): Program => ({
+  title: 'a',
+  spec: { ...DEFAULT_SETTINGS, files: [{ name: 'a.js', source }] },
+});
+const sources = (): string[] =>
+  listDrafts()
+    .map(({ spec }) => spec.files[0]!.source)
+    .toSorted();
+
+beforeEach(() => void vi.stubGlobal('localStorage', createStorage()));
+afterEach(() => vi.unstubAllGlobals());
+
+test('a version 1 draft opens beside unreadable ones', () => {
+  localStorage.setItem('lab-draft:a', JSON.stringify(fixture));
+  localStorage.setItem('lab-draft:b', JSON.stringify({ ...fixture, version: 2 }));
+  localStorage.setItem('lab-draft:c', '{');
+  expect(listDrafts().map(({ spec }) => spec)).toEqual([fixture.spec]);
+});
+
+test('conflicting edits are both kept, without duplicates', () => {
+  const original = saveDraft(program('original'));
+  for (const source of ['left', 'right', 'right']) saveDraft(program(source), original);
+  expect(sources()).toEqual(['left', 'right']);
+});
+
+test('a draft that is too long to run still opens', () => {
+  saveDraft(program('x'.repeat(2_000_000)));
+  expect(sources()[0]).toHaveLength(2_000_000);
+});
+
+test('a draft stays in memory while storage is full', () => {
+  vi.spyOn(localStorage, 'setItem').mockImplementationOnce(() => {
+    throw new Error('full');
+  });
+  const draft = saveDraft(program('kept'));
+  expect([hasUnsavedDrafts(), sources()]).toEqual([true, ['kept']]);
+  saveDraft(draft, draft);
+  expect([hasUnsavedDrafts(), sources()]).toEqual([false, ['kept']]);
+});

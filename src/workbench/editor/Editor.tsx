@@ -1,0 +1,67 @@
+import {
+  useEffect,
+  useEffectEvent,
+  useImperativeHandle,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type ReactNode,
+  type Ref,
+} from 'react';
+import { flushSync } from 'react-dom';
+import { fetchCode } from '#ui/fetch-code.ts';
+import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import type { CodeView, LineMark } from './code-view.ts';
+
+export interface EditorHandle {
+  /** Focuses the editor and moves the cursor to a 1-based line. */
+  goToLine(line: number): void;
+}
+
+interface EditorProps {
+  readonly file: ProgramFile;
+  readonly onChange: (source: string) => void;
+  /** It stays until the next edit. */
+  readonly mark?: LineMark | undefined;
+  readonly ref?: Ref<EditorHandle>;
+}
+
+/** A code editor that shows plain text until CodeMirror has loaded. Size it with `--editor-height`. */
+export function Editor({ file: { name, source }, onChange, mark, ref }: EditorProps): ReactNode {
+  const host = useRef<HTMLDivElement>(null);
+  const [view, setView] = useState<CodeView>();
+  const reportChange = useEffectEvent(onChange);
+
+  useEffect(() => {
+    let created: CodeView | undefined;
+    let isMounted = true;
+    void fetchCode(
+      host.current,
+      () => import('./code-view.ts'),
+      (code) => {
+        if (!isMounted) return;
+        created = new code.CodeView(host.current!, (text) => reportChange(text));
+        // Fill and label the empty view before anyone can see it.
+        flushSync(() => setView(created));
+      },
+    );
+    return () => {
+      isMounted = false;
+      created?.destroy();
+    };
+  }, []);
+  useLayoutEffect(() => view?.show(name, source), [view, name, source]);
+  const { line, note, isNeutral } = mark ?? {};
+  useLayoutEffect(
+    () => view?.mark(name, line === undefined ? undefined : { line, note, isNeutral }),
+    [view, name, line, note, isNeutral],
+  );
+  useImperativeHandle(ref, () => ({ goToLine: (number) => view?.goToLine(number) }), [view]);
+
+  return (
+    <div className="lab-editor" translate="no">
+      <div ref={host} />
+      {!view && <pre>{source}</pre>}
+    </div>
+  );
+}

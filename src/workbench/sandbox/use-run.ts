@@ -1,0 +1,94 @@
+import { useCallback, useEffect, useRef, useState } from 'react';
+import type { ConsoleLine, RunError, RunResult } from '#engine/runtime/run-result.ts';
+import type { RunSpec } from '#engine/runtime/run-spec.ts';
+import { runInSandbox, type SandboxOptions } from './client.ts';
+
+/** Work that happens in the sandbox. It must be the same object on every render. */
+export interface Task<Input, Result> {
+  /** Rejects with a message for the reader. */
+  run(input: Input, options: SandboxOptions & { readonly signal: AbortSignal }): Promise<Result>;
+  getErrors?(result: Result): readonly RunError[];
+}
+
+interface Snapshot<Input, Result> {
+  /** A stopped run is `idle` again, with its input and its output so far. */
+  readonly state: 'idle' | 'running' | 'done' | 'error';
+  readonly input: Input | undefined;
+  readonly lines: readonly ConsoleLine[];
+  readonly errors: readonly RunError[];
+  /** What the task last reported. */
+  readonly progress: number;
+  /** Undefined unless the task itself ended the run. */
+  readonly result: Result | undefined;
+}
+
+export interface Run<Input = RunSpec, Result = RunResult> extends Snapshot<Input, Result> {
+  /** Replaces any run in progress. Resolves with undefined if the run is stopped or cannot finish. */
+  readonly start: (input: Input) => Promise<Result | undefined>;
+  readonly stop: () => void;
+}
+
+export const RUN_PROGRAM: Task<RunSpec, RunResult> = { run: runInSandbox, getErrors: ({ errors }) => errors };
+
+const IDLE = { state: 'idle', input: undefined, lines: [], errors: [], progress: 0, result: undefined } as const;
+/** Output is rendered in batches, so that a noisy program cannot delay a press on Stop. */
+const RENDER_INTERVAL_MS = 200;
+
+/** Runs a task, one input at a time. Unmounting stops the run. */
+export function useRun<Input, Result>(task: Task<Input, Result>): Run<Input, Result> {
+  const [snapshot, setSnapshot] = useState<Snapshot<Input, Result>>(IDLE);
+  const latest = useRef<AbortController>(undefined);
+
+  const stop = useCallback((): void => latest.current?.abort(), []);
+  useEffect(() => stop, [stop]);
+
+  const start = useCallback(
+    (input: Input): Promise<Result | undefined> => {
+      latest.current?.abort();
+      const controller = new AbortController();
+      latest.current = controller;
+      return followRun(task, input, controller.signal, (next) => {
+        if (latest.current === controller) setSnapshot({ ...IDLE, input, ...next });
+      });
+    },
+    [task],
+  );
+
+  return { ...snapshot, start, stop };
+}
+
+async function followRun<Input, Result>(
+  task: Task<Input, Result>,
+  input: Input,
+  signal: AbortSignal,
+  show: (next: Partial<Snapshot<Input, Result>>) => void,
+): Promise<Result | undefined> {
+  const lines: ConsoleLine[] = [];
+  let progress = 0;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const showOutput = (): void => {
+    timer = undefined;
+    show({ state: 'running', lines: [...lines], progress });
+  };
+  const onProgress = (at: number): void => {
+    progress = at;
+    timer ??= setTimeout(showOutput, RENDER_INTERVAL_MS);
+  };
+  const onLine = (line: ConsoleLine): void => {
+    lines.push(line);
+    onProgress(line.at);
+  };
+  showOutput();
+  try {
+    const result = await task.run(input, { signal, onProgress, onLine });
+    const errors = task.getErrors?.(result) ?? [];
+    show({ state: errors.length > 0 ? 'error' : 'done', lines, errors, progress, result });
+    return result;
+  } catch (error) {
+    if (signal.aborted) show({ lines });
+    else show({ state: 'error', lines, progress, errors: [{ at: progress, message: (error as Error).message }] });
+    return undefined;
+  } finally {
+    clearTimeout(timer);
+  }
+}
