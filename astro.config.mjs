@@ -13,6 +13,7 @@ import { labWorker } from './src/site/build/lab-worker.ts';
 import { markdownExport } from './src/site/build/markdown-export.ts';
 import { readDeployment } from './src/site/build/deployment.ts';
 import { sitemapIntegrations } from './src/site/build/sitemap.ts';
+import { TREE_SHAKING } from './src/site/build/tree-shaking.ts';
 import { virtualModules } from './src/site/build/virtual-modules.ts';
 import { searchData } from './src/site/search/integration.ts';
 import { licenceNotices } from './scripts/build/licence-notices.ts';
@@ -39,20 +40,12 @@ export default defineConfig({
     // See scripts/build/vite.mjs.
     resolve: { preserveSymlinks: true },
     // ES workers can load code on demand.
-    worker: { format: 'es' },
+    worker: { format: 'es', rolldownOptions: { treeshake: TREE_SHAKING } },
     build: {
       cssTarget: BROWSERS,
       assetsInlineLimit: 0,
       rolldownOptions: {
-        // These modules have no side effects, so unused re-exports can be dropped.
-        treeshake: {
-          moduleSideEffects: [
-            {
-              test: /[\\/]src[\\/](?:engine|tools[\\/]playground|workbench[\\/]prompt)[\\/][^?]*\.ts$/,
-              sideEffects: false,
-            },
-          ],
-        },
+        treeshake: TREE_SHAKING,
         onLog(level, log, report) {
           // Astro adds a directive to every MDX page and has already processed it.
           if (log.code !== 'MODULE_LEVEL_DIRECTIVE') report(level, log);

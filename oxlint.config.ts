@@ -1,41 +1,5 @@
-import { defineConfig, type OxlintOverride } from 'oxlint';
-
-/** What each module of `src/` may import, besides `lib`. */
-const MODULES: Record<string, readonly string[]> = {
-  pages: ['inspect', 'playground', 'site', 'lesson', 'figures', 'lab', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
-  inspect: ['figures', 'lab', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
-  site: ['offline', 'lesson', 'figures', 'lab', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
-  playground: ['lesson', 'figures', 'lab', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
-  lesson: ['figures', 'lab', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
-  figures: ['lab', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
-  lab: ['offline', 'ui', 'reader', 'replay', 'emq', 'lua', 'redis'],
-  ui: ['reader', 'replay', 'emq', 'redis'],
-  reader: [],
-  offline: [],
-  replay: ['redis'],
-  emq: ['lua', 'redis'],
-  lua: ['redis'],
-  redis: [],
-  lib: [],
-};
-
-const importRules = Object.entries(MODULES).map(([name, below]): OxlintOverride => {
-  const forbidden = Object.keys(MODULES).filter((other) => other !== name && other !== 'lib' && !below.includes(other));
-  return {
-    files: [`src/${name}/**`],
-    rules: {
-      'no-restricted-imports': [
-        'error',
-        {
-          patterns: forbidden.map((other) => ({
-            group: [`#${other}/**`, `**/../${other}/**`],
-            message: `src/${name}/ may not import from src/${other}/ (see docs/architecture.md).`,
-          })),
-        },
-      ],
-    },
-  };
-});
+import { defineConfig } from 'oxlint';
+import { BOUNDARIES } from './scripts/lint/boundaries.ts';
 
 export default defineConfig({
   categories: { correctness: 'error', suspicious: 'error', perf: 'warn' },
@@ -53,7 +17,7 @@ export default defineConfig({
   },
   ignorePatterns: ['dist', '.astro', 'node_modules'],
   overrides: [
-    ...importRules,
+    ...BOUNDARIES,
     // Exercise programs are unfinished scripts, imported as text.
     {
       files: [

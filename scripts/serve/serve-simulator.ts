@@ -1,10 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { Scripting } from '#engine/lua/index.ts';
-import { Redis } from '#engine/redis/index.ts';
-import { channelCommands } from '#engine/redis/server/channel-commands.ts';
-import { RESP3 } from '#engine/redis/server/resp3.ts';
-import { Server } from '#engine/redis/server/server.ts';
+import { channelCommands, Redis, RESP3, Server } from '#engine/redis/index.ts';
 import { endWithNpm } from '../cli.mjs';
 import { listenError, parsePort, PORT_FLAG } from './port.mjs';
 

@@ -4,9 +4,9 @@ import { connect, type Socket } from 'node:net';
 import { promisify } from 'node:util';
 import { Redis as IORedis } from 'ioredis';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { onPath } from '../setup/programs.mjs';
 import { findRedisCli } from '#tests/helpers/real-redis.ts';
 import { SIM, startSimulator, type Simulator } from '#tests/helpers/simulator.ts';
+import { onPath } from '../setup/programs.mjs';
 
 const redisCli = findRedisCli();
 /** How long an answer may take on a busy machine. */

@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from 'react';
 import { Button } from '#ui/controls/buttons.tsx';
-import type { ConsoleLine, RunError } from '#engine/runtime/run-result.ts';
+import type { ConsoleLine, RunError } from '#engine/runtime/index.ts';
 
 interface ConsoleProps {
   readonly lines: readonly ConsoleLine[];

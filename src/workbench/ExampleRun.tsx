@@ -1,7 +1,7 @@
 import { useEffect, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { DEFAULT_SETTINGS, type ProgramFile } from '#engine/runtime/run-spec.ts';
+import { DEFAULT_SETTINGS, type ProgramFile } from '#engine/runtime/index.ts';
 import { Console } from './Console.tsx';
 import { loadLabStyles } from './load-styles.ts';
 import { RunView } from './timeline/RunView.tsx';

@@ -1,14 +1,17 @@
 import type { Redis } from 'ioredis';
-import { seededRandom } from '#engine/redis/index.ts';
-import type { Server } from '#engine/redis/server/server.ts';
-import { evaluateProgram } from '#engine/runtime/evaluate.ts';
-import type { Host } from '#engine/runtime/host.ts';
-import { createGlobals, type Globals } from '#engine/runtime/node/globals.ts';
-import { createRequire } from '#engine/runtime/node/require.ts';
-import { Output } from '#engine/runtime/output.ts';
-import type { ConsoleLine, RunError } from '#engine/runtime/run-result.ts';
-import { callingLine } from '#engine/runtime/stack.ts';
-import { VirtualProcess, type World } from '#engine/runtime/virtual-process.ts';
+import { seededRandom, type Server } from '#engine/redis/index.ts';
+import {
+  callingLine,
+  createGlobals,
+  createRequire,
+  evaluateProgram,
+  Output,
+  VirtualProcess,
+  type Globals,
+  type Host,
+  type World,
+} from '#engine/runtime/execution.ts';
+import type { ConsoleLine, RunError } from '#engine/runtime/index.ts';
 import { Gate } from './gate.ts';
 import { getIoredis, lendIoredis } from './shared-ioredis.ts';
 

@@ -1,5 +1,5 @@
 import { inspect } from 'node-inspect-extracted';
-import { lineInStack } from '#engine/runtime/stack.ts';
+import { lineInStack } from '#engine/runtime/execution.ts';
 import type { Call } from './actor.ts';
 import { Failure } from './failure.ts';
 

@@ -1,8 +1,5 @@
-import { encodeCommand } from '#engine/redis/protocol/resp-client.ts';
-import { RequestParser } from '#engine/redis/protocol/resp.ts';
-import type { Client, Connection } from '#engine/redis/server/connection.ts';
-import type { Server } from '#engine/redis/server/server.ts';
-import type { Network } from '#engine/runtime/virtual-process.ts';
+import { encodeCommand, RequestParser, type Client, type Connection, type Server } from '#engine/redis/index.ts';
+import type { Network } from '#engine/runtime/execution.ts';
 
 /** A command that a client has sent. */
 export interface Request {

@@ -1,6 +1,5 @@
 import { Scripting, type Trace } from '#engine/lua/index.ts';
-import { Budget, contentOf, Redis, seededRandom, type Reply } from '#engine/redis/index.ts';
-import { nextVersion } from '#engine/redis/structures/value.ts';
+import { Budget, contentOf, nextVersion, Redis, seededRandom, type Reply } from '#engine/redis/index.ts';
 
 /** A command that the simulator ran, whether a client, a transaction or a script sent it. */
 export interface Effect {

@@ -1,7 +1,10 @@
-import { loadLibraries, type Libraries } from '#engine/runtime/libraries.ts';
-import type { Globals } from '#engine/runtime/node/globals.ts';
-import { createBuiltins } from '#engine/runtime/node/require.ts';
-import type { VirtualProcess } from '#engine/runtime/virtual-process.ts';
+import {
+  createBuiltins,
+  loadLibraries,
+  type Globals,
+  type Libraries,
+  type VirtualProcess,
+} from '#engine/runtime/execution.ts';
 
 interface Owner {
   readonly process: VirtualProcess;

@@ -1,10 +1,6 @@
-import { channelCommands } from '#engine/redis/server/channel-commands.ts';
-import { Server } from '#engine/redis/server/server.ts';
-import { grouped } from '#engine/redis/index.ts';
-import { permissiveCommands } from '#engine/runtime/connection-commands.ts';
-import { openHost, type Host } from '#engine/runtime/host.ts';
-import { DEFAULT_SETTINGS, type ProgramFile } from '#engine/runtime/run-spec.ts';
-import { Scheduler } from '#engine/runtime/scheduler.ts';
+import { channelCommands, grouped, Server } from '#engine/redis/index.ts';
+import { openHost, permissiveCommands, Scheduler, type Host } from '#engine/runtime/execution.ts';
+import { DEFAULT_SETTINGS, type ProgramFile } from '#engine/runtime/index.ts';
 import { Actor, type Call } from './actor.ts';
 import { clip, describeError } from './describe-error.ts';
 import { Failure } from './failure.ts';

@@ -1,4 +1,4 @@
-import type { PackedSet } from '#engine/queue/score-meaning.ts';
+import type { PackedSet } from '#engine/queue/index.ts';
 import { diagnosePaste, type PasteFindings } from './describe/index.ts';
 import { describeServer } from './describe/server.ts';
 import { isAlarm, isAtLeastAsSevere, mergeDiagnoses } from './diagnosis.ts';

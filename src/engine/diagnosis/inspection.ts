@@ -1,4 +1,4 @@
-import type { PackedSet, ScoreMeaning } from '#engine/queue/score-meaning.ts';
+import type { PackedSet, ScoreMeaning } from '#engine/queue/index.ts';
 import { UNNAMED_PREFIX } from './model/pasted-queue.ts';
 import type { KeyFindings } from './describe/index.ts';
 import { diagnoseInput, type Findings } from './findings.ts';

@@ -1,6 +1,12 @@
-import { type Budget, BYTES_PER_UNIT } from '#engine/redis/budget.ts';
-import { ErrorReply, integerReply, type Reply, Status } from '#engine/redis/protocol/reply.ts';
-import { formatScore } from '#engine/redis/numbers/score.ts';
+import {
+  BYTES_PER_UNIT,
+  ErrorReply,
+  formatScore,
+  integerReply,
+  Status,
+  type Budget,
+  type Reply,
+} from '#engine/redis/index.ts';
 import { textOf } from './library/base.ts';
 import { truncate } from './library/library.ts';
 import { CallFrame, type Lua, LuaTable, NativeFunction, POSITIVE_NAN, type Value } from './runtime/lua.ts';

@@ -1,5 +1,4 @@
-import { ErrorReply } from '#engine/redis/protocol/reply.ts';
-import { splitArgs } from '#engine/redis/protocol/split-args.ts';
+import { ErrorReply, splitArgs } from '#engine/redis/index.ts';
 import { loadChunk } from './compiler/compiler.ts';
 import { withoutLineEnds } from './conversion.ts';
 import { LuaSyntaxError } from './language/lexer.ts';

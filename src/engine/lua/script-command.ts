@@ -1,6 +1,12 @@
-import type { Command, Context } from '#engine/redis/commands/command.ts';
-import { ErrorReply, OK, Status } from '#engine/redis/protocol/reply.ts';
-import { withSubcommands, type Subcommands } from '#engine/redis/commands/subcommands.ts';
+import {
+  ErrorReply,
+  OK,
+  Status,
+  withSubcommands,
+  type Command,
+  type Context,
+  type Subcommands,
+} from '#engine/redis/index.ts';
 import type { ScriptCache } from './script-cache.ts';
 
 const HELP = `SCRIPT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:

@@ -1,7 +1,13 @@
-import { type Budget, BudgetSpent } from '#engine/redis/budget.ts';
-import type { Command, CommandTable, Context } from '#engine/redis/commands/command.ts';
-import { parseInteger } from '#engine/redis/numbers/integer.ts';
-import { ErrorReply, type Reply } from '#engine/redis/protocol/reply.ts';
+import {
+  BudgetSpent,
+  ErrorReply,
+  parseInteger,
+  type Budget,
+  type Command,
+  type CommandTable,
+  type Context,
+  type Reply,
+} from '#engine/redis/index.ts';
 import { failureReply, failureTable, replyOf, stoppedReply } from './conversion.ts';
 import { installGlobals } from './library/globals.ts';
 import { redisLibrary, type Run } from './library/redis.ts';

@@ -1,5 +1,4 @@
-import { toText } from '#engine/redis/protocol/bytes.ts';
-import type { Reply } from '#engine/redis/protocol/reply.ts';
+import { toText, type Reply } from '#engine/redis/index.ts';
 import type { LocalVariable } from './language/ast.ts';
 import {
   Box,

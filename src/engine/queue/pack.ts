@@ -1,4 +1,4 @@
-import { toByteArray, toBytes, fromByteArray } from '#engine/redis/protocol/bytes.ts';
+import { fromByteArray, toByteArray, toBytes } from '#engine/redis/index.ts';
 
 /** What bullmq sends packed. */
 export type Packable =

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { JobOptions } from './job-options.ts';
 import { toText } from '#engine/redis/index.ts';
+import type { JobOptions } from './job-options.ts';
 import { SCRIPT_NAMES } from './scripts.ts';
 import { Both, START, type QueueCall } from './testing/both.ts';
 

@@ -1,5 +1,4 @@
-import { fromByteArray } from '#engine/redis/protocol/bytes.ts';
-import { ErrorReply, toBytes, toText, type Redis, type Reply } from '#engine/redis/index.ts';
+import { ErrorReply, fromByteArray, toBytes, toText, type Redis, type Reply } from '#engine/redis/index.ts';
 import type { QueueKeys } from './keys.ts';
 import { expectedState, scriptKeys, type ScriptName, type Scripts, type Subject } from './scripts.ts';
 

@@ -1,7 +1,7 @@
 import { toBytes, toText } from '#engine/redis/index.ts';
+import { unwrapLink, wrapLink } from '#lib/link-envelope.ts';
 import { expected, readArg } from './domain.ts';
 import { escapeBytes, unescapeBytes } from './escape.ts';
-import { unwrapLink, wrapLink } from '#lib/link-envelope.ts';
 import type { Action, Arg } from './action.ts';
 import type { AnyScenario } from './scenario.ts';
 import type { Decoded } from './replayable.ts';

@@ -1,7 +1,6 @@
-import { contentOf, type Content, type Simulator } from '#engine/redis/index.ts';
-import { formatScore } from '#engine/redis/numbers/score.ts';
-import type { Action } from './action.ts';
+import { contentOf, formatScore, type Content, type Simulator } from '#engine/redis/index.ts';
 import { MAX_LINK } from '#lib/link-envelope.ts';
+import type { Action } from './action.ts';
 import { clockAction, commandAction, encodeSession, noteAction } from './session-link.ts';
 
 type Words = readonly string[];

@@ -1,5 +1,4 @@
-import type { CommandTable } from '#engine/redis/commands/command.ts';
-import type { Budget, Send } from '#engine/redis/index.ts';
+import type { Budget, CommandTable, Send } from '#engine/redis/index.ts';
 import type { Arg } from './action.ts';
 import type { Domain } from './domain.ts';
 import type { Exchange, Frame } from './frame.ts';

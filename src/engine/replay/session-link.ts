@@ -1,7 +1,7 @@
 import { toBytes } from '#engine/redis/index.ts';
+import { wrapLink } from '#lib/link-envelope.ts';
 import { escapeBytes } from './escape.ts';
 import type { Action } from './action.ts';
-import { wrapLink } from '#lib/link-envelope.ts';
 
 /** The three kinds of action in a playground session. */
 export const commandAction = (words: readonly string[]): Action => ({ name: 'run', args: words });

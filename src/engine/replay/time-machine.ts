@@ -1,3 +1,4 @@
+import { Store } from '#lib/store.ts';
 import type { Action } from './action.ts';
 import {
   AT_START,
@@ -11,7 +12,6 @@ import {
 import { append, appliedActions, historyOf, seek, type History } from './history.ts';
 import type { Replayable, Replayed } from './replayable.ts';
 import { Stepping, type Position } from './stepping.ts';
-import { Store } from '#lib/store.ts';
 import { TaskQueue, type Pending } from './task-queue.ts';
 
 interface Status extends Position {

@@ -1,5 +1,10 @@
-import { ErrorReply, OK, type Reply } from '#engine/redis/protocol/reply.ts';
-import type { ConnectionCommand, ConnectionCommandTable } from '#engine/redis/server/context.ts';
+import {
+  ErrorReply,
+  OK,
+  type ConnectionCommand,
+  type ConnectionCommandTable,
+  type Reply,
+} from '#engine/redis/index.ts';
 
 const HOST = '127.0.0.1';
 const PORT = 6379;

@@ -1,5 +1,4 @@
-import type { CommandTable } from '#engine/redis/commands/command.ts';
-import { commands } from '#engine/redis/commands/index.ts';
+import { commands, type CommandTable } from '#engine/redis/index.ts';
 import { LIMITS } from './limits.ts';
 
 /** Returns an XADD that counts jobs. However a job is created, BullMQ writes an `added` event for it. */

@@ -1,4 +1,4 @@
-import { seededRandom } from '#engine/redis/numbers/random.ts';
+import { seededRandom } from '#engine/redis/index.ts';
 import { evaluateProgram } from './evaluate.ts';
 import { findEntries } from './modules/graph.ts';
 import type { Fault, RunSpec } from './run-spec.ts';

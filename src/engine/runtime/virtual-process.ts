@@ -1,6 +1,6 @@
 import EventEmitter from 'events/events.js';
 import { inspect } from 'node-inspect-extracted';
-import type { Client, Connection } from '#engine/redis/server/connection.ts';
+import type { Client, Connection } from '#engine/redis/index.ts';
 import type { WorkerTracker } from './record/worker-tracker.ts';
 import type { Host } from './host.ts';
 import { HALT, Meter } from './meter.ts';

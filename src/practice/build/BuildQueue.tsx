@@ -2,7 +2,7 @@ import { useRef, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { markStepPassed } from '#progress/build-steps.ts';
 import { updateProgress } from '#progress/progress-store.ts';
-import type { CheckRequest, Replay, Report } from '#engine/checker/queue/report.ts';
+import type { CheckRequest, Replay, Report } from '#engine/checker/index.ts';
 import { useDraft } from '#workbench/drafts/use-draft.ts';
 import { askSandbox } from '#workbench/sandbox/client.ts';
 import type { LineMark } from '#workbench/editor/code-view.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Prose } from '#ui/Prose.tsx';
-import type { CheckResult } from '#engine/checker/queue/report.ts';
+import type { CheckResult } from '#engine/checker/index.ts';
 import { describeCoverage, describeOrders } from './describe-coverage.ts';
 
 export function Badge({ passed }: { readonly passed: boolean }): ReactNode {

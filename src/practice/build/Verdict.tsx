@@ -2,7 +2,7 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { Button } from '#ui/controls/buttons.tsx';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { Prose } from '#ui/Prose.tsx';
-import type { CheckRequest, Report } from '#engine/checker/queue/report.ts';
+import type { CheckRequest, Report } from '#engine/checker/index.ts';
 import type { LineMark } from '#workbench/editor/code-view.ts';
 import type { Run } from '#workbench/sandbox/use-run.ts';
 import { Badge, CheckList } from './CheckList.tsx';

@@ -1,5 +1,5 @@
 import { quantity } from '#lib/words.ts';
-import type { CheckResult } from '#engine/checker/queue/report.ts';
+import type { CheckResult } from '#engine/checker/index.ts';
 
 type Scenarios = CheckResult['scenarios'];
 

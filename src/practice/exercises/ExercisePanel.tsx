@@ -7,7 +7,7 @@ import { Prose } from '#ui/Prose.tsx';
 import { DraftStatus } from '#workbench/drafts/DraftStatus.tsx';
 import { useDraft } from '#workbench/drafts/use-draft.ts';
 import { formatMoment } from '#lib/format-time.ts';
-import { DEFAULT_SETTINGS } from '#engine/runtime/run-spec.ts';
+import { DEFAULT_SETTINGS } from '#engine/runtime/index.ts';
 import { askSandbox, runInSandbox } from '#workbench/sandbox/client.ts';
 import { Console } from '#workbench/Console.tsx';
 import { Editor } from '#workbench/editor/Editor.tsx';

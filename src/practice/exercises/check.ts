@@ -1,6 +1,12 @@
-import type { RaceReport } from '#engine/checker/pollers/report.ts';
-import type { ConsoleLine, RunError, RunResult } from '#engine/runtime/run-result.ts';
-import { DEFAULT_SETTINGS, type ProgramFile, type RunSpec } from '#engine/runtime/run-spec.ts';
+import type { RaceReport } from '#engine/checker/index.ts';
+import {
+  DEFAULT_SETTINGS,
+  type ConsoleLine,
+  type ProgramFile,
+  type RunError,
+  type RunResult,
+  type RunSpec,
+} from '#engine/runtime/index.ts';
 import type { Exercise, Finding } from './exercise.ts';
 
 export const SEEDS: readonly number[] = [1, 2, 3];

@@ -1,4 +1,4 @@
-import type { ProgramFile, RunSpec } from '#engine/runtime/run-spec.ts';
+import type { ProgramFile, RunSpec } from '#engine/runtime/index.ts';
 
 /** A broken program and the means to judge a fix. Text may contain `code` in backticks. */
 export interface Exercise<Report = unknown> {

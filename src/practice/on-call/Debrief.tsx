@@ -1,18 +1,18 @@
 import type { ReactNode } from 'react';
 import { withBase } from '#lib/base-path.ts';
 import { Prose } from '#ui/Prose.tsx';
+import { Exchange } from './examiner/Exchange.tsx';
 import type { Incident } from './incident.ts';
 import type { IncidentSummary } from './incidents/index.ts';
-import type { KeyTools } from './key-tools.ts';
 import type { Scene } from './scene.ts';
 
-interface DebriefProps extends Pick<KeyTools, 'Exchange'> {
+interface DebriefProps {
   readonly incident: Incident;
   readonly scene: Scene;
   readonly next: IncidentSummary | undefined;
 }
 
-export function Debrief({ incident: { exercise, evidence, reading }, scene, next, Exchange }: DebriefProps): ReactNode {
+export function Debrief({ incident: { exercise, evidence, reading }, scene, next }: DebriefProps): ReactNode {
   return (
     <>
       <p>

@@ -1,5 +1,6 @@
 import { useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
+import { formatDay, formatTime } from '#lib/format-time.ts';
 import { incidentState, isDiagnosed, markDiagnosed, nextIncident } from '#progress/incidents.ts';
 import { getProgress, updateProgress, watchProgress } from '#progress/progress-store.ts';
 import { Button } from '#ui/controls/buttons.tsx';
@@ -7,10 +8,9 @@ import { Prose } from '#ui/Prose.tsx';
 import { ExercisePanel } from '#practice/exercises/ExercisePanel.tsx';
 import { Debrief } from './Debrief.tsx';
 import { Diagnosis } from './Diagnosis.tsx';
-import { formatDay, formatTime } from '#lib/format-time.ts';
+import { Examiner } from './examiner/Examiner.tsx';
 import type { Incident } from './incident.ts';
 import { INCIDENTS } from './incidents/index.ts';
-import type { KeyTools } from './key-tools.ts';
 import { Logs } from './Logs.tsx';
 import type { Scene } from './scene.ts';
 import { Step } from './Step.tsx';
@@ -19,13 +19,12 @@ interface InvestigationProps {
   readonly name: string;
   readonly incident: Incident;
   readonly scene: Scene;
-  readonly tools: KeyTools;
 }
 
 const NAMES = INCIDENTS.map(({ name }) => name);
 
 /** The five steps of an opened incident. The code stays hidden until the cause is known. */
-export function Investigation({ name, incident, scene, tools: { Examiner, Exchange } }: InvestigationProps): ReactNode {
+export function Investigation({ name, incident, scene }: InvestigationProps): ReactNode {
   const { exercise } = incident;
   const state = useSyncExternalStore(watchProgress, () => incidentState(getProgress(), name));
   const hasNamedCause = useSyncExternalStore(watchProgress, () => isDiagnosed(getProgress(), name));
@@ -103,7 +102,7 @@ export function Investigation({ name, incident, scene, tools: { Examiner, Exchan
       </Step>
       <Step number={5} title="Debrief" isAhead={!hasDebrief} headingRef={debriefHeading}>
         {hasDebrief ? (
-          <Debrief {...{ incident, scene, Exchange }} next={INCIDENTS.find((other) => other.name === nextName)} />
+          <Debrief {...{ incident, scene }} next={INCIDENTS.find((other) => other.name === nextName)} />
         ) : (
           <p>After the fix, you’ll see which commands settle the cause.</p>
         )}

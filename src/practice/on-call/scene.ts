@@ -1,5 +1,4 @@
-import type { RunResult } from '#engine/runtime/run-result.ts';
-import { DEFAULT_SETTINGS, type RunSpec } from '#engine/runtime/run-spec.ts';
+import { DEFAULT_SETTINGS, type RunResult, type RunSpec } from '#engine/runtime/index.ts';
 import type { Incident } from './incident.ts';
 
 /** What the broken program had done by the time the reader was called. Times are in Unix ms. */

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { build, type Plugin, type Rolldown } from 'vite';
+import { TREE_SHAKING } from './tree-shaking.ts';
 import { virtualModules } from './virtual-modules.ts';
 
 const ID = 'virtual:lab-worker';
@@ -43,6 +44,7 @@ async function bundleWorker(plugins: Plugin[]): Promise<string> {
       write: false,
       rolldownOptions: {
         input: 'src/workbench/sandbox/worker.ts',
+        treeshake: TREE_SHAKING,
         // Class names appear in errors and console output.
         output: { format: 'iife', strict: true, keepNames: true },
       },

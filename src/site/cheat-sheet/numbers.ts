@@ -1,14 +1,14 @@
 /** The cheat sheet's limits and worked examples, computed by the code that is tested against BullMQ. */
-import { backoffDelay } from '#engine/queue/backoff.ts';
 import {
+  backoffDelay,
   delayedScore,
   fireTime,
   MAX_PRIORITY,
+  MAX_PROMOTED,
   prioritizedScore,
   SCORES_PER_MS,
   SCORES_PER_TIER,
-} from '#engine/queue/scores.ts';
-import { MAX_PROMOTED } from '#engine/queue/steps/promote.ts';
+} from '#engine/queue/index.ts';
 
 const MAX_EXACT = Number.MAX_SAFE_INTEGER + 1;
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import './bit-ruler.css';
-import { hex, lostBits, unpackBits, type BitField } from '#engine/queue/bits.ts';
+import { hex, lostBits, unpackBits, type BitField } from '#engine/queue/index.ts';
 
 interface BitRulerProps {
   /** An integer of any size. */

@@ -4,15 +4,15 @@ import { Button, Choice, Field } from '#ui/controls/index.ts';
 import { download } from '#ui/download.ts';
 import { Prose } from '#ui/Prose.tsx';
 import { useHydrated } from '#ui/use-page.ts';
-import { parseConnection } from '#engine/diagnosis/parse/connection.ts';
-import { splitConnection } from '#engine/diagnosis/shell-command.ts';
 import {
   buildSnapshotCommand,
   buildSnapshotFileCommand,
+  parseConnection,
   SNAPSHOT_FILE_NAME,
   SNAPSHOT_SCRIPT,
   snapshotKey,
-} from '#engine/diagnosis/snapshot/command.ts';
+  splitConnection,
+} from '#engine/diagnosis/index.ts';
 import { describeConnection, EMPTY_FORM, type SnapshotForm } from './snapshot-form.ts';
 
 const SHELLS = { posix: 'macOS or Linux', powershell: 'Windows PowerShell', cmd: 'cmd' } as const;

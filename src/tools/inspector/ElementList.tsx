@@ -1,8 +1,6 @@
 import type { ReactNode } from 'react';
 import { Button, ButtonGroup, Choice, NumberField, Toggle } from '#ui/controls/index.ts';
-import { TROUBLES } from '#engine/diagnosis/rules/troubles.ts';
-import type { InspectionResult, KeySummary } from '#engine/diagnosis/inspection.ts';
-import { memberName } from '#engine/diagnosis/words.ts';
+import { memberName, TROUBLES, type InspectionResult, type KeySummary } from '#engine/diagnosis/index.ts';
 import { ElementRow } from './ElementRow.tsx';
 import type { InspectionState } from './use-inspection.ts';
 

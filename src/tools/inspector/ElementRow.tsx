@@ -1,14 +1,19 @@
 import type { ReactNode } from 'react';
-import { isTime, timeOf, type ScoreMeaning } from '#engine/queue/score-meaning.ts';
-import { SCORES_PER_MS, unpackPrioritized } from '#engine/queue/scores.ts';
-import { formatScore } from '#engine/redis/numbers/score.ts';
+import { isTime, SCORES_PER_MS, timeOf, unpackPrioritized, type ScoreMeaning } from '#engine/queue/index.ts';
+import { formatScore } from '#engine/redis/index.ts';
 import { Chip } from '#ui/drawing/Chip.tsx';
 import { ordinal } from '#lib/words.ts';
-import { decodePriority } from '#engine/diagnosis/rules/score-formats.ts';
-import { TROUBLES } from '#engine/diagnosis/rules/troubles.ts';
-import type { Entry } from '#engine/diagnosis/inspection.ts';
-import { jobName } from '#engine/diagnosis/model/job-name.ts';
-import { fromNow, local, memberName, part, utc } from '#engine/diagnosis/words.ts';
+import {
+  decodePriority,
+  fromNow,
+  jobName,
+  local,
+  memberName,
+  part,
+  TROUBLES,
+  utc,
+  type Entry,
+} from '#engine/diagnosis/index.ts';
 
 interface ElementRowProps {
   readonly entry: Entry;

@@ -3,8 +3,7 @@
 import { Fragment, type ReactNode } from 'react';
 import { withBase } from '#lib/base-path.ts';
 import { Prose } from '#ui/Prose.tsx';
-import type { Diagnosis } from '#engine/diagnosis/diagnosis.ts';
-import type { InspectionResult } from '#engine/diagnosis/inspection.ts';
+import type { Diagnosis, InspectionResult } from '#engine/diagnosis/index.ts';
 import { QueueDrawing } from './drawing/QueueDrawing.tsx';
 import { Vitals } from './Vitals.tsx';
 

@@ -3,7 +3,7 @@ import { withBase } from '#lib/base-path.ts';
 import { CopyText } from '#ui/controls/CopyText.tsx';
 import { Button } from '#ui/controls/index.ts';
 import { Prose } from '#ui/Prose.tsx';
-import type { InspectionResult } from '#engine/diagnosis/inspection.ts';
+import type { InspectionResult } from '#engine/diagnosis/index.ts';
 import { OpenInLab } from './OpenInLab.tsx';
 
 interface NextStepsProps {

@@ -1,4 +1,5 @@
 import { useEffect, useState, type ReactNode } from 'react';
+import { DEFAULT_SETTINGS } from '#engine/runtime/index.ts';
 import { withBase } from '#lib/base-path.ts';
 import { CopyText } from '#ui/controls/CopyText.tsx';
 import './open-in-lab.css';
@@ -44,9 +45,6 @@ export function OpenInLab({ source }: { readonly source: string }): ReactNode {
 
 /** Loads the lab’s modules only when there is code to open. */
 async function encodeProgram(source: string): Promise<string> {
-  const [{ encodeLink }, { DEFAULT_SETTINGS }] = await Promise.all([
-    import('#tools/lab/share/link.ts'),
-    import('#engine/runtime/run-spec.ts'),
-  ]);
+  const { encodeLink } = await import('#tools/lab/share/link.ts');
   return encodeLink({ ...DEFAULT_SETTINGS, files: [{ name: 'main.js', source }] });
 }

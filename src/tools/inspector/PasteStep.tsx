@@ -1,8 +1,8 @@
 import { useId, type ChangeEvent, type ClipboardEvent, type ReactNode } from 'react';
-import { delayedScore } from '#engine/queue/scores.ts';
+import { delayedScore } from '#engine/queue/index.ts';
 import { Button, ButtonGroup } from '#ui/controls/index.ts';
 import { useHydrated } from '#ui/use-page.ts';
-import { LIMITS } from '#engine/diagnosis/parse/limits.ts';
+import { LIMITS } from '#engine/diagnosis/index.ts';
 import type { Samples } from './samples.ts';
 import type { InputState } from './use-input.ts';
 

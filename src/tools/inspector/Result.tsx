@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { Button } from '#ui/controls/index.ts';
 import { Prose } from '#ui/Prose.tsx';
-import { utc } from '#engine/diagnosis/words.ts';
+import { utc } from '#engine/diagnosis/index.ts';
 import { ElementList } from './ElementList.tsx';
 import { Findings, Severity } from './Findings.tsx';
 import { NextSteps } from './NextSteps.tsx';

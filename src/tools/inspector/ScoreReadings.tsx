@@ -1,8 +1,6 @@
 import type { ReactNode } from 'react';
-import { SCORE_FIELDS } from '#engine/queue/score-meaning.ts';
-import { describeReading, MEANINGS } from '#engine/diagnosis/describe/number.ts';
-import type { InspectionResult } from '#engine/diagnosis/inspection.ts';
-import { local } from '#engine/diagnosis/words.ts';
+import { SCORE_FIELDS } from '#engine/queue/index.ts';
+import { describeReading, local, MEANINGS, type InspectionResult } from '#engine/diagnosis/index.ts';
 import { BitRuler } from './BitRuler.tsx';
 
 /** No queue writes wider scores. */

@@ -1,8 +1,7 @@
 import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
 import { withBase } from '#lib/base-path.ts';
 import { CopyText } from '#ui/controls/CopyText.tsx';
-import type { InspectionInput } from '#engine/diagnosis/inspection.ts';
-import type { ShareRequest } from '#engine/diagnosis/share/index.ts';
+import type { InspectionInput, ShareRequest } from '#engine/diagnosis/index.ts';
 import { callWorker } from './worker-client.ts';
 
 interface ExportProps {

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Prose } from '#ui/Prose.tsx';
-import type { Vital } from '#engine/diagnosis/rules/vitals.ts';
+import type { Vital } from '#engine/diagnosis/index.ts';
 import './vitals.css';
 
 const STATES = { fine: ['✓', 'Fine'], worrying: ['!', 'Worrying'], unknown: ['?', 'Unknown'] } as const;

@@ -1,9 +1,9 @@
 /** Runs at build time only. */
-import { run } from '#engine/runtime/run.ts';
-import { DEFAULT_SETTINGS, type Fault } from '#engine/runtime/run-spec.ts';
-import { delayedScore, prioritizedScore } from '#engine/queue/scores.ts';
+import { run } from '#engine/runtime/execution.ts';
+import { DEFAULT_SETTINGS, type Fault } from '#engine/runtime/index.ts';
+import { delayedScore, prioritizedScore } from '#engine/queue/index.ts';
 import { formatReply, Redis } from '#engine/redis/index.ts';
-import { SNAPSHOT_SCRIPT } from '#engine/diagnosis/snapshot/command.ts';
+import { SNAPSHOT_SCRIPT } from '#engine/diagnosis/index.ts';
 
 /** Input to try the page with, by button label. */
 export type Samples = Readonly<Record<string, string>>;

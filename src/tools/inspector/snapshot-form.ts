@@ -1,10 +1,16 @@
-import type { InspectionResult } from '#engine/diagnosis/inspection.ts';
-import { CLI, parseCliArguments } from '#engine/diagnosis/parse/commands/cli-options.ts';
-import { shellWords } from '#engine/diagnosis/parse/commands/shell-words.ts';
-import { parseConnection, toCommandLine } from '#engine/diagnosis/parse/connection.ts';
-import { OMITTED_WRAPPER } from '#engine/diagnosis/parse/container.ts';
-import { quotePath, splitConnection, type Client } from '#engine/diagnosis/shell-command.ts';
-import { asCode } from '#engine/diagnosis/words.ts';
+import {
+  asCode,
+  CLI,
+  OMITTED_WRAPPER,
+  parseCliArguments,
+  parseConnection,
+  quotePath,
+  shellWords,
+  splitConnection,
+  toCommandLine,
+  type Client,
+  type InspectionResult,
+} from '#engine/diagnosis/index.ts';
 
 export type SnapshotForm = Readonly<Record<'name' | 'prefix' | 'connection', string>>;
 

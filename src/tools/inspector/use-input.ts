@@ -1,10 +1,7 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { isLinkText } from '#lib/link-envelope.ts';
 import { keepText, keptText } from '#ui/kept-text.ts';
-import type { InspectionInput } from '#engine/diagnosis/inspection.ts';
-import { readTextFile } from '#engine/diagnosis/parse/file.ts';
-import { checkSize } from '#engine/diagnosis/parse/limits.ts';
-import { fromFragment } from '#engine/diagnosis/share/link.ts';
+import { checkSize, fromFragment, readTextFile, type InspectionInput } from '#engine/diagnosis/index.ts';
 
 const STORAGE_KEY = 'inspected';
 const BROKEN_LINK = 'This link could not be read because part of it is missing. Ask the sender to share it again.';

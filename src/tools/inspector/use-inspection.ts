@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { ElementQuery, InspectionInput, InspectionResult } from '#engine/diagnosis/inspection.ts';
+import type { ElementQuery, InspectionInput, InspectionResult } from '#engine/diagnosis/index.ts';
 import { callWorker } from './worker-client.ts';
 
 export type View = ElementQuery & Pick<InspectionInput, 'readAs'>;

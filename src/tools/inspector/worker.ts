@@ -1,7 +1,6 @@
 import { expose } from 'comlink';
 import { dequal } from 'dequal';
-import { Inspection, type ElementQuery, type InspectionInput } from '#engine/diagnosis/inspection.ts';
-import type { ShareRequest } from '#engine/diagnosis/share/index.ts';
+import { Inspection, type ElementQuery, type InspectionInput, type ShareRequest } from '#engine/diagnosis/index.ts';
 
 let latest: Inspection | undefined;
 

@@ -3,7 +3,7 @@ import { Button } from '#ui/controls/index.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { Prose } from '#ui/Prose.tsx';
 import { list } from '#lib/words.ts';
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import type { ProgramFile } from '#engine/runtime/index.ts';
 import { isUneditedExample } from './share/examples.ts';
 
 type Files = readonly ProgramFile[];

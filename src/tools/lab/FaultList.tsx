@@ -1,6 +1,6 @@
 import { useRef, type ReactNode } from 'react';
 import { Button } from '#ui/controls/index.ts';
-import { LIMITS } from '#engine/runtime/limits.ts';
+import { LIMITS } from '#engine/runtime/index.ts';
 import type { SpecProps } from '#workbench/program/edit-spec.ts';
 import { FaultFields } from '#workbench/program/FaultFields.tsx';
 

@@ -1,7 +1,7 @@
 import { useId, type KeyboardEvent, type ReactNode } from 'react';
 import { formatDuration } from '#lib/time.ts';
 import { Button, Menu, TextField } from '#ui/controls/index.ts';
-import { LIMITS } from '#engine/runtime/limits.ts';
+import { LIMITS } from '#engine/runtime/index.ts';
 import { ifValid, withFileChange, withNewFile, type SpecProps } from '#workbench/program/edit-spec.ts';
 import { SpanField } from '#workbench/program/SpanField.tsx';
 

@@ -5,7 +5,7 @@ import { download } from '#ui/download.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { useHydrated } from '#ui/use-page.ts';
 import { describeDraft } from '#workbench/drafts/store.ts';
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import type { ProgramFile } from '#engine/runtime/index.ts';
 import { encodeLink } from './share/link.ts';
 import { SCENARIOS } from './share/scenarios.ts';
 import type { WorkspaceState } from './workspace/state.ts';

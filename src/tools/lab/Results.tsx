@@ -1,11 +1,10 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import type { Fault, RunError } from '#engine/runtime/index.ts';
 import { formatDuration } from '#lib/time.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { FigureBoundary } from '#ui/figure/FigureBoundary.tsx';
 import { list, quantity } from '#lib/words.ts';
 import type { Note } from './notes/note.ts';
-import type { RunError } from '#engine/runtime/run-result.ts';
-import type { Fault } from '#engine/runtime/run-spec.ts';
 import { Console } from '#workbench/Console.tsx';
 import type { Run } from '#workbench/sandbox/use-run.ts';
 

@@ -1,10 +1,14 @@
 import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { Button } from '#ui/controls/index.ts';
-import { LIMITS } from '#engine/runtime/limits.ts';
-import type { RunError } from '#engine/runtime/run-result.ts';
-import type { Fault, ProgramFile, RunSpec } from '#engine/runtime/run-spec.ts';
-import { validateSpec } from '#engine/runtime/validate-spec.ts';
+import {
+  LIMITS,
+  validateSpec,
+  type Fault,
+  type ProgramFile,
+  type RunError,
+  type RunSpec,
+} from '#engine/runtime/index.ts';
 import { withFiles } from '#workbench/program/edit-spec.ts';
 import type { WorkspaceState } from './workspace/state.ts';
 import type { Workspace } from './workspace/workspace.ts';

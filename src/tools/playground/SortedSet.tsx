@@ -1,5 +1,5 @@
 import { DAY } from '#lib/time.ts';
-import { isTime } from '#engine/queue/score-meaning.ts';
+import { isTime } from '#engine/queue/index.ts';
 import type { Content } from '#engine/redis/index.ts';
 import { Axis, Bar, Dot, Item, Job, KeyList, Label, Lane, Stage, useStage } from '#ui/drawing/index.ts';
 import type { Card } from '#ui/keys/cards.ts';

@@ -1,6 +1,5 @@
 import { MINUTE } from '#lib/time.ts';
-import { delayedScore, prioritizedScore } from '#engine/queue/scores.ts';
-import { MAIL } from '#engine/queue/keys.ts';
+import { delayedScore, MAIL, prioritizedScore } from '#engine/queue/index.ts';
 import { commandAction, type Action } from '#engine/replay/index.ts';
 import { CLOCK_START } from '#workbench/prompt/cli.ts';
 

@@ -1,5 +1,4 @@
-import { commonPrefix } from '#engine/replay/history.ts';
-import type { Action } from '#engine/replay/index.ts';
+import { commonPrefix, type Action } from '#engine/replay/index.ts';
 import type { ScriptView } from '#workbench/prompt/traced-script.ts';
 import type { Line } from '#workbench/prompt/cli.ts';
 import type { Shown } from '#workbench/prompt/simulation.ts';

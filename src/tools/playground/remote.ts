@@ -1,6 +1,5 @@
 import { Store } from '#lib/store.ts';
-import { commonPrefix } from '#engine/replay/history.ts';
-import type { Action, Replayed } from '#engine/replay/index.ts';
+import { commonPrefix, type Action, type Replayed } from '#engine/replay/index.ts';
 import { changed, type Message, type Question, type ShownChange, type Subject } from './messages.ts';
 import type { Shown } from '#workbench/prompt/simulation.ts';
 import type { ScriptView } from '#workbench/prompt/traced-script.ts';

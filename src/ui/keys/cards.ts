@@ -1,10 +1,8 @@
 /** Turns a key's contents into cards. Lessons load this file, so guessing what scores mean is in `describe-key.ts`. */
-import type { ScoreMeaning } from '#engine/queue/score-meaning.ts';
-import { fireTime, SCORES_PER_MS, unpackPrioritized } from '#engine/queue/scores.ts';
-import { toText, type Content } from '#engine/redis/index.ts';
-import { priorityTone, type Tone } from '../drawing/tone.ts';
+import { fireTime, SCORES_PER_MS, unpackPrioritized, type ScoreMeaning } from '#engine/queue/index.ts';
+import { entriesOf, toText, type Content } from '#engine/redis/index.ts';
 import { clockTime } from '#lib/words.ts';
-import { entriesOf } from '#engine/redis/structures/entries.ts';
+import { priorityTone, type Tone } from '../drawing/tone.ts';
 
 export interface DecodedScore {
   /** What the score means, such as `21:04:00` or `priority 1 · arrival 2`. */

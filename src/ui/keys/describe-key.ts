@@ -1,4 +1,4 @@
-import { scoreMeaning, type ScoreMeaning } from '#engine/queue/score-meaning.ts';
+import { scoreMeaning, type ScoreMeaning } from '#engine/queue/index.ts';
 import type { Content, ScoredMember } from '#engine/redis/index.ts';
 import { quantity } from '#lib/words.ts';
 import { toCards, type Card, type CardOptions } from './cards.ts';

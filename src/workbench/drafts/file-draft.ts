@@ -1,5 +1,5 @@
 import { Store } from '#lib/store.ts';
-import { DEFAULT_SETTINGS, type ProgramFile } from '#engine/runtime/run-spec.ts';
+import { DEFAULT_SETTINGS, type ProgramFile } from '#engine/runtime/index.ts';
 import { migrateExerciseDraft } from './migrate.ts';
 import { deleteDraft, hasUnsavedDrafts, listDrafts, saveDraft, watchDrafts, type Draft } from './store.ts';
 

@@ -1,6 +1,6 @@
 import { withBase } from '#lib/base-path.ts';
 import { read, write } from '#progress/storage.ts';
-import { DEFAULT_SETTINGS, type ProgramFile } from '#engine/runtime/run-spec.ts';
+import { DEFAULT_SETTINGS, type ProgramFile } from '#engine/runtime/index.ts';
 import { hasUnsavedDrafts, saveDraft } from './store.ts';
 
 /** Earlier releases stored an exercise's text under a key of its own. That key stays until the copy is safe. */

@@ -1,6 +1,6 @@
 import { withBase } from '#lib/base-path.ts';
 import { listKeys, read, write } from '#progress/storage.ts';
-import type { RunSpec } from '#engine/runtime/run-spec.ts';
+import type { RunSpec } from '#engine/runtime/index.ts';
 import { ifValid } from '../program/edit-spec.ts';
 
 export interface Program {

@@ -1,5 +1,5 @@
 import { useState, useSyncExternalStore } from 'react';
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import type { ProgramFile } from '#engine/runtime/index.ts';
 import { FileDraft, type FileDraftState } from './file-draft.ts';
 
 export interface OpenDraft extends FileDraftState {

@@ -10,7 +10,7 @@ import {
 } from 'react';
 import { flushSync } from 'react-dom';
 import { fetchCode } from '#ui/fetch-code.ts';
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import type { ProgramFile } from '#engine/runtime/index.ts';
 import type { CodeView, LineMark } from './code-view.ts';
 
 export interface EditorHandle {

@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react';
 import { MINUTE } from '#lib/time.ts';
 import { Select } from '#ui/controls/index.ts';
-import { LIMITS } from '#engine/runtime/limits.ts';
-import type { Fault, RunSpec } from '#engine/runtime/run-spec.ts';
+import { LIMITS, type Fault, type RunSpec } from '#engine/runtime/index.ts';
 import { SpanField } from './SpanField.tsx';
 
 const LABELS: Readonly<Record<Fault['kind'], string>> = {

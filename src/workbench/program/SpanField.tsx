@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { formatDuration, parseDuration } from '#lib/time.ts';
 import { TextField } from '#ui/controls/fields.tsx';
-import { LIMITS } from '#engine/runtime/limits.ts';
+import { LIMITS } from '#engine/runtime/index.ts';
 
 interface SpanFieldProps {
   readonly label: string;

@@ -1,5 +1,4 @@
-import type { ProgramFile, RunSpec } from '#engine/runtime/run-spec.ts';
-import { validateSpec } from '#engine/runtime/validate-spec.ts';
+import { validateSpec, type ProgramFile, type RunSpec } from '#engine/runtime/index.ts';
 
 export interface SpecProps {
   readonly spec: RunSpec;

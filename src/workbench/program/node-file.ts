@@ -1,7 +1,5 @@
 import { parser } from '@lezer/javascript';
-import { isEnvFile } from '#engine/runtime/node/dotenv.ts';
-import { resolveTab } from '#engine/runtime/modules/resolve-tab.ts';
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import { isEnvFile, resolveTab, type ProgramFile } from '#engine/runtime/index.ts';
 
 const REQUIRE = "import { createRequire } from 'node:module';\nconst require = createRequire(import.meta.url);\n";
 const BEFORE_SPECIFIER = /\b(?:from|import|(?:import|require)\s*\()\s*$/;

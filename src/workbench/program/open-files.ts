@@ -1,6 +1,5 @@
 import { decodeText } from '#lib/decode-text.ts';
-import { LIMITS } from '#engine/runtime/limits.ts';
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import { LIMITS, type ProgramFile } from '#engine/runtime/index.ts';
 
 /** Reads UTF-8 or UTF-16 files, one per process. If any is refused, rejects with a message for the reader. */
 export async function readFiles(files: readonly File[]): Promise<ProgramFile[]> {

@@ -3,6 +3,7 @@ import { Button } from '#ui/controls/index.ts';
 import { timeInFull } from '#lib/words.ts';
 import type { CommandLine, Line } from './cli.ts';
 import { outputOf } from './session.ts';
+import './prompt.css';
 
 interface TranscriptProps {
   /** The last lines, and how many there are before them. */

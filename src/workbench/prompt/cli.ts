@@ -1,29 +1,30 @@
-import { OPENS } from '#course/figures/shared/data/jobs.ts';
+import { DEFAULT_SETTINGS } from '#engine/runtime/index.ts';
 import type { Scripting, Trace } from '#engine/lua/index.ts';
 import {
   Budget,
+  encodeCommand,
   ErrorReply,
   formatCommand,
   grouped,
   isRedisCommand,
   Redis,
+  REDIS_COMMANDS,
+  ReplyDecoder,
+  Server,
   shortCommand,
   shortReply,
   toText,
+  type Connection,
   type PrintLimits,
   type RedisOptions,
   type Reply,
 } from '#engine/redis/index.ts';
-import { REDIS_COMMANDS } from '#engine/redis/commands/real-commands.ts';
-import { encodeCommand, ReplyDecoder } from '#engine/redis/protocol/resp-client.ts';
-import type { Connection } from '#engine/redis/server/connection.ts';
-import { Server } from '#engine/redis/server/server.ts';
 import { rebuild, type Action } from '#engine/replay/index.ts';
 import type { TableEntry } from './help.ts';
 import { shorten } from './text.ts';
 
 /** Where the clock of a playground starts, in Unix ms: as the clocks of the lessons' figures do. */
-export const CLOCK_START = OPENS;
+export const CLOCK_START = DEFAULT_SETTINGS.startTime;
 
 /** One thing done, as the transcript shows it. Text, not bytes; what is long is cut, and says so. */
 export type Line =

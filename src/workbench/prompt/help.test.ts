@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { Scripting } from '#engine/lua/index.ts';
 import { COMMANDS, help, type CommandHelp } from './help.ts';
 import { Cli } from './cli.ts';
-import { Scripting } from '#engine/lua/index.ts';
 
 const cli = new Cli(Scripting);
 const answer = (...words: string[]): string => help(words, cli.tableEntry(words[0]!));

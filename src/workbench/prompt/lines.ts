@@ -1,5 +1,4 @@
-import { typedLine } from '#engine/redis/protocol/typed-line.ts';
-import { grouped } from '#engine/redis/index.ts';
+import { grouped, typedLine } from '#engine/redis/index.ts';
 import { pastedLines, type PastedLine } from './pasted-lines.ts';
 
 /** What was typed or pasted, as commands. */

@@ -1,11 +1,11 @@
 import { toText } from '#engine/redis/index.ts';
-import { unescapeBytes } from '#engine/replay/escape.ts';
 import {
   clockAction,
   commandAction,
   encodeSession,
   MAX_LINK,
   noteAction,
+  unescapeBytes,
   type Action,
   type Decoded,
 } from '#engine/replay/index.ts';

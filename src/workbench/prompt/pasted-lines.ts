@@ -1,4 +1,4 @@
-import { monitoredText } from '#engine/redis/protocol/monitor.ts';
+import { monitoredText } from '#engine/redis/index.ts';
 import { COMMANDS } from './help.ts';
 
 /** A line of a text that was typed or pasted. */

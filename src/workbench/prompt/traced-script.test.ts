@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { Scripting } from '#engine/lua/index.ts';
 import { splitArgs } from '#engine/redis/index.ts';
-import { CLOCK_START } from './cli.ts';
 import { commandAction } from '#engine/replay/index.ts';
+import { CLOCK_START } from './cli.ts';
 import type { KeysShown } from './pictures.ts';
 import { Simulation } from './simulation.ts';
 import type { ScriptView } from './traced-script.ts';

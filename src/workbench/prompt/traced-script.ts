@@ -1,6 +1,4 @@
-import { placesOfLines } from '#engine/lua/places.ts';
-import type { SourceLine } from '#course/figures/script/source-lines.ts';
-import type { Local, Trace } from '#engine/lua/index.ts';
+import { placesOfLines, type Local, type Trace } from '#engine/lua/index.ts';
 import { shortCommand, shortReply, toText, type PrintLimits } from '#engine/redis/index.ts';
 import type { Action } from '#engine/replay/index.ts';
 import type { Cli } from './cli.ts';
@@ -19,7 +17,7 @@ export interface ScriptView {
   /** By its number, the position at which a line runs: the next from here on, else the first. */
   readonly places: ReadonlyMap<number, number>;
   /** The script's text around the line. */
-  readonly source: readonly SourceLine[];
+  readonly source: readonly { readonly number: number; readonly text: string }[];
   readonly locals: readonly Local[];
   /** The position at which one more command has been sent, or the end. */
   readonly nextCommand: number;
@@ -112,7 +110,7 @@ export class TracedScript {
     return cli;
   }
 
-  #sourceAround(line: number): SourceLine[] {
+  #sourceAround(line: number): ScriptView['source'] {
     const half = MAX_LINES / 2;
     const first = Math.max(Math.floor(line / half) - 1, 0) * half;
     return this.#source

@@ -1,8 +1,7 @@
 import workerPath from 'virtual:lab-worker';
+import type { ConsoleLine, RunResult, RunSpec } from '#engine/runtime/index.ts';
 import { withBase } from '#lib/base-path.ts';
 import { keepLabOffline } from './lab-cache.ts';
-import type { ConsoleLine, RunResult } from '#engine/runtime/run-result.ts';
-import type { RunSpec } from '#engine/runtime/run-spec.ts';
 import { createMessageValidator, type Tasks } from './messages.ts';
 import { startWatchdog } from './watchdog.ts';
 

@@ -1,9 +1,15 @@
 /** What the worker sends. A program shares the worker with the runtime and could forge any of it. */
 import * as v from 'valibot';
-import { raceReportSchema, type RaceReport } from '#engine/checker/pollers/report.ts';
-import { costsSchema, reportSchema, type CheckRequest, type Costs, type Report } from '#engine/checker/queue/report.ts';
-import type { ConsoleLine, RunResult } from '#engine/runtime/run-result.ts';
-import type { ProgramFile, RunSpec } from '#engine/runtime/run-spec.ts';
+import {
+  costsSchema,
+  raceReportSchema,
+  reportSchema,
+  type CheckRequest,
+  type Costs,
+  type RaceReport,
+  type Report,
+} from '#engine/checker/index.ts';
+import type { ConsoleLine, ProgramFile, RunResult, RunSpec } from '#engine/runtime/index.ts';
 
 /** What the worker can be asked to do, by the type of the message that answers it. */
 export interface Tasks {

@@ -1,6 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { ConsoleLine, RunError, RunResult } from '#engine/runtime/run-result.ts';
-import type { RunSpec } from '#engine/runtime/run-spec.ts';
+import type { ConsoleLine, RunError, RunResult, RunSpec } from '#engine/runtime/index.ts';
 import { runInSandbox, type SandboxOptions } from './client.ts';
 
 /** Work that happens in the sandbox. It must be the same object on every render. */

@@ -1,8 +1,6 @@
 /** The worker's entry point. It receives the first request along with a port, and any further ones through that port. */
-import { searchPollers } from '#engine/checker/pollers/search-pollers.ts';
-import { checkQueue } from '#engine/checker/queue/check-queue.ts';
-import { measureCosts } from '#engine/checker/queue/measure-costs.ts';
-import { run, type RunOptions } from '#engine/runtime/run.ts';
+import { checkQueue, measureCosts, searchPollers } from '#engine/checker/execution.ts';
+import { run, type RunOptions } from '#engine/runtime/execution.ts';
 import type { WorkerMessage, WorkerRequest } from './messages.ts';
 
 const PROGRESS_INTERVAL_MS = 100;

@@ -1,7 +1,8 @@
+import { jobLabel } from '#engine/runtime/index.ts';
 import { quantity } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { busyShare, columnsOf, findCrowds, type Stretch } from './density.ts';
-import { jobLabel, lookOf, roughNumber, shortLabel } from './format.ts';
+import { lookOf, roughNumber, shortLabel } from './format.ts';
 import { ROW, type Attempt } from './layout.ts';
 import { Bars, extentStyle, firstThatFits, isInView, type TimeScale } from './marks.tsx';
 

@@ -1,6 +1,6 @@
 import { Button } from '#ui/controls/index.ts';
 import { useEffect, useRef, useState, type ReactNode, type SubmitEvent } from 'react';
-import type { Fault, RunSpec } from '#engine/runtime/run-spec.ts';
+import type { Fault, RunSpec } from '#engine/runtime/index.ts';
 import { FaultFields } from '../program/FaultFields.tsx';
 
 interface FaultFormProps {

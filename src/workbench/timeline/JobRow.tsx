@@ -1,10 +1,10 @@
 import { useStage } from '#ui/drawing/index.ts';
 import { memo, type ReactNode } from 'react';
-import type { JobRecord } from '#engine/runtime/record/run-record.ts';
+import { hasRandomId, isScheduled, jobLabel, type JobRecord } from '#engine/runtime/index.ts';
 import { formatClock, type ClockSettings } from './clock.ts';
 import { dueAfter, phasesOf, reachedDueTime } from './due.ts';
 import { indentOf, type JobNode } from './flows.ts';
-import { hasRandomId, isScheduled, jobLabel, lengthLabels, LOOKS } from './format.ts';
+import { lengthLabels, LOOKS } from './format.ts';
 import { isFinished, ROW } from './layout.ts';
 import { Bars, firstThatFits, isInView, Outcome, type TimeScale } from './marks.tsx';
 import { RowName } from './rows.tsx';

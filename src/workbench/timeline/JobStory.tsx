@@ -2,14 +2,19 @@ import { formatDuration } from '#lib/time.ts';
 import { withBase } from '#lib/base-path.ts';
 import { shortCommand } from '#engine/redis/index.ts';
 import { memo, type ReactNode } from 'react';
-import type { Run } from '#engine/runtime/explain/wait.ts';
-import { LESSONS } from '#engine/runtime/explain/lessons.ts';
+import {
+  decodeWrite,
+  isScheduled,
+  jobLabel,
+  LESSONS,
+  roughTime,
+  type JobRecord,
+  type Run,
+} from '#engine/runtime/index.ts';
 import { WaitParts } from './WaitParts.tsx';
-import type { JobRecord } from '#engine/runtime/record/run-record.ts';
-import { decodeWrite } from '#engine/runtime/record/write.ts';
 import { formatClock } from './clock.ts';
 import { explainDuplicates, explainSpan } from './explain.ts';
-import { isScheduled, jobLabel, lookOf, LOOKS, roughTime } from './format.ts';
+import { lookOf, LOOKS } from './format.ts';
 import { usePaging } from './use-paging.tsx';
 
 /** Why a job ran when it did, with the commands that moved it. */

@@ -3,8 +3,7 @@ import { toBytes } from '#engine/redis/index.ts';
 import { Toggle } from '#ui/controls/index.ts';
 import { KeyCards } from '#ui/keys/KeyCards.tsx';
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
-import type { Run } from '#engine/runtime/explain/wait.ts';
-import { KeyReplay } from '#engine/runtime/record/key-replay.ts';
+import { KeyReplay, type Run } from '#engine/runtime/index.ts';
 import { describeLane, listKeys, type KeyLane } from './describe-keys.ts';
 import { usePaging } from './use-paging.tsx';
 

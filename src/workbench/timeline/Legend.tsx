@@ -1,5 +1,5 @@
 import { memo, type ReactNode } from 'react';
-import type { Run } from '#engine/runtime/explain/wait.ts';
+import type { Run } from '#engine/runtime/index.ts';
 import { phasesOf, reachedDueTime } from './due.ts';
 import { LOOKS, type Look } from './format.ts';
 import { visibleHolds } from './holds.ts';

@@ -1,11 +1,10 @@
 import type { ReactNode } from 'react';
 import { formatDuration } from '#lib/time.ts';
-import type { Run } from '#engine/runtime/explain/wait.ts';
-import type { JobRecord } from '#engine/runtime/record/run-record.ts';
+import { describeFault, jobLabel, type JobRecord, type Run } from '#engine/runtime/index.ts';
 import { formatClock, type ClockSettings } from './clock.ts';
 import { phasesOf } from './due.ts';
 import type { JobNode } from './flows.ts';
-import { describeFault, jobLabel, LOOKS } from './format.ts';
+import { LOOKS } from './format.ts';
 import { visibleHolds } from './holds.ts';
 import { isFinished, recordEnd } from './layout.ts';
 import { usePaging } from './use-paging.tsx';

@@ -3,12 +3,11 @@ import { Handle, Label, Stage, useStage } from '#ui/drawing/index.ts';
 import { group, max, sum } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { useMemo, type ComponentProps, type CSSProperties, type ReactNode } from 'react';
-import type { Run } from '#engine/runtime/explain/wait.ts';
-import type { JobRecord } from '#engine/runtime/record/run-record.ts';
+import { jobLabel, type JobRecord, type Run } from '#engine/runtime/index.ts';
 import { formatClock, readClock, type ClockSettings } from './clock.ts';
 import { FlowLinks } from './FlowLinks.tsx';
 import { indentOf, type JobNode } from './flows.ts';
-import { jobLabel, LOOKS, type Look } from './format.ts';
+import { LOOKS, type Look } from './format.ts';
 import { holdLabel, holdRows } from './holds.ts';
 import { JobRow } from './JobRow.tsx';
 import {

@@ -1,6 +1,5 @@
 import type { CSSProperties, ReactNode } from 'react';
-import { roughTime } from './format.ts';
-import type { DescribedWait } from '#engine/runtime/explain/describe-wait.ts';
+import { roughTime, type DescribedWait } from '#engine/runtime/index.ts';
 
 /** The causes of one wait, each under a bar that shows its share. */
 export function WaitParts({ parts, isTotalled }: DescribedWait): ReactNode {

@@ -1,7 +1,5 @@
 import { formatDuration, HOUR, SECOND } from '#lib/time.ts';
-import type { Run } from '#engine/runtime/explain/wait.ts';
-import type { RunSpec } from '#engine/runtime/run-spec.ts';
-import { isScheduled } from './format.ts';
+import { isScheduled, type Run, type RunSpec } from '#engine/runtime/index.ts';
 import { activePeriod } from './layout.ts';
 
 export type ClockSettings = Pick<RunSpec, 'startTime' | 'timeZone'>;

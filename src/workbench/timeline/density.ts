@@ -1,5 +1,5 @@
 import { bisectRight, group, sum } from 'd3-array';
-import type { Span } from '#engine/runtime/record/run-record.ts';
+import type { Span } from '#engine/runtime/index.ts';
 import type { Attempt } from './layout.ts';
 
 /** The narrowest that a bar is drawn, in px. */

@@ -1,13 +1,9 @@
-import { contentOf, toBytes, toText, type Content } from '#engine/redis/index.ts';
-import { Hash } from '#engine/redis/structures/hash.ts';
-import type { Keyspace } from '#engine/redis/structures/keyspace.ts';
-import { List } from '#engine/redis/structures/list.ts';
+import { contentOf, Hash, List, toBytes, toText, type Content, type Keyspace } from '#engine/redis/index.ts';
 import type { Tone } from '#ui/drawing/index.ts';
 import { describeKey, labelSize } from '#ui/keys/describe-key.ts';
 import type { ListedCard } from '#ui/keys/KeyCards.tsx';
-import { STATE_KEYS } from '#engine/runtime/record/job-tracker.ts';
-import { splitKey } from '#engine/runtime/record/write.ts';
-import { roughTime, LOOKS } from './format.ts';
+import { roughTime, splitKey, STATE_KEYS } from '#engine/runtime/index.ts';
+import { LOOKS } from './format.ts';
 
 export interface KeyLane {
   readonly name: string;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { roughTime } from '#engine/runtime/explain/labels.ts';
 import { runProgram } from '#engine/runtime/record/testing/run-program.ts';
 import { needsClock } from './clock.ts';
 import { describeNextDue, phasesOf, reachedDueTime } from './due.ts';
-import { roughTime } from './format.ts';
 import { activePeriod } from './layout.ts';
 
 test.each([

@@ -1,9 +1,8 @@
 import { code, quantity } from '#lib/words.ts';
 import { least } from 'd3-array';
-import type { Run } from '#engine/runtime/explain/wait.ts';
-import type { JobRecord, Span } from '#engine/runtime/record/run-record.ts';
+import { jobLabel, type JobRecord, type Run, type Span } from '#engine/runtime/index.ts';
 import { describeTimeAfterRun } from './clock.ts';
-import { jobLabel, lookOf, type Look } from './format.ts';
+import { lookOf, type Look } from './format.ts';
 
 /** Even an idle worker needs a few round trips to promote a job, so it is not overdue until this many ms have passed. */
 const PROMOTION_TIME = 10;

@@ -1,12 +1,22 @@
 import { list, quantity } from '#lib/words.ts';
-import { listChildren } from '#engine/runtime/explain/account.ts';
-import { describeAttempt, describeFailure } from '#engine/runtime/explain/describe-attempt.ts';
-import { describeWait, type DescribedWait } from '#engine/runtime/explain/describe-wait.ts';
-import type { Explanation } from '#engine/runtime/explain/lessons.ts';
-import { intervalOf, NOTICEABLE, type Run } from '#engine/runtime/explain/wait.ts';
-import type { JobRecord, Span } from '#engine/runtime/record/run-record.ts';
+import {
+  describeAttempt,
+  describeFailure,
+  describeFault,
+  describeWait,
+  intervalOf,
+  isScheduled,
+  jobLabel,
+  listChildren,
+  NOTICEABLE,
+  roughTime,
+  type DescribedWait,
+  type Explanation,
+  type JobRecord,
+  type Run,
+  type Span,
+} from '#engine/runtime/index.ts';
 import { formatClock, hasDate } from './clock.ts';
-import { describeFault, isScheduled, jobLabel, roughTime } from './format.ts';
 import { isFinished } from './layout.ts';
 
 export type Step = Explanation & DescribedWait;

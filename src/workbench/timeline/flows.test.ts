@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { jobLabel } from '#engine/runtime/explain/labels.ts';
 import { runProgram } from '#engine/runtime/record/testing/run-program.ts';
 import { arrangeJobs } from './flows.ts';
-import { jobLabel } from './format.ts';
 
 test('lists children under their parent, with short labels', async () => {
   const { result } = await runProgram([

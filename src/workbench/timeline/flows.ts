@@ -1,5 +1,5 @@
 import { group } from 'd3-array';
-import type { JobRecord } from '#engine/runtime/record/run-record.ts';
+import type { JobRecord } from '#engine/runtime/index.ts';
 
 export interface JobNode {
   readonly job: JobRecord;

@@ -1,5 +1,5 @@
 import { groups } from 'd3-array';
-import type { Hold, RunRecord } from '#engine/runtime/record/run-record.ts';
+import type { Hold, RunRecord } from '#engine/runtime/index.ts';
 
 /** `obliterate()` pauses a queue for a round trip or two, which is not worth showing. */
 const MIN_PAUSE = 5;

@@ -1,10 +1,14 @@
 import { bisectRight, range, tickStep } from 'd3-array';
 import { DAY } from '#lib/time.ts';
-import type { Run } from '#engine/runtime/explain/wait.ts';
-import type { JobRecord, Span } from '#engine/runtime/record/run-record.ts';
-import { decodeWrite, type Write } from '#engine/runtime/record/write.ts';
-import type { RunResult } from '#engine/runtime/run-result.ts';
-import type { Fault } from '#engine/runtime/run-spec.ts';
+import {
+  decodeWrite,
+  type Fault,
+  type JobRecord,
+  type Run,
+  type RunResult,
+  type Span,
+  type Write,
+} from '#engine/runtime/index.ts';
 import { visibleHolds } from './holds.ts';
 
 /** In ms since the start of the run. */

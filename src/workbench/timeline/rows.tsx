@@ -2,10 +2,9 @@ import { formatDuration } from '#lib/time.ts';
 import { useStage } from '#ui/drawing/index.ts';
 import { quantity } from '#lib/words.ts';
 import { memo, type MouseEvent, type ReactNode } from 'react';
-import type { Run } from '#engine/runtime/explain/wait.ts';
-import type { Hold, Span } from '#engine/runtime/record/run-record.ts';
+import { describeFault, type Hold, type Run, type Span } from '#engine/runtime/index.ts';
 import { Attempts } from './Attempts.tsx';
-import { describeFault, lengthLabels, LOOKS, type Look } from './format.ts';
+import { lengthLabels, LOOKS, type Look } from './format.ts';
 import { faultEnd, MAX_SLOTS, ROW, type ProcessRow } from './layout.ts';
 import { Bars, CHARACTER_WIDTH, Counts, extentStyle, isInView, WriteTicks, type TimeScale } from './marks.tsx';
 

@@ -1,5 +1,5 @@
 import { DAY, formatDuration, HOUR } from '#lib/time.ts';
-import { fromWallTime, offsetAt } from '#engine/runtime/node/time-zone.ts';
+import { fromWallTime, offsetAt } from '#engine/runtime/index.ts';
 import { readClock, type ClockSettings } from './clock.ts';
 import { multiplesIn, timeStep, type Period } from './layout.ts';
 import { CHARACTER_WIDTH } from './marks.tsx';

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import type { Run } from '#engine/runtime/explain/wait.ts';
+import type { Run } from '#engine/runtime/index.ts';
 import { activePeriod, busiestMoment, MIN_PERIOD, wholeRun, type Period } from './layout.ts';
 
 interface Viewport {

@@ -1,5 +1,4 @@
-import type { CommandTable } from '#engine/redis/commands/command.ts';
-import type { Send } from '#engine/redis/index.ts';
+import type { CommandTable, Send } from '#engine/redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code, count } from '#lib/words.ts';
 import { BOARD } from '../shared/data/players.ts';

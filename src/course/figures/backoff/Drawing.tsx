@@ -1,5 +1,5 @@
 import { formatDuration } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { Axis, Dot, Job, JOB, KeyList, Label, Lane, Path, Timed, TimedPath, TimedText } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { tickStep, ticks } from 'd3-array';

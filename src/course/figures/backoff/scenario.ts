@@ -1,7 +1,5 @@
 import { formatDuration } from '#lib/time.ts';
-import { backoffDelay } from '#engine/queue/backoff.ts';
-import { MAIL } from '#engine/queue/keys.ts';
-import { delayedScore } from '#engine/queue/scores.ts';
+import { backoffDelay, delayedScore, MAIL } from '#engine/queue/index.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code } from '#lib/words.ts';
 import { range, sort } from 'd3-array';

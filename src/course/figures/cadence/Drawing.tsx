@@ -1,4 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { Bar, Handle, KeyList, Label, Lane, Path, TimeAxis, TimedPath, TimedText, Worker } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count } from '#lib/words.ts';

@@ -1,6 +1,6 @@
 // oxlint-disable no-await-in-loop -- each run follows from the one before it
 import { HOUR, MINUTE } from '#lib/time.ts';
-import type { RepeatOptions } from '#engine/queue/job-scheduler.ts';
+import type { RepeatOptions } from '#engine/queue/index.ts';
 import { FIRST, slotOf } from '../shared/data/hours.ts';
 import { BEGINS, type World } from '../shared/scenarios/schedule-world.ts';
 

@@ -1,5 +1,5 @@
 import { MINUTE } from '#lib/time.ts';
-import { nextEverySlot } from '#engine/queue/steps/schedule.ts';
+import { nextEverySlot } from '#engine/queue/index.ts';
 import { pairs } from 'd3-array';
 import { OPENS } from '../shared/data/jobs.ts';
 

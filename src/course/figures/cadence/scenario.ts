@@ -1,4 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { count, list } from '#lib/words.ts';
 import { OPENS } from '../shared/data/jobs.ts';

@@ -1,5 +1,4 @@
-import { queueCommands, type Reply, type Send } from '#engine/redis/index.ts';
-import type { CommandTable } from '#engine/redis/commands/command.ts';
+import { queueCommands, type CommandTable, type Reply, type Send } from '#engine/redis/index.ts';
 import type { Arg } from '#engine/replay/index.ts';
 
 /** Workers that claim from one delayed set, one command at a time. */

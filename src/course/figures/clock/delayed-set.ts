@@ -1,6 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { timeOf as timeOfScore } from '#engine/queue/score-meaning.ts';
-import { delayedScores, dueBound } from '#engine/queue/scores.ts';
+import { delayedScores, dueBound, MAIL, timeOf as timeOfScore } from '#engine/queue/index.ts';
 import { scoredMembers, type ScoredMember, type Send } from '#engine/redis/index.ts';
 import type { ActionContext, Result } from '#engine/replay/index.ts';
 import { clockTime, count } from '#lib/words.ts';

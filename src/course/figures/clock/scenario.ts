@@ -1,5 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { addDelayed } from '#engine/queue/steps/add.ts';
+import { addDelayed, MAIL } from '#engine/queue/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { clockTime, code } from '#lib/words.ts';
 import { JOBS } from '../shared/data/jobs.ts';

@@ -1,4 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { Axis, KeyList, Label, Lane, Timed, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { range } from 'd3-array';

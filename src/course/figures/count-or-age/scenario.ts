@@ -1,5 +1,5 @@
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
-import { DEFAULT_SETTINGS } from '#engine/runtime/run-spec.ts';
+import { jobKey, MAIL } from '#engine/queue/index.ts';
+import { DEFAULT_SETTINGS } from '#engine/runtime/index.ts';
 import prebuiltRuns from 'virtual:lab-runs/count-or-age';
 import { labScenario } from '../shared/scenarios/lab-scenario.ts';
 import { evaluateAlert, METRICS, waitingAt, type Metric, type MonitorState } from './metrics.ts';

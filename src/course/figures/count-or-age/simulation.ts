@@ -1,4 +1,4 @@
-import { DEFAULT_SETTINGS } from '#engine/runtime/run-spec.ts';
+import { DEFAULT_SETTINGS } from '#engine/runtime/index.ts';
 import type { LabSimulation } from '../shared/scenarios/lab-simulation.ts';
 
 /** In seconds since the start of the run. */

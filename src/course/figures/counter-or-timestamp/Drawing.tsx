@@ -1,5 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { unpackPrioritized } from '#engine/queue/scores.ts';
+import { MAIL, unpackPrioritized } from '#engine/queue/index.ts';
 import type { ScoredMember } from '#engine/redis/index.ts';
 import {
   anchor,

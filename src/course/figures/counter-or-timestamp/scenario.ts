@@ -1,8 +1,6 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { prioritizedScore } from '#engine/queue/scores.ts';
+import { addPrioritized, MAIL, prioritizedScore } from '#engine/queue/index.ts';
 import { scoredMembers, type ScoredMember, type Send } from '#engine/redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
-import { addPrioritized } from '#engine/queue/steps/add.ts';
 import { code } from '#lib/words.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 

@@ -1,5 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { unpackPrioritized } from '#engine/queue/scores.ts';
+import { MAIL, unpackPrioritized } from '#engine/queue/index.ts';
 import { toText } from '#engine/redis/index.ts';
 import { Dot, Item, Job, KeyList, Label, Line, Score } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';

@@ -1,5 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { prioritizedScore } from '#engine/queue/scores.ts';
+import { MAIL, prioritizedScore } from '#engine/queue/index.ts';
 import { toBytes, type Send } from '#engine/redis/index.ts';
 import { oneOf, type ActionContext, type Frame, type Result, type Scenario } from '#engine/replay/index.ts';
 import { ordinal } from '#lib/words.ts';

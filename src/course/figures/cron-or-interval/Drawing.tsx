@@ -1,5 +1,5 @@
 import { HOUR } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { Arrow, Handle, Job, JOB, KeyList, Label, Lane, Line } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { scaleBand, scaleLinear } from 'd3-scale';

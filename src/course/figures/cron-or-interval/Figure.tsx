@@ -1,7 +1,7 @@
 import { Button, Choice, Switch } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
 import { cronOrInterval, spanOf, type CronOrIntervalActions, type CronOrIntervalState } from './scenario.ts';
 

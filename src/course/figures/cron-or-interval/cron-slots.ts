@@ -1,5 +1,5 @@
 import { HOUR } from '#lib/time.ts';
-import { nextSlot } from '#engine/queue/next-slot.ts';
+import { nextSlot } from '#engine/queue/index.ts';
 import { CHANGES } from './berlin.ts';
 import { PATTERNS, ZONES, type CronSlots } from './schedulers.ts';
 

@@ -1,7 +1,6 @@
 import cronSlots from 'virtual:cron-slots';
 import { HOUR } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
-import { nextEverySlot } from '#engine/queue/steps/schedule.ts';
+import { MAIL, nextEverySlot } from '#engine/queue/index.ts';
 import { scoredMembers, type ScoredMember, type Send } from '#engine/redis/index.ts';
 import { oneOf, whole, type ActionContext, type Frame, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code, list } from '#lib/words.ts';

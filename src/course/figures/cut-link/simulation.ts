@@ -1,6 +1,5 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { decodeWrite, type Write } from '#engine/runtime/record/write.ts';
-import { DEFAULT_SETTINGS, type Fault } from '#engine/runtime/run-spec.ts';
+import { MAIL } from '#engine/queue/index.ts';
+import { decodeWrite, DEFAULT_SETTINGS, type Fault, type Write } from '#engine/runtime/index.ts';
 import type { LabSimulation } from '../shared/scenarios/lab-simulation.ts';
 
 /** Each link joins the primary to one of these. */

@@ -1,5 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { MAX_PRIORITY, SCORES_PER_TIER } from '#engine/queue/scores.ts';
+import { MAIL, MAX_PRIORITY, SCORES_PER_TIER } from '#engine/queue/index.ts';
 import { Arrow, Handle, Job, KeyList, Label, Lane, Line } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { ordinal } from '#lib/words.ts';

@@ -1,4 +1,4 @@
-import { MAX_PRIORITY } from '#engine/queue/scores.ts';
+import { MAX_PRIORITY } from '#engine/queue/index.ts';
 import { Button, Switch } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';

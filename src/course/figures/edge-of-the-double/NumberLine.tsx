@@ -1,4 +1,4 @@
-import { SCORES_PER_TIER } from '#engine/queue/scores.ts';
+import { SCORES_PER_TIER } from '#engine/queue/index.ts';
 import { Dot, Label, Line, Path } from '#ui/drawing/index.ts';
 import type { ScalePoint } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';

@@ -1,8 +1,6 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { MAX_PRIORITY, SCORES_PER_TIER } from '#engine/queue/scores.ts';
+import { addPrioritized, MAIL, MAX_PRIORITY, SCORES_PER_TIER } from '#engine/queue/index.ts';
 import { scoredMembers, type ScoredMember } from '#engine/redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
-import { addPrioritized } from '#engine/queue/steps/add.ts';
 import { code, list } from '#lib/words.ts';
 
 /** Which arrivals the six jobs have: 1 to 6, or 1 and then five around 2^32. */

@@ -1,5 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { fireTime, SCORES_PER_MS } from '#engine/queue/scores.ts';
+import { fireTime, MAIL, SCORES_PER_MS } from '#engine/queue/index.ts';
 import { anchor, Arrow, Job, KeyList, Label, Lane, Path, Slot, type Drag, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { timeInFull } from '#lib/words.ts';

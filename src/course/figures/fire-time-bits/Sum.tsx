@@ -1,4 +1,4 @@
-import { fireTime, SCORES_PER_MS } from '#engine/queue/scores.ts';
+import { fireTime, SCORES_PER_MS } from '#engine/queue/index.ts';
 import { Item, Label, Score, useStage } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
 import { BitStrip } from './BitStrip.tsx';

@@ -1,10 +1,8 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { SCORES_PER_MS, delayedScore, fireTime, millisecondBand } from '#engine/queue/scores.ts';
+import { addDelayed, delayedScore, fireTime, MAIL, millisecondBand, SCORES_PER_MS } from '#engine/queue/index.ts';
 import type { Send } from '#engine/redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
-import { addDelayed } from '#engine/queue/steps/add.ts';
-import { OPENS } from '../shared/data/jobs.ts';
 import { code } from '#lib/words.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 
 export interface FireTimeState {
   /** When the job was added, in Unix ms. */

@@ -1,6 +1,5 @@
 import { DAY } from '#lib/time.ts';
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
-import { delayedScores } from '#engine/queue/scores.ts';
+import { delayedScores, jobKey, MAIL } from '#engine/queue/index.ts';
 import type { Send } from '#engine/redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code, count, list } from '#lib/words.ts';

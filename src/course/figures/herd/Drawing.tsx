@@ -1,4 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { Axis, Handle, KeyList, Label, Path, TimedPath } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { scaleLinear } from 'd3-scale';

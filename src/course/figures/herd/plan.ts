@@ -1,4 +1,4 @@
-import { backoffDelay } from '#engine/queue/backoff.ts';
+import { backoffDelay } from '#engine/queue/index.ts';
 import { seededRandom } from '#engine/redis/index.ts';
 import { bin, greatest, max, range, type Bin } from 'd3-array';
 

@@ -1,5 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { delayedScores, millisecondBand } from '#engine/queue/scores.ts';
+import { delayedScores, MAIL, millisecondBand } from '#engine/queue/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 import { BUCKET, comeBack, fullestBucket, JOBS } from './plan.ts';

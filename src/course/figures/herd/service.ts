@@ -1,4 +1,4 @@
-import { backoffDelay } from '#engine/queue/backoff.ts';
+import { backoffDelay } from '#engine/queue/index.ts';
 import { seededRandom } from '#engine/redis/index.ts';
 import { range } from 'd3-array';
 import { BUCKET, JOBS, type Policy } from './plan.ts';

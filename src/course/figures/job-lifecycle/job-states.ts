@@ -1,4 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import type { Send } from '#engine/redis/index.ts';
 
 export const JOB_STATES = ['delayed', 'wait', 'prioritized', 'active', 'completed', 'failed'] as const;

@@ -1,7 +1,4 @@
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
-import { addDelayed, enqueue } from '#engine/queue/steps/add.ts';
-import { completeJob, failJob, takeJob } from '#engine/queue/steps/attempt.ts';
-import { sweep } from '#engine/queue/steps/promote.ts';
+import { addDelayed, completeJob, enqueue, failJob, jobKey, MAIL, sweep, takeJob } from '#engine/queue/index.ts';
 import { oneOf, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code } from '#lib/words.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';

@@ -1,4 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { anchor, Arrow, centred, Job, KeyList, Lane, Slot, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';

@@ -1,10 +1,7 @@
 import { promote } from 'bullmq/dist/esm/scripts/promote-9.js';
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
-import { scriptKeys } from '#engine/queue/scripts.ts';
-import { addDelayed, addPrioritized } from '#engine/queue/steps/add.ts';
+import { addDelayed, addPrioritized, jobKey, MAIL, scriptKeys } from '#engine/queue/index.ts';
 import { Scripting } from '#engine/lua/index.ts';
-import { commands as everyCommand } from '#engine/redis/commands/index.ts';
-import { ErrorReply, type Reply, type Send } from '#engine/redis/index.ts';
+import { commands as everyCommand, ErrorReply, type Reply, type Send } from '#engine/redis/index.ts';
 import { whole, type ActionContext, type Frame, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code } from '#lib/words.ts';
 import { DELAYED, RANKED, WAITING } from '../shared/scenarios/delayed-jobs.ts';

@@ -1,8 +1,6 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { MAX_PRIORITY, unpackPrioritized } from '#engine/queue/scores.ts';
+import { addPrioritized, changePriority, MAIL, MAX_PRIORITY, unpackPrioritized } from '#engine/queue/index.ts';
 import { scoredMembers } from '#engine/redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
-import { addPrioritized, changePriority } from '#engine/queue/steps/add.ts';
 import { code, count } from '#lib/words.ts';
 import { JOBS, type Job } from '../shared/data/jobs.ts';
 

@@ -1,5 +1,5 @@
 import { HOUR } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { Arrow, Job, KeyList, Label, Lane, Line, Slot, Worker } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { range } from 'd3-array';

@@ -1,7 +1,7 @@
 import { Button } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
 import { nextRun, nextPoll, type NextRunActions, type NextRunState } from './scenario.ts';
 

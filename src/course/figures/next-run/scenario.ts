@@ -1,9 +1,14 @@
 import { HOUR, MINUTE } from '#lib/time.ts';
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
-import { fireTime } from '#engine/queue/scores.ts';
-import { completeJob, takeJob } from '#engine/queue/steps/attempt.ts';
-import { sweep } from '#engine/queue/steps/promote.ts';
-import { scheduleNext, upsertScheduler } from '#engine/queue/steps/schedule.ts';
+import {
+  completeJob,
+  fireTime,
+  jobKey,
+  MAIL,
+  scheduleNext,
+  sweep,
+  takeJob,
+  upsertScheduler,
+} from '#engine/queue/index.ts';
 import { scoredMembers, type ScoredMember, type Send } from '#engine/redis/index.ts';
 import type { ActionContext, Result, Scenario } from '#engine/replay/index.ts';
 import { range } from 'd3-array';

@@ -1,5 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { SCORES_PER_TIER } from '#engine/queue/scores.ts';
+import { MAIL, SCORES_PER_TIER } from '#engine/queue/index.ts';
 import type { ScoredMember } from '#engine/redis/index.ts';
 import { Handle, Item, Job, KeyList, Label, Lane, Line, useStage } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';

@@ -1,6 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { MAX_PRIORITY, SCORES_PER_TIER, unpackPrioritized } from '#engine/queue/scores.ts';
-import { addPrioritized } from '#engine/queue/steps/add.ts';
+import { addPrioritized, MAIL, MAX_PRIORITY, SCORES_PER_TIER, unpackPrioritized } from '#engine/queue/index.ts';
 import { scoredMembers, type ScoredMember } from '#engine/redis/index.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 

@@ -1,5 +1,5 @@
 import { formatDuration, MINUTE } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { Axis, Dot, Handle, Job, KeyList, Label, Line, stackRows, Timed, Worker } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { range } from 'd3-array';

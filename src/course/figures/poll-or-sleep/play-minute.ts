@@ -1,6 +1,5 @@
 import { formatDuration } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
-import { readDue } from '#engine/queue/steps/promote.ts';
+import { MAIL, readDue } from '#engine/queue/index.ts';
 import { scoredMembers } from '#engine/redis/index.ts';
 import type { ActionContext } from '#engine/replay/index.ts';
 import { code, list } from '#lib/words.ts';

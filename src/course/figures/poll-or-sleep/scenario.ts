@@ -1,9 +1,9 @@
 import { formatDuration, MINUTE } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { blockingCommands } from '#engine/redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
-import { OPENS } from '../shared/data/jobs.ts';
 import { code, count } from '#lib/words.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 import { playMinute } from './play-minute.ts';
 import { addWithMarker, block, ENDS, poll, readHead, sleep, sleepFor, type PlannedJob, type Run } from './workers.ts';
 

@@ -1,6 +1,5 @@
 import { MINUTE } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
-import { fireTime } from '#engine/queue/scores.ts';
+import { addDelayed, fireTime, MAIL, markHead, readDue } from '#engine/queue/index.ts';
 import {
   blockingCommands,
   queueCommands,
@@ -10,8 +9,6 @@ import {
   type Reply,
   type Send,
 } from '#engine/redis/index.ts';
-import { addDelayed, markHead } from '#engine/queue/steps/add.ts';
-import { readDue } from '#engine/queue/steps/promote.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 
 /** A polling and a sleeping worker, each on its own simulator and virtual clock. */

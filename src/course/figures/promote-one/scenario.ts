@@ -1,11 +1,10 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { countDue, promote, promoteAll } from '#engine/queue/steps/promote.ts';
+import { countDue, MAIL, promote, promoteAll } from '#engine/queue/index.ts';
 import type { Send } from '#engine/redis/index.ts';
 import { oneOf, type KeyView, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
+import { code, count, list } from '#lib/words.ts';
 import { DELAYED, destination, priorityText, RANKED, setUp, WAITING } from '../shared/scenarios/delayed-jobs.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';
 import { OPENS } from '../shared/data/jobs.ts';
-import { code, count, list } from '#lib/words.ts';
 
 export interface PromoteState {
   /** The jobs that were promoted by name, in order. */

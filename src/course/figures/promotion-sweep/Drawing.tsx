@@ -1,5 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { dueBound } from '#engine/queue/scores.ts';
+import { dueBound, MAIL } from '#engine/queue/index.ts';
 import { Arrow, Job, KeyList, Label, Lane, Line, Path, Slot, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count } from '#lib/words.ts';

@@ -1,11 +1,18 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { delayedScore, dueBound, millisecondBand } from '#engine/queue/scores.ts';
+import {
+  addDelayed,
+  countDue,
+  delayedScore,
+  dueBound,
+  enqueue,
+  MAIL,
+  MAX_PROMOTED,
+  millisecondBand,
+  readDelayed,
+} from '#engine/queue/index.ts';
 import type { Send } from '#engine/redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
-import { addDelayed, enqueue } from '#engine/queue/steps/add.ts';
-import { countDue, MAX_PROMOTED, readDelayed } from '#engine/queue/steps/promote.ts';
-import { OPENS } from '../shared/data/jobs.ts';
 import { code, count, list } from '#lib/words.ts';
+import { OPENS } from '../shared/data/jobs.ts';
 
 /** Seven jobs around the current millisecond, or a ten-minute backlog. */
 export type Size = 'few' | 'many';

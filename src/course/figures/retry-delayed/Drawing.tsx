@@ -1,5 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { fireTime } from '#engine/queue/scores.ts';
+import { fireTime, MAIL } from '#engine/queue/index.ts';
 import {
   Arrow,
   Axis,

@@ -1,6 +1,4 @@
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
-import { addDelayed } from '#engine/queue/steps/add.ts';
-import { failJob } from '#engine/queue/steps/attempt.ts';
+import { addDelayed, failJob, jobKey, MAIL } from '#engine/queue/index.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import type { Send } from '#engine/redis/index.ts';
 import { clockTime, code } from '#lib/words.ts';

@@ -1,4 +1,4 @@
-import { backoffDelay, type Backoff } from '#engine/queue/backoff.ts';
+import { backoffDelay, type Backoff } from '#engine/queue/index.ts';
 
 /** The job that fails. */
 export const UNLUCKY = 'invoice';

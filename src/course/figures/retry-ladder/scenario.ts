@@ -1,14 +1,10 @@
 import { formatDuration } from '#lib/time.ts';
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
-import { fireTime } from '#engine/queue/scores.ts';
+import { completeJob, enqueue, failJob, fireTime, jobKey, MAIL, sweep, takeJob } from '#engine/queue/index.ts';
 import { scoredMembers } from '#engine/redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
-import { enqueue } from '#engine/queue/steps/add.ts';
-import { completeJob, failJob, takeJob } from '#engine/queue/steps/attempt.ts';
-import { sweep } from '#engine/queue/steps/promote.ts';
+import { code } from '#lib/words.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';
 import { OPENS } from '../shared/data/jobs.ts';
-import { code } from '#lib/words.ts';
 import { ATTEMPTS, delayAfter, LABELS, lastAttempt, NAMES, UNLUCKY, type BackoffName } from './attempts.ts';
 import { endOfRace, madeBy, raceEvents, type Made } from './race.ts';
 import { runSideQueues } from './side-queues.ts';

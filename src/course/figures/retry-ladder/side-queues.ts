@@ -1,6 +1,5 @@
 /** The backoffs that are not selected run on queues of their own, so that the command line can show their attempts too. */
-import { jobKey, queueKeys } from '#engine/queue/keys.ts';
-import { completeJob, failJob } from '#engine/queue/steps/attempt.ts';
+import { completeJob, failJob, jobKey, queueKeys } from '#engine/queue/index.ts';
 import type { ActionContext } from '#engine/replay/index.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 import { attemptTimes, delayAfter, NAMES, UNLUCKY, type BackoffName } from './attempts.ts';

@@ -1,5 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { SCORES_PER_MS } from '#engine/queue/scores.ts';
+import { MAIL, SCORES_PER_MS } from '#engine/queue/index.ts';
 import { Actor, Arrow, Bar, Job, KeyList, Label, Lane, Line, Path, Score, Slot, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { clockTime, count, ordinal } from '#lib/words.ts';

@@ -1,9 +1,7 @@
 import { code, count } from '#lib/words.ts';
-import { MAIL } from '#engine/queue/keys.ts';
-import { delayedScore, millisecondBand } from '#engine/queue/scores.ts';
+import { addDelayed, delayedScore, MAIL, millisecondBand } from '#engine/queue/index.ts';
 import { scoredMembers } from '#engine/redis/index.ts';
 import { oneOf, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
-import { addDelayed } from '#engine/queue/steps/add.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 
 export interface BandState {

@@ -1,5 +1,5 @@
 import type { ScoredMember } from '#engine/redis/index.ts';
-import { SCORES_PER_MS } from '#engine/queue/scores.ts';
+import { SCORES_PER_MS } from '#engine/queue/index.ts';
 import { slotOf } from './scenario.ts';
 
 export interface Slot {

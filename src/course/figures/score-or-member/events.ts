@@ -1,4 +1,4 @@
-import { prioritizedScore } from '#engine/queue/scores.ts';
+import { prioritizedScore } from '#engine/queue/index.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 
 /** Where the two numbers of an event are kept: both in the score, both in the member, or one in each. */

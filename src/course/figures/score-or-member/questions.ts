@@ -1,4 +1,4 @@
-import { prioritizedScore } from '#engine/queue/scores.ts';
+import { prioritizedScore } from '#engine/queue/index.ts';
 import type { Arg } from '#engine/replay/index.ts';
 import { code } from '#lib/words.ts';
 import { EVENTS, FIRST_SECOND, KEYS, type Event, type Packing } from './events.ts';

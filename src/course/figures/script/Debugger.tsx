@@ -1,7 +1,7 @@
 import { useCallback, type ReactNode } from 'react';
+import { placesOfKeys, placesOfLines } from '#engine/lua/index.ts';
 import type { PartProps } from '#ui/figure/index.ts';
 import { KeysPane } from './KeysPane.tsx';
-import { placesOfKeys, placesOfLines } from '#engine/lua/places.ts';
 import { sentBefore } from './run-script.ts';
 import type { ScriptActions, ScriptState } from './scenario.ts';
 import type { SourceLine } from './source-lines.ts';

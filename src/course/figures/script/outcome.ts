@@ -1,6 +1,6 @@
-import { loadScripts } from '#engine/queue/scripts.ts';
+import { loadScripts } from '#engine/queue/index.ts';
 import { toText } from '#engine/redis/index.ts';
-import type { KeyView } from '#engine/replay/key-view.ts';
+import type { KeyView } from '#engine/replay/index.ts';
 import { firstValues, watchedKeys } from './walkthrough.ts';
 import { loadWalkthrough, type WalkthroughName } from './walkthroughs/index.ts';
 import { runScript } from './run-script.ts';

@@ -1,5 +1,4 @@
-import { Queue } from '#engine/queue/queue.ts';
-import type { Scripts } from '#engine/queue/scripts.ts';
+import { Queue, type Scripts } from '#engine/queue/index.ts';
 import { Scripting, type Trace } from '#engine/lua/index.ts';
 import { Budget, Redis, type Reply } from '#engine/redis/index.ts';
 import { nextAtMinute } from '../shared/data/hours.ts';

@@ -1,3 +1,4 @@
+import { placesOfKeys, placesOfLines } from '#engine/lua/places.ts';
 import { MAIL } from '#engine/queue/keys.ts';
 import { unpackPrioritized } from '#engine/queue/scores.ts';
 import { SCRIPT_NAMES, loadScripts } from '#engine/queue/scripts.ts';
@@ -15,7 +16,6 @@ import { scriptScenario } from './scenario.ts';
 import { solutions } from './contract.ts';
 import { lineRuns } from './line-runs.ts';
 import { outcomeOf } from './outcome.ts';
-import { placesOfKeys, placesOfLines } from '#engine/lua/places.ts';
 import { loadLineRuns } from './script-files.ts';
 import { foldTo, piecesOf, sourceLines } from './source-lines.ts';
 

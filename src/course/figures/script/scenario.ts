@@ -1,13 +1,11 @@
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
-import type { Scripts } from '#engine/queue/scripts.ts';
-import { toText, type Budget } from '#engine/redis/index.ts';
+import { jobKey, MAIL, type Scripts } from '#engine/queue/index.ts';
+import { commands as everyCommand, toText, type Budget } from '#engine/redis/index.ts';
 import { whole, type Frame, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
 import { describeStep } from './describe-step.ts';
 import { BEFORE_START, buildTour, OPENING_TEXT, type Stop } from './tour/build-tour.ts';
 import { firstValues, watchedKeys, type Moment, type Walkthrough, type Values } from './walkthrough.ts';
 import { positionAfter, runScript, sentBefore, type ScriptRun } from './run-script.ts';
 import type { SourceLine } from './source-lines.ts';
-import { commands as everyCommand } from '#engine/redis/commands/index.ts';
 
 interface Recording {
   /** The walkthrough's inputs. */

@@ -1,4 +1,4 @@
-import { loadScripts } from '#engine/queue/scripts.ts';
+import { loadScripts } from '#engine/queue/index.ts';
 import { toText } from '#engine/redis/index.ts';
 import type { CSSProperties, ReactNode } from 'react';
 import { Button, NumberField, Switch } from '#ui/controls/index.ts';

@@ -1,8 +1,6 @@
 import type { Reply } from '#engine/redis/index.ts';
 import type { Goal, Whole } from '#engine/replay/index.ts';
-import { jobKey, MAIL, type QueuePart } from '#engine/queue/keys.ts';
-import type { Queue } from '#engine/queue/queue.ts';
-import type { ScriptName, Scripts } from '#engine/queue/scripts.ts';
+import { jobKey, MAIL, type Queue, type QueuePart, type ScriptName, type Scripts } from '#engine/queue/index.ts';
 import type { ScriptFile } from './script-files.ts';
 import type { TourDefinition } from './tour/stop.ts';
 

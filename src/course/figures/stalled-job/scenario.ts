@@ -1,5 +1,5 @@
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
-import { setCommands } from '#engine/redis/commands/set.ts';
+import { jobKey, MAIL } from '#engine/queue/index.ts';
+import { setCommands } from '#engine/redis/index.ts';
 import { oneOf, whole } from '#engine/replay/index.ts';
 import prebuiltRuns from 'virtual:lab-runs/stalled-job';
 import { labScenario, type LabState } from '../shared/scenarios/lab-scenario.ts';

@@ -1,7 +1,12 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { decodeWrite, splitKey, type Write } from '#engine/runtime/record/write.ts';
-import type { RunResult } from '#engine/runtime/run-result.ts';
-import { DEFAULT_SETTINGS, type RunSpec } from '#engine/runtime/run-spec.ts';
+import { MAIL } from '#engine/queue/index.ts';
+import {
+  decodeWrite,
+  DEFAULT_SETTINGS,
+  splitKey,
+  type RunResult,
+  type RunSpec,
+  type Write,
+} from '#engine/runtime/index.ts';
 import { range } from 'd3-array';
 import type { LabSimulation } from '../shared/scenarios/lab-simulation.ts';
 

@@ -1,4 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { Button, NumberField, Select } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import { range } from 'd3-array';

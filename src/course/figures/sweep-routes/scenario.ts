@@ -1,8 +1,7 @@
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import type { Send } from '#engine/redis/index.ts';
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
-import { addDelayed, type ReadyJob } from '#engine/queue/steps/add.ts';
-import { countDue, sweep, type Promoted } from '#engine/queue/steps/promote.ts';
+import { addDelayed, countDue, jobKey, MAIL, sweep, type Promoted, type ReadyJob } from '#engine/queue/index.ts';
+import { clockTime, code, count } from '#lib/words.ts';
 import {
   DELAYED,
   destination,
@@ -13,7 +12,6 @@ import {
 } from '../shared/scenarios/delayed-jobs.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';
 import { OPENS } from '../shared/data/jobs.ts';
-import { clockTime, code, count } from '#lib/words.ts';
 
 export type Lifo = 'fifo' | 'lifo';
 

@@ -1,12 +1,9 @@
 import { formatDuration } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
-import { fireTime, prioritizedScore, unpackPrioritized } from '#engine/queue/scores.ts';
+import { addDelayed, fireTime, MAIL, prioritizedScore, readDue, unpackPrioritized } from '#engine/queue/index.ts';
 import { scoredMembers } from '#engine/redis/index.ts';
 import { oneOf, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
-import { addDelayed } from '#engine/queue/steps/add.ts';
-import { readDue } from '#engine/queue/steps/promote.ts';
-import { OPENS, type Job } from '../shared/data/jobs.ts';
 import { clockTime, code } from '#lib/words.ts';
+import { OPENS, type Job } from '../shared/data/jobs.ts';
 
 export type Reading = 'delayed' | 'prioritized';
 

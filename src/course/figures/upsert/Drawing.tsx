@@ -1,5 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { dueBound } from '#engine/queue/scores.ts';
+import { dueBound, MAIL } from '#engine/queue/index.ts';
 import { Actor, anchor, Arrow, Job, KeyList, Label, Lane, Slot, type JobProps } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { range } from 'd3-array';

@@ -1,5 +1,5 @@
 import { HOUR, MINUTE } from '#lib/time.ts';
-import type { RepeatOptions } from '#engine/queue/job-scheduler.ts';
+import type { RepeatOptions } from '#engine/queue/index.ts';
 import { FIRST } from '../shared/data/hours.ts';
 import { BEGINS, type World } from '../shared/scenarios/schedule-world.ts';
 

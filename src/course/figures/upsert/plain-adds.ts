@@ -1,6 +1,4 @@
-import { queueKeys } from '#engine/queue/keys.ts';
-import { fireTime } from '#engine/queue/scores.ts';
-import { addDelayed } from '#engine/queue/steps/add.ts';
+import { addDelayed, fireTime, queueKeys } from '#engine/queue/index.ts';
 import { scoredMembers, type Send } from '#engine/redis/index.ts';
 
 const SCRATCH = queueKeys('plain-adds');

@@ -1,8 +1,5 @@
 import { HOUR, MINUTE } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
-import { completeJob, takeJob } from '#engine/queue/steps/attempt.ts';
-import { countDue, sweep } from '#engine/queue/steps/promote.ts';
-import { scheduleNext, upsertScheduler } from '#engine/queue/steps/schedule.ts';
+import { completeJob, countDue, MAIL, scheduleNext, sweep, takeJob, upsertScheduler } from '#engine/queue/index.ts';
 import { scoredMembers, type Send } from '#engine/redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { count } from '#lib/words.ts';

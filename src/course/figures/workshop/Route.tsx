@@ -1,5 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { fireTime, unpackPrioritized } from '#engine/queue/scores.ts';
+import { fireTime, MAIL, unpackPrioritized } from '#engine/queue/index.ts';
 import { Arrow, JOB, Label, Path, priorityTone, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';

@@ -1,5 +1,5 @@
 import { HOUR, MINUTE, WEEK } from '#lib/time.ts';
-import type { Scheduler } from '#engine/queue/steps/schedule.ts';
+import type { Scheduler } from '#engine/queue/index.ts';
 
 /** A Monday at 00:00 UTC, in Unix ms. */
 const A_MONDAY = Date.UTC(2026, 10, 30);

@@ -1,6 +1,5 @@
 import { HOUR } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
-import { fireTime, unpackPrioritized } from '#engine/queue/scores.ts';
+import { fireTime, MAIL, unpackPrioritized } from '#engine/queue/index.ts';
 import type { Frame, Goal } from '#engine/replay/index.ts';
 import { slotOf } from '../shared/data/hours.ts';
 import { DIGEST, mondayAfter } from './digest.ts';

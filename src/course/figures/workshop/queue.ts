@@ -1,5 +1,5 @@
 import { formatDuration, HOUR, WEEK } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { toText } from '#engine/redis/index.ts';
 import type { KeyView } from '#engine/replay/index.ts';
 import { clockTime } from '#lib/words.ts';

@@ -1,11 +1,22 @@
 import { HOUR } from '#lib/time.ts';
-import { backoffDelay } from '#engine/queue/backoff.ts';
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
-import { dueBound, fireTime } from '#engine/queue/scores.ts';
-import { addDelayed, enqueue } from '#engine/queue/steps/add.ts';
-import { completeJob, failJob, takeJob } from '#engine/queue/steps/attempt.ts';
-import { countDue, promote, sweep } from '#engine/queue/steps/promote.ts';
-import { removeScheduler, scheduleNext, upsertScheduler } from '#engine/queue/steps/schedule.ts';
+import {
+  addDelayed,
+  backoffDelay,
+  completeJob,
+  countDue,
+  dueBound,
+  enqueue,
+  failJob,
+  fireTime,
+  jobKey,
+  MAIL,
+  promote,
+  removeScheduler,
+  scheduleNext,
+  sweep,
+  takeJob,
+  upsertScheduler,
+} from '#engine/queue/index.ts';
 import { ErrorReply, scoredMembers, splitArgs, toBytes, type Send } from '#engine/redis/index.ts';
 import { oneOf, whole, type ActionContext, type Arg, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code, count } from '#lib/words.ts';

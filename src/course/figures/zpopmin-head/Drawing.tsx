@@ -1,4 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { Button } from '#ui/controls/index.ts';
 import { Arrow, Item, Job, KeyList, Label, Slot, Worker, type JobProps, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';

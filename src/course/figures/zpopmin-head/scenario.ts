@@ -1,9 +1,6 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { unpackPrioritized } from '#engine/queue/scores.ts';
+import { enqueue, MAIL, takeJob, unpackPrioritized } from '#engine/queue/index.ts';
 import type { Send } from '#engine/redis/index.ts';
 import { whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
-import { enqueue } from '#engine/queue/steps/add.ts';
-import { takeJob } from '#engine/queue/steps/attempt.ts';
 import { code } from '#lib/words.ts';
 
 export interface WaitFirstState {

@@ -1,5 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { unpackPrioritized } from '#engine/queue/scores.ts';
+import { MAIL, unpackPrioritized } from '#engine/queue/index.ts';
 import { Button } from '#ui/controls/index.ts';
 import { anchor, Arrow, Item, KeyList, Label, Lane, Line, Path, Slot, Worker, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';

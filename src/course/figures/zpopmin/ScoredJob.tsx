@@ -1,4 +1,4 @@
-import { unpackPrioritized } from '#engine/queue/scores.ts';
+import { unpackPrioritized } from '#engine/queue/index.ts';
 import { Job, Score, useStage, type JobProps, type Rect } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
 

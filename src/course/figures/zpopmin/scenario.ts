@@ -1,7 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { unpackPrioritized } from '#engine/queue/scores.ts';
-import { addPrioritized } from '#engine/queue/steps/add.ts';
-import { takeJob } from '#engine/queue/steps/attempt.ts';
+import { addPrioritized, MAIL, takeJob, unpackPrioritized } from '#engine/queue/index.ts';
 import { scoredMembers } from '#engine/redis/index.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code, count } from '#lib/words.ts';

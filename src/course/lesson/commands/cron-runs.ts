@@ -1,4 +1,4 @@
-import { nextSlot } from '#engine/queue/next-slot.ts';
+import { nextSlot } from '#engine/queue/index.ts';
 
 export interface CronRequest {
   readonly pattern: string;

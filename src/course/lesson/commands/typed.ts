@@ -1,6 +1,5 @@
-import { Budget, BudgetSpent, Redis, shortReply } from '#engine/redis/index.ts';
+import { Budget, BudgetSpent, Redis, shortReply, typedLine, type TypedLine } from '#engine/redis/index.ts';
 import { MAX_LINK, commandAction, encodeSession, linkOfState } from '#engine/replay/index.ts';
-import { typedLine, type TypedLine } from '#engine/redis/protocol/typed-line.ts';
 
 /** A line that has run. */
 export interface Answered {

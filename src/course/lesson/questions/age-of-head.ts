@@ -1,4 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import type { QuestionMaker } from '../quiz/question.ts';
 import { elements } from './elements.ts';
 import { JOB_IDS, prioritizeJob } from './jobs.ts';

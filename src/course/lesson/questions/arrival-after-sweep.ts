@@ -1,8 +1,5 @@
 import { MINUTE } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
-import { addPrioritized } from '#engine/queue/steps/add.ts';
-import { takeJob } from '#engine/queue/steps/attempt.ts';
-import { sweep } from '#engine/queue/steps/promote.ts';
+import { addPrioritized, MAIL, sweep, takeJob } from '#engine/queue/index.ts';
 import { hourAndMinute } from '#course/figures/shared/data/hours.ts';
 import { OPENS } from '#course/figures/shared/data/jobs.ts';
 import type { QuestionMaker } from '../quiz/question.ts';

@@ -1,4 +1,4 @@
-import { delayedScores } from '#engine/queue/scores.ts';
+import { delayedScores } from '#engine/queue/index.ts';
 import type { QuestionMaker } from '../quiz/question.ts';
 import { TASK_IDS } from './delayed-jobs.ts';
 import { randomOf } from './random.ts';

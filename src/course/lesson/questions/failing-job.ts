@@ -1,4 +1,4 @@
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
+import { jobKey, MAIL } from '#engine/queue/index.ts';
 import { OPENS } from '#course/figures/shared/data/jobs.ts';
 import type { Words } from '../quiz/question.ts';
 

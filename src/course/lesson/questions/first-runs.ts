@@ -1,6 +1,5 @@
 import { HOUR, MINUTE } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
-import { nextEverySlot } from '#engine/queue/steps/schedule.ts';
+import { MAIL, nextEverySlot } from '#engine/queue/index.ts';
 import { FIRST, hourAndMinute, nextAtMinute } from '#course/figures/shared/data/hours.ts';
 import type { QuestionMaker } from '../quiz/question.ts';
 import { elements } from './elements.ts';

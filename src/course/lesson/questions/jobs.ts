@@ -1,5 +1,4 @@
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
-import { delayedScore, prioritizedScore } from '#engine/queue/scores.ts';
+import { delayedScore, jobKey, MAIL, prioritizedScore } from '#engine/queue/index.ts';
 import type { Words } from '../quiz/question.ts';
 
 /** Ids that a queue would accept: neither whole numbers nor with a colon in them. */

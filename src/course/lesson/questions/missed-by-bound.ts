@@ -1,4 +1,4 @@
-import { SCORES_PER_MS, delayedScore, millisecondBand } from '#engine/queue/scores.ts';
+import { delayedScore, millisecondBand, SCORES_PER_MS } from '#engine/queue/index.ts';
 import type { QuestionMaker } from '../quiz/question.ts';
 import { TASK_IDS } from './delayed-jobs.ts';
 import { randomOf } from './random.ts';

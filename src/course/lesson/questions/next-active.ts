@@ -1,6 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { prioritizedScore } from '#engine/queue/scores.ts';
-import { takeJob } from '#engine/queue/steps/attempt.ts';
+import { MAIL, prioritizedScore, takeJob } from '#engine/queue/index.ts';
 import type { QuestionMaker, Words } from '../quiz/question.ts';
 import { PRIORITY_JOB_IDS } from './priority-job-ids.ts';
 import { randomOf } from './random.ts';

@@ -1,7 +1,5 @@
 import { HOUR, MINUTE } from '#lib/time.ts';
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
-import { delayedScore } from '#engine/queue/scores.ts';
-import { upsertScheduler } from '#engine/queue/steps/schedule.ts';
+import { delayedScore, jobKey, MAIL, upsertScheduler } from '#engine/queue/index.ts';
 import { FIRST, hourAndMinute, nextAtMinute } from '#course/figures/shared/data/hours.ts';
 import type { QuestionMaker, Words } from '../quiz/question.ts';
 import { JOB_IDS } from './jobs.ts';

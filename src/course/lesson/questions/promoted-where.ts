@@ -1,6 +1,5 @@
 import type { Send } from '#engine/redis/index.ts';
-import { MAIL } from '#engine/queue/keys.ts';
-import { promote, promoteAll } from '#engine/queue/steps/promote.ts';
+import { MAIL, promote, promoteAll } from '#engine/queue/index.ts';
 import { OPENS } from '#course/figures/shared/data/jobs.ts';
 import type { QuestionMaker } from '../quiz/question.ts';
 import { TASK_IDS } from './delayed-jobs.ts';

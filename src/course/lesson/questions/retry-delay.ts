@@ -1,7 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { backoffDelay } from '#engine/queue/backoff.ts';
-import { fireTime } from '#engine/queue/scores.ts';
-import { failJob } from '#engine/queue/steps/attempt.ts';
+import { backoffDelay, failJob, fireTime, MAIL } from '#engine/queue/index.ts';
 import type { QuestionMaker } from '../quiz/question.ts';
 import { randomOf } from './random.ts';
 import { FAILS_AT, makeActive, times } from './failing-job.ts';

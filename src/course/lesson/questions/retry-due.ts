@@ -1,6 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { fireTime } from '#engine/queue/scores.ts';
-import { failJob } from '#engine/queue/steps/attempt.ts';
+import { failJob, fireTime, MAIL } from '#engine/queue/index.ts';
 import { clockTime } from '#lib/words.ts';
 import type { QuestionMaker } from '../quiz/question.ts';
 import { randomOf } from './random.ts';

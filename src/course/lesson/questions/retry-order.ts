@@ -1,6 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
-import { prioritizedScore } from '#engine/queue/scores.ts';
-import { failJob } from '#engine/queue/steps/attempt.ts';
+import { failJob, MAIL, prioritizedScore } from '#engine/queue/index.ts';
 import type { QuestionMaker, Words } from '../quiz/question.ts';
 import { randomOf } from './random.ts';
 import { elements } from './elements.ts';

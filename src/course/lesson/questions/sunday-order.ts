@@ -1,5 +1,5 @@
 import { DAY, HOUR } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { CHANGES, berlinHour } from '#course/figures/cron-or-interval/berlin.ts';
 import { list } from '#lib/words.ts';
 import type { QuestionMaker } from '../quiz/question.ts';

@@ -1,5 +1,5 @@
-import { runExclusively } from '#engine/runtime/host.ts';
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import { runExclusively } from '#engine/runtime/execution.ts';
+import type { ProgramFile } from '#engine/runtime/index.ts';
 import { Failure } from '../failure.ts';
 import { search, SEARCH_LIMITS, type SearchLimits } from '../search.ts';
 import { Trial } from '../trial.ts';

@@ -1,7 +1,6 @@
 import { code } from '#lib/words.ts';
-import { runExclusively } from '#engine/runtime/host.ts';
-import { LIMITS } from '#engine/runtime/limits.ts';
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import { runExclusively } from '#engine/runtime/execution.ts';
+import { LIMITS, type ProgramFile } from '#engine/runtime/index.ts';
 import { Failure } from '../failure.ts';
 import { follow, search } from '../search.ts';
 import type { Trace } from '../trace/trace.ts';

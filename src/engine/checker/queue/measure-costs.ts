@@ -1,6 +1,6 @@
 import { DAY } from '#lib/time.ts';
-import { runExclusively } from '#engine/runtime/host.ts';
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import { runExclusively } from '#engine/runtime/execution.ts';
+import type { ProgramFile } from '#engine/runtime/index.ts';
 import { follow } from '../search.ts';
 import { Trial } from '../trial.ts';
 import type { QueueDriver } from './queue-driver.ts';

@@ -1,6 +1,6 @@
 /** What the queue checker is asked and what it answers. Answers cross the sandbox's boundary, so they have a schema. */
 import * as v from 'valibot';
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import type { ProgramFile } from '#engine/runtime/index.ts';
 import { traceSchema } from '../trace/trace.ts';
 
 const text = v.pipe(v.string(), v.maxLength(2000));

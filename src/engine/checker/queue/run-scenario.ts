@@ -1,4 +1,4 @@
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import type { ProgramFile } from '#engine/runtime/index.ts';
 import { Failure } from '../failure.ts';
 import type { Chooser, Move } from '../race.ts';
 import { follow } from '../search.ts';

@@ -1,5 +1,4 @@
-import { ErrorReply, Status, toText, type Reply } from '#engine/redis/index.ts';
-import { ReplyDecoder } from '#engine/redis/protocol/resp-client.ts';
+import { ErrorReply, ReplyDecoder, Status, toText, type Reply } from '#engine/redis/index.ts';
 import { clip } from '../describe-error.ts';
 import { isScript } from '../observed-redis.ts';
 import type { CommandEvent } from './recorder.ts';

@@ -1,5 +1,5 @@
 import type { Trace as ScriptTrace } from '#engine/lua/index.ts';
-import { callingLine } from '#engine/runtime/stack.ts';
+import { callingLine } from '#engine/runtime/execution.ts';
 import type { Actor, Call } from '../actor.ts';
 import { clip } from '../describe-error.ts';
 import type { Request } from '../gate.ts';

@@ -1,7 +1,5 @@
 import { formatDuration } from '#lib/time.ts';
-import { contentOf, toText } from '#engine/redis/index.ts';
-import type { Keyspace } from '#engine/redis/structures/keyspace.ts';
-import { entriesOf, type Entry } from '#engine/redis/structures/entries.ts';
+import { contentOf, entriesOf, toText, type Entry, type Keyspace } from '#engine/redis/index.ts';
 import { clip } from '../describe-error.ts';
 import { START_TIME, type Trial } from '../trial.ts';
 import type { Row, TracedKey } from './trace.ts';

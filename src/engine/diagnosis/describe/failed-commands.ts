@@ -1,4 +1,4 @@
-import { matchesGlob } from '#engine/redis/arguments/glob.ts';
+import { matchesGlob } from '#engine/redis/index.ts';
 import type { PastedQueue } from '../model/pasted-queue.ts';
 import type { Paste, PastedReply } from '../parse/index.ts';
 import { matchMessage } from '../parse/messages/match.ts';

@@ -1,5 +1,5 @@
 import { group } from 'd3-array';
-import type { PackedSet } from '#engine/queue/score-meaning.ts';
+import type { PackedSet } from '#engine/queue/index.ts';
 import { factsFromReplies } from '../facts/from-replies.ts';
 import type { Facts } from '../facts/types.ts';
 import type { KeyListing } from '../model/key-listing.ts';

@@ -1,7 +1,7 @@
 /** What a job’s fields show about its past runs. */
 import { quantity } from '#lib/words.ts';
 import { formatDuration } from '#lib/time.ts';
-import { isBelievable } from '#engine/queue/score-meaning.ts';
+import { isBelievable } from '#engine/queue/index.ts';
 import { countTraces, numberField, parseOptions } from '../model/job-fields.ts';
 import type { PastedKey } from '../model/pasted-key.ts';
 import type { Diagnosis } from '../diagnosis.ts';

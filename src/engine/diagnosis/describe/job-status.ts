@@ -1,6 +1,6 @@
 import { quantity } from '#lib/words.ts';
 import { formatDuration } from '#lib/time.ts';
-import { fireTime } from '#engine/queue/scores.ts';
+import { fireTime } from '#engine/queue/index.ts';
 import { toText } from '#engine/redis/index.ts';
 import { numberField } from '../model/job-fields.ts';
 import { PastedKey } from '../model/pasted-key.ts';

@@ -1,5 +1,4 @@
-import { dueBound, prioritizedScore, unpackPrioritized } from '#engine/queue/scores.ts';
-import { MAX_PROMOTED } from '#engine/queue/steps/promote.ts';
+import { dueBound, MAX_PROMOTED, prioritizedScore, unpackPrioritized } from '#engine/queue/index.ts';
 import type { ScoredMember } from '#engine/redis/index.ts';
 import type { PastedQueue } from '../model/pasted-queue.ts';
 import { inSetOrder } from '../model/set-order.ts';

@@ -1,5 +1,12 @@
-import { isBelievable, MANY_ADDS, meaningOf, type ScoreMeaning } from '#engine/queue/score-meaning.ts';
-import { fireTime, MAX_PRIORITY, unpackPrioritized } from '#engine/queue/scores.ts';
+import {
+  fireTime,
+  isBelievable,
+  MANY_ADDS,
+  MAX_PRIORITY,
+  meaningOf,
+  unpackPrioritized,
+  type ScoreMeaning,
+} from '#engine/queue/index.ts';
 import { fromNow, utc } from '../words.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { LESSONS } from '../lessons.ts';

@@ -1,6 +1,6 @@
 /** Diagnoses keys outside BullMQ: other queue systems, home-made queues and leaderboards. */
 import { quantity } from '#lib/words.ts';
-import { isTime, timeOf } from '#engine/queue/score-meaning.ts';
+import { isTime, timeOf } from '#engine/queue/index.ts';
 import { positionAt, type KeyListing } from '../model/key-listing.ts';
 import type { SystemName } from '../model/other-layouts.ts';
 import { bySeverity, type Diagnosis } from '../diagnosis.ts';

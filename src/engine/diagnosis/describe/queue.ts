@@ -1,5 +1,5 @@
 /** Observations about a BullMQ queue as a whole. Each returns undefined if the paste does not support it. */
-import { isBelievable } from '#engine/queue/score-meaning.ts';
+import { isBelievable } from '#engine/queue/index.ts';
 import { list } from '#lib/words.ts';
 import type { Part, PastedQueue } from '../model/pasted-queue.ts';
 import type { Diagnosis } from '../diagnosis.ts';

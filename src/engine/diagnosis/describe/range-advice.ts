@@ -1,7 +1,6 @@
 /** Corrects reads of a sorted set that leave out the scores, or confuse them with positions. */
-import { meaningOf, plainTime, timeOf } from '#engine/queue/score-meaning.ts';
-import { millisecondBand } from '#engine/queue/scores.ts';
-import { parseDouble } from '#engine/redis/numbers/score.ts';
+import { meaningOf, millisecondBand, plainTime, timeOf } from '#engine/queue/index.ts';
+import { parseDouble } from '#engine/redis/index.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { LESSONS } from '../lessons.ts';
 import type { PastedQueue } from '../model/pasted-queue.ts';

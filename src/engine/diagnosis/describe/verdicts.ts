@@ -1,4 +1,4 @@
-import { fireTime } from '#engine/queue/scores.ts';
+import { fireTime } from '#engine/queue/index.ts';
 import { list } from '#lib/words.ts';
 import type { PastedKey } from '../model/pasted-key.ts';
 import type { PastedQueue } from '../model/pasted-queue.ts';

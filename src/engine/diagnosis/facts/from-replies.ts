@@ -1,4 +1,4 @@
-import { SCORES_PER_MS } from '#engine/queue/scores.ts';
+import { SCORES_PER_MS } from '#engine/queue/index.ts';
 import type { PasteClock } from '../model/collect-keys.ts';
 import { numberField } from '../model/job-fields.ts';
 import { listKey, type KeyListing } from '../model/key-listing.ts';

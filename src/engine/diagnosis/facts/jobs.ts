@@ -1,4 +1,4 @@
-import { fireTime } from '#engine/queue/scores.ts';
+import { fireTime } from '#engine/queue/index.ts';
 import type { Job, QueueFacts } from './types.ts';
 
 /** The known jobs in `wait`, `paused` and `prioritized`. */

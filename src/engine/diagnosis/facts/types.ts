@@ -1,5 +1,5 @@
 /** What any input shows. `undefined` means unknown, times are in Unix ms, and durations are in ms. */
-import type { ScoreMeaning } from '#engine/queue/score-meaning.ts';
+import type { ScoreMeaning } from '#engine/queue/index.ts';
 import type { ServerFacts } from '../parse/messages/server-facts.ts';
 import type { Snapshot } from '../snapshot/schema.ts';
 

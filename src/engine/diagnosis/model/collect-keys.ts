@@ -1,4 +1,5 @@
-import { matchesGlob } from '#engine/redis/arguments/glob.ts';
+import type { PackedSet } from '#engine/queue/index.ts';
+import { matchesGlob } from '#engine/redis/index.ts';
 import type { Content, Paste, PastedReply } from '../parse/index.ts';
 import { KEY_COMMANDS } from './key-commands.ts';
 import { PastedKey } from './pasted-key.ts';
@@ -6,7 +7,6 @@ import { LIVE_PARTS, UNNAMED_PREFIX } from './pasted-queue.ts';
 import { applyMembers, applyTruncated } from './ranges.ts';
 import { membersOf, numberOf } from './reply-content.ts';
 import { applyUnnamedElements, applyUnnamedFields } from './unnamed-replies.ts';
-import type { PackedSet } from '#engine/queue/score-meaning.ts';
 
 export interface PasteClock {
   /** Unix time in ms. */

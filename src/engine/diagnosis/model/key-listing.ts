@@ -1,4 +1,4 @@
-import { scoreMeaning, type ScoreMeaning } from '#engine/queue/score-meaning.ts';
+import { scoreMeaning, type ScoreMeaning } from '#engine/queue/index.ts';
 import { findLayout, type ListLayout, type SetLayout, type SystemName } from './other-layouts.ts';
 import type { PastedKey } from './pasted-key.ts';
 import type { PastedQueue } from './pasted-queue.ts';

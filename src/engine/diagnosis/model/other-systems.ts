@@ -1,4 +1,4 @@
-import { plainTime } from '#engine/queue/score-meaning.ts';
+import { plainTime } from '#engine/queue/index.ts';
 import { findLayout, type SystemName } from './other-layouts.ts';
 import type { PastedKey } from './pasted-key.ts';
 

@@ -1,4 +1,4 @@
-import type { PackedSet } from '#engine/queue/score-meaning.ts';
+import type { PackedSet } from '#engine/queue/index.ts';
 import type { Paste } from '../parse/index.ts';
 import { collectKeys, type PasteClock } from './collect-keys.ts';
 import { findPrefix, findQueues } from './find-queues.ts';

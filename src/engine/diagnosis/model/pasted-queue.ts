@@ -1,4 +1,4 @@
-import { queueKeys, type QueuePart } from '#engine/queue/keys.ts';
+import { queueKeys, type QueuePart } from '#engine/queue/index.ts';
 import type { PastedKey } from './pasted-key.ts';
 
 /** Placeholders for a queue and a job that the paste does not name. */

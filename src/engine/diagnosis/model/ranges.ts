@@ -1,6 +1,5 @@
 import { max } from 'd3-array';
-import type { ScoredMember } from '#engine/redis/index.ts';
-import { parseDouble } from '#engine/redis/numbers/score.ts';
+import { parseDouble, type ScoredMember } from '#engine/redis/index.ts';
 import type { Content } from '../parse/index.ts';
 import type { Cut } from '../parse/value.ts';
 import type { PastedKey } from './pasted-key.ts';

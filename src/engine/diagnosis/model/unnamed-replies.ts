@@ -1,4 +1,4 @@
-import { isBelievable, isTime, scoreMeaning, type PackedSet } from '#engine/queue/score-meaning.ts';
+import { isBelievable, isTime, scoreMeaning, type PackedSet } from '#engine/queue/index.ts';
 import { areCounts, countedPart } from '../parse/fields.ts';
 import type { Content } from '../parse/index.ts';
 import { parseOptions } from './job-fields.ts';

@@ -1,4 +1,4 @@
-import { monitoredAt } from '#engine/redis/protocol/monitor.ts';
+import { monitoredAt } from '#engine/redis/index.ts';
 import { parseTime } from './text.ts';
 
 /** A log timestamp. Without a time zone it would be ambiguous. */

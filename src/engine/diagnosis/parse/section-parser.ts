@@ -1,4 +1,4 @@
-import { monitoredIn } from '#engine/redis/protocol/monitor.ts';
+import { monitoredIn } from '#engine/redis/index.ts';
 import { matchBlock } from './block.ts';
 import type { Command } from './commands/command.ts';
 import { isSensitive } from './commands/credentials.ts';

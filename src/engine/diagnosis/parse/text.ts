@@ -1,5 +1,4 @@
-import { toBytes } from '#engine/redis/index.ts';
-import { parseDouble } from '#engine/redis/numbers/score.ts';
+import { parseDouble, toBytes } from '#engine/redis/index.ts';
 
 /** Redis never prints a longer number. */
 const MAX_NUMBER_LENGTH = 400;

@@ -1,6 +1,5 @@
 import { min } from 'd3-array';
-import { isTime, MANY_ADDS, meaningOf } from '#engine/queue/score-meaning.ts';
-import { SCORES_PER_TIER, unpackPrioritized } from '#engine/queue/scores.ts';
+import { isTime, MANY_ADDS, meaningOf, SCORES_PER_TIER, unpackPrioritized } from '#engine/queue/index.ts';
 import type { KeyFacts } from '../facts/types.ts';
 
 /** A key, with the values that the score checks share. */

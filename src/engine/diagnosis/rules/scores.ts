@@ -1,5 +1,5 @@
 /** Runs the score checks in {@link TROUBLES} on a key. */
-import { isTime, timeOf } from '#engine/queue/score-meaning.ts';
+import { isTime, timeOf } from '#engine/queue/index.ts';
 import type { KeyFacts, QueueFacts } from '../facts/types.ts';
 import { UNNAMED_JOB } from '../model/pasted-queue.ts';
 import { formatCount, formatDue } from '../phrases.ts';

@@ -1,6 +1,5 @@
 import { DAY, MINUTE, SECOND } from '#lib/time.ts';
-import { isBelievable, plainTime, type ScoreMeaning } from '#engine/queue/score-meaning.ts';
-import { MAX_PRIORITY, unpackPrioritized } from '#engine/queue/scores.ts';
+import { isBelievable, MAX_PRIORITY, plainTime, unpackPrioritized, type ScoreMeaning } from '#engine/queue/index.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import type { Job } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';

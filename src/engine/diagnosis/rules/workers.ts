@@ -1,6 +1,6 @@
 /** Rules about workers that are missing, or whose clocks are wrong. */
 import { SECOND } from '#lib/time.ts';
-import { MAX_PROMOTED } from '#engine/queue/steps/promote.ts';
+import { MAX_PROMOTED } from '#engine/queue/index.ts';
 import { dueTime, readyJobs } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';

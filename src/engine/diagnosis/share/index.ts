@@ -1,4 +1,4 @@
-import type { PackedSet } from '#engine/queue/score-meaning.ts';
+import type { PackedSet } from '#engine/queue/index.ts';
 import { diagnoseInput } from '../findings.ts';
 import { buildModel } from '../model/paste-model.ts';
 import type { ParsedInput } from '../parse/input.ts';

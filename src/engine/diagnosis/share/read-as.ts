@@ -1,4 +1,4 @@
-import { scoreMeaning, type PackedSet } from '#engine/queue/score-meaning.ts';
+import { scoreMeaning, type PackedSet } from '#engine/queue/index.ts';
 import { collectKeys } from '../model/collect-keys.ts';
 import type { Paste, PastedReply } from '../parse/index.ts';
 

@@ -1,5 +1,4 @@
-import { toText } from '#engine/redis/index.ts';
-import { formatScore } from '#engine/redis/numbers/score.ts';
+import { formatScore, toText } from '#engine/redis/index.ts';
 import { clockAction, commandAction, encodeSession, MAX_LINK, noteAction, type Action } from '#engine/replay/index.ts';
 import type { PastedKey } from '../model/pasted-key.ts';
 import { IS_LIST } from '../parse/fields.ts';

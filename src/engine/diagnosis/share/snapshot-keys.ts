@@ -1,5 +1,4 @@
-import { toBytes } from '#engine/redis/index.ts';
-import { parseDouble } from '#engine/redis/numbers/score.ts';
+import { parseDouble, toBytes } from '#engine/redis/index.ts';
 import { PastedKey } from '../model/pasted-key.ts';
 import type { Snapshot, SnapshotJob } from '../snapshot/schema.ts';
 import { REMOVED } from './rebuild/policy.ts';

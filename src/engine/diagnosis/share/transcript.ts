@@ -1,5 +1,4 @@
-import { formatCommand, formatReply, quote, type Reply } from '#engine/redis/index.ts';
-import { formatScore } from '#engine/redis/numbers/score.ts';
+import { formatCommand, formatReply, formatScore, quote, type Reply } from '#engine/redis/index.ts';
 import { shellLine } from '../shell-command.ts';
 import type { Content, PastedReply } from '../parse/index.ts';
 import type { ParsedInput } from '../parse/input.ts';

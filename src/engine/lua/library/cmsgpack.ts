@@ -1,5 +1,4 @@
-import type { Budget } from '#engine/redis/budget.ts';
-import { fromByteArray, toByteArray } from '#engine/redis/protocol/bytes.ts';
+import { fromByteArray, toByteArray, type Budget } from '#engine/redis/index.ts';
 import { BadArgument, LibraryError } from '../runtime/errors.ts';
 import { type Lua, type LuaNumber, LuaTable, POSITIVE_NAN, type Value } from '../runtime/lua.ts';
 import { integerAt, library, packFloat, stringAt, unpackFloat } from './library.ts';

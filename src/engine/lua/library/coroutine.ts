@@ -1,4 +1,4 @@
-import type { Budget } from '#engine/redis/budget.ts';
+import type { Budget } from '#engine/redis/index.ts';
 import {
   Coroutine,
   type Lua,

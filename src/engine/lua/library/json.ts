@@ -1,6 +1,5 @@
+import { toBytes, type Budget } from '#engine/redis/index.ts';
 import { withSign } from '../runtime/operations.ts';
-import type { Budget } from '#engine/redis/budget.ts';
-import { toBytes } from '#engine/redis/protocol/bytes.ts';
 import { LibraryError } from '../runtime/errors.ts';
 import { type LuaNumber, LuaTable, NULL_POINTER, POSITIVE_NAN, typeName, type Value } from '../runtime/lua.ts';
 import { formatNumber, readNumber } from '../runtime/number.ts';

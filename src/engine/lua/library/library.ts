@@ -1,4 +1,4 @@
-import { fromByteArray } from '#engine/redis/protocol/bytes.ts';
+import { fromByteArray } from '#engine/redis/index.ts';
 import { BadArgument } from '../runtime/errors.ts';
 import {
   type LuaNumber,

@@ -1,4 +1,4 @@
-import type { Budget } from '#engine/redis/budget.ts';
+import type { Budget } from '#engine/redis/index.ts';
 import { LibraryError } from '../runtime/errors.ts';
 import type { Value } from '../runtime/lua.ts';
 import { cString } from '../runtime/number.ts';

@@ -1,6 +1,4 @@
-import { type Context, fitsArity } from '#engine/redis/commands/command.ts';
-import { ErrorReply } from '#engine/redis/protocol/reply.ts';
-import { REDIS_VERSION } from '#engine/redis/version.ts';
+import { ErrorReply, fitsArity, REDIS_VERSION, type Context } from '#engine/redis/index.ts';
 import { commandErrorTable, errorTable, fieldTable, luaValue, wordOf } from '../conversion.ts';
 import { type Lua, LuaError, type LuaTable, type Value } from '../runtime/lua.ts';
 import { toNumber, toText } from '../runtime/operations.ts';

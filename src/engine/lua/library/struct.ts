@@ -1,5 +1,4 @@
-import type { Budget } from '#engine/redis/budget.ts';
-import { fromByteArray, toByteArray } from '#engine/redis/protocol/bytes.ts';
+import { fromByteArray, toByteArray, type Budget } from '#engine/redis/index.ts';
 import { LibraryError } from '../runtime/errors.ts';
 import type { Native, Value } from '../runtime/lua.ts';
 import { cString } from '../runtime/number.ts';

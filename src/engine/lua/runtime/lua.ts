@@ -1,4 +1,4 @@
-import { Budget, BudgetSpent } from '#engine/redis/budget.ts';
+import { Budget, BudgetSpent } from '#engine/redis/index.ts';
 import type { LocalVariable } from '../language/ast.ts';
 import { BadArgument, LibraryError, OperationError } from './errors.ts';
 import { Table } from './table.ts';

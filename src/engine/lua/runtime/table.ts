@@ -1,4 +1,4 @@
-import type { Budget } from '#engine/redis/budget.ts';
+import type { Budget } from '#engine/redis/index.ts';
 import { OperationError } from './errors.ts';
 
 /** The array part grows to at most 2^26 slots. */

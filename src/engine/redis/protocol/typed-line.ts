@@ -1,4 +1,5 @@
-import { splitArgs, toBytes } from '../index.ts';
+import { toBytes } from './bytes.ts';
+import { splitArgs } from './split-args.ts';
 
 /** A line of a block of commands, as someone types it into redis-cli, or would if redis-cli had comments. */
 export interface TypedLine {

@@ -1,4 +1,4 @@
-import type { Content } from '../index.ts';
+import type { Content } from './value.ts';
 
 /** One member, field, element or stream entry. Its texts are byte strings. */
 export interface Entry {

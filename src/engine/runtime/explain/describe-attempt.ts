@@ -1,7 +1,7 @@
 /** Describes a job's runs and its failure, counting attempts as BullMQ does. */
 import { quantity } from '#lib/words.ts';
 import type { JobRecord, Span } from '../record/run-record.ts';
-import { describeFault, roughTime } from '#workbench/timeline/format.ts';
+import { describeFault, roughTime } from './labels.ts';
 import type { Explanation } from './lessons.ts';
 import { intervalOf, lifeAt, overlaps, type Run } from './wait.ts';
 

@@ -1,7 +1,7 @@
 /** Puts the parts of a wait into words. */
 import { list, quantity } from '#lib/words.ts';
 import type { JobRecord, Span } from '../record/run-record.ts';
-import { jobLabel, roughTime } from '#workbench/timeline/format.ts';
+import { jobLabel, roughTime } from './labels.ts';
 import { accountForWait } from './account.ts';
 import type { Explanation } from './lessons.ts';
 import { isSameReason, lifeAt, NOTICEABLE, splitDatabase, type Blocker, type Run, type WaitPart } from './wait.ts';

@@ -1,5 +1,4 @@
-import { toText } from '#engine/redis/index.ts';
-import type { Keyspace } from '#engine/redis/structures/keyspace.ts';
+import { toText, type Keyspace } from '#engine/redis/index.ts';
 import type { Duplicate, Mutable } from './run-record.ts';
 import { fieldOf, splitKey, type Write } from './write.ts';
 

@@ -1,8 +1,5 @@
-import { fireTime, unpackPrioritized } from '#engine/queue/scores.ts';
-import { pairs, toText, type Reply } from '#engine/redis/index.ts';
-import type { Keyspace } from '#engine/redis/structures/keyspace.ts';
-import { List } from '#engine/redis/structures/list.ts';
-import { SortedSet } from '#engine/redis/structures/sorted-set.ts';
+import { fireTime, unpackPrioritized } from '#engine/queue/index.ts';
+import { List, pairs, SortedSet, toText, type Keyspace, type Reply } from '#engine/redis/index.ts';
 import { countAttempt, createJob, endAttempt, readFailure, readParent, type JobDraft } from './job-fields.ts';
 import type { JobRecord, JobState, Mutable, Span } from './run-record.ts';
 import { fieldOf, splitKey, type Write } from './write.ts';

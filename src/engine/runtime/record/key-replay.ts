@@ -1,5 +1,4 @@
-import { Redis } from '#engine/redis/index.ts';
-import type { Keyspace } from '#engine/redis/structures/keyspace.ts';
+import { Redis, type Keyspace } from '#engine/redis/index.ts';
 import { decodeWrite } from './write.ts';
 
 /** Rebuilds the keys of database 0 at any moment of a run by replaying its writes. */

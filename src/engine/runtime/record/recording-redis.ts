@@ -1,5 +1,4 @@
-import { ErrorReply, Redis, type RedisOptions, type Reply } from '#engine/redis/index.ts';
-import { nextVersion } from '#engine/redis/structures/value.ts';
+import { ErrorReply, nextVersion, Redis, type RedisOptions, type Reply } from '#engine/redis/index.ts';
 import { DuplicateTracker } from './duplicate-tracker.ts';
 import { JobTracker } from './job-tracker.ts';
 import { QueueTracker } from './queue-tracker.ts';

@@ -1,7 +1,13 @@
-import { matchesGlob } from '#engine/redis/arguments/glob.ts';
-import { ErrorReply, OK, pairs, type Reply } from '#engine/redis/protocol/reply.ts';
-import { configCommands } from '#engine/redis/server/config-commands.ts';
-import type { ConnectionCommand, ConnectionContext } from '#engine/redis/server/context.ts';
+import {
+  configCommands,
+  ErrorReply,
+  matchesGlob,
+  OK,
+  pairs,
+  type ConnectionCommand,
+  type ConnectionContext,
+  type Reply,
+} from '#engine/redis/index.ts';
 import type { Notify } from './differences.ts';
 
 export const DATABASE_COUNT = 16;

@@ -1,7 +1,5 @@
 /** Tells the reader where the simulator differs from a real server. */
-import type { CommandTable } from '#engine/redis/commands/command.ts';
-import { isRedisCommand } from '#engine/redis/commands/real-commands.ts';
-import { connectionCommands } from '#engine/redis/server/command-table.ts';
+import { connectionCommands, isRedisCommand, type CommandTable } from '#engine/redis/index.ts';
 
 export type Notify = (message: string) => void;
 

@@ -1,14 +1,19 @@
 import { Scripting } from '#engine/lua/index.ts';
-import type { CommandTable } from '#engine/redis/commands/command.ts';
-import { commands as builtins } from '#engine/redis/commands/index.ts';
-import { parseInteger } from '#engine/redis/numbers/integer.ts';
-import { seededRandom } from '#engine/redis/numbers/random.ts';
-import { ErrorReply, OK } from '#engine/redis/protocol/reply.ts';
-import { channelCommands } from '#engine/redis/server/channel-commands.ts';
-import { connectionCommands } from '#engine/redis/server/command-table.ts';
-import type { Client } from '#engine/redis/server/connection.ts';
-import type { ConnectionCommand, ConnectionCommandTable, Host } from '#engine/redis/server/context.ts';
-import { Server } from '#engine/redis/server/server.ts';
+import {
+  channelCommands,
+  commands as builtins,
+  connectionCommands,
+  ErrorReply,
+  OK,
+  parseInteger,
+  seededRandom,
+  Server,
+  type Client,
+  type CommandTable,
+  type ConnectionCommand,
+  type ConnectionCommandTable,
+  type Host,
+} from '#engine/redis/index.ts';
 import { mergeRecords } from '../record/merge-records.ts';
 import { RecordingRedis } from '../record/recording-redis.ts';
 import type { RunRecord } from '../record/run-record.ts';

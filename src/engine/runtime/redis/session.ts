@@ -1,9 +1,13 @@
-import type { Redis } from '#engine/redis/index.ts';
-import type { BlockedClients } from '#engine/redis/server/blocked-clients.ts';
-import { Connection, type Client } from '#engine/redis/server/connection.ts';
-import type { ConnectionContext, ServerContext } from '#engine/redis/server/context.ts';
-import type { Server } from '#engine/redis/server/server.ts';
-import { WatchedKeys } from '#engine/redis/structures/watched-keys.ts';
+import {
+  Connection,
+  WatchedKeys,
+  type BlockedClients,
+  type Client,
+  type ConnectionContext,
+  type Redis,
+  type Server,
+  type ServerContext,
+} from '#engine/redis/index.ts';
 
 /** The server as one connection sees it. Keys and blocked clients are those of its database, and the rest is shared. */
 export class Session implements ServerContext {

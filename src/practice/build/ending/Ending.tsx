@@ -1,10 +1,10 @@
 import { useEffect, type ReactNode, type Ref } from 'react';
-import { grouped } from '#engine/redis/protocol/cli.ts';
+import { grouped } from '#engine/redis/index.ts';
 import { Button } from '#ui/controls/buttons.tsx';
 import { download } from '#ui/download.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
-import { BACKLOGS, type Costs } from '#engine/checker/queue/report.ts';
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import { BACKLOGS, type Costs } from '#engine/checker/index.ts';
+import type { ProgramFile } from '#engine/runtime/index.ts';
 import { askSandbox } from '#workbench/sandbox/client.ts';
 import { useRun, type Run, type Task } from '#workbench/sandbox/use-run.ts';
 import { fileBefore } from '../steps/index.ts';

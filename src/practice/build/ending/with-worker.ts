@@ -1,4 +1,4 @@
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import type { ProgramFile } from '#engine/runtime/index.ts';
 import { toNodeFile } from '#workbench/program/node-file.ts';
 import worker from './worker.js?raw';
 

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
-import type { Row, TracedCommand } from '#engine/checker/trace/trace.ts';
+import type { Row, TracedCommand } from '#engine/checker/index.ts';
 
 interface DiagramProps {
   readonly rows: readonly Row[];

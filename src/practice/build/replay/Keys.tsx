@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { formatDuration } from '#lib/time.ts';
 import { KeyCards, type ListedCard } from '#ui/keys/KeyCards.tsx';
-import type { Row } from '#engine/checker/trace/trace.ts';
+import type { Row } from '#engine/checker/index.ts';
 
 function toCard({ name, detail, score, job }: Row['keys'][number]['members'][number]): ListedCard {
   return { member: name, name, detail, score, ...(job !== undefined && { tone: 'due', isFilled: true }) };

@@ -4,7 +4,7 @@ import { Player } from '#ui/figure/Player.tsx';
 import { usePlayback, type Playable, type Recording } from '#ui/figure/use-playback.ts';
 import { Prose } from '#ui/Prose.tsx';
 import { useReducedMotion } from '#ui/use-page.ts';
-import type { Row, Trace } from '#engine/checker/trace/trace.ts';
+import type { Row, Trace } from '#engine/checker/index.ts';
 import type { LineMark } from '#workbench/editor/code-view.ts';
 import { Commands, Diagram } from './Diagram.tsx';
 import { Keys } from './Keys.tsx';

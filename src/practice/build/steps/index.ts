@@ -1,4 +1,4 @@
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import type { ProgramFile } from '#engine/runtime/index.ts';
 import { crashes } from './crashes/index.ts';
 import { fifo } from './fifo/index.ts';
 import { priority } from './priority/index.ts';

@@ -1,7 +1,7 @@
 import { MINUTE } from '#lib/time.ts';
-import { seededRandom } from '#engine/redis/numbers/random.ts';
+import { seededRandom } from '#engine/redis/index.ts';
 import { clockTime } from '#lib/words.ts';
-import type { Fault } from '#engine/runtime/run-spec.ts';
+import type { Fault } from '#engine/runtime/index.ts';
 import { patch, type Exercise, type Finding } from '../exercise.ts';
 import starter from './server.js?raw';
 import harness from './worker.js?raw';

@@ -9,6 +9,7 @@ import { Transcript } from '#workbench/prompt/Transcript.tsx';
 import { AnnotatedReply } from './AnnotatedReply.tsx';
 import { listKeys, readCommand, STARTERS } from './key-guide.ts';
 import { ReadOnlyCli } from './read-only-cli.ts';
+import './examiner.css';
 
 const renderReply = (line: CommandLine): ReactNode => <AnnotatedReply line={line} />;
 

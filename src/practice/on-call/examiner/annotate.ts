@@ -1,6 +1,5 @@
 import { formatDuration, SECOND } from '#lib/time.ts';
-import { isBelievable } from '#engine/queue/score-meaning.ts';
-import { fireTime, SCORES_PER_TIER, unpackPrioritized } from '#engine/queue/scores.ts';
+import { fireTime, isBelievable, SCORES_PER_TIER, unpackPrioritized } from '#engine/queue/index.ts';
 import { formatMoment } from '#lib/format-time.ts';
 
 /** The fields of BullMQ's hashes whose names don't explain them. */

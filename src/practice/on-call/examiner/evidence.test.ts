@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { run } from '#engine/runtime/run.ts';
 import { formatTime } from '#lib/format-time.ts';
 import { INCIDENT_DETAILS } from '../incidents/catalogue.ts';
 import { recordScene } from '../scene.ts';
-import { run } from '#engine/runtime/run.ts';
 import { MAX_KEYS } from '#workbench/prompt/pictures.ts';
 import { annotate } from './annotate.ts';
 import { ReadOnlyCli } from './read-only-cli.ts';

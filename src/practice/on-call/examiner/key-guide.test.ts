@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { run } from '#engine/runtime/run.ts';
 import { INCIDENT_DETAILS } from '../incidents/catalogue.ts';
 import { recordScene } from '../scene.ts';
-import { run } from '#engine/runtime/run.ts';
 import { pictureKeys } from '#workbench/prompt/pictures.ts';
 import { listKeys } from './key-guide.ts';
 import { ReadOnlyCli } from './read-only-cli.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Scene } from '../scene.ts';
 import { encodeWrite } from '#engine/runtime/record/write.ts';
+import type { Scene } from '../scene.ts';
 import { annotate } from './annotate.ts';
 import { ReadOnlyCli } from './read-only-cli.ts';
 

@@ -1,8 +1,8 @@
-import type { Scene } from '../scene.ts';
-import { decodeWrite } from '#engine/runtime/record/write.ts';
 import { Scripting } from '#engine/lua/index.ts';
 import { ErrorReply, Redis, type Reply } from '#engine/redis/index.ts';
 import { commandAction, type Action } from '#engine/replay/index.ts';
+import { decodeWrite } from '#engine/runtime/index.ts';
+import type { Scene } from '../scene.ts';
 import { Cli, type CommandLine, type Line } from '#workbench/prompt/cli.ts';
 import { readLines } from '#workbench/prompt/lines.ts';
 import { formatCompactly } from './format-compactly.ts';

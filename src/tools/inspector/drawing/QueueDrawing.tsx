@@ -1,7 +1,5 @@
 import { Fragment, type ReactNode } from 'react';
-import { isAlarm, type Diagnosis } from '#engine/diagnosis/diagnosis.ts';
-import { memoryUse } from '#engine/diagnosis/facts/server.ts';
-import type { Snapshot } from '#engine/diagnosis/snapshot/schema.ts';
+import { isAlarm, memoryUse, type Diagnosis, type Snapshot } from '#engine/diagnosis/index.ts';
 import { JobCards } from './JobCards.tsx';
 import './queue-drawing.css';
 import { pictureQueue, type Column } from './queue-picture.ts';

@@ -3,12 +3,18 @@ import { MINUTE } from '#lib/time.ts';
 import type { Tone } from '#ui/drawing/tone.ts';
 import { decodeScore } from '#ui/keys/cards.ts';
 import { labelDueTime, shortDuration } from '#ui/keys/relative-time.ts';
-import { isAlarm, type Diagnosis } from '#engine/diagnosis/diagnosis.ts';
-import { factsFromSnapshot } from '#engine/diagnosis/facts/from-snapshot.ts';
-import { isLocked, readyJobs } from '#engine/diagnosis/facts/jobs.ts';
-import type { Job, KeyFacts, ObservedQueue } from '#engine/diagnosis/facts/types.ts';
-import type { Snapshot } from '#engine/diagnosis/snapshot/schema.ts';
-import { memberName } from '#engine/diagnosis/words.ts';
+import {
+  factsFromSnapshot,
+  isAlarm,
+  isLocked,
+  memberName,
+  readyJobs,
+  type Diagnosis,
+  type Job,
+  type KeyFacts,
+  type ObservedQueue,
+  type Snapshot,
+} from '#engine/diagnosis/index.ts';
 
 export interface Card {
   readonly id: string;

@@ -1,5 +1,4 @@
-import { LIMITS } from '#engine/runtime/limits.ts';
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import { LIMITS, type ProgramFile } from '#engine/runtime/index.ts';
 import { applyEdits, type Step } from './edits.ts';
 import { findBatchRuns } from './redis.ts';
 import { callUnusedFunctions } from './steps/calls.ts';

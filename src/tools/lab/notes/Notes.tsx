@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { withBase } from '#lib/base-path.ts';
 import { Button } from '#ui/controls/index.ts';
 import { Prose } from '#ui/Prose.tsx';
-import type { RunError } from '#engine/runtime/run-result.ts';
+import type { RunError } from '#engine/runtime/index.ts';
 import type { Note } from './note.ts';
 import './notes.css';
 

@@ -1,5 +1,5 @@
 import { code } from '#lib/words.ts';
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import type { ProgramFile } from '#engine/runtime/index.ts';
 import { findLines } from './find-line.ts';
 import type { Note } from './note.ts';
 

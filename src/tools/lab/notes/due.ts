@@ -1,10 +1,7 @@
 import { DAY, MINUTE } from '#lib/time.ts';
 import { code, quantity } from '#lib/words.ts';
-import type { Run } from '#engine/runtime/explain/wait.ts';
-import type { JobRecord } from '#engine/runtime/record/run-record.ts';
-import { LIMITS } from '#engine/runtime/limits.ts';
+import { LESSONS, LIMITS, type JobRecord, type Run } from '#engine/runtime/index.ts';
 import { describeTimeAfterRun } from '#workbench/timeline/clock.ts';
-import { LESSONS } from '#engine/runtime/explain/lessons.ts';
 import type { Note } from './note.ts';
 import { hasStarted } from './queues.ts';
 

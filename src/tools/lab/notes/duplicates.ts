@@ -1,6 +1,5 @@
 import { code, quantity } from '#lib/words.ts';
-import type { Run } from '#engine/runtime/explain/wait.ts';
-import { LESSONS } from '#engine/runtime/explain/lessons.ts';
+import { LESSONS, type Run } from '#engine/runtime/index.ts';
 import type { Note } from './note.ts';
 import { describeQueue } from './queue-address.ts';
 

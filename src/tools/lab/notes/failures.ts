@@ -1,10 +1,7 @@
 import { code, list, quantity } from '#lib/words.ts';
-import type { Run } from '#engine/runtime/explain/wait.ts';
-import type { JobRecord } from '#engine/runtime/record/run-record.ts';
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import { LESSONS, type JobRecord, type ProgramFile, type Run } from '#engine/runtime/index.ts';
 import { explainClassAsClient } from './class-as-client.ts';
 import { findLines, findOnlyLine } from './find-line.ts';
-import { LESSONS } from '#engine/runtime/explain/lessons.ts';
 import type { Note } from './note.ts';
 import { describeQueue } from './queue-address.ts';
 

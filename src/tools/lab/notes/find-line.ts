@@ -1,4 +1,4 @@
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import type { ProgramFile } from '#engine/runtime/index.ts';
 import type { Place } from './note.ts';
 
 /** The lines that pass a test, apart from those that are only a comment. */

@@ -1,9 +1,7 @@
 import { formatDuration } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
-import type { Run } from '#engine/runtime/explain/wait.ts';
+import type { Run, RunResult, RunSpec } from '#engine/runtime/index.ts';
 import { findOptionProblems } from '#workbench/analysis/options.ts';
-import type { RunResult } from '#engine/runtime/run-result.ts';
-import type { RunSpec } from '#engine/runtime/run-spec.ts';
 import { explainClassAsClient } from './class-as-client.ts';
 import { noteDueJobs } from './due.ts';
 import { noteDuplicates } from './duplicates.ts';

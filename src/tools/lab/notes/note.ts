@@ -1,4 +1,4 @@
-import type { Lesson } from '#engine/runtime/explain/lessons.ts';
+import type { Lesson } from '#engine/runtime/index.ts';
 
 /** Something worth knowing about a run that the program itself may not print. */
 export interface Note {

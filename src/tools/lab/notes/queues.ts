@@ -1,8 +1,6 @@
 import { list, quantity } from '#lib/words.ts';
-import type { Run } from '#engine/runtime/explain/wait.ts';
-import type { JobRecord, RunRecord } from '#engine/runtime/record/run-record.ts';
+import { LESSONS, type JobRecord, type Run, type RunRecord } from '#engine/runtime/index.ts';
 import { findOnlyLine } from './find-line.ts';
-import { LESSONS } from '#engine/runtime/explain/lessons.ts';
 import type { Note } from './note.ts';
 import { describeQueue, differingParts, parseQueue } from './queue-address.ts';
 

@@ -1,4 +1,4 @@
-import { DEFAULT_SETTINGS, type ProgramFile } from '#engine/runtime/run-spec.ts';
+import { DEFAULT_SETTINGS, type ProgramFile } from '#engine/runtime/index.ts';
 import type { Program } from '#workbench/drafts/store.ts';
 import { SCENARIOS } from './scenarios.ts';
 

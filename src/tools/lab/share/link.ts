@@ -1,7 +1,6 @@
 import { deflateText, inflateText } from '#lib/deflate-text.ts';
 import { MAX_LINK, unwrapLink, wrapLink } from '#lib/link-envelope.ts';
-import type { RunSpec } from '#engine/runtime/run-spec.ts';
-import { validateSpec } from '#engine/runtime/validate-spec.ts';
+import { validateSpec, type RunSpec } from '#engine/runtime/index.ts';
 
 const TOO_LONG = `links are limited to ${MAX_LINK.toLocaleString('en')} characters`;
 

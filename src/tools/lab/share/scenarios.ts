@@ -1,4 +1,4 @@
-import { DEFAULT_SETTINGS, type Fault } from '#engine/runtime/run-spec.ts';
+import { DEFAULT_SETTINGS, type Fault } from '#engine/runtime/index.ts';
 import type { Program } from '#workbench/drafts/store.ts';
 
 const header = (imported: string): string => `import { ${imported} } from 'bullmq';

@@ -7,8 +7,7 @@ import {
   UNSAVED_WARNING,
   type Draft,
 } from '#workbench/drafts/store.ts';
-import { DEFAULT_SETTINGS, type RunSpec } from '#engine/runtime/run-spec.ts';
-import { validateSpec } from '#engine/runtime/validate-spec.ts';
+import { DEFAULT_SETTINGS, validateSpec, type RunSpec } from '#engine/runtime/index.ts';
 import { withFileChange, withoutFile } from '#workbench/program/edit-spec.ts';
 import { loadExample } from '../share/examples.ts';
 import { decodeLink } from '../share/link.ts';

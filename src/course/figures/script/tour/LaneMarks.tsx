@@ -1,4 +1,4 @@
-import { fireTime } from '#engine/queue/scores.ts';
+import { fireTime } from '#engine/queue/index.ts';
 import { Bar, Label, Path, type Point } from '#ui/drawing/index.ts';
 import { clockTime } from '#lib/words.ts';
 import type { ReactNode } from 'react';

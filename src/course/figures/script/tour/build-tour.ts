@@ -1,6 +1,6 @@
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { ErrorReply, Redis } from '#engine/redis/index.ts';
-import { KeyView } from '#engine/replay/key-view.ts';
+import { KeyView } from '#engine/replay/index.ts';
 import { positionAfter, type ScriptRun } from '../run-script.ts';
 import type { SourceLine } from '../source-lines.ts';
 import { keyOf, watchedKeys, type Walkthrough } from '../walkthrough.ts';

@@ -1,4 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import type { KeyView } from '#engine/replay/index.ts';
 import type { Tone } from '#ui/drawing/index.ts';
 import { decodeScore, labelJob, toCards, type Card } from '#ui/keys/cards.ts';

@@ -1,6 +1,5 @@
 /** Stops for the code that BullMQ's queue scripts share. */
-import { MAIL } from '#engine/queue/keys.ts';
-import { fireTime, SCORES_PER_MS, unpackPrioritized } from '#engine/queue/scores.ts';
+import { fireTime, MAIL, SCORES_PER_MS, unpackPrioritized } from '#engine/queue/index.ts';
 import { clockTime, code, count, list } from '#lib/words.ts';
 import type { StopDefinition } from './stop.ts';
 

@@ -1,4 +1,4 @@
-import type { QueuePart } from '#engine/queue/keys.ts';
+import type { QueuePart } from '#engine/queue/index.ts';
 import type { Reply } from '#engine/redis/index.ts';
 import type { KeyView } from '#engine/replay/index.ts';
 

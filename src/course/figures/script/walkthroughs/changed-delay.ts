@@ -1,5 +1,5 @@
 import { HOUR, MINUTE } from '#lib/time.ts';
-import { fireTime } from '#engine/queue/scores.ts';
+import { fireTime } from '#engine/queue/index.ts';
 import { addDelayed, findSlot, removeByName, storeDelay, wakeWorker } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 

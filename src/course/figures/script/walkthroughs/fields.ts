@@ -1,5 +1,5 @@
 import { DAY } from '#lib/time.ts';
-import { MAX_PRIORITY } from '#engine/queue/scores.ts';
+import { MAX_PRIORITY } from '#engine/queue/index.ts';
 import type { Field } from '../walkthrough.ts';
 import { NOW } from '../run-script.ts';
 

@@ -1,4 +1,4 @@
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
+import { jobKey, MAIL } from '#engine/queue/index.ts';
 import { findDue, lock, tryWait } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 

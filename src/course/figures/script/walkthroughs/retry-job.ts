@@ -1,4 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { addByPriority, checkLock, findDue, leaveActive, pushToWait } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { priority } from './fields.ts';

@@ -1,4 +1,4 @@
-import { fireTime } from '#engine/queue/scores.ts';
+import { fireTime } from '#engine/queue/index.ts';
 import { addDelayed, findSlot, leaveActive, storeDelay } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 

@@ -1,4 +1,4 @@
-import { MAX_PRIORITY } from '#engine/queue/scores.ts';
+import { MAX_PRIORITY } from '#engine/queue/index.ts';
 import { leaveActive } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { priority } from './fields.ts';

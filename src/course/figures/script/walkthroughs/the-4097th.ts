@@ -1,4 +1,4 @@
-import { millisecondBand } from '#engine/queue/scores.ts';
+import { millisecondBand } from '#engine/queue/index.ts';
 import { addDelayed, findSlot, storeJob } from '../tour/queue-stops.ts';
 import { defineWalkthrough } from '../walkthrough.ts';
 import { NOW } from '../run-script.ts';

@@ -1,6 +1,5 @@
 import { formatDuration, SECOND } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
-import { dueBound } from '#engine/queue/scores.ts';
+import { dueBound, MAIL } from '#engine/queue/index.ts';
 import type { KeyView } from '#engine/replay/index.ts';
 import { Button } from '#ui/controls/index.ts';
 import { Item, Job, KeyList, Label, Lane, priorityTone, Slot, useStage } from '#ui/drawing/index.ts';

@@ -1,4 +1,4 @@
-import { MAIL } from '#engine/queue/keys.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import type { KeyView } from '#engine/replay/index.ts';
 import { anchor, Arrow, centred, Job, KeyList, Label, Lane, Path, priorityTone, Slot } from '#ui/drawing/index.ts';
 import { useStage, Worker, type Rect, type Tone } from '#ui/drawing/index.ts';

@@ -1,8 +1,6 @@
-import { jobKey, MAIL } from '#engine/queue/keys.ts';
+import { addDelayed, addPrioritized, jobKey, MAIL, type Promoted } from '#engine/queue/index.ts';
 import type { Send } from '#engine/redis/index.ts';
 import type { ActionContext } from '#engine/replay/index.ts';
-import { addDelayed, addPrioritized } from '#engine/queue/steps/add.ts';
-import type { Promoted } from '#engine/queue/steps/promote.ts';
 import { OPENS } from '../data/jobs.ts';
 
 /** The queue that the promotion figures share. */

@@ -1,5 +1,4 @@
-import type { RunResult } from '#engine/runtime/run-result.ts';
-import type { RunSpec } from '#engine/runtime/run-spec.ts';
+import type { RunResult, RunSpec } from '#engine/runtime/index.ts';
 import type { Sandbox } from '#workbench/sandbox/client.ts';
 
 /** The BullMQ programs behind a figure. A figure's `simulation.ts` exports one as `simulation`. */
@@ -24,7 +23,7 @@ export async function simulate<Settings, Summary>(
 }
 
 async function runInNode(spec: RunSpec): Promise<RunResult> {
-  return (await import('#engine/runtime/run.ts')).run(spec);
+  return (await import('#engine/runtime/execution.ts')).run(spec);
 }
 
 /** Starting a worker takes longer than a run, so sandboxes are reused. */

@@ -1,8 +1,5 @@
 import { MINUTE } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/keys.ts';
-import { Queue } from '#engine/queue/queue.ts';
-import { loadScripts, SCRIPT_NAMES } from '#engine/queue/scripts.ts';
-import { nextSlot } from '#engine/queue/next-slot.ts';
+import { loadScripts, MAIL, nextSlot, Queue, SCRIPT_NAMES } from '#engine/queue/index.ts';
 import { Scripting } from '#engine/lua/index.ts';
 import { Redis } from '#engine/redis/index.ts';
 import { FIRST } from '../data/hours.ts';

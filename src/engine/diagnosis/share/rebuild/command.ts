@@ -1,5 +1,4 @@
-import { isRedisCommand } from '#engine/redis/index.ts';
-import { formatScore, parseDouble } from '#engine/redis/numbers/score.ts';
+import { formatScore, isRedisCommand, parseDouble } from '#engine/redis/index.ts';
 import type { Content } from '../../parse/index.ts';
 import { REMOVED, type Policy } from './policy.ts';
 

@@ -1,5 +1,4 @@
-import { toBytes, toText } from '#engine/redis/index.ts';
-import { formatScore } from '#engine/redis/numbers/score.ts';
+import { formatScore, toBytes, toText } from '#engine/redis/index.ts';
 import { serverTime } from '../../model/collect-keys.ts';
 import type { Content, PastedReply } from '../../parse/index.ts';
 import { matchMessage } from '../../parse/messages/match.ts';

@@ -1,5 +1,4 @@
-import { toBytes, toText } from '#engine/redis/index.ts';
-import { formatScore, parseDouble } from '#engine/redis/numbers/score.ts';
+import { formatScore, parseDouble, toBytes, toText } from '#engine/redis/index.ts';
 import type { ServerFacts } from '../../parse/messages/server-facts.ts';
 import type { Snapshot, SnapshotJob } from '../../snapshot/schema.ts';
 import type { NumberKind, Policy } from './policy.ts';

@@ -1,4 +1,4 @@
-import { isBelievable } from '#engine/queue/score-meaning.ts';
+import { isBelievable } from '#engine/queue/index.ts';
 import { repeatedJob } from '../../model/job-name.ts';
 import { identifyJob } from '../../model/other-systems.ts';
 import type { Alias } from './aliases.ts';

@@ -1,5 +1,4 @@
-import { matchesGlob } from '#engine/redis/arguments/glob.ts';
-import { toBytes } from '#engine/redis/index.ts';
+import { matchesGlob, toBytes } from '#engine/redis/index.ts';
 import { findPrefix } from '../../model/find-queues.ts';
 import { buildModel } from '../../model/paste-model.ts';
 import { isPart, UNNAMED_PREFIX } from '../../model/pasted-queue.ts';

@@ -1,6 +1,5 @@
 import { sum } from 'd3-array';
-import { isBelievable, MANY_ADDS, plainTime } from '#engine/queue/score-meaning.ts';
-import { fireTime, MAX_PRIORITY, SCORES_PER_TIER } from '#engine/queue/scores.ts';
+import { fireTime, isBelievable, MANY_ADDS, MAX_PRIORITY, plainTime, SCORES_PER_TIER } from '#engine/queue/index.ts';
 import { decodePriority } from '../../rules/score-formats.ts';
 import type { NumberKind } from '../rebuild/policy.ts';
 

@@ -1,7 +1,7 @@
 import { runProgram } from '../../record/testing/run-program.ts';
 import type { Fault } from '../../run-spec.ts';
 import { explainDuplicates, explainSpan } from '#workbench/timeline/explain.ts';
-import { roughTime } from '#workbench/timeline/format.ts';
+import { roughTime } from '../labels.ts';
 
 /** Runs programs, and returns the story of the job named `x`, or else of the first job, as one line of text. */
 export async function tellStory(sources: string | readonly string[], faults: readonly Fault[] = []): Promise<string> {

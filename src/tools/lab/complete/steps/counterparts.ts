@@ -1,6 +1,6 @@
 import type { AnyNode } from 'acorn';
 import { code } from '#lib/words.ts';
-import { LIMITS } from '#engine/runtime/limits.ts';
+import { LIMITS } from '#engine/runtime/index.ts';
 import { after, before, claimName, insertBlock, waitFor, type Edit, type Step } from '../edits.ts';
 import { importOf, resolve } from '../syntax/resolve.ts';
 import { parseSource, sourceOf, textOf, type Source } from '../syntax/source.ts';

@@ -1,5 +1,5 @@
 import type { AnyNode } from 'acorn';
-import { resolveTab } from '#engine/runtime/modules/resolve-tab.ts';
+import { resolveTab } from '#engine/runtime/index.ts';
 import type { Binding } from './scopes.ts';
 import { sourceOf, textOf, type Source } from './source.ts';
 import { ancestorsOf, isFunction, keyOf, parentOf, statementOf, type FunctionNode } from './tree.ts';

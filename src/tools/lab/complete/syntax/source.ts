@@ -1,5 +1,5 @@
 import { parse, type AnyNode, type Identifier, type Program } from 'acorn';
-import type { ProgramFile } from '#engine/runtime/run-spec.ts';
+import type { ProgramFile } from '#engine/runtime/index.ts';
 import { findScopes, type Scopes } from './scopes.ts';
 import { stripTypes, type StrippedSource } from './strip-types.ts';
 import { linkTree } from './tree.ts';

@@ -1,0 +1,4 @@
+/** Searches for races and crashes. This is a second entry point because it includes the runtime. */
+export { searchPollers } from './pollers/search-pollers.ts';
+export { checkQueue } from './queue/check-queue.ts';
+export { measureCosts } from './queue/measure-costs.ts';

@@ -1,0 +1,38 @@
+/** Diagnoses a queue from a snapshot, replies or error messages. */
+export { describeReading, MEANINGS } from './describe/number.ts';
+export { RULES } from './describe/run-order.ts';
+export { isAlarm, type Diagnosis } from './diagnosis.ts';
+export { factsFromSnapshot } from './facts/from-snapshot.ts';
+export { isLocked, readyJobs } from './facts/jobs.ts';
+export { memoryUse } from './facts/server.ts';
+export type { Job, KeyFacts, ObservedQueue } from './facts/types.ts';
+export {
+  Inspection,
+  type ElementQuery,
+  type Entry,
+  type InspectionInput,
+  type InspectionResult,
+  type KeySummary,
+} from './inspection.ts';
+export { jobName } from './model/job-name.ts';
+export { CLI, parseCliArguments } from './parse/commands/cli-options.ts';
+export { shellWords } from './parse/commands/shell-words.ts';
+export { parseConnection, toCommandLine } from './parse/connection.ts';
+export { OMITTED_WRAPPER } from './parse/container.ts';
+export { readTextFile } from './parse/file.ts';
+export { checkSize, LIMITS } from './parse/limits.ts';
+export { decodePriority } from './rules/score-formats.ts';
+export { TROUBLES } from './rules/troubles.ts';
+export type { Vital } from './rules/vitals.ts';
+export type { ShareRequest } from './share/index.ts';
+export { fromFragment } from './share/link.ts';
+export { quotePath, splitConnection, type Client } from './shell-command.ts';
+export {
+  buildSnapshotCommand,
+  buildSnapshotFileCommand,
+  SNAPSHOT_FILE_NAME,
+  SNAPSHOT_SCRIPT,
+  snapshotKey,
+} from './snapshot/command.ts';
+export type { Snapshot } from './snapshot/schema.ts';
+export { asCode, fromNow, local, memberName, part, utc } from './words.ts';
