@@ -1,4 +1,5 @@
 /** The lint rules that keep the modules of `src/` apart. docs/contributing/architecture.md describes them. */
+import { globSync } from 'node:fs';
 import type { OxlintOverride } from 'oxlint';
 
 /** A module may import from its own row and from the rows below it. */
@@ -28,8 +29,11 @@ const DOM_GLOBALS = (
   'getComputedStyle requestAnimationFrame DOMParser Element HTMLElement Node Worker'
 ).split(' ');
 
+// These are listed one by one, because oxlint exempts a negated pattern from every other pattern too.
 const ENGINE_INTERNALS = {
-  group: ['#engine/**', '**/src/engine/**', '!#engine/*/index.ts', '!#engine/*/execution.ts'],
+  group: globSync('engine/*/*', { cwd: 'src', exclude: ['**/{index,execution}.ts', '**/*.test.ts'] })
+    .map((path) => `#${path.replaceAll('\\', '/')}`)
+    .flatMap((path) => [path, `${path}/**`]),
   message:
     "Import an engine through its entry point, such as '#engine/redis/index.ts', and export what you need there.",
 };
