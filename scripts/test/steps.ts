@@ -69,10 +69,7 @@ export const STEPS: readonly Step[] = [
   { name: 'types', commands: () => [astro('check')] },
   {
     name: 'lint',
-    commands: () => [
-      ['node_modules/oxlint/bin/oxlint'],
-      ['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '.'],
-    ],
+    commands: () => [['node_modules/oxlint/bin/oxlint'], ['node_modules/oxfmt/bin/oxfmt', '--check']],
   },
   { name: 'unit', ...vitest('--exclude=tests/differential/**') },
   { name: 'differential', ...vitest('tests/differential') },
