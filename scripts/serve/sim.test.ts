@@ -73,6 +73,12 @@ test.each(['abc', '65536'])('rejects the invalid port %s', async (word) => {
   expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining(`--port ${word} is not a valid port`)]);
 });
 
+test('keeps each connection in the database that it selected', async () => {
+  const [first, second] = [await open(), await open()];
+  await expectAnswer(first, 'SELECT 15\r\nSET only-here 1\r\n', '+OK\r\n+OK\r\n');
+  await expectAnswer(second, 'EXISTS only-here\r\nSELECT 15\r\nEXISTS only-here\r\n', ':0\r\n+OK\r\n:1\r\n');
+});
+
 test('answers pipelines, half-sent frames and inline commands', async () => {
   const client = await open();
   await expectAnswer(client, 'FLUSHALL\r\nPING\nECHO "\\x00\\xff"\r\n', '+OK\r\n+PONG\r\n$2\r\n\x00\xff\r\n');

@@ -1,6 +1,6 @@
 import { about, exact, pickedFrom, unordered, type Comparison } from './compare.ts';
 import type { Generator, Generators } from './generator.ts';
-import { many, maybe, oneOf, options, row } from './grammar.ts';
+import { many, maybe, oneOf, options, row, weighted } from './grammar.ts';
 import { scan, TYPES } from './scan.ts';
 import { isSoon, milliseconds, seconds, unixMs, unixSeconds } from './times.ts';
 import { anyKey, globPattern, oddNumber, value } from './words.ts';
@@ -47,6 +47,5 @@ export const key: Generators = {
   // What it says is each server's own.
   info: { args: maybe(value), same: (real, simulated) => typeof real === typeof simulated },
   time: { args: row(), same: isSameTime },
-  // Redis has sixteen databases, the simulator one.
-  select: { args: row(oddNumber), skip: ([index = '']) => /^[1-9]\d*$/.test(index) && Number(index) < 16 },
+  select: { args: row(weighted([3, oneOf('0', '1', '15', '16')], [1, oddNumber])), weight: 1 },
 };

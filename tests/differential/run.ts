@@ -33,7 +33,7 @@ export async function runOnBoth(
 ): Promise<Outcome> {
   const startedAt = Date.now();
   const redis = createRedis(() => startedAt);
-  await real.call('FLUSHALL');
+  await real.pipeline([['FLUSHALL'], ['SELECT', '0']]);
   const before: Words[] = [];
   for (const batch of batches(sequence.filter((words) => !real.differences.affectsCommand(words)))) {
     const [[name = '', ...args] = []] = batch;

@@ -1,5 +1,5 @@
+import type { Effect } from '#engine/redis/index.ts';
 import type { Request } from './gate.ts';
-import type { Effect } from './observed-redis.ts';
 
 /** The keys that one command read and changed. */
 export interface Footprint {

@@ -1,8 +1,8 @@
-import { WatchedKeys } from '#engine/redis/index.ts';
+import { WatchedKeys, type Effect } from '#engine/redis/index.ts';
 import type { Actor, Call } from './actor.ts';
 import { footprintOf, type Footprint } from './footprint.ts';
 import type { Request } from './gate.ts';
-import { isScript, type Effect } from './observed-redis.ts';
+import { isScript } from './trial-server.ts';
 import { START_TIME, type Trial } from './trial.ts';
 
 /** A process's name, which releases its next command, or one of the special moves. */
@@ -43,7 +43,7 @@ export async function race(
   const retries = new Retries(trial);
   const getState = (options: readonly Move[]): string =>
     JSON.stringify([
-      [trial.now, trial.redis.dump(), options, isTickLeft],
+      [trial.now, trial.server.dump(), options, isTickLeft],
       trial.actors.map(({ name, gate }) => [name, gate.history, gate.held.length, gate.watchState]),
     ]);
   let isTickLeft = mayTick;
@@ -113,8 +113,8 @@ export async function overtake(trial: Trial, choose: Chooser, slow: Actor, fast:
 }
 
 /** No key may expire meanwhile, because a lock that expires under a paused holder breaks every design that has one. */
-function canHold({ scheduler, redis }: Trial, until: number): boolean {
-  return scheduler.nextTime <= Math.min(until, redis.nextExpiry() - START_TIME - 1);
+function canHold({ scheduler, server }: Trial, until: number): boolean {
+  return scheduler.nextTime <= Math.min(until, server.nextExpiry() - START_TIME - 1);
 }
 
 /** Recognises retry loops, which would otherwise give a race endlessly many orders. */

@@ -1,11 +1,11 @@
-import { channelCommands, grouped, Server } from '#engine/redis/index.ts';
-import { openHost, permissiveCommands, Scheduler, type Host } from '#engine/runtime/execution.ts';
+import { grouped, type Effect } from '#engine/redis/index.ts';
+import { openHost, Scheduler, type Host } from '#engine/runtime/execution.ts';
 import { DEFAULT_SETTINGS, type ProgramFile } from '#engine/runtime/index.ts';
 import { Actor, type Call } from './actor.ts';
 import { clip, describeError } from './describe-error.ts';
 import { Failure } from './failure.ts';
 import { isPrivate } from './gate.ts';
-import { ObservedRedis, type Effect } from './observed-redis.ts';
+import { TrialServer } from './trial-server.ts';
 import type { Recorder } from './trace/recorder.ts';
 
 export interface TrialOptions {
@@ -31,7 +31,11 @@ const FREE_IDLE_COMMANDS = 250;
 /** The reader's file, imported by any number of processes, on an empty Redis and a virtual clock. */
 export class Trial {
   readonly scheduler = new Scheduler();
-  readonly redis = new ObservedRedis(() => START_TIME + this.now);
+  readonly server = new TrialServer({
+    now: () => START_TIME + this.now,
+    schedule: (ms, callback) => this.scheduler.schedule(this.now + ms, callback),
+  });
+  readonly redis = this.server.redis;
   /** The running processes. */
   readonly actors: Actor[] = [];
   readonly counts = { calls: 0, roundTrips: 0, commands: 0, turns: 0 };
@@ -40,7 +44,6 @@ export class Trial {
   isHurried = false;
   readonly #file: ProgramFile;
   readonly #options: TrialOptions;
-  readonly #server: Server;
   readonly #host: Host;
   #current: Actor | undefined;
   #lastPid = 1000;
@@ -50,14 +53,6 @@ export class Trial {
     this.#file = file;
     this.#options = options;
     this.recorder = options.recorder;
-    this.#server = new Server(
-      this.redis,
-      {
-        now: () => START_TIME + this.now,
-        schedule: (ms, callback) => this.scheduler.schedule(this.now + ms, callback),
-      },
-      { commands: { ...channelCommands, ...permissiveCommands } },
-    );
     this.#host = openHost((reason, promise) => this.#current?.process.handleRejection(reason, promise));
   }
 
@@ -87,7 +82,7 @@ export class Trial {
       pid: (this.#lastPid += 1),
       spec: { files: [this.#file], startTime: START_TIME, timeZone: 'UTC' },
       scheduler: this.scheduler,
-      server: this.#server,
+      server: this.server,
       isMain,
       isTraced: () => this.recorder?.isRecording ?? false,
       onLog: ({ text }) => this.recorder?.recordLog(this, actor, text),
@@ -157,7 +152,7 @@ export class Trial {
     const request = gate.held[0]!;
     const isQueued = request.connection.transaction !== undefined;
     const isRecording = this.recorder?.isRecording ?? false;
-    const observed = this.redis.observe(() => gate.release(), isRecording);
+    const observed = this.server.observe(() => gate.release(), isRecording);
     this.counts.commands += observed.effects.length;
     if (gate.held.length === 0) this.counts.roundTrips += 1;
     if (!isQueued || !request.connection.transaction) this.recorder?.recordCommand(this, actor, request, observed);

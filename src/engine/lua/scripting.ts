@@ -86,7 +86,11 @@ export class Scripting {
         const args = rest.slice(Number(keyCount));
         const script = isBySha ? this.#scripts.find(word) : this.#scripts.load(word);
         if (isReadOnly && script.writes) throw MAY_WRITE;
-        return this.#execute(context, script, keys, args, isReadOnly || script.writes === false);
+        // A script's SELECT lasts only until the script ends.
+        const { databases } = context;
+        return databases.runIn(databases.selected, () =>
+          this.#execute(context, script, keys, args, isReadOnly || script.writes === false),
+        );
       },
     };
   }

@@ -29,27 +29,20 @@ export { splitArgs } from './protocol/split-args.ts';
 export { typedLine, type TypedLine } from './protocol/typed-line.ts';
 export { readAll } from './read-all.ts';
 export { Redis, type RedisOptions } from './redis.ts';
-export { BlockedClients } from './server/blocked-clients.ts';
 export { channelCommands } from './server/channel-commands.ts';
 export { connectionCommands } from './server/command-table.ts';
 export { configCommands } from './server/config-commands.ts';
-export { Connection, type Client } from './server/connection.ts';
-export type {
-  ConnectionCommand,
-  ConnectionCommandTable,
-  ConnectionContext,
-  Host,
-  ServerContext,
-} from './server/context.ts';
+export type { Client, Connection } from './server/connection.ts';
+export type { ConnectionCommand, ConnectionCommandTable, ConnectionContext, Host } from './server/context.ts';
 export { RESP3 } from './server/resp3.ts';
 export { Server } from './server/server.ts';
-export { Simulator, type SimulatorOptions } from './simulator.ts';
+export { Simulator, type Effect, type SimulatorOptions } from './simulator.ts';
 export { entriesOf, type Entry } from './structures/entries.ts';
 export { Hash } from './structures/hash.ts';
 export { Keyspace } from './structures/keyspace.ts';
 export { List } from './structures/list.ts';
 export type { ScoredMember } from './structures/ordered-members.ts';
 export { SortedSet } from './structures/sorted-set.ts';
-export { contentOf, nextVersion, type Content } from './structures/value.ts';
+export { contentOf, type Content } from './structures/value.ts';
 export { WatchedKeys } from './structures/watched-keys.ts';
 export { REDIS_VERSION } from './version.ts';

@@ -8,7 +8,9 @@ import {
   type Wait,
 } from './commands/command.ts';
 import { unknownCommand } from './protocol/errors.ts';
-import { Keyspace } from './structures/keyspace.ts';
+import { Databases } from './structures/databases.ts';
+import type { Keyspace } from './structures/keyspace.ts';
+import { nextVersion } from './structures/value.ts';
 import { seededRandom } from './numbers/random.ts';
 import { ErrorReply, type Reply } from './protocol/reply.ts';
 
@@ -21,11 +23,30 @@ export interface SimulatorOptions {
   readonly commands: CommandTable;
   /** The work limit. Unlimited by default. */
   readonly budget?: Budget;
+  /** Defaults to 16, as in Redis. */
+  readonly databaseCount?: number;
+}
+
+/** A command that has run, whether a client, a transaction or a script sent it. */
+export interface Effect {
+  readonly words: readonly string[];
+  readonly reply: Reply;
+  /** The database that it ran in. */
+  readonly database: number;
+  /** Whether another command ran it, as a script does. */
+  readonly isNested: boolean;
+  readonly isWrite: boolean;
+  /** False for a write that left every key as it was, such as popping an empty list. */
+  readonly hasChanged: boolean;
 }
 
 /** An in-memory Redis with whatever commands it is given: byte strings in, replies out. */
 export class Simulator {
-  readonly db: Keyspace;
+  readonly databases: Databases;
+  /** Called after each command. A script's commands are reported before the script itself. */
+  observer: ((effect: Effect) => void) | undefined;
+  /** If set, a write command gets this error instead of running, as on a replica. */
+  refuseWrite: ((name: string) => ErrorReply) | undefined;
   /** Client counts and publishing. A server replaces this with its own. */
   clients: Clients = { connected: 1, blocked: 0 };
   /** The number of write commands run, for cheap change detection. */
@@ -37,16 +58,27 @@ export class Simulator {
   #frozenTime: number | undefined;
   readonly #random: () => number;
   readonly #commands: CommandTable;
-  // Allocated once, not per command. Nested commands go through `call`, so subclasses can record them.
+  // Allocated once, not per command.
   readonly #find: Context['command'] = (name) => this.command(name);
   readonly #callBack: Context['call'] = (...words) => this.call(...words);
 
-  constructor({ now = () => 0, random = seededRandom(1), commands, budget = new Budget() }: SimulatorOptions) {
+  constructor({
+    now = () => 0,
+    random = seededRandom(1),
+    commands,
+    budget = new Budget(),
+    databaseCount = 16,
+  }: SimulatorOptions) {
     this.budget = budget;
     this.#clock = now;
     this.#random = random;
-    this.db = new Keyspace(() => this.#now());
+    this.databases = new Databases(databaseCount, () => this.#now());
     this.#commands = commands;
+  }
+
+  /** The selected database. */
+  get db(): Keyspace {
+    return this.databases.get();
   }
 
   get commandNames(): string[] {
@@ -71,7 +103,17 @@ export class Simulator {
 
   /** Like {@link call}, but takes an array: a command can have more words than JavaScript allows arguments. */
   run(words: readonly string[]): Reply {
-    return runOn(this.budget, words, () => this.#answer(words));
+    const answer = (): Reply => this.#answer(words);
+    if (!this.observer) return runOn(this.budget, words, answer);
+    const { writes } = this;
+    const database = this.databases.selected;
+    const isNested = this.#frozenTime !== undefined;
+    const version = nextVersion();
+    const reply = runOn(this.budget, words, answer);
+    const isWrite = this.writes !== writes;
+    // Every change to a key takes a version.
+    this.observer({ words, reply, database, isNested, isWrite, hasChanged: isWrite && nextVersion() !== version + 1 });
+    return reply;
   }
 
   #answer(words: readonly string[]): Reply {
@@ -82,6 +124,7 @@ export class Simulator {
     if (!command) return unknownCommand(name, args);
     const refusal = refusalOf(command, words);
     if (refusal) return refusal;
+    if (command.write && this.refuseWrite) return this.refuseWrite(name);
     if (command.write) this.writes += 1;
     const isOutermost = this.#frozenTime === undefined;
     this.#frozenTime ??= this.#clock();
@@ -110,6 +153,7 @@ export class Simulator {
   #context(): Context {
     return {
       db: this.db,
+      databases: this.databases,
       budget: this.budget,
       clients: this.clients,
       now: Math.floor(this.#now()),

@@ -19,7 +19,7 @@ interface RebuildOptions {
  * Commands that make of an empty Redis what this one holds: keys, elements in their order, scores as the same doubles,
  * times to live, a stream's ids and its last one. (What scripts were loaded is no part of the keyspace.)
  */
-export function rebuild({ db }: Simulator, { expire, max = Infinity }: RebuildOptions): Words[] {
+export function rebuild({ db }: Pick<Simulator, 'db'>, { expire, max = Infinity }: RebuildOptions): Words[] {
   return [...db.keys()].flatMap((key) => {
     const at = db.expireAt(key);
     return [...build(key, contentOf(db.get(key) ?? '', max)), ...(at === undefined ? [] : [expire(key, at)])];
@@ -97,7 +97,7 @@ export function linkOfState(redis: Simulator, now?: number): string {
   }
 }
 
-function notesOnCuts({ db }: Simulator, max: number): Action[] {
+function notesOnCuts({ db }: Pick<Simulator, 'db'>, max: number): Action[] {
   return [...db.keys()].flatMap((key) => {
     const value = db.get(key);
     if (typeof value !== 'object' || value.size <= max) return [];

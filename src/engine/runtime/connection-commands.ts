@@ -19,10 +19,9 @@ function answerSubcommands(replies: Readonly<Record<string, Reply>>): Connection
   };
 }
 
-/** Makes any credentials, sentinel or cluster setting lead to the one simulator. The checker has a single database. */
+/** Makes any credentials, sentinel or cluster setting lead to the one simulator. */
 export const permissiveCommands: ConnectionCommandTable = {
   auth: { arity: -2, run: () => OK },
-  select: { arity: 2, run: () => OK },
   sentinel: answerSubcommands({ 'get-master-addr-by-name': [HOST, String(PORT)], sentinels: [] }),
   cluster: answerSubcommands({ slots: [[0, 16_383, [HOST, PORT, 'lab']]], info: 'cluster_state:ok\r\n' }),
 };

@@ -3,7 +3,7 @@ import { openHost, runExclusively } from './host.ts';
 import { LIMITS } from './limits.ts';
 import { Output } from './output.ts';
 import { ProcessTable } from './process-table.ts';
-import { LabServer } from './redis/lab-server.ts';
+import { LabServer } from './server/lab-server.ts';
 import type { ConsoleLine, RunResult } from './run-result.ts';
 import type { RunSpec } from './run-spec.ts';
 import { Scheduler } from './scheduler.ts';

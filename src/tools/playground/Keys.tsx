@@ -20,11 +20,12 @@ interface KeysProps {
 }
 
 /** Every key, drawn the way the lessons draw its type. */
-export function Keys({ keys: { pictures, count }, now, when }: KeysProps): ReactNode {
+export function Keys({ keys: { pictures, count, database }, now, when }: KeysProps): ReactNode {
   return (
     <>
       <p className="keys-count">
         {counted(count, 'key')}
+        {database > 0 && ` in database ${database}`}
         {when && `, ${when}`}
         {count > MAX_KEYS && ` (showing the first ${MAX_KEYS} by name)`}
       </p>

@@ -55,6 +55,13 @@ describe('a session', () => {
     expect(session.view().announcement.text).toBe('Ran 5 commands. The last was GET missing: (nil)');
   });
 
+  test('shows the keys of the selected database', () => {
+    const session = sessionAfter('SET a 1', 'SELECT 1', 'SET b 2');
+    expect(session.view().keys).toMatchObject({ database: 1, names: ['b'] });
+    session.run([['RESET']]);
+    expect(session.view().keys).toMatchObject({ database: 0, names: ['a'] });
+  });
+
   test('goes back and forward, and a new command forgets what was taken back', () => {
     const session = sessionAfter('SET a 1', 'SET b 2', 'DEL a');
     session.goTo(2);

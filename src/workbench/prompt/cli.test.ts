@@ -113,3 +113,9 @@ test('an empty stream stays a key, and its last id goes on', async () => {
   const error = redis.call('XADD', 'x', '7-7', 'f', 'v');
   expect(await real.call('XADD', 'x', '7-7', 'f', 'v')).toEqual(error);
 });
+
+test('the script restores the keys of every database', () => {
+  const redis = new Redis();
+  for (const line of ['SET k 0', 'SELECT 1', 'SELECT 2', 'SET k 2', 'SELECT 1']) redis.run(line.split(' '));
+  expect(cliScript(redis, NOW)).toBe('SET k 0\nSELECT 2\nSET k 2\n');
+});

@@ -16,7 +16,6 @@ import {
   toText,
   type Connection,
   type PrintLimits,
-  type RedisOptions,
   type Reply,
 } from '#engine/redis/index.ts';
 import { rebuild, type Action } from '#engine/replay/index.ts';
@@ -80,11 +79,8 @@ const CLOSED = 'Error: Server closed the connection';
 const MAX_UNITS = 10_000_000;
 const UNITS_PER_COMMAND = 100;
 
-interface CliOptions {
-  readonly createRedis?: (options: RedisOptions) => Redis;
-  /** Formats a reply, or returns undefined to print it as redis-cli does. */
-  readonly format?: (words: readonly string[], reply: Reply) => string | undefined;
-}
+/** Formats a reply, or returns undefined to print it as redis-cli does. */
+type Format = (words: readonly string[], reply: Reply) => string | undefined;
 
 /** A redis-cli and the server it is connected to, with a clock of its own and no other client. */
 export class Cli {
@@ -95,7 +91,7 @@ export class Cli {
   trace: Trace | undefined;
   readonly #server: Server;
   readonly #scripting: Scripting | undefined;
-  readonly #format: CliOptions['format'];
+  readonly #format: Format | undefined;
   readonly #decoder = new ReplyDecoder();
   #connection: Connection;
   #isClosed = false;
@@ -103,14 +99,11 @@ export class Cli {
   #sent = '';
 
   /** @param scripting what runs Lua; without it there are no commands that do */
-  constructor(
-    scripting?: new () => Scripting,
-    { createRedis = (options) => new Redis(options), format }: CliOptions = {},
-  ) {
+  constructor(scripting?: new () => Scripting, format?: Format) {
     this.#format = format;
     this.#scripting = scripting && new scripting();
     const now = (): number => this.now;
-    this.redis = createRedis({ now, commands: this.#scripting?.commands ?? {}, budget: new Budget(MAX_UNITS) });
+    this.redis = new Redis({ now, commands: this.#scripting?.commands ?? {}, budget: new Budget(MAX_UNITS) });
     this.#server = new Server(this.redis, { now, schedule: () => () => {} });
     this.#connection = this.#connect();
   }
@@ -162,6 +155,8 @@ export class Cli {
     const name = words[0]?.toUpperCase();
     if (this.#isClosed) this.#connection = this.#connect();
     this.#connection.receive(encodeCommand(words));
+    // RESET, or a new connection, changes the database without running a command in it.
+    this.redis.databases.selected = this.#connection.database;
     const reply = this.#received();
     if (reply !== undefined) return { reply, remark: missing(words, reply) };
     if (!this.#connection.timeOut()) return { reply, remark: undefined };
@@ -213,9 +208,13 @@ function print(words: readonly string[], reply: Reply): string {
  * A key that expires has as long left there as it has here at `now`, for the real clock is another one.
  */
 export function cliScript(redis: Redis, now: number): string {
-  const commands = rebuild(redis, {
-    expire: (key, at) => ['PEXPIRE', key, String(at > now ? at - BigInt(now) : 1n)],
-  });
+  const expire = (key: string, at: bigint): string[] => ['PEXPIRE', key, String(at > now ? at - BigInt(now) : 1n)];
+  const commands = redis.databases
+    .entries()
+    .flatMap(([index, db]) => [
+      ...(index > 0 && db.size > 0 ? [['SELECT', String(index)]] : []),
+      ...rebuild({ db }, { expire }),
+    ]);
   let room = MAX_SCRIPT_BYTES;
   const lines = commands.flatMap((words) => {
     room -= words.reduce((bytes, word) => bytes + word.length, 0);

@@ -161,11 +161,11 @@ UNWATCH; Stops watching all keys`,
 PING [message]; Returns PONG, or the message if you pass one
 ECHO message; Returns the message
 TIME; Returns the server time, which you control in the playground
-SELECT index; Selects a database (the playground only has database 0)
+SELECT index; Selects a database, from 0 to 15
 DBSIZE; Counts the keys
 PUBLISH channel message; Sends a message to a channel's subscribers (the playground has none)
-FLUSHALL [ASYNC | SYNC]; Deletes every key
-FLUSHDB [ASYNC | SYNC]; Deletes every key
+FLUSHALL [ASYNC | SYNC]; Deletes every key in every database
+FLUSHDB [ASYNC | SYNC]; Deletes every key in the selected database
 INFO [section [section ...]]; Returns server information
 CONFIG <GET | SET | RESETSTAT> [argument ...]; Returns server settings (read-only in the playground)
 COMMAND [COUNT | LIST | INFO] [argument ...]; Describes the supported commands

@@ -28,9 +28,11 @@ export interface KeysShown {
   readonly names: readonly string[];
   /** How many keys there are. */
   readonly count: number;
+  /** The selected database, which they are in. */
+  readonly database: number;
 }
 
-export function pictureKeys({ db }: Redis): KeysShown {
+export function pictureKeys({ db, databases }: Redis): KeysShown {
   const { count, first } = firstByName(db.keys());
   const pictures = first
     .slice(0, MAX_KEYS)
@@ -45,7 +47,12 @@ export function pictureKeys({ db }: Redis): KeysShown {
         expireAt: expireAt === undefined ? undefined : Number(expireAt),
       };
     });
-  return { pictures, names: first.filter((name) => name.length <= MAX_NAME_BYTES), count };
+  return {
+    pictures,
+    names: first.filter((name) => name.length <= MAX_NAME_BYTES),
+    count,
+    database: databases.selected,
+  };
 }
 
 /** The first names, sorted, of however many there are: those that cannot be among them are let go from time to time. */

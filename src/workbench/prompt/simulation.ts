@@ -133,7 +133,11 @@ export class Simulation {
   #keysShown(): KeysShown {
     const { redis } = this.#cli;
     const known = this.#keys;
-    const isSame = known?.cli === this.#cli && known.writes === redis.writes && known.shown.count === redis.db.size;
+    const isSame =
+      known?.cli === this.#cli &&
+      known.writes === redis.writes &&
+      known.shown.count === redis.db.size &&
+      known.shown.database === redis.databases.selected;
     if (isSame) return known.shown;
     const shown = pictureKeys(redis);
     this.#keys = { cli: this.#cli, writes: redis.writes, shown };

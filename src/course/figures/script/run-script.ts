@@ -1,6 +1,6 @@
 import { Queue, type Scripts } from '#engine/queue/index.ts';
 import { Scripting, type Trace } from '#engine/lua/index.ts';
-import { Budget, Redis, type Reply } from '#engine/redis/index.ts';
+import { Budget, Redis } from '#engine/redis/index.ts';
 import { nextAtMinute } from '../shared/data/hours.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 import type { Walkthrough, QueueSetup, Values } from './walkthrough.ts';
@@ -14,16 +14,6 @@ export interface ScriptRun {
 /** When every setup begins, in Unix ms. */
 export const NOW = OPENS;
 
-/** Logs every command, with a script’s own commands in place of its EVAL. */
-class RecordingRedis extends Redis {
-  readonly log: (readonly string[])[] = [];
-
-  override call(...words: string[]): Reply {
-    if (words[0] !== 'EVAL') this.log.push(words);
-    return super.call(...words);
-  }
-}
-
 /** Runs a walkthrough on a fresh simulator and traces its script. */
 export function runScript(
   walkthrough: Walkthrough,
@@ -33,7 +23,12 @@ export function runScript(
 ): ScriptRun {
   const scripting = new Scripting();
   let now = NOW;
-  const redis = new RecordingRedis({ now: () => now, commands: scripting.commands, budget });
+  const redis = new Redis({ now: () => now, commands: scripting.commands, budget });
+  // A script’s own commands are logged in place of its EVAL.
+  const log: (readonly string[])[] = [];
+  redis.observer = ({ words }) => {
+    if (words[0] !== 'EVAL') log.push(words);
+  };
   const queueAhead = (ms: number): Queue =>
     new Queue(redis, 'mail', { scripts, now: () => now + ms, nextSlot: nextFullHour });
   const setup: QueueSetup = {
@@ -45,11 +40,11 @@ export function runScript(
       const keys = [...redis.db.keys()];
       now += ms;
       // The figure’s clock stands still, so expiry is replayed as a DEL.
-      for (const key of keys) if (redis.db.get(key) === undefined) redis.log.push(['DEL', key]);
+      for (const key of keys) if (redis.db.get(key) === undefined) log.push(['DEL', key]);
     },
   };
   walkthrough.setUp(setup, values);
-  const before = [...redis.log];
+  const before = [...log];
   const begun = performance.now();
   const { result: thrown, traces } = scripting.record(() => thrownBy(() => walkthrough.run(setup, values)));
   // Read by bench/trace.ts.

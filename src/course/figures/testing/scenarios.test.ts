@@ -1,4 +1,3 @@
-import { RecordingRedis } from '#engine/runtime/record/recording-redis.ts';
 import { ErrorReply, Simulator, type Reply } from '#engine/redis/index.ts';
 import { Replay, type AnyScenario, type Arg, type Frame } from '#engine/replay/index.ts';
 import { anyAction } from '#engine/replay/testing/any-action.ts';
@@ -69,7 +68,7 @@ for (const scenario of SCENARIOS) {
       // What a command runs to do its own work is not sent.
       if (depth > 0) return reply;
       // The lab runs on a virtual clock and has conformance tests of its own.
-      if (this instanceof RecordingRedis) return reply;
+      if (this.observer) return reply;
       // Servers beside the one on show: an action replayed from the start, a simulation inside a step.
       if (!logs.has(this)) logs.set(this, []);
       logs.get(this)!.push({ words, reply });

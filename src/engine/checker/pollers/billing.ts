@@ -2,7 +2,7 @@ import { code } from '#lib/words.ts';
 import { clip } from '../describe-error.ts';
 import { Failure } from '../failure.ts';
 import type { Request } from '../gate.ts';
-import { isScript } from '../observed-redis.ts';
+import { isScript } from '../trial-server.ts';
 import { START_TIME, type Trial } from '../trial.ts';
 
 /** Each invoice's due time, in ms since the start. */

@@ -1,8 +1,8 @@
+import type { Effect } from '#engine/redis/index.ts';
 import { formatDuration } from '#lib/time.ts';
 import { code } from '#lib/words.ts';
 import { clip } from '../describe-error.ts';
 import type { Request } from '../gate.ts';
-import type { Effect } from '../observed-redis.ts';
 import { describeCommand } from '../trace/describe-command.ts';
 
 export type PollerEvent = { readonly poller: string } & (

@@ -2,7 +2,7 @@ import { contentOf } from '#engine/redis/index.ts';
 import { code } from '#lib/words.ts';
 import type { Actor } from '../actor.ts';
 import { Failure } from '../failure.ts';
-import { isScript } from '../observed-redis.ts';
+import { isScript } from '../trial-server.ts';
 import { WAIT, type Chooser } from '../race.ts';
 import { START_TIME, type Trial } from '../trial.ts';
 import { Billing, type DueTimes } from './billing.ts';
@@ -143,8 +143,8 @@ export class PollerRace {
   }
 
   #getState(): string {
-    const { now, redis, actors } = this.#trial;
+    const { now, server, actors } = this.#trial;
     const pollers = actors.map(({ gate }) => [gate.history, gate.held.length, gate.watchState]);
-    return JSON.stringify([now, this.#pauseLeft, redis.dump(), pollers]);
+    return JSON.stringify([now, this.#pauseLeft, server.dump(), pollers]);
   }
 }

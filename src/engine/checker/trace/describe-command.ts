@@ -1,6 +1,6 @@
 import { ErrorReply, ReplyDecoder, Status, toText, type Reply } from '#engine/redis/index.ts';
 import { clip } from '../describe-error.ts';
-import { isScript } from '../observed-redis.ts';
+import { isScript } from '../trial-server.ts';
 import type { CommandEvent } from './recorder.ts';
 import { mentions } from './snapshot.ts';
 import type { TracedCommand } from './trace.ts';

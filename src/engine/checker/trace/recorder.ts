@@ -1,9 +1,9 @@
+import type { Effect } from '#engine/redis/index.ts';
 import type { Trace as ScriptTrace } from '#engine/lua/index.ts';
 import { callingLine } from '#engine/runtime/execution.ts';
 import type { Actor, Call } from '../actor.ts';
 import { clip } from '../describe-error.ts';
 import type { Request } from '../gate.ts';
-import type { Effect } from '../observed-redis.ts';
 import type { Trial } from '../trial.ts';
 import { takeSnapshot, type Snapshot } from './snapshot.ts';
 

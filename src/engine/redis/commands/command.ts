@@ -1,4 +1,5 @@
 import type { Budget } from '../budget.ts';
+import type { Databases } from '../structures/databases.ts';
 import type { Keyspace } from '../structures/keyspace.ts';
 import { unknownSubcommand, wrongArity } from '../protocol/errors.ts';
 import type { ErrorReply, Reply } from '../protocol/reply.ts';
@@ -14,7 +15,9 @@ export interface Clients {
 
 /** What a command may use while it runs. */
 export interface Context {
+  /** The selected database. */
   readonly db: Keyspace;
+  readonly databases: Databases;
   /** The work limit shared by all commands. */
   readonly budget: Budget;
   readonly clients: Clients;

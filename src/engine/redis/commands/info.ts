@@ -11,7 +11,13 @@ const SECTIONS: Readonly<Record<string, (context: Context) => Fields>> = {
   Persistence: () => ({ loading: 0, rdb_last_bgsave_status: 'ok' }),
   Replication: () => ({ role: 'master', connected_slaves: 0 }),
   Cluster: () => ({ cluster_enabled: 0 }),
-  Keyspace: ({ db }) => (db.size === 0 ? {} : { db0: `keys=${db.size},expires=${db.expiringCount},avg_ttl=0` }),
+  Keyspace: ({ databases }) =>
+    Object.fromEntries(
+      databases
+        .entries()
+        .filter(([, db]) => db.size > 0)
+        .map(([index, db]) => [`db${index}`, `keys=${db.size},expires=${db.expiringCount},avg_ttl=0`]),
+    ),
 };
 
 const ALL = ['all', 'default', 'everything'];

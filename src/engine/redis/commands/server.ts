@@ -2,6 +2,7 @@ import type { CommandTable, Context } from './command.ts';
 import { SYNTAX_ERROR, wrongArity } from '../protocol/errors.ts';
 import { parseInteger } from '../numbers/integer.ts';
 import { ErrorReply, OK, Status, type Reply } from '../protocol/reply.ts';
+import type { Keyspace } from '../structures/keyspace.ts';
 
 type Words = readonly string[];
 
@@ -20,21 +21,21 @@ function time({ now }: Context): Reply {
   return [String(Math.floor(now / 1000)), String((now % 1000) * 1000)];
 }
 
-/** There is one database: it can be selected, another cannot. */
-function select(_: Context, [word = '']: Words): Reply {
+function select({ databases }: Context, [word = '']: Words): Reply {
   const index = parseInteger(word);
   if (index < INT32_MIN || index > INT32_MAX) throw NOT_INT32;
-  if (index !== 0n) throw DB_OUT_OF_RANGE;
+  if (index < 0 || index >= databases.count) throw DB_OUT_OF_RANGE;
+  databases.selected = Number(index);
   return OK;
 }
 
-function flush({ db }: Context, words: Words): Reply {
+function flush(keyspaces: readonly Keyspace[], words: Words): Reply {
   if (words.length > 1 || !['async', 'sync', undefined].includes(words[0]?.toLowerCase())) throw SYNTAX_ERROR;
-  db.clear();
+  for (const db of keyspaces) db.clear();
   return OK;
 }
 
-/** The server and the database as a whole. */
+/** The server and its databases as a whole. */
 export const serverCommands: CommandTable = {
   ping: { arity: -1, run: ping },
   echo: { arity: 2, run: (_, [message = '']) => message },
@@ -47,6 +48,14 @@ export const serverCommands: CommandTable = {
     write: true,
     run: ({ clients }, [channel = '', message = '']) => clients.publish?.(channel, message) ?? 0,
   },
-  flushall: { arity: -1, write: true, run: flush },
-  flushdb: { arity: -1, write: true, run: flush },
+  flushall: {
+    arity: -1,
+    write: true,
+    run: ({ databases }, words) =>
+      flush(
+        databases.entries().map(([, db]) => db),
+        words,
+      ),
+  },
+  flushdb: { arity: -1, write: true, run: ({ db }, words) => flush([db], words) },
 };

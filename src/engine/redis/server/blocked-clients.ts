@@ -5,6 +5,7 @@ import type { Reply } from '../protocol/reply.ts';
 /** A blocked client: its condition, the command to retry and the callback for the reply. */
 export interface Waiter {
   readonly wait: Wait;
+  readonly database: number;
   readonly words: readonly string[];
   readonly serve: (reply: Reply) => void;
   readonly cancelTimer: () => void;
@@ -20,7 +21,7 @@ export class BlockedClients {
   /** In order of arrival. */
   readonly #waiters = new Set<Waiter>();
   /** In the order they became ready. */
-  readonly #readyKeys = new Set<string>();
+  readonly #readyKeys = new Map<string, readonly [database: number, key: string]>();
 
   constructor(redis: Redis) {
     this.#redis = redis;
@@ -40,24 +41,26 @@ export class BlockedClients {
 
   /** Records the awaited keys that are ready. Call it after a write. */
   noteReadyKeys(): void {
-    for (const { wait } of this.#waiters) {
-      for (const key of wait.keys) if (this.#isReady(wait, key)) this.#readyKeys.add(key);
+    for (const waiter of this.#waiters) {
+      const { wait, database } = waiter;
+      for (const key of wait.keys)
+        if (this.#isReady(waiter, key)) this.#readyKeys.set(`${database}:${key}`, [database, key]);
     }
   }
 
   /** Serves clients until no key is ready, because one client's command (BLMOVE, say) can unblock another. */
   serve(): void {
     while (this.#readyKeys.size > 0) {
-      const keys = [...this.#readyKeys];
+      const keys = [...this.#readyKeys.values()];
       this.#readyKeys.clear();
-      for (const key of keys) this.#serveFrom(key);
+      for (const [database, key] of keys) this.#serveFrom(database, key);
     }
   }
 
-  #serveFrom(key: string): void {
+  #serveFrom(database: number, key: string): void {
     for (const waiter of this.#waiters) {
-      if (!waiter.wait.keys.includes(key) || !this.#isReady(waiter.wait, key)) continue;
-      const reply = this.#redis.run(waiter.words);
+      if (waiter.database !== database || !waiter.wait.keys.includes(key) || !this.#isReady(waiter, key)) continue;
+      const reply = this.#redis.databases.runIn(database, () => this.#redis.run(waiter.words));
       if (reply === null) continue;
       this.remove(waiter);
       waiter.serve(reply);
@@ -65,8 +68,8 @@ export class BlockedClients {
     }
   }
 
-  #isReady(wait: Wait, key: string): boolean {
-    const value = this.#redis.db.get(key);
+  #isReady({ wait, database }: Waiter, key: string): boolean {
+    const value = this.#redis.databases.get(database).get(key);
     return value !== undefined && wait.isReady(value);
   }
 }

@@ -7,7 +7,7 @@ import type { ConnectionCommandTable, ConnectionContext } from './context.ts';
 /** The Redis settings that also describe the simulator. All are read-only. */
 const SETTINGS: Readonly<Record<string, string>> = {
   appendonly: 'no',
-  databases: '1',
+  databases: '16',
   maxmemory: '0',
   'maxmemory-policy': 'noeviction',
   save: '',

@@ -41,6 +41,7 @@ export class Connection implements ConnectionContext {
   readonly watched: WatchedKeys;
   readonly subscriptions = new Subscriptions();
   protocol = RESP2;
+  database = 0;
   transaction: Transaction | undefined;
   readonly #parser = new RequestParser();
   /** Received bytes that have not been parsed yet. */
@@ -134,7 +135,7 @@ export class Connection implements ConnectionContext {
       age: Math.floor((now - this.#connectedAt) / 1000),
       idle: Math.floor((now - this.#activeAt) / 1000),
       flags: `${subscriptions.count > 0 ? 'P' : ''}${this.transaction ? 'x' : ''}${this.#waiter ? 'b' : ''}` || 'N',
-      db: 0,
+      db: this.database,
       sub: subscriptions.channels.size,
       psub: subscriptions.patterns.size,
       ssub: 0,
@@ -212,7 +213,10 @@ export class Connection implements ConnectionContext {
   #call(words: readonly string[]): Reply | Encoded {
     const own = this.#ownCommand(words[0] ?? '');
     if (!own) {
-      const reply = this.server.redis.run(words);
+      const { redis } = this.server;
+      redis.databases.selected = this.database;
+      const reply = redis.run(words);
+      this.database = redis.databases.selected;
       this.server.noteWrites();
       return reply;
     }
@@ -235,6 +239,7 @@ export class Connection implements ConnectionContext {
     const cancelTimer = timesOut ? this.server.schedule(wait.timeout, () => this.timeOut()) : () => {};
     this.#waiter = {
       wait,
+      database: this.database,
       words: wait.words ?? words,
       serve: (reply) => this.unblock(this.#encode(words, reply)),
       cancelTimer,

@@ -44,6 +44,8 @@ export interface ConnectionContext {
   readonly subscriptions: Subscriptions;
   readonly commandNames: string[];
   protocol: Protocol;
+  /** The index of the selected database. */
+  database: number;
   transaction: Transaction | undefined;
   /** Finds a connection or keyspace command, ignoring case. */
   command(name: string): ConnectionCommand | Command | undefined;

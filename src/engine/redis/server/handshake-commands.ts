@@ -52,6 +52,7 @@ export const handshakeCommands: ConnectionCommandTable = {
       connection.watched.clear();
       connection.subscriptions.clear();
       connection.protocol = RESP2;
+      connection.database = 0;
       connection.names.client = '';
       return new Status('RESET');
     },

@@ -51,9 +51,9 @@ export const transactionCommands: ConnectionCommandTable = {
   watch: {
     arity: -2,
     immediate: true,
-    run({ transaction, watched }, keys) {
+    run({ transaction, watched, server, database }, keys) {
       if (transaction) throw WATCH_IN_MULTI;
-      watched.add(keys);
+      watched.add(keys, server.redis.databases.get(database));
       return OK;
     },
   },

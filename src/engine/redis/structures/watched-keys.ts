@@ -1,22 +1,25 @@
 import type { Keyspace } from './keyspace.ts';
 
-/** Keys of which it is to be told whether one has been written since it was added: what `WATCH` needs, for one. */
+/** Reports whether any of a set of keys has been written since it was added, as `WATCH` needs. */
 export class WatchedKeys {
   readonly #db: Keyspace;
-  readonly #versions = new Map<string, number>();
+  readonly #versions = new Map<Keyspace, Map<string, number>>();
 
+  /** @param db the database that `add` defaults to */
   constructor(db: Keyspace) {
     this.#db = db;
   }
 
-  /** Adds keys, missing ones too. One that was added before counts from then on. */
-  add(keys: readonly string[]): void {
-    for (const key of keys) if (!this.#versions.has(key)) this.#versions.set(key, this.#db.version(key));
+  /** Adds keys, which need not exist. Adding a key again does not forget earlier writes. */
+  add(keys: readonly string[], db: Keyspace = this.#db): void {
+    const versions = this.#versions.get(db) ?? new Map<string, number>();
+    this.#versions.set(db, versions);
+    for (const key of keys) if (!versions.has(key)) versions.set(key, db.version(key));
   }
 
-  /** Whether one of the keys has been written since it was added, be it to what it held, or gone past its time. */
+  /** Whether a key has expired or been written, even with the value that it already had. */
   get changed(): boolean {
-    return [...this.#versions].some(([key, version]) => this.#db.version(key) !== version);
+    return [...this.#versions].some(([db, keys]) => [...keys].some(([key, version]) => db.version(key) !== version));
   }
 
   clear(): void {

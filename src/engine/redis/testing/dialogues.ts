@@ -18,6 +18,49 @@ export const dialogues: Readonly<Record<string, string>> = {
     A> LRANGE l1 0 -1  *1 $1 z
     A> EXISTS l2       :0
   `,
+  'each connection has its own selected database': String.raw`
+    A> SELECT 15      +OK
+    A> SET k a        +OK
+    B> GET k          $-1
+    B> SET k b        +OK
+    A> SELECT 16      -ERR DB index is out of range
+    A> GET k          $1 a
+    A> FLUSHDB        +OK
+    B> GET k          $1 b
+    A> RESET          +RESET
+    A> GET k          $1 b
+    A> SELECT 3       +OK
+    A> FLUSHALL       +OK
+    B> GET k          $-1
+  `,
+  'a blocked client is served only from its own database': String.raw`
+    B> SELECT 2       +OK
+    B> BLPOP l 0
+    C> BLPOP l 0
+    A> MULTI          +OK
+    A> SELECT 2       +QUEUED
+    A> RPUSH l x y    +QUEUED
+    A> SELECT 1       +QUEUED
+    A> EXEC           *3 +OK :2 +OK
+    B>                *2 $1 l $1 x
+    C>
+    A> EXISTS l       :0
+    D> RPUSH l z      :1
+    C>                *2 $1 l $1 z
+  `,
+  'a key is watched in the database that was selected at the time': String.raw`
+    A> SELECT 2       +OK
+    A> WATCH k        +OK
+    B> SET k 0        +OK
+    A> MULTI          +OK
+    A> EXEC           *0
+    A> WATCH k        +OK
+    A> SELECT 0       +OK
+    B> SELECT 2       +OK
+    B> SET k 2        +OK
+    A> MULTI          +OK
+    A> EXEC           *-1
+  `,
   'what one command brings serves as many as it can': String.raw`
     B> BRPOP l 0
     C> BLMPOP 0 2 other l LEFT COUNT 2

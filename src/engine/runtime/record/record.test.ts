@@ -1,9 +1,9 @@
-import { contentOf } from '#engine/redis/index.ts';
+import { contentOf, Redis } from '#engine/redis/index.ts';
 import type { Keyspace } from '#engine/redis/structures/keyspace.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { KeyReplay } from './key-replay.ts';
-import { RecordingRedis } from './recording-redis.ts';
+import { Recorder } from './recorder.ts';
 import type { JobRecord } from './run-record.ts';
 import { runProgram } from './testing/run-program.ts';
 import { decodeWrite } from './write.ts';
@@ -88,14 +88,28 @@ test('leaves out the polls of an idle worker', async () => {
   expect(record.writes.map(decodeWrite).filter(({ at }) => at > 1000)).toEqual([]);
 });
 
+function createRecordedRedis(options) {
+  const redis = new Redis(options);
+  const recorder = new Recorder(redis, 0, options);
+  redis.observer = (effect) => {
+    recorder.observe(effect, '');
+    recorder.settle();
+  };
+  return { redis, recorder };
+}
+
 test('stops recording at its limits, but keeps answering', () => {
   let now = 0;
-  const redis = new RecordingRedis({ now: () => now, startTime: 0, limits: { writeCharacters: 100, spans: 2 } });
+  const { redis, recorder } = createRecordedRedis({
+    now: () => now,
+    startTime: 0,
+    limits: { writeCharacters: 100, spans: 2 },
+  });
   for (; now < 9; now += 1) {
     redis.call('HSET', `q:${now}`, 'name', 'n', 'opts', '{}');
     expect(redis.call('LPUSH', 'q:wait', String(now))).toBe(now + 1);
   }
-  expect(redis.record).toMatchObject({ writesEndAt: 1, jobsEndAt: 2, jobs: { length: 3 }, writes: { length: 2 } });
+  expect(recorder.record).toMatchObject({ writesEndAt: 1, jobsEndAt: 2, jobs: { length: 3 }, writes: { length: 2 } });
 });
 
 function dump(db: Keyspace): unknown {
@@ -107,13 +121,13 @@ test('replays the keys at any moment, in either direction', () => {
     SADD s 1 2 3 4, SRANDMEMBER s, SPOP s, ZADD z 1 x 2 y, BZPOPMIN z 0, XADD e * f v, XTRIM e MAXLEN 1, INCR l, FLUSHALL`;
   const property = fc.property(fc.array(fc.constantFrom(...commands.split(/,\s+/)), { minLength: 20 }), (lines) => {
     let now = 1000;
-    const redis = new RecordingRedis({ now: () => now, startTime: 1001 });
+    const { redis, recorder } = createRecordedRedis({ now: () => now, startTime: 1001 });
     const moments = lines.map((line, at) => {
       now += 1;
       redis.run(line.split(' '));
       return { at, keys: dump(redis.db) };
     });
-    const replay = new KeyReplay(redis.record.writes, 1001);
+    const replay = new KeyReplay(recorder.record.writes, 1001);
     for (const { at, keys } of [...moments, ...moments.toReversed()]) {
       expect(dump(replay.seek(at, 2) ?? replay.seek(at)!)).toEqual(keys);
     }

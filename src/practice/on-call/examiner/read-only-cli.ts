@@ -1,5 +1,5 @@
 import { Scripting } from '#engine/lua/index.ts';
-import { ErrorReply, Redis, type Reply } from '#engine/redis/index.ts';
+import { ErrorReply } from '#engine/redis/index.ts';
 import { commandAction, type Action } from '#engine/replay/index.ts';
 import { decodeWrite } from '#engine/runtime/index.ts';
 import type { Scene } from '../scene.ts';
@@ -18,32 +18,20 @@ class BriefScripting extends Scripting {
   }
 }
 
-/** Transactions, scripts and blocking pops all end up in `run`, so none of them can get around the check. */
-class Replica extends Redis {
-  /** Runs a recorded write. */
-  restore(words: readonly string[]): void {
-    super.run(words);
-  }
-
-  override run(words: readonly string[]): Reply {
-    const name = words[0] ?? '';
-    if (!this.command(name)?.write) return super.run(words);
-    return new ErrorReply(`READONLY ${name.toUpperCase()} is a write command, and this copy of the keys is read-only.`);
-  }
-}
-
 /** A redis-cli on the keys that a run left, with the clock stopped at the end of the run. */
 export class ReadOnlyCli extends Cli {
   readonly #queue: string;
 
   constructor({ queue, writes, startTime, now }: Scene) {
-    super(BriefScripting, { createRedis: (options) => new Replica(options), format: formatCompactly });
+    super(BriefScripting, formatCompactly);
     this.#queue = queue;
     for (const { at, words } of writes.map(decodeWrite)) {
       this.now = startTime + at;
-      (this.redis as Replica).restore(words);
+      this.redis.run(words);
     }
     this.now = now;
+    this.redis.refuseWrite = (name) =>
+      new ErrorReply(`READONLY ${name.toUpperCase()} is a write command, and this copy of the keys is read-only.`);
   }
 
   override do(action: Action): Line {

@@ -1,47 +1,43 @@
 import { Scripting, type Trace } from '#engine/lua/index.ts';
-import { Budget, contentOf, nextVersion, Redis, seededRandom, type Reply } from '#engine/redis/index.ts';
-
-/** A command that the simulator ran, whether a client, a transaction or a script sent it. */
-export interface Effect {
-  readonly words: readonly string[];
-  readonly reply: Reply;
-  readonly isWrite: boolean;
-  readonly hasChanged: boolean;
-}
+import {
+  Budget,
+  channelCommands,
+  contentOf,
+  OK,
+  Redis,
+  Server,
+  type Effect,
+  type Host,
+  type Reply,
+} from '#engine/redis/index.ts';
+import { permissiveCommands } from '#engine/runtime/execution.ts';
 
 const MAX_SCRIPT_UNITS = 5_000_000;
 
+/** The search compares states of one database, so whichever a client selects, it gets that one. */
+const CONNECTION_COMMANDS = { ...channelCommands, ...permissiveCommands, select: { arity: 2, run: () => OK } };
+
 export const isScript = (name: string): boolean => /^eval/i.test(name);
 
-/** An empty simulator that reports what each request does and how much work it takes. */
-export class ObservedRedis extends Redis {
+/** An empty server that reports what each request does and how much work it takes. */
+export class TrialServer extends Server {
   readonly #scripting: Scripting;
-  #effects: Effect[] = [];
 
-  /** @param now returns Unix ms */
-  constructor(now: () => number) {
+  constructor(host: Host) {
     const scripting = new Scripting({ maxUnits: MAX_SCRIPT_UNITS });
-    const time = { arity: 1, run: createTimeCommand(now) };
+    const commands = { ...scripting.commands, time: { arity: 1, run: createTimeCommand(host.now) } };
     // Only a bounded budget counts every kind of work.
     const budget = new Budget(Number.MAX_SAFE_INTEGER);
-    super({ now, budget, random: seededRandom(1), commands: { ...scripting.commands, time } });
+    super(new Redis({ now: host.now, budget, commands, databaseCount: 1 }), host, { commands: CONNECTION_COMMANDS });
     this.#scripting = scripting;
-  }
-
-  override run(words: readonly string[]): Reply {
-    if (isScript(words[0] ?? '')) return super.run(words);
-    const { writes } = this;
-    const version = nextVersion();
-    const reply = super.run(words);
-    const isWrite = this.writes !== writes;
-    // Every change takes a version.
-    this.#effects.push({ words, reply, isWrite, hasChanged: isWrite && nextVersion() !== version + 1 });
-    return reply;
   }
 
   /** Returns the commands that ran during `action`. Scripts are traced only on request, because that is slow. */
   observe(action: () => void, tracesScripts: boolean): { effects: readonly Effect[]; scripts: readonly Trace[] } {
-    const effects = (this.#effects = []);
+    const effects: Effect[] = [];
+    this.redis.observer = (effect) => {
+      if (!isScript(effect.words[0] ?? '')) effects.push(effect);
+    };
     if (tracesScripts) return { effects, scripts: this.#scripting.record(action).traces };
     action();
     return { effects, scripts: [] };
@@ -49,7 +45,7 @@ export class ObservedRedis extends Redis {
 
   /** Equal for equal keys, values and expiry times. */
   dump(): string {
-    const { db } = this;
+    const { db } = this.redis;
     return JSON.stringify(
       [...db.keys()].toSorted().map((key) => [key, contentOf(db.get(key)!), `${db.expireAt(key)}`]),
     );
@@ -57,7 +53,8 @@ export class ObservedRedis extends Redis {
 
   /** When the next key expires, in Unix ms, or Infinity. */
   nextExpiry(): number {
-    return Math.min(...[...this.db.keys()].map((key) => Number(this.db.expireAt(key) ?? Infinity)));
+    const { db } = this.redis;
+    return Math.min(...[...db.keys()].map((key) => Number(db.expireAt(key) ?? Infinity)));
   }
 }
 

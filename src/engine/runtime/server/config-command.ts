@@ -10,8 +10,6 @@ import {
 } from '#engine/redis/index.ts';
 import type { Notify } from './differences.ts';
 
-export const DATABASE_COUNT = 16;
-
 const POLICIES = [
   'volatile-lru',
   'volatile-lfu',
@@ -38,10 +36,7 @@ const config = configCommands.config!;
 /** `CONFIG` for programs that change settings as they start. */
 export function createConfigCommand(notify: Notify): ConnectionCommand {
   function read(connection: ConnectionContext, patterns: readonly string[]): [string, string][] {
-    return pairs(config.run(connection, ['get', ...patterns]) as Reply).map(([name, value]) => [
-      name,
-      name === 'databases' ? String(DATABASE_COUNT) : value,
-    ]);
+    return pairs(config.run(connection, ['get', ...patterns]) as Reply);
   }
 
   function get(connection: ConnectionContext, patterns: readonly string[]): Reply {

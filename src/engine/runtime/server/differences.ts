@@ -9,7 +9,6 @@ export const NOTICES = {
     'On a real cluster, a queue’s name or prefix needs a hash tag, such as `{mail}`.',
   sentinel: 'The lab simulates Sentinel with a single server, so there are no replicas and no failover.',
   info: 'The lab’s `INFO` has only a few fields. A real server also reports its memory use, persistence and statistics.',
-  selectInScript: 'A script cannot select another database here. Redis 7.2 allows it.',
   keyView: 'The timeline shows the keys of database 0 only.',
   servers: (first: string, second: string): string =>
     `The program connects to both \`${first}\` and \`${second}\`. The lab has only one Redis server, ` +

@@ -1,4 +1,4 @@
-import { ErrorReply, nextVersion, Redis, type RedisOptions, type Reply } from '#engine/redis/index.ts';
+import { ErrorReply, type Effect, type Redis } from '#engine/redis/index.ts';
 import { DuplicateTracker } from './duplicate-tracker.ts';
 import { JobTracker } from './job-tracker.ts';
 import { QueueTracker } from './queue-tracker.ts';
@@ -8,33 +8,34 @@ import { encodeWrite } from './write.ts';
 /** A run carries on past these, but its record says where it stops. */
 const LIMITS = { writeCharacters: 32_000_000, spans: 250_000 };
 
-interface RecordingOptions extends RedisOptions {
+interface RecorderOptions {
+  /** Returns Unix time in ms. */
   readonly now: () => number;
   /** In Unix ms. */
   readonly startTime: number;
   readonly limits?: typeof LIMITS;
 }
 
-/** A simulator that keeps a record of its commands, including those inside scripts. */
-export class RecordingRedis extends Redis {
-  /** The process whose commands are running. Set it before passing on a client's request. */
-  process = '';
+/** Builds the record of one database from the commands that run in it. */
+export class Recorder {
+  readonly #redis: Redis;
   readonly #elapsed: () => number;
   readonly #limits: typeof LIMITS;
   readonly #jobs: JobTracker;
   readonly #queues = new QueueTracker();
-  readonly #duplicates = new DuplicateTracker(this.db);
+  readonly #duplicates: DuplicateTracker;
   readonly #writes: string[] = [];
   #characters = 0;
   #writesEndAt: number | undefined;
   #jobsEndAt: number | undefined;
-  #isInScript = false;
 
-  constructor({ startTime, limits = LIMITS, ...options }: RecordingOptions) {
-    super(options);
-    this.#elapsed = () => options.now() - startTime;
+  constructor(redis: Redis, database: number, { now, startTime, limits = LIMITS }: RecorderOptions) {
+    const db = redis.databases.get(database);
+    this.#redis = redis;
+    this.#elapsed = () => now() - startTime;
     this.#limits = limits;
-    this.#jobs = new JobTracker(this.db, startTime);
+    this.#jobs = new JobTracker(db, startTime);
+    this.#duplicates = new DuplicateTracker(db);
   }
 
   get record(): RunRecord {
@@ -44,31 +45,15 @@ export class RecordingRedis extends Redis {
     return { jobs: this.#jobs.jobs, workers, holds, concurrencyLimits, duplicates, writes: this.#writes, ...ends };
   }
 
-  override run(words: readonly string[]): Reply {
+  /** @param process the process that sent the command */
+  observe({ words, reply, hasChanged }: Effect, process: string): void {
     const name = words[0]?.toUpperCase() ?? '';
-    const wasInScript = this.#isInScript;
-    try {
-      if (!name.startsWith('EVAL')) return this.#runAndRecord(name, words);
-      this.#isInScript = true;
-      return super.run(words);
-    } finally {
-      this.#isInScript = wasInScript;
-      if (!wasInScript) this.#settle();
-    }
-  }
-
-  #runAndRecord(name: string, words: readonly string[]): Reply {
-    const { writes } = this;
-    const version = nextVersion();
-    const reply = super.run(words);
-    if (reply instanceof ErrorReply) return reply;
-    const write = { at: this.#elapsed(), process: this.process, words };
+    // A script's commands have been recorded already.
+    if (name.startsWith('EVAL') || reply instanceof ErrorReply) return;
+    const write = { at: this.#elapsed(), process, words };
     if (this.#jobsEndAt === undefined) this.#queues.observe(name, write, reply);
-    // Every change takes a version. An idle worker's polls take none, so they are left out.
-    if (this.writes === writes || nextVersion() === version + 1) return reply;
-
-    // A blocking command calls its non-blocking form, which has been recorded already.
-    if (this.command(name)?.wait) return reply;
+    // An idle worker's polls change nothing. A blocking command calls its non-blocking form, which has been recorded.
+    if (!hasChanged || this.#redis.command(name)?.wait) return;
 
     let index: number | undefined;
     if (this.#writesEndAt === undefined) {
@@ -79,13 +64,13 @@ export class RecordingRedis extends Redis {
       if (this.#characters > this.#limits.writeCharacters) this.#writesEndAt = write.at;
       else index = this.#writes.push(encoded) - 1;
     }
-    if (this.#jobsEndAt !== undefined) return reply;
+    if (this.#jobsEndAt !== undefined) return;
     this.#jobs.observe(name, write, reply, index);
     this.#duplicates.observe(name, write);
-    return reply;
   }
 
-  #settle(): void {
+  /** Call this when a client's command has finished, because a job is between keys during a script. */
+  settle(): void {
     this.#jobs.settle();
     if (this.#jobs.spanCount > this.#limits.spans) this.#jobsEndAt ??= this.#elapsed();
   }

@@ -42,6 +42,11 @@ test.each([
     ['null', '"2"', 'ERR DB index is out of range'],
   ],
   [
+    'SELECT in a script',
+    `await redis.eval("redis.call('select', 2); redis.call('set', 'k', 2)", 0); await show(redis.get('k')); await show(other.get('k'));`,
+    ['null', '"2"'],
+  ],
+  [
     'FLUSHDB and FLUSHALL',
     `await redis.set('k', 0); await other.set('k', 2); await other.flushdb(); await show(redis.dbsize());
     await other.flushall(); await show(redis.dbsize());`,
@@ -86,7 +91,6 @@ test.each([
   [`redis.multi().xgroup('CREATE', 's', 'g', '$').exec()`, '`XGROUP`'],
   [`redis.client('PAUSE', 1)`, '`CLIENT PAUSE`'],
   [`redis.eval("return redis.call('object', 'encoding', 'k')", 0)`, '`OBJECT`'],
-  [`redis.eval("return redis.call('select', 1)", 0)`, 'cannot select another database'],
   [`redis.config('SET', 'notify-keyspace-events', 'Ex')`, 'no keyspace notifications'],
   [`redis.config('SET', 'maxmemory-policy', 'allkeys-lru')`, 'never evicts'],
   [`redis.config('GET', 'port')`, 'only a few'],

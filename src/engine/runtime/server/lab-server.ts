@@ -1,0 +1,138 @@
+import { Scripting } from '#engine/lua/index.ts';
+import {
+  channelCommands,
+  commands as builtins,
+  Redis,
+  seededRandom,
+  Server,
+  type Client,
+  type Command,
+  type ConnectionCommand,
+  type Effect,
+  type Host,
+} from '#engine/redis/index.ts';
+import { permissiveCommands } from '../connection-commands.ts';
+import { limitJobs } from '../job-limit.ts';
+import type { Output } from '../output.ts';
+import { mergeRecords } from '../record/merge-records.ts';
+import { Recorder } from '../record/recorder.ts';
+import type { RunRecord } from '../record/run-record.ts';
+import type { RunSpec } from '../run-spec.ts';
+import type { Scheduler } from '../scheduler.ts';
+import type { Network } from '../virtual-process.ts';
+import { createConfigCommand } from './config-command.ts';
+import { checkReply, checkScripts, NOTICES, type Notify } from './differences.ts';
+
+const MAX_SCRIPT_UNITS = 50_000_000;
+const PARTIAL_INFO = /^(?:memory|persistence|cpu|\w*stats)$/i;
+
+/** The Redis of a run. It records what happens, and tells the reader where a real server would differ. */
+export class LabServer implements Network {
+  readonly latency = 1;
+  readonly #server: Server;
+  /** By database. */
+  readonly #recorders = new Map<number, Recorder>();
+  readonly #startTime: number;
+  readonly #notify: Notify;
+  readonly #addresses = new Set<string>();
+  /** Cluster and Sentinel clients are meant to use several addresses. */
+  #hasTopology = false;
+  /** The process whose request is being answered. */
+  #process = '';
+
+  constructor({ startTime, seed }: RunSpec, scheduler: Scheduler, output: Output) {
+    this.#startTime = startTime;
+    this.#notify = (message) =>
+      output.addNotice({ at: scheduler.now, message, ...(this.#process && { process: this.#process }) });
+    const host: Host = {
+      now: () => startTime + scheduler.now,
+      schedule: (ms, callback) => scheduler.schedule(scheduler.now + ms, callback),
+    };
+    const redis = new Redis({
+      now: host.now,
+      random: seededRandom(seed),
+      commands: {
+        ...checkScripts(new Scripting({ maxUnits: MAX_SCRIPT_UNITS }).commands, this.#notify),
+        ...limitJobs(() => output.reportLimit('jobs', { at: scheduler.now })),
+        info: this.#createInfoCommand(),
+      },
+    });
+    redis.observer = (effect) => this.#record(effect);
+    this.#server = new Server(redis, host, {
+      commands: {
+        ...channelCommands,
+        ...permissiveCommands,
+        cluster: this.#createTopologyCommand('cluster'),
+        sentinel: this.#createTopologyCommand('sentinel'),
+        config: createConfigCommand(this.#notify),
+      },
+    });
+    this.#openRecorder(0);
+  }
+
+  get keyCount(): number {
+    return this.#server.redis.databases.entries().reduce((count, [, db]) => count + db.names.size, 0);
+  }
+
+  connect(client: Client, address?: string): ReturnType<Network['connect']> {
+    if (address) this.#addresses.add(address);
+    const send = (bytes: string): void => {
+      checkReply(bytes, this.#notify);
+      client.send(bytes);
+    };
+    const connection = this.#server.connect({ ...client, send });
+    return {
+      receive: (bytes) => {
+        this.#process = client.address;
+        connection.receive(bytes);
+      },
+      close: () => connection.close(),
+    };
+  }
+
+  /** Adds the notices that depend on the whole run, and returns its record. */
+  finish(): RunRecord {
+    this.#process = '';
+    const [first, second] = this.#addresses;
+    if (first && second && !this.#hasTopology) this.#notify(NOTICES.servers(first, second));
+    const records = new Map([...this.#recorders].map(([index, { record }]) => [index, record]));
+    if ([...records].some(([index, { writes }]) => index !== 0 && writes.length > 0)) this.#notify(NOTICES.keyView);
+    return mergeRecords(records);
+  }
+
+  #record(effect: Effect): void {
+    const recorder = this.#openRecorder(effect.database);
+    const isFlushAll = effect.hasChanged && effect.words[0]?.toUpperCase() === 'FLUSHALL';
+    for (const affected of isFlushAll ? this.#recorders.values() : [recorder]) affected.observe(effect, this.#process);
+    if (!effect.isNested) for (const each of this.#recorders.values()) each.settle();
+  }
+
+  #openRecorder(database: number): Recorder {
+    if (!this.#recorders.has(database)) {
+      const { redis, host } = this.#server;
+      this.#recorders.set(database, new Recorder(redis, database, { now: host.now, startTime: this.#startTime }));
+    }
+    return this.#recorders.get(database)!;
+  }
+
+  #createInfoCommand(): Command {
+    return {
+      ...builtins.info!,
+      run: (context, args) => {
+        if (args.some((section) => PARTIAL_INFO.test(section))) this.#notify(NOTICES.info);
+        return builtins.info!.run(context, args);
+      },
+    };
+  }
+
+  #createTopologyCommand(name: 'cluster' | 'sentinel'): ConnectionCommand {
+    return {
+      ...permissiveCommands[name]!,
+      run: (connection, args) => {
+        this.#hasTopology = true;
+        this.#notify(NOTICES[name]);
+        return permissiveCommands[name]!.run(connection, args);
+      },
+    };
+  }
+}
