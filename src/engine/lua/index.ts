@@ -1,5 +1,4 @@
 /** Lua 5.1 as Redis runs it, with a line-by-line trace. */
 export { functionsOf } from './language/parser.ts';
-export { placesOfKeys, placesOfLines } from './places.ts';
 export { Scripting, type ScriptingOptions } from './scripting.ts';
 export type { Local, SentCommand, Trace, TracedLine } from './trace.ts';

@@ -1,8 +1,9 @@
-import { placesOfLines, type Local, type Trace } from '#engine/lua/index.ts';
+import type { Local, Trace } from '#engine/lua/index.ts';
 import { shortCommand, shortReply, toText, type PrintLimits } from '#engine/redis/index.ts';
 import type { Action } from '#engine/replay/index.ts';
 import type { Cli } from './cli.ts';
 import { pictureKeys, type KeysShown } from './pictures.ts';
+import { placesOfLines } from './places.ts';
 
 /** A script that has run, at one of the lines that ran: the position-th; past the last one it has ended. Text, not bytes. */
 export interface ScriptView {

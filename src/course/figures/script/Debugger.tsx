@@ -1,5 +1,5 @@
 import { useCallback, type ReactNode } from 'react';
-import { placesOfKeys, placesOfLines } from '#engine/lua/index.ts';
+import { placesOfKeys, placesOfLines } from '#workbench/prompt/places.ts';
 import type { PartProps } from '#ui/figure/index.ts';
 import { KeysPane } from './KeysPane.tsx';
 import { sentBefore } from './run-script.ts';

@@ -1,4 +1,4 @@
-import { placesOfKeys, placesOfLines } from '#engine/lua/places.ts';
+import { placesOfKeys, placesOfLines } from '#workbench/prompt/places.ts';
 import { MAIL } from '#engine/queue/keys.ts';
 import { unpackPrioritized } from '#engine/queue/scores.ts';
 import { SCRIPT_NAMES, loadScripts } from '#engine/queue/scripts.ts';

@@ -1,4 +1,4 @@
-import type { Trace } from './trace.ts';
+import type { Trace } from '#engine/lua/index.ts';
 
 /** Jump targets: the next occurrence after the current position, wrapping round to the first. */
 type Places<Name> = ReadonlyMap<Name, number>;
