@@ -1,4 +1,4 @@
-/** The lint rules that keep the modules of `src/` apart. docs/contributing/architecture.md describes them. */
+/** The lint rules that keep the modules of `src/` apart. docs/architecture.md describes them. */
 import { globSync } from 'node:fs';
 import type { OxlintOverride } from 'oxlint';
 
