@@ -9,6 +9,7 @@ import { clientMoves } from './src/site/build/client-moves.ts';
 import { contentSecurityPolicy } from './src/site/build/content-security-policy.ts';
 import { navigation } from './src/site/build/navigation.ts';
 import { hastPlugins } from './src/site/build/hast-plugins.ts';
+import { startLabRuns } from './src/site/build/lab-runs.ts';
 import { labWorker } from './src/site/build/lab-worker.ts';
 import { markdownExport } from './src/site/build/markdown-export.ts';
 import { readDeployment } from './src/site/build/deployment.ts';
@@ -16,6 +17,7 @@ import { sitemapIntegrations } from './src/site/build/sitemap.ts';
 import { TREE_SHAKING } from './src/site/build/tree-shaking.ts';
 import { virtualModules } from './src/site/build/virtual-modules.ts';
 import { searchData } from './src/site/search/integration.ts';
+import { compression } from './scripts/build/compress.ts';
 import { licenceNotices } from './scripts/build/licence-notices.ts';
 
 /** @param {string} name */
@@ -23,6 +25,8 @@ const override = (name) => `./src/site/overrides/${name}.astro`;
 
 /** The oldest supported browsers. See docs/browsers.md. */
 const BROWSERS = ['chrome122', 'edge122', 'firefox128', 'safari17', 'ios17'];
+
+if (process.argv.includes('build')) startLabRuns();
 
 const deployment = readDeployment(process.env);
 const licences = licenceNotices(bundleLibraries().packages);
@@ -106,5 +110,6 @@ export default defineConfig({
     searchData(),
     offline([licences.plugin]),
     licences.integration,
+    compression(process.env.COMPRESSION || undefined),
   ],
 });

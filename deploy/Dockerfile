@@ -4,7 +4,7 @@ FROM node:24-bookworm-slim AS build
 WORKDIR /course
 COPY . .
 ARG SITE_URL BASE_PATH REPOSITORY_URL
-RUN npm run build
+RUN COMPRESSION=best npm run build
 
 FROM debian:bookworm-slim
 RUN apt-get update \

@@ -2,7 +2,7 @@
  * `node scripts/build/vite.mjs scripts/build/astro.ts COMMAND`: Astro's own command line, without its telemetry.
  *
  * Builds and checks hold a lock, because they share files in `.astro/` and `node_modules/.astro/`.
- * A build replaces `dist/` only once it is complete. With `--outDir`, it is neither staged nor compressed.
+ * A build replaces `dist/` only once it is complete, unless it is given an `--outDir`.
  */
 import { globSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
@@ -11,7 +11,6 @@ import { fileURLToPath } from 'node:url';
 import { cli } from '../../node_modules/astro/dist/cli/index.js';
 import { readDeployment } from '#site/build/deployment.ts';
 import { endWithNpm, exitWith, needWritable } from '../cli.mjs';
-import { compress } from './compress.ts';
 
 /** Builds are staged here, on the same file system as `dist/`, so that a rename can move them. */
 const STAGING = '.astro';
@@ -39,9 +38,6 @@ async function build(): Promise<void> {
   for (const folder of globSync(`${STAGING}/build-*`)) rmSync(folder, { recursive: true });
   const folder = mkdtempSync(`${STAGING}/build-`);
   await cli([...process.argv, '--outDir', `${folder}/new`]);
-  const start = performance.now();
-  const count = await compress(`${folder}/new`);
-  console.log(`Compressed ${count} files in ${((performance.now() - start) / 1000).toFixed(1)} s.`);
   mkdirSync('dist', { recursive: true });
   renameSync('dist', `${folder}/old`);
   renameSync(`${folder}/new`, 'dist');

@@ -16,8 +16,8 @@ const MODULES: Readonly<Record<string, (rest: string, watchFile: (file: string) 
   'virtual:lab-libraries': () => bundleLibraries().source,
   /** `virtual:lab-runs/NAME` has the prebuilt BullMQ runs of that figure. */
   'virtual:lab-runs/': async (figure, watchFile) => {
-    const { runs, files } = await prebuildLabRuns(figure, virtualModules);
-    for (const file of files) if (file.includes('/figures/')) watchFile(file);
+    const { runs, files } = await prebuildLabRuns(figure);
+    for (const file of files) watchFile(file);
     return runs;
   },
   /** `virtual:lua-lines/promote-9.lua` maps each line of that script to its source file in BullMQ. */
