@@ -2,7 +2,8 @@
 import { max, mean } from 'd3-array';
 import { MINUTE } from '#lib/time.ts';
 import type { Snapshot, SnapshotJob } from '../snapshot/schema.ts';
-import { dueTime, isLocked, latest, readyJobs, tally } from './jobs.ts';
+import { countEvents, decodeEvents, filterEvents, FINISHES, STARTS, type QueueEvent } from './events.ts';
+import { dueTime, isLocked, latest, readyJobs } from './jobs.ts';
 import type { Activity, Job, QueueFacts, Start } from './types.ts';
 
 /** Times this close together, in ms, may have been recorded by the same script. */
@@ -10,7 +11,8 @@ export const SAME_SCRIPT = 50;
 
 export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (job: SnapshotJob) => Job): Activity {
   const { now, keys } = queue;
-  const { events, history, duplicate, stalledCheckTtl = -2 } = snapshot;
+  const { events, duplicate, stalledCheckTtl = -2 } = snapshot;
+  const history = snapshot.history === undefined ? undefined : decodeEvents(snapshot.history);
   // Events use the server’s clock, so they take precedence over the times that workers write.
   const hasAllOutcomes = snapshot.starts.length > 0;
   const starts = hasAllOutcomes
@@ -40,7 +42,7 @@ export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (jo
     lastFinish,
     outcomes: outcomesOf(starts, keys.delayed.jobs, hasAllOutcomes ? history : undefined),
     hasAllOutcomes,
-    trend: history === undefined ? undefined : trendOf(history, now - latest(readyTimes) > longestWait / 2),
+    trend: history && trendOf(history, now - latest(readyTimes) > longestWait / 2),
     longestRun: max([events.longestRun, ...runs], (run) => run),
     meanRun: events.meanRun ?? mean(runs),
     duplicate: duplicate && { at: duplicate.at, job: toJob(duplicate.job) },
@@ -81,23 +83,24 @@ function storedStarts({ keys }: QueueFacts, events: Snapshot['events']): Start[]
     .toSorted((a, b) => b.at - a.at);
 }
 
-function outcomesOf(starts: readonly Start[], delayed: readonly Job[], history: string | undefined): string {
+function outcomesOf(starts: readonly Start[], delayed: readonly Job[], history: Activity['history']): QueueEvent[] {
   const ends = starts.flatMap(({ ended }) => ended ?? []).toSorted((a, b) => b.at - a.at);
   // Postponing a job emits the same events as a retry, but doesn’t count as an attempt. A stall does in BullMQ 4.
   const requeued = starts.filter(({ ended }) => ended?.outcome === 'requeued').map(({ job }) => job);
   const hasRetries = (requeued.length > 0 ? requeued : delayed).some(
     ({ attempts = 0, stalls = 0, finishedOn }) => attempts - stalls > (finishedOn ? 1 : 0),
   );
-  return (history ?? ends.map(({ outcome }) => outcome[0]).join('')).replaceAll(hasRetries ? /[^cfrs]/g : /[^cf]/g, '');
+  const events = history ?? ends.map(({ outcome }) => outcome);
+  return hasRetries ? filterEvents(events, ...FINISHES, 'requeued', 'recovered') : filterEvents(events, ...FINISHES);
 }
 
 /** Compares arrivals with starts. Growth must show in both halves of the history, so that one batch doesn’t count. */
-function trendOf(history: string, haveArrivalsStopped: boolean): Activity['trend'] {
-  const starts = Array.from(history.matchAll(/[ars]/g), ({ index }) => index + 1);
+function trendOf(history: readonly QueueEvent[], haveArrivalsStopped: boolean): Activity['trend'] {
+  const starts = history.flatMap((event, index) => (STARTS.includes(event) ? index + 1 : []));
   if (starts.length < 2) return haveArrivalsStopped ? 'shrinking' : undefined;
   const middle = starts[Math.floor(starts.length / 2) - 1];
   const [newer, older] = [history.slice(0, middle), history.slice(middle, starts.at(-1))].map(
-    (half) => tally(half, 'w') / tally(half, 'ars'),
+    (half) => countEvents(half, 'ready') / countEvents(half, ...STARTS),
   );
   if (newer! > 1.05 && older! > 1.05) return 'growing';
   return newer! < 0.75 ? 'shrinking' : 'steady';

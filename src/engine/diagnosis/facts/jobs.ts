@@ -19,8 +19,3 @@ export function isLocked({ lockTtl = -2 }: Job): boolean {
 export function latest(times: readonly (number | undefined)[]): number {
   return Math.max(...times.filter((time) => time !== undefined));
 }
-
-/** Counts the given letters in a history of events or outcomes. */
-export function tally(history: string, letters: string): number {
-  return Array.from(history).filter((letter) => letters.includes(letter)).length;
-}

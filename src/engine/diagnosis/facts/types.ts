@@ -2,6 +2,7 @@
 import type { ScoreMeaning } from '#engine/queue/index.ts';
 import type { ServerFacts } from '../parse/messages/server-facts.ts';
 import type { Snapshot } from '../snapshot/schema.ts';
+import type { QueueEvent } from './events.ts';
 
 type Unknown<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undefined };
 
@@ -93,8 +94,8 @@ export interface Start {
 
 /** What the queue has been doing. -Infinity means never. */
 export interface Activity extends Unknown<{
-  /** See {@link Snapshot.history}. */
-  history: string;
+  /** The sampled events, newest first. Version 1 snapshots don’t list them. */
+  history: readonly QueueEvent[];
   /** Whether the number of ready jobs has been rising or falling. */
   trend: 'growing' | 'steady' | 'shrinking';
   /** The longest and the mean duration of recent successful attempts. */
@@ -108,8 +109,8 @@ export interface Activity extends Unknown<{
   readonly starts: readonly Start[];
   readonly lastStart: number;
   readonly lastFinish: number;
-  /** How recent attempts ended, newest first: `c`, `f`, and for a failure that was retried, `r` or `s`. */
-  readonly outcomes: string;
+  /** How recent attempts ended, newest first: `completed`, `failed`, or if retried, `requeued` or `recovered`. */
+  readonly outcomes: readonly QueueEvent[];
   /** False if the outcomes come from stored jobs, which leaves out any that were removed. */
   readonly hasAllOutcomes: boolean;
   /** The oldest job of each priority, least urgent first. `ahead` counts the prioritised jobs that are more urgent. */

@@ -2,7 +2,8 @@
 import { HOUR, MINUTE, SECOND } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
 import { SAME_SCRIPT } from '../facts/activity.ts';
-import { isLocked, latest, readyJobs, tally } from '../facts/jobs.ts';
+import { countEvents } from '../facts/events.ts';
+import { isLocked, latest, readyJobs } from '../facts/jobs.ts';
 import type { Job, ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
 import { jobCode } from '../phrases.ts';
@@ -89,7 +90,7 @@ export function longRunning(queue: ObservedQueue): Finding | undefined {
   const { now, keys, activity } = queue;
   const { starts, events, longestRun, longestWait, outcomes } = activity;
   const usual = longestRun ?? 0;
-  const successes = tally(outcomes, 'c');
+  const successes = countEvents(outcomes, 'completed');
   const startOf = (job: Job): number => starts.find((start) => start.job.id === job.id)?.at ?? job.processedOn ?? now;
   const jobs = keys.active.jobs.filter((job) => {
     const patience = job.hasProgress || longestRun === undefined ? MINUTE : 5 * SECOND;

@@ -1,11 +1,13 @@
 import { MINUTE } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
-import { tally } from '../facts/jobs.ts';
-import type { ObservedQueue } from '../facts/types.ts';
+import { countEvents, countStreak, filterEvents, FINISHES, STARTS } from '../facts/events.ts';
+import type { Activity, ObservedQueue } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
 import type { Finding } from './finding.ts';
 import { describeLastStart, duration, examples, jobsAre } from './phrases.ts';
 import { HARMFUL_WAIT } from './waiting.ts';
+
+type Outcomes = Activity['outcomes'];
 
 const RETRY_ADVICE =
   'Read `failedReason` on one of the failed jobs, which the snapshot leaves out. After fixing the cause, call `job.retry()` on the jobs you want. `queue.retryJobs()` retries every stored failure, however old, and ignores priorities, as `job.retry()` does before BullMQ 6.4.';
@@ -14,27 +16,29 @@ const BACKOFF_ADVICE =
 const REMOVED_ADVICE =
   'The failed jobs weren’t kept, so log the worker’s `failed` event to see the error. After fixing the cause, add the jobs again from your own records.';
 
-const countFailures = (outcomes: string): number => tally(outcomes, 'frs');
-const failureShare = (outcomes: string): number => countFailures(outcomes) / outcomes.length;
+const countFailures = (outcomes: Outcomes): number => countEvents(outcomes, 'failed', 'requeued', 'recovered');
+const failureShare = (outcomes: Outcomes): number => countFailures(outcomes) / outcomes.length;
+
+/** Whether every finished job has failed, and there are too many for that to be a coincidence. */
+export const haveAllFailed = (jobs: Outcomes): boolean => jobs.length >= 3 && !jobs.includes('completed');
 
 /** Whether at least `count` of the latest `size` outcomes are failures, and they make up at least `share` of them. */
-function hasFailures(outcomes: string, { count = 1, share = 0, size = Infinity }): boolean {
+function hasFailures(outcomes: Outcomes, { count = 1, share = 0, size = Infinity }): boolean {
   const sample = outcomes.slice(0, size);
   return countFailures(sample) >= count && failureShare(sample) >= share;
 }
 
 /** Drops earlier outcomes if the latest run of successes would have had a chance below 1 in 1,000 at their rate. */
-export function currentOutcomes({ activity: { outcomes } }: ObservedQueue): string {
-  const streak = /^c*/.exec(outcomes)![0];
-  const hasRecovered =
-    streak.length >= 10 && (1 - failureShare(outcomes.slice(streak.length))) ** streak.length < 0.001;
-  return hasRecovered ? streak : outcomes;
+export function currentOutcomes({ activity: { outcomes } }: ObservedQueue): Outcomes {
+  const streak = countStreak(outcomes, 'completed');
+  const hasRecovered = streak >= 10 && (1 - failureShare(outcomes.slice(streak))) ** streak < 0.001;
+  return hasRecovered ? outcomes.slice(0, streak) : outcomes;
 }
 
 /** Rates the jobs that completed or failed for good. */
-function rateJobs(jobs: string): Finding['severity'] | undefined {
-  if (/^f{3,}$/.test(jobs) || (hasFailures(jobs, { count: 5, share: 0.5, size: 20 }) && !jobs.startsWith('ccccc')))
-    return 'problem';
+function rateJobs(jobs: Outcomes): Finding['severity'] | undefined {
+  const isMostlyFailing = hasFailures(jobs, { count: 5, share: 0.5, size: 20 }) && countStreak(jobs, 'completed') < 5;
+  if (haveAllFailed(jobs) || isMostlyFailing) return 'problem';
   const warnings = [
     { count: 3, share: 0.15 },
     { count: 10, share: 0.1 },
@@ -52,11 +56,12 @@ function rateJobs(jobs: string): Finding['severity'] | undefined {
 }
 
 /** Rates all attempts. Retries that go on to succeed do little harm, so it takes more of them to matter. */
-function rateAttempts(attempts: string, { now, activity }: ObservedQueue): Finding['severity'] | undefined {
+function rateAttempts(attempts: Outcomes, { now, activity }: ObservedQueue): Finding['severity'] | undefined {
   const retried = activity.starts.map(({ job }) => job).filter(({ attempts: made = 0 }) => made >= 3);
   const failingSince = activity.events.completed ?? Math.min(...retried.map(({ timestamp = now }) => timestamp));
-  if (/^[fr]{10}/.test(attempts) && retried.length > 0 && now - failingSince >= MINUTE) return 'problem';
-  const unresolved = attempts.replaceAll('s', '');
+  const failuresInARow = countStreak(attempts, 'failed', 'requeued');
+  if (failuresInARow >= 10 && retried.length > 0 && now - failingSince >= MINUTE) return 'problem';
+  const unresolved = attempts.filter((outcome) => outcome !== 'recovered');
   if (hasFailures(attempts, { count: 5, share: 0.75, size: 20 }) || hasFailures(unresolved, { count: 20, share: 0.3 }))
     return 'warning';
   const isCommon =
@@ -67,18 +72,18 @@ function rateAttempts(attempts: string, { now, activity }: ObservedQueue): Findi
 export function failing(queue: ObservedQueue): Finding | undefined {
   const { keys, activity } = queue;
   const attempts = currentOutcomes(queue);
-  const finished = attempts.replaceAll(/[rs]/g, '');
-  const [ofJobs, ofAttempts] = [rateJobs(finished), finished === attempts ? undefined : rateAttempts(attempts, queue)];
+  const finished = filterEvents(attempts, ...FINISHES);
+  const isRetrying = finished.length < attempts.length;
+  const [ofJobs, ofAttempts] = [rateJobs(finished), isRetrying ? rateAttempts(attempts, queue) : undefined];
   const worst = (['problem', 'warning', 'note'] as const).find((level) => level === ofJobs || level === ofAttempts);
   if (!worst) return undefined;
 
   // Stored jobs overstate the share of failures if successful ones are removed.
   const isReliable = activity.hasAllOutcomes || keys.completed.count > 0;
-  const storedSeverity = worst !== 'note' && (isReliable || attempts.includes('r')) ? 'warning' : 'note';
+  const storedSeverity = worst !== 'note' && (isReliable || attempts.includes('requeued')) ? 'warning' : 'note';
   const sample = worstWindow(worst === ofJobs ? finished : attempts);
   const summary = `${countFailures(sample)} of the last ${sample.length} ${worst === ofJobs ? 'jobs' : 'attempts'}${isReliable ? '' : ' on record'} failed`;
   const jobs = activity.starts.filter(({ ended }) => ended && ended.outcome !== 'completed').map(({ job }) => job);
-  const isRetrying = finished !== attempts;
   return {
     severity: activity.hasAllOutcomes ? worst : storedSeverity,
     title: sample.length === 1 ? 'The only recent job has failed.' : `${summary}.`,
@@ -97,7 +102,7 @@ export function failing(queue: ObservedQueue): Finding | undefined {
 }
 
 /** All of the outcomes, unless the latest ones are much worse. */
-function worstWindow(outcomes: string): string {
+function worstWindow(outcomes: Outcomes): Outcomes {
   return [20, 10]
     .map((size) => outcomes.slice(0, size))
     .reduce((worst, recent) => (failureShare(recent) > failureShare(worst) + 0.15 ? recent : worst), outcomes);
@@ -105,10 +110,11 @@ function worstWindow(outcomes: string): string {
 
 /** Finds failures that came in a burst, before the sampled events or the latest run of successes. */
 export function earlierFailures({ now, keys, activity }: ObservedQueue): Finding | undefined {
-  const { recent: { failed, completed, firstFailure } = {}, history = '', events } = activity;
+  const { recent: { failed, completed, firstFailure } = {}, history = [], events } = activity;
   if (!failed || failed < 10 || firstFailure === undefined || events.oldest === undefined) return undefined;
   // Completed jobs may have been removed, so their number is also estimated from the current rate.
-  const estimate = tally(history, 'c') * Math.max(1, (now - firstFailure) / Math.max(1, now - events.oldest));
+  const estimate =
+    countEvents(history, 'completed') * Math.max(1, (now - firstFailure) / Math.max(1, now - events.oldest));
   const share = failed / (failed + Math.max(completed ?? 0, estimate));
   if (share < 0.1) return undefined;
   const summary = `${quantity(failed, 'job')} failed in the last ${duration(now - firstFailure)}`;
@@ -127,9 +133,10 @@ export function earlierFailures({ now, keys, activity }: ObservedQueue): Finding
 
 /** Finds jobs that keep starting and being put back without failing. */
 export function postponed({ now, activity }: ObservedQueue): Finding | undefined {
-  const { history = '', outcomes, events, starts, longestWait } = activity;
-  const [putBack, started] = [tally(history, 'r'), tally(history, 'ars')];
-  if (putBack < 10 || putBack <= started / 2 || tally(history, 's') >= putBack / 2 || outcomes.includes('r'))
+  const { history = [], outcomes, events, starts, longestWait } = activity;
+  const [putBack, started] = [countEvents(history, 'requeued'), countEvents(history, ...STARTS)];
+  const recovered = countEvents(history, 'recovered');
+  if (putBack < 10 || putBack <= started / 2 || recovered >= putBack / 2 || outcomes.includes('requeued'))
     return undefined;
   const isBlocked = Math.min(longestWait, now - (events.completed ?? 0)) >= HARMFUL_WAIT;
   const summary = `${putBack} of the last ${started} starts ended with the job being put back`;

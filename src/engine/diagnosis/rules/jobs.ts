@@ -1,7 +1,8 @@
 /** Rules about jobs that are lost, ignored, blocked or kept. */
 import { quantity } from '#lib/words.ts';
 import { CLEAN_THEN_LIMIT } from '../advice.ts';
-import { readyJobs, tally } from '../facts/jobs.ts';
+import { countEvents, countStreak, filterEvents } from '../facts/events.ts';
+import { readyJobs } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
 import { jobCode } from '../phrases.ts';
@@ -37,9 +38,9 @@ export function missingHash(queue: QueueFacts): Finding | undefined {
   };
 }
 
-export function duplicateAdds({ now, activity: { history = '', duplicate } }: ObservedQueue): Finding | undefined {
-  const adds = history.replaceAll(/[^nd]/g, '');
-  const [streak, ignored] = [/^d*/.exec(adds)![0].length, tally(adds, 'd')];
+export function duplicateAdds({ now, activity: { history = [], duplicate } }: ObservedQueue): Finding | undefined {
+  const adds = filterEvents(history, 'added', 'duplicate');
+  const [streak, ignored] = [countStreak(adds, 'duplicate'), countEvents(adds, 'duplicate')];
   const isCommon = ignored > 0 && ignored >= adds.length / 4;
   if (!duplicate || (streak < 2 && !isCommon)) return undefined;
   // Reusing the id of a job that has yet to run is a usual way to deduplicate.

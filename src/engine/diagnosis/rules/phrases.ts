@@ -1,6 +1,7 @@
 import { formatDuration } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
-import { dueTime, tally } from '../facts/jobs.ts';
+import { countEvents, STARTS } from '../facts/events.ts';
+import { dueTime } from '../facts/jobs.ts';
 import type { Job, ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { jobCode, listJobs } from '../phrases.ts';
 import { asCode } from '../words.ts';
@@ -45,8 +46,8 @@ export function describeWait({ runnable, activity }: QueueFacts): string | false
 
 /** `104 jobs became ready and 50 started in 2 min`, or undefined if the snapshot doesn’t count them. Retries count again. */
 export function formatFlow({ now, activity: { history, events } }: ObservedQueue): string | undefined {
-  if (!history || events.oldest === undefined) return undefined;
-  return `${quantity(tally(history, 'w'), 'job')} became ready and ${tally(history, 'ars')} started in ${duration(now - events.oldest)}`;
+  if (!history?.length || events.oldest === undefined) return undefined;
+  return `${quantity(countEvents(history, 'ready'), 'job')} became ready and ${countEvents(history, ...STARTS)} started in ${duration(now - events.oldest)}`;
 }
 
 export function describeOverdue({ now, keys, ready, runnable }: QueueFacts): string | false {

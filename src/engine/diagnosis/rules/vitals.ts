@@ -1,10 +1,11 @@
 /** The measurements that must all be fine before a queue is called healthy. */
 import { MINUTE, SECOND } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
-import { dueTime, isLocked, latest, readyJobs, tally } from '../facts/jobs.ts';
+import { countEvents, filterEvents, FINISHES, STARTS } from '../facts/events.ts';
+import { dueTime, isLocked, latest, readyJobs } from '../facts/jobs.ts';
 import { memoryUse } from '../facts/server.ts';
 import type { Facts, ObservedQueue, QueueFacts } from '../facts/types.ts';
-import { currentOutcomes } from './failures.ts';
+import { currentOutcomes, haveAllFailed } from './failures.ts';
 import { duration, formatFlow, jobsAre } from './phrases.ts';
 import { isLongWait, isPrompt, rateWait, REACTION_TIME } from './waiting.ts';
 
@@ -96,15 +97,18 @@ const measureWaits = ofRecentWork((queue) => {
 
 const measureSuccess = ofRecentWork((queue) => {
   const { hasAllOutcomes, events, recent, isBull } = queue.activity;
-  const finished = currentOutcomes(queue).replaceAll(/[rs]/g, '');
+  const finished = filterEvents(currentOutcomes(queue), ...FINISHES);
   // Large results or frequent progress can leave room for only a few jobs in the sample of events.
   const isTooFew = events.truncated && finished.length < 5;
   if (isTooFew && !isBull && recent && recent.completed >= Math.max(5, 10 * recent.failed))
     return ['fine', `${quantity(recent.completed, 'job')} completed recently, and ${recent.failed || 'none'} failed`];
   if (finished.length === 0) return ['unknown', 'No job has finished recently'];
+  const successes = countEvents(finished, 'completed');
   const value =
-    finished === 'c' ? 'The last job succeeded' : `${tally(finished, 'c')} of the last ${finished.length} succeeded`;
-  if (/^f{3,}$/.test(finished) && queue.keys.completed.count > 0) return ['worrying', value];
+    finished.length === 1 && successes === 1
+      ? 'The last job succeeded'
+      : `${successes} of the last ${finished.length} succeeded`;
+  if (haveAllFailed(finished) && queue.keys.completed.count > 0) return ['worrying', value];
   if (!hasAllOutcomes) return ['unknown', `${value}, but failures may have been removed`];
   return isTooFew ? ['unknown', `${value}, which is too few to judge by`] : ['fine', value];
 });
@@ -117,7 +121,7 @@ const measureThroughput = ofRecentWork((queue) => {
   const isShallow = queue.runnable <= Math.max(3, queue.keys.active.count);
   if (isPrompt(queue)) return [isShallow || trend !== 'growing' ? 'fine' : 'unknown', flow];
   if (trend === 'shrinking' && stuckFor <= Math.max(QUIET_SPELL, 3 * meanRun)) return ['fine', flow];
-  const isBehind = trend === 'growing' || tally(history, 'w') > 1.1 * tally(history, 'ars');
+  const isBehind = trend === 'growing' || countEvents(history, 'ready') > 1.1 * countEvents(history, ...STARTS);
   return [isBehind && rateWait(queue) !== 'note' ? 'worrying' : 'unknown', flow];
 });
 

@@ -1,6 +1,7 @@
 /** Rules about workers that are missing, or whose clocks are wrong. */
 import { SECOND } from '#lib/time.ts';
 import { MAX_PROMOTED } from '#engine/queue/index.ts';
+import { countStreak, filterEvents } from '../facts/events.ts';
 import { dueTime, readyJobs } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
@@ -137,8 +138,8 @@ export function clockSkew(queue: ObservedQueue): Finding | undefined {
   };
 }
 
-export function earlyJobs({ activity: { history = '' } }: ObservedQueue): Finding | undefined {
-  const streak = /^e*/.exec(history.replaceAll(/[^ep]/g, ''))![0].length;
+export function earlyJobs({ activity: { history = [] } }: ObservedQueue): Finding | undefined {
+  const streak = countStreak(filterEvents(history, 'promoted', 'promoted-early'), 'promoted-early');
   if (streak < 3) return undefined;
   return {
     severity: 'note',
