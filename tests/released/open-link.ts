@@ -1,6 +1,6 @@
 /** Opens a link as the site would, but without a browser. */
 import type { ScriptState } from '#course/figures/script/scenario.ts';
-import { diagnoseInput } from '#engine/diagnosis/findings.ts';
+import { diagnoseInput } from '#engine/diagnosis/pipeline.ts';
 import { parseInput } from '#engine/diagnosis/parse/input.ts';
 import { fromFragment } from '#engine/diagnosis/share/link.ts';
 import { Scripting } from '#engine/lua/index.ts';

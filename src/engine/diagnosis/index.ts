@@ -1,6 +1,6 @@
 /** Diagnoses a queue from a snapshot, replies or error messages. */
-export { describeReading, MEANINGS } from './describe/number.ts';
-export { RULES } from './describe/run-order.ts';
+export { describeReading, MEANINGS } from './rules/replies/number.ts';
+export { RULES } from './rules/replies/run-order.ts';
 export { isAlarm, type Diagnosis } from './diagnosis.ts';
 export { factsFromSnapshot } from './facts/from-snapshot.ts';
 export { isLocked, readyJobs } from './facts/jobs.ts';
@@ -14,7 +14,7 @@ export {
   type InspectionResult,
   type KeySummary,
 } from './inspection.ts';
-export { jobName } from './model/job-name.ts';
+export { jobName } from './facts/model/job-name.ts';
 export { CLI, parseCliArguments } from './parse/commands/cli-options.ts';
 export { shellWords } from './parse/commands/shell-words.ts';
 export { parseConnection, toCommandLine } from './parse/connection.ts';
@@ -23,7 +23,7 @@ export { readTextFile } from './parse/file.ts';
 export { checkSize, LIMITS } from './parse/limits.ts';
 export { decodePriority } from './rules/score-formats.ts';
 export { TROUBLES } from './rules/troubles.ts';
-export type { Vital } from './rules/vitals.ts';
+export type { Vital } from './verdict/vitals.ts';
 export type { ShareRequest } from './share/index.ts';
 export { fromFragment } from './share/link.ts';
 export { quotePath, splitConnection, type Client } from './shell-command.ts';
@@ -35,4 +35,4 @@ export {
   snapshotKey,
 } from './snapshot/command.ts';
 export type { Snapshot } from './snapshot/schema.ts';
-export { asCode, fromNow, local, memberName, part, utc } from './words.ts';
+export { asCode, fromNow, local, memberName, part, utc } from './format.ts';

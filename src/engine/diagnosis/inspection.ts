@@ -1,11 +1,11 @@
 import type { PackedSet, ScoreMeaning } from '#engine/queue/index.ts';
-import { UNNAMED_PREFIX } from './model/pasted-queue.ts';
-import type { KeyFindings } from './describe/index.ts';
-import { diagnoseInput, type Findings } from './findings.ts';
-import { readingsOf, type NumberReading } from './describe/number.ts';
+import { UNNAMED_PREFIX } from './facts/model/pasted-queue.ts';
+import type { KeyFindings } from './verdict/keys.ts';
+import { diagnoseInput, type Findings } from './pipeline.ts';
+import { readingsOf, type NumberReading } from './rules/replies/number.ts';
 import { parseInput, type ParsedInput } from './parse/input.ts';
 import type { Problem } from './parse/index.ts';
-import { positionAt, type Element } from './model/key-listing.ts';
+import { positionAt, type Element } from './facts/model/key-listing.ts';
 import { exportInput, type ShareRequest } from './share/index.ts';
 import type { TroubleName } from './rules/troubles.ts';
 

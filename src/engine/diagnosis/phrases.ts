@@ -1,6 +1,6 @@
 import { list, quantity } from '#lib/words.ts';
-import { jobName } from './model/job-name.ts';
-import { asCode, fromNow, memberName, utc } from './words.ts';
+import { jobName } from './facts/model/job-name.ts';
+import { asCode, fromNow, memberName, utc } from './format.ts';
 
 const MAX_NAMED_JOBS = 3;
 

@@ -1,9 +1,9 @@
 import { SCORES_PER_MS } from '#engine/queue/index.ts';
-import type { PasteClock } from '../model/collect-keys.ts';
-import { numberField } from '../model/job-fields.ts';
-import { listKey, type KeyListing } from '../model/key-listing.ts';
-import type { PastedKey } from '../model/pasted-key.ts';
-import type { Part, PastedQueue } from '../model/pasted-queue.ts';
+import type { PasteClock } from './model/collect-keys.ts';
+import { numberField } from './model/job-fields.ts';
+import { listKey, type KeyListing } from './model/key-listing.ts';
+import type { PastedKey } from './model/pasted-key.ts';
+import type { Part, PastedQueue } from './model/pasted-queue.ts';
 import type { Job, KeyFacts, QueueFacts, Scheduler } from './types.ts';
 
 const UNKNOWN_KEY: KeyFacts = { count: 0, isExact: false, jobs: [] };

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { splitArgs, toBytes, toText } from '#engine/redis/index.ts';
 import { SNAPSHOT_VERSION, snapshotSchema, type Snapshot } from '../snapshot/schema.ts';
-import { asCode } from '../words.ts';
+import { asCode } from '../format.ts';
 import { UnwrappedText } from './unwrapped-text.ts';
 
 export interface ExtractedSnapshots {

@@ -17,7 +17,7 @@ import {
   examples,
   jobsAre,
   names,
-} from './phrases.ts';
+} from './evidence.ts';
 import { HARMFUL_WAIT, LONG_WAIT, PROMPT_WAIT, REACTION_TIME } from './waiting.ts';
 
 const DEFAULT_LOCK = 30 * SECOND;

@@ -4,7 +4,7 @@ import { countEvents, countStreak, filterEvents, FINISHES, STARTS } from '../fac
 import type { Activity, ObservedQueue } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
 import type { Finding } from './finding.ts';
-import { describeLastStart, duration, examples, jobsAre } from './phrases.ts';
+import { describeLastStart, duration, examples, jobsAre } from './evidence.ts';
 import { HARMFUL_WAIT } from './waiting.ts';
 
 type Outcomes = Activity['outcomes'];

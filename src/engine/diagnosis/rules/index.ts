@@ -10,8 +10,8 @@ import * as schedulers from './schedulers.ts';
 import { checkDueTimes, checkOtherScores } from './scores.ts';
 import { OTHER_SERVER_RULES, WRITE_RULES } from './server.ts';
 import { overtaken, starved } from './starvation.ts';
-import { conclude } from './verdict.ts';
-import { SIGNS, type Sign, type Vital } from './vitals.ts';
+import { conclude } from '../verdict/conclusion.ts';
+import { SIGNS, type Sign, type Vital } from '../verdict/vitals.ts';
 import { backlog } from './waiting.ts';
 import * as workers from './workers.ts';
 

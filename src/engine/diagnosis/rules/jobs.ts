@@ -7,7 +7,7 @@ import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
 import { jobCode } from '../phrases.ts';
 import type { Finding } from './finding.ts';
-import { duration, examples, jobsAre, names } from './phrases.ts';
+import { duration, examples, jobsAre, names } from './evidence.ts';
 import { TROUBLES } from './troubles.ts';
 import { HARMFUL_WAIT } from './waiting.ts';
 

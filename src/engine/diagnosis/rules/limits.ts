@@ -4,7 +4,7 @@ import { SAME_SCRIPT } from '../facts/activity.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
 import type { Finding } from './finding.ts';
-import { describeLastStart, describeLoad, duration, jobsAre } from './phrases.ts';
+import { describeLastStart, describeLoad, duration, jobsAre } from './evidence.ts';
 import { describeBacklog, isPrompt, rateWait, REACTION_TIME } from './waiting.ts';
 
 export type Blocker = 'paused' | 'concurrency' | 'rate-limit';

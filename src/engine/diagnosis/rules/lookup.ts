@@ -3,9 +3,9 @@ import { list } from '#lib/words.ts';
 import type { Facts, ObservedQueue } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
 import { listJobs } from '../phrases.ts';
-import { asCode } from '../words.ts';
+import { asCode } from '../format.ts';
 import type { Finding } from './finding.ts';
-import { describeOtherQueues } from './phrases.ts';
+import { describeOtherQueues } from './evidence.ts';
 
 const TIMING_COMMANDS = ['TIME', 'XREVRANGE'];
 const OPTIONAL_COMMANDS = new Set(['INFO', 'SCAN', 'SRANDMEMBER', ...TIMING_COMMANDS]);

@@ -3,7 +3,7 @@ import { DAY, HOUR } from '#lib/time.ts';
 import { queueKeys } from '#engine/queue/keys.ts';
 import { delayedScore, prioritizedScore } from '#engine/queue/scores.ts';
 import { Redis, type Reply } from '#engine/redis/index.ts';
-import { diagnosePaste } from '../describe/index.ts';
+import { diagnosePaste } from '../verdict/keys.ts';
 import { pasted } from '../testing/pasted.ts';
 import { decodePriority } from './score-formats.ts';
 

@@ -8,7 +8,7 @@ import { LESSONS } from '../lessons.ts';
 import { formatBytes } from '../phrases.ts';
 import type { Finding, NamedFinding } from './finding.ts';
 import { MESSAGES, type MessageId } from '../messages/table.ts';
-import { duration } from './phrases.ts';
+import { duration } from './evidence.ts';
 
 type Server = Facts['server'];
 type ServerRule = (server: Server, queue?: QueueFacts) => NamedFinding | undefined;

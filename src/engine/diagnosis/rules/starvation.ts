@@ -4,7 +4,7 @@ import type { Job, ObservedQueue } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
 import { jobCode } from '../phrases.ts';
 import type { Finding } from './finding.ts';
-import { duration, jobsAre } from './phrases.ts';
+import { duration, jobsAre } from './evidence.ts';
 import { HARMFUL_WAIT, isLongWait, isPrompt, PROMPT_WAIT } from './waiting.ts';
 
 /** Fewer could be a coincidence. */

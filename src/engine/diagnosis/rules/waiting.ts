@@ -3,7 +3,7 @@ import { DAY, MINUTE, SECOND } from '#lib/time.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
 import type { Finding } from './finding.ts';
-import { describeLastStart, describeLoad, describeOverdue, describeWait, duration, formatFlow } from './phrases.ts';
+import { describeLastStart, describeLoad, describeOverdue, describeWait, duration, formatFlow } from './evidence.ts';
 
 /** How long a free worker may take to react to a job. */
 export const REACTION_TIME = SECOND;

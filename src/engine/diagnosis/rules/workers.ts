@@ -18,7 +18,7 @@ import {
   duration,
   jobsAre,
   names,
-} from './phrases.ts';
+} from './evidence.ts';
 import { LONG_WAIT, REACTION_TIME } from './waiting.ts';
 
 /** An idle worker looks for jobs at least this often by default. */

@@ -1,5 +1,5 @@
 import { toBytes, toText } from '#engine/redis/index.ts';
-import { membersOf } from '../model/reply-content.ts';
+import { membersOf } from '../facts/model/reply-content.ts';
 import type { PastedReply } from '../parse/index.ts';
 import type { ParsedInput } from '../parse/input.ts';
 import { MAX_DEPTH } from '../parse/value.ts';

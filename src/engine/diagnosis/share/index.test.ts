@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { PackedSet } from '#engine/queue/score-meaning.ts';
 import { MAX_LINK } from '#lib/link-envelope.ts';
 import { openLink } from '#tests/released/open-link.ts';
-import { diagnoseInput, type Findings } from '../findings.ts';
+import { diagnoseInput, type Findings } from '../pipeline.ts';
 import { parseInput } from '../parse/input.ts';
 import { diagnoseText, exchange, NOW } from '../testing/diagnose-text.ts';
 import { SAMPLES, shareText, SNAPSHOT_TEXT } from '../testing/share-text.ts';

@@ -1,6 +1,6 @@
 import type { PackedSet } from '#engine/queue/index.ts';
-import { diagnoseInput } from '../findings.ts';
-import { buildModel } from '../model/paste-model.ts';
+import { diagnoseInput } from '../pipeline.ts';
+import { buildModel } from '../facts/model/paste-model.ts';
 import type { ParsedInput } from '../parse/input.ts';
 import { removeCredentials } from './credentials.ts';
 import { toFragment } from './link.ts';

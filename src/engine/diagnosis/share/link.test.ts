@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { deflateText } from '#lib/deflate-text.ts';
 import { wrapLink } from '#lib/link-envelope.ts';
-import { diagnoseInput } from '../findings.ts';
+import { diagnoseInput } from '../pipeline.ts';
 import { parseInput } from '../parse/input.ts';
 import { LIMITS } from '../parse/limits.ts';
 import links from './fixtures/links.json' with { type: 'json' };

@@ -1,5 +1,5 @@
 import { scoreMeaning, type PackedSet } from '#engine/queue/index.ts';
-import { collectKeys } from '../model/collect-keys.ts';
+import { collectKeys } from '../facts/model/collect-keys.ts';
 import type { Paste, PastedReply } from '../parse/index.ts';
 
 const isBareSet = ({ command, content }: PastedReply): boolean => !command && content.kind === 'scored';

@@ -1,6 +1,6 @@
-import type { Findings } from '../findings.ts';
-import type { Subject } from '../subject.ts';
-import { asCode, utc } from '../words.ts';
+import type { Findings } from '../pipeline.ts';
+import type { Subject } from '../verdict/subject.ts';
+import { asCode, utc } from '../format.ts';
 
 /** How much of the transcript a report quotes. The length leaves room for a whole snapshot. */
 const MAX_LINES = 60;

@@ -1,6 +1,6 @@
 import { formatScore, toText } from '#engine/redis/index.ts';
 import { clockAction, commandAction, encodeSession, MAX_LINK, noteAction, type Action } from '#engine/replay/index.ts';
-import type { PastedKey } from '../model/pasted-key.ts';
+import type { PastedKey } from '../facts/model/pasted-key.ts';
 import { IS_LIST } from '../parse/fields.ts';
 
 type Words = readonly string[];

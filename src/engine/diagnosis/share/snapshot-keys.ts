@@ -1,5 +1,5 @@
 import { parseDouble, toBytes } from '#engine/redis/index.ts';
-import { PastedKey } from '../model/pasted-key.ts';
+import { PastedKey } from '../facts/model/pasted-key.ts';
 import type { Snapshot, SnapshotJob } from '../snapshot/schema.ts';
 import { REMOVED } from './rebuild/policy.ts';
 

@@ -1,5 +1,5 @@
 import { formatReply, type Reply } from '#engine/redis/index.ts';
-import { diagnoseInput, type Findings } from '../findings.ts';
+import { diagnoseInput, type Findings } from '../pipeline.ts';
 import { parseInput } from '../parse/input.ts';
 
 export const NOW = Date.UTC(2026, 10, 30);

@@ -23,7 +23,7 @@ export const SAMPLES: readonly Sample[] = [
   ...FIXTURES,
   ...readFolder('pastes/'),
   ...PRIVATE_SAMPLES,
-  ...['../parse/messages/samples.txt', '../describe/reports.txt']
+  ...['../parse/messages/samples.txt', '../rules/replies/reports.txt']
     .flatMap((path) => read(path).split(/^## /m).slice(1))
     .map((sample) => {
       const [name = '', ...lines] = sample.split('\n→ ', 1)[0]!.split('\n');

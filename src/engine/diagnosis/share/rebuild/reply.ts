@@ -1,5 +1,5 @@
 import { formatScore, toBytes, toText } from '#engine/redis/index.ts';
-import { serverTime } from '../../model/collect-keys.ts';
+import { serverTime } from '../../facts/model/collect-keys.ts';
 import type { Content, PastedReply } from '../../parse/index.ts';
 import { matchMessage } from '../../parse/messages/match.ts';
 import { MESSAGES } from '../../messages/table.ts';

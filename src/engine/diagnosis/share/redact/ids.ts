@@ -1,6 +1,6 @@
 import { isBelievable } from '#engine/queue/index.ts';
-import { repeatedJob } from '../../model/job-name.ts';
-import { identifyJob } from '../../model/other-systems.ts';
+import { repeatedJob } from '../../facts/model/job-name.ts';
+import { identifyJob } from '../../facts/model/other-systems.ts';
 import type { Alias } from './aliases.ts';
 
 const SCHEDULED_JOB = /^repeat:(.+):(\d{13})$/s;

@@ -1,5 +1,5 @@
-import { countTraces, parseOptions } from '../../model/job-fields.ts';
-import { numberOf } from '../../model/reply-content.ts';
+import { countTraces, parseOptions } from '../../facts/model/job-fields.ts';
+import { numberOf } from '../../facts/model/reply-content.ts';
 import type { PastedReply } from '../../parse/index.ts';
 import type { ParsedInput } from '../../parse/input.ts';
 import { MIN_LARGE_SCORE } from '../../parse/score.ts';

@@ -1,8 +1,8 @@
 import { matchesGlob, toBytes } from '#engine/redis/index.ts';
-import { findPrefix } from '../../model/find-queues.ts';
-import { buildModel } from '../../model/paste-model.ts';
-import { isPart, UNNAMED_PREFIX } from '../../model/pasted-queue.ts';
-import { membersOf } from '../../model/reply-content.ts';
+import { findPrefix } from '../../facts/model/find-queues.ts';
+import { buildModel } from '../../facts/model/paste-model.ts';
+import { isPart, UNNAMED_PREFIX } from '../../facts/model/pasted-queue.ts';
+import { membersOf } from '../../facts/model/reply-content.ts';
 import type { PastedReply } from '../../parse/index.ts';
 import type { ParsedInput } from '../../parse/input.ts';
 import { REMOVED } from '../rebuild/policy.ts';

@@ -1,0 +1,126 @@
+import { Queue } from 'bullmq';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { splitArgs, type Reply } from '#engine/redis/index.ts';
+import { RealRedis } from '#tests/helpers/real-redis.ts';
+import { diagnoseText, exchange, NOW } from '../../testing/diagnose-text.ts';
+
+const DELAYED = 'bull:mail:delayed';
+const JOBS = 150;
+const dueTime = (job: number): number => NOW + 1000 * (job + 1);
+const ids = (from: number, to: number): string[] =>
+  Array.from({ length: Math.abs(to - from) + 1 }, (_, at) => `j${from + at * Math.sign(to - from)}`);
+
+let real: RealRedis;
+beforeAll(async () => {
+  real = await RealRedis.start();
+  const queue = new Queue('mail', { connection: real.queueOptions.connection });
+  await queue.addBulk(
+    ids(0, JOBS - 1).map((jobId, job) => ({
+      name: 'send',
+      data: {},
+      opts: { jobId, timestamp: NOW, delay: dueTime(job) - NOW },
+    })),
+  );
+  await queue.close();
+  await real.call('ZADD', 'reminders', ...ids(0, 2).flatMap((id, job) => [String(dueTime(job)), id]));
+});
+afterAll(() => real.stop());
+
+const idsIn = (text: string): string[] => diagnoseText(text).subjects.flatMap((s) => s.diagnoses.map(({ id }) => id));
+const commandsIn = (text: string): string[] =>
+  diagnoseText(text).subjects.flatMap(({ commands }) => commands.map(({ line }) => line.replace('redis-cli ', '')));
+const run = (command: string): Promise<Reply> => real.call(...splitArgs(command)!);
+const paste = async (command: string): Promise<string> => exchange(command, await run(command));
+
+/** Runs the only suggested command, checks that it needs no further correction, and returns its members. */
+async function followAdvice(text: string): Promise<unknown[]> {
+  const [command, ...others] = commandsIn(text);
+  expect(others).toEqual([]);
+  const reply = (await run(command!)) as Reply[];
+  expect(Number(reply[1])).toBeGreaterThan(NOW);
+  expect(commandsIn(exchange(command!, reply))).toEqual([]);
+  return reply.filter((_, at) => at % 2 === 0);
+}
+
+describe('a range without scores', () => {
+  test.each([
+    [`ZRANGE ${DELAYED} 0 -1`, ids(0, 9)],
+    [`zrange ${DELAYED} 5 24`, ids(5, 24)],
+    [`ZRANGE ${DELAYED} -3 -1`, ids(147, 149)],
+    [`ZRANGE ${DELAYED} -1000 -1`, ids(140, 149)],
+    [`ZRANGE ${DELAYED} 0 9999999999`, ids(0, 9)],
+    [`ZRANGE ${DELAYED} 0 2147483647`, ids(0, 9)],
+    [`ZREVRANGE ${DELAYED} 0 -1`, ids(149, 140)],
+    [`ZRANGE ${DELAYED} 0 1 REV`, ids(149, 148)],
+    [`ZRANGEBYSCORE ${DELAYED} -inf +inf`, ids(0, 9)],
+    [`ZRANGEBYSCORE ${DELAYED} -inf +inf LIMIT 4 -1`, ids(4, 13)],
+    [`ZRANGE ${DELAYED} +inf (0 BYSCORE REV LIMIT 1 2`, ids(148, 147)],
+    ['ZRANGE reminders 0 -1', ids(0, 2)],
+  ])('%s', async (command, members) => {
+    const text = await paste(command);
+    expect(idsIn(text).at(-1)).toBe('missing-scores');
+    expect(await followAdvice(text)).toEqual(members);
+  });
+
+  test.each([
+    [`> await redis.zrange('${DELAYED}', 0, -1)\n[ 'j0', 'j1' ]`, ids(0, 9)],
+    [`> await redis.zrangebyscore('${DELAYED}', 0, limit)\n[ 'j0', 'j1' ]`, ids(0, 9)],
+    [`>>> r.zrange('${DELAYED}', 0, 1, desc=True)\n[b'j149', b'j148']`, ids(149, 148)],
+    [`> await client.zRange('reminders', 0, ${dueTime(1)}, { BY: 'SCORE' })\n[ 'j0', 'j1' ]`, ids(0, 1)],
+  ])('%j', async (text, members) => {
+    expect(await followAdvice(text)).toEqual(members);
+  });
+
+  test.each([`ZRANGE ${DELAYED} 0 5 WITHSCORES`, `ZSCORE ${DELAYED} j0`])('is fine next to %s', async (command) => {
+    const [bare, scored] = [await paste(`ZRANGE ${DELAYED} 0 0`), await paste(command)];
+    expect([...commandsIn(bare + scored), ...commandsIn(scored + bare)]).toEqual([]);
+  });
+
+  test('does not displace the headline', async () => {
+    const paused = exchange('HGET bull:mail:meta paused', '1');
+    const text = paused + (await paste(`ZRANGE ${DELAYED} 0 -1`));
+    expect(diagnoseText(text).headline).toContain('paused');
+    expect(idsIn(text)).toContain('missing-scores');
+  });
+});
+
+describe('scores in place of positions', () => {
+  test.each([
+    [`ZRANGE ${DELAYED} -inf +inf`, ids(0, 9)],
+    [`ZRANGE ${DELAYED} -inf +inf LIMIT 0 3`, ids(0, 2)],
+    [`ZRANGE ${DELAYED} ${dueTime(2)} ${dueTime(4)}`, ids(2, 4)],
+    [`ZRANGE ${DELAYED} (${dueTime(2)} (${dueTime(5)} WITHSCORES`, ids(3, 4)],
+    [`ZRANGE ${DELAYED} ${dueTime(2) / 1000} ${dueTime(4) / 1000}`, ids(2, 4)],
+    [`ZRANGE ${DELAYED} ${dueTime(2) * 4096} ${dueTime(4) * 4096}`, ids(2, 4)],
+    [`ZRANGE ${DELAYED} 0 ${dueTime(1)}`, ids(0, 1)],
+    [`ZRANGE ${DELAYED} ${dueTime(148)} -1`, ids(148, 149)],
+    [`ZREVRANGE ${DELAYED} ${dueTime(4)} ${dueTime(2)}`, ids(4, 2)],
+    [`ZRANGE reminders ${dueTime(1)} ${dueTime(2)}`, ids(1, 2)],
+  ])('%s', async (command, members) => {
+    const text = await paste(command);
+    expect(diagnoseText(text).headline).toContain('positions, not scores');
+    expect(await followAdvice(text)).toEqual(members);
+  });
+
+  test('scales plain times that were already read by score', async () => {
+    const text = await paste(`ZRANGEBYSCORE ${DELAYED} 0 ${dueTime(1)}`);
+    expect(idsIn(text)[0]).toBe('unpacked-bounds');
+    expect(await followAdvice(text)).toEqual(ids(0, 1));
+  });
+
+  test.each([`ZRANGE ${DELAYED} 500 600`, 'ZRANGE missing 0 -1', `ZRANGEBYSCORE reminders 0 ${NOW}`])(
+    'accepts the empty reply to %s',
+    async (command) => {
+      expect(commandsIn(await paste(command))).toEqual([]);
+    },
+  );
+});
+
+test('does not take part of a computed bound for the bound', () => {
+  const { subjects } = diagnoseText(
+    "> await redis.zrangebyscore('bull:mail:delayed', 0, Date.now() * 4096)\n[ '7', '8' ]",
+  );
+  expect(subjects.flatMap(({ commands }) => commands)).toMatchObject([
+    { line: 'redis-cli ZRANGE bull:mail:delayed 0 9 WITHSCORES' },
+  ]);
+});

@@ -1,0 +1,82 @@
+/** Observations about a BullMQ queue as a whole. Each returns undefined if the paste does not support it. */
+import { isBelievable } from '#engine/queue/index.ts';
+import { list } from '#lib/words.ts';
+import type { Part, PastedQueue } from '../../facts/model/pasted-queue.ts';
+import type { Diagnosis } from '../../diagnosis.ts';
+import { LESSONS } from '../../lessons.ts';
+import { formatCount, formatDue, formatPast, jobCode, listJobs } from '../../phrases.ts';
+
+const COUNTED_PARTS = [
+  'active',
+  'wait',
+  'prioritized',
+  'delayed',
+  'paused',
+  'waiting-children',
+  'failed',
+  'completed',
+] as const;
+
+const KEY_PURPOSES: readonly (readonly [part: Part, purpose: string])[] = [
+  ['delayed', 'lists delayed jobs by due time'],
+  ['active', 'lists the jobs that workers have taken'],
+  ['completed', 'lists successful jobs by finish time'],
+  ['failed', 'lists failed jobs by finish time'],
+  ['waiting-children', 'lists jobs that are waiting for their children'],
+  ['repeat', 'lists job schedulers by the time of their next run'],
+  ['priority', 'stores job priorities in Bull and early BullMQ versions'],
+  ['paused', 'holds waiting jobs during a pause in Bull and older BullMQ versions'],
+  ['stalled', 'lists jobs whose locks will be checked, which includes healthy jobs'],
+  ['marker', 'wakes idle workers'],
+  ['pc', 'stores the last arrival number given to a prioritized job'],
+  ['limiter', 'counts the jobs started in the current rate-limit period'],
+  ['meta', 'stores the queue’s settings'],
+];
+
+export function describeCounts(queue: PastedQueue): Diagnosis | undefined {
+  const counts = COUNTED_PARTS.flatMap((part) => {
+    const size = queue.part(part)?.size;
+    return size ? [{ size, state: part === 'wait' ? 'waiting' : part }] : [];
+  });
+  if (counts.length === 0) return undefined;
+  const noun = counts.at(-1)!.size === 1 ? 'job' : 'jobs';
+  return {
+    id: 'counts',
+    severity: 'note',
+    title: `The queue has ${list(counts.map(({ size, state }) => `${formatCount(size)} ${state}`))} ${noun}.`,
+    evidence: [
+      'Counts alone don’t show whether a queue is busy or stuck. For that, you need to know how long its jobs have waited.',
+    ],
+    lesson: LESSONS.jobAge,
+  };
+}
+
+export function describeNextSchedule(queue: PastedQueue, now: number): Diagnosis | undefined {
+  const first = queue.part('repeat')?.entries[0];
+  if (!first) return undefined;
+  const title = `The next run of the scheduler ${jobCode(first.member)} ${formatDue(first.score, now)}.`;
+  return { id: 'next-schedule', severity: 'note', title, evidence: [], lesson: LESSONS.schedulers };
+}
+
+export function describeLastEvent(queue: PastedQueue, now: number): Diagnosis | undefined {
+  // A stream id starts with the time in ms.
+  const time = Number.parseInt(queue.part('events')?.value ?? '');
+  if (!isBelievable(time)) return undefined;
+  const title = `The latest event in the paste was at ${formatPast(time, now)}.`;
+  return { id: 'last-event', severity: 'note', title, evidence: [], lesson: LESSONS.jobAge };
+}
+
+export function describeKeyPurpose(queue: PastedQueue): Diagnosis | undefined {
+  const [part, purpose] = KEY_PURPOSES.find(([name]) => queue.part(name)?.exists) ?? [];
+  if (!part) return undefined;
+  const { entries, ids } = queue.part(part)!;
+  const members = entries.length > 0 ? entries.map(({ member }) => member) : ids;
+  const evidence = members.length > 0 ? [`It contains ${listJobs(members)}.`] : [];
+  return {
+    id: 'key-purpose',
+    severity: 'note',
+    title: `The \`${part}\` key ${purpose}.`,
+    evidence,
+    lesson: LESSONS.runOrder,
+  };
+}
