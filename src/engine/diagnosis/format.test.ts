@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { asCode, fromNow, local, memberName, utc } from './format.ts';
+import { asCode, fromNow, formatLocalTime, memberName, formatUtc } from './format.ts';
 
 test.each([
   [0, '0 s ago'],
@@ -19,12 +19,16 @@ test.each([
 describe('dates', () => {
   test('denote the same moment in UTC and local time', () => {
     const ms = Date.UTC(2024, 0, 30, 21, 1, 0, 5);
-    expect(utc(ms)).toBe('2024-01-30T21:01:00.005Z');
-    expect(Date.parse(local(ms)!.replace('−', '-'))).toBe(ms);
+    expect(formatUtc(ms)).toBe('2024-01-30T21:01:00.005Z');
+    expect(Date.parse(formatLocalTime(ms)!.replace('−', '-'))).toBe(ms);
   });
 
   test('are undefined when out of range', () => {
-    expect([utc(Infinity), utc(8.64e15 + 1), local(-Infinity)]).toEqual([undefined, undefined, undefined]);
+    expect([formatUtc(Infinity), formatUtc(8.64e15 + 1), formatLocalTime(-Infinity)]).toEqual([
+      undefined,
+      undefined,
+      undefined,
+    ]);
   });
 });
 

@@ -1,6 +1,6 @@
 /** Diagnoses a queue from a snapshot, replies or error messages. */
 export { describeReading, MEANINGS } from './rules/replies/number.ts';
-export { RULES } from './rules/replies/run-order.ts';
+export { RUN_ORDER } from './rules/replies/run-order.ts';
 export { isAlarm, type Diagnosis } from './diagnosis.ts';
 export { factsFromSnapshot } from './facts/from-snapshot.ts';
 export { isLocked, readyJobs } from './facts/jobs.ts';
@@ -14,7 +14,6 @@ export {
   type InspectionResult,
   type KeySummary,
 } from './inspection.ts';
-export { jobName } from './facts/model/job-name.ts';
 export { CLI, parseCliArguments } from './parse/commands/cli-options.ts';
 export { shellWords } from './parse/commands/shell-words.ts';
 export { parseConnection, toCommandLine } from './parse/connection.ts';
@@ -35,4 +34,4 @@ export {
   snapshotKey,
 } from './snapshot/command.ts';
 export type { Snapshot } from './snapshot/schema.ts';
-export { asCode, fromNow, local, memberName, part, utc } from './format.ts';
+export { asCode, formatLocalTime, formatUtc, fromNow, jobName, memberName } from './format.ts';

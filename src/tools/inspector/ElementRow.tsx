@@ -5,13 +5,12 @@ import { Chip } from '#ui/drawing/Chip.tsx';
 import { ordinal } from '#lib/words.ts';
 import {
   decodePriority,
+  formatLocalTime,
+  formatUtc,
   fromNow,
   jobName,
-  local,
   memberName,
-  part,
   TROUBLES,
-  utc,
   type Entry,
 } from '#engine/diagnosis/index.ts';
 
@@ -60,17 +59,22 @@ function decodeScore(score: number, meaning: ScoreMeaning, now: number): Record<
     const { tier, arrival } = unpackPrioritized(score);
     return {
       ...(Number.isInteger(priority) && priority >= 0
-        ? { tier: part(tier) }
-        : { priority: part(priority).replace('-', '−') }),
-      ...(priority === tier && { arrival: part(arrival) }),
+        ? { tier: formatField(tier) }
+        : { priority: formatField(priority).replace('-', '−') }),
+      ...(priority === tier && { arrival: formatField(arrival) }),
     };
   }
   const ms = timeOf(score, meaning);
-  const date = utc(ms);
+  const date = formatUtc(ms);
   return {
     when: fromNow(ms - now),
     UTC: date ? <time dateTime={date}>{date}</time> : 'no date',
-    'local time': local(ms) ?? 'no date',
-    ...(meaning === 'delayed' && { discriminator: part(score - ms * SCORES_PER_MS) }),
+    'local time': formatLocalTime(ms) ?? 'no date',
+    ...(meaning === 'delayed' && { discriminator: formatField(score - ms * SCORES_PER_MS) }),
   };
+}
+
+/** Formats one field of a score. An infinite score has no fields. */
+function formatField(number: number): string {
+  return Number.isFinite(number) ? String(number) : 'none';
 }

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { Button } from '#ui/controls/index.ts';
 import { Prose } from '#ui/Prose.tsx';
-import { utc } from '#engine/diagnosis/index.ts';
+import { formatUtc } from '#engine/diagnosis/index.ts';
 import { ElementList } from './ElementList.tsx';
 import { Findings, Severity } from './Findings.tsx';
 import { NextSteps } from './NextSteps.tsx';
@@ -39,7 +39,7 @@ export function Result({ input, result, failure, view, setView, onTakeSnapshot }
         </p>
         {result?.isRecognised && (result.hasClock || result.keys.length > 0) && (
           <p className="control-label">
-            As of {utc(result.now)?.replace(/T(.*)\..*/, ' $1 UTC')},{' '}
+            As of {formatUtc(result.now)?.replace(/T(.*)\..*/, ' $1 UTC')},{' '}
             {result.hasClock ? 'the time in the paste' : 'when it was pasted'}
           </p>
         )}

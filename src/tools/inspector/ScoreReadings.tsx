@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { SCORE_FIELDS } from '#engine/queue/index.ts';
-import { describeReading, local, MEANINGS, type InspectionResult } from '#engine/diagnosis/index.ts';
+import { describeReading, formatLocalTime, MEANINGS, type InspectionResult } from '#engine/diagnosis/index.ts';
 import { BitRuler } from './BitRuler.tsx';
 
 /** No queue writes wider scores. */
@@ -20,7 +20,7 @@ export function ScoreReadings({ result: { numbers, now } }: { readonly result: I
           {readings.map((reading) => (
             <li key={reading.meaning} data-reading={reading.meaning}>
               As <b>{MEANINGS[reading.meaning]}</b>, it means {describeReading(number, reading, now)}.
-              {reading.at !== undefined && <p className="control-label">Local time: {local(reading.at)}</p>}
+              {reading.at !== undefined && <p className="control-label">Local time: {formatLocalTime(reading.at)}</p>}
             </li>
           ))}
         </ol>

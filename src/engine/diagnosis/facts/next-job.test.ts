@@ -5,11 +5,12 @@ import { delayedScore, prioritizedScore } from '#engine/queue/scores.ts';
 import { loadScripts } from '#engine/queue/scripts.ts';
 import { Scripting } from '#engine/lua/index.ts';
 import { Redis, seededRandom } from '#engine/redis/index.ts';
+import { duration } from '../format.ts';
+import { pasted } from '../testing/pasted.ts';
 import { factsFromReplies } from './from-replies.ts';
 import { collectKeys } from './model/collect-keys.ts';
-import { nextJob, type NextJob } from './next-job.ts';
 import { findQueues } from './model/find-queues.ts';
-import { pasted } from '../testing/pasted.ts';
+import { nextJob, type NextJob } from './next-job.ts';
 
 const NOW = Date.UTC(2026, 10, 30);
 const keys = queueKeys('mail');

@@ -5,19 +5,10 @@ import { SAME_SCRIPT } from '../facts/activity.ts';
 import { countEvents } from '../facts/events.ts';
 import { isLocked, latest, readyJobs } from '../facts/jobs.ts';
 import type { Job, ObservedQueue, QueueFacts } from '../facts/types.ts';
+import { duration, examples, jobCode, jobsAre, names } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
-import { jobCode } from '../phrases.ts';
+import { CONFIRM, describeLoad, describeStalledCheck, describeWait } from './evidence.ts';
 import type { Finding } from './finding.ts';
-import {
-  CONFIRM,
-  describeLoad,
-  describeStalledCheck,
-  describeWait,
-  duration,
-  examples,
-  jobsAre,
-  names,
-} from './evidence.ts';
 import { HARMFUL_WAIT, LONG_WAIT, PROMPT_WAIT, REACTION_TIME } from './waiting.ts';
 
 const DEFAULT_LOCK = 30 * SECOND;

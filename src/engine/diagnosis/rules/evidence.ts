@@ -1,32 +1,11 @@
-import { formatDuration } from '#lib/time.ts';
+/** Sentences that several rules give as evidence. Each is `false` if the facts don’t support it. */
 import { quantity } from '#lib/words.ts';
 import { countEvents, STARTS } from '../facts/events.ts';
 import { dueTime } from '../facts/jobs.ts';
-import type { Job, ObservedQueue, QueueFacts } from '../facts/types.ts';
-import { jobCode, listJobs } from '../phrases.ts';
-import { asCode } from '../format.ts';
+import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
+import { asCode, duration, jobCode, jobsAre, listJobs } from '../format.ts';
 
 export const CONFIRM = 'It is too early to be sure, so take another snapshot in 30 seconds.';
-
-/** `1 job is`, `2 jobs are`, `No jobs are`, to start a sentence. */
-export function jobsAre(count: number): string {
-  return count === 0 ? 'No jobs are' : `${quantity(count, 'job')} ${count === 1 ? 'is' : 'are'}`;
-}
-
-/** Lists the first few distinct ids as code. */
-export function names(jobs: readonly Job[]): string {
-  return listJobs([...new Set(jobs.map(({ id }) => id))]);
-}
-
-/** Like {@link names}, for a sample of jobs whose size means nothing. */
-export function examples(jobs: readonly Job[]): string {
-  return listJobs([...new Set(jobs.map(({ id }) => id))].slice(0, 3));
-}
-
-/** Formats a duration in ms. */
-export function duration(ms: number): string {
-  return formatDuration(Math.max(0, Math.round(ms)), 'coarse');
-}
 
 export function describeLoad({ runnable, activity, keys: { active } }: QueueFacts): string | false {
   return (

@@ -2,9 +2,10 @@ import { MINUTE } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
 import { countEvents, countStreak, filterEvents, FINISHES, STARTS } from '../facts/events.ts';
 import type { Activity, ObservedQueue } from '../facts/types.ts';
+import { duration, examples, jobsAre } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
+import { describeLastStart } from './evidence.ts';
 import type { Finding } from './finding.ts';
-import { describeLastStart, duration, examples, jobsAre } from './evidence.ts';
 import { HARMFUL_WAIT } from './waiting.ts';
 
 type Outcomes = Activity['outcomes'];

@@ -4,10 +4,9 @@ import { CLEAN_THEN_LIMIT } from '../advice.ts';
 import { countEvents, countStreak, filterEvents } from '../facts/events.ts';
 import { readyJobs } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
+import { duration, examples, jobCode, jobsAre, names } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
-import { jobCode } from '../phrases.ts';
 import type { Finding } from './finding.ts';
-import { duration, examples, jobsAre, names } from './evidence.ts';
 import { TROUBLES } from './troubles.ts';
 import { HARMFUL_WAIT } from './waiting.ts';
 

@@ -2,9 +2,10 @@
 import { quantity } from '#lib/words.ts';
 import { SAME_SCRIPT } from '../facts/activity.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
+import { duration, jobsAre } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
+import { describeLastStart, describeLoad } from './evidence.ts';
 import type { Finding } from './finding.ts';
-import { describeLastStart, describeLoad, duration, jobsAre } from './evidence.ts';
 import { describeBacklog, isPrompt, rateWait, REACTION_TIME } from './waiting.ts';
 
 export type Blocker = 'paused' | 'concurrency' | 'rate-limit';

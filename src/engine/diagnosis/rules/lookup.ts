@@ -1,11 +1,10 @@
 /** Rules about whether a snapshot could find and read the queue. */
 import { list } from '#lib/words.ts';
 import type { Facts, ObservedQueue } from '../facts/types.ts';
+import { asCode, listJobs } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
-import { listJobs } from '../phrases.ts';
-import { asCode } from '../format.ts';
-import type { Finding } from './finding.ts';
 import { describeOtherQueues } from './evidence.ts';
+import type { Finding } from './finding.ts';
 
 const TIMING_COMMANDS = ['TIME', 'XREVRANGE'];
 const OPTIONAL_COMMANDS = new Set(['INFO', 'SCAN', 'SRANDMEMBER', ...TIMING_COMMANDS]);

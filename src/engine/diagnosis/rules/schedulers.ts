@@ -1,10 +1,9 @@
 import { group } from 'd3-array';
+import { repeatedJob } from '../facts/model/job-fields.ts';
 import type { QueueFacts } from '../facts/types.ts';
+import { formatDue, keyCode, listJobs, names } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
-import { repeatedJob } from '../facts/model/job-name.ts';
-import { formatDue, keyCode, listJobs } from '../phrases.ts';
 import type { Finding } from './finding.ts';
-import { names } from './evidence.ts';
 import { CLOCK_DOUBTS } from './scores.ts';
 import { MAX_LATENESS, TROUBLES } from './troubles.ts';
 import { isPrompt } from './waiting.ts';

@@ -1,11 +1,9 @@
 /** Runs the score checks in {@link TROUBLES} on a key. */
 import { isTime, timeOf } from '#engine/queue/index.ts';
-import type { KeyFacts, QueueFacts } from '../facts/types.ts';
 import { UNNAMED_JOB } from '../facts/model/pasted-queue.ts';
-import { formatCount, formatDue } from '../phrases.ts';
-import { fromNow } from '../format.ts';
+import type { KeyFacts, QueueFacts } from '../facts/types.ts';
+import { duration, formatCount, formatDue, fromNow, names } from '../format.ts';
 import type { NamedFinding } from './finding.ts';
-import { duration, names } from './evidence.ts';
 import { examine } from './score-formats.ts';
 import { TROUBLES, type ScoreCheck, type ScoredJob, type Trouble } from './troubles.ts';
 import { isPrompt } from './waiting.ts';

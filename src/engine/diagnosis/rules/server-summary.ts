@@ -1,8 +1,8 @@
 import { quantity } from '#lib/words.ts';
 import { isAlarm, type Diagnosis } from '../diagnosis.ts';
+import { formatBytes } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
 import type { ServerFacts } from '../parse/messages/server-facts.ts';
-import { formatBytes } from '../phrases.ts';
 
 const TAKE_SNAPSHOT = 'If you use BullMQ, run the snapshot command to check the queue itself.';
 

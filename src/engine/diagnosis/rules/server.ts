@@ -4,11 +4,10 @@ import { quantity } from '#lib/words.ts';
 import { CLEAN_THEN_LIMIT, TURN_ON_AOF } from '../advice.ts';
 import { memoryUse } from '../facts/server.ts';
 import type { Facts, QueueFacts } from '../facts/types.ts';
+import { duration, formatBytes } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
-import { formatBytes } from '../phrases.ts';
-import type { Finding, NamedFinding } from './finding.ts';
 import { MESSAGES, type MessageId } from '../messages/table.ts';
-import { duration } from './evidence.ts';
+import type { Finding, NamedFinding } from './finding.ts';
 
 type Server = Facts['server'];
 type ServerRule = (server: Server, queue?: QueueFacts) => NamedFinding | undefined;

@@ -1,10 +1,9 @@
 import { quantity } from '#lib/words.ts';
 import { SAME_SCRIPT } from '../facts/activity.ts';
 import type { Job, ObservedQueue } from '../facts/types.ts';
+import { duration, jobCode, jobsAre } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
-import { jobCode } from '../phrases.ts';
 import type { Finding } from './finding.ts';
-import { duration, jobsAre } from './evidence.ts';
 import { HARMFUL_WAIT, isLongWait, isPrompt, PROMPT_WAIT } from './waiting.ts';
 
 /** Fewer could be a coincidence. */

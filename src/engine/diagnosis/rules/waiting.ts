@@ -1,9 +1,10 @@
 /** How much harm a wait does, whatever its cause. docs/diagnosis.md gives the reasons for the thresholds. */
 import { DAY, MINUTE, SECOND } from '#lib/time.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
+import { duration } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
+import { describeLastStart, describeLoad, describeOverdue, describeWait, formatFlow } from './evidence.ts';
 import type { Finding } from './finding.ts';
-import { describeLastStart, describeLoad, describeOverdue, describeWait, duration, formatFlow } from './evidence.ts';
 
 /** How long a free worker may take to react to a job. */
 export const REACTION_TIME = SECOND;

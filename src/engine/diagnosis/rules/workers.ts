@@ -4,9 +4,8 @@ import { MAX_PROMOTED } from '#engine/queue/index.ts';
 import { countStreak, filterEvents } from '../facts/events.ts';
 import { dueTime, readyJobs } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
+import { duration, jobsAre, names } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
-import type { Finding } from './finding.ts';
-import { findBlockers } from './limits.ts';
 import {
   CONFIRM,
   describeLastStart,
@@ -15,10 +14,9 @@ import {
   describeOverdue,
   describeStalledCheck,
   describeWait,
-  duration,
-  jobsAre,
-  names,
 } from './evidence.ts';
+import type { Finding } from './finding.ts';
+import { findBlockers } from './limits.ts';
 import { LONG_WAIT, REACTION_TIME } from './waiting.ts';
 
 /** An idle worker looks for jobs at least this often by default. */

@@ -1,6 +1,6 @@
 import type { Findings } from '../pipeline.ts';
 import type { Subject } from '../verdict/subject.ts';
-import { asCode, utc } from '../format.ts';
+import { asCode, formatUtc } from '../format.ts';
 
 /** How much of the transcript a report quotes. The length leaves room for a whole snapshot. */
 const MAX_LINES = 60;
@@ -20,7 +20,8 @@ export function formatReport(
   const quoted = codeBlock(excerpt === transcript ? excerpt : `${excerpt}\n… (shortened)`);
   return [
     ...(subjects.length > 0 ? subjects.flatMap((subject) => formatSubject(subject, site)) : [escapeProse(headline)]),
-    transcript && `<details><summary>Input as of ${utc(now) ?? 'an unknown time'}</summary>\n\n${quoted}\n\n</details>`,
+    transcript &&
+      `<details><summary>Input as of ${formatUtc(now) ?? 'an unknown time'}</summary>\n\n${quoted}\n\n</details>`,
     isRedacted && 'This report is redacted. Ids and some names are aliases, and unrecognised scores are rounded.',
     `Created with the Time, Delay & Priority [inspector](${site}/inspect/).`,
   ]

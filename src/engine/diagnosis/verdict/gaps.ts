@@ -1,26 +1,29 @@
 import { LESSONS } from '../lessons.ts';
 import type { Possibility } from './subject.ts';
-import { RULES } from '../rules/replies/run-order.ts';
+import { RUN_ORDER } from '../rules/replies/run-order.ts';
 
 /** What may be true of a BullMQ queue when a paste leaves out the evidence. */
 const GAPS = {
-  paused: ['The queue may be paused.', RULES.paused.href],
-  concurrency: ['The queue may have reached a global concurrency limit.', RULES.concurrency.href],
+  paused: ['The queue may be paused.', RUN_ORDER.paused.href],
+  concurrency: ['The queue may have reached a global concurrency limit.', RUN_ORDER.concurrency.href],
   'rate-limit': [
     'A rate limit, set on either the queue or its workers, may be holding jobs back.',
-    RULES['rate-limit'].href,
+    RUN_ORDER['rate-limit'].href,
   ],
   'limiter-expiry': [
     'The rate limit may no longer apply, because the paste doesn’t show the counter’s TTL.',
-    RULES['rate-limit'].href,
+    RUN_ORDER['rate-limit'].href,
   ],
   'no-worker': ['There may be no worker running for this queue.', LESSONS.noWorker],
   'stuck-active': ['The workers may be occupied by jobs that never finish.', LESSONS.stuckActive],
   starvation: ['Low-priority jobs may be starved by more urgent ones.', LESSONS.starvation],
-  wait: ['There may be jobs in `wait`, which would run first.', RULES.wait.href],
-  delayed: ['There may be jobs in `delayed` that are already due.', RULES.due.href],
-  prioritized: ['There may be urgent jobs in `prioritized` that the paste doesn’t show.', RULES.prioritized.href],
-  priority: ['The due job may have a priority, which could put it behind other jobs.', RULES['due-prioritized'].href],
+  wait: ['There may be jobs in `wait`, which would run first.', RUN_ORDER.wait.href],
+  delayed: ['There may be jobs in `delayed` that are already due.', RUN_ORDER.due.href],
+  prioritized: ['There may be urgent jobs in `prioritized` that the paste doesn’t show.', RUN_ORDER.prioritized.href],
+  priority: [
+    'The due job may have a priority, which could put it behind other jobs.',
+    RUN_ORDER['due-prioritized'].href,
+  ],
   groups: ['Jobs may be waiting in BullMQ Pro groups.', LESSONS.starvation],
 } as const;
 

@@ -5,8 +5,9 @@ import { countEvents, filterEvents, FINISHES, STARTS } from '../facts/events.ts'
 import { dueTime, isLocked, latest, readyJobs } from '../facts/jobs.ts';
 import { memoryUse } from '../facts/server.ts';
 import type { Facts, ObservedQueue, QueueFacts } from '../facts/types.ts';
+import { duration, jobsAre } from '../format.ts';
+import { formatFlow } from '../rules/evidence.ts';
 import { currentOutcomes, haveAllFailed } from '../rules/failures.ts';
-import { duration, formatFlow, jobsAre } from '../rules/evidence.ts';
 import { isLongWait, isPrompt, rateWait, REACTION_TIME } from '../rules/waiting.ts';
 
 export interface Vital {

@@ -40,3 +40,6 @@ export function parseJson(text: string): unknown {
     return undefined;
   }
 }
+
+/** Returns the `name:jobId` of an older repeat key, which has the form `name:jobId:endDate:tz:pattern`. */
+export const repeatedJob = (key: string): string | undefined => /^([^:]+:[^:]*):\d*:[^:]*:[\d*][^:]*$/.exec(key)?.[1];

@@ -1,11 +1,10 @@
 import { matchesGlob } from '#engine/redis/index.ts';
+import { bySeverity, type Diagnosis } from '../../diagnosis.ts';
 import type { PastedQueue } from '../../facts/model/pasted-queue.ts';
+import { asCode, keyCode } from '../../format.ts';
+import { LESSONS } from '../../lessons.ts';
 import type { Paste, PastedReply } from '../../parse/index.ts';
 import { matchMessage } from '../../parse/messages/match.ts';
-import { asCode } from '../../format.ts';
-import { bySeverity, type Diagnosis } from '../../diagnosis.ts';
-import { LESSONS } from '../../lessons.ts';
-import { keyCode } from '../../phrases.ts';
 import { shellLine } from '../../shell-command.ts';
 import { generalSubject, MAX_DIAGNOSED, type Subject } from '../../verdict/subject.ts';
 import { diagnoseBounds, findMissingScores, type Advice } from './range-advice.ts';

@@ -2,11 +2,11 @@
 import { formatDuration } from '#lib/time.ts';
 import { list, quantity } from '#lib/words.ts';
 import type { Diagnosis } from '../../diagnosis.ts';
-import { LESSONS } from '../../lessons.ts';
 import { parseJson, parseOptions } from '../../facts/model/job-fields.ts';
+import { keyCode } from '../../format.ts';
+import { LESSONS } from '../../lessons.ts';
 import type { Paste, PastedReply } from '../../parse/index.ts';
 import { generalSubject, type Subject } from '../../verdict/subject.ts';
-import { keyCode } from '../../phrases.ts';
 
 const MAX_NAMED = 3;
 

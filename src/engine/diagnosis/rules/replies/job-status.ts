@@ -2,15 +2,14 @@ import { quantity } from '#lib/words.ts';
 import { formatDuration } from '#lib/time.ts';
 import { fireTime } from '#engine/queue/index.ts';
 import { toText } from '#engine/redis/index.ts';
+import type { Diagnosis } from '../../diagnosis.ts';
 import { numberField } from '../../facts/model/job-fields.ts';
 import { PastedKey } from '../../facts/model/pasted-key.ts';
 import { JOB_FIELDS, LIVE_PARTS, UNNAMED_JOB, type PastedQueue } from '../../facts/model/pasted-queue.ts';
-import { asCode } from '../../format.ts';
-import type { Diagnosis } from '../../diagnosis.ts';
-import { describeStart, outcomeAfterError, type Status } from './job-history.ts';
+import { asCode, formatDue, formatPast, jobCode } from '../../format.ts';
 import { LESSONS } from '../../lessons.ts';
-import { formatDue, formatPast, jobCode } from '../../phrases.ts';
 import { MAX_DIAGNOSED } from '../../verdict/subject.ts';
+import { describeStart, outcomeAfterError, type Status } from './job-history.ts';
 
 interface Job {
   readonly id: string;

@@ -1,14 +1,13 @@
 import { fireTime } from '#engine/queue/index.ts';
 import { list } from '#lib/words.ts';
+import type { Diagnosis } from '../../diagnosis.ts';
 import type { PastedKey } from '../../facts/model/pasted-key.ts';
 import type { PastedQueue } from '../../facts/model/pasted-queue.ts';
-import { asCode, fromNow } from '../../format.ts';
-import type { Diagnosis } from '../../diagnosis.ts';
-import { decodePriority } from '../score-formats.ts';
-import type { Gap } from '../../verdict/gaps.ts';
 import type { NextJob } from '../../facts/next-job.ts';
-import { formatDue, jobCode } from '../../phrases.ts';
-import { RULES, type Rule } from './run-order.ts';
+import { asCode, formatDue, fromNow, jobCode } from '../../format.ts';
+import type { Gap } from '../../verdict/gaps.ts';
+import { decodePriority } from '../score-formats.ts';
+import { RUN_ORDER, type Rule } from './run-order.ts';
 
 interface Facts extends NextJob {
   readonly queue: PastedQueue;
@@ -33,7 +32,7 @@ const VERDICTS: Readonly<Partial<Record<Rule, Verdict>>> = {
     evidence: ({ queue }) => {
       const urgent = queue.part('prioritized')?.head;
       return [
-        RULES.wait.title,
+        RUN_ORDER.wait.title,
         ...(urgent
           ? [`Despite its priority, the job ${jobCode(urgent.member)} can’t start until that list is empty.`]
           : []),
@@ -56,7 +55,7 @@ const VERDICTS: Readonly<Partial<Record<Rule, Verdict>>> = {
       nextInLine(facts) ?? 'Jobs are waiting in `prioritized`, but the paste doesn’t show which is first.',
     evidence: ({ entry }) => [
       ...(entry && Number.isFinite(entry.score) ? [`It has priority ${decodePriority(entry.score)}.`] : []),
-      RULES.prioritized.title,
+      RUN_ORDER.prioritized.title,
     ],
   },
   'not-due': {
@@ -83,7 +82,7 @@ const VERDICTS: Readonly<Partial<Record<Rule, Verdict>>> = {
 export function diagnoseNextJob(next: NextJob, queue: PastedQueue, now: number): Diagnosis | undefined {
   const verdict = VERDICTS[next.rule];
   if (!verdict || next.rule === 'unknown') return undefined;
-  const lesson = RULES[next.rule].href;
+  const lesson = RUN_ORDER[next.rule].href;
   const id = next.job ?? next.entry?.member;
   if (id !== undefined && !locateNextJob(next, queue)) {
     return {

@@ -7,7 +7,7 @@ import {
   unpackPrioritized,
   type ScoreMeaning,
 } from '#engine/queue/index.ts';
-import { fromNow, utc } from '../../format.ts';
+import { fromNow, formatUtc } from '../../format.ts';
 import type { Diagnosis } from '../../diagnosis.ts';
 import { LESSONS } from '../../lessons.ts';
 
@@ -58,7 +58,7 @@ export function describeNumber(number: number, now: number): string {
 
 /** `2024-01-30T21:01:00.000Z, 5 min ago`, or `priority 1, arrival number 17`. */
 export function describeReading(number: number, { at }: NumberReading, now: number): string {
-  if (at !== undefined) return `${utc(at)}, ${fromNow(at - now)}`;
+  if (at !== undefined) return `${formatUtc(at)}, ${fromNow(at - now)}`;
   const { tier, arrival } = unpackPrioritized(number);
   return `priority ${tier}, arrival number ${arrival}`;
 }

@@ -1,19 +1,19 @@
 /** Diagnoses keys outside BullMQ: other queue systems, home-made queues and leaderboards. */
 import { quantity } from '#lib/words.ts';
 import { isTime, timeOf } from '#engine/queue/index.ts';
-import { positionAt, type KeyListing } from '../../facts/model/key-listing.ts';
-import type { SystemName } from '../../facts/model/other-layouts.ts';
 import { bySeverity, type Diagnosis } from '../../diagnosis.ts';
-import { LESSONS } from '../../lessons.ts';
-import { MEANINGS } from './number.ts';
-import { formatDue, formatMoment, jobCode, keyCode } from '../../phrases.ts';
-import { shellLine } from '../../shell-command.ts';
-import type { Subject } from '../../verdict/subject.ts';
 import { factsOfKey } from '../../facts/from-replies.ts';
 import type { PasteClock } from '../../facts/model/collect-keys.ts';
+import { positionAt, type KeyListing } from '../../facts/model/key-listing.ts';
+import type { SystemName } from '../../facts/model/other-layouts.ts';
+import { formatDue, formatMoment, jobCode, keyCode } from '../../format.ts';
+import { LESSONS } from '../../lessons.ts';
 import type { Paste } from '../../parse/index.ts';
+import { shellLine } from '../../shell-command.ts';
+import type { Subject } from '../../verdict/subject.ts';
 import { toDiagnosis, type NamedFinding } from '../finding.ts';
 import { checkScores } from '../scores.ts';
+import { MEANINGS } from './number.ts';
 
 type Description = Pick<Diagnosis, 'id' | 'title' | 'evidence'> & Partial<Diagnosis>;
 

@@ -1,7 +1,7 @@
-import type { PastedQueue } from '../../facts/model/pasted-queue.ts';
 import type { Diagnosis } from '../../diagnosis.ts';
+import type { PastedQueue } from '../../facts/model/pasted-queue.ts';
+import { keyCode } from '../../format.ts';
 import { LESSONS } from '../../lessons.ts';
-import { keyCode } from '../../phrases.ts';
 
 const hasWorkerKey = (queue: PastedQueue): boolean => queue.part('stalled-check')?.exists === true;
 

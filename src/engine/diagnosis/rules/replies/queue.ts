@@ -1,10 +1,10 @@
 /** Observations about a BullMQ queue as a whole. Each returns undefined if the paste does not support it. */
 import { isBelievable } from '#engine/queue/index.ts';
 import { list } from '#lib/words.ts';
-import type { Part, PastedQueue } from '../../facts/model/pasted-queue.ts';
 import type { Diagnosis } from '../../diagnosis.ts';
+import type { Part, PastedQueue } from '../../facts/model/pasted-queue.ts';
+import { formatCount, formatDue, formatPast, jobCode, listJobs } from '../../format.ts';
 import { LESSONS } from '../../lessons.ts';
-import { formatCount, formatDue, formatPast, jobCode, listJobs } from '../../phrases.ts';
 
 const COUNTED_PARTS = [
   'active',

@@ -2,11 +2,11 @@
 import { meaningOf, millisecondBand, plainTime, timeOf } from '#engine/queue/index.ts';
 import { parseDouble } from '#engine/redis/index.ts';
 import type { Diagnosis } from '../../diagnosis.ts';
-import { LESSONS } from '../../lessons.ts';
 import type { PastedQueue } from '../../facts/model/pasted-queue.ts';
+import { keyCode } from '../../format.ts';
+import { LESSONS } from '../../lessons.ts';
 import type { PastedReply } from '../../parse/index.ts';
 import { MIN_LARGE_SCORE } from '../../parse/score.ts';
-import { keyCode } from '../../phrases.ts';
 
 export interface Advice {
   readonly diagnosis: Diagnosis;

@@ -1,5 +1,5 @@
 import { isBelievable } from '#engine/queue/index.ts';
-import { repeatedJob } from '../../facts/model/job-name.ts';
+import { repeatedJob } from '../../facts/model/job-fields.ts';
 import { identifyJob } from '../../facts/model/other-systems.ts';
 import type { Alias } from './aliases.ts';
 
