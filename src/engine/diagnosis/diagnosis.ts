@@ -34,12 +34,4 @@ export const isAtLeastAsSevere = (a: Ranked, b: Ranked): boolean => bySeverity(a
 
 export const isAlarm = ({ severity }: Ranked): boolean => severity === 'problem' || severity === 'warning';
 
-/** Ranks diagnoses, and combines the evidence of those that have the same id. */
-export function mergeDiagnoses(diagnoses: readonly Diagnosis[]): Diagnosis[] {
-  const merged = new Map<string, Diagnosis>();
-  for (const diagnosis of diagnoses.toSorted(bySeverity)) {
-    const first = merged.get(diagnosis.id) ?? diagnosis;
-    merged.set(first.id, { ...first, evidence: [...new Set([...first.evidence, ...diagnosis.evidence])] });
-  }
-  return [...merged.values()];
-}
+export const isBackground = (diagnosis: Ranked): boolean => !!diagnosis.isAside && !isAlarm(diagnosis);

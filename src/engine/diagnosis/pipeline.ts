@@ -1,80 +1,45 @@
 import type { PackedSet } from '#engine/queue/index.ts';
-import { diagnosePaste, type PasteFindings } from './verdict/keys.ts';
-import { describeServer } from './rules/server-summary.ts';
-import { isAlarm, isAtLeastAsSevere, mergeDiagnoses } from './diagnosis.ts';
-import { factsFromSnapshot } from './facts/from-snapshot.ts';
+import { gatherFacts } from './facts/index.ts';
+import { asCode } from './format.ts';
 import type { Paste } from './parse/index.ts';
 import type { ParsedInput } from './parse/input.ts';
-import { assess } from './rules/index.ts';
-import { diagnoseMessages } from './rules/messages.ts';
-import type { Snapshot } from './snapshot/schema.ts';
-import { generalSubject, MAX_DIAGNOSED, rankSubjects, type Subject } from './verdict/subject.ts';
-import { asCode } from './format.ts';
+import { applyRules } from './rules/apply.ts';
+import { rankSubjects, type Subject } from './verdict/index.ts';
+import { markKeys, type KeyFindings } from './verdict/keys.ts';
 
-export interface Findings extends PasteFindings {
+export interface Findings {
+  /** The time that due times are compared with, in Unix ms, and whether it came from the input. */
+  readonly now: number;
+  readonly hasClock: boolean;
   readonly isRecognised: boolean;
   /** The most important conclusion, in one sentence. */
   readonly headline: string;
+  /** Most important first; empty if nothing was recognised. */
+  readonly subjects: readonly Subject[];
+  /** The keys whose elements the paste lists. */
+  readonly keys: readonly KeyFindings[];
+  /** Numbers pasted on their own. */
+  readonly numbers: readonly number[];
 }
 
 /**
- * Combines the diagnoses of snapshots, error messages and other pasted output, most important first.
+ * Takes parsed input through the other stages: `facts/`, `rules/` and `verdict/`.
  * @param pastedAt Unix time in ms, used if the input has no clock of its own
  * @param readAs how to read scores pasted without a command; guessed by default
  */
 export function diagnoseInput(input: ParsedInput, pastedAt: number, readAs?: PackedSet): Findings {
-  const { snapshots, messages, paste, error } = input;
-  const serverTime = snapshots.at(-1)?.now;
-  const findings = diagnosePaste(paste, serverTime ?? pastedAt, readAs, messages.server);
-
-  const replied = findings.subjects.flatMap(({ diagnoses }) => diagnoses);
-  const hasRecovered =
-    replied.some(({ id }) => id === 'job-recovered') && !replied.some(({ id }) => id === 'job-failed');
-  const server = assess({ server: messages.server, queue: undefined });
-  const general = mergeDiagnoses([
-    ...diagnoseMessages(messages.messages, server.diagnoses, hasRecovered),
-    ...describeServer(messages.server, server.diagnoses),
-    // A failed command allows a more specific answer than the table of messages.
-  ]).filter(
-    (diagnosis) =>
-      !replied.some(
-        (other) => other.id === diagnosis.id && (other.id === 'wrong-type' || isAtLeastAsSevere(other, diagnosis)),
-      ),
-  );
-  const others = [...findings.subjects, { ...generalSubject(general), vitals: server.vitals }];
-
-  const observed = snapshots.map((snapshot) =>
-    snapshotSubject(
-      snapshot,
-      others.some((other) => (!other.queue || isAbout(other, snapshot)) && other.diagnoses.some(isAlarm)),
-    ),
-  );
-  const remaining = others.map((subject): Subject => {
-    const reported = observed.flatMap(({ snapshot, diagnoses }) =>
-      !subject.queue || isAbout(subject, snapshot!) ? diagnoses : [],
-    );
-    const diagnoses = subject.diagnoses.filter(
-      (diagnosis) => !reported.some((other) => other.id === diagnosis.id && isAtLeastAsSevere(other, diagnosis)),
-    );
-    // A snapshot is complete, so replies about its queue only add the faults that it doesn’t show.
-    if (snapshots.some((snapshot) => isAbout(subject, snapshot))) return generalSubject(diagnoses.filter(isAlarm));
-    return { ...subject, diagnoses, ...(snapshots.length > 0 && { vitals: undefined }) };
-  });
-  const subjects = rankSubjects([...rankSubjects(observed).slice(0, MAX_DIAGNOSED), ...remaining]);
+  const { paste, subjects: facts } = gatherFacts(input, pastedAt, readAs);
+  const checked = facts.map((subject) => ({ ...subject, matches: applyRules(subject.sources) }));
+  const subjects = rankSubjects(checked, paste.connection);
   return {
-    ...findings,
-    hasClock: findings.hasClock || serverTime !== undefined,
+    now: paste.now,
+    hasClock: paste.clock !== undefined || input.snapshots.at(-1)?.now !== undefined,
     isRecognised: subjects.length > 0,
-    headline: error ?? headlineOf(subjects, paste),
+    headline: input.error ?? headlineOf(subjects, paste),
     subjects,
+    keys: markKeys(paste.listings, checked),
+    numbers: paste.numbers,
   };
-}
-
-function snapshotSubject(snapshot: Snapshot, isContradicted: boolean): Subject {
-  const { diagnoses, vitals } = assess(factsFromSnapshot(snapshot), isContradicted);
-  const colon = snapshot.queue.lastIndexOf(':');
-  const queue = { prefix: snapshot.queue.slice(0, Math.max(colon, 0)), name: snapshot.queue.slice(colon + 1) };
-  return { ...generalSubject(diagnoses), kind: 'bullmq', queue, snapshot, vitals };
 }
 
 function headlineOf(subjects: readonly Subject[], { replies, code }: Paste): string {
@@ -87,8 +52,4 @@ function headlineOf(subjects: readonly Subject[], { replies, code }: Paste): str
   const { title } = first.diagnoses[0]!;
   const hasSeveralQueues = subjects.filter(({ kind }) => kind === 'bullmq').length > 1;
   return first.queue && hasSeveralQueues ? `Queue ${asCode(first.queue.name)}: ${title}` : title;
-}
-
-function isAbout({ queue }: Subject, snapshot: Snapshot): boolean {
-  return !!queue && snapshot.queue === `${queue.prefix}:${queue.name}`;
 }

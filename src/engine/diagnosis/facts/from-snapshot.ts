@@ -5,7 +5,7 @@ import { deriveActivity, queuedBy } from './activity.ts';
 import { dueTime, latest, readyJobs } from './jobs.ts';
 import type { Facts, Job, KeyFacts, ObservedQueue, QueueFacts, Scheduler } from './types.ts';
 
-export function factsFromSnapshot(snapshot: Snapshot): Facts<ObservedQueue> {
+export function factsFromSnapshot(snapshot: Snapshot): Facts & { readonly queue: ObservedQueue } {
   const { meta, events, hasMeta, stalledCheckTtl = -2, limiterCount, limiterTtl = 0, dueCount = 0 } = snapshot;
   const stored = Object.values(snapshot.keys).flatMap(({ jobs }) => jobs);
   const now = snapshot.now ?? events.newest ?? latest([0, ...stored.map((job) => job.finishedOn ?? job.processedOn)]);

@@ -1,5 +1,9 @@
 import { fireTime } from '#engine/queue/index.ts';
-import type { Job, QueueFacts } from './types.ts';
+import type { Job, ObservedQueue, QueueFacts } from './types.ts';
+
+export function isObserved(queue: QueueFacts | undefined): queue is ObservedQueue {
+  return queue?.activity !== undefined;
+}
 
 /** The known jobs in `wait`, `paused` and `prioritized`. */
 export function readyJobs({ keys }: Pick<QueueFacts, 'keys'>): Job[] {

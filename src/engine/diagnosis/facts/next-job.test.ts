@@ -5,7 +5,6 @@ import { delayedScore, prioritizedScore } from '#engine/queue/scores.ts';
 import { loadScripts } from '#engine/queue/scripts.ts';
 import { Scripting } from '#engine/lua/index.ts';
 import { Redis, seededRandom } from '#engine/redis/index.ts';
-import { duration } from '../format.ts';
 import { pasted } from '../testing/pasted.ts';
 import { factsFromReplies } from './from-replies.ts';
 import { collectKeys } from './model/collect-keys.ts';

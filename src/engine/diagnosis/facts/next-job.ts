@@ -1,16 +1,20 @@
 import { dueBound, MAX_PROMOTED, prioritizedScore, unpackPrioritized } from '#engine/queue/index.ts';
 import type { ScoredMember } from '#engine/redis/index.ts';
+import { findBlockers, type Blocker } from './blockers.ts';
 import type { PastedQueue } from './model/pasted-queue.ts';
 import { inSetOrder } from './model/set-order.ts';
 import type { QueueFacts } from './types.ts';
-import { findBlockers, type Blocker } from '../rules/limits.ts';
-import type { Gap } from '../verdict/gaps.ts';
-import type { Rule } from '../rules/replies/run-order.ts';
+
+/** Why a worker gets a particular job, or none. */
+export type Reason = Blocker | 'wait' | 'due' | 'prioritized' | 'due-prioritized' | 'not-due' | 'empty' | 'unknown';
+
+/** A key, field or setting that the paste omits. */
+export type Gap = Blocker | 'limiter-expiry' | 'wait' | 'delayed' | 'prioritized' | 'priority' | 'groups';
 
 export interface NextJob {
   /** Undefined if a worker would get no job, or the paste does not show which. */
   readonly job: string | undefined;
-  readonly rule: Rule;
+  readonly rule: Reason;
   /** What the paste omits that could change the prediction. */
   readonly gaps: readonly Gap[];
   /** The deciding sorted-set entry. If nothing is due, this is the earliest delayed job. */
@@ -31,7 +35,7 @@ export function nextJob(queue: PastedQueue, facts: QueueFacts): NextJob {
 
 function nextReady(queue: PastedQueue, now: number): NextJob {
   const gaps: Gap[] = [];
-  const found = (rule: Rule, entry?: ScoredMember, job = entry?.member): NextJob => ({ job, rule, entry, gaps });
+  const found = (rule: Reason, entry?: ScoredMember, job = entry?.member): NextJob => ({ job, rule, entry, gaps });
 
   const waiting = lastWaiting(queue);
   if (typeof waiting === 'string') return found('wait', undefined, waiting);

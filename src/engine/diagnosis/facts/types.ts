@@ -6,10 +6,10 @@ import type { QueueEvent } from './events.ts';
 
 type Unknown<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undefined };
 
-export interface Facts<Queue = QueueFacts> {
+export interface Facts {
   /** Empty if the input says nothing about the server. */
   readonly server: Readonly<ServerFacts>;
-  readonly queue: Queue;
+  readonly queue?: QueueFacts;
 }
 
 export interface Job extends Unknown<{

@@ -91,7 +91,7 @@ export function waitingChildren({ now, keys, runnable }: ObservedQueue): Finding
       'By default, a failed child blocks its parent indefinitely.',
     ],
     fix: 'Find the children with `job.getDependencies()` and take a snapshot of their queue. Retry failed children rather than removing them, which would release the parent. In new flows, use `failParentOnFailure`.',
-    lesson: '/field-notes/#stuck-parent',
+    lesson: LESSONS.stuckParent,
   };
 }
 

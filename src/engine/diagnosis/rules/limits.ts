@@ -1,6 +1,8 @@
 /** Rules about settings that stop workers from taking jobs. Their severity depends on the wait that they cause. */
 import { quantity } from '#lib/words.ts';
 import { SAME_SCRIPT } from '../facts/activity.ts';
+import { findBlockers, isManualLimit } from '../facts/blockers.ts';
+import { isObserved } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { duration, jobsAre } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
@@ -8,27 +10,11 @@ import { describeLastStart, describeLoad } from './evidence.ts';
 import type { Finding } from './finding.ts';
 import { describeBacklog, isPrompt, rateWait, REACTION_TIME } from './waiting.ts';
 
-export type Blocker = 'paused' | 'concurrency' | 'rate-limit';
-
 const PAUSE_SIGNS = {
   flag: 'The `meta` hash has a `paused` field',
   bull: 'Bull’s `meta-paused` key exists',
   list: 'Jobs are in the `paused` list, where Bull and older BullMQ versions keep them during a pause',
 } as const;
-
-/** Whether each setting is stopping every worker, or undefined if the input doesn’t settle it. */
-export function findBlockers(queue: QueueFacts): Readonly<Record<Blocker, boolean | undefined>> {
-  const { pause, concurrency, rateLimit, limiter, keys } = queue;
-  const { count, isExact } = keys.active;
-  const hasFreeSlot = concurrency === Infinity || (isExact && count < (concurrency ?? 1));
-  // Without a global limit, `max` is a worker option that Redis doesn’t store.
-  const max = isManualLimit(queue) ? 0 : rateLimit?.max;
-  return {
-    paused: pause === undefined ? undefined : pause !== false,
-    concurrency: count >= (concurrency ?? Infinity) || (hasFreeSlot ? false : undefined),
-    'rate-limit': limiter === null ? false : limiter?.count && max !== undefined ? limiter.count >= max : undefined,
-  };
-}
 
 export function paused(queue: QueueFacts): Finding | undefined {
   const { pause, now, activity } = queue;
@@ -112,7 +98,7 @@ export function workerRateLimit(queue: QueueFacts): Finding | undefined {
   if (!limiter || findBlockers(queue)['rate-limit'] !== undefined) return undefined;
   // Bull moves the jobs that it holds back to `delayed`.
   const isHeldByBull = !!activity?.isBull && keys.delayed.count > 0;
-  const isLikely = isHeldByBull || (!!activity && isSlotUnused({ ...queue, activity }));
+  const isLikely = isHeldByBull || (isObserved(queue) && isSlotUnused(queue));
   if (activity && !isHeldByBull && (queue.runnable === 0 || (!isLikely && keys.active.count > 0))) return undefined;
   return {
     ...gradeLimit(queue, isLikely ? limiter.ttl : 0),
@@ -149,10 +135,6 @@ function isSlotUnused({ now, ready, keys, activity }: ObservedQueue): boolean {
 
 function isEmpty({ runnable, activity }: QueueFacts): boolean {
   return activity !== undefined && runnable === 0;
-}
-
-function isManualLimit({ limiter }: QueueFacts): boolean {
-  return (limiter?.count ?? 0) >= Number.MAX_SAFE_INTEGER;
 }
 
 function describeCounter({ limiter }: QueueFacts): string {

@@ -1,10 +1,13 @@
+import { MAX_DIAGNOSED, type PasteFacts } from '../facts/subject.ts';
+import { MESSAGES, type MessageId } from '../messages/table.ts';
 import type { FoundMessage } from '../parse/messages/errors.ts';
-import { MESSAGE_IDS, MESSAGES } from '../messages/table.ts';
-import { bySeverity, mergeDiagnoses, type Diagnosis } from '../diagnosis.ts';
+import type { Finding } from './finding.ts';
+import { failedCommands } from './replies/failed-commands.ts';
+import { describeJobs } from './replies/job-status.ts';
 
 const RECORDED_ON_JOB = 'This error was recorded when a job failed, and its cause may since have been fixed.';
 
-const HANDLER_CONNECTION: Diagnosis = {
+const HANDLER_CONNECTION: Finding = {
   id: 'handler-connection',
   severity: 'warning',
   title: 'A job failed with a connection error.',
@@ -16,36 +19,40 @@ const HANDLER_CONNECTION: Diagnosis = {
   lesson: '/r4-04/',
 };
 
-function explain({ id, source }: FoundMessage): Diagnosis {
-  const { severity, title, cause, fix, lesson, isGeneric } = MESSAGES[id];
-  const diagnosis = { id, severity, title, evidence: [cause], fix, lesson };
-  if (source === 'job')
-    return isGeneric ? HANDLER_CONNECTION : { ...diagnosis, severity: 'warning', evidence: [RECORDED_ON_JOB, cause] };
-  if (!isGeneric) return diagnosis;
-  return {
-    ...diagnosis,
-    evidence: [cause, 'This error isn’t specific to Redis, so check that it came from a Redis connection.'],
-  };
+/** A finding with the id and wording of a known message, except for the given details. */
+export function fromMessage(id: MessageId, details: Partial<Finding> = {}): Finding {
+  const { severity, title, cause, fix, lesson } = MESSAGES[id];
+  return { id, severity, title, evidence: [cause], fix, lesson, ...details };
 }
 
-/** Server findings that are not in the table rank first, because they describe causes. */
-const rank = ({ id }: Diagnosis): number =>
-  id === HANDLER_CONNECTION.id ? MESSAGE_IDS.length : MESSAGE_IDS.findIndex((other) => other === id);
+export function explainMessages(paste: PasteFacts): Finding[] {
+  // A failed command allows a more specific answer than the table.
+  const hasWrongType = failedCommands(paste).some(({ id }) => id === 'wrong-type');
+  return paste.messages
+    .filter(({ id }) => !(hasWrongType && id === 'wrong-type'))
+    .map((message) =>
+      message.source === 'job' && hasRecovered(paste)
+        ? { ...explain(message), severity: 'note', fix: undefined }
+        : explain(message),
+    );
+}
 
-/**
- * Returns one diagnosis per cause. The most severe come first, and within a severity, causes precede their effects.
- * @param found what the rules found in the server’s details
- * @param hasRecovered whether the pasted job later succeeded, which reduces its errors to notes
- */
-export function diagnoseMessages(
-  messages: readonly FoundMessage[],
-  found: readonly Diagnosis[],
-  hasRecovered = false,
-): Diagnosis[] {
-  const explained = messages.map((message): Diagnosis =>
-    hasRecovered && message.source === 'job'
-      ? { ...explain(message), severity: 'note', fix: undefined }
-      : explain(message),
-  );
-  return mergeDiagnoses([...explained, ...found]).toSorted((a, b) => bySeverity(a, b) || rank(a) - rank(b));
+function explain({ id, source }: FoundMessage): Finding {
+  const { cause, isGeneric } = MESSAGES[id];
+  if (source === 'job')
+    return isGeneric
+      ? HANDLER_CONNECTION
+      : fromMessage(id, { severity: 'warning', evidence: [RECORDED_ON_JOB, cause] });
+  return fromMessage(id, {
+    evidence: [
+      cause,
+      !!isGeneric && 'This error isn’t specific to Redis, so check that it came from a Redis connection.',
+    ],
+  });
+}
+
+/** Whether the pasted jobs that had an error went on to succeed. */
+function hasRecovered({ queues, now }: PasteFacts): boolean {
+  const jobs = queues.slice(0, MAX_DIAGNOSED).flatMap((queue) => describeJobs({ queue, now }));
+  return jobs.some(({ id }) => id === 'job-recovered') && !jobs.some(({ id }) => id === 'job-failed');
 }

@@ -3,7 +3,8 @@ import { DAY, HOUR } from '#lib/time.ts';
 import { queueKeys } from '#engine/queue/keys.ts';
 import { delayedScore, prioritizedScore } from '#engine/queue/scores.ts';
 import { Redis, type Reply } from '#engine/redis/index.ts';
-import { diagnosePaste } from '../verdict/keys.ts';
+import { parseInput } from '../parse/input.ts';
+import { diagnoseInput } from '../pipeline.ts';
 import { pasted } from '../testing/pasted.ts';
 import { decodePriority } from './score-formats.ts';
 
@@ -18,7 +19,7 @@ function troublesIn(before: readonly Words[], commands: readonly Words[]): Recor
   const redis = new Redis();
   const call = (...words: string[]): Reply => redis.call(...words);
   for (const words of before) call(...words);
-  const { keys: found } = diagnosePaste(pasted(call, commands), NOW);
+  const { keys: found } = diagnoseInput({ ...parseInput(''), paste: pasted(call, commands) }, NOW);
   return Object.fromEntries(
     found.flatMap(({ key, troubles }) =>
       Array.from(troubles, ([name, ranks]) => [name, Array.from(ranks, (rank) => key.elements[rank]!.member)]),

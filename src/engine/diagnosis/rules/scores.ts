@@ -3,7 +3,7 @@ import { isTime, timeOf } from '#engine/queue/index.ts';
 import { UNNAMED_JOB } from '../facts/model/pasted-queue.ts';
 import type { KeyFacts, QueueFacts } from '../facts/types.ts';
 import { duration, formatCount, formatDue, fromNow, names } from '../format.ts';
-import type { NamedFinding } from './finding.ts';
+import type { Finding } from './finding.ts';
 import { examine } from './score-formats.ts';
 import { TROUBLES, type ScoreCheck, type ScoredJob, type Trouble } from './troubles.ts';
 import { isPrompt } from './waiting.ts';
@@ -22,7 +22,7 @@ interface ScoreContext {
   readonly arrivals?: number | undefined;
 }
 
-export function checkScores(facts: KeyFacts, { now, scope, noun = 'job', arrivals }: ScoreContext): NamedFinding[] {
+export function checkScores(facts: KeyFacts, { now, scope, noun = 'job', arrivals }: ScoreContext): Finding[] {
   const { meaning, clockDoubt } = facts;
   const key = examine(facts, now, arrivals);
   const all = facts.jobs.map((job): ScoredJob => {
@@ -66,7 +66,7 @@ export function checkScores(facts: KeyFacts, { now, scope, noun = 'job', arrival
   });
 }
 
-export function checkDueTimes(queue: QueueFacts): NamedFinding[] {
+export function checkDueTimes(queue: QueueFacts): Finding[] {
   const { now, keys, unlisted = [], limiter } = queue;
   const delayed: KeyFacts = { ...keys.delayed, meaning: 'delayed', jobs: [...keys.delayed.jobs, ...unlisted] };
   // Busy or rate-limited workers promote nothing, and other rules weigh the harm of that.
@@ -76,7 +76,7 @@ export function checkDueTimes(queue: QueueFacts): NamedFinding[] {
   );
 }
 
-export function checkOtherScores({ now, keys, arrivals }: QueueFacts): NamedFinding[] {
+export function checkOtherScores({ now, keys, arrivals }: QueueFacts): Finding[] {
   return (['wait', 'paused', 'active', 'prioritized', 'completed', 'failed'] as const).flatMap((part) =>
     checkScores(keys[part], { now, arrivals, scope: part === 'completed' || part === 'failed' ? undefined : 'jobs' }),
   );

@@ -1,12 +1,13 @@
 import { quantity } from '#lib/words.ts';
-import { isAlarm, type Diagnosis } from '../diagnosis.ts';
+import type { PasteFacts } from '../facts/subject.ts';
 import { formatBytes } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
 import type { ServerFacts } from '../parse/messages/server-facts.ts';
+import type { Finding } from './finding.ts';
 
 const TAKE_SNAPSHOT = 'If you use BullMQ, run the snapshot command to check the queue itself.';
 
-const CONFLICT: Diagnosis = {
+const CONFLICT: Finding = {
   id: 'conflicting-values',
   severity: 'note',
   title: 'Some server fields appear more than once.',
@@ -15,17 +16,17 @@ const CONFLICT: Diagnosis = {
   lesson: LESSONS.healthCheck,
 };
 
-/** Describes the output of INFO, CONFIG GET and CLIENT LIST. INFO is only summarised if the rules `found` no cause in it. */
-export function describeServer(facts: ServerFacts, found: readonly Diagnosis[]): Diagnosis[] {
-  const hasInfo = Object.keys(facts).some((name) => !name.startsWith('listed_'));
+/** Describes the output of INFO, CONFIG GET and CLIENT LIST. */
+export function describeServer({ server }: PasteFacts): Finding[] {
+  const hasInfo = Object.keys(server).some((name) => !name.startsWith('listed_'));
   return [
-    ...(hasInfo && !found.some(isAlarm) ? [summarise(facts)] : []),
-    ...(facts.listed_clients ? [describeClients(facts)] : []),
-    ...(facts.conflicting_values ? [CONFLICT] : []),
+    ...(hasInfo ? [summarise(server)] : []),
+    ...(server.listed_clients ? [describeClients(server)] : []),
+    ...(server.conflicting_values ? [CONFLICT] : []),
   ];
 }
 
-function describeClients({ listed_clients: clients = 0, listed_waiting_workers: workers }: ServerFacts): Diagnosis {
+function describeClients({ listed_clients: clients = 0, listed_waiting_workers: workers }: ServerFacts): Finding {
   return {
     id: 'client-list',
     severity: 'note',
@@ -41,7 +42,7 @@ function describeClients({ listed_clients: clients = 0, listed_waiting_workers: 
   };
 }
 
-function summarise(facts: ServerFacts): Diagnosis {
+function summarise(facts: ServerFacts): Finding {
   const {
     redis_version: version,
     used_memory: used,
@@ -50,7 +51,7 @@ function summarise(facts: ServerFacts): Diagnosis {
     blocked_clients: blocked,
   } = facts;
   const evidence = [
-    version && `The server reports Redis version ${version}.`,
+    !!version && `The server reports Redis version ${version}.`,
     used !== undefined && `Redis is using ${formatBytes(used)} of memory.`,
     limit !== undefined && (limit === 0 ? 'No memory limit is set.' : `The memory limit is ${formatBytes(limit)}.`),
     facts.maxmemory_policy
@@ -65,9 +66,8 @@ function summarise(facts: ServerFacts): Diagnosis {
     (facts.redis_mode === 'cluster' || facts.cluster_enabled === 1) &&
       'This is one node of a cluster, so each queue needs a hash tag in its name or prefix.',
     'Server statistics can’t show whether a queue is paused, rate-limited or falling behind.',
-  ].filter((sentence) => typeof sentence === 'string');
+  ];
   return {
-    id: 'server-info',
     severity: 'note',
     title: 'These server details don’t point to a cause.',
     evidence,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { assess } from './index.ts';
+import { applyRules } from './apply.ts';
 
 const MB = 2 ** 20;
 
@@ -11,5 +11,5 @@ test.each([
   { used: 120, exempt: 20, severity: 'problem' },
 ])('$used MB used, with $exempt MB exempt from a 100 MB limit, gives $severity', ({ used, exempt, severity }) => {
   const server = { used_memory: used * MB, mem_not_counted_for_evict: exempt * MB, maxmemory: 100 * MB };
-  expect(assess({ server, queue: undefined }).diagnoses[0]?.severity).toBe(severity);
+  expect(applyRules([{ server }])[0]?.severity).toBe(severity);
 });

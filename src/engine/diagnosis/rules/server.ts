@@ -7,10 +7,11 @@ import type { Facts, QueueFacts } from '../facts/types.ts';
 import { duration, formatBytes } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
 import { MESSAGES, type MessageId } from '../messages/table.ts';
-import type { Finding, NamedFinding } from './finding.ts';
+import type { Finding } from './finding.ts';
+import { fromMessage } from './messages.ts';
 
 type Server = Facts['server'];
-type ServerRule = (server: Server, queue?: QueueFacts) => NamedFinding | undefined;
+type ServerRule = (server: Server, queue?: QueueFacts) => Finding | undefined;
 
 const NEARLY_FULL = 0.9;
 const FULL = 0.99;
@@ -20,21 +21,16 @@ const LONG_BLOCK = MINUTE;
 const RECENT_START = 10 * MINUTE;
 const RECENT_WRITE = 5 * SECOND;
 
-function fromTable(id: MessageId, finding: Partial<Finding> & Pick<Finding, 'evidence'>): NamedFinding {
-  const { severity, title, fix, lesson } = MESSAGES[id];
-  return { severity, title, fix, lesson, ...finding, id };
-}
-
 function hasRecentWrite(queue: QueueFacts | undefined): boolean {
   return !!queue && queue.now - (queue.activity?.events.newest ?? 0) < RECENT_WRITE;
 }
 
-const memoryFull: ServerRule = (server) => {
+export const memoryFull: ServerRule = (server) => {
   const use = memoryUse(server) ?? 0;
   if (use < NEARLY_FULL) return undefined;
   // Usage drops below the limit again when a refused client’s buffers are freed.
   const isFull = use >= FULL || (!!server.errorstat_OOM && (1 - use) * server.maxmemory! < CLIENT_BUFFERS);
-  return fromTable('out-of-memory', {
+  return fromMessage('out-of-memory', {
     severity: isFull ? 'problem' : 'warning',
     title: `Redis ${isFull ? 'has reached' : 'is close to'} its memory limit.`,
     value: `Memory is ${Math.round(100 * use)}% full`,
@@ -48,12 +44,12 @@ const memoryFull: ServerRule = (server) => {
   });
 };
 
-const saveFailed: ServerRule = (server, queue) => {
+export const saveFailed: ServerRule = (server, queue) => {
   const { rdb_last_bgsave_status: snapshot, aof_last_write_status: log, errorstat_MISCONF: refused } = server;
   if (snapshot !== 'err' && log !== 'err') return undefined;
   const what = log === 'err' ? 'write to the append-only file' : 'background save';
   const mayBeWriting = !refused && hasRecentWrite(queue);
-  return fromTable('save-failed', {
+  return fromMessage('save-failed', {
     severity: mayBeWriting ? 'warning' : 'problem',
     value: `The last ${what} failed`,
     evidence: [
@@ -61,24 +57,24 @@ const saveFailed: ServerRule = (server, queue) => {
       mayBeWriting &&
         'None has been refused yet. If `stop-writes-on-bgsave-error` is off, a restart will lose everything since the last successful save.',
     ],
-    // A running worker would have had a write refused.
-    ...(!refused && { explains: [] }),
+    // A running worker would have had a write refused, so this doesn’t explain a queue that has stopped.
+    ...(!refused && { explains: ['server-info'] }),
   });
 };
 
-const noReplicas: ServerRule = ({ min_slaves_good_slaves: available, role = 'master' }) => {
+export const noReplicas: ServerRule = ({ min_slaves_good_slaves: available, role = 'master' }) => {
   // INFO only has this field while `min-replicas-to-write` is at least 1.
   if (available !== 0 || role !== 'master') return undefined;
-  return fromTable('too-few-replicas', {
+  return fromMessage('too-few-replicas', {
     title: 'Redis is refusing writes because no replica is available.',
     value: 'No replica is available',
     evidence: [`${MESSAGES['too-few-replicas'].cause} None is responding now.`],
   });
 };
 
-const replica: ServerRule = ({ role = 'master', master_link_status: link }) => {
+export const replica: ServerRule = ({ role = 'master', master_link_status: link }) => {
   if (role === 'master') return undefined;
-  return fromTable('replica', {
+  return fromMessage('replica', {
     severity: link === 'down' ? 'problem' : 'warning',
     title: `This server is a ${link === 'down' ? 'disconnected ' : ''}replica.`,
     value: 'This server is a replica',
@@ -87,10 +83,8 @@ const replica: ServerRule = ({ role = 'master', master_link_status: link }) => {
   });
 };
 
-const loading: ServerRule = (server) =>
-  server.loading === 1
-    ? fromTable('loading', { value: 'Still loading its data', evidence: [MESSAGES.loading.cause] })
-    : undefined;
+export const loading: ServerRule = (server) =>
+  server.loading === 1 ? fromMessage('loading', { value: 'Still loading its data' }) : undefined;
 
 /** The counters don’t show when a write was refused, so they only warn if the cause may still be there. */
 function refusals(
@@ -105,13 +99,13 @@ function refusals(
     const evidence = `Redis has refused ${quantity(count, 'command')} ${reason} since its statistics were last reset.`;
     const title = `Redis has refused writes ${reason}.`;
     if (!isOver(server, queue))
-      return fromTable(id, {
+      return fromMessage(id, {
         severity: 'warning',
         title,
         value: `${quantity(count, 'command')} refused`,
         evidence: [evidence],
       });
-    return fromTable(id, {
+    return fromMessage(id, {
       severity: 'note',
       isAside: true,
       title,
@@ -121,13 +115,7 @@ function refusals(
   };
 }
 
-/** The rules that say whether Redis accepts writes. */
-export const WRITE_RULES: readonly ServerRule[] = [
-  memoryFull,
-  saveFailed,
-  noReplicas,
-  replica,
-  loading,
+export const PAST_REFUSALS: readonly ServerRule[] = [
   refusals('errorstat_OOM', 'out-of-memory', 'for lack of memory', (server) => (memoryUse(server) ?? 1) < NEARLY_FULL),
   refusals(
     'errorstat_MISCONF',
@@ -146,96 +134,104 @@ export const WRITE_RULES: readonly ServerRule[] = [
   ),
 ];
 
-export const OTHER_SERVER_RULES: readonly ServerRule[] = [
-  ({ evicted_keys: evicted }) => {
-    if (!evicted) return undefined;
-    return {
-      id: 'evicted-keys',
-      severity: 'warning',
-      title: `Redis has evicted ${quantity(evicted, 'key')}.`,
-      evidence: ['The counter doesn’t show which keys were deleted or when, so the queue may have lost jobs or locks.'],
-      fix: 'Make room in Redis, and only then switch to `noeviction` if you haven’t already. Add any lost jobs again from your own records.',
-      lesson: LESSONS.evicted,
-    };
-  },
-  ({ maxmemory_policy: policy = 'noeviction', maxmemory: limit }) => {
-    if (policy === 'noeviction') return undefined;
-    const victims = policy.startsWith('volatile')
-      ? 'keys that have a TTL, including the locks of running jobs'
-      : 'any key, including jobs that haven’t run';
-    return fromTable('eviction-policy', {
-      evidence: [
-        `With \`${policy}\`, a full server can evict ${victims}.`,
-        limit === 0 &&
-          'This server reports no memory limit, so the policy only applies if you or your provider set one.',
-      ],
-    });
-  },
-  ({ redis_mode: mode }) => {
-    if (mode !== 'sentinel') return undefined;
-    return {
-      id: 'sentinel',
-      severity: 'warning',
-      title: 'This server is a sentinel.',
-      evidence: ['A sentinel monitors other Redis servers and stores no jobs.'],
-      fix: 'Run `SENTINEL MASTERS` to find the primary, and inspect that server instead.',
-      lesson: MESSAGES['sentinels-unreachable'].lesson,
-    };
-  },
-  ({ connected_clients: clients, maxclients: limit }) => {
-    if (!clients || !limit || clients < limit * NEARLY_FULL) return undefined;
-    return fromTable('max-clients', {
-      ...(clients < limit && { severity: 'warning', title: 'Redis is close to its connection limit.' }),
-      evidence: [`Redis has ${quantity(clients, 'client')} and allows ${quantity(limit, 'connection')}.`],
-    });
-  },
-  ({ rejected_connections: rejected, connected_clients: clients, maxclients: limit }) => {
-    if (!rejected) return undefined;
-    return fromTable('max-clients', {
-      severity: clients && limit && clients < limit / 2 ? 'note' : 'warning',
-      isAside: true,
-      title: 'Redis has rejected connections.',
-      evidence: [
-        `Redis has rejected ${quantity(rejected, 'connection')}, which usually means that it reached \`maxclients\`. The counter doesn’t show when.`,
-      ],
-    });
-  },
-  ({ redis_version: version }) => {
-    const [major = Infinity, minor = 0] = version?.split('.').map(Number) ?? [];
-    if (major > 6 || (major === 6 && minor >= 2)) return undefined;
-    return fromTable(major < 5 ? 'version-unsupported' : 'version-old', {
-      severity: 'warning',
-      evidence: [
-        `The server reports version ${version}. BullMQ needs 5.0 and recommends 6.2, although Bull runs on older versions.`,
-      ],
-    });
-  },
-  ({ listed_longest_wait_seconds: seconds = 0 }) => {
-    if (seconds * SECOND <= LONG_BLOCK) return undefined;
-    return {
-      id: 'long-blocked-client',
-      severity: 'warning',
-      title: 'A worker may be stuck in a blocking command.',
-      evidence: [
-        `A connection has been waiting in \`BZPOPMIN\` or \`BRPOPLPUSH\` for ${duration(seconds * SECOND)}. By default, a BullMQ worker repeats that command at least every 10 seconds.`,
-        'This is normal if you set a long `drainDelay`, or if the connection belongs to another program.',
-      ],
-      fix: 'If delayed jobs are overdue, restart the worker and upgrade BullMQ.',
-      lesson: MESSAGES['reply-timeout'].lesson,
-    };
-  },
-  ({ uptime_in_seconds: uptime = Infinity, aof_enabled: aof }) => {
-    if (uptime * SECOND > RECENT_START || aof !== 0) return undefined;
-    return {
-      id: 'recent-start',
-      severity: 'note',
-      isAside: true,
-      title: 'Redis started recently and has no append-only file.',
-      evidence: [
-        `It had been running for ${duration(uptime * SECOND)}. If it crashed before that, it lost any jobs added since its last save.`,
-      ],
-      fix: TURN_ON_AOF,
-      lesson: LESSONS.persistence,
-    };
-  },
-];
+export const evictedKeys: ServerRule = ({ evicted_keys: evicted }) => {
+  if (!evicted) return undefined;
+  return {
+    id: 'evicted-keys',
+    severity: 'warning',
+    title: `Redis has evicted ${quantity(evicted, 'key')}.`,
+    evidence: ['The counter doesn’t show which keys were deleted or when, so the queue may have lost jobs or locks.'],
+    fix: 'Make room in Redis, and only then switch to `noeviction` if you haven’t already. Add any lost jobs again from your own records.',
+    lesson: LESSONS.evicted,
+  };
+};
+
+export const evictionPolicy: ServerRule = ({ maxmemory_policy: policy = 'noeviction', maxmemory: limit }) => {
+  if (policy === 'noeviction') return undefined;
+  const victims = policy.startsWith('volatile')
+    ? 'keys that have a TTL, including the locks of running jobs'
+    : 'any key, including jobs that haven’t run';
+  return fromMessage('eviction-policy', {
+    evidence: [
+      `With \`${policy}\`, a full server can evict ${victims}.`,
+      limit === 0 && 'This server reports no memory limit, so the policy only applies if you or your provider set one.',
+    ],
+  });
+};
+
+export const sentinel: ServerRule = ({ redis_mode: mode }) => {
+  if (mode !== 'sentinel') return undefined;
+  return {
+    id: 'sentinel',
+    severity: 'warning',
+    title: 'This server is a sentinel.',
+    evidence: ['A sentinel monitors other Redis servers and stores no jobs.'],
+    fix: 'Run `SENTINEL MASTERS` to find the primary, and inspect that server instead.',
+    lesson: MESSAGES['sentinels-unreachable'].lesson,
+  };
+};
+
+export const connectionLimit: ServerRule = ({ connected_clients: clients, maxclients: limit }) => {
+  if (!clients || !limit || clients < limit * NEARLY_FULL) return undefined;
+  return fromMessage('max-clients', {
+    ...(clients < limit && { severity: 'warning', title: 'Redis is close to its connection limit.' }),
+    evidence: [`Redis has ${quantity(clients, 'client')} and allows ${quantity(limit, 'connection')}.`],
+  });
+};
+
+export const rejectedConnections: ServerRule = ({
+  rejected_connections: rejected,
+  connected_clients: clients,
+  maxclients: limit,
+}) => {
+  if (!rejected) return undefined;
+  return fromMessage('max-clients', {
+    severity: clients && limit && clients < limit / 2 ? 'note' : 'warning',
+    isAside: true,
+    title: 'Redis has rejected connections.',
+    evidence: [
+      `Redis has rejected ${quantity(rejected, 'connection')}, which usually means that it reached \`maxclients\`. The counter doesn’t show when.`,
+    ],
+  });
+};
+
+export const oldVersion: ServerRule = ({ redis_version: version }) => {
+  const [major = Infinity, minor = 0] = version?.split('.').map(Number) ?? [];
+  if (major > 6 || (major === 6 && minor >= 2)) return undefined;
+  return fromMessage(major < 5 ? 'version-unsupported' : 'version-old', {
+    severity: 'warning',
+    evidence: [
+      `The server reports version ${version}. BullMQ needs 5.0 and recommends 6.2, although Bull runs on older versions.`,
+    ],
+  });
+};
+
+export const longBlockedClient: ServerRule = ({ listed_longest_wait_seconds: seconds = 0 }) => {
+  if (seconds * SECOND <= LONG_BLOCK) return undefined;
+  return {
+    id: 'long-blocked-client',
+    severity: 'warning',
+    title: 'A worker may be stuck in a blocking command.',
+    evidence: [
+      `A connection has been waiting in \`BZPOPMIN\` or \`BRPOPLPUSH\` for ${duration(seconds * SECOND)}. By default, a BullMQ worker repeats that command at least every 10 seconds.`,
+      'This is normal if you set a long `drainDelay`, or if the connection belongs to another program.',
+    ],
+    fix: 'If delayed jobs are overdue, restart the worker and upgrade BullMQ.',
+    lesson: MESSAGES['reply-timeout'].lesson,
+  };
+};
+
+export const recentStart: ServerRule = ({ uptime_in_seconds: uptime = Infinity, aof_enabled: aof }) => {
+  if (uptime * SECOND > RECENT_START || aof !== 0) return undefined;
+  return {
+    id: 'recent-start',
+    severity: 'note',
+    isAside: true,
+    title: 'Redis started recently and has no append-only file.',
+    evidence: [
+      `It had been running for ${duration(uptime * SECOND)}. If it crashed before that, it lost any jobs added since its last save.`,
+    ],
+    fix: TURN_ON_AOF,
+    lesson: LESSONS.persistence,
+  };
+};

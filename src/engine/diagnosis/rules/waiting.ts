@@ -1,5 +1,6 @@
 /** How much harm a wait does, whatever its cause. docs/diagnosis.md gives the reasons for the thresholds. */
 import { DAY, MINUTE, SECOND } from '#lib/time.ts';
+import { isObserved } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { duration } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
@@ -37,26 +38,25 @@ export function isLongWait({ activity }: ObservedQueue, wait = activity.longestW
 export function rateWait(queue: QueueFacts, heldFor = 0): Finding['severity'] {
   // Few quotas last this long, so the duration is probably a timestamp.
   if (heldFor > DAY) return 'problem';
-  if (!queue.activity) return heldFor >= VERY_LONG_WAIT ? 'warning' : 'note';
+  if (!isObserved(queue)) return heldFor >= VERY_LONG_WAIT ? 'warning' : 'note';
   const { longestWait, trend, longestRun = 0 } = queue.activity;
   const isDeep = queue.runnable >= Math.max(10, 3 * queue.keys.active.count);
   if (trend === 'growing' && isDeep && longestWait >= Math.max(HARMFUL_WAIT, 10 * longestRun)) return 'problem';
   if (trend === 'growing' && isDeep && longestWait >= PROMPT_WAIT) return 'warning';
-  const isLong = isLongWait({ ...queue, activity: queue.activity });
+  const isLong = isLongWait(queue);
   const isVeryLong = longestWait + heldFor >= Math.max(VERY_LONG_WAIT, 10 * longestRun);
   return isVeryLong || (trend !== 'shrinking' && (isLong || heldFor >= HARMFUL_WAIT)) ? 'warning' : 'note';
 }
 
 /** Says how long jobs have waited, and whether that is getting better or worse. */
 export function describeBacklog(queue: QueueFacts): readonly (string | false)[] {
-  const { activity } = queue;
-  const flow = activity && queue.runnable > 0 && formatFlow({ ...queue, activity });
+  const flow = isObserved(queue) && queue.runnable > 0 && formatFlow(queue);
   const trends = {
     growing: ', and the backlog is growing',
     shrinking: ', and the backlog is no longer growing',
     steady: '',
   };
-  return [describeLoad(queue), describeWait(queue), !!flow && `${flow}${trends[activity.trend ?? 'steady']}.`];
+  return [describeLoad(queue), describeWait(queue), !!flow && `${flow}${trends[queue.activity.trend ?? 'steady']}.`];
 }
 
 export function backlog(queue: ObservedQueue): Finding | undefined {

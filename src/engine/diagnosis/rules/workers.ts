@@ -1,6 +1,7 @@
 /** Rules about workers that are missing, or whose clocks are wrong. */
 import { SECOND } from '#lib/time.ts';
 import { MAX_PROMOTED } from '#engine/queue/index.ts';
+import { findBlockers } from '../facts/blockers.ts';
 import { countStreak, filterEvents } from '../facts/events.ts';
 import { dueTime, readyJobs } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
@@ -16,7 +17,6 @@ import {
   describeWait,
 } from './evidence.ts';
 import type { Finding } from './finding.ts';
-import { findBlockers } from './limits.ts';
 import { LONG_WAIT, REACTION_TIME } from './waiting.ts';
 
 /** An idle worker looks for jobs at least this often by default. */

@@ -1,6 +1,6 @@
-import type { Findings } from '../pipeline.ts';
-import type { Subject } from '../verdict/subject.ts';
 import { asCode, formatUtc } from '../format.ts';
+import type { Findings } from '../pipeline.ts';
+import type { Subject } from '../verdict/index.ts';
 
 /** How much of the transcript a report quotes. The length leaves room for a whole snapshot. */
 const MAX_LINES = 60;

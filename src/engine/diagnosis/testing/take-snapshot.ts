@@ -1,7 +1,8 @@
 import { toBytes, toText, type Reply } from '#engine/redis/index.ts';
-import { factsFromSnapshot } from '../facts/from-snapshot.ts';
+import type { Diagnosis } from '../diagnosis.ts';
+import { parseInput } from '../parse/input.ts';
 import { extractSnapshots } from '../parse/snapshot.ts';
-import { assess, type Assessment } from '../rules/index.ts';
+import { diagnoseInput } from '../pipeline.ts';
 import { SNAPSHOT_SCRIPT, snapshotKey } from '../snapshot/command.ts';
 import type { Snapshot } from '../snapshot/schema.ts';
 
@@ -12,8 +13,8 @@ export function parseSnapshot(output: string): Snapshot {
   return snapshots[0];
 }
 
-export const diagnoseSnapshot = (snapshot: Snapshot): Assessment['diagnoses'] =>
-  assess(factsFromSnapshot(snapshot)).diagnoses;
+export const diagnoseSnapshot = (snapshot: Snapshot): readonly Diagnosis[] =>
+  diagnoseInput({ ...parseInput(''), snapshots: [snapshot] }, 0).subjects[0]!.diagnoses;
 
 /** Runs the snapshot script on a real or simulated server. */
 export async function takeSnapshot(

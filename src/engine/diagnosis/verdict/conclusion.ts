@@ -1,13 +1,22 @@
 import { list } from '#lib/words.ts';
+import type { Diagnosis } from '../diagnosis.ts';
 import type { ObservedQueue } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
-import type { NamedFinding } from '../rules/finding.ts';
 import { describeLoad } from '../rules/evidence.ts';
-import type { Vital } from './vitals.ts';
 import { PROMPT_WAIT } from '../rules/waiting.ts';
+import type { Vital } from './vitals.ts';
+
+/** The verdict on replies about a queue that no rule can describe. */
+export const NO_JOB_STATE: Diagnosis = {
+  id: 'no-job-state',
+  severity: 'note',
+  title: 'The paste doesn’t show the state of the queue’s jobs.',
+  evidence: [],
+  lesson: LESSONS.overview,
+};
 
 /** The verdict on a snapshot that no finding explains. Nothing else can call a queue healthy. */
-export function conclude(queue: ObservedQueue, vitals: readonly Vital[], isContradicted: boolean): NamedFinding {
+export function conclude(queue: ObservedQueue, vitals: readonly Vital[], isContradicted: boolean): Diagnosis {
   const { keys, activity } = queue;
   const unconfirmed = vitals.filter(({ state }) => state !== 'fine');
   const evidence = [
@@ -15,7 +24,7 @@ export function conclude(queue: ObservedQueue, vitals: readonly Vital[], isContr
     keys.active.count > keys.active.jobs.length &&
       `Only the oldest ${keys.active.jobs.length} active jobs were checked.`,
     !activity.hasAllSchedulers && `Only the earliest ${queue.schedulers.length} schedulers were checked.`,
-  ];
+  ].filter((sentence) => sentence !== false);
   const lesson = LESSONS.healthCheck;
   if (unconfirmed.length === 0 && !isContradicted)
     return {

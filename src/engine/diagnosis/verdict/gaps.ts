@@ -1,6 +1,14 @@
+import type { Source } from '../facts/subject.ts';
 import { LESSONS } from '../lessons.ts';
-import type { Possibility } from './subject.ts';
 import { RUN_ORDER } from '../rules/replies/run-order.ts';
+
+/** Something that the paste neither shows nor rules out. */
+export interface Possibility {
+  readonly id: string;
+  /** A full sentence, in which backticks mark code. */
+  readonly text: string;
+  readonly lesson: string;
+}
 
 /** What may be true of a BullMQ queue when a paste leaves out the evidence. */
 const GAPS = {
@@ -27,11 +35,18 @@ const GAPS = {
   groups: ['Jobs may be waiting in BullMQ Pro groups.', LESSONS.starvation],
 } as const;
 
-export type Gap = keyof typeof GAPS;
-
-/** Describes gaps in the order of the table, which starts with those that stop a queue. */
-export function describeGaps(gaps: readonly Gap[]): readonly Possibility[] {
+/** Lists gaps in the order of the table, which starts with those that stop a queue. */
+export function findGaps({ pasted, otherKeys }: Source): readonly Possibility[] {
+  if (otherKeys?.[0]?.system) {
+    const text = 'The workers may be stopped, busy or listening to another queue.';
+    return [{ id: 'no-worker', text, lesson: LESSONS.otherSystems }];
+  }
+  if (!pasted) return [];
+  // Locks and `stalled-check` outlive a crashed worker, so no reply proves that one is running.
+  const gaps: (keyof typeof GAPS)[] = [...pasted.next.gaps, 'no-worker'];
+  if (pasted.queue.part('active')?.exists !== false) gaps.push('stuck-active');
+  if (pasted.queue.part('prioritized')?.exists) gaps.push('starvation');
   return Object.entries(GAPS)
-    .filter(([id]) => gaps.includes(id as Gap))
+    .filter(([id]) => gaps.some((gap) => gap === id))
     .map(([id, [text, lesson]]) => ({ id, text, lesson }));
 }

@@ -1,13 +1,16 @@
 /** The measurements that must all be fine before a queue is called healthy. */
 import { MINUTE, SECOND } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
+import { bySeverity, isAlarm, isBackground } from '../diagnosis.ts';
 import { countEvents, filterEvents, FINISHES, STARTS } from '../facts/events.ts';
-import { dueTime, isLocked, latest, readyJobs } from '../facts/jobs.ts';
+import { dueTime, isLocked, isObserved, latest, readyJobs } from '../facts/jobs.ts';
 import { memoryUse } from '../facts/server.ts';
-import type { Facts, ObservedQueue, QueueFacts } from '../facts/types.ts';
+import type { Facts, ObservedQueue } from '../facts/types.ts';
 import { duration, jobsAre } from '../format.ts';
+import type { Match } from '../rules/apply.ts';
 import { formatFlow } from '../rules/evidence.ts';
 import { currentOutcomes, haveAllFailed } from '../rules/failures.ts';
+import type { Sign } from '../rules/rule.ts';
 import { isLongWait, isPrompt, rateWait, REACTION_TIME } from '../rules/waiting.ts';
 
 export interface Vital {
@@ -18,10 +21,8 @@ export interface Vital {
   readonly value: string;
 }
 
-export type Sign = keyof typeof SIGNS;
-
 type Reading = readonly [state: Vital['state'], value: string];
-type Measure = (facts: Facts<QueueFacts | undefined>) => Reading;
+type Measure = (facts: Facts) => Reading;
 
 /** Even the busiest queue may pause for this long. */
 const QUIET_SPELL = 20 * SECOND;
@@ -31,13 +32,13 @@ const OLD_SNAPSHOT: Reading = ['unknown', 'Needs the current version of the comm
 /** Measures recent work, which says nothing about a queue that has since gone quiet. */
 function ofRecentWork(measure: (queue: ObservedQueue) => Reading): Measure {
   return ({ queue }) => {
-    if (!queue?.activity) return NOT_SHOWN;
+    if (!isObserved(queue)) return NOT_SHOWN;
     const { lastStart, lastFinish, events } = queue.activity;
     const idleFor = queue.now - Math.max(lastStart, lastFinish);
     const isExpected =
       queue.schedulers.some(({ hasNextJob }) => hasNextJob) ||
       idleFor <= Math.max(QUIET_SPELL, 4 * (events.longestGap ?? 0));
-    const [state, value] = measure({ ...queue, activity: queue.activity });
+    const [state, value] = measure(queue);
     const { jobs: active } = queue.keys.active;
     if (state === 'fine' && active.length > 0 && !active.some(isLocked))
       return ['unknown', 'No worker holds the active jobs'];
@@ -137,11 +138,36 @@ const measureDueTimes: Measure = ({ queue }) => {
   return ['unknown', `Only ${jobs.length} of ${isExact ? quantity(count, 'job') : 'the jobs'} checked`];
 };
 
-export const SIGNS = {
+const SIGNS: Readonly<Record<Sign, readonly [label: string, measure: Measure]>> = {
   writes: ['Redis accepts writes', measureWrites],
   workers: ['Workers are active', measureWorkers],
   waits: ['Jobs start promptly', measureWaits],
   success: ['Jobs succeed', measureSuccess],
   throughput: ['Work keeps up with arrivals', measureThroughput],
   dueTimes: ['Due times are plausible', measureDueTimes],
-} as const satisfies Record<string, readonly [label: string, measure: Measure]>;
+};
+
+/** Returns undefined if the facts can’t be trusted, or if they aren’t from a snapshot and show nothing worrying. */
+export function measureVitals(facts: Facts, matches: readonly Match[]): Vital[] | undefined {
+  if (matches.some(({ rule }) => rule.isFinal)) return undefined;
+  const vitals = (Object.keys(SIGNS) as Sign[]).map((sign) => measureSign(sign, facts, matches));
+  return isObserved(facts.queue) || vitals.some(({ state }) => state === 'worrying') ? vitals : undefined;
+}
+
+function measureSign(sign: Sign, facts: Facts, matches: readonly Match[]): Vital {
+  const [label, read] = SIGNS[sign];
+  const [state, value] = read(facts);
+  const [worst] = matches
+    // An overdue job has a plausible due time, but hasn’t started promptly.
+    .filter(({ id, rule }) => rule.signs && (id === 'overdue' ? sign === 'waits' : rule.signs.includes(sign)))
+    .filter((match) => !isBackground(match))
+    .toSorted(bySeverity);
+  if (!worst) return { label, state, value };
+  // A measurement says nothing about a fault that was found in another source.
+  const isMeasured = worst.source === facts && (isObserved(facts.queue) || state !== 'unknown');
+  return {
+    label,
+    state: isAlarm(worst) || state === 'worrying' ? 'worrying' : 'unknown',
+    value: (worst.rule.signs?.[0] === sign && worst.value) || (isMeasured ? value : worst.title.slice(0, -1)),
+  };
+}

@@ -1,12 +1,12 @@
 /** Describes parts of a job that are often pasted without the rest: its options and its list of children. */
 import { formatDuration } from '#lib/time.ts';
 import { list, quantity } from '#lib/words.ts';
-import type { Diagnosis } from '../../diagnosis.ts';
 import { parseJson, parseOptions } from '../../facts/model/job-fields.ts';
+import type { PasteFacts } from '../../facts/subject.ts';
 import { keyCode } from '../../format.ts';
 import { LESSONS } from '../../lessons.ts';
-import type { Paste, PastedReply } from '../../parse/index.ts';
-import { generalSubject, type Subject } from '../../verdict/subject.ts';
+import type { PastedReply } from '../../parse/index.ts';
+import type { Finding } from '../finding.ts';
 
 const MAX_NAMED = 3;
 
@@ -19,15 +19,14 @@ const EFFECTS: Readonly<Record<string, string>> = {
 };
 
 /** Describes the last fragment of each kind. */
-export function describeFragments({ replies }: Paste): Subject {
-  const found = [describeChildren, describeOptions].flatMap((describe) => {
+export function describeFragments({ replies }: PasteFacts): Finding[] {
+  return [describeChildren, describeOptions].flatMap((describe) => {
     const reply = replies.findLast((one) => describe(one));
     return (reply && describe(reply)) ?? [];
   });
-  return generalSubject(found);
 }
 
-function describeOptions({ command, content }: PastedReply): Diagnosis | undefined {
+function describeOptions({ command, content }: PastedReply): Finding | undefined {
   if (command || content.kind !== 'fields' || content.fields.has('timestamp')) return undefined;
   const json = content.fields.get('opts') ?? '';
   const options = parseOptions(json);
@@ -47,25 +46,25 @@ function describeOptions({ command, content }: PastedReply): Diagnosis | undefin
   };
 }
 
-function describeChildren(reply: PastedReply): Diagnosis | undefined {
+function describeChildren(reply: PastedReply): Finding | undefined {
   const children = unfinishedChildren(reply);
   if (children === undefined) return undefined;
-  const diagnosis = { id: 'job-children', severity: 'note', lesson: '/field-notes/#stuck-parent' } as const;
+  const finding = { id: 'job-children', severity: 'note', lesson: LESSONS.stuckParent } as const;
   if (children?.length === 0)
     return {
-      ...diagnosis,
+      ...finding,
       title: 'This list shows no unfinished children.',
       evidence: ['If it is the whole list, the parent job is no longer waiting for a child.'],
       fix: 'Call `getState()` on the parent to find out where it is.',
     };
   const named = children?.slice(0, MAX_NAMED).map(keyCode);
   return {
-    ...diagnosis,
+    ...finding,
     title: children
       ? `The parent job is waiting for at least ${quantity(children.length, 'child job')}.`
       : 'This is a parent job’s list of dependencies.',
     evidence: [
-      ...(named ? [`The list includes ${list(named)}. Each key ends with the child’s queue and id.`] : []),
+      !!named && `The list includes ${list(named)}. Each key ends with the child’s queue and id.`,
       'A parent stays in `waiting-children` until all its children have completed. By default, a child that has failed stays on this list, so the parent waits forever.',
     ],
     fix: 'Call `getState()` on each child. Retry any that failed, and check that the children’s queues have workers.',

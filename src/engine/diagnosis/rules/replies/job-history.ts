@@ -4,10 +4,10 @@ import { formatDuration } from '#lib/time.ts';
 import { isBelievable } from '#engine/queue/index.ts';
 import { countTraces, numberField, parseOptions } from '../../facts/model/job-fields.ts';
 import type { PastedKey } from '../../facts/model/pasted-key.ts';
-import type { Diagnosis } from '../../diagnosis.ts';
 import { LESSONS } from '../../lessons.ts';
+import type { Finding } from '../finding.ts';
 
-export interface Status extends Partial<Omit<Diagnosis, 'title'>> {
+export interface Status extends Partial<Omit<Finding, 'title'>> {
   /** Completes “The job `a` …”. */
   readonly predicate: string;
 }
@@ -65,7 +65,7 @@ function timeStart(hash: PastedKey): Status | undefined {
       id: 'job-early',
       severity: 'warning',
       predicate,
-      evidence: started < added ? [] : ['Calling `promote()` or `changeDelay()` can make a job start early.'],
+      evidence: [started >= added && 'Calling `promote()` or `changeDelay()` can make a job start early.'],
       fix: 'Compare the clocks of the producer and the workers.',
       lesson: LESSONS.clockSkew,
     };
@@ -75,7 +75,7 @@ function timeStart(hash: PastedKey): Status | undefined {
     severity: 'warning',
     predicate,
     evidence: [
-      ...(options ? [] : ['The paste doesn’t show its `opts`, so this wait may include an intended delay.']),
+      !options && 'The paste doesn’t show its `opts`, so this wait may include an intended delay.',
       'The job doesn’t record why it waited. The gap also includes any earlier run, changed delay, wait for child jobs or difference between clocks.',
     ],
     fix: 'Check whether the workers were stopped, busy or rate-limited at the time, or the queue was paused.',

@@ -2,13 +2,13 @@ import { quantity } from '#lib/words.ts';
 import { formatDuration } from '#lib/time.ts';
 import { fireTime } from '#engine/queue/index.ts';
 import { toText } from '#engine/redis/index.ts';
-import type { Diagnosis } from '../../diagnosis.ts';
 import { numberField } from '../../facts/model/job-fields.ts';
 import { PastedKey } from '../../facts/model/pasted-key.ts';
 import { JOB_FIELDS, LIVE_PARTS, UNNAMED_JOB, type PastedQueue } from '../../facts/model/pasted-queue.ts';
+import { MAX_DIAGNOSED, type QueueReplies } from '../../facts/subject.ts';
 import { asCode, formatDue, formatPast, jobCode } from '../../format.ts';
 import { LESSONS } from '../../lessons.ts';
-import { MAX_DIAGNOSED } from '../../verdict/subject.ts';
+import type { Finding } from '../finding.ts';
 import { describeStart, outcomeAfterError, type Status } from './job-history.ts';
 
 interface Job {
@@ -34,19 +34,19 @@ const STATUS_RULES: readonly ((job: Job) => Status | undefined)[] = [
   fromHash,
 ];
 
-/** Describes each job that the paste looks up. `now` is in Unix ms. */
-export function diagnoseJobs(queue: PastedQueue, now: number): readonly Diagnosis[] {
+/** Describes each job that the paste looks up. */
+export function describeJobs({ queue, now }: Omit<QueueReplies, 'next'>): Finding[] {
   const read = queue.jobIds.filter((id) => queue.job(id)!.fields.size > 0 || queue.job(id)!.exists === false);
   const locked = queue.part('active')?.ids.filter((id) => queue.lock(id)?.exists) ?? [];
   // `waiting` is a common mistake for `wait`, and has its own diagnosis.
   const ids = [...new Set([...read, ...queue.lookedUpIds, ...locked])].filter((id) => id !== 'waiting');
-  return ids.slice(0, MAX_DIAGNOSED).flatMap((id): Diagnosis[] => {
+  return ids.slice(0, MAX_DIAGNOSED).flatMap((id): Finding[] => {
     const job = { id, hash: queue.job(id) ?? new PastedKey(id), queue, part: queue.locate(id), now };
     const status = STATUS_RULES.map((rule) => rule(job)).find(Boolean);
     if (!status || (job.part && job.hash.exists === false)) return [];
     const { predicate, ...details } = withStart(status, job);
     const title = `The job ${id === UNNAMED_JOB ? '' : `${jobCode(id)} `}${predicate}.`;
-    return [{ id: 'job', severity: 'note', title, evidence: [], lesson: LESSONS.runOrder, ...details }];
+    return [{ severity: 'note', title, lesson: LESSONS.runOrder, ...details }];
   });
 }
 
@@ -86,7 +86,7 @@ function finished({ id, hash, queue, part, now }: Job): Status | undefined {
   if (part || (!time && !set)) return undefined;
   const when = time ? ` at ${formatPast(time, now)}` : '';
   const reason = hash.field('failedReason');
-  const evidence = reason ? [`Its last error was ${asCode(toText(reason))}.`] : [];
+  const evidence = [describeError(hash)];
   const duration = Number(time) - Number(numberField(hash, 'processedOn'));
   const outcome = set ?? (reason ? outcomeAfterError(hash) : 'completed');
   if (outcome === 'completed') {
@@ -127,11 +127,10 @@ function active({ id, hash, queue, part, now }: Job): Status | undefined {
   const started = numberField(hash, 'processedOn');
   return {
     predicate: started ? `has been active since ${formatPast(started, now)}` : 'is active',
-    evidence: queue.lock(id)?.exists
-      ? [
-          'Its lock hasn’t expired. A live worker keeps renewing the lock, so a job whose handler hangs stays active indefinitely.',
-        ]
-      : [],
+    evidence: [
+      !!queue.lock(id)?.exists &&
+        'Its lock hasn’t expired. A live worker keeps renewing the lock, so a job whose handler hangs stays active indefinitely.',
+    ],
     lesson: LESSONS.stuckActive,
   };
 }
@@ -166,7 +165,7 @@ function fromHash({ id, hash, queue, part, now }: Job): Status | undefined {
   const reason = hash.field('failedReason');
   const due = dueTimeInHash(hash);
   const evidence = [
-    ...(reason ? [`Its last error was ${asCode(toText(reason))}.`] : []),
+    describeError(hash),
     part
       ? `It is in \`${part}\`.`
       : 'These fields don’t show the job’s current state. Call `job.getState()` to find it.',
@@ -194,6 +193,11 @@ function withStart(status: Status, { hash }: Job): Status {
   if (!start) return status;
   const [main, other] = start.id && !status.id && numberField(hash, 'finishedOn') ? [start, status] : [status, start];
   return { ...main, evidence: [...(main.evidence ?? []), `It ${other.predicate}.`, ...(other.evidence ?? [])] };
+}
+
+function describeError(hash: PastedKey): string | false {
+  const reason = hash.field('failedReason');
+  return !!reason && `Its last error was ${asCode(toText(reason))}.`;
 }
 
 function dueTimeInHash(hash: PastedKey): number | undefined {

@@ -7,9 +7,10 @@ import {
   unpackPrioritized,
   type ScoreMeaning,
 } from '#engine/queue/index.ts';
-import { fromNow, formatUtc } from '../../format.ts';
-import type { Diagnosis } from '../../diagnosis.ts';
+import type { PasteFacts } from '../../facts/subject.ts';
+import { formatUtc, fromNow } from '../../format.ts';
 import { LESSONS } from '../../lessons.ts';
+import type { Finding } from '../finding.ts';
 
 /** One interpretation of a number pasted on its own. */
 export interface NumberReading {
@@ -63,7 +64,10 @@ export function describeReading(number: number, { at }: NumberReading, now: numb
   return `priority ${tier}, arrival number ${arrival}`;
 }
 
-export function diagnoseNumber(number: number, now: number): Diagnosis {
-  const lesson = readingsOf(number, now)[0]?.meaning === 'prioritized' ? LESSONS.priorityScore : LESSONS.dueTime;
-  return { id: 'number', severity: 'note', title: describeNumber(number, now), evidence: [], lesson };
+export function describeNumbers({ numbers, now }: PasteFacts): Finding[] {
+  return numbers.map((number) => ({
+    severity: 'note',
+    title: describeNumber(number, now),
+    lesson: readingsOf(number, now)[0]?.meaning === 'prioritized' ? LESSONS.priorityScore : LESSONS.dueTime,
+  }));
 }

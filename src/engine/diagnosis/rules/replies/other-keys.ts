@@ -1,21 +1,17 @@
 /** Diagnoses keys outside BullMQ: other queue systems, home-made queues and leaderboards. */
 import { quantity } from '#lib/words.ts';
 import { isTime, timeOf } from '#engine/queue/index.ts';
-import { bySeverity, type Diagnosis } from '../../diagnosis.ts';
 import { factsOfKey } from '../../facts/from-replies.ts';
-import type { PasteClock } from '../../facts/model/collect-keys.ts';
 import { positionAt, type KeyListing } from '../../facts/model/key-listing.ts';
 import type { SystemName } from '../../facts/model/other-layouts.ts';
+import type { PasteFacts } from '../../facts/subject.ts';
 import { formatDue, formatMoment, jobCode, keyCode } from '../../format.ts';
 import { LESSONS } from '../../lessons.ts';
-import type { Paste } from '../../parse/index.ts';
-import { shellLine } from '../../shell-command.ts';
-import type { Subject } from '../../verdict/subject.ts';
-import { toDiagnosis, type NamedFinding } from '../finding.ts';
+import type { Finding } from '../finding.ts';
 import { checkScores } from '../scores.ts';
 import { MEANINGS } from './number.ts';
 
-type Description = Pick<Diagnosis, 'id' | 'title' | 'evidence'> & Partial<Diagnosis>;
+type Description = Pick<Finding, 'title'> & Partial<Finding>;
 
 const SYSTEM_LESSONS: Partial<Record<SystemName, string>> = {
   Sidekiq: '/field-notes/#sidekiq',
@@ -40,48 +36,32 @@ const RQ_STATUSES: ReadonlyMap<string, string> = new Map([
   ['failed', 'Call `job.latest_result()` to see the error.'],
 ]);
 
-/** Runs the score checks that make sense outside BullMQ. `now` is in Unix ms. */
-export function checkOtherKey(key: KeyListing, now: number, clock: PasteClock | undefined): NamedFinding[] {
-  const { meaning, system, set } = key;
-  // Outside a queue, a large score is not evidence of BullMQ’s format.
-  if (meaning === 'delayed' || meaning === 'prioritized') return [];
-  const context = { now, scope: set?.overdueFix ? 'due-times' : undefined, noun: system ? 'job' : 'member' } as const;
-  return checkScores(factsOfKey(key, clock), context).map((finding) => {
-    if (finding.id !== 'overdue') return finding;
-    const evidence = finding.evidence.with(1, `${system} normally moves a due job out of this set promptly.`);
-    return { ...finding, evidence, fix: set?.overdueFix };
+const lessonFor = ({ system }: KeyListing): string => (system ? LESSONS.otherSystems : LESSONS.sortedSets);
+
+/** Runs the score checks that make sense outside BullMQ. */
+export function checkOtherKeys(keys: readonly KeyListing[], { now, clock }: PasteFacts): Finding[] {
+  return keys.flatMap((key) => {
+    const { meaning, system, set } = key;
+    // Outside a queue, a large score is not evidence of BullMQ’s format.
+    if (meaning === 'delayed' || meaning === 'prioritized') return [];
+    const context = { now, scope: set?.overdueFix ? 'due-times' : undefined, noun: system ? 'job' : 'member' } as const;
+    const lesson = (system && SYSTEM_LESSONS[system]) ?? lessonFor(key);
+    return checkScores(factsOfKey(key, clock), context).map((finding) => {
+      if (finding.id !== 'overdue') return { ...finding, key, lesson };
+      const evidence = finding.evidence!.with(1, `${system} normally moves a due job out of this set promptly.`);
+      return { ...finding, key, lesson, evidence, fix: set?.overdueFix };
+    });
   });
 }
 
-/** @param listings all of one system’s keys, or keys that belong to no known system */
-export function diagnoseOtherKeys(
-  listings: readonly KeyListing[],
-  findings: readonly NamedFinding[],
-  now: number,
-  connection: Paste['connection'],
-): Subject {
-  const { system } = listings[0]!;
-  const lesson = system ? LESSONS.otherSystems : LESSONS.sortedSets;
-  const troubles = findings.map((finding) =>
-    toDiagnosis({ ...finding, lesson: (system && SYSTEM_LESSONS[system]) ?? lesson }),
-  );
-  const descriptions = listings
+export function describeOtherKeys(keys: readonly KeyListing[], { now }: PasteFacts): Finding[] {
+  return keys
     .toSorted((a, b) => celeryList(a).priority - celeryList(b).priority)
-    .map((key): Diagnosis => ({ severity: 'note', lesson, ...describeKey(key, listings, now) }));
-  return {
-    kind: 'other',
-    system,
-    diagnoses: [...troubles, ...descriptions].toSorted(bySeverity),
-    notRuledOut: system
-      ? [{ id: 'no-worker', text: 'The workers may be stopped, busy or listening to another queue.', lesson }]
-      : [],
-    commands: listings.flatMap((key) => {
-      const command = followUp(key);
-      return command
-        ? [{ line: shellLine(command, connection), purpose: `Shows the front of ${keyCode(key.name)}.` }]
-        : [];
-    }),
-  };
+    .map((key) => {
+      const words = followUp(key);
+      const command = words && { words, purpose: `Shows the front of ${keyCode(key.name)}.` };
+      return { severity: 'note', lesson: lessonFor(key), command, ...describeKey(key, keys, now) };
+    });
 }
 
 /** The job that a worker takes next from another system’s list, if the paste shows it. */
@@ -93,8 +73,7 @@ export function nextInList(key: KeyListing, others: readonly KeyListing[]): stri
 function describeKey(key: KeyListing, others: readonly KeyListing[], now: number): Description {
   const { name, system, source, elements, set } = key;
   const label = `${system ? `${system} ` : ''}key ${keyCode(name)}`;
-  if (source.exists === false)
-    return { id: 'empty-key', title: `The ${label} is empty or doesn’t exist.`, evidence: [] };
+  if (source.exists === false) return { id: 'empty-key', title: `The ${label} is empty or doesn’t exist.` };
   if (system === 'asynq' && name.endsWith(':paused') && source.exists) {
     return {
       id: 'paused',
@@ -114,7 +93,7 @@ function describeKey(key: KeyListing, others: readonly KeyListing[], now: number
   if (key.meaning) return describeScores(key, now);
   if (name === '') {
     const title = `The paste lists ${quantity(elements.length, 'value')} without a key name.`;
-    return { id: 'unnamed-values', title, evidence: [], fix: 'Paste the command together with its reply.' };
+    return { id: 'unnamed-values', title, fix: 'Paste the command together with its reply.' };
   }
   if (key.list && source.exists) return describeList(key, others);
   if (set && source.first)
@@ -125,9 +104,9 @@ function describeKey(key: KeyListing, others: readonly KeyListing[], now: number
     };
   const size = source.size ?? elements.length;
   const hint = NAME_HINTS.find(([pattern]) => pattern.test(name))?.[1];
-  const evidence = [
-    ...(system ? [] : ['The paste doesn’t show which library, if any, uses this key.']),
-    ...(hint ? [hint] : []),
+  const evidence: Finding['evidence'] = [
+    !system && 'The paste doesn’t show which library, if any, uses this key.',
+    hint ?? false,
   ];
   return {
     id: 'other-key',
@@ -205,7 +184,7 @@ function describeScores(key: KeyListing, now: number): Description {
 }
 
 /** Explains the scores that most often surprise people. */
-function explainScores({ source: { entries } }: KeyListing): readonly string[] {
+function explainScores({ source: { entries } }: KeyListing): readonly (string | false)[] {
   const scores = entries.map(({ score }) => score).filter(Number.isFinite);
   return [
     scores.some((score) => Math.abs(score) > Number.MAX_SAFE_INTEGER) &&
@@ -214,7 +193,7 @@ function explainScores({ source: { entries } }: KeyListing): readonly string[] {
       'Most decimal fractions have no exact binary form, so Redis may print extra digits.',
     new Set(scores).size < scores.length &&
       'Members with equal scores are sorted lexicographically. A reversed range also reverses that order.',
-  ].filter((sentence) => typeof sentence === 'string');
+  ];
 }
 
 /** Celery appends a separator and the priority step to a queue’s name, except for step 0. */

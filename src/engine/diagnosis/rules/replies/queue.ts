@@ -1,10 +1,11 @@
 /** Observations about a BullMQ queue as a whole. Each returns undefined if the paste does not support it. */
 import { isBelievable } from '#engine/queue/index.ts';
 import { list } from '#lib/words.ts';
-import type { Diagnosis } from '../../diagnosis.ts';
 import type { Part, PastedQueue } from '../../facts/model/pasted-queue.ts';
+import type { QueueReplies } from '../../facts/subject.ts';
 import { formatCount, formatDue, formatPast, jobCode, listJobs } from '../../format.ts';
 import { LESSONS } from '../../lessons.ts';
+import type { Finding } from '../finding.ts';
 
 const COUNTED_PARTS = [
   'active',
@@ -33,7 +34,19 @@ const KEY_PURPOSES: readonly (readonly [part: Part, purpose: string])[] = [
   ['meta', 'stores the queue’s settings'],
 ];
 
-export function describeCounts(queue: PastedQueue): Diagnosis | undefined {
+export function unknownLibrary({ queue }: QueueReplies): Finding | undefined {
+  if (!queue.isAmbiguous) return undefined;
+  return {
+    severity: 'note',
+    title: 'These keys may not belong to BullMQ.',
+    evidence: [
+      'Other queues use the same key names. The rest of this answer only applies if you use BullMQ with a custom prefix.',
+    ],
+    lesson: LESSONS.otherSystems,
+  };
+}
+
+export function describeCounts({ queue }: QueueReplies): Finding | undefined {
   const counts = COUNTED_PARTS.flatMap((part) => {
     const size = queue.part(part)?.size;
     return size ? [{ size, state: part === 'wait' ? 'waiting' : part }] : [];
@@ -41,7 +54,6 @@ export function describeCounts(queue: PastedQueue): Diagnosis | undefined {
   if (counts.length === 0) return undefined;
   const noun = counts.at(-1)!.size === 1 ? 'job' : 'jobs';
   return {
-    id: 'counts',
     severity: 'note',
     title: `The queue has ${list(counts.map(({ size, state }) => `${formatCount(size)} ${state}`))} ${noun}.`,
     evidence: [
@@ -51,32 +63,31 @@ export function describeCounts(queue: PastedQueue): Diagnosis | undefined {
   };
 }
 
-export function describeNextSchedule(queue: PastedQueue, now: number): Diagnosis | undefined {
+export function describeNextSchedule({ queue, now }: QueueReplies): Finding | undefined {
   const first = queue.part('repeat')?.entries[0];
   if (!first) return undefined;
   const title = `The next run of the scheduler ${jobCode(first.member)} ${formatDue(first.score, now)}.`;
-  return { id: 'next-schedule', severity: 'note', title, evidence: [], lesson: LESSONS.schedulers };
+  return { severity: 'note', title, lesson: LESSONS.schedulers };
 }
 
-export function describeLastEvent(queue: PastedQueue, now: number): Diagnosis | undefined {
+export function describeLastEvent({ queue, now }: QueueReplies): Finding | undefined {
   // A stream id starts with the time in ms.
   const time = Number.parseInt(queue.part('events')?.value ?? '');
   if (!isBelievable(time)) return undefined;
   const title = `The latest event in the paste was at ${formatPast(time, now)}.`;
-  return { id: 'last-event', severity: 'note', title, evidence: [], lesson: LESSONS.jobAge };
+  return { severity: 'note', title, lesson: LESSONS.jobAge };
 }
 
-export function describeKeyPurpose(queue: PastedQueue): Diagnosis | undefined {
+export function describeKeyPurpose(queue: PastedQueue): Finding | undefined {
   const [part, purpose] = KEY_PURPOSES.find(([name]) => queue.part(name)?.exists) ?? [];
   if (!part) return undefined;
   const { entries, ids } = queue.part(part)!;
   const members = entries.length > 0 ? entries.map(({ member }) => member) : ids;
-  const evidence = members.length > 0 ? [`It contains ${listJobs(members)}.`] : [];
   return {
     id: 'key-purpose',
     severity: 'note',
     title: `The \`${part}\` key ${purpose}.`,
-    evidence,
+    evidence: [members.length > 0 && `It contains ${listJobs(members)}.`],
     lesson: LESSONS.runOrder,
   };
 }

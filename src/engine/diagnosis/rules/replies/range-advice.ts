@@ -1,19 +1,12 @@
 /** Corrects reads of a sorted set that leave out the scores, or confuse them with positions. */
 import { meaningOf, millisecondBand, plainTime, timeOf } from '#engine/queue/index.ts';
 import { parseDouble } from '#engine/redis/index.ts';
-import type { Diagnosis } from '../../diagnosis.ts';
 import type { PastedQueue } from '../../facts/model/pasted-queue.ts';
 import { keyCode } from '../../format.ts';
 import { LESSONS } from '../../lessons.ts';
 import type { PastedReply } from '../../parse/index.ts';
 import { MIN_LARGE_SCORE } from '../../parse/score.ts';
-
-export interface Advice {
-  readonly diagnosis: Diagnosis;
-  /** The command to run instead. */
-  readonly correction?: readonly string[];
-  readonly purpose?: string;
-}
+import type { Finding } from '../finding.ts';
 
 interface Range {
   readonly verb: string;
@@ -30,8 +23,12 @@ const FEW_MEMBERS = 10;
 const isPosition = (bound: string): boolean => /^-?\d+$/.test(bound);
 const scoreIn = (bound: string): number => parseDouble(bound.replace(/^\(/, '')) ?? Number.NaN;
 
+export function correction(words: readonly string[]): Finding['command'] {
+  return { words, purpose: 'Replaces the command that didn’t work.' };
+}
+
 /** Offers `WITHSCORES` for the last range of each key whose scores are nowhere in the paste. */
-export function findMissingScores(replies: readonly PastedReply[]): readonly Advice[] {
+export function findMissingScores(replies: readonly PastedReply[]): Finding[] {
   const listed = new Map<string, readonly [Range, readonly string[]]>();
   for (const { command = [], content } of replies) {
     const range = parseRange(command);
@@ -46,22 +43,22 @@ export function findMissingScores(replies: readonly PastedReply[]): readonly Adv
   );
   return [...listed.values()]
     .filter(([{ key }, members]) => members.some((id) => !scored.has(`${key} ${id}`) && !scored.has(` ${id}`)))
-    .map(([range]): Advice => ({
-      diagnosis: {
-        id: 'missing-scores',
-        severity: 'note',
-        title: `The scores of ${keyCode(range.key)} are missing.`,
-        evidence: ['The reply only lists the members. In a queue, the scores hold the jobs’ times or priorities.'],
-        fix: 'Run the command again with `WITHSCORES`, and paste the new reply.',
-        lesson: LESSONS.sortedSets,
+    .map(([range]): Finding => ({
+      id: 'missing-scores',
+      severity: 'note',
+      title: `The scores of ${keyCode(range.key)} are missing.`,
+      evidence: ['The reply only lists the members. In a queue, the scores hold the jobs’ times or priorities.'],
+      fix: 'Run the command again with `WITHSCORES`, and paste the new reply.',
+      lesson: LESSONS.sortedSets,
+      command: {
+        words: withScores(range),
+        purpose: 'Adds the scores. A long range is shortened, so that it is safe to run on a large set.',
       },
-      correction: withScores(range),
-      purpose: 'Adds the scores. A long range is shortened, so that it is safe to run on a large set.',
     }));
 }
 
 /** Explains a range that gives scores where Redis expects positions, or plain times where BullMQ packs them. */
-export function diagnoseBounds({ command = [], content }: PastedReply, queue?: PastedQueue): Advice | undefined {
+export function diagnoseBounds({ command = [], content }: PastedReply, queue?: PastedQueue): Finding | undefined {
   const range = parseRange(command);
   if (!range || range.bounds.map(scoreIn).some(Number.isNaN)) return undefined;
   const { verb, key, bounds, options, isByScore } = range;
@@ -79,27 +76,28 @@ export function diagnoseBounds({ command = [], content }: PastedReply, queue?: P
     ? 'BullMQ multiplies each due time in milliseconds by 4,096, so the bounds have to be scaled too.'
     : 'If this key belongs to BullMQ, also multiply each time in milliseconds by 4,096.';
   return {
-    diagnosis: {
-      id: mistake ? 'scores-as-positions' : 'unpacked-bounds',
-      severity: 'warning',
-      title: mistake
-        ? `\`${verb}\` reads these bounds as positions, not scores.`
-        : `The scores of ${keyCode(key)} are not plain timestamps.`,
-      evidence: [mistake ?? 'Every score is above this range, so the reply is empty even if jobs are due.'].concat(
-        hasPlainTime ? packing : [],
-      ),
-      fix: mistake
-        ? 'Use `ZRANGE` with `BYSCORE`, as shown below. Before Redis 6.2, use `ZRANGEBYSCORE` instead.'
-        : 'Run the command with the scaled bounds, as shown below.',
-      lesson: hasPlainTime ? LESSONS.dueTime : LESSONS.sortedSets,
-    },
-    correction: withScores({
-      verb: mistake ? 'ZRANGE' : verb,
-      key,
-      bounds: isReversed ? [scores[1], scores[0]] : scores,
-      options: mistake ? ['BYSCORE', ...(isReversed ? ['REV'] : []), ...options] : options,
-      isByScore: true,
-    }),
+    id: mistake ? 'scores-as-positions' : 'unpacked-bounds',
+    severity: 'warning',
+    title: mistake
+      ? `\`${verb}\` reads these bounds as positions, not scores.`
+      : `The scores of ${keyCode(key)} are not plain timestamps.`,
+    evidence: [
+      mistake ?? 'Every score is above this range, so the reply is empty even if jobs are due.',
+      hasPlainTime && packing,
+    ],
+    fix: mistake
+      ? 'Use `ZRANGE` with `BYSCORE`, as shown below. Before Redis 6.2, use `ZRANGEBYSCORE` instead.'
+      : 'Run the command with the scaled bounds, as shown below.',
+    lesson: hasPlainTime ? LESSONS.dueTime : LESSONS.sortedSets,
+    command: correction(
+      withScores({
+        verb: mistake ? 'ZRANGE' : verb,
+        key,
+        bounds: isReversed ? [scores[1], scores[0]] : scores,
+        options: mistake ? ['BYSCORE', ...(isReversed ? ['REV'] : []), ...options] : options,
+        isByScore: true,
+      }),
+    ),
   };
 }
 
