@@ -1,104 +1,84 @@
 /** Works out which expressions are BullMQ's classes and their instances. */
+import type { AnyNode } from 'acorn';
 import { CLASS_NAMES, type ClassName } from './api-types.ts';
-import { closest, isFunction, partsOf, perFile, unwrap, type SourceFile, type SyntaxNode } from './source-file.ts';
-import { definitionOf, initialiserOf, valuesOf } from './values.ts';
+import { definitionOf, ownerOfParameter } from './ast/follow.ts';
+import { importOf } from './ast/imports.ts';
+import { memoise } from './ast/memoise.ts';
+import { findBinding } from './ast/scopes.ts';
+import { bindingOf, nodesOfType, sourceOf, type Import, type Source } from './ast/source.ts';
+import { asMethodCall, isFunction, keyOf, nameOf, parentOf } from './ast/tree.ts';
+import { typeNameOf } from './ast/typescript.ts';
+import { valuesOf } from './ast/values.ts';
 
 export const asClassName = (name: string | undefined): ClassName | undefined =>
   CLASS_NAMES.find((className) => className === name);
 
-const LOADS_BULLMQ = /^(?:require|import)\(\s*['"]bullmq['"]\s*\)$/;
 /** Bull has the same names with different options, and the run already says that it is not supported. */
-const isBullProgram = perFile(({ source }) => /(?:from|require\()\s*['"](?:@nestjs\/)?bull['"]/.test(source));
+const isBullProgram = memoise(({ file }: Source) =>
+  /(?:from|require\()\s*['"](?:@nestjs\/)?bull['"]/.test(file.source),
+);
 
-const importOf = (definition: SyntaxNode): SyntaxNode | undefined =>
-  closest(definition, ({ name }) => name === 'ImportDeclaration');
-
-function isBullmqModule(file: SourceFile, expression: SyntaxNode | null | undefined): boolean {
-  return valuesOf(file, expression).some((node) => {
-    const parent = definitionOf(file, node)?.parent;
-    if (parent?.name === 'ImportDeclaration') return file.name(parent.getChild('String')) === 'bullmq';
-    return LOADS_BULLMQ.test(file.text(node));
-  });
-}
+const nameInBullmq = (imported: Import | undefined): string | undefined =>
+  imported?.module === 'bullmq' ? imported.name : undefined;
 
 /** The name under which BullMQ exports what an expression refers to. A snippet may have left out the import. */
-export function exportNameOf(file: SourceFile, expression: SyntaxNode | null | undefined): string | undefined {
-  const [node] = valuesOf(file, expression);
-  if (node?.name === 'MemberExpression')
-    return isBullmqModule(file, node.firstChild) ? file.text(node.lastChild) : undefined;
-  if (node?.name !== 'VariableName' && node?.name !== 'TypeName') return undefined;
-  const definition = definitionOf(file, node);
-  if (!definition) return isBullProgram(file) ? undefined : file.text(node);
-  const { parent, prevSibling } = definition;
-  if (parent?.name === 'PatternProperty')
-    return isBullmqModule(file, initialiserOf(parent.parent!)) ? file.text(parent.firstChild) : undefined;
-  if (parent?.name !== 'ImportGroup' || file.name(importOf(definition)?.getChild('String')) !== 'bullmq')
-    return undefined;
-  return file.text(prevSibling?.name === 'as' ? prevSibling.prevSibling : definition);
+export function exportNameOf(expression: AnyNode): string | undefined {
+  const [node = expression] = valuesOf(expression);
+  if (node.type !== 'Identifier' || bindingOf(node)) return nameInBullmq(importOf(node, valuesOf));
+  return isBullProgram(sourceOf(node)) ? undefined : node.name;
 }
-
-/** The parts of `receiver.method(…)`. */
-export function methodCallOf(call: SyntaxNode): { receiver: SyntaxNode; method: SyntaxNode } | undefined {
-  const callee = call.name === 'CallExpression' ? unwrap(call.firstChild!) : undefined;
-  if (callee?.name !== 'MemberExpression' || callee.lastChild?.name !== 'PropertyName') return undefined;
-  return { receiver: callee.firstChild!, method: callee.lastChild };
-}
-
-export const argumentsOf = (call: SyntaxNode): SyntaxNode[] => partsOf(call.getChild('ArgList'));
 
 /** The class of an expression, if the file leaves no doubt about it. */
-export function classOf(file: SourceFile, expression: SyntaxNode, depth = 0): ClassName | undefined {
+export function classOf(expression: AnyNode, depth = 0): ClassName | undefined {
   if (depth > 8) return undefined;
-  const found = new Set(valuesOf(file, expression).map((node) => classOfValue(file, node, depth + 1)));
+  const found = new Set(valuesOf(expression).map((node) => classOfValue(node, depth + 1)));
   return found.size === 1 ? [...found][0] : undefined;
 }
 
-function classOfValue(file: SourceFile, node: SyntaxNode, depth: number): ClassName | undefined {
-  if (node.name === 'NewExpression') return asClassName(exportNameOf(file, partsOf(node)[1]));
-  const call = methodCallOf(node);
+function classOfValue(node: AnyNode, depth: number): ClassName | undefined {
+  if (node.type === 'NewExpression') return asClassName(exportNameOf(node.callee));
+  const call = asMethodCall(node);
   if (call) {
-    const method = file.text(call.method);
-    if (!/^(?:on|once|add|getJob|getNextJob|upsertJobScheduler)$/.test(method)) return undefined;
-    const owner = classOf(file, call.receiver, depth);
-    if (method.startsWith('on')) return owner;
+    if (!/^(?:on|once|add|getJob|getNextJob|upsertJobScheduler)$/.test(call.method)) return undefined;
+    const owner = classOf(call.object, depth);
+    if (call.method.startsWith('on')) return owner;
     return owner === 'Queue' || owner === 'Worker' ? 'Job' : undefined;
   }
-  const definition = definitionOf(file, node);
+  const definition = definitionOf(node);
   if (!definition) return undefined;
-  const annotation = definition.nextSibling?.name === 'TypeAnnotation' ? definition.nextSibling.lastChild : undefined;
-  const type = annotation?.name === 'ParameterizedType' ? annotation.firstChild : annotation;
+  const { scopes, typeImports } = sourceOf(node);
+  const type = typeNameOf(definition) ?? '';
   // Without an import, `Job` is more likely to be the reader's own type.
-  if (type?.name === 'TypeName' && definitionOf(file, type)) return asClassName(exportNameOf(file, type));
-  return isJobParameter(file, definition, depth) ? 'Job' : undefined;
+  const binding = findBinding(scopes.get(definition), type);
+  if (binding) return asClassName(exportNameOf(binding.id));
+  if (typeImports.has(type)) return asClassName(nameInBullmq(typeImports.get(type)));
+  return isJobParameter(definition, depth) ? 'Job' : undefined;
 }
 
 /** Whether a definition is the first parameter of a worker's processor, or of one of its listeners for jobs. */
-function isJobParameter(file: SourceFile, definition: SyntaxNode, depth: number): boolean {
-  const list = definition.parent;
-  if (list?.name !== 'ParamList' || partsOf(list)[0]?.from !== definition.from) return false;
-  const owner = list.parent!;
-  const outer = owner.parent?.name === 'ArgList' ? owner.parent.parent! : undefined;
-  const listener = outer && methodCallOf(outer);
-  if (listener && /^(?:active|completed|failed|progress)$/.test(file.name(argumentsOf(outer)[0])))
-    return classOf(file, listener.receiver, depth) === 'Worker';
-  return processorsOf(file).has(owner.from);
+function isJobParameter(definition: AnyNode, depth: number): boolean {
+  const owner = ownerOfParameter(definition);
+  if (owner?.params[0]?.start !== definition.start) return false;
+  const listener = asMethodCall(parentOf(owner));
+  if (listener && /^(?:active|completed|failed|progress)$/.test(nameOf(listener.call.arguments[0]) ?? ''))
+    return classOf(listener.object, depth) === 'Worker';
+  return processorsOf(sourceOf(owner)).has(owner);
 }
 
-/** The positions of the functions that are passed to `new Worker()`. */
-const processorsOf = perFile((file) => {
-  const workers = file.all('NewExpression').filter((node) => exportNameOf(file, partsOf(node)[1]) === 'Worker');
-  const processors = workers.flatMap((node) => valuesOf(file, argumentsOf(node)[1])).filter(isFunction);
-  return new Set(processors.map(({ from }) => from));
+/** The functions that are passed to `new Worker()`. */
+const processorsOf = memoise((source: Source) => {
+  const workers = nodesOfType(source, 'NewExpression').filter(({ callee }) => exportNameOf(callee) === 'Worker');
+  return new Set(workers.flatMap((node) => valuesOf(node.arguments[1])).filter(isFunction));
 });
 
 /** Goes by the name of a variable that comes from elsewhere: undeclared, a parameter or imported from another tab. */
-export function guessClassOf(file: SourceFile, expression: SyntaxNode): ClassName | undefined {
-  const [node, other] = valuesOf(file, expression);
-  if (other || !node || !/^(?:VariableName|MemberExpression)$/.test(node.name) || isBullProgram(file)) return undefined;
-  const name = file.text(node);
+export function guessClassOf(expression: AnyNode): ClassName | undefined {
+  const [node, other] = valuesOf(expression);
+  if (other || !node || isBullProgram(sourceOf(node))) return undefined;
+  const name = (node.type === 'Identifier' ? node.name : keyOf(node)) ?? '';
   if (/queue$/i.test(name)) return 'Queue';
   if (/flow(?:Producer)?$/i.test(name)) return 'FlowProducer';
-  if (definitionOf(file, node)) return undefined;
+  if (definitionOf(node)) return undefined;
   if (/worker$/i.test(name)) return 'Worker';
-  return name === 'job' ? 'Job' : undefined;
+  return node.type === 'Identifier' && name === 'job' ? 'Job' : undefined;
 }

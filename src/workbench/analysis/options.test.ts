@@ -64,6 +64,21 @@ describe('reports', () => {
   });
 });
 
+test.each([
+  ['a missing value', 'const a = ;'],
+  ['a call that is not closed', 'start({ a: 1'],
+  ['a block that is not closed', 'class A { run() { try {'],
+  ['a string that is not closed', "log('a);"],
+  ['a template that is not closed', 'log(`a ${b'],
+  ['a stray bracket', '});'],
+  ['a missing async', 'function run() { const a = await b;'],
+  ['a decorator that is not closed', '@Inject(a; class A {}'],
+  ['pasted HTML', `${'<div>'.repeat(60)};`],
+])('reports an option after %s', (_, line) => {
+  const problems = findOptionProblems(`${HEADER}${line}\nqueue.add('a', {}, { attemps: 4 });`);
+  expect(problems).toMatchObject([{ line: 5, text: expect.stringContaining('`attempts`') }]);
+});
+
 describe('accepts', () => {
   test.each([
     "const set = new Set(); set.add('a', {}, { attemps: 1 })",

@@ -1,15 +1,18 @@
 /** Finds options and methods that BullMQ would ignore or reject, without running the program. */
+import type { AnyNode, MemberExpression } from 'acorn';
 import { parseDuration } from '#lib/time.ts';
 import { code } from '#lib/words.ts';
 import type { Kind } from './api-types.ts';
 import { classes, hasMember, own } from './api.ts';
+import { memoise } from './ast/memoise.ts';
+import { nodesOfType, parseSource, sourceOf, textOf, type Source } from './ast/source.ts';
+import { keyOf, nameOf, parentOf } from './ast/tree.ts';
+import { propertiesOf, valuesOf } from './ast/values.ts';
 import { explainRemoved, isJobOption, suggestFix } from './explain-option.ts';
-import { argumentsOf, exportNameOf } from './instances.ts';
+import { exportNameOf } from './instances.ts';
 import { findNearest } from './nearest.ts';
 import { REMOVED_CLASSES, REMOVED_METHODS } from './removed.ts';
-import { partsOf, perFile, SourceFile, type SyntaxNode } from './source-file.ts';
 import { findCalls, findUses, type Call, type Use } from './uses.ts';
-import { propertiesOf, valuesOf } from './values.ts';
 
 export interface OptionProblem {
   /** 1-based. */
@@ -20,13 +23,15 @@ export interface OptionProblem {
   text: string;
 }
 
-type Finding = readonly [node: SyntaxNode, text: string];
+type Finding = readonly [range: Pick<AnyNode, 'start' | 'end'>, text: string];
 
+/** By the type of a literal's value, or else of the node. */
 const LITERAL_KINDS: Readonly<Record<string, Kind>> = {
-  Number: 'number',
-  String: 'string',
-  TemplateString: 'string',
-  BooleanLiteral: 'boolean',
+  number: 'number',
+  bigint: 'number',
+  string: 'string',
+  boolean: 'boolean',
+  TemplateLiteral: 'string',
   ObjectExpression: 'object',
   ArrayExpression: 'array',
 };
@@ -36,48 +41,48 @@ const TIME_IN_MS = /^(?:delay|backoff|every|duration|ttl|lockDuration|lockRenewT
 export function findOptionProblems(source: string): OptionProblem[] {
   let findings: Finding[];
   try {
-    findings = inspect(new SourceFile(source));
+    findings = inspect(parseSource({ name: '', source }, { isTolerant: true }));
   } catch (error) {
     // Code that is nested thousands of levels deep overflows the stack. Firefox calls that an InternalError.
     if (error instanceof RangeError || (error as Error).name === 'InternalError') return [];
     throw error;
   }
-  return [...new Map(findings.map((finding) => [finding[0].from, finding])).values()]
-    .map(([{ from, to }, text]) => ({ line: source.slice(0, from).split('\n').length, from, to, text }))
+  return [...new Map(findings.map((finding) => [finding[0].start, finding])).values()]
+    .map(([{ start: from, end: to }, text]) => ({ line: source.slice(0, from).split('\n').length, from, to, text }))
     .toSorted((a, b) => a.from - b.from);
 }
 
-function inspect(file: SourceFile): Finding[] {
-  const calls = findCalls(file);
-  const uses = findUses(file, calls);
+function inspect(source: Source): Finding[] {
+  const calls = findCalls(source);
+  const uses = findUses(calls);
   // One object is often shared by a queue and a worker, and each takes the options that it knows.
   const accepted = new Set(
     uses.flatMap(({ node, shape }) =>
-      propertiesOf(file, node)
+      propertiesOf(node)
         .filter(({ name }) => shape && own(shape, name))
-        .map(({ key }) => key.from),
+        .map(({ key }) => key.start),
     ),
   );
   return [
-    ...uses.flatMap((use) => checkNames(file, use)).filter(([key]) => !accepted.has(key.from)),
-    ...uses.flatMap((use) => checkType(file, use)),
-    ...calls.flatMap((call) => [...checkMethod(file, call), ...checkData(file, call)]),
-    ...checkClasses(file),
+    ...uses.flatMap((use) => checkNames(use)).filter(([key]) => !accepted.has(key.start)),
+    ...uses.flatMap((use) => checkType(use)),
+    ...calls.flatMap((call) => [...checkMethod(call), ...checkData(call)]),
+    ...checkClasses(source),
   ];
 }
 
-function checkNames(file: SourceFile, { node, shape, owner }: Use): Finding[] {
+function checkNames({ node, shape, owner }: Use): Finding[] {
   if (!shape) return [];
-  const properties = propertiesOf(file, node);
-  const type = file.name(properties.find(({ name }) => name === 'type')?.value);
-  const isCustomBackoff = owner === 'backoff' && !/^(?:fixed|exponential|)$/.test(type);
+  const properties = propertiesOf(node);
+  const type = properties.find(({ name }) => name === 'type')?.value;
+  const isCustomBackoff = owner === 'backoff' && type && !/^(?:fixed|exponential)$/.test(nameOf(type) ?? '');
   return properties.flatMap(({ name, key }): Finding[] => {
     if (own(shape, name)) return [];
     const removed = explainRemoved(name, shape);
     if (removed) return [[key, removed]];
     const fix = suggestFix(name, shape, owner);
     // A custom strategy can read its own settings, and a spread object may have other uses.
-    if (!fix && (isCustomBackoff || key.from < node.from || key.from > node.to)) return [];
+    if (!fix && (isCustomBackoff || key.start < node.start || key.start > node.end)) return [];
     const place = /^(?:add|addBulk|upsertJobScheduler)\(\)$/.test(owner) ? 'here' : `in ${code(owner)}`;
     return [[key, `BullMQ has no ${code(name)} option ${place}. ${fix ?? 'It has no effect.'}`]];
   });
@@ -85,8 +90,8 @@ function checkNames(file: SourceFile, { node, shape, owner }: Use): Finding[] {
 
 const withArticle = (kind: Kind): string => `${/^[aeiou]/.test(kind) ? 'an' : 'a'} ${kind}`;
 
-function checkType(file: SourceFile, { node, type: { kinds }, owner, isArgument }: Use): Finding[] {
-  const kind = own(LITERAL_KINDS, node.name);
+function checkType({ node, type: { kinds }, owner, isArgument }: Use): Finding[] {
+  const kind = own(LITERAL_KINDS, node.type === 'Literal' ? typeof node.value : node.type);
   if (!kind || kinds.includes(kind) || (kind === 'array' && kinds.includes('object') && isArgument)) return [];
   const expected = kinds.map(withArticle).join(' or ');
   if (isArgument || owner.endsWith(')')) {
@@ -96,27 +101,29 @@ function checkType(file: SourceFile, { node, type: { kinds }, owner, isArgument 
     const advice = isBullStyle ? " The job's name comes first: `add(name, data, options)`." : '';
     return [
       [
-        node.name === 'ObjectExpression' ? node.firstChild! : node,
+        kind === 'object' ? { start: node.start, end: node.start + 1 } : node,
         `${code(owner)} expects ${expected} here, not ${withArticle(kind)}.${advice}`,
       ],
     ];
   }
   const text = `${code(owner)} must be ${expected}, not ${withArticle(kind)}.`;
   if (kind !== 'string' || !TIME_IN_MS.test(owner)) return [[node, text]];
-  const written = file.text(node).slice(1, -1);
+  const written = textOf(node).slice(1, -1);
   const ms = /^\d+$/.test(written) ? Number(written) : parseDuration(written);
   return [[node, `${text} It is in milliseconds${ms ? `, so write ${code(String(ms))}` : ''}.`]];
 }
 
-function checkMethod(file: SourceFile, { className, method, isGuess }: Call): Finding[] {
-  if (!method) return [];
-  const name = file.text(method);
+/** The names of the properties that a file assigns to. */
+const namesAssignedIn = memoise(
+  (source: Source) => new Set(nodesOfType(source, 'AssignmentExpression').map(({ left }) => keyOf(left))),
+);
+
+function checkMethod({ node, className, method: name, isGuess }: Call): Finding[] {
   // A job and a promise of one are not told apart.
-  if (/^(?:then|catch|finally)$/.test(name)) return [];
-  const isAssigned = (): boolean =>
-    file.all('AssignmentExpression').some(({ firstChild }) => file.text(firstChild?.lastChild) === name);
+  if (!name || /^(?:then|catch|finally)$/.test(name) || namesAssignedIn(sourceOf(node)).has(name)) return [];
+  const { property: method } = node.callee as MemberExpression;
   const removed = own(REMOVED_METHODS[className] ?? {}, name);
-  if ((!removed && (isGuess || hasMember(className, name))) || isAssigned()) return [];
+  if (!removed && (isGuess || hasMember(className, name))) return [];
   if (removed) return [[method, `${code(`${name}()`)} ${removed}`]];
   const meant = findNearest(name, Object.keys(classes[className].members));
   const text = `${code(className)} has no ${code(`${name}()`)} method.`;
@@ -124,35 +131,37 @@ function checkMethod(file: SourceFile, { className, method, isGuess }: Call): Fi
 }
 
 /** The property names that a file reads, other than from a job's options. */
-const namesReadIn = perFile((file) => {
-  const members = file.all('PropertyName').filter(({ parent }) => !/opts\??\.\w+$/.test(file.text(parent)));
-  const destructured = file.all('PatternProperty').map(({ firstChild }) => firstChild);
-  return new Set([...members, ...destructured].map((node) => file.text(node)));
+const namesReadIn = memoise((source: Source) => {
+  const members = nodesOfType(source, 'MemberExpression').filter(
+    ({ object }) => !(keyOf(object) ?? nameOf(object))?.endsWith('opts'),
+  );
+  const destructured = nodesOfType(source, 'Property').filter((node) => parentOf(node)?.type === 'ObjectPattern');
+  return new Set([...members, ...destructured].map(keyOf));
 });
 
 /** Finds `queue.add(name, options)`, where the options become the job's data. */
-function checkData(file: SourceFile, { node, className, method, isGuess }: Call): Finding[] {
+function checkData({ node, className, method, isGuess }: Call): Finding[] {
+  const source = sourceOf(node);
   // Other queues, including the one in Build a queue, do take their options second.
-  if (isGuess && !file.source.includes('bullmq')) return [];
-  const [name, data, options] = argumentsOf(node);
-  if (className !== 'Queue' || file.text(method) !== 'add' || options || name?.name === 'ObjectExpression') return [];
-  const properties = valuesOf(file, data).flatMap((object) => propertiesOf(file, object));
+  if (isGuess && !source.file.source.includes('bullmq')) return [];
+  const [name, data, options] = node.arguments;
+  if (className !== 'Queue' || method !== 'add' || options || name?.type === 'ObjectExpression') return [];
+  const properties = valuesOf(data).flatMap((object) => propertiesOf(object));
   const hasOnlyOptions = properties.every((property) => isJobOption(property.name) || property.name === 'repeat');
   // Data can have a `delay` or a `priority` of its own, so those are not evidence enough.
   const telling = hasOnlyOptions
     ? /^(?:delay|attempts|repeat|backoff|lifo|deduplication|removeOn\w+)$/
     : /^(?:backoff|removeOnComplete|removeOnFail)$/;
-  const found = properties.find((property) => telling.test(property.name) && !namesReadIn(file).has(property.name));
+  const found = properties.find((property) => telling.test(property.name) && !namesReadIn(source).has(property.name));
   if (!found) return [];
   const advice = 'Options go in the third argument: `add(name, data, options)`.';
   return [[found.key, `${code(found.name)} is in the job's data, so BullMQ does not treat it as an option. ${advice}`]];
 }
 
-function checkClasses(file: SourceFile): Finding[] {
-  return file.all('NewExpression').flatMap((node): Finding[] => {
-    const callee = partsOf(node)[1];
-    const name = exportNameOf(file, callee) ?? '';
+function checkClasses(source: Source): Finding[] {
+  return nodesOfType(source, 'NewExpression').flatMap(({ callee }): Finding[] => {
+    const name = exportNameOf(callee) ?? '';
     const advice = own(REMOVED_CLASSES, name);
-    return advice ? [[callee!, `${code(name)} ${advice}`]] : [];
+    return advice ? [[callee, `${code(name)} ${advice}`]] : [];
   });
 }

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
-import { SourceFile } from './source-file.ts';
 import { suggestAt } from './suggestions.ts';
 
 /** The suggestions at the `|`. */
 function labelsIn(line: string, isRequested = false): string[] {
   const source = `import { Queue, Worker } from 'bullmq';\nconst mail = new Queue('mail');\n${line}`;
-  const found = suggestAt(new SourceFile(source.replace('|', '')), source.indexOf('|'), isRequested);
+  const found = suggestAt(source.replace('|', ''), source.indexOf('|'), isRequested);
   return found?.options.map(({ label }) => label) ?? [];
 }
 
@@ -24,6 +23,7 @@ test.each([
   ["new Worker('a', async (task) => { task.up| })", 'updateProgress', 'add'],
   ["const w = new Worker('a', run); w?.|", 'cancelJob', 'add'],
   ['function f(inner) {}\nm|', 'mail', 'inner'],
+  ['function f() { log(`${mail.na|', 'name', 'mail'],
   ['new Fl|', 'FlowProducer', 'add'],
 ])('suggests in %s', (line, expected, unexpected) => {
   expect(labelsIn(line)).toContain(expected);

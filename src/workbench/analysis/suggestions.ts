@@ -1,10 +1,13 @@
 /** What can be typed at a position: BullMQ's options and methods, and the file's own names. */
+import { tokTypes, type AnyNode, type Token } from 'acorn';
 import { CLASS_NAMES } from './api-types.ts';
 import { classes } from './api.ts';
+import { chainOf } from './ast/scopes.ts';
+import { bindingOf, parseSource, sourceOf } from './ast/source.ts';
+import { parentOf } from './ast/tree.ts';
+import { propertiesOf, valuesOf } from './ast/values.ts';
 import { classOf, guessClassOf } from './instances.ts';
-import { SourceFile, type SyntaxNode } from './source-file.ts';
 import { findCalls, findUses } from './uses.ts';
-import { propertiesOf, valuesOf } from './values.ts';
 
 export interface Suggestion {
   readonly label: string;
@@ -18,58 +21,52 @@ export interface Suggestions {
   readonly options: readonly Suggestion[];
 }
 
-const NOTHING_TO_SUGGEST = /^(?:String|TemplateString|RegExp|LineComment|BlockComment|Number|VariableDefinition)$/;
+const DECLARES_NAME = /\b(?:const|let|var|function|class) +$/;
 
 /** @param isRequested the reader asked for suggestions, so there need not be a word to complete */
-export function suggestAt(file: SourceFile, position: number, isRequested: boolean): Suggestions | undefined {
+export function suggestAt(text: string, position: number, isRequested: boolean): Suggestions | undefined {
   let from = position;
-  while (/[\w$]/.test(file.source[from - 1] ?? '')) from--;
-  if (NOTHING_TO_SUGGEST.test(file.tree.resolveInner(position, -1).name)) return undefined;
-  const before = tokenBefore(file, from);
-  const isMember = before?.name === '.' || before?.name === '?.';
+  while (/[\w$]/.test(text[from - 1] ?? '')) from--;
+  if (DECLARES_NAME.test(text.slice(0, from))) return undefined;
+  // With one more letter, the word is a name even if it is empty or a keyword so far.
+  const source = `${text.slice(0, position)}_${text.slice(position)}`;
+  let isName = false;
+  const onToken = ({ type, start }: Token): void => {
+    if (start === from) isName = type === tokTypes.name;
+  };
+  const { nodes, program } = parseSource({ name: '', source }, { isTolerant: true, onToken });
+  const node = nodes.findLast(({ start, end }) => start <= from && position < end) ?? program;
+  if (!isName || bindingOf(node)?.id === node) return undefined;
+  const parent = parentOf(node);
+  const isMember = parent?.type === 'MemberExpression' && parent.property === node && !parent.computed;
   if (from === position && !isMember && !isRequested) return undefined;
-  const options = isMember
-    ? suggestMembers(file, before.prevSibling)
-    : (suggestOptions(file, from, position) ?? suggestNames(file, from, before));
+  const options = isMember ? suggestMembers(parent.object) : (suggestOptions(node) ?? suggestNames(node));
   return options.length > 0 ? { from, options } : undefined;
 }
 
-function tokenBefore(file: SourceFile, position: number): SyntaxNode | undefined {
-  const end = file.source.slice(0, position).trimEnd().length;
-  if (end === 0) return undefined;
-  const token = file.tree.resolveInner(end, -1);
-  return token.name.endsWith('Comment') ? tokenBefore(file, token.from) : token;
-}
-
-function suggestMembers(file: SourceFile, receiver: SyntaxNode | null): Suggestion[] {
-  if (!receiver) return [];
-  const className = classOf(file, receiver) ?? guessClassOf(file, receiver);
+function suggestMembers(receiver: AnyNode): Suggestion[] {
+  const className = classOf(receiver) ?? guessClassOf(receiver);
   if (className)
     return Object.entries(classes[className].members).map(([label, { detail, doc }]) => ({ label, detail, info: doc }));
-  return valuesOf(file, receiver).flatMap((value) => propertiesOf(file, value).map(({ name }) => ({ label: name })));
+  return valuesOf(receiver).flatMap((value) => propertiesOf(value).map(({ name }) => ({ label: name })));
 }
 
-/** The object in which a key can start at a position. */
-function objectAt(file: SourceFile, from: number): SyntaxNode | undefined {
-  const before = tokenBefore(file, from);
-  return /^[{,]$/.test(before?.name ?? '') ? (before?.parent ?? undefined) : undefined;
-}
-
-function suggestOptions(typed: SourceFile, from: number, to: number): Suggestion[] | undefined {
-  // An object that is not closed yet is parsed as a destructuring pattern.
-  const isOpen = objectAt(typed, from)?.name === 'ObjectPattern';
-  const file = isOpen ? new SourceFile(`${typed.source.slice(0, to)}_: 0 }${typed.source.slice(to)}`) : typed;
-  const object = objectAt(file, from);
-  if (object?.name !== 'ObjectExpression') return undefined;
-  const shape = findUses(file, findCalls(file)).find((use) => use.shape && use.node.from === object.from)?.shape;
+function suggestOptions(word: AnyNode): Suggestion[] | undefined {
+  const property = parentOf(word);
+  if (property?.type !== 'Property' || property.start !== word.start) return undefined;
+  const object = parentOf(property)!;
+  const shape = findUses(findCalls(sourceOf(word))).find((use) => use.shape && use.node === object)?.shape;
   if (!shape) return undefined;
-  const present = propertiesOf(file, object).filter(({ key }) => key.from !== from);
+  const present = propertiesOf(object);
   return Object.entries(shape)
     .filter(([label]) => !present.some(({ name }) => name === label))
     .map(([label, { detail, doc }]) => ({ label, detail, info: doc }));
 }
 
-function suggestNames(file: SourceFile, from: number, before: SyntaxNode | undefined): Suggestion[] {
-  const names = new Set([...file.namesAt(from), ...(before?.name === 'new' ? CLASS_NAMES : [])]);
-  return [...names].map((label) => ({ label }));
+function suggestNames(node: AnyNode): Suggestion[] {
+  const { scopes, typeImports } = sourceOf(node);
+  const variables = chainOf(scopes.get(node)).flatMap(({ names }) => Array.from(names.keys()));
+  const parent = parentOf(node);
+  const classNames = parent?.type === 'NewExpression' && parent.callee === node ? CLASS_NAMES : [];
+  return [...new Set([...variables, ...typeImports.keys(), ...classNames])].map((label) => ({ label }));
 }

@@ -1,4 +1,4 @@
-import { parseSource } from './source-file.ts';
+import { parseSource } from './ast/source.ts';
 
 export interface SyntaxProblem {
   readonly from: number;
@@ -6,14 +6,21 @@ export interface SyntaxProblem {
   readonly text: string;
 }
 
+function isParsable(source: string): boolean {
+  try {
+    parseSource({ name: '', source });
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /**
- * The first syntax error in a file. The editor's parser rejects some valid TypeScript, so the
+ * The first syntax error in a file. The editor's parser is stricter than the lab, so the
  * compiler that runs programs has the last word. It is large, and loads only when there is a doubt.
  */
 export async function findSyntaxError(source: string): Promise<SyntaxProblem | undefined> {
-  let isInDoubt = false;
-  parseSource(source).iterate({ enter: ({ type }) => !(isInDoubt ||= type.isError) });
-  if (!isInDoubt) return undefined;
+  if (isParsable(source)) return undefined;
   const { transform } = await import('sucrase');
   const errors = [[], ['typescript' as const]].map((transforms) => {
     try {

@@ -5,7 +5,6 @@ import { linter, lintKeymap, type Diagnostic } from '@codemirror/lint';
 import type { Extension } from '@codemirror/state';
 import { EditorView, keymap, tooltips } from '@codemirror/view';
 import { findOptionProblems } from '../analysis/options.ts';
-import { SourceFile } from '../analysis/source-file.ts';
 import { suggestAt } from '../analysis/suggestions.ts';
 import { findSyntaxError } from '../analysis/syntax.ts';
 
@@ -21,7 +20,7 @@ function renderText(text: string): HTMLElement {
 }
 
 function complete({ state, pos, explicit }: CompletionContext): CompletionResult | null {
-  const found = suggestAt(new SourceFile(state.doc.toString()), pos, explicit);
+  const found = suggestAt(state.doc.toString(), pos, explicit);
   if (!found) return null;
   const options = found.options.map(({ info, ...option }) => ({
     ...option,

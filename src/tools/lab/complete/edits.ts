@@ -1,7 +1,8 @@
 import type { AnyNode } from 'acorn';
-import { constantOf, isAvailableAt, isExportPlaceholder, moduleOf } from './syntax/resolve.ts';
-import { sourceOf, textOf, type Source } from './syntax/source.ts';
-import { parentOf, statementOf } from './syntax/tree.ts';
+import { moduleOf } from '#workbench/analysis/ast/imports.ts';
+import { constantOf, isAvailableAt, isExportPlaceholder } from '#workbench/analysis/ast/resolve.ts';
+import { sourceOf, textOf, type Source } from '#workbench/analysis/ast/source.ts';
+import { parentOf, statementOf } from '#workbench/analysis/ast/tree.ts';
 
 export interface Edit {
   /** The tab's name. A tab is created if there is none. */

@@ -1,4 +1,5 @@
 import { LIMITS, type ProgramFile } from '#engine/runtime/index.ts';
+import { parseSource } from '#workbench/analysis/ast/source.ts';
 import { applyEdits, type Step } from './edits.ts';
 import { findBatchRuns } from './redis.ts';
 import { callUnusedFunctions } from './steps/calls.ts';
@@ -13,7 +14,6 @@ import { removeQueueSchedulers } from './steps/queue-scheduler.ts';
 import { printReplies, printsNothing, sendBatches } from './steps/replies.ts';
 import { addStandIns } from './steps/stand-ins.ts';
 import { summarise } from './summarise.ts';
-import { parseSource } from './syntax/source.ts';
 import { findInstances } from './usage.ts';
 
 /** Characters in all tabs together. This runs while the reader types, and fragments are far shorter. */
@@ -28,8 +28,10 @@ export interface Completion {
 }
 
 function complete(files: readonly ProgramFile[]): Completion | undefined {
-  let tabs = files.map(parseSource);
+  let tabs = files.map((file) => parseSource(file));
   if (tabs.some(usesOtherLibrary)) return undefined;
+  // The lab cannot run decorators, whatever is added.
+  if (tabs.some(({ nodes }) => nodes.some(({ type }) => String(type) === 'Decorator'))) return undefined;
   if (tabs.reduce((sum, { undeclared }) => sum + undeclared.size, 0) > MAX_UNDECLARED) return undefined;
   for (const tab of tabs) tab.tabs = tabs;
   const additions: string[] = [];

@@ -1,7 +1,7 @@
 import type { Identifier } from 'acorn';
+import { textOf, type Source } from '#workbench/analysis/ast/source.ts';
+import { keyOf, methodCallsOn, parentOf, statementOf } from '#workbench/analysis/ast/tree.ts';
 import { isCommand, isRedisClass, isRedisClassName, isUsedAsClass, REDIS_COMMAND, startsBatch } from './redis.ts';
-import { textOf, type Source } from './syntax/source.ts';
-import { keyOf, methodCallsOn, parentOf, statementOf } from './syntax/tree.ts';
 
 const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 

@@ -1,7 +1,8 @@
 import type { AnyNode } from 'acorn';
-import { importOf, resolve } from './syntax/resolve.ts';
-import { textOf, type Source } from './syntax/source.ts';
-import { asMethodCall, keyOf, methodCallsIn, parentOf, type MethodCall } from './syntax/tree.ts';
+import { importOf } from '#workbench/analysis/ast/imports.ts';
+import { resolve } from '#workbench/analysis/ast/resolve.ts';
+import { textOf, type Source } from '#workbench/analysis/ast/source.ts';
+import { asMethodCall, keyOf, methodCallsIn, parentOf, type MethodCall } from '#workbench/analysis/ast/tree.ts';
 
 /** Methods that only a Redis client is likely to have. */
 export const REDIS_COMMAND =

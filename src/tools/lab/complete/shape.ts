@@ -1,7 +1,7 @@
 import type { AnyNode } from 'acorn';
-import { bindingOf, constantOf, resolve } from './syntax/resolve.ts';
-import { textOf } from './syntax/source.ts';
-import { asMethodCall, isFunction, keyOf, parentOf } from './syntax/tree.ts';
+import { constantOf, resolve } from '#workbench/analysis/ast/resolve.ts';
+import { bindingOf, textOf } from '#workbench/analysis/ast/source.ts';
+import { asMethodCall, isFunction, keyOf, parentOf } from '#workbench/analysis/ast/tree.ts';
 
 /** What the code expects of a value, judging by how it uses it. */
 export interface Shape {

@@ -1,10 +1,10 @@
 import type { AnyNode } from 'acorn';
+import { resolve } from '#workbench/analysis/ast/resolve.ts';
+import type { Source } from '#workbench/analysis/ast/source.ts';
+import { isFunction } from '#workbench/analysis/ast/tree.ts';
 import { toLiteral, waitFor } from './edits.ts';
 import { sampleValue } from './sample.ts';
 import { inferShape, type Shape } from './shape.ts';
-import { resolve } from './syntax/resolve.ts';
-import type { Source } from './syntax/source.ts';
-import { isFunction } from './syntax/tree.ts';
 
 /** How long added functions and handlers take, so that their jobs are visible on the timeline. */
 export const WORK_MS = 200;

@@ -1,8 +1,9 @@
 import type { AnyNode, NewExpression } from 'acorn';
+import { importOf } from '#workbench/analysis/ast/imports.ts';
+import { constantOf, isOwnExport, propertyOf, resolve } from '#workbench/analysis/ast/resolve.ts';
+import { bindingOf, textOf, type Source } from '#workbench/analysis/ast/source.ts';
+import { ancestorsOf, asMethodCall, isFunction, keyOf, methodCallsIn, parentOf } from '#workbench/analysis/ast/tree.ts';
 import { copyValue } from './edits.ts';
-import { bindingOf, constantOf, importOf, isOwnExport, propertyOf, resolve } from './syntax/resolve.ts';
-import { textOf, type Source } from './syntax/source.ts';
-import { ancestorsOf, asMethodCall, isFunction, keyOf, methodCallsIn, parentOf } from './syntax/tree.ts';
 
 /** The position of the options among each constructor's arguments. */
 export const OPTIONS_INDEX = { Queue: 1, Worker: 2, QueueEvents: 1, FlowProducer: 0 } as const;

@@ -1,11 +1,11 @@
 import type { AnyNode } from 'acorn';
 import { code } from '#lib/words.ts';
+import { sourceOf } from '#workbench/analysis/ast/source.ts';
+import { ancestorsOf, isFunction, variableOf, type FunctionNode } from '#workbench/analysis/ast/tree.ts';
 import { before, insertBlock, waitFor, type Step } from '../edits.ts';
 import { findBatchRuns, nameRedisClass } from '../redis.ts';
 import { REDIS_OPTIONS, sampleValue } from '../sample.ts';
 import { inferShape } from '../shape.ts';
-import { sourceOf } from '../syntax/source.ts';
-import { ancestorsOf, isFunction, variableOf, type FunctionNode } from '../syntax/tree.ts';
 import { WORK_MS } from '../templates.ts';
 import { asCommonJsExport, findInstances, findProducers, reachOf } from '../usage.ts';
 

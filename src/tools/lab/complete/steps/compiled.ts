@@ -1,8 +1,8 @@
 import type { AnyNode } from 'acorn';
 import { code } from '#lib/words.ts';
+import { textOf, type Source } from '#workbench/analysis/ast/source.ts';
+import { keyOf, parentOf } from '#workbench/analysis/ast/tree.ts';
 import { before, claimName, insertBlock, type Edit, type Step } from '../edits.ts';
-import { textOf, type Source } from '../syntax/source.ts';
-import { keyOf, parentOf } from '../syntax/tree.ts';
 
 const COMPILED = /\b(?:__esModule|__importDefault|__importStar|__awaiter|bullmq_1|ioredis_1)\b|\(0, \w+_1\./;
 const MODULE_SUFFIX = /_\d+$/;

@@ -1,11 +1,11 @@
 import type { AnyNode } from 'acorn';
+import { isAvailableAt, propertyOf, resolve } from '#workbench/analysis/ast/resolve.ts';
+import { bindingOf, sourceOf, textOf, type Source } from '#workbench/analysis/ast/source.ts';
+import { methodCallsIn, statementOf } from '#workbench/analysis/ast/tree.ts';
 import { afterImports, claimName, insertBlock, type Edit, type Step } from '../edits.ts';
 import { findMissingNames } from '../names.ts';
 import { nameRedisClass } from '../redis.ts';
 import { REDIS_OPTIONS } from '../sample.ts';
-import { bindingOf, isAvailableAt, propertyOf, resolve } from '../syntax/resolve.ts';
-import { sourceOf, textOf, type Source } from '../syntax/source.ts';
-import { methodCallsIn, statementOf } from '../syntax/tree.ts';
 import { findInstances, keyOfAddress, OPTIONS_INDEX, type Instance } from '../usage.ts';
 
 /** Whether all of an object's properties can be read from the text. */

@@ -1,9 +1,9 @@
 import type { AnyNode } from 'acorn';
 import { code } from '#lib/words.ts';
 import { LIMITS } from '#engine/runtime/index.ts';
-import { after, before, claimName, insertBlock, waitFor, type Edit, type Step } from '../edits.ts';
-import { importOf, resolve } from '../syntax/resolve.ts';
-import { parseSource, sourceOf, textOf, type Source } from '../syntax/source.ts';
+import { importOf } from '#workbench/analysis/ast/imports.ts';
+import { resolve } from '#workbench/analysis/ast/resolve.ts';
+import { parseSource, sourceOf, textOf, type Source } from '#workbench/analysis/ast/source.ts';
 import {
   ancestorsOf,
   asMethodCall,
@@ -13,7 +13,8 @@ import {
   parentOf,
   statementOf,
   variableOf,
-} from '../syntax/tree.ts';
+} from '#workbench/analysis/ast/tree.ts';
+import { after, before, claimName, insertBlock, waitFor, type Edit, type Step } from '../edits.ts';
 import { jobShapeOf, sampleJobs, WORK_MS, workerCode } from '../templates.ts';
 import {
   classOf,

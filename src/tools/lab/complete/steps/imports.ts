@@ -1,9 +1,9 @@
 import type { AnyNode } from 'acorn';
 import { code, list } from '#lib/words.ts';
+import { moduleOf } from '#workbench/analysis/ast/imports.ts';
+import type { Source } from '#workbench/analysis/ast/source.ts';
 import { after, afterImports, insertBlock, type Edit, type Step } from '../edits.ts';
 import { findImport, findMissingNames } from '../names.ts';
-import { moduleOf } from '../syntax/resolve.ts';
-import type { Source } from '../syntax/source.ts';
 
 /** The last name between the braces of an import from a module, if the file starts with one. */
 function findLastSpecifier(source: Source, module: string): AnyNode | undefined {

@@ -1,7 +1,6 @@
 import type { AnyNode } from 'acorn';
-import { after, insertBlock, restyle, type Step } from '../edits.ts';
-import { nodesWithin, resolve } from '../syntax/resolve.ts';
-import { sourceOf, textOf } from '../syntax/source.ts';
+import { resolve } from '#workbench/analysis/ast/resolve.ts';
+import { nodesWithin, sourceOf, textOf } from '#workbench/analysis/ast/source.ts';
 import {
   asMethodCall,
   isFunction,
@@ -10,7 +9,8 @@ import {
   parentOf,
   statementOf,
   variableOf,
-} from '../syntax/tree.ts';
+} from '#workbench/analysis/ast/tree.ts';
+import { after, insertBlock, restyle, type Step } from '../edits.ts';
 import { findInstances } from '../usage.ts';
 
 /** Whether a handler, or a function that it calls, prints something. */

@@ -1,8 +1,9 @@
 import { code } from '#lib/words.ts';
+import { moduleOf } from '#workbench/analysis/ast/imports.ts';
+import { findTab } from '#workbench/analysis/ast/resolve.ts';
+import type { Source } from '#workbench/analysis/ast/source.ts';
+import { statementOf } from '#workbench/analysis/ast/tree.ts';
 import { commentOut, type Edit, type Step } from '../edits.ts';
-import { findTab, moduleOf } from '../syntax/resolve.ts';
-import type { Source } from '../syntax/source.ts';
-import { statementOf } from '../syntax/tree.ts';
 
 /** Node's own modules are not replaced, whether or not the lab has them. */
 const PROVIDED =

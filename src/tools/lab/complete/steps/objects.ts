@@ -1,11 +1,11 @@
 import type { AnyNode } from 'acorn';
 import { code } from '#lib/words.ts';
+import type { Source } from '#workbench/analysis/ast/source.ts';
+import { isInFunction, methodCallsOn, parentOf, statementOf, variableOf } from '#workbench/analysis/ast/tree.ts';
 import { before, claimName, insertBlock, toLiteral, waitFor, type Edit, type Step } from '../edits.ts';
 import { findMissingNames, type MissingName, type Role } from '../names.ts';
 import { toKebabCase } from '../sample.ts';
 import { inferShape } from '../shape.ts';
-import type { Source } from '../syntax/source.ts';
-import { isInFunction, methodCallsOn, parentOf, statementOf, variableOf } from '../syntax/tree.ts';
 import { sampleJobs, WORK_MS, workerCode } from '../templates.ts';
 import { copyAddress, findInstances, findProducers, keyOfAddress, queueNameOf, reachOf } from '../usage.ts';
 

@@ -1,8 +1,8 @@
 import type { AnyNode } from 'acorn';
+import { importOf } from '#workbench/analysis/ast/imports.ts';
+import { textOf, type Source } from '#workbench/analysis/ast/source.ts';
+import { isInFunction, parentOf, statementOf, variableOf } from '#workbench/analysis/ast/tree.ts';
 import { commentOut, type Edit, type Step } from '../edits.ts';
-import { importOf } from '../syntax/resolve.ts';
-import { textOf, type Source } from '../syntax/source.ts';
-import { isInFunction, parentOf, statementOf, variableOf } from '../syntax/tree.ts';
 
 const NAME = 'QueueScheduler';
 

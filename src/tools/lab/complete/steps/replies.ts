@@ -1,7 +1,7 @@
+import { sourceOf, textOf, type Source } from '#workbench/analysis/ast/source.ts';
+import { methodCallsIn, parentOf, variableOf, type MethodCall } from '#workbench/analysis/ast/tree.ts';
 import { before, claimName, insertBlock, restyle, toLiteral, type Edit, type Step } from '../edits.ts';
 import { batchOf, findBatchRuns, isClient, isCommand } from '../redis.ts';
-import { sourceOf, textOf, type Source } from '../syntax/source.ts';
-import { methodCallsIn, parentOf, variableOf, type MethodCall } from '../syntax/tree.ts';
 import { findInstances } from '../usage.ts';
 
 export const printsNothing = (tabs: readonly Source[]): boolean =>

@@ -1,11 +1,11 @@
 import { code } from '#lib/words.ts';
+import type { Source } from '#workbench/analysis/ast/source.ts';
+import { parentOf } from '#workbench/analysis/ast/tree.ts';
 import { afterImports, insertBlock, waitFor, type Step } from '../edits.ts';
 import { findMissingNames, isAssigned, type MissingName } from '../names.ts';
 import { nameRedisClass } from '../redis.ts';
 import { sampleValue } from '../sample.ts';
 import { inferShape } from '../shape.ts';
-import type { Source } from '../syntax/source.ts';
-import { parentOf } from '../syntax/tree.ts';
 import { WORK_MS } from '../templates.ts';
 
 function declare({ name, uses }: MissingName, source: Source): { declaration: string; addition: string } {

@@ -1,5 +1,6 @@
 import type { AnyNode, Identifier } from 'acorn';
-import { ancestorsOf, isFunction, parentOf } from './tree.ts';
+import { isFunction, parentOf } from './tree.ts';
+import { asEnum } from './typescript.ts';
 
 export interface Binding {
   /** The name where it is declared. */
@@ -8,7 +9,15 @@ export interface Binding {
   readonly references: Identifier[];
 }
 
+interface Scope {
+  readonly node: AnyNode;
+  readonly outer: Scope | undefined;
+  readonly names: Map<string, Binding>;
+}
+
 export interface Scopes {
+  /** The innermost scope of every node. */
+  readonly scopes: ReadonlyMap<AnyNode, Scope>;
   /** For both declarations and references. */
   readonly bindings: ReadonlyMap<AnyNode, Binding>;
   readonly topLevel: ReadonlyMap<string, Binding>;
@@ -16,12 +25,12 @@ export interface Scopes {
   readonly undeclared: ReadonlyMap<string, readonly Identifier[]>;
 }
 
-const BLOCK = /^(?:Program|BlockStatement|StaticBlock|SwitchStatement|For\w*Statement)$/;
+const SCOPE = /Function|^(?:BlockStatement|StaticBlock|SwitchStatement|For\w*Statement|CatchClause|ClassExpression)$/;
 
 function namesIn(pattern: AnyNode | null | undefined): Identifier[] {
   switch (pattern?.type) {
     case 'Identifier':
-      return [pattern];
+      return pattern.name ? [pattern] : [];
     case 'ObjectPattern':
       return pattern.properties.flatMap((part) => namesIn(part.type === 'Property' ? part.value : part));
     case 'ArrayPattern':
@@ -47,39 +56,51 @@ function isReference(node: Identifier): boolean {
   return !/^(?:Labeled|Break|Continue|Meta|Import(?!Expression)|ExportAll)/.test(parent.type);
 }
 
+/** A scope and those around it, innermost first. */
+export function chainOf(scope: Scope | undefined): Scope[] {
+  const chain: Scope[] = [];
+  for (let current = scope; current; current = current.outer) chain.push(current);
+  return chain;
+}
+
+export const findBinding = (scope: Scope | undefined, name: string): Binding | undefined =>
+  chainOf(scope)
+    .find(({ names }) => names.has(name))
+    ?.names.get(name);
+
 /** Matches every name to its declaration. @param nodes a whole program, starting with its root */
 export function findScopes(nodes: readonly AnyNode[]): Scopes {
-  const root = nodes[0]!;
-  const scopes = new Map<AnyNode, Map<string, Binding>>();
+  const root: Scope = { node: nodes[0]!, outer: undefined, names: new Map() };
+  const scopes = new Map([[root.node, root]]);
   const bindings = new Map<AnyNode, Binding>();
   const undeclared = new Map<string, Identifier[]>();
-  const declare = (scope: AnyNode, pattern: AnyNode | null | undefined): void => {
-    const names = scopes.get(scope) ?? new Map<string, Binding>();
-    scopes.set(scope, names);
+  const declare = (scope: Scope, pattern: AnyNode | null | undefined): void => {
     for (const id of namesIn(pattern)) {
-      const binding = names.get(id.name) ?? { id, isTopLevel: scope === root, references: [] };
-      names.set(id.name, binding);
+      const binding = scope.names.get(id.name) ?? { id, isTopLevel: scope === root, references: [] };
+      scope.names.set(id.name, binding);
       bindings.set(id, binding);
     }
   };
-  const blockOf = (node: AnyNode): AnyNode => ancestorsOf(node).find(({ type }) => BLOCK.test(type)) ?? root;
-  for (const node of nodes) {
+  for (const node of nodes.slice(1)) {
+    const outer = scopes.get(parentOf(node)!)!;
+    const scope: Scope = SCOPE.test(node.type) ? { node, outer, names: new Map() } : outer;
+    scopes.set(node, scope);
     if (node.type === 'VariableDeclaration') {
-      const scope = node.kind === 'var' ? (ancestorsOf(node).find(isFunction) ?? root) : blockOf(node);
-      for (const { id } of node.declarations) declare(scope, id);
+      const home = node.kind === 'var' ? (chainOf(outer).find((around) => isFunction(around.node)) ?? root) : outer;
+      for (const { id } of node.declarations) declare(home, id);
     } else if (node.type === 'ImportDeclaration') for (const { local } of node.specifiers) declare(root, local);
-    else if (node.type === 'CatchClause') declare(node, node.param);
-    else if (node.type === 'FunctionDeclaration' || node.type === 'ClassDeclaration') declare(blockOf(node), node.id);
-    else if (node.type === 'FunctionExpression' || node.type === 'ClassExpression') declare(node, node.id);
-    if (isFunction(node)) for (const parameter of node.params) declare(node, parameter);
+    else if (node.type === 'CatchClause') declare(scope, node.param);
+    else if (node.type === 'FunctionDeclaration' || node.type === 'ClassDeclaration') declare(outer, node.id);
+    else if (node.type === 'FunctionExpression' || node.type === 'ClassExpression') declare(scope, node.id);
+    else declare(outer, asEnum(node)?.id);
+    if (isFunction(node)) for (const parameter of node.params) declare(scope, parameter);
   }
   for (const node of nodes) {
     if (node.type !== 'Identifier' || bindings.has(node) || !isReference(node)) continue;
-    const scope = ancestorsOf(node).find((ancestor) => scopes.get(ancestor)?.has(node.name));
-    const binding = scope && scopes.get(scope)?.get(node.name);
+    const binding = findBinding(scopes.get(node), node.name);
     if (binding) bindings.set(node, binding);
     else if (!undeclared.has(node.name)) undeclared.set(node.name, []);
     (binding?.references ?? undeclared.get(node.name))?.push(node);
   }
-  return { bindings, undeclared, topLevel: scopes.get(root) ?? new Map() };
+  return { scopes, bindings, undeclared, topLevel: root.names };
 }

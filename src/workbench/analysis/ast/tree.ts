@@ -6,6 +6,7 @@ import type {
   FunctionDeclaration,
   FunctionExpression,
 } from 'acorn';
+import { eraseTypes } from './typescript.ts';
 
 export type FunctionNode =
   | FunctionDeclaration
@@ -15,20 +16,18 @@ export type FunctionNode =
 
 const parents = new WeakMap<AnyNode, AnyNode>();
 
-const isNode = (value: unknown): value is AnyNode => typeof value === 'object' && value !== null && 'type' in value;
-
-/** Records each node's parent, and returns the nodes with parents before their children. */
+/** Erases the types, records each node's parent, and returns the nodes with parents before their children. */
 export function linkTree(root: AnyNode): AnyNode[] {
   const nodes: AnyNode[] = [];
-  const visit = (node: AnyNode): void => {
+  // A long chain of calls is too deep for recursion.
+  const pending = [root];
+  for (let node = pending.pop(); node; node = pending.pop()) {
     nodes.push(node);
-    for (const child of new Set<unknown>(Object.values(node).flat())) {
-      if (!isNode(child)) continue;
+    for (const child of eraseTypes(node).toReversed()) {
       parents.set(child, node);
-      visit(child);
+      pending.push(child);
     }
-  };
-  visit(root);
+  }
   return nodes;
 }
 
@@ -48,12 +47,18 @@ export const isWithin = (node: AnyNode, outer: AnyNode): boolean => node === out
 /** The top-level statement that contains a node. */
 export const statementOf = (node: AnyNode): AnyNode => ancestorsOf(node).at(-2) ?? node;
 
-/** The name in `object.name`, `object['name']` or `{ name: value }`. */
+/** The text of a name, or of a literal without its quotes. */
+export function nameOf(node: AnyNode | undefined): string | undefined {
+  if (node?.type === 'Literal') return String(node.value);
+  if (node?.type === 'PrivateIdentifier') return `#${node.name}`;
+  return node?.type === 'Identifier' ? node.name : undefined;
+}
+
+/** The name in `object.name`, `object['name']`, `{ name: value }` or a class field. */
 export function keyOf(node: AnyNode | undefined): string | undefined {
-  if (node?.type !== 'MemberExpression' && node?.type !== 'Property') return undefined;
-  const key = node.type === 'Property' ? node.key : node.property;
-  if (key.type === 'Literal') return String(key.value);
-  return key.type === 'Identifier' && !node.computed ? key.name : undefined;
+  if (!node || !('computed' in node)) return undefined;
+  const key = node.type === 'MemberExpression' ? node.property : node.key;
+  return node.computed && key.type !== 'Literal' ? undefined : nameOf(key);
 }
 
 export interface MethodCall {
