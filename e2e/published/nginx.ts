@@ -16,7 +16,7 @@ interface Nginx {
 }
 
 /**
- * Starts nginx with `deploy/nginx.conf`, configured as docs/deployment.md describes, beside a default site like Debian's.
+ * Starts nginx with `deploy/nginx.conf`, configured as docs/using/deployment.md describes, beside a default site like Debian's.
  * @param base the site's base path without a slash at its end
  */
 export async function startNginx(program: string, dist: string, base: string): Promise<Nginx> {

@@ -1,4 +1,4 @@
-/** The envelope shared by figure, playground, inspector and lab links: `3.FIELD.FIELD._end`. See docs/links.md. */
+/** The envelope shared by figure, playground, inspector and lab links: `3.FIELD.FIELD._end`. See docs/using/links.md. */
 export const LINK_VERSION = '3';
 
 /** No field can start with this: `_en` is neither a byte escape nor the start of base64url-encoded deflate data. */

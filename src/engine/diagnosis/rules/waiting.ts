@@ -1,4 +1,4 @@
-/** How much harm a wait does, whatever its cause. docs/diagnosis.md gives the reasons for the thresholds. */
+/** How much harm a wait does, whatever its cause. docs/using/diagnosis.md gives the reasons for the thresholds. */
 import { DAY, MINUTE, SECOND } from '#lib/time.ts';
 import { isObserved } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';

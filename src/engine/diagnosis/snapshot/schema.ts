@@ -1,4 +1,4 @@
-/** The stored format that snapshot.lua returns, described in docs/snapshot.md. Times and durations are in ms. */
+/** The stored format that snapshot.lua returns, described in docs/using/snapshot.md. Times and durations are in ms. */
 import * as v from 'valibot';
 import { parseServerFields } from '../parse/messages/server-facts.ts';
 

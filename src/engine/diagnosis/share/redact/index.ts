@@ -21,7 +21,7 @@ const NUMERIC_KEYS = new Map<string | undefined, NumberKind>([
   ['stalled-check', 'time'],
 ]);
 
-/** Builds an input from known words, plausible numbers and aliases. docs/sharing.md lists what is kept. */
+/** Builds an input from known words, plausible numbers and aliases. docs/using/inspector.md lists what is kept. */
 export function redact(input: ParsedInput): ParsedInput {
   const keys = new KeyRedactor(input);
   // Aliases preserve order, so a first pass has to collect everything that needs one.
