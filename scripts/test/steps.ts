@@ -3,11 +3,11 @@ import { countPlaywright, countVitest, type Counts } from './counts.ts';
 
 /** Vitest files that a plain `npm test` skips. Playwright tests are tagged `@slow` instead. */
 const SLOW_FILES = [
-  'src/course/figures/testing/scenarios.test.ts',
+  'src/course/figures/testing/scenarios.slow.test.ts',
   'src/engine/diagnosis/rules/{parity,real-redis,workloads}.test.ts',
-  'src/engine/checker/queue/independent.test.ts',
+  'src/engine/checker/queue/independent.slow.test.ts',
   'src/practice/exercises/*/attempts.test.ts',
-  'src/practice/on-call/incidents/incidents.test.ts',
+  'src/practice/on-call/incidents/incidents.slow.test.ts',
   'tests/conformance/advice/**',
   'tests/conformance/examples.test.ts',
   'tests/conformance/production/**',

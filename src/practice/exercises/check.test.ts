@@ -4,7 +4,7 @@ import { EXERCISES } from './catalogue.ts';
 import { checkExercise } from './check.ts';
 
 test('every exercise is tested with wrong and sound fixes', () => {
-  const tested = Object.keys(import.meta.glob('./*/attempts.test.ts')).map((path) => path.split('/')[1]);
+  const tested = Object.keys(import.meta.glob('./*/attempts.slow.test.ts')).map((path) => path.split('/')[1]);
   expect(tested).toEqual([...EXERCISES.keys()]);
 });
 
