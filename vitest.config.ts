@@ -1,6 +1,9 @@
 import { defineConfig } from 'vitest/config';
 import { virtualModules } from './src/site/build/virtual-modules.ts';
 
+/** Set by `npm test`, which adds up the results of its steps. */
+const report = process.env.VITEST_JSON_OUTPUT_FILE;
+
 export default defineConfig({
   plugins: [virtualModules],
   // See scripts/build/vite.mjs.
@@ -15,5 +18,6 @@ export default defineConfig({
     // Generous, because tests wait for real servers on machines that may be busy.
     testTimeout: 60_000,
     hookTimeout: 60_000,
+    ...(report && { reporters: ['default', ['json', { outputFile: report }]] }),
   },
 });

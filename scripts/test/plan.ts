@@ -1,28 +1,46 @@
-import { STEPS, type Step } from './steps.ts';
+import { existsSync, globSync, statSync } from 'node:fs';
+import { ALL_STEPS, playwrightStep, QUICK_STEPS, vitestStep, type Step } from './steps.ts';
 
 export interface Plan {
   /** In running order. */
   readonly steps: readonly Step[];
-  /** Whether each step skips its slow tests. */
-  readonly isQuick: boolean;
   readonly shouldRecord: boolean;
 }
 
+const NAMES = ALL_STEPS.map(({ name }) => name);
+
 /**
- * Turns the arguments of `npm test` into the steps to run. Any argument turns the slow tests on.
- * @throws {Error} if a step is unknown, or `--record` would miss some of the tests that use a real server
+ * Turns the arguments of `npm test` into the steps to run. An argument is `all`, a step, a path or `--record`.
+ * @throws {Error} if an argument selects no tests, or `--record` would miss some of those that use a real server
  */
 export function planRun(args: readonly string[]): Plan {
-  if (args.length === 0) return { steps: STEPS.filter((step) => !step.isSlow), isQuick: true, shouldRecord: false };
+  if (args.length === 0) return { steps: QUICK_STEPS, shouldRecord: false };
 
-  const names = args.filter((arg) => arg !== '--record');
-  const choices = ['all', ...STEPS.map((step) => step.name)];
-  const unknown = names.find((name) => !choices.includes(name));
-  if (unknown !== undefined) throw new Error(`There is no step "${unknown}". Choose from: ${choices.join(', ')}.`);
-
-  const isSelected = (name: string): boolean => names.length === 0 || names.includes('all') || names.includes(name);
   const shouldRecord = args.includes('--record');
-  if (shouldRecord && !['unit', 'differential'].every(isSelected))
+  const targets = args.filter((arg) => arg !== '--record');
+  const names = targets.length === 0 || targets.includes('all') ? NAMES : targets;
+  if (shouldRecord && !['unit', 'differential'].every((name) => names.includes(name)))
     throw new Error('--record needs both the unit and differential steps.');
-  return { steps: STEPS.filter((step) => isSelected(step.name)), isQuick: false, shouldRecord };
+
+  const files = targets.filter((target) => target !== 'all' && !NAMES.includes(target)).flatMap(findTests);
+  const specs = files.filter((file) => file.endsWith('.spec.ts'));
+  const units = files.filter((file) => !specs.includes(file));
+  const steps = [
+    ...ALL_STEPS.filter(({ name }) => names.includes(name)),
+    ...(units.length > 0 ? [vitestStep('unit', ...units)] : []),
+    ...(specs.length > 0 ? [playwrightStep('browser', ...specs)] : []),
+  ];
+  return { steps, shouldRecord };
+}
+
+/** A test file, or the quick tests in a folder. A folder that has only slow tests gives those. */
+function findTests(path: string): string[] {
+  if (!existsSync(path))
+    throw new Error(`There is no step or path "${path}". The steps are: all, ${NAMES.join(', ')}.`);
+  const tests = globSync(statSync(path).isDirectory() ? `${path}/**/*.ts` : path).filter((file) =>
+    /\.(?:test|spec)\.ts$/.test(file),
+  );
+  if (tests.length === 0) throw new Error(`${path} has no tests. Name a test file or a folder that has some.`);
+  const quick = tests.filter((file) => !file.endsWith('.slow.test.ts'));
+  return quick.length > 0 ? quick : tests;
 }

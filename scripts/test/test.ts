@@ -1,4 +1,4 @@
-/** `npm test [-- all | STEP …] [--record]`: runs the steps until one fails, then prints the totals. See docs/testing.md. */
+/** `npm test [-- all | STEP … | PATH …] [--record]`: runs the steps until one fails, then prints the totals. See docs/testing.md. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,7 +7,7 @@ import { bullmqVersion } from '#course/lesson/code/bullmq-lua.ts';
 import { closingLine, type Counts } from './counts.ts';
 import { keepMeasured } from './measured.ts';
 import { planRun, type Plan } from './plan.ts';
-import type { Step } from './steps.ts';
+import { QUICK_STEPS, type Step } from './steps.ts';
 import { exitWith } from '../cli.mjs';
 import { ensureProgram, tryInstall } from '../setup/install.mjs';
 
@@ -18,22 +18,23 @@ process.on('exit', () => rmSync(folder, { recursive: true }));
 const ENV = {
   ...process.env,
   PLAYWRIGHT_JSON_OUTPUT_FILE: report,
+  VITEST_JSON_OUTPUT_FILE: report,
   ANSWERS: answers,
   // The tests expect the site at the root of localhost, whatever deployment the environment describes.
   SITE_URL: '',
   BASE_PATH: '',
   REPOSITORY_URL: '',
+  COMPRESSION: '',
 };
 
-const { steps, isQuick, shouldRecord } = readPlan();
+const { steps, shouldRecord } = readPlan();
 const counts: Counts[] = [];
 const unavailable: string[] = [];
 for (const step of steps) {
   const { name } = step;
   console.log(`\n── ${name}`);
   const start = performance.now();
-  const passed =
-    installPrograms(step) && step.commands({ report, isQuick }).every((command) => runNode(command, step.env));
+  const passed = installPrograms(step) && step.commands.every((command) => runNode(command, step.env));
   const count =
     step.count && existsSync(report) ? step.count(readFileSync(report, 'utf8')) : { passed: 0, failed: 0, skipped: 0 };
   // A step can fail outside any test, and the total must not then read "0 failed".
@@ -47,7 +48,7 @@ for (const step of steps) {
 }
 if (shouldRecord && !process.exitCode) keepMeasured(answers, bullmqVersion());
 if (unavailable.length > 0) console.log(`\nSkipped the tests that need: ${unavailable.join(', ')}.`);
-if (isQuick) console.log('\nThe slow tests were skipped. `npm test -- all` runs everything.');
+if (steps === QUICK_STEPS) console.log('\nThe slow tests were skipped. `npm test -- all` runs everything.');
 console.log(`\n${closingLine(counts)}`);
 
 function readPlan(): Plan {
@@ -69,7 +70,7 @@ function installPrograms({ required = [], optional = [] }: Step): boolean {
   }
 }
 
-function runNode(command: string[], env: Step['env']): boolean {
+function runNode(command: readonly string[], env: Step['env']): boolean {
   return (
     spawnSync(process.execPath, command, { stdio: ['ignore', 'inherit', 'inherit'], env: { ...ENV, ...env } })
       .status === 0

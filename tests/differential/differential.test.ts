@@ -25,12 +25,10 @@ describe('the simulator answers as the real server does', () => {
     expect(Object.keys(generators).toSorted()).toEqual(Object.keys(commands).toSorted());
   });
 
-  const runs = [
-    { commands: 200_000, seed: 1 },
-    { commands: 20_000, seed: randomInt(2 ** 31) },
-  ];
-  test.each(runs)('$commands random commands, seed $seed', { timeout: 120_000 }, async (run) => {
-    const mismatch = await fuzz({ real, ...run });
+  // long-run.slow.test.ts runs many more, with a fixed seed.
+  const seed = randomInt(2 ** 31);
+  test(`20,000 random commands, seed ${seed}`, async () => {
+    const mismatch = await fuzz({ real, commands: 20_000, seed });
     expect(mismatch && reproduction(mismatch)).toBeUndefined();
   });
 
