@@ -3,7 +3,6 @@ import { satteri } from '@astrojs/markdown-satteri';
 import react from '@astrojs/react';
 import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
-import { bundleLibraries } from './src/site/build/bundle-libraries.ts';
 import { offline } from './src/site/offline/integration.ts';
 import { clientMoves } from './src/site/build/client-moves.ts';
 import { contentSecurityPolicy } from './src/site/build/content-security-policy.ts';
@@ -29,7 +28,7 @@ const BROWSERS = ['chrome122', 'edge122', 'firefox128', 'safari17', 'ios17'];
 if (process.argv.includes('build')) startLabRuns();
 
 const deployment = readDeployment(process.env);
-const licences = licenceNotices(bundleLibraries().packages);
+const licences = licenceNotices();
 
 export default defineConfig({
   base: deployment.base,

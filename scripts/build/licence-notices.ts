@@ -30,10 +30,9 @@ interface Manifest {
 /**
  * The integration covers Astro's page and worker bundles. Give `plugin` to any separate Vite build, and list the
  * integration after the one that runs it.
- * @param prebundled the folders of packages that are bundled without Vite
  */
-export function licenceNotices(prebundled: readonly string[] = []): { integration: AstroIntegration; plugin: Plugin } {
-  const packages = new Set([...COPIED_PACKAGES.map((name) => join('node_modules', name)), ...prebundled]);
+export function licenceNotices(): { integration: AstroIntegration; plugin: Plugin } {
+  const packages = new Set(COPIED_PACKAGES.map((name) => join('node_modules', name)));
   const plugin = collectPackages(packages);
   const integration: AstroIntegration = {
     name: 'licence-notices',

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { ElementContent } from 'hast';
 import { fromHtml } from 'hast-util-from-html';
-import { select } from 'hast-util-select';
+import { select } from '#site/build/select.ts';
 
 /** The drawing on a card: the hero figure, or the playground's keys. */
 export const DRAWING = ':is(.hero, .wide) [data-stage], .playground-keys';

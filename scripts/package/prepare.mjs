@@ -15,7 +15,11 @@ const OUTER_SETTINGS = /^npm_(?:package_resolved|config_(?:dry_run|global|locati
 if (process.env.npm_package_resolved) {
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !OUTER_SETTINGS.test(name)));
   // Log to stderr, because scripts read the tarball's name from the stdout of `npm pack`.
-  const { status } = spawnSync('npm run build', { shell: true, env: { ...env, COMPRESSION: 'best' }, stdio: ['ignore', 2, 2] });
+  const { status } = spawnSync('npm run build', {
+    shell: true,
+    env: { ...env, COMPRESSION: 'best' },
+    stdio: ['ignore', 2, 2],
+  });
   if (status !== 0) exitWith({ message: 'The site failed to build, so the package was not created.' });
 
   // In a fresh clone, Vite is not installed until the build has run.

@@ -1,9 +1,9 @@
 import type { Element, ElementContent, Text } from 'hast';
 import { fromHtml } from 'hast-util-from-html';
-import { select, selectAll } from 'hast-util-select';
 import { toMdast } from 'hast-util-to-mdast';
 import { gfmTableToMarkdown } from 'mdast-util-gfm-table';
 import { toMarkdown } from 'mdast-util-to-markdown';
+import { select, selectAll } from './select.ts';
 
 /** Rewrites for elements that have no direct Markdown equivalent, applied in order. */
 const RULES: readonly (readonly [selector: string, rewrite: (node: Element) => void])[] = [

@@ -1,6 +1,6 @@
 import type { Element, ElementContent } from 'hast';
 import { fromHtml } from 'hast-util-from-html';
-import { select, selectAll } from 'hast-util-select';
+import { select, selectAll } from '../build/select.ts';
 
 export interface Section {
   /** The path and anchor, without the site's base path. */
