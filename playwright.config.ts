@@ -7,7 +7,7 @@ const { BASE_URL, SITE_PORT } = process.env;
 export default defineConfig({
   testDir: 'e2e',
   // Much of a test is waiting: for a page, an animation, a sentence that is spoken when nothing moves any more.
-  workers: '200%',
+  workers: '150%',
   fullyParallel: true,
   forbidOnly: Boolean(process.env.CI),
   // Generous, for a machine that is busy with other things.

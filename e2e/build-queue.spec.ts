@@ -17,50 +17,54 @@ const open = (page: Page, content: string | Buffer) =>
     .getByLabel('Open a file')
     .setInputFiles({ name: 'mine.js', mimeType: 'text/javascript', buffer: Buffer.from(content) });
 
-test('on a small phone, a reader passes a step, watches a race, fixes it and gets credit', async ({ page }) => {
-  await page.setViewportSize({ width: 320, height: 640 });
-  const result = page.getByRole('region', { name: 'Result' });
-  await page.goto('/r4-01/');
-  await page.getByRole('link', { name: 'step 1: Run a job later' }).click();
-  await type(page, solution('run-later'));
-  await page.keyboard.press('ControlOrMeta+Enter');
-  await expect(result).toContainText('Step 1 passes.');
-  await press(page, 'Next: Two workers');
-  await expect(page.getByRole('heading', { name: 'Add a second worker' })).toBeFocused();
+test(
+  'on a small phone, a reader passes a step, watches a race, fixes it and gets credit',
+  { tag: '@quick' },
+  async ({ page }) => {
+    await page.setViewportSize({ width: 320, height: 640 });
+    const result = page.getByRole('region', { name: 'Result' });
+    await page.goto('/r4-01/');
+    await page.getByRole('link', { name: 'step 1: Run a job later' }).click();
+    await type(page, solution('run-later'));
+    await page.keyboard.press('ControlOrMeta+Enter');
+    await expect(result).toContainText('Step 1 passes.');
+    await press(page, 'Next: Two workers');
+    await expect(page.getByRole('heading', { name: 'Add a second worker' })).toBeFocused();
 
-  await press(page, 'Check');
-  await expect(result.getByText('Both workers got invoice.')).toBeInViewport();
-  await expect(editorOf(page).locator('[data-note="Worker B got 0 here"]')).toContainText('zrem');
-  const moment = result.getByRole('slider', { name: 'Moment' });
-  const diagram = result.getByRole('group', { name: 'Sequence diagram' });
-  await moment.press('Home');
-  await expect(diagram.getByRole('listitem')).toHaveCount(1);
-  await expect(result.getByRole('group', { name: 'Your keys' })).toContainText('invoice');
-  await diagram.getByText("add('invoice'").click();
-  await expect(diagram.getByText(/^ZADD delayed/)).toBeVisible();
-  await moment.press('ArrowRight');
-  await moment.press('ArrowRight');
-  await expect(editorOf(page).locator('[data-note="Worker A"]')).toContainText('zrangebyscore');
-  await moment.press('End');
-  await result.getByText('This run as text').click();
-  await expect(result.getByText('Worker B sends ZREM delayed invoice and gets 0. (Line 8)')).toBeVisible();
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
-  await expectNoAxeViolations(page);
+    await press(page, 'Check');
+    await expect(result.getByText('Both workers got invoice.')).toBeInViewport();
+    await expect(editorOf(page).locator('[data-note="Worker B got 0 here"]')).toContainText('zrem');
+    const moment = result.getByRole('slider', { name: 'Moment' });
+    const diagram = result.getByRole('group', { name: 'Sequence diagram' });
+    await moment.press('Home');
+    await expect(diagram.getByRole('listitem')).toHaveCount(1);
+    await expect(result.getByRole('group', { name: 'Your keys' })).toContainText('invoice');
+    await diagram.getByText("add('invoice'").click();
+    await expect(diagram.getByText(/^ZADD delayed/)).toBeVisible();
+    await moment.press('ArrowRight');
+    await moment.press('ArrowRight');
+    await expect(editorOf(page).locator('[data-note="Worker A"]')).toContainText('zrangebyscore');
+    await moment.press('End');
+    await result.getByText('This run as text').click();
+    await expect(result.getByText('Worker B sends ZREM delayed invoice and gets 0. (Line 8)')).toBeVisible();
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+    await expectNoAxeViolations(page);
 
-  await type(page, solution('two-workers'));
-  await press(page, 'Check');
-  await expect(result).toContainText(/Step 2 passes.*all \d+ orders/);
-  await press(page, 'Replay the failure that you fixed');
-  await expect(result.getByRole('button', { name: 'Pause' })).toBeVisible();
-  await moment.press('End');
-  await expect(diagram.getByRole('listitem').last()).toContainText('Worker B: take() → null');
+    await type(page, solution('two-workers'));
+    await press(page, 'Check');
+    await expect(result).toContainText(/Step 2 passes.*all \d+ orders/);
+    await press(page, 'Replay the failure that you fixed');
+    await expect(result.getByRole('button', { name: 'Pause' })).toBeVisible();
+    await moment.press('End');
+    await expect(diagram.getByRole('listitem').last()).toContainText('Worker B: take() → null');
 
-  await page.goto('/build/');
-  await expect(page.getByRole('heading', { name: 'Sleep until the next job' })).toBeVisible();
-  await expect(editorOf(page)).toContainText('removed === 1');
-  await page.goto('/');
-  await expect(page.getByText('2 of 6 steps of Build a queue passed.')).toBeVisible();
-});
+    await page.goto('/build/');
+    await expect(page.getByRole('heading', { name: 'Sleep until the next job' })).toBeVisible();
+    await expect(editorOf(page)).toContainText('removed === 1');
+    await page.goto('/');
+    await expect(page.getByText('2 of 6 steps of Build a queue passed.')).toBeVisible();
+  },
+);
 
 test('an opened file is checked through all steps, measured and downloaded', async ({ page }) => {
   test.slow();

@@ -1,5 +1,4 @@
-import { expect } from './fixtures.ts';
-import { test } from './one-tab.ts';
+import { expect, test } from './fixtures.ts';
 
 for (const format of ['A4', 'Letter']) {
   test(`the cheat sheet prints on two ${format} pages`, async ({ page }) => {

@@ -1,32 +1,39 @@
 /** Follows each route from the home page to its end. See also core-path.spec.ts. */
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { fromHtml } from 'hast-util-from-html';
 import { questionsOn } from '#site/build/course-files.ts';
-import { CLOSING_PATH, CORE_PATH, ROUTES, WORKSHOP_PATH } from '#site/routes.ts';
+import { select, selectAll } from '#site/build/select.ts';
+import { CLOSING_PATH, CORE_PATH, ROUTES } from '#site/routes.ts';
 import { expect, test } from './fixtures.ts';
 import { answerRightly, arriveAt, endingOf, nextLink, readToTheEnd } from './reading.ts';
 
-const FULL_COURSE_TIMEOUT = 600_000;
-
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
 
-test('reads every lesson and answers every question of the full course', { tag: '@slow' }, async ({ page }) => {
-  test.setTimeout(FULL_COURSE_TIMEOUT);
+test('the full course leads through every lesson, each with the questions that count towards it', () => {
+  for (const [index, lesson] of ROUTES.full.entries()) {
+    const main = select('main', fromHtml(readFileSync(`dist${lesson.url}index.html`, 'utf8')));
+    const asked = selectAll('[data-predict]', main).map(({ properties }) => properties.dataPredict);
+    expect(asked, lesson.url).toEqual(questionsOn(lesson));
+    expect(select('a[rel="next"]', main).properties.href).toBe(ROUTES.full[index + 1]?.url ?? '/review/');
+  }
+});
+
+test('counts the lessons that a reader finishes and the questions that they answer', async ({ page }) => {
+  test.slow();
+  const lessons = ROUTES.full.slice(0, 5);
   await page.goto('/');
   await page.getByRole('link', { name: 'Start the full course' }).click();
-  for (const lesson of ROUTES.full) {
+  for (const lesson of lessons) {
     await arriveAt(page, lesson.url);
     for (const name of questionsOn(lesson)) await answerRightly(page.locator(`[data-predict="${name}"]`));
-    // Only its tasks complete the workshop, and workshop.spec.ts does those.
-    if (lesson.url !== WORKSHOP_PATH) await readToTheEnd(page);
-    if (lesson === ROUTES.full.at(-1))
-      await expect(endingOf(page)).toContainText('1 lesson left in the course: Workshop');
+    await readToTheEnd(page);
     await nextLink(page).click();
   }
-  await arriveAt(page, '/review/');
   await page.goto('/');
-  const { length } = ROUTES.full;
+  const [answered, total] = [lessons, ROUTES.full].map((some) => some.flatMap((lesson) => questionsOn(lesson)).length);
   await expect(page.locator('reader-place').getByRole('status')).toContainText(
-    new RegExp(String.raw`${length - 1} of ${length} lessons read, (\d+) of \1 questions answered correctly`),
+    `${lessons.length} of ${ROUTES.full.length} lessons read, ${answered} of ${total} questions answered correctly`,
   );
 });
 
@@ -41,7 +48,7 @@ test('ends the full course with the practice pages', async ({ page }) => {
   await expect(nextLink(page)).toHaveCount(0);
 });
 
-test('follows the core path to the review with storage blocked', { tag: '@slow' }, async ({ page }) => {
+test('follows the core path to the review with storage blocked', async ({ page }) => {
   test.slow();
   await page.addInitScript(() =>
     Object.defineProperty(window, 'localStorage', {

@@ -1,13 +1,12 @@
 import { NOTE_NAMES } from '#course/figures/script/walkthroughs/index.ts';
-import { expect, wake } from './fixtures.ts';
-import { test } from './one-tab.ts';
+import { expect, test, wake } from './fixtures.ts';
 
 const PAGE = '/field-notes/';
 
-test('every tour ends with the keys in its note’s table', { tag: '@slow' }, async ({ page }) => {
-  test.slow();
+// The tours share one component, and tour.test.ts follows each of them under Node.
+test('a tour ends with the keys in its note’s table', async ({ page }) => {
   await page.goto(PAGE);
-  for (const id of NOTE_NAMES) {
+  for (const id of [NOTE_NAMES[0], NOTE_NAMES.at(-1)]) {
     const note = page.locator(`section[id="${id}"]`);
     await note.getByText('Step through the script').click();
     const figure = note.locator('figure[data-figure="script"]');

@@ -3,8 +3,7 @@ import { press } from '#course/figures/testing/contract.ts';
 import type { Locator } from '@playwright/test';
 import { expectNoAxeViolations } from './axe.ts';
 import { membersOf, openFigure } from './figures.ts';
-import { expect, wake } from './fixtures.ts';
-import { test } from './one-tab.ts';
+import { expect, test, wake } from './fixtures.ts';
 
 async function dragBy(slider: Locator, distance: number, steps = 8) {
   const { x, y, width, height } = await slider.boundingBox();

@@ -1,5 +1,6 @@
 /** What must hold for every figure. Behaviour that the card provides is tested once, in figure-card.spec.ts. */
-import { press } from '#course/figures/testing/contract.ts';
+import type { Locator } from '@playwright/test';
+import { press, type Gesture } from '#course/figures/testing/contract.ts';
 import { expectNoAxeViolations } from './axe.ts';
 import {
   FIGURES,
@@ -9,18 +10,15 @@ import {
   shareItem,
   showFigure,
   snapshotsOf,
+  type FigureContent,
   type FigureSnapshot,
 } from './figures.ts';
-import { expect, wake } from './fixtures.ts';
-import { test } from './one-tab.ts';
-import { sweepTags } from './pages.ts';
+import { expect, test, wake } from './fixtures.ts';
+import { expectNoShift, watchShifts } from './layout-shift.ts';
 
-const SCREENS = [
-  { width: 320, height: 700 },
-  { width: 390, height: 844 },
-  { width: 1280, height: 720 },
-  { width: 1440, height: 900 },
-];
+const SMALL_PHONE = { width: 320, height: 700 };
+const PHONE = { width: 390, height: 844 };
+const LAPTOP = { width: 1440, height: 900 };
 
 /** What a phone shows between its toolbars, in px. */
 const PHONE_HEIGHT = 664;
@@ -28,42 +26,70 @@ const MAY_BE_TALL = new Set(['script', 'workshop']);
 /** Longer processes are sampled. */
 const MAX_MOMENTS = 8;
 
-for (const { id, page: path, gestures, goals } of FIGURES) {
-  const tag = sweepTags(path);
-  test(`${id} on ${path}: steps are announced, linkable, undoable and cleanly laid out`, { tag }, async ({ page }) => {
-    test.slow();
-    const figure = await openFigure(page, id, path);
-    await expect(figure.locator('[aria-live="polite"]')).toBeEmpty();
-    await expect(figure.locator('[data-main]')).toHaveCount(1);
+/** Makes each of a figure's gestures, and returns what it shows at the start and after each. */
+async function perform(figure: Locator, gestures: readonly Gesture[]): Promise<FigureContent[]> {
+  const states = [await contentOf(figure)];
+  for (const gesture of gestures) {
+    const step = await figure.getAttribute('data-step');
+    await gesture(figure);
+    await expect(figure).not.toHaveAttribute('data-step', step!);
+    await seekTo(figure);
+    await expect(figure.locator('[aria-live="polite"]')).not.toBeEmpty();
+    await expect(figure.locator('[data-main]')).toBeEnabled();
+    states.push(await contentOf(figure));
+  }
+  return states;
+}
 
-    const states = [await contentOf(figure)];
-    for (const gesture of gestures) {
-      const step = await figure.getAttribute('data-step');
-      await gesture(figure);
-      await expect(figure).not.toHaveAttribute('data-step', step!);
-      await seekTo(figure);
-      await expect(figure.locator('[aria-live="polite"]')).not.toBeEmpty();
-      await expect(figure.locator('[data-main]')).toBeEnabled();
-      states.push(await contentOf(figure));
-    }
-    expect(states[1]).not.toEqual(states[0]);
+// Every figure's links and challenges are tested under Node. These stand for a drag, text, a process, BullMQ and Lua.
+for (const sample of ['clock', 'counter-toggle', 'claim-race', 'stalled-job', 'script']) {
+  const { id, page: path, gestures, goals } = FIGURES.find((figure) => figure.id === sample)!;
+  test(`${id}: a copied link gives the same state with reduced motion, and a challenge can be met`, async ({
+    page,
+  }) => {
+    const figure = await openFigure(page, id, path);
+    const states = await perform(figure, gestures);
     await (await shareItem(figure, 'Copy link')).click();
     await expect(figure.getByText('Copied', { exact: true })).toBeVisible();
 
-    // Reduced motion must give the same states.
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
     await wake(figure);
     await expect.poll(() => contentOf(figure)).toEqual(states.at(-1));
 
+    const [name, solution] = Object.entries(goals)[0];
+    await showFigure(page, id, solution);
+    await expect(figure.locator(`[data-goal="${name}"]`)).toHaveAttribute('data-reached');
+  });
+}
+
+for (const { id, page: path, gestures } of FIGURES) {
+  test(`${id} on ${path}: steps are announced, undoable and cleanly laid out`, async ({ page }) => {
+    test.slow();
+    // Otherwise the layout could be measured in the middle of an animation.
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.setViewportSize(PHONE);
+    await page.addInitScript(watchShifts);
+    const figure = await openFigure(page, id, path);
+    await expectNoShift(page);
+    await page.setViewportSize(LAPTOP);
+    await wake(figure);
+    await expect(figure.locator('[aria-live="polite"]')).toBeEmpty();
+    await expect(figure.locator('[data-main]')).toHaveCount(1);
+
+    const states = await perform(figure, gestures);
+    expect(states[1]).not.toEqual(states[0]);
     await expectNoAxeViolations(page, undefined, `figure[id="${id}"]`);
 
     const takeSnapshot = await snapshotsOf(page, id);
-    const isOpening = (await page.locator('figure[data-figure]').first().getAttribute('id')) === id;
-    for (const [index, screen] of SCREENS.entries()) {
+    const isOpening =
+      path !== '/field-notes/' && (await page.locator('figure[data-figure]').first().getAttribute('id')) === id;
+    for (const [screen, name, expected] of [
+      [LAPTOP, 'Back', states.toReversed()],
+      [SMALL_PHONE, 'Forward', states],
+    ] as const) {
       await page.setViewportSize(screen);
       const { geometry } = await takeSnapshot();
-      const [name, expected] = index % 2 === 0 ? ['Back', states.toReversed()] : ['Forward', states];
       await figure.getByRole('button', { name, exact: true }).focus();
       let snapshot: FigureSnapshot | undefined;
       for (const content of expected) {
@@ -71,17 +97,16 @@ for (const { id, page: path, gestures, goals } of FIGURES) {
         snapshot = await takeSnapshot(snapshot);
         expect(snapshot, `${screen.width} px`).toEqual({ step: snapshot.step, geometry, content, layoutFaults: [] });
       }
-      if (screen.width === 390 && !MAY_BE_TALL.has(id)) expect(geometry.height).toBeLessThanOrEqual(PHONE_HEIGHT);
-      if (!isOpening || path === '/field-notes/') continue;
-      if (screen.width === 1440) expect(geometry.actionBottom).toBeLessThanOrEqual(screen.height);
-      if (screen.width === 390) expect(geometry.stageTop).toBeLessThanOrEqual(screen.height - 80);
+      if (isOpening && screen === LAPTOP) expect(geometry.actionBottom).toBeLessThanOrEqual(screen.height);
     }
 
     await press('Reset')(figure);
     await expect.poll(() => contentOf(figure)).toEqual(states[0]);
-    await page.setViewportSize(SCREENS[1]);
-    // A key pressed while the drawing changes its layout would be lost.
-    await takeSnapshot();
+    await page.setViewportSize(PHONE);
+    // This also waits for the new layout. A key pressed while the drawing changes its layout would be lost.
+    const { height, stageTop } = (await takeSnapshot()).geometry;
+    if (!MAY_BE_TALL.has(id)) expect(height).toBeLessThanOrEqual(PHONE_HEIGHT);
+    if (isOpening) expect(stageTop).toBeLessThanOrEqual(PHONE.height - 80);
     await gestures[0](figure);
     await expect.poll(() => contentOf(figure)).toEqual(states[1]);
     const final = await takeSnapshot();
@@ -92,30 +117,22 @@ for (const { id, page: path, gestures, goals } of FIGURES) {
       expect({ geometry, layoutFaults }, `moment ${moment}`).toEqual({ geometry: final.geometry, layoutFaults: [] });
       if (moment === 0) expect(content, 'the ending is not shown first').not.toEqual(final.content);
     }
-
-    for (const [name, solution] of Object.entries(goals).slice(0, 1)) {
-      await showFigure(page, id, solution);
-      await expect(figure.locator(`[data-goal="${name}"]`)).toHaveAttribute('data-reached');
-    }
   });
 }
 
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('figures show their initial state with disabled controls', { tag: '@slow' }, async ({ page }) => {
-    test.slow();
-    for (const [path, figures] of Map.groupBy(FIGURES, (figure) => figure.page)) {
-      await page.goto(path);
-      for (const summary of await page.locator('.deeper > summary, details:has(#key-order) > summary').all())
-        await summary.press('Enter');
-      for (const { id } of figures) {
-        const figure = page.locator(`figure[id="${id}"]`);
-        await expect(figure.locator('li[data-member]').first()).toBeAttached();
-        await expect(figure.locator('[data-stage]')).toContainText(/\w/, { useInnerText: true });
-        await expect(figure.locator(':is(button, input, select):enabled')).toHaveCount(0);
-        await expect(figure.locator('noscript p')).toHaveText(/need JavaScript/);
-      }
+  // registration.test.ts checks the HTML of every figure.
+  test('figures show their initial state with disabled controls', async ({ page }) => {
+    await page.goto('/r4-03/zpopmin/');
+    for (const summary of await page.locator('.deeper > summary').all()) await summary.press('Enter');
+    for (const id of ['zpopmin', 'zpopmin-head', 'script']) {
+      const figure = page.locator(`figure[id="${id}"]`);
+      await expect(figure.locator('li[data-member]').first()).toBeAttached();
+      await expect(figure.locator('[data-stage]')).toContainText(/\w/, { useInnerText: true });
+      await expect(figure.locator(':is(button, input, select):enabled')).toHaveCount(0);
+      await expect(figure.locator('noscript p')).toHaveText(/need JavaScript/);
     }
   });
 

@@ -1,4 +1,5 @@
-import { test as base, expect, type ConsoleMessage, type Locator, type Request, type WebError } from '@playwright/test';
+import { expect, type ConsoleMessage, type Locator, type Page, type Request, type WebError } from '@playwright/test';
+import { test as base } from './one-tab.ts';
 
 export { expect };
 
@@ -59,4 +60,13 @@ export function countAsleep(): number {
     const { top, bottom } = part.getBoundingClientRect();
     return bottom > 0 && top < innerHeight;
   }).length;
+}
+
+/** Runs checks with the browser's text size at 200%. */
+export async function withLargeText(page: Page, check: () => Promise<void>): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Page.setFontSizes', { fontSizes: { standard: 32 } });
+  await check();
+  await session.send('Page.setFontSizes', { fontSizes: { standard: 16 } });
+  await session.detach();
 }

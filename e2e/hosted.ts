@@ -26,6 +26,7 @@ export const test = base.extend<{ host: Host; server: Server }>({
     close();
   },
   serviceWorkers: 'allow',
+  hasOwnBrowser: true,
 });
 
 /** As in a tunnel, where the network is there and says nothing. */

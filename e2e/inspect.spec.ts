@@ -8,7 +8,7 @@ import { findRedisCli, RealRedis } from '#tests/helpers/real-redis.ts';
 import { COLOURS, expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 
-test.use({ timezoneId: 'America/New_York', contextOptions: { reducedMotion: 'reduce' } });
+test.use({ timezoneId: 'America/New_York', reducedMotion: 'reduce' });
 
 const input = (page: Page): Locator => page.getByLabel('your queue');
 const headline = (page: Page): Locator => page.getByRole('status').first();
@@ -33,7 +33,7 @@ async function copy(page: Page, what: string): Promise<string> {
 
 test.beforeEach(({ page }) => page.goto('/inspect/'));
 
-test('the page’s command diagnoses a real paused queue', async ({ page }) => {
+test('the page’s command diagnoses a real paused queue', { tag: '@quick' }, async ({ page }) => {
   const real = await RealRedis.start();
   const queue = new Queue("ada's mail", real.queueOptions);
   try {
@@ -251,7 +251,7 @@ test('reads a dropped file', async ({ page }) => {
   await expect(headline(page)).toContainText('a is first in line');
 });
 
-test('reads and pages through 100,000 lines from a file or a paste', { tag: '@slow' }, async ({ page }) => {
+test('reads and pages through 100,000 lines from a file or a paste', async ({ page }) => {
   const lines = Array.from({ length: 50_000 }, (_, at) => `job-${at}\n${2 ** 32 * (1 + (at % 4)) + at + 1}`).join('\n');
   await expect(input(page)).toBeEnabled();
   await page.getByLabel('Or open a file').setInputFiles({
@@ -307,7 +307,7 @@ test('works by keyboard alone', async ({ page }) => {
 });
 
 for (const sample of ['Starved jobs', 'Stalled jobs', 'Healthy queue', 'Partial paste']) {
-  test(`“${sample}” is accessible in both themes and fits 320 px`, { tag: '@slow' }, async ({ page }) => {
+  test(`“${sample}” is accessible in both themes and fits 320 px`, async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 640 });
     await press(page, sample);
     await expect(headline(page)).not.toBeEmpty();

@@ -48,7 +48,11 @@ test('Enter accepts a completion only after an arrow key, and Tab leaves the edi
 test('marks a syntax error and matching brackets, and lists problems by keyboard', async ({ page }) => {
   await paste(page, 'add({ delay: 1 attempts: 2 })');
   await expect(page.locator('.cm-lintRange-error')).toHaveText('attempts');
-  await expect(page.locator('.cm-matchingBracket')).toHaveText(['(', ')']);
+  // Brackets are matched only when the cursor moves, and on a busy machine the paste may not have been parsed yet.
+  await expect(async () => {
+    for (const key of ['Home', 'End']) await page.keyboard.press(key);
+    await expect(page.locator('.cm-matchingBracket')).toHaveText(['(', ')'], { timeout: 1000 });
+  }).toPass();
   await page.keyboard.press('ControlOrMeta+Shift+m');
   await expect(page.getByRole('listbox', { name: 'Diagnostics' })).toContainText('Syntax error');
   await expectNoAxeViolations(page, undefined, '.lab-editor');

@@ -37,24 +37,28 @@ test('output is text with virtual timestamps, and an error names its line', asyn
   await expect(page.getByRole('log', { name: 'Console' })).toMatchAriaSnapshot('- log: 01:02.500 <b>late</b>');
 });
 
-test('Stop and the watchdog both end a blocked worker and keep its output', async ({ page }) => {
-  await page.clock.install();
-  await runProgram(page, UNCOUNTED_LOOP);
-  const output = page.getByRole('log', { name: 'Console' });
-  await expect(output).toHaveText('before the loop');
-  await expect(page.getByRole('button', { name: 'Stop' })).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(page.getByText('Stopped.')).toBeVisible();
-  await expect(output).toHaveText('before the loop');
-  expect(page.frames()).toHaveLength(1);
+test.describe('with a fake clock', () => {
+  test.use({ hasOwnBrowser: true });
 
-  await page.keyboard.press('Enter');
-  await expect(page.getByText('Running…')).toBeVisible();
-  await expect(output).toHaveText('before the loop');
-  await page.clock.runFor(10_000);
-  await expect(page.getByRole('alert')).toContainText('limit of 10 real seconds');
-  await expect(output).toHaveText('before the loop');
-  await expect.poll(() => page.workers().length).toBe(0);
+  test('Stop and the watchdog both end a blocked worker and keep its output', async ({ page }) => {
+    await page.clock.install();
+    await runProgram(page, UNCOUNTED_LOOP);
+    const output = page.getByRole('log', { name: 'Console' });
+    await expect(output).toHaveText('before the loop');
+    await expect(page.getByRole('button', { name: 'Stop' })).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(page.getByText('Stopped.')).toBeVisible();
+    await expect(output).toHaveText('before the loop');
+    expect(page.frames()).toHaveLength(1);
+
+    await page.keyboard.press('Enter');
+    await expect(page.getByText('Running…')).toBeVisible();
+    await expect(output).toHaveText('before the loop');
+    await page.clock.runFor(10_000);
+    await expect(page.getByRole('alert')).toContainText('limit of 10 real seconds');
+    await expect(output).toHaveText('before the loop');
+    await expect.poll(() => page.workers().length).toBe(0);
+  });
 });
 
 test.describe('isolation', () => {

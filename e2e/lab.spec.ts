@@ -28,31 +28,35 @@ function openFile(page: Page, name: string, content: string): Promise<void> {
 
 test.beforeEach(({ page }) => page.goto('/lab/'));
 
-test('a reader runs the outage, kills the worker and shares the result', async ({ page, context }) => {
-  await run(page);
-  await expect(output(page)).toContainText('gave up on email-1');
-  await expect(output(page)).toContainText('sent email-6');
+test(
+  'a reader runs the outage, kills the worker and shares the result',
+  { tag: '@quick' },
+  async ({ page, context }) => {
+    await run(page);
+    await expect(output(page)).toContainText('gave up on email-1');
+    await expect(output(page)).toContainText('sent email-6');
 
-  await button(page, 'New fault').click();
-  await page.getByRole('group', { name: 'Fault 1' }).getByRole('textbox', { name: 'At' }).fill('9 min');
-  await run(page);
-  await expect(output(page)).toHaveText('gave up on email-1');
-  await button(page, 'Share').click();
-  await button(page, 'Copy link').click();
-  await expect(page.getByText('Copied')).toBeVisible();
-  const link = await page.evaluate(() => navigator.clipboard.readText());
-  await page.keyboard.press('Escape');
-  await expectNoAxeViolations(page);
+    await button(page, 'New fault').click();
+    await page.getByRole('group', { name: 'Fault 1' }).getByRole('textbox', { name: 'At' }).fill('9 min');
+    await run(page);
+    await expect(output(page)).toHaveText('gave up on email-1');
+    await button(page, 'Share').click();
+    await button(page, 'Copy link').click();
+    await expect(page.getByText('Copied')).toBeVisible();
+    const link = await page.evaluate(() => navigator.clipboard.readText());
+    await page.keyboard.press('Escape');
+    await expectNoAxeViolations(page);
 
-  const colleague = await context.newPage();
-  await colleague.goto(link);
-  await expect(colleague.getByText('This code came from a link')).toBeVisible();
-  await expectState(colleague, 'idle');
-  await run(colleague);
-  await expect(output(colleague)).toHaveText('gave up on email-1');
-  await colleague.goto(link.slice(0, -20));
-  await expect(colleague.getByText('it was cut short')).toBeVisible();
-});
+    const colleague = await context.newPage();
+    await colleague.goto(link);
+    await expect(colleague.getByText('This code came from a link')).toBeVisible();
+    await expectState(colleague, 'idle');
+    await run(colleague);
+    await expect(output(colleague)).toHaveText('gave up on email-1');
+    await colleague.goto(link.slice(0, -20));
+    await expect(colleague.getByText('it was cut short')).toBeVisible();
+  },
+);
 
 test('an opened file runs alone with the chosen settings, and can be downloaded', async ({ page }) => {
   const source = 'await 0;\nconsole.log(new Date().getFullYear(), new Date().getHours());';

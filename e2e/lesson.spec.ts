@@ -5,8 +5,7 @@ import { pose, type Posed } from '#course/lesson/quiz/posed.ts';
 import type { QuestionName } from '#course/lesson/questions/index.ts';
 import { questionsOn } from '#site/build/course-files.ts';
 import { LESSONS } from '#site/course-map.ts';
-import { expect, wake } from './fixtures.ts';
-import { test } from './one-tab.ts';
+import { expect, test, wake } from './fixtures.ts';
 import { answerRightly, answerWrongly, moveTo, posedIn } from './reading.ts';
 
 const FIFO = '/r4-03/fifo-within-a-tier/';
@@ -115,24 +114,28 @@ test('a cron pattern has the runs that the build found, until another one is ask
 });
 
 test.describe('a prediction', () => {
-  test('marks the right option after a wrong answer, and shows the commands that prove it', async ({ page }) => {
-    const { prediction, answer, evidence } = await openQuestion(page, isGeneratedPick);
-    const status = prediction.getByRole('status');
-    await prediction.getByRole('button', { name: 'Check' }).click();
-    await expect(status).toHaveText('Choose an answer first.');
+  test(
+    'marks the right option after a wrong answer, and shows the commands that prove it',
+    { tag: '@quick' },
+    async ({ page }) => {
+      const { prediction, answer, evidence } = await openQuestion(page, isGeneratedPick);
+      const status = prediction.getByRole('status');
+      await prediction.getByRole('button', { name: 'Check' }).click();
+      await expect(status).toHaveText('Choose an answer first.');
 
-    await answerWrongly(prediction);
-    await expect(status).toContainText(`The answer is ${answer[0]}.`);
-    await expect(prediction.locator('label[data-correct="true"]')).toHaveText(answer[0]!);
-    const transcript = prediction.locator('details pre');
-    await expect(transcript).toBeHidden();
-    await prediction.getByText('Show the commands').click();
-    await expect(transcript).toBeVisible();
-    await expect(transcript).toContainText(evidence.at(-1)!.command);
+      await answerWrongly(prediction);
+      await expect(status).toContainText(`The answer is ${answer[0]}.`);
+      await expect(prediction.locator('label[data-correct="true"]')).toHaveText(answer[0]!);
+      const transcript = prediction.locator('details pre');
+      await expect(transcript).toBeHidden();
+      await prediction.getByText('Show the commands').click();
+      await expect(transcript).toBeVisible();
+      await expect(transcript).toContainText(evidence.at(-1)!.command);
 
-    await prediction.locator('label[data-correct="true"]').click();
-    await expect(status).toBeEmpty();
-  });
+      await prediction.locator('label[data-correct="true"]').click();
+      await expect(status).toBeEmpty();
+    },
+  );
 
   test('gives no credit for copying the revealed answer, but does for a new variant', async ({ page }) => {
     const { prediction } = await openQuestion(page, isGeneratedPick);

@@ -1,4 +1,4 @@
-/** Released addresses, saved sessions and drafts on the built site. Links are replayed in full in tests/released. */
+/** Released addresses, saved sessions and drafts on the built site. tests/released opens all their data under Node. */
 import type { Locator, Page } from '@playwright/test';
 import type { Program } from '#workbench/drafts/store.ts';
 import { parseItem } from '#progress/move-table.ts';
@@ -12,7 +12,7 @@ import { expect, test, wake } from './fixtures.ts';
 
 const MOVED = MOVES.filter(({ kind }) => kind !== 'question' && kind !== 'challenge').map(({ from }) => from);
 
-test('every released or moved route and anchor resolves', async ({ request }) => {
+test('every released or moved route and anchor resolves', { tag: '@quick' }, async ({ request }) => {
   const bodies = new Map<string, string | undefined>();
   async function exists(address: string): Promise<boolean> {
     const { path, name } = parseItem(address);
@@ -57,8 +57,13 @@ test('scrolls to a renamed heading without trapping the Back button', async ({ p
   await expect(page).toHaveURL('/glossary/');
 });
 
+/** One example of each kind is opened here, so that a new release adds no browser tests unless it stores something new. */
+const kinds = new Set<string>();
+const isNewKind = (kind: string): boolean => kinds.size < kinds.add(kind).size;
+
 for (const { name, sessionStorage: sessions } of RELEASES) {
   for (const { path, key, text, part, steps, keys } of sessions) {
+    if (!isNewKind(`session ${key} ${text.includes('queueSnapshot')}`)) continue;
     test(`restores the session that ${name} saved on ${path}`, async ({ page }) => {
       await page.goto(path);
       await page.addInitScript((item) => sessionStorage.setItem(item.key, `${location.href}\n${item.text}`), {
@@ -77,19 +82,23 @@ for (const { name, sessionStorage: sessions } of RELEASES) {
 for (const release of RELEASES) {
   const { name, lab, localStorage: stored } = release;
 
-  test(`restores the theme, route and missed questions that ${name} saved`, async ({ page }) => {
-    await openWithStorage(page, '/review/', release);
-    await expect(page.locator('html')).toHaveAttribute('data-theme', stored['starlight-theme']!);
-    const misses = stored['missed-questions']?.split(' ');
-    await expect(page.locator('.review')).toContainText(
-      misses ? `${misses.length > 1 ? `${misses.length} questions` : 'a question'} that you got wrong` : 'answered yet',
-    );
-    await page.goto('/r4/');
-    const route = stored['route'] === 'core' ? 'Core path' : 'Full course';
-    await expect(page.getByRole('button', { name: route, pressed: true })).toBeVisible();
-  });
+  if (isNewKind(`preferences ${'missed-questions' in stored}`))
+    test(`restores the theme, route and missed questions that ${name} saved`, async ({ page }) => {
+      await openWithStorage(page, '/review/', release);
+      await expect(page.locator('html')).toHaveAttribute('data-theme', stored['starlight-theme']!);
+      const misses = stored['missed-questions']?.split(' ');
+      await expect(page.locator('.review')).toContainText(
+        misses
+          ? `${misses.length > 1 ? `${misses.length} questions` : 'a question'} that you got wrong`
+          : 'answered yet',
+      );
+      await page.goto('/r4/');
+      const route = stored['route'] === 'core' ? 'Core path' : 'Full course';
+      await expect(page.getByRole('button', { name: route, pressed: true })).toBeVisible();
+    });
 
   for (const [exercise, source] of storedUnder('exercise-', release)) {
+    if (!isNewKind('exercise draft')) continue;
     test(`restores the draft of ${exercise} that ${name} saved`, async ({ page }) => {
       await openWithStorage(page, COURSE.find((lesson) => exerciseOn(lesson) === exercise)!.url, release);
       const card = page.locator('[data-exercise]');
@@ -100,6 +109,7 @@ for (const release of RELEASES) {
 
   for (const [id, json] of storedUnder('lab-draft:', release)) {
     const { owner, spec } = JSON.parse(json) as Program;
+    if (!isNewKind(`draft ${owner}`)) continue;
     if (owner === 'build') {
       test(`restores the build draft ${id} that ${name} saved`, async ({ page }) => {
         await openWithStorage(page, '/build/', release);
@@ -117,7 +127,7 @@ for (const release of RELEASES) {
     });
   }
 
-  if (lab) {
+  if (lab && isNewKind('lab link')) {
     test(`runs the lab link that ${name} shared`, async ({ page }) => {
       await page.goto(lab.link);
       await expect(page.getByText('This code came from a link')).toBeVisible();

@@ -3,9 +3,10 @@ import type { Locator, Page, Route } from '@playwright/test';
 import { stepOf } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
 
-test.use({ expectedFaults: /Failed to load resource|Failed to fetch|Error hydrating|Invalid or unexpected token/ });
-
-test.afterEach(({ context }) => context.setOffline(false));
+test.use({
+  hasOwnBrowser: true,
+  expectedFaults: /Failed to load resource|Failed to fetch|Error hydrating|Invalid or unexpected token/,
+});
 
 const CODE = '**/_astro/*.js*';
 /** Two figures of one page. */
@@ -24,7 +25,7 @@ const FAILURES: Readonly<Record<string, (route: Route) => Promise<void>>> = {
 };
 
 for (const [how, fail] of Object.entries(FAILURES)) {
-  test(`code that ${how} shows an error and can be retried`, { tag: '@slow' }, async ({ page }) => {
+  test(`code that ${how} shows an error and can be retried`, async ({ page }) => {
     await page.route(CODE, fail);
     await page.goto(PAGE);
     for (const id of [FIRST, SECOND]) {
@@ -111,7 +112,7 @@ test('Lua loads when the stepper scrolls into view, and a failed download can be
   await expect(line(script)).toHaveCount(0);
 });
 
-test('every other interactive part reports a failed download', { tag: '@slow' }, async ({ page }) => {
+test('every other interactive part reports a failed download', async ({ page }) => {
   await page.route(CODE, (route) => route.abort());
   await page.goto('/r4-03/fifo-within-a-tier/');
   for (const part of ['.redis-block', '[data-predict]']) {

@@ -14,7 +14,7 @@ import { searchFor } from './reading.ts';
 // Chromium logs the status of the 404 page, and of what a page asks for while its server changes.
 test.use({ expectedFaults: /status of 404/ });
 
-test('the whole site works offline after one visit', { tag: '@slow' }, async ({ page, context, server }) => {
+test('the whole site works offline after one visit', async ({ page, context, server }) => {
   test.slow();
   await page.goto('/');
   await untilKept(page);
@@ -65,7 +65,7 @@ test('the offline copy waits until the reader stops interacting', async ({ page 
   await untilKept(page);
 });
 
-test('an update is offered, and works offline once accepted', { tag: '@slow' }, async ({ page, server }) => {
+test('an update is offered, and works offline once accepted', async ({ page, server }) => {
   test.slow();
   await page.setViewportSize({ width: 800, height: 500 });
   await page.goto('/r4/');
@@ -96,7 +96,7 @@ test('an update is offered, and works offline once accepted', { tag: '@slow' }, 
   await wake(second);
 });
 
-test('the network wins online, and another site clears the cache', { tag: '@slow' }, async ({ page, server }) => {
+test('the network wins online, and another site clears the cache', async ({ page, server }) => {
   test.slow();
   await page.goto('/r4/');
   await untilKept(page);

@@ -76,7 +76,7 @@ test('on a small phone, a reader takes the last incident from complaint to debri
 });
 
 for (const { name, title } of INCIDENTS) {
-  test(`${name} opens from a link, and reveals its cause without giving credit`, { tag: '@slow' }, async ({ page }) => {
+  test(`${name} opens from a link, and reveals its cause without giving credit`, async ({ page }) => {
     test.slow();
     await page.goto(`/on-call/#${name}`);
     await expect(page.getByRole('heading', { name: title })).toBeVisible();
@@ -99,7 +99,7 @@ for (const { name, title } of INCIDENTS) {
 }
 
 test.describe('without a connection', () => {
-  test.use({ serviceWorkers: 'block', expectedFaults: /load|fetch|import/i });
+  test.use({ hasOwnBrowser: true, expectedFaults: /load|fetch|import/i });
 
   test('an incident says that it failed to load, and can be tried again', async ({ page, context }) => {
     await page.goto('/on-call/', { waitUntil: 'networkidle' });

@@ -7,10 +7,5 @@ export const PAGES = globSync('**/*.html', { cwd: 'dist', exclude: ['embed/**', 
   .filter((path) => moves.resolvePage(path) === path)
   .toSorted();
 
-/** Tags for a test that runs on every page. The quick run keeps only the home page and the first lesson. */
-export function sweepTags(path: string): string[] {
-  return ['/', '/r4/'].includes(path) ? [] : ['@slow'];
-}
-
 /** The pages that open with the code editor. They are heavier, and are cached on first use. */
 export const EDITOR_PAGES = ['/build/', '/lab/'];

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { expectNoAxeViolations } from './axe.ts';
 import { openFigure } from './figures.ts';
-import { expect, test } from './fixtures.ts';
+import { expect, test, withLargeText } from './fixtures.ts';
 
 const LESSON = '/r4-03/zpopmin/';
 
@@ -79,22 +79,23 @@ test('the first Tab makes every question and figure ready, however far down', as
   await expect(question).not.toBeInViewport();
 });
 
-test('a drawing grows with the reader’s text size, and can still be dragged', async ({ page, context }) => {
+test('a drawing grows with the reader’s text size, and can still be dragged', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   const figure = await openFigure(page, 'clock', '/r4-01/');
   const labelHeight = async () => (await figure.locator('.job > b').first().boundingBox())?.height;
   const normal = await labelHeight();
-  await (await context.newCDPSession(page)).send('Page.setFontSizes', { fontSizes: { standard: 32 } });
-  await expect.poll(labelHeight).toBeCloseTo(2 * normal, 0);
+  await withLargeText(page, async () => {
+    await expect.poll(labelHeight).toBeCloseTo(2 * normal, 0);
 
-  const handle = figure.getByRole('slider', { name: 'now', exact: true });
-  await handle.scrollIntoViewIfNeeded();
-  const before = await handle.boundingBox();
-  const [x, y] = [before.x + before.width / 2, before.y + before.height / 2];
-  await page.mouse.move(x, y);
-  await page.mouse.down();
-  await page.mouse.move(x + 100, y + 100, { steps: 4 });
-  await page.mouse.up();
-  const after = await handle.boundingBox();
-  expect(Math.abs(Math.hypot(after.x - before.x, after.y - before.y) - 100)).toBeLessThan(15);
+    const handle = figure.getByRole('slider', { name: 'now', exact: true });
+    await handle.scrollIntoViewIfNeeded();
+    const before = await handle.boundingBox();
+    const [x, y] = [before.x + before.width / 2, before.y + before.height / 2];
+    await page.mouse.move(x, y);
+    await page.mouse.down();
+    await page.mouse.move(x + 100, y + 100, { steps: 4 });
+    await page.mouse.up();
+    const after = await handle.boundingBox();
+    expect(Math.abs(Math.hypot(after.x - before.x, after.y - before.y) - 100)).toBeLessThan(15);
+  });
 });

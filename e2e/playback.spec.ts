@@ -10,7 +10,7 @@ const moment = (figure: Locator) => figure.getByRole('slider', { name: 'Moment' 
 const sentence = (figure: Locator) => figure.locator('.card-status > p').first();
 const announced = (figure: Locator) => figure.locator('[aria-live="polite"]');
 
-test('a race plays from its start, and reveals its outcome only at the end', async ({ page }) => {
+test('a race plays from its start, and reveals its outcome only at the end', { tag: '@quick' }, async ({ page }) => {
   const figure = await openFigure(page, 'claim-race', LESSON);
   await figure.locator('[data-main]').click();
   await button(figure, 'Pause').click();

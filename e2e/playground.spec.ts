@@ -2,8 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectNoAxeViolations } from './axe.ts';
 import { membersOf } from './figures.ts';
-import { expect, wake } from './fixtures.ts';
-import { test } from './one-tab.ts';
+import { expect, test, wake } from './fixtures.ts';
 
 const PLAYGROUND = '/playground/';
 
@@ -44,7 +43,7 @@ async function type({ command }: Parts, ...lines: string[]): Promise<void> {
 
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
 
-test('a command is answered, drawn and spoken', async ({ page }) => {
+test('a command is answered, drawn and spoken', { tag: '@quick' }, async ({ page }) => {
   const parts = await open(page);
   await expect(parts.spoken).toBeEmpty();
   await type(parts, 'ZADD jobs 2 b 1 a');

@@ -1,6 +1,5 @@
 /** What a printed page holds: the text, and the figures as they were at the start. */
-import { expect, wake } from './fixtures.ts';
-import { test } from './one-tab.ts';
+import { expect, test, wake } from './fixtures.ts';
 
 const LESSON = '/r4-03/zpopmin/';
 

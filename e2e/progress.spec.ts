@@ -16,29 +16,33 @@ const entry = (within: Locator): Locator =>
   within.getByRole('listitem', { includeHidden: true }).filter({ hasText: TITLE }).last();
 const place = (page: Page): Locator => page.locator('reader-place').getByRole('status');
 
-test('marks lessons in the contents and on the home page, and continues with the next one', async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await page.goto('/');
-  await expect(page.getByRole('link', { name: 'Start the course', exact: true })).toBeVisible();
-  await expect(place(page)).toHaveText('No progress yet.');
-  await expect(page.locator('reader-mark:not(:empty)')).toHaveCount(0);
+test(
+  'marks lessons in the contents and on the home page, and continues with the next one',
+  { tag: '@quick' },
+  async ({ page }) => {
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.goto('/');
+    await expect(page.getByRole('link', { name: 'Start the course', exact: true })).toBeVisible();
+    await expect(place(page)).toHaveText('No progress yet.');
+    await expect(page.locator('reader-mark:not(:empty)')).toHaveCount(0);
 
-  await page.goto(LESSON);
-  const contents = page.getByRole('navigation', { name: 'Lessons', includeHidden: true });
-  await expect(entry(contents)).not.toContainText('read');
-  await answerRightly(page.locator('[data-predict="next-active"]'));
-  await expect(entry(contents)).toContainText(/ · 1 of \d+ questions answered/);
-  await expect(entry(contents)).not.toContainText('· read');
-  await readToTheEnd(page);
-  await expect(entry(contents)).toContainText(/ · read · 1 of \d+ questions answered/);
+    await page.goto(LESSON);
+    const contents = page.getByRole('navigation', { name: 'Lessons', includeHidden: true });
+    await expect(entry(contents)).not.toContainText('read');
+    await answerRightly(page.locator('[data-predict="next-active"]'));
+    await expect(entry(contents)).toContainText(/ · 1 of \d+ questions answered/);
+    await expect(entry(contents)).not.toContainText('· read');
+    await readToTheEnd(page);
+    await expect(entry(contents)).toContainText(/ · read · 1 of \d+ questions answered/);
 
-  await page.goto('/');
-  await expect(entry(map(page))).toContainText(/ · read · 1 of \d+ questions answered/);
-  await expect(place(page)).toHaveText(/^1 of \d+ lessons read, 1 of \d+ questions answered correctly\.$/);
-  await expect(page.getByRole('link', { name: 'Start the course', exact: true })).toBeHidden();
-  await page.getByRole('link', { name: 'Continue the course' }).click();
-  await expect(page).toHaveURL(/r4-04/);
-});
+    await page.goto('/');
+    await expect(entry(map(page))).toContainText(/ · read · 1 of \d+ questions answered/);
+    await expect(place(page)).toHaveText(/^1 of \d+ lessons read, 1 of \d+ questions answered correctly\.$/);
+    await expect(page.getByRole('link', { name: 'Start the course', exact: true })).toBeHidden();
+    await page.getByRole('link', { name: 'Continue the course' }).click();
+    await expect(page).toHaveURL(/r4-04/);
+  },
+);
 
 test('downloads, clears, restores and imports progress', async ({ page }) => {
   await page.goto(LESSON);

@@ -33,7 +33,7 @@ test('the first result for each method or option name contains that name', () =>
   expect(missed).toEqual([]);
 });
 
-test('loads on demand, works by keyboard and treats the query as text', async ({ page }) => {
+test('loads on demand, works by keyboard and treats the query as text', { tag: '@quick' }, async ({ page }) => {
   const requests: string[] = [];
   page.on('request', (request) => requests.push(new URL(request.url()).pathname));
   await page.goto('/');

@@ -1,41 +1,8 @@
-/** What holds for every page of the site. */
+/** The layout, fonts, links and headers that the pages share. pages.spec.ts visits each page. */
 import { globSync, readFileSync } from 'node:fs';
-import type { Page } from '@playwright/test';
-import { COLOURS, expectNoAxeViolations } from './axe.ts';
-import { countAsleep, expect, wake } from './fixtures.ts';
+import { expect, test, wake } from './fixtures.ts';
 import { followLinks } from './links.ts';
-import { test } from './one-tab.ts';
-import { PAGES, sweepTags } from './pages.ts';
-
-/** The page's width, including any overflow. */
-const widthOf = (page: Page): Promise<number> => page.evaluate(() => document.documentElement.scrollWidth);
-
-for (const path of PAGES) {
-  const tag = sweepTags(path);
-  test(`${path} is accessible in both themes and fits a phone, even at 200%`, { tag }, async ({ page, context }) => {
-    // axe is slow on long pages.
-    test.slow();
-    // Otherwise axe could measure a colour in the middle of a transition.
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.goto(path);
-    await expect(page.getByRole('heading', { level: 1 })).toHaveCount(1);
-    await page.evaluate(() => document.querySelector('.deeper')?.setAttribute('open', ''));
-    await expect.poll(() => page.evaluate(countAsleep)).toBe(0);
-    await expectNoAxeViolations(page);
-    await page.emulateMedia({ colorScheme: 'dark' });
-    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-    await expectNoAxeViolations(page, COLOURS);
-    await page.setViewportSize({ width: 320, height: 640 });
-    expect(await widthOf(page)).toBe(320);
-
-    const session = await context.newCDPSession(page);
-    await session.send('Page.setFontSizes', { fontSizes: { standard: 32 } });
-    await page.setViewportSize({ width: 390, height: 844 });
-    expect(await page.evaluate(() => getComputedStyle(document.documentElement).fontSize)).toBe('32px');
-    expect(await widthOf(page)).toBe(390);
-    await session.send('Page.setFontSizes', { fontSizes: { standard: 16 } });
-  });
-}
+import { PAGES } from './pages.ts';
 
 const LESSON = '/r4-03/fifo-within-a-tier/';
 
@@ -74,6 +41,52 @@ test('a definition opens next to its term and has a close button', async ({ page
     expect((await lower.boundingBox())!.y - y - height).toBeCloseTo(8, 0);
     await definition.getByRole('button', { name: 'Close' }).click();
     await expect(definition).toBeHidden();
+  }
+});
+
+test.describe('with only part of the HTML loaded', () => {
+  test.use({ javaScriptEnabled: false, viewport: { width: 390, height: 900 } });
+
+  test('the playground reserves space for the keys above the commands', async ({ page }) => {
+    const commands = page.getByRole('region', { name: 'Commands', exact: true });
+    const html = await (await page.goto('/playground/'))!.text();
+    const { y } = (await commands.boundingBox())!;
+
+    const body = html.slice(0, html.indexOf('<section class="playground-keys"'));
+    await page.route('**/playground/', (route) => route.fulfill({ contentType: 'text/html', body }));
+    await page.reload();
+    await expect(page.getByRole('region', { name: 'Keys', exact: true })).toHaveCount(0);
+    expect((await commands.boundingBox())!.y).toBe(y);
+  });
+});
+
+test('fallback fonts match the line height and width of the web fonts', async ({ page }) => {
+  await page.goto('/r4/');
+  const text = (await page.locator('main p').allInnerTexts()).join(' ').replaceAll(/[^ -~]/g, '');
+  const sizes = await page.evaluate(async (words) => {
+    const line = document.body.appendChild(document.createElement('span'));
+    line.style.cssText = 'position: absolute; white-space: nowrap; line-height: normal';
+    line.textContent = words;
+    const measured: Record<string, { width: number; height: number }> = {};
+    for (const face of document.fonts) {
+      try {
+        await face.load();
+      } catch {
+        continue; // not installed here
+      }
+      const family = face.family.replaceAll(/["']/g, '');
+      line.style.font = `${face.style} ${face.weight} 100px '${family}'`;
+      const { width, height } = line.getBoundingClientRect();
+      measured[`${family} ${face.weight} ${face.style}`] = { width, height };
+    }
+    return measured;
+  }, text);
+  for (const [name, { width, height }] of Object.entries(sizes)) {
+    const [, family = '', look = ''] = /^(Hack|Charter|Inter) fallback[ 2]*( [467]00 \w+)$/.exec(name) ?? [];
+    if (family === '') continue;
+    const face = sizes[family + look]!;
+    expect(Math.abs(height - face.height), name).toBeLessThanOrEqual(1);
+    expect(Math.abs(width / face.width - 1), name).toBeLessThan(family === 'Hack' ? 0.001 : 0.03);
   }
 });
 

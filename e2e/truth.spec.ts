@@ -5,12 +5,11 @@ import { loadScripts } from '#engine/queue/scripts.ts';
 import { firstValues, watchedKeys } from '#course/figures/script/walkthrough.ts';
 import { loadWalkthrough } from '#course/figures/script/walkthroughs/index.ts';
 import { runScript, sentBefore } from '#course/figures/script/run-script.ts';
-import { option, press } from '#course/figures/testing/contract.ts';
+import { flip, option, press } from '#course/figures/testing/contract.ts';
 import { keyspace } from '#engine/queue/testing/keyspace.ts';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { membersOf, openFigure, showFigure } from './figures.ts';
-import { expect } from './fixtures.ts';
-import { test } from './one-tab.ts';
+import { expect, test } from './fixtures.ts';
 
 const DELAYED = 'emq:mail:delayed';
 const PRIORITIZED = 'emq:mail:prioritized';
@@ -28,53 +27,78 @@ for (const { scoring, key, bound } of [
   { scoring: 'textbook seconds', key: 'delayed_queue', bound: (now: number) => now },
   { scoring: 'EchoMQ scores', key: DELAYED, bound: (now: number) => (now * 1000 + 1) * 0x1000 - 1 },
 ]) {
-  test(`clock in ${scoring}: with now at each job’s time, the due set is ZRANGEBYSCORE’s`, async ({ page }) => {
-    const figure = await openFigure(page, 'clock', '/r4/');
-    if (scoring === 'EchoMQ scores') await option(press(scoring))(figure);
-    const members = await membersOf(figure, key);
-    expect(members.length).toBeGreaterThan(5);
-    for (const { member, score } of members) await real.call('ZADD', key, score, member);
-    expect(await real.call('ZRANGE', key, '0', '-1')).toEqual(members.map(({ member }) => member));
+  test(
+    `clock in ${scoring}: with now at each job’s time, the due set is ZRANGEBYSCORE’s`,
+    { tag: '@quick' },
+    async ({ page }) => {
+      const figure = await openFigure(page, 'clock', '/r4/');
+      if (scoring === 'EchoMQ scores') await option(press(scoring))(figure);
+      const members = await membersOf(figure, key);
+      expect(members.length).toBeGreaterThan(5);
+      for (const { member, score } of members) await real.call('ZADD', key, score, member);
+      expect(await real.call('ZRANGE', key, '0', '-1')).toEqual(members.map(({ member }) => member));
 
-    for (const { score } of members) {
-      const second = scoring === 'EchoMQ scores' ? Math.floor(Number(score) / 0x1000 / 1000) : Number(score);
-      await figure.getByRole('slider', { name: /^now/ }).fill(String(second));
-      await expect(figure.getByLabel('now, in Unix seconds')).toHaveValue(String(second));
-      const due = (await membersOf(figure, key)).filter((member) => member.due).map(({ member }) => member);
-      expect(due).toEqual(await real.call('ZRANGEBYSCORE', key, '-inf', String(bound(second))));
-      await expect(figure.locator('li[data-head]')).toHaveCount(
-        ((await real.call('ZRANGEBYSCORE', key, `(${bound(second)}`, '+inf', 'LIMIT', '0', '1')) as string[]).length,
-      );
-    }
-  });
+      for (const { score } of members) {
+        const second = scoring === 'EchoMQ scores' ? Math.floor(Number(score) / 0x1000 / 1000) : Number(score);
+        await figure.getByRole('slider', { name: /^now/ }).fill(String(second));
+        await expect(figure.getByLabel('now, in Unix seconds')).toHaveValue(String(second));
+        const due = (await membersOf(figure, key)).filter((member) => member.due).map(({ member }) => member);
+        expect(due).toEqual(await real.call('ZRANGEBYSCORE', key, '-inf', String(bound(second))));
+        await expect(figure.locator('li[data-head]')).toHaveCount(
+          ((await real.call('ZRANGEBYSCORE', key, `(${bound(second)}`, '+inf', 'LIMIT', '0', '1')) as string[]).length,
+        );
+      }
+    },
+  );
 }
 
-test('zpopmin-head: popping to empty gives the sequence that a bullmq worker takes, and the counter starts again', async ({
-  page,
-}) => {
-  const figure = await openFigure(page, 'zpopmin-head', '/r4-03/zpopmin/');
-  const queue = new Queue('mail', real.queueOptions);
-  for (const [index, priority] of [2, 1, 3, 1, 0].entries())
-    await queue.add('job', {}, { jobId: `job-${index + 1}`, priority });
+test(
+  'counter-toggle: ties run by name without the INCR counter, and by arrival with it',
+  { tag: '@quick' },
+  async ({ page }) => {
+    const figure = await openFigure(page, 'counter-toggle', '/r4-03/fifo-within-a-tier/');
+    for (const expected of [
+      ['alpha', 'mid', 'zeta'],
+      ['zeta', 'alpha', 'mid'],
+    ]) {
+      const names = async () => (await membersOf(figure, PRIORITIZED)).map(({ member }) => member);
+      await expect.poll(names).toEqual(expected);
+      for (const { member, score } of await membersOf(figure, PRIORITIZED))
+        await real.call('ZADD', PRIORITIZED, score, member);
+      expect(await real.call('ZRANGE', PRIORITIZED, '0', '-1')).toEqual(expected);
+      await flip('INCR counter')(figure);
+    }
+  },
+);
 
-  const worker = new Worker('mail', null, { ...real.queueOptions, autorun: false });
-  const active = async (): Promise<string[]> =>
-    (await membersOf(figure, 'emq:mail:active')).map(({ member }) => member);
-  for (let pops = 0; pops < 6; pops += 1) {
-    await figure.getByRole('button', { name: 'Take the next job' }).click();
-    await worker.getNextJob(`token-${pops}`, { block: false });
-    expect(await active()).toEqual(await real.call('LRANGE', 'emq:mail:active', '0', '-1'));
-    await expect(figure.getByText(`counter: ${(await real.call('GET', 'emq:mail:pc')) ?? 'deleted'}`)).toBeVisible();
-  }
-  await figure.getByRole('button', { name: 'Add priority 1 job' }).click();
-  await queue.add('job', {}, { jobId: 'job-6', priority: 1 });
-  const shown = await membersOf(figure, PRIORITIZED);
-  expect(shown.flatMap(({ member, score }) => [member, score])).toEqual(
-    await real.call('ZRANGE', PRIORITIZED, '0', '-1', 'WITHSCORES'),
-  );
-  await worker.close();
-  await queue.close();
-});
+test(
+  'zpopmin-head: popping to empty gives the sequence that a bullmq worker takes, and the counter starts again',
+  { tag: '@quick' },
+  async ({ page }) => {
+    const figure = await openFigure(page, 'zpopmin-head', '/r4-03/zpopmin/');
+    const queue = new Queue('mail', real.queueOptions);
+    for (const [index, priority] of [2, 1, 3, 1, 0].entries())
+      await queue.add('job', {}, { jobId: `job-${index + 1}`, priority });
+
+    const worker = new Worker('mail', null, { ...real.queueOptions, autorun: false });
+    const active = async (): Promise<string[]> =>
+      (await membersOf(figure, 'emq:mail:active')).map(({ member }) => member);
+    for (let pops = 0; pops < 6; pops += 1) {
+      await figure.getByRole('button', { name: 'Take the next job' }).click();
+      await worker.getNextJob(`token-${pops}`, { block: false });
+      expect(await active()).toEqual(await real.call('LRANGE', 'emq:mail:active', '0', '-1'));
+      await expect(figure.getByText(`counter: ${(await real.call('GET', 'emq:mail:pc')) ?? 'deleted'}`)).toBeVisible();
+    }
+    await figure.getByRole('button', { name: 'Add priority 1 job' }).click();
+    await queue.add('job', {}, { jobId: 'job-6', priority: 1 });
+    const shown = await membersOf(figure, PRIORITIZED);
+    expect(shown.flatMap(({ member, score }) => [member, score])).toEqual(
+      await real.call('ZRANGE', PRIORITIZED, '0', '-1', 'WITHSCORES'),
+    );
+    await worker.close();
+    await queue.close();
+  },
+);
 
 test('script: in the middle every key is what the real server has after the same commands', async ({ page }) => {
   const walkthrough = await loadWalkthrough('moveToActive');

@@ -1,7 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { openFigure } from './figures.ts';
-import { expect } from './fixtures.ts';
-import { test } from './one-tab.ts';
+import { expect, test } from './fixtures.ts';
 
 type Move = (figure: Locator) => Promise<unknown>;
 
@@ -96,7 +95,7 @@ test('the buttons solve all twelve tasks and lead to the ending', async ({ page 
   await expect(page.getByText(/^1 of \d+ lessons read.* 12 of 12 workshop tasks completed/)).toBeVisible();
 });
 
-test('typed commands solve all twelve tasks', { tag: '@slow' }, async ({ page }) => {
+test('typed commands solve all twelve tasks', async ({ page }) => {
   const figure = await openFigure(page, 'workshop', '/r4-06/');
   await press('Redis')(figure);
   const line = figure.getByLabel('redis-cli');

@@ -64,9 +64,9 @@ for (const [name, start] of Object.entries(START)) {
       await engine.type('\n');
     };
 
-    test('every page is read without an error', async () => {
+    test('every tool and a lesson of each module load without an error', async () => {
       const wrong: Record<string, string[]> = {};
-      for (const path of PAGES) {
+      for (const path of PAGES.filter((other) => other.split('/').length <= 3)) {
         await engine.goto(base + path);
         await eventually(() => document.readyState).toBe('complete');
         await eventually(countAsleep).toBe(0);

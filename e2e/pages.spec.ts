@@ -1,0 +1,91 @@
+/** What must hold for every page, checked on one visit: its weight, layout shift, accessibility and width. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Page, Request } from '@playwright/test';
+import { coursePage } from '#site/course-map.ts';
+import { COLOURS, expectNoAxeViolations } from './axe.ts';
+import { countAsleep, expect, test, wake, withLargeText } from './fixtures.ts';
+import { expectNoShift, watchShifts } from './layout-shift.ts';
+import { EDITOR_PAGES, PAGES } from './pages.ts';
+
+/** Bytes as sent (compressed), JavaScript, CSS, fonts and HTML together, with the first figure live. */
+const MAX_BYTES = 250_000;
+/** These pages open with a code editor instead of a figure. */
+const MAX_LAB_BYTES = 280_000;
+const SAMPLE_LESSON = '/r4/';
+
+/** The page's width, including any overflow. */
+const widthOf = (page: Page): Promise<number> => page.evaluate(() => document.documentElement.scrollWidth);
+
+test.beforeEach(async ({ page }) => {
+  await page.addInitScript(watchShifts);
+  // The delay makes the page paint before its scripts arrive. Routing also turns the cache off.
+  await page.route(/\.js$/, async (route) => {
+    await sleep(200);
+    await route.continue();
+  });
+});
+
+for (const path of PAGES) {
+  const tag = path === SAMPLE_LESSON ? ['@quick'] : [];
+  test(`${path} is light, stable and accessible, and fits a phone`, { tag }, async ({ page }) => {
+    // axe is slow on long pages.
+    test.slow();
+    const sizes: Promise<number>[] = [];
+    const weigh = (request: Request) => sizes.push(request.sizes().then(({ responseBodySize }) => responseBodySize));
+    page.on('requestfinished', weigh);
+    await open(page, path, 1440);
+    page.off('requestfinished', weigh);
+    const bytes = (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0);
+    console.log(`${path} sends ${bytes} bytes`);
+    expect(bytes).toBeLessThanOrEqual(EDITOR_PAGES.includes(path) ? MAX_LAB_BYTES : MAX_BYTES);
+
+    await page.unrouteAll({ behavior: 'wait' });
+    for (const figure of (await page.locator('figure[data-figure]:visible').all()).slice(1)) await wake(figure);
+    await expectNoShift(page);
+
+    // Otherwise axe could measure a colour in the middle of a transition.
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await expect(page.locator('h1')).toHaveCount(1);
+    await page.evaluate(() => {
+      scrollTo(0, 0);
+      document.querySelector('.deeper')?.setAttribute('open', '');
+    });
+    await expect.poll(() => page.evaluate(countAsleep)).toBe(0);
+    await expectNoAxeViolations(page);
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+    await expectNoAxeViolations(page, COLOURS);
+
+    await page.setViewportSize({ width: 320, height: 640 });
+    await expect.poll(() => widthOf(page)).toBe(320);
+    await withLargeText(page, async () => {
+      await page.setViewportSize({ width: 390, height: 844 });
+      expect(await page.evaluate(() => getComputedStyle(document.documentElement).fontSize)).toBe('32px');
+      await expect.poll(() => widthOf(page), 'at 200%').toBe(390);
+    });
+
+    // figures.spec.ts turns animations off, so this is where an error in one would show.
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await page.evaluate(async () => {
+      for (const button of document.querySelectorAll<HTMLElement>('figure [data-main]')) button.click();
+      for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
+    });
+  });
+}
+
+// Lessons share a layout, and figures.spec.ts loads each of their figures on a phone.
+for (const path of PAGES.filter((other) => other === SAMPLE_LESSON || !coursePage(other)?.code)) {
+  test(`${path} loads without layout shift on a phone`, async ({ page }) => {
+    await open(page, path, 390);
+    await expectNoShift(page);
+  });
+}
+
+/** Opens a page and waits until its first figure is interactive. */
+async function open(page: Page, path: string, width: number): Promise<void> {
+  await page.setViewportSize({ width, height: 900 });
+  await page.goto(path);
+  const hero = page.locator('figure[data-figure]:visible').first();
+  if ((await hero.count()) > 0) await wake(hero);
+  await page.waitForLoadState('networkidle');
+}
