@@ -2,7 +2,6 @@
 import * as pinned from 'bullmq';
 import * as five from 'bullmq-5';
 import { Redis } from 'ioredis';
-import { createHash } from 'node:crypto';
 import type { Status } from '#engine/redis/protocol/reply.ts';
 import { RealRedis } from './real-redis.ts';
 
@@ -22,7 +21,7 @@ const BOOKKEEPING = /^bull:[^:]+:(?:events|marker|id|pc|stalled|stalled-check)$/
 /** How many ordinary jobs each state holds. Their ids are `STATE-N`. All but `active` need more than one batch. */
 export const COUNTS = { completed: 1100, failed: 1050, wait: 1050, prioritized: 1050, delayed: 1050, active: 5 };
 
-/** Every job and key, by name: a job's states, if any, and a digest of everything stored for it. */
+/** Every job and key, by name: a job's states, if any, and everything stored for it. */
 export type Inventory = ReadonlyMap<string, { readonly state: string; readonly content: string }>;
 
 /**
@@ -170,7 +169,7 @@ export async function takeInventory(server: RealRedis): Promise<Inventory> {
     const entry = entries.get(name) ?? { state: '', content: '' };
     entries.set(name, {
       state: [entry.state, state].filter(Boolean).join('+'),
-      content: createHash('md5').update(`${entry.content}${content}`).digest('hex'),
+      content: `${entry.content}\n${content}`,
     });
   }
   for (const [index, key] of keys.entries()) {

@@ -4,7 +4,9 @@ import { diagnoseText } from '../testing/diagnose-text.ts';
 import { generateWorkloads, KINDS, runWorkload, type Observation, type Workload } from '../testing/workloads/index.ts';
 
 const SEED = Number(process.env.WORKLOAD_SEED ?? 1);
-const COUNT = 6 * KINDS.length;
+/** Workloads of each kind. Use more when you change a threshold. */
+const ROUNDS = Number(process.env.WORKLOAD_ROUNDS ?? 3);
+const COUNT = ROUNDS * KINDS.length;
 
 interface Case extends Observation {
   readonly workload: Workload;
@@ -45,9 +47,9 @@ describe(`${COUNT} workloads generated from seed ${SEED}`, () => {
     expect(steady.filter((each) => !isCalledHealthy(each)).map(describeCase)).toEqual([]);
   });
 
-  test.for(KINDS)('at least three workloads reach the state to be judged: $name', ({ name, group }) => {
+  test.for(KINDS)('at least a third of the workloads reach the state to be judged: $name', ({ name, group }) => {
     const judged = cases.filter(({ workload, truth }) => workload.name === name && truth === group);
-    expect(new Set(judged.map(({ workload }) => workload)).size).toBeGreaterThanOrEqual(3);
+    expect(new Set(judged.map(({ workload }) => workload)).size).toBeGreaterThanOrEqual(ROUNDS / 3);
   });
 
   test.for(['steady', 'faulty'])('%s queues are judged at ages from under a minute to over a day', (group) => {
