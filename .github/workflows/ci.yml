@@ -13,7 +13,12 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
+  # Together these run the same steps as `npm test -- all`.
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        steps: [types lint differential, unit, build browser, build published engines]
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
@@ -26,8 +31,9 @@ jobs:
           cache: npm
       - run: npm ci
       # Ubuntu only packages Chromium as a snap.
-      - run: npx playwright install --with-deps chromium
-      - run: npm test -- all
+      - if: contains(matrix.steps, 'build')
+        run: npx playwright install --with-deps chromium
+      - run: npm test -- ${{ matrix.steps }}
 
   build:
     strategy:

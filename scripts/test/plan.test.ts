@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { planRun } from './plan.ts';
 
@@ -31,6 +32,11 @@ test('a folder runs its slow tests only if they are named or it has no others', 
   expect(commandOf('tests/differential')).not.toContain(slow);
   expect(commandOf('tests/differential', slow)).toContain(slow);
   expect(commandOf('tests/conformance/advice/')).toContain('.slow.test.ts');
+});
+
+test('the workflow’s jobs run every step between them', () => {
+  const [, jobs] = /steps: \[(.*)\]/.exec(readFileSync('.github/workflows/ci.yml', 'utf8'));
+  expect(new Set(jobs.split(/,? /))).toEqual(new Set(ALL_STEPS));
 });
 
 test('rejects a path that has no tests', () => {
