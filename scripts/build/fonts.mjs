@@ -72,7 +72,7 @@ const MONOS = [
   },
 ];
 
-/** Fallbacks for Inter. `scale` is the approximate ratio of Inter's width to theirs; budget.spec.ts checks it. */
+/** Fallbacks for Inter. `scale` is the approximate ratio of Inter's width to theirs; site.spec.ts checks it. */
 const SANS_FALLBACKS = [
   { family: 'Inter fallback', weight: '400', scale: 1.07, locals: ['Arial', 'Liberation Sans'] },
   { family: 'Inter fallback', weight: '600', scale: 1.015, locals: ['Arial Bold', 'Liberation Sans Bold'] },

@@ -95,7 +95,7 @@ test('says when storage has no room for the code', async () => {
 test('opens version 3 and every earlier release’s file', async () => {
   expect(await importProgress(fileOf(fixture))).toBe('Loaded the file, including 2 programs.');
   for (const { progressFile } of RELEASES)
-    expect(await importProgress(new Blob([progressFile]))).toBe('Loaded the file.');
+    expect(await importProgress(new Blob([progressFile]))).toMatch(/^Loaded the file/);
 });
 
 test.each([

@@ -216,7 +216,7 @@ test('stepping discards an undone change', () => {
 
 /** A file of bullmq's `commands` folder. */
 function readLua(file: string): string | undefined {
-  const path = new URL(`../../../node_modules/bullmq/dist/esm/commands/${file}`, import.meta.url);
+  const path = new URL(`../../../../node_modules/bullmq/dist/esm/commands/${file}`, import.meta.url);
   return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
 }
 

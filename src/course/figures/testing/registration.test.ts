@@ -1,9 +1,11 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { fromHtml } from 'hast-util-from-html';
 import { createElement, type ComponentType } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { selectAll } from '#site/build/select.ts';
 import { figureNames, figureUses, missingParts, notDrawn } from './registration.ts';
 
 /** A folder in src/course/figures is all it takes to be tested, and is missed where a part of it is missing. */
@@ -16,7 +18,10 @@ describe.each(figureNames())('%s', (name) => {
   test('is drawn as the contract has it wherever it stands', async () => {
     const { default: Figure } = (await import(`../${name}/Figure.tsx`)) as { default: ComponentType };
     for (const { props } of figureUses().filter(({ figure }) => figure === name)) {
-      expect(notDrawn(name, renderToStaticMarkup(createElement(Figure, props)))).toEqual([]);
+      const markup = renderToStaticMarkup(createElement(Figure, props));
+      expect(notDrawn(name, markup)).toEqual([]);
+      const enabled = selectAll(':is(button, input, select):not([disabled], fieldset[disabled] *)', fromHtml(markup));
+      expect(enabled, 'controls that are enabled without JavaScript').toEqual([]);
     }
   });
 });
