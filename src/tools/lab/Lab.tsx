@@ -2,7 +2,7 @@ import { useEffect, useRef, useState, useSyncExternalStore, type ReactNode } fro
 import { Button } from '#ui/controls/index.ts';
 import { Workspace } from './workspace/workspace.ts';
 import { ProgramBar, type ExampleGroups } from './ProgramBar.tsx';
-import { Workbench } from './Workbench.tsx';
+import { ProgramPanel } from './ProgramPanel.tsx';
 import '#workbench/console.css';
 import '#workbench/editor/editor.css';
 import '#workbench/timeline/timeline.css';
@@ -33,7 +33,7 @@ export function Lab({ examples }: { readonly examples: ExampleGroups }): ReactNo
         </p>
         {notice?.undo && <Button onClick={undo}>Undo</Button>}
       </div>
-      <Workbench key={state.generation} state={state} workspace={workspace} />
+      <ProgramPanel key={state.generation} state={state} workspace={workspace} />
     </div>
   );
 }

@@ -21,13 +21,13 @@ import { Settings } from './Settings.tsx';
 import { SpanField } from '#workbench/program/SpanField.tsx';
 import { RUN_PROGRAM, useRun } from '#workbench/sandbox/use-run.ts';
 
-interface WorkbenchProps {
+interface ProgramPanelProps {
   readonly state: WorkspaceState;
   readonly workspace: Workspace;
 }
 
 /** Edits and runs one program. */
-export function Workbench({ state, workspace }: WorkbenchProps): ReactNode {
+export function ProgramPanel({ state, workspace }: ProgramPanelProps): ReactNode {
   const { spec, isOpening } = state;
   const { save } = workspace;
   const run = useRun(RUN_PROGRAM);
