@@ -13,6 +13,10 @@ test('allows five minutes for an exercise, and none for a build step', () => {
   expect(estimateMinutes(`${TWO_MINUTES}<Exercise name="a" /><BuildStep name="b" />`)).toBe(7);
 });
 
+test('ignores an import that spans several lines', () => {
+  expect(estimateMinutes(`import {\n${TWO_MINUTES}\n} from 'a';\n${TWO_MINUTES}`)).toBe(2);
+});
+
 test('ignores frontmatter and Going deeper', () => {
   const deeper = `<Deeper topics="a">\n${TWO_MINUTES}<Clock client:visible /></Deeper>`;
   expect(estimateMinutes(`---\nclaim: ${TWO_MINUTES}\n---\n${deeper}\n${TWO_MINUTES}`)).toBe(2);

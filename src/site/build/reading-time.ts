@@ -14,7 +14,7 @@ const ACTIVITIES = [
 export function estimateMinutes(mdx: string): number {
   const mainLine = withoutDeeper(mdx)
     .replace(/^\s*---.*?\n---/s, '')
-    .replaceAll(/^import .*/gm, '');
+    .replaceAll(/^import [^;]+;/gm, '');
   const prose = mainLine.replaceAll(/```.*?```|=\{(?:String\.raw)?`.*?`\}/gs, '').replaceAll(/<\/?[a-z][^>]*>/gi, '');
   const words = prose.split(/\s+/).filter((word) => /\w/.test(word)).length;
   const activities = ACTIVITIES.reduce((sum, [tag, minutes]) => sum + (mainLine.match(tag)?.length ?? 0) * minutes, 0);
