@@ -31,7 +31,9 @@ test('counts the lessons that a reader finishes and the questions that they answ
     await nextLink(page).click();
   }
   await page.goto('/');
-  const [answered, total] = [lessons, ROUTES.full].map((some) => some.flatMap((lesson) => questionsOn(lesson)).length);
+  const [answered, total] = [lessons, ROUTES.full].map(
+    (some) => some.flatMap((lesson) => questionsOn(lesson, { skipDeeper: true })).length,
+  );
   await expect(page.locator('reader-place').getByRole('status')).toContainText(
     `${lessons.length} of ${ROUTES.full.length} lessons read, ${answered} of ${total} questions answered correctly`,
   );

@@ -55,7 +55,10 @@ describe('a simulator that is wrong is found', () => {
     const createRedis = (now: () => number): Redis => new Redis({ now, commands: { strlen } });
     const mismatch = await fuzz({ real, commands: 10_000, seed: 1, createRedis });
     expect(mismatch?.command[0]?.toLowerCase()).toBe('strlen');
-    expect(mismatch?.before).toHaveLength(1);
+    for (const index of mismatch.before.keys()) {
+      const shorter = [...mismatch.before.toSpliced(index, 1), mismatch.command];
+      expect((await runOnBoth(real, shorter, createRedis)).mismatch).toBeUndefined();
+    }
   });
 
   test('by what it keeps', async () => {

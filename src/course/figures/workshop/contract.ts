@@ -6,7 +6,7 @@ const select =
     figure.getByRole('combobox', { name }).selectOption({ label });
 
 export const gestures: readonly Gesture[] = [
-  together(select('Job', 'news-ann'), select('Priority', '10'), press('Add job')),
+  together(press('Email'), select('Job', 'news-ann'), select('Priority', '10'), press('Add job')),
   together(select('Job', 'reset-bob'), select('Priority', '1'), press('Add job')),
   press('Take next job'),
   press('Fail'),
