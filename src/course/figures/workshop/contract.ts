@@ -5,8 +5,15 @@ const select =
   (figure) =>
     figure.getByRole('combobox', { name }).selectOption({ label });
 
+/** The first gesture is repeated after the others, so it sets every field that they change. */
 export const gestures: readonly Gesture[] = [
-  together(press('Email'), select('Job', 'news-ann'), select('Priority', '10'), press('Add job')),
+  together(
+    press('Email'),
+    select('Job', 'news-ann'),
+    select('Send', 'now'),
+    select('Priority', '10'),
+    press('Add job'),
+  ),
   together(select('Job', 'reset-bob'), select('Priority', '1'), press('Add job')),
   press('Take next job'),
   press('Fail'),
