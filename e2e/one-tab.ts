@@ -1,7 +1,7 @@
 /** A worker's tests share one tab, because a page loads in a third of the time once its code and fonts are cached. */
 import { test as base, type BrowserContext, type Page } from '@playwright/test';
 
-/** By the options that cannot change once a context exists. */
+/** Shared contexts, keyed by the options that cannot change once a context exists. */
 const contexts = new Map<string, BrowserContext>();
 
 export const test = base.extend<{ hasOwnBrowser: boolean }>({

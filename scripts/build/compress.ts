@@ -10,12 +10,12 @@ import { brotliCompress, constants, gzip } from 'node:zlib';
 import type { AstroIntegration } from 'astro';
 import type { Plugin } from 'vite';
 
-/** Brotli output at the highest level, by the text that was compressed. */
+/** Maps a file's text to its Brotli output at the highest level. */
 type Precompressed = ReadonlyMap<string, Uint8Array>;
 
 /** The scripts and styles that pages load. Their weight has a budget, so they always get the highest level. */
 const PAGE_ASSET = /^_astro[\\/](?!.*worker)/;
-/** About 10% larger than the highest level, and 50 times as fast. */
+/** Much faster than the highest level, for slightly larger files. */
 const FAST = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } };
 
 const brotli = promisify(brotliCompress);

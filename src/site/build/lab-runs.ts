@@ -16,7 +16,7 @@ interface LabRuns {
   readonly files: string[];
 }
 
-/** By cache file, so that no run is started twice. */
+/** Runs that have started, keyed by cache file, so that none starts twice. */
 const started = new Map<string, Promise<unknown[]>>();
 
 const labLibraries: Plugin = {

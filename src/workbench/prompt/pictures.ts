@@ -28,7 +28,7 @@ export interface KeysShown {
   readonly names: readonly string[];
   /** How many keys there are. */
   readonly count: number;
-  /** The selected database, which they are in. */
+  /** The index of the database that holds these keys. */
   readonly database: number;
 }
 

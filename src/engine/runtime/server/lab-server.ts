@@ -30,7 +30,7 @@ const PARTIAL_INFO = /^(?:memory|persistence|cpu|\w*stats)$/i;
 export class LabServer implements Network {
   readonly latency = 1;
   readonly #server: Server;
-  /** By database. */
+  /** Keyed by database index. */
   readonly #recorders = new Map<number, Recorder>();
   readonly #startTime: number;
   readonly #notify: Notify;
