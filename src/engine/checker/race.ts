@@ -1,8 +1,6 @@
-import { WatchedKeys, type Effect } from '#engine/redis/index.ts';
 import type { Actor, Call } from './actor.ts';
 import { footprintOf, type Footprint } from './footprint.ts';
-import type { Request } from './gate.ts';
-import { isScript } from './trial-server.ts';
+import { Retries } from './retries.ts';
 import { START_TIME, type Trial } from './trial.ts';
 
 /** A process's name, which releases its next command, or one of the special moves. */
@@ -16,9 +14,15 @@ const PAUSE: Move = 'pause';
 /**
  * Picks the next move. It is also called with no options when the race is over.
  * @param getState returns equal strings in states from which the race continues in the same ways
- * @param footprint of the previous move, if it is known
  */
-export type Chooser = (options: readonly Move[], getState: () => string, footprint?: Footprint) => Move | undefined;
+export type Chooser = (options: readonly Move[], getState: () => string, context?: ChoiceContext) => Move | undefined;
+
+export interface ChoiceContext {
+  /** Of the previous move, if it is known. */
+  readonly footprint?: Footprint | undefined;
+  /** Whether this run has left out a move that could have happened, so that the search is incomplete. */
+  readonly hasSkipped?: boolean;
+}
 
 export interface RaceSettings {
   /** A call whose process may crash after any of its commands. */
@@ -30,8 +34,10 @@ export interface RaceSettings {
 /** The longest that a command is held back while another process sleeps, in ms. */
 const MAX_HOLD = 5000;
 const MAX_COMMANDS_IN_PAUSE = 100;
-/** Unix times of the trial, which differ between otherwise identical retries. */
-const TIMESTAMP = new RegExp(`^\\(?${String(START_TIME).slice(0, 5)}\\d{8}`);
+/** A command that is repeated more often than this is taken for a retry loop, whose orders are no longer varied. */
+const MAX_VARIED_REPEATS = 2;
+/** A retry loop is followed this far in case it ends by itself. After that, it waits for a key to change. */
+const MAX_FOLLOWED_REPEATS = 20;
 
 /** Runs the calls that have been started, one command at a time, until all have returned. */
 export async function race(
@@ -49,23 +55,23 @@ export async function race(
   let isTickLeft = mayTick;
   let lastSender: Actor | undefined;
   let footprint: Footprint | undefined;
+  let hasSkipped = false;
   trial.recorder?.startRace();
   /* oxlint-disable no-await-in-loop -- each move depends on the one before */
   for (;;) {
     await trial.settle();
     const racers = trial.actors.filter(({ call, gate }) => call || gate.held.length > 0);
     if (racers.length === 0) break;
-    const senders = racers.filter(({ gate }) => gate.held.length > 0);
-    const eager = racers.filter((actor) => !retries.isStalled(actor));
-    const sleepers = eager.filter((actor) => !senders.includes(actor));
-    const options = eager.filter((actor) => senders.includes(actor)).map(({ name }) => name);
-    if (options.length > 0 && sleepers.length > 0 && canHold(trial, holdUntil)) options.push(WAIT);
+    const mayWait = canHold(trial, holdUntil) || racers.every(({ gate }) => gate.held.length === 0);
+    const possible = racers.filter(({ gate }) => gate.held.length > 0 || mayWait);
+    const eager = possible.filter((actor) => retries.count(actor) <= MAX_FOLLOWED_REPEATS);
+    const retrying = eager.find((actor) => retries.count(actor) > MAX_VARIED_REPEATS);
+    const options = listMoves(retrying ? [retrying] : eager.length > 0 ? eager : racers);
+    hasSkipped ||= options.length < listMoves(racers).length;
     if (isTickLeft && lastSender && options.length > 1) options.push(TICK);
-    if (victim && lastSender?.call === victim) {
-      if (options.length === 0) options.push(senders[0]?.name ?? WAIT);
-      options.push(CRASH);
-    }
-    const move = options.length > 0 ? choose(options, () => getState(options), footprint) : (senders[0]?.name ?? WAIT);
+    if (victim && lastSender?.call === victim) options.push(CRASH);
+    const isForced = options.length === 1 && (options[0] === WAIT || retrying !== undefined || eager.length === 0);
+    const move = isForced ? options[0] : choose(options, () => getState(options), { footprint, hasSkipped });
     lastSender = racers.find(({ name }) => name === move);
     footprint = undefined;
     if (lastSender) {
@@ -73,7 +79,7 @@ export async function race(
       const effects = trial.release(lastSender);
       retries.note(lastSender, request, effects);
       // Whether a crash is on offer depends on who moved last, so no two moves can then be swapped.
-      if (!victim && options.length > 0) footprint = footprintOf(request, effects);
+      if (!victim && !isForced) footprint = footprintOf(request, effects);
     } else if (move === TICK) {
       isTickLeft = false;
       trial.advance(trial.now + 1);
@@ -82,12 +88,18 @@ export async function race(
   }
   /* oxlint-enable no-await-in-loop */
   trial.recorder?.endRace();
-  choose([], () => getState([]), footprint);
+  choose([], () => getState([]), { footprint, hasSkipped });
+}
+
+/** A process that has no command ready can only move if the others wait for it. */
+function listMoves(actors: readonly Actor[]): Move[] {
+  const moves = actors.filter(({ gate }) => gate.held.length > 0).map(({ name }) => name);
+  return moves.length < actors.length ? [...moves, WAIT] : moves;
 }
 
 /**
- * Pauses `slow` after one of its commands, while `fast` gets as far as it can. Unlike {@link race}, this follows a retry
- * loop to its end, where it may give up on a lock and carry on regardless.
+ * Pauses `slow` after one of its commands, while `fast` gets as far as it can. It follows a retry loop further than
+ * {@link race} does, to see whether it gives up on a lock and carries on regardless.
  */
 export async function overtake(trial: Trial, choose: Chooser, slow: Actor, fast: Actor): Promise<void> {
   const holdUntil = trial.now + MAX_HOLD;
@@ -107,45 +119,13 @@ export async function overtake(trial: Trial, choose: Chooser, slow: Actor, fast:
     await trial.settle();
   }
   /* oxlint-enable no-await-in-loop */
+  const hasSkipped = fast.call !== undefined;
   await trial.finishCalls();
   trial.recorder?.endRace();
-  choose([], () => `${order.join()} end`);
+  choose([], () => `${order.join()} end`, { hasSkipped });
 }
 
 /** No key may expire meanwhile, because a lock that expires under a paused holder breaks every design that has one. */
 function canHold({ scheduler, server }: Trial, until: number): boolean {
   return scheduler.nextTime <= Math.min(until, server.nextExpiry() - START_TIME - 1);
-}
-
-/** Recognises retry loops, which would otherwise give a race endlessly many orders. */
-class Retries {
-  readonly #trial: Trial;
-  /** What each call has tried since it last changed a key, and whether it has begun to repeat itself. */
-  readonly #attempts = new WeakMap<Call, { seen: Set<string>; keys: WatchedKeys; isRepeating: boolean }>();
-
-  constructor(trial: Trial) {
-    this.#trial = trial;
-  }
-
-  /** Whether the process is repeating commands, and the keys that they read have not changed. */
-  isStalled({ call }: Actor): boolean {
-    const attempts = call && this.#attempts.get(call);
-    return attempts !== undefined && attempts.isRepeating && !attempts.keys.changed;
-  }
-
-  note({ call }: Actor, { name, words, reply }: Request, effects: readonly Effect[]): void {
-    if (!call) return;
-    if (effects.some(({ hasChanged }) => hasChanged)) return void this.#attempts.delete(call);
-    let attempts = this.#attempts.get(call);
-    if (!attempts || attempts.keys.changed) {
-      attempts = { seen: new Set(), keys: new WatchedKeys(this.#trial.redis.db), isRepeating: false };
-      this.#attempts.set(call, attempts);
-    }
-    // A lock's token may be new on every attempt.
-    const stable = name.startsWith('SET') ? words.slice(0, 2) : isScript(name) ? effects.map((e) => e.words[1]) : words;
-    const signature = JSON.stringify([stable.map((word) => word?.replace(TIMESTAMP, '')), reply]);
-    attempts.isRepeating = attempts.seen.has(signature);
-    attempts.seen.add(signature);
-    attempts.keys.add(effects.flatMap((effect) => effect.words.slice(1, 3)));
-  }
 }

@@ -27,7 +27,7 @@ test('counts all orders when runs merge', async () => {
 });
 
 const onlyReads = (choose) =>
-  interleave(10)((options, getState) => choose(options, getState, { reads: ['a'], writes: [] }));
+  interleave(10)((options, getState) => choose(options, getState, { footprint: { reads: ['a'], writes: [] } }));
 
 test('needs far fewer runs when the moves share no key, and covers the same orders', async () => {
   const { orders, runs } = await search(onlyReads);

@@ -5,7 +5,7 @@ export interface Coverage {
   /** How many orders were covered. It takes fewer runs, because orders that reach the same state continue in the same way. */
   readonly orders: number;
   readonly runs: number;
-  /** False if a limit ended the search, or a failure did. */
+  /** False if a limit or a failure ended the search, or if any run left out a possible move. */
   readonly isComplete: boolean;
 }
 
@@ -58,12 +58,12 @@ export async function search(run: (choose: Chooser) => Promise<void>, limits = S
     if (runs >= limits.runs || moves >= limits.moves) return { orders: root.countOrders(), runs, isComplete: false };
     const order: Move[] = [];
     let current = from;
-    const choose: Chooser = (options, getState, footprint) => {
+    const choose: Chooser = (options, getState, { footprint, hasSkipped = false } = {}) => {
       const previous = order.at(-1);
       // One long turn reaches the most new states, but two processes may have to take turns to finish at all.
       const stays = runs > 0 && order.length < limits.depth / 2 && previous !== undefined && options.includes(previous);
       const move = prefix[order.length] ?? (stays ? previous : alternate(options, previous));
-      if (order.length >= limits.depth) isCut ||= options.length > 1;
+      isCut ||= hasSkipped || (order.length >= limits.depth && options.length > 1);
       if (order.length >= prefix.length && order.length <= limits.depth) {
         const key = getState();
         const seen = states.get(key);

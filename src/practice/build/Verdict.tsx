@@ -104,6 +104,7 @@ function Status({ run: { state, input, progress, errors, result } }: { readonly 
       <p className="build-context">
         We tried {scenarios.length} cases
         {orders && `. In the races${stepsPassed === STEPS.length ? ' and crashes' : ''}, we covered ${orders}`}.
+        {!isComplete && ' We leave out some orders when a worker retries, sleeps or sends many commands.'}
       </p>
       <p>
         <b>In our solution: </b>

@@ -8,7 +8,7 @@ export function describeOrders(scenarios: Scenarios): string | undefined {
   const orders = scenarios.reduce((sum, scenario) => sum + (scenario.orders ?? 0), 0);
   if (orders === 0) return undefined;
   if (scenarios.some(({ isComplete }) => !isComplete))
-    return `${quantity(orders, 'order')}, before a limit cut the search short`;
+    return `${quantity(orders, 'order')}, but the search was incomplete`;
   return orders === 1 ? 'the only order' : `all ${quantity(orders, 'order')}`;
 }
 

@@ -74,5 +74,6 @@ function locateError({ harness }: Exercise, { process, line }: RunError): string
 
 function judgeRace({ orders, failure }: RaceReport): Finding {
   if (failure) return { passed: false, ...failure };
-  return { passed: true, text: `Every charge was right in the ${orders.toLocaleString('en')} orders that we tried.` };
+  const text = `Every charge was right in the ${orders.toLocaleString('en')} orders that we tried.`;
+  return { passed: true, text: `${text} The search is incomplete, because pollers never stop.` };
 }

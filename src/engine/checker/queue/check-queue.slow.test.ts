@@ -66,6 +66,23 @@ describe('a race', () => {
     expect(text).toContain('Both workers got');
   });
 
+  test.each([
+    ['a repeated read', "await redis.zcard('delayed'); await redis.zcard('delayed');"],
+    ['a loop of reads', "for (let i = 0; i < 12; i++) await redis.exists('paused');"],
+    [
+      'a loop that sleeps',
+      "for (let i = 0; i < 6; i++) await redis.exists('paused'), await new Promise((r) => setTimeout(r, Math.random() * 9));",
+    ],
+  ])('is found after %s', async (_, reads) => {
+    expect((await check(patch(solution(1), [TAKE, `${TAKE} ${reads}`]))).text).toContain('Both workers got');
+  });
+
+  test('behind more repeats than the search follows is reported as an incomplete search', async () => {
+    const reads = "for (let i = 0; i < 30; i++) await redis.exists('paused');";
+    const { checks } = await check(inTake(reads));
+    expect(checks.at(-1).scenarios[0]).toMatchObject({ title: 'one delayed job', isComplete: false });
+  });
+
   test('that is too large to search is reported as cut short', async () => {
     // The extra commands are sent in one scenario only, which keeps the test short.
     const noise = "if ((await redis.zrange('delayed', 0, -1)).join() === 'invoice,reminder')";
