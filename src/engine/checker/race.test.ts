@@ -21,7 +21,8 @@ const STATEMENTS = {
 const statement = fc
   .tuple(fc.constantFrom(...Object.values(STATEMENTS)), fc.constantFrom(...KEYS), fc.integer({ min: 1, max: 4 }))
   .map(([write, key, times]) => write(key, times));
-const toProgram = (lines) => `function* (me) { let last = ''; const seen = []; ${lines.join(' ')} return [last, seen]; }`;
+const toProgram = (lines) =>
+  `function* (me) { let last = ''; const seen = []; ${lines.join(' ')} return [last, seen]; }`;
 const program = fc.array(statement, { minLength: 1, maxLength: 3 }).map(toProgram);
 
 const describeOutcome = (redis, results) => JSON.stringify([results, KEYS.map((key) => redis.call('GET', key))]);

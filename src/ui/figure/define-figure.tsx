@@ -16,5 +16,5 @@ export function defineFigure<State, Actions extends ActionArgs<Actions>>(
       </FigureBoundary>
     );
   }
-  return Object.assign(Figure, { title: definition.title });
+  return Object.assign(Figure, { scenario, definition });
 }

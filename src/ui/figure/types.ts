@@ -60,5 +60,6 @@ export interface FigureProps {
 
 export interface FigureComponent {
   (props: FigureProps): ReactNode;
-  readonly title: string;
+  readonly scenario: { readonly id: string };
+  readonly definition: { readonly title: string };
 }

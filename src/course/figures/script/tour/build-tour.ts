@@ -86,6 +86,8 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
         steps[anchor.position]?.locals.findLast((variable) => variable.name === name)?.value ?? '';
       const isCommand = commands[anchor.command]?.line === anchor.line;
       const [verb, target = ''] = isCommand ? words : [];
+      // `promoteJobs()` reads up to the largest possible score, which is not a time.
+      const isSweep = verb === 'ZRANGEBYSCORE' && target === MAIL.delayed && Number(words[3]) < Number.MAX_VALUE;
       const isLock = verb === 'SET' && target.endsWith(':lock');
       return [
         {
@@ -98,7 +100,7 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
           held: heldAt(snapshots, anchor.command + 1),
           hasFailed: reply instanceof ErrorReply,
           start: snapshots[0]!,
-          dueBound: verb === 'ZRANGEBYSCORE' && target === MAIL.delayed ? Number(words[3]) : undefined,
+          dueBound: isSweep ? Number(words[3]) : undefined,
           ...(isLock && {
             lockMs: Number(words.at(-1)),
             touched: [MAIL.active],
