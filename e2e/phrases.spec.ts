@@ -49,6 +49,15 @@ for (const [side, width, height, lesson, figure] of [
   });
 }
 
+test('on a small phone, the dock shows the whole drawing and leaves room for the paragraph', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 568 });
+  await page.goto(LESSON);
+  await clickDistantPhrase(page);
+  const dock = page.locator('[data-dock]');
+  await expect(dock.locator('[data-stage]')).toBeInViewport({ ratio: 0.99 });
+  expect((await dock.boundingBox()).y).toBeGreaterThan(150);
+});
+
 test('the dock’s buttons close it or go to the figure', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto(LESSON);

@@ -12,8 +12,11 @@ const announced = (figure: Locator) => figure.locator('[aria-live="polite"]');
 
 test('a race plays from its start, and reveals its outcome only at the end', { tag: '@quick' }, async ({ page }) => {
   const figure = await openFigure(page, 'claim-race', LESSON);
-  await figure.locator('[data-main]').click();
-  await button(figure, 'Pause').click();
+  await expect(moment(figure)).toBeHidden();
+  // The button that starts the race pauses it, so the focus never has to move.
+  await button(figure, 'Race').press('Enter');
+  await expect(button(figure, 'Pause')).toBeFocused();
+  await page.keyboard.press('Enter');
   const end = await moment(figure).getAttribute('max');
   await moment(figure).press('Home');
   await expect(figure.locator('ol[data-key="delayed_queue"] > [data-member="pay"]')).toHaveCount(1);
@@ -25,7 +28,7 @@ test('a race plays from its start, and reveals its outcome only at the end', { t
 
   await button(figure, 'Resume').click();
   await expect(moment(figure)).toHaveValue(end, { timeout: 30_000 });
-  await expect(button(figure, 'Replay')).toBeVisible();
+  await expect(button(figure, 'Race')).toBeVisible();
   await expect(figure.locator('ol[data-key="delayed_queue"] > [data-member]')).toHaveCount(0);
   await expect(announced(figure)).toContainText((await sentence(figure).textContent())!);
   await expect(figure).toHaveAttribute('data-step', '1');
@@ -70,6 +73,6 @@ test('playback waits while the drawing is off screen', async ({ page }) => {
 });
 
 test('the speed is remembered on other pages', async ({ page }) => {
-  await button(await openFigure(page, 'claim-race', LESSON), 'Speed: 1×').click();
-  await expect(button(await openFigure(page, 'clock', '/r4-01/'), 'Speed: 2×')).toBeVisible();
+  await button(await openFigure(page, 'claim-race', `${LESSON}?claim-race=1.finish`), 'Speed: 1×').click();
+  await expect(button(await openFigure(page, 'clock', '/r4-01/?clock=1.play'), 'Speed: 2×')).toBeVisible();
 });

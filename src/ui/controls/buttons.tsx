@@ -1,4 +1,4 @@
-import { useId, type ComponentProps, type ReactNode } from 'react';
+import { createContext, use, useId, type ComponentProps, type ReactNode } from 'react';
 import { useHydrated } from '../use-page.ts';
 import './controls.css';
 import { Icon } from './Icon.tsx';
@@ -8,9 +8,19 @@ interface ButtonProps extends Omit<ComponentProps<'button'>, 'className'> {
   readonly main?: boolean;
 }
 
+export interface MainOverride {
+  readonly icon: 'play' | 'pause';
+  readonly label: string;
+  readonly onClick: () => void;
+}
+
+/** While a figure is in the middle of a process, its primary button pauses and resumes that instead. */
+export const MainOverrideContext = createContext<MainOverride | undefined>(undefined);
+
 /** `disabled` sets `aria-disabled`, so a button that runs out of work keeps the focus. */
-export function Button({ onClick, disabled = false, main = false, ...rest }: ButtonProps): ReactNode {
+export function Button({ onClick, disabled = false, main = false, children, ...rest }: ButtonProps): ReactNode {
   const isHydrated = useHydrated();
+  const override = main && rest.role !== 'switch' ? use(MainOverrideContext) : undefined;
   return (
     <button
       type="button"
@@ -20,7 +30,21 @@ export function Button({ onClick, disabled = false, main = false, ...rest }: But
       disabled={!isHydrated}
       aria-disabled={disabled || undefined}
       {...rest}
-    />
+      {...(override && { onClick: override.onClick, 'aria-label': override.label })}
+    >
+      {override ? (
+        <>
+          {/* The usual label keeps the button's width, so that its neighbours stay put. */}
+          <span className="replaced-label">{children}</span>
+          <span className="override-label">
+            <Icon name={override.icon} />
+            {override.label}
+          </span>
+        </>
+      ) : (
+        children
+      )}
+    </button>
   );
 }
 

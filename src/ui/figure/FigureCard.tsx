@@ -1,6 +1,6 @@
 import { Replay, type ActionArgs, type Scenario } from '#engine/replay/index.ts';
 import { useCallback, useId, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
-import { Button } from '../controls/index.ts';
+import { Button, IconButton, MainOverrideContext } from '../controls/index.ts';
 import { Prose } from '../Prose.tsx';
 import { usePrinting } from '../use-page.ts';
 import './card.css';
@@ -9,7 +9,7 @@ import './dock.css';
 import { FigureStage } from './FigureStage.tsx';
 import { HistoryButtons } from './HistoryButtons.tsx';
 import { LiveRegion } from './LiveRegion.tsx';
-import { Player } from './Player.tsx';
+import { describeToggle, Player } from './Player.tsx';
 import { ShareMenu } from './ShareMenu.tsx';
 import { StatusLine } from './StatusLine.tsx';
 import type { FigureDefinition, FigureProps, PartProps } from './types.ts';
@@ -91,6 +91,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
             <Button data-quiet data-dock-leave>
               Go to the figure
             </Button>
+            {playback.end > 0 && <IconButton {...describeToggle(playback)} />}
             <Button data-quiet data-dock-close>
               Close
             </Button>
@@ -98,7 +99,6 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
           <div data-stage ref={stage}>
             <FigureStage key={String(isPrinting)} definition={definition} liveTime={liveTime} {...parts} />
           </div>
-          {definition.hasPlayer && <Player playback={playback} />}
           <StatusLine
             view={view}
             sentence={frame.sentence}
@@ -126,8 +126,11 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
       />
       <div className="card-bar">
         <div className="card-actions">
-          <Actions {...parts} frame={view.frame} />
+          <MainOverrideContext value={isMidway ? describeToggle(playback) : undefined}>
+            <Actions {...parts} frame={view.frame} />
+          </MainOverrideContext>
         </div>
+        {definition.hasPlayer && <Player playback={playback} />}
         <HistoryButtons view={view} replay={replay} />
       </div>
       <CommandLog

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, type CSSProperties, type ReactNode } from 'react';
-import { Button, IconButton } from '../controls/index.ts';
+import { Button, IconButton, type MainOverride } from '../controls/index.ts';
 import { useHydrated } from '../use-page.ts';
 import { cycleSpeed, useSpeed } from './playback-speed.ts';
 import './player.css';
@@ -8,9 +8,15 @@ import type { Playable, Playback } from './use-playback.ts';
 /** More marks than this would blur into a line. */
 const MAX_MARKS = 24;
 
-/** Pause, scrub, step and speed. It keeps its place while there is nothing to play, so that the controls never move. */
+/** What a play button does now. */
+export function describeToggle({ index, end, isPlaying, play, pause }: Playback<Playable>): MainOverride {
+  if (isPlaying) return { icon: 'pause', label: 'Pause', onClick: pause };
+  return { icon: 'play', label: index < end ? 'Resume' : 'Replay', onClick: play };
+}
+
+/** Pause, scrub, step and speed. With nothing to play it is invisible but keeps its place, so the controls never move. */
 export function Player({ playback }: { readonly playback: Playback<Playable> }): ReactNode {
-  const { frame, index, end, isPlaying, progress, play, pause, seek } = playback;
+  const { frame, index, end, isPlaying, progress, seek } = playback;
   const speed = useSpeed();
   const isHydrated = useHydrated();
   const fill = useRef<HTMLSpanElement>(null);
@@ -21,13 +27,8 @@ export function Player({ playback }: { readonly playback: Playback<Playable> }):
   }, [progress]);
 
   return (
-    <div data-player data-playing={isPlaying || undefined} role="group" aria-label="Playback">
-      <IconButton
-        icon={isPlaying ? 'pause' : 'play'}
-        label={isPlaying ? 'Pause' : index < end ? 'Resume' : 'Replay'}
-        disabled={end === 0}
-        onClick={isPlaying ? pause : play}
-      />
+    <div data-player data-playing={isPlaying || undefined} inert={end === 0} role="group" aria-label="Playback">
+      <IconButton {...describeToggle(playback)} />
       <span className="player-track" style={{ '--marks': end > 0 && end <= MAX_MARKS ? end : 1 } as CSSProperties}>
         <span className="player-rail">
           <span ref={fill} className="player-fill" />
@@ -39,7 +40,7 @@ export function Player({ playback }: { readonly playback: Playback<Playable> }):
           min={0}
           max={end}
           value={index}
-          disabled={!isHydrated || end === 0}
+          disabled={!isHydrated}
           onChange={(event) => seek(event.currentTarget.valueAsNumber)}
         />
         {frame.skipped && <b className="player-skipped">{frame.skipped}</b>}

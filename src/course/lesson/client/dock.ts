@@ -5,6 +5,9 @@ const GAP = 16;
 const MIN_SIDE_WIDTH = 340;
 /** What a bottom dock leaves free for the phrase. */
 const MIN_TEXT_HEIGHT = 110;
+/** What it leaves free if shrinking the drawing a little is enough. */
+const TEXT_HEIGHT = 170;
+const MIN_SCALE = 0.85;
 
 let current: { readonly view: HTMLElement; readonly phrase: HTMLElement; readonly stop: () => void } | undefined;
 
@@ -23,6 +26,7 @@ export function openDock(figure: HTMLElement, phrase: HTMLElement): void {
   view.popover = 'manual';
   placeDock(view, figure, phrase);
   view.showPopover();
+  shrinkToFit(view);
   uncover(view, phrase);
 
   const listeners = new AbortController();
@@ -65,6 +69,15 @@ function placeDock(view: HTMLElement, figure: HTMLElement, phrase: HTMLElement):
   view.style.setProperty('--dock-left', `${left}px`);
   view.style.setProperty('--dock-width', `${width}px`);
   view.style.setProperty('--dock-max-height', `calc(100dvh - ${isBeside ? 2 * GAP : MIN_TEXT_HEIGHT}px)`);
+}
+
+function shrinkToFit(view: HTMLElement): void {
+  const excess = view.scrollHeight + TEXT_HEIGHT - innerHeight;
+  if (view.dataset.dock !== 'bottom' || excess <= 0) return;
+  const { offsetHeight } = view.querySelector<HTMLElement>('[data-stage]')!;
+  const scale = Math.max(1 - excess / offsetHeight, MIN_SCALE);
+  view.style.setProperty('--dock-scale', String(scale));
+  view.style.setProperty('--dock-saving', `${(scale - 1) * offsetHeight}px`);
 }
 
 /** Scrolls an element out from under a bottom dock. */
