@@ -26,7 +26,7 @@ async function runAll() {
 }
 
 // #region recipe
-/** Makes every delayed job ready, except the next runs of schedulers. */
+/** Makes every delayed job ready, except those from schedulers. */
 async function promoteDelayedJobs(queue) {
   for (const id of await queue.getRanges(['delayed'], 0, -1, true)) {
     const job = await queue.getJob(id);

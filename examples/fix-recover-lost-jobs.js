@@ -33,36 +33,14 @@ function setClock(time) {
   Date.now = () => at(time);
 }
 
-// #region recipe
-/** Puts unfinished jobs that are in no state back into `delayed`. */
-async function recoverLostJobs(queue, redis) {
-  const prefix = queue.toKey('');
-  const recovered = [];
-  const scan = { match: `${prefix}*`, type: 'hash', count: 1000 };
-  for await (const key of redis.scanStream(scan).flatMap((keys) => keys)) {
-    const id = key.slice(prefix.length);
-    if (id.includes(':')) continue; // Schedulers, their runs and flow data.
-    if ((await queue.getJobState(id)) !== 'unknown') continue;
-    const { timestamp, delay = 0, finishedOn } = await redis.hgetall(key);
-    if (!timestamp || finishedOn) continue;
-    // A parent must not run before its children.
-    if (await redis.exists(`${key}:dependencies`)) continue;
-
-    const due = Number(timestamp) + Number(delay);
-    await redis.zadd(queue.keys.delayed, due * 4096, id);
-    recovered.push(id);
-  }
-  return recovered;
-}
-// #endregion
-
 for (const withFix of [false, true]) {
   console.log(withFix ? '\nWith the fix:' : 'Without the fix:');
   await queue.obliterate({ force: true });
 
   // #region shown
   setClock('21:00');
-  for (const jobId of ['first', 'second', 'third']) {
+  const ids = ['first', 'second', 'third'];
+  for (const jobId of ids) {
     await queue.add(jobId, {}, { jobId, delay: 1000 });
   }
   setClock('21:01');
@@ -70,7 +48,14 @@ for (const withFix of [false, true]) {
   await takeJob().catch(() => console.log('the script failed'));
   await redis.del(queue.toKey('events'));
 
-  if (withFix) await recoverLostJobs(queue, redis);
+  if (withFix) {
+    for (const id of ids) {
+      if ((await queue.getJobState(id)) !== 'unknown') continue;
+      const job = await queue.getJob(id);
+      await queue.remove(id);
+      await queue.add(job.name, job.data, { ...job.opts, delay: 0 });
+    }
+  }
   console.log('getJobs() finds', (await queue.getJobs()).length);
   console.log('ran', (await runAll()).toSorted());
   // #endregion

@@ -49,6 +49,9 @@ async function upsertIfChanged(queue, id, schedule, template) {
       await queue.removeJobScheduler(id);
       await queue.remove(jobId);
     }
+  } else if (stored && stored.every !== schedule.every) {
+    // An upsert alone would keep the old interval's offset.
+    await queue.removeJobScheduler(id);
   }
   await queue.upsertJobScheduler(id, schedule, template);
 }

@@ -16,12 +16,14 @@ await queue.add('invoice', {});
 await queue.add('receipt', {});
 
 // #region recipe
-/** Lets the worker finish its active jobs before the process exits. */
-function closeOnShutdown(worker, exit = () => process.exit()) {
+/** Call this once, with an array of every worker in the process. */
+function closeOnShutdown(workers, { deadlineMs, exit = process.exit } = {}) {
   for (const signal of ['SIGTERM', 'SIGINT']) {
     process.on(signal, async () => {
-      await worker.close();
-      await exit();
+      // close() can hang while Redis is down. Unfinished jobs will stall.
+      if (deadlineMs) setTimeout(() => process.exit(1), deadlineMs).unref();
+      await Promise.all(workers.map((worker) => worker.close()));
+      exit();
     });
   }
 }
@@ -37,7 +39,9 @@ async function handler(job) {
 }
 const worker = new Worker(queue.name, handler, { connection });
 
-await new Promise((resolve) => closeOnShutdown(worker, resolve));
+await new Promise((exit) => {
+  closeOnShutdown([worker], { deadlineMs: 25_000, exit });
+});
 console.log('safe to exit');
 // #endregion
 

@@ -1,4 +1,4 @@
-// Cleans out old finished jobs in batches, then limits how many are kept.
+// Cleans out old completed jobs in batches, then limits how many are kept.
 import { Queue, Worker } from 'bullmq';
 
 const connection = {
@@ -24,37 +24,15 @@ async function runTenJobs(worker) {
   await worker.close();
 }
 
-// #region recipe
-/** Removes jobs that finished more than `ageMs` ago, in batches. */
-async function cleanOldJobs(queue, ageMs) {
-  const cutoff = Date.now() - ageMs;
-  let kept = 0;
-  let jobs;
-  do {
-    const oldest = await queue.getJobs(['failed'], kept, kept + 99, true);
-    jobs = oldest.filter((job) => job?.finishedOn <= cutoff);
-    for (const job of jobs) if (!(await tryRemove(job))) kept++;
-  } while (jobs.length > 0);
-
-  do jobs = await queue.clean(ageMs, 1000, 'completed');
-  while (jobs.length > 0);
-
-  async function tryRemove(job) {
-    // Removing a flow's failed child would release its parent.
-    if (job.parentKey) return false;
-    return queue.remove(job.id, { removeChildren: false }).catch((error) => {
-      // BullMQ refuses to remove a scheduler's latest job.
-      if (!error.message.includes('job scheduler')) throw error;
-    });
-  }
-}
-// #endregion
-
 // #region shown
 await runTenJobs(new Worker(queue.name, sendEmail, { connection }));
 console.log('kept by default:', await queue.getCompletedCount());
 
-await cleanOldJobs(queue, 0);
+// In production, make this longer than a duplicate can take to arrive.
+const graceMs = 0;
+let removed;
+do removed = await queue.clean(graceMs, 1000, 'completed');
+while (removed.length > 0);
 console.log('after cleaning:', await queue.getCompletedCount());
 
 const worker = new Worker(queue.name, sendEmail, {

@@ -8,7 +8,6 @@ export { default as Exercise } from './components/Exercise.astro';
 export { default as Predict } from './quiz/Predict.astro';
 export { default as RealCode } from './code/RealCode.astro';
 export { default as Recap } from './components/Recap.astro';
-export { default as Recipe } from './code/Recipe.astro';
 export { default as Redis } from './commands/Redis.astro';
 export { default as Show } from './components/Show.astro';
 export { default as Term } from './components/Term.astro';

@@ -1,79 +1,161 @@
+/** The field notes' steps for upgrading to BullMQ 6, on a queue that already holds data. */
 import * as four from 'bullmq-4';
 import * as five from 'bullmq-5';
-import { Queue, Worker } from 'bullmq';
-import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { LivedInQueue } from '../../helpers/lived-in-queue.ts';
-import { loadRecipe } from '../../helpers/recipe.ts';
+import { Queue, Worker, type Job } from 'bullmq';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { COUNTS, LivedInQueue } from '../../helpers/lived-in-queue.ts';
 
 const DAY = 86_400_000;
-const migrateRepeatable = loadRecipe('bullmq-5/migrate-repeatable');
+/** These dates are in the past, so none of the queue's other delayed jobs become due. */
+const at = (day: number, time: string): number => Date.parse(`2020-01-0${day}T${time}Z`);
 
-let app: LivedInQueue;
+let app: LivedInQueue, upgraded: Queue;
 beforeAll(async () => {
   app = await LivedInQueue.start(five);
+  upgraded = new Queue('mail', app.options);
 });
 beforeEach(() => app.reset());
-afterAll(() => app.stop());
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllEnvs();
+});
+afterAll(() => upgraded.close().then(() => app.stop()));
+
+function startUpgradedWorker(): Worker {
+  const worker = new Worker('mail', null, { ...app.options, skipStalledCheck: true });
+  onTestFinished(() => worker.close());
+  return worker;
+}
+
+const dueTime = (job: Job): number => job.timestamp + job.delay;
+
+/** Runs every job that becomes due up to `end`, each at its due time. */
+async function runUntil(worker: Worker, end: number): Promise<{ time: number; job: Job }[]> {
+  const runs = [];
+  for (;;) {
+    const job = await worker.getNextJob('token', { block: false });
+    if (job) {
+      runs.push({ time: Date.now(), job });
+      await job.moveToCompleted(null, 'token', false);
+      continue;
+    }
+    const [, score] = await app.redis.zrange('bull:mail:delayed', 0, 0, 'WITHSCORES');
+    const next = Math.floor(Number(score) / 4096);
+    if (next > end) return runs;
+    vi.setSystemTime(next);
+  }
+}
+
+async function addRepeatable(bullmq, repeat, options = {}): Promise<void> {
+  await app.redis.del('bull:mail:wait', 'bull:mail:prioritized');
+  vi.stubEnv('TZ', 'America/New_York');
+  vi.setSystemTime(at(1, '14:37'));
+  const old = new bullmq.Queue('mail', app.options);
+  await old.add('digest', { list: 7 }, { repeat, attempts: 3, priority: 4, ...options });
+  await old.close();
+}
+
+async function findOldKey(): Promise<string> {
+  const entries = await app.queue.getRepeatableJobs();
+  return entries.find(({ key }) => !['monthly', 'heartbeat'].includes(key)).key;
+}
+
+async function migrate({ utc, ...schedule }): Promise<void> {
+  const key = await findOldKey();
+  const job = (await app.queue.getDelayed()).find((next) => next.repeatJobKey === key && !next.attemptsStarted);
+  delete schedule.immediately;
+  if (utc) schedule.tz = 'UTC';
+  if (schedule.limit) schedule.limit -= job.opts.repeat.count - 1;
+  if (schedule.every) schedule.startDate = dueTime(job);
+  const opts = { ...job.opts };
+  for (const option of ['repeat', 'jobId', 'delay', 'timestamp', 'prevMillis']) delete opts[option];
+  await app.queue.upsertJobScheduler('digest', schedule, { name: job.name, data: job.data, opts });
+  await app.queue.removeRepeatableByKey(key);
+  await app.queue.remove(job.id);
+}
 
 describe.each([
   ['4.18.3', four],
   ['5.81.6', five],
 ])('a repeatable job from BullMQ %s', (_, bullmq) => {
-  async function addRepeatable(repeat, options) {
-    const old = new bullmq.Queue('mail', app.options);
-    const job = await old.add('digest', { list: 7 }, { repeat, attempts: 3, priority: 4, ...options });
-    await old.close();
-    return job;
-  }
+  describe.each([
+    ['is new', at(1, '14:37')],
+    ['has already run', at(3, '08:00')],
+  ])('that %s', (__, migrateAt) => {
+    test.each([
+      [{ pattern: '0 9 * * *', tz: 'Europe/Berlin' }, {}],
+      [{ pattern: '0 9 * * *', utc: true }, {}],
+      [{ pattern: '0 9 * * *', endDate: at(5, '00:00') }, { jobId: 'custom' }],
+      // With `immediately`, version 4 runs at the wrong time of day, so there is nothing to preserve.
+      ...(bullmq === five ? [[{ pattern: '0 9 * * *', immediately: true }, {}]] : []),
+      [{ every: DAY }, {}],
+      [{ every: DAY, limit: 4 }, {}],
+      [{ every: DAY, immediately: true }, {}],
+    ])('runs at the same times and with the same data after migrating: %j', async (repeat, options) => {
+      async function runUpToMigration(): Promise<Worker> {
+        await app.reset();
+        await addRepeatable(bullmq, repeat, options);
+        const worker = app.startWorker();
+        await runUntil(worker, migrateAt);
+        vi.setSystemTime(migrateAt);
+        return worker;
+      }
+      const unmigrated = await runUntil(await runUpToMigration(), at(8, '00:00'));
+      expect(unmigrated.length).toBeGreaterThan(1);
 
-  test.each([
-    [{ pattern: '0 9 29 2 *', tz: 'Europe/Berlin' }, {}],
-    [{ every: 400 * DAY, limit: 5 }, {}],
-    [{ pattern: '0 9 29 2 *', endDate: Date.now() + 4000 * DAY }, { jobId: 'custom' }],
-  ])('keeps its data, options and next run: %j', async (repeat, options) => {
-    const old = await addRepeatable(repeat, options);
-    const next = old.opts.prevMillis;
-    const changes = await app.changesFrom(() => migrateRepeatable(app.queue, old.repeatJobKey, 'digest'));
-    expect(changes).toEqual({
-      [`mail:repeat:${old.repeatJobKey}`]: 'repeat → gone',
-      [`mail:${old.id}`]: 'delayed → gone',
-      'mail:repeat:digest': 'new → repeat',
-      [`mail:repeat:digest:${next}`]: 'new → delayed',
+      await runUpToMigration();
+      const changes = await app.changesFrom(() => migrate(repeat));
+      expect(Object.values(changes).toSorted()).toEqual([
+        'delayed → gone',
+        'new → delayed',
+        'new → repeat',
+        'repeat → gone',
+      ]);
+      const runs = await runUntil(startUpgradedWorker(), at(8, '00:00'));
+      expect(runs.map(({ time }) => new Date(time))).toEqual(unmigrated.map(({ time }) => new Date(time)));
+      for (const { job } of runs) {
+        expect(job).toMatchObject({ name: 'digest', data: { list: 7 }, opts: { attempts: 3, priority: 4 } });
+      }
     });
-
-    // The pinned version runs it and schedules the run after it.
-    const queue = new Queue('mail', app.options);
-    const worker = new Worker('mail', null, app.options);
-    onTestFinished(() => Promise.all([queue.close(), worker.close()]));
-    expect(await queue.getJobScheduler('digest')).toMatchObject({ ...repeat, next });
-    await app.redis.del('bull:mail:wait', 'bull:mail:prioritized');
-    await (await queue.getJob(`repeat:digest:${next}`)).promote();
-    const expected = { name: 'digest', data: { list: 7 }, opts: { attempts: 3, priority: 4 } };
-    expect(await worker.getNextJob('token')).toMatchObject(expected);
-    const after = (await queue.getJobScheduler('digest')).next;
-    expect(after).toBeGreaterThan(next);
-    expect(await queue.getJob(`repeat:digest:${after}`)).toMatchObject(expected);
-  });
-
-  test('loses its data if the old entry is removed first', async () => {
-    const old = await addRepeatable({ every: 400 * DAY });
-    expect(JSON.stringify(await app.queue.getRepeatableJobs())).not.toContain('list');
-    await app.queue.removeRepeatableByKey(old.repeatJobKey);
-    expect(await app.queue.getJob(old.id)).toBeUndefined();
-  });
-
-  test('is left alone if the id is taken or its run is not in the future', async () => {
-    const old = await addRepeatable({ every: 400 * DAY });
-    const refuse = (id, message) =>
-      app.changesFrom(() => expect(migrateRepeatable(app.queue, old.repeatJobKey, id)).rejects.toThrow(message));
-    expect(await refuse('monthly', 'already in use')).toEqual({});
-    await (await app.queue.getJob(old.id)).promote();
-    expect(await refuse('digest', 'no future run')).toEqual({});
   });
 });
 
-test('a job scheduler, which getRepeatableJobs() also lists, is left alone', async () => {
-  expect(await app.queue.getRepeatableJobs()).toContainEqual(expect.objectContaining({ key: 'monthly' }));
-  const migrate = () => expect(migrateRepeatable(app.queue, 'monthly', 'new')).rejects.toThrow('already a scheduler');
-  expect(await app.changesFrom(migrate)).toEqual({});
+test('removeRepeatableByKey() can leave the pending job behind', async () => {
+  await addRepeatable(four, { every: DAY }, { jobId: 'custom' });
+  await runUntil(app.startWorker(), at(3, '08:00'));
+  const key = await findOldKey();
+  expect(await app.changesFrom(() => app.queue.removeRepeatableByKey(key))).toEqual({
+    [`mail:repeat:${key}`]: 'repeat → gone',
+  });
+});
+
+test.each([{ pattern: '0 9 * * *' }, { every: DAY }])(
+  'after the upgrade, an entry from BullMQ 5 runs alongside its replacement until it is removed: %j',
+  async (repeat) => {
+    await addRepeatable(five, repeat);
+    await runUntil(app.startWorker(), at(3, '00:00'));
+    const key = await findOldKey();
+    await upgraded.upsertJobScheduler('digest', repeat);
+    const worker = startUpgradedWorker();
+    const schedulersUntil = async (end: number) =>
+      new Set((await runUntil(worker, end)).map(({ job }) => job.repeatJobKey));
+    expect(await schedulersUntil(at(5, '00:00'))).toEqual(new Set([key, 'digest']));
+    await upgraded.removeJobScheduler(key);
+    expect(await schedulersUntil(at(8, '00:00'))).toEqual(new Set(['digest']));
+  },
+);
+
+test.each([
+  ['resuming from version 6 keeps every job', () => upgraded.resume(), COUNTS.wait + 1],
+  ['resuming from version 5 loses the backlog', () => app.queue.resume(), 1],
+  [
+    'pausing again from version 5 loses the new job',
+    () => app.queue.pause().then(() => upgraded.resume()),
+    COUNTS.wait,
+  ],
+])('when both lists hold jobs, %s', async (_, resume, waiting) => {
+  await upgraded.pause();
+  await app.queue.add('late', {});
+  await resume();
+  expect(await upgraded.getWaitingCount()).toBe(waiting);
 });

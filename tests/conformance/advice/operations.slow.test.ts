@@ -1,10 +1,11 @@
 /** Every operation that the course recommends, on a queue that already holds data. */
-import { once } from 'node:events';
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { BULLMQ_VERSIONS, COUNTS, everyJob, LivedInQueue, MONTHLY } from '../../helpers/lived-in-queue.ts';
 import { loadRecipe } from '../../helpers/recipe.ts';
 
 const HOUR = 3_600_000;
+/** This date is in the past, so none of the queue's other delayed jobs become due. */
+const at = (time: string): number => Date.parse(`2020-01-01T${time}Z`);
 
 describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
   let app: LivedInQueue, queue, redis;
@@ -18,6 +19,9 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
   const nextRunOf = async (id) => `repeat:${id}:${(await queue.getJobScheduler(id)).next}`;
   const firstHeartbeat = async () =>
     (await queue.getRanges(['completed'], 0, -1)).find((id) => id.startsWith('repeat:'));
+  async function cleanInBatches(grace: number, state: 'completed' | 'failed'): Promise<void> {
+    while ((await queue.clean(grace, 1000, state)).length > 0);
+  }
   /** Runs one new job ahead of the backlog. */
   async function finishOne(outcome, workerOptions) {
     await queue.add('next', {}, { jobId: 'next', lifo: true });
@@ -40,48 +44,79 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
   });
 
   describe('cleaning', () => {
-    const cleanOldJobs = loadRecipe('job-retention');
-
-    test('the recipe removes finished jobs but keeps failed children and their parents', async () => {
+    test('cleaning completed jobs removes nothing else', async () => {
       const heartbeat = await firstHeartbeat();
-      expect(await app.changesFrom(() => cleanOldJobs(queue, 0))).toEqual({
+      expect(await app.changesFrom(() => cleanInBatches(HOUR, 'completed'))).toEqual({});
+      expect(await app.changesFrom(() => cleanInBatches(0, 'completed'))).toEqual({
         ...everyJob('completed', 'completed → gone'),
-        ...everyJob('failed', 'failed → gone'),
         [`mail:${heartbeat}`]: 'completed → gone',
       });
     });
 
-    test('the recipe keeps recent jobs', async () => {
-      expect(await app.changesFrom(() => cleanOldJobs(queue, HOUR))).toEqual({});
+    test.each([
+      ['a job id', { jobId: 'order-1' }],
+      ['a deduplication key', { deduplication: { id: 'order-1', ttl: 24 * HOUR } }],
+    ])('cleaning frees %s, unless the job is within the grace period', async (_, options) => {
+      const add = () => queue.add('card', {}, { ...options, lifo: true });
+      await add();
+      await (await app.startWorker().getNextJob('token')).moveToCompleted(null, 'token', false);
+      await cleanInBatches(HOUR, 'completed');
+      expect(await app.changesFrom(add)).toEqual({});
+      await cleanInBatches(0, 'completed');
+      expect(Object.values(await app.changesFrom(add))).toContain('new → wait');
     });
 
-    test('the recipe gets past more than a page of jobs that it must keep', async () => {
-      await redis.del('bull:mail:wait', 'bull:mail:prioritized');
-      const flows = new bullmq.FlowProducer(app.options);
-      const children = Array.from({ length: 120 }, () => ({ name: 'child', queueName: 'mail' }));
-      await flows.add({ name: 'parent', queueName: 'billing', children });
-      await flows.close();
-      await queue.upsertJobScheduler('once', { every: HOUR, limit: 1 });
-      await queue.add('last', {}, { jobId: 'last' });
-      const worker = app.startWorker();
-      for (let n = 0; n < 122; n++) await (await worker.getNextJob('t')).moveToFailed(new Error('no'), 't', false);
-      await cleanOldJobs(queue, 0);
-      expect(await queue.getJobState('last')).toBe('unknown');
-      expect(await queue.getFailedCount()).toBe(123);
+    test.each([
+      ['removeOnComplete: true keeps', true, () => {}, 'card'],
+      [
+        'a removeOnComplete limit keeps',
+        false,
+        () => finishOne('completed', { removeOnComplete: { count: 1 } }),
+        'card',
+      ],
+      ['remove() deletes', false, () => queue.remove('card'), null],
+    ])('%s a deduplication key that has a ttl', async (_, removeOnComplete, remove, holder) => {
+      const deduplication = { id: 'order-1', ttl: HOUR };
+      await queue.add('card', {}, { jobId: 'card', lifo: true, deduplication, removeOnComplete });
+      await (await app.startWorker().getNextJob('token')).moveToCompleted(null, 'token', false);
+      await remove();
+      expect(await queue.getJob('card')).toBeUndefined();
+      expect(await queue.getDeduplicationJobId('order-1')).toBe(holder);
     });
 
-    test('the recipe works on a full server', async () => {
+    test('cleaning works on a full server', async () => {
       const [, used] = /used_memory:(\d+)/.exec(await redis.info('memory'))!;
-      await redis.config('SET', 'maxmemory', Number(used) - 200_000);
+      await redis.config('SET', 'maxmemory', Number(used) - 100_000);
       try {
         await expect(queue.add('refused', {})).rejects.toThrow('OOM');
-        await cleanOldJobs(queue, 0);
-        expect(await queue.getJobCounts('completed', 'failed')).toEqual({ completed: 0, failed: 2 });
+        await cleanInBatches(0, 'completed');
+        expect(await queue.getCompletedCount()).toBe(0);
         await queue.add('accepted', {});
       } finally {
         await redis.config('SET', 'maxmemory', 0);
       }
     });
+
+    test.each(['failParentOnFailure', 'ignoreDependencyOnFailure'])(
+      'once the stuck parents are dealt with, cleaning failed children with %s leaves their parents alone',
+      async (option) => {
+        await queue.remove('ship');
+        await (await queue.getJob('tax')).removeChildDependency();
+        const flows = new bullmq.FlowProducer(app.options);
+        const children = [
+          { name: 'box', queueName: 'mail', opts: { [option]: true } },
+          { name: 'label', queueName: 'mail', opts: { jobId: 'label', lifo: true, [option]: true } },
+        ];
+        await flows.add({ name: 'pack', queueName: 'mail', children });
+        await flows.close();
+        await (await app.startWorker().getNextJob('token')).moveToFailed(new Error('no printer'), 'token', false);
+        expect(await app.changesFrom(() => cleanInBatches(0, 'failed'))).toEqual({
+          ...everyJob('failed', 'failed → gone'),
+          'mail:label': 'failed → gone',
+          'mail:tax': 'failed → gone',
+        });
+      },
+    );
 
     test('cleaning failed jobs directly deletes one parent and releases the other', async () => {
       expect(await app.changesFrom(() => queue.clean(0, 1000, 'failed'))).toMatchObject({
@@ -139,50 +174,14 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       });
     });
 
-    test('removeOrphanedJobs() deletes only hashes without a state, including those of lost jobs', async () => {
+    test('removeOrphanedJobs() deletes hashes without a state, including those of lost jobs, but misses ids with colons', async () => {
+      await queue.add('order', {}, { jobId: 't:1:o', delay: HOUR });
       await redis.zrem('bull:mail:completed', 'completed-1');
-      await redis.zrem('bull:mail:delayed', 'delayed-1');
+      await redis.zrem('bull:mail:delayed', 'delayed-1', 't:1:o');
       expect(await app.changesFrom(() => queue.removeOrphanedJobs())).toEqual({
         'mail:completed-1': 'stored → gone',
         'mail:delayed-1': 'stored → gone',
       });
-    });
-  });
-
-  describe('recovery', () => {
-    const recoverLostJobs = loadRecipe('fix-recover-lost-jobs');
-
-    test('changes nothing when no job is lost, even in a paused queue', async () => {
-      await queue.pause();
-      expect(await app.changesFrom(() => recoverLostJobs(queue, redis))).toEqual({});
-    });
-
-    test('restores lost jobs, but not finished jobs or parents with pending children', async () => {
-      await redis.zrem('bull:mail:delayed', 'sync', 'delayed-1');
-      await redis.zrem('bull:mail:prioritized', 'prioritized-7');
-      await redis.del('bull:mail:completed', 'bull:mail:failed', 'bull:mail:waiting-children');
-      expect(await app.changesFrom(() => recoverLostJobs(queue, redis))).toEqual({
-        'mail:sync': 'stored → delayed',
-        'mail:delayed-1': 'stored → delayed',
-        'mail:prioritized-7': 'stored → delayed',
-      });
-      await app.startWorker().getNextJob('token');
-      const states = ['sync', 'delayed-1', 'prioritized-7'].map((id) => queue.getJobState(id));
-      expect(await Promise.all(states)).toEqual(['delayed', 'delayed', 'prioritized']);
-    });
-
-    test('an idle worker runs a recovered child, and then its parent', async () => {
-      await (await queue.getJob('charge')).retry();
-      await redis.del('bull:mail:wait', 'bull:mail:prioritized');
-      await redis.del(await redis.keys('bull:mail:wait-*'), await redis.keys('bull:mail:prioritized-*'));
-      const ran = [];
-      await once(
-        app.startWorker(async ({ id }) => void ran.push(id), { drainDelay: 0.2 }),
-        'drained',
-      );
-      expect(await recoverLostJobs(queue, redis)).toEqual(['charge']);
-      await vi.waitUntil(() => ran.length === 2, { timeout: 30_000 });
-      expect(ran).toEqual(['charge', 'ship']);
     });
   });
 
@@ -235,6 +234,24 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       const job = await queue.getJob(await nextRunOf(id));
       expect([await job.getState(), job.data]).toEqual(['delayed', data]);
       expect(Object.values(changes).filter((change) => change.endsWith('→ delayed'))).toHaveLength(1);
+    });
+
+    test.each([
+      ['directly', []],
+      ['by way of a cron pattern', [{ pattern: '0 0 1 1 *' }]],
+    ])('the recipe drops the old offset when a daily interval becomes hourly %s', async (_, steps) => {
+      await redis.del('bull:mail:wait', 'bull:mail:prioritized');
+      const worker = app.startWorker();
+      const runNext = async () => (await worker.getNextJob('token')).moveToCompleted(null, 'token', false);
+      const clock = vi.spyOn(Date, 'now').mockReturnValue(at('21:00'));
+      onTestFinished(() => clock.mockRestore());
+      await upsertIfChanged(queue, 'report', { every: 24 * HOUR });
+      await runNext();
+      clock.mockReturnValue(at('22:00'));
+      for (const schedule of [...steps, { every: HOUR }]) await upsertIfChanged(queue, 'report', schedule);
+      clock.mockReturnValue(at('23:30'));
+      await runNext();
+      expect((await queue.getJobScheduler('report')).next).toBe(at('24:00'));
     });
 
     test('recreating a scheduler with a start date changes its interval and keeps its next run', async () => {
@@ -310,6 +327,18 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
     expect(await windowWith(undefined)).toBeGreaterThan(30_000);
   });
 
+  test.each([
+    [{}, '10000'],
+    [{ skipMetasUpdate: true }, '100'],
+  ])('after another Queue connects with %j, the events limit is %s', async (options, limit) => {
+    for (const extra of [{ streams: { events: { maxLen: 100 } } }, options]) {
+      const other = new bullmq.Queue('mail', { ...app.options, ...extra });
+      await other.getJobCounts();
+      await other.close();
+    }
+    expect(await redis.hget('bull:mail:meta', 'opts.maxLenEvents')).toBe(limit);
+  });
+
   test('the health check changes nothing and stays small with 1,000 priorities in a paused queue', async () => {
     await queue.pause();
     // A negative threshold makes every ready job late.
@@ -334,7 +363,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
     const listeners = new Map();
     const spy = vi.spyOn(process, 'on').mockImplementation((name, listener) => void listeners.set(name, listener));
     const worker = app.startWorker(async () => void listeners.get(signal)(), { autorun: false });
-    const exited = new Promise((resolve) => loadRecipe('graceful-shutdown')(worker, resolve));
+    const exited = new Promise((resolve) => loadRecipe('graceful-shutdown')([worker], { exit: resolve }));
     spy.mockRestore();
     expect(await app.changesFrom(() => Promise.all([worker.run(), exited]))).toEqual({
       'mail:wait-0': 'wait → completed',

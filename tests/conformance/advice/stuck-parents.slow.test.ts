@@ -110,6 +110,18 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     expect(await blockingIds()).toEqual(['charge', 'tax']);
   });
 
+  test('a failed parent stays failed when its child is retried, and runs once it is retried too', async () => {
+    await app.redis.del('bull:mail:wait', 'bull:mail:prioritized');
+    await failLabel(node('pack', {}, [label({ failParentOnFailure: true })]));
+    const runs: string[] = [];
+    const worker = app.startWorker(async (job) => void runs.push(job.name));
+    await once(worker, 'failed');
+    await Promise.all([once(worker, 'completed'), (await getJob('label')).retry()]);
+    expect(await app.queue.getJobState('pack')).toBe('failed');
+    await Promise.all([once(worker, 'completed'), (await getJob('pack')).retry()]);
+    expect(runs).toEqual(['label', 'pack']);
+  });
+
   test('failParentOnFailure only reaches one level up', async () => {
     await app.redis.del('bull:mail:wait', 'bull:mail:prioritized');
     await failLabel(node('post', {}, [node('pack', {}, [label({ failParentOnFailure: true })])]));

@@ -16,12 +16,8 @@ export function parseExample(name: string, source: string): ExampleSource {
   const shown = findRegions(source, 'shown');
   if (shown.length === 0)
     throw new Error(`examples/${name}.js: mark the lines to show with "// #region shown" and "// #endregion".`);
-  return { excerpt: shown.join('\n\n// …\n\n'), program: source.replaceAll(REGION, '$3'), recipe: parseRecipe(source) };
-}
-
-/** The lines marked with `// #region recipe`; empty if there are none. */
-export function parseRecipe(source: string): string {
-  return findRegions(source, 'recipe').join('\n\n');
+  const recipe = findRegions(source, 'recipe').join('\n\n');
+  return { excerpt: shown.join('\n\n// …\n\n'), program: source.replaceAll(REGION, '$3'), recipe };
 }
 
 function findRegions(source: string, kind: 'shown' | 'recipe'): string[] {

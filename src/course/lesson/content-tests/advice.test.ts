@@ -18,22 +18,30 @@ test.each([
   ['setting removeOnFail', /\b(?:set|use|need)\b[^.]*`removeOnFail`/i, /flow/],
   ['turning on the AOF', /appendonly yes/, /live server|^3\. /],
   ['switching to noeviction', /\b(?:set|use|run|switch)\b[^.]*noeviction`/i, /(?:make|leave) room/i],
-  ['cleaning in batches', /clean\(0, 1000, [^)]+\)` until/, /until it returns no ids/],
+  ['cleaning in batches', /clean\(\w+, 1000, [^)]+\)` until/, /until it returns no ids/],
   ['setting socketTimeout', /\b(?:set|use|keep)\b[^.]*`socketTimeout/i, /ioredis 6|version 6 or later of ioredis/],
   ['retryJobs()', /`queue\.retryJobs\(\)`/, /priorit.*however old|however old.*priorit/],
   ['removeOrphanedJobs()', /removeOrphanedJobs/, /lost jobs.*`wait` is short/],
   ['setGlobalRateLimit()', /setGlobalRateLimit/, /same duration/],
-  [
-    'migrating repeatable jobs',
-    /upsertJobScheduler.*removeRepeatableByKey|removeRepeatableByKey.*upsert/,
-    /pending job/,
-  ],
+  ['migrating repeatable jobs', /(?:call|with) `removeRepeatableByKey/, /pending job/],
   ['choosing an idempotency key', /\bsend(?:ing)? [^.]*idempotency key\W*(?:\(|\/Show)/, /order number/],
   ['tagging a queue’s name', /\b(?:put|add) (?:a|the) .{0,30}tag.*\{mail\}/i, /\{app\}/],
   ['debouncing', /keepLastIfActive/, /5\.56.*5\.72/],
   ['WaitingError', /throw a `WaitingError`/, /5\.55/],
 ])('advice on %s states its condition', (_, advice, condition) => {
   const paragraphs = PARAGRAPHS.filter(({ text }) => advice.test(text));
+  expect(paragraphs).not.toEqual([]);
+  expect(paragraphs.filter(({ text }) => !condition.test(text))).toEqual([]);
+});
+
+test.each([
+  ['cleaning', /clean\(\w+, 1000, [^)]+\)` until|^ *Clean, then/, /frees .*ids and deduplication keys/],
+  ['adding lost jobs again', /lost jobs?\b[^.]* again/, /`queue\.remove\(id\)` for each lost job, then/],
+  ['failParentOnFailure', /`failParentOnFailure: true`/, /retry the parent once the child has completed/],
+  ['lowering maxLen', /events\.maxLen/, /skipMetasUpdate/],
+  ['setGlobalRateLimit()', /setGlobalRateLimit/, /6\.7\.0 and earlier/],
+])('the course’s advice on %s states its side effect or limit', (_, advice, condition) => {
+  const paragraphs = PARAGRAPHS.filter(({ file, text }) => file.startsWith('content') && advice.test(text));
   expect(paragraphs).not.toEqual([]);
   expect(paragraphs.filter(({ text }) => !condition.test(text))).toEqual([]);
 });

@@ -70,7 +70,7 @@ export const incident: Incident<Report> = {
       '    jobId: order,\n    deduplication: { id: order, ttl: 24 * 60 * 60 * 1000 },\n',
     ]),
     explanation:
-      'Redis has to remember an order for as long as its call can be repeated, however busy the shop is. A deduplication key with a `ttl` does that, and so does keeping completed jobs by `age`, although BullMQ only removes those when another job completes. Neither stops a retry or a stall from running the handler twice, so issuing a card should be idempotent too.',
+      'Redis has to remember an order for as long as its call can be repeated, however busy the shop is. A deduplication key with a `ttl` does that, and so does keeping completed jobs by `age`, although BullMQ only removes those when another job completes. `queue.clean()` frees both job ids and deduplication keys, so any clean-up needs a grace period of more than an hour. Neither method stops a retry or a stall from running the handler twice, so issuing a card should be idempotent too.',
     harness: { name: 'shop.js', source: harness },
     settings: () => ({
       startTime: Date.UTC(2024, 1, 14, 10),
