@@ -47,7 +47,7 @@ export default defineConfig({
       files: ['examples/**'],
       rules: {
         'no-shadow': 'off',
-        'no-unused-vars': ['error', { ignoreRestSiblings: true, varsIgnorePattern: '^migrateRepeatable$' }],
+        'no-unused-vars': ['error', { ignoreRestSiblings: true }],
         'unicorn/consistent-function-scoping': 'off',
       },
     },

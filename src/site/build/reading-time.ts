@@ -6,7 +6,7 @@ const WORDS_PER_MINUTE = 200;
 const ACTIVITIES = [
   [/\sclient:(?:visible|load|idle)\b/g, 1.5],
   [/<Predict\b/g, 0.75],
-  [/<(?:Example|Recipe|Redis|RealCode|Cron)\b|^```\w/gm, 0.5],
+  [/<(?:Example|Redis|RealCode|Cron)\b|^```\w/gm, 0.5],
   [/<Exercise\b/g, 5],
 ] as const;
 
