@@ -1,8 +1,9 @@
-/** Field names of jobs (in BullMQ, EchoMQ and Bull) and of a queue's `meta` hash. */
+/** Field names of jobs (in BullMQ, EchoMQ and Bull), of schedulers and of a queue's `meta` hash. */
 const FIELDS = new Set(
   `name data opts timestamp delay priority processedOn finishedOn progress returnvalue returnValue stacktrace
   failedReason attemptsMade attemptsStarted atm ats stc pb nrjid rjk repeatJobKey parentKey parent deid defa
   stalledCounter deduplicationId processedBy queueQualifiedName attempts id
+  every ic offset
   paused concurrency max duration version opts.maxLenEvents`.split(/\s+/),
 );
 /** Maps the state names of `getJobCounts` to key suffixes. */

@@ -1,15 +1,16 @@
 import { areFields } from '../fields.ts';
 import { areMostly, isDict, isList, isNil, isWord, listOf, type List, type Value } from '../value.ts';
 import { findEmbedded } from './embedded.ts';
+import { isHash, nestedPairs } from './hash.ts';
 import { isStream, withoutCursor } from './interpret.ts';
 import { isEntry } from './scored.ts';
 
 /** Property names that APIs and dumps wrap a reply in. */
 const WRAPPERS = new Set(['result', 'data', 'value', 'elements']);
 
-/** Groups parsed values into replies. Member-score rows merge into one, while pipelines and job lists are split. */
+/** Groups parsed values into replies. Rows of pairs merge into one, while pipelines and job lists are split. */
 export function groupReplies(values: readonly Value[]): readonly Value[] {
-  if (values.length > 1 && areMostly(values, isEntry)) return [listOf(values)];
+  if (values.length > 1 && arePairs(values)) return [listOf(values)];
   const held = values.map((value) => findEmbedded(value));
   if (held.some(({ length }) => length > 0))
     return values.flatMap((value, at): readonly Value[] => (held[at]!.length > 0 ? held[at]! : [value]));
@@ -22,10 +23,12 @@ export function groupReplies(values: readonly Value[]): readonly Value[] {
     const isPipeline = items.every((item) => isList(item) && item.items.length === 2 && isNil(item.items[0]));
     if (isPipeline) return items.map((item) => (item as List).items[1]!);
     const isSeveral = !items.every(isWord) && !isStream(value) && withoutCursor(value, '') === value;
-    if (!isSeveral || areMostly(items, isEntry)) return [value];
+    if (!isSeveral || arePairs(items)) return [value];
     return items.filter(({ kind }) => kind !== 'gap');
   });
 }
+
+const arePairs = (items: readonly Value[]): boolean => areMostly(items, isEntry) || isHash(nestedPairs(items));
 
 function withoutWrapper(value: Value): Value {
   if (!isDict(value)) return value;

@@ -6,6 +6,7 @@ import { isNumeric, MIN_LARGE_SCORE, scoreOf } from '../score.ts';
 import { shapeOf } from '../shape.ts';
 import { numberIn } from '../text.ts';
 import { areMostly, isDict, isList, isNil, isWord, type Dict, type List, type Value, type Word } from '../value.ts';
+import { isHash, nestedPairs, type Pair } from './hash.ts';
 import { isEntry, parseEntryObject, toScored } from './scored.ts';
 import { stringify } from './stringify.ts';
 
@@ -108,13 +109,14 @@ function zipNames(names: readonly string[], { items, line }: List): List {
 
 function inferContent(value: List | Dict, problems: Problems): Content | undefined {
   if (isDict(value)) {
-    const names = value.entries.map(([key]) => key);
+    const { entries } = value;
     const isScored =
-      value.entries.every(([, held]) => scoreOf(held) !== undefined) && !areFields(names) && !areCounts(names);
+      entries.every(([, held]) => isNumeric(held)) && !isHash(entries) && !areCounts(entries.map(([key]) => key));
     return isScored || parseEntryObject(value) ? toScored(value, problems) : toFields(value);
   }
   const { items } = value;
   if (!items.every(isWord)) {
+    if (isHash(nestedPairs(items))) return toFields(value);
     if (areMostly(items, isEntry)) return toScored(value, problems);
     problems.add(value.line, `This nested reply was not recognised. ${SNAPSHOT_HINT}`);
     return undefined;
@@ -122,7 +124,9 @@ function inferContent(value: List | Dict, problems: Problems): Content | undefin
   const even = items.filter((_, at) => at % 2 === 0);
   const odd = items.filter((_, at) => at % 2 === 1);
   if (areFields(even.map(({ bytes }) => bytes))) return toFields(value);
-  return areScores(odd, even) || areScores(even, odd) ? toScored(value, problems) : toMembers(value);
+  if (areScores(odd, even)) return isHash(flatPairs(items)) ? toFields(value) : toScored(value, problems);
+  // The paste may start between a name and its value.
+  return areScores(even, odd) && !isHash(flatPairs(items.slice(1))) ? toScored(value, problems) : toMembers(value);
 }
 
 /** Whether `words` are the scores of `others`. Numeric ids are told apart by their magnitude. */
@@ -141,20 +145,21 @@ function toMembers(value: List | Dict): Content {
 }
 
 function toFields(value: List | Dict): Content {
-  if (isDict(value))
-    return {
-      kind: 'fields',
-      // A null property corresponds to a missing hash field.
-      fields: new Map(value.entries.flatMap(([key, held]) => (isNil(held) ? [] : [[key, stringify(held)]]))),
-    };
-  const { items } = value;
-  const pairs = items.every(isList) ? items.map((item) => item.items) : chunkPairs(items);
-  const found = pairs.filter(([field]) => field && field.kind !== 'gap');
-  return {
-    kind: 'fields',
-    fields: new Map(found.map(([field, held]) => [stringify(field!), held ? stringify(held) : ''])),
-  };
+  // A null property corresponds to a missing hash field.
+  const pairs = isDict(value) ? value.entries.filter(([, held]) => !isNil(held)) : pairsIn(value.items);
+  return { kind: 'fields', fields: new Map(pairs.map(([name, held]) => [name, stringify(held)])) };
 }
 
-const chunkPairs = (items: readonly Value[]): Value[][] =>
-  Array.from({ length: Math.ceil(items.length / 2) }, (_, at) => items.slice(2 * at, 2 * at + 2));
+function pairsIn(items: readonly Value[]): readonly Pair[] {
+  if (!items.every((item) => isList(item) || item.kind === 'gap')) return flatPairs(items);
+  return items.filter(isList).flatMap((pair) => flatPairs(pair.items.slice(0, 2)));
+}
+
+/** Reads alternating names and values. A last name without a value gets an empty one. */
+function flatPairs(items: readonly Value[]): readonly Pair[] {
+  return items.flatMap((name, at): Pair[] =>
+    at % 2 === 0 && name.kind !== 'gap'
+      ? [[stringify(name), items[at + 1] ?? { kind: 'gap', bytes: '', line: name.line }]]
+      : [],
+  );
+}

@@ -1,6 +1,6 @@
 /** Diagnoses keys outside BullMQ: other queue systems, home-made queues and leaderboards. */
 import { quantity } from '#lib/words.ts';
-import { isTime, timeOf } from '#engine/queue/index.ts';
+import { isBelievable, isTime, timeOf } from '#engine/queue/index.ts';
 import { factsOfKey } from '../../facts/from-replies.ts';
 import { positionAt, type KeyListing } from '../../facts/model/key-listing.ts';
 import type { SystemName } from '../../facts/model/other-layouts.ts';
@@ -9,7 +9,7 @@ import { formatDue, formatMoment, jobCode, keyCode } from '../../format.ts';
 import { LESSONS } from '../../lessons.ts';
 import type { Finding } from '../finding.ts';
 import { checkScores } from '../scores.ts';
-import { MEANINGS } from './number.ts';
+import { MEANINGS, readingsOf } from './number.ts';
 
 type Description = Pick<Finding, 'title'> & Partial<Finding>;
 
@@ -35,6 +35,8 @@ const RQ_STATUSES: ReadonlyMap<string, string> = new Map([
   ['deferred', 'It is waiting for the jobs that it depends on.'],
   ['failed', 'Call `job.latest_result()` to see the error.'],
 ]);
+
+const PASTE_COMMAND = 'Paste the command together with its reply.';
 
 const lessonFor = ({ system }: KeyListing): string => (system ? LESSONS.otherSystems : LESSONS.sortedSets);
 
@@ -80,7 +82,7 @@ function describeKey(key: KeyListing, others: readonly KeyListing[], now: number
       severity: 'problem',
       title: 'The asynq queue is paused.',
       evidence: [`The ${label} exists.`],
-      fix: 'Resume it with `Inspector.UnpauseQueue()`.',
+      fix: 'Find out who paused it and why. The pause is stored in Redis, so restarting workers doesn’t end it.',
     };
   }
   const status = system === 'RQ' && source.field('status');
@@ -93,7 +95,7 @@ function describeKey(key: KeyListing, others: readonly KeyListing[], now: number
   if (key.meaning) return describeScores(key, now);
   if (name === '') {
     const title = `The paste lists ${quantity(elements.length, 'value')} without a key name.`;
-    return { id: 'unnamed-values', title, fix: 'Paste the command together with its reply.' };
+    return { id: 'unnamed-values', title, fix: PASTE_COMMAND };
   }
   if (key.list && source.exists) return describeList(key, others);
   if (set && source.first)
@@ -149,14 +151,9 @@ function describeScores(key: KeyListing, now: number): Description {
   const score = elements[index]!.score!;
   const evidence = set ? [`In the ${system} set ${keyCode(name)}, each score is ${set.score}.`] : [];
   if (meaning !== 'number') evidence.push(`A typical score here looks like ${MEANINGS[meaning]}.`);
-  if (!isTime(meaning)) {
-    if (name === '')
-      return {
-        id,
-        title: 'These numbers don’t look like timestamps or BullMQ scores.',
-        evidence,
-        fix: 'Paste the command together with its reply.',
-      };
+  // The meaning is that of most scores, which may not include this one.
+  if (!isTime(meaning) || (!set && !isBelievable(timeOf(score, meaning)))) {
+    if (name === '') return { id, title: describeUnnamedNumbers(key, now), fix: PASTE_COMMAND };
     const isLeader = source.reverseRanks && positionAt(key, index) === 1;
     const standing = isLeader
       ? 'leads with a score of'
@@ -181,6 +178,15 @@ function describeScores(key: KeyListing, now: number): Description {
     title: `The member ${member} has the ${source.reverseRanks ? 'latest' : 'earliest'} time shown, ${formatMoment(time, now)}.`,
     evidence,
   };
+}
+
+/** Without a command, pairs may not be a sorted set at all, so this only says what the numbers look like. */
+function describeUnnamedNumbers({ source }: KeyListing, now: number): string {
+  for (const { member, score } of source.entries) {
+    const [reading] = readingsOf(score, now);
+    if (reading) return `The number beside ${jobCode(member)} looks like ${MEANINGS[reading.meaning]}.`;
+  }
+  return 'These numbers don’t look like timestamps or BullMQ scores.';
 }
 
 /** Explains the scores that most often surprise people. */
