@@ -12,6 +12,7 @@ const ARGUMENT =
 /** The options of ZRANGE, as clients spell them in named arguments. */
 const RANGE_OPTIONS = Object.entries({
   BYSCORE: /\bby_?score\W+true|\bby\W+score\b/i,
+  BYLEX: /\bby_?lex\W+true|\bby\W+lex\b/i,
   REV: /\b(?:rev|desc)\W+true/i,
 });
 const WITH_SCORES = /_?with_?scores?$/i;

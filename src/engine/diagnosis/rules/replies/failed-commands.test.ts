@@ -116,6 +116,53 @@ describe('scores in place of positions', () => {
   );
 });
 
+describe('a lexicographic range', () => {
+  const MIXED = 'ZADD cities 9 athens 2 lima 3 oslo';
+  const RANGE = 'ZRANGEBYLEX cities [athens [athens';
+
+  async function session(...commands: string[]): Promise<string> {
+    await run('DEL cities');
+    let text = '';
+    for (const command of commands) text += await paste(command);
+    return text;
+  }
+
+  test('misses a member in the range, and returns others, if the scores differ', async () => {
+    await session(MIXED);
+    expect(await run(RANGE)).toEqual([]);
+    await session('ZADD cities 1 lima 2 athens 3 oslo');
+    expect(await run('ZRANGEBYLEX cities [b +')).toContain('athens');
+  });
+
+  test.each([
+    [[MIXED, RANGE]],
+    [[MIXED, 'zrevrangebylex cities [oslo [oslo']],
+    [[MIXED, 'ZRANGE cities [lima [lima bylex']],
+    [[MIXED, 'ZLEXCOUNT cities [athens [athens']],
+    [[MIXED, 'ZRANGEBYLEX cities [a [m']],
+    [[MIXED, RANGE, 'ZRANGE cities 0 -1 WITHSCORES']],
+    [['ZADD cities 0 lima', 'ZADD cities -1 oslo', RANGE]],
+  ])('is explained in %j', async (commands) => {
+    expect(diagnoseText(await session(...commands)).headline).toContain('needs equal scores');
+  });
+
+  test('is explained in a client call', async () => {
+    const call = ">>> r.zrange('cities', '[athens', '[athens', bylex=True)\n[]";
+    expect(idsIn((await session(MIXED)) + call)[0]).toBe('lex-mixed-scores');
+  });
+
+  test.each([
+    [['ZADD cities 5 lima 5 oslo', RANGE]],
+    [[RANGE]],
+    [[MIXED, 'ZRANGEBYLEX towns [a [b']],
+    [[MIXED, 'ZRANGEBYLEX cities a b']],
+    [[MIXED, 'ZRANGEBYSCORE cities 20 30']],
+    [[MIXED, 'ZADD cities 0 athens 0 lima 0 oslo', RANGE]],
+  ])('is not blamed on the scores in %j', async (commands) => {
+    expect(idsIn(await session(...commands))).not.toContain('lex-mixed-scores');
+  });
+});
+
 test('does not take part of a computed bound for the bound', () => {
   const { subjects } = diagnoseText(
     "> await redis.zrangebyscore('bull:mail:delayed', 0, Date.now() * 4096)\n[ '7', '8' ]",

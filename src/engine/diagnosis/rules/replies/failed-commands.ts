@@ -6,7 +6,7 @@ import { LESSONS } from '../../lessons.ts';
 import type { PastedReply } from '../../parse/index.ts';
 import { matchMessage } from '../../parse/messages/match.ts';
 import type { Finding } from '../finding.ts';
-import { correction, diagnoseBounds, findMissingScores } from './range-advice.ts';
+import { correction, diagnoseBounds, findMissingScores, findMixedLexRanges } from './range-advice.ts';
 
 /** A bounded read for each of a BullMQ queue’s keys. */
 const READ_COMMANDS: readonly (readonly [parts: RegExp, read: (key: string) => readonly string[]])[] = [
@@ -21,8 +21,9 @@ const READ_COMMANDS: readonly (readonly [parts: RegExp, read: (key: string) => r
   [/:events$/, (key) => ['XREVRANGE', key, '+', '-', 'COUNT', '10']],
 ];
 
-/** Reports recent failed commands, except those followed by another attempt on the same key, and missing scores. */
-export function failedCommands({ replies, queues }: PasteFacts): Finding[] {
+/** Reports recent failed commands, except those followed by another attempt on the same key, and misread sets. */
+export function failedCommands(paste: PasteFacts): Finding[] {
+  const { replies, queues } = paste;
   const latest = new Map(replies.slice(-MAX_DIAGNOSED).map((reply) => [reply.command?.[1] ?? '', reply]));
   const failures = [...latest].flatMap(([key, reply]): Finding | [] => {
     const failure = diagnoseFailure(
@@ -40,7 +41,7 @@ export function failedCommands({ replies, queues }: PasteFacts): Finding[] {
   // A corrected range already has `WITHSCORES`.
   const corrected = new Set(failures.map(({ command }) => command?.words[1]));
   const unscored = findMissingScores(replies).filter(({ command }) => !corrected.has(command?.words[1]));
-  return [...failures, ...unscored.slice(-MAX_DIAGNOSED)];
+  return [...failures, ...findMixedLexRanges(paste).slice(-MAX_DIAGNOSED), ...unscored.slice(-MAX_DIAGNOSED)];
 }
 
 /** Explains a command that was rejected or looked in the wrong place. */
