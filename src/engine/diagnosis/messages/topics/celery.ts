@@ -17,7 +17,7 @@ export const CELERY = {
     title: 'A Celery worker didn’t recognise a task’s name.',
     cause:
       'It hasn’t imported the task, is running old code or shares its queue with another app. It discards such tasks.',
-    fix: 'Add the task’s module to `include`, restart the workers and send the task again.',
+    fix: 'Check that the task’s module is in `include`, and that every worker on this queue runs the current code.',
     lesson: LESSONS.otherSystems,
   },
   'celery-worker-lost': {
@@ -26,7 +26,7 @@ export const CELERY = {
     title: 'The process running a Celery task ended unexpectedly.',
     cause:
       '`SIGTERM` usually comes from a deploy, `SIGKILL` from a memory limit, and `SIGSEGV` from a crash in native code.',
-    fix: 'Send shutdown signals only to the main process, and check the memory limit. To rerun interrupted tasks, set both `task_acks_late` and `task_reject_on_worker_lost`.',
+    fix: 'Send shutdown signals only to the main process, and check the memory limit. Also check `task_acks_late` and `task_reject_on_worker_lost`, which decide what happens to an interrupted task.',
     lesson: LESSONS.otherSystems,
   },
   'celery-time-limit': {

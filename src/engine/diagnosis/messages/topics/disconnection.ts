@@ -21,7 +21,7 @@ export const DISCONNECTION = {
     severity: 'problem',
     title: 'A command was sent while the client was disconnected.',
     cause: 'The offline queue is turned off, so the command failed instead of waiting for Redis.',
-    fix: 'Wait for the client to connect, then retry the command. In BullMQ, await `queue.waitUntilReady()` at start-up, and leave the offline queue on for workers.',
+    fix: 'Wait for the client to connect before you use it. In BullMQ, await `queue.waitUntilReady()` at start-up, and leave the offline queue on for workers.',
     lesson: LESSONS.outage,
   },
   'reply-timeout': {

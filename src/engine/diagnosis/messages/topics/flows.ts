@@ -7,7 +7,7 @@ export const FLOWS = {
     severity: 'problem',
     title: 'A job’s parent doesn’t exist.',
     cause: 'The parent was removed, or the child has the wrong id or queue for it.',
-    fix: 'Include the prefix in `parent.queue`, as in `bull:mail`, or add the whole flow with `FlowProducer`.',
+    fix: 'Check `parent.id`, and that `parent.queue` includes the prefix, as in `bull:mail`.',
     lesson: LESSONS.evicted,
   },
   'parent-replaced': {
@@ -35,7 +35,7 @@ export const FLOWS = {
     severity: 'problem',
     title: 'A parent job couldn’t complete because a child failed.',
     cause: 'With `failParentOnFailure`, a child’s failure also fails its parent.',
-    fix: 'Read the child’s `failedReason`, fix the cause and retry the child.',
+    fix: 'Read the child’s `failedReason` and fix the cause. Retry the child, and retry the parent once the child has completed.',
     lesson: '/field-notes/#stuck-parent',
   },
 } satisfies Record<string, KnownMessage>;

@@ -39,6 +39,15 @@ export const JOB_OPTIONS = {
     fix: 'Use a value from 0 to 1, such as `jitter: 0.5`.',
     lesson: '/r4-04/jitter-and-the-herd/',
   },
+  'option-not-finite': {
+    patterns: ['Cannot serialise number: must not be NaN'],
+    severity: 'problem',
+    title: 'A job option, such as `delay`, was probably `NaN` or `Infinity`.',
+    cause:
+      'A Lua script couldn’t write a number as JSON. In BullMQ, this means that the job wasn’t added. `NaN` often comes from a missing environment variable or an invalid date.',
+    fix: 'Check `delay`, `priority`, `attempts` and the other numeric options with `Number.isFinite()`, correct the value and add the job again. The failed call can still claim a deduplication id, so if `queue.getDeduplicationJobId(id)` names a job that doesn’t exist, call `queue.removeDeduplicationKey(id)` first.',
+    lesson: '/cheat-sheet/#bullmq-options-and-calls',
+  },
   'job-too-large': {
     patterns: ['The size of job … exceeds the limit', 'ERR max request size exceeded'],
     severity: 'problem',

@@ -2,6 +2,15 @@ import type { KnownMessage } from '../known-message.ts';
 import { LESSONS } from '../../lessons.ts';
 
 export const JOB_STATE = {
+  'awaited-job-missing': {
+    patterns: ['Missing key for job …. isFinished'],
+    severity: 'problem',
+    title: '`waitUntilFinished()` couldn’t find its job.',
+    cause:
+      'The job was already gone when the call checked on it. Usually it had finished, and `removeOnComplete` or `removeOnFail` had deleted it along with its result.',
+    fix: 'Check those options on the queue, the worker and other jobs, because the job has to exist until you start waiting. The error doesn’t mean that the job failed or never ran.',
+    lesson: LESSONS.evicted,
+  },
   'job-missing': {
     patterns: ['Missing key for job …', "Couldn't retry job: The job doesn't exist"],
     severity: 'problem',
@@ -22,7 +31,7 @@ export const JOB_STATE = {
     title: 'A worker no longer held the lock on its job.',
     cause:
       'The usual cause is a handler that blocks the event loop until the lock expires, so the job may run twice. A lost connection, eviction or moving the job inside its handler can also remove the lock.',
-    fix: 'Move CPU-bound work to a sandboxed processor, or raise `lockDuration`. Return or throw instead of calling `moveToCompleted()` or `moveToFailed()`. In BullMQ, throw a `DelayedError` after `moveToDelayed(time, token)`.',
+    fix: 'Move CPU-bound work to a sandboxed processor, or raise `lockDuration`. Return or throw instead of completing or failing the job yourself. In BullMQ, throw a `DelayedError` after `moveToDelayed(time, token)`.',
     lesson: LESSONS.locks,
   },
   'lock-mismatch': {
@@ -38,7 +47,7 @@ export const JOB_STATE = {
     severity: 'problem',
     title: 'A job failed because it stalled too often.',
     cause: 'The job lost its lock more than `maxStalledCount` times, which fails a job even if it has attempts left.',
-    fix: 'Check whether the handler blocks the event loop, or whether workers crashed or were restarted. Fix the cause, then call `job.retry()`.',
+    fix: 'Check whether the handler blocks the event loop, or whether workers crashed or were restarted. Fix the cause, then call `job.retry()`, which runs the handler again from the start.',
     lesson: LESSONS.stallLimit,
   },
   'start-limit': {
@@ -67,7 +76,7 @@ export const JOB_STATE = {
     severity: 'warning',
     title: '`retry()` was called on a job that wasn’t in `failed`.',
     cause: 'The job may be waiting for an automatic retry, or someone may have retried it already.',
-    fix: "Check `job.getState()` first. To rerun a completed job in BullMQ, call `job.retry('completed')`.",
+    fix: 'Catch the error and check `job.getState()`.',
     lesson: '/field-notes/#not-failed',
   },
   'not-delayed': {
@@ -95,7 +104,7 @@ export const JOB_STATE = {
     severity: 'warning',
     title: 'A locked job couldn’t be removed or retried.',
     cause: 'A worker holds a job’s lock for as long as the handler runs.',
-    fix: 'Wait for the job to finish. If the handler is stuck, restart its worker and let the lock expire.',
+    fix: 'Wait for the job to finish. If it never does, look for a call in the handler that hangs.',
     lesson: '/production/stalled-jobs/#jobs-are-stuck-in-active',
   },
   'wait-timeout': {

@@ -7,7 +7,7 @@ export const OBLITERATE = {
     severity: 'problem',
     title: '`obliterate()` failed and left the queue paused.',
     cause: 'It pauses the queue first, and then refuses to continue if any jobs are active.',
-    fix: 'Call `queue.resume()` to keep using the queue. To delete it, wait for the active jobs to finish and try again.',
+    fix: 'To keep using the queue, call `queue.resume()`. If both `wait` and `paused` hold jobs, resume from BullMQ 6, because older versions overwrite `wait`. To delete the queue and all its jobs, wait for the active ones to finish and call `obliterate()` again.',
     lesson: LESSONS.paused,
   },
   'obliterate-resumed': {
@@ -15,7 +15,7 @@ export const OBLITERATE = {
     severity: 'warning',
     title: '`obliterate()` stopped because the queue was no longer paused.',
     cause: 'Another client probably resumed or obliterated the queue at the same time.',
-    fix: 'Call `obliterate()` from one process, and await it before using the queue again.',
+    fix: 'Look for another process that uses this queue, or for a call that isn’t awaited.',
     lesson: LESSONS.paused,
   },
 } satisfies Record<string, KnownMessage>;

@@ -41,7 +41,7 @@ export const RQ = {
     title: 'RQ marked a job as abandoned.',
     cause:
       'The job’s heartbeat expired, usually because its worker was killed. If the log also shows `Job OK` for this job, it did finish, and only its registry entry was left behind.',
-    fix: 'Give workers time to finish during a deploy. If the job is safe to repeat, enqueue it with `retry=Retry(max=3)`.',
+    fix: 'Check whether the job finished, and whether a deploy gives workers enough time to stop.',
     lesson: LESSONS.otherSystems,
   },
 } satisfies Record<string, KnownMessage>;

@@ -11,7 +11,7 @@ export const SCHEDULERS = {
     title: 'A schedule has invalid options.',
     cause:
       'A schedule needs either a cron pattern or `every`, but not both. It can’t end in the past or combine `immediately` with `startDate`.',
-    fix: 'Correct the options named in the error, then create the schedule again.',
+    fix: 'Correct the options named in the error.',
     lesson: '/r4-02/cron-or-interval/',
   },
   'schedule-immediately': {
@@ -27,15 +27,16 @@ export const SCHEDULERS = {
     severity: 'problem',
     title: 'A repeatable job uses a format that BullMQ 6 doesn’t support.',
     cause: 'The worker can’t schedule the next job, so the schedule stops.',
-    fix: 'Using BullMQ 5, read each old schedule’s name, data and options from its pending job, and create a scheduler with `upsertJobScheduler()`. Only then call `removeRepeatableByKey()`, which deletes that job.',
+    fix: 'List the old schedules with `getRepeatableJobs()` in BullMQ 5. Read the linked note before you migrate them, because a schedule that exists in both formats can run twice.',
     lesson: '/field-notes/#stop-after-an-upgrade',
   },
   'schedule-collision': {
     patterns: ['Cannot create job scheduler iteration'],
     severity: 'problem',
     title: 'A scheduler couldn’t create its next job.',
-    cause: 'A scheduled job’s id contains its due time, and a job with that id already exists.',
-    fix: 'Call `upsertJobScheduler()` again after that due time has passed. Avoid removing scheduled jobs with `ZREM`, which leaves their hashes behind.',
+    cause:
+      'A scheduled job’s id contains its due time, and a job with that id already exists. For example, removing a job with `ZREM` leaves its hash behind.',
+    fix: 'Call `upsertJobScheduler()` again after that due time has passed. The run at that time is skipped.',
     lesson: '/r4-02/#restarting-a-schedule-fails-with-job-id-already-exists',
   },
   'schedule-not-continued': {
@@ -54,7 +55,7 @@ export const SCHEDULERS = {
     severity: 'warning',
     title: 'A scheduler’s next job can’t be removed on its own.',
     cause: 'Removing that job would silently stop the schedule.',
-    fix: 'Call `queue.removeJobScheduler(id)` to remove both the schedule and its next job.',
+    fix: 'To stop the schedule for good, call `queue.removeJobScheduler(id)`, which also deletes its next job.',
     lesson: '/r4-02/#how-the-next-job-is-scheduled',
   },
 } satisfies Record<string, KnownMessage>;

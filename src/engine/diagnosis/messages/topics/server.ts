@@ -1,4 +1,4 @@
-import { CLEAN_THEN_LIMIT, SWITCH_TO_NOEVICTION } from '../../advice.ts';
+import { SWITCH_TO_NOEVICTION } from '../../advice.ts';
 import type { KnownMessage } from '../known-message.ts';
 import { LESSONS } from '../../lessons.ts';
 
@@ -9,7 +9,7 @@ export const SERVER = {
     title: 'Redis ran out of memory.',
     cause:
       'It reached its memory limit and could evict nothing. In that state, producers can’t add jobs. In BullMQ, idle workers can’t take waiting jobs either.',
-    fix: `Raise \`maxmemory\` or delete data, then add the refused jobs again. ${CLEAN_THEN_LIMIT}`,
+    fix: 'Raise `maxmemory`, then add the refused jobs again. In BullMQ, check the number of finished jobs with `queue.getJobCounts()`. Read the lesson before cleaning them up, because that also frees their job ids and deduplication keys.',
     lesson: '/production/memory/#oom-command-not-allowed-how-to-recover',
   },
   'storage-quota': {
@@ -17,7 +17,7 @@ export const SERVER = {
     severity: 'problem',
     title: 'The database reached your provider’s storage limit.',
     cause: 'The provider refuses writes that exceed your plan, and BullMQ keeps every finished job by default.',
-    fix: `Delete data or move to a larger plan. ${CLEAN_THEN_LIMIT}`,
+    fix: 'Move to a larger plan, or find out what takes up the space. In BullMQ, check the number of finished jobs with `queue.getJobCounts()`.',
     lesson: '/production/memory/#clean-up-old-jobs-safely',
   },
   'request-quota': {
@@ -46,7 +46,7 @@ export const SERVER = {
     title: 'A slow script blocked Redis.',
     cause:
       'Redis serves no other client while a script runs. The call that received this error is usually not the one that caused it.',
-    fix: 'Let the script finish, then find it with `SLOWLOG GET`. In BullMQ, delete completed jobs in batches with `queue.clean()`, and do that before you set a `removeOnComplete` count.',
+    fix: 'Let the script finish, then find it with `SLOWLOG GET`. In BullMQ, check whether a `removeOnComplete` count was recently set on a queue with many completed jobs.',
     lesson: '/field-notes/#busy',
   },
   replica: {
@@ -75,7 +75,7 @@ export const SERVER = {
     severity: 'warning',
     title: 'Redis was still loading its data.',
     cause: 'After a restart or a full resynchronisation, Redis refuses most commands until its data is in memory.',
-    fix: 'Wait and try again. If you didn’t expect a restart, check the Redis log and look for lost jobs.',
+    fix: 'Wait until it has finished. If you didn’t expect a restart, check the Redis log and look for lost jobs.',
     lesson: LESSONS.persistence,
   },
   'max-clients': {

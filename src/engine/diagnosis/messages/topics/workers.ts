@@ -46,7 +46,7 @@ export const WORKERS = {
     title: 'Redis didn’t have a script in its cache.',
     cause:
       'A restart, a failover or `SCRIPT FLUSH` can empty the cache. Clients normally send the script again automatically.',
-    fix: 'Retry the call, and restart the client if the error continues.',
+    fix: 'Restart the client if the error continues.',
     lesson: LESSONS.connectionErrors,
   },
   'missing-handler': {

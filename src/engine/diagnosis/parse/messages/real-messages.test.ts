@@ -1,7 +1,9 @@
 /** Checks the patterns against what bullmq, ioredis, redis-cli and a real server print. */
 import { spawnSync } from 'node:child_process';
 import { inspect } from 'node:util';
-import { Queue, RedisConnection, Worker, type Job } from 'bullmq';
+import { Queue, QueueEvents, RedisConnection, Worker, type Job } from 'bullmq';
+import { Queue as Queue4 } from 'bullmq-4';
+import { Queue as Queue5 } from 'bullmq-5';
 import { Redis as IORedis } from 'ioredis';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { findRedisCli, RealRedis } from '#tests/helpers/real-redis.ts';
@@ -79,6 +81,28 @@ test('recognises invalid options', async () => {
   await expectError('parent-missing', () => queue.add('send', {}, { parent: { id: 'x', queue: 'emq:mail' } }));
   for (const options of [{}, { every: 1, pattern: '* * * * *' }])
     await expectError('schedule-option', () => queue.upsertJobScheduler('digest', options));
+});
+
+test.each([
+  ['4', Queue4],
+  ['5', Queue5],
+  ['6', Queue],
+])('recognises an option that is not finite in BullMQ %s, which adds no job', async (_, QueueClass) => {
+  const producer = new (QueueClass as typeof Queue)('mail', real.queueOptions);
+  for (const value of [Number.NaN, Infinity])
+    for (const options of [{ delay: value }, { attempts: value }, { backoff: { type: 'fixed', delay: value } }])
+      await expectError('option-not-finite', () => producer.add('send', {}, options));
+  await expectError('option-not-finite', () => producer.add('send', {}, { priority: Number.NaN }));
+  await producer.close();
+  expect(await queue.count()).toBe(0);
+});
+
+test('recognises waitUntilFinished() on a job that has completed and been removed', async () => {
+  const job = await queue.add('send', {}, { removeOnComplete: true });
+  await (await worker.getNextJob('token')).moveToCompleted('sent', 'token', false);
+  const events = new QueueEvents('mail', real.queueOptions);
+  await expectError('awaited-job-missing', () => job.waitUntilFinished(events));
+  await events.close();
 });
 
 test('recognises errors about a job’s state', async () => {

@@ -8,6 +8,8 @@ import { JOB_FIELDS, LIVE_PARTS, UNNAMED_JOB, type PastedQueue } from '../../fac
 import { MAX_DIAGNOSED, type QueueReplies } from '../../facts/subject.ts';
 import { asCode, formatDue, formatPast, jobCode } from '../../format.ts';
 import { LESSONS } from '../../lessons.ts';
+import { MESSAGES } from '../../messages/table.ts';
+import { matchMessage } from '../../parse/messages/match.ts';
 import type { Finding } from '../finding.ts';
 import { describeStart, outcomeAfterError, type Status } from './job-history.ts';
 
@@ -70,12 +72,12 @@ function leftover({ hash, part }: Job): Status | undefined {
   return {
     id: 'leftover-hash',
     severity: 'problem',
-    predicate: 'is only a leftover hash, so it will never run',
+    predicate: 'is only a leftover hash, so its data is lost',
     evidence: [
       'The hash has no `data`, `opts` or `timestamp`. This happens when a worker writes to a job that has already been deleted.',
       'While the hash exists, adding a job with the same id does nothing.',
     ],
-    fix: `Delete the key ${asCode(toText(hash.name))}, then add the job again if you still need it.`,
+    fix: 'In BullMQ, call `queue.remove(id)`, which also takes the id out of the queue. Then add the job again if you still need it.',
     lesson: LESSONS.leftovers,
   };
 }
@@ -112,9 +114,16 @@ function finished({ id, hash, queue, part, now }: Job): Status | undefined {
     severity: 'warning',
     predicate: `failed${when}`,
     evidence,
-    fix: 'Fix the cause, then call `job.retry()`.',
+    fix: adviseRetry(hash),
     lesson: LESSONS.failedJobs,
   };
+}
+
+function adviseRetry(hash: PastedKey): string {
+  if (matchMessage(hash.field('failedReason') ?? '') === 'child-failed') return MESSAGES['child-failed'].fix;
+  return hash.field('parentKey') || hash.field('parent')
+    ? 'Fix the cause, then call `job.retry()`. If its parent has failed too, retry the parent once this job has completed.'
+    : 'Fix the cause, then call `job.retry()`.';
 }
 
 function waitingForChildren({ id, queue }: Job): Status | undefined {

@@ -18,7 +18,7 @@ export function prefixMismatch(paste: PasteFacts): Finding[] {
       evidence: [
         `Jobs are waiting under ${keyCode(queue.prefix)}, but the \`stalled-check\` key that workers write is under ${keyCode(other.prefix)}.`,
       ],
-      fix: 'Give the `Queue` and the `Worker` the same `prefix` option.',
+      fix: 'Give the `Worker` the same `prefix` option as the `Queue`. Changing the queue’s prefix instead would leave the waiting jobs behind.',
       lesson: LESSONS.noWorker,
     };
   });
