@@ -1,7 +1,5 @@
 import type { KnownMessage } from './known-message.ts';
-import { ASYNQ } from './topics/asynq.ts';
 import { AUTHENTICATION } from './topics/authentication.ts';
-import { CELERY } from './topics/celery.ts';
 import { CLI } from './topics/cli.ts';
 import { CLIENT_OPTIONS } from './topics/client-options.ts';
 import { CLUSTER } from './topics/cluster.ts';
@@ -11,10 +9,9 @@ import { JOB_OPTIONS } from './topics/job-options.ts';
 import { JOB_STATE } from './topics/job-state.ts';
 import { NETWORK } from './topics/network.ts';
 import { OBLITERATE } from './topics/obliterate.ts';
-import { RQ } from './topics/rq.ts';
+import { OTHER_QUEUES } from './topics/other-queues.ts';
 import { SCHEDULERS } from './topics/schedulers.ts';
 import { SERVER } from './topics/server.ts';
-import { SIDEKIQ } from './topics/sidekiq.ts';
 import { WORKERS } from './topics/workers.ts';
 
 export type { KnownMessage };
@@ -33,10 +30,7 @@ const TABLE = {
   ...FLOWS,
   ...DISCONNECTION,
   ...JOB_STATE,
-  ...SIDEKIQ,
-  ...RQ,
-  ...CELERY,
-  ...ASYNQ,
+  ...OTHER_QUEUES,
 };
 
 export type MessageId = keyof typeof TABLE;

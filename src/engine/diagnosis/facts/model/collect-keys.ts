@@ -124,8 +124,5 @@ function applyMove([from, to]: readonly PastedKey[], content: Content): void {
 /** EXISTS returns a count, so it is conclusive only if all of the keys exist or none does. */
 function applyExistence(keys: readonly PastedKey[], content: Content): void {
   const count = numberOf(content);
-  for (const key of keys) {
-    if (count === 0) key.markMissing();
-    else if (count === keys.length) key.markPresent();
-  }
+  if (count === 0 || count === keys.length) for (const key of keys) key.markExists(count > 0);
 }

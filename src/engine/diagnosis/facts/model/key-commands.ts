@@ -34,14 +34,10 @@ export const KEY_COMMANDS: Readonly<Record<string, ApplyReply>> = {
     else if (content.kind === 'nothing') key.recordPosition(member, null);
   },
   ZRANK: applyPosition,
-  ZREVRANK: (key, [member = ''], content) => {
-    const index = numberOf(content);
-    if (index !== undefined) key.recordPosition(member, -1 - index);
-    else if (content.kind === 'nothing') key.recordPosition(member, null);
-  },
+  ZREVRANK: (key, args, content) => applyPosition(key, args, content, true),
   LPOS: applyPosition,
 
-  LRANGE: (key, args, content) => applyIndexRange(key, args, content),
+  LRANGE: applyIndexRange,
   LINDEX: (key, [index = ''], content) => {
     const end = { '0': 'first', '-1': 'last' }[index] as 'first' | 'last' | undefined;
     if (end && content.kind === 'nothing') key.markMissing();
@@ -97,9 +93,7 @@ export const KEY_COMMANDS: Readonly<Record<string, ApplyReply>> = {
   SET: applyValue,
   XREVRANGE: applyValue,
   TYPE: (key, _, content) => {
-    if (content.kind !== 'value') return;
-    if (content.value === 'none') key.markMissing();
-    else key.markPresent();
+    if (content.kind === 'value') key.markExists(content.value !== 'none');
   },
   TTL: (key, _, content) => applyTimeToLive(key, content, 1000),
   PTTL: (key, _, content) => applyTimeToLive(key, content, 1),
@@ -111,9 +105,10 @@ function applyPopped(key: PastedKey, _: readonly string[], content: Content): vo
   else applyMembers(key, [], content);
 }
 
-function applyPosition(key: PastedKey, [member = '']: readonly string[], content: Content): void {
-  const index = content.kind === 'nothing' ? null : numberOf(content);
-  if (index !== undefined) key.recordPosition(member, index);
+function applyPosition(key: PastedKey, [member = '']: readonly string[], content: Content, isReversed = false): void {
+  const index = numberOf(content);
+  if (index !== undefined) key.recordPosition(member, isReversed ? -1 - index : index);
+  else if (content.kind === 'nothing') key.recordPosition(member, null);
 }
 
 function applySize(key: PastedKey, _: readonly string[], content: Content): void {
@@ -135,9 +130,6 @@ function applyFields(key: PastedKey, _: readonly string[], content: Content): vo
 function applyTimeToLive(key: PastedKey, content: Content, unit: number): void {
   const time = numberOf(content);
   if (time === undefined) return;
-  if (time === -2) key.markMissing();
-  else {
-    key.markPresent();
-    key.timeToLive = time === -1 ? Infinity : time * unit;
-  }
+  key.markExists(time !== -2);
+  if (key.exists) key.timeToLive = time === -1 ? Infinity : time * unit;
 }

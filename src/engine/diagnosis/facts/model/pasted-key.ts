@@ -171,9 +171,13 @@ export class PastedKey {
       this.first = this.last = undefined;
       this.completeUpTo = -Infinity;
     }
-    if (size === 0) this.markMissing();
-    else this.markPresent();
+    this.markExists(size !== 0);
     this.size = size;
+  }
+
+  markExists(exists: boolean): void {
+    if (exists) this.markPresent();
+    else this.markMissing();
   }
 
   markPresent(): void {

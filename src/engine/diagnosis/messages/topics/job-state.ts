@@ -22,7 +22,6 @@ export const JOB_STATE = {
   'lock-lost': {
     patterns: [
       'Missing lock for job …',
-      'could not renew lock for job',
       'could not renew lock',
       'Could not release lock for job',
       'Unable to renew nonexisting lock',

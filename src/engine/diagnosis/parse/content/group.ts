@@ -1,7 +1,7 @@
 import { areFields } from '../fields.ts';
 import { areMostly, isDict, isList, isNil, isWord, listOf, type List, type Value } from '../value.ts';
 import { findEmbedded } from './embedded.ts';
-import { isHash, nestedPairs } from './hash.ts';
+import { isHash, pairsIn } from './hash.ts';
 import { isStream, withoutCursor } from './interpret.ts';
 import { isEntry } from './scored.ts';
 
@@ -20,15 +20,17 @@ export function groupReplies(values: readonly Value[]): readonly Value[] {
     if (!isList(value) || value.items.length === 0) return [value];
     const { items } = value;
     // An ioredis pipeline returns [error, reply] pairs.
-    const isPipeline = items.every((item) => isList(item) && item.items.length === 2 && isNil(item.items[0]));
-    if (isPipeline) return items.map((item) => (item as List).items[1]!);
+    if (items.every(isPair) && items.every((pair) => isNil(pair.items[0]))) return items.map((pair) => pair.items[1]!);
     const isSeveral = !items.every(isWord) && !isStream(value) && withoutCursor(value, '') === value;
     if (!isSeveral || arePairs(items)) return [value];
     return items.filter(({ kind }) => kind !== 'gap');
   });
 }
 
-const arePairs = (items: readonly Value[]): boolean => areMostly(items, isEntry) || isHash(nestedPairs(items));
+const isPair = (item: Value): item is List => isList(item) && item.items.length === 2;
+
+const arePairs = (items: readonly Value[]): boolean =>
+  areMostly(items, isEntry) || (areMostly(items, (item) => isPair(item) && !isNil(item.items[0])) && isHash(pairsIn(items)));
 
 function withoutWrapper(value: Value): Value {
   if (!isDict(value)) return value;

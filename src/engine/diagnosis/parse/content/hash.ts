@@ -1,21 +1,25 @@
 import { areFields } from '../fields.ts';
 import { isLarge, isNumeric } from '../score.ts';
-import { isList, isNil, isWord, type Value } from '../value.ts';
+import { isList, type Value } from '../value.ts';
+import { stringify } from './stringify.ts';
 
-export type Pair = readonly [name: string, value: Value];
+type Pair = readonly [name: string, value: Value];
 
+const GAP: Value = { kind: 'gap', bytes: '', line: 0 };
 const FIELD_NAME = /^[a-zA-Z_][\w.-]*$/;
 const TIME_FIELD = /^(?:ts|timestamp|created|updated)$|_(?:at|date|time)$|[a-z](?:At|On|Date|Time)$/;
 
-/** Reads `[[name, value], …]`, ignoring omitted pairs. Returns nothing if the items have any other structure. */
-export function nestedPairs(items: readonly Value[]): readonly Pair[] {
-  const pairs: Pair[] = [];
-  for (const item of items) {
-    const [name, value] = isList(item) && item.items.length === 2 ? item.items : [];
-    if (isWord(name) && !isNil(name) && value) pairs.push([name.bytes, value]);
-    else if (item.kind !== 'gap') return [];
-  }
-  return pairs;
+/** Reads `[[name, value], …]` or alternating names and values. A missing value is a gap. */
+export function pairsIn(items: readonly Value[]): readonly Pair[] {
+  if (items.some(isList) && items.every((item) => isList(item) || item.kind === 'gap'))
+    return items.filter(isList).flatMap((pair) => alternating(pair.items.slice(0, 2)));
+  return alternating(items);
+}
+
+function alternating(items: readonly Value[]): readonly Pair[] {
+  return items.flatMap((name, at): Pair[] =>
+    at % 2 === 0 && name.kind !== 'gap' ? [[stringify(name), items[at + 1] ?? GAP]] : [],
+  );
 }
 
 /** Whether pairs are a hash's fields and values, which clients print just like members and scores. */

@@ -6,7 +6,7 @@ import { isNumeric, MIN_LARGE_SCORE, scoreOf } from '../score.ts';
 import { shapeOf } from '../shape.ts';
 import { numberIn } from '../text.ts';
 import { areMostly, isDict, isList, isNil, isWord, type Dict, type List, type Value, type Word } from '../value.ts';
-import { isHash, nestedPairs, type Pair } from './hash.ts';
+import { isHash, pairsIn } from './hash.ts';
 import { isEntry, parseEntryObject, toScored } from './scored.ts';
 import { stringify } from './stringify.ts';
 
@@ -116,7 +116,7 @@ function inferContent(value: List | Dict, problems: Problems): Content | undefin
   }
   const { items } = value;
   if (!items.every(isWord)) {
-    if (isHash(nestedPairs(items))) return toFields(value);
+    if (areMostly(items, isList) && isHash(pairsIn(items))) return toFields(value);
     if (areMostly(items, isEntry)) return toScored(value, problems);
     problems.add(value.line, `This nested reply was not recognised. ${SNAPSHOT_HINT}`);
     return undefined;
@@ -124,9 +124,9 @@ function inferContent(value: List | Dict, problems: Problems): Content | undefin
   const even = items.filter((_, at) => at % 2 === 0);
   const odd = items.filter((_, at) => at % 2 === 1);
   if (areFields(even.map(({ bytes }) => bytes))) return toFields(value);
-  if (areScores(odd, even)) return isHash(flatPairs(items)) ? toFields(value) : toScored(value, problems);
+  if (areScores(odd, even)) return isHash(pairsIn(items)) ? toFields(value) : toScored(value, problems);
   // The paste may start between a name and its value.
-  return areScores(even, odd) && !isHash(flatPairs(items.slice(1))) ? toScored(value, problems) : toMembers(value);
+  return areScores(even, odd) && !isHash(pairsIn(items.slice(1))) ? toScored(value, problems) : toMembers(value);
 }
 
 /** Whether `words` are the scores of `others`. Numeric ids are told apart by their magnitude. */
@@ -148,18 +148,4 @@ function toFields(value: List | Dict): Content {
   // A null property corresponds to a missing hash field.
   const pairs = isDict(value) ? value.entries.filter(([, held]) => !isNil(held)) : pairsIn(value.items);
   return { kind: 'fields', fields: new Map(pairs.map(([name, held]) => [name, stringify(held)])) };
-}
-
-function pairsIn(items: readonly Value[]): readonly Pair[] {
-  if (!items.every((item) => isList(item) || item.kind === 'gap')) return flatPairs(items);
-  return items.filter(isList).flatMap((pair) => flatPairs(pair.items.slice(0, 2)));
-}
-
-/** Reads alternating names and values. A last name without a value gets an empty one. */
-function flatPairs(items: readonly Value[]): readonly Pair[] {
-  return items.flatMap((name, at): Pair[] =>
-    at % 2 === 0 && name.kind !== 'gap'
-      ? [[stringify(name), items[at + 1] ?? { kind: 'gap', bytes: '', line: name.line }]]
-      : [],
-  );
 }

@@ -86,10 +86,9 @@ class NumberedParser {
     // Fast path for long, flat arrays.
     if (levels.length === 0 || (levels.length === 1 && levels[0]!.next === number)) return 0;
     if (number === 1) return undefined;
-    const continues = (level: Level): boolean => level.next === number;
-    if (this.#isFlushLeft) return found(levels.findLastIndex(continues));
     const distance = (at: number): number => Math.abs(levels[at]!.column - column);
-    const candidates = [...levels.keys()].filter((at) => continues(levels[at]!));
+    const candidates = [...levels.keys()].filter((at) => levels[at]!.next === number);
+    if (this.#isFlushLeft) return candidates.at(-1);
     if (candidates.length > 0) return candidates.reduce((best, at) => (distance(at) <= distance(best) ? at : best));
     const inColumn = levels.findLastIndex((level) => level.column === column);
     const place = Math.max(inColumn, 0);
@@ -147,8 +146,6 @@ class NumberedParser {
     return text.startsWith(' => ', end) ? end + 3 : end;
   }
 }
-
-const found = (index: number): number | undefined => (index === -1 ? undefined : index);
 
 function arrayLevel(line: number, column: number): Level {
   const items: Value[] = [];

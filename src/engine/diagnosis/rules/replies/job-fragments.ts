@@ -20,10 +20,7 @@ const EFFECTS: Readonly<Record<string, string>> = {
 
 /** Describes the last fragment of each kind. */
 export function describeFragments({ replies }: PasteFacts): Finding[] {
-  return [describeChildren, describeOptions].flatMap((describe) => {
-    const reply = replies.findLast((one) => describe(one));
-    return (reply && describe(reply)) ?? [];
-  });
+  return [describeChildren, describeOptions].flatMap((describe) => replies.map(describe).findLast(Boolean) ?? []);
 }
 
 function describeOptions({ command, content }: PastedReply): Finding | undefined {

@@ -106,17 +106,14 @@ function describeKey(key: KeyListing, others: readonly KeyListing[], now: number
     };
   const size = source.size ?? elements.length;
   const hint = NAME_HINTS.find(([pattern]) => pattern.test(name))?.[1];
-  const evidence: Finding['evidence'] = [
-    !system && 'The paste doesn’t show which library, if any, uses this key.',
-    hint ?? false,
-  ];
+  const caveat = !system && 'The paste doesn’t show which library, if any, uses this key.';
   return {
     id: 'other-key',
     title:
       size > 0
         ? `The ${label} has ${source.size ? '' : 'at least '}${quantity(size, 'element')}.`
         : `The key ${keyCode(name)} belongs to ${system}.`,
-    evidence: set ? [`Each score is ${set.score}.`] : evidence,
+    evidence: set ? [`Each score is ${set.score}.`] : [caveat, hint ?? false],
   };
 }
 
