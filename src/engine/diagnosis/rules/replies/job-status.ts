@@ -68,7 +68,8 @@ function delayed({ id, hash, queue, part, now }: Job): Status | undefined {
 
 function leftover({ hash, part }: Job): Status | undefined {
   const lacksJob = ['timestamp', 'data', 'opts'].every((field) => hash.field(field) === null);
-  if (part || !lacksJob || !JOB_FIELDS.some((field) => hash.field(field))) return undefined;
+  // BullMQ writes `name` together with those fields, so a hash that has it was shortened when it was pasted.
+  if (part || !lacksJob || hash.field('name') || !JOB_FIELDS.some((field) => hash.field(field))) return undefined;
   return {
     id: 'leftover-hash',
     severity: 'problem',
@@ -77,7 +78,7 @@ function leftover({ hash, part }: Job): Status | undefined {
       'The hash has no `data`, `opts` or `timestamp`. This happens when a worker writes to a job that has already been deleted.',
       'While the hash exists, adding a job with the same id does nothing.',
     ],
-    fix: 'In BullMQ, call `queue.remove(id)`, which also takes the id out of the queue. Then add the job again if you still need it.',
+    fix: 'Check that you pasted the whole hash. In BullMQ, call `queue.remove(id)`, which also takes the id out of the queue. Then add the job again if you still need it.',
     lesson: LESSONS.leftovers,
   };
 }

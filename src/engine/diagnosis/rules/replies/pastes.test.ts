@@ -32,6 +32,11 @@ describe('pastes modelled on public reports', () => {
     ]);
   });
 
+  test('does not take a shortened hash for a leftover', () => {
+    const { headline } = diagnoseText(exchange('HGETALL bull:mail:17', ['name', 'send', 'delay', '5000']));
+    expect(headline).toBe('The job `17` has a delay of 5 s.');
+  });
+
   test('does not recognise the tail of an error dump', () => {
     expect(diagnoseFile('error-args.txt')).toMatchObject({
       isRecognised: false,
