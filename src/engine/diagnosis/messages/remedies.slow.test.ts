@@ -103,10 +103,11 @@ describe('following the advice', () => {
 
   remedy('out-of-memory', ['add the refused jobs again'], 'adds the job once', async () => {
     const changes = await app.changesFrom(async () => {
-      const add = (): Promise<unknown> => queue.add('send', {}, { jobId: 'new' });
       await app.redis.config('SET', 'maxmemory', 1);
-      await provoke('out-of-memory', add()).finally(() => app.redis.config('SET', 'maxmemory', '1gb'));
-      await add();
+      await provoke('out-of-memory', queue.add('send', {}, { jobId: 'new' })).finally(() =>
+        app.redis.config('SET', 'maxmemory', '1gb'),
+      );
+      await queue.add('send', {}, { jobId: 'new' });
     });
     expect(changes).toEqual({ 'mail:new': 'new → wait' });
   });
@@ -257,8 +258,8 @@ describe('following the advice', () => {
   });
 
   remedy('job-fragments.ts', ['retry'], 'releases a parent that waits for a failed child', async () => {
-    const dependencies = (): Promise<string> => paste('SMEMBERS', 'bull:mail:ship:dependencies');
-    adviceOn(await dependencies(), 'job-children');
+    const command = ['SMEMBERS', 'bull:mail:ship:dependencies'];
+    adviceOn(await paste(...command), 'job-children');
     const changes = await app.changesFrom(async () => {
       await (await load('charge')).retry();
       // Skips the backlog.
@@ -267,7 +268,7 @@ describe('following the advice', () => {
     });
     expect(changes).toMatchObject({ 'mail:charge': 'failed → completed', 'mail:ship': 'waiting-children → wait' });
     expect(Object.keys(changes).filter((name) => !/^mail:(?:charge|ship)/.test(name))).toEqual([]);
-    expect(diagnoseText(await dependencies()).headline).not.toContain('is waiting');
+    expect(diagnoseText(await paste(...command)).headline).not.toContain('is waiting');
   });
 
   remedy('job-status.ts', ['job.retry()'], 'requeues only the failed job', async () => {
@@ -324,9 +325,7 @@ describe('following the advice', () => {
   remedy('schedule-not-continued', ['upsertJobScheduler()'], 'schedules one next run', async () => {
     const pattern = '0 0 1 1 *';
     const { id } = await app.neighbour.upsertJobScheduler('yearly', { pattern, immediately: true });
-    const repeatStrategy = (): never => {
-      throw new Error('no calendar');
-    };
+    const repeatStrategy = vi.fn<() => Promise<number>>().mockRejectedValue(new Error('no calendar'));
     const { errors } = await runBilling(isIn(id!, 'active'), undefined, { settings: { repeatStrategy } });
     adviceOn(errors.at(-1), 'schedule-not-continued');
     expect(await app.neighbour.getDelayedCount()).toBe(0);
@@ -385,7 +384,7 @@ describe('advice that changes data has a test above', () => {
     expect(files).toContain('../rules/replies/job-status.ts');
     for (const file of files) {
       const source = readFileSync(new URL(file, import.meta.url), 'utf8').replace(/^\s*(?:\/\/|\/?\*).*/gm, '');
-      const sentences = source.match(/(?<=['`])[A-Z][a-z]* .*\.(?=['`])/g) ?? [];
+      const sentences = source.match(/(?<=['"`])[A-Z][a-z]* .*\.(?=['"`])/g) ?? [];
       const actions = sentences.flatMap((text) => untested(basename(file), text.replaceAll('\\`', '`')));
       expect.soft(actions, file).toEqual([]);
     }

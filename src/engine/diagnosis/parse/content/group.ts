@@ -30,7 +30,8 @@ export function groupReplies(values: readonly Value[]): readonly Value[] {
 const isPair = (item: Value): item is List => isList(item) && item.items.length === 2;
 
 const arePairs = (items: readonly Value[]): boolean =>
-  areMostly(items, isEntry) || (areMostly(items, (item) => isPair(item) && !isNil(item.items[0])) && isHash(pairsIn(items)));
+  areMostly(items, isEntry) ||
+  (areMostly(items, (item) => isPair(item) && !isNil(item.items[0])) && isHash(pairsIn(items)));
 
 function withoutWrapper(value: Value): Value {
   if (!isDict(value)) return value;

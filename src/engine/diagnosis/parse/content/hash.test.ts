@@ -58,6 +58,14 @@ describe.each(Object.entries(PRINTERS))('pairs printed as %s', (_, print) => {
   });
 });
 
+test.each([
+  `[[:timestamp, ${TIME}], [:delay, 0]]`,
+  `[{:timestamp, ${TIME}}, {:delay, 0}]`,
+  `[{timestamp ${TIME}} {delay 0}]`,
+])('reads the job in %s', (text) => {
+  expect(diagnoseText(text).headline).toContain('was added at 2026-11-29T23:59');
+});
+
 test('does not read a hash that starts with a value as scores', () => {
   expect(kindsIn(formatReply([TIME, 'delay', '0', 'priority', '0']))).not.toContain('scored');
 });
@@ -75,6 +83,7 @@ test.each([
   [['a', '5', 'b', '31', 'c', '44'], 'These numbers don’t look like timestamps'],
   [['a', '5', 'b', '31', 'c', TIME], '`c` looks like a Unix time in milliseconds'],
   [['a', '5', 'b', '31', 'c', `${TIME}000`], '`c` looks like a Unix time in microseconds'],
+  [['a', '5', 'b', `${TIME}000000`], '`b` looks like a Unix time in nanoseconds'],
   [['a', '5', 'b', TIME, 'c', TIME], '`b` looks like a Unix time in milliseconds'],
 ])('only says what is true of each number in %j', (reply, expected) => {
   expect(diagnoseText(formatReply(reply)).headline).toContain(expected);

@@ -5,6 +5,8 @@ import { stringify } from './stringify.ts';
 
 type Pair = readonly [name: string, value: Value];
 
+/** The number of pairs examined. */
+const SAMPLE = 100;
 const GAP: Value = { kind: 'gap', bytes: '', line: 0 };
 const FIELD_NAME = /^[a-zA-Z_][\w.-]*$/;
 const TIME_FIELD = /^(?:ts|timestamp|created|updated)$|_(?:at|date|time)$|[a-z](?:At|On|Date|Time)$/;
@@ -18,19 +20,23 @@ export function pairsIn(items: readonly Value[]): readonly Pair[] {
 
 function alternating(items: readonly Value[]): readonly Pair[] {
   return items.flatMap((name, at): Pair[] =>
-    at % 2 === 0 && name.kind !== 'gap' ? [[stringify(name), items[at + 1] ?? GAP]] : [],
+    at % 2 === 0 && name.kind !== 'gap' ? [[nameOf(name), items[at + 1] ?? GAP]] : [],
   );
 }
 
+/** Ruby and Elixir print a symbol with a leading colon. */
+const nameOf = (name: Value): string => (name.kind === 'bare' ? name.bytes.replace(/^:/, '') : stringify(name));
+
 /** Whether pairs are a hash's fields and values, which clients print just like members and scores. */
-export function isHash(pairs: readonly Pair[]): boolean {
+export function isHash(all: readonly Pair[]): boolean {
+  const pairs = all.slice(0, SAMPLE);
   const names = pairs.map(([name]) => name);
   if (areFields(names)) return true;
   if (!names.every((name) => FIELD_NAME.test(name))) return false;
   const large = pairs.filter(([, value]) => isLarge(value));
   if (large.length > 0 && large.every(([name]) => TIME_FIELD.test(name))) return true;
   const numbers = pairs.filter(([, value]) => isNumeric(value));
-  const hasText = pairs.some(([, value]) => value.kind !== 'gap' && !isNumeric(value));
+  const hasText = pairs.some(([, value]) => stringify(value) !== '' && !isNumeric(value));
   // A little text among times is more likely to be a damaged score.
   const areTimes = large.length === numbers.length && large.length > pairs.length / 2;
   return hasText && numbers.length > 0 && !areTimes;

@@ -1,3 +1,4 @@
+import { isNumeric } from '../score.ts';
 import { isList, isWord, type Value } from '../value.ts';
 
 /** Collection types, as opposed to scalar wrappers such as `float(1.5)` and `Decimal('1')`. */
@@ -45,7 +46,7 @@ export function closeBracket({ bracket, type, line, items, entries, hasComma }: 
   // Elixir's {:ok, reply}.
   if (bracket === '{' && first.bytes === ':ok') return second;
   // go-redis prints {score member}, and the member may contain spaces.
-  if (bracket === '{' && !hasComma) {
+  if (bracket === '{' && !hasComma && isNumeric(first)) {
     const member = items.slice(1).map((word) => (isWord(word) ? word.bytes : ''));
     return { kind: 'list', items: [{ kind: 'text', bytes: member.join(' '), line }, first], line };
   }

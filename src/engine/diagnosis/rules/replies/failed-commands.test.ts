@@ -116,16 +116,17 @@ describe('scores in place of positions', () => {
   );
 });
 
+/** Runs commands on an empty `cities` key, and returns the transcript. */
+async function session(...commands: string[]): Promise<string> {
+  await run('DEL cities');
+  let text = '';
+  for (const command of commands) text += await paste(command);
+  return text;
+}
+
 describe('a lexicographic range', () => {
   const MIXED = 'ZADD cities 9 athens 2 lima 3 oslo';
   const RANGE = 'ZRANGEBYLEX cities [athens [athens';
-
-  async function session(...commands: string[]): Promise<string> {
-    await run('DEL cities');
-    let text = '';
-    for (const command of commands) text += await paste(command);
-    return text;
-  }
 
   test('misses a member in the range, and returns others, if the scores differ', async () => {
     await session(MIXED);

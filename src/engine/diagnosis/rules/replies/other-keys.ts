@@ -181,7 +181,8 @@ function describeScores(key: KeyListing, now: number): Description {
 function describeUnnamedNumbers({ source }: KeyListing, now: number): string {
   for (const { member, score } of source.entries) {
     const [reading] = readingsOf(score, now);
-    if (reading) return `The number beside ${jobCode(member)} looks like ${MEANINGS[reading.meaning]}.`;
+    const kind = reading ? MEANINGS[reading.meaning] : isBelievable(score / 1e6) && 'a Unix time in nanoseconds';
+    if (kind) return `The number beside ${jobCode(member)} looks like ${kind}.`;
   }
   return 'These numbers don’t look like timestamps or BullMQ scores.';
 }
