@@ -1,3 +1,4 @@
+import { group } from 'd3-array';
 import { code, quantity } from '#lib/words.ts';
 import { LESSONS, type Run } from '#engine/runtime/index.ts';
 import type { Note } from './note.ts';
@@ -7,11 +8,11 @@ import { describeQueue } from './queue-address.ts';
 export function noteDuplicates({ result }: Run): Note[] {
   // A scheduler chooses its own ids, and relies on repeats being ignored.
   const duplicates = (result.record.duplicates ?? []).filter(({ id }) => !id.startsWith('repeat:'));
-  return [...Map.groupBy(duplicates, ({ queue, reason }) => `${reason} ${queue}`).values()].map((group): Note => {
-    const { queue, id, reason } = group[0]!;
-    const total = group.reduce((sum, { count }) => sum + count, 0);
+  return [...group(duplicates, ({ queue, reason }) => `${reason} ${queue}`).values()].map((same): Note => {
+    const { queue, id, reason } = same[0]!;
+    const total = same.reduce((sum, { count }) => sum + count, 0);
     const ignored = `${quantity(total, 'add')} to ${describeQueue(queue)} ${total === 1 ? 'was ignored as a duplicate' : 'were ignored as duplicates'}`;
-    const original = group.length === 1 ? `job ${code(id)}` : `${quantity(group.length, 'job')}, such as ${code(id)}`;
+    const original = same.length === 1 ? `job ${code(id)}` : `${quantity(same.length, 'job')}, such as ${code(id)}`;
     const why =
       reason === 'job-id'
         ? 'A `jobId` stays in use until its job is removed, even after the job has finished.'

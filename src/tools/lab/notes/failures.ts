@@ -1,3 +1,4 @@
+import { group } from 'd3-array';
 import { code, list, quantity } from '#lib/words.ts';
 import { LESSONS, type JobRecord, type ProgramFile, type Run } from '#engine/runtime/index.ts';
 import { explainClassAsClient } from './class-as-client.ts';
@@ -27,7 +28,7 @@ export function noteFailures({ spec, result }: Run): Note[] {
     for (const { outcome, error: message = '', process } of job.spans) {
       if (outcome !== 'failed') continue;
       const key = `${job.queue}\n${message.replaceAll(/[\da-f-]*\d[\da-f-]*/g, '0')}`;
-      const group = groups.get(key) ?? {
+      const failures = groups.get(key) ?? {
         queue: job.queue,
         process,
         message,
@@ -35,25 +36,25 @@ export function noteFailures({ spec, result }: Run): Note[] {
         attempts: 0,
         isVaried: false,
       };
-      groups.set(key, group);
-      group.jobs.add(job);
-      group.attempts += 1;
-      group.isVaried ||= message !== group.message;
+      groups.set(key, failures);
+      failures.jobs.add(job);
+      failures.attempts += 1;
+      failures.isVaried ||= message !== failures.message;
     }
   }
   const [bugs, others] = [[], []] as [Failures[], Failures[]];
-  for (const group of groups.values()) (isBug(group.message, spec.files) ? bugs : others).push(group);
+  for (const failures of groups.values()) (isBug(failures.message, spec.files) ? bugs : others).push(failures);
   return [
-    ...mergeIfMany(bugs).map((group) => noteBug(group, spec.files)),
-    ...mergeIfMany(others).map((group) => noteFailure(group, spec.files)),
+    ...mergeIfMany(bugs).map((failures) => noteBug(failures, spec.files)),
+    ...mergeIfMany(others).map((failures) => noteFailure(failures, spec.files)),
   ];
 }
 
 /** Messages that name a customer or an address can all be different, and would each get a note. */
 function mergeIfMany(groups: readonly Failures[]): readonly Failures[] {
   if (groups.length <= 3) return groups;
-  return [...Map.groupBy(groups, ({ queue }) => queue).values()].map((same) => ({
-    ...same.reduce((commonest, group) => (group.attempts > commonest.attempts ? group : commonest)),
+  return [...group(groups, ({ queue }) => queue).values()].map((same) => ({
+    ...same.reduce((commonest, failures) => (failures.attempts > commonest.attempts ? failures : commonest)),
     jobs: new Set(same.flatMap(({ jobs }) => [...jobs])),
     attempts: same.reduce((sum, { attempts }) => sum + attempts, 0),
     isVaried: same.length > 1 || same.some(({ isVaried }) => isVaried),
@@ -71,33 +72,33 @@ function isBug(message: string, files: readonly ProgramFile[]): boolean {
   return findLines(files, (text) => text.includes(message)).length === 0;
 }
 
-function noteBug(group: Failures, files: readonly ProgramFile[]): Note {
-  const name = undefinedName(group.message);
-  const property = /\(reading '([\w$]+)'\)|([\w$]+)\)? is not a function/.exec(group.message);
+function noteBug(failures: Failures, files: readonly ProgramFile[]): Note {
+  const name = undefinedName(failures.message);
+  const property = /\(reading '([\w$]+)'\)|([\w$]+)\)? is not a function/.exec(failures.message);
   const word = name ?? property?.[1] ?? property?.[2];
   const isUse = (text: string): boolean => word !== undefined && text.split(/[^\w$]+/).includes(word);
-  const own = files.filter((file) => file.name === group.process);
-  const known = explainClassAsClient(group.message, files);
+  const own = files.filter((file) => file.name === failures.process);
+  const known = explainClassAsClient(failures.message, files);
   const cause =
     known?.text ??
     (name === undefined ? 'The handler has a bug.' : `The handler uses ${code(name)}, which is not defined.`);
   return {
     level: 'warning',
     kind: 'failure',
-    text: `${cause} ${describeFailures(group)}`,
-    quote: group.message,
+    text: `${cause} ${describeFailures(failures)}`,
+    quote: failures.message,
     // Every use of an undefined name is wrong, so the first will do.
     place: known?.place ?? (name === undefined ? findOnlyLine(own, isUse) : findLines([...own, ...files], isUse)[0]),
   };
 }
 
-function noteFailure(group: Failures, files: readonly ProgramFile[]): Note {
-  const { message } = group;
+function noteFailure(failures: Failures, files: readonly ProgramFile[]): Note {
+  const { message } = failures;
   const lesson = message.startsWith('job stalled more than') ? LESSONS.stalledTooOften : LESSONS.failed;
   return {
     level: 'info',
     kind: 'failure',
-    text: describeFailures(group),
+    text: describeFailures(failures),
     quote: message,
     place: message
       ? findOnlyLine(files, (text) => text.includes(message) && /Error|throw|reject/.test(text))

@@ -1,3 +1,4 @@
+import { group } from 'd3-array';
 import { formatDuration } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
 import type { Run, RunResult, RunSpec } from '#engine/runtime/index.ts';
@@ -19,7 +20,7 @@ export function findNotes(spec: RunSpec, result: RunResult | undefined): Note[] 
   const finders = [noteErrors, noteExits, noteQueues, noteFailures, noteLimits, noteDueJobs, noteDuplicates];
   const notes = [...noteOptions(spec), ...(result ? finders.flatMap((find) => find({ spec, result })) : [])];
   const ordered = (['warning', 'info'] as const).flatMap((level) => notes.filter((note) => note.level === level));
-  return [...Map.groupBy(ordered, ({ level, kind }) => `${level} ${kind}`).values()].flatMap(shorten);
+  return [...group(ordered, ({ level, kind }) => `${level} ${kind}`).values()].flatMap(shorten);
 }
 
 function shorten(notes: readonly Note[]): readonly Note[] {
@@ -33,7 +34,7 @@ function noteOptions({ files }: RunSpec): Note[] {
   const problems = files.flatMap(({ name, source }) =>
     findOptionProblems(source).map(({ line, text }) => ({ text, place: { process: name, line } })),
   );
-  return [...Map.groupBy(problems, ({ text }) => text)].map(([text, same]) => ({
+  return [...group(problems, ({ text }) => text)].map(([text, same]) => ({
     level: 'warning',
     kind: 'option',
     text: same.length > 1 ? `${text} This appears in ${same.length} places.` : text,
@@ -54,7 +55,7 @@ function noteExits({ spec, result }: Run): Note[] {
   const exits = result.processes.filter(
     ({ name, exitCode }) => exitCode && !result.errors.some(({ process }) => process === name),
   );
-  return [...Map.groupBy(exits, ({ name, exitCode }) => `${exitCode} ${name}`).values()].map((same): Note => {
+  return [...group(exits, ({ name, exitCode }) => `${exitCode} ${name}`).values()].map((same): Note => {
     const { name, exitCode = 0, endedAt = result.endedAt } = same[0]!;
     const isSignal = SIGNAL_EXIT_CODES.has(exitCode);
     const when = same.length > 1 ? `on ${same.length} occasions` : `after ${formatDuration(endedAt)}`;
@@ -72,7 +73,7 @@ function noteExits({ spec, result }: Run): Note[] {
 }
 
 function noteLimits({ result }: Run): Note[] {
-  return [...Map.groupBy(result.notices ?? [], ({ message }) => message)].map(([text, same]): Note => {
+  return [...group(result.notices ?? [], ({ message }) => message)].map(([text, same]): Note => {
     const { process, line } = same[0]!;
     const place = process === undefined || line === undefined ? undefined : { process, line };
     return { level: 'info', kind: 'limit', text, place };

@@ -1,3 +1,4 @@
+import { group } from 'd3-array';
 import { list, quantity } from '#lib/words.ts';
 import { LESSONS, type JobRecord, type Run, type RunRecord } from '#engine/runtime/index.ts';
 import { findOnlyLine } from './find-line.ts';
@@ -19,7 +20,7 @@ export function noteQueues(run: Run): Note[] {
   const hasCrashed = run.result.errors.length > 0;
   if (jobs.length === 0) return hasCrashed ? [] : noteNoJobs(run);
 
-  const byQueue = Map.groupBy(jobs, ({ queue }) => queue);
+  const byQueue = group(jobs, ({ queue }) => queue);
   const served = new Set(workers.map(({ queue }) => queue));
   const idle = workers.filter(({ queue }) => !byQueue.has(queue));
   const hasAnyStarted = jobs.some(hasStarted);

@@ -1,5 +1,6 @@
 /** Follows variables, class fields and properties to the places where their values are written. */
 import type { AnyNode, ClassBody, MemberExpression } from 'acorn';
+import { group } from 'd3-array';
 import { memoise } from './memoise.ts';
 import { bindingOf, nodesOfType, sourceOf, type Source } from './source.ts';
 import { ancestorsOf, isFunction, keyOf, parentOf, type FunctionNode } from './tree.ts';
@@ -21,8 +22,8 @@ const classBodyOf = (node: AnyNode): ClassBody | undefined =>
 
 /** The uses of `this.name` in a file, by class and then by name. */
 const fieldUsesIn = memoise((source: Source) => {
-  const byClass = Map.groupBy(nodesOfType(source, 'MemberExpression').filter(isField), classBodyOf);
-  return new Map([...byClass].map(([body, uses]) => [body, Map.groupBy(uses, keyOf)]));
+  const byClass = group(nodesOfType(source, 'MemberExpression').filter(isField), classBodyOf);
+  return new Map([...byClass].map(([body, uses]) => [body, group(uses, keyOf)]));
 });
 
 const isValue = (node: AnyNode | undefined): node is AnyNode =>

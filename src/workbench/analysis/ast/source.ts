@@ -1,4 +1,5 @@
 import type { AnyNode, ImportDeclaration, Options, Program } from 'acorn';
+import { group } from 'd3-array';
 import type { ProgramFile } from '#engine/runtime/index.ts';
 import { memoise } from './memoise.ts';
 import { StrictParser } from './parser.ts';
@@ -41,7 +42,7 @@ export const bindingOf = (node: AnyNode): Binding | undefined => sourceOf(node).
 export const nodesWithin = (outer: AnyNode): AnyNode[] =>
   sourceOf(outer).nodes.filter(({ start, end }) => start >= outer.start && end <= outer.end);
 
-const nodesByType = memoise(({ nodes }: Source) => Map.groupBy(nodes, ({ type }) => type));
+const nodesByType = memoise(({ nodes }: Source) => group(nodes, ({ type }) => type));
 
 export const nodesOfType = <Type extends AnyNode['type']>(source: Source, type: Type): (AnyNode & { type: Type })[] =>
   (nodesByType(source).get(type) ?? []) as (AnyNode & { type: Type })[];

@@ -1,5 +1,6 @@
 /** Finds every value that an expression can have within its file. A warning must not rest on a guess. */
 import type { AnyNode } from 'acorn';
+import { group } from 'd3-array';
 import { createFollower, readProperties, type Property } from './follow.ts';
 import { moduleOf } from './imports.ts';
 import { memoise } from './memoise.ts';
@@ -28,7 +29,7 @@ export const propertiesOf = (object: AnyNode): Property[] => readProperties(obje
 
 /** The `return` statements of each function in a file. */
 const returnsIn = memoise((source: Source) =>
-  Map.groupBy(nodesOfType(source, 'ReturnStatement'), (statement) => ancestorsOf(statement).find(isFunction)),
+  group(nodesOfType(source, 'ReturnStatement'), (statement) => ancestorsOf(statement).find(isFunction)),
 );
 
 /** The expressions that a function in this file returns. */
@@ -46,7 +47,7 @@ const pushesIn = memoise(({ nodes }: Source) => {
   const pushes = methodCallsIn(nodes)
     .filter(({ method }) => method === 'push')
     .flatMap(({ call, object }) => valuesOf(object).map((array) => ({ call, array })));
-  return Map.groupBy(pushes, ({ array }) => array);
+  return group(pushes, ({ array }) => array);
 });
 
 /** The items of an array literal, of `list.map(…)` or `Array.from(…)`, and those that are pushed onto a variable. */

@@ -1,4 +1,5 @@
 import type { AnyNode } from 'acorn';
+import { group } from 'd3-array';
 import { code } from '#lib/words.ts';
 import { textOf, type Source } from '#workbench/analysis/ast/source.ts';
 import { keyOf, parentOf } from '#workbench/analysis/ast/tree.ts';
@@ -27,7 +28,7 @@ function restoreIn(source: Source): Edit[] {
     const members = uses.map((use): AnyNode => parentOf(use)!);
     if (!MODULE_SUFFIX.test(module) || members.some((node) => node.type !== 'MemberExpression' || !keyOf(node)))
       return [];
-    return [...Map.groupBy(members, (member) => keyOf(member)!)].flatMap(([key, same]) => {
+    return [...group(members, (member) => keyOf(member)!)].flatMap(([key, same]) => {
       const stem = module.replace(MODULE_SUFFIX, '').replace(/^ioredis$/, 'Redis');
       const name = claimName(source, key === 'default' ? stem : key, taken);
       return same.map((member): Edit => {
