@@ -1,6 +1,7 @@
 import { parse, type AnyNode, type Program } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { transform, type Transform } from 'sucrase';
+import { isTypeScript } from './language.ts';
 import { IMPORT, readLinks, type Links, type StaticImport } from './modules/read-links.ts';
 import { DECORATORS, NEST } from './modules/unsupported.ts';
 import type { ProgramFile } from './run-spec.ts';
@@ -13,6 +14,8 @@ export const DYNAMIC_IMPORT = '$labDynamicImport';
 /** Stands for the reader's own uses of the word `require` while Sucrase adds its calls. */
 const OWN_REQUIRE = 'labOwnRequire_';
 const DECORATOR = /(?:^|[(,;{]|\bexport)\s*@[A-Za-z_$]/;
+/** The run records which calls of these methods were reached, so that a note can point to one that was not. */
+const WATCHED_METHOD = /^['"]?(?:add|addBulk|upsertJobScheduler|create|run)['"]?$/;
 const MISSING_ASYNC =
   'await is only valid in async functions and at the top level of a module. Add async to the function that contains it.';
 
@@ -37,7 +40,7 @@ export function compile({ name, source }: ProgramFile, offset = 0): CompiledProg
     return instrument(isModule ? code : code.replace('"use strict";', ''), isModule, offset);
   };
   try {
-    if (!/\.[cm]?ts$/.test(name)) return compileWith('imports');
+    if (!isTypeScript({ name, source })) return compileWith('imports');
   } catch {
     // It may be TypeScript that was pasted into a .js tab.
   }
@@ -115,6 +118,12 @@ function instrument(code: string, isModule: boolean, offset: number): CompiledPr
     } else if (node.type === 'Identifier' && node.name === 'await' && isModule) {
       // Outside an async function, `await (x)` parses as a call.
       throw Object.assign(new SyntaxError(MISSING_ASYNC), { loc: node.loc!.start });
+    } else if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression') {
+      const { property } = node.callee;
+      if (!WATCHED_METHOD.test(quote([property]))) return;
+      // Brackets around the call would cut an optional chain short, so this adds an empty list of arguments.
+      const start = node.arguments[0]?.start ?? node.end - 1;
+      characters[start] = `...${METER}.noteCall(${positionOf(property)}),${characters[start]}`;
     } else if (node.type === 'Program' || node.type === 'BlockStatement') {
       const target = ancestors.some(isFunction) ? `${METER}.line` : `${METER}.line=${METER}.topLevelLine`;
       for (const child of node.body) if (!isDirective(child)) wrap(child, `;${target}=${positionOf(child)};`);

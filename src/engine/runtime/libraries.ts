@@ -1,7 +1,9 @@
 import source from 'virtual:lab-libraries';
 import type { Meter } from './meter.ts';
+import { watchForMistakes } from './mistakes.ts';
 import type { Globals } from './node/globals.ts';
 import { Socket, type SocketOptions } from './node/socket.ts';
+import { observeCalls } from './observe-calls.ts';
 import type { VirtualProcess } from './virtual-process.ts';
 
 export interface Libraries {
@@ -43,21 +45,14 @@ export function loadLibraries(
   // The server would see these too late: a loop that never awaits can fill the memory before anything is sent.
   const count: Meter['count'] = (limit, amount) => getProcess().meter.count(limit, amount);
   observeCalls(bullmq.Queue.prototype, 'add', () => count('jobs'));
-  observeCalls(bullmq.Queue.prototype, 'addBulk', (jobs) => count('jobs', Array.isArray(jobs) ? jobs.length : 0));
+  observeCalls(bullmq.Queue.prototype, 'addBulk', ([jobs]) => count('jobs', Array.isArray(jobs) ? jobs.length : 0));
   observeCalls(bullmq.FlowProducer.prototype, 'add', () => count('jobs'));
   observeCalls(ioredis.Redis.prototype, 'connect', () => count('connections'));
   observeCalls(ioredis.Redis.prototype, 'sendCommand', () => count('commandsPerTurn'));
+  watchForMistakes(module.exports, getProcess);
   getProcess().world.workers?.watch(bullmq.Worker.prototype, getProcess);
   // A copy has no __esModule flag, so a default import works as it does in Node.
   return { bullmq: { ...bullmq }, ioredis, scripts };
-}
-
-function observeCalls(prototype: object, name: string, observe: (firstArgument: unknown) => void): void {
-  const method = Reflect.get(prototype, name);
-  Reflect.set(prototype, name, function (this: unknown, ...args: unknown[]) {
-    observe(args[0]);
-    return method.apply(this, args);
-  });
 }
 
 function refuseProcessorFile(): never {

@@ -12,6 +12,8 @@ export class Meter {
   /** The last line that started to run, and the last one outside any function, as positions (see `position.ts`). */
   line = 0;
   topLevelLine = 0;
+  /** The positions of the watched calls that were reached. */
+  readonly calls = new Set<number>();
   steps = 0;
   isHalted = false;
   #counts: Partial<Record<RunLimit, number>> = {};
@@ -39,6 +41,11 @@ export class Meter {
     this.#isSameMicrotask = true;
     void Promise.resolve().then(() => (this.#isSameMicrotask = false));
     this.count('promisesPerTurn');
+  }
+
+  noteCall(position: number): [] {
+    this.calls.add(position);
+    return [];
   }
 
   count(limit: RunLimit, amount = 1): void {

@@ -1,5 +1,5 @@
 import { LIMITS, limitMessage, type RunLimit } from './limits.ts';
-import type { ConsoleLine, RunError } from './run-result.ts';
+import type { ConsoleLine, Notice, RunError } from './run-result.ts';
 
 const MAX_NOTICES = 50;
 const MAX_NOTICE_LENGTH = 500;
@@ -8,7 +8,7 @@ const MAX_NOTICE_LENGTH = 500;
 export class Output {
   readonly lines: ConsoleLine[] = [];
   readonly errors: RunError[] = [];
-  readonly notices: RunError[] = [];
+  readonly notices: Notice[] = [];
   hasReachedLimit = false;
   #lineCount = 0;
   #length = 0;
@@ -36,8 +36,8 @@ export class Output {
     this.#onLine?.(line);
   }
 
-  /** Notes a difference from Node or Redis. A message that has been noted already is ignored. */
-  addNotice(notice: RunError): void {
+  /** A message that has been noted already is ignored. */
+  addNotice(notice: Notice): void {
     const message = notice.message.slice(0, MAX_NOTICE_LENGTH);
     if (this.notices.length < MAX_NOTICES && this.notices.every((known) => known.message !== message))
       this.notices.push({ ...notice, message });

@@ -10,8 +10,14 @@ export interface RunResult {
   readonly record: RunRecord;
   /** One entry per start of a process. */
   readonly processes: readonly ProcessRun[];
-  /** Where the run may differ from Node or Redis, such as a command that the lab lacks. */
-  readonly notices?: readonly RunError[];
+  readonly notices?: readonly Notice[];
+  /** The lines on which a method that adds jobs, or a worker's `run()`, was called. */
+  readonly calls?: readonly Pick<RunError, 'process' | 'line'>[];
+}
+
+/** Where the run may differ from Node or Redis, or a mistake that BullMQ does not explain. */
+export interface Notice extends RunError {
+  readonly mistake?: 'key-prefix' | 'not-a-number';
 }
 
 export interface ProcessRun {

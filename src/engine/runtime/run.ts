@@ -2,6 +2,7 @@ import { WorkerTracker } from './record/worker-tracker.ts';
 import { openHost, runExclusively } from './host.ts';
 import { LIMITS } from './limits.ts';
 import { Output } from './output.ts';
+import { describePosition } from './position.ts';
 import { ProcessTable } from './process-table.ts';
 import { LabServer } from './server/lab-server.ts';
 import type { ConsoleLine, RunResult } from './run-result.ts';
@@ -33,12 +34,14 @@ async function simulate(spec: RunSpec, { onLine, onProgress }: RunOptions): Prom
   const table = new ProcessTable(world, spec);
   await runUntilDone(world, table, onProgress);
   for (const process of table.processes) process.flushOutput();
+  const calls = new Set(table.processes.flatMap(({ meter }) => [...meter.calls]));
   return {
     lines: output.lines,
     errors: output.errors,
     endedAt: scheduler.now,
     record: { ...network.finish(), workerStates: workers.states, busyPeriods: workers.busyPeriods },
     notices: output.notices,
+    calls: [...calls].map((position) => describePosition(spec.files, position)),
     processes: table.processes.map(({ name, startedAt, endedAt, exitCode }) => ({
       name,
       startedAt,

@@ -6,7 +6,7 @@ import type { Host } from './host.ts';
 import { HALT, Meter } from './meter.ts';
 import type { Output } from './output.ts';
 import { describePosition, findPosition } from './position.ts';
-import type { ConsoleLine, RunError } from './run-result.ts';
+import type { ConsoleLine, Notice, RunError } from './run-result.ts';
 import type { ProgramFile, RunSpec } from './run-spec.ts';
 import type { Scheduler } from './scheduler.ts';
 
@@ -137,9 +137,10 @@ export class VirtualProcess {
     });
   }
 
-  /** Tells the reader that the line which is running behaves differently in Node. */
-  addNotice(message: string): void {
-    this.world.output.addNotice({ at: this.now, message, ...this.#locate(this.meter.line) });
+  /** Tells the reader that the line which is running behaves differently in Node, or has a mistake. */
+  addNotice(message: string, mistake?: Notice['mistake']): void {
+    const place = this.#locate(this.meter.line);
+    this.world.output.addNotice({ at: this.now, message, ...place, ...(mistake && { mistake }) });
   }
 
   flushOutput(): void {

@@ -25,6 +25,10 @@ test.each([
   [/1 job with a smaller priority number/, 'await add({ priority: 2 }); await add({ priority: 1 }); work();'],
   [/overdue for 4 s.* not due yet\. \[4 s\] No worker/, 'await add({ delay: 1000 }); await sleep(5000); work();'],
   [/overdue .* email #2\./, 'await add({ delay: 500 }); await add(); work();'],
+  [
+    /Removed at .* by the removeOnComplete limit of email #2, which applies to every completed job/,
+    'await add({ lifo: true }); await queue.add("email", {}, { removeOnComplete: 1 }); work();',
+  ],
   [/promoted it .* early/, 'await (await add({ delay: 5000 })).promote();'],
   [
     /\[3 s\] The queue was paused/,

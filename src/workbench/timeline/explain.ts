@@ -4,6 +4,7 @@ import {
   describeFailure,
   describeFault,
   describeWait,
+  findRemover,
   intervalOf,
   isScheduled,
   jobLabel,
@@ -28,7 +29,7 @@ export function explainSpan(run: Run, job: JobRecord, index: number): Step {
   const { parts, isTotalled } = describeWait(run, job, span);
   // A delay that ended on time needs no breakdown.
   const isOnTime = span.dueAt !== undefined && intervalOf(run, span).to - span.dueAt < NOTICEABLE;
-  return { text: text + explainRemoval(job, index), lesson, parts: isOnTime ? [] : parts, isTotalled };
+  return { text: text + explainRemoval(run, job, index), lesson, parts: isOnTime ? [] : parts, isTotalled };
 }
 
 /** The adds that BullMQ ignored because this job existed. */
@@ -46,7 +47,7 @@ export function explainDuplicates({ result }: Run, job: JobRecord): Explanation[
     });
 }
 
-function explainRemoval(job: JobRecord, index: number): string {
+function explainRemoval(run: Run, job: JobRecord, index: number): string {
   const span = job.spans[index]!;
   const next = job.spans[index + 1];
   if (span.to === undefined) return '';
@@ -54,6 +55,11 @@ function explainRemoval(job: JobRecord, index: number): string {
     return span.state === 'failed' ? ` It was retried manually at ${roughTime(span.to)}.` : '';
   const isOrphan = job.removedAt !== span.to && !isFinished(span);
   const when = span.to === span.from ? 'immediately' : `at ${roughTime(span.to)}`;
+  const remover = findRemover(run, job);
+  if (remover && !next) {
+    const option = span.state === 'failed' ? 'removeOnFail' : 'removeOnComplete';
+    return ` Removed ${when} by the ${option} limit of ${jobLabel(remover)}, which applies to every ${span.state} job in the queue.`;
+  }
   return isOrphan ? ` Taken out of the queue ${when}, but its hash was left.` : ` Removed ${when}.`;
 }
 

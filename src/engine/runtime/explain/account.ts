@@ -92,6 +92,14 @@ export function listChildren({ result }: Run, { queue, id }: JobRecord): JobReco
   return result.record.jobs.filter(({ parent }) => parent?.id === id && parent.queue === queue);
 }
 
+/** The job whose `removeOnComplete` or `removeOnFail` limit removed this one. */
+export function findRemover({ result }: Run, { queue, removedBy, removedAt }: JobRecord): JobRecord | undefined {
+  if (removedBy === undefined) return undefined;
+  return result.record.jobs.find(
+    (other) => other.id === removedBy && other.queue === queue && other.spans.some(({ from }) => from === removedAt),
+  );
+}
+
 /** Joins consecutive steps that have the same reason. */
 class Parts {
   readonly #parts: (Reason & { from: number; to: number; blockers: Blocker[] })[] = [];

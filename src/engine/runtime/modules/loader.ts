@@ -7,7 +7,7 @@ import type { ProgramFile } from '../run-spec.ts';
 import type { VirtualProcess } from '../virtual-process.ts';
 import { linkTab, LOAD, type LinkedProgram } from './link.ts';
 import { IMPORT } from './read-links.ts';
-import { isFileSpecifier, resolveTab } from './resolve-tab.ts';
+import { isFileSpecifier, matchTabs } from './resolve-tab.ts';
 
 /** One tab in one process. */
 export interface Instance {
@@ -92,12 +92,17 @@ export class ModuleLoader {
     return instance.finished;
   }
 
-  /** Undefined for a package. @throws if no tab matches a relative path */
+  /** Undefined for a package. @throws unless exactly one tab matches a path */
   #find(specifier: string, { file }: Instance): ProgramFile | undefined {
     if (!isFileSpecifier(specifier)) return undefined;
-    const tab = resolveTab(specifier, file, this.#files);
-    if (tab) return tab;
-    const base = path.basename(path.resolve(specifier)) || 'index';
+    const tabs = matchTabs(specifier, file, this.#files);
+    if (tabs.length === 1) return tabs[0];
+    if (tabs.length > 1) {
+      const names = tabs.map(({ name }) => name).join(' or ');
+      const message = `Cannot import '${specifier}' because it could mean ${names}. Use the tab's full name.`;
+      throw createError(message, 'MODULE_NOT_FOUND');
+    }
+    const base = path.basename(path.resolve(specifier.replace(/^[~#$]/, ''))) || 'index';
     const name = /\.(?:[cm]?[jt]s|json)$/.test(base) ? base : `${base}${path.extname(file.name)}`;
     throw createError(
       `Cannot import '${specifier}' because no tab has that name. Add a tab named ${name}, or open the files together. ` +

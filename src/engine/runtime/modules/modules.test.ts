@@ -54,6 +54,11 @@ test.each([
   ['../config/settings.mjs', 'settings.mjs'],
   ['./app.settings', 'app.settings.ts'],
   ['./config', 'config/index.ts'],
+  ['@/config/settings', 'settings.ts'],
+  ['~/config', 'src/config/index.ts'],
+  ['#settings', 'settings.js'],
+  ['$lib/server/settings.js', 'settings.ts'],
+  ['src/config/settings', 'config/settings.ts'],
 ])('%s finds the tab %s', async (specifier, name) => {
   const result = await runTabs({
     [name]: 'export const connection = { port: Number(process.env.REDIS_PORT) };',
@@ -62,6 +67,19 @@ test.each([
       console.log('waiting', await queue.getWaitingCount()); await queue.close();`,
   });
   expect(result).toMatchObject({ errors: [], notices: [], printed: ['waiting 1'], processes: [{ name: 'main.ts' }] });
+});
+
+test.each([
+  ['@/sms/queue', { printed: ['sms'] }],
+  ['../../sms/queue.js', { printed: ['sms'] }],
+  ['@/queue', { errors: [{ message: expect.stringContaining('could mean lib/mail/queue.ts or lib/sms/queue.ts') }] }],
+])('%s chooses between tabs of one name only by their folders', async (specifier, expected) => {
+  const result = await runTabs({
+    'lib/mail/queue.ts': `export default 'mail';`,
+    'lib/sms/queue.ts': `export default 'sms';`,
+    'main.ts': `import name from '${specifier}'; console.log(name);`,
+  });
+  expect(result).toMatchObject(expected);
 });
 
 test('each process has its own copy of a module, and a fault on the module is explained', async () => {

@@ -13,7 +13,6 @@ import { createTimerPromises } from './timer-promises.ts';
 import { util } from './util.ts';
 
 const BULLMQ_SCRIPT = /^bullmq\/dist\/(?:cjs|esm)\/scripts(?:\/|$)/;
-const PATH_ALIAS = /^(?:[@~]\/|#|src\/)/;
 
 export type Require = (name: string) => unknown;
 
@@ -61,11 +60,7 @@ export function createRequire(process: VirtualProcess, globals: Globals): Requir
     }
     const builtinNames = [...Object.keys(builtins), 'module'].toSorted().map((known) => `node:${known}`);
     const available = ['bullmq', 'ioredis', 'dotenv', ...builtinNames].join(', ');
-    const hint = PATH_ALIAS.test(name)
-      ? ` To import a tab, use a relative path such as './${path.basename(name)}'.`
-      : '';
-    const message =
-      explainUnsupported(name) ?? `Cannot import '${name}' in the lab.${hint} Available modules: ${available}.`;
+    const message = explainUnsupported(name) ?? `Cannot import '${name}' in the lab. Available modules: ${available}.`;
     throw Object.assign(new Error(message), { code: 'MODULE_NOT_FOUND' });
   }
   return importModule;

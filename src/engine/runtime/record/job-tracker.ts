@@ -35,6 +35,8 @@ export class JobTracker {
   readonly #trimmed = new Set<string>();
   /** Jobs whose hash is deleted and that may now be gone entirely. */
   readonly #leaving = new Set<Tracked>();
+  /** The job that the current script has moved to the completed or failed set. */
+  #finishing: JobDraft | undefined;
   #current = { at: 0, process: '', index: undefined as number | undefined };
 
   constructor(db: Keyspace, startTime: number) {
@@ -99,6 +101,8 @@ export class JobTracker {
 
   /** Call after each whole command or script: part-way through a script, a job can be in no key at all. */
   settle(): void {
+    const finishing = this.#finishing;
+    this.#finishing = undefined;
     if (this.#trimmed.size + this.#leaving.size === 0) return;
     this.#current.index = undefined;
     // Checking the deleted jobs first saves scanning the completed set each time it is trimmed.
@@ -109,7 +113,13 @@ export class JobTracker {
       if (isGone) this.#leave(location.key, location.id);
     }
     for (const key of this.#trimmed) this.#dropMissing(key);
-    for (const job of this.#leaving) if (!job.location) job.record.removedAt ??= this.#current.at;
+    for (const { location, record } of this.#leaving) {
+      if (location) continue;
+      record.removedAt ??= this.#current.at;
+      const isSameSet =
+        finishing?.queue === record.queue && finishing.spans.at(-1)?.state === record.spans.at(-1)?.state;
+      if (isSameSet && finishing !== record) record.removedBy = finishing.id;
+    }
     this.#trimmed.clear();
     this.#leaving.clear();
   }
@@ -173,6 +183,7 @@ export class JobTracker {
     if (score !== undefined && suffix === 'delayed') span.dueAt = fireTime(score) - this.#startTime;
     if (score !== undefined && suffix === 'prioritized') span.priority = unpackPrioritized(score).tier;
     record.spans.push(span);
+    if (state === 'completed' || state === 'failed') this.#finishing = record;
     job.location = { key, id };
     this.#byLocation.set(key, (this.#byLocation.get(key) ?? new Map()).set(id, job));
     this.#attribute(job);

@@ -30,6 +30,8 @@ export interface JobRecord {
   /** In order, and never empty. Each `active` span is one run, which may or may not use an attempt. */
   readonly spans: readonly Span[];
   readonly removedAt?: number;
+  /** The id of the job that removed this one as it finished, through `removeOnComplete` or `removeOnFail`. */
+  readonly removedBy?: string;
   /** In a flow, the job that waits for this one. */
   readonly parent?: { readonly queue: string; readonly id: string };
   /** What its failure does to its parent. Missing if the parent keeps waiting. */

@@ -21,7 +21,7 @@ import type { RunSpec } from '../run-spec.ts';
 import type { Scheduler } from '../scheduler.ts';
 import type { Network } from '../virtual-process.ts';
 import { createConfigCommand } from './config-command.ts';
-import { checkReply, checkScripts, NOTICES, type Notify } from './differences.ts';
+import { checkReply, checkScripts, mayExpectOutage, NOTICES, type Notify } from './differences.ts';
 
 const MAX_SCRIPT_UNITS = 50_000_000;
 const PARTIAL_INFO = /^(?:memory|persistence|cpu|\w*stats)$/i;
@@ -32,7 +32,7 @@ export class LabServer implements Network {
   readonly #server: Server;
   /** Keyed by database index. */
   readonly #recorders = new Map<number, Recorder>();
-  readonly #startTime: number;
+  readonly #spec: RunSpec;
   readonly #notify: Notify;
   readonly #addresses = new Set<string>();
   /** Cluster and Sentinel clients are meant to use several addresses. */
@@ -40,8 +40,9 @@ export class LabServer implements Network {
   /** The process whose request is being answered. */
   #process = '';
 
-  constructor({ startTime, seed }: RunSpec, scheduler: Scheduler, output: Output) {
-    this.#startTime = startTime;
+  constructor(spec: RunSpec, scheduler: Scheduler, output: Output) {
+    const { startTime, seed } = spec;
+    this.#spec = spec;
     this.#notify = (message) =>
       output.addNotice({ at: scheduler.now, message, ...(this.#process && { process: this.#process }) });
     const host: Host = {
@@ -95,6 +96,8 @@ export class LabServer implements Network {
     this.#process = '';
     const [first, second] = this.#addresses;
     if (first && second && !this.#hasTopology) this.#notify(NOTICES.servers(first, second));
+    const suspect = [...this.#addresses].findLast((address) => mayExpectOutage(address, this.#spec));
+    if (suspect && !this.#hasTopology) this.#notify(NOTICES.reachable(suspect));
     const records = new Map([...this.#recorders].map(([index, { record }]) => [index, record]));
     if ([...records].some(([index, { writes }]) => index !== 0 && writes.length > 0)) this.#notify(NOTICES.keyView);
     return mergeRecords(records);
@@ -110,7 +113,7 @@ export class LabServer implements Network {
   #openRecorder(database: number): Recorder {
     if (!this.#recorders.has(database)) {
       const { redis, host } = this.#server;
-      this.#recorders.set(database, new Recorder(redis, database, { now: host.now, startTime: this.#startTime }));
+      this.#recorders.set(database, new Recorder(redis, database, { now: host.now, startTime: this.#spec.startTime }));
     }
     return this.#recorders.get(database)!;
   }
