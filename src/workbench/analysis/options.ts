@@ -1,7 +1,7 @@
 /** Finds options and methods that BullMQ would ignore or reject, without running the program. */
 import type { AnyNode, MemberExpression } from 'acorn';
 import { parseDuration } from '#lib/time.ts';
-import { code } from '#lib/words.ts';
+import { code, list } from '#lib/words.ts';
 import type { Kind } from './api-types.ts';
 import { classes, hasMember, own } from './api.ts';
 import { memoise } from './ast/memoise.ts';
@@ -66,7 +66,7 @@ function inspect(source: Source): Finding[] {
   return [
     ...uses.flatMap((use) => checkNames(use)).filter(([key]) => !accepted.has(key.start)),
     ...uses.flatMap((use) => checkType(use)),
-    ...calls.flatMap((call) => [...checkMethod(call), ...checkData(call)]),
+    ...calls.flatMap((call) => [...checkMethod(call), ...checkData(call), ...checkExtraOptions(call)]),
     ...checkClasses(source),
   ];
 }
@@ -156,6 +156,24 @@ function checkData({ node, className, method, isGuess }: Call): Finding[] {
   if (!found) return [];
   const advice = 'Options go in the third argument: `add(name, data, options)`.';
   return [[found.key, `${code(found.name)} is in the job's data, so BullMQ does not treat it as an option. ${advice}`]];
+}
+
+const ORDINALS = ['first', 'second', 'third', 'fourth'];
+
+/** Finds a second object of options after the one that BullMQ reads. */
+function checkExtraOptions({ node, className, method }: Call): Finding[] {
+  const isAdd = className === 'Queue' && method === 'add';
+  if ((method && !isAdd) || node.arguments.some(({ type }) => type === 'SpreadElement')) return [];
+  // Every constructor's last parameter is a factory for the backend.
+  const index = isAdd ? 3 : classes[className].parameters.length - 1;
+  return valuesOf(node.arguments[index]).flatMap((extra): Finding[] => {
+    const names = propertiesOf(extra).map(({ name }) => code(name));
+    if (extra.type !== 'ObjectExpression') return [];
+    const owner = code(isAdd ? 'add()' : `new ${className}()`);
+    const advice = names.length > 0 ? `Move ${list(names)} into the ${ORDINALS[index - 1]} argument.` : 'Remove it.';
+    const text = `The ${ORDINALS[index]} argument of ${owner} is not for options. ${advice}`;
+    return [[{ start: extra.start, end: extra.start + 1 }, text]];
+  });
 }
 
 function checkClasses(source: Source): Finding[] {

@@ -1,4 +1,4 @@
-/** Names from Bull and from earlier versions of BullMQ. A test checks that the installed version has none of them. */
+/** Names from Bull and from earlier versions of BullMQ. Tests check what the installed version does with each. */
 import type { ClassName } from './api-types.ts';
 import { RELEASE } from './api.ts';
 
@@ -11,12 +11,14 @@ const fromPro = 'is an option of BullMQ Pro, and the open-source package ignores
 /** Grouped by an option that identifies the object in which they were written. */
 export const REMOVED_OPTIONS: Readonly<Record<string, Advice>> = {
   attempts: {
-    repeat: removed('The job will not repeat. Use `queue.upsertJobScheduler(id, { every })` or `{ pattern }` instead.'),
+    repeat: removed(
+      'The call adds one ordinary job and no schedule. Replace it with `queue.upsertJobScheduler(id, { every }, { name, data })`, or use `{ pattern }` for cron.',
+    ),
     cron: 'is not a job option, so BullMQ ignores it. Use `queue.upsertJobScheduler(id, { pattern })` instead.',
     timeout: fromBull(
       'Enforce the time limit in the processor, for example by passing `AbortSignal.timeout(ms)` to the slow call.',
     ),
-    debounce: removed('Use `deduplication` instead.'),
+    debounce: `is not in ${RELEASE}, which throws an error for it. Use \`deduplication\` instead.`,
     group: fromPro,
   },
   pattern: {

@@ -48,6 +48,14 @@ type ParserClass = new (options: Options, input: string) => ParserInternals;
 
 const MAX_ATTEMPTS = 32;
 
+export const OPTIONS: Options = {
+  ecmaVersion: 'latest',
+  locations: true,
+  allowAwaitOutsideFunction: true,
+  allowReturnOutsideFunction: true,
+  allowImportExportEverywhere: true,
+};
+
 /** Reads JavaScript and TypeScript alike, because either may be pasted into any tab. */
 export class StrictParser extends (Parser.extend(tsPlugin()) as unknown as ParserClass) {
   /** How often the parser has tried one of several readings at each position. */
@@ -55,15 +63,7 @@ export class StrictParser extends (Parser.extend(tsPlugin()) as unknown as Parse
   #isInImport = false;
 
   constructor(input: string, onToken?: Options['onToken']) {
-    const options: Options = {
-      ecmaVersion: 'latest',
-      locations: true,
-      allowAwaitOutsideFunction: true,
-      allowReturnOutsideFunction: true,
-      allowImportExportEverywhere: true,
-      ...(onToken && { onToken }),
-    };
-    super(options, input);
+    super({ ...OPTIONS, ...(onToken && { onToken }) }, input);
   }
 
   /** Acorn counts the lines before an error. That takes quadratic time when every `<` is tried as a type first. */

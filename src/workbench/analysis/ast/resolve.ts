@@ -22,10 +22,12 @@ export const isExportPlaceholder = (node: AnyNode): boolean => /^(?:exports\.[\w
 export const isOwnExport = (node: AnyNode): boolean =>
   node.type === 'MemberExpression' && textOf(node.object) === 'exports';
 
-function findExport(tab: Source, name: string): AnyNode | undefined {
+export function findExport(tab: Source, name: string): AnyNode | undefined {
+  const id = tab.topLevel.get(name)?.id;
+  if (id && statementOf(id).type === 'ExportNamedDeclaration') return id;
   for (const node of tab.nodes) {
     if (node.type === 'ExportDefaultDeclaration' && name === 'default') return node.declaration;
-    if (node.type === 'ExportSpecifier' && textOf(node.exported) === name) return node.local;
+    if (node.type === 'ExportSpecifier' && textOf(node.exported) === name && bindingOf(node.local)) return node.local;
     if (node.type !== 'AssignmentExpression' || isExportPlaceholder(node)) continue;
     const target = textOf(node.left).replace(/^module\./, '');
     if (target === `exports.${name}` || (target === 'exports' && name === 'default')) return node.right;
@@ -34,7 +36,15 @@ function findExport(tab: Source, name: string): AnyNode | undefined {
       if (property?.type === 'Property') return property.value;
     }
   }
-  return tab.topLevel.get(name)?.id;
+  return undefined;
+}
+
+/** Looks one step through an index file's `export … from` statements. */
+function findReExport(tab: Source, name: string): AnyNode | undefined {
+  return tab.program.body.flatMap((node) => {
+    const origin = node.type.startsWith('Export') && 'source' in node && findTab(tab, String(node.source?.value));
+    return (origin && findExport(origin, name)) || [];
+  })[0];
 }
 
 /** The argument for a parameter, if its function is called in one place. */
@@ -71,7 +81,7 @@ const follow: Follow = createFollower((node) => {
   if (node.type !== 'Identifier' && node.type !== 'MemberExpression') return [];
   const imported = importOf(node);
   const tab = imported && findTab(sourceOf(node), imported.module);
-  if (imported) return toList(tab && findExport(tab, imported.name));
+  if (imported) return toList(tab && (findExport(tab, imported.name) ?? findReExport(tab, imported.name)));
   const owner = ownerOfParameter(node);
   if (owner) return toList(argumentFor(bindingOf(node)!.id, owner));
   // A variable that is assigned again, such as a pipeline in a loop, usually keeps the same kind of value.

@@ -1,8 +1,8 @@
-import type { AnyNode, ImportDeclaration, Options, Program } from 'acorn';
+import { parse, type AnyNode, type ImportDeclaration, type Options, type Program } from 'acorn';
 import { group } from 'd3-array';
-import type { ProgramFile } from '#engine/runtime/index.ts';
+import { isEnvFile, isTypeScript, type ProgramFile } from '#engine/runtime/index.ts';
 import { memoise } from './memoise.ts';
-import { StrictParser } from './parser.ts';
+import { OPTIONS, StrictParser } from './parser.ts';
 import { findScopes, type Binding, type Scopes } from './scopes.ts';
 import { TolerantParser } from './tolerant-parser.ts';
 import { linkTree, nameOf } from './tree.ts';
@@ -47,7 +47,14 @@ const nodesByType = memoise(({ nodes }: Source) => group(nodes, ({ type }) => ty
 export const nodesOfType = <Type extends AnyNode['type']>(source: Source, type: Type): (AnyNode & { type: Type })[] =>
   (nodesByType(source).get(type) ?? []) as (AnyNode & { type: Type })[];
 
-function parseProgram(text: string, { isTolerant, onToken }: ParseOptions): Program {
+function parseProgram(file: ProgramFile, { isTolerant, onToken }: ParseOptions): Program {
+  const text = file.name.endsWith('.json') || isEnvFile(file) ? '' : file.source;
+  try {
+    // `f(a < b, c > (d))` has a different meaning in each language. The editor does not say which one it holds.
+    if (file.name && !isTypeScript(file)) return parse(text, OPTIONS);
+  } catch {
+    // It may be TypeScript that was pasted into a .js tab.
+  }
   try {
     return new StrictParser(text, onToken).parse();
   } catch (error) {
@@ -68,7 +75,7 @@ function readTypeImports(declaration: ImportDeclaration): [string, Import][] {
 
 /** @throws {SyntaxError} unless it is tolerant */
 export function parseSource(file: ProgramFile, options: ParseOptions = {}): Source {
-  const program = parseProgram(file.name.endsWith('.json') ? '' : file.source, options);
+  const program = parseProgram(file, options);
   const imports = program.body.filter((statement) => statement.type === 'ImportDeclaration');
   const typeImports = new Map(imports.flatMap(readTypeImports));
   const nodes = linkTree(program);
