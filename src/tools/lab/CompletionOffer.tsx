@@ -21,6 +21,7 @@ interface Offer {
   readonly original: Files;
   readonly files: Files;
   readonly additions: readonly string[];
+  readonly caveat: string | undefined;
 }
 
 const TYPING_PAUSE_MS = 500;
@@ -29,9 +30,13 @@ const TYPING_PAUSE_MS = 500;
 export function CompletionOffer({ title, files, isActive, onComplete, onUndo }: CompletionOfferProps): ReactNode {
   const [offer, setOffer] = useState<Offer>();
   const [applied, setApplied] = useState<Offer>();
+  const [failure, setFailure] = useState<{ files: Files; text: string | undefined }>();
   const complete = useRef<(files: Files) => Offer | undefined>(undefined);
   const isApplied = applied?.files === files;
   const shown = isApplied ? applied : offer;
+  const lead = isApplied ? 'Added' : 'This code is incomplete. The lab can add';
+  const problem = failure?.files === files ? failure.text : undefined;
+  const text = shown ? `${lead} ${list(shown.additions)}. ${shown.caveat ?? ''}` : problem;
 
   useEffect(() => {
     if (!isActive || isApplied) return;
@@ -45,9 +50,14 @@ export function CompletionOffer({ title, files, isActive, onComplete, onUndo }: 
       await fetchCode(
         null,
         () => import('./complete/index.ts'),
-        ({ completeProgram }) => {
+        ({ completeProgram, explainError }) => {
           complete.current = (original) => {
-            const completion = completeProgram(original);
+            const completion = completeProgram(original, (error) => {
+              explainError(error, original).then(
+                (reason) => setFailure({ files: original, text: reason }),
+                () => {},
+              );
+            });
             return completion && { ...completion, original };
           };
           if (isCurrent) setOffer(complete.current(files));
@@ -76,14 +86,8 @@ export function CompletionOffer({ title, files, isActive, onComplete, onUndo }: 
   }
 
   return (
-    <div className="lab-offer" data-shown={shown && true}>
-      <p role="status">
-        {shown && (
-          <Prose
-            text={`${isApplied ? 'Added' : 'This code is incomplete. The lab can add'} ${list(shown.additions)}.`}
-          />
-        )}
-      </p>
+    <div className="lab-offer" data-shown={text && true}>
+      <p role="status">{text && <Prose text={text} />}</p>
       {shown && <Button onClick={toggle}>{isApplied ? 'Undo' : 'Complete this program'}</Button>}
     </div>
   );

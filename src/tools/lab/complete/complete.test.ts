@@ -1,9 +1,9 @@
 import { globSync, readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { DEFAULT_SETTINGS, type ProgramFile } from '#engine/runtime/run-spec.ts';
 import { run } from '#engine/runtime/run.ts';
 import { SCENARIOS } from '../share/scenarios.ts';
-import { completeProgram, MAX_LENGTH } from './index.ts';
+import { completeProgram, explainError, MAX_LENGTH } from './index.ts';
 
 const SETUP = `import { Queue, Worker } from 'bullmq';
 const connection = { host: '127.0.0.1', port: 6379 };
@@ -187,7 +187,6 @@ test.each<[string, string | Record<string, string>, string[]]>([
     `class Jobs { static async put(topic) { await new Queue(topic).add('x', {}); } }\nawait Jobs.put('mail');`,
     ['bull:mail x'],
   ],
-  ['a route', `app.post('/orders', async (req) => { await orderQueue.add('x', req.body); });`, ['bull:order example']],
   ['a producer that exits', `await queue.add('x', {});\nprocess.exit(0);`, ['bull:my-queue x']],
   [
     'a QueueScheduler',
@@ -254,6 +253,16 @@ test.each([
   ['too much text', `await queue.add('x', {});${' '.repeat(MAX_LENGTH)}`],
   ['deep nesting', `${'['.repeat(10_000)}${']'.repeat(10_000)}`],
   ['definitions that refer to each other', 'var a = b.c, b = { ...a, ...b };'],
+  ['a route', `app.post('/orders', async (req) => { await orderQueue.add('x', req.body); });`],
+  ['a test', `it('sends', async () => { await queue.add('x', {}); expect(1).toBe(1); });`],
+  [
+    'a function that takes a connection',
+    `${SETUP}const send = (connection) => new Queue('a', { connection }).add('x', {});`,
+  ],
+  [
+    'a queue that is injected',
+    `class Mail { constructor(deps) { this.deps = deps; } send() { this.deps.mail.add('x', {}); } }`,
+  ],
   ['another library', `const Queue = require('bull');\nnew Queue('a').process(work);`],
   [
     'a worker on another queue',
@@ -421,5 +430,131 @@ exports.queue.add("x", {});`,
     const { completed, printed } = await completeAndRun(program);
     expect(completed).toEqual(expected);
     expect(printed).not.toEqual([]);
+  });
+});
+
+describe('keeps what the code does', () => {
+  const QUEUES = `${SETUP}export const hooks = new Queue('hooks', { connection, defaultJobOptions: { priority: 7 } });`;
+  const ADD = `console.log((await hooks.add('deliver', {})).opts.priority);`;
+
+  test.each([
+    `import { hooks } from '@/jobs/queues';`,
+    `import { hooks } from '@acme/jobs';`,
+    `import { hooks } from '../../jobs';`,
+    `const { hooks } = require('shared/jobs');`,
+    '',
+  ])('uses the queue in another tab, given %j', async (line) => {
+    const tabs = { 'app.ts': `${line}\n${ADD}`, 'queues.ts': QUEUES, '.env': '# Settings\nNAME=a b' };
+    const { printed, completed, files } = await completeAndRun(tabs);
+    expect(printed[0]).toBe('7');
+    expect(completed).toEqual(['bull:hooks deliver']);
+    expect(files[2]!.source).toBe(tabs['.env']);
+    expect(completeProgram(toFiles(tabs))?.caveat).toBeUndefined();
+  });
+
+  test('follows a queue through an index file', async () => {
+    const tabs = {
+      'app.ts': `import { hooks } from '~/jobs';\n${ADD}`,
+      'jobs/index.ts': `export * from './queues.js';`,
+    };
+    expect((await completeAndRun({ ...tabs, 'jobs/queues.ts': QUEUES })).completed).toEqual(['bull:hooks deliver']);
+  });
+
+  test.each([`import { hooks } from '@/queues';`, `import { hooks } from '@acme/jobs';`, ''])(
+    'refuses to choose between two tabs, given %j',
+    async (line) => {
+      const files = toFiles({ 'app.ts': `${line}\n${ADD}`, 'a/queues.ts': QUEUES, 'b/queues.ts': QUEUES });
+      const onError = vi.fn<(error: unknown) => void>();
+      expect(completeProgram(files, onError)).toBeUndefined();
+      expect(await explainError(onError.mock.lastCall![0], files)).toContain('a/queues.ts or b/queues.ts');
+    },
+  );
+
+  test('says that it cannot see an imported queue', () => {
+    const completion = completeProgram(toFiles(`import { hooks } from '@/jobs/queues';\n${ADD}`));
+    expect(completion?.caveat).toContain('cannot see the real `hooks`');
+  });
+
+  test('does not move a queue to the database of its worker', async () => {
+    const { completed } = await completeAndRun(`const connection = { db: 2 };
+      new Worker('a', (job) => send(job), { connection });
+      await new Queue('a').add('x', {});
+      await new Queue('b', { connection }).add('y', {});`);
+    expect(completed).toEqual(['bull:b (database 2) y']);
+  });
+
+  test.each([
+    `cron.schedule('* * * * *', () => queue.add('x', {}));\nnew Worker('a', async () => {});`,
+    `app.post('/a', () => aQueue.add('x', {}));\nawait bQueue.add('y', {});\nnew Worker('a', async () => {});\nnew Worker('b', async () => {});`,
+  ])('invents no job in place of one that is never added: %s', async (source) => {
+    expect((await completeAndRun(source)).source).not.toContain('example');
+  });
+
+  test('reads comparisons in a JavaScript tab as comparisons', async () => {
+    const { additions } = await completeAndRun(`const i = 1;\nconsole.log(i < 2, j > (3));`);
+    expect(additions).toEqual(['a value for `j`']);
+  });
+
+  test('leaves an import of types alone', () => {
+    expect(completeProgram(toFiles({ 'a.ts': `import { Data } from './types';\nconst a: Data = 1;` }))).toBeUndefined();
+  });
+
+  test('leaves an error to the callback that handles it', async () => {
+    const { printed } = await completeAndRun(`redis.zadd('s', 'x', 'a', (error) => console.error(error.message));`);
+    expect(printed).toEqual([expect.stringContaining('not a valid float')]);
+  });
+});
+
+describe('TypeScript that the lab compiles', () => {
+  test.each([
+    'const f = async <T extends object>(a: T): Promise<T> => a;',
+    'const f = <T,>(a: T) => a, g = <const T = {}>(a?: T) => a;',
+    'function f(a: string): void; function f(a: number): void; function f(a: unknown) {}',
+    'export function f(a: string): void; export function f(a: unknown) {}',
+    'abstract class A<in out T> { abstract f(): void; protected abstract readonly b: T; declare c: 1; }',
+    'class A { constructor(a: 1); constructor(private readonly a?: number, public b = 2) {} f?(): void; [key: string]: unknown; }',
+    'class A { static b = 1; c!: number; get d(): number { return 1; } } class B extends A implements C, D { override c = 1; }',
+    'class A<T> { async *f<U>(this: A<T>, ...rest: U[]): AsyncGenerator<U> {} } class B extends A<string> {}',
+    'const a = { b: 1 } as const satisfies Record<string, number>;',
+    'const a = <number>(<unknown>1);',
+    'let a!: number; (a as any) = 1; a!++;',
+    'type A<T> = T extends `${infer U extends number}` ? { -readonly [K in keyof T as `a${K}`]?: U } : never;',
+    'type A = [a: 1, b?: 2, ...c: 3[]]; type B = abstract new () => A; type C = typeof import("x"); type D = import("x").Y<1>;',
+    'interface A { (a: 1): void; new (a: 1): A; get b(): 1; set b(c); readonly [k: string]: 1 }',
+    'function f(a: unknown): asserts a is string {} const g = (a: unknown): a is number => true;',
+    'declare const a: number; declare function f(): void; declare class B {} declare enum C {}',
+    "declare global { namespace NodeJS { interface ProcessEnv { A: string } } } declare module 'x' { const a: 1; }",
+    'namespace A { export type B = 1; }',
+    "const enum A { B = 1 << 1, C = B | 1, 'd-e' = 'f' } console.log(A.C);",
+    'enum A { B } enum A { C = 1 }',
+    'type A = 1; const A = 1; interface B {} function B() {}',
+    "import type A from 'a'; import type * as B from 'b'; import { type C } from 'c'; export type { A }; export type * from 'd';",
+    "import Redis = require('ioredis'); new Redis().disconnect();",
+    'interface A {} export { A }; export default interface B {}',
+    'const f = <T>(a: T) => a; const g = f<string>; f<Map<string, Array<1>>>(new Map()); f?.<1>(1);',
+    'const f = (a: boolean) => a ? (b: number): number => b : (c?: number) => c;',
+    'const f = ({ a = 1, b }: { a?: number; b?: 1 } = {}, [c]: [1?] = []): void => {};',
+    'for (const [a, b] of Object.entries({}) as [string, 1][]) {} try {} catch (error: unknown) {}',
+    'const a: unique symbol = Symbol(); let b: (new () => object) | (() => void) | keyof typeof a;',
+    'const tag = <T>(a: unknown) => a; tag<1>`a`; const o = { f<T>(a: T) {}, async g<T>() {} };',
+    'const type = 1, declare = 2, abstract = 3, namespace = 4, satisfies = 5, as = type as number;',
+    'export default abstract class A { abstract f(): void }',
+    'class A { private static async f(): Promise<void> {} static {} readonly #a?: 1; public get<T>(a: T) {} }',
+    'const f = async (a?: number, ...b: readonly string[]): Promise<{ c: () => void } | void> => {};',
+    'let a: Array<Array<number>>= [];',
+    'const a = (1 as number) < 2, b = 1 as number > 0 || (1 satisfies number);',
+  ])('%s', async (line) => {
+    const { completed, additions } = await completeAndRun({ 'app.ts': `${line}\nawait queue.add('x', {});` });
+    expect(completed).toEqual(['bull:my-queue x']);
+    expect(additions.join()).not.toMatch(/stand-in|value/);
+  });
+
+  test('runs type arguments in a JavaScript tab', async () => {
+    expect((await completeAndRun(`await new Queue<Data>('a').add('x', {});`)).completed).toEqual(['bull:a x']);
+  });
+
+  test('reports a failure unless the code has a syntax error', async () => {
+    expect(await explainError(new Error('failed'), toFiles('const a = 1;'))).toContain('could not check');
+    expect(await explainError(new Error('failed'), toFiles('const a = ;'))).toBeUndefined();
   });
 });

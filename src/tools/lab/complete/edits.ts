@@ -13,6 +13,8 @@ export interface Edit {
   readonly text: string;
   /** What to tell the reader, as phrases such as "a connection". */
   readonly additions: readonly string[];
+  /** The names that it declares without having seen their real values. */
+  readonly guesses?: readonly string[];
 }
 
 /** Finds one kind of gap. Its code may use names that a later step declares. */

@@ -152,9 +152,9 @@ export function findMissingNames(source: Source): MissingName[] {
   return [...source.undeclared].flatMap(([name, uses]) => {
     const parents = uses.map((use) => parentOf(use)!);
     const isOptional = parents.some((parent) => parent.type === 'UnaryExpression' && parent.operator === 'typeof');
-    // A word on its own is still being typed.
-    const isUnfinished = parents.every(({ type }) => type === 'ExpressionStatement');
-    if (GLOBALS.has(name) || UNAVAILABLE.test(name) || isOptional || isUnfinished) return [];
+    // A word on its own is still being typed, and a name that is only exported is a type.
+    const isUnused = parents.every(({ type }) => type === 'ExpressionStatement' || type === 'ExportSpecifier');
+    if (GLOBALS.has(name) || UNAVAILABLE.test(name) || isOptional || isUnused) return [];
     return { name, uses, role: uses.some(isAssigned) ? 'other' : roleOf(name, uses) };
   });
 }

@@ -1,6 +1,15 @@
-import { list } from '#lib/words.ts';
+import { code, list } from '#lib/words.ts';
 
 const MAX_NAMES = 4;
+
+const shorten = (names: readonly string[]): readonly string[] =>
+  names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES - 1), `${names.length - MAX_NAMES + 1} others`] : names;
+
+export function describeGuesses(guesses: readonly string[]): string | undefined {
+  if (guesses.length === 0) return undefined;
+  const names = list(shorten([...new Set(guesses)].map(code)));
+  return `The lab cannot see the real ${names}, so it guesses values and uses default options. Your own code may behave differently.`;
+}
 
 /** Joins phrases of one kind, so that "a worker for `a`" and "a worker for `b`" become "workers for `a` and `b`". */
 export function summarise(additions: readonly string[]): string[] {
@@ -12,8 +21,6 @@ export function summarise(additions: readonly string[]): string[] {
   return [...groups].map(([noun, names]) => {
     if (names.length === 0) return noun;
     if (names.length === 1) return `a ${noun} for ${list(names)}`;
-    const shown =
-      names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES - 1), `${names.length - MAX_NAMES + 1} others`] : names;
-    return `${noun}s for ${list(shown)}`;
+    return `${noun}s for ${list(shorten(names))}`;
   });
 }

@@ -56,7 +56,11 @@ export function findProducers(tabs: readonly Source[]): Producer[] {
     if (!isCreate && !/^(?:add|addBulk|upsertJobScheduler)$/.test(method)) return [];
     const instance = asInstance(resolve(isCreate ? (call.arguments[0] ?? object) : object));
     if (instance) return instance.kind === 'Queue' ? [{ node: call, address: instance.address }] : [];
-    return method !== 'add' || call.arguments.length > 1 ? [{ node: call, address: undefined }] : [];
+    // Sets and dates have `add` too, as in `date.add(1, 'day')`.
+    const [name, data] = call.arguments;
+    const isNamedJob = name?.type === 'Literal' && /queue$/i.test(textOf(object));
+    const isJob = method !== 'add' || isNamedJob || (data !== undefined && data.type !== 'Literal');
+    return isJob ? [{ node: call, address: undefined }] : [];
   });
   const flow = findInstances(tabs).find(({ kind }) => kind === 'FlowProducer');
   const flowJobs = nodes.flatMap((node): Producer[] => {
@@ -148,19 +152,32 @@ function usesOf(fn: AnyNode, tabs: readonly Source[]): AnyNode[] | undefined {
   return [...(bindingOf(id)?.references ?? []), ...elsewhere].filter((use) => !isExport(use));
 }
 
+export function isTest(node: AnyNode): boolean {
+  if (node.type !== 'CallExpression' || !node.arguments.some(isFunction)) return false;
+  const callee = resolve(node.callee);
+  // A helper of the reader's own takes the callback and runs it. A stand-in takes nothing.
+  const isHelper = isFunction(callee) && callee.params.length > 0;
+  return !isHelper && /^(?:describe|it|test|(?:before|after)(?:Each|All)?)\b/.test(textOf(node.callee));
+}
+
+/** The lab has no HTTP, so nothing calls a route's handler. */
+export function isRoute(node: AnyNode): boolean {
+  const { method = '', call } = asMethodCall(node) ?? {};
+  const path = call?.arguments[0];
+  return /^(?:get|post|put|patch|delete|all)$/.test(method) && path !== undefined && /^['"`]\//.test(textOf(path));
+}
+
 const MAX_CALLERS = 12;
 
 export function reachOf(node: AnyNode, tabs: readonly Source[], seen = new Set<AnyNode>()): Reach {
   const parent = parentOf(node);
   if (!parent) return 'start';
   if (isFunction(node) || node.type === 'Identifier') {
-    const { method = '', call, object } = asMethodCall(parent) ?? {};
+    const { method = '', object } = asMethodCall(parent) ?? {};
     if (parent.type === 'NewExpression' && classOf(parent.callee) === 'Worker') return 'job';
     if (method === 'on' && object && /^(?:Worker|QueueEvents)$/.test(asInstance(resolve(object))?.kind ?? ''))
       return 'job';
-    // The lab has no HTTP, so nothing calls a route's handler.
-    if (/^(?:get|post|put|patch|delete|all)$/.test(method) && /^['"`]\//.test(textOf(call!.arguments[0]!)))
-      return 'never';
+    if (isRoute(parent) || isTest(parent)) return 'never';
   }
   const uses = isFunction(node) || node.type === 'ClassDeclaration' ? usesOf(node, tabs) : undefined;
   if (!uses) return reachOf(parent, tabs, seen);

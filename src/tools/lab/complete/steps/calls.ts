@@ -56,8 +56,10 @@ function describeCall(fn: FunctionNode): { name: string; text: string } | undefi
 /** Calls the functions that start workers, add jobs or send pipelines, if nothing else in the program does. */
 export const callUnusedFunctions: Step = (tabs) => {
   const workers = findInstances(tabs).filter(({ kind }) => kind === 'Worker');
+  // A queue that is a parameter or an injected field would be a stand-in, which adds no job.
+  const producers = findProducers(tabs).filter(({ node, address }) => address ?? reachOf(node, tabs) === 'start');
   const batches = findInstances(tabs).length === 0 ? findBatchRuns(tabs).map(({ call }) => ({ node: call })) : [];
-  const unused = [workers, findProducers(tabs), batches].flatMap((group): AnyNode[] => {
+  const unused = [workers, producers, batches].flatMap((group): AnyNode[] => {
     const nodes: AnyNode[] = group.map(({ node }) => node);
     if (nodes.some((node) => reachOf(node, tabs) === 'start')) return [];
     return nodes.flatMap((node) => {

@@ -8,6 +8,8 @@ import { nameRedisClass } from '../redis.ts';
 import { REDIS_OPTIONS } from '../sample.ts';
 import { findInstances, keyOfAddress, OPTIONS_INDEX, type Instance } from '../usage.ts';
 
+const DEFAULT_CONNECTION = "{ host: '127.0.0.1', port: 6379 }";
+
 /** Whether all of an object's properties can be read from the text. */
 function isLiteral(node: AnyNode, depth = 0): boolean {
   const value = resolve(node);
@@ -24,11 +26,13 @@ function lacksConnection({ kind, node, options }: Instance): boolean {
   return isLiteral(options) && !propertyOf(options, 'connection');
 }
 
+const isSameQueue = ({ address: a }: Instance, { address: b }: Instance): boolean =>
+  a !== undefined && b !== undefined && keyOfAddress(a) === keyOfAddress(b);
+
 /** The connection that the rest of the program uses, so that everything reaches the same server and database. */
 function chooseConnection(instance: Instance, all: readonly Instance[]): string {
   const source = sourceOf(instance.node);
-  const key = instance.address && keyOfAddress(instance.address);
-  const sameQueue = all.filter(({ address }) => address && keyOfAddress(address) === key);
+  const sameQueue = all.filter((other) => isSameQueue(other, instance));
   const used = [...sameQueue, ...all].flatMap(({ options }) => propertyOf(options, 'connection') ?? []);
   const declared = [...source.topLevel].flatMap(([name, { id }]) =>
     /^(?:connection|redis(?:Connection|Options|Config))$/.test(name) ? id : [],
@@ -77,20 +81,31 @@ function insertOption(instance: Instance, connection: string, additions: readonl
   return { file, from, text: `${padding}, { ${option} }`, additions };
 }
 
-export const hasConnectionGap = (tabs: readonly Source[]): boolean => findInstances(tabs).some(lacksConnection);
+const hasDefault = ({ kind }: Instance): boolean => kind === 'Queue' || kind === 'FlowProducer';
+
+export const hasConnectionGap = (tabs: readonly Source[]): boolean =>
+  findInstances(tabs).some((instance) => lacksConnection(instance) && !hasDefault(instance));
+
+/** The code of the queues and flow producers that use the default connection. Another one might reach other keys. */
+export const findDefaultClients = (tabs: readonly Source[]): string[] =>
+  findInstances(tabs).flatMap((instance) =>
+    hasDefault(instance) && lacksConnection(instance) ? textOf(instance.node) : [],
+  );
 
 /**
- * Gives a connection to everything that has none.
+ * Gives a connection to everything that has none, apart from the reader's own default clients.
  * @param hadGap whether that includes the reader's own code, and so deserves a mention
  */
-export function insertConnections(tabs: readonly Source[], hasAddedCode: boolean, hadGap: boolean): Edit[] {
+export function insertConnections(tabs: readonly Source[], defaultClients: readonly string[], hadGap: boolean): Edit[] {
   const all = findInstances(tabs);
-  const lacking = all.filter(lacksConnection);
-  // A queue connects to localhost by default. It is changed only so that it stays on the same server as the rest.
-  if (!hasAddedCode && !lacking.some(({ kind }) => kind === 'Worker' || kind === 'QueueEvents')) return [];
-  return lacking.map((instance) =>
-    insertOption(instance, chooseConnection(instance, all), hadGap ? ['a connection'] : []),
-  );
+  const untouched = all.filter(({ node }) => defaultClients.includes(textOf(node)));
+  return all
+    .filter((instance) => lacksConnection(instance) && !untouched.includes(instance))
+    .map((instance) => {
+      const followsDefault = untouched.some((other) => !other.address || isSameQueue(other, instance));
+      const connection = followsDefault ? DEFAULT_CONNECTION : chooseConnection(instance, all);
+      return insertOption(instance, connection, hadGap ? ['a connection'] : []);
+    });
 }
 
 /** Declares connection options, ioredis clients, pipelines and transactions. */

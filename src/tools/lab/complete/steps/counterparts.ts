@@ -163,8 +163,10 @@ export const addCounterparts: Step = (tabs) => {
   if (hasSubclass) return [];
   const hasUnknownQueue = starters.some(({ address }) => !address);
   const isBare = workers.size === 0 && starters.length === 0;
+  // An invented job would hide that the reader's own was never added.
+  const mayInvent = !starters.some(isComputed) && producers.every(({ reach }) => reach !== 'never');
   const downstream = idle.filter(([key]) => !fed.has(key));
-  const needJobs = isBare ? [...others] : starters.some(isComputed) ? [] : downstream.length > 0 ? downstream : idle;
+  const needJobs = isBare ? [...others] : !mayInvent ? [] : downstream.length > 0 ? downstream : idle;
   const mayServeAny = [...workers].some(([key, worker]) => isComputed(worker) && !fed.has(key) && starters.length > 0);
   const withJobs = [...fed, ...(isBare || (hasUnknownQueue && workers.size === 0) ? others : [])];
   const needWorkers = withJobs.filter(

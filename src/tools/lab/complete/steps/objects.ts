@@ -116,6 +116,7 @@ export const declareObjects: Step = (tabs) =>
       const [noun, declaration] = declare(missing, source, position, taken);
       const isPlain = /^(?:queue|worker|job|flow|flowProducer|queueEvents)$/.test(missing.name);
       const addition = isPlain ? noun : `${noun} called ${code(missing.name)}`;
-      return insertBlock(source, position, `// Added: ${noun} for the code below.\n${declaration}`, [addition]);
+      const comment = `// Added: ${noun} for the code below. It has none of the real one's options.`;
+      return { ...insertBlock(source, position, `${comment}\n${declaration}`, [addition]), guesses: [missing.name] };
     });
   });

@@ -1,5 +1,5 @@
 import { sourceOf, textOf, type Source } from '#workbench/analysis/ast/source.ts';
-import { methodCallsIn, parentOf, variableOf, type MethodCall } from '#workbench/analysis/ast/tree.ts';
+import { isFunction, methodCallsIn, parentOf, variableOf, type MethodCall } from '#workbench/analysis/ast/tree.ts';
 import { before, claimName, insertBlock, restyle, toLiteral, type Edit, type Step } from '../edits.ts';
 import { batchOf, findBatchRuns, isClient, isCommand } from '../redis.ts';
 import { findInstances } from '../usage.ts';
@@ -15,7 +15,11 @@ export const printsNothing = (tabs: readonly Source[]): boolean =>
 /** Sends a top-level pipeline or transaction that the fragment only fills. */
 export const sendBatches: Step = (tabs) =>
   tabs.flatMap((source) => {
-    if (tabs.some(({ nodes }) => methodCallsIn(nodes).some(({ method }) => /^(?:exec|discard)$/.test(method))))
+    if (
+      tabs.some(({ nodes }) =>
+        methodCallsIn(nodes).some(({ method }) => /^(?:exec|discard|quit|disconnect)$/.test(method)),
+      )
+    )
       return [];
     return [...source.topLevel].flatMap(([name, { id }]) => {
       if (!batchOf(id)) return [];
@@ -59,7 +63,9 @@ function ${log}(command) {
 }`;
     return [
       ...calls.map(({ call, method }): Edit => {
-        const text = restyle(`.then(${log}(${toLiteral(method)}))`, source);
+        // A callback receives the error, which must not become an unhandled rejection as well.
+        const onError = isFunction(call.arguments.at(-1)) ? ', () => {}' : '';
+        const text = restyle(`.then(${log}(${toLiteral(method)})${onError})`, source);
         return { file: source.file.name, from: call.end, text, additions };
       }),
       insertBlock(source, before(source, []), helper, additions),

@@ -27,10 +27,10 @@ function declare({ name, uses }: MissingName, source: Source): { declaration: st
 /** Gives every other undeclared name a value that suits the way it is used. */
 export const addStandIns: Step = (tabs) =>
   tabs.flatMap((source) => {
-    const standIns = findMissingNames(source)
+    const names = findMissingNames(source)
       // Outside a module, an assignment creates a global.
-      .filter(({ role, uses }) => role === 'other' && (!source.isCommonJs || !uses.some(isAssigned)))
-      .map((missing) => declare(missing, source));
+      .filter(({ role, uses }) => role === 'other' && (!source.isCommonJs || !uses.some(isAssigned)));
+    const standIns = names.map((missing) => declare(missing, source));
     if (standIns.length === 0) return [];
     const comment =
       standIns.length === 1
@@ -38,5 +38,6 @@ export const addStandIns: Step = (tabs) =>
         : '// Added: stand-ins. Replace them with the real things.';
     const block = [comment, ...standIns.map(({ declaration }) => declaration)].join('\n');
     const additions = standIns.map(({ addition }) => addition);
-    return insertBlock(source, afterImports(source), block, additions);
+    const guesses = names.flatMap(({ name, uses }) => (uses.some(isAssigned) ? [] : name));
+    return { ...insertBlock(source, afterImports(source), block, additions), guesses };
   });
