@@ -40,6 +40,11 @@ test('warns apart from the output, and goes to the line', async ({ page }) => {
   await expect(page.getByRole('textbox', { name: /^Code of/ })).toBeFocused();
 });
 
+test('points to a route that never ran', async ({ page }) => {
+  await run(page, `app.post('/signup', () => queue.add('welcome', {}));`);
+  await expect(notes(page)).toContainText('on line 4 of app.mjs did not run');
+});
+
 test('runs until a scheduled job is due', async ({ page }) => {
   await run(
     page,

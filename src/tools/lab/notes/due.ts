@@ -22,7 +22,7 @@ export function noteDueJobs(run: Run): Note[] {
 
   const { job, dueAt } = first;
   const isSeveral = pending.length > 1;
-  const ending = hasRunOut ? 'The duration ran out' : 'The program exited';
+  const ending = hasRunOut ? 'The duration ran out' : 'The program ended';
   const status = `${ending} before ${isSeveral ? `${quantity(pending.length, 'job')} were` : 'a job was'} due.`;
   const subject = isSeveral
     ? `The first of ${quantity(pending.length, 'delayed job')}, ${code(job.name)},`

@@ -1,9 +1,10 @@
 import { group } from 'd3-array';
 import { code, list, quantity } from '#lib/words.ts';
-import { LESSONS, type JobRecord, type ProgramFile, type Run } from '#engine/runtime/index.ts';
-import { explainClassAsClient } from './class-as-client.ts';
+import { LESSONS, type JobRecord, type ProgramFile } from '#engine/runtime/index.ts';
+import type { Source } from '#workbench/analysis/ast/source.ts';
+import { explainClassAsClient } from './errors.ts';
 import { findLines, findOnlyLine } from './find-line.ts';
-import type { Note } from './note.ts';
+import type { Note, ParsedRun } from './note.ts';
 import { describeQueue } from './queue-address.ts';
 
 /** The failed attempts in one queue whose messages differ only in their numbers. */
@@ -22,7 +23,7 @@ const BUG =
   /is not (a function|a constructor|iterable)|^Cannot (read|set|destructure) propert|^(undefined|null) is not an object|^can't access (property|lexical)|before initialization|^Assignment to constant|^invalid assignment to const|^WRONGTYPE |^ERR wrong number of arguments/;
 
 /** One note for each kind of error that failed an attempt. */
-export function noteFailures({ spec, result }: Run): Note[] {
+export function noteFailures({ spec, result, tabs }: ParsedRun): Note[] {
   const groups = new Map<string, Failures>();
   for (const job of result.record.jobs) {
     for (const { outcome, error: message = '', process } of job.spans) {
@@ -45,7 +46,7 @@ export function noteFailures({ spec, result }: Run): Note[] {
   const [bugs, others] = [[], []] as [Failures[], Failures[]];
   for (const failures of groups.values()) (isBug(failures.message, spec.files) ? bugs : others).push(failures);
   return [
-    ...mergeIfMany(bugs).map((failures) => noteBug(failures, spec.files)),
+    ...mergeIfMany(bugs).map((failures) => noteBug(failures, spec.files, tabs)),
     ...mergeIfMany(others).map((failures) => noteFailure(failures, spec.files)),
   ];
 }
@@ -72,16 +73,18 @@ function isBug(message: string, files: readonly ProgramFile[]): boolean {
   return findLines(files, (text) => text.includes(message)).length === 0;
 }
 
-function noteBug(failures: Failures, files: readonly ProgramFile[]): Note {
+function noteBug(failures: Failures, files: readonly ProgramFile[], tabs: readonly Source[]): Note {
   const name = undefinedName(failures.message);
   const property = /\(reading '([\w$]+)'\)|([\w$]+)\)? is not a function/.exec(failures.message);
   const word = name ?? property?.[1] ?? property?.[2];
   const isUse = (text: string): boolean => word !== undefined && text.split(/[^\w$]+/).includes(word);
   const own = files.filter((file) => file.name === failures.process);
-  const known = explainClassAsClient(failures.message, files);
+  const known = explainClassAsClient(failures.message, tabs);
   const cause =
     known?.text ??
-    (name === undefined ? 'The handler has a bug.' : `The handler uses ${code(name)}, which is not defined.`);
+    (name === undefined
+      ? 'This kind of error usually means a bug in the handler, or job data that it did not expect.'
+      : `The handler uses ${code(name)}, which is not defined.`);
   return {
     level: 'warning',
     kind: 'failure',

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { DAY, HOUR, MINUTE } from '#lib/time.ts';
 import { DEFAULT_SETTINGS, type RunSpec } from '#engine/runtime/run-spec.ts';
 import { run } from '#engine/runtime/run.ts';
+import { completeProgram } from '../complete/index.ts';
 import { findNotes } from './find-notes.ts';
 import type { Note } from './note.ts';
 
@@ -144,7 +145,7 @@ describe('jobs that are not due yet', () => {
 
   test('offers no longer run if the program has exited', async () => {
     expect(await notesOn(`${WORKER} ${delayed(HOUR)} await sleep(100); process.exit();`)).toMatchObject([
-      { text: saying('The program exited before'), status: undefined, reruns: [] },
+      { text: saying('The program ended before'), status: undefined, reruns: [] },
     ]);
   });
 });
@@ -167,5 +168,159 @@ test.each([
 ])('explains a command that is called on the ioredis class %s', async (_, source) => {
   const notes = await notesOn(`import IORedis from 'ioredis';\n${source}`);
   expect(notes[0]).toMatchObject({ level: 'warning', text: saying('calls `get` on the class') });
-  expect(JSON.stringify(notes)).not.toContain('The handler has a bug');
+  expect(JSON.stringify(notes)).not.toContain('a bug in the handler');
+});
+
+test('does not take a client for the ioredis class', async () => {
+  const source = `const redis = new (require('ioredis'))();\nredis.zAdd('a', 1, 'b');`;
+  expect(await notesOn(source, {}, '')).toEqual([]);
+});
+
+const ofKind = async (kind: Note['kind'], ...args: Parameters<typeof notesOn>): Promise<Note[]> =>
+  (await notesOn(...args)).filter((note) => note.kind === kind);
+
+describe('code that adds jobs but does not run', () => {
+  const ADD = `queue.add('a', {})`;
+
+  test.each([
+    [`import express from 'express';\nexpress().post('/signup', async () => ${ADD});`, 'in a route'],
+    [`\nrouter.post('/signup', wrap(async () => ${ADD}));`, 'in a route'],
+    [`describe('mail', () => {\nit('sends', async () => { await ${ADD}; }); });`, 'in a test'],
+    [`import { test } from 'vitest';\ntest.each([1])('sends', () => ${ADD});`, 'in a test'],
+    [`function convert(connection) {\nreturn new Queue('b', { connection }).addBulk([]); }`, 'in `convert`'],
+    [`class Mail { constructor(jobs) { this.jobs = jobs; }\nsend(to) { this.jobs?.add('a', { to }); } }`, 'in `send`'],
+    [`class Mail {\nsend() { ${ADD}; } } new Mail();`, 'in `send`'],
+    [`const start = (flow) =>\nflow.add({ name: 'a', queueName: 'mail' });`, 'in `start`'],
+    [`${WORKER} await ${ADD};\nprocess.on('SIGHUP', () => ${ADD});`, 'passed to `process.on()`'],
+    [
+      `const w = new Worker('mail', async () => {}, { connection, autorun: false }); await w.run();\nawait ${ADD};`,
+      'Line 2 was still at `await w.run()`',
+    ],
+    [
+      `async function main() { const w = new Worker('mail', async () => {}, { connection, autorun: false }); await w.run();\nawait ${ADD}; } main();`,
+      'until the worker closes',
+    ],
+  ])('names the line in %s', async (source, reason) => {
+    const notes = await notesOn(source);
+    expect(notes.filter(({ kind }) => kind === 'not-run')).toMatchObject([
+      { text: saying(reason), place: { line: 3 } },
+    ]);
+    expect(JSON.stringify(notes)).not.toContain('To add one');
+  });
+
+  test.each([
+    ['a function that is called', `const send = () => queue\n.add(...['a', {}]); await send();`],
+    ['a test helper that runs its callback', `const test = (name, fn) => fn(); await test('a', () => ${ADD});`],
+    ['a listener for failures', `new Worker('mail', async () => {}, { connection }).on('failed', () => ${ADD});`],
+    ['sets and dates', `function later(date, seen) { seen.add(date); return date.add(1, 'day'); }`],
+    ['code after a crash', `throw new Error('no');\nawait ${ADD};`],
+  ])('says nothing about %s', async (_, source) => {
+    expect(await ofKind('not-run', source)).toEqual([]);
+  });
+
+  test('explains a field that was copied out of its class', async () => {
+    const source = `await queue.add('a', {}, {\ndelay: this.config.graceMs });`;
+    expect(await notesOn(source)).toMatchObject([{ text: saying('`this.config` has no value'), place: { line: 3 } }]);
+    expect(await notesOn(`class A { f() { this.b.c(); } } new A().f();`)).toEqual([]);
+  });
+});
+
+describe('advice that the code already follows', () => {
+  test('does not ask for a call to add() that ran', async () => {
+    const [note] = await notesOn(`${WORKER}\nawait queue.add('a', {}, { jobId: '1' }).catch(() => {});`);
+    expect(note).toMatchObject({ kind: 'no-jobs', text: saying('line 3 of a.js ran, but Redis stored no job') });
+  });
+
+  test.each([
+    [`new Worker('mail', async () => {}, { connection, autorun: false });`, 'not been started'],
+    [`await new Worker('mail', async () => {}, { connection, autorun: false }).close();`, 'closed'],
+  ])('does not ask for a worker after %s', async (worker, reason) => {
+    expect(await notesOn(`${worker} await queue.add('a', {});`)).toMatchObject([{ text: saying(reason) }]);
+  });
+});
+
+describe('keyPrefix', () => {
+  const PREFIXED = `{ connection: { keyPrefix: 'shop:' } }`;
+
+  test.each([
+    `new Worker('mail', async () => {}, ${PREFIXED}).on('error', () => {}); await new Queue('mail', { connection: { ['key' + 'Prefix']: 'shop:' } }).add('a', {});`,
+    `${WORKER} await new Queue('mail', ${PREFIXED}).add('a', {});`,
+    `new Worker('mail', async () => {}, ${PREFIXED}); await queue.add('a', {});`,
+  ])('is the only note on %s', async (source) => {
+    expect(await notesOn(source, { duration: 2000 })).toMatchObject([
+      { level: 'warning', text: saying('`keyPrefix`'), place: { line: 2 } },
+    ]);
+  });
+
+  test('is fine on a client that BullMQ does not use', async () => {
+    const cache = `import Redis from 'ioredis'; await new Redis({ keyPrefix: 'cache:' }).set('a', 1);`;
+    expect(await notesOn(`${cache} ${WORKER} await queue.add('a', {});`)).toEqual([]);
+  });
+});
+
+test.each([
+  [`queue.add('a', {}, { delay: Number(process.env.FOLLOW_UP_MS) })`, 'delay'],
+  [`queue.addBulk([{ name: 'a', opts: { priority: +'high' } }])`, 'priority'],
+  [`queue.upsertJobScheduler('a', { every: undefined * 2 })`, 'every'],
+  [`new Queue('mail', { connection, defaultJobOptions: { attempts: NaN } }).add('a', {})`, 'attempts'],
+  [`queue.add('a', { total: NaN }, {})`, undefined],
+])('names the option that is NaN in %s', async (call, name) => {
+  const expected = name ? [{ text: saying(`\`${name}\` option is \`NaN\``), place: { line: 3 } }] : [];
+  expect(await ofKind('option', `\nawait ${call};`)).toMatchObject(expected);
+});
+
+test.each([
+  [`{ port: 7501 }`, '', true],
+  [`{ host: 'redis.invalid' }`, '', true],
+  [`{ host: '10.0.0.9' }`, `.on('error', console.log)`, true],
+  [`{}`, '// Redis is not running.', true],
+  [`{ host: 'localhost', port: 6379 }`, `.on('error', console.log)`, false],
+  [`{ host: 'redis' }`, '', false],
+])('says that every address works, given %s %s: %s', async (connection, rest, isShown) => {
+  const source = `import { Worker } from 'bullmq'; new Worker('a', async () => {}, { connection: ${connection} })${rest}`;
+  const expected = isShown ? [{ text: saying('Every address') }] : [];
+  expect(await ofKind('limit', source, { duration: 1000 }, '')).toMatchObject(expected);
+});
+
+const twoJobs = (first: string, second: string, worker = WORKER): string =>
+  `${worker} await queue.add('annual', {}, ${first}); await sleep(3000); await queue.add('ping', {}, ${second});`;
+
+describe('a job that another job removes', () => {
+  test.each([
+    [
+      twoJobs('{ removeOnComplete: { age: 86400 } }', '{ removeOnComplete: { age: 1 } }'),
+      '`removeOnComplete: { age: 1 }`',
+    ],
+    [
+      twoJobs(
+        '{}',
+        '{ removeOnFail: 1 }',
+        `new Worker('mail', () => Promise.reject(new Error('no')), { connection });`,
+      ),
+      '`removeOnFail: 1`',
+    ],
+  ])('names the limit in %s', async (source, limit) => {
+    const [note] = await ofKind('removed', source);
+    expect(note?.text).toContain('`annual` was removed at 3 s, when `ping`');
+    expect(note?.text).toContain(limit);
+  });
+
+  test.each([
+    twoJobs('{ removeOnComplete: 1 }', '{ removeOnComplete: 1 }'),
+    twoJobs('{ removeOnComplete: true }', '{ removeOnComplete: { age: 1 } }'),
+    `${twoJobs('{}', '{ removeOnComplete: 5 }')} await queue.clean(0, 10);`,
+  ])('says nothing about %s', async (source) => {
+    expect(await notesOn(source)).toEqual([]);
+  });
+});
+
+test('says how to make a job fail in a worker that completion added', async () => {
+  const fragment = `await flows.add({ name: 'ship', queueName: 'orders', children: [
+    { name: 'pack', queueName: 'steps' }, { name: 'charge', queueName: 'steps', opts: { failParentOnFailure: true } }] });`;
+  const { source } = completeProgram([{ name: 'a.js', source: fragment }])!.files[0]!;
+  const [note] = await notesOn(source, {}, '');
+  const advice = /`(if .*;)`/.exec(note!.text)![1]!;
+  expect(advice).toContain("'charge'");
+  const edited = source.split('\n').toSpliced(note!.place!.line, 0, advice).join('\n');
+  expect(await notesOn(edited, {}, '')).toMatchObject([{ quote: 'failed' }, { quote: saying('child') }].toReversed());
 });

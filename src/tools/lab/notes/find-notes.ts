@@ -2,12 +2,15 @@ import { group } from 'd3-array';
 import { formatDuration } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
 import type { Run, RunResult, RunSpec } from '#engine/runtime/index.ts';
+import { parseSource, type Source } from '#workbench/analysis/ast/source.ts';
 import { findOptionProblems } from '#workbench/analysis/options.ts';
-import { explainClassAsClient } from './class-as-client.ts';
 import { noteDueJobs } from './due.ts';
 import { noteDuplicates } from './duplicates.ts';
+import { noteErrors } from './errors.ts';
 import { noteFailures } from './failures.ts';
 import { findOnlyLine } from './find-line.ts';
+import { noteRemovals, noteUntriedFailures } from './job-options.ts';
+import { noteAddsNotRun } from './not-run.ts';
 import type { Note } from './note.ts';
 import { noteQueues } from './queues.ts';
 
@@ -15,12 +18,36 @@ const MAX_PER_KIND = 5;
 /** By convention, a program that handles SIGINT or SIGTERM exits with 128 plus the signal's number. */
 const SIGNAL_EXIT_CODES = new Set([130, 143]);
 
+const FINDERS = [
+  noteErrors,
+  noteExits,
+  noteAddsNotRun,
+  noteQueues,
+  noteFailures,
+  noteUntriedFailures,
+  noteNotices,
+  noteDueJobs,
+  noteDuplicates,
+  noteRemovals,
+];
+
 /** The notes on a run, warnings first. A run that was stopped has no result, so only its source is checked. */
 export function findNotes(spec: RunSpec, result: RunResult | undefined): Note[] {
-  const finders = [noteErrors, noteExits, noteQueues, noteFailures, noteLimits, noteDueJobs, noteDuplicates];
-  const notes = [...noteOptions(spec), ...(result ? finders.flatMap((find) => find({ spec, result })) : [])];
+  const notes = [...noteOptions(spec), ...(result ? noteRun({ spec, result }) : [])];
   const ordered = (['warning', 'info'] as const).flatMap((level) => notes.filter((note) => note.level === level));
   return [...group(ordered, ({ level, kind }) => `${level} ${kind}`).values()].flatMap(shorten);
+}
+
+function noteRun(run: Run): Note[] {
+  const findWith = (tabs: readonly Source[]): Note[] => FINDERS.flatMap((find) => find({ ...run, tabs }));
+  try {
+    const tabs = run.spec.files.map((file) => parseSource(file, { isTolerant: true }));
+    for (const tab of tabs) tab.tabs = tabs;
+    return findWith(tabs);
+  } catch {
+    // Code that is nested thousands of levels deep overflows the stack, but most notes only need the record.
+    return findWith([]);
+  }
 }
 
 function shorten(notes: readonly Note[]): readonly Note[] {
@@ -40,14 +67,6 @@ function noteOptions({ files }: RunSpec): Note[] {
     text: same.length > 1 ? `${text} This appears in ${same.length} places.` : text,
     place: same[0]?.place,
   }));
-}
-
-/** An uncaught error is already in the console, so it only gets a note if there is something to add. */
-function noteErrors({ spec, result }: Run): Note[] {
-  return [...new Set(result.errors.map(({ message }) => message))].flatMap((message): Note[] => {
-    const known = explainClassAsClient(message, spec.files);
-    return known ? [{ level: 'warning', kind: 'option', ...known }] : [];
-  });
 }
 
 function noteExits({ spec, result }: Run): Note[] {
@@ -72,10 +91,13 @@ function noteExits({ spec, result }: Run): Note[] {
   });
 }
 
-function noteLimits({ result }: Run): Note[] {
+function noteNotices({ spec, result }: Run): Note[] {
   return [...group(result.notices ?? [], ({ message }) => message)].map(([text, same]): Note => {
-    const { process, line } = same[0]!;
+    const { process, line, mistake } = same[0]!;
     const place = process === undefined || line === undefined ? undefined : { process, line };
-    return { level: 'info', kind: 'limit', text, place };
+    if (!mistake) return { level: 'info', kind: 'limit', text, place };
+    // A connection is set up in the background, so the line that was running says nothing about it.
+    const written = mistake === 'key-prefix' ? findOnlyLine(spec.files, (code) => code.includes('keyPrefix')) : place;
+    return { level: 'warning', kind: 'option', text, place: written };
   });
 }

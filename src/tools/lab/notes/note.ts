@@ -1,4 +1,11 @@
-import type { Lesson } from '#engine/runtime/index.ts';
+import type { AnyNode } from 'acorn';
+import type { Lesson, Run } from '#engine/runtime/index.ts';
+import { sourceOf, type Source } from '#workbench/analysis/ast/source.ts';
+
+/** A run with its parsed tabs. There are none if the code is nested too deeply to read. */
+export interface ParsedRun extends Run {
+  readonly tabs: readonly Source[];
+}
 
 /** Something worth knowing about a run that the program itself may not print. */
 export interface Note {
@@ -9,6 +16,8 @@ export interface Note {
     | 'wrong-queue'
     | 'no-worker'
     | 'no-jobs'
+    | 'not-run'
+    | 'removed'
     | 'duplicate'
     | 'failure'
     | 'due'
@@ -30,3 +39,5 @@ export interface Place {
   readonly process: string;
   readonly line: number;
 }
+
+export const placeOf = (node: AnyNode): Place => ({ process: sourceOf(node).file.name, line: node.loc!.start.line });

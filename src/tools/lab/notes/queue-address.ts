@@ -8,14 +8,17 @@ interface Address {
 }
 
 const PARTS = ['name', 'prefix', 'database'] as const;
+const DATABASE = / \(database (\d+)\)$/;
 
 /** Reads the record's name for a queue, such as `bull:mail (database 2)`. Only the prefix can contain a colon. */
 export function parseQueue(queue: string): Address {
-  const [suffix = '', database = '0'] = / \(database (\d+)\)$/.exec(queue) ?? [];
-  const key = queue.slice(0, queue.length - suffix.length);
+  const database = DATABASE.exec(queue)?.[1] ?? '0';
+  const key = withoutDatabase(queue);
   const colon = key.lastIndexOf(':');
   return { name: key.slice(colon + 1), prefix: key.slice(0, Math.max(colon, 0)), database };
 }
+
+export const withoutDatabase = (queue: string): string => queue.replace(DATABASE, '');
 
 export function differingParts(a: string, b: string): (keyof Address)[] {
   const [first, second] = [parseQueue(a), parseQueue(b)];

@@ -2,20 +2,24 @@ import { group } from 'd3-array';
 import { list, quantity } from '#lib/words.ts';
 import { LESSONS, type JobRecord, type Run, type RunRecord } from '#engine/runtime/index.ts';
 import { findOnlyLine } from './find-line.ts';
-import type { Note } from './note.ts';
-import { describeQueue, differingParts, parseQueue } from './queue-address.ts';
+import { findAdds, hasRun, placeOfCall } from './not-run.ts';
+import type { Note, ParsedRun } from './note.ts';
+import { describeQueue, differingParts, parseQueue, withoutDatabase } from './queue-address.ts';
 
 type Worker = RunRecord['workers'][number];
+type WorkerState = NonNullable<RunRecord['workerStates']>[number];
 
 const MAX_NAMES = 3;
 
 export const hasStarted = ({ spans }: JobRecord): boolean => spans.some(({ state }) => state === 'active');
 
 /** Notes on jobs without a worker, and workers without a job. */
-export function noteQueues(run: Run): Note[] {
-  const { jobs, workers, jobsEndAt } = run.result.record;
+export function noteQueues(run: ParsedRun): Note[] {
+  const { jobs, workers, workerStates = [], jobsEndAt } = run.result.record;
   // A worker may have started after the record stopped.
   if (jobsEndAt !== undefined) return [];
+  // The record cannot follow jobs whose keys have different prefixes.
+  if (run.result.notices?.some(({ mistake }) => mistake === 'key-prefix')) return [];
   // After a crash, the error already explains why half of the program is missing.
   const hasCrashed = run.result.errors.length > 0;
   if (jobs.length === 0) return hasCrashed ? [] : noteNoJobs(run);
@@ -30,6 +34,15 @@ export function noteQueues(run: Run): Note[] {
     if (served.has(queue) || added.some(hasStarted)) continue;
     const isNamesake = (worker: Worker): boolean => !differingParts(queue, worker.queue).includes('name');
     const left = added.filter(({ spans }) => spans.at(-1)?.to === undefined);
+    const silent = workerStates.findLast(
+      (state) =>
+        state.queue === withoutDatabase(queue) &&
+        !workers.some((asked) => asked.process === state.process && withoutDatabase(asked.queue) === state.queue),
+    );
+    if (silent) {
+      if (left.length > 0 && !hasCrashed) notes.push(noteSilentWorker(queue, left.length, silent));
+      continue;
+    }
     const worker = idle.find(isNamesake) ?? idle.find((other) => hasSimilarName(queue, other.queue));
     // Next to queues that work, an unrelated idle worker may be a coincidence: nobody reads a dead-letter queue.
     const suspect = worker ?? (hasCrashed || hasAnyStarted ? undefined : idle[0]);
@@ -72,6 +85,17 @@ function noteWrongQueue({ spec }: Run, queue: string, jobs: number, worker: Work
   };
 }
 
+const SILENCES: Partial<Record<WorkerState['state'], string>> = {
+  'not-started': 'It had not been started. With `autorun: false`, a worker waits for a call to `run()`.',
+  paused: 'It was paused.',
+  closed: 'It was closed first.',
+};
+
+function noteSilentWorker(queue: string, jobs: number, { process, state }: WorkerState): Note {
+  const text = `${quantity(jobs, 'job')} in ${describeQueue(queue)} never ran. ${process} created a worker for that queue, but it took no job.`;
+  return { level: 'info', kind: 'no-worker', text: `${text} ${SILENCES[state] ?? ''}`.trim() };
+}
+
 function noteNoWorker(queues: readonly (readonly JobRecord[])[], workers: readonly Worker[]): Note {
   const jobs = queues.flat();
   const advice =
@@ -88,15 +112,22 @@ function noteNoWorker(queues: readonly (readonly JobRecord[])[], workers: readon
   };
 }
 
-function noteNoJobs({ spec, result }: Run): Note[] {
-  const { workers } = result.record;
+function noteNoJobs(run: ParsedRun): Note[] {
+  const { workers, writes } = run.result.record;
+  const mentions = (pattern: RegExp): boolean => run.spec.files.some(({ source }) => pattern.test(source));
   // A program that only uses ioredis is not expected to have jobs.
-  if (workers.length === 0 && !spec.files.some(({ source }) => /['"]bullmq['"]/.test(source))) return [];
-  const text =
-    workers.length > 0
-      ? `No job was added, so there was nothing to process in ${listQueues(workers)}. Create a \`Queue\` with the same name and call \`add()\` on it.`
-      : 'No job was added during this run. If the call to `add()` is inside a function, check that something calls that function.';
-  return [{ level: 'info', kind: 'no-jobs', text, lesson: LESSONS.lifecycle }];
+  if (workers.length === 0 && !mentions(/['"]bullmq['"]/)) return [];
+  // A job or a scheduler can be stored without entering any list that the record follows.
+  if (writes.some((write) => write.includes('"opts"'))) return [];
+  const reached = findAdds(run.tabs).find((add) => hasRun(run, add));
+  const place = reached && placeOfCall(reached);
+  let text = `No job was added${workers.length > 0 ? `, so there was nothing to process in ${listQueues(workers)}` : ''}.`;
+  if (place) {
+    text += ` The call on line ${place.line} of ${place.process} ran, but Redis stored no job. Check that it uses a real \`Queue\`, that it does not throw, and that the program waits for it.`;
+  } else if (!mentions(/\b(?:add|addBulk|upsertJobScheduler|create)\b[^\s(]*\(/)) {
+    text += ` To add one, call \`add()\` on a \`Queue\`${workers.length > 0 ? ' with the same name' : ''}.`;
+  }
+  return [{ level: 'info', kind: 'no-jobs', text, place, lesson: LESSONS.lifecycle }];
 }
 
 function listQueues(items: readonly { readonly queue: string }[]): string {

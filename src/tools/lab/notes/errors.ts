@@ -1,0 +1,46 @@
+import type { AnyNode } from 'acorn';
+import { code } from '#lib/words.ts';
+import type { RunError } from '#engine/runtime/index.ts';
+import { importOf } from '#workbench/analysis/ast/imports.ts';
+import { nodesOfType, textOf, type Source } from '#workbench/analysis/ast/source.ts';
+import { ancestorsOf, methodCallsIn, statementOf } from '#workbench/analysis/ast/tree.ts';
+import { placeOf, type Note, type ParsedRun } from './note.ts';
+
+type Cause = Pick<Note, 'text' | 'place'>;
+
+/** An uncaught error is already in the console, so it only gets a note if there is something to add. */
+export function noteErrors({ result, tabs }: ParsedRun): Note[] {
+  return [...new Map(result.errors.map((error) => [error.message, error])).values()].flatMap((error): Note[] => {
+    const cause = explainClassAsClient(error.message, tabs) ?? explainMissingThis(error, tabs);
+    return cause ? [{ level: 'warning', kind: 'option', ...cause }] : [];
+  });
+}
+
+/** Explains an error that came from calling a command on the ioredis class, as in `Redis.get(key)`. */
+export function explainClassAsClient(message: string, tabs: readonly Source[]): Cause | undefined {
+  const name = /\.(\w+) is not a function/.exec(message)?.[1];
+  const found = methodCallsIn(name ? tabs.flatMap(({ nodes }) => nodes) : []).find(
+    ({ object, method }) => method === name && importOf(object)?.module === 'ioredis',
+  );
+  if (!found) return undefined;
+  const text = `The code calls ${code(found.method)} on the class that it imports from ioredis, but only a client has commands. Create a client with \`new\` and call ${code(found.method)} on that.`;
+  return { text, place: placeOf(found.call) };
+}
+
+const bindsThis = ({ type }: AnyNode): boolean => /^(?:Function|ClassBody)/.test(type);
+
+/** Explains an error in code such as `this.queue.add(…)` that was copied out of its class. */
+function explainMissingThis({ message, process, line = 0 }: RunError, tabs: readonly Source[]): Cause | undefined {
+  const source = tabs.find(({ file }) => file.name === process);
+  if (!source || !/^TypeError.*undefined/.test(message)) return undefined;
+  const field = nodesOfType(source, 'MemberExpression').find((node) => {
+    if (node.object.type !== 'ThisExpression') return false;
+    const owner = ancestorsOf(node).find(bindsThis);
+    const { start, end } = statementOf(node).loc!;
+    const isCause = owner?.type === 'FunctionDeclaration' ? node.loc!.start.line === line : !owner;
+    return isCause && start.line <= line && line <= end.line;
+  });
+  if (!field) return undefined;
+  const text = `${code(textOf(field))} has no value, because this code is outside its class. Remove each \`this.\`, and the lab can offer to declare what is missing.`;
+  return { text, place: placeOf(field) };
+}
