@@ -120,8 +120,8 @@ describe('accepts', () => {
     expect(paths.length).toBeGreaterThan(30);
     expect(sources.length).toBeGreaterThan(paths.length);
     const reported = sources.filter(([, source]) => findOptionProblems(source).length > 0).map(([path]) => path);
-    // One is written for BullMQ 5, and the other demonstrates an interval that is a string.
-    expect(reported.toSorted()).toEqual(['examples/bullmq-5/migrate-repeatable.js', 'examples/fix-parse-interval.js']);
+    // This one demonstrates an interval that is a string.
+    expect(reported.toSorted()).toEqual(['examples/fix-parse-interval.js']);
   });
 });
 
