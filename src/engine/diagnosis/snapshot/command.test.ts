@@ -104,6 +104,23 @@ test('samples are bounded and flagged, and scores keep every digit', async () =>
   expect(snapshot.priorities[0]).toMatchObject({ ahead: 599, job: { score: '9007194959773697' } });
 });
 
+test('scores keep every digit on a server that gives them to Lua as numbers, as Dragonfly does', async () => {
+  const queue = openQueue(real, 'numeric');
+  await queue.add('email', {}, { priority: 2 ** 21 - 1 });
+  await queue.upsertJobScheduler('yearly', { pattern: '0 0 1 1 *' });
+  await real.call('ZADD', 'emq:numeric:delayed', 'inf', 'never');
+  const imitation = `local server = redis
+    local redis = {pcall = function(command, ...)
+      local reply = server.pcall(command, ...)
+      if command == "ZSCORE" then return reply and tonumber(reply) end
+      if command:find("^Z.*RANGE") then for i = 2, #reply, 2 do reply[i] = tonumber(reply[i]) end end
+      return reply
+    end}`;
+  const output = await real.call('EVAL', `${imitation}\n${SNAPSHOT_SCRIPT}`, '1', 'emq:numeric:meta');
+  const { keys, schedulers, priorities } = await takeSnapshot(real, 'numeric');
+  expect(parseSnapshot(String(output))).toMatchObject({ keys, schedulers, priorities });
+});
+
 test('a hash-tagged queue is read on a cluster', async ({ skip }) => {
   skip(isRedis6(), 'The test cluster needs the cluster-port setting of Redis 7.');
   const node = await startCluster();

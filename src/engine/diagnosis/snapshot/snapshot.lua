@@ -16,6 +16,8 @@ local function exists(key) return read("EXISTS", key) == 1 end
 local function range(key, from, to) return read("ZRANGE", key, from, to, "WITHSCORES") or {} end
 local function countBelow(key, score) return read("ZCOUNT", key, "-inf", ("(%.0f"):format(score)) end
 local function number(text, pattern) return tonumber((text or ""):match(pattern) or "") end
+-- Dragonfly gives scores as numbers.
+local function asText(score) return type(score) == "number" and ("%.17g"):format(score) or score end
 
 local function readNumbers(key, ...)
   local values = read("HMGET", key, ...) or {}
@@ -29,7 +31,7 @@ local function readJob(id, score)
   local old = readNumbers(id, "attemptsMade", "stalledCounter") -- Bull and older BullMQ
   job.atm, job.stc = job.atm or old.attemptsMade, job.stc or old.stalledCounter
   local options = read("HGET", id, "opts") or ""
-  job.id, job.score = id, score
+  job.id, job.score = id, asText(score)
   job.delay = number(options:gsub("backoff.:%b{}", ""), "[{,].delay.:([1-9][%d.e+]*)")
   job.queuedAt = queuedAt[id]
   job.missing = not exists(id) or nil
@@ -193,7 +195,7 @@ local rows = range("repeat", 0, 19)
 for i = 1, #rows, 2 do
   local key = "repeat:" .. rows[i]
   local scheduler = readNumbers(key, "every", "limit", "ic", "endDate")
-  scheduler.id, scheduler.score = rows[i], rows[i + 1]
+  scheduler.id, scheduler.score = rows[i], asText(rows[i + 1])
   local jobId = key .. ":" .. scheduler.score
   scheduler.job = readJob(jobId, read("ZSCORE", "delayed", jobId))
   table.insert(out.schedulers, scheduler)
