@@ -1,10 +1,10 @@
 /** Fixes that several diagnoses share. Their order and conditions matter on a queue that already holds data. */
 
 export const CLEAN_THEN_LIMIT =
-  "In BullMQ, call `queue.clean(0, 1000, 'completed')` until it returns no ids, and only then set `removeOnComplete`. Do the same for `failed` and `removeOnFail` only if the queue has no flows, because removing a failed child runs or deletes its parent.";
+  "In BullMQ, call `queue.clean(grace, 1000, 'completed')` until it returns no ids, and only then set `removeOnComplete`. Cleaning frees job ids and deduplication keys, so make `grace` (in ms) longer than the time in which a duplicate can arrive. Read failed jobs before you clean those too, and leave them if the queue has flows, because removing a failed child runs or deletes its parent.";
 
 export const SWITCH_TO_NOEVICTION =
-  'Make room first, because a full server with `noeviction` refuses every write: move any cache to another server and delete its keys, or raise `maxmemory`. Then run `CONFIG SET maxmemory-policy noeviction`, and save the setting in `redis.conf` or your provider’s console.';
+  'Make room first, because a full server with `noeviction` refuses every write: raise `maxmemory`, or move any cache and its keys to another server. Then run `CONFIG SET maxmemory-policy noeviction`, and save the setting in `redis.conf` or your provider’s console.';
 
 export const TURN_ON_AOF =
   'Run `CONFIG SET appendonly yes` on the live server, and wait until `INFO persistence` shows that the rewrite has succeeded. Only then add the setting to `redis.conf` or your container’s command, because turning it on with a restart empties the database. Keep the file on a persistent disk.';

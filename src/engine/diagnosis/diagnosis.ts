@@ -9,6 +9,8 @@ export interface Diagnosis {
   readonly severity: 'problem' | 'warning' | 'note' | 'inconclusive' | 'healthy';
   /** One short sentence. */
   readonly title: string;
+  /** What the conclusion doesn’t cover, which is shown beside the title. */
+  readonly caveat?: string;
   /** What in the input supports it and what that means, as full sentences. */
   readonly evidence: readonly string[];
   /** Missing if there is nothing to do. */

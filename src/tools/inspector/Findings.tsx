@@ -84,14 +84,14 @@ function LeadFinding({ evidence, fix, lesson }: Diagnosis): ReactNode {
   );
 }
 
-function OtherFinding({ severity, title, evidence, fix = '', lesson }: Diagnosis): ReactNode {
+function OtherFinding({ severity, title, caveat = '', evidence, fix = '', lesson }: Diagnosis): ReactNode {
   return (
     <li data-severity={severity}>
       <h4>
         <Severity level={severity} /> <Prose text={title} />
       </h4>
       <p>
-        <Prose text={[...evidence, fix].join(' ')} /> <a href={withBase(lesson)}>Read the explanation</a>
+        <Prose text={[caveat, ...evidence, fix].join(' ')} /> <a href={withBase(lesson)}>Read the explanation</a>
       </p>
     </li>
   );

@@ -22,7 +22,7 @@ export function Result({ input, result, failure, view, setView, onTakeSnapshot }
   const [isRedacted, setRedacted] = useState(false);
   const hasFailed = failure !== undefined;
   const isSettled = result !== undefined || hasFailed;
-  const severity = result?.error ? undefined : result?.subjects[0]?.diagnoses[0]?.severity;
+  const lead = result?.error ? undefined : result?.subjects[0]?.diagnoses[0];
 
   useEffect(() => {
     if (isSettled && input.source !== 'typed' && input.source !== 'restored')
@@ -31,9 +31,9 @@ export function Result({ input, result, failure, view, setView, onTakeSnapshot }
 
   return (
     <div className={isSettled ? 'inspector-card inspector-result' : undefined}>
-      <div className="inspector-verdict" data-severity={severity}>
+      <div className="inspector-verdict" data-severity={lead?.severity}>
         {isSettled && <h2 className="visually-hidden">Diagnosis</h2>}
-        {severity && <Severity level={severity} />}
+        {lead && <Severity level={lead.severity} />}
         <p role="status" className="inspector-headline" ref={headline}>
           {hasFailed ? 'The inspector could not read this input.' : result && <Prose text={result.headline} />}
         </p>
@@ -43,6 +43,7 @@ export function Result({ input, result, failure, view, setView, onTakeSnapshot }
             {result.hasClock ? 'the time in the paste' : 'when it was pasted'}
           </p>
         )}
+        {lead?.caveat && <p className="inspector-caveat">{lead.caveat}</p>}
       </div>
       {!isSettled && input.text.trim() !== '' && <p className="inspector-busy">Reading the input…</p>}
       {hasFailed && (

@@ -1,5 +1,5 @@
 /** Works out what a queue has been doing from a snapshot’s sample of events. */
-import { max, mean } from 'd3-array';
+import { cumsum, max, mean } from 'd3-array';
 import { MINUTE } from '#lib/time.ts';
 import type { Snapshot, SnapshotJob } from '../snapshot/schema.ts';
 import { countEvents, decodeEvents, filterEvents, FINISHES, STARTS, type QueueEvent } from './events.ts';
@@ -42,7 +42,7 @@ export function deriveActivity(snapshot: Snapshot, queue: QueueFacts, toJob: (jo
     lastFinish,
     outcomes: outcomesOf(starts, keys.delayed.jobs, hasAllOutcomes ? history : undefined),
     hasAllOutcomes,
-    trend: history && trendOf(history, now - latest(readyTimes) > longestWait / 2),
+    trend: history && trendOf(history, queue.ready, now - latest(readyTimes) > longestWait / 2),
     longestRun: max([events.longestRun, ...runs], (run) => run),
     meanRun: events.meanRun ?? mean(runs),
     duplicate: duplicate && { at: duplicate.at, job: toJob(duplicate.job) },
@@ -95,14 +95,19 @@ function outcomesOf(starts: readonly Start[], delayed: readonly Job[], history: 
 }
 
 /** Compares arrivals with starts. Growth must show in both halves of the history, so that one batch doesn’t count. */
-function trendOf(history: readonly QueueEvent[], haveArrivalsStopped: boolean): Activity['trend'] {
+function trendOf(history: readonly QueueEvent[], ready: number, haveArrivalsStopped: boolean): Activity['trend'] {
   const starts = history.flatMap((event, index) => (STARTS.includes(event) ? index + 1 : []));
   if (starts.length < 2) return haveArrivalsStopped ? 'shrinking' : undefined;
   const middle = starts[Math.floor(starts.length / 2) - 1];
   const [newer, older] = [history.slice(0, middle), history.slice(middle, starts.at(-1))].map(
     (half) => countEvents(half, 'ready') / countEvents(half, ...STARTS),
   );
-  if (newer! > 1.05 && older! > 1.05) return 'growing';
+  // Regular batches can fall in both halves, but undoing the events shows that the queue emptied between them.
+  const growth = cumsum(
+    history.slice(0, middle),
+    (event) => Number(event === 'ready') - Number(STARTS.includes(event)),
+  );
+  if (newer! > 1.05 && older! > 1.05 && growth.every((added) => added < ready)) return 'growing';
   return newer! < 0.75 ? 'shrinking' : 'steady';
 }
 

@@ -38,6 +38,11 @@ export function countEvents(events: readonly QueueEvent[], ...names: QueueEvent[
   return filterEvents(events, ...names).length;
 }
 
+/** By how much the events raised the number of unfinished jobs, if none was removed. */
+export function countUnfinished(events: readonly QueueEvent[]): number {
+  return countEvents(events, 'added') - countEvents(events, ...FINISHES);
+}
+
 /** How many of the latest events in a row have one of these names. */
 export function countStreak(events: readonly QueueEvent[], ...names: QueueEvent[]): number {
   const end = events.findIndex((event) => !names.includes(event));

@@ -2,7 +2,7 @@ import { SECOND } from '#lib/time.ts';
 import { toBytes } from '#engine/redis/index.ts';
 import type { Snapshot, SnapshotJob } from '../snapshot/schema.ts';
 import { deriveActivity, queuedBy } from './activity.ts';
-import { dueTime, latest, readyJobs } from './jobs.ts';
+import { dueTime, latest, pendingJobs } from './jobs.ts';
 import type { Facts, Job, KeyFacts, ObservedQueue, QueueFacts, Scheduler } from './types.ts';
 
 export function factsFromSnapshot(snapshot: Snapshot): Facts & { readonly queue: ObservedQueue } {
@@ -96,7 +96,7 @@ function toScheduler(
 ): Scheduler {
   const { wait, paused, prioritized, active, delayed } = snapshot.keys;
   const isFullySampled = [wait, paused, prioritized, active].every(({ truncated }) => !truncated);
-  const sampled = [...readyJobs({ keys }), ...keys.active.jobs, ...keys.delayed.jobs].map((other) => other.id);
+  const sampled = pendingJobs({ keys }).map((other) => other.id);
   let isLost: boolean;
   if (job.score !== undefined) isLost = job.missing === true;
   // The id of a legacy repeatable job contains an MD5 hash, so only its time can be matched.

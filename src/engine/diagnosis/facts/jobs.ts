@@ -10,6 +10,17 @@ export function readyJobs({ keys }: Pick<QueueFacts, 'keys'>): Job[] {
   return [...keys.wait.jobs, ...keys.paused.jobs, ...keys.prioritized.jobs];
 }
 
+/** The known jobs that are ready, delayed or active. */
+export function pendingJobs({ keys }: Pick<QueueFacts, 'keys'>): Job[] {
+  return [...readyJobs({ keys }), ...keys.delayed.jobs, ...keys.active.jobs];
+}
+
+/** The pending jobs that have no hash, apart from those that the scheduler rules report. */
+export function lostJobs(queue: QueueFacts): Job[] {
+  const scheduled = new Set(queue.schedulers.map(({ id, score }) => `repeat:${id}:${score}`));
+  return pendingJobs(queue).filter(({ id, missing }) => missing && !scheduled.has(id));
+}
+
 /** The due time of a job in `delayed`, in Unix ms, or NaN if its score is unknown. */
 export function dueTime({ score = Number.NaN }: Job): number {
   return fireTime(score);

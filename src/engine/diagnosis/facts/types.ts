@@ -31,6 +31,8 @@ export interface Job extends Unknown<{
   lockTtl: number;
   hasProgress: boolean;
   progressAt: number;
+  /** At least one of its children has completed. */
+  isParent: boolean;
   failedChildren: number;
   /** Its missing lock or hash may only mean that the job was changing state. */
   isUnconfirmed: boolean;

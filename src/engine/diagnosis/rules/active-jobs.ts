@@ -8,6 +8,7 @@ import type { Job, ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { duration, examples, jobCode, jobsAre, names } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
 import { CONFIRM, describeLoad, describeStalledCheck, describeWait } from './evidence.ts';
+import { lowerWithAge } from './failures.ts';
 import type { Finding } from './finding.ts';
 import { HARMFUL_WAIT, LONG_WAIT, PROMPT_WAIT, REACTION_TIME } from './waiting.ts';
 
@@ -129,8 +130,8 @@ export function recentlyStalled(queue: ObservedQueue): Finding | undefined {
   // By default, a job fails when it stalls for the second time.
   const isFailing = failed.some(({ stalls = 0, finishedOn = 0 }) => stalls > 1 && finishedOn > lastSuccess);
   return {
-    severity: isFailing ? 'problem' : 'warning',
-    title: isFailing ? 'Jobs are failing after stalling repeatedly.' : 'Jobs have stalled and may have run twice.',
+    severity: isFailing ? lowerWithAge('problem', now - failed[0]!.finishedOn!) : 'warning',
+    title: isFailing ? 'Jobs have failed after stalling repeatedly.' : 'Jobs have stalled and may have run twice.',
     value: 'Jobs have stalled recently',
     explains: isFailing ? ['no-lock', 'lock-not-renewed', 'failing', 'earlier-failures', 'postponed'] : [],
     evidence: [

@@ -1,8 +1,9 @@
-import { MINUTE } from '#lib/time.ts';
+import { DAY, HOUR, MINUTE } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
 import { countEvents, countStreak, filterEvents, FINISHES, STARTS } from '../facts/events.ts';
+import { latest, pendingJobs } from '../facts/jobs.ts';
 import type { Activity, ObservedQueue } from '../facts/types.ts';
-import { duration, examples, jobsAre } from '../format.ts';
+import { duration, examples, jobCode, jobsAre } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
 import { describeLastStart } from './evidence.ts';
 import type { Finding } from './finding.ts';
@@ -11,11 +12,11 @@ import { HARMFUL_WAIT } from './waiting.ts';
 type Outcomes = Activity['outcomes'];
 
 const RETRY_ADVICE =
-  'Read `failedReason` on one of the failed jobs, which the snapshot leaves out. After fixing the cause, call `job.retry()` on the jobs you want. `queue.retryJobs()` retries every stored failure, however old, and ignores priorities, as `job.retry()` does before BullMQ 6.4.';
+  'Read `failedReason` on one of the failed jobs, which the snapshot leaves out. After fixing the cause, call `job.retry()` on the jobs you want. `queue.retryJobs()` retries every stored failure, however old, and ignores priorities, as `job.retry()` does in BullMQ 6.3.13 and earlier.';
 const BACKOFF_ADVICE =
   'Read `failedReason` on one of these jobs, which the snapshot leaves out. Jobs that have attempts left will run again by themselves, so fix the cause before those run out.';
-const REMOVED_ADVICE =
-  'The failed jobs weren’t kept, so log the worker’s `failed` event to see the error. After fixing the cause, add the jobs again from your own records.';
+const LOG_ADVICE =
+  'The failed jobs are no longer in `failed`, so they have been either retried or removed. Log the worker’s `failed` event to see the error.';
 
 const countFailures = (outcomes: Outcomes): number => countEvents(outcomes, 'failed', 'requeued', 'recovered');
 const failureShare = (outcomes: Outcomes): number => countFailures(outcomes) / outcomes.length;
@@ -70,8 +71,23 @@ function rateAttempts(attempts: Outcomes, { now, activity }: ObservedQueue): Fin
   return isCommon || hasFailures(attempts, { count: 3, share: 0.4, size: 40 }) ? 'note' : undefined;
 }
 
+/** Lowers the severity of failures that aren’t harming jobs now. `age` is the time since the latest, in ms. */
+export function lowerWithAge(severity: Finding['severity'], age: number): Finding['severity'] {
+  if (age > 7 * DAY) return 'note';
+  return age > HOUR && severity === 'problem' ? 'warning' : severity;
+}
+
+/** Whether the failed jobs have left `failed`, and as many have become ready since without being added or requeued. */
+function wereRetried({ keys, activity: { history = [], events } }: ObservedQueue): boolean {
+  const stored = keys.failed.jobs.filter(({ finishedOn = Infinity }) => finishedOn >= (events.oldest ?? 0)).length;
+  const gone = countEvents(history, 'failed') - stored;
+  const since = history.slice(0, history.indexOf('failed'));
+  const returned = countEvents(since, 'ready') - countEvents(since, 'added', 'requeued', 'recovered');
+  return stored < 3 && gone > stored && returned >= gone;
+}
+
 export function failing(queue: ObservedQueue): Finding | undefined {
-  const { keys, activity } = queue;
+  const { now, keys, activity } = queue;
   const attempts = currentOutcomes(queue);
   const finished = filterEvents(attempts, ...FINISHES);
   const isRetrying = finished.length < attempts.length;
@@ -84,20 +100,30 @@ export function failing(queue: ObservedQueue): Finding | undefined {
   const storedSeverity = worst !== 'note' && (isReliable || attempts.includes('requeued')) ? 'warning' : 'note';
   const sample = worstWindow(worst === ofJobs ? finished : attempts);
   const summary = `${countFailures(sample)} of the last ${sample.length} ${worst === ofJobs ? 'jobs' : 'attempts'}${isReliable ? '' : ' on record'} failed`;
-  const jobs = activity.starts.filter(({ ended }) => ended && ended.outcome !== 'completed').map(({ job }) => job);
+  if (attempts[0] === 'completed' && wereRetried(queue))
+    return {
+      severity: 'note',
+      title: 'Jobs failed earlier, but seem to have been retried.',
+      evidence: [`${summary}. They have left \`failed\`, and as many jobs have since gone back into the queue.`],
+      lesson: LESSONS.failedJobs,
+    };
+  const failures = activity.starts.filter(({ ended }) => ended && ended.outcome !== 'completed');
+  const lastFailure = latest([activity.events.failed, ...failures.map(({ ended }) => ended!.at)]);
+  const age = now - (lastFailure > 0 ? lastFailure : activity.lastFinish);
+  const when = age > HOUR ? `, most recently ${duration(age)} ago` : '';
   return {
-    severity: activity.hasAllOutcomes ? worst : storedSeverity,
-    title: sample.length === 1 ? 'The only recent job has failed.' : `${summary}.`,
+    severity: lowerWithAge(activity.hasAllOutcomes ? worst : storedSeverity, age),
+    title: `${sample.length === 1 ? 'The only job on record failed' : summary}${when}.`,
     value: summary,
     evidence: [
-      jobs.length > 0 && `The latest failures include ${examples(jobs)}.`,
+      failures.length > 0 && `The latest failures include ${examples(failures.map(({ job }) => job))}.`,
       isRetrying &&
         `Failed attempts are being retried, and ${jobsAre(keys.delayed.count).toLowerCase()} in \`delayed\`.`,
       `${jobsAre(keys.failed.count)} in \`failed\`.`,
       !isReliable && 'Successful jobs may have been removed, so this doesn’t show what share of all jobs fail.',
       describeLastStart(queue),
     ],
-    fix: keys.failed.count > 0 ? RETRY_ADVICE : isRetrying ? BACKOFF_ADVICE : REMOVED_ADVICE,
+    fix: keys.failed.count > 0 ? RETRY_ADVICE : isRetrying ? BACKOFF_ADVICE : LOG_ADVICE,
     lesson: LESSONS.failedJobs,
   };
 }
@@ -128,6 +154,28 @@ export function earlierFailures({ now, keys, activity }: ObservedQueue): Finding
       'The latest jobs have mostly succeeded, so the cause may have gone, or it may come and go.',
     ],
     fix: RETRY_ADVICE,
+    lesson: LESSONS.failedJobs,
+  };
+}
+
+/** A few jobs that fail every time are too rare to show in the failure rate of a busy queue. */
+export function manyAttempts(queue: ObservedQueue): Finding | undefined {
+  const jobs = [...pendingJobs(queue), ...queue.activity.starts.map(({ job }) => job)]
+    .filter(({ attempts = 0, finishedOn }) => attempts > 5 && !finishedOn)
+    .toSorted((a, b) => b.attempts! - a.attempts!);
+  if (!jobs[0]) return undefined;
+  const { id, attempts = 0, timestamp } = jobs[0];
+  const others = jobs.filter((job) => job.id !== id);
+  return {
+    severity: attempts > 10 ? 'warning' : 'note',
+    title: `Job ${jobCode(id)} has used ${quantity(attempts, 'attempt')} without succeeding.`,
+    jobs,
+    evidence: [
+      !!timestamp && `It was added ${duration(queue.now - timestamp)} before the snapshot, and is still being retried.`,
+      others.length > 0 && `Other jobs with more than 5 attempts include ${examples(others)}.`,
+      'A job doesn’t reach `failed` until it runs out of attempts, so alerts on failed jobs miss it.',
+    ],
+    fix: 'Read the job’s `failedReason` and `opts.attempts`. If the error is permanent, make the handler throw an `UnrecoverableError`, which ends the retries.',
     lesson: LESSONS.failedJobs,
   };
 }

@@ -1,9 +1,10 @@
 import * as active from './active-jobs.ts';
-import { earlierFailures, failing, postponed } from './failures.ts';
+import { earlierFailures, failing, manyAttempts, postponed } from './failures.ts';
 import * as jobs from './jobs.ts';
 import * as limits from './limits.ts';
 import * as lookup from './lookup.ts';
 import { explainMessages } from './messages.ts';
+import { waitingChildren } from './parents.ts';
 import { failedCommands } from './replies/failed-commands.ts';
 import { describeFragments } from './replies/job-fragments.ts';
 import { describeJobs } from './replies/job-status.ts';
@@ -82,6 +83,7 @@ export const RULES: readonly Rule[] = [
   { id: 'no-next-run', check: ofQueue(schedulers.deadScheduler), signs: ['dueTimes'] },
   { id: 'failing', check: ofActivity(failing), signs: ['success'], explains: ['earlier-failures'] },
   { id: 'earlier-failures', check: ofActivity(earlierFailures), signs: ['success'] },
+  { id: 'many-attempts', check: ofActivity(manyAttempts), signs: ['success'] },
   { id: 'failing-scheduler', check: ofQueue(schedulers.failingScheduler), signs: ['success'] },
   { id: 'duplicate-adds', check: ofActivity(jobs.duplicateAdds), signs: ['throughput'] },
   { id: 'starved', check: ofActivity(starved), signs: ['waits'], explains: WAITING },
@@ -91,7 +93,9 @@ export const RULES: readonly Rule[] = [
   { id: 'due-times', check: ofQueue(checkDueTimes), signs: ['dueTimes'] },
   { id: 'scores', check: ofQueue(checkOtherScores) },
   { id: 'late-schedule', check: ofQueue(schedulers.lateScheduler), signs: ['waits'] },
-  { id: 'waiting-children', check: ofActivity(jobs.waitingChildren), signs: ['waits'] },
+  { id: 'waiting-children', check: ofActivity(waitingChildren), signs: ['waits', 'throughput'] },
+  { id: 'replaced-jobs', check: ofActivity(jobs.replacedJobs), signs: ['throughput'] },
+  { id: 'copied-schedulers', check: ofQueue(schedulers.copiedSchedulers) },
   {
     id: 'timing-unknown',
     check: ofActivity(lookup.timingUnknown),

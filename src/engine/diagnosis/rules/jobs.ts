@@ -1,24 +1,18 @@
-/** Rules about jobs that are lost, ignored, blocked or kept. */
+/** Rules about jobs that are lost, ignored, replaced or kept. */
 import { quantity } from '#lib/words.ts';
-import { CLEAN_THEN_LIMIT } from '../advice.ts';
-import { countEvents, countStreak, filterEvents } from '../facts/events.ts';
-import { readyJobs } from '../facts/jobs.ts';
+import { countEvents, countStreak, countUnfinished, filterEvents } from '../facts/events.ts';
+import { lostJobs } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
-import { duration, examples, jobCode, jobsAre, names } from '../format.ts';
+import { duration, jobCode, names } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
 import type { Finding } from './finding.ts';
 import { TROUBLES } from './troubles.ts';
-import { HARMFUL_WAIT } from './waiting.ts';
+import { LONG_WAIT } from './waiting.ts';
 
 const MANY_FINISHED_JOBS = 10_000;
 
 export function missingHash(queue: QueueFacts): Finding | undefined {
-  const { keys, schedulers } = queue;
-  // The scheduler rules report these jobs.
-  const scheduled = new Set(schedulers.map(({ id, score }) => `repeat:${id}:${score}`));
-  const jobs = [...readyJobs(queue), ...keys.delayed.jobs, ...keys.active.jobs].filter(
-    ({ id, missing }) => missing && !scheduled.has(id),
-  );
+  const jobs = lostJobs(queue);
   if (jobs.length === 0) return undefined;
   const isConfirmed = jobs.some(({ isUnconfirmed }) => !isUnconfirmed);
   return {
@@ -32,7 +26,7 @@ export function missingHash(queue: QueueFacts): Finding | undefined {
       TROUBLES['no-hash'].why,
       !isConfirmed && 'List the jobs again to see whether their ids are still there.',
     ],
-    fix: 'Check for eviction and for code that deletes or expires job keys, and only delete jobs with `job.remove()`. Then add the lost jobs again from your own records.',
+    fix: 'First check for eviction and for code that deletes or expires job keys. Call `queue.remove(id)` for each lost job, then add it again from your own records. If the old id stays in the queue, the job runs twice. Leave out `deduplication` this once, because the old key can block the add.',
     lesson: LESSONS.evicted,
   };
 }
@@ -58,40 +52,29 @@ export function duplicateAdds({ now, activity: { history = [], duplicate } }: Ob
         ? `Job ${jobCode(id)} had already finished, and it blocks its id for as long as it is kept.`
         : `Job ${jobCode(id)} hadn’t finished yet, so this is expected if you use \`jobId\` to avoid duplicates.`,
     ],
-    fix: 'If these jobs should run, give each one its own `jobId` or leave the option out, and add the ignored jobs again. To skip a job only while an equal one is pending, use the `deduplication` option.',
+    fix: 'If these jobs should run, give each one its own `jobId` from now on, or leave the option out. Only your own records show which were skipped. To skip a job only while an equal one is pending, use the `deduplication` option.',
     lesson: LESSONS.duplicateIds,
   };
 }
 
-export function waitingChildren({ now, keys, runnable }: ObservedQueue): Finding | undefined {
-  const { count, jobs: parents } = keys['waiting-children'];
-  const [oldest] = parents;
-  if (!oldest) return undefined;
-  const blocked = parents.filter(({ failedChildren }) => failedChildren);
-  const waited = now - (oldest.score ?? now);
-  // Older snapshots don’t look at the children, so any failure since the parent was added may be one of them.
-  const mayBeBlocked =
-    oldest.failedChildren === undefined &&
-    (keys.failed.jobs[0]?.finishedOn ?? 0) >= (oldest.timestamp ?? oldest.score!);
-  if (blocked.length === 0 && !mayBeBlocked && waited < HARMFUL_WAIT) return undefined;
-  const isIdle = runnable + keys.active.count === 0;
+/** Finds many adds that neither ran nor are still in the queue, at a time when no delayed job was promoted. */
+export function replacedJobs({ now, keys, ready, activity }: ObservedQueue): Finding | undefined {
+  const { history = [], events } = activity;
+  const period = now - (events.oldest ?? now);
+  const pending = ready + keys.active.count + keys.delayed.count + keys['waiting-children'].count;
+  const gone = countUnfinished(history) - pending;
+  const job = keys.delayed.jobs.find(({ delay = Infinity, queuedAt }) => queuedAt && 3 * delay <= period);
+  if (gone < 10 || period < LONG_WAIT || !job || countEvents(history, 'promoted', 'promoted-early') > 0)
+    return undefined;
   return {
-    severity: blocked.length > 0 || (mayBeBlocked && isIdle) ? 'warning' : 'note',
-    title:
-      blocked.length > 0
-        ? 'Parent jobs are blocked by failed children.'
-        : 'Parent jobs are waiting for their children.',
-    value: `A parent has waited ${duration(waited)} for its children`,
-    jobs: blocked,
+    severity: 'note',
+    title: 'Delayed jobs seem to be replaced or removed before they can run.',
     evidence: [
-      `${jobsAre(count)} in \`waiting-children\`. Job ${jobCode(oldest.id)} has been there for ${duration(waited)}.`,
-      blocked.length > 0
-        ? `The parents with a failed child include ${examples(blocked)}.`
-        : 'The children may be in other queues.',
-      'By default, a failed child blocks its parent indefinitely.',
+      `In the last ${duration(period)}, at least ${quantity(gone, 'job')} left the queue without finishing. None of the delayed jobs added in that time has run, although job ${jobCode(job.id)} has a delay of only ${duration(job.delay!)}.`,
+      'A debounce never fires while adds keep arriving within its delay. This is expected if you cancel these jobs on purpose.',
     ],
-    fix: 'Find the children with `job.getDependencies()` and take a snapshot of their queue. Retry failed children rather than removing them, which would release the parent. In new flows, use `failParentOnFailure`.',
-    lesson: LESSONS.stuckParent,
+    fix: 'Check whether these jobs use `deduplication` with `extend` and `replace`, and whether their adds ever pause for longer than the delay.',
+    lesson: '/field-notes/#deduplication',
   };
 }
 
@@ -105,7 +88,7 @@ export function finishedJobs({ keys: { completed, failed } }: QueueFacts): Findi
     evidence: [
       `The queue keeps ${quantity(total, 'job')} in \`completed\` and \`failed\`. By default, BullMQ never removes them.`,
     ],
-    fix: CLEAN_THEN_LIMIT,
+    fix: 'A snapshot can’t see retention settings, so check whether this number keeps growing. If it has levelled off, there is nothing to do. Otherwise, read the explanation before you clean up, because removing a job frees its id for a duplicate.',
     lesson: LESSONS.memory,
   };
 }

@@ -16,9 +16,13 @@ const PAUSE_SIGNS = {
   list: 'Jobs are in the `paused` list, where Bull and older BullMQ versions keep them during a pause',
 } as const;
 
+const RESUME_BOTH_LISTS =
+  'Call `queue.resume()` from BullMQ 6, which merges the `paused` list into `wait`. If both lists hold jobs, an older version loses those in `wait`.';
+
 export function paused(queue: QueueFacts): Finding | undefined {
-  const { pause, now, activity } = queue;
+  const { pause, now, keys, activity } = queue;
   if (!pause) return undefined;
+  const hasBothLists = keys.wait.count > 0 && keys.paused.count > 0 && pause !== 'bull';
   const pausedAt = activity?.events.paused;
   return {
     severity: 'problem',
@@ -30,7 +34,7 @@ export function paused(queue: QueueFacts): Finding | undefined {
       describeLoad(queue),
       activity?.hasRecentWorker === false && 'There is also no recent sign of a worker.',
     ],
-    fix: 'Call `queue.resume()`. The pause is stored in Redis, so restarting workers doesn’t clear it.',
+    fix: `${hasBothLists ? RESUME_BOTH_LISTS : 'Call `queue.resume()`. If you are part-way through upgrading to BullMQ 6, use that version.'} The pause is stored in Redis, so restarting workers doesn’t clear it.`,
     lesson: LESSONS.paused,
   };
 }
@@ -43,7 +47,7 @@ export function leftInPaused({ pause, keys }: QueueFacts): Finding | undefined {
     evidence: [
       `${jobsAre(keys.paused.count)} in the \`paused\` list, which workers don’t read, although the queue isn’t paused.`,
     ],
-    fix: 'Call `queue.resume()` from BullMQ 6, which merges that list into `wait`.',
+    fix: RESUME_BOTH_LISTS,
     lesson: LESSONS.paused,
   };
 }
@@ -88,7 +92,7 @@ export function rateLimitReached(queue: QueueFacts): Finding | undefined {
       describeCounter(queue),
       ...describeBacklog(queue),
     ],
-    fix: 'If the limit is too low, raise it with `queue.setGlobalRateLimit()` or call `queue.removeGlobalRateLimit()`. A worker’s own `limiter` must have the same duration. Adding workers won’t help.',
+    fix: 'If the limit is too low, raise it with `queue.setGlobalRateLimit()` or call `queue.removeGlobalRateLimit()`. In BullMQ 6.7.0 and earlier, a worker’s own `limiter` must have the same duration. Adding workers won’t help.',
     lesson: LESSONS.rateLimit,
   };
 }

@@ -32,7 +32,7 @@ export function wrongKeyType({ lookup }: ObservedQueue): Finding | undefined {
     severity: 'problem',
     title: 'A queue key has the wrong type.',
     evidence: [`Redis replied \`WRONGTYPE\` for ${listJobs(keys, asCode)}, and BullMQ would get the same error.`],
-    fix: 'Check whether another program uses this prefix, or whether a custom job id matches a key name such as `wait`. Then rename the conflicting key.',
+    fix: 'Check whether another program uses this prefix, or whether a custom job id matches a key name such as `wait`. Read the key to find out what wrote it.',
     lesson: LESSONS.noWorker,
   };
 }

@@ -13,7 +13,8 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { DAY, HOUR, MINUTE } from '#lib/time.ts';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
 import type { Diagnosis } from '../diagnosis.ts';
-import type { Snapshot } from '../snapshot/schema.ts';
+import { serialiseSnapshot, type Snapshot } from '../snapshot/schema.ts';
+import { diagnoseText } from '../testing/diagnose-text.ts';
 import { diagnoseSnapshot, takeSnapshot } from '../testing/take-snapshot.ts';
 
 const PATIENCE = { timeout: 20_000, interval: 10 };
@@ -210,6 +211,7 @@ describe('workers', () => {
     await work(hang, { concurrency: 10, lockDuration: 500, stalledInterval: 50, skipLockRenewal: true });
     const snapshot = await until(({ keys }) => keys.failed.count === 3);
     expect(verdicts(snapshot)).toEqual(['problem: recently-stalled']);
+    expect(verdicts(snapshot, 20 * DAY)[0]).toBe('note: recently-stalled');
   });
 
   test('a stream of quick jobs that suddenly stops', async () => {
@@ -273,6 +275,17 @@ describe('jobs', () => {
     expect(verdicts(await until(({ keys }) => keys.wait.count + keys.active.count === 0))).toEqual([
       'problem: failing',
     ]);
+  });
+
+  test.each([
+    [MINUTE, 'problem', 'failed.'],
+    [6 * HOUR, 'warning', 'most recently 6 h ago.'],
+    [20 * DAY, 'note', 'most recently 20 d'],
+  ])('three failures %i ms ago are a %s', async (age, severity, title) => {
+    await add(3);
+    await work(fail);
+    const [lead] = diagnoseLater(await until(({ keys }) => keys.failed.count === 3), age);
+    expect(lead).toMatchObject({ id: 'failing', severity, title: expect.stringContaining(title) });
   });
 
   test('an old failure stays old after a bulk add', async () => {
@@ -444,6 +457,24 @@ describe('the server', () => {
     await real.call('CONFIG', 'SET', 'maxmemory', '500kb');
     await expect(queue.add('email', {})).rejects.toThrow('OOM');
     expect(await diagnose()).toEqual(['problem: out-of-memory']);
+  });
+
+  test('eviction that has cost jobs their data', async () => {
+    await work();
+    await add(20);
+    await add(2, { delay: HOUR });
+    const snapshot = await until(({ keys }) => keys.completed.count === 20);
+    snapshot.keys.delayed.jobs[0].missing = true;
+    const full = { maxmemory: snapshot.info.used_memory, maxmemory_policy: 'allkeys-lru', evicted_keys: 90 };
+    const text = serialiseSnapshot({ ...snapshot, info: { ...snapshot.info, ...full } });
+    const [{ diagnoses, vitals }] = diagnoseText(text).subjects;
+    expect(diagnoses[0]).toMatchObject({
+      severity: 'problem',
+      title: 'Redis is evicting keys, and jobs have lost their data.',
+      fix: expect.stringContaining('noeviction'),
+    });
+    expect(diagnoses[0].evidence.join(' ')).toMatch(/90 keys.*`21`.*allkeys-lru/);
+    expect(vitals[3]).toMatchObject({ state: 'worrying', value: 'The queue lists jobs whose data is gone' });
   });
 
   test('an eviction policy and many finished jobs', async () => {

@@ -1,5 +1,6 @@
 import { group } from 'd3-array';
 import { repeatedJob } from '../facts/model/job-fields.ts';
+import { findCopies } from '../facts/scheduler-copies.ts';
 import type { QueueFacts } from '../facts/types.ts';
 import { formatDue, keyCode, listJobs, names } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
@@ -11,7 +12,9 @@ import { isPrompt } from './waiting.ts';
 export function deadScheduler({ schedulers, activity }: QueueFacts): Finding | undefined {
   const dead = schedulers.filter(({ hasNextJob, hasEnded }) => hasNextJob === false && !hasEnded);
   if (dead.length === 0) return undefined;
-  const mayHaveEnded = dead.every((scheduler) => scheduler.mayHaveEnded);
+  const lost = dead.filter((scheduler) => !scheduler.mayHaveEnded);
+  const mayHaveEnded = lost.length === 0;
+  const jobIds = lost.flatMap(({ id, score }) => (score ? `repeat:${id}:${score}` : []));
   const leftovers = dead.flatMap(({ leftoverKey }) => leftoverKey ?? []);
   return {
     severity: mayHaveEnded ? 'warning' : 'problem',
@@ -21,11 +24,12 @@ export function deadScheduler({ schedulers, activity }: QueueFacts): Finding | u
     evidence: [
       `The \`repeat\` set lists ${names(dead)} with no pending job.`,
       'A worker creates the next job when it starts the current one, so a schedule can’t continue once that job is gone.',
+      jobIds.length > 0 && `The lost ${jobIds.length > 1 ? 'jobs are' : 'job is'} ${listJobs(jobIds)}.`,
       leftovers.length > 0 && `A leftover job hash remains at ${listJobs(leftovers, keyCode)}.`,
       mayHaveEnded &&
         `This is expected if the schedule has had its last run before a \`limit\` or \`endDate\`${activity ? '' : ', or if its job ran between the commands'}.`,
     ],
-    fix: 'Call `queue.upsertJobScheduler()` again with the same id. If it reports that the job id already exists, delete that job’s leftover hash first. On older versions, add the repeatable job again.',
+    fix: 'If the lost job has no hash, call `queue.remove(jobId)` in case its id is still queued. Then call `queue.upsertJobScheduler()` with the same id. It doesn’t make up missed runs, and with `every` it skips the lost run even if that isn’t due yet. If it reports that the job id already exists, delete the leftover hash first. On older versions, add the repeatable job again, and check that it has a next job, because a leftover hash silently blocks the add.',
     lesson: '/r4-02/#how-the-next-job-is-scheduled',
   };
 }
@@ -87,6 +91,21 @@ export function severalSchedules({ schedulers }: QueueFacts): Finding | undefine
       `Their keys are ${names(duplicates)}. Changing a job’s \`repeat\` options adds a schedule without removing the old one.`,
     ],
     fix: 'If you only want one, remove the others with `queue.removeRepeatableByKey()` (Bull, or BullMQ 5 and earlier).',
+    lesson: LESSONS.schedulers,
+  };
+}
+
+export function copiedSchedulers({ schedulers, now }: QueueFacts): Finding | undefined {
+  const copies = findCopies(schedulers, now);
+  if (!copies) return undefined;
+  return {
+    severity: 'note',
+    title: `At least ${copies.length} schedulers may be running the same job.`,
+    evidence: [
+      `${names(copies)} have the same ${copies[0]!.every ? 'interval' : 'next run'}, and their ids differ only by what looks like a timestamp.`,
+      'An upsert only replaces a scheduler with the same id, so an id that changes adds another schedule each time.',
+    ],
+    fix: 'Compare their names and data with `queue.getJobSchedulers()`. If they are copies, keep one, use its id in your code from now on, and call `queue.removeJobScheduler(id)` for each of the others.',
     lesson: LESSONS.schedulers,
   };
 }

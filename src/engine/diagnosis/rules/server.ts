@@ -2,9 +2,10 @@
 import { MINUTE, SECOND } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
 import { CLEAN_THEN_LIMIT, TURN_ON_AOF } from '../advice.ts';
+import { lostJobs } from '../facts/jobs.ts';
 import { memoryUse } from '../facts/server.ts';
 import type { Facts, QueueFacts } from '../facts/types.ts';
-import { duration, formatBytes } from '../format.ts';
+import { duration, formatBytes, names } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
 import { MESSAGES, type MessageId } from '../messages/table.ts';
 import type { Finding } from './finding.ts';
@@ -25,22 +26,39 @@ function hasRecentWrite(queue: QueueFacts | undefined): boolean {
   return !!queue && queue.now - (queue.activity?.events.newest ?? 0) < RECENT_WRITE;
 }
 
-export const memoryFull: ServerRule = (server) => {
+export const memoryFull: ServerRule = (server, queue) => {
   const use = memoryUse(server) ?? 0;
   if (use < NEARLY_FULL) return undefined;
   // Usage drops below the limit again when a refused client’s buffers are freed.
   const isFull = use >= FULL || (!!server.errorstat_OOM && (1 - use) * server.maxmemory! < CLIENT_BUFFERS);
+  const policy = server.maxmemory_policy ?? 'noeviction';
+  const usage = `Redis is using ${formatBytes(use * server.maxmemory!)}, and \`maxmemory\` is ${formatBytes(server.maxmemory!)}.`;
+  const value = `Memory is ${Math.round(100 * use)}% full`;
+  // Eviction keeps usage just under the limit, and writes succeed as long as there is something to evict.
+  if (policy !== 'noeviction' && server.evicted_keys && !server.errorstat_OOM) {
+    const lost = queue ? lostJobs(queue) : [];
+    return fromMessage('eviction-policy', {
+      severity: isFull || lost.length > 0 ? 'problem' : 'warning',
+      title: `Redis is evicting keys, ${lost.length > 0 ? 'and jobs have lost their data' : 'so jobs or their locks can be lost'}.`,
+      value,
+      evidence: [
+        `${usage} It has evicted ${quantity(server.evicted_keys, 'key')}.`,
+        lost.length > 0 && `There is no job hash for ${names(lost)}.`,
+      ],
+      explains: ['evicted-keys', 'server-info'],
+    });
+  }
   return fromMessage('out-of-memory', {
     severity: isFull ? 'problem' : 'warning',
     title: `Redis ${isFull ? 'has reached' : 'is close to'} its memory limit.`,
-    value: `Memory is ${Math.round(100 * use)}% full`,
+    value,
     evidence: [
-      `It is using ${formatBytes(use * server.maxmemory!)}, and \`maxmemory\` is ${formatBytes(server.maxmemory!)}.`,
+      usage,
       server.maxmemory_policy === 'noeviction'
         ? 'At the limit, Redis refuses new jobs. In BullMQ, idle workers can’t take waiting ones either.'
         : 'At the limit, Redis evicts keys, and refuses writes when it has none left to evict.',
     ],
-    fix: `Raise \`maxmemory\` or delete data, then add any refused jobs again. ${CLEAN_THEN_LIMIT}`,
+    fix: `Raise \`maxmemory\` or clean up finished jobs, then add any refused jobs again. ${CLEAN_THEN_LIMIT}`,
   });
 };
 
@@ -141,7 +159,7 @@ export const evictedKeys: ServerRule = ({ evicted_keys: evicted }) => {
     severity: 'warning',
     title: `Redis has evicted ${quantity(evicted, 'key')}.`,
     evidence: ['The counter doesn’t show which keys were deleted or when, so the queue may have lost jobs or locks.'],
-    fix: 'Make room in Redis, and only then switch to `noeviction` if you haven’t already. Add any lost jobs again from your own records.',
+    fix: 'Check `maxmemory-policy` and what is filling Redis, and compare the queue with your own records to see whether any job is missing.',
     lesson: LESSONS.evicted,
   };
 };

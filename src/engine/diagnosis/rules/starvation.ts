@@ -54,7 +54,7 @@ export function overtaken(queue: ObservedQueue): Finding | undefined {
       `${jobsAre(queue.keys.wait.count)} in \`wait\`. Job ${jobCode(job.id)} has waited ${duration(waited)}, and at least ${quantity(overtakers.length, 'job')} arrived after it and started before it.`,
       'Jobs added with `lifo: true` go to the front of the list, so older jobs only run when the workers catch up.',
     ],
-    fix: 'Remove the `lifo` option, or add enough workers to empty the list.',
+    fix: 'Stop using the `lifo` option, or add enough workers to empty the list.',
     lesson: LESSONS.starvation,
   };
 }

@@ -1,10 +1,12 @@
-/** Version 1 snapshots of real queues. They don't record refused writes or duplicate adds, so none can be healthy. */
+/** Snapshots of real queues. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { diagnoseText } from '../testing/diagnose-text.ts';
+import { shareText } from '../testing/share-text.ts';
 
 const read = (name: string) => readFileSync(new URL(`../testing/snapshots/${name}.txt`, import.meta.url), 'utf8');
 
+// Version 1 doesn't record refused writes or duplicate adds, so none of these can be healthy.
 test.each([
   ['most-jobs-fail', 'problem', '9 of the last 12 jobs failed.', ['Jobs succeed']],
   ['all-attempts-fail', 'problem', '12 of the last 12 attempts failed.', ['Jobs succeed']],
@@ -27,4 +29,37 @@ test.each([
 test('only advises a retry when there are failed jobs to retry', () => {
   expect(diagnoseText(read('most-jobs-fail')).subjects[0].diagnoses[0].fix).toContain('retryJobs');
   expect(diagnoseText(read('all-attempts-fail')).subjects[0].diagnoses[0].fix).not.toContain('retryJobs');
+});
+
+test.each([
+  ['children-have-no-worker-95s', 'note', 'Parent jobs are piling up.'],
+  ['children-have-no-worker-400s', 'warning', 'Parent jobs are piling up.'],
+  ['duplicate-schedulers-95s', 'note', 'At least 14 schedulers may be running the same job.'],
+  ['duplicate-schedulers-400s', 'note', 'At least 14 schedulers may be running the same job.'],
+  ['debounce-never-runs-95s', 'note', 'replaced or removed before they can run'],
+  ['debounce-never-runs-400s', 'note', 'replaced or removed before they can run'],
+  ['endless-retries-95s', 'note', 'Job `11` has used 7 attempts'],
+  ['endless-retries-400s', 'warning', 'Job `11` has used 27 attempts'],
+  ['manual-polling-95s', 'note', 'Jobs are waiting, but none is active.'],
+  ['scheduled-fan-out-400s', 'healthy', 'The queue looks healthy.'],
+])('%s is %s, even when redacted: %s', async (name, severity, title) => {
+  const [lead] = diagnoseText(read(name)).subjects[0].diagnoses;
+  expect(lead).toMatchObject({ severity, title: expect.stringContaining(title) });
+  const redacted = await shareText(read(name), 'paste', true);
+  expect(diagnoseText(redacted).subjects[0].diagnoses[0]).toMatchObject({ id: lead.id, severity });
+  expect(redacted).not.toMatch(/wayne|stark|acme/);
+});
+
+test('work is not said to keep up while parents pile up', () => {
+  expect(diagnoseText(read('children-have-no-worker-400s')).subjects[0].vitals).toContainEqual({
+    label: 'Work keeps up with arrivals',
+    state: 'worrying',
+    value: 'Parent jobs are piling up',
+  });
+});
+
+test('the report of a healthy queue says what a snapshot can’t see, straight after the headline', async () => {
+  expect(await shareText(read('scheduled-fan-out-400s'), 'report', false)).toMatch(
+    /\*\*The queue looks healthy\.\*\* A snapshot can’t see .*debounce/,
+  );
 });

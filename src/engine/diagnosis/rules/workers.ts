@@ -3,7 +3,7 @@ import { SECOND } from '#lib/time.ts';
 import { MAX_PROMOTED } from '#engine/queue/index.ts';
 import { findBlockers } from '../facts/blockers.ts';
 import { countStreak, filterEvents } from '../facts/events.ts';
-import { dueTime, readyJobs } from '../facts/jobs.ts';
+import { dueTime, latest, readyJobs } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { duration, jobsAre, names } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
@@ -17,7 +17,7 @@ import {
   describeWait,
 } from './evidence.ts';
 import type { Finding } from './finding.ts';
-import { LONG_WAIT, REACTION_TIME } from './waiting.ts';
+import { LONG_WAIT, PROMPT_WAIT, REACTION_TIME } from './waiting.ts';
 
 /** An idle worker looks for jobs at least this often by default. */
 const LONGEST_BLOCK = 10 * SECOND;
@@ -35,6 +35,7 @@ export function noWorker(queue: QueueFacts): Finding | undefined {
   const common = [
     describeStalledCheck(queue),
     describeOtherQueues(queue),
+    !!activity && severity === 'note' && 'Short gaps are normal if a worker polls with `getNextJob()`.',
     !!activity && severity !== 'problem' && CONFIRM,
   ];
   if (ready === 0) {
@@ -77,13 +78,15 @@ function rateInactivity(queue: QueueFacts): Finding['severity'] | undefined {
   const isBlocked = Object.values(findBlockers(queue)).includes(true);
   if (runnable === 0 || !keys.active.isExact || keys.active.count > 0 || isBlocked) return undefined;
   if (!activity) return 'warning';
-  const { hasRecentWorker, hasStalledCheck, hasMarker, isBull, stuckFor } = activity;
+  const { hasRecentWorker, hasStalledCheck, hasMarker, isBull, stuckFor, longestWait, starts, events } = activity;
   // The workers may be obeying a rate limit of their own.
   if (limiter && !queue.rateLimit) return hasRecentWorker ? undefined : 'warning';
   if (!hasRecentWorker && (ready > 0 || stuckFor >= REACTION_TIME)) return 'problem';
-  // Code that fetches jobs by hand leaves regular gaps.
-  if (stuckFor >= REACTION_TIME && stuckFor <= (activity.events.longestGap ?? 0) && activity.longestWait < LONG_WAIT)
-    return 'warning';
+  // Code that polls for jobs leaves regular gaps, in which jobs wait about as long as earlier ones did.
+  if (stuckFor >= REACTION_TIME && stuckFor <= (events.longestGap ?? 0) && longestWait < LONG_WAIT) {
+    const usualWait = latest(starts.map(({ at, job }) => at - (job.queuedAt ?? at)));
+    return longestWait <= Math.max(PROMPT_WAIT, 1.5 * usualWait) ? 'note' : 'warning';
+  }
   if (stuckFor > LONGEST_BLOCK + REACTION_TIME) return 'problem';
   if (stuckFor >= REACTION_TIME) return hasStalledCheck ? 'warning' : 'problem';
   // A missing marker means that a worker has just been woken.

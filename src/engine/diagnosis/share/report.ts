@@ -32,10 +32,10 @@ export function formatReport(
 function formatSubject({ queue, diagnoses, vitals, notRuledOut, commands }: Subject, site: string): string[] {
   return [
     ...(queue ? [`Queue ${asCode(queue.name)}`] : []),
-    ...diagnoses.map(({ title, evidence, fix, lesson }) =>
+    ...diagnoses.map(({ title, caveat, evidence, fix, lesson }) =>
       [
         `**${escapeProse(title)}**`,
-        ...[...evidence, ...(fix ? [fix] : [])].map(escapeProse),
+        ...[caveat, ...evidence, fix].filter((text) => text !== undefined).map(escapeProse),
         `[Read the explanation](${site}${lesson})`,
       ].join(' '),
     ),

@@ -4,12 +4,12 @@ import { SNAPSHOT_SCRIPT } from '../snapshot/command.ts';
 
 /**
  * Runs a program with real BullMQ on the lab’s virtual clock, and returns the text of a snapshot of its queue.
- * @param program can use `Worker`, `connection`, `redis`, `sleep` and `queue`, which is called `mail`
+ * @param program can use `Worker`, `FlowProducer`, `connection`, `redis`, `sleep` and `queue`, which is called `mail`
  * @param at when to take the snapshot, in ms since the program started
  */
 export async function simulateSnapshot(program: string, at: number): Promise<string> {
   const source = `
-    import { Queue, Worker } from 'bullmq';
+    import { FlowProducer, Queue, Worker } from 'bullmq';
     import Redis from 'ioredis';
     import { setTimeout as sleep } from 'node:timers/promises';
     const connection = {};

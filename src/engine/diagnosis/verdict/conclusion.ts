@@ -31,10 +31,9 @@ export function conclude(queue: ObservedQueue, vitals: readonly Vital[], isContr
       id: 'healthy',
       severity: 'healthy',
       title: 'The queue looks healthy.',
-      evidence: [
-        ...evidence,
-        'A snapshot can’t show whether the handlers do the right thing, or whether the producers add every job that they should.',
-      ],
+      caveat:
+        'A snapshot can’t see wrong results, jobs that were never added or faults outside its sample, and it can miss duplicate schedules or a debounce that never fires.',
+      evidence,
       lesson,
     };
   if (unconfirmed.length === 0) {

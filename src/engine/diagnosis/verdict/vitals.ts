@@ -163,8 +163,8 @@ function measureSign(sign: Sign, facts: Facts, matches: readonly Match[]): Vital
     .filter((match) => !isBackground(match))
     .toSorted(bySeverity);
   if (!worst) return { label, state, value };
-  // A measurement says nothing about a fault that was found in another source.
-  const isMeasured = worst.source === facts && (isObserved(facts.queue) || state !== 'unknown');
+  // A fine measurement, or one from another source, says nothing about the fault.
+  const isMeasured = state !== 'fine' && worst.source === facts && (isObserved(facts.queue) || state !== 'unknown');
   return {
     label,
     state: isAlarm(worst) || state === 'worrying' ? 'worrying' : 'unknown',

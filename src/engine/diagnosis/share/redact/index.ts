@@ -1,5 +1,8 @@
+import { DAY } from '#lib/time.ts';
+import { factsFromSnapshot } from '../../facts/from-snapshot.ts';
 import { countTraces, parseOptions } from '../../facts/model/job-fields.ts';
 import { numberOf } from '../../facts/model/reply-content.ts';
+import { findCopies } from '../../facts/scheduler-copies.ts';
 import type { PastedReply } from '../../parse/index.ts';
 import type { ParsedInput } from '../../parse/input.ts';
 import { MIN_LARGE_SCORE } from '../../parse/score.ts';
@@ -36,7 +39,14 @@ export function redact(input: ParsedInput): ParsedInput {
       return collector.id(member, key);
     },
   });
-  const aliases = orderedAliases(ids, { keepNumbers: input.snapshots.length > 0, hasScheduledJobs });
+  const aliases = new Map(orderedAliases(ids, { keepNumbers: input.snapshots.length > 0, hasScheduledJobs }));
+  // Copies of a scheduler stay recognisable by sharing one alias, followed by invented timestamps.
+  for (const { queue } of input.snapshots.map(factsFromSnapshot)) {
+    const copies = findCopies(queue.schedulers, queue.now) ?? [];
+    const [alias] = copies.map(({ id }) => aliases.get(id));
+    const today = queue.now - (queue.now % DAY);
+    for (const [index, { id }] of copies.entries()) aliases.set(id, `${alias}-${today + index}`);
+  }
   const approximations = approximateScores(scores);
   return rebuildInput(
     input,
