@@ -4,7 +4,8 @@ import type { Page } from '@playwright/test';
 import { fromHtml } from 'hast-util-from-html';
 import { questionsOn } from '#site/build/course-files.ts';
 import { select, selectAll } from '#site/build/select.ts';
-import { CLOSING_PATH, CORE_PATH, ROUTES } from '#site/routes.ts';
+import { EMPTY_PROGRESS, markRead } from '#progress/progress.ts';
+import { CLOSING_PATH, CORE_PATH, ROUTES, WORKSHOP_PATH } from '#site/routes.ts';
 import { expect, test } from './fixtures.ts';
 import { answerRightly, arriveAt, endingOf, nextLink, readToTheEnd } from './reading.ts';
 
@@ -37,6 +38,15 @@ test('counts the lessons that a reader finishes and the questions that they answ
   await expect(page.locator('reader-place').getByRole('status')).toContainText(
     `${lessons.length} of ${ROUTES.full.length} lessons read, ${answered} of ${total} questions answered correctly`,
   );
+});
+
+test('names the one unfinished lesson at the end of the last one', async ({ page }) => {
+  const read = ROUTES.full.slice(0, -1).flatMap(({ url }) => (url === WORKSHOP_PATH ? [] : url));
+  const progress = JSON.stringify(read.reduce(markRead, EMPTY_PROGRESS));
+  await page.addInitScript((text) => void (localStorage['progress'] ??= text), progress);
+  await page.goto(ROUTES.full.at(-1)!.url);
+  await readToTheEnd(page);
+  await expect(endingOf(page)).toContainText('1 lesson left in the course: Workshop');
 });
 
 test('ends the full course with the practice pages', async ({ page }) => {
