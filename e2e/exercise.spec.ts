@@ -38,9 +38,14 @@ test('an exercise loads on demand, judges a fix, keeps the draft and counts towa
   await type((await card.locator('pre', { has: page.getByRole('insertion') }).textContent())!);
   await press('Reset code');
   await expect(editor).not.toContainText('priority: 10');
-  await press('Undo reset');
+  await press('Undo');
+  await expect(editor).toContainText('priority: 10');
+  await press('Reset code');
   await page.reload();
   await press('Open the exercise');
+  await expect(editor).not.toContainText('priority: 10');
+  await card.getByRole('combobox', { name: 'Your versions' }).selectOption({ index: 0 });
+  await expect(editor).toContainText('priority: 10');
   await press('Check');
   await expect(result).toContainText('Solved.', { timeout: 30_000 });
   await expect(card.getByText('✓ Solved')).toBeVisible();

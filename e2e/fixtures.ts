@@ -62,6 +62,21 @@ export function countAsleep(): number {
   }).length;
 }
 
+/** Leaves no room in the site's localStorage. */
+export async function fillStorage(page: Page): Promise<void> {
+  await page.goto('/404.html');
+  await page.evaluate(() => {
+    for (let size = 2 ** 21, kept = 0; size >= 1;) {
+      try {
+        localStorage.setItem(`filler ${kept}`, 'x'.repeat(size));
+        kept += 1;
+      } catch {
+        size /= 2;
+      }
+    }
+  });
+}
+
 /** Runs checks with the browser's text size at 200%. */
 export async function withLargeText(page: Page, check: () => Promise<void>): Promise<void> {
   const session = await page.context().newCDPSession(page);

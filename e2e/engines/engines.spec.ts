@@ -182,7 +182,7 @@ for (const [name, start] of Object.entries(START)) {
           readFileSync(`src/practice/build/steps/${step}/solution.js`, 'utf8'),
         );
         await eventually(() => document.querySelector('[data-steps-passed]') === null).toBe(true);
-        await eventually(textOf, '.build-notice').toContain('Opened queue.js');
+        await eventually(textOf, '.draft-notice').toContain('Opened queue.js');
         await pressByKeyboard('Check all steps');
       };
       await engine.goto(`${base}/build/`);

@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import { withBase } from '#lib/base-path.ts';
 import { Button } from '#ui/controls/buttons.tsx';
-import { DraftStatus } from '#workbench/drafts/DraftStatus.tsx';
+import { DraftStatus } from '#workbench/drafts/DraftControls.tsx';
 import type { OpenDraft } from '#workbench/drafts/use-draft.ts';
 import { Help } from '#practice/exercises/Help.tsx';
 import { readFiles } from '#workbench/program/open-files.ts';
@@ -19,26 +19,19 @@ interface CodePanelProps {
   readonly onStop: () => void;
 }
 
-const KEPT = 'Your earlier code is under “Your versions”.';
-
 /** The reader's file, the buttons that check it, and help. */
 export function CodePanel({ step, draft, mark, isRunning, onCheck, onStop }: CodePanelProps): ReactNode {
   const { file, store } = draft;
-  const [notice, setNotice] = useState<{ text: string; isProblem?: boolean }>();
   const [isOpening, setOpening] = useState(false);
   const { lesson } = STEPS[step - 1]!;
 
-  function addVersion(title: string, next: typeof file): void {
-    store.add(title, next);
-    setNotice({ text: `Opened ${title.replace(/^Our/, 'our')}. ${store.getState().drafts.length > 1 ? KEPT : ''}` });
-  }
   async function openFile(chosen: readonly File[]): Promise<void> {
     setOpening(true);
     try {
       const { name, source } = (await readFiles(chosen))[0]!;
-      addVersion(name, { name: /\.[cm]?ts$/.test(name) ? 'queue.ts' : 'queue.js', source });
+      store.add(name, { name: /\.[cm]?ts$/.test(name) ? 'queue.ts' : 'queue.js', source });
     } catch (error) {
-      setNotice({ text: (error as Error).message, isProblem: true });
+      store.reportError(error);
     }
     setOpening(false);
   }
@@ -57,16 +50,9 @@ export function CodePanel({ step, draft, mark, isRunning, onCheck, onStop }: Cod
         <div className="build-file-bar">
           <b translate="no">{file.name}</b>
           <OpenFile onOpen={(chosen) => void openFile(chosen)} />
-          <Button onClick={() => addVersion(`Our code for step ${step}`, fileBefore(step))}>Start from our code</Button>
+          <Button onClick={() => store.add(`Our code for step ${step}`, fileBefore(step))}>Start from our code</Button>
         </div>
-        <Editor
-          file={file}
-          mark={mark}
-          onChange={(source) => {
-            setNotice(undefined);
-            store.edit(source);
-          }}
-        />
+        <Editor file={file} mark={mark} isSaved={draft.isSaved} onChange={store.edit} />
         <div className="build-actions">
           <Button
             main
@@ -85,16 +71,13 @@ export function CodePanel({ step, draft, mark, isRunning, onCheck, onStop }: Cod
           <a href={withBase(lesson.url)}>Lesson: {lesson.title}</a>
         </div>
       </section>
-      <div className="build-notice" data-problem={notice?.isProblem}>
-        <p role="status">{notice?.text}</p>
-        <DraftStatus {...draft} />
-      </div>
+      <DraftStatus {...draft} />
       <Help
         key={step}
         task={STEPS[step - 1]!}
         before={fileBefore(step).source}
         action={
-          <Button onClick={() => addVersion(`Our solution to step ${step}`, fileBefore(step + 1))}>
+          <Button onClick={() => store.add(`Our solution to step ${step}`, fileBefore(step + 1))}>
             Open this solution
           </Button>
         }

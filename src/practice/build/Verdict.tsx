@@ -28,8 +28,8 @@ export function Verdict({ run, isStale, onMark, onNext }: VerdictProps): ReactNo
   const [watched, setWatched] = useState<Report>();
   const hasStarted = input !== undefined;
   useEffect(() => {
-    if (hasStarted) void fetchCode(status.current, () => import('./replay/Replay.tsx'), setPlayer);
-  }, [hasStarted]);
+    if (run.hasConnected) void fetchCode(status.current, () => import('./replay/Replay.tsx'), setPlayer);
+  }, [run.hasConnected]);
   // On a phone the result is below the editor, where nobody would notice it.
   useEffect(() => {
     if (state === 'done' || state === 'error') status.current?.scrollIntoView({ block: 'nearest' });

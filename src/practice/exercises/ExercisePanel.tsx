@@ -1,10 +1,10 @@
-import { useMemo, useState, useSyncExternalStore, type ReactNode } from 'react';
+import { useMemo, useSyncExternalStore, type ReactNode } from 'react';
 import { withoutBase } from '#lib/base-path.ts';
 import { isSolved, markSolved } from '#progress/exercises.ts';
 import { getProgress, updateProgress, watchProgress } from '#progress/progress-store.ts';
 import { Button } from '#ui/controls/buttons.tsx';
 import { Prose } from '#ui/Prose.tsx';
-import { DraftStatus } from '#workbench/drafts/DraftStatus.tsx';
+import { DraftStatus } from '#workbench/drafts/DraftControls.tsx';
 import { useDraft } from '#workbench/drafts/use-draft.ts';
 import { formatMoment } from '#lib/format-time.ts';
 import { DEFAULT_SETTINGS } from '#engine/runtime/index.ts';
@@ -55,7 +55,6 @@ export function ExercisePanel({ name, exercise }: ExercisePanelProps): ReactNode
   const { starter, harness } = exercise;
   const draft = useDraft(`exercise/${name}`, starter);
   const { source } = draft.file;
-  const [discarded, setDiscarded] = useState<string>();
   const run = useRun(CHECK);
   const { state, result: verdict } = run;
   const hasSolved = useSyncExternalStore(
@@ -63,8 +62,6 @@ export function ExercisePanel({ name, exercise }: ExercisePanelProps): ReactNode
     () => isSolved(getProgress(), name),
     () => false,
   );
-  const isUnchanged = source === starter.source;
-  const canUndoReset = isUnchanged && discarded !== undefined;
   const errorLine = verdict?.result.errors.find(({ process }) => process !== harness.name)?.line;
   // Typing should not redraw the timeline.
   const output = useMemo(
@@ -85,29 +82,28 @@ export function ExercisePanel({ name, exercise }: ExercisePanelProps): ReactNode
     const outcome = await run.start({ exercise, source });
     if (outcome?.passed) updateProgress((progress) => markSolved(progress, withoutBase(location.pathname), name));
   }
-  function toggleReset(): void {
-    draft.store.edit(canUndoReset ? discarded : starter.source);
-    setDiscarded(canUndoReset ? undefined : source);
-  }
 
   return (
     <div className="exercise-panel" data-lab-state={state}>
       <Editor
         file={draft.file}
+        isSaved={draft.isSaved}
         onChange={draft.store.edit}
         mark={errorLine === undefined ? undefined : { line: errorLine }}
       />
-      <DraftStatus {...draft} />
-      <div className="exercise-actions">
-        <Button main disabled={state === 'running'} onClick={() => void check()}>
-          Check
-        </Button>
-        <Button disabled={state !== 'running'} onClick={run.stop}>
-          Stop
-        </Button>
-        <Button disabled={isUnchanged && !canUndoReset} onClick={toggleReset}>
-          {canUndoReset ? 'Undo reset' : 'Reset code'}
-        </Button>
+      <div>
+        <div className="exercise-actions">
+          <Button main disabled={state === 'running'} onClick={() => void check()}>
+            Check
+          </Button>
+          <Button disabled={state !== 'running'} onClick={run.stop}>
+            Stop
+          </Button>
+          <Button disabled={source === starter.source} onClick={draft.store.reset}>
+            Reset code
+          </Button>
+        </div>
+        <DraftStatus {...draft} />
       </div>
       <div className="exercise-verdict" role="status" aria-label="Result" data-passed={verdict?.passed}>
         <p>{describeCheck(run)}</p>

@@ -5,6 +5,7 @@ import { incidentState, isDiagnosed, markDiagnosed, nextIncident } from '#progre
 import { getProgress, updateProgress, watchProgress } from '#progress/progress-store.ts';
 import { Button } from '#ui/controls/buttons.tsx';
 import { Prose } from '#ui/Prose.tsx';
+import { listDrafts } from '#workbench/drafts/store.ts';
 import { ExercisePanel } from '#practice/exercises/ExercisePanel.tsx';
 import { Debrief } from './Debrief.tsx';
 import { Diagnosis } from './Diagnosis.tsx';
@@ -29,7 +30,8 @@ export function Investigation({ name, incident, scene }: InvestigationProps): Re
   const state = useSyncExternalStore(watchProgress, () => incidentState(getProgress(), name));
   const hasNamedCause = useSyncExternalStore(watchProgress, () => isDiagnosed(getProgress(), name));
   const nextName = useSyncExternalStore(watchProgress, () => nextIncident(getProgress(), NAMES, name));
-  const [isRevealed, setRevealed] = useState(false);
+  // A reader who has edited the code has already seen the cause.
+  const [isRevealed, setRevealed] = useState(() => listDrafts(`exercise/${name}`).length > 0);
   const [wantsDebrief, setWantsDebrief] = useState(false);
   const causeBox = useRef<HTMLDivElement>(null);
   const debriefHeading = useRef<HTMLHeadingElement>(null);

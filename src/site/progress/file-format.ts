@@ -1,4 +1,5 @@
 /** The progress file. Version 3 is the stored progress plus the route, missed questions and drafts. */
+import { decodeText } from '#lib/decode-text.ts';
 import { fromStored, toStored, type SavedProgram } from '#workbench/drafts/store.ts';
 import { PROGRESS_VERSION, type Progress } from '#progress/progress.ts';
 import { isRecord, isStringArray, toProgress, type ProgressError } from '#progress/progress-format.ts';
@@ -14,7 +15,7 @@ export interface Backup {
   readonly drafts: readonly SavedProgram[];
 }
 
-export type FileError = ProgressError | 'too-large' | 'unreadable';
+export type FileError = ProgressError | 'too-large' | 'unreadable' | 'encoding';
 
 export type ParsedFile =
   | { readonly backup: Backup; readonly error?: never }
@@ -28,8 +29,10 @@ export function formatFile({ progress, route, misses, drafts }: Backup): string 
 /** Reads any released version, and never rejects. A file over {@link MAX_FILE_BYTES} is refused without being read. */
 export async function readFile(file: Blob): Promise<ParsedFile> {
   if (file.size > MAX_FILE_BYTES) return { error: 'too-large' };
-  const json = await file.text().catch(() => undefined);
-  if (json === undefined) return { error: 'unreadable' };
+  const bytes = await file.arrayBuffer().catch(() => undefined);
+  if (bytes === undefined) return { error: 'unreadable' };
+  const json = decodeText(new Uint8Array(bytes));
+  if (json === undefined) return { error: 'encoding' };
   try {
     return toBackup(JSON.parse(json));
   } catch {

@@ -27,6 +27,12 @@ const withAnswer = (letter) =>
   fileOf({ ...EMPTY_PROGRESS, pages: { '/': { read: true, right: [letter.repeat(MAX_FILE_BYTES * 0.6)] } } });
 const sourcesOf = (owner) => listDrafts(owner).map(({ spec }) => spec.files[0].source);
 
+function openEditor() {
+  const editor = new FileDraft('build', STARTER);
+  editor.subscribe(() => {});
+  return editor;
+}
+
 beforeEach(() => {
   useNewBrowser();
   vi.stubGlobal('window', new EventTarget());
@@ -69,9 +75,45 @@ test('an import overwrites nothing, even with newer code, and a second import ad
   save('mine', 'build', 1000);
   expect(await importProgress(file)).toContain('it stays open');
   expect(await importProgress(file)).toBe('Loaded the file.');
-  const editor = new FileDraft('build', STARTER);
-  editor.subscribe(() => {});
-  expect([editor.getState().file.source, sourcesOf('build'), getRoute()]).toEqual(['mine', ['mine', 'theirs'], 'full']);
+  expect([openEditor().getState().file.source, sourcesOf('build'), getRoute()]).toEqual([
+    'mine',
+    ['theirs', 'mine'],
+    'full',
+  ]);
+});
+
+test('imported versions keep their own titles and dates', async () => {
+  const versions = [3000, 2000, 1000].map((savedAt) =>
+    saveDraft({ ...save(`v${savedAt}`), title: `At ${savedAt}`, owner: 'build' }, undefined, savedAt),
+  );
+  const file = downloadFile();
+  useNewBrowser();
+  save('mine', 'build', 500);
+  await importProgress(file);
+  expect(listDrafts('build').slice(0, 3)).toMatchObject(versions.map(({ title, savedAt }) => ({ title, savedAt })));
+});
+
+test('an imported version with a future date does not reopen in place of a later one', async () => {
+  save('from the future', 'build', Date.now() + 86_400_000);
+  const file = downloadFile();
+  useNewBrowser();
+  await importProgress(file);
+  openEditor().add('Later', { ...STARTER, source: 'later' });
+  expect(openEditor().getState().file.source).toBe('later');
+});
+
+test.each([
+  ['utf8', '', ['// café']],
+  ['utf8', '\uFEFF', ['// café']],
+  ['utf16le', '\uFEFF', ['// café']],
+  ['utf16le', '', ['// café']],
+  ['latin1', '', []],
+])('a file saved as %s with the prefix %j loads intact or is refused', async (encoding, prefix, expected) => {
+  save('// café');
+  const file = new Blob([Buffer.from(prefix + formatFile(createBackup()), encoding)]);
+  useNewBrowser();
+  expect(await importProgress(file)).toContain(expected.length > 0 ? '1 program' : 'not UTF-8 or UTF-16');
+  expect(sourcesOf(undefined)).toEqual(expected);
 });
 
 test('a download from a full browser can be imported', async () => {
@@ -117,14 +159,14 @@ test('accepts a file at the limit and refuses a larger one without reading it', 
   const json = JSON.stringify(EMPTY_PROGRESS).padEnd(MAX_FILE_BYTES);
   expect((await readFile(new Blob([json]))).backup.progress).toEqual(EMPTY_PROGRESS);
   const file = new Blob([json, ' ']);
-  const text = vi.spyOn(file, 'text');
+  const read = vi.spyOn(file, 'arrayBuffer');
   expect(await readFile(file)).toEqual({ error: 'too-large' });
-  expect(text).not.toHaveBeenCalled();
+  expect(read).not.toHaveBeenCalled();
 });
 
 test('reports a file that cannot be read', async () => {
   const file = new Blob([]);
-  vi.spyOn(file, 'text').mockRejectedValue(new DOMException('gone', 'NotFoundError'));
+  vi.spyOn(file, 'arrayBuffer').mockRejectedValue(new DOMException('gone', 'NotFoundError'));
   expect(await readFile(file)).toEqual({ error: 'unreadable' });
 });
 

@@ -13,6 +13,7 @@ import { formatFile, readFile, type Backup, type FileError } from './file-format
 import { MAX_FILE_BYTES, MAX_FILE_SIZE } from './limit.ts';
 
 const ERRORS: Record<FileError | 'too-much', string> = {
+  encoding: 'That file is not UTF-8 or UTF-16 text. Load the original download, or save the file again as UTF-8.',
   invalid: 'That is not a progress file from this course, or it is damaged.',
   newer: 'That file is from a newer version of the course. Update the course, then load it again.',
   'too-large': `That file is larger than the ${MAX_FILE_SIZE} limit.`,

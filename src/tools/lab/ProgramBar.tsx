@@ -4,7 +4,7 @@ import { Button, Field, Menu } from '#ui/controls/index.ts';
 import { download } from '#ui/download.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { useHydrated } from '#ui/use-page.ts';
-import { describeDraft } from '#workbench/drafts/store.ts';
+import { DraftPicker } from '#workbench/drafts/DraftControls.tsx';
 import type { ProgramFile } from '#engine/runtime/index.ts';
 import { encodeLink } from './share/link.ts';
 import { SCENARIOS } from './share/scenarios.ts';
@@ -23,7 +23,7 @@ interface ProgramBarProps {
 
 /** Opens and shares programs. */
 export function ProgramBar({ workspace, state, examples }: ProgramBarProps): ReactNode {
-  const { spec, draft, drafts, example } = state;
+  const { spec, example } = state;
   const isHydrated = useHydrated();
 
   function createLink(): Promise<string> {
@@ -59,28 +59,8 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
           ))}
         </select>
       </Field>
-      <Field label="Your drafts">
-        <select
-          value={draft?.key ?? ''}
-          disabled={drafts.length === 0}
-          onChange={(event) => workspace.openDraft(drafts.find(({ key }) => key === event.currentTarget.value)!)}
-        >
-          <option value="" disabled>
-            {drafts.length === 0 ? 'None yet' : 'Choose a draft'}
-          </option>
-          {drafts.map((other) => (
-            <option key={other.key} value={other.key}>
-              {describeDraft(other)}
-            </option>
-          ))}
-        </select>
-      </Field>
+      <DraftPicker noun="draft" session={workspace} state={state} />
       <div className="lab-program-actions">
-        <Button data-quiet aria-label="Delete draft" disabled={!draft} onClick={() => workspace.discardDraft(draft!)}>
-          <span>
-            Delete<span className="lab-wide-only"> draft</span>
-          </span>
-        </Button>
         <Button onClick={() => workspace.createProgram()}>New program</Button>
         <OpenFile multiple onOpen={(files) => workspace.openFiles(files)} />
         <Menu label="Share">

@@ -60,7 +60,12 @@ export function ProgramPanel({ state, workspace }: ProgramPanelProps): ReactNode
   function complete(files: readonly ProgramFile[]): void {
     const isChanged = files.map(({ source }, index) => source !== spec.files[index]?.source);
     if (!isChanged[selected]) setTab(isChanged.indexOf(true));
+    workspace.keepVersion();
     start(withFiles(spec, files));
+  }
+  function undoCompletion(files: readonly ProgramFile[]): void {
+    workspace.keepVersion();
+    save(withFiles(spec, files));
   }
   function goToError({ process, line = 1 }: RunError): void {
     const index = spec.files.findIndex(({ name }) => name === process);
@@ -83,7 +88,8 @@ export function ProgramPanel({ state, workspace }: ProgramPanelProps): ReactNode
             ref={editor}
             file={file}
             mark={errorLine === undefined ? undefined : { line: errorLine }}
-            onChange={(source) => workspace.editSource(file.name, source)}
+            isSaved={state.isSaved}
+            onChange={(source, earlier) => workspace.editSource(file.name, source, earlier)}
           />
         </ProcessTabs>
         <FaultList spec={spec} onChange={save} />
@@ -109,7 +115,7 @@ export function ProgramPanel({ state, workspace }: ProgramPanelProps): ReactNode
           files={spec.files}
           isActive={state.isTouched && state.example === undefined && run.state !== 'running'}
           onComplete={complete}
-          onUndo={(files) => save(withFiles(spec, files))}
+          onUndo={undoCompletion}
         />
         <Results
           run={run}
@@ -117,6 +123,7 @@ export function ProgramPanel({ state, workspace }: ProgramPanelProps): ReactNode
           onAddFault={addFault}
           onSelectError={goToError}
           onRunFor={runFor}
+          onRetry={() => start(spec)}
         />
       </section>
     </div>

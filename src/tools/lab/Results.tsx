@@ -1,11 +1,13 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import type { Fault, RunError } from '#engine/runtime/index.ts';
 import { formatDuration } from '#lib/time.ts';
+import { Button } from '#ui/controls/index.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { FigureBoundary } from '#ui/figure/FigureBoundary.tsx';
 import { list, quantity } from '#lib/words.ts';
 import type { Note } from './notes/note.ts';
 import { Console } from '#workbench/Console.tsx';
+import { LOAD_FAILURE } from '#workbench/sandbox/client.ts';
 import type { Run } from '#workbench/sandbox/use-run.ts';
 
 interface ResultsProps {
@@ -16,51 +18,52 @@ interface ResultsProps {
   readonly onSelectError: (error: RunError) => void;
   /** Sets the duration of a run, in ms, and runs the program again. */
   readonly onRunFor: (duration: number) => void;
+  readonly onRetry: () => void;
 }
 
 /** The console, the notes and the timeline. The code of the last two is fetched during the first run. */
-export function Results({ run, isStale, onAddFault, onSelectError, onRunFor }: ResultsProps): ReactNode {
+export function Results({ run, isStale, onAddFault, onSelectError, onRunFor, onRetry }: ResultsProps): ReactNode {
   const status = useRef<HTMLParagraphElement>(null);
   const [timeline, setTimeline] = useState<typeof import('#workbench/timeline/RunView.tsx')>();
   const [notesCode, setNotesCode] = useState<typeof import('./notes/Notes.tsx')>();
-  const { state, input, result } = run;
-  const hasStarted = input !== undefined;
+  const { state, input, result, hasConnected } = run;
   useEffect(() => {
-    if (!hasStarted) return;
+    if (!hasConnected) return;
     void fetchCode(status.current, () => import('./notes/Notes.tsx'), setNotesCode);
     void fetchCode(status.current, () => import('#workbench/timeline/RunView.tsx'), setTimeline);
-  }, [hasStarted]);
+  }, [hasConnected]);
   const notes = useMemo(
     () => (input && state !== 'running' ? notesCode?.findNotes(input, result) : undefined),
     [notesCode, state, input, result],
   );
 
-  function addFault(fault: Fault): void {
-    // The new run replaces the timeline, including the focused control.
+  /** A new run removes the notes, the timeline and the retry button, any of which may have the focus. */
+  function rerun(start: () => void): void {
     status.current?.focus();
-    onAddFault(fault);
-  }
-
-  function runFor(duration: number): void {
-    // The new run removes the note, including the focused button.
-    status.current?.focus();
-    onRunFor(duration);
+    start();
   }
 
   return (
     <div className="lab-results">
       <p ref={status} role="status" tabIndex={-1}>
-        {describeRun(run)} {notes && summariseNotes(notes)} {hasStarted && isStale && 'Run again to see your changes.'}
+        {describeRun(run)} {notes && summariseNotes(notes)} {input && isStale && 'Run again to see your changes.'}
       </p>
       <Console lines={run.lines} errors={run.errors} onSelectError={onSelectError} />
-      {notesCode && notes && <notesCode.Notes notes={notes} onSelectError={onSelectError} onRunFor={runFor} />}
+      {hasFailedToLoad(run) && <Button onClick={() => rerun(onRetry)}>Try again</Button>}
+      {notesCode && notes && (
+        <notesCode.Notes
+          notes={notes}
+          onSelectError={onSelectError}
+          onRunFor={(duration) => rerun(() => onRunFor(duration))}
+        />
+      )}
       {timeline && input && result ? (
         // A program can forge a record that has the right shape but cannot be drawn.
         <FigureBoundary figure="lab-timeline" id="lab-timeline">
           <timeline.RunView
             spec={input}
             result={result}
-            onAddFault={addFault}
+            onAddFault={(fault) => rerun(() => onAddFault(fault))}
             hasDueNote={notes?.some(({ kind }) => kind === 'due') ?? true}
           />
         </FigureBoundary>
@@ -78,7 +81,11 @@ export function Results({ run, isStale, onAddFault, onSelectError, onRunFor }: R
   );
 }
 
-function describeRun({ state, input, result }: Run): string {
+const hasFailedToLoad = ({ errors }: Run): boolean => errors[0]?.message === LOAD_FAILURE;
+
+function describeRun(run: Run): string {
+  const { state, input, result } = run;
+  if (hasFailedToLoad(run)) return '';
   if (state === 'running') return 'Running…';
   if (state === 'error') return 'The run reported an error.';
   if (!result) return input ? 'Stopped.' : 'Press Run to start the clock.';

@@ -50,6 +50,37 @@ test('a new version keeps the old one, even if it is the starter', () => {
   expect([sourceOf(draft), versionsOf('build')]).toEqual(['starter', ['mine', 'starter']]);
 });
 
+test('a reset keeps the code as a version, which survives a reload and more typing', () => {
+  const [first, second] = [openTab(), openTab()];
+  first.edit('mine');
+  notifyTabs();
+  first.reset();
+  notifyTabs();
+  const reloaded = openTab();
+  expect([sourceOf(reloaded), sourceOf(second)]).toEqual(['starter', 'mine']);
+  reloaded.edit('starter!');
+  expect(versionsOf('exercise/demo')).toEqual(['mine', 'starter!']);
+});
+
+test('undoing a reset returns to the earlier version and edits it in place', () => {
+  const draft = openTab();
+  draft.edit('mine');
+  draft.reset();
+  draft.getState().notice.undo();
+  draft.edit(`${sourceOf(draft)}!`);
+  expect([sourceOf(openTab()), versionsOf('exercise/demo')]).toEqual(['mine!', ['mine!', 'starter']]);
+});
+
+test('a version that another tab deleted stays in the editor with a warning, and can be restored', () => {
+  openTab().edit('mine');
+  const [first, second] = [openTab(), openTab()];
+  first.discardDraft(first.getState().draft);
+  notifyTabs();
+  expect(second.getState()).toMatchObject({ file: { source: 'mine' }, notice: { isProblem: true } });
+  second.getState().notice.undo();
+  expect(versionsOf('exercise/demo')).toEqual(['mine']);
+});
+
 test('a file that is back at the starter is not stored', () => {
   const draft = openTab();
   draft.edit('changed');

@@ -1,82 +1,85 @@
-import { Store } from '#lib/store.ts';
-import { DEFAULT_SETTINGS, type ProgramFile } from '#engine/runtime/index.ts';
+import { DEFAULT_SETTINGS, type ProgramFile, type RunSpec } from '#engine/runtime/index.ts';
 import { migrateExerciseDraft } from './migrate.ts';
-import { deleteDraft, hasUnsavedDrafts, listDrafts, saveDraft, watchDrafts, type Draft } from './store.ts';
+import { DraftSession, type OpenProgram, type SessionState } from './session.ts';
+import { deleteDraft, findLastDraft, listDrafts, type Draft } from './store.ts';
 
-export interface FileDraftState {
+export interface FileDraftState extends SessionState {
+  readonly owner: string;
   readonly file: ProgramFile;
-  /** Undefined while the file is the starter. */
-  readonly draft: Draft | undefined;
-  /** Every version, newest first. */
-  readonly drafts: readonly Draft[];
-  /** False if storage is full or blocked. */
-  readonly isSaved: boolean;
 }
 
 const TITLE = 'Your code';
 
-/** The one file of an exercise or tutorial, as a store for `useSyncExternalStore`. It is saved on every edit. */
-export class FileDraft {
-  readonly #store: Store<FileDraftState>;
-  readonly #owner: string;
+const specOf = (file: ProgramFile): RunSpec => ({ ...DEFAULT_SETTINGS, files: [file] });
+
+/** The one file of an exercise or tutorial. */
+export class FileDraft extends DraftSession<FileDraftState> {
   readonly #starter: ProgramFile;
 
   /** @param owner `exercise/NAME` or `build` */
   constructor(owner: string, starter: ProgramFile) {
-    this.#owner = owner;
+    super({ owner, title: TITLE, spec: specOf(starter), file: starter, drafts: [], isSaved: true });
     this.#starter = starter;
-    this.#store = new Store<FileDraftState>({ file: starter, draft: undefined, drafts: [], isSaved: true });
   }
 
-  readonly getState = (): FileDraftState => this.#store.get();
-
-  /** Opens the newest version, then follows other tabs. */
+  /** Opens the version that was last used, then follows other tabs. */
   readonly subscribe = (listener: () => void): (() => void) => {
-    const unsubscribe = this.#store.subscribe(listener);
+    const unsubscribe = this.store.subscribe(listener);
     const listeners = new AbortController();
-    watchDrafts(() => this.#followStorage(), listeners.signal);
-    migrateExerciseDraft(this.#owner, this.#starter);
-    this.#show(listDrafts(this.#owner)[0]);
+    this.watchStorage(listeners.signal);
+    migrateExerciseDraft(this.getState().owner, this.#starter);
+    this.show(this.findFallback());
     return () => {
       unsubscribe();
       listeners.abort();
     };
   };
 
-  /** If another tab has changed this version without this one noticing, both are kept. */
-  readonly edit = (source: string): void => {
-    const { file, draft } = this.getState();
-    this.#show(this.#save(draft?.title ?? TITLE, { ...file, source }, draft));
+  /** @param earlier the text before the edit, if that should be kept as a version */
+  readonly edit = (source: string, earlier?: string): void => {
+    const { file } = this.getState();
+    if (earlier !== undefined) this.keepVersion(specOf({ ...file, source: earlier }));
+    this.write({ spec: specOf({ ...file, source }) });
   };
 
-  /** Starts a new version and keeps the current one. */
-  add(title: string, file: ProgramFile): void {
-    this.#show(this.#save(title, file));
+  readonly reset = (): void => this.add('After reset', this.#starter, 'Reset the code.');
+
+  /** Starts a new version and keeps the open one. */
+  add(title: string, file: ProgramFile, message = `Opened ${title.replace(/^Our /, 'our ')}.`): void {
+    const kept = this.getState().draft ? ' Your earlier code is under “Your versions”.' : '';
+    this.replace({ title, spec: specOf(file) }, message + kept);
   }
 
-  /** Saving it again makes it the one that opens next time. */
-  open(draft: Draft): void {
-    this.#show(saveDraft(draft, draft));
-  }
-
-  #save(title: string, file: ProgramFile, previous?: Draft): Draft | undefined {
-    const draft = saveDraft({ title, owner: this.#owner, spec: { ...DEFAULT_SETTINGS, files: [file] } }, previous);
+  protected override write(change: Partial<OpenProgram>): void {
+    super.write(change);
+    const { file, draft, drafts } = this.getState();
     // An untouched starter is not kept, so that a later release can improve it.
-    if (file.source !== this.#starter.source || listDrafts(this.#owner).length > 1) return draft;
-    deleteDraft(draft);
-    return undefined;
+    if (file.source !== this.#starter.source || drafts.length > 1) return;
+    deleteDraft(draft!);
+    this.update({ draft: undefined, drafts: [] });
   }
 
-  #followStorage(): void {
-    const drafts = listDrafts(this.#owner);
-    const { draft } = this.getState();
-    // Code whose draft was deleted elsewhere stays in the editor, and the next edit saves it again.
-    const current = draft ? (drafts.find(({ key }) => key === draft.key) ?? draft) : drafts[0];
-    this.#show(current);
+  protected override followStorage(): void {
+    const { draft, owner } = this.getState();
+    if (!draft && findLastDraft(owner)) this.show(this.findFallback());
+    else super.followStorage();
   }
 
-  #show(draft: Draft | undefined): void {
-    const file = draft?.spec.files[0] ?? this.#starter;
-    this.#store.set({ file, draft, drafts: listDrafts(this.#owner), isSaved: !hasUnsavedDrafts() });
+  protected override update(change: Partial<SessionState>): void {
+    super.update({ ...change, file: (change.spec ?? this.getState().spec).files[0]! });
+  }
+
+  protected show({ title, spec, draft, notice }: OpenProgram): void {
+    this.update({ title, spec, draft, notice, drafts: listDrafts(this.getState().owner) });
+  }
+
+  protected findFallback(): OpenProgram {
+    const draft = findLastDraft(this.getState().owner);
+    return draft ? { ...draft, draft } : { title: TITLE, spec: specOf(this.#starter) };
+  }
+
+  /** Shows the other tab's edit, unless this tab has code that storage refused. The next edit then keeps both. */
+  protected resolveConflict(_mine: Draft, theirs: Draft): void {
+    this.show({ ...theirs, draft: theirs });
   }
 }

@@ -1,4 +1,4 @@
-import { addDraft, listAllDrafts, type SavedProgram } from './store.ts';
+import { addDraft, findLastDraft, listAllDrafts, setLastDraft, type SavedProgram } from './store.ts';
 
 export interface ImportCounts {
   readonly added: number;
@@ -10,24 +10,19 @@ export interface ImportCounts {
 
 const contentOf = ({ owner, spec }: SavedProgram): string => JSON.stringify([owner, spec]);
 
-/** Adds the programs that are not stored yet. Each exercise still opens with the code that it had. */
+/** Adds the programs that are not stored yet. Each editor still opens with the code that it had. */
 export function importDrafts(programs: readonly SavedProgram[]): ImportCounts {
   const existing = listAllDrafts();
   const known = new Set(existing.map(contentOf));
-  const newest = new Map(existing.toReversed().map(({ owner, savedAt }) => [owner, savedAt]));
+  const owners = new Set(existing.map(({ owner }) => owner));
+  for (const owner of owners) setLastDraft(findLastDraft(owner)!);
   const counts = { added: 0, alternatives: 0, failed: 0 };
   for (const program of programs) {
     if (known.has(contentOf(program))) continue;
     known.add(contentOf(program));
-    const openedAt = program.owner === undefined ? undefined : newest.get(program.owner);
-    // An exercise opens its newest draft.
-    const draft =
-      openedAt === undefined
-        ? program
-        : { ...program, title: 'Loaded from a file', savedAt: Math.min(program.savedAt, openedAt - 1) };
-    if (addDraft(draft)) {
+    if (addDraft(program)) {
       counts.added += 1;
-      if (draft !== program) counts.alternatives += 1;
+      if (program.owner !== undefined && owners.has(program.owner)) counts.alternatives += 1;
     } else counts.failed += 1;
   }
   return counts;

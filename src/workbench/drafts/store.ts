@@ -18,20 +18,25 @@ export interface SavedProgram extends Program {
 export interface Draft extends SavedProgram {
   /** Its localStorage key. */
   readonly key: string;
+  /** Makes the next edit start a new draft instead of replacing this one. It is not stored. */
+  readonly isKept?: boolean;
 }
 
 const PREFIX = withBase('/lab-draft:').slice(1);
 const VERSION = 1;
 
-/** Drafts that storage refused. They stay available until the page closes. */
-const unsaved = new Map<string, Draft>();
+/** Drafts that storage refused, each with the stored text that it is to replace. They last until the page closes. */
+const unsaved = new Map<string, { readonly draft: Draft; readonly replaces: string | null }>();
 
-export const UNSAVED_WARNING = 'Your browser’s storage is full or blocked.';
+/** Every keystroke lists the drafts, so each stored text is parsed once. */
+const parsed = new Map<string, { readonly text: string | null; readonly draft: Draft | undefined }>();
 
 export const hasUnsavedDrafts = (): boolean => unsaved.size > 0;
 
-/** Whether storage still holds this version of the draft. */
-export const isCurrent = ({ key, spec }: Draft): boolean => isSame(spec, readDraft(key)?.spec);
+/** Whether the draft still exists, and no other tab has changed it. */
+export function isCurrent({ key, spec }: Draft): boolean {
+  return isSame(spec, readDraft(key)?.spec) && (!unsaved.has(key) || unsaved.get(key)!.replaces === read(key));
+}
 
 /** Newest first. Unreadable drafts are skipped and left in storage. */
 export function listAllDrafts(): Draft[] {
@@ -43,15 +48,31 @@ export function listAllDrafts(): Draft[] {
 /** One owner's drafts, newest first. */
 export const listDrafts = (owner?: string): Draft[] => listAllDrafts().filter((draft) => draft.owner === owner);
 
-/** Replaces `previous`, unless another tab has changed it. Otherwise adds a draft, if there is no identical one. */
+/** The draft that an editor last opened or saved, or else the newest. */
+export function findLastDraft(owner?: string): Draft | undefined {
+  const drafts = listDrafts(owner);
+  return drafts.find(({ key }) => key === read(lastDraftKey(owner))) ?? drafts[0];
+}
+
+export function setLastDraft({ key, owner }: Draft): void {
+  write(lastDraftKey(owner), key);
+}
+
+/**
+ * Replaces `previous`, unless it is kept or another tab has changed it, in which case this adds a draft. If an identical
+ * one exists, it is returned instead, and kept, because the reader has not chosen to edit it.
+ */
 export function saveDraft({ title, spec, owner }: Program, previous?: Draft, savedAt = Date.now()): Draft {
-  const replaced =
-    previous && isCurrent(previous)
-      ? previous
-      : listDrafts(owner).find((draft) => draft.title === title && isSame(spec, draft.spec));
+  const editable = previous?.isKept ? undefined : previous;
+  const replaced = editable && isCurrent(editable) ? editable : undefined;
+  if (editable) unsaved.delete(editable.key);
+  if (!replaced) {
+    const twin = listDrafts(owner).find((draft) => draft.title === title && isSame(spec, draft.spec));
+    if (twin) return { ...twin, isKept: true };
+  }
   const draft = { key: replaced?.key ?? createKey(), title, savedAt, spec, owner };
-  if (writeDraft(draft)) unsaved.delete(draft.key);
-  else unsaved.set(draft.key, draft);
+  unsaved.set(draft.key, { draft, replaces: read(draft.key) });
+  writeUnsaved();
   return draft;
 }
 
@@ -81,37 +102,36 @@ export function fromStored(value: unknown): SavedProgram | undefined {
   }
 }
 
-export function deleteDraft({ key }: Draft): void {
-  unsaved.delete(key);
-  write(key, null);
+/** Leaves the draft in storage if another tab has changed it, because the reader has not seen that code here. */
+export function deleteDraft(draft: Draft): void {
+  if (isCurrent(draft)) write(draft.key, null);
+  if (read(lastDraftKey(draft.owner)) === draft.key) write(lastDraftKey(draft.owner), null);
+  unsaved.delete(draft.key);
+  writeUnsaved();
 }
 
-/** Reports changes made in other tabs, and asks before the reader leaves unsaved drafts behind. */
-export function watchDrafts(onChange: (event: StorageEvent) => void, signal: AbortSignal): void {
-  window.addEventListener('storage', onChange, { signal });
-  window.addEventListener(
-    'beforeunload',
-    (event) => {
-      if (hasUnsavedDrafts()) event.preventDefault();
-    },
-    { signal },
-  );
-}
-
-/** The label of a draft in a list of several. */
-export function describeDraft({ title, savedAt }: Draft): string {
-  return `${title} · ${new Date(savedAt).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })}`;
+function writeUnsaved(): void {
+  for (const [key, { draft, replaces }] of unsaved)
+    if (read(key) === replaces && writeDraft(draft)) unsaved.delete(key);
 }
 
 function readDraft(key: string): Draft | undefined {
-  if (unsaved.has(key)) return unsaved.get(key);
+  if (unsaved.has(key)) return unsaved.get(key)!.draft;
+  const text = read(key);
+  if (parsed.get(key)?.text !== text) parsed.set(key, { text, draft: parseDraft(key, text) });
+  return parsed.get(key)!.draft;
+}
+
+function parseDraft(key: string, text: string | null): Draft | undefined {
   try {
-    const program = fromStored(JSON.parse(read(key)!));
+    const program = fromStored(JSON.parse(text!));
     return program && { key, ...program };
   } catch {
     return undefined;
   }
 }
+
+const lastDraftKey = (owner = 'lab'): string => withBase(`/last-draft:${owner}`).slice(1);
 
 const createKey = (): string => PREFIX + Math.random().toString(36).slice(2);
 

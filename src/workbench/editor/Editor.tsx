@@ -11,7 +11,7 @@ import {
 import { flushSync } from 'react-dom';
 import { fetchCode } from '#ui/fetch-code.ts';
 import type { ProgramFile } from '#engine/runtime/index.ts';
-import type { CodeView, LineMark } from './code-view.ts';
+import type { ChangeHandler, CodeView, LineMark } from './code-view.ts';
 
 export interface EditorHandle {
   /** Focuses the editor and moves the cursor to a 1-based line. */
@@ -20,14 +20,16 @@ export interface EditorHandle {
 
 interface EditorProps {
   readonly file: ProgramFile;
-  readonly onChange: (source: string) => void;
+  /** False if storage is full or blocked. */
+  readonly isSaved: boolean;
+  readonly onChange: ChangeHandler;
   /** It stays until the next edit. */
   readonly mark?: LineMark | undefined;
   readonly ref?: Ref<EditorHandle>;
 }
 
 /** A code editor that shows plain text until CodeMirror has loaded. Size it with `--editor-height`. */
-export function Editor({ file: { name, source }, onChange, mark, ref }: EditorProps): ReactNode {
+export function Editor({ file: { name, source }, isSaved, onChange, mark, ref }: EditorProps): ReactNode {
   const host = useRef<HTMLDivElement>(null);
   const [view, setView] = useState<CodeView>();
   const reportChange = useEffectEvent(onChange);
@@ -40,7 +42,7 @@ export function Editor({ file: { name, source }, onChange, mark, ref }: EditorPr
       () => import('./code-view.ts'),
       (code) => {
         if (!isMounted) return;
-        created = new code.CodeView(host.current!, (text) => reportChange(text));
+        created = new code.CodeView(host.current!, (text, earlier) => reportChange(text, earlier));
         // Fill and label the empty view before anyone can see it.
         flushSync(() => setView(created));
       },
@@ -59,9 +61,16 @@ export function Editor({ file: { name, source }, onChange, mark, ref }: EditorPr
   useImperativeHandle(ref, () => ({ goToLine: (number) => view?.goToLine(number) }), [view]);
 
   return (
-    <div className="lab-editor" translate="no">
-      <div ref={host} />
-      {!view && <pre>{source}</pre>}
+    <div>
+      {!isSaved && (
+        <p className="draft-unsaved" role="alert">
+          Your browser’s storage is full or blocked. Copy your code before you leave.
+        </p>
+      )}
+      <div className="lab-editor" translate="no">
+        <div ref={host} />
+        {!view && <pre>{source}</pre>}
+      </div>
     </div>
   );
 }

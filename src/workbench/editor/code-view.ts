@@ -10,6 +10,10 @@ import {
 } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers, type DecorationSet } from '@codemirror/view';
 import { language, theme } from './code-style.ts';
+import { RemovalTracker } from './removal-tracker.ts';
+
+/** @param earlier the text from before an edit that removed so much that it should be kept as a version */
+export type ChangeHandler = (source: string, earlier?: string) => void;
 
 export interface LineMark {
   /** 1-based. 0 marks nothing. */
@@ -44,11 +48,12 @@ export class CodeView {
   readonly #view: EditorView;
   readonly #extensions: Extension;
   readonly #states = new Map<string, EditorState>();
+  #removals = new RemovalTracker();
   #name: string | undefined;
   #help: Extension | undefined;
   #isDestroyed = false;
 
-  constructor(host: HTMLElement, onChange: (source: string) => void) {
+  constructor(host: HTMLElement, onChange: ChangeHandler) {
     // In a shadow root CodeMirror uses a constructed stylesheet. Elsewhere it adds a <style>, which the CSP blocks.
     const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
     this.#view = new EditorView({ root, parent: root });
@@ -56,10 +61,13 @@ export class CodeView {
       [language, theme, keys, lineMark, history(), lineNumbers(), EditorView.lineWrapping],
       helpSlot.of([]),
       EditorView.domEventObservers({ focus: () => void this.#loadHelp() }),
-      EditorView.updateListener.of(({ docChanged, state, transactions }) => {
+      EditorView.updateListener.of(({ state, transactions }) => {
+        const edit = transactions.find(({ docChanged }) => docChanged);
+        if (!edit) return;
         // A draft that opens with the page is a change too, but nobody is using the editor yet.
-        if (docChanged && navigator.userActivation.hasBeenActive) void this.#loadHelp();
-        if (docChanged && !transactions[0]?.annotation(Transaction.remote)) onChange(state.doc.toString());
+        if (navigator.userActivation.hasBeenActive) void this.#loadHelp();
+        const earlier = this.#removals.track(edit);
+        if (!edit.annotation(Transaction.remote)) onChange(state.doc.toString(), earlier);
       }),
     ];
   }
@@ -71,6 +79,7 @@ export class CodeView {
     if (name !== this.#name) {
       if (this.#name !== undefined) this.#states.set(this.#name, view.state);
       this.#name = name;
+      this.#removals = new RemovalTracker();
       const label = EditorView.contentAttributes.of({ 'aria-label': `Code of ${name}`, tabindex: '0' });
       view.setState(this.#states.get(name) ?? EditorState.create({ doc, extensions: [this.#extensions, label] }));
       view.scrollDOM.scrollTop = 0;

@@ -7,12 +7,15 @@ import { startWatchdog } from './watchdog.ts';
 
 export interface SandboxOptions {
   readonly signal?: AbortSignal;
+  /** Called once the lab's code is known to be reachable. */
+  readonly onConnect?: () => void;
   readonly onLine?: (line: ConsoleLine) => void;
   /** @param at virtual ms since the start of a run, or the step that the queue checker has reached */
   readonly onProgress?: (at: number) => void;
 }
 
-const LOAD_FAILURE = 'The lab failed to load. It needs a connection the first time. Check yours and reload the page.';
+export const LOAD_FAILURE =
+  'The lab failed to load. It needs a connection the first time. Check yours and try again. If that fails, reload the page.';
 const FRAME_TIMEOUT_MS = 30_000;
 
 let workerScript: string | undefined;
@@ -50,7 +53,7 @@ export class Sandbox {
   async ask<T extends keyof Tasks>(
     type: T,
     input: Tasks[T]['input'],
-    { signal, onLine, onProgress }: SandboxOptions = {},
+    { signal, onConnect, onLine, onProgress }: SandboxOptions = {},
   ): Promise<Tasks[T]['output']> {
     signal?.throwIfAborted();
     const lifetime = new AbortController();
@@ -80,7 +83,7 @@ export class Sandbox {
             fail(`The lab’s worker crashed: ${String(reason ?? 'no reason given').slice(0, 1000)}`),
           );
         };
-        this.#send({ type, input }, lifetime.signal).then(watch).catch(reject);
+        this.#send({ type, input }, lifetime.signal, onConnect).then(watch).catch(reject);
       });
     } finally {
       lifetime.abort();
@@ -94,9 +97,9 @@ export class Sandbox {
     this.#frame.remove();
   }
 
-  async #send(request: object, signal: AbortSignal): Promise<void> {
+  async #send(request: object, signal: AbortSignal, onConnect?: () => void): Promise<void> {
     if (this.#frame.isConnected) return this.#output.port1.postMessage(request);
-    const [sandbox, script] = await Promise.all([openSandbox(this.#frame), fetchWorkerScript(signal)]).catch(
+    const [sandbox, script] = await Promise.all([openSandbox(this.#frame), fetchWorkerScript(signal, onConnect)]).catch(
       (cause: unknown) => {
         throw new Error(LOAD_FAILURE, { cause });
       },
@@ -130,10 +133,10 @@ async function openSandbox(frame: HTMLIFrameElement): Promise<Window> {
 }
 
 /** The sandbox has no network, so the page fetches the script for it. */
-async function fetchWorkerScript(signal: AbortSignal): Promise<string> {
-  if (workerScript !== undefined) return workerScript;
-  const response = await fetch(withBase(workerPath), { signal });
-  if (!response.ok) throw new Error(`${workerPath}: status ${response.status}`);
-  workerScript = await response.text();
+async function fetchWorkerScript(signal: AbortSignal, onConnect?: () => void): Promise<string> {
+  const response = workerScript === undefined ? await fetch(withBase(workerPath), { signal }) : undefined;
+  if (response?.ok === false) throw new Error(`${workerPath}: status ${response.status}`);
+  onConnect?.();
+  workerScript ??= await response!.text();
   return workerScript;
 }

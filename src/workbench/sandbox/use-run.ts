@@ -22,6 +22,11 @@ interface Snapshot<Input, Result> {
 }
 
 export interface Run<Input = RunSpec, Result = RunResult> extends Snapshot<Input, Result> {
+  /**
+   * Whether a run has reached the lab's code. Wait for this before importing more, because some browsers remember a
+   * failed import until the page is reloaded.
+   */
+  readonly hasConnected: boolean;
   /** Replaces any run in progress. Resolves with undefined if the run is stopped or cannot finish. */
   readonly start: (input: Input) => Promise<Result | undefined>;
   readonly stop: () => void;
@@ -36,6 +41,7 @@ const RENDER_INTERVAL_MS = 200;
 /** Runs a task, one input at a time. Unmounting stops the run. */
 export function useRun<Input, Result>(task: Task<Input, Result>): Run<Input, Result> {
   const [snapshot, setSnapshot] = useState<Snapshot<Input, Result>>(IDLE);
+  const [hasConnected, setConnected] = useState(false);
   const latest = useRef<AbortController>(undefined);
 
   const stop = useCallback((): void => latest.current?.abort(), []);
@@ -46,20 +52,21 @@ export function useRun<Input, Result>(task: Task<Input, Result>): Run<Input, Res
       latest.current?.abort();
       const controller = new AbortController();
       latest.current = controller;
-      return followRun(task, input, controller.signal, (next) => {
+      const options = { signal: controller.signal, onConnect: () => setConnected(true) };
+      return followRun(task, input, options, (next) => {
         if (latest.current === controller) setSnapshot({ ...IDLE, input, ...next });
       });
     },
     [task],
   );
 
-  return { ...snapshot, start, stop };
+  return { ...snapshot, hasConnected, start, stop };
 }
 
 async function followRun<Input, Result>(
   task: Task<Input, Result>,
   input: Input,
-  signal: AbortSignal,
+  { signal, onConnect }: { readonly signal: AbortSignal; readonly onConnect: () => void },
   show: (next: Partial<Snapshot<Input, Result>>) => void,
 ): Promise<Result | undefined> {
   const lines: ConsoleLine[] = [];
@@ -79,7 +86,7 @@ async function followRun<Input, Result>(
   };
   showOutput();
   try {
-    const result = await task.run(input, { signal, onProgress, onLine });
+    const result = await task.run(input, { signal, onConnect, onProgress, onLine });
     const errors = task.getErrors?.(result) ?? [];
     show({ state: errors.length > 0 ? 'error' : 'done', lines, errors, progress, result });
     return result;

@@ -1,22 +1,12 @@
-import type { Draft, Program } from '#workbench/drafts/store.ts';
+import type { OpenProgram, SessionState } from '#workbench/drafts/session.ts';
 import { SCENARIOS } from '../share/scenarios.ts';
 
-export interface Notice {
-  readonly text: string;
-  readonly isProblem?: boolean;
-  readonly undo?: () => void;
-}
-
-export interface OpenProgram extends Program {
-  /** Where edits are saved. An example or link has none until it is edited or run. */
-  readonly draft?: Draft | undefined;
+export interface LabProgram extends OpenProgram {
   /** The name of the example, until it is edited. */
   readonly example?: string | undefined;
-  readonly notice?: Notice | undefined;
 }
 
-export interface WorkspaceState extends OpenProgram {
-  readonly drafts: readonly Draft[];
+export interface WorkspaceState extends LabProgram, SessionState {
   /** Changes whenever the editor and the results should start afresh. */
   readonly generation: number;
   readonly isOpening: boolean;
@@ -24,11 +14,12 @@ export interface WorkspaceState extends OpenProgram {
   readonly isTouched: boolean;
 }
 
-export const DEFAULT_PROGRAM: OpenProgram = { ...SCENARIOS.outage, example: 'outage' };
+export const DEFAULT_PROGRAM: LabProgram = { ...SCENARIOS.outage, example: 'outage' };
 
 export const INITIAL_STATE: WorkspaceState = {
   ...DEFAULT_PROGRAM,
   drafts: [],
+  isSaved: true,
   generation: 0,
   isOpening: false,
   isTouched: false,

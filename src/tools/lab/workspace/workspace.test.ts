@@ -126,11 +126,25 @@ describe('code that replaces a tab of an example', () => {
     expect(namesOf(workspace)).toEqual(['producer.js', 'worker.js']);
   });
 
-  test('gives way to the whole example when the editor undoes the paste', async () => {
+  test('gives way to the whole example when the editor undoes the paste, and stays in the drafts', async () => {
     const workspace = await visit();
     workspace.editSource('producer.js', PASTED);
     workspace.editSource('producer.js', PRODUCER);
-    expect(listDrafts().map(({ spec }) => spec)).toEqual([OUTAGE]);
+    expect(workspace.getState().spec).toEqual(OUTAGE);
+    expect(storedSources()).toEqual([PASTED, PRODUCER].toSorted());
+  });
+
+  test.each([
+    ['the editor’s undo', (workspace: Workspace) => workspace.editSource('producer.js', PRODUCER)],
+    ['the Undo button', (workspace: Workspace) => workspace.getState().notice!.undo!()],
+    ['an edit', (workspace: Workspace) => workspace.editSource('producer.js', `${PASTED}// more`)],
+  ])('leaves an identical draft from an earlier visit unchanged after %s', async (_, act) => {
+    (await visit()).editSource('producer.js', PASTED);
+    const [earlier] = listDrafts();
+    const workspace = await visit('?example=outage');
+    workspace.editSource('producer.js', PASTED);
+    act(workspace);
+    expect(listDrafts()).toContainEqual(earlier);
   });
 
   test.each([

@@ -1,12 +1,6 @@
-import { Store } from '#lib/store.ts';
-import {
-  deleteDraft,
-  hasUnsavedDrafts,
-  listDrafts,
-  saveDraft,
-  UNSAVED_WARNING,
-  type Draft,
-} from '#workbench/drafts/store.ts';
+import { keepText, keptText } from '#ui/kept-text.ts';
+import { DraftSession, type Notice, type OpenProgram } from '#workbench/drafts/session.ts';
+import { findLastDraft, listDrafts, saveDraft, type Draft } from '#workbench/drafts/store.ts';
 import { DEFAULT_SETTINGS, validateSpec, type RunSpec } from '#engine/runtime/index.ts';
 import { withFileChange, withoutFile } from '#workbench/program/edit-spec.ts';
 import { loadExample } from '../share/examples.ts';
@@ -14,32 +8,33 @@ import { decodeLink } from '../share/link.ts';
 import { readFiles } from '#workbench/program/open-files.ts';
 import { readExampleName, readLink, setAddress } from './address.ts';
 import { ReplacementDetector } from './replacement.ts';
-import { DEFAULT_PROGRAM, INITIAL_STATE, type Notice, type OpenProgram, type WorkspaceState } from './state.ts';
-import { findLastDraft, syncTabs } from './tab-sync.ts';
+import { DEFAULT_PROGRAM, INITIAL_STATE, type LabProgram, type WorkspaceState } from './state.ts';
 
-const UNSAVED: Notice = {
-  text: `${UNSAVED_WARNING} Download your files or copy a link before you leave.`,
-  isProblem: true,
-};
+const SESSION_KEY = 'lab';
 
-/** The open program and the reader's drafts, as a store for `useSyncExternalStore`. */
-export class Workspace {
-  readonly #store = new Store(INITIAL_STATE);
+/** The lab's open program, which can also come from an example, a link or files. */
+export class Workspace extends DraftSession<WorkspaceState> {
   readonly #replacements = new ReplacementDetector();
-  #pending: Promise<OpenProgram> | undefined;
+  #pending: Promise<LabProgram> | undefined;
   /** The example that the reader's code was moved out of, for as long as the move can be undone. */
   #move: { readonly from: OpenProgram; readonly replaced: string; readonly notice: Notice } | undefined;
 
-  readonly getState = (): WorkspaceState => this.#store.get();
-  readonly subscribe = (listener: () => void): (() => void) => this.#store.subscribe(listener);
+  constructor() {
+    super(INITIAL_STATE);
+  }
+
+  readonly subscribe = (listener: () => void): (() => void) => this.store.subscribe(listener);
 
   /** Restores the reader's draft, then follows the address and other tabs until the returned function is called. */
   connect(): () => void {
     const listeners = new AbortController();
-    window.addEventListener('hashchange', () => this.#openLink(), { signal: listeners.signal });
-    syncTabs(this.#store, listeners.signal);
-    const draft = findLastDraft();
-    if (draft) this.#show({ ...draft, draft });
+    const { signal } = listeners;
+    window.addEventListener('hashchange', () => this.#openLink(), { signal });
+    // After a reload, each browser tab returns to its own draft.
+    window.addEventListener('pagehide', () => keepText(SESSION_KEY, this.getState().draft?.key), { signal });
+    this.watchStorage(signal);
+    const draft = listDrafts().find(({ key }) => key === keptText(SESSION_KEY)) ?? findLastDraft();
+    if (draft) this.show({ ...draft, draft });
     const example = readExampleName();
     if (readLink() !== undefined) this.#openLink();
     else if (example !== undefined) this.openExample(example);
@@ -50,52 +45,40 @@ export class Workspace {
   readonly save = (spec: RunSpec): void => {
     // Running saves the program too, which must not take away the chance to undo.
     if (spec !== this.getState().spec) this.#move = undefined;
-    this.#write(spec, this.#move?.notice);
+    this.write({ spec, notice: this.#move?.notice });
   };
 
-  /** Saves an edit to a tab. Code that replaces a tab of an example becomes a program of its own. */
-  editSource(name: string, source: string): void {
+  /**
+   * Saves an edit to a tab. Code that replaces a tab of an example becomes a program of its own.
+   * @param earlier the tab's text before the edit, if that should be kept as a version
+   */
+  editSource(name: string, source: string, earlier?: string): void {
     const state = this.getState();
     const move = this.#move;
+    if (earlier !== undefined) this.keepVersion(withFileChange(state.spec, name, { source: earlier }));
     // The editor's own undo has brought back the example's code.
-    if (source === move?.replaced) return this.#moveBack(move.from, move.from.spec);
+    if (source === move?.replaced) return this.#moveBack(move.from);
     const replaced = this.#replacements.track(state, name, source);
-    if (replaced === undefined) this.#write(withFileChange(state.spec, name, { source }), move?.notice);
-    else this.#moveOut(name, source, replaced);
+    if (replaced !== undefined) return this.#moveOut(name, source, replaced);
+    this.write({ spec: withFileChange(state.spec, name, { source }), notice: move?.notice });
   }
-
-  readonly reportError = (error: unknown): void => {
-    this.#update({ notice: { text: (error as Error).message, isProblem: true } });
-  };
 
   readonly removeProcess = (name: string): void => {
     const { title, spec } = this.getState();
-    const backup = saveDraft({ title: `Before removing ${name} from ${title}`, spec });
-    this.save(withoutFile(spec, name));
-    const undo = (): void => {
-      deleteDraft(backup);
-      this.save(spec);
-      this.#update({ drafts: listDrafts() });
-    };
-    this.#update({ drafts: listDrafts(), notice: { text: `Removed ${name}. There is a copy in your drafts.`, undo } });
+    // A program from a link has no draft yet.
+    this.save(spec);
+    this.replace({ title, spec: withoutFile(spec, name) }, `Removed ${name}. There is a copy in your drafts.`);
   };
 
   createProgram(): void {
     const text = `Started a new program.${this.getState().draft ? ' The previous one is in your drafts.' : ''}`;
-    const spec = { ...DEFAULT_SETTINGS, files: [{ name: 'main.js', source: '' }] };
-    this.#show({ title: 'Untitled program', spec });
-    this.#write(spec, { text });
+    this.show({ title: 'Untitled program', spec: { ...DEFAULT_SETTINGS, files: [{ name: 'main.js', source: '' }] } });
+    this.write({ notice: { text } });
   }
 
-  openDraft(draft: Draft): void {
+  override openDraft(draft: Draft): void {
     setAddress();
-    this.#show({ ...draft, draft });
-  }
-
-  discardDraft(draft: Draft): void {
-    deleteDraft(draft);
-    const notice = { text: `Deleted “${draft.title}”.`, undo: () => this.openDraft(saveDraft(draft)) };
-    this.#show({ ...DEFAULT_PROGRAM, notice });
+    super.openDraft(draft);
   }
 
   openExample(example: string): void {
@@ -122,68 +105,63 @@ export class Workspace {
   }
 
   /** The latest request wins. If it fails, the current program stays open. */
-  async #open(request: Promise<OpenProgram>, onOpened?: () => void): Promise<void> {
+  async #open(request: Promise<LabProgram>, onOpened?: () => void): Promise<void> {
     this.#pending = request;
-    this.#update({ isOpening: true });
+    this.update({ isOpening: true });
     const [outcome] = await Promise.allSettled([request]);
     if (this.#pending !== request) return;
     if (outcome.status === 'fulfilled') {
-      this.#show(outcome.value);
+      this.show(outcome.value);
       onOpened?.();
     } else {
-      this.#update({ isOpening: false });
+      this.update({ isOpening: false });
       this.reportError(outcome.reason);
     }
   }
 
   /** The generation and the tab's name stay the same, so the editor keeps its focus, cursor and history. */
   #moveOut(name: string, source: string, replaced: string): void {
-    const { title, spec, draft } = this.getState();
-    const restored = { title, spec: withFileChange(spec, name, { source: replaced }) };
-    const from = { ...restored, draft: draft && saveDraft(restored, draft, draft.savedAt) };
+    const { title, spec } = this.getState();
+    const restored = withFileChange(spec, name, { source: replaced });
+    const from = { title, spec: restored, draft: this.keepVersion(restored) };
     // Under another title the program no longer counts as an example, so the reader's choice lasts.
     const undo = (): void =>
-      this.#moveBack(
-        { title: `${title}, with your code`, spec },
-        withFileChange(spec, name, { source: this.getState().spec.files[0]!.source }),
-      );
+      this.#moveBack({
+        title: `${title}, with your code`,
+        spec: withFileChange(spec, name, { source: this.getState().spec.files[0]!.source }),
+      });
     const others = [spec.files.length > 1 && 'other tabs', spec.faults.length > 0 && 'faults'].filter(Boolean);
     const notice = { text: `Moved your code to a new program, without the example’s ${others.join(' and ')}.`, undo };
     this.#move = { from, replaced, notice };
-    this.#update({ title: 'Untitled program', draft: undefined });
-    this.#write({ ...DEFAULT_SETTINGS, files: [{ name, source }] }, notice);
+    this.write({ title: 'Untitled program', spec: { ...DEFAULT_SETTINGS, files: [{ name, source }] }, notice });
   }
 
-  #moveBack({ title, draft }: OpenProgram, spec: RunSpec): void {
-    deleteDraft(this.getState().draft!);
+  #moveBack(program: OpenProgram): void {
     this.#move = undefined;
-    this.#update({ title, draft, drafts: listDrafts() });
-    this.#write(spec);
+    this.write(program);
   }
 
-  #write(spec: RunSpec, notice?: Notice): void {
-    const state = this.getState();
-    const draft = saveDraft({ title: state.title, spec }, state.draft);
+  protected override write(change: Partial<OpenProgram>): void {
+    const { spec, example } = this.getState();
     setAddress();
-    this.#update({
-      spec,
-      draft,
-      example: spec === state.spec ? state.example : undefined,
-      drafts: [draft, ...state.drafts.filter(({ key }) => key !== draft.key)],
-      notice: hasUnsavedDrafts() ? { ...notice, ...UNSAVED } : notice,
-      isTouched: true,
-    });
+    this.update({ example: change.spec === spec ? example : undefined, isTouched: true });
+    super.write(change);
   }
 
-  #show({ title, spec, draft, example, notice }: OpenProgram): void {
+  protected show({ title, spec, draft, example, notice }: LabProgram): void {
     this.#pending = undefined;
     this.#move = undefined;
     this.#replacements.reset();
     const generation = this.getState().generation + 1;
-    this.#store.set({ ...INITIAL_STATE, title, spec, draft, example, notice, generation, drafts: listDrafts() });
+    this.update({ ...INITIAL_STATE, title, spec, draft, example, notice, generation, drafts: listDrafts() });
   }
 
-  #update(change: Partial<WorkspaceState>): void {
-    this.#store.set({ ...this.getState(), ...change });
+  protected findFallback(): LabProgram {
+    return DEFAULT_PROGRAM;
+  }
+
+  /** A program may be running here, so it stays as it is and becomes a new draft. */
+  protected resolveConflict(mine: Draft): void {
+    this.update({ draft: saveDraft(mine, mine, mine.savedAt), drafts: listDrafts() });
   }
 }
