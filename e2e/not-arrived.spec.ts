@@ -1,7 +1,8 @@
 /** Code that does not arrive, or that the browser cannot read: the page says so, and tries again. */
 import type { Locator, Page, Route } from '@playwright/test';
 import { stepOf } from './figures.ts';
-import { expect, test, wake } from './fixtures.ts';
+import { expect, fillStorage, test, wake } from './fixtures.ts';
+import { readToTheEnd } from './reading.ts';
 
 test.use({
   hasOwnBrowser: true,
@@ -141,6 +142,48 @@ test('the stepper of the playground says so, and comes when tried again', async 
   await page.unroute('**/ScriptStepper.*.js');
   await tryAgain(page.locator('main'));
   await expect(page.getByRole('region', { name: 'Script, line by line' })).toBeVisible();
+});
+
+test('the progress download and import report missing code in one message, and work afterwards', async ({ page }) => {
+  const place = page.locator('reader-place');
+  const file = { name: 'progress.json', mimeType: 'application/json', buffer: Buffer.from('{}') };
+  await page.goto('/', { waitUntil: 'networkidle' });
+  await page.route(CODE, (route) => route.abort());
+  await place.getByRole('button', { name: 'Download' }).click();
+  await expect(line(place)).toHaveCount(1);
+  await place.getByLabel('Load a file').setInputFiles(file);
+  await expect(line(place)).toHaveCount(1);
+  await page.unroute(CODE);
+  await tryAgain(place);
+  // A browser that remembers the failed import reloads the page first.
+  await expect(async () => {
+    await place.getByLabel('Load a file').setInputFiles(file);
+    await expect(place).toContainText('That is not a progress file', { timeout: 1000 });
+  }).toPass();
+  await expect(line(place)).toHaveCount(0);
+});
+
+test('a failed download of unsaved progress is reported without reloading the page', async ({ page }) => {
+  const notice = page.locator('reader-notice');
+  await fillStorage(page);
+  await page.goto('/r4-03/zpopmin/');
+  await readToTheEnd(page);
+  await page.route('**/_astro/transfer.*.js', (route) => route.abort());
+  await notice.getByRole('button', { name: 'Download it' }).click();
+  await tryAgain(notice);
+  await expect(line(notice)).toBeVisible();
+});
+
+test('a run that cannot load shows one message, and Try again runs the program', async ({ page, context }) => {
+  await page.goto('/lab/', { waitUntil: 'networkidle' });
+  await context.setOffline(true);
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(page.getByRole('alert')).toContainText('The lab failed to load');
+  await expect(page.getByText(/failed to load|reported an error/)).toHaveCount(1);
+  await context.setOffline(false);
+  await tryAgain(page.locator('main'));
+  await expect(page.locator('[data-lab-console]')).toContainText('sent email-6', { timeout: 30_000 });
+  await expect(page.locator('.run-view')).toBeVisible();
 });
 
 test.describe('in a browser that is too old', () => {

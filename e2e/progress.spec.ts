@@ -5,7 +5,7 @@ import { MAX_FILE_BYTES } from '#site/progress/limit.ts';
 import { coursePage } from '#site/course-map.ts';
 import { RELEASES } from '#tests/released/releases.ts';
 import { expectNoAxeViolations } from './axe.ts';
-import { expect, test } from './fixtures.ts';
+import { expect, fillStorage, test } from './fixtures.ts';
 import { answerRightly, readToTheEnd } from './reading.ts';
 
 const LESSON = '/r4-03/zpopmin/';
@@ -104,17 +104,7 @@ test('keeps unreadable progress until it is discarded', async ({ page }) => {
 });
 
 test('warns when storage is full and keeps progress for the page', async ({ page }) => {
-  await page.goto('/404.html');
-  await page.evaluate(() => {
-    for (let size = 2 ** 21, kept = 0; size >= 1;) {
-      try {
-        localStorage.setItem(`filler ${kept}`, 'x'.repeat(size));
-        kept += 1;
-      } catch {
-        size /= 2;
-      }
-    }
-  });
+  await fillStorage(page);
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto(LESSON);
   const notice = page.getByText('progress can’t be saved');
@@ -149,7 +139,7 @@ test('code written in one browser opens in another', async ({ page }) => {
   ]);
   await page.evaluate(() => localStorage.clear());
   await importFile(page, readFileSync(await download.path(), 'utf8'));
-  await expect(place(page)).toContainText('including 1 program');
+  await expect(place(page)).toHaveText('Loaded the file, including 1 program.');
   await page.goto('/build/');
   await expect(editor).toContainText('// my own queue');
 });

@@ -1,9 +1,9 @@
 /*
- * Shows an error and a retry button when an island's code fails to load. Inlined because other requests may fail too,
+ * Shows an error and a retry button when the code of an island or another element fails to load. Inlined because other requests may fail too,
  * and written in ES5 so that unsupported browsers can run it.
  */
 (function () {
-  function showError(island, retry) {
+  function showError(host, retry) {
     var line = document.createElement('p');
     line.className = 'figure-note';
     line.setAttribute('role', 'status');
@@ -17,21 +17,26 @@
       line.parentNode.removeChild(line);
       retry();
     });
-    var note = island.querySelector('noscript');
-    (note ? note.parentNode : island.firstElementChild).insertBefore(line, note);
+    var note = host.querySelector('noscript');
+    var parent = host.localName === 'astro-island' ? host.firstElementChild : host;
+    (note ? note.parentNode : parent).insertBefore(line, note);
+    return line;
   }
 
-  /* Dispatched by Astro and by lazily loaded figures. */
+  /* Dispatched by Astro and by fetchCode(). */
   document.addEventListener('astro:hydration-error', function (event) {
-    var island = event.target.closest('astro-island');
-    var start = event.detail.start || island.start.bind(island);
+    var host = event.target.closest('astro-island') || event.target;
+    var start = event.detail.start || host.start.bind(host);
+    /* Failures in one host share a message, whose button retries them all. */
     function offerRetry() {
-      showError(island, function () {
-        island.isSecondTry = true;
-        start();
+      if (host.contains(host.loadError || null)) return host.retries.push(start);
+      host.retries = [start];
+      host.loadError = showError(host, function () {
+        host.isSecondTry = true;
+        for (var at = 0; at < host.retries.length; at += 1) host.retries[at]();
       });
     }
-    if (!island.isSecondTry) return offerRetry();
+    if (!host.isSecondTry || host.hasAttribute('data-no-reload')) return offerRetry();
     /* Reload, because the site may have been rebuilt and some browsers cache failed imports. */
     fetch(location.href, { cache: 'no-store' }).then(function (page) {
       if (page.ok) location.reload();
