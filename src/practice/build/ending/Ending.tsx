@@ -1,5 +1,4 @@
 import { useEffect, type ReactNode, type Ref } from 'react';
-import { grouped } from '#engine/redis/index.ts';
 import { Button } from '#ui/controls/buttons.tsx';
 import { download } from '#ui/download.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
@@ -56,7 +55,7 @@ export function Ending({ file, ref }: EndingProps): ReactNode {
               <td rowSpan={2} aria-hidden="true" />
               {BACKLOGS.map((backlog) => (
                 <th key={backlog} colSpan={2} scope="colgroup">
-                  {grouped(backlog)} jobs
+                  {backlog.toLocaleString('en-GB')} jobs
                 </th>
               ))}
             </tr>
@@ -90,7 +89,7 @@ export function Ending({ file, ref }: EndingProps): ReactNode {
           {!isRunning && hasGaps && 'A dash means that your queue failed or reached a limit. Try Check all steps.'}
           {!isRunning &&
             growth >= 3 &&
-            `Your queue does ${grouped(growth)} times the work with the larger backlog. Look for a read that returns every due job.`}
+            `Your queue does ${growth.toLocaleString('en-GB')} times the work with the larger backlog. Look for a read that returns every due job.`}
         </p>
         <p className="build-context">
           Commands include those inside scripts. A work unit is about one argument, one member read or one step of a
@@ -127,4 +126,4 @@ function useCosts(file: ProgramFile): Run<ProgramFile, Costs> {
 }
 
 const formatAverage = (value: number): string =>
-  value < 100 ? `${Number(value.toFixed(1))}` : grouped(Math.round(value));
+  value < 100 ? `${Number(value.toFixed(1))}` : Math.round(value).toLocaleString('en-GB');
