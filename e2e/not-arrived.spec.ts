@@ -2,7 +2,7 @@
 import type { Locator, Page, Route } from '@playwright/test';
 import { stepOf } from './figures.ts';
 import { expect, fillStorage, test, wake } from './fixtures.ts';
-import { readToTheEnd } from './reading.ts';
+import { answerRightly } from './reading.ts';
 
 test.use({
   hasOwnBrowser: true,
@@ -167,7 +167,7 @@ test('a failed download of unsaved progress is reported without reloading the pa
   const notice = page.locator('reader-notice');
   await fillStorage(page);
   await page.goto('/r4-03/zpopmin/');
-  await readToTheEnd(page);
+  await answerRightly(page.locator('[data-predict="next-active"]'));
   await page.route('**/_astro/transfer.*.js', (route) => route.abort());
   await notice.getByRole('button', { name: 'Download it' }).click();
   await tryAgain(notice);

@@ -60,21 +60,19 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
         </select>
       </Field>
       <DraftPicker noun="draft" session={workspace} state={state} />
-      <div className="lab-program-actions">
-        <Button onClick={() => workspace.createProgram()}>New program</Button>
-        <OpenFile multiple onOpen={(files) => workspace.openFiles(files)} />
-        <Menu label="Share">
-          <CopyText what="link" text={createLink} />
-          {spec.files.map((file) => (
-            <Button key={file.name} onClick={(event) => downloadFile(file, spec.files, event.currentTarget)}>
-              Download {file.name}
-            </Button>
-          ))}
-          <p className="control-label">
-            To use a real Redis server, install bullmq and ioredis, then start each downloaded file with Node.
-          </p>
-        </Menu>
-      </div>
+      <Button onClick={() => workspace.createProgram()}>New program</Button>
+      <OpenFile multiple onOpen={(files) => workspace.openFiles(files)} />
+      <Menu label="Share">
+        <CopyText what="link" text={createLink} />
+        {spec.files.map((file) => (
+          <Button key={file.name} onClick={(event) => downloadFile(file, spec.files, event.currentTarget)}>
+            Download {file.name}
+          </Button>
+        ))}
+        <p className="control-label">
+          To use a real Redis server, install bullmq and ioredis, then start each downloaded file with Node.
+        </p>
+      </Menu>
     </div>
   );
 }

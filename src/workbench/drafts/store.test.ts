@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createStorage } from '#tests/helpers/storage.ts';
 import { DEFAULT_SETTINGS } from '#engine/runtime/run-spec.ts';
-import { hasUnsavedDrafts, listDrafts, saveDraft, type Program } from './store.ts';
+import { deleteDraft, hasUnsavedDrafts, listDrafts, saveDraft, type Program } from './store.ts';
 import fixture from './draft-1.json';
 
 const program = (source: string): Program => ({
@@ -12,6 +12,12 @@ const sources = (): string[] =>
   listDrafts()
     .map(({ spec }) => spec.files[0]!.source)
     .toSorted();
+
+function refuseNextWrite(): void {
+  vi.spyOn(localStorage, 'setItem').mockImplementationOnce(() => {
+    throw new Error('full');
+  });
+}
 
 beforeEach(() => void vi.stubGlobal('localStorage', createStorage()));
 afterEach(() => vi.unstubAllGlobals());
@@ -35,11 +41,26 @@ test('a draft that is too long to run still opens', () => {
 });
 
 test('a draft stays in memory while storage is full', () => {
-  vi.spyOn(localStorage, 'setItem').mockImplementationOnce(() => {
-    throw new Error('full');
-  });
+  refuseNextWrite();
   const draft = saveDraft(program('kept'));
   expect([hasUnsavedDrafts(), sources()]).toEqual([true, ['kept']]);
   saveDraft(draft, draft);
   expect([hasUnsavedDrafts(), sources()]).toEqual([false, ['kept']]);
+});
+
+test('deleting a draft saves the ones that storage refused', () => {
+  const old = saveDraft(program('old'));
+  refuseNextWrite();
+  saveDraft(program('new'));
+  deleteDraft(old);
+  expect([hasUnsavedDrafts(), sources()]).toEqual([false, ['new']]);
+});
+
+test('an edit that storage refused does not later overwrite another tab’s edit', () => {
+  const original = saveDraft(program('original'));
+  refuseNextWrite();
+  const refused = saveDraft(program('mine'), original);
+  localStorage.setItem(original.key, localStorage.getItem(original.key)!.replace('original', 'theirs'));
+  saveDraft(program('mine, edited'), refused);
+  expect([hasUnsavedDrafts(), sources()]).toEqual([false, ['mine, edited', 'theirs']]);
 });
