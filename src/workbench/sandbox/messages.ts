@@ -102,6 +102,7 @@ const result = v.looseObject({
     v.looseObject({ name: text, startedAt: time, endedAt: v.optional(time), exitCode: v.optional(v.number()) }),
   ),
   notices: v.optional(v.pipe(v.array(error), v.maxLength(MAX_MESSAGES))),
+  calls: v.optional(v.array(v.object({ process: v.optional(text), line: v.optional(v.number()) }))),
   record,
 });
 
