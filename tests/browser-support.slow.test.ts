@@ -27,12 +27,12 @@ const isMissingFrom = ([browser, version], { __compat }) =>
 const MISSING = new Map(
   [compatData.api, compatData.javascript.builtins, compatData.javascript.builtins.Intl]
     .flatMap((group) => Object.entries(group))
-    .filter(([, api]) => api.__compat)
+    .filter(([, api]) => api['__compat'])
     .flatMap(([owner, api]) => [
       [`Window.${owner}`, api],
       ...Object.entries(api).map(([member, feature]) => [`${owner}.${member.replace(/_static$/, '')}`, feature]),
     ])
-    .filter(([, feature]) => feature.__compat)
+    .filter(([, feature]) => feature['__compat'])
     .map(([name, feature]) => [name, Object.entries(OLDEST).filter((oldest) => isMissingFrom(oldest, feature))])
     .filter(([, browsers]) => browsers.length > 0),
 );
