@@ -20,7 +20,8 @@ const NOT_SHIPPED = /\.test\.|\/(?:testing|fixtures)\/|^src\/site\/build\/|\/int
 const isMissingFrom = ([browser, version], { __compat }) =>
   ![__compat.support[browser]]
     .flat()
-    .filter((entry) => !entry.prefix && !entry.alternative_name && !entry.flags && !entry.version_removed)
+    .filter((entry) => !entry.prefix && !entry.alternative_name && !entry.flags)
+    .filter((entry) => !(parseFloat(entry.version_removed) <= version))
     .some((entry) => parseFloat(`${entry.version_added}`.replace('≤', '')) <= version);
 
 /** By name, such as `Map.groupBy` or `Window.requestIdleCallback`: the supported browsers that lack the API. */
