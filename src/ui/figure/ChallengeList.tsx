@@ -1,14 +1,17 @@
 import type { ReactNode } from 'react';
+import { Button } from '../controls/index.ts';
 import { Prose } from '../Prose.tsx';
 import type { Challenges } from './use-challenges.ts';
 
 interface ChallengeListProps {
   readonly challenges: Challenges;
   readonly isHidden: boolean;
+  /** Resets the figure for a challenge that needs a fresh start. */
+  readonly onRestart: () => void;
 }
 
 /** Shows one challenge: the one that the reader has just completed, or else the next. */
-export function ChallengeList({ challenges, isHidden }: ChallengeListProps): ReactNode {
+export function ChallengeList({ challenges, isHidden, onRestart }: ChallengeListProps): ReactNode {
   const { all, current, justCompleted, needsReset } = challenges;
   if (all.length === 0) return null;
   const shown = justCompleted ?? current;
@@ -19,8 +22,8 @@ export function ChallengeList({ challenges, isHidden }: ChallengeListProps): Rea
         {all.map(({ name, text, isReached }) => (
           <li key={name} data-goal={name} data-reached={isReached || undefined} hidden={name !== shown}>
             <span className="visually-hidden">{isReached ? 'Completed: ' : 'Challenge: '}</span>
-            <Prose text={text} />
-            {needsReset && !isReached && ' Press Reset first.'}
+            <Prose text={text} />{' '}
+            {needsReset && !isReached && name === shown && <Button onClick={onRestart}>Try it</Button>}
           </li>
         ))}
       </ol>

@@ -17,7 +17,7 @@ interface CommandLogProps {
   readonly transcript: () => readonly TranscriptEntry[];
 }
 
-/** The command that matters on one line, which expands to the log of every step so far. */
+/** The command that matters, which expands to the log of every step so far. */
 export function CommandLog({
   exchanges,
   latestExchanges,
@@ -37,8 +37,8 @@ export function CommandLog({
       </div>
       <output data-wire aria-live="off" aria-label="Commands and replies">
         <span className="command-summary">
-          {summariseExchanges(latestExchanges, keyCommands).map(({ command, reply }) => (
-            <span key={command + reply}>
+          {summariseExchanges(latestExchanges, keyCommands).map(({ command, reply, room }) => (
+            <span key={command + reply} data-room={room}>
               <span>{command}</span> <span>→ {reply}</span>
               {'\n'}
             </span>

@@ -49,9 +49,17 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
   const focusHandlers = useKeptFocus(figure);
   const isSettled = !useHeldSlider(figure) && !isMidway;
   useFigureLinks(id, replay);
-  const guess = useGuess(scenario.guess, replay, view.frame, isAtStart);
   const challenges = useChallenges(scenario, isSettled ? frame : undefined, isAtStart, Tasks !== undefined);
   const turn = view.announcement.turn + playback.seeks;
+  // After a reset for a challenge, that challenge replaces the opening prompt or guess.
+  const [isChallenged, setChallenged] = useState(false);
+  if (isChallenged && !isAtStart) setChallenged(false);
+  const isOpening = isAtStart && !isChallenged;
+  const guess = useGuess(scenario.guess, replay, view.frame, isOpening);
+  function restartForChallenge(): void {
+    replay.reset();
+    setChallenged(true);
+  }
   const [copies, setCopies] = useState(0);
   const onCopied = useCallback(() => setCopies((count) => count + 1), []);
   const titleId = useId();
@@ -103,9 +111,10 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
             view={view}
             sentence={frame.sentence}
             busyText={scenario.finish ? 'Running BullMQ…' : 'Replaying the steps…'}
-            prompt={isAtStart || definition.isIntroducing?.(frame) ? prompt : undefined}
+            prompt={isOpening || definition.isIntroducing?.(frame) ? prompt : undefined}
             guess={guess}
             challenges={Tasks ? undefined : challenges}
+            onRestart={restartForChallenge}
             isMidway={isMidway}
           />
         </div>

@@ -13,6 +13,7 @@ interface StatusLineProps {
   readonly prompt: string | undefined;
   readonly guess: GuessState;
   readonly challenges: Challenges | undefined;
+  readonly onRestart: () => void;
   /** Holds back the prompt and the verdict until playback has reached its outcome. */
   readonly isMidway: boolean;
 }
@@ -25,6 +26,7 @@ export function StatusLine({
   prompt,
   guess: { open, verdict },
   challenges,
+  onRestart,
   isMidway,
 }: StatusLineProps): ReactNode {
   const { problem, isBusy, announcement } = view;
@@ -56,7 +58,11 @@ export function StatusLine({
         </>
       )}
       {challenges && (
-        <ChallengeList challenges={challenges} isHidden={Boolean(problem || open || prompt || isMidway)} />
+        <ChallengeList
+          challenges={challenges}
+          onRestart={onRestart}
+          isHidden={Boolean(problem || open || prompt || isMidway)}
+        />
       )}
     </div>
   );

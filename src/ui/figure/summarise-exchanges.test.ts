@@ -10,13 +10,28 @@ const exchanges = [
 
 test('shows the last call of each key command in the order sent', () => {
   expect(summariseExchanges(exchanges, ['ZPOPMIN', 'INCR'])).toEqual([
-    { command: 'INCR pc', reply: '2' },
-    { command: 'ZPOPMIN q', reply: '(empty array)' },
+    { command: 'INCR pc', reply: '2', room: 'any' },
+    { command: 'ZPOPMIN q', reply: '(empty array)', room: 'any' },
   ]);
 });
 
 test('falls back to the last command and shortens a long reply', () => {
   expect(summariseExchanges(exchanges, ['ZADD'])).toEqual([
-    { command: 'LRANGE q 0 -1', reply: 'a, b, c, d, e, f and 2 more' },
+    { command: 'LRANGE q 0 -1', reply: 'a, b, c, d, e, f and 2 more', room: 'any' },
   ]);
+});
+
+test('shortens keys and long replies, but never an argument', () => {
+  const command = ['ZRANGEBYSCORE', 'emq:mail:delayed', '-inf', '6990431846404095', 'LIMIT', '0', '1000'];
+  const [summary] = summariseExchanges([{ command, reply: ['welcome', 'invoice', 'receipt', 'reminder', 'digest'] }]);
+  expect(summary.command).toBe('ZRANGEBYSCORE …delayed -inf 6990431846404095 LIMIT 0 1000');
+  expect(summary.reply).toBe('welcome and 4 more');
+});
+
+test('leaves the less important command off a phone when both would not fit', () => {
+  const both = ['ZREM', 'ZADD'].map((name) => ({
+    command: [name, 'jobs', '6990431846404095', 'reminder-1'],
+    reply: 1,
+  }));
+  expect(summariseExchanges(both, ['ZADD', 'ZREM']).map(({ room }) => room)).toEqual(['wide', 'any']);
 });

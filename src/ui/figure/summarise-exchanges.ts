@@ -1,31 +1,61 @@
 import { formatReply, shortCommand, toText, type Reply } from '#engine/redis/index.ts';
 import type { Exchange } from '#engine/replay/index.ts';
 
-const MAX_COMMANDS = 2;
-const MAX_ELEMENTS = 6;
-const COMMAND_LIMITS = { elements: 10, bytes: 160 };
-
-/** The last call of up to two key commands, in the order sent, each with a one-line reply. Falls back to the last command. */
-export function summariseExchanges(
-  exchanges: readonly Exchange[],
-  keyCommands: readonly string[] = [],
-): { readonly command: string; readonly reply: string }[] {
-  const matches = keyCommands
-    .map((name) => exchanges.findLastIndex(({ command }) => command[0] === name))
-    .filter((index) => index !== -1)
-    .slice(0, MAX_COMMANDS)
-    .toSorted((a, b) => a - b)
-    .map((index) => exchanges[index]!);
-  return (matches.length > 0 ? matches : exchanges.slice(-1)).map(({ command, reply }) => ({
-    command: shortCommand(command, COMMAND_LIMITS),
-    reply: inlineReply(reply),
-  }));
+export interface Summary {
+  readonly command: string;
+  readonly reply: string;
+  /** The cards that have room for it. The most important command is always shown. */
+  readonly room: 'any' | 'wide' | 'none';
 }
 
-function inlineReply(reply: Reply): string {
-  if (typeof reply === 'string') return toText(reply);
+/** The command line's size in characters, at 390 px and in the narrowest laptop layout. */
+const NARROW = { columns: 34, lines: 3 };
+const WIDE = { columns: 54, lines: 2 };
+/** From the longest form to the shortest: how many of a command's arguments and a reply's elements to show. */
+const FORMS = [
+  [10, 6],
+  [10, 3],
+  [10, 1],
+  [6, 1],
+  [4, 1],
+] as const;
+const QUEUE_PREFIX = /^(?:emq|bull):[^:]+:(?=.)/;
+
+/** The last call of up to two key commands, in the order sent, each with a short reply. Falls back to the last command. */
+export function summariseExchanges(exchanges: readonly Exchange[], keyCommands: readonly string[] = []): Summary[] {
+  const matches = keyCommands.flatMap((name) => exchanges.findLast(({ command }) => command[0] === name) ?? []);
+  const chosen = matches.length > 0 ? matches.slice(0, 2) : exchanges.slice(-1);
+  const texts = chosen.map(shorten);
+  const room = fitsIn(NARROW, texts) ? 'any' : fitsIn(WIDE, texts) ? 'wide' : 'none';
+  return chosen
+    .map((exchange, rank) => ({ order: exchanges.indexOf(exchange), rank }))
+    .toSorted((a, b) => a.order - b.order)
+    .map(({ rank }) => ({ ...texts[rank]!, room: rank === 0 ? 'any' : room }));
+}
+
+type Text = Omit<Summary, 'room'>;
+
+/** Drops the queue's prefix from keys, and then only as much of a long list as it must. */
+function shorten({ command, reply }: Exchange): Text {
+  const forms = FORMS.map(([elements, replyElements]) => ({
+    command: shortCommand(command, { elements, bytes: 160 })
+      .split(' ')
+      .map((word) => word.replace(QUEUE_PREFIX, '…'))
+      .join(' '),
+    reply: inlineReply(reply, replyElements),
+  }));
+  return forms.find((form) => fitsIn(NARROW, [form])) ?? forms.at(-1)!;
+}
+
+function fitsIn({ columns, lines }: typeof NARROW, texts: readonly Text[]): boolean {
+  const line = new RegExp(`\\S.{0,${columns - 1}}(?=\\s|$)|\\S{${columns}}`, 'g');
+  return texts.flatMap(({ command, reply }) => `${command} → ${reply}`.match(line)!).length <= lines;
+}
+
+function inlineReply(reply: Reply, maxElements: number): string {
+  if (typeof reply === 'string') return toText(reply).replace(QUEUE_PREFIX, '…');
   if (typeof reply === 'number') return String(reply);
   if (!Array.isArray(reply) || reply.length === 0) return formatReply(reply);
-  const shown = reply.slice(0, MAX_ELEMENTS).map(inlineReply).join(', ');
-  return reply.length > MAX_ELEMENTS ? `${shown} and ${reply.length - MAX_ELEMENTS} more` : shown;
+  const shown = reply.slice(0, maxElements).map((element) => inlineReply(element, maxElements));
+  return shown.join(', ') + (reply.length > maxElements ? ` and ${reply.length - maxElements} more` : '');
 }

@@ -33,7 +33,7 @@ export type FigureDefinition<State, Actions extends ActionArgs<Actions>> = {
   readonly prompt?: string;
   /** Keeps the instruction up, and the challenges back, while this holds. */
   readonly isIntroducing?: (frame: Frame<State>) => boolean;
-  /** The commands that matter. The command line shows the last call of up to two. Defaults to the last command sent. */
+  /** The commands that matter, most important first. Up to two are shown, if they fit. Defaults to the last command sent. */
   readonly keyCommands?: readonly string[];
   /** Shows the playback controls. Set it if any action records moments. */
   readonly hasPlayer?: true;

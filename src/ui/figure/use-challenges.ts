@@ -6,7 +6,7 @@ import { useEffect, useState, useSyncExternalStore } from 'react';
 
 export interface Challenges {
   readonly all: readonly { readonly name: string; readonly text: string; readonly isReached: boolean }[];
-  /** The name of the first open challenge. */
+  /** The name of the next challenge. One that is still possible goes before one that needs a reset. */
   readonly current: string | undefined;
   /** Whether the current challenge has become impossible without a reset. */
   readonly needsReset: boolean;
@@ -48,12 +48,14 @@ export function useChallenges<State>(
       updateProgress((progress) => markReached(progress, currentPage(), `${id}/${name}`));
   }, [id, completed]);
 
-  const [next] = open;
+  const needsReset = (goal: Goal<State> | undefined): boolean =>
+    Boolean(checked.frame && goal?.needsReset?.(checked.frame));
+  const next = open.find((goal) => isOrdered || !needsReset(goal)) ?? open[0];
   const done = frame && completed[0];
   return {
     all: goals.map((goal) => ({ name: goal.name, text: goal.text, isReached: !open.includes(goal) })),
     current: next?.name,
-    needsReset: Boolean(checked.frame && next?.needsReset?.(checked.frame)),
+    needsReset: needsReset(next),
     completions: checked.completions,
     justCompleted: done?.name,
     announcement: done && (isOrdered ? 'Challenge complete.' : `Challenge complete: ${done.text}`),
