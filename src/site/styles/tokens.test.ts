@@ -80,11 +80,11 @@ function distance(a: string, b: string, eye: keyof typeof EYES): number {
   return Math.hypot(from[0] - to[0], from[1] - to[1], from[2] - to[2]);
 }
 
-const MEANINGS = ['tier-1', 'tier-2', 'tier-3', 'tier-4', 'due', 'lost', 'active', 'arrival', 'success'];
+const MEANINGS = ['priority', 'due', 'lost', 'active', 'arrival', 'success'];
 
 /** Meanings that stand side by side in one figure and must be told apart by every eye. */
 const RIVALS = [
-  ['tier-1', 'tier-2', 'tier-3', 'tier-4'],
+  ['priority', 'arrival'],
   ['due', 'arrival'],
   ['due', 'lost'],
 ];
@@ -107,11 +107,23 @@ describe.each(['light', 'dark'] as const)('%s theme', (theme) => {
     expect(contrast(colour(name), colour('page'))).toBeGreaterThan(4.5);
   });
 
+  test.each([
+    ['arrival', 'arrival-fill'],
+    ['due', 'due-fill'],
+    ['success', 'green-fill'],
+  ])('--%s can be read on --%s', (text, fill) => {
+    expect(contrast(colour(text), colour(fill))).toBeGreaterThan(4.5);
+  });
+
   test.each(Object.keys(EYES) as (keyof typeof EYES)[])('rivals differ for eyes with %s vision', (eye) => {
     for (const [a, b] of RIVALS.flatMap(pairs)) {
       expect(distance(colour(a), colour(b), eye), `${a} beside ${b}`).toBeGreaterThan(0.07);
     }
   });
+});
+
+test('due and success are clearly different colours in the light theme', () => {
+  expect(distance(colours.get('due')!.light, colours.get('success')!.light, 'common')).toBeGreaterThan(0.14);
 });
 
 test('every meaning differs between the themes', () => {

@@ -4,32 +4,41 @@ import type { ReactNode } from 'react';
 import { clockTime } from '#lib/words.ts';
 import { Label } from './Label.tsx';
 import { Path } from './paths.tsx';
+import type { Side } from './track.ts';
 
-interface AxisProps {
+type AxisProps = Side & {
   readonly scale: ScaleLinear<number, number>;
-  /** Where the line is. Labels take the 26 px below it, centred on their ticks. */
-  readonly y: number;
   /** Defaults to as many round values as fit. */
   readonly ticks?: readonly number[];
   readonly format?: (value: number) => string;
+};
+
+const PX_PER_TICK = { x: 84, y: 44 } as const;
+
+function countTicks({ scale, x }: AxisProps): number {
+  const [start = 0, end = 0] = scale.range();
+  return Math.max(Math.abs(end - start) / PX_PER_TICK[x === undefined ? 'x' : 'y'], 2);
 }
 
-const PX_PER_TICK = 76;
-
-function tickCount(scale: AxisProps['scale']): number {
-  const [left = 0, right = 0] = scale.range();
-  return Math.max((right - left) / PX_PER_TICK, 2);
-}
-
-/** A horizontal linear axis. */
-export function Axis({ scale, y, ticks = scale.ticks(tickCount(scale)), format = String }: AxisProps): ReactNode {
-  const [left, right] = scale.range();
-  const marks = ticks.map((tick) => `M${Math.round(scale(tick))},${y}v5`).join('');
+/** A linear axis. Its labels take the 26 px below a horizontal line, or sit to the left of a vertical one. */
+export function Axis(props: AxisProps): ReactNode {
+  const { scale, x, y = 0, ticks = scale.ticks(countTicks(props)), format = String } = props;
+  const [start, end] = scale.range();
+  const marks = ticks.map((tick) => Math.round(scale(tick)));
+  const d =
+    x === undefined
+      ? `M${start},${y}H${end}${marks.map((at) => `M${at},${y}v5`).join('')}`
+      : `M${x},${start}V${end}${marks.map((at) => `M${x},${at}h-5`).join('')}`;
   return (
     <div aria-hidden="true">
-      <Path d={`M${left},${y}H${right}${marks}`} weight={1} instant />
+      <Path d={d} weight={1} instant />
       {ticks.map((tick) => (
-        <Label key={tick} x={scale(tick)} y={y + 8} anchor="middle">
+        <Label
+          key={tick}
+          {...(x === undefined
+            ? { x: scale(tick), y: y + 8, anchor: 'middle' }
+            : { x: x - 9, y: scale(tick) - 9, anchor: 'end' })}
+        >
           {format(tick)}
         </Label>
       ))}
@@ -38,9 +47,9 @@ export function Axis({ scale, y, ticks = scale.ticks(tickCount(scale)), format =
 }
 
 /** An axis of UTC clock times. The scale's domain is in Unix ms. */
-export function TimeAxis({ scale, ...axis }: AxisProps): ReactNode {
-  const [start = 0, end = 0] = scale.domain();
-  const ticks = axis.ticks ?? utcTicks(new Date(start), new Date(end), tickCount(scale)).map(Number);
+export function TimeAxis(props: AxisProps): ReactNode {
+  const [start = 0, end = 0] = props.scale.domain();
+  const ticks = props.ticks ?? utcTicks(new Date(start), new Date(end), countTicks(props)).map(Number);
   const length = ticks.every((tick) => tick % 60_000 === 0) ? 'hh:mm'.length : undefined;
-  return <Axis scale={scale} ticks={ticks} format={(ms) => clockTime(ms).slice(0, length)} {...axis} />;
+  return <Axis ticks={ticks} format={(ms) => clockTime(ms).slice(0, length)} {...props} />;
 }

@@ -29,31 +29,58 @@ export interface Drag {
 
 interface DragInputProps extends Drag {
   readonly onDraggingChange?: (isDragging: boolean) => void;
+  /** The parent has an arrow at each end of this axis. A tap on one moves the value by `nudge`. */
+  readonly arrows?: { readonly axis: 'x' | 'y'; readonly nudge: number };
+}
+
+interface Grab {
+  readonly start: number;
+  readonly offset: number;
+  readonly scale: Scale;
+  /** -1 or 1 while this may still be a tap on an arrow, and otherwise 0. */
+  readonly arrow: number;
+}
+
+/** The share of the parent's length that each arrow takes. */
+const ARROW_SHARE = 0.3;
+/** How far a tap may wobble, in px. */
+const TAP_DISTANCE = 4;
+
+function findArrow({ clientX, clientY, currentTarget }: ReactPointerEvent, axis: 'x' | 'y'): number {
+  const { x, y, width, height } = currentTarget.getBoundingClientRect();
+  const share = axis === 'x' ? (clientX - x) / width : (clientY - y) / height;
+  return Number(share > 1 - ARROW_SHARE) - Number(share < ARROW_SHARE);
 }
 
 /** Makes its parent `Item` draggable. Keyboards and screen readers get a native slider. */
 export function DragInput(props: DragInputProps): ReactNode {
-  const { label, text, value, min, max, step = 1, scale, axis = 'x', onChange, onDraggingChange } = props;
+  const { label, text, value, min, max, step = 1, scale, axis = 'x', onChange, onDraggingChange, arrows } = props;
   const isHydrated = useHydrated();
-  const [grab, setGrab] = useState<{ readonly offset: number; readonly scale: Scale }>();
+  const [grab, setGrab] = useState<Grab>();
   const zoom = use(StageContext)?.zoom ?? 1;
   const positionOf = (event: Pick<PointerEvent, 'clientX' | 'clientY'>): number =>
     (axis === 'x' ? event.clientX : event.clientY) / zoom;
 
+  function change(target: number): void {
+    const next = Math.min(Math.max(min + Math.round((target - min) / step) * step, min), max);
+    if (next !== value) onChange(next);
+  }
   function start(event: ReactPointerEvent<HTMLElement>): void {
     if (event.button !== 0) return;
     event.preventDefault();
     event.currentTarget.querySelector('input')?.focus({ preventScroll: true });
-    setGrab({ offset: scale(value) - positionOf(event), scale });
+    const arrow = arrows ? findArrow(event, arrows.axis) : 0;
+    setGrab({ start: positionOf(event), offset: scale(value) - positionOf(event), scale, arrow });
     onDraggingChange?.(true);
   }
   const move = useEffectEvent((event: PointerEvent): void => {
-    if (!grab) return;
-    const steps = Math.round((grab.scale.invert(positionOf(event) + grab.offset) - min) / step);
-    const next = Math.min(Math.max(min + steps * step, min), max);
-    if (next !== value) onChange(next);
+    if (!grab || (grab.arrow && Math.abs(positionOf(event) - grab.start) < TAP_DISTANCE)) return;
+    if (grab.arrow) setGrab({ ...grab, arrow: 0 });
+    change(grab.scale.invert(positionOf(event) + grab.offset));
   });
-  const end = useEffectEvent((): void => {
+  const end = useEffectEvent(({ type }: PointerEvent): void => {
+    if (arrows && grab?.arrow && type === 'pointerup')
+      change(value + grab.arrow * Math.sign(scale(max) - scale(min)) * arrows.nudge);
     setGrab(undefined);
     onDraggingChange?.(false);
   });
@@ -63,8 +90,8 @@ export function DragInput(props: DragInputProps): ReactNode {
     const listeners = new AbortController();
     const { signal } = listeners;
     window.addEventListener('pointermove', (event) => move(event), { signal });
-    window.addEventListener('pointerup', () => end(), { signal });
-    window.addEventListener('pointercancel', () => end(), { signal });
+    window.addEventListener('pointerup', (event) => end(event), { signal });
+    window.addEventListener('pointercancel', (event) => end(event), { signal });
     return () => listeners.abort();
   }, [grab]);
 

@@ -1,48 +1,58 @@
 import type { ReactNode } from 'react';
 import { DragInput, type Drag } from './DragInput.tsx';
-import { Item } from './Item.tsx';
+import { Timed } from './playhead.tsx';
 import { useStage } from './stage-context.ts';
+import type { Side } from './track.ts';
+import type { Rect } from './types.ts';
 
-const HEIGHT = 30;
-
-interface HandleProps extends Omit<Drag, 'axis'> {
-  /** The top of the pill, which is 30 px tall. */
-  readonly y: number;
-  /** Where the vertical line ends, above or below the pill. Defaults to no line. */
-  readonly lineTo?: number;
-  /** The pill's width in px: its text plus 36. Defaults to 128. */
+interface HandleOptions extends Omit<Drag, 'axis'> {
+  /** Where the line from the pill ends, on either side of it. Defaults to no line. */
+  readonly lineTo?: number | undefined;
+  /** The pill's width in px: its text plus 40. Defaults to 140. */
   readonly width?: number;
+  /** Defaults to 30. From 56, a vertical handle has its arrows above and below two lines of text. */
+  readonly height?: number;
+  /** How far a tap on an arrow moves the value. Defaults to a twentieth of the range. */
+  readonly nudge?: number;
+  /** The value at a time, for a handle that moves during playback. */
+  readonly valueAt?: (time: number) => number;
+  /** Fills the pill instead of the primary button, when dragging is the figure's main action. */
+  readonly isMain?: boolean;
   readonly children: ReactNode;
 }
 
-/** A blue pill that the reader drags along a scale, such as `now`. It stays inside the stage. */
-export function Handle({ y, lineTo, width = 128, children, ...drag }: HandleProps): ReactNode {
+const clamp = (value: number, max: number): number => Math.min(Math.max(value, 0), max);
+
+/** A pill that the reader drags along a scale. `y` is its top, or `x` its left edge if it moves vertically. */
+export function Handle(props: HandleOptions & Side): ReactNode {
+  const { x, y = 0, lineTo, width = 140, height = 30, nudge, valueAt, isMain, children, ...drag } = props;
+  const { min, max, step = 1 } = drag;
   const stage = useStage();
-  const x = drag.scale(drag.value);
-  const middle = y + HEIGHT / 2;
+  const isStacked = x !== undefined && height >= 56;
+  const positionAt = (time: number): number => drag.scale(valueAt?.(time) ?? drag.value);
+  const pill = (time: number): Rect =>
+    x === undefined
+      ? { x: clamp(positionAt(time) - width / 2, stage.width - width), y, width, height }
+      : { x, y: clamp(positionAt(time) - height / 2, stage.height - height), width, height };
+  function line(time: number): Rect {
+    const middle = x === undefined ? y + height / 2 : x + width / 2;
+    const [along, across, length] = [positionAt(time) - 1, Math.min(middle, lineTo!), Math.abs(lineTo! - middle)];
+    return x === undefined
+      ? { x: along, y: across, width: 2, height: length }
+      : { x: across, y: along, width: length, height: 2 };
+  }
+  const variants = [x !== undefined && 'is-vertical', isStacked && 'is-stacked', isMain && 'is-main'];
   return (
     <>
-      {lineTo !== undefined && (
-        <Item
-          className="pill-line"
-          x={x - 1}
-          y={Math.min(middle, lineTo)}
-          width={2}
-          height={Math.abs(lineTo - middle)}
-          instant
-        />
-      )}
-      <Item
-        className="pill"
-        x={Math.min(Math.max(x - width / 2, 0), stage.width - width)}
-        y={y}
-        width={width}
-        height={HEIGHT}
-        instant
-      >
+      {lineTo !== undefined && <Timed at={line} className="pill-line" />}
+      <Timed at={pill} className={['pill', ...variants.filter(Boolean)].join(' ')}>
         <b aria-hidden="true">{children}</b>
-        <DragInput {...drag} />
-      </Item>
+        <DragInput
+          {...drag}
+          axis={x === undefined ? 'x' : 'y'}
+          arrows={{ axis: isStacked ? 'y' : 'x', nudge: nudge ?? step * Math.ceil((max - min) / step / 20) }}
+        />
+      </Timed>
     </>
   );
 }

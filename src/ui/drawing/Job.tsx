@@ -6,7 +6,7 @@ import { Item, type ItemProps } from './Item.tsx';
 import { MemberContext } from './KeyList.tsx';
 
 /** Default sizes in px. A card without a `detail` line is compact. */
-export const JOB = { width: 88, height: 44, compactHeight: 26 } as const;
+export const JOB = { width: 88, height: 44, compactHeight: 30 } as const;
 
 interface JobPress {
   readonly label: string;
@@ -15,13 +15,20 @@ interface JobPress {
   readonly onPress: () => void;
 }
 
+/** `running` is the only solid fill. `lost` also means failed, and `absent` is a job that is planned, copied or gone. */
+export type JobState = 'waiting' | 'due' | 'running' | 'finished' | 'lost' | 'absent';
+
 export interface JobProps extends Omit<ItemProps, 'children' | 'className'> {
   readonly name: string;
-  /** What the score means, such as `21:04` or `priority 1`. */
+  /** What the score means, such as `21:04` or `priority 1`. Colour a part with `<b data-tone>`. */
   readonly detail?: ReactNode;
-  /** The raw score, printed in full in the 20 px under the card. */
+  /** Defaults to `waiting`. */
+  readonly state?: JobState | undefined;
+  /** Draws a ring that says “look here”, which needs 4 px around the card. */
+  readonly isMarked?: boolean | undefined;
+  /** LEGACY */
   readonly score?: number | string | undefined;
-  /** `filled` is due or next, `ghost` is planned or gone, and `crossed` is lost or failed. Defaults to an outline. */
+  /** LEGACY */
   readonly look?: 'filled' | 'ghost' | 'crossed' | undefined;
   /** One word on the top edge, such as `head`. It needs 14 px above the card. */
   readonly badge?: string | undefined;
@@ -29,8 +36,21 @@ export interface JobProps extends Omit<ItemProps, 'children' | 'className'> {
   readonly drag?: Drag | undefined;
 }
 
+const LEGACY = { filled: 'running', ghost: 'absent', crossed: 'lost' } as const;
+
 /** The card that stands for a job, or any other member, in every figure. */
-export function Job({ name, detail, score, look, badge, press, drag, ...item }: JobProps): ReactNode {
+export function Job({
+  name,
+  detail,
+  score,
+  look,
+  state = look ? LEGACY[look] : 'waiting',
+  isMarked,
+  badge,
+  press,
+  drag,
+  ...item
+}: JobProps): ReactNode {
   const member = use(MemberContext);
   const isHydrated = useHydrated();
   const [isDragging, setDragging] = useState(false);
@@ -40,9 +60,9 @@ export function Job({ name, detail, score, look, badge, press, drag, ...item }: 
       id={item.id ?? member}
       width={item.width ?? JOB.width}
       height={item.height ?? (detail ? JOB.height : JOB.compactHeight)}
-      tone={item.tone ?? 'ink'}
+      tone={undefined}
       instant={item.instant || isDragging}
-      className={look ? `job is-${look}` : 'job'}
+      className={`job is-${state}${isMarked ? ' is-marked' : ''}`}
     >
       <b>{name}</b>
       {detail && <span className="job-detail">{detail}</span>}

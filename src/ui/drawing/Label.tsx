@@ -15,7 +15,7 @@ interface LabelProps extends Point {
   readonly children: ReactNode;
 }
 
-/** Text with its top at `y`: 18 px a line, and about 7 px a character. Put it in an `Item` to animate it. */
+/** Text with its top at `y`: 18 px a line, and about 8 px a character, or 7 on a phone. An `Item` can animate it. */
 export function Label({
   x,
   y,
@@ -37,5 +37,23 @@ export function Label({
     >
       {strong ? <b>{children}</b> : children}
     </div>
+  );
+}
+
+interface ResultProps extends Omit<LabelProps, 'strong'> {
+  /** What the result is, in ordinary text under it. */
+  readonly caption?: ReactNode;
+  /** Puts the caption beside the result instead. */
+  readonly inline?: boolean;
+}
+
+/** The outcome, as the largest text in a drawing: 28 px tall, and about 14 px a character, or 12 on a phone. */
+export function Result({ caption, inline, tone = 'ink', children, ...label }: ResultProps): ReactNode {
+  return (
+    <Label {...label} tone={tone}>
+      <b className="drawing-result">{children}</b>
+      {caption && (inline ? ' ' : <br />)}
+      {caption}
+    </Label>
   );
 }

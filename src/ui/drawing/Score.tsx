@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { Digits } from './Digits.tsx';
 import { Item, type ItemProps } from './Item.tsx';
 import type { Tone } from './tone.ts';
 
@@ -17,10 +18,12 @@ interface ScoreProps extends Omit<ItemProps, 'children' | 'className' | 'tone'> 
   readonly fields: readonly ScoreField[];
   /** The raw score, printed in the 20 px under the fields. */
   readonly score?: number | string | undefined;
+  /** Marks the digits of `score` that differ from this. */
+  readonly versus?: number | string | undefined;
 }
 
 /** A composite score as coloured fields. The height defaults to 26 px. */
-export function Score({ fields, score, height = 26, ...item }: ScoreProps): ReactNode {
+export function Score({ fields, score, versus, height = 26, ...item }: ScoreProps): ReactNode {
   return (
     <Item {...item} height={height} className="score-fields">
       {fields.map(({ name, value, tone, grow = 1 }) => (
@@ -29,7 +32,11 @@ export function Score({ fields, score, height = 26, ...item }: ScoreProps): Reac
           {value}
         </b>
       ))}
-      {score !== undefined && <span className="raw-score">= {score}</span>}
+      {score !== undefined && (
+        <span className="raw-score">
+          = <Digits value={score} versus={versus} />
+        </span>
+      )}
     </Item>
   );
 }

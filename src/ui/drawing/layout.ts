@@ -1,7 +1,7 @@
 /** Layout arithmetic that drawings share. Everything is in px. */
 import type { Point, Rect } from './types.ts';
 
-export type Side = 'top' | 'right' | 'bottom' | 'left' | 'centre';
+type Side = 'top' | 'right' | 'bottom' | 'left' | 'centre';
 
 /** Shrinks a rectangle on every side, or by a different amount vertically. */
 export function inset({ x, y, width, height }: Rect, across: number, down = across): Rect {

@@ -9,12 +9,14 @@ interface LaneProps extends Rect, Common {
   readonly label?: ReactNode;
   /** For an outage or another forbidden range. */
   readonly hatched?: boolean;
+  /** An outline instead of a tint, for one Redis key. */
+  readonly outlined?: boolean;
 }
 
 /** A tinted region: a key, a priority band or a span of time. */
-export function Lane({ label, hatched, tone = 'muted', ...item }: LaneProps): ReactNode {
+export function Lane({ label, hatched, outlined, tone = 'muted', ...item }: LaneProps): ReactNode {
   return (
-    <Item {...item} tone={tone} className={hatched ? 'band is-hatched' : 'band'}>
+    <Item {...item} tone={tone} className={`band ${hatched ? 'is-hatched' : outlined ? 'is-outlined' : ''}`}>
       {label && <b>{label}</b>}
     </Item>
   );

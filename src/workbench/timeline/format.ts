@@ -32,7 +32,7 @@ export function lookOf({ state, outcome }: Span): Look {
 }
 
 export const LOOKS: Readonly<Record<Look, { readonly label: string; readonly tone: Tone }>> = {
-  'waiting-children': { label: 'waiting for children', tone: 'priority-2' },
+  'waiting-children': { label: 'waiting for children', tone: 'muted' },
   delayed: { label: 'delayed', tone: 'due' },
   overdue: { label: 'overdue', tone: 'arrival' },
   waiting: { label: 'waiting', tone: 'arrival' },

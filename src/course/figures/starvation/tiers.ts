@@ -10,5 +10,5 @@ interface TierLook {
 
 export const TIER_LOOKS: Readonly<Record<Tier, TierLook>> = {
   high: { name: 'High', tone: 'priority', fill: 'tint' },
-  low: { name: 'Low', tone: 'priority-2', fill: 'solid' },
+  low: { name: 'Low', tone: 'muted', fill: 'solid' },
 };

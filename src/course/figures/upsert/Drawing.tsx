@@ -66,7 +66,7 @@ export function Drawing(props: DrawingProps<UpsertState, UpsertActions>): ReactN
         return (
           <Fragment key={entry.index}>
             <Actor
-              kind={entry.server ? 'server' : 'worker'}
+              kind={entry.server ? 'server' : 'producer'}
               name={hasRoom ? name : time}
               status={hasRoom && time}
               tone={isCulprit ? 'lost' : isLatest ? 'ink' : undefined}
