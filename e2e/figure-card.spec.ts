@@ -50,6 +50,14 @@ test('dragging past a challenge’s answer does not complete it', async ({ page 
   await expect(figure.locator('[data-reached]')).toHaveCount(0);
 });
 
+test('a challenge that needs a fresh start has a button that resets the figure', async ({ page }) => {
+  const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/?zpopmin=1.pop.pop.pop.pop.pop');
+  await press('Try it')(figure);
+  await expect(figure).toHaveAttribute('data-step', '0');
+  await expect(figure.locator('.card-prompt:visible')).toContainText('pop six while digest waits');
+  await expect(figure.locator('[data-main]')).toBeFocused();
+});
+
 test('the focus moves to the primary action when a pressed card leaves', async ({ page }) => {
   const figure = await openFigure(page, 'same-millisecond-band', '/r4-01/score-is-the-fire-time/');
   await figure.locator('[data-member] button').first().press('Enter');
@@ -85,18 +93,18 @@ test('an unreadable link shows the start and says why', async ({ page }) => {
 
 test('a popped job travels from the head to the worker, and back if interrupted', async ({ page }) => {
   const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');
-  const left = async () => Math.round((await figure.locator('[data-member="reset"] .job').boundingBox()).x);
-  const start = await left();
+  const top = async () => Math.round((await figure.locator('[data-member="reset"] .job').boundingBox()).y);
+  const start = await top();
   const beforeFirstFrame = await figure.evaluate(async (element) => {
     element.querySelector('[data-main]').click();
     await Promise.resolve();
-    return element.querySelector('[data-claimed] .job').getBoundingClientRect().x;
+    return element.querySelector('[data-claimed] .job').getBoundingClientRect().y;
   });
   expect(Math.round(beforeFirstFrame)).toBe(start);
-  await expect.poll(left).toBeLessThan(start - 150);
+  await expect.poll(top).toBeLessThan(start - 80);
 
   for (const name of ['Back', 'Forward', 'Back']) await figure.getByRole('button', { name }).dispatchEvent('click');
-  await expect.poll(left).toBe(start);
+  await expect.poll(top).toBe(start);
   await expect(figure.locator('.job')).toHaveCount(5);
   await expect(figure.locator('[data-member="reset"] .job')).toBeVisible();
   await expect(figure.locator('[data-member="reset"] .job')).toHaveCSS('opacity', '1');

@@ -84,12 +84,13 @@ test(
     const active = async (): Promise<string[]> =>
       (await membersOf(figure, 'emq:mail:active')).map(({ member }) => member);
     for (let pops = 0; pops < 6; pops += 1) {
-      await figure.getByRole('button', { name: 'Take the next job' }).click();
+      await figure.getByRole('button', { name: 'Take next' }).click();
       await worker.getNextJob(`token-${pops}`, { block: false });
       expect(await active()).toEqual(await real.call('LRANGE', 'emq:mail:active', '0', '-1'));
       await expect(figure.getByText(`counter: ${(await real.call('GET', 'emq:mail:pc')) ?? 'deleted'}`)).toBeVisible();
     }
-    await figure.getByRole('button', { name: 'Add priority 1 job' }).click();
+    await figure.getByRole('button', { name: 'Options' }).click();
+    await figure.getByRole('button', { name: 'Add a priority 1 job' }).click();
     await queue.add('job', {}, { jobId: 'job-6', priority: 1 });
     const shown = await membersOf(figure, PRIORITIZED);
     expect(shown.flatMap(({ member, score }) => [member, score])).toEqual(

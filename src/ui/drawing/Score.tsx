@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { Digits } from './Digits.tsx';
+import { DragInput, type Drag } from './DragInput.tsx';
 import { Item, type ItemProps } from './Item.tsx';
 import type { Tone } from './tone.ts';
 
@@ -20,10 +21,11 @@ interface ScoreProps extends Omit<ItemProps, 'children' | 'className' | 'tone'> 
   readonly score?: number | string | undefined;
   /** Marks the digits of `score` that differ from this. */
   readonly versus?: number | string | undefined;
+  readonly drag?: Drag | undefined;
 }
 
 /** A composite score as coloured fields. The height defaults to 26 px. */
-export function Score({ fields, score, versus, height = 26, ...item }: ScoreProps): ReactNode {
+export function Score({ fields, score, versus, drag, height = 26, ...item }: ScoreProps): ReactNode {
   return (
     <Item {...item} height={height} className="score-fields">
       {fields.map(({ name, value, tone, grow = 1 }) => (
@@ -37,6 +39,7 @@ export function Score({ fields, score, versus, height = 26, ...item }: ScoreProp
           = <Digits value={score} versus={versus} />
         </span>
       )}
+      {drag && <DragInput {...drag} />}
     </Item>
   );
 }

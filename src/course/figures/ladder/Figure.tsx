@@ -6,9 +6,9 @@ import { ladder, MORE_JOBS } from './scenario.ts';
 export default defineFigure(ladder, {
   title: 'Priority first, then arrival',
   description:
-    'One queue in run order, drawn as a staircase with a column for each priority. Lower priority numbers run first, and jobs with the same priority run in arrival order.',
-  prompt: 'Add an urgent job, or drag a job to another priority.',
-  keyCommands: ['INCR', 'ZADD', 'ZPOPMIN'],
+    'One queue as a list in run order, with each job’s priority and arrival number. Lower priority numbers run first, and jobs with the same priority run in arrival order.',
+  prompt: 'Add an urgent job, or drag a job’s priority.',
+  keyCommands: ['ZADD', 'ZPOPMIN', 'INCR'],
   height: HEIGHT,
   Drawing,
   Actions: ({ frame: { state }, act }) => (

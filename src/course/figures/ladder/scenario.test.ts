@@ -3,7 +3,6 @@ import { unpackPrioritized } from '#engine/queue/scores.ts';
 import { Replay } from '#engine/replay/index.ts';
 import { expect, test } from 'vitest';
 import { ladder } from './scenario.ts';
-import { visibleRanks } from './visible-ranks.ts';
 
 const frameAfter = (link: string) => new Replay(ladder, link).view().frame;
 const order = (link: string): string[] =>
@@ -32,8 +31,4 @@ test('enqueues more than six jobs, and starts again', () => {
   const link = `1${'.enqueue-1'.repeat(8)}`;
   expect(order(link)).toHaveLength(14);
   expect(order(`${link}.again`)).toEqual(order(''));
-});
-
-test('thins out the longest lane, but keeps its first and newest jobs', () => {
-  expect(visibleRanks([1, 1, 1, 1, 1, 2, 2, 3], 6)).toEqual([0, 1, 4, 5, 6, 7]);
 });

@@ -15,7 +15,7 @@ export type LadderState = {
   /** How many of `MORE_JOBS` were added. */
   readonly added: number;
   /** The jobs that the worker has taken, in order. */
-  readonly taken: readonly Pick<Job, 'id' | 'tier'>[];
+  readonly taken: readonly string[];
   /** The job that was just added or moved. */
   readonly latest?: string | undefined;
 };
@@ -36,7 +36,7 @@ function pop({ state, send }: ActionContext<LadderState>): Result<LadderState> {
   if (!job) return { state, sentence: 'The set is empty, so `ZPOPMIN` returns nothing.' };
   const { tier, arrival } = unpackPrioritized(job.score);
   return {
-    state: { ...state, latest: undefined, taken: [...state.taken, { id: job.member, tier }] },
+    state: { ...state, latest: undefined, taken: [...state.taken, job.member] },
     sentence: `The worker took ${code(job.member)}: priority ${tier}, arrival ${arrival}.`,
   };
 }
@@ -98,7 +98,7 @@ export const ladder: Scenario<LadderState, LadderActions> = {
       name: 'behind-equals',
       text: 'Swap two original jobs of equal priority.',
       needsReset({ state }) {
-        const tiers = JOBS.filter(({ id }) => !state.taken.some((job) => job.id === id)).map(({ tier }) => tier);
+        const tiers = JOBS.filter(({ id }) => !state.taken.includes(id)).map(({ tier }) => tier);
         return new Set(tiers).size === tiers.length;
       },
       isReached: ({ keys }) => {

@@ -1,103 +1,86 @@
 import { MAIL } from '#engine/queue/index.ts';
-import { Button } from '#ui/controls/index.ts';
-import { Arrow, Item, Job, KeyList, Label, Slot, Worker, type JobProps, type Rect } from '#ui/drawing/index.ts';
+import { Arrow, Job, KeyList, Label, Lane, Path } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
+import { count } from '#lib/words.ts';
 import type { ReactNode } from 'react';
-import { Fold, foldedColumn } from '../shared/drawings/FoldedRow.tsx';
-import '../shared/drawings/key-outline.css';
-import { layOut, type Source } from './layout.ts';
+import { listHeight, PriorityList, type Outcome } from '../shared/drawings/PriorityList.tsx';
+import { trayHeight, WorkerTray } from '../shared/drawings/WorkerTray.tsx';
 import type { WaitFirstActions, WaitFirstState } from './scenario.ts';
-import './zpopmin-head.css';
 
-export function Drawing({ frame, act, ...stage }: DrawingProps<WaitFirstState, WaitFirstActions>): ReactNode {
-  const { isNarrow } = stage;
-  const { wait, set, worker, workerSlot, workerCapacity, capacity, gate, gateLabel } = layOut(stage);
-  const waiting = frame.keys.list(MAIL.wait);
-  const prioritized = frame.keys.sortedSet(MAIL.prioritized);
-  const taken = frame.keys.list(MAIL.active);
-  const isShut = waiting.length > 0;
+const GAP = 28;
+const WAIT = { x: 52, height: 48, firstJob: 150, pitch: 76 };
+const ROWS = 4;
+const setTop = (isNarrow: boolean): number => trayHeight(isNarrow) + 2 * GAP + WAIT.height;
+const heightOf = (isNarrow: boolean): number => setTop(isNarrow) + listHeight(ROWS, isNarrow);
+export const HEIGHT = { wide: heightOf(false), narrow: heightOf(true) };
 
-  function card(name: string, box: Rect, props: Pick<JobProps, 'badge' | 'look'>): ReactNode {
-    const priority = frame.state.priorities[name];
-    return (
-      <Job
-        name={name}
-        detail={priority ? `priority ${priority}` : 'no priority'}
-        tone={priority ? 'priority' : 'ink'}
-        {...box}
-        {...props}
-      />
-    );
-  }
-
-  function queued(name: string, { slot }: Source, index: number, length: number, isServed: boolean): ReactNode {
-    const column = foldedColumn(index, length, capacity);
-    return column !== undefined && card(name, slot(column), { badge: isServed && index === 0 ? 'next' : undefined });
-  }
-
-  function container({ box, slot }: Source, title: string, priority: number, length: number): ReactNode {
-    const tone = priority ? 'priority' : 'ink';
-    return (
-      <>
-        <Item {...box} className="key-outline" tone={tone} />
-        <Label x={box.x + 12} y={box.y + 8} tone={tone} strong>
-          {title}
-        </Label>
-        <Item x={box.x + box.width - 120} y={box.y + 7} width={112} height={isNarrow ? 44 : 34}>
-          <Button
-            aria-label={priority ? `Add priority ${priority} job` : 'Add a job with no priority'}
-            onClick={() => act('add', priority)}
-          >
-            {priority ? `Add priority ${priority}` : 'Add a job'}
-          </Button>
-        </Item>
-        {length === 0 && (
-          <Label x={slot(0).x + 4} y={slot(0).y + 12}>
-            empty
-          </Label>
-        )}
-        <Fold length={length} capacity={capacity} slot={slot} />
-      </>
-    );
-  }
+/** The wait list lies between the worker and the sorted set, and blocks the way until it is empty. */
+export function Drawing({ frame, width, isNarrow }: DrawingProps<WaitFirstState, WaitFirstActions>): ReactNode {
+  const { keys, state } = frame;
+  const waiting = keys.list(MAIL.wait);
+  const taken = keys.list(MAIL.active);
+  const isBlocked = waiting.length > 0;
+  const [tray, set] = [trayHeight(isNarrow), setTop(isNarrow)];
+  const top = tray + GAP;
+  const capacity = Math.floor((width - WAIT.firstJob - 26) / WAIT.pitch);
+  const jumped = taken.findIndex((job) => state.priorities[job] !== 0);
+  const streak = jumped === -1 ? taken.length : jumped;
+  const [head] = keys.sortedSet(MAIL.prioritized);
+  const outcome: Outcome | undefined =
+    streak > 0 && head
+      ? { value: count(streak, 'job'), caption: `went before priority ${state.priorities[head.member]}`, tone: 'lost' }
+      : undefined;
 
   return (
     <>
-      <Worker {...worker} />
-      {taken.length === 0 && <Slot {...workerSlot(0)} />}
-      {container(wait, 'First: the wait list', 0, waiting.length)}
-      {container(set, 'Then: the sorted set', 1, prioritized.length)}
-      <Label x={set.box.x + 12} y={set.box.y + 26}>
-        counter: {frame.keys.string(MAIL.pc) ?? 'deleted'}
-      </Label>
-
-      <Arrow {...wait.route} tone={isShut ? 'ink' : 'muted'} weight={isShut ? 3 : 1.5} dashed={!isShut} />
-      <Arrow {...set.route} tone={isShut ? 'muted' : 'priority'} weight={isShut ? 1.5 : 3} dashed={isShut} />
-      <Item {...gate} className={`gate ${isNarrow ? 'is-level' : ''} ${isShut ? '' : 'is-open'}`} instant />
-      <Label {...gateLabel} tone="ink">
-        <b>{isShut ? 'Closed' : 'Open'}</b>
+      <WorkerTray taken={taken} />
+      <Lane x={WAIT.x} y={top} width={width - WAIT.x} height={WAIT.height} outlined />
+      <Label x={WAIT.x + 10} y={top + 6} tone="ink">
+        <b>wait list</b>
         <br />
-        {isShut ? 'until the wait list is empty' : 'while the wait list is empty'}
+        no priority
       </Label>
-
+      {isBlocked ? (
+        <>
+          <Arrow
+            from={{ x: WAIT.firstJob + 35, y: top }}
+            to={{ x: WAIT.firstJob + 35, y: tray + 3 }}
+            tone="ink"
+            weight={2}
+          />
+          <Label x={WAIT.firstJob + 47} y={tray + 5} tone="ink">
+            goes first
+          </Label>
+          <Path d={`M28,${set}v-20m-11,0h22`} tone="lost" weight={3} />
+        </>
+      ) : (
+        <>
+          <Label x={WAIT.firstJob + 8} y={top + 15}>
+            empty
+          </Label>
+          <Arrow from={{ x: 28, y: set }} to={{ x: 28, y: tray + 3 }} tone="ink" weight={2} />
+        </>
+      )}
+      <Label x={46} y={set - 23} tone={isBlocked ? 'lost' : 'ink'}>
+        {isBlocked ? 'The sorted set waits' : <code>ZPOPMIN</code>}
+      </Label>
+      <Label x={width} y={set - 23} anchor="end" tone="arrival">
+        counter: {keys.string(MAIL.pc) ?? 'deleted'}
+      </Label>
       <KeyList name={MAIL.wait} members={waiting} marks={(_, index) => ({ head: index === waiting.length - 1 })}>
-        {/* The wait list is served from its right-hand end. */}
-        {(member, index) => queued(member, wait, waiting.length - 1 - index, waiting.length, true)}
-      </KeyList>
-      <KeyList name={MAIL.prioritized} members={prioritized} marks={(_, rank) => ({ head: !isShut && rank === 0 })}>
-        {({ member }, rank) => queued(member, set, rank, prioritized.length, !isShut)}
-      </KeyList>
-      <KeyList
-        name={MAIL.active}
-        label="Taken by the worker, newest first"
-        members={taken}
-        marks={() => ({ claimed: true })}
-      >
-        {(member, age) => {
-          const shown = Math.min(taken.length, workerCapacity);
-          return age < shown && card(member, workerSlot(shown - 1 - age), { look: age === 0 ? 'filled' : undefined });
+        {(member, index) => {
+          // The list is served from its right-hand end.
+          const position = waiting.length - 1 - index;
+          const box = { x: WAIT.firstJob + position * WAIT.pitch, y: top + 9, width: WAIT.pitch - 8 };
+          return position < capacity && <Job name={member} isMarked={position === 0} {...box} />;
         }}
       </KeyList>
+      {waiting.length > capacity && (
+        <Label x={WAIT.firstJob + capacity * WAIT.pitch} y={top + 15}>
+          +{waiting.length - capacity}
+        </Label>
+      )}
+      <PriorityList keys={keys} y={set} capacity={ROWS} isNext={!isBlocked} outcome={outcome} />
     </>
   );
 }

@@ -1,25 +1,28 @@
 import { MAIL } from '#engine/queue/index.ts';
 import { Button } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
-import { Drawing } from './Drawing.tsx';
-import { HEIGHT } from './layout.ts';
+import { Drawing, HEIGHT } from './Drawing.tsx';
 import { zpopminHead } from './scenario.ts';
 
 export default defineFigure(zpopminHead, {
   title: 'The wait list comes first',
   description:
-    'A worker takes jobs from the wait list and from the sorted set. A gate keeps the sorted set closed until the wait list is empty.',
+    'A worker takes jobs from the wait list and from the sorted set. It only pops from the sorted set while the wait list is empty.',
   prompt: 'Take the next job.',
-  keyCommands: ['RPOPLPUSH', 'ZPOPMIN', 'ZADD'],
+  keyCommands: ['ZPOPMIN', 'RPOPLPUSH', 'ZADD'],
   height: HEIGHT,
   Drawing,
   Actions({ frame: { keys }, act }) {
     // The counter outlives the last prioritized job, so one more take still has something to show.
     const isFinished = keys.list(MAIL.wait).length === 0 && keys.string(MAIL.pc) === undefined;
     return (
-      <Button main onClick={() => (isFinished ? act('again') : act('pop'))}>
-        {isFinished ? 'Start again' : 'Take the next job'}
-      </Button>
+      <>
+        <Button main onClick={() => (isFinished ? act('again') : act('pop'))}>
+          {isFinished ? 'Start again' : 'Take next'}
+        </Button>
+        <Button onClick={() => act('add', 0)}>Add to wait</Button>
+      </>
     );
   },
+  Options: ({ act }) => <Button onClick={() => act('add', 1)}>Add a priority 1 job</Button>,
 });

@@ -1,12 +1,12 @@
-import { press, type Gesture } from '../testing/contract.ts';
+import { option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Take the next job'),
-  press('Take the next job'),
-  press('Add a job with no priority'),
-  press('Add priority 1 job'),
-  press('Add priority 1 job'),
-  press('Take the next job'),
+  press('Take next'),
+  press('Take next'),
+  press('Add to wait'),
+  option(press('Add a priority 1 job')),
+  option(press('Add a priority 1 job')),
+  press('Take next'),
 ];
 
 export const goals = { 'starve-urgent': '1.add-0.add-0.pop.pop.pop', 'from-one': '1.pop.pop.pop.pop.pop.pop' };

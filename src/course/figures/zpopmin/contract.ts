@@ -1,12 +1,12 @@
-import { press, type Gesture } from '../testing/contract.ts';
+import { option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('ZPOPMIN'),
   press('ZPOPMIN'),
-  press('Add a job with priority 1'),
-  press('Add a job with priority 2'),
-  press('Add a job with priority 2'),
-  press('Add a job with priority 2'),
+  press('Add urgent'),
+  option(press('Add a job with priority 2')),
+  option(press('Add a job with priority 2')),
+  option(press('Add a job with priority 2')),
   press('ZPOPMIN'),
   press('ZPOPMIN'),
 ];

@@ -17,10 +17,6 @@ test('pops by priority and then arrival, including jobs added in between', () =>
   expect(keys.list(MAIL.active).toReversed().join(' ')).toBe('reset alert invoice job-7 receipt job-6 digest');
 });
 
-test('remembers the score of a popped job, so that it can be drawn in the worker', () => {
-  expect(after('1.pop').state.poppedScores).toEqual({ reset: 2 ** 32 + 2 });
-});
-
 test('starts again with the original jobs and scores', () => {
   const { keys } = after('1.pop.add-2.again');
   expect(keys.sortedSet(MAIL.prioritized)).toEqual(after('').keys.sortedSet(MAIL.prioritized));

@@ -7,8 +7,6 @@ import { hiding } from '../shared/scenarios/hiding.ts';
 export interface ZpopminState {
   /** How many jobs have been added so far. */
   readonly added: number;
-  /** The scores that `ZPOPMIN` returned, by job. */
-  readonly poppedScores: Readonly<Record<string, number>>;
 }
 
 export type ZpopminActions = {
@@ -25,7 +23,7 @@ function start({ prepare, send }: ActionContext<unknown>): Result<ZpopminState> 
   for (const [id, tier] of Object.entries(INITIAL_JOBS)) addPrioritized(prepare, MAIL, { id, tier });
   const [head] = scoredMembers(send('ZRANGE', MAIL.prioritized, 0, 0, 'WITHSCORES'));
   return {
-    state: { added: Object.keys(INITIAL_JOBS).length, poppedScores: {} },
+    state: { added: Object.keys(INITIAL_JOBS).length },
     sentence: `${code(head!.member)} has the smallest score, so it is the head.`,
   };
 }
@@ -37,7 +35,7 @@ function pop(context: ActionContext<ZpopminState>): Result<ZpopminState> {
   if (taken?.score === undefined) return { state, sentence: 'The set is empty, so `ZPOPMIN` returns nothing.' };
   const { tier, arrival } = unpackPrioritized(taken.score);
   return {
-    state: { ...state, poppedScores: { ...state.poppedScores, [taken.id]: taken.score } },
+    state,
     sentence: `The worker pops ${code(taken.id)}, which had the smallest score: priority ${tier}, arrival ${arrival}.`,
   };
 }
@@ -65,7 +63,7 @@ export const zpopmin: Scenario<ZpopminState, ZpopminActions> = {
   goals: [
     {
       name: 'starve',
-      text: 'Pop six jobs while `digest` waits.',
+      text: 'Add urgent jobs, and pop six while `digest` waits.',
       isReached: ({ keys }) => keys.list(MAIL.active).length >= 6 && !keys.list(MAIL.active).includes('digest'),
       needsReset: ({ keys }) => keys.list(MAIL.active).includes('digest'),
     },
