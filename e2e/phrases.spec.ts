@@ -73,7 +73,7 @@ test('the dock’s buttons close it or go to the figure', async ({ page }) => {
 
 test('hovering over a job’s name highlights its card', async ({ page }) => {
   const figure = await openFigure(page, 'counter-toggle', '/r4-03/fifo-within-a-tier/');
-  await page.locator('code[data-job-name]', { hasText: 'zeta' }).first().hover();
+  await page.locator('.pair-text p > code', { hasText: 'zeta' }).first().hover();
   await expect(figure.locator('[data-member="zeta"] .job')).toHaveAttribute('data-highlight');
   await expect(figure.locator('[data-member="alpha"] .job')).not.toHaveAttribute('data-highlight');
 });
