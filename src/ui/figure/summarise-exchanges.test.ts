@@ -35,3 +35,12 @@ test('leaves the less important command off a phone when both would not fit', ()
   }));
   expect(summariseExchanges(both, ['ZADD', 'ZREM']).map(({ room }) => room)).toEqual(['wide', 'any']);
 });
+
+test('counts a reply’s elements when even one is too long to fit', () => {
+  const command = ['ZRANGEBYLEX', 'by-member', '[user:20:', '(user:99:~~~~~~'];
+  const reply = ['user:20:1706648450:share', 'user:21:1706648450:share'];
+  expect(summariseExchanges([{ command, reply }])[0]).toMatchObject({
+    command: command.join(' '),
+    reply: '2 elements',
+  });
+});

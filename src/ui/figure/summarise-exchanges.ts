@@ -1,5 +1,6 @@
 import { formatReply, shortCommand, toText, type Reply } from '#engine/redis/index.ts';
 import type { Exchange } from '#engine/replay/index.ts';
+import { quantity } from '#lib/words.ts';
 
 export interface Summary {
   readonly command: string;
@@ -16,8 +17,9 @@ const FORMS = [
   [10, 6],
   [10, 3],
   [10, 1],
-  [6, 1],
-  [4, 1],
+  [10, 0],
+  [6, 0],
+  [4, 0],
 ] as const;
 const QUEUE_PREFIX = /^(?:emq|bull):[^:]+:(?=.)/;
 
@@ -56,6 +58,7 @@ function inlineReply(reply: Reply, maxElements: number): string {
   if (typeof reply === 'string') return toText(reply).replace(QUEUE_PREFIX, '…');
   if (typeof reply === 'number') return String(reply);
   if (!Array.isArray(reply) || reply.length === 0) return formatReply(reply);
+  if (maxElements === 0) return quantity(reply.length, 'element');
   const shown = reply.slice(0, maxElements).map((element) => inlineReply(element, maxElements));
   return shown.join(', ') + (reply.length > maxElements ? ` and ${reply.length - maxElements} more` : '');
 }
