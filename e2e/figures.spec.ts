@@ -141,8 +141,9 @@ test.describe('without JavaScript', () => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.goto('/r4-03/fifo-within-a-tier/');
     const figure = page.locator('#counter-toggle');
-    await expect(figure.getByText('Runs', { exact: true })).toBeVisible();
-    await expect(figure.getByText('Run order')).toBeHidden();
+    await expect(figure.locator('[data-assumed="narrow"]')).toBeVisible();
+    await expect(figure.locator('[data-assumed="wide"]')).toBeHidden();
+    await expect(figure.getByRole('switch', { name: 'INCR counter' })).toBeDisabled();
     await expect(figure.locator('ol[data-key]')).toHaveCount(1);
   });
 });

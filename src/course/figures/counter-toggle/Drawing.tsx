@@ -1,143 +1,123 @@
 import { MAIL, unpackPrioritized } from '#engine/queue/index.ts';
 import { toText } from '#engine/redis/index.ts';
-import { Dot, Item, Job, KeyList, Label, Line, Score } from '#ui/drawing/index.ts';
+import { Dot, Job, KeyList, Label, Line, Result, Score } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { ordinal } from '#lib/words.ts';
-import { scaleBand } from 'd3-scale';
+import { scalePoint } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
+import { Counter, COUNTER } from './Counter.tsx';
 import type { CounterToggleActions, CounterToggleState } from './scenario.ts';
 
-export const HEIGHT = { wide: 350, narrow: 336 };
-const COUNTER_HEIGHT = 62;
-const HEADINGS = 70;
-const ROWS = 92;
+export const HEIGHT = 376;
+const HEADINGS_Y = 74;
+const RESULT_Y = 346;
+const CARD_HEIGHT = 42;
+const WIDE = { cardWidth: 104, gap: 18, scoreWidth: 170 };
+const NARROW = { cardWidth: 56, gap: 9, scoreWidth: 112 };
+/** Leaves room for the ring around a marked card. */
+const LEFT = 4;
 
-export function Drawing({
-  frame,
-  width,
-  height,
-  isNarrow,
-}: DrawingProps<CounterToggleState, CounterToggleActions>): ReactNode {
+export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleActions>): ReactNode {
+  const { frame, act, width } = props;
   const { counter, arrivals } = frame.state;
-  const isOn = counter === 'on';
   const jobs = frame.keys.sortedSet(MAIL.prioritized);
-
-  const card = { width: isNarrow ? 58 : 104, height: arrivals.length > 4 ? 44 : 50 };
-  const scoreWidth = isNarrow ? 104 : width / 3;
-  const scoreX = width - scoreWidth;
-  const runX = scoreX - card.width - (isNarrow ? 6 : 12);
-  // Close to the jobs, so that each number sits on its own job's line while the lines still cross.
-  const counterX = card.width + (isNarrow ? 19 : 30);
-  const counterWidth = isNarrow ? 84 : 132;
-  const rows = scaleBand(arrivals.keys(), [ROWS, height + (arrivals.length > 3 ? 2 : 20)]);
-  const top = (index: number): number => Math.round(rows(index)!);
-  const middle = (index: number): number => top(index) + card.height / 2;
-
   const issued = Number(frame.keys.string(MAIL.pc) ?? 0);
-  const runOrder = jobs.map(({ member }) => member);
-  const source = { x: counterX, y: COUNTER_HEIGHT - 24 };
+  const rankOf = (id: string): number => jobs.findIndex(({ member }) => member === id);
+  // The drawing follows the job that has waited the longest.
+  const oldestRank = rankOf(arrivals[0]!);
+  const [tone, mark] = oldestRank === 0 ? (['success', '✓'] as const) : (['lost', '✗'] as const);
+  const exit = oldestRank === jobs.length - 1 ? 'last' : ordinal(oldestRank + 1);
+
+  const { cardWidth, gap, scoreWidth } = props.isNarrow ? NARROW : WIDE;
+  const scoreX = width - scoreWidth;
+  const runX = scoreX - gap - cardWidth;
+  // Close to the jobs, so that each number sits on its own job's wire while the wires still cross.
+  const ticketX = LEFT + cardWidth + gap + 12;
+  const rows = scalePoint(arrivals.keys(), [100, arrivals.length > 3 ? 296 : 278]).round(true);
+  const middle = (row: number): number => rows(row)! + CARD_HEIGHT / 2;
+  const card = { width: cardWidth, height: CARD_HEIGHT };
+  const outlet = { x: ticketX, y: COUNTER.height };
 
   return (
     <>
-      <Item
-        className="incr-counter"
-        x={counterX - counterWidth / 2}
-        y={0}
-        width={counterWidth}
-        height={COUNTER_HEIGHT}
-        tone={isOn ? 'arrival' : 'muted'}
-      >
-        <code>INCR pc</code> <b>{isOn ? issued : 'off'}</b>
-      </Item>
-      <Label x={width} y={22} anchor="end" tone="ink" width={width - counterX - counterWidth / 2 - 8}>
-        score = <b data-tone="priority">priority</b>&nbsp;×&nbsp;2³²
-        {jobs.some(({ score }) => unpackPrioritized(score).arrival > 0) && (
-          <>
-            {' '}
-            +&nbsp;<b data-tone="arrival">arrival</b>
-          </>
-        )}
+      <Counter isOn={counter === 'on'} value={issued} onChange={(isOn) => act('counter', isOn ? 'on' : 'off')} />
+      <Label x={width} y={22} anchor="end" tone="ink" width={width - COUNTER.width - 8}>
+        score = <b data-tone="priority">priority</b>&nbsp;×&nbsp;2³² +&nbsp;<b data-tone="arrival">arrival</b>
       </Label>
-      <Label x={0} y={HEADINGS}>
-        {isNarrow ? 'Added' : 'Arrival order'}
-      </Label>
-      {issued > 0 && (
-        <Line
-          from={{ x: counterX, y: COUNTER_HEIGHT }}
-          to={{ x: counterX, y: middle(issued - 1) }}
-          tone="arrival"
-          dashed
-        />
-      )}
-      {arrivals.map((member, index) => (
-        <Fragment key={member}>
-          {runOrder.includes(member) && (
+      {Object.entries({
+        Added: LEFT + cardWidth / 2,
+        Runs: runX + cardWidth / 2,
+        priority: scoreX + scoreWidth / 4,
+        arrival: width - scoreWidth / 4,
+      }).map(([heading, x]) => (
+        <Label key={heading} x={x} y={HEADINGS_Y} anchor="middle">
+          {heading}
+        </Label>
+      ))}
+      {issued > 0 && <Line from={outlet} to={{ x: ticketX, y: middle(issued - 1) }} tone="arrival" dashed />}
+      {arrivals.map((id, row) => (
+        <Fragment key={id}>
+          {rankOf(id) >= 0 && (
             <Line
-              from={{ x: card.width, y: middle(index) }}
-              to={{ x: runX, y: middle(runOrder.indexOf(member)) }}
+              from={{ x: LEFT + cardWidth, y: middle(row) }}
+              to={{ x: runX, y: middle(rankOf(id)) }}
               curve="horizontal"
-              tone={index === 0 ? 'priority' : 'muted'}
-              weight={index === 0 ? 3.5 : 2}
+              {...(row === 0 ? { tone, weight: 4 } : { weight: 2 })}
             />
           )}
-          <Job name={toText(member)} detail={ordinal(index + 1)} x={0} y={top(index)} {...card} tone="priority" />
-          {index < issued && (
-            <Dot x={counterX} y={middle(index)} from={source} radius={14} tone="arrival" hollow>
-              {index + 1}
+          <Job name={toText(id)} detail={ordinal(row + 1)} x={LEFT} y={rows(row)!} {...card} isMarked={row === 0} />
+          {row < issued && (
+            <Dot x={ticketX} y={middle(row)} from={outlet} radius={13} tone="arrival" hollow>
+              {row + 1}
             </Dot>
           )}
         </Fragment>
       ))}
-      <Label x={runX} y={HEADINGS}>
-        {isNarrow ? 'Runs' : 'Run order'}
-      </Label>
-      <Label x={scoreX + scoreWidth / 4} y={HEADINGS} anchor="middle">
-        priority
-      </Label>
-      <Label x={width - scoreWidth / 4} y={HEADINGS} anchor="middle">
-        arrival
-      </Label>
       <KeyList name={MAIL.prioritized} members={jobs} marks={(_, rank) => ({ head: rank === 0 })}>
         {({ member, score }, rank) => {
           const { tier, arrival } = unpackPrioritized(score);
+          const isOldest = rank === oldestRank;
           return (
             <>
               <Job
                 name={toText(member)}
-                detail={ordinal(rank + 1)}
+                detail={isOldest ? <b data-tone={tone}>{`${mark} ${ordinal(rank + 1)}`}</b> : ordinal(rank + 1)}
                 x={runX}
-                from={{ x: 0, y: top(arrivals.indexOf(member)) }}
-                y={top(rank)}
+                y={rows(rank)!}
+                from={{ x: LEFT, y: rows(arrivals.indexOf(member))! }}
                 {...card}
-                tone="priority"
-                look={rank === 0 ? 'filled' : undefined}
+                isMarked={isOldest}
               />
               <Score
                 x={scoreX}
-                y={top(rank)}
+                y={rows(rank)!}
                 width={scoreWidth}
                 score={score}
+                versus={score - arrival}
                 fields={[
                   { name: 'priority', value: tier, tone: 'priority' },
-                  { name: 'arrival', value: arrival === 0 && arrival, tone: 'muted' },
+                  { name: 'arrival', value: arrival === 0 && 0, tone: 'muted' },
                 ]}
               />
               {arrival > 0 && (
-                <Item
-                  className="arrival-ticket"
-                  x={width - scoreWidth / 2 + 1.5}
-                  y={top(rank)}
-                  width={scoreWidth / 2 - 1.5}
-                  from={{ x: counterX - scoreWidth / 4, y: middle(arrival - 1) - 13 }}
+                <Dot
+                  x={width - scoreWidth / 4}
+                  y={rows(rank)! + 13}
+                  from={{ x: ticketX, y: middle(arrival - 1) }}
+                  radius={13}
                   tone="arrival"
+                  hollow
                 >
-                  <b>{arrival}</b>
-                </Item>
+                  {arrival}
+                </Dot>
               )}
             </>
           );
         }}
       </KeyList>
+      <Result x={width / 2} y={RESULT_Y} anchor="middle" tone={tone}>
+        {mark} First in, {oldestRank === 0 ? 'first' : exit} out
+      </Result>
     </>
   );
 }

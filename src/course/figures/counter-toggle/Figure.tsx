@@ -1,4 +1,4 @@
-import { Button, Switch } from '#ui/controls/index.ts';
+import { Button } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import { useHydrated } from '#ui/use-page.ts';
 import { useState, type ReactNode, type SyntheticEvent } from 'react';
@@ -23,32 +23,25 @@ function Actions({ frame: { state }, act }: PartProps<CounterToggleState, Counte
   }
 
   return (
-    <>
-      <Switch main checked={state.counter === 'on'} onChange={(isOn) => act('counter', isOn ? 'on' : 'off')}>
-        INCR counter
-      </Switch>
-      <form className="add-job" onSubmit={addJob}>
-        <input
-          aria-label="Job name"
-          placeholder="Job name"
-          autoCapitalize="none"
-          maxLength={MAX_NAME_LENGTH}
-          value={name}
-          disabled={!isHydrated}
-          onChange={(event) => setName(event.currentTarget.value)}
-        />
-        <Button type="submit" aria-label="Add job">
-          Add
-        </Button>
-      </form>
-    </>
+    <form className="add-job" onSubmit={addJob}>
+      <input
+        aria-label="Job name"
+        placeholder="Job name"
+        autoCapitalize="none"
+        maxLength={MAX_NAME_LENGTH}
+        value={name}
+        disabled={!isHydrated}
+        onChange={(event) => setName(event.currentTarget.value)}
+      />
+      <Button type="submit">Add job</Button>
+    </form>
   );
 }
 
 export default defineFigure(counterToggle, {
   title: 'Jobs with the same priority',
   description:
-    'Lines join the order in which jobs were added to the order in which they run. They cross unless a counter breaks the tie.',
+    'Wires join the order in which jobs were added to the order in which they run. Without the counter the wires cross, and the first job in is the last out. With it, each score ends in a different digit and the wires are straight.',
   prompt: 'Turn the counter on.',
   keyCommands: ['INCR', 'ZADD'],
   hasPlayer: true,
