@@ -1,14 +1,38 @@
-import { Button, Select } from '#ui/controls/index.ts';
-import { defineFigure } from '#ui/figure/index.ts';
+import { Button, NumberField, Select } from '#ui/controls/index.ts';
+import { defineFigure, type PartProps } from '#ui/figure/index.ts';
+import type { ReactNode } from 'react';
 import { Drawing, HEIGHT } from './Drawing.tsx';
 import { nextQuestion, QUESTION_IDS, questionOf, type QuestionId } from './questions.ts';
-import { scoreOrMember } from './scenario.ts';
+import { scoreOrMember, type AskedActions, type AskedState } from './scenario.ts';
+
+function Options({ frame: { state }, act }: PartProps<AskedState, AskedActions>): ReactNode {
+  const labels = Object.fromEntries(QUESTION_IDS.map((id) => [id, questionOf(id === state.id ? state : { id }).text]));
+  const [from, to] = questionOf(state).users ?? [];
+  const [limits] = scoreOrMember.actions.range.params;
+  return (
+    <>
+      <Select
+        label="Find"
+        options={QUESTION_IDS}
+        labels={labels as Record<QuestionId, string>}
+        value={state.id}
+        onChange={(id) => act('all', id)}
+      />
+      {from !== undefined && to !== undefined && (
+        <>
+          <NumberField label="First user" {...limits} value={from} onChange={(user) => act('range', user, to)} />
+          <NumberField label="Last user" {...limits} value={to} onChange={(user) => act('range', from, user)} />
+        </>
+      )}
+    </>
+  );
+}
 
 export default defineFigure(scoreOrMember, {
   title: 'Where to put user and time',
   description:
-    'The same six events in three sorted sets, with user and time in the score, in the member, or one in each. A query reads one continuous range, so the order of a set decides what it can find. As text, user 100 sorts before user 9.',
-  prompt: 'Try the next query, or drag an end of the range.',
+    'The same six events as a row of dots in each of three sorted sets, with user and time in the score, in the member, or one in each. A query reads one continuous range, so the order of a set decides what it can find. As text, user 100 sorts before user 9.',
+  prompt: 'Try the next query. Which layout fails?',
   height: HEIGHT,
   Drawing,
   Actions: ({ frame, act }) => (
@@ -16,18 +40,5 @@ export default defineFigure(scoreOrMember, {
       Next query
     </Button>
   ),
-  Options: ({ frame: { state }, act }) => (
-    <Select
-      label="Find"
-      options={QUESTION_IDS}
-      labels={
-        Object.fromEntries(QUESTION_IDS.map((id) => [id, questionOf(id === state.id ? state : { id }).text])) as Record<
-          QuestionId,
-          string
-        >
-      }
-      value={state.id}
-      onChange={(id) => act('all', id)}
-    />
-  ),
+  Options,
 });

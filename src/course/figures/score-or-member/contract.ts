@@ -1,8 +1,8 @@
-import { choose, drag, option, press, type Gesture } from '../testing/contract.ts';
+import { choose, fill, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Next query'),
-  drag('First user'),
+  option(fill('Last user', 100)),
   press('Next query'),
   option(choose('Find', 'all users, 21:01 to 21:04')),
   option(choose('Find', 'names starting with “lo”')),

@@ -1,10 +1,8 @@
 import { prioritizedScore } from '#engine/queue/index.ts';
 import type { Arg } from '#engine/replay/index.ts';
-import { code } from '#lib/words.ts';
+import { clockTime, code } from '#lib/words.ts';
 import { EVENTS, FIRST_SECOND, KEYS, type Event, type Packing } from './events.ts';
 
-/** What to call the two ends of a range. */
-type Ends = readonly [from: string, to: string];
 /** The first and last user ids of a range. */
 export type Users = readonly [from: number, to: number];
 
@@ -12,13 +10,12 @@ export type Users = readonly [from: number, to: number];
 interface Attempt {
   readonly command: readonly Arg[];
   readonly but?: string;
-  /** Replaces the question's `ends` if the command cannot express them. */
-  readonly ends?: Ends;
 }
 
 export interface Question {
   readonly text: string;
-  readonly ends?: Ends;
+  /** The field to print above an event, if the query is about more than its user. */
+  readonly noteOn?: (event: Event) => string | undefined;
   /** Set if it asks for all the events of these users. */
   readonly users?: Users;
   /** The events that a correct reply contains. */
@@ -29,6 +26,7 @@ export interface Question {
 const { score, member, hybrid } = KEYS;
 const byScore = (key: string, min: Arg, max: Arg): Arg[] => ['ZRANGEBYSCORE', key, min, max];
 const byLex = (key: string, min: string, max: string): Arg[] => ['ZRANGEBYLEX', key, min, max];
+const timeOf = ({ at }: Event): string => clockTime(at * 1000).slice(0, 'hh:mm'.length);
 
 const BYTES = 'Members sort as text, so 100 comes before 20, 7 and 9.';
 const BUCKET = 'Its score holds only the user, so it cannot filter by time.';
@@ -55,16 +53,11 @@ function aboutUsers([from, to]: Users): Question {
   const but = textFault([from, to]);
   return {
     text: from === to ? `events of user ${from}` : `users ${from} to ${to}`,
-    ends: [String(from), String(to)],
     users: [from, to],
     wanted: (events) => events.filter(({ user }) => user >= from && user <= to),
     attempts: {
       score: { command: byScore(score, prioritizedScore(from, 0), `(${prioritizedScore(to + 1, 0)}`) },
-      member: {
-        command: byLex(member, `[user:${from}:`, `(user:${to}:\xff`),
-        ends: [`${from}:`, `${to}:`],
-        ...(but !== undefined && { but }),
-      },
+      member: { command: byLex(member, `[user:${from}:`, `(user:${to}:\xff`), ...(but !== undefined && { but }) },
       hybrid: { command: byScore(hybrid, from, to) },
     },
   };
@@ -74,18 +67,18 @@ export const QUESTIONS = {
   user: aboutUsers([100, 100]),
   window: {
     text: 'user 100, 21:00 to 21:02',
-    ends: ['21:00', '21:02'],
+    noteOn: (event) => (event.user === 100 ? timeOf(event) : undefined),
     wanted: (events) => events.filter(({ user, at }) => user === 100 && at >= FIRST_SECOND && at < TWO),
     attempts: {
       score: { command: byScore(score, prioritizedScore(100, FIRST_SECOND), `(${prioritizedScore(100, TWO)}`) },
       member: { command: byLex(member, `[user:100:${FIRST_SECOND}`, `(user:100:${TWO}`) },
-      hybrid: { command: byScore(hybrid, 100, 100), but: BUCKET, ends: ['100', '100'] },
+      hybrid: { command: byScore(hybrid, 100, 100), but: BUCKET },
     },
   },
   users: aboutUsers([9, 99]),
   time: {
     text: 'all users, 21:01 to 21:04',
-    ends: ['21:01', '21:04'],
+    noteOn: timeOf,
     wanted: (events) => events.filter(({ at }) => at >= ONE && at < FOUR),
     attempts: {
       score: { command: byScore(score, ONE, `(${FOUR}`), but: NOT_FIRST },
@@ -95,7 +88,7 @@ export const QUESTIONS = {
   },
   names: {
     text: 'names starting with “lo”',
-    ends: ['lo', 'lo…'],
+    noteOn: ({ name }) => name,
     wanted: (events) => events.filter(({ name }) => name.startsWith('lo')),
     attempts: {
       score: { command: byLex(score, '[lo', '(lo\xff'), but: UNEQUAL },
@@ -117,7 +110,7 @@ export const QUESTIONS = {
 export type QuestionId = keyof typeof QUESTIONS;
 export const QUESTION_IDS = Object.keys(QUESTIONS) as QuestionId[];
 
-/** A listed query, or the range of users that the reader has dragged. */
+/** A listed query, or the range of users that the reader has entered. */
 export function questionOf({ id, users }: { readonly id: QuestionId; readonly users?: Users | undefined }): Question {
   return users ? aboutUsers(users) : QUESTIONS[id];
 }

@@ -67,7 +67,7 @@ test('says when a reply is only right by luck', () => {
   );
 });
 
-test('a dragged range of users picks up a stray user as text', () => {
+test('a custom range of users picks up a stray user as text', () => {
   const { state, sentence } = frameAfter('1.range-20-99');
   expect(state.answers.member?.returned).toEqual(['user:20:1706648450:share', 'user:7:1706648420:export']);
   expect(sentence).toBe('The second layout fails. Text sorts by character, so `7:` sorts between `20:` and `99:`.');
