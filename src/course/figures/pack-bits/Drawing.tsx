@@ -1,21 +1,25 @@
 import { MAIL, SCORES_PER_TIER } from '#engine/queue/index.ts';
 import type { ScoredMember } from '#engine/redis/index.ts';
-import { Handle, Item, Job, KeyList, Label, Lane, Line, useStage } from '#ui/drawing/index.ts';
+import { Digits, Handle, Item, Job, KeyList, Label, Lane, Line, Result, useStage } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
 import { abbreviate, Odometer } from './Odometer.tsx';
 import { MINE, SMALL_MULTIPLIER, type PackBitsActions, type PackBitsState } from './scenario.ts';
 
-export const HEIGHT = 380;
-const SMALL_Y = 52;
-const LARGE_Y = 228;
+export const HEIGHT = { wide: 400, narrow: 380 };
+const QUEUE_Y = 128;
+const RESULT_HEIGHT = 28;
 const MAX_DRAG = 3 * SMALL_MULTIPLIER - 1;
 /** Keeps the handle over its position at both ends of the track. */
-const TRACK_INSET = 59;
+const TRACK_INSET = 86;
+const DIGIT_WIDTH = 10;
 
 export function Drawing({ frame, act, width }: DrawingProps<PackBitsState, PackBitsActions>): ReactNode {
-  const { counter, cramped } = frame.state;
+  const { tier, counter, cramped } = frame.state;
+  // `urgent` runs first whatever happens, unless `mine` shares its priority.
+  const shared = { arrival: counter, firstRank: tier > 1 ? 1 : 0 };
+  const [left, right] = [width * 0.43, width * 0.47];
   return (
     <>
       <Line from={{ x: 2, y: 17 }} to={{ x: width - 2, y: 17 }} weight={3} instant />
@@ -27,17 +31,17 @@ export function Drawing({ frame, act, width }: DrawingProps<PackBitsState, PackB
         max={MAX_DRAG}
         scale={scaleLinear([0, MAX_DRAG], [TRACK_INSET, width - TRACK_INSET])}
         y={2}
-        width={counter < 10_000 ? 2 * TRACK_INSET : 170}
+        width={counter < 10_000 ? 2 * TRACK_INSET : 230}
         onChange={(value) => act('counter', value)}
       >
-        arrival {counter}
+        {MINE}: arrival {counter}
       </Handle>
-      <Packing y={SMALL_Y} multiplier={SMALL_MULTIPLIER} arrival={counter} jobs={cramped} />
-      <Line from={{ x: 0, y: LARGE_Y - 12 }} to={{ x: width, y: LARGE_Y - 12 }} weight={0.5} instant />
+      <Packing x={0} width={left} multiplier={SMALL_MULTIPLIER} {...shared} jobs={cramped} />
       <Packing
-        y={LARGE_Y}
+        x={right}
+        width={width - right}
         multiplier={SCORES_PER_TIER}
-        arrival={counter}
+        {...shared}
         jobs={frame.keys.sortedSet(MAIL.prioritized)}
       />
     </>
@@ -45,58 +49,72 @@ export function Drawing({ frame, act, width }: DrawingProps<PackBitsState, PackB
 }
 
 interface PackingProps {
-  readonly y: number;
+  readonly x: number;
+  readonly width: number;
   readonly multiplier: number;
   /** The arrival number of `mine`. */
   readonly arrival: number;
   /** Scored with this multiplier, in run order. */
   readonly jobs: readonly ScoredMember[];
+  /** Jobs before this rank are not drawn. */
+  readonly firstRank: number;
 }
 
 /** The score of `mine` with one multiplier, above the queue that results. */
-function Packing({ y, multiplier, arrival, jobs }: PackingProps): ReactNode {
-  const { width, isNarrow } = useStage();
+function Packing({ x, width, multiplier, arrival, jobs, firstRank }: PackingProps): ReactNode {
+  const stage = useStage();
   const isSmall = multiplier === SMALL_MULTIPLIER;
-  const name = isSmall ? String(multiplier) : '2³²';
   const carry = Math.floor(arrival / multiplier);
-  const { score } = jobs.find(({ member }) => member === MINE)!;
-  const priorities = jobs.map((job) => Math.floor(job.score / multiplier));
-  const pitch = (width + 4) / jobs.length;
-  const padding = isNarrow ? pitch / 24 : 14;
-  const top = y + 90;
+  const mine = jobs.find(({ member }) => member === MINE)!;
+  const priorities = jobs.slice(firstRank).map(({ score }) => Math.floor(score / multiplier));
+  const pitch = (stage.height - RESULT_HEIGHT - QUEUE_Y) / priorities.length;
+  const cardHeight = Math.min(pitch - 9, 42);
+  const isRoomy = stage.width >= 340;
+  const gutter = isRoomy ? Math.max(width * 0.36, 56) : 32;
+  const cardWidth = Math.min(width - gutter - 7, 170);
 
-  const card = ({ member }: ScoredMember, rank: number): ReactNode => (
-    <Job
-      key={member}
-      id={`${member} × ${name}`}
-      name={member}
-      x={rank * pitch + padding}
-      y={top + 25}
-      width={pitch - 4 - 2 * padding}
-      height={30}
-      tone={member !== MINE ? 'muted' : carry > 0 ? 'lost' : 'priority'}
-      look={member === MINE ? 'filled' : undefined}
-    />
-  );
+  function card({ member, score }: ScoredMember, rank: number): ReactNode {
+    if (rank < firstRank)
+      return (
+        <span key={member} className="visually-hidden">
+          {member}
+        </span>
+      );
+    const withoutCarry = member === MINE ? score - carry * multiplier : score;
+    const fits = String(score).length * DIGIT_WIDTH <= cardWidth;
+    return (
+      <Job
+        key={member}
+        id={`${member} × ${multiplier}`}
+        name={member}
+        detail={fits ? <Digits value={score} versus={withoutCarry} tone="lost" /> : `≈ ${abbreviate(score)}`}
+        x={x + gutter}
+        y={QUEUE_Y + (rank - firstRank + 0.5) * pitch - cardHeight / 2 - 2}
+        width={cardWidth}
+        height={cardHeight}
+        isMarked={member === MINE}
+      />
+    );
+  }
 
   return (
     <>
-      <Label x={0} y={y} tone="ink" strong>
-        Multiplier {name}
+      <Label x={x} y={42} tone="ink" strong>
+        Multiplier {isSmall ? multiplier : '2³²'}
       </Label>
-      <Label x={width} y={y} anchor="end" tone={carry > 0 ? 'lost' : 'success'} strong>
-        <code>{MINE}</code> {carry > 0 ? 'loses' : 'keeps'} its priority
-      </Label>
-      <Odometer y={y + 38} {...{ score, multiplier, name, carry }} />
+      <Odometer y={81} score={mine.score} {...{ x, width, multiplier, carry }} />
       {[...new Set(priorities)].map((priority) => {
-        const x = priorities.indexOf(priority) * pitch;
-        const span = (priorities.lastIndexOf(priority) + 1) * pitch - 4 - x;
+        const [first, last] = [priorities.indexOf(priority), priorities.lastIndexOf(priority)];
+        const y = QUEUE_Y + first * pitch;
+        const height = (last - first + 1) * pitch - 4;
+        const tone = carry > 0 && priority === Math.floor(mine.score / multiplier) ? 'lost' : 'priority';
         return (
           <Fragment key={priority}>
-            <Lane x={x} y={top} width={span} height={62} tone="priority" />
-            <Item x={x + span / 2} y={top + 4}>
-              <Label x={0} y={0} anchor="middle" tone="priority">
-                {priority < 10 ? `priority ${priority}` : abbreviate(priority)}
+            <Lane {...{ x, y, width, height }} tone={tone} />
+            <Item x={x + gutter / 2 - 1} y={y + height / 2 - (isRoomy ? 18 : 9)}>
+              <Label x={0} y={0} anchor="middle" tone={tone}>
+                {isRoomy && <div>priority</div>}
+                <b>{abbreviate(priority)}</b>
               </Label>
             </Item>
           </Fragment>
@@ -109,6 +127,9 @@ function Packing({ y, multiplier, arrival, jobs }: PackingProps): ReactNode {
           {card}
         </KeyList>
       )}
+      <Result x={x + width / 2} y={stage.height - RESULT_HEIGHT} anchor="middle" tone={carry > 0 ? 'lost' : 'success'}>
+        {carry > 0 ? '✗ Overflow' : '✓ Fits'}
+      </Result>
     </>
   );
 }

@@ -6,8 +6,8 @@ import { packBits, SKIP } from './scenario.ts';
 export default defineFigure(packBits, {
   title: 'Priority × multiplier + arrival',
   description:
-    'The score of the job `mine` as an odometer, for each of two multipliers, with the queue that results. With 1000, a four-digit arrival number carries into the priority, and the job runs behind a less urgent one. With 2³², the job keeps its priority.',
-  prompt: 'Drag the arrival number past 1000.',
+    'The score of the job `mine` as an odometer, for each of two multipliers, above the queue that results, with its scores. With 1000, a four-digit arrival number carries into the priority, and the job runs behind a less urgent one. With 2³², the job keeps its priority.',
+  prompt: 'Make `mine` arrive later, or drag its arrival number.',
   keyCommands: ['INCR', 'ZADD'],
   hasPlayer: true,
   height: HEIGHT,
