@@ -11,7 +11,7 @@ import {
   Label,
   Lane,
   Line,
-  useStage,
+  Result,
   type Rect,
 } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
@@ -40,7 +40,6 @@ const DRAGS = [
   { id: SECOND, action: 'second' },
 ] as const;
 
-const toneOf = (job: string): 'priority' | 'ink' => (job === FIRST ? 'priority' : 'ink');
 const milliseconds = (ms: number): string => `${ms % 1000} ms`;
 const clamp = (value: number, min: number, max: number): number => Math.min(Math.max(value, min), max);
 
@@ -48,13 +47,12 @@ export function Drawing({
   frame,
   act,
   width,
-  isNarrow,
 }: DrawingProps<CounterOrTimestampState, CounterOrTimestampActions>): ReactNode {
   const { state } = frame;
   const x = scaleLinear([0, RULER_MS * 1000], [0, width]);
   const foot = (us: number): number => clamp(x(us), 5, width - 5);
-  const cardWidth = isNarrow ? 44 : 72;
-  const panel = grid({ x: 0, y: PANELS_Y, width, height: HEIGHT - PANELS_Y }, { columns: 2, gap: isNarrow ? 8 : 16 });
+  const cardWidth = Math.max(width / 10, 44);
+  const panel = grid({ x: 0, y: PANELS_Y, width, height: HEIGHT - PANELS_Y }, { columns: 2, gap: width / 44 });
 
   return (
     <>
@@ -93,15 +91,14 @@ export function Drawing({
         const point = { x: foot(us), y: RULER_HEIGHT };
         return (
           <Fragment key={id}>
-            <Line from={{ x: point.x, y: y + 20 }} to={point} tone={toneOf(id)} weight={2} instant />
-            <Dot {...point} tone={toneOf(id)} instant />
+            <Line from={{ x: point.x, y: y + 20 }} to={point} tone="ink" weight={2} instant />
+            <Dot {...point} instant />
             <Job
               name={id}
               x={clamp(x(us) - cardWidth / 2, 0, width - cardWidth)}
               y={y}
               width={cardWidth}
               height={30}
-              tone={toneOf(id)}
               instant
               drag={{
                 label: `Arrival time of ${id}`,
@@ -131,14 +128,13 @@ interface OutcomeProps {
 
 /** The number that one tie-breaker gives each job, joined to the order in which the jobs then run. */
 function Outcome({ box, tieBreaker, state }: OutcomeProps): ReactNode {
-  const { isNarrow } = useStage();
   const arrived = arrivals(state);
   const members = state.orders[tieBreaker];
   const isTied = members[0]!.score === members[1]!.score;
   const isInOrder = members[0]!.member === arrived[0]!.id;
   const verdictTone = isInOrder ? 'success' : 'lost';
   const centre = box.x + box.width / 2;
-  const gap = isNarrow ? 20 : 56;
+  const gap = Math.max(box.width / 3 - 56, 20);
   const width = Math.min((box.width - gap - 10) / 2, JOB.width);
   const slot = (column: number, y: number): Rect => ({
     x: centre - gap / 2 - width + column * (width + gap),
@@ -147,7 +143,7 @@ function Outcome({ box, tieBreaker, state }: OutcomeProps): ReactNode {
     height: JOB.height,
   });
   const added = (turn: number): Rect => slot(turn, 38);
-  const runs = (rank: number): Rect => slot(rank, 156);
+  const runs = (rank: number): Rect => slot(rank, 150);
 
   const runCard = ({ member }: ScoredMember, rank: number): ReactNode => (
     <Job
@@ -156,7 +152,6 @@ function Outcome({ box, tieBreaker, state }: OutcomeProps): ReactNode {
       name={member}
       detail={`${width > 60 ? 'runs ' : ''}${ordinal(rank + 1)}`}
       {...runs(rank)}
-      tone={toneOf(member)}
     />
   );
 
@@ -169,18 +164,20 @@ function Outcome({ box, tieBreaker, state }: OutcomeProps): ReactNode {
       {arrived.map(({ id, ms }, turn) => {
         const rank = members.findIndex(({ member }) => member === id);
         const tail = anchor(runs(rank), 'top', 16);
+        // As in the counter's figure, the bold wire follows the job that was added first.
+        const stroke = turn === 0 ? ({ tone: verdictTone, weight: 3.5 } as const) : { weight: 2 };
         const stamp = tieBreaker === 'counter' ? unpackPrioritized(members[rank]!.score).arrival : milliseconds(ms);
         return (
           <Fragment key={id}>
-            <Line from={anchor(added(turn), 'bottom')} to={tail} curve="vertical" tone={toneOf(id)} weight={2.5} />
-            <Arrow from={tail} to={anchor(runs(rank), 'top', 4)} tone={toneOf(id)} weight={2.5} />
-            <Job name={id} detail={<b data-tone="arrival">{stamp}</b>} {...added(turn)} tone={toneOf(id)} />
+            <Line from={anchor(added(turn), 'bottom')} to={tail} curve="vertical" {...stroke} />
+            <Arrow from={tail} to={anchor(runs(rank), 'top', 4)} {...stroke} />
+            <Job name={id} detail={<b data-tone="arrival">{stamp}</b>} {...added(turn)} />
           </Fragment>
         );
       })}
-      <Label x={centre} y={added(0).y + 13} anchor="middle" tone={isTied ? 'lost' : 'ink'} strong>
-        <span style={{ fontSize: 20 }}>{isTied ? '=' : '<'}</span>
-      </Label>
+      <Result x={centre} y={added(0).y + 7} anchor="middle" tone={isTied ? 'lost' : 'muted'}>
+        {isTied ? '=' : '<'}
+      </Result>
       {tieBreaker === state.tieBreaker ? (
         <KeyList name={MAIL.prioritized} members={members} marks={(_, rank) => ({ head: rank === 0 })}>
           {runCard}
@@ -188,9 +185,9 @@ function Outcome({ box, tieBreaker, state }: OutcomeProps): ReactNode {
       ) : (
         members.map(runCard)
       )}
-      <Label x={centre} y={box.y + box.height - 29} anchor="middle" tone={verdictTone} strong>
-        {isInOrder ? (isTied ? 'In order, by luck' : 'In order') : 'Out of order'}
-      </Label>
+      <Result x={centre} y={box.y + box.height - 37} anchor="middle" tone={verdictTone}>
+        {isInOrder ? `✓ ${isTied ? 'By luck' : 'In order'}` : '✗ Swapped'}
+      </Result>
     </>
   );
 }
