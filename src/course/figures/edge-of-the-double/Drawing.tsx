@@ -1,5 +1,5 @@
 import { MAIL, MAX_PRIORITY, SCORES_PER_TIER } from '#engine/queue/index.ts';
-import { Arrow, Handle, Job, KeyList, Label, Lane, Line } from '#ui/drawing/index.ts';
+import { Arrow, Handle, Job, KeyList, Label, Lane, Line, Result } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { ordinal } from '#lib/words.ts';
 import { scaleLinear, scalePoint } from 'd3-scale';
@@ -8,9 +8,9 @@ import { NumberLine, offsetParts } from './NumberLine.tsx';
 import { counterOf, exactScoreOf, JOBS, TIERS, tiesWithAnother, type EdgeActions, type EdgeState } from './scenario.ts';
 
 export const HEIGHT = 380;
-const ADDED_Y = 104;
-const LINE_Y = 220;
-const RUN_Y = 312;
+const ADDED_Y = 102;
+const LINE_Y = 212;
+const RUN_Y = 298;
 
 function comparisonWithLimit(score: number): string {
   if (score === 2 ** 53) return '=';
@@ -34,6 +34,7 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState,
     };
   });
   const isWrapping = jobs.some(({ hasWrapped }) => hasWrapped);
+  const isInOrder = members.every(({ member }, rank) => member === JOBS[rank]);
   const offsets = jobs.flatMap(({ counter, offset, stored }) => [Math.min(counter, SCORES_PER_TIER), offset, stored]);
   const x = scalePoint(
     [0, ...offsets].toSorted((a, b) => a - b),
@@ -42,7 +43,7 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState,
   const radius = Math.min(20, x.step() / 2 - 3);
   // The first column is for +0, so that each job is in line with its own arrival number.
   const pitch = width / (JOBS.length + 1);
-  const cardWidth = pitch * (isNarrow ? 0.95 : 0.8);
+  const cardWidth = Math.min(Math.max(pitch - 3, 40), 80);
   const centre = (index: number): number => (index + 1.5) * pitch;
   const runCentre = (rank: number): number => centre(isWrapping ? rank - 1 : rank);
 
@@ -61,7 +62,7 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState,
         scale={priorityX}
         y={0}
         lineTo={42}
-        width={148}
+        width={168}
         onChange={(value) => act('tier', value)}
       >
         priority {tier}
@@ -75,16 +76,15 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState,
       <NumberLine base={base} x={x} y={LINE_Y} radius={radius} />
       {jobs.map(({ id, counter, offset, stored, hasWrapped }, index) => {
         const isAstray = isWrapping ? hasWrapped : offset !== stored;
+        const arrival = counter > SCORES_PER_TIER ? `2³²+${offset}` : offsetParts(counter).join('');
         return (
           <Fragment key={id}>
             <Job
               name={id}
-              detail={counter > SCORES_PER_TIER ? `2³²+${offset}` : offsetParts(counter).join('')}
+              detail={<span data-tone={isAstray ? 'lost' : 'arrival'}>{arrival}</span>}
               x={centre(index) - cardWidth / 2}
               y={ADDED_Y}
               width={cardWidth}
-              tone={hasWrapped ? 'lost' : 'ink'}
-              look={hasWrapped ? 'filled' : undefined}
             />
             <Arrow
               from={{ x: centre(index), y: ADDED_Y + 44 }}
@@ -96,9 +96,9 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState,
           </Fragment>
         );
       })}
-      <Label x={width / 2} y={HEIGHT - 19} anchor="middle">
-        Run order
-      </Label>
+      <Result x={width / 2} y={HEIGHT - 29} anchor="middle" tone={isInOrder ? 'success' : 'lost'}>
+        {isInOrder ? '✓ Jobs run in order' : '✗ Jobs run out of order'}
+      </Result>
       <KeyList name={MAIL.prioritized} members={members} marks={(_, rank) => ({ head: rank === 0 })}>
         {({ member, score }, rank) => {
           const isTied = tiesWithAnother(member, members);
@@ -115,12 +115,10 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState,
               />
               <Job
                 name={member}
-                detail={ordinal(rank + 1)}
+                detail={isWrong ? <b data-tone="lost">{ordinal(rank + 1)}</b> : ordinal(rank + 1)}
                 x={runCentre(rank) - cardWidth / 2}
                 y={RUN_Y}
                 width={cardWidth}
-                tone={isWrong ? 'lost' : isWrapping ? 'ink' : 'success'}
-                look={hasWrapped ? 'filled' : undefined}
                 badge={isTied ? 'tie' : undefined}
               />
             </>
