@@ -1,118 +1,76 @@
-import { formatDuration, MINUTE } from '#lib/time.ts';
+import { formatDuration } from '#lib/time.ts';
 import { MAIL } from '#engine/queue/index.ts';
-import { Axis, Dot, Handle, Job, KeyList, Label, Line, stackRows, Timed, Worker } from '#ui/drawing/index.ts';
+import { Axis, grid, KeyList, Result, TimedText, Worker, type Mood } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { range } from 'd3-array';
+import { bisectRight, range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
-import type { PollOrSleepActions, PollOrSleepState } from './scenario.ts';
-import { Timeline } from './Timeline.tsx';
-import { Totals } from './Totals.tsx';
-import { DRAIN_DELAY, ENDS } from './workers.ts';
+import { NOTICEABLE } from './play-minute.ts';
+import { worstLateness, type PollOrSleepActions, type PollOrSleepState } from './scenario.ts';
+import { CARD, stateAt, Timeline } from './Timeline.tsx';
+import { ENDS, type PlannedJob, type Run } from './workers.ts';
 
-export const HEIGHT = 380;
-const CARD = { width: 72, height: 24, pitch: 26 };
-const AXIS = 84;
-const POLLER = { y: 114, height: 146 };
-const SLEEPER = { y: 266, height: 114 };
-/** From the top of a worker to its timeline. */
-const BASELINE = 60;
-const MARGIN = 14;
+export const HEIGHT = { wide: 420, narrow: 380 };
+const AXIS_HEIGHT = 26;
+const WORKER_HEIGHT = 54;
 
+/** The longest that any job has been overdue by `now`, in ms. */
+function latenessBy(now: number, run: Run, jobs: readonly PlannedJob[]): number {
+  if (now >= ENDS) return worstLateness(run);
+  return Math.max(0, ...jobs.map(({ id, due }) => Math.min(Math.floor(now - due), run.lateness[id]!)));
+}
+
+/** The same minute for both workers, on one fixed time axis. */
 export function Drawing({
-  frame,
-  act,
+  frame: { state, keys, time = ENDS },
   width,
+  height,
   isNarrow,
-  isMidway,
 }: DrawingProps<PollOrSleepState, PollOrSleepActions>): ReactNode {
-  const { state, keys, time = ENDS } = frame;
-  const { interval, jobs, poller, sleeper } = state;
-  const x = scaleLinear([OPENS, ENDS], [MARGIN, width - MARGIN]).clamp(true);
-  const lefts = jobs.map(({ due }) => Math.min(Math.max(x(due) - CARD.width / 2, 0), width - CARD.width));
-  const tops = stackRows(lefts, CARD.width + 1).map((row) => AXIS - 6 - CARD.pitch * (row + 1));
+  const { interval, longest, jobs, poller, sleeper } = state;
+  // A job that runs in the last second still needs room for its card.
+  const x = scaleLinear([OPENS, ENDS], [8, width - CARD.gap - CARD.width]);
+  const lane = grid({ x: 0, y: 0, width, height: height - AXIS_HEIGHT }, { rows: 2, gap: 6 });
+  const every = `every ${formatDuration(interval, 'rough')}`;
+  const statuses = isNarrow
+    ? [every, 'until due']
+    : [`checks Redis ${every}`, `sleeps until due, ${longest} s at most`];
   const workers = [
-    { name: 'Poller', status: isNarrow ? undefined : 'asks Redis at a fixed interval', run: poller, box: POLLER },
-    {
-      name: 'Sleeper',
-      status: isNarrow
-        ? `until due, ${state.longest} s max`
-        : `wakes when the next job is due, or after ${state.longest} s`,
-      run: sleeper,
-      box: SLEEPER,
-    },
-  ];
+    { name: 'Poller', idle: 'reading', run: poller },
+    { name: 'Sleeper', idle: 'asleep', run: sleeper },
+  ] as const;
+
+  function moodOf(run: Run, idle: Mood): Mood {
+    if (latenessBy(time, run, jobs) >= NOTICEABLE) return 'worried';
+    return jobs.some((job) => stateAt(time, run, job) === 'running') ? 'awake' : idle;
+  }
+
   return (
     <>
-      <Axis scale={x} y={AXIS} ticks={range(OPENS, ENDS + 1, 10_000)} format={(ms) => `${(ms - OPENS) / 1000} s`} />
-      {lefts.every((left) => left > 72) && (
-        <Label x={0} y={AXIS - 28}>
-          Due times
-        </Label>
-      )}
       <KeyList name={MAIL.delayed} members={keys.sortedSet(MAIL.delayed)} marks={(_, rank) => ({ head: rank === 0 })} />
-      {jobs.map(({ id, due }, index) => (
-        <Fragment key={id}>
-          <Line from={{ x: x(due), y: Math.max(tops[index]!, 0) + 2 }} to={{ x: x(due), y: AXIS }} tone="due" />
-          <Dot x={x(due)} y={AXIS} radius={4} tone="due" />
-          {tops[index]! >= 0 && (
-            <Job
-              name={id}
-              x={lefts[index]!}
-              y={tops[index]!}
-              width={CARD.width}
-              height={CARD.height}
-              tone="due"
-              look={due <= time ? 'filled' : undefined}
-            />
-          )}
-        </Fragment>
-      ))}
-      {workers.map(({ name, status, run, box }) => (
-        <Fragment key={name}>
-          <Worker name={name} status={status} inline x={0} width={width} {...box} />
-          <Timeline run={run} jobs={jobs} x={x} y={box.y + BASELINE} time={time} hasSleeps={run === sleeper} />
-          <Totals run={run} state={state} x={MARGIN} y={box.y + box.height - 41} width={width - 2 * MARGIN} />
-          {isMidway && (
-            <Timed
-              at={(now) => ({ x: x(now) - 1, y: box.y + BASELINE - 29, width: 2, height: 40 })}
-              className="solid"
-              tone="due"
-            />
-          )}
-        </Fragment>
-      ))}
-      {isMidway && (
-        <Timed
-          at={(now) => ({ x: x(OPENS), y: AXIS - 2, width: x(now) - x(OPENS), height: 4 })}
-          className="solid"
-          tone="due"
-        />
-      )}
-      <Label x={width - MARGIN - 80} y={POLLER.y + 9} anchor="end" tone="ink">
-        • command
-      </Label>
-      <Label x={width - MARGIN} y={POLLER.y + 9} anchor="end" tone="success">
-        ● job runs
-      </Label>
-      <Label x={width - MARGIN} y={SLEEPER.y + 9} anchor="end">
-        {formatDuration(DRAIN_DELAY)} {width < 340 ? 'idle' : 'if no jobs'}
-      </Label>
-      <Handle
-        label="Time between polls"
-        text={formatDuration(interval)}
-        value={interval}
-        min={250}
-        max={MINUTE}
-        step={250}
-        scale={scaleLinear([0, MINUTE], x.range())}
-        y={POLLER.y + BASELINE + 10}
-        lineTo={POLLER.y + BASELINE}
-        onChange={(ms) => act('poll', ms)}
-      >
-        every {formatDuration(interval, 'rough')}
-      </Handle>
+      {workers.map(({ name, idle, run }, index) => {
+        const box = lane(index);
+        const isLate = jobs.some(({ id, due }) => due <= time && run.lateness[id]! > 0);
+        return (
+          <Fragment key={name}>
+            <Worker name={name} status={statuses[index]} mood={moodOf(run, idle)} {...box} height={WORKER_HEIGHT} />
+            <Result x={width - Math.max(94, width * 0.3)} y={box.y + 3} anchor="end" caption="checks">
+              <TimedText text={(now) => String(bisectRight(run.checks, now))} />
+            </Result>
+            <Result x={width - 8} y={box.y + 3} anchor="end" tone={isLate ? 'lost' : 'ink'} caption="late at worst">
+              <TimedText text={(now) => formatDuration(latenessBy(now, run, jobs), 'rough')} />
+            </Result>
+            <Timeline {...{ run, jobs, x, time }} top={box.y + WORKER_HEIGHT} height={box.height - WORKER_HEIGHT} />
+          </Fragment>
+        );
+      })}
+      <Axis
+        scale={x}
+        y={height - AXIS_HEIGHT}
+        ticks={range(OPENS, ENDS + 1, 10_000)}
+        format={(ms) => `${(ms - OPENS) / 1000} s`}
+      />
     </>
   );
 }

@@ -7,8 +7,8 @@ import { FIRST_INTERVAL, MORE_JOBS, pollOrSleep, type PollOrSleepActions, type P
 type Props = PartProps<PollOrSleepState, PollOrSleepActions>;
 
 const { actions } = pollOrSleep;
-/** The intervals that the buttons step through, in ms. */
-const INTERVALS = [10, 100, 1_000, 10_000, 30_000];
+/** The intervals that the buttons step through, in ms. Each divides a minute, so every job runs on the axis. */
+const INTERVALS = [100, 1_000, 10_000, 30_000];
 /** The delays of the reader’s jobs, in seconds. */
 const DELAYS = [3, 11, 50, 2];
 
@@ -59,9 +59,9 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(pollOrSleep, {
   title: 'Polling versus sleeping',
   description:
-    'Two workers handle the same jobs for one minute. One polls at a fixed interval; the other sleeps until the head is due. Each dot is a command, and bars compare how many commands they send and how late their jobs run.',
-  prompt: 'Can polling be both cheap and on time?',
-  keyCommands: ['ZRANGEBYSCORE', 'BZPOPMIN'],
+    'Two workers handle the same jobs for one minute. One polls at a fixed interval; the other sleeps until the head is due. Each dot is a check for due jobs, and a red bar runs from a job’s due time to the check that finds it.',
+  prompt: 'Poll less often. What happens to the jobs?',
+  keyCommands: ['BZPOPMIN', 'ZREM'],
   hasPlayer: true,
   height: HEIGHT,
   Drawing,

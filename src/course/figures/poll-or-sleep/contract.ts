@@ -1,10 +1,10 @@
-import { choose, drag, option, press, type Gesture } from '../testing/contract.ts';
+import { choose, fill, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Poll more'),
   option(choose('Longest sleep', '20')),
   option(press('Add a job')),
-  drag('Time between polls'),
+  option(fill('Poll interval', 24_000)),
   option(press('No')),
   press('Poll less'),
 ];

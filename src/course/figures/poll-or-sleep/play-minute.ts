@@ -1,5 +1,5 @@
 import { formatDuration } from '#lib/time.ts';
-import { MAIL, readDue } from '#engine/queue/index.ts';
+import { MAIL, millisecondBand } from '#engine/queue/index.ts';
 import { scoredMembers } from '#engine/redis/index.ts';
 import type { ActionContext } from '#engine/replay/index.ts';
 import { code, list } from '#lib/words.ts';
@@ -12,7 +12,7 @@ const SPEED = 12;
 /** The shortest that a moment is shown for, in ms. */
 const MIN_MS = 900;
 /** A job that waits for less than this, in ms, comes due and is found within one moment. */
-const NOTICEABLE = 1_000;
+export const NOTICEABLE = 1_000;
 
 const nameAll = (jobs: readonly PlannedJob[]): string =>
   jobs.length > 3 ? `${jobs.length} jobs` : list(jobs.map(({ id }) => code(id)));
@@ -29,7 +29,7 @@ export function playMinute(
   const events = jobs.flatMap((job) =>
     foundAt(job) - job.due < NOTICEABLE ? [foundAt(job)] : [job.due, foundAt(job)],
   );
-  const times = [...new Set([OPENS, ...events])].filter((time) => time < ENDS).toSorted((a, b) => a - b);
+  const times = [...new Set([OPENS, ...events])].filter((time) => time <= ENDS).toSorted((a, b) => a - b);
 
   function describe(time: number): string {
     const found = jobs.filter((job) => foundAt(job) === time);
@@ -47,7 +47,10 @@ export function playMinute(
   let polled = -Infinity;
   for (const [index, time] of times.entries()) {
     const lastPoll = time - ((time - OPENS) % interval);
-    if (lastPoll > polled) for (const id of readDue(send, MAIL, lastPoll)) send('ZREM', MAIL.delayed, id);
+    if (lastPoll > polled) {
+      const due = send('ZRANGEBYSCORE', MAIL.delayed, 0, millisecondBand(lastPoll).max) as string[];
+      for (const id of due) send('ZREM', MAIL.delayed, id);
+    }
     polled = lastPoll;
     moment({
       state,

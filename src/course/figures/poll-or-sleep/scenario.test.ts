@@ -5,8 +5,8 @@ import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { OPENS } from '../shared/data/jobs.ts';
+import { assignRows } from './rows.ts';
 import { worstLateness, pollOrSleep } from './scenario.ts';
-import { stackCommands } from './stacks.ts';
 import { poll, sleep, type PlannedJob } from './workers.ts';
 
 const frameAfter = (link = '') => new Replay(pollOrSleep, link).view().frame;
@@ -48,7 +48,7 @@ test('an add wakes the sleeper through the marker, which carries the head’s ti
     'BZPOPMIN',
   ]);
   expect(exchanges.at(-1)?.reply).toEqual([MAIL.marker, '1', String(OPENS + 6_000)]);
-  expect(sentence).toBe('Adding `audit` wakes the sleeper, which runs it on time. The poller is on time.');
+  expect(sentence).toBe('Adding `audit` wakes the sleeper, which runs it on time. The poller runs it on time.');
 });
 
 test('adding a later job wakes the sleeper but keeps its wake time', () => {
@@ -81,9 +81,14 @@ test('the run goes on past the minute until every job is taken, but counts only 
   expect({ commands, lateness, wakes: wakes.length }).toEqual({ commands: 2, lateness: { last: 21_000 }, wakes: 2 });
 });
 
-test('stacks the commands of each wake-up', () => {
-  const stacks = stackCommands(frameAfter().state.sleeper.sentAt, (ms) => (ms - OPENS) / 200, 4);
-  expect(stacks.map(({ count }) => count)).toEqual([4, 3, 3, 4, 5, 3, 4, 3, 3]);
+test('gives each job its own row, and shares a row only where there is room', () => {
+  const spans = [
+    [20, 40],
+    [30, 50],
+    [0, 25],
+    [10, 35],
+  ] as const;
+  expect(assignRows(spans, 2)).toEqual([0, 1, 1, undefined]);
 });
 
 test('plays the minute: a job stays in the poller’s set until the next poll', () => {
@@ -100,8 +105,11 @@ test('plays the minute: a job stays in the poller’s set until the next poll', 
   expect(frame.keys.sortedSet(MAIL.delayed)).toEqual(frameAfter().keys.sortedSet(MAIL.delayed));
 });
 
-test('shows only the polls that it counts', () => {
-  expect(frameAfter('1.poll-30000').state.poller.wakes).toHaveLength(2);
+test('counts and plays the check at the very end of the minute', () => {
+  const { moments, frame } = new Replay(pollOrSleep, '1.watch-30000').view();
+  expect(frame.sentence).toContain('took 3 checks');
+  expect(moments.at(-1)?.sentence).toMatch(/^At 60.0 s the poller found/);
+  expect(moments.at(-1)?.keys.sortedSet(MAIL.delayed)).toEqual([]);
 });
 
 test('refuses a fifth added job', () => {

@@ -55,18 +55,22 @@ export function worstLateness({ lateness }: Run): number {
   return Math.max(...Object.values(lateness));
 }
 
+function checkWords({ checks }: Run): string {
+  return count(checks.filter((time) => time <= ENDS).length, 'check');
+}
+
 function lateWords(run: Run): string {
   const late = worstLateness(run);
   return late === 0 ? 'every job ran on time' : `jobs ran up to ${formatDuration(late, 'rough')} late`;
 }
 
 function pollerSentence({ interval, poller }: PollOrSleepState): string {
-  return `A minute of polling every ${formatDuration(interval)} took ${count(poller.commands, 'command')}, and ${lateWords(poller)}.`;
+  return `A minute of polling every ${formatDuration(interval)} took ${checkWords(poller)}, and ${lateWords(poller)}.`;
 }
 
 function sleeperSentence({ longest, marker, sleeper }: PollOrSleepState): string {
   const how = marker === 'on' ? 'with' : 'without';
-  return `Sleeping up to ${longest} s ${how} wake-ups took ${count(sleeper.commands, 'command')}, and ${lateWords(sleeper)}.`;
+  return `Sleeping up to ${longest} s ${how} wake-ups took ${checkWords(sleeper)}, and ${lateWords(sleeper)}.`;
 }
 
 function pollEvery(context: ActionContext<PollOrSleepState>, interval: number): Result<PollOrSleepState> {
@@ -109,7 +113,7 @@ function add(context: ActionContext<PollOrSleepState>, delay: number): Result<Po
   return {
     state: next,
     time: ENDS,
-    sentence: `Adding ${code(id)} ${waking} the sleeper, which runs it ${late(next.sleeper)}. The poller is ${late(next.poller)}.`,
+    sentence: `Adding ${code(id)} ${waking} the sleeper, which runs it ${late(next.sleeper)}. The poller runs it ${late(next.poller)}.`,
   };
 }
 

@@ -9,13 +9,14 @@ import {
   type Reply,
   type Send,
 } from '#engine/redis/index.ts';
+import { sum } from 'd3-array';
 import { OPENS } from '../shared/data/jobs.ts';
 
 /** A polling and a sleeping worker, each on its own simulator and virtual clock. */
 
 export const ENDS = OPENS + MINUTE;
 /** How long bullmq's worker blocks when nothing is delayed (`drainDelay`). */
-export const DRAIN_DELAY = 5_000;
+const DRAIN_DELAY = 5_000;
 
 /** A delayed job. Times are Unix ms. */
 export interface PlannedJob {
@@ -37,10 +38,10 @@ export interface Run {
   readonly wakes: readonly Wake[];
   /** How many commands it sent within the minute. */
   readonly commands: number;
-  /** When it sent each of them. */
-  readonly sentAt: readonly number[];
   /** The same total, split by command name. */
   readonly commandCounts: Readonly<Record<string, number>>;
+  /** When it looked for due jobs, ending with its next look after the run. */
+  readonly checks: readonly number[];
   /** How late each job was taken, in ms. */
   readonly lateness: Readonly<Record<string, number>>;
 }
@@ -75,7 +76,7 @@ class Simulation {
   readonly #coming: PlannedJob[];
   readonly #due: ReadonlyMap<string, number>;
   readonly #wakes: Wake[] = [];
-  readonly #sentAt: number[] = [];
+  readonly #checks: number[] = [];
   readonly #lateness: Record<string, number> = {};
   readonly #commandCounts: Record<string, number> = {};
 
@@ -88,7 +89,7 @@ class Simulation {
 
   /** True once the minute has passed and every job is claimed. */
   get isOver(): boolean {
-    return this.now >= ENDS && Object.keys(this.#lateness).length === this.#due.size;
+    return this.now > ENDS && Object.keys(this.#lateness).length === this.#due.size;
   }
 
   /** When the next job will be added. */
@@ -98,10 +99,7 @@ class Simulation {
 
   readonly send: Send = (...words) => {
     const name = String(words[0]);
-    if (this.now < ENDS) {
-      this.#commandCounts[name] = (this.#commandCounts[name] ?? 0) + 1;
-      this.#sentAt.push(this.now);
-    }
+    if (this.now < ENDS) this.#commandCounts[name] = (this.#commandCounts[name] ?? 0) + 1;
     return this.call(...words);
   };
 
@@ -116,6 +114,7 @@ class Simulation {
 
   /** Looks for due jobs and claims each. */
   takeDue(): void {
+    this.#checks.push(this.now);
     const due = readDue(this.send, MAIL, this.now);
     for (const id of due) {
       if (this.send('ZREM', MAIL.delayed, id) === 1) this.#lateness[id] = this.now - this.#due.get(id)!;
@@ -130,8 +129,8 @@ class Simulation {
   get run(): Run {
     return {
       wakes: this.#wakes,
-      commands: this.#sentAt.length,
-      sentAt: this.#sentAt,
+      commands: sum(Object.values(this.#commandCounts)),
+      checks: [...this.#checks, this.now],
       commandCounts: this.#commandCounts,
       lateness: this.#lateness,
     };
