@@ -54,8 +54,8 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(fireTimeBits, {
   title: 'From due time to score',
   description:
-    'A grid of scores, with a row for each millisecond and a column for each of its 4096 tie-breakers. The score of `report` is its due time × 4096, plus its tie-breaker.',
-  prompt: 'Drag `report` to another millisecond.',
+    'A number line with a block of 4096 scores for each millisecond, and an arrow from each job to its tie-breaker. The score of `report` is its due time × 4096, plus its tie-breaker.',
+  prompt: 'Make `report` due 1 ms later, or drag it.',
   keyCommands: ['ZADD'],
   height: HEIGHT,
   Drawing,

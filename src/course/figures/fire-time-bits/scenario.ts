@@ -17,8 +17,6 @@ export interface FireTimeState {
   readonly score: number;
   /** The slot that it asked for, if rounding gave it another in the same millisecond. */
   readonly wantedSlot: number | undefined;
-  /** The bit that this step flipped, counted from 0. */
-  readonly flipped: number | undefined;
   /** The first millisecond in view. */
   readonly firstMs: number;
 }
@@ -40,7 +38,7 @@ export type FireTimeActions = {
 
 export const VISIBLE_MS = 3;
 export const MINE = 'report';
-export const EARLIER = 'invoice';
+const EARLIER = 'invoice';
 const LATER = 'later';
 
 /** In 2109, when scores start to step by 4. */
@@ -51,7 +49,7 @@ const MAX_DELAY = 10 * 365 * 86_400_000;
 const EDGE = 2 ** 41;
 const START = { timestamp: OPENS, delay: 60_000, before: 3, later: 'none' } as const;
 
-export const SLOT_BITS = 12;
+const SLOT_BITS = 12;
 /** The highest bit that a score can have here, and the latest time with such a score. */
 const HIGHEST_BIT = 54;
 export const MAX_DUE = 2 ** (HIGHEST_BIT + 1 - SLOT_BITS) - 1;
@@ -65,7 +63,7 @@ function roundedFrom(prepare: Send, due: number, score: number): number | undefi
 /** Rebuilds the set. */
 function schedule(
   { prepare, send, budget }: ActionContext<unknown>,
-  wanted: Omit<FireTimeState, 'score' | 'wantedSlot' | 'flipped' | 'firstMs'>,
+  wanted: Omit<FireTimeState, 'score' | 'wantedSlot' | 'firstMs'>,
 ): Result<FireTimeState> {
   const due = wanted.timestamp + wanted.delay;
   prepare('DEL', MAIL.delayed);
@@ -79,8 +77,7 @@ function schedule(
     ...wanted,
     score,
     wantedSlot: roundedFrom(prepare, due, score),
-    flipped: undefined,
-    firstMs: due,
+    firstMs: Math.max(due - 1, 0),
   };
   return {
     state,
@@ -102,7 +99,7 @@ function flip({ state, send }: ActionContext<FireTimeState>, bit: number): Resul
   const before = score - millisecondBand(due).min;
   const wantedSlot = score === state.score ? before + 2 ** bit : undefined;
   return {
-    state: { ...dueAt(state, due), before, score, wantedSlot, flipped: bit, firstMs: scrollTo(state, due) },
+    state: { ...dueAt(state, due), before, score, wantedSlot, firstMs: scrollTo(state, due) },
     sentence: `Flipping bit ${bit} ${whatMoved(state.score, score)}.`,
   };
 }
@@ -130,7 +127,6 @@ function move({ state, send, prepare }: ActionContext<FireTimeState>, due: numbe
     before: slot,
     score,
     wantedSlot: roundedFrom(prepare, due, score),
-    flipped: undefined,
     firstMs: scrollTo(state, fireTime(score)),
   };
   return {
