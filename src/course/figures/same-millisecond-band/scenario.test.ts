@@ -3,7 +3,7 @@ import { GET_DELAYED_SCORE, runBullmqFunction } from '#engine/queue/testing/bull
 import { Replay } from '#engine/replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
-import { occupiedRuns, pileOf, slotsAtTop } from './slots.ts';
+import { cellsOf } from './slots.ts';
 import { BAND, DUE, slotOf, sameMillisecondBand } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(sameMillisecondBand, link).view().frame;
@@ -69,33 +69,21 @@ test('the 4096th job takes the last slot; from the 4097th on they tie, and bytes
   expect(await real.call('ZCOUNT', MAIL.delayed, String(BAND.max), String(BAND.max))).toBe(3);
 });
 
-test('finds the highest slots, the holes and the occupied ranges', () => {
-  const slotsAfter = (link: string) =>
-    slotsAtTop(membersAfter(link), 7).map(({ slot, members, isHole }) =>
-      isHole ? 'hole' : `${slot}: ${members.length}`,
-    );
-  expect(slotsAfter('1.remove-survey.remove-report.add')).toEqual([
-    'hole',
-    '1: 1',
-    'hole',
-    '3: 1',
-    '4: 1',
-    '5: 0',
-    '6: 0',
-  ]);
-  expect(slotsAfter('1.fill').at(-1)).toBe('4095: 0');
-  expect(slotsAfter('1.fill.add.add').at(-1)).toBe('4095: 2');
-  expect(slotsAfter('1.remove-report.remove-invoice.remove-survey.remove-backup')[0]).toBe('0: 0');
-  expect(occupiedRuns(membersAfter('1.remove-survey'))).toEqual([
-    { first: 0, last: 1 },
-    { first: 3, last: 3 },
-  ]);
-  expect(occupiedRuns(membersAfter('1.fill.add.add'))).toEqual([{ first: 0, last: 4095 }]);
+/** The drawing's cells in words. @param next the slot that the next job gets */
+const cellsAfter = (link: string, next: number, newest = ''): string =>
+  cellsOf(membersAfter(link), next, newest)
+    .map(({ job, note }) => job?.member ?? note)
+    .join(', ');
+
+test('draws the holes, and counts the jobs that do not fit', () => {
+  expect(cellsAfter('1', 4)).toBe('report, invoice, survey, backup, next, 4091 more');
+  expect(cellsAfter('1.remove-survey.add', 5)).toBe('report, invoice, skipped, backup, welcome, next');
+  expect(cellsAfter('1.add.add', 6)).toBe('+2 earlier, survey, backup, welcome, refund, next');
+  expect(cellsAfter('1.fill.add.add', 4095)).toBe('+4092 earlier, j-4092, j-4093, j-4094, refund, welcome');
 });
 
 test('a pile of ties always includes the newest job', () => {
-  const ties = membersAfter(`1.fill${'.add'.repeat(5)}`).filter(({ score }) => score === BAND.max);
-  expect(pileOf(ties, 'resize', 3).map(({ member }) => member)).toEqual(['audit', 'digest', 'resize']);
+  expect(cellsAfter(`1.fill${'.add'.repeat(7)}`, 4095, 'welcome')).toMatch(/audit, digest, job-11, welcome$/);
 });
 
 test('a slot counts as skipped only when a job is added above it', () => {

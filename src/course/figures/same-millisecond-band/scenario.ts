@@ -102,7 +102,7 @@ export const sameMillisecondBand: Scenario<BandState, BandActions> = {
   goals: [
     {
       name: 'hole',
-      text: 'Make a new job skip an unused tie-breaker.',
+      text: 'Make a new job skip a free number.',
       isReached: ({ state }) => state.hasSkipped,
     },
     {

@@ -1,42 +1,38 @@
 import type { ScoredMember } from '#engine/redis/index.ts';
 import { SCORES_PER_MS } from '#engine/queue/index.ts';
+import { range } from 'd3-array';
 import { slotOf } from './scenario.ts';
 
-export interface Slot {
+export const CELLS = 6;
+export const LAST_SLOT = SCORES_PER_MS - 1;
+const VISIBLE_TIES = 4;
+
+/** One position in the drawing: a job, an empty slot or a summary of several slots. */
+export interface Cell {
   readonly slot: number;
-  /** In set order. More than one is a tie. */
-  readonly members: readonly ScoredMember[];
-  /** Empty, but skipped for as long as a higher slot is in use. */
-  readonly isHole: boolean;
+  /** The last slot that a summary covers. */
+  readonly to?: number;
+  readonly job?: ScoredMember;
+  readonly note?: string;
 }
 
-/** The `size` slots around the highest one in use. @param members in set order */
-export function slotsAtTop(members: readonly ScoredMember[], size: number): Slot[] {
-  const last = members.at(-1);
-  const highest = last ? slotOf(last.score) : -1;
-  const first = Math.min(Math.max(0, highest + 2 - size), SCORES_PER_MS - size);
-  return Array.from({ length: size }, (_, index) => {
-    const slot = first + index;
-    const here = members.filter(({ score }) => slotOf(score) === slot);
-    return { slot, members: here, isHole: here.length === 0 && slot < highest };
+/** The slots up to `next`, which the next job gets, with a summary of any that don't fit. @param jobs in set order */
+export function cellsOf(jobs: readonly ScoredMember[], next: number, newest: string): Cell[] {
+  const cells = range(Math.max(next - CELLS, 0), next + 1).flatMap((slot): Cell[] => {
+    const here = jobs.filter(({ score }) => slotOf(score) === slot);
+    if (here.length === 0) return [{ slot, note: slot < next ? 'skipped' : 'next' }];
+    return pileOf(here, newest).map((job) => ({ slot, job }));
   });
+  if (cells.length < CELLS) return [...cells, { slot: next + 1, to: LAST_SLOT, note: `${LAST_SLOT - next} more` }];
+  if (cells.length === CELLS) return cells;
+  const shown = cells.slice(1 - CELLS);
+  const earlier = jobs.filter(({ score }) => slotOf(score) < shown[0]!.slot).length;
+  return [{ slot: 0, to: shown[0]!.slot - 1, note: earlier > 0 ? `+${earlier} earlier` : 'skipped' }, ...shown];
 }
 
-/** At most `size` of the tied jobs, in set order, always including the newest. */
-export function pileOf(ties: readonly ScoredMember[], newest: string, size: number): readonly ScoredMember[] {
+/** The tied jobs that fit, in set order, always including the newest. */
+function pileOf(ties: readonly ScoredMember[], newest: string): readonly ScoredMember[] {
   const others = ties.filter(({ member }) => member !== newest);
-  const hidden = new Set(others.slice(size - (ties.length - others.length)));
+  const hidden = new Set(others.slice(VISIBLE_TIES - (ties.length - others.length)));
   return ties.filter((job) => !hidden.has(job));
-}
-
-/** The ranges of consecutive occupied slots. @param members in set order */
-export function occupiedRuns(members: readonly ScoredMember[]): { first: number; last: number }[] {
-  const runs: { first: number; last: number }[] = [];
-  for (const { score } of members) {
-    const slot = slotOf(score);
-    const run = runs.at(-1);
-    if (run && slot <= run.last + 1) run.last = slot;
-    else runs.push({ first: slot, last: slot });
-  }
-  return runs;
 }
