@@ -1,6 +1,5 @@
-import { Actor, anchor, Item, Job, KeyList, Label, Slot } from '#ui/drawing/index.ts';
+import { Actor, anchor, Item, Job, KeyList, Label, Result, Slot } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { count } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { cardOn, sideBySide, stacked } from './layout.ts';
 import { Outcomes } from './Outcomes.tsx';
@@ -34,24 +33,21 @@ export function Drawing({
     .slice(0, state.isReplyPending ? -1 : undefined)
     .filter(({ runs }) => runs.includes(PAYMENT));
   const tone = charges.length === 0 ? undefined : charges.length === 1 ? 'success' : 'lost';
-  const isRoomy = customer.height > 100;
   const statement = {
     x: customer.x + 10,
-    y: customer.y + (isRoomy ? 38 : 32),
+    y: customer.y + customer.height * 0.32,
     width: customer.width - 20,
-    height: isRoomy ? 42 : 36,
+    height: customer.height * 0.33,
   };
   return (
     <>
-      <Actor kind="server" name="Redis" tone="due" {...redis.box} />
+      <Actor kind="server" name="Redis" {...redis.box} />
       {due.length === 0 && <Slot {...cardOn(redis.shelf, 0, 1)} />}
       <Label {...anchor(redis.shelf, 'bottom', 5)} anchor="middle" tone="due" strong>
         {due.length === 0 ? 'empty' : race.turns.length === 0 ? 'due now' : 'still here'}
       </Label>
       <KeyList name={KEY} members={due} marks={() => ({ due: true })}>
-        {({ member }, rank) => (
-          <Job name={member} tone="due" look="filled" {...cardOn(redis.shelf, rank, due.length)} />
-        )}
+        {({ member }, rank) => <Job name={member} state="due" {...cardOn(redis.shelf, rank, due.length)} />}
       </KeyList>
       {workers.map((station, index) => (
         <RaceWorker
@@ -62,14 +58,7 @@ export function Drawing({
           onStep={() => act('step', index)}
         />
       ))}
-      <Actor
-        kind="user"
-        name="Customer’s card"
-        status={!isRoomy && customer.width > 250 && charges.length > 0 && <b>{count(charges.length, 'charge')}</b>}
-        inline
-        tone={tone}
-        {...customer}
-      />
+      <Actor kind="user" name="Customer’s card" tone={tone} {...customer} />
       {charges.map(({ worker }, nth) => (
         <Item
           key={worker}
@@ -86,10 +75,10 @@ export function Drawing({
           not charged yet
         </Label>
       )}
-      {charges.length > 0 && isRoomy && (
-        <Label {...anchor(statement, 'bottom', 6)} anchor="middle" tone={tone} strong>
+      {charges.length > 0 && (
+        <Result {...anchor(statement, 'bottom', customer.height * 0.04)} anchor="middle" tone={tone}>
           charged {timesText(charges.length)}
-        </Label>
+        </Result>
       )}
     </>
   );

@@ -1,4 +1,4 @@
-import { Dot, grid, Label, Lane, Path, useStage, type Rect, type Tone } from '#ui/drawing/index.ts';
+import { Dot, grid, Label, Lane, Path, Result, useStage, type Rect, type Tone } from '#ui/drawing/index.ts';
 import { Fragment, type ReactNode } from 'react';
 import { raceInOrder, survey, type Order } from './interleavings.ts';
 import { runTwice, type Race, type Turn } from './race.ts';
@@ -6,7 +6,7 @@ import { nameOf } from './scenario.ts';
 
 /** With more orders than this, each is a dot. */
 const MAX_TILES = 6;
-const TOP = 28;
+const TOP = 54;
 
 /** The outcome of every order of commands under the race's rule. */
 export function Outcomes({ race }: { readonly race: Race }): ReactNode {
@@ -17,10 +17,10 @@ export function Outcomes({ race }: { readonly race: Race }): ReactNode {
   const hasTiles = orders.length <= MAX_TILES;
   return (
     <>
-      <Label x={0} y={2} tone={bad.length > 0 ? 'lost' : 'success'} strong>
+      <Result x={0} y={0} tone={bad.length > 0 ? 'lost' : 'success'}>
         {bad.length} of {orders.length} go wrong
-      </Label>
-      <Label x={width} y={2} anchor="end">
+      </Result>
+      <Label x={0} y={28}>
         {!hasTiles ? '× ran twice, • ran once' : race.rule === 'script' ? 'jobs claimed' : '○ read, ● ZREM reply'}
       </Label>
       {hasTiles ? (

@@ -1,19 +1,19 @@
 import { Button } from '#ui/controls/index.ts';
 import { anchor, Arrow, Item, Job, KeyList, Label, Line, Path, Slot, Worker } from '#ui/drawing/index.ts';
-import type { JobProps, Point, Tone } from '#ui/drawing/index.ts';
+import type { JobState, Mood, Point, Tone } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
 import { holdings, type Progress } from './holdings.ts';
 import { cardOn, type WorkerStation } from './layout.ts';
 import { PAYMENT, type Turn } from './race.ts';
 import { nameOf, type RaceState } from './scenario.ts';
 
-const LOOKS: Readonly<Record<Progress, { text: string; tone: Tone; look: JobProps['look'] }>> = {
-  seen: { text: 'has a copy', tone: 'due', look: 'ghost' },
-  owned: { text: 'owns it', tone: 'due', look: 'filled' },
-  ran: { text: 'ran it', tone: 'success', look: 'filled' },
-  refused: { text: 'too late', tone: 'muted', look: 'ghost' },
-  skipped: { text: 'skipped it', tone: 'muted', look: 'crossed' },
-  repeated: { text: 'ran it again', tone: 'lost', look: 'filled' },
+const LOOKS: Readonly<Record<Progress, { text: string; tone: Tone; card: JobState; mood: Mood }>> = {
+  seen: { text: 'has a copy', tone: 'due', card: 'absent', mood: 'reading' },
+  owned: { text: 'owns it', tone: 'due', card: 'due', mood: 'awake' },
+  ran: { text: 'runs it', tone: 'success', card: 'running', mood: 'awake' },
+  refused: { text: 'too late', tone: 'muted', card: 'absent', mood: 'worried' },
+  skipped: { text: 'skipped it', tone: 'muted', card: 'absent', mood: 'awake' },
+  repeated: { text: 'runs it too', tone: 'lost', card: 'running', mood: 'worried' },
 };
 
 function describeReply({ command: [name], reply }: Turn): string {
@@ -32,7 +32,7 @@ interface RaceWorkerProps extends WorkerStation {
 
 /** A worker, its latest reply from Redis, and its connection to the customer's card. */
 export function RaceWorker({ state, index, source, canStep, onStep, ...station }: RaceWorkerProps): ReactNode {
-  const { box, shelf, button, link, wire } = station;
+  const { box, shelf, button, link, wire, isCompact } = station;
   const name = nameOf(index);
   const held = holdings(state.race, index, state.isReplyPending);
   const turn = state.race.turns.findLast(({ worker }) => worker === index);
@@ -46,7 +46,12 @@ export function RaceWorker({ state, index, source, canStep, onStep, ...station }
   return (
     <>
       <Path d={wire} tone={charge} weight={charge ? 3 : 1.5} dashed={!charge} />
-      <Worker name={box.width < 104 ? name : `Worker ${name}`} {...box} />
+      <Worker
+        name={box.width < 116 ? name : `Worker ${name}`}
+        mood={shown && LOOKS[shown].mood}
+        inline={isCompact}
+        {...box}
+      />
       {turn ? (
         <>
           <Arrow from={link.from} to={link.to} tone={tone} weight={2} dashed={turn.command[0] === 'ZRANGEBYSCORE'} />
@@ -67,15 +72,15 @@ export function RaceWorker({ state, index, source, canStep, onStep, ...station }
         {(job, nth) => {
           // The job itself leaves Redis only for its owner. Every other worker has a copy.
           const id = isOwner(job) ? job : `${job} ${name}`;
-          const card = LOOKS[held.get(job)!];
+          const { card } = LOOKS[held.get(job)!];
+          const isFinished = card === 'running' && !turn?.runs.includes(job);
           return (
             <Job
               key={id}
               id={id}
               name={job}
               from={source}
-              tone={card.tone}
-              look={card.look}
+              state={isFinished ? 'finished' : card}
               {...cardOn(shelf, nth, held.size)}
             />
           );

@@ -1,6 +1,6 @@
 import { anchor, centred, grid, type Point, type Rect } from '#ui/drawing/index.ts';
 
-export const HEIGHT = { wide: 354, narrow: 380 };
+export const HEIGHT = 380;
 
 export interface Station {
   readonly box: Rect;
@@ -10,6 +10,8 @@ export interface Station {
 
 export interface WorkerStation extends Station {
   readonly button: Rect;
+  /** Whether its face and name share one short line. */
+  readonly isCompact: boolean;
   /** The connection that replies arrive on, and the top centre of its label. */
   readonly link: { readonly from: Point; readonly to: Point; readonly label: Point };
   /** The path to the customer's card. */
@@ -36,14 +38,14 @@ function strip(box: Rect, top: number, height: number, margin = 6): Rect {
 }
 
 function station(box: Rect): Station {
-  return { box, shelf: strip(box, 54, 48) };
+  return { box, shelf: strip(box, 62, 48) };
 }
 
 /** Redis between two workers. */
 export function sideBySide(width: number, height: number): Layout {
-  const column = grid({ x: 0, y: 0, width, height: 196 }, { columns: 3, gap: width * 0.145 });
+  const column = grid({ x: 0, y: 0, width, height: 204 }, { columns: 3, gap: width * 0.145 });
   const redis = station(column(1));
-  const customer = centred({ x: width / 2, y: height - 60 }, width * 0.4, 112);
+  const customer = centred({ x: width / 2, y: height - 64 }, width * 0.4, 128);
   const workers = (['left', 'right'] as const).map((side, index): WorkerStation => {
     const { box, shelf } = station(column(2 * index));
     const { y } = anchor(shelf, 'centre');
@@ -53,7 +55,8 @@ export function sideBySide(width: number, height: number): Layout {
     return {
       box,
       shelf,
-      button: strip(box, 150, 34, box.width / 2 - 36),
+      button: strip(box, 156, 34, box.width / 2 - 36),
+      isCompact: box.width < 136,
       link: { from, to, label: { x: (from.x + to.x) / 2, y: y - 28 } },
       wire: `M${start.x},${start.y}Q${start.x},${end.y} ${end.x},${end.y}`,
     };
@@ -63,9 +66,9 @@ export function sideBySide(width: number, height: number): Layout {
 
 /** Redis above a row of workers, for phones and for three workers. */
 export function stacked(width: number, height: number, count: number): Layout {
-  const source = centred({ x: width / 2, y: 46 }, Math.min(width * 0.28 * count, 320), 92);
-  const customer = centred({ x: width / 2, y: height - 38 }, Math.min(width * 0.76, 320), 76);
-  const row = { x: 0, y: 134, width, height: customer.y - 160 };
+  const source = centred({ x: width / 2, y: 44 }, Math.min(width * 0.28 * count, 320), 88);
+  const customer = centred({ x: width / 2, y: height - 50 }, Math.min(width * 0.86, 320), 100);
+  const row = { x: 0, y: 124, width, height: customer.y - 142 };
   const column = grid(row, { columns: count, gap: count > 2 ? 6 : 24 });
   const workers = Array.from({ length: count }, (_, index): WorkerStation => {
     const box = column(index);
@@ -78,11 +81,12 @@ export function stacked(width: number, height: number, count: number): Layout {
     const aside = count > 2 ? 0 : (index === 0 ? -1 : 1) * Math.min(52, width * 0.16);
     return {
       box,
-      shelf: strip(box, 32, 32, 4),
-      button: strip(box, 94, box.height - 100, box.width / 2 - 36),
+      shelf: strip(box, 36, 30, 4),
+      button: strip(box, 90, 44, box.width / 2 - 36),
+      isCompact: true,
       link: { from, to, label: { x: (from.x + to.x) / 2 + aside, y: from.y + 6 } },
       wire: `M${start.x},${start.y}C${start.x},${middle} ${across(customer)},${middle} ${across(customer)},${customer.y}`,
     };
   });
-  return { redis: { box: source, shelf: strip(source, 32, 32) }, workers, customer };
+  return { redis: { box: source, shelf: strip(source, 31, 30) }, workers, customer };
 }
