@@ -2,12 +2,12 @@ import type { ReactNode } from 'react';
 import type { ActorProps } from './Actor.tsx';
 import { Item } from './Item.tsx';
 
-/** All paths are on a 56 × 52 grid, and the snore reaches a little beyond it. */
+/** All paths are on a 56 × 52 grid. */
 const BODY =
   'M15 9h26q5 0 5 5v26q0 5-5 5H15q-5 0-5-5V14q0-5 5-5zM21 4v5M35 4v5M21 45v5M35 45v5M5 20h5M5 34h5M46 20h5M46 34h5';
 const FACES = {
   awake: 'M21 19v7M35 19v7M22 34q6 5 12 0',
-  asleep: 'M17 25q4 5 8 0M31 25q4 5 8 0M26 37h4M50 2h8l-8 9h8',
+  asleep: 'M17 25q4 5 8 0M31 25q4 5 8 0M26 37h4M48 1h7l-7 8h7',
   reading: 'M16 24a5 5 0 1 0 10 0a5 5 0 1 0-10 0M30 24a5 5 0 1 0 10 0a5 5 0 1 0-10 0M21 24h.1M35 24h.1M25 37h6',
   busy: 'M17 18l8 3M39 18l-8 3M21 25v3M35 25v3M23 36h10',
   worried: 'M17 20l7-3M39 20l-7-3M21 24v4M35 24v4M21 37q3.5-4 7 0t7 0',

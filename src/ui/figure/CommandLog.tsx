@@ -39,7 +39,7 @@ export function CommandLog({
         <span className="command-summary">
           {summariseExchanges(latestExchanges, keyCommands).map(({ command, reply, room }) => (
             <span key={command + reply} data-room={room}>
-              <span>{command}</span> <span>→ {reply}</span>
+              <span>{command}</span> <span>→&nbsp;{reply}</span>
               {'\n'}
             </span>
           ))}

@@ -51,7 +51,8 @@ function shorten({ command, reply }: Exchange): Text {
 
 function fitsIn({ columns, lines }: typeof NARROW, texts: readonly Text[]): boolean {
   const line = new RegExp(`\\S.{0,${columns - 1}}(?=\\s|$)|\\S{${columns}}`, 'g');
-  return texts.flatMap(({ command, reply }) => `${command} → ${reply}`.match(line)!).length <= lines;
+  // The line never breaks after the arrow.
+  return texts.flatMap(({ command, reply }) => `${command} →_${reply}`.match(line)!).length <= lines;
 }
 
 function inlineReply(reply: Reply, maxElements: number): string {
