@@ -1,85 +1,87 @@
-import { Button } from '#ui/controls/index.ts';
-import { Bar, inset, Item, Label, Lane, Path, Slot, type Rect, type Tone } from '#ui/drawing/index.ts';
-import type { DrawingProps } from '#ui/figure/index.ts';
-import { scaleLinear } from 'd3-scale';
+import { Bar, grid, inset, Item, Label, Lane, Path, Slot, type Rect } from '#ui/drawing/index.ts';
 import { Fragment, type ReactNode } from 'react';
-import { rowsOf } from './rows.ts';
-import { scoreUpdate, type Rule, type ScoreUpdateActions, type ScoreUpdateState } from './scenario.ts';
+import { FadedBar } from '../shared/drawings/FadedBar.tsx';
+import { unpackPoints } from './packed.ts';
+import { bestOf, pointsIn, type Rule, type ScoreUpdateState } from './scenario.ts';
+import type { Write } from './write.ts';
 import './score-update.css';
 
-type Props = DrawingProps<ScoreUpdateState, ScoreUpdateActions> & { readonly rule: Rule; readonly box: Rect };
+interface BoardProps {
+  readonly state: ScoreUpdateState;
+  readonly rule: Rule;
+  readonly box: Rect;
+  /** Maps points to the top of their bar. */
+  readonly y: (points: number) => number;
+  readonly write: Write | undefined;
+}
 
-const COMMANDS: Readonly<Record<Rule, string>> = { last: 'ZADD', best: 'ZADD GT', sum: 'ZINCRBY', earliest: 'ZADD GT' };
-export const RULES = Object.keys(COMMANDS) as Rule[];
-const TONES: Readonly<Record<string, Tone>> = { ann: 'priority', bob: 'due', cat: 'arrival' };
-export const toneOf = (player: string): Tone => TONES[player] ?? 'ink';
+const HEADINGS: Readonly<Record<Rule, readonly [keeps: string, command: string]>> = {
+  last: ['Latest', 'ZADD'],
+  best: ['Best', 'ZADD GT'],
+  sum: ['Total', 'ZINCRBY'],
+  earliest: ['Best + time', 'ZADD GT'],
+};
+/** 18 px wide, drawn from the middle of its base. */
+const CROWN = 'h-9v-12l5,5l4,-8l4,8l5,-5v12z';
 
-/** The points that fill a bar, unless a total goes higher. */
-const FULL = 185;
-const CROWN = 'v-9l3.5,4l3,-6l3,6l3.5,-4v9z';
-const CROWN_WIDTH = 19;
-const NAME_WIDTH = 56;
-/** Room for a note after the longest bar on phones. */
-const NOTE_WIDTH = 36;
+/** Why the leader is ahead of a runner-up with the same points. */
+function describeTie({ boards }: ScoreUpdateState, rule: Rule): string | undefined {
+  const [first, second] = boards[rule];
+  if (rule === 'sum' || pointsIn(first!.score, rule) !== pointsIn(second!.score, rule)) return undefined;
+  if (rule !== 'earliest') return 'Tied, so Z to A';
+  return `${first!.member} was ${(unpackPoints(second!.score).at - unpackPoints(first!.score).at) / 60} min earlier`;
+}
 
-/** One leaderboard, leader first: a column on wide screens and a row on phones. */
-export function Board({ frame: { state }, act, width, isNarrow, rule, box }: Props): ReactNode {
-  const players = rowsOf(state, rule, width < 340);
-  const header = isNarrow ? { ...inset(box, 4), width: 88 } : { ...inset(box, 6), height: 46 };
-  const list = isNarrow
-    ? { x: box.x + 98, y: box.y + 5, width: box.width - 104, height: box.height - 6 }
-    : { x: box.x + 10, y: box.y + 64, width: box.width - 20, height: box.height - 64 };
-  const barX = list.x + (isNarrow ? CROWN_WIDTH + NAME_WIDTH : 0);
-  const length = scaleLinear(
-    [0, Math.max(FULL, state.boards.sum[0]!.score)],
-    [0, list.x + list.width - barX - (isNarrow ? NOTE_WIDTH : 0)],
-  );
+/** One leaderboard as a bar for each player, leader first. The one that the reader picked is outlined. */
+export function Board({ state, rule, box, y, write }: BoardProps): ReactNode {
+  const players = state.boards[rule];
+  const [keeps, command] = HEADINGS[rule];
+  const middle = box.x + box.width / 2;
+  const column = grid(inset(box, box.width * 0.05), { columns: players.length, gap: box.width * 0.05 });
+  const span = (rank: number, from: number, to: number): Rect => ({
+    ...column(rank),
+    y: y(to),
+    height: y(from) - y(to),
+  });
+  const leader = players[0]!;
+  const crownAt = Math.max(pointsIn(leader.score, rule), bestOf(state, leader.member));
   return (
     <>
       <Lane {...box} />
-      <Item {...header}>
-        <Button aria-pressed={rule === state.rule} onClick={() => act('rule', rule)}>
-          <span>
-            <b>{scoreUpdate.actions.rule.params[0].labels[rule]}</b> <br />
-            {COMMANDS[rule]}
-          </span>
-        </Button>
-      </Item>
-      {players.map(({ member, points, lost, write, note }, rank) => {
-        const tone = toneOf(member);
-        const y = list.y + (rank * list.height) / players.length;
-        const bar = { x: barX, ...(isNarrow ? { y: y + 2, height: 14 } : { y: y + 20, height: 22 }) };
-        const segment = (from: number, to: number): Rect => ({
-          ...bar,
-          x: barX + length(from),
-          width: length(to - from),
-        });
-        const notePosition = isNarrow ? { x: barX + length(lost ?? points) + 5, y } : { x: barX, y: y + 44 };
+      {rule === state.rule && <Lane {...box} outlined />}
+      <Label x={middle} y={box.y + 8} anchor="middle" tone="ink">
+        <b>{keeps}</b>
+        <br />
+        <code>{command}</code>
+      </Label>
+      <Label x={middle} y={box.y + 72} width={box.width - 8} anchor="middle" tone="arrival" strong>
+        {describeTie(state, rule)}
+      </Label>
+      {players.map(({ member, score }, rank) => {
+        const points = pointsIn(score, rule);
+        const record = bestOf(state, member);
+        const own = write?.player === member ? write : undefined;
+        const { x, width } = column(rank);
         return (
           <Fragment key={member}>
-            {write && <Lane x={list.x - 4} y={y - 2} width={list.width + 8} height={isNarrow ? 22 : 67} tone={tone} />}
-            <Item x={list.x + (isNarrow || rank === 0 ? CROWN_WIDTH : 0)} y={y} tone={tone}>
-              <b>
-                {member}&nbsp;{points}
-              </b>
-            </Item>
-            <Item {...segment(0, points)} tone={tone} className="solid earlier-points" />
-            {write &&
-              (write.isRefused ? (
-                <Slot {...segment(write.from, write.to)} tone="ink" />
-              ) : (
-                <Bar {...segment(write.from, write.to)} tone={tone} />
-              ))}
-            {lost !== undefined && <Slot {...segment(points, lost)} tone="lost" />}
-            {note && (
-              <Label {...notePosition} tone={lost === undefined ? 'ink' : 'lost'} strong={write !== undefined}>
-                {note}
-              </Label>
+            <FadedBar {...span(rank, 0, points)} tone={own?.isIgnored ? 'success' : 'muted'} />
+            {own && !own.isIgnored && <Bar {...span(rank, own.from, own.to)} tone="ink" />}
+            {own?.isIgnored && <Slot {...span(rank, own.from, own.to)} tone="ink" />}
+            {points < record && (
+              <>
+                <FadedBar {...span(rank, points, record)} tone="lost" />
+                <Slot {...span(rank, points, record)} tone="lost" />
+              </>
             )}
+            <Item x={x} y={y(0) + 4} width={width} tone={own ? 'ink' : 'muted'} className="bar-name">
+              <b>{member}</b>
+              <br />
+              {points}
+            </Item>
           </Fragment>
         );
       })}
-      <Path d={`M${list.x + 1},${list.y + 14}${CROWN}`} tone={toneOf(players[0]!.member)} fill="solid" weight={1} />
+      <Path d={`M${column(0).x + column(0).width / 2},${y(crownAt) - 5}${CROWN}`} tone="ink" fill="solid" weight={1} />
     </>
   );
 }

@@ -1,8 +1,8 @@
-import { Button } from '#ui/controls/index.ts';
+import { Button, Choice, Slider } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { scoreUpdate, type ScoreUpdateActions, type ScoreUpdateState } from './scenario.ts';
+import { POINTS, scoreUpdate, type ScoreUpdateActions, type ScoreUpdateState } from './scenario.ts';
 
 type Props = PartProps<ScoreUpdateState, ScoreUpdateActions>;
 
@@ -16,13 +16,37 @@ function Actions({ frame, act }: Props): ReactNode {
   );
 }
 
+function Options({ frame: { state }, act }: Props): ReactNode {
+  const { player, points } = state.results[state.written.at(-1)!]!;
+  return (
+    <>
+      <Choice
+        label="Board to use"
+        options={scoreUpdate.actions.rule.params[0].labels}
+        value={state.rule}
+        onChange={(rule) => act('rule', rule)}
+      />
+      <Slider
+        label="Points in the latest result"
+        text={`${player} scores ${points}`}
+        min={POINTS.min}
+        max={POINTS.max}
+        step={5}
+        value={points}
+        onChange={(value) => act('points', value)}
+      />
+    </>
+  );
+}
+
 export default defineFigure(scoreUpdate, {
-  title: 'Same results, four leaderboards',
+  title: 'One result, three leaderboards',
   description:
-    'Each game result is written to four boards. Plain ZADD overwrites a record, ZADD GT keeps it and ZINCRBY adds to it.',
-  prompt: 'Write her next result, then drag its score.',
+    'Each game result is written to three boards. Plain ZADD overwrites a record, ZADD GT keeps it and ZINCRBY adds to it.',
+  prompt: 'Write her next result. Which board loses her record?',
   keyCommands: ['ZADD', 'ZINCRBY'],
   height: HEIGHT,
   Drawing,
   Actions,
+  Options,
 });

@@ -1,12 +1,12 @@
-import { drag, press, type Gesture } from '../testing/contract.ts';
+import { drag, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Write next result'),
   press('Write next result'),
-  press('Write 65 for cat'),
-  press('Best ZADD GT'),
-  drag('Points in the latest result'),
+  option(press('Best + time')),
   press('Write next result'),
+  press('Write next result'),
+  option(drag('Points in the latest result')),
   press('Start again'),
 ];
 

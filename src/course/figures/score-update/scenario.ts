@@ -67,6 +67,11 @@ export function bestOf({ results, written }: ScoreUpdateState, name: string): nu
   return Math.max(...written.map((number) => (results[number]!.player === name ? results[number]!.points : 0)));
 }
 
+/** Whether the reader has yet to write or change a result. */
+export function isOpening({ results, written }: ScoreUpdateState): boolean {
+  return written.length === AT_START && results.every(({ points }, index) => points === RESULTS[index]!.points);
+}
+
 /** Writes the first results to an empty board. */
 function begin({ send, prepare }: ActionContext<unknown>): Result<ScoreUpdateState> {
   const written = [...RESULTS.keys()].slice(0, AT_START);
@@ -177,12 +182,12 @@ export const scoreUpdate: Scenario<ScoreUpdateState, ScoreUpdateActions> = {
   goals: [
     {
       name: 'best',
-      text: 'Write all, then pick a high-score board.',
+      text: 'Write every result, then pick a high-score board in Options.',
       isReached: (frame) => isComplete(frame) && areBest(frame),
     },
     {
       name: 'earliest',
-      text: 'Write all seven results and make `ann` win a tie.',
+      text: 'Write every result, and make `ann` win a tie.',
       isReached: (frame) => isComplete(frame) && areBest(frame) && doesAnnWinTie(frame),
       // Only the latest result can be changed back.
       needsReset: ({ state: { results, written } }) =>
