@@ -1,44 +1,37 @@
-import { Actor, Arrow, Bar, Item, Job, KeyList, Label, Path } from '#ui/drawing/index.ts';
+import { Arrow, Axis, Bar, Job, JOB, KeyList, Label, Path, Result } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count, ordinal } from '#lib/words.ts';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { BOARD } from '../shared/data/players.ts';
+import { FadedBar } from '../shared/drawings/FadedBar.tsx';
 import { POINTS, type BoardActions, type BoardState } from './scenario.ts';
 
-const TOP = 68;
-const CARD = { x: 58, width: 56, height: 30 };
-const BARS = CARD.x + CARD.width + 8;
-export const HEIGHT = 356;
+const TOP = 38;
+const FLOOR = 352;
+const CARD = { x: 58, width: 72 };
+const BARS = CARD.x + CARD.width + 10;
+const BAR_HEIGHT = 28;
+/** The axis ends at this many points until someone has more. */
+const FULL = 115;
+/** The shortest bar that has room for “1 write”, in px. */
+const NOTE_WIDTH = 64;
+export const HEIGHT = FLOOR + 26;
 
-export function Drawing({ frame, act, width, isNarrow }: DrawingProps<BoardState, BoardActions>): ReactNode {
+export function Drawing({ frame, act, width }: DrawingProps<BoardState, BoardActions>): ReactNode {
   const { scorer, overtaken } = frame.state;
   const players = frame.keys.sortedSet(BOARD);
-  const pitch = (HEIGHT - TOP) / players.length;
+  const pitch = (FLOOR - TOP) / players.length;
   const y = (rank: number): number => TOP + (rank + 0.5) * pitch;
   const rankOf = (name: string): number => players.length - 1 - players.findIndex(({ member }) => member === name);
-  const length = scaleLinear([0, Math.max(100, players.at(-1)!.score)], [0, width - BARS - (isNarrow ? 70 : 170)]);
-  const viewer = scorer ?? 'eve';
-  const top = rankOf(viewer);
-  const actor = { y: 0, width: width / 2 - 4, height: 56 };
+  const x = scaleLinear([0, Math.max(FULL, players.at(-1)!.score)], [BARS, width - 8]);
+  const featured = scorer ?? 'eve';
+  const top = rankOf(featured);
   return (
     <>
-      <Actor
-        kind="server"
-        name="Game server"
-        status={scorer ? 'wrote 1 score' : 'writes scores'}
-        tone={scorer ? 'success' : undefined}
-        x={0}
-        {...actor}
-      />
-      <Actor
-        kind="user"
-        name={`${viewer} is ${ordinal(top + 1)}`}
-        status={overtaken > 0 ? `passed ${count(overtaken, 'player')}` : 'read on demand'}
-        tone={overtaken > 0 ? 'arrival' : undefined}
-        x={width / 2 + 4}
-        {...actor}
-      />
+      <Result x={width / 2} y={0} anchor="middle">
+        {overtaken > 0 ? `1 write, ${count(overtaken + 1, 'new rank')}` : `${featured} is ${ordinal(top + 1)}`}
+      </Result>
       {[...players.keys()].map((rank) => (
         <Label key={rank} x={CARD.x - 8} y={y(rank) - 9} anchor="end" strong>
           {ordinal(rank + 1)}
@@ -51,52 +44,41 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<BoardState
             tone="success"
             weight={2}
           />
-          <Arrow from={{ x: 12, y: y(top) }} to={{ x: 22, y: y(top) }} tone="success" weight={2} />
+          <Arrow from={{ x: 12, y: y(top) }} to={{ x: 21, y: y(top) }} tone="success" weight={2} />
         </>
       )}
+      <Axis scale={x} y={FLOOR} ticks={x.ticks(3)} />
       <KeyList name={BOARD} label="Leaderboard, lowest score first" members={players}>
         {({ member, score }) => {
           const rank = rankOf(member);
           const hasScored = member === scorer;
-          const isOvertaken = rank > top && rank <= top + overtaken;
-          const before = length(hasScored ? score - POINTS : score);
-          const bar = { y: y(rank) - 11, height: 22 };
+          const bar = { y: y(rank) - BAR_HEIGHT / 2, height: BAR_HEIGHT };
+          const gain = x(score - POINTS);
           return (
             <>
               <Job
-                name={member}
+                name={`${member} ${score}`}
                 {...CARD}
-                y={y(rank) - CARD.height / 2}
-                tone={hasScored ? 'success' : 'ink'}
-                look={hasScored ? 'filled' : undefined}
+                y={y(rank) - JOB.compactHeight / 2}
+                isMarked={member === featured}
                 press={{
                   label: `Award ${POINTS} points to ${member}`,
                   icon: 'add',
                   onPress: () => act('score', member),
                 }}
               />
-              <Bar x={BARS} width={before} {...bar} tone={hasScored ? 'success' : 'muted'} />
+              <FadedBar x={BARS} width={x(score) - BARS} {...bar} tone={hasScored ? 'success' : 'muted'} />
               {hasScored && (
-                <Bar
-                  x={BARS + before + 2}
-                  width={Math.max(length(POINTS) - 2, 1)}
-                  {...bar}
-                  from={{ x: BARS, y: 20 }}
-                  tone="success"
-                />
+                <>
+                  <Bar x={gain} width={x(score) - gain} {...bar} tone="success" />
+                  <Label x={8 + (gain - BARS < NOTE_WIDTH ? x(score) : BARS)} y={y(rank) - 9} tone="ink" strong>
+                    1 write{gain - BARS > 1.5 * NOTE_WIDTH && `: +${POINTS}`}
+                  </Label>
+                </>
               )}
-              <Item x={BARS + length(score) + 6} y={y(rank) - 9} tone="ink">
-                <b>{score}</b>
-              </Item>
-              {hasScored && (
-                <Label x={width} y={y(rank) - 9} anchor="end" tone="success" strong>
-                  +{POINTS}
-                  {!isNarrow && ', the only write'}
-                </Label>
-              )}
-              {isOvertaken && (
-                <Label x={width} y={y(rank) - 9} anchor="end" tone="arrival" strong>
-                  ↓ 1{!isNarrow && ' rank, no write'}
+              {rank > top && rank <= top + overtaken && (
+                <Label x={BARS + 8} y={y(rank) - 9} tone="ink">
+                  ↓ 1 rank, <b>no write</b>
                 </Label>
               )}
             </>

@@ -10,10 +10,12 @@ type Props = PartProps<BoardState, BoardActions>;
 function Actions({ frame, act }: Props): ReactNode {
   const players = frame.keys.sortedSet(BOARD);
   const newcomer = NEWCOMERS.find((player) => !players.some(({ member }) => member === player));
+  // The scores are close, so the player in fifth place has several others to overtake.
+  const chaser = players.at(-5)!.member;
   return (
     <>
-      <Button main onClick={() => act('score', 'eve')}>
-        Give eve {POINTS} points
+      <Button main style={{ minWidth: '11em' }} onClick={() => act('score', chaser)}>
+        Give {chaser} {POINTS} points
       </Button>
       <Button disabled={!newcomer} onClick={() => act('score', newcomer!)}>
         Add player
@@ -25,7 +27,7 @@ function Actions({ frame, act }: Props): ReactNode {
 export default defineFigure(board, {
   title: 'One write, many new ranks',
   description: 'A leaderboard ordered by points. Updating one score changes the rank of every player it passes.',
-  prompt: 'Tap any player to award points.',
+  prompt: 'Give `eve` 10 points, or tap any player.',
   keyCommands: ['ZINCRBY', 'ZREVRANK'],
   height: HEIGHT,
   Drawing,

@@ -40,7 +40,7 @@ export function SkipList(): ReactNode {
 
 function Links(): ReactNode {
   const positions = LEVELS.at(-1)!;
-  const x = scaleBand(positions, [0, useStage().width]).paddingInner(0.06);
+  const x = scaleBand(positions, [0, useStage().width]).paddingInner(0.12);
   const middle = (position: number): number => x(position)! + x.bandwidth() / 2;
   return (
     <>
@@ -95,8 +95,7 @@ function Links(): ReactNode {
           x={x(rank + 1)!}
           y={FLOOR}
           width={x.bandwidth()}
-          tone={ROUTE.includes(rank + 1) ? 'success' : 'ink'}
-          look={ROUTE.at(-1) === rank + 1 ? 'filled' : undefined}
+          isMarked={ROUTE.at(-1) === rank + 1}
         />
       ))}
     </>
