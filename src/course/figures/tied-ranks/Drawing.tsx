@@ -1,4 +1,4 @@
-import { Item, Job, JOB, KeyList, Label, Lane, type Tone } from '#ui/drawing/index.ts';
+import { Item, Job, JOB, KeyList, Label, Lane } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count, list, ordinal } from '#lib/words.ts';
 import { groups } from 'd3-array';
@@ -9,14 +9,14 @@ import { POINTS, ranksOf, SCORES, type TiedActions, type TiedState } from './sce
 import './tied-ranks.css';
 
 const FLOOR = 210;
-const ROW = 58;
+const ROW = 62;
 const METHODS = [
   { method: 'ordinal', name: 'Ordinal', rule: 'read in reverse, so ties go Z to A' },
   { method: 'shared', name: 'Shared', rule: 'a tie skips the next ranks' },
   { method: 'dense', name: 'Dense', rule: 'a tie leaves no gap' },
 ] as const;
 export const HEIGHT = FLOOR + METHODS.length * ROW + 4;
-const y = scaleLinear([POINTS.min, POINTS.max], [FLOOR, JOB.height + 2]);
+const y = scaleLinear([POINTS.min, POINTS.max], [FLOOR, JOB.height + 6]);
 
 export function Drawing({ frame, act, width, isNarrow }: DrawingProps<TiedState, TiedActions>): ReactNode {
   const players = frame.keys.sortedSet(BOARD);
@@ -26,9 +26,8 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<TiedState,
     ranked.map(({ member }) => member),
     [0, width],
   ).paddingInner(0.07);
-  const cardWidth = Math.min(x.bandwidth(), JOB.width);
+  const cardWidth = Math.min(x.bandwidth() - 6, JOB.width);
   const isTied = (points: number): boolean => players.filter(({ score }) => score === points).length > 1;
-  const toneOf = (points: number): Tone => (isTied(points) ? 'arrival' : 'ink');
   const span = (group: typeof ranked): { x: number; width: number } => ({
     x: x(group[0]!.member)!,
     width: x.bandwidth() + (group.length - 1) * x.step(),
@@ -37,10 +36,18 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<TiedState,
     <>
       {groups(ranked, ({ score }) => score).map(([score, group]) => (
         <Fragment key={group.at(-1)!.member}>
-          <Lane {...span(group)} y={y(score)} height={FLOOR - y(score)} tone={toneOf(score)} instant />
-          {group.length > 1 && score >= 20 && (
-            <Label x={span(group).x + span(group).width / 2} y={y(score / 2) - 9} anchor="middle" tone="arrival" strong>
-              tied on {score}
+          <Lane
+            {...span(group)}
+            y={y(score)}
+            height={FLOOR - y(score)}
+            tone={isTied(score) ? 'arrival' : 'ink'}
+            instant
+          />
+          {isTied(score) && score >= 30 && (
+            <Label x={span(group).x + span(group).width / 2} y={y(score / 2) - 18} anchor="middle" tone="arrival">
+              <b>tied on {score}</b>
+              <br />
+              sorted by name
             </Label>
           )}
         </Fragment>
@@ -53,8 +60,7 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<TiedState,
             x={x(member)! + (x.bandwidth() - cardWidth) / 2}
             y={y(score) - JOB.height}
             width={cardWidth}
-            tone={toneOf(score)}
-            look={member === featured ? 'filled' : undefined}
+            isMarked={member === featured}
             drag={{
               label: `${member}’s points`,
               text: count(score, 'point'),
@@ -78,13 +84,13 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<TiedState,
               key={rank}
               {...span(group)}
               y={FLOOR + row * ROW + 30}
-              height={30}
-              tone={toneOf(group[0]!.score)}
-              className={group.some(({ member }) => member === featured) ? 'rank-cell is-featured' : 'rank-cell'}
+              height={34}
+              tone={method === 'ordinal' && isTied(group[0]!.score) ? 'arrival' : 'ink'}
+              className="rank-cell"
               instant
             >
               <span className="visually-hidden">{list(group.map(({ member }) => member))} </span>
-              <b>{ordinal(rank)}</b>
+              <b className={group.some(({ member }) => member === featured) ? 'drawing-result' : ''}>{ordinal(rank)}</b>
             </Item>
           ))}
         </Fragment>

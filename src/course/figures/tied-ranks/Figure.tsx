@@ -22,7 +22,7 @@ function Actions({ frame, act }: Props): ReactNode {
 export default defineFigure(tiedRanks, {
   title: 'Three ways to rank a tie',
   description: 'Five players on a podium, with their ordinal, shared and dense ranks. Redis breaks ties by name.',
-  prompt: 'Drag `dan` up to join them.',
+  prompt: 'Move `dan` up to join them, or drag any player.',
   keyCommands: ['ZADD', 'ZREVRANK'],
   height: HEIGHT,
   Drawing,
