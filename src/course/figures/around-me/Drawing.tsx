@@ -1,18 +1,20 @@
-import { Actor, Arrow, DragInput, Item, Job, KeyList, Label, Path, Slot } from '#ui/drawing/index.ts';
+import { Actor, Arrow, Handle, Job, KeyList, Label, Lane, Path, Result, Slot } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { BOARD } from '../shared/data/players.ts';
 import { isMissing, NAMES, type AroundActions, type AroundState } from './scenario.ts';
-import './window.css';
 
 const TOP = 28;
 const ROW = 43;
 /** How many negative indexes are drawn above the board. */
 const OVERHANG = 2;
 const CARD_HEIGHT = 30;
-const HANDLE = { width: 26, height: 48 };
+const HANDLE = { x: 0, width: 26, height: 56 };
+/** Where the cards and the formula start, and the room for “start −2”, in px. */
+const WIDE = { cardX: 64, formulaX: 130, markerWidth: 72, hasRoom: true };
+const NARROW = { cardX: 52, formulaX: 100, markerWidth: 58, hasRoom: false };
 export const HEIGHT = TOP + (OVERHANG + NAMES.length) * ROW + 2;
 
 /** The middle of a rank's row. */
@@ -29,33 +31,29 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<AroundStat
   const stop = Math.min(rank + side, players.length - 1);
   const isBroken = isMissing(frame.state);
   const tone = isBroken ? 'lost' : 'success';
-  const card = { x: isNarrow ? 52 : 64, width: width * 0.22, height: CARD_HEIGHT };
+  const { cardX, formulaX, markerWidth, hasRoom } = isNarrow ? NARROW : WIDE;
+  const card = { x: cardX, width: width * 0.22, height: CARD_HEIGHT };
   const page = { x: width * 0.73, width: width * 0.27 };
   const markers = card.x + card.width + 10;
-  const edge = markers + (isNarrow ? 58 : 70);
+  const edge = markers + markerWidth;
   const turn = Math.min(page.x - 5, edge + 48);
   const middle = (top + stop) / 2;
-  const position = NAMES.indexOf(player);
+  const left = HANDLE.width / 2;
+  const asked = { x: left, y: y(top) - ROW / 2, width: edge - left, height: (stop - top + 1) * ROW };
   return (
     <>
       <Label x={0} y={0} tone="ink" strong>
         Leaderboard
       </Label>
-      <Label x={isNarrow ? 100 : markers} y={0} tone={isWrapped ? 'lost' : 'muted'} strong={isWrapped}>
+      <Label x={formulaX} y={0} tone={isWrapped ? 'lost' : 'muted'} strong={isWrapped}>
         start = {first === rank - side ? `rank ${rank} − ${side}` : `max(${rank} − ${side}, 0)`} = {signed(first)}
       </Label>
-      <Item
-        className="band range-window"
-        x={HANDLE.width / 2}
-        y={y(top) - ROW / 2}
-        width={edge - HANDLE.width / 2}
-        height={(stop - top + 1) * ROW}
-        tone={tone}
-      />
+      <Lane {...asked} tone={tone} />
+      <Lane {...asked} tone={tone} outlined />
       <Actor
         kind="user"
-        name={isNarrow ? player : `${player}’s page`}
-        status={isBroken ? <b>{isNarrow ? 'missing' : `${player} is missing`}</b> : 'Near you'}
+        name={hasRoom ? `${player}’s page` : player}
+        status={isBroken ? <b>{hasRoom && `${player} is `}missing</b> : 'Near you'}
         tone={isBroken ? 'lost' : undefined}
         {...page}
         y={TOP}
@@ -85,13 +83,13 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<AroundStat
             tone="lost"
             weight={2.5}
           />
-          <Arrow from={{ x: turn - 10, y: y(start) }} to={{ x: markers + 50, y: y(start) }} tone="lost" weight={2.5} />
-          {isNarrow && turn - edge > 46 && (
+          <Arrow from={{ x: turn - 10, y: y(start) }} to={{ x: edge - 8, y: y(start) }} tone="lost" weight={2.5} />
+          {!hasRoom && turn - edge > 46 && (
             <Label x={turn - 5} y={y(top) + 8} anchor="end" tone="lost">
               wraps
             </Label>
           )}
-          {!isNarrow && (
+          {hasRoom && (
             <Label x={turn + 10} y={y((top + start) / 2) - 27} width={page.x - turn - 18} tone="lost">
               A negative index counts from the end
             </Label>
@@ -100,26 +98,26 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<AroundStat
       ) : (
         <Arrow from={{ x: edge, y: y(middle) }} to={{ x: page.x - 3, y: y(middle) }} tone={tone} weight={2.5} />
       )}
-      <Item className="pill window-handle" x={0} y={y(position) - HANDLE.height / 2} {...HANDLE}>
-        {/* The value is negated so that the Up key moves the window up. */}
-        <DragInput
-          label="Window"
-          text={`around ${player}`}
-          min={1 - NAMES.length}
-          max={0}
-          value={-position}
-          scale={scaleLinear([0, -1], [y(0), y(1)])}
-          axis="y"
-          onChange={(value) => act('slide', NAMES[Math.abs(value)]!)}
-        />
-      </Item>
+      {/* The value is negated so that the Up key moves the window up. */}
+      <Handle
+        {...HANDLE}
+        label="Window"
+        text={`around ${player}`}
+        min={1 - NAMES.length}
+        max={0}
+        value={-NAMES.indexOf(player)}
+        scale={scaleLinear([0, -1], [y(0), y(1)])}
+        onChange={(value) => act('slide', NAMES[Math.abs(value)]!)}
+      >
+        {null}
+      </Handle>
       <KeyList name={BOARD} label="Leaderboard, lowest score first" members={players}>
         {({ member, score }) => (
           <Job
             name={`${member} ${score}`}
             {...card}
             y={y(rankOf(member)) - CARD_HEIGHT / 2}
-            look={member === player ? 'filled' : undefined}
+            isMarked={member === player}
             press={{ label: `Open ${member}’s page`, icon: 'look', onPress: () => act('open', member) }}
           />
         )}
@@ -136,17 +134,21 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<AroundStat
               width={page.width - 20}
               height={CARD_HEIGHT}
               from={{ x: card.x, y: row }}
-              tone={tone}
-              look={name === player ? 'filled' : undefined}
+              isMarked={name === player}
             />
           );
         })}
         {shown.length === 0 && (
-          <Label x={page.x + page.width / 2} y={y(2)} width={page.width - 16} anchor="middle" tone="lost">
-            <b>Empty list</b>
-            <br />
-            start is after stop
-          </Label>
+          <Result
+            x={page.x + page.width / 2}
+            y={y(1)}
+            width={page.width - 4}
+            anchor="middle"
+            tone="lost"
+            caption="start is after stop"
+          >
+            Empty
+          </Result>
         )}
       </div>
     </>
