@@ -14,9 +14,7 @@ const add =
   async (figure) => {
     await press('Email')(figure);
     await figure.getByRole('combobox', { name: 'Job' }).selectOption(mail);
-    await figure.getByRole('combobox', { name: 'Send' }).selectOption(when);
-    await figure.getByRole('combobox', { name: 'Priority' }).selectOption(priority);
-    await press('Add job')(figure);
+    await press(when, priority, 'Add job')(figure);
   };
 const recordOpens = (...readers: readonly string[]): Move =>
   press(...readers.map((reader) => `Record an open for ${reader}`));
@@ -123,11 +121,19 @@ test('a reload restores the queue, and Restart task rebuilds it on a later visit
   await expect(reminder).toBeVisible();
 });
 
+test('the first press of Add job solves the first task and offers the next email', async ({ page }) => {
+  const figure = await openFigure(page, 'workshop', '/r4-06/');
+  await press('Add job')(figure);
+  await expectReached(figure, 'reminder');
+  await expect(figure.getByRole('combobox', { name: 'Job' })).toHaveValue('news-ann');
+});
+
 test('a task does not count before its turn', async ({ page }) => {
   const figure = await openFigure(page, 'workshop', '/r4-06/');
   await press('Schedule', 'Start a server', 'Start a server')(figure);
   await expect(figure.locator('[data-reached]')).toHaveCount(0);
   await add('remind-ann', 'in 24 h', 'none')(figure);
+  await press('Next task')(figure);
   await expect(figure.getByText('Task 3 of 12')).toBeVisible();
 });
 

@@ -1,6 +1,6 @@
 import { MAIL } from '#engine/queue/index.ts';
 import { Button } from '#ui/controls/index.ts';
-import { Actor, Item, Job, JOB, Label, Slot, Worker } from '#ui/drawing/index.ts';
+import { Actor, Item, Job, Label, Slot, Worker } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count } from '#lib/words.ts';
 import type { ReactNode } from 'react';
@@ -19,21 +19,26 @@ const WORKER_ACTIONS = [
 ] as const;
 
 /** The producer, with the clock and as many of the emails still to add as fit. */
-export function MailApp({ frame: { keys, state }, isNarrow, boxes: { app } }: Props): ReactNode {
-  const x = app.x + (isNarrow ? 128 : 172);
-  const y = app.y + app.height - JOB.compactHeight - (isNarrow ? 7 : 12);
+export function MailApp({ frame: { keys, state }, isNarrow, cards, boxes: { app } }: Props): ReactNode {
+  const x = app.x + (isNarrow ? 136 : 208);
+  const y = app.y + app.height - cards.compact - 7;
   const room = Math.max(Math.floor((app.x + app.width - x) / OUTBOX_PITCH), 0);
   const outbox = MAILS.filter((id) => !isAdded(keys, id));
   return (
     <>
-      <Actor kind="server" name="Mail app" status={<b className="workshop-clock">{weekTime(state.now)}</b>} {...app} />
+      <Actor
+        kind="producer"
+        name="Mail app"
+        status={<b className="workshop-clock">{weekTime(state.now)}</b>}
+        {...app}
+      />
       {room > 0 && outbox.length > 0 && (
-        <Label x={x} y={y - 22}>
+        <Label x={x} y={y - 20}>
           {count(outbox.length, 'email')} to add
         </Label>
       )}
       {room > 0 && outbox.length > room && (
-        <Label x={app.x + app.width - 8} y={y - 22} anchor="end" tone="ink" strong>
+        <Label x={app.x + app.width - 8} y={y - 20} anchor="end" tone="ink" strong>
           +{outbox.length - room}
         </Label>
       )}
@@ -42,11 +47,11 @@ export function MailApp({ frame: { keys, state }, isNarrow, boxes: { app } }: Pr
           key={id}
           id={id}
           name={id}
-          look="ghost"
-          tone="ink"
+          state="absent"
           x={x + index * OUTBOX_PITCH}
           y={y}
           width={OUTBOX_PITCH - 6}
+          height={cards.compact}
         />
       ))}
     </>
@@ -54,20 +59,24 @@ export function MailApp({ frame: { keys, state }, isNarrow, boxes: { app } }: Pr
 }
 
 /** The worker, with its latest job and the buttons that run it. */
-export function QueueWorker({ frame: { keys }, act, boxes, activeSlots, workerButton }: Props): ReactNode {
+export function QueueWorker({ frame: { keys }, act, boxes, activeSlot, workerButton }: Props): ReactNode {
   const active = keys.list(MAIL.active).map((member) => ({ member }));
-  const status = active.length > 1 && `+${active.length - 1}`;
+  const [mood, status] = isPaused(keys)
+    ? (['asleep', 'paused'] as const)
+    : active.length > 0
+      ? (['busy', count(active.length, 'job')] as const)
+      : (['awake', 'idle'] as const);
   return (
     <>
-      <Worker {...boxes.active} name={isPaused(keys) ? 'Paused' : 'Worker'} status={status} inline />
-      <Slot {...activeSlots[0]!} />
+      <Worker {...boxes.active} mood={mood} status={status} inline={boxes.active.height < boxes.active.width} />
+      <Slot {...activeSlot} />
       <Station
         name={MAIL.active}
-        tone="ink"
         box={boxes.active}
-        slots={activeSlots}
+        slots={[activeSlot]}
         members={active}
         marks={() => ({ claimed: true })}
+        card={() => ({ state: 'running' })}
       />
       {WORKER_ACTIONS.map(([action, label], index) => (
         <Item key={action} className="workshop-button" instant {...workerButton(index)}>

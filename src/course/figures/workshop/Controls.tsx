@@ -2,7 +2,7 @@ import { Button, Choice, Field, Select, Switch } from '#ui/controls/index.ts';
 import type { PartProps } from '#ui/figure/index.ts';
 import { useHydrated } from '#ui/use-page.ts';
 import { useId, useState, type ReactNode } from 'react';
-import { isPaused, type WorkshopState } from './queue.ts';
+import { isAdded, isPaused, type WorkshopState } from './queue.ts';
 import { workshop, type WorkshopActions } from './scenario.ts';
 
 type Props = PartProps<WorkshopState, WorkshopActions>;
@@ -36,23 +36,25 @@ function Clock({ act }: Props): ReactNode {
   ));
 }
 
-function AddEmail({ act }: Props): ReactNode {
+/** Offers the next email that is not in the queue. The reminder starts with its delay, so the first press succeeds. */
+function AddEmail({ frame: { keys }, act }: Props): ReactNode {
   const [mails, delays, priorities] = workshop.actions.add.params;
-  const [mail, setMail] = useState(mails.words[0]!);
-  const [delay, setDelay] = useState(delays.words[0]!);
+  const [chosenMail, setMail] = useState<WorkshopActions['add'][0]>();
+  const [chosenDelay, setDelay] = useState<WorkshopActions['add'][1]>();
   const [priority, setPriority] = useState(priorities.words[0]!);
+  const mail = chosenMail ?? mails.words.find((id) => !isAdded(keys, id)) ?? mails.words.at(-1)!;
+  const delay = chosenDelay ?? (mail === 'remind-ann' ? 'day' : 'none');
+  function add(): void {
+    act('add', mail, delay, priority);
+    setMail(undefined);
+    setDelay(undefined);
+  }
   return (
     <>
-      <Select label="Job" options={mails.words} labels={mails.labels} value={mail} onChange={setMail} />
-      <Select label="Send" options={delays.words} labels={delays.labels} value={delay} onChange={setDelay} />
-      <Select
-        label="Priority"
-        options={priorities.words}
-        labels={priorities.labels}
-        value={priority}
-        onChange={setPriority}
-      />
-      <Button main onClick={() => act('add', mail, delay, priority)}>
+      <Select label="Job" options={mails.words} value={mail} onChange={setMail} />
+      <Choice label="Send" options={delays.labels} value={delay} onChange={setDelay} />
+      <Choice label="Priority" options={priorities.labels} value={priority} onChange={setPriority} />
+      <Button main onClick={add}>
         Add job
       </Button>
     </>

@@ -1,9 +1,9 @@
 import { fireTime, MAIL, unpackPrioritized } from '#engine/queue/index.ts';
-import { Arrow, JOB, Label, Path, priorityTone, type Rect } from '#ui/drawing/index.ts';
+import { Arrow, Label, Lane, Path, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { MailApp, QueueWorker } from './Actors.tsx';
-import { CARD_HEIGHT, narrowLayout, slotsIn, wideLayout, type Layout, type Revealed } from './layout.ts';
+import { narrowLayout, slotsIn, wideLayout, type Layout, type Revealed } from './layout.ts';
 import { BOARD, displayName, dueLabel, jobsOf, READERS, type WorkshopState } from './queue.ts';
 import { PROMOTABLE, type WorkshopActions } from './scenario.ts';
 import { Station } from './Station.tsx';
@@ -39,20 +39,20 @@ export function Route(props: Props): ReactNode {
   );
 }
 
-function RetryPath({ frame, retry, isNarrow }: PartProps): ReactNode {
+function RetryPath({ frame, retry }: PartProps): ReactNode {
   const [start, turn, lastTurn, end] = retry;
   const tone = frame.state.hasFailed ? 'lost' : 'muted';
   return (
     <>
       <Path d={`M${[start, turn, lastTurn].map(({ x, y }) => `${x},${y}`).join('L')}`} tone={tone} dashed />
       <Arrow from={lastTurn} to={end} tone={tone} />
-      {isNarrow ? (
-        <Label x={turn.x - 5} y={end.y + 35} anchor="end" tone={tone}>
-          retry
-        </Label>
-      ) : (
+      {turn.y === lastTurn.y ? (
         <Label x={(turn.x + lastTurn.x) / 2} y={turn.y - 10} anchor="middle" tone={tone} backdrop>
           a failed job retries after a backoff
+        </Label>
+      ) : (
+        <Label x={turn.x - 5} y={start.y - 56} anchor="end" tone={tone}>
+          retry
         </Label>
       )}
     </>
@@ -62,7 +62,7 @@ function RetryPath({ frame, retry, isNarrow }: PartProps): ReactNode {
 function Scheduled({
   frame: { keys, state },
   act,
-  isNarrow,
+  cards,
   shown,
   boxes: { app, repeat, delayed },
 }: PartProps): ReactNode {
@@ -73,35 +73,35 @@ function Scheduled({
       <Station
         name={MAIL.repeat}
         title="repeat"
-        note="schedules"
+        notes={['schedules']}
         isHidden={!shown.repeat}
         box={repeat}
-        slots={slotsIn(repeat, CARD_HEIGHT)}
+        slots={slotsIn(repeat, cards.full)}
         members={keys.sortedSet(MAIL.repeat)}
         card={({ member, score }) => ({
           id: `schedule ${member}`,
           detail: dueLabel(score, state.now),
-          look: 'ghost',
+          state: 'absent',
           from: app,
         })}
       />
       <Station
         name={MAIL.delayed}
         title="delayed"
-        note={jobs.length > 0 ? '' : 'by due time'}
+        notes={jobs.length > 0 ? [] : ['by due time']}
         tone="due"
         box={delayed}
-        slots={slotsIn(delayed, CARD_HEIGHT).slice(0, PROMOTABLE)}
+        slots={slotsIn(delayed, cards.full).slice(0, PROMOTABLE)}
         members={jobs}
         marks={({ score }) => ({ due: isDue(score) })}
         card={({ member, score }, rank) => ({
           detail: dueLabel(fireTime(score), state.now),
-          look: isDue(score) ? 'filled' : undefined,
+          state: isDue(score) ? 'due' : 'waiting',
           from: member.startsWith('repeat:') ? repeat : app,
           press: { label: `Promote ${displayName(member)}`, onPress: () => act('promote', rank) },
         })}
       />
-      {jobs.length > 0 && !isNarrow && (
+      {jobs.length > 0 && delayed.height > 4 * cards.full && (
         <Label x={delayed.x + delayed.width / 2} y={delayed.y + delayed.height - 26} anchor="middle" tone="due">
           Tap to promote
         </Label>
@@ -110,45 +110,41 @@ function Scheduled({
   );
 }
 
-function Ready({ frame: { keys }, isNarrow, boxes }: PartProps): ReactNode {
+function Ready({ frame: { keys }, boxes, cards }: PartProps): ReactNode {
   const wait = keys.list(MAIL.wait).map((member) => ({ member }));
   // The wait list is served from its right end, and before any prioritised job.
   const isWaitHead = (index: number): boolean => index === wait.length - 1;
   const isPriorityHead = (rank: number): boolean => rank === 0 && wait.length === 0;
+  const { ready } = boxes;
+  const isBesideWorker = ready.y === boxes.active.y;
   // The head is drawn nearest the worker.
-  const slots = (box: Rect): Rect[] =>
-    slotsIn(box, CARD_HEIGHT).toSorted((a, b) => a.y - b.y || (isNarrow ? a.x - b.x : b.x - a.x));
+  const slots = (box: Rect): Rect[] => slotsIn(box, cards.full).toSorted((a, b) => (isBesideWorker ? b.x - a.x : 0));
   return (
     <>
+      <Lane {...ready} label={isBesideWorker && 'Ready to run'} />
       <Station
         name={MAIL.wait}
         title="wait"
-        note={isNarrow ? 'first' : 'served first'}
-        tone="ink"
+        notes={['served first', 'first']}
         box={boxes.wait}
         slots={slots(boxes.wait)}
         members={wait}
         reversed
         marks={(_, index) => ({ head: isWaitHead(index) })}
-        card={(_, index) => ({
-          detail: 'no priority',
-          look: isWaitHead(index) ? 'filled' : undefined,
-          from: boxes.app,
-        })}
+        card={(_, index) => ({ detail: 'no priority', isMarked: isWaitHead(index), from: boxes.app })}
       />
       <Station
         name={MAIL.prioritized}
         title="prioritized"
-        note={boxes.prioritized.width < 290 ? 'served second' : 'served when wait is empty'}
+        notes={['served when wait is empty', 'served second']}
         tone="priority"
         box={boxes.prioritized}
         slots={slots(boxes.prioritized)}
         members={keys.sortedSet(MAIL.prioritized)}
         marks={(_, rank) => ({ head: isPriorityHead(rank) })}
         card={({ score }, rank) => ({
-          detail: `priority ${unpackPrioritized(score).tier}`,
-          look: isPriorityHead(rank) ? 'filled' : undefined,
-          tone: priorityTone(unpackPrioritized(score).tier),
+          detail: <b data-tone="priority">priority {unpackPrioritized(score).tier}</b>,
+          isMarked: isPriorityHead(rank),
           from: boxes.app,
         })}
       />
@@ -156,44 +152,44 @@ function Ready({ frame: { keys }, isNarrow, boxes }: PartProps): ReactNode {
   );
 }
 
-function Finished({ frame: { keys }, isNarrow, boxes, shown }: PartProps): ReactNode {
-  const cardHeight = isNarrow ? JOB.compactHeight : CARD_HEIGHT;
+function Finished({ frame: { keys }, boxes, cards, shown }: PartProps): ReactNode {
   return (
     <>
       <Station
         name={MAIL.completed}
         title="completed"
-        note="sent"
+        notes={['sent']}
         tone="success"
         box={boxes.completed}
-        slots={slotsIn(boxes.completed, cardHeight)}
+        slots={slotsIn(boxes.completed, cards.compact)}
         members={keys.sortedSet(MAIL.completed)}
         reversed
+        card={() => ({ state: 'finished' })}
       />
       <Station
         name={MAIL.failed}
         title="failed"
-        note="after 3 attempts"
+        notes={['after 3 attempts']}
         tone="lost"
         isHidden={!shown.failed}
         box={boxes.failed}
-        slots={slotsIn(boxes.failed, cardHeight)}
+        slots={slotsIn(boxes.failed, cards.compact)}
         members={keys.sortedSet(MAIL.failed)}
         reversed
-        card={() => ({ look: 'crossed', tone: 'lost' })}
+        card={() => ({ state: 'lost' })}
       />
     </>
   );
 }
 
-function Leaderboard({ frame: { keys }, act, shown, boxes: { board } }: PartProps): ReactNode {
+function Leaderboard({ frame: { keys }, act, shown, cards, boxes: { board } }: PartProps): ReactNode {
   return (
     <Station
       name={BOARD}
       title="Emails opened"
       isHidden={!shown.board}
       box={board}
-      slots={slotsIn(board, JOB.compactHeight, board.width / (READERS.length + 1))}
+      slots={slotsIn(board, cards.compact, board.width / (READERS.length + 1))}
       members={keys.sortedSet(BOARD)}
       reversed
       card={({ member, score }) => {

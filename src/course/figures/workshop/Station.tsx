@@ -10,8 +10,8 @@ interface StationProps<M extends { readonly member: string }> extends Omit<
   readonly slots: readonly Rect[];
   /** Omit it if the box is drawn separately. */
   readonly title?: string;
-  /** Follows the title if there is room. */
-  readonly note?: string;
+  /** The first that fits follows the title. */
+  readonly notes?: readonly string[];
   readonly tone?: Tone;
   /** Lists the members for screen readers without drawing anything. */
   readonly isHidden?: boolean;
@@ -20,34 +20,36 @@ interface StationProps<M extends { readonly member: string }> extends Omit<
   readonly card?: (member: M, index: number) => Partial<JobProps>;
 }
 
-const CHARACTER_WIDTH = 6.6;
+const CHARACTER_WIDTH = 7.5;
 
 /** One key on the route: its lane, the cards that fit and a count of the rest. */
 export function Station<M extends { readonly member: string }>(props: StationProps<M>): ReactNode {
-  const { box, slots, title, note, tone = 'muted', isHidden, reversed, card, ...list } = props;
+  const { box, slots, title, notes, tone = 'muted', isHidden, reversed, card, ...list } = props;
   if (isHidden) return <KeyList {...list} />;
   const overflow = list.members.length - slots.length;
-  const hasNote = note && `${title} ${note}`.length * CHARACTER_WIDTH < box.width - 36;
+  const room = box.width - (overflow > 0 ? 40 : 20);
+  const note = notes?.find((text) => `${title} ${text}`.length * CHARACTER_WIDTH < room);
   return (
     <>
       {title && (
         <>
           <Lane {...box} tone={tone} />
-          <Label x={box.x + 8} y={box.y + 5} tone={tone}>
+          <Lane {...box} tone={tone} outlined />
+          <Label x={box.x + 8} y={box.y + 3} tone={tone}>
             <b>{title}</b>
-            {hasNote && ` · ${note}`}
+            {note && ` · ${note}`}
           </Label>
         </>
       )}
       {title && overflow > 0 && (
-        <Label x={box.x + box.width - 4} y={box.y + 5} anchor="end" tone="ink" strong>
+        <Label x={box.x + box.width - 6} y={box.y + 3} anchor="end" tone="ink" strong>
           +{overflow}
         </Label>
       )}
       <KeyList {...list}>
         {(entry, index) => {
           const slot = slots[reversed ? list.members.length - 1 - index : index];
-          return slot && <Job name={displayName(entry.member)} tone={tone} {...slot} {...card?.(entry, index)} />;
+          return slot && <Job name={displayName(entry.member)} {...slot} {...card?.(entry, index)} />;
         }}
       </KeyList>
     </>

@@ -25,30 +25,30 @@ const ENDINGS = {
   },
 };
 
-/** The current task with its hints, or the ending of a round. */
+/** The current task with its hints, what the last one showed, or the ending of a round. */
 export function TaskPanel({ challenges: { all, current, needsReset, justCompleted }, open }: TasksProps): ReactNode {
   useSavedSession(open);
   const [hasStartedBonus, setStartedBonus] = useState(false);
   const [hint, setHint] = useState({ task: '', index: 0 });
+  const [dismissed, setDismissed] = useState<string>();
 
   const isBetweenRounds = current === BONUS[0]!.name && !hasStartedBonus;
   const task = isBetweenRounds ? undefined : GOALS.find(({ name }) => name === current);
   const round = isBetweenRounds || (task && !task.isExtra) ? MAIN : BONUS;
   const completed = MAIN.findIndex(({ name }) => name === justCompleted);
-  const takeaway = MAIN[completed]?.takeaway;
+  // It replaces the next task until the reader moves on, because a phone has no room for both.
+  const takeaway = task && dismissed !== justCompleted ? MAIN[completed]?.takeaway : undefined;
   const hints = task?.hints ?? [];
   const hintIndex = hint.task === task?.name ? hint.index : -1;
-  const {
-    heading,
-    text,
-    note = '',
-  } = task
-    ? {
-        heading: `${task.isExtra ? 'Bonus' : 'Task'} ${round.indexOf(task) + 1} of ${round.length}`,
-        text: needsReset ? `${task.mishap} Press “Restart task” to try again.` : task.text,
-        note: hints[hintIndex] ?? (takeaway && `✓ Task ${completed + 1}: ${takeaway}`),
-      }
-    : ENDINGS[isBetweenRounds ? 'main' : 'bonus'];
+  const { heading, text, note } = takeaway
+    ? { heading: `Task ${completed + 1} complete`, text: takeaway, note: undefined }
+    : task
+      ? {
+          heading: `${task.isExtra ? 'Bonus' : 'Task'} ${round.indexOf(task) + 1} of ${round.length}`,
+          text: needsReset ? `${task.mishap} Press “Restart task” to try again.` : task.text,
+          note: hints[hintIndex],
+        }
+      : ENDINGS[isBetweenRounds ? 'main' : 'bonus'];
 
   const isFinished = !MAIN.some(({ name }) => name === current);
   useEffect(() => {
@@ -63,7 +63,11 @@ export function TaskPanel({ challenges: { all, current, needsReset, justComplete
 
   return (
     <div className="workshop-header">
-      <div className="workshop-task" data-complete={!task || undefined} data-failed={needsReset || undefined}>
+      <div
+        className="workshop-task"
+        data-complete={!task || Boolean(takeaway) || undefined}
+        data-failed={(needsReset && !takeaway) || undefined}
+      >
         <div className="workshop-progress">
           <b>{heading}</b>
           <ol aria-hidden="true">
@@ -90,8 +94,14 @@ export function TaskPanel({ challenges: { all, current, needsReset, justComplete
         </div>
         <div className="workshop-help">
           {task && (
-            <Button onClick={() => setHint({ task: task.name, index: (hintIndex + 1) % hints.length })}>
-              {hintIndex === 0 ? 'Solution' : 'Hint'}
+            <Button
+              onClick={() =>
+                takeaway
+                  ? setDismissed(justCompleted)
+                  : setHint({ task: task.name, index: (hintIndex + 1) % hints.length })
+              }
+            >
+              {takeaway ? 'Next task' : hintIndex === 0 ? 'Solution' : 'Hint'}
             </Button>
           )}
           <Button onClick={restart}>

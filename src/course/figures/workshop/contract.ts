@@ -7,17 +7,11 @@ const select =
 
 /** The first gesture is repeated after the others, so it sets every field that they change. */
 export const gestures: readonly Gesture[] = [
-  together(
-    press('Email'),
-    select('Job', 'news-ann'),
-    select('Send', 'now'),
-    select('Priority', '10'),
-    press('Add job'),
-  ),
-  together(select('Job', 'reset-bob'), select('Priority', '1'), press('Add job')),
+  together(press('Email'), select('Job', 'news-ann'), press('now'), press('10'), press('Add job')),
+  together(select('Job', 'reset-bob'), press('1'), press('Add job')),
   press('Take next job'),
   press('Fail'),
-  together(select('Job', 'remind-ann'), select('Send', 'in 24 h'), press('Add job')),
+  together(select('Job', 'remind-ann'), press('in 24 h'), press('Add job')),
   together(press('Schedule'), press('Start a server')),
 ];
 

@@ -39,7 +39,7 @@ const isLost = (at: At, id: string): boolean => !isAdded(at.keys, id) || isIn(at
 interface Task extends Goal<WorkshopState> {
   /** What went wrong, if `needsReset` holds. */
   readonly mishap?: string;
-  /** Why it worked. Shown until the reader’s next action. */
+  /** Why it worked. Shown until the reader’s next action, or until they ask for the next task. */
   readonly takeaway?: string;
 }
 
