@@ -18,7 +18,7 @@ interface HandleOptions extends Omit<Drag, 'axis'> {
   readonly valueAt?: (time: number) => number;
   /** Fills the pill instead of the primary button, when dragging is the figure's main action. */
   readonly isMain?: boolean;
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 }
 
 const clamp = (value: number, max: number): number => Math.min(Math.max(value, 0), max);

@@ -9,9 +9,9 @@ export interface Summary {
   readonly room: 'any' | 'wide' | 'none';
 }
 
-/** The command line's size in characters, at 390 px and in the narrowest laptop layout. */
+/** The command line's size in characters, at 390 px and in the narrowest card that has two lines. */
 const NARROW = { columns: 34, lines: 3 };
-const WIDE = { columns: 54, lines: 2 };
+const WIDE = { columns: 61, lines: 2 };
 /** From the longest form to the shortest: how many of a command's arguments and a reply's elements to show. */
 const FORMS = [
   [10, 6],
@@ -37,10 +37,11 @@ export function summariseExchanges(exchanges: readonly Exchange[], keyCommands: 
 
 type Text = Omit<Summary, 'room'>;
 
-/** Drops the queue's prefix from keys, and then only as much of a long list as it must. */
+/** Drops a script's text and the queue's prefix from keys, and then only as much of a long list as it must. */
 function shorten({ command, reply }: Exchange): Text {
+  const words = command[0] === 'EVAL' ? command.with(1, '...') : command;
   const forms = FORMS.map(([elements, replyElements]) => ({
-    command: shortCommand(command, { elements, bytes: 160 })
+    command: shortCommand(words, { elements, bytes: 160 })
       .split(' ')
       .map((word) => word.replace(QUEUE_PREFIX, '…'))
       .join(' '),

@@ -108,9 +108,7 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<AroundStat
         value={-NAMES.indexOf(player)}
         scale={scaleLinear([0, -1], [y(0), y(1)])}
         onChange={(value) => act('slide', NAMES[Math.abs(value)]!)}
-      >
-        {null}
-      </Handle>
+      />
       <KeyList name={BOARD} label="Leaderboard, lowest score first" members={players}>
         {({ member, score }) => (
           <Job
