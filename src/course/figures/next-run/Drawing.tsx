@@ -10,10 +10,10 @@ import type { NextRunActions, NextRunState } from './scenario.ts';
 
 type Props = DrawingProps<NextRunState, NextRunActions>;
 
-export const HEIGHT = { wide: 312, narrow: 414 };
+export const HEIGHT = { wide: 290, narrow: 414 };
 
 export function Drawing(props: Props): ReactNode {
-  const { frame, act, isNarrow } = props;
+  const { frame, act } = props;
   const { keys, state } = frame;
   const layout = layOut(props);
   const entries = keys.sortedSet(MAIL.repeat);
@@ -21,21 +21,30 @@ export function Drawing(props: Props): ReactNode {
   const first = Math.max(FIRST, next - (HOURS - 1) * HOUR);
   const hourOf = (slot: number): number => (slot - first) / HOUR;
   const { x } = layout.jobPort(hourOf(next), 0);
+  const active = keys.list(MAIL.active);
   const drawRun = (id: string, isActive: boolean): ReactNode =>
     slotOf(id) >= first && (
       <Job
         name={hourAndMinute(slotOf(id))}
         detail={isActive ? 'running' : 'done'}
-        tone="success"
-        look={isActive ? 'filled' : undefined}
+        state={isActive ? 'running' : 'finished'}
         {...layout.run(hourOf(slotOf(id)))}
       />
     );
   return (
     <>
       <Lane {...layout.delayed} tone="due" label="Delayed" />
-      <Worker {...layout.worker} status={!isNarrow && `at ${hourAndMinute(state.now)}`} />
-      {!isNarrow && <Line from={{ x, y: 34 }} to={{ x, y: layout.job(0).y }} dashed />}
+      {first > FIRST && (
+        <Label x={11} y={layout.delayed.y + 24}>
+          +{-hourOf(FIRST)} earlier
+        </Label>
+      )}
+      <Worker
+        {...layout.worker}
+        mood={active.length > 0 ? 'awake' : 'asleep'}
+        status={`at\u00a0${hourAndMinute(state.now)}`}
+      />
+      {!props.isNarrow && <Line from={{ x, y: 34 }} to={{ x, y: layout.job(0).y }} dashed />}
       <KeyList name={MAIL.repeat} members={entries}>
         {() => <Lane {...layout.entry(hourOf(next))} label={`Schedule: next run ${hourAndMinute(next)}`} />}
       </KeyList>
@@ -49,8 +58,7 @@ export function Drawing(props: Props): ReactNode {
             <Job
               name={hourAndMinute(slot)}
               detail="report"
-              tone="due"
-              look="filled"
+              isMarked
               {...layout.job(hourOf(slot))}
               from={state.chained.includes(slot) ? layout.run(hourOf(slot) - 1) : undefined}
               press={{ label: `Delete the ${hourAndMinute(slot)} job`, icon: 'close', onPress: () => act('remove') }}
@@ -58,7 +66,7 @@ export function Drawing(props: Props): ReactNode {
           );
         }}
       </KeyList>
-      <KeyList name={MAIL.active} members={keys.list(MAIL.active)} marks={() => ({ claimed: true })}>
+      <KeyList name={MAIL.active} members={active} marks={() => ({ claimed: true })}>
         {(id) => drawRun(id, true)}
       </KeyList>
       <KeyList name={MAIL.completed} members={keys.sortedSet(MAIL.completed)}>
@@ -75,24 +83,16 @@ function HourHistory({
   slot,
   ...size
 }: Props & { readonly hour: number; readonly slot: number }): ReactNode {
-  const { job, run, jobPort, runPort } = layOut(size);
+  const { job, run, caption, jobPort, runPort } = layOut(size);
   const time = hourAndMinute(slot);
   if (state.chained.includes(slot + HOUR)) {
-    const isLatest = state.chained.at(-1) === slot + HOUR;
-    // On a phone, the pending job's delete icon is where the arrow would end.
-    const [from, to] = [runPort(hour, 12), jobPort(hour + 1, size.isNarrow && isLatest ? 0 : -12)];
     return (
       <>
-        <Job name={time} detail="taken" look="ghost" tone="due" {...job(hour)} />
+        <Job name={time} detail="taken" state="absent" {...job(hour)} />
         <Arrow from={jobPort(hour, 0)} to={runPort(hour, 0)} />
-        <Arrow from={from} to={to} tone="due" weight={2.5} />
-        {isLatest && (
-          <Label
-            x={(from.x + to.x) / 2 + (size.isNarrow ? -20 : 8)}
-            y={(from.y + to.y) / 2 + (size.isNarrow ? 14 : 0)}
-            tone="due"
-            strong
-          >
+        <Arrow from={runPort(hour, 12)} to={jobPort(hour + 1, -12)} tone="due" weight={2.5} />
+        {state.chained.at(-1) === slot + HOUR && (
+          <Label {...caption(hour)} tone="due" strong>
             creates
           </Label>
         )}
@@ -109,7 +109,7 @@ function HourHistory({
   return (
     <>
       {state.deleted.includes(slot) ? (
-        <Job name={time} detail="deleted" look="crossed" tone="lost" {...job(hour)} />
+        <Job name={time} detail="deleted" state="lost" {...job(hour)} />
       ) : (
         <Label x={job(hour).x + job(hour).width / 2} y={job(hour).y + job(hour).height / 2 - 18} anchor="middle">
           {time}
@@ -117,7 +117,7 @@ function HourHistory({
           no job
         </Label>
       )}
-      {slot <= state.now && <Job name={time} detail="missed" look="crossed" tone="lost" {...run(hour)} />}
+      {slot <= state.now && <Job name={time} detail="missed" state="lost" {...run(hour)} />}
     </>
   );
 }
