@@ -1,6 +1,6 @@
 import { MAIL } from '#engine/queue/index.ts';
 import { Button } from '#ui/controls/index.ts';
-import { anchor, Item, Job, KeyList, Label, Slot, Worker } from '#ui/drawing/index.ts';
+import { anchor, Item, Job, KeyList, Result, Slot, Worker } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { hourAndMinute, slotOf } from '../shared/data/hours.ts';
@@ -17,19 +17,19 @@ export function BusyWorker({ lost, ...props }: Props): ReactNode {
   const active = keys.list(MAIL.active);
   return (
     <>
-      <Worker {...box} status={state.isPaused ? 'paused' : 'busy'} />
+      <Worker {...box} mood={state.isPaused ? 'asleep' : 'busy'} status={state.isPaused ? 'paused' : 'busy'} isColumn />
       {state.isPaused || active.length > 0 ? (
         <Slot {...card(1)} />
       ) : (
-        <Job name="other job" detail="running" tone="muted" {...card(1)} />
+        <Job name="other job" detail="running" state="running" {...card(1)} />
       )}
       <KeyList name={MAIL.active} members={active} marks={() => ({ claimed: true })}>
-        {(id) => <Job name="digest" detail={`for ${hourAndMinute(slotOf(id))}`} tone="success" {...card(1)} />}
+        {(id) => <Job name="digest" detail={`for ${hourAndMinute(slotOf(id))}`} state="running" {...card(1)} />}
       </KeyList>
       {lost !== undefined && (
-        <Label {...anchor(card(2), 'centre')} width={card(2).width} anchor="middle" tone="lost" strong>
-          ✗ Never gets the {hourAndMinute(lost)} job
-        </Label>
+        <Result {...anchor(card(2), 'top', -24)} anchor="middle" tone="lost" caption="never runs">
+          {hourAndMinute(lost)}
+        </Result>
       )}
       <Item {...card(ROWS - 1, 44)}>
         <Button onClick={() => props.act('ask')}>Fetch job</Button>

@@ -1,4 +1,4 @@
-import { anchor, Arrow, Job, Label, Lane, Path, type Rect } from '#ui/drawing/index.ts';
+import { anchor, Arrow, Job, Label, Lane, Path, Result, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count } from '#lib/words.ts';
 import { range } from 'd3-array';
@@ -27,9 +27,7 @@ export function Comparison({ pending, ...props }: Props): ReactNode {
           <Arrow from={anchor(servers.card(row), 'left', 2)} to={anchor(added.card(row), 'right', 3)} />
           <Job
             name="digest"
-            detail={row === 0 ? `for ${hourAndMinute(dueTimes[row]!)}` : 'duplicate'}
-            tone={row === 0 ? 'due' : 'lost'}
-            look="filled"
+            detail={row === 0 ? `for ${hourAndMinute(dueTimes[row]!)}` : <b data-tone="lost">duplicate</b>}
             {...added.card(row)}
           />
         </Fragment>
@@ -51,16 +49,16 @@ function Inbox({ under, emails }: { readonly under: Rect; readonly emails: numbe
   const pitch = Math.min((box.width - 10) / Math.min(Math.max(emails, 4), FLEET), 34);
   const [width, height] = [pitch - 4, (pitch - 4) * 0.7];
   const left = box.x + (box.width - emails * pitch + 4) / 2;
-  const top = box.y + 24 - height / 2;
+  const top = box.y + 22 - height / 2;
   const envelope = (index: number): string =>
     `M${left + index * pitch},${top}h${width}v${height}h${-width}zl${width / 2},${height * 0.6}l${width / 2},${-height * 0.6}`;
   return (
     <>
       <Lane {...box} tone={tone} />
       <Path d={range(emails).map(envelope).join('')} tone={tone} instant />
-      <Label {...anchor(box, 'bottom', -26)} anchor="middle" tone={tone} strong>
+      <Result {...anchor(box, 'bottom', -33)} anchor="middle" tone={tone}>
         {count(emails, 'email')}
-      </Label>
+      </Result>
     </>
   );
 }

@@ -1,5 +1,5 @@
 import { dueBound, MAIL } from '#engine/queue/index.ts';
-import { Actor, anchor, Arrow, Job, KeyList, Label, Lane, Slot, type JobProps } from '#ui/drawing/index.ts';
+import { Actor, anchor, Arrow, inset, Job, KeyList, Label, Lane, Slot, Worker, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { range } from 'd3-array';
 import { Fragment, type ReactNode } from 'react';
@@ -15,8 +15,7 @@ const SERVER_HEIGHT = 36;
 
 /** One row for each job that was created, beside the server that created it. */
 export function Drawing(props: DrawingProps<UpsertState, UpsertActions>): ReactNode {
-  const { frame, isNarrow } = props;
-  const { keys, state } = frame;
+  const { keys, state } = props.frame;
   const first = isComparing(state) ? 1 : 0;
   const servers = column(props, first);
   const jobs = column(props, first + 1);
@@ -25,11 +24,14 @@ export function Drawing(props: DrawingProps<UpsertState, UpsertActions>): ReactN
   const pending = [...delayed.map(({ member }) => member), ...waiting].map(slotOf);
   const rows = rowsOf(state.history, pending, ROWS);
   const lost = state.history.filter(hasLostRun).map(({ replaced }) => replaced!);
-  const drawPending = (id: string, note: string | false): ReactNode => {
+  const hidden = state.history.length - rows.length;
+  const drawPending = (id: string, note?: string): ReactNode => {
     const row = rows.findIndex(({ slot, fate }) => slot === slotOf(id) && fate === 'pending');
-    const time = hourAndMinute(slotOf(id));
-    const detail = note ? (isNarrow ? note : `${time}, ${note}`) : `for ${time}`;
-    return row >= 0 && <Job name="digest" detail={detail} tone="due" look="filled" {...jobs.card(row)} />;
+    const isDue = slotOf(id) <= state.now;
+    const detail = note ?? `${isDue ? 'due' : 'for'} ${hourAndMinute(slotOf(id))}`;
+    return (
+      row >= 0 && <Job name="digest" detail={detail} state={isDue ? 'due' : 'waiting'} isMarked {...jobs.card(row)} />
+    );
   };
 
   return (
@@ -43,7 +45,7 @@ export function Drawing(props: DrawingProps<UpsertState, UpsertActions>): ReactN
       <Label {...anchor(servers.box, 'top', -6)} anchor="middle" tone="ink">
         <b>Servers</b>
         <br />
-        boot in turn
+        {hidden > 0 ? `+${hidden} earlier` : 'boot in turn'}
       </Label>
       {isComparing(state) ? (
         <Comparison {...props} pending={pending.length} />
@@ -57,25 +59,25 @@ export function Drawing(props: DrawingProps<UpsertState, UpsertActions>): ReactN
         <Slot key={row} {...servers.card(row, SERVER_HEIGHT)} />
       ))}
       {rows.map((entry, row) => {
-        const box = servers.card(row, SERVER_HEIGHT);
+        // The worker's face is wider than a server's icon.
+        const box = inset(servers.card(row, SERVER_HEIGHT), entry.server ? 0 : -6, 0);
         const time = hourAndMinute(entry.time);
         const isLatest = row === rows.length - 1;
         const isCulprit = hasLostRun(entry);
         const name = entry.server ? `Server ${entry.server}` : 'Worker';
         const hasRoom = box.width > 150;
+        const label = hasRoom ? { name, status: time } : { name: time };
+        const tone = isCulprit ? 'lost' : isLatest ? 'ink' : undefined;
         return (
           <Fragment key={entry.index}>
-            <Actor
-              kind={entry.server ? 'server' : 'producer'}
-              name={hasRoom ? name : time}
-              status={hasRoom && time}
-              tone={isCulprit ? 'lost' : isLatest ? 'ink' : undefined}
-              inline
-              {...box}
-            />
+            {entry.server ? (
+              <Actor kind="producer" {...label} {...box} tone={tone} inline />
+            ) : (
+              <Worker {...label} {...box} tone={tone} inline />
+            )}
             <Arrow
               from={anchor(box, 'right', 2)}
-              to={anchor(jobs.card(row), 'left', 3)}
+              to={anchor(jobs.card(row), 'left', 5)}
               tone={entry.fate === 'pending' ? 'due' : 'muted'}
               weight={entry.fate === 'pending' ? 2.5 : 1.5}
             />
@@ -87,13 +89,13 @@ export function Drawing(props: DrawingProps<UpsertState, UpsertActions>): ReactN
                 weight={2.5}
               />
             )}
-            {entry.fate !== 'pending' && <Job name="digest" {...pastJob(entry)} {...jobs.card(row)} />}
+            {entry.fate !== 'pending' && <PastJob row={entry} card={jobs.card(row)} />}
           </Fragment>
         );
       })}
       <KeyList name={MAIL.repeat} members={keys.sortedSet(MAIL.repeat)} />
       <KeyList name={MAIL.delayed} members={delayed} marks={({ score }) => ({ due: score <= dueBound(state.now) })}>
-        {({ member }) => drawPending(member, slotOf(member) <= state.now && 'now due')}
+        {({ member }) => drawPending(member)}
       </KeyList>
       <KeyList name={MAIL.wait} members={waiting} marks={(_, index) => ({ head: index === waiting.length - 1 })}>
         {(id) => drawPending(id, 'in wait')}
@@ -102,8 +104,15 @@ export function Drawing(props: DrawingProps<UpsertState, UpsertActions>): ReactN
   );
 }
 
-function pastJob({ fate, slot }: Row): Pick<JobProps, 'detail' | 'tone' | 'look'> {
-  if (fate === 'lost') return { detail: `${hourAndMinute(slot)} lost`, tone: 'lost', look: 'crossed' };
-  if (fate === 'taken') return { detail: 'taken', tone: 'success', look: 'ghost' };
-  return { detail: 'replaced', tone: 'muted', look: 'crossed' };
+/** A job that is gone leaves an empty slot, unless it was lost. */
+function PastJob({ row: { fate, slot }, card }: { readonly row: Row; readonly card: Rect }): ReactNode {
+  if (fate === 'lost') return <Job name="digest" detail={`${hourAndMinute(slot)} lost`} state="lost" {...card} />;
+  return (
+    <>
+      <Slot {...card} />
+      <Label {...anchor(card, 'top', -12)} anchor="middle">
+        {fate}
+      </Label>
+    </>
+  );
 }

@@ -1,5 +1,5 @@
 import { HOUR, MINUTE } from '#lib/time.ts';
-import { Dot, Handle, Label, Path, TimeAxis, Timed, TimedText } from '#ui/drawing/index.ts';
+import { Dot, Handle, Path, TimeAxis, TimedText } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
@@ -28,32 +28,21 @@ export function Timeline({ frame: { state }, act, width, isMidway, pending, lost
       {[...new Set([...pending, ...lost])].map((slot) => (
         <Dot key={slot} x={x(slot)} y={AXIS} radius={6} tone={pending.includes(slot) ? 'due' : 'lost'} instant />
       ))}
-      {isMidway ? (
-        <Timed
-          at={(time) => ({ x: x(time) - 1, y: TOP + 26, width: 2, height: AXIS - TOP - 26 })}
-          className="solid"
-          tone="ink"
-        >
-          <Label x={0} y={-20} anchor="middle" tone="ink" strong>
-            <TimedText text={hourAndMinute} />
-          </Label>
-        </Timed>
-      ) : (
-        <Handle
-          label="now"
-          text={hourAndMinute(state.now)}
-          {...upsert.actions.clock.params[0]}
-          step={3}
-          value={(state.now - EARLIEST) / MINUTE}
-          scale={scaleLinear([0, (end - EARLIEST) / MINUTE], x.range())}
-          y={TOP}
-          lineTo={AXIS}
-          width={108}
-          onChange={(minutes) => act('clock', minutes)}
-        >
-          now {hourAndMinute(state.now)}
-        </Handle>
-      )}
+      <Handle
+        label="now"
+        text={hourAndMinute(state.now)}
+        {...upsert.actions.clock.params[0]}
+        step={3}
+        value={(state.now - EARLIEST) / MINUTE}
+        {...(isMidway && { valueAt: (time: number) => (time - EARLIEST) / MINUTE })}
+        scale={scaleLinear([0, (end - EARLIEST) / MINUTE], x.range())}
+        y={TOP}
+        lineTo={AXIS}
+        width={120}
+        onChange={(minutes) => act('clock', minutes)}
+      >
+        now {isMidway ? <TimedText text={hourAndMinute} /> : hourAndMinute(state.now)}
+      </Handle>
     </>
   );
 }

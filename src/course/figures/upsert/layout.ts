@@ -15,11 +15,10 @@ export interface Column {
 
 /** One of three equal columns. Rows line up across them. */
 export function column({ width, isNarrow }: StageSize, index: number): Column {
-  const gap = isNarrow ? width * 0.045 : width * 0.08;
+  const [gap, padding] = isNarrow ? [width * 0.045, 6] : [width * 0.08, 14];
   const box = grid({ x: 0, y: 0, width, height: FOOT }, { columns: 3, gap })(index);
   return {
     box,
-    card: (row, height = 42) =>
-      inset({ ...box, y: HEADER + (row + 0.5) * PITCH - height / 2, height }, isNarrow ? 6 : 14, 0),
+    card: (row, height = 42) => inset({ ...box, y: HEADER + (row + 0.5) * PITCH - height / 2, height }, padding, 0),
   };
 }
