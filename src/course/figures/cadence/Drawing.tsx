@@ -1,5 +1,16 @@
 import { MAIL } from '#engine/queue/index.ts';
-import { Bar, Handle, KeyList, Label, Lane, Path, TimeAxis, TimedPath, TimedText, Worker } from '#ui/drawing/index.ts';
+import {
+  Handle,
+  KeyList,
+  Label,
+  Lane,
+  Path,
+  Result,
+  TimeAxis,
+  TimedPath,
+  TimedText,
+  Worker,
+} from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count } from '#lib/words.ts';
 import { range } from 'd3-array';
@@ -12,20 +23,16 @@ import { cadence, type CadenceActions, type CadenceState } from './scenario.ts';
 
 export const HEIGHT = 380;
 const END = OPENS + SPAN;
-const PILL_WIDTH = 108;
 
-export function Drawing({
-  frame,
-  act,
-  width,
-  isNarrow,
-  isMidway,
-}: DrawingProps<CadenceState, CadenceActions>): ReactNode {
+export function Drawing(props: DrawingProps<CadenceState, CadenceActions>): ReactNode {
+  const { frame, act, width, isMidway } = props;
   const { state, time = OPENS } = frame;
   const { absence, length, runs } = state;
   const x = scaleLinear([OPENS, END], [44, width - 2]).clamp(true);
   const secondsFrom = (ms: number, shift = 0): ScaleLinear<number, number> =>
     scaleLinear([0, 1], [x(ms) + shift, x(ms + 1000) + shift]);
+  // An outage pushes the first bar towards the edge, where a long pill would cover it.
+  const pill = state.hasOutage ? { width: 78, prefix: '' } : { width: 122, prefix: 'takes ' };
   const slots = range(OPENS, END, EVERY);
   const [skipped, peak] = [skippedSlots(runs).length, mostAtOnce(runs)];
   const problems = [peak > 1 && `${peak} overlap`, skipped > 0 && `${skipped} skipped`].filter(Boolean);
@@ -36,14 +43,10 @@ export function Drawing({
         y={0}
         width={width}
         height={36}
+        mood={time < OPENS + absence ? 'crashed' : problems.length > 0 ? 'worried' : 'awake'}
         status={<TimedText text={(now) => activity(state, now)} />}
         inline
       />
-      {problems.length > 0 && (
-        <Label x={width - 10} y={9} anchor="end" tone="lost" strong>
-          {isNarrow ? problems[0] : problems.join(', ')}
-        </Label>
-      )}
       {absence > 0 && (
         <Lane
           x={x(OPENS)}
@@ -56,12 +59,17 @@ export function Drawing({
         />
       )}
       <Path d={slots.map((slot) => `M${x(slot)},${TOP}V${BOTTOM}`).join('')} weight={0.4} instant />
-      <TimeAxis scale={x} y={BOTTOM} ticks={slots.filter((_, index) => !isNarrow || index % 2 === 0)} />
+      <TimeAxis scale={x} y={BOTTOM} ticks={slots.filter((_, index) => !props.isNarrow || index % 2 === 0)} />
       {(isMidway || (time > OPENS && time < END)) && (
         <TimedPath d={(now) => `M${x(now)},${TOP}V${BOTTOM}`} tone="ink" weight={2} />
       )}
       <Rows state={state} x={x} />
-      <Legend />
+      {/* The staircase of slots never reaches this corner. */}
+      {problems.length > 0 && (
+        <Result x={0} y={BOTTOM - 56} tone="lost" caption={problems[1]} backdrop>
+          {problems[0]}
+        </Result>
+      )}
       {state.hasOutage ? (
         <Handle
           label="Worker downtime"
@@ -72,7 +80,7 @@ export function Drawing({
           scale={secondsFrom(OPENS)}
           y={TOP - 33}
           lineTo={BOTTOM}
-          width={128}
+          width={136}
           onChange={(value) => act('absence', value)}
         >
           outage {absence / 1000} s
@@ -92,30 +100,15 @@ export function Drawing({
         {...cadence.actions.length.params[0]}
         step={5}
         value={length / 1000}
-        scale={secondsFrom(OPENS + absence, PILL_WIDTH / 2 + 4)}
+        scale={secondsFrom(OPENS + absence, pill.width / 2 + 4)}
         y={rowY(OPENS) - 15}
-        width={PILL_WIDTH}
+        width={pill.width}
         onChange={(value) => act('length', value)}
       >
-        takes {length / 1000} s
+        {pill.prefix}
+        {length / 1000} s
       </Handle>
       <KeyList name={MAIL.repeat} members={frame.keys.sortedSet(MAIL.repeat)} marks={() => ({ head: true })} />
-    </>
-  );
-}
-
-/** It sits in the corner that the staircase of slots never reaches. */
-function Legend(): ReactNode {
-  return (
-    <>
-      <Bar x={0} y={BOTTOM - 42} width={20} height={2} tone="due" instant />
-      <Label x={24} y={BOTTOM - 50} backdrop>
-        waiting
-      </Label>
-      <Bar x={0} y={BOTTOM - 26} width={20} height={14} tone="success" instant />
-      <Label x={24} y={BOTTOM - 28} backdrop>
-        running
-      </Label>
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { Dot, Label, Slot, TimedPath, useStage } from '#ui/drawing/index.ts';
+import { Dot, Label, Slot, TimedPath } from '#ui/drawing/index.ts';
 import { range } from 'd3-array';
 import type { ScaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
@@ -9,7 +9,7 @@ import type { CadenceState } from './scenario.ts';
 export const TOP = 76;
 export const BOTTOM = 354;
 const PITCH = (BOTTOM - TOP) / (SPAN / EVERY);
-const BAR_HEIGHT = 22;
+const BAR_HEIGHT = 14;
 
 /** The middle of a slot's row. */
 export const rowY = (slot: number): number => TOP + (numberOf(slot) - 0.5) * PITCH;
@@ -29,7 +29,6 @@ interface RowsProps {
 
 /** One row for each slot: a circle at its due time, a line while its job waits, and a bar while the job runs. */
 export function Rows({ state: { runs, length, absence }, x }: RowsProps): ReactNode {
-  const { isNarrow } = useStage();
   const skipped = skippedSlots(runs);
   const pending = runs.at(-1)?.next ?? OPENS;
   const running = runs.map(({ slot, taken, ended }) => ({ slot, from: taken, to: ended }));
@@ -59,11 +58,11 @@ export function Rows({ state: { runs, length, absence }, x }: RowsProps): ReactN
         y={rowY(OPENS) - BAR_HEIGHT / 2}
         width={x(OPENS + absence + length) - start}
         height={BAR_HEIGHT}
-        tone="success"
+        tone="ink"
         instant
       />
       <TimedPath d={bars(waiting, 0)} tone="due" weight={2} />
-      <TimedPath d={bars(running, BAR_HEIGHT)} tone="success" fill="solid" weight={2} />
+      <TimedPath d={bars(running, BAR_HEIGHT)} tone="ink" fill="solid" weight={2} />
       <TimedPath d={bars(overlapping, BAR_HEIGHT)} tone="lost" fill="solid" weight={2} />
       {range(OPENS, OPENS + SPAN, EVERY).map((slot) => {
         const run = runs.find((started) => started.slot === slot);
@@ -73,7 +72,7 @@ export function Rows({ state: { runs, length, absence }, x }: RowsProps): ReactN
         const note = isSkipped ? 'skipped' : slot === pending ? 'next' : lateness;
         return (
           <Fragment key={slot}>
-            <Dot x={x(slot)} y={rowY(slot)} radius={isNarrow ? 11 : 12} tone={tone} hollow={!isSkipped} instant>
+            <Dot x={x(slot)} y={rowY(slot)} radius={11} tone={tone} hollow={!isSkipped} instant>
               {isSkipped ? '✗' : numberOf(slot)}
             </Dot>
             {note && slot > OPENS && (
@@ -81,7 +80,7 @@ export function Rows({ state: { runs, length, absence }, x }: RowsProps): ReactN
                 x={x(slot) - 15}
                 y={rowY(slot) - 9}
                 anchor="end"
-                tone={isSkipped ? 'lost' : 'ink'}
+                tone={isSkipped || (run && run.taken > slot) ? 'lost' : 'ink'}
                 strong={isSkipped}
                 backdrop
               >
