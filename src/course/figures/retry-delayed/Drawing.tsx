@@ -10,12 +10,12 @@ import {
   Label,
   Lane,
   Line,
-  Path,
+  Result,
   Slot,
   stackRows,
-  Timed,
   TimedPath,
   Worker,
+  type Mood,
 } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { scaleLinear } from 'd3-scale';
@@ -23,131 +23,118 @@ import type { ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
 import { BACKOFF, FAILURE, JOB, timeAt, type DelayedActions, type DelayedState } from './scenario.ts';
 
-/** The middle of each row, in px. */
-const FAILURE_RAIL = 48;
-const ATTEMPT = 96;
-const BACKOFF_RAIL = 150;
-const WAIT = 182;
-const WORKER_HEIGHT = 126;
-const SET = 200;
+const CARD = { width: 76, height: 44 };
+const HELD = { x: 140, y: 7, ...CARD };
+/** The middle of the row that shows the attempt and then the backoff, in px. */
+const TRACK = 142;
+const SET = 208;
 const AXIS = 352;
 export const HEIGHT = AXIS + 28;
+const MOODS: Readonly<Record<DelayedState['phase'], Mood>> = {
+  running: 'busy',
+  failed: 'worried',
+  'backing-off': 'worried',
+  delayed: 'awake',
+};
 
-/** A handle's track, with a stop at each end. */
-const rail = (from: number, to: number, y: number): string => `M${from},${y - 5}v10m0,-5H${to}m0,-5v10`;
-
-export function Drawing({
-  frame: { state, keys },
-  act,
-  width,
-  isNarrow,
-}: DrawingProps<DelayedState, DelayedActions>): ReactNode {
+/** Bars are durations and handles are instants, all on the time axis of the delayed set. */
+export function Drawing({ frame: { state, keys }, act, width }: DrawingProps<DelayedState, DelayedActions>): ReactNode {
   const { failsAt, backoff, phase } = state;
-  const cardWidth = isNarrow ? 70 : 88;
-  const margin = cardWidth / 2 + 6;
-  const x = scaleLinear([0, FAILURE.max + BACKOFF.max], [margin, width - margin]);
+  const x = scaleLinear([0, FAILURE.max + BACKOFF.max], [36, width - CARD.width / 2 - 6]);
   const hasFailed = phase !== 'running';
-  const hasBackoff = hasFailed && phase !== 'failed';
   const jobs = keys.sortedSet(MAIL.delayed).map((job) => ({ ...job, second: (fireTime(job.score) - OPENS) / 1000 }));
   const [failure, due] = [x(failsAt), x(failsAt + backoff)];
   const others = jobs.filter(({ member }) => member !== JOB).map(({ second }) => x(second));
-  const baseY = AXIS - 60;
-  const retryY = baseY - 52 * stackRows([...others, due], cardWidth + 4).at(-1)!;
-  const runningAt = (seconds: number): { x: number; y: number } => ({ x: x(seconds) - cardWidth / 2, y: ATTEMPT - 22 });
-  // The set's label keeps out of the arrow's way.
-  const isLabelMoved = hasBackoff && due < 100;
+  const baseY = AXIS - 62;
+  const retryY = baseY - 54 * stackRows([...others, due], CARD.width + 8).at(-1)!;
   return (
     <>
-      <Worker x={0} y={0} width={width} height={WORKER_HEIGHT} />
-      <Lane x={0} y={SET} width={width} height={AXIS - SET} tone="due" />
-      <Label x={isLabelMoved ? 110 : 10} y={SET + 6} tone="due" strong>
+      <Worker
+        x={0}
+        y={0}
+        width={width}
+        height={58}
+        mood={MOODS[phase]}
+        status={phase === 'delayed' && 'free for other jobs'}
+      />
+      <Lane x={0} y={SET} width={width} height={AXIS - SET} tone="due" outlined />
+      {/* The label keeps out of the arrow's way. */}
+      <Label x={due < 110 ? width - 98 : 10} y={SET + 7} tone="due" strong>
         Delayed set
       </Label>
-      <Axis scale={x} y={AXIS} ticks={x.ticks(isNarrow ? 3 : 6)} format={timeAt} />
-      <Path d={rail(x(FAILURE.min) - 34, x(FAILURE.max) + 36, FAILURE_RAIL)} instant />
+      <Axis scale={x} y={AXIS} ticks={x.ticks(width / 110)} format={timeAt} />
+      <Slot x={x(0)} y={TRACK - 6} width={failure - x(0)} height={12} instant />
+      <TimedPath d={(time) => `M${x(0)},${TRACK - 6}H${x(time)}v12H${x(0)}z`} tone="ink" fill="solid" weight={0} />
+      <Label x={x(0) - 3} y={TRACK + 10} tone="ink" backdrop>
+        attempt
+      </Label>
       <Handle
         label="Failure time"
         text={timeAt(failsAt)}
         {...FAILURE}
         value={failsAt}
         scale={x}
-        y={FAILURE_RAIL - 15}
-        lineTo={ATTEMPT}
-        width={66}
+        y={TRACK - 64}
+        lineTo={TRACK - 11}
+        width={138}
         onChange={(seconds) => act('time', seconds)}
       >
-        fails
+        fails {timeAt(failsAt)}
       </Handle>
-      <Line from={{ x: x(0), y: ATTEMPT }} to={{ x: failure, y: ATTEMPT }} dashed instant />
-      <TimedPath d={(time) => `M${x(0)},${ATTEMPT}H${x(time)}`} weight={6} />
-      {hasFailed && (
-        <Label x={failure + (phase === 'delayed' ? 18 : margin)} y={ATTEMPT - 9} tone="lost" strong>
-          {phase === 'delayed' && 'failed '}at {timeAt(failsAt)}
-        </Label>
-      )}
-      {hasBackoff && (
+      {hasFailed && phase !== 'failed' && (
         <>
-          <Line from={{ x: failure, y: ATTEMPT }} to={{ x: failure, y: WAIT }} tone="lost" dashed instant />
-          {phase === 'delayed' ? (
-            <Dot x={failure} y={ATTEMPT} radius={11} tone="lost" instant>
-              ×
-            </Dot>
-          ) : (
-            <Slot x={due - cardWidth / 2} y={retryY} width={cardWidth} height={44} tone="due" />
-          )}
-          <Bar x={failure} y={WAIT - 3} width={due - failure + 1} height={6} tone="due" instant />
-          <Arrow from={{ x: due, y: WAIT }} to={{ x: due, y: retryY - 4 }} tone="due" weight={2} instant />
-          <Path d={rail(x(failsAt + BACKOFF.min), x(failsAt + BACKOFF.max), BACKOFF_RAIL)} instant />
+          <Bar x={failure} y={TRACK - 6} width={due - failure + 1} height={12} tone="due" instant />
+          <Label x={Math.max((failure + due) / 2, failure + 54)} y={TRACK - 28} anchor="middle" tone="due" strong>
+            {backoff} s backoff
+          </Label>
+          <Arrow from={{ x: due, y: TRACK }} to={{ x: due, y: retryY - 7 }} tone="due" weight={2} instant />
           <Handle
             label="Backoff"
             text={`${backoff} s`}
             {...BACKOFF}
             value={backoff}
-            scale={scaleLinear([0, BACKOFF.max], [failure, x(failsAt + BACKOFF.max)])}
-            y={BACKOFF_RAIL - 15}
-            lineTo={WAIT}
-            width={118}
+            scale={scaleLinear([0, backoff], [failure, due])}
+            y={TRACK + 27}
+            width={76}
             onChange={(seconds) => act('backoff', seconds)}
           >
-            backoff {backoff} s
+            retry
           </Handle>
+          <Result x={width} y={64} anchor="end" tone="due" caption="retry is due">
+            {timeAt(failsAt + backoff)}
+          </Result>
+          {phase === 'backing-off' && <Slot x={due - CARD.width / 2} y={retryY} {...CARD} tone="due" />}
         </>
       )}
-      {/* A failed job is placed on the stage itself, so that it travels to the set from where it stopped. */}
+      {hasFailed && (
+        <Dot x={failure} y={TRACK} radius={11} tone="lost" instant>
+          ×
+        </Dot>
+      )}
       <KeyList name={MAIL.active} members={keys.list(MAIL.active)} marks={() => ({ claimed: true })}>
-        {(member) =>
-          hasFailed ? (
-            <Job
-              name={member}
-              detail="× failed"
-              {...runningAt(failsAt)}
-              width={cardWidth}
-              tone="lost"
-              look="filled"
-              instant
-            />
-          ) : (
-            <Timed at={runningAt}>
-              <Job name={member} detail="running" x={0} y={0} width={cardWidth} look="filled" instant />
-            </Timed>
-          )
-        }
+        {(member) => (
+          <Job
+            name={member}
+            detail={hasFailed ? 'failed' : 'running'}
+            state={hasFailed ? 'lost' : 'running'}
+            {...HELD}
+          />
+        )}
       </KeyList>
       <KeyList name={MAIL.delayed} members={jobs} marks={(_, rank) => ({ head: rank === 0 })}>
         {({ member, second }) => {
           const y = member === JOB ? retryY : baseY;
           return (
             <>
-              <Bar x={x(second) - 0.5} y={y + 44} width={1} height={AXIS - y - 44} tone="due" instant />
+              <Line from={{ x: x(second), y: y + CARD.height }} to={{ x: x(second), y: AXIS }} tone="due" instant />
               <Dot x={x(second)} y={AXIS} tone="due" instant />
               <Job
                 name={member}
                 detail={timeAt(second)}
-                x={x(second) - cardWidth / 2}
+                x={x(second) - CARD.width / 2}
                 y={y}
-                width={cardWidth}
-                tone="due"
-                look={member === JOB ? 'filled' : undefined}
+                {...CARD}
+                isMarked={member === JOB}
               />
             </>
           );

@@ -8,7 +8,7 @@ export default defineFigure(retryDelayed, {
   description:
     'A failed job moves from its worker into the delayed set. Its due time is the time of the failure plus the backoff.',
   prompt: 'Fail the job, then drag either handle.',
-  keyCommands: ['LREM', 'ZADD'],
+  keyCommands: ['ZADD'],
   hasPlayer: true,
   height: HEIGHT,
   Drawing,
