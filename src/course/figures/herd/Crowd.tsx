@@ -1,5 +1,4 @@
 import { Actor, grid, Label, Lane, Path, TimedPath, TimedText, useStage, type Point } from '#ui/drawing/index.ts';
-import { count } from '#lib/words.ts';
 import { sum } from 'd3-array';
 import type { ReactNode } from 'react';
 import { progressOf, type Progress } from './journey.ts';
@@ -30,8 +29,8 @@ function statusOf(isDown: boolean, crashes: number): string {
 
 /** Jobs that cross a lane as their backoff runs out, and the service that takes them or turns them away. */
 export function Crowd({ traffic: { journeys, crashes, loads, lost }, jitter, now, y }: CrowdProps): ReactNode {
-  const { width, isNarrow } = useStage();
-  const serviceWidth = isNarrow ? 126 : 190;
+  const { width } = useStage();
+  const serviceWidth = Math.max(0.28 * width, 130);
   const gate = width - serviceWidth;
   const seat = grid({ x: gate + 9, y: y + 30, width: serviceWidth - 18, height: 29 }, { columns: 20, rows: 5, gap: 0 });
   const seatAt = (index: number): Point => ({ x: seat(index).x + seat(index).width / 2, y: seat(index).y + 3 });
@@ -73,7 +72,7 @@ export function Crowd({ traffic: { journeys, crashes, loads, lost }, jitter, now
         tone={tone}
       />
       <Path d={journeys.map((_, index) => dot(seatAt(index))).join('')} weight={1.5} instant />
-      <TimedPath d={seated} tone="success" weight={isNarrow ? 4.2 : 5} />
+      <TimedPath d={seated} tone="success" weight={4.5} />
       <TimedPath d={inLane('waiting')} tone="due" weight={5.5} />
       <TimedPath d={inLane('failed')} tone="lost" weight={5.5} />
       <Label x={gate + 11} y={y + 61} tone={tone} strong>
@@ -81,18 +80,18 @@ export function Crowd({ traffic: { journeys, crashes, loads, lost }, jitter, now
       </Label>
       {now < 0 && (
         <Label x={2 * MARGIN + SIDE * PITCH} y={y + CROWD_HEIGHT / 2 - 9} tone="due" strong>
-          {isNarrow ? 'retries' : 'jobs waiting to retry'} →
+          retries →
         </Label>
       )}
       {isOver && (
         <Label
           x={MARGIN}
-          y={y + CROWD_HEIGHT / 2 - (lost > 0 && isNarrow ? 18 : 9)}
+          y={y + CROWD_HEIGHT / 2 - 9}
           width={lost > 0 ? gate - 2 * MARGIN - SIDE * PITCH : undefined}
           tone={lost > 0 ? 'lost' : 'success'}
           strong
         >
-          {lost > 0 ? `${count(lost, 'job')} failed for\u00a0good` : 'Every job done'}
+          {lost > 0 ? `${lost} jobs failed` : 'Every job done'}
         </Label>
       )}
     </>

@@ -1,22 +1,20 @@
 import { MAIL } from '#engine/queue/index.ts';
-import { Axis, Handle, KeyList, Label, Path, TimedPath } from '#ui/drawing/index.ts';
+import { Handle, KeyList, Label, Path, TimedText } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { Crowd, CROWD_HEIGHT } from './Crowd.tsx';
-import { CHART_HEIGHT, LoadChart } from './LoadChart.tsx';
+import { PeakLoad } from './PeakLoad.tsx';
 import type { HerdActions, HerdState } from './scenario.ts';
-import { JOBS_PER_DOT, lastWave } from './service.ts';
+import { JOBS_PER_DOT } from './service.ts';
 
 export const HEIGHT = 380;
 const PLAIN = 22;
-const AXIS = HEIGHT - 26;
-const JITTERED = AXIS - CHART_HEIGHT - CROWD_HEIGHT;
-const PILL = 68;
+const JITTERED = 224;
+const PILL = 74;
 
 export function Drawing({ frame, act, width }: DrawingProps<HerdState, HerdActions>): ReactNode {
-  const { delay, compared, plain, jittered, now } = frame.state;
-  const x = scaleLinear([0, lastWave(delay)], [10, width - 14]);
+  const { compared, plain, jittered, now } = frame.state;
   const [railStart, railEnd] = [88, Math.min(width, 340)];
   const railY = JITTERED - 18;
   return (
@@ -24,11 +22,14 @@ export function Drawing({ frame, act, width }: DrawingProps<HerdState, HerdActio
       <Label x={0} y={0} tone="ink" strong>
         Without jitter
       </Label>
+      <Label x={width / 2} y={0} anchor="middle" tone="ink">
+        <TimedText text={(time) => `time ${(Math.max(time, 0) / 1000).toFixed(1)} s`} />
+      </Label>
       <Label x={width} y={0} anchor="end">
         1 dot is {JOBS_PER_DOT} jobs
       </Label>
       <Crowd traffic={plain} jitter={0} now={now} y={PLAIN} />
-      <LoadChart traffic={plain} now={now} x={x} y={PLAIN + CROWD_HEIGHT} hasLegend />
+      <PeakLoad traffic={plain} now={now} y={PLAIN + CROWD_HEIGHT} />
 
       <Label x={0} y={railY - 9} tone="ink" strong>
         With jitter
@@ -49,9 +50,7 @@ export function Drawing({ frame, act, width }: DrawingProps<HerdState, HerdActio
         {(compared / 100).toFixed(2)}
       </Handle>
       <Crowd traffic={jittered} jitter={compared / 100} now={now} y={JITTERED} />
-      <LoadChart traffic={jittered} now={now} x={x} y={JITTERED + CROWD_HEIGHT} />
-      <Axis scale={x} y={AXIS} ticks={x.ticks(7)} format={(ms) => `${ms / 1000} s`} />
-      <TimedPath d={(time) => `M${x(Math.max(time, 0)) - 4},${AXIS + 6}l4,-5l4,5z`} tone="ink" fill="solid" />
+      <PeakLoad traffic={jittered} now={now} y={JITTERED + CROWD_HEIGHT} />
       <KeyList
         name={MAIL.delayed}
         label="The first job to retry"
