@@ -1,6 +1,19 @@
 import { formatDuration } from '#lib/time.ts';
 import { MAIL } from '#engine/queue/index.ts';
-import { Axis, Dot, Job, JOB, KeyList, Label, Lane, Path, Timed, TimedPath, TimedText } from '#ui/drawing/index.ts';
+import {
+  Axis,
+  Dot,
+  Job,
+  JOB,
+  KeyList,
+  Label,
+  Lane,
+  Path,
+  Result,
+  Timed,
+  TimedPath,
+  TimedText,
+} from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { tickStep, ticks } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
@@ -20,7 +33,7 @@ const LIFT = JOB.compactHeight + 14;
 /** A millisecond, second, minute, hour, day and year, in ms. */
 const UNITS = [1, 1000, 60_000, 3_600_000, 86_400_000, 365.25 * 86_400_000];
 
-export function Drawing({ frame, act, width, isNarrow }: DrawingProps<BackoffState, BackoffActions>): ReactNode {
+export function Drawing({ frame, act, width }: DrawingProps<BackoffState, BackoffActions>): ReactNode {
   const { current, outage, now } = frame.state;
   const retries = retriesOf(frame.state);
   const last = retries.at(-1)!;
@@ -36,6 +49,7 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<BackoffSta
   const isPaid = hasLanded && now >= outage;
   const isLost = hasLanded && !isPaid && next === last;
   const tone = isPaid ? 'success' : isLost ? 'lost' : 'due';
+  const landedState = isPaid ? 'finished' : isLost ? 'lost' : 'due';
   const keepInside = (centre: number, size: number): number => Math.min(Math.max(centre, size / 2), width - size / 2);
   return (
     <>
@@ -52,7 +66,7 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<BackoffSta
       <Axis
         scale={x}
         y={AXIS}
-        ticks={ticks(0, x.invert(width - 30) / unit, isNarrow ? 2.5 : 5).map((tick) => tick * unit)}
+        ticks={ticks(0, x.invert(width - 30) / unit, width / 140).map((tick) => tick * unit)}
         format={(ms) => (ms === 0 ? '0' : formatDuration(ms, 'rough'))}
       />
       <Path d={hops.map(({ trail }) => trail(Infinity)).join('')} dashed instant />
@@ -60,7 +74,7 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<BackoffSta
       <TimedPath d={(time) => `M${x(time)},${hop.pointAt(time).y}h0`} tone="due" weight={10} />
       {retries.slice(0, current).map(({ at, delay }) => {
         const [left, span] = [x(at - delay), x(delay) - x(0)];
-        const fits = (text: string): boolean => span > 6.4 * text.length;
+        const fits = (text: string): boolean => span + 3 > 7.4 * text.length;
         const label = [`wait ${formatDuration(delay, 'rough')}`, formatDuration(delay, 'rough')].find(fits);
         return (
           <Fragment key={at}>
@@ -81,19 +95,17 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<BackoffSta
       })}
       {now >= outage && next.at > outage && (
         <>
-          <Path d={`M${x(outage)},${TRACK}v15m0,28V${LATENESS + 6}`} tone="ink" instant />
+          <Path d={`M${x(outage)},${TRACK}v15m0,28V${LATENESS + 6}`} tone="lost" instant />
           <Timed
             className="solid"
-            tone="ink"
+            tone="lost"
             at={(time) => ({ x: x(outage), y: LATENESS + 1, width: x(time) - x(outage), height: 4 })}
           />
-          <Label x={Math.min(x(outage), width - 140)} y={LATENESS + 11} tone="ink" strong>
+          <Result x={Math.min(x(outage), width - 160)} y={LATENESS + 8} tone="lost">
             <TimedText
-              text={(time) =>
-                time > outage ? `job is ${formatDuration(Math.round(time - outage), 'rough')} late` : 'service is back'
-              }
+              text={(time) => (time > outage ? `${formatDuration(Math.round(time - outage), 'rough')} late` : '')}
             />
-          </Label>
+          </Result>
         </>
       )}
       {[...[{ at: 0, delay: frame.state.delay }, ...retries].entries()].map(([retry, { at, delay }]) => {
@@ -123,7 +135,7 @@ export function Drawing({ frame, act, width, isNarrow }: DrawingProps<BackoffSta
           <Timed
             at={(time) => ({ x: keepInside(x(time), CARD_WIDTH) - CARD_WIDTH / 2, y: hop.pointAt(time).y - LIFT })}
           >
-            <Job name={member} x={0} y={0} width={CARD_WIDTH} tone={tone} look="filled" instant />
+            <Job name={member} x={0} y={0} width={CARD_WIDTH} state={hasLanded ? landedState : 'waiting'} instant />
           </Timed>
         )}
       </KeyList>
