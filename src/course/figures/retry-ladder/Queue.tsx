@@ -1,5 +1,5 @@
 import { MAIL } from '#engine/queue/index.ts';
-import { grid, Job, KeyList, Lane, type Tone } from '#ui/drawing/index.ts';
+import { grid, Job, KeyList, Lane, type JobState, type Tone } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { Fragment, type ReactNode } from 'react';
 import { ModeRow } from '../shared/drawings/ModeRow.tsx';
@@ -11,19 +11,18 @@ type Props = DrawingProps<RetryState, RetryActions> & { readonly top: number };
 const CHOICES = { none: 'No backoff', fixed: 'Fixed', exponential: 'Exponential' };
 
 /** Where each job is under the selected backoff. While the backoffs are compared, the keys are only listed. */
-export function Queue({ frame: { keys, state }, act, width, height, isNarrow, top }: Props): ReactNode {
-  const lanes: readonly { label: string; key: string; tone: Tone }[] = [
+export function Queue({ frame: { keys, state }, act, width, height, top }: Props): ReactNode {
+  const lanes: readonly { label: string; key: string; tone: Tone; jobState?: JobState }[] = [
     { label: 'Waiting', key: state.tier === 0 ? MAIL.wait : MAIL.prioritized, tone: 'muted' },
-    { label: 'Active', key: MAIL.active, tone: 'ink' },
+    { label: 'Active', key: MAIL.active, tone: 'ink', jobState: 'running' },
     { label: 'Delayed', key: MAIL.delayed, tone: 'due' },
     keys.sortedSet(MAIL.completed).length > 0
-      ? { label: 'Sent', key: MAIL.completed, tone: 'success' }
-      : { label: 'Failed', key: MAIL.failed, tone: 'lost' },
+      ? { label: 'Sent', key: MAIL.completed, tone: 'success', jobState: 'finished' }
+      : { label: 'Failed', key: MAIL.failed, tone: 'lost', jobState: 'lost' },
   ];
   const isDrawn = !state.made;
   const laneTop = top + 52;
-  const gap = isNarrow ? 3 : 6;
-  const cell = grid({ x: 0, y: laneTop, width, height: height - laneTop }, { columns: lanes.length, gap });
+  const cell = grid({ x: 0, y: laneTop, width, height: height - laneTop }, { columns: lanes.length, gap: 4 });
   return (
     <>
       {isDrawn && (
@@ -35,7 +34,7 @@ export function Queue({ frame: { keys, state }, act, width, height, isNarrow, to
           onChange={(name) => act('backoff', name)}
         />
       )}
-      {lanes.map(({ label, key, tone }, lane) => {
+      {lanes.map(({ label, key, tone, jobState }, lane) => {
         const box = cell(lane);
         const isList = key === MAIL.wait || key === MAIL.active;
         const members = isList ? keys.list(key).map((member) => ({ member })) : keys.sortedSet(key);
@@ -43,11 +42,12 @@ export function Queue({ frame: { keys, state }, act, width, height, isNarrow, to
         const draw = ({ member }: { readonly member: string }, index: number): ReactNode => (
           <Job
             name={member}
-            x={box.x + gap}
-            y={box.y + 30 + 32 * position(index)}
-            width={box.width - 2 * gap}
-            tone={member === UNLUCKY ? tone : 'muted'}
-            look={member === UNLUCKY ? 'filled' : undefined}
+            x={box.x + 5}
+            y={box.y + 32 + 33 * position(index)}
+            width={box.width - 10}
+            height={26}
+            state={jobState}
+            isMarked={member === UNLUCKY}
           />
         );
         return (

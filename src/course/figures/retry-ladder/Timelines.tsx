@@ -1,5 +1,6 @@
 import { formatDuration } from '#lib/time.ts';
-import { Axis, Dot, Job, Label, Line, Timed, TimedPath } from '#ui/drawing/index.ts';
+import { MAIL } from '#engine/queue/index.ts';
+import { Axis, Dot, Job, Label, Line, Result, Timed, TimedPath } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count } from '#lib/words.ts';
 import { pairs } from 'd3-array';
@@ -15,7 +16,7 @@ type RowProps = Props & { readonly name: BackoffName; readonly top: number; read
 
 const ROW = 94;
 const MARGIN = 16;
-const CARD = { width: 68, height: 22 };
+const CARD = { width: 72, height: 22 };
 const RADIUS = 11;
 /** How far each attempt in a pile shows from behind the one in front. */
 const PILE_OFFSET = 7;
@@ -48,14 +49,14 @@ export function Timelines(props: Props): ReactNode {
   );
 }
 
-function Row({ frame: { state }, width, isNarrow, name, top, x }: RowProps): ReactNode {
+function Row({ frame: { state, keys }, width, name, top, x }: RowProps): ReactNode {
   const times = attemptTimes(name, state.outage);
   const made = state.made?.[name] ?? attemptsMade(state);
   const isOver = made >= times.length;
   const isSent = times.at(-1)! >= state.outage;
-  const outcome = isSent ? 'success' : 'lost';
-  const verdict = isSent ? `Sent${isNarrow ? '' : ` on attempt ${times.length}`}` : 'Never sent';
-  const track = top + 61;
+  const isRunning = state.made ? made === 0 : keys.list(MAIL.active).includes(UNLUCKY);
+  const ending = isSent ? 'finished' : 'lost';
+  const track = top + 64;
   const isPile = name === 'none';
   /** The job's next attempt, or its last. It cannot get any further until that attempt is made. */
   const reach = times[made] ?? times.at(-1)!;
@@ -66,9 +67,15 @@ function Row({ frame: { state }, width, isNarrow, name, top, x }: RowProps): Rea
       <Label x={5} y={top + 4} tone="ink" strong>
         {LABELS[name]}
       </Label>
-      <Label x={width} y={top + 4} anchor="end" tone={isOver ? outcome : 'muted'} strong={isOver}>
-        {isOver ? verdict : `${count(ATTEMPTS - made, 'attempt')} left`}
-      </Label>
+      {isOver ? (
+        <Result x={width} y={top} anchor="end" tone={isSent ? 'success' : 'lost'}>
+          {isSent ? 'Sent' : 'Never sent'}
+        </Result>
+      ) : (
+        <Label x={width} y={top + 4} anchor="end">
+          {count(ATTEMPTS - made, 'attempt')} left
+        </Label>
+      )}
       {isPile
         ? made > 1 && (
             <Label x={x(0) + RADIUS + ATTEMPTS * PILE_OFFSET} y={track - 9} tone="lost" strong>
@@ -78,7 +85,7 @@ function Row({ frame: { state }, width, isNarrow, name, top, x }: RowProps): Rea
         : pairs(times.slice(0, made + 1)).map(([from, to]) => (
             <Fragment key={from}>
               <Line from={{ x: x(from), y: track }} to={{ x: x(to), y: track }} tone="due" dashed instant />
-              <Label x={x((from + to) / 2)} y={track + 7} anchor="middle" tone="due" strong>
+              <Label x={x((from + to) / 2)} y={track + 5} anchor="middle" tone="due" strong>
                 wait {formatDuration(to - from)}
               </Label>
             </Fragment>
@@ -108,15 +115,7 @@ function Row({ frame: { state }, width, isNarrow, name, top, x }: RowProps): Rea
         );
       })}
       <Timed at={(time) => ({ x: Math.max(front(time) - CARD.width / 2, 4), y: track - RADIUS - 4 - CARD.height })}>
-        <Job
-          name={UNLUCKY}
-          x={0}
-          y={0}
-          {...CARD}
-          tone={isOver ? outcome : made > 0 && !isPile ? 'due' : 'ink'}
-          look={isOver ? (isSent ? 'filled' : 'crossed') : undefined}
-          instant
-        />
+        <Job name={UNLUCKY} x={0} y={0} {...CARD} state={isOver ? ending : isRunning ? 'running' : 'waiting'} instant />
       </Timed>
     </>
   );
