@@ -1,7 +1,7 @@
 import { Button, Choice, NumberField, Switch } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { Drawing, HEIGHT } from './Drawing.tsx';
+import { Drawing } from './Drawing.tsx';
 import { promotionSweep, type SweepActions, type SweepState } from './scenario.ts';
 
 type Props = PartProps<SweepState, SweepActions>;
@@ -50,10 +50,10 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(promotionSweep, {
   title: 'Draining a backlog in batches',
   description:
-    'Each sweep moves the earliest due jobs from the delayed set to the wait list, up to its LIMIT. A timeline shows other clients waiting until each sweep ends, so a larger batch keeps them waiting longer.',
+    'Each sweep moves the earliest due jobs from the delayed set to the wait list, up to its LIMIT. Other clients queue outside Redis until the sweep ends, so a larger batch blocks more of them.',
   prompt: 'Sweep, or drag LIMIT to resize the batch.',
   hasPlayer: true,
-  height: HEIGHT,
+  height: { wide: 420, narrow: 380 },
   Drawing,
   Actions,
   Options,

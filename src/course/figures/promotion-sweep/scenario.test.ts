@@ -55,12 +55,17 @@ test('follows the clock, and picks up missed jobs a millisecond later', () => {
   expect(after(`1.now-${NOW - 3}.sweep.sweep`).sentence).toBe('Sweep 2 found nothing to move.');
 });
 
+test('a larger batch blocks more clients, and changing the limit returns to a preview', () => {
+  const links = ['1.sweep', '1.limit-5.sweep', '1.sweep.limit-2'];
+  expect(links.map((link) => after(link).state.blocked)).toEqual([3, 5, undefined]);
+});
+
 test('mid-sweep, each job is delayed, held by the script or waiting', () => {
   const counts = new Replay(promotionSweep, '1.sweep')
     .view()
     .moments.map(({ keys, state }) => [
       keys.sortedSet(MAIL.delayed).length,
-      state.running?.held.length,
+      state.held?.length,
       keys.list(MAIL.wait).length,
     ]);
   expect(counts).toEqual([

@@ -33,7 +33,9 @@ export interface SweepState {
   /** Jobs that are due but score above the bound. */
   readonly missed: readonly string[];
   /** Set during a sweep, with the jobs that it has removed but not yet pushed. */
-  readonly running?: { readonly held: readonly string[] };
+  readonly held?: readonly string[];
+  /** The other clients that this step's sweep has held up. For illustration, one arrives for each job it moves. */
+  readonly blocked?: number | undefined;
 }
 
 export type SweepActions = {
@@ -101,28 +103,25 @@ function look({ send }: ActionContext<unknown>, wanted: Omit<SweepState, 'batch'
   const missed = wanted.bound === 'last' ? [] : (send('ZRANGEBYSCORE', MAIL.delayed, ...unread) as string[]);
   const named = `With LIMIT ${wanted.limit}, the next sweep will move ${count(batch.length, 'job')}.`;
   const late = missed.length === 0 ? '' : ` Its bound misses ${list(missed.map(code))}.`;
-  return { state: { ...wanted, batch, missed }, sentence: named + late, time: wanted.sweptTotals.at(-1) ?? 0 };
+  return { state: { ...wanted, batch, missed, blocked: undefined }, sentence: named + late };
 }
 
 /** Sweeps with the reader’s bound and limit. These jobs have no priority or hash. */
 function sweep({ send, prepare, moment, state }: ActionContext<SweepState>): Result<SweepState> {
   const number = state.sweptTotals.length + 1;
   const jobs = range(send, state);
-  // Time is measured in jobs moved.
   const start = state.sweptTotals.at(-1) ?? 0;
-  const holding = (held: readonly string[]): SweepState => ({ ...state, running: { held } });
+  const holding = (held: readonly string[], blocked: number): SweepState => ({ ...state, held, blocked });
   if (jobs.length > 0) {
     moment({
-      state: holding([]),
+      state: holding([], 0),
       sentence: `The sweep reads ${count(jobs.length, 'due job')}, starting with the earliest.`,
-      time: start,
       ms: 1_200,
     });
     send('ZREM', MAIL.delayed, ...jobs);
     moment({
-      state: holding(jobs),
+      state: holding(jobs, 1),
       sentence: 'It removes the whole batch. Redis serves no other client until the sweep ends.',
-      time: start + 0.5,
       ms: 1_600,
     });
     const stride = Math.ceil(jobs.length / MAX_PUSH_MOMENTS);
@@ -131,9 +130,8 @@ function sweep({ send, prepare, moment, state }: ActionContext<SweepState>): Res
       const pushed = index + 1;
       if (pushed % stride > 0 || pushed === jobs.length) continue;
       moment({
-        state: holding(jobs.slice(pushed)),
+        state: holding(jobs.slice(pushed), pushed + 1),
         sentence: 'It pushes each job onto the wait list, while more clients queue up.',
-        time: start + pushed + 0.5,
         ms: Math.min(PUSH_MS.each, (PUSH_MS.total * stride) / jobs.length),
       });
     }
@@ -144,8 +142,8 @@ function sweep({ send, prepare, moment, state }: ActionContext<SweepState>): Res
       ...state,
       sweptTotals: [...state.sweptTotals, start + jobs.length],
       batch: range(prepare, state),
+      blocked: jobs.length,
     },
-    time: start + jobs.length,
     sentence:
       jobs.length > 0
         ? `Sweep ${number} moved ${count(jobs.length, 'job')} and left ${count(left, 'due job')} behind. Now the other clients get their turn.`
