@@ -1,7 +1,6 @@
 import { Button } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { ROUTES_HEIGHT } from '../shared/drawings/PromotionRoutes.tsx';
 import { Drawing } from './Drawing.tsx';
 import { promoteOne, type PromoteActions, type PromoteState } from './scenario.ts';
 
@@ -10,24 +9,22 @@ type Props = PartProps<PromoteState, PromoteActions>;
 function Actions({ frame: { state }, act }: Props): ReactNode {
   // The second press is refused, which is part of the story. After that there is nothing left to show.
   return (
-    <Button main onClick={() => (state.refused ? act('again') : act('promote', 'alert'))}>
-      {state.refused ? 'Start again' : 'Promote alert'}
-    </Button>
+    <>
+      <Button main onClick={() => (state.refused ? act('again') : act('promote', 'alert'))}>
+        {state.refused ? 'Start again' : 'Promote alert'}
+      </Button>
+      <Button onClick={() => act('all')}>Promote all</Button>
+    </>
   );
-}
-
-function Options({ act }: Props): ReactNode {
-  return <Button onClick={() => act('all')}>Promote all</Button>;
 }
 
 export default defineFigure(promoteOne, {
   title: 'Promoting one job early',
   description:
     'An operator moves one job out of the delayed set by name, before it is due. It joins the wait list or the prioritized set, and waits for its turn at the worker.',
-  prompt: 'Pick any delayed job to run now.',
-  hasPlayer: true,
-  height: ROUTES_HEIGHT,
+  prompt: 'Promote `alert`. Does it run next?',
+  keyCommands: ['ZREM'],
+  height: 290,
   Drawing,
   Actions,
-  Options,
 });

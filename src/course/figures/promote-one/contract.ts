@@ -1,11 +1,11 @@
-import { option, press, tap, type Gesture } from '../testing/contract.ts';
+import { press, tap, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Promote alert'),
   press('Promote alert'),
   press('Start again'),
   tap('report'),
-  option(press('Promote all')),
+  press('Promote all'),
 ];
 
 export const goals = { twice: '1.promote-alert.promote-alert', 'tier-2-first': '1.promote-alert.all' };

@@ -65,12 +65,3 @@ test('matches BullMQ’s scripts for single and bulk promotion', async () => {
   expect(redis.call('HGET', jobKey(MAIL, 'alert'), 'delay')).toBe('0');
   expect(redis.call('HGET', jobKey(MAIL, 'report'), 'delay')).toBe('5000');
 });
-
-test('the script holds the job between removing it and routing it', () => {
-  const { moments } = new Replay(promoteOne, '1.promote-alert').view();
-  expect(moments.map(({ state }) => state.held?.isRouted)).toEqual([false, true]);
-  for (const { keys } of moments) {
-    expect(keys.sortedSet(MAIL.delayed)).toHaveLength(3);
-    expect(keys.sortedSet(MAIL.prioritized)).toHaveLength(1);
-  }
-});

@@ -1,8 +1,7 @@
 import { countDue, MAIL, promote, promoteAll } from '#engine/queue/index.ts';
-import type { Send } from '#engine/redis/index.ts';
-import { oneOf, type KeyView, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
+import { oneOf, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
 import { code, count, list } from '#lib/words.ts';
-import { DELAYED, destination, priorityText, RANKED, setUp, WAITING } from '../shared/scenarios/delayed-jobs.ts';
+import { DELAYED, RANKED, runOrder, setUp, WAITING } from '../shared/scenarios/delayed-jobs.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 
@@ -13,8 +12,6 @@ export interface PromoteState {
   readonly refused: string | undefined;
   /** The jobs that this step moved. */
   readonly moved: readonly string[];
-  /** Mid-script: the job that has been removed, and whether its priority has been read. */
-  readonly held?: { readonly id: string; readonly isRouted: boolean };
 }
 
 export type PromoteActions = {
@@ -26,29 +23,9 @@ export type PromoteActions = {
 /** Includes two jobs that are not delayed. */
 const IDS = [...DELAYED.map(({ id }) => id), WAITING, RANKED.id];
 
-/** Sends the script's commands, and records a moment when it has removed the job and when it has read its priority. */
-function recording(context: ActionContext<PromoteState>, id: string): Send {
-  const send = hiding(context, 'HSET');
-  const record = (isRouted: boolean, sentence: string): void =>
-    context.moment({
-      state: { ...context.state, refused: undefined, moved: [], held: { id, isRouted } },
-      sentence,
-      ms: 1_800,
-    });
-  return (...words) => {
-    const reply = send(...words);
-    if (words[0] === 'ZREM' && reply === 1) record(false, `The script removes ${code(id)} by name, before it is due.`);
-    if (words[0] === 'HGET') {
-      const tier = Number(reply);
-      record(true, `It has ${priorityText(tier)}, so it goes to ${destination({ tier })}.`);
-    }
-    return reply;
-  };
-}
-
 function promoteByName(context: ActionContext<PromoteState>, id: string): Result<PromoteState> {
   const { state, prepare } = context;
-  const promoted = promote(recording(context, id), MAIL, id);
+  const promoted = promote(hiding(context, 'HSET'), MAIL, id);
   if (!promoted) {
     return {
       state: { ...state, refused: id, moved: [] },
@@ -72,11 +49,6 @@ function promoteEvery({ state, send }: ActionContext<PromoteState>): Result<Prom
     state: { ...state, refused: undefined, moved: jobs },
     sentence: `${code('queue.promoteJobs()')} moved ${count(jobs.length, 'job')} to the wait list, ignoring priorities.`,
   };
-}
-
-/** Ready jobs in run order: the wait list, then the prioritized set. */
-export function runOrder(keys: KeyView): string[] {
-  return [...keys.list(MAIL.wait).toReversed(), ...keys.sortedSet(MAIL.prioritized).map(({ member }) => member)];
 }
 
 function begin(context: ActionContext<unknown>): Result<PromoteState> {
@@ -109,7 +81,7 @@ export const promoteOne: Scenario<PromoteState, PromoteActions> = {
     },
     {
       name: 'tier-2-first',
-      text: 'Use Options to get `report` ahead of `alert`.',
+      text: 'Get `report` ahead of `alert`.',
       needsReset: ({ keys }) => keys.sortedSet(MAIL.prioritized).some(({ member }) => member === 'report'),
       isReached({ keys }) {
         const ready = runOrder(keys);

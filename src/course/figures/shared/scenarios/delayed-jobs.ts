@@ -1,6 +1,6 @@
 import { addDelayed, addPrioritized, jobKey, MAIL, type Promoted } from '#engine/queue/index.ts';
 import type { Send } from '#engine/redis/index.ts';
-import type { ActionContext } from '#engine/replay/index.ts';
+import type { ActionContext, KeyView } from '#engine/replay/index.ts';
 import { OPENS } from '../data/jobs.ts';
 
 /** The queue that the promotion figures share. */
@@ -40,6 +40,11 @@ export function setUp({ prepare }: ActionContext<unknown>): void {
 /** Writes the hash fields that a promotion uses. @param delay in ms */
 export function writeHash(run: Send, { id, priority, lifo }: DelayedJob, delay: number): void {
   run('HSET', jobKey(MAIL, id), 'priority', priority, 'delay', delay, 'opts', JSON.stringify({ lifo }));
+}
+
+/** Ready jobs in run order: the wait list, then the prioritized set. */
+export function runOrder(keys: KeyView): string[] {
+  return [...keys.list(MAIL.wait).toReversed(), ...keys.sortedSet(MAIL.prioritized).map(({ member }) => member)];
 }
 
 export function priorityText(priority: number): string {
