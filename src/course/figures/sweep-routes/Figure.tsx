@@ -4,7 +4,6 @@ import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import { range } from 'd3-array';
 import type { ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
-import { ROUTES_HEIGHT } from '../shared/drawings/PromotionRoutes.tsx';
 import { priorityText } from '../shared/scenarios/delayed-jobs.ts';
 import { Drawing } from './Drawing.tsx';
 import { LAST_SECOND, MAX_PRIORITY, sweepRoutes, type SweepActions, type SweepState } from './scenario.ts';
@@ -20,7 +19,7 @@ function Actions({ frame: { keys, state }, act }: Props): ReactNode {
   return (
     <>
       <Button main onClick={() => act(isDone ? 'again' : 'finish')}>
-        {isDone ? 'Start again' : 'Finish job'}
+        {isDone ? 'Start again' : state.worker === 'done' ? 'Next job' : 'Finish job'}
       </Button>
       <Button onClick={() => act('sweep')}>Sweep</Button>
     </>
@@ -55,10 +54,10 @@ function Options({ frame: { state, keys }, act }: Props): ReactNode {
 export default defineFigure(sweepRoutes, {
   title: 'Who moves a due job?',
   description:
-    'Due jobs stay in the delayed set until a worker’s script sweeps them to the wait list or the prioritized set.',
-  prompt: 'Let the worker finish its job, or drag the clock.',
+    'While the worker is busy with a long job, due jobs stay in the delayed set. When it finishes, its script sweeps them to the wait list or the prioritized set.',
+  prompt: 'Let the worker finish its long job.',
   hasPlayer: true,
-  height: ROUTES_HEIGHT,
+  height: { wide: 416, narrow: 380 },
   Drawing,
   Actions,
   Options,

@@ -2,7 +2,7 @@ import { choose, drag, option, press, type Gesture } from '../testing/contract.t
 
 export const gestures: readonly Gesture[] = [
   press('Finish job'),
-  press('Finish job'),
+  press('Next job'),
   press('Start again'),
   option(press('Add a job')),
   option(choose('Give digest', 'priority 1')),
@@ -12,6 +12,7 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = {
+  overdue: '1.finish.clock-12',
   'one-each': '1.sweep.clock-8.sweep',
   'all-wait': '1.prioritize-report-0.prioritize-alert-0.clock-11.sweep',
 };

@@ -1,4 +1,4 @@
-import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
+import { oneOf, whole, type ActionContext, type KeyView, type Result, type Scenario } from '#engine/replay/index.ts';
 import type { Send } from '#engine/redis/index.ts';
 import { addDelayed, countDue, jobKey, MAIL, sweep, type Promoted, type ReadyJob } from '#engine/queue/index.ts';
 import { clockTime, code, count } from '#lib/words.ts';
@@ -151,6 +151,10 @@ function finish(context: ActionContext<SweepState>): Result<SweepState> {
   return callWorker({ ...context, state });
 }
 
+function isDelayed(keys: KeyView, id: string): boolean {
+  return keys.sortedSet(MAIL.delayed).some(({ member }) => member === id);
+}
+
 function begin(context: ActionContext<unknown>): Result<SweepState> {
   setUp(context);
   return look(context, OPENS + 5_000, DELAYED);
@@ -182,6 +186,13 @@ export const sweepRoutes: Scenario<SweepState, SweepActions> = {
   },
   goals: [
     {
+      name: 'overdue',
+      text: 'Drag until `resize` is late.',
+      isReached: ({ state: { now, jobs }, keys }) =>
+        isDelayed(keys, 'resize') && jobs.some(({ id, due }) => id === 'resize' && due < now),
+      needsReset: ({ keys }) => !isDelayed(keys, 'resize'),
+    },
+    {
       name: 'one-each',
       text: 'Sweep exactly one job each way.',
       isReached: ({ state: { moved } }) => moved.length === 2 && moved.filter(({ tier }) => tier === 0).length === 1,
@@ -189,7 +200,7 @@ export const sweepRoutes: Scenario<SweepState, SweepActions> = {
     },
     {
       name: 'all-wait',
-      text: 'Use Options to sweep all four jobs to `wait`.',
+      text: 'Use Options to sweep all four to `wait`.',
       isReached: ({ state: { moved } }) => moved.length >= DELAYED.length && moved.every(({ tier }) => tier === 0),
       needsReset: ({ keys }) => keys.sortedSet(MAIL.delayed).length < DELAYED.length,
     },
