@@ -1,16 +1,17 @@
 import type { KeyView } from '#engine/replay/index.ts';
 import type { ReactNode } from 'react';
-import { Item, Job, KeyList, Label, useStage, type Tone } from '#ui/drawing/index.ts';
+import { Item, Job, KeyList, Label, Lane, useStage, type JobState, type Tone } from '#ui/drawing/index.ts';
 import type { Card } from '#ui/keys/cards.ts';
 import { keyOf, type Walkthrough } from '../walkthrough.ts';
 import type { Stop } from './build-tour.ts';
-import { cardsOf, startingTone } from './cards.ts';
+import { cardsOf } from './cards.ts';
 import { NowLine, nowLineWidth, Padlock } from './LaneMarks.tsx';
 import type { LaneName } from './stop.ts';
 
-/** In px, including the gap above a lane. */
-export const LANE_PITCH = { wide: 56, narrow: 74 } as const;
-const GAP = 6;
+/** The space to the right of a lane, in px, for the wire from the script. */
+export const WIRE_GUTTER = 22;
+const GAP = 10;
+const CARD_HEIGHT = 40;
 const OVERFLOW_WIDTH = 28;
 
 const ROLES: Readonly<Record<LaneName, string>> = {
@@ -37,32 +38,34 @@ interface KeyLaneProps {
   readonly keys: KeyView;
   readonly stop: Stop;
   readonly y: number;
+  readonly height: number;
 }
 
-/** One key at a stop. What the line wrote or read is filled, and what it removed stays as a ghost. */
-export function KeyLane({ walkthrough, lane, keys, stop, y }: KeyLaneProps): ReactNode {
-  const { width, isNarrow } = useStage();
+/** One key at a stop. What the line wrote or read is marked, and what it removed stays as an outline. */
+export function KeyLane({ walkthrough, lane, keys, stop, y, height }: KeyLaneProps): ReactNode {
+  const { width: stageWidth, isNarrow } = useStage();
+  const width = stageWidth - WIRE_GUTTER;
   const key = keyOf(walkthrough, lane);
-  const tone = TONES[lane] ?? 'ink';
   const isTouched = stop.touched.includes(key);
-  const { hashFields = [] } = walkthrough.tour;
-  const before = cardsOf(stop.before, key, lane, hashFields, isNarrow);
-  const after = cardsOf(keys, key, lane, hashFields, isNarrow);
+  const isField = lane === 'pc' || lane === 'hash';
+  const [before = [], after = []] = [stop.before, keys].map((view) =>
+    cardsOf(view, key, lane, walkthrough.tour, isNarrow),
+  );
   const removed = before.filter((old) => isTouched && !after.some(({ member }) => member === old.member));
-  const isFilled = ({ member, name, detail }: Card): boolean =>
+  const isMarked = ({ member, name, detail }: Card): boolean =>
     isTouched && (stop.mentioned.includes(member) || !before.some((old) => old.name === name && old.detail === detail));
   const cards = [...after];
   for (const card of removed) cards.splice(before.indexOf(card), 0, card);
 
   // If the cards do not all fit, show the part of the key that changed.
-  const left = isNarrow ? GAP : 124;
-  const pitch = Math.max(80, ...cards.map(textWidth).map((text) => text + (isNarrow ? 14 : 24))) + GAP;
+  const [left, nameHeight, padding] = isNarrow ? [GAP, 20, 10] : [128, 0, 24];
+  const pitch = Math.max(70, ...cards.map((card) => textWidth(card) + padding)) + GAP;
   const room = width - left;
   const capacity = cards.length * pitch <= room ? cards.length : Math.floor((room - 2 * OVERFLOW_WIDTH) / pitch);
-  const first = Math.max(cards.findIndex((card) => isFilled(card) || removed.includes(card)) - capacity + 1, 0);
+  const first = Math.max(cards.findIndex((card) => isMarked(card) || removed.includes(card)) - capacity + 1, 0);
   const start = left + (first > 0 ? OVERFLOW_WIDTH : 0);
   const hiddenAfter = cards.length - first - capacity;
-  const top = y + (isNarrow ? 24 : 5);
+  const top = y + (height + nameHeight - CARD_HEIGHT) / 2;
   const nowWidth = stop.dueBound === undefined ? 0 : nowLineWidth(stop.dueBound);
   const dueBound = lane === 'delayed' && cards.length * pitch + nowWidth <= room ? stop.dueBound : undefined;
   const dueCount =
@@ -73,41 +76,35 @@ export function KeyLane({ walkthrough, lane, keys, stop, y }: KeyLaneProps): Rea
     if (index < first || index >= first + capacity) return null;
     const card = cards[index]!;
     const isRemoved = removed.includes(card);
-    // A ghost gives up the job's id if the job is drawn elsewhere: in the script, or in the key that it moved to.
-    const id = isRemoved && (stop.held.includes(member) || stop.touched.length > 1) ? `${member} ghost` : member;
+    const x = start + (index - first) * pitch + (index >= dueCount ? nowWidth : 0);
+    const box = { x, y: top, width: pitch - GAP, height: CARD_HEIGHT };
+    const detail = isRemoved ? 'removed' : card.detail;
+    if (isField) {
+      return (
+        <Item key={member} className={isMarked(card) ? 'tour-field is-marked' : 'tour-field'} {...box}>
+          <b>{card.name}</b> {detail}
+        </Item>
+      );
+    }
+    // An outline gives up the job's id if the job is drawn elsewhere: in the script, or in the key that it moved to.
+    const id = isRemoved && (stop.held.includes(member) || stop.touched.length > 1) ? `${member} removed` : member;
+    const isDue = stop.dueBound !== undefined && lane === 'delayed' && card.score! <= stop.dueBound;
+    const state: JobState = isRemoved ? 'absent' : lane === 'active' ? 'running' : isDue ? 'due' : 'waiting';
     return (
-      <Job
-        key={member}
-        id={id}
-        name={card.name}
-        detail={isRemoved ? 'removed' : card.detail}
-        tone={card.tone ?? startingTone(stop.start, member)}
-        look={isRemoved ? 'ghost' : isFilled(card) ? 'filled' : undefined}
-        x={start + (index - first) * pitch + (index >= dueCount ? nowWidth : 0)}
-        y={top}
-        width={pitch - GAP}
-        height={40}
-      />
+      <Job key={member} {...{ id, detail, state }} name={card.name} isMarked={!isRemoved && isMarked(card)} {...box} />
     );
   }
 
   return (
     <>
-      <Item
-        className={isTouched ? 'band tour-touched' : 'band'}
-        x={0}
-        y={y}
-        width={width}
-        height={LANE_PITCH[isNarrow ? 'narrow' : 'wide'] - GAP}
-        tone={isTouched && stop.hasFailed ? 'lost' : tone}
-      />
-      <Item x={10} y={y + (isNarrow ? 3 : 7)} className="tour-key" tone={tone}>
+      <Lane x={0} {...{ y, width, height }} outlined={isTouched} tone={isTouched && stop.hasFailed ? 'lost' : 'ink'} />
+      <Item x={10} y={top + 2 - 1.3 * nameHeight} className="tour-key" tone={TONES[lane] ?? 'ink'}>
         <b>
           <code>{lane === 'hash' ? walkthrough.job : lane}</code>
         </b>{' '}
         <span>{ROLES[lane]}</span>
       </Item>
-      {lane === 'pc' || lane === 'hash' ? (
+      {isField ? (
         after.map(({ member }) => draw(member))
       ) : (
         <KeyList name={key} members={[...keys.sortedSet(key), ...keys.list(key)]}>

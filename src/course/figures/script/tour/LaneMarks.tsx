@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 
 /** The space that the now line and its label take, in px. A time with milliseconds needs more. */
 export function nowLineWidth(dueBound: number): number {
-  return fireTime(dueBound) % 1000 === 0 ? 80 : 108;
+  return fireTime(dueBound) % 1000 === 0 ? 88 : 120;
 }
 
 /** Divides the jobs that are due from those that are not. */

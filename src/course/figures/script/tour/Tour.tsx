@@ -1,29 +1,27 @@
 import type { KeyView } from '#engine/replay/index.ts';
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { Button } from '#ui/controls/index.ts';
-import { Job, Label, Stage, useStage } from '#ui/drawing/index.ts';
+import { Arrow, Job, Label, Path, Stage, useStage } from '#ui/drawing/index.ts';
 import { labelJob } from '#ui/keys/cards.ts';
 import { Prose } from '#ui/Prose.tsx';
 import { LuaCode } from '../LuaCode.tsx';
 import type { SourceLine } from '../source-lines.ts';
-import type { Walkthrough } from '../walkthrough.ts';
-import type { Stop } from './build-tour.ts';
-import { startingTone } from './cards.ts';
-import { excerpt } from './excerpt.ts';
-import { KeyLane, LANE_PITCH } from './KeyLane.tsx';
+import { keyOf, type Walkthrough } from '../walkthrough.ts';
+import { BEFORE_START, type Stop } from './build-tour.ts';
+import { KeyLane, WIRE_GUTTER } from './KeyLane.tsx';
+import { statementAt } from './statement.ts';
 import './tour.css';
 
-/** In px; keep in step with tour.css. */
-const CODE = { row: 19, character: 7.85, header: 38, gutter: 42 } as const;
-const HELD_PITCH = 86;
+/** In px. `character` allows for the space that wrapping wastes, and `padding` includes the file name. */
+const CODE = { row: 20, character: 10, padding: 52 } as const;
+const LANE_GAP = 8;
+const MAX_PITCH = 88;
+const HELD_PITCH = 102;
 
 /** The height of the code and the lanes, in px. The minimum leaves the debugger enough room. */
 export function stageHeight({ tour }: Walkthrough): { readonly wide: number; readonly narrow: number } {
   const lanes = Math.max(tour.lanes.length, 2);
-  return {
-    wide: CODE.header + 6 * CODE.row + lanes * LANE_PITCH.wide,
-    narrow: CODE.header + 7 * CODE.row + lanes * LANE_PITCH.narrow,
-  };
+  return { wide: 152 + lanes * 56, narrow: 171 + lanes * 78 };
 }
 
 interface TourProps {
@@ -37,9 +35,10 @@ interface TourProps {
   readonly onSelect: (stop: number) => void;
 }
 
-/** One stop at a time: a few lines of the script above the keys they work on. */
+/** One stop at a time: a statement of the script, wired to the keys that it uses. */
 export function Tour({ walkthrough, lines, stops, current, stop, keys, onSelect }: TourProps): ReactNode {
   const { lanes } = walkthrough.tour;
+  const longest = Math.max(...stops.map(({ line }) => statementAt(lines, line).length));
   return (
     <>
       <div className="tour-header">
@@ -58,16 +57,41 @@ export function Tour({ walkthrough, lines, stops, current, stop, keys, onSelect 
         <b>{stop.title}</b>
       </div>
       <Stage height={stageHeight(walkthrough)}>
-        {({ height, isNarrow }) => {
-          const pitch = LANE_PITCH[isNarrow ? 'narrow' : 'wide'];
+        {({ width, height, isNarrow }) => {
+          const needed = CODE.padding + CODE.row * Math.ceil((longest * CODE.character) / width);
+          const pitch = Math.min((height - needed) / lanes.length, MAX_PITCH);
           const codeHeight = height - lanes.length * pitch;
+          const wireX = width - 5;
           return (
             <>
-              <Excerpt lines={lines} stop={stop} height={codeHeight} />
-              <Held stop={stop} />
-              {lanes.map((lane, index) => (
-                <KeyLane key={lane} {...{ walkthrough, lane, keys, stop }} y={codeHeight + 6 + index * pitch} />
-              ))}
+              <div className="tour-code" style={{ height: codeHeight }}>
+                {/* On a phone, held jobs take the place of the file name. */}
+                <p>{(!isNarrow || stop.held.length === 0) && walkthrough.file}</p>
+                <code data-tone={stop.hasFailed ? 'lost' : 'ink'}>
+                  {current === BEFORE_START ? (
+                    <span data-tone="muted">Not started yet</span>
+                  ) : (
+                    <LuaCode text={statementAt(lines, stop.line)} />
+                  )}
+                </code>
+              </div>
+              <Held jobs={stop.held} />
+              {lanes.map((lane, index) => {
+                const box = { y: codeHeight + LANE_GAP + index * pitch, height: pitch - LANE_GAP };
+                const y = box.y + box.height / 2;
+                const stroke = { tone: stop.hasFailed ? 'lost' : 'ink', weight: 2 } as const;
+                return (
+                  <Fragment key={lane}>
+                    <KeyLane {...{ walkthrough, lane, keys, stop }} {...box} />
+                    {stop.touched.includes(keyOf(walkthrough, lane)) && (
+                      <>
+                        <Path d={`M${wireX},${codeHeight - 2}V${y - 6}q0,6 -6,6`} {...stroke} />
+                        <Arrow from={{ x: wireX - 6, y }} to={{ x: width - WIRE_GUTTER + 2, y }} {...stroke} />
+                      </>
+                    )}
+                  </Fragment>
+                );
+              })}
             </>
           );
         }}
@@ -84,16 +108,16 @@ export function Tour({ walkthrough, lines, stops, current, stop, keys, onSelect 
 }
 
 /** Jobs between two keys exist only in the script's variables, so they are drawn on its code. */
-function Held({ stop: { held: jobs, start } }: { readonly stop: Stop }): ReactNode {
-  const { width, isNarrow } = useStage();
-  const shown = jobs.slice(0, isNarrow ? 1 : 2);
+function Held({ jobs }: { readonly jobs: readonly string[] }): ReactNode {
+  const { width } = useStage();
+  const shown = jobs.slice(0, width < 340 ? 1 : 2);
   const rest = jobs.length - shown.length;
-  const x = width - shown.length * HELD_PITCH - (rest > 0 ? 14 + 8 * String(rest).length : 0);
+  const x = width - shown.length * HELD_PITCH - (rest > 0 ? 16 + 9 * String(rest).length : 0);
   return (
     <>
       {jobs.length > 0 && (
-        <Label x={x - 8} y={8} anchor="end" tone="ink">
-          The script holds
+        <Label x={x - 10} y={13} anchor="end" tone="ink">
+          holding
         </Label>
       )}
       {shown.map((job, index) => (
@@ -101,50 +125,17 @@ function Held({ stop: { held: jobs, start } }: { readonly stop: Stop }): ReactNo
           key={job}
           id={job}
           name={labelJob(job).name}
-          tone={startingTone(start, job)}
-          look="filled"
+          isMarked
           x={x + index * HELD_PITCH}
-          y={4}
-          width={HELD_PITCH - 6}
+          y={7}
+          width={HELD_PITCH - 10}
         />
       ))}
       {rest > 0 && (
-        <Label x={width - 6} y={8} anchor="end">
+        <Label x={width - 6} y={13} anchor="end">
           +{rest}
         </Label>
       )}
     </>
-  );
-}
-
-interface ExcerptProps extends Pick<TourProps, 'lines'> {
-  readonly stop: Stop;
-  readonly height: number;
-}
-
-function Excerpt({ lines, stop, height }: ExcerptProps): ReactNode {
-  const { width, isNarrow } = useStage();
-  // On a phone, held jobs take the place of the file name.
-  const hasName = !isNarrow || stop.held.length === 0;
-  const shown = excerpt(
-    lines,
-    stop.line,
-    Math.max(Math.floor((width - CODE.gutter) / CODE.character), 16),
-    Math.floor((height - CODE.header) / CODE.row),
-  );
-  return (
-    <div className="tour-code" style={{ height }}>
-      <p>{hasName && shown[0]!.place?.file.replace('includes/', '')}</p>
-      {shown.map(({ number, place, rows }) => (
-        <div
-          key={number}
-          aria-current={number === stop.line || undefined}
-          data-tone={number === stop.line ? (stop.hasFailed ? 'lost' : 'ink') : undefined}
-        >
-          <span>{place?.number}</span>
-          <code>{number === stop.line ? <LuaCode text={rows.join('\n')} /> : rows.join('\n')}</code>
-        </div>
-      ))}
-    </div>
   );
 }

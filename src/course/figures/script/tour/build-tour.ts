@@ -30,8 +30,6 @@ export interface Stop extends Anchor {
   /** The jobs that the script has removed from one key and not yet added to another. */
   readonly held: readonly string[];
   readonly hasFailed: boolean;
-  /** The watched keys before the script. */
-  readonly start: KeyView;
   /** The highest score that is due, if the highlighted line looks for due jobs. */
   readonly dueBound?: number | undefined;
   /** How long the lock lasts, if the highlighted line takes one. */
@@ -52,7 +50,6 @@ export function openingStop({ trace }: ScriptRun, keys: KeyView): Stop {
     touched: [],
     mentioned: [],
     before: keys,
-    start: keys,
     held: [],
     hasFailed: false,
   };
@@ -99,7 +96,6 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
           before: isCommand ? snapshots[anchor.command]! : keys,
           held: heldAt(snapshots, anchor.command + 1),
           hasFailed: reply instanceof ErrorReply,
-          start: snapshots[0]!,
           dueBound: isSweep ? Number(words[3]) : undefined,
           ...(isLock && {
             lockMs: Number(words.at(-1)),

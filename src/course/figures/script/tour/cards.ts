@@ -1,9 +1,7 @@
-import { MAIL } from '#engine/queue/index.ts';
 import type { KeyView } from '#engine/replay/index.ts';
-import type { Tone } from '#ui/drawing/index.ts';
 import { decodeScore, labelJob, toCards, type Card } from '#ui/keys/cards.ts';
 import { clockTime } from '#lib/words.ts';
-import type { LaneName } from './stop.ts';
+import type { LaneName, TourDefinition } from './stop.ts';
 
 const TIME_FIELDS = new Set(['timestamp', 'processedOn']);
 
@@ -12,10 +10,10 @@ export function cardsOf(
   keys: KeyView,
   key: string,
   lane: LaneName,
-  hashFields: readonly string[],
+  { lanes, hashFields = [] }: TourDefinition,
   isNarrow: boolean,
 ): readonly Card[] {
-  if (lane === 'pc') return [{ member: 'pc', name: keys.string(key) ?? '0', tone: 'arrival' }];
+  if (lane === 'pc') return [{ member: 'pc', name: keys.string(key) ?? '0' }];
   if (lane === 'hash') {
     const fields = toCards({ type: 'hash', pairs: keys.hash(key) });
     return hashFields
@@ -32,12 +30,8 @@ export function cardsOf(
     if (score === undefined) return { ...card, ...labelJob(member) };
     if (lane === 'marker') return { ...card, name: 'wake up', ...(score === 0 && { detail: 'now' }) };
     if (priority === undefined) return { ...card, name: labelJob(member).name };
+    // Arrival numbers are noise in a tour about which key a job joins.
+    if (lanes.includes('wait') && !lanes.includes('pc')) return { ...card, detail: `priority ${priority}` };
     return isNarrow || priority > 99 ? { ...card, ...decodeScore(score, { meaning, priorityLabel: 'compact' }) } : card;
   });
-}
-
-/** A job that began in `prioritized` keeps its priority's colour wherever the script moves it. */
-export function startingTone(start: KeyView, job: string): Tone | undefined {
-  const entry = start.sortedSet(MAIL.prioritized).find(({ member }) => member === job);
-  return entry && decodeScore(entry.score, { meaning: 'prioritized' }).tone;
 }

@@ -72,7 +72,7 @@ export const activate: StopDefinition = {
   at: { command: 'LPUSH', key: 'active' },
   title: 'Hand it to the worker',
   explain: ({ args }) =>
-    `The same script pushes ${names(args)} onto \`active\`, so a worker crash cannot lose it between the two keys.`,
+    `The same script pushes ${names(args)} onto \`active\`, so a worker crash cannot lose it on the way.`,
 };
 
 export const lock: StopDefinition = {

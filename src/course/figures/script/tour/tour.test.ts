@@ -8,10 +8,12 @@ import { loadLineRuns } from '../script-files.ts';
 import { sourceLines } from '../source-lines.ts';
 import { keyOf, watchedKeys } from '../walkthrough.ts';
 import { loadWalkthrough, WALKTHROUGH_NAMES, type WalkthroughName } from '../walkthroughs/index.ts';
-import { excerpt } from './excerpt.ts';
+import { statementAt } from './statement.ts';
 
 /** In ms. Some scheduler branches run only exactly on a slot. */
 const SLOT_TIMES = [60_000, 120_000];
+/** In characters. A longer statement would squeeze the lanes on a phone. */
+const MAX_STATEMENT = 160;
 
 async function open(name: WalkthroughName, link = '') {
   const walkthrough = await loadWalkthrough(name);
@@ -43,11 +45,9 @@ test.each(WALKTHROUGH_NAMES)('%s: every stop is reachable and fits, at any extre
       reached.add(title);
       expect(text).not.toMatch(/undefined|NaN|null|``| {2}/);
       expect(text.length, text).toBeLessThanOrEqual(125);
-      const shown = excerpt(lines, line, 30, 7);
-      const rows = shown.flatMap((source) => source.rows);
-      expect(rows.length).toBeLessThanOrEqual(7);
-      expect(rows.filter((row) => row.length > 30)).toEqual([]);
-      expect(rows.join('').replaceAll(/\s/g, '')).toContain(lines[line - 1]!.text.replaceAll(/\s/g, ''));
+      const statement = statementAt(lines, line);
+      expect(statement).toContain(lines[line - 1]!.text.trim());
+      expect(statement.length, statement).toBeLessThanOrEqual(MAX_STATEMENT);
     }
   }
   expect(stops.map(({ title }) => title).filter((title) => !reached.has(title))).toEqual([]);
@@ -78,6 +78,12 @@ test.each<[WalkthroughName, string, string]>([
   ['interval-as-text', '1.stop-1', '`60000` does not equal `"60000"`'],
 ])('%s at %s explains what happened in that run', async (name, link, text) => {
   expect((await open(name, link)).replay.view().frame.sentence).toContain(text);
+});
+
+test('a statement that spans lines is shown whole', async () => {
+  const { lines } = await open('moveToDelayed');
+  const { number } = lines.find(({ text }) => text.includes('ZREVRANGEBYSCORE'))!;
+  expect(statementAt(lines, number)).toMatch(/^local result = .* maxScore, minScore, .* 0, 1\)$/);
 });
 
 test('Back moves by stop in the tour and by line in the debugger', async () => {
