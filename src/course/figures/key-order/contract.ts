@@ -1,8 +1,8 @@
-import { press, tap, together, type Gesture } from '../testing/contract.ts';
+import { choose, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Run the script'),
-  together(tap('emq:mail:meta'), tap('emq:mail:prioritized')),
+  option(choose('KEYS[4] should be meta', 'meta')),
   press('Run the script'),
 ];
 

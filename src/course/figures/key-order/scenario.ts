@@ -20,7 +20,10 @@ export const shortName = (key: string): string => key.slice(MAIL[''].length);
 /** The KEYS that `promote-9` expects. */
 export const EXPECTED = scriptKeys('promote', MAIL, {}).map(shortName);
 
-interface Outcome {
+/** The positions that decide where the job ends up: the key it leaves, the first one checked and the key it joins. */
+export const ROUTE = ['delayed', 'meta', 'prioritized'].map((name) => EXPECTED.indexOf(name) + 1);
+
+export interface Outcome {
   /** Undefined while the script is running. */
   readonly reply: Reply | undefined;
   /** The key that now holds the job, if any. */
@@ -86,7 +89,10 @@ function run({ state: { given }, prepare, send, moment }: ActionContext<KeyOrder
   resetQueue(prepare);
   let outcome: Outcome = { reply: undefined, holder: MAIL.delayed, reading: undefined, brokeAt: undefined };
   send('ZRANGE', MAIL.delayed, 0, -1);
-  moment({ state: { given, outcome }, sentence: 'The script gets nine keys, and knows them only by their position.' });
+  moment({
+    state: { given, outcome },
+    sentence: 'The script knows its nine keys only by position. These three matter most.',
+  });
   for (const { words, reply: got } of commands) {
     send(...words);
     // The script finds the job's hash through ARGV, so these don't use a position.
@@ -99,6 +105,7 @@ function run({ state: { given }, prepare, send, moment }: ActionContext<KeyOrder
       holder: !movesJob ? outcome.holder : words[0] === 'ZREM' ? undefined : words[1],
       brokeAt: got instanceof ErrorReply ? reading : undefined,
     };
+    if (!outcome.brokeAt && !ROUTE.includes(reading)) continue;
     const effect = outcome.brokeAt
       ? 'fails with `WRONGTYPE`'
       : movesJob
@@ -164,14 +171,14 @@ export const keyOrder: Scenario<KeyOrderState, KeyOrderActions> = {
     send('ZRANGE', MAIL.delayed, 0, -1);
     return {
       state: { given: GIVEN, outcome: undefined },
-      sentence: 'The script should move `alert` from `delayed` to `prioritized`.',
+      sentence: 'These are three of the nine keys for a script that should move `alert` to `prioritized`.',
     };
   },
   actions: { ...moves, swap: { params: [POSITION, POSITION], run: swap }, run: { params: [], run } },
   goals: [
     {
       name: 'tier',
-      text: 'Promote `alert` without an error.',
+      text: 'Swap keys in Options to promote `alert`.',
       isReached: ({ state: { outcome } }) => outcome?.reply === 0 && outcome.holder === MAIL.prioritized,
     },
     {
