@@ -1,4 +1,4 @@
-import { formatReply, shortCommand, toText, type Reply } from '#engine/redis/index.ts';
+import { ErrorReply, formatReply, shortCommand, toText, type Reply } from '#engine/redis/index.ts';
 import type { Exchange } from '#engine/replay/index.ts';
 import { quantity } from '#lib/words.ts';
 
@@ -59,6 +59,7 @@ function fitsIn({ columns, lines }: typeof NARROW, texts: readonly Text[]): bool
 function inlineReply(reply: Reply, maxElements: number): string {
   if (typeof reply === 'string') return toText(reply).replace(QUEUE_PREFIX, '…');
   if (typeof reply === 'number') return String(reply);
+  if (reply instanceof ErrorReply && maxElements === 0) return `(error) ${reply.message.split(' ')[0]} …`;
   if (!Array.isArray(reply) || reply.length === 0) return formatReply(reply);
   if (maxElements === 0) return quantity(reply.length, 'element');
   const shown = reply.slice(0, maxElements).map((element) => inlineReply(element, maxElements));
