@@ -26,6 +26,21 @@ test('a drag is one step, even when it reorders the set', async ({ page }) => {
   await expect(welcome).toBeFocused();
 });
 
+test('a click on a handle’s arrow nudges it, and a click between them does not', async ({ page }) => {
+  const figure = await openFigure(page, 'clock', '/r4/');
+  const now = figure.getByRole('slider', { name: 'now', exact: true });
+  const handle = figure.locator('.pill');
+  const { width, height } = await handle.boundingBox();
+  for (const [x, time] of [
+    [width - 12, '21:03:30'],
+    [width / 2, '21:03:30'],
+    [12, '21:03:15'],
+  ] as const) {
+    await handle.click({ position: { x, y: height / 2 } });
+    await expect(now).toHaveAttribute('aria-valuetext', time);
+  }
+});
+
 test('shows one prompt at a time and remembers completed challenges', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/');
   const prompt = figure.locator('.card-prompt:visible');

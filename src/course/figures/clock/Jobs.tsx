@@ -1,9 +1,9 @@
 import type { Frame } from '#engine/replay/index.ts';
-import { anchor, Dot, Job, KeyList, Label, Line, Path } from '#ui/drawing/index.ts';
+import { anchor, Dot, Job, KeyList, Label, Line, Path, TimedText } from '#ui/drawing/index.ts';
 import { clockTime } from '#lib/words.ts';
 import { bin, range } from 'd3-array';
 import { useMemo, type ReactNode } from 'react';
-import { FIRST_SECOND, keyOf, LAST_SECOND, timeOf, type ClockState } from './delayed-set.ts';
+import { describeLateness, FIRST_SECOND, keyOf, LAST_SECOND, timeOf, type ClockState } from './delayed-set.ts';
 import { dragAlong, placeCards, type Layout } from './layout.ts';
 
 interface Props {
@@ -24,28 +24,41 @@ export function Cards({
   const { scoring, due, now } = frame.state;
   const jobs = frame.keys.sortedSet(keyOf(scoring));
   const seconds = jobs.map(({ score }) => timeOf(score, scoring) / 1000);
-  const cards = placeCards(layout, seconds, now);
+  const cards = placeCards(layout, seconds);
+  function detailOf(second: number): ReactNode {
+    if (second <= now)
+      return (
+        <span data-tone={second < now ? 'lost' : 'due'}>
+          <TimedText text={(time) => describeLateness(time - second, false)} />
+        </span>
+      );
+    // A vertical axis has no room for a label beside the gap, so the next job counts down instead.
+    if (layout.isVertical && second === seconds[due])
+      return (
+        <b data-tone="due">
+          <TimedText text={(time) => `in ${Math.ceil(second - time)} s`} />
+        </b>
+      );
+    return clockTime(second * 1000);
+  }
   return (
     <KeyList name={keyOf(scoring)} members={jobs} marks={(_, rank) => ({ due: rank < due, head: rank === due })}>
       {({ member }, rank) => {
         const [second, card] = [seconds[rank]!, cards[rank]!];
-        const dot = layout.point(second);
-        const time = clockTime(second * 1000);
-        const tip = layout.isVertical ? anchor(card, 'left') : { x: dot.x, y: card.y + 10 };
-        const isSecondInRow = layout.isVertical && cards[rank - 1]?.y === card.y;
+        const hasRoom = card.height >= 38 && card.width >= (rank < due ? 68 : 62);
+        const pin = layout.point(second);
         return (
           <>
-            {!isSecondInRow && <Line from={dot} to={tip} tone="due" instant />}
-            <Dot {...dot} tone="due" hollow={rank >= due} instant />
+            <Line from={pin} to={anchor(card, 'centre')} tone={rank < due ? 'due' : 'muted'} instant />
+            <Dot {...pin} radius={6} tone="due" hollow={rank >= due} instant />
             <Job
               name={member}
-              detail={card.height > 37 && time}
+              detail={hasRoom && detailOf(second)}
+              state={rank < due ? 'due' : 'waiting'}
               {...card}
-              tone="due"
-              look={rank < due ? 'filled' : undefined}
               drag={{
                 label: `Due time of ${member}`,
-                text: time,
+                text: clockTime(second * 1000),
                 value: second,
                 ...dragAlong(layout),
                 onChange: (value) => onMove(member, value),
@@ -69,7 +82,7 @@ export function Histogram({ frame, layout: { isVertical, field, point } }: Props
     return group(jobs.map(({ score }) => timeOf(score, scoring) / 1000));
   }, [jobs, scoring]);
   const peak = Math.max(...bins.map(({ length }) => length), 1);
-  const pxPerJob = (isVertical ? field.width - 8 : field.height - 54) / peak;
+  const pxPerJob = (isVertical ? field.width - 8 : field.height - 34) / peak;
   const bars = (isDue: boolean): string =>
     bins
       .filter(({ x1 = 0 }) => x1 <= now === isDue)
@@ -83,7 +96,12 @@ export function Histogram({ frame, layout: { isVertical, field, point } }: Props
     <>
       <Path d={bars(true)} tone="due" fill="solid" weight={0} instant />
       <Path d={bars(false)} tone="due" weight={0.5} instant />
-      <Label x={field.x + field.width / 2} y={isVertical ? field.height - 22 : field.y + 30} anchor="middle" backdrop>
+      <Label
+        x={isVertical ? field.x + field.width : point(LAST_SECOND).x - 6}
+        y={isVertical ? field.height - 18 : field.y + 6}
+        anchor="end"
+        backdrop
+      >
         up to {peak} per {BIN_SECONDS} s
       </Label>
       <KeyList

@@ -5,6 +5,7 @@ export const gestures: readonly Gesture[] = [
   option(press('EchoMQ scores')),
   option(fill('now, in Unix seconds', 1_706_648_640)),
   press('Claim due jobs'),
+  option(fill('now, in Unix seconds', 1_706_648_700)),
   drag('now'),
   drag('Due time of survey'),
   option(press('Crashed')),

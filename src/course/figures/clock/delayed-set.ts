@@ -11,6 +11,12 @@ export type Size = 'few' | 'crowd';
 
 export type Activity = 'asleep' | 'awake' | 'reading' | 'claiming' | 'crashed';
 
+/** In Unix seconds. */
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
 export interface ClockState {
   readonly scoring: Scoring;
   readonly size: Size;
@@ -25,8 +31,10 @@ export interface ClockState {
   readonly claimed: readonly string[];
   /** How late each job in `claimed` was, in ms. */
   readonly lateness: readonly number[];
-  /** When the worker slept during the last Play, in Unix seconds. */
-  readonly sleeps: readonly { readonly from: number; readonly to: number }[];
+  /** The claims since the clock was last set, newest first, from their earliest due time to their own time. */
+  readonly claims: readonly (Span & { readonly size: number })[];
+  /** When the worker slept during the last Play. */
+  readonly sleeps: readonly Span[];
 }
 
 type Settings = Omit<ClockState, 'due' | 'nextWake'>;
@@ -49,6 +57,15 @@ export function untilNextWake({ nextWake, scoring, now }: ClockState): number | 
   return nextWake && timeOf(nextWake.score, scoring) - now * 1000;
 }
 
+export function isEmpty({ due, nextWake }: ClockState): boolean {
+  return due === 0 && !nextWake;
+}
+
+export function describeLateness(seconds: number, isClaimed: boolean): string {
+  if (seconds > 0) return `${Math.ceil(seconds)} s late`;
+  return isClaimed ? 'on time' : 'due now';
+}
+
 export function dueRange({ scoring, now }: Settings): readonly [key: string, min: string, max: number] {
   return scoring === 'seconds' ? [keyOf(scoring), '-inf', now] : [keyOf(scoring), '0', dueBound(now * 1000)];
 }
@@ -65,13 +82,13 @@ const crowdArguments: Partial<Record<Scoring, readonly string[]>> = {};
 /** Replaces the set with a fresh batch of jobs. */
 export function fill(
   { prepare, send }: ActionContext<unknown>,
-  { scoring, size, now, worker }: Omit<Settings, 'claimed' | 'lateness' | 'sleeps'>,
+  { scoring, size, now, worker }: Omit<Settings, 'claimed' | 'lateness' | 'claims' | 'sleeps'>,
 ): Result<ClockState> {
   const args =
     size === 'few' ? zaddArguments(JOBS, scoring) : (crowdArguments[scoring] ??= zaddArguments(CROWD, scoring));
   prepare('DEL', keyOf('seconds'), keyOf('echomq'));
   prepare('ZADD', keyOf(scoring), ...args);
-  return read(send, { scoring, size, now, worker, claimed: [], lateness: [], sleeps: [] });
+  return read(send, { scoring, size, now, worker, claimed: [], lateness: [], claims: [], sleeps: [] });
 }
 
 /** The first job that is not due yet. */

@@ -1,19 +1,20 @@
 /** Time runs from left to right on a wide stage, and downwards on a narrow one. */
-import { grid, stackRows, type Drag, type Point, type Rect, type StageSize } from '#ui/drawing/index.ts';
-import { groups } from 'd3-array';
-import { scaleLinear, type ScaleLinear } from 'd3-scale';
+import { createTrack, grid, stackRows } from '#ui/drawing/index.ts';
+import type { Drag, Point, Rect, StageSize, Track } from '#ui/drawing/index.ts';
+import { range } from 'd3-array';
 import { JOBS } from '../shared/data/jobs.ts';
 import { FIRST_SECOND, LAST_SECOND } from './delayed-set.ts';
 
 export const HEIGHT = 380;
-const FLAG = { width: 78, height: 46, pitch: 54, minPitch: 27 };
-const ROW = { width: 96, height: 32, pitch: 36 };
-const SECONDS = [FIRST_SECOND, LAST_SECOND];
+const SIGN = { width: 80, height: 44, pole: 64 };
+const ROW = { width: 100, height: 38, leader: 7 };
+const GAP = 3;
+const SECONDS = [FIRST_SECOND, LAST_SECOND] as const;
 
 export interface Layout {
   readonly isVertical: boolean;
-  /** Maps Unix seconds to px along the axis. */
-  readonly scale: ScaleLinear<number, number>;
+  /** The axis, in Unix seconds. */
+  readonly track: Track;
   /** The area beside the axis that holds the set. */
   readonly field: Rect;
   /** The point at a time, `depth` px from the axis into the field. */
@@ -25,91 +26,46 @@ export interface Layout {
 
 export function layOut({ width, isNarrow }: StageSize): Layout {
   if (isNarrow) {
-    const worker = { x: width - 92, y: 0, width: 92, height: HEIGHT };
-    const field = { x: 70, y: 0, width: worker.x - 76, height: HEIGHT };
-    const scale = scaleLinear(SECONDS, [ROW.pitch, HEIGHT - ROW.pitch]);
-    const tray = { x: worker.x + 5, y: 122, width: worker.width - 10, height: HEIGHT - 127 };
-    const point: Layout['point'] = (second, depth = 0) => ({ x: field.x + depth, y: scale(second) });
-    return { isVertical: true, scale, field, point, worker, slot: grid(tray, { rows: JOBS.length, gap: 4 }) };
+    const worker = { x: width * 0.74, y: 0, width: width * 0.26, height: HEIGHT };
+    const field = { x: 68, y: 0, width: worker.x - 70, height: HEIGHT };
+    const track = createTrack({ ...field, y: 72, height: HEIGHT - 92 }, SECONDS, true);
+    const tray = { x: worker.x + 3, y: 106, width: worker.width - 6, height: HEIGHT - 110 };
+    const slot = grid(tray, { rows: JOBS.length, gap: 4 });
+    return { isVertical: true, track, field, point: track.point, worker, slot };
   }
   const field = { x: 0, y: 36, width, height: 214 };
-  const worker = { x: 0, y: 290, width, height: HEIGHT - 290 };
-  const scale = scaleLinear(SECONDS, [FLAG.width, width - FLAG.width]);
-  const left = width < 660 ? 146 : 176;
-  const tray = { x: left, y: worker.y + 22, width: width - left - 10, height: FLAG.height };
-  const point: Layout['point'] = (second, depth = 0) => ({ x: scale(second), y: field.y + field.height - depth });
-  return { isVertical: false, scale, field, point, worker, slot: grid(tray, { columns: JOBS.length, gap: 5 }) };
+  const worker = { x: 0, y: HEIGHT - 58, width, height: 58 };
+  const axis = { x: 44, y: field.y + field.height, width: width - 88, height: 0 };
+  const track = createTrack(axis, SECONDS, false);
+  const tray = { x: 128, y: worker.y + 7, width: width - 135, height: SIGN.height };
+  const slot = grid(tray, { columns: JOBS.length, gap: 4 });
+  return { isVertical: false, track, field, point: (second, depth = 0) => track.point(second, -depth), worker, slot };
 }
 
 /** The part of the field that the clock has passed. */
-export function dueRegion({ isVertical, field, scale }: Layout, now: number): Rect {
-  return { ...field, [isVertical ? 'height' : 'width']: scale(now) };
+export function dueRegion({ isVertical, field, track }: Layout, now: number): Rect {
+  return { ...field, [isVertical ? 'height' : 'width']: track.scale(now) };
 }
 
-/** A card for each due time, in order. Each lies wholly on its own side of the now line. */
-export function placeCards(layout: Layout, seconds: readonly number[], now: number): Rect[] {
-  return (layout.isVertical ? placeRows : placeFlags)(layout, seconds, now);
-}
-
-/** A card is a flag on a pole at its due time. It swings to the other side when it comes due. */
-function placeFlags({ scale, field }: Layout, seconds: readonly number[], now: number): Rect[] {
+/** A card for each due time: on top of its pole, or level with its pin. Crowded cards get thinner. */
+export function placeCards({ isVertical, field, track, point }: Layout, seconds: readonly number[]): Rect[] {
   // Stacking from the far end means that a claim never moves the cards that remain.
-  const rows = stackRows(
-    seconds.toReversed().map((second) => scale(second)),
-    FLAG.width + 3,
-  ).toReversed();
-  const pitch = Math.min(Math.max((field.height - 74) / (Math.max(...rows) + 1), FLAG.minPitch), FLAG.pitch);
-  const height = Math.min(pitch - 3, FLAG.height);
-  const bottom = field.y + field.height - 48;
-  return seconds.map((second, rank) => ({
-    x: second <= now ? scale(second) - FLAG.width + 1 : scale(second) - 1,
-    y: bottom - height - pitch * rows[rank]!,
-    width: FLAG.width,
-    height,
-  }));
-}
-
-/** A card is level with its due time unless the now line or a neighbour pushes it aside. Ties sit in pairs. */
-function placeRows({ scale, field }: Layout, seconds: readonly number[], now: number): Rect[] {
-  const rows = groups(seconds, (second) => second).flatMap(([second, { length }]) =>
-    Array.from({ length: Math.ceil(length / 2) }, (_, row) => ({
-      second,
-      cards: Math.min(length - 2 * row, 2),
-      y: scale(second) - ROW.height / 2,
-    })),
-  );
-  const pushDown = (some: typeof rows, top: number): void => {
-    for (const [index, row] of some.entries()) row.y = Math.max(row.y, index ? some[index - 1]!.y + ROW.pitch : top);
-  };
-  const pushUp = (some: typeof rows, bottom: number): void => {
-    let limit = bottom - ROW.height;
-    for (const row of some.toReversed()) {
-      row.y = Math.min(row.y, limit);
-      limit = row.y - ROW.pitch;
-    }
-  };
-  pushUp(
-    rows.filter(({ second }) => second <= now),
-    scale(now) - 4,
-  );
-  pushDown(
-    rows.filter(({ second }) => second > now),
-    scale(now) + 4,
-  );
-  pushDown(rows, 0);
-  pushUp(rows, HEIGHT);
-  return rows.flatMap(({ cards, y }) => {
-    const width = Math.min((field.width - 16 - 7 * (cards - 1)) / cards, ROW.width);
-    return Array.from({ length: cards }, (_, column) => ({
-      x: field.x + 12 + (width + 7) * column,
-      y,
-      width,
-      height: ROW.height,
-    }));
+  const order = range(seconds.length).toSorted((a, b) => seconds[b]! - seconds[a]!);
+  const positions = order.map((rank) => track.scale(seconds[rank]!));
+  const levels = stackRows(positions, (isVertical ? ROW.height : SIGN.width) + GAP);
+  const room = isVertical ? field.width - ROW.leader : field.height - SIGN.pole - 24;
+  const pitch = Math.min(room / Math.max(...levels.map((level) => level + 1), 2), isVertical ? ROW.width : 52);
+  return seconds.map((second, rank) => {
+    const { x, y } = point(second, (isVertical ? ROW.leader : SIGN.pole) + pitch * levels[order.indexOf(rank)]!);
+    const isAlone = positions.filter((other) => Math.abs(other - y) < ROW.height + GAP).length === 1;
+    const height = Math.min(pitch - GAP, SIGN.height);
+    return isVertical
+      ? { x, y: y - ROW.height / 2, width: Math.max(pitch - GAP, isAlone ? SIGN.width : 0), height: ROW.height }
+      : { x: x - SIGN.width / 2, y: y - height, width: SIGN.width, height };
   });
 }
 
 /** What the clock and the cards can be dragged to. */
-export function dragAlong({ scale, isVertical }: Layout): Pick<Drag, 'min' | 'max' | 'step' | 'scale' | 'axis'> {
-  return { min: FIRST_SECOND, max: LAST_SECOND, step: 5, scale, axis: isVertical ? 'y' : 'x' };
+export function dragAlong({ track: { scale, axis } }: Layout): Pick<Drag, 'min' | 'max' | 'step' | 'scale' | 'axis'> {
+  return { min: FIRST_SECOND, max: LAST_SECOND, step: 5, scale, axis };
 }

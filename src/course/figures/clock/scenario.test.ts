@@ -74,9 +74,16 @@ test('the worker wakes, reads and claims before it sleeps, and reading removes n
 test('Play sleeps until each due time, so only the overdue jobs are late', () => {
   const { moments, frame } = new Replay(clock, '1.play').view();
   const reads = moments.filter(({ state }) => state.worker === 'reading');
-  expect(reads.map(({ time }) => time! - FIRST_SECOND)).toEqual([195, 240, 390, 480]);
+  expect(reads.map(({ time }) => time! - FIRST_SECOND)).toEqual([240, 390, 480]);
+  expect(moments[0]!.state).toMatchObject({ worker: 'claiming', claimed: ['invoice', 'welcome'] });
   expect(frame.state.lateness).toEqual([0, 0, 0, 0, 45_000, 135_000]);
   expect(at('1.play.play').state).toEqual(frame.state);
+});
+
+test('dragging the clock after Play schedules the jobs again, but setting it does not', () => {
+  expect(at('1.play.drag-1706648640').state).toMatchObject({ due: 4, claimed: [] });
+  expect(scores('1.play.now-1706648640')).toEqual([]);
+  expect(scores('1.claim.drag-1706648640')).toEqual(scores('1.claim'));
 });
 
 test('with a crashed worker, every job comes due and none runs until it restarts', () => {

@@ -5,6 +5,7 @@ import { JOBS } from '../shared/data/jobs.ts';
 import {
   fill,
   FIRST_SECOND,
+  isEmpty,
   keyOf,
   LAST_SECOND,
   read,
@@ -18,6 +19,7 @@ import { claim, play } from './worker.ts';
 
 export type ClockActions = {
   now: readonly [seconds: number];
+  drag: readonly [seconds: number];
   scoring: readonly [Scoring];
   jobs: readonly [Size];
   claim: readonly [];
@@ -27,6 +29,17 @@ export type ClockActions = {
 };
 
 const TIME = whole(FIRST_SECOND, LAST_SECOND);
+
+function setClock({ send, state }: ActionContext<ClockState>, now: number): Result<ClockState> {
+  return read(send, { ...state, now, claims: [], sleeps: [] });
+}
+
+/** Like `setClock`, but an empty set gets its jobs back, so that there is always something to drag the clock past. */
+function dragClock(context: ActionContext<ClockState>, now: number): Result<ClockState> {
+  if (!isEmpty(context.state)) return setClock(context, now);
+  const result = fill(context, { ...context.state, now });
+  return { ...result, sentence: `The jobs are scheduled again. ${result.sentence}` };
+}
 
 function reschedule(
   { send, prepare, state }: ActionContext<ClockState>,
@@ -59,7 +72,8 @@ export const clock: Scenario<ClockState, ClockActions> = {
   now: ({ now }) => now * 1000,
   start: (context) => fill(context, { scoring: 'seconds', size: 'few', now: START_SECOND, worker: 'asleep' }),
   actions: {
-    now: { params: [TIME], continuous: true, run: ({ send, state }, now) => read(send, { ...state, now, sleeps: [] }) },
+    now: { params: [TIME], continuous: true, run: setClock },
+    drag: { params: [TIME], continuous: true, run: dragClock },
     scoring: {
       params: [oneOf({ seconds: 'Unix seconds', echomq: 'EchoMQ scores' })],
       run: (context, scoring) => ({
@@ -84,17 +98,17 @@ export const clock: Scenario<ClockState, ClockActions> = {
       name: 'four-due',
       text: 'Make exactly four jobs due.',
       isReached: ({ state }) => state.size === 'few' && state.due === 4,
-      needsReset: ({ state }) => state.size === 'crowd' || JOBS.length - state.claimed.length < 4,
+      needsReset: ({ state }) => state.size === 'crowd' || (!isEmpty(state) && JOBS.length - state.claimed.length < 4),
     },
     {
       name: 'sleep-90',
-      text: 'Leave exactly 90 s until the next job is due.',
+      text: 'Leave 90 s until the next job.',
       isReached: ({ state }) => untilNextWake(state) === 90_000,
-      needsReset: ({ state }) => state.size === 'crowd' || state.claimed.length === JOBS.length,
+      needsReset: ({ state }) => state.size === 'crowd',
     },
     {
       name: 'overtake',
-      text: 'Make the worker claim `backup` before `digest`.',
+      text: 'Claim `backup` before `digest`.',
       isReached: ({ state: { claimed } }) => claimed.indexOf('backup') > claimed.indexOf('digest'),
       needsReset: ({ state }) => state.size === 'crowd' || state.claimed.includes('digest'),
     },

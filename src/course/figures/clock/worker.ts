@@ -5,6 +5,7 @@ import { clockTime, code, count, list } from '#lib/words.ts';
 import {
   dueRange,
   fill,
+  isEmpty,
   keyOf,
   LAST_SECOND,
   read,
@@ -18,8 +19,8 @@ import {
 type Context = ActionContext<ClockState>;
 
 const BATCH_SIZE = 10;
-/** How long each part of the worker's loop is shown, in ms. Once the reader has seen the loop, it speeds up. */
-const PACE = { first: 1000, later: 700, sleep: 1000 };
+/** How long each part of the worker's loop is shown, in ms. A single turn is slower than Play. */
+const PACE = { wake: 500, turn: 1000, play: 650, sleep: 1100 };
 /** Without a worker, the clock runs for this long per second of its own, in ms. */
 const MS_PER_SECOND = 12;
 /** With 10,000 jobs, the count of due jobs is refreshed this often, in seconds. */
@@ -27,19 +28,19 @@ const CROWD_STEP = 10;
 
 const nameAll = (jobs: readonly string[]): string => (jobs.length > 3 ? `${jobs.length} jobs` : list(jobs.map(code)));
 
-function wake({ moment }: Context, state: ClockState): void {
-  const sentence = state.worker === 'crashed' ? 'The worker restarts.' : 'The worker wakes up.';
-  moment({ state: { ...state, worker: 'awake' }, sentence, time: state.now, ms: PACE.later });
-}
-
 /** Reads the due jobs, removes them and looks up the next due time. */
-function work({ send, prepare, moment }: Context, before: ClockState, ms: number): Result<ClockState> {
+function work(
+  { send, prepare, moment }: Context,
+  before: ClockState,
+  ms: number,
+  showsRead = true,
+): Result<ClockState> {
   const { now: time, scoring } = before;
   const key = keyOf(scoring);
   const jobs = send('ZRANGEBYSCORE', ...dueRange(before), 'LIMIT', 0, BATCH_SIZE) as string[];
   const names = nameAll(jobs);
   const sentence = `At ${clockTime(time * 1000)} the worker asks what is due, and finds ${names || 'nothing'}.`;
-  moment({ state: { ...before, worker: 'reading' }, sentence, time, ms });
+  if (showsRead) moment({ state: { ...before, worker: 'reading' }, sentence, time, ms });
 
   const lateness = jobs.map((job) => time * 1000 - timeOf(Number(prepare('ZSCORE', key, job)), scoring));
   if (names) send('ZREM', key, ...jobs);
@@ -48,8 +49,9 @@ function work({ send, prepare, moment }: Context, before: ClockState, ms: number
     worker: 'claiming',
     claimed: [...jobs.toReversed(), ...before.claimed],
     lateness: [...lateness.toReversed(), ...before.lateness],
+    claims: names ? [{ size: jobs.length, from: time - lateness[0]! / 1000, to: time }, ...before.claims] : [],
   });
-  if (names) moment({ state, sentence: `The worker claims ${names}.`, ms });
+  if (names) moment({ state, sentence: `The worker claims ${names}.`, time, ms });
 
   if (state.due === 0) readNext(send, state);
   return {
@@ -67,20 +69,22 @@ function describeNext(state: ClockState): string {
 
 /** One turn of the worker's loop. A crashed worker restarts. */
 export function claim(context: Context): Result<ClockState> {
-  wake(context, context.state);
-  return work(context, context.state, PACE.first);
+  const { state, moment } = context;
+  const sentence = state.worker === 'crashed' ? 'The worker restarts.' : 'The worker wakes up.';
+  moment({ state: { ...state, worker: 'awake' }, sentence, time: state.now, ms: PACE.wake });
+  return work(context, state, PACE.turn);
 }
 
 /** Runs the worker's loop until the set is empty. */
 function runWorker(context: Context, start: ClockState): Result<ClockState> {
-  wake(context, start);
-  let { state } = work(context, start, PACE.first);
+  // Nothing moves during a read, so Play opens on the first claim.
+  let { state } = work(context, start, PACE.play, false);
   for (let sleep = untilNextWake(state); sleep !== undefined; sleep = untilNextWake(state)) {
     const next = code(state.nextWake!.member);
-    context.moment({ state, sentence: `The worker sleeps until ${next} is due.`, ms: PACE.sleep });
+    context.moment({ state, sentence: `The worker sleeps until ${next} is due.`, time: state.now, ms: PACE.sleep });
     const now = state.now + sleep / 1000;
     const woken = read(context.prepare, { ...state, now, sleeps: [...state.sleeps, { from: state.now, to: now }] });
-    ({ state } = work(context, woken.state, PACE.later));
+    ({ state } = work(context, woken.state, PACE.play));
   }
   const onTime = state.lateness.filter((late) => late === 0).length;
   const sentence =
@@ -106,8 +110,9 @@ function runClock({ send, moment }: Context, start: ClockState): Result<ClockSta
 /** Lets time pass. If there is nothing left to watch, it starts again first. */
 export function play(context: Context): Result<ClockState> {
   const { state } = context;
-  const isEmpty = state.due === 0 && !state.nextWake;
-  const start = isEmpty ? fill({ ...context, send: context.prepare }, { ...state, now: START_SECOND }).state : state;
+  const start = isEmpty(state)
+    ? fill({ ...context, send: context.prepare }, { ...state, now: START_SECOND }).state
+    : state;
   // A batch at a time would never catch up with 10,000 jobs, so there only the clock runs.
   if (state.worker !== 'crashed' && state.size === 'few') return runWorker(context, start);
   const worker = state.worker === 'crashed' ? 'crashed' : 'asleep';
