@@ -15,7 +15,7 @@ await inBrowser('/r4/?two-readings=1.jobs-crowd#two-readings', async (page) => {
   console.log(`${FLIPS} flips; frames in ms:`);
   for (let flip = 0; flip < FLIPS; flip += 1) {
     const frames = await framesAfterPressing(
-      figure.getByRole('button', { name: `Score by ${flip % 2 === 0 ? 'priority' : 'time'}` }),
+      figure.getByRole('button', { name: `Use ${flip % 2 === 0 ? 'priority' : 'time'}` }),
     );
     const sorted = frames.toSorted((a, b) => a - b);
     const late = frames.filter((frame) => frame > TWO_FRAMES).length;

@@ -1,30 +1,34 @@
-import { Path, priorityTone, type Rect } from '#ui/drawing/index.ts';
-import { range } from 'd3-array';
-import { scalePoint } from 'd3-scale';
+import { anchor, grid, Path, Result, type Point, type Rect } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
 import type { Job } from '../shared/data/jobs.ts';
 
-interface CrowdProps extends Rect {
-  /** In run order. */
-  readonly jobs: readonly Job[];
-  readonly dotSize: number;
-}
+/** In run order. */
+type Jobs = { readonly jobs: readonly Job[] };
 
-const COLUMNS = 10;
-const ROWS = 20;
+const SAMPLE = 50;
+const isUrgent = ({ tier }: Job): boolean => tier === 1;
 
-/** Up to 200 jobs as dots in reading order, with one path per priority. */
-export function Crowd({ jobs, dotSize, x, y, width, height }: CrowdProps): ReactNode {
-  const column = scalePoint(range(COLUMNS), [x, x + width]).round(true);
-  const row = scalePoint(range(ROWS), [y, y + height]).round(true);
-  const dot = (rank: number): string => `M${column(rank % COLUMNS)},${row(Math.floor(rank / COLUMNS))}h0`;
-  return range(1, 5).map((priority) => (
+/** Up to 200 jobs as dots in reading order. The priority 1 jobs are coloured and larger. */
+export function Crowd({ jobs, area, dotSize }: Jobs & { readonly area: Rect; readonly dotSize: number }): ReactNode {
+  const cell = grid(area, { columns: 10, rows: 20, gap: 0 });
+  const dots = jobs.map((_, rank) => anchor(cell(rank), 'centre')).map(({ x, y }) => `M${x.toFixed(0)},${y}h0`);
+  return [false, true].map((urgent) => (
     // A path can only morph into one with as many points.
     <Path
-      key={`${priority} ${jobs.length}`}
-      d={jobs.map(({ tier }, rank) => (tier === priority ? dot(rank) : '')).join('')}
-      tone={priorityTone(priority)}
-      weight={dotSize}
+      key={`${urgent} ${jobs.length}`}
+      d={dots.filter((_, rank) => isUrgent(jobs[rank]!) === urgent).join('')}
+      tone={urgent ? 'priority' : 'muted'}
+      weight={urgent ? dotSize : dotSize * 0.6}
     />
   ));
+}
+
+/** How many of the next jobs are urgent. It doubles as the key to the dots. */
+export function UrgentShare({ jobs, x, y }: Jobs & Point): ReactNode {
+  const next = jobs.slice(0, SAMPLE);
+  return (
+    <Result x={x} y={y} anchor="middle" tone="priority" caption={`of the next ${next.length} are priority 1`} inline>
+      {next.filter(isUrgent).length}
+    </Result>
+  );
 }

@@ -2,23 +2,44 @@ import { Button, Choice } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { ALL_JOBS, keyOf, twoReadings, type TwoReadingsActions, type TwoReadingsState } from './scenario.ts';
+import {
+  ALL_JOBS,
+  keyOf,
+  otherReading,
+  twoReadings,
+  type TwoReadingsActions,
+  type TwoReadingsState,
+} from './scenario.ts';
+
+/** A fixed width keeps both buttons still as their labels and roles change. */
+const BUTTON = { width: '7.4em', minWidth: 0, paddingInline: 0 };
 
 function Actions({ frame: { state, keys }, act }: PartProps<TwoReadingsState, TwoReadingsActions>): ReactNode {
   const [head] = keys.sortedSet(keyOf(state.reading));
   const mustWait = head && state.reading === 'delayed' && ALL_JOBS.get(head.member)!.due > state.now;
+  // The prompt asks for a new score first. After that, the next thing to do is to take a job.
+  const isUntouched = state.reading === 'delayed' && state.taken.length === 0;
   return (
-    <Button main onClick={() => (head ? act(mustWait ? 'wait' : 'take') : act('jobs', state.size))}>
-      {head ? (mustWait ? 'Wait, then take' : 'Take next') : 'Start again'}
-    </Button>
+    <>
+      <Button main={isUntouched} style={BUTTON} onClick={() => act('reading', otherReading(state.reading))}>
+        {state.reading === 'delayed' ? 'Use priority' : 'Use time'}
+      </Button>
+      <Button
+        main={!isUntouched}
+        style={BUTTON}
+        onClick={() => (head ? act(mustWait ? 'wait' : 'take') : act('jobs', state.size))}
+      >
+        {head ? 'Take next' : 'Start again'}
+      </Button>
+    </>
   );
 }
 
 export default defineFigure(twoReadings, {
   title: 'Same jobs, different score',
   description:
-    'The same emails in two columns, ordered by due time and by priority. The worker takes the smallest score either way.',
-  prompt: 'Score the jobs by priority instead.',
+    'The same emails in two columns, ordered by due time and by priority. `reset` is last in one and first in the other. The worker takes the smallest score either way.',
+  prompt: 'Use priority as the score instead.',
   keyCommands: ['ZRANGE', 'ZRANGEBYSCORE', 'ZREM', 'ZPOPMIN'],
   height: HEIGHT,
   Drawing,

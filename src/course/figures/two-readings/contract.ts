@@ -1,12 +1,12 @@
 import { option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Score by priority'),
+  press('Use priority'),
   press('Take next'),
-  press('Score by time'),
+  press('Use time'),
   press('Take next'),
   press('Take next'),
-  press('Wait, then take'),
+  press('Take next'),
   option(press('200')),
 ];
 

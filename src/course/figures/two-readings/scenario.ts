@@ -30,7 +30,7 @@ export type TwoReadingsActions = {
 const START = OPENS + 195_000;
 
 const IDLE = 'newsletter';
-const URGENT = 'reset';
+export const URGENT = 'reset';
 /** In arrival order. The first by time is the last by priority. */
 const MAILS: readonly Job[] = [
   { id: IDLE, due: OPENS + 60_000, tier: 4 },
@@ -45,6 +45,10 @@ export function keyOf(reading: Reading): string {
   return MAIL[reading];
 }
 
+export function otherReading(reading: Reading): Reading {
+  return reading === 'delayed' ? 'prioritized' : 'delayed';
+}
+
 const CROWD: readonly Job[] = Array.from({ length: 200 }, (_, index) => ({
   id: `job-${index + 1}`,
   due: OPENS + ((index * 89) % 600) * 1000,
@@ -53,9 +57,7 @@ const CROWD: readonly Job[] = Array.from({ length: 200 }, (_, index) => ({
 export const JOBS_OF: Readonly<Record<Size, readonly Job[]>> = { few: MAILS, crowd: CROWD };
 export const ALL_JOBS = new Map([...MAILS, ...CROWD].map((job) => [job.id, job]));
 /** Arrival numbers count from 1 in either list. */
-export const ARRIVALS = new Map(
-  [MAILS, CROWD].flatMap((jobs) => jobs.map(({ id }, index) => [id, index + 1] as const)),
-);
+const ARRIVALS = new Map([MAILS, CROWD].flatMap((jobs) => jobs.map(({ id }, index) => [id, index + 1] as const)));
 
 /** Adds the jobs with the scores of the current reading. */
 function score(
@@ -143,7 +145,7 @@ export const twoReadings: Scenario<TwoReadingsState, TwoReadingsActions> = {
   goals: [
     {
       name: 'reset-first',
-      text: 'Run the priority 1 job before `newsletter`.',
+      text: 'Run `reset` before `newsletter`.',
       isReached: ({ state: { reading }, keys }) => {
         const left = new Set(keys.sortedSet(keyOf(reading)).map(({ member }) => member));
         return left.has(IDLE) && !left.has(URGENT);
