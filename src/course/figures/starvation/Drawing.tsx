@@ -1,81 +1,80 @@
-import { Bar, grid, Handle, KeyList, Label, Path, TimedText, type Rect } from '#ui/drawing/index.ts';
+import { Arrow, grid, Job, Label, Result, Worker, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { count } from '#lib/words.ts';
-import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
-import { PolicyRow, queueLeft } from './PolicyRow.tsx';
-import { MAX_RATE, timeOfDay, type StarvationActions, type StarvationState } from './scenario.ts';
-import { TIER_LOOKS } from './tiers.ts';
-import { keysOf, TIERS, type Tier } from './traffic.ts';
-
-type Props = DrawingProps<StarvationState, StarvationActions>;
+import { BAR_LEFT, CARD_WIDTH, Queue } from './Queue.tsx';
+import { POLICIES, timeOfDay, type StarvationActions, type StarvationState } from './scenario.ts';
+import { countLow, HOUR, keysOf, OPENS, PENALTY, runningAt, type Policy } from './traffic.ts';
 
 export const HEIGHT = 380;
-const HEADINGS = 60;
-const ROWS = 81;
+const WORKERS = { y: 24, height: 56 };
+const QUEUES = { y: 101, height: 248 };
+/** With separate queues, the high-priority one gets more of the width because its jobs wait longer. */
+const HIGH_SHARE = 0.63;
+const RULES: Readonly<Record<Policy, string>> = {
+  strict: 'high always goes first',
+  ageing: `low wins if ${PENALTY.low} min older`,
+  separate: 'one worker each',
+};
 
-export function Drawing(props: Props): ReactNode {
-  const { frame, width, isNarrow } = props;
-  const { state, keys } = frame;
-  const producer = grid({ x: 0, y: 0, width, height: 52 }, { columns: 2, gap: isNarrow ? 16 : 40 });
-  const row = grid({ x: 0, y: ROWS, width, height: HEIGHT - ROWS }, { rows: 3, gap: 5 });
+export function Drawing({ frame, width }: DrawingProps<StarvationState, StarvationActions>): ReactNode {
+  const { policy, traffic, now } = frame.state;
+  const workerBox = grid({ ...WORKERS, x: 0, width }, { columns: 2, gap: 6 });
+  const divide = width * HIGH_SHARE;
+  const queueBox = (index: number): Rect =>
+    policy === 'separate'
+      ? { ...QUEUES, x: index * divide, width: index === 0 ? divide - 6 : width - divide }
+      : { ...QUEUES, x: 0, width };
+  const started = countLow(traffic.runs);
   return (
     <>
-      {TIERS.map((tier, index) => (
-        <Arrivals key={tier} {...props} tier={tier} box={producer(index)} />
-      ))}
-      <Label x={8} y={HEADINGS}>
-        Workers
-      </Label>
-      <Label x={queueLeft(isNarrow)} y={HEADINGS}>
-        {width < 330
-          ? 'Taller is older'
-          : width < 680
-            ? 'Queue (taller is older)'
-            : 'Queue: each bar is a job, and it grows while it waits'}
-      </Label>
-      <Label x={width - 8} y={HEADINGS} anchor="end" tone={TIER_LOOKS.low.tone} strong>
-        {isNarrow ? 'Low started' : 'Low-priority started'}
+      <Label x={0} y={0}>
+        <b data-tone="ink">{POLICIES[policy]}:</b> {RULES[policy]}
       </Label>
       <Label x={width} y={0} anchor="end" tone="ink" strong>
-        <TimedText text={timeOfDay} />
+        {timeOfDay(now)}
       </Label>
-      {(['strict', 'ageing', 'separate'] as const).map((policy, index) => (
-        <PolicyRow key={policy} {...{ state, policy, isNarrow }} box={row(index)} />
+      {[34, divide + 34].map((x, worker) => (
+        <div key={x}>
+          <WorkerWithJob state={frame.state} worker={worker} box={workerBox(worker)} />
+          <Arrow from={{ x, y: QUEUES.y }} to={{ x, y: WORKERS.y + WORKERS.height + 3 }} tone="ink" instant />
+        </div>
       ))}
-      {keysOf(state.policy).map((key) => (
-        <KeyList key={key} name={key} members={keys.sortedSet(key)} marks={(_, rank) => ({ head: rank === 0 })} />
+      <Label x={BAR_LEFT} y={QUEUES.y - 19}>
+        time in the queue
+      </Label>
+      {keysOf(policy).map((key, index) => (
+        <Queue key={key} name={key} frame={frame} box={queueBox(index)} />
       ))}
+      <Result
+        x={width / 2}
+        y={HEIGHT - 28}
+        anchor="middle"
+        tone={started === 0 && now >= OPENS + HOUR / 2 ? 'lost' : 'ink'}
+        caption="low-priority jobs started"
+        inline
+      >
+        {started} of {started + countLow(traffic.waiting)}
+      </Result>
     </>
   );
 }
 
-/** A tier's legend, and the slider for its arrival rate. */
-function Arrivals({ frame, act, isNarrow, tier, box }: Props & { readonly tier: Tier; readonly box: Rect }): ReactNode {
-  const { name, tone, fill } = TIER_LOOKS[tier];
-  const rate = frame.state.rates[tier];
-  const pill = isNarrow ? 68 : 114;
+interface WorkerWithJobProps {
+  readonly state: StarvationState;
+  readonly worker: number;
+  readonly box: Rect;
+}
+
+function WorkerWithJob({ state: { traffic, now }, worker, box }: WorkerWithJobProps): ReactNode {
+  const run = runningAt(traffic.runs, worker, now);
+  const done = traffic.runs.filter((other) => other.worker === worker && other !== run).length;
+  // The smallest phones have room for only the face and the job.
+  const text = box.width < 170 ? { name: '' } : { status: `${done} done` };
+  const x = box.x + Math.min(box.width - CARD_WIDTH - 6, 140);
   return (
     <>
-      <Path d={`M${box.x + 1},2h9v14h-9z`} tone={tone} fill={fill} instant />
-      <Label x={box.x + 17} y={0} tone={tone} strong>
-        {name}
-        {box.width > 150 && (isNarrow ? ' priority' : '-priority jobs arriving')}
-      </Label>
-      <Bar x={box.x} y={37} width={box.width} height={2} />
-      <Handle
-        label={`${name}-priority arrivals`}
-        text={`${count(rate, 'job')} an hour`}
-        min={1}
-        max={MAX_RATE[tier]}
-        value={rate}
-        scale={scaleLinear([1, MAX_RATE[tier]], [box.x + pill / 2, box.x + box.width - pill / 2])}
-        y={23}
-        width={pill}
-        onChange={(value) => act(tier, value)}
-      >
-        {isNarrow ? `${rate}/h` : `${rate} an hour`}
-      </Handle>
+      <Worker {...box} {...text} mood={run ? 'busy' : 'asleep'} />
+      {run && <Job key={run.id} id={run.id} name={run.tier} state="running" x={x} y={box.y + 13} width={CARD_WIDTH} />}
     </>
   );
 }

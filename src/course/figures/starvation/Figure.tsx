@@ -1,32 +1,40 @@
-import { Button, Choice } from '#ui/controls/index.ts';
+import { Button, Slider } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { POLICIES, starvation } from './scenario.ts';
-import { CLOSES, OPENS } from './traffic.ts';
+import { MAX_RATE, starvation } from './scenario.ts';
+import { CLOSES, OPENS, TIERS, type Policy } from './traffic.ts';
+
+const NEXT_POLICY: Readonly<Record<Policy, Policy>> = { strict: 'ageing', ageing: 'separate', separate: 'strict' };
 
 export default defineFigure(starvation, {
-  title: 'The same jobs under three policies',
+  title: 'Low-priority jobs can wait forever',
   description:
-    'High-priority and low-priority jobs arrive under strict priority, ageing and separate queues. Each waiting job is a bar that grows as it waits, and each policy piles up the low-priority jobs that its two workers have started.',
+    'Two workers take high-priority and low-priority jobs from a queue. Each waiting job has a bar that grows as it waits. The policy can be strict priority, ageing or separate queues.',
   prompt: 'Play an hour and watch the low-priority jobs.',
   keyCommands: ['ZPOPMIN'],
   hasPlayer: true,
   height: HEIGHT,
   Drawing,
-  Actions({ frame, act }) {
-    const isFinished = frame.state.now === CLOSES;
+  Actions({ frame: { state }, act }) {
+    const isFinished = state.now === CLOSES;
     return (
-      <Button main style={{ minWidth: '8.5em' }} onClick={() => (isFinished ? act('now', OPENS) : act('hour'))}>
-        {isFinished ? 'Start again' : 'Play an hour'}
-      </Button>
+      <>
+        <Button main style={{ minWidth: '8.5em' }} onClick={() => (isFinished ? act('now', OPENS) : act('hour'))}>
+          {isFinished ? 'Start again' : 'Play an hour'}
+        </Button>
+        <Button onClick={() => act('policy', NEXT_POLICY[state.policy])}>Next policy</Button>
+      </>
     );
   },
-  Options: ({ frame, act }) => (
-    <Choice
-      label="Show commands for"
-      options={POLICIES}
-      value={frame.state.policy}
-      onChange={(policy) => act('policy', policy)}
-    />
-  ),
+  Options: ({ frame: { state }, act }) =>
+    TIERS.map((tier) => (
+      <Slider
+        key={tier}
+        label={`New ${tier}-priority jobs: ${state.rates[tier]} an hour`}
+        min={1}
+        max={MAX_RATE[tier]}
+        value={state.rates[tier]}
+        onChange={(rate) => act(tier, rate)}
+      />
+    )),
 });

@@ -2,13 +2,14 @@ import { drag, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Play an hour'),
-  drag('High-priority arrivals'),
-  option(press('Ageing')),
+  option(drag(/high-priority/)),
+  press('Next policy'),
   press('Play an hour'),
+  press('Next policy'),
 ];
 
 export const goals = {
   'spare-capacity': '1.hour.high-7',
-  'idle-worker': '1.hour.hour.low-1',
-  'everyone-waits': '1.hour.hour.hour.low-6',
+  'idle-worker': '1.policy-separate.hour.hour.low-1',
+  'everyone-waits': '1.policy-ageing.hour.hour.hour.low-6',
 };

@@ -2,11 +2,11 @@ import { runSource } from '#engine/runtime/testing/run-source.ts';
 import { Replay } from '#engine/replay/index.ts';
 import { expect, test } from 'vitest';
 import { starvation, type StarvationState } from './scenario.ts';
-import { FIRST_ARRIVAL, JOB_MINUTES, PENALTY, trafficAt, WORKER_STARTS, type Traffic } from './traffic.ts';
+import { FIRST_ARRIVAL, JOB_MINUTES, PENALTY, WORKER_STARTS, type Traffic } from './traffic.ts';
 
 function at(link: string): StarvationState & Traffic {
   const { state } = new Replay(starvation, link).view().frame;
-  return { ...state, ...state.outcomes[state.policy] };
+  return { ...state, ...state.traffic };
 }
 const lowRuns = (link: string): number => at(link).runs.filter(({ tier }) => tier === 'low').length;
 
@@ -27,7 +27,7 @@ test('each moment of an hour draws the jobs that are in Redis', () => {
   const { moments } = new Replay(starvation, '1.policy-ageing.high-13.hour').view();
   expect(moments.reduce((total, { ms }) => total + ms, 0)).toBe(6600);
   for (const { state, keys } of moments) {
-    const drawn = trafficAt(state.outcomes.ageing, state.now).waiting.map(({ id }) => id);
+    const drawn = state.traffic.waiting.map(({ id }) => id);
     expect(
       keys
         .sortedSet('jobs')

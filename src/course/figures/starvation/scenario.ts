@@ -8,20 +8,21 @@ import {
   JOB_MINUTES,
   keysOf,
   OPENS,
+  PENALTY,
   runningAt,
   runTraffic,
+  trafficAt,
   type Policy,
   type Settings,
   type Tier,
   type Traffic,
 } from './traffic.ts';
 
-/** All three policies are drawn. `policy` is the one whose keys and commands are shown. */
 export interface StarvationState extends Settings {
   /** Where the action stops the clock. During playback, `now` is earlier. */
   readonly until: number;
-  /** What each policy has done with the same arrivals by then. */
-  readonly outcomes: Readonly<Record<Policy, Traffic>>;
+  /** What has happened by `now`. */
+  readonly traffic: Traffic;
 }
 
 export type StarvationActions = {
@@ -43,46 +44,51 @@ const MINUTE_MS = 110;
 
 export const timeOfDay = (minute: number): string => clockTime(Math.floor(minute) * 60_000).slice(0, 'hh:mm'.length);
 
-function describe({ now, outcomes: { strict, ageing, separate } }: StarvationState): string {
-  return `By ${timeOfDay(now)}, strict priority started ${count(countLow(strict), 'low-priority job')}, ageing ${countLow(ageing)} and separate queues ${countLow(separate)}.`;
+function describe({ now, traffic: { runs } }: StarvationState): string {
+  const low = countLow(runs);
+  return `By ${timeOfDay(now)}, ${count(runs.length - low, 'high-priority job')} and ${count(low, 'low-priority job')} have started.`;
 }
 
-function describeMinute({ outcomes }: StarvationState, minutesPlayed: number): string {
-  return minutesPlayed >= 15 && countLow(outcomes.strict) === 0
-    ? 'Under strict priority, each new high-priority job overtakes every low-priority job.'
-    : 'The same jobs arrive under all three policies.';
+function describeMinute({ policy, traffic }: StarvationState): string {
+  if (policy === 'separate') return 'Each worker takes jobs only from its own queue.';
+  if (policy === 'ageing') return `A low-priority job can only be overtaken for its first ${PENALTY.low} minutes.`;
+  return countLow(traffic.runs) === 0
+    ? 'Each new high-priority job overtakes every low-priority job.'
+    : 'A low-priority job starts only when no high-priority job is waiting.';
 }
 
-/** The minutes from `since` at which a worker starts or finishes a job under any policy. */
-function eventMinutes({ outcomes, until }: StarvationState, since: number): number[] {
-  const starts = new Set(Object.values(outcomes).flatMap(({ runs }) => runs.map(({ startedAt }) => startedAt)));
-  return range(since, until).filter(
-    (minute) => minute === since || starts.has(minute) || starts.has(minute - JOB_MINUTES),
-  );
+/** The minutes from `since` at which a job arrives, starts or finishes. */
+function eventMinutes({ traffic: { runs, waiting }, until }: StarvationState, since: number): number[] {
+  const events = new Set([
+    ...[...runs, ...waiting].map(({ addedAt }) => addedAt),
+    ...runs.flatMap(({ startedAt }) => [startedAt, startedAt + JOB_MINUTES]),
+  ]);
+  return range(since, until).filter((minute) => minute === since || events.has(minute));
 }
 
-/** Replays the whole morning under each policy. The minutes after `since` are logged and recorded as moments. */
+/** Replays the whole morning. The minutes after `since` are logged and recorded as moments. */
 function replay(
   { send, prepare, moment }: ActionContext<unknown>,
   { policy, rates, now }: Settings,
   since?: number,
 ): Result<StarvationState> {
-  function run(other: Policy, senderAt: Parameters<typeof runTraffic>[1] = () => prepare): Traffic {
+  function run(senderAt: Parameters<typeof runTraffic>[1]): Traffic {
     prepare('DEL', ...keysOf('strict'), ...keysOf('separate'));
-    return runTraffic({ policy: other, rates, now }, senderAt);
+    return runTraffic({ policy, rates, now }, senderAt);
   }
   const countWaiting = (): void => keysOf(policy).forEach((key) => send('ZCARD', key));
-  const outcomes = { strict: run('strict'), ageing: run('ageing'), separate: run('separate') };
-  const state = { policy, rates, now, until: now, outcomes };
+  // A silent run comes first, because each moment lasts until the next event.
+  const state = { policy, rates, now, until: now, traffic: run(() => prepare) };
   const minutes = since === undefined ? [] : eventMinutes(state, since);
-  run(policy, (minute) => {
+  run((minute) => {
     // This is called as a minute begins, so the keys are as the previous minute left them.
     const time = minute - 1;
     const index = minutes.indexOf(time);
     if (index === 0) countWaiting();
     if (index >= 0) {
       const ms = ((minutes[index + 1] ?? now) - time) * MINUTE_MS;
-      moment({ state: { ...state, now: time }, time, ms, sentence: describeMinute(state, time - minutes[0]!) });
+      const earlier = { ...state, now: time, traffic: trafficAt(state.traffic, time) };
+      moment({ state: earlier, time, ms, sentence: describeMinute(earlier) });
     }
     return minute > (since ?? 0) ? send : prepare;
   });
@@ -104,7 +110,7 @@ export const starvation: Scenario<StarvationState, StarvationActions> = {
   watch: ({ policy }) => keysOf(policy),
   start: (context) => ({
     ...replay(context, { policy: 'strict', rates: { high: 12, low: 4 }, now: OPENS }),
-    sentence: 'Each policy has two workers, which together finish 12 jobs an hour.',
+    sentence: 'The workers finish 12 jobs an hour, and 12 high-priority jobs arrive every hour.',
   }),
   actions: {
     hour: {
@@ -124,23 +130,23 @@ export const starvation: Scenario<StarvationState, StarvationActions> = {
   goals: [
     {
       name: 'spare-capacity',
-      text: 'Run three low-priority jobs under strict priority.',
-      isReached: ({ state }) => countLow(state.outcomes.strict) >= 3,
+      text: 'Use Options to run three low jobs under strict priority.',
+      isReached: ({ state }) => state.policy === 'strict' && countLow(state.traffic.runs) >= 3,
     },
     {
       name: 'idle-worker',
       text: 'Keep a worker idle half the time while 12 jobs wait.',
-      isReached({ state: { outcomes, now } }) {
-        const { waiting, runs } = outcomes.separate;
+      isReached({ state: { policy, traffic, now } }) {
+        const { waiting, runs } = traffic;
         const idleMinutes = range(now - HOUR, now).filter((minute) => !runningAt(runs, 1, minute));
-        return waiting.length >= 12 && idleMinutes.length >= HOUR / 2;
+        return policy === 'separate' && waiting.length >= 12 && idleMinutes.length >= HOUR / 2;
       },
     },
     {
       name: 'everyone-waits',
       text: 'With ageing, make a high-priority job wait for an hour.',
-      isReached: ({ state: { outcomes, now } }) =>
-        outcomes.ageing.waiting.some(({ tier, addedAt }) => tier === 'high' && now - addedAt >= HOUR),
+      isReached: ({ state: { policy, traffic, now } }) =>
+        policy === 'ageing' && traffic.waiting.some(({ tier, addedAt }) => tier === 'high' && now - addedAt >= HOUR),
     },
   ],
 };

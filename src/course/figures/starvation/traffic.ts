@@ -39,10 +39,10 @@ export interface Traffic {
   readonly runs: readonly Run[];
 }
 
-export const keyOf = (policy: Policy, tier: Tier): string => (policy === 'separate' ? `jobs:${tier}` : 'jobs');
+const keyOf = (policy: Policy, tier: Tier): string => (policy === 'separate' ? `jobs:${tier}` : 'jobs');
 export const keysOf = (policy: Policy): string[] => [...new Set(TIERS.map((tier) => keyOf(policy, tier)))];
 
-export function scoreOf(policy: Policy, { tier, addedAt }: Arrival): number {
+function scoreOf(policy: Policy, { tier, addedAt }: Arrival): number {
   if (policy === 'strict') return TIERS.indexOf(tier) + 1;
   return policy === 'ageing' ? addedAt + PENALTY[tier] : addedAt;
 }
@@ -62,7 +62,7 @@ export function trafficAt({ waiting, runs }: Traffic, minute: number): Traffic {
   };
 }
 
-export const countLow = ({ runs }: Traffic): number => runs.filter(({ tier }) => tier === 'low').length;
+export const countLow = (jobs: readonly Arrival[]): number => jobs.filter(({ tier }) => tier === 'low').length;
 
 /** Runs evenly spaced arrivals and two workers until `now`, on empty keys. `senderAt` supplies each minute's `Send`. */
 export function runTraffic({ policy, rates, now }: Settings, senderAt: (minute: number) => Send): Traffic {
