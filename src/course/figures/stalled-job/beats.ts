@@ -20,10 +20,12 @@ export const finalMark = ({ marks, attempts }: Summary): Period | undefined =>
 
 /** The events of a run that get a moment, in order. */
 export function beatsOf({ fault, at }: Settings, run: Summary): Beat[] {
+  // The opening run is there for comparison, so it has nothing to play.
+  if (fault === 'none') return [];
   const [first, second] = run.attempts;
   const mark = finalMark(run);
   const beats: Beat[] = [{ time: first.from, sentence: 'Worker A takes `invoice` and keeps renewing its lock.' }];
-  if (fault !== 'none') beats.push({ time: at, sentence: FAULTS[fault] });
+  beats.push({ time: at, sentence: FAULTS[fault] });
   if (fault === 'freeze') beats.push({ time: at + FREEZE_SECONDS, sentence: 'Worker A resumes its work.' });
   if (run.error) beats.push({ time: first.to, sentence: 'Worker A finishes, but its result is rejected.' });
   if (mark) beats.push({ time: mark.from, sentence: 'A check marks the job as possibly stalled.' });
