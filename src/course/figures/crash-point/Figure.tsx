@@ -1,24 +1,27 @@
-import { Button, Switch } from '#ui/controls/index.ts';
+import { Button, Choice, Switch } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing } from './Drawing.tsx';
 import { HEIGHT } from './layout.ts';
-import { crashPoint } from './scenario.ts';
+import { crashPoint, METHOD } from './scenario.ts';
 
 export default defineFigure(crashPoint, {
   title: 'A crash during a payment',
   description:
-    'A job has three steps: claim, charge and finish. Worker A crashes at the point you choose, and worker B looks for a job 30 seconds later. A grid records the outcome for each way to claim and each crash point.',
-  prompt: 'Try the next crash point, or tap any “?”.',
+    'A job has three steps: claim, charge and finish. Worker A crashes at the point you choose, and worker B looks for a job 30 seconds later. The customer holds a banknote for each payment.',
+  prompt: 'Crash worker A just after it takes the payment.',
   hasPlayer: true,
   height: HEIGHT,
   Drawing,
   Actions: ({ frame: { state }, act }) => (
+    <Button main style={{ minWidth: '10.5em' }} onClick={() => act('next')}>
+      {state.phase === 'ready' ? 'Crash worker A' : 'Next crash point'}
+    </Button>
+  ),
+  Options: ({ frame: { state }, act }) => (
     <>
-      <Button main onClick={() => act('next')}>
-        Try next
-      </Button>
+      <Choice label="Claim by" options={METHOD.labels} value={state.method} onChange={(name) => act('method', name)} />
       <Switch checked={state.isIdempotent} onChange={(isOn) => act('idempotent', isOn ? 'on' : 'off')}>
-        Idempotent
+        Idempotency key
       </Switch>
     </>
   ),

@@ -1,10 +1,11 @@
-import { flip, press, type Gesture } from '../testing/contract.ts';
+import { drag, flip, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Try next'),
-  flip('Idempotent'),
-  press('LMOVE, crash after the charge'),
-  press('ZREM, crash before the charge'),
+  press('Crash worker A'),
+  option(flip('Idempotency key')),
+  option(press('LMOVE')),
+  drag('Where worker A crashes'),
+  press('Next crash point'),
 ];
 
 export const goals = {

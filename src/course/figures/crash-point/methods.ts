@@ -10,8 +10,6 @@ interface Method {
   /** Completes “Worker A claims the job …”. */
   readonly claimsBy: string;
   readonly add: (send: Send) => void;
-  /** The commands that label the steps. */
-  readonly commands: { readonly claim: string; readonly finish?: string };
   /** Whether there is a job to claim, for the methods that ask first. */
   readonly look?: (send: Send, now: number) => boolean;
   /** Returns whether it got the job. `now` is in seconds. */
@@ -27,21 +25,18 @@ export const METHODS: Readonly<Record<MethodName, Method>> = {
   zrem: {
     claimsBy: 'by removing it from Redis',
     add: (send) => send('ZADD', 'jobs', 0, JOB_ID),
-    commands: { claim: 'ZREM' },
     look: hasDueJob,
     claim: (send) => send('ZREM', 'jobs', JOB_ID) === 1,
   },
   lmove: {
     claimsBy: 'by moving it to `active`',
     add: (send) => send('LPUSH', 'jobs', JOB_ID),
-    commands: { claim: 'LMOVE', finish: 'LREM' },
     claim: (send) => send('LMOVE', 'jobs', 'active', 'RIGHT', 'LEFT') === JOB_ID,
     finish: (send) => send('LREM', 'active', 1, JOB_ID),
   },
   lease: {
     claimsBy: `with a ${LEASE_SECONDS}-second lease`,
     add: (send) => send('ZADD', 'jobs', 0, JOB_ID),
-    commands: { claim: 'ZADD', finish: 'ZREM' },
     // These two workers never overlap. Concurrent workers would need both commands in one script.
     look: hasDueJob,
     claim: (send, now) => send('ZADD', 'jobs', 'XX', 'CH', now + LEASE_SECONDS, JOB_ID) === 1,

@@ -22,6 +22,12 @@ test.each(['zrem', 'lmove', 'lease'])('Redis sees the same commands on either si
   expect(after(`1.method-${method}.crash-1`).exchanges).toEqual(after(`1.method-${method}.crash-2`).exchanges);
 });
 
+test('opens with the job waiting and nothing to play', () => {
+  const { moments, frame } = new Replay(crashPoint).view();
+  expect(moments).toEqual([]);
+  expect(frame.keys.sortedSet('jobs')).toEqual([{ member: 'pay', score: 0 }]);
+});
+
 test('LMOVE leaves the job in the active list', () => {
   expect(after('1.method-lmove').keys.list('active')).toEqual(['pay']);
 });
@@ -30,7 +36,7 @@ test('the crash point wraps around after the last step', () => {
   expect(after('1.next.next.next').state.crash).toBe(0);
 });
 
-test('the second charge comes after the crash, and the verdict comes last', () => {
+test('the second charge comes after the crash, and the outcome comes last', () => {
   const { moments, frame } = new Replay(crashPoint, '1.next').view();
   expect(moments.map(({ state }) => `${state.phase} ${state.charges}`)).toEqual([
     'running 0',
@@ -41,8 +47,8 @@ test('the second charge comes after the crash, and the verdict comes last', () =
     'later 1',
     'later 2',
   ]);
-  expect(Object.values(moments.at(-1)!.state.verdicts)).toEqual(['once']);
-  expect(Object.values(frame.state.verdicts)).toEqual(['once', 'twice']);
+  expect(moments.at(-1)!.state.outcome).toBeUndefined();
+  expect(frame.state.outcome).toBe('done');
 });
 
 test('the lease runs down after the crash, and then worker B looks for a job', () => {

@@ -14,14 +14,9 @@ interface Settings {
   readonly isIdempotent: boolean;
 }
 
-/** How a case ends: the number of charges, or what became of a job that never finished. */
-export type Verdict = 'once' | 'twice' | 'lost' | 'stuck';
-
-export const caseName = ({ method, crash, isIdempotent }: Settings): string => `${method} ${crash} ${isIdempotent}`;
-
 export interface CrashState extends Settings {
-  /** `later` starts when worker B arrives. */
-  readonly phase: 'running' | 'crashed' | 'later';
+  /** `ready` is before the first run, and `later` starts when worker B arrives. */
+  readonly phase: 'ready' | 'running' | 'crashed' | 'later';
   /** The steps that each worker completed. */
   readonly completed: readonly [a: readonly Step[], b: readonly Step[]];
   /** How many times the handler asked for the payment. */
@@ -30,8 +25,6 @@ export interface CrashState extends Settings {
   readonly charges: number;
   /** Undefined until the run ends. */
   readonly outcome: 'done' | 'lost' | 'stuck' | undefined;
-  /** The cases tried so far, by {@link caseName}. */
-  readonly verdicts: Readonly<Record<string, Verdict>>;
 }
 
 export type CrashActions = {
@@ -101,7 +94,7 @@ function explain({ completed: [a, b], requests, charges, outcome }: CrashState):
 
 function run(context: ActionContext<CrashState>): Result<CrashState> {
   const { send, prepare, moment } = context;
-  const { method, crash, verdicts } = context.state;
+  const { method, crash } = context.state;
   const crashes = `Worker A crashes ${CRASH_POINTS[crash]}.`;
   prepare('DEL', 'jobs', 'active');
   const { add, look } = METHODS[method];
@@ -123,23 +116,27 @@ function run(context: ActionContext<CrashState>): Result<CrashState> {
   if (mayClaim) state = work(context, state, 1, STEPS);
   const isStuck = prepare('EXISTS', 'jobs', 'active') !== 0;
   const outcome = isStuck ? 'stuck' : state.requests === 0 ? 'lost' : 'done';
-  const verdict = outcome === 'done' ? (state.charges > 1 ? 'twice' : 'once') : outcome;
-  state = { ...state, outcome, verdicts: { ...verdicts, [caseName(state)]: verdict } };
+  state = { ...state, outcome };
   return { state, time: LEASE_SECONDS, sentence: `${crashes} ${explain(state)}` };
 }
 
 const change = (context: ActionContext<CrashState>, settings: Partial<Settings>): Result<CrashState> =>
   run({ ...context, state: { ...context.state, ...settings } });
 
-const METHOD = oneOf({ zrem: 'ZREM', lmove: 'LMOVE', lease: 'Lease' });
+export const METHOD = oneOf({ zrem: 'ZREM', lmove: 'LMOVE', lease: 'lease' });
 const CRASH = whole(0, STEPS.length);
 
 /** One worker crashes part of the way through a payment, and another looks for work later. */
 export const crashPoint: Scenario<CrashState, CrashActions> = {
   id: 'crash-point',
   watch: () => ['jobs', 'active'],
-  start: (context) =>
-    run({ ...context, state: { ...NOT_STARTED, method: 'lease', crash: 1, isIdempotent: false, verdicts: {} } }),
+  start({ send }) {
+    METHODS.lease.add(send);
+    return {
+      state: { ...NOT_STARTED, phase: 'ready', method: 'lease', crash: 1, isIdempotent: false },
+      sentence: '`pay` is waiting in Redis. It should charge the customer once.',
+    };
+  },
   actions: {
     crash: { params: [CRASH], continuous: true, run: (context, crash) => change(context, { crash }) },
     next: { params: [], run: (context) => change(context, { crash: (context.state.crash + 1) % CRASH_POINTS.length }) },
@@ -155,7 +152,11 @@ export const crashPoint: Scenario<CrashState, CrashActions> = {
     },
   },
   goals: [
-    { name: 'lost', text: 'Make the queue lose the job.', isReached: ({ state }) => state.outcome === 'lost' },
+    {
+      name: 'lost',
+      text: 'Use Options to make the queue lose the job.',
+      isReached: ({ state }) => state.outcome === 'lost',
+    },
     {
       name: 'paid-but-stuck',
       text: 'Charge the customer, but leave the job in Redis.',
