@@ -34,18 +34,13 @@ export function Drawing(props: Props): ReactNode {
 }
 
 /** The batch being added, or else the next one. Refused jobs bounce off the brim and stay here. */
-function Producer({
-  frame: { state },
-  isMidway,
-  isNarrow,
-  layout: { producer, producerCell, rim },
-}: PartProps): ReactNode {
+function Producer({ frame: { state }, isMidway, layout: { producer, producerCell, rim } }: PartProps): ReactNode {
   const { refused, next } = state;
   const accepted = isMidway || refused > 0 ? state.accepted : 0;
   const spout = { x: rim.x + rim.width / 2, y: rim.y + 6 };
   return (
     <>
-      <Actor kind="service" name="Producer" tone={refused > 0 ? 'lost' : undefined} {...producer} />
+      <Actor kind="producer" name="Producer" tone={refused > 0 ? 'lost' : undefined} {...producer} />
       {refused === 0 && (
         <>
           <Path d={`M${producer.width + 3},${spout.y - 4}H${spout.x - 10}q10,0 10,10`} tone="ink" />
@@ -54,7 +49,7 @@ function Producer({
       )}
       {refused > 0 && (
         <Label x={producer.width + 8} y={3} tone="lost" strong>
-          {isNarrow ? 'OOM' : 'OOM error'}
+          OOM
         </Label>
       )}
       {refused > 0 && !isMidway && (
@@ -81,8 +76,7 @@ function Producer({
             key={id}
             id={id}
             name={displayName(id)}
-            look={isRefused ? 'crossed' : undefined}
-            tone={isRefused ? 'lost' : 'ink'}
+            state={isRefused ? 'lost' : 'waiting'}
             {...(isAtRim ? rim : producerCell(index))}
           />
         );
@@ -92,7 +86,7 @@ function Producer({
 }
 
 /** Live jobs lie at the bottom of the tank, and finished jobs pile up on them. */
-function Memory({ frame: { state, keys }, act, isNarrow, layout }: PartProps): ReactNode {
+function Memory({ frame: { state, keys }, act, layout }: PartProps): ReactNode {
   const { stored, lost, incoming } = state;
   const { evicted, evictedCell, tankCell } = layout;
   const delayed = keys.sortedSet(MAIL.delayed);
@@ -100,36 +94,40 @@ function Memory({ frame: { state, keys }, act, isNarrow, layout }: PartProps): R
   const unfinished = new Set([...delayed.map(({ member }) => member), ...active]);
   const live = stored.filter((job) => unfinished.has(job));
   const finished = stored.filter((job) => !unfinished.has(job));
+  const lockCell = evictedCell(NAMED_JOBS.indexOf(RUNNING));
 
   function drawUnfinished(job: string): ReactNode {
     const press = { label: `${job === RUNNING ? 'Finish' : 'Run'} ${job}`, onPress: () => act('finish', job) };
     if (lost.includes(job))
-      return <Job name={job} look="crossed" tone="lost" press={press} {...evictedCell(NAMED_JOBS.indexOf(job))} />;
-    const tone = job === RUNNING && lost.includes(LOCK) ? 'lost' : 'due';
-    return <Job name={job} look="filled" tone={tone} press={press} {...tankCell(live.indexOf(job))} />;
+      return <Job name={job} state="lost" press={press} {...evictedCell(NAMED_JOBS.indexOf(job))} />;
+    const jobState = active.includes(job) ? 'running' : 'waiting';
+    return <Job name={job} state={jobState} press={press} {...tankCell(live.indexOf(job))} />;
   }
 
   function drawFinished(job: string): ReactNode {
-    if (lost.includes(job)) return <Job name={`${job} {}`} tone="lost" {...evictedCell(NAMED_JOBS.indexOf(job))} />;
+    if (lost.includes(job)) return <Job name={`${job} {}`} state="lost" {...evictedCell(NAMED_JOBS.indexOf(job))} />;
     const rank = finished.indexOf(job);
-    return rank !== -1 && <Job name={`✓ ${displayName(job)}`} tone="success" {...tankCell(live.length + rank)} />;
+    return rank !== -1 && <Job name={`✓ ${displayName(job)}`} state="finished" {...tankCell(live.length + rank)} />;
   }
 
   return (
     <>
       <Tank layout={layout} used={stored.length + (incoming ? 1 : 0)} isRefusing={state.refused > 0} />
-      {!(isNarrow && lost.length > 0) && <Legend layout={layout} live={live.length} finished={finished.length} />}
+      {!(layout.isLegendLeft && lost.length > 0) && (
+        <Legend layout={layout} live={live.length} finished={finished.length} />
+      )}
       {lost.length > 0 && <Lane {...evicted} tone="lost" label="Evicted" />}
       {lost.includes(LOCK) && !lost.includes(RUNNING) && (
-        <Job
-          name="lock"
-          look="crossed"
-          tone="lost"
-          from={tankCell(live.indexOf(RUNNING))}
-          {...evictedCell(NAMED_JOBS.indexOf(RUNNING))}
-        />
+        <>
+          <Slot {...lockCell} tone="lost" from={tankCell(live.indexOf(RUNNING))} />
+          <Label x={lockCell.x + lockCell.width / 2} y={lockCell.y + 4} anchor="middle" tone="lost" strong>
+            <s>lock</s>
+          </Label>
+        </>
       )}
-      {incoming && <Job key={incoming} id={incoming} name={displayName(incoming)} {...tankCell(stored.length)} />}
+      {incoming && (
+        <Job key={incoming} id={incoming} name={displayName(incoming)} state="running" {...tankCell(stored.length)} />
+      )}
       <KeyList name={MAIL.delayed} members={delayed}>
         {({ member }) => drawUnfinished(member)}
       </KeyList>
@@ -145,8 +143,7 @@ function Memory({ frame: { state, keys }, act, isNarrow, layout }: PartProps): R
 
 function Retention({ frame: { state }, act, height, isNarrow, layout: { tank } }: PartProps): ReactNode {
   const label = 'Finished jobs to keep';
-  const x = isNarrow ? tank.x - 8 : tank.x - 134;
-  const y = height - (isNarrow ? 44 : 36);
+  const [x, y] = isNarrow ? [tank.x - 8, height - 44] : [tank.x - 134, height - 36];
   return (
     <>
       {isNarrow && (

@@ -1,5 +1,4 @@
-import { Item, Label, Line, Path, useStage } from '#ui/drawing/index.ts';
-import { count } from '#lib/words.ts';
+import { Item, Label, Line, Path, Result, useStage } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
 import { COLUMNS, type Layout } from './layout.ts';
 import { CAPACITY } from './model.ts';
@@ -21,9 +20,9 @@ export function Tank({ layout: { tank }, used, isRefusing }: TankProps): ReactNo
       <Item className="memory-level" x={x} y={y + height - depth} width={width} height={depth} tone={tone} />
       <Path d={`M${x},${y - 6}v${height - 4}q0,10 10,10h${width - 20}q10,0 10,-10V${y - 6}`} tone={tone} weight={3} />
       <Line from={{ x, y }} to={{ x: x + width, y }} tone={tone} weight={isRefusing ? 4 : 1.5} dashed={!isRefusing} />
-      <Label x={x + width} y={0} anchor="end" tone={tone} strong>
-        <span className="memory-heading">Redis: {Math.round((100 * used) / CAPACITY)}% full</span>
-      </Label>
+      <Result x={x + width} y={0} anchor="end" tone={tone}>
+        Redis {used < CAPACITY ? `${Math.round((100 * used) / CAPACITY)}%` : 'is'} full
+      </Result>
       <Label x={x + width - 6} y={y - 22} anchor="end" tone={isRefusing ? 'lost' : 'muted'}>
         maxmemory
       </Label>
@@ -38,13 +37,13 @@ interface LegendProps {
 }
 
 /** Brackets the two layers in the tank. Phones show it on the producer's side. */
-export function Legend({ layout: { tank, tankCell, producer }, live, finished }: LegendProps): ReactNode {
-  const { isNarrow, width } = useStage();
-  const side = isNarrow ? -1 : 1;
-  const x = (isNarrow ? tank.x : tank.x + tank.width) + 10 * side;
+export function Legend({ layout: { tank, tankCell, producer, isLegendLeft }, live, finished }: LegendProps): ReactNode {
+  const { width } = useStage();
+  const side = isLegendLeft ? -1 : 1;
+  const x = (isLegendLeft ? tank.x : tank.x + tank.width) + 10 * side;
   const liveRows = Math.ceil(live / COLUMNS);
   const layers = [
-    { name: 'live', jobs: live, first: 0, last: live - 1, tone: 'due', note: 'still needed' },
+    { name: 'live', jobs: live, first: 0, last: live - 1, tone: 'ink', note: 'still needed' },
     {
       name: 'finished',
       jobs: finished,
@@ -59,18 +58,20 @@ export function Legend({ layout: { tank, tankCell, producer }, live, finished }:
     const top = tankCell(last).y;
     const bottom = tankCell(first).y + tankCell(first).height;
     const middle = (top + bottom) / 2 - 18;
-    const y = isNarrow ? Math.max(middle, producer.height + 16) : middle;
+    const y = isLegendLeft ? Math.max(middle, producer.height + 16) : middle;
     return (
       <div key={name}>
         <Path d={`M${x - 4 * side},${top}H${x}V${bottom}H${x - 4 * side}`} tone={tone} weight={2} />
         <Label
           x={x + 8 * side}
           y={y}
-          anchor={isNarrow ? 'end' : 'start'}
-          width={isNarrow ? x - 8 : width - x - 8}
+          anchor={isLegendLeft ? 'end' : 'start'}
+          width={isLegendLeft ? x - 8 : width - x - 8}
           tone={tone}
         >
-          <b>{isNarrow ? `${jobs} ${name}` : count(jobs, `${name} job`)}</b>
+          <b>
+            {jobs} {name}
+          </b>
           {(bottom - top > 40 || name === 'live') && <div>{note}</div>}
         </Label>
       </div>

@@ -6,9 +6,12 @@ export const HEIGHT = 380;
 export const COLUMNS = 2;
 const ROWS = CAPACITY / COLUMNS;
 const TANK = { y: 62, height: 266 };
+const MIN_TANK_WIDTH = 180;
 const BOX_HEADER = 32;
 
 export interface Layout extends Readonly<Record<'tank' | 'producer' | 'evicted' | 'rim', Rect>> {
+  /** Whether the legend is on the producer's side of the tank, where evicted jobs take its place. */
+  readonly isLegendLeft: boolean;
   /** Cells are numbered from the bottom of the tank. */
   readonly tankCell: (index: number) => Rect;
   readonly producerCell: (index: number) => Rect;
@@ -23,13 +26,16 @@ function stackIn(box: Rect): (index: number) => Rect {
 }
 
 export function layOut({ width, isNarrow }: StageSize): Layout {
-  const side = Math.round(width * (isNarrow ? 0.34 : 0.22));
-  const x = side + (isNarrow ? 16 : 48);
-  const tank = { ...TANK, x, width: isNarrow ? width - x - 2 : width - 2 * x + 24 };
+  const [share, gap] = isNarrow ? [0.34, 16] : [0.22, 48];
+  const side = Math.round(width * share);
+  const x = side + gap;
+  const isLegendLeft = width - 2 * x < MIN_TANK_WIDTH;
+  const tank = { ...TANK, x, width: isLegendLeft ? width - x - 2 : width - 2 * x + 24 };
   const producer = { x: 0, y: 0, width: side, height: 160 };
   const evicted = { ...producer, y: TANK.y + TANK.height - producer.height };
   const cell = grid(inset(tank, 8, 6), { columns: COLUMNS, rows: ROWS, gap: 5 });
   return {
+    isLegendLeft,
     tank,
     producer,
     evicted,
