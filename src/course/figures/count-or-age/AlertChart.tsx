@@ -1,12 +1,13 @@
 import {
   Dot,
-  DragInput,
+  Handle,
   Item,
   Label,
   Lane,
   Timed,
   TimedPath,
   TimedText,
+  useStage,
   type Point,
   type Tone,
 } from '#ui/drawing/index.ts';
@@ -39,12 +40,11 @@ interface AlertChartProps {
   readonly state: MonitorState;
   readonly x: ScaleLinear<number, number>;
   readonly top: number;
-  readonly isNarrow: boolean;
   readonly onChange: (threshold: number) => void;
 }
 
 /** One metric as far as the playhead, with its draggable threshold and the alert's outcome for each incident. */
-export function AlertChart({ metric, state, x, top, isNarrow, onChange }: AlertChartProps): ReactNode {
+export function AlertChart({ metric, state, x, top, onChange }: AlertChartProps): ReactNode {
   const { title, unit, format } = METRICS[metric];
   const { isKilled, now, [metric]: threshold } = state.settings;
   const values = useMemo(() => sample(state.run, metric), [state.run, metric]);
@@ -72,6 +72,9 @@ export function AlertChart({ metric, state, x, top, isNarrow, onChange }: AlertC
     };
   const burstVerdict = { x: x(TIMES.peak) + 8, y: top + PLOT_TOP + 5 };
   const outageVerdict = { ...burstVerdict, x: Math.max(x(TIMES.kill) + 6, burstVerdict.x + 106) };
+  const [caught, missed] = useStage().isNarrow
+    ? ['Caught', 'Missed']
+    : [`Caught after ${caughtAfter} s`, 'Outage missed'];
   const isHandleHigh = threshold > RANGES[metric].max * 0.7;
   return (
     <>
@@ -92,40 +95,31 @@ export function AlertChart({ metric, state, x, top, isNarrow, onChange }: AlertC
       <Timed at={(time) => ({ x: x(Math.floor(time)), y: y(values[Math.floor(time)] ?? 0) })}>
         <Dot x={0} y={0} radius={4} instant />
       </Timed>
-      <Item className="pill-line" x={left - 4} y={y(threshold) - 1} width={right - left + 4} height={2} instant />
       {falseAlarmAt !== undefined && <Verdict {...burstVerdict} tone="lost" isRinging text="False alarm" />}
       {falseAlarmAt === undefined && now >= TIMES.calm && <Verdict {...burstVerdict} tone="success" text="No alarm" />}
-      {caughtAfter !== undefined && (
-        <Verdict
-          {...outageVerdict}
-          tone="success"
-          isRinging
-          text={isNarrow ? 'Caught' : `Caught after ${caughtAfter} s`}
-        />
-      )}
+      {caughtAfter !== undefined && <Verdict {...outageVerdict} tone="success" isRinging text={caught} />}
       {caughtAfter === undefined && now > death && (
         <Verdict
           {...outageVerdict}
-          {...(now === TIMES.end
-            ? { tone: 'lost', text: isNarrow ? 'Missed' : 'Outage missed' }
-            : { tone: 'muted', text: 'Silent' })}
+          {...(now === TIMES.end ? { tone: 'lost', text: missed } : { tone: 'muted', text: 'Silent' })}
         />
       )}
       <Label x={(left - 4) / 2} y={y(threshold) + (isHandleHigh ? 20 : -38)} anchor="middle">
         threshold
       </Label>
-      <Item className="pill is-threshold" x={0} y={y(threshold) - 14} width={left - 4} height={28} instant>
-        <b aria-hidden="true">{threshold + unit}</b>
-        <DragInput
-          label={`Threshold of the ${metric} alert`}
-          text={format(threshold)}
-          value={threshold}
-          {...RANGES[metric]}
-          scale={y}
-          axis="y"
-          onChange={onChange}
-        />
-      </Item>
+      <Handle
+        label={`Threshold of the ${metric} alert`}
+        text={format(threshold)}
+        value={threshold}
+        {...RANGES[metric]}
+        onChange={onChange}
+        scale={y}
+        x={0}
+        width={left - 4}
+        lineTo={right}
+      >
+        {threshold + unit}
+      </Handle>
     </>
   );
 }
