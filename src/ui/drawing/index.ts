@@ -8,7 +8,7 @@ export { Job, JOB, type JobProps, type JobState } from './Job.tsx';
 export { KeyList } from './KeyList.tsx';
 export { Label, Result } from './Label.tsx';
 export { anchor, centred, grid, inset } from './layout.ts';
-export { Arrow, Line, Path } from './paths.tsx';
+export { Arrow, Line, Path, type PathStyle } from './paths.tsx';
 export { Timed, TimedPath, TimedText } from './playhead.tsx';
 export { Score } from './Score.tsx';
 export { Bar, Dot, Lane, Slot } from './shapes.tsx';

@@ -12,7 +12,7 @@ const ROWS = 7;
 const heightOf = (isNarrow: boolean): number => trayHeight(isNarrow) + GAP + listHeight(ROWS, isNarrow);
 export const HEIGHT = { wide: heightOf(false), narrow: heightOf(true) };
 
-/** The queue from top to bottom in run order. Each priority has its own rung, so the priorities form a staircase. */
+/** The queue from top to bottom in run order. A larger priority has a longer bar, so the tiers form a staircase. */
 export function Drawing({
   frame: { keys, state },
   act,
@@ -35,8 +35,8 @@ export function Drawing({
         keys={keys}
         y={top + GAP}
         capacity={ROWS}
-        marked={member}
-        outcome={rank === -1 ? undefined : { member, value: `${ordinal(rank + 1)} in line`, caption }}
+        maxPriority={4}
+        outcome={rank === -1 ? undefined : { member, overtakes: true, value: `${ordinal(rank + 1)} in line`, caption }}
         onMove={(job, priority) => act('move', job, priority)}
       />
     </>

@@ -1,5 +1,5 @@
 import { MAIL } from '#engine/queue/index.ts';
-import { Arrow, Job, KeyList, Label, Lane, Path } from '#ui/drawing/index.ts';
+import { Arrow, Job, KeyList, Label, Lane, Path, type PathStyle } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count } from '#lib/words.ts';
 import type { ReactNode } from 'react';
@@ -14,6 +14,8 @@ const setTop = (isNarrow: boolean): number => trayHeight(isNarrow) + 2 * GAP + W
 const heightOf = (isNarrow: boolean): number => setTop(isNarrow) + listHeight(ROWS, isNarrow);
 export const HEIGHT = { wide: heightOf(false), narrow: heightOf(true) };
 
+const route = (isNext: boolean): PathStyle => (isNext ? { tone: 'ink', weight: 3 } : { dashed: true });
+
 /** The wait list lies between the worker and the sorted set, and blocks the way until it is empty. */
 export function Drawing({ frame, width, isNarrow }: DrawingProps<WaitFirstState, WaitFirstActions>): ReactNode {
   const { keys, state } = frame;
@@ -23,6 +25,7 @@ export function Drawing({ frame, width, isNarrow }: DrawingProps<WaitFirstState,
   const [tray, set] = [trayHeight(isNarrow), setTop(isNarrow)];
   const top = tray + GAP;
   const capacity = Math.floor((width - WAIT.firstJob - 26) / WAIT.pitch);
+  const exit = WAIT.firstJob + 34;
   const jumped = taken.findIndex((job) => state.priorities[job] !== 0);
   const streak = jumped === -1 ? taken.length : jumped;
   const [head] = keys.sortedSet(MAIL.prioritized);
@@ -33,36 +36,21 @@ export function Drawing({ frame, width, isNarrow }: DrawingProps<WaitFirstState,
 
   return (
     <>
-      <WorkerTray taken={taken} />
+      <WorkerTray taken={taken} badgeOf={(job) => (state.priorities[job] === 0 ? 'wait' : 'set')} />
       <Lane x={WAIT.x} y={top} width={width - WAIT.x} height={WAIT.height} outlined />
       <Label x={WAIT.x + 10} y={top + 6} tone="ink">
         <b>wait list</b>
         <br />
         no priority
       </Label>
-      {isBlocked ? (
-        <>
-          <Arrow
-            from={{ x: WAIT.firstJob + 35, y: top }}
-            to={{ x: WAIT.firstJob + 35, y: tray + 3 }}
-            tone="ink"
-            weight={2}
-          />
-          <Label x={WAIT.firstJob + 47} y={tray + 5} tone="ink">
-            goes first
-          </Label>
-          <Path d={`M28,${set}v-20m-11,0h22`} tone="lost" weight={3} />
-        </>
-      ) : (
-        <>
-          <Label x={WAIT.firstJob + 8} y={top + 15}>
-            empty
-          </Label>
-          <Arrow from={{ x: 28, y: set }} to={{ x: 28, y: tray + 3 }} tone="ink" weight={2} />
-        </>
-      )}
-      <Label x={46} y={set - 23} tone={isBlocked ? 'lost' : 'ink'}>
-        {isBlocked ? 'The sorted set waits' : <code>ZPOPMIN</code>}
+      <Arrow from={{ x: exit, y: top }} to={{ x: exit, y: tray + 3 }} {...route(isBlocked)} />
+      <Label x={exit + 12} y={tray + 5} tone={isBlocked ? 'ink' : 'muted'} strong={isBlocked}>
+        {isBlocked ? 'Next' : 'Empty'}
+      </Label>
+      <Arrow from={{ x: 26, y: set }} to={{ x: 26, y: tray + 3 }} {...route(!isBlocked)} />
+      {isBlocked && <Path d={`M10,${set - 14}h32`} tone="ink" weight={7} />}
+      <Label x={WAIT.x} y={set - 23} tone="ink" strong>
+        {isBlocked ? 'Blocked by the list' : 'Next'}
       </Label>
       <Label x={width} y={set - 23} anchor="end" tone="arrival">
         counter: {keys.string(MAIL.pc) ?? 'deleted'}
@@ -80,7 +68,7 @@ export function Drawing({ frame, width, isNarrow }: DrawingProps<WaitFirstState,
           +{waiting.length - capacity}
         </Label>
       )}
-      <PriorityList keys={keys} y={set} capacity={ROWS} isNext={!isBlocked} outcome={outcome} />
+      <PriorityList keys={keys} y={set} capacity={ROWS} maxPriority={4} isNext={!isBlocked} outcome={outcome} />
     </>
   );
 }

@@ -12,13 +12,15 @@ const ROWS = 6;
 const heightOf = (isNarrow: boolean): number => trayHeight(isNarrow) + GAP + listHeight(ROWS, isNarrow);
 export const HEIGHT = { wide: heightOf(false), narrow: heightOf(true) };
 
-/** @param popped newest first */
-function describeDigest(popped: readonly string[]): Outcome | undefined {
+/** Waiting for the first five jobs is normal. It becomes starvation once newer ones keep going first. */
+function describeDigest(popped: readonly string[], isOvertaken: boolean): Outcome | undefined {
   if (popped.length === 0) return undefined;
   const age = popped.indexOf('digest');
-  if (age === -1)
-    return { member: 'digest', value: count(popped.length, 'pop'), caption: 'and digest still waits', tone: 'lost' };
-  return { value: `Ran ${ordinal(popped.length - age)}`, caption: 'digest arrived 3rd' };
+  if (age !== -1) return { value: `Ran ${ordinal(popped.length - age)}`, caption: 'digest arrived 3rd' };
+  const value = count(popped.length, 'pop');
+  return isOvertaken
+    ? { member: 'digest', value, caption: 'and digest is starving', tone: 'lost' }
+    : { member: 'digest', value, caption: 'and digest still waits' };
 }
 
 export function Drawing({ frame: { keys }, width, isNarrow }: DrawingProps<ZpopminState, ZpopminActions>): ReactNode {
@@ -35,7 +37,17 @@ export function Drawing({ frame: { keys }, width, isNarrow }: DrawingProps<Zpopm
         {width > 340 && 'score = '}
         <b data-tone="priority">priority</b> × 2³² + <b data-tone="arrival">arrival</b>
       </Label>
-      <PriorityList keys={keys} y={top + GAP} capacity={ROWS} outcome={describeDigest(popped)} />
+      <PriorityList
+        keys={keys}
+        y={top + GAP}
+        capacity={ROWS}
+        maxPriority={3}
+        hasScores
+        outcome={describeDigest(
+          popped,
+          popped.some((job) => job.startsWith('job-')),
+        )}
+      />
     </>
   );
 }

@@ -16,10 +16,12 @@ interface WorkerTrayProps {
   readonly taken: readonly string[];
   /** False if the jobs are not in the `active` key. */
   readonly isActiveList?: boolean;
+  /** A word on top of each job. Defaults to its place in the order. */
+  readonly badgeOf?: (job: string) => string;
 }
 
 /** A worker across the top of a drawing, with the jobs that it has taken in order. */
-export function WorkerTray({ taken, isActiveList = true }: WorkerTrayProps): ReactNode {
+export function WorkerTray({ taken, isActiveList = true, badgeOf }: WorkerTrayProps): ReactNode {
   const { width, isNarrow } = useStage();
   const { height, left, minCard, inline } = LAYOUTS[isNarrow ? 'narrow' : 'wide'];
   const room = width - left - 8 + GAP;
@@ -41,7 +43,7 @@ export function WorkerTray({ taken, isActiveList = true }: WorkerTrayProps): Rea
         key={name}
         id={name}
         name={name}
-        badge={ordinal(position)}
+        badge={badgeOf?.(name) ?? ordinal(position)}
         state={age === 0 ? 'running' : 'finished'}
         {...box}
       />

@@ -1,17 +1,20 @@
 import { expect, test } from 'vitest';
 import { listRows } from './list-rows.ts';
 
-const describeRows = (...args) =>
-  listRows(...args)
+const describeRows = (tiers, ...args) =>
+  listRows([...tiers].map(Number), ...args)
     .map(({ rank, hidden }) => rank ?? `+${hidden}`)
     .join(' ');
 
 test('shows every job while there is room', () => {
-  expect(describeRows(4, 4)).toBe('0 1 2 3');
-  expect(listRows(0, 4)).toEqual([]);
+  expect(describeRows('1122', 4)).toBe('0 1 2 3');
+  expect(describeRows('', 4)).toBe('');
 });
 
-test('counts the jobs that it leaves out, and keeps the last job and a chosen one', () => {
-  expect(describeRows(9, 6)).toBe('0 1 2 3 +4 8');
-  expect(describeRows(14, 6, 9)).toBe('0 1 +7 9 +3 13');
+test('folds the middle of a long tier, so that the jobs behind it stay in view', () => {
+  expect(describeRows('1111112234', 7, 5)).toBe('0 +4 5 6 7 8 9');
+});
+
+test('folds more if it must, but keeps the head, the last job and a chosen one', () => {
+  expect(describeRows('111222333444', 5, 4)).toBe('0 +3 4 +6 11');
 });

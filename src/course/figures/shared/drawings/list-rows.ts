@@ -2,18 +2,22 @@
 export type Row = { readonly rank: number } | { readonly hidden: number };
 
 /**
- * The rows of a list that has room for only `capacity`, which must be at least 3, or 5 with a rank to keep.
- * It shows the front of the list, the last job and the job at `kept`, and counts the rest.
+ * The rows of a list that has room for only `capacity`. It leaves out the middle of each tier first, so that every tier
+ * stays in view, and never the head, the last job or the job at `kept`.
+ * @param tiers each job's priority, in run order
  */
-export function listRows(length: number, capacity: number, kept = 0): Row[] {
-  for (let front = length; ; front -= 1) {
-    const ranks = Array.from({ length }, (_, rank) => rank).filter(
-      (rank) => rank < front || rank === kept || rank === length - 1,
-    );
-    const rows = ranks.flatMap((rank, index): Row[] => {
+export function listRows(tiers: readonly number[], capacity: number, kept = 0): Row[] {
+  const shown = new Set(tiers.keys());
+  const isMiddle = (rank: number): boolean => tiers[rank - 1] === tiers[rank] && tiers[rank + 1] === tiers[rank];
+  const optional = [...shown].slice(1, -1).filter((rank) => rank !== kept);
+  const toRows = (): Row[] =>
+    [...shown].flatMap((rank, index, ranks): Row[] => {
       const hidden = rank - (ranks[index - 1] ?? -1) - 1;
       return hidden > 0 ? [{ hidden }, { rank }] : [{ rank }];
     });
-    if (rows.length <= capacity || front <= 1) return rows;
+  for (const rank of [...optional.filter(isMiddle), ...optional]) {
+    if (toRows().length <= capacity) break;
+    shown.delete(rank);
   }
+  return toRows();
 }
