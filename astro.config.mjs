@@ -4,6 +4,7 @@ import react from '@astrojs/react';
 import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
 import { offline } from './src/site/offline/integration.ts';
+import { ASSET_NAMES } from './src/site/build/asset-names.ts';
 import { clientMoves } from './src/site/build/client-moves.ts';
 import { contentSecurityPolicy } from './src/site/build/content-security-policy.ts';
 import { navigation } from './src/site/build/navigation.ts';
@@ -44,11 +45,13 @@ export default defineConfig({
     resolve: { preserveSymlinks: true },
     // ES workers can load code on demand.
     worker: { format: 'es', rolldownOptions: { treeshake: TREE_SHAKING } },
+    environments: { client: { build: { rolldownOptions: { output: ASSET_NAMES } } } },
     build: {
       cssTarget: BROWSERS,
       assetsInlineLimit: 0,
       rolldownOptions: {
         treeshake: TREE_SHAKING,
+        output: ASSET_NAMES,
         onLog(level, log, report) {
           // Astro adds a directive to every MDX page and has already processed it.
           if (log.code !== 'MODULE_LEVEL_DIRECTIVE') report(level, log);

@@ -1,15 +1,17 @@
-import href from './lab-in-lesson.css?url';
+import labStyles from './lab-in-lesson.css?url';
 
-let isLoaded = false;
+const loaded = new Set<string>();
 
-/** Loads the lab's styles into a lesson. Astro would link imported CSS from every lesson, even behind `import()`. */
-export async function loadLabStyles(): Promise<void> {
-  if (isLoaded) return;
+/** Loads a stylesheet on demand. Astro would link imported CSS from the page, even behind `import()`. */
+export async function loadStyles(href: string): Promise<void> {
+  if (loaded.has(href)) return;
   const link = Object.assign(document.createElement('link'), { rel: 'stylesheet', href });
   await new Promise((resolve, reject) => {
     link.addEventListener('load', resolve);
     link.addEventListener('error', reject);
     document.head.append(link);
   });
-  isLoaded = true;
+  loaded.add(href);
 }
+
+export const loadLabStyles = (): Promise<void> => loadStyles(labStyles);
