@@ -3,8 +3,9 @@ import type { Card } from './cards.ts';
 import './key-cards.css';
 
 export interface ListedCard extends Card {
-  /** Filled in, because it is due, running or otherwise the one to look at. */
-  readonly isFilled?: boolean | undefined;
+  readonly isRunning?: boolean;
+  /** Draws a ring that says “look here”. */
+  readonly isMarked?: boolean;
   readonly isHead?: boolean;
 }
 
@@ -33,8 +34,8 @@ export function KeyCards({ name, cards, isReversed, layout = 'wrap', value }: Ke
           data-score={card.score}
           data-head={card.isHead || undefined}
           data-due={card.isDue || undefined}
-          data-filled={card.isFilled || undefined}
-          data-tone={card.tone}
+          data-running={card.isRunning || undefined}
+          data-marked={card.isMarked || undefined}
           style={isReversed ? { order: -index } : undefined}
         >
           <span>{card.name}</span> {card.detail && <span>{card.detail}</span>}

@@ -2,7 +2,7 @@
 import { fireTime, SCORES_PER_MS, unpackPrioritized, type ScoreMeaning } from '#engine/queue/index.ts';
 import { entriesOf, toText, type Content } from '#engine/redis/index.ts';
 import { clockTime } from '#lib/words.ts';
-import { priorityTone, type Tone } from '../drawing/tone.ts';
+import type { Tone } from '../drawing/tone.ts';
 
 export interface DecodedScore {
   /** What the score means, such as `21:04:00` or `priority 1 · arrival 2`. */
@@ -61,7 +61,7 @@ export function decodeScore(score: number, options: CardOptions): DecodedScore {
   if (meaning === 'number') return { detail: String(score) };
   if (meaning === 'prioritized') {
     const { tier, arrival } = unpackPrioritized(score);
-    return { detail: PRIORITY_LABELS[priorityLabel](tier, arrival), tone: priorityTone(tier), priority: tier };
+    return { detail: PRIORITY_LABELS[priorityLabel](tier, arrival), tone: 'priority', priority: tier };
   }
   const isDelayed = meaning === 'delayed';
   const time = isDelayed ? fireTime(score) : Math.floor(meaning === 'seconds' ? score * 1000 : score);

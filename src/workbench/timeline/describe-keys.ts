@@ -66,8 +66,7 @@ export function describeLane(
       ...card,
       name: name ? decode(name) : card.name,
       ...(!isDecoded && { detail: `#${card.name}` }),
-      tone,
-      isFilled: state === 'active' || card.isDue,
+      isRunning: state === 'active',
     };
   }
 

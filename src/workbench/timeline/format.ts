@@ -36,7 +36,7 @@ export const LOOKS: Readonly<Record<Look, { readonly label: string; readonly ton
   delayed: { label: 'delayed', tone: 'due' },
   overdue: { label: 'overdue', tone: 'arrival' },
   waiting: { label: 'waiting', tone: 'arrival' },
-  active: { label: 'active', tone: 'success' },
+  active: { label: 'active', tone: 'ink' },
   stalled: { label: 'stalled', tone: 'lost' },
   failed: { label: 'failed', tone: 'lost' },
   completed: { label: 'completed', tone: 'success' },

@@ -4,10 +4,10 @@ import { KeyCards, type ListedCard } from '#ui/keys/KeyCards.tsx';
 import type { Row } from '#engine/checker/index.ts';
 
 function toCard({ name, detail, score, job }: Row['keys'][number]['members'][number]): ListedCard {
-  return { member: name, name, detail, score, ...(job !== undefined && { tone: 'due', isFilled: true }) };
+  return { member: name, name, detail, score, isMarked: job !== undefined };
 }
 
-/** The reader's keys after a row. The jobs that the failure is about are filled in. */
+/** The reader's keys after a row. The jobs that the failure is about are marked. */
 export function Keys({ row: { at, keys, keyCount } }: { readonly row: Row }): ReactNode {
   return (
     <div className="replay-keys" role="group" aria-label="Your keys" translate="no">

@@ -27,18 +27,18 @@ export function JobCards({ label, count, cards }: JobGroup): ReactNode {
   );
 }
 
-function JobCard({ id, detail, tone, look, wait, lock }: Card): ReactNode {
+function JobCard({ id, detail, state, faultTone, wait, lock }: Card): ReactNode {
   // An ordinary space would collapse where the two parts meet.
   const characters = Array.from(id.replaceAll(/\s/g, '\u00A0'));
   return (
-    <li title={id} data-tone={tone}>
-      <div className={look ? `item job is-${look}` : 'item job'}>
+    <li title={id} data-tone={faultTone ?? 'muted'}>
+      <div className={`item job is-${state}`}>
         <span className="visually-hidden">{id}</span>
         <b aria-hidden="true">
           <span>{characters.slice(0, -ENDING).join('')}</span>
           {characters.slice(-ENDING).join('')}
         </b>
-        <span className="job-detail">{detail}</span>
+        <span className="job-detail">{faultTone ? <b data-tone={faultTone}>{detail}</b> : detail}</span>
       </div>
       {wait !== undefined && <div className="item solid queue-wait" style={{ width: `${100 * wait}%` }} />}
       {lock && (

@@ -1,6 +1,6 @@
 /** Decides what the drawing shows. It marks a fault only if the diagnosis reports it. */
 import { MINUTE } from '#lib/time.ts';
-import type { Tone } from '#ui/drawing/tone.ts';
+import type { JobState, Tone } from '#ui/drawing/index.ts';
 import { decodeScore } from '#ui/keys/cards.ts';
 import { labelDueTime, shortDuration } from '#ui/keys/relative-time.ts';
 import {
@@ -19,8 +19,9 @@ import {
 export interface Card {
   readonly id: string;
   readonly detail: string;
-  readonly tone: Tone;
-  readonly look?: 'filled' | 'ghost' | 'crossed' | undefined;
+  readonly state: JobState;
+  /** The colour of the fault that names this job. */
+  readonly faultTone?: Tone | undefined;
   /** Its waiting time as a fraction of the longest. */
   readonly wait?: number;
   readonly lock?: { readonly text: string; readonly isHeld: boolean };
@@ -71,9 +72,9 @@ export function pictureQueue(snapshot: Snapshot, diagnoses: readonly Diagnosis[]
   const { now, keys } = queue;
   const { delayed, active, completed, failed, 'waiting-children': parents } = keys;
   const find = (labels: Labels): Fault | undefined => findFault(diagnoses, labels);
-  const finished = (tone: Tone) => (job: Job) => ({
+  const finished = (state: JobState) => (job: Job) => ({
     detail: job.finishedOn === undefined ? 'finished' : `${shortDuration(now - job.finishedOn)} ago`,
-    tone,
+    state,
   });
   const dead = queue.schedulers.filter(({ id }) => findFault(diagnoses, { 'no-next-run': '' }, id));
   const columns: Column[] = [
@@ -87,12 +88,11 @@ export function pictureQueue(snapshot: Snapshot, diagnoses: readonly Diagnosis[]
             now,
             labelTime: (time) => labelDueTime(time, now),
           });
-          return { detail, tone: 'due', look: isDue ? 'filled' : undefined };
+          return { detail, state: isDue ? 'due' : 'waiting' };
         }),
         toGroup('Schedulers', { count: dead.length, jobs: dead }, diagnoses, { 'no-next-run': 'stopped' }, () => ({
           detail: 'no next job',
-          tone: 'lost',
-          look: 'crossed',
+          state: 'lost',
         })),
       ],
     },
@@ -108,8 +108,7 @@ export function pictureQueue(snapshot: Snapshot, diagnoses: readonly Diagnosis[]
       groups: [
         toGroup('Taken by workers', active, diagnoses, ACTIVE_FAULTS, (job) => ({
           detail: job.processedOn === undefined ? 'active' : `active ${shortDuration(now - job.processedOn)}`,
-          tone: 'ink',
-          look: isLocked(job) ? 'filled' : 'ghost',
+          state: isLocked(job) ? 'running' : 'lost',
           lock: { isHeld: isLocked(job), text: describeLock(job) },
         })),
       ],
@@ -119,7 +118,7 @@ export function pictureQueue(snapshot: Snapshot, diagnoses: readonly Diagnosis[]
       title: 'Finished',
       count: completed.count + failed.count,
       groups: [
-        toGroup('Completed', completed, diagnoses, {}, finished('success')),
+        toGroup('Completed', completed, diagnoses, {}, finished('finished')),
         { ...toGroup('Failed', failed, diagnoses, {}, finished('lost')), fault: find({ failing: 'failing' }) },
       ],
       barrier:
@@ -145,10 +144,10 @@ function waitingGroups(queue: ObservedQueue, diagnoses: readonly Diagnosis[]): J
   const { wait, paused, prioritized, 'waiting-children': parents } = queue.keys;
   const waited = ({ readyAt = queue.now }: Job): number => Math.max(0, queue.now - readyAt);
   const longest = Math.max(MINUTE, ...readyJobs(queue).map(waited));
-  const toWaiting = (label: string, key: Sample, tone: Tone): JobGroup =>
+  const toWaiting = (label: string, key: Sample): JobGroup =>
     toGroup(label, key, diagnoses, { starved: 'starved', overtaken: 'overtaken' }, (job) => ({
       detail: `waited ${shortDuration(waited(job))}`,
-      tone,
+      state: 'waiting',
       wait: waited(job) / longest,
     }));
 
@@ -160,16 +159,16 @@ function waitingGroups(queue: ObservedQueue, diagnoses: readonly Diagnosis[]): J
   const tierGroups = tiers
     .filter((tier) => byImportance.indexOf(tier) < MAX_PRIORITIES)
     .map(({ job, count }) => {
-      const { priority, tone = 'priority' } = decodePrioritized(job);
+      const { priority } = decodePrioritized(job);
       const jobs = prioritized.jobs.filter((other) => decodePrioritized(other).priority === priority);
-      return toWaiting(`Priority ${priority}`, { count, jobs }, tone);
+      return toWaiting(`Priority ${priority}`, { count, jobs });
     });
   // The script samples priorities from the least urgent end, so it may not reach the head.
   const ahead = tiers[0]?.ahead ?? prioritized.count;
   return [
-    toWaiting('Paused list', paused, 'ink'),
-    toWaiting('No priority', wait, 'ink'),
-    toWaiting('Most urgent', { count: ahead, jobs: prioritized.jobs.slice(0, ahead) }, 'priority'),
+    toWaiting('Paused list', paused),
+    toWaiting('No priority', wait),
+    toWaiting('Most urgent', { count: ahead, jobs: prioritized.jobs.slice(0, ahead) }),
     ...tierGroups,
     {
       label: 'Other priorities',
@@ -178,8 +177,7 @@ function waitingGroups(queue: ObservedQueue, diagnoses: readonly Diagnosis[]): J
     },
     toGroup('Waiting for children', parents, diagnoses, { 'waiting-children': 'blocked' }, () => ({
       detail: 'parent',
-      tone: 'muted',
-      look: 'ghost',
+      state: 'waiting',
     })),
   ];
 }
@@ -209,8 +207,8 @@ function toGroup(
   const cards = marked.map(({ job, fault }): Card => ({
     id: memberName(job.id),
     ...describe(job),
-    ...(fault && { tone: fault.tone }),
-    ...(job.missing && { detail: 'no data', tone: 'lost', look: 'crossed' }),
+    faultTone: fault?.tone,
+    ...(job.missing && { detail: 'no data', state: 'lost' }),
   }));
   return { label, count, cards, fault: marked[0]?.fault };
 }
