@@ -33,6 +33,7 @@ for (const { path, opener } of EDITORS) {
     // An incident that has a draft shows its editor without being asked.
     if (opener === 'Open the exercise') await press(page, opener);
     await expect(editorOf(page)).toBeVisible({ timeout: 60_000 });
+    if (path.startsWith('/lab/')) await press(page, /^Drafts$/);
     const versions = new Map<string, string>();
     for (const option of await pickerOf(page).getByRole('option').all()) {
       const key = (await option.getAttribute('value'))!;

@@ -4,6 +4,7 @@ import { expect, test } from './fixtures.ts';
 test('pasted code opens in the lab, without running or replacing a draft', async ({ page }) => {
   const editor = page.getByRole('textbox', { name: /^Code of/ });
   await page.goto('/lab/');
+  await page.getByRole('button', { name: 'Drafts' }).click();
   await page.getByRole('button', { name: 'New program' }).click();
   await editor.fill('// my draft');
 
@@ -19,6 +20,7 @@ test('pasted code opens in the lab, without running or replacing a draft', async
   await expect(page.getByText('MAIL', { exact: true })).toHaveCount(0);
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(page.locator('[data-lab-console]')).toContainText('MAIL', { timeout: 30_000 });
+  await page.getByRole('button', { name: 'Drafts' }).click();
   const drafts = page.getByRole('combobox', { name: 'Your drafts' });
   await drafts.selectOption({ label: (await drafts.getByText(/^Untitled program/).textContent())! });
   await expect(editor).toHaveText('// my draft');

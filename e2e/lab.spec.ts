@@ -107,6 +107,7 @@ test('a reader adds a process, follows its error, stops it and removes it', asyn
 
 test('drafts survive reloads, a second tab, examples and opened files', async ({ page, context }) => {
   await type(page, 'first');
+  await button(page, 'Drafts').click();
   const other = await context.newPage();
   await other.goto('/lab/');
   await expect(editor(other)).toHaveText('first');
@@ -116,6 +117,7 @@ test('drafts survive reloads, a second tab, examples and opened files', async ({
   await expect(editor(page)).toHaveText('first');
   await expect(editor(other)).toHaveText('second');
 
+  await button(page, 'Drafts').click();
   const first = await drafts(page).inputValue();
   await page.goto('/lab/?example=retry-with-backoff');
   await expect(editor(page)).toContainText('A job fails twice');
@@ -124,6 +126,7 @@ test('drafts survive reloads, a second tab, examples and opened files', async ({
   await expect(editor(page)).toHaveText('third');
   await openFile(page, 'mine.js', 'fourth');
   await expect(editor(page)).toHaveText('fourth');
+  await button(page, 'Drafts').click();
   await drafts(page).selectOption(first);
   await button(page, 'Delete draft').click();
   await button(page, 'Undo').click();
@@ -132,6 +135,7 @@ test('drafts survive reloads, a second tab, examples and opened files', async ({
 
 test('a new program starts blank, and the previous one stays in the drafts', async ({ page }) => {
   await button(page, 'New fault').click();
+  await button(page, 'Drafts').click();
   const previous = await drafts(page).inputValue();
   await button(page, 'New program').click();
   await expect(page.getByRole('tab')).toHaveText(['main.js']);
@@ -185,6 +189,7 @@ test('an invalid duration restores the earlier one instead of leaving its prefix
 test('one click completes a snippet and runs it, and Undo restores the snippet', async ({ page }) => {
   const snippet =
     "await queue.add('reminder', {}, { delay: 60_000 }); console.log('delayed:', await queue.getDelayedCount());";
+  await button(page, 'Drafts').click();
   await button(page, 'New program').click();
   await editor(page).click();
   await page.keyboard.insertText(snippet);

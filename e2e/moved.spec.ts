@@ -119,6 +119,7 @@ for (const release of RELEASES) {
     }
     test(`restores the lab draft ${id} that ${name} saved`, async ({ page }) => {
       await openWithStorage(page, '/lab/', release);
+      await page.getByRole('button', { name: 'Drafts' }).click();
       await page.getByRole('combobox', { name: 'Your drafts' }).selectOption(`lab-draft:${id}`);
       for (const file of spec.files) {
         await page.getByRole('tab', { name: file.name }).click();

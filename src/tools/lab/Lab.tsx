@@ -5,7 +5,6 @@ import { ProgramBar, type ExampleGroups } from './ProgramBar.tsx';
 import { ProgramPanel } from './ProgramPanel.tsx';
 import '#workbench/console.css';
 import '#workbench/editor/editor.css';
-import '#workbench/timeline/timeline.css';
 import './lab.css';
 
 export function Lab({ examples }: { readonly examples: ExampleGroups }): ReactNode {

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { CopyText } from '#ui/controls/CopyText.tsx';
 import { Button, Field, Menu } from '#ui/controls/index.ts';
 import { download } from '#ui/download.ts';
@@ -25,6 +25,7 @@ interface ProgramBarProps {
 export function ProgramBar({ workspace, state, examples }: ProgramBarProps): ReactNode {
   const { spec, example } = state;
   const isHydrated = useHydrated();
+  const [showsDrafts, setShowsDrafts] = useState(false);
 
   function createLink(): Promise<string> {
     const link = encodeLink(spec).then((text) => `${location.origin}${location.pathname}#${text}`);
@@ -59,8 +60,6 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
           ))}
         </select>
       </Field>
-      <DraftPicker noun="draft" session={workspace} state={state} />
-      <Button onClick={() => workspace.createProgram()}>New program</Button>
       <OpenFile multiple onOpen={(files) => workspace.openFiles(files)} />
       <Menu label="Share">
         <CopyText what="link" text={createLink} />
@@ -73,6 +72,15 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
           To use a real Redis server, install bullmq and ioredis, then start each downloaded file with Node.
         </p>
       </Menu>
+      <Button data-quiet aria-expanded={showsDrafts} onClick={() => setShowsDrafts(!showsDrafts)}>
+        Drafts
+      </Button>
+      {showsDrafts && (
+        <div className="lab-row">
+          <DraftPicker noun="draft" session={workspace} state={state} />
+          <Button onClick={() => workspace.createProgram()}>New program</Button>
+        </div>
+      )}
     </div>
   );
 }

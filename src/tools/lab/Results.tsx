@@ -7,6 +7,7 @@ import { FigureBoundary } from '#ui/figure/FigureBoundary.tsx';
 import { list, quantity } from '#lib/words.ts';
 import type { Note } from './notes/note.ts';
 import { Console } from '#workbench/Console.tsx';
+import { loadLabStyles } from '#workbench/load-styles.ts';
 import { LOAD_FAILURE } from '#workbench/sandbox/client.ts';
 import type { Run } from '#workbench/sandbox/use-run.ts';
 
@@ -21,20 +22,28 @@ interface ResultsProps {
   readonly onRetry: () => void;
 }
 
-/** The console, the notes and the timeline. The code of the last two is fetched during the first run. */
+type Views = typeof import('#workbench/timeline/RunView.tsx') & typeof import('./notes/Notes.tsx');
+
+async function loadViews(): Promise<Views> {
+  const [timeline, notes] = await Promise.all([
+    import('#workbench/timeline/RunView.tsx'),
+    import('./notes/Notes.tsx'),
+    loadLabStyles(),
+  ]);
+  return { ...timeline, ...notes };
+}
+
+/** The timeline, the notes and the console. The code of the first two is fetched during the first run. */
 export function Results({ run, isStale, onAddFault, onSelectError, onRunFor, onRetry }: ResultsProps): ReactNode {
   const status = useRef<HTMLParagraphElement>(null);
-  const [timeline, setTimeline] = useState<typeof import('#workbench/timeline/RunView.tsx')>();
-  const [notesCode, setNotesCode] = useState<typeof import('./notes/Notes.tsx')>();
+  const [views, setViews] = useState<Views>();
   const { state, input, result, hasConnected } = run;
   useEffect(() => {
-    if (!hasConnected) return;
-    void fetchCode(status.current, () => import('./notes/Notes.tsx'), setNotesCode);
-    void fetchCode(status.current, () => import('#workbench/timeline/RunView.tsx'), setTimeline);
+    if (hasConnected) void fetchCode(status.current, loadViews, setViews);
   }, [hasConnected]);
   const notes = useMemo(
-    () => (input && state !== 'running' ? notesCode?.findNotes(input, result) : undefined),
-    [notesCode, state, input, result],
+    () => (input && state !== 'running' ? views?.findNotes(input, result) : undefined),
+    [views, state, input, result],
   );
 
   /** A new run removes the notes, the timeline and the retry button, any of which may have the focus. */
@@ -43,39 +52,43 @@ export function Results({ run, isStale, onAddFault, onSelectError, onRunFor, onR
     start();
   }
 
+  const alerts = notes && summariseNotes(notes);
+  // Errors and warnings matter more than the timeline, and so does the output of a program without jobs.
+  const isTimelineFirst = state === 'done' && !alerts && result?.record.jobs.length !== 0;
+  const timeline = views && input && result && (
+    // A program can forge a record that has the right shape but cannot be drawn.
+    <FigureBoundary figure="lab-timeline" id="lab-timeline">
+      <views.RunView
+        spec={input}
+        result={result}
+        onAddFault={(fault) => rerun(() => onAddFault(fault))}
+        hasDueNote={notes?.some(({ kind }) => kind === 'due') ?? true}
+      />
+    </FigureBoundary>
+  );
+
   return (
     <div className="lab-results">
       <p ref={status} role="status" tabIndex={-1}>
-        {describeRun(run)} {notes && summariseNotes(notes)} {input && isStale && 'Run again to see your changes.'}
+        {describeRun(run)} {alerts} {input && isStale && 'Run again to see your changes.'}
       </p>
+      {isTimelineFirst && timeline}
       <Console lines={run.lines} errors={run.errors} onSelectError={onSelectError} />
       {hasFailedToLoad(run) && <Button onClick={() => rerun(onRetry)}>Try again</Button>}
-      {notesCode && notes && (
-        <notesCode.Notes
+      {views && notes && (
+        <views.Notes
           notes={notes}
           onSelectError={onSelectError}
           onRunFor={(duration) => rerun(() => onRunFor(duration))}
         />
       )}
-      {timeline && input && result ? (
-        // A program can forge a record that has the right shape but cannot be drawn.
-        <FigureBoundary figure="lab-timeline" id="lab-timeline">
-          <timeline.RunView
-            spec={input}
-            result={result}
-            onAddFault={(fault) => rerun(() => onAddFault(fault))}
-            hasDueNote={notes?.some(({ kind }) => kind === 'due') ?? true}
-          />
-        </FigureBoundary>
-      ) : (
-        <div className="lab-placeholder">
-          <svg viewBox="0 0 240 84" aria-hidden="true">
-            <path d="M16 10h20m16 0h44M56 34h20m16 0h44m16 0h60M112 58h20m16 0h36" stroke="var(--due-fill)" />
-            <path d="M2 10h12m24 0h12m48 0h12M42 34h12m24 0h12m48 0h12m64 0h12M98 58h12m24 0h12m40 0h12" />
-            <path d="M1 84v-5h238v5M60 79v5m60-5v5m60-5v5" strokeWidth="1" />
-          </svg>
-          <p>When a run finishes, its jobs and workers appear here on a timeline.</p>
-        </div>
+      {!isTimelineFirst && timeline}
+      {!input && (
+        <svg className="lab-placeholder" viewBox="0 0 240 84" aria-hidden="true">
+          <path d="M16 10h20m16 0h44M56 34h20m16 0h44m16 0h60M112 58h20m16 0h36" stroke="var(--due-fill)" />
+          <path d="M2 10h12m24 0h12m48 0h12M42 34h12m24 0h12m48 0h12m64 0h12M98 58h12m24 0h12m40 0h12" />
+          <path d="M1 84v-5h238v5M60 79v5m60-5v5m60-5v5" strokeWidth="1" />
+        </svg>
       )}
     </div>
   );
@@ -88,7 +101,7 @@ function describeRun(run: Run): string {
   if (hasFailedToLoad(run)) return '';
   if (state === 'running') return 'Running…';
   if (state === 'error') return 'The run reported an error.';
-  if (!result) return input ? 'Stopped.' : 'Press Run to start the clock.';
+  if (!result) return input ? 'Stopped.' : 'Press Run to see every job and worker on a timeline.';
   const elapsed = `after ${formatDuration(Math.round(result.endedAt))} of virtual time`;
   const exits = result.processes.flatMap(({ name, exitCode }) =>
     exitCode ? `${name} exited with code ${exitCode}` : [],
