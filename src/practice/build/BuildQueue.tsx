@@ -2,6 +2,8 @@ import { useRef, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { markStepPassed } from '#progress/build-steps.ts';
 import { updateProgress } from '#progress/progress-store.ts';
+import { Help } from '#practice/exercises/Help.tsx';
+import { Button } from '#ui/controls/buttons.tsx';
 import type { CheckRequest, Replay, Report } from '#engine/checker/index.ts';
 import { useDraft } from '#workbench/drafts/use-draft.ts';
 import { askSandbox } from '#workbench/sandbox/client.ts';
@@ -28,7 +30,8 @@ export function BuildQueue({ children }: { readonly children: ReactNode }): Reac
   const heading = useRef<HTMLHeadingElement>(null);
   const lastFailure = useRef<Replay>(undefined);
   const [playhead, setPlayhead] = useState<LineMark>();
-  const { file } = draft;
+  const [isOpening, setOpening] = useState(false);
+  const { file, store } = draft;
   const isStale = run.input?.file.source !== file.source;
   const fault = run.result?.failure?.mark;
 
@@ -50,6 +53,7 @@ export function BuildQueue({ children }: { readonly children: ReactNode }): Reac
 
   // Another step's result would be misread as this one's.
   const isForThisStep = run.input?.lastStep === current || run.state === 'running' || isAllSteps(run, current);
+  const hasPassed = isForThisStep && !isStale && run.result !== undefined && !run.result.failure;
   return (
     <div className="build not-content" data-steps-passed={isStale ? undefined : countStepsPassed(run)}>
       <StepList current={current} passed={passed} onSelect={select} />
@@ -62,16 +66,42 @@ export function BuildQueue({ children }: { readonly children: ReactNode }): Reac
             mark={
               isStale || !isForThisStep ? undefined : (playhead ?? (fault && { line: fault.line, note: fault.text }))
             }
-            isRunning={run.state === 'running'}
-            onCheck={(which) => void check(which)}
-            onStop={run.stop}
+            onCheck={() => void check('step')}
+            setOpening={setOpening}
           />
-          <Verdict
-            run={isForThisStep ? run : { ...run, ...NO_RUN }}
-            isStale={isStale}
-            onMark={setPlayhead}
-            onNext={goTo}
-          />
+          <div className="build-result">
+            <Verdict
+              run={isForThisStep ? run : { ...run, ...NO_RUN }}
+              isStale={isStale}
+              onMark={setPlayhead}
+              onNext={goTo}
+            >
+              <Button
+                main={!hasPassed}
+                disabled={isOpening}
+                aria-keyshortcuts="Control+Enter Meta+Enter"
+                onClick={() => void check('step')}
+              >
+                Check
+              </Button>
+              <Button disabled={isOpening} onClick={() => void check('all')}>
+                Check all steps
+              </Button>
+              <Button disabled={run.state !== 'running'} onClick={run.stop}>
+                Stop
+              </Button>
+            </Verdict>
+            <Help
+              key={current}
+              task={STEPS[current - 1]!}
+              before={fileBefore(current).source}
+              action={
+                <Button onClick={() => store.add(`Our solution to step ${current}`, fileBefore(current + 1))}>
+                  Open this solution
+                </Button>
+              }
+            />
+          </div>
         </div>
       )}
       <div className="build-ending" hidden={current !== ENDING}>

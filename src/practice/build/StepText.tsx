@@ -1,14 +1,18 @@
 import type { ReactNode, Ref } from 'react';
+import { withBase } from '#lib/base-path.ts';
 import { Prose } from '#ui/Prose.tsx';
 import type { Block, Step } from './steps/step.ts';
 
 export function Task({ step, ref }: { readonly step: Step; readonly ref: Ref<HTMLHeadingElement> }): ReactNode {
-  const { name, title, task, background } = step;
+  const { name, title, task, background, lesson } = step;
   return (
     <div className="build-task">
-      <h2 ref={ref} tabIndex={-1}>
-        {title}
-      </h2>
+      <header>
+        <h2 ref={ref} tabIndex={-1}>
+          {title}
+        </h2>
+        <a href={withBase(lesson.url)}>Lesson: {lesson.title}</a>
+      </header>
       <Blocks blocks={task} />
       {background && (
         <details key={name}>

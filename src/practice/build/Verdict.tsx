@@ -4,9 +4,11 @@ import { fetchCode } from '#ui/fetch-code.ts';
 import { Prose } from '#ui/Prose.tsx';
 import type { CheckRequest, Report } from '#engine/checker/index.ts';
 import type { LineMark } from '#workbench/editor/code-view.ts';
+import { loadStyles } from '#workbench/load-styles.ts';
 import type { Run } from '#workbench/sandbox/use-run.ts';
 import { Badge, CheckList } from './CheckList.tsx';
 import { describeOrders } from './describe-coverage.ts';
+import replayStyles from './replay/replay.css?url';
 import { STEPS } from './steps/index.ts';
 
 export type CheckRun = Run<CheckRequest, Report>;
@@ -18,17 +20,26 @@ interface VerdictProps {
   /** Called with the line that playback has reached, and with undefined at its end. */
   readonly onMark: (mark: LineMark | undefined) => void;
   readonly onNext: (step: number) => void;
+  /** The buttons that start and stop a check. */
+  readonly children: ReactNode;
+}
+
+type PlayerCode = typeof import('./replay/Replay.tsx');
+
+async function loadPlayer(): Promise<PlayerCode> {
+  const [code] = await Promise.all([import('./replay/Replay.tsx'), loadStyles(replayStyles)]);
+  return code;
 }
 
 /** The outcome of a check. The code that draws a run is fetched during the first one. */
-export function Verdict({ run, isStale, onMark, onNext }: VerdictProps): ReactNode {
+export function Verdict({ run, isStale, onMark, onNext, children }: VerdictProps): ReactNode {
   const { state, input, result } = run;
   const status = useRef<HTMLDivElement>(null);
-  const [player, setPlayer] = useState<typeof import('./replay/Replay.tsx')>();
+  const [player, setPlayer] = useState<PlayerCode>();
   const [watched, setWatched] = useState<Report>();
   const hasStarted = input !== undefined;
   useEffect(() => {
-    if (run.hasConnected) void fetchCode(status.current, () => import('./replay/Replay.tsx'), setPlayer);
+    if (run.hasConnected) void fetchCode(status.current, loadPlayer, setPlayer);
   }, [run.hasConnected]);
   // On a phone the result is below the editor, where nobody would notice it.
   useEffect(() => {
@@ -38,7 +49,8 @@ export function Verdict({ run, isStale, onMark, onNext }: VerdictProps): ReactNo
   const isWatchingFix = result !== undefined && watched === result;
   const trace = isWatchingFix ? result.fixed : result?.failure?.trace;
   return (
-    <section className="build-card build-verdict" aria-label="Result">
+    <section className="build-card" aria-label="Result">
+      <div className="build-actions">{children}</div>
       <div ref={status} className="build-status" role="status">
         <Status run={run} />
         {hasStarted && isStale && state !== 'running' && <p>Your code has changed since this check. Check it again.</p>}
@@ -46,7 +58,7 @@ export function Verdict({ run, isStale, onMark, onNext }: VerdictProps): ReactNo
       {result && (result.fixed || !result.failure) && (
         <div className="build-actions">
           {!result.failure && (
-            <Button main onClick={() => onNext(result.stepsPassed + 1)}>
+            <Button main={!isStale} onClick={() => onNext(result.stepsPassed + 1)}>
               {result.stepsPassed < STEPS.length ? `Next: ${STEPS[result.stepsPassed]!.label}` : 'See what you built'}
             </Button>
           )}
@@ -66,7 +78,7 @@ export function Verdict({ run, isStale, onMark, onNext }: VerdictProps): ReactNo
           onMark={onMark}
         />
       )}
-      {result ? <CheckList checks={result.checks} /> : <Placeholder />}
+      {result && <CheckList checks={result.checks} />}
     </section>
   );
 }
@@ -122,18 +134,5 @@ function Headline({ passed, text }: { readonly passed: boolean; readonly text: s
         <Prose text={text} />
       </span>
     </p>
-  );
-}
-
-function Placeholder(): ReactNode {
-  return (
-    <div className="build-placeholder">
-      <svg viewBox="0 0 240 120" aria-hidden="true">
-        <rect x="100" y="0" width="40" height="120" rx="6" fill="var(--due-fill)" stroke="none" />
-        <path d="M8 0v120M232 0v120M8 22h88l-6-4m6 4-6 4M232 56h-88l6-4m-6 4 6 4M8 90h88l-6-4m6 4-6 4" />
-        <path d="M96 34H8M144 68h88M96 102H8" strokeDasharray="4 4" />
-      </svg>
-      <p>If we find a run that goes wrong, you can watch it here, one command at a time.</p>
-    </div>
   );
 }

@@ -8,7 +8,6 @@ import type { Row, Trace } from '#engine/checker/index.ts';
 import type { LineMark } from '#workbench/editor/code-view.ts';
 import { Commands, Diagram } from './Diagram.tsx';
 import { Keys } from './Keys.tsx';
-import './replay.css';
 
 interface ReplayProps {
   readonly trace: Trace;
