@@ -9,6 +9,7 @@ const LABELS: Readonly<Record<IncidentState, string>> = {
   diagnosed: 'Diagnosed',
   solved: '✓ Solved',
 };
+const ACTIONS: Readonly<Record<IncidentState, string>> = { open: 'Start', diagnosed: 'Continue', solved: 'Reopen' };
 
 /** @param mount loads an incident's steps, the first time that it is opened */
 export function startOnCall(root: HTMLElement, mount: Mount): void {
@@ -64,6 +65,8 @@ function showStates(root: HTMLElement, incidents: readonly HTMLElement[]): void 
     badge.dataset.state = state;
     badge.textContent = LABELS[state];
   }
+  for (const action of root.querySelectorAll<HTMLElement>('[data-action-of]'))
+    action.textContent = ACTIONS[incidentState(progress, action.dataset.actionOf!)];
   const solved = incidents.filter(({ id }) => incidentState(progress, id) === 'solved').length;
   root.querySelector('[data-solved-count]')!.textContent = String(solved);
   root.querySelector<HTMLElement>('[data-finale]')!.hidden = solved < incidents.length;
