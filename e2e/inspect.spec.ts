@@ -17,6 +17,7 @@ const members = (page: Page): Promise<(string | null)[]> =>
   elements(page).evaluateAll((items) => items.map((item) => item.getAttribute('data-member')));
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
 const command = (page: Page): Locator => page.locator('[data-snapshot-command]');
+const openSettings = (page: Page): Promise<void> => page.getByText('Change the prefix').click();
 const waiting = (id: string): string => `> LRANGE emq:mail:wait 0 -1\n1) "${id}"`;
 
 async function pasteText(page: Page, text: string): Promise<void> {
@@ -40,6 +41,7 @@ test('the page’s command diagnoses a real paused queue', { tag: '@quick' }, as
     await queue.pause();
     await queue.add('email', {}, { jobId: 'welcome' });
     await page.getByLabel('Queue name').fill(queue.name);
+    await openSettings(page);
     await page.getByLabel('Prefix').fill('emq');
     await page.getByLabel('Connection options').fill(`-s ${real.socketPath}`);
     await page.getByLabel('Redis 6.2').setChecked(real.name.startsWith('Redis 6'));
@@ -63,6 +65,7 @@ test('builds commands for Redis 6.2 and Windows, without the password', async ({
   await page.getByLabel('Connection options').fill('-h cache -a hunter2 --bogus');
   await expect(page.getByText('was not understood')).toBeVisible();
   await expect(page.getByRole('main')).not.toContainText('hunter2');
+  await openSettings(page);
   await page.getByLabel('Redis 6.2').check();
   await expect(command(page)).toContainText("redis-cli -h cache --askpass EVAL '");
   await press(page, 'Windows PowerShell');
@@ -121,6 +124,7 @@ for (const width of [390, 1440]) {
 }
 
 test('a partial paste offers a snapshot and fills in the unedited fields', async ({ page }) => {
+  await openSettings(page);
   await page.getByLabel('Prefix').fill('mine');
   await input(page).fill(`cache:6380${waiting('welcome')}`);
   await expect(page.getByText('The queue may be paused.')).toBeVisible();

@@ -63,9 +63,6 @@ export function CommandStep({ form, nameRef, onEdit }: CommandStepProps): ReactN
         <Field label="Queue name">
           <input {...bind('name')} ref={nameRef} placeholder={EXAMPLE_NAME} />
         </Field>
-        <Field label="Prefix">
-          <input {...bind('prefix')} placeholder={EMPTY_FORM.prefix} />
-        </Field>
         <Field label="Connection options (optional)">
           <input
             {...bind('connection')}
@@ -78,15 +75,21 @@ export function CommandStep({ form, nameRef, onEdit }: CommandStepProps): ReactN
       <p id={noteId} aria-live="polite" className={isUnderstood ? 'control-label' : 'control-problem'}>
         {note && <Prose text={note} />}
       </p>
-      <div className="inspector-row inspector-shell">
+      <details>
+        <summary>Change the prefix, shell or Redis version</summary>
+        <div className="inspector-row">
+          <Field label="Prefix">
+            <input {...bind('prefix')} placeholder={EMPTY_FORM.prefix} size={10} />
+          </Field>
+          {!usesEvalOption && (
+            <label className="inspector-check">
+              <input type="checkbox" checked={isRedis6} disabled={!isHydrated} onChange={() => setRedis6(!isRedis6)} />
+              Redis 6.2
+            </label>
+          )}
+        </div>
         <Choice label="Shell" options={SHELLS} value={shell} onChange={setShell} />
-        {!usesEvalOption && (
-          <label className="inspector-check">
-            <input type="checkbox" checked={isRedis6} disabled={!isHydrated} onChange={() => setRedis6(!isRedis6)} />
-            Redis 6.2
-          </label>
-        )}
-      </div>
+      </details>
       {command === undefined ? (
         <p role="alert" className="figure-note">
           {container.length > 0 && options.includes('--askpass')
@@ -114,7 +117,7 @@ export function CommandStep({ form, nameRef, onEdit }: CommandStepProps): ReactN
             )}
             <CopyText what="command" text={() => command} onCopied={() => setCopied(command)} />
             {shell === 'posix' && (
-              <Button aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+              <Button data-quiet aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
                 {isExpanded ? 'Collapse' : 'Expand'}
               </Button>
             )}

@@ -2,7 +2,6 @@ import { useId, type ChangeEvent, type ClipboardEvent, type ReactNode } from 're
 import { delayedScore } from '#engine/queue/index.ts';
 import { Button, ButtonGroup } from '#ui/controls/index.ts';
 import { useHydrated } from '#ui/use-page.ts';
-import { LIMITS } from '#engine/diagnosis/index.ts';
 import type { Samples } from './samples.ts';
 import type { InputState } from './use-input.ts';
 
@@ -95,17 +94,19 @@ export function PasteStep({
         <p id={hintId} className="control-label">
           {isPreview
             ? `Only the beginning is shown, but all ${text.length.toLocaleString('en')} characters are read. Clear the text to type again.`
-            : `Nothing leaves your browser. The limit is ${LIMITS.lines.toLocaleString('en')} lines or ${LIMITS.characters / 1e6} million characters.`}
+            : 'Nothing leaves your browser.'}
         </p>
       </div>
       <div className="inspector-samples">
         <ButtonGroup label="Try a sample">
           {Object.entries(samples).map(([name, sample]) => (
-            <Button key={name} onClick={() => setText(sample, 'sample')}>
+            <Button key={name} data-quiet onClick={() => setText(sample, 'sample')}>
               {name}
             </Button>
           ))}
-          <Button onClick={() => setText(scoreDueSoon(), 'sample')}>One score</Button>
+          <Button data-quiet onClick={() => setText(scoreDueSoon(), 'sample')}>
+            One score
+          </Button>
         </ButtonGroup>
       </div>
     </section>
