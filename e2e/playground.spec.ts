@@ -203,6 +203,7 @@ test('a session that is too long for a link outlives a reload, and is gone at th
   const ids = Array.from({ length: 400 }, (_, at) => `${Math.imul(at, 2_654_435_761).toString(36)}-${at}-and-more`);
   await parts.command.fill(`RPUSH long ${ids.join(' ')}`);
   await parts.command.press('Enter');
+  await press(page, 'Share');
   await expect(page.getByText('too long for a link')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Copy link' })).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Copy as redis-cli script' })).toBeEnabled();
@@ -293,6 +294,7 @@ test('what is done while a script is fetched waits its turn, in order', async ({
   await type(parts, "EVAL \"return redis.call('SET', KEYS[1], '1', 'EX', '90')\" 1 a");
   await press(page, '+ 1 min');
   await press(page, '+ 1 s');
+  await press(page, 'Share');
   await press(page, 'Copy link');
   await press(page, 'Back');
   await type(parts, 'TTL a');
@@ -387,6 +389,7 @@ test('the session is in the link: copied, reloaded, typed by hand, or unreadable
   await expect(parts.keys).toContainText('expires in 30 s');
   const before = { transcript: await parts.transcript.innerText(), keys: await parts.keys.innerText() };
   expect(before.keys).toContain('expires in 30 s');
+  await press(page, 'Share');
   await press(page, 'Copy link');
   await expect(page.getByText('Copied')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());

@@ -32,7 +32,7 @@ export const TOOL_PAGES = {
   playground: {
     title: 'Playground',
     description: 'Run redis-cli commands against an in-browser Redis simulator and watch the keys change.',
-    claim: 'Type commands as you would in redis-cli and watch the keys change. It all runs in your browser.',
+    claim: 'Type commands as you would in redis-cli and watch the keys change.',
     order: 20,
   },
   inspect: {

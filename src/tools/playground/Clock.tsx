@@ -1,11 +1,10 @@
 import { useState, type ReactNode } from 'react';
-import { Button, Choice, TextField, Toggle } from '#ui/controls/index.ts';
+import { Button, TextField, Toggle } from '#ui/controls/index.ts';
 import { useTicker } from '#ui/use-ticker.ts';
 import { formatClock, MAX_TIME, parseClock } from '#workbench/prompt/text.ts';
 import type { CliSession } from '#workbench/prompt/session.ts';
 
-type Pace = '1' | '60';
-const PACES: Readonly<Record<Pace, string>> = { 1: 'Real time', 60: '60× speed' };
+const FAST_SPEED = 60;
 /** A running clock is set so often, in ms of real time: each time all keys are looked at. */
 const BEAT = 100;
 
@@ -20,7 +19,7 @@ interface ClockProps {
 
 /** The clock by which keys expire: it can be set, and run. */
 export function Clock({ now, session, wanted, setWanted }: ClockProps): ReactNode {
-  const [pace, setPace] = useState<Pace>('1');
+  const [isFast, setFast] = useState(false);
   const [passed, setPassed] = useState(0);
   const running = wanted && now < MAX_TIME;
   const element = useTicker<HTMLDivElement>(running, (elapsed) => {
@@ -28,10 +27,10 @@ export function Clock({ now, session, wanted, setWanted }: ClockProps): ReactNod
     // While something runs the clock does not fall behind; it is set when that is done.
     const isBeat = sum >= BEAT && !session.settled();
     setPassed(isBeat ? 0 : sum);
-    if (isBeat) session.moveClock(Math.round(sum * Number(pace)), false);
+    if (isBeat) session.moveClock(Math.round(sum * (isFast ? FAST_SPEED : 1)), false);
   });
   return (
-    <div className="controls playground-clock" ref={element} role="group" aria-label="Clock">
+    <div className="playground-clock" ref={element} role="group" aria-label="Clock">
       <TextField
         label="Server time (UTC)"
         value={formatClock(now)}
@@ -39,12 +38,18 @@ export function Clock({ now, session, wanted, setWanted }: ClockProps): ReactNod
         problem="Enter a time like 2024-01-30 21:00:00, or Unix milliseconds."
         onChange={session.setClock}
       />
-      <Button onClick={() => session.moveClock(1_000)}>+ 1 s</Button>
-      <Button onClick={() => session.moveClock(60_000)}>+ 1 min</Button>
+      <Button data-quiet onClick={() => session.moveClock(1_000)}>
+        + 1 s
+      </Button>
+      <Button data-quiet onClick={() => session.moveClock(60_000)}>
+        + 1 min
+      </Button>
       <Toggle pressed={running} onChange={setWanted}>
         Run the clock
       </Toggle>
-      <Choice label="Speed" options={PACES} value={pace} onChange={setPace} />
+      <Toggle pressed={isFast} onChange={setFast}>
+        {FAST_SPEED}× speed
+      </Toggle>
     </div>
   );
 }

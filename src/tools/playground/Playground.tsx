@@ -37,6 +37,14 @@ export function Playground({ start }: { readonly start: Shown }): ReactNode {
   return (
     <div className="playground not-content" translate="no" ref={root}>
       <section className="playground-cli" aria-label="Commands">
+        <SessionControls
+          session={session}
+          simulation={simulation}
+          link={link}
+          view={view}
+          // A running clock adds to the log, which would discard the steps that Forward restores.
+          onMove={() => setClockWanted(false)}
+        />
         <Transcript lines={view.lines} hidden={view.hidden} onStep={open} />
         <Prompt
           session={session}
@@ -63,28 +71,21 @@ export function Playground({ start }: { readonly start: Shown }): ReactNode {
         <noscript>
           <p className="figure-note">This is an example session. You need JavaScript to run your own commands.</p>
         </noscript>
+      </section>
+      <div>
         <Clock now={view.now} session={session} wanted={isClockWanted} setWanted={setClockWanted} />
-        <SessionControls
-          session={session}
-          simulation={simulation}
-          link={link}
-          view={view}
-          // A running clock adds to the log, which would discard the steps that Forward restores.
-          onMove={() => setClockWanted(false)}
-        />
-      </section>
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls on phones */}
-      <section className="playground-keys" aria-label="Keys" tabIndex={0}>
-        {script && (
-          <script.Stepper key={script.at} view={script.view} position={script.position} goTo={goTo} close={close} />
-        )}
-        {/* Drawing many keys is slow, so it is deferred to keep the page responsive. */}
-        <Keys
-          keys={useDeferredValue(script?.view.keys ?? view.keys)}
-          now={useDeferredValue(script?.view.now ?? view.now)}
-          when={useDeferredValue(when)}
-        />
-      </section>
+        <section className="playground-keys" aria-label="Keys">
+          {script && (
+            <script.Stepper key={script.at} view={script.view} position={script.position} goTo={goTo} close={close} />
+          )}
+          {/* Drawing many keys is slow, so it is deferred to keep the page responsive. */}
+          <Keys
+            keys={useDeferredValue(script?.view.keys ?? view.keys)}
+            now={useDeferredValue(script?.view.now ?? view.now)}
+            when={useDeferredValue(when)}
+          />
+        </section>
+      </div>
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import type { Action, View } from '#engine/replay/index.ts';
 import { CopyText } from '#ui/controls/CopyText.tsx';
-import { Button } from '#ui/controls/index.ts';
+import { Button, IconButton, Menu } from '#ui/controls/index.ts';
 import { EXAMPLE } from './example.ts';
 import { linkOf } from '#workbench/prompt/link.ts';
 import type { RemoteSimulation } from './remote.ts';
@@ -34,26 +34,28 @@ export function SessionControls({ session, simulation, link, view, onMove }: Ses
   return (
     <div className="figure-steps" role="group" aria-label="Session">
       {/* A command that is still running can be undone too. */}
-      <Button onClick={move('back')} disabled={position === 0 && !isBusy}>
-        Back
-      </Button>
-      <Button onClick={move('forward')} disabled={position === length && !isBusy}>
-        Forward
-      </Button>
-      <Button onClick={() => replaceLog([], 'Session cleared.')} disabled={length === 0 && !isBusy}>
+      <IconButton icon="back" label="Back" onClick={move('back')} disabled={position === 0 && !isBusy} />
+      <IconButton icon="forward" label="Forward" onClick={move('forward')} disabled={position === length && !isBusy} />
+      <Button data-quiet onClick={() => replaceLog([], 'Session cleared.')} disabled={length === 0 && !isBusy}>
         Clear
       </Button>
-      <Button onClick={() => replaceLog(EXAMPLE, 'Example loaded.')}>Load example</Button>
+      <Button data-quiet onClick={() => replaceLog(EXAMPLE, 'Example loaded.')}>
+        Load example
+      </Button>
       {previousLog.length > 0 && (
-        <Button onClick={() => replaceLog(previousLog, 'Previous session restored.')}>Restore session</Button>
+        <Button data-quiet onClick={() => replaceLog(previousLog, 'Previous session restored.')}>
+          Restore session
+        </Button>
       )}
-      {link === undefined ? (
-        <span className="control-problem">This session is too long for a link. Copy it as a script instead.</span>
-      ) : (
-        <CopyText what="link" text={() => whenSettled(session, (log) => addressOf(linkOf(log) ?? ''))} />
-      )}
-      <CopyText what="as redis-cli script" text={() => whenSettled(session, simulation.script)} />
-      <span className="control-label">The script recreates these keys on an empty server.</span>
+      <Menu label="Share">
+        {link === undefined ? (
+          <span className="control-problem">This session is too long for a link. Copy it as a script instead.</span>
+        ) : (
+          <CopyText what="link" text={() => whenSettled(session, (log) => addressOf(linkOf(log) ?? ''))} />
+        )}
+        <CopyText what="as redis-cli script" text={() => whenSettled(session, simulation.script)} />
+        <span className="control-label">The script recreates these keys on an empty server.</span>
+      </Menu>
     </div>
   );
 }

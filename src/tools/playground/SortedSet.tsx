@@ -1,16 +1,13 @@
-import { DAY } from '#lib/time.ts';
-import { isTime } from '#engine/queue/index.ts';
+import { isTime, unpackPrioritized } from '#engine/queue/index.ts';
 import type { Content } from '#engine/redis/index.ts';
-import { Axis, Bar, Dot, Item, Job, KeyList, Label, Lane, Stage, useStage } from '#ui/drawing/index.ts';
+import { Digits, Item, Job, KeyList, Label, Stage, useStage } from '#ui/drawing/index.ts';
 import type { Card } from '#ui/keys/cards.ts';
 import { describeKey } from '#ui/keys/describe-key.ts';
-import { clockTime } from '#lib/words.ts';
-import { scaleLinear } from 'd3-scale';
+import { shortDuration } from '#ui/keys/relative-time.ts';
 import type { ReactNode } from 'react';
 import { readable } from '#workbench/prompt/text.ts';
 
-const ROW = 42;
-const AXIS = 30;
+const ROW = 46;
 /** Larger sets change without animation, which keeps long sessions responsive. */
 const MAX_ANIMATED = 12;
 
@@ -24,98 +21,57 @@ interface SortedSetProps {
 /** One row per member, with the score decoded as a time or a priority if it looks like one. */
 export function SortedSet({ name, content, now }: SortedSetProps): ReactNode {
   const { meaning, cards } = describeKey(name, content, { now, decode: readable });
+  const head = cards.findIndex(({ isDue }) => !isDue);
+  const badge = isTime(meaning) ? 'next' : 'head';
   return (
-    <Stage height={cards.length * ROW + (isTime(meaning) ? AXIS : 0)} instant={cards.length > MAX_ANIMATED}>
-      {() =>
-        isTime(meaning) ? (
-          <Timeline name={name} cards={cards} now={now} />
-        ) : (
-          <KeyList name={name} members={cards} marks={(_, rank) => ({ head: rank === 0 })}>
-            {(card, rank) => (
-              <Row
-                card={card}
-                rank={rank}
-                text={meaning === 'number' ? `rank ${rank}` : card.detail}
-                isFilled={rank === 0}
-              />
-            )}
-          </KeyList>
-        )
-      }
+    <Stage height={cards.length * ROW + 2} instant={cards.length > MAX_ANIMATED}>
+      {() => (
+        <KeyList name={name} members={cards} marks={({ isDue }, rank) => ({ due: isDue, head: rank === head })}>
+          {(card, rank) => <Row card={card} rank={rank} now={now} badge={rank === head ? badge : undefined} />}
+        </KeyList>
+      )}
     </Stage>
   );
 }
 
-const cardWidth = (stageWidth: number): number => Math.round(0.34 * stageWidth);
-
 interface RowProps {
   readonly card: Card;
   readonly rank: number;
-  /** What the score means. */
-  readonly text?: string | undefined;
-  readonly isFilled: boolean | undefined;
+  readonly now: number;
+  readonly badge: string | undefined;
 }
 
-function Row({ card: { name, score, tone = 'ink' }, rank, text, isFilled }: RowProps): ReactNode {
-  const width = cardWidth(useStage().width);
+function Row({ card, rank, now, badge }: RowProps): ReactNode {
+  const { name, score = 0, isDue } = card;
+  const width = Math.round(0.3 * useStage().width);
   return (
     <>
-      <Job
-        name={name}
-        x={0}
-        y={rank * ROW + 6}
-        width={width}
-        height={32}
-        tone={tone}
-        look={isFilled ? 'filled' : undefined}
-      />
-      <Item x={width + 12} y={rank * ROW + 4}>
-        {text && (
-          <Label x={0} y={0} tone="ink">
-            {text}
-          </Label>
-        )}
+      <Job name={name} x={0} y={rank * ROW + 14} width={width} state={isDue ? 'due' : 'waiting'} badge={badge} />
+      <Item x={width + 12} y={rank * ROW + 11}>
+        <Label x={0} y={0} tone="ink">
+          {explainScore(card, rank, now)}
+        </Label>
         <Label x={0} y={18}>
-          <code>{score}</code>
+          {Number.isSafeInteger(score) && score >= 0 ? <Digits value={score} /> : <code>{score}</code>}
         </Label>
       </Item>
     </>
   );
 }
 
-function Timeline({ name, cards, now }: Omit<SortedSetProps, 'content'> & { readonly cards: Card[] }): ReactNode {
-  const { width, height } = useStage();
-  const times = cards.map(({ time }) => time!);
-  const from = Math.min(now, ...times);
-  const to = Math.max(now, ...times, from + 1);
-  const left = cardWidth(width) + 6;
-  const x = scaleLinear([from, to], [left + 24, width - 44]);
-  const next = cards.findIndex(({ isDue }) => !isDue);
+function explainScore({ score = 0, detail, time, priority }: Card, rank: number, now: number): ReactNode {
+  if (priority !== undefined)
+    return (
+      <>
+        <b data-tone="priority">priority {priority}</b> ·{' '}
+        <b data-tone="arrival">arrival {unpackPrioritized(score).arrival}</b>
+      </>
+    );
+  if (time === undefined) return `rank ${rank}`;
+  const gap = shortDuration(Math.abs(time - now));
   return (
     <>
-      <Lane x={left} y={4} width={x(now) - left} height={height - AXIS - 4} tone="due" instant />
-      <Axis scale={x} y={height - AXIS} ticks={[from, to]} format={to - from < DAY ? clockTime : isoDate} />
-      <KeyList name={name} members={cards} marks={({ isDue }, rank) => ({ due: isDue, head: rank === next })}>
-        {(card, rank) => {
-          const time = times[rank]!;
-          return (
-            <>
-              <Row card={{ ...card, tone: 'due' }} rank={rank} isFilled={card.isDue} />
-              <Bar x={left} y={rank * ROW + 13.5} width={x(time) - left} height={1} tone="due" instant />
-              <Dot x={x(time)} y={rank * ROW + 14} tone="due" hollow={!card.isDue} instant />
-              {(card.isDue || rank === next) && (
-                <Label x={x(time) + 9} y={rank * ROW + 5} tone="due">
-                  {rank === next ? 'next' : 'due'}
-                </Label>
-              )}
-            </>
-          );
-        }}
-      </KeyList>
+      <b data-tone="due">due {time === now ? 'now' : time > now ? `in ${gap}` : `${gap} ago`}</b> · {detail}
     </>
   );
-}
-
-function isoDate(ms: number): string {
-  return new Date(ms).toISOString().slice(0, 10);
 }

@@ -128,7 +128,9 @@ export function Prompt(props: PromptProps): ReactNode {
           onKeyDown={onKeyDown}
         />
       </Field>
-      <Button onClick={() => run(draft)}>Run</Button>
+      <Button main onClick={() => run(draft)}>
+        Run
+      </Button>
       <p id={hintId} className="control-label prompt-hint">
         {named ? (
           <code>{heading(named)}</code>
