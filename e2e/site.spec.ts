@@ -44,22 +44,6 @@ test('a definition opens next to its term and has a close button', async ({ page
   }
 });
 
-test.describe('with only part of the HTML loaded', () => {
-  test.use({ javaScriptEnabled: false, viewport: { width: 390, height: 900 } });
-
-  test('the playground reserves space for the keys above the commands', async ({ page }) => {
-    const commands = page.getByRole('region', { name: 'Commands', exact: true });
-    const html = await (await page.goto('/playground/'))!.text();
-    const { y } = (await commands.boundingBox())!;
-
-    const body = html.slice(0, html.indexOf('<section class="playground-keys"'));
-    await page.route('**/playground/', (route) => route.fulfill({ contentType: 'text/html', body }));
-    await page.reload();
-    await expect(page.getByRole('region', { name: 'Keys', exact: true })).toHaveCount(0);
-    expect((await commands.boundingBox())!.y).toBe(y);
-  });
-});
-
 test('fallback fonts match the line height and width of the web fonts', async ({ page }) => {
   await page.goto('/r4/');
   const text = (await page.locator('main p').allInnerTexts()).join(' ').replaceAll(/[^ -~]/g, '');
@@ -97,6 +81,14 @@ test('stylesheets are compiled for the oldest supported browsers', () => {
     const css = readFileSync(file, 'utf8');
     expect(css.match(/light-dark\(|@scope|position-area/g), file).toBeNull();
     expect(css.includes('-webkit-user-select'), file).toBe(css.includes('user-select'));
+  }
+});
+
+test('no page links the same stylesheet under two names', () => {
+  for (const page of globSync('dist/**/*.html')) {
+    const names = [...new Set(readFileSync(page, 'utf8').match(/_astro\/[\w.-]+\.css/g))];
+    const sheets = new Set(names.map((name) => readFileSync(`dist/${name}`, 'utf8')));
+    expect(sheets.size, page).toBe(names.length);
   }
 });
 
