@@ -18,7 +18,7 @@ interface JobPress {
 /** `running` is the only solid fill. `lost` also means failed, and `absent` is a job that is planned, copied or gone. */
 export type JobState = 'waiting' | 'due' | 'running' | 'finished' | 'lost' | 'absent';
 
-export interface JobProps extends Omit<ItemProps, 'children' | 'className'> {
+export interface JobProps extends Omit<ItemProps, 'children' | 'className' | 'tone'> {
   readonly name: string;
   /** What the score means, such as `21:04` or `priority 1`. Colour a part with `<b data-tone>`. */
   readonly detail?: ReactNode;
@@ -26,31 +26,14 @@ export interface JobProps extends Omit<ItemProps, 'children' | 'className'> {
   readonly state?: JobState | undefined;
   /** Draws a ring that says “look here”, which needs 4 px around the card. */
   readonly isMarked?: boolean | undefined;
-  /** LEGACY */
-  readonly score?: number | string | undefined;
-  /** LEGACY */
-  readonly look?: 'filled' | 'ghost' | 'crossed' | undefined;
   /** One word on the top edge, such as `head`. It needs 14 px above the card. */
   readonly badge?: string | undefined;
   readonly press?: JobPress | undefined;
   readonly drag?: Drag | undefined;
 }
 
-const LEGACY = { filled: 'running', ghost: 'absent', crossed: 'lost' } as const;
-
 /** The card that stands for a job, or any other member, in every figure. */
-export function Job({
-  name,
-  detail,
-  score,
-  look,
-  state = look ? LEGACY[look] : 'waiting',
-  isMarked,
-  badge,
-  press,
-  drag,
-  ...item
-}: JobProps): ReactNode {
+export function Job({ name, detail, state = 'waiting', isMarked, badge, press, drag, ...item }: JobProps): ReactNode {
   const member = use(MemberContext);
   const isHydrated = useHydrated();
   const [isDragging, setDragging] = useState(false);
@@ -60,13 +43,11 @@ export function Job({
       id={item.id ?? member}
       width={item.width ?? JOB.width}
       height={item.height ?? (detail ? JOB.height : JOB.compactHeight)}
-      tone={undefined}
       instant={item.instant || isDragging}
       className={`job is-${state}${isMarked ? ' is-marked' : ''}`}
     >
       <b>{name}</b>
       {detail && <span className="job-detail">{detail}</span>}
-      {score !== undefined && <span className="raw-score">{score}</span>}
       {badge && <span className="job-badge">{badge}</span>}
       {press && (
         <button

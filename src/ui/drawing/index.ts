@@ -15,7 +15,7 @@ export { Bar, Dot, Lane, Slot } from './shapes.tsx';
 export { stackRows } from './stack-rows.ts';
 export { useStage, type StageSize } from './stage-context.ts';
 export { Stage, type StageHeight } from './Stage.tsx';
-export { priorityTone, type Tone } from './tone.ts';
+export type { Tone } from './tone.ts';
 export { createTrack, type Track } from './track.ts';
 export type { Point, Rect } from './types.ts';
 export { Worker, type Mood } from './Worker.tsx';

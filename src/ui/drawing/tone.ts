@@ -1,7 +1,2 @@
 /** A colour by meaning. Blue is reserved for controls, so it is not a tone. */
 export type Tone = 'ink' | 'muted' | 'due' | 'arrival' | 'success' | 'lost' | 'priority';
-
-/** LEGACY */
-export function priorityTone(priority: number): Tone {
-  return priority > 0 ? 'priority' : 'ink';
-}
