@@ -1,6 +1,6 @@
 import { MAIL, unpackPrioritized } from '#engine/queue/index.ts';
 import { toText } from '#engine/redis/index.ts';
-import { Dot, Job, KeyList, Label, Line, Result, Score } from '#ui/drawing/index.ts';
+import { Dot, Job, KeyList, Label, Line, Result, Score, Slot } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { ordinal } from '#lib/words.ts';
 import { scalePoint } from 'd3-scale';
@@ -12,8 +12,8 @@ export const HEIGHT = 376;
 const HEADINGS_Y = 74;
 const RESULT_Y = 346;
 const CARD_HEIGHT = 42;
-const WIDE = { cardWidth: 104, gap: 18, scoreWidth: 170 };
-const NARROW = { cardWidth: 56, gap: 9, scoreWidth: 112 };
+const WIDE = { cardWidth: 104, gap: 18, scoreWidth: 170, fieldHeight: 26, hasRawScore: true };
+const NARROW = { cardWidth: 56, gap: 14, scoreWidth: 102, fieldHeight: CARD_HEIGHT, hasRawScore: false };
 /** Leaves room for the ring around a marked card. */
 const LEFT = 4;
 
@@ -28,11 +28,11 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
   const [tone, mark] = oldestRank === 0 ? (['success', '✓'] as const) : (['lost', '✗'] as const);
   const exit = oldestRank === jobs.length - 1 ? 'last' : ordinal(oldestRank + 1);
 
-  const { cardWidth, gap, scoreWidth } = props.isNarrow ? NARROW : WIDE;
+  const { cardWidth, gap, scoreWidth, fieldHeight, hasRawScore } = props.isNarrow ? NARROW : WIDE;
   const scoreX = width - scoreWidth;
   const runX = scoreX - gap - cardWidth;
   // Close to the jobs, so that each number sits on its own job's wire while the wires still cross.
-  const ticketX = LEFT + cardWidth + gap + 12;
+  const ticketX = LEFT + cardWidth + gap + 10;
   const rows = scalePoint(arrivals.keys(), [100, arrivals.length > 3 ? 296 : 278]).round(true);
   const middle = (row: number): number => rows(row)! + CARD_HEIGHT / 2;
   const card = { width: cardWidth, height: CARD_HEIGHT };
@@ -66,6 +66,7 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
             />
           )}
           <Job name={toText(id)} detail={ordinal(row + 1)} x={LEFT} y={rows(row)!} {...card} isMarked={row === 0} />
+          {row >= jobs.length && <Slot x={runX} y={rows(row)!} {...card} />}
           {row < issued && (
             <Dot x={ticketX} y={middle(row)} from={outlet} radius={13} tone="arrival" hollow>
               {row + 1}
@@ -92,7 +93,8 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
                 x={scoreX}
                 y={rows(rank)!}
                 width={scoreWidth}
-                score={score}
+                height={fieldHeight}
+                score={hasRawScore ? score : undefined}
                 versus={score - arrival}
                 fields={[
                   { name: 'priority', value: tier, tone: 'priority' },
@@ -102,7 +104,7 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
               {arrival > 0 && (
                 <Dot
                   x={width - scoreWidth / 4}
-                  y={rows(rank)! + 13}
+                  y={rows(rank)! + fieldHeight / 2}
                   from={{ x: ticketX, y: middle(arrival - 1) }}
                   radius={13}
                   tone="arrival"
@@ -115,8 +117,8 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
           );
         }}
       </KeyList>
-      <Result x={width / 2} y={RESULT_Y} anchor="middle" tone={tone}>
-        {mark} First in, {oldestRank === 0 ? 'first' : exit} out
+      <Result x={width / 2} y={RESULT_Y} anchor="middle" tone={oldestRank < 0 ? 'muted' : tone}>
+        {oldestRank < 0 ? 'Same jobs again' : `${mark} First in, ${oldestRank === 0 ? 'first' : exit} out`}
       </Result>
     </>
   );

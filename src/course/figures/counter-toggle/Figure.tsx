@@ -41,7 +41,7 @@ function Actions({ frame: { state }, act }: PartProps<CounterToggleState, Counte
 export default defineFigure(counterToggle, {
   title: 'Jobs with the same priority',
   description:
-    'Wires join the order in which jobs were added to the order in which they run. Without the counter the wires cross, and the first job in is the last out. With it, each score ends in a different digit and the wires are straight.',
+    'Wires join the order in which jobs were added to the order in which they run. Without the counter the wires cross, and the first job in is the last out. With it, each score includes a different arrival number and the wires are straight.',
   prompt: 'Turn the counter on.',
   keyCommands: ['INCR', 'ZADD'],
   hasPlayer: true,

@@ -25,8 +25,12 @@ test('refuses an empty name, a duplicate and a sixth job', () => {
   expect(members('1.add-a.add-b.add-c')).toEqual(members('1.add-a.add-b'));
 });
 
-test('hands out one number per moment, and only then reorders the set', () => {
+test('adds the jobs again one at a time, each with its number', () => {
   const { moments } = new Replay(counterToggle, '1.counter-on').view();
-  expect(moments.map(({ keys }) => keys.string(MAIL.pc))).toEqual(['1', '2', '3']);
-  for (const { keys } of moments) expect(keys.sortedSet(MAIL.prioritized)).toEqual(members(''));
+  const final = members('1.counter-on');
+  expect(moments.map(({ keys }) => keys.sortedSet(MAIL.prioritized))).toEqual([
+    [],
+    final.slice(0, 1),
+    final.slice(0, 2),
+  ]);
 });

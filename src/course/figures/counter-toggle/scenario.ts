@@ -22,7 +22,7 @@ const MAX_JOBS = 5;
 export const MAX_NAME_LENGTH = 12;
 
 /** How long a job takes to collect its number, in ms. */
-const TICKET_MS = 1200;
+const TICKET_MS = 1500;
 
 function addAllTied(prepare: Send, send: Send, arrivals: readonly string[]): Result<CounterToggleState> {
   prepare('DEL', MAIL.prioritized, MAIL.pc);
@@ -33,28 +33,22 @@ function addAllTied(prepare: Send, send: Send, arrivals: readonly string[]): Res
   };
 }
 
-/** Every job takes a number before any score changes, so the set is reordered in a single step. */
+/** Starts from an empty set, because a job that still had no number would run ahead of every job that had one. */
 function numberAll({
-  prepare,
   send,
   moment,
   state: { arrivals },
 }: ActionContext<CounterToggleState>): Result<CounterToggleState> {
-  addAllTied(prepare, prepare, arrivals);
+  send('DEL', MAIL.prioritized, MAIL.pc);
   const state: CounterToggleState = { counter: 'on', arrivals };
-  const scores = arrivals.flatMap((id, index) => {
+  moment({ state, sentence: 'Empty the queue, and add the same jobs again with the counter on.', ms: TICKET_MS });
+  for (const id of arrivals) {
     const number = Number(send('INCR', MAIL.pc));
-    const isLast = index === arrivals.length - 1;
-    moment({
-      state,
-      sentence: isLast
-        ? 'Every job has its number, but the scores still tie until the numbers are added.'
-        : 'Each job takes the next number from the counter, in arrival order.',
-      ms: isLast ? 2 * TICKET_MS : TICKET_MS,
-    });
-    return [prioritizedScore(PRIORITY, number), id];
-  });
-  send('ZADD', MAIL.prioritized, ...scores);
+    send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, number), id);
+    if (number === arrivals.length) break;
+    const sentence = `The ${ordinal(number)} job takes number ${number} from the counter, and adds it to its score.`;
+    moment({ state, sentence, ms: TICKET_MS });
+  }
   return { state, sentence: 'The numbers are now part of the scores, so the jobs run in the order they were added.' };
 }
 
