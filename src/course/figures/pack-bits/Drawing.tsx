@@ -1,10 +1,10 @@
 import { MAIL, SCORES_PER_TIER } from '#engine/queue/index.ts';
 import type { ScoredMember } from '#engine/redis/index.ts';
-import { Digits, Handle, Item, Job, KeyList, Label, Lane, Line, Result, useStage } from '#ui/drawing/index.ts';
+import { Handle, Item, Job, KeyList, Label, Lane, Line, Result, useStage } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
-import { abbreviate, Odometer } from './Odometer.tsx';
+import { abbreviate, Gauge } from './Gauge.tsx';
 import { MINE, SMALL_MULTIPLIER, type PackBitsActions, type PackBitsState } from './scenario.ts';
 
 export const HEIGHT = { wide: 400, narrow: 380 };
@@ -13,7 +13,6 @@ const RESULT_HEIGHT = 28;
 const MAX_DRAG = 3 * SMALL_MULTIPLIER - 1;
 /** Keeps the handle over its position at both ends of the track. */
 const TRACK_INSET = 86;
-const DIGIT_WIDTH = 10;
 
 export function Drawing({ frame, act, width }: DrawingProps<PackBitsState, PackBitsActions>): ReactNode {
   const { tier, counter, cramped } = frame.state;
@@ -44,6 +43,26 @@ export function Drawing({ frame, act, width }: DrawingProps<PackBitsState, PackB
         {...shared}
         jobs={frame.keys.sortedSet(MAIL.prioritized)}
       />
+    </>
+  );
+}
+
+interface PartsProps {
+  readonly score: number;
+  readonly multiplier: number;
+  readonly hasCarried: boolean;
+}
+
+/** A score in the colours of its two fields. With the small multiplier, they are simply its digits. */
+function Parts({ score, multiplier, hasCarried }: PartsProps): ReactNode {
+  const [priority, arrival] = [Math.floor(score / multiplier), score % multiplier];
+  const isSmall = multiplier === SMALL_MULTIPLIER;
+  if (isSmall && priority >= 10_000) return `≈ ${abbreviate(score)}`;
+  return (
+    <>
+      <b data-tone={hasCarried ? 'lost' : 'priority'}>{abbreviate(priority)}</b>
+      {isSmall ? '\u2009' : '×2³²\u2009+\u2009'}
+      <b data-tone="arrival">{isSmall ? String(arrival).padStart(3, '0') : abbreviate(arrival)}</b>
     </>
   );
 }
@@ -80,14 +99,12 @@ function Packing({ x, width, multiplier, arrival, jobs, firstRank }: PackingProp
           {member}
         </span>
       );
-    const withoutCarry = member === MINE ? score - carry * multiplier : score;
-    const fits = String(score).length * DIGIT_WIDTH <= cardWidth;
     return (
       <Job
         key={member}
         id={`${member} × ${multiplier}`}
         name={member}
-        detail={fits ? <Digits value={score} versus={withoutCarry} tone="lost" /> : `≈ ${abbreviate(score)}`}
+        detail={<Parts score={score} multiplier={multiplier} hasCarried={member === MINE && carry > 0} />}
         x={x + gutter}
         y={QUEUE_Y + (rank - firstRank + 0.5) * pitch - cardHeight / 2 - 2}
         width={cardWidth}
@@ -99,10 +116,10 @@ function Packing({ x, width, multiplier, arrival, jobs, firstRank }: PackingProp
 
   return (
     <>
-      <Label x={x} y={42} tone="ink" strong>
+      <Label x={x} y={40} tone="ink" strong>
         Multiplier {isSmall ? multiplier : '2³²'}
       </Label>
-      <Odometer y={81} score={mine.score} {...{ x, width, multiplier, carry }} />
+      <Gauge y={82} score={mine.score} {...{ x, width, multiplier, carry }} />
       {[...new Set(priorities)].map((priority) => {
         const [first, last] = [priorities.indexOf(priority), priorities.lastIndexOf(priority)];
         const y = QUEUE_Y + first * pitch;
