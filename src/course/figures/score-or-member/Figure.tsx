@@ -31,7 +31,7 @@ function Options({ frame: { state }, act }: PartProps<AskedState, AskedActions>)
 export default defineFigure(scoreOrMember, {
   title: 'Where to put user and time',
   description:
-    'The same six events as a row of dots in each of three sorted sets, with user and time in the score, in the member, or one in each. A query reads one continuous range, so the order of a set decides what it can find. As text, user 100 sorts before user 9.',
+    'The same six events as a row of dots in each of three sorted sets, with user and time in the score, in the member, or one in each. A query reads one continuous range, so the order of a set decides what it can find. As text, user 100 sorts before user 9, and the range from 9 to 99 points backwards.',
   prompt: 'Try the next query. Which layout fails?',
   height: HEIGHT,
   Drawing,

@@ -1,5 +1,5 @@
 import type { Frame } from '#engine/replay/index.ts';
-import { Dot, KeyList, Label, Lane, Line, Path, Result, useStage } from '#ui/drawing/index.ts';
+import { Arrow, Dot, KeyList, Label, Lane, Line, Path, Result, useStage } from '#ui/drawing/index.ts';
 import { groups } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
@@ -11,12 +11,18 @@ import { isRight, type Answer, type AskedState } from './scenario.ts';
 export const SET_HEIGHT = 128;
 const MARGIN = 12;
 const RESULT_WIDTH = 134;
-/** Keeps the name of a range inside its lane. */
-const NAME_INSET = 52;
+/** Half of the room that the labels of a range's two ends need. */
+const ENDS_REACH = 62;
 const TITLES = {
   score: ['Both in the score', 'sorted as numbers'],
   member: ['Both in the member', 'sorted as text'],
   hybrid: ['One in each', 'no time in the score'],
+} as const;
+/** The text before and after a user's id in what a set sorts by, and the rest of it for when there is room. */
+const SORT_KEYS = {
+  score: ['', '×2³²', '+time'],
+  member: ['user:', ':', 'time'],
+  hybrid: ['score ', '', ''],
 } as const;
 
 interface PackedSetProps {
@@ -25,19 +31,21 @@ interface PackedSetProps {
   readonly y: number;
 }
 
-/** One set as a row of dots in its own order, with a frame around the range that the query reads. */
+/** One set as a row of dots in its own order, with brackets around the range that the query reads. */
 export function PackedSet({ frame: { keys, state }, packing, y }: PackedSetProps): ReactNode {
   const { width } = useStage();
-  const { attempts, noteOn } = questionOf(state);
+  const { attempts, noteOn, users } = questionOf(state);
   const answer = state.answers[packing];
   const range = answer && gapsOf(attempts[packing].command, packing);
   const stored = keys.sortedSet(KEYS[packing]);
   const events = orderOf(packing);
   const isWrong = answer !== undefined && !isRight(answer);
   /** The position of the gap that has this many events before it. */
-  const x = scaleLinear([0, EVENTS.length], [MARGIN, width - MARGIN]);
+  const x = scaleLinear([0, EVENTS.length], [MARGIN, width - MARGIN]).clamp(true);
   const pitch = x(1) - x(0);
   const railY = y + 80;
+  const [prefix, suffix, rest] = SORT_KEYS[packing];
+  const ends = users?.map((user) => (packing === 'member' ? `${user}:` : String(user)));
 
   return (
     <>
@@ -52,14 +60,18 @@ export function PackedSet({ frame: { keys, state }, packing, y }: PackedSetProps
         </Result>
       )}
       <Line from={{ x: x(0), y: railY }} to={{ x: width - MARGIN, y: railY }} weight={1} />
-      {range && <Range from={x(range[0])} to={x(Math.max(...range))} y={railY} isWrong={isWrong} isNamed={!noteOn} />}
+      {range && <Range from={x(range[0])} to={x(range[1])} y={railY} isWrong={isWrong} ends={ends} />}
       {groups(events.keys(), (rank) => events[rank]!.user).map(([user, ranks]) => {
         const [left, right] = [x(ranks[0]! + 0.5), x(ranks.at(-1)! + 0.5)];
+        const room = pitch * ranks.length;
         return (
           <Fragment key={user}>
             {right > left && <Path d={`M${left},${railY + 23}v4H${right}v-4`} weight={1} />}
-            <Label x={(left + right) / 2} y={railY + 27} anchor="middle" tone="ink">
-              {pitch * ranks.length > 52 && 'user'} <b>{user}</b>
+            <Label x={(left + right) / 2} y={railY + 27} anchor="middle">
+              {room > 10 * prefix.length && prefix}
+              <b data-tone="ink">{user}</b>
+              {suffix}
+              {room > 100 && rest}
             </Label>
           </Fragment>
         );
@@ -96,29 +108,29 @@ interface RangeProps {
   /** Its middle. */
   readonly y: number;
   readonly isWrong: boolean;
-  readonly isNamed: boolean;
+  /** The values that it starts and ends at. */
+  readonly ends: readonly string[] | undefined;
 }
 
-/** An empty range closes to a sliver between two events. */
-function Range({ from, to, y, isWrong, isNamed }: RangeProps): ReactNode {
+/** An arrow from a range's opening bracket to its closing one. It points backwards if the end sorts first. */
+function Range({ from, to, y, isWrong, ends }: RangeProps): ReactNode {
   const stage = useStage();
-  const isEmpty = from === to;
-  const tone = isWrong ? 'lost' : 'ink';
-  const width = Math.max(to - from, 10);
-  const middle = (from + to) / 2;
+  const stroke = { tone: isWrong ? 'lost' : 'ink', weight: 2.5 } as const;
+  const direction = to < from ? -1 : 1;
+  const reach = Math.max(Math.abs(to - from) / 2, ENDS_REACH);
+  const middle = Math.min(Math.max((from + to) / 2, reach + 4), stage.width - reach - 4);
   return (
     <>
-      <Lane x={middle - width / 2} y={y - 18} width={width} height={36} tone={tone} outlined />
-      {isNamed && (
-        <Label
-          x={Math.min(Math.max(middle, NAME_INSET), stage.width - NAME_INSET)}
-          y={y - 37}
-          anchor="middle"
-          tone={tone}
-        >
-          {isEmpty ? 'empty range' : 'range'}
-        </Label>
-      )}
+      <Path d={`M${from + 6},${y - 16}h-6v32h6M${to - 6},${y - 16}h6v32h-6`} {...stroke} />
+      <Arrow from={{ x: from, y }} to={{ x: to - 3 * direction, y }} {...stroke} />
+      {ends?.map((value, index) => {
+        const side = index === 0 ? -direction : direction;
+        return (
+          <Label key={side} x={middle + side * reach} y={y - 37} anchor={side < 0 ? 'start' : 'end'} tone={stroke.tone}>
+            {index === 0 ? 'from' : 'to'} <b>{value}</b>
+          </Label>
+        );
+      })}
     </>
   );
 }

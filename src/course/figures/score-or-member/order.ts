@@ -10,20 +10,29 @@ export function orderOf(packing: Packing): Event[] {
   });
 }
 
+/** A bound without the bracket that says whether it is inclusive. */
+function valueOf(bound: Arg): string {
+  return String(bound).replace(/^[[(]/, '');
+}
+
 /**
  * Where the ends of a range fall in that order, as the number of events before each.
+ * Ends that fall in the same gap are moved apart, in the order in which they sort.
  * Undefined for a pop, and for a lexicographic range over unequal scores, which has no defined position.
  */
 export function gapsOf([name, , min, max]: readonly Arg[], packing: Packing): readonly [number, number] | undefined {
   const isLex = name === 'ZRANGEBYLEX';
   if (min === undefined || max === undefined || isLex !== (packing === 'member')) return undefined;
   const before = (bound: Arg, includesEqual: boolean): number => {
-    const text = String(bound).replace(/^[[(]/, '');
+    const text = valueOf(bound);
     return EVENTS.filter((event) => {
       const [score, member] = packed(event, packing);
       const order = isLex ? ascending(member, text) : score - Number(text);
       return order < 0 || (order === 0 && includesEqual);
     }).length;
   };
-  return [before(min, false), before(max, !String(max).startsWith('('))];
+  const [start, end] = [before(min, false), before(max, !String(max).startsWith('('))];
+  if (start !== end) return [start, end];
+  const isBackwards = isLex ? valueOf(max) < valueOf(min) : Number(valueOf(max)) < Number(valueOf(min));
+  return isBackwards ? [start + 0.14, end - 0.28] : [start - 0.2, end + 0.2];
 }

@@ -81,8 +81,16 @@ test('draws each range around exactly the members that Redis returns', () => {
       const members = orderOf(packing).map((event) => packed(event, packing)[1]);
       const stored = frameAfter('').keys.sortedSet(KEYS[packing]);
       expect(members).toEqual(stored.map(({ member }) => member));
-      const gaps = gapsOf(QUESTIONS[id].attempts[packing].command, packing);
-      if (gaps) expect(members.slice(...gaps), `${id} ${packing}`).toEqual(state.answers[packing]!.returned);
+      const gaps = gapsOf(QUESTIONS[id].attempts[packing].command, packing)?.map(Math.round);
+      if (gaps) expect(members.slice(gaps[0], gaps[1]), `${id} ${packing}`).toEqual(state.answers[packing]!.returned);
     }
   }
+});
+
+test('puts the end of users 9 to 99 before its start, but only as text', () => {
+  const backwards = PACKINGS.filter((packing) => {
+    const [start, end] = gapsOf(QUESTIONS.users.attempts[packing].command, packing)!;
+    return end < start;
+  });
+  expect(backwards).toEqual(['member']);
 });
