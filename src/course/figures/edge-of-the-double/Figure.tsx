@@ -7,7 +7,7 @@ import { edgeOfTheDouble, TIERS } from './scenario.ts';
 export default defineFigure(edgeOfTheDouble, {
   title: 'The gaps beyond 2⁵³',
   description:
-    'Six jobs land on a number line of the scores that a double can hold. Beyond 2⁵³ the odd numbers are missing, so jobs share a score and run out of order.',
+    'Six jobs land on a number line of the scores that a double can hold. Beyond 2⁵³ the odd numbers are missing, so jobs share a score, and their lines cross as they run out of order.',
   prompt: 'Raise the priority by one.',
   height: HEIGHT,
   Drawing,
