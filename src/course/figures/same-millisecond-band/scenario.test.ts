@@ -72,14 +72,19 @@ test('the 4096th job takes the last slot; from the 4097th on they tie, and bytes
 /** The drawing's cells in words. @param next the slot that the next job gets */
 const cellsAfter = (link: string, next: number, newest = ''): string =>
   cellsOf(membersAfter(link), next, newest)
-    .map(({ job, note }) => job?.member ?? note)
+    .map(({ job, summary, slot }) => job?.member ?? summary ?? slot)
     .join(', ');
 
 test('draws the holes, and counts the jobs that do not fit', () => {
-  expect(cellsAfter('1', 4)).toBe('report, invoice, survey, backup, next, 4091 more');
-  expect(cellsAfter('1.remove-survey.add', 5)).toBe('report, invoice, skipped, backup, welcome, next');
-  expect(cellsAfter('1.add.add', 6)).toBe('+2 earlier, survey, backup, welcome, refund, next');
-  expect(cellsAfter('1.fill.add.add', 4095)).toBe('+4092 earlier, j-4092, j-4093, j-4094, refund, welcome');
+  const first = 'report, invoice, survey, backup';
+  expect(cellsAfter('1', 4)).toBe(`${first}, 4, 5, 6, 7, 8, 4086 more free, 4095`);
+  expect(cellsAfter('1.remove-survey.add', 5)).toMatch(/^report, invoice, 2, backup, welcome, 5,/);
+  expect(cellsAfter(`1${'.add'.repeat(5)}`, 9)).toBe(
+    `${first}, 2 more jobs, digest, audit, resize, 9, 4085 more free, 4095`,
+  );
+  expect(cellsAfter('1.fill.add.add', 4095)).toBe(
+    `${first}, 4087 more jobs, j-4091, j-4092, j-4093, j-4094, refund, welcome`,
+  );
 });
 
 test('a pile of ties always includes the newest job', () => {

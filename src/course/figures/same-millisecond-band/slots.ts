@@ -3,31 +3,34 @@ import { SCORES_PER_MS } from '#engine/queue/index.ts';
 import { range } from 'd3-array';
 import { slotOf } from './scenario.ts';
 
-export const CELLS = 6;
+export const CELLS = 11;
 export const LAST_SLOT = SCORES_PER_MS - 1;
 const VISIBLE_TIES = 4;
+/** These slots stay in view however many jobs there are. */
+const FIRST_SLOTS = 4;
 
 /** One position in the drawing: a job, an empty slot or a summary of several slots. */
 export interface Cell {
   readonly slot: number;
-  /** The last slot that a summary covers. */
-  readonly to?: number;
   readonly job?: ScoredMember;
-  readonly note?: string;
+  /** What a summary stands for. */
+  readonly summary?: string;
 }
 
-/** The slots up to `next`, which the next job gets, with a summary of any that don't fit. @param jobs in set order */
+/** Every slot of the millisecond, summarising those that don't fit. The next job gets `next`. @param jobs in set order */
 export function cellsOf(jobs: readonly ScoredMember[], next: number, newest: string): Cell[] {
-  const cells = range(Math.max(next - CELLS, 0), next + 1).flatMap((slot): Cell[] => {
+  const cellsAt = (slot: number): Cell[] => {
     const here = jobs.filter(({ score }) => slotOf(score) === slot);
-    if (here.length === 0) return [{ slot, note: slot < next ? 'skipped' : 'next' }];
-    return pileOf(here, newest).map((job) => ({ slot, job }));
-  });
-  if (cells.length < CELLS) return [...cells, { slot: next + 1, to: LAST_SLOT, note: `${LAST_SLOT - next} more` }];
-  if (cells.length === CELLS) return cells;
-  const shown = cells.slice(1 - CELLS);
-  const earlier = jobs.filter(({ score }) => slotOf(score) < shown[0]!.slot).length;
-  return [{ slot: 0, to: shown[0]!.slot - 1, note: earlier > 0 ? `+${earlier} earlier` : 'skipped' }, ...shown];
+    return here.length === 0 ? [{ slot }] : pileOf(here, newest).map((job) => ({ slot, job }));
+  };
+  const end = Math.max(next + 1, CELLS - 2);
+  const free = end < LAST_SLOT ? [{ slot: end, summary: `${LAST_SLOT - end} more free` }] : [];
+  const last = end <= LAST_SLOT ? [{ slot: LAST_SLOT }] : [];
+  const cells = [...range(Math.max(end - CELLS, 0), end).flatMap(cellsAt), ...free, ...last];
+  if (end < CELLS - 1) return cells;
+  const tail = cells.slice(FIRST_SLOTS + 1 - CELLS);
+  const hidden = jobs.filter(({ score }) => slotOf(score) >= FIRST_SLOTS && slotOf(score) < tail[0]!.slot).length;
+  return [...range(FIRST_SLOTS).flatMap(cellsAt), { slot: FIRST_SLOTS, summary: `${hidden} more jobs` }, ...tail];
 }
 
 /** The tied jobs that fit, in set order, always including the newest. */
