@@ -7,8 +7,9 @@ import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
 import { NOTICEABLE } from './play-minute.ts';
+import { describeSleeps } from './sleeps.ts';
 import { worstLateness, type PollOrSleepActions, type PollOrSleepState } from './scenario.ts';
-import { CARD, stateAt, Timeline } from './Timeline.tsx';
+import { stateAt, Timeline } from './Timeline.tsx';
 import { ENDS, type PlannedJob, type Run } from './workers.ts';
 
 export const HEIGHT = { wide: 420, narrow: 380 };
@@ -29,8 +30,7 @@ export function Drawing({
   isNarrow,
 }: DrawingProps<PollOrSleepState, PollOrSleepActions>): ReactNode {
   const { interval, longest, jobs, poller, sleeper } = state;
-  // A job that runs in the last second still needs room for its card.
-  const x = scaleLinear([OPENS, ENDS], [8, width - CARD.gap - CARD.width]);
+  const x = scaleLinear([OPENS, ENDS], [8, width - 14]);
   const lane = grid({ x: 0, y: 0, width, height: height - AXIS_HEIGHT }, { rows: 2, gap: 6 });
   const every = `every ${formatDuration(interval, 'rough')}`;
   const statuses = isNarrow
@@ -55,13 +55,23 @@ export function Drawing({
         return (
           <Fragment key={name}>
             <Worker name={name} status={statuses[index]} mood={moodOf(run, idle)} {...box} height={WORKER_HEIGHT} />
-            <Result x={width - Math.max(94, width * 0.3)} y={box.y + 3} anchor="end" caption="checks">
-              <TimedText text={(now) => String(bisectRight(run.checks, now))} />
+            <Result
+              x={width - Math.max(94, width * 0.3)}
+              y={box.y + 3}
+              anchor="end"
+              caption={width < 330 ? 'calls' : 'Redis calls'}
+            >
+              <TimedText text={(now) => String(bisectRight(run.sent, now))} />
             </Result>
             <Result x={width - 8} y={box.y + 3} anchor="end" tone={isLate ? 'lost' : 'ink'} caption="late at worst">
               <TimedText text={(now) => formatDuration(latenessBy(now, run, jobs), 'rough')} />
             </Result>
-            <Timeline {...{ run, jobs, x, time }} top={box.y + WORKER_HEIGHT} height={box.height - WORKER_HEIGHT} />
+            <Timeline
+              {...{ run, jobs, x, time }}
+              notes={run === sleeper ? describeSleeps(run, jobs, longest) : []}
+              top={box.y + WORKER_HEIGHT}
+              height={box.height - WORKER_HEIGHT}
+            />
           </Fragment>
         );
       })}

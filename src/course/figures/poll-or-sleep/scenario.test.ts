@@ -7,6 +7,7 @@ import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 import { assignRows } from './rows.ts';
 import { worstLateness, pollOrSleep } from './scenario.ts';
+import { describeSleeps } from './sleeps.ts';
 import { poll, sleep, type PlannedJob } from './workers.ts';
 
 const frameAfter = (link = '') => new Replay(pollOrSleep, link).view().frame;
@@ -107,9 +108,19 @@ test('plays the minute: a job stays in the poller’s set until the next poll', 
 
 test('counts and plays the check at the very end of the minute', () => {
   const { moments, frame } = new Replay(pollOrSleep, '1.watch-30000').view();
-  expect(frame.sentence).toContain('took 3 checks');
+  // Three checks, and a claim for each of the four jobs.
+  expect(frame.sentence).toContain('took 7 Redis calls');
   expect(moments.at(-1)?.sentence).toMatch(/^At 60.0 s the poller found/);
   expect(moments.at(-1)?.keys.sortedSet(MAIL.delayed)).toEqual([]);
+});
+
+test('labels the sleeps that end with nothing due', () => {
+  const { sleeper, jobs, longest } = frameAfter().state;
+  expect(describeSleeps(sleeper, jobs, longest).map(({ from, to, text }) => [from - OPENS, to - OPENS, text])).toEqual([
+    [0, 20_000, '10 s cap'],
+    [31_503, 41_503, '10 s cap'],
+    [48_860, 58_860, '5 s if empty'],
+  ]);
 });
 
 test('refuses a fifth added job', () => {

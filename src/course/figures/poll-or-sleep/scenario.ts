@@ -55,8 +55,8 @@ export function worstLateness({ lateness }: Run): number {
   return Math.max(...Object.values(lateness));
 }
 
-function checkWords({ checks }: Run): string {
-  return count(checks.filter((time) => time <= ENDS).length, 'check');
+function callWords({ sent }: Run): string {
+  return count(sent.filter((time) => time <= ENDS).length, 'Redis call');
 }
 
 function lateWords(run: Run): string {
@@ -65,12 +65,12 @@ function lateWords(run: Run): string {
 }
 
 function pollerSentence({ interval, poller }: PollOrSleepState): string {
-  return `A minute of polling every ${formatDuration(interval)} took ${checkWords(poller)}, and ${lateWords(poller)}.`;
+  return `A minute of polling every ${formatDuration(interval)} took ${callWords(poller)}, and ${lateWords(poller)}.`;
 }
 
 function sleeperSentence({ longest, marker, sleeper }: PollOrSleepState): string {
   const how = marker === 'on' ? 'with' : 'without';
-  return `Sleeping up to ${longest} s ${how} wake-ups took ${checkWords(sleeper)}, and ${lateWords(sleeper)}.`;
+  return `Sleeping up to ${longest} s ${how} wake-ups took ${callWords(sleeper)}, and ${lateWords(sleeper)}.`;
 }
 
 function pollEvery(context: ActionContext<PollOrSleepState>, interval: number): Result<PollOrSleepState> {

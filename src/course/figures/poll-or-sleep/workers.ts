@@ -40,6 +40,8 @@ export interface Run {
   readonly commands: number;
   /** The same total, split by command name. */
   readonly commandCounts: Readonly<Record<string, number>>;
+  /** When it sent each command. */
+  readonly sent: readonly number[];
   /** When it looked for due jobs, ending with its next look after the run. */
   readonly checks: readonly number[];
   /** How late each job was taken, in ms. */
@@ -76,6 +78,7 @@ class Simulation {
   readonly #coming: PlannedJob[];
   readonly #due: ReadonlyMap<string, number>;
   readonly #wakes: Wake[] = [];
+  readonly #sent: number[] = [];
   readonly #checks: number[] = [];
   readonly #lateness: Record<string, number> = {};
   readonly #commandCounts: Record<string, number> = {};
@@ -99,6 +102,7 @@ class Simulation {
 
   readonly send: Send = (...words) => {
     const name = String(words[0]);
+    this.#sent.push(this.now);
     if (this.now < ENDS) this.#commandCounts[name] = (this.#commandCounts[name] ?? 0) + 1;
     return this.call(...words);
   };
@@ -130,6 +134,7 @@ class Simulation {
     return {
       wakes: this.#wakes,
       commands: sum(Object.values(this.#commandCounts)),
+      sent: this.#sent,
       checks: [...this.#checks, this.now],
       commandCounts: this.#commandCounts,
       lateness: this.#lateness,
