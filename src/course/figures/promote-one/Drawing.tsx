@@ -1,98 +1,116 @@
 import { MAIL } from '#engine/queue/index.ts';
-import { anchor, Arrow, Job, KeyList, Label, Lane, Result, Slot, Worker, type Rect } from '#ui/drawing/index.ts';
+import { anchor, Arrow, Dot, Job, KeyList, Label, Lane, Result, Slot, Worker, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
+import { formatDuration } from '#lib/time.ts';
 import { dueIn, ordinal } from '#lib/words.ts';
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
-import { LANE_HEADER, ReadyJobs } from '../shared/drawings/ReadyJobs.tsx';
-import { DELAYED, runOrder } from '../shared/scenarios/delayed-jobs.ts';
+import { DELAYED, priorityText, RANKED, runOrder } from '../shared/scenarios/delayed-jobs.ts';
 import type { PromoteActions, PromoteState } from './scenario.ts';
 
-const QUEUE_TOP = 76;
+const QUEUE_TOP = 70;
+const HEADER = 26;
 const GAP = 6;
 
-const rowOf = (name: string | undefined): number => DELAYED.findIndex(({ id }) => id === name);
+const rowOf = (name: string): number => DELAYED.findIndex(({ id }) => id === name);
 
-/** A promoted job crosses from the delayed set to its place in the worker's queue. */
+function priorityDetail(name: string): ReactNode {
+  const priority = name === RANKED.id ? RANKED.tier : (DELAYED[rowOf(name)]?.priority ?? 0);
+  return <span data-tone={priority > 0 ? 'priority' : undefined}>{priorityText(priority)}</span>;
+}
+
+/** A promoted job crosses from the delayed set to its position in the one line that leads to the worker. */
 export function Drawing({ frame, act, width, height }: DrawingProps<PromoteState, PromoteActions>): ReactNode {
   const { keys, state } = frame;
-  const { moved, promoted, refused } = state;
   const order = runOrder(keys);
-  const waiting = keys.list(MAIL.wait).length;
-  const single = moved.find((id) => promoted.includes(id));
+  const wait = keys.list(MAIL.wait);
+  const latest = state.promoted.at(-1);
 
-  const margin = Math.max((width - 580) / 2, 0);
-  const delayedLane = { x: margin, y: 0, width: Math.min(width * 0.37, 170), height: 235 };
-  const slot = (row: number): Rect => ({ x: margin + 10, y: 32 + 51 * row, width: delayedLane.width - 20, height: 42 });
-  const queueWidth = Math.min(width * 0.5, 230);
+  const margin = Math.max((width - 600) / 2, 0);
+  const delayed = { x: margin, y: 0, width: Math.min(width * 0.35, 170), height };
+  const slot = (row: number): Rect => ({ x: margin + 10, y: 36 + 88 * row, width: delayed.width - 20, height: 50 });
+  const queueWidth = Math.min(width * 0.53, 250);
   const queue = { x: width - margin - queueWidth, width: queueWidth };
-  const pitch = Math.min((height - QUEUE_TOP - GAP - 2 * LANE_HEADER - 4) / order.length, 46);
-  const waitLane = { ...queue, y: QUEUE_TOP, height: LANE_HEADER + waiting * pitch + 2 };
-  const priorityTop = QUEUE_TOP + waitLane.height + GAP;
-  const rowY = (rank: number): number =>
-    (rank < waiting ? QUEUE_TOP : priorityTop - waiting * pitch) + LANE_HEADER + (rank + 0.5) * pitch;
-  const result = { x: margin, y: delayedLane.height + 8 };
+  const lineX = queue.x + queue.width * 0.81;
+  const pitch = Math.min((height - QUEUE_TOP - GAP - 2 * HEADER) / order.length, 70);
+  const priorityTop = QUEUE_TOP + HEADER + wait.length * pitch + GAP;
+  function card(name: string): Rect {
+    const rank = order.indexOf(name);
+    const y = QUEUE_TOP + HEADER + rank * pitch + (rank < wait.length ? 0 : GAP + HEADER);
+    const cardHeight = Math.min(pitch - 7, 50);
+    return { x: queue.x + 9, y: y + (pitch - cardHeight) / 2 - 1, width: queue.width * 0.55, height: cardHeight };
+  }
+  const drawReady = (name: string): ReactNode => (
+    <Job name={name} detail={priorityDetail(name)} isMarked={name === latest} {...card(name)} />
+  );
 
   return (
     <>
-      <Lane {...delayedLane} outlined tone="due" label="Delayed" />
-      {DELAYED.map(({ id }, row) => (
-        <Slot key={id} {...slot(row)} tone={id === refused ? 'lost' : undefined} />
-      ))}
+      <Lane {...delayed} outlined tone="due" label="Delayed" />
+      <Worker {...queue} y={0} height={56} status={`next: ${order[0]}`} />
+      <Lane {...queue} y={QUEUE_TOP} height={priorityTop - GAP - QUEUE_TOP} outlined label="Wait list (first)" />
+      <Lane {...queue} y={priorityTop} height={height - priorityTop} outlined tone="priority" label="Prioritized set" />
+      {DELAYED.map(({ id, due }, row) => {
+        const isReady = order.includes(id);
+        const isRefused = id === state.refused;
+        const below = anchor(slot(row), 'bottom', 3);
+        return (
+          <Fragment key={id}>
+            <Slot {...slot(row)} tone={isRefused ? 'lost' : undefined} />
+            {isRefused && (
+              <Label x={below.x} y={slot(row).y + 16} anchor="middle" tone="lost" strong>
+                ✗ not here
+              </Label>
+            )}
+            <Label {...below} anchor="middle" tone={isRefused ? 'lost' : 'due'} strong={isReady}>
+              {isRefused ? 'error −3' : isReady ? `${formatDuration(due - OPENS)} early` : dueIn(due - OPENS)}
+            </Label>
+            {isReady && (
+              <Arrow
+                from={anchor(slot(row), 'right')}
+                to={anchor(card(id), 'left', 5)}
+                curve="horizontal"
+                tone={isRefused ? 'muted' : 'ink'}
+                dashed={isRefused}
+              />
+            )}
+          </Fragment>
+        );
+      })}
+      <Arrow
+        from={{ x: lineX, y: anchor(card(order.at(-1)!), 'centre').y }}
+        to={{ x: lineX, y: 57 }}
+        tone="ink"
+        weight={3}
+      />
+      {order.map((name, rank) => {
+        const { y } = anchor(card(name), 'centre');
+        return name === latest ? (
+          <Result key={name} x={lineX} y={y - 14} anchor="middle" backdrop>
+            {ordinal(rank + 1)}
+          </Result>
+        ) : (
+          <Dot key={name} x={lineX} y={y} radius={17} hollow>
+            {ordinal(rank + 1)}
+          </Dot>
+        );
+      })}
       <KeyList name={MAIL.delayed} members={keys.sortedSet(MAIL.delayed)}>
         {({ member }) => (
           <Job
             name={member}
-            detail={dueIn(DELAYED[rowOf(member)]!.due - OPENS)}
+            detail={priorityDetail(member)}
             press={{ label: `Promote ${member} now`, onPress: () => act('promote', member) }}
             {...slot(rowOf(member))}
           />
         )}
       </KeyList>
-      <Worker {...queue} y={0} height={56} status={`next: ${order[0]}`} />
-      <Arrow from={anchor(waitLane, 'top')} to={anchor(waitLane, 'top', 17)} tone="ink" />
-      <ReadyJobs
-        {...{ keys, moved, pitch, waitLane }}
-        jobs={DELAYED}
-        priorityLane={{ ...queue, y: priorityTop, height: height - priorityTop }}
-      />
-      {moved.map((id) => (
-        <Arrow
-          key={id}
-          from={anchor(slot(rowOf(id)), 'right')}
-          to={{ x: queue.x - 2, y: rowY(order.indexOf(id)) }}
-          curve="horizontal"
-          tone="ink"
-          weight={2}
-        />
-      ))}
-      {rowOf(refused) >= 0 && (
-        <Label x={margin + delayedLane.width / 2} y={slot(rowOf(refused)).y + 11} anchor="middle" tone="lost" strong>
-          ✗ not here
-        </Label>
-      )}
-      {refused ? (
-        <Result {...result} tone="lost" caption="not delayed">
-          Error −3
-        </Result>
-      ) : single ? (
-        <Result
-          {...result}
-          caption={
-            <>
-              <code>{single}</code> must wait
-            </>
-          }
-        >
-          {ordinal(order.indexOf(single) + 1)} in line
-        </Result>
-      ) : (
-        moved.length > 0 && (
-          <Result {...result} caption="priorities ignored">
-            {moved.length} moved
-          </Result>
-        )
-      )}
+      <KeyList name={MAIL.wait} members={wait} marks={(name) => ({ head: name === order[0] })}>
+        {drawReady}
+      </KeyList>
+      <KeyList name={MAIL.prioritized} members={keys.sortedSet(MAIL.prioritized)}>
+        {({ member }) => drawReady(member)}
+      </KeyList>
     </>
   );
 }

@@ -24,7 +24,7 @@ export default defineFigure(promoteOne, {
     'An operator moves one job out of the delayed set by name, before it is due. It joins the wait list or the prioritized set, and waits for its turn at the worker.',
   prompt: 'Promote `alert`. Does it run next?',
   keyCommands: ['ZREM'],
-  height: 290,
+  height: 390,
   Drawing,
   Actions,
 });

@@ -10,8 +10,6 @@ export interface PromoteState {
   readonly promoted: readonly string[];
   /** The job that this step failed to promote. */
   readonly refused: string | undefined;
-  /** The jobs that this step moved. */
-  readonly moved: readonly string[];
 }
 
 export type PromoteActions = {
@@ -28,7 +26,7 @@ function promoteByName(context: ActionContext<PromoteState>, id: string): Result
   const promoted = promote(hiding(context, 'HSET'), MAIL, id);
   if (!promoted) {
     return {
-      state: { ...state, refused: id, moved: [] },
+      state: { ...state, refused: id },
       sentence: `${code(id)} is not in the delayed set, so nothing moves and the script returns −3.`,
     };
   }
@@ -38,7 +36,7 @@ function promoteByName(context: ActionContext<PromoteState>, id: string): Result
   ];
   const ahead = ready.slice(0, ready.indexOf(id));
   return {
-    state: { promoted: [...state.promoted, id], refused: undefined, moved: [id] },
+    state: { promoted: [...state.promoted, id], refused: undefined },
     sentence: `${code(id)} skips its delay, but it still waits behind ${list(ahead.map(code))}.`,
   };
 }
@@ -46,7 +44,7 @@ function promoteByName(context: ActionContext<PromoteState>, id: string): Result
 function promoteEvery({ state, send }: ActionContext<PromoteState>): Result<PromoteState> {
   const jobs = promoteAll(send, MAIL);
   return {
-    state: { ...state, refused: undefined, moved: jobs },
+    state: { ...state, refused: undefined },
     sentence: `${code('queue.promoteJobs()')} moved ${count(jobs.length, 'job')} to the wait list, ignoring priorities.`,
   };
 }
@@ -56,7 +54,7 @@ function begin(context: ActionContext<unknown>): Result<PromoteState> {
   const jobs = Number(context.send('ZCARD', MAIL.delayed));
   const due = countDue(context.send, MAIL, OPENS);
   return {
-    state: { promoted: [], refused: undefined, moved: [] },
+    state: { promoted: [], refused: undefined },
     sentence: `${count(jobs, 'job')} are delayed, and ${count(due, 'job')} are due yet.`,
   };
 }
