@@ -1,5 +1,5 @@
 import { dueBound, MAIL } from '#engine/queue/index.ts';
-import { Handle, Job, KeyList, Label, Lane, Slot, type JobState, type Rect } from '#ui/drawing/index.ts';
+import { Handle, Job, KeyList, Label, Lane, Line, Slot, type Point, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { formatDuration, SECOND } from '#lib/time.ts';
 import { clockTime } from '#lib/words.ts';
@@ -13,18 +13,23 @@ import { LAST_SECOND, type SweepActions, type SweepState } from './scenario.ts';
 const TOP = 32;
 export const DELAYED_BOTTOM = 124;
 
+interface DelayedRowProps extends DrawingProps<SweepState, SweepActions> {
+  /** Where the due jobs’ routes meet. */
+  readonly gate: Point;
+}
+
 /** The delayed set in due order, with the clock passing from left to right. */
-export function DelayedRow({ frame, act, width, isNarrow }: DrawingProps<SweepState, SweepActions>): ReactNode {
-  const { now, jobs, removed = [] } = frame.state;
+export function DelayedRow({ frame, act, width, isNarrow, gate }: DelayedRowProps): ReactNode {
+  const { now, jobs, worker, moved, held, removed = [] } = frame.state;
   const delayed = frame.keys.sortedSet(MAIL.delayed);
-  const isDelayed = (id: string): boolean => delayed.some(({ member }) => member === id);
-  const isPresent = ({ id }: DelayedJob): boolean => isDelayed(id) || removed.includes(id);
+  const isDelayed = ({ id }: DelayedJob): boolean => delayed.some(({ member }) => member === id);
+  const swept = new Set([held, ...removed, ...moved.map(({ id }) => id)]);
   // A swept job leaves an empty slot, unless another job needs the room.
   const byDueTime = jobs.toSorted((a, b) => a.due - b.due);
-  const presentFirst = byDueTime.toSorted((a, b) => Number(isPresent(b)) - Number(isPresent(a)));
+  const presentFirst = byDueTime.toSorted((a, b) => Number(isDelayed(b)) - Number(isDelayed(a)));
   const kept = new Set(presentFirst.slice(0, isNarrow ? 4 : 6));
   const shown = byDueTime.filter((job) => kept.has(job));
-  const hidden = jobs.filter((job) => isPresent(job) && !kept.has(job)).length;
+  const hidden = jobs.filter((job) => isDelayed(job) && !kept.has(job)).length;
 
   const x = scaleLinear([0, shown.length, shown.length + 1], [4, width - 6, width]);
   const cardWidth = Math.min((x(1) - x(0)) * 0.92, 120);
@@ -42,13 +47,11 @@ export function DelayedRow({ frame, act, width, isNarrow }: DrawingProps<SweepSt
     const [from, to] = [shown[passed - 1]?.due ?? OPENS, shown[passed]?.due ?? end + SECOND];
     return x(passed + (0.7 * (time - from)) / (to - from));
   }
-  function drawCard(id: string, state?: JobState): ReactNode {
+  function drawCard(id: string): ReactNode {
     const job = shown.find((each) => each.id === id);
     if (!job) return null;
     const detail = job.priority > 0 && <span data-tone="priority">{priorityText(job.priority)}</span>;
-    return (
-      <Job key={id} {...{ id, detail }} name={id} state={state ?? (job.due <= now ? 'due' : 'waiting')} {...box(job)} />
-    );
+    return <Job name={id} detail={detail} state={job.due <= now ? 'due' : 'waiting'} {...box(job)} />;
   }
 
   return (
@@ -76,8 +79,17 @@ export function DelayedRow({ frame, act, width, isNarrow }: DrawingProps<SweepSt
       </Handle>
       {shown.map((job, index) => (
         <Fragment key={job.id}>
-          {!isPresent(job) && <Slot {...box(job)} />}
-          {isDelayed(job.id) && (
+          {(swept.has(job.id) || (isDelayed(job) && job.due <= now)) && (
+            <Line
+              from={{ x: x(index + 0.5), y: DELAYED_BOTTOM }}
+              to={gate}
+              curve="vertical"
+              tone={worker === 'busy' ? 'lost' : 'due'}
+              weight={2}
+            />
+          )}
+          {!isDelayed(job) && <Slot {...box(job)} />}
+          {isDelayed(job) && (
             <Label
               x={x(index + 0.5)}
               y={TOP + 71}
@@ -94,7 +106,6 @@ export function DelayedRow({ frame, act, width, isNarrow }: DrawingProps<SweepSt
           )}
         </Fragment>
       ))}
-      {removed.map((id) => drawCard(id, 'absent'))}
       <KeyList name={MAIL.delayed} members={delayed} marks={({ score }) => ({ due: score <= dueBound(now) })}>
         {({ member }) => drawCard(member)}
       </KeyList>

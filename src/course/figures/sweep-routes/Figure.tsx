@@ -54,7 +54,7 @@ function Options({ frame: { state, keys }, act }: Props): ReactNode {
 export default defineFigure(sweepRoutes, {
   title: 'Who moves a due job?',
   description:
-    'While the worker is busy with a long job, due jobs stay in the delayed set. When it finishes, its script sweeps them to the wait list or the prioritized set.',
+    'While the worker is busy with a long job, due jobs stay in the delayed set. When it finishes, it opens the gate: its script sweeps them to the wait list or the prioritized set.',
   prompt: 'Let the worker finish its long job.',
   hasPlayer: true,
   height: { wide: 416, narrow: 380 },

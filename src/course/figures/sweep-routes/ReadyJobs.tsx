@@ -2,7 +2,7 @@ import { MAIL } from '#engine/queue/index.ts';
 import type { KeyView } from '#engine/replay/index.ts';
 import { Job, KeyList, Label, Lane, type Rect } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
-import { priorityText, RANKED, runOrder, type DelayedJob } from '../scenarios/delayed-jobs.ts';
+import { priorityText, RANKED, runOrder, type DelayedJob } from '../shared/scenarios/delayed-jobs.ts';
 
 interface ReadyJobsProps {
   readonly keys: KeyView;
@@ -11,22 +11,22 @@ interface ReadyJobsProps {
   readonly moved: readonly string[];
   readonly waitLane: Rect;
   readonly priorityLane: Rect;
-  /** The height of a row, in px. */
-  readonly pitch: number;
 }
 
 /** The height of a lane's name, in px. */
-export const LANE_HEADER = 26;
+const LANE_HEADER = 26;
 
 /** The wait list and the prioritized set, each with its next job at the top. */
-export function ReadyJobs({ keys, jobs, moved, waitLane, priorityLane, pitch }: ReadyJobsProps): ReactNode {
+export function ReadyJobs({ keys, jobs, moved, waitLane, priorityLane }: ReadyJobsProps): ReactNode {
   const wait = keys.list(MAIL.wait);
   const order = runOrder(keys);
+  const longest = Math.max(wait.length, order.length - wait.length);
+  const capacity = Math.min(Math.max(longest, 3), 5);
+  const pitch = (waitLane.height - LANE_HEADER - 2) / capacity;
   const hasRings = pitch >= 34;
   const gap = hasRings ? 9 : 3;
 
   function drawRow(name: string, lane: Rect, row: number, length: number): ReactNode {
-    const capacity = Math.round((lane.height - LANE_HEADER) / pitch);
     const shown = length > capacity ? capacity - 1 : length;
     const priority = name === RANKED.id ? RANKED.tier : jobs.find(({ id }) => id === name)?.priority;
     const box = {
