@@ -1,14 +1,13 @@
 import { dueBound, MAIL } from '#engine/queue/index.ts';
-import { Actor, Arrow, Handle, Job, KeyList, Label, Lane, Path, Slot, type Rect } from '#ui/drawing/index.ts';
+import { Arrow, Handle, Job, KeyList, Label, Lane, Path, Slot, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count } from '#lib/words.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
-import { Clients, CLIENTS_HEIGHT } from './Clients.tsx';
 import { promotionSweep, type SweepActions, type SweepState } from './scenario.ts';
+import { Timeline, TIMELINE_HEIGHT } from './Timeline.tsx';
 
-const LANE_TOP = 32;
 /** The height of the label above the jobs that are not due. */
 const DIVIDER = 18;
 /** How many members of each key are listed, starting with the next to leave. */
@@ -30,12 +29,11 @@ export function Drawing({ frame, act, width, height }: DrawingProps<SweepState, 
   const reachable = Math.max(due - missed.length, batch.length);
   const step = hasCards ? 1 : Math.min(DOTS_PER_ROW, reachable);
 
-  const redisHeight = height - CLIENTS_HEIGHT;
   const pillWidth = Math.min(width * 0.38, hasCards ? 108 : 132);
   const margin = width / 50;
-  const lane = { y: LANE_TOP, width: width * 0.29, height: redisHeight - LANE_TOP - 8 };
-  const [delayedLeft, heldLeft, waitLeft] = [margin, (width - lane.width) / 2, width - margin - lane.width];
-  const y = scaleLinear([0, total], [LANE_TOP + 26, LANE_TOP + lane.height - DIVIDER - 3]);
+  const lane = { y: 0, width: width * 0.29, height: height - TIMELINE_HEIGHT - 10 };
+  const [delayedLeft, heldLeft, waitLeft] = [0, (width - lane.width) / 2, width - lane.width];
+  const y = scaleLinear([0, total], [26, lane.height - DIVIDER - 3]);
   const cell = (left: number, row: number, rows = 1): Rect => ({
     x: left + margin,
     y: y(row) + 2 + (left === delayedLeft && row >= removed + due ? DIVIDER : 0),
@@ -61,13 +59,9 @@ export function Drawing({ frame, act, width, height }: DrawingProps<SweepState, 
 
   return (
     <>
-      <Actor
-        kind="server"
-        name="Redis"
-        status={isSweeping ? `busy with sweep ${sweptTotals.length + 1}` : `${count(due, 'job')} due`}
-        inline
-        {...{ x: 0, y: 0, width, height: redisHeight }}
-      />
+      <Label x={width / 2} y={0} anchor="middle">
+        {isSweeping ? `sweep ${sweptTotals.length + 1}` : `${count(due, 'job')} due`}
+      </Label>
       <Lane {...lane} x={delayedLeft} outlined tone="due" label="Delayed" />
       <Lane {...lane} x={waitLeft} outlined label="Wait list" />
       {due < delayed.length && (
@@ -137,7 +131,7 @@ export function Drawing({ frame, act, width, height }: DrawingProps<SweepState, 
       >
         {(name) => hasCards && <Job name={name} {...cell(waitLeft, wait.length - 1 - wait.indexOf(name))} />}
       </KeyList>
-      <Clients state={state} />
+      <Timeline state={state} total={total} movable={removed + due - missed.length} />
     </>
   );
 }

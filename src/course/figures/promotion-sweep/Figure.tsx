@@ -50,7 +50,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(promotionSweep, {
   title: 'Draining a backlog in batches',
   description:
-    'Each sweep moves the earliest due jobs from the delayed set to the wait list, up to its LIMIT. Other clients queue outside Redis until the sweep ends, so a larger batch blocks more of them.',
+    'Each sweep moves the earliest due jobs from the delayed set to the wait list, up to its LIMIT. A timeline shows that Redis only serves other clients between sweeps, so a larger batch makes them wait longer.',
   prompt: 'Sweep, or drag LIMIT to resize the batch.',
   hasPlayer: true,
   height: { wide: 420, narrow: 380 },

@@ -55,9 +55,8 @@ test('follows the clock, and picks up missed jobs a millisecond later', () => {
   expect(after(`1.now-${NOW - 3}.sweep.sweep`).sentence).toBe('Sweep 2 found nothing to move.');
 });
 
-test('a larger batch blocks more clients, and changing the limit returns to a preview', () => {
-  const links = ['1.sweep', '1.limit-5.sweep', '1.sweep.limit-2'];
-  expect(links.map((link) => after(link).state.blocked)).toEqual([3, 5, undefined]);
+test('records the running total after each sweep', () => {
+  expect(after('1.sweep.limit-2.sweep.sweep').state.sweptTotals).toEqual([3, 5, 6]);
 });
 
 test('mid-sweep, each job is delayed, held by the script or waiting', () => {

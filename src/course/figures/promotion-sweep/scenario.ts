@@ -34,8 +34,6 @@ export interface SweepState {
   readonly missed: readonly string[];
   /** Set during a sweep, with the jobs that it has removed but not yet pushed. */
   readonly held?: readonly string[];
-  /** The other clients that this step's sweep has held up. For illustration, one arrives for each job it moves. */
-  readonly blocked?: number | undefined;
 }
 
 export type SweepActions = {
@@ -103,7 +101,7 @@ function look({ send }: ActionContext<unknown>, wanted: Omit<SweepState, 'batch'
   const missed = wanted.bound === 'last' ? [] : (send('ZRANGEBYSCORE', MAIL.delayed, ...unread) as string[]);
   const named = `With LIMIT ${wanted.limit}, the next sweep will move ${count(batch.length, 'job')}.`;
   const late = missed.length === 0 ? '' : ` Its bound misses ${list(missed.map(code))}.`;
-  return { state: { ...wanted, batch, missed, blocked: undefined }, sentence: named + late };
+  return { state: { ...wanted, batch, missed }, sentence: named + late };
 }
 
 /** Sweeps with the reader’s bound and limit. These jobs have no priority or hash. */
@@ -111,16 +109,15 @@ function sweep({ send, prepare, moment, state }: ActionContext<SweepState>): Res
   const number = state.sweptTotals.length + 1;
   const jobs = range(send, state);
   const start = state.sweptTotals.at(-1) ?? 0;
-  const holding = (held: readonly string[], blocked: number): SweepState => ({ ...state, held, blocked });
   if (jobs.length > 0) {
     moment({
-      state: holding([], 0),
+      state: { ...state, held: [] },
       sentence: `The sweep reads ${count(jobs.length, 'due job')}, starting with the earliest.`,
       ms: 1_200,
     });
     send('ZREM', MAIL.delayed, ...jobs);
     moment({
-      state: holding(jobs, 1),
+      state: { ...state, held: jobs },
       sentence: 'It removes the whole batch. Redis serves no other client until the sweep ends.',
       ms: 1_600,
     });
@@ -130,8 +127,8 @@ function sweep({ send, prepare, moment, state }: ActionContext<SweepState>): Res
       const pushed = index + 1;
       if (pushed % stride > 0 || pushed === jobs.length) continue;
       moment({
-        state: holding(jobs.slice(pushed), pushed + 1),
-        sentence: 'It pushes each job onto the wait list, while more clients queue up.',
+        state: { ...state, held: jobs.slice(pushed) },
+        sentence: 'It pushes each job onto the wait list, while other clients keep waiting.',
         ms: Math.min(PUSH_MS.each, (PUSH_MS.total * stride) / jobs.length),
       });
     }
@@ -142,7 +139,6 @@ function sweep({ send, prepare, moment, state }: ActionContext<SweepState>): Res
       ...state,
       sweptTotals: [...state.sweptTotals, start + jobs.length],
       batch: range(prepare, state),
-      blocked: jobs.length,
     },
     sentence:
       jobs.length > 0
