@@ -1,9 +1,9 @@
 import { fireTime, MAIL, unpackPrioritized } from '#engine/queue/index.ts';
-import { Arrow, Label, Lane, Path, type Rect } from '#ui/drawing/index.ts';
+import { Arrow, Path, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { MailApp, QueueWorker } from './Actors.tsx';
-import { narrowLayout, slotsIn, wideLayout, type Layout, type Revealed } from './layout.ts';
+import { ENVELOPE_HEIGHT, narrowLayout, slotsIn, wideLayout, type Layout, type Revealed } from './layout.ts';
 import { BOARD, displayName, dueLabel, jobsOf, READERS, type WorkshopState } from './queue.ts';
 import { PROMOTABLE, type WorkshopActions } from './scenario.ts';
 import { Station } from './Station.tsx';
@@ -11,8 +11,14 @@ import { Station } from './Station.tsx';
 type Props = DrawingProps<WorkshopState, WorkshopActions>;
 type PartProps = Props & Layout & { readonly shown: Revealed };
 
-function revealedIn({ keys }: Props['frame']): Revealed {
+function revealedIn({ keys, state }: Props['frame']): Revealed {
+  const prioritized = jobsOf(keys, 'prioritized').length;
   return {
+    // One ready key is always drawn, so that the route has no gap.
+    wait: jobsOf(keys, 'wait').length || (prioritized > 0 ? 0 : 1),
+    prioritized,
+    outcomes:
+      state.hasFailed || (['active', 'completed', 'failed'] as const).some((part) => jobsOf(keys, part).length > 0),
     repeat: keys.sortedSet(MAIL.repeat).length > 0,
     board: jobsOf(keys, 'completed').length > 0 || keys.sortedSet(BOARD).some(({ score }) => score !== 0),
     failed: jobsOf(keys, 'failed').length > 0,
@@ -28,7 +34,7 @@ export function Route(props: Props): ReactNode {
       {Object.entries(parts.arrows).map(([name, arrow]) => (
         <Arrow key={name} {...arrow} />
       ))}
-      <RetryPath {...parts} />
+      {shown.outcomes && <RetryPath {...parts} />}
       <MailApp {...parts} />
       <Scheduled {...parts} />
       <Ready {...parts} />
@@ -39,22 +45,12 @@ export function Route(props: Props): ReactNode {
   );
 }
 
-function RetryPath({ frame, retry }: PartProps): ReactNode {
-  const [start, turn, lastTurn, end] = retry;
+function RetryPath({ frame, retry: { from, corners, to } }: PartProps): ReactNode {
   const tone = frame.state.hasFailed ? 'lost' : 'muted';
   return (
     <>
-      <Path d={`M${[start, turn, lastTurn].map(({ x, y }) => `${x},${y}`).join('L')}`} tone={tone} dashed />
-      <Arrow from={lastTurn} to={end} tone={tone} />
-      {turn.y === lastTurn.y ? (
-        <Label x={(turn.x + lastTurn.x) / 2} y={turn.y - 10} anchor="middle" tone={tone} backdrop>
-          a failed job retries after a backoff
-        </Label>
-      ) : (
-        <Label x={turn.x - 5} y={start.y - 56} anchor="end" tone={tone}>
-          retry
-        </Label>
-      )}
+      <Path d={`M${[from, ...corners].map(({ x, y }) => `${x},${y}`).join('L')}`} tone={tone} dashed instant />
+      <Arrow from={corners.at(-1) ?? from} to={to} tone={tone} dashed />
     </>
   );
 }
@@ -73,10 +69,9 @@ function Scheduled({
       <Station
         name={MAIL.repeat}
         title="repeat"
-        notes={['schedules']}
         isHidden={!shown.repeat}
         box={repeat}
-        slots={slotsIn(repeat, cards.full)}
+        slots={slotsIn(repeat, cards.full, 1)}
         members={keys.sortedSet(MAIL.repeat)}
         card={({ member, score }) => ({
           id: `schedule ${member}`,
@@ -88,46 +83,45 @@ function Scheduled({
       <Station
         name={MAIL.delayed}
         title="delayed"
-        notes={jobs.length > 0 ? [] : ['by due time']}
         tone="due"
         box={delayed}
-        slots={slotsIn(delayed, cards.full).slice(0, PROMOTABLE)}
+        slots={slotsIn(delayed, cards.full, jobs.length)}
         members={jobs}
         marks={({ score }) => ({ due: isDue(score) })}
         card={({ member, score }, rank) => ({
           detail: dueLabel(fireTime(score), state.now),
           state: isDue(score) ? 'due' : 'waiting',
           from: member.startsWith('repeat:') ? repeat : app,
-          press: { label: `Promote ${displayName(member)}`, onPress: () => act('promote', rank) },
+          press:
+            rank < PROMOTABLE
+              ? { label: `Promote ${displayName(member)}`, onPress: () => act('promote', rank) }
+              : undefined,
         })}
       />
-      {jobs.length > 0 && delayed.height > 4 * cards.full && (
-        <Label x={delayed.x + delayed.width / 2} y={delayed.y + delayed.height - 26} anchor="middle" tone="due">
-          Tap to promote
-        </Label>
-      )}
     </>
   );
 }
 
-function Ready({ frame: { keys }, boxes, cards }: PartProps): ReactNode {
+function Ready({ frame: { keys }, boxes, cards, shown }: PartProps): ReactNode {
   const wait = keys.list(MAIL.wait).map((member) => ({ member }));
   // The wait list is served from its right end, and before any prioritised job.
   const isWaitHead = (index: number): boolean => index === wait.length - 1;
   const isPriorityHead = (rank: number): boolean => rank === 0 && wait.length === 0;
-  const { ready } = boxes;
-  const isBesideWorker = ready.y === boxes.active.y;
+  const isBesideWorker = boxes.ready.x < boxes.active.x;
   // The head is drawn nearest the worker.
-  const slots = (box: Rect): Rect[] => slotsIn(box, cards.full).toSorted((a, b) => (isBesideWorker ? b.x - a.x : 0));
+  function slots(box: Rect, count: number): Rect[] {
+    const large = slotsIn(box, ENVELOPE_HEIGHT, count);
+    const fitting = large.length >= count ? large : slotsIn(box, cards.full, count);
+    return fitting.toSorted((a, b) => (isBesideWorker ? b.x - a.x : 0));
+  }
   return (
     <>
-      <Lane {...ready} label={isBesideWorker && 'Ready to run'} />
       <Station
         name={MAIL.wait}
         title="wait"
-        notes={['served first', 'first']}
         box={boxes.wait}
-        slots={slots(boxes.wait)}
+        isHidden={shown.wait === 0}
+        slots={slots(boxes.wait, shown.wait)}
         members={wait}
         reversed
         marks={(_, index) => ({ head: isWaitHead(index) })}
@@ -136,10 +130,10 @@ function Ready({ frame: { keys }, boxes, cards }: PartProps): ReactNode {
       <Station
         name={MAIL.prioritized}
         title="prioritized"
-        notes={['served when wait is empty', 'served second']}
         tone="priority"
         box={boxes.prioritized}
-        slots={slots(boxes.prioritized)}
+        isHidden={shown.prioritized === 0}
+        slots={slots(boxes.prioritized, shown.prioritized)}
         members={keys.sortedSet(MAIL.prioritized)}
         marks={(_, rank) => ({ head: isPriorityHead(rank) })}
         card={({ score }, rank) => ({
@@ -158,10 +152,10 @@ function Finished({ frame: { keys }, boxes, cards, shown }: PartProps): ReactNod
       <Station
         name={MAIL.completed}
         title="completed"
-        notes={['sent']}
         tone="success"
         box={boxes.completed}
-        slots={slotsIn(boxes.completed, cards.compact)}
+        isHidden={!shown.outcomes}
+        slots={slotsIn(boxes.completed, cards.compact, jobsOf(keys, 'completed').length)}
         members={keys.sortedSet(MAIL.completed)}
         reversed
         card={() => ({ state: 'finished' })}
@@ -169,11 +163,10 @@ function Finished({ frame: { keys }, boxes, cards, shown }: PartProps): ReactNod
       <Station
         name={MAIL.failed}
         title="failed"
-        notes={['after 3 attempts']}
         tone="lost"
         isHidden={!shown.failed}
         box={boxes.failed}
-        slots={slotsIn(boxes.failed, cards.compact)}
+        slots={slotsIn(boxes.failed, cards.compact, 1)}
         members={keys.sortedSet(MAIL.failed)}
         reversed
         card={() => ({ state: 'lost' })}
@@ -189,7 +182,7 @@ function Leaderboard({ frame: { keys }, act, shown, cards, boxes: { board } }: P
       title="Emails opened"
       isHidden={!shown.board}
       box={board}
-      slots={slotsIn(board, cards.compact, board.width / (READERS.length + 1))}
+      slots={slotsIn(board, cards.compact, READERS.length, board.width / (READERS.length + 1))}
       members={keys.sortedSet(BOARD)}
       reversed
       card={({ member, score }) => {

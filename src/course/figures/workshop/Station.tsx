@@ -1,5 +1,6 @@
 import { Job, KeyList, Label, Lane, type JobProps, type Rect, type Tone } from '#ui/drawing/index.ts';
 import type { ComponentProps, ReactNode } from 'react';
+import { ENVELOPE_HEIGHT } from './layout.ts';
 import { displayName } from './queue.ts';
 
 interface StationProps<M extends { readonly member: string }> extends Omit<
@@ -10,8 +11,6 @@ interface StationProps<M extends { readonly member: string }> extends Omit<
   readonly slots: readonly Rect[];
   /** Omit it if the box is drawn separately. */
   readonly title?: string;
-  /** The first that fits follows the title. */
-  readonly notes?: readonly string[];
   readonly tone?: Tone;
   /** Lists the members for screen readers without drawing anything. */
   readonly isHidden?: boolean;
@@ -20,24 +19,25 @@ interface StationProps<M extends { readonly member: string }> extends Omit<
   readonly card?: (member: M, index: number) => Partial<JobProps>;
 }
 
-const CHARACTER_WIDTH = 7.5;
+const FLAP = (
+  <svg className="workshop-flap" viewBox="0 0 100 14" preserveAspectRatio="none" aria-hidden="true">
+    <path d="M2 1 50 13 98 1" />
+  </svg>
+);
 
 /** One key on the route: its lane, the cards that fit and a count of the rest. */
 export function Station<M extends { readonly member: string }>(props: StationProps<M>): ReactNode {
-  const { box, slots, title, notes, tone = 'muted', isHidden, reversed, card, ...list } = props;
+  const { box, slots, title, tone = 'muted', isHidden, reversed, card, ...list } = props;
   if (isHidden) return <KeyList {...list} />;
   const overflow = list.members.length - slots.length;
-  const room = box.width - (overflow > 0 ? 40 : 20);
-  const note = notes?.find((text) => `${title} ${text}`.length * CHARACTER_WIDTH < room);
   return (
     <>
       {title && (
         <>
           <Lane {...box} tone={tone} />
           <Lane {...box} tone={tone} outlined />
-          <Label x={box.x + 8} y={box.y + 3} tone={tone}>
-            <b>{title}</b>
-            {note && ` · ${note}`}
+          <Label x={box.x + 8} y={box.y + 3} tone={tone} strong>
+            {title}
           </Label>
         </>
       )}
@@ -49,7 +49,26 @@ export function Station<M extends { readonly member: string }>(props: StationPro
       <KeyList {...list}>
         {(entry, index) => {
           const slot = slots[reversed ? list.members.length - 1 - index : index];
-          return slot && <Job name={displayName(entry.member)} {...slot} {...card?.(entry, index)} />;
+          if (!slot) return null;
+          const { detail, ...job } = card?.(entry, index) ?? {};
+          const hasFlap = slot.height >= ENVELOPE_HEIGHT && job.state !== 'absent';
+          return (
+            <Job
+              name={displayName(entry.member)}
+              {...slot}
+              {...job}
+              detail={
+                hasFlap ? (
+                  <>
+                    {FLAP}
+                    {detail}
+                  </>
+                ) : (
+                  detail
+                )
+              }
+            />
+          );
         }}
       </KeyList>
     </>

@@ -1,11 +1,17 @@
-import { grid, inset, type Point, type Rect } from '#ui/drawing/index.ts';
+import { grid, type Point, type Rect } from '#ui/drawing/index.ts';
 import type { Part } from './queue.ts';
 
 /** The narrow drawing fits between the task and the tools, which stay in view on a phone. */
 export const HEIGHT = { wide: 326, narrow: 392 };
 
 /** The parts that stay hidden until they are needed. Their neighbours take up the space. */
-export type Revealed = Readonly<Record<'repeat' | 'board' | 'failed', boolean>>;
+export interface Revealed extends Readonly<Record<'repeat' | 'board' | 'failed', boolean>> {
+  /** Whether the worker has ever taken a job. */
+  readonly outcomes: boolean;
+  /** How many cards each ready key needs room for. */
+  readonly wait: number;
+  readonly prioritized: number;
+}
 
 interface Link {
   readonly from: Point;
@@ -13,17 +19,23 @@ interface Link {
 }
 
 export interface Layout {
-  /** `ready` surrounds `wait` and `prioritized`, so that one arrow serves both. */
+  /** `wait` and `prioritized` share `ready`, with `wait` nearer the worker. */
   readonly boxes: Readonly<Record<Part | 'app' | 'repeat' | 'ready' | 'board', Rect>>;
   readonly arrows: Readonly<Record<string, Link>>;
-  /** The corners of the path from the worker back to `delayed`. */
-  readonly retry: readonly [Point, Point, Point, Point];
+  /** The path from the worker back to `delayed`. */
+  readonly retry: Link & { readonly corners: readonly Point[] };
   /** The heights of a card with and without a detail line, in px. */
   readonly cards: { readonly full: number; readonly compact: number };
   /** Where the worker's job and its three buttons go. */
   readonly activeSlot: Rect;
   readonly workerButton: (index: number) => Rect;
 }
+
+/** A card this tall, in px, has room for an envelope's flap. */
+export const ENVELOPE_HEIGHT = 64;
+const HEADER = 25;
+const GAP = 5;
+const MIN_LANE = 108;
 
 const left = (box: Rect, y = box.y + box.height / 2): Point => ({ x: box.x - 2, y });
 const right = (box: Rect, y = box.y + box.height / 2): Point => ({ x: box.x + box.width + 1, y });
@@ -40,88 +52,98 @@ function down(from: Rect, to: Rect, { x } = top(from.width < to.width ? from : t
   return { from: bottom(from, x), to: top(to, x) };
 }
 
-/** Jobs travel from left to right. */
-export function wideLayout(width: number, shown: Revealed): Layout {
-  const gap = Math.round(width * 0.034);
-  const side = Math.max(Math.round(width * 0.165), 108);
-  const row = { y: 0, height: 74 };
-  const route = { y: 98, height: 206 };
+/** Shares a row between the ready keys by their number of cards. @returns their widths, in px */
+function share({ width }: Rect, { wait, prioritized }: Revealed): [wait: number, prioritized: number] {
+  if (wait === 0 || prioritized === 0) return [width, width];
+  const first = Math.min(Math.max((width * wait) / (wait + prioritized), MIN_LANE), width - GAP - MIN_LANE);
+  return [first, width - GAP - first];
+}
 
-  const delayed = { x: 0, width: side, ...route };
-  const completed = { ...delayed, x: width - side, ...(shown.failed && { height: 124 }) };
-  const failed = { ...completed, y: route.y + 130, height: 76 };
-  const workerWidth = Math.max(side, 126);
-  const active = { x: completed.x - gap - workerWidth, width: workerWidth, ...route };
-  const ready = { x: side + gap, width: active.x - side - 2 * gap, ...route };
-  const key = grid({ ...inset(ready, 6), y: ready.y + 30, height: ready.height - 36 }, { rows: 2, gap: 6 });
-  const repeat = { x: 0, width: side, ...row };
-  const boardWidth = Math.max(Math.round(width * 0.3), 190);
-  const board = { x: width - boardWidth, width: boardWidth, ...row };
-  const appX = shown.repeat ? ready.x : 0;
-  const app = { x: appX, width: (shown.board ? board.x - 8 : width) - appX, ...row };
-  const y = HEIGHT.wide - 6;
+/** Jobs travel from left to right, and `delayed` is a detour above. */
+export function wideLayout(width: number, shown: Revealed): Layout {
+  const gap = Math.round(width * 0.04);
+  const side = Math.max(Math.round(width * 0.15), 126);
+  const rows = shown.outcomes || shown.board ? { y: 0, height: 94, pitch: 116 } : { y: 26, height: 104, pitch: 140 };
+  const row = (index: number, x: number, end: number): Rect => ({
+    x,
+    y: rows.y + index * rows.pitch,
+    width: end - x,
+    height: rows.height,
+  });
+  const active = { x: width - side, y: 116, width: side, height: shown.outcomes ? 210 : 142 };
+  const [start, end] = [side + gap, active.x - gap];
+  const [repeat, delayed, failed] = [row(0, 0, side), row(0, start, end), row(0, active.x, width)];
+  const [app, ready] = [row(1, 0, side), row(1, start, end)];
+  const [waitWidth, prioritizedWidth] = share(ready, shown);
+  const [wait, prioritized] = [row(1, end - waitWidth, end), row(1, start, start + prioritizedWidth)];
+  const board = row(2, 0, Math.max(width * 0.28, 190));
+  const completed = row(2, shown.board ? board.width + 12 : start, end);
+  const inside = { x: active.x + 8, width: side - 16 };
   return {
-    boxes: { app, repeat, delayed, ready, wait: key(0), prioritized: key(1), active, completed, failed, board },
+    boxes: { app, repeat, delayed, ready, wait, prioritized, active, completed, failed, board },
     arrows: {
-      ...(shown.repeat && { upsert: { from: left(app), to: right(repeat) }, schedule: down(repeat, delayed) }),
-      delay: shown.repeat ? { from: bottom(app, app.x), to: right(delayed, delayed.y) } : down(app, delayed),
-      add: down(app, ready, top(ready)),
-      promote: across(delayed, ready),
+      ...(shown.repeat && { upsert: { from: top(app), to: bottom(repeat) }, schedule: across(repeat, delayed) }),
+      delay: { from: right(app, app.y + 6), to: left(delayed, delayed.y + delayed.height - 6) },
+      add: across(app, ready),
+      promote: down(delayed, ready),
       take: across(ready, active),
-      complete: across(active, completed),
-      ...(shown.failed && { fail: across(active, failed) }),
+      ...(shown.outcomes && { complete: { from: left(active, left(completed).y), to: right(completed) } }),
+      ...(shown.failed && { fail: { from: top(active), to: bottom(failed) } }),
     },
-    retry: [bottom(active), { ...bottom(active), y }, { ...bottom(delayed), y }, bottom(delayed)],
-    cards: { full: 42, compact: 30 },
-    activeSlot: { x: active.x + 8, y: active.y + 56, width: workerWidth - 16, height: 32 },
-    workerButton: grid(
-      { x: active.x + 8, y: active.y + 96, width: workerWidth - 16, height: 102 },
-      { rows: 3, gap: 5 },
-    ),
+    retry: { from: left(active, active.y + 10), corners: [], to: right(delayed, delayed.y + delayed.height - 20) },
+    cards: { full: ENVELOPE_HEIGHT, compact: 28 },
+    activeSlot: { ...inside, y: active.y + 58, height: 36 },
+    workerButton: grid({ ...inside, y: active.y + 102, height: 102 }, { rows: 3, gap: 4 }),
   };
 }
 
-/** Jobs travel from top to bottom. The arrow past `delayed` takes the left margin, and a retry takes the right. */
+/** Jobs travel from top to bottom. A retry takes the left margin, and the arrow past `delayed` takes the right. */
 export function narrowLayout(width: number, shown: Revealed): Layout {
-  const inner = width - 14;
-  const app = { x: 0, y: 0, width: shown.board ? 126 : width, height: 56 };
+  const x = shown.outcomes ? 14 : 0;
+  const app = { x: 0, y: 0, width: shown.board ? 126 : width, height: shown.board ? 56 : 34 };
   const board = { ...app, x: 132, width: width - 132 };
-  const repeat = { x: 14, y: 70, width: 100, height: 68 };
-  const delayedX = shown.repeat ? 128 : repeat.x;
-  const delayed = { ...repeat, x: delayedX, width: inner - delayedX };
-  const ready = { x: 0, y: 152, width: inner, height: 76 };
-  const wait = { ...inset(ready, 4), width: 100 };
-  const prioritized = { ...wait, x: 108, width: inner - 112 };
-  const active = { x: 0, y: 242, width: inner, height: 80 };
-  const failed = { x: inner - 104, y: 336, width: 104, height: 56 };
-  const completed = { ...failed, x: 0, width: shown.failed ? failed.x - 6 : inner };
-  const x = width - 1;
+  const repeat = { x, y: app.height + 14, width: 100, height: 68 };
+  const delayedX = shown.repeat ? x + 114 : x;
+  const delayed = { ...repeat, x: delayedX, width: width - 14 - delayedX };
+  const ready = { x, y: repeat.y + 82, width: width - x, height: 159 - repeat.y };
+  const [waitWidth, prioritizedWidth] = share(ready, shown);
+  const wait = { ...ready, width: waitWidth };
+  const prioritized = { ...ready, x: width - prioritizedWidth, width: prioritizedWidth };
+  const active = { x, y: 256, ...(shown.outcomes ? { width: 126, height: 87 } : { width, height: 136 }) };
+  const completed = { x: 154, y: active.y, width: width - 154, height: shown.failed ? 58 : active.height };
+  const failed = { ...completed, y: active.y + 61, height: 26 };
   return {
     boxes: { app, repeat, delayed, ready, wait, prioritized, active, completed, failed, board },
     arrows: {
       ...(shown.repeat && { upsert: down(app, repeat), schedule: across(repeat, delayed) }),
       delay:
         shown.repeat && shown.board ? { from: bottom(app, 120), to: top(delayed, delayed.x + 4) } : down(app, delayed),
-      add: down(app, ready, top(ready, 6)),
+      add: down(app, ready, top(ready, width - 6)),
       promote: down(delayed, ready),
-      take: down(ready, active),
-      complete: down(active, completed),
-      ...(shown.failed && { fail: down(active, failed) }),
+      take: down(shown.wait > 0 ? wait : prioritized, active),
+      ...(shown.outcomes && { complete: across(active, completed) }),
+      ...(shown.failed && { fail: across(active, failed) }),
     },
-    retry: [right(active), { ...right(active), x }, { ...right(delayed), x }, right(delayed)],
+    retry: {
+      from: left(active),
+      corners: [
+        { x: 1, y: left(active).y },
+        { x: 1, y: ready.y - 7 },
+        { x: delayed.x - 12, y: ready.y - 7 },
+      ],
+      to: left(delayed, ready.y - 18),
+    },
     cards: { full: 38, compact: 26 },
-    activeSlot: { x: inner - 108, y: active.y + 4, width: 104, height: 26 },
-    workerButton: grid({ x: 4, y: active.y + 33, width: inner - 8, height: 44 }, { columns: 3, gap: 4 }),
+    activeSlot: { x: x + 4, y: active.y + 56, width: 118, height: 26 },
+    workerButton: grid({ x: 4, y: 345, width: width - 8, height: 44 }, { columns: 3, gap: 4 }),
   };
 }
 
-const HEADER = 25;
-const GAP = 5;
-
-/** The card positions that fit under a box's heading, row by row. Sizes are in px. */
-export function slotsIn(box: Rect, height: number, minWidth = 87): Rect[] {
-  const columns = Math.max(Math.floor((box.width - GAP) / (minWidth + GAP)), 1);
+/** The card positions under a box's heading, row by row. Cards narrow until `count` fit. Sizes are in px. */
+export function slotsIn(box: Rect, height: number, count: number, minWidth = 87): Rect[] {
+  const fitting = (width: number): number => Math.floor((box.width - GAP) / (width + GAP));
   const rows = Math.floor((box.height - HEADER) / (height + GAP));
+  const columns = Math.min(Math.max(count, fitting(Math.max(1.65 * height, 90))), fitting(minWidth)) || 1;
   const pitch = (box.width - GAP) / columns;
   return Array.from({ length: rows * columns }, (_, index) => ({
     x: box.x + GAP + (index % columns) * pitch,
