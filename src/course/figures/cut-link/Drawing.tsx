@@ -1,8 +1,22 @@
-import { Actor, anchor, Arrow, Job, KeyList, Label, Result, Slot, Worker, type JobState } from '#ui/drawing/index.ts';
+import {
+  Actor,
+  anchor,
+  Arrow,
+  Item,
+  Job,
+  KeyList,
+  Label,
+  Result,
+  Slot,
+  Worker,
+  type JobState,
+  type Tone,
+} from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { Banknote, BANKNOTE_PITCH } from '../shared/drawings/Banknote.tsx';
 import { Cable } from './Cable.tsx';
+import { JobIcon } from './JobIcon.tsx';
 import { layoutOf, type Layout } from './layout.ts';
 import {
   cutLinks,
@@ -18,8 +32,10 @@ import {
   type Server,
 } from './outcome.ts';
 import type { CutActions } from './scenario.ts';
-import { CHARGE_DUE, EMAIL_ADDED, JOBS, KEYS, LINKS } from './simulation.ts';
+import { EMAIL_ADDED, JOBS, KEYS, LINKS } from './simulation.ts';
 import { BEAT_MS } from './story.ts';
+
+const CARD_ICON = { position: 'absolute', left: '3%', top: '50%', width: '19%', translate: '0 -50%' } as const;
 
 interface PartProps {
   readonly instant: Instant;
@@ -37,6 +53,7 @@ export function Drawing(props: DrawingProps<CutState, CutActions>): ReactNode {
   const isRunning = run.attempts.some(isRecent);
   const activity = { producer: run.added.some(isRecent), worker: isRunning, replica: run.writes.some(isRecent) };
   const latest = run.attempts.at(-1);
+  const repeated = repeatedAttempt(instant);
   const outbox = anchor(layout.producer.card(0), 'centre');
   return (
     <>
@@ -59,16 +76,20 @@ export function Drawing(props: DrawingProps<CutState, CutActions>): ReactNode {
         <Job
           key={latest.at}
           {...layout.worker.card(0)}
-          name={latest === repeatedAttempt(instant) ? `${latest.id} ×2` : `${isRunning ? '' : '✓ '}${latest.id}`}
+          name={latest === repeated ? `${latest.id} ×2` : `${isRunning ? '' : '✓ '}${latest.id}`}
           state={isRunning ? 'running' : 'finished'}
           from={layout[live].card(latest.id === 'charge' ? 0 : 1)}
         />
       ) : (
         <Slot {...layout.worker.card(0)} />
       )}
-      <Arrow {...layout.routes.customer} tone={isRunning ? 'ink' : 'muted'} weight={isRunning ? 3.5 : 1.5} />
       <Customer {...{ instant, layout }} />
-      {LINKS.map((link) => (
+      {repeated ? (
+        layout.trail.map((route) => <Arrow key={route.to.y} {...route} tone="lost" weight={3.5} />)
+      ) : (
+        <Arrow {...layout.routes.customer} tone={isRunning ? 'ink' : 'muted'} weight={isRunning ? 3.5 : 1.5} />
+      )}
+      {LINKS.filter((link) => !repeated || link !== 'worker').map((link) => (
         <Cable
           key={link}
           name={link}
@@ -86,10 +107,17 @@ export function Drawing(props: DrawingProps<CutState, CutActions>): ReactNode {
   );
 }
 
-/** The state of a server's copy of a delayed job. */
-function copyState(server: Server, instant: Instant, id: string): JobState {
-  if (server === 'primary' && hasCrashed(instant)) return stateOn('replica', instant, id) ? 'absent' : 'lost';
-  return id === 'charge' && instant.now > CHARGE_DUE ? 'due' : 'waiting';
+/** What a server believes about a job, or undefined if the job has not been added yet. */
+function copyOn(server: Server, instant: Instant, id: string): [JobState, string, Tone?] | undefined {
+  const [own, original] = [stateOn(server, instant, id), stateOn('primary', instant, id)];
+  if (!own) return server === 'replica' && original ? ['lost', 'missing'] : undefined;
+  if (own === 'completed') {
+    const isRepeat = server === 'replica' && repeatedAttempt(instant)?.id === id;
+    return isRepeat ? ['finished', 'ran again', 'lost'] : ['finished', '✓ done', 'success'];
+  }
+  if (server === 'primary' && hasCrashed(instant))
+    return lostJob(instant) === id ? ['lost', 'lost'] : ['absent', 'to run'];
+  return original === 'completed' ? ['waiting', 'not done', 'lost'] : ['waiting', 'to run'];
 }
 
 function statusOf(server: Server, instant: Instant): string {
@@ -98,7 +126,7 @@ function statusOf(server: Server, instant: Instant): string {
   return writesOn('replica', instant).length < instant.run.writes.length ? 'out of date' : 'up to date';
 }
 
-/** A server shows only the jobs that it still has to run, so a stale replica visibly differs from the primary. */
+/** Each job has the same slot on both servers, so a stale replica visibly differs from the primary. */
 function RedisServer({ server, instant, layout }: PartProps & { readonly server: Server }): ReactNode {
   const { rect, card } = layout[server];
   const isLive = server === liveServer(instant);
@@ -108,9 +136,20 @@ function RedisServer({ server, instant, layout }: PartProps & { readonly server:
     <>
       <Actor kind="server" name={name} status={statusOf(server, instant)} tone={tone} {...rect} />
       {JOBS.map((id, index) => {
-        if (stateOn(server, instant, id) !== 'delayed') return <Slot key={id} {...card(index)} />;
+        const copy = copyOn(server, instant, id);
+        if (!copy) return <Slot key={id} {...card(index)} />;
+        const [state, text, textTone] = copy;
         const from = isLive ? layout.producer.card(0) : layout.primary.card(index);
-        return <Job key={id} {...card(index)} name={id} state={copyState(server, instant, id)} from={from} />;
+        const detail = (
+          <span data-tone={textTone}>
+            <JobIcon id={id} isLost={state === 'lost'} style={CARD_ICON} />
+            {textTone ? <b>{text}</b> : text}
+          </span>
+        );
+        // A missing copy never crossed the link, so it must not travel along it.
+        return (
+          <Job key={id} {...card(index)} name={id} {...{ state, detail }} from={state === 'lost' ? undefined : from} />
+        );
       })}
     </>
   );
@@ -129,10 +168,15 @@ function Customer({ instant, layout: { customer, worker } }: PartProps): ReactNo
   const hasEmail = instant.run.attempts.some(({ id }) => id === 'email');
   const isLost = lostJob(instant) !== undefined;
   const isRepeated = payments.length > 1;
-  const [x, y] = [customer.x + 10, customer.y + 30];
+  const [x, y] = [customer.x + 10, customer.y + 28];
   return (
     <>
       <Actor kind="user" name="Customer" {...customer} tone={isRepeated ? 'lost' : undefined} />
+      {(hasEmail || isLost) && (
+        <Item x={x + 2 * BANKNOTE_PITCH + 4} y={y} tone={isLost ? 'lost' : 'success'}>
+          <JobIcon id="email" isLost={isLost} style={{ width: 42, color: 'var(--tone)' }} />
+        </Item>
+      )}
       {payments.map(({ at }, index) => (
         <Banknote
           key={at}
@@ -142,10 +186,10 @@ function Customer({ instant, layout: { customer, worker } }: PartProps): ReactNo
           from={worker.card(0)}
         />
       ))}
-      <Result x={x} y={y + 36} tone={isRepeated || secondsLate > 0 ? 'lost' : 'ink'}>
+      <Result x={x} y={y + 35} tone={isRepeated || secondsLate > 0 ? 'lost' : 'ink'}>
         {describePayments(payments.length, secondsLate)}
       </Result>
-      <Label x={x} y={y + 65} tone={hasEmail ? 'success' : isLost ? 'lost' : 'muted'} strong={isLost}>
+      <Label x={x} y={y + 63} tone={hasEmail ? 'success' : isLost ? 'lost' : 'muted'} strong={isLost}>
         {hasEmail ? '✓ got the email' : isLost ? 'never gets the email' : 'no email yet'}
       </Label>
     </>

@@ -29,7 +29,7 @@ function Actions({ act, frame }: PartProps<CutState, CutActions>): ReactNode {
 export default defineFigure(cutLink, {
   title: 'Broken links and failover',
   description:
-    'A producer, a worker and a replica each have a link to the primary Redis server. While links are cut, a payment becomes due and an email is added. Each server shows the jobs that it has yet to run, and the customer shows how many payments were taken.',
+    'A producer, a worker and a replica each have a link to the primary Redis server. While links are cut, a payment becomes due and an email is added. Each server shows which jobs it thinks are done, and the customer shows how many payments were taken.',
   prompt: 'Watch a failover, or choose which links to cut.',
   hasPlayer: true,
   height: HEIGHT,

@@ -19,6 +19,8 @@ export interface Route {
 export interface Layout extends Readonly<Record<Link | Server, Box>> {
   readonly customer: Rect;
   readonly routes: Readonly<Record<Link | 'customer', Route>>;
+  /** From the replica's copy of `charge`, through the worker, to the customer. */
+  readonly trail: readonly Route[];
 }
 
 /** A box whose cards fill what its heading leaves free. */
@@ -40,14 +42,14 @@ const down = (from: Rect, to: Rect, x?: number): Route => ({
 });
 
 function narrowLayout(width: number, live: Server): Layout {
-  const server = { y: 94, width: (width - 68) / 2, height: 114 };
+  const server = { y: 88, width: (width - 62) / 2, height: 132 };
   const servers = {
-    primary: box({ x: 0, ...server }, { top: 47, rows: 2 }),
-    replica: box({ x: width - server.width, ...server }, { top: 47, rows: 2 }),
+    primary: box({ x: 0, ...server }, { top: 46, rows: 2 }),
+    replica: box({ x: width - server.width, ...server }, { top: 46, rows: 2 }),
   };
   const producer = box({ x: 0, y: 0, width, height: 42 }, { left: width - server.width + PADDING });
-  const worker = box({ x: 0, y: 260, width: 96, height: 120 }, { top: 82 });
-  const customer = { x: 116, y: 260, width: width - 116, height: 120 };
+  const worker = box({ x: 0, y: 266, width: 96, height: 114 }, { top: 80 });
+  const customer = { x: 116, y: 266, width: width - 116, height: 114 };
   const x = live === 'primary' ? 48 : undefined;
   const routes = {
     producer: down(producer.rect, servers[live].rect, x ?? anchor(servers.replica.rect, 'top').x),
@@ -55,19 +57,25 @@ function narrowLayout(width: number, live: Server): Layout {
     replica: across(servers.primary.rect, servers.replica.rect),
     customer: across(worker.rect, customer),
   };
-  return { ...servers, producer, worker, customer, routes };
+  const bend = { x: width / 2, y: server.y + server.height + 4 };
+  const trail = [
+    { from: anchor(servers.replica.card(0), 'left'), to: bend },
+    { from: bend, to: { x: worker.rect.width - 12, y: worker.rect.y - 2 } },
+    routes.customer,
+  ];
+  return { ...servers, producer, worker, customer, routes, trail };
 }
 
 function wideLayout(width: number, live: Server): Layout {
-  const top = { y: 0, height: 136 };
+  const top = { y: 0, height: 148 };
   const bottom = { ...top, y: HEIGHT.wide - top.height };
   const server = { x: width * 0.33, width: width * 0.23 };
   const servers = {
     primary: box({ ...server, ...top }, { top: 51, rows: 2 }),
     replica: box({ ...server, ...bottom }, { top: 51, rows: 2 }),
   };
-  const producer = box({ x: 0, y: 28, width: width * 0.21, height: 80 }, { top: 36 });
-  const worker = box({ ...server, ...top, x: width * 0.725 }, { top: 92 });
+  const producer = box({ x: 0, y: 34, width: width * 0.21, height: 80 }, { top: 36 });
+  const worker = box({ ...server, ...top, x: width * 0.725 }, { top: 100 });
   const customer = { ...bottom, x: width * 0.68, width: width * 0.32 };
   const routes = {
     producer: across(producer.rect, servers[live].rect),
@@ -75,7 +83,8 @@ function wideLayout(width: number, live: Server): Layout {
     replica: down(servers.primary.rect, servers.replica.rect),
     customer: down(worker.rect, customer),
   };
-  return { ...servers, producer, worker, customer, routes };
+  const trail = [{ ...routes.worker, from: anchor(servers.replica.card(0), 'right') }, routes.customer];
+  return { ...servers, producer, worker, customer, routes, trail };
 }
 
 /** Jobs flow from left to right, or downwards on a phone. The clients' links lead to the live server. */
