@@ -23,7 +23,7 @@ interface CrowdProps {
 const dot = ({ x, y }: Point): string => `M${x.toFixed(1)},${y.toFixed(1)}h0`;
 
 function statusOf(isDown: boolean, crashes: number): string {
-  if (isDown) return crashes > 1 ? `Crashed ${crashes}×` : 'Crashed';
+  if (isDown) return 'Crashed';
   return crashes > 0 ? 'Recovered' : 'Service up';
 }
 

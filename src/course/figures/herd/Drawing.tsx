@@ -1,20 +1,20 @@
 import { MAIL } from '#engine/queue/index.ts';
-import { Handle, KeyList, Label, Path, TimedText } from '#ui/drawing/index.ts';
+import { Handle, KeyList, Label, Path } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { Crowd, CROWD_HEIGHT } from './Crowd.tsx';
-import { PeakLoad } from './PeakLoad.tsx';
+import { BAR_MS, LoadChart } from './LoadChart.tsx';
 import type { HerdActions, HerdState } from './scenario.ts';
 import { JOBS_PER_DOT } from './service.ts';
 
 export const HEIGHT = 380;
 const PLAIN = 22;
-const JITTERED = 224;
+const JITTERED = 207;
 const PILL = 74;
 
 export function Drawing({ frame, act, width }: DrawingProps<HerdState, HerdActions>): ReactNode {
-  const { compared, plain, jittered, now } = frame.state;
+  const { delay, compared, plain, jittered, now } = frame.state;
   const [railStart, railEnd] = [88, Math.min(width, 340)];
   const railY = JITTERED - 18;
   return (
@@ -22,14 +22,11 @@ export function Drawing({ frame, act, width }: DrawingProps<HerdState, HerdActio
       <Label x={0} y={0} tone="ink" strong>
         Without jitter
       </Label>
-      <Label x={width / 2} y={0} anchor="middle" tone="ink">
-        <TimedText text={(time) => `time ${(Math.max(time, 0) / 1000).toFixed(1)} s`} />
-      </Label>
       <Label x={width} y={0} anchor="end">
-        1 dot is {JOBS_PER_DOT} jobs
+        dot: {JOBS_PER_DOT} jobs · bar: {BAR_MS / 1000} s
       </Label>
       <Crowd traffic={plain} jitter={0} now={now} y={PLAIN} />
-      <PeakLoad traffic={plain} now={now} y={PLAIN + CROWD_HEIGHT} />
+      <LoadChart delay={delay} traffic={plain} now={now} y={PLAIN + CROWD_HEIGHT} />
 
       <Label x={0} y={railY - 9} tone="ink" strong>
         With jitter
@@ -50,7 +47,7 @@ export function Drawing({ frame, act, width }: DrawingProps<HerdState, HerdActio
         {(compared / 100).toFixed(2)}
       </Handle>
       <Crowd traffic={jittered} jitter={compared / 100} now={now} y={JITTERED} />
-      <PeakLoad traffic={jittered} now={now} y={JITTERED + CROWD_HEIGHT} />
+      <LoadChart hasTimes delay={delay} traffic={jittered} now={now} y={JITTERED + CROWD_HEIGHT} />
       <KeyList
         name={MAIL.delayed}
         label="The first job to retry"

@@ -78,7 +78,7 @@ function run(context: ActionContext<unknown>, settings: Settings): Result<HerdSt
     sentence:
       jitter === 0
         ? `Without jitter, all ${JOBS} jobs retry together, and every wave crashes the service.`
-        : `Jitter cuts the peak from ${JOBS} jobs to ${peak}, ${outcome}.`,
+        : `Jitter cuts the busiest ${BUCKET} ms from ${JOBS} jobs to ${peak}, ${outcome}.`,
   };
 }
 
