@@ -1,133 +1,135 @@
 import { MAIL } from '#engine/queue/index.ts';
-import { anchor, Arrow, centred, Dot, grid, Job, KeyList, Label, Lane, Line, Path, Result } from '#ui/drawing/index.ts';
+import { Arrow, centred, Dot, Job, KeyList, Label, Line, Path, Result } from '#ui/drawing/index.ts';
 import type { Tone } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { Fragment, type ReactNode } from 'react';
 import { EXPECTED, fullName, jobsIn, ROUTE, shortName } from './scenario.ts';
 import type { KeyOrderActions, KeyOrderState, Outcome } from './scenario.ts';
+import { edgeTo, piece, TAB } from './shapes.ts';
 
-const KEYS = { y: 70, height: 120 };
-const SCRIPT = { y: 204, height: 84 };
-const TRACK_Y = 234;
-const STEPS = ['remove', 'check', 'add'];
+const ROW = { top: 24, pitch: 55, height: 50 };
+/** The positions after the one that the job is added to share a short row. */
+const SOCKETS = EXPECTED.slice(0, ROUTE.at(-1));
+const REST_Y = ROW.top + SOCKETS.length * ROW.pitch + 8;
+const BOTTOM = REST_Y + 14;
+const STEPS = ['remove job', 'check', 'add job'];
+const TAKEN = { tone: 'ink', weight: 3 } as const;
+
+const rowY = (place: number): number => Math.min(ROW.top + (place - 1) * ROW.pitch + ROW.height / 2, REST_Y);
 
 function summarise({ reply, holder, brokeAt }: Outcome): readonly [text: string, caption: string, tone: Tone] {
-  if (brokeAt) return [holder ? 'Script failed' : 'Job lost', 'WRONGTYPE error', 'lost'];
+  if (brokeAt) return [holder ? 'Script failed' : 'Job lost', `WRONGTYPE at KEYS[${brokeAt}]`, 'lost'];
   if (reply !== 0) return ['Not found', 'error −3', 'lost'];
   return holder === MAIL.prioritized ? ['✓ Promoted', '', 'success'] : ['Job lost', 'with no error', 'lost'];
 }
 
-/** The job's route past the three keys that decide where it ends up. */
-export function Drawing({ frame, width }: DrawingProps<KeyOrderState, KeyOrderActions>): ReactNode {
+/** The client's keys as pieces beside the script's sockets, and the job's route through the script. */
+export function Drawing({ frame, width, isNarrow }: DrawingProps<KeyOrderState, KeyOrderActions>): ReactNode {
   const { given, outcome } = frame.state;
   const { brokeAt, reading } = outcome ?? {};
   const holder = outcome ? outcome.holder : MAIL.delayed;
-  // An error at any other position takes over the middle column.
-  const places = brokeAt && !ROUTE.includes(brokeAt) ? ROUTE.with(1, brokeAt) : ROUTE;
-  const isDrawn = places.some((place) => fullName(given[place - 1]!) === holder);
+  const isDrawn = given.slice(0, SOCKETS.length).some((name) => fullName(name) === holder);
   const isDropped = holder === undefined && brokeAt !== undefined;
   const hasArrived = holder !== undefined && holder !== MAIL.delayed;
   const [result, caption, tone] = outcome?.reply === undefined ? [] : summarise(outcome);
 
-  const column = grid({ x: 0, width, ...KEYS }, { columns: 3, gap: width / 40 });
-  const [from, to] = [anchor(column(0), 'bottom'), anchor(column(2), 'bottom', 3)];
-  const middle = width / 2;
-  const below = SCRIPT.y + SCRIPT.height + 20;
-  const cardWidth = Math.min(column(0).width - 18, 130);
-  const rest = hasArrived ? ({ tone: 'ink', weight: 3 } as const) : { dashed: true };
+  const edge = 0.46 * width;
+  const gap = Math.max(44, width / 8);
+  const pieceWidth = edge - gap - 1;
+  const mouth = edge + TAB.width + 4;
+  const track = width - Math.max(32, width / 9);
+  const [start, end] = [rowY(1), rowY(SOCKETS.length)];
+  const reached = isDropped ? rowY(brokeAt) : hasArrived ? end - 16 : rowY(2.5);
+  const departure = `M${mouth},${start}H${track - 16}q16,0 16,16`;
+  const isMisplaced = hasArrived && holder !== MAIL.prioritized;
+  const arrival = hasArrived ? TAKEN : { dashed: true };
+  const sockets = SOCKETS.map((name, index) => edgeTo(name, rowY(index + 1))).join('');
 
   return (
     <>
-      <Lane x={0} width={width} {...SCRIPT} />
-      {places.map((place, index) => {
-        const isRight = given[place - 1] === EXPECTED[place - 1];
-        const { x } = anchor(column(index), 'top');
+      <Label x={0} y={0} tone="ink" strong>
+        Client sends
+      </Label>
+      <Label x={edge} y={0} tone="ink" strong>
+        Script expects
+      </Label>
+      <Path d={`M${edge},${ROW.top}${sockets}V${BOTTOM}H${width - 1}V${ROW.top}z`} fill="tint" />
+      <Path d={`${departure}V${end - 16}`} dashed />
+      <Path d={`M${track},${end - 16}q0,16 -16,16`} {...arrival} />
+      <Arrow from={{ x: track - 16, y: end }} to={{ x: isMisplaced ? mouth - gap : mouth, y: end }} {...arrival} />
+      {holder !== MAIL.delayed && <Path d={`${departure}V${reached}`} {...TAKEN} />}
+      {SOCKETS.map((expected, index) => {
+        const [name, place] = [given[index]!, index + 1];
+        const [y, home, step] = [rowY(place), SOCKETS.indexOf(name) + 1, STEPS[ROUTE.indexOf(place)]];
+        const fits = name === expected;
+        const centre = { x: (fits ? gap - 2 : 1) + pieceWidth / 2, y };
+        const holdsJob = fullName(name) === holder;
+        const outline = piece(name, centred(centre, pieceWidth, ROW.height));
         return (
-          <Fragment key={place}>
-            <Label x={x} y={0} anchor="middle">
-              <code>KEYS[{place}]</code>
-              <br />
-              should be
-              <br />
-              <b data-tone="ink">{EXPECTED[place - 1]}</b>
+          <Fragment key={name}>
+            <Path d={outline} tone={fits ? 'ink' : 'lost'} weight={place === (brokeAt ?? reading) ? 3 : 1.5} />
+            {place === brokeAt && <Path d={outline} tone="lost" weight={3} fill="tint" />}
+            <Label x={centre.x} y={y - (holdsJob ? 23 : 9)} anchor="middle" tone={fits ? 'ink' : 'lost'} strong>
+              {name === 'alert' ? 'job hash' : name}
             </Label>
-            {place === (brokeAt ?? reading) && <Lane {...column(index)} tone={brokeAt ? 'lost' : 'ink'} />}
-            <Lane {...column(index)} outlined tone={isRight ? 'muted' : 'lost'} />
-            {index === 1 && (
-              <Line
-                from={anchor(column(1), 'bottom')}
-                to={{ x, y: TRACK_Y }}
-                tone={place === brokeAt ? 'lost' : 'muted'}
-                weight={place === brokeAt ? 3 : 1.5}
-                dashed={place !== brokeAt}
+            {!fits && ROUTE.includes(home) && (
+              <Arrow
+                from={{ x: pieceWidth + TAB.width, y: y + 10 * Math.sign(home - place) }}
+                to={{ x: edge - 2, y: rowY(home) }}
+                tone="ink"
+                dashed
               />
             )}
-            <Label x={x} y={TRACK_Y + 30} anchor="middle" tone={place === brokeAt ? 'lost' : 'ink'} strong>
-              {place === brokeAt ? 'fails' : `${index + 1}. ${STEPS[index]}`}
+            <Label x={mouth + 4} y={y - (step ? 22 : 9)}>
+              {isNarrow ? place : <code>KEYS[{place}]</code>} <b data-tone="ink">{expected}</b>
             </Label>
-            <Dot x={x} y={KEYS.y} radius={11} hollow tone={isRight ? 'success' : 'lost'}>
-              {isRight ? '✓' : '✗'}
-            </Dot>
-            <Label x={x} y={KEYS.y + 14} anchor="middle" tone={isRight ? 'ink' : 'lost'}>
-              is <b>{given[place - 1] === 'alert' ? 'job hash' : given[place - 1]}</b>
-            </Label>
+            {step && (
+              <Label x={mouth + 4} y={y + 5} tone={place === brokeAt ? 'lost' : 'muted'}>
+                {place === brokeAt ? 'fails' : step}
+              </Label>
+            )}
+            {place === ROUTE[1] && <Line from={{ x: mouth, y }} to={{ x: track, y }} dashed />}
+            {place === brokeAt && (
+              <Line from={{ x: edge - gap + TAB.width, y }} to={{ x: track, y }} {...TAKEN} tone="lost" />
+            )}
+            {holdsJob && (
+              <Job
+                id="alert"
+                name="alert"
+                state={isMisplaced ? 'lost' : 'waiting'}
+                {...centred({ ...centre, y: y + 9 }, 64, 24)}
+              />
+            )}
           </Fragment>
         );
       })}
-      <Path
-        d={`M${from.x},${from.y}Q${from.x},${TRACK_Y} ${from.x + 30},${TRACK_Y}H${isDropped ? middle - 36 : middle}`}
-        {...(holder === MAIL.delayed ? { dashed: true } : { tone: 'ink', weight: 3 })}
-      />
-      <Path
-        d={`M${isDropped ? middle + 36 : middle},${TRACK_Y}H${to.x - 30}Q${to.x},${TRACK_Y} ${to.x},${to.y + 9}`}
-        {...rest}
-      />
-      <Arrow from={{ ...to, y: to.y + 9 }} to={to} {...rest} />
-      {isDropped && (
-        <>
-          <Arrow from={{ x: middle - 36, y: TRACK_Y }} to={{ x: middle - 36, y: below - 3 }} tone="lost" weight={3} />
-          <Dot x={middle} y={TRACK_Y} radius={15} tone="lost">
-            ✗
-          </Dot>
-        </>
-      )}
+      <Label x={0} y={REST_Y - 9}>
+        +{given.length - SOCKETS.length} more keys
+      </Label>
       <KeyList name="KEYS" members={given.map(fullName)} />
-      {given.map((name, position) => {
-        const [index, members] = [places.indexOf(position + 1), jobsIn(frame, name)];
-        return (
-          members.length > 0 && (
-            <KeyList key={name} name={fullName(name)} members={members}>
-              {({ member }, row) =>
-                index >= 0 && (
-                  <Job
-                    name={member}
-                    state={member === 'alert' && hasArrived && holder !== MAIL.prioritized ? 'lost' : 'waiting'}
-                    isMarked={member === 'alert'}
-                    {...centred({ ...anchor(column(index), 'top'), y: KEYS.y + 57 + 41 * row }, cardWidth, 34)}
-                  />
-                )
-              }
-            </KeyList>
-          )
-        );
+      {given.map((name) => {
+        const members = jobsIn(frame, name);
+        return members.length > 0 && <KeyList key={name} name={fullName(name)} members={members} />;
       })}
+      {isDropped && <Arrow from={{ x: track, y: reached }} to={{ x: track, y: BOTTOM + 16 }} {...TAKEN} tone="lost" />}
+      {brokeAt && (
+        <Dot x={track} y={rowY(brokeAt)} radius={13} tone="lost">
+          ✗
+        </Dot>
+      )}
       {!isDrawn && (
         <Job
           id="alert"
           name="alert"
-          detail={holder ? `in ${shortName(holder)}` : isDropped ? 'in no key' : 'in the script'}
+          detail={holder && `in ${shortName(holder)}`}
           state={isDropped ? 'lost' : 'waiting'}
-          isMarked={!isDropped}
-          {...centred(isDropped ? { x: middle - 66, y: below + 25 } : { x: middle, y: TRACK_Y }, 112, 46)}
+          {...(holder
+            ? { x: 0, y: BOTTOM + 8, width: 88 }
+            : centred({ x: track, y: isDropped ? BOTTOM + 34 : reached }, 56, 30))}
         />
       )}
       {result && (
-        <Result
-          x={middle + (isDropped ? 6 : 0)}
-          y={below}
-          anchor={isDropped ? 'start' : 'middle'}
-          {...{ caption, tone }}
-        >
+        <Result x={isDropped ? track - 38 : width} y={BOTTOM + 10} anchor="end" {...{ caption, tone }}>
           {result}
         </Result>
       )}

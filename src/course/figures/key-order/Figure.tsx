@@ -21,10 +21,10 @@ function Options({ frame, act }: PartProps<KeyOrderState, KeyOrderActions>): Rea
 export default defineFigure(keyOrder, {
   title: 'A script reads its keys by position',
   description:
-    'Three of the nine keys that a client sends to `promote-9`, marked where they differ from the keys that it expects, and where the job `alert` ends up.',
+    'The first five keys that a client sends to `promote-9`, as pieces beside the sockets that the script expects them to fit, and where the job `alert` ends up.',
   prompt: 'Run the script, and watch `alert`.',
   hasPlayer: true,
-  height: 360,
+  height: 378,
   Drawing,
   Actions: ({ act }) => (
     <Button main onClick={() => act('run')}>

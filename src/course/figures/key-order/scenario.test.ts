@@ -23,7 +23,7 @@ test('the order used by promote/3 fails after the ZREM and loses the job', () =>
 });
 
 test.each([
-  ['', 'delayed', 'These are three of the nine keys for a script that should move `alert` to `prioritized`.'],
+  ['', 'delayed', 'The script should move `alert` to `prioritized`. A key’s shape shows its Redis type.'],
   ['.wait-1.run', 'delayed', 'The script read `wait` as `delayed` and failed. That leaves `alert` in `delayed`.'],
   [
     '.prioritized-1.run',

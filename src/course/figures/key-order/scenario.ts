@@ -91,7 +91,7 @@ function run({ state: { given }, prepare, send, moment }: ActionContext<KeyOrder
   send('ZRANGE', MAIL.delayed, 0, -1);
   moment({
     state: { given, outcome },
-    sentence: 'The script knows its nine keys only by position. These three matter most.',
+    sentence: 'The script knows its nine keys only by position.',
   });
   for (const { words, reply: got } of commands) {
     send(...words);
@@ -171,7 +171,7 @@ export const keyOrder: Scenario<KeyOrderState, KeyOrderActions> = {
     send('ZRANGE', MAIL.delayed, 0, -1);
     return {
       state: { given: GIVEN, outcome: undefined },
-      sentence: 'These are three of the nine keys for a script that should move `alert` to `prioritized`.',
+      sentence: 'The script should move `alert` to `prioritized`. A key’s shape shows its Redis type.',
     };
   },
   actions: { ...moves, swap: { params: [POSITION, POSITION], run: swap }, run: { params: [], run } },
