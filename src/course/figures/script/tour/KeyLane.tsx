@@ -1,18 +1,31 @@
 import type { KeyView } from '#engine/replay/index.ts';
 import type { ReactNode } from 'react';
-import { Item, Job, KeyList, Label, Lane, useStage, type JobState, type Tone } from '#ui/drawing/index.ts';
+import {
+  Item,
+  Job,
+  KeyList,
+  Label,
+  Lane,
+  Slot,
+  useStage,
+  Worker,
+  type JobState,
+  type Tone,
+} from '#ui/drawing/index.ts';
 import type { Card } from '#ui/keys/cards.ts';
 import { keyOf, type Walkthrough } from '../walkthrough.ts';
 import type { Stop } from './build-tour.ts';
 import { cardsOf } from './cards.ts';
 import { NowLine, nowLineWidth, Padlock } from './LaneMarks.tsx';
 import type { LaneName } from './stop.ts';
+import { gutterOf } from './Trails.tsx';
 
-/** The space to the right of a lane, in px, for the wire from the script. */
-export const WIRE_GUTTER = 22;
-const GAP = 10;
-const CARD_HEIGHT = 40;
+const GAP = 8;
+const FACE_WIDTH = 58;
+const CARD_HEIGHT = 38;
 const OVERFLOW_WIDTH = 28;
+/** How far the cards are below the middle of their lane, to make room for its name. */
+export const CARD_DROP = 10;
 
 const ROLES: Readonly<Record<LaneName, string>> = {
   delayed: 'by due time',
@@ -37,35 +50,44 @@ interface KeyLaneProps {
   readonly lane: LaneName;
   readonly keys: KeyView;
   readonly stop: Stop;
+  /** Whether the script has looked for a job here and found none. */
+  readonly wasChecked: boolean;
   readonly y: number;
   readonly height: number;
 }
 
 /** One key at a stop. What the line wrote or read is marked, and what it removed stays as an outline. */
-export function KeyLane({ walkthrough, lane, keys, stop, y, height }: KeyLaneProps): ReactNode {
+export function KeyLane({ walkthrough, lane, keys, stop, wasChecked, y, height }: KeyLaneProps): ReactNode {
   const { width: stageWidth, isNarrow } = useStage();
-  const width = stageWidth - WIRE_GUTTER;
+  const gutter = gutterOf(stageWidth);
+  const area = { x: gutter, y, width: stageWidth - gutter, height };
   const key = keyOf(walkthrough, lane);
   const isTouched = stop.touched.includes(key);
   const isField = lane === 'pc' || lane === 'hash';
-  const [before = [], after = []] = [stop.before, keys].map((view) =>
-    cardsOf(view, key, lane, walkthrough.tour, isNarrow),
+  const departures = stop.moves.filter(({ from }) => from === key);
+  const hasMoved = (member: string): boolean => departures.some(({ job }) => job === member);
+  const [original = [], before = [], after = []] = [departures[0]?.before ?? stop.before, stop.before, keys].map(
+    (view) => cardsOf(view, key, lane, walkthrough.tour, isNarrow),
   );
-  const removed = before.filter((old) => isTouched && !after.some(({ member }) => member === old.member));
+  const removed = original.filter(
+    (old) => (isTouched || hasMoved(old.member)) && !after.some(({ member }) => member === old.member),
+  );
   const isMarked = ({ member, name, detail }: Card): boolean =>
     isTouched && (stop.mentioned.includes(member) || !before.some((old) => old.name === name && old.detail === detail));
   const cards = [...after];
-  for (const card of removed) cards.splice(before.indexOf(card), 0, card);
+  for (const card of removed) cards.splice(original.indexOf(card), 0, card);
 
   // If the cards do not all fit, show the part of the key that changed.
-  const [left, nameHeight, padding] = isNarrow ? [GAP, 20, 10] : [128, 0, 24];
-  const pitch = Math.max(70, ...cards.map((card) => textWidth(card) + padding)) + GAP;
-  const room = width - left;
-  const capacity = cards.length * pitch <= room ? cards.length : Math.floor((room - 2 * OVERFLOW_WIDTH) / pitch);
-  const first = Math.max(cards.findIndex((card) => isMarked(card) || removed.includes(card)) - capacity + 1, 0);
+  const left = gutter + GAP + (lane === 'active' ? FACE_WIDTH : 0);
+  const pitch = Math.max(66, ...cards.map((card) => textWidth(card) + (isNarrow ? 10 : 36))) + GAP;
+  const room = stageWidth - left;
+  const capacity =
+    cards.length * pitch <= room ? cards.length : Math.max(Math.floor((room - 2 * OVERFLOW_WIDTH) / pitch), 1);
+  const focus = cards.find((card) => !removed.includes(card) && isMarked(card)) ?? removed[0];
+  const first = Math.max((focus ? cards.indexOf(focus) : 0) - capacity + 1, 0);
   const start = left + (first > 0 ? OVERFLOW_WIDTH : 0);
   const hiddenAfter = cards.length - first - capacity;
-  const top = y + (height + nameHeight - CARD_HEIGHT) / 2;
+  const top = y + (height - CARD_HEIGHT) / 2 + CARD_DROP;
   const nowWidth = stop.dueBound === undefined ? 0 : nowLineWidth(stop.dueBound);
   const dueBound = lane === 'delayed' && cards.length * pitch + nowWidth <= room ? stop.dueBound : undefined;
   const dueCount =
@@ -78,7 +100,7 @@ export function KeyLane({ walkthrough, lane, keys, stop, y, height }: KeyLanePro
     const isRemoved = removed.includes(card);
     const x = start + (index - first) * pitch + (index >= dueCount ? nowWidth : 0);
     const box = { x, y: top, width: pitch - GAP, height: CARD_HEIGHT };
-    const detail = isRemoved ? 'removed' : card.detail;
+    const detail = isRemoved ? (hasMoved(member) ? 'moved' : 'removed') : card.detail;
     if (isField) {
       return (
         <Item key={member} className={isMarked(card) ? 'tour-field is-marked' : 'tour-field'} {...box}>
@@ -87,7 +109,7 @@ export function KeyLane({ walkthrough, lane, keys, stop, y, height }: KeyLanePro
       );
     }
     // An outline gives up the job's id if the job is drawn elsewhere: in the script, or in the key that it moved to.
-    const id = isRemoved && (stop.held.includes(member) || stop.touched.length > 1) ? `${member} removed` : member;
+    const id = isRemoved && hasMoved(member) ? `${member} removed` : member;
     const isDue = stop.dueBound !== undefined && lane === 'delayed' && card.score! <= stop.dueBound;
     const state: JobState = isRemoved ? 'absent' : lane === 'active' ? 'running' : isDue ? 'due' : 'waiting';
     return (
@@ -97,12 +119,17 @@ export function KeyLane({ walkthrough, lane, keys, stop, y, height }: KeyLanePro
 
   return (
     <>
-      <Lane x={0} {...{ y, width, height }} outlined={isTouched} tone={isTouched && stop.hasFailed ? 'lost' : 'ink'} />
-      <Item x={10} y={top + 2 - 1.3 * nameHeight} className="tour-key" tone={TONES[lane] ?? 'ink'}>
+      {lane === 'active' ? <Worker name="" mood={after.length > 0 ? 'busy' : 'awake'} {...area} /> : <Lane {...area} />}
+      {isTouched && <Lane {...area} outlined tone={stop.hasFailed ? 'lost' : 'ink'} />}
+      <Item x={left} y={top - 23} className="tour-key" tone={TONES[lane] ?? 'ink'}>
         <b>
           <code>{lane === 'hash' ? walkthrough.job : lane}</code>
         </b>{' '}
-        <span>{ROLES[lane]}</span>
+        {wasChecked ? (
+          <b data-tone="ink">{lane === 'delayed' ? 'had nothing due' : 'was empty'}</b>
+        ) : (
+          <span>{ROLES[lane]}</span>
+        )}
       </Item>
       {isField ? (
         after.map(({ member }) => draw(member))
@@ -117,9 +144,7 @@ export function KeyLane({ walkthrough, lane, keys, stop, y, height }: KeyLanePro
         <Padlock x={start + cards.length * pitch} y={top} ms={stop.lockMs} />
       )}
       {cards.length === 0 && (
-        <Label x={left + 4 + (dueBound === undefined ? 0 : nowWidth)} y={top + 11}>
-          empty
-        </Label>
+        <Slot x={left + (dueBound === undefined ? 0 : nowWidth)} y={top} width={pitch - GAP} height={CARD_HEIGHT} />
       )}
       {first > 0 && (
         <Label x={left + 2} y={top + 11}>

@@ -18,7 +18,7 @@ export function NowLine({ x, y, dueBound }: Point & { readonly dueBound: number 
         <br />
         {clockTime(fireTime(dueBound))}
       </Label>
-      <Bar x={right - 11} y={y} width={3} height={40} tone="ink" />
+      <Bar x={right - 11} y={y} width={3} height={38} tone="ink" />
     </>
   );
 }
@@ -32,7 +32,7 @@ export function Padlock({ x, y, ms }: Point & { readonly ms: number }): ReactNod
       <Label x={x + 32} y={y + 2} tone="ink">
         <b>locked</b>
         <br />
-        expires in {ms / 1000} s
+        for {ms / 1000} s
       </Label>
     </>
   );

@@ -1,27 +1,29 @@
 import type { KeyView } from '#engine/replay/index.ts';
-import { Fragment, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { Button } from '#ui/controls/index.ts';
-import { Arrow, Job, Label, Path, Stage, useStage } from '#ui/drawing/index.ts';
+import { Job, Label, Stage, useStage } from '#ui/drawing/index.ts';
 import { labelJob } from '#ui/keys/cards.ts';
 import { Prose } from '#ui/Prose.tsx';
 import { LuaCode } from '../LuaCode.tsx';
 import type { SourceLine } from '../source-lines.ts';
 import { keyOf, type Walkthrough } from '../walkthrough.ts';
 import { BEFORE_START, type Stop } from './build-tour.ts';
-import { KeyLane, WIRE_GUTTER } from './KeyLane.tsx';
+import { CARD_DROP, KeyLane } from './KeyLane.tsx';
 import { statementAt } from './statement.ts';
 import './tour.css';
+import { gutterOf, Trails } from './Trails.tsx';
 
-/** In px. `character` allows for the space that wrapping wastes, and `padding` includes the file name. */
-const CODE = { row: 20, character: 10, padding: 52 } as const;
-const LANE_GAP = 8;
+/** In px. `character` allows for the space that wrapping wastes. */
+const CODE = { row: 18, character: 9 } as const;
+const HELD_HEIGHT = 34;
+const LANE_GAP = 6;
 const MAX_PITCH = 88;
 const HELD_PITCH = 102;
 
 /** The height of the code and the lanes, in px. The minimum leaves the debugger enough room. */
 export function stageHeight({ tour }: Walkthrough): { readonly wide: number; readonly narrow: number } {
   const lanes = Math.max(tour.lanes.length, 2);
-  return { wide: 152 + lanes * 56, narrow: 171 + lanes * 78 };
+  return { wide: 140 + lanes * 62, narrow: 171 + lanes * 78 };
 }
 
 interface TourProps {
@@ -35,10 +37,12 @@ interface TourProps {
   readonly onSelect: (stop: number) => void;
 }
 
-/** One stop at a time: a statement of the script, wired to the keys that it uses. */
+/** One stop at a time: the keys, what the script has done to them so far, and its current statement. */
 export function Tour({ walkthrough, lines, stops, current, stop, keys, onSelect }: TourProps): ReactNode {
   const { lanes } = walkthrough.tour;
   const longest = Math.max(...stops.map(({ line }) => statementAt(lines, line).length));
+  const { place } = lines[stop.line - 1]!;
+  const checked = new Set(stops.slice(0, current + 1).map(({ foundNothingIn }) => foundNothingIn));
   return (
     <>
       <div className="tour-header">
@@ -57,41 +61,44 @@ export function Tour({ walkthrough, lines, stops, current, stop, keys, onSelect 
         <b>{stop.title}</b>
       </div>
       <Stage height={stageHeight(walkthrough)}>
-        {({ width, height, isNarrow }) => {
-          const needed = CODE.padding + CODE.row * Math.ceil((longest * CODE.character) / width);
-          const pitch = Math.min((height - needed) / lanes.length, MAX_PITCH);
-          const codeHeight = height - lanes.length * pitch;
-          const wireX = width - 5;
+        {({ width, height }) => {
+          const codeHeight = CODE.row * (1 + Math.ceil((longest * CODE.character) / width));
+          const pitch = Math.min((height - codeHeight - HELD_HEIGHT) / lanes.length, MAX_PITCH);
+          const bottom = lanes.length * pitch;
+          function yOf(key: string | undefined): number | undefined {
+            if (key === undefined) return bottom + 14;
+            const index = lanes.findIndex((lane) => keyOf(walkthrough, lane) === key);
+            return index < 0 ? undefined : (index + 0.5) * pitch - LANE_GAP / 2 + CARD_DROP;
+          }
           return (
             <>
-              <div className="tour-code" style={{ height: codeHeight }}>
-                {/* On a phone, held jobs take the place of the file name. */}
-                <p>{(!isNarrow || stop.held.length === 0) && walkthrough.file}</p>
-                <code data-tone={stop.hasFailed ? 'lost' : 'ink'}>
-                  {current === BEFORE_START ? (
-                    <span data-tone="muted">Not started yet</span>
-                  ) : (
+              {lanes.map((lane, index) => (
+                <KeyLane
+                  key={lane}
+                  {...{ walkthrough, lane, keys, stop }}
+                  wasChecked={checked.has(keyOf(walkthrough, lane))}
+                  y={index * pitch}
+                  height={pitch - LANE_GAP}
+                />
+              ))}
+              <Trails {...{ stops, current, yOf }} />
+              <Held jobs={stop.moves.filter(({ to }) => to === undefined).map(({ job }) => job)} y={bottom + 1} />
+              <div
+                className="tour-code"
+                style={{ top: bottom + HELD_HEIGHT }}
+                data-tone={stop.hasFailed ? 'lost' : 'ink'}
+              >
+                <p>
+                  {current === BEFORE_START || !place
+                    ? walkthrough.file
+                    : `${place.file.split('/').at(-1)}:${place.number}`}
+                </p>
+                {current !== BEFORE_START && (
+                  <code>
                     <LuaCode text={statementAt(lines, stop.line)} />
-                  )}
-                </code>
+                  </code>
+                )}
               </div>
-              <Held jobs={stop.held} />
-              {lanes.map((lane, index) => {
-                const box = { y: codeHeight + LANE_GAP + index * pitch, height: pitch - LANE_GAP };
-                const y = box.y + box.height / 2;
-                const stroke = { tone: stop.hasFailed ? 'lost' : 'ink', weight: 2 } as const;
-                return (
-                  <Fragment key={lane}>
-                    <KeyLane {...{ walkthrough, lane, keys, stop }} {...box} />
-                    {stop.touched.includes(keyOf(walkthrough, lane)) && (
-                      <>
-                        <Path d={`M${wireX},${codeHeight - 2}V${y - 6}q0,6 -6,6`} {...stroke} />
-                        <Arrow from={{ x: wireX - 6, y }} to={{ x: width - WIRE_GUTTER + 2, y }} {...stroke} />
-                      </>
-                    )}
-                  </Fragment>
-                );
-              })}
             </>
           );
         }}
@@ -107,33 +114,29 @@ export function Tour({ walkthrough, lines, stops, current, stop, keys, onSelect 
   );
 }
 
-/** Jobs between two keys exist only in the script's variables, so they are drawn on its code. */
-function Held({ jobs }: { readonly jobs: readonly string[] }): ReactNode {
+/** Jobs between two keys exist only in the script's variables, so they are drawn above its code. */
+function Held({ jobs, y }: { readonly jobs: readonly string[]; readonly y: number }): ReactNode {
   const { width } = useStage();
-  const shown = jobs.slice(0, width < 340 ? 1 : 2);
+  const shown = jobs.slice(0, width < 380 ? 1 : 2);
   const rest = jobs.length - shown.length;
-  const x = width - shown.length * HELD_PITCH - (rest > 0 ? 16 + 9 * String(rest).length : 0);
+  const xOf = (index: number): number => gutterOf(width) + 8 + index * HELD_PITCH;
   return (
     <>
-      {jobs.length > 0 && (
-        <Label x={x - 10} y={13} anchor="end" tone="ink">
-          holding
-        </Label>
-      )}
       {shown.map((job, index) => (
         <Job
           key={job}
           id={job}
           name={labelJob(job).name}
           isMarked
-          x={x + index * HELD_PITCH}
-          y={7}
+          x={xOf(index)}
+          y={y}
           width={HELD_PITCH - 10}
+          height={26}
         />
       ))}
-      {rest > 0 && (
-        <Label x={width - 6} y={13} anchor="end">
-          +{rest}
+      {jobs.length > 0 && (
+        <Label x={xOf(shown.length)} y={y + 4} tone="ink">
+          {rest > 0 && `+${rest} `}in the script
         </Label>
       )}
     </>

@@ -18,6 +18,16 @@ interface Anchor {
   readonly command: number;
 }
 
+/** A job's passage from one key to another. */
+interface Move {
+  readonly job: string;
+  readonly from: string;
+  /** Undefined while the script is holding the job. */
+  readonly to: string | undefined;
+  /** The watched keys just before the job left. */
+  readonly before: KeyView;
+}
+
 export interface Stop extends Anchor {
   readonly title: string;
   readonly text: string;
@@ -27,8 +37,10 @@ export interface Stop extends Anchor {
   readonly mentioned: readonly string[];
   /** The watched keys before the highlighted line. */
   readonly before: KeyView;
-  /** The jobs that the script has removed from one key and not yet added to another. */
-  readonly held: readonly string[];
+  /** Every move so far. */
+  readonly moves: readonly Move[];
+  /** The key in which the highlighted line looked for a job and found none. */
+  readonly foundNothingIn?: string | undefined;
   readonly hasFailed: boolean;
   /** The highest score that is due, if the highlighted line looks for due jobs. */
   readonly dueBound?: number | undefined;
@@ -50,7 +62,7 @@ export function openingStop({ trace }: ScriptRun, keys: KeyView): Stop {
     touched: [],
     mentioned: [],
     before: keys,
-    held: [],
+    moves: [],
     hasFailed: false,
   };
 }
@@ -85,6 +97,7 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
       const [verb, target = ''] = isCommand ? words : [];
       // `promoteJobs()` reads up to the largest possible score, which is not a time.
       const isSweep = verb === 'ZRANGEBYSCORE' && target === MAIL.delayed && Number(words[3]) < Number.MAX_VALUE;
+      const isFetch = isSweep || verb === 'RPOPLPUSH' || verb === 'ZPOPMIN';
       const isLock = verb === 'SET' && target.endsWith(':lock');
       return [
         {
@@ -94,7 +107,8 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
           touched: isCommand ? watched.filter((key) => words.includes(key)) : [],
           mentioned: words.slice(-1).concat(Array.isArray(reply) ? reply.map(String) : []),
           before: isCommand ? snapshots[anchor.command]! : keys,
-          held: heldAt(snapshots, anchor.command + 1),
+          moves: movesUntil(snapshots, anchor.command + 1),
+          foundNothingIn: isFetch && (reply === null || String(reply) === '') ? target : undefined,
           hasFailed: reply instanceof ErrorReply,
           dueBound: isSweep ? Number(words[3]) : undefined,
           ...(isLock && {
@@ -106,17 +120,31 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
       ];
     })
     .toSorted((a, b) => a.position - b.position);
-  return [...stops.slice(0, -1), { ...stops.at(-1)!, position: steps.length, held: [] }];
+  const moves = movesUntil(snapshots, commands.length);
+  return [...stops.slice(0, -1), { ...stops.at(-1)!, position: steps.length, moves }];
 }
 
-function jobsIn(keys: KeyView): string[] {
-  return JOB_KEYS.flatMap((key) => [...keys.list(key), ...keys.sortedSet(key).map(({ member }) => member)]);
+/** The key that holds each job. */
+function locateJobs(keys: KeyView): Map<string, string> {
+  return new Map(
+    JOB_KEYS.flatMap((key) =>
+      [...keys.list(key), ...keys.sortedSet(key).map(({ member }) => member)].map((job) => [job, key] as const),
+    ),
+  );
 }
 
-/** The jobs that are in no key in one snapshot, but are both before and after it. */
-function heldAt(snapshots: readonly KeyView[], index: number): string[] {
-  const [present, final] = [snapshots[index]!, snapshots.at(-1)!].map((keys) => new Set(jobsIn(keys)));
-  return jobsIn(snapshots[0]!).filter((job) => !present!.has(job) && final!.has(job));
+/** The moves up to a snapshot. A job that the script deletes has not moved. */
+function movesUntil(snapshots: readonly KeyView[], end: number): Move[] {
+  const places = snapshots.slice(0, end + 1).map(locateJobs);
+  const survivors = locateJobs(snapshots.at(-1)!);
+  return places.slice(0, -1).flatMap((place, index) =>
+    [...place]
+      .filter(([job, key]) => survivors.has(job) && places[index + 1]!.get(job) !== key)
+      .map(([job, from]) => {
+        const arrival = places.slice(index + 1).find((later) => later.has(job));
+        return { job, from, to: arrival?.get(job), before: snapshots[index]! };
+      }),
+  );
 }
 
 /** The keys before the script, and then after each of its commands. */

@@ -1,3 +1,4 @@
+import { MAIL } from '#engine/queue/index.ts';
 import { loadScripts } from '#engine/queue/scripts.ts';
 import { toText } from '#engine/redis/index.ts';
 import { Replay } from '#engine/replay/index.ts';
@@ -100,8 +101,12 @@ test('the tour opens before the first command, and a job stays in view between t
   const { replay } = await open('moveToActive');
   const { state, exchanges } = replay.view().frame;
   expect([state.position, exchanges]).toEqual([0, []]);
-  expect(state.stops.filter(({ held }) => held.length > 0).map(({ title }) => title)).toContain(
-    'Pop the smallest score',
-  );
-  expect(state.stops.at(-1)!.held).toEqual([]);
+  const pop = state.stops.find(({ title }) => title === 'Pop the smallest score')!;
+  expect(pop.moves).toMatchObject([{ job: 'yours', from: MAIL.prioritized, to: undefined }]);
+  expect(state.stops.at(-1)!.moves).toMatchObject([{ job: 'yours', from: MAIL.prioritized, to: MAIL.active }]);
+});
+
+test('the tour records the keys in which the script found no job', async () => {
+  const { stops } = (await open('moveToActive')).replay.view().frame.state;
+  expect(stops.flatMap(({ foundNothingIn }) => foundNothingIn ?? [])).toEqual([MAIL.delayed, MAIL.wait]);
 });
