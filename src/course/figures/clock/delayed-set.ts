@@ -12,7 +12,7 @@ export type Size = 'few' | 'crowd';
 export type Activity = 'asleep' | 'awake' | 'reading' | 'claiming' | 'crashed';
 
 /** In Unix seconds. */
-export interface Span {
+interface Span {
   readonly from: number;
   readonly to: number;
 }
@@ -31,8 +31,10 @@ export interface ClockState {
   readonly claimed: readonly string[];
   /** How late each job in `claimed` was, in ms. */
   readonly lateness: readonly number[];
-  /** The claims since the clock was last set, newest first, from their earliest due time to their own time. */
-  readonly claims: readonly (Span & { readonly size: number })[];
+  /** When each job in `claimed` was claimed, in Unix seconds. */
+  readonly claimedAt: readonly number[];
+  /** How many jobs the last claim took. */
+  readonly batch: number;
   /** When the worker slept during the last Play. */
   readonly sleeps: readonly Span[];
 }
@@ -82,13 +84,13 @@ const crowdArguments: Partial<Record<Scoring, readonly string[]>> = {};
 /** Replaces the set with a fresh batch of jobs. */
 export function fill(
   { prepare, send }: ActionContext<unknown>,
-  { scoring, size, now, worker }: Omit<Settings, 'claimed' | 'lateness' | 'claims' | 'sleeps'>,
+  { scoring, size, now, worker }: Omit<Settings, 'claimed' | 'lateness' | 'claimedAt' | 'batch' | 'sleeps'>,
 ): Result<ClockState> {
   const args =
     size === 'few' ? zaddArguments(JOBS, scoring) : (crowdArguments[scoring] ??= zaddArguments(CROWD, scoring));
   prepare('DEL', keyOf('seconds'), keyOf('echomq'));
   prepare('ZADD', keyOf(scoring), ...args);
-  return read(send, { scoring, size, now, worker, claimed: [], lateness: [], claims: [], sleeps: [] });
+  return read(send, { scoring, size, now, worker, claimed: [], lateness: [], claimedAt: [], batch: 0, sleeps: [] });
 }
 
 /** The first job that is not due yet. */

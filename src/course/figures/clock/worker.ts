@@ -49,7 +49,8 @@ function work(
     worker: 'claiming',
     claimed: [...jobs.toReversed(), ...before.claimed],
     lateness: [...lateness.toReversed(), ...before.lateness],
-    claims: names ? [{ size: jobs.length, from: time - lateness[0]! / 1000, to: time }, ...before.claims] : [],
+    claimedAt: [...jobs.map(() => time), ...before.claimedAt],
+    batch: jobs.length,
   });
   if (names) moment({ state, sentence: `The worker claims ${names}.`, time, ms });
 
