@@ -2,7 +2,7 @@ import { anchor, Arrow, grid, Job, KeyList, Label, Lane, Line, Result } from '#u
 import type { JobProps, Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { clockTime, ordinal } from '#lib/words.ts';
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import type { Job as Email } from '../shared/data/jobs.ts';
 import { RunOrder } from '../shared/drawings/RunOrder.tsx';
 import { Crowd, UrgentShare } from './Crowd.tsx';
@@ -25,14 +25,14 @@ export function Drawing({ frame, width }: DrawingProps<TwoReadingsState, TwoRead
   const isByTime = reading === 'delayed';
   const members = frame.keys.sortedSet(keyOf(reading));
   const jobs = members.map(({ member }) => ALL_JOBS.get(member)!);
-  const preview = JOBS_OF[size]
-    .filter((job) => jobs.includes(job))
-    .toSorted((a, b) => (isByTime ? a.tier - b.tier : a.due - b.due));
+  // Taken jobs keep their rows, so that both orders stay whole.
+  const orderBy = (side: Reading): Email[] =>
+    JOBS_OF[size].toSorted((a, b) => (side === 'delayed' ? a.due - b.due : a.tier - b.tier));
+  const preview = orderBy(other).filter((job) => jobs.includes(job));
   const isDue = (job: Email): boolean => isByTime && job.due <= now;
   const runOrder = [...taken, ...jobs.map(({ id }) => id)];
-  const urgent = jobs.find(({ id }) => id === URGENT);
 
-  const laneWidth = Math.min(width * 0.43, 240);
+  const laneWidth = Math.max(width * 0.28, 118);
   const lane = (side: Reading): Rect => ({ x: side === 'delayed' ? 0 : width - laneWidth, width: laneWidth, ...LANE });
   const rows = (side: Reading): Rect => ({
     x: lane(side).x + 10,
@@ -43,8 +43,8 @@ export function Drawing({ frame, width }: DrawingProps<TwoReadingsState, TwoRead
   const card = (job: Email, side: Reading): JobProps & Rect => ({
     name: job.id,
     detail: <span data-tone={side === reading ? SCORES[side].tone : 'muted'}>{SCORES[side].describe(job)}</span>,
-    isMarked: job === urgent,
-    ...grid(rows(side), { rows: ROWS, gap: 6 })((side === reading ? jobs : preview).indexOf(job)),
+    isMarked: job.id === URGENT,
+    ...grid(rows(side), { rows: ROWS, gap: 6 })(orderBy(side).indexOf(job)),
   });
   const exit = anchor(lane(reading), 'top');
   const result = { x: width / 2, y: HEIGHT - 28 };
@@ -55,16 +55,35 @@ export function Drawing({ frame, width }: DrawingProps<TwoReadingsState, TwoRead
       <Arrow from={exit} to={{ x: exit.x, y: WORKER_HEIGHT + 3 }} tone={SCORES[reading].tone} weight={2.5} />
       {[reading, other].map((side) => (
         <Label key={side} {...anchor(lane(side), 'top', -7)} anchor="middle" tone={SCORES[side].tone} strong>
-          {side === reading ? 'Score' : 'If score'} = {SCORES[side].name}
+          Score: {SCORES[side].name}
         </Label>
       ))}
       {size === 'few' ? (
         <>
-          {preview.map((job) => (
-            <Job key={job.id} {...card(job, other)} state="absent" instant />
+          {JOBS_OF.few.map((job) => (
+            <Fragment key={job.id}>
+              <Line
+                from={anchor(card(job, 'delayed'), 'right', 3)}
+                to={anchor(card(job, 'prioritized'), 'left', 3)}
+                {...(job.id === URGENT ? { tone: 'ink', weight: 4 } : { weight: 1 })}
+              />
+              {taken.includes(job.id) ? (
+                [reading, other].map((side) => (
+                  <Job
+                    key={side}
+                    {...card(job, side)}
+                    detail={`✓ ${SCORES[side].describe(job)}`}
+                    state="finished"
+                    instant
+                  />
+                ))
+              ) : (
+                <Job {...card(job, other)} state="absent" instant />
+              )}
+            </Fragment>
           ))}
           <Result {...result} anchor="middle">
-            <code>{URGENT}</code> {urgent ? 'runs' : 'ran'} {ordinal(runOrder.indexOf(URGENT) + 1)}
+            <code>{URGENT}</code> {taken.includes(URGENT) ? 'ran' : 'runs'} {ordinal(runOrder.indexOf(URGENT) + 1)}
           </Result>
         </>
       ) : (
@@ -73,15 +92,6 @@ export function Drawing({ frame, width }: DrawingProps<TwoReadingsState, TwoRead
           <Crowd jobs={jobs} area={rows(reading)} dotSize={9} />
           <UrgentShare jobs={jobs} {...result} />
         </>
-      )}
-      {urgent && (
-        <Line
-          from={anchor(card(urgent, 'delayed'), 'right', 4)}
-          to={anchor(card(urgent, 'prioritized'), 'left', 4)}
-          curve="horizontal"
-          tone="ink"
-          weight={2.5}
-        />
       )}
       <KeyList
         name={keyOf(reading)}

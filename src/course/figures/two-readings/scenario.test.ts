@@ -20,7 +20,7 @@ test('takes a delayed job only when due, and a prioritised job immediately', () 
     'At 21:03:15 nothing is due: `welcome` has to wait until 21:04:00.',
   );
   expect(frameAfter('1.reading-prioritized.take').sentence).toBe(
-    'The worker took `reset`, whose score packs two numbers: priority 1 × 2³² + arrival 6.',
+    'The worker took `reset`, because priority 1 gave it the smallest score.',
   );
 });
 

@@ -91,10 +91,10 @@ function take({ send, state }: ActionContext<TwoReadingsState>): Result<TwoReadi
   if (state.reading === 'prioritized') {
     const [popped] = scoredMembers(send('ZPOPMIN', MAIL.prioritized));
     if (!popped) return { state, sentence: 'The set is empty, so `ZPOPMIN` returns nothing.' };
-    const { tier, arrival } = unpackPrioritized(popped.score);
+    const { tier } = unpackPrioritized(popped.score);
     return {
       state: { ...state, taken: [...state.taken, popped.member] },
-      sentence: `The worker took ${code(popped.member)}, whose score packs two numbers: priority ${tier} × 2³² + arrival ${arrival}.`,
+      sentence: `The worker took ${code(popped.member)}, because priority ${tier} gave it the smallest score.`,
     };
   }
   const [due] = readDue(send, MAIL, state.now, 1);
