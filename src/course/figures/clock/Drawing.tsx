@@ -2,9 +2,9 @@ import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import './clock.css';
 import type { ClockState } from './delayed-set.ts';
-import { Histogram } from './Histogram.tsx';
+import { Lateness, NextJob } from './Gaps.tsx';
+import { Cards, Histogram } from './Jobs.tsx';
 import { layOut } from './layout.ts';
-import { Rows } from './Rows.tsx';
 import type { ClockActions } from './scenario.ts';
 import { Sleeps } from './Sleeps.tsx';
 import { Timeline } from './Timeline.tsx';
@@ -16,9 +16,11 @@ export function Drawing(props: DrawingProps<ClockState, ClockActions>): ReactNod
   return (
     <>
       <Timeline state={frame.state} layout={layout} onChange={(second) => act('drag', second)} />
+      <Lateness frame={frame} layout={layout} />
+      {frame.state.size === 'few' && <NextJob frame={frame} layout={layout} />}
       <Sleeps state={frame.state} layout={layout} />
       {frame.state.size === 'few' ? (
-        <Rows frame={frame} layout={layout} onMove={(job, second) => act('move', job, second)} />
+        <Cards frame={frame} layout={layout} onMove={(job, second) => act('move', job, second)} />
       ) : (
         <Histogram frame={frame} layout={layout} />
       )}

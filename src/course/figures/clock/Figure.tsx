@@ -54,7 +54,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(clock, {
   title: 'Delayed jobs and the clock',
   description:
-    'Jobs sit on a time axis at their due times, and a red bar shows how late an overdue job is. A worker wakes, reads the jobs that the clock has passed, claims them and sleeps until the next one is due.',
+    'Jobs sit on a time axis at their due times, and an overdue job shows how late it is. A worker wakes, reads the jobs that the clock has passed, claims them and sleeps until the next one is due.',
   prompt: 'Drag the clock forward, or press Play.',
   keyCommands: ['ZCOUNT', 'ZRANGEBYSCORE', 'ZADD'],
   hasPlayer: true,

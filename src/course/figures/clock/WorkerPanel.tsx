@@ -1,34 +1,29 @@
-import { anchor, grid, Job, KeyList, Label, Worker, type Mood } from '#ui/drawing/index.ts';
+import { anchor, Job, KeyList, Label, Slot, Worker, type Mood } from '#ui/drawing/index.ts';
 import { count } from '#lib/words.ts';
+import { range } from 'd3-array';
 import type { ReactNode } from 'react';
 import { JOBS } from '../shared/data/jobs.ts';
-import type { Activity, ClockState } from './delayed-set.ts';
+import { describeLateness, type Activity, type ClockState } from './delayed-set.ts';
 import type { Layout } from './layout.ts';
-
-/** Room for the worker's face and status, and the narrowest card with its gap, in px. */
-const WORKER_WIDTH = 130;
-const MIN_PITCH = 70;
 
 const moodOf = (activity: Activity): Mood => (activity === 'claiming' ? 'awake' : activity);
 
 /** The worker, what it is doing and the jobs that it has claimed. */
 export function WorkerPanel({ state, layout }: { readonly state: ClockState; readonly layout: Layout }): ReactNode {
-  const { worker: activity, claimed, batch } = state;
-  const { worker } = layout;
-  const width = worker.width - WORKER_WIDTH - 5;
-  const fitting = Math.floor(width / MIN_PITCH);
-  const [columns, rows, margin] = fitting < JOBS.length ? [Math.min(fitting, 3), 2, 4] : [JOBS.length, 1, 11];
-  const tray = { x: WORKER_WIDTH, y: worker.y + margin, width, height: worker.height - 2 * margin };
-  const slot = grid(tray, { columns, rows, gap: 3 });
-  const used = Math.min(claimed.length, columns * rows);
+  const { worker: activity, claimed, lateness, claims } = state;
+  const { isVertical, worker, slot } = layout;
+  const used = Math.min(claimed.length, JOBS.length);
   // When they do not all fit, the first slot counts the rest.
   const visible = claimed.length > used ? used - 1 : used;
-  const running = activity === 'claiming' ? batch : 0;
+  const running = activity === 'claiming' ? claims[0]!.size : 0;
   return (
     <>
-      <Worker {...worker} mood={moodOf(activity)} status={activity} />
+      <Worker {...worker} mood={moodOf(activity)} status={activity} isColumn={isVertical} />
+      {range(used, JOBS.length).map((index) => (
+        <Slot key={index} {...slot(index)} />
+      ))}
       {claimed.length > visible && (
-        <Label x={anchor(slot(0), 'centre').x} y={anchor(slot(0), 'centre').y - 9} anchor="middle">
+        <Label {...anchor(slot(0), 'top', -4)} anchor="middle" width={56}>
           +{claimed.length - visible} earlier
         </Label>
       )}
@@ -40,7 +35,16 @@ export function WorkerPanel({ state, layout }: { readonly state: ClockState; rea
       >
         {(member, age) =>
           age < visible && (
-            <Job name={member} state={age < running ? 'running' : 'finished'} {...slot(used - 1 - age)} />
+            <Job
+              name={member}
+              state={age < running ? 'running' : 'finished'}
+              detail={
+                <span data-tone={lateness[age] ? 'lost' : 'success'}>
+                  {describeLateness(lateness[age]! / 1000, true)}
+                </span>
+              }
+              {...slot(used - 1 - age)}
+            />
           )
         }
       </KeyList>

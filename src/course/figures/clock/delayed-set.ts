@@ -12,7 +12,7 @@ export type Size = 'few' | 'crowd';
 export type Activity = 'asleep' | 'awake' | 'reading' | 'claiming' | 'crashed';
 
 /** In Unix seconds. */
-interface Span {
+export interface Span {
   readonly from: number;
   readonly to: number;
 }
@@ -31,10 +31,8 @@ export interface ClockState {
   readonly claimed: readonly string[];
   /** How late each job in `claimed` was, in ms. */
   readonly lateness: readonly number[];
-  /** When each job in `claimed` was claimed, in Unix seconds. */
-  readonly claimedAt: readonly number[];
-  /** How many jobs the last claim took. */
-  readonly batch: number;
+  /** The claims since the clock was last set, newest first, from their earliest due time to their own time. */
+  readonly claims: readonly (Span & { readonly size: number })[];
   /** When the worker slept during the last Play. */
   readonly sleeps: readonly Span[];
 }
@@ -84,13 +82,13 @@ const crowdArguments: Partial<Record<Scoring, readonly string[]>> = {};
 /** Replaces the set with a fresh batch of jobs. */
 export function fill(
   { prepare, send }: ActionContext<unknown>,
-  { scoring, size, now, worker }: Omit<Settings, 'claimed' | 'lateness' | 'claimedAt' | 'batch' | 'sleeps'>,
+  { scoring, size, now, worker }: Omit<Settings, 'claimed' | 'lateness' | 'claims' | 'sleeps'>,
 ): Result<ClockState> {
   const args =
     size === 'few' ? zaddArguments(JOBS, scoring) : (crowdArguments[scoring] ??= zaddArguments(CROWD, scoring));
   prepare('DEL', keyOf('seconds'), keyOf('echomq'));
   prepare('ZADD', keyOf(scoring), ...args);
-  return read(send, { scoring, size, now, worker, claimed: [], lateness: [], claimedAt: [], batch: 0, sleeps: [] });
+  return read(send, { scoring, size, now, worker, claimed: [], lateness: [], claims: [], sleeps: [] });
 }
 
 /** The first job that is not due yet. */

@@ -49,8 +49,7 @@ function work(
     worker: 'claiming',
     claimed: [...jobs.toReversed(), ...before.claimed],
     lateness: [...lateness.toReversed(), ...before.lateness],
-    claimedAt: [...jobs.map(() => time), ...before.claimedAt],
-    batch: jobs.length,
+    claims: names ? [{ size: jobs.length, from: time - lateness[0]! / 1000, to: time }, ...before.claims] : [],
   });
   if (names) moment({ state, sentence: `The worker claims ${names}.`, time, ms });
 
