@@ -3,16 +3,14 @@ import { Label, Lane, Path, type Rect } from '#ui/drawing/index.ts';
 import { timeInFull } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 
-export const STRIP = { y: 164, height: 26 };
+export const STRIP = { y: 122, height: 26 };
 const FIRST_SLOTS = [0, 1, 2, 3];
 const LAST_SLOT = SCORES_PER_MS - 1;
-/** A narrower block labels only its first and last tie-breakers. */
-const ROOMY = 112;
 
 /** Where a tie-breaker is in its block. Those without a label share the ellipsis. */
 export function slotX({ x, width }: Rect, slot: number): number {
-  const pitch = width < ROOMY ? (width - 42) / 5 : width * 0.11;
-  return slot === LAST_SLOT ? x + width * 0.96 - 15 : x + 7 + pitch * Math.min(slot, FIRST_SLOTS.length);
+  if (FIRST_SLOTS.includes(slot)) return x + width * (0.08 + 0.12 * slot);
+  return slot === LAST_SLOT ? x + width * 0.93 - 13 : x + width * 0.68 - 12;
 }
 
 interface BlockProps extends Rect {
@@ -23,17 +21,14 @@ interface BlockProps extends Rect {
 
 /** One millisecond and its tie-breakers. */
 export function Block({ ms, used, ...box }: BlockProps): ReactNode {
-  const isRoomy = box.width >= ROOMY;
   return (
     <>
       <Lane {...box} tone="due" instant />
       <Label x={box.x + box.width / 2} y={box.y + 7} anchor="middle" tone="due" strong>
-        {timeInFull(ms)
-          .split(' ')[1]!
-          .slice(isRoomy ? 0 : 'hh:mm:ss'.length)}
+        {timeInFull(ms).split(' ')[1]}
       </Label>
       <Lane {...box} {...STRIP} tone="arrival" instant />
-      {[...(isRoomy ? FIRST_SLOTS : [0]), LAST_SLOT].map((slot) => (
+      {[...FIRST_SLOTS, LAST_SLOT].map((slot) => (
         <Label
           key={slot}
           x={slotX(box, slot)}
@@ -46,7 +41,7 @@ export function Block({ ms, used, ...box }: BlockProps): ReactNode {
         </Label>
       ))}
       <Path
-        d={`M${slotX(box, isRoomy ? FIRST_SLOTS.length : 3) - 4},${STRIP.y + 16}h0m4,0h0m4,0h0`}
+        d={`M${slotX(box, FIRST_SLOTS.length) - 4},${STRIP.y + 16}h0m4,0h0m4,0h0`}
         tone="arrival"
         weight={2}
         instant

@@ -54,7 +54,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(fireTimeBits, {
   title: 'From due time to score',
   description:
-    'A number line with a block of 4096 scores for each millisecond, and an arrow from each job to its tie-breaker. Each millisecond that `report` moves is a hop of 4096 scores.',
+    'A number line with a block of 4096 scores for each millisecond, and an arrow from each job to its tie-breaker. The score of `report` is its due time × 4096, plus its tie-breaker.',
   prompt: 'Make `report` due 1 ms later, or drag it.',
   keyCommands: ['ZADD'],
   height: HEIGHT,

@@ -36,9 +36,9 @@ export type FireTimeActions = {
   overflow: readonly [];
 };
 
-export const VISIBLE_MS = 5;
+export const VISIBLE_MS = 3;
 export const MINE = 'report';
-export const EARLIER = 'invoice';
+const EARLIER = 'invoice';
 const LATER = 'later';
 
 /** In 2109, when scores start to step by 4. */
@@ -77,7 +77,7 @@ function schedule(
     ...wanted,
     score,
     wantedSlot: roundedFrom(prepare, due, score),
-    firstMs: due,
+    firstMs: Math.max(due - 1, 0),
   };
   return {
     state,
