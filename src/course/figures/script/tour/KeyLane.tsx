@@ -84,7 +84,7 @@ export function KeyLane({ walkthrough, lane, keys, stop, wasChecked, y, height }
   const capacity =
     cards.length * pitch <= room ? cards.length : Math.max(Math.floor((room - 2 * OVERFLOW_WIDTH) / pitch), 1);
   const focus = cards.find((card) => !removed.includes(card) && isMarked(card)) ?? removed[0];
-  const first = Math.max((focus ? cards.indexOf(focus) : 0) - capacity + 1, 0);
+  const first = focus ? Math.max(cards.indexOf(focus) - capacity + 1, 0) : 0;
   const start = left + (first > 0 ? OVERFLOW_WIDTH : 0);
   const hiddenAfter = cards.length - first - capacity;
   const top = y + (height - CARD_HEIGHT) / 2 + CARD_DROP;
