@@ -9,7 +9,7 @@ const FACES = {
   awake: 'M21 19v7M35 19v7M22 34q6 5 12 0',
   asleep: 'M17 25q4 5 8 0M31 25q4 5 8 0M26 37h4M48 1h7l-7 8h7',
   reading: 'M16 24a5 5 0 1 0 10 0a5 5 0 1 0-10 0M30 24a5 5 0 1 0 10 0a5 5 0 1 0-10 0M21 24h.1M35 24h.1M25 37h6',
-  busy: 'M17 18l8 3M39 18l-8 3M21 25v3M35 25v3M23 36h10',
+  busy: 'M18 19h6M32 19h6M21 24v4M35 24v4M23 35q5 3 10 0',
   worried: 'M17 20l7-3M39 20l-7-3M21 24v4M35 24v4M21 37q3.5-4 7 0t7 0',
   crashed: 'M18 19l7 7m0-7l-7 7M31 19l7 7m0-7l-7 7M22 38q6-5 12 0',
 } as const;

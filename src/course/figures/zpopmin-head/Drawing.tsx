@@ -8,7 +8,7 @@ import { trayHeight, WorkerTray } from '../shared/drawings/WorkerTray.tsx';
 import type { WaitFirstActions, WaitFirstState } from './scenario.ts';
 
 const GAP = 28;
-const WAIT = { x: 52, height: 48, firstJob: 150, pitch: 76 };
+const WAIT = { x: 52, height: 48, firstJob: 176, pitch: 72 };
 const ROWS = 4;
 const setTop = (isNarrow: boolean): number => trayHeight(isNarrow) + 2 * GAP + WAIT.height;
 const heightOf = (isNarrow: boolean): number => setTop(isNarrow) + listHeight(ROWS, isNarrow);
@@ -39,7 +39,7 @@ export function Drawing({ frame, width, isNarrow }: DrawingProps<WaitFirstState,
       <WorkerTray taken={taken} badgeOf={(job) => (state.priorities[job] === 0 ? 'wait' : 'set')} />
       <Lane x={WAIT.x} y={top} width={width - WAIT.x} height={WAIT.height} outlined />
       <Label x={WAIT.x + 10} y={top + 6} tone="ink">
-        <b>wait list</b>
+        <b>First: wait list</b>
         <br />
         no priority
       </Label>
@@ -48,9 +48,9 @@ export function Drawing({ frame, width, isNarrow }: DrawingProps<WaitFirstState,
         {isBlocked ? 'Next' : 'Empty'}
       </Label>
       <Arrow from={{ x: 26, y: set }} to={{ x: 26, y: tray + 3 }} {...route(!isBlocked)} />
-      {isBlocked && <Path d={`M10,${set - 14}h32`} tone="ink" weight={7} />}
-      <Label x={WAIT.x} y={set - 23} tone="ink" strong>
-        {isBlocked ? 'Blocked by the list' : 'Next'}
+      <Path d={`M8,${set - 14}${isBlocked ? 'l34,0' : 'l3,-34'}`} tone={isBlocked ? 'lost' : 'success'} weight={7} />
+      <Label x={WAIT.x} y={set - 23} tone={isBlocked ? 'lost' : 'success'} strong>
+        Then: {isBlocked ? 'closed for now' : 'open'}
       </Label>
       <Label x={width} y={set - 23} anchor="end" tone="arrival">
         counter: {keys.string(MAIL.pc) ?? 'deleted'}

@@ -1,29 +1,30 @@
 import { MAIL } from '#engine/queue/index.ts';
 import { Arrow, Label } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { count, ordinal } from '#lib/words.ts';
+import { count } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { listHeight, PriorityList, type Outcome } from '../shared/drawings/PriorityList.tsx';
 import { trayHeight, WorkerTray } from '../shared/drawings/WorkerTray.tsx';
-import type { ZpopminActions, ZpopminState } from './scenario.ts';
+import { INITIAL_COUNT, type ZpopminActions, type ZpopminState } from './scenario.ts';
 
 const GAP = 32;
 const ROWS = 6;
 const heightOf = (isNarrow: boolean): number => trayHeight(isNarrow) + GAP + listHeight(ROWS, isNarrow);
 export const HEIGHT = { wide: heightOf(false), narrow: heightOf(true) };
 
-/** Waiting for the first five jobs is normal. It becomes starvation once newer ones keep going first. */
-function describeDigest(popped: readonly string[], isOvertaken: boolean): Outcome | undefined {
-  if (popped.length === 0) return undefined;
-  const age = popped.indexOf('digest');
-  if (age !== -1) return { value: `Ran ${ordinal(popped.length - age)}`, caption: 'digest arrived 3rd' };
-  const value = count(popped.length, 'pop');
-  return isOvertaken
-    ? { member: 'digest', value, caption: 'and digest is starving', tone: 'lost' }
-    : { member: 'digest', value, caption: 'and digest still waits' };
+/** Waiting for the first five jobs is normal. It becomes starvation once the reader adds more. */
+function describePops(popped: readonly string[], hasAdded: boolean): Outcome | undefined {
+  const [latest] = popped;
+  if (latest === undefined) return undefined;
+  if (!hasAdded || popped.includes('digest')) return { value: latest, caption: 'had the smallest score' };
+  return { member: 'digest', value: count(popped.length, 'pop'), caption: 'and digest still waits', tone: 'lost' };
 }
 
-export function Drawing({ frame: { keys }, width, isNarrow }: DrawingProps<ZpopminState, ZpopminActions>): ReactNode {
+export function Drawing({
+  frame: { keys, state },
+  width,
+  isNarrow,
+}: DrawingProps<ZpopminState, ZpopminActions>): ReactNode {
   const popped = keys.list(MAIL.active);
   const top = trayHeight(isNarrow);
   return (
@@ -43,10 +44,7 @@ export function Drawing({ frame: { keys }, width, isNarrow }: DrawingProps<Zpopm
         capacity={ROWS}
         maxPriority={3}
         hasScores
-        outcome={describeDigest(
-          popped,
-          popped.some((job) => job.startsWith('job-')),
-        )}
+        outcome={describePops(popped, state.added > INITIAL_COUNT)}
       />
     </>
   );

@@ -17,13 +17,14 @@ export type ZpopminActions = {
 
 /** In arrival order. */
 const INITIAL_JOBS = { invoice: 2, reset: 1, digest: 3, alert: 1, receipt: 2 };
+export const INITIAL_COUNT = Object.keys(INITIAL_JOBS).length;
 
 function start({ prepare, send }: ActionContext<unknown>): Result<ZpopminState> {
   prepare('DEL', MAIL.prioritized, MAIL.active, MAIL.pc);
   for (const [id, tier] of Object.entries(INITIAL_JOBS)) addPrioritized(prepare, MAIL, { id, tier });
   const [head] = scoredMembers(send('ZRANGE', MAIL.prioritized, 0, 0, 'WITHSCORES'));
   return {
-    state: { added: Object.keys(INITIAL_JOBS).length },
+    state: { added: INITIAL_COUNT },
     sentence: `${code(head!.member)} has the smallest score, so it is the head.`,
   };
 }

@@ -2,6 +2,7 @@ import { MAIL, unpackPrioritized } from '#engine/queue/index.ts';
 import type { KeyView } from '#engine/replay/index.ts';
 import {
   Arrow,
+  Bar,
   Digits,
   Item,
   Job,
@@ -24,6 +25,8 @@ const CARD = 28;
 const FOOTER = 32;
 /** The arrival numbers from the shortest bar to the longest, which is just short of one step in priority. */
 const ARRIVALS = [1, 9];
+/** How many hidden jobs a row can draw as thin bars. */
+const MAX_SLIVERS = 4;
 
 export const listHeight = (rows: number, isNarrow: boolean): number =>
   HEADER + rows * PITCH + 4 + (isNarrow ? FOOTER : 0);
@@ -140,9 +143,22 @@ export function PriorityList(props: PriorityListProps): ReactNode {
       {rows.map(
         (row, index) =>
           'hidden' in row && (
-            <Label key={`row ${index}`} x={14} y={top(index) + 5}>
-              +{row.hidden} more
-            </Label>
+            // oxlint-disable-next-line react/no-array-index-key -- a fold has no identity besides its row
+            <Item key={index} x={0} y={top(index)}>
+              <Label x={14} y={5}>
+                +{row.hidden.length} more
+              </Label>
+              {row.hidden.slice(0, MAX_SLIVERS).map((rank, sliver) => (
+                <Bar
+                  key={rank}
+                  x={left}
+                  y={1 + 7 * sliver}
+                  width={priorityEnd(jobs[rank]!.tier) - left}
+                  height={4}
+                  tone="priority"
+                />
+              ))}
+            </Item>
           ),
       )}
       <KeyList name={MAIL.prioritized} members={jobs} marks={(_, rank) => ({ head: isNext && rank === 0 })}>

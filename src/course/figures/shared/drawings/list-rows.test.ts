@@ -3,7 +3,7 @@ import { listRows } from './list-rows.ts';
 
 const describeRows = (tiers, ...args) =>
   listRows([...tiers].map(Number), ...args)
-    .map(({ rank, hidden }) => rank ?? `+${hidden}`)
+    .map(({ rank, hidden }) => rank ?? `+${hidden.length}`)
     .join(' ');
 
 test('shows every job while there is room', () => {

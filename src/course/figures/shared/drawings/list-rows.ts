@@ -1,5 +1,7 @@
-/** A job's rank, or the number of jobs that a row stands for. */
-export type Row = { readonly rank: number } | { readonly hidden: number };
+import { range } from 'd3-array';
+
+/** A job's rank, or the ranks of the jobs that a row stands for. */
+export type Row = { readonly rank: number } | { readonly hidden: readonly number[] };
 
 /**
  * The rows of a list that has room for only `capacity`. It leaves out the middle of each tier first, so that every tier
@@ -12,8 +14,8 @@ export function listRows(tiers: readonly number[], capacity: number, kept = 0): 
   const optional = [...shown].slice(1, -1).filter((rank) => rank !== kept);
   const toRows = (): Row[] =>
     [...shown].flatMap((rank, index, ranks): Row[] => {
-      const hidden = rank - (ranks[index - 1] ?? -1) - 1;
-      return hidden > 0 ? [{ hidden }, { rank }] : [{ rank }];
+      const hidden = range((ranks[index - 1] ?? -1) + 1, rank);
+      return hidden.length > 0 ? [{ hidden }, { rank }] : [{ rank }];
     });
   for (const rank of [...optional.filter(isMiddle), ...optional]) {
     if (toRows().length <= capacity) break;
