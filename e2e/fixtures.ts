@@ -49,7 +49,7 @@ export async function wake(figure: Locator): Promise<void> {
   await expect(async () => {
     await figure.evaluate((element) => element.closest('details')?.setAttribute('open', ''));
     await figure.scrollIntoViewIfNeeded({ timeout: 2000 });
-    await expect(figure.locator('button:enabled').first()).toBeVisible({ timeout: 2000 });
+    await expect(figure.locator('button:enabled:visible').first()).toBeVisible({ timeout: 2000 });
     await expect(figure.locator('[data-stage] [data-assumed]:visible')).toHaveCount(0, { timeout: 2000 });
   }).toPass();
 }
