@@ -23,7 +23,9 @@ export function ChallengeList({ challenges, isHidden, onRestart }: ChallengeList
           <li key={name} data-goal={name} data-reached={isReached || undefined} hidden={name !== shown}>
             <span className="visually-hidden">{isReached ? 'Completed: ' : 'Challenge: '}</span>
             <Prose text={text} />{' '}
-            {needsReset && !isReached && name === shown && <Button onClick={onRestart}>Try it</Button>}
+            <Button hidden={!needsReset || isReached} onClick={onRestart}>
+              Try it
+            </Button>
           </li>
         ))}
       </ol>

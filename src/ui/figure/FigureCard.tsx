@@ -99,7 +99,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
             <Button data-quiet data-dock-leave>
               Go to the figure
             </Button>
-            {playback.end > 0 && <IconButton {...describeToggle(playback)} />}
+            <IconButton {...describeToggle(playback)} hidden={playback.end === 0} />
             <Button data-quiet data-dock-close>
               Close
             </Button>
