@@ -102,7 +102,7 @@ export function Drawing({ frame, width }: DrawingProps<TwoReadingsState, TwoRead
           size === 'few' && <Job {...card(jobs[rank]!, reading)} state={isDue(jobs[rank]!) ? 'due' : 'waiting'} />
         }
       </KeyList>
-      <RunOrder x={0} y={0} width={width} height={WORKER_HEIGHT} jobs={taken} status={`now ${clockTime(now)}`} />
+      <RunOrder x={0} y={0} width={width} height={WORKER_HEIGHT} jobs={taken} status={`at ${clockTime(now)}`} />
     </>
   );
 }

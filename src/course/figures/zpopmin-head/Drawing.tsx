@@ -50,7 +50,7 @@ export function Drawing({ frame, width, isNarrow }: DrawingProps<WaitFirstState,
       <Arrow from={{ x: 26, y: set }} to={{ x: 26, y: tray + 3 }} {...route(!isBlocked)} />
       <Path d={`M8,${set - 14}${isBlocked ? 'l34,0' : 'l3,-34'}`} tone={isBlocked ? 'lost' : 'success'} weight={7} />
       <Label x={WAIT.x} y={set - 23} tone={isBlocked ? 'lost' : 'success'} strong>
-        Then: {isBlocked ? 'closed for now' : 'open'}
+        Then: set {isBlocked ? 'closed' : 'open'}
       </Label>
       <Label x={width} y={set - 23} anchor="end" tone="arrival">
         counter: {keys.string(MAIL.pc) ?? 'deleted'}

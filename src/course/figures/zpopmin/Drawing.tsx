@@ -13,10 +13,8 @@ const heightOf = (isNarrow: boolean): number => trayHeight(isNarrow) + GAP + lis
 export const HEIGHT = { wide: heightOf(false), narrow: heightOf(true) };
 
 /** Waiting for the first five jobs is normal. It becomes starvation once the reader adds more. */
-function describePops(popped: readonly string[], hasAdded: boolean): Outcome | undefined {
-  const [latest] = popped;
-  if (latest === undefined) return undefined;
-  if (!hasAdded || popped.includes('digest')) return { value: latest, caption: 'had the smallest score' };
+function describeStarvation(popped: readonly string[], hasAdded: boolean): Outcome | undefined {
+  if (!hasAdded || popped.length === 0 || popped.includes('digest')) return undefined;
   return { member: 'digest', value: count(popped.length, 'pop'), caption: 'and digest still waits', tone: 'lost' };
 }
 
@@ -44,7 +42,7 @@ export function Drawing({
         capacity={ROWS}
         maxPriority={3}
         hasScores
-        outcome={describePops(popped, state.added > INITIAL_COUNT)}
+        outcome={describeStarvation(popped, state.added > INITIAL_COUNT)}
       />
     </>
   );
