@@ -7,7 +7,7 @@ export function useKeptFocus(
   const focused = useRef<Element>(undefined);
   useLayoutEffect(() => {
     const element = focused.current;
-    if (!element || (element.isConnected && !element.matches(':disabled, [inert] *'))) return;
+    if (!element || (element.isConnected && !element.matches(':disabled, [hidden], [inert] *'))) return;
     focused.current = undefined;
     figure.current?.querySelector<HTMLElement>('[data-main]')?.focus({ preventScroll: true });
   });
