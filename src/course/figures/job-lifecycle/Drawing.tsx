@@ -8,28 +8,20 @@ import { Fragment, type ReactNode } from 'react';
 import './job-lifecycle.css';
 import { isList, JOB_STATES, type JobState } from './job-states.ts';
 import { layOut, ONE_LINE_CALL, type Stop } from './layout.ts';
-import { ATTEMPTS, DELAY, JOB_ID, OPTIONS, type LifecycleActions, type LifecycleState } from './scenario.ts';
+import { DELAY, JOB_ID, OPTIONS, type LifecycleActions, type LifecycleState } from './scenario.ts';
 
 type Props = DrawingProps<LifecycleState, LifecycleActions>;
 
-const LANES: Readonly<Record<JobState, { readonly tone: Tone; readonly card: CardState }>> = {
-  delayed: { tone: 'due', card: 'waiting' },
-  wait: { tone: 'ink', card: 'waiting' },
-  prioritized: { tone: 'priority', card: 'waiting' },
-  active: { tone: 'ink', card: 'running' },
-  completed: { tone: 'success', card: 'finished' },
-  failed: { tone: 'lost', card: 'lost' },
+const LANES: Readonly<Record<JobState, { readonly tone: Tone; readonly holds: string; readonly card: CardState }>> = {
+  delayed: { tone: 'due', holds: 'runs later', card: 'waiting' },
+  wait: { tone: 'ink', holds: 'ready, oldest\u00a0first', card: 'waiting' },
+  prioritized: { tone: 'priority', holds: 'ready, by priority', card: 'waiting' },
+  active: { tone: 'ink', holds: 'your code runs', card: 'running' },
+  completed: { tone: 'success', holds: 'succeeded', card: 'finished' },
+  failed: { tone: 'lost', holds: 'out of attempts', card: 'lost' },
 };
 
 const OPTION_CODE = { delay: `delay: ${DELAY}`, priority: 'priority: 1' };
-
-/** The keys that the job can move to from where it is. */
-function nextStates({ visited, options }: LifecycleState): readonly JobState[] {
-  const current = visited.at(-1);
-  if (current === 'delayed') return [options.priority ? 'prioritized' : 'wait'];
-  if (current !== 'active') return ['active'];
-  return ['completed', visited.filter((name) => name === 'active').length < ATTEMPTS ? 'delayed' : 'failed'];
-}
 
 export function Drawing(props: Props): ReactNode {
   const { keys, state } = props.frame;
@@ -37,7 +29,7 @@ export function Drawing(props: Props): ReactNode {
   const travelled = pairs<Stop>(['producer', ...state.visited]);
   const card = (name: JobState): Rect => {
     const { x, y, width, height } = boxes[name];
-    return { x: x + 9, y: y + height - 43, width: width - 18, height: 34 };
+    return { x: x + 9, y: y + height - 36, width: width - 18, height: 28 };
   };
   return (
     <>
@@ -45,26 +37,23 @@ export function Drawing(props: Props): ReactNode {
       {JOB_STATES.map((name) => (
         <Fragment key={name}>
           <Lane {...boxes[name]} tone={LANES[name].tone} />
-          <Label {...anchor(boxes[name], 'top', -9)} anchor="middle" tone={LANES[name].tone} strong>
+          <Label {...anchor(boxes[name], 'top', -6)} anchor="middle" tone={LANES[name].tone} strong>
             {name}
+          </Label>
+          <Label {...anchor(boxes[name], 'top', -25)} anchor="middle" width={boxes[name].width - 6}>
+            {LANES[name].holds}
           </Label>
           {state.visited.includes(name) && <Slot {...card(name)} tone={LANES[name].tone} />}
         </Fragment>
       ))}
       {routes.map(({ source, target, from, to, label, labelAt }) => {
         const isTaken = travelled.some((move) => move[0] === source && move[1] === target);
-        const isNext = source === state.visited.at(-1) && nextStates(state).includes(target);
+        const tone = isTaken ? 'ink' : 'muted';
         return (
           <Fragment key={`${source} ${target}`}>
-            <Arrow
-              from={from}
-              to={to}
-              tone={isTaken || isNext ? 'ink' : 'muted'}
-              weight={isTaken ? 4 : isNext ? 2 : 0.75}
-              dashed={isNext && !isTaken}
-            />
-            {isNext && (
-              <Label {...labelAt} anchor="middle" tone="ink" strong backdrop={from.y !== to.y}>
+            <Arrow from={from} to={to} tone={tone} weight={isTaken ? 3 : 1} />
+            {label && (
+              <Label {...labelAt} anchor="middle" tone={tone} strong={isTaken} backdrop={from.x === to.x}>
                 {label}
               </Label>
             )}
