@@ -40,14 +40,14 @@ type Text = Omit<Summary, 'room'>;
 /** Drops a script's text and the queue's prefix from keys, and then only as much of a long list as it must. */
 function shorten({ command, reply }: Exchange): Text {
   const words = command[0] === 'EVAL' ? command.with(1, '...') : command;
-  const forms = FORMS.map(([elements, replyElements]) => ({
+  const format = ([elements, replyElements]: (typeof FORMS)[number]): Text => ({
     command: shortCommand(words, { elements, bytes: 160 })
       .split(' ')
       .map((word) => word.replace(QUEUE_PREFIX, '…'))
       .join(' '),
     reply: inlineReply(reply, replyElements),
-  }));
-  return forms.find((form) => fitsIn(NARROW, [form])) ?? forms.at(-1)!;
+  });
+  return format(FORMS.find((form) => fitsIn(NARROW, [format(form)])) ?? FORMS.at(-1)!);
 }
 
 function fitsIn({ columns, lines }: typeof NARROW, texts: readonly Text[]): boolean {
