@@ -36,7 +36,11 @@ export function describeLike(recorded: string, keys: ReadonlyMap<string, Content
   if (!content) return `${name} does not exist`;
   const members = membersOf(content).map((bytes) => toText(bytes).replaceAll('\n', '\\n'));
   const drawn = recorded.slice(name.length + 2).split(', ');
-  const count = Number(/ … (\d+) in all/.exec(recorded)?.[1] ?? drawn.length);
+  const total = / … (\d+) in all/.exec(recorded)?.[1];
+  // A few members of a long key may have been drawn from both of its ends.
+  if (!total && members.length > MAX_MEMBERS)
+    return `${name}: ${members.filter((member) => drawn.includes(member)).join(', ')}`;
+  const count = Number(total ?? drawn.length);
   const start = members.indexOf(drawn[0]!);
   return `${name}: ${abbreviate(start === -1 ? members : members.slice(start, start + count))}`;
 }

@@ -37,8 +37,8 @@ describe.each(RELEASES)('$name', ({ progressFile, localStorage }) => {
     expect(coursePage(progress.last!)?.url).toBe(moves.resolvePage(last!, version));
     for (const [path, page] of Object.entries(pages)) {
       const current = moves.resolvePage(path, version);
-      // A challenge reached in an embed is stored under the embed's path.
-      if (!current.startsWith('/embed/')) expect(coursePage(current), path).toBeDefined();
+      // A challenge reached in an embed or a field note is stored under that path, which is not a lesson's.
+      if (!/^\/(?:embed|field-notes)\/./.test(current)) expect(coursePage(current), path).toBeDefined();
       if (page.read) expect(pageProgress(progress, current).read, path).toBe(true);
       for (const [kind, field] of FIELDS) {
         for (const name of page[field] ?? []) {

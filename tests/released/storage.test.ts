@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { FileDraft } from '#workbench/drafts/file-draft.ts';
 import { EXERCISES } from '#practice/exercises/catalogue.ts';
 import { run } from '#engine/runtime/run.ts';
-import { listDrafts, type Draft } from '#workbench/drafts/store.ts';
+import { addDraft, findLastDraft, listDrafts, type Draft } from '#workbench/drafts/store.ts';
 import { decodeLink } from '#tools/lab/share/link.ts';
 import { getMisses } from '#progress/misses.ts';
 import { getRoute } from '#progress/route.ts';
@@ -12,7 +12,7 @@ import { createStorage } from '../helpers/storage.ts';
 import { RELEASES, storedUnder } from './releases.ts';
 
 /** The theme needs a browser, so e2e/moved.spec.ts tests that. */
-const TESTED_KEYS = /^(?:progress|starlight-theme|route|missed-questions|lab-draft:.+|exercise-.+)$/;
+const TESTED_KEYS = /^(?:progress|starlight-theme|route|missed-questions|lab-draft:.+|last-draft:.+|exercise-.+)$/;
 
 describe.each(RELEASES)('$name', (release) => {
   const { lab, localStorage: stored } = release;
@@ -42,6 +42,16 @@ describe.each(RELEASES)('$name', (release) => {
       const { title, savedAt, spec, owner } = JSON.parse(json) as Draft;
       expect(listDrafts(owner)).toContainEqual({ key: `lab-draft:${id}`, title, savedAt, spec, owner });
     });
+
+    test.each(storedUnder('last-draft:', release))(
+      'reopens the last draft of %s, even if another is newer',
+      (name, key) => {
+        const owner = name === 'lab' ? undefined : name;
+        addDraft({ ...JSON.parse(stored[key]), title: 'Newer', savedAt: Number.MAX_SAFE_INTEGER });
+        expect(listDrafts(owner)[0].title).toBe('Newer');
+        expect(findLastDraft(owner).key).toBe(key);
+      },
+    );
 
     test.each(storedUnder('exercise-', release))('opens the exercise draft of %s whole', (name, source) => {
       vi.stubGlobal('window', new EventTarget());
