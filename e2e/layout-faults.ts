@@ -6,10 +6,13 @@ export function findLayoutFaults(figure: Element): string[] {
     element.checkVisibility({ visibilityProperty: true }) &&
     !element.closest('.visually-hidden, [inert]');
   const all = (selector: string) => [...figure.querySelectorAll(selector)].filter(isVisible);
+  // oxlint-disable-next-line unicorn/consistent-function-scoping -- only this function is sent to the page
+  const nameOf = (node: Node) =>
+    (node.parentElement?.dataset.job && `job ${node.parentElement.dataset.job}`) ||
+    node.textContent ||
+    (node as Element).outerHTML;
   const report = (fault: string, ...nodes: Node[]) =>
-    faults.push(
-      `${fault}: ${nodes.map((node) => (node.textContent || (node as Element).outerHTML).slice(0, 60)).join(' | ')}`,
-    );
+    faults.push(`${fault}: ${nodes.map((node) => nameOf(node).slice(0, 60)).join(' | ')}`);
 
   for (const part of all('.card-status'))
     if (part.scrollHeight > part.clientHeight + 2) report('status too long', part);
@@ -23,9 +26,11 @@ export function findLayoutFaults(figure: Element): string[] {
   }
 
   for (const layout of all('.drawing-layout')) {
-    const boxes = all('.job, .pill')
+    const boxes: { node: Node; box: DOMRect }[] = all(
+      '.job, .pill, .job-body, .cast-worker, .cast-customer, .clock-face',
+    )
       .filter((card) => layout.contains(card))
-      .map((card) => ({ node: card as Node, box: card.getBoundingClientRect() }));
+      .map((card) => ({ node: card, box: card.getBoundingClientRect() }));
     for (const walker = document.createTreeWalker(layout, NodeFilter.SHOW_TEXT); walker.nextNode();) {
       const node = walker.currentNode;
       const parent = node.parentElement!;
@@ -34,9 +39,22 @@ export function findLayoutFaults(figure: Element): string[] {
       if (parent.matches('.job > b')) continue;
       const range = new Range();
       range.selectNode(node);
-      for (const box of range.getClientRects()) boxes.push({ node, box });
+      for (const box of range.getClientRects()) {
+        boxes.push({ node, box });
+        const plinth = parent.closest('.plinth-blocks') && parent.closest('.plinth')!.getBoundingClientRect();
+        if (plinth && (box.left < plinth.left - 1 || box.right > plinth.right + 1 || box.bottom > plinth.bottom + 2))
+          report('outside its plinth', node);
+      }
     }
     const stage = layout.getBoundingClientRect();
+    for (const label of all('.job-labels > *').filter((each) => layout.contains(each))) {
+      const box = label.getBoundingClientRect();
+      for (const blocks of layout.querySelectorAll('.plinth-blocks')) {
+        const { left, right, top } = blocks.getBoundingClientRect();
+        if (Math.min(box.right, right) - Math.max(box.left, left) > 2 && box.bottom - top > 3)
+          report('name on a plinth', label);
+      }
+    }
     for (const [index, { node, box }] of boxes.entries()) {
       const overhang = Math.max(
         stage.left - box.left,

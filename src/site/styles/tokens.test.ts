@@ -115,6 +115,17 @@ describe.each(['light', 'dark'] as const)('%s theme', (theme) => {
     expect(contrast(colour(text), colour(fill))).toBeGreaterThan(4.5);
   });
 
+  test.each([
+    ['line-sky', MEANINGS],
+    ['timeline-sky', MEANINGS],
+    ['line-floor', ['priority', 'arrival', 'due']],
+    ['timeline-floor', ['priority', 'arrival', 'due']],
+    ['due-zone', ['due', 'lost', 'active']],
+  ])('labels can be read on --%s', (ground, meanings) => {
+    for (const text of ['ink-2', ...meanings])
+      expect(contrast(colour(text), colour(ground)), text).toBeGreaterThan(4.5);
+  });
+
   test.each(Object.keys(EYES) as (keyof typeof EYES)[])('rivals differ for eyes with %s vision', (eye) => {
     for (const [a, b] of RIVALS.flatMap(pairs)) {
       expect(distance(colour(a), colour(b), eye), `${a} beside ${b}`).toBeGreaterThan(0.07);

@@ -20,6 +20,8 @@ interface KeyListProps<M extends Member> {
   /** In the key's own order, wherever they are drawn. */
   readonly members: readonly M[];
   readonly marks?: (member: M, index: number) => Marks;
+  /** What screen readers hear after the name of a member that is not drawn here, such as its due time. */
+  readonly describe?: (member: M, index: number) => string | undefined;
   /** Draws a member. One that is not drawn is still listed for screen readers. */
   readonly children?: (member: M, index: number) => ReactNode;
 }
@@ -36,6 +38,7 @@ export function KeyList<M extends Member>({
   label = name,
   members,
   marks,
+  describe,
   children,
 }: KeyListProps<M>): ReactNode {
   const { isMeasured, isNarrow, isStill } = useStage();
@@ -51,6 +54,7 @@ export function KeyList<M extends Member>({
         member={member}
         score={score}
         hasData={hasData}
+        description={describe?.(entry, index)}
         {...marks?.(entry, index)}
       >
         {children?.(entry, index)}
@@ -68,10 +72,11 @@ interface EntryProps extends Marks {
   readonly member: string;
   readonly score: number | undefined;
   readonly hasData: boolean;
+  readonly description: string | undefined;
   readonly children: ReactNode;
 }
 
-function Entry({ member, score, hasData, head, due, claimed, children }: EntryProps): ReactNode {
+function Entry({ member, score, hasData, description, head, due, claimed, children }: EntryProps): ReactNode {
   const [isPresent, remove] = usePresence();
   useEffect(() => {
     if (!remove) return;
@@ -85,7 +90,9 @@ function Entry({ member, score, hasData, head, due, claimed, children }: EntryPr
     'data-due': due || undefined,
     'data-claimed': claimed || undefined,
   };
-  const spoken = [!children && toText(member), head && 'head', due && 'due', claimed && 'claimed'].filter(Boolean);
+  const spoken = [!children && toText(member), description, head && 'head', due && 'due', claimed && 'claimed'].filter(
+    Boolean,
+  );
   return (
     <li inert={!isPresent} {...(isPresent && hasData && data)}>
       <MemberContext value={member}>{children}</MemberContext>

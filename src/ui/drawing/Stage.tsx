@@ -10,6 +10,7 @@ import {
 } from 'react';
 import { useReducedMotion } from '../use-page.ts';
 import './drawing.css';
+import { Landings } from './landings.ts';
 import { StageContext, type StageSize, type StageState } from './stage-context.ts';
 
 /** Keep in step with the container queries in drawing.css. */
@@ -100,6 +101,7 @@ type LayoutProps = Pick<StageState, 'width' | 'height' | 'isMeasured' | 'isStill
 function Layout({ width, height, isMeasured, isStill, zoom, children }: LayoutProps): ReactNode {
   const isNarrow = width < NARROW_BELOW;
   const [positions] = useState<StageState['positions']>(() => new Map());
+  const [landings] = useState(() => new Landings());
   // Children's effects run first, so during the render that measures or resizes they still see the earlier width.
   const drawnWidth = useRef<number>(undefined);
   useLayoutEffect(() => {
@@ -114,9 +116,10 @@ function Layout({ width, height, isMeasured, isStill, zoom, children }: LayoutPr
       isStill,
       zoom,
       positions,
+      landings,
       canAnimate: () => drawnWidth.current === width && !isStill,
     }),
-    [width, height, isNarrow, isMeasured, isStill, zoom, positions],
+    [width, height, isNarrow, isMeasured, isStill, zoom, positions, landings],
   );
   return (
     <div

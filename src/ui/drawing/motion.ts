@@ -1,4 +1,4 @@
-import { animateValue, mix, type MotionValue } from 'framer-motion';
+import { animateValue, mix, type Easing, type MotionValue } from 'framer-motion';
 import { createContext, use, useLayoutEffect, useRef, useState } from 'react';
 import { useStage } from './stage-context.ts';
 
@@ -15,17 +15,34 @@ export interface Playhead {
   readonly time: number;
   /** Runs from there to the next frame's time during playback. */
   readonly liveTime: MotionValue<number> | undefined;
+  /** How long the frame is shown at normal speed, in ms, if it is a moment in a process. */
+  readonly ms?: number | undefined;
 }
 
 export const PlayheadContext = createContext<Playhead>({ time: 0, liveTime: undefined });
 /** The reader's playback speed, where 1 is normal. */
 export const SpeedContext = createContext(1);
 
+/** How a value gets to its target. */
+export interface Plan<Value> {
+  /** Both in ms at normal speed. They default to 450 and 0. */
+  readonly ms?: number | undefined;
+  readonly delay?: number | undefined;
+  /** Defaults to `easeOut`, because a label that changes immediately needs its shape to follow quickly. */
+  readonly ease?: Easing;
+  /** The value at a progress from 0 to 1. Defaults to a straight line. */
+  readonly at?: ((progress: number) => Value) | undefined;
+  /** Called when the move ends or is interrupted. */
+  readonly onEnd?: (() => void) | undefined;
+}
+
 interface Tween<Value> extends Timing {
   readonly target: Value;
   /** Where the first move starts. Without it, the first target is drawn directly. */
   readonly entry: Value | undefined;
   readonly draw: (value: Value) => void;
+  /** Called when a move starts, with the value on screen. */
+  readonly plan?: (start: Value) => Plan<Value>;
 }
 
 /**
@@ -39,7 +56,7 @@ export function useTween<Value extends Record<string, number | string>>(tween: T
   const shown = useRef(tween.entry ?? tween.target);
   const key = Object.values(tween.target).join();
   useLayoutEffect(() => {
-    const { target, instant, draw } = tween;
+    const { target, instant, draw, plan } = tween;
     if (shown.current === target) return;
     // A size that has just been given has no earlier value to start from.
     const start = Object.fromEntries(
@@ -51,16 +68,20 @@ export function useTween<Value extends Record<string, number | string>>(tween: T
     }
     const hasArrived = Object.values(shown.current).join() === key;
     if (instant || hasArrived || !canAnimate()) return show(target);
-    const between = mix(start, target);
-    show(start);
+    const { ms = MOVE_MS, delay = 0, ease = 'easeOut', at = mix(start, target), onEnd } = plan?.(start) ?? {};
+    show({ ...at(0) });
     const animation = animateValue({
       keyframes: [0, 1],
-      duration: MOVE_MS / speed,
-      // Labels change immediately, so a slow start would leave a card where they say it no longer is.
-      ease: 'easeOut',
-      onUpdate: (progress) => show(progress < 1 ? { ...between(progress) } : target),
+      duration: ms / speed,
+      delay: delay / speed,
+      ease,
+      onUpdate: (progress) => show(progress < 1 ? { ...at(progress) } : target),
+      onComplete: () => onEnd?.(),
     });
-    return () => animation.stop();
+    return () => {
+      animation.stop();
+      onEnd?.();
+    };
     // oxlint-disable-next-line react/exhaustive-deps -- only a new target starts a move, and a resize ends one
   }, [key, width, isStill]);
   const [read] = useState(() => () => shown.current);

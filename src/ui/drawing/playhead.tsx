@@ -6,7 +6,10 @@ import { PlayheadContext } from './motion.ts';
 import type { Tone } from './tone.ts';
 import type { Point, Rect } from './types.ts';
 
-function usePlayhead<T extends Element>(update: (element: T, time: number) => void): [RefObject<T | null>, number] {
+/** Calls `update` with the playhead's time on every frame. @returns the ref for its element, and the time to render with */
+export function usePlayhead<T extends Element>(
+  update: (element: T, time: number) => void,
+): [RefObject<T | null>, number] {
   const { time, liveTime } = use(PlayheadContext);
   const { isStill } = useStage();
   const element = useRef<T>(null);

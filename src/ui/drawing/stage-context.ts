@@ -1,4 +1,5 @@
 import { createContext, use, type CSSProperties } from 'react';
+import type { Landings } from './landings.ts';
 import type { Point } from './types.ts';
 
 export interface StageSize {
@@ -20,6 +21,7 @@ export interface StageState extends StageSize {
   readonly canAnimate: () => boolean;
   /** Where each item with an id is now, so that it can carry on from there when it remounts in another list. */
   readonly positions: Map<string, () => Point>;
+  readonly landings: Landings;
 }
 
 export const StageContext = createContext<StageState | undefined>(undefined);

@@ -104,7 +104,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
               Close
             </Button>
           </div>
-          <div data-stage ref={stage}>
+          <div data-stage data-scenery={definition.scenery} ref={stage}>
             <FigureStage key={String(isPrinting)} definition={definition} liveTime={liveTime} {...parts} />
           </div>
           <StatusLine

@@ -1,4 +1,4 @@
-import type { ActionArgs } from '#engine/replay/index.ts';
+import type { ActionArgs, Moment } from '#engine/replay/index.ts';
 import type { MotionValue } from 'framer-motion';
 import { memo, useMemo, type ReactNode } from 'react';
 import { PlayheadContext, SpeedContext } from '../drawing/motion.ts';
@@ -16,8 +16,8 @@ function DrawFrame<State, Actions extends ActionArgs<Actions>>({
   liveTime,
   ...parts
 }: FigureStageProps<State, Actions>): ReactNode {
-  const { time = 0 } = parts.frame;
-  const playhead = useMemo(() => ({ time, liveTime }), [time, liveTime]);
+  const { time = 0, ms }: Partial<Moment<State>> = parts.frame;
+  const playhead = useMemo(() => ({ time, liveTime, ms }), [time, liveTime, ms]);
   return (
     <SpeedContext value={useSpeed()}>
       <PlayheadContext value={playhead}>

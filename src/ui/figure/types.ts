@@ -37,6 +37,8 @@ export type FigureDefinition<State, Actions extends ActionArgs<Actions>> = {
   readonly keyCommands?: readonly string[];
   /** Shows the playback controls. Set it if any action records moments. */
   readonly hasPlayer?: true;
+  /** Tints the stage and runs it to the card's edges. Set it to the scene that the drawing is, or is closest to. */
+  readonly scenery?: 'line' | 'timeline';
   /** The path under `/embed/`. Defaults to the scenario's id. */
   readonly embed?: string;
   /** One primary action and at most two more. */

@@ -1,0 +1,16 @@
+/** The characters that figures share, and the motion that makes them tell an event in order. */
+import './cast.css';
+
+export { Crowd, CROWD_ASPECT } from './Crowd.tsx';
+export { Customer, CUSTOMER_SIZE, type CustomerMood } from './Customer.tsx';
+export { Ghost } from './Ghost.tsx';
+export { JOB_SIZE, type JobState } from './job-shapes.ts';
+export { Job, Stamp, type JobLook } from './Job.tsx';
+export { drop, hop, over } from './routes.ts';
+export { Sprite } from './Sprite.tsx';
+export { labelSize, shorten, textWidth } from './text-width.ts';
+export { Tether, Trail } from './Trail.tsx';
+export { useChange, useIsUnderway, useLanded } from './use-landed.ts';
+export { usePace, type Move } from './use-move.ts';
+export { Verdict, type Outcome } from './Verdict.tsx';
+export { Worker, WORKER_SIZE, type Mood } from './Worker.tsx';
