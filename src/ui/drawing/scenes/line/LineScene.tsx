@@ -1,0 +1,186 @@
+import { toText } from '#engine/redis/index.ts';
+import { useState, type ReactNode } from 'react';
+import { Job, useChange, useIsUnderway, useLanded, Verdict, Worker, type Outcome } from '../../cast/index.ts';
+import { DragInput } from '../../DragInput.tsx';
+import { Label } from '../../Label.tsx';
+import { useStage } from '../../stage-context.ts';
+import type { Rect } from '../../types.ts';
+import { ExitArrow, OvertakingArrow } from './Arrows.tsx';
+import { choreograph, type Part } from './choreography.ts';
+import { Floor } from './Floor.tsx';
+import { createScoreFormat } from './format-score.ts';
+import { Gaps } from './Gaps.tsx';
+import './line.css';
+import { LineKeys, type LineKeyNames } from './LineKeys.tsx';
+import { measureLine, type Measures } from './measures.ts';
+import { Plinth } from './Plinth.tsx';
+import { arrange, isQueued } from './spots.ts';
+import type { LineContents, Ranked, Spot } from './types.ts';
+import { useVisit } from './use-visit.ts';
+
+/** What a figure needs in order to add something to the line. */
+export interface LineGeometry {
+  readonly measures: Measures;
+  readonly spots: readonly Spot[];
+  /** The row of arrivals, including the jobs that have left it. */
+  readonly arrivals: readonly Spot[];
+}
+
+interface LineSceneProps extends LineContents {
+  readonly keys: LineKeyNames;
+  /** Whether plinths are made of priorities and arrival numbers, or are plain scores. */
+  readonly scores: 'composite' | 'plain';
+  /** A line on the floor that explains a composite score. Write its two terms with `Term`. */
+  readonly legend?: ReactNode;
+  /** One about a new `subject` replaces the last immediately, instead of leaving it up until the landing. */
+  readonly verdict?: (Outcome & { readonly subject?: string }) | undefined;
+  /** Lets the reader drag each priority or plain score, from 1 to `levels`. */
+  readonly drag?: {
+    readonly onChange: (member: string, level: number) => void;
+    /** The job whose handle stands out, and whether dragging it is the figure's main action. */
+    readonly featured?: { readonly member: string; readonly isMain?: boolean };
+  };
+  /** Defaults to the whole stage. */
+  readonly area?: Partial<Rect> | undefined;
+  /** Draws what the figure adds, behind the jobs. */
+  readonly children?: (geometry: LineGeometry) => ReactNode;
+}
+
+/** Jobs queue for the worker, each standing on its score. The scene acts out whatever changes between two frames. */
+export function LineScene({
+  keys,
+  scores,
+  legend,
+  verdict,
+  drag,
+  area,
+  children,
+  ...given
+}: LineSceneProps): ReactNode {
+  const { width, height, isNarrow } = useStage();
+  // A job that is being dragged stays under the pointer, and goes to its new rank when it is let go.
+  const [held, setHeld] = useState<Ranked>();
+  const contents = { ...given, paused: held ?? given.paused };
+  const { set, taken = [], moved, paused, exit } = contents;
+  const measures = measureLine({ x: 0, y: 0, width, height, ...area }, isNarrow, contents, scores === 'composite');
+  const running = useVisit(taken);
+  const { spots, gaps, arrivals } = arrange(contents, measures, running);
+
+  const mover = (paused ?? moved)?.member;
+  const change = useChange({ spots, mover }, spots.map(({ member, zone, x, y }) => [member, zone, x, y]).join());
+  const isMoving = useIsUnderway(change);
+  const before = isMoving ? change!.earlier : { spots, mover };
+  const parts = choreograph(before.spots, spots, measures, [mover, before.mover]);
+  const isWorkerOccupied = useLanded(running !== undefined, running ?? '', running);
+  const finished = useLanded(spots.filter(({ zone }) => zone === 'shelf').length);
+
+  const isHeadInDoubt = held !== undefined && spots.find(isQueued)?.member !== set[0]?.member;
+
+  const standing = parts.flatMap(({ base }) => base?.plinth?.job.score ?? []);
+  const formatScore = contents.showsScores ? createScoreFormat(standing, measures.slot - 4) : undefined;
+  const moveOf = ({ spot, move }: Part): Part['move'] => (spot.member === held?.member ? { instant: true } : move);
+
+  function drawPlinth(part: Part): ReactNode {
+    const { base, spot, isLeaving } = part;
+    if (!base) return null;
+    const { member, score, priority } = base.plinth!.job;
+    const isSinking = isLeaving || base !== spot;
+    const featured = drag?.featured?.member === member ? drag.featured : undefined;
+    return (
+      <Plinth
+        key={member}
+        spot={base}
+        measures={measures}
+        move={moveOf(part)}
+        isSinking={isSinking}
+        caption={formatScore?.(score)}
+        emphasis={featured && (featured.isMain ? 'main' : 'outlined')}
+      >
+        {drag && !isSinking && (
+          <DragInput
+            label={`${priority === undefined ? 'Score' : 'Priority'} of ${toText(member)}`}
+            text={String(priority ?? score)}
+            value={Math.min(priority ?? score, contents.levels)}
+            min={1}
+            max={contents.levels}
+            scale={measures.levels}
+            axis="y"
+            onChange={(level) => drag.onChange(member, level)}
+            onDraggingChange={(isHeld) =>
+              setHeld(isHeld ? { member, rank: set.findIndex((job) => job.member === member) } : undefined)
+            }
+          />
+        )}
+      </Plinth>
+    );
+  }
+
+  return (
+    <>
+      <LineKeys names={keys} {...contents} />
+      {children?.({ measures, spots, arrivals })}
+      <div aria-hidden="true">
+        <Floor measures={measures} legend={legend} />
+        <Gaps gaps={gaps} measures={measures} />
+        {finished > 0 && (
+          <Label x={measures.shelf.x - 14} y={measures.shelf.top - 21}>
+            {finished > measures.shelf.rows ? `${finished} finished` : 'Finished'}
+          </Label>
+        )}
+        {exit && !isWorkerOccupied && !isHeadInDoubt && (
+          <ExitArrow head={spots.find(isQueued)} measures={measures} words={exit} isInUse={running !== undefined} />
+        )}
+        {drawOvertaking(contents, held, { spots, measures, arrivals })}
+      </div>
+      <Worker
+        x={measures.worker.x}
+        y={measures.floor}
+        scale={measures.worker.scale}
+        mood={isWorkerOccupied && running ? 'busy' : 'awake'}
+      />
+      {parts.map(drawPlinth)}
+      {parts.map((part) => (
+        <Job
+          key={part.spot.member}
+          name={toText(part.spot.member)}
+          x={part.spot.x}
+          y={part.spot.y}
+          {...part.spot.look}
+          move={moveOf(part)}
+          isLeaving={part.isLeaving}
+        />
+      ))}
+      {verdict && !held && (
+        <Verdict
+          key={verdict.subject}
+          x={width - (isNarrow ? 10 : 18)}
+          y={measures.area.y + (isNarrow ? 7 : 10)}
+          anchor="end"
+          {...verdict}
+        />
+      )}
+    </>
+  );
+}
+
+/** The arrow of the job that is being dragged to another rank, or else of the job that has just overtaken others. */
+function drawOvertaking(
+  { set, moved, paused }: LineContents,
+  held: Ranked | undefined,
+  geometry: LineGeometry,
+): ReactNode {
+  const { spots, measures } = geometry;
+  const member = (held ?? moved)?.member;
+  const queue = spots.filter(isQueued);
+  const mover = queue.find((spot) => spot.member === member && !spot.isHidden);
+  if (!mover || (paused && !held)) return null;
+  const atRank = (rank: number): number => (queue.filter(({ zone }) => zone === 'set')[rank] ?? queue.at(-1)!).x;
+  if (held) {
+    const x = atRank(set.findIndex((job) => job.member === member));
+    const between = x + (Math.sign(x - mover.x) * measures.slot) / 2;
+    return x !== mover.x && <OvertakingArrow {...geometry} mover={mover} from={mover.x} to={between} />;
+  }
+  const offstage = mover === queue.at(-1) ? mover.x : measures.area.x + measures.area.width + measures.slot;
+  const from = moved!.from === undefined ? offstage : atRank(moved!.from);
+  return from !== mover.x && <OvertakingArrow {...geometry} mover={mover} from={from} to={mover.x} />;
+}

@@ -1,0 +1,103 @@
+import { mix } from 'framer-motion';
+import { useRef, useState, type CSSProperties, type ReactNode } from 'react';
+import { usePace, type Move } from '../../cast/index.ts';
+import { useTween, type Plan } from '../../motion.ts';
+import { relativeX, useStage } from '../../stage-context.ts';
+import type { Measures } from './measures.ts';
+import type { Spot } from './types.ts';
+
+interface PlinthProps {
+  readonly spot: Spot;
+  readonly measures: Measures;
+  /** The move of the job that stands on it. */
+  readonly move: Move;
+  /** Whether its job has left. */
+  readonly isSinking: boolean;
+  /** The score, on the floor. */
+  readonly caption: string | undefined;
+  /** A `DragInput`, which covers the label. */
+  readonly children?: ReactNode;
+  /** Makes the label stand out as the thing to drag. `main` is solid, in place of the primary button. */
+  readonly emphasis?: 'main' | 'outlined' | undefined;
+}
+
+/** Its middle, its top and the opacity of its caption. */
+type Column = Record<'x' | 'y' | 'opacity', number>;
+
+const COMPACT = new Intl.NumberFormat('en', { notation: 'compact' });
+/** The narrowest plinths that have room for the word “priority”, above the number and beside it, in px. */
+const WORD_WIDTH = { above: 44, beside: 78 };
+
+const share = (progress: number, from: number, to: number): number =>
+  Math.min(Math.max((progress - from) / (to - from), 0), 1);
+
+/** A score drawn as a height. It rises out of the floor, so that it can change its height without a layout. */
+export function Plinth({ spot, measures, move, isSinking, caption, emphasis, children }: PlinthProps): ReactNode {
+  const stage = useStage();
+  const pace = usePace();
+  const { floor, plinthWidth, unit } = measures;
+  const { top, sliver, isBroken, job } = spot.plinth!;
+  const [column, blocks, score] = [
+    useRef<HTMLDivElement>(null),
+    useRef<HTMLDivElement>(null),
+    useRef<HTMLElement>(null),
+  ];
+  const sunk: Column = { x: spot.x, y: floor + 1, opacity: 0 };
+  const target = isSinking ? sunk : { x: spot.x, y: top, opacity: 1 };
+  const [entry] = useState(() => (stage.canAnimate() ? sunk : undefined));
+
+  function plan(start: Column): Plan<Column> {
+    const { ms = 420, delay = 0 } = move;
+    if (isSinking) return { ms: 260 * pace, delay: 120 * pace, ease: 'easeIn' };
+    if (!move.route) return { ms: ms * pace, delay: delay * pace, ease: [0.35, 0.1, 0.4, 1] };
+    // Instead of sliding through the others, it sinks behind its job and rises to meet it.
+    const [sink, rise] = [mix(start, { ...sunk, x: start.x }), mix(sunk, target)];
+    const turn = start.opacity > 0 ? 0.55 : 0.3;
+    const at = (progress: number): Column =>
+      progress < turn ? sink(share(progress, 0.05, 0.3)) : rise(share(progress, turn, turn + 0.22));
+    return { ms: ms * pace, delay: delay * pace, ease: 'linear', at };
+  }
+  const across = (x: number): string => `translateX(${relativeX(x - plinthWidth / 2, stage)})`;
+  useTween({
+    target,
+    entry,
+    instant: move.instant || move.isCut,
+    plan,
+    draw({ x, y, opacity }) {
+      if (!column.current || !blocks.current) return;
+      column.current.style.transform = across(x);
+      blocks.current.style.transform = `translateY(${y.toFixed(1)}px)`;
+      if (score.current) score.current.style.opacity = String(opacity);
+    },
+  });
+
+  const [word, value] = job.priority === undefined ? ['score', job.score] : ['priority', job.priority];
+  const isBeside = plinthWidth >= (job.priority === undefined ? 62 : WORD_WIDTH.beside) + (children ? 14 : 0);
+  const hasWord = isBeside || job.priority === undefined || (plinthWidth >= WORD_WIDTH.above && unit >= 36);
+  const style = { width: relativeX(plinthWidth, stage), height: floor, transform: across(target.x) };
+  const heights = { '--unit': `${unit}px`, '--sliver': `${sliver.toFixed(1)}px` } as CSSProperties;
+  return (
+    <div ref={column} className="plinth" style={style}>
+      <div className="plinth-well">
+        <div
+          ref={blocks}
+          className={`plinth-blocks${job.priority === undefined ? ' is-plain' : ''}${isBroken ? ' is-broken' : ''}`}
+          style={{ ...heights, transform: `translateY(${target.y.toFixed(1)}px)` }}
+        >
+          <span className={`plinth-label${children ? ' is-handle' : ''}${emphasis ? ` is-${emphasis}-handle` : ''}`}>
+            <span className={isBeside && !isBroken ? 'is-beside' : undefined} aria-hidden="true">
+              {hasWord && <small>{word} </small>}
+              <b>{value > 9999 && plinthWidth < 90 ? COMPACT.format(value) : value}</b>
+            </span>
+            {children}
+          </span>
+        </div>
+      </div>
+      {caption && (
+        <span ref={score} className="plinth-score" aria-hidden="true">
+          {caption}
+        </span>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,100 @@
+/** Works out what happened between two arrangements of the line, and how each job acts it out. */
+import { greatest } from 'd3-array';
+import { drop, hop, over, type Move } from '../../cast/index.ts';
+import type { Measures } from './measures.ts';
+import { isQueued, laneBetween } from './spots.ts';
+import type { Spot } from './types.ts';
+
+/** In ms. */
+export const POP_MS = 560;
+const OVERTAKE_MS = 950;
+/** If more jobs than this change zones together, it is not one event, so the picture cuts to the result. */
+const MAX_TRAVELLERS = 2;
+/** How far outside the stage a new job starts, in px. */
+const OFFSTAGE = 24;
+
+export interface Part {
+  readonly spot: Spot;
+  readonly move: Move;
+  /** Whether the job is drawn only until it has faded out. */
+  readonly isLeaving: boolean;
+  /** The spot whose plinth is drawn, which is an earlier one while that sinks. */
+  readonly base: Spot | undefined;
+}
+
+const byMember = (spots: readonly Spot[]): Map<string, Spot> => new Map(spots.map((spot) => [spot.member, spot]));
+
+/** The jobs that are in the set in both arrangements, in the order of the first. */
+const inBoth = (spots: readonly Spot[], others: Map<string, Spot>): string[] =>
+  spots.filter(({ member, zone }) => zone === 'set' && others.get(member)?.zone === 'set').map(({ member }) => member);
+
+/** The job whose place among the others has changed the most, if any has. */
+function findOvertaker(
+  before: readonly Spot[],
+  after: readonly Spot[],
+  movers: readonly unknown[],
+): string | undefined {
+  const [earlier, later] = [inBoth(before, byMember(after)), inBoth(after, byMember(before))];
+  const distance = (member: string): number => Math.abs(later.indexOf(member) - earlier.indexOf(member));
+  const displaced = later.filter((member) => distance(member) > 0);
+  // When two neighbours swap, only the frames can say which of them did it.
+  return greatest(displaced, (member) => distance(member) + Number(movers.includes(member)) / 2);
+}
+
+/**
+ * Gives each job that is or was visible its move.
+ * @param movers the jobs that either frame names as having moved
+ */
+export function choreograph(
+  before: readonly Spot[],
+  after: readonly Spot[],
+  measures: Measures,
+  movers: readonly (string | undefined)[] = [],
+): Part[] {
+  const [was, is] = [byMember(before), byMember(after)];
+  const gone = before.filter(({ member }) => !is.has(member));
+  const travellers = [...gone, ...after.filter(({ member, zone }) => was.get(member)?.zone !== zone)];
+  const isCut = travellers.length > MAX_TRAVELLERS || travellers.some(({ zone }) => zone === 'arrivals');
+  const overtaker = findOvertaker(before, after, movers);
+  const offstage = measures.area.x + measures.area.width + OFFSTAGE;
+  const passOver = (spot: Spot, x: number, others = after): Move => ({
+    route: over(laneBetween(others, spot, x, measures)),
+    ms: OVERTAKE_MS,
+  });
+
+  function moveOf(spot: Spot, from: Spot | undefined): Move {
+    if (isCut) return { isCut };
+    if (!from) {
+      const y = laneBetween(after, spot, offstage, measures);
+      return isQueued(spot) ? { ...passOver(spot, offstage), from: { x: offstage, y } } : {};
+    }
+    if (from.zone === 'arrivals' && isQueued(spot)) return { route: drop, ms: 620 };
+    if (spot.zone === 'worker') return { route: hop(from.y < measures.worker.top - 60 ? 14 : 44), ms: POP_MS };
+    if (spot.zone === 'shelf') return from.zone === 'shelf' ? { ms: 300 } : { route: drop, ms: 460 };
+    if (from.zone !== spot.zone) return { route: hop(14), ms: 620, delay: 80 };
+    if (spot.member === overtaker) return passOver(spot, from.x, [...before, ...after]);
+    // Jobs step back immediately to make room, but close up only once the way is clear.
+    if (overtaker !== undefined) return { ms: 340, delay: 300 };
+    return spot.x < from.x ? { ms: 360, delay: 240 } : { ms: 360 };
+  }
+
+  const parts = after.flatMap((spot): Part[] => {
+    const from = was.get(spot.member);
+    const isLeaving = Boolean(spot.isHidden);
+    if (isLeaving && (!from || from.isHidden || isCut)) return [];
+    const move = moveOf(spot, from);
+    const entrance = from?.isHidden && { from: { x: from.x, y: from.y, scale: from.look.scale, opacity: 0 } };
+    const base = spot.plinth && !isLeaving ? spot : from?.plinth && !from.isHidden && !isCut ? from : undefined;
+    return [{ spot, move: { ...move, ...entrance }, isLeaving, base }];
+  });
+  // Undoing an add plays it backwards.
+  const undone = gone
+    .filter((spot) => !isCut && !spot.isHidden && isQueued(spot))
+    .map((spot): Part => ({
+      spot: { ...spot, x: offstage, y: laneBetween(before, spot, offstage, measures) },
+      move: { ...passOver(spot, offstage, before), ms: 700 },
+      isLeaving: true,
+      base: spot.plinth && spot,
+    }));
+  return [...parts, ...undone];
+}

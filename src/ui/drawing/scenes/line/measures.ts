@@ -1,0 +1,115 @@
+/** The line's fixed measurements, which do not depend on where its jobs are. Everything is in px. */
+import { scaleLinear, type ScaleLinear } from 'd3-scale';
+import { JOB_SIZE, labelSize, WORKER_SIZE } from '../../cast/index.ts';
+import type { Point, Rect } from '../../types.ts';
+import { GAP_WIDTH } from './fold.ts';
+import type { LineContents, PlinthShape, ScoredJob } from './types.ts';
+
+const SIZES = {
+  wide: { minSlot: 62, maxSlot: 124, margin: 14, gate: 40, job: 1.08, row: 21, verdict: 62, block: 76 },
+  narrow: { minSlot: 43, maxSlot: 92, margin: 7, gate: 16, job: 0.82, row: 18, verdict: 50, block: 58 },
+};
+const SHELVES = {
+  wide: { x: 31, top: 30, pitch: 33, rows: 4, scale: 0.58 },
+  narrow: { x: 21, top: 25, pitch: 27, rows: 3, scale: 0.48 },
+};
+/** The shortest plinth that can hold a label. */
+const MIN_PLINTH = 36;
+/** How much taller a broken plinth is than the tallest whole one. */
+const BREAK = 8;
+/** The thickest sliver, as a share of one block. */
+const MAX_SLIVER = 0.26;
+
+export interface Measures {
+  readonly area: Rect;
+  readonly isNarrow: boolean;
+  readonly floor: number;
+  /** The top of each row of text on the floor. */
+  readonly rows: Readonly<Record<'scores' | 'brackets' | 'key', number>>;
+  readonly worker: Point & { readonly scale: number; readonly top: number };
+  readonly shelf: (typeof SHELVES)['wide'] & { readonly bottom: number };
+  readonly slot: number;
+  readonly plinthWidth: number;
+  readonly list: { readonly x: number; readonly slots: number };
+  readonly set: { readonly x: number; readonly slots: number };
+  readonly gate: { readonly x: number; readonly height: number };
+  readonly jobScale: number;
+  /** From a job's feet to the top of its name. */
+  readonly jobHeight: number;
+  /** The height of one line of a label. */
+  readonly lineHeight: number;
+  /** Maps a priority or a plain score to the top of its plinth. */
+  readonly levels: ScaleLinear<number, number>;
+  /** The height of one block of priority. */
+  readonly unit: number;
+  /** Where the jobs in the row of arrivals stand. */
+  readonly arrivalsY: number;
+}
+
+/** @param hasPriorities whether plinths are made of blocks, as opposed to plain scores */
+export function measureLine(area: Rect, isNarrow: boolean, contents: LineContents, hasPriorities: boolean): Measures {
+  const size = SIZES[isNarrow ? 'narrow' : 'wide'];
+  const bottom = area.y + area.height;
+  const rowCount = 1 + Number(hasPriorities) + Number(Boolean(contents.showsScores));
+  const floor = bottom - rowCount * size.row - 10;
+  const brackets = floor + 5 + (contents.showsScores ? size.row : 0);
+
+  const workerWidth = isNarrow ? 56 : Math.min(area.width * 0.19, 128);
+  const workerScale = Math.min((workerWidth - 3) / WORKER_SIZE.width, 1.2);
+  const gateWidth = contents.list ? size.gate : 0;
+  const room = area.width - workerWidth - size.margin - gateWidth;
+  const listSlots = contents.list ? (room >= 6 * size.minSlot ? 2 : 1 + GAP_WIDTH) : 0;
+  const capacity = Math.min(contents.capacity, Math.floor(room / size.minSlot - listSlots));
+  const slot = Math.min(room / (capacity + listSlots), size.maxSlot);
+  const setX = area.x + workerWidth + listSlots * slot + gateWidth;
+
+  const jobScale = Math.min(size.job, Math.round((100 * slot) / (isNarrow ? 58 : 74)) / 100);
+  const lineHeight = labelSize(isNarrow) + 2;
+  const jobHeight = JOB_SIZE.height * jobScale + lineHeight + 2;
+  // Under the verdict is a lane in which one job can pass over the tallest.
+  const tallest = floor - area.y - size.verdict - 2 * jobHeight - BREAK;
+  const unit = Math.floor(Math.min(tallest / (contents.levels + MAX_SLIVER), size.block));
+  const levels = hasPriorities
+    ? scaleLinear([0, 1], [floor, floor - unit])
+    : scaleLinear([1, contents.levels], [floor - MIN_PLINTH, floor - tallest]);
+  const shelf = SHELVES[isNarrow ? 'narrow' : 'wide'];
+
+  return {
+    area,
+    isNarrow,
+    floor,
+    rows: { scores: floor + 5, brackets, key: brackets + size.row },
+    worker: {
+      x: area.x + workerWidth / 2,
+      y: floor,
+      scale: workerScale,
+      top: floor - WORKER_SIZE.height * workerScale,
+    },
+    shelf: {
+      ...shelf,
+      x: area.x + shelf.x,
+      top: area.y + shelf.top,
+      bottom: area.y + shelf.top + shelf.rows * shelf.pitch,
+    },
+    slot,
+    plinthWidth: Math.round(slot - (isNarrow ? 2 + slot / 30 : slot / 10)),
+    list: { x: area.x + workerWidth, slots: listSlots },
+    // The small addition keeps a rounding error from costing a slot.
+    set: { x: setX, slots: room / slot - listSlots + 0.001 },
+    gate: { x: setX - gateWidth / 2, height: unit + jobHeight },
+    jobScale,
+    jobHeight,
+    lineHeight,
+    levels,
+    unit,
+    arrivalsY: area.y + jobHeight + (isNarrow ? 10 : 22),
+  };
+}
+
+/** The plinth for a job's score. However many jobs arrive, each sliver is thicker than the last and far from a block. */
+export function shapePlinth({ score, priority, arrival }: ScoredJob, levels: number, measures: Measures): PlinthShape {
+  const level = priority ?? score;
+  const isBroken = level > levels;
+  const sliver = arrival ? measures.unit * MAX_SLIVER * (1 - 0.8 ** arrival) + 0.5 : 0;
+  return { top: measures.levels(Math.min(level, levels)) - sliver - (isBroken ? BREAK : 0), sliver, isBroken };
+}

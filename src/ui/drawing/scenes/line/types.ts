@@ -1,0 +1,64 @@
+import type { JobLook, JobState } from '../../cast/index.ts';
+import type { Point } from '../../types.ts';
+
+export interface QueuedJob {
+  /** A byte string, as in Redis. */
+  readonly member: string;
+  /** Defaults to `waiting`. The job that runs next is always drawn as `ready`. */
+  readonly state?: JobState | undefined;
+  /** Drawn as a stamp, and in the set as a sliver too. */
+  readonly arrival?: number | undefined;
+}
+
+export interface ScoredJob extends QueuedJob {
+  readonly score: number;
+  /** Drawn as one block per unit. Without it, the plinth is as tall as the plain score. */
+  readonly priority?: number | undefined;
+}
+
+/** A position in the set, counted from 0. */
+export interface Ranked {
+  readonly member: string;
+  readonly rank: number;
+}
+
+/** What is in the line. */
+export interface LineContents {
+  /** The sorted set, in its own order. */
+  readonly set: readonly ScoredJob[];
+  /** A list that the worker empties first, in the order in which its jobs will run. */
+  readonly list?: readonly QueuedJob[] | undefined;
+  /** The jobs that the worker has taken, oldest first. */
+  readonly taken?: readonly string[] | undefined;
+  /** A row above the line, where jobs wait until they are added. */
+  readonly arrivals?: readonly QueuedJob[] | undefined;
+  /** How many of the set's jobs to make room for. Any that do not fit are counted in gaps. */
+  readonly capacity: number;
+  /** The largest priority or plain score that is drawn to scale. Anything larger gets a broken plinth. */
+  readonly levels: number;
+  /** The job that was just added, or that was just moved from the rank `from`. It is never hidden in a gap. */
+  readonly moved?: { readonly member: string; readonly from?: number | undefined } | undefined;
+  /** Draws a job at this rank instead of its own, because it has not gone there yet. */
+  readonly paused?: Ranked | undefined;
+  /** Prints each score on the floor. */
+  readonly showsScores?: boolean | undefined;
+  /** The words on an arrow from the head to the worker. Without them there is no arrow. */
+  readonly exit?: string | undefined;
+}
+
+export interface PlinthShape {
+  readonly top: number;
+  /** The arrival number's share of the height. */
+  readonly sliver: number;
+  readonly isBroken: boolean;
+}
+
+/** Where a job is, and how it looks there. */
+export interface Spot extends Point {
+  readonly member: string;
+  readonly zone: 'arrivals' | 'list' | 'set' | 'worker' | 'shelf';
+  /** Counted in a gap, or in the shelf's heading, instead of being drawn. */
+  readonly isHidden?: boolean;
+  readonly look: JobLook;
+  readonly plinth?: (PlinthShape & { readonly job: ScoredJob }) | undefined;
+}
