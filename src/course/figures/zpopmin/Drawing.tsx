@@ -1,49 +1,42 @@
 import { MAIL } from '#engine/queue/index.ts';
-import { Arrow, Label } from '#ui/drawing/index.ts';
+import { LineScene, Term } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count } from '#lib/words.ts';
 import type { ReactNode } from 'react';
-import { listHeight, PriorityList, type Outcome } from '../shared/drawings/PriorityList.tsx';
-import { trayHeight, WorkerTray } from '../shared/drawings/WorkerTray.tsx';
-import { INITIAL_COUNT, type ZpopminActions, type ZpopminState } from './scenario.ts';
+import { countOvertakers, membersOf, readPrioritized } from '../shared/drawings/prioritized.ts';
+import { listNewcomers, STARVED, type ZpopminActions, type ZpopminState } from './scenario.ts';
 
-const GAP = 32;
-const ROWS = 6;
-const heightOf = (isNarrow: boolean): number => trayHeight(isNarrow) + GAP + listHeight(ROWS, isNarrow);
-export const HEIGHT = { wide: heightOf(false), narrow: heightOf(true) };
+export const HEIGHT = { wide: 440, narrow: 380 };
 
-/** Waiting for the first five jobs is normal. It becomes starvation once the reader adds more. */
-function describeStarvation(popped: readonly string[], hasAdded: boolean): Outcome | undefined {
-  if (!hasAdded || popped.length === 0 || popped.includes('digest')) return undefined;
-  return { member: 'digest', value: count(popped.length, 'pop'), caption: 'and digest still waits', tone: 'lost' };
-}
-
-export function Drawing({
-  frame: { keys, state },
-  width,
-  isNarrow,
-}: DrawingProps<ZpopminState, ZpopminActions>): ReactNode {
-  const popped = keys.list(MAIL.active);
-  const top = trayHeight(isNarrow);
+/**
+ * The head hops along the arrow to the worker, and rises to the finished jobs while the line closes up. A new job
+ * comes in over the others, who step back for it and are unhappy once it has landed in front of them.
+ */
+export function Drawing({ frame, width, isNarrow }: DrawingProps<ZpopminState, ZpopminActions>): ReactNode {
+  const { keys, state } = frame;
+  const taken = keys.list(MAIL.active).toReversed();
+  const overtakersOf = countOvertakers([...taken, ...membersOf(keys)], listNewcomers(state));
+  const ahead = taken.includes(STARVED) ? 0 : overtakersOf(STARVED);
   return (
-    <>
-      <WorkerTray taken={popped} />
-      <Arrow from={{ x: 30, y: top + GAP }} to={{ x: 30, y: top + 3 }} tone="ink" weight={2} />
-      <Label x={42} y={top + 7} tone="ink">
-        <code>ZPOPMIN</code>
-      </Label>
-      <Label x={width} y={top + 7} anchor="end" tone="ink">
-        {width > 340 && 'score = '}
-        <b data-tone="priority">priority</b> × 2³² + <b data-tone="arrival">arrival</b>
-      </Label>
-      <PriorityList
-        keys={keys}
-        y={top + GAP}
-        capacity={ROWS}
-        maxPriority={3}
-        hasScores
-        outcome={describeStarvation(popped, state.added > INITIAL_COUNT)}
-      />
-    </>
+    <LineScene
+      keys={{ set: MAIL.prioritized, taken: MAIL.active }}
+      scores="composite"
+      set={readPrioritized(keys, overtakersOf)}
+      taken={taken}
+      moved={state.latest === undefined ? undefined : { member: state.latest }}
+      capacity={6}
+      levels={3}
+      showsScores={width >= 680}
+      exit="ZPOPMIN"
+      legend={
+        <>
+          score = <Term kind="priority" /> × 2³² + <Term kind="arrival" />
+          {(!isNarrow || width > 350) && <span data-tone="muted"> (not to scale)</span>}
+        </>
+      }
+      verdict={
+        ahead > 0 ? { text: count(ahead, 'new job'), caption: `went ahead of ${STARVED}`, tone: 'lost' } : undefined
+      }
+    />
   );
 }

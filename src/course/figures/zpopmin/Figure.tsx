@@ -7,9 +7,11 @@ import { zpopmin } from './scenario.ts';
 export default defineFigure(zpopmin, {
   title: 'The smallest score goes first',
   description:
-    'One sorted set holds jobs of three priorities in a single list, ordered by priority and then by arrival number. `ZPOPMIN` removes the head and hands it to the worker.',
+    'Jobs line up for a worker, each standing on its score: one tall block for each unit of priority, and a sliver for its arrival number. `ZPOPMIN` hands the lowest job, the head, to the worker. A new urgent job goes ahead of every job with a larger priority number.',
   prompt: 'Press ZPOPMIN to pop it.',
   keyCommands: ['ZPOPMIN', 'ZADD'],
+  hasPlayer: true,
+  scenery: 'line',
   height: HEIGHT,
   Drawing,
   Actions({ frame, act }) {
@@ -20,6 +22,7 @@ export default defineFigure(zpopmin, {
           {isEmpty ? 'Start again' : 'ZPOPMIN'}
         </Button>
         <Button onClick={() => act('add', 1)}>Add urgent</Button>
+        <Button onClick={() => act('busy')}>Busy day</Button>
       </>
     );
   },

@@ -22,3 +22,16 @@ test('starts again with the original jobs and scores', () => {
   expect(keys.sortedSet(MAIL.prioritized)).toEqual(after('').keys.sortedSet(MAIL.prioritized));
   expect(keys.list(MAIL.active)).toEqual([]);
 });
+
+test('on a busy day, an urgent job is added before every pop, so the older, less urgent jobs never run', () => {
+  const { moments, frame } = new Replay(zpopmin, '1.busy').view();
+  expect(moments.map(({ keys }) => keys.sortedSet(MAIL.prioritized).length)).toEqual([6, 5, 6, 5, 6, 5, 6, 5, 6]);
+  expect(frame.keys.list(MAIL.active).toReversed()).toEqual(['reset', 'alert', 'job-6', 'job-7', 'job-8']);
+  expect(zpopmin.goals.some(({ isReached }) => isReached(frame))).toBe(false);
+});
+
+test('a busy day carries on from the reader’s queue, unless digest has already run', () => {
+  expect(after('1.pop.pop.pop.pop.busy').keys.list(MAIL.active)).toHaveLength(9);
+  expect(after('1.pop.pop.pop.pop.busy').keys.sortedSet(MAIL.prioritized)).toMatchObject([{ member: 'digest' }]);
+  expect(after('1.pop.pop.pop.pop.pop.busy').keys.list(MAIL.active)).toEqual(after('1.busy').keys.list(MAIL.active));
+});

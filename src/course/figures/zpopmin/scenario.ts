@@ -7,17 +7,33 @@ import { hiding } from '../shared/scenarios/hiding.ts';
 export interface ZpopminState {
   /** How many jobs have been added so far. */
   readonly added: number;
+  /** The job that was just added. */
+  readonly latest?: string | undefined;
 }
 
 export type ZpopminActions = {
   pop: readonly [];
   add: readonly [priority: number];
   again: readonly [];
+  busy: readonly [];
 };
 
 /** In arrival order. */
 const INITIAL_JOBS = { invoice: 2, reset: 1, digest: 3, alert: 1, receipt: 2 };
-export const INITIAL_COUNT = Object.keys(INITIAL_JOBS).length;
+const INITIAL_COUNT = Object.keys(INITIAL_JOBS).length;
+/** The job that urgent jobs keep waiting. */
+export const STARVED = 'digest';
+
+/** One pop fewer than the first challenge needs, which leaves that to the reader. */
+const BUSY_ROUNDS = 5;
+/** How long an add and a pop are shown, in ms. The first round is slow enough to read. */
+const PACE = { first: { add: 1700, pop: 1700 }, later: { add: 680, pop: 680 } };
+
+const nameOf = (arrival: number): string => `job-${arrival}`;
+
+/** The jobs that the reader has added, oldest first. */
+export const listNewcomers = ({ added }: ZpopminState): string[] =>
+  Array.from({ length: added - INITIAL_COUNT }, (_, index) => nameOf(INITIAL_COUNT + index + 1));
 
 function start({ prepare, send }: ActionContext<unknown>): Result<ZpopminState> {
   prepare('DEL', MAIL.prioritized, MAIL.active, MAIL.pc);
@@ -30,7 +46,7 @@ function start({ prepare, send }: ActionContext<unknown>): Result<ZpopminState> 
 }
 
 function pop(context: ActionContext<ZpopminState>): Result<ZpopminState> {
-  const { state } = context;
+  const state = { added: context.state.added };
   // The wait list is always empty here; the next figure covers it.
   const taken = takeJob(hiding(context, 'RPOPLPUSH'), MAIL);
   if (taken?.score === undefined) return { state, sentence: 'The set is empty, so `ZPOPMIN` returns nothing.' };
@@ -42,13 +58,33 @@ function pop(context: ActionContext<ZpopminState>): Result<ZpopminState> {
 }
 
 function add({ send, prepare, state }: ActionContext<ZpopminState>, priority: number): Result<ZpopminState> {
-  const id = `job-${state.added + 1}`;
+  const id = nameOf(state.added + 1);
   addPrioritized(send, MAIL, { id, tier: priority });
   const overtaken = Number(prepare('ZREVRANK', MAIL.prioritized, id));
   return {
-    state: { ...state, added: state.added + 1 },
+    state: { added: state.added + 1, latest: id },
     sentence: `${code(id)} joins the back of priority ${priority}${overtaken > 0 ? `, ahead of ${count(overtaken, 'older job')}` : ''}.`,
   };
+}
+
+/** Adds an urgent job for every pop. If `digest` has already run, it starts again first. */
+function playBusyDay(context: ActionContext<ZpopminState>): Result<ZpopminState> {
+  const { prepare, moment } = context;
+  let { state } = context;
+  if (prepare('ZSCORE', MAIL.prioritized, STARVED) === null) {
+    ({ state } = start(context));
+    moment({ state, sentence: 'The day starts again with the original five jobs.', ms: PACE.first.add });
+  }
+  const sentence = `Urgent jobs arrive as fast as the worker pops them, so ${code(STARVED)} never gets its turn.`;
+  for (let round = 1; round <= BUSY_ROUNDS; round += 1) {
+    const [pace, caption] = round === 1 ? [PACE.first, {}] : [PACE.later, { sentence }];
+    const added = add({ ...context, state }, 1);
+    moment({ ...added, ...caption, ms: pace.add });
+    const popped = pop({ ...context, state: added.state });
+    if (round < BUSY_ROUNDS) moment({ ...popped, ...caption, ms: pace.pop });
+    ({ state } = popped);
+  }
+  return { state, sentence };
 }
 
 /** A worker pops the smallest score, while the reader adds jobs in between. */
@@ -60,6 +96,7 @@ export const zpopmin: Scenario<ZpopminState, ZpopminActions> = {
     pop: { params: [], run: pop },
     add: { params: [whole(1, 3)], run: add },
     again: { params: [], run: start },
+    busy: { params: [], run: playBusyDay },
   },
   goals: [
     {
