@@ -71,11 +71,11 @@ test('the dock’s buttons close it or go to the figure', async ({ page }) => {
   await expect(page.locator('#zpopmin [data-stage]')).toBeInViewport({ ratio: 0.99 });
 });
 
-test('hovering over a job’s name highlights its card', async ({ page }) => {
+test('hovering over a job’s name highlights the job', async ({ page }) => {
   const figure = await openFigure(page, 'counter-toggle', '/r4-03/fifo-within-a-tier/');
   await page.locator('.pair-text p > code', { hasText: 'zeta' }).first().hover();
-  await expect(figure.locator('[data-member="zeta"] .job')).toHaveAttribute('data-highlight');
-  await expect(figure.locator('[data-member="alpha"] .job')).not.toHaveAttribute('data-highlight');
+  await expect(figure.locator('[data-job="zeta"]')).toHaveAttribute('data-highlight');
+  await expect(figure.locator('[data-job="alpha"]')).not.toHaveAttribute('data-highlight');
 });
 
 test('the first Tab makes every question and figure ready, however far down', async ({ page }) => {
@@ -91,7 +91,7 @@ test('the first Tab makes every question and figure ready, however far down', as
 test('a drawing grows with the reader’s text size, and can still be dragged', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   const figure = await openFigure(page, 'clock', '/r4-01/');
-  const labelHeight = async () => (await figure.locator('.job > b').first().boundingBox())?.height;
+  const labelHeight = async () => (await figure.locator('.job-labels > b').first().boundingBox())?.height;
   const normal = await labelHeight();
   await withLargeText(page, async () => {
     await expect.poll(labelHeight).toBeCloseTo(2 * normal, 0);

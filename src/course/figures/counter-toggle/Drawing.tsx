@@ -1,125 +1,144 @@
-import { MAIL, unpackPrioritized } from '#engine/queue/index.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { toText } from '#engine/redis/index.ts';
-import { Dot, Job, KeyList, Label, Line, Result, Score, Slot } from '#ui/drawing/index.ts';
+import {
+  hop,
+  JOB_SIZE,
+  Sprite,
+  Stamp,
+  useIsUnderway,
+  useLanded,
+  Verdict,
+  type Outcome,
+} from '#ui/drawing/cast/index.ts';
+import { useStage, type Point } from '#ui/drawing/index.ts';
+import { LineScene, Term, topOf, type LineGeometry } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { ordinal } from '#lib/words.ts';
-import { scalePoint } from 'd3-scale';
-import { Fragment, type ReactNode } from 'react';
-import { Counter, COUNTER } from './Counter.tsx';
+import { useState, type ReactNode } from 'react';
+import { countOvertakers, membersOf, readPrioritized } from '../shared/drawings/prioritized.ts';
+import { Arrivals } from './Arrivals.tsx';
+import { compareNames } from './compare-names.ts';
+import { Counter } from './Counter.tsx';
 import type { CounterToggleActions, CounterToggleState } from './scenario.ts';
 
-export const HEIGHT = 376;
-const HEADINGS_Y = 74;
-const RESULT_Y = 346;
-const CARD_HEIGHT = 42;
-const WIDE = { cardWidth: 104, gap: 18, scoreWidth: 170, fieldHeight: 26, hasRawScore: true };
-const NARROW = { cardWidth: 56, gap: 14, scoreWidth: 102, fieldHeight: CARD_HEIGHT, hasRawScore: false };
-/** Leaves room for the ring around a marked card. */
-const LEFT = 4;
+export const HEIGHT = { wide: 410, narrow: 380 };
+/** From this width, the machine and the verdict have a column beside the line. Below it, they share a row above. */
+const COLUMN = { from: 660, width: 200 };
+const ROW_HEIGHT = 56;
 
+const VERDICTS: Readonly<Record<CounterToggleState['counter'], Outcome>> = {
+  off: { text: 'Sorted by name', caption: 'The scores tie', tone: 'lost' },
+  on: { text: 'Arrival order', caption: 'The scores rise', tone: 'success' },
+};
+
+/**
+ * Each job drops from the row of arrivals to the back of the line. With the counter on, a stamp flies to it first, and
+ * it stays there. With it off, the job pauses while the names are compared, and then hops over those that sort later.
+ */
 export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleActions>): ReactNode {
-  const { frame, act, width } = props;
-  const { counter, arrivals } = frame.state;
-  const jobs = frame.keys.sortedSet(MAIL.prioritized);
+  const { frame, act, isMidway, width, height } = props;
+  const { counter, arrivals, comparing } = frame.state;
+  const order = membersOf(frame.keys);
   const issued = Number(frame.keys.string(MAIL.pc) ?? 0);
-  const rankOf = (id: string): number => jobs.findIndex(({ member }) => member === id);
-  // The drawing follows the job that has waited the longest.
-  const oldestRank = rankOf(arrivals[0]!);
-  const [tone, mark] = oldestRank === 0 ? (['success', '✓'] as const) : (['lost', '✗'] as const);
-  const exit = oldestRank === jobs.length - 1 ? 'last' : ordinal(oldestRank + 1);
+  const isOn = counter === 'on';
+  const settled = order.filter((member) => member !== comparing);
 
-  const { cardWidth, gap, scoreWidth, fieldHeight, hasRawScore } = props.isNarrow ? NARROW : WIDE;
-  const scoreX = width - scoreWidth;
-  const runX = scoreX - gap - cardWidth;
-  // Close to the jobs, so that each number sits on its own job's wire while the wires still cross.
-  const ticketX = LEFT + cardWidth + gap + 10;
-  const rows = scalePoint(arrivals.keys(), [100, arrivals.length > 3 ? 296 : 278]).round(true);
-  const middle = (row: number): number => rows(row)! + CARD_HEIGHT / 2;
-  const card = { width: cardWidth, height: CARD_HEIGHT };
-  const outlet = { x: ticketX, y: COUNTER.height };
-
+  const hasColumn = width >= COLUMN.from;
+  const middle = width - COLUMN.width / 2 - 14;
+  const machine = hasColumn
+    ? { x: middle - 60, y: 24, width: 120, height: 132 }
+    : { x: width - 142, y: 7, width: 136, height: 44 };
+  const display = { x: machine.x + (hasColumn ? 60 : 62), y: machine.y + (hasColumn ? 52 : 12) };
   return (
     <>
-      <Counter isOn={counter === 'on'} value={issued} onChange={(isOn) => act('counter', isOn ? 'on' : 'off')} />
-      <Label x={width} y={22} anchor="end" tone="ink" width={width - COUNTER.width - 8}>
-        score = <b data-tone="priority">priority</b>&nbsp;×&nbsp;2³² +&nbsp;<b data-tone="arrival">arrival</b>
-      </Label>
-      {Object.entries({
-        Added: LEFT + cardWidth / 2,
-        Runs: runX + cardWidth / 2,
-        priority: scoreX + scoreWidth / 4,
-        arrival: width - scoreWidth / 4,
-      }).map(([heading, x]) => (
-        <Label key={heading} x={x} y={HEADINGS_Y} anchor="middle">
-          {heading}
-        </Label>
-      ))}
-      {issued > 0 && <Line from={outlet} to={{ x: ticketX, y: middle(issued - 1) }} tone="arrival" dashed />}
-      {arrivals.map((id, row) => (
-        <Fragment key={id}>
-          {rankOf(id) >= 0 && (
-            <Line
-              from={{ x: LEFT + cardWidth, y: middle(row) }}
-              to={{ x: runX, y: middle(rankOf(id)) }}
-              curve="horizontal"
-              {...(row === 0 ? { tone, weight: 4 } : { weight: 2 })}
-            />
-          )}
-          <Job name={toText(id)} detail={ordinal(row + 1)} x={LEFT} y={rows(row)!} {...card} isMarked={row === 0} />
-          {row >= jobs.length && <Slot x={runX} y={rows(row)!} {...card} />}
-          {row < issued && (
-            <Dot x={ticketX} y={middle(row)} from={outlet} radius={13} tone="arrival" hollow>
-              {row + 1}
-            </Dot>
-          )}
-        </Fragment>
-      ))}
-      <KeyList name={MAIL.prioritized} members={jobs} marks={(_, rank) => ({ head: rank === 0 })}>
-        {({ member, score }, rank) => {
-          const { tier, arrival } = unpackPrioritized(score);
-          const isOldest = rank === oldestRank;
-          return (
-            <>
-              <Job
-                name={toText(member)}
-                detail={isOldest ? <b data-tone={tone}>{`${mark} ${ordinal(rank + 1)}`}</b> : ordinal(rank + 1)}
-                x={runX}
-                y={rows(rank)!}
-                from={{ x: LEFT, y: rows(arrivals.indexOf(member))! }}
-                {...card}
-                isMarked={isOldest}
+      <Counter {...machine} isOn={isOn} value={issued} onChange={(checked) => act('counter', checked ? 'on' : 'off')} />
+      <LineScene
+        keys={{ set: MAIL.prioritized }}
+        scores="composite"
+        set={readPrioritized(frame.keys, countOvertakers(settled, arrivals)).map((job) =>
+          job.member === comparing ? { ...job, state: 'waiting' } : job,
+        )}
+        arrivals={arrivals.map((member, index) => ({ member, arrival: index < issued ? index + 1 : undefined }))}
+        paused={comparing === undefined ? undefined : { member: comparing, rank: order.length - 1 }}
+        capacity={arrivals.length}
+        levels={1}
+        showsScores
+        area={hasColumn ? { width: width - COLUMN.width - 4 } : { y: ROW_HEIGHT, height: height - ROW_HEIGHT }}
+        legend={
+          <>
+            score = <Term kind="priority" /> × 2³²
+            {isOn && (
+              <>
+                {' + '}
+                <Term kind="arrival" />
+                {width > 350 && <span data-tone="muted"> (not to scale)</span>}
+              </>
+            )}
+          </>
+        }
+      >
+        {(line) => (
+          <>
+            <Arrivals {...line} isSettled={!isMidway} />
+            {issued > order.length && <FlyingStamp key={issued} {...line} number={issued} from={display} />}
+            <Comparison {...line} order={order} comparing={comparing} />
+            {!isMidway && (
+              <Verdict
+                {...VERDICTS[counter]}
+                {...(hasColumn
+                  ? { x: middle, y: line.measures.floor - 92, anchor: 'middle' }
+                  : { x: 8, y: 8, anchor: 'start' })}
               />
-              <Score
-                x={scoreX}
-                y={rows(rank)!}
-                width={scoreWidth}
-                height={fieldHeight}
-                score={hasRawScore ? score : undefined}
-                versus={score - arrival}
-                fields={[
-                  { name: 'priority', value: tier, tone: 'priority' },
-                  { name: 'arrival', value: arrival === 0 && 0, tone: 'muted' },
-                ]}
-              />
-              {arrival > 0 && (
-                <Dot
-                  x={width - scoreWidth / 4}
-                  y={rows(rank)! + fieldHeight / 2}
-                  from={{ x: ticketX, y: middle(arrival - 1) }}
-                  radius={13}
-                  tone="arrival"
-                  hollow
-                >
-                  {arrival}
-                </Dot>
-              )}
-            </>
-          );
-        }}
-      </KeyList>
-      <Result x={width / 2} y={RESULT_Y} anchor="middle" tone={oldestRank < 0 ? 'muted' : tone}>
-        {oldestRank < 0 ? 'Same jobs again' : `${mark} First in, ${oldestRank === 0 ? 'first' : exit} out`}
-      </Result>
+            )}
+          </>
+        )}
+      </LineScene>
     </>
+  );
+}
+
+/** The newest number on its way from the machine. The job draws it from the moment it lands. */
+function FlyingStamp({
+  number,
+  from,
+  arrivals,
+  measures,
+}: LineGeometry & { readonly number: number; readonly from: Point }): ReactNode {
+  const { canAnimate } = useStage();
+  const [flight] = useState(() => (canAnimate() ? {} : undefined));
+  const { x, y } = arrivals[number - 1]!;
+  const corner = { x: x + (JOB_SIZE.width / 2) * measures.jobScale - 2, y: y - JOB_SIZE.height * measures.jobScale };
+  return (
+    useIsUnderway(flight) && (
+      <Sprite
+        {...corner}
+        className="flying-stamp is-lead"
+        move={{ from, route: hop(measures.isNarrow ? 6 : 28), ms: 720 }}
+      >
+        <Stamp number={number} />
+      </Sprite>
+    )
+  );
+}
+
+interface ComparisonProps extends LineGeometry {
+  readonly order: readonly string[];
+  readonly comparing: string | undefined;
+}
+
+/** The letters that decide a tie, above the job that is waiting for the answer. */
+function Comparison({ order, comparing, spots, measures }: ComparisonProps): ReactNode {
+  const hasLanded = useLanded(comparing, comparing ?? '') === comparing;
+  const spot = spots.find(({ member }) => member === comparing);
+  if (!spot || !hasLanded) return null;
+  const rank = Math.min(order.indexOf(spot.member), order.length - 2);
+  return (
+    <Sprite
+      x={spot.x - measures.slot / 2}
+      y={topOf(spot, measures) - 14}
+      className="name-comparison"
+      move={{ isCut: true }}
+    >
+      <p aria-hidden="true">{compareNames(toText(order[rank]!), toText(order[rank + 1]!))}</p>
+    </Sprite>
   );
 }

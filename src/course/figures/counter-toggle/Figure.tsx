@@ -41,10 +41,11 @@ function Actions({ frame: { state }, act }: PartProps<CounterToggleState, Counte
 export default defineFigure(counterToggle, {
   title: 'Jobs with the same priority',
   description:
-    'Wires join the order in which jobs were added to the order in which they run. Without the counter the wires cross, and the first job in is the last out. With it, each score includes a different arrival number and the wires are straight.',
+    'Arrows lead from the order in which jobs were added to their places in the line for the worker. Without the counter, all the jobs stand at the same height and are sorted by name, so the arrows cross. With it, each job is stamped with an arrival number that raises its score a little, and the arrows are straight.',
   prompt: 'Turn the counter on.',
   keyCommands: ['INCR', 'ZADD'],
   hasPlayer: true,
+  scenery: 'line',
   height: HEIGHT,
   Drawing,
   Actions,

@@ -30,7 +30,31 @@ test('adds the jobs again one at a time, each with its number', () => {
   const final = members('1.counter-on');
   expect(moments.map(({ keys }) => keys.sortedSet(MAIL.prioritized))).toEqual([
     [],
+    [],
+    final.slice(0, 1),
     final.slice(0, 1),
     final.slice(0, 2),
+    final.slice(0, 2),
   ]);
+  expect(moments.map(({ keys }) => keys.string(MAIL.pc))).toEqual([undefined, '1', '1', '2', '2', '3']);
+});
+
+test('with the counter off, each job that ties pauses for the comparison before it takes its rank', () => {
+  const { moments } = new Replay(counterToggle, '1.counter-on.counter-off').view();
+  expect(moments.map(({ state, keys }) => [keys.sortedSet(MAIL.prioritized).length, state.comparing])).toEqual([
+    [0, undefined],
+    [1, undefined],
+    [2, 'alpha'],
+    [2, undefined],
+    [3, 'mid'],
+  ]);
+});
+
+test('keeps a typed name out of the sentences, where a backtick would be read as markup', () => {
+  const replay = new Replay(counterToggle);
+  replay.act('add', 'a`b');
+  replay.act('counter', 'off');
+  expect(replay.view().moments.map(({ sentence }) => sentence)).toContain(
+    'Your job has the same score, so Redis compares the names.',
+  );
 });

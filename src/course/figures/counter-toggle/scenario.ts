@@ -1,7 +1,14 @@
 import { MAIL, prioritizedScore } from '#engine/queue/index.ts';
-import { toBytes, type Send } from '#engine/redis/index.ts';
-import { oneOf, type ActionContext, type Frame, type Result, type Scenario } from '#engine/replay/index.ts';
-import { ordinal } from '#lib/words.ts';
+import { toBytes } from '#engine/redis/index.ts';
+import {
+  oneOf,
+  type ActionContext,
+  type Frame,
+  type MomentSpec,
+  type Result,
+  type Scenario,
+} from '#engine/replay/index.ts';
+import { code, count, ordinal } from '#lib/words.ts';
 
 export type Counter = 'on' | 'off';
 
@@ -9,6 +16,8 @@ export interface CounterToggleState {
   readonly counter: Counter;
   /** Job names as byte strings, in arrival order. */
   readonly arrivals: readonly string[];
+  /** The job whose name Redis is comparing with the others’. */
+  readonly comparing?: string;
 }
 
 export type CounterToggleActions = {
@@ -21,35 +30,59 @@ const INITIAL_JOBS = ['zeta', 'alpha', 'mid'];
 const MAX_JOBS = 5;
 export const MAX_NAME_LENGTH = 12;
 
-/** How long a job takes to collect its number, in ms. */
-const TICKET_MS = 1500;
+/** How long each part of adding a job is shown, in ms. */
+const PACE = { lineUp: 700, stamp: 1000, drop: 800, compare: 1500, overtake: 1100 };
+const VERDICTS: Readonly<Record<Counter, string>> = {
+  off: 'All the scores are equal, so Redis orders the jobs by name.',
+  on: 'Each job has a higher score than the one before, so they run in the order they were added.',
+};
 
-function addAllTied(prepare: Send, send: Send, arrivals: readonly string[]): Result<CounterToggleState> {
-  prepare('DEL', MAIL.prioritized, MAIL.pc);
-  for (const id of arrivals) send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, 0), id);
-  return {
-    state: { counter: 'off', arrivals },
-    sentence: 'All the scores are equal, so Redis orders the jobs by name.',
-  };
+type Context = Pick<ActionContext<unknown>, 'send' | 'prepare' | 'moment'>;
+
+/** Names that the reader typed stay out of sentences, where a backtick would be read as markup. */
+const nameOf = (id: string): string => (INITIAL_JOBS.includes(id) ? code(id) : 'Your job');
+
+/** Gives a job the next number, and adds it. @returns the moment in which it joins the set */
+function addNumbered({ send, moment }: Context, state: CounterToggleState, id: string): MomentSpec<CounterToggleState> {
+  const number = Number(send('INCR', MAIL.pc));
+  moment({ state, sentence: `${nameOf(id)} takes number ${number}, and adds it to its score.`, ms: PACE.stamp });
+  send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, number), id);
+  return { state, ms: PACE.drop };
 }
 
-/** Starts from an empty set, because a job that still had no number would run ahead of every job that had one. */
-function numberAll({
-  send,
-  moment,
-  state: { arrivals },
-}: ActionContext<CounterToggleState>): Result<CounterToggleState> {
-  send('DEL', MAIL.prioritized, MAIL.pc);
-  const state: CounterToggleState = { counter: 'on', arrivals };
-  moment({ state, sentence: 'Empty the queue, and add the same jobs again with the counter on.', ms: TICKET_MS });
+/** Adds a job that ties with the others, and shows it at the back first. @returns the moment in which it takes its rank */
+function addTied(
+  { send, prepare, moment }: Context,
+  state: CounterToggleState,
+  id: string,
+): MomentSpec<CounterToggleState> {
+  send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, 0), id);
+  if (prepare('ZCARD', MAIL.prioritized) === 1)
+    return { state, sentence: `${nameOf(id)} is added first.`, ms: PACE.drop };
+  const sentence = `${nameOf(id)} has the same score, so Redis compares the names.`;
+  moment({ state: { ...state, comparing: id }, sentence, ms: PACE.compare });
+  const passed = Number(prepare('ZREVRANK', MAIL.prioritized, id));
+  const result = passed > 0 ? `goes ahead of ${count(passed, 'older job')}` : 'stays at the back';
+  return { state, sentence: `${nameOf(id)} ${result}, because of its name.`, ms: PACE.overtake };
+}
+
+const ADDERS = { on: addNumbered, off: addTied };
+
+/** Starts from an empty set, because a job that had no number would run ahead of every job that had one. */
+function addAll(context: Context, state: CounterToggleState): Result<CounterToggleState> {
+  const { counter, arrivals } = state;
+  context.send('DEL', MAIL.prioritized, MAIL.pc);
+  context.moment({ state, sentence: `The same jobs are added again, with the counter ${counter}.`, ms: PACE.lineUp });
   for (const id of arrivals) {
-    const number = Number(send('INCR', MAIL.pc));
-    send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, number), id);
-    if (number === arrivals.length) break;
-    const sentence = `The ${ordinal(number)} job takes number ${number} from the counter, and adds it to its score.`;
-    moment({ state, sentence, ms: TICKET_MS });
+    const added = ADDERS[counter](context, state, id);
+    if (id !== arrivals.at(-1)) context.moment(added);
   }
-  return { state, sentence: 'The numbers are now part of the scores, so the jobs run in the order they were added.' };
+  return { state, sentence: VERDICTS[counter] };
+}
+
+function start({ send }: Context): Result<CounterToggleState> {
+  for (const id of INITIAL_JOBS) send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, 0), id);
+  return { state: { counter: 'off', arrivals: INITIAL_JOBS }, sentence: VERDICTS.off };
 }
 
 /** Why a job with this name cannot be added, if it cannot. */
@@ -59,17 +92,14 @@ export function problemWithName({ arrivals }: CounterToggleState, name: string):
   return arrivals.includes(toBytes(name)) ? 'That name is taken: members of a sorted set are unique.' : undefined;
 }
 
-function add(
-  { send, prepare, moment, state }: ActionContext<CounterToggleState>,
-  name: string,
-): Result<CounterToggleState> {
+function add(context: ActionContext<CounterToggleState>, name: string): Result<CounterToggleState> {
+  const { prepare, moment, state } = context;
   const problem = problemWithName(state, name);
   if (problem) return { state, sentence: problem };
   const id = toBytes(name);
   const added = { ...state, arrivals: [...state.arrivals, id] };
-  const number = state.counter === 'on' ? Number(send('INCR', MAIL.pc)) : 0;
-  if (number > 0) moment({ state: added, sentence: `Your job takes number ${number}.`, ms: TICKET_MS });
-  send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, number), id);
+  moment({ state: added, sentence: `Your job arrives ${ordinal(added.arrivals.length)}.`, ms: PACE.lineUp });
+  ADDERS[state.counter](context, added, id);
   const rank = Number(prepare('ZRANK', MAIL.prioritized, id));
   const reason = state.counter === 'on' ? 'it has the highest arrival number' : 'that is where its name sorts';
   return {
@@ -84,12 +114,11 @@ const headOf = ({ keys }: Frame<CounterToggleState>): string | undefined => keys
 export const counterToggle: Scenario<CounterToggleState, CounterToggleActions> = {
   id: 'counter-toggle',
   watch: () => [MAIL.prioritized, MAIL.pc],
-  start: ({ prepare, send }) => addAllTied(prepare, send, INITIAL_JOBS),
+  start,
   actions: {
     counter: {
       params: [oneOf(['on', 'off'])],
-      run: (context, counter) =>
-        counter === 'on' ? numberAll(context) : addAllTied(context.prepare, context.send, context.state.arrivals),
+      run: (context, counter) => addAll(context, { ...context.state, counter }),
     },
     add: { params: [{ ...oneOf<string>(['Zulu', '10', 'mid']), maxLength: MAX_NAME_LENGTH }], run: add },
   },
