@@ -29,7 +29,7 @@ test('a drag is one step, even when it reorders the set', async ({ page }) => {
 test('a click on a handle’s arrow nudges it, and a click between them does not', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/');
   const now = figure.getByRole('slider', { name: 'now', exact: true });
-  const handle = figure.locator('.pill');
+  const handle = figure.locator('.clock');
   const { width, height } = await handle.boundingBox();
   for (const [x, time] of [
     [width - 12, '21:03:30'],
@@ -104,25 +104,6 @@ test('an unreadable link shows the start and says why', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/?clock=9.nonsense');
   await expect(figure.getByRole('alert')).toContainText('could not be read');
   await expect(figure).toHaveAttribute('data-step', '0');
-});
-
-test('a popped job travels from the head to the worker, and back if interrupted', async ({ page }) => {
-  const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');
-  const top = async () => Math.round((await figure.locator('[data-member="reset"] .job').boundingBox()).y);
-  const start = await top();
-  const beforeFirstFrame = await figure.evaluate(async (element) => {
-    element.querySelector('[data-main]').click();
-    await Promise.resolve();
-    return element.querySelector('[data-claimed] .job').getBoundingClientRect().y;
-  });
-  expect(Math.round(beforeFirstFrame)).toBe(start);
-  await expect.poll(top).toBeLessThan(start - 80);
-
-  for (const name of ['Back', 'Forward', 'Back']) await figure.getByRole('button', { name }).dispatchEvent('click');
-  await expect.poll(top).toBe(start);
-  await expect(figure.locator('.job')).toHaveCount(5);
-  await expect(figure.locator('[data-member="reset"] .job')).toBeVisible();
-  await expect(figure.locator('[data-member="reset"] .job')).toHaveCSS('opacity', '1');
 });
 
 test('a guess is marked by running it, and the focus moves to the primary action', async ({ page }) => {

@@ -32,7 +32,7 @@ const focusButton = (words: string): boolean => {
 const stepsPassed = () => document.querySelector<HTMLElement>('[data-steps-passed]')?.dataset.stepsPassed;
 
 /** The second at which the clock's now line is. */
-const now = (): number => document.querySelector<HTMLInputElement>('#clock .pill input')!.valueAsNumber;
+const now = (): number => document.querySelector<HTMLInputElement>('#clock .clock input')!.valueAsNumber;
 
 for (const [name, start] of Object.entries(START)) {
   const programs = OPTIONAL[name]!;
@@ -102,11 +102,11 @@ for (const [name, start] of Object.entries(START)) {
       await engine.goto(`${base}/r4/`);
       await eventually(() => {
         document.querySelector('#clock')!.scrollIntoView({ behavior: 'instant' });
-        return document.querySelector<HTMLInputElement>('#clock .pill input')?.disabled;
+        return document.querySelector<HTMLInputElement>('#clock .clock input')?.disabled;
       }).toBe(false);
       const before = await engine.inPage(now);
       const from = await engine.inPage((): Point => {
-        const { x, y, width, height } = document.querySelector('#clock .pill')!.getBoundingClientRect();
+        const { x, y, width, height } = document.querySelector('#clock .clock')!.getBoundingClientRect();
         return { x: x + width / 2, y: y + height / 2 };
       });
       await engine.drag(from, { x: from.x + 120, y: from.y });

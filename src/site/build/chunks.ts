@@ -44,15 +44,16 @@ const CODE_SPLITTING = {
     { name: 'replay', test: under('src/engine/replay/', 'src/ui/controls/ToPlayground') },
     {
       name: 'drawing',
-      // The inspector uses Chip without a stage, and only figures with a track need the scales.
+      // The inspector uses Chip without a stage, the tools have no cast, and only some figures need the scales.
       test: under(
         'node_modules/(?:framer-motion|motion-dom|motion-utils|d3-path|d3-shape)/',
-        'src/ui/(?:drawing/(?!Chip|track)|use-ticker)',
+        'src/ui/(?:drawing/(?!Chip|cast/|scenes/)|use-ticker)',
       ),
     },
+    { name: 'cast', test: under('src/ui/drawing/cast/') },
     {
       name: 'scales',
-      test: under('node_modules/d3-(?:color|format|interpolate|scale|time-format)/', 'src/ui/drawing/track'),
+      test: under('node_modules/d3-(?:color|format|interpolate|scale|time-format)/'),
     },
   ],
 };

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { clockTime } from '#lib/words.ts';
 import { Label } from './Label.tsx';
 import { Path } from './paths.tsx';
-import type { Side } from './track.ts';
+import type { Side } from './types.ts';
 
 type AxisProps = Side & {
   readonly scale: ScaleLinear<number, number>;

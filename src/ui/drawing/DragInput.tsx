@@ -29,8 +29,8 @@ export interface Drag {
 
 interface DragInputProps extends Drag {
   readonly onDraggingChange?: (isDragging: boolean) => void;
-  /** The parent has an arrow at each end of this axis. A tap on one moves the value by `nudge`. */
-  readonly arrows?: { readonly axis: 'x' | 'y'; readonly nudge: number };
+  /** The parent has an arrow on its left and on its right. A tap on one moves the value by this much. */
+  readonly nudge?: number;
 }
 
 interface Grab {
@@ -41,20 +41,20 @@ interface Grab {
   readonly arrow: number;
 }
 
-/** The share of the parent's length that each arrow takes. */
+/** The share of the parent's width that each arrow takes. */
 const ARROW_SHARE = 0.3;
 /** How far a tap may wobble, in px. */
 const TAP_DISTANCE = 4;
 
-function findArrow({ clientX, clientY, currentTarget }: ReactPointerEvent, axis: 'x' | 'y'): number {
-  const { x, y, width, height } = currentTarget.getBoundingClientRect();
-  const share = axis === 'x' ? (clientX - x) / width : (clientY - y) / height;
+function findArrow({ clientX, currentTarget }: ReactPointerEvent): number {
+  const { x, width } = currentTarget.getBoundingClientRect();
+  const share = (clientX - x) / width;
   return Number(share > 1 - ARROW_SHARE) - Number(share < ARROW_SHARE);
 }
 
-/** Makes its parent `Item` draggable. Keyboards and screen readers get a native slider. */
+/** Makes its parent draggable. Keyboards and screen readers get a native slider. */
 export function DragInput(props: DragInputProps): ReactNode {
-  const { label, text, value, min, max, step = 1, scale, axis = 'x', onChange, onDraggingChange, arrows } = props;
+  const { label, text, value, min, max, step = 1, scale, axis = 'x', onChange, onDraggingChange, nudge } = props;
   const isHydrated = useHydrated();
   const [grab, setGrab] = useState<Grab>();
   const zoom = use(StageContext)?.zoom ?? 1;
@@ -69,7 +69,7 @@ export function DragInput(props: DragInputProps): ReactNode {
     if (event.button !== 0) return;
     event.preventDefault();
     event.currentTarget.querySelector('input')?.focus({ preventScroll: true });
-    const arrow = arrows ? findArrow(event, arrows.axis) : 0;
+    const arrow = nudge ? findArrow(event) : 0;
     setGrab({ start: positionOf(event), offset: scale(value) - positionOf(event), scale, arrow });
     onDraggingChange?.(true);
   }
@@ -79,8 +79,8 @@ export function DragInput(props: DragInputProps): ReactNode {
     change(grab.scale.invert(positionOf(event) + grab.offset));
   });
   const end = useEffectEvent(({ type }: PointerEvent): void => {
-    if (arrows && grab?.arrow && type === 'pointerup')
-      change(value + grab.arrow * Math.sign(scale(max) - scale(min)) * arrows.nudge);
+    if (nudge && grab?.arrow && type === 'pointerup')
+      change(value + grab.arrow * Math.sign(scale(max) - scale(min)) * nudge);
     setGrab(undefined);
     onDraggingChange?.(false);
   });

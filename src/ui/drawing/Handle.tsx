@@ -2,22 +2,17 @@ import type { ReactNode } from 'react';
 import { DragInput, type Drag } from './DragInput.tsx';
 import { Timed } from './playhead.tsx';
 import { useStage } from './stage-context.ts';
-import type { Side } from './track.ts';
-import type { Rect } from './types.ts';
+import type { Rect, Side } from './types.ts';
 
 interface HandleOptions extends Omit<Drag, 'axis'> {
   /** Where the line from the pill ends, on either side of it. Defaults to no line. */
   readonly lineTo?: number | undefined;
   /** The pill's width in px: its text plus 40. Defaults to 140. */
   readonly width?: number;
-  /** Defaults to 30. From 56, a vertical handle has its arrows above and below two lines of text. */
+  /** Defaults to 30. */
   readonly height?: number;
-  /** How far a tap on an arrow moves the value. Defaults to a twentieth of the range. */
-  readonly nudge?: number;
   /** The value at a time, for a handle that moves during playback. */
   readonly valueAt?: (time: number) => number;
-  /** Fills the pill instead of the primary button, when dragging is the figure's main action. */
-  readonly isMain?: boolean;
   readonly children?: ReactNode;
 }
 
@@ -25,10 +20,9 @@ const clamp = (value: number, max: number): number => Math.min(Math.max(value, 0
 
 /** A pill that the reader drags along a scale. `y` is its top, or `x` its left edge if it moves vertically. */
 export function Handle(props: HandleOptions & Side): ReactNode {
-  const { x, y = 0, lineTo, width = 140, height = 30, nudge, valueAt, isMain, children, ...drag } = props;
+  const { x, y = 0, lineTo, width = 140, height = 30, valueAt, children, ...drag } = props;
   const { min, max, step = 1 } = drag;
   const stage = useStage();
-  const isStacked = x !== undefined && height >= 56;
   const positionAt = (time: number): number => drag.scale(valueAt?.(time) ?? drag.value);
   const pill = (time: number): Rect =>
     x === undefined
@@ -41,17 +35,12 @@ export function Handle(props: HandleOptions & Side): ReactNode {
       ? { x: along, y: across, width: 2, height: length }
       : { x: across, y: along, width: length, height: 2 };
   }
-  const variants = [x !== undefined && 'is-vertical', isStacked && 'is-stacked', isMain && 'is-main'];
   return (
     <>
       {lineTo !== undefined && <Timed at={line} className="pill-line" />}
-      <Timed at={pill} className={['pill', ...variants.filter(Boolean)].join(' ')}>
+      <Timed at={pill} className={x === undefined ? 'pill' : 'pill is-vertical'}>
         <b aria-hidden="true">{children}</b>
-        <DragInput
-          {...drag}
-          axis={x === undefined ? 'x' : 'y'}
-          arrows={{ axis: isStacked ? 'y' : 'x', nudge: nudge ?? step * Math.ceil((max - min) / step / 20) }}
-        />
+        <DragInput {...drag} axis={x === undefined ? 'x' : 'y'} nudge={step * Math.ceil((max - min) / step / 20)} />
       </Timed>
     </>
   );

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { Digits } from './Digits.tsx';
-import { DragInput, type Drag } from './DragInput.tsx';
 import { Item, type ItemProps } from './Item.tsx';
 import type { Tone } from './tone.ts';
 
@@ -19,11 +18,10 @@ interface ScoreProps extends Omit<ItemProps, 'children' | 'className' | 'tone'> 
   readonly score?: number | string | undefined;
   /** Marks the digits of `score` that differ from this. */
   readonly versus?: number | string | undefined;
-  readonly drag?: Drag | undefined;
 }
 
 /** A composite score as coloured fields. The height defaults to 26 px. */
-export function Score({ fields, score, versus, drag, height = 26, ...item }: ScoreProps): ReactNode {
+export function Score({ fields, score, versus, height = 26, ...item }: ScoreProps): ReactNode {
   return (
     <Item {...item} height={height} className="score-fields">
       {fields.map(({ name, value, tone }) => (
@@ -37,7 +35,6 @@ export function Score({ fields, score, versus, drag, height = 26, ...item }: Sco
           = <Digits value={score} versus={versus} />
         </span>
       )}
-      {drag && <DragInput {...drag} />}
     </Item>
   );
 }

@@ -16,6 +16,5 @@ export { stackRows } from './stack-rows.ts';
 export { useStage, type StageSize } from './stage-context.ts';
 export { Stage, type StageHeight } from './Stage.tsx';
 export type { Tone } from './tone.ts';
-export { createTrack, type Track } from './track.ts';
 export type { Point, Rect } from './types.ts';
 export { Worker, type Mood } from './Worker.tsx';

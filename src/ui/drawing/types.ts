@@ -15,3 +15,6 @@ export interface Scale {
   (value: number): number;
   invert(px: number): number;
 }
+
+/** Where a line lies: `y` for a horizontal one, or `x` for a vertical one. */
+export type Side = { readonly x: number; readonly y?: never } | { readonly y: number; readonly x?: never };

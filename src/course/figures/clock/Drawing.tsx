@@ -1,30 +1,120 @@
+import type { JobState, Mood } from '#ui/drawing/cast/index.ts';
+import { KeyList, TimedText } from '#ui/drawing/index.ts';
+import { TimelineScene, type ClaimedJob, type Tick, type TimedJob } from '#ui/drawing/scenes/timeline/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import type { ReactNode } from 'react';
-import './clock.css';
-import type { ClockState } from './delayed-set.ts';
-import { Lateness, NextJob } from './Gaps.tsx';
-import { Cards, Histogram } from './Jobs.tsx';
-import { layOut } from './layout.ts';
+import { clockTime, count } from '#lib/words.ts';
+import { range } from 'd3-array';
+import { useMemo, type ReactNode } from 'react';
+import {
+  describeLateness,
+  FIRST_SECOND,
+  keyOf,
+  LAST_SECOND,
+  timeOf,
+  type Activity,
+  type ClockState,
+} from './delayed-set.ts';
 import type { ClockActions } from './scenario.ts';
-import { Sleeps } from './Sleeps.tsx';
-import { Timeline } from './Timeline.tsx';
-import { WorkerPanel } from './WorkerPanel.tsx';
+import { listSleeps } from './sleeps.ts';
 
-export function Drawing(props: DrawingProps<ClockState, ClockActions>): ReactNode {
-  const { frame, act } = props;
-  const layout = layOut(props);
+export const HEIGHT = { wide: 452, narrow: 380 };
+
+const format = (second: number): string => clockTime(Math.floor(second) * 1000);
+const TICKS: readonly Tick[] = range(FIRST_SECOND, LAST_SECOND + 1, 60).map((time) => ({
+  time,
+  label: time % 120 === 0 ? format(time).slice(0, 'hh:mm'.length) : undefined,
+}));
+const DRAG = { min: FIRST_SECOND, max: LAST_SECOND, step: 5 };
+const MOODS: Readonly<Record<Activity, Mood>> = {
+  asleep: 'asleep',
+  awake: 'awake',
+  reading: 'reading',
+  claiming: 'busy',
+  crashed: 'crashed',
+};
+/** With 10,000 jobs, screen readers get this many on each side of now. */
+const LISTED = 6;
+
+/** The one rule for faces on the timeline: a job gets unhappier the longer it is overdue. @param late in seconds */
+const stateAfter = (late: number): JobState =>
+  late < 0 ? 'waiting' : late < 20 ? 'ready' : late < 120 ? 'late' : 'starved';
+
+/**
+ * A job changes its face as the clock passes it. When the worker claims it, it drops into the worker's tray and leaves
+ * its outline behind. Each sleep is an arc under the axis: a fixed one overshoots, and a timed one lands on a due time.
+ */
+export function Drawing({ frame, act, isMidway, width }: DrawingProps<ClockState, ClockActions>): ReactNode {
+  const { state, keys } = frame;
+  const { scoring, size, now, due, worker, claimed, lateness, claimedAt } = state;
+  const members = keys.sortedSet(keyOf(scoring));
+  const dues = useMemo(() => members.map(({ score }) => timeOf(score, scoring) / 1000), [members, scoring]);
+
+  function describe(second: number, rank: number): ReactNode {
+    if (rank > due) return format(second);
+    return (
+      <span data-tone={second < now ? 'lost' : 'due'}>
+        <TimedText
+          text={(time) => (time < second ? `in ${Math.ceil(second - time)} s` : describeLateness(time - second, false))}
+        />
+      </span>
+    );
+  }
+  const toJob = (second: number, rank: number): TimedJob => ({
+    member: members[rank]!.member,
+    due: second,
+    state: stateAfter(now - second),
+    detail: describe(second, rank),
+  });
+  const finished = claimed.map((member, age): ClaimedJob => {
+    const late = lateness[age]! / 1000;
+    const text = late > 0 && width < 350 ? `+${Math.ceil(late)} s` : describeLateness(late, true);
+    const detail = <span data-tone={late > 0 ? 'lost' : 'success'}>{text}</span>;
+    return { member, due: claimedAt[age]! - late, claimedAt: claimedAt[age]!, state: 'finished', detail };
+  });
+
+  const onTime = lateness.filter((late) => late === 0).length;
+  const first = size === 'few' ? 0 : Math.max(due - LISTED, 0);
   return (
     <>
-      <Timeline state={frame.state} layout={layout} onChange={(second) => act('drag', second)} />
-      <Lateness frame={frame} layout={layout} />
-      {frame.state.size === 'few' && <NextJob frame={frame} layout={layout} />}
-      <Sleeps state={frame.state} layout={layout} />
-      {frame.state.size === 'few' ? (
-        <Cards frame={frame} layout={layout} onMove={(job, second) => act('move', job, second)} />
-      ) : (
-        <Histogram frame={frame} layout={layout} />
-      )}
-      <WorkerPanel state={frame.state} layout={layout} />
+      <TimelineScene
+        ticks={TICKS}
+        now={now}
+        clock={{
+          format,
+          toSeconds: (time) => time,
+          drag: { ...DRAG, nudge: 15, onChange: (second) => act('drag', second) },
+        }}
+        jobs={size === 'few' ? dues.map(toJob) : []}
+        crowd={size === 'crowd' ? { dues, due } : undefined}
+        claimed={finished.toReversed()}
+        worker={{ mood: MOODS[worker], status: worker }}
+        sleeps={listSleeps(state, due > 0 && dues[0]! < now)}
+        verdict={
+          members.length > 0 || isMidway
+            ? undefined
+            : onTime > 0
+              ? { text: `${count(onTime, 'job')} on time`, tone: 'success' }
+              : { text: `${count(claimed.length, 'job')} ran late`, tone: 'lost' }
+        }
+        drag={{ ...DRAG, onChange: (job, second) => act('move', job, second) }}
+      />
+      <KeyList
+        name={keyOf(scoring)}
+        label={size === 'few' ? 'Delayed jobs, earliest first' : 'The jobs nearest to now'}
+        members={size === 'few' ? members : members.slice(first, due + LISTED)}
+        marks={(_, index) => ({ due: first + index < due, head: first + index === due })}
+        describe={(_, index) => {
+          const second = dues[first + index]!;
+          return second < now ? `${format(second)}, ${describeLateness(now - second, false)}` : format(second);
+        }}
+      />
+      <KeyList
+        name="claimed"
+        label={`${count(claimed.length, 'job')} claimed, newest first`}
+        members={claimed}
+        marks={() => ({ claimed: true })}
+        describe={(_, age) => describeLateness(lateness[age]! / 1000, true)}
+      />
     </>
   );
 }

@@ -2,8 +2,7 @@ import { Button, Choice, NumberField } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import type { ClockState } from './delayed-set.ts';
-import { Drawing } from './Drawing.tsx';
-import { HEIGHT } from './layout.ts';
+import { Drawing, HEIGHT } from './Drawing.tsx';
 import { clock, type ClockActions } from './scenario.ts';
 
 type Props = PartProps<ClockState, ClockActions>;
@@ -54,10 +53,11 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(clock, {
   title: 'Delayed jobs and the clock',
   description:
-    'Jobs sit on a time axis at their due times, and an overdue job shows how late it is. A worker wakes, reads the jobs that the clock has passed, claims them and sleeps until the next one is due.',
+    'Each job waits above its due time on a time axis, and shows how late it is once the clock has passed it. Arcs under the axis are the worker’s sleeps. A fixed sleep leaves jobs overdue, but a sleep that ends at the next due time lets the worker claim that job on time.',
   prompt: 'Drag the clock forward, or press Play.',
   keyCommands: ['ZCOUNT', 'ZRANGEBYSCORE', 'ZADD'],
   hasPlayer: true,
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions,

@@ -11,10 +11,12 @@ export type Size = 'few' | 'crowd';
 
 export type Activity = 'asleep' | 'awake' | 'reading' | 'claiming' | 'crashed';
 
-/** In Unix seconds. */
-export interface Span {
+/** The time between two of the worker's checks, in Unix seconds. */
+export interface Pause {
   readonly from: number;
   readonly to: number;
+  /** `timed` was set by the next due time. The others were not: `overslept` left a job overdue, and `down` was a crash. */
+  readonly kind: 'timed' | 'idle' | 'overslept' | 'down';
 }
 
 export interface ClockState {
@@ -31,10 +33,10 @@ export interface ClockState {
   readonly claimed: readonly string[];
   /** How late each job in `claimed` was, in ms. */
   readonly lateness: readonly number[];
-  /** The claims since the clock was last set, newest first, from their earliest due time to their own time. */
-  readonly claims: readonly (Span & { readonly size: number })[];
-  /** When the worker slept during the last Play. */
-  readonly sleeps: readonly Span[];
+  /** When each job in `claimed` was claimed, in Unix seconds. */
+  readonly claimedAt: readonly number[];
+  /** The pauses that have ended by now, in order. */
+  readonly pauses: readonly Pause[];
 }
 
 type Settings = Omit<ClockState, 'due' | 'nextWake'>;
@@ -42,6 +44,13 @@ type Settings = Omit<ClockState, 'due' | 'nextWake'>;
 export const FIRST_SECOND = OPENS / 1000;
 export const LAST_SECOND = CLOSES / 1000;
 export const START_SECOND = FIRST_SECOND + 195;
+/** The figure opens at the end of a sleep of this many seconds, which took no account of the due times. */
+export const FIXED_SLEEP = 180;
+
+/** When the worker last asked what was due, in Unix seconds. */
+export function lastCheck({ pauses }: Pick<ClockState, 'pauses'>): number {
+  return pauses.at(-1)?.to ?? START_SECOND - FIXED_SLEEP;
+}
 
 export function keyOf(scoring: Scoring): string {
   return scoring === 'seconds' ? 'delayed_queue' : MAIL.delayed;
@@ -82,13 +91,13 @@ const crowdArguments: Partial<Record<Scoring, readonly string[]>> = {};
 /** Replaces the set with a fresh batch of jobs. */
 export function fill(
   { prepare, send }: ActionContext<unknown>,
-  { scoring, size, now, worker }: Omit<Settings, 'claimed' | 'lateness' | 'claims' | 'sleeps'>,
+  { scoring, size, now, worker }: Omit<Settings, 'claimed' | 'lateness' | 'claimedAt' | 'pauses'>,
 ): Result<ClockState> {
   const args =
     size === 'few' ? zaddArguments(JOBS, scoring) : (crowdArguments[scoring] ??= zaddArguments(CROWD, scoring));
   prepare('DEL', keyOf('seconds'), keyOf('echomq'));
   prepare('ZADD', keyOf(scoring), ...args);
-  return read(send, { scoring, size, now, worker, claimed: [], lateness: [], claims: [], sleeps: [] });
+  return read(send, { scoring, size, now, worker, claimed: [], lateness: [], claimedAt: [], pauses: [] });
 }
 
 /** The first job that is not due yet. */

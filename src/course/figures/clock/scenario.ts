@@ -31,7 +31,7 @@ export type ClockActions = {
 const TIME = whole(FIRST_SECOND, LAST_SECOND);
 
 function setClock({ send, state }: ActionContext<ClockState>, now: number): Result<ClockState> {
-  return read(send, { ...state, now, claims: [], sleeps: [] });
+  return read(send, { ...state, now, pauses: state.pauses.filter(({ to }) => to <= now) });
 }
 
 /** Like `setClock`, but an empty set gets its jobs back, so that there is always something to drag the clock past. */

@@ -8,19 +8,21 @@ import {
   isEmpty,
   keyOf,
   LAST_SECOND,
+  lastCheck,
   read,
   readNext,
   START_SECOND,
   timeOf,
   untilNextWake,
   type ClockState,
+  type Pause,
 } from './delayed-set.ts';
 
 type Context = ActionContext<ClockState>;
 
 const BATCH_SIZE = 10;
 /** How long each part of the worker's loop is shown, in ms. A single turn is slower than Play. */
-const PACE = { wake: 500, turn: 1000, play: 650, sleep: 1100 };
+const PACE = { wake: 300, read: 700, glance: 350, claim: 1050, sleep: 1050 };
 /** Without a worker, the clock runs for this long per second of its own, in ms. */
 const MS_PER_SECOND = 12;
 /** With 10,000 jobs, the count of due jobs is refreshed this often, in seconds. */
@@ -28,19 +30,20 @@ const CROWD_STEP = 10;
 
 const nameAll = (jobs: readonly string[]): string => (jobs.length > 3 ? `${jobs.length} jobs` : list(jobs.map(code)));
 
-/** Reads the due jobs, removes them and looks up the next due time. */
-function work(
-  { send, prepare, moment }: Context,
-  before: ClockState,
-  ms: number,
-  showsRead = true,
-): Result<ClockState> {
+/** Ends the pause that the worker is in, if any time has passed since its last check. */
+function endPause(state: ClockState, kind: Pause['kind']): readonly Pause[] {
+  const from = lastCheck(state);
+  return from < state.now ? [...state.pauses, { from, to: state.now, kind }] : state.pauses;
+}
+
+/** Reads the due jobs, removes them and looks up the next due time. @param readMs how long the read is shown, if at all */
+function work({ send, prepare, moment }: Context, before: ClockState, readMs: number): Result<ClockState> {
   const { now: time, scoring } = before;
   const key = keyOf(scoring);
   const jobs = send('ZRANGEBYSCORE', ...dueRange(before), 'LIMIT', 0, BATCH_SIZE) as string[];
   const names = nameAll(jobs);
   const sentence = `At ${clockTime(time * 1000)} the worker asks what is due, and finds ${names || 'nothing'}.`;
-  if (showsRead) moment({ state: { ...before, worker: 'reading' }, sentence, time, ms });
+  if (readMs > 0) moment({ state: { ...before, worker: 'reading' }, sentence, time, ms: readMs });
 
   const lateness = jobs.map((job) => time * 1000 - timeOf(Number(prepare('ZSCORE', key, job)), scoring));
   if (names) send('ZREM', key, ...jobs);
@@ -49,9 +52,10 @@ function work(
     worker: 'claiming',
     claimed: [...jobs.toReversed(), ...before.claimed],
     lateness: [...lateness.toReversed(), ...before.lateness],
-    claims: names ? [{ size: jobs.length, from: time - lateness[0]! / 1000, to: time }, ...before.claims] : [],
+    claimedAt: [...jobs.map(() => time), ...before.claimedAt],
+    pauses: endPause(before, lateness.some((late) => late > 0) ? 'overslept' : 'idle'),
   });
-  if (names) moment({ state, sentence: `The worker claims ${names}.`, time, ms });
+  if (names) moment({ state, sentence: `The worker claims ${names}.`, time, ms: PACE.claim });
 
   if (state.due === 0) readNext(send, state);
   return {
@@ -69,22 +73,27 @@ function describeNext(state: ClockState): string {
 
 /** One turn of the worker's loop. A crashed worker restarts. */
 export function claim(context: Context): Result<ClockState> {
-  const { state, moment } = context;
-  const sentence = state.worker === 'crashed' ? 'The worker restarts.' : 'The worker wakes up.';
-  moment({ state: { ...state, worker: 'awake' }, sentence, time: state.now, ms: PACE.wake });
-  return work(context, state, PACE.turn);
+  const isRestart = context.state.worker === 'crashed';
+  const state = isRestart ? { ...context.state, pauses: endPause(context.state, 'down') } : context.state;
+  const sentence = isRestart ? 'The worker restarts.' : 'The worker wakes up.';
+  context.moment({ state: { ...state, worker: 'awake' }, sentence, time: state.now, ms: PACE.wake });
+  return work(context, state, PACE.read);
 }
 
 /** Runs the worker's loop until the set is empty. */
 function runWorker(context: Context, start: ClockState): Result<ClockState> {
   // Nothing moves during a read, so Play opens on the first claim.
-  let { state } = work(context, start, PACE.play, false);
+  let { state } = work(context, start, 0);
   for (let sleep = untilNextWake(state); sleep !== undefined; sleep = untilNextWake(state)) {
     const next = code(state.nextWake!.member);
     context.moment({ state, sentence: `The worker sleeps until ${next} is due.`, time: state.now, ms: PACE.sleep });
     const now = state.now + sleep / 1000;
-    const woken = read(context.prepare, { ...state, now, sleeps: [...state.sleeps, { from: state.now, to: now }] });
-    ({ state } = work(context, woken.state, PACE.play));
+    const woken = read(context.prepare, {
+      ...state,
+      now,
+      pauses: [...state.pauses, { from: state.now, to: now, kind: 'timed' }],
+    });
+    ({ state } = work(context, woken.state, PACE.glance));
   }
   const onTime = state.lateness.filter((late) => late === 0).length;
   const sentence =
@@ -116,5 +125,6 @@ export function play(context: Context): Result<ClockState> {
   // A batch at a time would never catch up with 10,000 jobs, so there only the clock runs.
   if (state.worker !== 'crashed' && state.size === 'few') return runWorker(context, start);
   const worker = state.worker === 'crashed' ? 'crashed' : 'asleep';
-  return runClock(context, { ...start, worker, now: start.now === LAST_SECOND ? START_SECOND : start.now });
+  const now = start.now === LAST_SECOND ? START_SECOND : start.now;
+  return runClock(context, { ...start, worker, now, pauses: start.pauses.filter(({ to }) => to <= now) });
 }

@@ -1,0 +1,30 @@
+import type { Sleep } from '#ui/drawing/scenes/timeline/index.ts';
+import { FIXED_SLEEP, lastCheck, untilNextWake, type ClockState, type Pause } from './delayed-set.ts';
+
+const seconds = ({ from, to }: Pick<Pause, 'from' | 'to'>): string => `${Math.round(to - from)} s`;
+
+function describe(pause: Pause, word: string): Sleep {
+  const { from, to, kind } = pause;
+  if (kind === 'overslept' && to - from === FIXED_SLEEP) word = 'fixed sleep';
+  return {
+    from,
+    to,
+    label: [kind === 'down' ? 'down' : word, seconds(pause)],
+    tone: kind === 'timed' ? 'due' : kind === 'idle' ? 'muted' : 'lost',
+  };
+}
+
+/** The sleeps that the worker has had, followed by the one it is in or the one it can take now. */
+export function listSleeps(state: ClockState, isLate: boolean): Sleep[] {
+  const { pauses, now, worker, due, size } = state;
+  const past = pauses.map((pause) => describe(pause, 'slept'));
+  const from = lastCheck(state);
+  if (from < now) {
+    const kind = worker === 'crashed' ? 'down' : isLate ? 'overslept' : 'idle';
+    return [...past, describe({ from, to: now, kind }, 'asleep')];
+  }
+  const sleep = untilNextWake(state);
+  if (from > now || worker !== 'asleep' || due > 0 || size === 'crowd' || sleep === undefined) return past;
+  const next = { from, to: now + sleep / 1000 };
+  return [...past, { ...next, label: ['sleeps', seconds(next)], tone: 'due', isAhead: true }];
+}

@@ -1,0 +1,66 @@
+import type { ReactNode } from 'react';
+import { DragInput, type Drag } from '../../DragInput.tsx';
+import { Timed, TimedText, usePlayhead } from '../../playhead.tsx';
+import type { Measures } from './measures.ts';
+
+export interface ClockOptions {
+  /** A time as the clock shows it. */
+  readonly format: (time: number) => string;
+  /** A time in seconds since midnight, or since any other midnight, for the hands. */
+  readonly toSeconds: (time: number) => number;
+  /** Lets the reader drag it. A tap on one of its arrows moves it by `nudge`. */
+  readonly drag?: (Pick<Drag, 'min' | 'max' | 'step' | 'onChange'> & { readonly nudge: number }) | undefined;
+}
+
+/** How far the time is from the middle of the clock, and how wide it is, in px. */
+export const READOUT = { wide: { gap: 46, width: 104 }, narrow: { gap: 38, width: 84 } };
+
+/** The seconds in one turn of each hand. */
+const HANDS = { hour: 43_200, minute: 3600, second: 60 };
+
+function Hand({ kind, toSeconds }: Pick<ClockOptions, 'toSeconds'> & { readonly kind: keyof typeof HANDS }): ReactNode {
+  const angle = (time: number): string => `${((toSeconds(time) % HANDS[kind]) / HANDS[kind]).toFixed(4)}turn`;
+  const [element, time] = usePlayhead<HTMLElement>(({ style }, now) => (style.rotate = angle(now)));
+  return <i ref={element} data-hand={kind} style={{ rotate: angle(time) }} />;
+}
+
+/** The due zone, and the clock on its line. They follow the playhead by moving alone, which needs no layout. */
+export function Clock({
+  now,
+  measures,
+  format,
+  toSeconds,
+  drag,
+}: ClockOptions & { readonly now: number; readonly measures: Measures }): ReactNode {
+  const { x, width, header, axis, isNarrow } = measures;
+  const readout = READOUT[isNarrow ? 'narrow' : 'wide'];
+  const y = header / 2 + 1;
+  const readoutX = (time: number): number =>
+    x(time) + readout.gap + readout.width <= width ? x(time) + readout.gap : x(time) - readout.gap - readout.width;
+  return (
+    <>
+      <Timed at={(time) => ({ x: x(time), y: 0 })} className="due-zone">
+        <span style={{ height: axis }} />
+        <i style={{ top: y, height: axis - y }} />
+      </Timed>
+      <Timed at={(time) => ({ x: readoutX(time), y })} className="clock-readout">
+        <p style={{ width: readout.width }} aria-hidden="true">
+          now
+          <b>
+            <TimedText text={format} />
+          </b>
+        </p>
+      </Timed>
+      <Timed at={(time) => ({ x: x(time), y })} className="clock-mount">
+        <span className={drag ? 'clock is-main-handle' : 'clock'}>
+          <span className="clock-face">
+            {(['hour', 'minute', 'second'] as const).map((kind) => (
+              <Hand key={kind} kind={kind} toSeconds={toSeconds} />
+            ))}
+          </span>
+          {drag && <DragInput {...drag} label="now" text={format(now)} value={now} scale={x} />}
+        </span>
+      </Timed>
+    </>
+  );
+}

@@ -1,0 +1,38 @@
+import { memo, type ReactNode } from 'react';
+import { Label } from '../../Label.tsx';
+import { PathCanvas } from '../../paths.tsx';
+import type { Measures } from './measures.ts';
+
+export interface Tick {
+  readonly time: number;
+  readonly label?: string | undefined;
+}
+
+/** The time axis, as a band that holds its own labels, and the floor under it. */
+export const Ruler = memo(function Ruler({
+  ticks,
+  measures,
+}: {
+  readonly ticks: readonly Tick[];
+  readonly measures: Measures;
+}): ReactNode {
+  const { x, axis, underside, width, isNarrow } = measures;
+  const marks = ticks.map(({ time, label }) => `M${Math.round(x(time))},${axis}v${label ? 4 : 7}`).join('');
+  return (
+    <>
+      <div className="stage-floor" style={{ top: axis }} />
+      <div className="ruler" style={{ top: axis, height: underside - axis }} />
+      <PathCanvas>
+        <path d={`M0,${axis}H${width}${marks}`} />
+      </PathCanvas>
+      {ticks.map(
+        ({ time, label }) =>
+          label && (
+            <Label key={time} x={x(time)} y={axis + (isNarrow ? 3 : 5)} anchor="middle">
+              {label}
+            </Label>
+          ),
+      )}
+    </>
+  );
+});

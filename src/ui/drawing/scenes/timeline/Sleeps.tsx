@@ -1,0 +1,74 @@
+import { range } from 'd3-array';
+import { Fragment, type ReactNode } from 'react';
+import { labelSize, textWidth } from '../../cast/index.ts';
+import { Label } from '../../Label.tsx';
+import { PathCanvas } from '../../paths.tsx';
+import { TimedPath } from '../../playhead.tsx';
+import type { Measures } from './measures.ts';
+import { spread } from './spread.ts';
+import type { Sleep } from './types.ts';
+
+/** How far a label may be from the middle of its arc, in px. */
+const MAX_NUDGE = 24;
+const SAMPLES = 24;
+
+interface SleepsProps {
+  readonly sleeps: readonly Sleep[];
+  readonly measures: Measures;
+  /** Where jobs are falling past, in px. A label there makes way for them. */
+  readonly crossings: readonly number[];
+}
+
+/** The worker's sleeps, as arcs under the axis. If their labels do not all fit, the latest ones keep theirs. */
+export function Sleeps({ sleeps, measures, crossings }: SleepsProps): ReactNode {
+  const { x, underside, width, isNarrow } = measures;
+  const depth = isNarrow ? 13 : 26;
+
+  /** Half an ellipse, as far as a time. */
+  function arc({ from, to }: Sleep, until = to): string {
+    if (until <= from) return '';
+    const radius = (x(to) - x(from)) / 2;
+    const end = Math.acos(1 - 2 * Math.min((until - from) / (to - from), 1));
+    const point = (angle: number): string =>
+      `${(x(from) + radius * (1 - Math.cos(angle))).toFixed(1)},${(underside + Math.min(depth, radius * 1.2) * Math.sin(angle)).toFixed(1)}`;
+    return `M${range(SAMPLES + 1)
+      .map((step) => point((end * step) / SAMPLES))
+      .join('L')}`;
+  }
+
+  const spans = sleeps.map(({ from, to, label }) => {
+    const lines = isNarrow ? label : [label.join(' ')];
+    return {
+      x: (x(from) + x(to)) / 2,
+      width: Math.max(...lines.map((line) => textWidth(line, labelSize(isNarrow)))) + 6,
+    };
+  });
+  let nudges: number[] = [];
+  for (let first = spans.length - 1; first >= 0; first -= 1) {
+    const next = spread(spans.slice(first), 0, width, first === spans.length - 1 ? Infinity : MAX_NUDGE);
+    if (!next) break;
+    nudges = next;
+  }
+
+  return sleeps.map((sleep, index) => {
+    const { from, label, tone, isAhead } = sleep;
+    const nudge = nudges[index - sleeps.length + nudges.length];
+    const span = spans[index]!;
+    const isInTheWay = crossings.some((at) => Math.abs(at - span.x) < (span.width + measures.labelWidth) / 2);
+    return (
+      <Fragment key={from}>
+        <PathCanvas tone={tone} weight={isAhead ? 1.5 : 2.5} dashed={Boolean(isAhead)}>
+          <path d={arc(sleep)} />
+        </PathCanvas>
+        {isAhead && <TimedPath d={(time) => arc(sleep, time)} tone={tone} weight={2.5} />}
+        {nudge !== undefined && (
+          <Label x={span.x + nudge} y={underside + depth + (isNarrow ? 2 : 3)} anchor="middle" tone={tone}>
+            <span className={isInTheWay ? 'sleep-label is-in-the-way' : 'sleep-label'}>
+              {label[0]} <b>{label[1]}</b>
+            </span>
+          </Label>
+        )}
+      </Fragment>
+    );
+  });
+}

@@ -1,0 +1,163 @@
+import { useMemo, useState, type ReactNode } from 'react';
+import {
+  drop,
+  Job,
+  useChange,
+  useIsUnderway,
+  Verdict,
+  Worker,
+  type Mood,
+  type Move,
+  type Outcome,
+} from '../../cast/index.ts';
+import { DragInput, type Drag } from '../../DragInput.tsx';
+import { Label } from '../../Label.tsx';
+import { placement, useStage } from '../../stage-context.ts';
+import { Clock, type ClockOptions } from './Clock.tsx';
+import { measureTimeline, type Measures } from './measures.ts';
+import { perchJobs } from './perches.ts';
+import { Pins } from './Pins.tsx';
+import { Ruler, type Tick } from './Ruler.tsx';
+import { findSeat, seatJobs, workerWidth } from './seats.ts';
+import { Sleeps } from './Sleeps.tsx';
+import { Throng } from './Throng.tsx';
+import './timeline.css';
+import type { ClaimedJob, Sleep, TimedJob } from './types.ts';
+
+interface TimelineSceneProps {
+  /** The first and the last are the ends of the axis. Keep the array between frames. */
+  readonly ticks: readonly Tick[];
+  readonly now: number;
+  readonly clock: ClockOptions;
+  /** The set, in its own order. */
+  readonly jobs: readonly TimedJob[];
+  /** Instead of `jobs`, the due times of a set that is too large to name, and how many of them are due. */
+  readonly crowd?: { readonly dues: readonly number[]; readonly due: number } | undefined;
+  /** Oldest first. */
+  readonly claimed: readonly ClaimedJob[];
+  readonly worker: { readonly mood: Mood; readonly status: string };
+  /** In order, without overlaps. */
+  readonly sleeps: readonly Sleep[];
+  /** Shown while no jobs are waiting. It has no room for a caption. */
+  readonly verdict?: Omit<Outcome, 'caption'> | undefined;
+  /** Lets the reader drag each job to a new due time. */
+  readonly drag?: Pick<Drag, 'min' | 'max' | 'step'> & { readonly onChange: (member: string, due: number) => void };
+  /** Draws what the figure adds, behind the jobs. */
+  readonly children?: (measures: Measures) => ReactNode;
+}
+
+/** In ms. Jobs that are claimed together leave one after another, within `stagger` in all. */
+const FALL = { ms: 660, gap: 150, stagger: 300 };
+/** How far along the clock must be to leave room for the due zone's heading, and for its second line, in px. */
+const HEADING = { wide: { count: 116, rule: 146 }, narrow: { count: 84, rule: 118 } };
+
+/**
+ * Each job waits above its due time, a clock sweeps along the axis, and claimed jobs drop to the worker. List the keys
+ * beside it with `KeyList`, because only the figure knows their scores.
+ */
+export function TimelineScene(props: TimelineSceneProps): ReactNode {
+  const { ticks, now, clock, jobs, crowd, claimed, worker, sleeps, verdict, drag, children } = props;
+  const stage = useStage();
+  const { width, height, isNarrow } = stage;
+  const measures = useMemo(
+    () => measureTimeline(width, height, isNarrow, [ticks[0]!.time, ticks.at(-1)!.time]),
+    [width, height, isNarrow, ticks],
+  );
+  const { x, tray, header } = measures;
+  const [held, setHeld] = useState<string>();
+  const perches = perchJobs(jobs, now, measures, [held]);
+  const seats = seatJobs(claimed, measures);
+
+  const names = claimed.map(({ member }) => member);
+  const change = useChange(names, `${names.length} ${names.at(-1)}`);
+  const earlier = useIsUnderway(change) ? change!.earlier : names;
+  const falling = seats.map(({ job }) => job.member).filter((member) => !earlier.includes(member));
+  function moveOf({ member, due }: TimedJob): Move {
+    if (member === held) return { instant: true };
+    const turn = falling.indexOf(member);
+    const delay = turn * Math.min(FALL.gap, FALL.stagger / falling.length);
+    if (turn >= 0)
+      return { route: drop, ms: FALL.ms, delay, from: { x: x(due), y: measures.axis, scale: 0.4, opacity: 0 } };
+    return earlier.includes(member) && !names.includes(member) ? { isCut: true } : { ms: 220 };
+  }
+
+  const crossings = seats
+    .filter(({ job }) => falling.includes(job.member))
+    .map((seat) => (x(seat.job.due) + 2 * seat.x) / 3);
+  const heading = HEADING[isNarrow ? 'narrow' : 'wide'];
+  const due = crowd?.due ?? jobs.filter((job) => job.due <= now).length;
+  const [workerX, workerY] = [tray.x + workerWidth(measures) / 2, tray.y + tray.height - (isNarrow ? 35 : 40)];
+  const placed = [...seats, ...jobs.flatMap((job) => perches.find((perch) => perch.job === job) ?? [])];
+  return (
+    <>
+      <Clock {...clock} now={now} measures={measures} />
+      <div aria-hidden="true">
+        <Ruler ticks={ticks} measures={measures} />
+        {x(now) > heading.count + (crowd ? 20 : 0) && (
+          <Label x={isNarrow ? 8 : 16} y={header / 2 - 18} tone="due">
+            <b>{due > 0 ? `${due.toLocaleString('en-GB')} due` : 'Due'}</b>
+            <br />
+            {x(now) > heading.rule && 'score ≤ now'}
+          </Label>
+        )}
+        {crowd ? (
+          <Throng {...crowd} measures={measures} />
+        ) : (
+          <Pins perches={perches} claimed={claimed} now={now} measures={measures} />
+        )}
+        {perches.length < jobs.length && (
+          <Label x={width / 2} y={header + 2} anchor="middle" backdrop>
+            +{jobs.length - perches.length} more
+          </Label>
+        )}
+        <Sleeps sleeps={sleeps} measures={measures} crossings={crossings} />
+        <div className="worker-tray" style={placement(tray, stage)} />
+        {claimed.length === 0 && (
+          <Label x={(tray.x + workerWidth(measures) + width) / 2} y={tray.y + tray.height / 2 - 9} anchor="middle">
+            no jobs claimed yet
+          </Label>
+        )}
+        {seats.length < claimed.length && (
+          <Label
+            x={findSeat(0, measures).x + (isNarrow ? 18 : 0)}
+            y={findSeat(0, measures).y - (isNarrow ? 30 : 52)}
+            anchor="middle"
+          >
+            <b>+{claimed.length - seats.length}</b>
+            <br />
+            earlier
+          </Label>
+        )}
+      </div>
+      <Worker x={workerX} y={workerY} scale={isNarrow ? 0.6 : 0.76} mood={worker.mood} />
+      <Label x={workerX} y={workerY + 1} anchor="middle" tone={worker.mood === 'crashed' ? 'lost' : 'muted'}>
+        <span className="worker-status">
+          <b>Worker</b> {worker.status}
+        </span>
+      </Label>
+      {children?.(measures)}
+      {placed.map(({ job, look, ...point }) => (
+        <Job key={job.member} name={job.member} x={point.x} y={point.y} {...look} move={moveOf(job)}>
+          {drag && !names.includes(job.member) && (
+            <DragInput
+              {...drag}
+              label={`Due time of ${job.member}`}
+              text={clock.format(job.due)}
+              value={job.due}
+              scale={x}
+              onChange={(time) => drag.onChange(job.member, time)}
+              onDraggingChange={(isHeld) => setHeld(isHeld ? job.member : undefined)}
+            />
+          )}
+        </Job>
+      ))}
+      {verdict && jobs.length === 0 && (
+        <Verdict
+          {...verdict}
+          y={header + 2}
+          {...(x(now) > width / 2 ? { x: isNarrow ? 8 : 16, anchor: 'start' } : { x: width - 12, anchor: 'end' })}
+        />
+      )}
+    </>
+  );
+}
