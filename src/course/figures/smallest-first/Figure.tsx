@@ -6,8 +6,9 @@ import { KEY, smallestFirst } from './scenario.ts';
 export default defineFigure(smallestFirst, {
   title: 'The smallest score runs first',
   description:
-    'Five jobs wait in a sorted set, each with a score from 1 to 10. Changing a score reorders them, and the worker always takes the smallest. A customer stays locked out until the `password` job has run.',
-  prompt: 'Drag its score to the left.',
+    'Five jobs line up for a worker, each standing on a block as tall as its score, from 1 to 10. Changing a score reorders them, and the worker always takes the lowest. A customer stays locked out until the `password` job has run.',
+  prompt: 'Drag its score down.',
+  scenery: 'line',
   height: HEIGHT,
   Drawing,
   Actions: ({ frame, act }) => {

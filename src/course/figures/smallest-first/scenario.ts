@@ -5,6 +5,8 @@ import { code } from '#lib/words.ts';
 export interface SmallestFirstState {
   /** The jobs that the worker has run, in order. */
   readonly taken: readonly ScoredMember[];
+  /** The job whose score just changed, and its rank before that. */
+  readonly moved?: { readonly member: string; readonly from: number };
 }
 
 export type SmallestFirstActions = {
@@ -29,14 +31,15 @@ function setScore(
   job: string,
   score: number,
 ): Result<SmallestFirstState> {
-  if (prepare('ZSCORE', KEY, job) === null) return { state, sentence: `${code(job)} has already run.` };
+  const from = prepare('ZRANK', KEY, job);
+  if (from === null) return { state, sentence: `${code(job)} has already run.` };
   send('ZADD', KEY, score, job);
   const [head, second] = scoredMembers(prepare('ZRANGE', KEY, 0, 1, 'WITHSCORES'));
   const sentence =
     head!.score === second?.score
       ? `Redis breaks a tie by name, so ${code(head!.member)} runs before ${code(second.member)}.`
       : `${code(head!.member)} has the smallest score, so it runs next.`;
-  return { state, sentence };
+  return { state: { ...state, moved: { member: job, from: Number(from) } }, sentence };
 }
 
 function runNext({ send, state }: ActionContext<SmallestFirstState>): Result<SmallestFirstState> {
