@@ -1,44 +1,46 @@
 import { MAIL } from '#engine/queue/index.ts';
-import { Arrow, Label } from '#ui/drawing/index.ts';
+import { LineScene, Term } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count, ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
-import { listHeight, PriorityList } from '../shared/drawings/PriorityList.tsx';
-import { trayHeight, WorkerTray } from '../shared/drawings/WorkerTray.tsx';
-import type { LadderActions, LadderState } from './scenario.ts';
+import { countOvertakers, membersOf, readPrioritized } from '../shared/drawings/prioritized.ts';
+import { MORE_JOBS, type LadderActions, type LadderState } from './scenario.ts';
 
-const GAP = 26;
-const ROWS = 7;
-const heightOf = (isNarrow: boolean): number => trayHeight(isNarrow) + GAP + listHeight(ROWS, isNarrow);
-export const HEIGHT = { wide: heightOf(false), narrow: heightOf(true) };
+export const HEIGHT = { wide: 440, narrow: 424 };
 
-/** The queue from top to bottom in run order. A larger priority has a longer bar, so the tiers form a staircase. */
-export function Drawing({
-  frame: { keys, state },
-  act,
-  isNarrow,
-}: DrawingProps<LadderState, LadderActions>): ReactNode {
-  const top = trayHeight(isNarrow);
-  const jobs = keys.sortedSet(MAIL.prioritized);
-  const member = state.latest;
-  const rank = jobs.findIndex((job) => job.member === member);
-  const behind = jobs.length - rank - 1;
-  const caption = behind > 0 ? `ahead of ${count(behind, 'job')}` : 'at the back';
+/**
+ * A new job comes in over the larger priorities, and lands behind its equals. A job whose priority was dragged hops to
+ * the back of its new tier, where it gets a new stamp. Either way, its position is announced last.
+ */
+export function Drawing({ frame: { keys, state }, act }: DrawingProps<LadderState, LadderActions>): ReactNode {
+  const { taken, moved, added } = state;
+  const order = membersOf(keys);
+  const rank = order.indexOf(moved?.member ?? '');
+  const behind = order.length - rank - 1;
   return (
-    <>
-      <WorkerTray taken={state.taken.toReversed()} isActiveList={false} />
-      <Arrow from={{ x: 30, y: top + GAP }} to={{ x: 30, y: top + 3 }} tone="ink" weight={2} />
-      <Label x={42} y={top + 4} tone="ink">
-        The top job runs next
-      </Label>
-      <PriorityList
-        keys={keys}
-        y={top + GAP}
-        capacity={ROWS}
-        maxPriority={4}
-        outcome={rank === -1 ? undefined : { member, overtakes: true, value: `${ordinal(rank + 1)} in line`, caption }}
-        onMove={(job, priority) => act('move', job, priority)}
-      />
-    </>
+    <LineScene
+      keys={{ set: MAIL.prioritized }}
+      scores="composite"
+      set={readPrioritized(keys, countOvertakers([...taken, ...order], MORE_JOBS.slice(0, added)))}
+      taken={taken}
+      moved={moved}
+      capacity={7}
+      levels={4}
+      exit="runs next"
+      legend={
+        <>
+          by <Term kind="priority" />, then by <Term kind="arrival" /> number
+        </>
+      }
+      drag={{ onChange: (member, priority) => act('move', member, priority), featured: { member: 'backup' } }}
+      verdict={
+        moved && {
+          subject: moved.member,
+          text: `${moved.member} is ${ordinal(rank + 1)}`,
+          caption: behind > 0 ? `ahead of ${count(behind, 'older job')}` : 'at the back of the line',
+          tone: 'ink',
+        }
+      }
+    />
   );
 }

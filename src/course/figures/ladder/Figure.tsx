@@ -6,9 +6,10 @@ import { ladder, MORE_JOBS } from './scenario.ts';
 export default defineFigure(ladder, {
   title: 'Priority first, then arrival',
   description:
-    'One queue as a list in run order, with each job’s priority and arrival number. Lower priority numbers run first, and jobs with the same priority run in arrival order.',
-  prompt: 'Add an urgent job, or drag a job’s priority.',
+    'Jobs line up for a worker in run order. Each stands on one block for each unit of its priority, and is stamped with its arrival number. Lower priority numbers run first, and jobs with the same priority run in arrival order.',
+  prompt: 'Add an urgent job, or drag a priority down.',
   keyCommands: ['ZADD', 'ZPOPMIN', 'INCR'],
+  scenery: 'line',
   height: HEIGHT,
   Drawing,
   Actions: ({ frame: { state }, act }) => (

@@ -16,8 +16,8 @@ export type LadderState = {
   readonly added: number;
   /** The jobs that the worker has taken, in order. */
   readonly taken: readonly string[];
-  /** The job that was just added or moved. */
-  readonly latest?: string | undefined;
+  /** The job that was just added, or that was just moved from the rank `from`. */
+  readonly moved?: { readonly member: string; readonly from?: number } | undefined;
 };
 
 export type LadderActions = {
@@ -36,7 +36,7 @@ function pop({ state, send }: ActionContext<LadderState>): Result<LadderState> {
   if (!job) return { state, sentence: 'The set is empty, so `ZPOPMIN` returns nothing.' };
   const { tier, arrival } = unpackPrioritized(job.score);
   return {
-    state: { ...state, latest: undefined, taken: [...state.taken, job.member] },
+    state: { ...state, moved: undefined, taken: [...state.taken, job.member] },
     sentence: `The worker took ${code(job.member)}: priority ${tier}, arrival ${arrival}.`,
   };
 }
@@ -51,16 +51,17 @@ function add(
   addPrioritized(send, MAIL, { id, tier });
   const overtaken = Number(prepare('ZREVRANK', MAIL.prioritized, id));
   return {
-    state: { ...state, added: state.added + 1, latest: id },
+    state: { ...state, added: state.added + 1, moved: { member: id } },
     sentence: `${code(id)} joins the back of priority ${tier}${overtaken > 0 ? `, overtaking ${count(overtaken, 'older job')}` : ''}.`,
   };
 }
 
-function change({ state, send }: ActionContext<LadderState>, id: string, tier: number): Result<LadderState> {
+function change({ state, send, prepare }: ActionContext<LadderState>, id: string, tier: number): Result<LadderState> {
+  const from = Number(prepare('ZRANK', MAIL.prioritized, id));
   const arrival = changePriority(send, MAIL, { id, tier });
   if (arrival === undefined) return { state, sentence: `${code(id)} is not in the queue.` };
   return {
-    state: { ...state, latest: id },
+    state: { ...state, moved: { member: id, from } },
     sentence: `${code(id)} gets a new arrival number, ${arrival}, so it joins the back of priority ${tier}.`,
   };
 }

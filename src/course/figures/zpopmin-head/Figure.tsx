@@ -7,9 +7,10 @@ import { zpopminHead } from './scenario.ts';
 export default defineFigure(zpopminHead, {
   title: 'The wait list comes first',
   description:
-    'A worker takes jobs from the wait list and from the sorted set. It only pops from the sorted set while the wait list is empty.',
+    'The wait list stands between the worker and the sorted set. A barrier holds back the sorted set, and opens only while the wait list is empty.',
   prompt: 'Take the next job.',
   keyCommands: ['ZPOPMIN', 'RPOPLPUSH', 'ZADD'],
+  scenery: 'line',
   height: HEIGHT,
   Drawing,
   Actions({ frame: { keys }, act }) {

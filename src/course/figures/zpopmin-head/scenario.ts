@@ -6,6 +6,8 @@ import { code } from '#lib/words.ts';
 export interface WaitFirstState {
   /** Every job added so far, with its priority. */
   readonly priorities: Readonly<Record<string, number>>;
+  /** The job that was just added. */
+  readonly latest?: string;
 }
 
 export type WaitFirstActions = {
@@ -15,7 +17,7 @@ export type WaitFirstActions = {
 };
 
 /** In arrival order. Priority 0 means none. */
-const INITIAL_JOBS = { 'job-1': 2, 'job-2': 1, 'job-3': 3, 'job-4': 1, 'job-5': 0 };
+export const INITIAL_JOBS = { 'job-1': 2, 'job-2': 1, 'job-3': 3, 'job-4': 1, 'job-5': 0 };
 
 function add(run: Send, id: string, tier: number): string {
   const number = enqueue(run, MAIL, { id, tier });
@@ -33,7 +35,8 @@ function start({ prepare, send }: ActionContext<unknown>): Result<WaitFirstState
   };
 }
 
-function pop({ send, prepare, state }: ActionContext<WaitFirstState>): Result<WaitFirstState> {
+function pop({ send, prepare, state: { priorities } }: ActionContext<WaitFirstState>): Result<WaitFirstState> {
+  const state = { priorities };
   const hadCounter = prepare('EXISTS', MAIL.pc) === 1;
   const taken = takeJob(send, MAIL);
   if (!taken) {
@@ -65,7 +68,10 @@ export const zpopminHead: Scenario<WaitFirstState, WaitFirstActions> = {
       params: [whole(0, 4)],
       run({ send, state }, tier) {
         const id = `job-${Object.keys(state.priorities).length + 1}`;
-        return { state: { priorities: { ...state.priorities, [id]: tier } }, sentence: add(send, id, tier) };
+        return {
+          state: { priorities: { ...state.priorities, [id]: tier }, latest: id },
+          sentence: add(send, id, tier),
+        };
       },
     },
   },

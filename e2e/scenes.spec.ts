@@ -1,0 +1,231 @@
+/** The cast and its two scenes, tested through the figures that use them. */
+import { press } from '#course/figures/testing/contract.ts';
+import type { Locator, Page } from '@playwright/test';
+import { membersOf, openFigure, seekTo, showFigure, snapshotsOf } from './figures.ts';
+import { expect, test } from './fixtures.ts';
+
+const PRIORITIZED = 'emq:mail:prioritized';
+
+/** Everything visible on a stage: each job's place, face and labels, each plinth, and all other text. */
+function pictureOf(figure: Locator): Promise<string[]> {
+  return figure.locator('[data-stage]').evaluate((stage) => {
+    const origin = stage.getBoundingClientRect();
+    const parts = stage.querySelectorAll('[data-job], .plinth-blocks, .drawing-label, .verdict, .cast-worker');
+    return [...parts]
+      .map((part) => {
+        const { x, y } = part.getBoundingClientRect();
+        const face = { ...part.querySelector('svg')?.dataset };
+        const { opacity } = getComputedStyle(part.closest('.sprite') ?? part);
+        return JSON.stringify([part.textContent, Math.round(x - origin.x), Math.round(y - origin.y), face, opacity]);
+      })
+      .toSorted();
+  });
+}
+
+/** Expects the moving picture to end as the same frame is drawn without motion. */
+async function expectRightEnding(page: Page, figure: Locator, interrupt: () => Promise<void>): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await interrupt();
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  const still = await pictureOf(figure);
+  await press('Reset')(figure);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await interrupt();
+  await expect.poll(() => pictureOf(figure)).toEqual(still);
+}
+
+const faceOf = (figure: Locator, job: string) => figure.locator(`[data-job="${job}"] svg`);
+
+async function hold(slider: Locator): Promise<{ x: number; y: number }> {
+  const { x, y, width, height } = await slider.boundingBox();
+  const point = { x: x + width / 2, y: y + height / 2 };
+  await slider.page().mouse.move(point.x, point.y);
+  await slider.page().mouse.down();
+  return point;
+}
+
+test.describe('with a fake clock', () => {
+  test.use({ hasOwnBrowser: true });
+
+  test('faces and the verdict wait for the landing, but the keys and their text do not', async ({ page }) => {
+    await page.clock.install();
+    const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');
+    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
+    await press('Add urgent')(figure);
+    await page.clock.runFor(500);
+
+    expect((await membersOf(figure, PRIORITIZED))[2].member).toBe('job-6');
+    const spoken = await figure.locator('[data-stage]').ariaSnapshot();
+    expect(spoken).toContain('job-6, priority 1, arrival 6');
+    expect(spoken).toContain('1 new job went ahead of digest');
+    await expect(faceOf(figure, 'digest')).toHaveAttribute('data-state', 'waiting');
+    await expect(figure.locator('.verdict')).toHaveCount(0);
+
+    await page.clock.runFor(600);
+    await expect(faceOf(figure, 'digest')).toHaveAttribute('data-state', 'kept');
+    await expect(figure.locator('.verdict')).toHaveText('1 new job went ahead of digest');
+  });
+
+  test('a popped job visits the worker before it is finished', async ({ page }) => {
+    await page.clock.install();
+    const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');
+    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
+    const worker = figure.locator('.cast-worker svg');
+    await press('ZPOPMIN')(figure);
+    for (const [ms, mood, reset, alert] of [
+      [300, 'awake', 'ready', 'waiting'],
+      [500, 'busy', 'ready', 'ready'],
+      [400, 'awake', 'ready', 'ready'],
+      [600, 'awake', 'finished', 'ready'],
+    ] as const) {
+      await page.clock.runFor(ms);
+      await expect(worker).toHaveAttribute('data-mood', mood);
+      await expect(faceOf(figure, 'reset')).toHaveAttribute('data-state', reset);
+      await expect(faceOf(figure, 'alert')).toHaveAttribute('data-state', alert);
+    }
+  });
+});
+
+for (const [id, path, buttons] of [
+  ['zpopmin', '/r4-03/zpopmin/', ['ZPOPMIN', 'Back', 'Add urgent', 'Add urgent', 'ZPOPMIN', 'ZPOPMIN', 'Back']],
+  ['zpopmin-head', '/r4-03/zpopmin/', ['Take next', 'Add to wait', 'Back', 'Take next', 'Add to wait']],
+  ['clock', '/r4/', ['Claim due jobs', 'Back', 'Forward', 'Back', 'Forward']],
+] as const) {
+  test(`${id} ends in the right picture after presses that interrupt each other`, async ({ page }) => {
+    const figure = await openFigure(page, id, path);
+    await expectRightEnding(page, figure, async () => {
+      for (const name of buttons) {
+        await figure.getByRole('button', { name, exact: true }).dispatchEvent('click');
+        await page.waitForTimeout(130);
+      }
+    });
+  });
+}
+
+for (const [id, path, state] of [
+  ['counter-toggle', '/r4-03/fifo-within-a-tier/', '1.counter-on.counter-off'],
+  ['clock', '/r4/', '1.play'],
+  ['zpopmin', '/r4-03/zpopmin/', '1.busy'],
+] as const) {
+  test(`${id} ends in the right picture after scrubbing back and forth`, async ({ page }) => {
+    const figure = await openFigure(page, id, path);
+    await expectRightEnding(page, figure, async () => {
+      await showFigure(page, id, state);
+      await expect(figure).not.toHaveAttribute('data-step', '0');
+      for (const moment of [1, 2, 3, 4, 0, 5, 3, 2]) {
+        await seekTo(figure, moment);
+        await page.waitForTimeout(130);
+      }
+    });
+  });
+}
+
+test('a dragged score stays under the pointer, and its job overtakes when it is let go', async ({ page }) => {
+  const figure = await openFigure(page, 'smallest-first', '/');
+  const slider = figure.getByRole('slider', { name: 'Score of password' });
+  const { x, y } = await hold(slider);
+  await page.mouse.move(x, y + 150, { steps: 5 });
+  await expect(figure.locator('[data-head]')).toHaveAttribute('data-member', 'password');
+  const held = await slider.boundingBox();
+  expect(Math.hypot(held.x + held.width / 2 - x, held.y + held.height / 2 - y - 150)).toBeLessThan(15);
+
+  await page.mouse.up();
+  await expect(figure.locator('.speech')).toContainText('next in line');
+  const lefts = await Promise.all(
+    ['password', 'newsletter'].map(async (job) => (await faceOf(figure, job).boundingBox()).x),
+  );
+  expect(lefts[0]).toBeLessThan(lefts[1]);
+  await expect(slider).toBeFocused();
+});
+
+test.describe('on a touch screen', () => {
+  test.use({ hasOwnBrowser: true, hasTouch: true, viewport: { width: 390, height: 844 } });
+
+  for (const [id, path, name, dx, dy] of [
+    ['clock', '/r4/', 'now', 80, 0],
+    ['clock', '/r4/', 'Due time of backup', -60, 0],
+    ['ladder', '/r4-03/', 'Priority of backup', 0, 100],
+  ] as const) {
+    test(`a finger drags “${name}” without scrolling the page`, async ({ page }) => {
+      const slider = (await openFigure(page, id, path)).getByRole('slider', { name, exact: true });
+      await slider.scrollIntoViewIfNeeded();
+      const [before, scrolled] = [await slider.boundingBox(), await page.evaluate(() => scrollY)];
+      const session = await page.context().newCDPSession(page);
+      const at = (share) => [
+        { x: before.x + before.width / 2 + dx * share, y: before.y + before.height / 2 + dy * share },
+      ];
+      await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: at(0) });
+      for (const share of [0.25, 0.5, 0.75, 1])
+        await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: at(share) });
+      const distance = async () => {
+        const { x, y } = await slider.boundingBox();
+        return Math.hypot(x - before.x - dx, y - before.y - dy);
+      };
+      await expect.poll(distance).toBeLessThan(25);
+      await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+      expect(await page.evaluate(() => scrollY)).toBe(scrolled);
+    });
+  }
+});
+
+const repeat = (action: string, times: number) => `.${action}`.repeat(times);
+const moveAll = (second: number, jobs: string) =>
+  jobs
+    .split(' ')
+    .map((job) => `.move-${job}-${1_706_648_400 + second}`)
+    .join('');
+
+/** States that crowd a scene, or push it to its edges. */
+const CROWDED = {
+  zpopmin: [
+    repeat('add-1', 12),
+    repeat('add-3', 4) + repeat('pop', 4),
+    repeat('busy', 3),
+    repeat('pop', 5),
+    `${repeat('add-2', 3)}.pop.pop.add-1`,
+  ],
+  'zpopmin-head': [
+    repeat('add-0', 6),
+    `${repeat('pop', 4)}.add-4.add-0`,
+    repeat('pop', 6),
+    `${repeat('add-1', 5)}${repeat('pop', 5)}.add-0.add-0`,
+  ],
+  ladder: [
+    repeat('enqueue-1', 9),
+    '.change-digest-2097151.change-welcome-9.pop.add-3',
+    `${repeat('pop', 5)}.enqueue-4`,
+    '.move-backup-1',
+  ],
+  'smallest-first': [
+    '.score-password-1.score-backup-1.score-report-1',
+    `${repeat('run', 4)}.score-password-10`,
+    '.score-newsletter-10.score-backup-10',
+  ],
+  'counter-toggle': ['.add-WWWWWWWWWWWW.add-mmmmmmmmmmmm', '.add-Zulu.add-a.counter-on'],
+  clock: [
+    '.drag-1706648400',
+    '.drag-1706649000',
+    '.drag-1706648600.claim.drag-1706648650.claim.drag-1706648700',
+    `.drag-1706648820${moveAll(230, 'backup')}`,
+    moveAll(240, 'welcome invoice survey backup'),
+    moveAll(0, 'welcome invoice') + moveAll(600, 'survey backup'),
+    `${moveAll(600, 'welcome invoice survey backup')}.play`,
+    '.jobs-crowd.claim.drag-1706648900',
+  ],
+};
+
+for (const [id, states] of Object.entries(CROWDED)) {
+  test(`${id} is cleanly laid out when it is crowded, from 280 px up`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const figure = await openFigure(page, id, `/embed/${id}/`);
+    const takeSnapshot = await snapshotsOf(page, id);
+    for (const width of [280, 302, 372, 520, 660, 758]) {
+      await figure.locator('[data-stage]').evaluate((stage, px) => (stage.style.width = `${px}px`), width);
+      for (const state of ['', ...states]) {
+        await showFigure(page, id, `1${state}`);
+        await expect(figure).toHaveAttribute('data-step', String(state.split('.').length - 1));
+        expect.soft((await takeSnapshot()).layoutFaults, `1${state} at ${width} px`).toEqual([]);
+      }
+    }
+  });
+}
