@@ -124,10 +124,10 @@ test('a dragged score stays under the pointer, and its job overtakes when it is 
   const figure = await openFigure(page, 'smallest-first', '/');
   const slider = figure.getByRole('slider', { name: 'Score of password' });
   const { x, y } = await hold(slider);
-  await page.mouse.move(x, y + 150, { steps: 5 });
+  await page.mouse.move(x, y + 125, { steps: 5 });
   await expect(figure.locator('[data-head]')).toHaveAttribute('data-member', 'password');
   const held = await slider.boundingBox();
-  expect(Math.hypot(held.x + held.width / 2 - x, held.y + held.height / 2 - y - 150)).toBeLessThan(15);
+  expect(Math.hypot(held.x + held.width / 2 - x, held.y + held.height / 2 - y - 125)).toBeLessThan(15);
 
   await page.mouse.up();
   await expect(figure.locator('.speech')).toContainText('next in line');

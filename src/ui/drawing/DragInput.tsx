@@ -94,6 +94,9 @@ export function DragInput(props: DragInputProps): ReactNode {
     window.addEventListener('pointercancel', (event) => end(event), { signal });
     return () => listeners.abort();
   }, [grab]);
+  // Its job can leave in the middle of a drag.
+  const abandon = useEffectEvent((): void => void (grab && onDraggingChange?.(false)));
+  useEffect(() => () => abandon(), []);
 
   return (
     <span className="drag-input" data-axis={axis} onPointerDown={start}>

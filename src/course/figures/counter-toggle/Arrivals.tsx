@@ -24,7 +24,7 @@ export function Arrivals({
         return (
           spot && (
             <Fragment key={start.member}>
-              <Label x={start.x} y={topOf(start, measures) - 1} anchor="middle" strong>
+              <Label x={start.x + (start.look.nudge ?? 0)} y={topOf(start, measures) - 1} anchor="middle" strong>
                 {start.look.label}
               </Label>
               <Ghost x={start.x} y={start.y} scale={start.look.scale}>

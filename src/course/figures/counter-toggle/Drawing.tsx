@@ -84,6 +84,7 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
             {!isMidway && (
               <Verdict
                 {...VERDICTS[counter]}
+                {...(width < 300 && !isOn && { text: 'Name order' })}
                 {...(hasColumn
                   ? { x: middle, y: line.measures.floor - 92, anchor: 'middle' }
                   : { x: 8, y: 8, anchor: 'start' })}

@@ -3,7 +3,6 @@ import type { Outcome } from '#ui/drawing/cast/index.ts';
 import { Item } from '#ui/drawing/index.ts';
 import { LineScene, Term } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { count } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { countOvertakers, membersOf, readPrioritized } from '../shared/drawings/prioritized.ts';
 import { Barrier } from './Barrier.tsx';
@@ -19,6 +18,7 @@ export function Drawing({ frame: { keys, state } }: DrawingProps<WaitFirstState,
   const { priorities, latest } = state;
   const [taken, waiting] = [keys.list(MAIL.active).toReversed(), keys.list(MAIL.wait).toReversed()];
   const [head, ...rest] = membersOf(keys);
+  const counter = keys.string(MAIL.pc);
   const added = Object.keys(priorities);
   const runOrder = [...taken, ...waiting, ...(head ? [head, ...rest] : [])];
   const newcomers = added.slice(Object.keys(INITIAL_JOBS).length - 1);
@@ -28,7 +28,7 @@ export function Drawing({ frame: { keys, state } }: DrawingProps<WaitFirstState,
     const caption = `ahead of priority ${priorities[head]}`;
     if (taken.length === 0 && waiting[0] === added.at(-1))
       return { text: 'Added last, runs first', caption, tone: 'lost' };
-    return { text: count(waiting.length, 'job'), caption: `with no priority, ${caption}`, tone: 'lost' };
+    return { text: `${waiting.length} in the wait list`, caption, tone: 'lost' };
   }
 
   return (
@@ -44,7 +44,7 @@ export function Drawing({ frame: { keys, state } }: DrawingProps<WaitFirstState,
       exit={waiting.length > 0 ? 'RPOPLPUSH' : 'ZPOPMIN'}
       legend={
         <>
-          <Term kind="arrival" /> counter: {keys.string(MAIL.pc) ?? 'deleted'}
+          {counter && <Term kind="arrival" />} counter: {counter ?? 'deleted'}
         </>
       }
       verdict={judge()}

@@ -51,7 +51,11 @@ export function Job({ name, x, y, move = GLIDE, isLeaving, children, ...current 
   const look = move.instant || move.isCut ? current : landed;
   const { state, scale, label = name, side = 'above', nudge, detail, isInline, note, stamp } = look;
   return (
-    <div ref={element} className={move.route ? 'sprite is-lead' : 'sprite'} style={placement({ x, y }, stage)}>
+    <div
+      ref={element}
+      className={move.route || move.instant ? 'sprite is-lead' : 'sprite'}
+      style={placement({ x, y }, stage)}
+    >
       <div className="cast-job" data-job={name} data-side={side} style={{ '--scale': scale } as CSSProperties}>
         <span
           className={isInline ? 'job-labels is-inline' : 'job-labels'}

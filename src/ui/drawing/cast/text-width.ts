@@ -1,13 +1,14 @@
 /** Widths of Inter's semibold characters in em, by class. The first match wins. */
 const WIDTHS: readonly (readonly [RegExp, number])[] = [
-  [/[ijlI.,:;'’!| ]/, 0.27],
-  [/[frt1-]/, 0.4],
-  [/[acekvsxyz]/, 0.565],
-  [/[mwM…]/, 0.9],
-  [/[W@%]/, 1.03],
-  [/[A-Z<>+=]/, 0.72],
-  [/[02-9]/, 0.65],
-  [/[\u0020-\u024F]/, 0.61],
+  [/[ijlI ]/, 0.27],
+  [/[!',.:;()t|fr]/, 0.37],
+  [/[1-]/, 0.46],
+  [/[acksxz]/, 0.56],
+  [/[wmM]/, 0.88],
+  [/[W@%…]/, 1],
+  [/[A-Z]/, 0.72],
+  [/[ehnouvy]/, 0.6],
+  [/[\u0020-\u024F]/, 0.64],
 ];
 const OTHER = 1.25;
 

@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
+import { labelSize, textWidth } from '../../cast/index.ts';
 import { DragInput, type Drag } from '../../DragInput.tsx';
+import { Label } from '../../Label.tsx';
 import { Timed, TimedText, usePlayhead } from '../../playhead.tsx';
 import type { Measures } from './measures.ts';
 
@@ -13,7 +15,7 @@ export interface ClockOptions {
 }
 
 /** How far the time is from the middle of the clock, and how wide it is, in px. */
-export const READOUT = { wide: { gap: 46, width: 104 }, narrow: { gap: 38, width: 84 } };
+const READOUT = { wide: { gap: 46, width: 104 }, narrow: { gap: 38, width: 84 } };
 
 /** The seconds in one turn of each hand. */
 const HANDS = { hour: 43_200, minute: 3600, second: 60 };
@@ -62,5 +64,32 @@ export function Clock({
         </span>
       </Timed>
     </>
+  );
+}
+
+/** Names the due zone and counts its jobs, as far as the clock leaves room. */
+export function DueHeading({
+  due,
+  now,
+  measures,
+}: {
+  readonly due: number;
+  readonly now: number;
+  readonly measures: Measures;
+}): ReactNode {
+  const { x, width, header, isNarrow } = measures;
+  const readout = READOUT[isNarrow ? 'narrow' : 'wide'];
+  const left = isNarrow ? 8 : 16;
+  // Near the end of the axis, the time moves to the clock's left.
+  const room = Math.min(x(now) - readout.gap + 4, width - 2 * (readout.gap + readout.width)) - left;
+  const [count, rule] = [due > 0 ? `${due.toLocaleString('en-GB')} due` : 'Due', 'score ≤ now'].map(
+    (text) => textWidth(text.replace('≤', '<'), labelSize(isNarrow)) <= room && text,
+  );
+  return (
+    <Label x={left} y={header / 2 - 18} tone="due">
+      <b>{count}</b>
+      <br />
+      {rule}
+    </Label>
   );
 }

@@ -13,9 +13,9 @@ import {
 import { DragInput, type Drag } from '../../DragInput.tsx';
 import { Label } from '../../Label.tsx';
 import { placement, useStage } from '../../stage-context.ts';
-import { Clock, type ClockOptions } from './Clock.tsx';
+import { Clock, DueHeading, type ClockOptions } from './Clock.tsx';
 import { measureTimeline, type Measures } from './measures.ts';
-import { perchJobs } from './perches.ts';
+import { perchJobs, perchWhileHeld } from './perches.ts';
 import { Pins } from './Pins.tsx';
 import { Ruler, type Tick } from './Ruler.tsx';
 import { findSeat, seatJobs, workerWidth } from './seats.ts';
@@ -48,8 +48,6 @@ interface TimelineSceneProps {
 
 /** In ms. Jobs that are claimed together leave one after another, within `stagger` in all. */
 const FALL = { ms: 660, gap: 150, stagger: 300 };
-/** How far along the clock must be to leave room for the due zone's heading, and for its second line, in px. */
-const HEADING = { wide: { count: 116, rule: 146 }, narrow: { count: 84, rule: 118 } };
 
 /**
  * Each job waits above its due time, a clock sweeps along the axis, and claimed jobs drop to the worker. List the keys
@@ -64,8 +62,10 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
     [width, height, isNarrow, ticks],
   );
   const { x, tray, header } = measures;
-  const [held, setHeld] = useState<string>();
-  const perches = perchJobs(jobs, now, measures, [held]);
+  // While a job is being dragged, it stays under the pointer and the others stay put. They make room when it is let go.
+  const [held, setHeld] = useState<Pick<TimedJob, 'member' | 'due'>>();
+  const [moved, setMoved] = useState<string>();
+  const perches = held ? perchWhileHeld(jobs, held, now, measures) : perchJobs(jobs, now, measures, moved);
   const seats = seatJobs(claimed, measures);
 
   const names = claimed.map(({ member }) => member);
@@ -73,7 +73,7 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
   const earlier = useIsUnderway(change) ? change!.earlier : names;
   const falling = seats.map(({ job }) => job.member).filter((member) => !earlier.includes(member));
   function moveOf({ member, due }: TimedJob): Move {
-    if (member === held) return { instant: true };
+    if (member === held?.member) return { instant: true };
     const turn = falling.indexOf(member);
     const delay = turn * Math.min(FALL.gap, FALL.stagger / falling.length);
     if (turn >= 0)
@@ -84,7 +84,6 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
   const crossings = seats
     .filter(({ job }) => falling.includes(job.member))
     .map((seat) => (x(seat.job.due) + 2 * seat.x) / 3);
-  const heading = HEADING[isNarrow ? 'narrow' : 'wide'];
   const due = crowd?.due ?? jobs.filter((job) => job.due <= now).length;
   const [workerX, workerY] = [tray.x + workerWidth(measures) / 2, tray.y + tray.height - (isNarrow ? 35 : 40)];
   const placed = [...seats, ...jobs.flatMap((job) => perches.find((perch) => perch.job === job) ?? [])];
@@ -93,13 +92,7 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
       <Clock {...clock} now={now} measures={measures} />
       <div aria-hidden="true">
         <Ruler ticks={ticks} measures={measures} />
-        {x(now) > heading.count + (crowd ? 20 : 0) && (
-          <Label x={isNarrow ? 8 : 16} y={header / 2 - 18} tone="due">
-            <b>{due > 0 ? `${due.toLocaleString('en-GB')} due` : 'Due'}</b>
-            <br />
-            {x(now) > heading.rule && 'score ≤ now'}
-          </Label>
-        )}
+        <DueHeading due={due} now={now} measures={measures} />
         {crowd ? (
           <Throng {...crowd} measures={measures} />
         ) : (
@@ -145,8 +138,11 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
               text={clock.format(job.due)}
               value={job.due}
               scale={x}
-              onChange={(time) => drag.onChange(job.member, time)}
-              onDraggingChange={(isHeld) => setHeld(isHeld ? job.member : undefined)}
+              onChange={(time) => {
+                setMoved(job.member);
+                drag.onChange(job.member, time);
+              }}
+              onDraggingChange={(isHeld) => setHeld(isHeld ? job : undefined)}
             />
           )}
         </Job>

@@ -41,7 +41,7 @@ test('finds room for any six jobs, above their due times and clear of each other
 });
 
 test('leaves out jobs that cannot fit, but never the head or a job that is kept', () => {
-  const shown = perchJobs(jobsAt(Array(20).fill(240)), 0, measure(372), ['job-17']).map(({ job }) => job.member);
+  const shown = perchJobs(jobsAt(Array(20).fill(240)), 0, measure(372), 'job-17').map(({ job }) => job.member);
   expect(shown.length).toBeLessThan(20);
   expect(shown).toEqual(expect.arrayContaining(['job-0', 'job-17']));
 });

@@ -112,15 +112,10 @@ function stackSmall(jobs: readonly TimedJob[], isInline: boolean, measures: Meas
 }
 
 /**
- * Places jobs above their due times. Any that do not fit even when small are left out, except for those in `kept`.
+ * Places jobs above their due times. Any that do not fit even when small are left out, except for the head and `kept`.
  * @param jobs in the set's order
  */
-export function perchJobs(
-  jobs: readonly TimedJob[],
-  now: number,
-  measures: Measures,
-  kept: readonly unknown[] = [],
-): Perch[] {
+export function perchJobs(jobs: readonly TimedJob[], now: number, measures: Measures, kept?: string): Perch[] {
   // Stacking from the far end means that a claim does not move the jobs that remain.
   const order = jobs.toSorted((a, b) => b.due - a.due);
   const fits = ({ y, boxes }: Perch): boolean => y + boxes[0]!.y >= measures.header;
@@ -130,11 +125,25 @@ export function perchJobs(
     const small = stackSmall(order, isInline, measures);
     if (small.every(fits)) return small;
   }
-  const isKept = (job: TimedJob): number => Number(job === jobs[0] || kept.includes(job.member));
+  const isKept = (job: TimedJob): number => Number(job === jobs[0] || job.member === kept);
   // The top row is for the count of the rest.
   return stackSmall(
     jobs.toSorted((a, b) => isKept(b) - isKept(a)),
     true,
     measures,
   ).filter((perch) => fits({ ...perch, y: perch.y - SMALL.inlinePitch }));
+}
+
+/** Places the jobs as they were when one was picked up, and then moves only that one along to its new due time. */
+export function perchWhileHeld(
+  jobs: readonly TimedJob[],
+  held: Pick<TimedJob, 'member' | 'due'>,
+  now: number,
+  measures: Measures,
+): Perch[] {
+  const before = jobs.map((job) => (job.member === held.member ? { ...job, due: held.due } : job));
+  return perchJobs(before, now, measures, held.member).map((perch) => {
+    const job = jobs[before.indexOf(perch.job)]!;
+    return { ...perch, job, x: measures.x(job.due) };
+  });
 }

@@ -9,7 +9,7 @@ export const SEATS = 6;
 const MIN_SEAT = 76;
 
 /** The part of the tray that the worker and its labels take, in px. */
-export const workerWidth = ({ isNarrow, width }: Measures): number => (isNarrow ? (width < 350 ? 56 : 66) : 100);
+export const workerWidth = ({ isNarrow, width }: Measures): number => (isNarrow ? (width < 350 ? 53 : 66) : 100);
 
 /** The point at which a job stands in a seat, and how it looks there. */
 export function findSeat(
@@ -26,14 +26,14 @@ export function findSeat(
       room: room / SEATS - 4,
     };
   const pitch = room / (SEATS / 2);
-  const scale = pitch < 92 ? 0.38 : 0.54;
+  const scale = pitch < 92 ? 0.36 : 0.54;
   const size = JOB_SIZE.width * scale;
   return {
     x: left + (index % (SEATS / 2)) * pitch + size / 2,
     y: tray.y + (tray.height * (index < SEATS / 2 ? 3 : 1)) / 4 + size / 2,
     scale,
     side: 'right',
-    room: pitch - size - 1,
+    room: pitch - size - 4,
   };
 }
 
