@@ -1,4 +1,4 @@
-import { Ghost, Tether, useLanded } from '#ui/drawing/cast/index.ts';
+import { Ghost, Tether, Trace, useLanded } from '#ui/drawing/cast/index.ts';
 import { Label, type Tone } from '#ui/drawing/index.ts';
 import { topOf, type LineGeometry } from '#ui/drawing/scenes/line/index.ts';
 import { ordinal } from '#lib/words.ts';
@@ -24,12 +24,14 @@ export function Arrivals({
         return (
           spot && (
             <Fragment key={start.member}>
-              <Label x={start.x + (start.look.nudge ?? 0)} y={topOf(start, measures) - 1} anchor="middle" strong>
-                {start.look.label}
-              </Label>
-              <Ghost x={start.x} y={start.y} scale={start.look.scale}>
-                {ordinal(index + 1)}
-              </Ghost>
+              <Trace>
+                <Label x={start.x + (start.look.nudge ?? 0)} y={topOf(start, measures) - 1} anchor="middle" strong>
+                  {start.look.label}
+                </Label>
+                <Ghost x={start.x} y={start.y} scale={start.look.scale}>
+                  {ordinal(index + 1)}
+                </Ghost>
+              </Trace>
               <Tether
                 from={{ x: start.x, y: start.y + 2 }}
                 to={{ x: spot.x, y: topOf(spot, measures) - 4 }}

@@ -35,8 +35,9 @@ test('adds the jobs again one at a time, each with its number', () => {
     final.slice(0, 1),
     final.slice(0, 2),
     final.slice(0, 2),
+    final,
   ]);
-  expect(moments.map(({ keys }) => keys.string(MAIL.pc))).toEqual([undefined, '1', '1', '2', '2', '3']);
+  expect(moments.map(({ keys }) => keys.string(MAIL.pc))).toEqual([undefined, '1', '1', '2', '2', '3', '3']);
 });
 
 test('with the counter off, each job that ties pauses for the comparison before it takes its rank', () => {
@@ -47,6 +48,7 @@ test('with the counter off, each job that ties pauses for the comparison before 
     [2, 'alpha'],
     [2, undefined],
     [3, 'mid'],
+    [3, undefined],
   ]);
 });
 

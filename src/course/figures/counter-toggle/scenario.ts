@@ -31,7 +31,7 @@ const MAX_JOBS = 5;
 export const MAX_NAME_LENGTH = 12;
 
 /** How long each part of adding a job is shown, in ms. */
-const PACE = { lineUp: 700, stamp: 1000, drop: 800, compare: 1500, overtake: 1100 };
+const PACE = { lineUp: 700, stamp: 950, drop: 750, compare: 1500, overtake: 1100 };
 const VERDICTS: Readonly<Record<Counter, string>> = {
   off: 'All the scores are equal, so Redis orders the jobs by name.',
   on: 'Each job has a higher score than the one before, so they run in the order they were added.',
@@ -73,10 +73,7 @@ function addAll(context: Context, state: CounterToggleState): Result<CounterTogg
   const { counter, arrivals } = state;
   context.send('DEL', MAIL.prioritized, MAIL.pc);
   context.moment({ state, sentence: `The same jobs are added again, with the counter ${counter}.`, ms: PACE.lineUp });
-  for (const id of arrivals) {
-    const added = ADDERS[counter](context, state, id);
-    if (id !== arrivals.at(-1)) context.moment(added);
-  }
+  for (const id of arrivals) context.moment(ADDERS[counter](context, state, id));
   return { state, sentence: VERDICTS[counter] };
 }
 

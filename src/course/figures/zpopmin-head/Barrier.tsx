@@ -1,4 +1,4 @@
-import { useLanded } from '#ui/drawing/cast/index.ts';
+import { Trace, useLanded } from '#ui/drawing/cast/index.ts';
 import { Item, Label } from '#ui/drawing/index.ts';
 import type { LineGeometry } from '#ui/drawing/scenes/line/index.ts';
 import type { ReactNode } from 'react';
@@ -19,21 +19,23 @@ export function Barrier({
         <span style={{ height: gate.height, scale: isShut ? 1 : `1 ${share}` }} />
       </Item>
       <div aria-hidden="true">
-        <Label
-          x={gate.x - (isNarrow ? 14 : 6)}
-          y={floor - (isShut ? gate.height + 36 : 45)}
-          anchor="middle"
-          tone={isShut ? 'lost' : 'success'}
-          strong
-          backdrop={isShut}
-        >
-          {isShut ? 'closed' : 'open'}
-        </Label>
-        {!isShut && (
-          <Label x={list.x + (list.slots * measures.slot) / 2} y={floor - (isNarrow ? 72 : 64)} anchor="middle">
-            empty
+        <Trace key={String(isShut)}>
+          <Label
+            x={gate.x - (isNarrow ? 14 : 6)}
+            y={floor - (isShut ? gate.height + 36 : 45)}
+            anchor="middle"
+            tone={isShut ? 'lost' : 'success'}
+            strong
+            backdrop={isShut}
+          >
+            {isShut ? 'closed' : 'open'}
           </Label>
-        )}
+          {!isShut && (
+            <Label x={list.x + (list.slots * measures.slot) / 2} y={floor - (isNarrow ? 72 : 64)} anchor="middle">
+              empty
+            </Label>
+          )}
+        </Trace>
       </div>
       <p className="visually-hidden">The way from the sorted set is {isClosed ? 'closed' : 'open'}.</p>
     </>

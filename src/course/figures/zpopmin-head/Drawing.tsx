@@ -24,11 +24,12 @@ export function Drawing({ frame: { keys, state } }: DrawingProps<WaitFirstState,
   const newcomers = added.slice(Object.keys(INITIAL_JOBS).length - 1);
 
   function judge(): Outcome | undefined {
-    if (head === undefined || waiting.length === 0) return undefined;
-    const caption = `ahead of priority ${priorities[head]}`;
-    if (taken.length === 0 && waiting[0] === added.at(-1))
-      return { text: 'Added last, runs first', caption, tone: 'lost' };
-    return { text: `${waiting.length} in the wait list`, caption, tone: 'lost' };
+    const last = taken.at(-1);
+    if (head === undefined) return undefined;
+    const outcome = { caption: `ahead of priority ${priorities[head]}`, tone: 'lost' } as const;
+    if (taken.length === 0 && waiting[0] === added.at(-1)) return { ...outcome, text: 'Added last, runs first' };
+    if (waiting.length > 0) return { ...outcome, text: `${waiting.length} in the wait list` };
+    return last && priorities[last] === 0 ? { ...outcome, text: `${last} ran first` } : undefined;
   }
 
   return (

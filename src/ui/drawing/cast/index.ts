@@ -9,6 +9,7 @@ export { Job, Stamp, type JobLook } from './Job.tsx';
 export { drop, hop, over } from './routes.ts';
 export { Sprite } from './Sprite.tsx';
 export { labelSize, shorten, textWidth } from './text-width.ts';
+export { Trace } from './Trace.tsx';
 export { Tether, Trail } from './Trail.tsx';
 export { useChange, useIsUnderway, useLanded } from './use-landed.ts';
 export { usePace, type Move } from './use-move.ts';

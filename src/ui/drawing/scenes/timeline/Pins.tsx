@@ -39,12 +39,12 @@ export function Pins({ perches, claimed, now, measures }: PinsProps): ReactNode 
     (job) => job.due < endOf(job, now) || (job.due === now && waiting.includes(job)),
   );
   // The longest tail is on top, so that no tail crosses the start of another.
-  const pitch = Math.min((axis - ground - 5) / Math.max(late.length, 1), 6);
+  const pitch = Math.min((axis - ground - 5) / (late.filter((job) => job.due < endOf(job, now)).length + 0.6), 6);
   const tails = (time: number): string =>
     late
-      .toSorted((a, b) => b.due - a.due)
+      .toSorted((a, b) => a.due - b.due)
       .map((job, index) =>
-        job.due < endOf(job, time) ? `M${x(job.due)},${axis - pitch * (index + 0.8)}H${x(endOf(job, time))}` : '',
+        job.due < endOf(job, time) ? `M${x(job.due)},${ground + 5 + pitch * index}H${x(endOf(job, time))}` : '',
       )
       .join('');
 

@@ -72,12 +72,17 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
   const change = useChange(names, `${names.length} ${names.at(-1)}`);
   const earlier = useIsUnderway(change) ? change!.earlier : names;
   const falling = seats.map(({ job }) => job.member).filter((member) => !earlier.includes(member));
+  // Straight down as far as the axis, so that a job passes no other.
+  const fall: Move['route'] = (from, to) => [
+    from,
+    ...drop({ x: from.x, y: Math.min(Math.max(from.y, measures.axis), to.y) }, to),
+  ];
   function moveOf({ member, due }: TimedJob): Move {
     if (member === held?.member) return { instant: true };
     const turn = falling.indexOf(member);
     const delay = turn * Math.min(FALL.gap, FALL.stagger / falling.length);
     if (turn >= 0)
-      return { route: drop, ms: FALL.ms, delay, from: { x: x(due), y: measures.axis, scale: 0.4, opacity: 0 } };
+      return { route: fall, ms: FALL.ms, delay, from: { x: x(due), y: measures.axis, scale: 0.4, opacity: 0 } };
     return earlier.includes(member) && !names.includes(member) ? { isCut: true } : { ms: 220 };
   }
 
