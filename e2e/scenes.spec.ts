@@ -138,6 +138,18 @@ test('a dragged score stays under the pointer, and its job overtakes when it is 
   await expect(slider).toBeFocused();
 });
 
+test('a job that is counted in a gap comes out when its slider gets the focus', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 700 });
+  const figure = await openFigure(page, 'ladder', '/r4-03/');
+  const slider = figure.getByRole('slider', { name: 'Priority of invoice' });
+  await expect(faceOf(figure, 'invoice')).toHaveCount(0);
+  await slider.focus();
+  await expect(faceOf(figure, 'invoice')).toBeVisible();
+  await page.keyboard.press('ArrowDown');
+  await expect(slider).toHaveValue('2');
+  await expect(slider).toBeFocused();
+});
+
 test.describe('on a touch screen', () => {
   test.use({ hasOwnBrowser: true, hasTouch: true, viewport: { width: 390, height: 844 } });
 

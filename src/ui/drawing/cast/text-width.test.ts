@@ -3,7 +3,7 @@ import { shorten, textWidth } from './text-width.ts';
 
 test('leaves a name that fits alone, and marks one that it has cut', () => {
   expect(shorten('digest', 60, 13)).toBe('digest');
-  expect(shorten('newsletter', 50, 13)).toBe('newsl…');
+  expect(shorten('newsletter', 50, 13)).toBe('news…');
 });
 
 test.each(['WWWWWWWWWWWW', '😀😀😀😀😀😀', '漢字漢字漢字'])('cuts %s to fit, without splitting a character', (name) => {

@@ -60,7 +60,9 @@ export function LineScene({
   const { width, height, isNarrow } = useStage();
   // A job that is being dragged stays under the pointer, and goes to its new rank when it is let go.
   const [held, setHeld] = useState<Ranked>();
-  const contents = { ...given, paused: held ?? given.paused };
+  // A job in a gap keeps its slider, and comes out of the gap while that has the focus.
+  const [revealed, setRevealed] = useState<string>();
+  const contents = { ...given, revealed, paused: held ?? given.paused };
   const { set, taken = [], moved, paused, exit } = contents;
   const measures = measureLine({ x: 0, y: 0, width, height, ...area }, isNarrow, contents, scores === 'composite');
   const running = useVisit(taken);
@@ -80,6 +82,11 @@ export function LineScene({
   const formatScore = contents.showsScores ? createScoreFormat(standing, measures.slot - 4) : undefined;
   const moveOf = ({ spot, move }: Part): Part['move'] => (spot.member === held?.member ? { instant: true } : move);
 
+  const folded = spots
+    .filter((spot) => drag && spot.isHidden && spot.plinth && !parts.some((part) => part.spot === spot && part.base))
+    .map((spot): Part => ({ spot, move: { instant: true }, isLeaving: true, base: spot }));
+  const plinths = [...parts, ...folded].toSorted((a, b) => spots.indexOf(a.spot) - spots.indexOf(b.spot));
+
   function drawPlinth(part: Part): ReactNode {
     const { base, spot, isLeaving } = part;
     if (!base) return null;
@@ -93,10 +100,12 @@ export function LineScene({
         measures={measures}
         move={moveOf(part)}
         isSinking={isSinking}
+        isFolded={Boolean(base.isHidden)}
+        onFocusChange={(hasFocus) => setRevealed(hasFocus && base.isHidden ? member : undefined)}
         caption={formatScore?.(score)}
         emphasis={featured && (featured.isMain ? 'main' : 'outlined')}
       >
-        {drag && !isSinking && (
+        {drag && spot.plinth && spots.includes(spot) && (
           <DragInput
             label={`${priority === undefined ? 'Score' : 'Priority'} of ${toText(member)}`}
             text={String(priority ?? score)}
@@ -138,7 +147,7 @@ export function LineScene({
         scale={measures.worker.scale}
         mood={isWorkerOccupied && running ? 'busy' : 'awake'}
       />
-      {parts.map(drawPlinth)}
+      {plinths.map(drawPlinth)}
       {parts.map((part) => (
         <Job
           key={part.spot.member}

@@ -13,6 +13,9 @@ interface PlinthProps {
   readonly move: Move;
   /** Whether its job has left. */
   readonly isSinking: boolean;
+  /** Whether its job is counted in a gap, so that only its slider is needed. */
+  readonly isFolded: boolean;
+  readonly onFocusChange: (hasFocus: boolean) => void;
   /** The score, on the floor. */
   readonly caption: string | undefined;
   /** A `DragInput`, which covers the label. */
@@ -32,7 +35,8 @@ const share = (progress: number, from: number, to: number): number =>
   Math.min(Math.max((progress - from) / (to - from), 0), 1);
 
 /** A score drawn as a height. It rises out of the floor, so that it can change its height without a layout. */
-export function Plinth({ spot, measures, move, isSinking, caption, emphasis, children }: PlinthProps): ReactNode {
+export function Plinth(props: PlinthProps): ReactNode {
+  const { spot, measures, move, isSinking, isFolded, onFocusChange, caption, emphasis, children } = props;
   const stage = useStage();
   const pace = usePace();
   const { floor, plinthWidth, unit } = measures;
@@ -77,7 +81,13 @@ export function Plinth({ spot, measures, move, isSinking, caption, emphasis, chi
   const style = { width: relativeX(plinthWidth, stage), height: floor, transform: across(target.x) };
   const heights = { '--unit': `${unit}px`, '--sliver': `${sliver.toFixed(1)}px` } as CSSProperties;
   return (
-    <div ref={column} className="plinth" style={style}>
+    <div
+      ref={column}
+      className="plinth"
+      style={style}
+      onFocus={() => onFocusChange(true)}
+      onBlur={() => onFocusChange(false)}
+    >
       <div className="plinth-well">
         <div
           ref={blocks}
@@ -85,7 +95,7 @@ export function Plinth({ spot, measures, move, isSinking, caption, emphasis, chi
           style={{ ...heights, transform: `translateY(${target.y.toFixed(1)}px)` }}
         >
           <span className={`plinth-label${children ? ' is-handle' : ''}${emphasis ? ` is-${emphasis}-handle` : ''}`}>
-            <span className={isBeside && !isBroken ? 'is-beside' : undefined} aria-hidden="true">
+            <span className={isBeside && !isBroken ? 'is-beside' : undefined} hidden={isFolded} aria-hidden="true">
               {hasWord && <small>{word} </small>}
               <b>{value > 9999 && plinthWidth < 90 ? COMPACT.format(value) : value}</b>
             </span>
@@ -93,7 +103,7 @@ export function Plinth({ spot, measures, move, isSinking, caption, emphasis, chi
           </span>
         </div>
       </div>
-      {caption && (
+      {caption && !isFolded && (
         <span ref={score} className="plinth-score" aria-hidden="true">
           {caption}
         </span>

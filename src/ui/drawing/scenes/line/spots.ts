@@ -26,7 +26,9 @@ function drawnOrder({ set, paused }: LineContents): readonly ScoredJob[] {
 
 function queueUp(zone: 'list' | 'set', contents: LineContents, measures: Measures): Arrangement {
   const jobs: readonly (QueuedJob | ScoredJob)[] = zone === 'set' ? drawnOrder(contents) : (contents.list ?? []);
-  const kept = jobs.findIndex(({ member }) => member === (contents.paused ?? contents.moved)?.member);
+  const kept = jobs.findIndex(
+    ({ member }) => member === (contents.revealed ?? (contents.paused ?? contents.moved)?.member),
+  );
   const isServed = zone === 'list' || !contents.list?.length;
   const cells = fold(jobs.length, measures[zone].slots, Math.max(kept, 0));
   const spots = cells.flatMap(({ ranks, isGap, at }) =>

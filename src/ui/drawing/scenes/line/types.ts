@@ -40,6 +40,8 @@ export interface LineContents {
   readonly moved?: { readonly member: string; readonly from?: number | undefined } | undefined;
   /** Draws a job at this rank instead of its own, because it has not gone there yet. */
   readonly paused?: Ranked | undefined;
+  /** Keeps this job out of the gaps, in place of the one that moved. */
+  readonly revealed?: string | undefined;
   /** Prints each score on the floor. */
   readonly showsScores?: boolean | undefined;
   /** The words on an arrow from the head to the worker. Without them there is no arrow. */
