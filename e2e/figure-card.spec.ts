@@ -106,6 +106,27 @@ test('an unreadable link shows the start and says why', async ({ page }) => {
   await expect(figure).toHaveAttribute('data-step', '0');
 });
 
+test('a popped job travels from the head to the worker, and back if interrupted', async ({ page }) => {
+  const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');
+  const body = figure.locator('[data-job="reset"] svg');
+  const top = async () => Math.round((await body.boundingBox()).y);
+  const start = await top();
+  const beforeFirstFrame = await figure.evaluate(async (element) => {
+    element.querySelector('[data-main]').click();
+    await Promise.resolve();
+    const { member } = element.querySelector('[data-claimed]').dataset;
+    return element.querySelector(`[data-job="${member}"] svg`).getBoundingClientRect().y;
+  });
+  expect(Math.round(beforeFirstFrame)).toBe(start);
+  await expect.poll(top).toBeLessThan(start - 80);
+
+  for (const name of ['Back', 'Forward', 'Back']) await figure.getByRole('button', { name }).dispatchEvent('click');
+  await expect.poll(top).toBe(start);
+  await expect(figure.locator('[data-job]')).toHaveCount(5);
+  await expect(body).toBeVisible();
+  await expect(figure.locator('.sprite:has([data-job="reset"])')).toHaveCSS('opacity', '1');
+});
+
 test('a guess is marked by running it, and the focus moves to the primary action', async ({ page }) => {
   const figure = await openFigure(page, 'around-me', '/r4-05/top-n-and-around-me/');
   await figure.getByRole('button', { name: 'Three' }).press('Enter');

@@ -36,13 +36,18 @@ export function describeLike(recorded: string, keys: ReadonlyMap<string, Content
   if (!content) return `${name} does not exist`;
   const members = membersOf(content).map((bytes) => toText(bytes).replaceAll('\n', '\\n'));
   const drawn = recorded.slice(name.length + 2).split(', ');
-  const total = / … (\d+) in all/.exec(recorded)?.[1];
-  // A few members of a long key may have been drawn from both of its ends.
-  if (!total && members.length > MAX_MEMBERS)
-    return `${name}: ${members.filter((member) => drawn.includes(member)).join(', ')}`;
-  const count = Number(total ?? drawn.length);
+  const count = Number(/ … (\d+) in all/.exec(recorded)?.[1] ?? drawn.length);
   const start = members.indexOf(drawn[0]!);
   return `${name}: ${abbreviate(start === -1 ? members : members.slice(start, start + count))}`;
+}
+
+/** Describes only the members that a recording lists, for a figure that drew both ends of a long key. */
+export function describeEnds(recorded: string, keys: ReadonlyMap<string, Content>): string {
+  const name = keyName(recorded);
+  const drawn = new Set(recorded.slice(name.length + 2).split(', '));
+  return `${name}: ${membersOf(keys.get(name)!)
+    .filter((member) => drawn.has(member))
+    .join(', ')}`;
 }
 
 /** A digest of every key and value, drawn or not. */

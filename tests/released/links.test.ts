@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { describeLike, fingerprint, keyName } from './keys.ts';
+import { describeEnds, describeLike, fingerprint, keyName } from './keys.ts';
 import { openLink, openSession, type Opened } from './open-link.ts';
 import { RELEASES } from './releases.ts';
 import { CHANGED_DATA, hasOldStepCount, REMOVED_ACTION } from './superseded.ts';
@@ -7,9 +7,12 @@ import { CHANGED_DATA, hasOldStepCount, REMOVED_ACTION } from './superseded.ts';
 /** Lists that were drawn like keys but never existed in Redis. */
 const DRAWING_ONLY = /^(?:claimed|KEYS|(?:worker|run by) [A-C]|worker-[12]|payment requests)$/;
 
-function expectKeys(opened: Opened, recorded: readonly string[]): void {
+/** The one link whose figure left out the middle of a key. */
+const DRAWN_WITH_A_GAP = '/r4-01/score-is-the-fire-time/?same-millisecond-band=3.add.fill._end#same-millisecond-band';
+
+function expectKeys(opened: Opened, recorded: readonly string[], describeKey = describeLike): void {
   const keys = recorded.filter((key) => !DRAWING_ONLY.test(keyName(key)));
-  expect(keys.map((key) => describeLike(key, opened.keys))).toEqual(keys);
+  expect(keys.map((key) => describeKey(key, opened.keys))).toEqual(keys);
 }
 
 for (const { name, links, sessionStorage } of RELEASES) {
@@ -21,7 +24,8 @@ for (const { name, links, sessionStorage } of RELEASES) {
         expect(opened.problem).toMatch(removed ?? /^$/);
         if (line) expect(opened.line).toBe(line);
         if (!removed && !hasOldStepCount(name, link)) expect(opened.steps).toBe(steps);
-        if (!CHANGED_DATA.has(link)) expectKeys(opened, keys);
+        if (!CHANGED_DATA.has(link))
+          expectKeys(opened, keys, name === '6c495455' && link === DRAWN_WITH_A_GAP ? describeEnds : describeLike);
         // A script's line was not recorded if its source was closed, so the snapshot holds it instead.
         const unrecordedLine = !line && opened.line ? `, line: ${opened.line}` : '';
         // A changed snapshot is a broken link: fix the scenario instead of updating the snapshot.

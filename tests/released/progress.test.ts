@@ -38,7 +38,8 @@ describe.each(RELEASES)('$name', ({ progressFile, localStorage }) => {
     for (const [path, page] of Object.entries(pages)) {
       const current = moves.resolvePage(path, version);
       // A challenge reached in an embed or a field note is stored under that path, which is not a lesson's.
-      if (!/^\/(?:embed|field-notes)\/./.test(current)) expect(coursePage(current), path).toBeDefined();
+      if (/^\/field-notes\/./.test(current)) expect(figuresOn(current), path).not.toEqual([]);
+      else if (!current.startsWith('/embed/')) expect(coursePage(current), path).toBeDefined();
       if (page.read) expect(pageProgress(progress, current).read, path).toBe(true);
       for (const [kind, field] of FIELDS) {
         for (const name of page[field] ?? []) {
