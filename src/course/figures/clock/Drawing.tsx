@@ -81,7 +81,6 @@ export function Drawing({ frame, act, isMidway, width }: DrawingProps<ClockState
         now={now}
         clock={{
           format,
-          toSeconds: (time) => time,
           drag: { ...DRAG, nudge: 15, onChange: (second) => act('drag', second) },
         }}
         jobs={size === 'few' ? dues.map(toJob) : []}

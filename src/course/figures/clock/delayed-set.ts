@@ -52,6 +52,11 @@ export function lastCheck({ pauses }: Pick<ClockState, 'pauses'>): number {
   return pauses.at(-1)?.to ?? START_SECOND - FIXED_SLEEP;
 }
 
+/** Sets the clock, and forgets the pauses that have not ended by then. */
+export function withTime(state: ClockState, now: number): ClockState {
+  return { ...state, now, pauses: state.pauses.filter(({ to }) => to <= now) };
+}
+
 export function keyOf(scoring: Scoring): string {
   return scoring === 'seconds' ? 'delayed_queue' : MAIL.delayed;
 }

@@ -11,6 +11,7 @@ import {
   read,
   START_SECOND,
   untilNextWake,
+  withTime,
   type ClockState,
   type Scoring,
   type Size,
@@ -31,7 +32,7 @@ export type ClockActions = {
 const TIME = whole(FIRST_SECOND, LAST_SECOND);
 
 function setClock({ send, state }: ActionContext<ClockState>, now: number): Result<ClockState> {
-  return read(send, { ...state, now, pauses: state.pauses.filter(({ to }) => to <= now) });
+  return read(send, withTime(state, now));
 }
 
 /** Like `setClock`, but an empty set gets its jobs back, so that there is always something to drag the clock past. */

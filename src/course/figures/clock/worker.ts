@@ -14,6 +14,7 @@ import {
   START_SECOND,
   timeOf,
   untilNextWake,
+  withTime,
   type ClockState,
   type Pause,
 } from './delayed-set.ts';
@@ -126,5 +127,5 @@ export function play(context: Context): Result<ClockState> {
   if (state.worker !== 'crashed' && state.size === 'few') return runWorker(context, start);
   const worker = state.worker === 'crashed' ? 'crashed' : 'asleep';
   const now = start.now === LAST_SECOND ? START_SECOND : start.now;
-  return runClock(context, { ...start, worker, now, pauses: start.pauses.filter(({ to }) => to <= now) });
+  return runClock(context, { ...withTime(start, now), worker });
 }

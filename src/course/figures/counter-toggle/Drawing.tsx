@@ -5,15 +5,16 @@ import {
   JOB_SIZE,
   Sprite,
   Stamp,
+  useEntrance,
   useIsUnderway,
   useLanded,
   Verdict,
   type Outcome,
 } from '#ui/drawing/cast/index.ts';
-import { useStage, type Point } from '#ui/drawing/index.ts';
-import { LineScene, Term, topOf, type LineGeometry } from '#ui/drawing/scenes/line/index.ts';
+import type { Point } from '#ui/drawing/index.ts';
+import { Formula, LineScene, topOf, type LineGeometry } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { countOvertakers, membersOf, readPrioritized } from '../shared/drawings/prioritized.ts';
 import { Arrivals } from './Arrivals.tsx';
 import { compareNames } from './compare-names.ts';
@@ -54,27 +55,14 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
       <LineScene
         keys={{ set: MAIL.prioritized }}
         scores="composite"
-        set={readPrioritized(frame.keys, countOvertakers(settled, arrivals)).map((job) =>
-          job.member === comparing ? { ...job, state: 'waiting' } : job,
-        )}
+        set={readPrioritized(frame.keys, countOvertakers(settled, arrivals))}
         arrivals={arrivals.map((member, index) => ({ member, arrival: index < issued ? index + 1 : undefined }))}
         paused={comparing === undefined ? undefined : { member: comparing, rank: order.length - 1 }}
         capacity={arrivals.length}
         levels={1}
         showsScores
         area={hasColumn ? { width: width - COLUMN.width - 4 } : { y: ROW_HEIGHT, height: height - ROW_HEIGHT }}
-        legend={
-          <>
-            score = <Term kind="priority" /> × 2³²
-            {isOn && (
-              <>
-                {' + '}
-                <Term kind="arrival" />
-                {width > 350 && <span data-tone="muted"> (not to scale)</span>}
-              </>
-            )}
-          </>
-        }
+        legend={<Formula hasArrival={isOn} />}
       >
         {(line) => (
           <>
@@ -104,8 +92,7 @@ function FlyingStamp({
   arrivals,
   measures,
 }: LineGeometry & { readonly number: number; readonly from: Point }): ReactNode {
-  const { canAnimate } = useStage();
-  const [flight] = useState(() => (canAnimate() ? {} : undefined));
+  const flight = useEntrance();
   const { x, y } = arrivals[number - 1]!;
   const corner = { x: x + (JOB_SIZE.width / 2) * measures.jobScale - 2, y: y - JOB_SIZE.height * measures.jobScale };
   return (

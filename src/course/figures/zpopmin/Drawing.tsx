@@ -1,5 +1,5 @@
 import { MAIL } from '#engine/queue/index.ts';
-import { LineScene, Term } from '#ui/drawing/scenes/line/index.ts';
+import { Formula, LineScene } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count } from '#lib/words.ts';
 import type { ReactNode } from 'react';
@@ -12,7 +12,7 @@ export const HEIGHT = { wide: 440, narrow: 380 };
  * The head hops along the arrow to the worker, and rises to the finished jobs while the line closes up. A new job
  * comes in over the others, who step back for it and are unhappy once it has landed in front of them.
  */
-export function Drawing({ frame, width, isNarrow }: DrawingProps<ZpopminState, ZpopminActions>): ReactNode {
+export function Drawing({ frame, width }: DrawingProps<ZpopminState, ZpopminActions>): ReactNode {
   const { keys, state } = frame;
   const taken = keys.list(MAIL.active).toReversed();
   const overtakersOf = countOvertakers([...taken, ...membersOf(keys)], listNewcomers(state));
@@ -28,12 +28,7 @@ export function Drawing({ frame, width, isNarrow }: DrawingProps<ZpopminState, Z
       levels={3}
       showsScores={width >= 680}
       exit="ZPOPMIN"
-      legend={
-        <>
-          score = <Term kind="priority" /> × 2³² + <Term kind="arrival" />
-          {(!isNarrow || width > 350) && <span data-tone="muted"> (not to scale)</span>}
-        </>
-      }
+      legend={<Formula hasArrival />}
       verdict={
         ahead > 0 ? { text: count(ahead, 'new job'), caption: `went ahead of ${STARVED}`, tone: 'lost' } : undefined
       }

@@ -26,8 +26,8 @@ export const STARVED = 'digest';
 
 /** One pop fewer than the first challenge needs, which leaves that to the reader. */
 const BUSY_ROUNDS = 5;
-/** How long an add and a pop are shown, in ms. The first round is slow enough to read. */
-const PACE = { first: { add: 1700, pop: 1700 }, later: { add: 680, pop: 680 } };
+/** How long each add and each pop is shown, in ms. The first round is slow enough to read. */
+const PACE = { first: 1700, later: 680 };
 
 const nameOf = (arrival: number): string => `job-${arrival}`;
 
@@ -73,15 +73,15 @@ function playBusyDay(context: ActionContext<ZpopminState>): Result<ZpopminState>
   let { state } = context;
   if (prepare('ZSCORE', MAIL.prioritized, STARVED) === null) {
     ({ state } = start(context));
-    moment({ state, sentence: 'The day starts again with the original five jobs.', ms: PACE.first.add });
+    moment({ state, sentence: 'The day starts again with the original five jobs.', ms: PACE.first });
   }
   const sentence = `Urgent jobs arrive as fast as the worker pops them, so ${code(STARVED)} never gets its turn.`;
   for (let round = 1; round <= BUSY_ROUNDS; round += 1) {
-    const [pace, caption] = round === 1 ? [PACE.first, {}] : [PACE.later, { sentence }];
+    const [ms, caption] = round === 1 ? [PACE.first, {}] : [PACE.later, { sentence }];
     const added = add({ ...context, state }, 1);
-    moment({ ...added, ...caption, ms: pace.add });
+    moment({ ...added, ...caption, ms });
     const popped = pop({ ...context, state: added.state });
-    if (round < BUSY_ROUNDS) moment({ ...popped, ...caption, ms: pace.pop });
+    if (round < BUSY_ROUNDS) moment({ ...popped, ...caption, ms });
     ({ state } = popped);
   }
   return { state, sentence };

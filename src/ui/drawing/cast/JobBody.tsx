@@ -5,7 +5,7 @@ import { BODY, FACES, FLAP, LEGS, type JobState } from './job-shapes.ts';
 export const JobBody = memo(function JobBody({ state }: { readonly state: JobState }): ReactNode {
   const [lines, shapes] = FACES[state];
   return (
-    <svg className="cast-art job-art" data-state={state} viewBox="-26 -50 52 50" aria-hidden="true">
+    <svg className="cast-art" data-state={state} viewBox="-26 -50 52 50" aria-hidden="true">
       <path className="job-legs" d={LEGS} />
       <path className="cast-skin" d={BODY} />
       <path className="job-flap" d={FLAP} />

@@ -1,9 +1,7 @@
-import { useState, type ReactNode } from 'react';
-import { useStage } from '../stage-context.ts';
+import type { ReactNode } from 'react';
+import { useEntrance } from './use-landed.ts';
 
 /** Something that a move leaves behind. It fades in once whatever made it has had time to get out of the way. */
 export function Trace({ children }: { readonly children: ReactNode }): ReactNode {
-  const { canAnimate } = useStage();
-  const [isNew] = useState(canAnimate);
-  return <div className={isNew ? 'trace is-new' : 'trace'}>{children}</div>;
+  return <div className={useEntrance() ? 'trace is-new' : 'trace'}>{children}</div>;
 }

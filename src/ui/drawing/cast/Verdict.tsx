@@ -1,8 +1,8 @@
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { relativeX, useStage } from '../stage-context.ts';
 import type { Tone } from '../tone.ts';
 import type { Point } from '../types.ts';
-import { useIsUnderway, useLanded } from './use-landed.ts';
+import { useEntrance, useIsUnderway, useLanded } from './use-landed.ts';
 
 export interface Outcome {
   /** A few words, which are the largest text in the drawing. */
@@ -19,7 +19,7 @@ interface VerdictProps extends Point, Outcome {
 /** The outcome of an event. It appears, or changes, only when the jobs have landed; screen readers do not wait. */
 export function Verdict({ x, y, anchor, ...outcome }: VerdictProps): ReactNode {
   const stage = useStage();
-  const [entrance] = useState(() => (stage.canAnimate() ? {} : undefined));
+  const entrance = useEntrance();
   const isEarly = useIsUnderway(entrance);
   const { text, caption, tone } = useLanded(outcome, `${outcome.text} ${outcome.caption}`);
   return (

@@ -23,6 +23,12 @@ export function useChange<Value>(value: Value, key: string): Change<Value> | und
   return isStill ? undefined : change;
 }
 
+/** An event for `useIsUnderway` that stands for this component's mounting, or undefined if that was not animated. */
+export function useEntrance(): object | undefined {
+  const { canAnimate } = useStage();
+  return useState(() => (canAnimate() ? {} : undefined))[0];
+}
+
 /** Whether the moves that began together with `event` are still in progress. @param id the job that is asking */
 export function useIsUnderway(event: object | undefined, id?: string): boolean {
   const { landings } = useStage();

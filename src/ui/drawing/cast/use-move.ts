@@ -33,6 +33,11 @@ export function usePace(): number {
   return Math.min(Math.max(ms / EVENT_MS, 0.4), 1);
 }
 
+/** The timing of a move at a pace. Anything that moves together with a job must use it too. */
+export function timeMove({ ms = 420, delay = 0 }: Move, pace: number): Omit<Plan<never>, 'at'> {
+  return { ms: ms * pace, delay: delay * pace, ease: [0.35, 0.1, 0.4, 1] };
+}
+
 /** Moves a character to each new pose, and holds back the stage's faces and labels until it has landed. */
 export function useMove(id: string | undefined, pose: Pose, move: Move, draw: (pose: Pose) => void): void {
   const { canAnimate, landings } = useStage();
@@ -43,13 +48,11 @@ export function useMove(id: string | undefined, pose: Pose, move: Move, draw: (p
   function plan(start: Pose): Plan<Pose> {
     if (move.isCut) return { ms: CUT_MS, at: (progress) => ({ ...pose, opacity: pose.opacity * progress }) };
     // A job in mid-air neither stops to wait its turn nor cuts through the others to a new target.
-    const { route, ms = 420, delay = 0 } = unfinished.current ? { ...unfinished.current, ...move, delay: 0 } : move;
+    const { route, ...timing } = unfinished.current ? { ...unfinished.current, ...move, delay: 0 } : move;
     const straight = mix(start, pose);
     const along = route && follow(route(start, pose));
     return {
-      ms: ms * pace,
-      delay: delay * pace,
-      ease: [0.35, 0.1, 0.4, 1],
+      ...timeMove(timing, pace),
       at(progress) {
         unfinished.current = route && { route };
         return { ...straight(progress), ...along?.(progress) };

@@ -57,3 +57,20 @@ export function Term({ kind }: { readonly kind: 'priority' | 'arrival' }): React
     </b>
   );
 }
+
+/** The formula for a composite score, as a legend. */
+export function Formula({ hasArrival }: { readonly hasArrival: boolean }): ReactNode {
+  const { width } = useStage();
+  return (
+    <>
+      score = <Term kind="priority" /> × 2³²
+      {hasArrival && (
+        <>
+          {' + '}
+          <Term kind="arrival" />
+          {width > 350 && <span data-tone="muted"> (not to scale)</span>}
+        </>
+      )}
+    </>
+  );
+}

@@ -1,6 +1,6 @@
 import { mix } from 'framer-motion';
 import { useRef, useState, type CSSProperties, type ReactNode } from 'react';
-import { usePace, type Move } from '../../cast/index.ts';
+import { timeMove, usePace, type Move } from '../../cast/index.ts';
 import { useTween, type Plan } from '../../motion.ts';
 import { relativeX, useStage } from '../../stage-context.ts';
 import type { Measures } from './measures.ts';
@@ -51,15 +51,14 @@ export function Plinth(props: PlinthProps): ReactNode {
   const [entry] = useState(() => (stage.canAnimate() ? sunk : undefined));
 
   function plan(start: Column): Plan<Column> {
-    const { ms = 420, delay = 0 } = move;
     if (isSinking) return { ms: 260 * pace, delay: 120 * pace, ease: 'easeIn' };
-    if (!move.route) return { ms: ms * pace, delay: delay * pace, ease: [0.35, 0.1, 0.4, 1] };
+    if (!move.route) return timeMove(move, pace);
     // Instead of sliding through the others, it sinks behind its job and rises to meet it.
     const [sink, rise] = [mix(start, { ...sunk, x: start.x }), mix(sunk, target)];
     const turn = start.opacity > 0 ? 0.55 : 0.3;
     const at = (progress: number): Column =>
       progress < turn ? sink(share(progress, 0.05, 0.3)) : rise(share(progress, turn, turn + 0.22));
-    return { ms: ms * pace, delay: delay * pace, ease: 'linear', at };
+    return { ...timeMove(move, pace), ease: 'linear', at };
   }
   const across = (x: number): string => `translateX(${relativeX(x - plinthWidth / 2, stage)})`;
   useTween({

@@ -1,4 +1,4 @@
-export { Term } from './Floor.tsx';
+export { Formula, Term } from './Floor.tsx';
 export { LineScene, type LineGeometry } from './LineScene.tsx';
 export { topOf } from './spots.ts';
 export type { QueuedJob, ScoredJob } from './types.ts';

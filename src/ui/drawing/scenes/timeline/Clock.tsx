@@ -8,8 +8,6 @@ import type { Measures } from './measures.ts';
 export interface ClockOptions {
   /** A time as the clock shows it. */
   readonly format: (time: number) => string;
-  /** A time in seconds since midnight, or since any other midnight, for the hands. */
-  readonly toSeconds: (time: number) => number;
   /** Lets the reader drag it. A tap on one of its arrows moves it by `nudge`. */
   readonly drag?: (Pick<Drag, 'min' | 'max' | 'step' | 'onChange'> & { readonly nudge: number }) | undefined;
 }
@@ -17,11 +15,11 @@ export interface ClockOptions {
 /** How far the time is from the middle of the clock, and how wide it is, in px. */
 const READOUT = { wide: { gap: 46, width: 104 }, narrow: { gap: 38, width: 84 } };
 
-/** The seconds in one turn of each hand. */
+/** The seconds in one turn of each hand. The hands read the playhead as Unix seconds. */
 const HANDS = { hour: 43_200, minute: 3600, second: 60 };
 
-function Hand({ kind, toSeconds }: Pick<ClockOptions, 'toSeconds'> & { readonly kind: keyof typeof HANDS }): ReactNode {
-  const angle = (time: number): string => `${((toSeconds(time) % HANDS[kind]) / HANDS[kind]).toFixed(4)}turn`;
+function Hand({ kind }: { readonly kind: keyof typeof HANDS }): ReactNode {
+  const angle = (time: number): string => `${((time % HANDS[kind]) / HANDS[kind]).toFixed(4)}turn`;
   const [element, time] = usePlayhead<HTMLElement>(({ style }, now) => (style.rotate = angle(now)));
   return <i ref={element} data-hand={kind} style={{ rotate: angle(time) }} />;
 }
@@ -31,7 +29,6 @@ export function Clock({
   now,
   measures,
   format,
-  toSeconds,
   drag,
 }: ClockOptions & { readonly now: number; readonly measures: Measures }): ReactNode {
   const { x, width, header, axis, isNarrow } = measures;
@@ -57,7 +54,7 @@ export function Clock({
         <span className={drag ? 'clock is-main-handle' : 'clock'}>
           <span className="clock-face">
             {(['hour', 'minute', 'second'] as const).map((kind) => (
-              <Hand key={kind} kind={kind} toSeconds={toSeconds} />
+              <Hand key={kind} kind={kind} />
             ))}
           </span>
           {drag && <DragInput {...drag} label="now" text={format(now)} value={now} scale={x} />}

@@ -28,21 +28,20 @@ export function Pins({ perches, claimed, now, measures }: PinsProps): ReactNode 
   const { x, axis, ground } = measures;
   const bodyWidth = JOB_SIZE.width * measures.jobScale;
   const waiting = perches.map(({ job }) => job);
-  const ghosts = perchJobs([...claimed, ...waiting], Infinity, measures).filter(
+  const ghosts = (claimed.length > 0 ? perchJobs([...claimed, ...waiting], Infinity, measures) : []).filter(
     ({ job, look }) => !waiting.includes(job) && !look.side,
   );
   const ghostsInView = ghosts.filter(
     (ghost) => !perches.some((perch) => perch.y === ghost.y && Math.abs(perch.x - ghost.x) < bodyWidth),
   );
 
-  const late = [...claimed, ...waiting].filter(
-    (job) => job.due < endOf(job, now) || (job.due === now && waiting.includes(job)),
-  );
+  const late = [...claimed, ...waiting]
+    .filter((job) => job.due < endOf(job, now) || (job.due === now && waiting.includes(job)))
+    .toSorted((a, b) => a.due - b.due);
   // The longest tail is on top, so that no tail crosses the start of another.
   const pitch = Math.min((axis - ground - 5) / (late.filter((job) => job.due < endOf(job, now)).length + 0.6), 6);
   const tails = (time: number): string =>
     late
-      .toSorted((a, b) => a.due - b.due)
       .map((job, index) =>
         job.due < endOf(job, time) ? `M${x(job.due)},${ground + 5 + pitch * index}H${x(endOf(job, time))}` : '',
       )

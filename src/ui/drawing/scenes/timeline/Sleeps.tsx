@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import { Fragment, type ReactNode } from 'react';
-import { labelSize, textWidth } from '../../cast/index.ts';
+import { labelSize, textWidth, toPath } from '../../cast/index.ts';
 import { Label } from '../../Label.tsx';
 import { PathCanvas } from '../../paths.tsx';
 import { TimedPath } from '../../playhead.tsx';
@@ -29,11 +29,13 @@ export function Sleeps({ sleeps, measures, crossings }: SleepsProps): ReactNode 
     if (until <= from) return '';
     const radius = (x(to) - x(from)) / 2;
     const end = Math.acos(1 - 2 * Math.min((until - from) / (to - from), 1));
-    const point = (angle: number): string =>
-      `${(x(from) + radius * (1 - Math.cos(angle))).toFixed(1)},${(underside + Math.min(depth, radius * 1.2) * Math.sin(angle)).toFixed(1)}`;
-    return `M${range(SAMPLES + 1)
-      .map((step) => point((end * step) / SAMPLES))
-      .join('L')}`;
+    const angles = range(SAMPLES + 1).map((step) => (end * step) / SAMPLES);
+    return toPath(
+      angles.map((angle) => ({
+        x: x(from) + radius * (1 - Math.cos(angle)),
+        y: underside + Math.min(depth, radius * 1.2) * Math.sin(angle),
+      })),
+    );
   }
 
   const spans = sleeps.map(({ from, to, label }) => {
