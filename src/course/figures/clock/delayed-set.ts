@@ -15,7 +15,7 @@ export type Activity = 'asleep' | 'awake' | 'reading' | 'claiming' | 'crashed';
 export interface Pause {
   readonly from: number;
   readonly to: number;
-  /** `timed` was set by the next due time. The others were not: `overslept` left a job overdue, and `down` was a crash. */
+  /** `timed` ends at the next due time, `overslept` leaves a job overdue, `idle` does neither, and `down` is a crash. */
   readonly kind: 'timed' | 'idle' | 'overslept' | 'down';
 }
 

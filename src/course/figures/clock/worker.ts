@@ -22,7 +22,7 @@ import {
 type Context = ActionContext<ClockState>;
 
 const BATCH_SIZE = 10;
-/** How long each part of the worker's loop is shown, in ms. A single turn is slower than Play. */
+/** How long each part of the worker's loop is shown, in ms. Play shortens a `read` to a `glance`. */
 const PACE = { wake: 300, read: 700, glance: 350, claim: 1050, sleep: 1050 };
 /** Without a worker, the clock runs for this long per second of its own, in ms. */
 const MS_PER_SECOND = 12;

@@ -9,7 +9,7 @@ import { MORE_JOBS, type LadderActions, type LadderState } from './scenario.ts';
 export const HEIGHT = { wide: 440, narrow: 424 };
 
 /**
- * A new job comes in over the larger priorities, and lands behind its equals. A job whose priority was dragged hops to
+ * A new job passes over the less urgent jobs, and lands at the back of its tier. A job whose priority was dragged hops to
  * the back of its new tier, where it gets a new stamp. Either way, its position is announced last.
  */
 export function Drawing({ frame: { keys, state }, act }: DrawingProps<LadderState, LadderActions>): ReactNode {

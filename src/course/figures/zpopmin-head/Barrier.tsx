@@ -37,7 +37,7 @@ export function Barrier({
           )}
         </Trace>
       </div>
-      <p className="visually-hidden">The way from the sorted set is {isClosed ? 'closed' : 'open'}.</p>
+      <p className="visually-hidden">The barrier in front of the sorted set is {isClosed ? 'closed' : 'open'}.</p>
     </>
   );
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { shorten, textWidth } from './text-width.ts';
 
-test('leaves a name that fits alone, and marks one that it has cut', () => {
+test('truncates a name with an ellipsis only if it does not fit', () => {
   expect(shorten('digest', 60, 13)).toBe('digest');
   expect(shorten('newsletter', 50, 13)).toBe('news…');
 });

@@ -22,7 +22,7 @@ export function textWidth(text: string, size: number): number {
 /** The font size of a drawing's labels, in px. */
 export const labelSize = (isNarrow: boolean): number => (isNarrow ? 13 : 15);
 
-/** Cuts the end off a text that is wider than `room` px, and marks the cut. */
+/** Truncates text that is wider than `room` px, and adds an ellipsis. */
 export function shorten(text: string, room: number, size: number): string {
   if (textWidth(text, size) <= room) return text;
   const characters = [...text];

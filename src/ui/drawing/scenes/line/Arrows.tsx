@@ -11,7 +11,7 @@ interface ExitProps {
   readonly head: Spot | undefined;
   readonly measures: Measures;
   readonly words: string;
-  /** Whether a job is on its way to or from the worker, which takes it across the words. */
+  /** Hides the label while a job is travelling to or from the worker, because the job would cross it. */
   readonly isInUse: boolean;
 }
 

@@ -32,7 +32,7 @@ interface LineSceneProps extends LineContents {
   readonly scores: 'composite' | 'plain';
   /** A line on the floor that explains a composite score. Write its two terms with `Term`. */
   readonly legend?: ReactNode;
-  /** One about a new `subject` replaces the last immediately, instead of leaving it up until the landing. */
+  /** If `subject` changes, the previous verdict disappears immediately instead of staying until the landing. */
   readonly verdict?: (Outcome & { readonly subject?: string }) | undefined;
   /** Lets the reader drag each priority or plain score, from 1 to `levels`. */
   readonly drag?: {

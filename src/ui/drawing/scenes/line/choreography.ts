@@ -28,7 +28,7 @@ const byMember = (spots: readonly Spot[]): Map<string, Spot> => new Map(spots.ma
 const inBoth = (spots: readonly Spot[], others: Map<string, Spot>): string[] =>
   spots.filter(({ member, zone }) => zone === 'set' && others.get(member)?.zone === 'set').map(({ member }) => member);
 
-/** The job whose place among the others has changed the most, if any has. */
+/** The job whose rank has changed the most, if any has. */
 function findOvertaker(
   before: readonly Spot[],
   after: readonly Spot[],

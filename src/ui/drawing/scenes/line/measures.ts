@@ -46,7 +46,7 @@ export interface Measures {
   readonly arrivalsY: number;
 }
 
-/** @param hasPriorities whether plinths are made of blocks, as opposed to plain scores */
+/** Measures the line for an area. @param hasPriorities whether plinths are made of blocks, as opposed to plain scores */
 export function measureLine(area: Rect, isNarrow: boolean, contents: LineContents, hasPriorities: boolean): Measures {
   const size = SIZES[isNarrow ? 'narrow' : 'wide'];
   const bottom = area.y + area.height;
@@ -106,7 +106,7 @@ export function measureLine(area: Rect, isNarrow: boolean, contents: LineContent
   };
 }
 
-/** The plinth for a job's score. However many jobs arrive, each sliver is thicker than the last and far from a block. */
+/** The plinth for a job's score. However many jobs arrive, each sliver is thicker than the last but much thinner than a block. */
 export function shapePlinth({ score, priority, arrival }: ScoredJob, levels: number, measures: Measures): PlinthShape {
   const level = priority ?? score;
   const isBroken = level > levels;

@@ -24,7 +24,7 @@ function Hand({ kind }: { readonly kind: keyof typeof HANDS }): ReactNode {
   return <i ref={element} data-hand={kind} style={{ rotate: angle(time) }} />;
 }
 
-/** The due zone, and the clock on its line. They follow the playhead by moving alone, which needs no layout. */
+/** The due zone, and the clock on its line. They follow the playhead with transforms, which need no layout. */
 export function Clock({
   now,
   measures,

@@ -73,7 +73,7 @@ export function Pins({ perches, claimed, now, measures }: PinsProps): ReactNode 
           <path d={poles(tone)} />
         </PathCanvas>
       ))}
-      {/* Each job carries its own side of the now line with it, so the line never cuts through one. */}
+      {/* Each job has a backdrop in the colour of its zone, so the now line never cuts through it. */}
       {perches.map(({ job, boxes, ...feet }) =>
         boxes.map((box) => (
           <div
