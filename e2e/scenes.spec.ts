@@ -150,6 +150,21 @@ test('a job that is counted in a gap comes out when its slider gets the focus', 
   await expect(slider).toBeFocused();
 });
 
+test('picking up a job in a folded line leaves every job where it is', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'ladder', `/r4-03/?ladder=1${'.enqueue-1'.repeat(8)}`);
+  await expect(figure).toHaveAttribute('data-step', '8');
+  const lefts = () =>
+    figure
+      .locator('[data-job]')
+      .evaluateAll((jobs) => jobs.map((job) => [job.dataset.job, job.getBoundingClientRect().x]));
+  const before = await lefts();
+  await hold(figure.getByRole('slider', { name: 'Priority of report' }));
+  await expect(figure.locator('.verdict')).toHaveCount(0);
+  expect(await lefts()).toEqual(before);
+  await page.mouse.up();
+});
+
 test.describe('on a touch screen', () => {
   test.use({ hasOwnBrowser: true, hasTouch: true, viewport: { width: 390, height: 844 } });
 

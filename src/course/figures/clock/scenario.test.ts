@@ -91,6 +91,12 @@ test('with a crashed worker, every job comes due and none runs until it restarts
   expect(at('1.worker-crashed.play.claim').state).toMatchObject({ worker: 'asleep', due: 0 });
 });
 
+test('with a crashed worker, the picture keeps up with the clock and stops at every due time', () => {
+  const times = new Replay(clock, '1.worker-crashed.play').view().moments.map(({ time }) => time - FIRST_SECOND);
+  expect(times).toEqual(expect.arrayContaining([240, 390, 480]));
+  expect(Math.max(...times.slice(1).map((time, index) => time - times[index]))).toBe(10);
+});
+
 let real: RealRedis;
 beforeAll(async () => {
   real = await RealRedis.start();

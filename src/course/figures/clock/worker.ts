@@ -26,8 +26,8 @@ const BATCH_SIZE = 10;
 const PACE = { wake: 300, read: 700, glance: 350, claim: 1050, sleep: 1050 };
 /** Without a worker, the clock runs for this long per second of its own, in ms. */
 const MS_PER_SECOND = 12;
-/** With 10,000 jobs, the count of due jobs is refreshed this often, in seconds. */
-const CROWD_STEP = 10;
+/** While the clock runs without a worker, the picture is refreshed at least this often, in seconds. */
+const STEP = 10;
 
 const nameAll = (jobs: readonly string[]): string => (jobs.length > 3 ? `${jobs.length} jobs` : list(jobs.map(code)));
 
@@ -109,7 +109,7 @@ function runClock({ send, moment }: Context, start: ClockState): Result<ClockSta
   const sentence = 'Jobs come due as the clock runs, but they stay in the set because no worker asks for them.';
   let { state } = read(send, start);
   while (state.now < LAST_SECOND) {
-    const seconds = state.size === 'crowd' ? CROWD_STEP : (untilNextWake(state) ?? Infinity) / 1000;
+    const seconds = state.size === 'crowd' ? STEP : Math.min((untilNextWake(state) ?? Infinity) / 1000, STEP);
     const now = Math.min(state.now + seconds, LAST_SECOND);
     moment({ state, sentence, time: state.now, ms: (now - state.now) * MS_PER_SECOND });
     ({ state } = read(send, { ...state, now }));

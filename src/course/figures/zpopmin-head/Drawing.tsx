@@ -26,10 +26,13 @@ export function Drawing({ frame: { keys, state } }: DrawingProps<WaitFirstState,
   function judge(): Outcome | undefined {
     const last = taken.at(-1);
     if (head === undefined) return undefined;
-    const outcome = { caption: `ahead of priority ${priorities[head]}`, tone: 'lost' } as const;
+    const rival = `priority ${priorities[head]}`;
+    const outcome = { caption: `ahead of ${rival}`, tone: 'lost' } as const;
     if (taken.length === 0 && waiting[0] === added.at(-1)) return { ...outcome, text: 'Added last, runs first' };
     if (waiting.length > 0) return { ...outcome, text: `${waiting.length} in the wait list` };
-    return last && priorities[last] === 0 ? { ...outcome, text: `${last} ran first` } : undefined;
+    return last && priorities[last] === 0
+      ? { ...outcome, text: `${last} went ahead`, caption: `of ${rival}` }
+      : undefined;
   }
 
   return (

@@ -59,10 +59,11 @@ export function LineScene({
 }: LineSceneProps): ReactNode {
   const { width, height, isNarrow } = useStage();
   // A job that is being dragged stays under the pointer, and goes to its new rank when it is let go.
-  const [held, setHeld] = useState<Ranked>();
+  // The gaps stay as they were when it was picked up, so that it does not shift sideways.
+  const [held, setHeld] = useState<Ranked & { readonly revealed: string }>();
   // A job in a gap keeps its slider, and comes out of the gap while that has the focus.
   const [revealed, setRevealed] = useState<string>();
-  const contents = { ...given, revealed, paused: held ?? given.paused };
+  const contents = { ...given, revealed: held?.revealed ?? revealed, paused: held ?? given.paused };
   const { set, taken = [], moved, paused, exit } = contents;
   const measures = measureLine({ x: 0, y: 0, width, height, ...area }, isNarrow, contents, scores === 'composite');
   const running = useVisit(taken);
@@ -86,6 +87,12 @@ export function LineScene({
     .filter((spot) => drag && spot.isHidden && spot.plinth && !parts.some((part) => part.spot === spot && part.base))
     .map((spot): Part => ({ spot, move: { instant: true }, isLeaving: true, base: spot }));
   const plinths = [...parts, ...folded].toSorted((a, b) => spots.indexOf(a.spot) - spots.indexOf(b.spot));
+
+  const pickUp = (member: string): typeof held => ({
+    member,
+    rank: set.findIndex((job) => job.member === member),
+    revealed: revealed ?? (moved ?? set[0]!).member,
+  });
 
   function drawPlinth(part: Part): ReactNode {
     const { base, spot, isLeaving } = part;
@@ -115,9 +122,7 @@ export function LineScene({
             scale={measures.levels}
             axis="y"
             onChange={(level) => drag.onChange(member, level)}
-            onDraggingChange={(isHeld) =>
-              setHeld(isHeld ? { member, rank: set.findIndex((job) => job.member === member) } : undefined)
-            }
+            onDraggingChange={(isHeld) => setHeld(isHeld ? pickUp(member) : undefined)}
           />
         )}
       </Plinth>
