@@ -50,7 +50,7 @@ export function Drawing({ frame, act, isMidway, width }: DrawingProps<ClockState
   const dues = useMemo(() => members.map(({ score }) => timeOf(score, scoring) / 1000), [members, scoring]);
 
   function describe(second: number, rank: number): ReactNode {
-    if (rank > due) return format(second);
+    if (rank > due && second !== dues[due]) return format(second);
     return (
       <span data-tone={second < now ? 'lost' : 'due'}>
         <TimedText

@@ -60,7 +60,7 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
         paused={comparing === undefined ? undefined : { member: comparing, rank: order.length - 1 }}
         capacity={arrivals.length}
         levels={1}
-        showsScores
+        captions="scores"
         area={hasColumn ? { width: width - COLUMN.width - 4 } : { y: ROW_HEIGHT, height: height - ROW_HEIGHT }}
         legend={<Formula hasArrival={isOn} />}
       >

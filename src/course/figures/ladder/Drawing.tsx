@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { countOvertakers, membersOf, readPrioritized } from '../shared/drawings/prioritized.ts';
 import { MORE_JOBS, type LadderActions, type LadderState } from './scenario.ts';
 
-export const HEIGHT = { wide: 440, narrow: 424 };
+export const HEIGHT = { wide: 460, narrow: 424 };
 
 /**
  * A new job passes over the less urgent jobs, and lands at the back of its tier. A job whose priority was dragged hops to
@@ -15,17 +15,21 @@ export const HEIGHT = { wide: 440, narrow: 424 };
 export function Drawing({ frame: { keys, state }, act }: DrawingProps<LadderState, LadderActions>): ReactNode {
   const { taken, moved, added } = state;
   const order = membersOf(keys);
-  const rank = order.indexOf(moved?.member ?? '');
+  const set = readPrioritized(keys, countOvertakers([...taken, ...order], MORE_JOBS.slice(0, added)));
+  const subject = moved ?? set.find(({ arrival }, rank) => arrival === 1 && rank > 0);
+  const rank = order.indexOf(subject?.member ?? '');
   const behind = order.length - rank - 1;
+  const remark = behind > 0 ? `ahead of ${count(behind, 'older job')}` : 'at the back of the line';
   return (
     <LineScene
       keys={{ set: MAIL.prioritized }}
       scores="composite"
-      set={readPrioritized(keys, countOvertakers([...taken, ...order], MORE_JOBS.slice(0, added)))}
+      set={set}
       taken={taken}
       moved={moved}
       capacity={7}
       levels={4}
+      captions="ranks"
       exit="runs next"
       legend={
         <>
@@ -33,14 +37,8 @@ export function Drawing({ frame: { keys, state }, act }: DrawingProps<LadderStat
         </>
       }
       drag={{ onChange: (member, priority) => act('move', member, priority), featured: { member: 'backup' } }}
-      verdict={
-        moved && {
-          subject: moved.member,
-          text: `${moved.member} is ${ordinal(rank + 1)}`,
-          caption: behind > 0 ? `ahead of ${count(behind, 'older job')}` : 'at the back of the line',
-          tone: 'ink',
-        }
-      }
+      verdict={subject && {
+subject: subject.member, text: `${subject.member} is ${ordinal(rank + 1)}`, caption: moved ? remark : 'although it arrived first', tone: 'ink' }}
     />
   );
 }

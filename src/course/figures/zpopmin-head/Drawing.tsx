@@ -11,7 +11,7 @@ import { INITIAL_JOBS, type WaitFirstActions, type WaitFirstState } from './scen
 export const HEIGHT = { wide: 420, narrow: 400 };
 
 /**
- * The worker takes from the wait list, and only when the last job has left it does the barrier swing open. A job
+ * The worker takes from the wait list, and only when the last job has left it does the barrier sink into the floor. A job
  * without a priority comes in over the whole sorted set, and the barrier closes again.
  */
 export function Drawing({ frame: { keys, state } }: DrawingProps<WaitFirstState, WaitFirstActions>): ReactNode {
@@ -63,7 +63,7 @@ export function Drawing({ frame: { keys, state } }: DrawingProps<WaitFirstState,
             height={measures.jobHeight + 28}
             instant
           />
-          <Barrier measures={measures} isClosed={waiting.length > 0} />
+          <Barrier measures={measures} isClosed={waiting.length > 0} isExplained={newcomers.length === 1} />
         </>
       )}
     </LineScene>

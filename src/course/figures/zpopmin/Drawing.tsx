@@ -1,4 +1,5 @@
 import { MAIL } from '#engine/queue/index.ts';
+import type { Outcome } from '#ui/drawing/cast/index.ts';
 import { Formula, LineScene } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count } from '#lib/words.ts';
@@ -17,6 +18,13 @@ export function Drawing({ frame, width }: DrawingProps<ZpopminState, ZpopminActi
   const taken = keys.list(MAIL.active).toReversed();
   const overtakersOf = countOvertakers([...taken, ...membersOf(keys)], listNewcomers(state));
   const ahead = taken.includes(STARVED) ? 0 : overtakersOf(STARVED);
+
+  function judge(): Outcome | undefined {
+    if (ahead > 0) return { text: count(ahead, 'new job'), caption: `went ahead of ${STARVED}`, tone: 'lost' };
+    const [head] = membersOf(keys);
+    return head ? { text: `${head} is next`, caption: 'It has the lowest score', tone: 'due' } : undefined;
+  }
+
   return (
     <LineScene
       keys={{ set: MAIL.prioritized, taken: MAIL.active }}
@@ -26,12 +34,10 @@ export function Drawing({ frame, width }: DrawingProps<ZpopminState, ZpopminActi
       moved={state.latest === undefined ? undefined : { member: state.latest }}
       capacity={6}
       levels={3}
-      showsScores={width >= 680}
+      captions={width >= 680 ? 'scores' : undefined}
       exit="ZPOPMIN"
       legend={<Formula hasArrival />}
-      verdict={
-        ahead > 0 ? { text: count(ahead, 'new job'), caption: `went ahead of ${STARVED}`, tone: 'lost' } : undefined
-      }
+      verdict={judge()}
     />
   );
 }

@@ -23,6 +23,8 @@ export interface JobLook {
   readonly isInline?: boolean | undefined;
   /** A word before the name, such as `head`. */
   readonly note?: string | undefined;
+  /** Highlights the name of the job that the event is about. This does not wait for the landing. */
+  readonly isMarked?: boolean | undefined;
   /** The arrival number. */
   readonly stamp?: number | undefined;
 }
@@ -41,10 +43,12 @@ export function Job({ name, x, y, move = GLIDE, isLeaving, children, ...current 
   const stage = useStage();
   const element = useRef<HTMLDivElement>(null);
   const art = useRef<HTMLSpanElement>(null);
+  const labels = useRef<HTMLSpanElement>(null);
   useMove(name, { x, y, scale: current.scale, opacity: isLeaving ? 0 : 1 }, move, (pose) => {
     if (!element.current || !art.current) return;
     Object.assign(element.current.style, placement(pose, stage), { opacity: pose.opacity < 1 ? pose.opacity : '' });
     art.current.style.scale = String(pose.scale);
+    labels.current?.style.setProperty('--drawn-scale', String(pose.scale));
   });
   const key = [current.state, current.scale, current.side, current.note, current.stamp].join();
   const landed = useLanded(current, key, name);
@@ -58,12 +62,13 @@ export function Job({ name, x, y, move = GLIDE, isLeaving, children, ...current 
     >
       <div className="cast-job" data-job={name} data-side={side} style={{ '--scale': scale } as CSSProperties}>
         <span
+          ref={labels}
           className={isInline ? 'job-labels is-inline' : 'job-labels'}
           style={nudge ? { translate: `${Math.round(nudge)}px` } : undefined}
           aria-hidden="true"
         >
-          {note && <b data-tone="due">{note}</b>}
-          <b>{label}</b>
+          {note && <small className="job-note">{note}</small>}
+          <b className={current.isMarked ? 'is-marked' : undefined}>{label}</b>
           {detail && <span>{detail}</span>}
         </span>
         <span className="job-body">

@@ -1,7 +1,9 @@
+import { ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { Label } from '../../Label.tsx';
 import { relativeX, useStage } from '../../stage-context.ts';
 import type { Measures } from './measures.ts';
+import type { Spot } from './types.ts';
 
 interface FloorProps {
   readonly measures: Measures;
@@ -47,6 +49,20 @@ export function Floor({ measures, legend }: FloorProps): ReactNode {
       )}
     </>
   );
+}
+
+/** Numbers the positions in the set. The numbers belong to the floor, so they stay where they are when jobs move. */
+export function Ranks({ spots, measures }: { readonly spots: readonly Spot[]; readonly measures: Measures }): ReactNode {
+  return spots
+    .filter(({ zone }) => zone === 'set')
+    .map(
+      ({ x, isHidden }, rank) =>
+        !isHidden && (
+          <Label key={x} x={x} y={measures.rows.scores} anchor="middle" tone="ink">
+            {ordinal(rank + 1)}
+          </Label>
+        ),
+    );
 }
 
 /** The word “priority” or “arrival”, beside a sample of the shape that shows it. */

@@ -7,7 +7,7 @@ import { useStage } from '../../stage-context.ts';
 import type { Rect } from '../../types.ts';
 import { ExitArrow, OvertakingArrow } from './Arrows.tsx';
 import { choreograph, type Part } from './choreography.ts';
-import { Floor } from './Floor.tsx';
+import { Floor, Ranks } from './Floor.tsx';
 import { createScoreFormat } from './format-score.ts';
 import { Gaps } from './Gaps.tsx';
 import './line.css';
@@ -80,7 +80,7 @@ export function LineScene({
   const isHeadInDoubt = held !== undefined && spots.find(isQueued)?.member !== set[0]?.member;
 
   const standing = parts.flatMap(({ base }) => base?.plinth?.job.score ?? []);
-  const formatScore = contents.showsScores ? createScoreFormat(standing, measures.slot - 4) : undefined;
+  const formatScore = contents.captions === 'scores' ? createScoreFormat(standing, measures.slot - 4) : undefined;
   const moveOf = ({ spot, move }: Part): Part['move'] => (spot.member === held?.member ? { instant: true } : move);
 
   const folded = spots
@@ -135,6 +135,7 @@ export function LineScene({
       {children?.({ measures, spots, arrivals })}
       <div aria-hidden="true">
         <Floor measures={measures} legend={legend} />
+        {contents.captions === 'ranks' && <Ranks spots={spots} measures={measures} />}
         <Gaps gaps={gaps} measures={measures} />
         {finished > 0 && (
           <Label x={measures.shelf.x - 14} y={measures.shelf.top - 21}>

@@ -51,7 +51,7 @@ export function Plinth(props: PlinthProps): ReactNode {
   const [entry] = useState(() => (stage.canAnimate() ? sunk : undefined));
 
   function plan(start: Column): Plan<Column> {
-    if (isSinking) return { ms: 260 * pace, delay: 120 * pace, ease: 'easeIn' };
+    if (isSinking) return { ms: 200 * pace, delay: 80 * pace, ease: 'easeIn' };
     if (!move.route) return timeMove(move, pace);
     // Instead of sliding through the others, it sinks behind its job and rises to meet it.
     const [sink, rise] = [mix(start, { ...sunk, x: start.x }), mix(sunk, target)];
@@ -96,7 +96,7 @@ export function Plinth(props: PlinthProps): ReactNode {
           <span className={`plinth-label${children ? ' is-handle' : ''}${emphasis ? ` is-${emphasis}-handle` : ''}`}>
             <span className={isBeside && !isBroken ? 'is-beside' : undefined} hidden={isFolded} aria-hidden="true">
               {hasWord && <small>{word} </small>}
-              <b>{value > 9999 && plinthWidth < 90 ? COMPACT.format(value) : value}</b>
+              <b>{!hasWord && !isBroken && 'P'}{value > 9999 && plinthWidth < 90 ? COMPACT.format(value) : value}</b>
             </span>
             {children}
           </span>

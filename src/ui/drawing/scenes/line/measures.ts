@@ -6,8 +6,8 @@ import { GAP_WIDTH } from './fold.ts';
 import type { LineContents, PlinthShape, ScoredJob } from './types.ts';
 
 const SIZES = {
-  wide: { minSlot: 62, maxSlot: 124, margin: 14, gate: 40, job: 1.08, row: 21, verdict: 62, block: 76 },
-  narrow: { minSlot: 43, maxSlot: 92, margin: 7, gate: 16, job: 0.82, row: 18, verdict: 50, block: 58 },
+  wide: { minSlot: 62, maxSlot: 140, margin: 14, gate: 40, job: 1.08, row: 21, verdict: 62, block: 76 },
+  narrow: { minSlot: 43, maxSlot: 104, margin: 7, gate: 16, job: 0.82, row: 18, verdict: 50, block: 58 },
 };
 const SHELVES = {
   wide: { x: 31, top: 30, pitch: 33, rows: 4, scale: 0.58 },
@@ -19,6 +19,8 @@ const MIN_PLINTH = 36;
 const BREAK = 8;
 /** The thickest sliver, as a share of one block. */
 const MAX_SLIVER = 0.26;
+/** What each arrival adds where there is a row of arrivals, which has only a few. */
+const SLIVER_STEP = 0.075;
 
 export interface Measures {
   readonly area: Rect;
@@ -50,9 +52,9 @@ export interface Measures {
 export function measureLine(area: Rect, isNarrow: boolean, contents: LineContents, hasPriorities: boolean): Measures {
   const size = SIZES[isNarrow ? 'narrow' : 'wide'];
   const bottom = area.y + area.height;
-  const rowCount = 1 + Number(hasPriorities) + Number(Boolean(contents.showsScores));
+  const rowCount = 1 + Number(hasPriorities) + Number(Boolean(contents.captions));
   const floor = bottom - rowCount * size.row - 10;
-  const brackets = floor + 5 + (contents.showsScores ? size.row : 0);
+  const brackets = floor + 5 + (contents.captions ? size.row : 0);
 
   const workerWidth = isNarrow ? 56 : Math.min(area.width * 0.19, 128);
   const workerScale = Math.min((workerWidth - 3) / WORKER_SIZE.width, 1.2);
@@ -96,7 +98,7 @@ export function measureLine(area: Rect, isNarrow: boolean, contents: LineContent
     list: { x: area.x + workerWidth, slots: listSlots },
     // The small addition keeps a rounding error from costing a slot.
     set: { x: setX, slots: room / slot - listSlots + 0.001 },
-    gate: { x: setX - gateWidth / 2, height: unit + jobHeight },
+    gate: { x: setX - gateWidth / 2, height: unit + jobHeight + 26 },
     jobScale,
     jobHeight,
     lineHeight,
@@ -107,9 +109,10 @@ export function measureLine(area: Rect, isNarrow: boolean, contents: LineContent
 }
 
 /** The plinth for a job's score. However many jobs arrive, each sliver is thicker than the last but much thinner than a block. */
-export function shapePlinth({ score, priority, arrival }: ScoredJob, levels: number, measures: Measures): PlinthShape {
+export function shapePlinth({ score, priority, arrival = 0 }: ScoredJob, { levels, arrivals }: LineContents, measures: Measures): PlinthShape {
   const level = priority ?? score;
   const isBroken = level > levels;
-  const sliver = arrival ? measures.unit * MAX_SLIVER * (1 - 0.8 ** arrival) + 0.5 : 0;
+  const share = arrivals ? SLIVER_STEP * arrival : MAX_SLIVER * (1 - 0.8 ** arrival);
+  const sliver = arrival && measures.unit * share + 0.5;
   return { top: measures.levels(Math.min(level, levels)) - sliver - (isBroken ? BREAK : 0), sliver, isBroken };
 }

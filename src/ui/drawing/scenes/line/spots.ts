@@ -34,7 +34,7 @@ function queueUp(zone: 'list' | 'set', contents: LineContents, measures: Measure
   const spots = cells.flatMap(({ ranks, isGap, at }) =>
     ranks.map((rank): Spot => {
       const job = jobs[rank]!;
-      const plinth = 'score' in job ? { ...shapePlinth(job, contents.levels, measures), job } : undefined;
+      const plinth = 'score' in job ? { ...shapePlinth(job, contents, measures), job } : undefined;
       const isNext = isServed && rank === 0;
       return {
         member: job.member,
@@ -47,6 +47,7 @@ function queueUp(zone: 'list' | 'set', contents: LineContents, measures: Measure
           state: isNext ? 'ready' : (job.state ?? 'waiting'),
           scale: measures.jobScale * (isGap ? 0.4 : 1),
           note: isNext && contents.exit ? (zone === 'set' ? 'head' : 'next') : undefined,
+          isMarked: job.member === contents.moved?.member,
           stamp: job.arrival,
         },
       };

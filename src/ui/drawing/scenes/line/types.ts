@@ -42,8 +42,8 @@ export interface LineContents {
   readonly paused?: Ranked | undefined;
   /** Keeps this job out of the gaps, in place of the one that moved. */
   readonly revealed?: string | undefined;
-  /** Prints each score on the floor. */
-  readonly showsScores?: boolean | undefined;
+  /** What to print on the floor under each job of the set. */
+  readonly captions?: 'scores' | 'ranks' | undefined;
   /** The words on an arrow from the head to the worker. Without them there is no arrow. */
   readonly exit?: string | undefined;
 }

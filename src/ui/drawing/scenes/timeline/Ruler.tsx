@@ -12,12 +12,16 @@ export interface Tick {
 export const Ruler = memo(function Ruler({
   ticks,
   measures,
+  crossings,
 }: {
   readonly ticks: readonly Tick[];
   readonly measures: Measures;
+  /** Where jobs are falling past, in px. A label there makes way for them. */
+  readonly crossings: readonly number[] | undefined;
 }): ReactNode {
   const { x, axis, underside, width, isNarrow } = measures;
   const marks = ticks.map(({ time, label }) => `M${Math.round(x(time))},${axis}v${label ? 4 : 7}`).join('');
+  const isInTheWay = (time: number): boolean => Boolean(crossings?.some((at) => Math.abs(at - x(time)) < measures.labelWidth * 0.75));
   return (
     <>
       <div className="stage-floor" style={{ top: axis }} />
@@ -29,7 +33,7 @@ export const Ruler = memo(function Ruler({
         ({ time, label }) =>
           label && (
             <Label key={time} x={x(time)} y={axis + (isNarrow ? 3 : 5)} anchor="middle">
-              {label}
+              <span className={isInTheWay(time) ? 'tick-label is-in-the-way' : 'tick-label'}>{label}</span>
             </Label>
           ),
       )}

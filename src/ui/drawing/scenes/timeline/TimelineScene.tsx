@@ -86,9 +86,11 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
     return earlier.includes(member) && !names.includes(member) ? { isCut: true } : { ms: 220 };
   }
 
-  const crossings = seats
-    .filter(({ job }) => falling.includes(job.member))
-    .map((seat) => (x(seat.job.due) + 2 * seat.x) / 3);
+  /** Where the falling jobs are when they have gone a share of the way across to their seats. */
+  const crossings = (share: number): number[] =>
+    seats
+      .filter(({ job }) => falling.includes(job.member))
+      .map((seat) => x(seat.job.due) * (1 - share) + seat.x * share);
   const due = crowd?.due ?? jobs.filter((job) => job.due <= now).length;
   const [workerX, workerY] = [tray.x + workerWidth(measures) / 2, tray.y + tray.height - (isNarrow ? 35 : 40)];
   const placed = [...seats, ...jobs.flatMap((job) => perches.find((perch) => perch.job === job) ?? [])];
@@ -96,7 +98,7 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
     <>
       <Clock {...clock} now={now} measures={measures} />
       <div aria-hidden="true">
-        <Ruler ticks={ticks} measures={measures} />
+        <Ruler ticks={ticks} measures={measures} crossings={falling.length > 0 ? [0, 0.4, 0.8].flatMap(crossings) : undefined} />
         <DueHeading due={due} now={now} measures={measures} />
         {crowd ? (
           <Throng {...crowd} measures={measures} />
@@ -108,7 +110,7 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
             +{jobs.length - perches.length} more
           </Label>
         )}
-        <Sleeps sleeps={sleeps} measures={measures} crossings={crossings} />
+        <Sleeps sleeps={sleeps} measures={measures} crossings={crossings(2 / 3)} />
         <div className="worker-tray" style={placement(tray, stage)} />
         {claimed.length === 0 && (
           <Label x={(tray.x + workerWidth(measures) + width) / 2} y={tray.y + tray.height / 2 - 9} anchor="middle">
