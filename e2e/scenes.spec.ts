@@ -66,6 +66,23 @@ test.describe('with a fake clock', () => {
     await expect(figure.locator('.verdict')).toHaveText('1 new job went ahead of digest');
   });
 
+  test('a popped job is no longer called the head, and its name stays on the stage', async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.clock.install();
+    const figure = await openFigure(page, 'smallest-first', '/');
+    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
+    const job = figure.locator('[data-job="newsletter"]');
+    await expect(job).toContainText('head');
+    await press('Run next job')(figure);
+    await expect(job).not.toContainText('head');
+    const stage = await figure.locator('[data-stage]').boundingBox();
+    for (let ms = 0; ms < 1700; ms += 100) {
+      await page.clock.runFor(100);
+      const name = await job.locator('b').boundingBox();
+      expect(Math.min(name.x - stage.x, name.y - stage.y), `after ${ms} ms`).toBeGreaterThanOrEqual(0);
+    }
+  });
+
   test('a popped job visits the worker before it is finished', async ({ page }) => {
     await page.clock.install();
     const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import './controls.css';
 
 /** Outlines on a 16 px grid. */
@@ -16,10 +16,10 @@ const PATHS = {
   reset: 'M3 2.5V6h3.5M3.2 6A5.2 5.2 0 1 1 3 9.5',
 } as const;
 
-export function Icon({ name }: { readonly name: keyof typeof PATHS }): ReactNode {
+export const Icon = memo(function Icon({ name }: { readonly name: keyof typeof PATHS }): ReactNode {
   return (
     <svg className="icon" viewBox="0 0 16 16" aria-hidden="true">
       <path d={PATHS[name]} fill={name === 'play' ? 'currentcolor' : 'none'} />
     </svg>
   );
-}
+});

@@ -28,7 +28,7 @@ export function Player({ playback }: { readonly playback: Playback<Playable> }):
 
   return (
     <div data-player data-playing={isPlaying || undefined} inert={end === 0} role="group" aria-label="Playback">
-      <IconButton {...describeToggle(playback)} />
+      <IconButton data-play-toggle {...describeToggle(playback)} />
       <span className="player-track" style={{ '--marks': end > 0 && end <= MAX_MARKS ? end : 1 } as CSSProperties}>
         <span className="player-rail">
           <span ref={fill} className="player-fill" />

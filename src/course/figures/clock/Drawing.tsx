@@ -1,9 +1,15 @@
 import type { JobState, Mood } from '#ui/drawing/cast/index.ts';
 import { KeyList, TimedText } from '#ui/drawing/index.ts';
-import { TimelineScene, type ClaimedJob, type Tick, type TimedJob } from '#ui/drawing/scenes/timeline/index.ts';
+import {
+  TimelineScene,
+  type ClaimedJob,
+  type Tick,
+  type TimedJob,
+  type TimedVerdict,
+} from '#ui/drawing/scenes/timeline/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { clockTime, count } from '#lib/words.ts';
-import { range } from 'd3-array';
+import { mean, range } from 'd3-array';
 import { useMemo, type ReactNode } from 'react';
 import {
   describeLateness,
@@ -17,7 +23,7 @@ import {
 import type { ClockActions } from './scenario.ts';
 import { listSleeps } from './sleeps.ts';
 
-export const HEIGHT = { wide: 452, narrow: 380 };
+export const HEIGHT = { wide: 472, narrow: 380 };
 
 const format = (second: number): string => clockTime(Math.floor(second) * 1000);
 const TICKS: readonly Tick[] = range(FIRST_SECOND, LAST_SECOND + 1, 60).map((time) => ({
@@ -39,9 +45,19 @@ const LISTED = 6;
 const stateAfter = (late: number): JobState =>
   late < 0 ? 'waiting' : late < 20 ? 'ready' : late < 120 ? 'late' : 'starved';
 
+/** Counts the late jobs and the punctual ones, each above their part of the axis. */
+function judge(claimed: readonly ClaimedJob[]): TimedVerdict[] {
+  return [true, false].flatMap((isLate) => {
+    const jobs = claimed.filter(({ due, claimedAt }) => claimedAt > due === isLate);
+    const time = mean(jobs, ({ due, claimedAt }) => (due + claimedAt) / 2);
+    if (time === undefined) return [];
+    return { time, text: `${jobs.length} ${isLate ? 'late' : 'on time'}`, tone: isLate ? 'lost' : 'success' };
+  });
+}
+
 /**
  * A job changes its face as the clock passes it. When the worker claims it, it drops into the worker's tray and leaves
- * its outline behind. Each sleep is an arc under the axis: a fixed one overshoots, and a timed one lands on a due time.
+ * a dot on the axis. Each sleep is an arc under the axis: a fixed one overshoots, and a timed one lands on a due time.
  */
 export function Drawing({ frame, act, isMidway, width }: DrawingProps<ClockState, ClockActions>): ReactNode {
   const { state, keys } = frame;
@@ -69,10 +85,15 @@ export function Drawing({ frame, act, isMidway, width }: DrawingProps<ClockState
     const late = lateness[age]! / 1000;
     const text = late > 0 && width < 350 ? `+${Math.ceil(late)} s` : describeLateness(late, true);
     const detail = <span data-tone={late > 0 ? 'lost' : 'success'}>{text}</span>;
-    return { member, due: claimedAt[age]! - late, claimedAt: claimedAt[age]!, state: 'finished', detail };
+    return {
+      member,
+      due: claimedAt[age]! - late,
+      claimedAt: claimedAt[age]!,
+      state: late > 0 ? 'late' : 'finished',
+      detail,
+    };
   });
 
-  const onTime = lateness.filter((late) => late === 0).length;
   const first = size === 'few' ? 0 : Math.max(due - LISTED, 0);
   return (
     <>
@@ -88,13 +109,7 @@ export function Drawing({ frame, act, isMidway, width }: DrawingProps<ClockState
         claimed={finished.toReversed()}
         worker={{ mood: MOODS[worker], status: worker }}
         sleeps={listSleeps(state, due > 0 && dues[0]! < now)}
-        verdict={
-          members.length > 0 || isMidway
-            ? undefined
-            : onTime > 0
-              ? { text: `${count(onTime, 'job')} on time`, tone: 'success' }
-              : { text: `${count(claimed.length, 'job')} ran late`, tone: 'lost' }
-        }
+        verdicts={members.length > 0 || isMidway ? [] : judge(finished)}
         drag={{ ...DRAG, onChange: (job, second) => act('move', job, second) }}
       />
       <KeyList

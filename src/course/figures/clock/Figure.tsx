@@ -55,7 +55,7 @@ export default defineFigure(clock, {
   description:
     'Each job waits above its due time on a time axis, and shows how late it is once the clock has passed it. Arcs under the axis are the worker’s sleeps. A fixed sleep leaves jobs overdue, but a sleep that ends at the next due time lets the worker claim that job on time.',
   prompt: 'Drag the clock forward, or press Play.',
-  keyCommands: ['ZCOUNT', 'ZRANGEBYSCORE', 'ZADD'],
+  keyCommands: ['ZREM', 'ZCOUNT', 'ZRANGEBYSCORE', 'ZADD'],
   hasPlayer: true,
   scenery: 'timeline',
   height: HEIGHT,

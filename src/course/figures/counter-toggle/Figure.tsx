@@ -42,7 +42,7 @@ export default defineFigure(counterToggle, {
   title: 'Jobs with the same priority',
   description:
     'Arrows lead from the order in which jobs were added to their positions in the line for the worker. Without the counter, all the jobs stand at the same height and are sorted by name, so the arrows cross. With it, each job is stamped with an arrival number that raises its score a little, and the arrows are straight.',
-  prompt: 'Turn the counter on.',
+  prompt: 'Turn the `INCR` counter on.',
   keyCommands: ['INCR', 'ZADD'],
   hasPlayer: true,
   scenery: 'line',

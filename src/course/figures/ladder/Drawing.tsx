@@ -37,8 +37,14 @@ export function Drawing({ frame: { keys, state }, act }: DrawingProps<LadderStat
         </>
       }
       drag={{ onChange: (member, priority) => act('move', member, priority), featured: { member: 'backup' } }}
-      verdict={subject && {
-subject: subject.member, text: `${subject.member} is ${ordinal(rank + 1)}`, caption: moved ? remark : 'although it arrived first', tone: 'ink' }}
+      verdict={
+        subject && {
+          subject: subject.member,
+          text: `${subject.member} is ${ordinal(rank + 1)}`,
+          caption: moved ? remark : 'although it arrived first',
+          tone: 'ink',
+        }
+      }
     />
   );
 }

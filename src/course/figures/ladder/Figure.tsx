@@ -7,7 +7,7 @@ export default defineFigure(ladder, {
   title: 'Priority first, then arrival',
   description:
     'Jobs line up for a worker in run order. Each stands on one block for each unit of its priority, and is stamped with its arrival number. Lower priority numbers run first, and jobs with the same priority run in arrival order.',
-  prompt: 'Add an urgent job, or drag a priority down.',
+  prompt: 'Add an urgent job, or drag a job’s priority.',
   keyCommands: ['ZADD', 'ZPOPMIN', 'INCR'],
   scenery: 'line',
   height: HEIGHT,

@@ -11,11 +11,8 @@ interface BarrierProps extends Pick<LineGeometry, 'measures'> {
 }
 
 /** The barrier in front of the sorted set. It closes immediately, but opens only after the last waiting job has gone. */
-export function Barrier({
-  measures,
-  isClosed, isExplained
-}: BarrierProps): ReactNode {
-  const { gate, floor, list, isNarrow } = measures;
+export function Barrier({ measures, isClosed, isExplained }: BarrierProps): ReactNode {
+  const { gate, floor, list, set, slot } = measures;
   const isShut = useLanded(isClosed) || isClosed;
   return (
     <>
@@ -25,19 +22,15 @@ export function Barrier({
       <div aria-hidden="true">
         <Trace key={String(isShut)}>
           {isShut && isExplained && (
-            <Label x={gate.x} y={floor - gate.height - (isNarrow ? 58 : 41)} anchor="middle" tone="lost">
-              <b>Closed</b> until{isNarrow ? <br /> : ' '}the wait
+            <Label x={gate.x - 6} y={floor - gate.height - 41} tone="ink">
+              <b>Not checked</b> until
               <br />
-              list is empty
+              the list is empty
             </Label>
           )}
-{!isShut && (
-            <Label x={list.x + (list.slots * measures.slot) / 2} y={floor - measures.jobHeight / 2 - 40} anchor="middle">
-              empty, so
-              <br />
-              the set
-              <br />
-              is <b data-tone="success">open</b>
+          {!isShut && (
+            <Label x={set.x + (set.slots * slot) / 2} y={list!.floor / 2 - 4} anchor="middle">
+              Empty, so <b data-tone="due">the set is next</b>
             </Label>
           )}
         </Trace>

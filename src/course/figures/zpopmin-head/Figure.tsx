@@ -7,7 +7,7 @@ import { zpopminHead } from './scenario.ts';
 export default defineFigure(zpopminHead, {
   title: 'The wait list comes first',
   description:
-    'The wait list stands between the worker and the sorted set. A barrier holds back the sorted set, and opens only while the wait list is empty.',
+    'The wait list and the sorted set each have their own route to the worker. A barrier holds back the sorted set, and opens only while the wait list is empty.',
   prompt: 'Take the next job.',
   keyCommands: ['ZPOPMIN', 'RPOPLPUSH', 'ZADD'],
   scenery: 'line',

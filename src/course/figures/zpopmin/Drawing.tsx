@@ -1,28 +1,35 @@
 import { MAIL } from '#engine/queue/index.ts';
 import type { Outcome } from '#ui/drawing/cast/index.ts';
-import { Formula, LineScene } from '#ui/drawing/scenes/line/index.ts';
+import { Formula, groupDigits, LineScene } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { countOvertakers, membersOf, readPrioritized } from '../shared/drawings/prioritized.ts';
 import { listNewcomers, STARVED, type ZpopminActions, type ZpopminState } from './scenario.ts';
 
-export const HEIGHT = { wide: 440, narrow: 380 };
+export const HEIGHT = { wide: 472, narrow: 380 };
 
 /**
  * The head hops along the arrow to the worker, and rises to the finished jobs while the line closes up. A new job
  * comes in over the others, who step back for it and are unhappy once it has landed in front of them.
  */
-export function Drawing({ frame, width }: DrawingProps<ZpopminState, ZpopminActions>): ReactNode {
+export function Drawing({ frame }: DrawingProps<ZpopminState, ZpopminActions>): ReactNode {
   const { keys, state } = frame;
   const taken = keys.list(MAIL.active).toReversed();
   const overtakersOf = countOvertakers([...taken, ...membersOf(keys)], listNewcomers(state));
   const ahead = taken.includes(STARVED) ? 0 : overtakersOf(STARVED);
 
-  function judge(): Outcome | undefined {
+  function judge(): (Outcome & { subject?: string }) | undefined {
     if (ahead > 0) return { text: count(ahead, 'new job'), caption: `went ahead of ${STARVED}`, tone: 'lost' };
-    const [head] = membersOf(keys);
-    return head ? { text: `${head} is next`, caption: 'It has the lowest score', tone: 'due' } : undefined;
+    const [head] = keys.sortedSet(MAIL.prioritized);
+    return (
+      head && {
+        subject: head.member,
+        text: `${head.member} is next`,
+        caption: `lowest score: ${groupDigits(head.score)}`,
+        tone: 'due',
+      }
+    );
   }
 
   return (
@@ -34,7 +41,7 @@ export function Drawing({ frame, width }: DrawingProps<ZpopminState, ZpopminActi
       moved={state.latest === undefined ? undefined : { member: state.latest }}
       capacity={6}
       levels={3}
-      captions={width >= 680 ? 'scores' : undefined}
+      captions="sums"
       exit="ZPOPMIN"
       legend={<Formula hasArrival />}
       verdict={judge()}

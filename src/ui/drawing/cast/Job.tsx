@@ -21,7 +21,7 @@ export interface JobLook {
   readonly detail?: ReactNode;
   /** Puts the detail on the same line as the name. */
   readonly isInline?: boolean | undefined;
-  /** A word before the name, such as `head`. */
+  /** A word before the name, such as `head`. A job loses it as it sets off. */
   readonly note?: string | undefined;
   /** Highlights the name of the job that the event is about. This does not wait for the landing. */
   readonly isMarked?: boolean | undefined;
@@ -38,6 +38,9 @@ interface JobProps extends Point, JobLook {
   readonly children?: ReactNode;
 }
 
+/** Further from the stage's left edge than this, in px, no label can reach it. */
+const NEAR_EDGE = 70;
+
 /** A job with its labels, standing at a point. Screen readers get it from a `KeyList` instead. */
 export function Job({ name, x, y, move = GLIDE, isLeaving, children, ...current }: JobProps): ReactNode {
   const stage = useStage();
@@ -49,6 +52,7 @@ export function Job({ name, x, y, move = GLIDE, isLeaving, children, ...current 
     Object.assign(element.current.style, placement(pose, stage), { opacity: pose.opacity < 1 ? pose.opacity : '' });
     art.current.style.scale = String(pose.scale);
     labels.current?.style.setProperty('--drawn-scale', String(pose.scale));
+    labels.current?.style.setProperty('--drawn-x', `${Math.min(Math.round(pose.x), NEAR_EDGE)}px`);
   });
   const key = [current.state, current.scale, current.side, current.note, current.stamp].join();
   const landed = useLanded(current, key, name);
@@ -64,10 +68,10 @@ export function Job({ name, x, y, move = GLIDE, isLeaving, children, ...current 
         <span
           ref={labels}
           className={isInline ? 'job-labels is-inline' : 'job-labels'}
-          style={nudge ? { translate: `${Math.round(nudge)}px` } : undefined}
+          style={nudge ? ({ '--nudge': `${Math.round(nudge)}px` } as CSSProperties) : undefined}
           aria-hidden="true"
         >
-          {note && <small className="job-note">{note}</small>}
+          {note && current.note && <small className="job-note">{note}</small>}
           <b className={current.isMarked ? 'is-marked' : undefined}>{label}</b>
           {detail && <span>{detail}</span>}
         </span>

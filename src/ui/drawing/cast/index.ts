@@ -6,7 +6,7 @@ export { Customer, CUSTOMER_SIZE, type CustomerMood } from './Customer.tsx';
 export { Ghost } from './Ghost.tsx';
 export { JOB_SIZE, type JobState } from './job-shapes.ts';
 export { Job, Stamp, type JobLook } from './Job.tsx';
-export { drop, hop, over, toPath } from './routes.ts';
+export { drop, hop, over, toPath, type Route } from './routes.ts';
 export { Sprite } from './Sprite.tsx';
 export { labelSize, shorten, textWidth } from './text-width.ts';
 export { Trace } from './Trace.tsx';

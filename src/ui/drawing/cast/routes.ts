@@ -15,14 +15,13 @@ const between = (a: Point, b: Point, share: number): Point => ({
 
 /** Samples a Bézier curve of any order. */
 function curve(...controls: readonly Point[]): Point[] {
-  const reduce = (points: readonly Point[], share: number): Point =>
-    points.length === 1
-      ? points[0]!
-      : reduce(
-          pairs(points, (a, b) => between(a, b, share)),
-          share,
-        );
-  return range(SAMPLES + 1).map((step) => reduce(controls, step / SAMPLES));
+  return range(SAMPLES + 1).map((step) => {
+    const points = [...controls];
+    for (let last = points.length - 1; last > 0; last -= 1)
+      for (let index = 0; index < last; index += 1)
+        points[index] = between(points[index]!, points[index + 1]!, step / SAMPLES);
+    return points[0]!;
+  });
 }
 
 /** An arc that comes straight down at its end, from about `lift` px above the higher of its two ends. */

@@ -2,8 +2,9 @@ import type { ReactNode } from 'react';
 import { hop, JOB_SIZE, labelSize, over, textWidth, Trail, useLanded } from '../../cast/index.ts';
 import { Label } from '../../Label.tsx';
 import type { Point } from '../../types.ts';
+import { leaveList } from './choreography.ts';
 import type { Measures } from './measures.ts';
-import { isQueued, laneBetween, topOf } from './spots.ts';
+import { laneBetween, topOf } from './spots.ts';
 import type { Spot } from './types.ts';
 
 interface ExitProps {
@@ -21,10 +22,24 @@ export function ExitArrow({ measures, isInUse, ...current }: ExitProps): ReactNo
   if (!head) return null;
   const { worker, shelf, isNarrow, lineHeight } = measures;
   const end = { x: worker.x, y: worker.top - 7 };
+  if (head.zone === 'list') {
+    const start = { x: head.x, y: measures.list!.bottom + 3 };
+    return (
+      <>
+        <Trail points={leaveList(measures)(start, end)} tone="due" />
+        {!isInUse && (
+          <Label x={start.x + 10} y={start.y + 5} tone="due" strong>
+            {words}
+          </Label>
+        )}
+      </>
+    );
+  }
   const top = topOf(head, measures) - 3;
   const lift = Math.min(14 + (head.x - end.x) / 12, 26);
   // From a tall plinth it leaves sideways, because the finished jobs are above.
-  const isSideways = top - lift - lineHeight - 6 < shelf.bottom && head.x - end.x < 2 * measures.slot;
+  const isSideways =
+    top - lift - lineHeight - 6 < (measures.list?.bottom ?? shelf.bottom) && head.x - end.x < 2 * measures.slot;
   const side = { x: head.x - (JOB_SIZE.width / 2) * measures.jobScale - 5, y: head.y - 22 };
   const points = isSideways ? hop(side.y > end.y - 20 ? 22 : 5)(side, end) : hop(lift)({ x: head.x - 8, y: top }, end);
   const halfWidth = textWidth(words, labelSize(isNarrow)) / 2;
@@ -56,7 +71,7 @@ interface OvertakingProps {
 export function OvertakingArrow({ spots, mover, from, to, measures }: OvertakingProps): ReactNode {
   const lane = laneBetween(spots, { ...mover, x: to }, from, measures) - 18;
   function above(x: number): Point {
-    const below = spots.filter((spot) => isQueued(spot) && Math.abs(spot.x - x) < measures.slot * 0.6);
+    const below = spots.filter((spot) => spot.zone === 'set' && Math.abs(spot.x - x) < measures.slot * 0.6);
     return { x, y: below.length > 0 ? Math.min(...below.map((spot) => topOf(spot, measures))) - 4 : lane };
   }
   // The arrow to the worker leaves from the other side of the head.

@@ -1,9 +1,10 @@
 import { ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
+import { labelSize, textWidth } from '../../cast/index.ts';
 import { Label } from '../../Label.tsx';
 import { relativeX, useStage } from '../../stage-context.ts';
 import type { Measures } from './measures.ts';
-import type { Spot } from './types.ts';
+import type { ScoredJob, Spot } from './types.ts';
 
 interface FloorProps {
   readonly measures: Measures;
@@ -14,45 +15,75 @@ interface FloorProps {
 /** The floor, and the names of everything that stands on it. */
 export function Floor({ measures, legend }: FloorProps): ReactNode {
   const stage = useStage();
-  const { floor, rows, worker, list, set, slot, area } = measures;
-  const bracket = ({ x, slots }: Measures['set'], name: string, remark: string): ReactNode => (
-    <p
-      className="line-bracket"
-      style={{ left: relativeX(x + 2, stage), top: rows.brackets, width: relativeX(slots * slot - 4, stage) }}
-    >
+  const { floor, rows, worker, list, set, slot, area, isNarrow } = measures;
+  const width = set.slots * slot;
+  const hasKeyRow = rows.key > rows.brackets;
+  const across = { left: relativeX(set.x + 2, stage), width: relativeX(width - 4, stage) };
+  const bracket = (top: number, name: string, remark: ReactNode): ReactNode => (
+    <p className="line-bracket" style={{ ...across, top }}>
       <span>
         <b>{name}</b>
-        {slots * slot > (name + remark).length * 7.4 + 20 && remark}
+        {(typeof remark !== 'string' || width > textWidth(name + remark, labelSize(isNarrow)) + 24) && remark}
       </span>
     </p>
   );
-  const hasList = list.slots > 0;
-  const listEnd = list.x + list.slots * slot;
-  const legendStart = measures.isNarrow && !hasList ? area.x : set.x;
   return (
-    <>
+    <div aria-hidden="true">
       <div className="stage-floor" style={{ top: floor }} />
       <Label x={worker.x} y={rows.scores} anchor="middle" tone="ink" strong>
         Worker
       </Label>
-      {hasList && bracket(list, '1. wait list', '')}
-      {hasList && (
-        <Label x={(list.x + listEnd) / 2} y={rows.key} anchor="middle">
-          no priority
-        </Label>
+      {list && (
+        <>
+          <div
+            className="line-platform"
+            style={{
+              ...across,
+              top: area.y + 8,
+              height: list.floor - area.y - 8,
+              borderBottomWidth: list.bottom - list.floor,
+            }}
+          />
+          {bracket(list.floor + 4, 'First: wait list', ', no priority')}
+        </>
       )}
-      {bracket(set, hasList ? '2. sorted set' : 'sorted set', ', lowest score first')}
-      {legend && (
-        <Label x={(legendStart + area.x + area.width) / 2} y={rows.key} anchor="middle" tone="ink">
+      {bracket(
+        rows.brackets,
+        list ? 'Then: sorted set' : 'sorted set',
+        legend && !hasKeyRow ? <>, by {legend}</> : ', lowest score first',
+      )}
+      {legend && hasKeyRow && (
+        <Label x={((isNarrow ? area.x : set.x) + area.x + area.width) / 2} y={rows.key} anchor="middle" tone="ink">
           {legend}
         </Label>
       )}
+    </div>
+  );
+}
+
+/** The narrowest slot that fits a sum on one line, in px. */
+export const SUM_WIDTH = 88;
+
+/** A composite score as its two terms, above its total. Without a total, each term has a line. */
+export function Sum({ priority, arrival, total }: ScoredJob & { readonly total: string | undefined }): ReactNode {
+  return (
+    <>
+      <b data-tone="priority">{priority! > 99 ? '…' : priority}</b> × 2³²{total ? ' ' : <br />}+{' '}
+      <b data-tone="arrival">{arrival}</b>
+      <br />
+      {total}
     </>
   );
 }
 
 /** Numbers the positions in the set. The numbers belong to the floor, so they stay where they are when jobs move. */
-export function Ranks({ spots, measures }: { readonly spots: readonly Spot[]; readonly measures: Measures }): ReactNode {
+export function Ranks({
+  spots,
+  measures,
+}: {
+  readonly spots: readonly Spot[];
+  readonly measures: Measures;
+}): ReactNode {
   return spots
     .filter(({ zone }) => zone === 'set')
     .map(

@@ -22,9 +22,9 @@ export function Gaps({ gaps, measures }: { readonly gaps: readonly Gap[]; readon
           .map((side) => ({ x: x + side * (size / 2 + 0.8), y: y - 1 - (side ? 0 : size * 0.9 + 1) }));
   return (
     <>
-      {shown.map(({ x, y, count }) => (
-        <div key={x}>
-          {y < measures.floor && (
+      {shown.map(({ x, y, count, hasPlinth }) => (
+        <div key={`${x} ${hasPlinth}`}>
+          {hasPlinth && (
             <div
               className="line-gap"
               style={placement({ x: x - width / 2, y, width, height: measures.floor - y }, stage)}

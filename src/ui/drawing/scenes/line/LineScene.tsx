@@ -7,7 +7,7 @@ import { useStage } from '../../stage-context.ts';
 import type { Rect } from '../../types.ts';
 import { ExitArrow, OvertakingArrow } from './Arrows.tsx';
 import { choreograph, type Part } from './choreography.ts';
-import { Floor, Ranks } from './Floor.tsx';
+import { Floor, Ranks, Sum, SUM_WIDTH } from './Floor.tsx';
 import { createScoreFormat } from './format-score.ts';
 import { Gaps } from './Gaps.tsx';
 import './line.css';
@@ -80,7 +80,8 @@ export function LineScene({
   const isHeadInDoubt = held !== undefined && spots.find(isQueued)?.member !== set[0]?.member;
 
   const standing = parts.flatMap(({ base }) => base?.plinth?.job.score ?? []);
-  const formatScore = contents.captions === 'scores' ? createScoreFormat(standing, measures.slot - 4) : undefined;
+  const hasScores = contents.captions === 'scores' || contents.captions === 'sums';
+  const formatScore = hasScores ? createScoreFormat(standing, measures.slot - 4) : undefined;
   const moveOf = ({ spot, move }: Part): Part['move'] => (spot.member === held?.member ? { instant: true } : move);
 
   const folded = spots
@@ -109,7 +110,13 @@ export function LineScene({
         isSinking={isSinking}
         isFolded={Boolean(base.isHidden)}
         onFocusChange={(hasFocus) => setRevealed(hasFocus && base.isHidden ? member : undefined)}
-        caption={formatScore?.(score)}
+        caption={
+          contents.captions === 'sums' ? (
+            <Sum {...base.plinth!.job} total={measures.slot >= SUM_WIDTH ? formatScore?.(score) : undefined} />
+          ) : (
+            formatScore?.(score)
+          )
+        }
         emphasis={featured && (featured.isMain ? 'main' : 'outlined')}
       >
         {drag && spot.plinth && spots.includes(spot) && (
@@ -132,9 +139,9 @@ export function LineScene({
   return (
     <>
       <LineKeys names={keys} {...contents} />
+      <Floor measures={measures} legend={legend} />
       {children?.({ measures, spots, arrivals })}
       <div aria-hidden="true">
-        <Floor measures={measures} legend={legend} />
         {contents.captions === 'ranks' && <Ranks spots={spots} measures={measures} />}
         <Gaps gaps={gaps} measures={measures} />
         {finished > 0 && (
@@ -186,10 +193,10 @@ function drawOvertaking(
 ): ReactNode {
   const { spots, measures } = geometry;
   const member = (held ?? moved)?.member;
-  const queue = spots.filter(isQueued);
+  const queue = spots.filter(({ zone }) => zone === 'set');
   const mover = queue.find((spot) => spot.member === member && !spot.isHidden);
   if (!mover || (paused && !held)) return null;
-  const atRank = (rank: number): number => (queue.filter(({ zone }) => zone === 'set')[rank] ?? queue.at(-1)!).x;
+  const atRank = (rank: number): number => (queue[rank] ?? queue.at(-1)!).x;
   if (held) {
     const x = atRank(set.findIndex((job) => job.member === member));
     const between = x + (Math.sign(x - mover.x) * measures.slot) / 2;

@@ -17,7 +17,7 @@ interface PlinthProps {
   readonly isFolded: boolean;
   readonly onFocusChange: (hasFocus: boolean) => void;
   /** The score, on the floor. */
-  readonly caption: string | undefined;
+  readonly caption: ReactNode;
   /** A `DragInput`, which covers the label. */
   readonly children?: ReactNode;
   /** Makes the label stand out as the thing to drag. `main` is solid, in place of the primary button. */
@@ -96,7 +96,10 @@ export function Plinth(props: PlinthProps): ReactNode {
           <span className={`plinth-label${children ? ' is-handle' : ''}${emphasis ? ` is-${emphasis}-handle` : ''}`}>
             <span className={isBeside && !isBroken ? 'is-beside' : undefined} hidden={isFolded} aria-hidden="true">
               {hasWord && <small>{word} </small>}
-              <b>{!hasWord && !isBroken && 'P'}{value > 9999 && plinthWidth < 90 ? COMPACT.format(value) : value}</b>
+              <b>
+                {!hasWord && !isBroken && 'P'}
+                {value > 9999 && plinthWidth < 90 ? COMPACT.format(value) : value}
+              </b>
             </span>
             {children}
           </span>

@@ -1,6 +1,6 @@
 /** Works out what happened between two arrangements of the line, and how each job acts it out. */
 import { greatest } from 'd3-array';
-import { drop, hop, over, type Move } from '../../cast/index.ts';
+import { drop, hop, over, type Move, type Route } from '../../cast/index.ts';
 import type { Measures } from './measures.ts';
 import { isQueued, laneBetween } from './spots.ts';
 import type { Spot } from './types.ts';
@@ -21,6 +21,11 @@ export interface Part {
   /** The spot whose plinth is drawn, which is an earlier one while that sinks. */
   readonly base: Spot | undefined;
 }
+
+/** The way from the list down to the worker, which keeps clear of the set. */
+export const leaveList =
+  ({ list }: Measures): Route =>
+  (from, to) => [from, ...drop({ x: from.x, y: list!.bottom + 4 }, { x: to.x, y: list!.bottom + 96 }), to];
 
 const byMember = (spots: readonly Spot[]): Map<string, Spot> => new Map(spots.map((spot) => [spot.member, spot]));
 
@@ -69,6 +74,7 @@ export function choreograph(
       return isQueued(spot) ? { ...passOver(spot, offstage), from: { x: offstage, y } } : {};
     }
     if (from.zone === 'arrivals' && isQueued(spot)) return { route: drop, ms: 620 };
+    if (spot.zone === 'worker' && from.zone === 'list') return { route: leaveList(measures), ms: POP_MS };
     if (spot.zone === 'worker') return { route: hop(from.y < measures.worker.top - 60 ? 14 : 44), ms: POP_MS };
     if (spot.zone === 'shelf') return from.zone === 'shelf' ? { ms: 300 } : { route: drop, ms: 460 };
     if (from.zone !== spot.zone) return { route: hop(14), ms: 620, delay: 80 };

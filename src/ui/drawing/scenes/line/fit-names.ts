@@ -13,7 +13,7 @@ export function fitNames(row: readonly Spot[], measures: Measures): Spot[] {
 
   /** How far a name can reach from the middle of its job towards a neighbour. */
   function reach(spot: Spot, other: Spot | undefined): number {
-    if (!other) return slot / 2 + (spot.zone === 'set' && spot === row[0] && measures.list.slots > 0 ? 2 : OVERHANG);
+    if (!other) return slot / 2 + (spot.zone === 'set' && spot === row[0] && measures.list ? 2 : OVERHANG);
     if (other.isHidden) return slot / 2;
     const rise = spot.y - other.y;
     if (rise <= -lineHeight - (other.look.note ? lineHeight : 0)) return slot / 2 + OVERHANG;
@@ -30,6 +30,8 @@ export function fitNames(row: readonly Spot[], measures: Measures): Spot[] {
     const right = Math.min(reach(spot, row[index + 1]), area.x + area.width - spot.x - 2);
     const label = shorten(toText(spot.member), left + right, size);
     const half = textWidth(label, size) / 2;
-    return { ...spot, look: { ...spot.look, label, nudge: Math.max(half - left, 0) - Math.max(half - right, 0) } };
+    const padded = Math.min(half + 4, (left + right) / 2);
+    const nudge = Math.max(padded - left, 0) - Math.max(padded - right, 0);
+    return { ...spot, look: { ...spot.look, label, nudge } };
   });
 }

@@ -3,7 +3,8 @@ import { textWidth } from '../../cast/index.ts';
 /** Scores are printed at this size, in px. */
 const SIZE = 13;
 
-const group = (score: number): string => score.toLocaleString('en-GB').replaceAll(',', ' ');
+/** Writes a whole number with a space between each group of three digits. */
+export const groupDigits = (score: number): string => String(score).replaceAll(/\B(?=(?:\d{3})+$)/g, ' ');
 
 /**
  * Returns a function that writes a score in `room` px. Leading digits that all the scores share are left out if need be.
@@ -13,7 +14,7 @@ export function createScoreFormat(scores: readonly number[], room: number): (sco
   for (const groups of [Infinity, 2, 1]) {
     const kept = 1000 ** groups;
     const format = (score: number): string =>
-      score < kept ? group(score) : `…${group(score).split(' ').slice(-groups).join(' ')}`;
+      score < kept ? groupDigits(score) : `…${groupDigits(score).split(' ').slice(-groups).join(' ')}`;
     const isShared = new Set(scores.map((score) => Math.floor(score / kept))).size <= 1;
     if (isShared && scores.every((score) => textWidth(format(score), SIZE) * 0.94 <= room)) return format;
   }

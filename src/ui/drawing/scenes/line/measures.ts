@@ -2,17 +2,17 @@
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import { JOB_SIZE, labelSize, WORKER_SIZE } from '../../cast/index.ts';
 import type { Point, Rect } from '../../types.ts';
-import { GAP_WIDTH } from './fold.ts';
 import type { LineContents, PlinthShape, ScoredJob } from './types.ts';
 
 const SIZES = {
   wide: { minSlot: 62, maxSlot: 140, margin: 14, gate: 40, job: 1.08, row: 21, verdict: 62, block: 76 },
-  narrow: { minSlot: 43, maxSlot: 104, margin: 7, gate: 16, job: 0.82, row: 18, verdict: 50, block: 58 },
+  narrow: { minSlot: 43, maxSlot: 104, margin: 7, gate: 30, job: 0.82, row: 18, verdict: 50, block: 58 },
 };
 const SHELVES = {
   wide: { x: 31, top: 30, pitch: 33, rows: 4, scale: 0.58 },
   narrow: { x: 21, top: 25, pitch: 27, rows: 3, scale: 0.48 },
 };
+const CAPTION_ROW = 18;
 /** The shortest plinth that can hold a label. */
 const MIN_PLINTH = 36;
 /** How much taller a broken plinth is than the tallest whole one. */
@@ -32,7 +32,8 @@ export interface Measures {
   readonly shelf: (typeof SHELVES)['wide'] & { readonly bottom: number };
   readonly slot: number;
   readonly plinthWidth: number;
-  readonly list: { readonly x: number; readonly slots: number };
+  /** The list has a platform of its own above the set. Its jobs stand at `floor`. */
+  readonly list: Readonly<Record<'floor' | 'bottom', number>> | undefined;
   readonly set: { readonly x: number; readonly slots: number };
   readonly gate: { readonly x: number; readonly height: number };
   readonly jobScale: number;
@@ -52,24 +53,29 @@ export interface Measures {
 export function measureLine(area: Rect, isNarrow: boolean, contents: LineContents, hasPriorities: boolean): Measures {
   const size = SIZES[isNarrow ? 'narrow' : 'wide'];
   const bottom = area.y + area.height;
-  const rowCount = 1 + Number(hasPriorities) + Number(Boolean(contents.captions));
-  const floor = bottom - rowCount * size.row - 10;
-  const brackets = floor + 5 + (contents.captions ? size.row : 0);
+  const captionRows = contents.captions === 'sums' ? 2 : Number(Boolean(contents.captions));
+  // Sums already take two rows, so their formula shares the bracket's if it fits.
+  const hasKeyRow = hasPriorities && !(captionRows > 1 && area.width >= 660);
+  const floor = bottom - (1 + Number(hasKeyRow)) * size.row - captionRows * CAPTION_ROW - 10;
+  const brackets = floor + 6 + captionRows * CAPTION_ROW;
 
   const workerWidth = isNarrow ? 56 : Math.min(area.width * 0.19, 128);
   const workerScale = Math.min((workerWidth - 3) / WORKER_SIZE.width, 1.2);
   const gateWidth = contents.list ? size.gate : 0;
   const room = area.width - workerWidth - size.margin - gateWidth;
-  const listSlots = contents.list ? (room >= 6 * size.minSlot ? 2 : 1 + GAP_WIDTH) : 0;
-  const capacity = Math.min(contents.capacity, Math.floor(room / size.minSlot - listSlots));
-  const slot = Math.min(room / (capacity + listSlots), size.maxSlot);
-  const setX = area.x + workerWidth + listSlots * slot + gateWidth;
+  const capacity = Math.min(contents.capacity, Math.floor(room / size.minSlot));
+  const slot = Math.min(room / capacity, size.maxSlot);
+  const setX = area.x + workerWidth + gateWidth;
 
   const jobScale = Math.min(size.job, Math.round((100 * slot) / (isNarrow ? 58 : 74)) / 100);
   const lineHeight = labelSize(isNarrow) + 2;
   const jobHeight = JOB_SIZE.height * jobScale + lineHeight + 2;
-  // Under the verdict is a lane in which one job can pass over the tallest.
-  const tallest = floor - area.y - size.verdict - 2 * jobHeight - BREAK;
+  // The small addition keeps a rounding error from costing a slot.
+  const set = { x: setX, slots: room / slot + 0.001 };
+  const platform = area.y + jobHeight + lineHeight + 16;
+  const list = contents.list && { floor: platform, bottom: platform + size.row + 8 };
+  // Under the verdict or the list is a lane in which one job can pass over the tallest.
+  const tallest = floor - (list?.bottom ?? area.y + size.verdict) - 2 * jobHeight - BREAK;
   const unit = Math.floor(Math.min(tallest / (contents.levels + MAX_SLIVER), size.block));
   const levels = hasPriorities
     ? scaleLinear([0, 1], [floor, floor - unit])
@@ -80,7 +86,7 @@ export function measureLine(area: Rect, isNarrow: boolean, contents: LineContent
     area,
     isNarrow,
     floor,
-    rows: { scores: floor + 5, brackets, key: brackets + size.row },
+    rows: { scores: floor + 5, brackets, key: brackets + (hasKeyRow ? size.row : 0) },
     worker: {
       x: area.x + workerWidth / 2,
       y: floor,
@@ -95,9 +101,8 @@ export function measureLine(area: Rect, isNarrow: boolean, contents: LineContent
     },
     slot,
     plinthWidth: Math.round(slot - (isNarrow ? 2 + slot / 30 : slot / 10)),
-    list: { x: area.x + workerWidth, slots: listSlots },
-    // The small addition keeps a rounding error from costing a slot.
-    set: { x: setX, slots: room / slot - listSlots + 0.001 },
+    list,
+    set,
     gate: { x: setX - gateWidth / 2, height: unit + jobHeight + 26 },
     jobScale,
     jobHeight,
@@ -109,7 +114,11 @@ export function measureLine(area: Rect, isNarrow: boolean, contents: LineContent
 }
 
 /** The plinth for a job's score. However many jobs arrive, each sliver is thicker than the last but much thinner than a block. */
-export function shapePlinth({ score, priority, arrival = 0 }: ScoredJob, { levels, arrivals }: LineContents, measures: Measures): PlinthShape {
+export function shapePlinth(
+  { score, priority, arrival = 0 }: ScoredJob,
+  { levels, arrivals }: LineContents,
+  measures: Measures,
+): PlinthShape {
   const level = priority ?? score;
   const isBroken = level > levels;
   const share = arrivals ? SLIVER_STEP * arrival : MAX_SLIVER * (1 - 0.8 ** arrival);

@@ -10,6 +10,7 @@ import type { LineContents, QueuedJob, ScoredJob, Spot } from './types.ts';
 /** Stands for `count` jobs, on the first one's plinth. */
 export interface Gap extends Point {
   readonly count: number;
+  readonly hasPlinth: boolean;
 }
 
 export interface Arrangement {
@@ -30,7 +31,7 @@ function queueUp(zone: 'list' | 'set', contents: LineContents, measures: Measure
     ({ member }) => member === (contents.revealed ?? (contents.paused ?? contents.moved)?.member),
   );
   const isServed = zone === 'list' || !contents.list?.length;
-  const cells = fold(jobs.length, measures[zone].slots, Math.max(kept, 0));
+  const cells = fold(jobs.length, measures.set.slots, Math.max(kept, 0));
   const spots = cells.flatMap(({ ranks, isGap, at }) =>
     ranks.map((rank): Spot => {
       const job = jobs[rank]!;
@@ -39,8 +40,8 @@ function queueUp(zone: 'list' | 'set', contents: LineContents, measures: Measure
       return {
         member: job.member,
         zone,
-        x: measures[zone].x + at * measures.slot,
-        y: plinth?.top ?? measures.floor,
+        x: measures.set.x + at * measures.slot,
+        y: plinth?.top ?? measures.list!.floor,
         isHidden: isGap,
         plinth,
         look: {
@@ -57,7 +58,12 @@ function queueUp(zone: 'list' | 'set', contents: LineContents, measures: Measure
     spots: fitNames(spots, measures),
     gaps: cells
       .filter(({ isGap }) => isGap)
-      .map(({ ranks }) => ({ x: spots[ranks[0]!]!.x, y: spots[ranks[0]!]!.y, count: ranks.length })),
+      .map(({ ranks }) => ({
+        x: spots[ranks[0]!]!.x,
+        y: spots[ranks[0]!]!.y,
+        count: ranks.length,
+        hasPlinth: zone === 'set',
+      })),
   };
 }
 
@@ -112,11 +118,11 @@ export const topOf = ({ y, look }: Spot, { jobHeight, lineHeight }: Measures): n
 
 /** The height at which a job's feet clear every other job between two points of the line. */
 export function laneBetween(spots: readonly Spot[], mover: Spot, x: number, measures: Measures): number {
+  if (mover.zone === 'list') return mover.y;
   const reach = measures.slot * 0.6;
   const [left, right] = [Math.min(mover.x, x) - reach, Math.max(mover.x, x) + reach];
   const passed = spots.filter(
-    (spot) => isQueued(spot) && spot.member !== mover.member && spot.x > left && spot.x < right,
+    (spot) => spot.zone === mover.zone && spot.member !== mover.member && spot.x > left && spot.x < right,
   );
-  const gate = mover.zone === 'list' ? measures.floor - measures.gate.height : mover.y;
-  return Math.min(gate, ...passed.map(({ y }) => y - measures.jobHeight)) - 3;
+  return Math.min(mover.y, ...passed.map(({ y }) => y - measures.jobHeight)) - 3;
 }

@@ -43,7 +43,7 @@ export interface LineContents {
   /** Keeps this job out of the gaps, in place of the one that moved. */
   readonly revealed?: string | undefined;
   /** What to print on the floor under each job of the set. */
-  readonly captions?: 'scores' | 'ranks' | undefined;
+  readonly captions?: 'scores' | 'sums' | 'ranks' | undefined;
   /** The words on an arrow from the head to the worker. Without them there is no arrow. */
   readonly exit?: string | undefined;
 }

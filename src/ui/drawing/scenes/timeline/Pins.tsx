@@ -1,12 +1,9 @@
-import { max } from 'd3-array';
 import type { ReactNode } from 'react';
-import { Ghost, JOB_SIZE } from '../../cast/index.ts';
 import { PathCanvas } from '../../paths.tsx';
 import { TimedPath } from '../../playhead.tsx';
 import { placement, useStage } from '../../stage-context.ts';
 import type { Tone } from '../../tone.ts';
 import type { Measures } from './measures.ts';
-import { perchJobs } from './perches.ts';
 import type { ClaimedJob, Perch, TimedJob } from './types.ts';
 
 interface PinsProps {
@@ -22,18 +19,11 @@ const DOT = 'm-1.5 0a1.5 1.5 0 1 0 3 0a1.5 1.5 0 1 0-3 0m-1.5 0a3 3 0 1 0 6 0a3 
 /** When a job stopped waiting, or `time` if it still is. */
 const endOf = (job: TimedJob | ClaimedJob, time: number): number => ('claimedAt' in job ? job.claimedAt : time);
 
-/** What ties each job to the axis: its pole, a red tail for as long as it was overdue, and its outline once it has gone. */
+/** What ties each job to the axis: its pole, a red tail for as long as it was overdue, and a dot once it has gone. */
 export function Pins({ perches, claimed, now, measures }: PinsProps): ReactNode {
   const stage = useStage();
   const { x, axis, ground } = measures;
-  const bodyWidth = JOB_SIZE.width * measures.jobScale;
   const waiting = perches.map(({ job }) => job);
-  const ghosts = (claimed.length > 0 ? perchJobs([...claimed, ...waiting], Infinity, measures) : []).filter(
-    ({ job, look }) => !waiting.includes(job) && !look.side,
-  );
-  const ghostsInView = ghosts.filter(
-    (ghost) => !perches.some((perch) => perch.y === ghost.y && Math.abs(perch.x - ghost.x) < bodyWidth),
-  );
 
   const late = [...claimed, ...waiting]
     .filter((job) => job.due < endOf(job, now) || (job.due === now && waiting.includes(job)))
@@ -49,13 +39,8 @@ export function Pins({ perches, claimed, now, measures }: PinsProps): ReactNode 
 
   const toneOf = (job: TimedJob | ClaimedJob): Tone =>
     job.due < endOf(job, now) ? 'lost' : 'claimedAt' in job ? 'success' : job.due === now ? 'due' : 'muted';
-  /** An outline is hollow, so a pole stops at the lowest one in its way. */
-  const topOf = (job: ClaimedJob): number =>
-    (max(
-      ghostsInView.filter((ghost) => Math.abs(ghost.x - x(job.due)) < bodyWidth / 2),
-      ({ y }) => y,
-    ) ?? axis + 4) - 4;
-  const pins = [...claimed.map((job) => ({ job, y: topOf(job) })), ...perches];
+  const tailY = (job: TimedJob): number => (late.includes(job) ? ground + 5 + pitch * late.indexOf(job) : axis);
+  const pins = [...claimed.map((job) => ({ job, y: tailY(job) })), ...perches];
   const poles = (tone: Tone): string =>
     pins
       .filter(({ job }) => toneOf(job) === tone)
@@ -64,9 +49,6 @@ export function Pins({ perches, claimed, now, measures }: PinsProps): ReactNode 
 
   return (
     <>
-      {ghostsInView.map(({ job, look, ...point }) => (
-        <Ghost key={job.member} x={point.x} y={point.y} scale={look.scale} />
-      ))}
       {late.length > 0 && <TimedPath d={tails} tone="lost" weight={Math.max(pitch - 2, 1.5)} />}
       {(['muted', 'due', 'success', 'lost'] as const).map((tone) => (
         <PathCanvas key={tone} tone={tone} weight={2}>

@@ -21,7 +21,8 @@ export const Ruler = memo(function Ruler({
 }): ReactNode {
   const { x, axis, underside, width, isNarrow } = measures;
   const marks = ticks.map(({ time, label }) => `M${Math.round(x(time))},${axis}v${label ? 4 : 7}`).join('');
-  const isInTheWay = (time: number): boolean => Boolean(crossings?.some((at) => Math.abs(at - x(time)) < measures.labelWidth * 0.75));
+  const isInTheWay = (time: number): boolean =>
+    Boolean(crossings?.some((at) => Math.abs(at - x(time)) < measures.labelWidth * 0.75));
   return (
     <>
       <div className="stage-floor" style={{ top: axis }} />

@@ -22,7 +22,7 @@ interface SleepsProps {
 /** The worker's sleeps, as arcs under the axis. If their labels do not all fit, the latest ones keep theirs. */
 export function Sleeps({ sleeps, measures, crossings }: SleepsProps): ReactNode {
   const { x, underside, width, isNarrow } = measures;
-  const depth = isNarrow ? 13 : 26;
+  const depth = isNarrow ? 13 : 44;
 
   /** Half an ellipse, as far as a time. */
   function arc({ from, to }: Sleep, until = to): string {
@@ -33,7 +33,7 @@ export function Sleeps({ sleeps, measures, crossings }: SleepsProps): ReactNode 
     return toPath(
       angles.map((angle) => ({
         x: x(from) + radius * (1 - Math.cos(angle)),
-        y: underside + Math.min(depth, radius * 1.2) * Math.sin(angle),
+        y: underside + Math.min(depth, radius * 1.4) * Math.sin(angle),
       })),
     );
   }
@@ -60,7 +60,7 @@ export function Sleeps({ sleeps, measures, crossings }: SleepsProps): ReactNode 
     return (
       <Fragment key={from}>
         <PathCanvas tone={tone} weight={isAhead ? 1.5 : 2.5} dashed={Boolean(isAhead)}>
-          <path d={arc(sleep)} />
+          <path d={arc(sleep)} className={isAhead ? undefined : 'sleep-arc'} />
         </PathCanvas>
         {isAhead && <TimedPath d={(time) => arc(sleep, time)} tone={tone} weight={2.5} />}
         {nudge !== undefined && (

@@ -1,15 +1,5 @@
 import { useMemo, useState, type ReactNode } from 'react';
-import {
-  drop,
-  Job,
-  useChange,
-  useIsUnderway,
-  Verdict,
-  Worker,
-  type Mood,
-  type Move,
-  type Outcome,
-} from '../../cast/index.ts';
+import { drop, Job, useChange, useIsUnderway, Worker, type Mood, type Move, type Route } from '../../cast/index.ts';
 import { DragInput, type Drag } from '../../DragInput.tsx';
 import { Label } from '../../Label.tsx';
 import { placement, useStage } from '../../stage-context.ts';
@@ -23,6 +13,7 @@ import { Sleeps } from './Sleeps.tsx';
 import { Throng } from './Throng.tsx';
 import './timeline.css';
 import type { ClaimedJob, Sleep, TimedJob } from './types.ts';
+import { Verdicts, type TimedVerdict } from './Verdicts.tsx';
 
 interface TimelineSceneProps {
   /** The first and the last are the ends of the axis. Keep the array between frames. */
@@ -38,8 +29,8 @@ interface TimelineSceneProps {
   readonly worker: { readonly mood: Mood; readonly status: string };
   /** In order, without overlaps. */
   readonly sleeps: readonly Sleep[];
-  /** Shown while no jobs are waiting. It has no room for a caption. */
-  readonly verdict?: Omit<Outcome, 'caption'> | undefined;
+  /** They take the jobs' place, so give them only when none is waiting. */
+  readonly verdicts?: readonly TimedVerdict[];
   /** Lets the reader drag each job to a new due time. */
   readonly drag?: Pick<Drag, 'min' | 'max' | 'step'> & { readonly onChange: (member: string, due: number) => void };
   /** Draws what the figure adds, behind the jobs. */
@@ -47,14 +38,14 @@ interface TimelineSceneProps {
 }
 
 /** In ms. Jobs that are claimed together leave one after another, within `stagger` in all. */
-const FALL = { ms: 660, gap: 150, stagger: 300 };
+const FALL = { ms: 600, gap: 230, stagger: 460 };
 
 /**
  * Each job waits above its due time, a clock sweeps along the axis, and claimed jobs drop to the worker. List the keys
  * beside it with `KeyList`, because only the figure knows their scores.
  */
 export function TimelineScene(props: TimelineSceneProps): ReactNode {
-  const { ticks, now, clock, jobs, crowd, claimed, worker, sleeps, verdict, drag, children } = props;
+  const { ticks, now, clock, jobs, crowd, claimed, worker, sleeps, verdicts = [], drag, children } = props;
   const stage = useStage();
   const { width, height, isNarrow } = stage;
   const measures = useMemo(
@@ -73,7 +64,7 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
   const earlier = useIsUnderway(change) ? change!.earlier : names;
   const falling = seats.map(({ job }) => job.member).filter((member) => !earlier.includes(member));
   // Straight down as far as the axis, so that a job passes no other.
-  const fall: Move['route'] = (from, to) => [
+  const fall: Route = (from, to) => [
     from,
     ...drop({ x: from.x, y: Math.min(Math.max(from.y, measures.axis), to.y) }, to),
   ];
@@ -98,7 +89,11 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
     <>
       <Clock {...clock} now={now} measures={measures} />
       <div aria-hidden="true">
-        <Ruler ticks={ticks} measures={measures} crossings={falling.length > 0 ? [0, 0.4, 0.8].flatMap(crossings) : undefined} />
+        <Ruler
+          ticks={ticks}
+          measures={measures}
+          crossings={falling.length > 0 ? [0, 0.4, 0.8].flatMap(crossings) : undefined}
+        />
         <DueHeading due={due} now={now} measures={measures} />
         {crowd ? (
           <Throng {...crowd} measures={measures} />
@@ -154,13 +149,7 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
           )}
         </Job>
       ))}
-      {verdict && jobs.length === 0 && (
-        <Verdict
-          {...verdict}
-          y={header + 2}
-          {...(x(now) > width / 2 ? { x: isNarrow ? 8 : 16, anchor: 'start' } : { x: width - 12, anchor: 'end' })}
-        />
-      )}
+      <Verdicts verdicts={verdicts} now={now} measures={measures} />
     </>
   );
 }

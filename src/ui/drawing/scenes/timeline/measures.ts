@@ -4,7 +4,7 @@ import { JOB_SIZE, labelSize } from '../../cast/index.ts';
 import type { Rect } from '../../types.ts';
 
 const SIZES = {
-  wide: { margin: 44, header: 64, pole: 22, ruler: 25, sleeps: 52, tray: 100, inset: 10, label: 74 },
+  wide: { margin: 44, header: 64, pole: 22, ruler: 25, sleeps: 72, tray: 100, inset: 10, label: 74 },
   narrow: { margin: 22, header: 54, pole: 14, ruler: 21, sleeps: 47, tray: 84, inset: 4, label: 61 },
 };
 /** Between a job's labels and the feet of the job above. */

@@ -5,7 +5,7 @@ import type { Measures } from './measures.ts';
 import type { ClaimedJob } from './types.ts';
 
 export const SEATS = 6;
-/** Below this width of one seat, in px, the tray has two rows of small jobs, and fills from the bottom. */
+/** Below this width of one seat, in px, the tray stacks small jobs in pairs, from left to right like the axis. */
 const MIN_SEAT = 76;
 
 /** The part of the tray that the worker and its labels take, in px. */
@@ -29,8 +29,8 @@ export function findSeat(
   const scale = pitch < 92 ? 0.36 : 0.54;
   const size = JOB_SIZE.width * scale;
   return {
-    x: left + (index % (SEATS / 2)) * pitch + size / 2,
-    y: tray.y + (tray.height * (index < SEATS / 2 ? 3 : 1)) / 4 + size / 2,
+    x: left + Math.floor(index / 2) * pitch + size / 2,
+    y: tray.y + (tray.height * (index % 2 ? 1 : 3)) / 4 + size / 2,
     scale,
     side: 'right',
     room: pitch - size - 4,
