@@ -17,7 +17,7 @@ export function findLayoutFaults(figure: Element): string[] {
   for (const part of all('.card-status'))
     if (part.scrollHeight > part.clientHeight + 2) report('status too long', part);
   for (const part of all('.command-summary'))
-    if (innerWidth >= 390 && part.scrollHeight > part.clientHeight + 2) report('command cut off', part);
+    if (part.scrollHeight > part.clientHeight + 2) report('command cut off', part);
   for (const part of all('.card-bar, .card-answers, .job-detail'))
     if (part.scrollWidth > part.clientWidth + 1) report('too wide', part);
   for (const control of all('button, input, select, summary')) {

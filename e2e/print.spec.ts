@@ -38,6 +38,7 @@ test('a printed figure shows its settings, in the light theme', async ({ page })
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('body')).toHaveCSS('color', ink);
   await expect(page.locator('#clock .card-options')).toBeVisible();
+  await expect(page.locator('#clock .command-summary')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Copy link' })).toHaveCount(0);
   // A sticky column would be printed over the text that follows it.
   await expect(page.locator('.pair-figure').first()).toHaveCSS('position', 'static');

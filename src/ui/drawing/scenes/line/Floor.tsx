@@ -68,8 +68,9 @@ export const SUM_WIDTH = 88;
 export function Sum({ priority, arrival, total }: ScoredJob & { readonly total: string | undefined }): ReactNode {
   return (
     <>
-      <b data-tone="priority">{priority! > 99 ? '…' : priority}</b> × 2³²{total ? ' ' : <br />}+{' '}
-      <b data-tone="arrival">{arrival}</b>
+      <b data-tone="priority">{priority! > 99 ? '…' : priority}</b>
+      {total ? ' × 2³² ' : '×2³²'}
+      {!total && <br />}+ <b data-tone="arrival">{arrival}</b>
       <br />
       {total}
     </>

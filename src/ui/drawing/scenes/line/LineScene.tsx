@@ -81,7 +81,7 @@ export function LineScene({
 
   const standing = parts.flatMap(({ base }) => base?.plinth?.job.score ?? []);
   const hasScores = contents.captions === 'scores' || contents.captions === 'sums';
-  const formatScore = hasScores ? createScoreFormat(standing, measures.slot - 4) : undefined;
+  const formatScore = hasScores ? createScoreFormat(standing, measures.slot - (isNarrow ? 12 : 4)) : undefined;
   const moveOf = ({ spot, move }: Part): Part['move'] => (spot.member === held?.member ? { instant: true } : move);
 
   const folded = spots
