@@ -1,4 +1,4 @@
-/** `npm test [-- all | STEP … | PATH …] [--record]`: runs the steps until one fails, then prints the totals. See docs/testing.md. */
+/** `npm test [-- all | changed [REF] | STEP … | PATH …] [--record]`: runs the steps, then lists the failures. See docs/testing.md. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,6 +7,7 @@ import { bullmqVersion } from '#course/lesson/code/bullmq-lua.ts';
 import { closingLine, type Counts } from './counts.ts';
 import { keepMeasured } from './measured.ts';
 import { planRun, type Plan } from './plan.ts';
+import { describeFailures, runSteps, type Result } from './run-steps.ts';
 import { QUICK_STEPS, type Step } from './steps.ts';
 import { exitWith } from '../cli.mjs';
 import { ensureProgram, tryInstall } from '../setup/install.mjs';
@@ -30,26 +31,29 @@ const ENV = {
 const { steps, shouldRecord } = readPlan();
 const counts: Counts[] = [];
 const unavailable: string[] = [];
-for (const step of steps) {
-  const { name } = step;
-  console.log(`\n── ${name}`);
-  const start = performance.now();
-  const passed = installPrograms(step) && step.commands.every((command) => runNode(command, step.env));
-  const count =
-    step.count && existsSync(report) ? step.count(readFileSync(report, 'utf8')) : { passed: 0, failed: 0, skipped: 0 };
-  // A step can fail outside any test, and the total must not then read "0 failed".
-  counts.push(passed ? count : { ...count, failed: Math.max(count.failed, 1) });
-  rmSync(report, { force: true });
-  console.log(`── ${name}: ${passed ? 'passed' : 'FAILED'} in ${((performance.now() - start) / 1000).toFixed(1)} s`);
-  if (!passed) {
-    process.exitCode = 1;
-    break;
-  }
-}
+const failures = describeFailures(runSteps(steps, runStep));
+if (failures.length > 0) process.exitCode = 1;
 if (shouldRecord && !process.exitCode) keepMeasured(answers, bullmqVersion());
 if (unavailable.length > 0) console.log(`\nSkipped the tests that need: ${unavailable.join(', ')}.`);
 if (steps === QUICK_STEPS) console.log('\nThe slow tests were skipped. `npm test -- all` runs everything.');
+for (const failure of failures) console.log(`\n${failure}`);
 console.log(`\n${closingLine(counts)}`);
+
+function runStep(step: Step): Result {
+  const { name, commands, hasIndependentCommands } = step;
+  console.log(`\n── ${name}`);
+  const start = performance.now();
+  const run = (command: readonly string[]): boolean => runNode(command, step.env);
+  const passed =
+    installPrograms(step) && (hasIndependentCommands ? commands.map(run).every(Boolean) : commands.every(run));
+  const json = existsSync(report) ? readFileSync(report, 'utf8') : '';
+  rmSync(report, { force: true });
+  const count = (json && step.count?.(json)) || { passed: 0, failed: 0, skipped: 0 };
+  // A step can fail outside any test, and the total must not then read "0 failed".
+  counts.push(passed ? count : { ...count, failed: Math.max(count.failed, 1) });
+  console.log(`── ${name}: ${passed ? 'passed' : 'FAILED'} in ${((performance.now() - start) / 1000).toFixed(1)} s`);
+  return { status: passed ? 'passed' : 'failed', failures: (json && step.listFailures?.(json)) || [] };
+}
 
 function readPlan(): Plan {
   try {

@@ -1,0 +1,57 @@
+import { existsSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { matchBrowserTests } from './affected-pages.ts';
+import { listUnitRoots } from './affected-units.ts';
+import { listChangedSteps } from './changed-steps.ts';
+import { ALL_STEPS } from './steps.ts';
+
+const stepsFor = (...files) => listChangedSteps({ base: 'abc', files });
+const isSelected = (file, title) => new RegExp(matchBrowserTests([file])).test(`chromium ${title}`);
+
+test.each(['package-lock.json', 'vitest.config.ts', 'scripts/serve/site.ts', 'src/site/build/chunks.ts', 'new/file'])(
+  'runs everything when %s changes',
+  (file) => expect(stepsFor('README.md', file)).toBe(ALL_STEPS),
+);
+
+test.each(['src/ui/figure/card.css', 'src/course/figures/shared/a.ts', 'src/new/a.ts', 'content/deleted.mdx'])(
+  'runs every browser test when %s changes',
+  (file) => expect(stepsFor(file).slice(-3)).toEqual(ALL_STEPS.slice(-3)),
+);
+
+test.each(['src/course/figures/ladder/Figure.tsx', 'content/r4-03/index.mdx'])('sweeps only what shows %s', (file) => {
+  expect(isSelected(file, 'figures.spec.ts ladder on /r4-03/: steps are announced')).toBe(true);
+  expect(isSelected(file, 'pages.spec.ts /r4-03/ is light')).toBe(true);
+  expect(isSelected(file, 'scenes.spec.ts a finger drags')).toBe(true);
+  expect(isSelected(file, 'lab.spec.ts runs a program @quick')).toBe(true);
+  expect(isSelected(file, 'figures.spec.ts retry-ladder on /r4-04/: steps are announced')).toBe(false);
+  expect(isSelected(file, 'pages.spec.ts /r4-03/zpopmin/ is light')).toBe(false);
+  expect(isSelected(file, 'lab-editor.spec.ts completes an option')).toBe(false);
+});
+
+test('names only specs that exist', () => {
+  const files = ['content/basics.mdx', 'src/engine/checker/a.ts', 'src/engine/redis/commands/a.ts'];
+  const specs = matchBrowserTests(files)
+    .replaceAll('\\', '')
+    .match(/[\w-]+\.spec\.ts/g);
+  expect(specs.filter((spec) => !existsSync(`e2e/${spec}`))).toEqual([]);
+});
+
+test('lets Playwright select the specs that were edited', () => {
+  expect(stepsFor('e2e/home.spec.ts').at(-1).commands[0]).toContain('--only-changed=abc');
+});
+
+test('gives Vitest only the quick tests when nothing has changed', () => {
+  expect(listUnitRoots([])).toContain('src/lib/time.test.ts');
+  expect(listUnitRoots([]).filter((file) => file.includes('.slow.'))).toEqual([]);
+});
+
+test.each([
+  ['content/field-notes/million-scheduled.mdx', 'tests/conformance/production/job-size.slow.test.ts'],
+  ['examples/customer-order.js', 'tests/conformance/advice/customer-order.slow.test.ts'],
+  ['examples/starter/src/main.js', 'src/site/build/tarballs.ts'],
+  ['docs/browsers.md', 'tests/browser-support.slow.test.ts'],
+  ['src/engine/checker/queue/fixtures/independent/a.js', 'src/engine/checker/queue/independent.slow.test.ts'],
+  ['src/engine/redis/index.ts', 'scripts/serve/sim.slow.test.ts'],
+])('knows that %s is used by %s without an import', (file, user) => {
+  expect(listUnitRoots([file])).toContain(user);
+});
