@@ -21,6 +21,7 @@ export default defineConfig({
       'bench/**/*.test.ts',
       'examples/starter/test/*.test.js',
     ],
+    setupFiles: ['tests/helpers/seed.ts'],
     // Most files run faster than a process starts, so they share one. A test must restore any shared object it mocks.
     isolate: false,
     // The default leaves one core free, which means a single worker on a two-core machine.

@@ -30,5 +30,5 @@ test('an exact duration can be read back', () => {
   const property = fc.property(fc.integer({ min: -31 * DAY, max: 31 * DAY }), (ms) => {
     expect(parseDuration(formatDuration(ms))).toBe(ms);
   });
-  fc.assert(property, { seed: 1 });
+  fc.assert(property);
 });

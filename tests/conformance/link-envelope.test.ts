@@ -5,7 +5,7 @@ import { decodeSession } from '#workbench/prompt/link.ts';
 import { commandAction, decodeLog, encodeLog, encodeSession, oneOf, type AnyScenario } from '#engine/replay/index.ts';
 import { isLinkText } from '#lib/link-envelope.ts';
 
-const SEEDED = { seed: 1, numRuns: 40 };
+const RUNS = { numRuns: 40 };
 const CUT_SHORT = { problem: expect.stringContaining('cut short') };
 const SUFFIXES = ['', '.', '...', ').', '!', '?', ';', '”,', '>', '?utm_source=x', '&fbclid=a._end', '#top'];
 const AMBIGUOUS_SUFFIXES = [',', ':', '**', '-', '_'];
@@ -50,7 +50,7 @@ describe.each([
         for (const text of [...variants(link, [...SUFFIXES, ...AMBIGUOUS_SUFFIXES]), ...variants(legacy, SUFFIXES)])
           expect(await decode(text)).toEqual(contents);
       }),
-      { ...SEEDED, numRuns: 10 },
+      { ...RUNS, numRuns: 10 },
     );
   });
 
@@ -64,7 +64,7 @@ describe.each([
           for (const text of variants(cut, [suffix])) expect(await decode(text)).toEqual(refusal);
         }
       }),
-      SEEDED,
+      RUNS,
     );
   });
 });

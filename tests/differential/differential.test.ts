@@ -1,5 +1,5 @@
 // oxlint-disable no-await-in-loop -- each step of a scan needs the cursor of the one before
-import { randomInt } from 'node:crypto';
+import { SEED } from '#tests/helpers/seed.ts';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { formatReply } from '#engine/redis/protocol/cli.ts';
 import type { Command } from '#engine/redis/commands/command.ts';
@@ -25,8 +25,8 @@ describe('the simulator answers as the real server does', () => {
     expect(Object.keys(generators).toSorted()).toEqual(Object.keys(commands).toSorted());
   });
 
-  // long-run.slow.test.ts runs many more, with a fixed seed.
-  const seed = randomInt(2 ** 31);
+  // long-run.slow.test.ts runs many more, starting from SEED itself.
+  const seed = SEED + 1_000_000;
   test(`20,000 random commands, seed ${seed}`, async () => {
     const mismatch = await fuzz({ real, commands: 20_000, seed });
     expect(mismatch && reproduction(mismatch)).toBeUndefined();

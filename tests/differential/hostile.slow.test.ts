@@ -47,7 +47,7 @@ function enlarge(redis: Redis): void {
 const redis = new Redis();
 
 test.each(Object.keys(generators))('%s does no more than its budget allows', (name) => {
-  const samples = fc.sample(generators[name]!.args, { seed: 1, numRuns: 10 });
+  const samples = fc.sample(generators[name]!.args, { numRuns: 10 });
   for (const [i, sample] of samples.entries()) {
     enlarge(redis);
     const words = sample.map((word, at) => (/^-?\d+$/.test(word) && (i + at) % 2 ? HUGE[i % HUGE.length]! : word));

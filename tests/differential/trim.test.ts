@@ -1,5 +1,5 @@
 // oxlint-disable no-await-in-loop -- one history after the other, on one server
-import { randomInt } from 'node:crypto';
+import { SEED } from '#tests/helpers/seed.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { formatCommand } from '#engine/redis/protocol/cli.ts';
 import { Redis, seededRandom } from '#engine/redis/index.ts';
@@ -73,7 +73,7 @@ function history(seed: number): Words[] {
   ];
 }
 
-test.each([1, randomInt(2 ** 31)])('streams are trimmed as on the real server, from seed %i', async (seed) => {
+test.each([SEED, SEED + 1])('streams are trimmed as on the real server, from seed %i', async (seed) => {
   for (let run = 0; run < 60; run += 1) {
     const commands = history(seed + run);
     const redis = new Redis();

@@ -5,6 +5,7 @@ import type { CommandTable } from '#engine/redis/commands/command.ts';
 import { commands } from '#engine/redis/commands/index.ts';
 import { Redis, splitArgs, WatchedKeys } from '#engine/redis/index.ts';
 import { OK } from '#engine/redis/protocol/reply.ts';
+import { SEED } from '#tests/helpers/seed.ts';
 import { RealRedis } from '../helpers/real-redis.ts';
 import { NIL_ARRAY } from './compare.ts';
 import { reproduction } from './fuzz.ts';
@@ -65,9 +66,9 @@ async function expectSameMarks(sequence: readonly Words[]): Promise<void> {
 }
 
 test('every command marks the keys that the real server marks, and no others', { timeout: 120_000 }, async () => {
-  const plain = fc.sample(sequenceOf(Object.keys(commands), 400), { seed: 1, numRuns: 100 });
+  const plain = fc.sample(sequenceOf(Object.keys(commands), 400), { numRuns: 100 });
   const sequences = plain.map((sequence, i) => {
-    const keys = fc.sample(anyKey, { seed: i, numRuns: sequence.length });
+    const keys = fc.sample(anyKey, { seed: SEED + i, numRuns: sequence.length });
     return sequence.flatMap((command, at) => watching(command[1 + (at % 2)] ?? keys[at] ?? '', command));
   });
   for (const sequence of sequences) await expectSameMarks(sequence);

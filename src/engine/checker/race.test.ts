@@ -101,7 +101,7 @@ test('a complete search reaches the same outcomes as trying every order', { time
       expect([...all.outcomes]).toEqual(expect.arrayContaining([...searched.outcomes]));
       if (searched.isComplete) expect(searched).toMatchObject(all);
     }),
-    { seed: 20_240_130, numRuns: Number(process.env.SEARCH_PAIRS ?? 40) },
+    { numRuns: Number(process.env.SEARCH_PAIRS ?? 40) },
   );
   expect(completed.filter(Boolean).length).toBeGreaterThan(completed.length / 2);
   expect(completed).toContain(false);

@@ -1,4 +1,4 @@
-import { randomInt } from 'node:crypto';
+import { SEED } from '#tests/helpers/seed.ts';
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ErrorReply, Redis, type Reply, Status } from '#engine/redis/index.ts';
@@ -13,8 +13,7 @@ import { RandomChoices } from './testing/random-choices.ts';
 const corpus = new URL('testing/corpus/', import.meta.url);
 const bullmqScripts = new URL('../../../node_modules/bullmq/dist/esm/scripts/', import.meta.url);
 
-/** A fixed seed, and one that is new each time. */
-const SEEDS = [1, randomInt(2 ** 31)];
+const SEEDS = [SEED, SEED + 1];
 
 let real: RealRedis;
 beforeAll(async () => {
@@ -38,7 +37,7 @@ describe('scripts of our own give what they give on the real server', () => {
     await expectSame(Array.from({ length: 500 }, () => generator.program()));
   });
 
-  // No new seed each time: where a broken loop calls what is no function, Lua may name it after a stale register.
+  // These ignore SEED: where a broken loop calls what is no function, Lua may name it after a stale register.
   test.each([1, 2])('programs that may not compile, seed %i', async (seed) => {
     const generator = new ProgramGenerator(new RandomChoices(seed));
     await expectSame(Array.from({ length: 500 }, () => generator.broken()));

@@ -31,7 +31,6 @@ test('backoffDelay is Backoffs.calculate, chance included', () => {
         expect(backoffDelay(backoff, attempt, { random: () => chance })).toBe(expected);
       },
     ),
-    { seed: 1 },
   );
 });
 

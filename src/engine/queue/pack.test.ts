@@ -32,7 +32,7 @@ const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 test('pack writes byte for byte what msgpackr writes', () => {
   fc.assert(
     fc.property(value, (packable) => hex(pack(packable)) === hex(packer.pack(packable))),
-    { numRuns: 500, seed: 1 },
+    { numRuns: 500 },
   );
 });
 

@@ -162,7 +162,7 @@ test('random sequences leave the keyspace that the real client leaves on the rea
         await both.expectSameKeys();
       }
     }),
-    { numRuns: 50, seed: 6 },
+    { numRuns: 50 },
   );
   // Not a sequence of refusals: every script has done its work, in the end. (`resume` runs `pause`.)
   expect(succeeded.size).toBe(SCRIPT_NAMES.length - 1);

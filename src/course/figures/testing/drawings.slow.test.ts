@@ -54,6 +54,6 @@ test.each(FIGURE_NAMES.filter((name) => name !== 'script'))('%s can be drawn wit
   await renderAfter(figure, extremes);
   await fc.assert(
     fc.asyncProperty(fc.array(anyAction(scenario), { minLength: 3, maxLength: 8 }), (log) => renderAfter(figure, log)),
-    { seed: 20_240_130, numRuns: Number(process.env.FIGURE_RUNS ?? 1) },
+    { numRuns: Number(process.env.FIGURE_RUNS ?? 1) },
   );
 });

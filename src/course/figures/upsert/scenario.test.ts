@@ -134,6 +134,6 @@ test('matches BullMQ on a real server for random actions', async () => {
         }
       }
     }),
-    { numRuns: 40, seed: 2 },
+    { numRuns: 40 },
   );
 });

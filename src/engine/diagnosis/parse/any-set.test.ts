@@ -91,12 +91,12 @@ const anyOf = <T>(named: Readonly<Record<string, T>>): fc.Arbitrary<T> => fc.con
 test('reads back quoted members', () => {
   // Start with a word, because an all-numeric set could be a list of ids.
   const member = fc.string({ unit: 'grapheme' }).map((text) => `job ${text}`.replaceAll(/[^\S ]|[\u200B\u2060]/g, ''));
-  fc.assert(fc.property(anyOf(QUOTED), anyOf(WRAPPINGS), sets(member), expectReadBack), { seed: 1, numRuns: 1000 });
+  fc.assert(fc.property(anyOf(QUOTED), anyOf(WRAPPINGS), sets(member), expectReadBack), { numRuns: 1000 });
 });
 
 test('reads back unquoted members', () => {
   const member = fc.stringMatching(/^[a-z][a-z0-9:_.-]{0,20}[a-z0-9]$/);
-  fc.assert(fc.property(anyOf(PLAIN), anyOf(WRAPPINGS), sets(member), expectReadBack), { seed: 1, numRuns: 1000 });
+  fc.assert(fc.property(anyOf(PLAIN), anyOf(WRAPPINGS), sets(member), expectReadBack), { numRuns: 1000 });
 });
 
 test('never throws on random fragments', () => {
@@ -135,6 +135,6 @@ test('never throws on random fragments', () => {
   );
   fc.assert(
     fc.property(fc.array(piece, { maxLength: 40 }), (pieces) => void readPaste(pieces.join(''))),
-    { seed: 1, numRuns: 3000 },
+    { numRuns: 3000 },
   );
 });

@@ -63,6 +63,6 @@ test('joined and cut samples keep their line numbers, survive formatting and lea
       expect(JSON.stringify(found)).not.toContain('hunter2');
       expect(extractMessages(formatMessages(found))).toEqual({ ...found, rest: expect.stringMatching(/^\n*$/) });
     }),
-    { seed: 1, numRuns: 1000 },
+    { numRuns: 1000 },
   );
 });

@@ -18,7 +18,7 @@ test('joined and truncated fixtures never make the reader throw', () => {
   const property = fc.property(parts, fc.constantFrom('\n', '\n\n', ' ', ''), (texts, separator) => {
     expect(() => new Inspection({ text: texts.join(separator), pastedAt }).result()).not.toThrow();
   });
-  fc.assert(property, { seed: 1, numRuns: 1500 });
+  fc.assert(property, { numRuns: 1500 });
 });
 
 test.each([

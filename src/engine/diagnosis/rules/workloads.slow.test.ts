@@ -3,7 +3,7 @@ import type { Diagnosis } from '../diagnosis.ts';
 import { diagnoseText } from '../testing/diagnose-text.ts';
 import { generateWorkloads, KINDS, runWorkload, type Observation, type Workload } from '../testing/workloads/index.ts';
 
-const SEED = Number(process.env.WORKLOAD_SEED ?? 1);
+const SEED = Number(process.env.WORKLOAD_SEED ?? process.env.SEED ?? 1);
 /** Workloads of each kind. Use more when you change a threshold. */
 const ROUNDS = Number(process.env.WORKLOAD_ROUNDS ?? 3);
 const COUNT = ROUNDS * KINDS.length;

@@ -42,7 +42,7 @@ test('nextEverySlot is getJobSchedulerEveryNextMillis', async () => {
         offset: await runEveryNextMillis(2, args),
       });
     }),
-    { numRuns: 300, seed: 4 },
+    { numRuns: 300 },
   );
 });
 

@@ -87,7 +87,7 @@ export async function tryOnQueues<Choice, Given>(
       const found = await live(both, past);
       results.push(await tryOnce(both, await prepare(found, chosen)));
     }),
-    { numRuns: 50, seed: 8 },
+    { numRuns: 50 },
   );
   return results;
 }

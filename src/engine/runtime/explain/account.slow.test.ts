@@ -155,7 +155,7 @@ test('accounts for every wait and attempt of generated programs', { timeout: 60_
       }
     },
   );
-  await fc.assert(property, { seed: 1, numRuns: 15, endOnFailure: true });
+  await fc.assert(property, { numRuns: 15, endOnFailure: true });
 
   // Parents that wait for ever are left out, because they would hide any amount of unknown time.
   totals.delete('failed-child');

@@ -132,5 +132,5 @@ test('replays the keys at any moment, in either direction', () => {
       expect(dump(replay.seek(at, 2) ?? replay.seek(at)!)).toEqual(keys);
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 30 });
+  fc.assert(property, { numRuns: 30 });
 });

@@ -178,7 +178,7 @@ test.each([
           expect(tab.state.isSaved).toBe(!tab.modules.hasUnsavedDrafts());
         }
       }),
-      { seed: 1, numRuns: 100 },
+      { numRuns: 100 },
     );
   },
   30_000,

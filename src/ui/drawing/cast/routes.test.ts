@@ -18,7 +18,6 @@ test.each([
       expect(Math.hypot(at(share).x - end.x, at(share).y - end.y)).toBeLessThan(0.01);
   };
   fc.assert(fc.property(point, point, check), {
-    seed: 1,
     examples: [
       [
         { x: 5, y: 5 },

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { SEED } from '#tests/helpers/seed.ts';
 import { parseInput } from '../../parse/input.ts';
 import { exchange } from '../../testing/diagnose-text.ts';
 import {
@@ -40,7 +41,7 @@ describe('planted secrets', () => {
     const variants = SECRETS.flatMap((secret) => plant(text, /\w+/g, secret));
     const size = Math.min(variants.length, PLANTS_PER_SAMPLE);
     const [chosen] = fc.sample(fc.subarray(variants, { minLength: size, maxLength: size }), {
-      seed: text.length,
+      seed: SEED + text.length,
       numRuns: 1,
       unbiased: true,
     });
@@ -79,7 +80,7 @@ describe('planted secrets', () => {
         const at = offset % text.length;
         expect(await shareEverything(`${text.slice(0, at)} ${secret} ${text.slice(at)}`, true)).not.toMatch(LEAK);
       }),
-      { seed: 1, numRuns: 300 },
+      { numRuns: 300 },
     );
   });
 });
@@ -129,6 +130,5 @@ test('aliases preserve both lexicographic and numeric order', () => {
       expect(byText).toEqual([...new Set(byText)].toSorted());
       expect(byValue).toEqual([...new Set(byValue)].toSorted((a, b) => a - b));
     }),
-    { seed: 1 },
   );
 });

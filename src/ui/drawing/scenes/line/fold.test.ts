@@ -21,6 +21,5 @@ test('counts every job once, in order, within the room that it has', () => {
         expect.arrayContaining([0, kept]),
       );
     }),
-    { seed: 1 },
   );
 });

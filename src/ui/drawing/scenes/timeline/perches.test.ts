@@ -36,7 +36,7 @@ test('finds room for any six jobs, above their due times and clear of each other
         }
       },
     ),
-    { seed: 1, numRuns: 300 },
+    { numRuns: 300 },
   );
 });
 
