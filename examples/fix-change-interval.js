@@ -37,17 +37,19 @@ for (const withFix of [false, true]) {
   await queue.obliterate({ force: true });
 
   // #region shown
+  const template = { name: 'sync', data: { account: 7 } };
   setClock('21:00:00');
-  await queue.upsertJobScheduler('sync', { every: 60_000 });
+  await queue.upsertJobScheduler('sync', { every: 60_000 }, template);
   await runAll();
 
   setClock('21:00:01');
   if (withFix) {
     const { next } = await queue.getJobScheduler('sync');
     await queue.removeJobScheduler('sync');
-    await queue.upsertJobScheduler('sync', { every: 90_000, startDate: next });
+    const schedule = { every: 90_000, startDate: next };
+    await queue.upsertJobScheduler('sync', schedule, template);
   } else {
-    await queue.upsertJobScheduler('sync', { every: 90_000 });
+    await queue.upsertJobScheduler('sync', { every: 90_000 }, template);
   }
   const scheduler = await queue.getJobScheduler('sync');
   console.log('next run at', format(scheduler.next));

@@ -37,13 +37,14 @@ for (const withFix of [false, true]) {
 
   // #region shown
   const HOUR = 3_600_000;
+  const template = { name: 'sync', data: { account: 7 } };
   setClock('21:00');
-  await queue.upsertJobScheduler('sync', { every: 24 * HOUR });
+  await queue.upsertJobScheduler('sync', { every: 24 * HOUR }, template);
   await runAll();
 
   setClock('22:00');
   if (withFix) await queue.removeJobScheduler('sync');
-  await queue.upsertJobScheduler('sync', { every: HOUR });
+  await queue.upsertJobScheduler('sync', { every: HOUR }, template);
 
   setClock('23:30'); // The workers come back after an outage.
   await runAll();

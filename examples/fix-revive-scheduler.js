@@ -39,8 +39,9 @@ for (const withFix of [false, true]) {
 
   // #region shown
   const hourly = { pattern: '0 * * * *', tz: 'UTC' };
+  const template = { name: 'sync', data: { account: 7 } };
   setClock('21:00');
-  const job = await queue.upsertJobScheduler('sync', hourly);
+  const job = await queue.upsertJobScheduler('sync', hourly, template);
   await redis.zrem(queue.toKey('delayed'), job.id); // The mistake.
 
   if (withFix) {
@@ -49,7 +50,7 @@ for (const withFix of [false, true]) {
     await queue.remove(`repeat:sync:${next}`); // The leftover hash.
   }
   await queue
-    .upsertJobScheduler('sync', hourly)
+    .upsertJobScheduler('sync', hourly, template)
     .catch((error) => console.log(error.message));
 
   setClock('22:00');

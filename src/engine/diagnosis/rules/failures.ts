@@ -12,7 +12,7 @@ import { HARMFUL_WAIT } from './waiting.ts';
 type Outcomes = Activity['outcomes'];
 
 const RETRY_ADVICE =
-  'Read `failedReason` on one of the failed jobs, which the snapshot leaves out. After fixing the cause, call `job.retry()` on the jobs you want. `queue.retryJobs()` retries every stored failure, however old, and ignores priorities, as `job.retry()` does in BullMQ 6.3.13 and earlier.';
+  'Read `failedReason` on one of the failed jobs, which the snapshot leaves out. After fixing the cause, call `job.retry()` on the jobs you want. `queue.retryJobs()` retries every stored failure, however old, and ignores priorities, as `job.retry()` does in BullMQ 6.3.13 and earlier. If a flow’s parent has failed too, only use `job.retry()` on the child, and on the parent once the child has completed.';
 const BACKOFF_ADVICE =
   'Read `failedReason` on one of these jobs, which the snapshot leaves out. Jobs that have attempts left will run again by themselves, so fix the cause before those run out.';
 const LOG_ADVICE =

@@ -6,6 +6,7 @@ import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { duration, jobCode, names } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
 import type { Finding } from './finding.ts';
+import { LOST_FLOW_OR_SCHEDULE } from './lost-job-advice.ts';
 import { TROUBLES } from './troubles.ts';
 import { LONG_WAIT } from './waiting.ts';
 
@@ -26,7 +27,7 @@ export function missingHash(queue: QueueFacts): Finding | undefined {
       TROUBLES['no-hash'].why,
       !isConfirmed && 'List the jobs again to see whether their ids are still there.',
     ],
-    fix: 'First check for eviction and for code that deletes or expires job keys. Call `queue.remove(id)` for each lost job, then add it again from your own records. If the old id stays in the queue, the job runs twice. Leave out `deduplication` this once, because the old key can block the add.',
+    fix: `First check for eviction and for code that deletes or expires job keys. Call \`queue.remove(id)\` for each lost job, then add it again from your own records. If the old id stays in the queue, the job runs twice. Leave out \`deduplication\` this once, because the old key can block the add. ${LOST_FLOW_OR_SCHEDULE}`,
     lesson: LESSONS.evicted,
   };
 }

@@ -29,7 +29,7 @@ export function deadScheduler({ schedulers, activity }: QueueFacts): Finding | u
       mayHaveEnded &&
         `This is expected if the schedule has had its last run before a \`limit\` or \`endDate\`${activity ? '' : ', or if its job ran between the commands'}.`,
     ],
-    fix: 'If the lost job has no hash, call `queue.remove(jobId)` in case its id is still queued. Then call `queue.upsertJobScheduler()` with the same id. It doesn’t make up missed runs, and with `every` it skips the lost run even if that isn’t due yet. If it reports that the job id already exists, delete the leftover hash first. On older versions, add the repeatable job again, and check that it has a next job, because a leftover hash silently blocks the add.',
+    fix: 'If the lost job has no hash, call `queue.remove(jobId)` in case its id is still queued. Then call `queue.upsertJobScheduler()` with the same id, schedule and job template, which `queue.getJobScheduler(id)` returns. Pass `{ name, ...template }` as the template, or the jobs lose their name and data. The upsert restarts any `limit` and doesn’t make up missed runs, and with `every` it skips the lost run even if that isn’t due yet. If it reports that the job id already exists, delete the leftover hash first. On older versions, add the repeatable job again, and check that it has a next job, because a leftover hash silently blocks the add.',
     lesson: '/r4-02/#how-the-next-job-is-scheduled',
   };
 }

@@ -32,7 +32,7 @@ export const CLIENT_OPTIONS = {
     severity: 'problem',
     title: 'BullMQ can’t use a client that has a `keyPrefix`.',
     cause: 'BullMQ’s scripts build key names inside Redis, where ioredis can’t add its prefix.',
-    fix: 'Remove `keyPrefix`, and give every `Queue` and `Worker` the same `prefix` option instead.',
+    fix: 'Remove `keyPrefix`, and give every `Queue` and `Worker` the same `prefix` option instead. That starts an empty queue, so read the linked note first if you have outstanding jobs or schedulers.',
     lesson: '/field-notes/key-prefix/',
   },
   'connection-required': {

@@ -15,8 +15,9 @@ export const JOB_STATE = {
     patterns: ['Missing key for job …', "Couldn't retry job: The job doesn't exist"],
     severity: 'problem',
     title: 'A job no longer existed when the client tried to update it.',
-    cause: 'Its hash may have been removed by a retention limit, a clean-up call or eviction.',
-    fix: 'Await calls such as `job.updateProgress()` before the handler returns. Check `removeOnComplete`, any code that deletes jobs, and `evicted_keys` in `INFO stats`.',
+    cause:
+      'Its hash may have been removed by a retention limit, a clean-up call or eviction. If it happens to every job, the likely cause is the ioredis `keyPrefix` option, which makes BullMQ look for the hash under the wrong name.',
+    fix: 'Check whether the connection options include `keyPrefix`, which BullMQ doesn’t support. Await calls such as `job.updateProgress()` before the handler returns. Check `removeOnComplete`, any code that deletes jobs, and `evicted_keys` in `INFO stats`.',
     lesson: LESSONS.evicted,
   },
   'lock-lost': {

@@ -27,7 +27,7 @@ export const SCHEDULERS = {
     severity: 'problem',
     title: 'A repeatable job uses a format that BullMQ 6 doesn’t support.',
     cause: 'The worker can’t schedule the next job, so the schedule stops.',
-    fix: 'List the old schedules with `getRepeatableJobs()` in BullMQ 5. Read the linked note before you migrate them, because a schedule that exists in both formats can run twice.',
+    fix: 'List the old schedules with `getRepeatableJobs()` in BullMQ 5, or with `ZRANGE bull:<queue>:repeat 0 -1` if you have already upgraded. Read the linked note before you migrate them, because a schedule that exists in both formats can run twice.',
     lesson: '/field-notes/stop-after-an-upgrade/',
   },
   'schedule-collision': {
@@ -36,7 +36,7 @@ export const SCHEDULERS = {
     title: 'A scheduler couldn’t create its next job.',
     cause:
       'A scheduled job’s id contains its due time, and a job with that id already exists. For example, removing a job with `ZREM` leaves its hash behind.',
-    fix: 'Call `upsertJobScheduler()` again after that due time has passed. The run at that time is skipped.',
+    fix: 'Call `upsertJobScheduler()` again after that due time has passed, with the same id, schedule and job template. The run at that time is skipped.',
     lesson: '/r4-02/#restarting-a-schedule-fails-with-job-id-already-exists',
   },
   'schedule-not-continued': {
@@ -44,7 +44,7 @@ export const SCHEDULERS = {
     severity: 'problem',
     title: 'A worker couldn’t create a schedule’s next job.',
     cause: 'The next job is only created when the previous one starts, so the schedule may have stopped.',
-    fix: 'Fix the cause given at the end of the error, then call `upsertJobScheduler()` again.',
+    fix: 'Fix the cause given at the end of the error, then call `upsertJobScheduler()` again with the same id, schedule and job template.',
     lesson: '/r4-02/#how-the-next-job-is-scheduled',
   },
   'scheduled-job-removal': {

@@ -11,6 +11,7 @@ import { LESSONS } from '../../lessons.ts';
 import { MESSAGES } from '../../messages/table.ts';
 import { matchMessage } from '../../parse/messages/match.ts';
 import type { Finding } from '../finding.ts';
+import { LOST_FLOW_OR_SCHEDULE } from '../lost-job-advice.ts';
 import { describeStart, outcomeAfterError, type Status } from './job-history.ts';
 
 interface Job {
@@ -78,7 +79,7 @@ function leftover({ hash, part }: Job): Status | undefined {
       'The hash has no `data`, `opts` or `timestamp`. This happens when a worker writes to a job that has already been deleted.',
       'While the hash exists, adding a job with the same id does nothing.',
     ],
-    fix: 'Check that you pasted the whole hash. In BullMQ, call `queue.remove(id)`, which also takes the id out of the queue. Then add the job again if you still need it.',
+    fix: `Check that you pasted the whole hash. In BullMQ, call \`queue.remove(id)\`, which also takes the id out of the queue. Then add the job again if you still need it. ${LOST_FLOW_OR_SCHEDULE}`,
     lesson: LESSONS.leftovers,
   };
 }
