@@ -1,14 +1,14 @@
 /** The field notes on outboxes, payloads and connection options, on a queue that already holds data. */
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
-import { runInThisContext } from 'node:vm';
 import { Queue, Worker, type ConnectionOptions } from 'bullmq';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { diagnoseText } from '#engine/diagnosis/testing/diagnose-text.ts';
 import { FaultyLink } from '../../helpers/faulty-link.ts';
 import { BULLMQ_VERSIONS, LivedInQueue } from '../../helpers/lived-in-queue.ts';
 import { runProgram } from '../../helpers/run-program.ts';
+import { ADVICE_TEXT, loadCode } from './advice-text.ts';
 
 let app: LivedInQueue, link: FaultyLink;
 beforeAll(async () => {
@@ -20,12 +20,6 @@ beforeEach(() => {
   return app.reset();
 });
 afterAll(() => link.stop().then(() => app.stop()));
-
-/** The function that a note shows, exactly as readers copy it. */
-function loadCode(note: string) {
-  const [, code] = /```js\n(.+?)```/s.exec(readFileSync(`content/field-notes/${note}.mdx`, 'utf8'))!;
-  return runInThisContext(`(${code})`);
-}
 
 function openQueue(name: string, connection: ConnectionOptions, prefix = 'bull'): Queue {
   const queue = new Queue(name, { connection, prefix }).on('error', () => {});
@@ -92,7 +86,10 @@ describe('payloads', () => {
       return (await worker.getNextJob('token', { block: false })).data;
     };
     const current = { version: 2, to: 'ann' };
-    expect([readPayload(await take({ email: 'ann' })), readPayload(await take(current))]).toEqual([current, current]);
+    expect([readPayload(await take({ email: 'ann' })), readPayload(await take(current))]).toEqual([
+      { ...current, email: 'ann' },
+      current,
+    ]);
     await expect(take({ version: 3 }).then(readPayload)).rejects.toThrow('Unknown payload version 3');
     expect(await take({ at: new Date(0), tags: new Map([[1, 2]]) })).toEqual({ at: new Date(0).toJSON(), tags: {} });
   });
@@ -117,6 +114,7 @@ describe('keyPrefix', () => {
     await openQueue('labels', prefixed()).add('print', { parcel: 7 });
     const [error] = await once(openWorker('labels', prefixed()), 'error');
     expect(error.message).toBe('Missing key for job 1. moveToFinished');
+    expect(diagnoseText(String(error)).subjects[0].diagnoses[0].fix).toContain('`keyPrefix`');
     expect(await app.redis.lrange('shop:bull:labels:active', 0, -1)).toEqual(['1']);
     expect(await app.redis.hget('bull:labels:1', 'data')).toBe('{"parcel":7}');
   });
@@ -180,5 +178,7 @@ test.each(['before the workers connect', 'while they are idle'])(
       console.log(String(await Promise.all(calls.map((call) => Promise.race([call.then(() => 'closed'), sleep(3000, 'hung')])))));
       process.exit();`;
     expect((await runProgram(source, link.address.port)).stdout).toBe('hung,closed,hung\n');
+    // Later releases can return, so the note names the one that this test runs.
+    expect(ADVICE_TEXT.get('note close-hangs')).toContain('In BullMQ 6.7.0');
   },
 );

@@ -1,0 +1,892 @@
+/**
+ * Every field note and inspector remedy that tells the reader to change data. Each row quotes the advice and follows it
+ * on a queue with plain jobs, a scheduler and a flow. All three then run for three hours.
+ */
+import {
+  DelayedError,
+  QueueEvents,
+  UnrecoverableError,
+  WaitingChildrenError,
+  WaitingError,
+  Worker,
+  type FlowJob,
+  type RepeatOptions,
+} from 'bullmq';
+import { Queue as Queue4 } from 'bullmq-4';
+import { Queue as Queue5 } from 'bullmq-5';
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { DAY, HOUR, MINUTE } from '#lib/time.ts';
+import { RealRedis } from '../../helpers/real-redis.ts';
+import { loadRecipe } from '../../helpers/recipe.ts';
+import { ADVICE_TEXT, loadCode } from './advice-text.ts';
+import {
+  at,
+  closeAfterTest,
+  HOURLY,
+  MixedQueue,
+  orderFlow,
+  step,
+  takeJob,
+  TEMPLATE,
+  UNDISTURBED,
+  type Outcome,
+} from './mixed-queue.ts';
+
+interface Advice {
+  readonly title: string;
+  /** The words that the row follows, by their source in {@link ADVICE_TEXT}. `…` skips some text. */
+  readonly says: Readonly<Record<string, string>>;
+  readonly flow?: FlowJob;
+  readonly schedule?: RepeatOptions;
+  /** Causes the problem and follows the advice. */
+  readonly follow: () => Promise<unknown>;
+  /** What differs from {@link UNDISTURBED}. */
+  readonly outcome?: Partial<Outcome>;
+}
+
+const POLLING = { timeout: 20_000, interval: 10 };
+const NEXT_RUN = `repeat:hourly:${at('01:00')}`;
+const INTERVAL = { every: HOUR, startDate: at('01:00') };
+const HALF_PAST = { pattern: '30 * * * *', tz: 'UTC' };
+const FAIL_PARENT = { failParentOnFailure: true };
+const DELAYED = { delay: 20 * MINUTE };
+const THROTTLED = { deduplication: { id: 'sync', ttl: DAY } };
+const ORDER = { id: 'order', queue: 'bull:mail' };
+const PAID_LAST = { flow: ['pack', 'pay', 'order'] };
+const PARENT_RAN_EARLY = {
+  unfinished: ['order', 'pay'],
+  errors: ['Job order has pending dependencies. moveToFinished'],
+};
+
+let server: RealRedis, app: MixedQueue;
+
+const alsoRuns = (...names: string[]) => ({ plain: [...UNDISTURBED.plain, ...names].toSorted() });
+const setClock = (time: string) => vi.setSystemTime(at(time));
+const retry = async (id: string) => (await app.job(id)).retry();
+
+/** Reads a scheduler, and returns a function that upserts it as it was. */
+async function saveScheduler(): Promise<() => Promise<unknown>> {
+  const { name, template, pattern, tz, every, startDate } = await app.queue.getJobScheduler('hourly');
+  return () => app.queue.upsertJobScheduler('hourly', { pattern, tz, every, startDate }, { name, ...template });
+}
+
+async function reviveScheduler(): Promise<void> {
+  const upsert = await saveScheduler();
+  await app.queue.removeJobScheduler('hourly');
+  await app.queue.remove(NEXT_RUN);
+  await upsert();
+}
+
+async function addRepeatable(OldQueue, repeat: RepeatOptions = HALF_PAST): Promise<Queue5> {
+  const old = closeAfterTest(new OldQueue('mail', app.options));
+  await old.add(TEMPLATE.name, TEMPLATE.data, { ...TEMPLATE.opts, repeat });
+  return old;
+}
+
+async function cleanInBatches(grace: number, state: 'completed' | 'delayed'): Promise<void> {
+  await expect.poll(() => app.queue.clean(grace, 1000, state), POLLING).toEqual([]);
+}
+
+/** Runs the ready jobs, including the scheduler's first, and interrupts the first start of one job of each kind. */
+async function interruptEachKind(interrupt, options = {}): Promise<void> {
+  const pending = new Set(['pack', 'welcome', 'digest']);
+  setClock('01:00');
+  await vi.waitUntil(async () => {
+    await app.run((job, token) => pending.delete(job.name) && interrupt(job, token), options);
+    return pending.size === 0 && (await app.queue.getWaitingCount()) === 0;
+  }, POLLING);
+}
+
+const LOST_JOBS: readonly Advice[] = [
+  {
+    title: 'an evicted job is removed and added again',
+    says: {
+      'note jobs-vanish': '`queue.remove(id)` for each lost job, then add it again…`queue.removeDeduplicationKey()`',
+    },
+    async follow() {
+      await app.add('sync', THROTTLED);
+      await app.redis('DEL bull:mail:sync');
+      await app.queue.remove('sync');
+      await app.queue.removeDeduplicationKey('sync');
+      await app.add('sync', THROTTLED);
+    },
+    outcome: alsoRuns('sync'),
+  },
+  ...['no hash', 'a leftover hash'].map((state): Advice => ({
+    title: `a plain job and a child with ${state} are added again`,
+    says: {
+      'rule jobs': '`queue.remove(id)` for each lost job, then add it again…Leave out `deduplication`',
+      'rule replies/job-status': '`queue.remove(id)`…add the job again',
+      'rule lost-job-advice': 'its old `jobId` and options, and `parent: { id, queue }`',
+    },
+    async follow() {
+      await app.add('sync', THROTTLED);
+      for (const [id, options] of Object.entries({ sync: {}, pay: { parent: ORDER } })) {
+        await app.redis(`DEL bull:mail:${id}`);
+        if (state === 'a leftover hash') await app.redis(`HSET bull:mail:${id} atm 1`);
+        await app.queue.remove(id);
+        await app.add(id, options);
+      }
+    },
+    outcome: { ...alsoRuns('sync'), ...PAID_LAST },
+  })),
+  {
+    title: 'a child that is added again as a plain job strands its parent',
+    says: { 'rule lost-job-advice': 'or its parent waits for ever' },
+    async follow() {
+      await app.redis('DEL bull:mail:pay');
+      await app.queue.remove('pay');
+      await app.add('pay');
+    },
+    outcome: { flow: ['pack', 'pay'], unfinished: ['order'] },
+  },
+  ...['order', 'pack', 'pay'].map((id): Advice => {
+    const flow = step('order', {}, [step('pack', {}, [step('pay')])]);
+    return {
+      title: `a nested flow that has lost ${id} is replaced`,
+      says: {
+        'note atomic-not-rollback': 'Remove the flow’s top job and add the whole flow again',
+        'rule lost-job-advice': '`queue.remove(id)` on the flow’s top job and add the whole flow again',
+      },
+      flow,
+      async follow() {
+        await app.redis(`DEL bull:mail:${id}`);
+        await app.queue.remove('order');
+        await app.addFlow(flow);
+      },
+    };
+  }),
+  {
+    title: 'a flow can’t be removed while it runs, and a child can’t reuse a numeric id',
+    says: {
+      'note atomic-not-rollback': 'the removal is refused',
+      'rule lost-job-advice': 'a child with a numeric id…none of its jobs is running',
+    },
+    async follow() {
+      await expect(app.add('pay', { jobId: '7', parent: ORDER })).rejects.toThrow('cannot be integers');
+      await app.run(({ name }) => name === 'pay' && app.queue.remove('order'));
+    },
+  },
+  {
+    title: 'a job of each kind is restored after a script fails',
+    says: {
+      'note atomic-not-rollback':
+        'delete the bad key…`queue.remove(id)`, then add it again…[revive it]…repeats any children',
+    },
+    flow: orderFlow({}, DELAYED),
+    async follow() {
+      await app.run();
+      await app.add('first', { delay: 1 });
+      setClock('01:01');
+      await app.redis('SET bull:mail:events oops');
+      await expect(app.run()).rejects.toThrow('WRONGTYPE');
+      await app.redis('DEL bull:mail:events');
+      for (const id of ['later', NEXT_RUN, 'pack']) expect(await app.queue.getJobState(id)).toBe('unknown');
+      const { name, data, opts } = await app.job('later');
+      await app.queue.remove('later');
+      await app.queue.add(name, data, { ...opts, delay: 0 });
+      await reviveScheduler();
+      await app.queue.remove('order');
+      await app.addFlow();
+    },
+    outcome: { ...alsoRuns('first'), scheduler: ['02:00', '03:00'], flow: ['pay', 'pay', 'pack', 'order'] },
+  },
+  {
+    title: 'a new prefix is filled from the reader’s records',
+    says: {
+      'note key-prefix': 'starts an empty queue, so add the outstanding jobs, flows and schedulers',
+      'message key-prefix': 'starts an empty queue',
+    },
+    async follow() {
+      app = new MixedQueue(server, 'shop');
+      expect([await app.queue.count(), await app.queue.getJobSchedulers()]).toEqual([0, []]);
+      await app.fill();
+    },
+  },
+  {
+    title: 'a scheduler moves to a tagged prefix while the old jobs finish',
+    says: {
+      'note crossslot': 'keep the old workers…Recreate each scheduler…`removeJobScheduler()`',
+      'shared advice': 'Existing jobs and schedulers don’t move',
+    },
+    async follow() {
+      const tagged = new MixedQueue(server, '{app}');
+      await tagged.queue.upsertJobScheduler('hourly', HOURLY, TEMPLATE);
+      await app.queue.removeJobScheduler('hourly');
+      expect(await tagged.finish()).toEqual({ ...UNDISTURBED, plain: [], flow: [] });
+    },
+    outcome: { scheduler: [] },
+  },
+];
+
+const SCHEDULERS: readonly Advice[] = [
+  ...[HOURLY, INTERVAL].flatMap((schedule): Advice[] => [
+    {
+      title: `a scheduler with ${Object.keys(schedule)[0]} is revived after ZREM`,
+      says: {
+        'note zrem-kills-schedule':
+          '`getJobScheduler(id)`…`removeJobScheduler(id)`…`queue.remove()`…`{ name, ...template }`',
+      },
+      schedule,
+      follow: () => app.redis(`ZREM bull:mail:delayed ${NEXT_RUN}`).then(reviveScheduler),
+    },
+    {
+      title: `a scheduler with ${Object.keys(schedule)[0]} is revived after its job’s hash is lost`,
+      says: {
+        'rule schedulers':
+          '`queue.remove(jobId)`…`queue.upsertJobScheduler()` with the same id, schedule and job template…`{ name, ...template }`',
+        'rule lost-job-advice': 'upsert its scheduler with the same id, schedule and job template',
+      },
+      schedule,
+      async follow() {
+        await app.redis(`DEL bull:mail:${NEXT_RUN}`);
+        await app.queue.remove(NEXT_RUN);
+        await (
+          await saveScheduler()
+        )();
+      },
+      outcome: schedule === INTERVAL ? { scheduler: ['02:00', '03:00'] } : {},
+    },
+  ]),
+  {
+    title: 'an upsert without the template erases the data',
+    says: { 'note zrem-kills-schedule': 'Without the template' },
+    follow: () => app.queue.upsertJobScheduler('hourly', HOURLY),
+    outcome: { scheduler: ['01:00 {}', '02:00 {}', '03:00 {}'] },
+  },
+  {
+    title: 'a leftover hash that blocks an upsert is deleted',
+    says: { 'rule schedulers': 'delete the leftover hash first' },
+    async follow() {
+      await app.redis(`ZREM bull:mail:delayed ${NEXT_RUN}`);
+      const upsert = await saveScheduler();
+      await expect(upsert()).rejects.toThrow('already exists');
+      await app.redis(`DEL bull:mail:${NEXT_RUN}`);
+      await upsert();
+    },
+  },
+  {
+    title: 'a stopped scheduler is upserted after its due time',
+    says: {
+      'message schedule-collision': '`upsertJobScheduler()` again…same id, schedule and job template',
+      'message schedule-not-continued': '`upsertJobScheduler()` again…same id, schedule and job template',
+    },
+    async follow() {
+      await app.redis(`ZREM bull:mail:delayed ${NEXT_RUN}`);
+      setClock('01:01');
+      await app.queue.upsertJobScheduler('hourly', HOURLY, TEMPLATE);
+    },
+    outcome: { scheduler: ['02:00', '03:00'] },
+  },
+  {
+    title: 'an interval is changed',
+    says: {
+      'note changed-interval': 'Remove the scheduler, then create it again with the same job template and `startDate`',
+      'note old-offset': '`removeJobScheduler()` before you upsert…same job template…`startDate`',
+    },
+    schedule: INTERVAL,
+    async follow() {
+      const { next } = await app.queue.getJobScheduler('hourly');
+      await app.queue.removeJobScheduler('hourly');
+      await app.queue.upsertJobScheduler('hourly', { every: 90 * MINUTE, startDate: next }, TEMPLATE);
+    },
+    outcome: { scheduler: ['01:00', '02:30'] },
+  },
+  ...[HOURLY, { ...HOURLY, limit: 2 }].map((schedule): Advice => ({
+    title: `a restart keeps an overdue run${'limit' in schedule ? ' and the limit' : ''}`,
+    says: {
+      'note lost-cron-run': '`upsertJobScheduler()`…only upsert if it has changed',
+      'note limit-begins-anew': 'only upsert if it has changed',
+    },
+    schedule,
+    async follow() {
+      setClock('01:25');
+      await loadRecipe('fix-upsert-if-changed')(app.queue, 'hourly', schedule, TEMPLATE);
+    },
+    outcome: { scheduler: ['01:25', '02:00', '03:00'].slice(0, schedule.limit) },
+  })),
+  {
+    title: 'the duplicate runs in a paused queue are removed',
+    says: { 'note paused-duplicates': 'remove all of the scheduler’s waiting jobs except the newest' },
+    schedule: { every: HOUR },
+    async follow() {
+      await app.queue.pause();
+      setClock('01:10');
+      const newest = await app.queue.upsertJobScheduler('hourly', { every: HOUR }, TEMPLATE);
+      const runs = (await app.queue.getWaiting()).filter((job) => job.repeatJobKey === 'hourly');
+      expect(runs).toHaveLength(2);
+      for (const job of runs) if (job.id !== newest.id) await job.remove();
+      await app.queue.resume();
+    },
+    outcome: { scheduler: ['01:10', '02:10'] },
+  },
+  {
+    title: 'drain() and clean() leave the schedule running',
+    says: { 'note schedule-wont-go-away': '`drain()` and `clean()` skip its next job' },
+    follow: () => app.queue.drain(true).then(() => cleanInBatches(0, 'delayed')),
+    outcome: { plain: [], flow: [] },
+  },
+  {
+    title: 'unwanted schedules are removed, including both patterns of a job from BullMQ 5',
+    says: {
+      'note schedule-wont-go-away': '`queue.getJobSchedulers()` and call `queue.removeJobScheduler(key)`',
+      'message scheduled-job-removal': '`queue.removeJobScheduler(id)`',
+      'rule schedulers': '`queue.removeJobScheduler(id)` for each of the others',
+    },
+    async follow() {
+      await app.queue.upsertJobScheduler('copy', HOURLY, TEMPLATE);
+      await addRepeatable(Queue5, HOURLY);
+      const old = await addRepeatable(Queue5);
+      const unwanted = (await old.getJobSchedulers()).filter(({ key }) => key !== 'hourly');
+      expect(unwanted).toHaveLength(3);
+      for (const { key } of unwanted) await (key === 'copy' ? app.queue : old).removeJobScheduler(key);
+    },
+  },
+  {
+    title: 'a waiting run outlives its scheduler',
+    says: { 'note schedule-wont-go-away': 'already waiting or active still goes ahead' },
+    schedule: { every: HOUR },
+    follow: () => app.queue.removeJobScheduler('hourly'),
+    outcome: { scheduler: ['00:10'] },
+  },
+  {
+    title: 'a repeatable job from BullMQ 4 is revived, and then removed',
+    says: { 'rule schedulers': 'add the repeatable job again…`queue.removeRepeatableByKey()`' },
+    async follow() {
+      const old = await addRepeatable(Queue4);
+      const findPending = async () => (await old.getDelayed()).filter((job) => job.repeatJobKey?.startsWith('digest:'));
+      await (await findPending())[0].remove();
+      await addRepeatable(Queue4);
+      const pending = await findPending();
+      expect(pending).toHaveLength(1);
+      await old.removeRepeatableByKey(pending[0].repeatJobKey);
+    },
+  },
+  ...Object.entries({ 4: Queue4, 5: Queue5 }).flatMap(([version, OldQueue]) =>
+    ['before', 'after'].map((when): Advice => ({
+      title: `a repeatable job from BullMQ ${version} is migrated ${when} the upgrade`,
+      says:
+        when === 'before'
+          ? {
+              'note stop-after-an-upgrade':
+                '`upsertJobScheduler()` and a new id…`removeRepeatableByKey(key)`. Then call `queue.remove()`',
+            }
+          : {
+              'note stop-after-an-upgrade':
+                '`ZRANGE bull:<queue>:repeat 0 -1`…`removeJobScheduler(key)`, and then `queue.remove()`',
+              'message legacy-schedule': '`ZRANGE bull:<queue>:repeat 0 -1`',
+            },
+      async follow() {
+        await addRepeatable(OldQueue);
+        const isUpgraded = when === 'after';
+        const queue = isUpgraded ? app.queue : closeAfterTest(new Queue5('mail', app.options));
+        const keys = isUpgraded
+          ? await app.redis('ZRANGE bull:mail:repeat 0 -1')
+          : (await queue.getRepeatableJobs()).map(({ key }) => key);
+        const key = keys.find((other) => other !== 'hourly');
+        const { id, name, data, opts } = (await queue.getDelayed()).find((job) => job.repeatJobKey === key);
+        for (const option of ['repeat', 'jobId', 'delay', 'timestamp', 'prevMillis']) delete opts[option];
+        await queue.upsertJobScheduler('migrated', HALF_PAST, { name, data, opts });
+        await (isUpgraded ? queue.removeJobScheduler(key) : queue.removeRepeatableByKey(key));
+        await queue.remove(id);
+        expect(await app.queue.getJobSchedulers()).toHaveLength(2);
+      },
+      outcome: { scheduler: ['00:30', '01:00', '01:30', '02:00', '02:30', '03:00'] },
+    })),
+  ),
+];
+
+const FAILURES: readonly Advice[] = [
+  ...Object.entries({
+    'one by one': async () => {
+      for (const job of await app.queue.getFailed(0, 99)) await job.retry();
+    },
+    'with their attempts reset': async () => {
+      for (const job of await app.queue.getFailed(0, 99)) await job.retry('failed', { resetAttemptsMade: true });
+    },
+    together: () => app.queue.retryJobs(),
+  }).map(([how, retryAll]): Advice => ({
+    title: `failed jobs of each kind are retried ${how}`,
+    says: {
+      'note failed-jobs': '`job.retry()`…`queue.retryJobs()`…resetAttemptsMade',
+      'note stuck-parent': '`child.retry()`',
+      'message stall-limit': '`job.retry()`',
+      'rule failures': '`job.retry()`…`queue.retryJobs()`',
+      'rule parents': '`job.retry()` on a failed child',
+      'rule replies/job-status': '`job.retry()`',
+    },
+    async follow() {
+      setClock('01:00');
+      await app.fail('welcome', 'digest', 'pay');
+      expect(await app.queue.getFailedCount()).toBe(3);
+      await retryAll();
+    },
+    outcome: PAID_LAST,
+  })),
+  {
+    title: 'a failed parent is retried after its child',
+    says: {
+      'note stuck-parent': 'retry the parent once the child has completed',
+      'note failed-jobs': 'retry the parent once the child has completed',
+      'message child-failed': 'retry the parent once the child has completed',
+      'rule failures': '`job.retry()` on the child, and on the parent once the child has completed',
+      'rule replies/job-fragments': 'retry the parent once its children have completed',
+    },
+    flow: orderFlow(FAIL_PARENT),
+    async follow() {
+      await app.fail('pay');
+      await retry('pay');
+      await app.run();
+      await retry('order');
+    },
+    outcome: PAID_LAST,
+  },
+  {
+    title: 'retryJobs() runs a failed parent although its child fails again',
+    says: { 'note failed-jobs': 'doesn’t wait for its child' },
+    flow: orderFlow(FAIL_PARENT),
+    async follow() {
+      await app.fail('pay');
+      await app.queue.retryJobs();
+      await app.fail('pay');
+    },
+    outcome: { flow: ['pack', 'order'], ...PARENT_RAN_EARLY },
+  },
+  {
+    title: 'completed jobs of each kind are rerun',
+    says: { 'note not-failed': "`job.retry('completed')`" },
+    async follow() {
+      setClock('01:00');
+      await app.run();
+      for (const id of ['welcome', NEXT_RUN, 'pay']) await (await app.job(id)).retry('completed');
+    },
+    outcome: {
+      ...alsoRuns('welcome'),
+      scheduler: ['01:00', ...UNDISTURBED.scheduler],
+      flow: [...UNDISTURBED.flow, 'pay'],
+    },
+  },
+  {
+    title: 'a parent goes on without its failed child',
+    says: { 'note stuck-parent': '`child.removeChildDependency()`' },
+    follow: () => app.fail('pay').then(async () => (await app.job('pay')).removeChildDependency()),
+    outcome: { flow: ['pack', 'order'], unfinished: ['pay'] },
+  },
+  {
+    title: 'a stuck flow is cancelled',
+    says: { 'note stuck-parent': '`remove()` on its top job' },
+    flow: orderFlow({}, DELAYED),
+    follow: () => app.fail('pay').then(async () => (await app.job('order')).remove()),
+    outcome: { flow: [] },
+  },
+  {
+    title: 'a parent starts as soon as a child fails',
+    says: { 'note stuck-parent': '`continueParentOnFailure: true` releases its parent…can’t complete' },
+    flow: orderFlow({ continueParentOnFailure: true }, DELAYED),
+    follow: () => app.fail('pay'),
+    outcome: { flow: ['order', 'pack'], ...PARENT_RAN_EARLY },
+  },
+  ...[
+    { when: 'has failed', flow: orderFlow(FAIL_PARENT, DELAYED), outcome: { flow: [], unfinished: ['order', 'pay'] } },
+    { when: 'waits for a retry', flow: orderFlow({ ...FAIL_PARENT, attempts: 3, backoff: MINUTE }, DELAYED) },
+    {
+      when: 'waits for a nested step',
+      flow: step('order', {}, [step('pack', {}, [step('pay')])]),
+      outcome: { flow: [], unfinished: ['order', 'pack', 'pay'] },
+    },
+  ].map(({ when, ...row }): Advice => ({
+    ...row,
+    title: `cancelling siblings runs no unpaid order when the parent ${when}`,
+    says: { 'note failed-child-siblings': '`await parent.isFailed()`…`parent.removeUnprocessedChildren()`' },
+    async follow() {
+      await app.fail('pay');
+      const parent = await app.job('order');
+      if (await parent.isFailed()) await parent.removeUnprocessedChildren();
+    },
+  })),
+  {
+    title: 'cancelling the children of a waiting parent runs it',
+    says: { 'note failed-child-siblings': 'releases a waiting parent' },
+    flow: orderFlow({ ...FAIL_PARENT, attempts: 3, backoff: MINUTE }, DELAYED),
+    follow: () => app.fail('pay').then(async () => (await app.job('order')).removeUnprocessedChildren()),
+    outcome: { flow: ['order'] },
+  },
+  {
+    title: 'the jobs of a killed worker run again',
+    says: { 'rule active-jobs': 'requeue stalled jobs…kill the worker', 'note close-hangs': 'exit the process' },
+    flow: step('order', {}, [step('pack', {}, [step('pay')])]),
+    async follow() {
+      setClock('01:00');
+      // All that Redis sees of a killed worker is that its locks expire.
+      const killed = app.openWorker({ lockDuration: 1 });
+      await vi.waitUntil(async () => !(await takeJob(killed)), POLLING);
+      const checker = app.openWorker({ stalledInterval: 20 });
+      await checker.startStalledCheckTimer();
+      await expect.poll(() => app.queue.getActiveCount(), POLLING).toBe(0);
+      await checker.close();
+    },
+  },
+];
+
+const HANDLERS: readonly Advice[] = [
+  {
+    title: 'old payloads are converted without losing a field',
+    says: { 'note old-payloads': 'convert old versions at the start of the handler' },
+    async follow() {
+      setClock('01:00');
+      const payloads = { welcome: { email: 'ann' }, pay: { to: 'ann' }, [NEXT_RUN]: { version: 2, to: 'ann' } };
+      for (const [id, payload] of Object.entries(payloads)) {
+        const job = await app.job(id);
+        await job.updateData({ ...job.data, ...payload, orderId: 7 });
+      }
+      await app.run((job) => (job.data = loadCode('old-payloads')(job.data)));
+      for (const id of Object.keys(payloads))
+        expect((await app.job(id)).returnvalue).toMatchObject({ version: 2, to: 'ann', orderId: 7 });
+    },
+  },
+  {
+    title: 'jobs save their progress and return to the queue',
+    says: {
+      'note long-job-restarts':
+        '`job.updateData()`, call `job.moveToWait(token)` and throw a `WaitingError`…`{ ...job.data, step }`',
+    },
+    follow: () =>
+      interruptEachKind(async (job, token) => {
+        await job.updateData({ ...job.data, step: 2 });
+        await job.moveToWait(token);
+        throw new WaitingError();
+      }),
+  },
+  {
+    title: 'jobs postpone themselves',
+    says: { 'message lock-lost': 'throw a `DelayedError` after `moveToDelayed(time, token)`' },
+    follow: () =>
+      interruptEachKind(async (job, token) => {
+        await job.moveToDelayed(at('01:05'), token);
+        throw new DelayedError();
+      }),
+    outcome: { scheduler: ['01:05', '02:00', '03:00'] },
+  },
+  {
+    title: 'jobs wait for children that they have added',
+    says: {
+      'message children-pending': '`job.moveToWaitingChildren(token)`',
+      'note stuck-parent': '`moveToWaitingChildren()` and a `WaitingChildrenError`',
+    },
+    follow: () =>
+      interruptEachKind(async (job, token) => {
+        await app.add(`${job.name}-child`, { parent: { id: job.id, queue: 'bull:mail' } });
+        if (await job.moveToWaitingChildren(token)) throw new WaitingChildrenError();
+      }),
+    outcome: alsoRuns('digest-child', 'pack-child', 'welcome-child'),
+  },
+  {
+    title: 'jobs back off after a 429',
+    says: {
+      'note rate-limit-429': '`queue.rateLimit(ms)` and then throw',
+      'note rate-limited-tie': '`queue.rateLimit()` first',
+    },
+    follow: () =>
+      interruptEachKind(
+        async () => {
+          await app.queue.rateLimit(5);
+          throw Worker.RateLimitError();
+        },
+        { limiter: { max: 100, duration: 5 } },
+      ),
+  },
+  {
+    title: 'skipped jobs fail, which blocks a parent but not a scheduler',
+    says: {
+      'note skip-late-job': 'throw an `UnrecoverableError`…blocks its parent',
+      'rule failures': 'throw an `UnrecoverableError`',
+    },
+    follow: () => interruptEachKind(() => Promise.reject(new UnrecoverableError('late'))),
+    outcome: {
+      plain: ['later', 'urgent'],
+      scheduler: ['02:00', '03:00'],
+      flow: ['pay'],
+      unfinished: ['order', 'pack', NEXT_RUN, 'welcome'],
+    },
+  },
+];
+
+const PRODUCERS: readonly Advice[] = [
+  {
+    title: 'an add is repeated with the same id',
+    says: {
+      'note after-commit': 'call this relay in a loop',
+      'note command-timed-out': 'use the same one when you retry',
+    },
+    async follow() {
+      // The row is never deleted, as if the relay had crashed.
+      const db = { query: async () => ({ rows: [{ id: 'a', name: 'receipt', data: '{"for":"receipt"}' }] }) };
+      await loadCode('after-commit')(db, app.queue);
+      await loadCode('after-commit')(db, app.queue);
+    },
+    outcome: alsoRuns('receipt'),
+  },
+  {
+    title: 'a finished job’s id is freed',
+    says: { 'note same-jobid': 'If it has finished, `queue.remove(id)`' },
+    async follow() {
+      await app.run();
+      for (const id of ['welcome', 'later']) {
+        if ((await app.queue.getJobState(id)) === 'completed') await app.queue.remove(id);
+        await app.add(id);
+      }
+    },
+    outcome: alsoRuns('welcome'),
+  },
+  {
+    title: 'a deduplication key is removed',
+    says: {
+      'note deduplication': '`queue.removeDeduplicationKey(id)` lets the next one through',
+      'message option-not-finite': 'add the job again…`queue.removeDeduplicationKey(id)` first',
+    },
+    async follow() {
+      await expect(app.add('sync', { ...THROTTLED, delay: Number.NaN })).rejects.toThrow(/NaN/);
+      await app.add('ignored', THROTTLED);
+      await app.queue.removeDeduplicationKey('sync');
+      await app.add('sync', THROTTLED);
+    },
+    outcome: alsoRuns('sync'),
+  },
+  {
+    title: 'a kept job only gives a new result under a new id',
+    says: { 'note wait-until-finished': '`removeOnComplete: { age: 3600 }`…give each request its own `jobId`' },
+    async follow() {
+      const events = closeAfterTest(new QueueEvents('mail', app.options));
+      const results = [];
+      for (const [request, jobId] of ['quote-a', 'quote-a', 'quote-b'].entries()) {
+        const job = await app.add('quote', { jobId, removeOnComplete: { age: 3600 } });
+        await app.run(() => `result ${request}`);
+        results.push(await job.waitUntilFinished(events, POLLING.timeout));
+      }
+      expect(results).toEqual(['result 0', 'result 0', 'result 2']);
+    },
+    outcome: alsoRuns('quote', 'quote'),
+  },
+];
+
+const ORDER_AND_LIMITS: readonly Advice[] = [
+  {
+    title: 'delayed jobs of each kind are rescheduled',
+    says: { 'note changed-delay': '`changeDelay()`…`dueTime - Date.now()`', 'rule troubles': '`job.changeDelay()`' },
+    flow: orderFlow({}, { delay: 1000 * DAY }),
+    async follow() {
+      for (const id of ['later', NEXT_RUN, 'pack']) await (await app.job(id)).changeDelay(at('00:55') - Date.now());
+    },
+    outcome: { scheduler: ['00:55', '02:00', '03:00'] },
+  },
+  {
+    title: 'delayed jobs are promoted one by one',
+    says: { 'note promote-jobs-forgets': '`job.promote()` on each job…Skip jobs that have a `repeatJobKey`' },
+    flow: orderFlow({}, { delay: DAY }),
+    follow: async () => loadRecipe('fix-promote-each')(app.queue),
+  },
+  {
+    title: 'priorities are changed',
+    says: {
+      'note equal-scores': '`changePriority()`…a lower priority number',
+      'note tier-past-2-21': 'Cap the priority at 2,097,151 before you call `changePriority()`',
+      'note to-the-back-of-its-tier': '`job.changePriority({ priority: job.priority, lifo: true })`',
+      'rule starvation': '`job.changePriority()`',
+    },
+    flow: orderFlow({ priority: 5 }, { priority: 5 }),
+    async follow() {
+      const job = await app.job('pack');
+      await job.changePriority({ priority: job.priority, lifo: true });
+      for (const id of ['urgent', NEXT_RUN, 'order']) await (await app.job(id)).changePriority({ priority: 4 });
+      await (await app.job('welcome')).changePriority({ priority: 2_097_151 });
+      expect(await app.run()).toEqual(['urgent', 'pack', 'pay', 'order', 'welcome']);
+    },
+    outcome: PAID_LAST,
+  },
+  {
+    title: 'a queue that BullMQ 5 and 6 share is resumed from version 6',
+    says: {
+      'note queue-is-paused': '`await queue.resume()`',
+      'message obliterate-active': '`queue.resume()`',
+      'rule limits': '`queue.resume()` from BullMQ 6',
+    },
+    async follow() {
+      await app.queue.pause();
+      await closeAfterTest(new Queue5('mail', app.options)).add('old', { for: 'old' });
+      expect(await app.run()).toEqual([]);
+      await app.queue.resume();
+    },
+    outcome: alsoRuns('old'),
+  },
+  ...Object.entries({
+    raised: () => Promise.all([app.queue.setGlobalConcurrency(5), app.queue.setGlobalRateLimit(100, 60_000)]),
+    removed: () => Promise.all([app.queue.removeGlobalConcurrency(), app.queue.removeGlobalRateLimit()]),
+  }).map(([how, lift]): Advice => ({
+    title: `global limits are set and then ${how}`,
+    says: {
+      'note one-at-a-time': '`queue.setGlobalConcurrency(1)`',
+      'note rate-limit-429': '`queue.setGlobalRateLimit(100, 60_000)`',
+      'rule limits':
+        '`queue.setGlobalConcurrency()`…`queue.removeGlobalConcurrency()`…`queue.setGlobalRateLimit()`…`queue.removeGlobalRateLimit()`',
+    },
+    async follow() {
+      await app.queue.setGlobalConcurrency(1);
+      await app.queue.setGlobalRateLimit(1, 60_000);
+      expect(await app.run()).toEqual(['pay']);
+      await lift();
+    },
+  })),
+  {
+    title: 'a mistaken rate limit is removed',
+    says: { 'rule limits': '`queue.removeRateLimitKey()`' },
+    async follow() {
+      await app.queue.setGlobalRateLimit(100, 60_000);
+      await app.queue.rateLimit(Date.now());
+      expect(await app.run()).toEqual([]);
+      await app.queue.removeRateLimitKey();
+    },
+  },
+];
+
+const CLEANING: readonly Advice[] = [
+  {
+    title: 'removing a child releases its parent, and a scheduler’s job is refused',
+    says: { 'note hash-gone': '`job.remove()`…parent run without it' },
+    async follow() {
+      for (const id of ['welcome', 'pay']) await (await app.job(id)).remove();
+      await expect((await app.job(NEXT_RUN)).remove()).rejects.toThrow('belongs to a job scheduler');
+    },
+    outcome: { plain: ['later', 'urgent'], flow: ['pack', 'order'] },
+  },
+  {
+    title: 'completed jobs are cleaned in batches, part-way through a flow',
+    says: {
+      'note busy': '`queue.clean(grace, 1000, state)` until it returns no ids',
+      'note retention-not-working': 'Clean out the older jobs',
+      'shared advice': "`queue.clean(grace, 1000, 'completed')` until it returns no ids",
+    },
+    flow: orderFlow({}, { delay: 2 * HOUR }),
+    async follow() {
+      setClock('01:00');
+      await app.run();
+      setClock('01:30');
+      await cleanInBatches(MINUTE, 'completed');
+      expect(await app.queue.getCompletedCount()).toBe(0);
+    },
+  },
+  {
+    title: 'cleaning delayed jobs deletes them, and the parent runs without its child',
+    says: { 'note high-cpu': "`clean(0, 1000, 'delayed')`…delete jobs that haven’t run" },
+    flow: orderFlow(DELAYED),
+    follow: () => cleanInBatches(0, 'delayed'),
+    outcome: { plain: ['urgent', 'welcome'], flow: ['pack', 'order'] },
+  },
+  {
+    title: 'a worker deletes jobs as they complete',
+    says: {
+      'note keep-jobs': '`{ count: 0 }`',
+      'note mixed-retention': 'Use one limit for each queue',
+      'message retention-option': '`{ count: 0 }`',
+    },
+    async follow() {
+      setClock('01:00');
+      await app.run(undefined, { removeOnComplete: { count: 0 } });
+      expect(await app.queue.getCompletedCount()).toBe(0);
+    },
+  },
+  {
+    title: 'orphaned hashes are deleted',
+    says: { 'note orphaned-keys': '`queue.removeOrphanedJobs()`' },
+    flow: orderFlow({}, DELAYED),
+    async follow() {
+      await app.run();
+      await app.redis('DEL bull:mail:completed');
+      expect(await app.queue.removeOrphanedJobs()).toBe(3);
+    },
+  },
+  {
+    title: 'a queue is obliterated once its active job has finished',
+    says: { 'message obliterate-active': 'wait for the active ones to finish and call `obliterate()` again' },
+    async follow() {
+      await app.run(async () => {
+        await expect(app.queue.obliterate()).rejects.toThrow('active jobs');
+      });
+      await app.queue.obliterate();
+    },
+    outcome: { plain: [], scheduler: [], flow: ['pay'] },
+  },
+  {
+    title: 'the server gets more memory, noeviction and AOF, and a refused job is added again',
+    says: {
+      'message out-of-memory': 'add the refused jobs again',
+      'rule server': 'add any refused jobs again',
+      'shared advice': '`CONFIG SET maxmemory-policy noeviction`…`CONFIG SET appendonly yes`',
+    },
+    async follow() {
+      await app.redis('CONFIG SET maxmemory 1');
+      await expect(app.add('refused').finally(() => app.redis('CONFIG SET maxmemory 1gb'))).rejects.toThrow('OOM');
+      await app.redis('CONFIG SET maxmemory-policy noeviction');
+      await app.redis('CONFIG SET appendonly yes');
+      await expect.poll(() => app.redis('INFO persistence'), POLLING).toContain('aof_rewrite_in_progress:0');
+      await app.add('refused');
+    },
+    outcome: alsoRuns('refused'),
+  },
+];
+
+const ADVICE = [LOST_JOBS, SCHEDULERS, FAILURES, HANDLERS, PRODUCERS, ORDER_AND_LIMITS, CLEANING].flat();
+
+beforeAll(async () => {
+  server = await RealRedis.start();
+});
+afterEach(() => vi.useRealTimers());
+afterAll(() => server.stop());
+
+test.each(ADVICE.map((row) => [row.title, row] as const))(
+  '%s',
+  async (_, { says, flow, schedule, follow, outcome }) => {
+    await server.call('FLUSHALL');
+    app = new MixedQueue(server);
+    await app.fill(flow, schedule);
+    await follow();
+    expect(await app.finish()).toEqual({ ...UNDISTURBED, ...outcome });
+
+    const missing = Object.entries(says).filter(
+      ([source, quote]) => !quote.split('…').every((words) => ADVICE_TEXT.get(source)?.includes(words)),
+    );
+    expect(missing, 'quotes that the advice no longer contains').toEqual([]);
+  },
+);
+
+const WRITE =
+  /(?<=`(?:await )?(?:\w+\.)?)(?:(?:remove|retry|promote|change|move|upsert|setGlobal)\w*|clean|drain|obliterate|resume|rateLimit|updateData)(?=\()/g;
+
+/** Calls that a text names as a cause or a warning, without advising them. */
+const MENTIONS: Readonly<Record<string, readonly string[]>> = {
+  'note busy': ['drain'],
+  'note completed-by-hand': ['moveToCompleted'],
+  'note deduplication': ['clean', 'remove'],
+  'note high-cpu': ['drain', 'rateLimit'],
+  'note older-versions': ['upsertJobScheduler'],
+  'note orphaned-keys': ['clean'],
+  'note promote-jobs-forgets': ['promoteJobs'],
+  'note queue-is-paused': ['obliterate'],
+  'note score-says-when': ['changeDelay'],
+  'note skip-late-job': ['changeDelay', 'moveToDelayed'],
+  'rule failures': ['moveToDelayed', 'rateLimit'],
+  'rule limits': ['rateLimit'],
+  'rule troubles': ['changePriority'],
+  'rule workers': ['promote'],
+  'rule replies/job-history': ['promote', 'changeDelay'],
+  'rule replies/job-status': ['changeDelay'],
+};
+
+test('a row quotes every call in the advice that changes data', () => {
+  const untested = [...ADVICE_TEXT].flatMap(([source, text]) => {
+    const quoted = new Set(ADVICE.flatMap(({ says }) => says[source]?.match(WRITE) ?? []));
+    return [...new Set(text.match(WRITE))]
+      .filter((call) => !quoted.has(call) && !MENTIONS[source]?.includes(call))
+      .map((call) => `${source}: ${call}`);
+  });
+  expect(untested).toEqual([]);
+});
