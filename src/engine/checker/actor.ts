@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { seededRandom, type Server } from '#engine/redis/index.ts';
+import type { Server } from '#engine/redis/index.ts';
 import {
   callingLine,
   createGlobals,
@@ -13,6 +13,7 @@ import {
 } from '#engine/runtime/execution.ts';
 import type { ConsoleLine, RunError } from '#engine/runtime/index.ts';
 import { Gate } from './gate.ts';
+import type { Randomness } from './randomness.ts';
 import { getIoredis, lendIoredis } from './shared-ioredis.ts';
 
 /** One call of a function that the reader's file exports. Times are in ms since the start of the trial. */
@@ -40,6 +41,7 @@ export interface ActorOptions extends Pick<World, 'spec' | 'scheduler'> {
   /** Whether commands need exact line numbers, which are slow to find. */
   readonly isTraced: () => boolean;
   readonly onLog: (line: ConsoleLine) => void;
+  readonly randomness: Randomness;
 }
 
 /** A process that has imported the reader's file and has an ioredis client of its own. */
@@ -53,11 +55,11 @@ export class Actor {
   readonly #output: Output;
   #module: { exports: object } | undefined;
 
-  constructor({ name, pid, spec, scheduler, server, isMain, isTraced, onLog }: ActorOptions) {
+  constructor({ name, pid, spec, scheduler, server, isMain, isTraced, onLog, randomness }: ActorOptions) {
     this.name = name;
     this.gate = new Gate(server, () => (isTraced() && callingLine()) || this.process.meter.line);
     this.#output = new Output(onLog);
-    const machine = { file: spec.files[0]!, random: seededRandom(pid * 7919), skew: 0, offlineUntil: 0 };
+    const machine = { file: spec.files[0]!, random: randomness.createGenerator(pid * 7919), skew: 0, offlineUntil: 0 };
     this.process = new VirtualProcess({ spec, scheduler, network: this.gate, output: this.#output }, machine, pid);
     this.globals = createGlobals(this.process);
     Object.assign(this.process.emitter, { argv: ['node', '/main.js'] });

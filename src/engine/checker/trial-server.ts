@@ -11,6 +11,7 @@ import {
   type Reply,
 } from '#engine/redis/index.ts';
 import { permissiveCommands } from '#engine/runtime/execution.ts';
+import type { Randomness } from './randomness.ts';
 
 const MAX_SCRIPT_UNITS = 5_000_000;
 
@@ -27,14 +28,23 @@ export interface Observed {
 /** An empty server that reports what each request does and how much work it takes. */
 export class TrialServer extends Server {
   readonly #scripting: Scripting;
+  readonly #randomness: Randomness;
 
-  constructor(host: Host) {
+  constructor(host: Host, randomness: Randomness) {
     const scripting = new Scripting({ maxUnits: MAX_SCRIPT_UNITS });
     const commands = { ...scripting.commands, time: { arity: 1, run: createTimeCommand(host.now) } };
     // Only a bounded budget counts every kind of work.
     const budget = new Budget(Number.MAX_SAFE_INTEGER);
-    super(new Redis({ now: host.now, budget, commands, databaseCount: 1 }), host, { commands: CONNECTION_COMMANDS });
+    const redis = new Redis({
+      now: host.now,
+      random: randomness.createGenerator(1),
+      budget,
+      commands,
+      databaseCount: 1,
+    });
+    super(redis, host, { commands: CONNECTION_COMMANDS });
     this.#scripting = scripting;
+    this.#randomness = randomness;
   }
 
   /**
@@ -44,6 +54,7 @@ export class TrialServer extends Server {
   observe(action: () => void, onEffect?: (effect: Effect) => void): Observed {
     const effects: Effect[] = [];
     this.redis.observer = (effect) => {
+      this.#randomness.observeCommand(effect.words);
       if (isScript(effect.words[0] ?? '')) return;
       effects.push(effect);
       onEffect?.(effect);

@@ -5,6 +5,7 @@ import { Actor, type Call } from './actor.ts';
 import { clip, describeError } from './describe-error.ts';
 import { Failure } from './failure.ts';
 import { isPrivate } from './gate.ts';
+import { Randomness } from './randomness.ts';
 import { TrialServer } from './trial-server.ts';
 import type { Recorder } from './trace/recorder.ts';
 
@@ -31,10 +32,14 @@ const FREE_IDLE_COMMANDS = 250;
 /** The reader's file, imported by any number of processes, on an empty Redis and a virtual clock. */
 export class Trial {
   readonly scheduler = new Scheduler();
-  readonly server = new TrialServer({
-    now: () => START_TIME + this.now,
-    schedule: (ms, callback) => this.scheduler.schedule(this.now + ms, callback),
-  });
+  readonly randomness = new Randomness();
+  readonly server = new TrialServer(
+    {
+      now: () => START_TIME + this.now,
+      schedule: (ms, callback) => this.scheduler.schedule(this.now + ms, callback),
+    },
+    this.randomness,
+  );
   readonly redis = this.server.redis;
   /** The running processes. */
   readonly actors: Actor[] = [];
@@ -83,6 +88,7 @@ export class Trial {
       spec: { files: [this.#file], startTime: START_TIME, timeZone: 'UTC' },
       scheduler: this.scheduler,
       server: this.server,
+      randomness: this.randomness,
       isMain,
       isTraced: () => this.recorder?.isRecording ?? false,
       onLog: ({ text }) => this.recorder?.recordLog(this, actor, text),

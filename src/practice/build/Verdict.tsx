@@ -115,7 +115,8 @@ function Status({ run: { state, input, progress, errors, result } }: { readonly 
       <p className="build-context">
         We tried {scenarios.length} cases
         {orders && `. In the races${stepsPassed === STEPS.length ? ' and crashes' : ''}, we covered ${orders}`}.
-        {!isComplete && ' We leave out some orders when a worker retries, sleeps or sends many commands.'}
+        {!isComplete &&
+          ' We leave out some orders when a worker retries, sleeps, uses random values or sends many commands.'}
       </p>
       <p>
         <b>In our solution: </b>

@@ -299,3 +299,20 @@ test('costs grow with the backlog only for a queue that reads all of it', async 
   expect(many.work / few.work).toBeGreaterThan(4);
   expect(await measure(solution(0))).toEqual([undefined, undefined]);
 });
+
+test.each([
+  ['Math.random();', false],
+  ['crypto.randomUUID();', false],
+  ["(await import('node:crypto')).randomInt(10);", false],
+  ['await redis.randomkey();', false],
+  ["await redis.zrandmember('delayed');", false],
+  [`await redis.eval("return redis.call('ZRANDMEMBER', 'delayed')", 0);`, false],
+  ["await redis.eval('return math.random(10)', 0);", false],
+  ["await redis.evalsha(await redis.script('LOAD', 'local m = math return m.random(10)'), 0);", false],
+  ["await redis.eval('return math.floor(1.5)', 0);", true],
+  ['if (!redis) Math.random();', true],
+])('claims every order only if nothing is random: %s', async (code, isComplete) => {
+  const { stepsPassed, checks } = await check(inTake(code));
+  expect(stepsPassed).toBe(2);
+  expect(checks.flatMap(({ scenarios }) => scenarios).every((scenario) => scenario.isComplete)).toBe(isComplete);
+});

@@ -83,13 +83,18 @@ async function runCheck(
   for (const [title, scenario] of Object.entries(check.scenarios)) {
     let trial!: Trial;
     let isRace = false;
-    const { failed, orders, runs, isComplete } = await search((choose) => {
+    let isRandom = false;
+    const { failed, orders, runs, isComplete } = await search(async (choose) => {
       onProgress?.();
       trial = new Trial(file, { onProgress });
-      return runScenario(trial, scenario, (...choice) => ((isRace = true), choose(...choice)));
+      try {
+        await runScenario(trial, scenario, (...choice) => ((isRace = true), choose(...choice)));
+      } finally {
+        isRandom ||= trial.randomness.isUsed;
+      }
     });
     if (!failed) {
-      passed.push({ title, orders: isRace ? orders : undefined, runs, isComplete });
+      passed.push({ title, orders: isRace ? orders : undefined, runs, isComplete: isComplete && !isRandom });
       continue;
     }
     const { error, order } = failed;
