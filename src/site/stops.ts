@@ -14,6 +14,24 @@ const STEP_MINUTES = [10, 10, 5, 20, 15, 30];
 const INCIDENT_MINUTES = 15;
 const EXERCISE_MINUTES = 5;
 
+/** The edition of the course that added each step and incident, by name. */
+const STEP_EDITIONS: Readonly<Record<string, number>> = {
+  'run-later': 2,
+  'two-workers': 2,
+  sleep: 2,
+  priority: 2,
+  fifo: 2,
+  crashes: 2,
+};
+const INCIDENT_EDITIONS: Readonly<Record<string, number>> = {
+  'lunch-menu': 2,
+  refunds: 2,
+  'express-parcels': 2,
+  reminders: 2,
+  auction: 2,
+  'gift-cards': 2,
+};
+
 export function lessonStop(lesson: CoursePage): Stop {
   const { url, title, minutes, edition } = lesson;
   return { kind: 'lesson', url, title, minutes, edition, questions: questionsOn(lesson, { skipDeeper: true }) };
@@ -26,7 +44,7 @@ export const STEP_STOPS: readonly Stop[] = STEPS.map(({ name, title }, index) =>
   url: `${BUILD_PATH}#${anchorOf(index + 1)}`,
   title: `Build a queue, step ${index + 1}: ${title}`,
   minutes: STEP_MINUTES[index],
-  edition: 2,
+  edition: STEP_EDITIONS[name],
   goal: `build/${name}`,
 }));
 
@@ -35,7 +53,7 @@ export const INCIDENT_STOPS: readonly Stop[] = INCIDENTS.map(({ name, title }) =
   url: `${ON_CALL_PATH}#${name}`,
   title: `On call: ${title}`,
   minutes: INCIDENT_MINUTES,
-  edition: 2,
+  edition: INCIDENT_EDITIONS[name],
   goal: `exercise/${name}`,
 }));
 
