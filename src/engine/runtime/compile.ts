@@ -89,7 +89,20 @@ const isAwait = (node: AnyNode): boolean =>
   (node.type === 'ForOfStatement' && node.await) ||
   (node.type === 'VariableDeclaration' && node.kind.startsWith('await'));
 
-/** Makes every loop iteration and call count a step, and every statement note its line. */
+/** The text that identifies a statement in the source of a compiled function. See `Meter.discard`. */
+export const discardMarker = (position: number, id: number): string => `${METER}.discard(${position},${id},`;
+
+const isCall = ({ type }: AnyNode): boolean => /^(?:Call|New|Chain)Expression$/.test(type);
+
+/** Whether this is a call such as `items.forEach(…)`, which drops the promises that its callback returns. */
+function isIteration(node: AnyNode): boolean {
+  if (node.type === 'ChainExpression') return isIteration(node.expression);
+  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return false;
+  const { property } = node.callee;
+  return property.type === 'Identifier' && ['forEach', 'map'].includes(property.name);
+}
+
+/** Makes the code report to its `Meter`: loop iterations, calls, lines, awaits and unused results. */
 function instrument(code: string, isModule: boolean, offset: number): CompiledProgram {
   const characters = code.split('');
   // Children are visited first, so a parent's text ends up around theirs.
@@ -108,9 +121,18 @@ function instrument(code: string, isModule: boolean, offset: number): CompiledPr
   for (const { statements } of imports) for (const statement of statements) replace(statement, ';');
   let hasTopLevelAwait = false;
   let hasImportMeta = false;
+  const pausingStatements = new Set<AnyNode | undefined>();
   fullAncestor(program, (node, _, ancestors) => {
     if (isAwait(node) && !ancestors.some(isFunction)) hasTopLevelAwait = true;
-    if (node.type === 'MetaProperty' && node.meta.name === 'import') {
+    if (node.type === 'AwaitExpression' || node.type === 'YieldExpression') {
+      pausingStatements.add(ancestors.findLast((each) => isFunction(each) || each.type === 'ExpressionStatement'));
+      if (node.type === 'AwaitExpression') wrap(node.argument, ` ${METER}.noteAwait(`, ')');
+    } else if (node.type === 'ExpressionStatement') {
+      // Other code runs while a statement is paused, and its waits would be taken for the statement's own.
+      if (!isCall(node.expression) || pausingStatements.has(node) || !ancestors.some(isFunction)) return;
+      const marker = discardMarker(positionOf(node), node.start);
+      wrap(node.expression, ` ${marker}${METER}.waits.length,`, `,${isIteration(node.expression)})`);
+    } else if (node.type === 'MetaProperty' && node.meta.name === 'import') {
       hasImportMeta = true;
       replace(node, IMPORT_META);
     } else if (node.type === 'ImportExpression') {

@@ -5,6 +5,7 @@ import { createScriptHash } from './node/crypto.ts';
 import type { Globals } from './node/globals.ts';
 import { Socket, type SocketOptions } from './node/socket.ts';
 import { observeCalls } from './observe-calls.ts';
+import { watchForUnawaitedWork } from './unawaited-work.ts';
 import type { VirtualProcess } from './virtual-process.ts';
 
 export interface Libraries {
@@ -51,6 +52,9 @@ export function loadLibraries(
   observeCalls(bullmq.FlowProducer.prototype, 'add', () => count('jobs'));
   observeCalls(ioredis.Redis.prototype, 'connect', () => count('connections'));
   observeCalls(ioredis.Redis.prototype, 'sendCommand', () => count('commandsPerTurn'));
+  // A worker's own loop does not use this method, so a call is never idle polling.
+  observeCalls(bullmq.Worker.prototype, 'getNextJob', () => getProcess().world.idle?.interrupt());
+  watchForUnawaitedWork(bullmq.Worker.prototype, getProcess());
   watchForMistakes(module.exports, getProcess);
   getProcess().world.workers?.watch(bullmq.Worker.prototype, getProcess);
   // A copy has no __esModule flag, so a default import works as it does in Node.

@@ -15,6 +15,11 @@ export class Meter {
   /** The positions of the watched calls that were reached. */
   readonly calls = new Set<number>();
   steps = 0;
+  /** Whether the program reached an `await` in this turn. It can do so without a step or a new line. */
+  hasAwaited = false;
+  /** The promises that were awaited and the timeouts that were set in this turn. */
+  readonly waits: object[] = [];
+  onDiscard: ((position: number, id: number, waits: readonly object[]) => void) | undefined;
   isHalted = false;
   #counts: Partial<Record<RunLimit, number>> = {};
   #clockReads = 0;
@@ -29,6 +34,8 @@ export class Meter {
   startTurn(): void {
     this.steps = this.#clockReads = this.#stepsAtLastRead = 0;
     this.#counts = {};
+    this.hasAwaited = false;
+    this.waits.length = 0;
   }
 
   /** @throws {HALT} every time once the process has ended, so a `catch` cannot keep it running */
@@ -46,6 +53,22 @@ export class Meter {
   noteCall(position: number): [] {
     this.calls.add(position);
     return [];
+  }
+
+  noteAwait<T>(value: T): T {
+    this.hasAwaited = true;
+    if (value instanceof Promise) this.waits.push(value);
+    return value;
+  }
+
+  /**
+   * Reports a statement that started to wait for something and dropped the promise.
+   * @param id tells the statements of a line apart
+   * @param firstWait the length of `waits` before the statement ran
+   */
+  discard(position: number, id: number, firstWait: number, result: unknown, isIteration: boolean): void {
+    if (this.waits.length > firstWait && (isIteration || result instanceof Promise))
+      this.onDiscard?.(position, id, this.waits.slice(firstWait));
   }
 
   count(limit: RunLimit, amount = 1): void {

@@ -20,7 +20,7 @@ export interface RunResult {
 
 /** Where the run may differ from Node or Redis, or a mistake that BullMQ does not explain. */
 export interface Notice extends RunError {
-  readonly mistake?: 'key-prefix' | 'not-a-number';
+  readonly mistake?: 'key-prefix' | 'not-a-number' | 'unawaited' | 'background-work' | 'kept-schedule';
 }
 
 export interface ProcessRun {

@@ -142,9 +142,9 @@ export class VirtualProcess {
     });
   }
 
-  /** Tells the reader that the line which is running behaves differently in Node, or has a mistake. */
-  addNotice(message: string, mistake?: Notice['mistake']): void {
-    const place = this.#locate(this.meter.line);
+  /** Tells the reader that a line, by default the current one, behaves differently in Node, or has a mistake. */
+  addNotice(message: string, mistake?: Notice['mistake'], position = this.meter.line): void {
+    const place = this.#locate(position);
     this.world.output.addNotice({ at: this.now, message, ...place, ...(mistake && { mistake }) });
   }
 
@@ -166,7 +166,7 @@ export class VirtualProcess {
     this.meter.startTurn();
     const { line } = this.meter;
     await this.#runToCompletion(this.#pass.pop()!, host);
-    if (this.meter.steps > 0 || this.meter.line !== line) this.world.idle?.interrupt();
+    if (this.meter.steps > 0 || this.meter.hasAwaited || this.meter.line !== line) this.world.idle?.interrupt();
     if (this.#isIdle())
       await this.#runToCompletion(() => this.emitter.emit('beforeExit', this.emitter.exitCode ?? 0), host);
     if (this.#isIdle()) {

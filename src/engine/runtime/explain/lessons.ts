@@ -51,6 +51,7 @@ export const LESSONS = {
   stuckParent: { title: 'A parent is stuck after a child fails', path: '/field-notes/stuck-parent/' },
   keyPrefix: { title: 'Why keyPrefix breaks a queue', path: '/field-notes/key-prefix/' },
   retention: { title: 'Mixed retention limits', path: '/field-notes/mixed-retention/' },
+  keptSchedule: { title: 'A repeatable job won’t go away', path: '/field-notes/schedule-wont-go-away/' },
   sameId: { title: 'A job with the same jobId is not added', path: '/field-notes/same-jobid/' },
   deduplication: { title: 'Deduplication', path: '/field-notes/deduplication/' },
 } as const satisfies Record<string, Lesson>;

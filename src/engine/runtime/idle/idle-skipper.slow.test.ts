@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DAY, MINUTE } from '#lib/time.ts';
+import { KeyReplay } from '../record/key-replay.ts';
 import { DEFAULT_SETTINGS } from '../run-spec.ts';
 import { run } from '../run.ts';
 
@@ -69,6 +70,17 @@ const fault = fc.record({
 });
 const workers = fc.array(worker, { minLength: 1, maxLength: 2 }).map((parts) => PRELUDE + parts.join('\n'));
 
+/** The value and expiry of each `stalled-check` key as the timeline replays them, forwards and then backwards. */
+function replayStalledChecks(writes, { startTime, duration }) {
+  const replay = new KeyReplay(writes, startTime);
+  const times = Array.from({ length: 47 }, (_, index) => Math.floor((index * duration) / 47));
+  return [...times, times[20]].map((at) => {
+    const db = replay.seek(at);
+    const keys = [...db.keys()].filter((key) => key.endsWith(':stalled-check'));
+    return keys.toSorted().map((key) => [at, key, db.get(key), db.expireAt(key)]);
+  });
+}
+
 /** A run's outcome, without lock tokens and the writes of the stalled checks. */
 async function observe(spec, skipsIdleTime) {
   let turns = 0;
@@ -80,6 +92,7 @@ async function observe(spec, skipsIdleTime) {
     errors,
     endedAt,
     jobs,
+    stalledChecks: replayStalledChecks(record.writes, spec),
     writes: writes.map((write) => write.replaceAll(/(?<=-\w{12}):\d+/g, '')),
   };
   return { outcome, turns };
@@ -126,10 +139,40 @@ test('reaches a job that is a month away in a few hundred turns', async () => {
   expect(turns).toBeLessThan(500);
 });
 
-const waits = (code) => `[${Array(6).fill(`await ${code}`)}]; console.log('done');`;
+const specOf = (source) => ({ ...DEFAULT_SETTINGS, files: [{ name: 'app.js', source: PRELUDE + source }] });
+const chain = (call) => Array(8).fill(`(await ${call})`).join(' ?? ');
+const chainBound = (callback) =>
+  `await Promise.resolve(20)${`.then(${callback}).then(Number.bind(null, 20))`.repeat(8)}`;
 
-test('never stretches the reader’s own regular waits', async () => {
-  const source = `${PRELUDE} const redis = new Redis(); ${waits('sleep(20_000)')} ${waits("redis.blpop('x', 20)")}`;
-  const { outcome } = await observe({ ...DEFAULT_SETTINGS, duration: DAY, files: [{ name: 'app.js', source }] }, true);
-  expect(outcome.lines.map(({ at }) => at)).toEqual([120_000, 240_006]);
+test.each([
+  ['timers', chain('sleep(20_000)')],
+  ['BullMQ’s timers', chain('delay(20_000)')],
+  ['pops from a list named like an event stream', chain("redis.blpop('app:events', 20)")],
+  ['pops from a marker', chain("redis.bzpopmin('bull:b:marker', 20)")],
+  ['reads of an event stream', chain("redis.xread('BLOCK', 20_000, 'STREAMS', 'bull:b:events', '$')")],
+  ['manual fetches', chain("worker.getNextJob('token')")],
+  ['bound pops', chainBound("redis.blpop.bind(redis, 'app:events')")],
+  ['bound manual fetches', chainBound("worker.getNextJob.bind(worker, 'token', {})")],
+])('keeps the timing of one statement that chains %s', async (_, statement) => {
+  const spec = specOf(`import { delay } from 'bullmq';
+    const [redis, worker] = [new Redis(), new Worker('a', null, { connection })];
+    ${statement};
+    console.log('done');`);
+  const { outcome } = await observe(spec, true);
+  expect(outcome.lines).toMatchObject([{ text: 'done' }]);
+  expect(outcome).toEqual((await observe(spec, false)).outcome);
+});
+
+test.each([
+  ['one worker', [{}]],
+  ['workers with different intervals', [{ stalledInterval: 6000 }, { stalledInterval: 200_000 }]],
+  ['workers in two databases', [{}, { connection: { db: 1 } }]],
+])('replays the skipped stalled checks of %s', async (_, options) => {
+  const spec = specOf(
+    `for (const each of ${JSON.stringify(options)}) new Worker('a', async () => {}, { connection, ...each });`,
+  );
+  const [skipped, full] = [await observe(spec, true), await observe(spec, false)];
+  expect(skipped.outcome.stalledChecks.at(-1)).toHaveLength(1);
+  expect(skipped.outcome).toEqual(full.outcome);
+  expect(skipped.turns).toBeLessThan(full.turns);
 });

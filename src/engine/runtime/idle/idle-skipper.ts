@@ -4,7 +4,7 @@ import type { ScheduledEvent, Scheduler } from '../scheduler.ts';
 interface Sleep {
   readonly event: ScheduledEvent;
   readonly startedAt: number;
-  readonly onPostpone: ((ms: number) => void) | undefined;
+  readonly onPostpone: ((ms: number, period: number) => void) | undefined;
 }
 
 interface Loop extends Sleep {
@@ -82,7 +82,7 @@ export class IdleSkipper {
       const { label, period, onPostpone } = loops.get(event)!;
       const shift = span - (span % (PERIODS_PER_CYCLE * period));
       this.#scheduler.postpone(event, shift);
-      onPostpone?.(shift);
+      onPostpone?.(shift, period);
       this.#histories.delete(label);
     }
   }

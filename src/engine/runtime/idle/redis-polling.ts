@@ -1,27 +1,33 @@
 import { fireTime } from '#engine/queue/index.ts';
 import { ErrorReply, SortedSet, type Effect, type Redis } from '#engine/redis/index.ts';
+import type { Renewal } from '../record/write.ts';
 import type { Scheduler } from '../scheduler.ts';
 import type { IdleSkipper } from './idle-skipper.ts';
 
-/** An idle `Worker` blocks on the first of these keys, and an idle `QueueEvents` on the second. */
-const POLLED_KEY = /:(?:marker|events)\r\n/;
+/** An idle `Worker` blocks on its marker, and an idle `QueueEvents` on its stream. */
+const POLLS = [/\nbzpopmin\r\n\$\d+\r\n.*:marker\r\n/i, /\nxread\r\n(?:.*\r\n){7}.*:events\r\n/i];
+
+type OnRenew = (database: number, key: string, renewal: Renewal) => void;
 
 const isStalledCheck = (key = ''): boolean => key.endsWith(':stalled-check');
 
-export const isPoll = (request: string): boolean => POLLED_KEY.test(request);
+export const isPoll = (request: string): boolean => POLLS.some((poll) => poll.test(request));
 
 /** Tells an {@link IdleSkipper} which commands are only BullMQ's polling, and when the keys will next matter. */
 export class RedisPolling {
   readonly #redis: Redis;
   readonly #scheduler: Scheduler;
   readonly #idle: IdleSkipper;
+  readonly #onRenew: OnRenew;
   /** The `stalledInterval` of the worker that last looked at each `stalled-check` key. */
   readonly #intervals = new Map<string, string | undefined>();
 
-  constructor(redis: Redis, scheduler: Scheduler, idle: IdleSkipper) {
+  /** @param onRenew told of the writes to a `stalled-check` key that were skipped */
+  constructor(redis: Redis, scheduler: Scheduler, idle: IdleSkipper, onRenew: OnRenew) {
     this.#redis = redis;
     this.#scheduler = scheduler;
     this.#idle = idle;
+    this.#onRenew = onRenew;
   }
 
   observe({ words, database, hasChanged, isNested, reply }: Effect): void {
@@ -54,7 +60,10 @@ export class RedisPolling {
     this.#idle.watch(
       `${database} ${key}`,
       () => this.#scheduler.schedule(this.#scheduler.now + ttl, () => {}),
-      (ms) => db.setExpireAt(key, db.expireAt(key)! + BigInt(ms)),
+      (ms, period) => {
+        db.setExpireAt(key, db.expireAt(key)! + BigInt(ms));
+        this.#onRenew(database, key, { period, count: ms / period });
+      },
     );
   }
 

@@ -44,6 +44,7 @@ export function createTimers(process: VirtualProcess): Timers {
       this.#kind = kind;
       this.#delay = delay;
       this.#callback = () => callback.apply(this, args);
+      if (kind === 'timeout') process.meter.waits.push(this);
       this.refresh();
     }
 

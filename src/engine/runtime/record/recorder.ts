@@ -3,7 +3,7 @@ import { DuplicateTracker } from './duplicate-tracker.ts';
 import { JobTracker } from './job-tracker.ts';
 import { QueueTracker } from './queue-tracker.ts';
 import type { RunRecord } from './run-record.ts';
-import { encodeWrite } from './write.ts';
+import { decodeWrite, encodeWrite, type Renewal } from './write.ts';
 
 /** A run carries on past these, but its record says where it stops. */
 const LIMITS = { writeCharacters: 32_000_000, spans: 250_000 };
@@ -67,6 +67,13 @@ export class Recorder {
     if (this.#jobsEndAt !== undefined) return;
     this.#jobs.observe(name, write, reply, index);
     this.#duplicates.observe(name, write);
+  }
+
+  /** Marks the latest write to a key as repeating through skipped time. */
+  renew(key: string, renewal: Renewal): void {
+    if (this.#writesEndAt !== undefined) return;
+    const index = this.#writes.findLastIndex((write) => decodeWrite(write).words[1] === key);
+    this.#writes[index] = encodeWrite({ ...decodeWrite(this.#writes[index]!), renewal });
   }
 
   /** Call this when a client's command has finished, because a job is between keys during a script. */

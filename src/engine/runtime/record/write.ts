@@ -7,16 +7,26 @@ export interface Write {
   readonly words: readonly string[];
   /** Missing for database 0. */
   readonly database?: number;
+  readonly renewal?: Renewal;
+}
+
+/** How often a worker would have set its `stalled-check` key again, if idle time had not been skipped. */
+export interface Renewal {
+  /** In ms. */
+  readonly period: number;
+  readonly count: number;
 }
 
 /** One string per write takes far less memory than an object, and is quicker to post between threads. */
-export function encodeWrite({ at, process, words, database }: Write): string {
+export function encodeWrite({ at, process, words, database = 0, renewal }: Write): string {
+  if (renewal) return JSON.stringify([at, process, words, database, renewal]);
   return JSON.stringify(database ? [at, process, words, database] : [at, process, words]);
 }
 
 export function decodeWrite(encoded: string): Write {
-  const [at, process, words, database] = JSON.parse(encoded) as [number, string, string[], number?];
-  return database ? { at, process, words, database } : { at, process, words };
+  const [at, process, words, database, renewal] = JSON.parse(encoded) as [number, string, string[], number?, Renewal?];
+  const write = database ? { at, process, words, database } : { at, process, words };
+  return renewal ? { ...write, renewal } : write;
 }
 
 /** Splits `bull:mail:wait` into `bull:mail` and `wait`. */

@@ -24,6 +24,7 @@ import type { Scheduler } from '../scheduler.ts';
 import type { Network } from '../virtual-process.ts';
 import { createConfigCommand } from './config-command.ts';
 import { checkReply, checkScripts, mayExpectOutage, NOTICES, type Notify } from './differences.ts';
+import { KeptSchedules } from './kept-schedules.ts';
 
 const MAX_SCRIPT_UNITS = 50_000_000;
 const PARTIAL_INFO = /^(?:memory|persistence|cpu|\w*stats)$/i;
@@ -38,6 +39,8 @@ export class LabServer implements Network {
   /** Keyed by database index. */
   readonly #recorders = new Map<number, Recorder>();
   readonly #spec: RunSpec;
+  readonly #output: Output;
+  readonly #keptSchedules: KeptSchedules;
   readonly #notify: Notify;
   readonly #addresses = new Set<string>();
   /** Cluster and Sentinel clients are meant to use several addresses. */
@@ -50,6 +53,7 @@ export class LabServer implements Network {
   constructor(spec: RunSpec, scheduler: Scheduler, output: Output, idle: IdleSkipper) {
     const { startTime, seed } = spec;
     this.#spec = spec;
+    this.#output = output;
     this.#notify = (message) =>
       output.addNotice({ at: scheduler.now, message, ...(this.#process && { process: this.#process }) });
     const host: Host = {
@@ -68,7 +72,10 @@ export class LabServer implements Network {
         info: this.#createInfoCommand(),
       },
     });
-    this.polling = new RedisPolling(redis, scheduler, idle);
+    this.polling = new RedisPolling(redis, scheduler, idle, (database, key, renewal) =>
+      this.#openRecorder(database).renew(key, renewal),
+    );
+    this.#keptSchedules = new KeptSchedules(redis);
     redis.observer = (effect) => this.#record(effect);
     this.#server = new Server(redis, host, {
       commands: {
@@ -107,6 +114,7 @@ export class LabServer implements Network {
   /** Adds the notices that depend on the whole run, and returns its record. */
   finish(): RunRecord {
     this.#process = '';
+    for (const notice of this.#keptSchedules.notices) this.#output.addNotice(notice);
     const [first, second] = this.#addresses;
     if (first && second && !this.#hasTopology) this.#notify(NOTICES.servers(first, second));
     const suspect = [...this.#addresses].findLast((address) => mayExpectOutage(address, this.#spec));
@@ -123,6 +131,7 @@ export class LabServer implements Network {
     for (const affected of isFlushAll ? this.#recorders.values() : [recorder]) affected.observe(effect, this.#process);
     if (effect.isNested) return;
     for (const each of this.#recorders.values()) each.settle();
+    this.#keptSchedules.observe(effect, this.#server.host.now() - this.#spec.startTime);
     this.onCommand?.(effect, this.#process);
   }
 

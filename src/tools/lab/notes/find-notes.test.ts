@@ -324,3 +324,84 @@ test('says how to make a job fail in a worker that completion added', async () =
   const edited = source.split('\n').toSpliced(note!.place!.line, 0, advice).join('\n');
   expect(await notesOn(edited, {}, '')).toMatchObject([{ quote: 'failed' }, { quote: saying('child') }].toReversed());
 });
+
+/** A program with three jobs, whose handler's body is on line 6. */
+const handling = (body: string, concurrency = 1): string => `
+  const resize = () => new Promise((done) => setTimeout(done, 2000));
+  async function send() { await queue.count(); await sleep(500); } function start() { send(); }
+  const worker = new Worker('mail', async (job) => {
+    ${body}
+  }, { connection, concurrency: ${concurrency} });
+  for (const name of 'abc') await queue.add(name, {});`;
+
+describe.each([1, 3])('unawaited work at a concurrency of %i', (concurrency) => {
+  test.each([
+    [`resize().then(() => console.log('end'));`, 6],
+    [`resize().then(() => { throw new Error('no'); }).catch(console.log);`, 6],
+    ['await sleep(100); send();', 6],
+    ['resize?.(); await job.updateProgress(100);', 6],
+    ['[1, 2].forEach(async () => { await resize(); });', 6],
+    ['new Promise((done) => setTimeout(done, 100));', 6],
+    ['start();', 4],
+  ])('warns about %s', async (body, line) => {
+    expect(await ofKind('unawaited', handling(body, concurrency))).toMatchObject([
+      { level: 'warning', text: saying('`await`'), place: { process: 'a.js', line } },
+    ]);
+  });
+
+  test.each([
+    'await resize();',
+    'return send();',
+    'void send();',
+    'resize(); await sleep(3000);',
+    'job.updateProgress(1); job.log("done");',
+    'const all = []; all.push(send(), resize()); await Promise.race(all);',
+    'const work = resize(); work.catch(() => {}); await work;',
+    'await new Promise((done) => { send().then(done); });',
+    'resize(); throw new Error("no");',
+    '(async () => { await Promise.resolve(); })();',
+    '(async () => { await worker.close(); })();',
+  ])('says nothing about %s', async (body) => {
+    expect(await ofKind('unawaited', handling(body, concurrency))).toEqual([]);
+  });
+
+  test('does not blame a handler for work that other code started', async () => {
+    const source = `${handling('await sleep(100);', concurrency)}
+      worker.on('completed', () => { resize(); }); setTimeout(() => { resize(); }, 50);`;
+    expect(await ofKind('unawaited', source)).toEqual([]);
+  });
+
+  test('only informs about a watchdog beside awaited work', async () => {
+    const source = handling('sleep(9000).then(() => {}); await resize();', concurrency);
+    expect(await ofKind('unawaited', source)).toMatchObject([{ level: 'info' }]);
+  });
+});
+
+describe('a scheduler’s surviving job', () => {
+  const WEEKLY = `await queue.upsertJobScheduler('weekly', { pattern: '0 6 * * 1' });`;
+  const DUE = `await queue.upsertJobScheduler('weekly', { every: ${7 * DAY} });`;
+
+  test.each([
+    [`${WEEKLY} await queue.drain(true);`, '`drain()`'],
+    [`${WEEKLY} await queue.clean(0, 0, 'delayed');`, '`clean()`'],
+    [`${DUE} await queue.drain();`, '`drain()`'],
+    [`${DUE} await queue.clean(0, 0, 'wait');`, '`clean()`'],
+  ])('is explained after %s', async (source, method) => {
+    const notes = await ofKind('kept', source);
+    expect(notes).toMatchObject([
+      { level: 'info', text: saying(`${method} left the next job of the scheduler \`weekly\``) },
+    ]);
+    expect(notes[0]?.text).toContain('`removeJobScheduler()`');
+  });
+
+  test.each([
+    `await queue.drain(true); ${WEEKLY}`,
+    `${WEEKLY} await queue.drain();`,
+    `${WEEKLY} await queue.clean(0, 0, 'completed');`,
+    `${WEEKLY} await new Queue('other', { connection }).drain(true);`,
+    `${WEEKLY} await new Queue('mail', { connection: { db: 1 } }).drain(true);`,
+    `${WEEKLY} await queue.drain(true); await queue.removeJobScheduler('weekly');`,
+  ])('is not mentioned after %s', async (source) => {
+    expect(await ofKind('kept', source)).toEqual([]);
+  });
+});

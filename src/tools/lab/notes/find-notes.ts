@@ -96,6 +96,12 @@ function noteNotices({ spec, result }: Run): Note[] {
     const { process, line, mistake } = same[0]!;
     const place = process === undefined || line === undefined ? undefined : { process, line };
     if (!mistake) return { level: 'info', kind: 'limit', text, place };
+    if (mistake === 'unawaited') return { level: 'warning', kind: 'unawaited', text, place };
+    if (mistake === 'background-work') return { level: 'info', kind: 'unawaited', text, place };
+    if (mistake === 'kept-schedule') {
+      const call = findOnlyLine(spec.files, (code) => /\.(?:drain|clean)\(/.test(code));
+      return { level: 'info', kind: 'kept', text, place: call, lesson: LESSONS.keptSchedule };
+    }
     if (mistake !== 'key-prefix') return { level: 'warning', kind: 'option', text, place };
     // A connection is set up in the background, so the line that was running says nothing about it.
     const written = findOnlyLine(spec.files, (code) => code.includes('keyPrefix'));

@@ -18,6 +18,8 @@ export interface Note {
     | 'no-jobs'
     | 'not-run'
     | 'removed'
+    | 'kept'
+    | 'unawaited'
     | 'duplicate'
     | 'failure'
     | 'due'
