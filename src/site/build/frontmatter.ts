@@ -15,6 +15,9 @@ const sourceId = z.enum(SOURCE_IDS, {
   error: ({ input }) => `"${String(input)}" is not in src/course/lesson/reference/sources.ts`,
 });
 
+/** How search finds and ranks the cause of a symptom. */
+const searchFields = { keywords: text.optional(), frequency: z.enum(['common', 'rare']).optional() };
+
 /** The fields that the course adds to Starlight's frontmatter. See docs/lessons.md. */
 export const courseFields = z.object({
   // Optional only for pages outside the navigation, such as the 404 page.
@@ -27,7 +30,7 @@ export const courseFields = z.object({
   minutes: z.int('must be a whole number').positive('must be at least 1').optional(),
   edition: z.int('must be a whole number').positive('must be at least 1').optional(),
   sources: z.array(z.object({ id: sourceId, why: text })).default([]),
-  symptoms: z.array(z.object({ group: z.enum(SYMPTOM_GROUPS), text, section: text })).default([]),
+  symptoms: z.array(z.object({ group: z.enum(SYMPTOM_GROUPS), text, section: text, ...searchFields })).default([]),
   related: z.array(z.object({ page: text, why: text })).default([]),
 });
 
@@ -36,6 +39,7 @@ export const noteFields = z.strictObject({
   title: text,
   description: text,
   symptoms: z.array(z.enum(SYMPTOM_GROUPS)).min(1),
+  ...searchFields,
   lesson: text,
   sources: courseFields.shape.sources,
 });

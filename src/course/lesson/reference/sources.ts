@@ -138,6 +138,16 @@ export const SOURCES = {
     from: 'BullMQ documentation, guide',
     url: 'https://docs.bullmq.io/guide/architecture',
   },
+  'dragonfly-bullmq': {
+    title: 'BullMQ',
+    from: 'Dragonfly documentation, integrations',
+    url: 'https://dragonflydb.io/docs/integrations/bullmq',
+  },
+  'upstash-bullmq': {
+    title: 'BullMQ with Upstash Redis',
+    from: 'Upstash documentation',
+    url: 'https://upstash.com/docs/redis/integrations/bullmq',
+  },
   'bullmq-cluster': {
     title: 'Redis Cluster',
     from: 'BullMQ documentation, patterns',
