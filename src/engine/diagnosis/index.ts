@@ -15,6 +15,7 @@ export {
   type KeySummary,
 } from './inspection.ts';
 export { MESSAGES } from './messages/table.ts';
+export { cleanLogText } from './parse/clean.ts';
 export { CLI, parseCliArguments } from './parse/commands/cli-options.ts';
 export { shellWords } from './parse/commands/shell-words.ts';
 export { parseConnection, toCommandLine } from './parse/connection.ts';

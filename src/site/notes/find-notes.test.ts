@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { COPIED_FORMS } from '#tests/helpers/copied-forms.ts';
 import { NOTES } from '../course-map.ts';
 import { SearchEngine } from '../search/engine.ts';
 import { isDescription, matchErrors, matchWords } from './find-notes.ts';
@@ -24,6 +25,23 @@ test.each([
 ])('matches the stack trace of %s', (error, ids) => {
   expect(matchErrors(error + STACK, ENTRIES).map(({ url }) => url)).toEqual(ids.map((id) => `/field-notes/${id}/`));
   expect(isDescription(error + STACK)).toBe(false);
+});
+
+test.each(Object.entries(COPIED_FORMS))('gives the same matches for an error %s', (_, copy) => {
+  for (const error of ['Connection is closed.', 'Error: read ECONNRESET', 'Request failed with status code 429']) {
+    const expected = matchErrors(error, ENTRIES);
+    expect(expected).toHaveLength(1);
+    for (const text of copy(error)) expect(matchErrors(text, ENTRIES), text.slice(-200)).toEqual(expected);
+  }
+});
+
+test.each([
+  ['Jobs are stuck in waiting.\nThe worker is running.', true],
+  ['My job should run\nat 9:30', true],
+  ['job declined\n    at run (/srv/worker.js:4:2)', false],
+  ['2026-01-30 21:00:00 worker started\n2026-01-30 21:00:01 job added', false],
+])('decides whether %j is a description', (text, expected) => {
+  expect(isDescription(text)).toBe(expected);
 });
 
 test('explains a known error that has no note, without a link back to the index', () => {

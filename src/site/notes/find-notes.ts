@@ -1,5 +1,5 @@
 /** Finds the entries of the symptom index that explain a pasted error or a few typed words. */
-import { extractMessages, MESSAGES } from '#engine/diagnosis/index.ts';
+import { cleanLogText, extractMessages, MESSAGES } from '#engine/diagnosis/index.ts';
 import { MAX_QUERY_LENGTH, type SearchEngine } from '../search/engine.ts';
 import { wordsOf } from '../search/vocabulary.ts';
 
@@ -16,7 +16,8 @@ export interface Match {
 /** The index's titles, by URL. */
 export type Entries = ReadonlyMap<string, string>;
 
-const normalise = (text: string): string => text.toLowerCase().replaceAll('’', "'");
+/** Drops all white space, so that a quotation is found wherever its line was wrapped. */
+const normalise = (text: string): string => cleanLogText(text).toLowerCase().replaceAll('’', "'").replaceAll(/\s/g, '');
 
 /** The errors that the inspector recognises, then any entries whose titles quote part of the text. */
 export function matchErrors(text: string, entries: Entries): Match[] {
@@ -34,13 +35,17 @@ export function matchErrors(text: string, entries: Entries): Match[] {
   return [...known, ...quoted];
 }
 
+/** An error's name, a stack frame, a timestamp or a JSON record. */
+const LOG_LINE = /Error\b.*:|^\s*(?:at .*:\d+:\d+|File ".*", line |\[?\d{4}-\d\d-\d\d|\{)/m;
+
 /** A log always shares a few words with some note, so only a short description is worth a search. */
-export const isDescription = (text: string): boolean => text.length <= MAX_QUERY_LENGTH && !/\n|Error\b.*:/.test(text);
+export const isDescription = (text: string): boolean => text.length <= MAX_QUERY_LENGTH && !LOG_LINE.test(text);
 
 /** Searches by words, unless half of them appear nowhere in the index's pages. */
 export function matchWords(text: string, engine: SearchEngine, entries: Entries): Match[] {
-  const { results, unknown } = engine.search(text);
-  if (unknown.length * 2 >= wordsOf(text).length) return [];
+  const query = cleanLogText(text).replaceAll(/\s+/g, ' ');
+  const { results, unknown } = engine.search(query);
+  if (unknown.length * 2 >= wordsOf(query).length) return [];
   return results.map(({ topic: { sections, description } }) => {
     const { url } = sections[0]!;
     return { title: entries.get(url)!, url, detail: url.includes('#') ? undefined : description };

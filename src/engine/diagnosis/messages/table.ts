@@ -11,6 +11,7 @@ import { NETWORK } from './topics/network.ts';
 import { OBLITERATE } from './topics/obliterate.ts';
 import { OTHER_QUEUES } from './topics/other-queues.ts';
 import { SCHEDULERS } from './topics/schedulers.ts';
+import { SCRIPTS } from './topics/scripts.ts';
 import { SERVER } from './topics/server.ts';
 import { WORKERS } from './topics/workers.ts';
 
@@ -31,6 +32,7 @@ const TABLE = {
   ...DISCONNECTION,
   ...JOB_STATE,
   ...OTHER_QUEUES,
+  ...SCRIPTS,
 };
 
 export type MessageId = keyof typeof TABLE;

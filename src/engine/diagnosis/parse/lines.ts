@@ -1,16 +1,8 @@
 import { toText } from '#engine/redis/index.ts';
+import { cleanText } from './clean.ts';
 import { unescaped } from './text.ts';
 
-const ESCAPE = '\u001B';
-const BELL = '\u0007';
-/** Terminal colour and title sequences, including partly copied ones, and a trailing `^M`. */
-const COLOURS = new RegExp(
-  String.raw`(?:${ESCAPE}|\u241B|\^\[)\[[0-9;?]*[A-Za-z]|\[(?:\d|[39]\d)m|\^M(?=\n|$)|${ESCAPE}\][^${BELL}${ESCAPE}]*${BELL}`,
-  'g',
-);
 const ENTITIES: Readonly<Record<string, string>> = { gt: '>', lt: '<', quot: '"', '#39': "'", amp: '&' };
-const INVISIBLE = /[\u200B\u2060\uFEFF]/g;
-const SPACES = /[\u00A0\u2000-\u200A\u202F\u3000]/g;
 /** A record from Docker's json-file log driver. */
 const DOCKER_LOG = /^\{"log":"([^"\\]*(?:\\.[^"\\]*)*)",.*"time":"([^"]*)"\}$/gm;
 /** A CSV row with a timestamp and a JSON message. */
@@ -46,13 +38,7 @@ const WRAPPERS = PREFIXES.map((source) => ({
 
 /** Normalises and splits the text. `pasted` keeps each line's log, email or chat prefix, and `lines` drops it. */
 export function linesOf(text: string): { readonly pasted: readonly string[]; readonly lines: readonly string[] } {
-  const plain = straightenQuotes(
-    decodeEntities(unwrapLogExport(text))
-      .replace(INLINE_OBJECT, '$1')
-      .replace(INVISIBLE, '')
-      .replace(COLOURS, '')
-      .replace(SPACES, ' '),
-  );
+  const plain = straightenQuotes(cleanText(decodeEntities(unwrapLogExport(text)).replace(INLINE_OBJECT, '$1')));
   const wrappers = IS_WRAPPED.test(plain) ? WRAPPERS.filter(({ anywhere }) => anywhere.test(plain)) : [];
   const pasted = plain.replaceAll(/\r{1,3}\n|\r/g, '\n').split('\n');
   let lines: readonly string[] = pasted;

@@ -31,7 +31,7 @@ export const CLUSTER = {
     title: 'Dragonfly refused a key that the script didn’t declare.',
     cause: 'Queue scripts build the names of job keys as they run, which Dragonfly forbids by default.',
     fix: `Start Dragonfly with \`--cluster_mode=emulated --lock_on_hashtags\`. ${ADD_HASH_TAG}`,
-    lesson: LESSONS.hashTags,
+    lesson: '/field-notes/undeclared-key/',
   },
   'cluster-down': {
     patterns: ['CLUSTERDOWN'],

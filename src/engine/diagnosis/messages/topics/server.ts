@@ -4,13 +4,31 @@ import { LESSONS } from '../../lessons.ts';
 
 export const SERVER = {
   'out-of-memory': {
-    patterns: ['OOM command not allowed', 'command not allowed when used memory'],
+    patterns: [
+      'OOM command not allowed',
+      'command not allowed when used memory',
+      'user_script:#: Out of memory',
+      'Error running script…Out of memory',
+      'ERR Out of memory',
+      'ReplyError: Out of memory',
+      'ResponseError: Out of memory',
+      '(error) Out of memory',
+    ],
     severity: 'problem',
     title: 'Redis ran out of memory.',
     cause:
       'It reached its memory limit and could evict nothing. In that state, producers can’t add jobs. In BullMQ, idle workers can’t take waiting jobs either.',
     fix: 'Raise `maxmemory`, then add the refused jobs again. In BullMQ, check the number of finished jobs with `queue.getJobCounts()`. Read the lesson before cleaning them up, because that also frees their job ids and deduplication keys.',
     lesson: '/production/memory/#oom-command-not-allowed-how-to-recover',
+  },
+  'process-out-of-memory': {
+    patterns: ['Error: Out of memory', '^Out of memory', 'Out of memory: Killed process', 'Out Of Memory allocating'],
+    severity: 'problem',
+    title: 'A process ran out of memory.',
+    cause:
+      'Redis, a worker and the operating system can all report this. Lost locks and stalled jobs can follow from it.',
+    fix: 'Check which process the log refers to. If it is Redis, compare `used_memory` in `INFO memory` with `maxmemory` and with the machine’s memory. If it is a worker, give it more memory or run fewer jobs at a time.',
+    lesson: LESSONS.memory,
   },
   'storage-quota': {
     patterns: ['DB capacity quota exceeded', 'max single record size exceeded'],
@@ -30,7 +48,7 @@ export const SERVER = {
     title: 'The database reached your provider’s request limit.',
     cause: 'Workers send commands even when the queue is empty, so they can use up a plan that counts requests.',
     fix: 'Move to a plan without a request limit. In BullMQ, raising `drainDelay` and `stalledInterval` reduces idle traffic, but the latter also slows recovery after a crash.',
-    lesson: '/r4-01/sleep-until-the-head/',
+    lesson: '/field-notes/request-quota/',
   },
   'save-failed': {
     patterns: ['MISCONF', 'is configured to save RDB snapshots, but', "Can't save in background: fork"],

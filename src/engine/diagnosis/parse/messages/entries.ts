@@ -7,8 +7,6 @@ export interface Entry {
   readonly hasStack: boolean;
 }
 
-// oxlint-disable-next-line no-control-regex -- terminal colours start with ESC
-const COLOURS = /\u001B\[[\d;]*m|\[\d{1,2}m|\uFEFF/g;
 const PREFIXES = [
   // A Markdown quote.
   '> ',
@@ -22,7 +20,7 @@ const PREFIXES = [
 /** A table row such as `data | …` looks like a container's name, but its label is needed. */
 const PREFIX = new RegExp(`^(?!(?:data|name|returnvalue|failedReason|stacktrace) )(?:${PREFIXES.join('|')}){1,4}`);
 
-const STACK_FRAME =
+export const STACK_FRAME =
   /^(?:at .{0,400}(?::\d+\)?|<anonymous>\)?|\((?:native|index \d+)\))(?:,| \{.*)?$|From previous event:|\.\.\. \d+ lines matching|Emitted 'error' event )/;
 /** The second line of a message that has two. */
 const MESSAGE_TAIL =
@@ -31,8 +29,8 @@ const OBJECT_LINE =
   /^(?:["'`{}\]<]|\[(?![\w ]+\] \w)|\.\.\. |[a-z_$][\w$]*:(?: |$)|[\w.-]+,|\w+ [{[]|(?:null|undefined|true|false)$)/;
 const STRING_OR_BRACKET = /"(?:[^"\\\n]|\\.)*"?|(?<!\w)'(?:[^'\\\n]|\\.)*'?|[[\]{}]/g;
 
-/** Removes colours and whatever a log collector put in front of a line. */
-export const stripLogPrefix = (line: string): string => line.replace(COLOURS, '').replace(PREFIX, '');
+/** Removes whatever a log collector put in front of a line. */
+export const stripLogPrefix = (line: string): string => line.replace(PREFIX, '');
 
 /** Node prints a long string as quoted lines joined with `+`. */
 const continuesString = (previous: string, line: string): boolean => previous.endsWith(' +') && /^["'`]/.test(line);

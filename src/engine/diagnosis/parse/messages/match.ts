@@ -5,7 +5,7 @@ interface Matcher {
   readonly rank: number;
   /** The pattern's longest literal part. */
   readonly keyword: string;
-  readonly regex: RegExp;
+  readonly regexes: readonly RegExp[];
 }
 
 const PLACEHOLDERS: Readonly<Record<string, string>> = {
@@ -13,12 +13,15 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = {
   '#': '(?:\\d{1,5}|#)',
   "'": '\\\\{0,3}[\'"`‘’“”]?',
 };
-/** A message starts near the beginning of its line or string. The limit bounds the cost of wildcards. */
-const MAX_LENGTH = 1000;
+/** Codes that are also English words, as in “moved 5 jobs at 12:30”. */
+const WORD_CODE = /^(?:MOVED|ASK|UNKILLABLE)\b/;
+/** One of Redis's codes on its own. Unlike `ECONNRESET`, it could be a name such as `noAuth` or `noscript`. */
+const LONE_CODE = /^(?!E)[A-Z]+$/;
+const ESCAPED_BREAK = /\\{1,4}[nrt]/g;
 
 const escapeRegex = (text: string): string => text.replace(/[.*+?$()[\]{}|\\]/g, '\\$&');
 
-function compile(pattern: string): Pick<Matcher, 'keyword' | 'regex'> {
+function compile(pattern: string): Pick<Matcher, 'keyword' | 'regexes'> {
   const text = pattern.replace(/ …$/, '');
   const source = escapeRegex(text).replace(/[…#']/g, (placeholder) => PLACEHOLDERS[placeholder]!);
   // A lone code must not be part of an id or key, such as `retry-ECONNRESET`.
@@ -30,8 +33,15 @@ function compile(pattern: string): Pick<Matcher, 'keyword' | 'regex'> {
       .split(/[…#'^]/)
       .reduce((longest, part) => (part.length > longest.length ? part : longest))
       .toLowerCase(),
-    regex: new RegExp(before + source + after, /^[A-Z]{3}/.test(text) ? '' : 'i'),
+    regexes: inAnyCase(text, before + source + after),
   };
+}
+
+/** Ignores letter case, but accepts an ambiguous code in another case only where an error would start. */
+function inAnyCase(pattern: string, source: string): RegExp[] {
+  if (WORD_CODE.test(pattern)) return [new RegExp(source), new RegExp(`error[:)] ${source}`, 'i')];
+  if (LONE_CODE.test(pattern)) return [new RegExp(source), new RegExp(`(?:^|[:)] )${source}(?= \\w|$)`, 'i')];
+  return [new RegExp(source, 'i')];
 }
 
 const MATCHERS: readonly Matcher[] = MESSAGE_IDS.flatMap((id, rank) =>
@@ -79,11 +89,11 @@ export const mayContainMessage = (text: string): boolean => findCandidates(text)
 
 /** The first entry in the table that matches one line or string. */
 export function matchMessage(text: string): MessageId | undefined {
-  const head = text.trimStart().slice(0, MAX_LENGTH);
+  const line = text.replace(ESCAPED_BREAK, ' ').trimStart();
   let best: Matcher | undefined;
-  for (const group of findCandidates(head)) {
+  for (const group of findCandidates(line)) {
     const limit = best?.rank ?? Infinity;
-    best = group.find(({ rank, regex }) => rank < limit && regex.test(head)) ?? best;
+    best = group.find(({ rank, regexes }) => rank < limit && regexes.some((regex) => regex.test(line))) ?? best;
   }
   return best?.id;
 }

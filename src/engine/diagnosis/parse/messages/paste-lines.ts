@@ -1,5 +1,6 @@
+import { cleanLogText } from '../clean.ts';
 import { parseCommand } from '../commands/command.ts';
-import { stripLogPrefix } from './entries.ts';
+import { joinWrappedLines, type JoinedLine } from './wrapped.ts';
 
 /** Rules out most lines before the slower command parser sees them. */
 const MAY_BE_COMMAND =
@@ -16,32 +17,42 @@ export interface CommandContext {
 
 /** The lines of a paste, which can be blanked without changing their numbers. */
 export class PasteLines {
-  /** Without log prefixes. Blanking doesn't affect these. */
+  /** Cleaned, unwrapped and without log prefixes. Blanking doesn't affect these. */
   readonly lines: readonly string[];
   readonly #text: string;
-  readonly #rest: string[];
-  #isChanged = false;
+  readonly #pasted: readonly string[];
+  readonly #joined: readonly JoinedLine[];
+  readonly #isBlanked: boolean[];
   #command: CommandContext | undefined;
   #scanned = 0;
 
   constructor(text: string) {
     this.#text = text;
-    this.#rest = text.split(text.includes('\r') ? /\r{0,2}\n|\r/ : '\n');
-    this.lines = this.#rest.map(stripLogPrefix);
+    this.#pasted = text.split(text.includes('\r') ? /\r{0,2}\n|\r/ : '\n');
+    this.#joined = joinWrappedLines(this.#pasted.map(cleanLogText));
+    this.lines = this.#joined.map((line) => line.text);
+    this.#isBlanked = this.lines.map(() => false);
   }
 
+  /** The text as it was pasted, except for the blanked lines. */
   get rest(): string {
-    return this.#isChanged ? this.#rest.join('\n') : this.#text;
+    if (!this.#isBlanked.includes(true)) return this.#text;
+    const rest = [...this.#pasted];
+    let start = 0;
+    for (const [index, { span }] of this.#joined.entries()) {
+      if (this.#isBlanked[index]) rest.fill('', start, start + span);
+      start += span;
+    }
+    return rest.join('\n');
   }
 
   /** A trimmed line, or an empty string if it is blanked or out of range. */
   line(index: number): string {
-    return this.#rest[index] ? this.lines[index]!.trim() : '';
+    return this.#isBlanked[index] ? '' : (this.lines[index]?.trim() ?? '');
   }
 
   blank(start: number, end = start + 1): void {
-    this.#rest.fill('', start, end);
-    this.#isChanged = true;
+    this.#isBlanked.fill(true, start, end);
   }
 
   /** The command on or above a line, unless an empty line has ended its output. Ask in ascending order of line. */

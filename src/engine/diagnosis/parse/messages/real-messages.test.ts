@@ -172,6 +172,17 @@ test('recognises refusals from the server and from ioredis', async () => {
   }
 });
 
+test('recognises errors from a Lua script', async () => {
+  await client.zadd('due', ...Array.from({ length: 8000 }, (_, id) => [id, id]).flat());
+  const sweep = `local ids = redis.call('ZRANGEBYSCORE', KEYS[1], 0, '+inf', unpack(ARGV))
+    return redis.call('ZREM', KEYS[1], unpack(ids))`;
+  await expectError('script-unpack', () => client.eval(sweep, 1, 'due'));
+  expect(await client.eval(sweep, 1, 'due', 'LIMIT', 0, 1000)).toBe(1000);
+  for (const comparison of ['1 < tonumber(redis.call("GET", "a"))', 'ARGV[1] < 1'])
+    await expectError('script-nil', () => client.eval(`return ${comparison}`, 0));
+  await expectError('script-failed', () => client.eval('return KEYS()', 0));
+});
+
 test('recognises the eviction warning', async () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
