@@ -1,9 +1,10 @@
 import type { PackedSet } from '#engine/queue/index.ts';
 import { matchesGlob } from '#engine/redis/index.ts';
 import type { Content, Paste, PastedReply } from '../../parse/index.ts';
+import { findQueues } from './find-queues.ts';
 import { KEY_COMMANDS } from './key-commands.ts';
 import { PastedKey } from './pasted-key.ts';
-import { LIVE_PARTS, UNNAMED_PREFIX } from './pasted-queue.ts';
+import { LIVE_PARTS, UNNAMED_PREFIX, type PastedQueue } from './pasted-queue.ts';
 import { applyMembers, applyTruncated } from './ranges.ts';
 import { membersOf, numberOf } from './reply-content.ts';
 import { applyUnnamedElements, applyUnnamedFields } from './unnamed-replies.ts';
@@ -100,16 +101,19 @@ function applyKeys(
     for (const key of before) if (!named.has(key.name) && matchesGlob(pattern, key.name)) key.markMissing();
   }
   for (const name of named) keyOf(name).markPresent();
-  const queues = new Set([...named].flatMap((name) => META_KEY.exec(name)?.[1] ?? []));
-  for (const prefix of queues) {
-    for (const name of LIVE_PARTS.map((part) => prefix + part)) {
+  for (const queue of findQueues([...named].map(keyOf)).filter(isCertainQueue)) {
+    // A queue’s lists and sets exist only while they have members.
+    const parts = queue.scheduledRunIds.length > 0 ? [...LIVE_PARTS, 'repeat', 'completed', 'failed'] : LIVE_PARTS;
+    for (const name of parts.map((part) => queue.keyPrefix + part)) {
       if (!named.has(name) && matchesGlob(pattern, name)) keyOf(name).markMissing();
     }
   }
 }
 
-/** Every queue has a `meta` key, but its lists and sets exist only while they contain jobs. */
-const META_KEY = /^(.+:)meta$/;
+/** Whether the keys are BullMQ’s or Bull’s. Other libraries also use suffixes such as `id` and `delayed`. */
+const isCertainQueue = (queue: PastedQueue): boolean =>
+  (/bull|emq/i.test(queue.prefix) && (['id', ...LIVE_PARTS] as const).some((part) => queue.part(part))) ||
+  !!(queue.part('meta') ?? queue.part('stalled-check'));
 
 const MOVE_COMMAND = /^B?(?:RPOPLPUSH|LMOVE)$/;
 

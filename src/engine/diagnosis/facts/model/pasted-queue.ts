@@ -70,6 +70,11 @@ export class PastedQueue {
     return LIVE_PARTS.flatMap((name) => [...(this.part(name)?.positions.keys() ?? [])]);
   }
 
+  /** The jobs that a schedule created and whose hashes exist. Their ids end with a time in Unix ms. */
+  get scheduledRunIds(): readonly string[] {
+    return this.jobIds.filter((id) => /^repeat:.+:\d{13}$/.test(id) && this.job(id)!.exists);
+  }
+
   part(name: Part): PastedKey | undefined {
     return this.#keys.get(name);
   }
