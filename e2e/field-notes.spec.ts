@@ -90,3 +90,28 @@ test('the filter takes a stack trace or a few words, and says when nothing match
   await input.fill('x'.repeat(100_001));
   await expect(status).toHaveText(/over the limit/);
 });
+
+test('Back restores the matches and the open groups', async ({ page }) => {
+  await page.goto(PAGE);
+  await page.getByRole('heading', { name: 'Gets stuck' }).click();
+  const filter = page.getByRole('search', { name: 'Field notes' });
+  await filter.getByRole('textbox').fill('cron skipped after deploy');
+  await filter.getByRole('link').first().click();
+  await expect(page).toHaveURL(/lost-cron-run/);
+  await page.goBack();
+  await expect(filter.getByRole('link').first()).toHaveAttribute('href', `${PAGE}lost-cron-run/`);
+  await filter.getByRole('textbox').clear();
+  await expect(page.getByRole('list', { name: 'Gets stuck' })).toBeVisible();
+  await expect(page.getByRole('list', { name: 'Gets lost' })).toBeHidden();
+});
+
+test('the filter answers what was typed before its script loaded', async ({ page }) => {
+  const typed = Promise.withResolvers<void>();
+  await page.route('**/_astro/SymptomIndex*.js', (route) => typed.promise.then(() => route.continue()));
+  await page.goto(PAGE, { waitUntil: 'commit' });
+  const filter = page.getByRole('search', { name: 'Field notes' });
+  await expect(filter.getByRole('textbox')).toBeEnabled();
+  await filter.getByRole('textbox').fill('read ECONNRESET');
+  typed.resolve();
+  await expect(filter.getByRole('link')).toHaveAttribute('href', `${PAGE}econnreset/`);
+});

@@ -1,17 +1,20 @@
 import { withBase, withoutBase } from '#lib/base-path.ts';
-import { SearchEngine } from '../search/engine.ts';
-import { element, fetchTopics } from '../search/results.ts';
+import { createEngineLoader, element, LOAD_FAILURE } from '../search/results.ts';
 import { isDescription, matchErrors, matchWords, MAX_PASTE_LENGTH, type Entries, type Match } from './find-notes.ts';
 
-let engine: Promise<SearchEngine> | undefined;
+const loadEngine = createEngineLoader();
 
-/** Replaces the index with the entries that match the filter's text. Rejects if the search data fails to load. */
+/** Replaces the index with the entries that match the filter's text. */
 export async function showMatches(filter: HTMLElement, index: HTMLElement): Promise<void> {
   const input = filter.querySelector('textarea')!;
   const { value } = input;
-  const entries = new Map(
-    Array.from(index.querySelectorAll('a'), (link) => [withoutBase(link.pathname) + link.hash, link.text]),
-  );
+  const entries = new Map<string, string>();
+  for (const { pathname, hash, text } of index.querySelectorAll('a')) {
+    const url = withoutBase(pathname) + hash;
+    // A section can answer several symptoms, and its title must show the one that the reader meant.
+    const other = entries.get(url);
+    entries.set(url, other && other !== text ? `${other} · ${text}` : text);
+  }
   const [status, matches = []] = await lookUp(value.trim(), entries);
   if (input.value !== value) return;
   filter.querySelector('[role=status]')!.textContent = status;
@@ -25,10 +28,9 @@ async function lookUp(text: string, entries: Entries): Promise<[status: string, 
     return [`That is over the limit of ${MAX_PASTE_LENGTH.toLocaleString('en')} characters. Paste just the error.`];
   let matches = matchErrors(text, entries);
   if (matches.length === 0 && isDescription(text)) {
-    engine ??= fetchTopics().then(
-      (all) => new SearchEngine(all.filter(({ sections }) => entries.has(sections[0]!.url))),
-    );
-    matches = matchWords(text, await engine, entries);
+    const engine = await loadEngine(({ sections }) => entries.has(sections[0]!.url));
+    if (!engine) return [LOAD_FAILURE];
+    matches = matchWords(text, engine, entries);
   }
   if (matches.length === 0)
     return ['No note matches that. Describe the problem in a few words, or pick a symptom below.'];

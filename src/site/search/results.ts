@@ -3,24 +3,38 @@ import { SearchEngine, type Findings, type Result } from './engine.ts';
 import { excerptOf } from './excerpt.ts';
 import type { Topic } from './sections.ts';
 
-export async function fetchTopics(): Promise<Topic[]> {
-  return (await (await fetch(withBase('/search.json'))).json()) as Topic[];
+export const LOAD_FAILURE = 'Search failed to load. Check your connection, then type to try again.';
+
+/** Returns a function that loads an engine once. After a failure it gives undefined, and its next call tries again. */
+export function createEngineLoader(): (isWanted?: (topic: Topic) => boolean) => Promise<SearchEngine | undefined> {
+  let engine: Promise<SearchEngine | undefined> | undefined;
+  return (isWanted = () => true) =>
+    (engine ??= fetch(withBase('/search.json'))
+      .then((response) => response.json() as Promise<Topic[]>)
+      .then((topics) => new SearchEngine(topics.filter(isWanted)))
+      .catch(() => (engine = undefined)));
 }
 
-/** Loads the course's text and shows results in the dialog as the reader types. Rejects if the text fails to load. */
-export async function connectSearch(dialog: HTMLDialogElement): Promise<void> {
-  const engine = new SearchEngine(await fetchTopics());
+/** Loads the course's text and shows results in the dialog as the reader types. */
+export function connectSearch(dialog: HTMLDialogElement): void {
+  const loadEngine = createEngineLoader();
+  const status = dialog.querySelector('[role=status]')!;
   const input = dialog.querySelector('input')!;
   const list = dialog.querySelector('ol')!;
 
-  function update(): void {
+  async function update(): Promise<void> {
+    const engine = await loadEngine();
+    if (!engine) {
+      status.textContent = LOAD_FAILURE;
+      return;
+    }
     const findings = engine.search(input.value);
-    dialog.querySelector('[role=status]')!.textContent = summarise(findings);
+    status.textContent = summarise(findings);
     list.replaceChildren(...findings.results.map((result) => renderResult(result, findings.terms)));
     list.scrollTop = 0;
   }
-  input.addEventListener('input', update);
-  update();
+  input.addEventListener('input', () => void update());
+  void update();
 
   dialog.addEventListener('keydown', (event) => {
     if (event.isComposing) return;
