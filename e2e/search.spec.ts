@@ -3,7 +3,7 @@ import { SearchEngine } from '#site/search/engine.ts';
 import type { Topic } from '#site/search/sections.ts';
 import { expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
-import { QUERIES } from './search-queries.ts';
+import { QUERIES, SYMPTOM_QUERIES } from './search-queries.ts';
 
 test('puts an expected page in the top three for nine in ten queries', () => {
   const engine = new SearchEngine(JSON.parse(readFileSync('dist/search.json', 'utf8')) as Topic[]);
@@ -64,3 +64,39 @@ test('loads on demand, works by keyboard and treats the query as text', { tag: '
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/r4-03.zpopmin/);
 });
+
+for (const [role, name] of [
+  ['search', 'Field notes'],
+  ['dialog', 'Search the course'],
+] as const) {
+  test.describe(name, () => {
+    test.beforeEach(async ({ page }) => {
+      await page.goto('/field-notes/');
+    });
+
+    test('downloads the search data again after a failure', async ({ page }) => {
+      await page.route('**/search.json', (route) => route.fulfill({ body: '[{"label":' }));
+      if (role === 'dialog') await page.keyboard.press('/');
+      const search = page.getByRole(role, { name });
+      await search.getByRole('textbox').fill('clock');
+      await expect(search.getByRole('status')).toHaveText(/failed to load/);
+      await page.unroute('**/search.json');
+      await search.getByRole('textbox').fill('clock skew');
+      await expect(search.getByRole('link').first()).toHaveText(/^Clock skew/);
+    });
+
+    test('puts the likely cause of each symptom in the top three', async ({ page }) => {
+      if (role === 'dialog') await page.keyboard.press('/');
+      const search = page.getByRole(role, { name });
+      const links = search.getByRole('link');
+      for (const [query, expected] of Object.entries(SYMPTOM_QUERIES)) {
+        await search.getByRole('textbox').clear();
+        await expect(links).toHaveCount(0);
+        await search.getByRole('textbox').fill(query);
+        await expect(links.first(), query).toBeVisible();
+        const urls = await links.evaluateAll((all) => all.map((link) => link.getAttribute('href')));
+        expect.soft(urls.slice(0, 3).join(' '), query).toMatch(expected);
+      }
+    });
+  });
+}

@@ -38,3 +38,22 @@ test('reports unknown words and highlights the rest', () => {
   const excerpt = excerptOf(results[0]!.section, terms);
   expect(excerpt.filter(({ isMatch }) => isMatch).map(({ text }) => text)).toEqual(['call']);
 });
+
+test('ranks a common cause first for a vague query, and a rare one first when the query describes it', () => {
+  const causes = new SearchEngine([
+    {
+      label: '',
+      weight: 1,
+      frequency: 'rare',
+      sections: [{ url: '/rare', heading: '', text: 'Stuck jobs: a job is stuck after an overflow.', code: '' }],
+    },
+    {
+      label: '',
+      weight: 1,
+      frequency: 'common',
+      sections: [{ url: '/common', heading: '', text: 'A job is stuck without a worker.', code: '' }],
+    },
+  ]);
+  expect(causes.search('job is stuck').results[0]?.section.url).toBe('/common');
+  expect(causes.search('job is stuck after overflow').results[0]?.section.url).toBe('/rare');
+});

@@ -2,7 +2,7 @@ import MiniSearch from 'minisearch';
 import { stemmer } from 'stemmer';
 import { namePatterns, withoutReceivers } from './method-names.ts';
 import type { Section, Topic } from './sections.ts';
-import { partsOf, synonymsOf, termsOf, wordsOf } from './vocabulary.ts';
+import { isVague, partsOf, synonymsOf, termsOf, wordsOf } from './vocabulary.ts';
 
 export const MAX_QUERY_LENGTH = 200;
 const MAX_RESULTS = 10;
@@ -11,6 +11,8 @@ const CUTOFF = 0.3;
 const SYNONYM_WEIGHT = 0.6;
 /** Favours a section that contains a method name from the query over one that only has similar words. */
 const NAME_BOOST = 3;
+/** Multiplies a cause's score when the query is wholly vague. The effect fades as the query gets more specific. */
+const FREQUENCY_BOOSTS = { common: 1.6, rare: 0.5 };
 
 export interface Result {
   readonly topic: Topic;
@@ -40,11 +42,12 @@ export class SearchEngine {
 
   constructor(topics: readonly Topic[]) {
     this.#topics = topics;
-    for (const { sections, description = '' } of topics) {
+    for (const { sections, description = '', keywords = '' } of topics) {
       const { url, heading } = sections[0]!;
-      const text = sections.map((section) => `${section.heading} ${section.text} ${section.code}`).join(' ');
-      this.#bySection.addAll(sections);
-      const summary = [description, ...sections.map((section) => section.heading)].join(' ');
+      const indexed = sections.with(0, { ...sections[0]!, text: `${sections[0]!.text} ${keywords}` });
+      const text = indexed.map((section) => `${section.heading} ${section.text} ${section.code}`).join(' ');
+      this.#bySection.addAll(indexed);
+      const summary = [description, keywords, ...sections.map((section) => section.heading)].join(' ');
       this.#byTopic.add({ url, heading, summary, text });
       this.#spellings.add({ id: url, text });
     }
@@ -66,13 +69,17 @@ export class SearchEngine {
     const boostOf = (section: Section): number =>
       names.some((name) => name.test(`${section.heading} ${section.text} ${section.code}`)) ? NAME_BOOST : 1;
     const scoreOf = (section: Section): number => (sectionScores.get(section.url) ?? 0) * boostOf(section);
+    const vagueness = (words.filter(isVague).length / Math.max(1, words.length)) ** 2;
+    const weightOf = ({ weight, frequency }: Topic): number =>
+      frequency ? weight * FREQUENCY_BOOSTS[frequency] ** vagueness : weight;
     const ranked = this.#topics
       .map((topic) => {
         const section = topic.sections.reduce((best, next) => (scoreOf(next) > scoreOf(best) ? next : best));
         return {
           topic,
           section,
-          score: topic.weight * (scoreOf(section) + boostOf(section) * (topicScores.get(topic.sections[0]!.url) ?? 0)),
+          score:
+            weightOf(topic) * (scoreOf(section) + boostOf(section) * (topicScores.get(topic.sections[0]!.url) ?? 0)),
         };
       })
       .toSorted((a, b) => b.score - a.score);

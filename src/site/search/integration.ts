@@ -26,10 +26,10 @@ export function readTopics(dir: URL): Topic[] {
       const [page, ...parts] = split(url);
       const weight = WEIGHTS[url] ?? 1;
       // A section that answers a symptom stands alone, like a field note, and is found by that symptom's words too.
-      const answers = symptoms.map(({ text, section: anchor }) => {
+      const answers = symptoms.map(({ section: anchor, ...symptom }) => {
         const section = page!.find((candidate) => candidate.url === `${url}#${anchor}`);
         if (!section) throw new Error(`${url} lists a symptom for #${anchor}, but has no such heading`);
-        return { text, section };
+        return { ...symptom, section };
       });
       const bySection = Map.groupBy(answers, ({ section }) => section);
       return [
@@ -44,15 +44,19 @@ export function readTopics(dir: URL): Topic[] {
           label: title,
           weight,
           description: entries.map(({ text }) => text).join(' '),
+          keywords: entries.flatMap(({ keywords }) => keywords ?? []).join(' '),
+          frequency: entries.find(({ frequency }) => frequency)?.frequency,
           sections: [section],
         })),
         ...parts.map((sections) => ({ label: title, weight, sections })),
       ];
     });
-  const notes = readNotes().map(({ url, description }) => ({
+  const notes = readNotes().map(({ url, description, keywords, frequency }) => ({
     label: 'Field notes',
     weight: NOTE_WEIGHT,
     description,
+    keywords,
+    frequency,
     sections: split(url)[0]!,
   }));
   return [...pages, ...notes];

@@ -17,6 +17,10 @@ export interface Topic {
   /** Multiplies the topic's score. */
   readonly weight: number;
   readonly description?: string;
+  /** Other ways that readers describe the problem. They are searched but never shown. */
+  readonly keywords?: string | undefined;
+  /** How often this is the cause of its symptom. */
+  readonly frequency?: 'common' | 'rare' | undefined;
   readonly sections: Section[];
 }
 

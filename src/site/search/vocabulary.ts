@@ -4,11 +4,18 @@ const STOP_WORDS = new Set(
   `about am an and any are as at be been being but by can cannot could did do does doing for from get gets getting got
   had has have how if in into is it its me my not of on or our should so some than that the their them then there these
   they this though to too up us use using vs was we were what when where which while who why will with would you your
-  dont doesnt isnt wont cant happen happens want need please help way`.split(/\s+/),
+  dont doesnt isnt wont cant happen happens want need please help way just went anything something`.split(/\s+/),
 );
 
 /** Phrases and spellings that are indexed and searched as one word. */
 const PHRASES: readonly (readonly [RegExp, string])[] = [
+  // Without this, “not running” would mean the same as “running”.
+  [
+    /(?:\bnot|\b\w+n['’]t|\b(?:doesnt|dont|isnt|wont)) (?:being |getting |get )?(?=run|process|start|fir[ei]|execut|pick|consum|finish|complet)/gi,
+    'never ',
+  ],
+  [/(?:\bnot|\b\w+n['’]t) (?:moving|progressing|responding)\b/gi, 'stuck'],
+  [/\bkeeps? (?=\w+ing\b)/gi, ''],
   [/\b\w+n['’]t\b|['’](?:s|ll|re|ve|d)\b/gi, ''],
   [/\b(?:daylight.savings?(?: time)?|summer time|clocks? changes?)\b/gi, 'dst'],
   [/\btime.zone/gi, 'timezone'],
@@ -30,6 +37,7 @@ const SYNONYMS = [
   'add enqueue insert',
   'twice duplicate double copy deduplicate dedupe',
   'stuck hang frozen never stop',
+  'freeze froze frozen hang hung',
   'late overdue lag slow',
   'early soon premature',
   'immediately instantly now',
@@ -73,6 +81,18 @@ const SYNONYMS = [
   'kubernetes k8s pod container',
   'primary master',
 ].map((group) => group.split(' ').map((word) => stemmer(word)));
+
+/** Words that say what went wrong, but give no clue to its cause. */
+const VAGUE_STEMS = new Set(
+  `bullmq redis queue job task message worker consumer processor handler run execute process start finish complete work
+  add pick take wait pending stay sit keep stuck hang freeze frozen stop never forever no nothing all sometimes randomly
+  late slow lost lose missing disappear vanish gone twice duplicate wrong out order fail error broken problem connect
+  memory delay priority retry cron repeatable schedule fire`
+    .split(/\s+/)
+    .map((word) => stemmer(word)),
+);
+
+export const isVague = (word: string): boolean => VAGUE_STEMS.has(stemmer(word));
 
 /** Lower-case words, without stop words and single letters. */
 export function wordsOf(text: string): string[] {
