@@ -183,6 +183,11 @@ export const SOURCES = {
     from: 'BullMQ Pro documentation',
     url: 'https://docs.bullmq.io/bullmq-pro/groups/concurrency',
   },
+  'bullmq-continue-parent': {
+    title: 'Continue parent',
+    from: 'BullMQ documentation, flows',
+    url: 'https://docs.bullmq.io/guide/flows/continue-parent',
+  },
   'bullmq-step-jobs': {
     title: 'Process step jobs',
     from: 'BullMQ documentation, patterns',
