@@ -8,6 +8,7 @@ import { waitingChildren } from './parents.ts';
 import { failedCommands } from './replies/failed-commands.ts';
 import { describeFragments } from './replies/job-fragments.ts';
 import { describeJobs } from './replies/job-status.ts';
+import { leftoverRuns } from './replies/leftover-runs.ts';
 import { describeNextJob, describeWithoutNextJob } from './replies/next-job.ts';
 import { describeNumbers } from './replies/number.ts';
 import { checkOtherKeys, describeOtherKeys } from './replies/other-keys.ts';
@@ -118,6 +119,7 @@ export const RULES: readonly Rule[] = [
   { id: 'finished-jobs', check: ofQueue(jobs.finishedJobs) },
   { id: 'no-recent-worker', check: ofActivity(workers.noRecentWorker), signs: ['workers'] },
   { id: 'ended-scheduler', check: ofQueue(schedulers.endedScheduler) },
+  { id: 'leftover-runs', check: ofReplies(leftoverRuns) },
   { id: 'info-denied', check: ofActivity(lookup.infoDenied) },
 
   description('next-job', ofReplies(describeNextJob)),
