@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { Prose } from '#ui/Prose.tsx';
+import { ChangedCode } from '#workbench/ChangedCode.tsx';
 import type { Exercise } from './exercise.ts';
 
 interface HelpProps {
@@ -14,7 +15,6 @@ interface HelpProps {
 
 /** The hints and the solution of an exercise or a step, each closed until the reader asks for it. */
 export function Help({ task: { hints, explanation, solution }, before, action, children }: HelpProps): ReactNode {
-  const original = new Set(before.split(/^/m));
   return (
     <div className="exercise-help">
       {hints.map((hint, index) => (
@@ -30,10 +30,7 @@ export function Help({ task: { hints, explanation, solution }, before, action, c
         <p>
           <Prose text={explanation} />
         </p>
-        <pre translate="no">
-          {/* oxlint-disable-next-line react/no-array-index-key -- lines repeat, and are never reordered */}
-          {solution.split(/^/m).map((line, index) => (original.has(line) ? line : <ins key={index}>{line}</ins>))}
-        </pre>
+        <ChangedCode source={solution} before={before} />
         {action}
       </details>
       {children}

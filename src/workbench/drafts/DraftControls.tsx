@@ -3,6 +3,7 @@ import { count } from '#lib/words.ts';
 import { Button } from '#ui/controls/buttons.tsx';
 import { Field } from '#ui/controls/fields.tsx';
 import type { DraftSession, Notice, SessionState } from './session.ts';
+import { StarterOffer } from './StarterOffer.tsx';
 import type { Draft } from './store.ts';
 import type { OpenDraft } from './use-draft.ts';
 
@@ -72,16 +73,19 @@ export function DraftNotice({ notice, children }: DraftNoticeProps): ReactNode {
   );
 }
 
-/** Both controls, for a single file. The picker stays after a deletion, so that its button keeps the focus. */
+/** The draft controls for a single file. The picker stays after a deletion, so that its button keeps the focus. */
 export function DraftStatus({ store, ...state }: OpenDraft): ReactNode {
+  const root = useRef<HTMLDivElement>(null);
+  const focusNotice = (): void => root.current?.querySelector<HTMLElement>('[role=status]')?.focus();
   return (
-    <div className="draft-status">
+    <div ref={root} className="draft-status">
       <DraftNotice notice={state.notice} />
       {(state.drafts.length > 1 || state.notice?.undo) && (
         <div className="draft-versions">
           <DraftPicker noun="version" session={store} state={state} />
         </div>
       )}
+      {state.starterChange && <StarterOffer store={store} {...state} onClose={focusNotice} />}
     </div>
   );
 }

@@ -6,8 +6,8 @@ import { deleteDraft, listDrafts } from './store.ts';
 
 const STARTER = { name: 'api.js', source: 'starter' };
 
-function openTab(owner = 'exercise/demo') {
-  const draft = new FileDraft(owner, STARTER);
+function openTab(owner = 'exercise/demo', starter = STARTER) {
+  const draft = new FileDraft(owner, starter);
   draft.subscribe(() => {});
   return draft;
 }
@@ -38,9 +38,9 @@ test('a second tab follows the first instead of overwriting it', () => {
 test('both versions are kept if a tab missed the other’s edit', () => {
   openTab().edit('shared');
   const [first, second] = [openTab(), openTab()];
-  first.edit('left');
-  second.edit('right');
-  expect(versionsOf('exercise/demo')).toEqual(['left', 'right']);
+  first.edit('shared left');
+  second.edit('shared right');
+  expect(versionsOf('exercise/demo')).toEqual(['shared left', 'shared right']);
 });
 
 test('a new version keeps the old one, even if it is the starter', () => {
@@ -83,7 +83,7 @@ test('a version that another tab deleted stays in the editor with a warning, and
 
 test('a file that is back at the starter is not stored', () => {
   const draft = openTab();
-  draft.edit('changed');
+  draft.edit('starter!');
   draft.edit('starter');
   expect(Object.keys(localStorage)).toEqual([]);
 });
@@ -107,4 +107,34 @@ test('with full storage, the earlier draft stays in place and leaving the page a
 test('a version 1 build draft opens', () => {
   localStorage.setItem('lab-draft:a', JSON.stringify(fixture));
   expect(openTab('build').getState().file).toEqual(fixture.spec.files[0]);
+});
+
+test('keeps replaced code even if the editor reports only the new text', () => {
+  const draft = openTab();
+  draft.edit('mine');
+  draft.edit('pasted');
+  expect(versionsOf('exercise/demo')).toEqual(['mine', 'pasted']);
+});
+
+test('reports a changed starter through edits and reloads, until the code is reset', () => {
+  const changed = { ...STARTER, source: 'new starter' };
+  openTab('build').edit('mine');
+  expect(openTab('build').getState().starterChange).toBeUndefined();
+  openTab('build', changed).edit('mine!');
+  const draft = openTab('build', changed);
+  expect(draft.getState().starterChange).toBe('certain');
+  draft.reset();
+  draft.edit('new starter!');
+  expect(openTab('build', changed).getState().starterChange).toBeUndefined();
+  expect(versionsOf('build')).toEqual(['mine!', 'new starter!']);
+});
+
+test.each([
+  ['exercise/auction', 'possible'],
+  ['exercise/reminders', 'possible'],
+  ['exercise/refunds', undefined],
+])('reports the starter change of an edited %s draft without a hash as %s', (owner, change) => {
+  localStorage.setItem('lab-draft:a', JSON.stringify({ ...fixture, owner }));
+  openTab(owner).edit('edited');
+  expect(openTab(owner).getState().starterChange).toBe(change);
 });

@@ -1,5 +1,7 @@
 import { Store } from '#lib/store.ts';
 import type { RunSpec } from '#engine/runtime/index.ts';
+import { withFileChange } from '../program/edit-spec.ts';
+import { RemovalTracker, type EditDetails } from './removal-tracker.ts';
 import {
   deleteDraft,
   hasUnsavedDrafts,
@@ -36,6 +38,7 @@ export interface SessionState extends OpenProgram {
  */
 export abstract class DraftSession<State extends SessionState> {
   protected readonly store: Store<State>;
+  readonly #removals = new RemovalTracker();
 
   constructor(initial: State) {
     this.store = new Store(initial);
@@ -68,20 +71,27 @@ export abstract class DraftSession<State extends SessionState> {
     return kept;
   }
 
+  /** Keeps a version if an edit removes much of a file. Call it before saving each edit. */
+  protected keepRemovedCode(name: string, source: string, details?: EditDetails): void {
+    const { spec } = this.getState();
+    const earlier = this.#removals.track(spec.files.find((file) => file.name === name)!.source, source, details);
+    if (earlier !== undefined) this.keepVersion(withFileChange(spec, name, { source: earlier }));
+  }
+
   /** Continues in a new draft, and offers to return to the open one. */
   protected replace(program: Program, text: string): void {
-    const { title, spec } = this.getState();
+    const { title, spec, starterHash } = this.getState();
     const draft = this.keepVersion();
-    this.write({ ...program, notice: { text, undo: () => this.write({ title, spec, draft }) } });
+    this.write({ ...program, notice: { text, undo: () => this.write({ title, spec, starterHash, draft }) } });
   }
 
   /** Applies a change and saves it immediately. */
   protected write(change: Partial<OpenProgram>): void {
     const program = { ...this.getState(), notice: undefined, ...change };
-    const { title, spec, notice, owner } = program;
+    const { title, spec, starterHash, notice, owner } = program;
     const draft = saveDraft(program, program.draft);
     setLastDraft(draft);
-    this.update({ title, spec, notice, draft, drafts: listDrafts(owner) });
+    this.update({ title, spec, starterHash, notice, draft, drafts: listDrafts(owner) });
   }
 
   /** Follows other tabs, and asks before the reader leaves unsaved drafts behind. */

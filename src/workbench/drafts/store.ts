@@ -8,6 +8,8 @@ export interface Program {
   readonly spec: RunSpec;
   /** The exercise or tutorial that the code is for, such as `exercise/NAME`. The lab's own programs have none. */
   readonly owner?: string | undefined;
+  /** Identifies the owner's starter code that this was written from. Drafts from earlier releases have none. */
+  readonly starterHash?: string | undefined;
 }
 
 export interface SavedProgram extends Program {
@@ -62,15 +64,17 @@ export function setLastDraft({ key, owner }: Draft): void {
  * Replaces `previous`, unless it is kept or another tab has changed it, in which case this adds a draft. If an identical
  * one exists, it is returned instead, and kept, because the reader has not chosen to edit it.
  */
-export function saveDraft({ title, spec, owner }: Program, previous?: Draft, savedAt = Date.now()): Draft {
+export function saveDraft({ title, spec, owner, starterHash }: Program, previous?: Draft, savedAt = Date.now()): Draft {
   const editable = previous?.isKept ? undefined : previous;
   const replaced = editable && isCurrent(editable) ? editable : undefined;
   if (editable) unsaved.delete(editable.key);
   if (!replaced) {
-    const twin = listDrafts(owner).find((draft) => draft.title === title && isSame(spec, draft.spec));
+    const twin = listDrafts(owner).find(
+      (draft) => draft.title === title && draft.starterHash === starterHash && isSame(spec, draft.spec),
+    );
     if (twin) return { ...twin, isKept: true };
   }
-  const draft = { key: replaced?.key ?? createKey(), title, savedAt, spec, owner };
+  const draft = { key: replaced?.key ?? createKey(), title, savedAt, spec, owner, starterHash };
   unsaved.set(draft.key, { draft, replaces: read(draft.key) });
   writeUnsaved();
   return draft;
@@ -80,23 +84,24 @@ export function saveDraft({ title, spec, owner }: Program, previous?: Draft, sav
 export const addDraft = (program: SavedProgram): boolean => writeDraft({ ...program, key: createKey() });
 
 /** The stored form of a draft, which the progress file uses too. */
-export const toStored = ({ title, savedAt, spec, owner }: SavedProgram): object => ({
+export const toStored = ({ title, savedAt, spec, owner, starterHash }: SavedProgram): object => ({
   version: VERSION,
   title,
   savedAt,
   spec,
   owner,
+  starterHash,
 });
 
 /** Validates an untrusted value in the stored form. */
 export function fromStored(value: unknown): SavedProgram | undefined {
   try {
-    const { version, title, savedAt, spec, owner } = value as SavedProgram & { version: unknown };
-    const texts = [title, owner ?? '', ...spec.files.map(({ source }) => source)];
+    const { version, title, savedAt, spec, owner, starterHash } = value as SavedProgram & { version: unknown };
+    const texts = [title, owner ?? '', starterHash ?? '', ...spec.files.map(({ source }) => source)];
     if (version !== VERSION || !Number.isFinite(savedAt) || texts.some((text) => typeof text !== 'string'))
       return undefined;
     // Code that has grown too long to run must still open.
-    return ifValid(spec) && { title, savedAt, spec, owner };
+    return ifValid(spec) && { title, savedAt, spec, owner, starterHash };
   } catch {
     return undefined;
   }

@@ -47,7 +47,7 @@ export function Editor({ file: { name, source }, isSaved, onChange, onFocus, mar
       () => import('./code-view.ts'),
       (code) => {
         if (!isMounted) return;
-        created = new code.CodeView(host.current!, (text, earlier) => reportChange(text, earlier));
+        created = new code.CodeView(host.current!, (text, details) => reportChange(text, details));
         const focused = plain.current === document.activeElement ? plain.current : null;
         // Fill and label the empty view before anyone can see it.
         flushSync(() => setView(created));
@@ -78,6 +78,10 @@ export function Editor({ file: { name, source }, isSaved, onChange, onFocus, mar
         <div ref={host} />
         {!isHydrated && <ServedEditor source={source} />}
         {isHydrated && !view && <PlainEditor ref={plain} source={source} onChange={onChange} />}
+        {/* CodeMirror only draws the lines near the screen, so printing needs a copy. */}
+        <div className="printed-code" data-search-ignore>
+          {source}
+        </div>
       </div>
     </div>
   );

@@ -1,4 +1,6 @@
-import { useLayoutEffect, useState, type ReactNode, type RefObject } from 'react';
+import { useLayoutEffect, useRef, useState, type ChangeEvent, type ReactNode, type RefObject } from 'react';
+import { findChange } from '../drafts/text-change.ts';
+import type { ChangeHandler } from './code-view.ts';
 
 const LABEL = 'Code, as plain text until the editor loads';
 
@@ -14,7 +16,7 @@ export function ServedEditor({ source }: { readonly source: string }): ReactNode
 
 interface PlainEditorProps {
   readonly source: string;
-  readonly onChange: (source: string) => void;
+  readonly onChange: ChangeHandler;
   readonly ref: RefObject<HTMLTextAreaElement | null>;
 }
 
@@ -32,7 +34,7 @@ export function PlainEditor({ source, onChange, ref }: PlainEditorProps): ReactN
       field.scrollTop = scrollTop;
     } else {
       // A saved draft has opened in place of the code that the reader was typing in, so keep both.
-      const typed = insertedText(defaultValue, value);
+      const typed = findChange(defaultValue, value).inserted;
       field.value = typed ? `${source}\n${typed}` : source;
       field.setSelectionRange(field.value.length, field.value.length);
     }
@@ -40,6 +42,21 @@ export function PlainEditor({ source, onChange, ref }: PlainEditorProps): ReactN
     if (field.value !== source) onChange(field.value);
     // oxlint-disable-next-line react/exhaustive-deps -- the server's field is taken over once
   }, []);
+
+  const selectedLength = useRef(0);
+  useLayoutEffect(() => {
+    const field = ref.current!;
+    const measure = (): void => void (selectedLength.current = field.selectionEnd - field.selectionStart);
+    // React's onBeforeInput misses deletions.
+    field.addEventListener('beforeinput', measure);
+    return () => field.removeEventListener('beforeinput', measure);
+  }, [ref]);
+
+  function reportEdit({ currentTarget, nativeEvent }: ChangeEvent<HTMLTextAreaElement>): void {
+    const isUndo = (nativeEvent as InputEvent).inputType === 'historyUndo';
+    onChange(currentTarget.value, isUndo ? { isUndo } : { removed: selectedLength.current || undefined });
+  }
+
   return (
     <textarea
       ref={ref}
@@ -47,16 +64,7 @@ export function PlainEditor({ source, onChange, ref }: PlainEditorProps): ReactN
       spellCheck={false}
       autoCapitalize="off"
       value={source}
-      onChange={(event) => onChange(event.currentTarget.value)}
+      onChange={reportEdit}
     />
   );
-}
-
-/** What is left of `after` without the start and the end that it shares with `before`. */
-function insertedText(before: string, after: string): string {
-  const shortest = Math.min(before.length, after.length);
-  let [start, end] = [0, 0];
-  while (start < shortest && before[start] === after[start]) start += 1;
-  while (start + end < shortest && before.at(-1 - end) === after.at(-1 - end)) end += 1;
-  return after.slice(start, after.length - end);
 }

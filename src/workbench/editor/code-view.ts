@@ -10,10 +10,9 @@ import {
 } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers, type DecorationSet } from '@codemirror/view';
 import { language, theme } from './code-style.ts';
-import { RemovalTracker } from './removal-tracker.ts';
+import type { EditDetails } from '../drafts/removal-tracker.ts';
 
-/** @param earlier the text from before an edit that removed so much that it should be kept as a version */
-export type ChangeHandler = (source: string, earlier?: string) => void;
+export type ChangeHandler = (source: string, details?: EditDetails) => void;
 
 export interface LineMark {
   /** 1-based. 0 marks nothing. */
@@ -54,7 +53,6 @@ export class CodeView {
   readonly #view: EditorView;
   readonly #extensions: Extension;
   readonly #states = new Map<string, EditorState>();
-  #removals = new RemovalTracker();
   #name: string | undefined;
   #extras: readonly Extension[] = [];
   #isDestroyed = false;
@@ -72,8 +70,10 @@ export class CodeView {
         if (!edit) return;
         // A draft that opens with the page is a change too, but nobody is using the editor yet.
         if (navigator.userActivation.hasBeenActive) void this.#loadHelp();
-        const earlier = this.#removals.track(edit);
-        if (!edit.annotation(Transaction.remote)) onChange(state.doc.toString(), earlier);
+        if (edit.annotation(Transaction.remote)) return;
+        let removed = 0;
+        edit.changes.iterChangedRanges((from, to) => (removed += to - from));
+        onChange(state.doc.toString(), { removed, isUndo: edit.isUserEvent('undo') });
       }),
     ];
   }
@@ -85,7 +85,6 @@ export class CodeView {
     if (name !== this.#name) {
       if (this.#name !== undefined) this.#states.set(this.#name, view.state);
       this.#name = name;
-      this.#removals = new RemovalTracker();
       const label = EditorView.contentAttributes.of({ 'aria-label': `Code of ${name}`, tabindex: '0' });
       view.setState(this.#states.get(name) ?? EditorState.create({ doc, extensions: [this.#extensions, label] }));
       view.scrollDOM.scrollTop = 0;

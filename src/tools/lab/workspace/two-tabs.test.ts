@@ -55,9 +55,9 @@ class Tab {
     return this.state.spec.files.at(-1);
   }
 
-  edit(source: string, earlier?: string): void {
-    if (this.isLab) this.session.editSource(this.file.name, source, earlier);
-    else this.session.edit(source, earlier);
+  edit(source: string, removed = 0): void {
+    if (this.isLab) this.session.editSource(this.file.name, source, { removed });
+    else this.session.edit(source, { removed });
   }
 
   receiveEvents(): void {
@@ -97,11 +97,11 @@ const ACTIONS: Record<string, (tab: Tab, model: Model, choice: number) => void> 
     model.texts.add(source);
   },
   paste(tab, model, choice) {
-    tab.edit(SNIPPETS[choice], tab.file.source);
+    tab.edit(SNIPPETS[choice], tab.file.source.length);
     model.texts.add(SNIPPETS[choice]);
   },
   undoInEditor(tab) {
-    tab.edit(tab.isLab ? SCENARIOS.outage.spec.files.at(-1).source : STARTER.source, tab.file.source);
+    tab.edit(tab.isLab ? SCENARIOS.outage.spec.files.at(-1).source : STARTER.source, tab.file.source.length);
   },
   reset(tab) {
     if (tab.isLab) tab.session.createProgram();

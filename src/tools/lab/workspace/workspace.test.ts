@@ -92,7 +92,9 @@ describe('code that replaces a tab of an example', () => {
     ['typed over it', ['i', 'im']],
   ])('becomes a program of its own when %s', async (_, steps) => {
     const workspace = await visit();
-    for (const source of [...steps, PASTED]) workspace.editSource('producer.js', source);
+    // Each step stands for the last of many presses of Backspace.
+    for (const source of steps) workspace.editSource('producer.js', source, { removed: 1 });
+    workspace.editSource('producer.js', PASTED);
     expect(workspace.getState()).toMatchObject({
       spec: { ...DEFAULT_SETTINGS, files: [{ name: 'producer.js', source: PASTED }] },
       generation: 0,

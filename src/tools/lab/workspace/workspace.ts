@@ -1,4 +1,5 @@
 import { keepText, keptText } from '#ui/kept-text.ts';
+import type { EditDetails } from '#workbench/drafts/removal-tracker.ts';
 import { DraftSession, type Notice, type OpenProgram } from '#workbench/drafts/session.ts';
 import { findLastDraft, listDrafts, saveDraft, type Draft } from '#workbench/drafts/store.ts';
 import { DEFAULT_SETTINGS, validateSpec, type RunSpec } from '#engine/runtime/index.ts';
@@ -48,14 +49,11 @@ export class Workspace extends DraftSession<WorkspaceState> {
     this.write({ spec, notice: this.#move?.notice });
   };
 
-  /**
-   * Saves an edit to a tab. Code that replaces a tab of an example becomes a program of its own.
-   * @param earlier the tab's text before the edit, if that should be kept as a version
-   */
-  editSource(name: string, source: string, earlier?: string): void {
+  /** Saves an edit to a tab. Code that replaces a tab of an example becomes a program of its own. */
+  editSource(name: string, source: string, details?: EditDetails): void {
     const state = this.getState();
     const move = this.#move;
-    if (earlier !== undefined) this.keepVersion(withFileChange(state.spec, name, { source: earlier }));
+    this.keepRemovedCode(name, source, details);
     // The editor's own undo has brought back the example's code.
     if (source === move?.replaced) return this.#moveBack(move.from);
     const replaced = this.#replacements.track(state, name, source);
