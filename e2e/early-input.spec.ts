@@ -3,13 +3,13 @@ import type { Locator, Page } from '@playwright/test';
 import { stepOf } from './figures.ts';
 import { expect, test } from './fixtures.ts';
 
-/** Opens a page without its modules. The returned function lets them through. */
-async function openWithoutScripts(page: Page, path: string): Promise<() => void> {
+/** Opens a page, or reloads the open one, without its modules. The returned function lets them through. */
+async function openWithoutScripts(page: Page, path?: string): Promise<() => void> {
   let release!: () => void;
   const released = new Promise<void>((resolve) => (release = resolve));
   // The theme's script blocks rendering.
   await page.route(/_astro\/(?!theme\.).*\.js$/, (route) => released.then(() => route.continue()));
-  await page.goto(path, { waitUntil: 'commit' });
+  await (path ? page.goto(path, { waitUntil: 'commit' }) : page.reload({ waitUntil: 'commit' }));
   await page.locator('footer').last().waitFor();
   return release;
 }
@@ -71,3 +71,79 @@ test('keeps early typing, the cursor and a saved draft', async ({ page }) => {
   await page.locator('.cm-content').press('Control+End');
   await expect(lines.last()).toHaveText('@@');
 });
+
+const buttonOf = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+
+/** Reloads the page and presses buttons early. Resolves once they have had their turn to be repeated. */
+async function reloadAndPress(page: Page, ...names: string[]): Promise<void> {
+  const release = await openWithoutScripts(page);
+  for (const name of names) await pressDisabled(buttonOf(page, name).first());
+  release();
+  await expect(buttonOf(page, names.at(-1)!).first()).toHaveJSProperty('disabled', false);
+  await page.waitForTimeout(500);
+}
+
+test('ignores an early press that would clear the progress', async ({ page }) => {
+  const progress = { version: 2, last: '/r4/', pages: { '/r4/': { read: true, right: ['next-wake'], goals: [] } } };
+  await page.goto('/');
+  await page.evaluate((text) => localStorage.setItem('progress', text), JSON.stringify(progress));
+  await reloadAndPress(page, 'Clear');
+  expect(await page.evaluate(() => localStorage['progress'])).toContain('/r4/');
+});
+
+test('ignores an early press that would replace saved code', async ({ page }) => {
+  const editor = page.getByRole('textbox', { name: /^Code of/ });
+  await page.goto('/build/');
+  await editor.fill('// mine');
+  await reloadAndPress(page, 'Start from our code');
+  await expect(editor).toHaveText('// mine');
+});
+
+test('ignores early presses that would replace the playground’s session', async ({ page }) => {
+  await page.goto('/playground/');
+  await reloadAndPress(page, 'Clear', 'Load example');
+  await expect(buttonOf(page, 'Restore session')).toBeHidden();
+  await expect(page.getByText('Example loaded.')).toHaveCount(0);
+});
+
+test('ignores early presses that would reset the workshop', async ({ page }) => {
+  await page.goto('/r4-06/');
+  await page.addInitScript(() =>
+    addEventListener('click', ({ target }) => (document.title += `[${(target as Element).textContent}]`), true),
+  );
+  await reloadAndPress(page, 'Reset', 'Restart task', 'Hint');
+  await expect(page).toHaveTitle(/^[^[]*\[Hint\]$/);
+});
+
+test('opens a sample that was pressed early only if the inspector is empty', async ({ page }) => {
+  const field = page.getByRole('textbox', { name: /^Paste the output/ });
+  await page.goto('/inspect/');
+  await reloadAndPress(page, 'One score');
+  await expect(field).toHaveValue(/^\d+$/);
+  await field.fill('mine');
+  await reloadAndPress(page, 'Clear', 'One score');
+  await expect(field).toHaveValue('mine');
+});
+
+test('focuses a field whose separate label was pressed early', async ({ page }) => {
+  const release = await openWithoutScripts(page, '/inspect/');
+  await page.getByText('Paste the output from your queue').click({ force: true });
+  release();
+  await expect(page.getByRole('textbox', { name: /^Paste the output/ })).toBeFocused();
+});
+
+for (const moment of ['before', 'after']) {
+  test(`runs a slow example if Run was pressed ${moment} hydration`, async ({ page }) => {
+    const release = await openWithoutScripts(page, '/lab/?example=fifo-within-a-priority');
+    let sendExample!: () => void;
+    const sent = new Promise<void>((resolve) => (sendExample = resolve));
+    await page.route(/_astro\/example-files/, (route) => sent.then(() => route.continue()));
+    if (moment === 'before') await pressDisabled(buttonOf(page, 'Run'));
+    release();
+    await page.getByRole('textbox', { name: /^Code of/ }).waitFor();
+    if (moment === 'after') await pressDisabled(buttonOf(page, 'Run'));
+    sendExample();
+    await expect(page.locator('[data-lab-state]')).not.toHaveAttribute('data-lab-state', 'idle');
+    await expect(page.getByRole('tab')).toContainText('fifo-within-a-priority');
+  });
+}

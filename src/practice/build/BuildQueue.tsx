@@ -115,7 +115,10 @@ export function BuildQueue({ children }: { readonly children: ReactNode }): Reac
               task={STEPS[current - 1]!}
               before={fileBefore(current).source}
               action={
-                <Button onClick={() => store.add(`Our solution to step ${current}`, fileBefore(current + 1))}>
+                <Button
+                  data-early-press={draft.drafts.length === 0 || undefined}
+                  onClick={() => store.add(`Our solution to step ${current}`, fileBefore(current + 1))}
+                >
                   Open this solution
                 </Button>
               }

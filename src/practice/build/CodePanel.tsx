@@ -47,7 +47,12 @@ export function CodePanel({ step, draft, mark, onCheck, onEditorFocus, setOpenin
         <div className="build-file-bar">
           <b translate="no">{file.name}</b>
           <OpenFile onOpen={(chosen) => void openFile(chosen)} />
-          <Button onClick={() => store.add(`Our code for step ${step}`, fileBefore(step))}>Start from our code</Button>
+          <Button
+            data-early-press={draft.drafts.length === 0 || undefined}
+            onClick={() => store.add(`Our code for step ${step}`, fileBefore(step))}
+          >
+            Start from our code
+          </Button>
         </div>
         <Editor file={file} mark={mark} isSaved={draft.isSaved} onChange={store.edit} onFocus={onEditorFocus} />
       </section>

@@ -22,6 +22,10 @@ export function Onward({ after, label, main = false, onSelect }: OnwardProps): R
   return index === -1 ? (
     <a className="control" data-main={main || undefined} href={next.href}>{`${label}: ${next.title}`}</a>
   ) : (
-    <Button main={main} onClick={() => onSelect(index + 1)}>{`${label}: ${STEPS[index]!.label}`}</Button>
+    <Button
+      data-early-press
+      main={main}
+      onClick={() => onSelect(index + 1)}
+    >{`${label}: ${STEPS[index]!.label}`}</Button>
   );
 }

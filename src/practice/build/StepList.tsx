@@ -11,7 +11,7 @@ interface StepListProps {
 
 export function StepList({ current, passed, onSelect }: StepListProps): ReactNode {
   return (
-    <nav className="build-steps" aria-label="Steps">
+    <nav className="build-steps" aria-label="Steps" data-early-press>
       <ol>
         {[...STEPS.map(({ label }) => label), 'Wrap-up'].map((label, index) => {
           const step = index + 1;

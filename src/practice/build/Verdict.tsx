@@ -52,7 +52,9 @@ export function Verdict({ run, isStale, onMark, onNext, children }: VerdictProps
   const trace = isWatchingFix ? result.fixed : result?.failure?.trace;
   return (
     <section className="build-card" aria-label="Result">
-      <div className="build-actions">{children}</div>
+      <div className="build-actions" data-early-press>
+        {children}
+      </div>
       <div ref={status} className="build-status" role="status">
         <Status run={run} />
         {hasStarted && isStale && state !== 'running' && <p>Your code has changed since this check. Check it again.</p>}

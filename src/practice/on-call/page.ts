@@ -40,6 +40,7 @@ export function startOnCall(root: HTMLElement, mount: Mount): void {
     view.querySelector<HTMLElement>(view === list ? `a[href="#${previous.id}"]` : 'h2')?.focus();
   });
   watchProgress(() => showStates(root, incidents));
+  root.querySelector('[data-pending]')!.remove();
 }
 
 async function load(incident: HTMLElement, mount: Mount): Promise<void> {
@@ -68,6 +69,6 @@ function showStates(root: HTMLElement, incidents: readonly HTMLElement[]): void 
   for (const action of root.querySelectorAll<HTMLElement>('[data-action-of]'))
     action.textContent = ACTIONS[incidentState(progress, action.dataset.actionOf!)];
   const solved = incidents.filter(({ id }) => incidentState(progress, id) === 'solved').length;
-  root.querySelector('[data-solved-count]')!.textContent = String(solved);
+  root.querySelector('[data-solved-count]')!.textContent = `${solved} of ${incidents.length} solved`;
   root.querySelector<HTMLElement>('[data-finale]')!.hidden = solved < incidents.length;
 }

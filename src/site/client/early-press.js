@@ -1,9 +1,14 @@
 /*
  * Controls are disabled until their code arrives. This remembers a press on one and repeats it once the control is
  * enabled. A disabled control gets no click event, but it does get pointer events. Inlined beside load-error.js, so also ES5.
+ *
+ * A control opts in with `data-early-press`, on itself or on its group. One that would discard or replace the reader's
+ * work must not, because they pressed it before that work was on screen.
  */
 (function () {
   var POLL_MS = 50;
+  var OPTED_IN = '[data-early-press], [data-figure], [data-predict], [data-example], [data-workspace], .redis-bar';
+  var FIGURE_RESETS = '.card-history > :last-child, .workshop-help > :last-child';
   var waiting = [];
   var pressed;
   var timer;
@@ -14,13 +19,26 @@
   }
 
   function nameOf(control) {
-    return control.getAttribute('aria-label') || control.closest('button, label').textContent;
+    return control.getAttribute('aria-label') || (control.labels[0] || control).textContent;
+  }
+
+  function hasOptedIn(control) {
+    return control.closest(OPTED_IN) && !control.matches(FIGURE_RESETS);
+  }
+
+  /* Whether the control has its code, but is still waiting for what it acts on. */
+  function isBusy(control) {
+    return control.matches('[aria-busy=true] *');
+  }
+
+  function isUnavailable(control) {
+    return control.matches(':disabled, [aria-busy=true] [aria-disabled]');
   }
 
   /* Hydration may have replaced the element. */
   function findControl(press) {
     if (press.control.isConnected || !press.island) return press.control;
-    return Array.from(press.island.querySelectorAll('button, label input')).find(function (control) {
+    return Array.from(press.island.querySelectorAll('button, input, select, textarea')).find(function (control) {
       return nameOf(control) === press.name;
     });
   }
@@ -39,10 +57,11 @@
   /* One press at a time, so that each sees the result of the one before. */
   function replayNext() {
     var control = waiting.map(findControl).find(function (candidate) {
-      return candidate && !candidate.matches(':disabled');
+      return candidate && !candidate.matches(':disabled') && !isBusy(candidate);
     });
-    if (control) {
-      forget(control);
+    if (control) forget(control);
+    /* A control may withdraw once it has seen the reader's saved work. */
+    if (control && hasOptedIn(control)) {
       if (document.activeElement === document.body) control.focus({ preventScroll: true });
       control.click();
     }
@@ -58,13 +77,14 @@
     pressed = event.button === 0 && controlAt(event.target);
   });
   document.addEventListener('pointerup', function (event) {
-    if (!pressed || pressed !== controlAt(event.target) || !pressed.matches(':disabled')) return;
+    if (!pressed || pressed !== controlAt(event.target) || !isUnavailable(pressed) || !hasOptedIn(pressed)) return;
     /* Pressing again because nothing happened still counts as one press. */
     forget(pressed);
     waiting.push({ control: pressed, name: nameOf(pressed), island: pressed.closest('astro-island') });
     timer = timer || setTimeout(replayNext, POLL_MS);
   });
   document.addEventListener('click', function (event) {
-    if (waiting.length > 0 && event.target.closest(':enabled')) forget(controlAt(event.target));
+    var control = waiting.length > 0 && controlAt(event.target);
+    if (control && !isUnavailable(control)) forget(control);
   });
 })();

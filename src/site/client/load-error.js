@@ -45,6 +45,9 @@
   });
 
   document.addEventListener('DOMContentLoaded', function () {
+    /* Every page script has run by now, and has removed this attribute from the element that it fills in. */
+    var pending = document.querySelector('[data-pending]');
+    if (pending) showError(pending, location.reload.bind(location));
     if (window.customElements && customElements.get('astro-island')) return;
     var islands = document.querySelectorAll('astro-island');
     for (var at = 0; at < islands.length; at += 1) showError(islands[at], location.reload.bind(location));

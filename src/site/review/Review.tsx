@@ -76,7 +76,7 @@ export function Review({ questions, topics }: ReviewProps): ReactNode {
           <h2>{pool.length > 0 ? count(Math.min(pool.length, ROUND_LENGTH), 'question') : 'Nothing to review yet'}</h2>
           <p>{describeRound(pool, history)}</p>
           <div className="controls">
-            <Button main disabled={pool.length === 0} onClick={start}>
+            <Button main data-early-press disabled={pool.length === 0} onClick={start}>
               Start the review
             </Button>
           </div>

@@ -55,7 +55,7 @@ export function CommandStep({ form, nameRef, onEdit }: CommandStepProps): ReactN
   });
 
   return (
-    <section className="inspector-card">
+    <section className="inspector-card" data-early-press>
       <h2>
         <span className="inspector-step">1</span> Run this command
       </h2>

@@ -63,6 +63,7 @@ export function PasteStep({
       </h2>
       <textarea
         id={fieldId}
+        data-early-press
         value={isPreview ? text.slice(0, PREVIEW_LENGTH) : text}
         placeholder="Paste the snapshot or drop a file here. Error logs, redis-cli replies and single scores work too."
         readOnly={isPreview}
@@ -86,7 +87,7 @@ export function PasteStep({
       <div className="inspector-row">
         <label className="control inspector-file">
           Or open a file
-          <input type="file" disabled={!isHydrated} onChange={chooseFile} />
+          <input type="file" data-early-press disabled={!isHydrated} onChange={chooseFile} />
         </label>
         <Button data-quiet onClick={() => setText('', 'typed')} disabled={text === '' && !refusal}>
           Clear
@@ -97,7 +98,7 @@ export function PasteStep({
             : 'Nothing leaves your browser.'}
         </p>
       </div>
-      <div className="inspector-samples">
+      <div className="inspector-samples" data-early-press={text === '' || undefined}>
         <ButtonGroup label="Try a sample">
           {Object.entries(samples).map(([name, sample]) => (
             <Button key={name} data-quiet onClick={() => setText(sample, 'sample')}>

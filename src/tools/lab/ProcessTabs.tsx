@@ -33,7 +33,7 @@ export function ProcessTabs({ spec, selected, onChange, onSelect, onRemove, chil
   return (
     <>
       <div className="lab-tabs">
-        <div role="tablist" aria-label="Processes">
+        <div role="tablist" aria-label="Processes" data-early-press>
           {files.map(({ name, startAt = 0 }, index) => (
             <Button
               key={name}
@@ -51,6 +51,7 @@ export function ProcessTabs({ spec, selected, onChange, onSelect, onRemove, chil
         </div>
         <Button
           data-quiet
+          data-early-press
           aria-label="Add a process"
           title="Add a process"
           disabled={files.length >= LIMITS.files}

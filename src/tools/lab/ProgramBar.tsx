@@ -72,7 +72,7 @@ export function ProgramBar({ workspace, state, examples }: ProgramBarProps): Rea
           To use a real Redis server, install bullmq and ioredis, then start each downloaded file with Node.
         </p>
       </Menu>
-      <Button data-quiet aria-expanded={showsDrafts} onClick={() => setShowsDrafts(!showsDrafts)}>
+      <Button data-quiet data-early-press aria-expanded={showsDrafts} onClick={() => setShowsDrafts(!showsDrafts)}>
         Drafts
       </Button>
       {showsDrafts && (

@@ -77,7 +77,7 @@ export function ProgramPanel({ state, workspace }: ProgramPanelProps): ReactNode
   }
 
   return (
-    <div className="lab-bench" data-lab-state={run.state} onKeyDownCapture={startOnShortcut}>
+    <div className="lab-bench" aria-busy={isOpening} data-lab-state={run.state} onKeyDownCapture={startOnShortcut}>
       <section aria-label="Program">
         <ProcessTabs
           spec={spec}
@@ -92,7 +92,7 @@ export function ProgramPanel({ state, workspace }: ProgramPanelProps): ReactNode
             mark={errorLine === undefined ? undefined : { line: errorLine }}
             isSaved={state.isSaved}
             onFocus={run.prepare}
-            onChange={(source, earlier) => workspace.editSource(file.name, source, earlier)}
+            onChange={(source, details) => workspace.editSource(file.name, source, details)}
           />
         </ProcessTabs>
         <FaultList spec={spec} onChange={save} />
@@ -102,6 +102,8 @@ export function ProgramPanel({ state, workspace }: ProgramPanelProps): ReactNode
           <Button
             main
             disabled={isOpening}
+            // If a program failed to open, this would run a different one.
+            data-early-press={!state.notice?.isProblem || undefined}
             aria-keyshortcuts="Control+Enter Meta+Enter"
             onFocus={run.prepare}
             onPointerEnter={run.prepare}
@@ -109,7 +111,7 @@ export function ProgramPanel({ state, workspace }: ProgramPanelProps): ReactNode
           >
             Run
           </Button>
-          <Button disabled={run.state !== 'running'} onClick={run.stop}>
+          <Button data-early-press disabled={run.state !== 'running'} onClick={run.stop}>
             Stop
           </Button>
           <SpanField

@@ -33,7 +33,9 @@ export function CopyText({ what, text, onCopied }: CopyTextProps): ReactNode {
 
   return (
     <span className="copy-text">
-      <Button onClick={copy}>Copy {what}</Button>
+      <Button data-early-press onClick={copy}>
+        Copy {what}
+      </Button>
       <span role={onCopied ? undefined : 'status'} className="copy-done">
         {copied === 'yes' && 'Copied'}
       </span>

@@ -32,7 +32,14 @@ export function Menu({ label, children }: MenuProps): ReactNode {
 
   return (
     <div>
-      <Button ref={button} data-quiet aria-expanded={isOpen} aria-controls={panelId} onClick={() => setOpen(!isOpen)}>
+      <Button
+        ref={button}
+        data-quiet
+        data-early-press
+        aria-expanded={isOpen}
+        aria-controls={panelId}
+        onClick={() => setOpen(!isOpen)}
+      >
         {label}
       </Button>
       <div id={panelId} className="menu-panel" hidden={!isOpen}>

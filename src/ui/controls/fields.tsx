@@ -6,7 +6,7 @@ import './controls.css';
 /** Labels any native control. */
 export function Field({ label, children }: LabelledProps): ReactNode {
   return (
-    <label className="control-field">
+    <label className="control-field" data-early-press>
       <span className="control-label">{label}</span>
       {children}
     </label>

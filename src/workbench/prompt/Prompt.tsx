@@ -109,7 +109,7 @@ export function Prompt(props: PromptProps): ReactNode {
   }
 
   return (
-    <div className="prompt">
+    <div className="prompt" data-early-press>
       <Field label={`Command${view.queued === undefined ? '' : ` (in a transaction, ${view.queued} queued)`}`}>
         <textarea
           ref={field}
