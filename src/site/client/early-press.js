@@ -3,12 +3,11 @@
  * enabled. A disabled control gets no click event, but it does get pointer events. Inlined beside load-error.js, so also ES5.
  *
  * A control opts in with `data-early-press`, on itself or on its group. One that would discard or replace the reader's
- * work must not, because they pressed it before that work was on screen.
+ * work must not, because they pressed it before that work was on screen. In such a group, it sets the attribute to false.
  */
 (function () {
   var POLL_MS = 50;
   var OPTED_IN = '[data-early-press], [data-figure], [data-predict], [data-example], [data-workspace], .redis-bar';
-  var FIGURE_RESETS = '.card-history > :last-child, .workshop-help > :last-child';
   var waiting = [];
   var pressed;
   var timer;
@@ -23,7 +22,7 @@
   }
 
   function hasOptedIn(control) {
-    return control.closest(OPTED_IN) && !control.matches(FIGURE_RESETS);
+    return control.closest(OPTED_IN) && !control.matches('[data-early-press=false]');
   }
 
   /* Whether the control has its code, but is still waiting for what it acts on. */

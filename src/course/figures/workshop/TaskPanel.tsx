@@ -104,7 +104,7 @@ export function TaskPanel({ challenges: { all, current, needsReset, justComplete
               {takeaway ? 'Next task' : hintIndex === 0 ? 'Solution' : 'Hint'}
             </Button>
           )}
-          <Button onClick={restart}>
+          <Button data-early-press={false} onClick={restart}>
             {task ? 'Restart task' : isBetweenRounds ? 'Start the bonus round' : 'Clear the queue'}
           </Button>
         </div>
