@@ -11,6 +11,8 @@ export interface Summary {
 
 /** The command line's size in characters, at 390 px and in the narrowest card that has two lines. */
 const NARROW = { columns: 34, lines: 3 };
+/** The same at 320 px. */
+const SMALLEST = { columns: 25, lines: 4 };
 const WIDE = { columns: 61, lines: 2 };
 /** From the longest form to the shortest: how many of a command's arguments and a reply's elements to show. */
 const FORMS = [
@@ -28,7 +30,7 @@ export function summariseExchanges(exchanges: readonly Exchange[], keyCommands: 
   const matches = keyCommands.flatMap((name) => exchanges.findLast(({ command }) => command[0] === name) ?? []);
   const chosen = matches.length > 0 ? matches.slice(0, 2) : exchanges.slice(-1);
   const texts = chosen.map(shorten);
-  const room = fitsIn(NARROW, texts) ? 'any' : fitsIn(WIDE, texts) ? 'wide' : 'none';
+  const room = fitsPhone(texts) ? 'any' : fitsIn(WIDE, texts) ? 'wide' : 'none';
   return chosen
     .map((exchange, rank) => ({ order: exchanges.indexOf(exchange), rank }))
     .toSorted((a, b) => a.order - b.order)
@@ -47,8 +49,10 @@ function shorten({ command, reply }: Exchange): Text {
       .join(' '),
     reply: inlineReply(reply, replyElements),
   });
-  return format(FORMS.find((form) => fitsIn(NARROW, [format(form)])) ?? FORMS.at(-1)!);
+  return format(FORMS.find((form) => fitsPhone([format(form)])) ?? FORMS.at(-1)!);
 }
+
+const fitsPhone = (texts: readonly Text[]): boolean => fitsIn(NARROW, texts) && fitsIn(SMALLEST, texts);
 
 function fitsIn({ columns, lines }: typeof NARROW, texts: readonly Text[]): boolean {
   const line = new RegExp(`\\S.{0,${columns - 1}}(?=\\s|$)|\\S{${columns}}`, 'g');
