@@ -344,6 +344,21 @@ describe('following the advice', () => {
     });
   });
 
+  remedy('script-unpack', ['LIMIT 0 1000'], 'moves a backlog in batches, and leaves the queue alone', async () => {
+    const ids = Array.from({ length: 9000 }, (_, index) => `own-${index}`);
+    const script = `local due = redis.call('ZRANGEBYSCORE', KEYS[1], '-inf', '+inf', unpack(ARGV))
+      redis.call('ZREM', KEYS[1], unpack(due))
+      return redis.call('RPUSH', KEYS[2], unpack(due))`;
+    const sweep = (...limit: string[]) => app.redis.eval(script, 2, 'later', 'ready', ...limit);
+    const changes = await app.changesFrom(async () => {
+      await app.redis.zadd('later', ...ids.flatMap((id, score) => [score, id]));
+      await provoke('script-unpack', sweep());
+      while (await app.redis.exists('later')) await sweep('LIMIT', '0', '1000');
+      expect(await app.redis.lpop('ready', 2 * ids.length)).toEqual(ids);
+    });
+    expect(changes).toEqual({});
+  });
+
   remedy('retention-option', [], 'deletes only the job that finishes', async () => {
     await queue.add('send', {}, first('old'));
     const broken = app.startWorker(null, { removeOnComplete: true as never });
@@ -359,6 +374,7 @@ describe('following the advice', () => {
 describe('advice that changes data has a test above', () => {
   /** Advice that names an action without telling the reader to perform it. */
   const MENTIONS: Readonly<Record<string, readonly string[]>> = {
+    'script-unpack': ['ZREMRANGEBYSCORE'],
     'save-failed': ['resume'],
     'job-too-large': ['addBulk()'],
     'job-missing': ['job.updateProgress()'],

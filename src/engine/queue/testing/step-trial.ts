@@ -45,6 +45,12 @@ const history: fc.Arbitrary<History> = fc.record({
   passes: fc.constantFrom(0, 1, 2, 40, 41),
 });
 
+/** Queues whose jobs are all active and have a retry left, so that every seed tries each backoff. */
+const RETRYING = [0, 1, 40].map((backoff): History => {
+  const options = { priority: 0, delay: 0, attempts: 2, backoff };
+  return { begins: START, counter: 0, place: undefined, jobs: [options, options], turns: ['take', 'take'], passes: 0 };
+});
+
 /** A copy of the queue, for the step. */
 const COPY = queueKeys('copy');
 
@@ -87,7 +93,10 @@ export async function tryOnQueues<Choice, Given>(
       const found = await live(both, past);
       results.push(await tryOnce(both, await prepare(found, chosen)));
     }),
-    { numRuns: 50 },
+    {
+      numRuns: 50 + RETRYING.length,
+      examples: RETRYING.map((past): [History, Choice] => [past, fc.sample(choice, 1)[0]!]),
+    },
   );
   return results;
 }

@@ -5,7 +5,7 @@ import { measureTimeline } from './measures.ts';
 import { perchJobs } from './perches.ts';
 import { spread } from './spread.ts';
 
-const measure = (width: number) => measureTimeline(width, width < 520 ? 380 : 452, width < 520, [0, 600]);
+const measure = (width: number) => measureTimeline(width, width < 520 ? 380 : 472, width < 520, [0, 600]);
 const jobsAt = (dues: number[]) =>
   dues.toSorted((a, b) => a - b).map((due, rank) => ({ member: `job-${rank}`, due, state: 'waiting' }));
 
