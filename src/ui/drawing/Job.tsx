@@ -1,19 +1,11 @@
 import { use, useState, type ReactNode } from 'react';
-import { useHydrated } from '../use-page.ts';
-import { Icon } from '../controls/Icon.tsx';
 import { DragInput, type Drag } from './DragInput.tsx';
 import { Item, type ItemProps } from './Item.tsx';
+import { JobButton, type JobPress } from './JobButton.tsx';
 import { MemberContext } from './KeyList.tsx';
 
 /** Default sizes in px. A card without a `detail` line is compact. */
 export const JOB = { width: 88, height: 44, compactHeight: 30 } as const;
-
-interface JobPress {
-  readonly label: string;
-  /** What a tap does. The icon sits on the top right corner and needs 8 px around it. Defaults to `play`. */
-  readonly icon?: 'play' | 'close' | 'add' | 'edit' | 'look';
-  readonly onPress: () => void;
-}
 
 /** `running` is the only solid fill. `lost` also means failed, and `absent` is a job that is planned, copied or gone. */
 export type JobState = 'waiting' | 'due' | 'running' | 'finished' | 'lost' | 'absent';
@@ -35,7 +27,6 @@ export interface JobProps extends Omit<ItemProps, 'children' | 'className' | 'to
 /** The card that stands for a job, or any other member, in every figure. */
 export function Job({ name, detail, state = 'waiting', isMarked, badge, press, drag, ...item }: JobProps): ReactNode {
   const member = use(MemberContext);
-  const isHydrated = useHydrated();
   const [isDragging, setDragging] = useState(false);
   return (
     <Item
@@ -49,17 +40,7 @@ export function Job({ name, detail, state = 'waiting', isMarked, badge, press, d
       <b>{name}</b>
       {detail && <span className="job-detail">{detail}</span>}
       {badge && <span className="job-badge">{badge}</span>}
-      {press && (
-        <button
-          type="button"
-          className="job-press"
-          aria-label={press.label}
-          disabled={!isHydrated}
-          onClick={press.onPress}
-        >
-          <Icon name={press.icon ?? 'play'} />
-        </button>
-      )}
+      {press && <JobButton {...press} />}
       {drag && <DragInput {...drag} onDraggingChange={setDragging} />}
     </Item>
   );

@@ -5,6 +5,7 @@ export { DragInput, type Drag } from './DragInput.tsx';
 export { Handle } from './Handle.tsx';
 export { Item } from './Item.tsx';
 export { Job, JOB, type JobProps, type JobState } from './Job.tsx';
+export { JobButton } from './JobButton.tsx';
 export { KeyList } from './KeyList.tsx';
 export { Label, Result } from './Label.tsx';
 export { anchor, centred, grid, inset } from './layout.ts';

@@ -28,7 +28,7 @@ export const drag =
 export const tap =
   (member: string): Gesture =>
   (figure) =>
-    figure.locator(`li[data-member="${member}"] button`).first().click();
+    figure.locator(`:is(li[data-member="${member}"], [data-job="${member}"]) button`).first().click();
 
 /** Combines gestures that add up to one step. */
 export const together =

@@ -34,7 +34,7 @@ interface JobProps extends Point, JobLook {
   readonly move?: Move | undefined;
   /** Fades the job out on its way, because it is leaving the picture. */
   readonly isLeaving?: boolean | undefined;
-  /** A `DragInput`, which covers the job's body. */
+  /** A `DragInput` or a `JobButton`, which covers the job's body. */
   readonly children?: ReactNode;
 }
 

@@ -6,7 +6,7 @@ export const WORKER_SIZE = { width: 72, height: 70 } as const;
 
 const PINS = 'M-14-68v6M0-68v6M14-68v6M-34-48h5M-34-36h5M-34-24h5M29-48h5M29-36h5M29-24h5M-12-8v6h6M12-8v6h6';
 const SNORE = 'M33-70h7l-7 8h7M44-81h9l-9 10h9';
-const FACES = {
+export const FACES = {
   awake: 'M-7-44v7M11-44v7M-4-29q6 5 12 0',
   asleep: 'M-15-39q5 5 10 0M5-39q5 5 10 0M-2-28h4',
   reading: 'M-15-40a6 6 0 1 0 12 0a6 6 0 1 0-12 0M3-40a6 6 0 1 0 12 0a6 6 0 1 0-12 0M-8-42h1M10-42h1M-3-27h6',

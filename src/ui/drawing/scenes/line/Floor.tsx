@@ -1,6 +1,6 @@
 import { ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
-import { labelSize, textWidth } from '../../cast/index.ts';
+import { Ground, labelSize, textWidth } from '../../cast/index.ts';
 import { Label } from '../../Label.tsx';
 import { relativeX, useStage } from '../../stage-context.ts';
 import type { Measures } from './measures.ts';
@@ -29,7 +29,7 @@ export function Floor({ measures, legend }: FloorProps): ReactNode {
   );
   return (
     <div aria-hidden="true">
-      <div className="stage-floor" style={{ top: floor }} />
+      <Ground y={floor} />
       <Label x={worker.x} y={rows.scores} anchor="middle" tone="ink" strong>
         Worker
       </Label>

@@ -1,4 +1,5 @@
 import { memo, type ReactNode } from 'react';
+import { Ground } from '../../cast/index.ts';
 import { Label } from '../../Label.tsx';
 import { PathCanvas } from '../../paths.tsx';
 import type { Measures } from './measures.ts';
@@ -25,7 +26,7 @@ export const Ruler = memo(function Ruler({
     Boolean(crossings?.some((at) => Math.abs(at - x(time)) < measures.labelWidth * 0.75));
   return (
     <>
-      <div className="stage-floor" style={{ top: axis }} />
+      <Ground y={axis} />
       <div className="ruler" style={{ top: axis, height: underside - axis }} />
       <PathCanvas>
         <path d={`M0,${axis}H${width}${marks}`} />

@@ -1,8 +1,19 @@
 import { useMemo, useState, type ReactNode } from 'react';
-import { drop, Job, useChange, useIsUnderway, Worker, type Mood, type Move, type Route } from '../../cast/index.ts';
+import {
+  drop,
+  Job,
+  Nameplate,
+  Tray,
+  useChange,
+  useIsUnderway,
+  Worker,
+  type Mood,
+  type Move,
+  type Route,
+} from '../../cast/index.ts';
 import { DragInput, type Drag } from '../../DragInput.tsx';
 import { Label } from '../../Label.tsx';
-import { placement, useStage } from '../../stage-context.ts';
+import { useStage } from '../../stage-context.ts';
 import { Clock, DueHeading, type ClockOptions } from './Clock.tsx';
 import { measureTimeline, type Measures } from './measures.ts';
 import { perchJobs, perchWhileHeld } from './perches.ts';
@@ -46,8 +57,7 @@ const FALL = { ms: 600, gap: 230, stagger: 460 };
  */
 export function TimelineScene(props: TimelineSceneProps): ReactNode {
   const { ticks, now, clock, jobs, crowd, claimed, worker, sleeps, verdicts = [], drag, children } = props;
-  const stage = useStage();
-  const { width, height, isNarrow } = stage;
+  const { width, height, isNarrow } = useStage();
   const measures = useMemo(
     () => measureTimeline(width, height, isNarrow, [ticks[0]!.time, ticks.at(-1)!.time]),
     [width, height, isNarrow, ticks],
@@ -106,7 +116,7 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
           </Label>
         )}
         <Sleeps sleeps={sleeps} measures={measures} crossings={crossings(2 / 3)} />
-        <div className="worker-tray" style={placement(tray, stage)} />
+        <Tray {...tray} />
         {claimed.length === 0 && (
           <Label x={(tray.x + workerWidth(measures) + width) / 2} y={tray.y + tray.height / 2 - 9} anchor="middle">
             no jobs claimed yet
@@ -125,11 +135,9 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
         )}
       </div>
       <Worker x={workerX} y={workerY} scale={isNarrow ? 0.6 : 0.76} mood={worker.mood} />
-      <Label x={workerX} y={workerY + 1} anchor="middle" tone={worker.mood === 'crashed' ? 'lost' : 'muted'}>
-        <span className="worker-status">
-          <b>Worker</b> {worker.status}
-        </span>
-      </Label>
+      <Nameplate x={workerX} y={workerY} name="Worker" tone={worker.mood === 'crashed' ? 'lost' : 'muted'}>
+        {worker.status}
+      </Nameplate>
       {children?.(measures)}
       {placed.map(({ job, look, ...point }) => (
         <Job key={job.member} name={job.member} x={point.x} y={point.y} {...look} move={moveOf(job)}>

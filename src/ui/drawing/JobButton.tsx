@@ -1,0 +1,19 @@
+import type { ReactNode } from 'react';
+import { Icon } from '../controls/Icon.tsx';
+import { useHydrated } from '../use-page.ts';
+
+export interface JobPress {
+  readonly label: string;
+  /** What a tap does. The icon sits on a corner and needs 8 px around it. Defaults to `play`. */
+  readonly icon?: 'play' | 'close' | 'add' | 'edit' | 'look';
+  readonly onPress: () => void;
+}
+
+/** Makes the job that contains it a button. */
+export function JobButton({ label, icon = 'play', onPress }: JobPress): ReactNode {
+  return (
+    <button type="button" className="job-press" aria-label={label} disabled={!useHydrated()} onClick={onPress}>
+      <Icon name={icon} />
+    </button>
+  );
+}
