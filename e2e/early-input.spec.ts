@@ -111,7 +111,8 @@ test('ignores early presses that would reset the workshop', async ({ page }) => 
   await page.addInitScript(() =>
     addEventListener('click', ({ target }) => (document.title += `[${(target as Element).textContent}]`), true),
   );
-  await reloadAndPress(page, 'Reset', 'Restart task', 'Hint');
+  // Hint changes its name when it is pressed, so it must not be the button that is waited for.
+  await reloadAndPress(page, 'Hint', 'Reset', 'Restart task');
   await expect(page).toHaveTitle(/^[^[]*\[Hint\]$/);
 });
 
