@@ -54,7 +54,7 @@ export function Job({ name, x, y, move = GLIDE, isLeaving, children, ...current 
     labels.current?.style.setProperty('--drawn-scale', String(pose.scale));
     labels.current?.style.setProperty('--drawn-x', `${Math.min(Math.round(pose.x), NEAR_EDGE)}px`);
   });
-  const key = [current.state, current.scale, current.side, current.note, current.stamp].join();
+  const key = [current.state, current.scale, current.side, current.note, current.stamp, Boolean(current.detail)].join();
   const landed = useLanded(current, key, name);
   const look = move.instant || move.isCut ? current : landed;
   const { state, scale, label = name, side = 'above', nudge, detail, isInline, note, stamp } = look;

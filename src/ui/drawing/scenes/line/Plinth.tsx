@@ -12,12 +12,12 @@ interface PlinthProps {
   /** The move of the job that stands on it. */
   readonly move: Move;
   /** Whether its job has left. */
-  readonly isSinking: boolean;
+  readonly isSinking?: boolean;
   /** Whether its job is counted in a gap, so that only its slider is needed. */
-  readonly isFolded: boolean;
-  readonly onFocusChange: (hasFocus: boolean) => void;
+  readonly isFolded?: boolean;
+  readonly onFocusChange?: (hasFocus: boolean) => void;
   /** The score, on the floor. */
-  readonly caption: ReactNode;
+  readonly caption?: ReactNode;
   /** A `DragInput`, which covers the label. */
   readonly children?: ReactNode;
   /** Makes the label stand out as the thing to drag. `main` is solid, in place of the primary button. */
@@ -84,8 +84,8 @@ export function Plinth(props: PlinthProps): ReactNode {
       ref={column}
       className="plinth"
       style={style}
-      onFocus={() => onFocusChange(true)}
-      onBlur={() => onFocusChange(false)}
+      onFocus={() => onFocusChange?.(true)}
+      onBlur={() => onFocusChange?.(false)}
     >
       <div className="plinth-well">
         <div

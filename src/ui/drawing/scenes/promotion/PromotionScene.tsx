@@ -1,0 +1,132 @@
+import { ordinal } from '#lib/words.ts';
+import { Fragment, type ReactNode } from 'react';
+import {
+  Ground,
+  Job,
+  labelSize,
+  textWidth,
+  Trail,
+  Tray,
+  useLanded,
+  Verdict,
+  Worker,
+  type Outcome,
+} from '../../cast/index.ts';
+import { JobButton } from '../../JobButton.tsx';
+import { Label } from '../../Label.tsx';
+import { relativeX, useStage } from '../../stage-context.ts';
+import { Gaps } from '../line/Gaps.tsx';
+import '../line/line.css';
+import { Plinth } from '../line/Plinth.tsx';
+import type { ClockOptions } from '../timeline/Clock.tsx';
+import { DelayedRow } from './DelayedRow.tsx';
+import { measurePromotion, type Measures } from './measures.ts';
+import { placeLine, placeOthers, placeRow, traceDescent } from './places.tsx';
+import './promotion.css';
+import type { Place, PromotionContents } from './types.ts';
+import { useMoves } from './use-moves.ts';
+
+interface PromotionSceneProps extends PromotionContents {
+  /** In Unix seconds if there is a clock. */
+  readonly now: number;
+  readonly clock?: ClockOptions | undefined;
+  /** What to call each key. The line's names go from the longest to the shortest, and the first that fits is used. */
+  readonly names: { readonly delayed: ReactNode; readonly list?: readonly string[]; readonly set?: readonly string[] };
+  readonly verdict?: Omit<Outcome, 'caption'> | undefined;
+  /** In px. Defaults to the stage's. */
+  readonly height?: number;
+  /** Draws what the figure adds, behind the jobs. */
+  readonly children?: (measures: Measures, row: readonly Place[]) => ReactNode;
+}
+
+/** The timeline above, feeding the line below. List the keys beside it with `KeyList`. */
+export function PromotionScene({
+  now,
+  clock,
+  names,
+  verdict,
+  height,
+  children,
+  ...contents
+}: PromotionSceneProps): ReactNode {
+  const stage = useStage();
+  const { delayed, worker, marked, hasRanks } = contents;
+  const isEarly = (clock?.drag?.min ?? now) < (delayed[0]?.due ?? now);
+  const measures = measurePromotion(
+    { ...stage, height: height ?? stage.height },
+    contents,
+    !clock ? 'none' : isEarly ? 'early' : 'later',
+  );
+  const { floor, rows, slot, jobHeight, worker: machine } = measures.set;
+  const row = placeRow(contents, measures);
+  const { spots, gaps } = placeLine(contents, measures);
+  const line = spots.filter(({ isHidden }) => !isHidden);
+  const places = [...line, ...placeOthers(contents, row, measures)];
+  const moveOf = useMoves(places, measures);
+  const passing = places.filter((place) => moveOf(place).route).map(({ member }) => member);
+  const mood = useLanded(worker?.mood);
+  // A job that a script holds hovers above the tray.
+  const trayHeight = Math.min(jobHeight + 8, floor - measures.underside - jobHeight - 5);
+  const inset = stage.isNarrow ? 8 : 16;
+
+  function drawKey(zone: 'list' | 'set'): ReactNode {
+    const { x, slots } = measures[zone].set;
+    const name = names[zone]?.find((text) => textWidth(text, labelSize(stage.isNarrow)) + 20 < slots * slot);
+    return (
+      <Fragment key={zone}>
+        {zone === 'list' && <Tray x={x} y={floor - trayHeight} width={slots * slot} height={trayHeight + 12} />}
+        <p
+          className="line-bracket promotion-bracket"
+          style={{ left: relativeX(x, stage), top: rows.brackets, width: relativeX(slots * slot, stage) }}
+        >
+          <b>{name ?? names[zone]?.at(-1)}</b>
+        </p>
+      </Fragment>
+    );
+  }
+
+  return (
+    <>
+      <DelayedRow {...{ delayed, now, clock, measures, passing }} />
+      <div aria-hidden="true">
+        <Label x={inset} y={inset / 2 + 3} tone="due" strong>
+          {names.delayed}
+        </Label>
+        {(['list', 'set'] as const).map((zone) => names[zone] && drawKey(zone))}
+        <Ground y={floor} />
+        {worker && (
+          <Label x={machine.x} y={rows.scores + 1} anchor="middle" tone="ink" strong>
+            Worker
+          </Label>
+        )}
+        {hasRanks &&
+          line.map((spot) => (
+            <Label key={spot.x} x={spot.x} y={rows.scores} anchor="middle" tone="ink" strong={spot.member === marked}>
+              {ordinal(spots.indexOf(spot) + 1)}
+            </Label>
+          ))}
+        <Gaps gaps={gaps} measures={measures.set} />
+        {delayed.map(({ member, trail }, index) => {
+          const spot = line.find((each) => each.member === member);
+          const points = spot && trail && traceDescent(row[index]!.x, spot, line, measures);
+          return points && <Trail key={member} points={points} tone={trail} weight={trail === 'muted' ? 1.2 : 2.6} />;
+        })}
+      </div>
+      {mood && <Worker x={machine.x} y={floor} scale={machine.scale} mood={mood} />}
+      {children?.(measures, row)}
+      {line.map(
+        (spot) => spot.plinth && <Plinth key={spot.member} spot={spot} measures={measures.set} move={moveOf(spot)} />,
+      )}
+      {places.map((place) => {
+        const { member, x, y, look, zone } = place;
+        const press = zone === 'delayed' && delayed.find((job) => job.member === member)!.press;
+        return (
+          <Job key={member} name={member} x={x} y={y} {...look} isMarked={member === marked} move={moveOf(place)}>
+            {press && <JobButton {...press} />}
+          </Job>
+        );
+      })}
+      {verdict && <Verdict key={verdict.text} {...verdict} x={stage.width - inset} y={inset / 2 - 2} anchor="end" />}
+    </>
+  );
+}
