@@ -48,7 +48,7 @@ export type SweepActions = {
 export const NOW = OPENS + 600_000;
 
 /** In the order in which they were added. Three are due in one millisecond, the last one in the next. */
-const FEW = [
+export const FEW = [
   { id: 'mail', due: NOW - 5 },
   { id: 'report', due: NOW - 5 },
   { id: 'bill', due: NOW - 3 },
@@ -113,7 +113,7 @@ function sweep({ send, prepare, moment, state }: ActionContext<SweepState>): Res
     moment({
       state: { ...state, held: [] },
       sentence: `The sweep reads ${count(jobs.length, 'due job')}, starting with the earliest.`,
-      ms: 1_200,
+      ms: 900,
     });
     send('ZREM', MAIL.delayed, ...jobs);
     moment({
