@@ -1,108 +1,121 @@
-import { anchor, Arrow, grid, Job, KeyList, Label, Lane, Line, Result } from '#ui/drawing/index.ts';
-import type { JobProps, Rect } from '#ui/drawing/index.ts';
+import { drop, Ghost, Trail, useEntrance, useIsUnderway, useLanded } from '#ui/drawing/cast/index.ts';
+import { KeyList, Label } from '#ui/drawing/index.ts';
+import { PromotionScene, type DelayedJob, type Place } from '#ui/drawing/scenes/promotion/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
+import { SECOND } from '#lib/time.ts';
 import { clockTime, ordinal } from '#lib/words.ts';
-import { Fragment, type ReactNode } from 'react';
-import type { Job as Email } from '../shared/data/jobs.ts';
-import { RunOrder } from '../shared/drawings/RunOrder.tsx';
-import { Crowd, UrgentShare } from './Crowd.tsx';
-import { ALL_JOBS, JOBS_OF, keyOf, otherReading, URGENT } from './scenario.ts';
-import type { Reading, TwoReadingsActions, TwoReadingsState } from './scenario.ts';
-import './two-readings.css';
+import type { ReactNode } from 'react';
+import { Crowds } from './Crowds.tsx';
+import { ALL_JOBS, JOBS_OF, keyOf, URGENT, type TwoReadingsActions, type TwoReadingsState } from './scenario.ts';
 
-export const HEIGHT = 420;
-const WORKER_HEIGHT = 62;
-const LANE = { y: 86, height: 300 };
-const ROWS = JOBS_OF.few.length;
-const SCORES = {
-  delayed: { name: 'due time', tone: 'due', describe: (job: Email): string => clockTime(job.due) },
-  prioritized: { name: 'priority', tone: 'priority', describe: (job: Email): string => `priority ${job.tier}` },
-} as const;
+export const HEIGHT = { wide: 472, narrow: 424 };
+const NAMES = {
+  delayed: { delayed: 'score = due time' },
+  prioritized: { delayed: 'Before: by due time', set: ['Now: score = priority'] },
+};
 
-export function Drawing({ frame, width }: DrawingProps<TwoReadingsState, TwoReadingsActions>): ReactNode {
+/**
+ * The jobs wait in due order, with `reset` last. When priority becomes the score, they leave the timeline one at a time,
+ * most urgent first, and form the line. `reset` crosses the whole stage, and each job leaves its old position behind.
+ */
+export function Drawing({ frame, isNarrow }: DrawingProps<TwoReadingsState, TwoReadingsActions>): ReactNode {
   const { reading, size, now, taken } = frame.state;
-  const other = otherReading(reading);
   const isByTime = reading === 'delayed';
   const members = frame.keys.sortedSet(keyOf(reading));
   const jobs = members.map(({ member }) => ALL_JOBS.get(member)!);
-  // Taken jobs keep their rows, so that both orders stay whole.
-  const orderBy = (side: Reading): Email[] =>
-    JOBS_OF[size].toSorted((a, b) => (side === 'delayed' ? a.due - b.due : a.tier - b.tier));
-  const preview = orderBy(other).filter((job) => jobs.includes(job));
-  const isDue = (job: Email): boolean => isByTime && job.due <= now;
-  const runOrder = [...taken, ...jobs.map(({ id }) => id)];
+  const isFew = size === 'few';
+  const hasLanded = useLanded(`${reading} ${taken.length}`) === `${reading} ${taken.length}`;
 
-  const laneWidth = Math.max(width * 0.28, 118);
-  const lane = (side: Reading): Rect => ({ x: side === 'delayed' ? 0 : width - laneWidth, width: laneWidth, ...LANE });
-  const rows = (side: Reading): Rect => ({
-    x: lane(side).x + 10,
-    y: LANE.y + 31,
-    width: laneWidth - 20,
-    height: LANE.height - 40,
-  });
-  const card = (job: Email, side: Reading): JobProps & Rect => ({
-    name: job.id,
-    detail: <span data-tone={side === reading ? SCORES[side].tone : 'muted'}>{SCORES[side].describe(job)}</span>,
-    isMarked: job.id === URGENT,
-    ...grid(rows(side), { rows: ROWS, gap: 6 })(orderBy(side).indexOf(job)),
-  });
-  const exit = anchor(lane(reading), 'top');
-  const result = { x: width / 2, y: HEIGHT - 28 };
-
+  const delayed = (isFew ? JOBS_OF.few : []).map(({ id, due, tier }): DelayedJob => ({
+    member: id,
+    due: due / SECOND,
+    time: { text: clockTime(due).slice(0, isNarrow ? 'hh:mm'.length : undefined) },
+    state: due <= now ? 'ready' : 'waiting',
+    priority: tier,
+    status: isByTime && !taken.includes(id) ? 'delayed' : 'gone',
+    trail: id === URGENT ? 'priority' : undefined,
+  }));
+  const rank = ordinal([...taken, ...jobs.map(({ id }) => id)].indexOf(URGENT) + 1);
+  const running = taken.at(-1);
   return (
     <>
-      <Lane {...lane(reading)} tone={SCORES[reading].tone} outlined />
-      <Arrow from={exit} to={{ x: exit.x, y: WORKER_HEIGHT + 3 }} tone={SCORES[reading].tone} weight={2.5} />
-      {[reading, other].map((side) => (
-        <Label key={side} {...anchor(lane(side), 'top', -7)} anchor="middle" tone={SCORES[side].tone} strong>
-          Score: {SCORES[side].name}
-        </Label>
-      ))}
-      {size === 'few' ? (
-        <>
-          {JOBS_OF.few.map((job) => (
-            <Fragment key={job.id}>
-              <Line
-                from={anchor(card(job, 'delayed'), 'right', 3)}
-                to={anchor(card(job, 'prioritized'), 'left', 3)}
-                {...(job.id === URGENT ? { tone: 'ink', weight: 4 } : { weight: 1 })}
-              />
-              {taken.includes(job.id) ? (
-                [reading, other].map((side) => (
-                  <Job
-                    key={side}
-                    {...card(job, side)}
-                    detail={`✓ ${SCORES[side].describe(job)}`}
-                    state="finished"
-                    instant
-                  />
-                ))
-              ) : (
-                <Job {...card(job, other)} state="absent" instant />
+      <PromotionScene
+        now={now / SECOND}
+        clock={isFew ? { format: (second) => clockTime(second * SECOND) } : undefined}
+        names={NAMES[reading]}
+        delayed={delayed}
+        set={isFew && !isByTime ? members.map((entry, index) => ({ ...entry, priority: jobs[index]!.tier })) : []}
+        worker={running === undefined ? { mood: 'awake' } : { mood: 'busy', job: { member: running } }}
+        marked={URGENT}
+        verdict={
+          isFew
+            ? {
+                text: `${URGENT} ${taken.includes(URGENT) ? 'ran' : 'runs'} ${rank}`,
+                tone: isByTime ? 'due' : 'priority',
+              }
+            : undefined
+        }
+      >
+        {(measures, row) => {
+          if (!isFew) return <Crowds jobs={jobs} isByTime={isByTime} measures={measures} />;
+          const { worker, jobHeight, floor, set, slot } = measures.set;
+          const head = isByTime && hasLanded && row.find(({ member }) => member === jobs[0]?.id);
+          const exit = { x: worker.x, y: worker.top - 6 - (running ? jobHeight : 0) };
+          return (
+            <div aria-hidden="true">
+              {head && <Trail points={drop({ x: head.x, y: measures.underside + 2 }, exit)} tone="due" />}
+              {head && (
+                <Label x={set.x + (set.slots * slot) / 2} y={floor - 60} anchor="middle">
+                  The earliest job runs first,
+                  <br />
+                  whatever its priority.
+                </Label>
               )}
-            </Fragment>
-          ))}
-          <Result {...result} anchor="middle">
-            <code>{URGENT}</code> {taken.includes(URGENT) ? 'ran' : 'runs'} {ordinal(runOrder.indexOf(URGENT) + 1)}
-          </Result>
-        </>
-      ) : (
-        <>
-          <Crowd key={other} jobs={preview} area={rows(other)} dotSize={4} />
-          <Crowd jobs={jobs} area={rows(reading)} dotSize={9} />
-          <UrgentShare jobs={jobs} {...result} />
-        </>
-      )}
+              {row.map(
+                (place, index) =>
+                  delayed[index]!.status === 'gone' && (
+                    <Departed key={place.member} place={place} height={jobHeight}>
+                      {taken.includes(place.member) ? '✓' : ordinal(index + 1)}
+                    </Departed>
+                  ),
+              )}
+            </div>
+          );
+        }}
+      </PromotionScene>
       <KeyList
         name={keyOf(reading)}
-        members={members.slice(0, ROWS)}
-        marks={(_, rank) => ({ head: rank === 0, due: isDue(jobs[rank]!) })}
-      >
-        {(_, rank) =>
-          size === 'few' && <Job {...card(jobs[rank]!, reading)} state={isDue(jobs[rank]!) ? 'due' : 'waiting'} />
-        }
-      </KeyList>
-      <RunOrder x={0} y={0} width={width} height={WORKER_HEIGHT} jobs={taken} status={`at ${clockTime(now)}`} />
+        label={`Sorted by ${isByTime ? 'due time' : 'priority'}`}
+        members={members.slice(0, JOBS_OF.few.length)}
+        marks={(_, index) => ({ head: index === 0, due: isByTime && jobs[index]!.due <= now })}
+        describe={(_, index) => `${clockTime(jobs[index]!.due)}, priority ${jobs[index]!.tier}`}
+      />
+      <p className="visually-hidden">
+        It is {clockTime(now)}. {running && `The worker has taken ${taken.join(', ')}.`}
+      </p>
     </>
+  );
+}
+
+interface DepartedProps {
+  readonly place: Place;
+  /** From the job's feet to the top of its name, in px. */
+  readonly height: number;
+  readonly children: ReactNode;
+}
+
+/** The outline and name that a job leaves on the timeline, once it has landed elsewhere. */
+function Departed({ place: { member, x, y, look }, height, children }: DepartedProps): ReactNode {
+  return (
+    !useIsUnderway(useEntrance(), member) && (
+      <>
+        <Label x={x + (look.nudge ?? 0)} y={y - height} anchor="middle">
+          {look.label}
+        </Label>
+        <Ghost x={x} y={y} scale={look.scale}>
+          {children}
+        </Ghost>
+      </>
+    )
   );
 }
