@@ -106,6 +106,7 @@ test.describe('with a fake clock', () => {
 for (const [id, path, buttons] of [
   ['zpopmin', '/r4-03/zpopmin/', ['ZPOPMIN', 'Back', 'Add urgent', 'Add urgent', 'ZPOPMIN', 'ZPOPMIN', 'Back']],
   ['zpopmin-head', '/r4-03/zpopmin/', ['Take next', 'Add to wait', 'Back', 'Take next', 'Add to wait']],
+  ['two-readings', '/r4/', ['Use priority', 'Take next', 'Use time', 'Take next', 'Back', 'Back']],
   ['clock', '/r4/', ['Claim due jobs', 'Back', 'Forward', 'Back', 'Forward']],
 ] as const) {
   test(`${id} ends in the right picture after presses that interrupt each other`, async ({ page }) => {
@@ -246,6 +247,34 @@ const CROWDED = {
     '.score-newsletter-10.score-backup-10',
   ],
   'counter-toggle': ['.add-WWWWWWWWWWWW.add-mmmmmmmmmmmm', '.add-Zulu.add-a.counter-on'],
+  'two-readings': [
+    '.reading-prioritized',
+    '.reading-prioritized.take.take.reading-delayed',
+    '.take.reading-prioritized',
+    repeat('wait', 6),
+    '.jobs-crowd.take',
+    '.jobs-crowd.reading-prioritized.take',
+  ],
+  'promotion-sweep': [
+    `.limit-1${repeat('sweep', 6)}`,
+    '.bound-first.sweep.sweep',
+    '.now-1706649000003.limit-1000.sweep',
+    '.backlog-many.sweep',
+    `.backlog-many.limit-1${repeat('sweep', 3)}`,
+  ],
+  'promote-one': [
+    '.all',
+    '.promote-report.promote-alert.promote-digest.promote-resize.promote-resize',
+    '.promote-bill',
+  ],
+  'sweep-routes': [
+    '.clock-0',
+    '.clock-20',
+    '.clock-12.sweep',
+    `${repeat('add-3-fifo', 4)}.clock-9`,
+    `${repeat('add-3-fifo', 4)}.clock-20.sweep`,
+    `${repeat('add-0-fifo', 4)}.clock-20.sweep`,
+  ],
   clock: [
     '.drag-1706648400',
     '.drag-1706649000',

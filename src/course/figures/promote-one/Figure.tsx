@@ -24,7 +24,8 @@ export default defineFigure(promoteOne, {
     'An operator moves one job out of the delayed set by name, before it is due. It joins the wait list or the prioritized set, and waits for its turn at the worker.',
   prompt: 'Promote `alert`. Does it run next?',
   keyCommands: ['ZREM'],
-  height: 390,
+  scenery: 'line',
+  height: { wide: 452, narrow: 400 },
   Drawing,
   Actions,
 });

@@ -54,10 +54,11 @@ function Options({ frame: { state, keys }, act }: Props): ReactNode {
 export default defineFigure(sweepRoutes, {
   title: 'Who moves a due job?',
   description:
-    'While the worker is busy with a long job, due jobs stay in the delayed set. When it finishes, it opens the gate: its script sweeps them to the wait list or the prioritized set.',
+    'While the worker is busy with a long job, due jobs stay in the delayed set. When it finishes, it opens the trapdoor under them: its script sweeps them to the wait list or the prioritized set.',
   prompt: 'Let the worker finish its long job.',
   hasPlayer: true,
-  height: { wide: 416, narrow: 380 },
+  scenery: 'line',
+  height: { wide: 460, narrow: 380 },
   Drawing,
   Actions,
   Options,

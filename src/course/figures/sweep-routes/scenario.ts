@@ -96,7 +96,7 @@ function describeMoves(promoted: readonly ReadyJob[]): string {
   return `${count(toWait, 'job')} to the wait list and ${count(promoted.length - toWait, 'job')} to the prioritized set`;
 }
 
-/** Sends a sweep's commands, and records a moment as each job reaches the fork and as it lands. */
+/** Sends a sweep's commands, and records a moment as each job has its priority read and as it lands. */
 function recording(context: ActionContext<SweepState>): Send {
   const { state, moment } = context;
   const send = hiding(context, 'HSET');
@@ -115,10 +115,10 @@ function recording(context: ActionContext<SweepState>): Send {
       job = { id: removed[0]!, tier: Number(reply) };
       removed = removed.slice(1);
       const sentence = `${code(job.id)} has ${priorityText(job.tier)}, so it goes to ${destination(job)}.`;
-      moment({ state: { ...calling, removed, held: job.id }, sentence, ms: 900 });
+      moment({ state: { ...calling, removed, held: job.id }, sentence, ms: 650 });
     } else if (job && (name === 'LPUSH' || name === 'ZADD')) {
       moved = [...moved, job];
-      if (removed.length > 0) moment({ state: { ...calling, removed, moved }, ms: 700 });
+      if (removed.length > 0) moment({ state: { ...calling, removed, moved }, ms: 1_000 });
     }
     return reply;
   };
