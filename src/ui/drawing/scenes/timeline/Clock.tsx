@@ -8,6 +8,10 @@ import type { Measures } from './measures.ts';
 export interface ClockOptions {
   /** A time as the clock shows it. */
   readonly format: (time: number) => string;
+  /** The word above the time, such as its day. Defaults to “now”. */
+  readonly caption?: (time: number) => string;
+  /** Shifts a time into the zone that the hands show. Defaults to UTC. */
+  readonly toLocal?: ((time: number) => number) | undefined;
   /** Lets the reader drag it. A tap on one of its arrows moves it by `nudge`. */
   readonly drag?: (Pick<Drag, 'min' | 'max' | 'step' | 'onChange'> & { readonly nudge: number }) | undefined;
 }
@@ -18,8 +22,8 @@ const READOUT = { wide: { gap: 46, width: 104 }, narrow: { gap: 38, width: 84 } 
 /** The seconds in one turn of each hand. The hands read the playhead as Unix seconds. */
 const HANDS = { hour: 43_200, minute: 3600, second: 60 };
 
-function Hand({ kind }: { readonly kind: keyof typeof HANDS }): ReactNode {
-  const angle = (time: number): string => `${((time % HANDS[kind]) / HANDS[kind]).toFixed(4)}turn`;
+function Hand({ kind, toLocal }: Pick<ClockOptions, 'toLocal'> & { readonly kind: keyof typeof HANDS }): ReactNode {
+  const angle = (time: number): string => `${(((toLocal?.(time) ?? time) % HANDS[kind]) / HANDS[kind]).toFixed(4)}turn`;
   const [element, time] = usePlayhead<HTMLElement>(({ style }, now) => (style.rotate = angle(now)));
   return <i ref={element} data-hand={kind} style={{ rotate: angle(time) }} />;
 }
@@ -29,6 +33,8 @@ export function Clock({
   now,
   measures,
   format,
+  caption,
+  toLocal,
   drag,
 }: ClockOptions & { readonly now: number; readonly measures: Measures }): ReactNode {
   const { x, width, header, axis, isNarrow } = measures;
@@ -44,7 +50,7 @@ export function Clock({
       </Timed>
       <Timed at={(time) => ({ x: readoutX(time), y })} className="clock-readout">
         <p style={{ width: readout.width }} aria-hidden="true">
-          now
+          {caption ? <TimedText text={caption} /> : 'now'}
           <b>
             <TimedText text={format} />
           </b>
@@ -54,10 +60,18 @@ export function Clock({
         <span className={drag ? 'clock is-main-handle' : 'clock'}>
           <span className="clock-face">
             {(['hour', 'minute', 'second'] as const).map((kind) => (
-              <Hand key={kind} kind={kind} />
+              <Hand key={kind} kind={kind} toLocal={toLocal} />
             ))}
           </span>
-          {drag && <DragInput {...drag} label="now" text={format(now)} value={now} scale={x} />}
+          {drag && (
+            <DragInput
+              {...drag}
+              label="now"
+              text={caption ? `${caption(now)} ${format(now)}` : format(now)}
+              value={now}
+              scale={x}
+            />
+          )}
         </span>
       </Timed>
     </>

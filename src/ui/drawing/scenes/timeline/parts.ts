@@ -1,0 +1,8 @@
+/** The timeline's parts, for a figure that arranges them itself and need not download the whole scene. */
+import './timeline.css';
+
+export { Clock } from './Clock.tsx';
+export { measureTimeline, type Measures } from './measures.ts';
+export { Ruler, type Tick } from './Ruler.tsx';
+export { spread } from './spread.ts';
+export { Tag } from './Tag.tsx';
