@@ -59,10 +59,11 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(pollOrSleep, {
   title: 'Polling versus sleeping',
   description:
-    'Two workers handle the same jobs for one minute. One polls at a fixed interval; the other sleeps until the head is due. Each dot on a worker’s line is a check for due jobs, which can take several Redis calls, and a red bar runs from a job’s due time to the check that finds it.',
+    'Two workers handle the same jobs for one minute. One polls at a fixed interval; the other sleeps until the head is due. Under each worker’s timeline, an arc is a sleep and a dot is a Redis call. A red bar runs from a job’s due time to the check that finds it.',
   prompt: 'Poll less often. What happens to the jobs?',
   keyCommands: ['BZPOPMIN', 'ZREM'],
   hasPlayer: true,
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions,

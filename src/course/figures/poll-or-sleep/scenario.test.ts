@@ -5,7 +5,6 @@ import { Queue, Worker } from 'bullmq';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { OPENS } from '../shared/data/jobs.ts';
-import { assignRows } from './rows.ts';
 import { worstLateness, pollOrSleep } from './scenario.ts';
 import { describeSleeps } from './sleeps.ts';
 import { ENDS, poll, sleep, type PlannedJob, type Run } from './workers.ts';
@@ -79,16 +78,6 @@ test('the run goes on past the minute until every job is taken, but counts only 
   expect(run.lateness).toEqual({ last: 21_000 });
   expect(commandsInMinute(run)).toBe(2);
   expect(run.wakes).toHaveLength(2);
-});
-
-test('gives each job its own row, and shares a row only where there is room', () => {
-  const spans = [
-    [20, 40],
-    [30, 50],
-    [0, 25],
-    [10, 35],
-  ] as const;
-  expect(assignRows(spans, 2)).toEqual([0, 1, 1, undefined]);
 });
 
 test('plays the minute: a job stays in the poller’s set until the next poll', () => {
