@@ -1,123 +1,167 @@
 import { HOUR } from '#lib/time.ts';
 import { MAIL } from '#engine/queue/index.ts';
-import { Arrow, Job, KeyList, Label, Lane, Line, Slot, Worker } from '#ui/drawing/index.ts';
+import {
+  drop,
+  Job,
+  Nameplate,
+  Tray,
+  useLanded,
+  Verdict,
+  Worker,
+  type JobState,
+  type Move,
+  type Outcome,
+} from '#ui/drawing/cast/index.ts';
+import { JobButton, KeyList, Label } from '#ui/drawing/index.ts';
+import { Clock, Ruler, Tag } from '#ui/drawing/scenes/timeline/parts.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { range } from 'd3-array';
 import type { ReactNode } from 'react';
 import { FIRST, hourAndMinute, slotOf } from '../shared/data/hours.ts';
-import { HOURS, layOut } from './layout.ts';
-import type { NextRunActions, NextRunState } from './scenario.ts';
+import { Hour, isClaimed, type Status } from './Hour.tsx';
+import { layOut } from './layout.ts';
+import { REPORT, type NextRunActions, type NextRunState } from './scenario.ts';
 
-type Props = DrawingProps<NextRunState, NextRunActions>;
+export const HEIGHT = { wide: 472, narrow: 380 };
 
-export const HEIGHT = { wide: 290, narrow: 414 };
+const FACES: Readonly<Record<Status, JobState>> = {
+  pending: 'waiting',
+  taken: 'ready',
+  running: 'ready',
+  done: 'finished',
+  deleted: 'lost',
+};
+/** Half the width of the schedule's sign, in px. */
+const SIGN_REACH = 98;
 
-export function Drawing(props: Props): ReactNode {
-  const { frame, act } = props;
-  const { keys, state } = frame;
-  const layout = layOut(props);
-  const entries = keys.sortedSet(MAIL.repeat);
-  const next = entries[0]!.score;
-  const first = Math.max(FIRST, next - (HOURS - 1) * HOUR);
-  const hourOf = (slot: number): number => (slot - first) / HOUR;
-  const { x } = layout.jobPort(hourOf(next), 0);
-  const active = keys.list(MAIL.active);
-  const drawRun = (id: string, isActive: boolean): ReactNode =>
-    slotOf(id) >= first && (
-      <Job
-        name={hourAndMinute(slotOf(id))}
-        detail={isActive ? 'running' : 'done'}
-        state={isActive ? 'running' : 'finished'}
-        {...layout.run(hourOf(slotOf(id)))}
-      />
-    );
-  return (
-    <>
-      <Lane {...layout.delayed} tone="due" label="Delayed" />
-      {first > FIRST && (
-        <Label x={11} y={layout.delayed.y + 24}>
-          +{-hourOf(FIRST)} earlier
-        </Label>
-      )}
-      <Worker
-        {...layout.worker}
-        mood={active.length > 0 ? 'awake' : 'asleep'}
-        status={`at\u00a0${hourAndMinute(state.now)}`}
-      />
-      {!props.isNarrow && <Line from={{ x, y: 34 }} to={{ x, y: layout.job(0).y }} dashed />}
-      <KeyList name={MAIL.repeat} members={entries}>
-        {() => <Lane {...layout.entry(hourOf(next))} label={`Schedule: next run ${hourAndMinute(next)}`} />}
-      </KeyList>
-      {range(HOURS).map((hour) => (
-        <HourHistory key={hour} {...props} hour={hour} slot={first + hour * HOUR} />
-      ))}
-      <KeyList name={MAIL.delayed} members={keys.sortedSet(MAIL.delayed)} marks={() => ({ head: true })}>
-        {({ member }) => {
-          const slot = slotOf(member);
-          return (
-            <Job
-              name={hourAndMinute(slot)}
-              detail="report"
-              isMarked
-              {...layout.job(hourOf(slot))}
-              from={state.chained.includes(slot) ? layout.run(hourOf(slot) - 1) : undefined}
-              press={{ label: `Delete the ${hourAndMinute(slot)} job`, icon: 'close', onPress: () => act('remove') }}
-            />
-          );
-        }}
-      </KeyList>
-      <KeyList name={MAIL.active} members={active} marks={() => ({ claimed: true })}>
-        {(id) => drawRun(id, true)}
-      </KeyList>
-      <KeyList name={MAIL.completed} members={keys.sortedSet(MAIL.completed)}>
-        {({ member }) => drawRun(member, false)}
-      </KeyList>
-    </>
-  );
+function judge({ chained, deleted }: NextRunState, next: number, hasJob: boolean): Outcome {
+  if (!hasJob) return { text: 'The chain is broken', caption: 'no job is left to create the next', tone: 'lost' };
+  if (!chained.includes(next) || deleted.includes(next))
+    return { text: 'One job is pending', caption: 'later runs don’t exist yet', tone: 'due' };
+  return {
+    text: 'The chain continues',
+    caption: `taking ${hourAndMinute(next - HOUR)} created ${hourAndMinute(next)}`,
+    tone: 'success',
+  };
 }
 
-/** What Redis no longer holds for an hour: its link in the chain, a deleted job or a missed run. */
-function HourHistory({
-  frame: { keys, state },
-  hour,
-  slot,
-  ...size
-}: Props & { readonly hour: number; readonly slot: number }): ReactNode {
-  const { job, run, caption, jobPort, runPort } = layOut(size);
-  const time = hourAndMinute(slot);
-  if (state.chained.includes(slot + HOUR)) {
-    return (
-      <>
-        <Job name={time} detail="taken" state="absent" {...job(hour)} />
-        <Arrow from={jobPort(hour, 0)} to={runPort(hour, 0)} />
-        <Arrow from={runPort(hour, 12)} to={jobPort(hour + 1, -12)} tone="due" weight={2.5} />
-        {state.chained.at(-1) === slot + HOUR && (
-          <Label {...caption(hour)} tone="due" strong>
-            creates
-          </Label>
-        )}
-      </>
-    );
+/**
+ * The clock reaches the only delayed job, which drops to the worker. Once it has landed, its successor climbs from there
+ * to the next hour, and the schedule's sign follows. The arrows stay behind as a chain, which ends at a deleted job.
+ */
+export function Drawing({ frame, act, isMidway, ...size }: DrawingProps<NextRunState, NextRunActions>): ReactNode {
+  const { keys, state, time = 0 } = frame;
+  const layout = layOut(size, state.now);
+  const { slots, perch, seat, link, worker, tray, header, ground, underside, jobScale, width, isNarrow } = layout;
+  const entries = keys.sortedSet(MAIL.repeat);
+  const delayed = keys.sortedSet(MAIL.delayed);
+  const active = keys.list(MAIL.active);
+  const completed = keys.sortedSet(MAIL.completed);
+  const next = entries[0]!.score;
+  const listed = useLanded(next);
+  // While a job falls or its successor climbs, the labels in that hour's column make way.
+  const isMoving = useLanded(delayed.length) !== delayed.length;
+  const busy = isMoving ? active.map(slotOf)[0] : undefined;
+  const first = slots[0]!;
+
+  function statusOf(slot: number): Status | undefined {
+    if (delayed.some(({ member }) => slotOf(member) === slot)) return 'pending';
+    if (active.some((id) => slotOf(id) === slot)) return listed > slot ? 'running' : 'taken';
+    if (completed.some(({ member }) => slotOf(member) === slot)) return 'done';
+    return state.deleted.includes(slot) ? 'deleted' : undefined;
   }
-  if (keys.sortedSet(MAIL.delayed).some(({ member }) => slotOf(member) === slot))
-    return (
-      <>
-        <Slot {...run(hour)} />
-        {!state.chained.includes(slot) && <Arrow from={jobPort(hour, 0)} to={runPort(hour, 0)} dashed />}
-      </>
-    );
+  function moveOf(slot: number): Move {
+    if (isMidway || slot !== next || !state.chained.includes(slot)) return { route: drop, ms: 600 };
+    const { from, to } = link(slot);
+    return { route: (start, end) => [start, to, end], ms: 750, from: { ...from, scale: 0.3, opacity: 0.4 } };
+  }
+
+  const ticks = slots.map((slot) => ({ time: slot / 1000, label: hourAndMinute(slot) }));
   return (
     <>
-      {state.deleted.includes(slot) ? (
-        <Job name={time} detail="deleted" state="lost" {...job(hour)} />
-      ) : (
-        <Label x={job(hour).x + job(hour).width / 2} y={job(hour).y + job(hour).height / 2 - 18} anchor="middle">
-          {time}
+      <Clock now={time} measures={layout} format={(second) => hourAndMinute(second * 1000)} />
+      <div key={first} aria-hidden="true">
+        <Ruler ticks={ticks} measures={layout} crossings={busy === undefined ? undefined : [perch(busy).x]} />
+        <Tray {...tray} />
+        <Label x={worker.x} y={ground - 38} anchor="middle" tone="ink" strong>
+          Delayed
           <br />
-          no job
+          set
         </Label>
+        <Label x={Math.min(Math.max(perch(listed).x, SIGN_REACH), width - SIGN_REACH)} y={header + 2} anchor="middle">
+          <Tag tone="due">
+            <b>Schedule:</b> next run {hourAndMinute(listed)}
+          </Tag>
+        </Label>
+        {first > FIRST && (
+          <Label x={worker.x} y={underside + 5} anchor="middle">
+            +{(first - FIRST) / HOUR}
+            <br />
+            earlier
+          </Label>
+        )}
+        {slots.map((slot) => (
+          <Hour
+            key={slot}
+            slot={slot}
+            status={statusOf(slot)}
+            now={time * 1000}
+            chained={state.chained}
+            isBusy={slot === busy}
+            layout={layout}
+          />
+        ))}
+      </div>
+      <Worker {...worker} scale={isNarrow ? 0.66 : 0.88} mood={useLanded(active.length > 0 ? 'busy' : 'asleep')} />
+      <Nameplate {...worker} name="Worker" />
+      {slots.map((slot) => {
+        const status = statusOf(slot);
+        return (
+          status && (
+            <Job
+              key={`${first} ${slot}`}
+              name={`repeat:${REPORT.id}:${slot}`}
+              {...(isClaimed(status) ? seat(slot) : perch(slot))}
+              scale={jobScale}
+              state={FACES[status]}
+              move={moveOf(slot)}
+              label=""
+              detail={
+                <Tag tone={status === 'deleted' ? 'lost' : 'muted'}>
+                  <b data-tone="ink">{hourAndMinute(slot)}</b>
+                  <br />
+                  {status === 'pending' ? REPORT.id : status}
+                </Tag>
+              }
+            >
+              {status === 'pending' && !isMidway && (
+                <JobButton label={`Delete the ${hourAndMinute(slot)} job`} icon="close" onPress={() => act('remove')} />
+              )}
+            </Job>
+          )
+        );
+      })}
+      {!isMidway && (
+        <Verdict
+          {...judge(state, next, delayed.length > 0)}
+          x={width / 2}
+          y={tray.y + tray.height + 5}
+          anchor="middle"
+        />
       )}
-      {slot <= state.now && <Job name={time} detail="missed" state="lost" {...run(hour)} />}
+      <KeyList name={MAIL.repeat} members={entries} describe={() => `next run ${hourAndMinute(next)}`} />
+      <KeyList
+        name={MAIL.delayed}
+        members={delayed}
+        marks={() => ({ head: true })}
+        describe={({ member }) => hourAndMinute(slotOf(member))}
+      />
+      <KeyList
+        name={MAIL.active}
+        members={active}
+        marks={() => ({ claimed: true })}
+        describe={(id) => hourAndMinute(slotOf(id))}
+      />
+      <KeyList name={MAIL.completed} members={completed} describe={({ member }) => hourAndMinute(slotOf(member))} />
     </>
   );
 }

@@ -23,9 +23,11 @@ function Actions({ frame, act }: Props): ReactNode {
 export default defineFigure(nextRun, {
   title: 'Each run creates the next',
   description:
-    'An hourly schedule has one delayed job. The worker that takes it creates the next, so deleting it breaks the chain.',
+    'An hourly schedule has one delayed job, which waits above its due time on a time axis. The worker that takes it creates the next one an hour further along, so deleting the job breaks the chain.',
   prompt: 'Skip to the next run, or tap the job to delete it.',
   keyCommands: ['ZADD'],
+  hasPlayer: true,
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions,

@@ -27,6 +27,12 @@ test('stops when its job is deleted, and restarts on upsert without catching up'
   ]);
 });
 
+test('takes a job in one moment, and creates its successor in the next', () => {
+  const { moments, frame } = new Replay(nextRun, '1.take').view();
+  const delayed = [...moments, frame].map(({ keys }) => keys.sortedSet(MAIL.delayed).map(({ member }) => member));
+  expect(delayed).toEqual([[jobAt(START)], [], [jobAt(START + HOUR)]]);
+});
+
 test('records where the chain broke', () => {
   expect(frameAfter('1.take.remove.take.declare.take').state).toMatchObject({
     deleted: [START + HOUR],

@@ -37,6 +37,9 @@ export type NextRunActions = {
   again: readonly [];
 };
 
+/** A state with its place on the time axis, which is in Unix seconds. */
+const at = (state: NextRunState): Omit<Result<NextRunState>, 'sentence'> => ({ state, time: state.now / 1000 });
+
 /** Hides bookkeeping commands from the log. */
 function shown(context: ActionContext<unknown>): Send {
   return hiding(context, 'HGET', 'HSET', 'HMGET', 'EXISTS', 'ZSCORE', 'ZREVRANGEBYSCORE', 'ZPOPMIN', 'DEL');
@@ -54,36 +57,38 @@ export function nextPoll(now: number, job: ScoredMember | undefined): number | u
 }
 
 function take(context: ActionContext<NextRunState>): Result<NextRunState> {
-  const { state, prepare } = context;
+  const { state, prepare, moment } = context;
   const now = nextPoll(state.now, nextJob(context));
-  if (now === undefined) return { state, sentence: 'The timeline ends here. Reset to start again.' };
+  if (now === undefined) return { ...at(state), sentence: 'The timeline ends here. Reset to start again.' };
   for (const running of prepare('LRANGE', MAIL.active, 0, -1) as string[]) {
     completeJob(prepare, MAIL, running, state.now + LENGTH);
   }
+  const time = hourAndMinute(now);
+  moment({ state: { ...state, now }, time: state.now / 1000, sentence: `The clock moves on to ${time}.`, ms: 700 });
   const send = shown(context);
   sweep(send, MAIL, now);
   const taken = takeJob(send, MAIL);
-  const time = hourAndMinute(now);
   if (!taken) {
     return {
-      state: { ...state, now, missed: state.missed + 1 },
+      ...at({ ...state, now, missed: state.missed + 1 }),
       sentence: `At ${time} there is no job to run, so nothing creates the next one.`,
     };
   }
+  moment({ ...at({ ...state, now }), sentence: `The worker takes the ${time} job.`, ms: 1100 });
   const next = scheduleNext(send, MAIL, { id: taken.id, tier: 0 }, now)!;
   return {
-    state: { ...state, now, chained: [...state.chained, next.slot] },
-    sentence: `The worker takes the ${time} job and creates the ${hourAndMinute(next.slot)} job before it starts work.`,
+    ...at({ ...state, now, chained: [...state.chained, next.slot] }),
+    sentence: `Before it starts work on the ${time} job, the worker creates the ${hourAndMinute(next.slot)} job.`,
   };
 }
 
 function remove(context: ActionContext<NextRunState>): Result<NextRunState> {
   const { state, send } = context;
   const job = nextJob(context);
-  if (!job) return { state, sentence: 'There is no job to delete.' };
+  if (!job) return { ...at(state), sentence: 'There is no job to delete.' };
   send('ZREM', MAIL.delayed, job.member);
   return {
-    state: { ...state, deleted: [...state.deleted, fireTime(job.score)] },
+    ...at({ ...state, deleted: [...state.deleted, fireTime(job.score)] }),
     sentence: `The ${hourAndMinute(fireTime(job.score))} job is gone, but the schedule still lists it as the next run.`,
   };
 }
@@ -92,7 +97,7 @@ function declare(context: ActionContext<NextRunState>): Result<NextRunState> {
   const { state } = context;
   const { slot, replaced } = upsertScheduler(shown(context), MAIL, REPORT, state.now)!;
   return {
-    state,
+    ...at(state),
     sentence:
       replaced === undefined
         ? `The app upserts its schedule, which starts a new chain at ${hourAndMinute(slot)}.`
@@ -106,7 +111,7 @@ function start({ prepare, send }: Pick<ActionContext<unknown>, 'prepare' | 'send
   send('ZRANGE', MAIL.repeat, 0, -1, 'WITHSCORES');
   send('ZRANGE', MAIL.delayed, 0, -1, 'WITHSCORES');
   return {
-    state: { now, missed: 0, deleted: [], chained: [] },
+    ...at({ now, missed: 0, deleted: [], chained: [] }),
     sentence: '`report` runs every hour, but only its 21:00 job exists.',
   };
 }
