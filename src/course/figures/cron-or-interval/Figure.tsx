@@ -48,9 +48,11 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(cronOrInterval, {
   title: 'At 09:00, or every 24 hours?',
   description:
-    'A calendar of the weekend when Berlin changes its clocks. A tear in Sunday marks the hour that is skipped or repeated. A cron job stays at 09:00, while a 24-hour interval shifts by an hour.',
-  prompt: 'Skip to Sunday, when the clocks change.',
+    'A timeline of the weekend when Berlin changes its clocks, with the mornings magnified. A tear early on Sunday marks the hour that is skipped or repeated. A cron job stays at 09:00, while a 24-hour interval shifts by an hour.',
+  prompt: 'Go on to Sunday, when the clocks change.',
   keyCommands: ['ZADD'],
+  hasPlayer: true,
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions,

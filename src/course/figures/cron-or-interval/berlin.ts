@@ -3,9 +3,11 @@ import { HOUR } from '#lib/time.ts';
 /** Berlin's DST changes in 2026, in Unix ms. */
 export const CHANGES = { march: Date.UTC(2026, 2, 29, 1), october: Date.UTC(2026, 9, 25, 1) } as const;
 export type Change = keyof typeof CHANGES;
+/** What the clocks read before and after each change. */
+export const JUMPS = { march: ['02:00', '03:00'], october: ['03:00', '02:00'] } as const;
 
 /** Shifts a 2026 Unix time in ms so that its UTC fields read as Berlin time. */
-function berlinTime(ms: number): number {
+export function berlinTime(ms: number): number {
   return ms + (ms >= CHANGES.march && ms < CHANGES.october ? 2 : 1) * HOUR;
 }
 

@@ -41,6 +41,12 @@ test('skips a day at a time', () => {
   expect(sentenceAfter('1.day.day')).toMatch(/^On Monday, `digest` ran at 09:00 after 24 hours/);
 });
 
+test('plays a day through each run and the clock change', () => {
+  const { moments } = new Replay(cronOrInterval, '1.day').view();
+  const times = new Set(moments.map(({ time }) => time! * 1000));
+  expect([...times].map(berlinHour)).toEqual(['06:00', '09:00', '03:00', '09:00', '10:00']);
+});
+
 test('mentions `backup` only once it is in view', () => {
   expect(sentenceAfter('1.now-20')).toContain('the next run is `digest`');
   expect(sentenceAfter('1.backup-shown.now-20')).toContain('the next run is `backup`');

@@ -5,7 +5,7 @@ import { scoredMembers, type ScoredMember, type Send } from '#engine/redis/index
 import { oneOf, whole, type ActionContext, type Frame, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code, list } from '#lib/words.ts';
 import { least } from 'd3-array';
-import { CHANGES, berlinDay, berlinHour, type Change } from './berlin.ts';
+import { CHANGES, JUMPS, berlinDay, berlinHour, type Change } from './berlin.ts';
 import { EVERY, type Zone } from './schedulers.ts';
 
 export interface CronOrIntervalState {
@@ -63,15 +63,21 @@ export function runsOf(
   return [slots[next - 2]!, slots[next - 1]!, slots[next]!];
 }
 
+/** The schedulers that are in view. */
+export function shownIds({ showsBackup }: CronOrIntervalState): SchedulerId[] {
+  return IDS.filter((id) => showsBackup || id !== 'backup');
+}
+
 /** Runs everything due by `state.now`. Each run updates its scheduler's entry. */
 function runUntil({ send, prepare }: ActionContext<unknown>, state: CronOrIntervalState): Result<CronOrIntervalState> {
-  const shown = IDS.filter((id) => state.showsBackup || id !== 'backup');
+  const shown = shownIds(state);
   const running = shown.filter((id) => runsOf(id, state)[1] === state.now);
   for (const id of IDS) (running.includes(id) ? send : prepare)('ZADD', MAIL.repeat, runsOf(id, state)[2], id);
   const entries = shown.map((member) => ({ member, score: Number(send('ZSCORE', MAIL.repeat, member)) }));
   const head = least(entries, ({ score }) => score);
   return {
     state,
+    time: state.now / 1000,
     sentence: `${berlinDay(state.now)}, ${berlinHour(state.now)} in Berlin: ${whatRuns(running, state) ?? nextUp(head!)}.`,
   };
 }
@@ -88,25 +94,43 @@ function nextUp({ member, score }: ScoredMember): string {
   return `the next run is ${code(member)}, on ${berlinDay(score)} at ${berlinHour(score)}`;
 }
 
-/** Skips to tomorrow evening, when all of that day's runs are over. */
+/** Records moments for now, and for each run and clock change before `end`. */
+function playUntil(context: ActionContext<CronOrIntervalState>, end: number): void {
+  const { state, moment } = context;
+  const change = CHANGES[state.change];
+  const events = new Set([state.now, change, ...shownIds(state).flatMap((id) => slotsOf(id, state))]);
+  for (const now of [...events].filter((time) => time >= state.now && time < end).toSorted((a, b) => a - b)) {
+    const result = runUntil(context, { ...state, now });
+    const sentence =
+      now === change ? `On Sunday, Berlin’s clocks jump from ${JUMPS[state.change].join(' to ')}.` : result.sentence;
+    // The clock stops at each event before it moves on to the next.
+    if (now > state.now) moment({ ...result, sentence, ms: 1100 });
+    moment({ ...result, sentence, ms: 500 });
+  }
+}
+
+/** Plays to tomorrow evening, when all of that day's runs are over. */
 function skipDay(context: ActionContext<CronOrIntervalState>): Result<CronOrIntervalState> {
   const { change, now } = context.state;
   const { to } = spanOf(change);
-  const { state } = runUntil(context, { ...context.state, now: berlinDay(now) === 'Saturday' ? to - 24 * HOUR : to });
+  const end = berlinDay(now) === 'Saturday' ? to - 24 * HOUR : to;
+  playUntil(context, end);
+  const { state, time } = runUntil(context, { ...context.state, now: end });
   const runs = (['digest', 'report'] as const).map((id) => {
     const [before, last] = runsOf(id, state);
     return `${code(id)} ran at ${berlinHour(last)} after ${(last - before) / HOUR} hours`;
   });
-  return { state, sentence: `On ${berlinDay(state.now)}, ${list(runs)}.` };
+  return { state, time, sentence: `On ${berlinDay(state.now)}, ${list(runs)}.` };
 }
 
 function setZone(context: ActionContext<CronOrIntervalState>, zone: Zone): Result<CronOrIntervalState> {
-  const { state } = runUntil(context, { ...context.state, zone });
+  const { state, time } = runUntil(context, { ...context.state, zone });
   const [saturday, sunday] = slotsOf('digest', state)
     .filter((slot) => slot > spanOf(state.change).from)
     .map(berlinHour);
   return {
     state,
+    time,
     sentence:
       saturday === sunday
         ? `The pattern follows Berlin’s clocks, so ${code('digest')} stays at ${sunday}.`
@@ -129,13 +153,13 @@ export const cronOrInterval: Scenario<CronOrIntervalState, CronOrIntervalActions
   watch: () => [MAIL.repeat],
   now: ({ now }) => now,
   start(context) {
-    const { state } = runUntil(context, {
+    const { state, time } = runUntil(context, {
       change: 'march',
       zone: 'berlin',
       now: spanOf('march').from,
       showsBackup: false,
     });
-    return { state, sentence: 'On Saturday, `digest` and `report` both run at 09:00.' };
+    return { state, time, sentence: 'On Saturday, `digest` and `report` both run at 09:00.' };
   },
   actions: {
     now: {
@@ -151,7 +175,7 @@ export const cronOrInterval: Scenario<CronOrIntervalState, CronOrIntervalActions
         const { member, score } = readHead(context.prepare);
         const showsBackup = state.showsBackup || member === 'backup';
         if (score <= spanOf(state.change).to) return runUntil(context, { ...state, now: score, showsBackup });
-        return { state, sentence: 'The timeline ends here. Reset to start again.' };
+        return { state, time: state.now / 1000, sentence: 'The timeline ends here. Reset to start again.' };
       },
     },
     day: { params: [], run: skipDay },
