@@ -275,6 +275,9 @@ const CROWDED = {
     `${repeat('add-3-fifo', 4)}.clock-20.sweep`,
     `${repeat('add-0-fifo', 4)}.clock-20.sweep`,
   ],
+  'poll-or-sleep': ['.poll-10.add-3.add-11.add-50.add-2', '.poll-59999.sleep-60.marker-off.add-1'],
+  'next-run': [repeat('take', 5), `.remove${repeat('take', 6)}.declare`, '.take.remove.take.declare.take'],
+  'cron-or-interval': ['.day.day', '.change-october.zone-utc.backup-shown.now-120'],
   clock: [
     '.drag-1706648400',
     '.drag-1706649000',

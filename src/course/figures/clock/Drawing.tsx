@@ -102,6 +102,7 @@ export function Drawing({ frame, act, isMidway, width }: DrawingProps<ClockState
         now={now}
         clock={{
           format,
+          isMain: true,
           drag: { ...DRAG, nudge: 15, onChange: (second) => act('drag', second) },
         }}
         jobs={size === 'few' ? dues.map(toJob) : []}

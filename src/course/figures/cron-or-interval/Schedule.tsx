@@ -50,7 +50,6 @@ export function Schedule({ id, state, top, ground, layout }: ScheduleProps): Rea
           .join(', ')}
       </p>
       <div aria-hidden="true">
-        {' '}
         {pairs(slots).map(([from, to], index) => (
           <Fragment key={to}>
             <Arrow
@@ -67,7 +66,7 @@ export function Schedule({ id, state, top, ground, layout }: ScheduleProps): Rea
             )}
           </Fragment>
         ))}
-      </div>{' '}
+      </div>
       {slots.map((slot, day) => {
         const isOnTime = berlinHour(slot) === INTENDED[id];
         const isPending = slot > state.now;

@@ -12,6 +12,8 @@ export interface ClockOptions {
   readonly caption?: (time: number) => string;
   /** Shifts a time into the zone that the hands show. Defaults to UTC. */
   readonly toLocal?: ((time: number) => number) | undefined;
+  /** Whether dragging it is the first thing to try, in place of the primary button. */
+  readonly isMain?: boolean;
   /** Lets the reader drag it. A tap on one of its arrows moves it by `nudge`. */
   readonly drag?: (Pick<Drag, 'min' | 'max' | 'step' | 'onChange'> & { readonly nudge: number }) | undefined;
 }
@@ -36,6 +38,7 @@ export function Clock({
   caption,
   toLocal,
   drag,
+  isMain,
 }: ClockOptions & { readonly now: number; readonly measures: Measures }): ReactNode {
   const { x, width, header, axis, isNarrow } = measures;
   const readout = READOUT[isNarrow ? 'narrow' : 'wide'];
@@ -57,7 +60,7 @@ export function Clock({
         </p>
       </Timed>
       <Timed at={(time) => ({ x: x(time), y })} className="clock-mount">
-        <span className={drag ? 'clock is-main-handle' : 'clock'}>
+        <span className={`clock${drag ? ' is-handle' : ''}${isMain ? ' is-main-handle' : ''}`}>
           <span className="clock-face">
             {(['hour', 'minute', 'second'] as const).map((kind) => (
               <Hand key={kind} kind={kind} toLocal={toLocal} />
