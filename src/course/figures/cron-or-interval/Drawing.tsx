@@ -24,13 +24,13 @@ function tear(x: number, top: number, bottom: number): string {
 /** Describes the clock change until `report` has run on Sunday, and then what the change did to it. */
 function judge(state: CronOrIntervalState): Outcome {
   const [saturday = 0, sunday = 0] = weekendOf('report', state);
-  const [sign, fate, drift] = state.change === 'march' ? ['+', 'skipped', 'late'] : ['−', 'repeated', 'early'];
+  const [sign, fate] = state.change === 'march' ? ['+', 'skipped'] : ['−', 'repeated'];
   if (state.now < sunday)
     return { text: `1 hour is ${fate}`, caption: `Sunday’s clocks go ${JUMPS[state.change].join(' → ')}`, tone: 'ink' };
   return {
-    text: `The interval is 1 h ${drift}`,
+    text: `report shifts to ${berlinHour(sunday)}`,
     caption: `${berlinHour(saturday)} + ${(sunday - saturday) / HOUR} h ${sign} 1 h ${fate} = ${berlinHour(sunday)}`,
-    tone: 'lost',
+    tone: 'ink',
   };
 }
 

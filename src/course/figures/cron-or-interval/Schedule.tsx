@@ -22,7 +22,7 @@ interface ScheduleProps {
 
 /** One scheduler's row: its runs so far, its pending job, and the waits between them. */
 export function Schedule({ id, state, top, ground, layout }: ScheduleProps): ReactNode {
-  const { at, nines, width, tray, jobScale } = layout;
+  const { at, width, tray, jobScale } = layout;
   const slots = weekendOf(id, state).filter((slot) => slot <= runsOf(id, state)[2]);
   const landed = useLanded(slots.length);
   const scale = state.showsBackup ? Math.min(jobScale, (ground - top - 46) / JOB_SIZE.height) : jobScale;
@@ -32,13 +32,9 @@ export function Schedule({ id, state, top, ground, layout }: ScheduleProps): Rea
     id === 'report'
       ? `every ${EVERY / HOUR} hours`
       : `cron ${PATTERNS[id]} in ${state.zone === 'utc' ? 'UTC' : 'Berlin'}`;
-  const drifts = slots.map((slot, day) =>
-    slot <= state.now && slot !== nines[day] ? `M${at(nines[day]!)},${ground}H${at(slot)}` : '',
-  );
   return (
     <>
       <Path d={`M0,${ground}H${width}`} instant />
-      {id !== 'backup' && <Path d={drifts.join('')} tone="lost" weight={5} instant />}
       <Label x={tray.x} y={top + 6}>
         <Tag tone="ink">
           <b>{id}:</b> {rule}
@@ -68,7 +64,7 @@ export function Schedule({ id, state, top, ground, layout }: ScheduleProps): Rea
         ))}
       </div>
       {slots.map((slot, day) => {
-        const isOnTime = berlinHour(slot) === INTENDED[id];
+        const hasShifted = berlinHour(slot) !== INTENDED[id];
         const isPending = slot > state.now;
         return (
           <Job
@@ -77,7 +73,7 @@ export function Schedule({ id, state, top, ground, layout }: ScheduleProps): Rea
             x={at(slot)}
             y={ground - 1}
             scale={scale}
-            state={isPending ? 'waiting' : isOnTime ? 'finished' : 'late'}
+            state={isPending ? 'waiting' : 'finished'}
             move={
               isPending && day > 0
                 ? { ms: 500, from: { x: at(slots[day - 1]!) + half, scale: 0.3, opacity: 0 } }
@@ -86,10 +82,7 @@ export function Schedule({ id, state, top, ground, layout }: ScheduleProps): Rea
             label=""
             detail={
               day < landed && (
-                <Tag
-                  tone={isPending ? 'muted' : isOnTime ? 'success' : 'lost'}
-                  isLarge={!state.showsBackup && layout.hourWidth > 40}
-                >
+                <Tag tone={hasShifted ? 'lost' : 'ink'} isLarge={!state.showsBackup && layout.hourWidth > 40}>
                   <b>{berlinHour(slot)}</b>
                 </Tag>
               )

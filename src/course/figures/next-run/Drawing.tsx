@@ -51,7 +51,7 @@ function judge({ chained, deleted }: NextRunState, next: number, hasJob: boolean
 export function Drawing({ frame, act, isMidway, ...size }: DrawingProps<NextRunState, NextRunActions>): ReactNode {
   const { keys, state, time = 0 } = frame;
   const layout = layOut(size, state.now);
-  const { slots, perch, seat, link, worker, tray, header, ground, underside, jobScale, width, isNarrow } = layout;
+  const { slots, perch, seat, link, worker, tray, header, underside, jobScale, width, isNarrow } = layout;
   const entries = keys.sortedSet(MAIL.repeat);
   const delayed = keys.sortedSet(MAIL.delayed);
   const active = keys.list(MAIL.active);
@@ -82,10 +82,8 @@ export function Drawing({ frame, act, isMidway, ...size }: DrawingProps<NextRunS
       <div key={first} aria-hidden="true">
         <Ruler ticks={ticks} measures={layout} crossings={busy === undefined ? undefined : [perch(busy).x]} />
         <Tray {...tray} />
-        <Label x={worker.x} y={ground - 38} anchor="middle" tone="ink" strong>
-          Delayed
-          <br />
-          set
+        <Label x={worker.x} y={underside - 20} anchor="middle" tone="ink" strong>
+          {isNarrow ? 'Delayed' : 'Delayed set'}
         </Label>
         <Label x={Math.min(Math.max(perch(listed).x, SIGN_REACH), width - SIGN_REACH)} y={header + 2} anchor="middle">
           <Tag tone="due">
@@ -111,7 +109,11 @@ export function Drawing({ frame, act, isMidway, ...size }: DrawingProps<NextRunS
           />
         ))}
       </div>
-      <Worker {...worker} scale={isNarrow ? 0.66 : 0.88} mood={useLanded(active.length > 0 ? 'busy' : 'asleep')} />
+      <Worker
+        {...worker}
+        scale={isNarrow ? 0.66 : 0.88}
+        mood={active.length === 0 ? 'asleep' : listed > slotOf(active[0]!) ? 'busy' : 'awake'}
+      />
       <Nameplate {...worker} name="Worker" />
       {slots.map((slot) => {
         const status = statusOf(slot);

@@ -16,7 +16,7 @@ export const latenessBy = (now: number, { lateness }: Run, { id, due }: PlannedJ
   now >= ENDS ? lateness[id]! : Math.max(Math.min(Math.floor(now - due), lateness[id]!), 0);
 
 const stateAfter = (late: number): JobState =>
-  late === 0 ? 'finished' : late < NOTICEABLE ? 'kept' : late < 15_000 ? 'late' : 'starved';
+  late === 0 ? 'finished' : late < 15_000 ? 'late' : 'starved';
 
 interface JobsProps {
   readonly jobs: readonly PlannedJob[];
