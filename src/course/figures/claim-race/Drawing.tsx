@@ -1,84 +1,76 @@
-import { Actor, anchor, Item, Job, KeyList, Label, Result, Slot } from '#ui/drawing/index.ts';
+import { Ground, Job, Machine, Tray } from '#ui/drawing/cast/index.ts';
+import { anchor, KeyList, Label } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import type { ReactNode } from 'react';
-import { cardOn, sideBySide, stacked } from './layout.ts';
+import { Fragment, type ReactNode } from 'react';
+import { Charges } from './Charges.tsx';
+import { holdings } from './holdings.ts';
+import { layOut } from './layout.ts';
+import { LOOKS } from './looks.ts';
 import { Outcomes } from './Outcomes.tsx';
 import './race.css';
-import { hasTurn, isOver, KEY, PAYMENT } from './race.ts';
+import { hasTurn, isOver, JOBS, KEY } from './race.ts';
 import { RaceWorker } from './RaceWorker.tsx';
-import { nameOf, timesText, type RaceActions, type RaceState } from './scenario.ts';
+import { nameOf, type RaceActions, type RaceState } from './scenario.ts';
 
-export function Drawing({
-  frame: { state, keys },
-  act,
-  width,
-  height,
-  isNarrow,
-  isMidway,
-}: DrawingProps<RaceState, RaceActions>): ReactNode {
+/**
+ * Each read sends a copy of the job down to a worker, while the job itself stays in Redis. The first ZREM removes it,
+ * and all that comes back is a number: 1 for the winner and 0 for the loser. A worker that runs its copy sends the
+ * customer a charge, and the verdict follows when that has landed.
+ */
+export function Drawing({ frame, act, isMidway, ...stage }: DrawingProps<RaceState, RaceActions>): ReactNode {
+  const { state, keys } = frame;
   const { race } = state;
   const due = keys.sortedSet(KEY);
-  if (state.isSurveyShown) {
-    return (
-      <>
-        <KeyList name={KEY} members={due} marks={() => ({ due: true })} />
-        <Outcomes race={race} />
-      </>
+  const layout = layOut(stage, race);
+  const hasRoom = race.jobs === 1 && race.workers.length === 2;
+  const jobs = JOBS.slice(0, race.jobs).flatMap(({ id }, slot) => {
+    const from = layout.storedAt(slot);
+    const stored = due.some(({ member }) => member === id) ? (
+      <Job key={id} name={id} state="ready" {...from} />
+    ) : (
+      <Job key={`${id} gone`} name={id} label={hasRoom ? 'removed' : 'gone'} state="absent" {...from} />
     );
-  }
-  const { length } = race.workers;
-  const { redis, workers, customer } =
-    isNarrow || length > 2 ? stacked(width, height, length) : sideBySide(width, height);
-  const charges = race.turns
-    .slice(0, state.isReplyPending ? -1 : undefined)
-    .filter(({ runs }) => runs.includes(PAYMENT));
-  const tone = charges.length === 0 ? undefined : charges.length === 1 ? 'success' : 'lost';
-  const statement = {
-    x: customer.x + 10,
-    y: customer.y + customer.height * 0.32,
-    width: customer.width - 20,
-    height: customer.height * 0.33,
-  };
+    const copies = layout.stations.map(({ jobAt }, worker) => {
+      const progress = holdings(race, worker, state.isReplyPending).get(id);
+      return (
+        progress && (
+          <Job
+            key={`${id} ${nameOf(worker)}`}
+            name={id}
+            label={hasRoom && !stage.isNarrow && race.rule !== 'script' ? `${id} (copy)` : id}
+            state={LOOKS[progress].job}
+            move={{ from, route: layout.routes.job, ms: 750 }}
+            {...jobAt(slot)}
+          />
+        )
+      );
+    });
+    return [stored, ...copies];
+  });
   return (
     <>
-      <Actor kind="server" name="Redis" {...redis.box} />
-      {due.length === 0 && <Slot {...cardOn(redis.shelf, 0, 1)} />}
-      <Label {...anchor(redis.shelf, 'bottom', 5)} anchor="middle" tone="due" strong>
-        {due.length === 0 ? 'empty' : race.turns.length === 0 ? 'due now' : 'still here'}
-      </Label>
-      <KeyList name={KEY} members={due} marks={() => ({ due: true })}>
-        {({ member }, rank) => <Job name={member} state="due" {...cardOn(redis.shelf, rank, due.length)} />}
-      </KeyList>
-      {workers.map((station, index) => (
-        <RaceWorker
-          key={nameOf(index)}
-          {...{ state, index, ...station }}
-          source={cardOn(redis.shelf, 0, 1)}
-          canStep={isMidway || isOver(race) || hasTurn(race, index)}
-          onStep={() => act('step', index)}
-        />
-      ))}
-      <Actor kind="user" name="Customer’s card" tone={tone} {...customer} />
-      {charges.map(({ worker }, nth) => (
-        <Item
-          key={worker}
-          className="race-charge"
-          tone={nth === 0 ? 'success' : 'lost'}
-          from={cardOn(workers[worker]!.shelf, 0, 1)}
-          {...cardOn(statement, nth, charges.length)}
-        >
-          <b>−$40</b>
-        </Item>
-      ))}
-      {charges.length === 0 && (
-        <Label {...anchor(statement, 'top', -10)} anchor="middle">
-          not charged yet
-        </Label>
-      )}
-      {charges.length > 0 && (
-        <Result {...anchor(statement, 'bottom', customer.height * 0.04)} anchor="middle" tone={tone}>
-          charged {timesText(charges.length)}
-        </Result>
+      <KeyList name={KEY} members={due} marks={() => ({ due: true })} />
+      {state.isSurveyShown ? (
+        <Outcomes race={race} />
+      ) : (
+        <Fragment key={`${race.workers.length} ${race.jobs}`}>
+          <Ground y={layout.floor} />
+          <Tray {...layout.tray} isDue />
+          <Label {...anchor(layout.tray, 'top', -6)} anchor="middle" tone="due">
+            <b>Redis</b> delayed set
+          </Label>
+          <Machine kind="redis" mood="awake" {...layout.redis} />
+          {race.workers.map((_, index) => (
+            <RaceWorker
+              key={nameOf(index)}
+              {...{ state, index, layout }}
+              canStep={isMidway || isOver(race) || hasTurn(race, index)}
+              onStep={() => act('step', index)}
+            />
+          ))}
+          {jobs}
+          <Charges state={state} layout={layout} />
+        </Fragment>
       )}
     </>
   );

@@ -51,9 +51,10 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(claimRace, {
   title: 'Workers race for one payment',
   description:
-    'Two workers read the same due job from Redis, and each gets a copy. Only one ZREM returns 1. A worker that ignores its 0 charges the customer’s card a second time.',
+    'Two workers read the same due job from Redis, and each gets a copy. Only one ZREM returns 1. A worker that ignores its 0 charges the customer a second time.',
   prompt: 'Run the race, or step each worker yourself.',
   hasPlayer: true,
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions,

@@ -1,4 +1,5 @@
-import { Dot, grid, Label, Lane, Path, Result, useStage, type Rect, type Tone } from '#ui/drawing/index.ts';
+import { Verdict } from '#ui/drawing/cast/index.ts';
+import { Dot, grid, Label, Lane, Path, useStage, type Rect, type Tone } from '#ui/drawing/index.ts';
 import { Fragment, type ReactNode } from 'react';
 import { raceInOrder, survey, type Order } from './interleavings.ts';
 import { runTwice, type Race, type Turn } from './race.ts';
@@ -6,23 +7,28 @@ import { nameOf } from './scenario.ts';
 
 /** With more orders than this, each is a dot. */
 const MAX_TILES = 6;
-const TOP = 54;
+const TOP = 68;
+const MARGIN = 10;
 
 /** The outcome of every order of commands under the race's rule. */
 export function Outcomes({ race }: { readonly race: Race }): ReactNode {
   const { width, height, isNarrow } = useStage();
   const { orders, bad } = survey(race.workers.length, race.jobs)[race.rule];
-  const area = { x: 0, y: TOP, width, height: height - TOP };
+  const area = { x: MARGIN, y: TOP, width: width - 2 * MARGIN, height: height - TOP - MARGIN };
   const tile = grid(area, isNarrow ? { columns: 2, rows: 3 } : { columns: 3, rows: 2 });
   const hasTiles = orders.length <= MAX_TILES;
   return (
     <>
-      <Result x={0} y={0} tone={bad.length > 0 ? 'lost' : 'success'}>
-        {bad.length} of {orders.length} go wrong
-      </Result>
-      <Label x={0} y={28}>
-        {!hasTiles ? '× ran twice, • ran once' : race.rule === 'script' ? 'jobs claimed' : '○ read, ● ZREM reply'}
-      </Label>
+      <Verdict
+        x={MARGIN}
+        y={MARGIN}
+        anchor="start"
+        text={`${bad.length} of ${orders.length} go wrong`}
+        caption={
+          !hasTiles ? '× ran twice, • ran once' : race.rule === 'script' ? 'jobs claimed' : '○ read, ● ZREM reply'
+        }
+        tone={bad.length > 0 ? 'lost' : 'success'}
+      />
       {hasTiles ? (
         orders.map((order, index) => <Tile key={order.join('')} race={raceInOrder(race, order)} {...tile(index)} />)
       ) : (

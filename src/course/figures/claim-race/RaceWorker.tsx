@@ -1,95 +1,71 @@
 import { Button } from '#ui/controls/index.ts';
-import { anchor, Arrow, Item, Job, KeyList, Label, Line, Path, Slot, Worker } from '#ui/drawing/index.ts';
-import type { JobState, Mood, Point, Tone } from '#ui/drawing/index.ts';
-import type { ReactNode } from 'react';
-import { holdings, type Progress } from './holdings.ts';
-import { cardOn, type WorkerStation } from './layout.ts';
-import { PAYMENT, type Turn } from './race.ts';
+import { drop, Nameplate, Sprite, Trail, useLanded, Worker } from '#ui/drawing/cast/index.ts';
+import { anchor, Item, KeyList, Label, Line, useStage } from '#ui/drawing/index.ts';
+import { Fragment, type ReactNode } from 'react';
+import { holdings } from './holdings.ts';
+import type { Layout } from './layout.ts';
+import { LOOKS } from './looks.ts';
 import { nameOf, type RaceState } from './scenario.ts';
 
-const LOOKS: Readonly<Record<Progress, { text: string; tone: Tone; card: JobState; mood: Mood }>> = {
-  seen: { text: 'has a copy', tone: 'due', card: 'absent', mood: 'reading' },
-  owned: { text: 'owns it', tone: 'due', card: 'due', mood: 'awake' },
-  ran: { text: 'runs it', tone: 'success', card: 'running', mood: 'awake' },
-  refused: { text: 'too late', tone: 'muted', card: 'absent', mood: 'worried' },
-  skipped: { text: 'skipped it', tone: 'muted', card: 'absent', mood: 'awake' },
-  repeated: { text: 'runs it too', tone: 'lost', card: 'running', mood: 'worried' },
-};
-
-function describeReply({ command: [name], reply }: Turn): string {
-  if (name === 'ZREM') return `ZREM → ${String(reply)}`;
-  return name === 'EVAL' ? 'script' : 'read';
-}
-
-interface RaceWorkerProps extends WorkerStation {
+interface RaceWorkerProps {
   readonly state: RaceState;
   readonly index: number;
-  /** Where a copy of a job leaves Redis. */
-  readonly source: Point;
+  readonly layout: Layout;
   readonly canStep: boolean;
   readonly onStep: () => void;
 }
 
-/** A worker, its latest reply from Redis, and its connection to the customer's card. */
-export function RaceWorker({ state, index, source, canStep, onStep, ...station }: RaceWorkerProps): ReactNode {
-  const { box, shelf, button, link, wire, isCompact } = station;
+/** A worker, with the arrow that its read leaves behind and the reply to its latest ZREM. */
+export function RaceWorker({ state, index, layout, canStep, onStep }: RaceWorkerProps): ReactNode {
+  const { isNarrow } = useStage();
+  const { race } = state;
+  const { worker, button, trail, trailLabel, reply } = layout.stations[index]!;
   const name = nameOf(index);
-  const held = holdings(state.race, index, state.isReplyPending);
-  const turn = state.race.turns.findLast(({ worker }) => worker === index);
-  const progress = [...held.values()];
-  const latest = progress.includes('repeated') ? 'repeated' : progress.findLast((each) => each !== 'seen');
-  const shown = latest ?? progress[0];
-  const { text, tone } = shown ? LOOKS[shown] : { text: turn ? 'found none' : 'idle', tone: 'muted' as const };
-  const payment = held.get(PAYMENT);
-  const charge = payment === 'ran' || payment === 'repeated' ? LOOKS[payment].tone : undefined;
-  const isOwner = (job: string): boolean => held.get(job) === 'owned' || held.get(job) === 'ran';
+  const held = holdings(race, index, state.isReplyPending);
+  const turns = race.turns.filter((turn) => turn.worker === index);
+  const claim = turns.findLast(({ command }) => command[0] === 'ZREM');
+  const claimed = String(claim?.command[2]);
+  const progress = useLanded(claim ? held.get(claimed) : [...held.values()][0]);
+  const hasRead = useLanded(turns.length > 0);
+  const look = progress && LOOKS[progress];
+  const [verb, object] = race.rule === 'script' ? ['takes', race.jobs > 1 ? 'both' : 'the job'] : ['reads', 'a copy'];
+  const found = held.size > 0 ? object : 'nothing';
+  const [result, tone] = claim?.reply === 1 ? (['won', 'success'] as const) : (['lost', 'lost'] as const);
+  const source = anchor(layout.tray, 'bottom');
   return (
     <>
-      <Path d={wire} tone={charge} weight={charge ? 3 : 1.5} dashed={!charge} />
-      <Worker
-        name={box.width < 116 ? name : `Worker ${name}`}
-        mood={shown && LOOKS[shown].mood}
-        inline={isCompact}
-        {...box}
-      />
-      {turn ? (
-        <>
-          <Arrow from={link.from} to={link.to} tone={tone} weight={2} dashed={turn.command[0] === 'ZRANGEBYSCORE'} />
-          <Label {...link.label} anchor="middle" tone={tone} strong backdrop>
-            {describeReply(turn)}
+      <Trail points={trail} tone={held.size > 0 ? 'due' : 'muted'} dashed={held.size === 0} />
+      <Worker {...worker} mood={look?.mood ?? 'awake'} />
+      <div aria-hidden="true">
+        {hasRead && turns[0] && trailLabel && (
+          <Label {...trailLabel} anchor="middle" tone="due">
+            <b>{isNarrow ? verb : turns[0].command[0]}</b>
+            <br />
+            {!isNarrow && verb} {found}
           </Label>
-        </>
-      ) : (
-        <Line from={link.from} to={link.to} dashed />
-      )}
-      {held.size === 0 && <Slot {...cardOn(shelf, 0, 1)} />}
+        )}
+        <Nameplate {...worker} name={`Worker ${name}`} tone={look?.tone}>
+          {look?.status ?? (hasRead && held.size === 0 ? 'got none' : 'idle')}
+        </Nameplate>
+      </div>
       <KeyList
         name={`worker ${name}`}
         label={`Jobs at worker ${name}`}
         members={[...held.keys()]}
-        marks={(job) => ({ claimed: isOwner(job) })}
-      >
-        {(job, nth) => {
-          // The job itself leaves Redis only for its owner. Every other worker has a copy.
-          const id = isOwner(job) ? job : `${job} ${name}`;
-          const { card } = LOOKS[held.get(job)!];
-          const isFinished = card === 'running' && !turn?.runs.includes(job);
-          return (
-            <Job
-              key={id}
-              id={id}
-              name={job}
-              from={source}
-              state={isFinished ? 'finished' : card}
-              {...cardOn(shelf, nth, held.size)}
-            />
-          );
-        }}
-      </KeyList>
-      <Label {...anchor(shelf, 'bottom', 5)} anchor="middle" tone={tone} strong={shown !== undefined}>
-        {text}
-      </Label>
-      <Item {...button}>
+        marks={(job) => ({ claimed: held.get(job) === 'owned' || held.get(job) === 'ran' })}
+        describe={(job) => `worker ${name} ${LOOKS[held.get(job)!].status}`}
+      />
+      {claim && (
+        <Fragment key={claimed}>
+          {trailLabel && <Line from={source} to={reply} curve="vertical" tone={tone} dashed />}
+          <Sprite {...reply} move={{ from: source, route: drop, ms: 500 }}>
+            <span className={trailLabel ? 'race-reply' : 'race-reply is-tight'} data-tone={tone}>
+              <b>ZREM → {String(claim.reply)}</b> {race.jobs > 1 ? `for ${claimed}` : `${name} ${result}`}
+            </span>
+          </Sprite>
+        </Fragment>
+      )}
+      <Item {...button} instant>
         <Button aria-label={`Step worker ${name}`} disabled={!canStep} onClick={onStep}>
           Step
         </Button>

@@ -1,92 +1,113 @@
-import { anchor, centred, grid, type Point, type Rect } from '#ui/drawing/index.ts';
+import { CUSTOMER_SIZE, drop, hop, JOB_SIZE, over, WORKER_SIZE, type Route } from '#ui/drawing/cast/index.ts';
+import type { Point, Rect, StageSize } from '#ui/drawing/index.ts';
+import type { Race } from './race.ts';
 
-export const HEIGHT = 380;
+export const HEIGHT = { wide: 440, narrow: 380 };
 
+const WIDE = { scale: 1.25, jobScale: 1.1, trayWidth: 196, trayHeight: 120, button: 32, margin: 12, line: 26 };
+const NARROW = { scale: 0.86, jobScale: 0.8, trayWidth: 136, trayHeight: 90, button: 44, margin: 5, line: 21 };
+const NAMEPLATE = 37;
+const COMMAND_WIDTH = 152;
+const BUTTON_WIDTH = 62;
+/** How much smaller the cast is when there are three workers, and the jobs when there are two. */
+const CROWDED = 0.72;
+
+type Stance = Point & { readonly scale: number };
+
+/** Where a worker and its belongings are. */
 export interface Station {
-  readonly box: Rect;
-  /** The row that holds its jobs. */
-  readonly shelf: Rect;
-}
-
-export interface WorkerStation extends Station {
+  readonly worker: Stance;
   readonly button: Rect;
-  /** Whether its face and name share one short line. */
-  readonly isCompact: boolean;
-  /** The connection that replies arrive on, and the top centre of its label. */
-  readonly link: { readonly from: Point; readonly to: Point; readonly label: Point };
-  /** The path to the customer's card. */
-  readonly wire: string;
+  readonly jobAt: (index: number) => Stance;
+  /** The arrow from Redis, and the top centre of its label if there is room for one. */
+  readonly trail: readonly Point[];
+  readonly trailLabel: Point | undefined;
+  /** The centres of its ZREM reply and of the customer's nth charge. */
+  readonly reply: Point;
+  readonly chargeAt: (nth: number) => Point;
+  /** The arrow to the customer, if they are neighbours. */
+  readonly wire: Readonly<Record<'from' | 'to', Point>> | undefined;
 }
 
 export interface Layout {
-  readonly redis: Station;
-  readonly workers: readonly WorkerStation[];
-  readonly customer: Rect;
+  readonly floor: number;
+  readonly tray: Rect;
+  readonly redis: Stance;
+  readonly storedAt: (index: number) => Stance;
+  readonly customer: Stance;
+  readonly verdict: Point & { readonly anchor: 'middle' | 'end' };
+  readonly stations: readonly Station[];
+  readonly routes: Readonly<Record<'job' | 'charge', Route>>;
 }
 
-const CARD = { width: 112, gap: 4 };
+/** Puts Redis above the workers. The customer stands between two workers, or at the end of a row of three. */
+export function layOut({ width, height, isNarrow }: StageSize, { workers, jobs }: Race): Layout {
+  const { trayWidth, trayHeight, button, margin, line, ...full } = isNarrow ? NARROW : WIDE;
+  const isPair = workers.length === 2;
+  const scale = full.scale * (isPair ? 1 : CROWDED);
+  const jobScale = full.jobScale * (isPair && jobs === 1 ? 1 : CROWDED);
+  const floor = height - margin - button - NAMEPLATE;
+  const head = floor - WORKER_SIZE.height * scale;
+  const waist = (head + floor) / 2;
+  const aboveJobs = head - JOB_SIZE.height * jobScale - line;
+  const columns = (isPair ? [0.135, 0.865, 0.5] : [0.125, 0.375, 0.625, 0.875]).map((share) => share * width);
+  const customer = { x: columns.at(-1)!, y: floor, scale };
+  const aboveCustomer = floor - CUSTOMER_SIZE.height * scale;
+  const middle = isPair ? width / 2 : columns[1]!;
+  const tray = {
+    x: middle - trayWidth / 2,
+    y: margin + (isPair || !isNarrow ? 3 : 2 * line),
+    width: trayWidth,
+    height: trayHeight,
+  };
+  const trayBottom = tray.y + trayHeight;
+  const shelf = trayBottom - margin;
+  const row = (x: number, y: number, gap: number) => (index: number) => ({
+    x: x + (index - (jobs - 1) / 2) * (JOB_SIZE.width * jobScale + gap),
+    y,
+    scale: jobScale,
+  });
+  const routes = { job: isPair ? over(shelf) : drop, charge: hop(isPair ? 0 : line) };
 
-/** One of `count` cards, centred on a shelf. */
-export function cardOn(shelf: Rect, index: number, count: number): Rect {
-  const width = Math.min(shelf.width, count * CARD.width);
-  const row = centred(anchor(shelf, 'centre'), width, shelf.height);
-  return grid(row, { columns: count, gap: CARD.gap })(index);
-}
-
-function strip(box: Rect, top: number, height: number, margin = 6): Rect {
-  return { x: box.x + margin, y: box.y + top, width: box.width - 2 * margin, height };
-}
-
-function station(box: Rect): Station {
-  return { box, shelf: strip(box, 62, 48) };
-}
-
-/** Redis between two workers. */
-export function sideBySide(width: number, height: number): Layout {
-  const column = grid({ x: 0, y: 0, width, height: 204 }, { columns: 3, gap: width * 0.145 });
-  const redis = station(column(1));
-  const customer = centred({ x: width / 2, y: height - 64 }, width * 0.4, 128);
-  const workers = (['left', 'right'] as const).map((side, index): WorkerStation => {
-    const { box, shelf } = station(column(2 * index));
-    const { y } = anchor(shelf, 'centre');
-    const from = { x: anchor(redis.box, side, 3).x, y };
-    const to = { x: anchor(box, side === 'left' ? 'right' : 'left', 3).x, y };
-    const [start, end] = [anchor(box, 'bottom'), anchor(customer, side)];
+  const stations = columns.slice(0, -1).map((x): Station => {
+    const side = Math.sign(x - middle);
+    const common = {
+      worker: { x, y: floor, scale },
+      button: { x: x - BUTTON_WIDTH / 2, y: floor + NAMEPLATE, width: BUTTON_WIDTH, height: button },
+      jobAt: row(x, head, 1),
+    };
+    if (!isPair) {
+      return {
+        ...common,
+        trail: drop({ x: middle + (side * trayWidth) / 3, y: trayBottom }, { x, y: aboveJobs }),
+        trailLabel: undefined,
+        reply: { x, y: aboveJobs - 1.4 * line },
+        chargeAt: (nth) => ({ x: customer.x, y: aboveCustomer - (nth + 0.6) * 1.5 * line }),
+        wire: undefined,
+      };
+    }
+    const exit = { x: middle + (side * trayWidth) / 2, y: shelf - line };
+    const from = { x: x - (side * WORKER_SIZE.width * scale) / 2, y: waist + line * 0.75 };
+    const to = { x: middle + side * ((CUSTOMER_SIZE.width * scale) / 2 + 3), y: from.y };
     return {
-      box,
-      shelf,
-      button: strip(box, 156, 34, box.width / 2 - 36),
-      isCompact: box.width < 136,
-      link: { from, to, label: { x: (from.x + to.x) / 2, y: y - 28 } },
-      wire: `M${start.x},${start.y}Q${start.x},${end.y} ${end.x},${end.y}`,
+      ...common,
+      trail: routes.job(exit, { x, y: aboveJobs }),
+      trailLabel: { x: isNarrow ? x : exit.x + (side * COMMAND_WIDTH) / 2, y: exit.y - NAMEPLATE - 5 },
+      reply: { x: x - side * (2 * line + 2 * margin), y: aboveJobs - line },
+      chargeAt: () => ({ x: (from.x + to.x) / 2, y: from.y - line }),
+      wire: { from, to },
     };
   });
-  return { redis, workers, customer };
-}
-
-/** Redis above a row of workers, for phones and for three workers. */
-export function stacked(width: number, height: number, count: number): Layout {
-  const source = centred({ x: width / 2, y: 44 }, Math.min(width * 0.28 * count, 320), 88);
-  const customer = centred({ x: width / 2, y: height - 50 }, Math.min(width * 0.86, 320), 100);
-  const row = { x: 0, y: 124, width, height: customer.y - 142 };
-  const column = grid(row, { columns: count, gap: count > 2 ? 6 : 24 });
-  const workers = Array.from({ length: count }, (_, index): WorkerStation => {
-    const box = column(index);
-    const across = ({ x, width: span }: Rect): number => x + (span * (index + 0.5)) / count;
-    const from = { x: across(source), y: source.height + 2 };
-    const to = anchor(box, 'top', 3);
-    const start = anchor(box, 'bottom');
-    const middle = (start.y + customer.y) / 2;
-    // With two workers there is room beside the arrow. With three, the label sits on it.
-    const aside = count > 2 ? 0 : (index === 0 ? -1 : 1) * Math.min(52, width * 0.16);
-    return {
-      box,
-      shelf: strip(box, 36, 30, 4),
-      button: strip(box, 90, 44, box.width / 2 - 36),
-      isCompact: true,
-      link: { from, to, label: { x: (from.x + to.x) / 2 + aside, y: from.y + 6 } },
-      wire: `M${start.x},${start.y}C${start.x},${middle} ${across(customer)},${middle} ${across(customer)},${customer.y}`,
-    };
-  });
-  return { redis: { box: source, shelf: strip(source, 31, 30) }, workers, customer };
+  return {
+    floor,
+    tray,
+    redis: { x: tray.x + trayWidth * 0.22, y: shelf, scale: full.jobScale * 0.9 },
+    storedAt: row(tray.x + trayWidth * 0.69, shelf, 6),
+    customer,
+    verdict: isPair
+      ? { x: middle, y: aboveCustomer - 2 * line - margin, anchor: 'middle' }
+      : { x: width - margin, y: margin, anchor: 'end' },
+    stations,
+    routes,
+  };
 }

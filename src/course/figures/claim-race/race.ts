@@ -38,7 +38,7 @@ export const KEY = 'delayed_queue';
 const NOW = 1_706_649_000;
 const LIMIT = 10;
 /** The jobs, both due. */
-const JOBS = [
+export const JOBS = [
   { id: PAYMENT, due: NOW - 2 },
   { id: 'sms', due: NOW - 1 },
 ];

@@ -50,7 +50,7 @@ const RULES: Readonly<Record<Rule, string>> = {
 };
 
 /** How long each moment of a race is shown, in ms. */
-const PACE = { start: 800, command: 1_400, run: 1_200 };
+const PACE = { start: 600, command: 1_400, run: 1_200 };
 
 const MIN_WORKERS = 2;
 const MAX_WORKERS = 3;
