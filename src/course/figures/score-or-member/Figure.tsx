@@ -1,7 +1,8 @@
-import { Button, NumberField, Select } from '#ui/controls/index.ts';
+import { Button, Choice, NumberField, Select } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { Drawing, HEIGHT } from './Drawing.tsx';
+import { Drawing } from './Drawing.tsx';
+import { HEIGHT } from './layout.ts';
 import { nextQuestion, QUESTION_IDS, questionOf, type QuestionId } from './questions.ts';
 import { scoreOrMember, type AskedActions, type AskedState } from './scenario.ts';
 
@@ -18,6 +19,12 @@ function Options({ frame: { state }, act }: PartProps<AskedState, AskedActions>)
         value={state.id}
         onChange={(id) => act('all', id)}
       />
+      <Choice
+        label="Compare with"
+        options={scoreOrMember.actions.compare.params[0].labels}
+        value={state.compared ?? 'member'}
+        onChange={(packing) => act('compare', packing)}
+      />
       {from !== undefined && to !== undefined && (
         <>
           <NumberField label="First user" {...limits} value={from} onChange={(user) => act('range', user, to)} />
@@ -31,13 +38,14 @@ function Options({ frame: { state }, act }: PartProps<AskedState, AskedActions>)
 export default defineFigure(scoreOrMember, {
   title: 'Where to put user and time',
   description:
-    'The same six events as a row of dots in each of three sorted sets, with user and time in the score, in the member, or one in each. A query reads one continuous range, so the order of a set decides what it can find. As text, user 100 sorts before user 9, and the range from 9 to 99 points backwards.',
-  prompt: 'Try the next query. Which layout fails?',
+    'Six events in a sorted set with user and time in the score, above a set that has both in the member, or one in each. A query reads one continuous range, so the order of a set decides what it can find. As text, user 100 sorts before user 9, and the range from 9 to 99 points backwards.',
+  prompt: 'Will the same query work on members?',
+  scenery: 'line',
   height: HEIGHT,
   Drawing,
-  Actions: ({ frame, act }) => (
-    <Button main onClick={() => act('all', nextQuestion(frame.state.id))}>
-      Next query
+  Actions: ({ frame: { state }, act }) => (
+    <Button main onClick={() => (state.compared ? act('all', nextQuestion(state.id)) : act('compare', 'member'))}>
+      {state.compared ? 'Next query' : 'Try the member'}
     </Button>
   ),
   Options,

@@ -26,7 +26,7 @@ export interface Question {
 const { score, member, hybrid } = KEYS;
 const byScore = (key: string, min: Arg, max: Arg): Arg[] => ['ZRANGEBYSCORE', key, min, max];
 const byLex = (key: string, min: string, max: string): Arg[] => ['ZRANGEBYLEX', key, min, max];
-const timeOf = ({ at }: Event): string => clockTime(at * 1000).slice(0, 'hh:mm'.length);
+export const timeOf = ({ at }: Event): string => clockTime(at * 1000).slice(0, 'hh:mm'.length);
 
 const BYTES = 'Members sort as text, so 100 comes before 20, 7 and 9.';
 const BUCKET = 'Its score holds only the user, so it cannot filter by time.';

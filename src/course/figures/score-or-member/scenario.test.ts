@@ -70,7 +70,9 @@ test('says when a reply is only right by luck', () => {
 test('a custom range of users picks up a stray user as text', () => {
   const { state, sentence } = frameAfter('1.range-20-99');
   expect(state.answers.member?.returned).toEqual(['user:20:1706648450:share', 'user:7:1706648420:export']);
-  expect(sentence).toBe('The second layout fails. Text sorts by character, so `7:` sorts between `20:` and `99:`.');
+  expect(sentence).toBe(
+    'Only “Both in the member” fails. Text sorts by character, so `7:` sorts between `20:` and `99:`.',
+  );
   expect(frameAfter('1.range-20-99').exchanges.at(-1)?.command[1]).toBe(KEYS.member);
 });
 
@@ -93,4 +95,22 @@ test('puts the end of users 9 to 99 before its start, but only as text', () => {
     return end < start;
   });
   expect(backwards).toEqual(['member']);
+});
+
+test('opens with one layout that works, and keeps its answer beside the one that fails', () => {
+  const { answers, compared } = frameAfter('').state;
+  expect(compared).toBeUndefined();
+  expect(answers).toEqual({ score: { returned: ['upload', 'share'], wanted: ['upload', 'share'] } });
+  expect(frameAfter('1.compare-member').state.answers).toMatchObject({ ...answers, member: { returned: [] } });
+});
+
+test('compares the first layout with the one that fails', () => {
+  expect(frameAfter('1.all-users').state.compared).toBe('member');
+  expect(frameAfter('1.all-window').state.compared).toBe('hybrid');
+});
+
+test('does not pop again to show another layout', () => {
+  const { keys, state } = frameAfter('1.all-pop.compare-hybrid');
+  expect(state.compared).toBe('hybrid');
+  expect(keys.sortedSet(KEYS.hybrid)).toHaveLength(5);
 });

@@ -9,6 +9,9 @@ export interface Answer {
   readonly wanted: readonly string[];
 }
 
+/** A layout that can be drawn under the first one. */
+export type Alternative = Exclude<Packing, 'score'>;
+
 export interface AskedState {
   /** The latest query. */
   readonly id: QuestionId;
@@ -16,15 +19,17 @@ export interface AskedState {
   readonly users?: Users | undefined;
   /** The reply from each set queried so far. */
   readonly answers: Readonly<Partial<Record<Packing, Answer>>>;
+  readonly compared: Alternative | undefined;
 }
 
 export type AskedActions = {
   ask: readonly [QuestionId, Packing];
   all: readonly [QuestionId];
   range: Users;
+  compare: readonly [Alternative];
 };
 
-const POSITIONS = { score: 'first', member: 'second', hybrid: 'third' };
+const NAMES = { score: 'Both in the score', member: 'Both in the member', hybrid: 'One in each' };
 
 type Context = ActionContext<AskedState | undefined>;
 
@@ -45,6 +50,7 @@ function ask({ send, prepare, state }: Context, id: QuestionId, packing: Packing
       id,
       users,
       answers: { ...(state?.id === id && state.users === users && state.answers), [packing]: answer },
+      compared: packing === 'score' ? state?.compared : packing,
     },
     sentence: verdict(packing, answer, attempt.but),
   };
@@ -53,7 +59,7 @@ function ask({ send, prepare, state }: Context, id: QuestionId, packing: Packing
 function askAll(context: Context, id: QuestionId, users?: Users): Result<AskedState> {
   // The card shows the last command, so the layout that the sentence explains goes last.
   const { attempts } = questionOf({ id, users });
-  const explained = PACKINGS.find((packing) => attempts[packing].but) ?? 'hybrid';
+  const explained = PACKINGS.find((packing) => attempts[packing].but) ?? 'member';
   const state = [...PACKINGS.filter((packing) => packing !== explained), explained].reduce<AskedState | undefined>(
     (asked, packing) => ask({ ...context, state: asked }, id, packing, users).state,
     undefined,
@@ -61,10 +67,22 @@ function askAll(context: Context, id: QuestionId, users?: Users): Result<AskedSt
   const wrong = PACKINGS.filter((packing) => !isRight(state.answers[packing]!));
   if (!wrong[0]) return { state, sentence: 'All three layouts return exactly the right events.' };
   const attempt = attempts[wrong[0]];
-  const summary = [`The ${POSITIONS[wrong[0]]} layout fails.`, 'Two layouts fail.', 'All three layouts fail.'][
+  const summary = [`Only “${NAMES[wrong[0]]}” fails.`, 'Two layouts fail.', 'All three layouts fail.'][
     wrong.length - 1
   ]!;
   return { state, sentence: attempt.but ? `${summary} ${attempt.but}` : summary };
+}
+
+/** Shows the current query in another layout. A pop that it has already answered is not repeated. */
+function compare(context: ActionContext<AskedState>, packing: Alternative): Result<AskedState> {
+  const { state, send } = context;
+  const answer = state.answers[packing];
+  if (state.id !== 'pop' || !answer) return ask(context, state.id, packing, state.users);
+  send('ZCARD', KEYS[packing]);
+  return {
+    state: { ...state, compared: packing },
+    sentence: verdict(packing, answer, questionOf(state).attempts[packing].but),
+  };
 }
 
 /** Whether a read returned what was asked for, and nothing else. */
@@ -87,11 +105,15 @@ export const scoreOrMember: Scenario<AskedState, AskedActions> = {
     for (const packing of PACKINGS) {
       for (const event of EVENTS) context.prepare('ZADD', KEYS[packing], ...packed(event, packing));
     }
-    return askAll(context, 'user');
+    return {
+      ...ask(context, 'users', 'score'),
+      sentence: 'Scores sort as numbers, so one range finds the events of users 9 to 99.',
+    };
   },
   actions: {
     ask: { params: [oneOf(QUESTION_IDS), oneOf(PACKINGS)], run: ask },
     all: { params: [oneOf(QUESTION_IDS)], run: askAll },
+    compare: { params: [oneOf({ member: NAMES.member, hybrid: NAMES.hybrid })], run: compare },
     range: {
       params: [whole(1, 100), whole(1, 100)],
       continuous: true,
