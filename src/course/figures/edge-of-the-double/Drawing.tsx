@@ -1,133 +1,196 @@
 import { MAIL, MAX_PRIORITY, SCORES_PER_TIER } from '#engine/queue/index.ts';
-import { Handle, Job, KeyList, Label, Lane, Path, Result } from '#ui/drawing/index.ts';
+import {
+  Ground,
+  Job,
+  JOB_SIZE,
+  over,
+  Sprite,
+  Trail,
+  useLanded,
+  Verdict,
+  Worker,
+  type Move,
+  type Outcome,
+} from '#ui/drawing/cast/index.ts';
+import { KeyList, Label } from '#ui/drawing/index.ts';
+import { useOvertaking } from '#ui/drawing/scenes/line/index.ts';
+import { placement } from '#ui/drawing/stage-context.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { ordinal } from '#lib/words.ts';
-import { scaleLinear, scalePoint } from 'd3-scale';
-import { Fragment, type ReactNode } from 'react';
-import { NumberLine, offsetParts } from './NumberLine.tsx';
-import { counterOf, exactScoreOf, JOBS, TIERS, tiesWithAnother, type EdgeActions, type EdgeState } from './scenario.ts';
+import { groups } from 'd3-array';
+import { scaleBand, scalePoint } from 'd3-scale';
+import type { ReactNode } from 'react';
+import { countOvertakers, stateAfter } from '../shared/drawings/prioritized.ts';
+import { PriorityTrack } from './PriorityTrack.tsx';
+import { counterOf, exactScoreOf, JOBS, tiesWithAnother, type EdgeActions, type EdgeState } from './scenario.ts';
+import { BREAK, formatOffset, Rungs, Stair } from './Staircase.tsx';
 
-export const HEIGHT = 380;
-const ADDED_Y = 102;
-const LINE_Y = 222;
-const RUN_Y = 298;
+export const HEIGHT = { wide: 472, narrow: 380 };
+/** `top` and `foot` are the ends of the staircase, and the worker stands in the `gutter`. */
+const SIZES = {
+  wide: { top: 178, foot: 346, floor: 406, gutter: 104, margin: 14, worker: { x: 40, scale: 0.85 } },
+  narrow: { top: 157, foot: 277, floor: 318, gutter: 50, margin: 4, worker: { x: 25, scale: 0.48 } },
+};
+const VERDICT_Y = 67;
+const ROW = 18;
+/** Waits, so that the odd rungs are seen to go first. */
+const ROUND: Move = { delay: 300, ms: 900 };
+const MAKE_ROOM: Move = { delay: 280, ms: 340 };
 
-function comparisonWithLimit(score: number): string {
-  if (score === 2 ** 53) return '=';
-  return score < 2 ** 53 ? '<' : '>';
+function judge({ tier, reach }: EdgeState): Outcome {
+  if (JOBS.some((id) => counterOf(id, reach) >= SCORES_PER_TIER))
+    return { text: 'Out of order', caption: 'The counter wraps to 0', tone: 'lost' };
+  return tier > MAX_PRIORITY
+    ? { text: 'Out of order', caption: 'Rounded scores tie, so names decide', tone: 'lost' }
+    : { text: 'Arrival order', caption: 'Every score is exact', tone: 'success' };
 }
 
-export function Drawing({ frame, act, width, isNarrow }: DrawingProps<EdgeState, EdgeActions>): ReactNode {
+/**
+ * Six jobs stand on a staircase, which is the top of their scores, magnified. Past 2⁵³ the odd rungs disappear, and the
+ * jobs on them rise or sink to an even one. Three end up level, and then hop into name order, one at a time.
+ */
+export function Drawing({ frame, act, ...stage }: DrawingProps<EdgeState, EdgeActions>): ReactNode {
   const { tier, reach } = frame.state;
+  const { top, foot, floor, gutter, margin, worker } = SIZES[stage.isNarrow ? 'narrow' : 'wide'];
   const members = frame.keys.sortedSet(MAIL.prioritized);
+  const { order, mover, isSettled } = useOvertaking(members);
   const base = tier * SCORES_PER_TIER;
-  const priorityX = scaleLinear([TIERS.min - 0.5, TIERS.max + 0.5], [0, width]);
-  const edge = priorityX(MAX_PRIORITY + 0.5);
-  const isWrapping = JOBS.some((id) => counterOf(id, reach) >= SCORES_PER_TIER);
-  const jobs = JOBS.map((id, index) => {
-    const counter = counterOf(id, reach);
-    const rank = members.findIndex(({ member }) => member === id);
-    return {
-      id,
-      counter,
-      rank,
-      offset: Number(exactScoreOf(id, frame.state) - BigInt(base)),
-      stored: members[rank]!.score - base,
-      hasJumped: isWrapping ? counter >= SCORES_PER_TIER : rank < index,
-    };
-  });
-  const isInOrder = members.every(({ member }, rank) => member === JOBS[rank]);
-  const offsets = jobs.flatMap(({ counter, offset, stored }) => [Math.min(counter, SCORES_PER_TIER), offset, stored]);
-  const x = scalePoint(
-    [0, ...offsets].toSorted((a, b) => a - b),
-    [0, width],
-  ).padding(0.5);
-  const radius = Math.min(20, x.step() / 2 - 3);
-  // The first column is for +0, so that each job is in line with its own arrival number.
-  const pitch = width / (JOBS.length + 1);
-  const cardWidth = Math.min(Math.max(pitch - 4, 40), 80);
-  const centre = (index: number): number => (index + 1.5) * pitch;
-  const runCentre = (rank: number): number => centre(isWrapping ? rank - 1 : rank);
+  const exactOf = (id: string): number => Number(exactScoreOf(id, frame.state) - BigInt(base));
+  const storedOf = (id: string): number => members.find(({ member }) => member === id)!.score - base;
+
+  const width = stage.width - gutter - margin;
+  const slots = scaleBand(order, [gutter, gutter + width]).paddingInner(0.06);
+  const offsets = [0, ...JOBS.map(exactOf), ...JOBS.map(storedOf)];
+  if (offsets.some((offset) => offset > BREAK)) offsets.push(BREAK);
+  const levels = scalePoint(
+    offsets.toSorted((a, b) => a - b),
+    [foot, top],
+  );
+  const x = (id: string): number => slots(id)! + slots.bandwidth() / 2;
+  const y = (id: string): number => levels(storedOf(id))!;
+  const scale = Math.min(slots.step() / 64, stage.isNarrow ? 0.82 : 1.08);
+  const jobHeight = JOB_SIZE.height * scale + ROW + 2;
+
+  const verdict = judge(frame.state);
+  const overtakersOf = countOvertakers(order, JOBS);
+  const jumper = order.find((id, rank) => id !== JOBS[rank]);
+  const shift = mover ? MAKE_ROOM : ROUND;
+  const leap: Move = {
+    ms: 950,
+    route(from, to) {
+      const passed = order.filter((id) => Math.abs(2 * x(id) - from.x - to.x) <= Math.abs(from.x - to.x) + 1);
+      return over(Math.min(...passed.map(y)) - jobHeight)(from, to);
+    },
+  };
+  const heights = order.map(storedOf).join();
+  const isLevel = useLanded(heights) === heights;
+  // Near 2³², ties can be too low for a plate, so each job says so itself.
+  const hasPlates = isLevel && reach === 0;
+  const ties = groups(order, storedOf).filter(([, ids]) => ids.length > 1);
+
+  function drawTrail(id: string): ReactNode {
+    const start = { x: x(order[JOBS.findIndex((job) => job === id)]!), y: y(id) - jobHeight };
+    return <Trail points={over(start.y - 22)(start, { ...start, x: x(id) })} tone="lost" />;
+  }
 
   return (
     <>
-      <Lane x={0} y={36} width={edge - 2} height={30} tone="success" label="Scores below 2⁵³" />
-      <Lane x={edge} y={36} width={width - edge} height={30} tone="lost" />
-      <Label x={width - 10} y={42} anchor="end" tone="lost" strong>
-        {isNarrow ? 'Above: even only' : 'Above 2⁵³, a double skips odd numbers'}
-      </Label>
-      <Handle
-        label="Priority"
-        text={String(tier)}
-        {...TIERS}
-        value={tier}
-        scale={priorityX}
-        y={0}
-        lineTo={42}
-        width={168}
-        onChange={(value) => act('tier', value)}
-      >
-        priority {tier}
-      </Handle>
-      <Label x={width / 2} y={ADDED_Y - 24} anchor="middle">
-        Scores start at{' '}
+      <Ground y={floor} />
+      <PriorityTrack tier={tier} onChange={(value) => act('tier', value)} />
+      <KeyList
+        name={MAIL.prioritized}
+        members={members}
+        marks={(_, rank) => ({ head: rank === 0 })}
+        describe={({ member, score }) => `arrival ${counterOf(member, reach)}, score ${score}`}
+      />
+      <div aria-hidden="true">
+        {order.map((id) => (
+          <Stair
+            key={slots(id)}
+            x={slots(id)!}
+            y={y(id)}
+            width={slots.bandwidth()}
+            height={foot - y(id)}
+            move={shift}
+          />
+        ))}
+        <Label x={Math.max(gutter - 5, 64)} y={top - 2 * ROW - 9} anchor="end">
+          A double
+          <br />
+          can hold
+        </Label>
+        <Rungs base={base} x={gutter} width={width} y={levels} />
+        {hasPlates &&
+          ties.map(([offset, ids]) => (
+            <Label
+              key={offset}
+              x={(x(ids[0]!) + x(ids.at(-1)!)) / 2}
+              y={levels(offset)! + 5}
+              width={ids.length * slots.step() - 14}
+              anchor="middle"
+              tone="lost"
+            >
+              <b className="stair-tie">same score</b>
+            </Label>
+          ))}
+        {jumper && isSettled && reach === 0 && drawTrail(jumper)}
+        <Label x={gutter - 5} y={floor + 4} anchor="end" tone="arrival" strong>
+          arrival<div data-tone="ink">stored</div>
+        </Label>
+        {JOBS.map((id) => (
+          <Sprite
+            key={id}
+            x={x(id)}
+            y={floor + 4}
+            move={shift}
+            className={reach > 0 && stage.isNarrow ? 'stair-tight' : ''}
+          >
+            {id !== mover && (
+              <Label x={0} y={0} anchor="middle" tone="arrival" strong={reach === 0}>
+                {formatOffset(counterOf(id, reach))}
+                <div data-tone={storedOf(id) === counterOf(id, reach) ? 'ink' : 'lost'}>
+                  {formatOffset(storedOf(id))}
+                </div>
+              </Label>
+            )}
+          </Sprite>
+        ))}
+        <Label x={gutter + width / 2} y={floor + 2 * ROW + 7} anchor="middle">
+          <b data-tone="ink">sorted set</b>, lowest score first
+        </Label>
+      </div>
+      <div className="stair-base" style={placement({ x: gutter, y: foot, width, height: floor - foot }, stage)}>
         <b>
-          {tier} × 2³² {comparisonWithLimit(base)} 2⁵³
-        </b>
-      </Label>
-      <Label x={0} y={ADDED_Y + 13}>
-        Added
-      </Label>
-      <Label x={isWrapping ? width : 0} y={RUN_Y + 13} anchor={isWrapping ? 'end' : 'start'}>
-        Runs
-      </Label>
-      {jobs.map(({ id, counter, offset, stored, rank, hasJumped }, index) => {
-        const isAstray = isWrapping ? hasJumped : offset !== stored;
-        const arrival = counter > SCORES_PER_TIER ? `2³²+${offset}` : offsetParts(counter).join('');
-        const isOvertaken = !isWrapping && rank > index;
-        const [from, via] = [`${centre(index)},${ADDED_Y + 44}`, `${x(stored)},${LINE_Y}`];
-        // A wrapped job's line curves to clear the scores that it passes.
-        const bend = isWrapping ? `${centre(index)},${LINE_Y - 20} ${x(stored)},${ADDED_Y + 30}` : `${from} ${via}`;
-        return (
-          <Fragment key={id}>
-            <Job
-              name={id}
-              detail={<span data-tone={isAstray ? 'lost' : 'arrival'}>{arrival}</span>}
-              x={centre(index) - cardWidth / 2}
-              y={ADDED_Y}
-              width={cardWidth}
-              isMarked={hasJumped && !isWrapping}
-            />
-            <Path
-              d={`M${from}C${bend} ${via}L${runCentre(rank)},${RUN_Y}`}
-              tone={hasJumped || isOvertaken ? 'lost' : 'muted'}
-              weight={hasJumped ? 5 : isOvertaken ? 2.5 : 1.5}
-              dashed={isOvertaken}
-            />
-          </Fragment>
-        );
-      })}
-      <NumberLine base={base} x={x} y={LINE_Y} radius={radius} />
-      <Result x={width / 2} y={HEIGHT - 29} anchor="middle" tone={isInOrder ? 'success' : 'lost'}>
-        {isInOrder ? '✓ Jobs run in order' : '✗ Jobs run out of order'}
-      </Result>
-      <KeyList name={MAIL.prioritized} members={members} marks={(_, rank) => ({ head: rank === 0 })}>
-        {({ member }, rank) => {
-          const { hasJumped } = jobs.find(({ id }) => id === member)!;
-          const isWrong = isWrapping ? hasJumped : member !== JOBS[rank];
-          return (
-            <Job
-              name={member}
-              detail={isWrong ? <b data-tone="lost">{ordinal(rank + 1)}</b> : ordinal(rank + 1)}
-              x={runCentre(rank) - cardWidth / 2}
-              y={RUN_Y}
-              width={cardWidth}
-              badge={tiesWithAnother(member, members) ? 'tie' : undefined}
-              isMarked={hasJumped && !isWrapping}
-            />
-          );
-        }}
-      </KeyList>
+          {tier} × 2³² {['<', '=', '>'][Math.sign(base - 2 ** 53) + 1]} 2⁵³
+        </b>{' '}
+        priority (not to scale)
+      </div>
+      <Worker {...worker} y={floor} mood="awake" />
+      {JOBS.map((id) => (
+        <Job
+          key={id}
+          name={id}
+          x={x(id)}
+          y={y(id)}
+          scale={scale}
+          state={id === order[0] ? 'ready' : stateAfter(overtakersOf(id))}
+          stamp={exactOf(id) < BREAK ? exactOf(id) : undefined}
+          detail={reach > 0 && isSettled && tiesWithAnother(id, members) && <b data-tone="lost">tie</b>}
+          isMarked={id === (mover ?? jumper)}
+          move={id === mover ? leap : shift}
+        />
+      ))}
+      {isSettled ? (
+        <Verdict
+          x={stage.isNarrow ? 10 : stage.width / 2}
+          y={VERDICT_Y}
+          anchor={stage.isNarrow ? 'start' : 'middle'}
+          {...verdict}
+        />
+      ) : (
+        <p className="visually-hidden">
+          {verdict.text} {verdict.caption}
+        </p>
+      )}
     </>
   );
 }

@@ -2,13 +2,15 @@ import { MAX_PRIORITY } from '#engine/queue/index.ts';
 import { Button, Switch } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
+import './edge-of-the-double.css';
 import { edgeOfTheDouble, TIERS } from './scenario.ts';
 
 export default defineFigure(edgeOfTheDouble, {
   title: 'The gaps beyond 2⁵³',
   description:
-    'Six jobs land on a number line of the scores that a double can hold. Beyond 2⁵³ the odd numbers are missing, so jobs share a score, and their lines cross as they run out of order.',
+    'Six jobs with the same priority stand on a staircase of scores, one step for each arrival number. Beyond 2⁵³ a double cannot hold the odd steps, so three jobs are rounded to the same height and run in name order.',
   prompt: 'Raise the priority by one.',
+  scenery: 'line',
   height: HEIGHT,
   Drawing,
   Actions: ({ frame, act }) => (
