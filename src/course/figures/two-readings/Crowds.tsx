@@ -1,30 +1,25 @@
 import { Crowd } from '#ui/drawing/cast/index.ts';
-import { Label, useStage, type Point } from '#ui/drawing/index.ts';
-import type { PromotionMeasures } from '#ui/drawing/scenes/promotion/index.ts';
+import { anchor, grid, inset, Label, type Point } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
 import type { Job } from '../shared/data/jobs.ts';
-import { JOBS_OF } from './scenario.ts';
+import type { Layout } from './layout.ts';
+import { JOBS_OF, type Reading } from './scenario.ts';
 
 interface CrowdsProps {
   /** In run order. */
   readonly jobs: readonly Job[];
-  readonly isByTime: boolean;
-  readonly measures: PromotionMeasures;
+  readonly reading: Reading;
+  readonly layout: Layout;
 }
 
 const SAMPLE = 50;
 const isUrgent = ({ tier }: Job): boolean => tier === 1;
 
-/** Up to 200 jobs in columns, from left to right. Those with priority 1 are coloured and larger. */
-export function Crowds({ jobs, isByTime, measures: { axis, underside, set } }: CrowdsProps): ReactNode {
-  const { width, isNarrow } = useStage();
-  const rows = isNarrow ? 8 : 6;
-  const pitch = (set.set.slots * set.slot) / Math.ceil(JOBS_OF.crowd.length / rows);
-  const size = Math.min(pitch, isNarrow ? 13 : 19) - 1;
-  const pointAt = (rank: number): Point => ({
-    x: set.set.x + (Math.floor(rank / rows) + 0.5) * pitch,
-    y: (isByTime ? axis - 3 : set.floor - 1) - (rank % rows) * (size + 0.5),
-  });
+/** Up to 200 jobs in reading order. Those with priority 1 are coloured and larger. */
+export function Crowds({ jobs, reading, layout: { rows, floor, worker } }: CrowdsProps): ReactNode {
+  const cell = grid(inset(rows(reading), 4, 0), { columns: 10, rows: 20, gap: 0 });
+  const size = Math.min(cell(0).width, cell(0).height);
+  const pointAt = (rank: number): Point => anchor(cell(rank), 'bottom');
   const next = jobs.slice(0, SAMPLE);
   return (
     <>
@@ -39,7 +34,7 @@ export function Crowds({ jobs, isByTime, measures: { axis, underside, set } }: C
           glides
         />
       ))}
-      <Label x={width / 2} y={(axis + underside) / 2 - 9} anchor="middle" tone="ink">
+      <Label x={worker.x} y={floor + 12} anchor="middle" tone="ink">
         <b>{next.filter(isUrgent).length}</b> of the next {next.length} have <b data-tone="due">priority 1</b>
       </Label>
     </>

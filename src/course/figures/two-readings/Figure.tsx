@@ -38,7 +38,7 @@ function Actions({ frame: { state, keys }, act }: PartProps<TwoReadingsState, Tw
 export default defineFigure(twoReadings, {
   title: 'Same jobs, different score',
   description:
-    'Emails wait on a timeline in due order. With priority as the score, the same emails leave it and form a line. `reset` is last on the timeline and first in the line. The worker takes the smallest score either way.',
+    'The same emails in two columns, ordered by due time and by priority, with a line between each email’s two positions. `reset` is last in one and first in the other. The worker takes the smallest score either way.',
   prompt: 'Use priority as the score instead.',
   keyCommands: ['ZRANGE', 'ZRANGEBYSCORE', 'ZREM', 'ZPOPMIN'],
   scenery: 'line',

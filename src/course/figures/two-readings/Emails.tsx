@@ -1,0 +1,90 @@
+import { Ghost, Job, JOB_SIZE, useEntrance, useIsUnderway, useLanded } from '#ui/drawing/cast/index.ts';
+import { Label, Line } from '#ui/drawing/index.ts';
+import { clockTime, ordinal } from '#lib/words.ts';
+import type { ReactNode } from 'react';
+import type { Job as Email } from '../shared/data/jobs.ts';
+import type { Layout } from './layout.ts';
+import { JOBS_OF, otherReading, URGENT, type Reading, type TwoReadingsState } from './scenario.ts';
+import './two-readings.css';
+
+export const SCORES = {
+  delayed: { name: 'due time', tone: 'due', describe: ({ due }: Email): string => clockTime(due) },
+  prioritized: { name: 'priority', tone: 'priority', describe: ({ tier }: Email): string => `priority ${tier}` },
+} as const;
+/** In ms. */
+const CROSSING = { ms: 700, gap: 360 };
+
+/** A job's row in a column. Taken jobs keep their rows, so that both orders stay whole. */
+const rowOf = (email: Email, side: Reading): number =>
+  JOBS_OF.few.toSorted((a, b) => (side === 'delayed' ? a.due - b.due : a.tier - b.tier)).indexOf(email);
+
+interface EmailsProps {
+  readonly state: TwoReadingsState;
+  readonly head: string | undefined;
+  readonly layout: Layout;
+}
+
+/** The six named jobs, each with a line to the position that the other score would give it. */
+export function Emails(props: EmailsProps): ReactNode {
+  return JOBS_OF.few.map((email) => <Crossing key={email.id} email={email} {...props} />);
+}
+
+function Crossing({
+  email,
+  state: { reading, taken },
+  head,
+  layout,
+}: EmailsProps & { readonly email: Email }): ReactNode {
+  const { id } = email;
+  const other = otherReading(reading);
+  const row = rowOf(email, reading);
+  const [start, end] = [layout.door(other, rowOf(email, other)), layout.door(reading, row)];
+  const { tone, describe } = SCORES[useLanded(reading, reading, id)];
+  const doors = [start, end].map(({ x, y }) => ({ x, y: y + (JOB_SIZE.height * layout.jobScale) / 2 }));
+  return (
+    <>
+      <Line from={start} to={end} instant {...(id === URGENT ? { tone: 'ink', weight: 3.5 } : { weight: 1 })} />
+      <Outline key={other} email={email} side={other} layout={layout} />
+      <Job
+        name={id}
+        {...layout.feet(reading, row)}
+        scale={layout.jobScale}
+        side="right"
+        state={taken.includes(id) ? 'finished' : id === head ? 'ready' : 'waiting'}
+        isMarked={id === URGENT}
+        detail={
+          taken.includes(id) ? `ran ${ordinal(taken.indexOf(id) + 1)}` : <span data-tone={tone}>{describe(email)}</span>
+        }
+        move={{ route: (from, to) => [from, ...doors, to], ms: CROSSING.ms, delay: row * CROSSING.gap }}
+      />
+    </>
+  );
+}
+
+/** A job's position in the column that it is not in. It appears once the job has landed in the other. */
+function Outline({
+  email,
+  side,
+  layout,
+}: {
+  readonly email: Email;
+  readonly side: Reading;
+  readonly layout: Layout;
+}): ReactNode {
+  const { jobScale, feet, door } = layout;
+  const row = rowOf(email, side);
+  return (
+    !useIsUnderway(useEntrance(), email.id) && (
+      <div aria-hidden="true">
+        <Ghost {...feet(side, row)} scale={jobScale}>
+          {ordinal(row + 1)}
+        </Ghost>
+        <Label x={feet(side, row).x + (JOB_SIZE.width / 2 + 10) * jobScale} y={door(side, row).y - 19}>
+          {email.id}
+          <br />
+          {SCORES[side].describe(email)}
+        </Label>
+      </div>
+    )
+  );
+}
