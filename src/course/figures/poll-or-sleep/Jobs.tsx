@@ -5,7 +5,6 @@ import { spread } from '#ui/drawing/scenes/timeline/parts.ts';
 import { groups, mean } from 'd3-array';
 import type { ReactNode } from 'react';
 import { TINY_BELOW, type Lane } from './layout.ts';
-import { NOTICEABLE } from './play-minute.ts';
 import { ENDS, type PlannedJob, type Run } from './workers.ts';
 
 /** The height of a red tail, in px. */
@@ -15,8 +14,7 @@ const TAIL = 7;
 export const latenessBy = (now: number, { lateness }: Run, { id, due }: PlannedJob): number =>
   now >= ENDS ? lateness[id]! : Math.max(Math.min(Math.floor(now - due), lateness[id]!), 0);
 
-const stateAfter = (late: number): JobState =>
-  late === 0 ? 'finished' : late < 15_000 ? 'late' : 'starved';
+const stateAfter = (late: number): JobState => (late === 0 ? 'finished' : late < 15_000 ? 'late' : 'starved');
 
 interface JobsProps {
   readonly jobs: readonly PlannedJob[];

@@ -1,9 +1,9 @@
-import { Ghost, Trace } from '#ui/drawing/cast/index.ts';
+import { Ghost, hop, Trace, Trail } from '#ui/drawing/cast/index.ts';
 import { Label } from '#ui/drawing/index.ts';
 import { PromotionScene, type DelayedJob } from '#ui/drawing/scenes/promotion/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { formatDuration, SECOND } from '#lib/time.ts';
-import { clockTime, ordinal } from '#lib/words.ts';
+import { ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
 import { QueueKeys, readReadyJobs } from '../shared/drawings/ready-jobs.tsx';
@@ -13,14 +13,14 @@ import type { PromoteActions, PromoteState } from './scenario.ts';
 const NAMES = {
   delayed: 'Delayed set',
   list: ['First: wait list, no priority', 'First: wait list', 'wait list', 'list'],
-  set: ['Then: prioritized set', 'Then: prioritized', 'prioritized', 'set'],
+  set: ['Then: prioritized, lowest first', 'Then: prioritized set', 'Then: prioritized', 'prioritized', 'set'],
 };
 
 /**
- * A job drops out of the delayed set although the clock has not reached it. The line makes room, and it lands in the
+ * A job drops out of the delayed set before it is due. The line makes room, and it lands in the
  * position that its priority gives it. A second attempt finds only its outline.
  */
-export function Drawing({ frame: { keys, state }, act }: DrawingProps<PromoteState, PromoteActions>): ReactNode {
+export function Drawing({ frame: { keys, state }, act, width }: DrawingProps<PromoteState, PromoteActions>): ReactNode {
   const { promoted, refused } = state;
   const order = runOrder(keys);
   const latest = promoted.at(-1);
@@ -29,7 +29,7 @@ export function Drawing({ frame: { keys, state }, act }: DrawingProps<PromoteSta
     return {
       member: id,
       due: due / SECOND,
-      time: isReady ? { text: `${wait} early`, tone: 'due' } : { text: `in ${wait}` },
+      time: isReady ? { text: `${wait} early`, tone: 'due' } : { text: `${width < 330 ? '' : 'due '}in ${wait}` },
       state: 'waiting',
       priority,
       status: isReady ? 'gone' : 'delayed',
@@ -42,7 +42,6 @@ export function Drawing({ frame: { keys, state }, act }: DrawingProps<PromoteSta
     <>
       <PromotionScene
         now={OPENS / SECOND}
-        clock={{ format: (second) => clockTime(second * SECOND) }}
         names={NAMES}
         delayed={delayed}
         {...readReadyJobs(keys)}
@@ -51,25 +50,44 @@ export function Drawing({ frame: { keys, state }, act }: DrawingProps<PromoteSta
         hasRanks
         verdict={
           refused
-            ? { text: 'Error −3', tone: 'lost' }
-            : { text: `${subject} runs ${ordinal(order.indexOf(subject) + 1)}`, tone: 'ink' }
+            ? { text: 'Error −3', caption: 'nothing to promote', tone: 'lost' }
+            : {
+                text: `${subject} runs ${ordinal(order.indexOf(subject) + 1)}`,
+                caption: subject === order[0] ? 'It has no priority' : `behind ${order[0]}, which has no priority`,
+                tone: 'ink',
+              }
         }
       >
-        {({ top }, row) => {
+        {({ top, list }, row) => {
           const slot = row.find(({ member }) => member === refused);
+          const head = { x: list.set.x + list.slot / 2, y: list.floor - list.jobHeight - 4 };
+          const exit = hop(20)(head, { x: list.worker.x, y: list.worker.top - 6 });
           return (
-            slot && (
-              <Trace>
-                <Label x={slot.x} y={top - 4} anchor="middle" tone="lost">
-                  <b>{refused}</b> is
-                  <br />
-                  not here
-                </Label>
-                <Ghost x={slot.x} y={slot.y} scale={slot.look.scale}>
-                  <b data-tone="lost">?</b>
-                </Ghost>
-              </Trace>
-            )
+            <>
+              <Trail points={exit} tone="due" />
+              <Label
+                x={(head.x + list.worker.x) / 2}
+                y={Math.min(...exit.map(({ y }) => y)) - 40}
+                anchor="middle"
+                tone="due"
+              >
+                <b>no priority</b>
+                <br />
+                runs first
+              </Label>
+              {slot && (
+                <Trace>
+                  <Label x={slot.x} y={top - 4} anchor="middle" tone="lost">
+                    <b>{refused}</b> is
+                    <br />
+                    not here
+                  </Label>
+                  <Ghost x={slot.x} y={slot.y} scale={slot.look.scale}>
+                    <b data-tone="lost">?</b>
+                  </Ghost>
+                </Trace>
+              )}
+            </>
           );
         }}
       </PromotionScene>

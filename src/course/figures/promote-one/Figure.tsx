@@ -23,7 +23,7 @@ export default defineFigure(promoteOne, {
   description:
     'An operator moves one job out of the delayed set by name, before it is due. It joins the wait list or the prioritized set, and waits for its turn at the worker.',
   prompt: 'Promote `alert`. Does it run next?',
-  keyCommands: ['ZREM'],
+  keyCommands: ['ZREM', 'ZADD', 'LPUSH'],
   scenery: 'line',
   height: { wide: 452, narrow: 400 },
   Drawing,

@@ -1,5 +1,5 @@
 import { MAIL } from '#engine/queue/index.ts';
-import type { Mood, Outcome } from '#ui/drawing/cast/index.ts';
+import { Tray, type Mood, type Outcome } from '#ui/drawing/cast/index.ts';
 import { PromotionScene, type DelayedJob } from '#ui/drawing/scenes/promotion/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { formatDuration, SECOND } from '#lib/time.ts';
@@ -11,7 +11,10 @@ import { LAST_SECOND, type SweepActions, type SweepState } from './scenario.ts';
 import { Trapdoor } from './Trapdoor.tsx';
 
 const MOODS: Readonly<Record<SweepState['worker'], Mood>> = { busy: 'busy', calling: 'reading', done: 'awake' };
-const NAMES = { list: ['wait list: no priority', 'wait list', 'list'], set: ['prioritized set', 'prioritized', 'set'] };
+const NAMES = {
+  list: ['wait list: no priority', 'wait list', 'list'],
+  set: ['prioritized set: has a priority', 'set: has a priority', 'prioritized', 'set'],
+};
 const FIRST_SECOND = OPENS / SECOND;
 /** The width that a job needs in the delayed row, in px. */
 const SLOT = { wide: 86, narrow: 68 };
@@ -28,7 +31,8 @@ export function Drawing({
 }: DrawingProps<SweepState, SweepActions>): ReactNode {
   const { now, jobs, worker, held, moved, removed = [] } = state;
   // A job that the script has removed stays in its slot until it is routed.
-  const present = new Set([...keys.sortedSet(MAIL.delayed).map(({ member }) => member), ...removed, held]);
+  const inScript = new Set([...removed, held]);
+  const present = new Set([...keys.sortedSet(MAIL.delayed).map(({ member }) => member), ...inScript]);
   const byDueTime = jobs.toSorted((a, b) => a.due - b.due);
   const claimToSlot = (id: string): number => Number(present.has(id) || moved.some((job) => job.id === id));
   const kept = new Set(
@@ -45,7 +49,11 @@ export function Drawing({
       return {
         member: id,
         due: due / SECOND,
-        time: isLate ? { text: `${formatDuration(now - due)} late`, tone: 'lost' } : { text: clockTime(due) },
+        time: inScript.has(id)
+          ? { text: 'removed', tone: 'ink' }
+          : isLate
+            ? { text: `${formatDuration(now - due)} late`, tone: 'lost' }
+            : { text: clockTime(due) },
         state: isLate ? 'late' : due === now ? 'ready' : 'waiting',
         priority,
         status: present.has(id) ? 'delayed' : 'gone',
@@ -53,11 +61,14 @@ export function Drawing({
       };
     });
 
+  const batch = delayed.flatMap(({ member }, index) => (inScript.has(member) ? index : []));
+
   function judge(): Outcome | undefined {
     if (worker === 'done')
-      return { text: moved.length > 0 ? `${count(moved.length, 'job')} swept` : 'Nothing due', tone: 'due' };
+      return { text: moved.length > 0 ? `Worker moved ${moved.length}` : 'Nothing due', tone: 'due' };
+    if (worker === 'calling') return { text: 'Worker sweeps', tone: 'ink' };
     const stuck = jobs.filter(({ id, due }) => present.has(id) && due <= now).length;
-    return worker === 'busy' && stuck > 0 ? { text: `${count(stuck, 'job')} stuck`, tone: 'lost' } : undefined;
+    return stuck > 0 ? { text: `${count(stuck, 'job')} stuck`, tone: 'lost' } : undefined;
   }
 
   const end = Math.max(OPENS + 12 * SECOND, now, ...jobs.map(({ due }) => due)) / SECOND;
@@ -74,14 +85,26 @@ export function Drawing({
             onChange: (second) => act('clock', second - FIRST_SECOND),
           },
         }}
-        names={{ ...NAMES, delayed: hidden > 0 ? `Delayed (+${hidden} later)` : 'Delayed set' }}
+        names={{ ...NAMES, delayed: hidden > 0 ? `Delayed (+${hidden})` : 'Delayed set' }}
         delayed={delayed}
         {...readReadyJobs(keys)}
-        worker={{ mood: MOODS[worker], job: { member: 'long job', state: worker === 'busy' ? 'ready' : 'finished' } }}
+        worker={{ mood: MOODS[worker], job: worker === 'busy' ? 'long job' : undefined }}
         marked={held}
         verdict={judge()}
       >
-        {(measures) => <Trapdoor measures={measures} isOpen={worker !== 'busy'} />}
+        {(measures) => (
+          <>
+            <Trapdoor measures={measures} worker={worker} />
+            {batch.length > 0 && (
+              <Tray
+                x={measures.slots(batch[0]!) + 2}
+                y={measures.top - 3}
+                width={measures.slots(batch.at(-1)! + 1) - measures.slots(batch[0]!) - 6}
+                height={measures.axis - measures.top + 1}
+              />
+            )}
+          </>
+        )}
       </PromotionScene>
       <QueueKeys keys={keys} jobs={jobs} now={now} />
     </>

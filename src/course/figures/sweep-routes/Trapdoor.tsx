@@ -1,36 +1,46 @@
-import { Trace } from '#ui/drawing/cast/index.ts';
+import { Trace, useLanded } from '#ui/drawing/cast/index.ts';
 import { Arrow, Label, useStage } from '#ui/drawing/index.ts';
 import type { PromotionMeasures } from '#ui/drawing/scenes/promotion/index.ts';
 import type { ReactNode } from 'react';
+import type { SweepState } from './scenario.ts';
 import './trapdoor.css';
 
 interface TrapdoorProps {
   readonly measures: PromotionMeasures;
-  readonly isOpen: boolean;
+  readonly worker: SweepState['worker'];
 }
 
-/** The only way out of the delayed set, which slides open when the worker calls Redis. */
-export function Trapdoor({ measures: { underside, set }, isOpen }: TrapdoorProps): ReactNode {
+/** The only way out of the delayed set. It is open only for as long as the worker's call to Redis lasts. */
+export function Trapdoor({ measures: { underside, set }, worker }: TrapdoorProps): ReactNode {
   const { width } = useStage();
-  const { worker, jobHeight } = set;
-  const [top, bottom] = [underside + 16, worker.top - jobHeight - 4];
+  const isOpen = useLanded(worker === 'calling') || worker === 'calling';
+  const { x } = set.worker;
+  const [top, bottom] = [underside + 16, set.worker.top - 6];
   return (
-    <>
+    <div aria-hidden="true">
       <div className={isOpen ? 'trapdoor is-open' : 'trapdoor'} style={{ top: underside }} />
-      {isOpen ? (
-        <>
-          <Arrow from={{ x: worker.x, y: bottom }} to={{ x: worker.x, y: top }} tone="ink" weight={2.2} />
-          <Label x={worker.x} y={(top + bottom) / 2 - 5} anchor="middle" tone="ink" backdrop strong>
-            sweep
-          </Label>
-        </>
-      ) : (
+      {worker === 'busy' ? (
         <Trace>
           <Label x={width / 2} y={top + 2} anchor="middle" tone="ink">
             <b>No sweep</b> while the worker is busy
           </Label>
         </Trace>
+      ) : (
+        <>
+          <Arrow
+            from={{ x, y: bottom }}
+            to={{ x, y: top }}
+            tone={isOpen ? 'ink' : 'muted'}
+            weight={2.6}
+            dashed={!isOpen}
+          />
+          <Label x={x} y={(top + bottom) / 2 - 14} anchor="middle" tone="ink" backdrop strong>
+            {isOpen ? 'calls' : 'call'}
+            <br />
+            {isOpen ? 'Redis' : 'ended'}
+          </Label>
+        </>
       )}
-    </>
+    </div>
   );
 }

@@ -13,10 +13,10 @@ export function readReadyJobs(keys: KeyView): { list: QueuedJob[]; set: ScoredJo
     list: keys
       .list(MAIL.wait)
       .toReversed()
-      .map((member) => ({ member })),
+      .map((member) => ({ member, state: 'ready' })),
     set: keys
       .sortedSet(MAIL.prioritized)
-      .map(({ member, score }) => ({ member, score, priority: unpackPrioritized(score).tier })),
+      .map(({ member, score }) => ({ member, score, state: 'ready', priority: unpackPrioritized(score).tier })),
   };
 }
 

@@ -10,10 +10,12 @@ import '../timeline/timeline.css';
 import type { Measures } from './measures.ts';
 import type { DelayedJob } from './types.ts';
 
+export type DraggableClock = ClockOptions & { readonly drag: NonNullable<ClockOptions['drag']> };
+
 interface DelayedRowProps {
   readonly delayed: readonly DelayedJob[];
   readonly now: number;
-  readonly clock: ClockOptions | undefined;
+  readonly clock: DraggableClock | undefined;
   readonly measures: Measures;
   /** The jobs that are passing through the ruler, whose times make way for them. */
   readonly passing: readonly string[];
@@ -36,9 +38,8 @@ export function DelayedRow({ delayed, now, clock, measures, passing }: DelayedRo
     .filter((time) => time >= min && time <= max)
     .toSorted((a, b) => a - b);
   const positionAt = (time: number): number => {
-    const hasJustPassed = !clock?.drag || time === min || delayed.some(({ due }) => due === time);
-    const room = clock?.drag ? CLOCK_REACH : CLOCK_REACH * 0.7;
-    return Math.min(slots(passedAt(time) + (hasJustPassed ? 0 : 0.3)), width - room - (max - time) * 4);
+    const hasJustPassed = time === min || delayed.some(({ due }) => due === time);
+    return Math.min(slots(passedAt(time) + (hasJustPassed ? 0 : 0.3)), width - CLOCK_REACH - (max - time) * 4);
   };
   const x = scaleLinear(times, times.map(positionAt));
   const labels = useLanded(delayed, delayed.map(({ status }) => status).join());
@@ -58,7 +59,7 @@ export function DelayedRow({ delayed, now, clock, measures, passing }: DelayedRo
           <div className="delayed-sky is-due" style={{ height: axis, width: relativeX(slots(passedAt(now)), stage) }} />
         )
       )}
-      {clock?.drag && delayed[passedAt(now)]?.status === 'delayed' && x(now) > slots(passedAt(now)) && (
+      {clock && delayed[passedAt(now)]?.status === 'delayed' && x(now) > slots(passedAt(now)) && (
         // The now line passes behind the next job's labels.
         <div
           className="job-pad"

@@ -18,8 +18,7 @@ import { relativeX, useStage } from '../../stage-context.ts';
 import { Gaps } from '../line/Gaps.tsx';
 import '../line/line.css';
 import { Plinth } from '../line/Plinth.tsx';
-import type { ClockOptions } from '../timeline/Clock.tsx';
-import { DelayedRow } from './DelayedRow.tsx';
+import { DelayedRow, type DraggableClock } from './DelayedRow.tsx';
 import { measurePromotion, type Measures } from './measures.ts';
 import { placeLine, placeOthers, placeRow, traceDescent } from './places.tsx';
 import './promotion.css';
@@ -29,10 +28,11 @@ import { useMoves } from './use-moves.ts';
 interface PromotionSceneProps extends PromotionContents {
   /** In Unix seconds if there is a clock. */
   readonly now: number;
-  readonly clock?: ClockOptions | undefined;
+  readonly clock?: DraggableClock;
   /** What to call each key. The line's names go from the longest to the shortest, and the first that fits is used. */
   readonly names: { readonly delayed: ReactNode; readonly list?: readonly string[]; readonly set?: readonly string[] };
-  readonly verdict?: Omit<Outcome, 'caption'> | undefined;
+  /** A caption needs the clock's row. */
+  readonly verdict?: Outcome | undefined;
   /** In px. Defaults to the stage's. */
   readonly height?: number;
   /** Draws what the figure adds, behind the jobs. */
@@ -51,12 +51,7 @@ export function PromotionScene({
 }: PromotionSceneProps): ReactNode {
   const stage = useStage();
   const { delayed, worker, marked, hasRanks } = contents;
-  const isEarly = (clock?.drag?.min ?? now) < (delayed[0]?.due ?? now);
-  const measures = measurePromotion(
-    { ...stage, height: height ?? stage.height },
-    contents,
-    !clock ? 'none' : isEarly ? 'early' : 'later',
-  );
+  const measures = measurePromotion({ ...stage, height: height ?? stage.height }, contents, clock !== undefined);
   const { floor, rows, slot, jobHeight, worker: machine } = measures.set;
   const row = placeRow(contents, measures);
   const { spots, gaps } = placeLine(contents, measures);

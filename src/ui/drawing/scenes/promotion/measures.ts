@@ -41,15 +41,15 @@ function countListSlots({ list, set }: PromotionContents, slots: number): number
   return Math.max(Math.min(fair, slots - leastFor(set)), leastFor(list));
 }
 
-/** Measures the scene. @param clock `early` if it can stand before the first job */
+/** Measures the scene. */
 export function measurePromotion(
   { width, height, isNarrow }: StageSize,
   contents: PromotionContents,
-  clock: 'none' | 'early' | 'later',
+  hasClock: boolean,
 ): Measures {
   const { delayed, list, set, worker, hasRanks } = contents;
   const size = SIZES[isNarrow ? 'narrow' : 'wide'];
-  const margin = size.margin + (clock === 'early' ? CLOCK_MARGIN : 0);
+  const margin = size.margin + (hasClock ? CLOCK_MARGIN : 0);
   const slots = scaleLinear([0, Math.max(delayed.length, 1)], [margin, width - size.margin]);
 
   const captions = hasRanks ? 'ranks' : undefined;
@@ -68,7 +68,7 @@ export function measurePromotion(
 
   const jobScale = Math.min(size.job, Math.floor((100 * slot) / 62) / 100);
   const jobHeight = JOB_SIZE.height * jobScale + line.lineHeight + 2;
-  const headerHeight = clock === 'none' ? size.handle : size.clock;
+  const headerHeight = hasClock ? size.clock : size.handle;
   const top = size.title + headerHeight;
   const axis = Math.round(top + jobHeight + (set ? line.lineHeight : 0));
   const shared: LineMeasures = {

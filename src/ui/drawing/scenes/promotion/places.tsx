@@ -53,11 +53,11 @@ export function placeOthers(
     return status === 'delayed' ? [place] : [];
   });
   if (!worker?.job) return places;
-  const { member, state = 'ready' } = worker.job;
+  const member = worker.job;
   const nudge = Math.max(textWidth(member, labelSize(isNarrow)) / 2 + 3 - machine.x, 0);
   return [
     ...places,
-    { member, zone: 'worker', x: machine.x, y: machine.top + 1, look: { state, scale: jobScale, nudge } },
+    { member, zone: 'worker', x: machine.x, y: machine.top + 1, look: { state: 'ready', scale: jobScale, nudge } },
   ];
 }
 

@@ -29,7 +29,7 @@ export interface PromotionContents {
   /** The prioritized set, if the figure has one. */
   readonly set?: readonly ScoredJob[] | undefined;
   /** Without a worker, the line starts under the first delayed job. */
-  readonly worker?: { readonly mood: Mood; readonly job?: QueuedJob | undefined } | undefined;
+  readonly worker?: { readonly mood: Mood; readonly job?: string | undefined } | undefined;
   /** The job that the event is about. */
   readonly marked?: string | undefined;
   /** Numbers the line's positions on the floor. */
