@@ -1,193 +1,124 @@
-import { MAIL, unpackPrioritized } from '#engine/queue/index.ts';
-import type { ScoredMember } from '#engine/redis/index.ts';
-import {
-  anchor,
-  Arrow,
-  Dot,
-  grid,
-  Job,
-  JOB,
-  KeyList,
-  Label,
-  Lane,
-  Line,
-  Result,
-  type Rect,
-} from '#ui/drawing/index.ts';
-import type { DrawingProps } from '#ui/figure/index.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { ordinal } from '#lib/words.ts';
+import { Ground, hop, Job, useLanded, type Route } from '#ui/drawing/cast/index.ts';
+import { DragInput, grid, KeyList, Label, Path } from '#ui/drawing/index.ts';
+import type { DrawingProps } from '#ui/figure/index.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import { Fragment, type ReactNode } from 'react';
-import {
-  arrivals,
-  FIRST,
-  RULER_MS,
-  RULER_START,
-  SECOND,
-  type CounterOrTimestampActions,
-  type CounterOrTimestampState,
-  type TieBreaker,
-} from './scenario.ts';
+import { clamp } from 'framer-motion';
+import { Fragment, useState, type ReactNode } from 'react';
+import { MillisecondRuler, RULER_HEIGHT } from '../shared/drawings/MillisecondRuler.tsx';
+import { judge, Queue } from './Queue.tsx';
+import { arrivals, FIRST, RULER_MS, RULER_START, SECOND } from './scenario.ts';
+import type { CounterOrTimestampActions, CounterOrTimestampState } from './scenario.ts';
 
-export const HEIGHT = 396;
-const RULER_HEIGHT = 116;
-const PANELS_Y = 156;
+export const HEIGHT = { wide: 472, narrow: 424 };
+/** `pitch` is the least distance between the two jobs. */
+const WIDE = { axis: 116, scale: 1, pitch: 84, margin: 12 };
+const NARROW = { axis: 100, scale: 0.8, pitch: 46, margin: 5 };
+const POLE = 16;
+const CAPTION = { width: 150, height: 26 };
 /** In µs. */
 const DRAG_STEP = 10;
 const DRAGS = [
   { id: FIRST, action: 'first' },
   { id: SECOND, action: 'second' },
 ] as const;
+const TIE_BREAKERS = ['timestamp', 'counter'] as const;
 
-const milliseconds = (ms: number): string => `${ms % 1000} ms`;
-const clamp = (value: number, min: number, max: number): number => Math.min(Math.max(value, min), max);
+const skip: Route = (from, to) => hop(Math.min(Math.abs(to.x - from.x) / 4, 12))(from, to);
 
+/**
+ * `ant` hops into the next millisecond. When it has landed, its timestamp changes and no longer ties with `yak`'s, so
+ * `yak` jumps back to the front of that queue. Nothing moves in the counter's queue, which was right all along.
+ */
 export function Drawing({
-  frame,
+  frame: { state, keys },
   act,
   width,
+  height,
+  isNarrow,
 }: DrawingProps<CounterOrTimestampState, CounterOrTimestampActions>): ReactNode {
-  const { state } = frame;
+  const { axis, scale, pitch, margin } = isNarrow ? NARROW : WIDE;
+  const [dragged, setDragged] = useState<string>();
+  const instant = dragged !== undefined;
+  const arrived = arrivals(state);
+  const landed = useLanded(state, arrived.map(({ id, ms }) => id + ms).join());
+  const turnOf = (name: string | undefined): number => arrived.findIndex(({ id }) => id === name);
+
   const x = scaleLinear([0, RULER_MS * 1000], [0, width]);
-  const foot = (us: number): number => clamp(x(us), 5, width - 5);
-  const cardWidth = Math.max(width / 10, 44);
-  const panel = grid({ x: 0, y: PANELS_Y, width, height: HEIGHT - PANELS_Y }, { columns: 2, gap: width / 44 });
+  const [early, late] = [x(arrived[0]!.us), x(arrived[1]!.us)];
+  // Jobs that would overlap lean apart, except that a dragged one stays under the pointer.
+  const lean = Math.max(pitch - (late - early), 0) * (instant ? turnOf(dragged) : 0.5);
+  const left = clamp(pitch / 2, width - pitch * 1.5, early - lean);
+  const seats = [left, clamp(left + pitch, width - pitch / 2, late)];
+  const top = axis + RULER_HEIGHT + CAPTION.height;
+  const tray = grid(
+    { x: margin, y: top, width: width - 2 * margin, height: height - top - margin },
+    { columns: 2, gap: margin },
+  );
 
   return (
     <>
-      {range(RULER_MS).map((ms) => (
-        <Fragment key={ms}>
-          <Lane
-            x={x(ms * 1000) + 1.5}
-            y={0}
-            width={x(1000) - 3}
-            height={RULER_HEIGHT}
-            tone={arrivals(state).some((job) => job.ms === RULER_START + ms) ? 'arrival' : 'muted'}
-          />
-          <Label x={x(ms * 1000 + 500)} y={6} anchor="middle" tone="ink">
-            clock: <b>{milliseconds(RULER_START + ms)}</b>
-          </Label>
-        </Fragment>
-      ))}
-      <Line
-        from={{ x: foot(state.first), y: RULER_HEIGHT }}
-        to={{ x: foot(state.second), y: RULER_HEIGHT }}
+      <Ground y={axis} />
+      <MillisecondRuler
+        y={axis}
+        milliseconds={range(RULER_START, RULER_START + RULER_MS).map((ms) => ({
+          label: `clock ${ms % 1000} ms`,
+          isOccupied: arrivals(landed).some((job) => job.ms === ms),
+        }))}
+      />
+      <Path
+        d={`M${seats[0]},${axis - POLE}L${early},${axis}H${late}L${seats[1]},${axis - POLE}`}
         tone="ink"
-        weight={2}
-        instant
+        weight={2.5}
+        instant={instant}
       />
       <Label
-        x={clamp(x((state.first + state.second) / 2), 68, width - 68)}
-        y={RULER_HEIGHT + 9}
+        x={clamp(CAPTION.width / 2, width - CAPTION.width / 2, (early + late) / 2)}
+        y={axis + RULER_HEIGHT + 4}
         anchor="middle"
         tone="ink"
       >
-        added {Math.abs(state.first - state.second)} µs apart
+        added <b>{Math.abs(state.first - state.second)} µs</b> apart
       </Label>
-      {DRAGS.map(({ id, action }, row) => {
-        const us = state[action];
-        const y = 32 + 38 * row;
-        const point = { x: foot(us), y: RULER_HEIGHT };
-        return (
-          <Fragment key={id}>
-            <Line from={{ x: point.x, y: y + 20 }} to={point} tone="ink" weight={2} instant />
-            <Dot {...point} instant />
-            <Job
-              name={id}
-              x={clamp(x(us) - cardWidth / 2, 0, width - cardWidth)}
-              y={y}
-              width={cardWidth}
-              height={30}
-              instant
-              drag={{
-                label: `Arrival time of ${id}`,
-                text: `${us} µs`,
-                value: us,
-                min: 0,
-                max: RULER_MS * 1000 - DRAG_STEP,
-                step: DRAG_STEP,
-                scale: x,
-                onChange: (value) => act(action, value),
-              }}
-            />
-          </Fragment>
-        );
-      })}
-      <Outcome box={panel(0)} tieBreaker="timestamp" state={state} />
-      <Outcome box={panel(1)} tieBreaker="counter" state={state} />
-    </>
-  );
-}
-
-interface OutcomeProps {
-  readonly box: Rect;
-  readonly tieBreaker: TieBreaker;
-  readonly state: CounterOrTimestampState;
-}
-
-/** The number that one tie-breaker gives each job, joined to the order in which the jobs then run. */
-function Outcome({ box, tieBreaker, state }: OutcomeProps): ReactNode {
-  const arrived = arrivals(state);
-  const members = state.orders[tieBreaker];
-  const isTied = members[0]!.score === members[1]!.score;
-  const isInOrder = members[0]!.member === arrived[0]!.id;
-  const verdictTone = isInOrder ? 'success' : 'lost';
-  const centre = box.x + box.width / 2;
-  const gap = Math.max(box.width / 3 - 56, 20);
-  const width = Math.min((box.width - gap - 10) / 2, JOB.width);
-  const slot = (column: number, y: number): Rect => ({
-    x: centre - gap / 2 - width + column * (width + gap),
-    y: box.y + y,
-    width,
-    height: JOB.height,
-  });
-  const added = (turn: number): Rect => slot(turn, 38);
-  const runs = (rank: number): Rect => slot(rank, 150);
-
-  const runCard = ({ member }: ScoredMember, rank: number): ReactNode => (
-    <Job
-      key={member}
-      id={`${member} by ${tieBreaker}`}
-      name={member}
-      detail={`${width > 60 ? 'runs ' : ''}${ordinal(rank + 1)}`}
-      {...runs(rank)}
-    />
-  );
-
-  return (
-    <>
-      <Lane {...box} tone={isInOrder ? 'muted' : 'lost'} />
-      <Label x={centre} y={box.y + 10} anchor="middle" tone="ink" strong>
-        {tieBreaker === 'counter' ? 'With a counter' : 'With a timestamp'}
-      </Label>
-      {arrived.map(({ id, ms }, turn) => {
-        const rank = members.findIndex(({ member }) => member === id);
-        const tail = anchor(runs(rank), 'top', 16);
-        // As in the counter's figure, the bold wire follows the job that was added first.
-        const stroke = turn === 0 ? ({ tone: verdictTone, weight: 3.5 } as const) : { weight: 2 };
-        const stamp = tieBreaker === 'counter' ? unpackPrioritized(members[rank]!.score).arrival : milliseconds(ms);
-        return (
-          <Fragment key={id}>
-            <Line from={anchor(added(turn), 'bottom')} to={tail} curve="vertical" {...stroke} />
-            <Arrow from={tail} to={anchor(runs(rank), 'top', 4)} {...stroke} />
-            <Job name={id} detail={<b data-tone="arrival">{stamp}</b>} {...added(turn)} />
-          </Fragment>
-        );
-      })}
-      <Result x={centre} y={added(0).y + 7} anchor="middle" tone={isTied ? 'lost' : 'muted'}>
-        {isTied ? '=' : '<'}
-      </Result>
-      {tieBreaker === state.tieBreaker ? (
-        <KeyList name={MAIL.prioritized} members={members} marks={(_, rank) => ({ head: rank === 0 })}>
-          {runCard}
-        </KeyList>
-      ) : (
-        members.map(runCard)
-      )}
-      <Result x={centre} y={box.y + box.height - 37} anchor="middle" tone={verdictTone}>
-        {isInOrder ? `✓ ${isTied ? 'By luck' : 'In order'}` : '✗ Swapped'}
-      </Result>
+      {DRAGS.map(({ id, action }) => (
+        <Job
+          key={id}
+          name={id}
+          x={seats[turnOf(id)]!}
+          y={axis - POLE}
+          state="waiting"
+          scale={scale}
+          detail={`${isNarrow ? '' : 'added '}${ordinal(turnOf(id) + 1)}`}
+          move={{ route: skip, instant }}
+        >
+          <DragInput
+            label={`Arrival time of ${id}`}
+            text={`${state[action]} µs`}
+            value={state[action]}
+            min={0}
+            max={RULER_MS * 1000 - DRAG_STEP}
+            step={DRAG_STEP}
+            scale={x}
+            onChange={(value) => act(action, value)}
+            onDraggingChange={(isDragging) => setDragged(isDragging ? id : undefined)}
+          />
+        </Job>
+      ))}
+      {TIE_BREAKERS.map((tieBreaker, index) => (
+        <Fragment key={tieBreaker}>
+          <Queue box={tray(index)} tieBreaker={tieBreaker} state={landed} scale={scale} />
+          <p className="visually-hidden">
+            With a {tieBreaker}, {state.orders[tieBreaker][0]!.member} runs first: {judge(state, tieBreaker).caption}.
+          </p>
+        </Fragment>
+      ))}
+      <KeyList
+        name={MAIL.prioritized}
+        members={keys.sortedSet(MAIL.prioritized)}
+        marks={(_, rank) => ({ head: rank === 0 })}
+      />
     </>
   );
 }

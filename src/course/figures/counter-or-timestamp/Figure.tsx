@@ -7,8 +7,9 @@ export default defineFigure(counterOrTimestamp, {
   title: 'Two jobs in one millisecond',
   description:
     'Two jobs arrive on a timeline of three milliseconds, and two tie-breakers are compared side by side. Within one millisecond the timestamps tie and the jobs run in name order. A counter always keeps them in arrival order.',
-  prompt: 'Move them apart, or drag `ant` to the next millisecond.',
+  prompt: 'Move them apart, or drag either job.',
   keyCommands: ['INCR', 'ZADD'],
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions({ frame, act }) {
