@@ -1,51 +1,61 @@
 import { SCORES_PER_MS } from '#engine/queue/index.ts';
-import { Label, Lane, Path, type Rect } from '#ui/drawing/index.ts';
-import { timeInFull } from '#lib/words.ts';
+import { Label, Path } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
+import { RULER_HEIGHT, Tile, TILE_HEIGHT } from '../shared/drawings/MillisecondRuler.tsx';
 
-export const STRIP = { y: 122, height: 26 };
-const FIRST_SLOTS = [0, 1, 2, 3];
 const LAST_SLOT = SCORES_PER_MS - 1;
+const TILES = [0, 1, 2, 3, '…', LAST_SLOT];
+const LAST_TILE_WIDTH = 35;
+/** A narrower block has no room for its first score. */
+const ROOMY = 104;
 
-/** Where a tie-breaker is in its block. Those without a label share the ellipsis. */
-export function slotX({ x, width }: Rect, slot: number): number {
-  if (FIRST_SLOTS.includes(slot)) return x + width * (0.08 + 0.12 * slot);
-  return slot === LAST_SLOT ? x + width * 0.93 - 13 : x + width * 0.68 - 12;
+const tileOf = (slot: number): number => TILES.indexOf(TILES.includes(slot) ? slot : '…');
+
+function placeTile(index: number, blockWidth: number): { x: number; width: number } {
+  const margin = blockWidth / 50;
+  const last = Math.max(LAST_TILE_WIDTH, blockWidth / 4);
+  const pitch = (blockWidth - 2 * margin - last) / (TILES.length - 1);
+  const width = TILES[index] === LAST_SLOT ? last : pitch;
+  return { x: margin + index * pitch + width / 2, width: width - margin / 2 };
 }
 
-interface BlockProps extends Rect {
+/** How far into its block a score is, in px. Tie-breakers without a tile share the ellipsis. */
+export const offsetOf = (score: number, blockWidth: number): number =>
+  placeTile(tileOf(score % SCORES_PER_MS), blockWidth).x;
+
+/** Abbreviates a score to its last six digits. */
+export const tailOf = (score: number): string => String(BigInt(score)).replace(/^\d+(\d{3})(\d{3})$/, '…$1 $2');
+
+interface BlockProps {
   readonly ms: number;
-  /** The tie-breakers that are in use. */
-  readonly used: readonly number[];
+  readonly x: number;
+  readonly width: number;
+  /** The top of the ruler. */
+  readonly axis: number;
+  /** The scores that are in use. */
+  readonly taken: readonly number[];
 }
 
-/** One millisecond and its tie-breakers. */
-export function Block({ ms, used, ...box }: BlockProps): ReactNode {
+/** One millisecond's tie-breakers above the ruler, and the scores that they cover under it. */
+export function Block({ ms, x, width, axis, taken }: BlockProps): ReactNode {
+  const underside = axis + RULER_HEIGHT;
   return (
     <>
-      <Lane {...box} tone="due" instant />
-      <Label x={box.x + box.width / 2} y={box.y + 7} anchor="middle" tone="due" strong>
-        {timeInFull(ms).split(' ')[1]}
+      {TILES.map((label, index) => {
+        const tile = placeTile(index, width);
+        const isTaken = taken.some((score) => tileOf(score % SCORES_PER_MS) === index);
+        return (
+          <Tile key={label} x={x + tile.x} y={axis - TILE_HEIGHT - 2} width={tile.width} isTaken={isTaken}>
+            {label}
+          </Tile>
+        );
+      })}
+      <Path d={`M${x + 4},${underside + 3}q0,5 5,5h${width - 18}q5,0 5,-5`} instant />
+      <Label x={x + width / 2} y={underside + 10} anchor="middle">
+        <b data-tone="ink">{SCORES_PER_MS} scores</b>
+        <br />
+        {width >= ROOMY && `from ${tailOf(ms * SCORES_PER_MS)}`}
       </Label>
-      <Lane {...box} {...STRIP} tone="arrival" instant />
-      {[...FIRST_SLOTS, LAST_SLOT].map((slot) => (
-        <Label
-          key={slot}
-          x={slotX(box, slot)}
-          y={STRIP.y + 4}
-          anchor="middle"
-          tone={used.includes(slot) ? 'ink' : 'arrival'}
-          strong={used.includes(slot)}
-        >
-          {slot}
-        </Label>
-      ))}
-      <Path
-        d={`M${slotX(box, FIRST_SLOTS.length) - 4},${STRIP.y + 16}h0m4,0h0m4,0h0`}
-        tone="arrival"
-        weight={2}
-        instant
-      />
     </>
   );
 }

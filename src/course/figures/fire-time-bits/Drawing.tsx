@@ -1,110 +1,157 @@
 import { fireTime, MAIL, SCORES_PER_MS } from '#engine/queue/index.ts';
-import { anchor, Arrow, Digits, grid, Job, KeyList, Label, Line, type Drag, type Rect } from '#ui/drawing/index.ts';
-import type { DrawingProps } from '#ui/figure/index.ts';
 import { formatDuration } from '#lib/time.ts';
 import { timeInFull } from '#lib/words.ts';
-import { least } from 'd3-array';
+import { Ground, hop, Job, over, useChange, useLanded, Verdict } from '#ui/drawing/cast/index.ts';
+import { DragInput, KeyList, Label, Line } from '#ui/drawing/index.ts';
+import type { DrawingProps } from '#ui/figure/index.ts';
+import { mean } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import { type ReactNode } from 'react';
-import { Block, slotX, STRIP } from './Block.tsx';
+import { clamp } from 'framer-motion';
+import { Fragment, useState, type ReactNode } from 'react';
+import { MillisecondRuler, TILE_HEIGHT, timeOfDay } from '../shared/drawings/MillisecondRuler.tsx';
+import { Block, offsetOf, tailOf } from './Block.tsx';
 import { MAX_DUE, MINE, VISIBLE_MS, type FireTimeActions, type FireTimeState } from './scenario.ts';
-import { compare, Sum } from './Sum.tsx';
+import { Sum } from './Sum.tsx';
+import { judge } from './verdict.ts';
 
-export const HEIGHT = 364;
-const BLOCKS = { y: 24, height: 206 };
-/** The reader's job is under the tie-breakers and the others are above them, so that their arrows never cross a card. */
-const MINE_ROW = { y: 168, height: 52 };
-const OTHER_ROW = { y: 58, height: 44 };
-/** A card has room for this many of its score's last digits. */
-const TAIL = 6;
+export const HEIGHT = 422;
+const BLOCK_TOP = 88;
+const AXIS = 250;
+const FEET = 202;
+/** A job whose feet are at this height clears the others and their labels. */
+const OVERHEAD = 108;
+/** `pitch` is the least distance between two jobs. */
+const WIDE = { scale: 1.2, pitch: 86 };
+const NARROW = { scale: 0.95, pitch: 67 };
 
-/** A number line with a block of scores for each millisecond. Each job points at its score. */
+/** Finds each job's x: near its tile, inside its block if there is room, and clear of the others. @param tiles ascending */
+function seat(tiles: readonly number[], blockWidth: number, pitch: number): number[] {
+  const blocks = tiles.map((x) => Math.floor(x / blockWidth));
+  let previous = -pitch / 2;
+  return blocks.map((block, rank) => {
+    const group = tiles.filter((_, other) => blocks[other] === block);
+    const half = Math.min(group.length * pitch, blockWidth) / 2;
+    const middle = clamp(block * blockWidth + half, (block + 1) * blockWidth - half, mean(group)!);
+    const wanted = middle + (rank - blocks.indexOf(block) - (group.length - 1) / 2) * pitch;
+    previous = clamp(previous + pitch, VISIBLE_MS * blockWidth - (tiles.length - rank - 0.5) * pitch, wanted);
+    return previous;
+  });
+}
+
+/**
+ * `report` hops over the rest of its millisecond's scores, into the next block. When it lands, it takes that block's
+ * first tie-breaker, and its stamp and the sum change. The verdict then says which part of the score orders the jobs.
+ */
 export function Drawing({
   frame: { state, keys },
   act,
   width,
+  isNarrow,
 }: DrawingProps<FireTimeState, FireTimeActions>): ReactNode {
+  const { scale, pitch } = isNarrow ? NARROW : WIDE;
+  const [instant, setInstant] = useState(false);
   const due = fireTime(state.score);
   const jobs = keys.sortedSet(MAIL.delayed);
-  const other = least(
-    jobs.filter(({ member }) => member !== MINE),
-    ({ score }) => Math.abs(score - state.score),
-  );
+  const landed = useLanded({ state, jobs }, String(state.score));
+  const order = jobs.map(({ member }) => member).join();
+  const isOvertaking = useChange(order, String(state.score))?.earlier !== order;
+  const outcome = judge(state.score, jobs);
+
   const [earliest, latest] = [fireTime(jobs[0]!.score), fireTime(jobs.at(-1)!.score)];
   const first = Math.min(Math.max(state.firstMs, latest - VISIBLE_MS + 1), earliest);
   const last = Math.max(first + VISIBLE_MS - 1, latest);
-  // When the jobs are far apart, the middle block stands for all the milliseconds between them.
+  // When the jobs are far apart, the middle of the ruler stands for all the milliseconds between them.
   const between = last - first - 1;
-  const block = grid({ x: 0, width, ...BLOCKS }, { columns: VISIBLE_MS, gap: 4 });
-  const blockOf = (ms: number): Rect => block(ms === first ? 0 : ms === last ? 2 : 1);
-  const cardWidth = Math.min(block(0).width - 4, 112);
-  const drag: Drag = {
-    label: `Due time of ${MINE}`,
-    text: timeInFull(due),
-    value: due,
-    min: Math.max(due - VISIBLE_MS, 0),
-    max: Math.min(due + VISIBLE_MS, MAX_DUE),
-    scale: scaleLinear([due, due + 1], [0, width / VISIBLE_MS]),
-    onChange: (ms) => act('move', ms),
-  };
+  const blocks = [first, between > 1 ? undefined : first + 1, last].map((ms) => ({
+    ms,
+    taken: landed.jobs.map(({ score }) => score).filter((score) => fireTime(score) === ms),
+  }));
+  const blockWidth = width / VISIBLE_MS;
+  const blockX = (ms: number): number => blockWidth * (ms === first ? 0 : ms === last ? 2 : 1);
+  const tiles = jobs.map(({ score }) => blockX(fireTime(score)) + offsetOf(score, blockWidth));
+  const seats = seat(tiles, blockWidth, pitch);
   return (
     <>
-      <Label x={0} y={0} tone="due">
+      <Ground y={AXIS} />
+      <MillisecondRuler
+        y={AXIS}
+        top={BLOCK_TOP}
+        milliseconds={blocks.map(({ ms, taken }) => ({
+          label: ms === undefined ? '…' : timeOfDay(ms),
+          isOccupied: taken.length > 0,
+        }))}
+      />
+      <Label x={10} y={6}>
+        <b>Delayed set</b>
+      </Label>
+      <Label x={width - 10} y={6} anchor="end">
         {timeInFull(due).split(' ')[0]}
       </Label>
-      <Label x={width} y={0} anchor="end">
-        {SCORES_PER_MS} scores per millisecond
-      </Label>
-      {(between > 1 ? [first, last] : [first, first + 1, last]).map((ms) => (
-        <Block
-          key={ms}
-          ms={ms}
-          used={jobs.filter(({ score }) => fireTime(score) === ms).map(({ score }) => score % SCORES_PER_MS)}
-          {...blockOf(ms)}
-        />
-      ))}
-      {between > 1 && (
-        <>
-          <Line
-            from={anchor({ ...block(1), ...STRIP }, 'left')}
-            to={anchor({ ...block(1), ...STRIP }, 'right')}
-            dashed
-          />
-          <Label x={width / 2} y={STRIP.y + 22} anchor="middle">
+      {blocks.map(({ ms, taken }) =>
+        ms === undefined ? (
+          <Label key="gap" x={width / 2} y={AXIS + 36} anchor="middle">
             {formatDuration(between, 'rough')}
             <br />
             not shown
           </Label>
-        </>
+        ) : (
+          <Block key={ms} ms={ms} x={blockX(ms)} width={blockWidth} axis={AXIS} taken={taken} />
+        ),
       )}
-      <KeyList name={MAIL.delayed} members={jobs} marks={(_, rank) => ({ head: rank === 0 })}>
-        {({ member, score }) => {
-          const isMine = member === MINE;
-          const box = blockOf(fireTime(score));
-          const x = slotX(box, score % SCORES_PER_MS);
-          const row = isMine ? MINE_ROW : OTHER_ROW;
-          const [from, to] = isMine ? [row.y, STRIP.y + STRIP.height - 1] : [row.y + row.height, STRIP.y + 1];
-          const marks = isMine && other ? compare(score, other.score) : {};
-          return (
-            <>
-              <Arrow from={{ x, y: from }} to={{ x, y: to }} tone="ink" />
-              <Job
-                name={member}
-                detail={
-                  <>
-                    …<Digits value={String(BigInt(score)).slice(-TAIL)} {...marks} />
-                  </>
-                }
-                x={Math.min(Math.max(x - cardWidth / 2, box.x + 2), box.x + box.width - cardWidth - 2)}
-                width={cardWidth}
-                {...row}
-                drag={isMine ? drag : undefined}
+      {jobs.map(({ member, score }, rank) => {
+        const isMine = member === MINE;
+        const shown = isMine ? landed.state.score : score;
+        const feet = { x: seats[rank]!, y: FEET };
+        return (
+          <Fragment key={member}>
+            {shown === score && (
+              <Line
+                from={feet}
+                to={{ x: tiles[rank]!, y: AXIS - TILE_HEIGHT - 2 }}
+                curve="vertical"
+                tone="ink"
+                weight={2}
+                instant={instant || isMine}
               />
-            </>
-          );
-        }}
-      </KeyList>
-      <Sum state={state} other={other} y={BLOCKS.y + BLOCKS.height + 14} />
+            )}
+            <Job
+              name={member}
+              {...feet}
+              scale={scale}
+              state="waiting"
+              stamp={score % SCORES_PER_MS}
+              detail={tailOf(shown)}
+              move={isMine ? { route: isOvertaking ? over(OVERHEAD) : hop(48), ms: 560, instant } : { instant }}
+            >
+              {isMine && (
+                <DragInput
+                  label={`Due time of ${MINE}`}
+                  text={timeInFull(due)}
+                  value={due}
+                  min={Math.max(due - VISIBLE_MS, 0)}
+                  max={Math.min(due + VISIBLE_MS, MAX_DUE)}
+                  scale={scaleLinear([due, due + 1], [0, blockWidth])}
+                  onChange={(ms) => act('move', ms)}
+                  onDraggingChange={setInstant}
+                />
+              )}
+            </Job>
+          </Fragment>
+        );
+      })}
+      <KeyList
+        name={MAIL.delayed}
+        members={jobs}
+        marks={(_, rank) => ({ head: rank === 0 })}
+        describe={({ score }) => `due at ${timeOfDay(fireTime(score))}, tie-breaker ${score % SCORES_PER_MS}`}
+      />
+      {outcome && <Verdict key={state.score} x={width / 2} y={isNarrow ? 34 : 26} anchor="middle" {...outcome} />}
+      <div className="score-sum" aria-hidden="true">
+        <Sum {...landed.state} />
+      </div>
+      <div className="visually-hidden">
+        <Sum {...state} />
+      </div>
     </>
   );
 }

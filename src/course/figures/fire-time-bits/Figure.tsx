@@ -54,9 +54,10 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(fireTimeBits, {
   title: 'From due time to score',
   description:
-    'A number line with a block of 4096 scores for each millisecond, and an arrow from each job to its tie-breaker. The score of `report` is its due time × 4096, plus its tie-breaker.',
+    'A timeline with a block of 4096 scores for each millisecond. Each job stands above its tie-breaker, and wears it as a stamp. The score of `report` is its due time × 4096, plus its tie-breaker.',
   prompt: 'Make `report` due 1 ms later, or drag it.',
   keyCommands: ['ZADD'],
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions,
