@@ -75,7 +75,7 @@ test('a challenge that needs a fresh start has a button that resets the figure',
 
 test('the focus moves to the primary action when a pressed card leaves', async ({ page }) => {
   const figure = await openFigure(page, 'same-millisecond-band', '/r4-01/score-is-the-fire-time/');
-  await figure.locator('[data-member] button').first().press('Enter');
+  await figure.getByRole('button', { name: 'Remove report' }).press('Enter');
   await expect(figure.locator('[data-main]')).toBeFocused();
 });
 

@@ -1,120 +1,178 @@
 import { MAIL } from '#engine/queue/index.ts';
-import { Actor, anchor, Arrow, grid, Job, KeyList, Label, Lane, Path, Result, Score, Slot } from '#ui/drawing/index.ts';
-import type { Rect } from '#ui/drawing/index.ts';
+import {
+  drop,
+  Ground,
+  hop,
+  Job,
+  labelSize,
+  Machine,
+  shorten,
+  useLanded,
+  Verdict,
+  type Outcome,
+  type Route,
+} from '#ui/drawing/cast/index.ts';
+import { JobButton, KeyList, Label, Path, type Rect } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { timeInFull } from '#lib/words.ts';
-import { Fragment, type ReactNode } from 'react';
-import { DUE, jobName, NAMES, slotOf, type BandActions, type BandState } from './scenario.ts';
-import { CELLS, cellsOf, LAST_SLOT } from './slots.ts';
+import { sum } from 'd3-array';
+import type { ReactNode } from 'react';
+import { MillisecondRuler, RULER_HEIGHT, TILE_HEIGHT, timeOfDay } from '../shared/drawings/MillisecondRuler.tsx';
+import { AT_START, DUE, jobName, NAMES, slotOf, type BandActions, type BandState } from './scenario.ts';
+import { Seat } from './Seat.tsx';
+import { cellsOf, LAST_SLOT, type Cell } from './slots.ts';
+import './magnifier.css';
 
-export const HEIGHT = 424;
-const PRODUCER = { width: 114, height: 72 };
-const NEIGHBOUR_HEIGHT = 29;
-const NUMBER_WIDTH = 50;
+export const HEIGHT = { wide: 464, narrow: 424 };
+/** `rows` and `floor` are the heights at which jobs stand. */
+const WIDE = { scale: 1, margin: 24, rows: [152, 276], floor: 400 } as const;
+const NARROW = { scale: 0.78, margin: 4, rows: [142, 250], floor: 368 } as const;
+const TITLE_Y = 48;
+const COLUMNS = 6;
+/** The width that the first jobs' names need. */
+const NAME_WIDTH = 53;
+const NAME_OVERHANG = 8;
+/** A job lines up with its tile this far below it, and so passes between its neighbours. */
+const APPROACH = 70;
 
-const timeOf = (ms: number): string => timeInFull(ms).split(' ')[1]!;
+const climb: Route = (from, to) => [...drop(from, { x: to.x, y: to.y + APPROACH }), ...hop(14)(to, to)];
 
-/** One millisecond's tie-breakers between its neighbours, and the producer beside the one that its next job gets. */
+/** Lays the cells out in two rows. The shorter row gives its spare column to a summary. */
+function layOut(cells: readonly Cell[], left: number, span: number, rows: readonly number[]): Omit<Rect, 'height'>[] {
+  const isTight = span < COLUMNS * NAME_WIDTH;
+  const split = isTight || cells[COLUMNS - 2]!.summary ? COLUMNS - 1 : COLUMNS;
+  return [cells.slice(0, split), cells.slice(split)].flatMap((row, line) => {
+    const shares = row.map(({ summary }) => (summary && row.length < COLUMNS && !isTight ? 2 : 1));
+    const unit = span / sum(shares);
+    return shares.map((share, index) => ({
+      x: left + unit * (sum(shares.slice(0, index)) + share / 2),
+      y: rows[line]!,
+      width: unit * share,
+    }));
+  });
+}
+
+/** Explains the tie-breaker that `newcomer` got or, without one, what the next job will get. @param highest -1 if none */
+function explain(highest: number, newcomer: string | undefined): Omit<Outcome, 'tone'> {
+  if (highest === LAST_SLOT)
+    return { text: `${LAST_SLOT} is taken`, caption: 'it is the last, so the next job will tie' };
+  if (newcomer) {
+    const caption = highest > 0 ? `the highest in use was ${highest - 1}, plus 1` : 'no tie-breaker was in use';
+    return { text: `${newcomer} gets ${highest}`, caption };
+  }
+  if (highest < 0) return { text: 'None in use', caption: 'the next job gets 0' };
+  return {
+    text: `Highest in use: ${highest}`,
+    caption: `the next job gets ${highest} + 1`,
+  };
+}
+
+/**
+ * One millisecond of the ruler is magnified into its tie-breakers. The producer's job jumps to the tile after the
+ * highest one in use, passing any gaps. When it lands, the tile lights up, an arc shows the “+1”, and the verdict says
+ * what it got. Only then does the producer bring out its next job.
+ */
 export function Drawing({
   frame: { state, keys },
   act,
   width,
-  height,
+  isNarrow,
 }: DrawingProps<BandState, BandActions>): ReactNode {
+  const { scale, margin, rows, floor } = isNarrow ? NARROW : WIDE;
   const jobs = keys.sortedSet(MAIL.delayed);
-  const newest = jobName(state.added - 1);
+  const [newest, upcoming] = [jobName(state.added - 1), jobName(state.added)];
+  const isAirborne = useLanded(state.added) < state.added;
+  const highest = jobs.length > 0 ? slotOf(jobs.at(-1)!.score) : -1;
+  const cells = cellsOf(jobs, Math.min(highest + 1, LAST_SLOT), newest);
+  const newcomer = state.added > AT_START && jobs.at(-1)?.member === newest ? newest : undefined;
   const ties = jobs.filter(({ score }) => slotOf(score) === LAST_SLOT).length;
-  const next = jobs.length > 0 ? Math.min(slotOf(jobs.at(-1)!.score) + 1, LAST_SLOT) : 0;
-  const cells = cellsOf(jobs, next, newest);
-  const shownTies = cells.filter(({ slot }) => slot === LAST_SLOT).length;
+  const hiddenTies = ties - cells.filter(({ slot }) => slot === LAST_SLOT).length;
+  const outcome: Outcome =
+    ties > 1
+      ? {
+          text: `${ties} jobs tie at ${LAST_SLOT}`,
+          caption: `so they sort by name${hiddenTies > 0 ? ` (${hiddenTies} not shown)` : ''}`,
+          tone: 'lost',
+        }
+      : { ...explain(highest, newcomer), tone: 'arrival' };
 
-  const span = Math.min(width, 520);
-  const column = { x: (width - span) / 2, width: span * 0.9 - PRODUCER.width + 10 };
-  const band = { ...column, y: NEIGHBOUR_HEIGHT + 3, height: height - 2 * (NEIGHBOUR_HEIGHT + 3) };
-  const row = grid(
-    { x: band.x + 6, y: band.y + 29, width: band.width - 14, height: band.height - 35 },
-    { rows: CELLS, gap: 5 },
-  );
-  const card = (index: number): Rect => ({
-    ...row(index),
-    x: row(0).x + NUMBER_WIDTH + 6,
-    width: row(0).width - NUMBER_WIDTH - 6,
+  const padding = margin / 2;
+  const seats = layOut(cells, margin + padding, width - 2 * (margin + padding), rows);
+  const landing = seats[cells.findIndex(({ job }) => job?.member === newest)];
+  const step =
+    newcomer && ties === 0 && !isAirborne && landing && landing.x - landing.width > margin ? landing : undefined;
+  const handoff = { x: width / 2 + 76 * scale, y: floor };
+  const standing = cells.flatMap(({ job, slot }, index) => {
+    if (!job) return [];
+    const { member } = job;
+    const { width: room, ...feet } = seats[index]!;
+    return (
+      <Job
+        key={member}
+        name={member}
+        label={shorten(member, room < NAME_WIDTH ? room : room + NAME_OVERHANG, labelSize(isNarrow))}
+        {...feet}
+        scale={scale}
+        state={slot === LAST_SLOT && ties > 1 ? 'late' : 'waiting'}
+        move={member === newest && isAirborne ? { route: climb, ms: 700, from: handoff } : undefined}
+      >
+        {NAMES.includes(member) && (
+          <JobButton label={`Remove ${member}`} icon="close" onPress={() => act('remove', member)} />
+        )}
+      </Job>
+    );
   });
-  const target = anchor(card(cells.findLastIndex(({ slot }) => slot === next)), 'right', 5);
-  const producer = { x: column.x + span - PRODUCER.width, y: target.y - 48, ...PRODUCER };
-  const waiting = { x: producer.x + 13, y: producer.y + 33 };
-  const tone = ties > 0 ? 'lost' : 'arrival';
-  const rule =
-    ties > 0 ? 'full, so it will tie' : next > 0 ? `the tie-breaker after\u00a0${next - 1}` : 'no others are in use';
-  const tieRule = ties > shownTies ? `+${ties - shownTies} not shown` : 'so their names decide';
+  const waiting = <Job key={upcoming} name={upcoming} {...handoff} scale={scale} state="waiting" />;
   return (
     <>
-      <Lane {...column} y={0} height={NEIGHBOUR_HEIGHT} label={timeOf(DUE - 1)} />
-      <Lane {...band} tone="due" label={timeOf(DUE)} />
-      <Lane {...column} y={height - NEIGHBOUR_HEIGHT} height={NEIGHBOUR_HEIGHT} label={timeOf(DUE + 1)} />
-      {cells.map(({ slot, job, summary }, index) => {
-        const box = row(index);
-        const usedTone = slot === LAST_SLOT && ties > 1 ? 'lost' : 'arrival';
-        return summary ? (
-          <Fragment key={slot < next ? 'used' : 'free'}>
-            <Path
-              d={[2, 7, 12, 17, 22].map((down) => `M${box.x + 2},${box.y + down}h${box.width - 4}`).join('')}
-              tone={slot < next ? 'arrival' : 'muted'}
-              weight={slot < next ? 3 : 0.75}
-            />
-            <Label {...anchor(box, 'top', -3)} anchor="middle" tone="ink" backdrop>
-              {summary}
-            </Label>
-          </Fragment>
-        ) : (
-          <Fragment key={`${slot} ${slot === LAST_SLOT ? index : ''}`}>
-            <Score
-              {...box}
-              width={NUMBER_WIDTH}
-              fields={[{ name: 'tie-breaker', value: slot, tone: job ? usedTone : 'muted' }]}
-            />
-            {!job && <Slot {...card(index)} tone={slot === next ? 'arrival' : undefined} />}
-            {!job && slot < next && (
-              <Label {...anchor(card(index), 'top', -3)} anchor="middle">
-                skipped
-              </Label>
-            )}
-          </Fragment>
-        );
-      })}
-      <Actor kind="producer" name="Producer" {...producer} />
-      <Job key={state.added} name={jobName(state.added)} state="absent" {...waiting} />
-      <Arrow from={{ x: producer.x, y: target.y }} to={target} tone={tone} weight={2} />
-      <Result
-        x={producer.x + producer.width}
-        y={producer.y > 72 ? producer.y - 72 : producer.y + producer.height + 6}
-        anchor="end"
-        width={span - band.width - 16}
-        tone={tone}
-        caption={ties > 1 ? tieRule : rule}
-      >
-        {ties > 1 ? `${ties} tied` : `Gets ${next}`}
-      </Result>
+      <Ground y={floor} />
+      <MillisecondRuler
+        y={0}
+        milliseconds={[DUE - 1, DUE, DUE + 1].map((ms) => ({ label: timeOfDay(ms), isOccupied: ms === DUE }))}
+      />
+      <div
+        className="magnifier"
+        style={{ top: RULER_HEIGHT, height: rows[1] + TILE_HEIGHT + 24 - RULER_HEIGHT, insetInline: margin }}
+      />
+      <Label x={width / 2} y={TITLE_Y} anchor="middle" tone="due">
+        <b data-tone="arrival">{LAST_SLOT + 1} tie-breakers</b>, in run order
+      </Label>
+      {cells.map((cell, index) => (
+        <Seat
+          key={`${seats[index]!.x} ${seats[index]!.y}`}
+          cell={cell}
+          {...seats[index]!}
+          scale={scale}
+          isInTheWay={isAirborne && cell.slot > highest}
+          isPassed={cell.slot < highest}
+          isTaken={cell.job !== undefined && !(isAirborne && cell.job.member === newest)}
+        />
+      ))}
+      {step && (
+        <>
+          <Path
+            d={`M${step.x - step.width},${step.y + TILE_HEIGHT + 3}c0,18 ${step.width},20 ${step.width},0m-7,4l7,-4l3,7`}
+            tone="arrival"
+            weight={2.5}
+            instant
+          />
+          <Label x={step.x + 7} y={step.y + TILE_HEIGHT + 3} tone="arrival" strong>
+            +1
+          </Label>
+        </>
+      )}
+      <Machine kind="producer" x={width / 2} y={floor} scale={scale} mood={isAirborne ? 'busy' : 'awake'} />
+      <Label x={width / 2 - 44 * scale} y={floor - 44 * scale} anchor="end" tone="ink" strong>
+        Producer
+      </Label>
+      {isAirborne ? standing : [...standing, waiting]}
       <KeyList
         name={MAIL.delayed}
         label="Jobs with the lowest and highest tie-breakers"
         members={cells.flatMap(({ job }) => job ?? [])}
         marks={(job) => ({ head: job === jobs[0] })}
-      >
-        {(job) => (
-          <Job
-            name={job.member}
-            {...card(cells.findIndex((cell) => cell.job === job))}
-            from={job.member === newest ? waiting : undefined}
-            isMarked={job.member === newest}
-            press={
-              NAMES.includes(job.member)
-                ? { label: `Remove ${job.member}`, icon: 'close', onPress: () => act('remove', job.member) }
-                : undefined
-            }
-          />
-        )}
-      </KeyList>
+        describe={({ score }) => `tie-breaker ${slotOf(score)}`}
+      />
+      <Verdict key={state.added} x={width / 2} y={floor + 6} anchor="middle" {...outcome} />
     </>
   );
 }

@@ -20,9 +20,10 @@ function Actions({ act }: Props): ReactNode {
 export default defineFigure(sameMillisecondBand, {
   title: 'One millisecond, 4096 scores',
   description:
-    'Jobs that are due in the same millisecond each get a tie-breaker. A new job gets the number after the highest one in use.',
+    'One millisecond of a timeline is magnified, and each job that is due in it stands on its tie-breaker. The producer’s next job gets the number after the highest one in use.',
   prompt: 'Add a job, or tap one to remove it.',
   keyCommands: ['ZADD'],
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions,

@@ -33,7 +33,7 @@ export const NAMES = [
   'resize',
   'ping',
 ];
-const AT_START = 4;
+export const AT_START = 4;
 
 /** A score’s slot within the millisecond, from 0. */
 export function slotOf(score: number): number {
