@@ -11,6 +11,7 @@ export default defineFigure(jobLifecycle, {
     'A job starts in `wait`, `prioritized` or `delayed`, depending on its options. It runs in `active`, then ends in `completed` or `failed`, or goes to `delayed` to wait for a retry.',
   prompt: 'Press “Next step” to follow the job.',
   keyCommands: ['ZREM', 'LREM', 'ZPOPMIN', 'ZADD', 'LPUSH'],
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions: ({ frame, act }) => (
