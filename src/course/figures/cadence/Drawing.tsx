@@ -1,75 +1,68 @@
 import { MAIL } from '#engine/queue/index.ts';
-import {
-  Handle,
-  KeyList,
-  Label,
-  Lane,
-  Path,
-  Result,
-  TimeAxis,
-  TimedPath,
-  TimedText,
-  Worker,
-} from '#ui/drawing/index.ts';
+import { Ground, Verdict, Worker, WORKER_SIZE, type Outcome } from '#ui/drawing/cast/index.ts';
+import { Handle, KeyList, Label, Lane, Path, TimeAxis, TimedPath, TimedText } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count } from '#lib/words.ts';
-import { range } from 'd3-array';
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
-import { BOTTOM, Rows, rowY, TOP } from './Rows.tsx';
-import { activeAt, EVERY, mostAtOnce, numberOf, skippedSlots, SPAN } from './runs.ts';
+import { END, KNOB, layOut, SLOTS, type Layout } from './layout.ts';
+import { Rows } from './Rows.tsx';
+import { activeAt, EVERY, mostAtOnce, numberOf, skippedSlots } from './runs.ts';
 import { cadence, type CadenceActions, type CadenceState } from './scenario.ts';
 
-export const HEIGHT = 380;
-const END = OPENS + SPAN;
+type Props = DrawingProps<CadenceState, CadenceActions>;
 
-export function Drawing(props: DrawingProps<CadenceState, CadenceActions>): ReactNode {
+/** The width of a label such as “240 s”, in px. */
+const SHORT_LABEL = 50;
+
+/** Maps seconds to px on the time scale `x`, counting from the position `origin`. */
+const secondsFrom = (origin: number, x: Layout['x']): ScaleLinear<number, number> =>
+  scaleLinear([0, 1], [origin, origin + x(OPENS + 1000) - x(OPENS)]);
+
+/**
+ * Time sweeps across the slots, and a job waits at its slot until the worker is free. It then moves to the time at which
+ * it really starts, frowns if that is late, and its successor appears. A slot that was passed over is crossed out.
+ */
+export function Drawing(props: Props): ReactNode {
   const { frame, act, width, isMidway } = props;
   const { state, time = OPENS } = frame;
-  const { absence, length, runs } = state;
-  const x = scaleLinear([OPENS, END], [44, width - 2]).clamp(true);
-  const secondsFrom = (ms: number, shift = 0): ScaleLinear<number, number> =>
-    scaleLinear([0, 1], [x(ms) + shift, x(ms + 1000) + shift]);
-  // An outage pushes the first bar towards the edge, where a long pill would cover it.
-  const pill = state.hasOutage ? { width: 78, prefix: '' } : { width: 122, prefix: 'takes ' };
-  const slots = range(OPENS, END, EVERY);
-  const [skipped, peak] = [skippedSlots(runs).length, mostAtOnce(runs)];
-  const problems = [peak > 1 && `${peak} overlap`, skipped > 0 && `${skipped} skipped`].filter(Boolean);
+  const { absence } = state;
+  const layout = layOut(props);
+  const { x, top, floor, left, worker } = layout;
+  const problem = findProblem(state);
   return (
     <>
+      <Ground y={floor} />
       <Worker
-        x={0}
-        y={0}
-        width={width}
-        height={36}
-        mood={time < OPENS + absence ? 'crashed' : problems.length > 0 ? 'worried' : 'awake'}
-        status={<TimedText text={(now) => activity(state, now)} />}
-        inline
+        x={left / 2}
+        y={WORKER_SIZE.height * worker + 4}
+        scale={worker}
+        mood={time < OPENS + absence ? 'crashed' : problem ? 'worried' : 'awake'}
       />
+      <Label x={left} y={(WORKER_SIZE.height * worker) / 2 - 14}>
+        <span className="nameplate">
+          <b>Worker</b> <TimedText text={(now) => activity(state, now)} />
+        </span>
+      </Label>
       {absence > 0 && (
         <Lane
           x={x(OPENS)}
-          y={TOP}
+          y={top}
           width={x(OPENS + absence) - x(OPENS)}
-          height={BOTTOM - TOP}
+          height={floor - top}
           tone="lost"
           hatched
           instant
         />
       )}
-      <Path d={slots.map((slot) => `M${x(slot)},${TOP}V${BOTTOM}`).join('')} weight={0.4} instant />
-      <TimeAxis scale={x} y={BOTTOM} ticks={slots.filter((_, index) => !props.isNarrow || index % 2 === 0)} />
+      <Path d={SLOTS.map((slot) => `M${x(slot)},${top}V${floor}`).join('')} weight={0.25} instant />
+      <TimeAxis scale={x} y={floor} ticks={SLOTS.filter((_, index) => !props.isNarrow || index % 2 === 0)} />
       {(isMidway || (time > OPENS && time < END)) && (
-        <TimedPath d={(now) => `M${x(now)},${TOP}V${BOTTOM}`} tone="ink" weight={2} />
+        <TimedPath d={(now) => `M${x(now)},${top}V${floor}`} tone="ink" weight={2} />
       )}
-      <Rows state={state} x={x} />
-      {/* The staircase of slots never reaches this corner. */}
-      {problems.length > 0 && (
-        <Result x={0} y={BOTTOM - 56} tone="lost" caption={problems[1]} backdrop>
-          {problems[0]}
-        </Result>
-      )}
+      <Rows state={state} time={time} isMidway={isMidway} {...layout} />
+      {problem && <Verdict x={width - layout.clearance} y={3} anchor="end" {...problem} />}
       {state.hasOutage ? (
         <Handle
           label="Worker downtime"
@@ -77,9 +70,9 @@ export function Drawing(props: DrawingProps<CadenceState, CadenceActions>): Reac
           {...cadence.actions.absence.params[0]}
           step={5}
           value={absence / 1000}
-          scale={secondsFrom(OPENS)}
-          y={TOP - 33}
-          lineTo={BOTTOM}
+          scale={secondsFrom(left, x)}
+          y={top - 33}
+          lineTo={top}
           width={136}
           onChange={(value) => act('absence', value)}
         >
@@ -87,30 +80,65 @@ export function Drawing(props: DrawingProps<CadenceState, CadenceActions>): Reac
         </Handle>
       ) : (
         <>
-          <Path d={`M${x(OPENS)},${TOP - 8}v-8H${x(OPENS + EVERY)}v8`} tone="due" weight={2} instant />
-          <Label x={x(OPENS + EVERY) + 8} y={TOP - 23} tone="due" strong>
+          <Path d={`M${x(OPENS)},${top - 8}v-8H${x(OPENS + EVERY)}v8`} tone="due" weight={2} instant />
+          <Label x={x(OPENS + EVERY) + 8} y={top - 23} tone="due" strong>
             due every {EVERY / 1000} s
           </Label>
         </>
       )}
-      {/* The pill is attached to the end of the first bar, so that dragging it stretches the bar. */}
-      <Handle
-        label="Run time"
-        text={`${length / 1000} s`}
-        {...cadence.actions.length.params[0]}
-        step={5}
-        value={length / 1000}
-        scale={secondsFrom(OPENS + absence, pill.width / 2 + 4)}
-        y={rowY(OPENS) - 15}
-        width={pill.width}
-        onChange={(value) => act('length', value)}
-      >
-        {pill.prefix}
-        {length / 1000} s
-      </Handle>
+      <RunTime {...props} {...layout} />
       <KeyList name={MAIL.repeat} members={frame.keys.sortedSet(MAIL.repeat)} marks={() => ({ head: true })} />
     </>
   );
+}
+
+/** A round knob at the end of the first bar, so that dragging it stretches the bar. */
+function RunTime({ frame: { state }, act, width, x, y, bar, clearance }: Props & Layout): ReactNode {
+  const seconds = state.length / 1000;
+  const [start, end] = [x(OPENS + state.absence), x(OPENS + state.absence + state.length)];
+  const shift = Math.max(start + clearance - end, 0);
+  const knobLeft = Math.min(end + shift, width - KNOB);
+  const middle = y(OPENS) + bar / 2;
+  // An outage pushes the bar towards the edge, so the label gets shorter and may have to change sides.
+  const place =
+    knobLeft + KNOB + SHORT_LABEL < width
+      ? { x: knobLeft + KNOB + 3, y: middle - 9 }
+      : {
+          x: knobLeft - SHORT_LABEL > start + clearance ? knobLeft : start - clearance,
+          y: y(OPENS) - 20,
+          anchor: 'end' as const,
+        };
+  return (
+    <>
+      <Handle
+        label="Run time"
+        text={`${seconds} s`}
+        {...cadence.actions.length.params[0]}
+        step={5}
+        value={seconds}
+        scale={secondsFrom(start + shift + KNOB / 2, x)}
+        y={middle - KNOB / 2}
+        width={KNOB}
+        height={KNOB}
+        onChange={(value) => act('length', value)}
+      />
+      <Label {...place} tone="ink" strong backdrop>
+        {/* Over the line that shows the wait, a bare number would read as its length. */}
+        {(!state.hasOutage || place.x < start) && 'takes '}
+        {seconds} s
+      </Label>
+    </>
+  );
+}
+
+/** The overlaps and skipped slots so far, if there are any. */
+function findProblem({ runs, length }: CadenceState): Outcome | undefined {
+  const [skipped, peak] = [skippedSlots(runs).length, mostAtOnce(runs)];
+  if (peak > 1) {
+    const caption = skipped > 0 ? `and ${skipped} skipped` : `each takes ${length / 1000} s`;
+    return { text: `${peak} overlap`, caption, tone: 'lost' };
+  }
+  return skipped > 0 ? { text: `${skipped} skipped`, caption: 'worker fell behind', tone: 'lost' } : undefined;
 }
 
 /** What the worker is doing at a time. */

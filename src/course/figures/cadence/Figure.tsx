@@ -1,7 +1,8 @@
 import { Button, NumberField, Switch } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { Drawing, HEIGHT } from './Drawing.tsx';
+import { Drawing } from './Drawing.tsx';
+import { HEIGHT } from './layout.ts';
 import { cadence, type CadenceActions, type CadenceState } from './scenario.ts';
 
 type Props = PartProps<CadenceState, CadenceActions>;
@@ -49,9 +50,10 @@ export default defineFigure(cadence, {
   title: 'When a run outlasts its interval',
   description:
     'A timeline with one row for each minute at which a job is due. Slow runs start late and skip slots at concurrency 1, and overlap at higher concurrency.',
-  prompt: 'Run the schedule, then resize the first bar.',
+  prompt: 'Run the schedule, then drag the round handle.',
   hasPlayer: true,
   keyCommands: ['ZSCORE', 'ZADD'],
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions,
