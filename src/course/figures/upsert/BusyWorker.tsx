@@ -1,38 +1,52 @@
 import { MAIL } from '#engine/queue/index.ts';
 import { Button } from '#ui/controls/index.ts';
-import { anchor, Item, Job, KeyList, Result, Slot, Worker } from '#ui/drawing/index.ts';
+import { Job, Nameplate, Verdict, Worker, WORKER_SIZE } from '#ui/drawing/cast/index.ts';
+import { centred, Item, KeyList, type Point } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { hourAndMinute, slotOf } from '../shared/data/hours.ts';
-import { column, ROWS } from './layout.ts';
+import type { Layout } from './layout.ts';
 import type { UpsertActions, UpsertState } from './scenario.ts';
 
 /** `lost` is the slot of the latest lost run. */
-type Props = DrawingProps<UpsertState, UpsertActions> & { readonly lost: number | undefined };
+type Props = DrawingProps<UpsertState, UpsertActions> & { readonly layout: Layout; readonly lost: number | undefined };
+
+/** Where the running job stands, and its size. */
+export function onWorker({ aside, floor, job }: Layout): Point & { readonly scale: number } {
+  return { x: aside.x + aside.width / 2, y: floor * 0.29, scale: job * 1.1 };
+}
 
 /** The worker, which stays busy until the reader makes it fetch a job. */
-export function BusyWorker({ lost, ...props }: Props): ReactNode {
-  const { keys, state } = props.frame;
-  const { box, card } = column(props, 2);
+export function BusyWorker({ frame: { keys, state }, act, isNarrow, layout, lost }: Props): ReactNode {
   const active = keys.list(MAIL.active);
+  const job = onWorker(layout);
+  const scale = isNarrow ? 0.8 : 1.1;
+  const feet = { x: job.x, y: job.y + WORKER_SIZE.height * scale };
   return (
     <>
-      <Worker {...box} mood={state.isPaused ? 'asleep' : 'busy'} status={state.isPaused ? 'paused' : 'busy'} isColumn />
-      {state.isPaused || active.length > 0 ? (
-        <Slot {...card(1)} />
-      ) : (
-        <Job name="other job" detail="running" state="running" {...card(1)} />
-      )}
-      <KeyList name={MAIL.active} members={active} marks={() => ({ claimed: true })}>
-        {(id) => <Job name="digest" detail={`for ${hourAndMinute(slotOf(id))}`} state="running" {...card(1)} />}
-      </KeyList>
+      <Worker {...feet} scale={scale} mood={state.isPaused ? 'asleep' : 'busy'} />
+      <Nameplate {...feet} name="Worker">
+        {state.isPaused ? 'paused' : 'busy'}
+      </Nameplate>
+      {!state.isPaused && active.length === 0 && <Job name="other job" detail="running" state="ready" {...job} />}
+      <KeyList
+        name={MAIL.active}
+        members={active}
+        marks={() => ({ claimed: true })}
+        describe={(id) => `for ${hourAndMinute(slotOf(id))}`}
+      />
       {lost !== undefined && (
-        <Result {...anchor(card(2), 'top', -24)} anchor="middle" tone="lost" caption="never runs">
-          {hourAndMinute(lost)}
-        </Result>
+        <Verdict
+          x={feet.x}
+          y={feet.y + 52}
+          anchor="middle"
+          tone="lost"
+          text={hourAndMinute(lost)}
+          caption="never runs"
+        />
       )}
-      <Item {...card(ROWS - 1, 44)}>
-        <Button onClick={() => props.act('ask')}>Fetch job</Button>
+      <Item {...centred({ x: feet.x, y: layout.floor - 28 }, Math.min(layout.aside.width - 8, 130), 44)}>
+        <Button onClick={() => act('ask')}>Fetch job</Button>
       </Item>
     </>
   );

@@ -43,6 +43,7 @@ export default defineFigure(upsert, {
   isIntroducing: ({ state }) => isComparing(state),
   hasPlayer: true,
   keyCommands: ['ZREM', 'ZADD'],
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions,

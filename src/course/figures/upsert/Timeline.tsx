@@ -4,29 +4,27 @@ import type { DrawingProps } from '#ui/figure/index.ts';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { FIRST, hourAndMinute } from '../shared/data/hours.ts';
-import { FOOT } from './layout.ts';
 import { EARLIEST, upsert, type UpsertActions, type UpsertState } from './scenario.ts';
 
 /** `pending` and `lost` are slots, in Unix ms. */
 type Props = DrawingProps<UpsertState, UpsertActions> & {
+  readonly floor: number;
   readonly pending: readonly number[];
   readonly lost: readonly number[];
 };
 
-const TOP = FOOT + 6;
-const AXIS = FOOT + 52;
-
 /** The clock, with a tick for each boot and a dot for each job's due time. */
-export function Timeline({ frame: { state }, act, width, isMidway, pending, lost }: Props): ReactNode {
+export function Timeline({ frame: { state }, act, width, isMidway, floor, pending, lost }: Props): ReactNode {
+  const axis = floor + 50;
   const end = Math.max(FIRST + HOUR, state.now, ...pending) + HOUR / 4;
-  const x = scaleLinear([EARLIEST, end], [20, width - 20]).clamp(true);
-  const boots = state.history.filter(({ server }) => server).map(({ time }) => `M${x(time)},${AXIS}v-11`);
+  const x = scaleLinear([EARLIEST, end], [28, width - 28]).clamp(true);
+  const boots = state.history.filter(({ server }) => server).map(({ time }) => `M${x(time)},${axis}v-11`);
   return (
     <>
-      <TimeAxis scale={x} y={AXIS} />
+      <TimeAxis scale={x} y={axis} />
       <Path d={boots.join('')} tone="ink" weight={2} instant />
       {[...new Set([...pending, ...lost])].map((slot) => (
-        <Dot key={slot} x={x(slot)} y={AXIS} radius={6} tone={pending.includes(slot) ? 'due' : 'lost'} instant />
+        <Dot key={slot} x={x(slot)} y={axis} radius={6} tone={pending.includes(slot) ? 'due' : 'lost'} instant />
       ))}
       <Handle
         label="now"
@@ -36,8 +34,8 @@ export function Timeline({ frame: { state }, act, width, isMidway, pending, lost
         value={(state.now - EARLIEST) / MINUTE}
         {...(isMidway && { valueAt: (time: number) => (time - EARLIEST) / MINUTE })}
         scale={scaleLinear([0, (end - EARLIEST) / MINUTE], x.range())}
-        y={TOP}
-        lineTo={AXIS}
+        y={floor + 5}
+        lineTo={axis}
         width={120}
         onChange={(minutes) => act('clock', minutes)}
       >
