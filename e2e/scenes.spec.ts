@@ -1,4 +1,4 @@
-/** The cast and its two scenes, tested through the figures that use them. */
+/** The cast and its scenes, tested through the figures that use them. */
 import { press } from '#course/figures/testing/contract.ts';
 import type { Locator, Page } from '@playwright/test';
 import { membersOf, openFigure, seekTo, showFigure, snapshotsOf } from './figures.ts';
@@ -106,6 +106,7 @@ test.describe('with a fake clock', () => {
 for (const [id, path, buttons] of [
   ['zpopmin', '/r4-03/zpopmin/', ['ZPOPMIN', 'Back', 'Add urgent', 'Add urgent', 'ZPOPMIN', 'ZPOPMIN', 'Back']],
   ['zpopmin-head', '/r4-03/zpopmin/', ['Take next', 'Add to wait', 'Back', 'Take next', 'Add to wait']],
+  ['promote-one', '/r4-01/promote-one-by-name/', ['Promote alert', 'Back', 'Promote all', 'Back', 'Promote alert']],
   ['two-readings', '/r4/', ['Use priority', 'Take next', 'Use time', 'Take next', 'Back', 'Back']],
   ['clock', '/r4/', ['Claim due jobs', 'Back', 'Forward', 'Back', 'Forward']],
 ] as const) {
@@ -278,6 +279,16 @@ const CROWDED = {
   'poll-or-sleep': ['.poll-10.add-3.add-11.add-50.add-2', '.poll-59999.sleep-60.marker-off.add-1'],
   'next-run': [repeat('take', 5), `.remove${repeat('take', 6)}.declare`, '.take.remove.take.declare.take'],
   'cron-or-interval': ['.day.day', '.change-october.zone-utc.backup-shown.now-120'],
+  'claim-race': ['.workers-3.jobs-2.finish', '.jobs-2.rule-obey.finish', '.rule-script.finish'],
+  'score-or-member': ['.all-names', '.all-time', '.all-pop.all-pop', '.range-100-1'],
+  'pack-bits': ['.skip.skip', '.tier-1.counter-4294967295', '.tier-99.counter-9999'],
+  'edge-of-the-double': ['.next', '.overflow.next', '.reach-6.tier-2097155'],
+  'counter-or-timestamp': ['.first-0.second-0', '.first-2999.second-2990'],
+  'fire-time-bits': ['.before-4095.later-there', '.overflow.later-there', '.due-0'],
+  'same-millisecond-band': [repeat('add', 9), `.fill${repeat('add', 8)}`],
+  'job-lifecycle': ['.toggle-priority.next', '.next.next.throw.next.next.throw'],
+  cadence: ['.concurrency-3.length-240.absence-200', '.length-5.absence-300', '.length-120.absence-180'],
+  upsert: ['.fleet.deploy', '.deploy.clock-100.ask', '.pause-paused.clock-45.ask.boot'],
   clock: [
     '.drag-1706648400',
     '.drag-1706649000',

@@ -12,8 +12,8 @@ import type { PromoteActions, PromoteState } from './scenario.ts';
 
 const NAMES = {
   delayed: 'Delayed set',
-  list: ['First: wait list, no priority', 'First: wait list', 'wait list', 'list'],
-  set: ['Then: prioritized, lowest first', 'Then: prioritized set', 'Then: prioritized', 'prioritized', 'set'],
+  list: ['First: wait list', 'wait list', 'list'],
+  set: ['Then: prioritized set', 'Then: prioritized', 'prioritized', 'set'],
 };
 
 /**

@@ -11,6 +11,8 @@ export const SCORES = {
   delayed: { name: 'due time', tone: 'due', describe: ({ due }: Email): string => clockTime(due) },
   prioritized: { name: 'priority', tone: 'priority', describe: ({ tier }: Email): string => `priority ${tier}` },
 } as const;
+/** From a job's feet to the end of its labels, in px. */
+const LABEL_REACH = 86;
 /** In ms. */
 const CROSSING = { ms: 700, gap: 360 };
 
@@ -40,7 +42,12 @@ function Crossing({
   const row = rowOf(email, reading);
   const [start, end] = [layout.door(other, rowOf(email, other)), layout.door(reading, row)];
   const { tone, describe } = SCORES[useLanded(reading, reading, id)];
-  const doors = [start, end].map(({ x, y }) => ({ x, y: y + (JOB_SIZE.height * layout.jobScale) / 2 }));
+  // A job's labels are on its right, so it keeps that far from the right-hand column until it is level with its row.
+  const [left, right] = [Math.min(start.x, end.x), Math.max(start.x, end.x)];
+  const doors = [start, end].map(({ x, y }) => ({
+    x: Math.max(Math.min(x, right - LABEL_REACH), left + 18),
+    y: y + (JOB_SIZE.height * layout.jobScale) / 2,
+  }));
   return (
     <>
       <Line from={start} to={end} instant {...(id === URGENT ? { tone: 'ink', weight: 3.5 } : { weight: 1 })} />

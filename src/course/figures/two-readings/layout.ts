@@ -23,7 +23,7 @@ export interface Layout {
 export function layOut({ width, height, isNarrow }: StageSize): Layout {
   const { margin, top, heading, padding, scale, ...size } = SIZES[isNarrow ? 'narrow' : 'wide'];
   const floor = height - size.floor;
-  const across = Math.max(width * 0.27, isNarrow ? 116 : 160);
+  const across = Math.max(width * 0.27, isNarrow ? 121 : 160);
   const column = (side: Reading): Rect => ({
     x: side === 'delayed' ? margin : width - margin - across,
     y: top,
