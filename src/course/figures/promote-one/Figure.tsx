@@ -25,7 +25,7 @@ export default defineFigure(promoteOne, {
   prompt: 'Promote `alert`. Does it run next?',
   keyCommands: ['ZREM', 'ZADD', 'LPUSH'],
   scenery: 'line',
-  height: { wide: 452, narrow: 400 },
+  height: { wide: 452, narrow: 416 },
   Drawing,
   Actions,
 });

@@ -1,4 +1,4 @@
-import { MAIL } from '#engine/queue/index.ts';
+import { MAIL, unpackPrioritized } from '#engine/queue/index.ts';
 import { Tray, type Mood, type Outcome } from '#ui/drawing/cast/index.ts';
 import { PromotionScene, type DelayedJob } from '#ui/drawing/scenes/promotion/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
@@ -6,7 +6,7 @@ import { formatDuration, SECOND } from '#lib/time.ts';
 import { clockTime, count } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
-import { QueueKeys, readReadyJobs } from '../shared/drawings/ready-jobs.tsx';
+import { QueueKeys } from '../shared/drawings/QueueKeys.tsx';
 import { LAST_SECOND, type SweepActions, type SweepState } from './scenario.ts';
 import { Trapdoor } from './Trapdoor.tsx';
 
@@ -50,7 +50,7 @@ export function Drawing({
         member: id,
         due: due / SECOND,
         time: inScript.has(id)
-          ? { text: 'removed', tone: 'ink' }
+          ? { text: 'in script', tone: 'ink' }
           : isLate
             ? { text: `${formatDuration(now - due)} late`, tone: 'lost' }
             : { text: clockTime(due) },
@@ -87,7 +87,13 @@ export function Drawing({
         }}
         names={{ ...NAMES, delayed: hidden > 0 ? `Delayed (+${hidden})` : 'Delayed set' }}
         delayed={delayed}
-        {...readReadyJobs(keys)}
+        list={keys
+          .list(MAIL.wait)
+          .toReversed()
+          .map((member) => ({ member, state: 'ready' }))}
+        set={keys
+          .sortedSet(MAIL.prioritized)
+          .map((entry) => ({ ...entry, state: 'ready', priority: unpackPrioritized(entry.score).tier }))}
         worker={{ mood: MOODS[worker], job: worker === 'busy' ? 'long job' : undefined }}
         marked={held}
         verdict={judge()}

@@ -5,7 +5,6 @@ import type { ReactNode } from 'react';
 import type { Job as Email } from '../shared/data/jobs.ts';
 import type { Layout } from './layout.ts';
 import { JOBS_OF, otherReading, URGENT, type Reading, type TwoReadingsState } from './scenario.ts';
-import './two-readings.css';
 
 export const SCORES = {
   delayed: { name: 'due time', tone: 'due', describe: ({ due }: Email): string => clockTime(due) },
@@ -41,6 +40,8 @@ function Crossing({
   const other = otherReading(reading);
   const row = rowOf(email, reading);
   const [start, end] = [layout.door(other, rowOf(email, other)), layout.door(reading, row)];
+  // The new head waits for the old one to land, so that only one job looks next.
+  const isSettled = useLanded(reading) === reading;
   const { tone, describe } = SCORES[useLanded(reading, reading, id)];
   // A job's labels are on its right, so it keeps that far from the right-hand column until it is level with its row.
   const [left, right] = [Math.min(start.x, end.x), Math.max(start.x, end.x)];
@@ -57,7 +58,7 @@ function Crossing({
         {...layout.feet(reading, row)}
         scale={layout.jobScale}
         side="right"
-        state={taken.includes(id) ? 'finished' : id === head ? 'ready' : 'waiting'}
+        state={taken.includes(id) ? 'finished' : id === head && isSettled ? 'ready' : 'waiting'}
         isMarked={id === URGENT}
         detail={
           taken.includes(id) ? `ran ${ordinal(taken.indexOf(id) + 1)}` : <span data-tone={tone}>{describe(email)}</span>

@@ -1,4 +1,3 @@
-import { ordinal } from '#lib/words.ts';
 import { Fragment, type ReactNode } from 'react';
 import {
   Ground,
@@ -12,7 +11,6 @@ import {
   Worker,
   type Outcome,
 } from '../../cast/index.ts';
-import { JobButton } from '../../JobButton.tsx';
 import { Label } from '../../Label.tsx';
 import { relativeX, useStage } from '../../stage-context.ts';
 import { Gaps } from '../line/Gaps.tsx';
@@ -22,7 +20,7 @@ import { DelayedRow, type DraggableClock } from './DelayedRow.tsx';
 import { measurePromotion, type Measures } from './measures.ts';
 import { placeLine, placeOthers, placeRow, traceDescent } from './places.tsx';
 import './promotion.css';
-import type { Place, PromotionContents } from './types.ts';
+import type { PromotionContents } from './types.ts';
 import { useMoves } from './use-moves.ts';
 
 interface PromotionSceneProps extends PromotionContents {
@@ -36,7 +34,7 @@ interface PromotionSceneProps extends PromotionContents {
   /** In px. Defaults to the stage's. */
   readonly height?: number;
   /** Draws what the figure adds, behind the jobs. */
-  readonly children?: (measures: Measures, row: readonly Place[]) => ReactNode;
+  readonly children?: (measures: Measures) => ReactNode;
 }
 
 /** The timeline above, feeding the line below. List the keys beside it with `KeyList`. */
@@ -50,7 +48,7 @@ export function PromotionScene({
   ...contents
 }: PromotionSceneProps): ReactNode {
   const stage = useStage();
-  const { delayed, worker, marked, hasRanks } = contents;
+  const { delayed, worker, marked } = contents;
   const measures = measurePromotion({ ...stage, height: height ?? stage.height }, contents, clock !== undefined);
   const { floor, rows, slot, jobHeight, worker: machine } = measures.set;
   const row = placeRow(contents, measures);
@@ -94,33 +92,29 @@ export function PromotionScene({
             Worker
           </Label>
         )}
-        {hasRanks &&
-          line.map((spot) => (
-            <Label key={spot.x} x={spot.x} y={rows.scores} anchor="middle" tone="ink" strong={spot.member === marked}>
-              {ordinal(spots.indexOf(spot) + 1)}
-            </Label>
-          ))}
         <Gaps gaps={gaps} measures={measures.set} />
         {delayed.map(({ member, trail }, index) => {
           const spot = line.find((each) => each.member === member);
           const points = spot && trail && traceDescent(row[index]!.x, spot, line, measures);
-          return points && <Trail key={member} points={points} tone={trail} weight={trail === 'muted' ? 1.2 : 2.6} />;
+          return points && <Trail key={member} points={points} tone={trail} weight={2.6} />;
         })}
       </div>
       {mood && <Worker x={machine.x} y={floor} scale={machine.scale} mood={mood} />}
-      {children?.(measures, row)}
+      {children?.(measures)}
       {line.map(
         (spot) => spot.plinth && <Plinth key={spot.member} spot={spot} measures={measures.set} move={moveOf(spot)} />,
       )}
-      {places.map((place) => {
-        const { member, x, y, look, zone } = place;
-        const press = zone === 'delayed' && delayed.find((job) => job.member === member)!.press;
-        return (
-          <Job key={member} name={member} x={x} y={y} {...look} isMarked={member === marked} move={moveOf(place)}>
-            {press && <JobButton {...press} />}
-          </Job>
-        );
-      })}
+      {places.map((place) => (
+        <Job
+          key={place.member}
+          name={place.member}
+          x={place.x}
+          y={place.y}
+          {...place.look}
+          isMarked={place.member === marked}
+          move={moveOf(place)}
+        />
+      ))}
       {verdict && <Verdict key={verdict.text} {...verdict} x={stage.width - inset} y={inset / 2 - 2} anchor="end" />}
     </>
   );

@@ -47,18 +47,12 @@ export function measurePromotion(
   contents: PromotionContents,
   hasClock: boolean,
 ): Measures {
-  const { delayed, list, set, worker, hasRanks } = contents;
+  const { delayed, list, set, worker } = contents;
   const size = SIZES[isNarrow ? 'narrow' : 'wide'];
   const margin = size.margin + (hasClock ? CLOCK_MARGIN : 0);
   const slots = scaleLinear([0, Math.max(delayed.length, 1)], [margin, width - size.margin]);
 
-  const captions = hasRanks ? 'ranks' : undefined;
-  const line = measureLine(
-    { x: 0, y: 0, width, height },
-    isNarrow,
-    { set: [], capacity: 1, levels: 2, captions },
-    false,
-  );
+  const line = measureLine({ x: 0, y: 0, width, height }, isNarrow, { set: [], capacity: 1, levels: 2 }, false);
   const left = worker ? line.set.x : margin;
   const divide = list && set ? size.divide : 0;
   const room = width - size.margin - left - divide;

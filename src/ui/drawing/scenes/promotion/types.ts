@@ -1,5 +1,4 @@
 import type { JobLook, JobState, Mood } from '../../cast/index.ts';
-import type { JobPress } from '../../JobButton.tsx';
 import type { Tone } from '../../tone.ts';
 import type { Point } from '../../types.ts';
 import type { QueuedJob, ScoredJob, Spot } from '../line/types.ts';
@@ -18,7 +17,6 @@ export interface DelayedJob {
   readonly status: 'delayed' | 'held' | 'gone';
   /** Draws the way that it took, once it is in the line. */
   readonly trail?: Tone | undefined;
-  readonly press?: JobPress | undefined;
 }
 
 export interface PromotionContents {
@@ -32,8 +30,6 @@ export interface PromotionContents {
   readonly worker?: { readonly mood: Mood; readonly job?: string | undefined } | undefined;
   /** The job that the event is about. */
   readonly marked?: string | undefined;
-  /** Numbers the line's positions on the floor. */
-  readonly hasRanks?: boolean;
 }
 
 /** Where a job is, and how it looks there. */

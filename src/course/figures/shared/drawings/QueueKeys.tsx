@@ -1,24 +1,9 @@
-/** The parts that the figures about promotion share. */
 import { dueBound, MAIL, unpackPrioritized } from '#engine/queue/index.ts';
 import type { KeyView } from '#engine/replay/index.ts';
 import { KeyList } from '#ui/drawing/index.ts';
-import type { QueuedJob, ScoredJob } from '#ui/drawing/scenes/line/index.ts';
 import { clockTime } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { priorityText, runOrder, type DelayedJob } from '../scenarios/delayed-jobs.ts';
-
-/** The wait list and the prioritized set as jobs for the scene. */
-export function readReadyJobs(keys: KeyView): { list: QueuedJob[]; set: ScoredJob[] } {
-  return {
-    list: keys
-      .list(MAIL.wait)
-      .toReversed()
-      .map((member) => ({ member, state: 'ready' })),
-    set: keys
-      .sortedSet(MAIL.prioritized)
-      .map(({ member, score }) => ({ member, score, state: 'ready', priority: unpackPrioritized(score).tier })),
-  };
-}
 
 interface QueueKeysProps {
   readonly keys: KeyView;
