@@ -80,7 +80,7 @@ export function Drawing({
         anchor="middle"
         tone="ink"
       >
-        added <b>{Math.abs(state.first - state.second)} µs</b> apart
+        added <b>{Math.abs(landed.first - landed.second)} µs</b> apart
       </Label>
       {DRAGS.map(({ id, action }) => (
         <Job
@@ -108,7 +108,13 @@ export function Drawing({
       ))}
       {TIE_BREAKERS.map((tieBreaker, index) => (
         <Fragment key={tieBreaker}>
-          <Queue box={tray(index)} tieBreaker={tieBreaker} state={landed} scale={scale} />
+          <Queue
+            box={tray(index)}
+            tieBreaker={tieBreaker}
+            state={landed}
+            isChanging={landed !== state && tieBreaker === 'timestamp'}
+            scale={scale}
+          />
           <p className="visually-hidden">
             With a {tieBreaker}, {state.orders[tieBreaker][0]!.member} runs first: {judge(state, tieBreaker).caption}.
           </p>

@@ -39,11 +39,13 @@ interface QueueProps {
   readonly box: Rect;
   readonly tieBreaker: TieBreaker;
   readonly state: CounterOrTimestampState;
+  /** Whether `state` is about to be replaced, so that its verdict no longer holds. */
+  readonly isChanging: boolean;
   readonly scale: number;
 }
 
 /** The stamp that one tie-breaker gives each job, joined to that job's position in the queue for the worker. */
-export function Queue({ box, tieBreaker, state, scale }: QueueProps): ReactNode {
+export function Queue({ box, tieBreaker, state, isChanging, scale }: QueueProps): ReactNode {
   const { isNarrow } = useStage();
   const rows = isNarrow ? NARROW : WIDE;
   const members = state.orders[tieBreaker];
@@ -87,7 +89,7 @@ export function Queue({ box, tieBreaker, state, scale }: QueueProps): ReactNode 
             <Tile x={column(turn)} y={box.y + rows.stamps} width={isNarrow ? 53 : 68} isTaken>
               {tieBreaker === 'counter' ? unpackPrioritized(members[rank]!.score).arrival : `${ms % 1000} ms`}
             </Tile>
-            {!isSwapping && (
+            {!isSwapping && !isChanging && (
               <Trail
                 points={drop(
                   { x: column(turn), y: box.y + rows.stamps + TILE_HEIGHT + 4 },
@@ -101,7 +103,7 @@ export function Queue({ box, tieBreaker, state, scale }: QueueProps): ReactNode 
               x={column(rank)}
               y={floor}
               scale={scale}
-              state={rank === 0 ? 'ready' : rank > turn ? 'late' : 'waiting'}
+              state={rank === 0 ? 'ready' : rank > turn ? 'kept' : 'waiting'}
               move={rank === 0 ? { route: over(overhead + 6), ms: 620 } : { delay: 170, ms: 200 }}
             />
             <Label x={column(turn)} y={floor + 3} anchor="middle">
@@ -110,7 +112,7 @@ export function Queue({ box, tieBreaker, state, scale }: QueueProps): ReactNode 
           </Fragment>
         );
       })}
-      <Verdict key={outcome.text} x={middle} y={box.y + rows.verdict} anchor="middle" {...outcome} />
+      {!isChanging && <Verdict key={outcome.text} x={middle} y={box.y + rows.verdict} anchor="middle" {...outcome} />}
     </div>
   );
 }

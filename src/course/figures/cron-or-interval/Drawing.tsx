@@ -73,7 +73,7 @@ export function Drawing({
         <Path d={breaks.map((x) => `M${x - 5},${underside - 4}l5,-13m5,0l-5,13`).join('')} tone="ink" instant />
         <Path d={tear(breaks[0]!, header + TITLE, axis)} tone="lost" fill="tint" instant />
         <Label x={breaks[0]!} y={underside + 3} anchor="middle" tone="lost" strong>
-          {hourWidth > 70 ? JUMPS[state.change].join('→') : 'DST'}
+          {hourWidth > 70 && width > 720 ? JUMPS[state.change].join('→') : 'DST'}
         </Label>
         {mornings.map((hours) => (
           <Label key={hours[0]} x={mean(hours, at)!} y={underside + 3} anchor="middle" tone="ink" strong>

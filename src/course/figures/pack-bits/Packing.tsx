@@ -27,11 +27,13 @@ const BLOCKS = { min: 3.55, max: 5 };
 const MIN_WIDTH = { worker: 172, numbers: 330 };
 /** The thinnest slivers that can be seen, and that hold one and two lines of text, in px. */
 const MIN_SLIVER = { visible: 4, word: 19, number: 38 };
+/** The plinths slide past each other at full height, because one that sank would look like a falling score. */
+const SWAP: Move = { ms: 340, delay: 260 };
 const COMPACT = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 });
+const IN_WORDS = new Intl.NumberFormat('en', { notation: 'compact', compactDisplay: 'long' });
 
 /** `2.1M` for 2,097,151. Up to four digits are left as they are. */
 const abbreviate = (value: number): string => (value < 10_000 ? String(value) : COMPACT.format(value));
-const inFull = (value: number): string => (value < 10_000 ? String(value) : groupDigits(value));
 
 interface PackingProps {
   readonly x: number;
@@ -50,7 +52,7 @@ function judge({ tier, counter, multiplier }: PackingProps): Outcome {
   const carry = Math.floor(counter / multiplier);
   return carry > 0
     ? { text: 'Overflows', caption: `into priority ${abbreviate(tier + carry)}`, tone: 'lost' }
-    : { text: 'Fits', caption: `within priority ${abbreviate(tier)}`, tone: 'success' };
+    : { text: 'Fits', caption: `room for ${IN_WORDS.format(multiplier - 1)}`, tone: 'success' };
 }
 
 /** `mine` and its rival, standing on the scores that one multiplier gives them. */
@@ -87,7 +89,7 @@ export function Packing(props: PackingProps): ReactNode {
   function moveOf(member: string): Move {
     if (isDragging) return { instant: true };
     if (!mover) return { ms: 800 };
-    return member === MINE ? { route: over(spots[0]!.plinth.top - size.jobHeight), ms: 1000 } : { ms: 340, delay: 260 };
+    return member === MINE ? { route: over(spots[0]!.plinth.top - size.jobHeight), ms: 1000 } : SWAP;
   }
 
   return (
@@ -142,15 +144,19 @@ export function Packing(props: PackingProps): ReactNode {
         const { top, sliver, job } = spot.plinth;
         const { member, priority, arrival, score } = job;
         const isAhead = member === order[0];
-        const isExact = score < (isRoomy ? 1e11 : 1e4);
         const sum = (
           <>
             <b data-tone="priority">{priority > 99 ? '…' : priority}</b> × {factor}
             <br />+ <b data-tone="arrival">{abbreviate(arrival)}</b>
             <br />
-            <strong data-tone={arrival >= multiplier ? 'lost' : 'ink'}>
-              {isExact ? `= ${inFull(score)}` : `≈ ${abbreviate(score)}`}
-            </strong>
+            {multiplier === SMALL_MULTIPLIER && score < 1e4 ? (
+              <>
+                = <b data-tone={arrival >= multiplier ? 'lost' : 'priority'}>{Math.floor(score / multiplier)}</b>{' '}
+                <b data-tone="arrival">{String(score % multiplier).padStart(3, '0')}</b>
+              </>
+            ) : (
+              isRoomy && score < 1e11 && <strong>= {groupDigits(score)}</strong>
+            )}
           </>
         );
         const words = (
@@ -163,7 +169,7 @@ export function Packing(props: PackingProps): ReactNode {
             <Plinth
               spot={spot}
               measures={measures}
-              move={moveOf(member)}
+              move={mover && !isDragging ? SWAP : moveOf(member)}
               caption={sum}
               sliverLabel={sliver >= MIN_SLIVER.word && words}
             />
@@ -172,8 +178,8 @@ export function Packing(props: PackingProps): ReactNode {
               x={spot.x}
               y={top}
               scale={size.job}
-              state={arrival >= multiplier ? 'late' : isAhead ? 'ready' : 'waiting'}
-              note={isAhead && !hasWorker ? 'ahead' : undefined}
+              state={arrival >= multiplier ? 'late' : isAhead && member === MINE ? 'ready' : 'waiting'}
+              note={isAhead ? 'ahead' : undefined}
               isMarked={member === MINE}
               move={moveOf(member)}
             />

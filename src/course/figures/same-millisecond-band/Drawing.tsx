@@ -160,7 +160,7 @@ export function Drawing({
           </Label>
         </>
       )}
-      <Machine kind="producer" x={width / 2} y={floor} scale={scale} mood={isAirborne ? 'busy' : 'awake'} />
+      <Machine kind="producer" x={width / 2} y={floor} scale={scale} mood={isAirborne ? 'reading' : 'awake'} />
       <Label x={width / 2 - 44 * scale} y={floor - 44 * scale} anchor="end" tone="ink" strong>
         Producer
       </Label>
