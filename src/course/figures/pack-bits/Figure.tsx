@@ -6,7 +6,7 @@ import { packBits, SKIP } from './scenario.ts';
 export default defineFigure(packBits, {
   title: 'Priority × multiplier + arrival',
   description:
-    'The jobs `mine` and `bulk` stand on their scores, once for each of two multipliers. A score is one block for each level of priority, with the arrival number on top. With 1000, a four-digit arrival number outgrows a block, so `mine` falls behind the less urgent `bulk`. With 2³², it is still a sliver, and `mine` keeps its priority.',
+    'The score of the job `mine` as a priority and a gauge that its arrival number fills, for each of two multipliers, above the queue that results, with its scores. With 1000, a four-digit arrival number overflows the gauge and carries into the priority, and the job runs behind a less urgent one. With 2³², the job keeps its priority.',
   prompt: 'Make `mine` arrive later, or drag its arrival number.',
   keyCommands: ['INCR', 'ZADD'],
   hasPlayer: true,

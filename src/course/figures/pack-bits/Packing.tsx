@@ -1,191 +1,110 @@
 import type { ScoredMember } from '#engine/redis/index.ts';
-import {
-  hop,
-  Job,
-  over,
-  Trail,
-  Verdict,
-  Worker,
-  WORKER_SIZE,
-  type Move,
-  type Outcome,
-} from '#ui/drawing/cast/index.ts';
-import { Label, Line, useStage } from '#ui/drawing/index.ts';
-import { groupDigits, Plinth, useOvertaking } from '#ui/drawing/scenes/line/index.ts';
+import { Job, JOB_SIZE, Tray, useLanded, Verdict, type Route } from '#ui/drawing/cast/index.ts';
+import { Label, useStage } from '#ui/drawing/index.ts';
 import { Fragment, type ReactNode } from 'react';
-import { MINE, RIVAL, SMALL_MULTIPLIER } from './scenario.ts';
+import { abbreviate, Gauge } from './Gauge.tsx';
+import { MINE, SMALL_MULTIPLIER } from './scenario.ts';
 
-export const HEADING_Y = 42;
-/** `ceiling` is the top of the tallest plinth. */
-const SIZES = {
-  wide: { ceiling: 196, job: 1.1, jobHeight: 76, gap: 10 },
-  narrow: { ceiling: 165, job: 0.82, jobHeight: 60, gap: 4 },
-};
-/** How many blocks fit under the ceiling. The blocks shrink as far as `max`, and a taller plinth is drawn broken. */
-const BLOCKS = { min: 3.55, max: 5 };
-/** The narrowest halves that fit a worker, and numbers in full, in px. */
-const MIN_WIDTH = { worker: 172, numbers: 330 };
-/** The thinnest slivers that can be seen, and that hold one and two lines of text, in px. */
-const MIN_SLIVER = { visible: 4, word: 19, number: 38 };
-/** The plinths slide past each other at full height, because one that sank would look like a falling score. */
-const SWAP: Move = { ms: 340, delay: 260 };
-const COMPACT = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 });
-const IN_WORDS = new Intl.NumberFormat('en', { notation: 'compact', compactDisplay: 'long' });
+/** The top of each part, in px. */
+const TOPS = { heading: 41, gauge: 81, queue: 124 };
 
-/** `2.1M` for 2,097,151. Up to four digits are left as they are. */
-const abbreviate = (value: number): string => (value < 10_000 ? String(value) : COMPACT.format(value));
+interface PartsProps {
+  readonly score: number;
+  readonly multiplier: number;
+  readonly hasCarried: boolean;
+}
+
+/** A score in the colours of its two fields. With the small multiplier, they are simply its digits. */
+function Parts({ score, multiplier, hasCarried }: PartsProps): ReactNode {
+  const [priority, arrival] = [Math.floor(score / multiplier), score % multiplier];
+  const isSmall = multiplier === SMALL_MULTIPLIER;
+  if (isSmall && priority >= 10_000) return `≈ ${abbreviate(score)}`;
+  return (
+    <>
+      <b data-tone={hasCarried ? 'lost' : 'priority'}>{abbreviate(priority)}</b>
+      {isSmall ? '\u2009' : '×2³²\u2009+\u2009'}
+      <b data-tone="arrival">{isSmall ? String(arrival).padStart(3, '0') : abbreviate(arrival)}</b>
+    </>
+  );
+}
 
 interface PackingProps {
   readonly x: number;
   readonly width: number;
   readonly floor: number;
   readonly multiplier: number;
+  /** The arrival number of `mine`. */
+  readonly arrival: number;
   /** Scored with this multiplier, in run order. */
-  readonly set: readonly ScoredMember[];
-  /** The priority and arrival number of `mine`. */
-  readonly tier: number;
-  readonly counter: number;
-  readonly isDragging: boolean;
+  readonly jobs: readonly ScoredMember[];
+  /** Jobs before this rank are not drawn. */
+  readonly firstRank: number;
 }
 
-function judge({ tier, counter, multiplier }: PackingProps): Outcome {
-  const carry = Math.floor(counter / multiplier);
-  return carry > 0
-    ? { text: 'Overflows', caption: `into priority ${abbreviate(tier + carry)}`, tone: 'lost' }
-    : { text: 'Fits', caption: `room for ${IN_WORDS.format(multiplier - 1)}`, tone: 'success' };
-}
-
-/** `mine` and its rival, standing on the scores that one multiplier gives them. */
-export function Packing(props: PackingProps): ReactNode {
-  const { x, width, floor, multiplier, set, tier, counter, isDragging } = props;
-  const { isNarrow } = useStage();
-  const size = SIZES[isNarrow ? 'narrow' : 'wide'];
-  const pair = set.filter(({ member }) => member === MINE || member === RIVAL.id);
-  const { order, mover, isSettled } = useOvertaking(pair);
-  const verdict = judge(props);
-  const factor = multiplier === SMALL_MULTIPLIER ? multiplier : '2³²';
-  const isRoomy = width >= MIN_WIDTH.numbers;
-  const hasWorker = width >= MIN_WIDTH.worker;
-  const gutter = hasWorker ? width * 0.25 : size.gap;
-  const slot = (width - gutter - size.gap) / 2;
-  const unit = (floor - size.ceiling) / Math.min(Math.max(tier + counter / multiplier, BLOCKS.min), BLOCKS.max);
-  const measures = { floor, unit, plinthWidth: slot - size.gap };
-
-  const spots = [RIVAL, { id: MINE, tier, counter }].map(({ id, tier: priority, counter: arrival }) => {
-    const blocks = Math.min(priority, BLOCKS.max - 1);
-    const extra = Math.min(arrival / multiplier, BLOCKS.max - blocks);
-    const rest = (extra % 1) * unit;
-    const sliver = Math.round(Math.floor(extra) * unit + (rest && Math.max(rest, MIN_SLIVER.visible)));
-    const job = { ...pair.find(({ member }) => member === id)!, priority, arrival };
-    const plinth = { top: floor - blocks * unit - sliver, sliver, isBroken: blocks < priority, job };
-    return { x: x + gutter + (order.indexOf(id) + 0.5) * slot, plinth, isClipped: extra < arrival / multiplier };
-  });
-  const worker = { x: x + gutter / 2 + 1, y: floor, scale: Math.min((gutter - 6) / WORKER_SIZE.width, 1) };
-  const exit = { x: x + gutter, y: spots.find(({ plinth }) => plinth.job.member === order[0])!.plinth.top + 14 };
-  const intake = { x: worker.x, y: floor - WORKER_SIZE.height * worker.scale - 5 };
-  const limit = floor - (tier + 1) * unit;
-  const hasLimit = limit >= size.ceiling && limit < intake.y;
-
-  function moveOf(member: string): Move {
-    if (isDragging) return { instant: true };
-    if (!mover) return { ms: 800 };
-    return member === MINE ? { route: over(spots[0]!.plinth.top - size.jobHeight), ms: 1000 } : SWAP;
-  }
+/** The score of `mine` with one multiplier, above the queue that results. */
+export function Packing({ x, width, floor, multiplier, arrival, jobs, firstRank }: PackingProps): ReactNode {
+  const stage = useStage();
+  const carry = Math.floor(arrival / multiplier);
+  const mine = jobs.find(({ member }) => member === MINE)!;
+  const shown = jobs.slice(firstRank);
+  const priorities = shown.map(({ score }) => Math.floor(score / multiplier));
+  const pitch = (floor - TOPS.queue) / shown.length;
+  const isRoomy = stage.width >= 360;
+  const gutter = isRoomy ? Math.max(width * 0.3, 54) : 32;
+  const scale = Math.min((pitch - 12) / JOB_SIZE.height, isRoomy ? stage.width / 600 : 0.42);
+  const isPassing = useLanded(shown.indexOf(mine)) !== shown.indexOf(mine);
+  const aside: Route = (from, to) => [from, ...[from, to].map(({ y }) => ({ x: to.x - gutter, y })), to];
 
   return (
     <>
-      <Label x={x + width / 2} y={HEADING_Y} anchor="middle" tone="ink">
-        <b>Multiplier {factor}</b>
-        {hasWorker && (
-          <>
-            {' '}
-            ={' '}
-            <span className={isRoomy ? 'line-term' : undefined} data-tone="priority">
-              1 block
-            </span>
-          </>
-        )}
+      <Label x={x} y={TOPS.heading} tone="ink" strong>
+        Multiplier {multiplier === SMALL_MULTIPLIER ? multiplier : '2³²'}
       </Label>
-      {isSettled || isDragging ? (
-        <Verdict x={x + width / 2} y={HEADING_Y + (isNarrow ? 18 : 23)} anchor="middle" {...verdict} />
-      ) : (
-        <p className="visually-hidden">
-          {verdict.text} {verdict.caption}
-        </p>
-      )}
-      {hasLimit && (
-        <Line
-          from={{ x: x + size.gap, y: limit }}
-          to={{ x: x + width - size.gap, y: limit }}
-          tone="priority"
-          dashed
-          instant
-        />
-      )}
-      {hasWorker && (
-        <div aria-hidden="true">
-          {hasLimit && (
-            <Label x={worker.x} y={limit - (isRoomy ? 39 : 20)} anchor="middle" tone="priority">
-              {isRoomy && <div>priority {tier + 1}</div>}
-              {isRoomy && 'from '}
-              {factor === multiplier ? (tier + 1) * multiplier : `${tier + 1}×${factor}`}
-            </Label>
-          )}
-          {!mover && exit.y > limit && exit.y < intake.y - 12 && <Trail points={hop(2)(exit, intake)} tone="due" />}
-          <Worker {...worker} mood="awake" />
-          {!isNarrow && (
-            <Label x={worker.x} y={floor + 5} anchor="middle" tone="ink" strong>
-              Worker
-            </Label>
-          )}
-        </div>
-      )}
-      {spots.map((spot) => {
-        const { top, sliver, job } = spot.plinth;
-        const { member, priority, arrival, score } = job;
-        const isAhead = member === order[0];
-        const sum = (
-          <>
-            <b data-tone="priority">{priority > 99 ? '…' : priority}</b> × {factor}
-            <br />+ <b data-tone="arrival">{abbreviate(arrival)}</b>
-            <br />
-            {multiplier === SMALL_MULTIPLIER && score < 1e4 ? (
-              <>
-                = <b data-tone={arrival >= multiplier ? 'lost' : 'priority'}>{Math.floor(score / multiplier)}</b>{' '}
-                <b data-tone="arrival">{String(score % multiplier).padStart(3, '0')}</b>
-              </>
-            ) : (
-              isRoomy && score < 1e11 && <strong>= {groupDigits(score)}</strong>
-            )}
-          </>
-        );
-        const words = (
-          <>
-            {spot.isClipped ? 'off scale' : 'arrival'} {sliver >= MIN_SLIVER.number && <b>{abbreviate(arrival)}</b>}
-          </>
-        );
+      <Gauge y={TOPS.gauge} score={mine.score} {...{ x, width, multiplier, carry }} />
+      <div aria-hidden="true">
+        {[...new Set(priorities)].map((priority) => {
+          const [first, last] = [priorities.indexOf(priority), priorities.lastIndexOf(priority)];
+          const y = TOPS.queue + first * pitch;
+          const height = (last - first + 1) * pitch - 5;
+          return (
+            <Fragment key={priority}>
+              <Tray {...{ x, y, width, height }} />
+              {!isPassing && (
+                <Label x={x + gutter / 2} y={y + height / 2 - (isRoomy ? 18 : 9)} anchor="middle" tone="priority">
+                  {isRoomy && <div>priority</div>}
+                  <b>{abbreviate(priority)}</b>
+                </Label>
+              )}
+            </Fragment>
+          );
+        })}
+      </div>
+      {shown.map(({ member, score }, row) => {
+        const isMine = member === MINE;
+        // The other jobs are smaller, so that the eye stays on the one whose score changes.
+        const size = isMine ? scale : scale * 0.76;
         return (
-          <Fragment key={member}>
-            <Plinth
-              spot={spot}
-              measures={measures}
-              move={mover && !isDragging ? SWAP : moveOf(member)}
-              caption={sum}
-              sliverLabel={sliver >= MIN_SLIVER.word && words}
-            />
-            <Job
-              name={member}
-              x={spot.x}
-              y={top}
-              scale={size.job}
-              state={arrival >= multiplier ? 'late' : isAhead && member === MINE ? 'ready' : 'waiting'}
-              note={isAhead ? 'ahead' : undefined}
-              isMarked={member === MINE}
-              move={moveOf(member)}
-            />
-          </Fragment>
+          <Job
+            key={member}
+            name={member}
+            x={x + gutter + (JOB_SIZE.width * scale) / 2}
+            y={TOPS.queue + (row + 0.5) * pitch + (JOB_SIZE.height * size) / 2 - 2}
+            scale={size}
+            side="right"
+            state={!isMine ? 'waiting' : carry > 0 ? 'late' : 'ready'}
+            isMarked={isMine}
+            detail={<Parts score={score} multiplier={multiplier} hasCarried={isMine && carry > 0} />}
+            move={isMine ? { route: aside, ms: 700 } : { ms: 260, delay: 160 }}
+          />
         );
       })}
+      <Verdict
+        x={x + width / 2}
+        y={floor + 4}
+        anchor="middle"
+        text={carry > 0 ? 'Overflows' : 'Fits'}
+        tone={carry > 0 ? 'lost' : 'success'}
+      />
     </>
   );
 }

@@ -30,13 +30,11 @@ const TIER_BITS = 21;
 /** The reader's job. */
 export const MINE = 'mine';
 const START = { tier: 2, counter: 5 };
-/** The less urgent job that the drawing compares it with. */
-export const RIVAL = { id: 'bulk', tier: 3, counter: 4 };
 const OTHERS = [
   { id: 'urgent', tier: 1, counter: 6 },
   { id: 'early', tier: 2, counter: 7 },
   { id: 'late', tier: 2, counter: 9 },
-  RIVAL,
+  { id: 'bulk', tier: 3, counter: 4 },
 ];
 
 /** Adds the reader's job as `addPrioritizedJob-9` would if INCR returned `counter`. */
@@ -63,8 +61,9 @@ function explain({ tier, counter, cramped }: PackBitsState): string {
   const carry = Math.floor(counter / SMALL_MULTIPLIER);
   if (carry === 0) return `Arrival ${counter} fits under both multipliers, so \`mine\` keeps priority ${tier}.`;
   const ahead = cramped[cramped.findIndex(({ member }) => member === MINE) - 1]?.member;
-  return ahead === RIVAL.id && RIVAL.tier > tier
-    ? `With × ${SMALL_MULTIPLIER}, \`mine\` now runs after \`${RIVAL.id}\`, a priority ${RIVAL.tier} job. With × 2³², it keeps priority ${tier}.`
+  const overtaker = OTHERS.find((job) => job.id === ahead && job.tier > tier);
+  return overtaker
+    ? `With × ${SMALL_MULTIPLIER}, \`mine\` now runs after \`${overtaker.id}\`, a priority ${overtaker.tier} job. With × 2³², it keeps priority ${tier}.`
     : `With × ${SMALL_MULTIPLIER}, arrival ${counter} carries into the priority and turns ${tier} into ${tier + carry}.`;
 }
 

@@ -7,8 +7,8 @@ import type { Measures } from './measures.ts';
 import type { Spot } from './types.ts';
 
 interface PlinthProps {
-  readonly spot: Pick<Spot, 'x' | 'plinth'> & Partial<Spot>;
-  readonly measures: Pick<Measures, 'floor' | 'plinthWidth' | 'unit'>;
+  readonly spot: Spot;
+  readonly measures: Measures;
   /** The move of the job that stands on it. */
   readonly move: Move;
   /** Whether its job has left. */
@@ -18,16 +18,14 @@ interface PlinthProps {
   readonly onFocusChange?: (hasFocus: boolean) => void;
   /** The score, on the floor. */
   readonly caption?: ReactNode;
-  /** Words for a sliver that is thick enough to hold them. */
-  readonly sliverLabel?: ReactNode;
   /** A `DragInput`, which covers the label. */
   readonly children?: ReactNode;
   /** Makes the label stand out as the thing to drag. `main` is solid, in place of the primary button. */
   readonly emphasis?: 'main' | 'outlined' | undefined;
 }
 
-/** Its middle, its top, the heights of its sliver and of one block, and the opacity of its caption. */
-type Column = Record<'x' | 'y' | 'sliver' | 'unit' | 'opacity', number>;
+/** Its middle, its top and the opacity of its caption. */
+type Column = Record<'x' | 'y' | 'opacity', number>;
 
 const COMPACT = new Intl.NumberFormat('en', { notation: 'compact' });
 /** The narrowest plinths that have room for the word “priority”, above the number and beside it, in px. */
@@ -38,7 +36,7 @@ const share = (progress: number, from: number, to: number): number =>
 
 /** A score drawn as a height. It rises out of the floor, so that it can change its height without a layout. */
 export function Plinth(props: PlinthProps): ReactNode {
-  const { spot, measures, move, isSinking, isFolded, onFocusChange, caption, sliverLabel, emphasis, children } = props;
+  const { spot, measures, move, isSinking, isFolded, onFocusChange, caption, emphasis, children } = props;
   const stage = useStage();
   const pace = usePace();
   const { floor, plinthWidth, unit } = measures;
@@ -48,8 +46,8 @@ export function Plinth(props: PlinthProps): ReactNode {
     useRef<HTMLDivElement>(null),
     useRef<HTMLElement>(null),
   ];
-  const sunk: Column = { x: spot.x, y: floor + 1, sliver, unit, opacity: 0 };
-  const target = isSinking ? sunk : { x: spot.x, y: top, sliver, unit, opacity: 1 };
+  const sunk: Column = { x: spot.x, y: floor + 1, opacity: 0 };
+  const target = isSinking ? sunk : { x: spot.x, y: top, opacity: 1 };
   const [entry] = useState(() => (stage.canAnimate() ? sunk : undefined));
 
   function plan(start: Column): Plan<Column> {
@@ -68,12 +66,10 @@ export function Plinth(props: PlinthProps): ReactNode {
     entry,
     instant: move.instant || move.isCut,
     plan,
-    draw({ x, y, opacity, ...shown }) {
+    draw({ x, y, opacity }) {
       if (!column.current || !blocks.current) return;
       column.current.style.transform = across(x);
       blocks.current.style.transform = `translateY(${y.toFixed(1)}px)`;
-      for (const name of ['sliver', 'unit'] as const)
-        blocks.current.style.setProperty(`--${name}`, `${shown[name].toFixed(1)}px`);
       if (score.current) score.current.style.opacity = String(opacity);
     },
   });
@@ -97,17 +93,8 @@ export function Plinth(props: PlinthProps): ReactNode {
           className={`plinth-blocks${job.priority === undefined ? ' is-plain' : ''}${isBroken ? ' is-broken' : ''}`}
           style={{ ...heights, transform: `translateY(${target.y.toFixed(1)}px)` }}
         >
-          {sliverLabel && (
-            <span className="plinth-sliver" aria-hidden="true">
-              {sliverLabel}
-            </span>
-          )}
           <span className={`plinth-label${children ? ' is-handle' : ''}${emphasis ? ` is-${emphasis}-handle` : ''}`}>
-            <span
-              className={isBeside && !isBroken ? 'is-beside' : undefined}
-              hidden={isFolded || job.priority === 0}
-              aria-hidden="true"
-            >
+            <span className={isBeside && !isBroken ? 'is-beside' : undefined} hidden={isFolded} aria-hidden="true">
               {hasWord && <small>{word} </small>}
               <b>
                 {!hasWord && !isBroken && 'P'}

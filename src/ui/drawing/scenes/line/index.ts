@@ -3,5 +3,4 @@ export { LineScene, type LineGeometry } from './LineScene.tsx';
 export { topOf } from './spots.ts';
 export type { QueuedJob, ScoredJob } from './types.ts';
 export { groupDigits } from './format-score.ts';
-export { Plinth } from './Plinth.tsx';
 export { useOvertaking } from './use-overtaking.ts';
