@@ -17,7 +17,7 @@ export async function recordAnimation(browser: Browser, url: string): Promise<Bu
   const frames = [await figure.screenshot()];
   await figure.locator('[data-main]').dispatchEvent('click');
   // The last move starts when playback ends, so keep going for a little longer.
-  for (let remaining = 8; remaining > 0;) {
+  for (let remaining = 16; remaining > 0;) {
     await page.clock.runFor(FRAME_MS);
     frames.push(await figure.screenshot());
     if ((await figure.locator('[data-playing]').count()) === 0) remaining -= 1;

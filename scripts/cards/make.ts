@@ -12,7 +12,7 @@ import { DRAWING, fingerprint } from './fingerprint.ts';
 
 const FINGERPRINTS_FILE = 'scripts/cards/fingerprints.json';
 const FOLDER = 'public/cards';
-const ANIMATION = { figure: 'claim-race', file: 'docs/race.gif', lesson: '/r4-01/zrangebyscore-promotion/' };
+const ANIMATION = { figure: 'counter-toggle', file: 'docs/counter.gif', lesson: '/r4-03/fifo-within-a-tier/' };
 const STYLE = readFileSync('scripts/cards/card.css', 'utf8');
 
 const before = existsSync(FINGERPRINTS_FILE)
