@@ -11,7 +11,6 @@ export { Label, Result } from './Label.tsx';
 export { anchor, centred, grid, inset } from './layout.ts';
 export { Arrow, Line, Path, type PathStyle } from './paths.tsx';
 export { Timed, TimedPath, TimedText } from './playhead.tsx';
-export { Score } from './Score.tsx';
 export { Bar, Dot, Lane, Slot } from './shapes.tsx';
 export { stackRows } from './stack-rows.ts';
 export { useStage, type StageSize } from './stage-context.ts';

@@ -6,7 +6,6 @@ export { Customer, CUSTOMER_SIZE, type CustomerMood } from './Customer.tsx';
 export { Ghost } from './Ghost.tsx';
 export { JOB_SIZE, type JobState } from './job-shapes.ts';
 export { Job, Stamp, type JobLook } from './Job.tsx';
-export { JobBody } from './JobBody.tsx';
 export { Machine } from './Machine.tsx';
 export { drop, hop, over, toPath, type Route } from './routes.ts';
 export { Ground, Nameplate, Tray } from './scenery.tsx';
