@@ -115,7 +115,7 @@ test('gives the same output, job times and keys with and without skipping', { ti
       turns.with += skipped.turns;
       turns.without += full.turns;
     }),
-    { seed: Number(process.env.SEED ?? 1), numRuns: Number(process.env.RUNS ?? 10), endOnFailure: true },
+    { numRuns: Number(process.env.RUNS ?? 10), endOnFailure: true },
   );
   expect(turns.with).toBeLessThan(turns.without);
 });
@@ -175,4 +175,11 @@ test.each([
   expect(skipped.outcome.stalledChecks.at(-1)).toHaveLength(1);
   expect(skipped.outcome).toEqual(full.outcome);
   expect(skipped.turns).toBeLessThan(full.turns);
+});
+
+const sixWaits = (code) => `[${Array(6).fill(`await ${code}`)}]; console.log('done');`;
+test('never stretches the reader’s own regular waits', async () => {
+  const source = `${PRELUDE} const redis = new Redis(); ${sixWaits('sleep(20_000)')} ${sixWaits("redis.blpop('x', 20)")}`;
+  const { outcome } = await observe({ ...DEFAULT_SETTINGS, duration: DAY, files: [{ name: 'app.js', source }] }, true);
+  expect(outcome.lines.map(({ at }) => at)).toEqual([120_000, 240_006]);
 });
