@@ -3,9 +3,13 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 
 const SLOW = '*.slow.test.ts';
 
-/** Lists the slow tests, and the modules that they may use, which read files from a top-level folder. */
-function findReaders(folder: string): string[] {
-  const path = new RegExp(`['\`/]${folder}['/]`);
+/** The folders whose files some tests read as text. */
+const READ_FOLDER = /^(?:content|docs|examples|src\/engine\/[\w-]+)(?=\/)/;
+
+/** Lists the tests and modules that read files from any of these folders. */
+function findReaders(folders: readonly string[]): string[] {
+  if (folders.length === 0) return [];
+  const path = new RegExp(`['\`/](?:${folders.join('|')})['/]`);
   return globSync('{src,tests}/**/*.ts').filter((file) => {
     const source = readFileSync(file, 'utf8');
     return source.includes("'node:fs") && path.test(source);
@@ -27,16 +31,14 @@ function listStandIns(file: string): string[] {
 
 /** The files to give to `vitest related`: every quick test, the changed files, and whatever stands in for them. */
 export function listUnitRoots(files: readonly string[]): string[] {
-  const folders = ['content', 'docs', 'examples'].filter((folder) =>
-    files.some((file) => file.startsWith(`${folder}/`)),
-  );
+  const folders = new Set(files.flatMap((file) => READ_FOLDER.exec(file) ?? []));
   const roots = [
     ...globSync(['{src,scripts,tests,bench}/**/*.test.ts', 'examples/starter/test/*.test.js']).filter(
       (file) => !file.endsWith('.slow.test.ts'),
     ),
     ...files,
     ...globSync([...new Set(files.flatMap(listStandIns))]),
-    ...folders.flatMap(findReaders),
+    ...findReaders([...folders]),
   ];
   return [...new Set(roots)];
 }

@@ -49,6 +49,7 @@ test.each([
   ['content/field-notes/million-scheduled.mdx', 'tests/conformance/production/job-size.slow.test.ts'],
   ['examples/customer-order.js', 'tests/conformance/advice/customer-order.slow.test.ts'],
   ['examples/starter/src/main.js', 'src/site/build/tarballs.ts'],
+  ['src/engine/diagnosis/rules/jobs.ts', 'tests/conformance/advice/advice-text.ts'],
   ['docs/browsers.md', 'tests/browser-support.slow.test.ts'],
   ['src/engine/checker/queue/fixtures/independent/a.js', 'src/engine/checker/queue/independent.slow.test.ts'],
   ['src/engine/redis/index.ts', 'scripts/serve/sim.slow.test.ts'],
