@@ -136,3 +136,10 @@ test('a guess is marked by running it, and the focus moves to the primary action
   await press('None')(figure);
   await expect(figure.getByText('Correct.', { exact: true })).toBeVisible();
 });
+
+test('an option that has no value yet accepts its first choice', async ({ page }) => {
+  const figure = await openFigure(page, 'score-or-member', '/r4-03/');
+  await figure.getByRole('button', { name: 'Options' }).click();
+  await figure.getByRole('button', { name: 'Both in the member', pressed: false }).click();
+  await expect(figure.locator('[data-stage]')).toContainText('Finds 0 of 2');
+});

@@ -97,11 +97,11 @@ export function ButtonGroup({ label, children }: LabelledProps): ReactNode {
 interface ChoiceProps<T extends string> {
   readonly label: string;
   readonly options: Readonly<Record<T, string>>;
-  readonly value: T;
+  readonly value: T | undefined;
   readonly onChange: (value: T) => void;
 }
 
-/** A segmented control: a few options, exactly one of them pressed. */
+/** A segmented control: a few options, at most one of them pressed. */
 export function Choice<T extends string>({ label, options, value, onChange }: ChoiceProps<T>): ReactNode {
   return (
     <ButtonGroup label={label}>

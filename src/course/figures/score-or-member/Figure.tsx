@@ -22,7 +22,7 @@ function Options({ frame: { state }, act }: PartProps<AskedState, AskedActions>)
       <Choice
         label="Compare with"
         options={scoreOrMember.actions.compare.params[0].labels}
-        value={state.compared ?? 'member'}
+        value={state.compared}
         onChange={(packing) => act('compare', packing)}
       />
       {from !== undefined && to !== undefined && (
@@ -39,13 +39,13 @@ export default defineFigure(scoreOrMember, {
   title: 'Where to put user and time',
   description:
     'Six events in a sorted set with user and time in the score, above a set that has both in the member, or one in each. A query reads one continuous range, so the order of a set decides what it can find. As text, user 100 sorts before user 9, and the range from 9 to 99 points backwards.',
-  prompt: 'Will the same query work on members?',
+  prompt: 'Will the query work with both fields in the member?',
   scenery: 'line',
   height: HEIGHT,
   Drawing,
   Actions: ({ frame: { state }, act }) => (
     <Button main onClick={() => (state.compared ? act('all', nextQuestion(state.id)) : act('compare', 'member'))}>
-      {state.compared ? 'Next query' : 'Try the member'}
+      {state.compared ? 'Next query' : 'Try the next layout'}
     </Button>
   ),
   Options,

@@ -133,5 +133,5 @@ function Range({ row, gaps, tone, ends }: RangeProps): ReactNode {
 function verdict({ returned, wanted }: Answer): string {
   const found = wanted.filter((member) => returned.includes(member)).length;
   if (found === wanted.length && returned.length > found) return `${returned.length - found} too many`;
-  return wanted.length === 0 ? 'None to find' : `Finds ${found} of ${wanted.length}`;
+  return wanted.length === 0 ? 'No matches' : `Finds ${found} of ${wanted.length}`;
 }

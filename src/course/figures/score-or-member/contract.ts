@@ -1,7 +1,7 @@
 import { choose, fill, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Try the member'),
+  press('Try the next layout'),
   option(fill('Last user', 100)),
   press('Next query'),
   option(choose('Find', 'all users, 21:01 to 21:04')),

@@ -123,7 +123,7 @@ export const scoreOrMember: Scenario<AskedState, AskedActions> = {
   goals: [
     {
       name: 'nobody',
-      text: 'In Options, find a query that every layout fails.',
+      text: 'In Options, find a query that fails in every layout.',
       isReached: ({ state: { answers } }) => {
         const given = Object.values(answers);
         return given.length === PACKINGS.length && !given.some(isRight);
