@@ -5,7 +5,6 @@ import {
   JOB_SIZE,
   over,
   Sprite,
-  Trail,
   useLanded,
   Verdict,
   Worker,
@@ -87,11 +86,6 @@ export function Drawing({ frame, act, ...stage }: DrawingProps<EdgeState, EdgeAc
   const hasPlates = isLevel && reach === 0;
   const ties = groups(order, storedOf).filter(([, ids]) => ids.length > 1);
 
-  function drawTrail(id: string): ReactNode {
-    const start = { x: x(order[JOBS.findIndex((job) => job === id)]!), y: y(id) - jobHeight };
-    return <Trail points={over(start.y - 22)(start, { ...start, x: x(id) })} tone="lost" />;
-  }
-
   return (
     <>
       <Ground y={floor} />
@@ -132,7 +126,6 @@ export function Drawing({ frame, act, ...stage }: DrawingProps<EdgeState, EdgeAc
               <b className="stair-tie">same score</b>
             </Label>
           ))}
-        {jumper && isSettled && reach === 0 && drawTrail(jumper)}
         <Label x={gutter - 5} y={floor + 4} anchor="end" tone="arrival" strong>
           arrival<div data-tone="ink">stored</div>
         </Label>

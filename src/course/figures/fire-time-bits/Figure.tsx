@@ -54,7 +54,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(fireTimeBits, {
   title: 'From due time to score',
   description:
-    'A timeline with a block of 4096 scores for each millisecond. Each job stands above its tie-breaker, and wears it as a stamp. The score of `report` is its due time × 4096, plus its tie-breaker.',
+    'A timeline with a block of 4096 scores for each millisecond. Each job stands above its tie-breaker, which is also stamped on it. The score of `report` is its due time × 4096, plus its tie-breaker.',
   prompt: 'Make `report` due 1 ms later, or drag it.',
   keyCommands: ['ZADD'],
   scenery: 'timeline',

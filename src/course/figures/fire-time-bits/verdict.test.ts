@@ -6,8 +6,8 @@ import { judge } from './verdict.ts';
 
 test.each([
   ['1', 'invoice is first: same time, but 2 < 3'],
-  ['1.postpone', 'invoice is first: its whole block is lower'],
-  ['1.hasten', 'report is first: its whole block is lower'],
+  ['1.postpone', 'invoice runs first because it is due earlier'],
+  ['1.hasten', 'report runs first because it is due earlier'],
   ['1.overflow', 'Redis sorts the jobs by name'],
   ['1.before-0', undefined],
 ])('explains the order after %s', (link, caption) => {

@@ -12,7 +12,7 @@ export function judge(score: number, jobs: readonly ScoredMember[]): Outcome | u
   if (other.score === score) return { text: 'The scores tie', caption: 'Redis sorts the jobs by name', tone: 'lost' };
   const first = other.score < score ? other.member : MINE;
   if (fireTime(other.score) !== fireTime(score))
-    return { text: 'The due time decides', caption: `${first} is first: its whole block is lower`, tone: 'due' };
+    return { text: 'The due time decides', caption: `${first} runs first because it is due earlier`, tone: 'due' };
   const slots = [score, other.score].map((each) => each % SCORES_PER_MS).toSorted((a, b) => a - b);
   return {
     text: 'The tie-breaker decides',

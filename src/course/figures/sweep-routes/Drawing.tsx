@@ -50,7 +50,7 @@ export function Drawing({
         member: id,
         due: due / SECOND,
         time: inScript.has(id)
-          ? { text: 'in script', tone: 'ink' }
+          ? { text: 'in batch', tone: 'ink' }
           : isLate
             ? { text: `${formatDuration(now - due)} late`, tone: 'lost' }
             : { text: clockTime(due) },
@@ -65,7 +65,7 @@ export function Drawing({
 
   function judge(): Outcome | undefined {
     if (worker === 'done')
-      return { text: moved.length > 0 ? `Worker moved ${moved.length}` : 'Nothing due', tone: 'due' };
+      return { text: moved.length > 0 ? `${count(moved.length, 'job')} moved` : 'Nothing due', tone: 'due' };
     if (worker === 'calling') return { text: 'Worker sweeps', tone: 'ink' };
     const stuck = jobs.filter(({ id, due }) => present.has(id) && due <= now).length;
     return stuck > 0 ? { text: `${count(stuck, 'job')} stuck`, tone: 'lost' } : undefined;
