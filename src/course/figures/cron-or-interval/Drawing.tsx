@@ -68,7 +68,7 @@ export function Drawing({
         }}
       />
       <div aria-hidden="true">
-        <Ruler ticks={ticks} measures={layout} crossings={undefined} />
+        <Ruler ticks={ticks} measures={layout} />
         <Path d={nines.map((nine) => `M${at(nine)},${axis}V${header + TITLE}`).join('')} dashed instant />
         <Path d={breaks.map((x) => `M${x - 5},${underside - 4}l5,-13m5,0l-5,13`).join('')} tone="ink" instant />
         <Path d={tear(breaks[0]!, header + TITLE, axis)} tone="lost" fill="tint" instant />

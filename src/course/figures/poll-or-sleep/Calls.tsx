@@ -21,6 +21,7 @@ export function Calls({ run, notes, lane: { x, axis, floor, width, isNarrow } }:
   const depth = floor.height * 0.36;
   // Thousands of checks can share a few hundred pixels, so each position is drawn once.
   const stops = [...new Set([...run.checks, ...run.wakes].map((at) => Math.round(x(at))))].toSorted((a, b) => a - b);
+  const sleeps = pairs(stops);
   function arc([start, end]: [number, number], reached: number): string {
     const share = Math.min((reached - start) / (end - start), 1);
     const [across, down] = [(end - start) * share, 2 * Math.min(depth, (end - start) / 2) * share];
@@ -45,15 +46,7 @@ export function Calls({ run, notes, lane: { x, axis, floor, width, isNarrow } }:
   const nudges = spread(spans, 0, width, Infinity);
   return (
     <>
-      <TimedPath
-        d={(now) =>
-          pairs(stops)
-            .map((sleep) => arc(sleep, x(now)))
-            .join('')
-        }
-        tone="due"
-        weight={2}
-      />
+      <TimedPath d={(now) => sleeps.map((sleep) => arc(sleep, x(now))).join('')} tone="due" weight={2} />
       <TimedPath d={(now) => dots.map(({ at, d }) => (at <= now ? d : '')).join('')} tone="ink" weight={pitch * 0.8} />
       {hidden > 0 ? (
         <Label x={width / 2} y={axis + depth} anchor="middle">

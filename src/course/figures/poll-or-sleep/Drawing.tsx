@@ -36,7 +36,7 @@ export function Drawing({ frame, isMidway, ...size }: DrawingProps<PollOrSleepSt
   return (
     <>
       <div aria-hidden="true">
-        <Ruler ticks={TICKS} measures={ruler} crossings={undefined} />
+        <Ruler ticks={TICKS} measures={ruler} />
       </div>
       {workers.map(({ name, rule, idle, run }, index) => {
         const lane = lanes[index]!;

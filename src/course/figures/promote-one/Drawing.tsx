@@ -6,8 +6,7 @@ import {
   JOB_SIZE,
   Trace,
   Tray,
-  useChange,
-  useIsUnderway,
+  useLanded,
   Verdict,
   Worker,
   WORKER_SIZE,
@@ -44,8 +43,7 @@ export function Drawing({
   const order = runOrder(keys);
   const latest = promoted.at(-1);
   const { floor, worker, trays, delayedRow, readyRow } = layOut(stage, order.length, keys.list(MAIL.wait).length);
-  const change = useChange(order, order.join());
-  const earlier = useIsUnderway(change) ? change!.earlier : order;
+  const earlier = useLanded(order, order.join());
   const crossing = JOBS.map(({ id }) => id).filter((id) => order.includes(id) !== earlier.includes(id));
   const doors = [trays.delayed.x + trays.delayed.width, trays.wait.x] as const;
   function moveOf(id: string): Move {

@@ -35,6 +35,8 @@ export function Crowd({ points, state, size, glides }: CrowdProps): ReactNode {
     entry: undefined,
     instant: !glides,
     draw(shown) {
+      // React has already drawn a crowd that does not glide.
+      if (!glides) return;
       bodies.current?.setAttribute('d', repeat(body, shown.starts));
       faces.current?.setAttribute('d', repeat(face, shown.starts));
     },

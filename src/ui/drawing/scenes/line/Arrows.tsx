@@ -43,9 +43,11 @@ export function ExitArrow({ measures, isInUse, ...current }: ExitProps): ReactNo
   const side = { x: head.x - (JOB_SIZE.width / 2) * measures.jobScale - 5, y: head.y - 22 };
   const points = isSideways ? hop(side.y > end.y - 20 ? 22 : 5)(side, end) : hop(lift)({ x: head.x - 8, y: top }, end);
   const halfWidth = textWidth(words, labelSize(isNarrow)) / 2;
+  const aboveArrow = Math.min(...points.map(({ y }) => y)) - 23;
+  // A label on a short arrow would hide most of it.
   const label = isSideways
-    ? { x: end.x, y: end.y - 38, backdrop: true }
-    : { x: Math.max((head.x + end.x) / 2 - 4, halfWidth + 5), y: Math.min(...points.map(({ y }) => y)) - 23 };
+    ? { x: end.x, y: end.y - aboveArrow < 70 ? aboveArrow : end.y - 38, backdrop: true }
+    : { x: Math.max((head.x + end.x) / 2 - 4, halfWidth + 5), y: aboveArrow };
   return (
     <>
       <Trail points={points} tone="due" />

@@ -18,7 +18,7 @@ const CLOCK_MARGIN = 34;
 export interface Measures {
   /** Maps a position in the delayed row to the left edge of its slot. */
   readonly slots: ScaleLinear<number, number>;
-  /** The middle of the row for the clock, or for a handle of the figure's. */
+  /** The middle of the row for the clock, or for the figure's own handle. */
   readonly header: number;
   /** The top of the delayed jobs' labels. */
   readonly top: number;

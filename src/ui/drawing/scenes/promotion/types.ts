@@ -15,7 +15,7 @@ export interface DelayedJob {
   readonly priority?: number | undefined;
   /** `held` has been removed by a script that has yet to put it anywhere. */
   readonly status: 'delayed' | 'held' | 'gone';
-  /** Draws the way that it took, once it is in the line. */
+  /** The colour of the arrow that shows its path into the line. */
   readonly trail?: Tone | undefined;
 }
 

@@ -1,4 +1,4 @@
-import { JOB_SIZE, hop, useChange, useIsUnderway, type Move, type Route } from '../../cast/index.ts';
+import { JOB_SIZE, hop, useLanded, type Move, type Route } from '../../cast/index.ts';
 import type { Measures } from './measures.ts';
 import { traceDescent } from './places.tsx';
 import type { Place } from './types.ts';
@@ -8,8 +8,7 @@ const FLIGHT = { ms: 820, gap: 420 };
 
 /** Returns a function that gives each job's move since the previous frame. */
 export function useMoves(places: readonly Place[], measures: Measures): (place: Place) => Move {
-  const change = useChange(places, places.map(({ member, zone }) => [member, zone]).join());
-  const earlier = useIsUnderway(change) ? change!.earlier : places;
+  const earlier = useLanded(places, places.map(({ member, zone }) => [member, zone]).join());
   const zoneBefore = ({ member }: Place): Place['zone'] | undefined =>
     earlier.find((place) => place.member === member)?.zone;
   const travellers = places.filter((place) => (zoneBefore(place) ?? place.zone) !== place.zone);

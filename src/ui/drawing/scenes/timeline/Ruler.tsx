@@ -18,7 +18,7 @@ export const Ruler = memo(function Ruler({
   readonly ticks: readonly Tick[];
   readonly measures: Measures;
   /** Where jobs are falling past, in px. A label there makes way for them. */
-  readonly crossings: readonly number[] | undefined;
+  readonly crossings?: readonly number[] | undefined;
 }): ReactNode {
   const { x, axis, underside, width, isNarrow } = measures;
   const marks = ticks.map(({ time, label }) => `M${Math.round(x(time))},${axis}v${label ? 4 : 7}`).join('');

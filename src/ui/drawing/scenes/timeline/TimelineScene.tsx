@@ -1,16 +1,5 @@
 import { useMemo, useState, type ReactNode } from 'react';
-import {
-  drop,
-  Job,
-  Nameplate,
-  Tray,
-  useChange,
-  useIsUnderway,
-  Worker,
-  type Mood,
-  type Move,
-  type Route,
-} from '../../cast/index.ts';
+import { drop, Job, Nameplate, Tray, useLanded, Worker, type Mood, type Move, type Route } from '../../cast/index.ts';
 import { DragInput, type Drag } from '../../DragInput.tsx';
 import { Label } from '../../Label.tsx';
 import { useStage } from '../../stage-context.ts';
@@ -70,8 +59,7 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
   const seats = seatJobs(claimed, measures);
 
   const names = claimed.map(({ member }) => member);
-  const change = useChange(names, `${names.length} ${names.at(-1)}`);
-  const earlier = useIsUnderway(change) ? change!.earlier : names;
+  const earlier = useLanded(names, `${names.length} ${names.at(-1)}`);
   const falling = seats.map(({ job }) => job.member).filter((member) => !earlier.includes(member));
   // Straight down as far as the axis, so that a job passes no other.
   const fall: Route = (from, to) => [
