@@ -12,6 +12,8 @@ interface FigureCase {
   readonly gestures: readonly Gesture[];
   /** The link text that reaches each goal, keyed by the goal's name. */
   readonly goals: Readonly<Record<string, string>>;
+  /** Lists of actions, written as in a link, that crowd the drawing or push it to its edges. */
+  readonly crowded: readonly string[];
 }
 
 /** One use of each figure or script walkthrough: one with the default id and, if possible, the default initial state. */
@@ -24,12 +26,12 @@ for (const use of figureUses()) {
 
 export const FIGURES: readonly FigureCase[] = await Promise.all(
   [...uses.values()].map(async ({ figure, file }) => {
-    const { gestures, goals = {} } = (await import(`#course/figures/${figure}/contract.ts`)) as Pick<
-      FigureCase,
-      'gestures'
-    > &
-      Partial<FigureCase>;
-    return { id: figure, page: urlOf(file), gestures, goals };
+    const {
+      gestures,
+      goals = {},
+      crowded = [],
+    } = (await import(`#course/figures/${figure}/contract.ts`)) as Pick<FigureCase, 'gestures'> & Partial<FigureCase>;
+    return { id: figure, page: urlOf(file), gestures, goals, crowded };
   }),
 );
 

@@ -1,7 +1,7 @@
 /** The cast and its scenes, tested through the figures that use them. */
 import { press } from '#course/figures/testing/contract.ts';
 import type { Locator, Page } from '@playwright/test';
-import { membersOf, openFigure, seekTo, showFigure, snapshotsOf } from './figures.ts';
+import { FIGURES, membersOf, openFigure, seekTo, showFigure, snapshotsOf } from './figures.ts';
 import { expect, test } from './fixtures.ts';
 
 const PRIORITIZED = 'emq:mail:prioritized';
@@ -214,101 +214,14 @@ test.describe('on a touch screen', () => {
   }
 });
 
-const repeat = (action: string, times: number) => `.${action}`.repeat(times);
-const moveAll = (second: number, jobs: string) =>
-  jobs
-    .split(' ')
-    .map((job) => `.move-${job}-${1_706_648_400 + second}`)
-    .join('');
-
-/** States that crowd a scene, or push it to its edges. */
-const CROWDED = {
-  zpopmin: [
-    repeat('add-1', 12),
-    repeat('add-3', 4) + repeat('pop', 4),
-    repeat('busy', 3),
-    repeat('pop', 5),
-    `${repeat('add-2', 3)}.pop.pop.add-1`,
-  ],
-  'zpopmin-head': [
-    repeat('add-0', 6),
-    `${repeat('pop', 4)}.add-4.add-0`,
-    repeat('pop', 6),
-    `${repeat('add-1', 5)}${repeat('pop', 5)}.add-0.add-0`,
-  ],
-  ladder: [
-    repeat('enqueue-1', 9),
-    '.change-digest-2097151.change-welcome-9.pop.add-3',
-    `${repeat('pop', 5)}.enqueue-4`,
-    '.move-backup-1',
-  ],
-  'smallest-first': [
-    '.score-password-1.score-backup-1.score-report-1',
-    `${repeat('run', 4)}.score-password-10`,
-    '.score-newsletter-10.score-backup-10',
-  ],
-  'counter-toggle': ['.add-WWWWWWWWWWWW.add-mmmmmmmmmmmm', '.add-Zulu.add-a.counter-on'],
-  'two-readings': [
-    '.reading-prioritized',
-    '.reading-prioritized.take.take.reading-delayed',
-    '.take.reading-prioritized',
-    repeat('wait', 6),
-    '.jobs-crowd.take',
-    '.jobs-crowd.reading-prioritized.take',
-  ],
-  'promotion-sweep': [
-    `.limit-1${repeat('sweep', 6)}`,
-    '.bound-first.sweep.sweep',
-    '.now-1706649000003.limit-1000.sweep',
-    '.backlog-many.sweep',
-    `.backlog-many.limit-1${repeat('sweep', 3)}`,
-  ],
-  'promote-one': [
-    '.all',
-    '.promote-report.promote-alert.promote-digest.promote-resize.promote-resize',
-    '.promote-bill',
-  ],
-  'sweep-routes': [
-    '.clock-0',
-    '.clock-20',
-    '.clock-12.sweep',
-    `${repeat('add-3-fifo', 4)}.clock-9`,
-    `${repeat('add-3-fifo', 4)}.clock-20.sweep`,
-    `${repeat('add-0-fifo', 4)}.clock-20.sweep`,
-  ],
-  'poll-or-sleep': ['.poll-10.add-3.add-11.add-50.add-2', '.poll-59999.sleep-60.marker-off.add-1'],
-  'next-run': [repeat('take', 5), `.remove${repeat('take', 6)}.declare`, '.take.remove.take.declare.take'],
-  'cron-or-interval': ['.day.day', '.change-october.zone-utc.backup-shown.now-120'],
-  'claim-race': ['.workers-3.jobs-2.finish', '.jobs-2.rule-obey.finish', '.rule-script.finish'],
-  'score-or-member': ['.all-names', '.all-time', '.all-pop.all-pop', '.range-100-1'],
-  'pack-bits': ['.skip.skip', '.tier-1.counter-4294967295', '.tier-99.counter-9999'],
-  'edge-of-the-double': ['.next', '.overflow.next', '.reach-6.tier-2097155'],
-  'counter-or-timestamp': ['.first-0.second-0', '.first-2999.second-2990'],
-  'fire-time-bits': ['.before-4095.later-there', '.overflow.later-there', '.due-0'],
-  'same-millisecond-band': [repeat('add', 9), `.fill${repeat('add', 8)}`],
-  'job-lifecycle': ['.toggle-priority.next', '.next.next.throw.next.next.throw'],
-  cadence: ['.concurrency-3.length-240.absence-200', '.length-5.absence-300', '.length-120.absence-180'],
-  upsert: ['.fleet.deploy', '.deploy.clock-100.ask', '.pause-paused.clock-45.ask.boot'],
-  clock: [
-    '.drag-1706648400',
-    '.drag-1706649000',
-    '.drag-1706648600.claim.drag-1706648650.claim.drag-1706648700',
-    `.drag-1706648820${moveAll(230, 'backup')}`,
-    moveAll(240, 'welcome invoice survey backup'),
-    moveAll(0, 'welcome invoice') + moveAll(600, 'survey backup'),
-    `${moveAll(600, 'welcome invoice survey backup')}.play`,
-    '.jobs-crowd.claim.drag-1706648900',
-  ],
-};
-
-for (const [id, states] of Object.entries(CROWDED)) {
+for (const { id, crowded } of FIGURES.filter((figure) => figure.crowded.length > 0)) {
   test(`${id} is cleanly laid out when it is crowded, from 280 px up`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const figure = await openFigure(page, id, `/embed/${id}/`);
     const takeSnapshot = await snapshotsOf(page, id);
     for (const width of [280, 302, 372, 520, 660, 758]) {
       await figure.locator('[data-stage]').evaluate((stage, px) => (stage.style.width = `${px}px`), width);
-      for (const state of ['', ...states]) {
+      for (const state of ['', ...crowded]) {
         await showFigure(page, id, `1${state}`);
         await expect(figure).toHaveAttribute('data-step', String(state.split('.').length - 1));
         expect.soft((await takeSnapshot()).layoutFaults, `1${state} at ${width} px`).toEqual([]);

@@ -17,3 +17,5 @@ export const goals = {
   lucky: '1.turn-0.turn-0.finish',
   'three-times': '1.workers-3.finish',
 };
+
+export const crowded = ['.workers-3.jobs-2.finish', '.jobs-2.rule-obey.finish', '.rule-script.finish'];

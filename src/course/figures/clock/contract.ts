@@ -18,3 +18,20 @@ export const goals = {
   'sleep-90': '1.now-1706648550',
   overtake: '1.move-backup-1706648500.claim',
 };
+
+const moveAll = (second: number, jobs: string): string =>
+  jobs
+    .split(' ')
+    .map((job) => `.move-${job}-${1_706_648_400 + second}`)
+    .join('');
+
+export const crowded = [
+  '.drag-1706648400',
+  '.drag-1706649000',
+  '.drag-1706648600.claim.drag-1706648650.claim.drag-1706648700',
+  `.drag-1706648820${moveAll(230, 'backup')}`,
+  moveAll(240, 'welcome invoice survey backup'),
+  moveAll(0, 'welcome invoice') + moveAll(600, 'survey backup'),
+  `${moveAll(600, 'welcome invoice survey backup')}.play`,
+  '.jobs-crowd.claim.drag-1706648900',
+];

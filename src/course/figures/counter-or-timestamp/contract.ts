@@ -13,3 +13,5 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { 'told-apart': '1.first-980.second-1020', 'far-tie': '1.first-10.second-990' };
+
+export const crowded = ['.first-0.second-0', '.first-2999.second-2990'];

@@ -12,3 +12,5 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { eight: '1.change-october.day', eleven: '1.zone-utc.day' };
+
+export const crowded = ['.day.day', '.change-october.zone-utc.backup-shown.now-120'];

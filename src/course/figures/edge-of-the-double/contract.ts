@@ -3,3 +3,5 @@ import { drag, flip, press, type Gesture } from '../testing/contract.ts';
 export const gestures: readonly Gesture[] = [press('Priority + 1'), drag('Priority'), flip('Counter at 2³²')];
 
 export const goals = { wrap: '1.overflow', 'first-tie': '1.overflow.next' };
+
+export const crowded = ['.next', '.overflow.next', '.reach-6.tier-2097155'];

@@ -15,3 +15,5 @@ export const goals = {
   'skip-wait': '1.toggle-priority.next.next.next',
   'delayed-by-retry': '1.toggle-delay.next.throw',
 };
+
+export const crowded = ['.toggle-priority.next', '.next.next.throw.next.next.throw'];

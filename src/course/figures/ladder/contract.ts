@@ -9,3 +9,10 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { 'behind-equals': '1.move-report-2' };
+
+export const crowded = [
+  '.enqueue-1'.repeat(9),
+  '.change-digest-2097151.change-welcome-9.pop.add-3',
+  `${'.pop'.repeat(5)}.enqueue-4`,
+  '.move-backup-1',
+];

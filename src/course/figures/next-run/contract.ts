@@ -9,3 +9,5 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { stopped: '1.take.remove.take', revived: '1.remove.take.declare' };
+
+export const crowded = ['.take'.repeat(5), `.remove${'.take'.repeat(6)}.declare`, '.take.remove.take.declare.take'];

@@ -8,3 +8,5 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { collide: '1.counter-1004', 'urgent-last': '1.tier-1.counter-2500' };
+
+export const crowded = ['.skip.skip', '.tier-1.counter-4294967295', '.tier-99.counter-9999'];

@@ -10,3 +10,5 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { 'punctual-poller': '1.poll-100', 'late-sleeper': '1.marker-off.add-3' };
+
+export const crowded = ['.poll-10.add-3.add-11.add-50.add-2', '.poll-59999.sleep-60.marker-off.add-1'];

@@ -9,3 +9,9 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { twice: '1.promote-alert.promote-alert', 'tier-2-first': '1.promote-alert.all' };
+
+export const crowded = [
+  '.all',
+  '.promote-report.promote-alert.promote-digest.promote-resize.promote-resize',
+  '.promote-bill',
+];

@@ -13,3 +13,11 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { drained: '1.backlog-many.sweep.sweep.sweep', missed: '1.bound-first.sweep.sweep' };
+
+export const crowded = [
+  `.limit-1${'.sweep'.repeat(6)}`,
+  '.bound-first.sweep.sweep',
+  '.now-1706649000003.limit-1000.sweep',
+  '.backlog-many.sweep',
+  `.backlog-many.limit-1${'.sweep'.repeat(3)}`,
+];

@@ -11,3 +11,5 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { hole: '1.remove-survey.add', tie: '1.fill.add.add' };
+
+export const crowded = ['.add'.repeat(9), `.fill${'.add'.repeat(8)}`];

@@ -10,3 +10,5 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { nobody: '1.all-time' };
+
+export const crowded = ['.all-names', '.all-time', '.all-pop.all-pop', '.range-100-1'];

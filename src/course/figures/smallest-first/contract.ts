@@ -8,3 +8,9 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { 'jump-ahead': '1.score-password-1.run' };
+
+export const crowded = [
+  '.score-password-1.score-backup-1.score-report-1',
+  `${'.run'.repeat(4)}.score-password-10`,
+  '.score-newsletter-10.score-backup-10',
+];

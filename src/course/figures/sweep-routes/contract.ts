@@ -16,3 +16,12 @@ export const goals = {
   'one-each': '1.sweep.clock-8.sweep',
   'all-wait': '1.prioritize-report-0.prioritize-alert-0.clock-11.sweep',
 };
+
+export const crowded = [
+  '.clock-0',
+  '.clock-20',
+  '.clock-12.sweep',
+  `${'.add-3-fifo'.repeat(4)}.clock-9`,
+  `${'.add-3-fifo'.repeat(4)}.clock-20.sweep`,
+  `${'.add-0-fifo'.repeat(4)}.clock-20.sweep`,
+];

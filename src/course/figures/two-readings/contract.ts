@@ -11,3 +11,12 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { 'reset-first': '1.reading-prioritized.take' };
+
+export const crowded = [
+  '.reading-prioritized',
+  '.reading-prioritized.take.take.reading-delayed',
+  '.take.reading-prioritized',
+  '.wait'.repeat(6),
+  '.jobs-crowd.take',
+  '.jobs-crowd.reading-prioritized.take',
+];

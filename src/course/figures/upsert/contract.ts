@@ -15,3 +15,5 @@ export const goals = {
   survives: '1.code-hour.boot.clock-45.boot',
   duplicate: '1.pause-paused.clock-45.ask.boot',
 };
+
+export const crowded = ['.fleet.deploy', '.deploy.clock-100.ask', '.pause-paused.clock-45.ask.boot'];
