@@ -1,9 +1,9 @@
-import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { GOALS } from '#course/figures/workshop/goals.ts';
 import { coursePage, LESSONS, type CoursePage } from '../course-map.ts';
 import { BLURBS } from './blurbs.ts';
 import { moduleCards, PRACTICE_CARDS, slugOf, type Card } from './cards.ts';
+import { PICTURES } from './ModulePicture.tsx';
 
 const CARDS = moduleCards(LESSONS);
 
@@ -52,6 +52,5 @@ test('makes cards for a new module and a new chapter without registration', () =
 test('has no blurb or picture left over from a card that has gone', () => {
   const urls = [...CARDS, ...PRACTICE_CARDS].map(({ track }) => track.url);
   expect(urls).toEqual(expect.arrayContaining(Object.keys(BLURBS)));
-  const pictures = readdirSync(new URL('./pictures/', import.meta.url));
-  expect([...urls.map(slugOf), 'default'].map((slug) => `${slug}.svg`)).toEqual(expect.arrayContaining(pictures));
+  expect(urls.map(slugOf)).toEqual(expect.arrayContaining(Object.keys(PICTURES)));
 });

@@ -17,12 +17,19 @@ export type CustomerMood = keyof typeof FACES;
 export function Customer({ mood, ...stance }: Stance & { readonly mood: CustomerMood }): ReactNode {
   return (
     <Standing {...stance} className="cast-customer">
-      <svg className="cast-art" data-mood={mood} viewBox="-26 -76 52 76">
-        <path className="cast-machine" d="M-26 0q0-30 26-30t26 30z" />
-        <circle className="cast-skin" cy={-52} r={22} />
-        <path d={FACES[mood]} />
-        <path className="cast-solid" d={EYES} />
-      </svg>
+      <CustomerBody mood={mood} />
     </Standing>
+  );
+}
+
+/** The artwork alone, filling the parent. */
+export function CustomerBody({ mood }: { readonly mood: CustomerMood }): ReactNode {
+  return (
+    <svg className="cast-art" data-mood={mood} viewBox="-26 -76 52 76">
+      <path className="cast-machine" d="M-26 0q0-30 26-30t26 30z" />
+      <circle className="cast-skin" cy={-52} r={22} />
+      <path d={FACES[mood]} />
+      <path className="cast-solid" d={EYES} />
+    </svg>
   );
 }

@@ -20,17 +20,24 @@ interface MachineProps extends Stance {
 
 /** A machine other than the worker, with the same size and moods. */
 export function Machine({ kind, mood, ...stance }: MachineProps): ReactNode {
-  const { body, details, rise } = KINDS[kind];
   return (
     <Standing {...stance} className="cast-worker">
-      <svg className="cast-art" viewBox="-36 -70 72 70">
-        <path className="cast-machine" d={body} />
-        <path className="machine-details" d={details} />
-        <g data-mood={mood} transform={`translate(0 ${-rise})`}>
-          <rect className="worker-screen" x={-22} y={-55} width={44} height={38} rx={7} />
-          <path d={FACES[mood]} />
-        </g>
-      </svg>
+      <MachineBody kind={kind} mood={mood} />
     </Standing>
+  );
+}
+
+/** The artwork alone, filling the parent. */
+export function MachineBody({ kind, mood }: Omit<MachineProps, keyof Stance>): ReactNode {
+  const { body, details, rise } = KINDS[kind];
+  return (
+    <svg className="cast-art" viewBox="-36 -70 72 70">
+      <path className="cast-machine" d={body} />
+      <path className="machine-details" d={details} />
+      <g data-mood={mood} transform={`translate(0 ${-rise})`}>
+        <rect className="worker-screen" x={-22} y={-55} width={44} height={38} rx={7} />
+        <path d={FACES[mood]} />
+      </g>
+    </svg>
   );
 }

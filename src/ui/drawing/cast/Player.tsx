@@ -40,8 +40,14 @@ interface PlayerProps extends Omit<CharacterProps, 'state' | 'stamp'> {
 
 /** A member of a leaderboard, who has the size, labels and moves of a `Job`. */
 export function Player({ mood, ...character }: PlayerProps): ReactNode {
-  const [colour, behind, inFront] = outfitOf(character.name);
-  const drawBody = (state: JobState): ReactNode => (
+  const drawBody = (state: JobState): ReactNode => <PlayerBody name={character.name} state={state} />;
+  return <Character {...character} state={MOODS[mood]} drawBody={drawBody} />;
+}
+
+/** The artwork alone, filling the parent. */
+export function PlayerBody({ name, state }: { readonly name: string; readonly state: JobState }): ReactNode {
+  const [colour, behind, inFront] = outfitOf(name);
+  return (
     <svg className="cast-art" viewBox="-26 -50 52 50" aria-hidden="true">
       <path fill={colour} d={behind} />
       <path fill={colour} d="M-18-1q0-12 18-12t18 12z" />
@@ -53,5 +59,4 @@ export function Player({ mood, ...character }: PlayerProps): ReactNode {
       <path fill={colour} d={inFront} />
     </svg>
   );
-  return <Character {...character} state={MOODS[mood]} drawBody={drawBody} />;
 }

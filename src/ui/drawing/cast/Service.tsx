@@ -11,10 +11,17 @@ const CLOUD = 'M-28-2a16 16 0 0 1-2-32a22 22 0 0 1 41-13a13 13 0 0 1 19 13a16 16
 export function Service({ mood, ...stance }: Stance & { readonly mood: Mood }): ReactNode {
   return (
     <Standing {...stance} className="cast-service">
-      <svg className="cast-art" data-mood={mood} viewBox="-46 -60 92 60">
-        <path className="worker-screen" d={CLOUD} />
-        <path d={FACES[mood]} transform="translate(-2 12)" />
-      </svg>
+      <ServiceBody mood={mood} />
     </Standing>
+  );
+}
+
+/** The artwork alone, filling the parent. */
+export function ServiceBody({ mood }: { readonly mood: Mood }): ReactNode {
+  return (
+    <svg className="cast-art" data-mood={mood} viewBox="-46 -60 92 60">
+      <path className="worker-screen" d={CLOUD} />
+      <path d={FACES[mood]} transform="translate(-2 12)" />
+    </svg>
   );
 }

@@ -21,13 +21,20 @@ export type Mood = keyof typeof FACES;
 export const Worker = memo(function Worker({ mood, ...stance }: Stance & { readonly mood: Mood }): ReactNode {
   return (
     <Standing {...stance} className="cast-worker">
-      <svg className="cast-art" data-mood={mood} viewBox="-36 -70 72 70">
-        <path className="worker-pins" d={PINS} />
-        <rect className="cast-machine" x={-29} y={-63} width={58} height={55} rx={12} />
-        <rect className="worker-screen" x={-22} y={-55} width={44} height={38} rx={7} />
-        <path d={FACES[mood]} />
-        {mood === 'asleep' && <path className="worker-snore" d={SNORE} />}
-      </svg>
+      <WorkerBody mood={mood} />
     </Standing>
   );
 });
+
+/** The artwork alone, filling the parent. */
+export function WorkerBody({ mood }: { readonly mood: Mood }): ReactNode {
+  return (
+    <svg className="cast-art" data-mood={mood} viewBox="-36 -70 72 70">
+      <path className="worker-pins" d={PINS} />
+      <rect className="cast-machine" x={-29} y={-63} width={58} height={55} rx={12} />
+      <rect className="worker-screen" x={-22} y={-55} width={44} height={38} rx={7} />
+      <path d={FACES[mood]} />
+      {mood === 'asleep' && <path className="worker-snore" d={SNORE} />}
+    </svg>
+  );
+}
