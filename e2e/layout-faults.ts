@@ -51,7 +51,8 @@ export function findLayoutFaults(figure: Element): string[] {
       const box = label.getBoundingClientRect();
       for (const blocks of layout.querySelectorAll('.plinth-blocks')) {
         const { left, right, top } = blocks.getBoundingClientRect();
-        if (Math.min(box.right, right) - Math.max(box.left, left) > 2 && box.bottom - top > 3)
+        const floor = blocks.parentElement!.getBoundingClientRect().bottom;
+        if (box.top < floor && Math.min(box.right, right) - Math.max(box.left, left) > 2 && box.bottom - top > 3)
           report('name on a plinth', label);
       }
     }

@@ -147,3 +147,13 @@ test('the task, its hints and the controls fit on a 1280 × 720 screen', async (
   await expect(figure.getByText('Under Email')).toBeInViewport();
   await expect(figure).toBeInViewport({ ratio: 1 });
 });
+
+test('the task, the drawing and the tools fit on one screen of a phone', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const figure = await openFigure(page, 'workshop', '/r4-06/');
+  await figure
+    .getByText('Task 1 of 12')
+    .evaluate((heading) => scrollBy({ top: heading.getBoundingClientRect().top - 4, behavior: 'instant' }));
+  await expect(figure.locator('[data-stage]')).toBeInViewport({ ratio: 1 });
+  await expect(figure.getByRole('button', { name: 'Add job' })).toBeInViewport({ ratio: 1 });
+});

@@ -94,7 +94,7 @@ export function Drawing({
         set={keys
           .sortedSet(MAIL.prioritized)
           .map((entry) => ({ ...entry, state: 'ready', priority: unpackPrioritized(entry.score).tier }))}
-        worker={{ mood: MOODS[worker], job: worker === 'busy' ? 'long job' : undefined }}
+        worker={{ mood: MOODS[worker], job: worker === 'busy' ? { member: 'long job' } : undefined }}
         marked={held}
         verdict={judge()}
       >

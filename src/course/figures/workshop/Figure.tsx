@@ -1,7 +1,7 @@
 import { defineFigure } from '#ui/figure/index.ts';
 import { Controls } from './Controls.tsx';
+import { Drawing } from './Drawing.tsx';
 import { HEIGHT } from './layout.ts';
-import { Route } from './Route.tsx';
 import { workshop } from './scenario.ts';
 import { TaskPanel } from './TaskPanel.tsx';
 import './workshop.css';
@@ -9,10 +9,11 @@ import './workshop.css';
 export default defineFigure(workshop, {
   title: 'Run an email queue by hand',
   description:
-    'A job’s route through the queue: from `delayed` to `wait` or `prioritized`, on to a worker, and then to `completed`, to `failed` or back to `delayed` for a retry.',
+    'A mail app adds jobs to a timeline, `delayed`, or to the line for the worker, which is `wait` followed by `prioritized`. From the worker, a job goes to `completed`, to `failed` or back to `delayed` for a retry.',
   keyCommands: ['ZPOPMIN', 'RPOPLPUSH', 'LPUSH', 'ZADD', 'ZREM'],
+  scenery: 'line',
   height: HEIGHT,
   Tasks: TaskPanel,
-  Drawing: Route,
+  Drawing,
   Actions: Controls,
 });

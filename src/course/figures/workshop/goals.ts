@@ -107,7 +107,7 @@ export const GOALS: readonly Task[] = [
     takeaway: 'The retry waits in `delayed` until its backoff ends.',
     text: 'The mail provider times out on Bob’s reset. Free the worker without losing the email. Where will it go?',
     hints: [
-      'Each job gets three attempts. Follow the dashed arrow.',
+      'Each job gets three attempts, with a pause before each retry.',
       'Press the worker’s Fail button. The job waits out its backoff in `delayed`.',
     ],
     isReached: (at) => isIn(at, 'delayed', 'reset-bob'),

@@ -24,8 +24,10 @@ export interface WorkshopState {
   readonly upserts: number;
   /** Whether the last upsert removed a digest that was already due. */
   readonly isRunLost: boolean;
-  /** Whether an attempt has failed. */
-  readonly hasFailed: boolean;
+  /** The job that the mail app has just added. */
+  readonly added?: string | undefined;
+  /** The job whose attempt failed most recently. */
+  readonly lastFailed?: string;
 }
 
 /** Job ids in the key's own order. */
@@ -63,7 +65,7 @@ export function weekTime(ms: number): string {
   return `${weekday} ${Number(day)} ${month} ${hourAndMinute(ms)}`;
 }
 
-/** A due time short enough for a card: `due`, `in 750 ms`, `Tue 08:00` or `7 Dec 09:00`. Both times are Unix ms. */
+/** A due time short enough for the ruler: `due`, `in 750 ms`, `Tue 08:00` or `7 Dec 09:00`. Both times are Unix ms. */
 export function dueLabel(due: number, now: number): string {
   if (due <= now) return 'due';
   if (due - now < HOUR / 2) return `in ${formatDuration(Math.ceil(due - now), 'rough')}`;

@@ -70,7 +70,15 @@ function must(send: Send): Send {
 function asScript<Args extends readonly Arg[]>(run: (context: Context, ...args: Args) => Outcome): typeof run {
   return (context, ...args) => {
     try {
-      return run({ ...context, send: must(context.send), prepare: must(context.prepare) }, ...args);
+      return run(
+        {
+          ...context,
+          state: { ...context.state, added: undefined },
+          send: must(context.send),
+          prepare: must(context.prepare),
+        },
+        ...args,
+      );
     } catch (error) {
       if (!(error instanceof ErrorReply)) throw error;
       return {
@@ -98,7 +106,7 @@ function add(context: Context, id: Mail, delay: Delay, priority: Priority): Outc
   if (DELAYS[delay] === 0) {
     enqueue(send, MAIL, { id, tier });
     return {
-      state,
+      state: { ...state, added: id },
       sentence:
         tier === 0
           ? `${code(id)} has no delay or priority, so it went straight to ${code('wait')}.`
@@ -107,7 +115,7 @@ function add(context: Context, id: Mail, delay: Delay, priority: Priority): Outc
   }
   const due = state.now + DELAYS[delay];
   addDelayed(send, MAIL, { id, due });
-  return { state, sentence: `${code(id)} is delayed until ${weekTime(due)}.` };
+  return { state: { ...state, added: id }, sentence: `${code(id)} is delayed until ${weekTime(due)}.` };
 }
 
 function take(context: Context): Outcome {
@@ -127,16 +135,16 @@ function take(context: Context): Outcome {
 }
 
 /** Ends the most recently taken job. */
-function withActive(context: Context, changes: Partial<WorkshopState>, end: (id: string) => string): Outcome {
+function withActive(context: Context, end: (id: string) => Outcome): Outcome {
   const [id] = context.prepare('LRANGE', MAIL.active, 0, 0) as string[];
   if (id === undefined) return { state: context.state, sentence: 'No job is active.' };
-  return { state: { ...context.state, ...changes }, sentence: end(id) };
+  return end(id);
 }
 
 function finish(context: Context): Outcome {
-  return withActive(context, {}, (id) => {
+  return withActive(context, (id) => {
     completeJob(brief(context), MAIL, id, context.state.now);
-    return `${nameOf(id)} was sent.`;
+    return { state: context.state, sentence: `${nameOf(id)} was sent.` };
   });
 }
 
@@ -145,12 +153,14 @@ function retryDelay(attempt: number): number | undefined {
 }
 
 function fail(context: Context): Outcome {
-  return withActive(context, { hasFailed: true }, (id) => {
+  return withActive(context, (id) => {
     const tier = Number(context.prepare('HGET', jobKey(MAIL, id), 'priority'));
     const { attempt, delay } = failJob(brief(context), MAIL, { id, tier }, context.state.now, retryDelay)!;
-    return delay === undefined
-      ? `${nameOf(id)} failed ${attempt} times and has no attempts left.`
-      : `${nameOf(id)} failed. Its retry is due in ${delay} ms.`;
+    const sentence =
+      delay === undefined
+        ? `${nameOf(id)} failed ${attempt} times and has no attempts left.`
+        : `${nameOf(id)} failed. Its retry is due in ${delay} ms.`;
+    return { state: { ...context.state, lastFailed: id }, sentence };
   });
 }
 
@@ -181,7 +191,7 @@ function boot(context: Context, schedule: ScheduleName): Outcome {
       ? 'scheduled the digest'
       : 'replaced the pending digest';
   return {
-    state: { ...state, isRunLost, upserts: state.upserts + 1 },
+    state: { ...state, isRunLost, upserts: state.upserts + 1, added: next.id },
     sentence: `The server’s upsert ${outcome}. Next run: ${weekTime(slot)}.`,
   };
 }
@@ -210,7 +220,7 @@ function command({ send, state }: Context, line: string): Outcome {
   const [name = '', key] = words;
   const isUpsert = !isRefused && /^zadd$/i.test(name) && key === MAIL.delayed && words.some(isDigest);
   return {
-    state: { ...state, upserts: state.upserts + Number(isUpsert) },
+    state: { ...state, added: undefined, upserts: state.upserts + Number(isUpsert) },
     sentence: `Redis ${isRefused ? 'rejected' : 'ran'} your command. Its reply is below.`,
   };
 }
@@ -226,7 +236,7 @@ export const workshop: Scenario<WorkshopState, WorkshopActions> = {
     prepare('ZADD', BOARD, 0, 'ann', 0, 'bob', 0, 'cat');
     send('EXISTS', MAIL.wait, MAIL.prioritized, MAIL.delayed);
     return {
-      state: { now: START, upserts: 0, isRunLost: false, hasFailed: false },
+      state: { now: START, upserts: 0, isRunLost: false },
       sentence: `It is ${weekTime(START)}, and the queue is empty.`,
     };
   },

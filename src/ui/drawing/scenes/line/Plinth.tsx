@@ -75,7 +75,9 @@ export function Plinth(props: PlinthProps): ReactNode {
   });
 
   const [word, value] = job.priority === undefined ? ['score', job.score] : ['priority', job.priority];
-  const isBeside = plinthWidth >= (job.priority === undefined ? 62 : WORD_WIDTH.beside) + (children ? 14 : 0);
+  const isLong = Math.abs(value) > 99;
+  const isBeside =
+    !isLong && plinthWidth >= (job.priority === undefined ? 62 : WORD_WIDTH.beside) + (children ? 14 : 0);
   const hasWord = isBeside || job.priority === undefined || (plinthWidth >= WORD_WIDTH.above && unit >= 36);
   const style = { width: relativeX(plinthWidth, stage), height: floor, transform: across(target.x) };
   const heights = { '--unit': `${unit}px`, '--sliver': `${sliver.toFixed(1)}px` } as CSSProperties;
@@ -94,11 +96,13 @@ export function Plinth(props: PlinthProps): ReactNode {
           style={{ ...heights, transform: `translateY(${target.y.toFixed(1)}px)` }}
         >
           <span className={`plinth-label${children ? ' is-handle' : ''}${emphasis ? ` is-${emphasis}-handle` : ''}`}>
-            <span className={isBeside && !isBroken ? 'is-beside' : undefined} hidden={isFolded} aria-hidden="true">
+            <span className={isBeside ? 'is-beside' : undefined} hidden={isFolded} aria-hidden="true">
               {hasWord && <small>{word} </small>}
               <b>
-                {!hasWord && !isBroken && 'P'}
-                {value > 9999 && plinthWidth < 90 ? COMPACT.format(value) : value}
+                {!hasWord && !isLong && 'P'}
+                {!Number.isFinite(value) || (Math.abs(value) > 9999 && (plinthWidth < 90 || unit < 36))
+                  ? COMPACT.format(value)
+                  : value}
               </b>
             </span>
             {children}

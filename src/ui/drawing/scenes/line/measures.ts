@@ -123,5 +123,9 @@ export function shapePlinth(
   const isBroken = level > levels;
   const share = arrivals ? SLIVER_STEP * arrival : MAX_SLIVER * (1 - 0.8 ** arrival);
   const sliver = arrival && measures.unit * share + 0.5;
-  return { top: measures.levels(Math.min(level, levels)) - sliver - (isBroken ? BREAK : 0), sliver, isBroken };
+  return {
+    top: measures.levels(Math.max(Math.min(level, levels), 1)) - sliver - (isBroken ? BREAK : 0),
+    sliver,
+    isBroken,
+  };
 }

@@ -3,6 +3,7 @@ import {
   Ground,
   Job,
   labelSize,
+  Machine,
   textWidth,
   Trail,
   Tray,
@@ -11,22 +12,24 @@ import {
   Worker,
   type Outcome,
 } from '../../cast/index.ts';
+import { JobButton } from '../../JobButton.tsx';
 import { Label } from '../../Label.tsx';
 import { relativeX, useStage } from '../../stage-context.ts';
 import { Gaps } from '../line/Gaps.tsx';
 import '../line/line.css';
 import { Plinth } from '../line/Plinth.tsx';
-import { DelayedRow, type DraggableClock } from './DelayedRow.tsx';
+import type { ClockOptions } from '../timeline/Clock.tsx';
+import { DelayedRow } from './DelayedRow.tsx';
 import { measurePromotion, type Measures } from './measures.ts';
 import { placeLine, placeOthers, placeRow, traceDescent } from './places.tsx';
 import './promotion.css';
-import type { PromotionContents } from './types.ts';
+import type { Place, PromotionContents } from './types.ts';
 import { useMoves } from './use-moves.ts';
 
 interface PromotionSceneProps extends PromotionContents {
   /** In Unix seconds if there is a clock. */
   readonly now: number;
-  readonly clock?: DraggableClock;
+  readonly clock?: ClockOptions;
   /** What to call each key. The line's names go from the longest to the shortest, and the first that fits is used. */
   readonly names: { readonly delayed: ReactNode; readonly list?: readonly string[]; readonly set?: readonly string[] };
   /** A caption needs the clock's row. */
@@ -48,19 +51,20 @@ export function PromotionScene({
   ...contents
 }: PromotionSceneProps): ReactNode {
   const stage = useStage();
-  const { delayed, worker, marked } = contents;
+  const { delayed, worker, marked, producer, finished = [] } = contents;
   const measures = measurePromotion({ ...stage, height: height ?? stage.height }, contents, clock !== undefined);
   const { floor, rows, slot, jobHeight, worker: machine } = measures.set;
   const row = placeRow(contents, measures);
   const { spots, gaps } = placeLine(contents, measures);
   const line = spots.filter(({ isHidden }) => !isHidden);
-  const places = [...line, ...placeOthers(contents, row, measures)];
-  const moveOf = useMoves(places, measures);
+  const places: Place[] = [...line, ...placeOthers(contents, row, measures), ...finished];
+  const moveOf = useMoves(places, measures, marked);
   const passing = places.filter((place) => moveOf(place).route).map(({ member }) => member);
   const mood = useLanded(worker?.mood);
   // A job that a script holds hovers above the tray.
   const trayHeight = Math.min(jobHeight + 8, floor - measures.underside - jobHeight - 5);
   const inset = stage.isNarrow ? 8 : 16;
+  const rulerText = measures.axis + (stage.isNarrow ? 2 : 4);
 
   function drawKey(zone: 'list' | 'set'): ReactNode {
     const { x, slots } = measures[zone].set;
@@ -82,9 +86,17 @@ export function PromotionScene({
     <>
       <DelayedRow {...{ delayed, now, clock, measures, passing }} />
       <div aria-hidden="true">
-        <Label x={inset} y={inset / 2 + 3} tone="due" strong>
+        <Label x={producer ? inset - 3 : inset} y={producer ? rulerText : inset / 2 + 3} tone="due" strong>
           {names.delayed}
         </Label>
+        {measures.producer && (
+          <>
+            <Machine kind="producer" mood="awake" {...measures.producer} scale={measures.set.jobScale} />
+            <Label x={measures.producer.x} y={rulerText} anchor="middle" tone="ink" strong>
+              {producer}
+            </Label>
+          </>
+        )}
         {(['list', 'set'] as const).map((zone) => names[zone] && drawKey(zone))}
         <Ground y={floor} />
         {worker && (
@@ -113,7 +125,9 @@ export function PromotionScene({
           {...place.look}
           isMarked={place.member === marked}
           move={moveOf(place)}
-        />
+        >
+          {place.press && <JobButton {...place.press} />}
+        </Job>
       ))}
       {verdict && <Verdict key={verdict.text} {...verdict} x={stage.width - inset} y={inset / 2 - 2} anchor="end" />}
     </>

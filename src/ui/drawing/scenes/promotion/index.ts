@@ -1,3 +1,3 @@
-export type { Measures as PromotionMeasures } from './measures.ts';
+export { countDelayedSlots, type Measures as PromotionMeasures } from './measures.ts';
 export { PromotionScene } from './PromotionScene.tsx';
-export type { DelayedJob } from './types.ts';
+export type { DelayedJob, Place } from './types.ts';
