@@ -109,6 +109,7 @@ describe.each(['light', 'dark'] as const)('%s theme', (theme) => {
 
   test.each([
     ['arrival', 'arrival-fill'],
+    ['warning', 'surface'],
     ['due', 'due-fill'],
     ['success', 'green-fill'],
   ])('--%s can be read on --%s', (text, fill) => {

@@ -34,12 +34,12 @@ export function lookOf({ state, outcome }: Span): Look {
 export const LOOKS: Readonly<Record<Look, { readonly label: string; readonly tone: Tone }>> = {
   'waiting-children': { label: 'waiting for children', tone: 'muted' },
   delayed: { label: 'delayed', tone: 'due' },
-  overdue: { label: 'overdue', tone: 'arrival' },
-  waiting: { label: 'waiting', tone: 'arrival' },
+  overdue: { label: 'overdue', tone: 'lost' },
+  waiting: { label: 'waiting', tone: 'muted' },
   active: { label: 'active', tone: 'ink' },
   stalled: { label: 'stalled', tone: 'lost' },
   failed: { label: 'failed', tone: 'lost' },
   completed: { label: 'completed', tone: 'success' },
   paused: { label: 'paused', tone: 'muted' },
-  'rate-limited': { label: 'rate-limited', tone: 'priority' },
+  'rate-limited': { label: 'rate-limited', tone: 'warning' },
 };

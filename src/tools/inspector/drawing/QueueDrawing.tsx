@@ -80,7 +80,7 @@ function MemoryGauge({ snapshot: { info }, diagnoses }: QueueDrawingProps): Reac
   return (
     <p
       className="queue-memory inspector-row"
-      data-tone={severity === 'problem' ? 'lost' : severity ? 'arrival' : 'muted'}
+      data-tone={severity === 'problem' ? 'lost' : severity ? 'warning' : 'muted'}
     >
       <b>Redis memory</b>{' '}
       <span className="queue-gauge">

@@ -136,8 +136,8 @@ function findFault(diagnoses: readonly Diagnosis[], labels: Labels, jobId?: stri
   if (found.severity === 'problem') return { text, tone: 'lost' };
   // A limit that has been reached is a fact, however little harm it does.
   if (found.id === 'concurrency' || found.id === 'rate-limit')
-    return { text, tone: isAlarm(found) ? 'arrival' : 'muted' };
-  return { text: `${text}?`, tone: 'arrival' };
+    return { text, tone: isAlarm(found) ? 'warning' : 'muted' };
+  return { text: `${text}?`, tone: 'warning' };
 }
 
 function waitingGroups(queue: ObservedQueue, diagnoses: readonly Diagnosis[]): JobGroup[] {
