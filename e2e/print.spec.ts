@@ -87,7 +87,7 @@ test('the inspector prints its job cards inside their groups', async ({ page }) 
   // No script runs between the layout for paper and printing, so the cards are measured as soon as the width changes.
   const misplaced = await figure.evaluate((drawing) => {
     drawing.style.width = '680px';
-    return [...drawing.querySelectorAll('.job')]
+    return [...drawing.querySelectorAll('.job-card')]
       .filter(
         (card) => card.getBoundingClientRect().bottom > card.closest('.queue-group')!.getBoundingClientRect().bottom,
       )

@@ -1,8 +1,9 @@
 import { isTime, unpackPrioritized } from '#engine/queue/index.ts';
 import type { Content } from '#engine/redis/index.ts';
-import { Digits, Item, Job, KeyList, Label, Stage, useStage } from '#ui/drawing/index.ts';
+import { Digits, Item, KeyList, Label, Stage, useStage } from '#ui/drawing/index.ts';
 import type { Card } from '#ui/keys/cards.ts';
 import { describeKey } from '#ui/keys/describe-key.ts';
+import { JobCard } from '#ui/keys/JobCard.tsx';
 import { shortDuration } from '#ui/keys/relative-time.ts';
 import type { ReactNode } from 'react';
 import { readable } from '#workbench/prompt/text.ts';
@@ -46,7 +47,11 @@ function Row({ card, rank, now, badge }: RowProps): ReactNode {
   const width = Math.round(0.3 * useStage().width);
   return (
     <>
-      <Job name={name} x={0} y={rank * ROW + 14} width={width} state={isDue ? 'due' : 'waiting'} badge={badge} />
+      <Item x={0} y={rank * ROW + 14} width={width} height={30}>
+        <JobCard state={isDue ? 'due' : 'waiting'} badge={badge}>
+          <b>{name}</b>
+        </JobCard>
+      </Item>
       <Item x={width + 12} y={rank * ROW + 11}>
         <Label x={0} y={0} tone="ink">
           {explainScore(card, rank, now)}

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import '#ui/drawing/drawing.css';
+import { JobCard } from '#ui/keys/JobCard.tsx';
 import type { Card, JobGroup } from './queue-picture.ts';
 
 const SLOTS = 4;
@@ -16,7 +17,7 @@ export function JobCards({ label, count, cards }: JobGroup): ReactNode {
       {shown.map((card, index) => (
         // A Redis list can hold the same id twice.
         // oxlint-disable-next-line react/no-array-index-key
-        <JobCard key={index} {...card} />
+        <JobEntry key={index} {...card} />
       ))}
       {more > 0 && (
         <li className="item empty-slot queue-more">
@@ -27,19 +28,19 @@ export function JobCards({ label, count, cards }: JobGroup): ReactNode {
   );
 }
 
-function JobCard({ id, detail, state, faultTone, wait, lock }: Card): ReactNode {
+function JobEntry({ id, detail, state, faultTone, wait, lock }: Card): ReactNode {
   // An ordinary space would collapse where the two parts meet.
   const characters = Array.from(id.replaceAll(/\s/g, '\u00A0'));
   return (
     <li title={id} data-tone={faultTone ?? 'muted'}>
-      <div className={`item job is-${state}`}>
+      <JobCard state={state}>
         <span className="visually-hidden">{id}</span>
         <b aria-hidden="true">
           <span>{characters.slice(0, -ENDING).join('')}</span>
           {characters.slice(-ENDING).join('')}
         </b>
-        <span className="job-detail">{faultTone ? <b data-tone={faultTone}>{detail}</b> : detail}</span>
-      </div>
+        <span>{faultTone ? <b data-tone={faultTone}>{detail}</b> : detail}</span>
+      </JobCard>
       {wait !== undefined && <div className="item solid queue-wait" style={{ width: `${100 * wait}%` }} />}
       {lock && (
         <div className="queue-lock">

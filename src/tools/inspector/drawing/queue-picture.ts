@@ -1,6 +1,7 @@
 /** Decides what the drawing shows. It marks a fault only if the diagnosis reports it. */
 import { MINUTE } from '#lib/time.ts';
-import type { JobState, Tone } from '#ui/drawing/index.ts';
+import type { Tone } from '#ui/drawing/index.ts';
+import type { CardState } from '#ui/keys/JobCard.tsx';
 import { decodeScore } from '#ui/keys/cards.ts';
 import { labelDueTime, shortDuration } from '#ui/keys/relative-time.ts';
 import {
@@ -19,7 +20,7 @@ import {
 export interface Card {
   readonly id: string;
   readonly detail: string;
-  readonly state: JobState;
+  readonly state: CardState;
   /** The colour of the fault that names this job. */
   readonly faultTone?: Tone | undefined;
   /** Its waiting time as a fraction of the longest. */
@@ -72,7 +73,7 @@ export function pictureQueue(snapshot: Snapshot, diagnoses: readonly Diagnosis[]
   const { now, keys } = queue;
   const { delayed, active, completed, failed, 'waiting-children': parents } = keys;
   const find = (labels: Labels): Fault | undefined => findFault(diagnoses, labels);
-  const finished = (state: JobState) => (job: Job) => ({
+  const finished = (state: CardState) => (job: Job) => ({
     detail: job.finishedOn === undefined ? 'finished' : `${shortDuration(now - job.finishedOn)} ago`,
     state,
   });
