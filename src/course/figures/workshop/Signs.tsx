@@ -23,6 +23,7 @@ export function Signs({ frame: { keys, state }, measures, shown }: SignsProps): 
   const delayed = jobsOf(keys, 'delayed');
   const isRetrying = isEmpty('active') && delayed.length > 0 && delayed[0] === state.lastFailed;
   const hasRetryLanded = useLanded(isRetrying);
+  const wasEmpty = useLanded(isEmpty('delayed'));
   const [schedule] = keys.sortedSet(MAIL.repeat);
   const calendarWidth = isNarrow ? 47 : 84;
   const [top, reach] = [underside + 5, isNarrow ? 36 : 70];
@@ -45,13 +46,13 @@ export function Signs({ frame: { keys, state }, measures, shown }: SignsProps): 
 
   return (
     <div aria-hidden="true">
-      {isEmpty('delayed') && (
-        <>
-          <Arrow from={{ x: app.x - reach, y: axis - 16 }} to={{ x: slots(0.5), y: axis - 16 }} tone="due" dashed />
-          <Label x={app.x - reach - 4} y={axis - 38} anchor="end" tone="due">
-            send later
-          </Label>
-        </>
+      {wasEmpty && (
+        <Arrow from={{ x: app.x - reach, y: axis - 16 }} to={{ x: slots(0.5), y: axis - 16 }} tone="due" dashed />
+      )}
+      {wasEmpty && isEmpty('delayed') && (
+        <Label x={app.x - reach - 4} y={axis - 38} anchor="end" tone="due">
+          send later
+        </Label>
       )}
       {isEmpty('wait', 'prioritized', 'active') && !isRetrying && (
         <>

@@ -16,6 +16,7 @@ export function useMoves(
   const zoneBefore = ({ member }: Place): Place['zone'] | undefined =>
     earlier.find((place) => place.member === member)?.zone;
   const travellers = places.filter((place) => (zoneBefore(place) ?? place.zone) !== place.zone);
+  const lastDelayed = places.findLast(({ zone }) => zone === 'delayed');
   const line = places.filter(({ zone }) => zone === 'list' || zone === 'set');
 
   // The middle of the job's body follows the trail.
@@ -31,8 +32,8 @@ export function useMoves(
   return (place) => {
     if (measures.producer && place.member === added && !zoneBefore(place))
       return {
-        from: { ...measures.producer, scale: 0.3 },
-        route: place.zone === 'delayed' ? hop(34) : descend,
+        from: { ...measures.producer, scale: 0.5 },
+        route: place.zone === 'delayed' ? hop(place === lastDelayed ? 2 : 40) : descend,
         ms: FLIGHT.ms + 130,
       };
     const turn = travellers.indexOf(place);
@@ -40,7 +41,7 @@ export function useMoves(
     const zones = new Set([zoneBefore(place), place.zone]);
     if (zones.has('held')) return { route: (from, to) => [from, to], ms: 420, delay: turn * 70 };
     if (zones.has('shelf')) return { route: drop, ms: 620 };
-    if (!zones.has('delayed')) return { route: hop(30), ms: 560 };
+    if (!zones.has('delayed')) return { route: hop(12), ms: 560 };
     if (place.zone !== 'delayed') return { route: descend, ms: FLIGHT.ms, delay: turn * FLIGHT.gap };
     return { route: (from, to) => descend(to, from).toReversed(), ms: FLIGHT.ms * 0.7, delay: turn * FLIGHT.gap * 0.6 };
   };
