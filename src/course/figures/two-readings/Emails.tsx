@@ -1,4 +1,4 @@
-import { Ghost, Job, JOB_SIZE, useEntrance, useIsUnderway, useLanded } from '#ui/drawing/cast/index.ts';
+import { Ghost, Job, JOB_SIZE, useEntrance, useIsUnderway, useLanded, type Move } from '#ui/drawing/cast/index.ts';
 import { Label, Line } from '#ui/drawing/index.ts';
 import { clockTime, ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
@@ -14,6 +14,8 @@ export const SCORES = {
 const LABEL_REACH = 86;
 /** In ms. */
 const CROSSING = { ms: 700, gap: 360 };
+/** A taken job visits the worker and then returns to its row. */
+const VISIT_MS = 1300;
 
 /** A job's row in a column. Taken jobs keep their rows, so that both orders stay whole. */
 const rowOf = (email: Email, side: Reading): number =>
@@ -49,6 +51,17 @@ function Crossing({
     x: Math.max(Math.min(x, right - LABEL_REACH), left + 18),
     y: y + (JOB_SIZE.height * layout.jobScale) / 2,
   }));
+  const isTaken = taken.includes(id);
+  const isRunning = !useLanded(isTaken, String(isTaken), id) && isTaken && isSettled;
+  const aisle = { x: (doors[0]!.x + doors[1]!.x) / 2, y: doors[1]!.y };
+  const desk = { x: layout.worker.x, y: layout.worker.y + JOB_SIZE.height * layout.jobScale };
+  const move: Move = isRunning
+    ? { route: (from, to) => [from, aisle, desk, aisle, to], ms: VISIT_MS }
+    : {
+        route: (from, to) => (from.x === to.x ? [from, to] : [from, ...doors, to]),
+        ms: CROSSING.ms,
+        delay: isSettled ? 0 : row * CROSSING.gap,
+      };
   return (
     <>
       <Line from={start} to={end} instant {...(id === URGENT ? { tone: 'ink', weight: 3.5 } : { weight: 1 })} />
@@ -56,14 +69,12 @@ function Crossing({
       <Job
         name={id}
         {...layout.feet(reading, row)}
-        scale={layout.jobScale}
+        scale={layout.jobScale * (isTaken ? 0.85 : 1)}
         side="right"
-        state={taken.includes(id) ? 'finished' : id === head && isSettled ? 'ready' : 'waiting'}
+        state={isTaken ? 'finished' : id === head && isSettled ? 'ready' : 'waiting'}
         isMarked={id === URGENT}
-        detail={
-          taken.includes(id) ? `ran ${ordinal(taken.indexOf(id) + 1)}` : <span data-tone={tone}>{describe(email)}</span>
-        }
-        move={{ route: (from, to) => [from, ...doors, to], ms: CROSSING.ms, delay: row * CROSSING.gap }}
+        detail={isTaken ? `ran ${ordinal(taken.indexOf(id) + 1)}` : <span data-tone={tone}>{describe(email)}</span>}
+        move={move}
       />
     </>
   );
