@@ -1,90 +1,137 @@
-import { Arrow, Axis, Bar, Job, JOB, KeyList, Label, Path, Result } from '#ui/drawing/index.ts';
+import { Ground, JOB_SIZE, labelSize, Player, Verdict } from '#ui/drawing/cast/index.ts';
+import { Arrow, Axis, JobButton, KeyList, Label, Path } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count, ordinal } from '#lib/words.ts';
 import { scaleLinear } from 'd3-scale';
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { BOARD } from '../shared/data/players.ts';
-import { FadedBar } from '../shared/drawings/FadedBar.tsx';
+import { MAKE_ROOM, OVERTAKE, ScoreBar } from '../shared/drawings/ScoreBar.tsx';
+import { byName, rankIn } from '../shared/drawings/standings.ts';
+import { usePhases } from '../shared/drawings/use-phases.ts';
 import { POINTS, type BoardActions, type BoardState } from './scenario.ts';
+import './board.css';
 
-const TOP = 38;
-const FLOOR = 352;
-const CARD = { x: 58, width: 72 };
-const BARS = CARD.x + CARD.width + 10;
-const BAR_HEIGHT = 28;
+export const HEIGHT = { wide: 452, narrow: 378 };
+/** Where the rows, the arrow and the bars start, and the room for a player after the longest bar, in px. */
+const WIDE = { top: 66, arrow: 18, bars: 78, player: 104, maxScale: 1 };
+const NARROW = { top: 58, arrow: 7, bars: 56, player: 80, maxScale: 0.78 };
+const FLOOR_HEIGHT = 30;
 /** The axis ends at this many points until someone has more. */
-const FULL = 115;
-/** The shortest bar that has room for “1 write”, in px. */
-const NOTE_WIDTH = 64;
-export const HEIGHT = FLOOR + 26;
+const FULL = 108;
+/** The shortest bars that have room for a whole note and for its last two words, in em. */
+const NOTE = { whole: 10.5, short: 5 };
 
-export function Drawing({ frame, act, width }: DrawingProps<BoardState, BoardActions>): ReactNode {
+/**
+ * Each player is at the end of a bar of points. One bar grows, and then its player moves up past the others with it.
+ * Only then do the faces change, and each bar that was passed says that it got a new rank without a write.
+ */
+export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<BoardState, BoardActions>): ReactNode {
+  const [sorted, settled] = usePhases(frame);
   const { scorer, overtaken } = frame.state;
   const players = frame.keys.sortedSet(BOARD);
-  const pitch = (FLOOR - TOP) / players.length;
-  const y = (rank: number): number => TOP + (rank + 0.5) * pitch;
-  const rankOf = (name: string): number => players.length - 1 - players.findIndex(({ member }) => member === name);
-  const x = scaleLinear([0, Math.max(FULL, players.at(-1)!.score)], [BARS, width - 8]);
+  const { top, arrow, bars, player, maxScale } = isNarrow ? NARROW : WIDE;
+  const floor = height - FLOOR_HEIGHT;
+  const pitch = (floor - top - 4) / players.length;
+  const scale = Math.min((pitch - 6) / JOB_SIZE.height, maxScale);
+  const x = scaleLinear([0, Math.max(FULL, players.at(-1)!.score)], [0, width - bars - player]);
+  const y = (rank: number): number => top + (rank + 0.5) * pitch;
   const featured = scorer ?? 'eve';
-  const top = rankOf(featured);
+  const reached = rankIn(players, featured);
+  const verdict =
+    overtaken > 0 ? `1 write, ${count(overtaken + 1, 'new rank')}` : `${featured} is ${ordinal(reached + 1)}`;
+  const isSettled = settled === frame;
   return (
     <>
-      <Result x={width / 2} y={0} anchor="middle">
-        {overtaken > 0 ? `1 write, ${count(overtaken + 1, 'new rank')}` : `${featured} is ${ordinal(top + 1)}`}
-      </Result>
+      <Ground y={floor} />
+      <Axis scale={x.copy().range([bars, width - player])} y={floor} ticks={x.ticks(3)} />
+      {isSettled ? (
+        <Verdict
+          x={width / 2}
+          y={8}
+          anchor="middle"
+          tone="ink"
+          text={verdict}
+          caption="The sorted set stores points, not ranks"
+        />
+      ) : (
+        <p className="visually-hidden">{verdict}</p>
+      )}
       {[...players.keys()].map((rank) => (
-        <Label key={rank} x={CARD.x - 8} y={y(rank) - 9} anchor="end" strong>
+        <Label key={rank} x={bars - 6} y={y(rank) - 9} anchor="end" tone="ink" strong>
           {ordinal(rank + 1)}
         </Label>
       ))}
-      {overtaken > 0 && (
+      {overtaken > 0 && sorted === frame && (
         <>
           <Path
-            d={`M20,${y(top + overtaken)}H12q-10,0 -10,-10V${y(top) + 10}q0,-10 10,-10`}
-            tone="success"
-            weight={2}
+            d={`M${arrow + 16},${y(reached + overtaken)}h-6q-10,0 -10,-10V${y(reached) + 10}q0,-10 10,-10`}
+            tone="ink"
+            weight={2.2}
           />
-          <Arrow from={{ x: 12, y: y(top) }} to={{ x: 21, y: y(top) }} tone="success" weight={2} />
+          <Arrow
+            from={{ x: arrow + 10, y: y(reached) }}
+            to={{ x: arrow + 18, y: y(reached) }}
+            tone="ink"
+            weight={2.2}
+          />
         </>
       )}
-      <Axis scale={x} y={FLOOR} ticks={x.ticks(3)} />
-      <KeyList name={BOARD} label="Leaderboard, lowest score first" members={players}>
-        {({ member, score }) => {
-          const rank = rankOf(member);
-          const hasScored = member === scorer;
-          const bar = { y: y(rank) - BAR_HEIGHT / 2, height: BAR_HEIGHT };
-          const gain = x(score - POINTS);
-          return (
-            <>
-              <Job
-                name={`${member} ${score}`}
-                {...CARD}
-                y={y(rank) - JOB.compactHeight / 2}
-                isMarked={member === featured}
-                press={{
-                  label: `Award ${POINTS} points to ${member}`,
-                  icon: 'add',
-                  onPress: () => act('score', member),
-                }}
-              />
-              <FadedBar x={BARS} width={x(score) - BARS} {...bar} tone={hasScored ? 'success' : 'muted'} />
+      {byName(players).map(({ member, score }) => {
+        const rank = rankIn(sorted.keys.sortedSet(BOARD), member);
+        const hasScored = member === scorer;
+        const isPassed = isSettled && rank > reached && rank <= reached + overtaken;
+        const move = hasScored ? OVERTAKE : MAKE_ROOM;
+        const before = hasScored ? score - POINTS : score;
+        const room = x(before) / labelSize(isNarrow);
+        return (
+          <Fragment key={member}>
+            <ScoreBar
+              player={member}
+              move={move}
+              x={bars}
+              y={y(rank) - pitch * 0.33}
+              width={x(score)}
+              height={pitch * 0.66}
+              isFaded={member !== featured}
+            >
+              {(hasScored || isPassed) && room > NOTE.short && (
+                <span className="score-note">
+                  {room > NOTE.whole &&
+                    (hasScored ? `${before} + ${POINTS}, ` : `${ordinal(rank)} → ${ordinal(rank + 1)}, `)}
+                  <b>{hasScored ? '1 write' : 'no write'}</b>
+                </span>
+              )}
               {hasScored && (
-                <>
-                  <Bar x={gain} width={x(score) - gain} {...bar} tone="success" />
-                  <Label x={8 + (gain - BARS < NOTE_WIDTH ? x(score) : BARS)} y={y(rank) - 9} tone="ink" strong>
-                    1 write{gain - BARS > 1.5 * NOTE_WIDTH && `: +${POINTS}`}
-                  </Label>
-                </>
+                <b className="score-gain" style={{ left: x(before) }}>
+                  {x(POINTS) > 2 * labelSize(isNarrow) && `+${POINTS}`}
+                </b>
               )}
-              {rank > top && rank <= top + overtaken && (
-                <Label x={BARS + 8} y={y(rank) - 9} tone="ink">
-                  ↓ 1 rank, <b>no write</b>
-                </Label>
-              )}
-            </>
-          );
-        }}
-      </KeyList>
+            </ScoreBar>
+            <Player
+              name={member}
+              detail={score}
+              side="right"
+              x={bars + x(score) + (scale * JOB_SIZE.width) / 2 + 2}
+              y={y(rank) + (scale * JOB_SIZE.height) / 2}
+              scale={scale}
+              move={move}
+              mood={isPassed ? 'unhappy' : hasScored && isSettled ? 'happy' : 'calm'}
+            >
+              <JobButton
+                label={`Award ${POINTS} points to ${member}`}
+                icon="add"
+                onPress={() => act('score', member)}
+              />
+            </Player>
+          </Fragment>
+        );
+      })}
+      <KeyList
+        name={BOARD}
+        label="Leaderboard, lowest score first"
+        members={players}
+        describe={({ member, score }) => `${count(score, 'point')}, ${ordinal(rankIn(players, member) + 1)}`}
+      />
     </>
   );
 }

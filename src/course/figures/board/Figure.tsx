@@ -29,6 +29,7 @@ export default defineFigure(board, {
   description: 'A leaderboard ordered by points. Updating one score changes the rank of every player it passes.',
   prompt: 'Give `eve` 10 points, or tap any player.',
   keyCommands: ['ZINCRBY', 'ZREVRANK'],
+  scenery: 'line',
   height: HEIGHT,
   Drawing,
   Actions,

@@ -1,4 +1,5 @@
-import { Arrow, Job, Label, Lane, Stage, useStage } from '#ui/drawing/index.ts';
+import { JOB_SIZE, Nameplate, Player } from '#ui/drawing/cast/index.ts';
+import { Arrow, Label, Lane, Stage, useStage } from '#ui/drawing/index.ts';
 import { pairs } from 'd3-array';
 import { scaleBand } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
@@ -15,6 +16,8 @@ const LEVELS = [
 const ROUTE = [3, 5];
 const TOWER = 14;
 const FLOOR = 128;
+const SCALE = 0.72;
+const FEET = FLOOR + SCALE * JOB_SIZE.height + 2;
 const y = (level: number): number => 26 + 40 * level;
 
 /** A static illustration of a rank lookup. */
@@ -26,7 +29,7 @@ export function SkipList(): ReactNode {
         aria-label="Six players linked in score order. The search jumps three positions to dan, then two more to bob."
         data-search-ignore
       >
-        <Stage height={FLOOR + 64}>{() => <Links />}</Stage>
+        <Stage height={FEET + 44}>{() => <Links />}</Stage>
       </div>
       <p>
         <small>
@@ -88,15 +91,19 @@ function Links(): ReactNode {
         start
       </Label>
       {MEMBERS.map(([name, points], rank) => (
-        <Job
-          key={name}
-          name={name}
-          detail={points}
-          x={x(rank + 1)!}
-          y={FLOOR}
-          width={x.bandwidth()}
-          isMarked={ROUTE.at(-1) === rank + 1}
-        />
+        <Fragment key={name}>
+          <Player
+            name={name}
+            label=""
+            x={middle(rank + 1)}
+            y={FEET}
+            scale={SCALE}
+            mood={ROUTE.at(-1) === rank + 1 ? 'happy' : 'calm'}
+          />
+          <Nameplate name={name} x={middle(rank + 1)} y={FEET}>
+            {points}
+          </Nameplate>
+        </Fragment>
       ))}
     </>
   );

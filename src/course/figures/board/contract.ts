@@ -6,3 +6,10 @@ export const goals = {
   'not-first': '1.score-ann.score-dan',
   'from-last': '1.score-fay.score-fay.score-fay.score-fay',
 };
+
+export const crowded = [
+  '.score-eve',
+  '.score-gus.score-hal.score-gus',
+  '.score-ann'.repeat(12) + '.score-eve',
+  '.score-gus.score-hal.score-eve.score-dan',
+];
