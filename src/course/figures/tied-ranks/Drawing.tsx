@@ -1,100 +1,168 @@
-import { Item, Job, JOB, KeyList, Label, Lane } from '#ui/drawing/index.ts';
+import type { ScoredMember } from '#engine/redis/index.ts';
+import { Ground, Player, playerColour, useLanded, Verdict } from '#ui/drawing/cast/index.ts';
+import { DragInput, Item, KeyList, Label } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { count, list, ordinal } from '#lib/words.ts';
-import { groups } from 'd3-array';
+import { count, ordinal } from '#lib/words.ts';
 import { scaleBand, scaleLinear } from 'd3-scale';
-import { Fragment, type ReactNode } from 'react';
+import { Fragment, useState, type ReactNode } from 'react';
 import { BOARD } from '../shared/data/players.ts';
-import { POINTS, ranksOf, SCORES, type TiedActions, type TiedState } from './scenario.ts';
+import { MAKE_ROOM, OVERTAKE, ScoreBar } from '../shared/drawings/ScoreBar.tsx';
+import { byName } from '../shared/drawings/standings.ts';
+import { usePhases } from '../shared/drawings/use-phases.ts';
+import { describeRanks, POINTS, ranksOf, SCORES, type TiedActions, type TiedState } from './scenario.ts';
 import './tied-ranks.css';
 
-const FLOOR = 210;
-const ROW = 62;
+export const HEIGHT = { wide: 460, narrow: 404 };
+/** `top` is the top of the tallest possible podium. */
+const WIDE = { margin: 20, top: 122, scale: 1.15 };
+const NARROW = { margin: 8, top: 100, scale: 0.88 };
+const ROW = { height: 56, label: 7, cell: 27 };
+/** The height of a podium for no points, which still has room for its score. */
+const BASE = 26;
+const BANNER = { height: 24, margin: 8 };
 const METHODS = [
-  { method: 'ordinal', name: 'Ordinal', rule: 'read in reverse, so ties go Z to A' },
+  { method: 'ordinal', name: 'Ordinal', rule: 'ties go by name, Z to A' },
   { method: 'shared', name: 'Shared', rule: 'a tie skips the next ranks' },
   { method: 'dense', name: 'Dense', rule: 'a tie leaves no gap' },
 ] as const;
-export const HEIGHT = FLOOR + METHODS.length * ROW + 4;
-const y = scaleLinear([POINTS.min, POINTS.max], [FLOOR, JOB.height + 6]);
+const OR = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 
-export function Drawing({ frame, act, width, isNarrow }: DrawingProps<TiedState, TiedActions>): ReactNode {
+/** Groups neighbours who have the same score. */
+function groupTies(players: readonly ScoredMember[]): ScoredMember[][] {
+  const starts = [...players.keys()].filter((index) => players[index]!.score !== players[index - 1]?.score);
+  return starts.map((start, index) => players.slice(start, starts[index + 1]));
+}
+
+/**
+ * Five players stand on their points. One podium rises until it is level with another, and then slides to its new
+ * position. A banner joins each tie, and the three rows below give one player three different ranks in their colour.
+ */
+export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<TiedState, TiedActions>): ReactNode {
+  const [sorted, settled] = usePhases(frame);
+  // Nobody changes columns during a drag, so that the dragged player stays under the pointer.
+  const [heldOrder, setHeldOrder] = useState<readonly string[]>();
+  const order =
+    heldOrder ??
+    sorted.keys
+      .sortedSet(BOARD)
+      .map(({ member }) => member)
+      .toReversed();
+  const isSwapping = useLanded(order.join()) !== order.join();
+  const isSettled = heldOrder !== undefined || (settled === frame && !isSwapping);
   const players = frame.keys.sortedSet(BOARD);
-  const { featured } = frame.state;
-  const ranked = players.toReversed();
-  const x = scaleBand(
-    ranked.map(({ member }) => member),
-    [0, width],
-  ).paddingInner(0.07);
-  const cardWidth = Math.min(x.bandwidth() - 6, JOB.width);
-  const isTied = (points: number): boolean => players.filter(({ score }) => score === points).length > 1;
-  const span = (group: typeof ranked): { x: number; width: number } => ({
-    x: x(group[0]!.member)!,
-    width: x.bandwidth() + (group.length - 1) * x.step(),
+  const counted = settled.keys.sortedSet(BOARD);
+  const columns = order.map((name) => counted.find(({ member }) => member === name)!);
+  const { featured } = settled.state;
+  const answers = new Set(Object.values(ranksOf(counted, columns[order.indexOf(featured)]!)).map(ordinal));
+
+  const { margin, top, scale } = isNarrow ? NARROW : WIDE;
+  const floor = height - METHODS.length * ROW.height - 8;
+  const x = scaleBand(order, [margin, width - margin]).paddingInner(0.07);
+  const y = scaleLinear([POINTS.min, POINTS.max], [floor - BASE, top]);
+  const banner = floor - BANNER.height - BANNER.margin;
+  const span = (group: readonly ScoredMember[], inset = 0): { x: number; width: number } => ({
+    x: x(group[0]!.member)! + inset,
+    width: x.bandwidth() + (group.length - 1) * x.step() - 2 * inset,
   });
   return (
     <>
-      {groups(ranked, ({ score }) => score).map(([score, group]) => (
-        <Fragment key={group.at(-1)!.member}>
-          <Lane
-            {...span(group)}
-            y={y(score)}
-            height={FLOOR - y(score)}
-            tone={isTied(score) ? 'arrival' : 'ink'}
-            instant
-          />
-          {isTied(score) && score >= 30 && (
-            <Label x={span(group).x + span(group).width / 2} y={y(score / 2) - 18} anchor="middle" tone="arrival">
-              <b>tied on {score}</b>
-              <br />
-              sorted by name
-            </Label>
+      <Ground y={floor} />
+      {isSettled && (
+        <Verdict x={width / 2} y={8} anchor="middle" tone="ink" text={`${featured} is ${OR.format(answers)}`} />
+      )}
+      {byName(players).map(({ member, score }) => {
+        const hasMoved = member === frame.state.moved;
+        const move = { ...(hasMoved ? OVERTAKE : MAKE_ROOM), instant: heldOrder !== undefined };
+        return (
+          <Fragment key={member}>
+            <ScoreBar
+              player={member}
+              move={move}
+              {...span([{ member, score }])}
+              y={y(score)}
+              height={floor - y(score)}
+              isPodium
+              isFaded={member !== featured && !hasMoved}
+            >
+              <b className="score-note">{isNarrow ? score : count(score, 'point')}</b>
+            </ScoreBar>
+            <Player
+              name={member}
+              x={x(member)! + x.bandwidth() / 2}
+              y={y(score)}
+              scale={scale}
+              move={move}
+              mood={member === featured && answers.size > 1 ? (answers.size > 2 ? 'unhappy' : 'glum') : 'calm'}
+              isMarked={member === featured}
+            >
+              <DragInput
+                label={`${member}’s points`}
+                text={count(score, 'point')}
+                {...POINTS}
+                step={5}
+                value={score}
+                scale={y}
+                axis="y"
+                onChange={(points) => act(member as keyof TiedActions, points)}
+                onDraggingChange={(isDragging) => setHeldOrder(isDragging ? order : undefined)}
+              />
+            </Player>
+          </Fragment>
+        );
+      })}
+      <div aria-hidden="true">
+        {groupTies(columns)
+          .filter((group) => isSettled && group.length > 1 && y(group[0]!.score) + BASE <= banner)
+          .map((group) => (
+            <Item
+              key={group[0]!.member}
+              {...span(group, x.bandwidth() / 5)}
+              y={banner}
+              height={BANNER.height}
+              className="tie-banner"
+              instant
+            >
+              <b>tied on {group[0]!.score}</b>
+            </Item>
+          ))}
+      </div>
+      {METHODS.map(({ method, name, rule }, row) => (
+        <Fragment key={method}>
+          <Label x={margin} y={floor + row * ROW.height + ROW.label} tone="ink">
+            <b>{name}:</b> {rule}
+          </Label>
+          {(method === 'ordinal' || isSwapping ? columns.map((player) => [player]) : groupTies(columns)).map(
+            (group) => {
+              const isFeatured = group.some(({ member }) => member === featured);
+              return (
+                <Item
+                  key={group[0]!.member}
+                  {...span(group)}
+                  y={floor + row * ROW.height + ROW.cell}
+                  height={ROW.height - ROW.cell}
+                  className="rank-cell"
+                  instant
+                >
+                  {!isSwapping && (
+                    <b
+                      aria-hidden="true"
+                      {...(isFeatured && { className: 'is-featured', style: { background: playerColour(featured) } })}
+                    >
+                      {ordinal(ranksOf(counted, group[0]!)[method])}
+                    </b>
+                  )}
+                </Item>
+              );
+            },
           )}
         </Fragment>
       ))}
-      <KeyList name={BOARD} label="Leaderboard, lowest score first" members={players}>
-        {({ member, score }) => (
-          <Job
-            name={member}
-            detail={isNarrow ? String(score) : `${score} pts`}
-            x={x(member)! + (x.bandwidth() - cardWidth) / 2}
-            y={y(score) - JOB.height}
-            width={cardWidth}
-            isMarked={member === featured}
-            drag={{
-              label: `${member}’s points`,
-              text: count(score, 'point'),
-              ...POINTS,
-              step: 5,
-              value: score,
-              scale: y,
-              axis: 'y',
-              onChange: (points) => act(member as keyof TiedActions, points),
-            }}
-          />
-        )}
-      </KeyList>
-      {METHODS.map(({ method, name, rule }, row) => (
-        <Fragment key={method}>
-          <Label x={0} y={FLOOR + row * ROW + 10} tone="ink">
-            <b>{name}:</b> {rule}
-          </Label>
-          {groups(ranked, (player) => ranksOf(players, player)[method]).map(([rank, group]) => (
-            <Item
-              key={rank}
-              {...span(group)}
-              y={FLOOR + row * ROW + 30}
-              height={34}
-              tone={method === 'ordinal' && isTied(group[0]!.score) ? 'arrival' : 'ink'}
-              className="rank-cell"
-              instant
-            >
-              <span className="visually-hidden">{list(group.map(({ member }) => member))} </span>
-              <b className={group.some(({ member }) => member === featured) ? 'drawing-result' : ''}>{ordinal(rank)}</b>
-            </Item>
-          ))}
-        </Fragment>
-      ))}
+      <KeyList
+        name={BOARD}
+        label="Leaderboard, lowest score first"
+        members={players}
+        describe={(player) => `${count(player.score, 'point')}, ${describeRanks(ranksOf(players, player))}`}
+      />
       <KeyList name={SCORES} label="Distinct scores" members={frame.keys.sortedSet(SCORES)} />
     </>
   );

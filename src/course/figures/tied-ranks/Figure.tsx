@@ -10,20 +10,21 @@ type Props = PartProps<TiedState, TiedActions>;
 function Actions({ frame, act }: Props): ReactNode {
   const players = frame.keys.sortedSet(BOARD);
   const dan = players.find(({ member }) => member === 'dan')!;
-  const next = players.find(({ score }) => score > dan.score);
-  const canReturn = !next && dan.score !== PLAYERS.dan;
+  const leader = players.findLast(({ score }) => score > dan.score);
+  const canReturn = !leader && dan.score !== PLAYERS.dan;
   return (
-    <Button main onClick={() => act('dan', next?.score ?? (canReturn ? PLAYERS.dan : POINTS.min))}>
-      Move dan {next ? 'up' : 'back'}
+    <Button main onClick={() => act('dan', leader?.score ?? (canReturn ? PLAYERS.dan : POINTS.min))}>
+      Move dan {leader ? 'up' : 'back'}
     </Button>
   );
 }
 
 export default defineFigure(tiedRanks, {
   title: 'Three ways to rank a tie',
-  description: 'Five players on a podium, with their ordinal, shared and dense ranks. Redis breaks ties by name.',
-  prompt: 'Move `dan` up to join them, or drag any player.',
+  description: 'Five players on podiums, with their ordinal, shared and dense ranks. Redis breaks ties by name.',
+  prompt: 'Move `dan` up to tie with `ann`, or drag any player.',
   keyCommands: ['ZADD', 'ZREVRANK'],
+  scenery: 'line',
   height: HEIGHT,
   Drawing,
   Actions,

@@ -3,7 +3,7 @@ import { drag, press, type Gesture } from '../testing/contract.ts';
 export const gestures: readonly Gesture[] = [
   press('Move dan up'),
   drag('eve’s points'),
-  press('Move dan up'),
+  press('Move dan back'),
   drag('ann’s points'),
 ];
 
@@ -11,3 +11,5 @@ export const goals = {
   'three-places': '1.dan-95',
   'all-first': '1.bob-95.cat-95.dan-95.eve-95',
 };
+
+export const crowded = ['.dan-95', '.ann-100.bob-100.cat-0.dan-0', '.bob-95.cat-95.dan-95.eve-95', '.dan-35.eve-35'];

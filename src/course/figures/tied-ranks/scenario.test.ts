@@ -16,6 +16,7 @@ test('breaks ties in reverse lexicographic order', () => {
 test('names the player whose ranks all differ', () => {
   expect(after('1.dan-95').sentence).toContain('`bob` is 4th (ordinal), 3rd (shared) and 2nd (dense).');
   expect(after('1.dan-95').state.featured).toBe('bob');
+  expect(after('1.dan-95').exchanges[1]!.command).toEqual(['ZREVRANK', BOARD, 'bob']);
 });
 
 const scoresAfter = (link: string): string[] =>

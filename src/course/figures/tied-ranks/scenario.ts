@@ -13,6 +13,8 @@ export const POINTS = whole(0, 100);
 export interface TiedState {
   /** The player whose ranks the sentence describes. */
   readonly featured: string;
+  /** The player whose points changed last, if any. */
+  readonly moved?: string;
 }
 
 /** One action per player, so that drags of different players stay separate steps. */
@@ -56,7 +58,7 @@ function setPoints({ send, prepare }: ActionContext<TiedState>, player: string, 
   send('ZADD', BOARD, points, player);
   prepare('ZADD', SCORES, points, points);
   if (prepare('ZCOUNT', BOARD, before, before) === 0) prepare('ZREM', SCORES, before);
-  const ranks = readRanks(send, player)!;
+  const ranks = readRanks(prepare, player)!;
   const members = scoredMembers(prepare('ZRANGE', BOARD, 0, -1, 'WITHSCORES'));
   const ties = members
     .toReversed()
@@ -64,15 +66,15 @@ function setPoints({ send, prepare }: ActionContext<TiedState>, player: string, 
     .map(({ member }) => code(member));
   const result = `${code(player)} ${ties.length > 0 ? `ties with ${list(ties)}` : `has ${count(points, 'point')}`}`;
   const disputed = allDiffer(ranks) ? undefined : findDisputed(members);
+  const featured = disputed?.member ?? player;
+  const answer = describeRanks(readRanks(send, featured)!);
   return {
-    state: { featured: disputed?.member ?? player },
-    sentence: disputed
-      ? `${result}. Now ${code(disputed.member)} is ${describeRanks(ranksOf(members, disputed))}.`
-      : `${result}, and is ${describeRanks(ranks)}.`,
+    state: { featured, moved: player },
+    sentence: disputed ? `${result}. Now ${code(featured)} is ${answer}.` : `${result}, and is ${answer}.`,
   };
 }
 
-function describeRanks(ranks: Ranks): string {
+export function describeRanks(ranks: Ranks): string {
   if (ranks.ordinal === ranks.dense) return `${ordinal(ranks.ordinal)} by all three methods`;
   return list(Object.entries(ranks).map(([method, rank]) => `${ordinal(rank)} (${method})`));
 }
