@@ -43,6 +43,7 @@ export default defineFigure(aroundMe, {
   description:
     'A window on the leaderboard fills a player’s page. Near the top, its start index is negative and wraps to the end of the board.',
   keyCommands: ['ZREVRANK', 'ZRANGE'],
+  scenery: 'line',
   height: HEIGHT,
   Drawing,
   Actions,

@@ -13,3 +13,12 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { missing: '1.open-bob', 'in-between': '1.scores-yes', together: '1.scores-yes.way-script' };
+
+export const crowded = [
+  '.open-ann',
+  '.open-ann.side-6',
+  '.open-bob.side-4',
+  '.scores-yes',
+  '.way-clamped.open-ann',
+  '.open-gus.scores-yes.way-script',
+];
