@@ -1,18 +1,25 @@
-import { Bar, grid, inset, Item, Label, Lane, Path, Slot, type Rect } from '#ui/drawing/index.ts';
+import { hop, JOB_SIZE, Player, Sprite, Tray, Verdict, type Move, type PlayerMood } from '#ui/drawing/cast/index.ts';
+import { anchor, grid, inset, Label, Lane, type Rect } from '#ui/drawing/index.ts';
 import { Fragment, type ReactNode } from 'react';
-import { FadedBar } from '../shared/drawings/FadedBar.tsx';
+import { MAKE_ROOM, OVERTAKE, ScoreBar } from '../shared/drawings/ScoreBar.tsx';
+import { byName } from '../shared/drawings/standings.ts';
 import { unpackPoints } from './packed.ts';
-import { bestOf, pointsIn, type Rule, type ScoreUpdateState } from './scenario.ts';
-import type { Write } from './write.ts';
+import { bestOf, isOpening, pointsIn, type Rule, type ScoreUpdateState } from './scenario.ts';
+import { latestWrite } from './write.ts';
 import './score-update.css';
 
 interface BoardProps {
+  /** The podiums' heights follow `state`, their order follows `sorted`, and the crown follows `settled`. */
   readonly state: ScoreUpdateState;
+  readonly sorted: ScoreUpdateState;
+  readonly settled: ScoreUpdateState;
   readonly rule: Rule;
+  /** Whose game it is. */
+  readonly player: string;
   readonly box: Rect;
-  /** Maps points to the top of their bar. */
+  /** Maps points to the top of their podium. */
   readonly y: (points: number) => number;
-  readonly write: Write | undefined;
+  readonly maxScale: number;
 }
 
 const HEADINGS: Readonly<Record<Rule, readonly [keeps: string, command: string]>> = {
@@ -21,8 +28,9 @@ const HEADINGS: Readonly<Record<Rule, readonly [keeps: string, command: string]>
   sum: ['Total', 'ZINCRBY'],
   earliest: ['Best + time', 'ZADD GT'],
 };
-/** 18 px wide, drawn from the middle of its base. */
-const CROWN = 'h-9v-12l5,5l4,-8l4,8l5,-5v12z';
+const HAND_OVER: Move = { ms: 480, route: hop(24) };
+/** The smallest part of a podium that has room for a number, in px. */
+const NUMBER = { width: 28, height: 18 };
 
 /** Why the leader is ahead of a runner-up with the same points. */
 function describeTie({ boards }: ScoreUpdateState, rule: Rule): string | undefined {
@@ -32,56 +40,100 @@ function describeTie({ boards }: ScoreUpdateState, rule: Rule): string | undefin
   return `${first!.member} was ${(unpackPoints(second!.score).at - unpackPoints(first!.score).at) / 60} min earlier`;
 }
 
-/** One leaderboard as a bar for each player, leader first. The one that the reader picked is outlined. */
-export function Board({ state, rule, box, y, write }: BoardProps): ReactNode {
+/** A player is unhappy if the board has lost their record, and otherwise happy if they lead. */
+function moodOf(state: ScoreUpdateState, rule: Rule, name: string): PlayerMood {
+  const rank = state.boards[rule].findIndex(({ member }) => member === name);
+  if (pointsIn(state.boards[rule][rank]!.score, rule) < bestOf(state, name)) return 'unhappy';
+  return rank === 0 ? 'happy' : 'calm';
+}
+
+/** One leaderboard as a podium for each player, leader first. The one that the reader picked is outlined. */
+export function Board({ state, sorted, settled, rule, player, box, y, maxScale }: BoardProps): ReactNode {
   const players = state.boards[rule];
   const [keeps, command] = HEADINGS[rule];
+  const write = isOpening(state) ? undefined : latestWrite(state, rule);
+  const isSettled = settled === state;
   const middle = box.x + box.width / 2;
-  const column = grid(inset(box, box.width * 0.05), { columns: players.length, gap: box.width * 0.05 });
-  const span = (rank: number, from: number, to: number): Rect => ({
-    ...column(rank),
-    y: y(to),
-    height: y(from) - y(to),
+  const column = grid(inset(box, box.width * 0.04), { columns: players.length, gap: box.width * 0.03 });
+  const scale = Math.min(column(0).width / JOB_SIZE.width, maxScale);
+  const heightOf = (points: number): number => y(0) - y(points);
+  const pointsOf = (name: string): number => pointsIn(players.find(({ member }) => member === name)!.score, rule);
+  const podium = (name: string): Rect => ({
+    ...column(sorted.boards[rule].findIndex(({ member }) => member === name)),
+    y: y(pointsOf(name)),
+    height: heightOf(pointsOf(name)),
   });
-  const leader = players[0]!;
-  const crownAt = Math.max(pointsIn(leader.score, rule), bestOf(state, leader.member));
+  const leader = settled.boards[rule][0]!.member;
+  const crown = anchor(podium(leader), 'top', scale * (JOB_SIZE.height - 7));
   return (
     <>
-      <Lane {...box} />
+      <Tray {...box} />
       {rule === state.rule && <Lane {...box} outlined />}
-      <Label x={middle} y={box.y + 8} anchor="middle" tone="ink">
+      <Label x={middle} y={box.y + 6} anchor="middle" tone="ink">
         <b>{keeps}</b>
         <br />
         <code>{command}</code>
       </Label>
-      <Label x={middle} y={box.y + 72} width={box.width - 8} anchor="middle" tone="arrival" strong>
-        {describeTie(state, rule)}
-      </Label>
-      {players.map(({ member, score }, rank) => {
-        const points = pointsIn(score, rule);
-        const record = bestOf(state, member);
-        const own = write?.player === member ? write : undefined;
-        const { x, width } = column(rank);
+      <p className="visually-hidden">{players.map(({ member }) => `${member} ${pointsOf(member)}`).join(', ')}</p>
+      {byName(players).map(({ member }) => {
+        const [points, record] = [pointsOf(member), bestOf(state, member)];
+        const own = member === player ? write : undefined;
+        const result = own ? own.to - own.from : 0;
+        const hasRoom = heightOf(result) >= NUMBER.height && column(0).width >= NUMBER.width;
+        const move = member === player ? OVERTAKE : MAKE_ROOM;
+        const lost = heightOf(record - points);
         return (
           <Fragment key={member}>
-            <FadedBar {...span(rank, 0, points)} tone={own?.isIgnored ? 'success' : 'muted'} />
-            {own && !own.isIgnored && <Bar {...span(rank, own.from, own.to)} tone="ink" />}
-            {own?.isIgnored && <Slot {...span(rank, own.from, own.to)} tone="ink" />}
-            {points < record && (
-              <>
-                <FadedBar {...span(rank, points, record)} tone="lost" />
-                <Slot {...span(rank, points, record)} tone="lost" />
-              </>
-            )}
-            <Item x={x} y={y(0) + 4} width={width} tone={own ? 'ink' : 'muted'} className="bar-name">
-              <b>{member}</b>
-              <br />
-              {points}
-            </Item>
+            <ScoreBar player={member} move={move} {...podium(member)} isPodium isFaded={member !== player}>
+              {lost > 0 && (
+                <span className="lost-record" data-tone="lost" style={{ top: `calc(100% - ${heightOf(record)}px)` }}>
+                  {member !== leader && <s style={{ bottom: Math.max(lost, scale * JOB_SIZE.height) }}>{record}</s>}
+                </span>
+              )}
+              {own && rule === 'sum' && (
+                <b className="score-gain" style={{ bottom: heightOf(own.from) }}>
+                  {hasRoom && `+${result}`}
+                </b>
+              )}
+              {own?.isIgnored && (
+                <s className="ignored-result" style={{ height: heightOf(result) }}>
+                  {hasRoom && result}
+                </s>
+              )}
+              <span className="podium-name">
+                <b>{member}</b> {points}
+              </span>
+            </ScoreBar>
+            <Player
+              name={member}
+              label=""
+              {...anchor(podium(member), 'top')}
+              scale={scale}
+              move={move}
+              mood={moodOf(sorted, rule, member)}
+            />
           </Fragment>
         );
       })}
-      <Path d={`M${column(0).x + column(0).width / 2},${y(crownAt) - 5}${CROWN}`} tone="ink" fill="solid" weight={1} />
+      <Sprite {...crown} move={isSettled ? HAND_OVER : MAKE_ROOM} className="is-lead">
+        <svg className="crown" viewBox="-15 -21 30 22" width={30 * scale} aria-hidden="true">
+          <path d="M-11 0l-3-16l8 6l6-10l6 10l8-6l-3 16z" />
+        </svg>
+      </Sprite>
+      {isSettled && (
+        <>
+          <Label x={middle} y={box.y + 66} width={box.width - 8} anchor="middle" tone="ink" strong>
+            {describeTie(state, rule)}
+          </Label>
+          <Verdict
+            {...anchor(box, 'bottom', 4)}
+            anchor="middle"
+            tone={write?.tone ?? 'ink'}
+            text={`${player} ${pointsOf(player)}`}
+            caption={write?.caption ?? 'so far'}
+          />
+        </>
+      )}
     </>
   );
 }

@@ -1,66 +1,81 @@
-import { Actor, anchor, Arrow, grid, KeyList, Label, Path, Result } from '#ui/drawing/index.ts';
+import { Ground, Player } from '#ui/drawing/cast/index.ts';
+import { anchor, Arrow, grid, KeyList, Label, Path } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
 import { BOARD } from '../shared/data/players.ts';
+import { usePhases } from '../shared/drawings/use-phases.ts';
 import { Board } from './Board.tsx';
-import { isOpening, pointsIn, type Rule, type ScoreUpdateActions, type ScoreUpdateState } from './scenario.ts';
-import { latestWrite } from './write.ts';
+import { isOpening, type Rule, type ScoreUpdateActions, type ScoreUpdateState } from './scenario.ts';
 
-export const HEIGHT = 416;
-const GAME = { y: 0, width: 250, height: 36 };
+export const HEIGHT = { wide: 472, narrow: 420 };
+/** `headroom` is for a board's heading and a crowned player on the tallest podium. */
+const WIDE = { margin: 14, verdict: 60, headroom: 100, maxScale: 0.9 };
+const NARROW = { margin: 4, verdict: 52, headroom: 86, maxScale: 0.66 };
+/** The player whose game it is, who stands left of the middle to leave room for the result. */
+const GAME = { feet: 44, offset: 52, scale: 0.76 };
 /** The line that carries a result to every board. */
-const BUS = 46;
-const BOARDS = { x: 0, y: 66, height: 298 };
+const BUS = 53;
+const BOARDS = 70;
+const NAMES_HEIGHT = 42;
 /** The points that fill a board. Only the slider can take a total higher. */
 const FULL = 185;
 
-export function Drawing({ frame, width }: DrawingProps<ScoreUpdateState, ScoreUpdateActions>): ReactNode {
+/**
+ * One result goes to three boards, where the player's podium sinks, stays or grows. A podium that sinks leaves the
+ * outline of the lost record. Then the players change places, and last of all the crown hops to the new leader.
+ */
+export function Drawing({
+  frame,
+  width,
+  height,
+  isNarrow,
+}: DrawingProps<ScoreUpdateState, ScoreUpdateActions>): ReactNode {
   const { state } = frame;
+  const [sorted, settled] = usePhases(frame);
+  const { margin, verdict, headroom, maxScale } = isNarrow ? NARROW : WIDE;
+  const floor = height - verdict;
   const rules: readonly Rule[] = ['last', state.rule === 'earliest' ? 'earliest' : 'best', 'sum'];
   // The figure opens on the result that is about to be written.
   const isWaiting = isOpening(state);
   const number = isWaiting ? state.written.length : state.written.at(-1)!;
   const { player, points } = state.results[number]!;
-  const box = grid({ ...BOARDS, width }, { columns: rules.length, gap: width * 0.02 });
+  const box = grid(
+    { x: margin, y: BOARDS, width: width - 2 * margin, height: floor - BOARDS },
+    { columns: rules.length, gap: margin },
+  );
   const top = Math.max(FULL, state.boards.sum[0]!.score);
-  const y = scaleLinear([0, top], [BOARDS.y + BOARDS.height - 46, BOARDS.y + 70]);
+  const y = scaleLinear([0, top], [floor - NAMES_HEIGHT, BOARDS + headroom]);
   const wire = { tone: isWaiting ? 'muted' : 'ink', dashed: isWaiting } as const;
   return (
     <>
-      <Actor
-        kind="user"
-        name={isWaiting ? `${player} is playing` : `${player} scores ${points}`}
-        status={`game ${number + 1} of ${state.results.length}`}
-        x={(width - GAME.width) / 2}
-        {...GAME}
-        inline
-      />
+      <Ground y={floor - NAMES_HEIGHT} />
+      <Player name={player} label="" x={width / 2 - GAME.offset} y={GAME.feet} scale={GAME.scale} mood="calm" />
+      <Label x={width / 2 - GAME.offset / 2} y={8} tone="ink">
+        <b>{isWaiting ? `${player} is playing` : `${player} scores ${points}`}</b>
+        <br />
+        game {number + 1} of {state.results.length}
+      </Label>
       <Path
-        d={`M${width / 2},${GAME.height}V${BUS}M${anchor(box(0), 'top').x},${BUS}H${anchor(box(2), 'top').x}`}
+        d={`M${width / 2},${GAME.feet + 2}V${BUS}M${anchor(box(0), 'top').x},${BUS}H${anchor(box(2), 'top').x}`}
         {...wire}
       />
       {rules.map((rule, index) => {
         const entrance = anchor(box(index), 'top', 3);
-        const write = isWaiting ? undefined : latestWrite(state, rule);
-        const { score } = state.boards[rule].find(({ member }) => member === player)!;
         return (
           <Fragment key={rule === 'earliest' ? 'best' : rule}>
             <Arrow from={{ x: entrance.x, y: BUS }} to={entrance} {...wire} />
-            <Board {...{ state, rule, y, write }} box={box(index)} />
-            <Result
-              {...anchor(box(index), 'bottom', 4)}
-              anchor="middle"
-              tone={write?.tone}
-              caption={write?.caption ?? 'so far'}
-            >
-              {player} {pointsIn(score, rule)}
-            </Result>
+            <Board
+              {...{ state, rule, player, y, maxScale }}
+              sorted={sorted.state}
+              settled={settled.state}
+              box={box(index)}
+            />
           </Fragment>
         );
       })}
       {top > FULL && (
-        <Label x={anchor(box(1), 'top').x} y={BOARDS.y + 48} anchor="middle">
+        <Label x={anchor(box(1), 'top').x} y={BOARDS + 44} anchor="middle">
           Zoomed out
         </Label>
       )}

@@ -45,6 +45,7 @@ export default defineFigure(scoreUpdate, {
     'Each game result is written to three boards. Plain ZADD overwrites a record, ZADD GT keeps it and ZINCRBY adds to it.',
   prompt: 'Write her next result. Which board loses her record?',
   keyCommands: ['ZADD', 'ZINCRBY'],
+  scenery: 'line',
   height: HEIGHT,
   Drawing,
   Actions,

@@ -3,7 +3,6 @@ import { bestOf, pointsIn, type Rule, type ScoreUpdateState } from './scenario.t
 
 /** What the latest result did to one board. */
 export interface Write {
-  readonly player: string;
   /** The range of points that the result covers. */
   readonly from: number;
   readonly to: number;
@@ -19,7 +18,7 @@ export function latestWrite(state: ScoreUpdateState, rule: Rule): Write {
   );
   const previous = pointsIn(before ?? 0, rule);
   const record = bestOf(state, player);
-  const write = { player, from: 0, to: points, isIgnored: false, tone: 'ink' } as const;
+  const write = { from: 0, to: points, isIgnored: false, tone: 'ink' } as const;
   if (rule === 'sum') return { ...write, from: previous, to: previous + points, caption: `${previous} + ${points}` };
   if (rule !== 'last' && before === after)
     return { ...write, isIgnored: true, tone: 'success', caption: `✓ ${points} ignored` };
