@@ -12,6 +12,7 @@ export default defineFigure(backoff, {
     'A job hops along a time axis from one retry to the next, and each hop is twice as long as the last. The final retry can run long after the outage has ended.',
   prompt: 'Run the retries, then drag the outage.',
   hasPlayer: true,
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions: ({ frame: { state }, act }) => (

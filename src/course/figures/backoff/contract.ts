@@ -8,3 +8,13 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { 'minute-late': '1.attempts-8.outage-64000', hours: '1.delay-300000', days: '1.attempts-21' };
+
+export const crowded = [
+  '.run',
+  '.outage-500',
+  '.outage-15000',
+  '.outage-32000',
+  '.attempts-2.run',
+  '.attempts-20.outage-345600000',
+  '.attempts-21.delay-600000.run',
+];

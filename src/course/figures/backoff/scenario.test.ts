@@ -57,12 +57,13 @@ test('extends the outage to cover every failed attempt', async () => {
   expect((await viewOf('1.run.delay-2000')).frame.state).toMatchObject({ current: 5, outage: 34_000 });
 });
 
-test('plays each wait for twice as long as the last, with the job scored by its next retry', async () => {
+test('rests after each failure, then plays the wait for twice as long as the last, with the job scored by its next retry', async () => {
   const { moments } = await viewOf('1.run');
   const waits = [1, 2, 3, 4, 5].map((retry) =>
     moments.filter(({ state }) => (state as BackoffState).current === retry),
   );
-  const lengths = waits.map((wait) => sum(wait, ({ ms }) => ms));
+  for (const [rest, takeOff] of waits) expect(takeOff!.time).toBe(rest!.time);
+  const lengths = waits.map((wait) => sum(wait.slice(1), ({ ms }) => ms));
   expect(lengths.map((ms) => Math.round(ms / lengths[0]!))).toEqual([1, 2, 4, 8, 16]);
   expect(waits.map(([first]) => fireTime(first!.keys.sortedSet(MAIL.delayed)[0]!.score) - OPENS)).toEqual([
     1000, 3000, 7000, 15_000, 31_000,

@@ -6,10 +6,13 @@ import { range, sort } from 'd3-array';
 import { OPENS } from '../shared/data/jobs.ts';
 
 export const JOB = 'invoice';
-/** How long a whole run takes to watch, in ms. Each wait gets its share, so each hop takes twice as long as the last. */
-const RUN_MS = 7000;
+/** How long the waits of a run take to watch, in ms. Each wait gets its share, so each hop takes twice as long as the last. */
+const RUN_MS = 6000;
 /** A long wait is split into moments, so that one step covers at most this share of a run. */
 const LONGEST_STEP = 1 / 7;
+/** How long the job rests after a failure, in ms, unless its next wait is too small a share of the run to see. */
+const REST_MS = 400;
+const SHORTEST_VISIBLE = 1 / 40;
 
 interface Retry {
   /** In ms, from the failure before it. */
@@ -85,7 +88,9 @@ function waitForRetry(context: ActionContext<unknown>, settings: BackoffState, s
   const steps = Math.ceil(delay / (span * LONGEST_STEP));
   const times = range(steps).map((step) => at - delay + (step * delay) / steps);
   const stops = sort(new Set(outage < at ? [...times, outage] : times));
+  if (delay >= span * SHORTEST_VISIBLE) stops.unshift(at - delay);
   for (const [index, now] of stops.entries()) {
+    const until = stops[index + 1] ?? at;
     context.moment({
       state: { ...result.state, now },
       sentence:
@@ -93,7 +98,7 @@ function waitForRetry(context: ActionContext<unknown>, settings: BackoffState, s
           ? `The service is down. Each time ${code(JOB)} fails, it waits twice as long.`
           : `The service is back, but ${code(JOB)} isn’t due until ${formatDuration(at, 'rough')}.`,
       time: now,
-      ms: (RUN_MS * ((stops[index + 1] ?? at) - now)) / span,
+      ms: until === now ? REST_MS : (RUN_MS * (until - now)) / span,
     });
   }
   return result;

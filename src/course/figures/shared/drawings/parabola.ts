@@ -18,7 +18,7 @@ interface Hop {
 
 /** A parabola from one attempt to the next. */
 export function hopOf({ from, to, x, y, rise }: HopSpec): Hop {
-  const shareAt = (time: number): number => Math.min(Math.max((time - from) / (to - from), 0), 1);
+  const shareAt = (time: number): number => Math.min(Math.max((time - from) / (to - from || 1), 0), 1);
   const xAt = (share: number): number => x(from + share * (to - from));
   function pointAt(time: number): Point {
     const share = shareAt(time);
