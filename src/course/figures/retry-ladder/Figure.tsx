@@ -9,15 +9,16 @@ import { heightOf, Timelines } from './Timelines.tsx';
 export default defineFigure(retryLadder, {
   title: 'Three attempts, one outage',
   description:
-    'A job’s attempts on a time axis with no backoff, a fixed one and an exponential one. Only an attempt after the outage succeeds. Stepping shows the queue under one backoff.',
+    'A job hops between its attempts on a time axis with no backoff, a fixed one and an exponential one. Only an attempt after the outage succeeds. Stepping shows the queue under one backoff.',
   prompt: 'Run the attempts, then drag the outage.',
   keyCommands: ['ZADD', 'LREM', 'ZPOPMIN'],
   hasPlayer: true,
-  height: heightOf(NAMES.length),
+  scenery: 'timeline',
+  height: { wide: heightOf(NAMES.length, false), narrow: heightOf(NAMES.length, true) },
   Drawing: (props) => (
     <>
       <Timelines {...props} />
-      <Queue {...props} top={heightOf(1) + 4} />
+      <Queue {...props} top={heightOf(1, props.isNarrow)} />
     </>
   ),
   Actions: ({ frame: { state }, act }) => (

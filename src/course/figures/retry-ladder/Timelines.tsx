@@ -1,12 +1,14 @@
 import { formatDuration } from '#lib/time.ts';
 import { MAIL } from '#engine/queue/index.ts';
-import { Axis, Dot, Job, Label, Line, Result, Timed, TimedPath } from '#ui/drawing/index.ts';
+import { Ground, Verdict } from '#ui/drawing/cast/index.ts';
+import { Axis, Dot, Item, Label, TimedPath } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count } from '#lib/words.ts';
 import { pairs } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import { Fragment, type ReactNode } from 'react';
-import { BELOW_SERVICE, Outage } from '../shared/drawings/Outage.tsx';
+import type { ReactNode } from 'react';
+import { Hops } from '../shared/drawings/Hops.tsx';
+import { belowService, Outage } from '../shared/drawings/Outage.tsx';
 import { ATTEMPTS, attemptTimes, LABELS, NAMES, UNLUCKY, type BackoffName } from './attempts.ts';
 import { attemptsMade, OUTAGE, type RetryActions, type RetryState } from './scenario.ts';
 import './retry-ladder.css';
@@ -14,20 +16,29 @@ import './retry-ladder.css';
 type Props = DrawingProps<RetryState, RetryActions>;
 type RowProps = Props & { readonly name: BackoffName; readonly top: number; readonly x: (ms: number) => number };
 
-const ROW = 94;
-const MARGIN = 16;
-const CARD = { width: 72, height: 22 };
-const RADIUS = 11;
+/** Each row's height, its job's scale, and the height of a one-second hop. */
+const SIZES = { wide: { row: 116, scale: 1, rise: 19 }, narrow: { row: 92, scale: 0.68, rise: 10 } };
+const MARGIN = 34;
+const INSET = 10;
+/** The depth of a row's floor, which holds its attempts and waits. */
+const LEDGE = 24;
+const RADIUS = 10;
 /** How far each attempt in a pile shows from behind the one in front. */
 const PILE_OFFSET = 7;
-/** The height of the timelines with a number of rows, in px. */
-export const heightOf = (rows: number): number => BELOW_SERVICE + rows * ROW + 28;
 
-/** The job's attempts against one outage: under every backoff, or only under the one whose queue is shown. */
+const belowRows = (rows: number, isNarrow: boolean): number =>
+  belowService(isNarrow) + rows * SIZES[isNarrow ? 'narrow' : 'wide'].row;
+/** The height of the timelines with a number of rows, in px. */
+export const heightOf = (rows: number, isNarrow: boolean): number => belowRows(rows, isNarrow) + 30;
+
+/**
+ * The same job meets one outage under each backoff, with its three attempts marked out ahead. One uses them all on the
+ * spot, one hops twice and falls short, and one doubles its second hop and clears the outage. Stepping shows one row.
+ */
 export function Timelines(props: Props): ReactNode {
-  const { frame, act, width } = props;
+  const { frame, act, width, isNarrow } = props;
   const names = frame.state.made ? NAMES : [frame.state.backoff];
-  const axis = BELOW_SERVICE + names.length * ROW;
+  const axis = belowRows(names.length, isNarrow);
   const x = scaleLinear([0, OUTAGE.max], [MARGIN, width - MARGIN]);
   return (
     <>
@@ -40,83 +51,90 @@ export function Timelines(props: Props): ReactNode {
         bottom={axis}
         onChange={(ms) => act('outage', ms)}
       />
+      <Item className="attempt-ledge" x={0} y={belowService(isNarrow)} width={width} height={2} instant />
       {names.map((name, index) => (
-        <Row key={name} {...props} name={name} top={BELOW_SERVICE + index * ROW} x={x} />
+        <Row key={name} {...props} name={name} top={belowRows(index, isNarrow)} x={x} />
       ))}
+      <Ground y={axis} />
       <Axis scale={x} y={axis} ticks={x.ticks(4)} format={(ms) => `${ms / 1000} s`} />
-      <TimedPath d={(time) => `M${x(time) - 5},${axis - 5}l5,5l5,-5z`} tone="ink" fill="solid" />
+      <TimedPath d={(time) => `M${x(time) - 5},${axis + 7}l5,-6l5,6z`} tone="ink" fill="solid" />
     </>
   );
 }
 
-function Row({ frame: { state, keys }, width, name, top, x }: RowProps): ReactNode {
-  const times = attemptTimes(name, state.outage);
+function Row({ frame: { state, keys }, width, isNarrow, name, top, x }: RowProps): ReactNode {
+  const { row, scale, rise } = SIZES[isNarrow ? 'narrow' : 'wide'];
+  const needed = attemptTimes(name, state.outage);
   const made = state.made?.[name] ?? attemptsMade(state);
-  const isOver = made >= times.length;
-  const isSent = times.at(-1)! >= state.outage;
+  const isOver = made >= needed.length;
+  const times = isOver ? needed : attemptTimes(name, Infinity);
+  const end = needed.at(-1)!;
+  const isSent = end >= state.outage;
   const isRunning = state.made ? made === 0 : keys.list(MAIL.active).includes(UNLUCKY);
   const ending = isSent ? 'finished' : 'lost';
-  const track = top + 64;
+  const floor = top + row - LEDGE;
   const isPile = name === 'none';
-  /** The job's next attempt, or its last. It cannot get any further until that attempt is made. */
-  const reach = times[made] ?? times.at(-1)!;
-  const front = (time: number): number => x(Math.min(time, reach));
   return (
     <>
-      {top > BELOW_SERVICE && <Line from={{ x: 0, y: top }} to={{ x: width, y: top }} weight={0.5} instant />}
-      <Label x={5} y={top + 4} tone="ink" strong>
+      <Item className="attempt-ledge" x={0} y={floor} width={width} height={LEDGE} instant />
+      <Label x={INSET} y={top + 4} tone="ink" strong>
         {LABELS[name]}
       </Label>
       {isOver ? (
-        <Result x={width} y={top} anchor="end" tone={isSent ? 'success' : 'lost'}>
-          {isSent ? 'Sent' : 'Never sent'}
-        </Result>
+        <Verdict
+          x={width - INSET}
+          y={top + 4}
+          anchor="end"
+          tone={isSent ? 'success' : 'lost'}
+          text={isSent ? 'Sent' : 'Never sent'}
+          caption={isNarrow ? undefined : `${isSent ? 'at' : 'gave up at'} ${formatDuration(end)}`}
+        />
       ) : (
-        <Label x={width} y={top + 4} anchor="end">
+        <Label x={width - INSET} y={top + 4} anchor="end">
           {count(ATTEMPTS - made, 'attempt')} left
         </Label>
       )}
-      {isPile
-        ? made > 1 && (
-            <Label x={x(0) + RADIUS + ATTEMPTS * PILE_OFFSET} y={track - 9} tone="lost" strong>
-              {made} attempts, no wait
-            </Label>
-          )
-        : pairs(times.slice(0, made + 1)).map(([from, to]) => (
-            <Fragment key={from}>
-              <Line from={{ x: x(from), y: track }} to={{ x: x(to), y: track }} tone="due" dashed instant />
-              <Label x={x((from + to) / 2)} y={track + 5} anchor="middle" tone="due" strong>
-                wait {formatDuration(to - from)}
-              </Label>
-            </Fragment>
-          ))}
-      {!isPile && <TimedPath d={(time) => `M${x(0)},${track}H${front(time)}`} tone="due" weight={4} />}
-      <TimedPath d={(time) => `M${front(time)},${track}h0`} tone="due" weight={11} />
-      <TimedPath d={(time) => `M${front(time)},${track}v${-RADIUS - 4}`} tone="due" />
-      {!isOver && (made === 0 || !isPile) && (
-        <Dot x={x(reach)} y={track} radius={RADIUS} tone={made > 0 ? 'due' : 'ink'} hollow instant>
-          {made + 1}
-        </Dot>
+      {isPile ? (
+        <Label x={x(0) + RADIUS + ATTEMPTS * PILE_OFFSET} y={floor + 3} tone="due" strong>
+          {ATTEMPTS} attempts, no wait
+        </Label>
+      ) : (
+        pairs(times, (from, to) => (
+          <Label key={from} x={x((from + to) / 2)} y={floor + 3} anchor="middle" tone="due" strong>
+            {x(1000) - x(0) > 72 && 'wait '}
+            {formatDuration(to - from)}
+          </Label>
+        ))
       )}
-      {[...times.slice(0, made).entries()].map(([attempt, time]) => {
-        const hasFailed = time < state.outage;
-        const depth = isPile ? made - 1 - attempt : 0;
+      {[...times.entries()].toReversed().map(([attempt, time]) => {
+        const [tone, mark] =
+          attempt >= made
+            ? (['muted', attempt + 1] as const)
+            : time < state.outage
+              ? (['lost', '×'] as const)
+              : (['success', '✓'] as const);
+        const depth = isPile ? attempt : 0;
         return (
           <Dot
             key={attempt}
             x={x(time) + depth * PILE_OFFSET}
-            y={track}
+            y={floor + LEDGE / 2}
             radius={RADIUS}
-            tone={hasFailed ? 'lost' : 'success'}
+            tone={tone}
+            hollow={attempt >= made}
             instant
           >
-            {depth === 0 && (hasFailed ? '×' : '✓')}
+            {depth === 0 && mark}
           </Dot>
         );
       })}
-      <Timed at={(time) => ({ x: Math.max(front(time) - CARD.width / 2, 4), y: track - RADIUS - 4 - CARD.height })}>
-        <Job name={UNLUCKY} x={0} y={0} {...CARD} state={isOver ? ending : isRunning ? 'running' : 'waiting'} instant />
-      </Timed>
+      <Hops
+        name={UNLUCKY}
+        label=""
+        state={isOver ? ending : isRunning ? 'ready' : 'waiting'}
+        rise={(ms) => (rise * ms) / 1000}
+        {...{ scale, times, made, x, floor }}
+      />
     </>
   );
 }

@@ -10,3 +10,13 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { 'fixed-wins': '1.outage-1500', delayed: '1.backoff-exponential.outage-3500' };
+
+export const crowded = [
+  '.race',
+  '.outage-100',
+  '.outage-4000',
+  '.step',
+  '.take.take',
+  '.backoff-exponential.fail',
+  '.backoff-fixed.step.step.step.step.step.step.step.step.step',
+];
