@@ -10,6 +10,7 @@ export default defineFigure(retryDelayed, {
   prompt: 'Fail the job, then drag either handle.',
   keyCommands: ['ZADD'],
   hasPlayer: true,
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions: ({ act }) => (
