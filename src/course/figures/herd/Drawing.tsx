@@ -1,34 +1,57 @@
 import { MAIL } from '#engine/queue/index.ts';
-import { Handle, KeyList, Label, Path } from '#ui/drawing/index.ts';
+import { Handle, Item, KeyList, Label, Path } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
-import { Crowd, CROWD_HEIGHT } from './Crowd.tsx';
-import { BAR_MS, LoadChart } from './LoadChart.tsx';
+import { LoadChart } from './LoadChart.tsx';
+import { JOBS } from './plan.ts';
 import type { HerdActions, HerdState } from './scenario.ts';
-import { JOBS_PER_DOT } from './service.ts';
+import { FOLLOWED, type Traffic } from './service.ts';
+import { MARGIN, Stampede } from './Stampede.tsx';
+import './herd.css';
 
-export const HEIGHT = 380;
-const PLAIN = 22;
-const JITTERED = 207;
+export const HEIGHT = { wide: 472, narrow: 380 };
+/** Where each crowd stands, where the slider is, and how far below a crowd its chart ends, in px. */
+const SIZES = {
+  wide: { upper: 112, railY: 237, lower: 338, depth: 100 },
+  narrow: { upper: 88, railY: 191, lower: 273, depth: 79 },
+};
 const PILL = 74;
 
-export function Drawing({ frame, act, width }: DrawingProps<HerdState, HerdActions>): ReactNode {
+/**
+ * Two crowds run at a service. The first arrives as one, crashes the worried cloud and is thrown back, until it runs
+ * out of attempts. The second strings out, passes through and gathers on the far side. The charts keep the trace.
+ */
+export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<HerdState, HerdActions>): ReactNode {
   const { delay, compared, plain, jittered, now } = frame.state;
-  const [railStart, railEnd] = [88, Math.min(width, 340)];
-  const railY = JITTERED - 18;
+  const { upper, railY, lower, depth } = SIZES[isNarrow ? 'narrow' : 'wide'];
+  const [railStart, railEnd] = [96, Math.min(width - MARGIN, 340)];
+  const faces = width < 660 ? FOLLOWED / 2 : FOLLOWED;
+  const drawHerd = (traffic: Traffic, jitter: number, floor: number): ReactNode => (
+    <>
+      <Item
+        className="herd-floor"
+        x={0}
+        y={floor}
+        width={width}
+        height={floor === lower ? height - floor : depth + 6}
+        instant
+      />
+      <Stampede {...{ traffic, faces, jitter, delay, floor }} />
+      <LoadChart {...{ traffic, delay, now }} top={floor + 24} base={floor + depth} hasTimes={floor === lower} />
+    </>
+  );
   return (
     <>
-      <Label x={0} y={0} tone="ink" strong>
+      <Label x={MARGIN} y={4} tone="ink" strong>
         Without jitter
       </Label>
-      <Label x={width} y={0} anchor="end">
-        dot: {JOBS_PER_DOT} jobs · bar: {BAR_MS / 1000} s
+      <Label x={width - MARGIN} y={4} anchor="end">
+        1 face = {JOBS / faces} jobs
       </Label>
-      <Crowd traffic={plain} jitter={0} now={now} y={PLAIN} />
-      <LoadChart delay={delay} traffic={plain} now={now} y={PLAIN + CROWD_HEIGHT} />
+      {drawHerd(plain, 0, upper)}
 
-      <Label x={0} y={railY - 9} tone="ink" strong>
+      <Label x={MARGIN} y={railY - 9} tone="ink" strong>
         With jitter
       </Label>
       <Path d={`M${railStart},${railY}H${railEnd - 4}`} weight={3} instant />
@@ -46,8 +69,7 @@ export function Drawing({ frame, act, width }: DrawingProps<HerdState, HerdActio
       >
         {(compared / 100).toFixed(2)}
       </Handle>
-      <Crowd traffic={jittered} jitter={compared / 100} now={now} y={JITTERED} />
-      <LoadChart hasTimes delay={delay} traffic={jittered} now={now} y={JITTERED + CROWD_HEIGHT} />
+      {drawHerd(jittered, compared / 100, lower)}
       <KeyList
         name={MAIL.delayed}
         label="The first job to retry"

@@ -1,14 +1,16 @@
-import { Axis, Label, Result, TimedPath, useStage } from '#ui/drawing/index.ts';
-import { range, rollups, sum } from 'd3-array';
+import { Axis, Label, Path, TimedPath, useStage } from '#ui/drawing/index.ts';
+import { max, range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
-import { JOBS } from './plan.ts';
-import { lastWave, type Load, type Traffic } from './service.ts';
+import { BAR_MS, peaksOf } from './peaks.ts';
+import { BUCKET } from './plan.ts';
+import { CAPACITY, lastWave, type Load, type Traffic } from './service.ts';
 
-const CHART_HEIGHT = 53;
-const MARGIN = 48;
-/** The time that one bar covers, in ms. Narrower bars would make a spread-out load too low to see. */
-export const BAR_MS = 200;
+const MARGIN = 18;
+/** The most jobs that a bar shows to scale. A taller bar is broken, so that the capacity is high enough to see. */
+const CEILING = 3 * CAPACITY;
+/** The room that a bar's number needs, in px. */
+const NUMBER_WIDTH = 40;
 
 interface LoadChartProps {
   readonly traffic: Traffic;
@@ -16,47 +18,64 @@ interface LoadChartProps {
   readonly now: number;
   /** The base delay, in ms. */
   readonly delay: number;
-  readonly y: number;
-  readonly hasTimes?: boolean;
+  readonly top: number;
+  readonly base: number;
+  readonly hasTimes: boolean;
 }
 
-/** The jobs that have reached a service, over time. The full height is every job. */
-export function LoadChart({ traffic: { loads, crashes }, now, delay, y, hasTimes }: LoadChartProps): ReactNode {
+/** The peak load on a service over time, against its capacity. */
+export function LoadChart({ traffic: { loads, crashes }, now, delay, top, base, hasTimes }: LoadChartProps): ReactNode {
+  const { width } = useStage();
   const end = lastWave(delay);
-  const x = scaleLinear([0, end + BAR_MS], [MARGIN, useStage().width - 4]);
-  const base = y + 10 + CHART_HEIGHT;
-  const level = scaleLinear([0, JOBS], [base, base - CHART_HEIGHT]);
+  const x = scaleLinear([0, end + BAR_MS], [MARGIN, width - MARGIN]);
+  const level = scaleLinear([0, CEILING], [base, top]);
   const barWidth = x(BAR_MS) - x(0) - 1;
+  const bar = ([at, jobs]: [number, number]): string =>
+    jobs > CEILING
+      ? `M${x(at)},${base}V${top + 22}l${barWidth},-5V${base}zM${x(at)},${top}v18l${barWidth},-5V${top}z`
+      : `M${x(at)},${base}V${level(jobs)}h${barWidth}V${base}z`;
   const bars = (isCounted: (load: Load) => boolean) => (time: number) =>
-    rollups(
-      loads.filter((load) => load.at <= time && isCounted(load)),
-      (group) => sum(group, ({ jobs }) => jobs),
-      ({ at }) => at - (at % BAR_MS),
-    )
-      .map(([at, jobs]) => `M${x(at)},${base}V${level(jobs)}h${barWidth}V${base}z`)
+    peaksOf(loads.filter((load) => load.at <= time && isCounted(load)))
+      .map(bar)
       .join('');
-  const crashCount = crashes.filter((at) => at <= now).length;
-  const tone = crashCount > 0 ? 'lost' : now >= loads.at(-1)!.at ? 'success' : 'muted';
-  const ticks = range(0, end + 1, delay);
+  const peaks = peaksOf(loads.filter(({ at }) => at <= now));
+  const spikes = peaks.filter(([, jobs]) => jobs > CAPACITY);
+  const aboveLine = level(CAPACITY) - 19;
   return (
     <>
       {/* Served jobs cover the foot of each bar, which leaves the rejected jobs red. */}
       <TimedPath d={bars(() => true)} tone="lost" fill="solid" weight={0} />
       <TimedPath d={bars(({ isServed }) => isServed)} tone="success" fill="solid" weight={0} />
-      <TimedPath d={(time) => `M${x(Math.max(time, 0))},${base}v${-CHART_HEIGHT}`} weight={1} />
-      <Axis scale={level} x={MARGIN} ticks={[JOBS]} />
-      <Label x={MARGIN - 9} y={y + 19} anchor="end">
-        jobs
+      <TimedPath
+        d={(time) => `M${x(Math.max(time, 0)) - 4},${base + 5}l4,-5l4,5z`}
+        tone="ink"
+        fill="solid"
+        weight={0}
+      />
+      <Axis scale={x} y={base} ticks={hasTimes ? range(0, end + 1, delay) : []} format={(ms) => `${ms / 1000} s`} />
+      <Path d={`M${MARGIN},${level(CAPACITY)}H${width - MARGIN}`} tone="ink" dashed instant />
+      <Label x={x(0.71 * end)} y={aboveLine} anchor="middle" tone="ink">
+        {width < 350 ? `max ${CAPACITY}` : `capacity: ${CAPACITY}`} per {BUCKET} ms
       </Label>
-      <Axis scale={x} y={base} ticks={hasTimes ? ticks : []} format={(ms) => `${ms / 1000} s`} />
-      {now < 0 ? (
-        <Label x={MARGIN + 10} y={base - 24}>
-          Load on the service
+      {spikes.map(([at]) => {
+        const wave = spikes.filter(([other]) => Math.abs(x(other) - x(at)) < NUMBER_WIDTH);
+        return (
+          wave[0]![0] === at && (
+            <Label key={at} x={x(at) - 3} y={top} anchor="end" tone="lost" strong>
+              {max(wave, ([, jobs]) => jobs)}
+            </Label>
+          )
+        );
+      })}
+      {now < 0 && (
+        <Label x={MARGIN} y={aboveLine}>
+          Peak load
         </Label>
-      ) : (
-        <Result x={x(0.72 * end)} y={y + 14} anchor="middle" tone={tone}>
-          {crashCount} {crashCount === 1 ? 'crash' : 'crashes'}
-        </Result>
+      )}
+      {crashes.length === 0 && now >= loads.at(-1)!.at && (
+        <Label x={x(delay) + 6} y={(level(CAPACITY) + base) / 2 - 9} tone="success" strong>
+          peak: {max(peaks, ([, jobs]) => jobs)} jobs
+        </Label>
       )}
     </>
   );

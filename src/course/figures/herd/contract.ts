@@ -9,3 +9,5 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { spread: '1.jitter-70', half: '1.delay-2000.jitter-50' };
+
+export const crowded = ['.play', '.jitter-0', '.jitter-5', '.jitter-50', '.delay-2000.jitter-10'];

@@ -8,8 +8,8 @@ export const CAPACITY = 30;
 /** How long an overload takes it down for, in ms. */
 export const DOWNTIME = 500;
 export const RETRIES = 3;
-/** One job in this many is followed on its journey. */
-export const JOBS_PER_DOT = 10;
+/** How many of the jobs are followed on their journeys. */
+export const FOLLOWED = 50;
 
 /** When the last retry runs without jitter, in ms after the first failure. */
 export const lastWave = (delay: number): number => delay * (2 ** RETRIES - 1);
@@ -50,7 +50,7 @@ export function simulateService(policy: Policy, seed: number): Traffic {
 
   const loads: Load[] = [];
   const crashes: number[] = [];
-  const journeys = range(JOBS / JOBS_PER_DOT).map(() => ({ arrivals: [] as number[], isServed: false }));
+  const journeys = range(FOLLOWED).map(() => ({ arrivals: [] as number[], isServed: false }));
   let served = 0;
   let upAt = 0;
   for (const [index, jobs] of buckets.entries()) {
