@@ -11,7 +11,8 @@ import { loadLineRuns } from './script-files.ts';
 import './script.css';
 import { sourceLines } from './source-lines.ts';
 import { openingStop } from './tour/build-tour.ts';
-import { stageHeight, Tour } from './tour/Tour.tsx';
+import { stageHeight } from './tour/layout.ts';
+import { Tour } from './tour/Tour.tsx';
 import { loadWalkthrough, type WalkthroughName } from './walkthroughs/index.ts';
 
 type Props = PartProps<ScriptState, ScriptActions>;
@@ -22,7 +23,7 @@ export async function scriptFigure(name: WalkthroughName): Promise<FigureCompone
   const { title, file, fields } = walkthrough;
   const [scripts, runs] = await Promise.all([loadScripts(...walkthrough.scripts), loadLineRuns(file)]);
   const lines = sourceLines(toText(scripts[walkthrough.scripts[0]!]!.content), runs);
-  const { wide, narrow } = stageHeight(walkthrough);
+  const { wide, narrow } = stageHeight(walkthrough.tour);
 
   function Panel({ frame, act }: Props): ReactNode {
     const { run, stops, stop } = frame.state;
@@ -59,10 +60,11 @@ export async function scriptFigure(name: WalkthroughName): Promise<FigureCompone
 
   return defineFigure(scriptScenario(walkthrough, scripts, lines), {
     title,
-    description: `A guided tour of BullMQ’s ${code(file)}. Each stop shows one statement of the script and the keys that it uses.`,
+    description: `A guided tour of BullMQ’s ${code(file)}. Each stop shows one statement of the script and the keys that it uses. Redis holds any job that is between two keys.`,
     prompt: 'Press Next to follow the script.',
     isIntroducing: ({ state: { stop, stops } }) => stop !== undefined && stop < stops.length - 1,
     embed: `script/${name}`,
+    scenery: walkthrough.tour.lanes.includes('delayed') ? 'timeline' : 'line',
     Panel,
     Actions,
     Options,

@@ -1,4 +1,4 @@
-import { MAIL } from '#engine/queue/index.ts';
+import { jobKey, MAIL } from '#engine/queue/index.ts';
 import { ErrorReply, Redis } from '#engine/redis/index.ts';
 import { KeyView } from '#engine/replay/index.ts';
 import { positionAfter, type ScriptRun } from '../run-script.ts';
@@ -31,7 +31,9 @@ interface Move {
 export interface Stop extends Anchor {
   readonly title: string;
   readonly text: string;
-  /** The keys that the highlighted line uses. */
+  /** The command that the highlighted line sends. */
+  readonly verb?: string | undefined;
+  /** The keys that it uses, in order. */
   readonly touched: readonly string[];
   /** Its last argument and its reply, to highlight the members that they name. */
   readonly mentioned: readonly string[];
@@ -39,6 +41,10 @@ export interface Stop extends Anchor {
   readonly before: KeyView;
   /** Every move so far. */
   readonly moves: readonly Move[];
+  /** The jobs that the script has created so far. */
+  readonly created: readonly string[];
+  /** The jobs that it has created or removed, and has yet to add to a key. */
+  readonly held: readonly string[];
   /** The key in which the highlighted line looked for a job and found none. */
   readonly foundNothingIn?: string | undefined;
   readonly hasFailed: boolean;
@@ -63,6 +69,8 @@ export function openingStop({ trace }: ScriptRun, keys: KeyView): Stop {
     mentioned: [],
     before: keys,
     moves: [],
+    created: [],
+    held: [],
     hasFailed: false,
   };
 }
@@ -104,10 +112,11 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
           ...anchor,
           title: definition.title,
           text: definition.explain({ args: words.slice(2), reply, keys, local }),
-          touched: isCommand ? watched.filter((key) => words.includes(key)) : [],
+          verb,
+          touched: isCommand ? words.filter((word) => watched.includes(word)) : [],
           mentioned: words.slice(-1).concat(Array.isArray(reply) ? reply.map(String) : []),
           before: isCommand ? snapshots[anchor.command]! : keys,
-          moves: movesUntil(snapshots, anchor.command + 1),
+          ...followJobs(run, snapshots, anchor.command + 1),
           foundNothingIn: isFetch && (reply === null || String(reply) === '') ? target : undefined,
           hasFailed: reply instanceof ErrorReply,
           dueBound: isSweep ? Number(words[3]) : undefined,
@@ -120,8 +129,8 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
       ];
     })
     .toSorted((a, b) => a.position - b.position);
-  const moves = movesUntil(snapshots, commands.length);
-  return [...stops.slice(0, -1), { ...stops.at(-1)!, position: steps.length, moves }];
+  const jobs = followJobs(run, snapshots, commands.length);
+  return [...stops.slice(0, -1), { ...stops.at(-1)!, position: steps.length, ...jobs }];
 }
 
 /** The key that holds each job. */
@@ -133,18 +142,31 @@ function locateJobs(keys: KeyView): Map<string, string> {
   );
 }
 
-/** The moves up to a snapshot. A job that the script deletes has not moved. */
-function movesUntil(snapshots: readonly KeyView[], end: number): Move[] {
+/** What has happened to the jobs up to a snapshot. A job that the script deletes has not moved. */
+function followJobs(
+  { trace }: ScriptRun,
+  snapshots: readonly KeyView[],
+  end: number,
+): Pick<Stop, 'moves' | 'created' | 'held'> {
   const places = snapshots.slice(0, end + 1).map(locateJobs);
   const survivors = locateJobs(snapshots.at(-1)!);
-  return places.slice(0, -1).flatMap((place, index) =>
+  const wasSent = (verb: string, job: string, until?: number): boolean =>
+    trace.commands.slice(0, until).some(({ words }) => words[0] === verb && words[1] === jobKey(MAIL, job));
+  const isKept = (job: string): boolean =>
+    (survivors.has(job) || trace.reply instanceof ErrorReply) && !wasSent('DEL', job);
+  const moves = places.slice(0, -1).flatMap((place, index) =>
     [...place]
-      .filter(([job, key]) => survivors.has(job) && places[index + 1]!.get(job) !== key)
+      .filter(([job, key]) => isKept(job) && places[index + 1]!.get(job) !== key)
       .map(([job, from]) => {
         const arrival = places.slice(index + 1).find((later) => later.has(job));
         return { job, from, to: arrival?.get(job), before: snapshots[index]! };
       }),
   );
+  const created = [...survivors.keys()].filter(
+    (job) => !(places[0]!.has(job) && isKept(job)) && wasSent('HMSET', job, end),
+  );
+  const held = [...new Set([...moves.map(({ job }) => job), ...created])].filter((job) => !places[end]!.has(job));
+  return { moves, created, held };
 }
 
 /** The keys before the script, and then after each of its commands. */

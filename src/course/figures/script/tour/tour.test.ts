@@ -106,6 +106,16 @@ test('the tour opens before the first command, and a job stays in view between t
   expect(state.stops.at(-1)!.moves).toMatchObject([{ job: 'yours', from: MAIL.prioritized, to: MAIL.active }]);
 });
 
+test.each<[WalkthroughName, string, string[]]>([
+  ['promoteDelayedJobs', 'each due job until it joins a key', ['', 'invoice,yours', 'yours', '', '']],
+  ['addPrioritizedJob', 'a new job until it joins a key', ['yours', 'yours', 'yours', '', '']],
+  ['atomic-not-rollback', 'the jobs that it loses', ['', 'first,second,third', 'second,third', 'second,third']],
+  ['addJobScheduler', 'no job that it deletes', ['', '', '', '', '']],
+])('%s holds %s', async (name, _, expected) => {
+  const { stops } = (await open(name)).replay.view().frame.state;
+  expect(stops.map(({ held }) => held.join())).toEqual(expected);
+});
+
 test('the tour records the keys in which the script found no job', async () => {
   const { stops } = (await open('moveToActive')).replay.view().frame.state;
   expect(stops.flatMap(({ foundNothingIn }) => foundNothingIn ?? [])).toEqual([MAIL.delayed, MAIL.wait]);

@@ -5,6 +5,6 @@ import { scriptFigure } from '../script-figure.tsx';
 
 test('does not count a hidden job in an empty key', async () => {
   const markup = renderToStaticMarkup(createElement(await scriptFigure('moveToActive')));
-  expect(markup).toContain('empty-slot');
+  expect(markup).toContain('>empty<');
   expect(markup).not.toContain('>+1<');
 });

@@ -1,0 +1,114 @@
+import type { KeyView } from '#engine/replay/index.ts';
+import { sum } from 'd3-array';
+import { JOB_SIZE, labelSize, textWidth, WORKER_SIZE } from '#ui/drawing/cast/index.ts';
+import type { Card } from '#ui/keys/cards.ts';
+import { keyOf, type Walkthrough } from '../walkthrough.ts';
+import type { Stop } from './build-tour.ts';
+import { cardsOf, hasJobs } from './cards.ts';
+import type { Layout, TrayBox } from './layout.ts';
+
+/** The widths of a count of hidden jobs, and of a lock with its label, in px. */
+const COUNT_WIDTH = 26;
+export const LOCK_WIDTH = 84;
+/** The room that a value needs to show what it was before, in px. */
+const CHANGE_WIDTH = 190;
+/** In characters. If a score is longer, the priority that all the jobs share is written only once. */
+const LONG_SCORE = 25;
+
+/** A job, the outline of a job that has left, or a value. */
+export interface Slot extends Card {
+  readonly x: number;
+  readonly width: number;
+  /** A job's score, or where it went. */
+  readonly lines: readonly string[];
+  readonly isGone: boolean;
+  /** Whether the current line wrote or read it. */
+  readonly isMarked: boolean;
+  /** The value that the current line overwrote. */
+  readonly was: string | undefined;
+}
+
+export interface FilledTray extends TrayBox {
+  readonly key: string;
+  readonly cards: readonly Card[];
+  readonly slots: readonly Slot[];
+  readonly counts: readonly { readonly x: number; readonly count: number }[];
+  readonly sharedPriority: number | undefined;
+  /** Where the contents end. */
+  readonly right: number;
+}
+
+interface TraySource {
+  readonly walkthrough: Walkthrough;
+  /** The keys before the first stop. */
+  readonly initial: KeyView;
+  readonly keys: KeyView;
+  readonly stop: Stop;
+}
+
+/** Lines up a key's contents. If they do not all fit, it shows the part that the script changed. */
+export function fillTray(box: TrayBox, layout: Layout, { walkthrough, initial, keys, stop }: TraySource): FilledTray {
+  const { lane, scoreLines } = box;
+  const key = keyOf(walkthrough, lane);
+  const isTouched = stop.touched.includes(key);
+  const departures = stop.moves.filter(({ from }) => from === key);
+  const [original = [], before = [], cards = []] = [departures[0]?.before ?? initial, stop.before, keys].map((view) =>
+    cardsOf(view, walkthrough, lane),
+  );
+  const left = box.left + (lane === 'active' ? WORKER_SIZE.width * layout.scale + 8 : 0);
+  const lockWidth = lane === 'active' && stop.lockMs !== undefined ? LOCK_WIDTH : 0;
+  const room = box.x + box.width - left - lockWidth;
+  const isLong = cards.some(({ detail = '' }) => detail.length > LONG_SCORE);
+  const sharedPriority =
+    isLong && cards.every(({ priority }) => priority === cards[0]!.priority) ? cards[0]!.priority : undefined;
+
+  function splitScore({ detail }: Card): readonly string[] {
+    if (!detail) return [];
+    if (sharedPriority !== undefined) return detail.split(' ').slice(-2);
+    return scoreLines > 1 ? detail.split(/ · | (?=\+)/) : [detail];
+  }
+
+  function measure(card: Card, isGone: boolean): Omit<Slot, 'x'> {
+    const old = before.find(({ member }) => member === card.member);
+    const isChanged = isTouched && old?.detail !== card.detail;
+    const was = isChanged && !hasJobs(lane) && room >= cards.length * CHANGE_WIDTH ? old?.detail : undefined;
+    const score = was ? [`${was} → ${card.detail}`] : splitScore(card);
+    const fate = departures.find(({ job }) => job === card.member)?.to ? 'moved' : 'removed';
+    const lines = isGone ? [fate].slice(0, scoreLines) : score;
+    const widths = [card.name, ...score, ...lines].map((text) =>
+      textWidth(text.replaceAll('1', '0'), labelSize(layout.isNarrow)),
+    );
+    const padding = (layout.isNarrow ? 7 : 18) + (hasJobs(lane) ? 0 : 12);
+    const width = Math.max(JOB_SIZE.width * layout.scale, ...widths) + padding;
+    const isMarked = !isGone && (isChanged || (isTouched && stop.mentioned.includes(card.member)));
+    return { ...card, width, lines, isGone, isMarked, was };
+  }
+
+  const row = cards.map((card) => measure(card, false));
+  const widthOf = (start: number, end: number): number => sum(row.slice(start, end), ({ width }) => width);
+  for (const [index, card] of original.entries()) {
+    if (!hasJobs(lane) || cards.some(({ member }) => member === card.member)) continue;
+    const outline = measure(card, true);
+    if (widthOf(0, row.length) + outline.width <= room) row.splice(index, 0, outline);
+  }
+
+  const focus = row.findIndex(
+    ({ isMarked, member }) => isMarked || stop.created.includes(member) || stop.moves.some(({ job }) => job === member),
+  );
+  let [first, end] = [0, row.length];
+  const countsWidth = (): number => COUNT_WIDTH * (Number(first > 0) + Number(end < row.length));
+  while (hasJobs(lane) && end - first > 1 && widthOf(first, end) + countsWidth() > room) {
+    if (end - 1 > focus) end -= 1;
+    else first += 1;
+  }
+  const start = left + (first > 0 ? COUNT_WIDTH : 0);
+  const slots = row
+    .slice(first, end)
+    .map((slot, index) => Object.assign(slot, { x: start + widthOf(first, first + index) + slot.width / 2 }));
+  const counts = [
+    { x: left, count: first },
+    { x: start + widthOf(first, end), count: row.length - end },
+  ].filter(({ count }) => count > 0);
+  const right = left + (widthOf(first, end) || JOB_SIZE.width + 8) + countsWidth() + lockWidth;
+  return { ...box, key, cards, slots, counts, sharedPriority, right };
+}
