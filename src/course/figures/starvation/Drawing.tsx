@@ -1,80 +1,108 @@
-import { Arrow, grid, Job, Label, Result, Worker, type Rect } from '#ui/drawing/index.ts';
+import { count } from '#lib/words.ts';
+import { Ground, Nameplate, over, Trail, useLanded, Verdict, Worker } from '#ui/drawing/cast/index.ts';
+import { Bar, KeyList, Label } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import type { ReactNode } from 'react';
-import { BAR_LEFT, CARD_WIDTH, Queue } from './Queue.tsx';
+import { Fragment, type ReactNode } from 'react';
+import { Jobs } from './Jobs.tsx';
+import { layOut, MARGIN, type Layout } from './layout.ts';
 import { POLICIES, timeOfDay, type StarvationActions, type StarvationState } from './scenario.ts';
-import { countLow, HOUR, keysOf, OPENS, PENALTY, runningAt, type Policy } from './traffic.ts';
+import './starvation.css';
+import { countLow, HOUR, keysOf, OPENS, PENALTY, runningAt, TIERS, type Arrival, type Policy } from './traffic.ts';
+import { Waits } from './Waits.tsx';
 
-export const HEIGHT = 380;
-const WORKERS = { y: 24, height: 56 };
-const QUEUES = { y: 101, height: 248 };
-/** With separate queues, the high-priority one gets more of the width because its jobs wait longer. */
-const HIGH_SHARE = 0.63;
 const RULES: Readonly<Record<Policy, string>> = {
-  strict: 'high always goes first',
+  strict: 'high goes first',
   ageing: `low wins if ${PENALTY.low} min older`,
-  separate: 'one worker each',
+  separate: 'a worker each',
 };
 
-export function Drawing({ frame, width }: DrawingProps<StarvationState, StarvationActions>): ReactNode {
-  const { policy, traffic, now } = frame.state;
-  const workerBox = grid({ ...WORKERS, x: 0, width }, { columns: 2, gap: 6 });
-  const divide = width * HIGH_SHARE;
-  const queueBox = (index: number): Rect =>
-    policy === 'separate'
-      ? { ...QUEUES, x: index * divide, width: index === 0 ? divide - 6 : width - divide }
-      : { ...QUEUES, x: 0, width };
+/**
+ * Jobs stand in line for two workers. Whenever the head hops onto a worker, a new high-priority job jumps over the
+ * low-priority ones and fills the gap. They never get any nearer, so their waiting times grow and their faces redden.
+ */
+export function Drawing(props: DrawingProps<StarvationState, StarvationActions>): ReactNode {
+  const { frame, width } = props;
+  const { state, keys } = frame;
+  const { policy, traffic, now } = state;
+  const layout = layOut(props, policy);
+  const { floor } = layout;
+  const queues = keysOf(policy).map((key, index) => {
+    const { places, desk } = layout.queues[index]!;
+    const jobs = keys.sortedSet(key).map(({ member }) => traffic.waiting.find(({ id }) => id === member)!);
+    const room = places.length - (jobs.length > places.length ? 1 : 0);
+    return { key, places, desk, jobs, drawn: jobs.slice(0, room), rest: jobs.slice(room) };
+  });
   const started = countLow(traffic.runs);
+  const moods = useLanded(layout.workers.map((_, index) => (runningAt(traffic.runs, index, now) ? 'busy' : 'asleep')));
   return (
     <>
-      <Label x={0} y={0}>
+      <Ground y={floor} />
+      <Label x={MARGIN} y={MARGIN}>
         <b data-tone="ink">{POLICIES[policy]}:</b> {RULES[policy]}
       </Label>
-      <Label x={width} y={0} anchor="end" tone="ink" strong>
+      <Label x={width - MARGIN} y={MARGIN} anchor="end" tone="ink" strong>
         {timeOfDay(now)}
       </Label>
-      {[34, divide + 34].map((x, worker) => (
-        <div key={x}>
-          <WorkerWithJob state={frame.state} worker={worker} box={workerBox(worker)} />
-          <Arrow from={{ x, y: QUEUES.y }} to={{ x, y: WORKERS.y + WORKERS.height + 3 }} tone="ink" instant />
-        </div>
+      {layout.workers.map(({ x, y }, index) => (
+        <Fragment key={`${x} ${y}`}>
+          {y < floor && <Bar x={0} y={y} width={2 * x - MARGIN} height={4} instant />}
+          <Worker x={x} y={y} scale={layout.scale} mood={moods[index]!} />
+        </Fragment>
       ))}
-      <Label x={BAR_LEFT} y={QUEUES.y - 19}>
-        time in the queue
+      {queues.map(({ key, desk, jobs, ...line }, index) => (
+        <Fragment key={key}>
+          <Nameplate x={desk} y={floor + 3} name={policy === 'separate' ? 'Worker' : 'Workers'}>
+            {policy === 'separate' && `for ${TIERS[index]}`}
+          </Nameplate>
+          <Overtaking jobs={jobs} drawn={line.drawn.length} layout={layout} />
+          <Waits floor={floor} state={state} {...line} />
+          <KeyList
+            name={key}
+            members={keys.sortedSet(key)}
+            marks={(_, rank) => ({ head: rank === 0 })}
+            describe={(_, rank) => `has waited ${count(now - jobs[rank]!.addedAt, 'minute')}`}
+          />
+        </Fragment>
+      ))}
+      <Label x={queues[0]!.desk} y={floor + 48} anchor="middle" width={queues[0]!.desk * 2 - MARGIN}>
+        time waited
       </Label>
-      {keysOf(policy).map((key, index) => (
-        <Queue key={key} name={key} frame={frame} box={queueBox(index)} />
-      ))}
-      <Result
-        x={width / 2}
-        y={HEIGHT - 28}
-        anchor="middle"
+      <Jobs state={state} lines={queues.map(({ drawn }) => drawn)} layout={layout} />
+      <Verdict
+        x={width - MARGIN}
+        y={40}
+        anchor="end"
+        text={`${started} of ${started + countLow(traffic.waiting)} low started`}
+        caption={`${count(traffic.runs.length - started, 'high job')} started ${started === 0 ? 'instead' : 'too'}`}
         tone={started === 0 && now >= OPENS + HOUR / 2 ? 'lost' : 'ink'}
-        caption="low-priority jobs started"
-        inline
-      >
-        {started} of {started + countLow(traffic.waiting)}
-      </Result>
+      />
     </>
   );
 }
 
-interface WorkerWithJobProps {
-  readonly state: StarvationState;
-  readonly worker: number;
-  readonly box: Rect;
+interface OvertakingProps {
+  readonly jobs: readonly Arrival[];
+  /** How many of them are drawn. */
+  readonly drawn: number;
+  readonly layout: Layout;
 }
 
-function WorkerWithJob({ state: { traffic, now }, worker, box }: WorkerWithJobProps): ReactNode {
-  const run = runningAt(traffic.runs, worker, now);
-  const done = traffic.runs.filter((other) => other.worker === worker && other !== run).length;
-  // The smallest phones have room for only the face and the job.
-  const text = box.width < 170 ? { name: '' } : { status: `${done} done` };
-  const x = box.x + Math.min(box.width - CARD_WIDTH - 6, 140);
+/** The arrow by which the newest high-priority job went ahead of older jobs, if it did. */
+function Overtaking({ jobs, drawn, layout: { queues, flight, scale } }: OvertakingProps): ReactNode {
+  const rank = jobs.findLastIndex(({ tier }) => tier === 'high');
+  const passed = rank < 0 ? 0 : jobs.slice(rank).filter(({ addedAt }) => addedAt < jobs[rank]!.addedAt).length;
+  if (passed === 0) return null;
+  const { places, entrance } = queues[0]!;
+  const y = flight - 22;
   return (
     <>
-      <Worker {...box} {...text} mood={run ? 'busy' : 'asleep'} />
-      {run && <Job key={run.id} id={run.id} name={run.tier} state="running" x={x} y={box.y + 13} width={CARD_WIDTH} />}
+      <Trail
+        points={over(y)({ x: entrance, y }, { x: places[Math.min(rank, drawn)]!, y: flight + 2 })}
+        tone="priority"
+      />
+      <Label x={entrance} y={y - 62 * scale} anchor="end" tone="priority" strong>
+        a new job overtakes {count(passed, 'older job')}
+      </Label>
     </>
   );
 }

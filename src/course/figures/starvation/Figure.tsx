@@ -1,6 +1,7 @@
 import { Button, Slider } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
-import { Drawing, HEIGHT } from './Drawing.tsx';
+import { Drawing } from './Drawing.tsx';
+import { HEIGHT } from './layout.ts';
 import { MAX_RATE, starvation } from './scenario.ts';
 import { CLOSES, OPENS, TIERS, type Policy } from './traffic.ts';
 
@@ -9,10 +10,11 @@ const NEXT_POLICY: Readonly<Record<Policy, Policy>> = { strict: 'ageing', ageing
 export default defineFigure(starvation, {
   title: 'Low-priority jobs can wait forever',
   description:
-    'Two workers take high-priority and low-priority jobs from a queue. Each waiting job has a bar that grows as it waits. The policy can be strict priority, ageing or separate queues.',
+    'Jobs stand in line for two workers. High-priority jobs wear crowns and jump ahead of low-priority ones, and a bar under each job shows how long it has waited. The policy can be strict priority, ageing or separate queues.',
   prompt: 'Play an hour and watch the low-priority jobs.',
   keyCommands: ['ZPOPMIN'],
   hasPlayer: true,
+  scenery: 'line',
   height: HEIGHT,
   Drawing,
   Actions({ frame: { state }, act }) {

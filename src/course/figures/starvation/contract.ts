@@ -13,3 +13,11 @@ export const goals = {
   'idle-worker': '1.policy-separate.hour.hour.low-1',
   'everyone-waits': '1.policy-ageing.hour.hour.hour.low-6',
 };
+
+export const crowded = [
+  '.hour',
+  '.high-14.low-6.now-720',
+  '.policy-ageing.high-14.low-6.now-720',
+  '.policy-separate.high-14.low-6.now-720',
+  '.high-1.low-1.hour',
+];

@@ -25,7 +25,7 @@ test('has the same backlog with ageing, and a larger one with separate queues', 
 
 test('each moment of an hour draws the jobs that are in Redis', () => {
   const { moments } = new Replay(starvation, '1.policy-ageing.high-13.hour').view();
-  expect(moments.reduce((total, { ms }) => total + ms, 0)).toBe(6600);
+  expect(moments.reduce((total, { ms }) => total + ms, 0)).toBe(6710);
   for (const { state, keys } of moments) {
     const drawn = state.traffic.waiting.map(({ id }) => id);
     expect(

@@ -19,8 +19,6 @@ import {
 } from './traffic.ts';
 
 export interface StarvationState extends Settings {
-  /** Where the action stops the clock. During playback, `now` is earlier. */
-  readonly until: number;
   /** What has happened by `now`. */
   readonly traffic: Traffic;
 }
@@ -41,6 +39,8 @@ export const POLICIES: Readonly<Record<Policy, string>> = {
 export const MAX_RATE: Readonly<Record<Tier, number>> = { high: 14, low: 6 };
 /** Real ms per minute on the figure's clock. */
 const MINUTE_MS = 110;
+/** The first two events play at half speed, so that the reader can follow them. */
+const SLOW_EVENTS = 2;
 
 export const timeOfDay = (minute: number): string => clockTime(Math.floor(minute) * 60_000).slice(0, 'hh:mm'.length);
 
@@ -58,12 +58,12 @@ function describeMinute({ policy, traffic }: StarvationState): string {
 }
 
 /** The minutes from `since` at which a job arrives, starts or finishes. */
-function eventMinutes({ traffic: { runs, waiting }, until }: StarvationState, since: number): number[] {
+function eventMinutes({ traffic: { runs, waiting }, now }: StarvationState, since: number): number[] {
   const events = new Set([
     ...[...runs, ...waiting].map(({ addedAt }) => addedAt),
     ...runs.flatMap(({ startedAt }) => [startedAt, startedAt + JOB_MINUTES]),
   ]);
-  return range(since, until).filter((minute) => minute === since || events.has(minute));
+  return range(since, now).filter((minute) => minute === since || events.has(minute));
 }
 
 /** Replays the whole morning. The minutes after `since` are logged and recorded as moments. */
@@ -78,7 +78,7 @@ function replay(
   }
   const countWaiting = (): void => keysOf(policy).forEach((key) => send('ZCARD', key));
   // A silent run comes first, because each moment lasts until the next event.
-  const state = { policy, rates, now, until: now, traffic: run(() => prepare) };
+  const state = { policy, rates, now, traffic: run(() => prepare) };
   const minutes = since === undefined ? [] : eventMinutes(state, since);
   run((minute) => {
     // This is called as a minute begins, so the keys are as the previous minute left them.
@@ -86,7 +86,9 @@ function replay(
     const index = minutes.indexOf(time);
     if (index === 0) countWaiting();
     if (index >= 0) {
-      const ms = ((minutes[index + 1] ?? now) - time) * MINUTE_MS;
+      const length = ((minutes[index + 1] ?? now) - time) * MINUTE_MS;
+      // Nothing moves in the first moment.
+      const ms = index === 0 ? MINUTE_MS : length * (index <= SLOW_EVENTS ? 2 : 1);
       const earlier = { ...state, now: time, traffic: trafficAt(state.traffic, time) };
       moment({ state: earlier, time, ms, sentence: describeMinute(earlier) });
     }
