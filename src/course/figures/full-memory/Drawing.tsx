@@ -1,20 +1,25 @@
 import { MAIL } from '#engine/queue/index.ts';
-import { Actor, Arrow, Job, KeyList, Label, Lane, Path, Slot } from '#ui/drawing/index.ts';
+import { count } from '#lib/words.ts';
+import {
+  Ground,
+  over,
+  Machine,
+  Nameplate,
+  Trail,
+  Tray,
+  useLanded,
+  Verdict,
+  type Outcome,
+} from '#ui/drawing/cast/index.ts';
+import { KeyList, Label } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { ModeRow } from '../shared/drawings/ModeRow.tsx';
 import './full-memory.css';
+import { Jobs } from './Jobs.tsx';
 import { layOut, type Layout } from './layout.ts';
-import {
-  BATCH,
-  displayName,
-  KEEP_ALL,
-  LOCK,
-  NAMED_JOBS,
-  RUNNING,
-  type MemoryActions,
-  type MemoryState,
-} from './scenario.ts';
+import { CAPACITY } from './model.ts';
+import { KEEP_ALL, LOCK, RUNNING, type MemoryActions, type MemoryState } from './scenario.ts';
 import { Legend, Tank } from './Tank.tsx';
 
 type Props = DrawingProps<MemoryState, MemoryActions>;
@@ -22,141 +27,109 @@ type PartProps = Props & { readonly layout: Layout };
 
 const LIMITS: Readonly<Record<string, string>> = { 0: '0', 4: '4', 8: '8', [KEEP_ALL]: 'all' };
 
+function summarise({ stored, incoming, refused, fault, lost }: MemoryState): Outcome {
+  const used = stored.length + (incoming ? 1 : 0);
+  const text = `Redis ${used < CAPACITY ? `${Math.round((100 * used) / CAPACITY)}%` : 'is'} full`;
+  if (fault === 'empty-data') return { text, caption: 'A job ran with empty data', tone: 'lost' };
+  if (refused > 0) return { text, caption: `OOM: ${count(refused, 'new job')} refused`, tone: 'lost' };
+  if (lost.length > 0) return { text, caption: `${count(lost.length, 'live key')} evicted`, tone: 'lost' };
+  return { text, caption: `${used} of ${CAPACITY} jobs`, tone: 'ink' };
+}
+
+/**
+ * The producer's jobs jump over the rim of the tank one at a time, land, finish and stay there. Once the last space
+ * has gone, Redis is full, so the next jobs land on its lid and go back to the producer, refused.
+ */
 export function Drawing(props: Props): ReactNode {
+  const { state, keys } = props.frame;
   const layout = layOut(props);
+  const { tank, evicted, floor } = layout;
+  const [delayed, active] = [keys.sortedSet(MAIL.delayed), keys.list(MAIL.active)];
+  const unfinished = [...delayed.map(({ member }) => member), ...active];
+  const live = state.stored.filter((job) => unfinished.includes(job)).length;
+  const layers = useLanded([live, state.stored.length - live] as const);
+  const describe = (job: string): string | undefined => (state.lost.includes(job) ? 'evicted' : undefined);
+  const lockCell = layout.evictedCell(0);
   return (
     <>
+      <Ground y={floor} />
+      <Tank layout={layout} isShut={useLanded(state.refused > 0)} />
       <Producer {...props} layout={layout} />
-      <Memory {...props} layout={layout} />
+      {state.lost.length === 0 ? (
+        <div aria-hidden="true">
+          <Legend layout={layout} live={layers[0]} finished={layers[1]} />
+        </div>
+      ) : (
+        <>
+          <Tray {...evicted} />
+          <Label x={evicted.x + evicted.width / 2} y={evicted.y + 4} anchor="middle" tone="lost" strong>
+            Evicted
+          </Label>
+        </>
+      )}
+      {state.lost.includes(LOCK) && !state.lost.includes(RUNNING) && (
+        <Label x={lockCell.x} y={lockCell.y - 40} anchor="middle" tone="lost">
+          {RUNNING} <br /> lock
+        </Label>
+      )}
+      <Jobs {...props} layout={layout} unfinished={unfinished} />
+      <KeyList name={MAIL.delayed} members={delayed} describe={({ member }) => describe(member)} />
+      <KeyList name={MAIL.active} members={active} describe={describe} />
+      <KeyList
+        name={MAIL.completed}
+        members={keys.sortedSet(MAIL.completed)}
+        describe={({ member }) => describe(member)}
+      />
+      <Verdict x={tank.x + tank.width / 2} y={5} anchor="middle" {...summarise(state)} />
       <Retention {...props} layout={layout} />
     </>
   );
 }
 
-/** The batch being added, or else the next one. Refused jobs bounce off the brim and stay here. */
-function Producer({ frame: { state }, isMidway, layout: { producer, producerCell, rim } }: PartProps): ReactNode {
-  const { refused, next } = state;
-  const accepted = isMidway || refused > 0 ? state.accepted : 0;
-  const spout = { x: rim.x + rim.width / 2, y: rim.y + 6 };
+/** The producer, with an arrow over the rim that turns back when jobs have been refused. */
+function Producer({ frame: { state }, isMidway, isNarrow, layout }: PartProps): ReactNode {
+  const { producer, producerCell, tankCell, tank, row } = layout;
+  const isRefused = state.refused > 0;
+  const isReturning = isRefused && !isMidway;
+  const arc = over(tank.y - 29);
+  const first = producerCell(isReturning ? state.accepted : 0);
+  const [batch, rim] = [
+    { x: producerCell(0).x, y: Math.max(first.y - row - 2, tank.y - 18) },
+    { x: tankCell(2).x, y: tank.y - 8 },
+  ];
   return (
     <>
-      <Actor kind="producer" name="Producer" tone={refused > 0 ? 'lost' : undefined} {...producer} />
-      {refused === 0 && (
-        <>
-          <Path d={`M${producer.width + 3},${spout.y - 4}H${spout.x - 10}q10,0 10,10`} tone="ink" />
-          <Arrow from={{ ...spout, y: spout.y + 6 }} to={{ ...spout, y: spout.y + 22 }} tone="ink" />
-        </>
-      )}
-      {refused > 0 && (
-        <Label x={producer.width + 8} y={3} tone="lost" strong>
-          OOM
-        </Label>
-      )}
-      {refused > 0 && !isMidway && (
-        <>
-          <Path d={`M${spout.x},${spout.y + 22}v-16q0,-10 -10,-10`} tone="lost" weight={2} />
-          <Arrow
-            from={{ x: spout.x - 10, y: spout.y - 4 }}
-            to={{ x: producer.width + 3, y: spout.y - 4 }}
-            tone="lost"
-            weight={2}
-          />
-        </>
-      )}
-      {Array.from({ length: BATCH }, (_, index) => (
-        <Slot key={index} {...producerCell(index)} />
-      ))}
-      {Array.from({ length: BATCH }, (_, index) => {
-        if (index < accepted) return null;
-        const id = String(next - accepted + index);
-        const isRefused = index < accepted + refused;
-        const isAtRim = isMidway && index === accepted + refused - 1;
-        return (
-          <Job
-            key={id}
-            id={id}
-            name={displayName(id)}
-            state={isRefused ? 'lost' : 'waiting'}
-            {...(isAtRim ? rim : producerCell(index))}
-          />
-        );
-      })}
+      <Machine
+        kind="producer"
+        {...producer}
+        scale={isNarrow ? 0.65 : 1}
+        mood={useLanded(isRefused) ? 'worried' : 'awake'}
+      />
+      <Nameplate x={producer.x} y={isNarrow ? 6 : producer.y + 2} name="Producer" />
+      {isReturning && <Trail points={arc(rim, batch)} tone="lost" />}
+      {!isRefused && <Trail points={arc(batch, rim)} />}
     </>
   );
 }
 
-/** Live jobs lie at the bottom of the tank, and finished jobs pile up on them. */
-function Memory({ frame: { state, keys }, act, layout }: PartProps): ReactNode {
-  const { stored, lost, incoming } = state;
-  const { evicted, evictedCell, tankCell } = layout;
-  const delayed = keys.sortedSet(MAIL.delayed);
-  const active = keys.list(MAIL.active);
-  const unfinished = new Set([...delayed.map(({ member }) => member), ...active]);
-  const live = stored.filter((job) => unfinished.has(job));
-  const finished = stored.filter((job) => !unfinished.has(job));
-  const lockCell = evictedCell(NAMED_JOBS.indexOf(RUNNING));
-
-  function drawUnfinished(job: string): ReactNode {
-    const press = { label: `${job === RUNNING ? 'Finish' : 'Run'} ${job}`, onPress: () => act('finish', job) };
-    if (lost.includes(job))
-      return <Job name={job} state="lost" press={press} {...evictedCell(NAMED_JOBS.indexOf(job))} />;
-    const jobState = active.includes(job) ? 'running' : 'waiting';
-    return <Job name={job} state={jobState} press={press} {...tankCell(live.indexOf(job))} />;
-  }
-
-  function drawFinished(job: string): ReactNode {
-    if (lost.includes(job)) return <Job name={`${job} {}`} state="lost" {...evictedCell(NAMED_JOBS.indexOf(job))} />;
-    const rank = finished.indexOf(job);
-    return rank !== -1 && <Job name={`✓ ${displayName(job)}`} state="finished" {...tankCell(live.length + rank)} />;
-  }
-
-  return (
-    <>
-      <Tank layout={layout} used={stored.length + (incoming ? 1 : 0)} isRefusing={state.refused > 0} />
-      {!(layout.isLegendLeft && lost.length > 0) && (
-        <Legend layout={layout} live={live.length} finished={finished.length} />
-      )}
-      {lost.length > 0 && <Lane {...evicted} tone="lost" label="Evicted" />}
-      {lost.includes(LOCK) && !lost.includes(RUNNING) && (
-        <>
-          <Slot {...lockCell} tone="lost" from={tankCell(live.indexOf(RUNNING))} />
-          <Label x={lockCell.x + lockCell.width / 2} y={lockCell.y + 4} anchor="middle" tone="lost" strong>
-            <s>lock</s>
-          </Label>
-        </>
-      )}
-      {incoming && (
-        <Job key={incoming} id={incoming} name={displayName(incoming)} state="running" {...tankCell(stored.length)} />
-      )}
-      <KeyList name={MAIL.delayed} members={delayed}>
-        {({ member }) => drawUnfinished(member)}
-      </KeyList>
-      <KeyList name={MAIL.active} members={active}>
-        {drawUnfinished}
-      </KeyList>
-      <KeyList name={MAIL.completed} members={keys.sortedSet(MAIL.completed)}>
-        {({ member }) => drawFinished(member)}
-      </KeyList>
-    </>
-  );
-}
-
-function Retention({ frame: { state }, act, height, isNarrow, layout: { tank } }: PartProps): ReactNode {
+function Retention({ frame: { state }, act, isNarrow, layout: { tank, floor } }: PartProps): ReactNode {
   const label = 'Finished jobs to keep';
-  const [x, y] = isNarrow ? [tank.x - 8, height - 44] : [tank.x - 134, height - 36];
   return (
     <>
-      {isNarrow && (
-        <Label x={x - 8} y={y + 4} width={90} anchor="end">
-          {label}
-        </Label>
-      )}
+      <Label
+        x={isNarrow ? tank.x - 6 : tank.x + tank.width + 10}
+        y={floor + 9}
+        width={isNarrow ? 86 : 110}
+        anchor={isNarrow ? 'end' : 'start'}
+      >
+        <span aria-hidden="true">{label}</span>
+      </Label>
       <ModeRow
         label={label}
         options={LIMITS}
         value={String(state.keep)}
         onChange={(keep) => act('keep', Number(keep))}
-        area={{ x, y, width: tank.x + tank.width - x }}
+        area={{ x: tank.x, y: floor + (isNarrow ? 5 : 9), width: tank.width }}
       />
     </>
   );

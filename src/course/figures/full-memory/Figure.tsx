@@ -11,6 +11,7 @@ export default defineFigure(fullMemory, {
   prompt: 'This model has room for 16 jobs. Add four more.',
   keyCommands: ['DEL', 'ZCARD'],
   hasPlayer: true,
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions: ({ act }) => (

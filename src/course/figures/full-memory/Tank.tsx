@@ -1,29 +1,25 @@
-import { Item, Label, Line, Path, Result, useStage } from '#ui/drawing/index.ts';
+import { Label, Line, Path, useStage } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
 import { COLUMNS, type Layout } from './layout.ts';
-import { CAPACITY } from './model.ts';
 
-interface TankProps {
-  readonly layout: Layout;
-  /** In jobs. */
-  readonly used: number;
-  readonly isRefusing: boolean;
-}
-
-/** Redis memory as a tank, with `maxmemory` at its brim. */
-export function Tank({ layout: { tank }, used, isRefusing }: TankProps): ReactNode {
+/** Redis memory as a tank, with `maxmemory` at its rim. A lid closes it while Redis refuses jobs. */
+export function Tank({ layout: { tank }, isShut }: { readonly layout: Layout; readonly isShut: boolean }): ReactNode {
+  const { isNarrow } = useStage();
   const { x, y, width, height } = tank;
-  const depth = (height * used) / CAPACITY;
-  const tone = isRefusing ? 'lost' : 'ink';
+  const tone = isShut ? 'lost' : 'ink';
   return (
     <>
-      <Item className="memory-level" x={x} y={y + height - depth} width={width} height={depth} tone={tone} />
-      <Path d={`M${x},${y - 6}v${height - 4}q0,10 10,10h${width - 20}q10,0 10,-10V${y - 6}`} tone={tone} weight={3} />
-      <Line from={{ x, y }} to={{ x: x + width, y }} tone={tone} weight={isRefusing ? 4 : 1.5} dashed={!isRefusing} />
-      <Result x={x + width} y={0} anchor="end" tone={tone}>
-        Redis {used < CAPACITY ? `${Math.round((100 * used) / CAPACITY)}%` : 'is'} full
-      </Result>
-      <Label x={x + width - 6} y={y - 22} anchor="end" tone={isRefusing ? 'lost' : 'muted'}>
+      <Path
+        d={`M${x},${y}v${height - 10}q0,10 10,10h${width - 20}q10,0 10,-10V${y}`}
+        tone={tone}
+        weight={3}
+        fill="tint"
+      />
+      <Line from={{ x, y }} to={{ x: x + width, y }} tone={tone} weight={isShut ? 5 : 1.5} dashed={!isShut} />
+      <Label
+        {...(isNarrow ? { x: x + 6, y: y + 1 } : { x: x + width + 10, y: y - 12 })}
+        tone={isShut ? 'lost' : 'muted'}
+      >
         maxmemory
       </Label>
     </>
@@ -36,43 +32,32 @@ interface LegendProps {
   readonly finished: number;
 }
 
-/** Brackets the two layers in the tank. Phones show it on the producer's side. */
-export function Legend({ layout: { tank, tankCell, producer, isLegendLeft }, live, finished }: LegendProps): ReactNode {
-  const { width } = useStage();
-  const side = isLegendLeft ? -1 : 1;
-  const x = (isLegendLeft ? tank.x : tank.x + tank.width) + 10 * side;
-  const liveRows = Math.ceil(live / COLUMNS);
+/** Brackets the two layers in the tank. Phones show it on the producer's side, below the new jobs. */
+export function Legend({ layout: { tank, tankCell, row, evicted }, live, finished }: LegendProps): ReactNode {
+  const { isNarrow } = useStage();
+  const side = isNarrow ? -1 : 1;
+  const x = (isNarrow ? tank.x : tank.x + tank.width) + 8 * side;
+  const aboveLive = Math.ceil(live / COLUMNS) * COLUMNS;
   const layers = [
-    { name: 'live', jobs: live, first: 0, last: live - 1, tone: 'ink', note: 'still needed' },
+    { text: `${live} live`, note: 'still needed', first: 0, last: live - 1, tone: 'ink' },
     {
-      name: 'finished',
-      jobs: finished,
-      first: liveRows * COLUMNS,
+      text: `${finished} finished`,
+      note: 'still stored',
+      first: aboveLive,
       last: live + finished - 1,
       tone: 'success',
-      note: 'still stored',
     },
   ] as const;
-  return layers.map(({ name, jobs, first, last, tone, note }) => {
+  return layers.map(({ text, note, first, last, tone }) => {
     if (last < first) return null;
-    const top = tankCell(last).y;
-    const bottom = tankCell(first).y + tankCell(first).height;
-    const middle = (top + bottom) / 2 - 18;
-    const y = isLegendLeft ? Math.max(middle, producer.height + 16) : middle;
+    const [top, bottom] = [tankCell(last).y - row + 8, tankCell(first).y];
+    const y = Math.max((top + bottom) / 2 - 18, isNarrow ? evicted.y + 20 : 0);
     return (
-      <div key={name}>
-        <Path d={`M${x - 4 * side},${top}H${x}V${bottom}H${x - 4 * side}`} tone={tone} weight={2} />
-        <Label
-          x={x + 8 * side}
-          y={y}
-          anchor={isLegendLeft ? 'end' : 'start'}
-          width={isLegendLeft ? x - 8 : width - x - 8}
-          tone={tone}
-        >
-          <b>
-            {jobs} {name}
-          </b>
-          {(bottom - top > 40 || name === 'live') && <div>{note}</div>}
+      <div key={note}>
+        <Path d={`M${x - 3 * side},${top}H${x}V${bottom}H${x - 3 * side}`} tone={tone} weight={2} />
+        <Label x={x + 7 * side} y={y} anchor={isNarrow ? 'end' : 'start'} tone={tone}>
+          <b>{text}</b>
+          <div>{note}</div>
         </Label>
       </div>
     );

@@ -14,3 +14,11 @@ export const goals = {
   'empty-data': '1.policy-allkeys_2dlru.add.finish-invoice',
   recover: '1.add.keep-4.finish-invoice',
 };
+
+export const crowded = [
+  '.add',
+  '.add.add',
+  '.policy-allkeys_2dlru.add.add.finish-invoice',
+  '.policy-volatile_2dlru.add',
+  '.finish-refund.clean.add',
+];

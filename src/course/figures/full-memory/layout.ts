@@ -1,47 +1,57 @@
-import { grid, inset, type Rect, type StageSize } from '#ui/drawing/index.ts';
-import { CAPACITY } from './model.ts';
-import { BATCH } from './scenario.ts';
+import { over, WORKER_SIZE, type Route } from '#ui/drawing/cast/index.ts';
+import type { Point, Rect, StageSize } from '#ui/drawing/index.ts';
 
-export const HEIGHT = 380;
-export const COLUMNS = 2;
-const ROWS = CAPACITY / COLUMNS;
-const TANK = { y: 62, height: 266 };
-const MIN_TANK_WIDTH = 180;
-const BOX_HEADER = 32;
+export const HEIGHT = { wide: 460, narrow: 380 };
+export const COLUMNS = 4;
+/** The floor holds the retention control. */
+const FLOOR_DEPTH = 52;
+const LABEL_HEIGHT = 20;
+const WIDE = { rim: 130, row: 68, scale: 0.86 };
+const NARROW = { rim: 104, row: 50, scale: 0.6 };
 
-export interface Layout extends Readonly<Record<'tank' | 'producer' | 'evicted' | 'rim', Rect>> {
-  /** Whether the legend is on the producer's side of the tank, where evicted jobs take its place. */
-  readonly isLegendLeft: boolean;
-  /** Cells are numbered from the bottom of the tank. */
-  readonly tankCell: (index: number) => Rect;
-  readonly producerCell: (index: number) => Rect;
-  readonly evictedCell: (index: number) => Rect;
+/** Gives the point where the job with an index stands. */
+type Cells = (index: number) => Point;
+
+export interface Layout extends Readonly<Record<'floor' | 'row' | 'scale', number>> {
+  readonly tank: Rect;
+  readonly evicted: Rect;
+  readonly producer: Point;
+  /** Numbered from the bottom of the tank. */
+  readonly tankCell: Cells;
+  /** Numbered from the far end, so that refused jobs don't pass each other. */
+  readonly lidCell: Cells;
+  readonly producerCell: Cells;
+  readonly evictedCell: Cells;
+  /** Goes over the rim whenever a wall is in the way. */
+  readonly route: Route;
 }
 
-function stackIn(box: Rect): (index: number) => Rect {
-  return grid(
-    { ...inset(box, 8), y: box.y + BOX_HEADER, height: box.height - BOX_HEADER - 8 },
-    { rows: BATCH, gap: 5 },
-  );
-}
-
-export function layOut({ width, isNarrow }: StageSize): Layout {
-  const [share, gap] = isNarrow ? [0.34, 16] : [0.22, 48];
-  const side = Math.round(width * share);
-  const x = side + gap;
-  const isLegendLeft = width - 2 * x < MIN_TANK_WIDTH;
-  const tank = { ...TANK, x, width: isLegendLeft ? width - x - 2 : width - 2 * x + 24 };
-  const producer = { x: 0, y: 0, width: side, height: 160 };
-  const evicted = { ...producer, y: TANK.y + TANK.height - producer.height };
-  const cell = grid(inset(tank, 8, 6), { columns: COLUMNS, rows: ROWS, gap: 5 });
+export function layOut({ width, height, isNarrow }: StageSize): Layout {
+  const { rim, row, scale } = isNarrow ? NARROW : WIDE;
+  const floor = height - FLOOR_DEPTH;
+  const side = Math.round(isNarrow ? width / 3 : Math.max(width * 0.26, width / 2 - 160));
+  const tank = { x: side, y: rim, width: width - side - (isNarrow ? (width - 250) / 12 : side), height: floor - rim };
+  const pitch = Math.min(side / 2 - 1, isNarrow ? 50 : 62);
+  const columnX = (column: number): number => tank.x + 2 + ((column + 0.5) * (tank.width - 4)) / COLUMNS;
+  const square =
+    (x: number, bottom: number, across = pitch): Cells =>
+    (index) => ({ x: x + (0.5 - (index % 2)) * across, y: bottom - (index < 2 ? row : 0) });
+  const evictedX = isNarrow ? side / 2 : width - side / 2;
+  const evictedHeight = 2 * row + LABEL_HEIGHT + 14;
+  const wallsBefore = ({ x }: Point): number => Number(x > tank.x) + Number(x > tank.x + tank.width);
   return {
-    isLegendLeft,
+    floor,
+    row,
+    scale,
     tank,
-    producer,
-    evicted,
-    rim: { ...cell(0), y: TANK.y - 33 },
-    tankCell: (index) => cell((ROWS - 1 - Math.floor(index / COLUMNS)) * COLUMNS + (index % COLUMNS)),
-    producerCell: stackIn(producer),
-    evictedCell: stackIn(evicted),
+    evicted: { x: evictedX - pitch, y: floor - evictedHeight, width: 2 * pitch, height: evictedHeight },
+    producer: { x: side / 2, y: isNarrow ? 66 : floor },
+    tankCell: (index) => ({ x: columnX(index % COLUMNS), y: floor - 6 - row * Math.floor(index / COLUMNS) }),
+    lidCell: (index) => ({ x: columnX(COLUMNS - 1 - index), y: rim - 2 }),
+    producerCell: isNarrow
+      ? square(side / 2 - 4, floor - evictedHeight - 8, pitch - 4)
+      : square(side / 2, floor - WORKER_SIZE.height),
+    evictedCell: square(evictedX, floor - 8),
+    route: (from, to) => (wallsBefore(from) === wallsBefore(to) ? [from, to] : over(rim - 8)(from, to)),
   };
 }

@@ -104,7 +104,7 @@ function addJob({ send, prepare, moment, state }: Context): MemoryState {
   moment({
     state: { ...added, incoming: job },
     sentence: `Redis stores ${nameOf(job)}, and a worker runs it.`,
-    ms: 800,
+    ms: 1100,
   });
   const after = complete(send, added, job);
   moment({ state: after, sentence: describeFinish(job, added.stored.length + 1 - after.stored.length), ms: 900 });
