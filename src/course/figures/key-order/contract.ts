@@ -10,3 +10,12 @@ export const goals = {
   tier: '1.swap-4-8.swap-5-8.swap-7-8.swap-6-9.run',
   silent: '1.prioritized-7.meta-4.alert-6.run',
 };
+
+export const crowded = [
+  '.run',
+  '.wait-1.run',
+  '.delayed-9.run',
+  '.delayed-5',
+  '.prioritized-7.meta-4.alert-6.run',
+  '.swap-4-8.run',
+];

@@ -92,6 +92,7 @@ function run({ state: { given }, prepare, send, moment }: ActionContext<KeyOrder
   moment({
     state: { given, outcome },
     sentence: 'The script knows its nine keys only by position.',
+    ms: 900,
   });
   for (const { words, reply: got } of commands) {
     send(...words);

@@ -1,13 +1,13 @@
-import type { Rect } from '#ui/drawing/index.ts';
+import type { Point, Rect } from '#ui/drawing/index.ts';
 
-/** The outline of a tab for each Redis type, drawn downwards over `TAB.height`. */
-const SORTED_SET = 'l20,14l-20,14';
-const LIST = 'h15v28h-15';
-const HASH = 'h2a14,14 0 0 1 0,28h-2';
-const STRING = 'h15v8h-15v12h15v8h-15';
-const STREAM = 'h20l-20,28';
+/** The outline of a tab for each Redis type, drawn from left to right over `TAB.width`. */
+const SORTED_SET = 'l18,20l18,-20';
+const LIST = 'v16h36v-16';
+const HASH = 'a18,18 0 0 0 36,0';
+const STRING = 'v16h11v-16h14v16h11v-16';
+const STREAM = 'v20l36,-20';
 
-export const TAB = { width: 20, height: 28 } as const;
+export const TAB = { width: 36, depth: 20 } as const;
 
 const TABS: Readonly<Record<string, string>> = {
   delayed: SORTED_SET,
@@ -21,12 +21,12 @@ const TABS: Readonly<Record<string, string>> = {
   events: STREAM,
 };
 
-/** Continues a path down an edge to the tab of a key, or to the socket that it fits, centred on `y`. */
-export function edgeTo(name: string, y: number): string {
-  return `V${y - TAB.height / 2}${TABS[name]}`;
+/** An edge centred on a point, with the socket that a key fits. */
+export function socket(name: string, { x, y }: Point, width: number): string {
+  return `M${x - width / 2},${y}H${x - TAB.width / 2}${TABS[name]}H${x + width / 2}`;
 }
 
-/** A key, with a tab on its right whose shape depends on its type. */
+/** A key, with a tab underneath whose shape depends on its type. */
 export function piece(name: string, { x, y, width, height }: Rect): string {
-  return `M${x},${y}h${width}${edgeTo(name, y + height / 2)}V${y + height}H${x}z`;
+  return `${socket(name, { x: x + width / 2, y: y + height }, width)}V${y + 8}q0,-8 -8,-8H${x + 8}q-8,0 -8,8z`;
 }
