@@ -1,9 +1,10 @@
-import { Axis, Handle, KeyList, Result, TimedPath, TimedText } from '#ui/drawing/index.ts';
+import { Ground, Verdict, type Outcome } from '#ui/drawing/cast/index.ts';
+import { Axis, Handle, KeyList, TimedPath } from '#ui/drawing/index.ts';
 import { useEagerValue, type DrawingProps } from '#ui/figure/index.ts';
 import { range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
-import { ROWS, RUN, WORKER_HEIGHT, type RowProps } from './layout.ts';
+import { NARROW, WIDE } from './layout.ts';
 import { Checks, Lock } from './RedisRows.tsx';
 import { recoverySeconds, stalledJob, type StalledActions, type StalledState } from './scenario.ts';
 import { COMPLETED, timelineSeconds } from './simulation.ts';
@@ -11,23 +12,33 @@ import { FirstWorker, SecondWorker } from './WorkerRows.tsx';
 
 const HANDLE_LABELS = { kill: 'kill at', freeze: 'freeze at', sigterm: 'SIGTERM at' };
 
+/**
+ * The job walks along worker A's row while renewals refill its lock. When A dies, the lock drains and the job stays
+ * on that row, until a check finds it without a lock and drops it to worker B. The verdict adds up the two waits.
+ */
 export function Drawing(props: DrawingProps<StalledState, StalledActions>): ReactNode {
   const { frame, act, isBusy, isMidway, width } = props;
   const { state, keys } = frame;
   const { settings } = state;
   const [at, setAt] = useEagerValue(settings.at, (value) => act('at', value), isBusy);
   const end = timelineSeconds(settings);
-  const x = scaleLinear([0, end], [props.isNarrow ? 62 : 146, width - 14]);
-  const row = { state, now: frame.time ?? end, x };
+  const layout = props.isNarrow ? NARROW : WIDE;
+  const { rows } = layout;
+  const x = scaleLinear([0, end], [layout.gutter, width - layout.rightMargin]);
+  const [first, second] = state.run.attempts;
+  const row = { state, now: frame.time ?? end, x, layout };
   return (
     <>
-      <Axis scale={x} y={ROWS.axis} ticks={range(0, end + 1, 30)} format={(tick) => `${tick} s`} />
+      <Ground y={rows.workerB} />
+      <Axis scale={x} y={rows.axis} ticks={range(0, end + 1, 30)} format={(tick) => `${tick} s`} />
       <FirstWorker {...row} />
       <SecondWorker {...row} />
       <Lock {...row} />
       <Checks {...row} />
-      {isMidway && <TimedPath d={(time) => `M${x(time)},${ROWS.handle}V${ROWS.workerB + WORKER_HEIGHT}`} weight={1} />}
-      <Outcome {...row} />
+      {isMidway && <TimedPath d={(time) => `M${x(time)},${rows.handle}V${rows.workerB}`} weight={1} />}
+      {row.now >= (second?.from ?? first.to) && (
+        <Verdict x={width / 2} y={rows.verdict} anchor="middle" {...outcomeOf(state)} />
+      )}
       <KeyList name={COMPLETED} label="Completed jobs" members={keys.sortedSet(COMPLETED)} />
       {settings.fault !== 'none' && (
         <Handle
@@ -37,8 +48,8 @@ export function Drawing(props: DrawingProps<StalledState, StalledActions>): Reac
           value={at}
           onChange={setAt}
           scale={x}
-          y={ROWS.handle}
-          lineTo={ROWS.workerA + RUN.top}
+          y={rows.handle}
+          lineTo={rows.workerA}
           width={settings.fault === 'sigterm' ? 172 : 150}
         >
           {HANDLE_LABELS[settings.fault]} {at} s
@@ -49,24 +60,12 @@ export function Drawing(props: DrawingProps<StalledState, StalledActions>): Reac
 }
 
 /** How long a crash holds the job up, or otherwise how many times it ran. */
-function Outcome({ state, now, x }: RowProps): ReactNode {
+function outcomeOf(state: StalledState): Outcome {
   const { fault, at } = state.settings;
   const [first, second] = state.run.attempts;
-  if (fault === 'kill') {
-    const waited = (time: number): number => Math.min(Math.max(Math.round(time - at), 0), recoverySeconds(state));
-    return (
-      now >= at && (
-        <Result x={x(at)} y={ROWS.result} tone="lost" caption="with no worker" inline>
-          <TimedText text={(time) => `${waited(time)} s`} />
-        </Result>
-      )
-    );
-  }
-  return (
-    now >= (second?.from ?? first.to) && (
-      <Result x={x(0)} y={ROWS.result} tone={second ? 'lost' : 'success'}>
-        {second ? 'Runs twice' : '✓ Runs once'}
-      </Result>
-    )
-  );
+  if (!second) return { text: 'Runs once', caption: 'the lock never expired', tone: 'success' };
+  if (fault !== 'kill') return { text: 'Runs twice', caption: 'the freeze outlasted the lock', tone: 'lost' };
+  const [total, locked] = [recoverySeconds(state), Math.round(first.unlockedAt - at)];
+  const caption = `${locked} s still locked + ${total - locked} s until recovery`;
+  return { text: `${total} s with no worker`, caption, tone: 'lost' };
 }

@@ -46,6 +46,7 @@ export default defineFigure(stalledJob, {
   prompt: 'Kill worker A before it finishes.',
   keyCommands: ['RPUSH', 'ZADD'],
   hasPlayer: true,
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions,

@@ -1,19 +1,23 @@
 import { Arrow, Axis, Dot, Label, Line, TimedPath } from '#ui/drawing/index.ts';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
+import { SPAN_HEIGHT } from '../shared/drawings/WorkerSpan.tsx';
 import { finalMark } from './beats.ts';
-import { ROWS, RUN, type RowProps } from './layout.ts';
+import type { RowProps } from './layout.ts';
 import type { Attempt } from './simulation.ts';
+
+/** In px. The labels of an early recovery move right by up to this much, to clear the row's heading. */
+const MARK_LABEL_WIDTH = 72;
 
 function Baseline({ x, y }: Pick<RowProps, 'x'> & { readonly y: number }): ReactNode {
   return <Line from={{ x: x(0), y }} to={{ x: x.range()[1]!, y }} weight={1} instant />;
 }
 
 /** The lock’s TTL, which drains steadily and is refilled by each renewal. */
-export function Lock({ state: { settings, run }, now, x }: RowProps): ReactNode {
+export function Lock({ state: { settings, run }, now, x, layout: { rows, workerX } }: RowProps): ReactNode {
   const [first, second] = run.attempts;
   const { lockDuration } = settings;
-  const y = scaleLinear([0, lockDuration], [ROWS.lockEmpty, ROWS.lockFull]);
+  const y = scaleLinear([0, lockDuration], [rows.lockEmpty, rows.lockFull]);
   const renewedAt = first.lockedAt[1] ?? Infinity;
   function outline({ lockedAt, unlockedAt }: Attempt, time: number): string {
     const teeth = lockedAt
@@ -26,7 +30,7 @@ export function Lock({ state: { settings, run }, now, x }: RowProps): ReactNode 
   }
   return (
     <>
-      <Label x={0} y={ROWS.lockFull - 26} tone="ink" strong>
+      <Label x={workerX} y={y(lockDuration / 2) - 9} anchor="middle" tone="ink" strong>
         Lock TTL
       </Label>
       <Axis scale={y} x={x(0)} ticks={[0, lockDuration]} format={(seconds) => `${seconds} s`} />
@@ -38,7 +42,7 @@ export function Lock({ state: { settings, run }, now, x }: RowProps): ReactNode 
         weight={2}
       />
       {now >= renewedAt && (
-        <Label x={x(renewedAt) - 4} y={ROWS.lockFull - 22} tone="due">
+        <Label x={x(renewedAt) - 4} y={rows.lockFull - 22} tone="due">
           renewed
         </Label>
       )}
@@ -55,12 +59,13 @@ export function Lock({ state: { settings, run }, now, x }: RowProps): ReactNode 
 }
 
 /** The stalled checks. Only the two that recover the job are labelled. */
-export function Checks({ state: { run }, now, x }: RowProps): ReactNode {
-  const y = ROWS.checks;
+export function Checks({ state: { run }, now, x, layout: { rows, workerX } }: RowProps): ReactNode {
+  const y = rows.checks;
   const mark = finalMark(run);
+  const leftmost = x(0) + MARK_LABEL_WIDTH;
   return (
     <>
-      <Label x={0} y={y - 20} width={60} tone="ink" strong>
+      <Label x={workerX} y={y - 20} anchor="middle" width={60} tone="ink" strong>
         Stalled checks
       </Label>
       <Baseline x={x} y={y} />
@@ -69,18 +74,33 @@ export function Checks({ state: { run }, now, x }: RowProps): ReactNode {
       ))}
       {mark && now >= mark.from && (
         <>
-          <Line from={{ x: x(mark.from), y }} to={{ x: x(mark.from), y: ROWS.lockEmpty }} tone="ink" dashed instant />
-          <Label x={Math.min(x(mark.from) + 34, x(mark.to) - 8)} y={y + 13} anchor="end" tone="ink" backdrop>
-            marks job
+          <Line from={{ x: x(mark.from), y }} to={{ x: x(mark.from), y: rows.lockEmpty }} tone="ink" dashed instant />
+          <Label
+            x={Math.max(Math.min(x(mark.from) + 30, x(mark.to) - 8), leftmost - 8)}
+            y={y + 9}
+            anchor="end"
+            tone="ink"
+            backdrop
+          >
+            <b>marks</b> it
+            <br />
+            to recheck
           </Label>
         </>
       )}
       {mark && now >= mark.to && (
         <>
-          <Line from={{ x: x(mark.to), y }} to={{ x: x(mark.to), y: ROWS.lockEmpty }} tone="ink" dashed instant />
-          <Arrow from={{ x: x(mark.to), y }} to={{ x: x(mark.to), y: ROWS.workerB + RUN.top }} tone="ink" instant />
-          <Label x={x(mark.to) + 7} y={y + 13} tone="ink" strong>
-            recovers
+          <Arrow
+            weight={2.2}
+            from={{ x: x(mark.to), y: rows.workerA + SPAN_HEIGHT }}
+            to={{ x: x(mark.to), y: rows.workerB - 2 }}
+            tone="ink"
+            instant
+          />
+          <Label x={Math.max(x(mark.to), leftmost) + 5} y={y + 9} tone="ink">
+            no lock:
+            <br />
+            <b>recovers</b>
           </Label>
         </>
       )}

@@ -1,91 +1,79 @@
-import {
-  Label,
-  Timed,
-  TimedPath,
-  TimedText,
-  useStage,
-  Worker,
-  type JobState,
-  type Mood,
-  type Rect,
-} from '#ui/drawing/index.ts';
+import { drop, Job, Nameplate, useLanded, Worker, type JobState, type Mood } from '#ui/drawing/cast/index.ts';
+import { Label, Timed, TimedPath, TimedText } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
-import { ROWS, RUN, WORKER_HEIGHT, type RowProps } from './layout.ts';
-import { FREEZE_SECONDS, timelineSeconds, type Period } from './simulation.ts';
+import { SPAN_HEIGHT, WorkerSpan } from '../shared/drawings/WorkerSpan.tsx';
+import type { RowProps } from './layout.ts';
+import { FREEZE_SECONDS, timelineSeconds } from './simulation.ts';
 
-/** In px: the narrowest card that has room for the job's name. */
-const MIN_NAME_WIDTH = 53;
-const TEXT_TOP = RUN.top + 13;
+/** In px. It keeps a job that has just started off its worker. */
+const CLEARANCE = 7;
+const RUNNING = ['runs invoice', 'invoice', 'runs'];
 
-type SpanProps = Pick<RowProps, 'now' | 'x'> & Period & { readonly y: number };
-
-/** The part of a period that has passed. */
-const elapsed =
-  ({ from, to, x, y }: SpanProps) =>
-  (time: number): Rect => ({
-    x: x(from),
-    y: y + RUN.top,
-    width: Math.max(x(Math.min(time, to)) - x(from), 0),
-    height: RUN.height,
-  });
-
-interface RowHeadingProps extends Pick<SpanProps, 'x' | 'y'> {
-  readonly letter: string;
-  readonly mood: Mood;
-}
-
-/** The worker at the start of its row. On a phone it shrinks, to leave the width for the timeline. */
-function RowHeading({ letter, mood, x, y }: RowHeadingProps): ReactNode {
-  const size = useStage().isNarrow
-    ? { name: letter, y: y + 10, height: 36, inline: true }
-    : { name: `Worker ${letter}`, y, height: WORKER_HEIGHT };
-  return <Worker {...size} mood={mood} x={0} width={x(0) - 4} />;
-}
-
-/** A job's card, which grows for as long as the job runs. */
-function Run({ state, ...span }: SpanProps & { readonly state: JobState }): ReactNode {
-  if (span.now < span.from) return null;
-  const at = elapsed(span);
-  return (
-    <Timed at={at} className={`job is-${state}`}>
-      <b>
-        <TimedText text={(time) => (at(time).width < MIN_NAME_WIDTH ? '' : 'invoice')} />
-      </b>
-      {state === 'finished' && at(span.to).width >= MIN_NAME_WIDTH && <b data-tone="success">✓ done</b>}
-    </Timed>
-  );
+function looksOfFirst({ state: { settings, run }, now }: RowProps): readonly [Mood, JobState] {
+  const { fault, at } = settings;
+  const [first, second] = run.attempts;
+  const stuck = now >= first.unlockedAt ? 'late' : 'kept';
+  if (fault === 'kill' && now >= at) return ['crashed', stuck];
+  if (fault === 'freeze' && now >= at && now < at + FREEZE_SECONDS) return ['worried', stuck];
+  if (now < first.to) return ['busy', 'ready'];
+  return second ? ['worried', 'late'] : ['awake', 'finished'];
 }
 
 /** Worker A's run, and what the fault does to it. */
-export function FirstWorker({ state: { settings, run }, now, x }: RowProps): ReactNode {
-  const { width } = useStage();
-  const { fault, at } = settings;
-  const [first, second] = run.attempts;
-  const row = { now, x, y: ROWS.workerA };
-  const isOver = now >= first.to;
-  const state = isOver ? (second ? 'lost' : 'finished') : 'running';
-  const isFrozen = fault === 'freeze';
-  const isInterrupted = (isFrozen || fault === 'kill') && now >= at;
-  const outage = { from: at, to: isFrozen ? at + FREEZE_SECONDS : timelineSeconds(settings) };
-  const isTroubled = state === 'lost' || (isInterrupted && now < outage.to);
-  const mood = isTroubled ? (isFrozen ? 'worried' : 'crashed') : isOver ? 'awake' : 'busy';
-  const ending = run.error ?? (fault === 'sigterm' && 'then exits');
-  const endingX = x(first.to) + 6;
+export function FirstWorker(props: RowProps): ReactNode {
+  const { state, now, x, layout } = props;
+  const { fault, at } = state.settings;
+  const [first, second] = state.run.attempts;
+  const y = layout.rows.workerA;
+  const [mood, face] = looksOfFirst(props);
+  const thaw = at + FREEZE_SECONDS;
+  const heldUntil = fault === 'kill' ? second!.from : first.to;
+  const ending = state.run.error ?? (fault === 'sigterm' && 'then exits');
+  const running = { x, y, kind: face === 'finished' ? 'well' : 'running', labels: RUNNING } as const;
   return (
     <>
-      <RowHeading letter="A" mood={mood} x={x} y={row.y} />
-      <Run {...row} from={first.from} to={isInterrupted ? at : first.to} state={state} />
-      {isFrozen && <Run {...row} from={outage.to} to={first.to} state={state} />}
-      {isInterrupted && (
+      <Worker x={layout.workerX} y={y} scale={layout.workerScale} mood={mood} />
+      <Nameplate x={layout.workerX} y={y} name="Worker A" />
+      <WorkerSpan {...running} from={first.from} to={fault === 'freeze' ? at : first.to} />
+      {fault === 'kill' && (
+        <WorkerSpan
+          x={x}
+          y={y}
+          kind="down"
+          from={at}
+          to={timelineSeconds(state.settings)}
+          labels={['worker is dead', 'dead']}
+        />
+      )}
+      {fault === 'freeze' && (
         <>
-          <Timed className="band is-hatched" tone="lost" at={elapsed({ ...row, ...outage })} />
-          <Label x={x(at + FREEZE_SECONDS / 2)} anchor="middle" y={row.y + TEXT_TOP} tone="lost" strong>
-            {isFrozen ? 'frozen' : 'dead'}
-          </Label>
+          <WorkerSpan x={x} y={y} kind="down" from={at} to={thaw} labels={['frozen']} />
+          <WorkerSpan {...running} from={thaw} to={first.to} />
         </>
       )}
-      {isOver && ending && (
-        <Label x={endingX} y={row.y + TEXT_TOP} width={width - endingX} tone={second ? 'lost' : 'ink'} strong>
+      <Timed at={(time) => ({ x: Math.max(x(Math.min(time, heldUntil)), x(0) + CLEARANCE), y })}>
+        <Job
+          name="invoice"
+          label=""
+          x={0}
+          y={0}
+          scale={layout.jobScale}
+          state={face}
+          side="right"
+          detail={
+            fault === 'kill' &&
+            now >= at && (
+              <b data-tone="lost">
+                {now < heldUntil ? 'stuck in' : 'was'}
+                <br />
+                {now < heldUntil ? 'active' : 'stuck'}
+              </b>
+            )
+          }
+        />
+      </Timed>
+      {now >= first.to && ending && (
+        <Label x={x(first.to) + 3} y={y + 1} tone={second ? 'lost' : 'ink'} strong>
           {ending}
         </Label>
       )}
@@ -94,20 +82,53 @@ export function FirstWorker({ state: { settings, run }, now, x }: RowProps): Rea
 }
 
 /** How long worker B sits idle after a crash, and its run of the recovered job. */
-export function SecondWorker({ state: { settings, run }, now, x }: RowProps): ReactNode {
+export function SecondWorker({ state: { settings, run }, now, x, layout }: RowProps): ReactNode {
   const { fault, at } = settings;
   const second = run.attempts[1];
-  const y = ROWS.workerB;
-  const isOver = second !== undefined && now >= second.to;
-  const mood = isOver ? 'awake' : second && now >= second.from ? 'busy' : 'asleep';
-  const waitEnd = (time: number): number => Math.max(Math.min(x(time), x(second!.from) - 3), x(at));
+  const { workerA, workerB: y } = layout.rows;
+  const hasStarted = second !== undefined && now >= second.from;
+  const isOver = hasStarted && now >= second.to;
+  const mood = useLanded<Mood>(isOver ? 'awake' : hasStarted ? 'busy' : 'asleep');
+  const idleUntil = (time: number): number => Math.max(Math.min(time, second!.from), at);
   return (
     <>
-      <RowHeading letter="B" mood={mood} x={x} y={y} />
+      <Worker x={layout.workerX} y={y} scale={layout.workerScale} mood={mood} />
+      <Nameplate x={layout.workerX} y={y} name="Worker B" />
       {fault === 'kill' && now >= at && (
-        <TimedPath d={(time) => `M${x(at)},${y + 20}v16m0,-8H${waitEnd(time)}m0,-8v16`} tone="lost" weight={3} />
+        <>
+          <TimedPath
+            d={(time) => `M${x(at)},${y + 3}v16m0,-8H${x(idleUntil(time)) - 2}m0,-8v16`}
+            tone="lost"
+            weight={3}
+          />
+          <Label x={x(at)} y={y - SPAN_HEIGHT} tone="lost" strong backdrop>
+            idle <TimedText text={(time) => `${Math.round(idleUntil(time) - at)} s`} />
+          </Label>
+        </>
       )}
-      {second && <Run {...{ now, x, y }} from={second.from} to={second.to} state={isOver ? 'finished' : 'running'} />}
+      {hasStarted && (
+        <>
+          <WorkerSpan
+            x={x}
+            y={y}
+            kind={isOver ? 'well' : 'running'}
+            from={second.from}
+            to={second.to}
+            labels={['runs invoice again', 'runs again', 'reruns']}
+          />
+          <Timed at={(time) => ({ x: x(Math.min(time, second.to)), y })}>
+            <Job
+              name="invoice"
+              label=""
+              x={0}
+              y={0}
+              scale={layout.jobScale}
+              state={isOver ? 'finished' : 'ready'}
+              move={{ from: { y: workerA - y }, route: drop, ms: 800, instant: isOver }}
+            />
+          </Timed>
+        </>
+      )}
     </>
   );
 }

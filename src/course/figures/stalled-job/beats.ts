@@ -28,11 +28,13 @@ export function beatsOf({ fault, at }: Settings, run: Summary): Beat[] {
   beats.push({ time: at, sentence: FAULTS[fault] });
   if (fault === 'freeze') beats.push({ time: at + FREEZE_SECONDS, sentence: 'Worker A resumes its work.' });
   if (run.error) beats.push({ time: first.to, sentence: 'Worker A finishes, but its result is rejected.' });
-  if (mark) beats.push({ time: mark.from, sentence: 'A check marks the job as possibly stalled.' });
+  if (mark) beats.push({ time: mark.from, sentence: 'A check marks every active job, for the next check to look at.' });
   if (second) {
     beats.push(
       { time: first.unlockedAt, sentence: 'The lock expires, but the job stays in `active`.', isExpiry: true },
-      { time: second.from, sentence: 'A check recovers the job, and worker B starts it again.' },
+      // Two moments at one time stop the clock while the job drops to worker B.
+      { time: second.from, sentence: 'A check finds the marked job without a lock, and recovers it.' },
+      { time: second.from, sentence: 'Worker B runs the job again from the start.' },
     );
     if (fault === 'kill' && second.from - first.unlockedAt > LONG_WAIT) {
       const time = Math.round((first.unlockedAt + second.from) / 2);

@@ -13,3 +13,13 @@ export const goals = {
   overlap: '1.freeze.at-10',
   'survive-freeze': '1.freeze.lock-60',
 };
+
+export const crowded = [
+  '.at-2',
+  '.at-38',
+  '.freeze.at-2',
+  '.freeze.at-38',
+  '.sigterm',
+  '.at-2.lock-10.interval-10',
+  '.at-38.lock-60',
+];

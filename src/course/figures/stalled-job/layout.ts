@@ -1,25 +1,30 @@
 import type { ScaleLinear } from 'd3-scale';
 import type { StalledState } from './scenario.ts';
 
-export const HEIGHT = 380;
-export const WORKER_HEIGHT = 56;
-/** A run's card, measured from the top of its worker. */
-export const RUN = { top: 6, height: 44 };
+export const HEIGHT = { wide: 470, narrow: 380 };
+
 /** The axis is at the top so that it isn't mistaken for the player's scrubber, which counts moments. */
-export const ROWS = {
-  axis: 1,
-  handle: 29,
-  workerA: 64,
-  lockFull: 154,
-  lockEmpty: 212,
-  checks: 250,
-  workerB: 290,
-  result: 352,
+export const WIDE = {
+  rows: { axis: 6, handle: 35, workerA: 136, lockFull: 188, lockEmpty: 238, checks: 276, workerB: 381, verdict: 411 },
+  gutter: 122,
+  workerX: 52,
+  rightMargin: 30,
+  workerScale: 1,
+  jobScale: 0.95,
+};
+export const NARROW: typeof WIDE = {
+  rows: { axis: 3, handle: 30, workerA: 106, lockFull: 153, lockEmpty: 193, checks: 226, workerB: 308, verdict: 334 },
+  gutter: 68,
+  workerX: 33,
+  rightMargin: 20,
+  workerScale: 0.66,
+  jobScale: 0.64,
 };
 
 export interface RowProps {
   readonly state: StalledState;
   /** The current frame's time, in seconds. Nothing later is drawn. */
   readonly now: number;
+  readonly layout: typeof WIDE;
   readonly x: ScaleLinear<number, number>;
 }

@@ -36,7 +36,7 @@ test('recovers sooner with a short lock and frequent checks, and later with a lo
 
 test('the moments show the crash, the mark, the expiry and the recovery before the job completes', () => {
   const { moments } = new Replay(stalledJob, '1.kill').view();
-  expect(moments.map(({ time }) => time)).toEqual([0, 25, 48, 52.4, 65, 78]);
+  expect(moments.map(({ time }) => time)).toEqual([0, 25, 48, 52.4, 65, 78, 78]);
   expect(moments.flatMap(({ keys }) => keys.sortedSet(COMPLETED))).toEqual([]);
   const firstRecovery = moments.find(({ exchanges }) => exchanges.some(({ command }) => command[0] === 'RPUSH'));
   expect(firstRecovery?.time).toBe(78);
