@@ -1,14 +1,14 @@
+import { Tray } from '#ui/drawing/cast/index.ts';
 import {
   Dot,
   Handle,
   Item,
   Label,
-  Lane,
   Timed,
   TimedPath,
   TimedText,
   useStage,
-  type Point,
+  type Rect,
   type Tone,
 } from '#ui/drawing/index.ts';
 import { count } from '#lib/words.ts';
@@ -19,7 +19,6 @@ import { evaluateAlert, sample, type Metric, type MonitorState } from './metrics
 import { RANGES } from './scenario.ts';
 import { TIMES } from './simulation.ts';
 
-export const CHART_HEIGHT = 146;
 const PLOT_TOP = 22;
 
 const METRICS = {
@@ -40,23 +39,27 @@ interface AlertChartProps {
   readonly state: MonitorState;
   readonly x: ScaleLinear<number, number>;
   readonly top: number;
+  readonly height: number;
+  readonly margin: number;
   readonly onChange: (threshold: number) => void;
 }
 
 /** One metric as far as the playhead, with its draggable threshold and the alert's outcome for each incident. */
-export function AlertChart({ metric, state, x, top, onChange }: AlertChartProps): ReactNode {
+export function AlertChart({ metric, state, x, top, height, margin, onChange }: AlertChartProps): ReactNode {
   const { title, unit, format } = METRICS[metric];
   const { isKilled, now, [metric]: threshold } = state.settings;
   const values = useMemo(() => sample(state.run, metric), [state.run, metric]);
   const { falseAlarmAt, caughtAfter } = evaluateAlert(state, metric);
-  const y = scaleLinear([0, RANGES[metric].max], [top + CHART_HEIGHT, top + PLOT_TOP + 16]);
+  const { isNarrow } = useStage();
+  const verdictHeight = isNarrow ? 26 : 36;
+  const y = scaleLinear([0, RANGES[metric].max], [top + height, top + PLOT_TOP + verdictHeight - 4]);
   const [left, right] = [x(0), x(TIMES.end)];
   const death = isKilled ? TIMES.kill : TIMES.end;
   const band = (from: number, to: number) => ({
     x: x(from),
     y: top + PLOT_TOP,
     width: x(Math.max(to, from)) - x(from),
-    height: CHART_HEIGHT - PLOT_TOP,
+    height: height - PLOT_TOP,
   });
   const points = (floor: number, start: number, end: number): string =>
     values
@@ -70,15 +73,13 @@ export function AlertChart({ metric, state, x, top, onChange }: AlertChartProps)
       if (end <= start) return '';
       return `M${x(start)},${y(floor)}L${points(floor, start, end)}L${x(end)},${y(floor)}`;
     };
-  const burstVerdict = { x: x(TIMES.peak) + 8, y: top + PLOT_TOP + 5 };
-  const outageVerdict = { ...burstVerdict, x: Math.max(x(TIMES.kill) + 6, burstVerdict.x + 106) };
-  const [caught, missed] = useStage().isNarrow
-    ? ['Caught', 'Missed']
-    : [`Caught after ${caughtAfter} s`, 'Outage missed'];
+  const burstVerdict = { ...band(0, TIMES.kill), height: verdictHeight };
+  const outageVerdict = { ...band(TIMES.kill, TIMES.end), height: verdictHeight };
+  const [caught, missed] = isNarrow ? ['Caught', 'Missed'] : [`Caught after ${caughtAfter} s`, 'Outage missed'];
   const isHandleHigh = threshold > RANGES[metric].max * 0.7;
   return (
     <>
-      <Label x={0} y={top} tone="ink" strong>
+      <Label x={margin} y={top} tone="ink" strong>
         {title}
       </Label>
       <Label x={right} y={top} anchor="end" tone="ink">
@@ -87,8 +88,8 @@ export function AlertChart({ metric, state, x, top, onChange }: AlertChartProps)
           <TimedText text={(time) => format(values[Math.floor(time)] ?? 0)} />
         </b>
       </Label>
-      <Lane {...band(0, TIMES.end)} />
-      {isKilled && <Timed className="band is-hatched" tone="lost" at={(time) => band(TIMES.kill, time)} />}
+      <Tray {...band(0, TIMES.end)} />
+      {isKilled && <Timed className="band" tone="lost" at={(time) => band(TIMES.kill, time)} />}
       <TimedPath d={areaAbove(threshold, 0, death)} tone="lost" fill="solid" weight={0} />
       <TimedPath d={areaAbove(threshold, death, TIMES.end)} tone="success" fill="solid" weight={0} />
       <TimedPath d={(time) => `M${points(0, 0, Math.floor(time))}`} tone="ink" weight={2} />
@@ -104,7 +105,7 @@ export function AlertChart({ metric, state, x, top, onChange }: AlertChartProps)
           {...(now === TIMES.end ? { tone: 'lost', text: missed } : { tone: 'muted', text: 'Silent' })}
         />
       )}
-      <Label x={(left - 4) / 2} y={y(threshold) + (isHandleHigh ? 20 : -38)} anchor="middle">
+      <Label x={(left + margin) / 2} y={y(threshold) + (isHandleHigh ? 20 : -38)} anchor="middle">
         threshold
       </Label>
       <Handle
@@ -114,8 +115,8 @@ export function AlertChart({ metric, state, x, top, onChange }: AlertChartProps)
         {...RANGES[metric]}
         onChange={onChange}
         scale={y}
-        x={0}
-        width={left - 4}
+        x={margin}
+        width={left - margin - 4}
         lineTo={right}
       >
         {threshold + unit}
@@ -124,7 +125,7 @@ export function AlertChart({ metric, state, x, top, onChange }: AlertChartProps)
   );
 }
 
-interface VerdictProps extends Point {
+interface VerdictProps extends Rect {
   /** Whether the alert was right. */
   readonly tone: Tone;
   /** Whether it paged somebody. */

@@ -11,6 +11,7 @@ export default defineFigure(countOrAge, {
   isIntroducing: ({ state }) => !state.settings.isKilled,
   keyCommands: ['LLEN', 'HGET'],
   hasPlayer: true,
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions({ frame, act }) {

@@ -8,3 +8,5 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = { 'count-catches': '1.kill.count-2', 'fast-and-quiet': '1.kill.count-32.age-35' };
+
+export const crowded = ['.kill', '.kill.count-1.age-5', '.kill.count-34.age-150', '.kill.now-200'];

@@ -39,7 +39,7 @@ test('reads the count and the oldest job’s timestamp at the playhead', async (
 
 test('the moments show the age alert firing only once its threshold is crossed', () => {
   const { moments } = new Replay(countOrAge, '1.kill').view();
-  expect(moments.map(({ time }) => time)).toEqual([28, 60, 150, 195, 231, 265]);
+  expect(moments.map(({ time }) => time)).toEqual([28, 60, 150, 160, 200, 231, 240, 280]);
   const caught = moments.find(({ state }) => evaluateAlert(state, 'age').caughtAfter !== undefined);
   expect(caught).toMatchObject({ time: 231, sentence: 'The age alert catches the outage.' });
 });

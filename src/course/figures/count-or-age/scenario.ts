@@ -34,9 +34,9 @@ function beatsOf(state: MonitorState): (readonly [second: number, sentence: stri
     [TIMES.peak, 'The worker is healthy, and it works through the burst.'],
     [TIMES.calm, 'The queue is empty, and few jobs arrive.'],
     [TIMES.kill, 'The worker dies in a quiet period.'],
-    [TIMES.kill + 45, 'The count stays low, but the oldest job keeps ageing.'],
-    [TIMES.end - 35, 'The worker is still dead, and only a few jobs are waiting.'],
   ]);
+  for (const [, from] of waitingAt(state.run, TIMES.end))
+    beats.set(Math.ceil(from / 1000), 'Few jobs arrive, so the count stays low, but the oldest keeps ageing.');
   for (const metric of METRICS) {
     const { falseAlarmAt = 0, caughtAfter } = evaluateAlert(state, metric);
     if (falseAlarmAt > TIMES.peak) beats.set(falseAlarmAt, `The ${metric} alert fires, although nothing is wrong.`);
@@ -75,7 +75,7 @@ export const countOrAge = labScenario<Settings, readonly Wait[], MonitorActions>
     }
     for (const [now, sentence] of beatsOf(state)) {
       measure(now);
-      moment({ state: { ...state, settings: { ...state.settings, now } }, time: now, sentence, ms: 1350 });
+      moment({ state: { ...state, settings: { ...state.settings, now } }, time: now, sentence, ms: 1100 });
     }
     measure(state.settings.now);
     const sentence = `The count alert ${describeAlert(state, 'count')}. The age alert ${describeAlert(state, 'age')}.`;
