@@ -7,9 +7,10 @@ import { crashPoint, METHOD } from './scenario.ts';
 export default defineFigure(crashPoint, {
   title: 'A crash during a payment',
   description:
-    'A job has three steps: claim, charge and finish. Worker A crashes at the point you choose, and worker B looks for a job 30 seconds later. The customer holds a banknote for each payment.',
+    'A job has three steps: claim, charge and finish. Worker A crashes at the point you choose, and worker B looks for a job 30 seconds later. Each charge of $40 lands beside the customer.',
   prompt: 'Crash worker A just after it takes the payment.',
   hasPlayer: true,
+  scenery: 'timeline',
   height: HEIGHT,
   Drawing,
   Actions: ({ frame: { state }, act }) => (

@@ -13,3 +13,5 @@ export const goals = {
   'paid-but-stuck': '1.method-lmove.crash-2',
   'harmless-repeat': '1.crash-2.idempotent-on',
 };
+
+export const crowded = ['.next', '.crash-0', '.crash-3', '.method-zrem', '.try-lmove-2', '.crash-2.idempotent-on'];

@@ -35,7 +35,7 @@ export type CrashActions = {
   idempotent: readonly ['on' | 'off'];
 };
 
-const STEP_MS = 1100;
+const STEP_MS = 1300;
 const NOT_STARTED = { phase: 'running', completed: [[], []], requests: 0, charges: 0, outcome: undefined } as const;
 
 function describeStep({ method, requests, charges }: CrashState, worker: string, step: Step): string {

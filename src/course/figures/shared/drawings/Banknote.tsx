@@ -1,22 +1,24 @@
-import { Item, type Point, type Tone } from '#ui/drawing/index.ts';
+import { Sprite, type Move } from '#ui/drawing/cast/index.ts';
+import type { Point } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
 import './banknote.css';
 
-/** In px, including the gap to the next note. */
-export const BANKNOTE_PITCH = 56;
+/** What one charge costs the customer, in dollars. */
+export const PRICE = 40;
 
 interface BanknoteProps extends Point {
-  readonly tone: Tone;
-  /** Crosses out a payment that was asked for but not taken. */
-  readonly isVoid?: boolean;
-  readonly from: Point;
+  /** A `void` charge was asked for but not taken. */
+  readonly kind: 'first' | 'repeat' | 'void';
+  readonly move: Move;
 }
 
-/** One payment by a customer, 34 px tall. */
-export function Banknote({ isVoid, ...item }: BanknoteProps): ReactNode {
+/** One charge to a customer, centred on a point. It is hidden from screen readers. */
+export function Banknote({ kind, ...sprite }: BanknoteProps): ReactNode {
   return (
-    <Item {...item} className="banknote" width={BANKNOTE_PITCH - 4} height={34}>
-      {isVoid ? <s>$40</s> : <b>$40</b>}
-    </Item>
+    <Sprite {...sprite}>
+      <b className={`banknote is-${kind}`} aria-hidden="true">
+        −${PRICE}
+      </b>
+    </Sprite>
   );
 }
