@@ -1,20 +1,20 @@
 import { Button } from '#ui/controls/index.ts';
-import { Arrow, centred, Dot, Item, Line, type Tone } from '#ui/drawing/index.ts';
+import { Trail } from '#ui/drawing/cast/index.ts';
+import { Arrow, centred, Dot, Item, type Point, type Tone } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
-import type { Route } from './layout.ts';
+import { BUTTON } from './layout.ts';
 
 /** Outlines on a 16 px grid. */
 const SCISSORS = 'M5 5.5 15 13M5 10.5 15 3M5.5 4a2 2 0 1 0-4 0 2 2 0 0 0 4 0M5.5 12a2 2 0 1 0-4 0 2 2 0 0 0 4 0';
 const CROSS = 'M3 3l10 10M13 3 3 13';
-const BUTTON = 44;
 
-interface CableProps extends Route {
+interface CableProps {
+  readonly points: readonly Point[];
+  readonly cutAt: Point;
   readonly name: string;
   readonly isCut: boolean;
-  /** Whether a job is crossing it. */
-  readonly isActive: boolean;
-  /** Whether the server at one end has crashed. */
-  readonly isDead: boolean;
+  /** `muted` is a link to a server that has crashed. */
+  readonly tone: Tone;
   /** Missing once the clock has started, because a cut cannot change the past. */
   readonly onPress: (() => void) | undefined;
 }
@@ -36,17 +36,17 @@ function Glyph({ isCut, tone }: { readonly isCut: boolean; readonly tone?: Tone 
 }
 
 /** A link, with a button halfway along it that cuts it. */
-export function Cable({ name, isCut, isActive, isDead, onPress, ...route }: CableProps): ReactNode {
-  const middle = { x: (route.from.x + route.to.x) / 2, y: (route.from.y + route.to.y) / 2 };
+export function Cable({ name, points, cutAt, isCut, tone, onPress }: CableProps): ReactNode {
+  const stroke = { tone: isCut ? 'lost' : tone, dashed: isCut || tone === 'muted', weight: 2.6 };
   return (
     <>
-      {isCut || isDead ? (
-        <Line {...route} weight={2} tone={isCut ? 'lost' : 'muted'} dashed />
+      {points.length > 2 ? (
+        <Trail points={points} {...stroke} />
       ) : (
-        <Arrow {...route} weight={isActive ? 3.5 : 1.5} tone="ink" />
+        <Arrow from={points[0]!} to={points[1]!} {...stroke} />
       )}
       {onPress && (
-        <Item {...centred(middle, BUTTON, BUTTON)}>
+        <Item {...centred(cutAt, BUTTON, BUTTON)}>
           <Button
             aria-label={`${isCut ? 'Restore' : 'Cut'} the ${name}’s link`}
             onClick={onPress}
@@ -57,7 +57,7 @@ export function Cable({ name, isCut, isActive, isDead, onPress, ...route }: Cabl
         </Item>
       )}
       {isCut && !onPress && (
-        <Dot {...middle} radius={13} tone="lost">
+        <Dot {...cutAt} radius={13} tone="lost">
           <Glyph isCut />
           <span className="visually-hidden">The {name}’s link is cut</span>
         </Dot>

@@ -12,3 +12,12 @@ export const goals = {
   'only-lost': '1.cut-worker.cut-replica.end-failover',
   'only-repeated': '1.cut-producer.cut-replica.end-failover',
 };
+
+export const crowded = [
+  '.end-failover',
+  '.cut-producer.cut-worker.cut-replica',
+  '.cut-worker.cut-replica.end-failover',
+  '.cut-producer.cut-replica.end-failover',
+  '.cut-worker.end-reconnect',
+  '.toggle-producer',
+];

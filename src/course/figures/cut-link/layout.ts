@@ -1,92 +1,107 @@
-import { anchor, grid, type Point, type Rect, type StageSize } from '#ui/drawing/index.ts';
+import { drop, JOB_SIZE, over, WORKER_SIZE } from '#ui/drawing/cast/index.ts';
+import { anchor, type Point, type Rect, type StageSize } from '#ui/drawing/index.ts';
 import type { Server } from './outcome.ts';
 import type { Link } from './simulation.ts';
 
-export const HEIGHT = { wide: 350, narrow: 380 };
-const PADDING = 8;
+export const HEIGHT = { wide: 470, narrow: 380 };
 
-export interface Box {
-  readonly rect: Rect;
-  readonly card: (index: number) => Rect;
+const WIDE = {
+  margin: 12,
+  desk: 68,
+  trayTop: 94,
+  trayHeight: 124,
+  floor: 428,
+  scale: 1.2,
+  jobScale: 1,
+  smallScale: 0.88,
+};
+const NARROW = {
+  margin: 4,
+  desk: 42,
+  trayTop: 61,
+  trayHeight: 117,
+  floor: 314,
+  scale: 0.74,
+  jobScale: 0.68,
+  smallScale: 0.54,
+};
+export const BUTTON = 44;
+export const LINE_HEIGHT = 18;
+
+type Stance = Point & { readonly scale: number };
+
+interface ServerLayout {
+  readonly tray: Rect;
+  readonly drum: Stance;
+  readonly nameplate: Point;
+  readonly slot: (id: string) => Stance;
 }
 
-export interface Route {
-  readonly from: Point;
-  readonly to: Point;
-  readonly curve?: 'vertical';
+export interface Layout extends Readonly<Record<Server, ServerLayout>> {
+  readonly producer: Stance;
+  readonly worker: Stance;
+  readonly customer: Stance;
+  /** The job that the producer has yet to add, and the one that the worker has taken. */
+  readonly outbox: Stance;
+  readonly taken: Stance;
+  /** Each cable, and the point at which it is cut. */
+  readonly cables: Readonly<Record<Link, { readonly points: readonly Point[]; readonly cutAt: Point }>>;
+  readonly verdicts: Readonly<Record<'email' | 'charge', Point & { readonly anchor: 'start' | 'end' }>>;
 }
 
-export interface Layout extends Readonly<Record<Link | Server, Box>> {
-  readonly customer: Rect;
-  readonly routes: Readonly<Record<Link | 'customer', Route>>;
-  /** From the replica's copy of `charge`, through the worker, to the customer. */
-  readonly trail: readonly Route[];
-}
-
-/** A box whose cards fill what its heading leaves free. */
-function box(rect: Rect, { top = PADDING, left = PADDING, rows = 1 }): Box {
-  const area = {
-    x: rect.x + left,
-    y: rect.y + top,
-    width: rect.width - left - PADDING,
-    height: rect.height - top - PADDING,
+/** Puts the two servers side by side, between the producer and the worker, whose cables lead to the live one. */
+export function layOut({ width, isNarrow }: StageSize, live: Server, hasJob: boolean): Layout {
+  const { margin, desk, trayTop, trayHeight, floor, scale, jobScale, smallScale } = isNarrow ? NARROW : WIDE;
+  const trayWidth = (width - Math.max(width * (isNarrow ? 0.18 : 0.13), BUTTON)) / 2 - margin;
+  const shelf = trayTop + trayHeight - margin;
+  function serverAt(x: number): ServerLayout {
+    const across = (share: number): number => x + share * trayWidth;
+    const drum = {
+      x: across(isNarrow ? 0.17 : 0.2),
+      y: trayTop + margin + WORKER_SIZE.height * (isNarrow ? smallScale : 1),
+      scale: isNarrow ? smallScale : 1,
+    };
+    return {
+      tray: { x, y: trayTop, width: trayWidth, height: trayHeight },
+      drum,
+      nameplate: isNarrow ? { x: across(0.65), y: trayTop + margin } : drum,
+      slot: (id) => ({
+        x: across((isNarrow ? [0.25, 0.73] : [0.53, 0.83])[id === 'email' ? 0 : 1]!),
+        y: shelf,
+        scale: jobScale,
+      }),
+    };
+  }
+  const servers = { primary: serverAt(margin), replica: serverAt(width - margin - trayWidth) };
+  const { tray } = servers[live];
+  const middle = width / 2;
+  const worker = { x: isNarrow ? servers.primary.slot('charge').x : middle, y: floor, scale };
+  const head = floor - WORKER_SIZE.height * scale;
+  const reach = WORKER_SIZE.width * smallScale;
+  const plug = { x: middle + (live === 'primary' ? -reach : reach) / 2, y: desk - 5 };
+  const inlet = { ...anchor(tray, 'top', 2), x: servers[live].slot('email').x };
+  const outlet = { ...anchor(tray, 'bottom'), x: servers[live].slot('charge').x };
+  const socket = { x: worker.x, y: head - 3 - (hasJob ? JOB_SIZE.height * jobScale + LINE_HEIGHT : 0) };
+  return {
+    ...servers,
+    producer: { x: middle, y: desk, scale: smallScale },
+    worker,
+    customer: { x: width - 56 * scale - margin, y: floor, scale: scale * 1.1 },
+    outbox: { x: middle + reach, y: plug.y, scale: smallScale },
+    taken: { x: worker.x, y: head, scale: jobScale },
+    cables: {
+      producer: { points: over(plug.y)(plug, inlet), cutAt: { x: (plug.x + inlet.x) / 2, y: plug.y } },
+      worker: { points: drop(outlet, socket), cutAt: { x: (outlet.x + socket.x) / 2, y: (outlet.y + socket.y) / 2 } },
+      replica: {
+        points: [anchor(servers.primary.tray, 'right'), anchor(servers.replica.tray, 'left', 1)],
+        cutAt: { ...anchor(tray, 'centre'), x: middle },
+      },
+    },
+    verdicts: {
+      email: { x: margin + 3, y: floor + (isNarrow ? 1.15 : -7.5) * LINE_HEIGHT, anchor: 'start' },
+      charge: isNarrow
+        ? { x: width - margin - 3, y: floor + 1.15 * LINE_HEIGHT, anchor: 'end' }
+        : { x: margin + 3, y: floor - 3.7 * LINE_HEIGHT, anchor: 'start' },
+    },
   };
-  return { rect, card: grid(area, { rows, gap: 5 }) };
 }
-
-const across = (from: Rect, to: Rect): Route => ({ from: anchor(from, 'right', 1), to: anchor(to, 'left', 2) });
-const down = (from: Rect, to: Rect, x?: number): Route => ({
-  from: { ...anchor(from, 'bottom', 1), ...(x !== undefined && { x }) },
-  to: { ...anchor(to, 'top', 2), ...(x !== undefined && { x }) },
-  curve: 'vertical',
-});
-
-function narrowLayout(width: number, live: Server): Layout {
-  const server = { y: 88, width: (width - 62) / 2, height: 132 };
-  const servers = {
-    primary: box({ x: 0, ...server }, { top: 46, rows: 2 }),
-    replica: box({ x: width - server.width, ...server }, { top: 46, rows: 2 }),
-  };
-  const producer = box({ x: 0, y: 0, width, height: 42 }, { left: width - server.width + PADDING });
-  const worker = box({ x: 0, y: 266, width: 96, height: 114 }, { top: 80 });
-  const customer = { x: 116, y: 266, width: width - 116, height: 114 };
-  const x = live === 'primary' ? 48 : undefined;
-  const routes = {
-    producer: down(producer.rect, servers[live].rect, x ?? anchor(servers.replica.rect, 'top').x),
-    worker: down(servers[live].rect, worker.rect, x),
-    replica: across(servers.primary.rect, servers.replica.rect),
-    customer: across(worker.rect, customer),
-  };
-  const bend = { x: width / 2, y: server.y + server.height + 4 };
-  const trail = [
-    { from: anchor(servers.replica.card(0), 'left'), to: bend },
-    { from: bend, to: { x: worker.rect.width - 12, y: worker.rect.y - 2 } },
-    routes.customer,
-  ];
-  return { ...servers, producer, worker, customer, routes, trail };
-}
-
-function wideLayout(width: number, live: Server): Layout {
-  const top = { y: 0, height: 148 };
-  const bottom = { ...top, y: HEIGHT.wide - top.height };
-  const server = { x: width * 0.33, width: width * 0.23 };
-  const servers = {
-    primary: box({ ...server, ...top }, { top: 51, rows: 2 }),
-    replica: box({ ...server, ...bottom }, { top: 51, rows: 2 }),
-  };
-  const producer = box({ x: 0, y: 34, width: width * 0.21, height: 80 }, { top: 36 });
-  const worker = box({ ...server, ...top, x: width * 0.725 }, { top: 100 });
-  const customer = { ...bottom, x: width * 0.68, width: width * 0.32 };
-  const routes = {
-    producer: across(producer.rect, servers[live].rect),
-    worker: across(servers[live].rect, worker.rect),
-    replica: down(servers.primary.rect, servers.replica.rect),
-    customer: down(worker.rect, customer),
-  };
-  const trail = [{ ...routes.worker, from: anchor(servers.replica.card(0), 'right') }, routes.customer];
-  return { ...servers, producer, worker, customer, routes, trail };
-}
-
-/** Jobs flow from left to right, or downwards on a phone. The clients' links lead to the live server. */
-export const layoutOf = (stage: StageSize, live: Server): Layout =>
-  (stage.isNarrow ? narrowLayout : wideLayout)(stage.width, live);

@@ -86,7 +86,7 @@ export const cutLink = labScenario<Settings, Summary, CutActions>({
     const end = instantOf(state);
     for (const { time, sentence } of beatsOf(end)) {
       advanceTo(instantOf(state, time));
-      moment({ state, time, sentence, ms: 1400 });
+      moment({ state, time, sentence, ms: 1600 });
     }
     advanceTo(end);
     send('ZRANGE', state.settings.ending ? KEYS.completed : KEYS.delayed, 0, -1);

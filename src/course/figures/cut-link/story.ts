@@ -9,6 +9,8 @@ interface Beat {
 
 /** In ms. A job's writes follow its event within this time, and events this close together share a moment. */
 export const BEAT_MS = 500;
+/** How long a job takes to travel along a cable, in ms of the reader's time. */
+export const TRIP_MS = 750;
 const beatAfter = (at: number): number => (Math.floor(at / BEAT_MS) + 1) * BEAT_MS;
 
 function describeCuts(cut: readonly Link[]): string {
@@ -45,12 +47,14 @@ function recovery(end: Instant): Beat[] {
     })),
   ].filter(({ at }) => at > OUTAGE.to);
   const times = [...new Set(events.map(({ at }) => beatAfter(at)))].toSorted((a, b) => a - b);
+  const lost = lostJob(end);
+  const loss = lost ? `, so \`${lost}\` is lost` : '';
   const data = settings.cut.includes('replica') ? 'what it had before the cut' : 'every write';
   return [
     ...(settings.ending === 'failover'
       ? [
           { time: OUTAGE.to, sentence: 'The primary crashes.' },
-          { time: OUTAGE.to + 1, sentence: `The replica takes over with ${data}.` },
+          { time: OUTAGE.to + 1, sentence: `The replica takes over with ${data}${loss}.` },
         ]
       : [{ time: OUTAGE.to + 1, sentence: 'Every link is up.' }]),
     ...times.map((time) => ({
