@@ -18,7 +18,7 @@ export function findLayoutFaults(figure: Element): string[] {
     if (part.scrollHeight > part.clientHeight + 2) report('status too long', part);
   for (const part of all('.command-summary'))
     if (part.scrollHeight > part.clientHeight + 2) report('command cut off', part);
-  for (const part of all('.card-bar, .card-answers, .job-detail'))
+  for (const part of all('.card-bar, .card-answers'))
     if (part.scrollWidth > part.clientWidth + 1) report('too wide', part);
   for (const control of all('button, input, select, summary')) {
     const { width, height } = control.getBoundingClientRect();
@@ -27,7 +27,7 @@ export function findLayoutFaults(figure: Element): string[] {
 
   for (const layout of all('.drawing-layout')) {
     const boxes: { node: Node; box: DOMRect }[] = all(
-      '.job, .pill, .job-body, .cast-worker, .cast-customer, .clock-face',
+      '.pill, .job-body, .cast-worker, .cast-customer, .clock-face',
     )
       .filter((card) => layout.contains(card))
       .map((card) => ({ node: card, box: card.getBoundingClientRect() }));
@@ -36,7 +36,6 @@ export function findLayoutFaults(figure: Element): string[] {
       const parent = node.parentElement!;
       if (!node.textContent!.trim() || !isVisible(parent)) continue;
       if (Number.parseFloat(getComputedStyle(parent).fontSize) < 12.9) report('text under 13 px', node);
-      if (parent.matches('.job > b')) continue;
       const range = new Range();
       range.selectNode(node);
       for (const box of range.getClientRects()) {

@@ -1,6 +1,5 @@
 import { toText } from '#engine/redis/index.ts';
-import { AnimatePresence, usePresence } from 'framer-motion';
-import { createContext, useEffect, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useStage } from './stage-context.ts';
 
 type Member = string | { readonly member: string; readonly score?: number | undefined };
@@ -26,13 +25,7 @@ interface KeyListProps<M extends Member> {
   readonly children?: (member: M, index: number) => ReactNode;
 }
 
-/** How long a removed member stays to fade out, in ms. */
-const EXIT_MS = 300;
-
-/** The member being drawn. Its name is the default id of the `Job` that draws it. */
-export const MemberContext = createContext<string | undefined>(undefined);
-
-/** A sorted set or list as an `<ol>`. A job that leaves one list and joins another travels between them. */
+/** A sorted set or list as an `<ol>`, which screen readers, the tests and the Markdown export read. */
 export function KeyList<M extends Member>({
   name,
   label = name,
@@ -41,7 +34,7 @@ export function KeyList<M extends Member>({
   describe,
   children,
 }: KeyListProps<M>): ReactNode {
-  const { isMeasured, isNarrow, isStill } = useStage();
+  const { isMeasured, isNarrow } = useStage();
   // The server renders two layouts, but each key must appear in the markup only once.
   const hasData = isMeasured || !isNarrow;
   const occurrences = new Map<string, number>();
@@ -63,7 +56,7 @@ export function KeyList<M extends Member>({
   });
   return (
     <ol className="key-list" data-key={hasData ? name : undefined} aria-label={label}>
-      {isStill || !children ? entries : <AnimatePresence presenceAffectsLayout={false}>{entries}</AnimatePresence>}
+      {entries}
     </ol>
   );
 }
@@ -77,12 +70,6 @@ interface EntryProps extends Marks {
 }
 
 function Entry({ member, score, hasData, description, head, due, claimed, children }: EntryProps): ReactNode {
-  const [isPresent, remove] = usePresence();
-  useEffect(() => {
-    if (!remove) return;
-    const timer = setTimeout(remove, EXIT_MS);
-    return () => clearTimeout(timer);
-  }, [remove]);
   const data = {
     'data-member': member,
     'data-score': score,
@@ -94,8 +81,8 @@ function Entry({ member, score, hasData, description, head, due, claimed, childr
     Boolean,
   );
   return (
-    <li inert={!isPresent} {...(isPresent && hasData && data)}>
-      <MemberContext value={member}>{children}</MemberContext>
+    <li {...(hasData && data)}>
+      {children}
       {spoken.length > 0 && <span className="visually-hidden">{spoken.join(', ')}</span>}
     </li>
   );

@@ -39,21 +39,3 @@ export function Label({
     </div>
   );
 }
-
-interface ResultProps extends Omit<LabelProps, 'strong'> {
-  /** What the result is, in ordinary text under it. */
-  readonly caption?: ReactNode;
-  /** Puts the caption beside the result instead. */
-  readonly inline?: boolean;
-}
-
-/** The outcome, as the largest text in a drawing: 28 px tall, and about 14 px a character, or 12 on a phone. */
-export function Result({ caption, inline, tone = 'ink', children, ...label }: ResultProps): ReactNode {
-  return (
-    <Label {...label} tone={tone}>
-      <b className="drawing-result">{children}</b>
-      {caption && (inline ? ' ' : <br />)}
-      {caption}
-    </Label>
-  );
-}

@@ -100,7 +100,6 @@ type LayoutProps = Pick<StageState, 'width' | 'height' | 'isMeasured' | 'isStill
 
 function Layout({ width, height, isMeasured, isStill, zoom, children }: LayoutProps): ReactNode {
   const isNarrow = width < NARROW_BELOW;
-  const [positions] = useState<StageState['positions']>(() => new Map());
   const [landings] = useState(() => new Landings());
   // Children's effects run first, so during the render that measures or resizes they still see the earlier width.
   const drawnWidth = useRef<number>(undefined);
@@ -115,11 +114,10 @@ function Layout({ width, height, isMeasured, isStill, zoom, children }: LayoutPr
       isMeasured,
       isStill,
       zoom,
-      positions,
       landings,
       canAnimate: () => drawnWidth.current === width && !isStill,
     }),
-    [width, height, isNarrow, isMeasured, isStill, zoom, positions, landings],
+    [width, height, isNarrow, isMeasured, isStill, zoom, landings],
   );
   return (
     <div

@@ -1,5 +1,5 @@
 import { animateValue, mix, type Easing, type MotionValue } from 'framer-motion';
-import { createContext, use, useLayoutEffect, useRef, useState } from 'react';
+import { createContext, use, useLayoutEffect, useRef } from 'react';
 import { useStage } from './stage-context.ts';
 
 /** How long a move takes at normal speed. */
@@ -48,9 +48,8 @@ interface Tween<Value> extends Timing {
 /**
  * Moves a value to each new target, from wherever it is on screen, and draws every step without a React render.
  * This costs far less to mount and update than a motion component.
- * @returns a function that reads the value on screen
  */
-export function useTween<Value extends Record<string, number | string>>(tween: Tween<Value>): () => Value {
+export function useTween<Value extends Record<string, number | string>>(tween: Tween<Value>): void {
   const { canAnimate, width, isStill } = useStage();
   const speed = use(SpeedContext);
   const shown = useRef(tween.entry ?? tween.target);
@@ -84,6 +83,4 @@ export function useTween<Value extends Record<string, number | string>>(tween: T
     };
     // oxlint-disable-next-line react/exhaustive-deps -- only a new target starts a move, and a resize ends one
   }, [key, width, isStill]);
-  const [read] = useState(() => () => shown.current);
-  return read;
 }

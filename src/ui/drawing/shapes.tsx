@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { Item, type ItemProps } from './Item.tsx';
 import type { Point, Rect } from './types.ts';
 
-type Common = Pick<ItemProps, 'tone' | 'instant' | 'from' | 'id'>;
+type Common = Pick<ItemProps, 'tone' | 'instant' | 'from'>;
 
 interface LaneProps extends Rect, Common {
   /** Shown in the top left corner. */

@@ -19,8 +19,6 @@ export interface StageState extends StageSize {
   readonly isStill: boolean;
   /** Whether the change being rendered should animate. The first render and a resize never do. */
   readonly canAnimate: () => boolean;
-  /** Where each item with an id is now, so that it can carry on from there when it remounts in another list. */
-  readonly positions: Map<string, () => Point>;
   readonly landings: Landings;
 }
 

@@ -1,12 +1,11 @@
 import { list } from '#lib/words.ts';
-import { Customer, Nameplate, Sprite, useLanded, Verdict } from '#ui/drawing/cast/index.ts';
+import { Customer, Nameplate, useLanded, Verdict } from '#ui/drawing/cast/index.ts';
 import { Arrow } from '#ui/drawing/index.ts';
 import { Fragment, type ReactNode } from 'react';
+import { Banknote, PRICE } from '../shared/drawings/Banknote.tsx';
 import type { Layout } from './layout.ts';
 import { isOver, PAYMENT, type Turn } from './race.ts';
 import { nameOf, timesText, type RaceState } from './scenario.ts';
-
-const PRICE = 40;
 
 /** Says why the customer paid what they did. A single charge is not explained until the race is over. */
 function explain({ race, isReplyPending }: RaceState, [, ...repeats]: readonly Turn[]): string {
@@ -34,9 +33,11 @@ export function Charges({ state, layout }: { readonly state: RaceState; readonly
           return (
             <Fragment key={worker}>
               {wire && <Arrow {...wire} tone={nth === 0 ? 'success' : 'lost'} weight={2.2} />}
-              <Sprite {...chargeAt(nth)} move={{ from, route: layout.routes.charge, delay: 250, ms: 500 }}>
-                <b className={nth === 0 ? 'race-charge' : 'race-charge is-repeat'}>−${PRICE}</b>
-              </Sprite>
+              <Banknote
+                {...chargeAt(nth)}
+                kind={nth === 0 ? 'first' : 'repeat'}
+                move={{ from, route: layout.routes.charge, delay: 250, ms: 500 }}
+              />
             </Fragment>
           );
         })}

@@ -5,8 +5,8 @@ const NAMES = '.sl-markdown-content :is(p, li) > code, .sl-markdown-content .sho
 function findCards(name: string | null): HTMLElement[] {
   // A bare number in the prose is far more often a score or a reply than a job's id.
   if (!name || !/[a-z]/i.test(name)) return [];
-  return [...document.querySelectorAll<HTMLElement>('[data-stage] :is([data-job], .job)')].filter(
-    (card) => (card.dataset.job ?? card.firstElementChild?.textContent) === name,
+  return [...document.querySelectorAll<HTMLElement>('[data-stage] [data-job]')].filter(
+    (card) => card.dataset.job === name,
   );
 }
 
