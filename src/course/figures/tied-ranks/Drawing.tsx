@@ -21,7 +21,7 @@ const ROW = { height: 56, label: 7, cell: 27 };
 const BASE = 26;
 const BANNER = { height: 24, margin: 8 };
 const METHODS = [
-  { method: 'ordinal', name: 'Ordinal', rule: 'ties go by name, Z to A' },
+  { method: 'ordinal', name: 'Ordinal', rule: 'read in reverse, so ties go Z to A' },
   { method: 'shared', name: 'Shared', rule: 'a tie skips the next ranks' },
   { method: 'dense', name: 'Dense', rule: 'a tie leaves no gap' },
 ] as const;

@@ -111,8 +111,11 @@ export const tiedRanks: Scenario<TiedState, TiedActions> = {
   goals: [
     {
       name: 'three-places',
-      text: 'Give one player three different ranks.',
-      isReached: ({ keys }) => findDisputed(keys.sortedSet(BOARD)) !== undefined,
+      text: 'Give someone other than `bob` three ranks.',
+      isReached: ({ keys }) =>
+        keys
+          .sortedSet(BOARD)
+          .some((player, _, members) => player.member !== 'bob' && allDiffer(ranksOf(members, player))),
     },
     {
       name: 'all-first',
