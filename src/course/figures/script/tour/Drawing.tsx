@@ -10,6 +10,7 @@ import {
   over,
   shorten,
   useChange,
+  useLanded,
   type JobLook,
   type JobState,
   type Move,
@@ -64,6 +65,7 @@ export function Drawing({ walkthrough, lines, stops, current, stop, keys }: Draw
   const trays = layout.trays.map((box) => fillTray(box, layout, { walkthrough, initial, keys, stop }));
   const checked = new Set(passed.map(({ foundNothingIn }) => foundNothingIn));
   const held = stackHeld(stop, layout);
+  const heldCount = Math.min(useLanded(stop.held.length), stop.held.length);
   const top = held.length > 0 ? held.at(-1)!.y - layout.jobHeight : redis.top;
   const jobs = [...trays.flatMap(jobsIn), ...held];
   const turn = Math.min(Math.max(...trays.map(({ right }) => right)) + TURN_ROOM, redis.x - aisle / 2 + 5);
@@ -117,7 +119,8 @@ export function Drawing({ walkthrough, lines, stops, current, stop, keys }: Draw
           tone={stop.hasFailed ? 'lost' : 'muted'}
         >
           <span className="tour-platter">
-            {stop.hasFailed ? 'lost' : 'holds'} {isNarrow ? stop.held.length : count(stop.held.length, 'job')}
+            {stop.hasFailed ? 'lost' : 'holds'}{' '}
+            <span aria-hidden="true">{isNarrow ? heldCount : count(heldCount, 'job')}</span>
             <span className="visually-hidden">: {stop.held.join(', ')}</span>
           </span>
         </Label>
