@@ -1,14 +1,14 @@
 import { fireTime, unpackPrioritized } from '#engine/queue/index.ts';
 import { Button } from '#ui/controls/index.ts';
-import { Item } from '#ui/drawing/index.ts';
+import { Item, Label } from '#ui/drawing/index.ts';
 import { countDelayedSlots, PromotionScene, type DelayedJob } from '#ui/drawing/scenes/promotion/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { SECOND } from '#lib/time.ts';
 import type { ReactNode } from 'react';
-import { listJobs, type DrawnJob } from './jobs.ts';
+import { assignSlots, listJobs, type DrawnJob } from './jobs.ts';
 import { Keys } from './Keys.tsx';
 import { layOut } from './layout.ts';
-import { dueLabel, isPaused, weekTime, type WorkshopState } from './queue.ts';
+import { BOARD, dueLabel, isPaused, weekTime, type WorkshopState } from './queue.ts';
 import { Readers } from './Readers.tsx';
 import { PROMOTABLE, type WorkshopActions } from './scenario.ts';
 import { Shelf, shelve } from './Shelf.tsx';
@@ -35,9 +35,13 @@ export function Drawing({ frame, act, ...stage }: DrawingProps<WorkshopState, Wo
   const layout = layOut(stage, jobs.failed.length > 0);
   const slots = countDelayedSlots(stage);
   const shown = jobs.delayed.length > slots ? slots - 1 : slots;
+  const waits = jobs.delayed.slice(0, shown).map(({ score }) => fireTime(score) - state.now);
+  const positions = assignSlots(waits, shown);
+  const hasOutcomes = jobs.completed.length + jobs.failed.length > 0;
+  const hasBoard = hasOutcomes || keys.sortedSet(BOARD).some(({ score }) => score !== 0);
   const [running] = jobs.active;
   const shelves = (['completed', 'failed'] as const)
-    .filter((ending) => ending === 'completed' || jobs.failed.length > 0)
+    .filter((ending) => jobs[ending].length > 0)
     .map((ending) => ({ ending, places: shelve(ending, jobs[ending], layout[ending], stage.isNarrow) }));
   const date = weekTime(state.now).split(' ');
 
@@ -46,6 +50,7 @@ export function Drawing({ frame, act, ...stage }: DrawingProps<WorkshopState, Wo
     return {
       member,
       label,
+      slot: positions[rank]!,
       due: due / SECOND,
       time: { text: dueLabel(due, state.now), tone: 'due' },
       state: due <= state.now ? 'ready' : member === state.lastFailed ? 'late' : 'waiting',
@@ -72,7 +77,14 @@ export function Drawing({ frame, act, ...stage }: DrawingProps<WorkshopState, Wo
         finished={shelves.flatMap(({ places }) => places)}
         marked={state.added}
       >
-        {(measures) => <Signs frame={frame} measures={measures} shown={shown} />}
+        {(measures) => (
+          <Signs
+            frame={frame}
+            measures={measures}
+            shown={shown}
+            first={{ slot: positions[0] ?? 0, wait: waits[0] ?? Infinity }}
+          />
+        )}
       </PromotionScene>
       {WORKER_ACTIONS.map(([action, label], index) => (
         <Item key={action} className="workshop-button" instant {...layout.buttons[index]!}>
@@ -85,12 +97,23 @@ export function Drawing({ frame, act, ...stage }: DrawingProps<WorkshopState, Wo
         <Shelf
           key={ending}
           ending={ending}
-          isEmpty={jobs[ending].length === 0}
+
           hidden={jobs[ending].length - places.length}
           {...layout[ending]}
         />
       ))}
-      <Readers keys={keys} onOpen={(reader) => act('open', reader)} {...layout.board} />
+      {!hasBoard && (
+        <Label x={layout.completed.x + 8} y={layout.completed.y + 10} width={stage.width - layout.completed.x - 16}>
+          {running ? (
+            'Complete the active job to send it, or fail it to see what happens.'
+          ) : (
+            <>
+              The worker takes from <code>wait</code> first, and then from <code>prioritized</code>.
+            </>
+          )}
+        </Label>
+      )}
+      {hasBoard && <Readers keys={keys} onOpen={(reader) => act('open', reader)} {...layout.board} />}
       <Keys keys={keys} state={state} />
     </>
   );

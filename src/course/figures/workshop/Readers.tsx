@@ -40,9 +40,7 @@ export function Readers({ keys, onOpen, ...box }: ReadersProps): ReactNode {
               y={box.y + box.height}
               scale={isNarrow ? 0.58 : 0.76}
             >
-              {reader && sent.length > 0 && (
-                <JobButton label={`Record an open for ${reader}`} icon="add" onPress={() => onOpen(reader)} />
-              )}
+              {reader && <JobButton label={`Record an open for ${reader}`} icon="add" onPress={() => onOpen(reader)} />}
             </Player>
           );
         })}

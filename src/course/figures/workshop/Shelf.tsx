@@ -1,5 +1,5 @@
 import { JOB_SIZE, labelSize, textWidth, Tray, useLanded } from '#ui/drawing/cast/index.ts';
-import { Label, Slot, useStage, type Rect } from '#ui/drawing/index.ts';
+import { Label, useStage, type Rect } from '#ui/drawing/index.ts';
 import type { Place } from '#ui/drawing/scenes/promotion/index.ts';
 import { sum } from 'd3-array';
 import type { ReactNode } from 'react';
@@ -30,22 +30,16 @@ interface ShelfProps extends Rect {
   readonly ending: Ending;
   /** How many jobs there is no room for. */
   readonly hidden: number;
-  readonly isEmpty: boolean;
 }
 
 /** The tray for `completed` or `failed`. The scene draws the jobs on it. */
-export function Shelf({ ending, hidden, isEmpty, ...box }: ShelfProps): ReactNode {
+export function Shelf({ ending, hidden, ...box }: ShelfProps): ReactNode {
   const { padding } = SIZES[useStage().isNarrow ? 'narrow' : 'wide'];
   const rest = useLanded(hidden);
   return (
     <div aria-hidden="true">
-      {isEmpty ? <Slot {...box} /> : <Tray {...box} />}
-      <Label
-        x={box.x + padding + 2}
-        y={box.y + padding / 2 - 1}
-        tone={isEmpty ? 'muted' : ending === 'failed' ? 'lost' : 'success'}
-        strong
-      >
+      <Tray {...box} />
+      <Label x={box.x + padding + 2} y={box.y + padding / 2 - 1} tone={ending === 'failed' ? 'lost' : 'success'} strong>
         {ending}
       </Label>
       {rest > 0 && (

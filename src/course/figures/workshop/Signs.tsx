@@ -1,20 +1,24 @@
 import { MAIL } from '#engine/queue/index.ts';
 import type { Frame } from '#engine/replay/index.ts';
 import { Crowd, useLanded } from '#ui/drawing/cast/index.ts';
-import { Arrow, Item, Label, Path, useStage, type Tone } from '#ui/drawing/index.ts';
+import { Arrow, Item, Label, Path, useStage } from '#ui/drawing/index.ts';
 import type { PromotionMeasures } from '#ui/drawing/scenes/promotion/index.ts';
+import { DAY, formatDuration } from '#lib/time.ts';
 import type { ReactNode } from 'react';
 import { dueLabel, isPaused, jobsOf, type Part, type WorkshopState } from './queue.ts';
+import { WayOut, WaysIn } from './Ways.tsx';
 
 interface SignsProps {
   readonly frame: Frame<WorkshopState>;
   readonly measures: PromotionMeasures;
   /** How many delayed jobs are drawn. */
   readonly shown: number;
+  /** The earliest delayed job's slot, and how long it has to wait in ms. */
+  readonly first: { readonly slot: number; readonly wait: number };
 }
 
 /** What the workshop adds to the scene: arrows wherever there are no jobs yet, the schedule, and a retry's way back. */
-export function Signs({ frame: { keys, state }, measures, shown }: SignsProps): ReactNode {
+export function Signs({ frame: { keys, state }, measures, shown, first }: SignsProps): ReactNode {
   const { width, isNarrow } = useStage();
   const { slots, axis, underside, set } = measures;
   const { worker } = set;
@@ -24,42 +28,38 @@ export function Signs({ frame: { keys, state }, measures, shown }: SignsProps): 
   const isRetrying = isEmpty('active') && delayed.length > 0 && delayed[0] === state.lastFailed;
   const hasRetryLanded = useLanded(isRetrying);
   const wasEmpty = useLanded(isEmpty('delayed'));
+  const gap = useLanded(first.slot);
   const [schedule] = keys.sortedSet(MAIL.repeat);
   const calendarWidth = isNarrow ? 47 : 84;
   const [top, reach] = [underside + 5, isNarrow ? 36 : 70];
-  const ready = { x: (slots(0) + app.x) / 2, y: top + reach / 4 + 20 };
-
-  /** Both ways in lead to the whole line, because a job's priority decides which key it joins. */
-  function drawWayIn(x: number, text: string, tone: Tone): ReactNode {
-    const side = Math.sign(ready.x - x);
-    const turn = { x: x + 16 * side, y: ready.y };
-    return (
-      <>
-        <Path d={`M${x},${top}V${turn.y - 16}q0,16 ${16 * side},16`} tone={tone} dashed instant />
-        <Arrow from={turn} to={{ ...ready, x: ready.x - 28 * side }} tone={tone} dashed />
-        <Label x={x + 10 * side} y={turn.y - 24} anchor={side > 0 ? 'start' : 'end'} tone={tone}>
-          {text}
-        </Label>
-      </>
-    );
-  }
-
   return (
     <div aria-hidden="true">
       {wasEmpty && (
-        <Arrow from={{ x: app.x - reach, y: axis - 16 }} to={{ x: slots(0.5), y: axis - 16 }} tone="due" dashed />
+        <Arrow
+          from={{ x: app.x - reach, y: axis - 16 }}
+          to={{ x: (slots(0) + app.x) / 2, y: axis - 16 }}
+          tone="due"
+          dashed
+        />
       )}
       {wasEmpty && isEmpty('delayed') && (
         <Label x={app.x - reach - 4} y={axis - 38} anchor="end" tone="due">
-          send later
+          with a delay
         </Label>
       )}
-      {isEmpty('wait', 'prioritized', 'active') && !isRetrying && (
+      {isEmpty('wait', 'prioritized', 'active') && !isRetrying && <WaysIn measures={measures} />}
+      <WayOut
+        measures={measures}
+        isOpen={
+          isEmpty('wait', 'active') && !isEmpty('prioritized') && first.wait > 0 && !isRetrying && !isPaused(keys)
+        }
+      />
+      {first.slot > 0 && gap === first.slot && first.wait < 99 * DAY && (
         <>
-          {drawWayIn(slots(0) / 2 + reach / 2, 'when due', 'due')}
-          {drawWayIn(app.x, 'send now', 'muted')}
-          <Label x={ready.x} y={ready.y - 9} anchor="middle" tone="ink" strong>
-            ready
+          <Path d={`M${slots(0)},${axis - 12}H${slots(gap) + 8}m0,-5v10`} tone="due" weight={2} instant />
+          <Label x={slots(gap / 2) + 3} y={axis - 33} anchor="middle" tone="due" strong>
+            {(gap > 1 || !isNarrow) && 'due in '}
+            {formatDuration(first.wait, 'rough')}
           </Label>
         </>
       )}

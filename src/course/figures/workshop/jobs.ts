@@ -1,6 +1,8 @@
 import { MAIL } from '#engine/queue/index.ts';
 import type { KeyView } from '#engine/replay/index.ts';
 import { labelSize, shorten } from '#ui/drawing/cast/index.ts';
+import { DAY, HOUR, SECOND, WEEK } from '#lib/time.ts';
+import { scaleLinear } from 'd3-scale';
 import { displayName, type Part } from './queue.ts';
 
 export interface DrawnJob {
@@ -34,4 +36,14 @@ export function listJobs(keys: KeyView, isNarrow: boolean): Record<Part, DrawnJo
     completed: inSet(MAIL.completed).toReversed(),
     failed: inSet(MAIL.failed).toReversed(),
   };
+}
+
+/** Gives each delayed job a slot of its own, further from the clock the longer it has to wait. @param waits in ms, ascending */
+export function assignSlots(waits: readonly number[], slots: number): number[] {
+  const ideal = scaleLinear([SECOND, HOUR, DAY, WEEK], [0, 0.4, 0.8, 1]).clamp(true);
+  let previous = -1;
+  return waits.map((wait, rank) => {
+    previous = Math.min(Math.max(Math.round(ideal(wait) * (slots - 1)), previous + 1), slots - waits.length + rank);
+    return previous;
+  });
 }

@@ -120,7 +120,7 @@ export function shapePlinth(
   measures: Measures,
 ): PlinthShape {
   const level = priority ?? score;
-  const isBroken = level > levels;
+  const isBroken = levels > 1 && level > levels;
   const share = arrivals ? SLIVER_STEP * arrival : MAX_SLIVER * (1 - 0.8 ** arrival);
   const sliver = arrival && measures.unit * share + 0.5;
   return {

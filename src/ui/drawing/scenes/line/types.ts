@@ -36,7 +36,7 @@ export interface LineContents {
   readonly arrivals?: readonly QueuedJob[] | undefined;
   /** How many of the set's jobs to make room for. Any that do not fit are counted in gaps. */
   readonly capacity: number;
-  /** The largest priority or plain score that is drawn to scale. Anything larger gets a broken plinth. */
+  /** The largest priority or plain score that is drawn to scale. Larger ones get a broken plinth, unless it is 1. */
   readonly levels: number;
   /** The job that was just added, or that was just moved from the rank `from`. It is never hidden in a gap. */
   readonly moved?: { readonly member: string; readonly from?: number | undefined } | undefined;

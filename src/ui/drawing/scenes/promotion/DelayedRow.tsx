@@ -85,7 +85,13 @@ export function DelayedRow({ delayed, now, clock, measures, passing }: DelayedRo
         {labels.map(
           ({ member, time }, index) =>
             member === delayed[index]?.member && (
-              <Label key={member} x={slots(index + 0.5)} y={axis + (isNarrow ? 2 : 4)} anchor="middle" tone={time.tone}>
+              <Label
+                key={member}
+                x={slots((delayed[index].slot ?? index) + 0.5)}
+                y={axis + (isNarrow ? 2 : 4)}
+                anchor="middle"
+                tone={time.tone}
+              >
                 <span className={passing.includes(member) ? 'tick-label is-in-the-way' : 'tick-label'}>
                   {time.text}
                 </span>

@@ -26,6 +26,9 @@ import './promotion.css';
 import type { Place, PromotionContents } from './types.ts';
 import { useMoves } from './use-moves.ts';
 
+/** In px. An empty list lies low, so that a job that passes over it does not seem to go through it. */
+const EMPTY_TRAY = 22;
+
 interface PromotionSceneProps extends PromotionContents {
   /** In Unix seconds if there is a clock. */
   readonly now: number;
@@ -62,7 +65,10 @@ export function PromotionScene({
   const passing = places.filter((place) => moveOf(place).route).map(({ member }) => member);
   const mood = useLanded(worker?.mood);
   // A job that a script holds hovers above the tray.
-  const trayHeight = Math.min(jobHeight + 8, floor - measures.underside - jobHeight - 5);
+  const trayHeight = Math.min(
+    producer && !contents.list?.length ? EMPTY_TRAY : jobHeight + 8,
+    floor - measures.underside - jobHeight - 5,
+  );
   const inset = stage.isNarrow ? 8 : 16;
   const rulerText = measures.axis + (stage.isNarrow ? 2 : 4);
 

@@ -71,7 +71,10 @@ export function measurePromotion(stage: StageSize, contents: PromotionContents, 
   const left = worker ? line.set.x : margin;
   const divide = list && set ? size.divide : 0;
   const room = width - size.margin - left - divide;
-  const fitting = fixed ? Math.max(room / fixed.minSlot, 2 * (1 + GAP_WIDTH)) : Math.floor(room / size.minSlot);
+  const isCrowded = (list?.length ?? 0) + (set?.length ?? 0) > 3;
+  const fitting = fixed
+    ? Math.max(room / fixed.minSlot - (isCrowded ? 0 : 0.5), 2 * (1 + GAP_WIDTH))
+    : Math.floor(room / size.minSlot);
   const count = worker ? Math.min(fitting, fixed ? CAPACITY + 2 : CAPACITY) : Math.max(delayed.length, 1);
   const slot = room / count;
   const listSlots = countListSlots(contents, count);

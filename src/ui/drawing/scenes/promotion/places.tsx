@@ -6,16 +6,16 @@ import { spread } from '../timeline/spread.ts';
 import type { Measures } from './measures.ts';
 import type { Place, PromotionContents } from './types.ts';
 
-/** The largest priority that is drawn to scale. A scene with a producer is shorter. */
-const LEVELS = { usual: 4, withProducer: 2 };
+/** The largest priority that is drawn to scale. A scene with a producer has room only for labels. */
+const LEVELS = { usual: 4, withProducer: 1 };
 /** How far a name may be from the middle of its job, in px. */
 const MAX_NUDGE = 12;
 
 /** Every job's slot in the delayed row, whether or not it is still there. */
 export function placeRow({ delayed }: PromotionContents, { slots, axis, set }: Measures): Place[] {
   const [size, slot] = [labelSize(set.isNarrow), slots(1) - slots(0)];
-  const names = delayed.map(({ member, label = member }, index) => ({
-    x: slots(index + 0.5),
+  const names = delayed.map(({ member, label = member, slot: own }, index) => ({
+    x: slots((own ?? index) + 0.5),
     width: textWidth(label, size) + 3,
   }));
   const nudges = spread(names, 0, set.area.width, MAX_NUDGE);

@@ -8,6 +8,8 @@ import type { QueuedJob, ScoredJob, Spot } from '../line/types.ts';
 export interface DelayedJob extends Pick<QueuedJob, 'member' | 'label'> {
   /** In the clock's unit. */
   readonly due: number;
+  /** Its position in the row, which can leave a gap before a job that is not due. Defaults to its rank. */
+  readonly slot?: number;
   /** What the ruler says under it. */
   readonly time: { readonly text: string; readonly tone?: Tone | undefined };
   readonly state: JobState;

@@ -41,7 +41,7 @@ export function useMoves(
     const zones = new Set([zoneBefore(place), place.zone]);
     if (zones.has('held')) return { route: (from, to) => [from, to], ms: 420, delay: turn * 70 };
     if (zones.has('shelf')) return { route: drop, ms: 620 };
-    if (!zones.has('delayed')) return { route: hop(12), ms: 560 };
+    if (!zones.has('delayed')) return { route: hop(16), ms: 560 };
     if (place.zone !== 'delayed') return { route: descend, ms: FLIGHT.ms, delay: turn * FLIGHT.gap };
     return { route: (from, to) => descend(to, from).toReversed(), ms: FLIGHT.ms * 0.7, delay: turn * FLIGHT.gap * 0.6 };
   };
