@@ -12,6 +12,8 @@ import { useSavedSession } from './use-saved-session.ts';
 const MAIN = GOALS.filter(({ isExtra }) => !isExtra);
 const BONUS = GOALS.filter(({ isExtra }) => isExtra);
 
+const HINT_BUTTON = ['Hint', 'Solution', 'Hide hint'];
+
 const ENDINGS = {
   main: {
     heading: 'Workshop complete',
@@ -82,7 +84,11 @@ export function TaskPanel({ challenges: { all, current, needsReset, justComplete
             ))}
           </ol>
         </div>
-        <div className="workshop-brief" role="status">
+        <div
+          className="workshop-brief"
+          role="status"
+          data-hint={(hintIndex >= 0 && !takeaway && !needsReset) || undefined}
+        >
           <p className="card-prompt" key={text}>
             <Prose text={text} />
           </p>
@@ -98,10 +104,10 @@ export function TaskPanel({ challenges: { all, current, needsReset, justComplete
               onClick={() =>
                 takeaway
                   ? setDismissed(justCompleted)
-                  : setHint({ task: task.name, index: (hintIndex + 1) % hints.length })
+                  : setHint({ task: task.name, index: hintIndex + 1 < hints.length ? hintIndex + 1 : -1 })
               }
             >
-              {takeaway ? 'Next task' : hintIndex === 0 ? 'Solution' : 'Hint'}
+              {takeaway ? 'Next task' : HINT_BUTTON[hintIndex + 1]}
             </Button>
           )}
           <Button data-early-press={false} onClick={restart}>
