@@ -14,12 +14,12 @@ import { WorkerRow } from './WorkerRow.tsx';
 
 export const HEIGHT = { wide: 470, narrow: 380 };
 
-const WIDE = { gutter: 96, margin: 12, shelf: 80, chartHeight: 158 };
-const NARROW = { gutter: 80, margin: 4, shelf: 52, chartHeight: 131 };
+const WIDE = { gutter: 96, margin: 12, shelf: 44, chartHeight: 176 };
+const NARROW = { gutter: 80, margin: 4, shelf: 26, chartHeight: 144 };
 const CHART_GAP = 13;
 
 /**
- * A crowd of jobs arrives and sets off the count alert, although the worker soon clears it. The worker then dies, and
+ * A burst of jobs arrives and sets off the count alert, although the worker soon clears it. The worker then dies, and
  * four jobs arrive one by one. They are too few for the count alert, but the oldest ages until the age alert fires.
  */
 export function Drawing(props: DrawingProps<MonitorState, MonitorActions>): ReactNode {
