@@ -71,6 +71,11 @@ export function Signs({ frame: { keys, state }, measures, shown, first }: SignsP
           </Label>
         </>
       )}
+      {delayed.length > 1 && width > 700 && first.wait > 0 && (
+        <Label x={8} y={axis + 3}>
+          not to scale
+        </Label>
+      )}
       {isPaused(keys) && (
         <Label x={slots(0) / 2} y={axis - 24} anchor="middle" tone="ink" strong>
           paused

@@ -1,36 +1,24 @@
 import { hop, Trail, useLanded } from '#ui/drawing/cast/index.ts';
-import { Arrow, Label, Path, useStage } from '#ui/drawing/index.ts';
+import { Arrow, Label, Path } from '#ui/drawing/index.ts';
 import type { PromotionMeasures } from '#ui/drawing/scenes/promotion/index.ts';
 import type { ReactNode } from 'react';
 
-/** The ways into the empty line. Both lead to both keys, because a job's priority decides which it joins. */
-export function WaysIn({
-  measures: { slots, underside, producer, list, set },
-}: {
-  readonly measures: PromotionMeasures;
-}): ReactNode {
-  const { isNarrow } = useStage();
-  const [left, right, y] = [slots(0) - 12, producer!.x, underside + (isNarrow ? 26 : 34)];
-  const [fork, tip] = [y + (isNarrow ? 16 : 26), set.floor - 28];
-  const [listX = 0, setX = 0] = [list, set].map(({ set: key, slot }) => key.x + (key.slots * slot) / 2);
+/** The two ways into the empty line. */
+export function WaysIn({ measures }: { readonly measures: PromotionMeasures }): ReactNode {
+  const { slots, underside, producer, set } = measures;
+  const [top, tip, x] = [underside + 6, set.floor - 30, Math.max(set.set.x - 6, slots(0.5))];
+  const turn = { x: producer!.x - 14, y: set.floor - 12 };
   return (
     <>
-      <Path d={`M${left},${underside + 4}V${y - 10}q0,10 10,10H${right - 10}q10,0 10,-10V${underside + 4}`} instant />
-      <Label x={left + 8} y={y - 22} tone="due">
+      <Arrow from={{ x, y: top }} to={{ x, y: tip }} tone="due" weight={2} instant />
+      <Label x={x + 8} y={top + 14} tone="due">
         when due
       </Label>
-      <Label x={right - 8} y={y - 22} anchor="end">
+      <Path d={`M${producer!.x},${top}V${turn.y - 14}q0,14 -14,14`} instant />
+      <Arrow from={turn} to={{ ...turn, x: turn.x - 70 }} instant />
+      <Label x={turn.x} y={turn.y - 24} anchor="end">
         no delay
       </Label>
-      <Path d={`M${(listX + setX) / 2},${y}V${fork}M${listX},${fork}H${setX}`} instant />
-      {[listX, setX].map((x) => (
-        <div key={x}>
-          <Arrow from={{ x, y: fork }} to={{ x, y: tip }} instant />
-          <Label x={x + 7} y={(fork + tip) / 2 - 10} tone={x === setX ? 'priority' : 'muted'}>
-            {x === setX ? 'a priority' : 'no priority'}
-          </Label>
-        </div>
-      ))}
     </>
   );
 }

@@ -1,7 +1,7 @@
 import { grid, type Rect, type StageSize } from '#ui/drawing/index.ts';
 
 /** On a phone, the task, the drawing and the tools fit on one screen. */
-export const HEIGHT = { wide: 424, narrow: 374 };
+export const HEIGHT = { wide: 412, narrow: 374 };
 
 /** The strip of floor under the scene. */
 export interface Layout extends Readonly<Record<'completed' | 'failed' | 'board', Rect>> {

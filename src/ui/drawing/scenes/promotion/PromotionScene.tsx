@@ -14,7 +14,7 @@ import {
 } from '../../cast/index.ts';
 import { JobButton } from '../../JobButton.tsx';
 import { Label } from '../../Label.tsx';
-import { relativeX, useStage } from '../../stage-context.ts';
+import { placement, relativeX, useStage } from '../../stage-context.ts';
 import { Gaps } from '../line/Gaps.tsx';
 import '../line/line.css';
 import { Plinth } from '../line/Plinth.tsx';
@@ -92,9 +92,26 @@ export function PromotionScene({
     <>
       <DelayedRow {...{ delayed, now, clock, measures, passing }} />
       <div aria-hidden="true">
-        <Label x={producer ? inset - 3 : inset} y={producer ? rulerText : inset / 2 + 3} tone="due" strong>
-          {names.delayed}
-        </Label>
+        {producer ? (
+          <div
+            className="delayed-box"
+            style={placement(
+              { x: 3, y: 2, width: measures.slots.range()[1]! + 1, height: measures.underside - 2 },
+              stage,
+            )}
+          >
+            {delayed.every(({ due }) => due > now) && <b>{names.delayed}</b>}
+          </div>
+        ) : (
+          <Label x={inset} y={inset / 2 + 3} tone="due" strong>
+            {names.delayed}
+          </Label>
+        )}
+        {producer && delayed.some(({ due }) => due <= now) && (
+          <Label x={inset - 2} y={rulerText} tone="due" strong>
+            {names.delayed}
+          </Label>
+        )}
         {measures.producer && (
           <>
             <Machine kind="producer" mood="awake" {...measures.producer} scale={measures.set.jobScale} />

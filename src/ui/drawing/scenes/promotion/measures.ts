@@ -13,7 +13,7 @@ const SIZES = {
 };
 /** With a producer: the room before and after the delayed row, the narrowest slots, and the characters' scale. */
 const WITH_PRODUCER = {
-  wide: { gutter: 110, producer: 116, delayedSlot: 98, minSlot: 92, job: 0.92 },
+  wide: { gutter: 110, producer: 116, delayedSlot: 98, minSlot: 92, job: 0.86 },
   narrow: { gutter: 58, producer: 70, delayedSlot: 76, minSlot: 66, job: 0.64 },
 };
 /** The share of a slot that an empty key keeps when the other needs the room. */
