@@ -22,6 +22,8 @@ interface VerdictProps {
   /** Called with the line that playback has reached, and with undefined at its end. */
   readonly onMark: (mark: LineMark | undefined) => void;
   readonly onNext: (step: number) => void;
+  /** The reader's queue at work. A failure's diagram comes before it, because that is the explanation. */
+  readonly scene?: ReactNode;
   /** The buttons that start and stop a check. */
   readonly children: ReactNode;
 }
@@ -34,7 +36,7 @@ export async function loadPlayer(): Promise<PlayerCode> {
 }
 
 /** The outcome of a check. The code that draws a run is fetched on demand. */
-export function Verdict({ run, isStale, onMark, onNext, children }: VerdictProps): ReactNode {
+export function Verdict({ run, isStale, onMark, onNext, scene, children }: VerdictProps): ReactNode {
   const { state, input, result } = run;
   const status = useRef<HTMLDivElement>(null);
   const [player, setPlayer] = useState<PlayerCode>();
@@ -79,6 +81,7 @@ export function Verdict({ run, isStale, onMark, onNext, children }: VerdictProps
           onMark={onMark}
         />
       )}
+      {scene}
       {result && <CheckList checks={result.checks} />}
     </section>
   );
