@@ -1,4 +1,5 @@
 /** The checker's requests and reports. `execution.ts` runs the searches. */
+export { demoSchema, type Demo, type DemoEvent, type DemoJob, type DemoRequest } from './demo/demo.ts';
 export { raceReportSchema, type RaceReport } from './pollers/report.ts';
 export {
   BACKLOGS,

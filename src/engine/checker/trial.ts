@@ -9,7 +9,15 @@ import { Randomness } from './randomness.ts';
 import { TrialServer } from './trial-server.ts';
 import type { Recorder } from './trace/recorder.ts';
 
+/** Hears about calls before they are judged. Times are in ms since the start of the trial. */
+export interface CallObserver {
+  onCall(call: Call): void;
+  onReturn(call: Call, value: unknown, now: number): void;
+  onCrash(actor: Actor, now: number): void;
+}
+
 export interface TrialOptions {
+  readonly observer?: CallObserver;
   readonly recorder?: Recorder | undefined;
   /** Lets a call read a large backlog, which would otherwise be taken for a retry loop. */
   readonly isLarge?: boolean;
@@ -102,6 +110,7 @@ export class Trial {
     const call = { actor, name, args, onReturn, startedAt: this.now, commands: 0, idleCommands: 0 };
     this.counts.calls += 1;
     this.recorder?.recordCall(call);
+    this.#options.observer?.onCall(call);
     actor.invoke(call);
   }
 
@@ -121,6 +130,7 @@ export class Trial {
     if (index === -1) return;
     const [actor] = this.actors.splice(index, 1) as [Actor];
     this.recorder?.recordStop(this, actor, how);
+    if (how === 'crashes') this.#options.observer?.onCrash(actor, this.now);
     actor.kill();
   }
 
@@ -212,6 +222,7 @@ export class Trial {
     actor.call = undefined;
     this.recorder?.recordReturn(this, call);
     if ('error' in call.outcome) throw describeError(call, call.outcome.error);
+    this.#options.observer?.onReturn(call, call.outcome.value, this.now);
     call.onReturn(call.outcome.value, call);
   }
 

@@ -12,6 +12,7 @@ import { useRun, type Task as SandboxTask } from '#workbench/sandbox/use-run.ts'
 import { CodePanel } from './CodePanel.tsx';
 import { Ending } from './ending/Ending.tsx';
 import { Onward } from './Onward.tsx';
+import { ReaderScene } from './scene/ReaderScene.tsx';
 import { StepList } from './StepList.tsx';
 import { fileBefore, STEPS } from './steps/index.ts';
 import { Task } from './StepText.tsx';
@@ -26,8 +27,14 @@ const CHECK: SandboxTask<CheckRequest, Report> = {
   preload: loadPlayer,
 };
 
-/** @param children the part of the ending that does not depend on the reader's code */
-export function BuildQueue({ children }: { readonly children: ReactNode }): ReactNode {
+interface BuildQueueProps {
+  /** A picture of what each step asks for, rendered at build time. */
+  readonly stills?: ReactNode;
+  /** The part of the ending that does not depend on the reader's code. */
+  readonly children: ReactNode;
+}
+
+export function BuildQueue({ stills, children }: BuildQueueProps): ReactNode {
   const { current, passed, select } = useSteps();
   const draft = useDraft('build', fileBefore(1));
   const run = useRun(CHECK);
@@ -58,6 +65,15 @@ export function BuildQueue({ children }: { readonly children: ReactNode }): Reac
   // Another step's result would be misread as this one's.
   const isForThisStep = run.input?.lastStep === current || run.state === 'running' || isAllSteps(run, current);
   const hasPassed = isForThisStep && !isStale && run.result !== undefined && !run.result.failure;
+  const { failure, stepsPassed } = run.result ?? {};
+  // A file that cannot be loaded has nothing to play.
+  const playedStep = failure ? failure.replay && failure.step : stepsPassed;
+  const scene =
+    isForThisStep && playedStep ? (
+      <ReaderScene file={run.input!.file} step={playedStep} replay={failure?.replay} />
+    ) : (
+      <div data-stills={current}>{stills}</div>
+    );
   return (
     <div className="build not-content" data-steps-passed={isStale ? undefined : countStepsPassed(run)}>
       <StepList current={current} passed={passed} onSelect={select} />
@@ -87,6 +103,7 @@ export function BuildQueue({ children }: { readonly children: ReactNode }): Reac
               isStale={isStale}
               onMark={setPlayhead}
               onNext={goTo}
+              scene={scene}
             >
               <Button
                 main={!hasPassed}

@@ -2,10 +2,13 @@
 import * as v from 'valibot';
 import {
   costsSchema,
+  demoSchema,
   raceReportSchema,
   reportSchema,
   type CheckRequest,
   type Costs,
+  type Demo,
+  type DemoRequest,
   type RaceReport,
   type Report,
 } from '#engine/checker/index.ts';
@@ -16,6 +19,7 @@ export interface Tasks {
   readonly result: { readonly input: RunSpec; readonly output: RunResult };
   readonly report: { readonly input: CheckRequest; readonly output: Report };
   readonly costs: { readonly input: ProgramFile; readonly output: Costs };
+  readonly demo: { readonly input: DemoRequest; readonly output: Demo };
   readonly race: { readonly input: ProgramFile; readonly output: RaceReport };
 }
 
@@ -112,6 +116,7 @@ const schema = v.variant('type', [
   v.object({ type: v.literal('result'), result }),
   v.object({ type: v.literal('report'), result: reportSchema }),
   v.object({ type: v.literal('costs'), result: costsSchema }),
+  v.object({ type: v.literal('demo'), result: demoSchema }),
   v.object({ type: v.literal('race'), result: raceReportSchema }),
   v.object({ type: v.literal('failure'), message: text }),
 ]);

@@ -1,5 +1,5 @@
 /** The worker's entry point. It receives a port, and then requests through that port. */
-import { checkQueue, measureCosts, searchPollers } from '#engine/checker/execution.ts';
+import { checkQueue, measureCosts, recordDemo, searchPollers } from '#engine/checker/execution.ts';
 import { run, type RunOptions } from '#engine/runtime/execution.ts';
 import type { WorkerMessage, WorkerRequest } from './messages.ts';
 import { warmUp } from './warm-up.ts';
@@ -13,6 +13,7 @@ for (const name of ['postMessage', 'Worker', 'BroadcastChannel']) Reflect.delete
 async function perform({ type, input }: WorkerRequest, options: RunOptions): Promise<WorkerMessage> {
   if (type === 'result') return { type, result: await run(input, options) };
   if (type === 'report') return { type, result: await checkQueue(input, options.onProgress) };
+  if (type === 'demo') return { type, result: await recordDemo(input, () => options.onProgress?.(0)) };
   if (type === 'race') return { type, result: await searchPollers(input, () => options.onProgress?.(0)) };
   return { type, result: await measureCosts(input, () => options.onProgress?.(0)) };
 }

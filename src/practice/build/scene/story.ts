@@ -1,0 +1,125 @@
+/** Turns a queue's recorded calls into the moments that the scene plays, and the outcome that it ends on. */
+import type { Demo, DemoEvent } from '#engine/checker/index.ts';
+import { code, list } from '#lib/words.ts';
+import { findEnding, formatTime, isEmptyTake, listDeliveries, type Delivery } from './deliveries.ts';
+
+export interface Moment {
+  /** How many events have happened. */
+  readonly count: number;
+  /** In ms since the start of the run. */
+  readonly time: number;
+  /** How long it is shown, in ms. */
+  readonly ms: number;
+  readonly sentence: string;
+}
+
+export interface Story extends Demo {
+  readonly deliveries: readonly Delivery[];
+  readonly workers: readonly string[];
+  /** The jobs that no worker got, or that never came back after a crash. */
+  readonly missing: readonly string[];
+  readonly hasFault: boolean;
+  /** The last one is the outcome. */
+  readonly moments: readonly Moment[];
+}
+
+const EVENT_MS = { add: 750, take: 1100, finish: 900, nextDue: 900, crash: 1300 };
+const SUCCESSES = [
+  'Each job ran once, when it was due.',
+  'Each job went to exactly one worker.',
+  'The worker woke in time for each job.',
+  'The most urgent due job ran first, and `alert` waited until it was due.',
+  'The urgent job ran first, and the others ran in order of arrival.',
+  'Worker A crashed, and its job came back for worker B.',
+];
+
+export function tellStory(demo: Demo): Story {
+  const { events, failure, isCapped } = demo;
+  const deliveries = listDeliveries(demo);
+  const lastOf = (id: string): Delivery | undefined => deliveries.findLast(({ take }) => take.id === id);
+  // A run that was cut short says nothing about the jobs that it did not reach.
+  const missing = demo.jobs
+    .map(({ id }) => id)
+    .filter((id) => (failure ? id === failure.job : !isCapped))
+    .filter((id) => !lastOf(id) || events[findEnding(lastOf(id)!, events)]?.kind === 'crash');
+  const neverRan = missing.filter((id) => !lastOf(id));
+  const faults = failure
+    ? [failure.message, !demo.isFailedRace && failure.explanation]
+    : [
+        demo.isFailedRace && 'This order failed the check, but your code behaved differently this time.',
+        deliveries.find(({ fault }) => fault)?.fault,
+        neverRan.length > 0 && `${list(neverRan.map(code))} never reached a worker.`,
+        ...missing.filter(lastOf).map((id) => `${code(id)} did not come back in time.`),
+        isCapped && 'We stopped the run early, because it had reached its limit.',
+        findUnusableDueTime(demo),
+      ];
+  const fault = faults.filter(Boolean).join(' ');
+  const actors = new Set(events.map(({ actor }) => actor));
+  const outcome = { count: events.length, time: demo.end, ms: 1000, sentence: fault || SUCCESSES[demo.step - 1]! };
+  const workers =
+    demo.step === 2 || demo.step === 6 || actors.has('Worker B') ? ['Worker A', 'Worker B'] : ['Worker A'];
+  return {
+    ...demo,
+    deliveries,
+    workers,
+    missing,
+    hasFault: fault !== '',
+    moments: [...listMoments(demo, deliveries, workers), outcome],
+  };
+}
+
+/** Complains if the first `nextDue()`, which comes while every job is still delayed, gave the worker no time to sleep until. */
+function findUnusableDueTime({ events }: Demo): string | undefined {
+  const first = events.find((event) => event.kind === 'nextDue');
+  if (!first || (first.due ?? 0) > first.at) return undefined;
+  return `${code('nextDue()')} returned ${code(first.reply)}, so the worker had to poll.`;
+}
+
+function listMoments(demo: Demo, deliveries: readonly Delivery[], workers: readonly string[]): Moment[] {
+  const { events } = demo;
+  const moments: Moment[] = [{ count: 0, time: 0, ms: 500, sentence: 'The queue is empty.' }];
+
+  /** Lets the clock run from the previous moment, as far as an event. */
+  function passTime(until: number, index: number): void {
+    const last = moments.at(-1)!;
+    if (until - last.time < 100) return;
+    const isPolling = events
+      .slice(last.count, index)
+      .some((event) => isEmptyTake(event) && event.at > last.time && event.at < until);
+    const sentence = isPolling
+      ? `${code('take()')} returns ${code('null')}.`
+      : events[last.count - 1]?.kind === 'add'
+        ? 'No worker asks for a job yet.'
+        : last.sentence;
+    moments.push({ ...last, ms: Math.min((until - last.time) / 4, 1800), sentence });
+  }
+
+  function describe(event: DemoEvent, index: number): string | undefined {
+    const who = workers.length === 1 && event.actor === workers[0] ? 'The worker' : event.actor;
+    if (event.kind === 'crash') return `${who} crashes${event.during ? ` inside ${code(`${event.during}()`)}` : ''}.`;
+    if (event.kind === 'finish') return demo.step === 6 ? `${who} finishes ${code(event.id)}.` : undefined;
+    if (event.kind === 'nextDue')
+      return demo.step === 3 && event.due !== undefined && event.due - event.at >= 100
+        ? `${code('nextDue()')} lets the worker sleep for ${formatTime(event.due - event.at)}.`
+        : undefined;
+    if (event.kind === 'add') {
+      const { delay, priority } = demo.jobs.find(({ id }) => id === event.id) ?? {};
+      const options = [delay && `delay: ${delay}`, priority && `priority: ${priority}`].filter(Boolean).join(', ');
+      return `${code(`add(redis, '${event.id}'${options && `, { ${options} }`})`)} returns.`;
+    }
+    const delivery = deliveries.find((each) => each.index === index);
+    return (
+      delivery &&
+      `${who} calls ${code('take()')} and gets ${code(event.id ?? event.reply)}. ${(event.id && delivery.fault) ?? ''}`.trim()
+    );
+  }
+
+  for (const [index, event] of events.entries()) {
+    const sentence = describe(event, index);
+    if (!sentence) continue;
+    passTime(event.at, index);
+    moments.push({ count: index + 1, time: event.at, ms: EVENT_MS[event.kind], sentence });
+  }
+  passTime(demo.end, events.length);
+  return moments;
+}
