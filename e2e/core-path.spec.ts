@@ -39,8 +39,9 @@ test('alternates reading and building, and credits only what was passed', async 
 
   await arriveAt(page, FINISH_PATH);
   await expect(main).toContainText('Core path: 7 of 7 lessons read, 3 of 7 coding tasks passed.');
-  await expect(main).toContainText('You can stop two workers');
-  await expect(main).toContainText('You have read how to recover a job');
+  await expect(main).toContainText('taking the same job You can do this');
+  await expect(main).toContainText('after its worker crashes Ready to practise');
+  await main.getByText('Show your code').tap();
   await expect(page.getByRole('group', { name: 'Your queue’s code' })).toHaveText(QUEUE);
   await expectNoAxeViolations(page);
 

@@ -11,6 +11,8 @@ import { EDITOR_PAGES, PAGES } from './pages.ts';
 const MAX_BYTES = 250_000;
 /** These pages open with a code editor instead of a figure. */
 const MAX_LAB_BYTES = 280_000;
+/** This one also has a picture of each step. */
+const MAX_BUILD_BYTES = 290_000;
 const SAMPLE_LESSON = '/r4/';
 
 /** The page's width, including any overflow. */
@@ -37,7 +39,9 @@ for (const path of PAGES) {
     page.off('requestfinished', weigh);
     const bytes = (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0);
     console.log(`${path} sends ${bytes} bytes`);
-    expect(bytes).toBeLessThanOrEqual(EDITOR_PAGES.includes(path) ? MAX_LAB_BYTES : MAX_BYTES);
+    expect(bytes).toBeLessThanOrEqual(
+      path === '/build/' ? MAX_BUILD_BYTES : EDITOR_PAGES.includes(path) ? MAX_LAB_BYTES : MAX_BYTES,
+    );
 
     await page.unrouteAll({ behavior: 'wait' });
     for (const figure of (await page.locator('figure[data-figure]:visible').all()).slice(1)) await wake(figure);

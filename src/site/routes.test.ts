@@ -3,7 +3,7 @@ import { EDITION, EMPTY_PROGRESS, markReached, markRead } from '#progress/progre
 import { hasFinished, stopsLeft } from '#progress/stops.ts';
 import { RELEASES } from '../../tests/released/releases.ts';
 import { coursePage } from './course-map.ts';
-import { introduceSkill, SKILLS } from './finish/skills.ts';
+import { rateSkill, SKILLS } from './finish/skills.ts';
 import { CORE_PATH, describePosition, FINISH_PATH, groupOf } from './routes.ts';
 import { estimateTime, STOPS } from './stops.ts';
 
@@ -53,13 +53,13 @@ test('lists every stop of the core path on the closing page', () => {
   expect(new Set(SKILLS.flatMap(({ urls }) => urls))).toEqual(new Set(CORE_URLS));
 });
 
-test.each(SKILLS)('says that a reader can $text only once the coding is passed', ({ urls }) => {
+test.each(SKILLS)('credits the skill $text only once the coding is passed', ({ urls }) => {
   const stops = STOPS.core.filter(({ url }) => urls.includes(url));
   const read = stops.filter(({ goal }) => !goal).reduce((known, { url }) => markRead(known, url), EMPTY_PROGRESS);
   const passed = stops.flatMap(({ goal }) => goal ?? []).reduce((known, goal) => markReached(known, '/p/', goal), read);
-  expect([EMPTY_PROGRESS, read, passed].map((progress) => introduceSkill(progress, stops))).toEqual([
-    'Still to learn: how to',
-    'You have read how to',
-    'You can',
+  expect([EMPTY_PROGRESS, read, passed].map((progress) => rateSkill(progress, stops))).toEqual([
+    'Still to learn',
+    'Ready to practise',
+    'You can do this',
   ]);
 });

@@ -2,30 +2,30 @@
 import type { Progress } from '#progress/progress.ts';
 import { isDone, type Stop } from '#progress/stops.ts';
 
-/** Each `text` follows “You can” or “how to”. Between them, the skills cover every stop of the core path. */
+/** Between them, the skills cover every stop of the core path. */
 export const SKILLS: readonly { readonly text: string; readonly urls: readonly string[] }[] = [
   {
-    text: 'schedule a job with a sorted set, and tell a worker when to wake up',
+    text: 'Schedule a job with a sorted set, and tell a worker when to wake up',
     urls: ['/basics/', '/r4/', '/build/#step-1', '/build/#step-3'],
   },
   {
-    text: 'stop two workers from taking the same job',
+    text: 'Stop two workers from taking the same job',
     urls: ['/r4-01/zrangebyscore-promotion/', '/build/#step-2'],
   },
   {
-    text: 'run urgent jobs first, and equally urgent ones in order of arrival',
+    text: 'Run urgent jobs first, and equally urgent ones in order of arrival',
     urls: ['/r4-03/', '/build/#step-4', '/r4-03/fifo-within-a-tier/', '/build/#step-5', '/r4-03/zpopmin/'],
   },
-  { text: 'recover a job after its worker crashes', urls: ['/production/at-least-once/', '/build/#step-6'] },
+  { text: 'Recover a job after its worker crashes', urls: ['/production/at-least-once/', '/build/#step-6'] },
   {
-    text: 'find out why a job ran twice, and make its handler safe to repeat',
+    text: 'Find out why a job ran twice, and make its handler safe to repeat',
     urls: ['/production/at-least-once/', '/on-call/#refunds'],
   },
 ];
 
-/** The words before a skill's text. Only passing its coding tasks earns “You can”. */
-export function introduceSkill(progress: Progress, stops: readonly Stop[]): string {
+/** How far a reader has got with a skill. Only passing its coding tasks earns “You can do this”. */
+export function rateSkill(progress: Progress, stops: readonly Stop[]): string {
   const hasDone = (some: readonly Stop[]): boolean => some.every((stop) => isDone(progress, stop));
-  if (hasDone(stops.filter(({ goal }) => goal))) return 'You can';
-  return hasDone(stops.filter(({ goal }) => !goal)) ? 'You have read how to' : 'Still to learn: how to';
+  if (hasDone(stops.filter(({ goal }) => goal))) return 'You can do this';
+  return hasDone(stops.filter(({ goal }) => !goal)) ? 'Ready to practise' : 'Still to learn';
 }

@@ -1,13 +1,12 @@
 import { useEffect, type ReactNode, type Ref } from 'react';
 import { Button } from '#ui/controls/buttons.tsx';
-import { download } from '#ui/download.ts';
-import { fetchCode } from '#ui/fetch-code.ts';
 import { BACKLOGS, type Costs } from '#engine/checker/index.ts';
 import type { ProgramFile } from '#engine/runtime/index.ts';
 import { askSandbox } from '#workbench/sandbox/client.ts';
 import { useRun, type Run, type Task } from '#workbench/sandbox/use-run.ts';
 import { fileBefore } from '../steps/index.ts';
 import { ENDING } from '../use-steps.ts';
+import { downloadQueue } from './download-queue.ts';
 
 const MEASURE: Task<ProgramFile, Costs> = { run: (file, options) => askSandbox('costs', file, options) };
 const OURS = fileBefore(ENDING);
@@ -26,17 +25,6 @@ export function Ending({ file, ref }: EndingProps): ReactNode {
 
   const [small, large] = (yours.result ?? []).map(({ perJob }) => perJob?.work);
   const growth = small && large ? Math.round(large / small) : 1;
-
-  function downloadFile(button: Element): void {
-    void fetchCode(
-      button,
-      () => import('./with-worker.ts'),
-      ({ withWorker }) => {
-        const { name, source } = withWorker(file);
-        download(name, source, 'application/octet-stream');
-      },
-    );
-  }
 
   return (
     <>
@@ -108,7 +96,7 @@ export function Ending({ file, ref }: EndingProps): ReactNode {
           database that already holds keys. Later runs treat that database as their own, so keep other data out of it.
         </p>
         <div className="build-actions">
-          <Button main onClick={(event) => downloadFile(event.currentTarget)}>
+          <Button main onClick={(event) => downloadQueue(file, event.currentTarget)}>
             Download your queue
           </Button>
         </div>

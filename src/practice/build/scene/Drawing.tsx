@@ -39,19 +39,17 @@ function Contents({ story, moment }: DrawingProps): ReactNode {
   const layout = layOut(story, stage);
   const { measures, home, isStretched } = layout;
   const isLine = sceneryOf(story) === 'line';
-  const sleeps = story.events
-    .slice(0, story.step === 3 ? moment.count : 0)
-    .flatMap((event) =>
-      event.kind === 'nextDue' && event.due !== undefined && event.due > event.at && event.at < story.end
-        ? ({
-            from: event.at,
-            to: Math.min(event.due, story.end),
-            label: ['sleeps', formatTime(event.due - event.at)],
-            tone: 'due',
-            isAhead: moment.time === event.at,
-          } as const)
-        : [],
-    );
+  const sleeps = story.events.slice(0, story.step === 3 ? moment.count : 0).flatMap((event) =>
+    event.kind === 'nextDue' && event.due !== undefined && event.due > event.at && event.at < story.end
+      ? ({
+          from: event.at,
+          to: Math.min(event.due, story.end),
+          label: ['sleeps', formatTime(event.due - event.at)],
+          tone: 'due',
+          isAhead: moment.time === event.at,
+        } as const)
+      : [],
+  );
   return (
     <>
       {isLine ? (

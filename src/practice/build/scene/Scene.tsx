@@ -31,7 +31,7 @@ export function Scene({ demo, title, hasFailed = false }: SceneProps): ReactNode
   const titleId = useId();
   const isMisleading = index === end && hasFailed && !story.hasFault;
   const sentence = isMisleading
-    ? 'This small workload doesn’t trigger the failure above, but the step still fails.'
+    ? 'This workload is too small to show the fault that the check found.'
     : moment.sentence;
   return (
     <figure className="queue-scene" aria-labelledby={titleId}>

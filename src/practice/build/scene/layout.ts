@@ -49,23 +49,33 @@ export function layOut(story: Story, { width, height, isNarrow }: StageSize): La
     ...jobs.map(({ due }, index) => [due, xs[index]!] as const),
     [end, width - size.edge],
   ]);
+  const axis = scaleLinear(knots.keys(), knots.values());
 
   const trayWidth = (width - size.margin) / story.workers.length - size.margin;
   const y = height - size.worker - size.tray;
   const desks = story.workers.map((worker, side): Desk => {
     const tray = { x: size.margin + side * (trayWidth + size.margin), y, width: trayWidth, height: size.tray };
-    const needed = story.deliveries.filter(({ take }) => take.actor === worker).length;
-    const capacity = Math.min(Math.max(needed, 1), Math.floor(trayWidth / size.seat));
+    const taken = story.deliveries.filter(({ take }) => take.actor === worker);
+    const capacity = Math.min(Math.max(taken.length, 1), Math.floor(trayWidth / size.seat));
+    // A lone worker's jobs land under the time when they were taken, so a punctual one drops straight down.
+    const isTimed = story.workers.length === 1 && sceneryOf(story) === 'timeline' && taken.length === capacity;
+    const seats = taken
+      .slice(0, capacity)
+      .map(({ take }, index) => ({
+        x: isTimed ? axis(take.at) : tray.x + ((index + 0.5) * trayWidth) / capacity,
+        width: size.seat,
+      }));
+    const nudges = spread(seats, tray.x, tray.x + trayWidth, Infinity);
     return {
       tray,
       capacity,
-      seat: (index) => ({ x: tray.x + ((index + 0.5) * trayWidth) / capacity, y: y + size.tray - 5 }),
+      seat: (index) => ({ x: seats[index]!.x + (nudges?.[index] ?? 0), y: y + size.tray - 5 }),
     };
   });
   return {
     measures: {
       ...measureTimeline(width, height, isNarrow, [0, end]),
-      x: scaleLinear(knots.keys(), knots.values()),
+      x: axis,
       axis: size.axis,
       underside: size.axis + size.ruler,
       jobScale: size.scale,

@@ -1,0 +1,62 @@
+/** The scene in which a reader watches their own queue. */
+import { readFileSync } from 'node:fs';
+import AxeBuilder from '@axe-core/playwright';
+import type { Page } from '@playwright/test';
+import { expect, test } from './fixtures.ts';
+import { findLayoutFaults } from './layout-faults.ts';
+
+const PATIENCE = { timeout: 60_000 };
+test.slow();
+
+async function check(page: Page, step: number, solution: string) {
+  await page.goto(`/build/#step-${step}`);
+  await expect(page.getByRole('button', { name: 'Check', exact: true })).toBeEnabled();
+  const buffer = readFileSync(`src/practice/build/steps/${solution}/solution.js`);
+  await page.getByLabel('Open a file').setInputFiles({ name: 'mine.js', mimeType: 'text/javascript', buffer });
+  await expect(page.getByRole('region', { name: 'Your queue' })).toContainText('zadd');
+  await page.getByRole('button', { name: 'Check', exact: true }).click();
+  const scene = page.getByRole('figure', { name: /^Your queue at work/ });
+  await expect(scene).toBeVisible(PATIENCE);
+  return scene;
+}
+
+test('shows what the open step asks for before the first check', async ({ page }) => {
+  await page.goto('/build/#step-3');
+  await expect(page.getByRole('figure', { name: 'What this step asks for' })).toContainText('The worker sleeps');
+});
+
+test('plays the reader’s queue after a pass, and again on the closing page', async ({ page }) => {
+  const scene = await check(page, 1, 'run-later');
+  await expect(scene).toContainText('Each job ran once');
+  await scene.getByRole('button', { name: 'Watch it run' }).press('Enter');
+  await expect(scene).toContainText('calls take() and gets email', PATIENCE);
+
+  await page.goto('/finish/');
+  await expect(page.getByRole('figure', { name: 'Your queue, which passes 1 of 6 steps' })).toBeVisible(PATIENCE);
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download your queue' }).click();
+  expect((await download).suggestedFilename()).toBe('queue.mjs');
+});
+
+test('plays a failed race in its failing order, after the diagram', async ({ page }) => {
+  const scene = await check(page, 2, 'run-later');
+  await expect(page.getByRole('region', { name: 'Result' }).getByRole('figure').first()).toHaveAccessibleName(
+    'The failing run',
+  );
+  await expect(scene).toContainText('Both workers got invoice');
+  await expect(scene.locator('[data-job="invoice"]')).toHaveCount(2);
+  expect((await new AxeBuilder({ page }).include('.queue-scene').analyze()).violations).toEqual([]);
+});
+
+for (const [index, solution] of ['sleep', 'priority', 'fifo', 'crashes'].entries()) {
+  test(`lays out every moment of step ${index + 3} cleanly at 320 px`, async ({ page }) => {
+    await page.setViewportSize({ width: 320, height: 700 });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const scene = await check(page, index + 3, solution);
+    const slider = scene.getByRole('slider', { name: 'Moment' });
+    for (let moment = Number(await slider.inputValue()); moment >= 0; moment -= 1) {
+      await slider.fill(String(moment));
+      expect.soft(await scene.evaluate(findLayoutFaults), `moment ${moment}`).toEqual([]);
+    }
+  });
+}
