@@ -53,18 +53,24 @@ export function Jobs({ story, moment, layout: { measures, home, desks } }: PartP
     };
   }
 
+  const isAdded = (id: string, among = events): boolean =>
+    among.some((event) => event.kind === 'add' && event.id === id);
+  const isInterrupted = (id: string): boolean =>
+    !isAdded(id, story.events) && events.some((event) => event.kind === 'crash' && event.during === 'add');
   const waiting = story.jobs
-    .filter(
-      ({ id }) => !isTaken(id) && (isMissing(id) || events.some((event) => event.kind === 'add' && event.id === id)),
-    )
+    .filter(({ id }) => !isTaken(id) && (isMissing(id) || isAdded(id) || isInterrupted(id)))
     .map(({ id, due }) => (
       <Job
         key={id}
         name={id}
         {...home(id)}
-        {...lookOf(id, isMissing(id) ? 'not taken' : undefined, isMissing(id))}
+        {...lookOf(
+          id,
+          isMissing(id) ? 'not taken' : isInterrupted(id) ? 'cut off' : undefined,
+          isMissing(id) || isInterrupted(id),
+        )}
         scale={scale}
-        state={isMissing(id) ? 'starved' : due <= moment.time ? 'ready' : 'waiting'}
+        state={isMissing(id) ? 'starved' : isInterrupted(id) ? 'absent' : due <= moment.time ? 'ready' : 'waiting'}
         move={{ from: { scale: 0.2, opacity: 0 } }}
       />
     ));

@@ -59,12 +59,10 @@ export function layOut(story: Story, { width, height, isNarrow }: StageSize): La
     const capacity = Math.min(Math.max(taken.length, 1), Math.floor(trayWidth / size.seat));
     // A lone worker's jobs land under the time when they were taken, so a punctual one drops straight down.
     const isTimed = story.workers.length === 1 && sceneryOf(story) === 'timeline' && taken.length === capacity;
-    const seats = taken
-      .slice(0, capacity)
-      .map(({ take }, index) => ({
-        x: isTimed ? axis(take.at) : tray.x + ((index + 0.5) * trayWidth) / capacity,
-        width: size.seat,
-      }));
+    const seats = taken.slice(0, capacity).map(({ take }, index) => ({
+      x: isTimed ? axis(take.at) : tray.x + ((index + 0.5) * trayWidth) / capacity,
+      width: size.seat,
+    }));
     const nudges = spread(seats, tray.x, tray.x + trayWidth, Infinity);
     return {
       tray,

@@ -1,6 +1,7 @@
 /** Turns a queue's recorded calls into the moments that the scene plays, and the outcome that it ends on. */
 import type { Demo, DemoEvent } from '#engine/checker/index.ts';
 import { code, list } from '#lib/words.ts';
+import { pairs } from 'd3-array';
 import { findEnding, formatTime, isEmptyTake, listDeliveries, type Delivery } from './deliveries.ts';
 
 export interface Moment {
@@ -91,7 +92,12 @@ function listMoments(demo: Demo, deliveries: readonly Delivery[], workers: reado
       : events[last.count - 1]?.kind === 'add'
         ? 'No worker asks for a job yet.'
         : last.sentence;
-    moments.push({ ...last, ms: Math.min((until - last.time) / 4, 1800), sentence });
+    // Each due time on the way starts a moment, so that its job changes colour as the clock reaches it.
+    const dues = demo.jobs.map(({ due }) => due).filter((due) => due > last.time && due < until);
+    const times = [...new Set([last.time, ...dues, until])].toSorted((a, b) => a - b);
+    const pace = Math.min(1 / 4, 1800 / (until - last.time));
+    for (const [time, next] of pairs(times))
+      moments.push({ count: last.count, time, ms: (next - time) * pace, sentence });
   }
 
   function describe(event: DemoEvent, index: number): string | undefined {
@@ -110,7 +116,7 @@ function listMoments(demo: Demo, deliveries: readonly Delivery[], workers: reado
     const delivery = deliveries.find((each) => each.index === index);
     return (
       delivery &&
-      `${who} calls ${code('take()')} and gets ${code(event.id ?? event.reply)}. ${(event.id && delivery.fault) ?? ''}`.trim()
+      `${who} calls ${code('take()')} and gets ${code(event.id ?? event.reply)}. ${(event.id && delivery.fault?.replace(code(event.id), 'It')) ?? ''}`.trim()
     );
   }
 
