@@ -70,8 +70,21 @@ describe('a race', () => {
   ])('is found in a claim by ZADD %s at %s, which only works within one millisecond', async (flag, time) => {
     const claim = `const removed = await redis.zadd('delayed', 'XX', '${flag}', 'CH', ${time} + 30_000, id);`;
     const source = patch(inTake('const now = Date.now();'), [REMOVE, claim]);
-    const { text } = await check(`${source} export const finish = (redis, id) => redis.zrem('delayed', id);`);
-    expect(text).toContain('Both workers got');
+    const { text, failure } = await check(`${source} export const finish = (redis, id) => redis.zrem('delayed', id);`);
+    expect(text).toMatch(/Both workers got.*the two scores differ/);
+    expect(source.split('\n')[failure.mark.line - 1]).toContain(claim);
+    const claims = failure.trace.rows.map(({ label }) => label).filter((label) => /CH \d+ invoice/.test(label));
+    expect(new Set(claims).size).toBe(2);
+  });
+
+  test.each([
+    ["hset('owners', id, 1)", 'The replies differ'],
+    ['set(`owner:${id}`, 1)', 'The replies are the same'],
+  ])('is blamed on a claim by %s, and not on the read before it', async (claim, reason) => {
+    const hide = "await redis.zadd('delayed', 'inf', id); const removed = 1;";
+    const { text, failure } = await check(patch(solution(2), [REMOVE, `await redis.${claim};\n${hide}`]));
+    expect(text).toContain(reason);
+    expect(failure.mark.line).toBe(8);
   });
 
   test.each([

@@ -56,7 +56,7 @@ async function checkStep(
   for (const check of checks) {
     const scenarios: CheckResult['scenarios'] = [];
     const failure = await runCheck(file, check, scenarios, onProgress);
-    results.push({ step, title: check.title, passed: !failure, scenarios });
+    results.push({ step, part: check.part, title: check.title, passed: !failure, scenarios });
     if (failure) return failure;
   }
   return undefined;

@@ -1,11 +1,15 @@
 /** What each step of "Build a queue" demands. The page's tasks must state everything that is tested here. */
 import { DAY, HOUR } from '#lib/time.ts';
+import { Failure } from '../failure.ts';
 import { byArrival, byDueTime, byPriority, LEASE, TOLERANCE, type JobOptions } from './ledger.ts';
 import { PRODUCER, SECOND_PRODUCER, WORKER_A, WORKER_B } from './queue-driver.ts';
 import type { NewJob, QueueDriver, RaceOptions, Scenario } from './queue-driver.ts';
+import type { CheckResult } from './report.ts';
 import { burst, manyArrivals, mixedJobs } from './workloads.ts';
 
 export interface Check {
+  /** Set in a step that comes in parts. A check must not depend on a later part. */
+  readonly part?: CheckResult['part'];
   readonly title: string;
   /** By description, smallest first, so that a failure is as short as possible. */
   readonly scenarios: Readonly<Record<string, Scenario>>;
@@ -299,6 +303,7 @@ async function expireLease(queue: QueueDriver): Promise<void> {
 
 const URGENT = ['reset', { priority: 1 }] as const;
 const PAYMENT = ['payment', { priority: 5 }] as const;
+const REFUND = ['refund', { priority: 5 }] as const;
 const DELAYED_PAYMENT = ['payment', { delay: 600_000, priority: 5 }] as const;
 
 /** Shows the priority of `payment` by adding jobs on either side of it, and checks it again after a lease has run out. */
@@ -339,8 +344,28 @@ const survivesRaceWithAdd =
     await expectWholeJob(queue);
   };
 
+/** @param prepare runs while the worker holds the job */
+const survivesCrashInFinish =
+  (newJob: NewJob, prepare?: Scenario): Scenario =>
+  async (queue) => {
+    await queue.add(...newJob);
+    await queue.waitUntilAllDue();
+    const job = await queue.expectJob([WORKER_A], { keeps: true });
+    await prepare?.(queue);
+    await queue.interruptFinish(job);
+    try {
+      await queue.crashAndExpire();
+      await expectWholeJob(queue);
+      await queue.expectNoReturn(WORKER_A);
+    } catch (error) {
+      // An error in the reader's code names no job, so the diagram follows the half-finished one.
+      throw error instanceof Failure ? new Failure(error.message, { jobs: [job.id], ...error.details }) : error;
+    }
+  };
+
 const crashes: Check[] = [
   {
+    part: 1,
     title: 'An unfinished job returns after 30 s',
     scenarios: {
       async 'a job that waited 20 s, whose worker crashes'(queue) {
@@ -380,6 +405,7 @@ const crashes: Check[] = [
     },
   },
   {
+    part: 1,
     title: 'A returned job keeps its priority',
     scenarios: {
       async 'a crash while other jobs wait'(queue) {
@@ -391,6 +417,7 @@ const crashes: Check[] = [
     },
   },
   {
+    part: 1,
     title: 'A finished job never returns',
     scenarios: {
       async 'a job that is finished after 28 s'(queue) {
@@ -417,6 +444,7 @@ const crashes: Check[] = [
     },
   },
   {
+    part: 2,
     title: 'A crash inside `take()` loses nothing',
     scenarios: {
       'one job with no delay': recovers([['invoice']], [WORKER_A], { mayCrash: true }),
@@ -426,6 +454,7 @@ const crashes: Check[] = [
     },
   },
   {
+    part: 2,
     title: 'Leases hold with two workers',
     scenarios: {
       'a race for a job whose lease has run out': recovers([['invoice']], BOTH, { isStaggered: true }, expireLease),
@@ -435,6 +464,7 @@ const crashes: Check[] = [
     },
   },
   {
+    part: 3,
     title: '`add()` stores the whole job or none of it',
     scenarios: {
       'a crash while adding a delayed job': survivesCrashInAdd(DELAYED_PAYMENT),
@@ -442,10 +472,29 @@ const crashes: Check[] = [
       'a worker that asks during `add()`': survivesRaceWithAdd([], PAYMENT),
       'a worker that asks during `add()`, then crashes': survivesRaceWithAdd([], PAYMENT, undefined, { keeps: true }),
       'a worker that takes an urgent job during `add()`': survivesRaceWithAdd([URGENT], PAYMENT),
-      'a worker that takes the last job of that priority': survivesRaceWithAdd([['refund', { priority: 5 }]], PAYMENT),
+      'a worker that takes the last job of that priority': survivesRaceWithAdd([REFUND], PAYMENT),
       'a worker that takes a job while a delayed one is added': survivesRaceWithAdd([INVOICE], DELAYED_PAYMENT),
-      'two producers with one priority': survivesRaceWithAdd([], PAYMENT, ['refund', { priority: 5 }]),
+      'two producers with one priority': survivesRaceWithAdd([], PAYMENT, REFUND),
       'two producers with different priorities': survivesRaceWithAdd([], PAYMENT, ['refund', { priority: 7 }]),
+    },
+  },
+  {
+    part: 3,
+    title: '`finish()` removes the whole job or none of it',
+    scenarios: {
+      'a crash while finishing a job': survivesCrashInFinish(PAYMENT),
+      'a crash while finishing a job that was delayed': survivesCrashInFinish(DELAYED_PAYMENT),
+      'a crash while finishing one of several jobs': survivesCrashInFinish(PAYMENT, async (queue) => {
+        await addAll(queue, [REFUND, ['digest', { priority: 9 }]]);
+        await queue.expectJob([WORKER_A], { keeps: true });
+      }),
+      async 'a worker that takes a job during `finish()`'(queue) {
+        await addAll(queue, [REFUND, PAYMENT]);
+        await queue.waitUntilAllDue();
+        await queue.raceFinish(await queue.expectJob([WORKER_A], { keeps: true }));
+        await queue.crashAndExpire();
+        await expectWholeJob(queue);
+      },
     },
   },
 ];

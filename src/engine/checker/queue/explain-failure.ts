@@ -39,6 +39,12 @@ export function explainFailure({ message, details }: Failure, rows: readonly Row
   }
   const suspect = last && findSuspect(rows, last);
   if (suspect) suspect.row.isOpen = true;
+  const interrupted = findInterruptedFinish(rows, recorder);
+  if (interrupted) {
+    const { row, text, cause } = interrupted;
+    row.isFaulty = true;
+    return { message, explanation: [cause, ...sentences].filter(Boolean).join(' '), mark: { line: row.line!, text } };
+  }
   if (details.line) return { message, explanation: explain(), mark: { line: details.line, text: 'Stopped here' } };
   if (!suspect) return { message, explanation: explain() };
   const { row, inner, text, cause } = suspect;
@@ -50,7 +56,9 @@ export function explainFailure({ message, details }: Failure, rows: readonly Row
 const listSteps = (rows: readonly Row[]): Step[] =>
   rows.flatMap((row): Step[] => (row.commands.length > 0 ? row.commands.map((inner) => ({ row, inner })) : [{ row }]));
 
-const nameOf = ({ row, inner }: Step): string => code(inner?.text ?? row.label);
+const textOf = ({ row, inner }: Step): string => inner?.text ?? row.label;
+const nameOf = (step: Step): string => code(textOf(step));
+const replyOf = ({ row, inner }: Step): string => (inner ?? row).reply ?? '';
 
 const without = (keys: readonly string[], others: readonly string[]): string[] =>
   keys.filter((key) => !others.includes(key));
@@ -74,10 +82,55 @@ function findSuspect(rows: readonly Row[], last: Row): Suspect | undefined {
     const cause = `${lost.actor}’s ${code(lost.label)} removed nothing, but ${code(last.label)} still returned the job.`;
     return { row: lost, text: `${lost.actor} got 0 here`, cause };
   }
-  const source = id && listSteps(sent).findLast(({ row, inner }) => mentions((inner ?? row).reply ?? '', id));
-  if (source) return { ...source, text: `${source.row.actor} got ${clip(id, 24)} here` };
+  const source = id && listSteps(sent).findLast((step) => mentions(replyOf(step), id));
+  if (source)
+    return findFailedClaim(rows, source, id) ?? { ...source, text: `${source.row.actor} got ${clip(id, 24)} here` };
   const row = sent.at(-1);
   return row && { row, text: `${row.actor} got ${clip(row.reply ?? 'no reply', 24)} here` };
+}
+
+/** Matches the name and key of a write that can serve as a claim. */
+const CLAIM = /^(?:[ZS]ADD|H?SET(?:NX)?|P?SETEX|GETSET|[ZH]?INCR(?:BY)?|[ZSL]REM|H?DEL|SMOVE) \S+/;
+
+/** Finds the write with which two workers both tried to claim a job that they had read. */
+function findFailedClaim(rows: readonly Row[], read: Step, id: string): Suspect | undefined {
+  const last = rows.at(-1)!;
+  const rival = rows.findLast(
+    ({ actor, kind, reply }) => kind === 'result' && actor !== last.actor && reply === last.reply,
+  );
+  // A pop is a claim in itself, so whatever follows it is not to blame.
+  if (!rival || (read.inner ?? read.row).move) return undefined;
+  const claimOf = (step: Step): string | undefined =>
+    mentions(textOf(step), id) ? CLAIM.exec(textOf(step))?.[0] : undefined;
+  const sent = listCommandsBefore(rows, last);
+  const second = listSteps(sent.slice(sent.indexOf(read.row) + 1)).find(claimOf);
+  const first =
+    second && listSteps(listCommandsBefore(rows, rival)).findLast((step) => claimOf(step) === claimOf(second));
+  if (!first) return undefined;
+
+  const reply = replyOf(second);
+  const exchanges = [first, second].map(
+    (step) => `${step.row.actor} sent ${nameOf(step)} and got ${code(replyOf(step))}.`,
+  );
+  const hasMovedScore = /^ZADD .* CH /i.test(textOf(second)) && reply === '1' && textOf(first) !== textOf(second);
+  const reason =
+    reply !== replyOf(first)
+      ? 'The replies differ, but both calls still returned the job.'
+      : hasMovedScore
+        ? '`CH` counts any change of score, and the two scores differ, so both claims succeeded. Read and claim the job in one script.'
+        : 'The replies are the same, so neither worker could tell that the other had the job.';
+  return { ...second, text: `${last.actor} got ${clip(reply, 24)} here`, cause: [...exchanges, reason].join(' ') };
+}
+
+/** Finds the last command of a `finish()` that crashed. The search tries the run without a crash first, so this is the cause. */
+function findInterruptedFinish(rows: readonly Row[], { events, jobs: [job] }: Recorder): Suspect | undefined {
+  if (!events.some(({ kind, call }) => kind === 'stop' && call?.name === 'finish' && !call.outcome)) return undefined;
+  const crash = rows.find(({ kind, label }) => kind === 'stop' && label === 'crashes');
+  const row = crash && listCommandsBefore(rows, crash).at(-1);
+  if (!row) return undefined;
+  const left = job && row.places.length > 0 ? `, and left ${code(job)} in ${list(row.places.map(code))}` : '';
+  const cause = `Earlier, ${row.actor} crashed inside \`finish()\`, after ${code(row.label)}${left}.`;
+  return { row, text: `${row.actor} crashed after this`, cause };
 }
 
 const listMoves = (rows: readonly Row[]): (Step & NonNullable<Row['move']>)[] =>
@@ -90,7 +143,7 @@ const listMoves = (rows: readonly Row[]): (Step & NonNullable<Row['move']>)[] =>
 function findExpiry(rows: readonly Row[], end: Row): Suspect | undefined {
   const gone = without(listMoves(rows).at(-1)?.after ?? [], end.places);
   for (const step of listSteps(rows).toReversed()) {
-    const command = step.inner?.text ?? step.row.label;
+    const command = textOf(step);
     const key = gone.find((name) => /^P?(?:EXPIRE|SET)/.test(command) && `${command} `.includes(` ${name} `));
     if (!key || !step.row.keys.some(({ name, type }) => name === key && type.includes('expires'))) continue;
     const cause = `It was in ${code(key)} until that key expired, because of ${nameOf(step)}.`;

@@ -21,7 +21,7 @@ export interface Job {
   /** When its `add()` began and returned, counted in such events, because many can share a millisecond. */
   readonly addedFrom: number;
   addedBy: number;
-  /** Set if its `add()` was interrupted, and a job that should have run after it has been taken. */
+  /** Set if its `add()` or `finish()` was interrupted, and a job that should have run after it has been taken. */
   overtaken?: Failure;
   /** Whether a lease on it has run out. */
   hasReturned?: boolean;
@@ -60,7 +60,7 @@ export class Ledger {
   rules: readonly OrderRule[] = [];
   readonly #jobs = new Map<string, Job>();
   readonly unfinished = new Set<Job>();
-  /** Jobs whose `add()` has not returned. The queue may hold them, but it need not. */
+  /** Jobs whose `add()` has not returned, or whose `finish()` crashed. The queue may hold them, but it need not. */
   readonly #unconfirmed = new Set<Job>();
   #addEvents = 0;
 
@@ -91,6 +91,14 @@ export class Ledger {
   finish(job: Job): void {
     job.isFinished = true;
     this.unfinished.delete(job);
+  }
+
+  /** Records a crash inside `finish()`, after which the job may be gone or come back. */
+  abandon(job: Job): void {
+    delete job.taken;
+    job.hasReturned = true;
+    this.unfinished.delete(job);
+    this.#unconfirmed.add(job);
   }
 
   /** Counts every unfinished job as waiting again. Call it once the leases must have run out. */

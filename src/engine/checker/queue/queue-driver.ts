@@ -105,6 +105,24 @@ export class QueueDriver {
     await this.trial.finishCalls();
   }
 
+  /** Finishes a job, and lets the search crash the worker between any two of its commands. */
+  async interruptFinish(job: Job): Promise<void> {
+    const actor = await this.trial.start(job.taken!.by);
+    this.#startFinish(actor, job);
+    await race(this.trial, this.#choose, { victim: actor.call });
+    if (!job.isFinished) this.ledger.abandon(job);
+  }
+
+  /** Finishes a job while a second worker takes another and crashes. */
+  async raceFinish(job: Job): Promise<void> {
+    const worker = await this.trial.start(job.taken!.by);
+    const other = await this.trial.start(WORKER_B);
+    this.#startFinish(worker, job);
+    this.#startTake(other, true);
+    await race(this.trial, this.#choose);
+    this.trial.stop(WORKER_B, 'crashes');
+  }
+
   /** Takes one job, given that one is due. The workers take turns to ask. */
   async expectJob(workers = [WORKER_A], options = { keeps: false }): Promise<Job> {
     const { trial, ledger } = this;

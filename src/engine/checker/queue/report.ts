@@ -12,6 +12,7 @@ const replay = v.object({ check: text, scenario: text, order: v.array(text), job
 
 const check = v.object({
   step,
+  part: v.optional(v.picklist([1, 2, 3])),
   title: text,
   passed: v.boolean(),
   /** The scenarios that passed. `orders` is set for those that were searched. */

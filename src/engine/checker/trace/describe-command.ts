@@ -6,13 +6,13 @@ import { mentions } from './snapshot.ts';
 import type { TracedCommand } from './trace.ts';
 
 export interface DescribedCommand extends TracedCommand {
-  /** The name, the key and any job ids, with an ellipsis for the rest. */
+  /** The whole command if it names one of the jobs, because its score or options may be the fault. Otherwise its name and key. */
   readonly label: string;
   /** What a script or transaction ran. */
   readonly commands: TracedCommand[];
 }
 
-/** @param ids the jobs whose ids are worth a place in the label */
+/** @param ids the jobs that the run is about */
 export function describeCommand(event: CommandEvent, source: string, ids: readonly string[]): DescribedCommand {
   const { request, effects, scripts, states } = event;
   const { name, words } = request;
@@ -35,9 +35,9 @@ export function describeCommand(event: CommandEvent, source: string, ids: readon
     const commands = effects.map((effect, index) => describeInner(effect, findMove(states, index)));
     return { ...common, label: 'MULTI … EXEC', text: 'MULTI … EXEC', commands };
   }
-  const essential = words.map((word, index) => (index < 2 || ids.some((id) => mentions(word, id)) ? word : '...'));
-  const label = formatWords(essential).replaceAll(/(?: \.{3})+/g, ' …');
-  return { ...common, label: clip(label, 60), text: formatWords(words), move: findMove(states, 0), commands: [] };
+  const isWhole = words.length <= 2 || words.some((word) => ids.some((id) => mentions(word, id)));
+  const label = isWhole ? formatWords(words) : `${formatWords(words.slice(0, 2))} …`;
+  return { ...common, label: clip(label, 100), text: formatWords(words), move: findMove(states, 0), commands: [] };
 }
 
 function describeInner({ words, reply }: Pick<Effect, 'words' | 'reply'>, move: TracedCommand['move']): TracedCommand {
