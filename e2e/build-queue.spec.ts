@@ -121,3 +121,35 @@ test('a reader’s code survives our code, a bad file, a second tab and Stop', a
   await page.getByRole('combobox', { name: 'Your versions' }).selectOption({ index: 1 });
   await expect(editorOf(page)).toContainText('// mine');
 });
+
+test('step 6 reports its parts separately, and marks the line where finish() crashed', async ({ page }) => {
+  test.slow();
+  const result = page.getByRole('region', { name: 'Result' });
+  await page.goto('/build/#step-6');
+  await open(page, readFileSync('src/engine/checker/queue/fixtures/two-command-finish.js'));
+  await expect(editorOf(page)).toContainText('TAKE');
+  await press(page, 'Check');
+  await expect(result).toContainText('Parts 1 and 2 pass.', { timeout: 60_000 });
+  await expect(result.getByRole('list', { name: /^Part 1/ }).getByRole('img', { name: 'Passed:' })).toHaveCount(3);
+  await expect(result.getByRole('list', { name: /^Part 3/ }).getByRole('img', { name: 'Failed:' })).toBeVisible();
+  await expect(editorOf(page).locator('[data-note="Worker A crashed after this"]')).toContainText('hdel');
+  await page.getByText('Part 3, hint 2').click();
+  await expect(page.getByText('a lease with no priority.')).toBeVisible();
+  await expectNoAxeViolations(page);
+});
+
+for (const [step, heading] of [
+  [4, 'Two sets and a hash'],
+  [6, /^Part 3/],
+] as const) {
+  test(`on a laptop, step ${step} has its text and Check on the first screen`, async ({ page }) => {
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.goto(`/build/#step-${step}`);
+    await expect(page.getByRole('heading', { name: heading })).toBeInViewport();
+    await expect(page.getByRole('button', { name: 'Check', exact: true })).toBeInViewport();
+    await expect(editorOf(page)).toBeInViewport();
+    await expectNoAxeViolations(page);
+    await page.setViewportSize({ width: 320, height: 640 });
+    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  });
+}

@@ -94,10 +94,14 @@ function Status({ run: { state, input, progress, errors, result } }: { readonly 
   const { failure, stepsPassed, checks } = result;
   if (failure) {
     const { step, message, explanation, mark, trace, replay } = failure;
-    const place = `Step ${step}${step < input!.lastStep ? ` (${STEPS[step - 1]?.label}) fails` : ''}`;
+    const part = checks.at(-1)?.part;
+    const place = part
+      ? `Step ${step}, part ${part} of 3`
+      : `Step ${step}${step < input!.lastStep ? ` (${STEPS[step - 1]?.label}) fails` : ''}`;
     return (
       <>
-        <Headline passed={false} text={message} />
+        {part && part > 1 && <Headline passed text={part === 2 ? 'Part 1 passes.' : 'Parts 1 and 2 pass.'} />}
+        <Headline passed={false} text={part ? `Part ${part}: ${message}` : message} />
         {explanation && (
           <p>
             <Prose text={explanation} />

@@ -4,7 +4,10 @@ import { ChangedCode } from '#workbench/ChangedCode.tsx';
 import type { Exercise } from './exercise.ts';
 
 interface HelpProps {
-  readonly task: Pick<Exercise, 'hints' | 'explanation' | 'solution'>;
+  readonly task: Pick<Exercise, 'explanation' | 'solution'> & {
+    /** A task that comes in parts has a list for each part. */
+    readonly hints: readonly string[] | readonly (readonly string[])[];
+  };
   /** The code that the reader started from, against which the solution's changes are marked. */
   readonly before: string;
   /** Shown under the solution. */
@@ -15,11 +18,16 @@ interface HelpProps {
 
 /** The hints and the solution of an exercise or a step, each closed until the reader asks for it. */
 export function Help({ task: { hints, explanation, solution }, before, action, children }: HelpProps): ReactNode {
+  const labelled = hints.flatMap((entry, index) =>
+    typeof entry === 'string'
+      ? [{ label: `Hint ${index + 1}`, hint: entry }]
+      : entry.map((hint, position) => ({ label: `Part ${index + 1}, hint ${position + 1}`, hint })),
+  );
   return (
     <div className="exercise-help">
-      {hints.map((hint, index) => (
+      {labelled.map(({ label, hint }) => (
         <details key={hint}>
-          <summary>Hint {index + 1}</summary>
+          <summary>{label}</summary>
           <p>
             <Prose text={hint} />
           </p>

@@ -1,5 +1,17 @@
-/** A paragraph, which may contain `code` in backticks, or a block of code. */
-export type Block = string | { readonly code: string };
+/** A paragraph, which may contain `code` in backticks, a block of code or a picture. */
+export type Block = string | { readonly code: string } | { readonly picture: 'two-sets' };
+
+interface Section {
+  readonly title: string;
+  readonly blocks: readonly Block[];
+  /** Reference material that no lesson teaches, closed until the reader asks for it. */
+  readonly background?: Omit<Section, 'background'>;
+}
+
+interface Lesson {
+  readonly title: string;
+  readonly url: string;
+}
 
 /** The text of one step. `STEP_CHECKS` in the queue checker has its checks, in the same order. */
 export interface Step {
@@ -8,13 +20,16 @@ export interface Step {
   /** A word or two for the list of steps. */
   readonly label: string;
   readonly title: string;
-  /** States everything that the step's checks demand. */
+  /** Together with the sections, states everything that the step's checks demand. */
   readonly task: readonly Block[];
-  /** What the reader needs to know and no lesson teaches. */
-  readonly background?: { readonly title: string; readonly blocks: readonly Block[] };
-  readonly lesson: { readonly title: string; readonly url: string };
-  /** Each gives away more than the one before. */
-  readonly hints: readonly string[];
+  /** The rest of a long text. If the step's checks come in parts, there is a section for each part. */
+  readonly sections?: readonly [Section, Section, Section];
+  /** The lesson whose ending leads to this step. */
+  readonly lesson: Lesson;
+  /** The lesson that the step links to instead, if that one is outside the core path. */
+  readonly coreLesson?: Lesson;
+  /** Each gives away more than the one before. A step that comes in parts has a list for each part. */
+  readonly hints: readonly string[] | readonly (readonly string[])[];
   /** The whole file. It passes this step and fails the next. */
   readonly solution: string;
   readonly explanation: string;

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { checkQueue } from '#engine/checker/queue/check-queue.ts';
 import { STEP_CHECKS } from '#engine/checker/queue/checks.ts';
 import { runSource } from '#engine/runtime/testing/run-source.ts';
+import { CORE_PATH } from '#site/routes.ts';
 import { COUNTERPARTS } from '../ending/counterparts.ts';
 import { fileBefore, STEPS } from './index.ts';
 
@@ -14,16 +15,26 @@ test.each([0, ...STEP_CHECKS.map((_, index) => index + 1)])(
   },
 );
 
-test.each(STEPS)('$name gives the title of its lesson', ({ lesson }) => {
-  const file = [`content${lesson.url}index.mdx`, `content${lesson.url.slice(0, -1)}.mdx`].find((path) =>
-    existsSync(path),
+test.each(STEPS)('$name links to a lesson that comes before it on the core path', (step) => {
+  const urls = CORE_PATH.map(({ url }) => url);
+  expect(urls.slice(0, urls.indexOf(`/build/#step-${STEPS.indexOf(step) + 1}`))).toContain(
+    (step.coreLesson ?? step.lesson).url,
   );
-  const mdx = readFileSync(file, 'utf8');
-  expect(mdx).toContain(`title: ${lesson.title}\n`);
 });
 
+test.each(STEPS.flatMap(({ lesson, coreLesson }) => (coreLesson ? [lesson, coreLesson] : [lesson])))(
+  'the link to $url gives its title',
+  (lesson) => {
+    const file = [`content${lesson.url}index.mdx`, `content${lesson.url.slice(0, -1)}.mdx`].find((path) =>
+      existsSync(path),
+    );
+    const mdx = readFileSync(file, 'utf8');
+    expect(mdx).toContain(`title: ${lesson.title}\n`);
+  },
+);
+
 test('the Lua example does what its text says', async () => {
-  const { code } = STEPS.at(-1).background.blocks.find((block) => block.code);
+  const { code } = STEPS.at(-1).sections[1].background.blocks.find((block) => block.code);
   const { printed } = await runSource(`import Redis from 'ioredis';
     const redis = new Redis();
     await redis.zadd('a', 1, 'x', 2, 'y', Date.now() + 9000, 'z');

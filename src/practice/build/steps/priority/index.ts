@@ -1,6 +1,10 @@
 import type { Step } from '../step.ts';
 import solution from './solution.js?raw';
 
+const HASH = `await redis.hset('priorities', 'reset', 1);
+await redis.hget('priorities', 'reset'); // '1'
+await redis.hdel('priorities', 'reset');`;
+
 export const priority: Step = {
   name: 'priority',
   label: 'Priority',
@@ -10,17 +14,33 @@ export const priority: Step = {
     { code: 'export async function add(redis, id, { delay = 0, priority = 1 } = {}) {}' },
     '`take()` returns the due job with the lowest number, even when 50 jobs are due. An urgent job that isn’t due must not hold up the others. The earlier steps still apply, so delayed jobs with the same priority run in order of due time. We check the order with one worker.',
   ],
-  background: {
-    title: 'Why one score can’t hold both',
-    blocks: [
-      'It is tempting to pack the priority and the due time into one score. Suppose that `backup` has priority 5 and is due at 9:00, and `reset` has priority 1 and is due at 9:05.',
-      'At 9:02, `backup` must come first, because `reset` isn’t due. At 9:06, `reset` must come first, because it is more urgent. The right order changed although nobody wrote anything, and a sorted set only changes its order when you write to it.',
-      'If the due time is the major part of the score, priority only breaks ties within one millisecond. If priority is the major part, the head may be a job that isn’t due, and the due jobs are scattered over 100 ranges. You could read every due job and sort them yourself, but that gets slower as the backlog grows. The usual answer is a set for each question: “Is it due?” and “Which is the most urgent?”',
-    ],
-  },
+  sections: [
+    {
+      title: 'Why one score can’t hold both',
+      blocks: [
+        'The lesson packed two numbers into one score, which works when every job is ready to run. Delays change that.',
+        'Suppose `backup` has priority 5 and is due at 9:00, and `reset` has priority 1 and is due at 9:05. At 9:02, `backup` must come first. At 9:06, `reset` must. The right order changes with time, but a sorted set only changes when you write to it.',
+        'A packed score still suits the jobs that are due: priority first, and then due time to break ties.',
+      ],
+    },
+    {
+      title: 'Two sets and a hash',
+      blocks: [
+        { picture: 'two-sets' },
+        'Jobs wait in `delayed`. Each `take()` moves the due ones to `ready`, and pops its head.',
+      ],
+    },
+    {
+      title: 'The hash remembers priorities',
+      blocks: [
+        'A job’s score in `delayed` is its due time, so you need somewhere else to keep its priority. A Redis hash is one key that maps fields to values, like a `Map`. Values come back as strings.',
+        { code: HASH },
+      ],
+    },
+  ],
   lesson: { title: 'Priority with composite scores', url: '/r4-03/' },
   hints: [
-    'Keep your set of due times, and add a second set for the jobs that are ready to run. A hash can remember each job’s priority: `hset(key, id, priority)` and `hget(key, id)`.',
+    'In `add()`, store the priority in the hash, and then add the job to your set of due times as before. `nextDue()` doesn’t need to change.',
     'At the start of `take()`, promote the due jobs by moving them into the ready set. Move all of them, or at least 50, because the last may be the most urgent. Then `zpopmin(key)` removes its head and returns `[id, score]`.',
     'Score the ready set with `priority * 1e13 + dueTime`, so that the due time breaks ties. Promotion is a race too, so move a job only if your `ZREM` returned 1.',
   ],

@@ -8,9 +8,10 @@ export const sleep: Step = {
   task: [
     'A worker that polls every millisecond wastes nearly all of its calls. Add a function that tells it when to wake up.',
     { code: 'export async function nextDue(redis) {}' },
-    'Return the earliest due time of any delayed job as a number of Unix milliseconds, even if that time has passed. Return `null` if the queue is empty. We call it before any `take()`, and it must leave the jobs in the queue.',
+    'Return the earliest due time of any delayed job as a Unix timestamp in milliseconds, even if that time has passed. Return `null` if the queue is empty. We call it before any `take()`, and it must leave the jobs in the queue.',
   ],
   lesson: { title: 'Sleep until the head is due', url: '/r4-01/sleep-until-the-head/' },
+  coreLesson: { title: 'One sorted set, four uses', url: '/r4/' },
   hints: [
     'The answer is already in Redis. It is the score of the head of your sorted set.',
     'Ask by rank instead of by score, so that it makes no difference whether the job is due.',
