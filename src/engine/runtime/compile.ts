@@ -126,7 +126,7 @@ function instrument(code: string, isModule: boolean, offset: number): CompiledPr
     if (isAwait(node) && !ancestors.some(isFunction)) hasTopLevelAwait = true;
     if (node.type === 'AwaitExpression' || node.type === 'YieldExpression') {
       pausingStatements.add(ancestors.findLast((each) => isFunction(each) || each.type === 'ExpressionStatement'));
-      if (node.type === 'AwaitExpression') wrap(node.argument, ` ${METER}.noteAwait(`, ')');
+      if (node.type === 'AwaitExpression') wrap(node.argument, ` ${METER}.noteAwait(${positionOf(node)},`, ')');
     } else if (node.type === 'ExpressionStatement') {
       // Other code runs while a statement is paused, and its waits would be taken for the statement's own.
       if (!isCall(node.expression) || pausingStatements.has(node) || !ancestors.some(isFunction)) return;

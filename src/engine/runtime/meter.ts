@@ -22,6 +22,9 @@ export class Meter {
   onDiscard: ((position: number, id: number, waits: readonly object[]) => void) | undefined;
   isHalted = false;
   #counts: Partial<Record<RunLimit, number>> = {};
+  /** The position of the latest innermost `await`, and what `line` was when it was reached. */
+  #awaitLine = 0;
+  #lineAtAwait = 0;
   #clockReads = 0;
   #stepsAtLastRead = 0;
   #isSameMicrotask = false;
@@ -29,6 +32,11 @@ export class Meter {
 
   constructor(onLimit: (limit: RunLimit) => void) {
     this.#onLimit = onLimit;
+  }
+
+  /** Where the program last paused. Unlike `line`, it is not inside a helper that computed an awaited call's argument. */
+  get pausedLine(): number {
+    return this.line === this.#lineAtAwait ? this.#awaitLine : this.line;
   }
 
   startTurn(): void {
@@ -55,7 +63,10 @@ export class Meter {
     return [];
   }
 
-  noteAwait<T>(value: T): T {
+  noteAwait<T>(position: number, value: T): T {
+    // When a function pauses, its callers reach their own awaits without starting another line.
+    if (!this.hasAwaited || this.line !== this.#lineAtAwait) this.#awaitLine = position;
+    this.#lineAtAwait = this.line;
     this.hasAwaited = true;
     if (value instanceof Promise) this.waits.push(value);
     return value;

@@ -1,6 +1,7 @@
 import { seededRandom } from '#engine/redis/index.ts';
 import { evaluateProgram } from './evaluate.ts';
 import { findEntries } from './modules/graph.ts';
+import { describePosition } from './position.ts';
 import type { Fault, RunSpec } from './run-spec.ts';
 import { VirtualProcess, type Machine, type World } from './virtual-process.ts';
 
@@ -46,14 +47,18 @@ export class ProcessTable {
   inject(fault: Fault): void {
     const machine = this.#machines.get(fault.process);
     if (!machine) throw new Error(`${fault.process} has no process.`);
-    this.injectedFaults.push(fault);
+    const { process, line } = describePosition(
+      this.#world.spec.files,
+      this.#findRunning(machine)?.meter.pausedLine ?? 0,
+    );
+    this.injectedFaults.push(fault.kind === 'kill' && process === fault.process && line ? { ...fault, line } : fault);
     if (fault.kind === 'start') this.#pendingStarts += 1;
     this.#apply(fault, machine);
   }
 
   #apply(fault: Fault, machine: Machine): void {
     this.#world.idle?.interrupt();
-    const running = this.processes.find((process) => process.machine === machine && process.endedAt === undefined);
+    const running = this.#findRunning(machine);
     switch (fault.kind) {
       case 'start':
         this.#pendingStarts -= 1;
@@ -75,6 +80,10 @@ export class ProcessTable {
       case 'skew':
         machine.skew = fault.ms;
     }
+  }
+
+  #findRunning(machine: Machine): VirtualProcess | undefined {
+    return this.processes.find((process) => process.machine === machine && process.endedAt === undefined);
   }
 
   #start(machine: Machine): void {

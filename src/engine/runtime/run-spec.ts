@@ -19,11 +19,13 @@ export interface ProgramFile {
   readonly startAt?: number;
 }
 
-export type Fault = { readonly at: number; readonly process: string } & (
-  | { readonly kind: 'start' | 'kill' | 'sigterm' }
-  /** `ms` is how long a freeze or disconnection lasts, or how far ahead a skewed clock is. */
-  | { readonly kind: 'freeze' | 'disconnect' | 'skew'; readonly ms: number }
-);
+export type Fault = { readonly at: number; readonly process: string } &
+  /** A run sets `line` on a kill that a harness injected, to the line that the process had reached. */
+  (
+    | { readonly kind: 'start' | 'kill' | 'sigterm'; readonly line?: number }
+    /** `ms` is how long a freeze or disconnection lasts, or how far ahead a skewed clock is. */
+    | { readonly kind: 'freeze' | 'disconnect' | 'skew'; readonly ms: number }
+  );
 
 export const DEFAULT_SETTINGS: Omit<RunSpec, 'files'> = {
   faults: [],

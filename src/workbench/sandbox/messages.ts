@@ -106,6 +106,9 @@ const result = v.looseObject({
     v.looseObject({ name: text, startedAt: time, endedAt: v.optional(time), exitCode: v.optional(v.number()) }),
   ),
   notices: v.optional(v.pipe(v.array(error), v.maxLength(MAX_MESSAGES))),
+  injectedFaults: v.optional(
+    v.array(v.object({ kind: v.picklist(['kill', 'start']), at: time, process: text, line: v.optional(v.number()) })),
+  ),
   calls: v.optional(v.array(v.object({ process: v.optional(text), line: v.optional(v.number()) }))),
   record,
 });
