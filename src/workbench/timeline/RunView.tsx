@@ -10,6 +10,7 @@ import { formatClock, needsClock } from './clock.ts';
 import { describeNextDue, phasesOf } from './due.ts';
 import { FaultForm } from './FaultForm.tsx';
 import { arrangeJobs } from './flows.ts';
+import { sortByFocus, type Focus } from './focus.ts';
 import { LOOKS } from './format.ts';
 import { JobStory } from './JobStory.tsx';
 import { Keys } from './Keys.tsx';
@@ -24,21 +25,23 @@ interface RunViewProps extends Run {
   readonly onAddFault?: ((fault: Fault) => void) | undefined;
   /** Whether a note beside the timeline already says when the next job is due. */
   readonly hasDueNote?: boolean;
+  /** Without it, the timeline opens on the whole run, with no job selected. */
+  readonly focus?: Focus | undefined;
 }
 
 /** A finished run: its timeline or table, the keys at the playhead and an explanation of the selected job. */
-export function RunView({ spec, result, onAddFault, hasDueNote }: RunViewProps): ReactNode {
+export function RunView({ spec, result, onAddFault, hasDueNote, focus }: RunViewProps): ReactNode {
   const run = useMemo(() => ({ spec, result }), [spec, result]);
   const { jobs, writesEndAt, jobsEndAt } = result.record;
-  const viewport = useViewport(run);
+  const viewport = useViewport(run, focus);
   const { period, playhead } = viewport;
   const [isTable, setTable] = useState(false);
-  const [chosen, setChosen] = useState<JobRecord>();
+  const [chosen, setChosen] = useState(focus?.jobs[0]);
   const [query, setQuery] = useState('');
   const [target, setTarget] = useState<{ process: string; at?: number }>();
 
   const isLarge = jobs.length > MAX_JOB_ROWS;
-  const nodes = useMemo(() => arrangeJobs(jobs), [jobs]);
+  const nodes = useMemo(() => arrangeJobs(focus && isLarge ? sortByFocus(jobs, focus) : jobs), [jobs, focus, isLarge]);
   const end = recordEnd(result);
   const found = useMemo(
     () => (isLarge && query ? nodes.filter(({ job }) => matches(job, query, end)) : nodes),

@@ -136,7 +136,7 @@ export const WorkerRow = memo(function WorkerRow({ x, run, row, onPress }: Worke
         )}
       </div>
       {faults.map((fault, i) => {
-        const text = describeFault(fault);
+        const text = describeFault(fault) + ('line' in fault ? ` after line ${fault.line}` : '');
         const next = faults[i + 1];
         const after = (next ? x(next.at) : right + 20) - x(fault.at);
         const isFlipped = i === 0 && after < text.length * CHARACTER_WIDTH && x(fault.at) > after;
@@ -151,7 +151,7 @@ export const WorkerRow = memo(function WorkerRow({ x, run, row, onPress }: Worke
             style={extentStyle(x, fault.at, faultEnd(fault))}
           >
             <b data-flipped={isFlipped || undefined}>
-              {[text, text.split(' for ')[0]!].find((label) => label.length * CHARACTER_WIDTH < room)}
+              {[text, text.split(/ for | after /)[0]!].find((label) => label.length * CHARACTER_WIDTH < room)}
             </b>
           </div>
         );

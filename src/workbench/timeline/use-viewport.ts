@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react';
 import type { Run } from '#engine/runtime/index.ts';
+import type { Focus } from './focus.ts';
 import { activePeriod, busiestMoment, MIN_PERIOD, wholeRun, type Period } from './layout.ts';
 
 interface Viewport {
@@ -16,11 +17,11 @@ interface Viewport {
 }
 
 /** The visible period and the playhead, which always stays inside it. A new run resets both. */
-export function useViewport(run: Run): Viewport {
+export function useViewport(run: Run, focus?: Focus): Viewport {
   const initial = useMemo(() => {
-    const period = activePeriod(run);
-    return { run, period, playhead: busiestMoment(run.result, period) };
-  }, [run]);
+    const period = focus?.period ?? activePeriod(run);
+    return { run, period, playhead: focus?.playhead ?? busiestMoment(run.result, period) };
+  }, [run, focus]);
   const [state, setState] = useState(initial);
   const { period, playhead } = state.run === run ? state : initial;
   const [from, to] = period;
@@ -38,7 +39,7 @@ export function useViewport(run: Run): Viewport {
     const start = clamp(playhead - length / 2, 0, end - length);
     show([start, start + length]);
   }
-  const fit = (): void => show(initial.period);
+  const fit = (): void => show(activePeriod(run));
   return { period, playhead, canZoomIn: to - from > MIN_PERIOD, canZoomOut: to - from < end, show, seek, zoom, fit };
 }
 
