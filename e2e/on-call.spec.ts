@@ -89,6 +89,7 @@ for (const { name, title } of INCIDENTS) {
     test.slow();
     await page.goto(`/on-call/#${name}`);
     await expect(page.getByRole('heading', { name: title })).toBeVisible();
+    await expect(page.getByRole('article', { name: title }).locator('.vignette')).toBeVisible();
     await expect(page.getByRole('radio')).toHaveCount(5, RUN);
     await press(page, 'Show me the cause');
     await press(page, 'Skip to the debrief');

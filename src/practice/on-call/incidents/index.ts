@@ -8,7 +8,7 @@ export interface IncidentSummary {
   readonly complaint: string;
   /** How the system is meant to work. May contain `code` in backticks. */
   readonly background: string;
-  /** The paths of the lessons that it assumes. Several are listed, so that they don't point to the cause. */
+  /** The paths of what to read first. List whole modules, unless a lesson covers the wrong causes too. */
   readonly assumes: readonly string[];
 }
 
@@ -21,7 +21,7 @@ export const INCIDENTS: readonly IncidentSummary[] = [
       'Our menu email goes out at 11:00. Yesterday and today it didn’t arrive until noon, when everyone had already bought lunch. Nobody has touched anything.',
     background:
       'A scheduler on the `menus` queue creates the jobs, and one worker sends the email. The schedule was set up on Friday.',
-    assumes: ['/r4-02/', '/r4-02/cron-or-interval/', '/r4-04/'],
+    assumes: ['/r4-02/', '/r4-04/'],
   },
   {
     name: 'refunds',
@@ -41,7 +41,7 @@ export const INCIDENTS: readonly IncidentSummary[] = [
       'P-117 and P-118 were express orders, and they came in well before the 09:00 van. It has just left without them, full of economy parcels. We started offering economy only this week.',
     background:
       'Each order is a job on the `packing` queue, and one packer works through them. Express should go first, then standard, then economy. Economy orders are held until the afternoon, unless the supervisor releases them early.',
-    assumes: ['/r4-01/promote-one-by-name/', '/r4-03/', '/r4-03/zpopmin/'],
+    assumes: ['/r4-01/', '/r4-03/'],
   },
   {
     name: 'reminders',
@@ -51,7 +51,7 @@ export const INCIDENTS: readonly IncidentSummary[] = [
       'Three patients have missed their appointments today, and none of them got a reminder. The texts were going out as usual first thing, until about the time of your maintenance this morning.',
     background:
       'A scheduler on the `texts` queue sends appointment reminders every hour. One worker sends all of the clinic’s texts.',
-    assumes: ['/r4-01/score-is-the-fire-time/', '/r4-02/', '/r4-02/upsert-no-duplicates/'],
+    assumes: ['/r4-01/', '/r4-02/'],
   },
   {
     name: 'auction',
@@ -61,7 +61,7 @@ export const INCIDENTS: readonly IncidentSummary[] = [
       'Lot 17 should have closed at 20:02. It is now 20:20, and the winner keeps ringing to ask whether she has won. Lot 16 closed on time.',
     background:
       'Each lot has a delayed job on the `auctions` queue that closes it. A bid in the last five minutes extends the auction by two minutes.',
-    assumes: ['/r4-01/score-is-the-fire-time/', '/r4-01/promote-one-by-name/', '/r4-04/'],
+    assumes: ['/r4-01/', '/r4-04/'],
   },
   {
     name: 'gift-cards',
@@ -71,6 +71,6 @@ export const INCIDENTS: readonly IncidentSummary[] = [
       'Bob paid for one gift card and got two, about a minute apart. Both codes work. He was honest enough to tell us, but I doubt that everyone will be. The company that prints the codes warned us about time-outs this morning.',
     background:
       'When an order is paid, the payment provider calls a webhook, which adds a job to the `cards` queue. A worker then issues the card.',
-    assumes: ['/production/at-least-once/', '/production/stalled-jobs/', '/production/memory/'],
+    assumes: ['/production/'],
   },
 ];
