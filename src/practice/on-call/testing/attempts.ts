@@ -15,6 +15,10 @@ const key = (value: string): Edit => [
   `callBank({ order, dollars, idempotencyKey: ${value} });`,
 ];
 const beforePaying = (code: string): Edit => ['await callBank(', `${code} await callBank(`];
+const storeKey = (seconds: number): Edit[] => [
+  beforePaying(`await redis.set(job.data.refundId, randomUUID(), 'EX', ${seconds}, 'NX');`),
+  key('await redis.get(job.data.refundId)'),
+];
 const release = (code: string): Edit => ['await queue.promoteJobs();', code];
 const promoteThen = (code: string): string =>
   `const jobs = await queue.getDelayed(); await queue.promoteJobs(); ${code}`;
@@ -30,6 +34,7 @@ const UPSERT_ALWAYS: Edit = ['if (!scheduler)', 'if (true)'];
 const cancelAmong = (jobs: string): Edit =>
   cancel(`for (const job of await ${jobs}) if (job.data.campaign === campaign) await job.remove();`);
 const CANCEL = cancelAmong('queue.getDelayed()');
+const remind = (options: string): Edit[] => [UPSERT_ALWAYS, CANCEL, ["pattern: '0 * * * *', tz: 'UTC'", options]];
 const RESCHEDULE = 'await job.changeDelay(job.data.endsAt - job.timestamp);';
 const delay = (value: string): Edit => ['job.data.endsAt - job.timestamp', value];
 const FROM_NOW = delay('job.data.endsAt - Date.now()');
@@ -72,8 +77,26 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
       'the job id as the key': [/7735 was owed \$27 and got \$18.*underpaid/, key('job.id')],
       'the timestamp as the key': [/7800 was owed \$30 and got \$15/, key('job.timestamp')],
       'keys that are kept in memory': [/7738/, key('(globalThis[job.data.refundId] ??= randomUUID())')],
+      'a key that expires before the third attempt': [/^Order 7744/, ...storeKey(120)],
+      'a key that expires during an outage': [/^Order 7745/, ...storeKey(600)],
+      'a new key for the last attempt': [/^Order 7744/, key('job.data.refundId + (job.attemptsMade === 2)')],
     },
     sound: {
+      'a random key that is stored for an hour': storeKey(3600),
+      'a long lock and infrequent checks for stalled jobs': [
+        key('job.data.refundId'),
+        ['refund, { connection', 'refund, { connection, lockDuration: 120_000, stalledInterval: 60_000'],
+      ],
+      'a rate limit, with several refunds at a time': [
+        key('job.data.refundId'),
+        ['refund, { connection', 'refund, { connection, concurrency: 3, limiter: { max: 10, duration: 60_000 }'],
+      ],
+      'retrying inside the handler': [
+        [
+          'await callBank({ order, dollars });',
+          'const pay = () => callBank({ order, dollars, idempotencyKey: job.data.refundId }); await pay().catch(pay);',
+        ],
+      ],
       'a random key saved with the job, and a longer timeout': [
         beforePaying('if (!job.data.key) await job.updateData({ ...job.data, key: randomUUID() });'),
         key('job.data.key'),
@@ -117,13 +140,32 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
   reminders: {
     symptom: /^The 15:00 reminders never went out/,
     wrong: {
-      'cancelling properly without reviving the schedule': [/^The 15:00 reminders never went out\.$/, CANCEL],
+      'cancelling properly without reviving the schedule': [
+        /^The 15:00 reminders never went out\. No scheduler will send [^.]+\.$/,
+        CANCEL,
+      ],
       'reviving the schedule without changing the cancellation': [/16:00 reminders never/, UPSERT_ALWAYS],
       'catching up at every start': [
         /Before 15:00/,
         UPSERT_ALWAYS,
         CANCEL,
         atStart("await queue.add('reminders', {});"),
+      ],
+      'a limit that outlasts the check': [/^The scheduler has a `limit`/, ...remind("pattern: '0 * * * *', limit: 12")],
+      'an end date': [/^The scheduler has a `limit`/, ...remind("pattern: '0 * * * *', endDate: '2026-01-01'")],
+      'a pattern for office hours': [/^No scheduler .* 19:00/, ...remind("pattern: '0 8-18 * * *'")],
+      'a pattern for weekdays': [/^No scheduler .* Sat 3 Feb/, ...remind("pattern: '0 * * * 1-5'")],
+      'a pattern for some months': [/^No scheduler .* Dec/, ...remind("pattern: '0 * * 1-11 *'")],
+      'an interval that drifts': [
+        /^Your schedule .* late/,
+        ...remind("every: 3_601_000, startDate: '2024-01-30T15:00Z'"),
+        ['if (true)', 'if (!scheduler.every)'],
+      ],
+      'adding only today’s reminders': [
+        /^No scheduler/,
+        CANCEL,
+        atStart(`for (let hour = 15; hour < 24; hour++)
+          await queue.add('reminders', {}, { jobId: 'at-' + hour, delay: Math.max(0, new Date().setHours(hour, 0, 0, 0) - Date.now()) });`),
       ],
       'searching the first 100 jobs': [/still went out/, UPSERT_ALWAYS, cancelAmong('queue.getDelayed(0, 99)')],
       'keeping the jobs in memory': [
@@ -146,6 +188,28 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
       ],
     },
     sound: {
+      'a time zone with daylight saving time': remind("pattern: '0 0 * * * *', tz: 'Europe/London'"),
+      'an interval that starts on the hour': [
+        ...remind("every: 3_600_000, startDate: '2024-01-30T15:00Z'"),
+        ['if (true)', 'if (!scheduler.every)'],
+      ],
+      'a new scheduler beside the stopped one': [UPSERT_ALWAYS, CANCEL, ["'reminders', hourly", "'hourly', hourly"]],
+      'two schedulers that take turns': [
+        ...remind("pattern: '0 */2 * * *'"),
+        atStart("await queue.upsertJobScheduler('odd', { pattern: '0 1-23/2 * * *' }, { name: 'reminders' });"),
+      ],
+      'catching up with a scheduler that runs once': [
+        UPSERT_ALWAYS,
+        CANCEL,
+        atStart(
+          "if (scheduler.next < Date.now()) await queue.upsertJobScheduler('once', { pattern: '45 * * * *', limit: 1 }, { name: 'reminders' });",
+        ),
+      ],
+      'putting the lost job back': [
+        CANCEL,
+        atStart(`if (scheduler.next < Date.now())
+          await redis.zadd('bull:texts:delayed', scheduler.next * 4096, 'repeat:reminders:' + scheduler.next);`),
+      ],
       'upserting at every start, and loading only the jobs that are due then': [
         UPSERT_ALWAYS,
         cancel(`for (const id of await redis.zrangebyscore('bull:texts:delayed', from, to))

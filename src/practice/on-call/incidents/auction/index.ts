@@ -1,6 +1,7 @@
 import { HOUR, MINUTE } from '#lib/time.ts';
-import { expectNone, patch } from '#practice/exercises/exercise.ts';
+import { patch } from '#practice/exercises/exercise.ts';
 import { formatTime } from '#lib/format-time.ts';
+import { expectNoJobs } from '../../failure/subject.ts';
 import { type Incident } from '../../incident.ts';
 import starter from './bids.js?raw';
 import harness from './saleroom.js?raw';
@@ -98,20 +99,23 @@ for (const job of await queue.getDelayed()) await reschedule(job);
     coverage:
       'We crashed your code after its writes while it started and handled requests, kept it down while a lot closed, and sent 160 bids on 40 lots in one millisecond. We didn’t run two copies of it, or keep it down for long in the middle of a bid.',
     judge: (lots) => [
-      expectNone(
+      expectNoJobs(
         lots.filter(({ endsAt, closes: [at = Infinity] }) => at > Math.max(endsAt, START + CALLED_AT) + TOLERANCE),
         `All ${lots.length} lots closed, and your deploy left none overdue.`,
         describe,
+        ({ lot, endsAt }) => ({ name: lot, at: endsAt }),
       ),
-      expectNone(
+      expectNoJobs(
         lots.filter(({ endsAt, closes: [at = Infinity] }) => at < endsAt),
         'No lot closed early.',
         describe,
+        ({ lot }) => ({ name: lot }),
       ),
-      expectNone(
+      expectNoJobs(
         lots.filter(({ closes }) => closes.length > 1),
         'No lot closed twice.',
         ({ lot, closes }) => `\`${lot}\` closed ${closes.length} times.`,
+        ({ lot }) => ({ name: lot }),
       ),
     ],
   },

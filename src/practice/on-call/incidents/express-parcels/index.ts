@@ -1,6 +1,7 @@
 import { HOUR, MINUTE } from '#lib/time.ts';
-import { expectNone, patch } from '#practice/exercises/exercise.ts';
+import { patch } from '#practice/exercises/exercise.ts';
 import { formatTime } from '#lib/format-time.ts';
+import { expectNoJobs, type Subject } from '../../failure/subject.ts';
 import { type Incident } from '../../incident.ts';
 import starter from './dispatch.js?raw';
 import harness from './warehouse.js?raw';
@@ -31,6 +32,12 @@ const isNew = ({ readyAt }: Parcel): boolean => readyAt > START + CALLED_AT;
 const dueBy = ({ readyAt }: Parcel): number => Math.max(readyAt, START + CALLED_AT) + DEADLINE;
 
 const describe = ({ parcel, service }: Parcel): string => `\`${parcel}\` (${service})`;
+
+const identify = ({ parcel, service }: Parcel, at: number): Subject => ({
+  name: parcel,
+  at,
+  ...(service === 'economy' && { action: 'release' }),
+});
 
 /** Each of a parcel's `times` at which a more urgent one was ready, earliest first. */
 function findOvertakes(
@@ -124,36 +131,41 @@ export const incident: Incident<readonly Parcel[]> = {
     coverage:
       'We crashed your code after its writes during orders and releases, and held 120 parcels that were ordered in one millisecond. We didn’t judge the order of the parcels that were already in `wait`, or let a held parcel become due during a release.',
     judge: (parcels) => [
-      expectNone(
+      expectNoJobs(
         findOvertakes(parcels, ({ starts }) => starts),
         'The packer always took the most urgent parcel.',
         ({ at, taken, skipped }) =>
           `At ${formatTime(at)}, the packer took ${describe(taken)} while ${describe(skipped)} was waiting.`,
+        ({ taken, at }) => identify(taken, at),
       ),
-      expectNone(
+      expectNoJobs(
         findOvertakes(parcels, ({ nextInWaitAt }) => (nextInWaitAt === undefined ? [] : [nextInWaitAt])),
         'The release never put an economy parcel ahead of a more urgent one.',
         ({ at, taken, skipped }) =>
           `During the release at ${formatTime(at)}, ${describe(taken)} was next in the \`wait\` list, ahead of ${describe(skipped)}. A packer that became free at that moment would have taken it, so restoring its priority afterwards is too late.`,
+        ({ taken, at }) => identify(taken, at),
       ),
-      expectNone(
+      expectNoJobs(
         parcels.filter(({ readyAt, starts }) => starts.some((at) => at < readyAt)),
         'Economy parcels were held until the release.',
         (parcel) => `${describe(parcel)} was packed before the release.`,
+        (parcel) => identify(parcel, parcel.starts[0]!),
       ),
-      expectNone(
+      expectNoJobs(
         findIgnoredReleases(parcels),
         'Packing began as soon as they were released.',
         ({ readyAt }) =>
           `The supervisor released the parcels at ${formatTime(readyAt)}, but the packer didn’t start one then.`,
+        (parcel) => identify(parcel, parcel.readyAt + GRACE),
       ),
-      expectNone(
+      expectNoJobs(
         parcels.filter((parcel) => parcel.starts.length !== 1 || parcel.starts[0]! > dueBy(parcel)),
         `All ${parcels.length} parcels were packed once.`,
         (parcel) =>
           parcel.starts.length > 1
             ? `${describe(parcel)} was packed more than once.`
             : `By ${formatTime(dueBy(parcel)).slice(0, 5)}, ${describe(parcel)} had not been packed.`,
+        (parcel) => identify(parcel, parcel.starts[1] ?? dueBy(parcel)),
       ),
     ],
   },

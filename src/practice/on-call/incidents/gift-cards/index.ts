@@ -1,5 +1,6 @@
 import { formatDuration, HOUR, MINUTE } from '#lib/time.ts';
-import { expectNone, patch } from '#practice/exercises/exercise.ts';
+import { patch } from '#practice/exercises/exercise.ts';
+import { expectNoJobs } from '../../failure/subject.ts';
 import { type Incident } from '../../incident.ts';
 import harness from './shop.js?raw';
 import starter from './webhook.js?raw';
@@ -8,7 +9,7 @@ interface Report {
   /** Times are in Unix ms. */
   readonly orders: readonly { readonly order: string; readonly paidAt: number; readonly issued: readonly number[] }[];
   /** Keys, other than streams, that mention an old order after two days and ten new orders. */
-  readonly leftovers: readonly string[];
+  readonly leftovers: readonly { readonly key: string; readonly order: string }[];
 }
 
 export const incident: Incident<Report> = {
@@ -78,21 +79,24 @@ export const incident: Incident<Report> = {
     coverage:
       'We crashed your code after its writes, and sent 1,100 orders in one millisecond between some calls and their repeats. A limit on the count that is higher than that would pass here and fail on a busier day. We didn’t repeat a call from before your deploy.',
     judge: ({ orders, leftovers }) => [
-      expectNone(
+      expectNoJobs(
         orders.filter(({ issued }) => issued.length > 1),
         'No order got a second card.',
         ({ order, issued }, count) =>
           `${count} of ${orders.length} orders got a second card. For \`${order}\`, it came ${formatDuration(issued[1]! - issued[0]!, 'coarse')} after the first.`,
+        ({ order }) => ({ name: order }),
       ),
-      expectNone(
+      expectNoJobs(
         orders.filter(({ paidAt, issued: [at = Infinity] }) => at > paidAt + MINUTE),
         `All ${orders.length.toLocaleString('en')} orders got a card within a minute.`,
         ({ order }) => `\`${order}\` did not get a card within a minute.`,
+        ({ order, paidAt }) => ({ name: order, at: paidAt + MINUTE }),
       ),
-      expectNone(
-        leftovers.toSorted(),
-        'After two days and ten new orders, no key outside the `events` stream mentioned an old order.',
-        (key) => `After two days and ten new orders, \`${key}\` still mentioned an old order.`,
+      expectNoJobs(
+        leftovers,
+        'Old orders were cleaned up.',
+        ({ key, order }) => `After two days and ten new orders, \`${key}\` still mentioned \`${order}\`.`,
+        ({ order }) => ({ name: order }),
       ),
     ],
   },

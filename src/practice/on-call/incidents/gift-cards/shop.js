@@ -68,8 +68,9 @@ const READ = {
   zset: (key) => redis.zrange(key, 0, -1),
 };
 const leftovers = [];
-for (const key of await redis.keys('*')) {
+for (const key of (await redis.keys('*')).toSorted()) {
   const text = JSON.stringify([key, await READ[await redis.type(key)]?.(key)]);
-  if (old.some((order) => text.includes(order))) leftovers.push(key);
+  const order = old.find((each) => text.includes(each));
+  if (order) leftovers.push({ key, order });
 }
 report({ orders: [...orders.values()].slice(5), leftovers });

@@ -1,7 +1,8 @@
 import { group, range } from 'd3-array';
 import { DAY, HOUR } from '#lib/time.ts';
-import { expectNone, patch } from '#practice/exercises/exercise.ts';
+import { patch } from '#practice/exercises/exercise.ts';
 import { formatDay } from '#lib/format-time.ts';
+import { expectNoJobs } from '../../failure/subject.ts';
 import { type Incident } from '../../incident.ts';
 import harness from './mailer.js?raw';
 import starter from './server.js?raw';
@@ -20,14 +21,15 @@ const CALLED_AT = 3 * DAY + 3.5 * HOUR;
 const LONDON = new Intl.DateTimeFormat('en-GB', { timeZone: 'Europe/London', timeStyle: 'short' });
 
 /** Describes each of `count` days on which `times` does not have exactly one menu, at 11:00. */
-function findWrongDays(times: readonly number[], firstDay: number, count: number): string[] {
+function findWrongDays(times: readonly number[], firstDay: number, count: number): { at: number; text: string }[] {
   const byDay = group(times, (time) => Math.floor(time / DAY) * DAY);
   return range(count).flatMap((offset) => {
     const day = Math.floor(START / DAY + firstDay + offset) * DAY;
     const menus = byDay.get(day)?.map((time) => LONDON.format(time)) ?? [];
     if (menus.join() === '11:00') return [];
     const outcome = ['no menu', `a menu at ${menus[0]} London time`][menus.length];
-    return `${formatDay(day)}: ${outcome ?? `${menus.length} menus, at ${menus.slice(0, 3).join(' and ')} London time`}`;
+    const text = `${formatDay(day)}: ${outcome ?? `${menus.length} menus, at ${menus.slice(0, 3).join(' and ')} London time`}`;
+    return { at: byDay.get(day)?.at(-1) ?? day + 11 * HOUR, text };
   });
 }
 
@@ -91,25 +93,29 @@ export const incident: Incident<Report> = {
     coverage:
       'We crashed your code after its writes, restarted it around 11:00 for four days, and asked BullMQ for the next year’s due times. We didn’t restart it while a menu was overdue, when an upsert can drop that menu.',
     judge: ({ sent, planned, hasEnd }) => [
-      expectNone(
+      expectNoJobs(
         sent.filter((time) => time > START + CALLED_AT && formatDay(time) === formatDay(START + CALLED_AT)),
         'Today’s menu was not sent again.',
         () => 'Today’s menu was sent again.',
+        (at) => ({ at }),
       ),
-      expectNone(
+      expectNoJobs(
         findWrongDays(sent, 4, 4),
         'The menu went out once at 11:00 on each of the next four days.',
-        (day) => `This is what went out on ${day}.`,
+        ({ text }) => `This is what went out on ${text}.`,
+        ({ at }) => ({ at }),
       ),
-      expectNone(
+      expectNoJobs(
         findWrongDays(planned, 8, 365),
         'It is scheduled for 11:00 on every day of the year after that.',
-        (day) => `This is what is scheduled for ${day}.`,
+        ({ text }) => `This is what is scheduled for ${text}.`,
+        ({ at }) => ({ at }),
       ),
-      expectNone(
+      expectNoJobs(
         hasEnd ? [hasEnd] : [],
         'The schedule has no limit or end date.',
         () => 'The scheduler has a `limit` or an `endDate`, so the menu will stop.',
+        () => ({ at: planned[0] ?? sent.at(-1)! }),
       ),
     ],
   },

@@ -18,14 +18,14 @@ const between = (low, high) => low + Math.floor(Math.random() * (high - low));
 let count = 0;
 
 // `loses` lists what the network drops in each attempt: its request or its reply.
-// With `crashes`, the worker is killed while it waits for that reply.
-function createJob(order, dollars, loses = [], crashes = false) {
+// With a `downtime` in ms, the worker is killed while it waits for that reply.
+function createJob(order, dollars, loses = [], downtime = 0) {
   const account = orders.get(order) ?? { order, owed: 0, paid: 0 };
   orders.set(order, {
     ...account,
     owed: account.owed + dollars,
     loses,
-    crashes,
+    downtime,
   });
   const data = { refundId: `R-${++count}`, order, dollars };
   const opts = { attempts: 3, backoff: 60_000, stackTraceLimit: 0 };
@@ -45,7 +45,7 @@ async function runBank() {
     const { order, dollars, idempotencyKey, replyTo } = JSON.parse(request);
     const account = orders.get(order) ?? {};
     const loses = account.loses?.shift();
-    if (loses && account.crashes) void restart();
+    if (loses && account.downtime) void restart(account.downtime);
     if (loses === 'request') continue;
     await sleep(between(300, 900));
     if (!keys.has(JSON.stringify(idempotencyKey))) {
@@ -70,8 +70,8 @@ await until(15);
 await approve(7735, 9);
 await approve(7735, 9);
 await approve(7736, between(5, 40), ['request', 'request']);
-await approve(7737, between(5, 40), ['request'], true);
-await approve(7738, between(5, 40), ['reply'], true);
+await approve(7737, between(5, 40), ['request'], 50);
+await approve(7738, between(5, 40), ['reply'], 50);
 await sleep(5 * 60_000);
 
 // The queue is recreated, so its job ids start again at 1.
@@ -83,10 +83,15 @@ for (let order = 7739; order <= 7743; order++) {
 // A third mug comes back. Like the first, its refund is job 6.
 await approve(7735, 9);
 
+// A key has to last until the final attempt, and through an outage.
+await approve(7744, between(5, 40), ['reply', 'reply']);
+await sleep(5 * 60_000);
+await approve(7745, between(5, 40), ['reply'], 15 * 60_000);
+
 // A recall is approved all at once, and each order has two identical refunds.
 const recall = Array.from({ length: 12 * scale }, (_, n) => 7800 + (n >> 1));
 console.log('support approved two refunds of $15 for each order in a recall');
 await queue.addBulk(recall.map((order) => createJob(order, 15)));
 
-await until(55);
+await until(80);
 report([...orders.values()].filter(({ order }) => order > 7734));

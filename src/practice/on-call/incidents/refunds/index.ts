@@ -1,5 +1,6 @@
-import { HOUR, MINUTE } from '#lib/time.ts';
-import { expectNone, patch } from '#practice/exercises/exercise.ts';
+import { MINUTE } from '#lib/time.ts';
+import { patch } from '#practice/exercises/exercise.ts';
+import { expectNoJobs } from '../../failure/subject.ts';
 import { type Incident } from '../../incident.ts';
 import harness from './bank.js?raw';
 import starter from './worker.js?raw';
@@ -19,7 +20,7 @@ export const incident: Incident<readonly Account[]> = {
   queue: 'bull:refunds',
   startTime: Date.UTC(2024, 1, 5, 14),
   calledAt: 14 * MINUTE,
-  duration: HOUR,
+  duration: 90 * MINUTE,
   program: 'worker',
   cause: 'The handler threw an error after the bank had paid, and the retry paid again.',
   wrongCauses: [
@@ -58,7 +59,7 @@ export const incident: Incident<readonly Account[]> = {
     title: 'A retry repeats a payment',
     symptom:
       'The bank paid, but its reply never arrived. The handler timed out, so BullMQ ran it again from the start a minute later.',
-    goal: 'From now on, pay every refund exactly once. The network loses some requests and some replies. An order can have several refunds, and many can be approved in the same millisecond. Partway through, the queue is recreated and its job ids start again at 1.',
+    goal: 'From now on, pay every refund exactly once. The network loses some requests and some replies, and your worker can be down for 15 minutes. An order can have several refunds, and many can be approved in the same millisecond. Partway through, the queue is recreated and its job ids start again at 1.',
     hints: [
       'After a timeout, the worker can’t tell whether the request or the reply was lost. Only the bank knows, so the handler has to be safe to repeat.',
       '`callBank` accepts an `idempotencyKey`. It must be the same for every attempt at one refund, and different for every other refund.',
@@ -73,18 +74,20 @@ export const incident: Incident<readonly Account[]> = {
       'With an idempotency key, the bank recognises a repeated request and pays only once, so retrying is safe. The key has to identify the refund itself. An order can have two refunds, two jobs can have the same timestamp, and an automatic job id can be reused.',
     harness: { name: 'bank.js', source: harness },
     coverage:
-      'We lost requests and replies, killed your worker while it waited for the bank, and approved 120 refunds in one millisecond. We didn’t run two workers. Finance still has to recover the two payments that were made twice.',
+      'We lost up to two requests or replies for a refund, killed your worker while it waited for the bank, kept it down for 15 minutes, and approved 120 refunds in one millisecond. We didn’t run two workers. A stored key that expires can pass here and still pay twice after a longer outage. Finance still has to recover the two payments that were made twice.',
     judge: (accounts) => [
-      expectNone(
+      expectNoJobs(
         accounts.filter(({ owed, paid }) => paid > owed),
         'Nobody was paid too much.',
         describe,
+        ({ order }) => ({ name: order }),
       ),
-      expectNone(
+      expectNoJobs(
         // An amount that is not a number is reported as null.
         accounts.filter(({ owed, paid }) => !(paid >= owed)),
         `All ${accounts.length} orders were refunded in full.`,
         describe,
+        ({ order }) => ({ name: order }),
       ),
     ],
   },

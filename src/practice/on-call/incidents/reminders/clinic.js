@@ -1,8 +1,9 @@
 // Schedules and cancels campaigns, and records every text that is sent.
-import { Queue } from 'bullmq';
+import { defaultRepeatStrategy, Queue } from 'bullmq';
 import * as supervisor from '../../../exercises/supervisor.js';
 
 const { connection, QuietWorker, redis, restart, scale, send } = supervisor;
+const HOUR = 3_600_000;
 const queue = new Queue('texts', { connection });
 const reminders = [];
 const campaigns = [];
@@ -48,6 +49,34 @@ async function findLeftovers() {
   return leftovers;
 }
 
+// Returns a scheduler's first two runs in the hour that starts at `hour`.
+function findRuns({ next, every, pattern, tz }, hour) {
+  function after(time) {
+    if (time < next) return next;
+    if (every) return time + every - ((time - next) % every);
+    return defaultRepeatStrategy(time, { pattern, tz });
+  }
+  const first = after(hour - 1);
+  return [first, first && after(first)].filter((at) => at < hour + HOUR);
+}
+
+// Samples every hour of the day, day of the week, day of the month and month.
+async function readSchedule() {
+  const all = await queue.getJobSchedulers();
+  const schedulers = all.filter(({ name }) => name === 'reminders');
+  const endless = schedulers.filter(({ limit, endDate }) => !limit && !endDate);
+  const running = endless.filter(({ next }) => next > Date.now());
+  const planned = [];
+  for (let n = 0; n < 366 * 24;) {
+    const hour = (Math.ceil(Date.now() / HOUR) + n) * HOUR;
+    const runs = running.flatMap((scheduler) => findRuns(scheduler, hour));
+    planned.push({ hour, runs });
+    if (n < 24) n += 1;
+    else n += n < 31 * 24 ? 24 : 28 * 24;
+  }
+  return { planned, hasEnd: endless.length < schedulers.length };
+}
+
 await until(8.1);
 await send(schedule('check-up', 9.5, ['ann', 'bob', 'cho']));
 await until(8.5);
@@ -79,4 +108,9 @@ await restart(30 * 60_000);
 await until(17.2);
 
 const leftovers = (await findLeftovers()).filter((key) => !old.includes(key));
-supervisor.report({ reminders, campaigns, leftovers });
+supervisor.report({
+  reminders,
+  campaigns,
+  leftovers,
+  ...(await readSchedule()),
+});

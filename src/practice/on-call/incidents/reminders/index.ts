@@ -1,6 +1,7 @@
 import { HOUR, MINUTE } from '#lib/time.ts';
-import { expectNone, patch } from '#practice/exercises/exercise.ts';
-import { formatTime } from '#lib/format-time.ts';
+import { patch } from '#practice/exercises/exercise.ts';
+import { formatDay, formatTime } from '#lib/format-time.ts';
+import { expectNoJobs } from '../../failure/subject.ts';
 import { type Incident } from '../../incident.ts';
 import starter from './api.js?raw';
 import harness from './clinic.js?raw';
@@ -8,9 +9,18 @@ import harness from './clinic.js?raw';
 /** Times are in Unix ms. */
 interface Report {
   readonly reminders: readonly number[];
+  /** A sample of the next year's hours, each with up to two runs from every scheduler that has no end. */
+  readonly planned: readonly Hour[];
+  /** Whether a scheduler of reminders has a `limit` or an `endDate`. */
+  readonly hasEnd: boolean;
   readonly campaigns: readonly Campaign[];
   /** Hashes of jobs that are in none of the queue's lists or sets, apart from those that the old code left. */
   readonly leftovers: readonly string[];
+}
+
+interface Hour {
+  readonly hour: number;
+  readonly runs: readonly number[];
 }
 
 interface Campaign {
@@ -27,6 +37,16 @@ const CALLED_AT = 7 * HOUR;
 const HOURS = [0.5, 1.5, 2.5].map((hours) => START + CALLED_AT + hours * HOUR);
 
 const isOnTime = (at: number, due: number): boolean => at >= due && at < due + MINUTE;
+
+const isWrong = ({ hour, runs }: Hour): boolean => runs.length !== 1 || !isOnTime(runs[0]!, hour);
+
+function describePlan({ hour, runs }: Hour, hasEnd: boolean): string {
+  const reminders = `the ${formatTime(hour).slice(0, 5)} reminders on ${formatDay(hour)}`;
+  if (runs.length > 0) return `Your schedule will send ${reminders} ${runs.length > 1 ? 'more than once' : 'late'}.`;
+  return hasEnd
+    ? 'The scheduler has a `limit` or an `endDate`, so the reminders will stop.'
+    : `No scheduler will send ${reminders}.`;
+}
 
 const wasDelivered = ({ patients, sent, sendAt }: Campaign): boolean =>
   sent.length === patients.length &&
@@ -83,7 +103,7 @@ export const incident: Incident<Report> = {
     title: 'Removing one run ends a schedule',
     symptom:
       'Cancelling the 11:00 campaign also took the 11:00 reminder job out of `delayed`. Each run is created when a worker takes the previous one, so the chain ended there.',
-    goal: 'Get the reminders going again from 15:00, once an hour on the hour, even while your code is down. You may send one batch to catch up before then. From now on, a cancelled campaign must send nothing and leave no job hashes behind, even if the old code scheduled it. Every other campaign must go out on time.',
+    goal: 'From 15:00, a scheduler must send the reminders on the hour, every hour of every day, even while your code is down. You may send one batch to catch up before then. From now on, a cancelled campaign must send nothing and leave no job hashes behind, even if the old code scheduled it. Every other campaign must go out on time.',
     hints: [
       'A score only says when a job is due. What else could be due at the same time as a campaign?',
       '`queue.getDelayed()` returns jobs with their `data`, and `job.remove()` deletes both the id and the hash.',
@@ -108,35 +128,44 @@ export const incident: Incident<Report> = {
       'Choose jobs by what they are rather than when they are due, and remove them through BullMQ, which deletes their hashes and refuses to delete a scheduler’s next run. On a large queue, record each campaign’s job ids so that you don’t have to load every job. The repair upserts the scheduler only if its next job is missing, so it is safe at every start.',
     harness: { name: 'clinic.js', source: harness },
     coverage:
-      'We crashed your code after its writes, kept it down at 16:00, and scheduled four campaigns of 120 patients in one millisecond. We didn’t cancel a campaign while it was being sent, or ask you to delete the hashes that the old code left.',
-    judge: ({ reminders, campaigns, leftovers }) => [
-      expectNone(
-        HOURS.map((hour) => ({ hour, runs: reminders.filter((at) => at >= hour && at < hour + HOUR) })).filter(
-          ({ hour, runs }) => runs.length !== 1 || !isOnTime(runs[0]!, hour),
-        ),
+      'We crashed your code after its writes, kept it down at 16:00, and scheduled four campaigns of 120 patients in one millisecond. We watched three hours of reminders, and checked the schedule for a sample of hours in the next year. We didn’t cancel a campaign while it was being sent, or ask you to delete the hashes that the old code left.',
+    judge: ({ reminders, planned, hasEnd, campaigns, leftovers }) => [
+      expectNoJobs(
+        HOURS.map((hour) => ({ hour, runs: reminders.filter((at) => at >= hour && at < hour + HOUR) })).filter(isWrong),
         'Reminders went out once on every hour from 15:00.',
         ({ hour, runs }) =>
           `The ${formatTime(hour).slice(0, 5)} reminders ${['never went out', 'were late'][runs.length] ?? `went out ${runs.length} times`}.`,
+        ({ hour }) => ({ at: hour }),
       ),
-      expectNone(
+      expectNoJobs(
         reminders.filter((at) => at > START + CALLED_AT && at < HOURS[0]!).slice(1),
         'At most one batch went out before then.',
         (_, count) => `Before 15:00, the reminders went out ${count + 1} times.`,
+        (at) => ({ at }),
       ),
-      expectNone(
+      expectNoJobs(
+        planned.filter(isWrong),
+        'They are scheduled to continue, with no limit or end date.',
+        (hour) => describePlan(hour, hasEnd),
+        ({ hour }) => ({ at: hour }),
+      ),
+      expectNoJobs(
         campaigns.filter(({ isCancelled, sent }) => isCancelled && sent.length > 0),
         'The cancelled campaigns sent nothing.',
         ({ campaign }) => `\`${campaign}\` was cancelled, but it still went out.`,
+        ({ campaign }) => ({ name: campaign }),
       ),
-      expectNone(
+      expectNoJobs(
         campaigns.filter((campaign) => !campaign.isCancelled && !wasDelivered(campaign)),
         'The other campaigns went out on time.',
         ({ campaign }) => `\`${campaign}\` was not cancelled, but it didn’t reach each patient once and on time.`,
+        ({ campaign }) => ({ name: campaign }),
       ),
-      expectNone(
+      expectNoJobs(
         leftovers.toSorted(),
         'No job hashes were left behind.',
         (key) => `The hash \`${key}\` was left behind after its job was removed.`,
+        (key) => ({ name: key.slice('bull:texts:'.length) }),
       ),
     ],
   },
