@@ -58,7 +58,7 @@ const PICTURES: Readonly<Record<string, ReactNode>> = {
       <Stroke d="M22 30v94M118 30v94" />
       <Customer x={56} y={112} mood="unhappy" />
       {range(7).map((n) => (
-        <path key={n} d={`M${14 + 16 * n} 14h16v16a8 8 0 0 1-16 0z`} fill={n % 2 ? WHITE : RED} />
+        <path key={n} d={`M${14 + 16 * n} 14h16v16a8 8 0 0 1-16 0z`} fill={n % 2 ? WHITE : RED} stroke={RED} />
       ))}
       <rect x={14} y={102} width={112} height={22} rx={3} fill={PURPLE} />
       <path d="M84 94c0-16 28-16 28 0v8h-28z" fill={GOLD} />
