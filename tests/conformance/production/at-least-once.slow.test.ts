@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { Queue, Worker, type Job, type WorkerOptions } from 'bullmq';
+import { Redis } from 'ioredis';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { DEFAULT_SETTINGS } from '#engine/runtime/run-spec.ts';
 import { run } from '#engine/runtime/run.ts';
@@ -63,6 +64,30 @@ describe('a lease', () => {
   test('is neither shortened nor revived by a renewal with XX GT', async () => {
     await real.call('ZADD', 'leases', '45', 'pay');
     expect(await real.call('ZADD', 'leases', 'XX', 'GT', 'CH', '40', 'pay', '60', 'finished')).toBe(0);
+  });
+});
+
+describe('a transaction', () => {
+  function connect(): Redis {
+    const redis = new Redis(real.queueOptions.connection);
+    onTestFinished(() => redis.disconnect());
+    return redis;
+  }
+
+  test('writes nothing if the connection closes before EXEC', async () => {
+    const redis = connect();
+    await redis.multi({ pipeline: false });
+    expect(await redis.hset('abandoned', 'pay', 1)).toBe('QUEUED');
+    await redis.quit();
+    expect(await real.call('EXISTS', 'abandoned')).toBe(0);
+  });
+
+  test('returns the error of a failed command, and keeps the other write', async () => {
+    const redis = connect();
+    await redis.set('delayed', 'not a sorted set');
+    const results = await redis.multi().hset('priorities', 'pay', 1).zadd('delayed', 60, 'pay').exec();
+    expect(results?.map(([error]) => error?.message)).toEqual([undefined, expect.stringContaining('WRONGTYPE')]);
+    expect(await redis.hget('priorities', 'pay')).toBe('1');
   });
 });
 

@@ -74,10 +74,15 @@ export const GLOSSARY = {
     meaning:
       'A Lua program that Redis runs atomically. It receives keys and arguments, calls commands and returns a reply.',
   },
+  transaction: {
+    term: 'transaction',
+    meaning:
+      'A group of commands that Redis queues after `MULTI` and runs atomically on `EXEC`. If one of them fails while it runs, the others still take effect.',
+  },
   hash: {
     term: 'hash',
     meaning:
-      'A Redis key that holds named fields, like a small object. `HSET` writes a field and `HGET` reads it. Each job keeps its data and options in a hash.',
+      'A Redis key that holds named fields, like a small object. `HSET` writes a field and `HGET` reads it. BullMQ keeps each job’s data and options in a hash.',
   },
   'hash-tag': {
     term: 'hash tag',
