@@ -1,16 +1,26 @@
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { EDITION, EMPTY_PROGRESS, markReached, markRead } from '#progress/progress.ts';
 import { hasFinished, stopsLeft } from '#progress/stops.ts';
 import { RELEASES } from '../../tests/released/releases.ts';
+import { withoutDeeper } from './build/course-files.ts';
 import { coursePage } from './course-map.ts';
 import { rateSkill, SKILLS } from './finish/skills.ts';
-import { CORE_PATH, describePosition, FINISH_PATH, groupOf } from './routes.ts';
+import { CORE_LESSONS, CORE_PATH, describePosition, FINISH_PATH, groupOf } from './routes.ts';
 import { estimateTime, STOPS } from './stops.ts';
 
 const CORE_URLS = CORE_PATH.map(({ url }) => url);
 
 test('has an existing stop for each entry of the core path, then the closing page', () => {
   expect(STOPS.core.map(({ url }) => url)).toEqual([...CORE_URLS, FINISH_PATH]);
+});
+
+test.each(CORE_LESSONS)('keeps script names, full key names and EchoMQ in the closing section of %s', (url) => {
+  const [file] = globSync(`content${url.slice(0, -1)}{,/index}.mdx`);
+  const openText = withoutDeeper(readFileSync(file!, 'utf8'));
+  const sections = openText.slice(openText.indexOf('<Hero>')).split(/^## /m);
+  expect(sections.at(-1)).toMatch(/^Inside BullMQ\n/);
+  expect(sections.slice(0, -1).join('')).not.toMatch(/EchoMQ|\b(?:emq|bull):|`[a-z]+[A-Z]\w+-\d+`|<RealCode/);
 });
 
 test('gives every lesson, step and incident a time, and no edition later than the current one', () => {
@@ -46,7 +56,7 @@ test('counts steps and the exercises of lessons as coding time', () => {
     { kind: 'lesson', url: '/r4-03/zpopmin/', title: 'With an exercise', minutes: 59 },
     { kind: 'step', url: '/build/#step-1', title: 'Step', minutes: 66 },
   ] as const;
-  expect(estimateTime(stops)).toEqual({ reading: '1 h', coding: '1 h 10 min' });
+  expect(estimateTime(stops)).toEqual({ reading: '1 h', coding: '1 h 15 min' });
 });
 
 test('lists every stop of the core path on the closing page', () => {

@@ -9,10 +9,10 @@ import { exerciseOn, questionsOn } from './build/course-files.ts';
 import { coursePage, LESSONS, type CoursePage } from './course-map.ts';
 import { CORE_PATH, FINISH_PATH } from './routes.ts';
 
-/** Estimates of coding time. */
-const STEP_MINUTES = [10, 10, 5, 20, 15, 30];
-const INCIDENT_MINUTES = 15;
-const EXERCISE_MINUTES = 5;
+/** Estimates of coding time, including failed attempts, for a reader who is new to Redis and Lua. */
+const STEP_MINUTES = [10, 15, 10, 30, 15, 50];
+const INCIDENT_MINUTES = 25;
+const EXERCISE_MINUTES = 10;
 
 /** The edition of the course that added each step and incident, by name. */
 const STEP_EDITIONS: Readonly<Record<string, number>> = {
