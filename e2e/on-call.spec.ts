@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { patch } from '#practice/exercises/exercise.ts';
 import { INCIDENTS } from '#practice/on-call/incidents/index.ts';
+import { ATTEMPTS } from '#practice/on-call/testing/attempts.ts';
 import { expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 
@@ -82,6 +84,29 @@ test('on a small phone, a reader takes the last incident from complaint to debri
   await expect(page.getByRole('link', { name: title })).toBeFocused();
   await expect(card(page, title)).toContainText('Solved');
   await expect(page.getByText('6 of 6 solved')).toBeVisible();
+});
+
+test('a fix opened from a file fails with the line where it was killed and the job that it lost', async ({ page }) => {
+  test.slow();
+  await page.goto('/on-call/#auction');
+  await expect(page.getByRole('radio')).toHaveCount(5, RUN);
+  await press(page, 'Show me the cause');
+  const open = (source: string) =>
+    page
+      .getByLabel('Open a file')
+      .setInputFiles({ name: 'fix.js', mimeType: 'text/javascript', buffer: Buffer.from(source) });
+  await open('');
+  await expect(page.getByText('fix.js was not opened because it is empty.')).toBeVisible();
+
+  const [, ...edits] = ATTEMPTS.auction!.wrong['removing the job and adding it again']!;
+  await open(patch(readFileSync('src/practice/on-call/incidents/auction/bids.js', 'utf8'), ...edits));
+  await expect(page.getByText('Opened fix.js.')).toBeVisible();
+  await press(page, 'Check');
+  await expect(page.getByRole('status', { name: 'Result' })).toContainText('killed after line 23', RUN);
+  await expect(page.getByRole('log', { name: 'Console' })).toContainText('killed bids.js after line 23');
+  await expect(page.getByRole('button', { name: 'close #lot-19', pressed: true })).toBeVisible();
+  await expect(page.getByRole('slider', { name: 'Playhead' })).toHaveAttribute('aria-valuetext', /^1 h 36 min/);
+  await expectNoAxeViolations(page);
 });
 
 for (const { name, title } of INCIDENTS) {

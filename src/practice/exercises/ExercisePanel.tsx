@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useSyncExternalStore, type ReactNode } from 'react';
+import { useEffect, useMemo, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { withoutBase } from '#lib/base-path.ts';
 import { isSolved, markSolved } from '#progress/exercises.ts';
 import { getProgress, updateProgress, watchProgress } from '#progress/progress-store.ts';
@@ -10,7 +10,11 @@ import { formatMoment } from '#lib/format-time.ts';
 import { DEFAULT_SETTINGS } from '#engine/runtime/index.ts';
 import { askSandbox, runInSandbox } from '#workbench/sandbox/client.ts';
 import { Console } from '#workbench/Console.tsx';
+import type { LineMark } from '#workbench/editor/code-view.ts';
 import { Editor } from '#workbench/editor/Editor.tsx';
+import { OpenFile } from '#workbench/editor/OpenFile.tsx';
+import { readFiles } from '#workbench/program/open-files.ts';
+import type { Focus } from '#workbench/timeline/focus.ts';
 import { RunView } from '#workbench/timeline/RunView.tsx';
 import { useRun, type Run, type Task } from '#workbench/sandbox/use-run.ts';
 import { checkExercise, type Verdict } from './check.ts';
@@ -44,19 +48,32 @@ const CHECK: Task<Attempt, Verdict> = {
   sandboxes: 3,
 };
 
+interface ExplainedVerdict extends Verdict {
+  readonly mark?: LineMark;
+  readonly focus?: Focus;
+}
+
 interface ExercisePanelProps {
   /** Progress and the draft are stored under this name. */
   readonly name: string;
   readonly exercise: Exercise;
+  readonly canOpenFile?: boolean;
+  /** Adds detail to a verdict before it is shown. */
+  readonly explain?: (verdict: Verdict) => ExplainedVerdict;
 }
 
 /** An opened exercise: the editor, the verdict, help, and the run that was judged. */
-export function ExercisePanel({ name, exercise }: ExercisePanelProps): ReactNode {
+export function ExercisePanel({ name, exercise, canOpenFile, explain }: ExercisePanelProps): ReactNode {
   const { starter, harness, replicas = [starter.name] } = exercise;
   const draft = useDraft(`exercise/${name}`, starter);
   const { source } = draft.file;
   const run = useRun(CHECK);
-  const { state, result: verdict } = run;
+  const { state, result } = run;
+  const verdict = useMemo<ExplainedVerdict | undefined>(
+    () => (result && explain ? explain(result) : result),
+    [result, explain],
+  );
+  const [isOpening, setOpening] = useState(false);
   const hasSolved = useSyncExternalStore(
     watchProgress,
     () => isSolved(getProgress(), name),
@@ -79,11 +96,22 @@ export function ExercisePanel({ name, exercise }: ExercisePanelProps): ReactNode
             <strong>Output of this run.</strong> {describeTimes(verdict.spec.startTime)}
           </p>
           <Console lines={verdict.result.lines} errors={verdict.result.errors} />
-          <RunView spec={verdict.spec} result={verdict.result} />
+          <RunView spec={verdict.spec} result={verdict.result} focus={verdict.focus} />
         </>
       ),
     [verdict],
   );
+
+  async function openFile(chosen: readonly File[]): Promise<void> {
+    setOpening(true);
+    try {
+      const file = (await readFiles(chosen))[0]!;
+      draft.store.add(file.name, { ...starter, source: file.source });
+    } catch (error) {
+      draft.store.reportError(error);
+    }
+    setOpening(false);
+  }
 
   async function check(): Promise<void> {
     const outcome = await run.start({ exercise, source });
@@ -97,13 +125,13 @@ export function ExercisePanel({ name, exercise }: ExercisePanelProps): ReactNode
         isSaved={draft.isSaved}
         onChange={draft.store.edit}
         onFocus={run.prepare}
-        mark={errorLine === undefined ? undefined : { line: errorLine }}
+        mark={errorLine === undefined ? verdict?.mark : { line: errorLine }}
       />
       <div>
         <div className="exercise-actions">
           <Button
             main
-            disabled={state === 'running'}
+            disabled={state === 'running' || isOpening}
             onFocus={run.prepare}
             onPointerEnter={run.prepare}
             onClick={() => void check()}
@@ -116,6 +144,7 @@ export function ExercisePanel({ name, exercise }: ExercisePanelProps): ReactNode
           <Button disabled={source === starter.source} onClick={draft.store.reset}>
             Reset code
           </Button>
+          {canOpenFile && <OpenFile onOpen={(chosen) => void openFile(chosen)} />}
         </div>
         <DraftStatus {...draft} />
       </div>

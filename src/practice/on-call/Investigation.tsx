@@ -1,4 +1,4 @@
-import { useMemo, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
+import { useCallback, useMemo, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { formatDay, formatTime } from '#lib/format-time.ts';
 import { incidentState, isDiagnosed, markDiagnosed, ON_CALL_PATH } from '#progress/incidents.ts';
@@ -7,10 +7,12 @@ import { Button } from '#ui/controls/buttons.tsx';
 import { Prose } from '#ui/Prose.tsx';
 import { useNextStop } from '#ui/use-next-stop.ts';
 import { listDrafts } from '#workbench/drafts/store.ts';
+import type { Verdict } from '#practice/exercises/check.ts';
 import { ExercisePanel } from '#practice/exercises/ExercisePanel.tsx';
 import { Debrief } from './Debrief.tsx';
 import { Diagnosis } from './Diagnosis.tsx';
 import { Examiner } from './examiner/Examiner.tsx';
+import { explainFailure } from './failure/explain-failure.ts';
 import { toExercise, type Incident } from './incident.ts';
 import { Logs } from './Logs.tsx';
 import type { Scene } from './scene.ts';
@@ -25,6 +27,7 @@ interface InvestigationProps {
 /** The five steps of an opened incident. The code stays hidden until the cause is known. */
 export function Investigation({ name, incident, scene }: InvestigationProps): ReactNode {
   const exercise = useMemo(() => toExercise(incident), [incident]);
+  const explain = useCallback((verdict: Verdict) => explainFailure(incident, verdict), [incident]);
   const state = useSyncExternalStore(watchProgress, () => incidentState(getProgress(), name));
   const hasNamedCause = useSyncExternalStore(watchProgress, () => isDiagnosed(getProgress(), name));
   const next = useNextStop(`${ON_CALL_PATH}#${name}`);
@@ -93,7 +96,7 @@ export function Investigation({ name, incident, scene }: InvestigationProps): Re
               {incident.list &&
                 ' A request counts as finished when your code asks for the next one. If it is killed before then, the request is sent again. Requests also come in bursts.'}
             </p>
-            <ExercisePanel name={name} exercise={exercise} />
+            <ExercisePanel name={name} exercise={exercise} explain={explain} canOpenFile />
             {/* It sticks to the window once solved, because the run's timeline comes between the verdict and the debrief. */}
             <div className="incident-onward" data-solved={state === 'solved' || undefined}>
               {state === 'solved' && <strong>✓ Incident solved</strong>}
