@@ -3,7 +3,7 @@ export const TOOL_PAGES = {
   review: {
     title: 'Review',
     description: 'Test what you have learned about Redis sorted sets and job queues with questions from the lessons.',
-    claim: 'Check what you remember. Predict questions come back with new data, and Explain questions are repeated.',
+    claim: 'Check what you remember. Answer the questions again, some with new numbers.',
     // Directly after the last lesson.
     order: 0,
   },
