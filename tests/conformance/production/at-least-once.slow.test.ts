@@ -47,6 +47,12 @@ async function expire(key: string): Promise<void> {
   await real.call('PEXPIRE', queue.toKey(key), '0');
 }
 
+function connect(): Redis {
+  const redis = new Redis(real.queueOptions.connection);
+  onTestFinished(() => redis.disconnect());
+  return redis;
+}
+
 describe('a lease', () => {
   test('goes to one worker if the claim is a script, and to both if it is not', async () => {
     const script = `
@@ -68,12 +74,6 @@ describe('a lease', () => {
 });
 
 describe('a transaction', () => {
-  function connect(): Redis {
-    const redis = new Redis(real.queueOptions.connection);
-    onTestFinished(() => redis.disconnect());
-    return redis;
-  }
-
   test('writes nothing if the connection closes before EXEC', async () => {
     const redis = connect();
     await redis.multi({ pipeline: false });
