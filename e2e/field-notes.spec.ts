@@ -68,6 +68,15 @@ test('a link to a group opens it', async ({ page }) => {
   await expect(page.getByRole('link', { name: 'read ECONNRESET' })).toBeInViewport();
 });
 
+test('a group lists its notes across the width of a laptop', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.goto(`${PAGE}#connection-errors`);
+  const notes = page.getByRole('list', { name: 'Can’t reach Redis' }).getByRole('listitem');
+  await expect(notes.first()).toBeVisible();
+  const [first, third] = [(await notes.first().boundingBox())!, (await notes.nth(2).boundingBox())!];
+  expect(third.x + third.width - first.x).toBeGreaterThan(1200);
+});
+
 test('the filter takes a stack trace or a few words, and says when nothing matches', async ({ page }) => {
   await page.goto(PAGE);
   const filter = page.getByRole('search', { name: 'Field notes' });
