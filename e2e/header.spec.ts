@@ -94,7 +94,7 @@ test.describe('without JavaScript', () => {
     await page.goto(LESSON);
     expect((await headerOf(page).boundingBox())!.height).toBeLessThan(60);
     for (const [name, links] of [
-      ['Practice', ['Review', 'Build a queue', 'On call', 'Workshop']],
+      ['Practice', ['Review', 'Build a queue', 'On call', 'Workshop', 'Teach this in an hour']],
       ['Tools', ['Lab', 'Playground', 'Inspect a queue', 'Field notes', 'Cheat sheet', 'Glossary', 'Sources']],
     ] as const) {
       await headerOf(page).getByRole('button', { name }).click();

@@ -14,6 +14,7 @@ const PURPOSES: Readonly<Record<string, string>> = {
   '/on-call/': 'Diagnose and fix incidents',
   [WORKSHOP_PATH]: 'Run an email queue by hand',
   [FINISH_PATH]: 'See your results and your queue',
+  '/teach/': 'Take your team through it',
   '/lab/': 'Run BullMQ code',
   '/playground/': 'Run Redis commands',
   '/inspect/': 'Find out why your queue is stuck',
@@ -22,9 +23,14 @@ const PURPOSES: Readonly<Record<string, string>> = {
 
 const toEntry = (url: string): MenuEntry => ({ url, purpose: PURPOSES[url] });
 
-export const PRACTICE: readonly MenuEntry[] = ['/review/', '/build/', '/on-call/', WORKSHOP_PATH, FINISH_PATH].map(
-  toEntry,
-);
+export const PRACTICE: readonly MenuEntry[] = [
+  '/review/',
+  '/build/',
+  '/on-call/',
+  WORKSHOP_PATH,
+  FINISH_PATH,
+  '/teach/',
+].map(toEntry);
 
 /** Every other unnumbered page, so a new one is never left out. The interactive tools come before the reference pages. */
 export const TOOLS: readonly MenuEntry[] = COURSE.filter(
