@@ -37,6 +37,15 @@ function boxesOf(parts: Locator): Promise<number[][]> {
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
+  test('shows the checker’s race, and links to the testing package', async ({ page }) => {
+    await page.goto('/');
+    const race = page.getByRole('figure', { name: /^The checker found a race. Both workers got/ });
+    const results = race.getByRole('listitem').filter({ hasText: 'take() →' });
+    await expect(results).toHaveText([/'invoice'/, /'invoice'/]);
+    await expect(results.last()).toBeVisible();
+    await expect(link(page, 'testing package')).toHaveAttribute('href', '/production/testing/');
+  });
+
   test('reaches every page of the course', async ({ page }) => {
     await page.goto('/');
     await expect(link(page, 'Start the course')).toHaveAttribute('href', '/basics/?route=core');
