@@ -1,7 +1,7 @@
 /** The scene in which a reader watches their own queue. */
 import { readFileSync } from 'node:fs';
-import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
+import { expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 import { findLayoutFaults } from './layout-faults.ts';
 
@@ -45,7 +45,7 @@ test('plays a failed race in its failing order, after the diagram', async ({ pag
   );
   await expect(scene).toContainText('Both workers got invoice');
   await expect(scene.locator('[data-job="invoice"]')).toHaveCount(2);
-  expect((await new AxeBuilder({ page }).include('.queue-scene').analyze()).violations).toEqual([]);
+  await expectNoAxeViolations(page);
 });
 
 for (const [index, solution] of ['sleep', 'priority', 'fifo', 'crashes'].entries()) {

@@ -36,7 +36,10 @@ const RULES: readonly (readonly [RegExp, Reach])[] = [
   [/^src\/tools\/playground\//, { pages: ['/playground/'], specs: ['cards'] }],
   [/^src\/tools\/inspector\//, { pages: ['/inspect/'], specs: ['lesson-links'] }],
   [/^src\/engine\/diagnosis\//, { pages: ['/inspect/', '/field-notes/'], specs: ['lesson-links'] }],
-  [/^src\/(?:practice\/build|engine\/checker)\//, { pages: ['/build/', '/finish/'], specs: ['ending', 'exercise'] }],
+  [
+    /^src\/(?:practice\/build|engine\/checker)\//,
+    { pages: ['/', '/build/', '/finish/'], specs: ['ending', 'exercise'] },
+  ],
   [/^src\/practice\/on-call\//, { pages: ['/on-call/'], specs: ['course', 'ending'] }],
   // The unit tests replay every figure's commands on a real server.
   [/^src\/engine\/redis\/commands\//, { pages: ['/playground/', '/lab/', '/build/'], specs: ['truth', 'package'] }],
