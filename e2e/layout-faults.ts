@@ -26,9 +26,7 @@ export function findLayoutFaults(figure: Element): string[] {
   }
 
   for (const layout of all('.drawing-layout')) {
-    const boxes: { node: Node; box: DOMRect }[] = all(
-      '.pill, .job-body, .cast-worker, .cast-customer, .clock-face',
-    )
+    const boxes: { node: Node; box: DOMRect }[] = all('.pill, .job-body, .cast-worker, .cast-customer, .clock-face')
       .filter((card) => layout.contains(card))
       .map((card) => ({ node: card, box: card.getBoundingClientRect() }));
     for (const walker = document.createTreeWalker(layout, NodeFilter.SHOW_TEXT); walker.nextNode();) {
