@@ -38,7 +38,7 @@ export const crashes: Step = {
       title: 'Part 2: Protect `take()`',
       blocks: [
         'Now we kill the worker between the commands of `take()`, with and without a second worker running. No job may be lost, or go to both workers at the same time.',
-        'Redis runs a Lua script from start to finish, with no other command in between, even if the client that sent it dies. A script can also use the reply to one command in the next, as `take()` needs to. “Just enough Lua” below has an example to start from.',
+        'Redis runs a Lua script from start to finish, with no other command in between, even if the client that sent it dies. A script can also use the reply to one command in the next, which is what `take()` needs. “Just enough Lua” below has an example to start from.',
       ],
       background: {
         title: 'Just enough Lua',
@@ -53,8 +53,8 @@ export const crashes: Step = {
     {
       title: 'Part 3: Protect `add()` and `finish()`',
       blocks: [
-        'We crash these two functions between commands as well, and race them against `take()` and `add()`. A crash must leave either the whole job, with its due time and priority, or nothing that `take()` or `nextDue()` can see. Later jobs must still run.',
-        'Writes that don’t need each other’s replies can go in a transaction. After `MULTI`, Redis queues your commands, and `EXEC` runs them with nothing in between. If the client dies before `EXEC`, none runs.',
+        'We crash these two functions between commands as well, and race each against `take()`. We also race two calls of `add()`. A crash must leave either the whole job, with its due time and priority, or nothing that `take()` or `nextDue()` can see. Later jobs must still run.',
+        'Writes that don’t need each other’s replies can go in a transaction. After `MULTI`, Redis queues your commands, and `EXEC` runs them with nothing in between. If the client dies before `EXEC`, none of them run.',
         { code: TRANSACTION },
       ],
     },
