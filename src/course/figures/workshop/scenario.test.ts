@@ -109,3 +109,9 @@ test('the first task is flagged once the reminder can go out early', () => {
   const links = ['', '1.add-remind_2dann-day-0', '1.add-remind_2dann-none-0', '1.add-remind_2dann-none-0.take'];
   expect(links.map((link) => needsReset('reminder', link))).toEqual([false, false, true, true]);
 });
+
+test.each(['finish', 'fail'])('shows the empty active list when there is no job to %s', (action) => {
+  const { sentence, exchanges } = after(`1.${action}`);
+  expect(sentence).toBe('No job is active.');
+  expect(exchanges).toMatchObject([{ command: ['LLEN', MAIL.active], reply: 0 }]);
+});

@@ -137,8 +137,9 @@ function take(context: Context): Outcome {
 /** Ends the most recently taken job. */
 function withActive(context: Context, end: (id: string) => Outcome): Outcome {
   const [id] = context.prepare('LRANGE', MAIL.active, 0, 0) as string[];
-  if (id === undefined) return { state: context.state, sentence: 'No job is active.' };
-  return end(id);
+  if (id !== undefined) return end(id);
+  context.send('LLEN', MAIL.active);
+  return { state: context.state, sentence: 'No job is active.' };
 }
 
 function finish(context: Context): Outcome {
