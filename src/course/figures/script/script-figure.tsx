@@ -60,7 +60,7 @@ export async function scriptFigure(name: WalkthroughName): Promise<FigureCompone
 
   return defineFigure(scriptScenario(walkthrough, scripts, lines), {
     title,
-    description: `A guided tour of BullMQ’s ${code(file)}. Each stop shows one statement of the script and the keys that it uses. Redis holds any job that is between two keys.`,
+    description: `A guided tour of BullMQ’s ${code(file)}. Each stop shows one statement of the script and the keys that it uses. The script holds any job that is between two keys.`,
     prompt: 'Press Next to follow the script.',
     isIntroducing: ({ state: { stop, stops } }) => stop !== undefined && stop < stops.length - 1,
     embed: `script/${name}`,

@@ -5,6 +5,7 @@ import { scriptFigure } from '../script-figure.tsx';
 
 test('does not count a hidden job in an empty key', async () => {
   const markup = renderToStaticMarkup(createElement(await scriptFigure('moveToActive')));
-  expect(markup).toContain('>empty<');
-  expect(markup).not.toContain('>+1<');
+  const emptyKeys = markup.split('class="tour-key"').filter((key) => key.includes('>empty<'));
+  expect(emptyKeys).not.toEqual([]);
+  for (const key of emptyKeys) expect(key).not.toContain('>+1<');
 });

@@ -35,17 +35,17 @@ interface KeyTrayProps {
 
 /** One key, with everything in it except the jobs, which travel between trays. */
 export function KeyTray({ name, tray, layout, keys, stop, wasChecked }: KeyTrayProps): ReactNode {
-  const { lane, key, cards, slots, x, y, width, height, left, right, feet, middle, sharedPriority } = tray;
+  const { lane, key, cards, slots, x, y, width, height, left, right, feet, middle, sharedPriority, now } = tray;
   const { scale, isNarrow, line } = layout;
   const mood = useLanded(cards.length > 0 ? 'busy' : 'awake');
   const note =
-    (lane === 'delayed' && stop.dueBound !== undefined && `now ${clockTime(fireTime(stop.dueBound))}`) ||
+    (lane === 'delayed' && !now && stop.dueBound !== undefined && `now ${clockTime(fireTime(stop.dueBound))}`) ||
     (wasChecked && (lane === 'delayed' ? 'had nothing due' : 'had no job')) ||
     (sharedPriority !== undefined && `priority ${sharedPriority}`);
   return (
     <div className="tour-key" data-lane={lane} data-touched={stop.touched.includes(key) || undefined}>
       <Tray {...{ x, y, width, height }} />
-      <Label x={x + (isNarrow ? 8 : 12)} y={isNarrow ? y + 1 : y + height / 2 - line}>
+      <Label x={x + (isNarrow ? 8 : 12)} y={isNarrow ? y + 3 : y + height / 2 - line}>
         <b data-tone={TONES[lane] ?? 'ink'}>{name}</b> {!isNarrow && <br />}
         {note ? <b data-tone="ink">{note}</b> : ROLES[lane]}
       </Label>
@@ -65,7 +65,7 @@ export function KeyTray({ name, tray, layout, keys, stop, wasChecked }: KeyTrayP
                 {slot.name}
               </Label>
               <Ghost x={slot.x} y={feet} scale={scale} />
-              <Label x={slot.x} y={feet - 1} anchor="middle">
+              <Label x={slot.x} y={feet} anchor="middle">
                 {slot.lines}
               </Label>
             </Trace>
@@ -74,6 +74,17 @@ export function KeyTray({ name, tray, layout, keys, stop, wasChecked }: KeyTrayP
               {hasJobs(lane) ? <Score slot={slot} /> : <Value slot={slot} />}
             </Sprite>
           ),
+        )}
+        {now && (
+          <Trace>
+            <Label x={now.x} y={feet - layout.jobHeight} anchor="middle" tone="ink" strong>
+              now
+            </Label>
+            <Path d={`M${now.x},${feet - layout.jobHeight + line + 3}V${feet - 3}`} tone="ink" weight={3} instant />
+            <Label x={now.x} y={feet} anchor="middle" tone="ink">
+              {clockTime(fireTime(now.score))}
+            </Label>
+          </Trace>
         )}
         {slots.length === 0 && (
           <Label x={right - 8} y={middle - 9} anchor="end">
@@ -93,10 +104,10 @@ export function KeyTray({ name, tray, layout, keys, stop, wasChecked }: KeyTrayP
   );
 }
 
-/** The block that a job stands on. */
-function Score({ slot: { lines, width } }: { readonly slot: Slot }): ReactNode {
+/** The score under a job. */
+function Score({ slot: { lines } }: { readonly slot: Slot }): ReactNode {
   return (
-    <div className="tour-score" style={{ width: width - 3 }}>
+    <div className="tour-score">
       {lines.map((text) => (
         <div key={text} data-priority={text.startsWith('priority') || undefined}>
           {text}

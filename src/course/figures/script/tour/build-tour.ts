@@ -45,7 +45,9 @@ export interface Stop extends Anchor {
   readonly created: readonly string[];
   /** The jobs that it has created or removed, and has yet to add to a key. */
   readonly held: readonly string[];
-  /** The key in which the highlighted line looked for a job and found none. */
+  /** The key in which the highlighted line looked for a job. */
+  readonly lookedIn?: string | undefined;
+  /** The same key, if it found none. */
   readonly foundNothingIn?: string | undefined;
   readonly hasFailed: boolean;
   /** The highest score that is due, if the highlighted line looks for due jobs. */
@@ -117,6 +119,7 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
           mentioned: words.slice(-1).concat(Array.isArray(reply) ? reply.map(String) : []),
           before: isCommand ? snapshots[anchor.command]! : keys,
           ...followJobs(run, snapshots, anchor.command + 1),
+          lookedIn: isFetch ? target : undefined,
           foundNothingIn: isFetch && (reply === null || String(reply) === '') ? target : undefined,
           hasFailed: reply instanceof ErrorReply,
           dueBound: isSweep ? Number(words[3]) : undefined,

@@ -10,6 +10,8 @@ import type { Layout, TrayBox } from './layout.ts';
 /** The widths of a count of hidden jobs, and of a lock with its label, in px. */
 const COUNT_WIDTH = 26;
 export const LOCK_WIDTH = 84;
+/** The width of the line that marks the current time, with its label, in px. */
+const NOW_WIDTH = { wide: 78, narrow: 64 };
 /** The room that a value needs to show what it was before, in px. */
 const CHANGE_WIDTH = 190;
 /** In characters. If a score is longer, the priority that all the jobs share is written only once. */
@@ -34,6 +36,8 @@ export interface FilledTray extends TrayBox {
   readonly slots: readonly Slot[];
   readonly counts: readonly { readonly x: number; readonly count: number }[];
   readonly sharedPriority: number | undefined;
+  /** The line between the jobs that are due and the rest, if there is room for it. */
+  readonly now: { readonly x: number; readonly score: number } | undefined;
   /** Where the contents end. */
   readonly right: number;
 }
@@ -44,10 +48,13 @@ interface TraySource {
   readonly initial: KeyView;
   readonly keys: KeyView;
   readonly stop: Stop;
+  /** The highest score that is due, once the script has looked for due jobs. */
+  readonly dueBound: number | undefined;
 }
 
 /** Lines up a key's contents. If they do not all fit, it shows the part that the script changed. */
-export function fillTray(box: TrayBox, layout: Layout, { walkthrough, initial, keys, stop }: TraySource): FilledTray {
+export function fillTray(box: TrayBox, layout: Layout, source: TraySource): FilledTray {
+  const { walkthrough, initial, keys, stop, dueBound } = source;
   const { lane, scoreLines } = box;
   const key = keyOf(walkthrough, lane);
   const isTouched = stop.touched.includes(key);
@@ -78,7 +85,7 @@ export function fillTray(box: TrayBox, layout: Layout, { walkthrough, initial, k
     const widths = [card.name, ...score, ...lines].map((text) =>
       textWidth(text.replaceAll('1', '0'), labelSize(layout.isNarrow)),
     );
-    const padding = (layout.isNarrow ? 7 : 18) + (hasJobs(lane) ? 0 : 12);
+    const padding = (layout.isNarrow ? 7 : 14) + (hasJobs(lane) ? 0 : 12);
     const width = Math.max(JOB_SIZE.width * layout.scale, ...widths) + padding;
     const isMarked = !isGone && (isChanged || (isTouched && stop.mentioned.includes(card.member)));
     return { ...card, width, lines, isGone, isMarked, was };
@@ -102,13 +109,19 @@ export function fillTray(box: TrayBox, layout: Layout, { walkthrough, initial, k
     else first += 1;
   }
   const start = left + (first > 0 ? COUNT_WIDTH : 0);
-  const slots = row
-    .slice(first, end)
-    .map((slot, index) => Object.assign(slot, { x: start + widthOf(first, first + index) + slot.width / 2 }));
+  const nowWidth = layout.isNarrow ? NOW_WIDTH.narrow : NOW_WIDTH.wide;
+  const hasNow =
+    lane === 'delayed' && dueBound !== undefined && row.length > 0 && widthOf(0, row.length) + nowWidth <= room;
+  const dueCount = hasNow ? row.findLastIndex(({ score = 0 }) => score <= dueBound) + 1 : Infinity;
+  const now = hasNow ? { x: start + widthOf(0, dueCount) + nowWidth / 2, score: dueBound } : undefined;
+  const slots = row.slice(first, end).map((slot, index) => {
+    const offset = widthOf(first, first + index) + (index >= dueCount ? nowWidth : 0);
+    return Object.assign(slot, { x: start + offset + slot.width / 2 });
+  });
   const counts = [
     { x: left, count: first },
     { x: start + widthOf(first, end), count: row.length - end },
   ].filter(({ count }) => count > 0);
-  const right = left + (widthOf(first, end) || JOB_SIZE.width + 8) + countsWidth() + lockWidth;
-  return { ...box, key, cards, slots, counts, sharedPriority, right };
+  const right = left + (widthOf(first, end) || JOB_SIZE.width + 8) + countsWidth() + lockWidth + (now ? nowWidth : 0);
+  return { ...box, key, cards, slots, counts, sharedPriority, now, right };
 }

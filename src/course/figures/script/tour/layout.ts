@@ -1,16 +1,18 @@
 import { sum } from 'd3-array';
-import { JOB_SIZE, over, WORKER_SIZE, type Route } from '#ui/drawing/cast/index.ts';
+import { JOB_SIZE, over, type Route } from '#ui/drawing/cast/index.ts';
 import type { Point, Rect, StageSize } from '#ui/drawing/index.ts';
 import { hasArrivals, hasJobs } from './cards.ts';
 import type { LaneName, TourDefinition } from './stop.ts';
 
-/** In px. A key's name is beside its contents, or above them on a phone. Redis stands in the aisle. */
-const WIDE = { margin: 18, gap: 8, line: 18, nameWidth: 140, nameHeight: 4, tile: 44, aisle: 0.22, character: 8.5 };
-const NARROW = { margin: 6, gap: 5, line: 16, nameWidth: 6, nameHeight: 19, tile: 36, aisle: 0.2, character: 8 };
+/** In px. A key's name is beside its contents, or above them on a phone. The script stands in the aisle. */
+const WIDE = { margin: 18, gutter: 42, aisle: 124, gap: 10, line: 18, nameWidth: 144, nameHeight: 7, tile: 44 };
+const NARROW = { margin: 6, gutter: 28, aisle: 70, gap: 6, line: 16, nameWidth: 6, nameHeight: 25, tile: 36 };
+const SHEET = { wide: { width: 92, height: 64 }, narrow: { width: 50, height: 62 } };
+const MAX_SCALE = 0.8;
 /** The height of the floor without any lines of code. */
 const FLOOR = 40;
 const CODE_PADDING = 8;
-const PADDING = 4;
+const PADDING = 5;
 
 export interface TrayBox extends Rect {
   readonly lane: LaneName;
@@ -24,8 +26,10 @@ export interface TrayBox extends Rect {
 
 export interface Layout {
   readonly trays: readonly TrayBox[];
-  readonly redis: Point & { readonly scale: number; readonly top: number };
-  readonly aisle: number;
+  /** The sheet of paper that stands for the script. */
+  readonly sheet: Rect;
+  readonly floor: number;
+  readonly margin: number;
   /** The scale of a job, and its height with its name. */
   readonly scale: number;
   readonly jobHeight: number;
@@ -35,7 +39,8 @@ export interface Layout {
 
 /** The height of the drawing, in px. The minimum leaves the debugger enough room. */
 export function stageHeight({ lanes }: TourDefinition): { readonly wide: number; readonly narrow: number } {
-  return lanes.length > 2 ? { wide: lanes.length > 3 ? 430 : 390, narrow: 424 } : { wide: 310, narrow: 350 };
+  if (lanes.length > 3) return { wide: 460, narrow: 460 };
+  return lanes.length > 2 ? { wide: 390, narrow: 424 } : { wide: 310, narrow: 350 };
 }
 
 function countScoreLines(lane: LaneName, tour: TourDefinition): number {
@@ -54,17 +59,19 @@ function countRows(text: string, columns: number): number {
 export function layOut(
   tour: TourDefinition,
   statements: readonly string[],
+  hasChecks: boolean,
   { width, height, isNarrow }: StageSize,
 ): Layout {
-  const { margin, gap, line, nameWidth, nameHeight, tile, aisle: share, character } = isNarrow ? NARROW : WIDE;
+  const { margin, gutter, aisle, gap, line, nameWidth, nameHeight, tile } = isNarrow ? NARROW : WIDE;
+  const x = hasChecks ? gutter : margin;
+  const character = isNarrow ? 8 : 8.5;
   const columns = Math.max(Math.floor((width - 2 * (margin + CODE_PADDING)) / character), 1);
   const floor = height - FLOOR - line * Math.max(...statements.map((text) => countRows(text, columns)));
-  const aisle = Math.max(share * width, 68);
   const fixedHeight = (lane: LaneName): number =>
     nameHeight + PADDING + (hasJobs(lane) ? line * (1 + countScoreLines(lane, tour)) : tile);
   const spare = floor - gap - sum(tour.lanes, (lane) => fixedHeight(lane) + gap);
   const jobLanes = tour.lanes.filter(hasJobs).length;
-  const body = Math.min(spare / jobLanes, JOB_SIZE.height * (isNarrow ? 0.8 : 1));
+  const body = Math.min(spare / jobLanes, JOB_SIZE.height * MAX_SCALE);
   const slack = (spare - body * jobLanes) / tour.lanes.length;
   const heights = tour.lanes.map((lane) => fixedHeight(lane) + (hasJobs(lane) ? body : 0) + slack);
   const trays = tour.lanes.map((lane, index): TrayBox => {
@@ -74,19 +81,20 @@ export function layOut(
     const middle = feet - (hasJobs(lane) ? body : tile) / 2;
     return {
       lane,
-      x: margin,
+      x,
       y,
-      width: width - margin - aisle,
+      width: width - x - aisle,
       height: heights[index]!,
-      left: margin + nameWidth,
+      left: x + nameWidth,
       feet,
       middle,
       scoreLines,
     };
   });
-  const scale = isNarrow ? 0.8 : 1.3;
-  const redis = { x: width - aisle / 2, y: floor, scale, top: floor - scale * WORKER_SIZE.height };
-  return { trays, redis, aisle, scale: body / JOB_SIZE.height, jobHeight: body + line + 1, line, isNarrow };
+  const size = isNarrow ? SHEET.narrow : SHEET.wide;
+  const sheet = { ...size, x: width - (aisle + size.width) / 2, y: floor - size.height };
+  const scale = body / JOB_SIZE.height;
+  return { trays, sheet, floor, margin, scale, jobHeight: body + line + 1, line, isNarrow };
 }
 
 const transpose = ({ x, y }: Point): Point => ({ x: -y, y: -x });
