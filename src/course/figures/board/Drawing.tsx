@@ -1,4 +1,4 @@
-import { Ground, JOB_SIZE, labelSize, Player, Verdict } from '#ui/drawing/cast/index.ts';
+import { Ground, JOB_SIZE, labelSize, Player, Verdict, type Move } from '#ui/drawing/cast/index.ts';
 import { Arrow, Axis, JobButton, KeyList, Label, Path } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count, ordinal } from '#lib/words.ts';
@@ -20,10 +20,12 @@ const FLOOR_HEIGHT = 30;
 const FULL = 108;
 /** The shortest bars that have room for a whole note and for its last two words, in em. */
 const NOTE = { whole: 10.5, short: 5 };
+/** The bar grows quickly, because Redis updates a score and its rank in one step. */
+const DURATION = { grow: 240, sort: 760 };
 
 /**
- * Each player is at the end of a bar of points. One bar grows, and then its player moves up past the others with it.
- * Only then do the faces change, and each bar that was passed says that it got a new rank without a write.
+ * Each player is at the end of a grey bar of points. The written bar takes its player's colour, grows and moves up.
+ * Only then do the total and the faces change, and each bar that was passed says that it got a new rank without a write.
  */
 export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<BoardState, BoardActions>): ReactNode {
   const [sorted, settled] = usePhases(frame);
@@ -80,7 +82,11 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<Bo
         const rank = rankIn(sorted.keys.sortedSet(BOARD), member);
         const hasScored = member === scorer;
         const isPassed = isSettled && rank > reached && rank <= reached + overtaken;
-        const move = hasScored ? OVERTAKE : MAKE_ROOM;
+        const move: Move = {
+          ...(hasScored ? OVERTAKE : MAKE_ROOM),
+          ms: sorted === frame ? DURATION.sort : DURATION.grow,
+        };
+        const landed = settled.keys.sortedSet(BOARD).find((other) => other.member === member);
         const before = hasScored ? score - POINTS : score;
         const room = x(before) / labelSize(isNarrow);
         return (
@@ -92,7 +98,7 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<Bo
               y={y(rank) - pitch * 0.33}
               width={x(score)}
               height={pitch * 0.66}
-              isFaded={member !== featured}
+              isFaded={!hasScored}
             >
               {(hasScored || isPassed) && room > NOTE.short && (
                 <span className="score-note">
@@ -103,13 +109,13 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<Bo
               )}
               {hasScored && (
                 <b className="score-gain" style={{ left: x(before) }}>
-                  {x(POINTS) > 2 * labelSize(isNarrow) && `+${POINTS}`}
+                  {x(score) > 2 * labelSize(isNarrow) && `+${POINTS}`}
                 </b>
               )}
             </ScoreBar>
             <Player
               name={member}
-              detail={score}
+              detail={landed?.score ?? score}
               side="right"
               x={bars + x(score) + (scale * JOB_SIZE.width) / 2 + 2}
               y={y(rank) + (scale * JOB_SIZE.height) / 2}
