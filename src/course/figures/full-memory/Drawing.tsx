@@ -7,11 +7,13 @@ import {
   Nameplate,
   Trail,
   Tray,
+  useChange,
+  useIsUnderway,
   useLanded,
   Verdict,
   type Outcome,
 } from '#ui/drawing/cast/index.ts';
-import { KeyList, Label } from '#ui/drawing/index.ts';
+import { KeyList, Label, type Point } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { ModeRow } from '../shared/drawings/ModeRow.tsx';
@@ -27,8 +29,14 @@ type PartProps = Props & { readonly layout: Layout };
 
 const LIMITS: Readonly<Record<string, string>> = { 0: '0', 4: '4', 8: '8', [KEEP_ALL]: 'all' };
 
-function summarise({ stored, incoming, refused, fault, lost }: MemoryState): Outcome {
-  const used = stored.length + (incoming ? 1 : 0);
+/** The width of the retention control, in px. */
+const CONTROL_WIDTH = 180;
+
+const usedBy = ({ stored, incoming }: MemoryState): number => stored.length + (incoming ? 1 : 0);
+
+function summarise(state: MemoryState): Outcome {
+  const { refused, fault, lost } = state;
+  const used = usedBy(state);
   const text = `Redis ${used < CAPACITY ? `${Math.round((100 * used) / CAPACITY)}%` : 'is'} full`;
   if (fault === 'empty-data') return { text, caption: 'A job ran with empty data', tone: 'lost' };
   if (refused > 0) return { text, caption: `OOM: ${count(refused, 'new job')} refused`, tone: 'lost' };
@@ -37,8 +45,8 @@ function summarise({ stored, incoming, refused, fault, lost }: MemoryState): Out
 }
 
 /**
- * The producer's jobs jump over the rim of the tank one at a time, land, finish and stay there. Once the last space
- * has gone, Redis is full, so the next jobs land on its lid and go back to the producer, refused.
+ * The producer's jobs jump over the rim of the tank one at a time, raise its level, finish and stay there. Once the
+ * level reaches the rim, each new job bounces off the lid and follows a red arrow back to the producer.
  */
 export function Drawing(props: Props): ReactNode {
   const { state, keys } = props.frame;
@@ -49,12 +57,16 @@ export function Drawing(props: Props): ReactNode {
   const live = state.stored.filter((job) => unfinished.includes(job)).length;
   const layers = useLanded([live, state.stored.length - live] as const);
   const describe = (job: string): string | undefined => (state.lost.includes(job) ? 'evicted' : undefined);
+  const refusal = useChange(null, [state.next, state.accepted, state.refused].join());
+  const isOutbound = useIsUnderway(refusal) && props.isMidway && state.refused > 0;
+  const bounced = state.refused - Number(isOutbound);
+  const outcome = summarise(state);
   const lockCell = layout.evictedCell(0);
   return (
     <>
       <Ground y={floor} />
-      <Tank layout={layout} isShut={useLanded(state.refused > 0)} />
-      <Producer {...props} layout={layout} />
+      <Tank layout={layout} used={useLanded(usedBy(state))} isShut={state.refused > 0} />
+      <Producer {...props} layout={layout} bounced={bounced} />
       {state.lost.length === 0 ? (
         <div aria-hidden="true">
           <Legend layout={layout} live={layers[0]} finished={layers[1]} />
@@ -72,7 +84,7 @@ export function Drawing(props: Props): ReactNode {
           {RUNNING} <br /> lock
         </Label>
       )}
-      <Jobs {...props} layout={layout} unfinished={unfinished} />
+      <Jobs {...props} layout={layout} unfinished={unfinished} isOutbound={isOutbound} />
       <KeyList name={MAIL.delayed} members={delayed} describe={({ member }) => describe(member)} />
       <KeyList name={MAIL.active} members={active} describe={describe} />
       <KeyList
@@ -80,56 +92,75 @@ export function Drawing(props: Props): ReactNode {
         members={keys.sortedSet(MAIL.completed)}
         describe={({ member }) => describe(member)}
       />
-      <Verdict x={tank.x + tank.width / 2} y={5} anchor="middle" {...summarise(state)} />
+      <div aria-hidden="true">
+        <Verdict x={tank.x + tank.width / 2} y={5} anchor="middle" {...summarise({ ...state, refused: bounced })} />
+      </div>
+      <p className="visually-hidden">
+        {outcome.text} {outcome.caption}
+      </p>
       <Retention {...props} layout={layout} />
     </>
   );
 }
 
-/** The producer, with an arrow over the rim that turns back when jobs have been refused. */
-function Producer({ frame: { state }, isMidway, isNarrow, layout }: PartProps): ReactNode {
-  const { producer, producerCell, tankCell, tank, row } = layout;
-  const isRefused = state.refused > 0;
-  const isReturning = isRefused && !isMidway;
+/** The producer, with an arrow over the rim that turns back once a job has bounced off the lid. */
+function Producer({
+  frame: { state },
+  isNarrow,
+  layout,
+  bounced,
+}: PartProps & { readonly bounced: number }): ReactNode {
+  const { producer, producerCell, lid, tank, row } = layout;
+  const isReturning = bounced > 0 && bounced === state.refused;
   const arc = over(tank.y - 29);
-  const first = producerCell(isReturning ? state.accepted : 0);
-  const [batch, rim] = [
-    { x: producerCell(0).x, y: Math.max(first.y - row - 2, tank.y - 18) },
-    { x: tankCell(2).x, y: tank.y - 8 },
-  ];
+  const above = (first: number, last: number): Point => ({
+    x: producerCell(last).x,
+    y: Math.max(producerCell(first).y - row - 2, tank.y - 18),
+  });
   return (
     <>
       <Machine
         kind="producer"
         {...producer}
         scale={isNarrow ? 0.65 : 1}
-        mood={useLanded(isRefused) ? 'worried' : 'awake'}
+        mood={useLanded(bounced > 0) ? 'worried' : 'awake'}
       />
-      <Nameplate x={producer.x} y={isNarrow ? 6 : producer.y + 2} name="Producer" />
-      {isReturning && <Trail points={arc(rim, batch)} tone="lost" />}
-      {!isRefused && <Trail points={arc(batch, rim)} />}
+      <Nameplate x={producer.x} y={isNarrow ? 2 : producer.y + 2} name="Producer" />
+      {isReturning ? (
+        <Trail points={arc(lid, above(state.accepted, state.accepted + bounced - 1))} tone="lost" weight={3.5} />
+      ) : (
+        <Trail points={arc(above(0, 0), { x: lid.x, y: tank.y - 8 })} />
+      )}
+      {bounced > 0 && (
+        <Label x={lid.x + (isNarrow ? 22 : 28)} y={lid.y - 24} tone="lost">
+          <b className="oom-mark">OOM</b>
+        </Label>
+      )}
     </>
   );
 }
 
-function Retention({ frame: { state }, act, isNarrow, layout: { tank, floor } }: PartProps): ReactNode {
-  const label = 'Finished jobs to keep';
+/** The control reads as a sentence, so that it doesn't look like the tank's axis. */
+function Retention({ frame: { state }, act, width, isNarrow, layout: { floor } }: PartProps): ReactNode {
+  const x = isNarrow ? 42 : (width - CONTROL_WIDTH) / 2;
+  const end = x + CONTROL_WIDTH + 5;
+  const isWrapped = width - end < 90;
   return (
     <>
-      <Label
-        x={isNarrow ? tank.x - 6 : tank.x + tank.width + 10}
-        y={floor + 9}
-        width={isNarrow ? 86 : 110}
-        anchor={isNarrow ? 'end' : 'start'}
-      >
-        <span aria-hidden="true">{label}</span>
-      </Label>
+      <div aria-hidden="true">
+        <Label x={x - 5} y={floor + 22} anchor="end" tone="ink">
+          Keep
+        </Label>
+        <Label x={end} y={floor + (isWrapped ? 13 : 22)} tone="ink">
+          finished {isWrapped && <br />}jobs
+        </Label>
+      </div>
       <ModeRow
-        label={label}
+        label="Finished jobs to keep"
         options={LIMITS}
         value={String(state.keep)}
         onChange={(keep) => act('keep', Number(keep))}
-        area={{ x: tank.x, y: floor + (isNarrow ? 5 : 9), width: tank.width }}
+        area={{ x, y: floor + (isNarrow ? 9 : 13), width: CONTROL_WIDTH }}
       />
     </>
   );

@@ -7,7 +7,7 @@ import { BATCH, fullMemory } from './scenario.ts';
 export default defineFigure(fullMemory, {
   title: 'Finished jobs fill Redis',
   description:
-    'A simplified model of Redis memory: a tank with room for 16 jobs. Finished jobs pile up on four live ones until Redis refuses new jobs or evicts keys.',
+    'A simplified model of Redis memory: a tank with room for 16 jobs. Finished jobs pile up on four live ones, and the level rises until Redis refuses new jobs or evicts keys.',
   prompt: 'This model has room for 16 jobs. Add four more.',
   keyCommands: ['DEL', 'ZCARD'],
   hasPlayer: true,

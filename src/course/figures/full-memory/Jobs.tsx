@@ -10,6 +10,8 @@ interface JobsProps extends DrawingProps<MemoryState, MemoryActions> {
   readonly layout: Layout;
   /** The delayed and active jobs, including any whose data was evicted. */
   readonly unfinished: readonly string[];
+  /** Whether the last refused job is still on its way to the lid. */
+  readonly isOutbound: boolean;
 }
 
 interface Placed extends Point {
@@ -18,13 +20,13 @@ interface Placed extends Point {
   readonly isLeaving?: boolean;
 }
 
-function place({ frame: { state }, isMidway, layout, unfinished }: JobsProps): Placed[] {
+function place({ frame: { state }, isMidway, layout, unfinished, isOutbound }: JobsProps): Placed[] {
   const { stored, incoming, lost, refused, next } = state;
   const accepted = isMidway || refused > 0 ? state.accepted : 0;
   const batch = range(BATCH - accepted).map((index): Placed => ({
     name: String(next + index),
     state: index < refused ? 'late' : 'waiting',
-    ...(isMidway && index < refused ? layout.lidCell(index) : layout.producerCell(accepted + index)),
+    ...(isOutbound && index === refused - 1 ? layout.lid : layout.producerCell(accepted + index)),
   }));
   // Live jobs are at the bottom of the tank, and finished jobs pile up on them.
   const finished = stored.filter((name) => !unfinished.includes(name));
@@ -51,9 +53,9 @@ export function Jobs(props: JobsProps): ReactNode {
     <Job
       key={name}
       name={name}
-      label={Number(name) >= 100 ? name : displayName(name)}
+      label={job.state === 'finished' ? '' : Number(name) >= 100 ? name : displayName(name)}
       scale={layout.scale}
-      move={job.isLeaving ? { ms: 250 } : { route: layout.route, ms: 750 }}
+      move={job.isLeaving ? { ms: 250 } : { route: layout.route, ms: job.state === 'late' ? 620 : 750 }}
       {...job}
     >
       {unfinished.includes(name) && (

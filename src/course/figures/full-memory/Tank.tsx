@@ -1,25 +1,30 @@
-import { Label, Line, Path, useStage } from '#ui/drawing/index.ts';
+import { Item, Label, Line, Path, useStage } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
 import { COLUMNS, type Layout } from './layout.ts';
+import { CAPACITY } from './model.ts';
 
-/** Redis memory as a tank, with `maxmemory` at its rim. A lid closes it while Redis refuses jobs. */
-export function Tank({ layout: { tank }, isShut }: { readonly layout: Layout; readonly isShut: boolean }): ReactNode {
+interface TankProps {
+  readonly layout: Layout;
+  /** In jobs. */
+  readonly used: number;
+  readonly isShut: boolean;
+}
+
+/** Redis memory as a tank whose level rises to `maxmemory` at the rim. A lid closes it while Redis refuses jobs. */
+export function Tank({ layout: { tank }, used, isShut }: TankProps): ReactNode {
   const { isNarrow } = useStage();
   const { x, y, width, height } = tank;
-  const tone = isShut ? 'lost' : 'ink';
+  const level = (height * used) / CAPACITY;
+  const isFull = used === CAPACITY;
+  const tone = isFull ? 'lost' : 'ink';
+  const walls = `M${x},${y}v${height - 10}q0,10 10,10h${width - 20}q10,0 10,-10V${y}`;
   return (
     <>
-      <Path
-        d={`M${x},${y}v${height - 10}q0,10 10,10h${width - 20}q10,0 10,-10V${y}`}
-        tone={tone}
-        weight={3}
-        fill="tint"
-      />
+      <Path d={walls} tone="ink" fill="tint" />
+      <Item className="tank-level" {...tank} y={y + height - level} height={level} tone={isFull ? 'lost' : 'warning'} />
+      <Path d={walls} tone="ink" weight={3} />
       <Line from={{ x, y }} to={{ x: x + width, y }} tone={tone} weight={isShut ? 5 : 1.5} dashed={!isShut} />
-      <Label
-        {...(isNarrow ? { x: x + 6, y: y + 1 } : { x: x + width + 10, y: y - 12 })}
-        tone={isShut ? 'lost' : 'muted'}
-      >
+      <Label {...(isNarrow ? { x: x + 6, y: y + 1 } : { x: x + width + 10, y: y - 12 })} tone={tone} strong>
         maxmemory
       </Label>
     </>
@@ -45,7 +50,7 @@ export function Legend({ layout: { tank, tankCell, row, evicted }, live, finishe
       note: 'still stored',
       first: aboveLive,
       last: live + finished - 1,
-      tone: 'success',
+      tone: 'warning',
     },
   ] as const;
   return layers.map(({ text, note, first, last, tone }) => {

@@ -4,7 +4,7 @@ import type { Point, Rect, StageSize } from '#ui/drawing/index.ts';
 export const HEIGHT = { wide: 460, narrow: 380 };
 export const COLUMNS = 4;
 /** The floor holds the retention control. */
-const FLOOR_DEPTH = 52;
+const FLOOR_DEPTH = 56;
 const LABEL_HEIGHT = 20;
 const WIDE = { rim: 130, row: 68, scale: 0.86 };
 const NARROW = { rim: 104, row: 50, scale: 0.6 };
@@ -18,8 +18,8 @@ export interface Layout extends Readonly<Record<'floor' | 'row' | 'scale', numbe
   readonly producer: Point;
   /** Numbered from the bottom of the tank. */
   readonly tankCell: Cells;
-  /** Numbered from the far end, so that refused jobs don't pass each other. */
-  readonly lidCell: Cells;
+  /** Where a refused job hits the lid. */
+  readonly lid: Point;
   readonly producerCell: Cells;
   readonly evictedCell: Cells;
   /** Goes over the rim whenever a wall is in the way. */
@@ -45,9 +45,9 @@ export function layOut({ width, height, isNarrow }: StageSize): Layout {
     scale,
     tank,
     evicted: { x: evictedX - pitch, y: floor - evictedHeight, width: 2 * pitch, height: evictedHeight },
-    producer: { x: side / 2, y: isNarrow ? 66 : floor },
+    producer: isNarrow ? { x: 36, y: 62 } : { x: side / 2, y: floor },
     tankCell: (index) => ({ x: columnX(index % COLUMNS), y: floor - 6 - row * Math.floor(index / COLUMNS) }),
-    lidCell: (index) => ({ x: columnX(COLUMNS - 1 - index), y: rim - 2 }),
+    lid: { x: columnX(2), y: rim - 2 },
     producerCell: isNarrow
       ? square(side / 2 - 4, floor - evictedHeight - 8, pitch - 4)
       : square(side / 2, floor - WORKER_SIZE.height),

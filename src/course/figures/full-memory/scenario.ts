@@ -95,7 +95,7 @@ function addJob({ send, prepare, moment, state }: Context): MemoryState {
     const refusal = { ...before, refused: state.refused + 1 };
     const name = nameOf(String(state.next + state.refused));
     send('ZCARD', MAIL.completed);
-    moment({ state: refusal, sentence: `There is no room for ${name}, so Redis refuses it.`, ms: 1200 });
+    moment({ state: refusal, sentence: `There is no room for ${name}, so Redis refuses it.`, ms: 1600 });
     return refusal;
   }
   const job = String(state.next);
@@ -107,7 +107,7 @@ function addJob({ send, prepare, moment, state }: Context): MemoryState {
     ms: 1100,
   });
   const after = complete(send, added, job);
-  moment({ state: after, sentence: describeFinish(job, added.stored.length + 1 - after.stored.length), ms: 900 });
+  moment({ state: after, sentence: describeFinish(job, added.stored.length + 1 - after.stored.length), ms: 700 });
   return after;
 }
 
