@@ -29,7 +29,7 @@ function Actions({ act, frame }: PartProps<CutState, CutActions>): ReactNode {
 export default defineFigure(cutLink, {
   title: 'Broken links and failover',
   description:
-    'A producer, a worker and a replica each have a link to the primary Redis server. While links are cut, a payment becomes due and an email is added. Each server shows which jobs it thinks are done, and two verdicts say whether the email was sent and how often the customer was charged.',
+    'A producer, a worker and a replica each have a link to the primary Redis server. While links are cut, a payment becomes due and an email is added. Each server shows which jobs it thinks are done, and two lines beside the customer say how often they have been charged and whether their email was sent.',
   prompt: 'Watch a failover, or choose which links to cut.',
   hasPlayer: true,
   scenery: 'timeline',

@@ -3,24 +3,24 @@ import { anchor, type Point, type Rect, type StageSize } from '#ui/drawing/index
 import type { Server } from './outcome.ts';
 import type { Link } from './simulation.ts';
 
-export const HEIGHT = { wide: 470, narrow: 380 };
+export const HEIGHT = { wide: 490, narrow: 380 };
 
 const WIDE = {
   margin: 12,
-  desk: 68,
-  trayTop: 94,
+  desk: 88,
+  trayTop: 114,
   trayHeight: 124,
-  floor: 428,
+  floor: 460,
   scale: 1.2,
   jobScale: 1,
   smallScale: 0.88,
 };
 const NARROW = {
   margin: 4,
-  desk: 42,
-  trayTop: 61,
+  desk: 65,
+  trayTop: 84,
   trayHeight: 117,
-  floor: 314,
+  floor: 358,
   scale: 0.74,
   jobScale: 0.68,
   smallScale: 0.54,
@@ -46,7 +46,6 @@ export interface Layout extends Readonly<Record<Server, ServerLayout>> {
   readonly taken: Stance;
   /** Each cable, and the point at which it is cut. */
   readonly cables: Readonly<Record<Link, { readonly points: readonly Point[]; readonly cutAt: Point }>>;
-  readonly verdicts: Readonly<Record<'email' | 'charge', Point & { readonly anchor: 'start' | 'end' }>>;
 }
 
 /** Puts the two servers side by side, between the producer and the worker, whose cables lead to the live one. */
@@ -75,7 +74,7 @@ export function layOut({ width, isNarrow }: StageSize, live: Server, hasJob: boo
   const servers = { primary: serverAt(margin), replica: serverAt(width - margin - trayWidth) };
   const { tray } = servers[live];
   const middle = width / 2;
-  const worker = { x: isNarrow ? servers.primary.slot('charge').x : middle, y: floor, scale };
+  const worker = { x: servers.primary.slot('charge').x, y: floor, scale };
   const head = floor - WORKER_SIZE.height * scale;
   const reach = WORKER_SIZE.width * smallScale;
   const plug = { x: middle + (live === 'primary' ? -reach : reach) / 2, y: desk - 5 };
@@ -96,12 +95,6 @@ export function layOut({ width, isNarrow }: StageSize, live: Server, hasJob: boo
         points: [anchor(servers.primary.tray, 'right'), anchor(servers.replica.tray, 'left', 1)],
         cutAt: { ...anchor(tray, 'centre'), x: middle },
       },
-    },
-    verdicts: {
-      email: { x: margin + 3, y: floor + (isNarrow ? 1.15 : -7.5) * LINE_HEIGHT, anchor: 'start' },
-      charge: isNarrow
-        ? { x: width - margin - 3, y: floor + 1.15 * LINE_HEIGHT, anchor: 'end' }
-        : { x: margin + 3, y: floor - 3.7 * LINE_HEIGHT, anchor: 'start' },
     },
   };
 }

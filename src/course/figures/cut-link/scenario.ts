@@ -84,9 +84,9 @@ export const cutLink = labScenario<Settings, Summary, CutActions>({
       previous = instant;
     }
     const end = instantOf(state);
-    for (const { time, sentence } of beatsOf(end)) {
+    for (const { time, sentence, isBrief } of beatsOf(end)) {
       advanceTo(instantOf(state, time));
-      moment({ state, time, sentence, ms: 1600 });
+      moment({ state, time, sentence, ms: isBrief ? 1000 : 1450 });
     }
     advanceTo(end);
     send('ZRANGE', state.settings.ending ? KEYS.completed : KEYS.delayed, 0, -1);

@@ -5,6 +5,8 @@ import { CHARGE_DUE, EMAIL_ADDED, OUTAGE, type Link } from './simulation.ts';
 interface Beat {
   readonly time: number;
   readonly sentence: string;
+  /** No job moves, so the moment can be shorter. */
+  readonly isBrief?: boolean;
 }
 
 /** In ms. A job's writes follow its event within this time, and events this close together share a moment. */
@@ -24,7 +26,7 @@ function outage({ settings: { cut }, run }: Instant): Beat[] {
   const hasRun = run.attempts.some(({ at }) => at < OUTAGE.to);
   const isAdded = run.added.some(({ id, at }) => id === 'email' && at < OUTAGE.to);
   return [
-    { time: OUTAGE.from, sentence: describeCuts(cut) },
+    { time: OUTAGE.from, sentence: describeCuts(cut), isBrief: true },
     {
       time: beatAfter(CHARGE_DUE),
       sentence: hasRun ? `The worker runs \`charge\`, ${copy}.` : '`charge` is due, but the worker can’t reach it.',
@@ -53,10 +55,10 @@ function recovery(end: Instant): Beat[] {
   return [
     ...(settings.ending === 'failover'
       ? [
-          { time: OUTAGE.to, sentence: 'The primary crashes.' },
+          { time: OUTAGE.to, sentence: 'The primary crashes.', isBrief: true },
           { time: OUTAGE.to + 1, sentence: `The replica takes over with ${data}${loss}.` },
         ]
-      : [{ time: OUTAGE.to + 1, sentence: 'Every link is up.' }]),
+      : [{ time: OUTAGE.to + 1, sentence: 'Every link is up.', isBrief: true }]),
     ...times.map((time) => ({
       time,
       sentence: events.flatMap(({ at, text }) => (beatAfter(at) === time ? [text] : [])).join(' '),
