@@ -16,7 +16,7 @@ import { Signs } from './Signs.tsx';
 
 const NAMES = {
   delayed: 'delayed',
-  list: ['wait: no priority, served first', 'wait: served first', 'wait'],
+  list: ['wait: served first', 'wait'],
   set: ['prioritized: lowest number first', 'prioritized', 'set'],
 };
 const WORKER_ACTIONS = [

@@ -1,6 +1,6 @@
 import { MAIL } from '#engine/queue/index.ts';
 import type { Frame } from '#engine/replay/index.ts';
-import { Crowd, useLanded } from '#ui/drawing/cast/index.ts';
+import { Crowd, JOB_SIZE, useLanded } from '#ui/drawing/cast/index.ts';
 import { Arrow, Item, Label, Path, useStage } from '#ui/drawing/index.ts';
 import type { PromotionMeasures } from '#ui/drawing/scenes/promotion/index.ts';
 import { DAY, formatDuration } from '#lib/time.ts';
@@ -30,6 +30,7 @@ export function Signs({ frame: { keys, state }, measures, shown, first }: SignsP
   const wasEmpty = useLanded(isEmpty('delayed'));
   const gap = useLanded(first.slot);
   const [schedule] = keys.sortedSet(MAIL.repeat);
+  const halfJob = (JOB_SIZE.width * set.jobScale) / 2;
   const calendarWidth = isNarrow ? 47 : 84;
   const [top, reach] = [underside + 5, isNarrow ? 36 : 70];
   return (
@@ -56,7 +57,12 @@ export function Signs({ frame: { keys, state }, measures, shown, first }: SignsP
       />
       {first.slot > 0 && gap === first.slot && first.wait < 99 * DAY && (
         <>
-          <Path d={`M${slots(0)},${axis - 12}H${slots(gap) + 8}m0,-5v10`} tone="due" weight={2} instant />
+          <Path
+            d={`M${slots(0)},${axis - 12}H${slots(gap + 0.5) - halfJob - 3}m0,-5v10`}
+            tone="due"
+            weight={2}
+            instant
+          />
           <Label x={slots(gap / 2) + 3} y={axis - 33} anchor="middle" tone="due" strong>
             {(gap > 1 || !isNarrow) && 'due in '}
             {formatDuration(first.wait, 'rough')}

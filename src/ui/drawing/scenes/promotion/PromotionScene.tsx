@@ -1,4 +1,4 @@
-import { Fragment, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import {
   Ground,
   Job,
@@ -20,14 +20,12 @@ import '../line/line.css';
 import { Plinth } from '../line/Plinth.tsx';
 import type { ClockOptions } from '../timeline/Clock.tsx';
 import { DelayedRow } from './DelayedRow.tsx';
+import { KeyFrame } from './KeyFrame.tsx';
 import { measurePromotion, type Measures } from './measures.ts';
 import { placeLine, placeOthers, placeRow, traceDescent } from './places.tsx';
 import './promotion.css';
 import type { Place, PromotionContents } from './types.ts';
 import { useMoves } from './use-moves.ts';
-
-/** In px. An empty list lies low, so that a job that passes over it does not seem to go through it. */
-const EMPTY_TRAY = 22;
 
 interface PromotionSceneProps extends PromotionContents {
   /** In Unix seconds if there is a clock. */
@@ -65,26 +63,29 @@ export function PromotionScene({
   const passing = places.filter((place) => moveOf(place).route).map(({ member }) => member);
   const mood = useLanded(worker?.mood);
   // A job that a script holds hovers above the tray.
-  const trayHeight = Math.min(
-    producer && !contents.list?.length ? EMPTY_TRAY : jobHeight + 8,
-    floor - measures.underside - jobHeight - 5,
-  );
+  const trayHeight = Math.min(jobHeight + 8, floor - measures.underside - jobHeight - 5);
+  const isListBypassed = !contents.list?.length && Boolean(contents.set?.length);
   const inset = stage.isNarrow ? 8 : 16;
   const rulerText = measures.axis + (stage.isNarrow ? 2 : 4);
 
   function drawKey(zone: 'list' | 'set'): ReactNode {
     const { x, slots } = measures[zone].set;
-    const name = names[zone]?.find((text) => textWidth(text, labelSize(stage.isNarrow)) + 20 < slots * slot);
+    const fits = (text: string): boolean => textWidth(text, labelSize(stage.isNarrow)) + 20 < slots * slot;
+    const name = names[zone]?.find(fits) ?? names[zone]?.at(-1);
+    if (producer)
+      return (
+        <KeyFrame key={zone} zone={zone} measures={measures} isLow={zone === 'list' && isListBypassed}>
+          {name}
+        </KeyFrame>
+      );
     return (
-      <Fragment key={zone}>
-        {zone === 'list' && <Tray x={x} y={floor - trayHeight} width={slots * slot} height={trayHeight + 12} />}
-        <p
-          className="line-bracket promotion-bracket"
-          style={{ left: relativeX(x, stage), top: rows.brackets, width: relativeX(slots * slot, stage) }}
-        >
-          <b>{name ?? names[zone]?.at(-1)}</b>
-        </p>
-      </Fragment>
+      <p
+        key={zone}
+        className="line-bracket"
+        style={{ left: relativeX(x, stage), top: rows.brackets, width: relativeX(slots * slot, stage) }}
+      >
+        <b>{name}</b>
+      </p>
     );
   }
 
@@ -120,8 +121,16 @@ export function PromotionScene({
             </Label>
           </>
         )}
-        {(['list', 'set'] as const).map((zone) => names[zone] && drawKey(zone))}
+        {!producer && names.list && (
+          <Tray
+            x={measures.list.set.x}
+            y={floor - trayHeight}
+            width={measures.list.set.slots * slot}
+            height={trayHeight + 12}
+          />
+        )}
         <Ground y={floor} />
+        {(['list', 'set'] as const).map((zone) => names[zone] && drawKey(zone))}
         {worker && (
           <Label x={machine.x} y={rows.scores + 1} anchor="middle" tone="ink" strong>
             Worker

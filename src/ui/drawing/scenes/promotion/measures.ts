@@ -34,6 +34,8 @@ export interface Measures {
   readonly axis: number;
   readonly underside: number;
   readonly producer: Point | undefined;
+  /** The top of the boxes that the line's keys get beside a producer. */
+  readonly frameTop: number;
   /** The two parts of the line, each measured as a line of its own. */
   readonly list: LineMeasures;
   readonly set: LineMeasures;
@@ -104,6 +106,7 @@ export function measurePromotion(stage: StageSize, contents: PromotionContents, 
     axis,
     underside: axis + size.ruler,
     producer: fixed && { x: width - fixed.producer / 2, y: axis },
+    frameTop: line.floor - size.block - jobHeight - 6,
     list: { ...shared, set: { x: left, slots: listSlots + 0.001 } },
     set: { ...shared, set: { x: left + listSlots * slot + divide, slots: count - listSlots + 0.001 } },
   };
