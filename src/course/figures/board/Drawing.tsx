@@ -12,9 +12,9 @@ import { POINTS, type BoardActions, type BoardState } from './scenario.ts';
 import './board.css';
 
 export const HEIGHT = { wide: 452, narrow: 378 };
-/** Where the rows, the arrow and the bars start, and the room for a player after the longest bar, in px. */
-const WIDE = { top: 66, arrow: 18, bars: 78, player: 104, maxScale: 1 };
-const NARROW = { top: 58, arrow: 7, bars: 56, player: 80, maxScale: 0.78 };
+/** Where the rows, the arrow, the players and the bars start, and the room after the longest bar, in px. */
+const WIDE = { top: 66, arrow: 18, names: 78, bars: 182, margin: 16, maxScale: 1 };
+const NARROW = { top: 58, arrow: 7, names: 56, bars: 134, margin: 6, maxScale: 0.78 };
 const FLOOR_HEIGHT = 30;
 /** The axis ends at this many points until someone has more. */
 const FULL = 108;
@@ -24,18 +24,18 @@ const NOTE = { whole: 10.5, short: 5 };
 const DURATION = { grow: 240, sort: 760 };
 
 /**
- * Each player is at the end of a grey bar of points. The written bar takes its player's colour, grows and moves up.
- * Only then do the total and the faces change, and each bar that was passed says that it got a new rank without a write.
+ * Each row has a rank, a player and a grey bar of points. The written bar takes its player's colour, grows and moves up.
+ * Only then do the faces change, and each bar that was passed says that it got a new rank without a write.
  */
 export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<BoardState, BoardActions>): ReactNode {
   const [sorted, settled] = usePhases(frame);
   const { scorer, overtaken } = frame.state;
   const players = frame.keys.sortedSet(BOARD);
-  const { top, arrow, bars, player, maxScale } = isNarrow ? NARROW : WIDE;
+  const { top, arrow, names, bars, margin, maxScale } = isNarrow ? NARROW : WIDE;
   const floor = height - FLOOR_HEIGHT;
   const pitch = (floor - top - 4) / players.length;
   const scale = Math.min((pitch - 6) / JOB_SIZE.height, maxScale);
-  const x = scaleLinear([0, Math.max(FULL, players.at(-1)!.score)], [0, width - bars - player]);
+  const x = scaleLinear([0, Math.max(FULL, players.at(-1)!.score)], [0, width - bars - margin]);
   const y = (rank: number): number => top + (rank + 0.5) * pitch;
   const featured = scorer ?? 'eve';
   const reached = rankIn(players, featured);
@@ -45,7 +45,7 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<Bo
   return (
     <>
       <Ground y={floor} />
-      <Axis scale={x.copy().range([bars, width - player])} y={floor} ticks={x.ticks(3)} />
+      <Axis scale={x.copy().range([bars, width - margin])} y={floor} ticks={x.ticks(3)} />
       {isSettled ? (
         <Verdict
           x={width / 2}
@@ -59,7 +59,7 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<Bo
         <p className="visually-hidden">{verdict}</p>
       )}
       {[...players.keys()].map((rank) => (
-        <Label key={rank} x={bars - 6} y={y(rank) - 9} anchor="end" tone="ink" strong>
+        <Label key={rank} x={names - 6} y={y(rank) - 9} anchor="end" tone="ink" strong>
           {ordinal(rank + 1)}
         </Label>
       ))}
@@ -86,7 +86,6 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<Bo
           ...(hasScored ? OVERTAKE : MAKE_ROOM),
           ms: sorted === frame ? DURATION.sort : DURATION.grow,
         };
-        const landed = settled.keys.sortedSet(BOARD).find((other) => other.member === member);
         const before = hasScored ? score - POINTS : score;
         const room = x(before) / labelSize(isNarrow);
         return (
@@ -115,9 +114,9 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<Bo
             </ScoreBar>
             <Player
               name={member}
-              detail={landed?.score ?? score}
+              detail={score}
               side="right"
-              x={bars + x(score) + (scale * JOB_SIZE.width) / 2 + 2}
+              x={names + (scale * JOB_SIZE.width) / 2}
               y={y(rank) + (scale * JOB_SIZE.height) / 2}
               scale={scale}
               move={move}
