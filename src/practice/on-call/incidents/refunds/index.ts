@@ -51,7 +51,7 @@ export const incident: Incident<readonly Account[]> = {
     {
       command: 'HGETALL bull:refunds:2',
       meaning:
-        'This job made two attempts, and it has no `stc` field, so it never stalled. The first attempt timed out, although the logs show that the bank had paid.',
+        'This job made two attempts, and it has no `stc` (times stalled) field, so it never stalled. The first attempt timed out, although the logs show that the bank had paid.',
     },
   ],
   reading: [{ path: '/production/at-least-once/#why-a-job-runs-twice', title: 'At-least-once delivery' }],
@@ -74,7 +74,7 @@ export const incident: Incident<readonly Account[]> = {
       'With an idempotency key, the bank recognises a repeated request and pays only once, so retrying is safe. The key has to identify the refund itself. An order can have two refunds, two jobs can have the same timestamp, and an automatic job id can be reused.',
     harness: { name: 'bank.js', source: harness },
     coverage:
-      'We lost up to two requests or replies for a refund, killed your worker while it waited for the bank, kept it down for 15 minutes, and approved 120 refunds in one millisecond. We didn’t run two workers. A stored key that expires can pass here and still pay twice after a longer outage. Finance still has to recover the two payments that were made twice.',
+      'We lost up to two requests or replies for a refund, killed your worker while it waited for the bank, kept it down for 15 minutes, and approved 120 refunds in one millisecond. We didn’t run two workers. If your fix stores its key with an expiry time, it could still pay twice after a longer outage. Finance still has to recover the two payments that were made twice.',
     judge: (accounts) => [
       expectNoJobs(
         accounts.filter(({ owed, paid }) => paid > owed),
