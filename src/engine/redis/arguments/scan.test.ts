@@ -52,6 +52,13 @@ describe.each([
     expect(scanAll(filled(atOnce), ['COUNT', '3'], () => {}).map((items) => items.length)).toEqual([atOnce * itemSize]);
   });
 
+  test('answers in steps once it has held an entry of over 64 bytes', () => {
+    const redis = filled(100);
+    redis.call(...add('x'.repeat(65)));
+    redis.call(remove, 'k', 'x'.repeat(65));
+    expect(scanAll(redis, ['COUNT', '50'], () => {})).toHaveLength(2);
+  });
+
   test('answers a large one in steps of the count', () => {
     const steps = scanAll(filled(1000), ['COUNT', '300'], () => {});
     expect(steps.map((items) => items.length / itemSize)).toEqual([300, 300, 300, 100]);

@@ -92,8 +92,8 @@ export interface Scan<T> {
    * options are.
    */
   readonly lookUp: () => Positions<T> | undefined;
-  /** The size up to which Redis keeps such a collection as a list, which it answers all at once. */
-  readonly atOnce: number;
+  /** Whether Redis keeps the collection as a list, which it answers all at once. */
+  readonly isList: boolean;
   /** The part of a member that `MATCH` looks at. */
   readonly nameOf: (member: T) => string;
   /** What a member looks like in the reply. */
@@ -105,13 +105,13 @@ export interface Scan<T> {
  * @param words those after the key: the cursor and the options
  * @throws {ErrorReply}
  */
-export function scanReply<T>(words: readonly string[], { lookUp, atOnce, nameOf, show }: Scan<T>): Reply {
+export function scanReply<T>(words: readonly string[], { lookUp, isList, nameOf, show }: Scan<T>): Reply {
   const start = parseCursor(words[0] ?? '');
   const source = lookUp();
   if (!source) return ['0', []];
   const { count, matches } = parseScanOptions(words.slice(1));
   const { members, cursor } =
-    source.size <= atOnce ? { members: inOrder(source), cursor: 0n } : scanStep(source, start, count);
+    isList ? { members: inOrder(source), cursor: 0n } : scanStep(source, start, count);
   return [String(cursor), members.filter((member) => matches(nameOf(member))).flatMap(show)];
 }
 

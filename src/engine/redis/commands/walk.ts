@@ -26,8 +26,8 @@ function scan({ db }: Context, [start = '', ...words]: Words): Reply {
   return [String(cursor), wanted];
 }
 
-function isAscending(value: Value | undefined): boolean {
-  return value instanceof MemberSet && value.isAscending;
+function isList(value: Value | undefined): boolean {
+  return typeof value === 'object' && 'isList' in value && value.isList === true;
 }
 
 /** What is a list to Redis is scanned in its own order. */
@@ -45,7 +45,7 @@ export const walkCommands: CommandTable = {
     run: ({ db }, [key = '', ...words]) =>
       scanReply(words, {
         lookUp: () => db.getA(Hash, key),
-        atOnce: 512,
+        isList: isList(db.get(key)),
         nameOf: ([field]) => field,
         show: (entry) => entry,
       }),
@@ -55,7 +55,7 @@ export const walkCommands: CommandTable = {
     run: ({ db }, [key = '', ...words]) =>
       scanReply(words, {
         lookUp: () => db.getA(MemberSet, key),
-        atOnce: isAscending(db.get(key)) ? Infinity : 128,
+        isList: isList(db.get(key)),
         nameOf: (member) => member,
         show: (member) => [member],
       }),
@@ -66,7 +66,7 @@ export const walkCommands: CommandTable = {
       const set = (): SortedSet | undefined => db.getA(SortedSet, key);
       return scanReply(words, {
         lookUp: () => membersToScan(set()),
-        atOnce: 128,
+        isList: isList(db.get(key)),
         nameOf: (member) => member,
         show: (member) => [member, scoreReply(set()?.score(member))],
       });

@@ -116,6 +116,13 @@ export class Connection implements ConnectionContext {
     return this.unblock(this.protocol.encode(null, true));
   }
 
+  /** Puts a blocked client behind the others, as if it had only just blocked. */
+  requeue(): void {
+    if (!this.#waiter) return;
+    this.server.blocked.remove(this.#waiter);
+    this.server.blocked.add(this.#waiter);
+  }
+
   /** Closes the connection. Safe to call more than once. */
   close(): void {
     if (this.#isClosed) return;

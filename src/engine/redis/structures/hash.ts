@@ -2,11 +2,21 @@ import { SteadyMap } from './steady-map.ts';
 import { StringSet } from './string-set.ts';
 import { firstOf, Versioned, type Content } from './value.ts';
 
+/** Redis keeps a hash of up to so many fields, with no field or value longer than so many bytes, as a list. */
+const MAX_LIST_SIZE = 512;
+const MAX_LIST_ENTRY_LENGTH = 64;
+
 /** A hash: byte strings by byte string, whose fields can also be had by position (see {@link StringSet}). */
 export class Hash extends Versioned implements Iterable<[field: string, value: string]> {
   readonly type = 'hash';
   readonly #fields = new StringSet();
   readonly #values = new SteadyMap<string>();
+  #isList = true;
+
+  /** Whether Redis would still keep this as a list. A hash that has outgrown one never goes back. */
+  get isList(): boolean {
+    return this.#isList;
+  }
 
   get size(): number {
     return this.#fields.size;
@@ -32,7 +42,9 @@ export class Hash extends Versioned implements Iterable<[field: string, value: s
   set(field: string, value: string): boolean {
     this.markWritten();
     this.#values.set(field, value);
-    return this.#fields.add(field);
+    const isNew = this.#fields.add(field);
+    if (this.size > MAX_LIST_SIZE || Math.max(field.length, value.length) > MAX_LIST_ENTRY_LENGTH) this.#isList = false;
+    return isNew;
   }
 
   /** @returns whether the field was there */

@@ -4,6 +4,9 @@ import { firstOf, type Content } from './value.ts';
 
 /** Up to here Redis keeps a set of integers as a sorted array (`set-max-intset-entries`). */
 const MAX_INTEGERS = 512;
+/** It keeps another set of up to so many members, none longer than so many bytes, as a list. */
+const MAX_LIST_SIZE = 128;
+const MAX_LIST_MEMBER_LENGTH = 64;
 
 /**
  * The value of a set. As long as it has held nothing but integers, and not too many of them, they are in ascending order,
@@ -12,6 +15,7 @@ const MAX_INTEGERS = 512;
 export class MemberSet extends StringSet {
   readonly type = 'set';
   #isAscending = true;
+  #isList = true;
 
   constructor(members: Iterable<string> = []) {
     super();
@@ -27,7 +31,18 @@ export class MemberSet extends StringSet {
     return this.#isAscending;
   }
 
+  /** Whether Redis would still keep this as an array or a list. A set that has outgrown them never goes back. */
+  get isList(): boolean {
+    return this.#isList;
+  }
+
   override add(member: string): boolean {
+    const isNew = this.#insert(member);
+    if (!this.#isAscending && (this.size > MAX_LIST_SIZE || member.length > MAX_LIST_MEMBER_LENGTH)) this.#isList = false;
+    return isNew;
+  }
+
+  #insert(member: string): boolean {
     if (!this.#isAscending || this.has(member)) return super.add(member);
     const integer = readInteger(member);
     this.#isAscending = integer !== undefined && this.size < MAX_INTEGERS;
