@@ -1,6 +1,6 @@
-/** Only the scripts that fetch a job are given a queue's `limiter` key. */
-const FETCHES_JOB = ':limiter\r\n';
-const NO_JOB = '*4\r\n:0\r\n:0\r\n';
+/** Only BullMQ 4 sends this itself. Later versions move a job inside a script. */
+const TAKES_WITHOUT_BLOCKING = /^\*3\r\n\$9\r\nrpoplpush\r\n\$\d+\r\n.*:wait\r\n\$\d+\r\n.*:active\r\n$/;
+const NO_JOB = new Set(['$-1\r\n', '_\r\n']);
 /** More than a worker that is not spinning sends in a row. */
 const MAX_EMPTY_FETCHES = 20;
 
@@ -15,7 +15,7 @@ export class BusyWaitDetector {
   /** Records an exchange, and returns whether its reply should wait for the next millisecond. */
   record(request: string, reply: string): boolean {
     const now = Date.now();
-    const isEmptyFetch = reply.startsWith(NO_JOB) && request.includes(FETCHES_JOB);
+    const isEmptyFetch = NO_JOB.has(reply) && TAKES_WITHOUT_BLOCKING.test(request);
     this.#count = isEmptyFetch && now - this.#lastTime <= 1 ? this.#count + 1 : 0;
     this.#lastTime = now;
     return this.#count > MAX_EMPTY_FETCHES;

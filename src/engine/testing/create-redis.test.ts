@@ -106,7 +106,24 @@ describe.each([
     expect(errors).toEqual([]);
   });
 
+  test.each([true, false])('resolves quit() before the connection ends (fake timers: %s)', async (isFake) => {
+    if (isFake) vi.useFakeTimers();
+    const { client } = openClient();
+    await client.ping();
+    await client.quit();
+    expect(client.status).toBe('ready');
+    await once(client, 'end');
+  });
+
+  test('names the cause when a URL from listen() is used under fake timers', async () => {
+    const url = await redis.listen();
+    vi.useFakeTimers();
+    await expect(openClient(url).client.set('key', 1)).rejects.toThrow('Call redis.intercept(url)');
+    expect(await openClient().client.exists('key')).toBe(0);
+  });
+
   test.each([
+    [['CONFIG', 'SET', 'notify-keyspace-events', 'Ex']],
     [['GEOADD', 'places', 1, 2, 'here']],
     [['CLIENT', 'PAUSE', 1]],
     [['EVAL', "redis.call('PFADD', 'k')", 0]],
@@ -120,6 +137,7 @@ test('names the setting if nextTick is faked, before or after it was created', (
   process.nextTick.clock = {};
   onTestFinished(() => delete process.nextTick.clock);
   expect(createRedis).toThrow("doNotFake: ['nextTick']");
+  expect(createRedis).toThrow('sinon.useFakeTimers');
   expect(() => new Redis5(redis.connection)).toThrow("doNotFake: ['nextTick']");
 });
 

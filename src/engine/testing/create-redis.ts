@@ -1,19 +1,19 @@
-import { once } from 'node:events';
-import { createServer, type AddressInfo, type Server as Listener } from 'node:net';
+import type { Server as Listener } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { seededRandom, type Client, type Connection } from '#engine/redis/index.ts';
-import { assertRealNextTick, hasFakeTimers } from './fake-timers.ts';
+import { advance } from './advance/advance.ts';
+import { followClock } from './clock/current-clock.ts';
+import { afterMicrotasks, assertRealNextTick, hasFakeTimers } from './clock/fake-timers.ts';
+import { parseAddress } from './intercept/address.ts';
+import { announceConnection } from './intercept/announce-connection.ts';
+import { setRoute, type Route } from './intercept/routes.ts';
 import { MemorySocket } from './memory-socket.ts';
-import { createSimulator, serveSocket } from './simulator.ts';
+import { LOOPBACK, openPort } from './real-port.ts';
+import { TestServer } from './test-server.ts';
 import type { TestRedis } from './types.d.ts';
 
-const LOOPBACK = '127.0.0.1';
 const ADDRESS = { host: 'in-memory-redis.invalid', port: 6379 };
-const UNKNOWN_COMMAND = /^(-ERR unknown (?:sub|Redis )?command.*?)[ .]*\r\n$/i;
-const NOT_SIMULATED = 'The Redis simulator in @time-delay-priority/testing does not support this command.';
 
-function createRefusal(): Error {
-  const { host: address, port } = ADDRESS;
+function createRefusal(address: string, port: number): Error {
   const details = { code: 'ECONNREFUSED', syscall: 'connect', address, port };
   return Object.assign(new Error(`connect ECONNREFUSED ${address}:${port}`), details);
 }
@@ -21,24 +21,18 @@ function createRefusal(): Error {
 /** `types.d.ts` documents this function and what it returns. */
 export function createRedis(): TestRedis {
   assertRealNextTick();
-  const simulator = createSimulator(seededRandom(1));
-  const connections = new Set<Connection>();
-  const server = {
-    connect(client: Client): Connection {
-      const send = (reply: string): void => client.send(reply.replace(UNKNOWN_COMMAND, `$1. ${NOT_SIMULATED}\r\n`));
-      const connection = simulator.connect({ ...client, send });
-      connections.add(connection);
-      return connection;
-    },
-  };
-  const sockets = new Set<Duplex>();
+  followClock();
+  const server = new TestServer();
+  /** Every open socket, with the intercepted address that it was opened to, if any. */
+  const sockets = new Map<Duplex, string | undefined>();
+  const routes = new Map<string, Route>();
   let state: 'running' | 'stopped' | 'closed' = 'running';
   /** Set once `listen()` has been called. */
   let port: Promise<number> | undefined;
   let listener: Listener | undefined;
 
-  function track<Socket extends Duplex>(socket: Socket): Socket {
-    sockets.add(socket);
+  function track<Socket extends Duplex>(socket: Socket, address?: string): Socket {
+    sockets.set(socket, address);
     return socket.once('close', () => sockets.delete(socket));
   }
 
@@ -50,13 +44,16 @@ export function createRedis(): TestRedis {
 
     constructor() {
       assertRealNextTick();
+      followClock();
     }
     check(): boolean {
       return true;
     }
     async connect(): Promise<MemorySocket> {
-      this.firstError = state === 'running' ? undefined : createRefusal();
-      this.#socket = track(new MemorySocket(this.firstError ? undefined : server));
+      this.firstError = state === 'running' ? undefined : createRefusal(ADDRESS.host, ADDRESS.port);
+      this.#socket = track(new MemorySocket(server));
+      if (this.firstError) this.#socket.destroy();
+      else this.#socket.open();
       return this.#socket;
     }
     disconnect(): void {
@@ -64,24 +61,45 @@ export function createRedis(): TestRedis {
     }
   }
 
-  async function openPort(wanted: number): Promise<number> {
-    const opened = createServer((socket) => serveSocket(track(socket), server));
-    await once(opened.listen(wanted, LOOPBACK), 'listening');
-    const { port: actual } = opened.address() as AddressInfo;
+  const createRoute = (address: string): Route => ({
+    connect(host, number, isSecure) {
+      const socket = track(new MemorySocket(server), address);
+      // The client adds its listeners in a promise callback.
+      afterMicrotasks(() => {
+        if (socket.destroyed) return;
+        if (state !== 'running') return void socket.destroy(createRefusal(host, number));
+        socket.open();
+        announceConnection(socket, isSecure);
+      });
+      return socket;
+    },
+    disconnect() {
+      for (const [socket, target] of sockets) if (target === address) socket.destroy();
+    },
+  });
+
+  async function listenOn(wanted: number): Promise<number> {
+    const opened = await openPort(server, wanted, track);
     // The server may have been stopped in the meantime.
-    if (state === 'running') listener = opened;
-    else opened.close();
-    return actual;
+    if (state === 'running') listener = opened.listener;
+    else opened.listener.close();
+    return opened.port;
   }
 
-  function stop(): void {
-    if (state === 'running') state = 'stopped';
+  function shutDown(reason: 'stopped' | 'closed'): void {
+    if (state !== 'closed') state = reason;
     listener?.close();
     listener = undefined;
-    for (const socket of sockets) socket.destroy();
+    for (const socket of sockets.keys()) socket.destroy();
     // A real socket reports its end later, and a blocked command's timer must go now.
-    for (const connection of connections) connection.close();
-    connections.clear();
+    server.disconnectAll(state);
+  }
+
+  function start(): Promise<void> {
+    assertOpen();
+    state = 'running';
+    port = port?.then((number) => (listener ? number : listenOn(number)));
+    return Promise.resolve(port).then(() => {});
   }
 
   function assertOpen(): void {
@@ -91,22 +109,27 @@ export function createRedis(): TestRedis {
   return {
     // To report its version, ioredis 5 reads a file while it connects, which takes real time.
     connection: { ...ADDRESS, Connector, disableClientInfo: true },
-    stop,
-    start() {
+    advance,
+    start,
+    stop: () => shutDown('stopped'),
+    intercept(target) {
+      const address = parseAddress(target);
       assertOpen();
-      state = 'running';
-      port = port?.then((number) => (listener ? number : openPort(number)));
-      return Promise.resolve(port).then(() => {});
+      assertRealNextTick();
+      followClock();
+      if (routes.has(address)) void start();
+      else routes.set(address, createRoute(address));
+      setRoute(address, routes.get(address)!);
     },
     async listen() {
       assertOpen();
-      if (hasFakeTimers()) throw new Error('listen() needs real timers. Under fake ones, use `connection` instead.');
-      port ??= openPort(0);
+      if (hasFakeTimers())
+        throw new Error('listen() needs real timers. Under fake ones, use intercept(url) or `connection` instead.');
+      port ??= listenOn(0);
       return `redis://${LOOPBACK}:${await port}`;
     },
     async close() {
-      state = 'closed';
-      stop();
+      shutDown('closed');
       await port?.catch(() => {});
     },
   };

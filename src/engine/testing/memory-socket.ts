@@ -1,69 +1,77 @@
 import { Duplex } from 'node:stream';
-import timers from 'node:timers';
-import type { Connection, Server } from '#engine/redis/index.ts';
 import { BusyWaitDetector } from './busy-wait.ts';
-import { hasFakeTimers } from './fake-timers.ts';
-import { schedule } from './simulator.ts';
+import { schedule } from './clock/current-clock.ts';
+import { afterMicrotasks } from './clock/fake-timers.ts';
+import type { Session } from './simulator.ts';
+import type { TestServer } from './test-server.ts';
 
-/** Read now, before a test can replace it. */
-const { setImmediate } = timers;
-
-/** The part of `net.Socket` that ioredis uses, connected to a server in this process. */
+/** The part of `net.Socket` that Redis clients use, for a server in this process. */
 export class MemorySocket extends Duplex {
-  readonly #connection: Connection | undefined;
+  /** True until {@link open} is called. */
+  connecting = true;
+  readonly #server: TestServer;
+  #session: Session | undefined;
   readonly #busyWait = new BusyWaitDetector();
   #request = '';
   #replies = '';
   #cancelFlush: (() => void) | undefined;
   #hasEnded = false;
 
-  /** Without a server, the socket is closed from the start. */
-  constructor(server?: Pick<Server, 'connect'>) {
+  constructor(server: TestServer) {
     super({ allowHalfOpen: false });
-    this.#connection = server?.connect({
+    this.#server = server;
+    // Like a real socket, this keeps what is written before it has connected.
+    this.cork();
+  }
+
+  open(): void {
+    this.connecting = false;
+    this.#session = this.#server.connect({
       address: 'memory:0',
-      send: (bytes) => {
-        this.#replies += bytes;
-        if (this.#busyWait.record(this.#request, bytes)) this.#cancelFlush ??= schedule(1, () => this.#flush());
-        else this.#flushSoon();
-      },
+      send: (reply) => this.#receive(reply),
       hangUp: () => {
         this.#hasEnded = true;
         this.#flushSoon();
       },
     });
-    if (!server) this.destroy();
+    this.uncork();
   }
 
   override _read(): void {}
 
   override _write(chunk: Buffer, _encoding: string, done: () => void): void {
     this.#request = chunk.toString('latin1');
-    this.#connection?.receive(this.#request);
+    this.#session?.receive(this.#request);
     done();
   }
 
   override _final(done: () => void): void {
-    this.#connection?.close();
+    if (this.#session) this.#session.close();
+    else this.destroy();
     done();
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
-    this.#connection?.close();
+    this.connecting = false;
+    this.#session?.close();
     done(error);
   }
 
-  setNoDelay(): void {}
-  setKeepAlive(): void {}
-  setTimeout(): void {}
+  setNoDelay = (): this => this;
+  setKeepAlive = (): this => this;
+  setTimeout = (): this => this;
+  ref = (): this => this;
+  unref = (): this => this;
 
-  /**
-   * Under fake timers, a reply arrives before the runner can fire the next timer. Under real ones, it waits for the
-   * event loop as it would on a socket, so that a loop of commands cannot starve the timers.
-   */
+  #receive(reply: string): void {
+    const isNewRoundTrip = this.#replies === '';
+    this.#replies += (isNewRoundTrip && this.#server.loopGuard.count(this.#request)) || reply;
+    if (this.#busyWait.record(this.#request, reply)) this.#cancelFlush ??= schedule(1, () => this.#flush());
+    else this.#flushSoon();
+  }
+
   #flushSoon(): void {
-    if (hasFakeTimers()) void Promise.resolve().then(() => this.#flush());
-    else setImmediate(() => this.#flush());
+    this.#server.loopGuard.deliver(() => this.#flush());
   }
 
   #flush(): void {
@@ -73,6 +81,7 @@ export class MemorySocket extends Duplex {
     this.#replies = '';
     if (this.destroyed) return;
     if (replies) this.push(replies, 'latin1');
-    if (this.#hasEnded) this.push(null);
+    // As on a real socket, whoever awaits the last reply runs before the end. The stream may take a tick to emit it.
+    if (this.#hasEnded) afterMicrotasks(() => afterMicrotasks(() => this.destroyed || this.push(null)));
   }
 }

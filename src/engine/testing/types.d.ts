@@ -10,6 +10,22 @@ export interface ConnectionOptions {
 
 export interface TestRedis {
   readonly connection: ConnectionOptions;
+  /**
+   * Connects every ioredis client in this process that dials `address` to this server, in memory. Call it before the
+   * application connects. Any credentials are accepted, TLS is skipped, and `localhost`, `127.0.0.1` and `::1` are one
+   * address. It never reaches a real server again: after `stop()` or `close()`, it refuses connections until it is
+   * started or intercepted again.
+   * @param address a `redis://` or `rediss://` URL, or a host and a port
+   * @throws {TypeError} if the address is missing or malformed
+   * @throws {Error} after `close()`
+   */
+  intercept(address: string | { readonly host: string; readonly port: number | string } | undefined): void;
+  /**
+   * Moves the runner's fake clock forward by `ms`, and runs every job and timer on the way at its own time. It is faster
+   * than advancing the timers, because it skips the polls of idle workers.
+   * @returns a promise that rejects under real timers, if `ms` is negative or not a number, or if a timer throws
+   */
+  advance(ms: number): Promise<void>;
   /** Drops every connection, and refuses new ones with `ECONNREFUSED`. The data stays, and keys keep expiring. */
   stop(): void;
   /**

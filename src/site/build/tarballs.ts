@@ -13,6 +13,9 @@ const STARTER = 'examples/starter';
 /** The date that `npm pack` gives every file. With it, the same source always gives the same checksum. */
 const MODIFIED = new Date('1985-10-26T08:15:00Z');
 
+/** People commit the tarball, so raise this whenever the package changes. */
+const TESTING_VERSION = '0.2.0';
+
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
 
 async function pack(folder: string, files: Files): Promise<Uint8Array<ArrayBuffer>> {
@@ -41,11 +44,11 @@ async function bundle(format: Format): Promise<{ code: string; packages: Set<str
 }
 
 export async function packTesting(): Promise<Uint8Array<ArrayBuffer>> {
-  const { version, license, engines } = JSON.parse(read('package.json')) as Record<string, unknown>;
+  const { license, engines } = JSON.parse(read('package.json')) as Record<string, unknown>;
   const manifest = {
     name: '@time-delay-priority/testing',
     description: 'An in-memory Redis for testing BullMQ under fake timers.',
-    version,
+    version: TESTING_VERSION,
     license,
     engines,
     main: './index.cjs',

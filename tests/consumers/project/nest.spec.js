@@ -2,9 +2,14 @@ const { BullModule, getQueueToken, Processor, WorkerHost } = require('@nestjs/bu
 const { Test } = require('@nestjs/testing');
 const { createRedis } = require('@time-delay-priority/testing');
 
-test('a processor in a testing module runs a delayed job', async () => {
+const MONTH = 30 * 86_400_000;
+
+test.each(['host and port', 'connection'])('a module configured by %s runs a delayed job', async (setting) => {
   jest.useFakeTimers({ doNotFake: ['nextTick'] });
-  const { connection, close } = createRedis();
+  const redis = createRedis();
+  const address = { host: 'redis.invalid', port: 6379 };
+  redis.intercept(address);
+  const connection = setting === 'connection' ? redis.connection : address;
   const send = jest.fn();
   class MailProcessor extends WorkerHost {
     process = send;
@@ -16,8 +21,8 @@ test('a processor in a testing module runs a delayed job', async () => {
   }).compile();
   await module.init();
 
-  await module.get(getQueueToken('mail')).add('reminder', {}, { delay: 600_000 });
-  await jest.advanceTimersByTimeAsync(599_000);
+  await module.get(getQueueToken('mail')).add('reminder', {}, { delay: MONTH });
+  await redis.advance(MONTH - 1000);
   expect(send).not.toHaveBeenCalled();
   await jest.advanceTimersByTimeAsync(2000);
   expect(send).toHaveBeenCalledTimes(1);
@@ -25,5 +30,5 @@ test('a processor in a testing module runs a delayed job', async () => {
   const closing = module.close();
   await jest.advanceTimersByTimeAsync(5000);
   await closing;
-  await close();
+  await redis.close();
 });

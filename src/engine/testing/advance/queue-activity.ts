@@ -1,0 +1,77 @@
+import { List, SortedSet, type Connection, type Effect, type Redis } from '#engine/redis/index.ts';
+import { readStalledCheck, STALLED_CHECK, StalledChecks } from './stalled-checks.ts';
+
+/** BullMQ multiplies a due time by this to get a score. */
+const SCORES_PER_MS = 4096;
+/** The commands on which an idle `Worker` or `QueueEvents` blocks, and the key that each waits for. */
+const POLLED_KEYS: Readonly<Record<string, RegExp>> = {
+  bzpopmin: /^(.*):([^:]+):marker$/,
+  brpoplpush: /^(.*):([^:]+):wait$/,
+  xread: /^(.*):([^:]+):events$/,
+};
+const CHANGES_EVERY_KEY = /^(?:flushall|flushdb|swapdb)$/i;
+
+/** Watches one server, and tells BullMQ's idle polling apart from anything that can affect a worker. */
+export class QueueActivity {
+  readonly checks: StalledChecks;
+  /** The key prefixes of the queues that have had a worker or a listener. */
+  readonly #queues = new Set<string>();
+  readonly #redis: Redis;
+  #lastCommand: readonly string[] = [];
+
+  constructor(redis: Redis) {
+    this.#redis = redis;
+    this.checks = new StalledChecks(redis);
+  }
+
+  /** Records a command, and returns whether it changed something that a worker can see. */
+  record(effect: Effect): boolean {
+    const { words, hasChanged, isNested } = effect;
+    const [command = '', key = ''] = words;
+    if (!isNested) this.#lastCommand = words;
+    const check = readStalledCheck(effect);
+    if (check) {
+      this.#queues.add(check.key.slice(0, 1 - STALLED_CHECK.length));
+      this.checks.record(check);
+    }
+    if (CHANGES_EVERY_KEY.test(command)) return true;
+    if (!hasChanged || (isNested && key.endsWith(STALLED_CHECK))) return false;
+    // A script's commands and a blocking command's plain form are reported separately.
+    if (/^eval/i.test(command) || this.#redis.command(command)?.wait) return false;
+    return words.some((word) => word.endsWith(':active') || this.#isQueueKey(word));
+  }
+
+  /** Notes that a client is about to block, and returns whether it is one of BullMQ's, polling its own queue. */
+  recordBlock({ names }: Connection): boolean {
+    const [command = '', ...args] = this.#lastCommand;
+    const pattern = POLLED_KEYS[command.toLowerCase()];
+    const [, prefix, queue] = args.map((word) => pattern?.exec(word)).find(Boolean) ?? [];
+    // BullMQ names each blocking connection after its queue.
+    if (!queue || !names.client.startsWith(`${prefix}:${Buffer.from(queue, 'latin1').toString('base64')}`))
+      return false;
+    this.#queues.add(`${prefix}:${queue}:`);
+    return true;
+  }
+
+  /** The first time from `since` at which a job is due or a queue's key expires. It is `since` while a job is active. */
+  findDeadline(since: number): number {
+    let deadline = Infinity;
+    for (const [, db] of this.#redis.databases.entries()) {
+      for (const key of db.keys()) {
+        const value = db.get(key);
+        if (value instanceof List && key.endsWith(':active') && db.get(key.replace(/active$/, 'meta'))) return since;
+        if (!this.#isQueueKey(key) || key.endsWith(STALLED_CHECK)) continue;
+        deadline = Math.min(deadline, Number(db.expireAt(key) ?? Infinity));
+        if (!(value instanceof SortedSet && key.endsWith(':delayed'))) continue;
+        const next = value.at(value.countWhile((score) => score < since * SCORES_PER_MS));
+        if (next) deadline = Math.min(deadline, Math.floor(next.score / SCORES_PER_MS));
+      }
+    }
+    return deadline;
+  }
+
+  #isQueueKey(key: string): boolean {
+    for (const prefix of this.#queues) if (key.startsWith(prefix)) return true;
+    return false;
+  }
+}

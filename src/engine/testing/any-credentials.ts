@@ -1,0 +1,15 @@
+import { connectionCommands, OK, type ConnectionCommandTable } from '#engine/redis/index.ts';
+
+const hello = connectionCommands.hello!;
+
+/** Accepts every user and password, so that an application can keep the URL that it has. */
+export const anyCredentials: ConnectionCommandTable = {
+  auth: { arity: -2, run: () => OK },
+  hello: {
+    ...hello,
+    run(connection, args) {
+      const user = args.findIndex((word) => word.toLowerCase() === 'auth') + 1;
+      return hello.run(connection, user > 0 && user < args.length ? args.with(user, 'default') : args);
+    },
+  },
+};

@@ -1,0 +1,27 @@
+/**
+ * Whose timer this is. `loop` is a worker's stalled check, lock renewal or watchdog, or a poll's timeout on the server.
+ * `client` is any timer of ioredis. `other` belongs to BullMQ or the server, but is never postponed.
+ */
+export type TimerKind = 'loop' | 'client' | 'other';
+
+const KINDS: readonly (readonly [RegExp, TimerKind])[] = [
+  [/\/node_modules\/bullmq[^/]*\/dist\/\w+\/classes\/(?:worker|lock-manager|redis-queue-backend)\.js$/, 'loop'],
+  [/\/node_modules\/bullmq[^/]*\/dist\//, 'other'],
+  [/\/node_modules\/ioredis[^/]*\/built\//, 'client'],
+];
+
+/** Identifies the code that is calling the global `setTimeout`. Returns undefined for the application's own code. */
+export function findTimerOrigin(): { readonly kind: TimerKind; readonly site: string } | undefined {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  const trace: { stack?: NodeJS.CallSite[] } = {};
+  // Raw frames are much cheaper than the runner's source-mapped text.
+  Error.prepareStackTrace = (_, frames) => frames;
+  Error.stackTraceLimit = 1;
+  Error.captureStackTrace(trace, setTimeout);
+  const caller = trace.stack?.[0];
+  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+
+  const file = caller?.getFileName?.()?.replaceAll('\\', '/') ?? '';
+  const kind = KINDS.find(([pattern]) => pattern.test(file))?.[1];
+  return kind && { kind, site: `${file}:${caller!.getLineNumber()}` };
+}

@@ -1,0 +1,85 @@
+import timers from 'node:timers';
+import { followClock, realTime } from './clock/current-clock.ts';
+import type { TrackedClock } from './clock/tracked-clock.ts';
+
+/** Read now, before a test can replace it. */
+const { setImmediate } = timers;
+
+/** The event loop gets a turn after this many replies at one fake instant, so that the runner's timeout can fire. */
+const REPLIES_PER_TURN = 500;
+/** A request that has been answered this often, while neither the data nor the time changed, is in an endless loop. */
+const MAX_REPEATS = 12_000;
+/** Ends a loop that writes, if no timeout does. Adding and running a job takes about three replies. */
+const MAX_REPLIES = 1_000_000;
+/** In real ms. It only decides when a hint is printed. */
+const HINT_AFTER = 1500;
+
+const ADVICE =
+  'Under fake timers, commands take no time, so a loop that only awaits Redis stops the clock. ' +
+  'Call `await redis.advance(ms)` inside a polling loop, or give a job that adds itself again a delay.';
+
+/** Delivers a server's replies, and stops a loop of commands from freezing the test runner. */
+export class LoopGuard {
+  #instant = { time: NaN, realStart: 0, replies: 0, hasHinted: false };
+  readonly #repeats = new Map<string, number>();
+  /** The deliveries that are waiting for the event loop, if it is having its turn. */
+  #held: (() => void)[] | undefined;
+
+  /** Call when the data changes, which may end a loop that is waiting for that. */
+  noteChange(): void {
+    if (this.#repeats.size > 0) this.#repeats.clear();
+  }
+
+  /** Counts a round trip. Returns an error reply to send instead, if the request is part of an endless loop. */
+  count(request: string): string | undefined {
+    const time = followClock()?.fake.now ?? NaN;
+    if (time !== this.#instant.time) {
+      this.#instant = { time, realStart: realTime(), replies: 0, hasHinted: false };
+      this.noteChange();
+    }
+    const repeats = (this.#repeats.get(request) ?? 0) + 1;
+    this.#repeats.set(request, repeats % MAX_REPEATS);
+    this.#instant.replies += 1;
+    if (this.#instant.replies % REPLIES_PER_TURN === 0) this.#giveTurn(followClock()!);
+    const isEndless = repeats === MAX_REPEATS || this.#instant.replies > MAX_REPLIES;
+    return isEndless ? `-ERR This command seems to be in an endless loop. ${ADVICE}\r\n` : undefined;
+  }
+
+  /**
+   * Under fake timers, a reply arrives before the runner can fire the next timer. Under real ones, it waits for the
+   * event loop as it would on a socket, so that a loop of commands cannot starve the timers.
+   */
+  deliver(flush: () => void): void {
+    if (this.#held) this.#held.push(flush);
+    else if (followClock()) void Promise.resolve().then(flush);
+    else setImmediate(flush);
+  }
+
+  /** Holds the replies until the event loop has had a turn. A fake timer stops the clock from moving on meanwhile. */
+  #giveTurn(clock: TrackedClock): void {
+    if (this.#held) return;
+    const held: (() => void)[] = [];
+    const release = (): void => {
+      if (this.#held !== held) return;
+      this.#held = undefined;
+      cancel();
+      for (const flush of held) void Promise.resolve().then(flush);
+    };
+    const cancel = clock.runAt(clock.fake.now, release);
+    // oxlint-disable-next-line no-underscore-dangle -- the library's name
+    (clock.fake._setImmediate ?? setImmediate)(release);
+    this.#held = held;
+    this.#hintIfSlow();
+  }
+
+  /** A loop that writes cannot be told from a lot of honest work, so this only explains the timeout that may follow. */
+  #hintIfSlow(): void {
+    const instant = this.#instant;
+    if (instant.hasHinted || realTime() - instant.realStart < HINT_AFTER) return;
+    instant.hasHinted = true;
+    console.warn(
+      `Redis has answered ${instant.replies} requests while the clock stood still. ` +
+        `If this test times out, look for an endless loop. ${ADVICE}`,
+    );
+  }
+}

@@ -1,0 +1,88 @@
+import { seededRandom, type Client, type Connection, type Effect, type Server } from '#engine/redis/index.ts';
+import { activeServers, interruptSkipping, resumePolling } from './advance/advance.ts';
+import { QueueActivity } from './advance/queue-activity.ts';
+import { anyCredentials } from './any-credentials.ts';
+import { followClock, schedule, setClockUser } from './clock/current-clock.ts';
+import { LoopGuard } from './loop-guard.ts';
+import { RealTimerWorkers } from './real-timer-workers.ts';
+import { createSimulator, type Session } from './simulator.ts';
+
+const UNSUPPORTED = /^(-ERR (?:unknown (?:sub|Redis )?command|Unknown option .* for CONFIG SET).*?)[ .]*\r\n$/i;
+/** Skipped checks have to be written to that key before anything reads or deletes it. */
+const TOUCHES_STALLED_CHECK = /(?::stalled-check|flushall|flushdb|swapdb)\r\n/i;
+const NOT_SIMULATED = 'The Redis simulator in @time-delay-priority/testing does not support this command.';
+
+/** The simulator, connected to everything in this package that watches its commands. */
+export class TestServer {
+  readonly loopGuard = new LoopGuard();
+  readonly #simulator: Server;
+  readonly #activity: QueueActivity;
+  readonly #realTimerWorkers: RealTimerWorkers;
+  readonly #connections = new Set<Connection>();
+  /** The connection whose request is being answered. */
+  #sender: Connection | undefined;
+  #isStopped = false;
+
+  constructor() {
+    this.#simulator = createSimulator(seededRandom(1), {
+      commands: anyCredentials,
+      schedule: (ms, callback) => this.#scheduleTimeout(ms, callback),
+    });
+    const { redis } = this.#simulator;
+    this.#activity = new QueueActivity(redis);
+    this.#realTimerWorkers = new RealTimerWorkers(redis);
+    redis.observer = (effect) => this.#observe(effect);
+  }
+
+  connect(client: Client): Session {
+    followClock();
+    const connection = this.#simulator.connect({
+      address: client.address,
+      send: (reply) => client.send(reply.replace(UNSUPPORTED, `$1. ${NOT_SIMULATED}\r\n`)),
+      hangUp: () => {
+        interruptSkipping();
+        this.#connections.delete(connection);
+        this.#realTimerWorkers.forget(connection);
+        this.#register();
+        client.hangUp();
+      },
+    });
+    this.#connections.add(connection);
+    this.#register();
+    return {
+      receive: (bytes) => {
+        if (TOUCHES_STALLED_CHECK.test(bytes)) resumePolling();
+        this.#sender = connection;
+        connection.receive(bytes);
+        this.#sender = undefined;
+      },
+      close: () => connection.close(),
+    };
+  }
+
+  /** Closes every connection. The clients of a stopped server keep their timers, because they will reconnect. */
+  disconnectAll(reason: 'stopped' | 'closed'): void {
+    this.#isStopped = reason === 'stopped';
+    for (const connection of this.#connections) connection.close();
+    this.#register();
+  }
+
+  #register(): void {
+    const hasClients = this.#connections.size > 0;
+    if (hasClients) this.#isStopped = false;
+    setClockUser(this, hasClients || this.#isStopped);
+    if (hasClients) activeServers.add(this.#activity);
+    else activeServers.delete(this.#activity);
+  }
+
+  #observe(effect: Effect): void {
+    if (effect.hasChanged) this.loopGuard.noteChange();
+    if (this.#activity.record(effect)) interruptSkipping();
+    if (this.#sender) this.#realTimerWorkers.record(effect, this.#sender);
+  }
+
+  #scheduleTimeout(ms: number, callback: () => void): () => void {
+    const sender = this.#sender;
+    return schedule(ms, callback, sender && this.#activity.recordBlock(sender) ? () => sender.requeue() : undefined);
+  }
+}

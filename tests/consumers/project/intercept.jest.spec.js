@@ -1,0 +1,8 @@
+const { createRedis } = require('@time-delay-priority/testing');
+
+process.env.REDIS_URL = 'rediss://app:secret@redis.invalid:6380/2';
+jest.useFakeTimers({ doNotFake: ['nextTick'] });
+const redis = createRedis();
+redis.intercept(process.env.REDIS_URL);
+
+require('./app/tests.cjs')({ test, expect, beforeEach, afterAll, advanceTimers: jest.advanceTimersByTimeAsync }, redis);

@@ -1,0 +1,10 @@
+import { createRedis } from '@time-delay-priority/testing';
+import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import addTests from './app/tests.cjs';
+
+process.env.REDIS_URL = 'redis://:secret@redis.invalid/2';
+vi.useFakeTimers();
+const redis = createRedis();
+redis.intercept(process.env.REDIS_URL);
+
+addTests({ test, expect, beforeEach, afterAll, advanceTimers: vi.advanceTimersByTimeAsync }, redis);
