@@ -6,7 +6,9 @@ test('“Copy recipe” copies the recipe without its demo, and “Copy whole fi
   await page.goto('/production/monitoring/');
   const example = page.getByRole('group', { name: 'Example: health-check' });
   await example.getByRole('button', { name: 'Copy recipe' }).click();
-  await expect.poll(clipboard).toBe(readFileSync('examples/starter/src/health.js', 'utf8').replace('export ', ''));
+  await expect
+    .poll(clipboard)
+    .toBe(readFileSync('examples/starter/src/queue-health.js', 'utf8').replace('export ', ''));
   await example.getByRole('button', { name: 'Copy whole file' }).click();
   await expect.poll(clipboard).toContain('Refusing to wipe');
 });

@@ -1,7 +1,7 @@
 // A health check that reports jobs that have waited too long, overdue delayed jobs and a paused queue.
 import { Queue } from 'bullmq';
 import { Redis } from 'ioredis';
-import { createHealthCheck } from './starter/src/health.js';
+import { createHealthCheck } from './starter/src/queue-health.js';
 
 const connection = {
   host: process.env.REDIS_HOST ?? '127.0.0.1',

@@ -1,9 +1,10 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { createRedis } from '#engine/testing/index.ts';
 import { packStarter } from '#site/build/tarballs.ts';
 import { FaultyLink } from '#tests/helpers/faulty-link.ts';
 import { BULLMQ_VERSIONS, LivedInQueue } from '#tests/helpers/lived-in-queue.ts';
@@ -58,4 +59,25 @@ test('serves reminders on a real Redis, and leaves another queue alone', async (
   service.kill('SIGTERM');
   expect(await once(service, 'exit')).toEqual([0, null]);
   expect(await app.queue.getJobCounts()).toEqual(counts);
+});
+
+test('fails its health check while it waits for a job to finish', async () => {
+  const redis = createRedis();
+  onTestFinished(redis.close);
+  const main = readFileSync(join(cwd, 'src/main.js'), 'utf8');
+  const hanging = main.replace("console.log('sent', email)", "new Promise(() => console.log('sending'))");
+  writeFileSync(join(cwd, 'src/hanging.js'), hanging);
+  const env = { REDIS_URL: await redis.listen(), PORT: '0' };
+  const service = spawn(process.execPath, ['src/hanging.js'], { cwd, env, stdio: ['ignore', 'pipe', 'ignore'] });
+  onTestFinished(() => void service.kill('SIGKILL'));
+  let output = '';
+  service.stdout.on('data', (text) => (output += text));
+
+  await expect.poll(() => output, { timeout: 20_000 }).toContain('listening on');
+  const ask = (path, method) => fetch(/http:\S+/.exec(output)[0] + path, { method });
+  await ask('/reminders?id=1&to=ada', 'POST');
+  await expect.poll(() => output, { timeout: 20_000 }).toContain('sending');
+  expect((await ask('/health')).status).toBe(200);
+  service.kill('SIGTERM');
+  await expect.poll(async () => (await ask('/health')).json()).toEqual({ problems: ['shutting down'] });
 });

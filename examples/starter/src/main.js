@@ -22,12 +22,16 @@ closeOnShutdown([worker], { deadlineMs: 25_000 });
 const redis = new Redis(url, options.producer);
 redis.on('error', (error) => console.error('health:', error.message));
 const checkHealth = createHealthCheck(queue, redis, 5);
-await scheduleDigest(queue, 'team@example.com');
+const ensureDigest = () => scheduleDigest(queue, 'team@example.com');
+await ensureDigest();
+// This brings the schedule back if Redis loses its data.
+const logError = (error) => console.error('digest:', error.message);
+setInterval(() => ensureDigest().catch(logError), 60_000).unref();
 
 async function answer(request) {
   const { pathname, searchParams } = new URL(request.url, 'http://localhost');
   if (pathname === '/health') {
-    const problems = await checkHealth();
+    const problems = worker.closing ? ['shutting down'] : await checkHealth();
     return [problems.length > 0 ? 503 : 200, { problems }];
   }
   const { id, to, delay = '0' } = Object.fromEntries(searchParams);

@@ -4,6 +4,7 @@ import { QUEUE_NAME } from './producer.js';
 const DAY_IN_SECONDS = 86_400;
 
 /** `sendEmail` must ignore a request whose `idempotencyKey` it has seen. */
+// #region helpers
 export function createWorker(connection, sendEmail) {
   // Every job here has a custom id. Automatic ids can repeat, so they make bad keys.
   const handler = ({ id, name, data }) =>
@@ -16,3 +17,4 @@ export function createWorker(connection, sendEmail) {
   });
   return worker.on('error', (error) => console.error('worker:', error.message));
 }
+// #endregion

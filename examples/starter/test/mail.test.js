@@ -98,11 +98,10 @@ test('recovers a job after its worker dies', async () => {
 test('sends a reminder a month later', async () => {
   await addReminder(queue, { ...reminder, delay: 30 * DAY });
 
-  vi.setSystemTime(Date.now() + 30 * DAY - MINUTE);
-  await vi.advanceTimersByTimeAsync(MINUTE - SECOND);
+  await redis.advance(30 * DAY - SECOND);
   expect(sendEmail).not.toHaveBeenCalled();
 
-  await vi.advanceTimersByTimeAsync(2 * SECOND);
+  await redis.advance(2 * SECOND);
   expect(sendEmail).toHaveBeenCalledOnce();
 });
 // #endregion
@@ -114,10 +113,7 @@ test('sends the digest at 09:00 when the clocks change', async () => {
   await scheduleDigest(queue, 'team@example.com');
 
   // London moves from UTC to UTC+1 between these two runs.
-  for (const justBefore of ['2026-03-28T08:59Z', '2026-03-29T07:59Z']) {
-    vi.setSystemTime(new Date(justBefore));
-    await vi.advanceTimersByTimeAsync(2 * MINUTE);
-  }
+  await redis.advance(DAY + HOUR);
   const minutes = times.map((time) => time.slice(0, 16));
   expect(minutes).toEqual(['2026-03-28T09:00', '2026-03-29T08:00']);
 });
@@ -133,8 +129,7 @@ test('ignores a reminder that is added twice', async () => {
 
 test('deletes completed jobs after a day', async () => {
   await addReminder(queue, reminder);
-  await vi.advanceTimersByTimeAsync(SECOND);
-  vi.setSystemTime(Date.now() + DAY);
+  await redis.advance(DAY + SECOND);
   await addReminder(queue, { ...reminder, id: 43 });
   await vi.advanceTimersByTimeAsync(SECOND);
   const kept = await queue.getCompleted();
@@ -167,7 +162,19 @@ test('reports a job that has waited too long', async () => {
   await addReminder(queue, reminder);
   expect(await checkHealth()).toEqual([]);
 
-  vi.setSystemTime(Date.now() + 6 * MINUTE);
+  await redis.advance(6 * MINUTE);
   expect(await checkHealth()).toEqual(['no priority: 6 min late']);
+  client.disconnect();
+});
+
+test('reports a lost digest until it is scheduled again', async () => {
+  const client = new Redis(redis.connection);
+  const checkHealth = createHealthCheck(queue, client, 5);
+  await scheduleDigest(queue, 'team@example.com');
+  await client.flushall();
+  expect(await checkHealth()).toEqual(['digest: not scheduled']);
+
+  await scheduleDigest(queue, 'team@example.com');
+  expect(await checkHealth()).toEqual([]);
   client.disconnect();
 });

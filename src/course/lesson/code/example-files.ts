@@ -1,15 +1,18 @@
 import { stripRegions } from './example-source.ts';
 
-const FILES = import.meta.glob<string>(['/examples/*.js', '/examples/starter/src/{connection,health,shutdown}.js'], {
-  query: '?raw',
-  import: 'default',
-  eager: true,
-});
+const FILES = import.meta.glob<string>(
+  ['/examples/*.js', '/examples/starter/src/{connection,queue-health,shutdown}.js'],
+  {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+  },
+);
 const STARTER_IMPORT = /^import .* from '\.\/starter\/(.+)';\n/m;
 
 export const EXAMPLE_NAMES = Object.keys(FILES).flatMap((path) => /^\/examples\/([^/]+)\.js$/.exec(path)?.[1] ?? []);
 
-/** The file of the starter project that an example imports, such as `src/health.js`. */
+/** The file of the starter project that an example imports, such as `src/shutdown.js`. */
 export const findStarterFile = (name: string): string | undefined =>
   STARTER_IMPORT.exec(FILES[`/examples/${name}.js`] ?? '')?.[1];
 
