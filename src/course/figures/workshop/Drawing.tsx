@@ -1,120 +1,140 @@
-import { fireTime, unpackPrioritized } from '#engine/queue/index.ts';
+import { MAIL } from '#engine/queue/index.ts';
 import { Button } from '#ui/controls/index.ts';
-import { Item, Label } from '#ui/drawing/index.ts';
-import { countDelayedSlots, PromotionScene, type DelayedJob } from '#ui/drawing/scenes/promotion/index.ts';
+import { Ground, Machine, Nameplate, toPath, Tray, useLanded, Worker } from '#ui/drawing/cast/index.ts';
+import { Arrow, Item, Label, Path, type Point, type Tone } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { SECOND } from '#lib/time.ts';
+import { HOUR } from '#lib/time.ts';
 import type { ReactNode } from 'react';
-import { assignSlots, listJobs, type DrawnJob } from './jobs.ts';
+import { Jobs, type Box } from './Jobs.tsx';
 import { Keys } from './Keys.tsx';
-import { layOut } from './layout.ts';
-import { BOARD, dueLabel, isPaused, weekTime, type WorkshopState } from './queue.ts';
+import { layOut, type Way } from './layout.ts';
+import { countIn, listJobs } from './list-jobs.ts';
+import { BOARD, dueLabel, isPaused, weekTime, type Part, type WorkshopState } from './queue.ts';
 import { Readers } from './Readers.tsx';
-import { PROMOTABLE, type WorkshopActions } from './scenario.ts';
-import { Shelf, shelve } from './Shelf.tsx';
-import { Signs } from './Signs.tsx';
+import type { WorkshopActions } from './scenario.ts';
 
-const NAMES = {
-  delayed: 'delayed',
-  list: ['wait: served first', 'wait'],
-  set: ['prioritized: lowest number first', 'prioritized', 'set'],
-};
 const WORKER_ACTIONS = [
   ['take', 'Take next job'],
   ['finish', 'Complete'],
   ['fail', 'Fail'],
 ] as const;
+const TONES: Partial<Record<Way, Tone>> = {
+  delay: 'due',
+  schedule: 'due',
+  promote: 'due',
+  retry: 'lost',
+  fail: 'lost',
+};
 
-/**
- * An email leaves the mail app for its due time on the timeline, or for its place in the line. The worker takes the
- * first in line. A job that is sent drops into `completed` and its reader smiles, while one that fails goes back up.
- */
+/** The queue's keys between the mail app and the worker, in the order in which a job passes through them. */
 export function Drawing({ frame, act, ...stage }: DrawingProps<WorkshopState, WorkshopActions>): ReactNode {
   const { keys, state } = frame;
-  const jobs = listJobs(keys, stage.isNarrow);
-  const layout = layOut(stage, jobs.failed.length > 0);
-  const slots = countDelayedSlots(stage);
-  const shown = jobs.delayed.length > slots ? slots - 1 : slots;
-  const waits = jobs.delayed.slice(0, shown).map(({ score }) => fireTime(score) - state.now);
-  const positions = assignSlots(waits, shown);
-  const hasOutcomes = jobs.completed.length + jobs.failed.length > 0;
-  const hasBoard = hasOutcomes || keys.sortedSet(BOARD).some(({ score }) => score !== 0);
-  const [running] = jobs.active;
-  const shelves = (['completed', 'failed'] as const)
-    .filter((ending) => jobs[ending].length > 0)
-    .map((ending) => ({ ending, places: shelve(ending, jobs[ending], layout[ending], stage.isNarrow) }));
-  const date = weekTime(state.now).split(' ');
+  const jobs = listJobs(keys, state);
+  const earlier = useLanded(jobs, jobs.map(({ member, part }) => [member, part]).join());
+  // A key makes room before a job arrives, and keeps it until the job has landed somewhere else.
+  const roomIn = (part: Part): number => Math.max(countIn(jobs, part), countIn(earlier, part));
+  const [schedule] = keys.sortedSet(MAIL.repeat);
+  const needs = {
+    wait: roomIn('wait'),
+    prioritized: roomIn('prioritized'),
+    failed: roomIn('failed') > 0,
+    repeat: schedule !== undefined,
+    board: countIn(jobs, 'completed') > 0 || keys.sortedSet(BOARD).some(({ score }) => score !== 0),
+  };
+  const layout = layOut(stage, needs);
+  const { ways, app, worker } = layout;
+  const hasRetry = roomIn('active') > 0 || jobs.some((job) => job.state === 'late');
+  const isHidden: Partial<Record<Way | Box, boolean>> = {
+    // One ready key is always drawn, so that the route has no gap.
+    wait: needs.wait === 0 && needs.prioritized > 0,
+    prioritized: needs.prioritized === 0,
+    failed: !needs.failed,
+    fail: !needs.failed,
+    upsert: !schedule,
+    schedule: !schedule,
+    retry: !hasRetry,
+  };
+  const boxes = (['delayed', 'prioritized', 'wait', 'completed', 'failed'] as const).filter((box) => !isHidden[box]);
+  const running = countIn(earlier, 'active');
+  const scale = stage.isNarrow ? 0.52 : 1;
 
-  function toDelayed({ member, label, score }: DrawnJob, rank: number): DelayedJob {
-    const due = fireTime(score);
-    return {
-      member,
-      label,
-      slot: positions[rank]!,
-      due: due / SECOND,
-      time: { text: dueLabel(due, state.now), tone: 'due' },
-      state: due <= state.now ? 'ready' : member === state.lastFailed ? 'late' : 'waiting',
-      status: 'delayed',
-      press: rank < PROMOTABLE ? { label: `Promote ${label}`, onPress: () => act('promote', rank) } : undefined,
-    };
+  function caption(way: Way, text: string, anchor: 'start' | 'middle' | 'end', dx: number, dy: number): ReactNode {
+    const [from, to] = ways[way] as [Point, Point];
+    return (
+      <Label x={(from.x + to.x) / 2 + dx} y={(from.y + to.y) / 2 + dy} anchor={anchor} tone={TONES[way]}>
+        {text}
+      </Label>
+    );
   }
 
   return (
     <>
-      <PromotionScene
-        height={layout.sceneHeight}
-        now={state.now / SECOND}
-        clock={{ caption: () => date.slice(0, -1).join(' '), format: () => date.at(-1)! }}
-        names={NAMES}
-        producer="Mail app"
-        delayed={jobs.delayed.slice(0, shown).map(toDelayed)}
-        list={jobs.wait.map(({ member, label }) => ({ member, label }))}
-        set={jobs.prioritized.map((job) => ({ ...job, priority: unpackPrioritized(job.score).tier }))}
-        worker={{
-          mood: running ? 'busy' : isPaused(keys) ? 'asleep' : 'awake',
-          job: running && { ...running, note: jobs.active.length > 1 ? `active +${jobs.active.length - 1}` : 'active' },
-        }}
-        finished={shelves.flatMap(({ places }) => places)}
-        marked={state.added}
-      >
-        {(measures) => (
-          <Signs
-            frame={frame}
-            measures={measures}
-            shown={shown}
-            first={{ slot: positions[0] ?? 0, wait: waits[0] ?? Infinity }}
-          />
+      <div aria-hidden="true">
+        <Ground y={layout.floor} />
+        {layout.desk && <Tray {...layout.desk} />}
+        {(Object.keys(ways) as Way[]).map((way) => {
+          const corners = ways[way];
+          const stroke = { tone: TONES[way], weight: 2, dashed: way === 'retry', instant: true };
+          return (
+            !isHidden[way] && (
+              <div key={way}>
+                {corners.length > 2 && <Path d={toPath(corners.slice(0, -1))} {...stroke} />}
+                <Arrow from={corners.at(-2)!} to={corners.at(-1)!} {...stroke} />
+              </div>
+            )
+          );
+        })}
+        {!stage.isNarrow && caption('promote', 'when due', 'end', -10, -9)}
+        {stage.width > 1000 && (
+          <>
+            {caption('delay', 'with a delay', 'end', -2, -24)}
+            {caption('add', 'no delay', 'middle', 0, -23)}
+            {hasRetry && caption('retry', 'retry', 'start', 2, -24)}
+          </>
         )}
-      </PromotionScene>
+        <Clock now={state.now} hasFace={stage.isNarrow ? stage.width > 340 : stage.width > 760} {...layout.clock} />
+        {schedule && (
+          <Item {...layout.boxes.repeat} className="workshop-schedule">
+            <b>repeat</b> {dueLabel(schedule.score, state.now)}
+          </Item>
+        )}
+        <Machine kind="producer" mood="awake" {...app} scale={scale} />
+        <Nameplate {...app} name="Mail app" />
+        <Worker mood={running > 0 ? 'busy' : isPaused(keys) ? 'asleep' : 'awake'} {...worker} scale={scale} />
+        <Nameplate {...worker} name="Worker">
+          {isPaused(keys) ? 'paused' : running > 0 ? `${running} active` : 'idle'}
+        </Nameplate>
+      </div>
+      <Jobs {...{ jobs, earlier, layout, boxes }} added={state.added} onPromote={(rank) => act('promote', rank)} />
       {WORKER_ACTIONS.map(([action, label], index) => (
         <Item key={action} className="workshop-button" instant {...layout.buttons[index]!}>
-          <Button disabled={action !== 'take' && !running} onClick={() => act(action)}>
+          <Button disabled={action !== 'take' && countIn(jobs, 'active') === 0} onClick={() => act(action)}>
             {label}
           </Button>
         </Item>
       ))}
-      {shelves.map(({ ending, places }) => (
-        <Shelf
-          key={ending}
-          ending={ending}
-
-          hidden={jobs[ending].length - places.length}
-          {...layout[ending]}
-        />
-      ))}
-      {!hasBoard && (
-        <Label x={layout.completed.x + 8} y={layout.completed.y + 10} width={stage.width - layout.completed.x - 16}>
-          {running ? (
-            'Complete the active job to send it, or fail it to see what happens.'
-          ) : (
-            <>
-              The worker takes from <code>wait</code> first, and then from <code>prioritized</code>.
-            </>
-          )}
-        </Label>
-      )}
-      {hasBoard && <Readers keys={keys} onOpen={(reader) => act('open', reader)} {...layout.board} />}
+      {needs.board && <Readers keys={keys} onOpen={(reader) => act('open', reader)} {...layout.boxes.board} />}
       <Keys keys={keys} state={state} />
     </>
+  );
+}
+
+/** The day and the time. `now` is in Unix ms. */
+function Clock({ now, hasFace, ...corner }: Point & { readonly now: number; readonly hasFace: boolean }): ReactNode {
+  const words = weekTime(now).split(' ');
+  const turn = (period: number): string => `rotate(${((360 * (now % period)) / period).toFixed(1)})`;
+  return (
+    <Item {...corner} className="workshop-clock">
+      {hasFace && (
+        <svg viewBox="-20 -20 40 40">
+          <circle r={18} />
+          <path d="M0 0v-8" transform={turn(12 * HOUR)} />
+          <path d="M0 0v-13" transform={turn(HOUR)} />
+        </svg>
+      )}
+      <span>
+        {words.slice(0, -1).join(' ')} <b>{words.at(-1)}</b>
+      </span>
+    </Item>
   );
 }

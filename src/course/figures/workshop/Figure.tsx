@@ -9,7 +9,7 @@ import './workshop.css';
 export default defineFigure(workshop, {
   title: 'Run an email queue by hand',
   description:
-    'A mail app adds jobs to a timeline, `delayed`, or to the line for the worker, which is `wait` followed by `prioritized`. From the worker, a job goes to `completed`, to `failed` or back to `delayed` for a retry.',
+    'A job’s route through the queue: from the mail app to `wait` or `prioritized`, by way of `delayed` if it has a delay. A worker takes it from there to `completed`, to `failed` or back to `delayed` for a retry.',
   keyCommands: ['ZPOPMIN', 'RPOPLPUSH', 'LPUSH', 'ZADD', 'ZREM'],
   scenery: 'line',
   height: HEIGHT,

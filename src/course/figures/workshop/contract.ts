@@ -29,6 +29,7 @@ export const crowded = [
   `${addAll('none-0')}.take.take`,
   `${SOLUTIONS['password']!.slice(1)}.promote-0.promote-0`,
   `${addAll('none-10')}${'.take.finish'.repeat(4)}${'.take.fail.pass-hour'.repeat(3)}`,
+  `${addAll('none-10')}.boot-monday9.promote-0.pause-on.pass-next`,
   '.command-LPUSH_20emq_3amail_3await_20a_20a_20WWWWWWWWWWWWWWWWWWWW',
   '.command-ZADD_20emq_3amail_3aprioritized_20_2dinf_20a_201_20b_20inf_20c',
 ];

@@ -1,49 +1,51 @@
-import { MAIL } from '#engine/queue/index.ts';
+import { fireTime, MAIL, unpackPrioritized } from '#engine/queue/index.ts';
 import type { KeyView } from '#engine/replay/index.ts';
-import { labelSize, shorten } from '#ui/drawing/cast/index.ts';
-import { DAY, HOUR, SECOND, WEEK } from '#lib/time.ts';
-import { scaleLinear } from 'd3-scale';
-import { displayName, type Part } from './queue.ts';
+import type { JobState } from '#ui/drawing/cast/index.ts';
+import type { Tone } from '#ui/drawing/index.ts';
+import { displayName, dueLabel, jobsOf, PARTS, type Part, type WorkshopState } from './queue.ts';
 
 export interface DrawnJob {
   /** The job's id, made unique, because a typed command can put one id in several places. */
   readonly member: string;
-  readonly label: string;
-  /** It is 0 in a list. */
-  readonly score: number;
+  readonly name: string;
+  readonly part: Part;
+  /** The next job to leave its key has rank 0, as does the latest to finish. */
+  readonly rank: number;
+  readonly state: JobState;
+  /** Its due time or its priority. */
+  readonly detail?: { readonly text: string; readonly tone: Tone };
 }
 
-/** The widest name, in ems. */
-const NAME_WIDTH = 6;
-
-/** Lists each key's jobs in the order in which they are drawn: the next to run or the latest to finish comes first. */
-export function listJobs(keys: KeyView, isNarrow: boolean): Record<Part, DrawnJob[]> {
-  const size = labelSize(isNarrow);
+/** Lists every job in the queue, key by key. */
+export function listJobs(keys: KeyView, { now, lastFailed }: WorkshopState): DrawnJob[] {
   const used = new Set<string>();
-  function identify(id: string, score: number): DrawnJob {
-    let member = id;
-    while (used.has(member)) member += ' copy';
-    used.add(member);
-    return { member, score, label: shorten(displayName(id), NAME_WIDTH * size, size) };
-  }
-  const inSet = (key: string): DrawnJob[] => keys.sortedSet(key).map(({ member, score }) => identify(member, score));
-  const inList = (key: string): DrawnJob[] => keys.list(key).map((id) => identify(id, 0));
-  return {
-    delayed: inSet(MAIL.delayed),
-    wait: inList(MAIL.wait).toReversed(),
-    prioritized: inSet(MAIL.prioritized),
-    active: inList(MAIL.active),
-    completed: inSet(MAIL.completed).toReversed(),
-    failed: inSet(MAIL.failed).toReversed(),
-  };
-}
+  const hasWaiting = jobsOf(keys, 'wait').length > 0;
 
-/** Gives each delayed job a slot of its own, further from the clock the longer it has to wait. @param waits in ms, ascending */
-export function assignSlots(waits: readonly number[], slots: number): number[] {
-  const ideal = scaleLinear([SECOND, HOUR, DAY, WEEK], [0, 0.4, 0.8, 1]).clamp(true);
-  let previous = -1;
-  return waits.map((wait, rank) => {
-    previous = Math.min(Math.max(Math.round(ideal(wait) * (slots - 1)), previous + 1), slots - waits.length + rank);
-    return previous;
+  function describe(part: Part, id: string, rank: number, score: number): Pick<DrawnJob, 'state' | 'detail'> {
+    if (part === 'delayed') {
+      const state = fireTime(score) <= now ? 'ready' : id === lastFailed ? 'late' : 'waiting';
+      return { state, detail: { text: dueLabel(fireTime(score), now), tone: 'due' } };
+    }
+    if (part === 'wait')
+      return { state: rank === 0 ? 'ready' : 'waiting', detail: { text: 'no priority', tone: 'muted' } };
+    if (part === 'prioritized') {
+      const state = rank === 0 && !hasWaiting ? 'ready' : 'waiting';
+      return { state, detail: { text: `priority ${unpackPrioritized(score).tier}`, tone: 'priority' } };
+    }
+    return { state: ({ active: 'ready', completed: 'finished', failed: 'lost' } as const)[part] };
+  }
+
+  return PARTS.flatMap((part) => {
+    const ids = jobsOf(keys, part);
+    const scored = part === 'delayed' || part === 'prioritized' ? keys.sortedSet(MAIL[part]) : undefined;
+    return (scored || part === 'active' ? ids : ids.toReversed()).map((id, rank) => {
+      let member = id;
+      while (used.has(member)) member += ' copy';
+      used.add(member);
+      return { member, name: displayName(id), part, rank, ...describe(part, id, rank, scored?.[rank]?.score ?? 0) };
+    });
   });
 }
+
+export const countIn = (jobs: readonly DrawnJob[], part: Part): number =>
+  jobs.filter((job) => job.part === part).length;

@@ -65,7 +65,7 @@ export function weekTime(ms: number): string {
   return `${weekday} ${Number(day)} ${month} ${hourAndMinute(ms)}`;
 }
 
-/** A due time short enough for the ruler: `due`, `in 750 ms`, `Tue 08:00` or `7 Dec 09:00`. Both times are Unix ms. */
+/** A due time short enough for a label: `due`, `in 750 ms`, `Tue 08:00` or `7 Dec 09:00`. Both times are Unix ms. */
 export function dueLabel(due: number, now: number): string {
   if (due <= now) return 'due';
   if (due - now < HOUR / 2) return `in ${formatDuration(Math.ceil(due - now), 'rough')}`;

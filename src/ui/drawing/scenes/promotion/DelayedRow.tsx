@@ -10,10 +10,12 @@ import '../timeline/timeline.css';
 import type { Measures } from './measures.ts';
 import type { DelayedJob } from './types.ts';
 
+export type DraggableClock = ClockOptions & { readonly drag: NonNullable<ClockOptions['drag']> };
+
 interface DelayedRowProps {
   readonly delayed: readonly DelayedJob[];
   readonly now: number;
-  readonly clock: ClockOptions | undefined;
+  readonly clock: DraggableClock | undefined;
   readonly measures: Measures;
   /** The jobs that are passing through the ruler, whose times make way for them. */
   readonly passing: readonly string[];
@@ -39,11 +41,8 @@ export function DelayedRow({ delayed, now, clock, measures, passing }: DelayedRo
     const hasJustPassed = time === min || delayed.some(({ due }) => due === time);
     return Math.min(slots(passedAt(time) + (hasJustPassed ? 0 : 0.3)), width - CLOCK_REACH - (max - time) * 4);
   };
-  const x = scaleLinear(
-    times,
-    times.map((time) => (clock?.drag ? positionAt(time) : slots(passedAt(now)))),
-  );
-  const labels = useLanded(delayed, delayed.map(({ member, status }) => [member, status]).join());
+  const x = scaleLinear(times, times.map(positionAt));
+  const labels = useLanded(delayed, delayed.map(({ status }) => status).join());
   return (
     <>
       <div className="delayed-sky" style={{ height: axis }} />
@@ -52,12 +51,7 @@ export function DelayedRow({ delayed, now, clock, measures, passing }: DelayedRo
           <Clock
             {...clock}
             now={now}
-            measures={{
-              ...measureTimeline(measures.producer?.x ?? width, height, isNarrow, [0, 1]),
-              x,
-              header: 2 * header,
-              axis,
-            }}
+            measures={{ ...measureTimeline(width, height, isNarrow, [0, 1]), x, header: 2 * header, axis }}
           />
         </PlayheadContext>
       ) : (
@@ -82,22 +76,11 @@ export function DelayedRow({ delayed, now, clock, measures, passing }: DelayedRo
       )}
       <div className="ruler delayed-ruler" style={{ top: axis, height: underside - axis }} />
       <div aria-hidden="true">
-        {labels.map(
-          ({ member, time }, index) =>
-            member === delayed[index]?.member && (
-              <Label
-                key={member}
-                x={slots((delayed[index].slot ?? index) + 0.5)}
-                y={axis + (isNarrow ? 2 : 4)}
-                anchor="middle"
-                tone={time.tone}
-              >
-                <span className={passing.includes(member) ? 'tick-label is-in-the-way' : 'tick-label'}>
-                  {time.text}
-                </span>
-              </Label>
-            ),
-        )}
+        {(labels.length === delayed.length ? labels : delayed).map(({ member, time }, index) => (
+          <Label key={member} x={slots(index + 0.5)} y={axis + (isNarrow ? 2 : 4)} anchor="middle" tone={time.tone}>
+            <span className={passing.includes(member) ? 'tick-label is-in-the-way' : 'tick-label'}>{time.text}</span>
+          </Label>
+        ))}
       </div>
     </>
   );

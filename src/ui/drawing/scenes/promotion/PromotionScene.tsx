@@ -1,9 +1,8 @@
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import {
   Ground,
   Job,
   labelSize,
-  Machine,
   textWidth,
   Trail,
   Tray,
@@ -12,25 +11,22 @@ import {
   Worker,
   type Outcome,
 } from '../../cast/index.ts';
-import { JobButton } from '../../JobButton.tsx';
 import { Label } from '../../Label.tsx';
-import { placement, relativeX, useStage } from '../../stage-context.ts';
+import { relativeX, useStage } from '../../stage-context.ts';
 import { Gaps } from '../line/Gaps.tsx';
 import '../line/line.css';
 import { Plinth } from '../line/Plinth.tsx';
-import type { ClockOptions } from '../timeline/Clock.tsx';
-import { DelayedRow } from './DelayedRow.tsx';
-import { KeyFrame } from './KeyFrame.tsx';
+import { DelayedRow, type DraggableClock } from './DelayedRow.tsx';
 import { measurePromotion, type Measures } from './measures.ts';
 import { placeLine, placeOthers, placeRow, traceDescent } from './places.tsx';
 import './promotion.css';
-import type { Place, PromotionContents } from './types.ts';
+import type { PromotionContents } from './types.ts';
 import { useMoves } from './use-moves.ts';
 
 interface PromotionSceneProps extends PromotionContents {
   /** In Unix seconds if there is a clock. */
   readonly now: number;
-  readonly clock?: ClockOptions;
+  readonly clock?: DraggableClock;
   /** What to call each key. The line's names go from the longest to the shortest, and the first that fits is used. */
   readonly names: { readonly delayed: ReactNode; readonly list?: readonly string[]; readonly set?: readonly string[] };
   /** A caption needs the clock's row. */
@@ -52,40 +48,33 @@ export function PromotionScene({
   ...contents
 }: PromotionSceneProps): ReactNode {
   const stage = useStage();
-  const { delayed, worker, marked, producer, finished = [] } = contents;
+  const { delayed, worker, marked } = contents;
   const measures = measurePromotion({ ...stage, height: height ?? stage.height }, contents, clock !== undefined);
   const { floor, rows, slot, jobHeight, worker: machine } = measures.set;
   const row = placeRow(contents, measures);
   const { spots, gaps } = placeLine(contents, measures);
   const line = spots.filter(({ isHidden }) => !isHidden);
-  const places: Place[] = [...line, ...placeOthers(contents, row, measures), ...finished];
-  const moveOf = useMoves(places, measures, marked);
+  const places = [...line, ...placeOthers(contents, row, measures)];
+  const moveOf = useMoves(places, measures);
   const passing = places.filter((place) => moveOf(place).route).map(({ member }) => member);
   const mood = useLanded(worker?.mood);
   // A job that a script holds hovers above the tray.
   const trayHeight = Math.min(jobHeight + 8, floor - measures.underside - jobHeight - 5);
-  const isListBypassed = !contents.list?.length && Boolean(contents.set?.length);
   const inset = stage.isNarrow ? 8 : 16;
-  const rulerText = measures.axis + (stage.isNarrow ? 2 : 4);
 
   function drawKey(zone: 'list' | 'set'): ReactNode {
     const { x, slots } = measures[zone].set;
-    const fits = (text: string): boolean => textWidth(text, labelSize(stage.isNarrow)) + 20 < slots * slot;
-    const name = names[zone]?.find(fits) ?? names[zone]?.at(-1);
-    if (producer)
-      return (
-        <KeyFrame key={zone} zone={zone} measures={measures} isLow={zone === 'list' && isListBypassed}>
-          {name}
-        </KeyFrame>
-      );
+    const name = names[zone]?.find((text) => textWidth(text, labelSize(stage.isNarrow)) + 20 < slots * slot);
     return (
-      <p
-        key={zone}
-        className="line-bracket"
-        style={{ left: relativeX(x, stage), top: rows.brackets, width: relativeX(slots * slot, stage) }}
-      >
-        <b>{name}</b>
-      </p>
+      <Fragment key={zone}>
+        {zone === 'list' && <Tray x={x} y={floor - trayHeight} width={slots * slot} height={trayHeight + 12} />}
+        <p
+          className="line-bracket"
+          style={{ left: relativeX(x, stage), top: rows.brackets, width: relativeX(slots * slot, stage) }}
+        >
+          <b>{name ?? names[zone]?.at(-1)}</b>
+        </p>
+      </Fragment>
     );
   }
 
@@ -93,44 +82,11 @@ export function PromotionScene({
     <>
       <DelayedRow {...{ delayed, now, clock, measures, passing }} />
       <div aria-hidden="true">
-        {producer ? (
-          <div
-            className="delayed-box"
-            style={placement(
-              { x: 3, y: 2, width: measures.slots.range()[1]! + 1, height: measures.underside - 2 },
-              stage,
-            )}
-          >
-            {delayed.every(({ due }) => due > now) && <b>{names.delayed}</b>}
-          </div>
-        ) : (
-          <Label x={inset} y={inset / 2 + 3} tone="due" strong>
-            {names.delayed}
-          </Label>
-        )}
-        {producer && delayed.some(({ due }) => due <= now) && (
-          <Label x={inset - 2} y={rulerText} tone="due" strong>
-            {names.delayed}
-          </Label>
-        )}
-        {measures.producer && (
-          <>
-            <Machine kind="producer" mood="awake" {...measures.producer} scale={measures.set.jobScale} />
-            <Label x={measures.producer.x} y={rulerText} anchor="middle" tone="ink" strong>
-              {producer}
-            </Label>
-          </>
-        )}
-        {!producer && names.list && (
-          <Tray
-            x={measures.list.set.x}
-            y={floor - trayHeight}
-            width={measures.list.set.slots * slot}
-            height={trayHeight + 12}
-          />
-        )}
-        <Ground y={floor} />
+        <Label x={inset} y={inset / 2 + 3} tone="due" strong>
+          {names.delayed}
+        </Label>
         {(['list', 'set'] as const).map((zone) => names[zone] && drawKey(zone))}
+        <Ground y={floor} />
         {worker && (
           <Label x={machine.x} y={rows.scores + 1} anchor="middle" tone="ink" strong>
             Worker
@@ -157,9 +113,7 @@ export function PromotionScene({
           {...place.look}
           isMarked={place.member === marked}
           move={moveOf(place)}
-        >
-          {place.press && <JobButton {...place.press} />}
-        </Job>
+        />
       ))}
       {verdict && <Verdict key={verdict.text} {...verdict} x={stage.width - inset} y={inset / 2 - 2} anchor="end" />}
     </>

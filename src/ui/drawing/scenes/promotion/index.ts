@@ -1,3 +1,3 @@
-export { countDelayedSlots, type Measures as PromotionMeasures } from './measures.ts';
+export type { Measures as PromotionMeasures } from './measures.ts';
 export { PromotionScene } from './PromotionScene.tsx';
-export type { DelayedJob, Place } from './types.ts';
+export type { DelayedJob } from './types.ts';

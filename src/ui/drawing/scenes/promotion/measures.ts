@@ -1,8 +1,7 @@
 /** The measurements of the delayed row and of the line under it. Everything is in px. */
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
-import { JOB_SIZE, WORKER_SIZE } from '../../cast/index.ts';
+import { JOB_SIZE } from '../../cast/index.ts';
 import type { StageSize } from '../../stage-context.ts';
-import type { Point } from '../../types.ts';
 import { GAP_WIDTH } from '../line/fold.ts';
 import { measureLine, type Measures as LineMeasures } from '../line/measures.ts';
 import type { PromotionContents } from './types.ts';
@@ -11,13 +10,6 @@ const SIZES = {
   wide: { title: 38, clock: 52, handle: 44, ruler: 25, margin: 16, divide: 22, minSlot: 62, job: 0.96, block: 26 },
   narrow: { title: 29, clock: 44, handle: 40, ruler: 21, margin: 4, divide: 8, minSlot: 42, job: 0.78, block: 24 },
 };
-/** With a producer: the room before and after the delayed row, the narrowest slots, and the characters' scale. */
-const WITH_PRODUCER = {
-  wide: { gutter: 110, producer: 116, delayedSlot: 98, minSlot: 92, job: 0.86 },
-  narrow: { gutter: 58, producer: 70, delayedSlot: 76, minSlot: 66, job: 0.64 },
-};
-/** The share of a slot that an empty key keeps when the other needs the room. */
-const EMPTY_KEY = 0.55;
 /** How many jobs the line has room for, on a stage that is wide enough. */
 const CAPACITY = 6;
 /** The room that a clock needs before the first job. */
@@ -33,63 +25,48 @@ export interface Measures {
   /** The top and the bottom of the ruler, on which the delayed jobs stand. */
   readonly axis: number;
   readonly underside: number;
-  readonly producer: Point | undefined;
-  /** The top of the boxes that the line's keys get beside a producer. */
-  readonly frameTop: number;
   /** The two parts of the line, each measured as a line of its own. */
   readonly list: LineMeasures;
   readonly set: LineMeasures;
 }
 
-const leastFor = (jobs: readonly unknown[]): number => Math.min(jobs.length || EMPTY_KEY, 1 + GAP_WIDTH);
+const leastFor = (jobs: readonly unknown[]): number => Math.min(Math.max(jobs.length, 1), 1 + GAP_WIDTH);
 
-/** Shares the line's slots between the list and the set, until one needs more and the other can spare it. */
-function countListSlots({ list, set, producer }: PromotionContents, slots: number): number {
+/** Shares the line's slots evenly between the list and the set, until one needs more and the other can spare it. */
+function countListSlots({ list, set }: PromotionContents, slots: number): number {
   if (!list || !set) return list ? slots : 0;
-  const wanted = Math.max(list.length, Math.min(Math.floor(slots / (producer ? 3 : 2)), slots - set.length));
+  const wanted = Math.max(list.length, Math.min(Math.floor(slots / 2), slots - set.length));
   const fair =
     list.length + set.length > slots ? Math.min(list.length, Math.max(slots / 2, slots - set.length)) : wanted;
   return Math.max(Math.min(fair, slots - leastFor(set)), leastFor(list));
 }
 
-/** How many delayed jobs there is room for beside a producer. */
-export function countDelayedSlots({ width, isNarrow }: StageSize): number {
-  const { gutter, producer, delayedSlot } = WITH_PRODUCER[isNarrow ? 'narrow' : 'wide'];
-  return Math.min(Math.floor((width - gutter - producer) / delayedSlot), CAPACITY);
-}
-
 /** Measures the scene. */
-export function measurePromotion(stage: StageSize, contents: PromotionContents, hasClock: boolean): Measures {
-  const { width, height, isNarrow } = stage;
-  const { delayed, list, set, worker, producer } = contents;
-  const fixed = producer ? WITH_PRODUCER[isNarrow ? 'narrow' : 'wide'] : undefined;
+export function measurePromotion(
+  { width, height, isNarrow }: StageSize,
+  contents: PromotionContents,
+  hasClock: boolean,
+): Measures {
+  const { delayed, list, set, worker } = contents;
   const size = SIZES[isNarrow ? 'narrow' : 'wide'];
   const margin = size.margin + (hasClock ? CLOCK_MARGIN : 0);
-  const slots = fixed
-    ? scaleLinear([0, countDelayedSlots(stage)], [fixed.gutter, width - fixed.producer])
-    : scaleLinear([0, Math.max(delayed.length, 1)], [margin, width - size.margin]);
+  const slots = scaleLinear([0, Math.max(delayed.length, 1)], [margin, width - size.margin]);
 
   const line = measureLine({ x: 0, y: 0, width, height }, isNarrow, { set: [], capacity: 1, levels: 2 }, false);
   const left = worker ? line.set.x : margin;
   const divide = list && set ? size.divide : 0;
   const room = width - size.margin - left - divide;
-  const isCrowded = (list?.length ?? 0) + (set?.length ?? 0) > 3;
-  const fitting = fixed
-    ? Math.max(room / fixed.minSlot - (isCrowded ? 0 : 0.5), 2 * (1 + GAP_WIDTH))
-    : Math.floor(room / size.minSlot);
-  const count = worker ? Math.min(fitting, fixed ? CAPACITY + 2 : CAPACITY) : Math.max(delayed.length, 1);
+  const count = worker ? Math.min(Math.floor(room / size.minSlot), CAPACITY) : Math.max(delayed.length, 1);
   const slot = room / count;
   const listSlots = countListSlots(contents, count);
 
-  const jobScale = Math.min((fixed ?? size).job, Math.floor((100 * slot) / 62) / 100);
+  const jobScale = Math.min(size.job, Math.floor((100 * slot) / 62) / 100);
   const jobHeight = JOB_SIZE.height * jobScale + line.lineHeight + 2;
   const headerHeight = hasClock ? size.clock : size.handle;
-  const title = fixed ? 5 : size.title;
-  const top = title + headerHeight;
-  const axis = Math.round(top + jobHeight + (set && !fixed ? line.lineHeight : 0));
+  const top = size.title + headerHeight;
+  const axis = Math.round(top + jobHeight + (set ? line.lineHeight : 0));
   const shared: LineMeasures = {
     ...line,
-    ...(fixed && { worker: { ...line.worker, scale: fixed.job, top: line.floor - WORKER_SIZE.height * fixed.job } }),
     slot,
     jobScale,
     jobHeight,
@@ -101,12 +78,10 @@ export function measurePromotion(stage: StageSize, contents: PromotionContents, 
   // The small additions keep a rounding error from costing a slot.
   return {
     slots,
-    header: title + headerHeight / 2 - 2,
+    header: size.title + headerHeight / 2 - 2,
     top,
     axis,
     underside: axis + size.ruler,
-    producer: fixed && { x: width - fixed.producer / 2, y: axis },
-    frameTop: line.floor - size.block - jobHeight - 6,
     list: { ...shared, set: { x: left, slots: listSlots + 0.001 } },
     set: { ...shared, set: { x: left + listSlots * slot + divide, slots: count - listSlots + 0.001 } },
   };

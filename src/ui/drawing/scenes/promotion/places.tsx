@@ -6,39 +6,30 @@ import { spread } from '../timeline/spread.ts';
 import type { Measures } from './measures.ts';
 import type { Place, PromotionContents } from './types.ts';
 
-/** The largest priority that is drawn to scale. A scene with a producer has room only for labels. */
-const LEVELS = { usual: 4, withProducer: 1 };
+/** The largest priority that is drawn to scale. */
+const LEVELS = 4;
 /** How far a name may be from the middle of its job, in px. */
 const MAX_NUDGE = 12;
 
 /** Every job's slot in the delayed row, whether or not it is still there. */
 export function placeRow({ delayed }: PromotionContents, { slots, axis, set }: Measures): Place[] {
   const [size, slot] = [labelSize(set.isNarrow), slots(1) - slots(0)];
-  const names = delayed.map(({ member, label = member, slot: own }, index) => ({
-    x: slots((own ?? index) + 0.5),
-    width: textWidth(label, size) + 3,
-  }));
+  const names = delayed.map(({ member }, index) => ({ x: slots(index + 0.5), width: textWidth(member, size) + 3 }));
   const nudges = spread(names, 0, set.area.width, MAX_NUDGE);
-  return delayed.map(({ member, label: name = member, state, priority, press }, index) => {
+  return delayed.map(({ member, state, priority }, index) => {
     const [long, short] = priority ? [`priority ${priority}`, `P${priority}`] : ['no priority', 'none'];
     const detail = priority !== undefined && (
       <span data-tone={priority ? 'priority' : 'muted'}>{slot > 5 * size ? long : short}</span>
     );
-    const label = nudges ? name : shorten(name, slot - 2, size);
+    const label = nudges ? member : shorten(member, slot - 2, size);
     const look = { state, scale: set.jobScale, label, nudge: nudges?.[index], detail };
-    return { member, zone: 'delayed', x: names[index]!.x, y: axis, look, press };
+    return { member, zone: 'delayed', x: names[index]!.x, y: axis, look };
   });
 }
 
 /** The jobs of the wait list and then of the prioritized set. */
-export function placeLine({ list, set = [], marked, producer }: PromotionContents, measures: Measures): Arrangement {
-  const contents = {
-    list,
-    set,
-    capacity: set.length,
-    levels: LEVELS[producer ? 'withProducer' : 'usual'],
-    revealed: marked,
-  };
+export function placeLine({ list, set = [], marked }: PromotionContents, measures: Measures): Arrangement {
+  const contents = { list, set, capacity: set.length, levels: LEVELS, revealed: marked };
   const parts = (['list', 'set'] as const).map((zone) => {
     const { spots, gaps } = arrange(contents, measures[zone]);
     return {
@@ -62,17 +53,11 @@ export function placeOthers(
     return status === 'delayed' ? [place] : [];
   });
   if (!worker?.job) return places;
-  const { member, label = member, note } = worker.job;
-  const nudge = Math.max(textWidth(label, labelSize(isNarrow)) / 2 + 3 - machine.x, 0);
+  const { member } = worker.job;
+  const nudge = Math.max(textWidth(member, labelSize(isNarrow)) / 2 + 3 - machine.x, 0);
   return [
     ...places,
-    {
-      member,
-      zone: 'worker',
-      x: machine.x,
-      y: machine.top + 1,
-      look: { state: 'ready', scale: jobScale, label, note, nudge },
-    },
+    { member, zone: 'worker', x: machine.x, y: machine.top + 1, look: { state: 'ready', scale: jobScale, nudge } },
   ];
 }
 

@@ -1,15 +1,13 @@
 import type { JobLook, JobState, Mood } from '../../cast/index.ts';
-import type { JobPress } from '../../JobButton.tsx';
 import type { Tone } from '../../tone.ts';
 import type { Point } from '../../types.ts';
 import type { QueuedJob, ScoredJob, Spot } from '../line/types.ts';
 
 /** A job that is, or was, in the delayed set. It keeps its slot after it has left. */
-export interface DelayedJob extends Pick<QueuedJob, 'member' | 'label'> {
+export interface DelayedJob {
+  readonly member: string;
   /** In the clock's unit. */
   readonly due: number;
-  /** Its position in the row, which can leave a gap before a job that is not due. Defaults to its rank. */
-  readonly slot?: number;
   /** What the ruler says under it. */
   readonly time: { readonly text: string; readonly tone?: Tone | undefined };
   readonly state: JobState;
@@ -19,10 +17,7 @@ export interface DelayedJob extends Pick<QueuedJob, 'member' | 'label'> {
   readonly status: 'delayed' | 'held' | 'gone';
   /** The colour of the arrow that shows its path into the line. */
   readonly trail?: Tone | undefined;
-  readonly press?: JobPress | undefined;
 }
-
-type RunningJob = Pick<QueuedJob, 'member' | 'label'> & Pick<JobLook, 'note'>;
 
 export interface PromotionContents {
   /** In due order. */
@@ -32,14 +27,7 @@ export interface PromotionContents {
   /** The prioritized set, if the figure has one. */
   readonly set?: readonly ScoredJob[] | undefined;
   /** Without a worker, the line starts under the first delayed job. */
-  readonly worker?: { readonly mood: Mood; readonly job?: RunningJob | undefined } | undefined;
-  /**
-   * Puts a producer with this name at the end of the delayed row, where the marked job starts if it is new. Slots then have a fixed
-   * width, so that they stay put as jobs come and go.
-   */
-  readonly producer?: string;
-  /** Jobs that have left the queue, wherever the figure keeps them. */
-  readonly finished?: readonly Place[];
+  readonly worker?: { readonly mood: Mood; readonly job?: Pick<QueuedJob, 'member'> | undefined } | undefined;
   /** The job that the event is about. */
   readonly marked?: string | undefined;
 }
@@ -49,5 +37,4 @@ export interface Place extends Point, Pick<Spot, 'plinth' | 'isHidden'> {
   readonly member: string;
   readonly zone: Spot['zone'] | 'delayed' | 'held';
   readonly look: JobLook;
-  readonly press?: JobPress | undefined;
 }

@@ -1,4 +1,4 @@
-import { drop, JOB_SIZE, hop, useLanded, type Move, type Route } from '../../cast/index.ts';
+import { JOB_SIZE, hop, useLanded, type Move, type Route } from '../../cast/index.ts';
 import type { Measures } from './measures.ts';
 import { traceDescent } from './places.tsx';
 import type { Place } from './types.ts';
@@ -6,17 +6,12 @@ import type { Place } from './types.ts';
 /** In ms. Jobs that leave together go one after another. */
 const FLIGHT = { ms: 820, gap: 420 };
 
-/** Returns a function that gives each job's move since the previous frame. @param added the job that the producer sent */
-export function useMoves(
-  places: readonly Place[],
-  measures: Measures,
-  added: string | undefined,
-): (place: Place) => Move {
+/** Returns a function that gives each job's move since the previous frame. */
+export function useMoves(places: readonly Place[], measures: Measures): (place: Place) => Move {
   const earlier = useLanded(places, places.map(({ member, zone }) => [member, zone]).join());
   const zoneBefore = ({ member }: Place): Place['zone'] | undefined =>
     earlier.find((place) => place.member === member)?.zone;
   const travellers = places.filter((place) => (zoneBefore(place) ?? place.zone) !== place.zone);
-  const lastDelayed = places.findLast(({ zone }) => zone === 'delayed');
   const line = places.filter(({ zone }) => zone === 'list' || zone === 'set');
 
   // The middle of the job's body follows the trail.
@@ -30,18 +25,11 @@ export function useMoves(
   ];
 
   return (place) => {
-    if (measures.producer && place.member === added && !zoneBefore(place))
-      return {
-        from: { ...measures.producer, scale: 0.5 },
-        route: place.zone === 'delayed' ? hop(place === lastDelayed ? 2 : 40) : descend,
-        ms: FLIGHT.ms + 130,
-      };
     const turn = travellers.indexOf(place);
     if (turn < 0) return { ms: 340 };
     const zones = new Set([zoneBefore(place), place.zone]);
     if (zones.has('held')) return { route: (from, to) => [from, to], ms: 420, delay: turn * 70 };
-    if (zones.has('shelf')) return { route: drop, ms: 620 };
-    if (!zones.has('delayed')) return { route: hop(16), ms: 560 };
+    if (!zones.has('delayed')) return { route: hop(30), ms: 560 };
     if (place.zone !== 'delayed') return { route: descend, ms: FLIGHT.ms, delay: turn * FLIGHT.gap };
     return { route: (from, to) => descend(to, from).toReversed(), ms: FLIGHT.ms * 0.7, delay: turn * FLIGHT.gap * 0.6 };
   };
