@@ -110,8 +110,7 @@ export function scanReply<T>(words: readonly string[], { lookUp, isList, nameOf,
   const source = lookUp();
   if (!source) return ['0', []];
   const { count, matches } = parseScanOptions(words.slice(1));
-  const { members, cursor } =
-    isList ? { members: inOrder(source), cursor: 0n } : scanStep(source, start, count);
+  const { members, cursor } = isList ? { members: inOrder(source), cursor: 0n } : scanStep(source, start, count);
   return [String(cursor), members.filter((member) => matches(nameOf(member))).flatMap(show)];
 }
 

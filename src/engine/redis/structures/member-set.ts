@@ -38,7 +38,8 @@ export class MemberSet extends StringSet {
 
   override add(member: string): boolean {
     const isNew = this.#insert(member);
-    if (!this.#isAscending && (this.size > MAX_LIST_SIZE || member.length > MAX_LIST_MEMBER_LENGTH)) this.#isList = false;
+    if (!this.#isAscending && (this.size > MAX_LIST_SIZE || member.length > MAX_LIST_MEMBER_LENGTH))
+      this.#isList = false;
     return isNew;
   }
 

@@ -60,6 +60,7 @@ async function readKeys(client) {
   return keys;
 }
 
+const at = (ms, action) => setTimeout(() => void Promise.resolve(action()).catch(() => {}), ms);
 const ignoreErrors = (emitter) => emitter.on('error', () => {});
 
 async function run({ Queue, QueueEvents, Worker }, spec, chooseAdvance) {
@@ -74,7 +75,6 @@ async function run({ Queue, QueueEvents, Worker }, spec, chooseAdvance) {
   );
   const workers = [];
   const crashed = new Set();
-  const at = (ms, action) => setTimeout(() => void Promise.resolve(action()).catch(() => {}), ms);
 
   for (const [index, { queue, at: start, limiter, ...options }] of spec.workers.entries()) {
     at(start, () => {
@@ -82,7 +82,7 @@ async function run({ Queue, QueueEvents, Worker }, spec, chooseAdvance) {
         note(`worker ${index} runs ${id}`);
         if (data.crashes && !crashed.has(id)) {
           crashed.add(id);
-          void worker.close(true);
+          at(100, () => worker.close(true));
           await new Promise(() => {});
         }
         if (data.takes) await new Promise((resolve) => setTimeout(resolve, data.takes));
