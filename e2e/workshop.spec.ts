@@ -157,3 +157,15 @@ test('the task, the drawing and the tools fit on one screen of a phone', async (
   await expect(figure.locator('[data-stage]')).toBeInViewport({ ratio: 1 });
   await expect(figure.getByRole('button', { name: 'Add job' })).toBeInViewport({ ratio: 1 });
 });
+
+test('a failed job ends in delayed with its due time, even if presses interrupt its moves', async ({ page }) => {
+  const figure = await openFigure(page, 'workshop', '/r4-06/');
+  await add('reset-bob', 'now', '1')(figure);
+  const job = figure.locator('[data-job="reset-bob"]');
+  await expect(job).toContainText('priority 1');
+  await press('Take next job', 'Fail', 'Back', 'Forward')(figure);
+  await expect(job).toContainText('in 750 ms');
+  await expect(job.locator('.cast-art')).toHaveAttribute('data-state', 'late');
+  const box = await figure.locator('.workshop-key', { hasText: 'delayed' }).boundingBox();
+  await expect.poll(async () => (await job.boundingBox()).y - box.y).toBeLessThan(box.height / 2);
+});

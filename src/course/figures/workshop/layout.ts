@@ -123,7 +123,7 @@ export const layOut = ({ width, isNarrow }: StageSize, needs: Needs): Layout =>
 
 /** The job's scale, the room that it needs with its labels, and the room under it. */
 const SLOTS = {
-  wide: { waiting: { scale: 0.92, pitch: 102, padding: 8 }, finished: { scale: 0.68, pitch: 92, padding: 6 } },
+  wide: { waiting: { scale: 0.92, pitch: 102, padding: 8 }, finished: { scale: 0.66, pitch: 92, padding: 4 } },
   narrow: { waiting: { scale: 0.54, pitch: 78, padding: 2 }, finished: { scale: 0.54, pitch: 72, padding: 3 } },
 };
 /** A box lower than this has its jobs beside its title, which takes this much of its width. */

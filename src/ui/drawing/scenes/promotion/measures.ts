@@ -10,6 +10,8 @@ const SIZES = {
   wide: { title: 38, clock: 52, handle: 44, ruler: 25, margin: 16, divide: 22, minSlot: 62, job: 0.96, block: 26 },
   narrow: { title: 29, clock: 44, handle: 40, ruler: 21, margin: 4, divide: 8, minSlot: 42, job: 0.78, block: 24 },
 };
+/** The share of a slot that an empty key keeps when the other needs the room. */
+const EMPTY_KEY = 0.55;
 /** How many jobs the line has room for, on a stage that is wide enough. */
 const CAPACITY = 6;
 /** The room that a clock needs before the first job. */
@@ -30,7 +32,7 @@ export interface Measures {
   readonly set: LineMeasures;
 }
 
-const leastFor = (jobs: readonly unknown[]): number => Math.min(Math.max(jobs.length, 1), 1 + GAP_WIDTH);
+const leastFor = (jobs: readonly unknown[]): number => Math.min(jobs.length || EMPTY_KEY, 1 + GAP_WIDTH);
 
 /** Shares the line's slots evenly between the list and the set, until one needs more and the other can spare it. */
 function countListSlots({ list, set }: PromotionContents, slots: number): number {
