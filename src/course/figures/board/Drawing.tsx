@@ -20,8 +20,8 @@ const FLOOR_HEIGHT = 30;
 const FULL = 108;
 /** The shortest bars that have room for a whole note and for its last two words, in em. */
 const NOTE = { whole: 10.5, short: 5 };
-/** The bar grows quickly, because Redis updates a score and its rank in one step. */
-const DURATION = { grow: 240, sort: 760 };
+/** In ms. The bar grows quickly, because Redis updates a score and its rank in one step. */
+const DURATION = { grow: 400, sort: 700 };
 
 /**
  * Each row has a rank, a player and a grey bar of points. The written bar takes its player's colour, grows and moves up.
