@@ -72,7 +72,7 @@ function layOutWide(width: number, needs: Needs): Layout {
     floor,
     app,
     worker,
-    active: at(worker.x, floor - 66),
+    active: at(worker.x, floor - 70),
     clock: at(10, 14),
     buttons: [
       span(panel, panel + 136, 314, 38),
