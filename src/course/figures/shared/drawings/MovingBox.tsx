@@ -9,7 +9,7 @@ interface MovingBoxProps extends HTMLAttributes<HTMLDivElement> {
   readonly move: Move;
 }
 
-/** A box that keeps in step with a character that makes the same straight move. Unlike a `Sprite`, it can resize. */
+/** A box that moves in a straight line and holds back labels until it lands. Unlike a `Sprite`, it can resize. */
 export function MovingBox({ box, move, style, ...attributes }: MovingBoxProps): ReactNode {
   const stage = useStage();
   const pace = usePace();
@@ -18,7 +18,7 @@ export function MovingBox({ box, move, style, ...attributes }: MovingBoxProps): 
     target: { ...box },
     entry: undefined,
     instant: move.instant,
-    plan: () => timeMove(move, pace),
+    plan: () => ({ ...timeMove(move, pace), onEnd: stage.landings.takeOff({ id: undefined, isLead: false }) }),
     draw: (shown) => element.current && Object.assign(element.current.style, placement(shown, stage)),
   });
   return <div ref={element} {...attributes} style={{ ...style, ...placement(box, stage) }} aria-hidden="true" />;
