@@ -6,8 +6,6 @@ import type { Spot } from './types.ts';
 /** How far a name may reach over a lower neighbour, or past the end of the row, in px. */
 const OVERHANG = 18;
 
-const nameOf = ({ member, look }: Spot): string => look.label ?? toText(member);
-
 /** Fits the names of a row of jobs. One that is too long leans into any free space beside it, and is then shortened. */
 export function fitNames(row: readonly Spot[], measures: Measures): Spot[] {
   const { slot, plinthWidth, jobScale, jobHeight, lineHeight, area, isNarrow } = measures;
@@ -22,7 +20,7 @@ export function fitNames(row: readonly Spot[], measures: Measures): Spot[] {
     if (rise >= jobHeight - lineHeight) return slot - plinthWidth / 2;
     // A job's stamp sticks out on its right.
     const body = (JOB_SIZE.width / 2) * jobScale + (other.x < spot.x && other.look.stamp ? 6 : 0);
-    const name = Math.min(textWidth(nameOf(other), size) / 2 + 3, slot / 2 + 1);
+    const name = Math.min(textWidth(toText(other.member), size) / 2 + 3, slot / 2 + 1);
     return slot - (rise >= lineHeight ? body : rise > 3 ? Math.max(body, name) : name);
   }
 
@@ -30,7 +28,7 @@ export function fitNames(row: readonly Spot[], measures: Measures): Spot[] {
     if (spot.isHidden) return spot;
     const left = reach(spot, row[index - 1]);
     const right = Math.min(reach(spot, row[index + 1]), area.x + area.width - spot.x - 2);
-    const label = shorten(nameOf(spot), left + right, size);
+    const label = shorten(toText(spot.member), left + right, size);
     const half = textWidth(label, size) / 2;
     const padded = Math.min(half + 4, (left + right) / 2);
     const nudge = Math.max(padded - left, 0) - Math.max(padded - right, 0);

@@ -50,7 +50,6 @@ function queueUp(zone: 'list' | 'set', contents: LineContents, measures: Measure
           note: isNext && contents.exit ? (zone === 'set' ? 'head' : 'next') : undefined,
           isMarked: job.member === contents.moved?.member,
           stamp: job.arrival,
-          label: job.label,
         },
       };
     }),

@@ -4,8 +4,6 @@ import type { Point } from '../../types.ts';
 export interface QueuedJob {
   /** A byte string, as in Redis. */
   readonly member: string;
-  /** What to call it. Defaults to the member. */
-  readonly label?: string | undefined;
   /** Defaults to `waiting`. The job that runs next is always drawn as `ready`. */
   readonly state?: JobState | undefined;
   /** Drawn as a stamp, and in the set as a sliver too. */
