@@ -1,8 +1,8 @@
 import { Queue } from 'bullmq';
 
+// #region helpers
 export const QUEUE_NAME = 'starter-mail';
 
-// #region helpers
 export function createQueue(connection) {
   const backoff = { type: 'exponential', delay: 30_000, jitter: 0.5 };
   const defaultJobOptions = { attempts: 5, backoff };
@@ -16,13 +16,13 @@ export function addReminder(queue, { id, to, delay }) {
 }
 // #endregion
 
+// #region digest
 const queuesWithDigest = new WeakSet();
 
 /**
  * Leaves an existing scheduler alone, because an upsert can drop an overdue run.
  * So it doesn't change the schedule, or revive one whose next job was deleted.
  */
-// #region digest
 export async function scheduleDigest(queue, to) {
   queuesWithDigest.add(queue);
   if (await queue.getJobScheduler('digest')) return;

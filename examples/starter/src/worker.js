@@ -1,10 +1,10 @@
 import { Worker } from 'bullmq';
 import { QUEUE_NAME } from './producer.js';
 
+// #region helpers
 const DAY_IN_SECONDS = 86_400;
 
 /** `sendEmail` must ignore a request whose `idempotencyKey` it has seen. */
-// #region helpers
 export function createWorker(connection, sendEmail) {
   // Every job here has a custom id. Automatic ids can repeat, so they make bad keys.
   const handler = ({ id, name, data }) =>
