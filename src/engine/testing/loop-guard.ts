@@ -72,7 +72,7 @@ export class LoopGuard {
     this.#hintIfSlow();
   }
 
-  /** A loop that writes cannot be told from a lot of honest work, so this only explains the timeout that may follow. */
+  /** A loop that writes looks the same as a large batch of jobs, so this only explains the timeout that may follow. */
   #hintIfSlow(): void {
     const instant = this.#instant;
     if (instant.hasHinted || realTime() - instant.realStart < HINT_AFTER) return;

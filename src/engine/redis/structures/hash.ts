@@ -2,7 +2,7 @@ import { SteadyMap } from './steady-map.ts';
 import { StringSet } from './string-set.ts';
 import { firstOf, Versioned, type Content } from './value.ts';
 
-/** Redis keeps a hash of up to so many fields, with no field or value longer than so many bytes, as a list. */
+/** The defaults of `hash-max-listpack-entries` and `hash-max-listpack-value` (in bytes). */
 const MAX_LIST_SIZE = 512;
 const MAX_LIST_ENTRY_LENGTH = 64;
 

@@ -4,7 +4,7 @@ import { firstOf, type Content } from './value.ts';
 
 /** Up to here Redis keeps a set of integers as a sorted array (`set-max-intset-entries`). */
 const MAX_INTEGERS = 512;
-/** It keeps another set of up to so many members, none longer than so many bytes, as a list. */
+/** The defaults of `set-max-listpack-entries` and `set-max-listpack-value` (in bytes). */
 const MAX_LIST_SIZE = 128;
 const MAX_LIST_MEMBER_LENGTH = 64;
 

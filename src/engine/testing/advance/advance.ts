@@ -24,8 +24,7 @@ export async function advance(ms: number): Promise<void> {
     );
   if (Date.now() !== clock.fake.now)
     throw new Error("advance() needs a fake Date, because BullMQ reads it to find due jobs. Add 'Date' to toFake.");
-  if (skipper && clock.onDisturbance)
-    throw new Error('advance() is already running. Await it before you call it again.');
+  if (clock.onDisturbance) throw new Error('advance() is already running. Await it before you call it again.');
 
   // An earlier call may never finish, if its test timed out.
   const own = new IdleSkipper(clock, activeServers, Math.floor(clock.fake.now + ms));

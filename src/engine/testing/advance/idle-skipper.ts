@@ -6,7 +6,7 @@ import type { StalledCheck } from './stalled-checks.ts';
 const PROBE_INTERVAL = 10_000;
 /** Each worker polls this many times before a job is due, so that it shortens its last wait itself. */
 const POLLS_TO_SPARE = 2;
-/** A stand-in makes this many ordinary cycles before any other timer fires. */
+/** A stand-in stops skipping this many cycles before any other timer fires. */
 const CYCLES_TO_SPARE = 2;
 
 interface Suspension {
@@ -22,7 +22,7 @@ const isTimerOf = (check: StalledCheck, timer: Timer): boolean =>
  * application's timers keep firing. Before a job is due, or as soon as a queue changes, each loop is put back at the
  * point in its cycle that it would have reached.
  *
- * Polls and stalled checks stay on the clock as stand-ins, which send nothing and leap ahead where they can. That keeps
+ * Polls and stalled checks stay on the clock as stand-ins, which send nothing and skip cycles where they can. That keeps
  * their order among timers that are due in the same millisecond.
  */
 export class IdleSkipper {
@@ -93,7 +93,7 @@ export class IdleSkipper {
       if (timer.requeue || checkTimers.has(timer)) timer.standIn = () => this.#skipCycles(timer);
       else this.#clock.suspend(timer);
     }
-    // Nothing leaps at this instant, or it would overtake a loop that has just started its next cycle.
+    // No stand-in skips at this instant, or it would overtake a loop that has just started its next cycle.
     this.#nextFiring = now;
     this.#suspension = suspension;
     this.#setAlarm(until, () => this.wake());
@@ -129,7 +129,7 @@ export class IdleSkipper {
   #findPeriod({ kind, delay, startedAt, previous }: Timer): number {
     if (!previous || previous.startedAt <= this.#quietSince) return 0;
     const period = startedAt - previous.startedAt;
-    // A timer that is always cleared in time is a watchdog. One that fires in ioredis is a reconnection, which counts.
+    // A timer that is always cleared in time is a watchdog. One that fires in ioredis is a reconnect, so it must run.
     if (!previous.hasFired) return period <= delay ? period : 0;
     return kind === 'loop' && period === delay ? period : 0;
   }

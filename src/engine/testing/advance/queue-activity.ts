@@ -1,7 +1,7 @@
 import { List, SortedSet, type Connection, type Effect, type Redis } from '#engine/redis/index.ts';
 import { readStalledCheck, STALLED_CHECK, StalledChecks } from './stalled-checks.ts';
 
-/** BullMQ multiplies a due time by this to get a score. */
+/** BullMQ multiplies a due time by this to get a score. Importing `fireTime` instead would bundle BullMQ itself. */
 const SCORES_PER_MS = 4096;
 /** The commands on which an idle `Worker` or `QueueEvents` blocks, and the key that each waits for. */
 const POLLED_KEYS: Readonly<Record<string, RegExp>> = {
