@@ -1,4 +1,4 @@
-/** Lists what is clipped, colliding or too small in a figure. Runs in the page, so it must be self-contained. */
+/** Lists what is clipped, covered, colliding or too small in a figure. Runs in the page, so it must be self-contained. */
 export function findLayoutFaults(figure: Element): string[] {
   const faults: string[] = [];
   const isVisible = (element: Element) =>
@@ -29,6 +29,9 @@ export function findLayoutFaults(figure: Element): string[] {
     const boxes: { node: Node; box: DOMRect }[] = all('.pill, .job-body, .cast-worker, .cast-customer, .clock-face')
       .filter((card) => layout.contains(card))
       .map((card) => ({ node: card, box: card.getBoundingClientRect() }));
+    const scenery = [...layout.querySelectorAll('.stage-floor, .tray, .ruler')];
+    const isRaised = (element: Element) =>
+      element !== layout && (Number(getComputedStyle(element).zIndex) > 0 || isRaised(element.parentElement!));
     for (const walker = document.createTreeWalker(layout, NodeFilter.SHOW_TEXT); walker.nextNode();) {
       const node = walker.currentNode;
       const parent = node.parentElement!;
@@ -38,6 +41,13 @@ export function findLayoutFaults(figure: Element): string[] {
       range.selectNode(node);
       for (const box of range.getClientRects()) {
         boxes.push({ node, box });
+        const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+        for (const part of scenery) {
+          const { left, right, top, bottom } = part.getBoundingClientRect();
+          const isDrawnLater = node.compareDocumentPosition(part) === Node.DOCUMENT_POSITION_FOLLOWING;
+          if (isDrawnLater && x > left && x < right && y > top && y < bottom && !isRaised(parent))
+            report('behind the scenery', node);
+        }
         const plinth = parent.closest('.plinth-blocks') && parent.closest('.plinth')!.getBoundingClientRect();
         if (plinth && (box.left < plinth.left - 1 || box.right > plinth.right + 1 || box.bottom > plinth.bottom + 2))
           report('outside its plinth', node);

@@ -1,4 +1,4 @@
-import { Fragment, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import {
   Ground,
   Job,
@@ -60,21 +60,20 @@ export function PromotionScene({
   const mood = useLanded(worker?.mood);
   // A job that a script holds hovers above the tray.
   const trayHeight = Math.min(jobHeight + 8, floor - measures.underside - jobHeight - 5);
+  const list = measures.list.set;
   const inset = stage.isNarrow ? 8 : 16;
 
-  function drawKey(zone: 'list' | 'set'): ReactNode {
+  function drawName(zone: 'list' | 'set'): ReactNode {
     const { x, slots } = measures[zone].set;
     const name = names[zone]?.find((text) => textWidth(text, labelSize(stage.isNarrow)) + 20 < slots * slot);
     return (
-      <Fragment key={zone}>
-        {zone === 'list' && <Tray x={x} y={floor - trayHeight} width={slots * slot} height={trayHeight + 12} />}
-        <p
-          className="line-bracket"
-          style={{ left: relativeX(x, stage), top: rows.brackets, width: relativeX(slots * slot, stage) }}
-        >
-          <b>{name ?? names[zone]?.at(-1)}</b>
-        </p>
-      </Fragment>
+      <p
+        key={zone}
+        className="line-bracket"
+        style={{ left: relativeX(x, stage), top: rows.brackets, width: relativeX(slots * slot, stage) }}
+      >
+        <b>{name ?? names[zone]?.at(-1)}</b>
+      </p>
     );
   }
 
@@ -85,8 +84,9 @@ export function PromotionScene({
         <Label x={inset} y={inset / 2 + 3} tone="due" strong>
           {names.delayed}
         </Label>
-        {(['list', 'set'] as const).map((zone) => names[zone] && drawKey(zone))}
+        {names.list && <Tray x={list.x} y={floor - trayHeight} width={list.slots * slot} height={trayHeight + 12} />}
         <Ground y={floor} />
+        {(['list', 'set'] as const).map((zone) => names[zone] && drawName(zone))}
         {worker && (
           <Label x={machine.x} y={rows.scores + 1} anchor="middle" tone="ink" strong>
             Worker
