@@ -66,6 +66,22 @@ test.describe('with a fake clock', () => {
     await expect(figure.locator('.verdict')).toHaveText('1 new job went ahead of digest');
   });
 
+  test('a challenge counts immediately, but turns green only when its job has landed', async ({ page }) => {
+    await page.clock.install();
+    const figure = await openFigure(page, 'two-readings', '/r4/');
+    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
+    await press('Use priority')(figure);
+    await page.clock.runFor(3000);
+    const challenge = figure.locator('[data-goal="reset-first"]');
+    const colour = await challenge.evaluate((element) => getComputedStyle(element).color);
+    await press('Take next')(figure);
+    await page.clock.runFor(500);
+    await expect(challenge).toHaveAttribute('data-reached');
+    await expect(challenge).toHaveCSS('color', colour);
+    await page.clock.runFor(1500);
+    await expect(challenge).not.toHaveCSS('color', colour);
+  });
+
   test('a popped job is no longer called the head, and its name stays on the stage', async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.clock.install();

@@ -128,6 +128,23 @@ test('the first press of Add job solves the first task and offers the next email
   await expect(figure.getByRole('combobox', { name: 'Job' })).toHaveValue('news-ann');
 });
 
+test.describe('with a fake clock', () => {
+  test.use({ hasOwnBrowser: true });
+
+  test('a task stays on screen until its job has landed, but screen readers are told immediately', async ({ page }) => {
+    await page.clock.install();
+    const figure = await openFigure(page, 'workshop', '/r4-06/');
+    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
+    await press('Add job')(figure);
+    await page.clock.runFor(400);
+    await expectReached(figure, 'reminder');
+    expect(await figure.ariaSnapshot()).toContain('Task 1 complete');
+    await expect(figure.getByText('Task 1 of 12')).toBeVisible();
+    await page.clock.runFor(800);
+    await expect(figure.getByText('Task 1 of 12')).toBeHidden();
+  });
+});
+
 test('a task does not count before its turn', async ({ page }) => {
   const figure = await openFigure(page, 'workshop', '/r4-06/');
   await press('Schedule', 'Start a server', 'Start a server')(figure);

@@ -1,5 +1,6 @@
 import {
   startTransition,
+  use,
   useId,
   useLayoutEffect,
   useMemo,
@@ -11,7 +12,7 @@ import {
 import { useReducedMotion } from '../use-page.ts';
 import './drawing.css';
 import { Landings } from './landings.ts';
-import { StageContext, type StageSize, type StageState } from './stage-context.ts';
+import { LandingsContext, StageContext, type StageSize, type StageState } from './stage-context.ts';
 
 /** Keep in step with the container queries in drawing.css. */
 const NARROW_BELOW = 520;
@@ -100,7 +101,8 @@ type LayoutProps = Pick<StageState, 'width' | 'height' | 'isMeasured' | 'isStill
 
 function Layout({ width, height, isMeasured, isStill, zoom, children }: LayoutProps): ReactNode {
   const isNarrow = width < NARROW_BELOW;
-  const [landings] = useState(() => new Landings());
+  const shared = use(LandingsContext);
+  const [landings] = useState(() => shared ?? new Landings());
   // Children's effects run first, so during the render that measures or resizes they still see the earlier width.
   const drawnWidth = useRef<number>(undefined);
   useLayoutEffect(() => {

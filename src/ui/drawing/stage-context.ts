@@ -24,6 +24,9 @@ export interface StageState extends StageSize {
 
 export const StageContext = createContext<StageState | undefined>(undefined);
 
+/** Shares a stage's moves with the card around it. */
+export const LandingsContext = createContext<Landings | undefined>(undefined);
+
 /** @throws outside a `Stage` */
 export function useStage(): StageState {
   const stage = use(StageContext);

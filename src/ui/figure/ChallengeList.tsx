@@ -12,12 +12,12 @@ interface ChallengeListProps {
 
 /** Shows one challenge: the one that the reader has just completed, or else the next. */
 export function ChallengeList({ challenges, isHidden, onRestart }: ChallengeListProps): ReactNode {
-  const { all, current, justCompleted, needsReset } = challenges;
+  const { all, current, justCompleted, isLanding, needsReset } = challenges;
   if (all.length === 0) return null;
   const shown = justCompleted ?? current;
   const done = all.filter(({ isReached }) => isReached).length;
   return (
-    <div className="card-challenges card-prompt" hidden={isHidden}>
+    <div className="card-challenges card-prompt" data-landing={isLanding || undefined} hidden={isHidden}>
       <ol aria-label="Challenges">
         {all.map(({ name, text, isReached }) => (
           <li key={name} data-goal={name} data-reached={isReached || undefined} hidden={name !== shown}>

@@ -1,6 +1,8 @@
 import { Replay, type ActionArgs, type Scenario } from '#engine/replay/index.ts';
 import { useCallback, useId, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { Button, IconButton, MainOverrideContext } from '../controls/index.ts';
+import { Landings } from '../drawing/landings.ts';
+import { LandingsContext } from '../drawing/stage-context.ts';
 import { Prose } from '../Prose.tsx';
 import { usePrinting } from '../use-page.ts';
 import './card.css';
@@ -49,7 +51,8 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
   const focusHandlers = useKeptFocus(figure);
   const isSettled = !useHeldSlider(figure) && !isMidway;
   useFigureLinks(id, replay);
-  const challenges = useChallenges(scenario, isSettled ? frame : undefined, isAtStart, Tasks !== undefined);
+  const [landings] = useState(() => new Landings());
+  const challenges = useChallenges(scenario, isSettled ? frame : undefined, isAtStart, Tasks !== undefined, landings);
   const turn = view.announcement.turn + playback.seeks;
   // After a reset for a challenge, that challenge replaces the opening prompt or guess.
   const [isChallenged, setChallenged] = useState(false);
@@ -105,7 +108,9 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
             </Button>
           </div>
           <div data-stage data-scenery={definition.scenery} ref={stage}>
-            <FigureStage key={String(isPrinting)} definition={definition} liveTime={liveTime} {...parts} />
+            <LandingsContext value={landings}>
+              <FigureStage key={String(isPrinting)} definition={definition} liveTime={liveTime} {...parts} />
+            </LandingsContext>
           </div>
           <StatusLine
             view={view}

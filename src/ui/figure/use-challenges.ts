@@ -3,6 +3,8 @@ import { getProgress, updateProgress, watchProgress } from '#progress/progress-s
 import { markReached, pageProgress } from '#progress/progress.ts';
 import type { Frame, Goal } from '#engine/replay/index.ts';
 import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useIsUnderwayIn } from '../drawing/cast/use-landed.ts';
+import type { Landings } from '../drawing/landings.ts';
 
 export interface Challenges {
   readonly all: readonly { readonly name: string; readonly text: string; readonly isReached: boolean }[];
@@ -12,6 +14,8 @@ export interface Challenges {
   readonly needsReset: boolean;
   /** The name of the challenge that this frame completed, if any. */
   readonly justCompleted: string | undefined;
+  /** Whether the move that completed it is still in progress. Until it ends, only screen readers are told. */
+  readonly isLanding: boolean;
   /** How many frames have completed a challenge, so that each is announced. */
   readonly completions: number;
   /** For screen readers, if this frame completed a challenge. */
@@ -31,7 +35,8 @@ export function useChallenges<State>(
   { id, goals = [] }: { readonly id: string; readonly goals?: readonly Goal<State>[] },
   frame: Frame<State> | undefined,
   isAtStart: boolean,
-  isOrdered = false,
+  isOrdered: boolean,
+  landings: Landings,
 ): Challenges {
   const stored = new Set(useSyncExternalStore(watchProgress, storedGoals, () => '').split(' '));
   const open = goals.filter(({ name }) => !stored.has(`${id}/${name}`));
@@ -52,12 +57,14 @@ export function useChallenges<State>(
     Boolean(checked.frame && goal?.needsReset?.(checked.frame));
   const next = open.find((goal) => isOrdered || !needsReset(goal)) ?? open[0];
   const done = frame && completed[0];
+  const isLanding = useIsUnderwayIn(landings, done && completed);
   return {
     all: goals.map((goal) => ({ name: goal.name, text: goal.text, isReached: !open.includes(goal) })),
     current: next?.name,
     needsReset: needsReset(next),
     completions: checked.completions,
     justCompleted: done?.name,
+    isLanding,
     announcement: done && (isOrdered ? 'Challenge complete.' : `Challenge complete: ${done.text}`),
   };
 }

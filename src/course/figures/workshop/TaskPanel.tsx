@@ -27,8 +27,14 @@ const ENDINGS = {
   },
 };
 
+function headingOf(task: (typeof GOALS)[number]): string {
+  const round = task.isExtra ? BONUS : MAIN;
+  return `${task.isExtra ? 'Bonus' : 'Task'} ${round.indexOf(task) + 1} of ${round.length}`;
+}
+
 /** The current task with its hints, what the last one showed, or the ending of a round. */
-export function TaskPanel({ challenges: { all, current, needsReset, justCompleted }, open }: TasksProps): ReactNode {
+export function TaskPanel({ challenges, open }: TasksProps): ReactNode {
+  const { all, current, needsReset, justCompleted, isLanding } = challenges;
   useSavedSession(open);
   const [hasStartedBonus, setStartedBonus] = useState(false);
   const [hint, setHint] = useState({ task: '', index: 0 });
@@ -46,11 +52,13 @@ export function TaskPanel({ challenges: { all, current, needsReset, justComplete
     ? { heading: `Task ${completed + 1} complete`, text: takeaway, note: undefined }
     : task
       ? {
-          heading: `${task.isExtra ? 'Bonus' : 'Task'} ${round.indexOf(task) + 1} of ${round.length}`,
+          heading: headingOf(task),
           text: needsReset ? `${task.mishap} Press “Restart task” to try again.` : task.text,
           note: hints[hintIndex],
         }
       : ENDINGS[isBetweenRounds ? 'main' : 'bonus'];
+  // A task stays on screen until the job that completes it has landed.
+  const held = isLanding && dismissed !== justCompleted ? GOALS.find(({ name }) => name === justCompleted) : undefined;
 
   const isFinished = !MAIN.some(({ name }) => name === current);
   useEffect(() => {
@@ -67,11 +75,13 @@ export function TaskPanel({ challenges: { all, current, needsReset, justComplete
     <div className="workshop-header">
       <div
         className="workshop-task"
-        data-complete={!task || Boolean(takeaway) || undefined}
-        data-failed={(needsReset && !takeaway) || undefined}
+        data-landing={held && true}
+        data-complete={(!held && (!task || Boolean(takeaway))) || undefined}
+        data-failed={(needsReset && !takeaway && !held) || undefined}
       >
         <div className="workshop-progress">
-          <b>{heading}</b>
+          <b className={held && 'visually-hidden'}>{heading}</b>
+          {held && <b aria-hidden="true">{headingOf(held)}</b>}
           <ol aria-hidden="true">
             {all.map(({ name, isReached }) => (
               <li
@@ -79,11 +89,17 @@ export function TaskPanel({ challenges: { all, current, needsReset, justComplete
                 data-goal={name}
                 data-reached={isReached || undefined}
                 data-next={name === task?.name || undefined}
+                data-held={name === held?.name || undefined}
                 hidden={!round.some((goal) => goal.name === name)}
               />
             ))}
           </ol>
         </div>
+        {held && (
+          <p className="workshop-brief card-prompt" aria-hidden="true">
+            <Prose text={held.text} />
+          </p>
+        )}
         <div
           className="workshop-brief"
           role="status"

@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'react';
+import type { Landings } from '../landings.ts';
 import { useStage } from '../stage-context.ts';
 
 export interface Change<Value> {
@@ -31,7 +32,11 @@ export function useEntrance(): object | undefined {
 
 /** Whether the moves that began together with `event` are still in progress. @param id the job that is asking */
 export function useIsUnderway(event: object | undefined, id?: string): boolean {
-  const { landings } = useStage();
+  return useIsUnderwayIn(useStage().landings, event, id);
+}
+
+/** {@link useIsUnderway} for a component outside the stage. */
+export function useIsUnderwayIn(landings: Landings, event: object | undefined, id?: string): boolean {
   const [landed, setLanded] = useState<object>();
   useLayoutEffect(() => event && landings.wait(id, () => setLanded(event)), [event, id, landings]);
   return event !== undefined && event !== landed;
