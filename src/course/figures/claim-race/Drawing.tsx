@@ -39,7 +39,7 @@ export function Drawing({ frame, act, isMidway, ...stage }: DrawingProps<RaceSta
             name={id}
             label={hasRoom && !stage.isNarrow && race.rule !== 'script' ? `${id} (copy)` : id}
             state={LOOKS[progress].job}
-            move={{ from, route: layout.routes.job, ms: 750 }}
+            move={{ from, isEmerging: true, route: layout.routes.job, ms: 750 }}
             {...jobAt(slot)}
           />
         )

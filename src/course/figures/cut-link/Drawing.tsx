@@ -1,4 +1,14 @@
-import { drop, Ground, Job, Machine, Nameplate, useLanded, Worker, type Mood } from '#ui/drawing/cast/index.ts';
+import {
+  Ground,
+  Job,
+  JOB_SIZE,
+  Machine,
+  Nameplate,
+  useLanded,
+  Worker,
+  type Mood,
+  type Route,
+} from '#ui/drawing/cast/index.ts';
 import { KeyList, type Tone } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
@@ -30,6 +40,12 @@ export function Drawing({ frame, act, ...stage }: DrawingProps<CutState, CutActi
     undefined,
     latest?.id,
   );
+  const halfBody = (JOB_SIZE.height * layout.taken.scale) / 2;
+  const alongCable: Route = (from, to) => [
+    from,
+    ...layout.cables.worker.points.map(({ x, y }) => ({ x, y: y + halfBody })),
+    to,
+  ];
   function toneOf(link: Link): Tone {
     if (hasCrashed(instant) && (link === 'replica' || live === 'primary')) return 'muted';
     return link === 'worker' && isRepeat ? 'lost' : 'due';
@@ -62,7 +78,7 @@ export function Drawing({ frame, act, ...stage }: DrawingProps<CutState, CutActi
           name={latest.id}
           label={isRepeat ? `${latest.id} again` : latest.id}
           state={isRunning ? 'ready' : isRepeat ? 'late' : 'finished'}
-          move={{ from: layout[live].slot(latest.id), route: drop, ms: TRIP_MS }}
+          move={{ from: layout[live].slot(latest.id), isEmerging: true, route: alongCable, ms: TRIP_MS }}
           {...layout.taken}
         />
       )}

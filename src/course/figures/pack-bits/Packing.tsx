@@ -94,7 +94,7 @@ export function Packing({ x, width, floor, multiplier, arrival, jobs, firstRank 
             state={!isMine ? 'waiting' : carry > 0 ? 'late' : 'ready'}
             isMarked={isMine}
             detail={<Parts score={score} multiplier={multiplier} hasCarried={isMine && carry > 0} />}
-            move={isMine ? { route: aside, ms: 700 } : { ms: 260, delay: 160 }}
+            move={isMine ? { route: aside, ms: 700, isCompact: isPassing } : { ms: 260, delay: 160 }}
           />
         );
       })}

@@ -1,3 +1,4 @@
+import { Trace } from '#ui/drawing/cast/index.ts';
 import { Arrow, Axis, Dot, Label, Line, TimedPath } from '#ui/drawing/index.ts';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
@@ -97,11 +98,13 @@ export function Checks({ state: { run }, now, x, layout: { rows, workerX } }: Ro
             tone="ink"
             instant
           />
-          <Label x={Math.max(x(mark.to), leftmost) + 5} y={y + 9} tone="ink">
-            no lock:
-            <br />
-            <b>recovers</b>
-          </Label>
+          <Trace isOnRoute>
+            <Label x={Math.max(x(mark.to), leftmost) + 5} y={y + 9} tone="ink">
+              no lock:
+              <br />
+              <b>recovers</b>
+            </Label>
+          </Trace>
         </>
       )}
     </>

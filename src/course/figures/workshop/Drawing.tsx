@@ -87,7 +87,7 @@ export function Drawing({ frame, act, ...stage }: DrawingProps<WorkshopState, Wo
         {!stage.isNarrow && caption('promote', 'when due', 'end', -10, -9)}
         {stage.width > 1000 && (
           <>
-            {caption('delay', 'with a delay', 'end', -2, -24)}
+            {caption('delay', 'with a delay', 'end', -22, -24)}
             {caption('add', 'no delay', 'middle', 0, -23)}
             {hasRetry && caption('retry', 'retry', 'start', 2, -24)}
           </>

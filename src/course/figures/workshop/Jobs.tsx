@@ -58,7 +58,11 @@ export function Jobs({ jobs, earlier, layout, boxes, added, onPromote }: JobsPro
     const isOvertaking = origin === 'app' && job.part !== 'delayed' && job.rank < countIn(jobs, job.part) - 1;
     const isPastPrioritized = origin === 'app' && job.part === 'wait' && boxes.includes('prioritized');
     const lift = isOvertaking || isPastPrioritized ? 2 * height : 0;
-    return { ...travel(findWay(layout, origin, job.part), height / 2, lift), delay: turn * 400 };
+    return {
+      ...travel(findWay(layout, origin, job.part), height / 2, lift),
+      delay: turn * 400,
+      isEmerging: !before.has(job.member),
+    };
   }
 
   function drawJob(job: DrawnJob): ReactNode {

@@ -40,6 +40,8 @@ export interface CharacterProps extends Point, JobLook {
 
 /** Further from the stage's left edge than this, in px, no label can reach it. */
 const NEAR_EDGE = 70;
+/** How far an emerging character travels before its labels appear, in px. */
+const CLEARANCE = 64;
 
 /** What jobs and players share: a body with labels, which moves first and changes its look when it has landed. */
 export function Character({
@@ -59,6 +61,9 @@ export function Character({
   useMove(name, { x, y, scale: current.scale, opacity: isLeaving ? 0 : 1 }, move, (pose) => {
     if (!element.current || !art.current) return;
     Object.assign(element.current.style, placement(pose, stage), { opacity: pose.opacity < 1 ? pose.opacity : '' });
+    element.current.toggleAttribute('data-moving', pose.x !== x || pose.y !== y);
+    const travelled = Math.hypot(pose.x - (move.from?.x ?? x), pose.y - (move.from?.y ?? y));
+    element.current.toggleAttribute('data-emerging', Boolean(move.isEmerging) && travelled < CLEARANCE);
     art.current.style.scale = String(pose.scale);
     labels.current?.style.setProperty('--drawn-scale', String(pose.scale));
     labels.current?.style.setProperty('--drawn-x', `${Math.min(Math.round(pose.x), NEAR_EDGE)}px`);
@@ -71,6 +76,7 @@ export function Character({
     <div
       ref={element}
       className={move.route || move.instant ? 'sprite is-lead' : 'sprite'}
+      data-compact={move.isCompact || undefined}
       style={placement({ x, y }, stage)}
     >
       <div className="cast-job" data-job={name} data-side={side} style={{ '--scale': scale } as CSSProperties}>

@@ -16,6 +16,10 @@ export interface Move extends Timing {
   readonly delay?: number | undefined;
   /** Where a character that has just been added starts. Without it, the character fades in. */
   readonly from?: Partial<Pose> | undefined;
+  /** Set it if `from` is on top of another character, so that the labels appear only once they are clear of it. */
+  readonly isEmerging?: boolean | undefined;
+  /** While this is set, labels beside a character give way to its name, overhead, so that it fits a narrow route. */
+  readonly isCompact?: boolean | undefined;
   /** Fades in at the new pose, for a change that is not one event, such as starting again. */
   readonly isCut?: boolean | undefined;
 }
