@@ -1,4 +1,4 @@
-import { Ground, Tray, Verdict, Worker, WORKER_SIZE } from '#ui/drawing/cast/index.ts';
+import { Ground, toPath, Tray, useLanded, Verdict, Worker } from '#ui/drawing/cast/index.ts';
 import { anchor, Arrow, KeyList, Label, Path } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { clockTime, ordinal } from '#lib/words.ts';
@@ -6,13 +6,22 @@ import { Fragment, type ReactNode } from 'react';
 import { Crowds } from './Crowds.tsx';
 import { Emails, SCORES } from './Emails.tsx';
 import { layOut } from './layout.ts';
-import { ALL_JOBS, JOBS_OF, keyOf, URGENT, type TwoReadingsActions, type TwoReadingsState } from './scenario.ts';
+import {
+  ALL_JOBS,
+  JOBS_OF,
+  keyOf,
+  otherReading,
+  URGENT,
+  type TwoReadingsActions,
+  type TwoReadingsState,
+} from './scenario.ts';
 
 export const HEIGHT = { wide: 472, narrow: 424 };
 
 /**
  * The jobs wait in due order, with `reset` last. When the score changes, they cross to the other column one at a time,
- * each along its own line and the new head first. The worker takes from the top of whichever column they are in.
+ * each along its own line and the new head first. A job that is taken follows the arrow to the worker, and leaves an
+ * outline in its row.
  */
 export function Drawing({
   frame: { state, keys },
@@ -20,16 +29,16 @@ export function Drawing({
 }: DrawingProps<TwoReadingsState, TwoReadingsActions>): ReactNode {
   const { reading, size, now, taken } = state;
   const layout = layOut(stage);
-  const { floor, worker, column } = layout;
+  const { floor, worker, column, exit } = layout;
   const members = keys.sortedSet(keyOf(reading));
   const jobs = members.map(({ member }) => ALL_JOBS.get(member)!);
   const { tone, name } = SCORES[reading];
   const rank = ordinal([...taken, ...jobs.map(({ id }) => id)].indexOf(URGENT) + 1);
 
-  const exit = anchor(column(reading), 'top', 3);
-  const direction = Math.sign(worker.x - exit.x);
-  const reach = direction * ((WORKER_SIZE.width * worker.scale) / 2 + 8);
-  const bend = { x: exit.x + direction * 28, y: worker.y - (WORKER_SIZE.height * worker.scale) / 2 };
+  const landed = useLanded(taken.length);
+  const isLeaving = size === 'few' && landed !== taken.length;
+  const tip = exit(reading).at(-1)!;
+  const caption = exit(otherReading(reading)).at(-1)!;
   return (
     <>
       <Ground y={floor} />
@@ -37,16 +46,16 @@ export function Drawing({
         <Fragment key={side}>
           <Tray {...column(side)} />
           <Label {...anchor(column(side), 'top', -6)} anchor="middle" tone={SCORES[side].tone} strong>
-            Score: {SCORES[side].name}
+            <span style={isLeaving && side === reading ? { opacity: 0 } : undefined}>Score: {SCORES[side].name}</span>
           </Label>
         </Fragment>
       ))}
       <Fragment key={reading}>
-        <Path d={`M${exit.x},${exit.y}Q${exit.x},${bend.y} ${bend.x},${bend.y}`} tone={tone} weight={2.5} />
-        <Arrow from={bend} to={{ x: worker.x - reach, y: bend.y }} tone={tone} weight={2.5} />
+        <Path d={toPath(exit(reading))} tone={tone} weight={2.5} />
+        <Arrow from={{ x: tip.x + 8 * Math.sign(tip.x - worker.x), y: tip.y }} to={tip} tone={tone} weight={2.5} />
       </Fragment>
-      <Worker {...worker} mood={taken.length > 0 ? 'busy' : 'awake'} />
-      <Label x={worker.x + reach} y={bend.y - 18} anchor={direction > 0 ? 'start' : 'end'}>
+      <Worker {...worker} mood={landed > 0 ? 'busy' : 'awake'} />
+      <Label x={caption.x} y={caption.y - 18} anchor={reading === 'delayed' ? 'start' : 'end'}>
         <b data-tone="ink">Worker</b>
         <br />
         {reading === 'delayed' ? `at ${clockTime(now)}` : 'needs no clock'}

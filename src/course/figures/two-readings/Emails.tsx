@@ -1,4 +1,14 @@
-import { Ghost, Job, JOB_SIZE, useEntrance, useIsUnderway, useLanded, type Move } from '#ui/drawing/cast/index.ts';
+import {
+  Ghost,
+  Job,
+  JOB_SIZE,
+  over,
+  useEntrance,
+  useIsUnderway,
+  useLanded,
+  type Move,
+  type Route,
+} from '#ui/drawing/cast/index.ts';
 import { Label, Line } from '#ui/drawing/index.ts';
 import { clockTime, ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
@@ -14,10 +24,9 @@ export const SCORES = {
 const LABEL_REACH = 86;
 /** In ms. */
 const CROSSING = { ms: 700, gap: 360 };
-/** A taken job visits the worker and then returns to its row. */
-const VISIT_MS = 1300;
+const TAKE_MS = 800;
 
-/** A job's row in a column. Taken jobs keep their rows, so that both orders stay whole. */
+/** A job's row in a column. Taken jobs leave their rows empty, so that both orders stay whole. */
 const rowOf = (email: Email, side: Reading): number =>
   JOBS_OF.few.toSorted((a, b) => (side === 'delayed' ? a.due - b.due : a.tier - b.tier)).indexOf(email);
 
@@ -47,61 +56,79 @@ function Crossing({
   const { tone, describe } = SCORES[useLanded(reading, reading, id)];
   // A job's labels are on its right, so it keeps that far from the right-hand column until it is level with its row.
   const [left, right] = [Math.min(start.x, end.x), Math.max(start.x, end.x)];
+  const halfBody = (JOB_SIZE.height * layout.jobScale) / 2;
   const doors = [start, end].map(({ x, y }) => ({
     x: Math.max(Math.min(x, right - LABEL_REACH), left + 18),
-    y: y + (JOB_SIZE.height * layout.jobScale) / 2,
+    y: y + halfBody,
   }));
   const isTaken = taken.includes(id);
-  const isRunning = !useLanded(isTaken, String(isTaken), id) && isTaken && isSettled;
-  const aisle = { x: (doors[0]!.x + doors[1]!.x) / 2, y: doors[1]!.y };
-  const desk = { x: layout.worker.x, y: layout.worker.y + JOB_SIZE.height * layout.jobScale };
-  const move: Move = isRunning
-    ? { route: (from, to) => [from, aisle, desk, aisle, to], ms: VISIT_MS }
-    : {
-        route: (from, to) => (from.x === to.x ? [from, to] : [from, ...doors, to]),
-        ms: CROSSING.ms,
-        delay: isSettled ? 0 : row * CROSSING.gap,
-      };
+  const wasTaken = useLanded(isTaken, String(isTaken), id);
+  const isFinished = isTaken && id !== taken.at(-1);
+  const isGone = useLanded(isFinished) && isFinished;
+  const desk = layout.desk(reading);
+  const toWorker: Route = (from, to) => {
+    const foot = layout.exit(reading)[0]!;
+    return [
+      from,
+      { x: from.x, y: Math.min(from.y, layout.feet(reading, 0).y) },
+      ...over(desk.y)({ x: foot.x, y: foot.y + halfBody }, to),
+    ];
+  };
+
+  function chooseMove(): Move {
+    if (isTaken && wasTaken) return isSettled ? { ms: 300 } : { isCut: true };
+    if (isTaken) return { route: toWorker, ms: TAKE_MS, isCompact: true };
+    if (wasTaken) return { route: (from, to) => toWorker(to, from).toReversed(), ms: TAKE_MS };
+    return {
+      route: (from, to) => (from.x === to.x ? [from, to] : [from, ...doors, to]),
+      ms: CROSSING.ms,
+      delay: isSettled ? 0 : row * CROSSING.gap,
+    };
+  }
   return (
     <>
       <Line from={start} to={end} instant {...(id === URGENT ? { tone: 'ink', weight: 3.5 } : { weight: 1 })} />
       <Outline key={other} email={email} side={other} layout={layout} />
-      <Job
-        name={id}
-        {...layout.feet(reading, row)}
-        scale={layout.jobScale * (isTaken ? 0.85 : 1)}
-        side="right"
-        state={isTaken ? 'finished' : id === head && isSettled ? 'ready' : 'waiting'}
-        isMarked={id === URGENT}
-        detail={isTaken ? `ran ${ordinal(taken.indexOf(id) + 1)}` : <span data-tone={tone}>{describe(email)}</span>}
-        move={move}
-      />
+      {isTaken && <Outline key={reading} email={email} side={reading} layout={layout} turn={taken.indexOf(id) + 1} />}
+      {!isGone && (
+        <Job
+          name={id}
+          {...(isTaken ? desk : layout.feet(reading, row))}
+          scale={layout.jobScale}
+          side={isTaken ? 'above' : 'right'}
+          state={isTaken || (id === head && isSettled) ? 'ready' : 'waiting'}
+          isMarked={id === URGENT}
+          isLeaving={isFinished}
+          detail={!isTaken && <span data-tone={tone}>{describe(email)}</span>}
+          move={chooseMove()}
+        />
+      )}
     </>
   );
 }
 
-/** A job's position in the column that it is not in. It appears once the job has landed in the other. */
-function Outline({
-  email,
-  side,
-  layout,
-}: {
+interface OutlineProps {
   readonly email: Email;
   readonly side: Reading;
   readonly layout: Layout;
-}): ReactNode {
+  /** When the worker took the job, counting from 1. */
+  readonly turn?: number;
+}
+
+/** A job's position in a column that it is not in. It appears once the job has landed elsewhere. */
+function Outline({ email, side, layout, turn }: OutlineProps): ReactNode {
   const { jobScale, feet, door } = layout;
   const row = rowOf(email, side);
   return (
     !useIsUnderway(useEntrance(), email.id) && (
       <div aria-hidden="true">
         <Ghost {...feet(side, row)} scale={jobScale}>
-          {ordinal(row + 1)}
+          {turn ? <b data-tone="success">✓</b> : ordinal(row + 1)}
         </Ghost>
         <Label x={feet(side, row).x + (JOB_SIZE.width / 2 + 10) * jobScale} y={door(side, row).y - 19}>
           {email.id}
           <br />
-          {SCORES[side].describe(email)}
+          {turn ? <b data-tone="success">ran {ordinal(turn)}</b> : SCORES[side].describe(email)}
         </Label>
       </div>
     )

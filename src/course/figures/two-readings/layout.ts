@@ -1,4 +1,4 @@
-import { JOB_SIZE } from '#ui/drawing/cast/index.ts';
+import { JOB_SIZE, over, WORKER_SIZE } from '#ui/drawing/cast/index.ts';
 import type { Point, Rect, StageSize } from '#ui/drawing/index.ts';
 import { JOBS_OF, type Reading } from './scenario.ts';
 
@@ -17,6 +17,9 @@ export interface Layout {
   /** Where the job at a rank stands, and the point beside it on the column's inner edge. */
   readonly feet: (side: Reading, rank: number) => Point;
   readonly door: (side: Reading, rank: number) => Point;
+  /** The arrow from a column to the worker, and where the running job stands on it. */
+  readonly exit: (side: Reading) => readonly Point[];
+  readonly desk: (side: Reading) => Point;
 }
 
 /** A column for each order, under one worker. Everything is in px. */
@@ -32,9 +35,15 @@ export function layOut({ width, height, isNarrow }: StageSize): Layout {
   });
   const rows = (side: Reading): Rect => ({ ...column(side), y: top + heading, height: floor - top - heading - 10 });
   const middle = (rank: number): number => top + heading + ((rank + 0.5) * rows('delayed').height) / JOBS_OF.few.length;
+  const worker = { x: width / 2, y: top - 12, scale: size.worker };
+  const waist = worker.y - (WORKER_SIZE.height * worker.scale) / 2;
+  const besideWorker = (side: Reading, gap: number): number =>
+    worker.x + (side === 'delayed' ? -1 : 1) * ((WORKER_SIZE.width * worker.scale) / 2 + gap);
   return {
     floor,
-    worker: { x: width / 2, y: top - 12, scale: size.worker },
+    worker,
+    exit: (side) => over(waist)({ x: column(side).x + across / 2, y: top - 3 }, { x: besideWorker(side, 8), y: waist }),
+    desk: (side) => ({ x: besideWorker(side, 24 + (JOB_SIZE.width * scale) / 2), y: worker.y - 8 }),
     jobScale: scale,
     column,
     rows,
