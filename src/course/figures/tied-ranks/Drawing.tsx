@@ -1,5 +1,5 @@
 import type { ScoredMember } from '#engine/redis/index.ts';
-import { Ground, Player, playerColour, useLanded, Verdict } from '#ui/drawing/cast/index.ts';
+import { Ground, over, Player, playerColour, useLanded, Verdict, type Route } from '#ui/drawing/cast/index.ts';
 import { DragInput, Item, KeyList, Label } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { count, ordinal } from '#lib/words.ts';
@@ -12,14 +12,15 @@ import { usePhases } from '../shared/drawings/use-phases.ts';
 import { describeRanks, POINTS, ranksOf, SCORES, type TiedActions, type TiedState } from './scenario.ts';
 import './tied-ranks.css';
 
-export const HEIGHT = { wide: 460, narrow: 404 };
-/** `top` is the top of the tallest possible podium. */
-const WIDE = { margin: 20, top: 122, scale: 1.15 };
-const NARROW = { margin: 8, top: 100, scale: 0.88 };
+export const HEIGHT = { wide: 472, narrow: 424 };
+/** `top` is the top of the tallest possible podium, with room above it for one player to leap over another. */
+const WIDE = { margin: 20, top: 150, scale: 1.15 };
+const NARROW = { margin: 8, top: 124, scale: 0.88 };
 const ROW = { height: 56, label: 7, cell: 27 };
 /** The height of a podium for no points, which still has room for its score. */
 const BASE = 26;
 const BANNER = { height: 24, margin: 8 };
+const LEAP_MS = 900;
 const METHODS = [
   { method: 'ordinal', name: 'Ordinal', rule: 'read in reverse, so ties go Z to A' },
   { method: 'shared', name: 'Shared', rule: 'a tie skips the next ranks' },
@@ -34,8 +35,8 @@ function groupTies(players: readonly ScoredMember[]): ScoredMember[][] {
 }
 
 /**
- * Five players stand on their points. One podium rises until it is level with another, and then slides to its new
- * position. A banner joins each tie, and the three rows below give one player three different ranks in their colour.
+ * Five players stand on their points. One podium rises until it is level with another, and its player leaps over the
+ * others to a new position. A banner joins each tie, and the rows below give one player three ranks in their colour.
  */
 export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<TiedState, TiedActions>): ReactNode {
   const [sorted, settled] = usePhases(frame);
@@ -59,6 +60,7 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<Ti
   const floor = height - METHODS.length * ROW.height - 8;
   const x = scaleBand(order, [margin, width - margin]).paddingInner(0.07);
   const y = scaleLinear([POINTS.min, POINTS.max], [floor - BASE, top]);
+  const leap: Route = (from, to) => (from.x === to.x ? [from, to] : over(top / 2 + 4)(from, to));
   const banner = floor - BANNER.height - BANNER.margin;
   const span = (group: readonly ScoredMember[], inset = 0): { x: number; width: number } => ({
     x: x(group[0]!.member)! + inset,
@@ -72,7 +74,11 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<Ti
       )}
       {byName(players).map(({ member, score }) => {
         const hasMoved = member === frame.state.moved;
-        const move = { ...(hasMoved ? OVERTAKE : MAKE_ROOM), instant: heldOrder !== undefined };
+        const move = {
+          ...(hasMoved ? OVERTAKE : MAKE_ROOM),
+          ...(isSwapping && { ms: LEAP_MS }),
+          instant: heldOrder !== undefined,
+        };
         return (
           <Fragment key={member}>
             <ScoreBar
@@ -91,7 +97,7 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<Ti
               x={x(member)! + x.bandwidth() / 2}
               y={y(score)}
               scale={scale}
-              move={move}
+              move={hasMoved ? { ...move, route: leap } : move}
               mood={member === featured && answers.size > 1 ? (answers.size > 2 ? 'unhappy' : 'glum') : 'calm'}
               isMarked={member === featured}
             >

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { labelSize, textWidth, toPath } from '#ui/drawing/cast/index.ts';
+import { labelSize, textWidth, toPath, Trace } from '#ui/drawing/cast/index.ts';
 import { Arrow, Label, Path, useStage, type Point } from '#ui/drawing/index.ts';
 import type { Stop } from './build-tour.ts';
 import type { FilledTray } from './fill-tray.ts';
@@ -52,15 +52,17 @@ export function CommandArrow({ stop, isPast, trays, script, turn }: CommandArrow
       <Path d={toPath(points.slice(0, points.indexOf(neck) + 1))} {...stroke} instant />
       <Arrow from={neck} to={tip} {...stroke} instant />
       {(isInside || (isAbove && labelWidth < width - edge)) && (
-        <Label
-          x={isInside ? labelEnd : (edge + width) / 2}
-          y={start.y - 21}
-          anchor={isInside ? 'end' : 'middle'}
-          tone={tone}
-          strong
-        >
-          {verb}
-        </Label>
+        <Trace isOnRoute>
+          <Label
+            x={isInside ? labelEnd : (edge + width) / 2}
+            y={start.y - 21}
+            anchor={isInside ? 'end' : 'middle'}
+            tone={tone}
+            strong
+          >
+            {verb}
+          </Label>
+        </Trace>
       )}
     </div>
   );

@@ -5,12 +5,12 @@ import {
   Ground,
   Job,
   labelSize,
-  over,
   shorten,
   useChange,
   type JobLook,
   type JobState,
   type Move,
+  type Route,
 } from '#ui/drawing/cast/index.ts';
 import { Label, Path, useStage, type Point, type Rect } from '#ui/drawing/index.ts';
 import { labelJob } from '#ui/keys/cards.ts';
@@ -76,16 +76,24 @@ export function Drawing({ walkthrough, lines, stops, current, stop, keys }: Draw
     return isDueOrNext || holder === MAIL.active ? 'ready' : 'waiting';
   }
 
+  /** Whether other jobs stand between this one and the script, with enough headroom to jump over them. */
+  const isBlocked = ({ holder, x, y }: PlacedJob): boolean =>
+    holder !== 'script' && y > 2 * layout.jobHeight && jobs.some((other) => other.holder === holder && other.x > x);
+
   function moveOf(job: PlacedJob): Move | undefined {
     const { name, holder } = job;
     const source = earlier?.find((other) => other.name === name);
     // A job that the script has just created comes out of it.
     const hasTravelled = source ? source.holder !== holder : holder !== 'script' && stop.created.includes(name);
     if (!hasTravelled) return undefined;
-    // It jumps over any jobs that stand between it and the script, if there is headroom.
-    const inTray = holder === 'script' ? source! : job;
-    const isBlocked = jobs.some((other) => other.holder === inTray.holder && other.x > inTray.x);
-    const route = isBlocked && inTray.y > 2 * layout.jobHeight ? over(inTray.y - layout.jobHeight) : around(turn);
+    const rise = (end: PlacedJob | undefined): number => (end && isBlocked(end) ? layout.jobHeight : 0);
+    const route: Route = (from, to) => {
+      const [start, end] = [
+        { x: from.x, y: from.y - rise(source) },
+        { x: to.x, y: to.y - rise(job) },
+      ];
+      return [from, ...around(turn)(start, end), to];
+    };
     return { route, ms: MOVE_MS, from: { x: centre, y: sheet.y } };
   }
 

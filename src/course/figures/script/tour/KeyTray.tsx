@@ -132,7 +132,7 @@ function Value({ slot: { name, detail, was, width, isMarked } }: { readonly slot
 /** The lock on the job beside it. */
 function Padlock({ x, y, ms }: Point & { readonly ms: number }): ReactNode {
   return (
-    <Trace>
+    <Trace isOnRoute>
       <Path d={`M${x + 5},${y + 18}v-6a6,6 0 0 1 12,0v6`} tone="ink" weight={2.5} />
       <Path d={`M${x + 1},${y + 18}h20v15h-20z`} tone="ink" fill="solid" />
       <Label x={x + 28} y={y} tone="ink">
