@@ -33,9 +33,11 @@ const FACES: Readonly<Record<Status, JobState>> = {
 /** Half the width of the schedule's sign, in px. */
 const SIGN_REACH = 98;
 
-function judge({ chained, deleted }: NextRunState, next: number, hasJob: boolean): Outcome {
+function judge({ chained, upserted }: NextRunState, next: number, hasJob: boolean): Outcome {
   if (!hasJob) return { text: 'The chain is broken', caption: 'no job is left to create the next', tone: 'lost' };
-  if (!chained.includes(next) || deleted.includes(next))
+  if (upserted.includes(next))
+    return { text: 'One job is pending', caption: 'the upsert created a fresh one', tone: 'due' };
+  if (!chained.includes(next))
     return { text: 'One job is pending', caption: 'later runs don’t exist yet', tone: 'due' };
   return {
     text: 'The chain continues',
@@ -47,6 +49,7 @@ function judge({ chained, deleted }: NextRunState, next: number, hasJob: boolean
 /**
  * The clock reaches the only delayed job, which drops to the worker. Once it has landed, its successor climbs from there
  * to the next hour, and the schedule's sign follows. The arrows stay behind as a chain, which ends at a deleted job.
+ * A redeploy drops a fresh job from the sign.
  */
 export function Drawing({ frame, act, isMidway, ...size }: DrawingProps<NextRunState, NextRunActions>): ReactNode {
   const { keys, state, time = 0 } = frame;
@@ -69,7 +72,10 @@ export function Drawing({ frame, act, isMidway, ...size }: DrawingProps<NextRunS
     if (completed.some(({ member }) => slotOf(member) === slot)) return 'done';
     return state.deleted.includes(slot) ? 'deleted' : undefined;
   }
+  const upsertsOf = (slot: number): number => state.upserted.filter((other) => other === slot).length;
   function moveOf(slot: number): Move {
+    if (statusOf(slot) === 'pending' && upsertsOf(slot) > 0)
+      return { route: drop, ms: 600, from: { y: header + 36, scale: 0.3 }, isEmerging: true };
     if (isMidway || slot !== next || !state.chained.includes(slot)) return { route: drop, ms: 600 };
     const { from, to } = link(slot);
     return { route: (start, end) => [start, to, end], ms: 750, from: { ...from, scale: 0.3, opacity: 0.4 } };
@@ -120,7 +126,7 @@ export function Drawing({ frame, act, isMidway, ...size }: DrawingProps<NextRunS
         return (
           status && (
             <Job
-              key={`${first} ${slot}`}
+              key={`${first} ${slot} ${upsertsOf(slot)}`}
               name={`repeat:${REPORT.id}:${slot}`}
               {...(isClaimed(status) ? seat(slot) : perch(slot))}
               scale={jobScale}

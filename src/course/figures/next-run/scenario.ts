@@ -28,6 +28,8 @@ export interface NextRunState {
   readonly deleted: readonly number[];
   /** The slots whose jobs were created by the previous run, in Unix ms. */
   readonly chained: readonly number[];
+  /** The slot of the job that each redeploy created, in Unix ms. */
+  readonly upserted: readonly number[];
 }
 
 export type NextRunActions = {
@@ -97,7 +99,7 @@ function declare(context: ActionContext<NextRunState>): Result<NextRunState> {
   const { state } = context;
   const { slot, replaced } = upsertScheduler(shown(context), MAIL, REPORT, state.now)!;
   return {
-    ...at(state),
+    ...at({ ...state, upserted: [...state.upserted, slot] }),
     sentence:
       replaced === undefined
         ? `The app upserts its schedule, which starts a new chain at ${hourAndMinute(slot)}.`
@@ -111,7 +113,7 @@ function start({ prepare, send }: Pick<ActionContext<unknown>, 'prepare' | 'send
   send('ZRANGE', MAIL.repeat, 0, -1, 'WITHSCORES');
   send('ZRANGE', MAIL.delayed, 0, -1, 'WITHSCORES');
   return {
-    ...at({ now, missed: 0, deleted: [], chained: [] }),
+    ...at({ now, missed: 0, deleted: [], chained: [], upserted: [] }),
     sentence: '`report` runs every hour, but only its 21:00 job exists.',
   };
 }
