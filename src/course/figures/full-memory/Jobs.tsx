@@ -54,6 +54,7 @@ export function Jobs(props: JobsProps): ReactNode {
       key={name}
       name={name}
       label={job.state === 'finished' ? '' : Number(name) >= 100 ? name : displayName(name)}
+      isMarked={name === props.frame.state.incoming}
       scale={layout.scale}
       move={job.isLeaving ? { ms: 250 } : { route: layout.route, ms: job.state === 'late' ? 620 : 750 }}
       {...job}

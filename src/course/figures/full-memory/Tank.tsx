@@ -24,8 +24,8 @@ export function Tank({ layout: { tank }, used, isShut }: TankProps): ReactNode {
       <Item className="tank-level" {...tank} y={y + height - level} height={level} tone={isFull ? 'lost' : 'warning'} />
       <Path d={walls} tone="ink" weight={3} />
       <Line from={{ x, y }} to={{ x: x + width, y }} tone={tone} weight={isShut ? 5 : 1.5} dashed={!isShut} />
-      <Label {...(isNarrow ? { x: x + 6, y: y + 1 } : { x: x + width + 10, y: y - 12 })} tone={tone} strong>
-        maxmemory
+      <Label {...(isNarrow ? { x: x + 8, y: y - 7 } : { x: x + width + 10, y: y - 12 })} tone={tone} strong>
+        <span className={isNarrow ? 'rim-tag' : undefined}>maxmemory</span>
       </Label>
     </>
   );
