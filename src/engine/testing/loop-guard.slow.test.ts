@@ -1,5 +1,6 @@
 import { Queue, Worker } from 'bullmq';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { Redis } from 'ioredis';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { createRedis } from './create-redis.ts';
 
 const realSetTimeout = setTimeout;
@@ -31,11 +32,35 @@ test('rejects a command in a loop that waits for a delayed job', async () => {
   await expect(poll()).rejects.toThrow('endless loop');
 });
 
+test('fails advance() when a handler polls in a transaction, although the worker catches the error', async () => {
+  const client = new Redis(redis.connection);
+  onTestFinished(() => client.disconnect());
+  startWorker(async () => {
+    while (!(await client.multi().get('ready').exec())[0][1]);
+  });
+  await queue.add('scan', {});
+  await expect(redis.advance(1000)).rejects.toThrow('A Redis command seems to be in an endless loop');
+});
+
+test('stops a job that keeps adding itself, and names its queue', async () => {
+  startWorker(() => queue.add('again', {}).then(() => {}));
+  await queue.add('first', {});
+  await expect(redis.advance(1000)).rejects.toThrow('A job in the queue scans seems to be in an endless loop');
+  expect(await queue.getJobCounts('wait', 'active', 'failed')).toEqual({ wait: 0, active: 0, failed: 1 });
+}, 180_000);
+
+test('runs a chain of 10,000 jobs in which each adds the next', async () => {
+  startWorker(async ({ data }) => void (data.page < 10_000 && (await queue.add('scan', { page: data.page + 1 }))));
+  await queue.add('scan', { page: 1 });
+  await redis.advance(0);
+  expect(await queue.getCompletedCount()).toBe(10_000);
+}, 180_000);
+
 test('lets real timers fire and prints a hint while a job keeps adding itself, without moving the clock', async () => {
   const start = Date.now();
   const times = new Set();
   let hasTimedOut = false;
-  realSetTimeout(() => (hasTimedOut = true), 2500);
+  realSetTimeout(() => (hasTimedOut = true), 1600);
   startWorker(async () => {
     times.add(Date.now());
     if (!hasTimedOut || console.warn.mock.calls.length === 0) await queue.add('again', {});

@@ -7,9 +7,9 @@ const { setImmediate } = timers;
 
 /** The event loop gets a turn after this many replies at one fake instant, so that the runner's timeout can fire. */
 const REPLIES_PER_TURN = 500;
-/** A request that has been answered this often, while neither the data nor the time changed, is in an endless loop. */
-const MAX_REPEATS = 12_000;
-/** Ends a loop that writes, if no timeout does. Adding and running a job takes about three replies. */
+/** At one instant, a loop is taken to be endless after this many reads of unchanged data, or this many jobs in a chain. */
+export const MAX_REPEATS = 12_000;
+/** Ends any other loop, if no timeout does. Adding and running a job takes about three replies. */
 const MAX_REPLIES = 1_000_000;
 /** In real ms. It only decides when a hint is printed. */
 const HINT_AFTER = 1500;
@@ -17,6 +17,21 @@ const HINT_AFTER = 1500;
 const ADVICE =
   'Under fake timers, commands take no time, so a loop that only awaits Redis stops the clock. ' +
   'Call `await redis.advance(ms)` inside a polling loop, or give a job that adds itself again a delay.';
+
+/**
+ * Returns the message for an endless loop, and also fails any call that is advancing the clock. An error reply alone
+ * is not enough, because a worker would catch it and the test could pass.
+ */
+export function reportEndlessLoop(culprit: string): string {
+  const message = `${culprit} seems to be in an endless loop. ${ADVICE}`;
+  const clock = followClock();
+  if (clock?.fake.duringTick) {
+    clock.runAt(clock.fake.now, () => {
+      throw new Error(message);
+    });
+  }
+  return message;
+}
 
 /** Delivers a server's replies, and stops a loop of commands from freezing the test runner. */
 export class LoopGuard {
@@ -42,7 +57,7 @@ export class LoopGuard {
     this.#instant.replies += 1;
     if (this.#instant.replies % REPLIES_PER_TURN === 0) this.#giveTurn(followClock()!);
     const isEndless = repeats === MAX_REPEATS || this.#instant.replies > MAX_REPLIES;
-    return isEndless ? `-ERR This command seems to be in an endless loop. ${ADVICE}\r\n` : undefined;
+    return isEndless ? `-ERR ${reportEndlessLoop('A Redis command')}\r\n` : undefined;
   }
 
   /**

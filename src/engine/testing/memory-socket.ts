@@ -14,6 +14,8 @@ export class MemorySocket extends Duplex {
   readonly #busyWait = new BusyWaitDetector();
   #request = '';
   #replies = '';
+  /** Replaces every reply of this round trip, because a client ignores the first ones of a transaction. */
+  #refusal: string | undefined;
   #cancelFlush: (() => void) | undefined;
   #hasEnded = false;
 
@@ -64,8 +66,8 @@ export class MemorySocket extends Duplex {
   unref = (): this => this;
 
   #receive(reply: string): void {
-    const isNewRoundTrip = this.#replies === '';
-    this.#replies += (isNewRoundTrip && this.#server.loopGuard.count(this.#request)) || reply;
+    if (this.#replies === '') this.#refusal = this.#server.loopGuard.count(this.#request);
+    this.#replies += this.#refusal ?? reply;
     if (this.#busyWait.record(this.#request, reply)) this.#cancelFlush ??= schedule(1, () => this.#flush());
     else this.#flushSoon();
   }

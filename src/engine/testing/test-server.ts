@@ -1,7 +1,8 @@
 import { seededRandom, type Client, type Connection, type Effect, type Server } from '#engine/redis/index.ts';
-import { activeServers, interruptSkipping, resumePolling } from './advance/advance.ts';
+import { activeServers } from './advance/advance.ts';
 import { QueueActivity } from './advance/queue-activity.ts';
 import { anyCredentials } from './any-credentials.ts';
+import { ChainGuard } from './chain-guard.ts';
 import { followClock, schedule, setClockUser } from './clock/current-clock.ts';
 import { LoopGuard } from './loop-guard.ts';
 import { RealTimerWorkers } from './real-timer-workers.ts';
@@ -18,6 +19,7 @@ export class TestServer {
   readonly #simulator: Server;
   readonly #activity: QueueActivity;
   readonly #realTimerWorkers: RealTimerWorkers;
+  readonly #chainGuard: ChainGuard;
   readonly #connections = new Set<Connection>();
   /** The connection whose request is being answered. */
   #sender: Connection | undefined;
@@ -31,6 +33,7 @@ export class TestServer {
     const { redis } = this.#simulator;
     this.#activity = new QueueActivity(redis);
     this.#realTimerWorkers = new RealTimerWorkers(redis);
+    this.#chainGuard = new ChainGuard(redis);
     redis.observer = (effect) => this.#observe(effect);
   }
 
@@ -40,7 +43,7 @@ export class TestServer {
       address: client.address,
       send: (reply) => client.send(reply.replace(UNSUPPORTED, `$1. ${NOT_SIMULATED}\r\n`)),
       hangUp: () => {
-        interruptSkipping();
+        followClock()?.skipper?.interrupt();
         this.#connections.delete(connection);
         this.#realTimerWorkers.forget(connection);
         this.#register();
@@ -51,7 +54,7 @@ export class TestServer {
     this.#register();
     return {
       receive: (bytes) => {
-        if (TOUCHES_STALLED_CHECK.test(bytes)) resumePolling();
+        if (TOUCHES_STALLED_CHECK.test(bytes)) followClock()?.skipper?.wake();
         this.#sender = connection;
         connection.receive(bytes);
         this.#sender = undefined;
@@ -77,12 +80,12 @@ export class TestServer {
 
   #observe(effect: Effect): void {
     if (effect.hasChanged) this.loopGuard.noteChange();
-    if (this.#activity.record(effect)) interruptSkipping();
+    this.#chainGuard.record(effect);
+    if (this.#activity.record(effect)) followClock()?.skipper?.interrupt();
     if (this.#sender) this.#realTimerWorkers.record(effect, this.#sender);
   }
 
   #scheduleTimeout(ms: number, callback: () => void): () => void {
-    const sender = this.#sender;
-    return schedule(ms, callback, sender && this.#activity.recordBlock(sender) ? () => sender.requeue() : undefined);
+    return schedule(ms, callback, this.#sender && this.#activity.recordBlock(this.#sender));
   }
 }

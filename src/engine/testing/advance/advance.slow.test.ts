@@ -29,18 +29,28 @@ const jobSpec = fc.record({
   priority: fc.nat(2),
   takes: fc.constantFrom(0, 0, 700, 50 * SECOND),
   failures: fc.nat(2),
-  crashes: fc.constantFrom(false, false, false, true),
+  crashes: fc.constantFrom(false, false, false, false, 'later', 'immediately'),
 });
 const scenario = fc.record({
   workers: fc.array(workerSpec, { minLength: 1, maxLength: 3 }),
   jobs: fc.array(jobSpec, { maxLength: 4 }),
   every: fc.constantFrom(0, 0, 7 * MINUTE, 611_003),
-  interval: fc.constantFrom('none', 'counts', 'reads', 'writes', 'adds'),
-  event: fc.constantFrom('none', 'none', 'outage', 'pause', 'pause a worker', 'flush'),
+  interval: fc.constantFrom('none', 'counts', 'reads', 'writes', 'adds', 'bursts'),
+  event: fc.constantFrom('none', 'none', 'outage', 'pause', 'pause a worker', 'flush', 'set back'),
   eventAt: time,
+  timeouts: fc.constantFrom({}, {}, { commandTimeout: 45 * SECOND }),
   listens: fc.boolean(),
   split: time,
 });
+
+// A concurrent worker alternates between two ways of waiting, and these jobs arrive one poll apart.
+const examples = [330_000, 337_000].map((arrival) => [
+  {
+    workers: [{ queue: 'video', at: 3287, concurrency: 3, drainDelay: 7 }],
+    jobs: [{ queue: 'video', at: arrival, priority: 2, crashes: 'immediately' }],
+    split: MINUTE,
+  },
+]);
 
 const READ = {
   string: (client, key) => client.get(key),
@@ -66,7 +76,7 @@ const ignoreErrors = (emitter) => emitter.on('error', () => {});
 async function run({ Queue, QueueEvents, Worker }, spec, chooseAdvance) {
   vi.useFakeTimers({ now: START });
   const redis = createRedis();
-  const { connection } = redis;
+  const connection = { ...redis.connection, ...spec.timeouts };
   const log = [];
   const note = (text) => log.push(`${Date.now() - START} ${text}`);
   const client = ignoreErrors(new Redis(connection));
@@ -82,7 +92,8 @@ async function run({ Queue, QueueEvents, Worker }, spec, chooseAdvance) {
         note(`worker ${index} runs ${id}`);
         if (data.crashes && !crashed.has(id)) {
           crashed.add(id);
-          at(100, () => worker.close(true));
+          if (data.crashes === 'later') at(100, () => worker.close(true));
+          else void worker.close(true);
           await new Promise(() => {});
         }
         if (data.takes) await new Promise((resolve) => setTimeout(resolve, data.takes));
@@ -108,6 +119,15 @@ async function run({ Queue, QueueEvents, Worker }, spec, chooseAdvance) {
     reads: async () => note(`delayed ${await queues.mail.getDelayedCount()}`),
     writes: () => client.incr('heartbeat'),
     adds: () => (ticks += 1) % 40 === 0 && queues.mail.add('extra', { takes: 700 }),
+    bursts: () =>
+      (ticks += 1) % 37 === 0 &&
+      queues.mail.addBulk(
+        [700, 0, 900, 0, 700].map((takes, index) => ({
+          name: 'extra',
+          data: { takes },
+          opts: { priority: index % 2 },
+        })),
+      ),
   };
   if (TICKS[spec.interval])
     setInterval(() => void Promise.resolve(TICKS[spec.interval]()).catch(() => {}), 10 * SECOND);
@@ -115,6 +135,7 @@ async function run({ Queue, QueueEvents, Worker }, spec, chooseAdvance) {
     outage: [redis.stop, redis.start],
     pause: [() => queues.mail.pause(), () => queues.mail.resume()],
     'pause a worker': [() => workers[0]?.pause(), () => workers[0]?.resume()],
+    'set back': [() => vi.setSystemTime(Date.now() - 10 * MINUTE)],
     flush: [() => client.flushall()],
   };
   for (const [index, action] of (EVENTS[spec.event] ?? []).entries()) at(spec.eventAt + index * 4 * MINUTE, action);
@@ -142,7 +163,8 @@ test.each(['bullmq-4', 'bullmq-5', 'bullmq'])(
     });
     await fc.assert(property, {
       seed: Number(process.env.SEED ?? 1),
-      numRuns: Number(process.env.RUNS ?? 12),
+      numRuns: Number(process.env.RUNS ?? 12) + examples.length,
+      examples,
       endOnFailure: true,
     });
   },

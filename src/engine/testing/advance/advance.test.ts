@@ -17,9 +17,9 @@ afterEach(async () => {
 });
 
 describe.each(['bullmq-4', 'bullmq-5', 'bullmq'])('with %s', (version) => {
-  async function startApp(handler) {
+  async function startApp(handler, options = {}) {
     const { Queue, QueueEvents, Worker } = await import(version);
-    const { connection } = redis;
+    const connection = { ...redis.connection, ...options };
     const parts = [
       new Queue('mail', { connection }),
       new Worker('mail', handler, { connection }),
@@ -41,6 +41,37 @@ describe.each(['bullmq-4', 'bullmq-5', 'bullmq'])('with %s', (version) => {
     expect(Date.now()).toBe(START + 30 * DAY);
     // Lock renewal alone would start a timer every 7.5 seconds.
     expect(commands.mock.calls.length).toBeLessThan((30 * DAY) / 7500 / 100);
+  });
+
+  test.each([
+    ['with a command timeout', { commandTimeout: 60_000 }, 0],
+    ['with a socket timeout', { socketTimeout: 60_000 }, 0],
+    ['after the date is set back', {}, -100 * DAY],
+  ])('keeps skipping %s', async (_, options, jump) => {
+    const times = [];
+    const queue = await startApp(async () => void times.push(Date.now()), options);
+    await redis.advance(1000);
+    vi.setSystemTime(Date.now() + jump);
+    const job = await queue.add('reminder', {}, { delay: HOUR });
+    const timers = vi.spyOn(setTimeout.clock, 'setTimeout');
+    await redis.advance(6 * HOUR);
+    expect(times).toEqual([job.timestamp + HOUR]);
+    expect(timers.mock.calls.length).toBeLessThan(400);
+  });
+
+  test('leaves the next clock alone when a test ends in the middle of a call', async () => {
+    const times = [];
+    const queue = await startApp(async () => void times.push(Date.now()));
+    setInterval(() => {}, 60_000);
+    const abandoned = redis.advance(DAY);
+    await new Promise((resolve) => setTimeout(resolve, HOUR));
+    vi.useRealTimers();
+    vi.useFakeTimers({ now: START + HOUR });
+    await queue.add('reminder', {}, { delay: HOUR });
+    await redis.advance(1000);
+    await abandoned;
+    await redis.advance(2 * HOUR);
+    expect(times).toEqual([START + 2 * HOUR]);
   });
 
   test('fires the application’s interval exactly, and keeps skipping while it uses Redis', async () => {

@@ -4,13 +4,6 @@ import type { QueueActivity } from './queue-activity.ts';
 
 /** The servers that have clients. They share the clock, so time is only idle if it is idle for all of them. */
 export const activeServers = new Set<QueueActivity>();
-let skipper: IdleSkipper | undefined;
-
-/** Call when a queue changes or a client leaves. */
-export const interruptSkipping = (): void => skipper?.interrupt();
-
-/** Call before a command that must see the state that polling would have left. */
-export const resumePolling = (): void => skipper?.wake();
 
 /** `types.d.ts` documents this function. */
 export async function advance(ms: number): Promise<void> {
@@ -24,16 +17,16 @@ export async function advance(ms: number): Promise<void> {
     );
   if (Date.now() !== clock.fake.now)
     throw new Error("advance() needs a fake Date, because BullMQ reads it to find due jobs. Add 'Date' to toFake.");
-  if (clock.onDisturbance) throw new Error('advance() is already running. Await it before you call it again.');
+  if (clock.skipper)
+    throw new Error(
+      'advance() is already running. Await it before you call it again, and look for an earlier test that timed out.',
+    );
 
-  // An earlier call may never finish, if its test timed out.
-  const own = new IdleSkipper(clock, activeServers, Math.floor(clock.fake.now + ms));
-  skipper = own;
-  own.start();
+  const skipper = new IdleSkipper(clock, activeServers, Math.floor(clock.fake.now + ms));
+  skipper.start();
   try {
     await clock.fake.tickAsync(ms);
   } finally {
-    own.stop();
-    if (skipper === own) skipper = undefined;
+    skipper.stop();
   }
 }

@@ -15,7 +15,7 @@ interface Suspension {
 }
 
 const isTimerOf = (check: StalledCheck, timer: Timer): boolean =>
-  timer.kind === 'loop' && !timer.requeue && timer.startedAt === check.at && timer.delay === check.interval;
+  timer.kind === 'loop' && !timer.poll && timer.startedAt === check.at && timer.delay === check.interval;
 
 /**
  * Takes BullMQ's polling off the clock once every loop has been through a whole cycle without changing anything. The
@@ -33,6 +33,8 @@ export class IdleSkipper {
   #suspension: Suspension | undefined;
   /** When a timer without a stand-in next fires. */
   #nextFiring = -Infinity;
+  /** When a stand-in last let its poll run. */
+  #polledAt = NaN;
   #cancelAlarm: (() => void) | undefined;
 
   /** @param end when the clock will stop, in Unix ms */
@@ -43,7 +45,7 @@ export class IdleSkipper {
   }
 
   start(): void {
-    this.#clock.onDisturbance = () => this.wake();
+    this.#clock.skipper = this;
     this.interrupt();
     this.#probeLater();
   }
@@ -51,7 +53,7 @@ export class IdleSkipper {
   stop(): void {
     this.wake();
     this.#cancelAlarm?.();
-    this.#clock.onDisturbance = undefined;
+    this.#clock.skipper = undefined;
   }
 
   /** Call when something other than polling happens. */
@@ -64,6 +66,18 @@ export class IdleSkipper {
   /** Puts the loops back, if they are suspended. */
   wake(): void {
     if (this.#suspension) this.interrupt();
+  }
+
+  get isPolling(): boolean {
+    return this.#suspension !== undefined && this.#polledAt === this.#clock.fake.now;
+  }
+
+  /** Takes a loop's timer off the clock, or leaves it there as a stand-in. */
+  skip(timer: Timer, period: number, isCheck = false): void {
+    const { startedAt } = timer;
+    timer.period = period;
+    if (timer.poll || isCheck) timer.standIn = () => this.#skipCycles(timer, (timer.startedAt - startedAt) / period);
+    else this.#clock.suspend(timer);
   }
 
   #setAlarm(time: number, callback: () => void): void {
@@ -85,14 +99,13 @@ export class IdleSkipper {
     const deadline = Math.min(...[...this.#servers].map((server) => server.findDeadline(this.#quietSince)));
     if (deadline <= now) return this.interrupt();
     const timers = [...suspension.periods.keys()];
-    const longestPoll = Math.max(1, ...timers.filter(({ requeue }) => requeue).map(({ delay }) => delay));
-    const until = Math.min(deadline - POLLS_TO_SPARE * longestPoll, this.#end - 1);
-    if (until <= now) return;
+    const longestPoll = Math.max(1, ...timers.filter(({ poll }) => poll).map(({ delay }) => delay));
+    const fullChecks = [...this.#servers].map(({ checks }) => checks.findFirstFull(now));
+    const until = Math.min(Math.min(deadline, ...fullChecks) - POLLS_TO_SPARE * longestPoll, this.#end - 1);
+    // Resuming starts the wait for a quiet cycle again, so a short suspension would cost more than it saves.
+    if (until <= now + 2 * Math.max(0, ...suspension.periods.values())) return;
     const checkTimers = new Set([...suspension.checks.values()].flat().map(([, timer]) => timer));
-    for (const timer of timers) {
-      if (timer.requeue || checkTimers.has(timer)) timer.standIn = () => this.#skipCycles(timer);
-      else this.#clock.suspend(timer);
-    }
+    for (const [timer, period] of suspension.periods) this.skip(timer, period, checkTimers.has(timer));
     // No stand-in skips at this instant, or it would overtake a loop that has just started its next cycle.
     this.#nextFiring = now;
     this.#suspension = suspension;
@@ -113,16 +126,14 @@ export class IdleSkipper {
       const current = server.checks.findCurrent(now);
       const timersOf = (check: StalledCheck): Timer[] => timers.filter((timer) => isTimerOf(check, timer));
       // A check has no known timer if, for example, BullMQ was bundled into the application's own files.
-      if (!current?.every((check) => timersOf(check).length > 0 || check.at + check.interval === now)) return undefined;
+      if (!current.every((check) => timersOf(check).length > 0 || check.at + check.interval === now)) return undefined;
       checks.set(
         server,
         current.flatMap((check) => timersOf(check).map((timer): [StalledCheck, Timer] => [check, timer])),
       );
     }
-    const hasPoll = timers.some(({ requeue }) => requeue);
-    return !hasPoll || timers.some(({ kind, requeue }) => kind === 'loop' && !requeue)
-      ? { periods, checks }
-      : undefined;
+    const hasPoll = timers.some(({ poll }) => poll);
+    return !hasPoll || timers.some(({ kind, poll }) => kind === 'loop' && !poll) ? { periods, checks } : undefined;
   }
 
   /** The length of a timer's cycle in ms, or 0 if it has not been through a quiet one. */
@@ -134,20 +145,29 @@ export class IdleSkipper {
     return kind === 'loop' && period === delay ? period : 0;
   }
 
-  #skipCycles(timer: Timer): void {
+  /** Moves a stand-in on, unless its poll has to run. @param skipped how many cycles it has skipped so far */
+  #skipCycles(timer: Timer, skipped: number): boolean {
     const { now } = this.#clock.fake;
     if (this.#nextFiring < now) this.#nextFiring = this.#clock.findNextFiring();
+    // Any other timer may add a job, so a worker that alternates must have skipped an even number of polls by then.
+    if (timer.poll?.mayAlternate && skipped % 2 === 0 && now + timer.delay >= this.#clock.findNextFiring()) {
+      this.#polledAt = now;
+      return false;
+    }
     const cycles = Math.max(0, Math.floor((this.#nextFiring - now) / timer.delay) - CYCLES_TO_SPARE - 1);
     this.#clock.arm(timer, now + cycles * timer.delay);
-    timer.requeue?.();
+    timer.poll?.requeue();
+    return true;
   }
 
-  #resume({ periods, checks }: Suspension): void {
+  #resume({ checks }: Suspension): void {
     const { now } = this.#clock.fake;
     this.#suspension = undefined;
-    for (const [timer, period] of periods) {
+    for (const timer of this.#clock.timers) {
+      const { period } = timer;
+      if (!period) continue;
       const isInPlace = timer.standIn && timer.startedAt <= now;
-      timer.standIn = undefined;
+      timer.standIn = timer.period = undefined;
       if (isInPlace) continue;
       this.#clock.suspend(timer);
       this.#clock.arm(timer, timer.startedAt + Math.floor((now - timer.startedAt) / period) * period);

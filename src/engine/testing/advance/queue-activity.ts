@@ -1,4 +1,5 @@
-import { List, SortedSet, type Connection, type Effect, type Redis } from '#engine/redis/index.ts';
+import { Hash, List, SortedSet, type Connection, type Effect, type Redis } from '#engine/redis/index.ts';
+import type { Poll } from '../clock/tracked-clock.ts';
 import { readStalledCheck, STALLED_CHECK, StalledChecks } from './stalled-checks.ts';
 
 /** BullMQ multiplies a due time by this to get a score. Importing `fireTime` instead would bundle BullMQ itself. */
@@ -41,16 +42,21 @@ export class QueueActivity {
     return words.some((word) => word.endsWith(':active') || this.#isQueueKey(word));
   }
 
-  /** Notes that a client is about to block, and returns whether it is one of BullMQ's, polling its own queue. */
-  recordBlock({ names }: Connection): boolean {
+  /** Notes that a client is about to block, and returns its poll if it is one of BullMQ's, waiting on its own queue. */
+  recordBlock(connection: Connection): Poll | undefined {
+    const { names, database } = connection;
     const [command = '', ...args] = this.#lastCommand;
     const pattern = POLLED_KEYS[command.toLowerCase()];
     const [, prefix, queue] = args.map((word) => pattern?.exec(word)).find(Boolean) ?? [];
     // BullMQ names each blocking connection after its queue.
     if (!queue || !names.client.startsWith(`${prefix}:${Buffer.from(queue, 'latin1').toString('base64')}`))
-      return false;
-    this.#queues.add(`${prefix}:${queue}:`);
-    return true;
+      return undefined;
+    const base = `${prefix}:${queue}:`;
+    this.#queues.add(base);
+    const db = this.#redis.databases.get(database);
+    const meta = db.get(`${base}meta`);
+    const hasDueTime = db.get(`${base}delayed`) !== undefined && !(meta instanceof Hash && meta.get('paused'));
+    return { requeue: () => connection.requeue(), mayAlternate: pattern !== POLLED_KEYS.xread && !hasDueTime };
   }
 
   /** The first time from `since` at which a job is due or a queue's key expires. It is `since` while a job is active. */

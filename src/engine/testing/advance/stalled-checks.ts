@@ -35,8 +35,8 @@ export class StalledChecks {
   }
 
   record(check: StalledCheck): void {
-    this.#recent = [...this.#recent.filter(({ at, interval }) => at + interval >= check.at), check];
-    const expiry = Number(this.#redis.databases.get(check.database).expireAt(check.key));
+    this.#recent = [...this.findCurrent(check.at), check];
+    const expiry = this.#readExpiry(check);
     if (expiry === check.at + check.interval) this.#expiries.set(idOf(check), expiry);
   }
 
@@ -45,23 +45,34 @@ export class StalledChecks {
     this.#expiries.clear();
   }
 
-  /** The checks whose next run is still to come, or undefined if one of their queues has not been checked in full. */
-  findCurrent(now: number): StalledCheck[] | undefined {
-    const checks = this.#recent.filter(({ at, interval }) => at + interval >= now);
-    return checks.every((check) => this.#expiries.has(idOf(check))) ? checks : undefined;
+  /** The checks whose next run is still to come. Any from the future were made before the date was set back. */
+  findCurrent(now: number): StalledCheck[] {
+    return this.#recent.filter(({ at, interval }) => at <= now && at + interval >= now);
+  }
+
+  /** When a queue can first be checked in full since {@link forget}. That check may change something, so it must run. */
+  findFirstFull(now: number): number {
+    const waiting = this.findCurrent(now).filter((check) => !this.#expiries.has(idOf(check)));
+    return Math.min(...waiting.map((check) => this.#readExpiry(check)));
   }
 
   /** Leaves each key as these repeated checks would have. */
   replay(repetitions: readonly Repetition[]): void {
-    for (const id of new Set(repetitions.map(idOf))) {
+    for (const [id, firstExpiry] of this.#expiries) {
       // Of two checks at the same instant, the one with the longer interval has the older timer.
       const rivals = repetitions.filter((each) => idOf(each) === id).toSorted((a, b) => b.interval - a.interval);
-      const { database, key } = rivals[0]!;
-      const expiry = findLastExpiry(rivals, this.#expiries.get(id)!);
+      if (!rivals[0]) continue;
+      const { database, key } = rivals[0];
+      const expiry = findLastExpiry(rivals, firstExpiry);
       const db = this.#redis.databases.get(database);
       db.set(key, String(expiry));
       db.setExpireAt(key, BigInt(expiry));
     }
+  }
+
+  /** In Unix ms, or 0 if the check's key has gone. */
+  #readExpiry({ database, key }: StalledCheck): number {
+    return Number(this.#redis.databases.get(database).expireAt(key) ?? 0);
   }
 }
 

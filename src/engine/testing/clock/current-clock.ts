@@ -1,6 +1,6 @@
 /** Follows the test from one clock to the next, and takes pending timers along so that no worker is left waiting. */
 import { findFakeClock, watchFakeTimers } from './fake-timers.ts';
-import { TrackedClock, type Timer } from './tracked-clock.ts';
+import { TrackedClock, type Poll, type Timer } from './tracked-clock.ts';
 
 /** How much longer than a poll BullMQ's watchdog waits, in ms. */
 const WATCHDOG_GRACE = 1000;
@@ -40,9 +40,9 @@ export function followClock(): TrackedClock | undefined {
 }
 
 /** Starts a timer of the server, which moves to whichever clock the test uses. Returns a function that cancels it. */
-export function schedule(delay: number, callback: () => void, requeue?: () => void): () => void {
+export function schedule(delay: number, callback: () => void, poll?: Poll): () => void {
   const clock = followClock();
-  const timer: Timer = { kind: requeue ? 'loop' : 'other', site: 'server', delay, callback, requeue, startedAt: 0 };
+  const timer: Timer = { kind: poll ? 'loop' : 'other', site: 'server', delay, callback, poll, startedAt: 0 };
   if (clock) clock.start(timer);
   else armReal(timer, 0);
   return () => {
@@ -77,15 +77,14 @@ function leaveRealClock(): [Timer, number][] {
 }
 
 function leaveFakeClock(clock: TrackedClock): [Timer, number][] {
+  // A test that timed out leaves its advance() running, which must not affect the next test.
+  clock.skipper?.stop();
   const { timers } = clock;
-  const polls = timers.filter(({ requeue }) => requeue);
+  const polls = timers.filter(({ poll }) => poll);
   // If its poll ended between two fake clocks, a watchdog would later drop a healthy connection.
   const isWatchdog = ({ startedAt, delay }: Timer): boolean =>
     polls.some((poll) => poll.startedAt === startedAt && Math.abs(delay - poll.delay - WATCHDOG_GRACE) <= 1);
-  for (const timer of timers) {
-    clock.suspend(timer);
-    timer.standIn = undefined;
-  }
+  for (const timer of timers) clock.suspend(timer);
   return timers
     .filter((timer) => timer.handle === undefined || !isWatchdog(timer))
     .map((timer) => [timer, timeWaited(timer, clock.fake.now)]);

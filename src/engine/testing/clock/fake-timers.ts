@@ -11,6 +11,9 @@ export interface FakeClock {
   readonly timers?: ReadonlyMap<number, FakeTimer> | Readonly<Record<number, FakeTimer>>;
   setTimeout(callback: unknown, ms?: unknown, ...args: unknown[]): unknown;
   clearTimeout(handle: unknown): void;
+  setSystemTime(time?: unknown): void;
+  /** Whether the clock is being advanced. */
+  readonly duringTick?: boolean;
   tickAsync(ms: number): Promise<unknown>;
   /** The real function, if the clock replaced it. */
   readonly _setImmediate?: typeof setImmediate;

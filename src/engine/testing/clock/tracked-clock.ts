@@ -1,6 +1,17 @@
 import type { FakeClock } from './fake-timers.ts';
 import { findTimerOrigin, type TimerKind } from './timer-origin.ts';
 
+/** The blocking command of an idle `Worker` or `QueueEvents`. */
+export interface Poll {
+  /** Puts the client behind the other blocked clients. */
+  readonly requeue: () => void;
+  /**
+   * With no due time to wait for, a worker with a concurrency above 1 alternates between two ways of waiting, which
+   * fetch jobs in different orders. The server cannot see a worker's concurrency.
+   */
+  readonly mayAlternate: boolean;
+}
+
 /** A pending timer of BullMQ, ioredis or the server. Times are in ms. */
 export interface Timer {
   readonly kind: TimerKind;
@@ -8,28 +19,48 @@ export interface Timer {
   readonly site: string;
   readonly delay: number;
   readonly callback: () => void;
-  /** Set for the timeout of a poll. Puts the polling client behind the other blocked clients. */
-  readonly requeue?: (() => void) | undefined;
+  /** Set for the timeout of a poll. */
+  readonly poll?: Poll | undefined;
   /** What `setTimeout` returned to the library. */
   handle?: unknown;
-  /** Runs instead of the callback, and must arm the timer again. */
-  standIn?: (() => void) | undefined;
+  /** The length of its loop's cycle. It is set only while the loop is being skipped. */
+  period?: number | undefined;
+  /** Runs before the callback. It either arms the timer again and returns true, or lets the timer fire. */
+  standIn?: (() => boolean) | undefined;
   startedAt: number;
   /** The timer from the same site that ended as this one started, and whether it fired or was cleared. */
-  previous?: { readonly startedAt: number; readonly hasFired: boolean } | undefined;
+  previous?: Ending | undefined;
+}
+
+/** Whoever has taken timers off a clock. */
+interface Skipper {
+  /** Called when a queue changes or a client leaves. */
+  interrupt(): void;
+  /** Called before anything that must find the timers and keys as polling would have left them. */
+  wake(): void;
+  /** Whether a skipped loop is making a real poll at this instant, so that its timers are expected to change. */
+  readonly isPolling: boolean;
+  /** Skips a timer that continues such a loop. */
+  skip(timer: Timer, period: number): void;
+  stop(): void;
+}
+
+/** How a timer ended. */
+interface Ending extends Readonly<Pick<Timer, 'site' | 'delay' | 'startedAt' | 'period'>> {
+  readonly hasFired: boolean;
 }
 
 /** Knows which timers on a fake clock are not the application's, and can take them off it and put them back. */
 export class TrackedClock {
   readonly fake: FakeClock;
-  /** Called before a polling loop starts a timer, and before a suspended timer is cleared. */
-  onDisturbance: (() => void) | undefined;
+  /** Set while `advance()` is running. */
+  skipper: Skipper | undefined;
   readonly #setTimeout: FakeClock['setTimeout'];
   readonly #clearTimeout: FakeClock['clearTimeout'];
   /** Each pending timer's handle on the fake clock, or undefined while it is suspended. */
   readonly #pending = new Map<Timer, unknown>();
   readonly #byHandle = new Map<unknown, Timer>();
-  #ended = { at: NaN, timers: [] as (Timer & { readonly hasFired: boolean })[] };
+  #ended = { at: NaN, timers: [] as Ending[] };
 
   constructor(fake: FakeClock) {
     this.fake = fake;
@@ -42,27 +73,39 @@ export class TrackedClock {
       if (timer) this.clear(timer);
       else this.#clearTimeout(handle);
     };
+    const { setSystemTime } = fake;
+    fake.setSystemTime = (time) => {
+      const before = fake.now;
+      this.skipper?.wake();
+      setSystemTime.call(fake, time);
+      // The clock moves its timers along with the date.
+      for (const timer of this.timers) timer.startedAt += fake.now - before;
+      this.skipper?.interrupt();
+    };
   }
 
   get timers(): Timer[] {
     return [...this.#pending.keys()];
   }
 
-  /** Starts a new timer, and links it to the one that it follows. */
-  start(timer: Timer): void {
-    if (timer.kind === 'loop') this.onDisturbance?.();
+  /** Starts a new timer, and links it to the one that it follows. Returns its handle. */
+  start(timer: Timer): unknown {
     const ended = this.#ended.at === this.fake.now ? this.#ended.timers : [];
     const index = ended.findIndex(({ site, delay }) => site === timer.site && delay === timer.delay);
-    const [previous] = index < 0 ? [] : ended.splice(index, 1);
-    timer.previous = previous && { startedAt: previous.startedAt, hasFired: previous.hasFired };
+    timer.previous = index < 0 ? undefined : ended.splice(index, 1)[0];
+    const period = this.skipper?.isPolling ? timer.previous?.period : undefined;
+    if (!period && timer.kind === 'loop') this.skipper?.wake();
     this.arm(timer, this.fake.now);
+    const handle = this.#pending.get(timer);
+    if (period) this.skipper?.skip(timer, period);
+    return handle;
   }
 
   /** Puts a timer on the clock as if it had been started at `startedAt`. */
   arm(timer: Timer, startedAt: number): void {
     timer.startedAt = startedAt;
     const fire = (): void => {
-      if (timer.standIn) return timer.standIn();
+      if (timer.standIn?.()) return;
       this.#forget(timer, true);
       timer.callback();
     };
@@ -78,7 +121,7 @@ export class TrackedClock {
 
   clear(timer: Timer): void {
     if (!this.#pending.has(timer)) return;
-    if (timer.standIn || this.#pending.get(timer) === undefined) this.onDisturbance?.();
+    if (timer.period && (timer.standIn || !this.skipper?.isPolling)) this.skipper?.wake();
     this.#clearTimeout(this.#pending.get(timer));
     this.#forget(timer, false);
   }
@@ -92,10 +135,11 @@ export class TrackedClock {
   /** When the next timer fires, apart from those that have a stand-in. */
   findNextFiring(): number {
     const { timers = {} } = this.fake;
-    const ignored = new Set([...this.#pending].flatMap(([{ standIn }, handle]) => (standIn ? [Number(handle)] : [])));
+    const ignored: number[] = [];
+    for (const [{ standIn }, handle] of this.#pending) if (standIn) ignored.push(Number(handle));
     let next = Infinity;
     for (const { id, callAt } of Symbol.iterator in timers ? timers.values() : Object.values(timers))
-      if (callAt < next && !ignored.has(id)) next = callAt;
+      if (callAt < next && !ignored.includes(id)) next = callAt;
     return next;
   }
 
@@ -104,8 +148,7 @@ export class TrackedClock {
     if (!origin || typeof callback !== 'function') return this.#setTimeout(callback, ms, ...args);
     const delay = Math.trunc(Number(ms)) || 0;
     const timer: Timer = { ...origin, delay, startedAt: this.fake.now, callback: () => callback(...args) };
-    this.start(timer);
-    timer.handle = this.#pending.get(timer);
+    timer.handle = this.start(timer);
     this.#byHandle.set(timer.handle, timer);
     return timer.handle;
   }
@@ -124,6 +167,9 @@ export class TrackedClock {
     this.#pending.delete(timer);
     this.#byHandle.delete(timer.handle);
     if (this.#ended.at !== now) this.#ended = { at: now, timers: [] };
-    if (timer.startedAt < now) this.#ended.timers.push({ ...timer, hasFired });
+    const { site, delay, startedAt, period, previous } = timer;
+    // A timer that took no time, such as the timeout of a command between two polls, is not a cycle of its own.
+    const ending = startedAt < now ? { site, delay, startedAt, period, hasFired } : previous;
+    if (ending) this.#ended.timers.push(ending);
   }
 }
