@@ -23,6 +23,8 @@ test(
   async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 640 });
     const result = page.getByRole('region', { name: 'Result' });
+    const replay = result.getByRole('figure', { name: /^The (failing run|same run with your fix)$/ });
+    const scene = result.getByRole('figure', { name: /^Your queue at work/ });
     await page.goto('/r4-01/');
     await page.getByRole('link', { name: 'step 1: Run a job later' }).click();
     await type(page, solution('run-later'));
@@ -32,10 +34,12 @@ test(
     await expect(page.getByRole('heading', { name: 'Add a second worker' })).toBeFocused();
 
     await press(page, 'Check');
-    await expect(result.getByText('Both workers got invoice.')).toBeInViewport();
+    // The scene arrives after the verdict, repeats its sentence and has a player of its own.
+    await expect(scene).toContainText('Both workers got invoice.', { timeout: 30_000 });
+    await expect(result.getByRole('status').getByText('Both workers got invoice.')).toBeInViewport();
     await expect(editorOf(page).locator('[data-note="Worker B got 0 here"]')).toContainText('zrem');
-    const moment = result.getByRole('slider', { name: 'Moment' });
-    const diagram = result.getByRole('group', { name: 'Sequence diagram' });
+    const moment = replay.getByRole('slider', { name: 'Moment' });
+    const diagram = replay.getByRole('group', { name: 'Sequence diagram' });
     await moment.press('Home');
     await expect(diagram.getByRole('listitem')).toHaveCount(1);
     await expect(result.getByRole('group', { name: 'Your keys' })).toContainText('invoice');
@@ -53,8 +57,9 @@ test(
     await type(page, solution('two-workers'));
     await press(page, 'Check');
     await expect(result).toContainText(/Step 2 passes.*all \d+ orders/);
+    await expect(scene).toContainText('Each job went to exactly one worker.', { timeout: 30_000 });
     await press(page, 'Replay the failure that you fixed');
-    await expect(result.getByRole('button', { name: 'Pause' })).toBeVisible();
+    await expect(replay.getByRole('button', { name: 'Pause' })).toBeVisible();
     await moment.press('End');
     await expect(diagram.getByRole('listitem').last()).toContainText('Worker B: take() → null');
 
