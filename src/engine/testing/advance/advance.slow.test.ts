@@ -38,7 +38,7 @@ const scenario = fc.record({
   interval: fc.constantFrom('none', 'counts', 'reads', 'writes', 'adds', 'bursts'),
   event: fc.constantFrom('none', 'none', 'outage', 'pause', 'pause a worker', 'flush', 'set back'),
   eventAt: time,
-  timeouts: fc.constantFrom({}, {}, { commandTimeout: 45 * SECOND }),
+  clientOptions: fc.constantFrom({}, {}, { commandTimeout: 45 * SECOND }, { enableAutoPipelining: true }),
   listens: fc.boolean(),
   split: time,
 });
@@ -76,7 +76,7 @@ const ignoreErrors = (emitter) => emitter.on('error', () => {});
 async function run({ Queue, QueueEvents, Worker }, spec, chooseAdvance) {
   vi.useFakeTimers({ now: START });
   const redis = createRedis();
-  const connection = { ...redis.connection, ...spec.timeouts };
+  const connection = { ...redis.connection, ...spec.clientOptions };
   const log = [];
   const note = (text) => log.push(`${Date.now() - START} ${text}`);
   const client = ignoreErrors(new Redis(connection));

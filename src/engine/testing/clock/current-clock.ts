@@ -1,4 +1,5 @@
 /** Follows the test from one clock to the next, and takes pending timers along so that no worker is left waiting. */
+import { flushBatchesEarly } from './batched-writes.ts';
 import { findFakeClock, watchFakeTimers } from './fake-timers.ts';
 import { TrackedClock, type Poll, type Timer } from './tracked-clock.ts';
 
@@ -29,6 +30,7 @@ export function followClock(): TrackedClock | undefined {
   const waited = new Map([...parked, ...(current ? leaveFakeClock(current) : leaveRealClock())]);
   parked.clear();
   current = fake && new TrackedClock(fake);
+  if (fake) flushBatchesEarly();
   if (users.size === 0) return current;
   for (const [timer, ms] of waited) {
     if (current) current.arm(timer, current.fake.now - ms);

@@ -12,16 +12,20 @@ const KINDS: readonly (readonly [RegExp, TimerKind])[] = [
 
 /** Identifies the code that is calling the global `setTimeout`. Returns undefined for the application's own code. */
 export function findTimerOrigin(): { readonly kind: TimerKind; readonly site: string } | undefined {
+  const { file, line } = findCaller(setTimeout);
+  const kind = KINDS.find(([pattern]) => pattern.test(file))?.[1];
+  return kind && { kind, site: `${file}:${line}` };
+}
+
+/** Finds where a running function was called from. The path has forward slashes, and is empty if it is unknown. */
+export function findCaller(callee: (...args: never[]) => unknown): { readonly file: string; readonly line: number } {
   const { prepareStackTrace, stackTraceLimit } = Error;
   const trace: { stack?: NodeJS.CallSite[] } = {};
   // Raw frames are much cheaper than the runner's source-mapped text.
   Error.prepareStackTrace = (_, frames) => frames;
   Error.stackTraceLimit = 1;
-  Error.captureStackTrace(trace, setTimeout);
+  Error.captureStackTrace(trace, callee);
   const caller = trace.stack?.[0];
   Object.assign(Error, { prepareStackTrace, stackTraceLimit });
-
-  const file = caller?.getFileName?.()?.replaceAll('\\', '/') ?? '';
-  const kind = KINDS.find(([pattern]) => pattern.test(file))?.[1];
-  return kind && { kind, site: `${file}:${caller!.getLineNumber()}` };
+  return { file: caller?.getFileName?.()?.replaceAll('\\', '/') ?? '', line: caller?.getLineNumber?.() ?? 0 };
 }
