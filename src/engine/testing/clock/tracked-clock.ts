@@ -64,8 +64,9 @@ export class TrackedClock {
 
   constructor(fake: FakeClock) {
     this.fake = fake;
-    this.#setTimeout = fake.setTimeout.bind(fake);
-    this.#clearTimeout = fake.clearTimeout.bind(fake);
+    const { setTimeout, clearTimeout, setSystemTime } = fake;
+    this.#setTimeout = setTimeout.bind(fake);
+    this.#clearTimeout = clearTimeout.bind(fake);
     // The global functions look these up on every call.
     fake.setTimeout = (callback, ms, ...args) => this.#startForCaller(callback, ms, args);
     fake.clearTimeout = (handle) => {
@@ -73,7 +74,9 @@ export class TrackedClock {
       if (timer) this.clear(timer);
       else this.#clearTimeout(handle);
     };
-    const { setSystemTime } = fake;
+    // The clock keeps a flag on each method, without which it would delete the global instead of restoring it.
+    Object.assign(fake.setTimeout, setTimeout);
+    Object.assign(fake.clearTimeout, clearTimeout);
     fake.setSystemTime = (time) => {
       const before = fake.now;
       this.skipper?.wake();
