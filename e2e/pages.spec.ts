@@ -85,6 +85,21 @@ for (const path of PAGES.filter((other) => other === SAMPLE_LESSON || !coursePag
   });
 }
 
+for (const path of [SAMPLE_LESSON, '/teach/', '/embed/workshop/']) {
+  test(`${path} has its final widths before its content arrives`, async ({ page }) => {
+    const readWidths = () =>
+      page.locator('main').evaluate((main) => [main.clientWidth, getComputedStyle(main).getPropertyValue('--measure')]);
+    await page.setViewportSize({ width: 1440, height: 900 });
+    const html = await (await page.goto(path))!.text();
+    const widths = await readWidths();
+    const body = html.match(/^.*?<main[^>]*>/s)![0].replaceAll(/<script.*?<\/script>/gs, '');
+    await page.route(page.url(), (route) => route.fulfill({ contentType: 'text/html', body }));
+    await page.reload();
+    await expect(page.locator('main')).toBeEmpty();
+    expect(await readWidths()).toEqual(widths);
+  });
+}
+
 /** Opens a page and waits until its first figure is interactive. */
 async function open(page: Page, path: string, width: number): Promise<void> {
   await page.setViewportSize({ width, height: 900 });
