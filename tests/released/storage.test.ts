@@ -39,8 +39,8 @@ describe.each(RELEASES)('$name', (release) => {
     }
 
     test.each(storedUnder('lab-draft:', release))('opens the lab draft %s whole', (id, json) => {
-      const { title, savedAt, spec, owner } = JSON.parse(json) as Draft;
-      expect(listDrafts(owner)).toContainEqual({ key: `lab-draft:${id}`, title, savedAt, spec, owner });
+      const { title, savedAt, spec, owner, starterHash } = JSON.parse(json) as Draft;
+      expect(listDrafts(owner)).toContainEqual({ key: `lab-draft:${id}`, title, savedAt, spec, owner, starterHash });
     });
 
     test.each(storedUnder('last-draft:', release))(
