@@ -1,18 +1,27 @@
 import { toBytes, toText } from '#engine/redis/index.ts';
 import { unwrapLink, wrapLink } from '#lib/link-envelope.ts';
-import { expected, readArg } from './domain.ts';
+import { expected, readArg, whole } from './domain.ts';
 import { escapeBytes, unescapeBytes } from './escape.ts';
-import type { Action, Arg } from './action.ts';
+import type { Action, Arg, Pause } from './action.ts';
 import type { AnyScenario } from './scenario.ts';
 import type { Decoded } from './replayable.ts';
 
 /** A trailing `-` is an empty argument. */
 const LEGACY = { versions: ['1'], trailingData: /^-*/ };
 
-/** Encodes an action log as `3.add-2.pop._end`, or as the empty string if the log is empty. */
+/** The field that follows an interrupted action: `_pause-MOMENT` or `_pause-MOMENT-TIME`. */
+const PAUSE = '_pause';
+const PAUSE_VALUES = whole(0, Number.MAX_SAFE_INTEGER);
+
+/** Encodes an action log as `3.add-2.busy._pause-4.pop._end`, or as the empty string if the log is empty. */
 export function encodeLog(log: readonly Action[]): string {
   if (log.length === 0) return '';
-  return wrapLink(log.map(({ name, args }) => [name, ...args.map(escape)].join('-')));
+  return wrapLink(log.flatMap(encodeAction));
+}
+
+function encodeAction({ name, args, pause }: Action): string[] {
+  const step = [name, ...args.map(escape)].join('-');
+  return pause ? [step, [PAUSE, pause.moment, pause.time ?? []].flat().join('-')] : [step];
 }
 
 /** Decodes link text, skipping and reporting actions that the scenario no longer has. Never throws. */
@@ -23,12 +32,18 @@ export function decodeLog(scenario: AnyScenario, text: string): Decoded {
   const steps = link.fields;
   const isKnown = (step: string): boolean => Object.hasOwn(scenario.actions, nameOf(step));
   const log: Action[] = [];
-  for (const step of steps.filter(isKnown)) {
+  for (const [index, step] of steps.entries()) {
+    if (!isKnown(step)) continue;
     const decoded = decodeAction(scenario, step);
     if ('problem' in decoded) return decoded;
-    log.push(decoded);
+    const next = steps[index + 1] ?? '';
+    const pause = nameOf(next) === PAUSE ? decodePause(next) : undefined;
+    if (pause && 'problem' in pause) return pause;
+    log.push(pause ? { ...decoded, pause } : decoded);
   }
-  const unknown = steps.find((step) => !isKnown(step));
+  const unknown = steps.find(
+    (step, index) => !isKnown(step) && !(nameOf(step) === PAUSE && isKnown(steps[index - 1] ?? '')),
+  );
   return unknown === undefined ? { log } : { log, problem: `this figure has no step “${nameOf(unknown)}”` };
 }
 
@@ -47,6 +62,17 @@ function decodeAction(scenario: AnyScenario, step: string): Action | { problem: 
     args.push(value);
   }
   return { name, args };
+}
+
+function decodePause(field: string): Pause | { problem: string } {
+  const values = field
+    .split('-')
+    .slice(1)
+    .map((text) => readArg(PAUSE_VALUES, text) as number | undefined);
+  const [moment, time] = values;
+  if (moment === undefined || values.length > 2 || values.includes(undefined))
+    return { problem: 'a pause takes one or two whole numbers' };
+  return time === undefined ? { moment } : { moment, time };
 }
 
 function escape(arg: Arg): string {

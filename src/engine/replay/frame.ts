@@ -30,4 +30,6 @@ export interface Moment<State> extends Frame<State> {
   readonly ms: number;
   /** Labels compressed time, such as `59 min skipped`. */
   readonly skipped?: string | undefined;
+  /** Why the action cannot be interrupted here, if it cannot. */
+  readonly lock?: string | undefined;
 }

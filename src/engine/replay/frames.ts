@@ -1,6 +1,7 @@
 import { Budget, queueCommands, Simulator, type Reply } from '#engine/redis/index.ts';
 import type { Exchange, Frame, Moment, TranscriptEntry } from './frame.ts';
 import { commonPrefix } from './history.ts';
+import { runUntil } from './interruption.ts';
 import { KeyView } from './key-view.ts';
 import { captureMoment } from './moments.ts';
 import type { Action, Arg } from './action.ts';
@@ -143,10 +144,11 @@ export class Frames<State, Actions extends ActionArgs<Actions>> {
     this.#advance((context) => this.#scenario.start({ ...context, state: undefined }));
   }
 
-  #run({ name, args }: Action): void {
+  #run({ name, args, pause }: Action): void {
     const kind = (this.#scenario as AnyScenario).actions[name];
     if (!kind) throw new Error(`The scenario ${this.#scenario.id} has no action ${name}`);
-    this.#advance((context) => kind.run(context, ...args));
+    const step: Step<State> = (context) => kind.run(context, ...args);
+    this.#advance(pause ? runUntil(pause, step, this.#scenario) : step);
   }
 
   #advance(step: Step<State>): void {

@@ -34,6 +34,13 @@ export function append(
   return historyOf(log);
 }
 
+/** Replaces the last applied action. If that changes it, any actions that were undone are discarded. */
+export function replaceLast(history: History, replace: (last: Action) => Action): History {
+  const last = history.log[history.position - 1];
+  const replacement = last && replace(last);
+  return replacement === last ? history : historyOf(appliedActions(history).with(history.position - 1, replacement!));
+}
+
 /** Applies the first `position` actions, clamped to the log. */
 export function seek({ log }: History, position: number): History {
   return { log, position: Math.min(Math.max(position, 0), log.length) };

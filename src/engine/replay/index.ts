@@ -1,6 +1,6 @@
 /** Replays a log of actions into frames, with undo and links. */
 export { MAX_LINK } from '#lib/link-envelope.ts';
-export type { Action, Arg } from './action.ts';
+export type { Action, Arg, Pause } from './action.ts';
 export { numbersIn, oneOf, whole, type Domain, type OneOf, type Whole } from './domain.ts';
 export { unescapeBytes } from './escape.ts';
 export { decodeLog, encodeLog } from './figure-link.ts';
@@ -8,6 +8,7 @@ export type { Exchange, Frame, Moment, TranscriptEntry } from './frame.ts';
 export { commonPrefix } from './history.ts';
 export { KeyView } from './key-view.ts';
 export { linkOfState, rebuild } from './rebuild.ts';
+export type { PlayerPosition } from './pauses.ts';
 export { Replay, type ReplayView } from './replay.ts';
 export type { Decoded, Replayable, Replayed } from './replayable.ts';
 export type {

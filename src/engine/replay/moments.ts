@@ -9,7 +9,7 @@ const WORD_MS = 110;
 
 /** Turns what an action reports into a frame. @param previous the action's previous moment, if any */
 export function captureMoment<State>(
-  { state, sentence, time, ms, skipped }: MomentSpec<State>,
+  { state, sentence, time, ms, skipped, lock }: MomentSpec<State>,
   world: { readonly redis: Simulator; readonly watched: readonly string[]; readonly exchanges: readonly Exchange[] },
   previous: Moment<State> | undefined,
 ): Moment<State> {
@@ -22,5 +22,6 @@ export function captureMoment<State>(
     exchanges: [...world.exchanges],
     ms: ms ?? MOVE_MS + WORD_MS * words,
     skipped,
+    lock,
   };
 }

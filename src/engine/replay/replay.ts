@@ -1,20 +1,27 @@
-import type { TranscriptEntry } from './frame.ts';
+import type { Frame, TranscriptEntry } from './frame.ts';
 import { Frames, type Shown } from './frames.ts';
 import { decodeLog, encodeLog } from './figure-link.ts';
+import { Pauses, type PlayerPosition } from './pauses.ts';
 import { linkOfState } from './rebuild.ts';
-import type { Action } from './action.ts';
+import type { Action, Pause } from './action.ts';
 import type { ActionArgs, AnyScenario, Scenario } from './scenario.ts';
 import type { Replayed } from './replayable.ts';
 import { TimeMachine, type View } from './time-machine.ts';
 
+interface Playable<State> extends Shown<State> {
+  /** Where the player starts, if the log ends in a pause. */
+  readonly pausedAt: Pause | undefined;
+}
+
 /** A figure’s snapshot to render. */
-export type ReplayView<State> = View<Shown<State>>;
+export type ReplayView<State> = View<Playable<State>>;
 
 /** The time machine of one figure. */
-export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMachine<Shown<State>> {
+export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMachine<Playable<State>> {
   readonly #scenario: Scenario<State, Actions>;
   readonly #frames: Frames<State, Actions>;
   readonly #opening: readonly Action[];
+  readonly #pauses: Pauses;
 
   /** @param opening link text of the state to start from @throws if it cannot be replayed */
   constructor(scenario: Scenario<State, Actions>, opening = '') {
@@ -22,34 +29,42 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
     if (decoded.problem !== undefined)
       throw new Error(`${scenario.id} cannot start with “${opening}”: ${decoded.problem}`);
     const frames = new Frames(scenario);
-    const fromOpening = ({ shown, stopped }: Replayed<Shown<State>>): Replayed<Shown<State>> => ({
-      shown,
-      stopped: stopped && { ...stopped, at: stopped.at - decoded.log.length },
-    });
+    const pauses = new Pauses(scenario);
     const start = frames.replaySync(decoded.log);
     if (start.stopped) throw new Error(`${scenario.id} cannot start with “${opening}”: ${start.stopped.why}`);
     const { substeps } = scenario;
     super(
       {
         replay(log) {
-          const replayed = frames.replay([...decoded.log, ...log]);
+          const fromOpening = ({ shown, stopped }: Replayed<Shown<State>>): Replayed<Playable<State>> => ({
+            shown: { ...shown, pausedAt: stopped ? undefined : log.at(-1)?.pause },
+            stopped: stopped && { ...stopped, at: stopped.at - decoded.log.length },
+          });
+          const replayed = frames.replay([...decoded.log, ...pauses.resumable(log)]);
           return replayed instanceof Promise ? replayed.then(fromOpening) : fromOpening(replayed);
         },
-        describe: ({ frame }) => frame.sentence,
+        describe: ({ frame, moments, pausedAt }) => (moments[pausedAt?.moment ?? -1] ?? frame).sentence,
+        markPause: pauses.mark,
         isContinuous({ name, args }, previous) {
           const continuous = (scenario as AnyScenario).actions[name]?.continuous ?? false;
           return continuous === 'per-target' ? args[0] === previous.args[0] : continuous;
         },
-        encode: encodeLog,
+        encode: (log) => encodeLog(pauses.asShown(log)),
         decode: (link) => decodeLog(scenario, link),
         linkName: 'The link to this figure',
         substeps: substeps && { action: substeps.action, of: ({ frame }) => substeps.of(frame.state) },
       },
-      { log: [], shown: start.shown },
+      { log: [], shown: { ...start.shown, pausedAt: undefined } },
     );
     this.#scenario = scenario;
     this.#frames = frames;
     this.#opening = decoded.log;
+    this.#pauses = pauses;
+  }
+
+  /** Says how to find the player's position on its way to a final frame. Actions and links then start from there. */
+  followPlayer(frame: Frame<State>, locate: () => PlayerPosition): void {
+    this.#pauses.locatePlayer = () => (this.view().frame === frame ? locate() : undefined);
   }
 
   /** Runs an action and announces the result. */
@@ -59,12 +74,19 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
 
   /** Link text for a playground session with the current keys. */
   readonly session = (): string => {
+    const log = this.#pauses.asShown(this.log());
+    const { now } = this.#scenario;
+    if (log.at(-1)?.pause && !this.#scenario.finish) {
+      const frames = new Frames(this.#scenario);
+      const { frame } = frames.replaySync([...this.#opening, ...log]).shown;
+      return linkOfState(frames.redis, now?.(frame.state));
+    }
     this.#catchUp();
-    return linkOfState(this.#frames.redis, this.#scenario.now?.(this.view().frame.state));
+    return linkOfState(this.#frames.redis, now?.(this.view().frame.state));
   };
 
   /** Link text that includes the opening, for a page that starts without it. */
-  readonly linkWithOpening = (): string => encodeLog(this.#logWithOpening());
+  readonly linkWithOpening = (): string => encodeLog([...this.#opening, ...this.#pauses.asShown(this.log())]);
 
   /** The start and each applied step; with substeps, the current one and every command before it. */
   readonly transcript = (): readonly TranscriptEntry[] => {
@@ -77,10 +99,6 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
 
   /** A refused action may have left the simulator behind the view. */
   #catchUp(): void {
-    if (!this.view().isBusy) void this.#frames.replay(this.#logWithOpening());
-  }
-
-  #logWithOpening(): readonly Action[] {
-    return [...this.#opening, ...this.log()];
+    if (!this.view().isBusy) void this.#frames.replay([...this.#opening, ...this.#pauses.resumable(this.log())]);
   }
 }

@@ -24,6 +24,8 @@ export interface Replayable<Shown extends object> {
   describe(shown: Shown, count: number): string;
   /** Whether an action replaces the previous one of the same name, so that dragging does not grow the log. */
   isContinuous(action: Action, previous: Action): boolean;
+  /** Marks the last action with how far it has played, before `next` follows it. Defaults to leaving it unchanged. */
+  readonly markPause?: (last: Action, next?: Action) => Action;
   encode(log: readonly Action[]): string;
   decode(link: string): Decoded;
   /** How error messages refer to a link, such as `This link`. */

@@ -15,7 +15,10 @@ export interface Result<State> {
   readonly time?: number | undefined;
 }
 
-/** An instant in the middle of an action. It is shown until the next one. */
+/**
+ * An instant in the middle of an action. It is shown until the next one. Unless it has a `lock`, the reader can end the
+ * action here, and the next action then starts from this state.
+ */
 export interface MomentSpec<State> extends Omit<Result<State>, 'sentence'> {
   /** Defaults to the previous moment's, which must still be true. */
   readonly sentence?: string | undefined;
@@ -23,6 +26,8 @@ export interface MomentSpec<State> extends Omit<Result<State>, 'sentence'> {
   readonly ms?: number | undefined;
   /** Labels compressed time, such as `59 min skipped`. */
   readonly skipped?: string | undefined;
+  /** Inside something atomic: a sentence that tells the reader why the controls are unavailable. */
+  readonly lock?: string | undefined;
 }
 
 export interface ActionContext<State> {
@@ -31,7 +36,7 @@ export interface ActionContext<State> {
   readonly send: Send;
   /** Runs a command without showing it. */
   readonly prepare: Send;
-  /** Records the keys and the commands so far as a frame for the player. */
+  /** Records the keys and the commands so far as a frame for the player. @throws to end an interrupted action here */
   moment(this: void, moment: MomentSpec<State>): void;
   /** Commands spend this themselves. Charge any other heavy work to it. */
   readonly budget: Budget;
@@ -45,6 +50,11 @@ export interface ActionKind<State, Args extends readonly Arg[]> {
   readonly continuous?: true | 'per-target';
   /** Shows the result straight away, as drags do. Any moments wait until the reader plays them. */
   readonly immediate?: true;
+  /**
+   * Repeating an action while it plays normally completes it first, so that every press counts. With this set, the
+   * repeat continues from what is shown instead. Set it on a process that has no fixed number of steps.
+   */
+  readonly continuesOnRepeat?: true;
   readonly run: (context: ActionContext<State>, ...args: Args) => Result<State>;
 }
 
@@ -92,6 +102,11 @@ export interface Scenario<State, Actions extends ActionArgs<Actions>> {
   /** Builds the first state. */
   readonly start: (context: Omit<ActionContext<State>, 'state'> & { readonly state: undefined }) => Result<State>;
   readonly actions: { readonly [Name in keyof Actions]: ActionKind<State, Actions[Name]> };
+  /**
+   * Turns a moment's state into one that the next action can start from. Defaults to leaving it as it is.
+   * @param time where the playhead had got to, which may be between two moments
+   */
+  readonly interrupt?: (context: Pick<ActionContext<State>, 'state' | 'prepare'>, time: number) => State;
   /** Easiest first. */
   readonly goals?: readonly Goal<State>[];
   readonly guess?: Guess<State>;

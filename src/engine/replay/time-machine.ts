@@ -9,7 +9,7 @@ import {
   nextAnnouncement,
   type Announcement,
 } from './announcements.ts';
-import { append, appliedActions, historyOf, seek, type History } from './history.ts';
+import { append, appliedActions, historyOf, replaceLast, seek, type History } from './history.ts';
 import type { Replayable, Replayed } from './replayable.ts';
 import { Stepping, type Position } from './stepping.ts';
 import { TaskQueue, type Pending } from './task-queue.ts';
@@ -86,7 +86,7 @@ export class TimeMachine<Shown extends object> {
     this.#apply(() => {
       const added = typeof actions === 'function' ? actions(this.view()) : actions;
       return {
-        history: append(this.#history, added, this.#source.isContinuous),
+        history: append(this.#markPause(added[0]), added, this.#source.isContinuous),
         added: added.length,
         isWatched: true,
         announce: (view) => (isAnnounced ? this.#source.describe(view, added.length) : undefined),
@@ -98,6 +98,12 @@ export class TimeMachine<Shown extends object> {
   readonly back = (): Pending => this.#navigate(() => this.#stepping.back(this.#history, this.view().position));
 
   readonly forward = (): Pending => this.#navigate(() => this.#stepping.forward(this.#history, this.view().position));
+
+  /** Remembers the history. @returns a function that goes back to it, as if nothing had been done since */
+  readonly bookmark = (): (() => Pending) => {
+    const saved = this.#markPause();
+    return () => this.#navigate(() => saved);
+  };
 
   /** Starts again from the given log. */
   readonly begin = (log: readonly Action[], announcement?: string): Pending =>
@@ -129,6 +135,10 @@ export class TimeMachine<Shown extends object> {
 
   /** The link text for the current view. */
   readonly link = (): string => this.#source.encode(this.log());
+
+  #markPause(next?: Action): History {
+    return replaceLast(this.#history, (last) => this.#source.markPause?.(last, next) ?? last);
+  }
 
   #replace(log: readonly Action[], extra: Pick<Change<Shown>, 'announce' | 'problem' | 'isWatched'>): Pending {
     return this.#apply(() => ({ history: historyOf(log), added: log.length, isReplacement: true, ...extra }));
