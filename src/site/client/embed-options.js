@@ -4,5 +4,6 @@
   const theme = /[?&;]theme=(light|dark)\b/.exec(location.search)?.[1];
   if (theme) dataset.theme = theme;
   // A frame is resized to fit its figure, so the figure cannot also be sized to fit the frame.
-  if (parent === window && new URLSearchParams(location.search).get('view') === 'projector') dataset.projector = '';
+  if (parent !== window) dataset.embedded = '';
+  else if (new URLSearchParams(location.search).get('view') === 'projector') dataset.projector = '';
 })();

@@ -1,50 +1,30 @@
-import { createContext, use, useId, type ComponentProps, type ReactNode } from 'react';
+import { use, useId, type ComponentProps, type ReactNode } from 'react';
 import { useHydrated } from '../use-page.ts';
 import './controls.css';
 import { Icon } from './Icon.tsx';
+import { LockContext } from './lock.ts';
 
 interface ButtonProps extends Omit<ComponentProps<'button'>, 'className'> {
   /** Marks a figure’s primary action. */
   readonly main?: boolean;
+  /** Keeps it available while its figure is locked, when a press completes this round and starts the next. Defaults to `main`. */
+  readonly isQueued?: boolean;
 }
-
-export interface MainOverride {
-  readonly icon: 'play' | 'pause';
-  readonly label: string;
-  readonly onClick: () => void;
-}
-
-/** While a figure is in the middle of a process, its primary button pauses and resumes that instead. */
-export const MainOverrideContext = createContext<MainOverride | undefined>(undefined);
 
 /** `disabled` sets `aria-disabled`, so a button that runs out of work keeps the focus. */
-export function Button({ onClick, disabled = false, main = false, children, ...rest }: ButtonProps): ReactNode {
+export function Button({ onClick, disabled = false, main = false, isQueued = main, ...rest }: ButtonProps): ReactNode {
   const isHydrated = useHydrated();
-  const override = main && rest.role !== 'switch' ? use(MainOverrideContext) : undefined;
+  const isUnavailable = (use(LockContext) && !isQueued) || disabled;
   return (
     <button
       type="button"
       className="control"
       data-main={main || undefined}
-      onClick={disabled ? undefined : onClick}
+      onClick={isUnavailable ? undefined : onClick}
       disabled={!isHydrated}
-      aria-disabled={disabled || undefined}
+      aria-disabled={isUnavailable || undefined}
       {...rest}
-      {...(override && { onClick: override.onClick, 'aria-label': override.label })}
-    >
-      {override ? (
-        <>
-          {/* The usual label keeps the button's width, so that its neighbours stay put. */}
-          <span className="replaced-label">{children}</span>
-          <span className="override-label">
-            <Icon name={override.icon} />
-            {override.label}
-          </span>
-        </>
-      ) : (
-        children
-      )}
-    </button>
+    />
   );
 }
 

@@ -1,7 +1,7 @@
 import { useId, useRef, useState, type ComponentProps, type CSSProperties, type ReactNode } from 'react';
 import type { LabelledProps } from './buttons.tsx';
-import { useHydrated } from '../use-page.ts';
 import './controls.css';
+import { useEnabled } from './lock.ts';
 
 /** Labels any native control. */
 export function Field({ label, children }: LabelledProps): ReactNode {
@@ -23,10 +23,10 @@ interface SelectProps<T extends string> {
 }
 
 export function Select<T extends string>({ label, options, labels, value, onChange }: SelectProps<T>): ReactNode {
-  const isHydrated = useHydrated();
+  const isEnabled = useEnabled();
   return (
     <Field label={label}>
-      <select value={value} disabled={!isHydrated} onChange={(event) => onChange(event.currentTarget.value as T)}>
+      <select value={value} disabled={!isEnabled} onChange={(event) => onChange(event.currentTarget.value as T)}>
         {options.map((option) => (
           <option key={option} value={option}>
             {labels?.[option] ?? option}
@@ -49,14 +49,14 @@ interface SliderProps {
 }
 
 export function Slider({ label, text, onChange, ...rest }: SliderProps): ReactNode {
-  const isHydrated = useHydrated();
+  const isEnabled = useEnabled();
   return (
     <Field label={label}>
       <input
         type="range"
         {...rest}
         aria-valuetext={text}
-        disabled={!isHydrated}
+        disabled={!isEnabled}
         onChange={(event) => onChange(event.currentTarget.valueAsNumber)}
       />
     </Field>
@@ -78,7 +78,7 @@ interface TextFieldProps<T> extends Omit<ComponentProps<'input'>, 'value' | 'onC
  * so that `45 d` does not leave its valid prefix `45` behind.
  */
 export function TextField<T>({ label, value, read, problem, onChange, ...rest }: TextFieldProps<T>): ReactNode {
-  const isHydrated = useHydrated();
+  const isEnabled = useEnabled();
   const [draft, setDraft] = useState<string>();
   /** The text from before the edit, once a typed value has replaced it. */
   const replaced = useRef<string>(undefined);
@@ -110,7 +110,7 @@ export function TextField<T>({ label, value, read, problem, onChange, ...rest }:
         value={draft ?? value}
         aria-invalid={isBad}
         aria-describedby={isBad ? problemId : undefined}
-        disabled={!isHydrated}
+        disabled={!isEnabled}
         onChange={(event) => change(event.currentTarget.value)}
         onBlur={finish}
       />

@@ -1,14 +1,8 @@
-import {
-  use,
-  useEffect,
-  useEffectEvent,
-  useState,
-  type PointerEvent as ReactPointerEvent,
-  type ReactNode,
-} from 'react';
-import { useHydrated } from '../use-page.ts';
+import { use, useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEnabled } from '../controls/lock.ts';
 import { StageContext } from './stage-context.ts';
-import type { Scale } from './types.ts';
+import type { Point, Scale } from './types.ts';
+import { useDrag } from './use-drag.ts';
 
 export interface Drag {
   /** The slider's accessible name. */
@@ -31,82 +25,85 @@ interface DragInputProps extends Drag {
   readonly onDraggingChange?: (isDragging: boolean) => void;
   /** The parent has an arrow on its left and on its right. A tap on one moves the value by this much. */
   readonly nudge?: number;
-}
-
-interface Grab {
-  readonly start: number;
-  readonly offset: number;
-  readonly scale: Scale;
-  /** -1 or 1 while this may still be a tap on an arrow, and otherwise 0. */
-  readonly arrow: number;
+  /** A finger scrolls the page from a vertical handle unless it has tapped it first. This one can be pulled down anyway. */
+  readonly isFeatured?: boolean;
 }
 
 /** The share of the parent's width that each arrow takes. */
 const ARROW_SHARE = 0.3;
-/** How far a tap may wobble, in px. */
-const TAP_DISTANCE = 4;
+/** How long a drawing says that a handle needs a tap, in ms. */
+const HINT_MS = 2000;
 
-function findArrow({ clientX, currentTarget }: ReactPointerEvent): number {
-  const { x, width } = currentTarget.getBoundingClientRect();
+/** -1 on the left arrow, 1 on the right one, and otherwise 0. */
+function findArrow(handle: Element, clientX: number): number {
+  const { x, width } = handle.getBoundingClientRect();
   const share = (clientX - x) / width;
   return Number(share > 1 - ARROW_SHARE) - Number(share < ARROW_SHARE);
 }
 
+function showTapHint(handle: Element): void {
+  handle.closest('.drawing')?.animate({ opacity: [1, 1] }, { duration: HINT_MS, pseudoElement: '::after' });
+}
+
 /** Makes its parent draggable. Keyboards and screen readers get a native slider. */
 export function DragInput(props: DragInputProps): ReactNode {
-  const { label, text, value, min, max, step = 1, scale, axis = 'x', onChange, onDraggingChange, nudge } = props;
-  const isHydrated = useHydrated();
-  const [grab, setGrab] = useState<Grab>();
+  const { label, text, value, min, max, step = 1, scale, axis = 'x', onChange, onDraggingChange } = props;
+  const { nudge, isFeatured } = props;
+  const isEnabled = useEnabled();
   const zoom = use(StageContext)?.zoom ?? 1;
-  const positionOf = (event: Pick<PointerEvent, 'clientX' | 'clientY'>): number =>
-    (axis === 'x' ? event.clientX : event.clientY) / zoom;
+  const handle = useRef<HTMLSpanElement>(null);
+  /** Where the drag began, on the scale that it began with. */
+  const origin = useRef<{ readonly position: number; readonly scale: Scale }>(undefined);
+  // A tap lets a finger make one vertical drag.
+  const [isArmed, setArmed] = useState(false);
+  useEffect(() => {
+    if (!isArmed) return;
+    const disarm = (): void => setArmed(false);
+    addEventListener('scroll', disarm);
+    return () => removeEventListener('scroll', disarm);
+  }, [isArmed]);
 
   function change(target: number): void {
     const next = Math.min(Math.max(min + Math.round((target - min) / step) * step, min), max);
     if (next !== value) onChange(next);
   }
-  function start(event: ReactPointerEvent<HTMLElement>): void {
-    if (event.button !== 0) return;
-    event.preventDefault();
-    event.currentTarget.querySelector('input')?.focus({ preventScroll: true });
-    const arrow = nudge ? findArrow(event) : 0;
-    setGrab({ start: positionOf(event), offset: scale(value) - positionOf(event), scale, arrow });
-    onDraggingChange?.(true);
-  }
-  const move = useEffectEvent((event: PointerEvent): void => {
-    if (!grab || (grab.arrow && Math.abs(positionOf(event) - grab.start) < TAP_DISTANCE)) return;
-    if (grab.arrow) setGrab({ ...grab, arrow: 0 });
-    change(grab.scale.invert(positionOf(event) + grab.offset));
+  const onPointerDown = useDrag({
+    isDrag: ({ x, y }: Point) => (axis === 'x' ? Math.abs(x) > Math.abs(y) : isArmed || (isFeatured === true && y > 0)),
+    onStart() {
+      handle.current!.querySelector('input')!.focus({ preventScroll: true });
+      origin.current = undefined;
+      onDraggingChange?.(true);
+    },
+    onMove(offset) {
+      origin.current ??= { position: scale(value), scale };
+      setArmed(false);
+      change(origin.current.scale.invert(origin.current.position + offset[axis] / zoom));
+    },
+    onTap({ clientX, pointerType }) {
+      const arrow = nudge ? findArrow(handle.current!, clientX) : 0;
+      if (arrow) change(value + arrow * Math.sign(scale(max) - scale(min)) * nudge!);
+      setArmed(axis === 'y' && pointerType !== 'mouse');
+    },
+    onEnd: () => onDraggingChange?.(false),
+    onScroll: () => axis === 'y' && showTapHint(handle.current!),
   });
-  const end = useEffectEvent(({ type }: PointerEvent): void => {
-    if (nudge && grab?.arrow && type === 'pointerup')
-      change(value + grab.arrow * Math.sign(scale(max) - scale(min)) * nudge);
-    setGrab(undefined);
-    onDraggingChange?.(false);
-  });
-  useEffect(() => {
-    if (!grab) return;
-    // Pointer capture would be lost when the drag reorders the list and React moves this element.
-    const listeners = new AbortController();
-    const { signal } = listeners;
-    window.addEventListener('pointermove', (event) => move(event), { signal });
-    window.addEventListener('pointerup', (event) => end(event), { signal });
-    window.addEventListener('pointercancel', (event) => end(event), { signal });
-    return () => listeners.abort();
-  }, [grab]);
-  // Its job can leave in the middle of a drag.
-  const abandon = useEffectEvent((): void => void (grab && onDraggingChange?.(false)));
-  useEffect(() => () => abandon(), []);
 
   return (
-    <span className="drag-input" data-axis={axis} onPointerDown={start}>
+    <span
+      ref={handle}
+      className="drag-input"
+      data-axis={axis}
+      data-touch={isArmed ? 'armed' : isFeatured ? 'featured' : undefined}
+      onPointerDown={isEnabled ? onPointerDown : undefined}
+    >
       <input
         type="range"
         aria-label={label}
         aria-valuetext={text}
         {...{ value, min, max, step }}
-        disabled={!isHydrated}
+        disabled={!isEnabled}
         onChange={(event) => onChange(event.currentTarget.valueAsNumber)}
+        onBlur={() => setArmed(false)}
       />
     </span>
   );

@@ -1,5 +1,6 @@
-import type { ReactNode } from 'react';
+import { use, type ReactNode } from 'react';
 import { DragInput, type Drag } from './DragInput.tsx';
+import { PlayheadContext } from './motion.ts';
 import { Timed } from './playhead.tsx';
 import { useStage } from './stage-context.ts';
 import type { Rect, Side } from './types.ts';
@@ -23,6 +24,7 @@ export function Handle(props: HandleOptions & Side): ReactNode {
   const { x, y = 0, lineTo, width = 140, height = 30, valueAt, children, ...drag } = props;
   const { min, max, step = 1 } = drag;
   const stage = useStage();
+  const playhead = use(PlayheadContext);
   const positionAt = (time: number): number => drag.scale(valueAt?.(time) ?? drag.value);
   const pill = (time: number): Rect =>
     x === undefined
@@ -40,7 +42,12 @@ export function Handle(props: HandleOptions & Side): ReactNode {
       {lineTo !== undefined && <Timed at={line} className="pill-line" />}
       <Timed at={pill} className={x === undefined ? 'pill' : 'pill is-vertical'}>
         <b aria-hidden="true">{children}</b>
-        <DragInput {...drag} axis={x === undefined ? 'x' : 'y'} nudge={step * Math.ceil((max - min) / step / 20)} />
+        <DragInput
+          {...drag}
+          value={valueAt?.(playhead.time) ?? drag.value}
+          axis={x === undefined ? 'x' : 'y'}
+          nudge={step * Math.ceil((max - min) / step / 20)}
+        />
       </Timed>
     </>
   );

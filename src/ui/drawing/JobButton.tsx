@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Icon } from '../controls/Icon.tsx';
-import { useHydrated } from '../use-page.ts';
+import { useEnabled } from '../controls/lock.ts';
 
 export interface JobPress {
   readonly label: string;
@@ -12,7 +12,7 @@ export interface JobPress {
 /** Makes the job that contains it a button. */
 export function JobButton({ label, icon = 'play', onPress }: JobPress): ReactNode {
   return (
-    <button type="button" className="job-press" aria-label={label} disabled={!useHydrated()} onClick={onPress}>
+    <button type="button" className="job-press" aria-label={label} disabled={!useEnabled()} onClick={onPress}>
       <Icon name={icon} />
     </button>
   );

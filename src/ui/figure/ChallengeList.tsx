@@ -23,7 +23,7 @@ export function ChallengeList({ challenges, isHidden, onRestart }: ChallengeList
           <li key={name} data-goal={name} data-reached={isReached || undefined} hidden={name !== shown}>
             <span className="visually-hidden">{isReached ? 'Completed: ' : 'Challenge: '}</span>
             <Prose text={text} />{' '}
-            <Button hidden={!needsReset || isReached} onClick={onRestart}>
+            <Button data-inline hidden={!needsReset || isReached} onClick={onRestart}>
               Try it
             </Button>
           </li>

@@ -1,8 +1,10 @@
 import { Replay, type ActionArgs, type Scenario } from '#engine/replay/index.ts';
-import { useCallback, useId, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
-import { Button, IconButton, MainOverrideContext } from '../controls/index.ts';
+import { useCallback, useId, useLayoutEffect, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
+import { Button, IconButton } from '../controls/index.ts';
+import { LockContext } from '../controls/lock.ts';
 import { Landings } from '../drawing/landings.ts';
 import { LandingsContext } from '../drawing/stage-context.ts';
+import { HoldContext } from '../drawing/use-drag.ts';
 import { Prose } from '../Prose.tsx';
 import { usePrinting } from '../use-page.ts';
 import './card.css';
@@ -11,14 +13,17 @@ import './dock.css';
 import { FigureStage } from './FigureStage.tsx';
 import { HistoryButtons } from './HistoryButtons.tsx';
 import { LiveRegion } from './LiveRegion.tsx';
+import { PlayButton } from './PlayButton.tsx';
 import { describeToggle, Player } from './Player.tsx';
 import { ShareMenu } from './ShareMenu.tsx';
+import './short-window.css';
 import { StatusLine } from './StatusLine.tsx';
-import type { FigureDefinition, FigureProps, PartProps } from './types.ts';
+import type { ActionCall, FigureDefinition, FigureProps, PartProps } from './types.ts';
 import { useChallenges } from './use-challenges.ts';
 import { useFigureLinks } from './use-figure-links.ts';
 import { useGuess } from './use-guess.ts';
 import { useHeldSlider } from './use-held-slider.ts';
+import { useHold } from './use-hold.ts';
 import { useKeptFocus } from './use-kept-focus.ts';
 import { useOptionsPanel } from './use-options-panel.tsx';
 import { usePlayback } from './use-playback.ts';
@@ -35,7 +40,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
   scenario,
   definition,
 }: FigureCardProps<State, Actions>): ReactNode {
-  const { title, description, prompt, keyCommands, embed = scenario.id, Actions, Options, Tasks } = definition;
+  const { title, description, prompt, keyCommands, embed = scenario.id, play, Actions, Options, Tasks } = definition;
   const [replay] = useState(() => new Replay(scenario, opening));
   const liveView = useSyncExternalStore(replay.subscribe, replay.view, replay.view);
   const [initialView] = useState(liveView);
@@ -46,6 +51,12 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
   const playback = usePlayback(view);
   const { frame, liveTime, stage } = playback;
   const isMidway = playback.index < playback.end;
+  useLayoutEffect(() => replay.followPlayer(view.frame, playback.locate));
+  const hold = useHold(replay, playback);
+  const isLocked = frame.lock !== undefined;
+  const isPlayMidway = isMidway && play !== undefined && replay.log().at(-1)?.name === play[0];
+  const run = ([name, ...args]: ActionCall<Actions>): void => void replay.do([{ name, args }]);
+  const restart = !isMidway && definition.startAgain?.(frame);
 
   const figure = useRef<HTMLElement>(null);
   const focusHandlers = useKeptFocus(figure);
@@ -73,13 +84,20 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
     isMidway,
     isBusy: view.isBusy,
   };
-  const options = useOptionsPanel(Options && <Options {...parts} frame={view.frame} />);
+  const options = useOptionsPanel(
+    Options && (
+      <LockContext value={isLocked}>
+        <Options {...parts} />
+      </LockContext>
+    ),
+  );
 
   return (
     <figure
       ref={figure}
       data-figure={scenario.id}
       data-step={view.position}
+      data-sideways={('Drawing' in definition && !Tasks) || undefined}
       id={id}
       className="figure"
       aria-labelledby={titleId}
@@ -107,9 +125,13 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
               Close
             </Button>
           </div>
-          <div data-stage data-scenery={definition.scenery} ref={stage}>
+          <div data-stage data-scenery={definition.scenery} data-locked={isLocked || undefined} ref={stage}>
             <LandingsContext value={landings}>
-              <FigureStage key={String(isPrinting)} definition={definition} liveTime={liveTime} {...parts} />
+              <HoldContext value={hold}>
+                <LockContext value={isLocked}>
+                  <FigureStage key={String(isPrinting)} definition={definition} liveTime={liveTime} {...parts} />
+                </LockContext>
+              </HoldContext>
             </LandingsContext>
           </div>
           <StatusLine
@@ -120,6 +142,8 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
             guess={guess}
             challenges={Tasks ? undefined : challenges}
             onRestart={restartForChallenge}
+            onStartAgain={restart ? () => run(restart) : undefined}
+            lock={frame.lock}
             isMidway={isMidway}
           />
         </div>
@@ -130,7 +154,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
         isWaiting={playback.isPlaying}
         sentences={
           isMidway
-            ? [frame.sentence]
+            ? [frame.sentence, frame.lock]
             : [
                 guess.verdict?.text,
                 view.announcement.text || (playback.seeks > 0 ? frame.sentence : ''),
@@ -140,11 +164,12 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>({
       />
       <div className="card-bar">
         <div className="card-actions">
-          <MainOverrideContext value={isMidway ? describeToggle(playback) : undefined}>
-            <Actions {...parts} frame={view.frame} />
-          </MainOverrideContext>
+          {play && <PlayButton onPlay={() => run(play)} toggle={isPlayMidway ? describeToggle(playback) : undefined} />}
+          <LockContext value={isLocked}>
+            <Actions {...parts} />
+          </LockContext>
         </div>
-        {definition.hasPlayer && <Player playback={playback} />}
+        {definition.hasPlayer && <Player playback={playback} hasToggle={!isPlayMidway} />}
         <HistoryButtons view={view} replay={replay} />
       </div>
       <CommandLog

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, type CSSProperties, type ReactNode } from 'react';
-import { Button, IconButton, type MainOverride } from '../controls/index.ts';
+import { Button, IconButton } from '../controls/index.ts';
 import { useHydrated } from '../use-page.ts';
 import { cycleSpeed, useSpeed } from './playback-speed.ts';
 import './player.css';
@@ -8,14 +8,26 @@ import type { Playable, Playback } from './use-playback.ts';
 /** More marks than this would blur into a line. */
 const MAX_MARKS = 24;
 
+export interface PlayToggle {
+  readonly icon: 'play' | 'pause';
+  readonly label: string;
+  readonly onClick: () => void;
+}
+
+interface PlayerProps {
+  readonly playback: Playback<Playable>;
+  /** Turn it off while another button pauses and resumes. It keeps its space, so that the slider never moves. */
+  readonly hasToggle?: boolean;
+}
+
 /** What a play button does now. */
-export function describeToggle({ index, end, isPlaying, play, pause }: Playback<Playable>): MainOverride {
+export function describeToggle({ index, end, isPlaying, play, pause }: Playback<Playable>): PlayToggle {
   if (isPlaying) return { icon: 'pause', label: 'Pause', onClick: pause };
   return { icon: 'play', label: index < end ? 'Resume' : 'Replay', onClick: play };
 }
 
 /** Pause, scrub, step and speed. With nothing to play it is invisible but keeps its place, so the controls never move. */
-export function Player({ playback }: { readonly playback: Playback<Playable> }): ReactNode {
+export function Player({ playback, hasToggle = true }: PlayerProps): ReactNode {
   const { frame, index, end, isPlaying, progress, seek } = playback;
   const speed = useSpeed();
   const isHydrated = useHydrated();
@@ -28,7 +40,7 @@ export function Player({ playback }: { readonly playback: Playback<Playable> }):
 
   return (
     <div data-player data-playing={isPlaying || undefined} inert={end === 0} role="group" aria-label="Playback">
-      <IconButton data-play-toggle {...describeToggle(playback)} />
+      <IconButton data-play-toggle inert={!hasToggle} {...describeToggle(playback)} />
       <span className="player-track" style={{ '--marks': end > 0 && end <= MAX_MARKS ? end : 1 } as CSSProperties}>
         <span className="player-rail">
           <span ref={fill} className="player-fill" />

@@ -14,6 +14,10 @@ interface StatusLineProps {
   readonly guess: GuessState;
   readonly challenges: Challenges | undefined;
   readonly onRestart: () => void;
+  /** Set when there is nothing left to do. */
+  readonly onStartAgain: (() => void) | undefined;
+  /** Why the controls are unavailable, if they are. */
+  readonly lock: string | undefined;
   /** Holds back the prompt and the verdict until playback has reached its outcome. */
   readonly isMidway: boolean;
 }
@@ -27,9 +31,12 @@ export function StatusLine({
   guess: { open, verdict },
   challenges,
   onRestart,
+  onStartAgain,
+  lock,
   isMidway,
 }: StatusLineProps): ReactNode {
   const { problem, isBusy, announcement } = view;
+  const hasRetry = !prompt && challenges?.needsReset && !challenges.justCompleted;
   return (
     <div className="card-status">
       {isBusy ? (
@@ -49,7 +56,16 @@ export function StatusLine({
               </b>
             )}
             <Prose text={sentence} />
+            {onStartAgain && !hasRetry && (
+              <>
+                {' '}
+                <Button data-inline onClick={onStartAgain}>
+                  Start again
+                </Button>
+              </>
+            )}
           </p>
+          {lock && <p className="card-lock">{lock}</p>}
           {prompt && !isMidway && (
             <p className="card-prompt">
               <Prose text={prompt} />

@@ -47,10 +47,13 @@ function shorten({ command, reply }: Exchange): Text {
       .split(' ')
       .map((word) => word.replace(QUEUE_PREFIX, '…'))
       .join(' '),
-    reply: inlineReply(reply, replyElements),
+    reply: inlineReply(reply, replyElements, hasScores(command)),
   });
   return format(FORMS.find((form) => fitsPhone([format(form)])) ?? FORMS.at(-1)!);
 }
+
+const hasScores = (command: readonly string[]): boolean =>
+  command[0]!.startsWith('ZPOP') || command.includes('WITHSCORES');
 
 const fitsPhone = (texts: readonly Text[]): boolean => fitsIn(NARROW, texts) && fitsIn(SMALLEST, texts);
 
@@ -60,12 +63,14 @@ function fitsIn({ columns, lines }: typeof NARROW, texts: readonly Text[]): bool
   return texts.flatMap(({ command, reply }) => `${command} →_${reply}`.match(line)!).length <= lines;
 }
 
-function inlineReply(reply: Reply, maxElements: number): string {
+/** @param isPaired whether each member is followed by its score, which must stay with it */
+function inlineReply(reply: Reply, maxElements: number, isPaired = false): string {
   if (typeof reply === 'string') return toText(reply).replace(QUEUE_PREFIX, '…');
   if (typeof reply === 'number') return String(reply);
   if (reply instanceof ErrorReply && maxElements === 0) return `(error) ${reply.message.split(' ')[0]} …`;
   if (!Array.isArray(reply) || reply.length === 0) return formatReply(reply);
-  if (maxElements === 0) return quantity(reply.length, 'element');
-  const shown = reply.slice(0, maxElements).map((element) => inlineReply(element, maxElements));
-  return shown.join(', ') + (reply.length > maxElements ? ` and ${reply.length - maxElements} more` : '');
+  const size = isPaired ? 2 : 1;
+  if (maxElements === 0) return quantity(reply.length / size, isPaired ? 'member' : 'element');
+  const shown = reply.slice(0, Math.ceil(maxElements / size) * size).map((each) => inlineReply(each, maxElements));
+  return shown.join(', ') + (reply.length > shown.length ? ` and ${(reply.length - shown.length) / size} more` : '');
 }

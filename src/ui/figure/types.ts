@@ -5,7 +5,7 @@ import type { Challenges } from './use-challenges.ts';
 
 /** What each part of a figure receives. */
 export interface PartProps<State, Actions extends ActionArgs<Actions>> {
-  /** A drawing gets the player's current frame. Actions and Options get the final one, which is what they act on. */
+  /** The player's current frame, which is what an action starts from. */
   readonly frame: Frame<State>;
   /** Runs an action and announces the result. */
   readonly act: Replay<State, Actions>['act'];
@@ -22,6 +22,11 @@ export interface TasksProps {
   /** Replaces the figure's state with the given link text. */
   readonly open: (link: string) => void;
 }
+
+/** An action's name, followed by its arguments. */
+export type ActionCall<Actions extends ActionArgs<Actions>> = {
+  [Name in keyof Actions & string]: readonly [Name, ...Actions[Name]];
+}[keyof Actions & string];
 
 type Part<Props> = (props: Props) => ReactNode;
 
@@ -41,7 +46,11 @@ export type FigureDefinition<State, Actions extends ActionArgs<Actions>> = {
   readonly scenery?: 'line' | 'timeline';
   /** The path under `/embed/`. Defaults to the scenario's id. */
   readonly embed?: string;
-  /** One primary action and at most two more. */
+  /** Puts a Play button for this action before the others. It is then the primary action. */
+  readonly play?: ActionCall<Actions>;
+  /** The action that starts again, once there is nothing left to do. The status line offers it. */
+  readonly startAgain?: (frame: Frame<State>) => ActionCall<Actions> | false;
+  /** One primary action and at most two more. Each keeps its label and its meaning. */
   readonly Actions: Part<PartProps<State, Actions>>;
   /** The Options panel: settings and exact-value fields. */
   readonly Options?: Part<PartProps<State, Actions>>;

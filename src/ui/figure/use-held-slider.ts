@@ -18,8 +18,9 @@ export function useHeldSlider(container: RefObject<HTMLElement | null>): boolean
       if (type === 'keydown') timer = setTimeout(release, KEY_REST_MS);
     }
     const release = (): void => setHeld(false);
+    const lift = ({ isPrimary }: PointerEvent): void => void (isPrimary && release());
     for (const type of ['pointerdown', 'keydown']) container.current!.addEventListener(type, hold, options);
-    for (const type of ['pointerup', 'pointercancel']) addEventListener(type, release, options);
+    for (const type of ['pointerup', 'pointercancel'] as const) addEventListener(type, lift, options);
     return () => {
       listeners.abort();
       clearTimeout(timer);

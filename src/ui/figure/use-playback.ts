@@ -1,13 +1,13 @@
-import type { Exchange, Frame, Moment } from '#engine/replay/index.ts';
+import type { Exchange, Frame, Moment, Pause, PlayerPosition } from '#engine/replay/index.ts';
 import { useMotionValue, type MotionValue } from 'framer-motion';
-import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
+import { useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import { useReducedMotion } from '../use-page.ts';
 import { useTicker } from '../use-ticker.ts';
 import { useSpeed } from './playback-speed.ts';
 
 /** What playback needs to know about a frame. */
 export type Playable = Pick<Frame<unknown>, 'exchanges' | 'time'>;
-type Timing = Pick<Moment<unknown>, 'ms' | 'skipped'>;
+type Timing = Pick<Moment<unknown>, 'ms' | 'skipped' | 'lock'>;
 
 export interface Recording<F extends Playable> {
   /** The final frame. A new one starts playback if the action is a process and the reader is watching. */
@@ -15,11 +15,14 @@ export interface Recording<F extends Playable> {
   readonly moments: readonly (F & Timing)[];
   readonly isProcess: boolean;
   readonly isWatched: boolean;
+  /** Opens paused here instead of at the final frame. */
+  readonly pausedAt?: Pause | undefined;
 }
 
 /** The reader's position among an action's moments. The final frame comes after the last of them. */
 export interface Playback<F extends Playable> {
-  readonly frame: F & Pick<Timing, 'skipped'>;
+  /** When paused between two moments, this is the earlier one with the playhead's time. */
+  readonly frame: F & Pick<Timing, 'skipped' | 'lock'>;
   /** The commands that led to this frame, since the last frame that sent any. */
   readonly latestExchanges: readonly Exchange[];
   readonly index: number;
@@ -37,19 +40,34 @@ export interface Playback<F extends Playable> {
   readonly play: () => void;
   readonly pause: () => void;
   readonly seek: (index: number) => void;
+  /** The position at the time of the call, which moves on between renders. */
+  readonly locate: () => PlayerPosition;
 }
 
-export function usePlayback<F extends Playable>({ frame, moments, isProcess, isWatched }: Recording<F>): Playback<F> {
+interface Position<F> {
+  /** The final frame of the recording that this is a position in. */
+  readonly frame: F;
+  readonly index: number;
+  readonly isPlaying: boolean;
+  /** The playhead's time, if it is paused between two moments. */
+  readonly time?: number | undefined;
+}
+
+export function usePlayback<F extends Playable>(recording: Recording<F>): Playback<F> {
+  const { frame, moments, isProcess, isWatched, pausedAt } = recording;
   const end = moments.length;
   const isStill = useReducedMotion();
   const speed = useSpeed();
-  const [stored, setPosition] = useState({ frame, index: end, isPlaying: false });
+  const [stored, setPosition] = useState<Position<F>>({ frame, index: end, isPlaying: false });
   const [seeks, setSeeks] = useState(0);
   // A new final frame interrupts playback. Resetting during the render means that its ending is never painted first.
   let position = stored;
   if (stored.frame !== frame) {
     const isPlaying = end > 0 && isProcess && isWatched && !isStill;
-    position = { frame, index: isPlaying ? 0 : end, isPlaying };
+    position =
+      pausedAt && pausedAt.moment < end
+        ? { frame, index: pausedAt.moment, isPlaying: false, time: pausedAt.time }
+        : { frame, index: isPlaying ? 0 : end, isPlaying };
     setPosition(position);
   }
   const { index, isPlaying } = position;
@@ -61,14 +79,22 @@ export function usePlayback<F extends Playable>({ frame, moments, isProcess, isW
   const liveTime = useMotionValue(frame.time ?? 0);
   /** Time spent in the current moment, in ms at normal speed. */
   const elapsed = useRef(0);
+  const from = frameAt(index).time ?? 0;
+  const span = (frameAt(index + 1).time ?? from) - from;
+  /** A link can ask for any time, but the playhead stays within the moment. */
+  const pausedTime = position.time === undefined ? from : Math.min(Math.max(position.time, from), from + span);
   function moveWithinMoment(share: number): void {
-    const from = frameAt(index).time ?? 0;
     progress.set(end && (index + share) / end);
-    liveTime.set(from + ((frameAt(index + 1).time ?? from) - from) * share);
+    liveTime.set(from + span * share);
+  }
+  function findPause(): Pause {
+    const time = Math.floor(liveTime.get());
+    return time > from ? { moment: index, time } : { moment: index };
   }
   useLayoutEffect(() => {
-    elapsed.current = 0;
-    moveWithinMoment(0);
+    const share = span && (pausedTime - from) / span;
+    elapsed.current = share * (moments[index]?.ms ?? 0);
+    moveWithinMoment(share);
     // oxlint-disable-next-line react/exhaustive-deps -- pausing must not rewind the moment
   }, [frame, index, seeks]);
   const stage = useTicker<HTMLDivElement>(isPlaying, (ms) => {
@@ -78,10 +104,15 @@ export function usePlayback<F extends Playable>({ frame, moments, isProcess, isW
     else goTo(Math.min(index + 1, end), true);
   });
 
-  const { exchanges } = frameAt(index);
+  const current = frameAt(index);
+  const shown = useMemo(
+    () => (pausedTime > (current.time ?? 0) ? { ...current, time: pausedTime } : current),
+    [current, pausedTime],
+  );
+  const { exchanges } = current;
   const earlier = moments.findLast((moment) => moment.exchanges.length < exchanges.length);
   return {
-    frame: frameAt(index),
+    frame: shown,
     latestExchanges: exchanges.slice(earlier?.exchanges.length),
     index,
     end,
@@ -91,7 +122,8 @@ export function usePlayback<F extends Playable>({ frame, moments, isProcess, isW
     liveTime,
     stage,
     play: () => goTo(index < end ? index : 0, true),
-    pause: () => goTo(index, false),
+    pause: () => setPosition({ frame, index, isPlaying: false, time: findPause().time }),
+    locate: () => ({ pause: index < end ? findPause() : undefined, isPlaying }),
     seek(at) {
       goTo(at, false);
       setSeeks(seeks + 1);
