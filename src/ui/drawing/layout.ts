@@ -3,6 +3,9 @@ import type { Point, Rect } from './types.ts';
 
 type Side = 'top' | 'right' | 'bottom' | 'left' | 'centre';
 
+/** How far a scene keeps its text from the edges of the stage. */
+export const EDGE = 8;
+
 /** Shrinks a rectangle on every side, or by a different amount vertically. */
 export function inset({ x, y, width, height }: Rect, across: number, down = across): Rect {
   return { x: x + across, y: y + down, width: width - 2 * across, height: height - 2 * down };

@@ -40,10 +40,15 @@ export function placement(
   stage: StageSize,
 ): CSSProperties {
   return {
-    transform: `translate(${relativeX(x, stage)}, ${Math.round(y)}px)`,
+    transform: `translate(${offsetX(x, stage)}, ${Math.round(y)}px)`,
     ...(width !== undefined && { width: relativeX(Math.max(width, 0), stage) }),
     ...(height !== undefined && { height: `${Math.max(height, 0)}px` }),
   };
+}
+
+/** A horizontal position as CSS. Once the stage is measured it is in whole pixels, because a fraction blurs text. */
+export function offsetX(px: number, stage: StageSize & { readonly isMeasured?: boolean }): string {
+  return stage.isMeasured ? `${Math.round(px)}px` : relativeX(px, stage);
 }
 
 /** A horizontal length as CSS that scales with the stage. */

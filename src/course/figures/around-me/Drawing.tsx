@@ -13,7 +13,7 @@ import { Page } from './Page.tsx';
 import { isMissing, NAMES, type AroundActions, type AroundState } from './scenario.ts';
 import './around-me.css';
 
-export const HEIGHT = { wide: 464, narrow: 417 };
+export const HEIGHT = { wide: 424, narrow: 417 };
 const TOP = 34;
 const BOTTOM = 8;
 /** How many negative indexes are drawn above the board. */

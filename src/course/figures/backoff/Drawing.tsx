@@ -10,7 +10,7 @@ import { Hops } from '../shared/drawings/Hops.tsx';
 import { belowService, Outage } from '../shared/drawings/Outage.tsx';
 import { JOB, retriesOf, type BackoffActions, type BackoffState } from './scenario.ts';
 
-export const HEIGHT = { wide: 440, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 /** How far below the floor's edge each row starts, in px. */
 const ROWS = { waits: 27, lateness: 55, verdict: 62, axis: 98, end: 128 };
 /** The room that the job and its name need beside and above its feet. */

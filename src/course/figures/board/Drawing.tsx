@@ -11,7 +11,7 @@ import { usePhases } from '../shared/drawings/use-phases.ts';
 import { POINTS, type BoardActions, type BoardState } from './scenario.ts';
 import './board.css';
 
-export const HEIGHT = { wide: 452, narrow: 378 };
+export const HEIGHT = { wide: 424, narrow: 378 };
 /** Where the rows, the arrow, the players and the bars start, and the room after the longest bar, in px. */
 const WIDE = { top: 66, arrow: 18, names: 78, bars: 182, margin: 16, maxScale: 1 };
 const NARROW = { top: 58, arrow: 7, names: 56, bars: 134, margin: 6, maxScale: 0.78 };

@@ -1,4 +1,4 @@
-import { Ghost, Job, useLanded } from '#ui/drawing/cast/index.ts';
+import { Ghost, Job, useLanded, stateWhileWaiting } from '#ui/drawing/cast/index.ts';
 import { Dot, Label, Slot, TimedPath } from '#ui/drawing/index.ts';
 import { Fragment, type ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
@@ -84,7 +84,7 @@ export function Rows({
                 x={x(taken ?? slot)}
                 y={y(slot)}
                 scale={scale}
-                state={taken === undefined ? 'waiting' : taken > slot ? 'late' : punctual}
+                state={taken === slot ? punctual : stateWhileWaiting((taken ?? time) - slot)}
                 move={{ instant: !isMidway, ms: 300 }}
               />
             ) : (

@@ -17,7 +17,7 @@ import { nameOf, type RaceActions, type RaceState } from './scenario.ts';
  * and all that comes back is a number: 1 for the winner and 0 for the loser. A worker that runs its copy sends the
  * customer a charge, and the verdict follows when that has landed.
  */
-export function Drawing({ frame, act, isMidway, ...stage }: DrawingProps<RaceState, RaceActions>): ReactNode {
+export function Drawing({ frame, act, ...stage }: DrawingProps<RaceState, RaceActions>): ReactNode {
   const { state, keys } = frame;
   const { race } = state;
   const due = keys.sortedSet(KEY);
@@ -32,12 +32,15 @@ export function Drawing({ frame, act, isMidway, ...stage }: DrawingProps<RaceSta
     );
     const copies = layout.stations.map(({ jobAt }, worker) => {
       const progress = holdings(race, worker, state.isReplyPending).get(id);
+      // Only the worker that removes the job from Redis has the job itself.
+      const isCopy = progress !== 'owned' && progress !== 'ran';
       return (
         progress && (
           <Job
             key={`${id} ${nameOf(worker)}`}
             name={id}
-            label={hasRoom && !stage.isNarrow && race.rule !== 'script' ? `${id} (copy)` : id}
+            label={isCopy && race.jobs === 1 ? `${id} (copy)` : id}
+            isCopy={isCopy}
             state={LOOKS[progress].job}
             move={{ from, isEmerging: true, route: layout.routes.job, ms: 750 }}
             {...jobAt(slot)}
@@ -64,7 +67,7 @@ export function Drawing({ frame, act, isMidway, ...stage }: DrawingProps<RaceSta
             <RaceWorker
               key={nameOf(index)}
               {...{ state, index, layout }}
-              canStep={isMidway || isOver(race) || hasTurn(race, index)}
+              canStep={isOver(race) || hasTurn(race, index)}
               onStep={() => act('step', index)}
             />
           ))}

@@ -2,7 +2,7 @@ import { CUSTOMER_SIZE, drop, hop, JOB_SIZE, over, WORKER_SIZE, type Route } fro
 import type { Point, Rect, StageSize } from '#ui/drawing/index.ts';
 import type { Race } from './race.ts';
 
-export const HEIGHT = { wide: 440, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 
 const WIDE = { scale: 1.25, jobScale: 1.1, trayWidth: 196, trayHeight: 120, button: 32, margin: 12, line: 26 };
 const NARROW = { scale: 0.86, jobScale: 0.8, trayWidth: 136, trayHeight: 90, button: 44, margin: 5, line: 21 };

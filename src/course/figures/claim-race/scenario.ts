@@ -254,6 +254,7 @@ export const claimRace: Scenario<RaceState, RaceActions> = {
       sentence: '`pay` is due, and two workers are about to look for it.',
     };
   },
+  interrupt: ({ state }) => ({ ...state, isReplyPending: false }),
   actions: {
     turn: { params: [whole(0, MAX_WORKERS - 1)], run: turn },
     step: { params: [whole(0, MAX_WORKERS - 1)], run: step },
@@ -269,7 +270,7 @@ export const claimRace: Scenario<RaceState, RaceActions> = {
     },
     survey: { params: [], run: tryAll },
     open: { params: [whole(1, MAX_ORDERS)], run: open },
-    finish: { params: [], run: finish },
+    finish: { params: [], continuesOnRepeat: true, run: finish },
     again: { params: [], run: again },
     order: { params: [oneOf(['ignore', 'obey', 'script']), whole(1, MAX_ORDERS)], run: runOrder },
   },

@@ -1,4 +1,4 @@
-import type { JobState, Mood } from '#ui/drawing/cast/index.ts';
+import { stateOnceTaken, stateWhileWaiting, type Mood } from '#ui/drawing/cast/index.ts';
 import { KeyList, TimedText } from '#ui/drawing/index.ts';
 import {
   TimelineScene,
@@ -23,7 +23,7 @@ import {
 import type { ClockActions } from './scenario.ts';
 import { listSleeps } from './sleeps.ts';
 
-export const HEIGHT = { wide: 472, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 
 const format = (second: number): string => clockTime(Math.floor(second) * 1000);
 const TICKS: readonly Tick[] = range(FIRST_SECOND, LAST_SECOND + 1, 60).map((time) => ({
@@ -41,10 +41,6 @@ const MOODS: Readonly<Record<Activity, Mood>> = {
 /** With 10,000 jobs, screen readers get this many on each side of now. */
 const LISTED = 6;
 
-/** The one rule for faces on the timeline: a job gets unhappier the longer it is overdue. @param late in seconds */
-const stateAfter = (late: number): JobState =>
-  late < 0 ? 'waiting' : late < 20 ? 'ready' : late < 120 ? 'late' : 'starved';
-
 /** Counts the late jobs and the punctual ones, each above their part of the axis. */
 function judge(claimed: readonly ClaimedJob[]): TimedVerdict[] {
   return [true, false].flatMap((isLate) => {
@@ -60,8 +56,9 @@ function judge(claimed: readonly ClaimedJob[]): TimedVerdict[] {
  * a dot on the axis. Each sleep is an arc under the axis: a fixed one overshoots, and a timed one lands on a due time.
  */
 export function Drawing({ frame, act, isMidway, width }: DrawingProps<ClockState, ClockActions>): ReactNode {
-  const { state, keys } = frame;
-  const { scoring, size, now, due, worker, claimed, lateness, claimedAt } = state;
+  // A pause can leave the clock between two moments, so the time comes from the frame.
+  const { state, keys, time: now = state.now } = frame;
+  const { scoring, size, due, worker, claimed, lateness, claimedAt } = state;
   const members = keys.sortedSet(keyOf(scoring));
   const dues = useMemo(() => members.map(({ score }) => timeOf(score, scoring) / 1000), [members, scoring]);
 
@@ -78,7 +75,7 @@ export function Drawing({ frame, act, isMidway, width }: DrawingProps<ClockState
   const toJob = (second: number, rank: number): TimedJob => ({
     member: members[rank]!.member,
     due: second,
-    state: stateAfter(now - second),
+    state: stateWhileWaiting((now - second) * 1000),
     detail: describe(second, rank),
   });
   const finished = claimed.map((member, age): ClaimedJob => {
@@ -89,7 +86,7 @@ export function Drawing({ frame, act, isMidway, width }: DrawingProps<ClockState
       member,
       due: claimedAt[age]! - late,
       claimedAt: claimedAt[age]!,
-      state: late > 0 ? 'late' : 'finished',
+      state: stateOnceTaken(lateness[age]!),
       detail,
     };
   });
@@ -117,7 +114,7 @@ export function Drawing({ frame, act, isMidway, width }: DrawingProps<ClockState
         name={keyOf(scoring)}
         label={size === 'few' ? 'Delayed jobs, earliest first' : 'The jobs nearest to now'}
         members={size === 'few' ? members : members.slice(first, due + LISTED)}
-        marks={(_, index) => ({ due: first + index < due, head: first + index === due })}
+        marks={(_, index) => ({ due: first + index < due, head: first + index === 0 })}
         describe={(_, index) => {
           const second = dues[first + index]!;
           return second < now ? `${format(second)}, ${describeLateness(now - second, false)}` : format(second);

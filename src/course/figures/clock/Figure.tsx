@@ -9,12 +9,7 @@ type Props = PartProps<ClockState, ClockActions>;
 
 function Actions({ frame: { state }, act }: Props): ReactNode {
   return (
-    <>
-      <Button main onClick={() => act('play')}>
-        Play
-      </Button>
-      <Button onClick={() => act('claim')}>{state.worker === 'crashed' ? 'Restart worker' : 'Claim due jobs'}</Button>
-    </>
+    <Button onClick={() => act('claim')}>{state.worker === 'crashed' ? 'Restart worker' : 'Claim due jobs'}</Button>
   );
 }
 
@@ -60,6 +55,7 @@ export default defineFigure(clock, {
   scenery: 'timeline',
   height: HEIGHT,
   Drawing,
+  play: ['play'],
   Actions,
   Options,
 });

@@ -52,8 +52,9 @@ export function lastCheck({ pauses }: Pick<ClockState, 'pauses'>): number {
   return pauses.at(-1)?.to ?? START_SECOND - FIXED_SLEEP;
 }
 
-/** Sets the clock, and forgets the pauses that have not ended by then. */
-export function withTime(state: ClockState, now: number): ClockState {
+/** Sets the clock, but never to before the last claim, and forgets the pauses that have not ended by then. */
+export function withTime(state: ClockState, wanted: number): ClockState {
+  const now = Math.max(wanted, state.claimedAt[0] ?? wanted);
   return { ...state, now, pauses: state.pauses.filter(({ to }) => to <= now) };
 }
 
@@ -105,19 +106,18 @@ export function fill(
   return read(send, { scoring, size, now, worker, claimed: [], lateness: [], claimedAt: [], pauses: [] });
 }
 
-/** The first job that is not due yet. */
-export function readNext(send: Send, settings: Settings): ScoredMember | undefined {
-  const [key, , max] = dueRange(settings);
-  return scoredMembers(send('ZRANGEBYSCORE', key, `(${max}`, '+inf', 'WITHSCORES', 'LIMIT', 0, 1))[0];
+/** The first job that is not due yet. Once the worker has claimed the due ones, that is the head. */
+export function readNext(send: Send, { scoring, due }: Pick<ClockState, 'scoring' | 'due'>): ScoredMember | undefined {
+  return scoredMembers(send('ZRANGE', keyOf(scoring), due, due, 'WITHSCORES'))[0];
 }
 
 /** Compares the set with the clock. */
 export function read(send: Send, settings: Settings): Result<ClockState> {
-  const nextWake = readNext(send, settings);
   const due =
     settings.size === 'few'
       ? (send('ZRANGEBYSCORE', ...dueRange(settings)) as string[]).length
       : Number(send('ZCOUNT', ...dueRange(settings)));
+  const nextWake = readNext(send, { ...settings, due });
   const crash = settings.worker === 'crashed' ? ' The worker has crashed, so nothing runs.' : '';
   return {
     state: { ...settings, due, nextWake },

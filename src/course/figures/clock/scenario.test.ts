@@ -16,10 +16,29 @@ const scores = (link: string): number[] => {
 
 test('due is what stands at or left of now, and the next wake is the first to the right', () => {
   const frame = at('1.now-1706648550');
-  expect(frame.exchanges.at(-1)?.reply).toEqual(['welcome', 'invoice']);
+  expect(frame.exchanges[0]?.reply).toEqual(['welcome', 'invoice']);
   expect(frame.state.due).toBe(2);
   expect(frame.state.nextWake?.member).toBe('digest');
   expect(frame.sentence).toBe('It is 21:02:30, and 2 jobs are due.');
+});
+
+test('the worker looks up its sleep with the lesson’s command', () => {
+  expect(at('1.claim').exchanges.at(-1)).toEqual({
+    command: ['ZRANGE', 'delayed_queue', '0', '0', 'WITHSCORES'],
+    reply: ['digest', '1706648640'],
+  });
+});
+
+test('the clock stops at the last claim when it is dragged back', () => {
+  const { state, sentence } = at('1.claim.drag-1706648400');
+  expect(state.now).toBe(1_706_648_595);
+  expect(sentence).toBe('The clock can’t go back before the last claim, at 21:03:15.');
+});
+
+test('interrupting Play keeps the jobs that were waiting and the time on the clock', () => {
+  const { state, keys } = at('1.play._pause-1-1706648620.move-backup-1706648630');
+  expect(state).toMatchObject({ now: 1_706_648_620, worker: 'asleep', claimed: ['invoice', 'welcome'] });
+  expect(keys.sortedSet('delayed_queue').map(({ member }) => member)).toEqual(['backup', 'digest', 'report', 'survey']);
 });
 
 test('before the first job nothing is due, after the last there is no next wake', () => {
@@ -115,8 +134,8 @@ test.each(['seconds', 'echomq'] as const)(
     for (const now of [FIRST_SECOND, FIRST_SECOND + 180, FIRST_SECOND + 300, LAST_SECOND]) {
       replay.act('now', now);
       const { state, exchanges } = replay.view().frame;
-      expect(exchanges.map(({ command }) => command[0])).toEqual(['ZRANGEBYSCORE', 'ZCOUNT']);
-      const [next, due] = await real.pipeline(exchanges.map(({ command }) => command));
+      expect(exchanges.map(({ command }) => command[0])).toEqual(['ZCOUNT', 'ZRANGE']);
+      const [due, next] = await real.pipeline(exchanges.map(({ command }) => command));
       expect(state.due).toBe(due);
       expect(scoredMembers(next!)).toEqual(state.nextWake ? [state.nextWake] : []);
       expect(members[state.due]).toEqual(state.nextWake);

@@ -32,7 +32,12 @@ export type ClockActions = {
 const TIME = whole(FIRST_SECOND, LAST_SECOND);
 
 function setClock({ send, state }: ActionContext<ClockState>, now: number): Result<ClockState> {
-  return read(send, withTime(state, now));
+  const result = read(send, withTime(state, now));
+  if (result.state.now === now) return result;
+  return {
+    ...result,
+    sentence: `The clock can’t go back before the last claim, at ${clockTime(result.state.now * 1000)}.`,
+  };
 }
 
 /** Like `setClock`, but an empty set gets its jobs back, so that there is always something to drag the clock past. */
@@ -72,6 +77,8 @@ export const clock: Scenario<ClockState, ClockActions> = {
   watch: ({ scoring }) => [keyOf(scoring)],
   now: ({ now }) => now * 1000,
   start: (context) => fill(context, { scoring: 'seconds', size: 'few', now: START_SECOND, worker: 'asleep' }),
+  interrupt: ({ prepare, state }, now) =>
+    read(prepare, { ...state, now, worker: state.worker === 'crashed' ? 'crashed' : 'asleep' }).state,
   actions: {
     now: { params: [TIME], continuous: true, run: setClock },
     drag: { params: [TIME], continuous: true, run: dragClock },
@@ -87,7 +94,7 @@ export const clock: Scenario<ClockState, ClockActions> = {
       run: (context, size) => fill(context, { ...context.state, size }),
     },
     claim: { params: [], run: claim },
-    play: { params: [], run: play },
+    play: { params: [], continuesOnRepeat: true, run: play },
     worker: {
       params: [oneOf({ asleep: 'Healthy', crashed: 'Crashed' })],
       run: ({ send, state }, worker) => read(send, { ...state, worker }),

@@ -17,7 +17,11 @@ test.each([
     ['fixed sleep 180 s (lost)', 'slept 45 s (due)', 'slept 150 s (due)', 'slept 90 s (due)'],
   ],
   ['lengthens the sleep as the clock is dragged', '1.drag-1706648700', ['asleep 285 s (lost)']],
-  ['forgets the sleeps that the clock is dragged back over', '1.claim.drag-1706648430', ['asleep 15 s (muted)']],
+  [
+    'forgets the sleeps that the clock is dragged back over',
+    '1.drag-1706648450.claim.drag-1706648430',
+    ['asleep 15 s (muted)'],
+  ],
   ['shows no sleep before the worker’s first check', '1.drag-1706648400', []],
   ['does not call a crash a sleep', '1.worker-crashed.play.claim', ['down 585 s (lost)']],
 ])('%s', (_, link, expected) => expect(sleepsAfter(link)).toEqual(expected));

@@ -12,7 +12,7 @@ import type { MonitorActions } from './scenario.ts';
 import { TIMES } from './simulation.ts';
 import { WorkerRow } from './WorkerRow.tsx';
 
-export const HEIGHT = { wide: 470, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 
 const WIDE = { gutter: 96, margin: 12, shelf: 44, chartHeight: 176 };
 const NARROW = { gutter: 80, margin: 4, shelf: 26, chartHeight: 144 };

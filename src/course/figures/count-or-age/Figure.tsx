@@ -14,12 +14,10 @@ export default defineFigure(countOrAge, {
   scenery: 'timeline',
   height: HEIGHT,
   Drawing,
-  Actions({ frame, act }) {
-    const { isKilled } = frame.state.settings;
-    return (
-      <Button main style={{ minWidth: '9.5em' }} onClick={() => act(isKilled ? 'spare' : 'kill')}>
-        {isKilled ? 'Start again' : 'Kill the worker'}
-      </Button>
-    );
-  },
+  startAgain: ({ state }) => state.settings.isKilled && ['spare'],
+  Actions: ({ act }) => (
+    <Button main onClick={() => act('kill')}>
+      Kill the worker
+    </Button>
+  ),
 });

@@ -12,7 +12,7 @@ import { judge, Queue } from './Queue.tsx';
 import { arrivals, FIRST, RULER_MS, RULER_START, SECOND } from './scenario.ts';
 import type { CounterOrTimestampActions, CounterOrTimestampState } from './scenario.ts';
 
-export const HEIGHT = { wide: 472, narrow: 424 };
+export const HEIGHT = { wide: 424, narrow: 424 };
 /** `pitch` is the least distance between the two jobs. */
 const WIDE = { axis: 116, scale: 1, pitch: 84, margin: 12 };
 const NARROW = { axis: 100, scale: 0.8, pitch: 46, margin: 5 };

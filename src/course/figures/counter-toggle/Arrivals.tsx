@@ -10,7 +10,8 @@ export function Arrivals({
   spots,
   arrivals,
   isSettled,
-}: LineGeometry & { readonly isSettled: boolean }): ReactNode {
+  isRefilled,
+}: LineGeometry & { readonly isSettled: boolean; readonly isRefilled: boolean | undefined }): ReactNode {
   const queued = spots.filter(({ zone }) => zone === 'set');
   const isOvertaken = queued[0]?.member !== arrivals[0]!.member;
   const tone = useLanded<Tone>(queued.length > 0 && isOvertaken ? 'lost' : isSettled ? 'success' : 'muted');
@@ -18,6 +19,8 @@ export function Arrivals({
     <div aria-hidden="true">
       <Label x={measures.worker.x} y={measures.arrivalsY - measures.jobScale * 27 - 9} anchor="middle" strong>
         Added
+        <br />
+        {isRefilled && 'again'}
       </Label>
       {arrivals.map((start, index) => {
         const spot = queued.find(({ member }) => member === start.member);

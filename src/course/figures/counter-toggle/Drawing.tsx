@@ -1,6 +1,7 @@
 import { MAIL } from '#engine/queue/index.ts';
 import { toText } from '#engine/redis/index.ts';
 import {
+  Ghost,
   hop,
   JOB_SIZE,
   Sprite,
@@ -11,7 +12,7 @@ import {
   Verdict,
   type Outcome,
 } from '#ui/drawing/cast/index.ts';
-import type { Point } from '#ui/drawing/index.ts';
+import { Label, type Point } from '#ui/drawing/index.ts';
 import { Formula, LineScene, topOf, type LineGeometry } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
@@ -31,17 +32,21 @@ const VERDICTS: Readonly<Record<CounterToggleState['counter'], Outcome>> = {
   on: { text: 'Arrival order', caption: 'The scores rise', tone: 'success' },
 };
 
+const REFILLING: Outcome = { text: 'Adding again', caption: 'to an empty queue', tone: 'ink' };
+
 /**
  * Each job drops from the row of arrivals to the back of the line. With the counter on, a stamp flies to it first, and
  * it stays there. With it off, the job pauses while the names are compared, and then hops over those that sort later.
  */
 export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleActions>): ReactNode {
   const { frame, act, isMidway, width, height } = props;
-  const { counter, arrivals, comparing } = frame.state;
+  const { counter, arrivals, comparing, isRefilled } = frame.state;
   const order = membersOf(frame.keys);
   const issued = Number(frame.keys.string(MAIL.pc) ?? 0);
   const isOn = counter === 'on';
   const settled = order.filter((member) => member !== comparing);
+
+  const isRefilling = isRefilled && frame.exchanges[0]?.command[0] === 'DEL';
 
   const hasColumn = width >= COLUMN.from;
   const middle = width - COLUMN.width / 2 - 14;
@@ -66,13 +71,15 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
       >
         {(line) => (
           <>
-            <Arrivals {...line} isSettled={!isMidway} />
+            <Arrivals {...line} isSettled={!isMidway} isRefilled={isRefilled} />
+            {order.length + issued === 0 && <Deleted {...line} />}
             {issued > order.length && <FlyingStamp key={issued} {...line} number={issued} from={display} />}
             <Comparison {...line} order={order} comparing={comparing} />
-            {!isMidway && (
+            {(!isMidway || isRefilling) && (
               <Verdict
-                {...VERDICTS[counter]}
-                {...(width < 300 && !isOn && { text: 'Name order' })}
+                key={String(isMidway)}
+                {...(isMidway ? REFILLING : VERDICTS[counter])}
+                {...(width < 300 && !isOn && !isMidway && { text: 'Name order' })}
                 {...(hasColumn
                   ? { x: middle, y: line.measures.floor - 92, anchor: 'middle' }
                   : { x: 8, y: 8, anchor: 'start' })}
@@ -82,6 +89,22 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
         )}
       </LineScene>
     </>
+  );
+}
+
+/** The outlines of the jobs that were in the line before it was emptied. */
+function Deleted({ arrivals, measures: { floor, jobHeight, jobScale } }: LineGeometry): ReactNode {
+  return (
+    <div aria-hidden="true">
+      <Label x={(arrivals[0]!.x + arrivals.at(-1)!.x) / 2} y={floor - jobHeight - 6} anchor="middle" strong>
+        old jobs deleted
+      </Label>
+      {arrivals.map(({ member, x }) => (
+        <Ghost key={member} x={x} y={floor} scale={jobScale}>
+          ✗
+        </Ghost>
+      ))}
+    </div>
   );
 }
 

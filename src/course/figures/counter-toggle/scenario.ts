@@ -17,7 +17,9 @@ export interface CounterToggleState {
   /** Job names as byte strings, in arrival order. */
   readonly arrivals: readonly string[];
   /** The job whose name Redis is comparing with the others’. */
-  readonly comparing?: string;
+  readonly comparing?: string | undefined;
+  /** Set once the switch has emptied the queue, so that the jobs in it have been added again. */
+  readonly isRefilled?: true;
 }
 
 export type CounterToggleActions = {
@@ -31,20 +33,26 @@ const MAX_JOBS = 5;
 export const MAX_NAME_LENGTH = 12;
 
 /** How long each part of adding a job is shown, in ms. */
-const PACE = { lineUp: 700, stamp: 950, drop: 750, compare: 1500, overtake: 1100 };
+const PACE = { empty: 1400, lineUp: 700, stamp: 950, drop: 750, compare: 1500, overtake: 1100 };
 const VERDICTS: Readonly<Record<Counter, string>> = {
   off: 'All the scores are equal, so Redis orders the jobs by name.',
-  on: 'Each job has a higher score than the one before, so they run in the order they were added.',
+  on: 'Added again with the counter, each job has a higher score than the last, so they keep their order.',
 };
 
-type Context = Pick<ActionContext<unknown>, 'send' | 'prepare' | 'moment'>;
+type Context = Pick<ActionContext<CounterToggleState>, 'send' | 'prepare' | 'moment'>;
 
 /** Names that the reader typed stay out of sentences, where a backtick would be read as markup. */
 const nameOf = (id: string): string => (INITIAL_JOBS.includes(id) ? code(id) : 'Your job');
 
 /** Gives a job the next number, and adds it. @returns the moment in which it joins the set */
-function addNumbered({ send, moment }: Context, state: CounterToggleState, id: string): MomentSpec<CounterToggleState> {
-  const number = Number(send('INCR', MAIL.pc));
+function addNumbered(
+  { send, prepare, moment }: Context,
+  state: CounterToggleState,
+  id: string,
+): MomentSpec<CounterToggleState> {
+  const number = state.arrivals.indexOf(id) + 1;
+  // If the reader interrupted this step, the job may already have its number.
+  if (Number(prepare('GET', MAIL.pc)) < number) send('INCR', MAIL.pc);
   moment({ state, sentence: `${nameOf(id)} takes number ${number}, and adds it to its score.`, ms: PACE.stamp });
   send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, number), id);
   return { state, ms: PACE.drop };
@@ -68,16 +76,24 @@ function addTied(
 
 const ADDERS = { on: addNumbered, off: addTied };
 
+/** Adds those of the jobs that are not in the set yet. */
+function addWaiting(context: Context, state: CounterToggleState, jobs: readonly string[]): void {
+  for (const id of jobs)
+    if (context.prepare('ZSCORE', MAIL.prioritized, id) === null)
+      context.moment(ADDERS[state.counter](context, state, id));
+}
+
 /** Starts from an empty set, because a job that had no number would run ahead of every job that had one. */
 function addAll(context: Context, state: CounterToggleState): Result<CounterToggleState> {
   const { counter, arrivals } = state;
   context.send('DEL', MAIL.prioritized, MAIL.pc);
-  context.moment({ state, sentence: `The same jobs are added again, with the counter ${counter}.`, ms: PACE.lineUp });
-  for (const id of arrivals) context.moment(ADDERS[counter](context, state, id));
+  const sentence = 'The switch can’t change jobs that are already queued, so they are deleted and added again.';
+  context.moment({ state, sentence, ms: PACE.empty });
+  addWaiting(context, state, arrivals);
   return { state, sentence: VERDICTS[counter] };
 }
 
-function start({ send }: Context): Result<CounterToggleState> {
+function start({ send }: Pick<Context, 'send'>): Result<CounterToggleState> {
   for (const id of INITIAL_JOBS) send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, 0), id);
   return { state: { counter: 'off', arrivals: INITIAL_JOBS }, sentence: VERDICTS.off };
 }
@@ -92,10 +108,14 @@ export function problemWithName({ arrivals }: CounterToggleState, name: string):
 function add(context: ActionContext<CounterToggleState>, name: string): Result<CounterToggleState> {
   const { prepare, moment, state } = context;
   const problem = problemWithName(state, name);
-  if (problem) return { state, sentence: problem };
+  if (problem) {
+    addWaiting({ ...context, moment: (spec) => moment({ ...spec, sentence: problem }) }, state, state.arrivals);
+    return { state, sentence: problem };
+  }
   const id = toBytes(name);
   const added = { ...state, arrivals: [...state.arrivals, id] };
   moment({ state: added, sentence: `Your job arrives ${ordinal(added.arrivals.length)}.`, ms: PACE.lineUp });
+  addWaiting(context, added, state.arrivals);
   ADDERS[state.counter](context, added, id);
   const rank = Number(prepare('ZRANK', MAIL.prioritized, id));
   const reason = state.counter === 'on' ? 'it has the highest arrival number' : 'that is where its name sorts';
@@ -112,10 +132,11 @@ export const counterToggle: Scenario<CounterToggleState, CounterToggleActions> =
   id: 'counter-toggle',
   watch: () => [MAIL.prioritized, MAIL.pc],
   start,
+  interrupt: ({ state }) => ({ ...state, comparing: undefined }),
   actions: {
     counter: {
       params: [oneOf(['on', 'off'])],
-      run: (context, counter) => addAll(context, { ...context.state, counter }),
+      run: (context, counter) => addAll(context, { ...context.state, counter, isRefilled: true }),
     },
     add: { params: [{ ...oneOf<string>(['Zulu', '10', 'mid']), maxLength: MAX_NAME_LENGTH }], run: add },
   },

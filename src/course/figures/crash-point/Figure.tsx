@@ -14,9 +14,12 @@ export default defineFigure(crashPoint, {
   height: HEIGHT,
   Drawing,
   Actions: ({ frame: { state }, act }) => (
-    <Button main style={{ minWidth: '10.5em' }} onClick={() => act('next')}>
-      {state.phase === 'ready' ? 'Crash worker A' : 'Next crash point'}
-    </Button>
+    <>
+      <Button main onClick={() => (state.phase === 'ready' ? act('next') : act('try', state.method, state.crash))}>
+        Crash worker A
+      </Button>
+      <Button onClick={() => act('next')}>Next crash point</Button>
+    </>
   ),
   Options: ({ frame: { state }, act }) => (
     <>

@@ -2,7 +2,7 @@ import type { Rect, StageSize } from '#ui/drawing/index.ts';
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import { STEPS } from './scenario.ts';
 
-export const HEIGHT = { wide: 470, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 
 /** The heights of the two tracks, of the row between them and of the verdict, and then the sizes of the cast. */
 const WIDE = {

@@ -11,7 +11,7 @@ import { layOut, weekendOf } from './layout.ts';
 import { HALF_HOUR, shownIds, spanOf, type CronOrIntervalActions, type CronOrIntervalState } from './scenario.ts';
 import { Schedule } from './Schedule.tsx';
 
-export const HEIGHT = { wide: 472, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 /** The height of a row's title, in px. */
 const TITLE = 26;
 
@@ -54,7 +54,6 @@ export function Drawing({
   return (
     <>
       <Clock
-        now={state.now / 1000}
         measures={layout}
         format={(second) => berlinHour(second * 1000)}
         caption={(second) => berlinDay(second * 1000)}

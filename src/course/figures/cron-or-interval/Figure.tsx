@@ -11,9 +11,8 @@ function Actions({ frame: { state, keys }, act }: Props): ReactNode {
   const { to } = spanOf(state.change);
   return (
     <>
-      {/* Choosing the same clock change rewinds to its Saturday. */}
-      <Button main onClick={() => (state.now === to ? act('change', state.change) : act('day'))}>
-        {state.now === to ? 'Start again' : 'Next day'}
+      <Button main disabled={state.now === to} onClick={() => act('day')}>
+        Next day
       </Button>
       <Button disabled={keys.sortedSet(MAIL.repeat)[0]!.score > to} onClick={() => act('next')}>
         Next run
@@ -55,6 +54,8 @@ export default defineFigure(cronOrInterval, {
   scenery: 'timeline',
   height: HEIGHT,
   Drawing,
+  // Choosing the same clock change rewinds to its Saturday.
+  startAgain: ({ state: { now, change } }) => now === spanOf(change).to && ['change', change],
   Actions,
   Options,
 });

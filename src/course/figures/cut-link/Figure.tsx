@@ -6,22 +6,16 @@ import { HEIGHT } from './layout.ts';
 import type { CutState } from './outcome.ts';
 import { cutLink, type CutActions } from './scenario.ts';
 
-/** As wide as the two endings together, so that the row always wraps in the same way. */
-const ALONE = { minWidth: 'min(14em, 80cqw)' };
-
 function Actions({ act, frame }: PartProps<CutState, CutActions>): ReactNode {
   const { setup, ending } = frame.state.settings;
-  const isChoosing = setup !== 'healthy' && !ending;
   return (
     <>
-      <Button
-        main
-        style={isChoosing ? undefined : ALONE}
-        onClick={() => (ending ? act('again') : act('end', 'failover'))}
-      >
-        {ending ? 'Start again' : isChoosing ? 'Fail over' : 'Cut a link and fail over'}
+      <Button main onClick={() => act('end', 'failover')}>
+        Fail over
       </Button>
-      {isChoosing && <Button onClick={() => act('end', 'reconnect')}>Reconnect</Button>}
+      <Button disabled={setup === 'healthy' && !ending} onClick={() => act('end', 'reconnect')}>
+        Reconnect
+      </Button>
     </>
   );
 }
@@ -35,5 +29,6 @@ export default defineFigure(cutLink, {
   scenery: 'timeline',
   height: HEIGHT,
   Drawing,
+  startAgain: ({ state }) => Boolean(state.settings.ending) && ['again'],
   Actions,
 });

@@ -3,7 +3,7 @@ import { anchor, type Point, type Rect, type StageSize } from '#ui/drawing/index
 import type { Server } from './outcome.ts';
 import type { Link } from './simulation.ts';
 
-export const HEIGHT = { wide: 490, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 
 const WIDE = {
   margin: 12,

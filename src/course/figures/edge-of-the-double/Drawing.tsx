@@ -23,7 +23,7 @@ import { PriorityTrack } from './PriorityTrack.tsx';
 import { counterOf, exactScoreOf, JOBS, tiesWithAnother, type EdgeActions, type EdgeState } from './scenario.ts';
 import { BREAK, formatOffset, Rungs, Stair } from './Staircase.tsx';
 
-export const HEIGHT = { wide: 472, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 /** `top` and `foot` are the ends of the staircase, and the worker stands in the `gutter`. */
 const SIZES = {
   wide: { top: 178, foot: 346, floor: 406, gutter: 104, margin: 14, worker: { x: 40, scale: 0.85 } },

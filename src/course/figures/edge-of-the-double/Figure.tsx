@@ -13,10 +13,11 @@ export default defineFigure(edgeOfTheDouble, {
   scenery: 'line',
   height: HEIGHT,
   Drawing,
+  startAgain: ({ state }) => state.tier === TIERS.max && ['tier', MAX_PRIORITY],
   Actions: ({ frame, act }) => (
     <>
-      <Button main onClick={() => (frame.state.tier === TIERS.max ? act('tier', MAX_PRIORITY) : act('next'))}>
-        {frame.state.tier === TIERS.max ? 'Start again' : 'Priority + 1'}
+      <Button main disabled={frame.state.tier === TIERS.max} onClick={() => act('next')}>
+        Priority + 1
       </Button>
       <Switch checked={frame.state.reach > 0} onChange={(isOn) => (isOn ? act('overflow') : act('counters', 'start'))}>
         Counter at 2³²

@@ -1,7 +1,7 @@
 import { over, WORKER_SIZE, type Route } from '#ui/drawing/cast/index.ts';
 import type { Point, Rect, StageSize } from '#ui/drawing/index.ts';
 
-export const HEIGHT = { wide: 460, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 export const COLUMNS = 4;
 /** The floor holds the retention control. */
 const FLOOR_DEPTH = 56;

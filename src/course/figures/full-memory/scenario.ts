@@ -206,6 +206,8 @@ export const fullMemory: Scenario<MemoryState, MemoryActions> = {
       state = addJob({ ...context, send: prepare, moment: () => undefined, state });
     return report(send, state, `${FINISHED_AT_START} jobs have finished, but they are all still in memory.`);
   },
+  // The worker finishes the job that it is running.
+  interrupt: ({ prepare, state: { incoming, ...state } }) => (incoming ? complete(prepare, state, incoming) : state),
   actions: {
     add: { params: [], run: addBatch },
     clean: {

@@ -10,7 +10,7 @@ import { FOLLOWED, type Traffic } from './service.ts';
 import { MARGIN, Stampede } from './Stampede.tsx';
 import './herd.css';
 
-export const HEIGHT = { wide: 472, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 /** Where each crowd stands, where the slider is, and how far below a crowd its chart ends, in px. */
 const SIZES = {
   wide: { upper: 112, railY: 237, lower: 338, depth: 100 },

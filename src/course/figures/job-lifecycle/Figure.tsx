@@ -14,10 +14,11 @@ export default defineFigure(jobLifecycle, {
   scenery: 'timeline',
   height: HEIGHT,
   Drawing,
+  startAgain: ({ state }) => isFinished(state.visited.at(-1)!) && ['next'],
   Actions: ({ frame, act }) => (
     <>
-      <Button main onClick={() => act('next')}>
-        {isFinished(frame.state.visited.at(-1)!) ? 'Start again' : 'Next step'}
+      <Button main disabled={isFinished(frame.state.visited.at(-1)!)} onClick={() => act('next')}>
+        Next step
       </Button>
       <Button disabled={frame.state.visited.at(-1) !== 'active'} onClick={() => act('throw')}>
         Throw error

@@ -2,7 +2,7 @@ import { WORKER_SIZE } from '#ui/drawing/cast/index.ts';
 import { anchor, type Point, type Rect, type StageSize } from '#ui/drawing/index.ts';
 import type { JobState } from './job-states.ts';
 
-export const HEIGHT = { wide: 472, narrow: 424 };
+export const HEIGHT = { wide: 424, narrow: 424 };
 
 /** The characters' scales, and the top of each row of trays in px. */
 const WIDE = { margin: 20, job: 1, machine: 0.8, upper: 110, upperHeight: 138, active: 298, ends: 346, floor: 428 };

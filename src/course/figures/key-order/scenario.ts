@@ -5,6 +5,7 @@ import { commands as everyCommand, ErrorReply, type Reply, type Send } from '#en
 import { whole, type ActionContext, type Frame, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code } from '#lib/words.ts';
 import { DELAYED, RANKED, WAITING } from '../shared/scenarios/delayed-jobs.ts';
+import { IN_SCRIPT } from '../shared/scenarios/locks.ts';
 
 /** The job to promote. */
 const JOB = DELAYED.find(({ id }) => id === 'alert')!;
@@ -93,6 +94,7 @@ function run({ state: { given }, prepare, send, moment }: ActionContext<KeyOrder
     state: { given, outcome },
     sentence: 'The script knows its nine keys only by position.',
     ms: 900,
+    lock: IN_SCRIPT,
   });
   for (const { words, reply: got } of commands) {
     send(...words);
@@ -116,6 +118,7 @@ function run({ state: { given }, prepare, send, moment }: ActionContext<KeyOrder
       state: { given, outcome },
       sentence: `${describeRead(given, reading)} The script ${effect}.`,
       ms: movesJob || outcome.brokeAt ? 1700 : 800,
+      lock: IN_SCRIPT,
     });
   }
   outcome = { ...outcome, reply, reading: undefined };

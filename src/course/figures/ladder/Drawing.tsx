@@ -1,12 +1,12 @@
 import { MAIL } from '#engine/queue/index.ts';
 import { LineScene, Term } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { count, ordinal } from '#lib/words.ts';
+import { code, count, ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { countOvertakers, membersOf, readPrioritized } from '../shared/drawings/prioritized.ts';
 import { MORE_JOBS, type LadderActions, type LadderState } from './scenario.ts';
 
-export const HEIGHT = { wide: 460, narrow: 424 };
+export const HEIGHT = { wide: 424, narrow: 424 };
 
 /**
  * A new job passes over the less urgent jobs, and lands at the back of its tier. A job whose priority was dragged hops to
@@ -40,7 +40,7 @@ export function Drawing({ frame: { keys, state }, act }: DrawingProps<LadderStat
       verdict={
         subject && {
           subject: subject.member,
-          text: `${subject.member} is ${ordinal(rank + 1)}`,
+          text: `${code(subject.member)} is ${ordinal(rank + 1)}`,
           caption: moved ? remark : 'although it arrived first',
           tone: 'ink',
         }

@@ -12,17 +12,12 @@ export default defineFigure(ladder, {
   scenery: 'line',
   height: HEIGHT,
   Drawing,
+  startAgain: ({ state }) => state.added === MORE_JOBS.length && ['again'],
   Actions: ({ frame: { state }, act }) => (
     <>
-      {state.added < MORE_JOBS.length ? (
-        <Button main onClick={() => act('enqueue', 1)}>
-          Add urgent
-        </Button>
-      ) : (
-        <Button main onClick={() => act('again')}>
-          Start again
-        </Button>
-      )}
+      <Button main disabled={state.added === MORE_JOBS.length} onClick={() => act('enqueue', 1)}>
+        Add urgent
+      </Button>
       <Button onClick={() => act('pop')}>Take next</Button>
     </>
   ),

@@ -21,7 +21,7 @@ import { Hour, isClaimed, type Status } from './Hour.tsx';
 import { layOut } from './layout.ts';
 import { REPORT, type NextRunActions, type NextRunState } from './scenario.ts';
 
-export const HEIGHT = { wide: 472, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 
 const FACES: Readonly<Record<Status, JobState>> = {
   pending: 'waiting',
@@ -84,7 +84,7 @@ export function Drawing({ frame, act, isMidway, ...size }: DrawingProps<NextRunS
   const ticks = slots.map((slot) => ({ time: slot / 1000, label: hourAndMinute(slot) }));
   return (
     <>
-      <Clock now={time} measures={layout} format={(second) => hourAndMinute(second * 1000)} />
+      <Clock measures={layout} format={(second) => hourAndMinute(second * 1000)} />
       <div key={first} aria-hidden="true">
         <Ruler ticks={ticks} measures={layout} crossings={busy === undefined ? undefined : [perch(busy).x]} />
         <Tray {...tray} />

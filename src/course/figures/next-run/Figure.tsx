@@ -7,13 +7,14 @@ import { nextRun, nextPoll, type NextRunActions, type NextRunState } from './sce
 
 type Props = PartProps<NextRunState, NextRunActions>;
 
-function Actions({ frame, act }: Props): ReactNode {
-  const [job] = frame.keys.sortedSet(MAIL.delayed);
-  const hasEnded = nextPoll(frame.state.now, job) === undefined;
+const hasEnded = ({ state, keys }: Props['frame']): boolean =>
+  nextPoll(state.now, keys.sortedSet(MAIL.delayed)[0]) === undefined;
+
+function Actions({ frame, act, isMidway }: Props): ReactNode {
   return (
     <>
-      <Button main onClick={() => act(hasEnded ? 'again' : 'take')}>
-        {hasEnded ? 'Start again' : 'Next run'}
+      <Button main disabled={!isMidway && hasEnded(frame)} onClick={() => act('take')}>
+        Next run
       </Button>
       <Button onClick={() => act('declare')}>Redeploy</Button>
     </>
@@ -30,5 +31,6 @@ export default defineFigure(nextRun, {
   scenery: 'timeline',
   height: HEIGHT,
   Drawing,
+  startAgain: (frame) => hasEnded(frame) && ['again'],
   Actions,
 });

@@ -76,7 +76,12 @@ function take(context: ActionContext<NextRunState>): Result<NextRunState> {
       sentence: `At ${time} there is no job to run, so nothing creates the next one.`,
     };
   }
-  moment({ ...at({ ...state, now }), sentence: `The worker takes the ${time} job.`, ms: 1100 });
+  moment({
+    ...at({ ...state, now }),
+    sentence: `The worker takes the ${time} job.`,
+    ms: 1100,
+    lock: 'The worker creates the next job before anything else happens.',
+  });
   const next = scheduleNext(send, MAIL, { id: taken.id, tier: 0 }, now)!;
   return {
     ...at({ ...state, now, chained: [...state.chained, next.slot] }),
@@ -124,6 +129,7 @@ export const nextRun: Scenario<NextRunState, NextRunActions> = {
   watch: () => [MAIL.repeat, MAIL.delayed, MAIL.active, MAIL.completed],
   now: ({ now }) => now,
   start,
+  interrupt: ({ state }, seconds) => ({ ...state, now: seconds * 1000 }),
   actions: {
     take: { params: [], run: take },
     remove: { params: [], run: remove },

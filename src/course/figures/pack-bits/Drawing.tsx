@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
 import { Packing } from './Packing.tsx';
 import { MINE, SMALL_MULTIPLIER, type PackBitsActions, type PackBitsState } from './scenario.ts';
 
-export const HEIGHT = { wide: 452, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 const MAX_DRAG = 3 * SMALL_MULTIPLIER - 1;
 /** Keeps the handle over its position at both ends of the track. */
 const TRACK_INSET = 86;

@@ -15,7 +15,7 @@ import type { PollOrSleepActions, PollOrSleepState } from './scenario.ts';
 import { describeSleeps } from './sleeps.ts';
 import { ENDS } from './workers.ts';
 
-export const HEIGHT = { wide: 472, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 const TICKS = range(OPENS, ENDS + 1, 10_000).map((time) => ({ time, label: `${(time - OPENS) / 1000} s` }));
 
 /**

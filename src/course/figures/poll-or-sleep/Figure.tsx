@@ -17,8 +17,8 @@ function Actions({ frame: { state }, act }: Props): ReactNode {
   const faster = INTERVALS.findLast((ms) => ms < state.interval);
   return (
     <>
-      <Button main onClick={() => act('watch', slower ?? FIRST_INTERVAL)}>
-        {slower ? 'Poll less' : 'Start again'}
+      <Button main disabled={!slower} onClick={() => act('watch', slower!)}>
+        Poll less
       </Button>
       <Button disabled={!faster} onClick={() => act('watch', faster!)}>
         Poll more
@@ -66,6 +66,7 @@ export default defineFigure(pollOrSleep, {
   scenery: 'timeline',
   height: HEIGHT,
   Drawing,
+  startAgain: ({ state }) => state.interval >= INTERVALS.at(-1)! && ['watch', FIRST_INTERVAL],
   Actions,
   Options,
 });

@@ -1,5 +1,5 @@
 import { formatDuration } from '#lib/time.ts';
-import { drop, Job, JOB_SIZE, labelSize, textWidth, toPath, type JobState } from '#ui/drawing/cast/index.ts';
+import { drop, Job, JOB_SIZE, labelSize, stateOnceTaken, textWidth, toPath } from '#ui/drawing/cast/index.ts';
 import { Label, Path, TimedPath, TimedText } from '#ui/drawing/index.ts';
 import { spread } from '#ui/drawing/scenes/timeline/parts.ts';
 import { groups, mean } from 'd3-array';
@@ -13,8 +13,6 @@ const TAIL = 7;
 /** How long a job has been overdue by `now`, in ms. The end of the minute counts any wait that is still to come. */
 export const latenessBy = (now: number, { lateness }: Run, { id, due }: PlannedJob): number =>
   now >= ENDS ? lateness[id]! : Math.max(Math.min(Math.floor(now - due), lateness[id]!), 0);
-
-const stateAfter = (late: number): JobState => (late === 0 ? 'finished' : late < 15_000 ? 'late' : 'starved');
 
 interface JobsProps {
   readonly jobs: readonly PlannedJob[];
@@ -85,7 +83,7 @@ export function Jobs({ jobs, run, time, lane }: JobsProps): ReactNode {
           x={feet[index]!.x}
           y={ground}
           scale={jobScale}
-          state={time < due ? 'waiting' : stateAfter(run.lateness[id]!)}
+          state={time < due ? 'waiting' : stateOnceTaken(run.lateness[id]!)}
         />
       ))}
     </>

@@ -45,19 +45,23 @@ export function playMinute(
   }
 
   let polled = -Infinity;
-  for (const [index, time] of times.entries()) {
-    const lastPoll = time - ((time - OPENS) % interval);
-    if (lastPoll > polled) {
-      const due = send('ZRANGEBYSCORE', MAIL.delayed, 0, millisecondBand(lastPoll).max) as string[];
-      for (const id of due) send('ZREM', MAIL.delayed, id);
+  try {
+    for (const [index, time] of times.entries()) {
+      const lastPoll = time - ((time - OPENS) % interval);
+      if (lastPoll > polled) {
+        const due = send('ZRANGEBYSCORE', MAIL.delayed, 0, millisecondBand(lastPoll).max) as string[];
+        for (const id of due) send('ZREM', MAIL.delayed, id);
+      }
+      polled = lastPoll;
+      moment({
+        state,
+        sentence: describe(time),
+        time,
+        ms: Math.max(((times[index + 1] ?? ENDS) - time) / SPEED, MIN_MS),
+      });
     }
-    polled = lastPoll;
-    moment({
-      state,
-      sentence: describe(time),
-      time,
-      ms: Math.max(((times[index + 1] ?? ENDS) - time) / SPEED, MIN_MS),
-    });
+  } finally {
+    // The next run needs every job, even if the reader interrupted this one.
+    prepare('ZADD', MAIL.delayed, ...original.flatMap(({ member, score }) => [score, member]));
   }
-  prepare('ZADD', MAIL.delayed, ...original.flatMap(({ member, score }) => [score, member]));
 }

@@ -15,7 +15,7 @@ import {
 import { Arrow, Dot, JobButton, Label } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { formatDuration } from '#lib/time.ts';
-import { dueIn, ordinal } from '#lib/words.ts';
+import { code, dueIn, ordinal } from '#lib/words.ts';
 import { Fragment, type ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
 import { QueueKeys } from '../shared/drawings/QueueKeys.tsx';
@@ -57,7 +57,7 @@ export function Drawing({
   }
   const verdict = refused
     ? ({ text: 'Error −3: not delayed', tone: 'lost' } as const)
-    : latest && ({ text: `${latest} runs ${ordinal(order.indexOf(latest) + 1)}`, tone: 'ink' } as const);
+    : latest && ({ text: `${code(latest)} runs ${ordinal(order.indexOf(latest) + 1)}`, tone: 'ink' } as const);
 
   return (
     <>

@@ -6,12 +6,11 @@ import { promoteOne, type PromoteActions, type PromoteState } from './scenario.t
 
 type Props = PartProps<PromoteState, PromoteActions>;
 
-function Actions({ frame: { state }, act }: Props): ReactNode {
-  // The second press is refused, which is part of the story. After that there is nothing left to show.
+function Actions({ act }: Props): ReactNode {
   return (
     <>
-      <Button main onClick={() => (state.refused ? act('again') : act('promote', 'alert'))}>
-        {state.refused ? 'Start again' : 'Promote alert'}
+      <Button main onClick={() => act('promote', 'alert')}>
+        Promote alert
       </Button>
       <Button onClick={() => act('all')}>Promote all</Button>
     </>
@@ -25,7 +24,9 @@ export default defineFigure(promoteOne, {
   prompt: 'Promote `alert`. Does it run next?',
   keyCommands: ['ZREM', 'ZADD', 'LPUSH'],
   scenery: 'line',
-  height: { wide: 452, narrow: 416 },
+  height: { wide: 424, narrow: 416 },
   Drawing,
+  // The second press is refused, which is part of the story. After that there is nothing left to show.
+  startAgain: ({ state }) => Boolean(state.refused) && ['again'],
   Actions,
 });

@@ -9,11 +9,10 @@ type Props = PartProps<SweepState, SweepActions>;
 const { actions } = promotionSweep;
 
 function Actions({ frame: { state }, act }: Props): ReactNode {
-  const isDone = state.batch.length === 0 && state.sweptTotals.length > 0;
   return (
     <>
-      <Button main onClick={() => (isDone ? act('backlog', state.size) : act('sweep'))}>
-        {isDone ? 'Refill' : 'Sweep'}
+      <Button main onClick={() => act('sweep')}>
+        Sweep
       </Button>
       <Switch checked={state.size === 'many'} onChange={(isOn) => act('backlog', isOn ? 'many' : 'few')}>
         2500 jobs
@@ -54,8 +53,9 @@ export default defineFigure(promotionSweep, {
   prompt: 'Sweep, or drag LIMIT to resize the batch.',
   hasPlayer: true,
   scenery: 'line',
-  height: { wide: 460, narrow: 380 },
+  height: { wide: 424, narrow: 380 },
   Drawing,
+  startAgain: ({ state }) => state.batch.length === 0 && state.sweptTotals.length > 0 && ['backlog', state.size],
   Actions,
   Options,
 });

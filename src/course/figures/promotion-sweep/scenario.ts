@@ -13,6 +13,7 @@ import type { Send } from '#engine/redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code, count, list } from '#lib/words.ts';
 import { OPENS } from '../shared/data/jobs.ts';
+import { IN_SCRIPT } from '../shared/scenarios/locks.ts';
 
 /** Seven jobs around the current millisecond, or a ten-minute backlog. */
 export type Size = 'few' | 'many';
@@ -114,12 +115,14 @@ function sweep({ send, prepare, moment, state }: ActionContext<SweepState>): Res
       state: { ...state, held: [] },
       sentence: `The sweep reads ${count(jobs.length, 'due job')}, starting with the earliest.`,
       ms: 900,
+      lock: IN_SCRIPT,
     });
     send('ZREM', MAIL.delayed, ...jobs);
     moment({
       state: { ...state, held: jobs },
       sentence: 'It removes the whole batch. Redis serves no other client until the sweep ends.',
       ms: 1_600,
+      lock: IN_SCRIPT,
     });
     const stride = Math.ceil(jobs.length / MAX_PUSH_MOMENTS);
     for (const [index, id] of jobs.entries()) {
@@ -130,6 +133,7 @@ function sweep({ send, prepare, moment, state }: ActionContext<SweepState>): Res
         state: { ...state, held: jobs.slice(pushed) },
         sentence: 'It pushes each job onto the wait list, while other clients keep waiting.',
         ms: Math.min(PUSH_MS.each, (PUSH_MS.total * stride) / jobs.length),
+        lock: IN_SCRIPT,
       });
     }
   }

@@ -20,7 +20,7 @@ import type { ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
 import { BACKOFF, FAILURE, JOB, timeAt, type DelayedActions, type DelayedState } from './scenario.ts';
 
-export const HEIGHT = { wide: 460, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 /** `shelf` is where the worker stands, `track` is the middle of the bars, and `set` is the top of the delayed set. */
 const SIZES = {
   wide: { scale: 1, margin: 52, shelf: 86, track: 164, set: 226, pill: 138, spacing: 70 },

@@ -22,7 +22,7 @@ import { Seat } from './Seat.tsx';
 import { cellsOf, LAST_SLOT, type Cell } from './slots.ts';
 import './magnifier.css';
 
-export const HEIGHT = { wide: 464, narrow: 424 };
+export const HEIGHT = { wide: 424, narrow: 424 };
 /** `rows` and `floor` are the heights at which jobs stand. */
 const WIDE = { scale: 1, margin: 24, rows: [152, 276], floor: 400 } as const;
 const NARROW = { scale: 0.78, margin: 4, rows: [142, 250], floor: 368 } as const;

@@ -45,7 +45,7 @@ export default defineFigure(scoreOrMember, {
   Drawing,
   Actions: ({ frame: { state }, act }) => (
     <Button main onClick={() => (state.compared ? act('all', nextQuestion(state.id)) : act('compare', 'member'))}>
-      {state.compared ? 'Next query' : 'Try the next layout'}
+      Try the next case
     </Button>
   ),
   Options,

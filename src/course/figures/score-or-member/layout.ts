@@ -2,7 +2,7 @@ import { JOB_SIZE } from '#ui/drawing/cast/index.ts';
 import type { StageSize } from '#ui/drawing/index.ts';
 import { EVENTS } from './events.ts';
 
-export const HEIGHT = { wide: 472, narrow: 424 };
+export const HEIGHT = { wide: 424, narrow: 424 };
 
 const WIDE = { margin: 20, query: 36, heading: 54, plinth: 42, scale: 1 };
 const NARROW = { margin: 8, query: 32, heading: 52, plinth: 36, scale: 0.76 };

@@ -10,8 +10,8 @@ function Actions({ frame, act }: Props): ReactNode {
   const { results, written } = frame.state;
   const next = results.findIndex((_, number) => !written.includes(number));
   return (
-    <Button main onClick={() => (next === -1 ? act('again') : act('write', next))}>
-      {next === -1 ? 'Start again' : 'Write next result'}
+    <Button main disabled={next === -1} onClick={() => act('write', next)}>
+      Write next result
     </Button>
   );
 }
@@ -48,6 +48,7 @@ export default defineFigure(scoreUpdate, {
   scenery: 'line',
   height: HEIGHT,
   Drawing,
+  startAgain: ({ state }) => state.results.every((_, number) => state.written.includes(number)) && ['again'],
   Actions,
   Options,
 });

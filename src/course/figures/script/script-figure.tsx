@@ -66,10 +66,14 @@ export async function scriptFigure(name: WalkthroughName): Promise<FigureCompone
     embed: `script/${name}`,
     scenery: walkthrough.tour.lanes.includes('delayed') ? 'timeline' : 'line',
     Panel,
+    startAgain: ({ state }) => hasEnded(state) && [state.stop === undefined ? 'to' : 'stop', 0],
     Actions,
     Options,
   });
 }
+
+const hasEnded = ({ run, position, stops, stop }: ScriptState): boolean =>
+  stop === undefined ? position === run.trace.steps.length : stop === stops.length - 1;
 
 function Actions({ frame, act }: Props): ReactNode {
   const { run, position, stops, stop } = frame.state;
@@ -81,21 +85,14 @@ function Actions({ frame, act }: Props): ReactNode {
   );
   return (
     <>
-      {(isDebugging ? position === end : stop === stops.length - 1) ? (
-        <Button main aria-label="Start again" onClick={() => act(isDebugging ? 'to' : 'stop', 0)}>
-          Again
-        </Button>
-      ) : (
-        <Button
-          main
-          aria-label={isDebugging ? 'Next command' : 'Next stop'}
-          onClick={() =>
-            isDebugging ? act('to', positionAfter(run, sentBefore(run, position))) : act('stop', stop + 1)
-          }
-        >
-          Next
-        </Button>
-      )}
+      <Button
+        main
+        disabled={hasEnded(frame.state)}
+        aria-label={isDebugging ? 'Next command' : 'Next stop'}
+        onClick={() => (isDebugging ? act('to', positionAfter(run, sentBefore(run, position))) : act('stop', stop + 1))}
+      >
+        Next
+      </Button>
       <Button
         disabled={position === end}
         onClick={() => (isDebugging ? act('to', end) : act('stop', stops.length - 1))}

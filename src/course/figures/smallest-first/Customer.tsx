@@ -1,46 +1,47 @@
-import { Customer as Person, CUSTOMER_SIZE, useLanded } from '#ui/drawing/cast/index.ts';
+import { Customer as Person, CUSTOMER_SIZE, useLanded, type CustomerMood } from '#ui/drawing/cast/index.ts';
 import { Item, useStage } from '#ui/drawing/index.ts';
-import { ordinal } from '#lib/words.ts';
+import { count, ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { URGENT } from './scenario.ts';
-
-interface Speech {
-  readonly lead: string;
-  readonly result: string;
-}
-
-/** What the customer says about the email at a rank. @param isBrief for a narrow bubble */
-function describe(rank: number, isBrief: boolean): Speech {
-  if (rank < 0) return { lead: isBrief ? 'I got the email.' : `I got my ${URGENT} email.`, result: 'I’m back in!' };
-  const lead = isBrief ? `My ${URGENT} email is` : `I’m locked out! My ${URGENT} email is`;
-  return { lead, result: `${rank === 0 ? 'next' : ordinal(rank + 1)} in line` };
-}
 
 interface CustomerProps {
   /** The email's rank in the set, or -1 once it has been sent. */
   readonly rank: number;
-  /** Its rank in the picture, which differs while it is being dragged. */
-  readonly drawnRank: number;
+  /** How many jobs ran before the email, or -1 until it has been sent. */
+  readonly waited: number;
+}
+
+interface Reaction {
+  readonly lead: string;
+  readonly result: string;
+  readonly mood: CustomerMood;
+}
+
+const TONES = { unhappy: 'lost', hopeful: 'due', happy: 'success' } as const;
+
+/** What the customer says about the email. @param isBrief for a narrow bubble */
+function react({ rank, waited }: CustomerProps, isBrief: boolean): Reaction {
+  if (waited === 0) return { lead: 'My email went out first.', result: 'I’m back in!', mood: 'happy' };
+  if (waited > 0) return { lead: 'Finally! I had to wait for', result: count(waited, 'other job'), mood: 'unhappy' };
+  return {
+    lead: isBrief ? `My ${URGENT} email is` : `I’m locked out! My ${URGENT} email is`,
+    result: `${rank === 0 ? 'next' : ordinal(rank + 1)} in line`,
+    mood: rank === 0 ? 'hopeful' : 'unhappy',
+  };
 }
 
 /** The person who is waiting for the password reset email. */
-export function Customer({ rank, drawnRank }: CustomerProps): ReactNode {
+export function Customer(props: CustomerProps): ReactNode {
   const { width, isNarrow } = useStage();
-  const landed = useLanded(drawnRank);
-  const [shown, current] = [describe(landed, isNarrow), describe(rank, false)];
+  const [shown, current] = [react(useLanded(props, `${props.rank} ${props.waited}`), isNarrow), react(props, false)];
   const scale = isNarrow ? 0.68 : 0.92;
   const x = width - (CUSTOMER_SIZE.width * scale) / 2 - (isNarrow ? 7 : 20);
   return (
     <>
-      <Person
-        x={x}
-        y={CUSTOMER_SIZE.height * scale + (isNarrow ? 6 : 10)}
-        scale={scale}
-        mood={landed < 0 ? 'happy' : landed === 0 ? 'hopeful' : 'unhappy'}
-      />
+      <Person x={x} y={CUSTOMER_SIZE.height * scale + (isNarrow ? 6 : 10)} scale={scale} mood={shown.mood} />
       <Item x={x - (CUSTOMER_SIZE.width * scale) / 2 - 9} y={isNarrow ? 5 : 10} className="speech" instant>
         <p aria-hidden="true">
-          {shown.lead} <b data-tone={landed < 0 ? 'success' : landed === 0 ? 'due' : 'lost'}>{shown.result}</b>
+          {shown.lead} <b data-tone={TONES[shown.mood]}>{shown.result}</b>
         </p>
       </Item>
       <p className="visually-hidden">

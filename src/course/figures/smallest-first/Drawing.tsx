@@ -5,7 +5,7 @@ import { Customer } from './Customer.tsx';
 import { INITIAL_SCORES, KEY, SCORES, URGENT, type SmallestFirstActions, type SmallestFirstState } from './scenario.ts';
 import './smallest-first.css';
 
-export const HEIGHT = { wide: 430, narrow: 420 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 
 /**
  * The reader pushes a score down, and an arrow shows where that leads. When they let go, the job hops over the others,
@@ -14,12 +14,14 @@ export const HEIGHT = { wide: 430, narrow: 420 };
 export function Drawing({ frame, act }: DrawingProps<SmallestFirstState, SmallestFirstActions>): ReactNode {
   const jobs = frame.keys.sortedSet(KEY);
   const rank = jobs.findIndex(({ member }) => member === URGENT);
+  const taken = frame.state.taken.map(({ member }) => member);
   return (
     <LineScene
       keys={{ set: KEY }}
       scores="plain"
       set={jobs.map((job) => ({ ...job, state: job.member === URGENT ? 'late' : 'waiting' }))}
-      taken={frame.state.taken.map(({ member }) => member)}
+      taken={taken}
+      shelf="Finished"
       moved={frame.state.moved}
       capacity={Object.keys(INITIAL_SCORES).length}
       levels={SCORES.max}
@@ -30,9 +32,7 @@ export function Drawing({ frame, act }: DrawingProps<SmallestFirstState, Smalles
         featured: { member: URGENT, isMain: rank > 0 },
       }}
     >
-      {({ spots }) => (
-        <Customer rank={rank} drawnRank={rank < 0 ? rank : spots.findIndex(({ member }) => member === URGENT)} />
-      )}
+      {() => <Customer rank={rank} waited={taken.indexOf(URGENT)} />}
     </LineScene>
   );
 }

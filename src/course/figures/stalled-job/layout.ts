@@ -1,7 +1,7 @@
 import type { ScaleLinear } from 'd3-scale';
 import type { StalledState } from './scenario.ts';
 
-export const HEIGHT = { wide: 470, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 
 /** The axis is at the top so that it isn't mistaken for the player's scrubber, which counts moments. */
 export const WIDE = {

@@ -17,12 +17,12 @@ export default defineFigure(starvation, {
   scenery: 'line',
   height: HEIGHT,
   Drawing,
+  startAgain: ({ state }) => state.now === CLOSES && ['now', OPENS],
   Actions({ frame: { state }, act }) {
-    const isFinished = state.now === CLOSES;
     return (
       <>
-        <Button main style={{ minWidth: '8.5em' }} onClick={() => (isFinished ? act('now', OPENS) : act('hour'))}>
-          {isFinished ? 'Start again' : 'Play an hour'}
+        <Button main disabled={state.now === CLOSES} onClick={() => act('hour')}>
+          Play an hour
         </Button>
         <Button onClick={() => act('policy', NEXT_POLICY[state.policy])}>Next policy</Button>
       </>

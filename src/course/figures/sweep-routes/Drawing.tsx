@@ -1,5 +1,5 @@
 import { MAIL, unpackPrioritized } from '#engine/queue/index.ts';
-import { Tray, type Mood, type Outcome } from '#ui/drawing/cast/index.ts';
+import { stateWhileWaiting, Tray, type Mood, type Outcome } from '#ui/drawing/cast/index.ts';
 import { PromotionScene, type DelayedJob } from '#ui/drawing/scenes/promotion/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { formatDuration, SECOND } from '#lib/time.ts';
@@ -54,7 +54,7 @@ export function Drawing({
           : isLate
             ? { text: `${formatDuration(now - due)} late`, tone: 'lost' }
             : { text: clockTime(due) },
-        state: isLate ? 'late' : due === now ? 'ready' : 'waiting',
+        state: stateWhileWaiting(now - due),
         priority,
         status: present.has(id) ? 'delayed' : 'gone',
         trail: moved.some((job) => job.id === id) ? (priority > 0 ? 'priority' : 'due') : undefined,
@@ -67,8 +67,10 @@ export function Drawing({
     if (worker === 'done')
       return { text: moved.length > 0 ? `${count(moved.length, 'job')} moved` : 'Nothing due', tone: 'due' };
     if (worker === 'calling') return { text: 'Worker sweeps', tone: 'ink' };
-    const stuck = jobs.filter(({ id, due }) => present.has(id) && due <= now).length;
-    return stuck > 0 ? { text: `${count(stuck, 'job')} stuck`, tone: 'lost' } : undefined;
+    const ready = jobs.filter(({ id, due }) => present.has(id) && due <= now);
+    const stuck = ready.filter(({ due }) => due < now).length;
+    if (stuck > 0) return { text: `${count(stuck, 'job')} stuck`, tone: 'lost' };
+    return ready.length > 0 ? { text: `${count(ready.length, 'job')} due`, tone: 'due' } : undefined;
   }
 
   const end = Math.max(OPENS + 12 * SECOND, now, ...jobs.map(({ due }) => due)) / SECOND;

@@ -13,15 +13,18 @@ type Props = PartProps<SweepState, SweepActions>;
 const { actions } = sweepRoutes;
 const PRIORITIES = Object.fromEntries(range(MAX_PRIORITY + 1).map((priority) => [priority, priorityText(priority)]));
 
-function Actions({ frame: { keys, state }, act }: Props): ReactNode {
-  const isDone =
-    state.worker === 'done' && (keys.sortedSet(MAIL.delayed).length === 0 || state.now >= OPENS + LAST_SECOND * 1000);
+const isDone = ({ keys, state }: Props['frame']): boolean =>
+  state.worker === 'done' && (keys.sortedSet(MAIL.delayed).length === 0 || state.now >= OPENS + LAST_SECOND * 1000);
+
+function Actions({ act }: Props): ReactNode {
   return (
     <>
-      <Button main onClick={() => act(isDone ? 'again' : 'finish')}>
-        {isDone ? 'Start again' : state.worker === 'done' ? 'Next job' : 'Finish job'}
+      <Button main onClick={() => act('finish')}>
+        Finish job
       </Button>
-      <Button onClick={() => act('sweep')}>Sweep</Button>
+      <Button isQueued onClick={() => act('sweep')}>
+        Sweep
+      </Button>
     </>
   );
 }
@@ -58,8 +61,9 @@ export default defineFigure(sweepRoutes, {
   prompt: 'Let the worker finish its long job.',
   hasPlayer: true,
   scenery: 'line',
-  height: { wide: 460, narrow: 380 },
+  height: { wide: 424, narrow: 380 },
   Drawing,
+  startAgain: (frame) => isDone(frame) && ['again'],
   Actions,
   Options,
 });

@@ -1,4 +1,12 @@
-import { oneOf, whole, type ActionContext, type KeyView, type Result, type Scenario } from '#engine/replay/index.ts';
+import {
+  oneOf,
+  whole,
+  type ActionContext,
+  type KeyView,
+  type MomentSpec,
+  type Result,
+  type Scenario,
+} from '#engine/replay/index.ts';
 import type { Send } from '#engine/redis/index.ts';
 import { addDelayed, countDue, jobKey, MAIL, sweep, type ReadyJob } from '#engine/queue/index.ts';
 import { clockTime, code, count } from '#lib/words.ts';
@@ -12,6 +20,7 @@ import {
 } from '../shared/scenarios/delayed-jobs.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';
 import { OPENS } from '../shared/data/jobs.ts';
+import { IN_SCRIPT } from '../shared/scenarios/locks.ts';
 
 export type Lifo = 'fifo' | 'lifo';
 
@@ -98,7 +107,8 @@ function describeMoves(promoted: readonly ReadyJob[]): string {
 
 /** Sends a sweep's commands, and records a moment as each job has its priority read and as it lands. */
 function recording(context: ActionContext<SweepState>): Send {
-  const { state, moment } = context;
+  const { state } = context;
+  const moment = (spec: MomentSpec<SweepState>): void => context.moment({ ...spec, lock: IN_SCRIPT });
   const send = hiding(context, 'HSET');
   let removed: readonly string[] = [];
   let moved: readonly ReadyJob[] = [];

@@ -12,7 +12,7 @@ import { usePhases } from '../shared/drawings/use-phases.ts';
 import { describeRanks, POINTS, ranksOf, SCORES, type TiedActions, type TiedState } from './scenario.ts';
 import './tied-ranks.css';
 
-export const HEIGHT = { wide: 472, narrow: 424 };
+export const HEIGHT = { wide: 424, narrow: 424 };
 /** `top` is the top of the tallest possible podium, with room above it for one player to leap over another. */
 const WIDE = { margin: 20, top: 150, scale: 1.15 };
 const NARROW = { margin: 8, top: 124, scale: 0.88 };

@@ -7,14 +7,18 @@ import { PLAYERS, POINTS, tiedRanks, type TiedActions, type TiedState } from './
 
 type Props = PartProps<TiedState, TiedActions>;
 
+/** The score of `dan`, and the next higher one if there is any. */
+function findScores({ keys }: Props['frame']): { readonly own: number; readonly next: number | undefined } {
+  const players = keys.sortedSet(BOARD);
+  const own = players.find(({ member }) => member === 'dan')!.score;
+  return { own, next: players.findLast(({ score }) => score > own)?.score };
+}
+
 function Actions({ frame, act }: Props): ReactNode {
-  const players = frame.keys.sortedSet(BOARD);
-  const dan = players.find(({ member }) => member === 'dan')!;
-  const leader = players.findLast(({ score }) => score > dan.score);
-  const canReturn = !leader && dan.score !== PLAYERS.dan;
+  const { next } = findScores(frame);
   return (
-    <Button main onClick={() => act('dan', leader?.score ?? (canReturn ? PLAYERS.dan : POINTS.min))}>
-      Move dan {leader ? 'up' : 'back'}
+    <Button main disabled={next === undefined} onClick={() => act('dan', next!)}>
+      Move dan up
     </Button>
   );
 }
@@ -27,5 +31,9 @@ export default defineFigure(tiedRanks, {
   scenery: 'line',
   height: HEIGHT,
   Drawing,
+  startAgain(frame) {
+    const { own, next } = findScores(frame);
+    return next === undefined && ['dan', own === PLAYERS.dan ? POINTS.min : PLAYERS.dan];
+  },
   Actions,
 });

@@ -16,7 +16,7 @@ import {
   type TwoReadingsState,
 } from './scenario.ts';
 
-export const HEIGHT = { wide: 472, narrow: 424 };
+export const HEIGHT = { wide: 424, narrow: 424 };
 
 /**
  * The jobs wait in due order, with `reset` last. When the score changes, they cross to the other column one at a time,

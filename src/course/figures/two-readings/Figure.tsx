@@ -24,12 +24,8 @@ function Actions({ frame: { state, keys }, act }: PartProps<TwoReadingsState, Tw
       <Button main={isUntouched} style={BUTTON} onClick={() => act('reading', otherReading(state.reading))}>
         {state.reading === 'delayed' ? 'Use priority' : 'Use time'}
       </Button>
-      <Button
-        main={!isUntouched}
-        style={BUTTON}
-        onClick={() => (head ? act(mustWait ? 'wait' : 'take') : act('jobs', state.size))}
-      >
-        {head ? 'Take next' : 'Start again'}
+      <Button main={!isUntouched} style={BUTTON} onClick={() => act(mustWait ? 'wait' : 'take')}>
+        Take next
       </Button>
     </>
   );
@@ -44,6 +40,7 @@ export default defineFigure(twoReadings, {
   scenery: 'line',
   height: HEIGHT,
   Drawing,
+  startAgain: ({ state, keys }) => keys.sortedSet(keyOf(state.reading)).length === 0 && ['jobs', state.size],
   Actions,
   Options: ({ frame, act }) => (
     <Choice

@@ -5,6 +5,7 @@ import {
   Job,
   Machine,
   Nameplate,
+  stateWhileWaiting,
   Tray,
   useChange,
   useLanded,
@@ -54,7 +55,7 @@ export function Drawing(props: DrawingProps<UpsertState, UpsertActions>): ReactN
     const time = hourAndMinute(slot);
     if (fate === 'lost') return { state: 'lost', detail: <b data-tone="lost">{time} lost</b> };
     if (waiting.some((id) => slotOf(id) === slot)) return { state: 'ready', detail: 'in wait' };
-    return slot <= state.now ? { state: 'ready', detail: `due ${time}` } : { state: 'waiting', detail: `for ${time}` };
+    return { state: stateWhileWaiting(state.now - slot), detail: `${slot <= state.now ? 'due' : 'for'} ${time}` };
   }
   const digest = { name: 'digest', side: 'right', scale } as const;
   const jobs = [

@@ -7,8 +7,8 @@ import { FLEET, isComparing, upsert, type UpsertActions, type UpsertState } from
 
 type Props = PartProps<UpsertState, UpsertActions>;
 
-function Actions({ frame: { state }, act }: Props): ReactNode {
-  const isFirst = isComparing(state) && state.history.length < FLEET;
+function Actions({ frame: { state }, act, isMidway }: Props): ReactNode {
+  const isFirst = !isMidway && isComparing(state) && state.history.length < FLEET;
   return (
     <>
       <Button main onClick={() => act(isFirst ? 'fleet' : 'deploy')}>

@@ -1,7 +1,7 @@
 import { JOB_SIZE } from '#ui/drawing/cast/index.ts';
 import type { Point, Rect, StageSize } from '#ui/drawing/index.ts';
 
-export const HEIGHT = { wide: 460, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 export const ROWS = 5;
 const HEADER = 48;
 

@@ -210,6 +210,7 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
       sentence: 'Each server upserts the hourly `digest` when it boots.',
     };
   },
+  interrupt: ({ state }, time) => ({ ...state, now: time - (time % MINUTE) }),
   actions: {
     clock: {
       params: [whole(0, MINUTES)],

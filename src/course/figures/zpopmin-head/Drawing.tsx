@@ -6,7 +6,7 @@ import { countOvertakers, membersOf, readPrioritized } from '../shared/drawings/
 import { Barrier } from './Barrier.tsx';
 import { INITIAL_JOBS, type WaitFirstActions, type WaitFirstState } from './scenario.ts';
 
-export const HEIGHT = { wide: 472, narrow: 424 };
+export const HEIGHT = { wide: 424, narrow: 424 };
 
 /**
  * The worker takes from the wait list, and only when the last job has left it does the barrier sink into the floor. A job

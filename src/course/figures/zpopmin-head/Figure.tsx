@@ -13,13 +13,13 @@ export default defineFigure(zpopminHead, {
   scenery: 'line',
   height: HEIGHT,
   Drawing,
-  Actions({ frame: { keys }, act }) {
-    // The counter outlives the last prioritized job, so one more take still has something to show.
-    const isFinished = keys.list(MAIL.wait).length === 0 && keys.string(MAIL.pc) === undefined;
+  // The counter outlives the last prioritized job, so one more take still has something to show.
+  startAgain: ({ keys }) => keys.list(MAIL.wait).length === 0 && keys.string(MAIL.pc) === undefined && ['again'],
+  Actions({ act }) {
     return (
       <>
-        <Button main onClick={() => (isFinished ? act('again') : act('pop'))}>
-          {isFinished ? 'Start again' : 'Take next'}
+        <Button main onClick={() => act('pop')}>
+          Take next
         </Button>
         <Button onClick={() => act('add', 0)}>Add to wait</Button>
       </>

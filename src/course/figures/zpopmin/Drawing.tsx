@@ -2,12 +2,12 @@ import { MAIL } from '#engine/queue/index.ts';
 import type { Outcome } from '#ui/drawing/cast/index.ts';
 import { Formula, groupDigits, LineScene } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { count } from '#lib/words.ts';
+import { code, count } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { countOvertakers, membersOf, readPrioritized } from '../shared/drawings/prioritized.ts';
 import { listNewcomers, STARVED, type ZpopminActions, type ZpopminState } from './scenario.ts';
 
-export const HEIGHT = { wide: 472, narrow: 380 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 
 /**
  * The head hops along the arrow to the worker, and rises to the finished jobs while the line closes up. A new job
@@ -25,7 +25,7 @@ export function Drawing({ frame }: DrawingProps<ZpopminState, ZpopminActions>): 
     return (
       head && {
         subject: head.member,
-        text: `${head.member} is next`,
+        text: `${code(head.member)} is next`,
         caption: `lowest score: ${groupDigits(head.score)}`,
         tone: 'due',
       }

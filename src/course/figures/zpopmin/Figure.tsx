@@ -14,12 +14,12 @@ export default defineFigure(zpopmin, {
   scenery: 'line',
   height: HEIGHT,
   Drawing,
-  Actions({ frame, act }) {
-    const isEmpty = frame.keys.sortedSet(MAIL.prioritized).length === 0;
+  startAgain: ({ keys }) => keys.sortedSet(MAIL.prioritized).length === 0 && ['again'],
+  Actions({ act }) {
     return (
       <>
-        <Button main onClick={() => (isEmpty ? act('again') : act('pop'))}>
-          {isEmpty ? 'Start again' : 'ZPOPMIN'}
+        <Button main onClick={() => act('pop')}>
+          ZPOPMIN
         </Button>
         <Button onClick={() => act('add', 1)}>Add urgent</Button>
         <Button onClick={() => act('busy')}>Busy day</Button>

@@ -96,7 +96,7 @@ export const zpopmin: Scenario<ZpopminState, ZpopminActions> = {
     pop: { params: [], run: pop },
     add: { params: [whole(1, 3)], run: add },
     again: { params: [], run: start },
-    busy: { params: [], run: playBusyDay },
+    busy: { params: [], continuesOnRepeat: true, run: playBusyDay },
   },
   goals: [
     {

@@ -58,7 +58,6 @@ function Contents({ story, moment }: DrawingProps): ReactNode {
         </Label>
       ) : (
         <Clock
-          now={moment.time}
           measures={measures}
           format={formatClock}
           toLocal={(ms) => ms / SECOND}

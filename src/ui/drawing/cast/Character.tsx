@@ -25,6 +25,8 @@ export interface JobLook {
   readonly note?: string | undefined;
   /** Highlights the name of the job that the event is about. This does not wait for the landing. */
   readonly isMarked?: boolean | undefined;
+  /** Draws it as a copy that a worker has read, while the job itself is somewhere else. */
+  readonly isCopy?: boolean | undefined;
   /** The arrival number. */
   readonly stamp?: number | undefined;
 }
@@ -38,7 +40,7 @@ export interface CharacterProps extends Point, JobLook {
   readonly children?: ReactNode;
 }
 
-/** Further from the stage's left edge than this, in px, no label can reach it. */
+/** Labels can overflow the stage's left edge only within this many px of it. */
 const NEAR_EDGE = 70;
 /** How far an emerging character travels before its labels appear, in px. */
 const CLEARANCE = 64;
@@ -68,10 +70,18 @@ export function Character({
     labels.current?.style.setProperty('--drawn-scale', String(pose.scale));
     labels.current?.style.setProperty('--drawn-x', `${Math.min(Math.round(pose.x), NEAR_EDGE)}px`);
   });
-  const key = [current.state, current.scale, current.side, current.note, current.stamp, Boolean(current.detail)].join();
+  const key = [
+    current.state,
+    current.scale,
+    current.side,
+    current.note,
+    current.stamp,
+    current.isCopy,
+    Boolean(current.detail),
+  ].join();
   const landed = useLanded(current, key, name);
   const look = move.instant || move.isCut ? current : landed;
-  const { state, scale, label = name, side = 'above', nudge, detail, isInline, note, stamp } = look;
+  const { state, scale, label = name, side = 'above', nudge, detail, isInline, note, stamp, isCopy } = look;
   return (
     <div
       ref={element}
@@ -90,7 +100,7 @@ export function Character({
           <b className={current.isMarked ? 'is-marked' : undefined}>{label}</b>
           {detail && <span>{detail}</span>}
         </span>
-        <span className="job-body">
+        <span className={isCopy ? 'job-body is-copy' : 'job-body'}>
           <span ref={art} className="job-scaler" style={{ scale: current.scale }}>
             {drawBody(state)}
           </span>

@@ -1,11 +1,12 @@
 import type { ReactNode } from 'react';
+import { Prose } from '../../Prose.tsx';
 import { relativeX, useStage } from '../stage-context.ts';
 import type { Tone } from '../tone.ts';
 import type { Point } from '../types.ts';
 import { useEntrance, useIsUnderway, useLanded } from './use-landed.ts';
 
 export interface Outcome {
-  /** A few words, which are the largest text in the drawing. */
+  /** A few words, which are the largest text in the drawing. Backticks mark a job's name. */
   readonly text: string;
   readonly caption?: string | undefined;
   readonly tone: Tone;
@@ -32,11 +33,14 @@ export function Verdict({ x, y, anchor, ...outcome }: VerdictProps): ReactNode {
           style={{ left: relativeX(x, stage), top: y }}
           aria-hidden="true"
         >
-          <b>{text}</b> {caption}
+          <b>
+            <Prose text={text} />
+          </b>{' '}
+          {caption}
         </p>
       )}
       <p className="visually-hidden">
-        {outcome.text} {outcome.caption}
+        {outcome.text.replaceAll('`', '')} {outcome.caption}
       </p>
     </>
   );

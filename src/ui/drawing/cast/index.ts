@@ -7,6 +7,7 @@ export { Customer, CUSTOMER_SIZE, type CustomerMood } from './Customer.tsx';
 export { Ghost } from './Ghost.tsx';
 export { JOB_SIZE, type JobState } from './job-shapes.ts';
 export { Job } from './Job.tsx';
+export { stateOnceTaken, stateWhileWaiting } from './lateness.ts';
 export { Machine } from './Machine.tsx';
 export { Player, playerColour, type PlayerMood } from './Player.tsx';
 export { drop, hop, over, toPath, type Route } from './routes.ts';

@@ -1,10 +1,8 @@
-import { ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { Ground, labelSize, textWidth } from '../../cast/index.ts';
 import { Label } from '../../Label.tsx';
 import { relativeX, useStage } from '../../stage-context.ts';
 import type { Measures } from './measures.ts';
-import type { ScoredJob, Spot } from './types.ts';
 
 interface FloorProps {
   readonly measures: Measures;
@@ -59,42 +57,6 @@ export function Floor({ measures, legend }: FloorProps): ReactNode {
       )}
     </div>
   );
-}
-
-/** The narrowest slot that fits a sum on one line, in px. */
-export const SUM_WIDTH = 88;
-
-/** A composite score as its two terms, above its total. Without a total, each term has a line. */
-export function Sum({ priority, arrival, total }: ScoredJob & { readonly total: string | undefined }): ReactNode {
-  return (
-    <>
-      <b data-tone="priority">{priority! > 99 ? '…' : priority}</b>
-      {total ? ' × 2³² ' : '×2³²'}
-      {!total && <br />}+ <b data-tone="arrival">{arrival}</b>
-      <br />
-      {total}
-    </>
-  );
-}
-
-/** Numbers the positions in the set. The numbers belong to the floor, so they stay where they are when jobs move. */
-export function Ranks({
-  spots,
-  measures,
-}: {
-  readonly spots: readonly Spot[];
-  readonly measures: Measures;
-}): ReactNode {
-  return spots
-    .filter(({ zone }) => zone === 'set')
-    .map(
-      ({ x, isHidden }, rank) =>
-        !isHidden && (
-          <Label key={x} x={x} y={measures.rows.scores} anchor="middle" tone="ink">
-            {ordinal(rank + 1)}
-          </Label>
-        ),
-    );
 }
 
 /** The word “priority” or “arrival”, beside a sample of the shape that shows it. */

@@ -6,14 +6,16 @@ import { Label } from '../../Label.tsx';
 import { useStage } from '../../stage-context.ts';
 import type { Rect } from '../../types.ts';
 import { ExitArrow, OvertakingArrow } from './Arrows.tsx';
+import { Ranks, Signs, Sum } from './captions.tsx';
 import { choreograph, type Part } from './choreography.ts';
-import { Floor, Ranks, Sum, SUM_WIDTH } from './Floor.tsx';
+import { Floor } from './Floor.tsx';
 import { createScoreFormat } from './format-score.ts';
 import { Gaps } from './Gaps.tsx';
 import './line.css';
 import { LineKeys, type LineKeyNames } from './LineKeys.tsx';
 import { measureLine, type Measures } from './measures.ts';
 import { Plinth } from './Plinth.tsx';
+import { Spotlight } from './Spotlight.tsx';
 import { arrange, isQueued } from './spots.ts';
 import type { LineContents, Ranked, Spot } from './types.ts';
 import { useVisit } from './use-visit.ts';
@@ -40,6 +42,8 @@ interface LineSceneProps extends LineContents {
     /** The job whose handle stands out, and whether dragging it is the figure's main action. */
     readonly featured?: { readonly member: string; readonly isMain?: boolean };
   };
+  /** What to call the jobs that have left. Defaults to `Taken`, because a pop does not run a job. */
+  readonly shelf?: 'Taken' | 'Finished';
   /** Defaults to the whole stage. */
   readonly area?: Partial<Rect> | undefined;
   /** Draws what the figure adds, behind the jobs. */
@@ -53,6 +57,7 @@ export function LineScene({
   legend,
   verdict,
   drag,
+  shelf = 'Taken',
   area,
   children,
   ...given
@@ -63,7 +68,12 @@ export function LineScene({
   const [held, setHeld] = useState<Ranked & { readonly revealed: string }>();
   // A job in a gap keeps its slider, and comes out of the gap while that has the focus.
   const [revealed, setRevealed] = useState<string>();
-  const contents = { ...given, revealed: held?.revealed ?? revealed, paused: held ?? given.paused };
+  const contents = {
+    ...given,
+    revealed: held?.revealed ?? revealed,
+    paused: held ?? given.paused,
+    isHeld: held !== undefined,
+  };
   const { set, taken = [], moved, paused, exit } = contents;
   const measures = measureLine({ x: 0, y: 0, width, height, ...area }, isNarrow, contents, scores === 'composite');
   const running = useVisit(taken);
@@ -80,8 +90,9 @@ export function LineScene({
   const isHeadInDoubt = held !== undefined && spots.find(isQueued)?.member !== set[0]?.member;
 
   const standing = parts.flatMap(({ base }) => base?.plinth?.job.score ?? []);
-  const hasScores = contents.captions === 'scores' || contents.captions === 'sums';
-  const formatScore = hasScores ? createScoreFormat(standing, measures.slot - (isNarrow ? 12 : 4)) : undefined;
+  const head = spots.find(({ zone, look }) => zone === 'set' && look.note);
+  const formatScore =
+    contents.captions === 'scores' ? createScoreFormat(standing, measures.slot - (isNarrow ? 12 : 4)) : undefined;
   const moveOf = ({ spot, move }: Part): Part['move'] => (spot.member === held?.member ? { instant: true } : move);
 
   const folded = spots
@@ -108,11 +119,16 @@ export function LineScene({
         measures={measures}
         move={moveOf(part)}
         isSinking={isSinking}
+        isMuted={exit !== undefined && !base.look.note}
         isFolded={Boolean(base.isHidden)}
         onFocusChange={(hasFocus) => setRevealed(hasFocus && base.isHidden ? member : undefined)}
         caption={
           contents.captions === 'sums' ? (
-            <Sum {...base.plinth!.job} total={measures.slot >= SUM_WIDTH ? formatScore?.(score) : undefined} />
+            <Sum
+              job={base.plinth!.job}
+              slot={measures.slot}
+              total={base.look.note ? 'head' : base.look.isMarked ? 'focus' : undefined}
+            />
           ) : (
             formatScore?.(score)
           )
@@ -128,6 +144,7 @@ export function LineScene({
             max={contents.levels}
             scale={measures.levels}
             axis="y"
+            isFeatured={featured !== undefined}
             onChange={(level) => drag.onChange(member, level)}
             onDraggingChange={(isHeld) => setHeld(isHeld ? pickUp(member) : undefined)}
           />
@@ -139,20 +156,23 @@ export function LineScene({
   return (
     <>
       <LineKeys names={keys} {...contents} />
+      <Spotlight head={head?.isHidden ? undefined : head} measures={measures} />
       <Floor measures={measures} legend={legend} />
       {children?.({ measures, spots, arrivals })}
       <div aria-hidden="true">
-        {contents.captions === 'ranks' && <Ranks spots={spots} measures={measures} />}
+        {contents.captions === 'ranks' && <Ranks spots={spots} set={set} measures={measures} />}
+        {contents.captions === 'sums' && !isMoving && <Signs spots={spots} measures={measures} />}
         <Gaps gaps={gaps} measures={measures} />
         {finished > 0 && (
           <Label x={measures.shelf.x - 14} y={measures.shelf.top - 21}>
-            {finished > measures.shelf.rows ? `${finished} finished` : 'Finished'}
+            {finished > measures.shelf.rows ? `${finished} ${shelf.toLowerCase()}` : shelf}
           </Label>
         )}
         {exit && !isWorkerOccupied && !isHeadInDoubt && (
           <ExitArrow head={spots.find(isQueued)} measures={measures} words={exit} isInUse={running !== undefined} />
         )}
-        {drawOvertaking(contents, held, { spots, measures, arrivals })}
+        {(held || isMoving || moved?.from === undefined) &&
+          drawOvertaking(contents, held, { spots, measures, arrivals })}
       </div>
       <Worker
         x={measures.worker.x}
@@ -185,7 +205,10 @@ export function LineScene({
   );
 }
 
-/** The arrow of the job that is being dragged to another rank, or else of the job that has just overtaken others. */
+/**
+ * The arrow of the job that is being dragged to another rank, or else of the job that is overtaking others. Only a new
+ * job's arrow should outlast the move, because any other would then start at the job that took its place.
+ */
 function drawOvertaking(
   { set, moved, paused }: LineContents,
   held: Ranked | undefined,

@@ -1,8 +1,8 @@
 import { mix } from 'framer-motion';
 import { useRef, useState, type CSSProperties, type ReactNode } from 'react';
-import { timeMove, usePace, type Move } from '../../cast/index.ts';
+import { timeMove, useLanded, usePace, type Move } from '../../cast/index.ts';
 import { useTween, type Plan } from '../../motion.ts';
-import { relativeX, useStage } from '../../stage-context.ts';
+import { offsetX, relativeX, useStage } from '../../stage-context.ts';
 import type { Measures } from './measures.ts';
 import type { Spot } from './types.ts';
 
@@ -11,6 +11,8 @@ interface PlinthProps {
   readonly measures: Measures;
   /** The move of the job that stands on it. */
   readonly move: Move;
+  /** Whether its job is waiting behind the head. A pale plinth keeps the tallest from looking like the winner. */
+  readonly isMuted?: boolean;
   /** Whether its job has left. */
   readonly isSinking?: boolean;
   /** Whether its job is counted in a gap, so that only its slider is needed. */
@@ -39,6 +41,8 @@ export function Plinth(props: PlinthProps): ReactNode {
   const { spot, measures, move, isSinking, isFolded, onFocusChange, caption, emphasis, children } = props;
   const stage = useStage();
   const pace = usePace();
+  const landed = useLanded(props.isMuted);
+  const isMuted = move.instant ? props.isMuted : landed;
   const { floor, plinthWidth, unit } = measures;
   const { top, sliver, isBroken, job } = spot.plinth!;
   const [column, blocks, score] = [
@@ -60,7 +64,7 @@ export function Plinth(props: PlinthProps): ReactNode {
       progress < turn ? sink(share(progress, 0.05, 0.3)) : rise(share(progress, turn, turn + 0.22));
     return { ...timeMove(move, pace), ease: 'linear', at };
   }
-  const across = (x: number): string => `translateX(${relativeX(x - plinthWidth / 2, stage)})`;
+  const across = (x: number): string => `translateX(${offsetX(x - plinthWidth / 2, stage)})`;
   useTween({
     target,
     entry,
@@ -69,7 +73,7 @@ export function Plinth(props: PlinthProps): ReactNode {
     draw({ x, y, opacity }) {
       if (!column.current || !blocks.current) return;
       column.current.style.transform = across(x);
-      blocks.current.style.transform = `translateY(${y.toFixed(1)}px)`;
+      blocks.current.style.transform = `translateY(${Math.round(y)}px)`;
       if (score.current) score.current.style.opacity = String(opacity);
     },
   });
@@ -93,7 +97,8 @@ export function Plinth(props: PlinthProps): ReactNode {
         <div
           ref={blocks}
           className={`plinth-blocks${job.priority === undefined ? ' is-plain' : ''}${isBroken ? ' is-broken' : ''}`}
-          style={{ ...heights, transform: `translateY(${target.y.toFixed(1)}px)` }}
+          data-muted={isMuted || undefined}
+          style={{ ...heights, transform: `translateY(${Math.round(target.y)}px)` }}
         >
           <span className={`plinth-label${children ? ' is-handle' : ''}${emphasis ? ` is-${emphasis}-handle` : ''}`}>
             <span className={isBeside ? 'is-beside' : undefined} hidden={isFolded} aria-hidden="true">

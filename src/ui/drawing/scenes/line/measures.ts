@@ -1,12 +1,23 @@
 /** The line's fixed measurements, which do not depend on where its jobs are. Everything is in px. */
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import { JOB_SIZE, labelSize, WORKER_SIZE } from '../../cast/index.ts';
+import { EDGE } from '../../layout.ts';
 import type { Point, Rect } from '../../types.ts';
 import type { LineContents, PlinthShape, ScoredJob } from './types.ts';
 
 const SIZES = {
-  wide: { minSlot: 62, maxSlot: 140, margin: 14, gate: 40, job: 1.08, row: 21, verdict: 62, block: 76 },
-  narrow: { minSlot: 43, maxSlot: 104, margin: 7, gate: 30, job: 0.82, row: 18, verdict: 50, block: 58 },
+  wide: { minSlot: 62, maxSlot: 140, margin: 14, gate: 40, job: 1.08, smallJob: 0.9, row: 21, verdict: 62, block: 76 },
+  narrow: {
+    minSlot: 43,
+    maxSlot: 104,
+    margin: EDGE,
+    gate: 30,
+    job: 0.82,
+    smallJob: 0.82,
+    row: 18,
+    verdict: 50,
+    block: 58,
+  },
 };
 const SHELVES = {
   wide: { x: 31, top: 30, pitch: 33, rows: 4, scale: 0.58 },
@@ -59,15 +70,17 @@ export function measureLine(area: Rect, isNarrow: boolean, contents: LineContent
   const floor = bottom - (1 + Number(hasKeyRow)) * size.row - captionRows * CAPTION_ROW - 10;
   const brackets = floor + 6 + captionRows * CAPTION_ROW;
 
-  const workerWidth = isNarrow ? 56 : Math.min(area.width * 0.19, 128);
-  const workerScale = Math.min((workerWidth - 3) / WORKER_SIZE.width, 1.2);
+  const workerWidth = isNarrow ? 46 + 2 * EDGE : Math.min(area.width * 0.19, 128);
+  const workerScale = Math.min((workerWidth - EDGE - 1) / WORKER_SIZE.width, 1.2);
   const gateWidth = contents.list ? size.gate : 0;
   const room = area.width - workerWidth - size.margin - gateWidth;
   const capacity = Math.min(contents.capacity, Math.floor(room / size.minSlot));
   const slot = Math.min(room / capacity, size.maxSlot);
   const setX = area.x + workerWidth + gateWidth;
 
-  const jobScale = Math.min(size.job, Math.round((100 * slot) / (isNarrow ? 58 : 74)) / 100);
+  // A wait list or a fourth level needs some of the height, and the blocks have less to spare than the jobs.
+  const isTall = hasPriorities && (contents.list !== undefined || contents.levels > 3);
+  const jobScale = Math.min(isTall ? size.smallJob : size.job, Math.round((100 * slot) / (isNarrow ? 58 : 74)) / 100);
   const lineHeight = labelSize(isNarrow) + 2;
   const jobHeight = JOB_SIZE.height * jobScale + lineHeight + 2;
   // The small addition keeps a rounding error from costing a slot.

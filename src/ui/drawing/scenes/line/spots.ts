@@ -36,7 +36,7 @@ function queueUp(zone: 'list' | 'set', contents: LineContents, measures: Measure
     ranks.map((rank): Spot => {
       const job = jobs[rank]!;
       const plinth = 'score' in job ? { ...shapePlinth(job, contents, measures), job } : undefined;
-      const isNext = isServed && rank === 0;
+      const isNext = isServed && (zone === 'set' && contents.isHeld ? job === contents.set[0] : rank === 0);
       return {
         member: job.member,
         zone,

@@ -40,6 +40,8 @@ export interface LineContents {
   readonly moved?: { readonly member: string; readonly from?: number | undefined } | undefined;
   /** Draws a job at this rank instead of its own, because it has not gone there yet. */
   readonly paused?: Ranked | undefined;
+  /** Whether the reader is holding the paused job. Its new score is already in force, so the labels follow the set. */
+  readonly isHeld?: boolean | undefined;
   /** Keeps this job out of the gaps, in place of the one that moved. */
   readonly revealed?: string | undefined;
   /** What to print on the floor under each job of the set. */

@@ -50,7 +50,6 @@ export function DelayedRow({ delayed, now, clock, measures, passing }: DelayedRo
         <PlayheadContext value={playhead}>
           <Clock
             {...clock}
-            now={now}
             measures={{ ...measureTimeline(width, height, isNarrow, [0, 1]), x, header: 2 * header, axis }}
           />
         </PlayheadContext>

@@ -1,7 +1,8 @@
-import type { ReactNode } from 'react';
+import { use, type ReactNode } from 'react';
 import { labelSize, textWidth } from '../../cast/index.ts';
 import { DragInput, type Drag } from '../../DragInput.tsx';
 import { Label } from '../../Label.tsx';
+import { PlayheadContext } from '../../motion.ts';
 import { Timed, TimedText, usePlayhead } from '../../playhead.tsx';
 import type { Measures } from './measures.ts';
 
@@ -32,15 +33,15 @@ function Hand({ kind, toLocal }: Pick<ClockOptions, 'toLocal'> & { readonly kind
 
 /** The due zone, and the clock on its line. They follow the playhead with transforms, which need no layout. */
 export function Clock({
-  now,
   measures,
   format,
   caption,
   toLocal,
   drag,
   isMain,
-}: ClockOptions & { readonly now: number; readonly measures: Measures }): ReactNode {
+}: ClockOptions & { readonly measures: Measures }): ReactNode {
   const { x, width, header, axis, isNarrow } = measures;
+  const now = use(PlayheadContext).time;
   const readout = READOUT[isNarrow ? 'narrow' : 'wide'];
   const y = header / 2 + 1;
   const readoutX = (time: number): number =>

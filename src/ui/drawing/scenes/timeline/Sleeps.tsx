@@ -22,7 +22,7 @@ interface SleepsProps {
 /** The worker's sleeps, as arcs under the axis. If their labels do not all fit, the latest ones keep theirs. */
 export function Sleeps({ sleeps, measures, crossings }: SleepsProps): ReactNode {
   const { x, underside, width, isNarrow } = measures;
-  const depth = isNarrow ? 13 : 44;
+  const depth = isNarrow ? 13 : 29;
 
   /** Half an ellipse, as far as a time. */
   function arc({ from, to }: Sleep, until = to): string {

@@ -81,11 +81,11 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
       .filter(({ job }) => falling.includes(job.member))
       .map((seat) => x(seat.job.due) * (1 - share) + seat.x * share);
   const due = crowd?.due ?? jobs.filter((job) => job.due <= now).length;
-  const [workerX, workerY] = [tray.x + workerWidth(measures) / 2, tray.y + tray.height - (isNarrow ? 35 : 40)];
+  const [workerX, workerY] = [tray.x + workerWidth(measures) / 2, tray.y + tray.height - (isNarrow ? 35 : 38)];
   const placed = [...seats, ...jobs.flatMap((job) => perches.find((perch) => perch.job === job) ?? [])];
   return (
     <>
-      <Clock {...clock} now={now} measures={measures} />
+      <Clock {...clock} measures={measures} />
       <div aria-hidden="true">
         <Ruler
           ticks={ticks}
@@ -122,7 +122,7 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
           </Label>
         )}
       </div>
-      <Worker x={workerX} y={workerY} scale={isNarrow ? 0.6 : 0.76} mood={worker.mood} />
+      <Worker x={workerX} y={workerY} scale={isNarrow ? 0.6 : 0.7} mood={worker.mood} />
       <Nameplate x={workerX} y={workerY} name="Worker" tone={worker.mood === 'crashed' ? 'lost' : 'muted'}>
         {worker.status}
       </Nameplate>

@@ -4,7 +4,7 @@ import { JOB_SIZE, labelSize } from '../../cast/index.ts';
 import type { Rect } from '../../types.ts';
 
 const SIZES = {
-  wide: { margin: 44, header: 64, pole: 22, ruler: 25, sleeps: 72, tray: 100, inset: 10, label: 74 },
+  wide: { margin: 44, header: 58, pole: 20, ruler: 24, sleeps: 52, tray: 92, inset: 8, label: 74 },
   narrow: { margin: 22, header: 54, pole: 14, ruler: 21, sleeps: 47, tray: 84, inset: 4, label: 61 },
 };
 /** Between a job's labels and the feet of the job above. */
@@ -40,7 +40,7 @@ export function measureTimeline(
   const tray = { x: size.inset, y: height - size.inset - size.tray, width: width - 2 * size.inset, height: size.tray };
   const underside = tray.y - size.sleeps;
   const axis = underside - size.ruler;
-  const jobScale = Math.round(100 * (isNarrow ? Math.min(width / 460, 0.8) : Math.min(width / 640, 1))) / 100;
+  const jobScale = Math.round(100 * (isNarrow ? Math.min(width / 460, 0.8) : Math.min(width / 640, 0.94))) / 100;
   const jobHeight = JOB_SIZE.height * jobScale + 2 * (labelSize(isNarrow) + 2) + 2;
   return {
     width,

@@ -21,8 +21,8 @@ export function findSeat(
   if (room / SEATS >= MIN_SEAT)
     return {
       x: left + ((index + 0.5) * room) / SEATS,
-      y: tray.y + tray.height - 10,
-      scale: 0.88,
+      y: tray.y + tray.height - 7,
+      scale: 0.86,
       room: room / SEATS - 4,
     };
   const pitch = room / (SEATS / 2);
