@@ -4,6 +4,7 @@ import type { Locator } from '@playwright/test';
 import { expectNoAxeViolations } from './axe.ts';
 import { membersOf, openFigure } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
+import { findLayoutFaults } from './layout-faults.ts';
 
 async function dragBy(slider: Locator, distance: number, steps = 8) {
   const { x, y, width, height } = await slider.boundingBox();
@@ -25,6 +26,37 @@ test('a drag is one step, even when it reorders the set', async ({ page }) => {
   expect((await membersOf(figure, 'delayed_queue')).at(-1).member).toBe('welcome');
   await expect(welcome).toBeFocused();
 });
+
+test('Escape undoes a drag, and leaves the one before it', async ({ page }) => {
+  const figure = await openFigure(page, 'clock', '/r4/');
+  const now = figure.getByRole('slider', { name: 'now', exact: true });
+  await now.press('ArrowRight');
+  const { x, y } = await now.boundingBox();
+  await page.mouse.move(x + 30, y + 20);
+  await page.mouse.down();
+  await page.mouse.move(x + 200, y + 20);
+  await expect(figure.locator('[data-due]')).toHaveCount(4);
+  await page.keyboard.press('Escape');
+  await page.mouse.move(x + 250, y + 20);
+  await page.mouse.up();
+  await expect(now).toHaveAttribute('aria-valuetext', '21:03:20');
+});
+
+for (const [id, path] of [
+  ['smallest-first', '/'],
+  ['clock', '/r4/'],
+  ['counter-toggle', '/r4-03/fifo-within-a-tier/'],
+  ['zpopmin', '/r4-03/zpopmin/'],
+]) {
+  test(`${id} fits a phone held sideways`, async ({ page }) => {
+    await page.setViewportSize({ width: 844, height: 390 });
+    const figure = await openFigure(page, id, `${path}#${id}`);
+    await figure.locator('[data-main]').click();
+    for (const part of ['[data-stage]', '.card-status', '[data-main]', '.card-history', '[data-wire]'])
+      await expect(figure.locator(part)).toBeInViewport({ ratio: 1 });
+    expect(await figure.evaluate(findLayoutFaults)).toEqual([]);
+  });
+}
 
 test('a click on a handle’s arrow nudges it, and a click between them does not', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/');

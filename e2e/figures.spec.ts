@@ -18,7 +18,7 @@ import { expectNoShift, watchShifts } from './layout-shift.ts';
 
 const SMALL_PHONE = { width: 320, height: 700 };
 const PHONE = { width: 390, height: 844 };
-const LAPTOP = { width: 1440, height: 900 };
+const LAPTOP = { width: 1366, height: 650 };
 
 /** What a phone shows between its toolbars, in px. */
 const PHONE_HEIGHT = 664;
@@ -99,7 +99,10 @@ for (const { id, page: path, gestures } of FIGURES) {
         snapshot = await takeSnapshot(snapshot);
         expect(snapshot, `${screen.width} px`).toEqual({ step: snapshot.step, geometry, content, layoutFaults: [] });
       }
-      if (isOpening && screen === LAPTOP) expect(geometry.actionBottom).toBeLessThanOrEqual(screen.height);
+      if (screen !== LAPTOP || MAY_BE_TALL.has(id)) continue;
+      // Only a card that fits the window stays beside its prose.
+      expect(geometry.height).toBeLessThan(screen.height);
+      if (isOpening) expect(geometry.actionBottom).toBeLessThanOrEqual(screen.height);
     }
 
     await press('Reset')(figure);

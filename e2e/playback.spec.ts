@@ -1,7 +1,7 @@
 /** The player, tested through one figure. figures.spec.ts checks the moments of all of them. */
 import type { Locator } from '@playwright/test';
 import { expectNoAxeViolations } from './axe.ts';
-import { openFigure } from './figures.ts';
+import { membersOf, openFigure, seekTo } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
 
 const LESSON = '/r4-01/zrangebyscore-promotion/';
@@ -13,10 +13,9 @@ const announced = (figure: Locator) => figure.locator('[aria-live="polite"]');
 test('a race plays from its start, and reveals its outcome only at the end', { tag: '@quick' }, async ({ page }) => {
   const figure = await openFigure(page, 'claim-race', LESSON);
   await expect(moment(figure)).toBeHidden();
-  // The button that starts the race pauses it, so the focus never has to move.
   await button(figure, 'Race').press('Enter');
-  await expect(button(figure, 'Pause')).toBeFocused();
-  await page.keyboard.press('Enter');
+  await expect(button(figure, 'Race')).toBeFocused();
+  await button(figure, 'Pause').press('Enter');
   const end = await moment(figure).getAttribute('max');
   await moment(figure).press('Home');
   await expect(figure.locator('ol[data-key="delayed_queue"] > [data-member="pay"]')).toHaveCount(1);
@@ -28,7 +27,6 @@ test('a race plays from its start, and reveals its outcome only at the end', { t
 
   await button(figure, 'Resume').click();
   await expect(moment(figure)).toHaveValue(end, { timeout: 30_000 });
-  await expect(button(figure, 'Race')).toBeVisible();
   await expect(figure.locator('ol[data-key="delayed_queue"] > [data-member]')).toHaveCount(0);
   await expect(announced(figure)).toContainText((await sentence(figure).textContent())!);
   await expect(figure).toHaveAttribute('data-step', '1');
@@ -58,6 +56,51 @@ test('with reduced motion, a process shows its outcome and can be stepped throug
   await moment(figure).press('ArrowLeft');
   await expect(moment(figure)).toHaveValue(String(end - 1));
   await expect(announced(figure)).toHaveText((await sentence(figure).textContent())!);
+});
+
+test('three quick presses of Sweep make three sweeps, and nothing else can interrupt one', async ({ page }) => {
+  const figure = await openFigure(page, 'promotion-sweep', LESSON);
+  await button(figure, 'Sweep').click();
+  await button(figure, 'Pause').click();
+  await expect(figure.getByRole('slider', { name: 'Batch size' })).toBeDisabled();
+  await expect(figure.getByRole('switch', { name: '2500 jobs' })).toBeDisabled();
+  await expect(figure.locator('.card-status')).toContainText('A script is atomic');
+  await expectNoAxeViolations(page);
+  await button(figure, 'Sweep').dblclick();
+  await expect(sentence(figure)).toContainText('Sweep 3 found nothing');
+  await button(figure, 'Start again').click();
+  await expect(figure.locator('ol[data-key$="delayed"] > li')).toHaveCount(7);
+  await expect(button(figure, 'Sweep')).toBeFocused();
+});
+
+test('a reader can pause the clock, move a job, and go on or go back', async ({ page }) => {
+  const figure = await openFigure(page, 'clock', '/r4/');
+  const waiting = async () => (await membersOf(figure, 'delayed_queue')).map(({ member }) => member);
+  await button(figure, 'Play').press('Enter');
+  await expect(button(figure, 'Pause')).toBeFocused();
+  await seekTo(figure, 1);
+  await figure.getByRole('slider', { name: 'Due time of backup' }).fill('1706648610');
+  expect(await waiting()).toEqual(['backup', 'digest', 'report', 'survey']);
+  await button(figure, 'Play').click();
+  await seekTo(figure);
+  await expect(sentence(figure)).toContainText('4 jobs exactly on time');
+
+  await button(figure, 'Back').dblclick();
+  await expect(button(figure, 'Resume')).toBeVisible();
+  expect(await waiting()).toEqual(['digest', 'report', 'survey', 'backup']);
+});
+
+test('Add urgent joins a busy day where it has got to', async ({ page }) => {
+  const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/?zpopmin=1.busy._pause-0');
+  await button(figure, 'Add urgent').click();
+  await expect(sentence(figure)).toContainText('job-7 joins');
+  await expect(figure.locator('[data-claimed]')).toHaveCount(0);
+});
+
+test('stepping one worker in a paused race leaves the other its copy', async ({ page }) => {
+  const figure = await openFigure(page, 'claim-race', `${LESSON}?claim-race=1.finish._pause-1`);
+  await button(figure, 'Step worker B').click();
+  await expect(figure.locator('[data-job="pay"]', { hasText: 'copy' })).toHaveCount(2);
 });
 
 test('playback waits while the drawing is off screen', async ({ page }) => {

@@ -159,18 +159,25 @@ test('a dragged score stays under the pointer, and its job overtakes when it is 
   const figure = await openFigure(page, 'smallest-first', '/');
   const slider = figure.getByRole('slider', { name: 'Score of password' });
   const { x, y } = await hold(slider);
-  await page.mouse.move(x, y + 125, { steps: 5 });
+  await page.mouse.move(x, y + 115, { steps: 5 });
   await expect(figure.locator('[data-head]')).toHaveAttribute('data-member', 'password');
+  await expect(figure.locator('.speech')).toContainText('next in line');
+  await expect(figure.locator('[data-job]', { hasText: 'head' })).toHaveAttribute('data-job', 'password');
   const held = await slider.boundingBox();
-  expect(Math.hypot(held.x + held.width / 2 - x, held.y + held.height / 2 - y - 125)).toBeLessThan(15);
+  expect(Math.hypot(held.x + held.width / 2 - x, held.y + held.height / 2 - y - 115)).toBeLessThan(15);
 
   await page.mouse.up();
-  await expect(figure.locator('.speech')).toContainText('next in line');
-  const lefts = await Promise.all(
-    ['password', 'newsletter'].map(async (job) => (await faceOf(figure, job).boundingBox()).x),
-  );
-  expect(lefts[0]).toBeLessThan(lefts[1]);
+  const leftOf = async (job) => (await faceOf(figure, job).boundingBox()).x;
+  await expect.poll(async () => (await leftOf('password')) < (await leftOf('newsletter'))).toBe(true);
   await expect(slider).toBeFocused();
+});
+
+test('the customer says how long they waited, and the prompt stays until the email is next', async ({ page }) => {
+  const figure = await openFigure(page, 'smallest-first', '/');
+  await press('Run next job')(figure);
+  await expect(figure.locator('.card-prompt:visible')).toContainText('Drag');
+  for (let presses = 0; presses < 5; presses++) await press('Run next job')(figure);
+  await expect(figure.locator('.speech')).toContainText('wait for 4 other jobs');
 });
 
 test('a job that is counted in a gap comes out when its slider gets the focus', async ({ page }) => {
@@ -198,36 +205,6 @@ test('picking up a job in a folded line leaves every job where it is', async ({ 
   await expect(figure.locator('.verdict')).toHaveCount(0);
   expect(await lefts()).toEqual(before);
   await page.mouse.up();
-});
-
-test.describe('on a touch screen', () => {
-  test.use({ hasOwnBrowser: true, hasTouch: true, viewport: { width: 390, height: 844 } });
-
-  for (const [id, path, name, dx, dy] of [
-    ['clock', '/r4/', 'now', 80, 0],
-    ['clock', '/r4/', 'Due time of backup', -60, 0],
-    ['ladder', '/r4-03/', 'Priority of backup', 0, 100],
-  ] as const) {
-    test(`a finger drags “${name}” without scrolling the page`, async ({ page }) => {
-      const slider = (await openFigure(page, id, path)).getByRole('slider', { name, exact: true });
-      await slider.scrollIntoViewIfNeeded();
-      const [before, scrolled] = [await slider.boundingBox(), await page.evaluate(() => scrollY)];
-      const session = await page.context().newCDPSession(page);
-      const at = (share) => [
-        { x: before.x + before.width / 2 + dx * share, y: before.y + before.height / 2 + dy * share },
-      ];
-      await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: at(0) });
-      for (const share of [0.25, 0.5, 0.75, 1])
-        await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: at(share) });
-      const distance = async () => {
-        const { x, y } = await slider.boundingBox();
-        return Math.hypot(x - before.x - dx, y - before.y - dy);
-      };
-      await expect.poll(distance).toBeLessThan(25);
-      await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-      expect(await page.evaluate(() => scrollY)).toBe(scrolled);
-    });
-  }
 });
 
 for (const { id, crowded } of FIGURES.filter((figure) => figure.crowded.length > 0)) {

@@ -23,7 +23,7 @@ test('the opening figure starts beside the title and is sticky only if it fits',
   }
   await expect(column).toHaveCSS('position', 'sticky');
   await page.mouse.move(0, 0);
-  await page.setViewportSize({ width: 1440, height: 400 });
+  await page.setViewportSize({ width: 1440, height: 340 });
   await expect(column).toHaveCSS('position', 'static');
 });
 

@@ -15,6 +15,7 @@ export interface PlacedFigure {
   readonly id: string;
   readonly walkthrough?: string | undefined;
   readonly opening?: string;
+  readonly earlierOpening?: string;
 }
 
 const USES = figureUses();

@@ -41,14 +41,14 @@ async function openFigure(path: string, query: URLSearchParams): Promise<Opened>
   const placed = figuresOn(path).find(({ id }) => query.has(id));
   if (!placed) throw new Error(`${path} has no figure for ?${query}: add it to src/progress/moves.ts`);
   const scenario = await loadScenario(placed);
-  const replay = new Replay(scenario, placed.opening);
+  const replay = new Replay(scenario, placed.opening, placed.earlierOpening);
   await replay.open(query.get(placed.id)!);
   const { problem, position, frame } = replay.view();
   const script = placed.figure === 'script' ? (frame.state as ScriptState) : undefined;
 
   // A frame holds only the keys that its drawing watches, so read the simulator itself.
   const frames = new Frames(scenario);
-  await frames.replay([...(decodeLog(scenario, placed.opening ?? '').log ?? []), ...replay.log()]);
+  await frames.replay(decodeLog(scenario, replay.linkWithOpening()).log!);
   const { db } = frames.redis;
   return {
     problem,

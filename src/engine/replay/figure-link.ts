@@ -13,10 +13,13 @@ const LEGACY = { versions: ['1'], trailingData: /^-*/ };
 const PAUSE = '_pause';
 const PAUSE_VALUES = whole(0, Number.MAX_SAFE_INTEGER);
 
+/** The first field of a link that replays on a figure's current opening, where older links replay on an earlier one. */
+const NEW_OPENING = '_new';
+
 /** Encodes an action log as `3.add-2.busy._pause-4.pop._end`, or as the empty string if the log is empty. */
-export function encodeLog(log: readonly Action[]): string {
+export function encodeLog(log: readonly Action[], hasNewOpening = false): string {
   if (log.length === 0) return '';
-  return wrapLink(log.flatMap(encodeAction));
+  return wrapLink([...(hasNewOpening ? [NEW_OPENING] : []), ...log.flatMap(encodeAction)]);
 }
 
 function encodeAction({ name, args, pause }: Action): string[] {
@@ -29,7 +32,7 @@ export function decodeLog(scenario: AnyScenario, text: string): Decoded {
   if (text === '') return { log: [] };
   const link = unwrapLink(text, LEGACY);
   if ('problem' in link) return link;
-  const steps = link.fields;
+  const steps = link.fields[0] === NEW_OPENING ? link.fields.slice(1) : link.fields;
   const isKnown = (step: string): boolean => Object.hasOwn(scenario.actions, nameOf(step));
   const log: Action[] = [];
   for (const [index, step] of steps.entries()) {
@@ -45,6 +48,12 @@ export function decodeLog(scenario: AnyScenario, text: string): Decoded {
     (step, index) => !isKnown(step) && !(nameOf(step) === PAUSE && isKnown(steps[index - 1] ?? '')),
   );
   return unknown === undefined ? { log } : { log, problem: `this figure has no step “${nameOf(unknown)}”` };
+}
+
+/** Whether link text was written before its figure's opening changed, if that ever happened. */
+export function isFromEarlierOpening(text: string): boolean {
+  const link = unwrapLink(text, LEGACY);
+  return 'fields' in link && link.fields.length > 0 && link.fields[0] !== NEW_OPENING;
 }
 
 function nameOf(step: string): string {

@@ -1,11 +1,14 @@
+import { AT_START } from './announcements.ts';
 import type { Frame, TranscriptEntry } from './frame.ts';
 import { Frames, type Shown } from './frames.ts';
 import { decodeLog, encodeLog } from './figure-link.ts';
+import { Openings } from './openings.ts';
 import { Pauses, type PlayerPosition } from './pauses.ts';
 import { linkOfState } from './rebuild.ts';
-import type { Action, Pause } from './action.ts';
+import type { Pause } from './action.ts';
 import type { ActionArgs, AnyScenario, Scenario } from './scenario.ts';
 import type { Replayed } from './replayable.ts';
+import type { Pending } from './task-queue.ts';
 import { TimeMachine, type View } from './time-machine.ts';
 
 interface Playable<State> extends Shown<State> {
@@ -20,17 +23,19 @@ export type ReplayView<State> = View<Playable<State>>;
 export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMachine<Playable<State>> {
   readonly #scenario: Scenario<State, Actions>;
   readonly #frames: Frames<State, Actions>;
-  readonly #opening: readonly Action[];
+  readonly #openings: Openings;
   readonly #pauses: Pauses;
 
-  /** @param opening link text of the state to start from @throws if it cannot be replayed */
-  constructor(scenario: Scenario<State, Actions>, opening = '') {
-    const decoded = decodeLog(scenario, opening);
-    if (decoded.problem !== undefined)
-      throw new Error(`${scenario.id} cannot start with “${opening}”: ${decoded.problem}`);
+  /**
+   * @param opening link text of the state to start from
+   * @param earlierOpening the same for links that were made before `opening` was changed
+   * @throws if an opening cannot be replayed
+   */
+  constructor(scenario: Scenario<State, Actions>, opening = '', earlierOpening?: string) {
+    const openings = new Openings(scenario, opening, earlierOpening);
     const frames = new Frames(scenario);
     const pauses = new Pauses(scenario);
-    const start = frames.replaySync(decoded.log);
+    const start = frames.replaySync(openings.current);
     if (start.stopped) throw new Error(`${scenario.id} cannot start with “${opening}”: ${start.stopped.why}`);
     const { substeps } = scenario;
     super(
@@ -38,9 +43,9 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
         replay(log) {
           const fromOpening = ({ shown, stopped }: Replayed<Shown<State>>): Replayed<Playable<State>> => ({
             shown: { ...shown, pausedAt: stopped ? undefined : log.at(-1)?.pause },
-            stopped: stopped && { ...stopped, at: stopped.at - decoded.log.length },
+            stopped: stopped && { ...stopped, at: stopped.at - openings.current.length },
           });
-          const replayed = frames.replay([...decoded.log, ...pauses.resumable(log)]);
+          const replayed = frames.replay([...openings.current, ...pauses.resumable(log)]);
           return replayed instanceof Promise ? replayed.then(fromOpening) : fromOpening(replayed);
         },
         describe: ({ frame, moments, pausedAt }) => (moments[pausedAt?.moment ?? -1] ?? frame).sentence,
@@ -49,8 +54,11 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
           const continuous = (scenario as AnyScenario).actions[name]?.continuous ?? false;
           return continuous === 'per-target' ? args[0] === previous.args[0] : continuous;
         },
-        encode: (log) => encodeLog(pauses.asShown(log)),
-        decode: (link) => decodeLog(scenario, link),
+        encode: (log) => openings.encode(pauses.asShown(log)),
+        decode(link) {
+          openings.chooseFor(link);
+          return decodeLog(scenario, link);
+        },
         linkName: 'The link to this figure',
         substeps: substeps && { action: substeps.action, of: ({ frame }) => substeps.of(frame.state) },
       },
@@ -58,7 +66,7 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
     );
     this.#scenario = scenario;
     this.#frames = frames;
-    this.#opening = decoded.log;
+    this.#openings = openings;
     this.#pauses = pauses;
   }
 
@@ -66,6 +74,11 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
   followPlayer(frame: Frame<State>, locate: () => PlayerPosition): void {
     this.#pauses.locatePlayer = () => (this.view().frame === frame ? locate() : undefined);
   }
+
+  override readonly reset = (): Pending => {
+    this.#openings.chooseFor('');
+    return this.begin([], AT_START);
+  };
 
   /** Runs an action and announces the result. */
   readonly act = <Name extends keyof Actions & string>(name: Name, ...args: Actions[Name]): void => {
@@ -78,7 +91,7 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
     const { now } = this.#scenario;
     if (log.at(-1)?.pause && !this.#scenario.finish) {
       const frames = new Frames(this.#scenario);
-      const { frame } = frames.replaySync([...this.#opening, ...log]).shown;
+      const { frame } = frames.replaySync([...this.#openings.current, ...log]).shown;
       return linkOfState(frames.redis, now?.(frame.state));
     }
     this.#catchUp();
@@ -86,7 +99,7 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
   };
 
   /** Link text that includes the opening, for a page that starts without it. */
-  readonly linkWithOpening = (): string => encodeLog([...this.#opening, ...this.#pauses.asShown(this.log())]);
+  readonly linkWithOpening = (): string => encodeLog([...this.#openings.current, ...this.#pauses.asShown(this.log())]);
 
   /** The start and each applied step; with substeps, the current one and every command before it. */
   readonly transcript = (): readonly TranscriptEntry[] => {
@@ -94,11 +107,12 @@ export class Replay<State, Actions extends ActionArgs<Actions>> extends TimeMach
     const { substeps } = this.#scenario;
     if (substeps) return [{ sentence: frame.sentence, exchanges: substeps.sent(frame.state) }];
     this.#catchUp();
-    return this.#frames.transcript.slice(this.#scenario.finish ? 0 : this.#opening.length);
+    return this.#frames.transcript.slice(this.#scenario.finish ? 0 : this.#openings.current.length);
   };
 
   /** A refused action may have left the simulator behind the view. */
   #catchUp(): void {
-    if (!this.view().isBusy) void this.#frames.replay([...this.#opening, ...this.#pauses.resumable(this.log())]);
+    if (!this.view().isBusy)
+      void this.#frames.replay([...this.#openings.current, ...this.#pauses.resumable(this.log())]);
   }
 }

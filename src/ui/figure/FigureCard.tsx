@@ -37,11 +37,12 @@ interface FigureCardProps<State, Actions extends ActionArgs<Actions>> extends Re
 export function FigureCard<State, Actions extends ActionArgs<Actions>>({
   id,
   opening,
+  earlierOpening,
   scenario,
   definition,
 }: FigureCardProps<State, Actions>): ReactNode {
   const { title, description, prompt, keyCommands, embed = scenario.id, play, Actions, Options, Tasks } = definition;
-  const [replay] = useState(() => new Replay(scenario, opening));
+  const [replay] = useState(() => new Replay(scenario, opening, earlierOpening));
   const liveView = useSyncExternalStore(replay.subscribe, replay.view, replay.view);
   const [initialView] = useState(liveView);
   // The prose describes the initial state, so that is what is printed.

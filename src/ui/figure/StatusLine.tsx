@@ -36,7 +36,6 @@ export function StatusLine({
   isMidway,
 }: StatusLineProps): ReactNode {
   const { problem, isBusy, announcement } = view;
-  const hasRetry = !prompt && challenges?.needsReset && !challenges.justCompleted;
   return (
     <div className="card-status">
       {isBusy ? (
@@ -56,7 +55,7 @@ export function StatusLine({
               </b>
             )}
             <Prose text={sentence} />
-            {onStartAgain && !hasRetry && (
+            {onStartAgain && (
               <>
                 {' '}
                 <Button data-inline onClick={onStartAgain}>

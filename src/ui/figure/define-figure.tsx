@@ -9,10 +9,16 @@ export function defineFigure<State, Actions extends ActionArgs<Actions>>(
   scenario: Scenario<State, Actions>,
   definition: FigureDefinition<State, Actions>,
 ): FigureComponent {
-  function Figure({ id = scenario.id, opening = '' }: FigureProps): ReactNode {
+  function Figure({ id = scenario.id, opening = '', earlierOpening }: FigureProps): ReactNode {
     return (
       <FigureBoundary figure={scenario.id} id={id}>
-        <FigureCard id={id} opening={opening} scenario={scenario} definition={definition} />
+        <FigureCard
+          id={id}
+          opening={opening}
+          earlierOpening={earlierOpening}
+          scenario={scenario}
+          definition={definition}
+        />
       </FigureBoundary>
     );
   }

@@ -44,3 +44,12 @@ test('counts a reply’s elements when even one is too long to fit', () => {
     reply: '2 elements',
   });
 });
+
+test('never separates a member from its score', () => {
+  const command = ['ZRANGEBYSCORE', 'emq:mail:delayed', '(6990431846404095', '+inf', 'WITHSCORES', 'LIMIT', '0', '2'];
+  const reply = ['report', '6990432829440000', 'digest', '6990432829440001'];
+  expect(summariseExchanges([{ command, reply }])[0].reply).toBe('2 members');
+  expect(summariseExchanges([{ command: ['ZPOPMIN', 'q', '4'], reply: [...reply, ...reply] }])[0].reply).toBe(
+    'report, 6990432829440000, digest, 6990432829440001 and 2 more',
+  );
+});

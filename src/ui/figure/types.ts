@@ -67,6 +67,8 @@ export interface FigureProps {
   readonly id?: string;
   /** Link text of the state to start from, such as `1.scoring-echomq`. */
   readonly opening?: string;
+  /** What `opening` was before it changed. Links that were made then still replay on it. */
+  readonly earlierOpening?: string | undefined;
 }
 
 export interface FigureComponent {

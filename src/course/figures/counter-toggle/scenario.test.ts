@@ -60,3 +60,13 @@ test('keeps a typed name out of the sentences, where a backtick would be read as
     'Your job has the same score, so Redis compares the names.',
   );
 });
+
+test.each([0, 1, 2, 3, 4])('a job that interrupts the refill at moment %i is numbered after the others', (moment) => {
+  const { keys } = new Replay(counterToggle, `1.counter-on._pause-${moment}.add-10`).view().frame;
+  expect(keys.sortedSet(MAIL.prioritized).map(({ member, score }) => `${member} ${score % 2 ** 32}`)).toEqual([
+    'zeta 1',
+    'alpha 2',
+    'mid 3',
+    '10 4',
+  ]);
+});

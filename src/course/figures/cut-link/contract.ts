@@ -1,7 +1,7 @@
 import { press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Cut a link and fail over'),
+  press('Fail over'),
   press('Start again'),
   press('Cut the worker’s link'),
   press('Cut the producer’s link'),

@@ -176,3 +176,9 @@ interface Backend {
   moveToActive(...args: unknown[]): Promise<unknown>;
   waitForJob(timeout: number): Promise<unknown>;
 }
+
+test('opens with the numbers that the lesson quotes, in which polling does twice the work and is still late', () => {
+  const { poller, sleeper } = new Replay(pollOrSleep).view().frame.state;
+  expect([poller, sleeper].map(({ sent }) => sent.filter((time) => time <= ENDS).length)).toEqual([65, 32]);
+  expect(Math.min(...Object.values(poller.lateness))).toBeGreaterThan(0);
+});

@@ -3,7 +3,7 @@ import { drag, fill, flip, option, press, type Gesture } from '../testing/contra
 export const gestures: readonly Gesture[] = [
   press('Sweep'),
   press('Sweep'),
-  press('Refill'),
+  press('Start again'),
   drag('Batch size'),
   option(press('now × 4096')),
   option(fill('LIMIT', 7)),

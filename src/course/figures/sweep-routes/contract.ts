@@ -2,7 +2,7 @@ import { choose, drag, option, press, type Gesture } from '../testing/contract.t
 
 export const gestures: readonly Gesture[] = [
   press('Finish job'),
-  press('Next job'),
+  press('Finish job'),
   press('Start again'),
   option(press('Add a job')),
   option(choose('Give digest', 'priority 1')),

@@ -4,7 +4,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { Replay } from '#engine/replay/index.ts';
-import { anyAction } from '#engine/replay/testing/any-action.ts';
+import { anyInterruptedAction } from '#engine/replay/testing/any-action.ts';
 import { FigureStage } from '#ui/figure/FigureStage.tsx';
 import { FIGURE_NAMES, loadFigure } from '../shared/catalogue/every-figure.ts';
 
@@ -23,9 +23,8 @@ function listExtremes({ actions }) {
 /** Renders a figure's parts at both widths after each action, including a sample of the moments in between. */
 async function renderAfter({ scenario, definition }, actions) {
   const replay = new Replay(scenario);
-  for (const { name, args } of actions) {
-    replay.act(name, ...args);
-    await replay.settled();
+  for (const action of actions) {
+    await replay.do([action]);
     const { frame, moments, problem } = replay.view();
     expect(problem).toBe('');
     const parts = { frame, act: replay.act, isMidway: false, isBusy: false };
@@ -53,7 +52,9 @@ test.each(FIGURE_NAMES.filter((name) => name !== 'script'))('%s can be drawn wit
   }
   await renderAfter(figure, extremes);
   await fc.assert(
-    fc.asyncProperty(fc.array(anyAction(scenario), { minLength: 3, maxLength: 8 }), (log) => renderAfter(figure, log)),
+    fc.asyncProperty(fc.array(anyInterruptedAction(scenario), { minLength: 3, maxLength: 8 }), (log) =>
+      renderAfter(figure, log),
+    ),
     { numRuns: Number(process.env.FIGURE_RUNS ?? 1) },
   );
 });

@@ -1,6 +1,7 @@
 import { ErrorReply, Simulator, type Reply } from '#engine/redis/index.ts';
 import { Replay, type AnyScenario, type Arg, type Frame } from '#engine/replay/index.ts';
-import { anyAction } from '#engine/replay/testing/any-action.ts';
+import { anyAction, anyInterruptedAction } from '#engine/replay/testing/any-action.ts';
+import { Frames } from '#engine/replay/frames.ts';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
@@ -97,6 +98,32 @@ for (const scenario of SCENARIOS) {
       }),
       // Each step of a lab scenario runs BullMQ.
       { numRuns: scenario.finish ? 6 : 60 },
+    );
+  });
+}
+
+/** These put their keys in order when they are interrupted: one finishes its running job, and one restores its jobs. */
+const TIDIES_UP = new Set(['full-memory', 'poll-or-sleep']);
+
+const lastFrame = (scenario: AnyScenario, log) => new Frames(scenario).replaySync(log).shown;
+
+for (const scenario of SCENARIOS.filter(({ finish }) => !finish)) {
+  test(`${scenario.id}: an interrupted action leaves the keys that were shown, and any action can follow it`, () => {
+    const logs = fc.array(anyInterruptedAction(scenario), { minLength: 2, maxLength: 6 });
+    fc.assert(
+      fc.property(logs, (log) => {
+        for (const [index, { pause, ...action }] of log.entries()) {
+          const { frame, moments } = lastFrame(scenario, [...log.slice(0, index), action]);
+          expectCoherentMoments([...moments, frame]);
+          const moment = pause && moments[pause.moment];
+          if (!moment || TIDIES_UP.has(scenario.id)) continue;
+          const { keys } = lastFrame(scenario, log.slice(0, index + 1)).frame;
+          for (const key of scenario.watch(moment.state))
+            for (const type of ['sortedSet', 'list'] as const)
+              expect(keys[type](key)).toEqual((moment.lock ? frame : moment).keys[type](key));
+        }
+      }),
+      { numRuns: 12 },
     );
   });
 }

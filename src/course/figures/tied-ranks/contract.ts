@@ -3,7 +3,7 @@ import { drag, press, type Gesture } from '../testing/contract.ts';
 export const gestures: readonly Gesture[] = [
   press('Move dan up'),
   drag('eve’s points'),
-  press('Move dan back'),
+  press('Start again'),
   drag('ann’s points'),
 ];
 

@@ -13,6 +13,12 @@ export function anyAction({ actions }: AnyScenario): fc.Arbitrary<Action> {
   );
 }
 
+/** Like {@link anyAction}, but most are interrupted at one of their first moments if they have that many. */
+export function anyInterruptedAction(scenario: AnyScenario): fc.Arbitrary<Action> {
+  const anyPause = fc.option(fc.record({ moment: fc.nat(12) }), { nil: undefined });
+  return fc.tuple(anyAction(scenario), anyPause).map(([action, pause]) => ({ ...action, pause }));
+}
+
 /** Any value of a domain; of numbers, those at the ends more often. */
 function anyArg(domain: Whole | OneOf<string>): fc.Arbitrary<Arg> {
   return 'words' in domain ? fc.constantFrom(...domain.words) : fc.integer(domain);

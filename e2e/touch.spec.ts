@@ -1,0 +1,89 @@
+/** Dragging and scrolling with a finger, which only the browser's own protocol can do. */
+import type { Locator, Page } from '@playwright/test';
+import { contentOf, openFigure } from './figures.ts';
+import { expect, test } from './fixtures.ts';
+
+test.use({ hasOwnBrowser: true, hasTouch: true, viewport: { width: 390, height: 664 } });
+
+/** Puts a finger down in the middle of a handle. */
+async function touch(page: Page, slider: Locator) {
+  await slider.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
+  const { x, y, width, height } = await slider.boundingBox();
+  const session = await page.context().newCDPSession(page);
+  const send = (type, touchPoints = []) => session.send('Input.dispatchTouchEvent', { type, touchPoints });
+  const at = (dx, dy, id = 0) => ({ x: x + width / 2 + dx, y: y + height / 2 + dy, id });
+  await send('touchStart', [at(0, 0)]);
+  async function move(dx, dy) {
+    for (const share of [0.05, 0.1, 0.25, 0.5, 0.75, 1]) await send('touchMove', [at(dx * share, dy * share)]);
+  }
+  return { send, at, move, scrolled: await page.evaluate(() => scrollY) };
+}
+
+async function openSlider(page: Page, id: string, path: string, name: string) {
+  const figure = await openFigure(page, id, path);
+  return { figure, slider: figure.getByRole('slider', { name, exact: true }) };
+}
+
+for (const [id, path, name, dx, dy] of [
+  ['clock', '/r4/', 'now', 80, 0],
+  ['clock', '/r4/', 'Due time of backup', -60, 0],
+  ['ladder', '/r4-03/', 'Priority of backup', 0, 100],
+] as const) {
+  test(`a finger drags “${name}” without scrolling the page`, async ({ page }) => {
+    const { slider } = await openSlider(page, id, path, name);
+    const { send, at, move, scrolled } = await touch(page, slider);
+    await move(dx, dy);
+    const distance = async () => {
+      const { x, y, width, height } = await slider.boundingBox();
+      return Math.hypot(x + width / 2 - at(dx, dy).x, y + height / 2 - at(dx, dy).y);
+    };
+    await expect.poll(distance).toBeLessThan(25);
+    await send('touchEnd');
+    expect(await page.evaluate(() => scrollY)).toBe(scrolled);
+  });
+}
+
+for (const [id, path, name] of [
+  ['smallest-first', '/', 'Score of newsletter'],
+  ['smallest-first', '/', 'Score of password'],
+  ['clock', '/r4/', 'now'],
+  ['promotion-sweep', '/r4-01/zrangebyscore-promotion/', 'Batch size'],
+] as const) {
+  test(`a scroll that starts on “${name}” changes nothing`, async ({ page }) => {
+    const { figure, slider } = await openSlider(page, id, path, name);
+    const before = await contentOf(figure);
+    const { send, move, scrolled } = await touch(page, slider);
+    await move(25, -100);
+    await send('touchEnd');
+    await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(scrolled + 50);
+    expect(await contentOf(figure)).toEqual(before);
+    await expect(figure.getByRole('button', { name: 'Reset' })).toBeDisabled();
+  });
+}
+
+test('a tap lets a finger drag a vertical handle upwards', async ({ page }) => {
+  const { slider } = await openSlider(page, 'smallest-first', '/', 'Score of newsletter');
+  await (await touch(page, slider)).send('touchEnd');
+  await expect(slider).toBeFocused();
+  const { send, move, scrolled } = await touch(page, slider);
+  await move(0, -200);
+  await send('touchEnd');
+  await expect(slider).toHaveValue('10');
+  expect(await page.evaluate(() => scrollY)).toBe(scrolled);
+});
+
+test('only the finger that grabbed a handle moves it, and a cancelled drag is undone', async ({ page }) => {
+  const { figure, slider } = await openSlider(page, 'smallest-first', '/', 'Score of password');
+  const { send, at, move } = await touch(page, slider);
+  await move(0, 40);
+  await expect(slider).not.toHaveValue('9');
+  const value = await slider.inputValue();
+  await send('touchStart', [at(0, 40), at(-150, 60, 1)]);
+  await send('touchMove', [at(0, 40), at(-150, 160, 1)]);
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  await expect(slider).toHaveValue(value);
+
+  await send('touchCancel');
+  await expect(slider).toHaveValue('9');
+  await expect(figure.getByRole('button', { name: 'Reset' })).toBeDisabled();
+});
