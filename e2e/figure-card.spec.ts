@@ -49,6 +49,7 @@ for (const [id, path] of [
   ['zpopmin', '/r4-03/zpopmin/'],
 ]) {
   test(`${id} fits a phone held sideways`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.setViewportSize({ width: 844, height: 390 });
     const figure = await openFigure(page, id, `${path}#${id}`);
     await figure.locator('[data-main]').click();

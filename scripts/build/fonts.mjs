@@ -34,7 +34,7 @@ const FACES = [
     style: 'italic',
     characters: STRESSED,
   },
-  { ...HACK, file: 'hack-regular', source: 'hack-font/build/ttf/Hack-Regular.ttf' },
+  { ...HACK, file: 'hack-regular', source: 'hack-font/build/ttf/Hack-Regular.ttf', edit: dotZero },
 ];
 
 /*
@@ -82,15 +82,40 @@ const SANS_FALLBACKS = [
 
 const percent = (ratio) => `${Number((ratio * 100).toFixed(2))}%`;
 
+/** A table of a font (sfnt), and everything after it. */
+const tableOf = (font, tag) => font.subarray(font.readUInt32BE(font.indexOf(tag, 12, 'latin1') + 8));
+
+/** Replaces the tall oval in Hack's zero with a small dot. At 13 px the oval fills the zero, which then looks like an 8. */
+function dotZero(font) {
+  const zero = hack.charToGlyph('0');
+  const { x1, y1, x2, y2 } = zero.path.getBoundingBox();
+  const ends = zero.points.flatMap(({ lastPointOfContour }, index) => (lastPointOfContour ? index : [])).slice(0, 2);
+  // Four control points, with none on the curve, make a circle.
+  const dot = [[-1, -1], [-1, 1], [1, 1], [1, -1]].map(([across, up]) => ({
+    x: Math.round((x1 + x2) / 2 + 95 * across),
+    y: Math.round((y1 + y2) / 2 + 95 * up),
+  }));
+  const points = [...zero.points.slice(0, ends[1] + 1), ...dot];
+  const words = (values) => Buffer.from(Int16Array.from(values).buffer).swap16();
+  const steps = (axis) => words(points.map((point, index) => point[axis] - (points[index - 1]?.[axis] ?? 0)));
+  const outline = Buffer.concat([
+    words([...ends, points.length - 1, 0]),
+    Buffer.from(points.map(({ onCurve }) => (onCurve ? 1 : 0))),
+    steps('x'),
+    steps('y'),
+  ]);
+  // It follows the glyph's 10-byte header, and fits because it leaves out the hinting.
+  const [start, end] = [0, 1].map((next) => tableOf(font, 'loca').readUInt32BE(4 * (zero.index + next)));
+  if (outline.copy(tableOf(font, 'glyf').subarray(start + 10, end)) < outline.length) throw new Error('The zero does not fit.');
+  return font;
+}
+
 /**
  * A font (sfnt) whose own metrics set the given line, in em. Charter's files carry a descender of the wrong sign, and
  * WebKit does not know the `descent-override` that would hide it.
  */
 function setLine(font, { ascent, descent }) {
-  const table = (tag) => {
-    const at = font.indexOf(tag, 12, 'latin1');
-    return font.subarray(font.readUInt32BE(at + 8));
-  };
+  const table = (tag) => tableOf(font, tag);
   const unitsPerEm = table('head').readUInt16BE(18);
   const [above, below] = [Math.round(ascent * unitsPerEm), Math.round(descent * unitsPerEm)];
   for (const [metrics, at] of [
@@ -176,10 +201,10 @@ let css = `/*
  * draws, so that text does not move when they arrive.
  */
 `;
-for (const { source, file, characters, features = ['kern'], ...face } of FACES) {
+for (const { source, file, characters, features = ['kern'], edit, ...face } of FACES) {
   const original = await readFile(new URL(`node_modules/${source}`, root));
   const how = { noHinting: true, keepFeatures: features };
-  const subset = setLine(await subsetFont(original, characters, { ...how, targetFormat: 'sfnt' }), face);
+  const subset = setLine(await subsetFont(edit?.(original) ?? original, characters, { ...how, targetFormat: 'sfnt' }), face);
   // Once more, which corrects the checksums.
   const packed = await subsetFont(subset, characters, { ...how, targetFormat: 'woff2' });
   await writeFile(new URL(`${file}.woff2`, out), packed);

@@ -2,7 +2,10 @@ import { Button, Choice, Switch } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing } from './Drawing.tsx';
 import { HEIGHT } from './layout.ts';
-import { crashPoint, METHOD } from './scenario.ts';
+import { CRASH_POINTS, crashPoint, METHOD } from './scenario.ts';
+
+/** The handle appears with the first crash, which is the one that charges the customer twice. */
+const AFTER_CHARGE = CRASH_POINTS.indexOf('after the charge');
 
 export default defineFigure(crashPoint, {
   title: 'A crash during a payment',
@@ -15,7 +18,7 @@ export default defineFigure(crashPoint, {
   Drawing,
   Actions: ({ frame: { state }, act }) => (
     <>
-      <Button main onClick={() => (state.phase === 'ready' ? act('next') : act('try', state.method, state.crash))}>
+      <Button main onClick={() => act('try', state.method, state.phase === 'ready' ? AFTER_CHARGE : state.crash)}>
         Crash worker A
       </Button>
       <Button onClick={() => act('next')}>Next crash point</Button>
