@@ -91,7 +91,12 @@ function dotZero(font) {
   const { x1, y1, x2, y2 } = zero.path.getBoundingBox();
   const ends = zero.points.flatMap(({ lastPointOfContour }, index) => (lastPointOfContour ? index : [])).slice(0, 2);
   // Four control points, with none on the curve, make a circle.
-  const dot = [[-1, -1], [-1, 1], [1, 1], [1, -1]].map(([across, up]) => ({
+  const dot = [
+    [-1, -1],
+    [-1, 1],
+    [1, 1],
+    [1, -1],
+  ].map(([across, up]) => ({
     x: Math.round((x1 + x2) / 2 + 95 * across),
     y: Math.round((y1 + y2) / 2 + 95 * up),
   }));
@@ -106,7 +111,8 @@ function dotZero(font) {
   ]);
   // It follows the glyph's 10-byte header, and fits because it leaves out the hinting.
   const [start, end] = [0, 1].map((next) => tableOf(font, 'loca').readUInt32BE(4 * (zero.index + next)));
-  if (outline.copy(tableOf(font, 'glyf').subarray(start + 10, end)) < outline.length) throw new Error('The zero does not fit.');
+  if (outline.copy(tableOf(font, 'glyf').subarray(start + 10, end)) < outline.length)
+    throw new Error('The zero does not fit.');
   return font;
 }
 
@@ -204,7 +210,10 @@ let css = `/*
 for (const { source, file, characters, features = ['kern'], edit, ...face } of FACES) {
   const original = await readFile(new URL(`node_modules/${source}`, root));
   const how = { noHinting: true, keepFeatures: features };
-  const subset = setLine(await subsetFont(edit?.(original) ?? original, characters, { ...how, targetFormat: 'sfnt' }), face);
+  const subset = setLine(
+    await subsetFont(edit?.(original) ?? original, characters, { ...how, targetFormat: 'sfnt' }),
+    face,
+  );
   // Once more, which corrects the checksums.
   const packed = await subsetFont(subset, characters, { ...how, targetFormat: 'woff2' });
   await writeFile(new URL(`${file}.woff2`, out), packed);
