@@ -1,69 +1,54 @@
 import { MAIL, SCORES_PER_TIER } from '#engine/queue/index.ts';
-import { Ground } from '#ui/drawing/cast/index.ts';
-import { Handle, KeyList, Label, Line } from '#ui/drawing/index.ts';
+import { useChange } from '#ui/drawing/cast/index.ts';
+import { Handle, KeyList, Line } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { Packing } from './Packing.tsx';
-import { MINE, SMALL_MULTIPLIER, type PackBitsActions, type PackBitsState } from './scenario.ts';
+import { findOvertaker, MINE, SKIP, SMALL_MULTIPLIER, type PackBitsActions, type PackBitsState } from './scenario.ts';
 
-export const HEIGHT = { wide: 424, narrow: 380 };
 const MAX_DRAG = 3 * SMALL_MULTIPLIER - 1;
+const MARGIN = 10;
 /** Keeps the handle over its position at both ends of the track. */
 const TRACK_INSET = 86;
 
 /**
- * As `mine` arrives later, its arrival number fills a gauge. With 1000, the gauge carries into the priority, and `mine`
- * steps out of the queue and back in behind a less urgent job. With 2³², it stays within its priority.
+ * Two lines hold the same jobs, one for each multiplier. When `mine` arrives later, its arrival number first grows and
+ * lifts it. With 1000, it rises into the next priority's range, and the excess turns red. With 2³², it stays a sliver.
+ * Then `mine` hops to its new rank, carrying its score, while the others close up. Last
+ * come its face, the verdict, and a red arrow to the less urgent job that is now ahead of it.
  */
-export function Drawing({
-  frame,
-  act,
-  width,
-  height,
-  isNarrow,
-}: DrawingProps<PackBitsState, PackBitsActions>): ReactNode {
+export function Drawing({ frame, act, width }: DrawingProps<PackBitsState, PackBitsActions>): ReactNode {
   const { tier, counter, cramped } = frame.state;
-  const floor = height - (isNarrow ? 49 : 58);
   const roomy = frame.keys.sortedSet(MAIL.prioritized);
-  // `urgent` runs first whatever happens, unless `mine` shares its priority.
-  const shared = { floor, arrival: counter, firstRank: tier > 1 ? 1 : 0 };
-  const [margin, divide] = isNarrow ? [6, width * 0.42] : [20, width / 2];
+  const before = useChange({ tier, counter }, `${tier} ${counter}`)?.earlier;
+  // A smaller step than the button's comes from a drag, which the picture must follow without delay.
+  const isInstant = before?.tier === tier && Math.abs(counter - before.counter) < SKIP;
+  const shared = { tier, counter, isInstant };
   return (
     <>
-      <Ground y={floor} />
-      <Line from={{ x: margin, y: 21 }} to={{ x: width - margin, y: 21 }} weight={3} instant />
+      <Line from={{ x: MARGIN, y: 19 }} to={{ x: width - MARGIN, y: 19 }} weight={3} instant />
       <Handle
         label="Arrival of mine"
         text={String(counter)}
         value={Math.min(counter, MAX_DRAG)}
         min={1}
         max={MAX_DRAG}
-        scale={scaleLinear([0, MAX_DRAG], [margin + TRACK_INSET, width - margin - TRACK_INSET])}
-        y={6}
+        scale={scaleLinear([0, MAX_DRAG], [MARGIN + TRACK_INSET, width - MARGIN - TRACK_INSET])}
+        y={4}
         width={counter < 10_000 ? 2 * TRACK_INSET : 230}
         onChange={(value) => act('counter', value)}
       >
         {MINE}: arrival {counter}
       </Handle>
-      <Packing {...shared} x={margin} width={divide - 1.5 * margin} multiplier={SMALL_MULTIPLIER} jobs={cramped} />
-      <p className="visually-hidden">{cramped.map(({ member, score }) => `${member}, score ${score}`).join('; ')}</p>
-      <Packing
-        {...shared}
-        x={divide + margin / 2}
-        width={width - divide - 1.5 * margin}
-        multiplier={SCORES_PER_TIER}
-        jobs={roomy}
-      />
+      <Packing {...shared} multiplier={SMALL_MULTIPLIER} jobs={cramped} />
+      <Packing {...shared} multiplier={SCORES_PER_TIER} jobs={roomy} rival={findOvertaker(cramped, tier)} />
       <KeyList
         name={MAIL.prioritized}
         members={roomy}
         marks={(_, rank) => ({ head: rank === 0 })}
         describe={({ score }) => `score ${score}`}
       />
-      <Label x={width / 2} y={height - 21} anchor="middle">
-        The lowest score, at the top, runs first.
-      </Label>
     </>
   );
 }

@@ -1,15 +1,15 @@
 import { Button, NumberField } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
-import { Drawing, HEIGHT } from './Drawing.tsx';
+import { Drawing } from './Drawing.tsx';
+import { HEIGHT } from './layout.ts';
 import { packBits, SKIP } from './scenario.ts';
 
 export default defineFigure(packBits, {
   title: 'Priority × multiplier + arrival',
   description:
-    'The score of the job `mine` as a priority and a gauge that its arrival number fills, for each of two multipliers, above the queue that results, with its scores. With 1000, a four-digit arrival number overflows the gauge and carries into the priority, and the job runs behind a less urgent one. With 2³², the job keeps its priority.',
+    'Two lines of the same five jobs wait for a worker, one scored with a multiplier of 1000 and one with 2³². Each job stands on its score: a block for each step of priority, with its arrival number on top. With 1000, a four-digit arrival number lifts the job `mine` into the next priority’s range, so it runs after a less urgent job. With 2³², the same number is a sliver, and `mine` stays ahead of that job.',
   prompt: 'Make `mine` arrive later, or drag its arrival number.',
   keyCommands: ['INCR', 'ZADD'],
-  hasPlayer: true,
   scenery: 'line',
   height: HEIGHT,
   Drawing,

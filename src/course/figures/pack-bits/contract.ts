@@ -9,4 +9,14 @@ export const gestures: readonly Gesture[] = [
 
 export const goals = { collide: '1.counter-1004', 'urgent-last': '1.tier-1.counter-2500' };
 
-export const crowded = ['.skip.skip', '.tier-1.counter-4294967295', '.tier-99.counter-9999'];
+export const crowded = [
+  '.skip',
+  '.skip.skip',
+  '.counter-8',
+  '.counter-1004',
+  '.tier-1.counter-2500',
+  '.tier-3.skip',
+  '.fill',
+  '.tier-1.counter-4294967295',
+  '.tier-99.counter-9999',
+];

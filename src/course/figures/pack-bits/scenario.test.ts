@@ -4,7 +4,7 @@ import { GET_PRIORITY_SCORE, runBullmqFunction } from '#engine/queue/testing/bul
 import { Replay } from '#engine/replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
-import { MAX_COUNTER, packBits } from './scenario.ts';
+import { findOvertaker, MAX_COUNTER, packBits } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(packBits, link).view().frame;
 const orderAfter = (link: string) =>
@@ -63,8 +63,21 @@ test.each([
   expect(await runBullmqFunction(real, GET_PRIORITY_SCORE, MAIL.pc, tier)).toBe(score);
 });
 
-test('skipping ahead pauses on either side of the carry', () => {
-  const { moments } = new Replay(packBits, '1.skip').view();
-  const scores = moments.map(({ state }) => state.cramped.find(({ member }) => member === 'mine')?.score);
-  expect(scores).toEqual([2500, 2999, 3000]);
+test.each([
+  ['', undefined],
+  ['1.counter-1003', undefined],
+  ['1.counter-1004', 'bulk'],
+  ['1.skip', 'bulk'],
+  ['1.tier-1.counter-1008', 'early'],
+  ['1.tier-3.skip', undefined],
+])('after “%s”, the less urgent job just ahead of mine is %s with 1000, and none with 2^32', (link, overtaker) => {
+  const { state, keys } = frameAfter(link);
+  expect(findOvertaker(state.cramped, state.tier)).toBe(overtaker);
+  expect(findOvertaker(keys.sortedSet(MAIL.prioritized), state.tier)).toBeUndefined();
+});
+
+test('one press goes straight to the overflow', () => {
+  const { moments, frame } = new Replay(packBits, '1.skip').view();
+  expect(moments).toEqual([]);
+  expect(frame.sentence).toContain('`mine` now runs after `bulk`');
 });

@@ -57,25 +57,23 @@ function compare({ prepare }: ActionContext<unknown>): Result<PackBitsState> {
   return { state, sentence: explain(state) };
 }
 
+/** The priority that a job was given. @param tier the priority of `mine` */
+export const priorityOf = (member: string, tier: number): number =>
+  OTHERS.find(({ id }) => id === member)?.tier ?? tier;
+
+/** The job just ahead of `mine`, if it is less urgent. */
+export function findOvertaker(jobs: readonly ScoredMember[], tier: number): string | undefined {
+  const ahead = jobs[jobs.findIndex(({ member }) => member === MINE) - 1]?.member;
+  return ahead && priorityOf(ahead, tier) > tier ? ahead : undefined;
+}
+
 function explain({ tier, counter, cramped }: PackBitsState): string {
   const carry = Math.floor(counter / SMALL_MULTIPLIER);
   if (carry === 0) return `Arrival ${counter} fits under both multipliers, so \`mine\` keeps priority ${tier}.`;
-  const ahead = cramped[cramped.findIndex(({ member }) => member === MINE) - 1]?.member;
-  const overtaker = OTHERS.find((job) => job.id === ahead && job.tier > tier);
+  const overtaker = findOvertaker(cramped, tier);
   return overtaker
-    ? `With × ${SMALL_MULTIPLIER}, \`mine\` now runs after \`${overtaker.id}\`, a priority ${overtaker.tier} job. With × 2³², it keeps priority ${tier}.`
-    : `With × ${SMALL_MULTIPLIER}, arrival ${counter} carries into the priority and turns ${tier} into ${tier + carry}.`;
-}
-
-/** Counts up by `SKIP`, pausing on either side of the next carry. */
-function skip(context: ActionContext<PackBitsState>): Result<PackBitsState> {
-  const { tier, counter } = context.state;
-  const carry = (Math.floor(counter / SMALL_MULTIPLIER) + 1) * SMALL_MULTIPLIER;
-  const halfway = carry - SMALL_MULTIPLIER / 2;
-  for (const stop of [halfway, carry - 1, carry].filter((value) => value > counter)) {
-    context.moment({ ...pack(context, tier, stop), ms: stop === carry ? 2600 : 1600 });
-  }
-  return pack(context, tier, counter + SKIP);
+    ? `With × ${SMALL_MULTIPLIER}, \`mine\` now runs after \`${overtaker}\`, a priority ${priorityOf(overtaker, tier)} job. With × 2³², it stays ahead.`
+    : `With × ${SMALL_MULTIPLIER}, arrival ${counter} overflows from priority ${tier} into the range for ${tier + carry}.`;
 }
 
 function flip(context: ActionContext<PackBitsState>, bit: number): Result<PackBitsState> {
@@ -96,7 +94,7 @@ export const packBits: Scenario<PackBitsState, PackBitsActions> = {
     return pack(context, START.tier, START.counter);
   },
   actions: {
-    skip: { params: [], run: skip },
+    skip: { params: [], run: (context) => pack(context, context.state.tier, context.state.counter + SKIP) },
     // Only released links use `flip` and `later`.
     flip: { params: [whole(0, COUNTER_BITS + TIER_BITS - 1)], run: flip },
     later: {
@@ -127,13 +125,13 @@ export const packBits: Scenario<PackBitsState, PackBitsActions> = {
   goals: [
     {
       name: 'collide',
-      text: 'Use Options to tie `mine` with `bulk`, which scores 3004.',
+      text: 'With × 1000, use Options to tie `mine` with `bulk` at 3004.',
       isReached: ({ state: { tier, counter } }) =>
         OTHERS.some((job) => job.tier !== tier && (job.tier - tier) * SMALL_MULTIPLIER === counter - job.counter),
     },
     {
       name: 'urgent-last',
-      text: 'Give `mine` priority 1 in Options, and make it run last.',
+      text: 'Give `mine` priority 1 in Options, and make it last with × 1000.',
       isReached: ({ state }) => state.tier === 1 && state.cramped.at(-1)?.member === MINE,
     },
   ],
