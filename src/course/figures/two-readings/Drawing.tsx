@@ -1,7 +1,7 @@
 import { Ground, toPath, Tray, useLanded, Verdict, Worker } from '#ui/drawing/cast/index.ts';
 import { anchor, Arrow, KeyList, Label, Path } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { clockTime, ordinal } from '#lib/words.ts';
+import { clockTime, code, ordinal } from '#lib/words.ts';
 import { Fragment, type ReactNode } from 'react';
 import { Crowds } from './Crowds.tsx';
 import { Emails, SCORES } from './Emails.tsx';
@@ -65,7 +65,7 @@ export function Drawing({
           <Emails state={state} head={jobs[0]?.id} layout={layout} />
           <Verdict
             key={reading}
-            text={`${URGENT} ${taken.includes(URGENT) ? 'ran' : 'runs'} ${rank}`}
+            text={`${code(URGENT)} ${taken.includes(URGENT) ? 'ran' : 'runs'} ${rank}`}
             tone={tone}
             x={worker.x}
             y={floor + 8}

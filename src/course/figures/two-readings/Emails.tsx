@@ -3,9 +3,12 @@ import {
   Job,
   JOB_SIZE,
   over,
+  stateOnceTaken,
+  stateWhileWaiting,
   useEntrance,
   useIsUnderway,
   useLanded,
+  type JobState,
   type Move,
   type Route,
 } from '#ui/drawing/cast/index.ts';
@@ -43,7 +46,7 @@ export function Emails(props: EmailsProps): ReactNode {
 
 function Crossing({
   email,
-  state: { reading, taken },
+  state: { reading, now, taken, lateness },
   head,
   layout,
 }: EmailsProps & { readonly email: Email }): ReactNode {
@@ -53,7 +56,9 @@ function Crossing({
   const [start, end] = [layout.door(other, rowOf(email, other)), layout.door(reading, row)];
   // The new head waits for the old one to land, so that only one job looks next.
   const isSettled = useLanded(reading) === reading;
-  const { tone, describe } = SCORES[useLanded(reading, reading, id)];
+  const shown = useLanded(reading, reading, id);
+  const { tone, describe } = SCORES[shown];
+  const overdue = shown === 'delayed' ? now - email.due : 0;
   // A job's labels are on its right, so it keeps that far from the right-hand column until it is level with its row.
   const [left, right] = [Math.min(start.x, end.x), Math.max(start.x, end.x)];
   const halfBody = (JOB_SIZE.height * layout.jobScale) / 2;
@@ -74,6 +79,12 @@ function Crossing({
       ...over(desk.y)({ x: foot.x, y: foot.y + halfBody }, to),
     ];
   };
+
+  function chooseState(): JobState {
+    if (isTaken) return stateOnceTaken(lateness);
+    if (reading === 'delayed') return stateWhileWaiting(now - email.due);
+    return id === head && isSettled ? 'ready' : 'waiting';
+  }
 
   function chooseMove(): Move {
     if (isTaken && wasTaken) return isSettled ? { ms: 300 } : { isCut: true };
@@ -96,10 +107,16 @@ function Crossing({
           {...(isTaken ? desk : layout.feet(reading, row))}
           scale={layout.jobScale}
           side={isTaken ? 'above' : 'right'}
-          state={isTaken || (id === head && isSettled) ? 'ready' : 'waiting'}
+          state={chooseState()}
           isMarked={id === URGENT}
           isLeaving={isFinished}
-          detail={!isTaken && <span data-tone={tone}>{describe(email)}</span>}
+          detail={
+            !isTaken && (
+              <span data-tone={overdue > 0 ? 'lost' : tone}>
+                {overdue > 0 ? `${overdue / 1000} s late` : describe(email)}
+              </span>
+            )
+          }
           move={chooseMove()}
         />
       )}

@@ -3,7 +3,7 @@ import type { Point, Rect, StageSize } from '#ui/drawing/index.ts';
 import { JOBS_OF, type Reading } from './scenario.ts';
 
 const SIZES = {
-  wide: { margin: 22, top: 84, floor: 48, heading: 30, padding: 14, scale: 0.86, worker: 0.94 },
+  wide: { margin: 22, top: 84, floor: 48, heading: 30, padding: 14, scale: 0.78, worker: 0.94 },
   narrow: { margin: 5, top: 76, floor: 40, heading: 26, padding: 6, scale: 0.62, worker: 0.78 },
 };
 

@@ -24,6 +24,11 @@ test('takes a delayed job only when due, and a prioritised job immediately', () 
   );
 });
 
+test('records how late the last job was taken', () => {
+  const links = ['1.take', '1.take.reading-prioritized.take', '1.take.take.wait'];
+  expect(links.map((link) => frameAfter(link).state.lateness)).toEqual([135_000, 0, 0]);
+});
+
 test('waits for the head when nothing is due', () => {
   expect(frameAfter('1.take.take.wait').sentence).toBe(
     'The worker waited 45 s for `welcome` to come due, then took it.',

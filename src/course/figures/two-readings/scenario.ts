@@ -17,6 +17,8 @@ export interface TwoReadingsState {
   readonly now: number;
   /** The jobs that the worker has taken, in order. */
   readonly taken: readonly string[];
+  /** How overdue the last of them was, in ms. A job that is taken by priority is never late. */
+  readonly lateness: number;
 }
 
 export type TwoReadingsActions = {
@@ -93,7 +95,7 @@ function take({ send, state }: ActionContext<TwoReadingsState>): Result<TwoReadi
     if (!popped) return { state, sentence: 'The set is empty, so `ZPOPMIN` returns nothing.' };
     const { tier } = unpackPrioritized(popped.score);
     return {
-      state: { ...state, taken: [...state.taken, popped.member] },
+      state: { ...state, taken: [...state.taken, popped.member], lateness: 0 },
       sentence: `The worker took ${code(popped.member)}, because priority ${tier} gave it the smallest score.`,
     };
   }
@@ -101,7 +103,7 @@ function take({ send, state }: ActionContext<TwoReadingsState>): Result<TwoReadi
   if (due !== undefined) {
     send('ZREM', MAIL.delayed, due);
     return {
-      state: { ...state, taken: [...state.taken, due] },
+      state: { ...state, taken: [...state.taken, due], lateness: state.now - ALL_JOBS.get(due)!.due },
       sentence: `${code(due)} was due, so the worker took it.`,
     };
   }
@@ -126,7 +128,7 @@ function waitAndTake(context: ActionContext<TwoReadingsState>): Result<TwoReadin
 export const twoReadings: Scenario<TwoReadingsState, TwoReadingsActions> = {
   id: 'two-readings',
   watch: ({ reading }) => [keyOf(reading)],
-  start: (context) => score(context, { reading: 'delayed', size: 'few', now: START, taken: [] }, MAILS),
+  start: (context) => score(context, { reading: 'delayed', size: 'few', now: START, taken: [], lateness: 0 }, MAILS),
   actions: {
     reading: {
       params: [oneOf({ delayed: 'time', prioritized: 'priority' })],
@@ -136,7 +138,7 @@ export const twoReadings: Scenario<TwoReadingsState, TwoReadingsActions> = {
       params: [oneOf({ few: '6', crowd: '200' })],
       run(context, size) {
         removeAll(context);
-        return score(context, { ...context.state, size, now: START, taken: [] }, JOBS_OF[size]);
+        return score(context, { ...context.state, size, now: START, taken: [], lateness: 0 }, JOBS_OF[size]);
       },
     },
     take: { params: [], run: take },
