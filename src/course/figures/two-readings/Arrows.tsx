@@ -1,6 +1,6 @@
 import { hop, JOB_SIZE, Trail, useEntrance, useIsUnderway, useLanded } from '#ui/drawing/cast/index.ts';
 import { Label, type Point } from '#ui/drawing/index.ts';
-import { Spotlight } from '#ui/drawing/scenes/line/Spotlight.tsx';
+import { Spotlight } from '#ui/drawing/scenes/line/parts.ts';
 import type { ReactNode } from 'react';
 import type { Job } from '../shared/data/jobs.ts';
 import { descend, spotAt, type Layout } from './layout.ts';

@@ -1,6 +1,6 @@
 import { Crowd, CROWD_ASPECT, hop, Trail } from '#ui/drawing/cast/index.ts';
 import type { Point } from '#ui/drawing/index.ts';
-import { Plinth } from '#ui/drawing/scenes/line/Plinth.tsx';
+import { Plinth } from '#ui/drawing/scenes/line/parts.ts';
 import { group } from 'd3-array';
 import type { ReactNode } from 'react';
 import type { Job } from '../shared/data/jobs.ts';

@@ -1,7 +1,6 @@
 import { Ground, useLanded, Verdict, Worker } from '#ui/drawing/cast/index.ts';
 import { KeyList, Label } from '#ui/drawing/index.ts';
 import { PlayheadContext } from '#ui/drawing/motion.ts';
-import '#ui/drawing/scenes/line/line.css';
 import { Clock, Ruler } from '#ui/drawing/scenes/timeline/parts.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { clockTime, code, ordinal } from '#lib/words.ts';

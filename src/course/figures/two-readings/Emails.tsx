@@ -15,7 +15,7 @@ import {
   type Route,
 } from '#ui/drawing/cast/index.ts';
 import { Label, Path } from '#ui/drawing/index.ts';
-import { Plinth } from '#ui/drawing/scenes/line/Plinth.tsx';
+import { Plinth } from '#ui/drawing/scenes/line/parts.ts';
 import { placement, useStage } from '#ui/drawing/stage-context.ts';
 import { clockTime, ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';

@@ -1,7 +1,6 @@
 import { drop, hop, JOB_SIZE, labelSize, over, WORKER_SIZE, type JobLook, type Route } from '#ui/drawing/cast/index.ts';
 import type { Point, StageSize } from '#ui/drawing/index.ts';
-import { measureLine, type Measures as LineMeasures } from '#ui/drawing/scenes/line/measures.ts';
-import type { Spot } from '#ui/drawing/scenes/line/types.ts';
+import { measureLine, type Measures as LineMeasures, type Spot } from '#ui/drawing/scenes/line/parts.ts';
 import { measureTimeline, type Measures as TimeMeasures } from '#ui/drawing/scenes/timeline/parts.ts';
 import { CLOSES, OPENS, type Job } from '../shared/data/jobs.ts';
 import { JOBS_OF, type Reading, type Size } from './scenario.ts';

@@ -16,7 +16,8 @@ export const HEIGHT = { wide: 424, narrow: 380 };
 export function Drawing({ frame }: DrawingProps<ZpopminState, ZpopminActions>): ReactNode {
   const { keys, state } = frame;
   const taken = keys.list(MAIL.active).toReversed();
-  const overtakersOf = countOvertakers([...taken, ...membersOf(keys)], listNewcomers(state));
+  const newcomers = listNewcomers(state);
+  const overtakersOf = countOvertakers([...taken, ...membersOf(keys)], newcomers);
   const ahead = taken.includes(STARVED) ? 0 : overtakersOf(STARVED);
 
   function judge(): (Outcome & { subject?: string }) | undefined {
@@ -39,7 +40,8 @@ export function Drawing({ frame }: DrawingProps<ZpopminState, ZpopminActions>): 
       set={readPrioritized(keys, overtakersOf)}
       taken={taken}
       moved={state.latest === undefined ? undefined : { member: state.latest }}
-      capacity={6}
+      // The first five jobs fill the stage, and make room for good when another arrives.
+      capacity={newcomers.length > 0 ? 6 : 5}
       levels={3}
       captions="sums"
       exit="ZPOPMIN"

@@ -161,7 +161,7 @@ export function LineScene({
       {children?.({ measures, spots, arrivals })}
       <div aria-hidden="true">
         {contents.captions === 'ranks' && <Ranks spots={spots} set={set} measures={measures} />}
-        {contents.captions === 'sums' && !isMoving && <Signs spots={spots} measures={measures} />}
+        {contents.captions === 'sums' && <Signs spots={spots} measures={measures} />}
         <Gaps gaps={gaps} measures={measures} />
         {finished > 0 && (
           <Label x={measures.shelf.x - 14} y={measures.shelf.top - 21}>

@@ -1,6 +1,7 @@
 /** What the floor says under each job of the set. */
 import { ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
+import { useLanded } from '../../cast/index.ts';
 import { Label } from '../../Label.tsx';
 import { groupDigits } from './format-score.ts';
 import type { Measures } from './measures.ts';
@@ -17,7 +18,8 @@ interface SumProps {
 }
 
 /** A composite score as its two terms. */
-export function Sum({ job: { priority, arrival, score }, slot, total }: SumProps): ReactNode {
+export function Sum({ job: { priority, arrival, score }, slot, ...current }: SumProps): ReactNode {
+  const total = useLanded(current.total);
   const isWide = slot >= SUM_WIDTH;
   return (
     <>
@@ -34,9 +36,11 @@ interface RowProps {
   readonly measures: Measures;
 }
 
-/** A “less than” sign between each two neighbours' sums. */
+/** A “less than” sign between each two neighbours' sums, except while they are moving. */
 export function Signs({ spots, measures: { slot, rows } }: RowProps): ReactNode {
   const queue = spots.filter(({ zone }) => zone === 'set');
+  const order = queue.map(({ member, x }) => [member, x]).join();
+  if (useLanded(order) !== order) return null;
   return queue.map(
     ({ x, isHidden, plinth }, rank) =>
       slot >= SUM_WIDTH &&
