@@ -104,7 +104,7 @@ export interface Scenario<State, Actions extends ActionArgs<Actions>> {
   readonly actions: { readonly [Name in keyof Actions]: ActionKind<State, Actions[Name]> };
   /**
    * Turns a moment's state into one that the next action can start from. Defaults to leaving it as it is.
-   * @param time where the playhead had got to, which may be between two moments
+   * @param time where the playhead had got to, which may be between two moments. A link can make it too large.
    */
   readonly interrupt?: (context: Pick<ActionContext<State>, 'state' | 'prepare'>, time: number) => State;
   /** Easiest first. */

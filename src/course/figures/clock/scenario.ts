@@ -77,8 +77,12 @@ export const clock: Scenario<ClockState, ClockActions> = {
   watch: ({ scoring }) => [keyOf(scoring)],
   now: ({ now }) => now * 1000,
   start: (context) => fill(context, { scoring: 'seconds', size: 'few', now: START_SECOND, worker: 'asleep' }),
-  interrupt: ({ prepare, state }, now) =>
-    read(prepare, { ...state, now, worker: state.worker === 'crashed' ? 'crashed' : 'asleep' }).state,
+  interrupt: ({ prepare, state }, time) =>
+    read(prepare, {
+      ...state,
+      now: Math.min(time, LAST_SECOND),
+      worker: state.worker === 'crashed' ? 'crashed' : 'asleep',
+    }).state,
   actions: {
     now: { params: [TIME], continuous: true, run: setClock },
     drag: { params: [TIME], continuous: true, run: dragClock },

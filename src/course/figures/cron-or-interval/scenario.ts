@@ -161,7 +161,7 @@ export const cronOrInterval: Scenario<CronOrIntervalState, CronOrIntervalActions
     });
     return { state, time, sentence: 'On Saturday, `digest` and `report` both run at 09:00.' };
   },
-  interrupt: ({ state }, seconds) => ({ ...state, now: seconds * 1000 }),
+  interrupt: ({ state }, seconds) => ({ ...state, now: Math.min(seconds * 1000, spanOf(state.change).to) }),
   actions: {
     now: {
       params: [whole(0, SPAN / HALF_HOUR)],

@@ -129,7 +129,7 @@ export const nextRun: Scenario<NextRunState, NextRunActions> = {
   watch: () => [MAIL.repeat, MAIL.delayed, MAIL.active, MAIL.completed],
   now: ({ now }) => now,
   start,
-  interrupt: ({ state }, seconds) => ({ ...state, now: seconds * 1000 }),
+  interrupt: ({ state }, seconds) => ({ ...state, now: Math.min(seconds * 1000, state.now) }),
   actions: {
     take: { params: [], run: take },
     remove: { params: [], run: remove },

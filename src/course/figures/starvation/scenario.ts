@@ -114,7 +114,7 @@ export const starvation: Scenario<StarvationState, StarvationActions> = {
     ...replay(context, { policy: 'strict', rates: { high: 12, low: 4 }, now: OPENS }),
     sentence: 'The workers finish 12 jobs an hour, and 12 high-priority jobs arrive every hour.',
   }),
-  interrupt: ({ state }, now) => ({ ...state, now }),
+  interrupt: ({ state }, minute) => ({ ...state, now: Math.min(minute, CLOSES) }),
   actions: {
     hour: {
       params: [],

@@ -67,7 +67,8 @@ export type UpsertActions = {
 
 /** The start of the clock's range, in Unix ms. */
 export const EARLIEST = FIRST - HOUR / 2;
-const MINUTES = (LAST + HOUR / 2 - EARLIEST) / MINUTE;
+const LATEST = LAST + HOUR / 2;
+const MINUTES = (LATEST - EARLIEST) / MINUTE;
 const DEPLOY = { servers: 4, gap: 6 * MINUTE };
 const FLEET_GAP = 2 * MINUTE;
 
@@ -126,7 +127,7 @@ function bootInTurn(context: ActionContext<UpsertState>, servers: number, gap: n
     const { state, sentence } = result;
     const isLoss = booted > 0 && hasLostRun(state.history.at(-1)!);
     moment({ state, sentence, time: state.now, ms: booted === 0 ? 800 : isLoss ? 2400 : 1300 });
-    const now = Math.min(state.now + gap, EARLIEST + MINUTES * MINUTE);
+    const now = Math.min(state.now + gap, LATEST);
     if (due !== undefined && state.now < due && due < now) {
       countDue(send, MAIL, due);
       const reason = state.isPaused ? 'the queue is paused' : 'the worker is busy';
@@ -210,7 +211,7 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
       sentence: 'Each server upserts the hourly `digest` when it boots.',
     };
   },
-  interrupt: ({ state }, time) => ({ ...state, now: time - (time % MINUTE) }),
+  interrupt: ({ state }, time) => ({ ...state, now: Math.min(time - (time % MINUTE), LATEST) }),
   actions: {
     clock: {
       params: [whole(0, MINUTES)],

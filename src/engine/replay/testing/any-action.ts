@@ -15,7 +15,8 @@ export function anyAction({ actions }: AnyScenario): fc.Arbitrary<Action> {
 
 /** Like {@link anyAction}, but most are interrupted at one of their first moments if they have that many. */
 export function anyInterruptedAction(scenario: AnyScenario): fc.Arbitrary<Action> {
-  const anyPause = fc.option(fc.record({ moment: fc.nat(12) }), { nil: undefined });
+  const time = fc.constantFrom(undefined, Number.MAX_SAFE_INTEGER);
+  const anyPause = fc.option(fc.record({ moment: fc.nat(12), time }), { nil: undefined });
   return fc.tuple(anyAction(scenario), anyPause).map(([action, pause]) => ({ ...action, pause }));
 }
 
