@@ -20,7 +20,7 @@ const BOTTOM = 8;
 const OVERHANG = 2;
 const HANDLE = { width: 26, height: 56 };
 /** Where each column is, in px. `edge` is the right edge of the window. */
-const WIDE = { margin: 14, ranks: 68, faces: 100, formula: 134, markers: 212, edge: 284, scale: 0.82 };
+const WIDE = { margin: 14, ranks: 68, faces: 100, formula: 134, markers: 212, edge: 284, scale: 0.74 };
 const NARROW = { margin: 4, ranks: 48, faces: 69, formula: 100, markers: 127, edge: 184, scale: 0.66 };
 const SLIDE: Move = { ms: 400 };
 const WRAP_MS = 700;

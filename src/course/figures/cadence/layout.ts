@@ -11,7 +11,7 @@ export const SLOTS = range(OPENS, END, EVERY);
 export const KNOB = 32;
 
 /** `job` and `worker` are scales, and the rest are in px. `clearance` keeps a label or the knob off a job. */
-const WIDE = { left: 76, top: 92, floor: 442, bar: 9, clearance: 22, job: 0.66, worker: 0.76 };
+const WIDE = { left: 76, top: 88, floor: 396, bar: 8, clearance: 22, job: 0.58, worker: 0.72 };
 const NARROW = { left: 56, top: 78, floor: 352, bar: 7, clearance: 17, job: 0.52, worker: 0.58 };
 /** The space under the first row that the knob needs, in px. */
 const KNOB_ROOM = 11;

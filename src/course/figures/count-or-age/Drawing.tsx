@@ -14,7 +14,7 @@ import { WorkerRow } from './WorkerRow.tsx';
 
 export const HEIGHT = { wide: 424, narrow: 380 };
 
-const WIDE = { gutter: 96, margin: 12, shelf: 44, chartHeight: 176 };
+const WIDE = { gutter: 96, margin: 12, shelf: 36, chartHeight: 157 };
 const NARROW = { gutter: 80, margin: 4, shelf: 26, chartHeight: 144 };
 const CHART_GAP = 13;
 

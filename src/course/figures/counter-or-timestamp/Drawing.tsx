@@ -13,9 +13,9 @@ import { arrivals, FIRST, RULER_MS, RULER_START, SECOND } from './scenario.ts';
 import type { CounterOrTimestampActions, CounterOrTimestampState } from './scenario.ts';
 
 export const HEIGHT = { wide: 424, narrow: 424 };
-/** `pitch` is the least distance between the two jobs. */
-const WIDE = { axis: 116, scale: 1, pitch: 84, margin: 12 };
-const NARROW = { axis: 100, scale: 0.8, pitch: 46, margin: 5 };
+/** `pitch` is the least distance between the two jobs, and `rise` is the height of their hop. */
+const WIDE = { axis: 103, scale: 0.86, pitch: 84, margin: 8, rise: 6 };
+const NARROW = { axis: 100, scale: 0.8, pitch: 46, margin: 5, rise: 12 };
 const POLE = 16;
 const CAPTION = { width: 150, height: 26 };
 /** In µs. */
@@ -25,8 +25,6 @@ const DRAGS = [
   { id: SECOND, action: 'second' },
 ] as const;
 const TIE_BREAKERS = ['timestamp', 'counter'] as const;
-
-const skip: Route = (from, to) => hop(Math.min(Math.abs(to.x - from.x) / 4, 12))(from, to);
 
 /**
  * `ant` hops into the next millisecond. When it has landed, its timestamp changes and no longer ties with `yak`'s, so
@@ -39,7 +37,8 @@ export function Drawing({
   height,
   isNarrow,
 }: DrawingProps<CounterOrTimestampState, CounterOrTimestampActions>): ReactNode {
-  const { axis, scale, pitch, margin } = isNarrow ? NARROW : WIDE;
+  const { axis, scale, pitch, margin, rise } = isNarrow ? NARROW : WIDE;
+  const skip: Route = (from, to) => hop(Math.min(Math.abs(to.x - from.x) / 4, rise))(from, to);
   const [dragged, setDragged] = useState<string>();
   const instant = dragged !== undefined;
   const arrived = arrivals(state);

@@ -19,7 +19,7 @@ import { Tile, TILE_HEIGHT } from '../shared/drawings/MillisecondRuler.tsx';
 import { arrivals, timestampsTie, type CounterOrTimestampState, type TieBreaker } from './scenario.ts';
 
 /** Distances from the top of the tray. */
-const WIDE = { title: 9, names: 30, stamps: 50, floor: 210, verdict: 236 };
+const WIDE = { title: 6, names: 25, stamps: 44, floor: 184, verdict: 206 };
 const NARROW = { title: 8, names: 30, stamps: 49, floor: 189, verdict: 217 };
 const NAME_HEIGHT = 21;
 /** The width that two jobs and their stamps need. The worker gets what is left. */

@@ -6,10 +6,10 @@ export const HEIGHT = { wide: 424, narrow: 380 };
 
 /** The heights of the two tracks, of the row between them and of the verdict, and then the sizes of the cast. */
 const WIDE = {
-  rows: { tracks: [103, 372], top: 163, bottom: 299, verdict: 411 },
+  rows: { tracks: [95, 336], top: 149, bottom: 272, verdict: 370 },
   gutter: 112,
-  scale: 1.15,
-  jobScale: 0.95,
+  scale: 1.02,
+  jobScale: 0.85,
 };
 const NARROW: typeof WIDE = {
   rows: { tracks: [82, 300], top: 132, bottom: 240, verdict: 334 },

@@ -90,7 +90,7 @@ export function Drawing({
           ground={header + (row + 1) * pitch}
         />
       ))}
-      <Verdict {...judge(state)} x={width / 2} y={underside + (isNarrow ? 27 : 32)} anchor="middle" />
+      <Verdict {...judge(state)} x={width / 2} y={underside + 27} anchor="middle" />
       <KeyList
         name={MAIL.repeat}
         members={keys.sortedSet(MAIL.repeat)}

@@ -8,7 +8,7 @@ import { slotsOf, spanOf, type CronOrIntervalState, type SchedulerId } from './s
 import { EVERY } from './schedulers.ts';
 
 const SIZES = {
-  wide: { edge: 42, margin: 92, ruler: 25, floor: 92 },
+  wide: { edge: 42, margin: 92, ruler: 24, floor: 82 },
   narrow: { edge: 24, margin: 48, ruler: 21, floor: 76 },
 };
 

@@ -16,8 +16,8 @@ import { lostJob, type Instant } from './outcome.ts';
 import type { Attempt } from './simulation.ts';
 import { TRIP_MS } from './story.ts';
 
-/** In px, at the worker's scale of 1. */
-const NOTE_PITCH = 72;
+/** The distance between banknotes, in px. */
+const NOTE_PITCH = { wide: 86, narrow: 53 };
 
 function judgeCharges([first, repeat]: readonly Attempt[]): Outcome {
   if (!first) return { text: 'Not charged', tone: 'ink' };
@@ -45,10 +45,10 @@ export function Consequences({ instant, layout }: { readonly instant: Instant; r
     { x: worker.x + reach, y },
     { x: customer.x - reach, y },
   ];
-  const pitch = NOTE_PITCH * worker.scale;
+  const pitch = NOTE_PITCH[isNarrow ? 'narrow' : 'wide'];
   const isStacked = to.x - from.x < 2 * pitch;
   const head = customer.y - CUSTOMER_SIZE.height * customer.scale;
-  const line = isNarrow ? 23 : 32;
+  const line = isNarrow ? 23 : 31;
   const right = width - (isNarrow ? 6 : 16);
   return (
     <>

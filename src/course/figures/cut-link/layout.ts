@@ -6,14 +6,14 @@ import type { Link } from './simulation.ts';
 export const HEIGHT = { wide: 424, narrow: 380 };
 
 const WIDE = {
-  margin: 12,
-  desk: 88,
-  trayTop: 114,
-  trayHeight: 124,
-  floor: 460,
-  scale: 1.2,
-  jobScale: 1,
-  smallScale: 0.88,
+  margin: 9,
+  desk: 81,
+  trayTop: 103,
+  trayHeight: 108,
+  floor: 399,
+  scale: 1,
+  jobScale: 0.9,
+  smallScale: 0.82,
 };
 const NARROW = {
   margin: 4,
@@ -57,8 +57,8 @@ export function layOut({ width, isNarrow }: StageSize, live: Server, hasJob: boo
     const across = (share: number): number => x + share * trayWidth;
     const drum = {
       x: across(isNarrow ? 0.17 : 0.2),
-      y: trayTop + margin + WORKER_SIZE.height * (isNarrow ? smallScale : 1),
-      scale: isNarrow ? smallScale : 1,
+      y: trayTop + margin + WORKER_SIZE.height * smallScale,
+      scale: smallScale,
     };
     return {
       tray: { x, y: trayTop, width: trayWidth, height: trayHeight },
@@ -85,7 +85,7 @@ export function layOut({ width, isNarrow }: StageSize, live: Server, hasJob: boo
     ...servers,
     producer: { x: middle, y: desk, scale: smallScale },
     worker,
-    customer: { x: width - 56 * scale - margin, y: floor, scale: scale * 1.1 },
+    customer: { x: width - 56 * scale - margin, y: floor, scale: isNarrow ? scale * 1.1 : scale },
     outbox: { x: middle + reach, y: plug.y, scale: smallScale },
     taken: { x: worker.x, y: head, scale: jobScale },
     cables: {

@@ -26,7 +26,7 @@ import { BREAK, formatOffset, Rungs, Stair } from './Staircase.tsx';
 export const HEIGHT = { wide: 424, narrow: 380 };
 /** `top` and `foot` are the ends of the staircase, and the worker stands in the `gutter`. */
 const SIZES = {
-  wide: { top: 178, foot: 346, floor: 406, gutter: 104, margin: 14, worker: { x: 40, scale: 0.85 } },
+  wide: { top: 176, foot: 314, floor: 360, gutter: 104, margin: 14, worker: { x: 40, scale: 0.85 } },
   narrow: { top: 157, foot: 277, floor: 318, gutter: 50, margin: 4, worker: { x: 25, scale: 0.48 } },
 };
 const VERDICT_Y = 67;

@@ -6,7 +6,7 @@ export const COLUMNS = 4;
 /** The floor holds the retention control. */
 const FLOOR_DEPTH = 56;
 const LABEL_HEIGHT = 20;
-const WIDE = { rim: 130, row: 68, scale: 0.86 };
+const WIDE = { rim: 120, row: 61, scale: 0.78 };
 const NARROW = { rim: 104, row: 50, scale: 0.6 };
 
 /** Gives the point where the job with an index stands. */

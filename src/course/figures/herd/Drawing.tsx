@@ -13,7 +13,7 @@ import './herd.css';
 export const HEIGHT = { wide: 424, narrow: 380 };
 /** Where each crowd stands, where the slider is, and how far below a crowd its chart ends, in px. */
 const SIZES = {
-  wide: { upper: 112, railY: 237, lower: 338, depth: 100 },
+  wide: { upper: 106, railY: 214, lower: 312, depth: 84 },
   narrow: { upper: 88, railY: 191, lower: 273, depth: 79 },
 };
 const PILL = 74;

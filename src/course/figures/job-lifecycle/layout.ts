@@ -5,7 +5,7 @@ import type { JobState } from './job-states.ts';
 export const HEIGHT = { wide: 424, narrow: 424 };
 
 /** The characters' scales, and the top of each row of trays in px. */
-const WIDE = { margin: 20, job: 1, machine: 0.8, upper: 110, upperHeight: 138, active: 298, ends: 346, floor: 428 };
+const WIDE = { margin: 20, job: 0.86, machine: 0.66, upper: 104, upperHeight: 129, active: 273, ends: 314, floor: 384 };
 const NARROW = { margin: 6, job: 0.8, machine: 0.6, upper: 108, upperHeight: 122, active: 280, ends: 318, floor: 384 };
 /** The space between an arrow and a tray, in px. */
 const GAP = 3;

@@ -117,7 +117,7 @@ export function Drawing({ frame, act, isMidway, ...size }: DrawingProps<NextRunS
       </div>
       <Worker
         {...worker}
-        scale={isNarrow ? 0.66 : 0.88}
+        scale={isNarrow ? 0.66 : 0.82}
         mood={active.length === 0 ? 'asleep' : listed > slotOf(active[0]!) ? 'busy' : 'awake'}
       />
       <Nameplate {...worker} name="Worker" />

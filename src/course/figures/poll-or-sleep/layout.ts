@@ -4,7 +4,7 @@ import { OPENS } from '../shared/data/jobs.ts';
 import { ENDS } from './workers.ts';
 
 const SIZES = {
-  wide: { ruler: 25, inset: 6, tray: 54, pole: 17, floor: 62, jobScale: 0.88 },
+  wide: { ruler: 24, inset: 4, tray: 48, pole: 15, floor: 53, jobScale: 0.8 },
   narrow: { ruler: 21, inset: 4, tray: 44, pole: 15, floor: 48, jobScale: 0.6 },
 };
 

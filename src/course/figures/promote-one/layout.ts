@@ -3,7 +3,7 @@ import type { Point, Rect, StageSize } from '#ui/drawing/index.ts';
 import { DELAYED } from '../shared/scenarios/delayed-jobs.ts';
 
 const SIZES = {
-  wide: { top: 84, floor: 46, padding: 14, scale: 0.9, worker: 0.9 },
+  wide: { top: 77, floor: 41, padding: 14, scale: 0.9, worker: 0.84 },
   narrow: { top: 66, floor: 38, padding: 5, scale: 0.64, worker: 0.68 },
 };
 const HEADING = 26;

@@ -5,7 +5,7 @@ import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
 import type { SweepState } from './scenario.ts';
 
-export const CLIENTS_HEIGHT = { wide: 138, narrow: 114 };
+export const CLIENTS_HEIGHT = 114;
 /** The time between sweeps, as a share of the time it takes to move every job. */
 const GAP = 1 / 9;
 
@@ -24,8 +24,8 @@ export function Clients(props: ClientsProps): ReactNode {
   const { width, height, isNarrow } = useStage();
   const { state, total, movable } = useLanded(props, String(props.state.sweptTotals.length));
   const { sweptTotals, limit, batch, held } = state;
-  const inset = isNarrow ? 4 : 12;
-  const top = height - CLIENTS_HEIGHT[isNarrow ? 'narrow' : 'wide'];
+  const inset = isNarrow ? 4 : 7;
+  const top = height - CLIENTS_HEIGHT;
   const redis = { x: inset + (isNarrow ? 30 : 52), y: height - inset - 38 };
   const bar = { y: height - inset - 36, height: 12 };
 
@@ -39,13 +39,13 @@ export function Clients(props: ClientsProps): ReactNode {
     .filter(({ to }) => to + gap <= width - inset);
   // Removing the batch counts as one step, and so does each push.
   const progress = 1 - (held?.length || batch.length + 0.6) / (batch.length + 1);
-  const scale = Math.min((gap + x(Math.min(limit, total)) - x(0)) / 54, isNarrow ? 0.56 : 0.76);
+  const scale = Math.min((gap + x(Math.min(limit, total)) - x(0)) / 54, isNarrow ? 0.56 : 0.6);
 
   return (
     <>
       <div aria-hidden="true">
         <Tray x={inset} y={top} width={width - 2 * inset} height={height - top - inset} />
-        <Machine kind="redis" {...redis} scale={isNarrow ? 0.76 : 1.05} mood={held ? 'busy' : 'awake'} />
+        <Machine kind="redis" {...redis} scale={isNarrow ? 0.76 : 0.9} mood={held ? 'busy' : 'awake'} />
         <Nameplate {...redis} name="Redis" tone={held ? 'lost' : 'muted'}>
           {held ? 'busy' : 'free'}
         </Nameplate>

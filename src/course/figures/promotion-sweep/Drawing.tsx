@@ -101,7 +101,7 @@ export function Drawing({
         names={{ delayed: 'Delayed set', list: [isFew ? 'wait list' : `wait list: ${count(wait.length, 'job')}`] }}
         delayed={delayed}
         list={isFew ? wait.toReversed().map((member) => ({ member, state: 'ready' })) : []}
-        height={height - CLIENTS_HEIGHT[isNarrow ? 'narrow' : 'wide']}
+        height={height - CLIENTS_HEIGHT}
         verdict={state.held ? undefined : { text: due > 0 ? left : 'None due', tone: 'due' }}
       >
         {(measures) => (

@@ -23,7 +23,7 @@ import { BACKOFF, FAILURE, JOB, timeAt, type DelayedActions, type DelayedState }
 export const HEIGHT = { wide: 424, narrow: 380 };
 /** `shelf` is where the worker stands, `track` is the middle of the bars, and `set` is the top of the delayed set. */
 const SIZES = {
-  wide: { scale: 1, margin: 52, shelf: 86, track: 164, set: 226, pill: 138, spacing: 70 },
+  wide: { scale: 0.92, margin: 52, shelf: 78, track: 148, set: 206, pill: 138, spacing: 70 },
   narrow: { scale: 0.76, margin: 36, shelf: 68, track: 134, set: 192, pill: 122, spacing: 58 },
 };
 const INSET = 6;
@@ -102,7 +102,7 @@ export function Drawing({
         {...FAILURE}
         value={failsAt}
         scale={x}
-        y={shelf + (isNarrow ? 10 : 20)}
+        y={shelf + (isNarrow ? 10 : 13)}
         lineTo={track - 11}
         width={pill}
         onChange={(seconds) => act('time', seconds)}

@@ -17,7 +17,7 @@ type Props = DrawingProps<RetryState, RetryActions>;
 type RowProps = Props & { readonly name: BackoffName; readonly top: number; readonly x: (ms: number) => number };
 
 /** Each row's height, its job's scale, and the height of a one-second hop. */
-const SIZES = { wide: { row: 116, scale: 1, rise: 19 }, narrow: { row: 92, scale: 0.68, rise: 10 } };
+const SIZES = { wide: { row: 100, scale: 0.86, rise: 13 }, narrow: { row: 92, scale: 0.68, rise: 10 } };
 const MARGIN = 34;
 const INSET = 10;
 /** The depth of a row's floor, which holds its attempts and waits. */

@@ -24,7 +24,7 @@ import './magnifier.css';
 
 export const HEIGHT = { wide: 424, narrow: 424 };
 /** `rows` and `floor` are the heights at which jobs stand. */
-const WIDE = { scale: 1, margin: 24, rows: [152, 276], floor: 400 } as const;
+const WIDE = { scale: 0.92, margin: 24, rows: [138, 246], floor: 365 } as const;
 const NARROW = { scale: 0.78, margin: 4, rows: [142, 250], floor: 368 } as const;
 const TITLE_Y = 48;
 const COLUMNS = 6;

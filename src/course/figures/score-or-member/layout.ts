@@ -4,7 +4,7 @@ import { EVENTS } from './events.ts';
 
 export const HEIGHT = { wide: 424, narrow: 424 };
 
-const WIDE = { margin: 20, query: 36, heading: 54, plinth: 42, scale: 1 };
+const WIDE = { margin: 20, query: 31, heading: 50, plinth: 39, scale: 0.84 };
 const NARROW = { margin: 8, query: 32, heading: 52, plinth: 36, scale: 0.76 };
 /** The room for a range's arrow and the labels of its ends. */
 const RANGE = 32;
@@ -32,7 +32,8 @@ export function layOut({ width, height, isNarrow }: StageSize, hasNotes: boolean
   const rise = plinth + JOB_SIZE.height * scale + (hasNotes ? LINE : 0) + 4;
   const x = (gap: number): number => margin + ((width - 2 * margin) * gap) / EVENTS.length;
   const standingOn = (bottom: number) => ({ x, scale, bottom, feet: bottom - plinth, top: bottom - rise });
-  const top = query + heading + RANGE;
+  // A question with notes has no labels on its range, so the notes can take their line.
+  const top = query + heading + RANGE - (hasNotes && !isNarrow ? LINE : 0);
   const floor = height - heading - RANGE - 4;
   return [
     { ...standingOn(top + rise), heading: query, arrow: top - ARROW_GAP, ends: top - RANGE },

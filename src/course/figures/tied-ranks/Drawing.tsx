@@ -14,7 +14,7 @@ import './tied-ranks.css';
 
 export const HEIGHT = { wide: 424, narrow: 424 };
 /** `top` is the top of the tallest possible podium, with room above it for one player to leap over another. */
-const WIDE = { margin: 20, top: 150, scale: 1.15 };
+const WIDE = { margin: 20, top: 136, scale: 1.02 };
 const NARROW = { margin: 8, top: 124, scale: 0.88 };
 const ROW = { height: 56, label: 7, cell: 27 };
 /** The height of a podium for no points, which still has room for its score. */

@@ -6,7 +6,7 @@ export const ROWS = 5;
 const HEADER = 48;
 
 /** `job` and `server` are scales, and the rest are in px. `text` is the width of the labels beside a job. */
-const WIDE = { margin: 20, floor: 374, text: 84, job: 0.96, server: 0.62 };
+const WIDE = { margin: 20, floor: 340, text: 84, job: 0.85, server: 0.55 };
 const NARROW = { margin: 5, floor: 302, text: 70, job: 0.6, server: 0.46 };
 
 export type Layout = typeof WIDE & {
