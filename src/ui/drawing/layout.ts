@@ -3,8 +3,8 @@ import type { Point, Rect } from './types.ts';
 
 type Side = 'top' | 'right' | 'bottom' | 'left' | 'centre';
 
-/** How far a scene keeps its text from the edges of the stage. */
-export const EDGE = 8;
+/** How far a scene keeps its text from the sides of a stage. The narrowest have none to spare. cast.css does the same. */
+export const edgeMargin = (width: number): number => Math.min(Math.max(width / 10 - 29, 2), 8);
 
 /** Shrinks a rectangle on every side, or by a different amount vertically. */
 export function inset({ x, y, width, height }: Rect, across: number, down = across): Rect {

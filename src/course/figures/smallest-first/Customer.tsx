@@ -21,8 +21,13 @@ const TONES = { unhappy: 'lost', hopeful: 'due', happy: 'success' } as const;
 
 /** What the customer says about the email. @param isBrief for a narrow bubble */
 function react({ rank, waited }: CustomerProps, isBrief: boolean): Reaction {
-  if (waited === 0) return { lead: 'My email went out first.', result: 'I’m back in!', mood: 'happy' };
-  if (waited > 0) return { lead: 'Finally! I had to wait for', result: count(waited, 'other job'), mood: 'unhappy' };
+  if (waited === 0) return { lead: 'That was quick.', result: 'I’m back in!', mood: 'happy' };
+  if (waited > 0)
+    return {
+      lead: `${isBrief ? '' : 'Finally! '}I had to wait for`,
+      result: count(waited, 'other job'),
+      mood: 'unhappy',
+    };
   return {
     lead: isBrief ? `My ${URGENT} email is` : `I’m locked out! My ${URGENT} email is`,
     result: `${rank === 0 ? 'next' : ordinal(rank + 1)} in line`,

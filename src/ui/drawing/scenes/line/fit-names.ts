@@ -1,6 +1,6 @@
 import { toText } from '#engine/redis/index.ts';
 import { JOB_SIZE, labelSize, shorten, textWidth } from '../../cast/index.ts';
-import { EDGE } from '../../layout.ts';
+import { edgeMargin } from '../../layout.ts';
 import type { Measures } from './measures.ts';
 import type { Spot } from './types.ts';
 
@@ -28,7 +28,7 @@ export function fitNames(row: readonly Spot[], measures: Measures): Spot[] {
   return row.map((spot, index) => {
     if (spot.isHidden) return spot;
     const left = reach(spot, row[index - 1]);
-    const right = Math.min(reach(spot, row[index + 1]), area.x + area.width - spot.x - EDGE);
+    const right = Math.min(reach(spot, row[index + 1]), area.x + area.width - spot.x - edgeMargin(area.width));
     const label = shorten(toText(spot.member), left + right, size);
     const half = textWidth(label, size) / 2;
     const padded = Math.min(half + 4, (left + right) / 2);

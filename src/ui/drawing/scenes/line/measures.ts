@@ -1,7 +1,7 @@
 /** The line's fixed measurements, which do not depend on where its jobs are. Everything is in px. */
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import { JOB_SIZE, labelSize, WORKER_SIZE } from '../../cast/index.ts';
-import { EDGE } from '../../layout.ts';
+import { edgeMargin } from '../../layout.ts';
 import type { Point, Rect } from '../../types.ts';
 import type { LineContents, PlinthShape, ScoredJob } from './types.ts';
 
@@ -10,7 +10,7 @@ const SIZES = {
   narrow: {
     minSlot: 43,
     maxSlot: 104,
-    margin: EDGE,
+    margin: 7,
     gate: 30,
     job: 0.82,
     smallJob: 0.82,
@@ -70,8 +70,9 @@ export function measureLine(area: Rect, isNarrow: boolean, contents: LineContent
   const floor = bottom - (1 + Number(hasKeyRow)) * size.row - captionRows * CAPTION_ROW - 10;
   const brackets = floor + 6 + captionRows * CAPTION_ROW;
 
-  const workerWidth = isNarrow ? 46 + 2 * EDGE : Math.min(area.width * 0.19, 128);
-  const workerScale = Math.min((workerWidth - EDGE - 1) / WORKER_SIZE.width, 1.2);
+  const edge = edgeMargin(area.width);
+  const workerWidth = isNarrow ? Math.max(46 + 2 * edge, 56) : Math.min(area.width * 0.19, 128);
+  const workerScale = Math.min((workerWidth - edge - 1) / WORKER_SIZE.width, 1.2);
   const gateWidth = contents.list ? size.gate : 0;
   const room = area.width - workerWidth - size.margin - gateWidth;
   const capacity = Math.min(contents.capacity, Math.floor(room / size.minSlot));
