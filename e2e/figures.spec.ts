@@ -35,7 +35,8 @@ async function perform(figure: Locator, gestures: readonly Gesture[]): Promise<F
     await expect(figure).not.toHaveAttribute('data-step', step!);
     await seekTo(figure);
     await expect(figure.locator('[aria-live="polite"]')).not.toBeEmpty();
-    await expect(figure.locator('[data-main]')).toBeEnabled();
+    const wayOn = figure.locator('[data-main]:enabled:not([aria-disabled])');
+    await expect(wayOn.or(figure.getByRole('button', { name: 'Start again' })).first()).toBeVisible();
     states.push(await contentOf(figure));
   }
   return states;

@@ -57,6 +57,7 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
   const [moved, setMoved] = useState<string>();
   const perches = held ? perchWhileHeld(jobs, held, now, measures) : perchJobs(jobs, now, measures, moved);
   const seats = seatJobs(claimed, measures);
+  const firstSeat = findSeat(0, measures);
 
   const names = claimed.map(({ member }) => member);
   const earlier = useLanded(names, `${names.length} ${names.at(-1)}`);
@@ -112,8 +113,8 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
         )}
         {seats.length < claimed.length && (
           <Label
-            x={findSeat(0, measures).x + (isNarrow ? 18 : 0)}
-            y={findSeat(0, measures).y - (isNarrow ? 30 : 52)}
+            x={firstSeat.x + (firstSeat.side ? 18 : 0)}
+            y={firstSeat.y - (firstSeat.side ? 30 : 52)}
             anchor="middle"
           >
             <b>+{claimed.length - seats.length}</b>
