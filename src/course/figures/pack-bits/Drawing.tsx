@@ -13,17 +13,16 @@ const MARGIN = 10;
 const TRACK_INSET = 86;
 
 /**
- * Two lines hold the same jobs, one for each multiplier. When `mine` arrives later, its arrival number first grows and
- * lifts it. With 1000, it rises into the next priority's range, and the excess turns red. With 2³², it stays a sliver.
- * Then `mine` hops to its new rank, carrying its score, while the others close up. Last
- * come its face, the verdict, and a red arrow to the less urgent job that is now ahead of it.
+ * Two panels hold the same jobs, one for each multiplier, and a job's height is always its score. The arrival number
+ * rises in a container on top of the priority blocks. With 1000, it fills the container and spills over in red, and
+ * `mine` slides behind `bulk` on its plinth. Last come its face, the verdict and a red arrow. With 2³², it is a sliver.
  */
-export function Drawing({ frame, act, width }: DrawingProps<PackBitsState, PackBitsActions>): ReactNode {
+export function Drawing({ frame, act, isMidway, width }: DrawingProps<PackBitsState, PackBitsActions>): ReactNode {
   const { tier, counter, cramped } = frame.state;
   const roomy = frame.keys.sortedSet(MAIL.prioritized);
   const before = useChange({ tier, counter }, `${tier} ${counter}`)?.earlier;
-  // A smaller step than the button's comes from a drag, which the picture must follow without delay.
-  const isInstant = before?.tier === tier && Math.abs(counter - before.counter) < SKIP;
+  // Outside a process, a smaller step than the button's comes from a drag, which the picture must follow without delay.
+  const isInstant = !isMidway && before?.tier === tier && Math.abs(counter - before.counter) < SKIP;
   const shared = { tier, counter, isInstant };
   return (
     <>

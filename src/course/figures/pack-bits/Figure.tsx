@@ -7,9 +7,10 @@ import { packBits, SKIP } from './scenario.ts';
 export default defineFigure(packBits, {
   title: 'Priority × multiplier + arrival',
   description:
-    'Two lines of the same five jobs wait for a worker, one scored with a multiplier of 1000 and one with 2³². Each job stands on its score: a block for each step of priority, with its arrival number on top. With 1000, a four-digit arrival number lifts the job `mine` into the next priority’s range, so it runs after a less urgent job. With 2³², the same number is a sliver, and `mine` stays ahead of that job.',
+    'The same five jobs are scored twice, with a multiplier of 1000 and with 2³². Each job stands on its score. Under the job `mine` are two priority blocks, and on top of them a container for its arrival number, which reaches the line where priority 3 starts. With 1000, the container has room for 999, so a larger arrival number overflows, and `mine` runs after the less urgent job `bulk`. With 2³², it has room for 4.3 billion, so the same number is a sliver and `mine` stays ahead.',
   prompt: 'Make `mine` arrive later, or drag its arrival number.',
   keyCommands: ['INCR', 'ZADD'],
+  hasPlayer: true,
   scenery: 'line',
   height: HEIGHT,
   Drawing,

@@ -1,18 +1,17 @@
 import type { ScoredMember } from '#engine/redis/index.ts';
-import { hop, Job, JOB_SIZE, over, Trail, Verdict, Worker, WORKER_SIZE, type Move } from '#ui/drawing/cast/index.ts';
+import { hop, Job, Trace, Trail, useChange, Verdict, Worker, type Move, type Outcome } from '#ui/drawing/cast/index.ts';
 import { Label, useStage } from '#ui/drawing/index.ts';
+import { placement } from '#ui/drawing/stage-context.ts';
 import type { ReactNode } from 'react';
-import { Backdrop } from './Backdrop.tsx';
 import { abbreviate, arrange, measurePanel, nameMultiplier, topOf, type Column } from './layout.ts';
 import './pack-bits.css';
 import { Plinth } from './Plinth.tsx';
 import { findOvertaker, MINE, SMALL_MULTIPLIER } from './scenario.ts';
-import { useOrder } from './use-order.ts';
 
-const RISE: Move = { ms: 600 };
-const PASS_MS = 900;
-/** The others close up while `mine` is in the air. */
-const SLIDE: Move = { ms: 360, delay: 210 };
+const RISE: Move = { ms: 300 };
+/** `mine` reaches the height of its new score, and only then slides to its new rank. */
+const PASS: Move = { ms: 1000, route: (from, to) => [from, { x: from.x, y: to.y }, to] };
+const MAKE_ROOM: Move = { ms: 620, delay: 300 };
 
 interface PackingProps {
   readonly multiplier: number;
@@ -27,139 +26,127 @@ interface PackingProps {
   readonly isInstant: boolean;
 }
 
-/** The line for the worker with one multiplier, in front of the range of scores that each priority has. */
+function judge(counter: number, multiplier: number): Outcome {
+  if (counter >= multiplier) return { text: counter === multiplier ? '1 too many' : 'Overflows', tone: 'lost' };
+  return counter === multiplier - 1 ? { text: 'Full', tone: 'arrival' } : { text: 'Fits', tone: 'success' };
+}
+
+/** The line of jobs with one multiplier, under the sum that gives `mine` its score. */
 export function Packing({ multiplier, jobs, tier, counter, rival, isInstant }: PackingProps): ReactNode {
   const stage = useStage();
-  const panel = measurePanel(stage, multiplier);
-  const { x, y, width, floor, inset, gutter, isStacked } = panel;
+  const { isNarrow } = stage;
+  const panel = measurePanel(stage, multiplier, tier);
+  const { x, y, width, floor, unit, line, gutter } = panel;
   const isSmall = multiplier === SMALL_MULTIPLIER;
-  const left = x + inset;
+  const isTight = width < 170;
+  const inset = isTight ? 4 : isNarrow ? 8 : 12;
+  const [left, right] = [x + inset, x + width - inset];
+  const lineY = floor - line * unit;
 
-  const { order, isRising, isPassing } = useOrder(jobs, isInstant);
-  const isSettled = !isRising && !isPassing;
-
-  const columns = arrange(panel, jobs, order, tier);
-  const find = (name: string | undefined): Column | undefined => columns.find(({ member }) => member === name);
-  const [mine, head, overtaker] = [find(MINE)!, find(order[0])!, find(findOvertaker(jobs, tier))];
-  const isCarryingScore = isPassing || (isRising && isSmall);
-  const hasOverflowed = counter >= multiplier;
-
-  const pass: Move = {
-    ms: PASS_MS,
-    route(from, to) {
-      const passed = columns.filter(
-        (other) => other !== mine && (other.x + other.width - from.x) * (other.x + other.width - to.x) < 0,
-      );
-      return over(Math.min(from.y, ...passed.map(topOf)) - 2)(from, to);
-    },
-  };
+  const columns = arrange(panel, jobs, tier);
+  const mine = columns.find(({ member }) => member === MINE)!;
+  const overtaker = findOvertaker(jobs, tier) && columns[columns.indexOf(mine) - 1];
+  const isPassing = (useChange(mine.x, `${tier} ${counter}`)?.earlier ?? mine.x) !== mine.x;
   function moveOf(column: Column): Move {
     if (isInstant) return column === mine ? { instant: true } : { ms: 150 };
-    if (column !== mine) return SLIDE;
-    return isPassing ? pass : RISE;
+    if (!isPassing) return RISE;
+    return column === mine ? PASS : MAKE_ROOM;
   }
 
-  const worker = { x: x + gutter / 2 + 1, y: floor, scale: isStacked ? 0.56 : 0.72 };
-  const isTight = isStacked && width < 350;
-  // In a stacked line, the verdict follows the heading, and a large one must also clear the sum.
-  const indent = isTight ? 47 : stage.isNarrow ? 106 : isSmall ? 196 : 250;
-  const verdictX = isStacked ? left + indent : x + width - inset;
-  const isExact = tier < 10 && counter < 10_000 && (isSmall || !isTight);
+  const nextTier = Math.max(tier, 2) + 1;
+  const outcome = judge(counter, multiplier);
+  const isExact = tier < 10 && counter < 10_000;
   const total = isExact ? mine.score.toLocaleString('en-US', { useGrouping: !isSmall }) : abbreviate(mine.score);
   return (
-    <>
+    <div className={isTight ? 'packing is-tight' : isNarrow ? 'packing is-narrow' : 'packing'}>
       <div aria-hidden="true">
-        <Backdrop {...{ panel, head, tier }} />
-        <Label x={left} y={y + (isStacked ? 5 : 9)} tone="ink" strong>
-          {isTight ? '×' : 'Multiplier'} {nameMultiplier(multiplier)}
+        <div
+          className="packing-panel"
+          style={{ ...placement(panel, stage), borderBottomWidth: stage.height - floor }}
+        />
+        <div className="packing-range" style={placement({ x, y: lineY - unit, width, height: unit }, stage)} />
+        <Label x={left} y={lineY - (gutter ? 42 : 22)} tone="priority">
+          <b>priority {abbreviate(nextTier)}</b>
+          {gutter > 0 && (
+            <div>starts {isExact ? `at ${isSmall ? nextTier * multiplier : `${nextTier} × 2³²`}` : 'here'}</div>
+          )}
         </Label>
-        {/* Where the lines are stacked, `mine` passes through this sum. */}
-        {(isSettled || !isStacked) && (
-          <Label x={left} y={y + (isStacked ? 23 : 34)} tone="ink">
+        <Label x={left} y={y + (isNarrow ? 6 : 10)} tone="ink" strong>
+          {gutter ? 'Multiplier' : '×'} {nameMultiplier(multiplier)}
+        </Label>
+        <Label x={left} y={y + (isNarrow ? 26 : 34)} width={right - left} tone="ink">
+          <span className="packing-sum">
             <b data-tone="priority">{abbreviate(tier)}</b> × {nameMultiplier(multiplier)} +{' '}
-            <b data-tone="arrival">{abbreviate(counter)}</b> {isExact ? '=' : '≈'} <b>{total}</b>
-          </Label>
-        )}
-        <Label x={worker.x} y={floor + 2} anchor="middle" tone="ink" strong>
-          Worker
+            <b data-tone="arrival">{abbreviate(counter)}</b>{' '}
+            <b data-tone={counter < multiplier ? 'ink' : 'lost'}>
+              {isExact ? '=' : '≈'}&nbsp;{total}
+            </b>
+          </span>
         </Label>
-        {!isStacked && (
-          <Trail
-            points={hop(14)(
-              { x: head.x - (JOB_SIZE.width / 2) * head.scale - 4, y: head.y - 34 },
-              { x: worker.x - 4, y: floor - WORKER_SIZE.height * worker.scale - 4 },
-            )}
-            tone="due"
-          />
-        )}
+        <Label x={left} y={floor + (isNarrow ? 2 : 4)} tone="due" strong>
+          ← runs first
+        </Label>
         {columns.map((column) => (
-          <Plinth key={column.member} {...{ column, panel }} move={moveOf(column)} isHead={column === head} />
+          <Plinth key={column.member} {...{ column, panel }} move={moveOf(column)} />
         ))}
-        {rival && isSettled && !isTight && (
-          <Label
-            x={isStacked ? verdictX + (stage.isNarrow ? 44 : 58) : x + width - inset}
-            y={isStacked ? y + 5 : floor - 3 * panel.unit - 96}
-            anchor={isStacked ? 'start' : 'end'}
-            tone="success"
-            strong
-          >
-            {!isStacked && `${MINE} is `}still ahead of {rival}
-          </Label>
+        {rival && (
+          <Trace isOnRoute>
+            <Label x={right} y={lineY - (isNarrow ? 78 : 90)} anchor="end" tone="success" strong>
+              {!isNarrow && `${MINE} is `}still ahead of {rival === 'bulk' ? rival : 'priority 2'}
+            </Label>
+          </Trace>
         )}
-        {overtaker && isSettled && <Complaint mine={mine} overtaker={overtaker} right={x + width - 4} />}
+        {overtaker && (
+          <Trace key={overtaker.member} isOnRoute>
+            <Complaint {...{ mine, overtaker, right }} ceiling={Math.min(...columns.map(topOf))} />
+          </Trace>
+        )}
       </div>
-      <Worker {...worker} mood="awake" />
-      <div className="packed-jobs">
-        {columns.map((column) => (
-          <Job
-            key={column.member}
-            name={column.member}
-            x={column.x}
-            y={column.y}
-            scale={column.scale}
-            state={column === head ? 'ready' : column === mine && overtaker && !isRising ? 'late' : 'waiting'}
-            note={column === head ? 'head' : undefined}
-            label={column === mine && isCarryingScore ? `${MINE} ${abbreviate(mine.score)}` : undefined}
-            isMarked={column === mine}
-            move={moveOf(column)}
-          />
-        ))}
-      </div>
+      {gutter > 0 && <Worker x={x + gutter / 2 + 4} y={floor} scale={0.58} mood="awake" />}
+      {columns.map(
+        (column, rank) =>
+          !column.crowd && (
+            <Job
+              key={column.member}
+              name={column.member}
+              x={column.x}
+              y={column.y}
+              scale={column.scale}
+              state={rank === 0 ? 'ready' : column === mine && overtaker ? 'late' : 'waiting'}
+              note={rank === 0 ? 'head' : undefined}
+              isMarked={column === mine}
+              move={moveOf(column)}
+            />
+          ),
+      )}
       <p className="visually-hidden">
         With a multiplier of {nameMultiplier(multiplier)}, the order is{' '}
         {jobs.map((job) => `${job.member}, score ${job.score}`).join('; ')}.
       </p>
-      <div style={isSettled ? undefined : { opacity: 0 }}>
-        <Verdict
-          x={verdictX}
-          y={y + (isStacked ? 0 : 2)}
-          anchor={isStacked ? 'start' : 'end'}
-          text={hasOverflowed ? 'Overflows' : 'Fits'}
-          tone={hasOverflowed ? 'lost' : 'success'}
-        />
-      </div>
-    </>
+      {/* The key removes a verdict as soon as it is out of date. */}
+      <Verdict key={outcome.text} x={right} y={y + (isTight ? 5 : 2)} anchor="end" {...outcome} />
+    </div>
   );
 }
 
 interface ComplaintProps extends Readonly<Record<'mine' | 'overtaker', Column>> {
   /** Where the label must end. */
   readonly right: number;
+  /** The top of the highest name, which the arrow and its label must clear. */
+  readonly ceiling: number;
 }
 
 /** The arrow from `mine` to the less urgent job in front of it. */
-function Complaint({ mine, overtaker, right }: ComplaintProps): ReactNode {
-  const { isNarrow } = useStage();
-  const points = hop(Math.max(16 - (overtaker.y - mine.y) / 2, 3))(
-    { x: mine.x - 24, y: topOf(mine) + 8 },
+function Complaint({ mine, overtaker, right, ceiling }: ComplaintProps): ReactNode {
+  const points = hop(Math.max(14 - (overtaker.y - mine.y) / 2, topOf(mine) - ceiling + 2))(
+    overtaker.crowd ? { x: mine.x, y: topOf(mine) - 2 } : { x: mine.x - 22, y: topOf(mine) + 8 },
     { x: overtaker.x, y: topOf(overtaker) - 2 },
   );
-  const top = Math.min(topOf(mine), ...points.map(({ y }) => y - 2));
-  const x = Math.min((mine.x + overtaker.x) / 2 + (isNarrow ? 58 : 68), right);
+  const top = Math.min(ceiling, ...points.map(({ y }) => y - 2));
   return (
     <>
       <Trail points={points} tone="lost" />
-      <Label x={x} y={top - 18} anchor="end" tone="lost" strong>
+      <Label x={Math.min(mine.x + 52, right)} y={top - 18} anchor="end" tone="lost" strong>
         should be ahead of
       </Label>
     </>

@@ -4,110 +4,102 @@ import type { Rect, StageSize } from '#ui/drawing/index.ts';
 import { sum } from 'd3-array';
 import { MINE, priorityOf, SMALL_MULTIPLIER } from './scenario.ts';
 
-export const HEIGHT = { wide: 424, narrow: 424 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 /** The height of the slider's row, in px. */
-const TOP = 36;
-/** Below this width, in px, one line is above the other. */
-const SIDE_BY_SIDE = 650;
-/** Each job's share of the line's width, and its size. The head is the largest. */
-const SIZES: Readonly<Record<string, readonly [share: number, scale: number]>> = {
-  urgent: [1.75, 1.1],
-  [MINE]: [2, 1],
-  bulk: [1.8, 0.9],
+const TOP = 39;
+/** The most priority blocks that are drawn. */
+const MAX_BLOCKS = 4;
+/** The tallest overflow that is drawn above the line, in blocks. */
+const MAX_SPILL = 0.6;
+/** Each named job's width on a 280 px stage, its share of any more room, and its size. The others are a crowd. */
+const SIZES: Readonly<Record<string, Size>> = {
+  urgent: { least: 41, share: 0.13, scale: 0.7 },
+  [MINE]: { least: 43, share: 0.46, scale: 1 },
+  bulk: { least: 36, share: 0.28, scale: 1 },
 };
-const SMALL_SCALE = 0.55;
+const CROWD: Size = { least: 18, share: 0.13, scale: 0 };
 
-/** The part of the stage for one multiplier. */
+type Size = Readonly<Record<'least' | 'share' | 'scale', number>>;
+
+/** The half of the stage for one multiplier. */
 export interface Panel extends Rect {
   readonly multiplier: number;
   readonly floor: number;
   /** The height of one priority's block, in px. */
   readonly unit: number;
-  /** The most blocks that are drawn to scale. */
-  readonly levels: number;
+  /** The height of the dashed line where a less urgent priority starts, in blocks. */
+  readonly line: number;
+  /** The size of a large job. */
   readonly scale: number;
-  /** The room for the worker, in px. */
+  /** The room for the worker, in px, or 0 if there is none. */
   readonly gutter: number;
-  /** The margin of its labels, in px. */
-  readonly inset: number;
-  readonly isStacked: boolean;
 }
 
-export function measurePanel({ width, height }: StageSize, multiplier: number): Panel {
-  const isSmall = multiplier === SMALL_MULTIPLIER;
-  if (width >= SIDE_BY_SIDE) {
-    const half = width / 2 - 3;
-    const area = { x: isSmall ? 0 : width - half, y: TOP + 8, width: half, height: height - TOP - 8 };
-    return {
-      ...area,
-      multiplier,
-      floor: height - 40,
-      unit: 49,
-      levels: 4,
-      scale: 1,
-      gutter: 60,
-      inset: 12,
-      isStacked: false,
-    };
-  }
-  const shared = {
+/** @param tier the priority of `mine`. Above 2, every block shrinks to make room for its taller plinth. */
+export function measurePanel({ width, height, isNarrow }: StageSize, multiplier: number, tier: number): Panel {
+  const half = Math.floor(width / 2) - 2;
+  const floor = height - (isNarrow ? 22 : 26);
+  const line = Math.min(Math.max(tier, 2), MAX_BLOCKS) + 1;
+  return {
+    x: multiplier === SMALL_MULTIPLIER ? 0 : width - half,
+    y: TOP,
+    width: half,
+    height: height - TOP,
     multiplier,
-    x: 0,
-    width,
-    unit: 28,
-    scale: 0.7,
-    gutter: Math.max(width * 0.19, 66),
-    inset: 6,
-    isStacked: true,
+    floor,
+    unit: Math.floor((isNarrow ? 202 : 231) / (line + MAX_SPILL)),
+    line,
+    scale: isNarrow ? (half < 170 ? 0.64 : 0.72) : 0.86,
+    gutter: half < 300 ? 0 : 46,
   };
-  return isSmall
-    ? { ...shared, y: TOP, height: 203, floor: TOP + 181, levels: 4 }
-    : { ...shared, y: TOP + 203, height: height - TOP - 203, floor: height - 35, levels: 3.4 };
 }
 
-/** A job and its plinth. Heights are in blocks. */
+/** A job on its plinth, or a crowd that shares one. */
 export interface Column extends ScoredMember {
   readonly priority: number;
   readonly arrival: number;
+  /** How many nameless jobs stand here, or 0 for a named job. */
+  readonly crowd: number;
   /** Where the job's feet are. */
   readonly x: number;
   readonly y: number;
   readonly width: number;
   readonly scale: number;
   readonly blocks: number;
-  /** The arrival number's height, and the height at which it leaves its priority's range. */
+  /** The arrival number's height, in blocks. It overflows from 1. */
   readonly fill: number;
-  readonly room: number;
-  /** Whether it is too tall to draw to scale. */
-  readonly isBroken: boolean;
 }
 
-/** Stands each job on its score, in `order`, which lags behind the scores until `mine` has risen. */
-export function arrange(panel: Panel, jobs: readonly ScoredMember[], order: readonly string[], tier: number): Column[] {
-  const { multiplier, levels } = panel;
-  // A small job needs room for its score however narrow the line is.
-  const shares = order.map((member) => SIZES[member]?.[0] ?? (panel.width < 340 ? 1.45 : 1.15));
-  const step = (panel.width - panel.gutter - 6) / sum(shares);
-  return jobs.map(({ member, score }) => {
-    const rank = order.indexOf(member);
+/** Stands each job on its score. @param jobs in run order */
+export function arrange(panel: Panel, jobs: readonly ScoredMember[], tier: number): Column[] {
+  const { multiplier, line } = panel;
+  const groups: (ScoredMember & Size & { crowd: number })[] = [];
+  for (const job of jobs) {
+    const size = SIZES[job.member];
+    const last = groups.at(-1);
+    if (!size && last?.crowd) last.crowd += 1;
+    else groups.push({ ...job, ...(size ?? CROWD), crowd: size ? 0 : 1 });
+  }
+  const margin = panel.width < 170 ? 0 : 2;
+  const spare = panel.width - panel.gutter - 2 * margin - sum(groups, ({ least }) => least);
+  const widths = groups.map(({ least, share }) => least + (spare * share) / sum(groups, (group) => group.share));
+  return groups.map(({ member, score, crowd, scale }, rank) => {
     const priority = priorityOf(member, tier);
     const arrival = score - priority * multiplier;
-    const top = Math.min(score / multiplier, levels);
-    const blocks = Math.min(priority, levels - Math.min(arrival / multiplier, 0.4));
-    const fill = top - blocks;
+    const blocks = Math.min(priority, MAX_BLOCKS);
+    const fill = Math.min(arrival / multiplier, line + MAX_SPILL - blocks);
     return {
       member,
       score,
       priority,
       arrival,
-      x: panel.x + panel.gutter + step * (sum(shares.slice(0, rank)) + shares[rank]! / 2),
-      y: panel.floor - top * panel.unit,
-      width: step * shares[rank]! - 4,
-      scale: (SIZES[member]?.[1] ?? SMALL_SCALE) * panel.scale,
+      crowd,
+      x: panel.x + panel.gutter + margin + sum(widths.slice(0, rank)) + widths[rank]! / 2,
+      y: panel.floor - (blocks + fill) * panel.unit,
+      width: widths[rank]! - (panel.gutter ? 6 : margin ? 2 : 1),
+      scale: scale * panel.scale,
       blocks,
       fill,
-      room: arrival >= multiplier && blocks + 1 >= levels ? fill / 2 : 1,
-      isBroken: score / multiplier > levels,
     };
   });
 }

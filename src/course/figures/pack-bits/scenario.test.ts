@@ -7,6 +7,7 @@ import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { findOvertaker, MAX_COUNTER, packBits } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(packBits, link).view().frame;
+const stopsOf = (link: string) => new Replay(packBits, link).view().moments.map(({ state }) => state.counter);
 const orderAfter = (link: string) =>
   frameAfter(link)
     .keys.sortedSet(MAIL.prioritized)
@@ -76,8 +77,20 @@ test.each([
   expect(findOvertaker(keys.sortedSet(MAIL.prioritized), state.tier)).toBeUndefined();
 });
 
-test('one press goes straight to the overflow', () => {
+test('the first press pauses at 999 and 1000, and names the new order only at the end', () => {
   const { moments, frame } = new Replay(packBits, '1.skip').view();
-  expect(moments).toEqual([]);
-  expect(frame.sentence).toContain('`mine` now runs after `bulk`');
+  expect(moments.map(({ state }) => state.counter)).toEqual([500, 999, 1000, 1505]);
+  expect(moments[1]?.sentence).toContain('fills the room exactly');
+  expect(moments[2]?.sentence).toContain('still priority 2, but now scores in priority 3’s range');
+  expect(moments[3]?.sentence).not.toContain('bulk');
+  expect(frame.sentence).toContain('`mine` (priority 2) now runs after `bulk`');
+});
+
+test('a press skips the stops that the counter has passed', () => {
+  expect(stopsOf('1.counter-999.skip')).toEqual([1000, 2499]);
+  expect(stopsOf('1.skip.skip')).toEqual([]);
+});
+
+test('an action that interrupts the first press starts from the arrival number that is shown', () => {
+  expect(frameAfter('3.skip._pause-1.tier-1._end').state).toMatchObject({ tier: 1, counter: 999 });
 });

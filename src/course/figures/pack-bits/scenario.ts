@@ -24,6 +24,12 @@ export const MAX_COUNTER = SCORES_PER_TIER - 1;
 export const SMALL_MULTIPLIER = 1000;
 /** Enough arrivals to land in the middle of the next priority. */
 export const SKIP = 1500;
+/** The arrival numbers at which the first overflow pauses. */
+const STOPS = [
+  { stop: 500, ms: 400, sentence: 'The counter keeps growing.' },
+  { stop: SMALL_MULTIPLIER - 1, ms: 1100 },
+  { stop: SMALL_MULTIPLIER, ms: 1200 },
+];
 const SCRATCH_KEY = 'times-1000';
 const COUNTER_BITS = 32;
 const TIER_BITS = 21;
@@ -68,12 +74,32 @@ export function findOvertaker(jobs: readonly ScoredMember[], tier: number): stri
 }
 
 function explain({ tier, counter, cramped }: PackBitsState): string {
-  const carry = Math.floor(counter / SMALL_MULTIPLIER);
-  if (carry === 0) return `Arrival ${counter} fits under both multipliers, so \`mine\` keeps priority ${tier}.`;
+  const small = `With × ${SMALL_MULTIPLIER}`;
+  const excess = Math.floor(counter / SMALL_MULTIPLIER);
+  if (counter === SMALL_MULTIPLIER - 1)
+    return `${small}, arrival ${counter} fills the room exactly. With × 2³², it is only a sliver.`;
+  if (excess === 0)
+    return `Arrival ${counter} fits with both multipliers, so \`mine\` scores in priority ${tier}’s range.`;
   const overtaker = findOvertaker(cramped, tier);
-  return overtaker
-    ? `With × ${SMALL_MULTIPLIER}, \`mine\` now runs after \`${overtaker}\`, a priority ${priorityOf(overtaker, tier)} job. With × 2³², it stays ahead.`
-    : `With × ${SMALL_MULTIPLIER}, arrival ${counter} overflows from priority ${tier} into the range for ${tier + carry}.`;
+  if (overtaker)
+    return `${small}, \`mine\` (priority ${tier}) now runs after \`${overtaker}\` (priority ${priorityOf(overtaker, tier)}). With × 2³², it stays ahead.`;
+  const cause = counter === SMALL_MULTIPLIER ? `Arrival ${counter} crosses the line.` : `${small},`;
+  return `${cause} \`mine\` is still priority ${tier}, but now scores in priority ${tier + excess}’s range.`;
+}
+
+/** Counts up by `SKIP`. If that overflows for the first time, it pauses on either side of the boundary. */
+function skip(context: ActionContext<PackBitsState>): Result<PackBitsState> {
+  const { tier, counter } = context.state;
+  const last = counter + SKIP;
+  if (counter >= SMALL_MULTIPLIER) return pack(context, tier, last);
+  for (const { stop, ...moment } of STOPS)
+    if (stop > counter) context.moment({ ...pack(context, tier, stop), ...moment });
+  const result = pack(context, tier, last);
+  // The jobs change places during this moment, so that the last sentence comes after the move that it describes.
+  const score = tier * SMALL_MULTIPLIER + last;
+  const sentence = `With × ${SMALL_MULTIPLIER}, arrival ${last} lifts \`mine\` to ${score}, and Redis sorts by score alone.`;
+  context.moment({ state: result.state, sentence, ms: 1050 });
+  return result;
 }
 
 function flip(context: ActionContext<PackBitsState>, bit: number): Result<PackBitsState> {
@@ -94,7 +120,7 @@ export const packBits: Scenario<PackBitsState, PackBitsActions> = {
     return pack(context, START.tier, START.counter);
   },
   actions: {
-    skip: { params: [], run: (context) => pack(context, context.state.tier, context.state.counter + SKIP) },
+    skip: { params: [], run: skip },
     // Only released links use `flip` and `later`.
     flip: { params: [whole(0, COUNTER_BITS + TIER_BITS - 1)], run: flip },
     later: {
