@@ -82,25 +82,6 @@ test.describe('with a fake clock', () => {
     await expect(challenge).not.toHaveCSS('color', colour);
   });
 
-  test('two-readings sends `reset` to the head while the other jobs wait, and keeps every job mounted', async ({
-    page,
-  }) => {
-    await page.clock.install();
-    const figure = await openFigure(page, 'two-readings', '/r4/');
-    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
-    const jobs = await figure.locator('[data-job]').elementHandles();
-    const lefts = () => Promise.all(jobs.map(async (job) => Math.round((await job.boundingBox()).x)));
-    const before = await lefts();
-    await press('Use priority')(figure);
-    await page.clock.runFor(900);
-    const midway = await lefts();
-    expect(midway.slice(0, -1)).toEqual(before.slice(0, -1));
-    expect(midway.at(-1)).toBeLessThan(before[2]);
-    await page.clock.runFor(2100);
-    const after = await lefts();
-    expect([after.at(-1), after[0]]).toEqual([Math.min(...after), Math.max(...after)]);
-  });
-
   test('a popped job is no longer called the head, and its name stays on the stage', async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.clock.install();

@@ -1,44 +1,37 @@
 import {
-  drop,
   Ghost,
-  hop,
   Job,
   JOB_SIZE,
-  shorten,
+  over,
   stateOnceTaken,
   stateWhileWaiting,
   useEntrance,
   useIsUnderway,
   useLanded,
-  type JobLook,
+  type JobState,
   type Move,
   type Route,
 } from '#ui/drawing/cast/index.ts';
-import { Label, Path } from '#ui/drawing/index.ts';
-import { Plinth } from '#ui/drawing/scenes/line/parts.ts';
-import { placement, useStage } from '#ui/drawing/stage-context.ts';
+import { Label, Line } from '#ui/drawing/index.ts';
 import { clockTime, ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import type { Job as Email } from '../shared/data/jobs.ts';
-import { descend, ORDERS, spotAt, type Layout } from './layout.ts';
-import { JOBS_OF, URGENT, type Reading, type TwoReadingsState } from './scenario.ts';
+import type { Layout } from './layout.ts';
+import { JOBS_OF, otherReading, URGENT, type Reading, type TwoReadingsState } from './scenario.ts';
 
-/**
- * When each job sets off and how long it travels, in ms and in due order. The two that swap ends go first, and each
- * later job stays clear of those that have landed.
- */
-const FLIGHTS = [
-  { delay: 1100, ms: 700 },
-  { delay: 1650, ms: 550 },
-  { delay: 2100, ms: 380 },
-  { delay: 2250, ms: 420 },
-  { delay: 2350, ms: 380 },
-  { delay: 0, ms: 1050 },
-];
-const TOTAL_MS = 2730;
-/** The way back plays in reverse, in this share of the time. */
-const REWIND = 0.7;
+export const SCORES = {
+  delayed: { name: 'due time', tone: 'due', describe: ({ due }: Email): string => clockTime(due) },
+  prioritized: { name: 'priority', tone: 'priority', describe: ({ tier }: Email): string => `priority ${tier}` },
+} as const;
+/** From a job's feet to the end of its labels, in px. */
+const LABEL_REACH = 86;
+/** In ms. */
+const CROSSING = { ms: 700, gap: 360 };
 const TAKE_MS = 800;
+
+/** A job's row in a column. Taken jobs leave their rows empty, so that both orders stay whole. */
+const rowOf = (email: Email, side: Reading): number =>
+  JOBS_OF.few.toSorted((a, b) => (side === 'delayed' ? a.due - b.due : a.tier - b.tier)).indexOf(email);
 
 interface EmailsProps {
   readonly state: TwoReadingsState;
@@ -46,85 +39,84 @@ interface EmailsProps {
   readonly layout: Layout;
 }
 
-/** The six named jobs. Each has a pin on the timeline and a plinth in the line, and stands on one of them. */
+/** The six named jobs, each with a line to the position that the other score would give it. */
 export function Emails(props: EmailsProps): ReactNode {
-  return JOBS_OF.few.map((email) => <Traveller key={email.id} email={email} {...props} />);
+  return JOBS_OF.few.map((email) => <Crossing key={email.id} email={email} {...props} />);
 }
 
-function Traveller({ email, state, head, layout }: EmailsProps & { readonly email: Email }): ReactNode {
-  const { reading, now, taken, lateness } = state;
-  const { time, line, lanes, placeOf } = layout;
-  const { id, due, tier } = email;
-  const turn = taken.indexOf(id) + 1;
-  const wasTaken = useLanded(turn > 0, String(turn > 0), id);
-  const isFinished = turn > 0 && turn < taken.length;
-  const isGone = useLanded(isFinished) && isFinished;
+function Crossing({
+  email,
+  state: { reading, now, taken, lateness },
+  head,
+  layout,
+}: EmailsProps & { readonly email: Email }): ReactNode {
+  const { id } = email;
+  const other = otherReading(reading);
+  const row = rowOf(email, reading);
+  const [start, end] = [layout.door(other, rowOf(email, other)), layout.door(reading, row)];
+  // The new head waits for the old one to land, so that only one job looks next.
   const isSettled = useLanded(reading) === reading;
-  const isHead = id === head && reading === 'prioritized';
-  const hasLandedAsHead = useLanded(isHead, String(isHead), id);
-  const stage = useStage();
-  const pin = placeOf(email, 'delayed');
-  const tall = line.jobHeight + (pin.isStacked ? 0 : line.lineHeight);
-  const { isRaised, isStacked, ...place } = placeOf(email, reading);
+  const shown = useLanded(reading, reading, id);
+  const { tone, describe } = SCORES[shown];
+  const overdue = shown === 'delayed' ? now - email.due : 0;
+  // A job's labels are on its right, so it keeps that far from the right-hand column until it is level with its row.
+  const [left, right] = [Math.min(start.x, end.x), Math.max(start.x, end.x)];
+  const halfBody = (JOB_SIZE.height * layout.jobScale) / 2;
+  const doors = [start, end].map(({ x, y }) => ({
+    x: Math.max(Math.min(x, right - LABEL_REACH), left + 18),
+    y: y + halfBody,
+  }));
+  const isTaken = taken.includes(id);
+  const wasTaken = useLanded(isTaken, String(isTaken), id);
+  const isFinished = isTaken && id !== taken.at(-1);
+  const isGone = useLanded(isFinished) && isFinished;
+  const desk = layout.desk(reading);
+  const toWorker: Route = (from, to) => {
+    const foot = layout.exit(reading)[0]!;
+    return [
+      from,
+      { x: from.x, y: Math.min(from.y, layout.feet(reading, 0).y) },
+      ...over(desk.y)({ x: foot.x, y: foot.y + halfBody }, to),
+    ];
+  };
 
-  function chooseLook(): JobLook {
-    const { scale } = place;
-    if (turn > 0)
-      return { state: stateOnceTaken(lateness), scale, label: time.isNarrow ? shorten(id, 58, 13) : id, nudge: 0 };
-    const size = id === head ? layout.headLook(email, reading) : { scale };
-    if (reading === 'prioritized')
-      return { state: isHead ? 'ready' : 'waiting', ...size, detail: isRaised && '\u00A0' };
-    const late = (now - due) / 1000;
-    const text = late > 0 ? `${late} s late` : clockTime(due);
-    const detail = !isStacked && <span data-tone={late > 0 ? 'lost' : 'due'}>{text}</span>;
-    return { state: stateWhileWaiting(now - due), ...size, detail };
+  function chooseState(): JobState {
+    if (isTaken) return stateOnceTaken(lateness);
+    if (reading === 'delayed') return stateWhileWaiting(now - email.due);
+    return id === head && isSettled ? 'ready' : 'waiting';
   }
 
   function chooseMove(): Move {
-    // The jobs with priority 2 are almost above their plinths already.
-    const down = tier === 2 && turn === 0 ? drop : descend(lanes.jobs);
-    const up: Route = (from, to) => down(to, from).toReversed();
-    if (turn > 0 && wasTaken) return { ms: 300 };
-    if (turn > 0) return { route: reading === 'delayed' ? down : hop(30), ms: TAKE_MS };
-    if (wasTaken) return { isCut: true };
-    if (isSettled) return {};
-    const { delay, ms } = FLIGHTS[ORDERS.delayed.indexOf(email)]!;
-    if (reading === 'prioritized') return { route: down, delay, ms };
-    return { route: up, delay: (TOTAL_MS - delay - ms) * REWIND, ms: ms * REWIND };
+    if (isTaken && wasTaken) return isSettled ? { ms: 300 } : { isCut: true };
+    if (isTaken) return { route: toWorker, ms: TAKE_MS, isCompact: true };
+    if (wasTaken) return { route: (from, to) => toWorker(to, from).toReversed(), ms: TAKE_MS };
+    return {
+      route: (from, to) => (from.x === to.x ? [from, to] : [from, ...doors, to]),
+      ms: CROSSING.ms,
+      delay: isSettled ? 0 : row * CROSSING.gap,
+    };
   }
-
   return (
     <>
-      {!pin.isStacked && <Path d={`M${pin.x},${pin.y - 2}V${time.axis}m-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0`} weight={2} />}
-      <div aria-hidden="true">
-        {reading === 'delayed' && due === now && (
-          // Keeps the now line from cutting through the job.
-          <div
-            className="job-pad is-due"
-            style={placement({ x: pin.x - 2, y: pin.y - tall, width: 4, height: tall }, stage)}
-          />
-        )}
-        <Plinth
-          spot={spotAt(placeOf(email, 'prioritized'), id, tier)}
-          measures={line}
-          move={{ instant: true }}
-          isMuted={!(isHead && hasLandedAsHead)}
-        />
-        {(['delayed', 'prioritized'] as const).map(
-          (side) =>
-            (side !== reading || turn > 0) && (
-              <Outline key={side} email={email} side={side} layout={layout} turn={side === reading ? turn : 0} />
-            ),
-        )}
-      </div>
+      <Line from={start} to={end} instant {...(id === URGENT ? { tone: 'ink', weight: 3.5 } : { weight: 1 })} />
+      <Outline key={other} email={email} side={other} layout={layout} />
+      {isTaken && <Outline key={reading} email={email} side={reading} layout={layout} turn={taken.indexOf(id) + 1} />}
       {!isGone && (
         <Job
           name={id}
-          {...place}
-          {...(turn > 0 && { x: line.worker.x, y: line.worker.top })}
-          {...chooseLook()}
+          {...(isTaken ? desk : layout.feet(reading, row))}
+          scale={layout.jobScale}
+          side={isTaken ? 'above' : 'right'}
+          state={chooseState()}
           isMarked={id === URGENT}
           isLeaving={isFinished}
+          detail={
+            !isTaken && (
+              <span data-tone={overdue > 0 ? 'lost' : tone}>
+                {overdue > 0 ? `${overdue / 1000} s late` : describe(email)}
+              </span>
+            )
+          }
           move={chooseMove()}
         />
       )}
@@ -136,29 +128,26 @@ interface OutlineProps {
   readonly email: Email;
   readonly side: Reading;
   readonly layout: Layout;
-  /** When the worker took the job, counting from 1, or else 0. */
-  readonly turn: number;
+  /** When the worker took the job, counting from 1. */
+  readonly turn?: number;
 }
 
-/** A position that a job is not in, with its rank if that is on the timeline. It appears once the job has landed elsewhere. */
-function Outline({ email, side, layout: { placeOf, line }, turn }: OutlineProps): ReactNode {
-  const { x, y, scale, nudge, isRaised, isStacked } = placeOf(email, side);
-  const hasTime = side === 'delayed' && !isStacked;
-  const top = y - JOB_SIZE.height * scale - (isRaised || hasTime ? 2 : 1) * line.lineHeight - 2;
-  // Other jobs still have to pass over an outline in the line, so it waits for them all.
+/** A job's position in a column that it is not in. It appears once the job has landed elsewhere. */
+function Outline({ email, side, layout, turn }: OutlineProps): ReactNode {
+  const { jobScale, feet, door } = layout;
+  const row = rowOf(email, side);
   return (
-    !useIsUnderway(useEntrance(), side === 'delayed' ? email.id : undefined) && (
-      <>
-        <Ghost x={x} y={y} scale={scale}>
-          {turn > 0 ? <b data-tone="success">✓</b> : side === 'delayed' && ordinal(ORDERS[side].indexOf(email) + 1)}
+    !useIsUnderway(useEntrance(), email.id) && (
+      <div aria-hidden="true">
+        <Ghost {...feet(side, row)} scale={jobScale}>
+          {turn ? <b data-tone="success">✓</b> : ordinal(row + 1)}
         </Ghost>
-        <Label x={x + nudge} y={top} anchor="middle">
-          <div className="nameplate">
-            {email.id === URGENT ? <b>{email.id}</b> : <div>{email.id}</div>}
-            {hasTime && clockTime(email.due)}
-          </div>
+        <Label x={feet(side, row).x + (JOB_SIZE.width / 2 + 10) * jobScale} y={door(side, row).y - 19}>
+          {email.id}
+          <br />
+          {turn ? <b data-tone="success">ran {ordinal(turn)}</b> : SCORES[side].describe(email)}
         </Label>
-      </>
+      </div>
     )
   );
 }

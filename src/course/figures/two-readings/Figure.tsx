@@ -11,18 +11,22 @@ import {
   type TwoReadingsState,
 } from './scenario.ts';
 
-/** A fixed width keeps both buttons still as the first one’s label changes. */
+/** A fixed width keeps both buttons still as their labels and roles change. */
 const BUTTON = { width: '7.4em', minWidth: 0, paddingInline: 0 };
 
 function Actions({ frame: { state, keys }, act }: PartProps<TwoReadingsState, TwoReadingsActions>): ReactNode {
   const [head] = keys.sortedSet(keyOf(state.reading));
   const mustWait = head && state.reading === 'delayed' && ALL_JOBS.get(head.member)!.due > state.now;
+  // The prompt asks for a new score first. After that, the next thing to do is to take a job.
+  const isUntouched = state.reading === 'delayed' && state.taken.length === 0;
   return (
     <>
-      <Button main style={BUTTON} onClick={() => act('reading', otherReading(state.reading))}>
+      <Button main={isUntouched} style={BUTTON} onClick={() => act('reading', otherReading(state.reading))}>
         {state.reading === 'delayed' ? 'Use priority' : 'Use time'}
       </Button>
-      <Button onClick={() => act(mustWait ? 'wait' : 'take')}>Take next</Button>
+      <Button main={!isUntouched} style={BUTTON} onClick={() => act(mustWait ? 'wait' : 'take')}>
+        Take next
+      </Button>
     </>
   );
 }
@@ -30,7 +34,7 @@ function Actions({ frame: { state, keys }, act }: PartProps<TwoReadingsState, Tw
 export default defineFigure(twoReadings, {
   title: 'Same jobs, different score',
   description:
-    'Six emails stand either on a timeline, each above its due time, or in a line, each on its priority. `reset` is last on the timeline and first in the line. The worker takes the smallest score either way.',
+    'The same emails in two columns, ordered by due time and by priority, with a line between each email’s two positions. `reset` is last in one and first in the other. The worker takes the smallest score either way.',
   prompt: 'Use priority as the score instead.',
   keyCommands: ['ZRANGE', 'ZRANGEBYSCORE', 'ZREM', 'ZPOPMIN'],
   scenery: 'line',

@@ -16,9 +16,7 @@ export const crowded = [
   '.reading-prioritized',
   '.reading-prioritized.take.take.reading-delayed',
   '.take.reading-prioritized',
-  ...[1, 2, 3, 4, 5].flatMap((count) => ['.wait'.repeat(count), `.reading-prioritized${'.take'.repeat(count)}`]),
   '.wait'.repeat(6),
-  '.reading-prioritized.take.take.take.take.reading-delayed.take.reading-prioritized',
   '.jobs-crowd.take',
   '.jobs-crowd.reading-prioritized.take',
 ];
