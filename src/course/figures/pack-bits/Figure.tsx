@@ -1,13 +1,12 @@
 import { Button, NumberField } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
-import { Drawing } from './Drawing.tsx';
-import { HEIGHT } from './layout.ts';
+import { Drawing, HEIGHT } from './Drawing.tsx';
 import { packBits, SKIP } from './scenario.ts';
 
 export default defineFigure(packBits, {
   title: 'Priority × multiplier + arrival',
   description:
-    'The same five jobs are scored twice, with a multiplier of 1000 and with 2³². Each job stands on its score. Under the job `mine` are two priority blocks, and on top of them a container for its arrival number, which reaches the line where priority 3 starts. With 1000, the container has room for 999, so a larger arrival number overflows, and `mine` runs after the less urgent job `bulk`. With 2³², it has room for 4.3 billion, so the same number is a sliver and `mine` stays ahead.',
+    'The score of the job `mine` as a priority and a gauge that its arrival number fills, for each of two multipliers, above the queue that results, with its scores. With 1000, a four-digit arrival number overflows the gauge and carries into the score’s priority digit, so the job runs after a less urgent one. With 2³², it stays ahead of that job.',
   prompt: 'Make `mine` arrive later, or drag its arrival number.',
   keyCommands: ['INCR', 'ZADD'],
   hasPlayer: true,

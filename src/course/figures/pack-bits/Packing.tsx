@@ -1,154 +1,119 @@
 import type { ScoredMember } from '#engine/redis/index.ts';
-import { hop, Job, Trace, Trail, useChange, Verdict, Worker, type Move, type Outcome } from '#ui/drawing/cast/index.ts';
+import { Job, JOB_SIZE, Tray, useLanded, Verdict, type JobState, type Route } from '#ui/drawing/cast/index.ts';
 import { Label, useStage } from '#ui/drawing/index.ts';
-import { placement } from '#ui/drawing/stage-context.ts';
-import type { ReactNode } from 'react';
-import { abbreviate, arrange, measurePanel, nameMultiplier, topOf, type Column } from './layout.ts';
-import './pack-bits.css';
-import { Plinth } from './Plinth.tsx';
+import { Fragment, type ReactNode } from 'react';
+import { abbreviate, Gauge } from './Gauge.tsx';
 import { findOvertaker, MINE, SMALL_MULTIPLIER } from './scenario.ts';
 
-const RISE: Move = { ms: 300 };
-/** `mine` reaches the height of its new score, and only then slides to its new rank. */
-const PASS: Move = { ms: 1000, route: (from, to) => [from, { x: from.x, y: to.y }, to] };
-const MAKE_ROOM: Move = { ms: 620, delay: 300 };
+/** The top of each part, in px. */
+const TOPS = { heading: 41, gauge: 81, queue: 124 };
 
-interface PackingProps {
+interface PartsProps {
+  readonly score: number;
   readonly multiplier: number;
-  /** Scored with this multiplier, in run order. */
-  readonly jobs: readonly ScoredMember[];
-  /** The priority and arrival number of `mine`. */
-  readonly tier: number;
-  readonly counter: number;
-  /** A job that overtakes `mine` with the other multiplier, but not with this one. */
-  readonly rival?: string | undefined;
-  /** Shows the result straight away, as a drag needs. */
-  readonly isInstant: boolean;
+  readonly hasCarried: boolean;
 }
 
-function judge(counter: number, multiplier: number): Outcome {
-  if (counter >= multiplier) return { text: counter === multiplier ? '1 too many' : 'Overflows', tone: 'lost' };
-  return counter === multiplier - 1 ? { text: 'Full', tone: 'arrival' } : { text: 'Fits', tone: 'success' };
-}
-
-/** The line of jobs with one multiplier, under the sum that gives `mine` its score. */
-export function Packing({ multiplier, jobs, tier, counter, rival, isInstant }: PackingProps): ReactNode {
-  const stage = useStage();
-  const { isNarrow } = stage;
-  const panel = measurePanel(stage, multiplier, tier);
-  const { x, y, width, floor, unit, line, gutter } = panel;
+/** A score in the colours of its two fields. With the small multiplier, they are simply its digits. */
+function Parts({ score, multiplier, hasCarried }: PartsProps): ReactNode {
+  const [priority, arrival] = [Math.floor(score / multiplier), score % multiplier];
   const isSmall = multiplier === SMALL_MULTIPLIER;
-  const isTight = width < 170;
-  const inset = isTight ? 4 : isNarrow ? 8 : 12;
-  const [left, right] = [x + inset, x + width - inset];
-  const lineY = floor - line * unit;
-
-  const columns = arrange(panel, jobs, tier);
-  const mine = columns.find(({ member }) => member === MINE)!;
-  const overtaker = findOvertaker(jobs, tier) && columns[columns.indexOf(mine) - 1];
-  const isPassing = (useChange(mine.x, `${tier} ${counter}`)?.earlier ?? mine.x) !== mine.x;
-  function moveOf(column: Column): Move {
-    if (isInstant) return column === mine ? { instant: true } : { ms: 150 };
-    if (!isPassing) return RISE;
-    return column === mine ? PASS : MAKE_ROOM;
-  }
-
-  const nextTier = Math.max(tier, 2) + 1;
-  const outcome = judge(counter, multiplier);
-  const isExact = tier < 10 && counter < 10_000;
-  const total = isExact ? mine.score.toLocaleString('en-US', { useGrouping: !isSmall }) : abbreviate(mine.score);
-  return (
-    <div className={isTight ? 'packing is-tight' : isNarrow ? 'packing is-narrow' : 'packing'}>
-      <div aria-hidden="true">
-        <div
-          className="packing-panel"
-          style={{ ...placement(panel, stage), borderBottomWidth: stage.height - floor }}
-        />
-        <div className="packing-range" style={placement({ x, y: lineY - unit, width, height: unit }, stage)} />
-        <Label x={left} y={lineY - (gutter ? 42 : 22)} tone="priority">
-          <b>priority {abbreviate(nextTier)}</b>
-          {gutter > 0 && (
-            <div>starts {isExact ? `at ${isSmall ? nextTier * multiplier : `${nextTier} × 2³²`}` : 'here'}</div>
-          )}
-        </Label>
-        <Label x={left} y={y + (isNarrow ? 6 : 10)} tone="ink" strong>
-          {gutter ? 'Multiplier' : '×'} {nameMultiplier(multiplier)}
-        </Label>
-        <Label x={left} y={y + (isNarrow ? 26 : 34)} width={right - left} tone="ink">
-          <span className="packing-sum">
-            <b data-tone="priority">{abbreviate(tier)}</b> × {nameMultiplier(multiplier)} +{' '}
-            <b data-tone="arrival">{abbreviate(counter)}</b>{' '}
-            <b data-tone={counter < multiplier ? 'ink' : 'lost'}>
-              {isExact ? '=' : '≈'}&nbsp;{total}
-            </b>
-          </span>
-        </Label>
-        <Label x={left} y={floor + (isNarrow ? 2 : 4)} tone="due" strong>
-          ← runs first
-        </Label>
-        {columns.map((column) => (
-          <Plinth key={column.member} {...{ column, panel }} move={moveOf(column)} />
-        ))}
-        {rival && (
-          <Trace isOnRoute>
-            <Label x={right} y={lineY - (isNarrow ? 78 : 90)} anchor="end" tone="success" strong>
-              {!isNarrow && `${MINE} is `}still ahead of {rival === 'bulk' ? rival : 'priority 2'}
-            </Label>
-          </Trace>
-        )}
-        {overtaker && (
-          <Trace key={overtaker.member} isOnRoute>
-            <Complaint {...{ mine, overtaker, right }} ceiling={Math.min(...columns.map(topOf))} />
-          </Trace>
-        )}
-      </div>
-      {gutter > 0 && <Worker x={x + gutter / 2 + 4} y={floor} scale={0.58} mood="awake" />}
-      {columns.map(
-        (column, rank) =>
-          !column.crowd && (
-            <Job
-              key={column.member}
-              name={column.member}
-              x={column.x}
-              y={column.y}
-              scale={column.scale}
-              state={rank === 0 ? 'ready' : column === mine && overtaker ? 'late' : 'waiting'}
-              note={rank === 0 ? 'head' : undefined}
-              isMarked={column === mine}
-              move={moveOf(column)}
-            />
-          ),
-      )}
-      <p className="visually-hidden">
-        With a multiplier of {nameMultiplier(multiplier)}, the order is{' '}
-        {jobs.map((job) => `${job.member}, score ${job.score}`).join('; ')}.
-      </p>
-      {/* The key removes a verdict as soon as it is out of date. */}
-      <Verdict key={outcome.text} x={right} y={y + (isTight ? 5 : 2)} anchor="end" {...outcome} />
-    </div>
-  );
-}
-
-interface ComplaintProps extends Readonly<Record<'mine' | 'overtaker', Column>> {
-  /** Where the label must end. */
-  readonly right: number;
-  /** The top of the highest name, which the arrow and its label must clear. */
-  readonly ceiling: number;
-}
-
-/** The arrow from `mine` to the less urgent job in front of it. */
-function Complaint({ mine, overtaker, right, ceiling }: ComplaintProps): ReactNode {
-  const points = hop(Math.max(14 - (overtaker.y - mine.y) / 2, topOf(mine) - ceiling + 2))(
-    overtaker.crowd ? { x: mine.x, y: topOf(mine) - 2 } : { x: mine.x - 22, y: topOf(mine) + 8 },
-    { x: overtaker.x, y: topOf(overtaker) - 2 },
-  );
-  const top = Math.min(ceiling, ...points.map(({ y }) => y - 2));
+  if (isSmall && priority >= 10_000) return `≈ ${abbreviate(score)}`;
   return (
     <>
-      <Trail points={points} tone="lost" />
-      <Label x={Math.min(mine.x + 52, right)} y={top - 18} anchor="end" tone="lost" strong>
-        should be ahead of
+      <b data-tone={hasCarried ? 'lost' : 'priority'}>{abbreviate(priority)}</b>
+      {isSmall ? '\u2009' : '×2³²\u2009+\u2009'}
+      <b data-tone="arrival">{isSmall ? String(arrival).padStart(3, '0') : abbreviate(arrival)}</b>
+    </>
+  );
+}
+
+interface PackingProps {
+  readonly x: number;
+  readonly width: number;
+  readonly floor: number;
+  readonly multiplier: number;
+  /** The priority and the arrival number of `mine`. */
+  readonly tier: number;
+  readonly arrival: number;
+  /** Scored with this multiplier, in run order. */
+  readonly jobs: readonly ScoredMember[];
+}
+
+/** The score of `mine` with one multiplier, above the queue that results. */
+export function Packing({ x, width, floor, multiplier, tier, arrival, jobs }: PackingProps): ReactNode {
+  const stage = useStage();
+  const carry = Math.floor(arrival / multiplier);
+  const mine = jobs.find(({ member }) => member === MINE)!;
+  const priorities = jobs.map(({ score }) => Math.floor(score / multiplier));
+  const pitch = (floor - TOPS.queue) / jobs.length;
+  const isRoomy = stage.width >= 360;
+  const gutter = isRoomy ? Math.max(width * 0.3, 54) : 32;
+  const scale = Math.min((pitch - 9) / JOB_SIZE.height, isRoomy ? stage.width / 600 : 0.42);
+  const isPassing = useLanded(jobs.indexOf(mine)) !== jobs.indexOf(mine);
+  const aside: Route = (from, to) => [from, ...[from, to].map(({ y }) => ({ x: to.x - gutter, y })), to];
+  // A job holds back its labels along with a new face, but `mine` must show its new score on the way.
+  const ownState = useLanded<JobState>(findOvertaker(jobs, tier) ? 'late' : carry > 0 ? 'kept' : 'waiting');
+
+  return (
+    <>
+      <Label x={x} y={TOPS.heading} tone="ink" strong>
+        Multiplier {multiplier === SMALL_MULTIPLIER ? multiplier : '2³²'}
       </Label>
+      <Gauge y={TOPS.gauge} score={mine.score} {...{ x, width, multiplier, carry }} />
+      <div aria-hidden="true">
+        {[...new Set(priorities)].map((priority) => {
+          const [first, last] = [priorities.indexOf(priority), priorities.lastIndexOf(priority)];
+          const y = TOPS.queue + first * pitch;
+          const height = (last - first + 1) * pitch - 4;
+          // The score of `mine` has entered this range, but its priority has not changed.
+          const isEntered = carry > 0 && priority === tier + carry;
+          return (
+            <Fragment key={priority}>
+              <Tray {...{ x, y, width, height }} />
+              {!isPassing && (
+                <Label
+                  x={x + gutter / 2}
+                  y={y + height / 2 - (isRoomy ? 18 : 9)}
+                  anchor="middle"
+                  tone={isEntered ? 'lost' : 'priority'}
+                >
+                  {isRoomy && <div>{isEntered ? 'sorts as' : 'priority'}</div>}
+                  <b>{abbreviate(priority)}</b>
+                </Label>
+              )}
+            </Fragment>
+          );
+        })}
+      </div>
+      {jobs.map(({ member, score }, row) => {
+        const isMine = member === MINE;
+        const remark = isMine ? `priority ${abbreviate(tier)}` : row === 0 && 'head';
+        // The other jobs are smaller, so that the eye stays on the one whose score changes.
+        const size = isMine ? scale : scale * 0.84;
+        return (
+          <Job
+            key={member}
+            name={member}
+            x={x + gutter + (JOB_SIZE.width * scale) / 2}
+            y={TOPS.queue + (row + 0.5) * pitch + (JOB_SIZE.height * size) / 2 - 2}
+            scale={size}
+            side="right"
+            label={remark && stage.width >= 660 ? `${member} (${remark})` : member}
+            state={row === 0 ? 'ready' : isMine ? ownState : 'waiting'}
+            isMarked={isMine}
+            detail={<Parts score={score} multiplier={multiplier} hasCarried={isMine && carry > 0} />}
+            move={isMine ? { route: aside, ms: 700 } : { ms: 260, delay: 160 }}
+          />
+        );
+      })}
+      <Verdict
+        x={x + width / 2}
+        y={floor + 4}
+        anchor="middle"
+        text={carry > 0 ? 'Overflows' : 'Fits'}
+        tone={carry > 0 ? 'lost' : 'success'}
+      />
     </>
   );
 }

@@ -80,8 +80,8 @@ test.each([
 test('the first press pauses at 999 and 1000, and names the new order only at the end', () => {
   const { moments, frame } = new Replay(packBits, '1.skip').view();
   expect(moments.map(({ state }) => state.counter)).toEqual([500, 999, 1000, 1505]);
-  expect(moments[1]?.sentence).toContain('fills the room exactly');
-  expect(moments[2]?.sentence).toContain('still priority 2, but now scores in priority 3’s range');
+  expect(moments[1]?.sentence).toContain('the last that fits');
+  expect(moments[2]?.sentence).toContain('still priority 2, but now sorts as priority 3');
   expect(moments[3]?.sentence).not.toContain('bulk');
   expect(frame.sentence).toContain('`mine` (priority 2) now runs after `bulk`');
 });

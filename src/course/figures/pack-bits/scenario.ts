@@ -26,9 +26,9 @@ export const SMALL_MULTIPLIER = 1000;
 export const SKIP = 1500;
 /** The arrival numbers at which the first overflow pauses. */
 const STOPS = [
-  { stop: 500, ms: 400, sentence: 'The counter keeps growing.' },
+  { stop: 500, ms: 800, sentence: 'The counter keeps growing.' },
   { stop: SMALL_MULTIPLIER - 1, ms: 1100 },
-  { stop: SMALL_MULTIPLIER, ms: 1200 },
+  { stop: SMALL_MULTIPLIER, ms: 1700 },
 ];
 const SCRATCH_KEY = 'times-1000';
 const COUNTER_BITS = 32;
@@ -64,8 +64,7 @@ function compare({ prepare }: ActionContext<unknown>): Result<PackBitsState> {
 }
 
 /** The priority that a job was given. @param tier the priority of `mine` */
-export const priorityOf = (member: string, tier: number): number =>
-  OTHERS.find(({ id }) => id === member)?.tier ?? tier;
+const priorityOf = (member: string, tier: number): number => OTHERS.find(({ id }) => id === member)?.tier ?? tier;
 
 /** The job just ahead of `mine`, if it is less urgent. */
 export function findOvertaker(jobs: readonly ScoredMember[], tier: number): string | undefined {
@@ -77,14 +76,14 @@ function explain({ tier, counter, cramped }: PackBitsState): string {
   const small = `With × ${SMALL_MULTIPLIER}`;
   const excess = Math.floor(counter / SMALL_MULTIPLIER);
   if (counter === SMALL_MULTIPLIER - 1)
-    return `${small}, arrival ${counter} fills the room exactly. With × 2³², it is only a sliver.`;
+    return `${small}, arrival ${counter} is the last that fits. The larger multiplier has plenty of room.`;
   if (excess === 0)
     return `Arrival ${counter} fits with both multipliers, so \`mine\` scores in priority ${tier}’s range.`;
   const overtaker = findOvertaker(cramped, tier);
   if (overtaker)
     return `${small}, \`mine\` (priority ${tier}) now runs after \`${overtaker}\` (priority ${priorityOf(overtaker, tier)}). With × 2³², it stays ahead.`;
-  const cause = counter === SMALL_MULTIPLIER ? `Arrival ${counter} crosses the line.` : `${small},`;
-  return `${cause} \`mine\` is still priority ${tier}, but now scores in priority ${tier + excess}’s range.`;
+  const cause = counter === SMALL_MULTIPLIER ? `Arrival ${counter} needs a fourth digit.` : `${small},`;
+  return `${cause} \`mine\` is still priority ${tier}, but now sorts as priority ${tier + excess}.`;
 }
 
 /** Counts up by `SKIP`. If that overflows for the first time, it pauses on either side of the boundary. */
@@ -97,7 +96,7 @@ function skip(context: ActionContext<PackBitsState>): Result<PackBitsState> {
   const result = pack(context, tier, last);
   // The jobs change places during this moment, so that the last sentence comes after the move that it describes.
   const score = tier * SMALL_MULTIPLIER + last;
-  const sentence = `With × ${SMALL_MULTIPLIER}, arrival ${last} lifts \`mine\` to ${score}, and Redis sorts by score alone.`;
+  const sentence = `With × ${SMALL_MULTIPLIER}, arrival ${last} gives \`mine\` a score of ${score}, and Redis sorts by score alone.`;
   context.moment({ state: result.state, sentence, ms: 1050 });
   return result;
 }
