@@ -5,7 +5,7 @@ import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
 import { offline } from './src/site/offline/integration.ts';
 import { ASSET_NAMES } from './src/site/build/asset-names.ts';
-import { groupChunks } from './src/site/build/chunks.ts';
+import { groupChunks, groupStyles } from './src/site/build/chunks.ts';
 import { clientMoves } from './src/site/build/client-moves.ts';
 import { contentSecurityPolicy } from './src/site/build/content-security-policy.ts';
 import { navigation } from './src/site/build/navigation.ts';
@@ -41,7 +41,7 @@ export default defineConfig({
   // External stylesheets are cached across pages and need no CSP exception.
   build: { inlineStylesheets: 'never' },
   vite: {
-    plugins: [virtualModules, clientMoves, groupChunks, labWorker([licences.plugin])],
+    plugins: [virtualModules, clientMoves, groupChunks, groupStyles, labWorker([licences.plugin])],
     // See scripts/build/vite.mjs.
     resolve: { preserveSymlinks: true },
     // ES workers can load code on demand.

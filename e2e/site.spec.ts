@@ -84,11 +84,13 @@ test('stylesheets are compiled for the oldest supported browsers', () => {
   }
 });
 
-test('no page links the same stylesheet under two names', () => {
+test('no page links the same rules in two stylesheets', () => {
   for (const page of globSync('dist/**/*.html')) {
     const names = [...new Set(readFileSync(page, 'utf8').match(/_astro\/[\w.-]+\.css/g))];
-    const sheets = new Set(names.map((name) => readFileSync(`dist/${name}`, 'utf8')));
-    expect(sheets.size, page).toBe(names.length);
+    const sheets = names.map((name) => readFileSync(`dist/${name}`, 'utf8'));
+    const openings = sheets.map((sheet) => sheet.slice(0, 200));
+    const repeated = openings.filter((opening) => sheets.filter((sheet) => sheet.includes(opening)).length > 1);
+    expect(repeated, page).toEqual([]);
   }
 });
 

@@ -4,6 +4,24 @@ import type { Plugin } from 'vite';
 const under = (...paths: readonly string[]): RegExp =>
   new RegExp(`/(?:${paths.join('|')})(?![^?]*\\.css)`.replaceAll('/', String.raw`[\\/]`));
 
+/** Matches the stylesheets with these names, and the styles of the Astro components with them. */
+const stylesheets = (...names: readonly string[]): RegExp =>
+  new RegExp(
+    String.raw`[\\/]src[\\/].*[\\/](?:${names.join('|').replaceAll('/', String.raw`[\\/]`)})(?:\.astro\?.*)?\.css$`,
+  );
+
+/**
+ * Stylesheets that pages need together. Each one blocks the first paint, and HTTP/1.1 fetches only six at a time. The
+ * server and the browser must build a group with the same contents, or a page would link both versions.
+ */
+const STYLE_GROUPS = [
+  { name: 'base-styles', test: stylesheets('controls', 'key-cards', 'drawing') },
+  { name: 'scene-styles', test: stylesheets('cast', 'player') },
+  { name: 'lesson-styles', test: stylesheets('lesson', 'beside', 'example', 'predict', 'Deeper', 'Recap', 'Exercise') },
+  { name: 'card-styles', test: stylesheets('figure/card', 'dock', 'short-window', 'line') },
+  { name: 'script-styles', test: stylesheets('script', 'tour') },
+];
+
 /**
  * Rolldown's `codeSplitting` option for the browser. By default every set of importers gets a chunk of its own, which
  * makes dozens of tiny requests. These groups hold what nearly every page, island and figure needs anyway.
@@ -13,6 +31,7 @@ const CODE_SPLITTING = {
   // An engine's entry point imports much that loads on demand, such as Lua.
   includeDependenciesRecursively: false,
   groups: [
+    ...STYLE_GROUPS,
     {
       name: 'site',
       test: under(
@@ -65,4 +84,11 @@ export const groupChunks: Plugin = {
   // Groups without their dependencies need this setting, which Astro overrides if it is in the configuration.
   options: (options) => ({ ...options, preserveEntrySignatures: 'allow-extension' }),
   outputOptions: (options) => ({ ...options, codeSplitting: CODE_SPLITTING }),
+};
+
+/** A Vite plugin that groups the stylesheets that the server links from each page. */
+export const groupStyles: Plugin = {
+  name: 'group-styles',
+  applyToEnvironment: ({ name }) => name === 'prerender',
+  outputOptions: (options) => ({ ...options, codeSplitting: { groups: STYLE_GROUPS } }),
 };
