@@ -39,7 +39,7 @@ export interface Layout {
 
 /** The height of the drawing, in px. The minimum leaves the debugger enough room. */
 export function stageHeight({ lanes }: TourDefinition): { readonly wide: number; readonly narrow: number } {
-  if (lanes.length > 3) return { wide: 460, narrow: 460 };
+  if (lanes.length > 3) return { wide: 414, narrow: 460 };
   return lanes.length > 2 ? { wide: 390, narrow: 424 } : { wide: 310, narrow: 350 };
 }
 
