@@ -87,3 +87,22 @@ test('only the finger that grabbed a handle moves it, and a cancelled drag is un
   await expect(slider).toHaveValue('9');
   await expect(figure.getByRole('button', { name: 'Reset' })).toBeDisabled();
 });
+
+test('a finger taps or drags the player’s slider, but scrolls the page past it', async ({ page }) => {
+  const { slider } = await openSlider(page, 'clock', '/r4/?clock=1.play._pause-0', 'Moment');
+  const scroll = await touch(page, slider);
+  await scroll.move(10, -100);
+  await scroll.send('touchEnd');
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(scroll.scrolled + 50);
+  await expect(slider).toHaveValue('0');
+
+  await expect(async () => {
+    // The first tap may only stop the page from coasting.
+    await slider.tap();
+    await expect(slider).not.toHaveValue('0', { timeout: 500 });
+  }).toPass();
+  const drag = await touch(page, slider);
+  await drag.move(100, 0);
+  await expect(slider).toHaveValue(await slider.getAttribute('max'));
+  await drag.send('touchEnd');
+});

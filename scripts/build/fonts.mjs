@@ -85,6 +85,9 @@ const percent = (ratio) => `${Number((ratio * 100).toFixed(2))}%`;
 /** A table of a font (sfnt), and everything after it. */
 const tableOf = (font, tag) => font.subarray(font.readUInt32BE(font.indexOf(tag, 12, 'latin1') + 8));
 
+/** Numbers as big-endian 16-bit integers. */
+const words = (values) => Buffer.from(Int16Array.from(values).buffer).swap16();
+
 /** Replaces the tall oval in Hack's zero with a small dot. At 13 px the oval fills the zero, which then looks like an 8. */
 function dotZero(font) {
   const zero = hack.charToGlyph('0');
@@ -101,7 +104,6 @@ function dotZero(font) {
     y: Math.round((y1 + y2) / 2 + 95 * up),
   }));
   const points = [...zero.points.slice(0, ends[1] + 1), ...dot];
-  const words = (values) => Buffer.from(Int16Array.from(values).buffer).swap16();
   const steps = (axis) => words(points.map((point, index) => point[axis] - (points[index - 1]?.[axis] ?? 0)));
   const outline = Buffer.concat([
     words([...ends, points.length - 1, 0]),

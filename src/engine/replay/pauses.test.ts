@@ -118,9 +118,9 @@ test.each(['1._pause-1', '1.count._pause', '1.count._pause-x', '1.count._pause-1
   },
 );
 
-describe('a figure whose opening has changed', () => {
-  const create = () => new Replay(scenario, '1.count', '1.hundred');
+const create = () => new Replay(scenario, '1.count', '1.hundred');
 
+describe('a figure whose opening has changed', () => {
   test('replays an older link on the earlier opening, until it is reset', () => {
     const replay = create();
     replay.open('3.count._end');

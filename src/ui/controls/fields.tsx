@@ -2,6 +2,7 @@ import { useId, useRef, useState, type ComponentProps, type CSSProperties, type 
 import type { LabelledProps } from './buttons.tsx';
 import './controls.css';
 import { useEnabled } from './lock.ts';
+import { useRangeEvents } from './use-range-events.ts';
 
 /** Labels any native control. */
 export function Field({ label, children }: LabelledProps): ReactNode {
@@ -49,16 +50,11 @@ interface SliderProps {
 }
 
 export function Slider({ label, text, onChange, ...rest }: SliderProps): ReactNode {
+  const events = useRangeEvents(onChange);
   const isEnabled = useEnabled();
   return (
     <Field label={label}>
-      <input
-        type="range"
-        {...rest}
-        aria-valuetext={text}
-        disabled={!isEnabled}
-        onChange={(event) => onChange(event.currentTarget.valueAsNumber)}
-      />
+      <input type="range" {...rest} aria-valuetext={text} disabled={!isEnabled} {...events} />
     </Field>
   );
 }

@@ -8,6 +8,7 @@ import {
   type PointerEvent as ReactPointerEvent,
 } from 'react';
 import { flushSync } from 'react-dom';
+import { TOUCH_SLOP } from '../controls/use-range-events.ts';
 import type { Point } from './types.ts';
 
 /** Holds a figure still for a drag. @returns a function to call when the drag ends, which undoes it if it was cancelled */
@@ -15,8 +16,6 @@ export type HoldFigure = () => (isCancelled: boolean) => void;
 
 export const HoldContext = createContext<HoldFigure | undefined>(undefined);
 
-/** How far a finger must move before its direction is clear, in px. */
-const TOUCH_SLOP = 8;
 /** How far a click may wobble, in px. */
 const MOUSE_SLOP = 3;
 

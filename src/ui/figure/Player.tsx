@@ -1,5 +1,6 @@
 import { useLayoutEffect, useRef, type CSSProperties, type ReactNode } from 'react';
 import { Button, IconButton } from '../controls/index.ts';
+import { useRangeEvents } from '../controls/use-range-events.ts';
 import { useHydrated } from '../use-page.ts';
 import { cycleSpeed, useSpeed } from './playback-speed.ts';
 import './player.css';
@@ -31,6 +32,7 @@ export function Player({ playback, hasToggle = true }: PlayerProps): ReactNode {
   const { frame, index, end, isPlaying, progress, seek } = playback;
   const speed = useSpeed();
   const isHydrated = useHydrated();
+  const events = useRangeEvents(seek);
   const fill = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => {
     const draw = (share: number): void => void fill.current?.style.setProperty('translate', `${100 * share - 100}%`);
@@ -53,7 +55,7 @@ export function Player({ playback, hasToggle = true }: PlayerProps): ReactNode {
           max={end}
           value={index}
           disabled={!isHydrated}
-          onChange={(event) => seek(event.currentTarget.valueAsNumber)}
+          {...events}
         />
         {frame.skipped && <b className="player-skipped">{frame.skipped}</b>}
       </span>

@@ -110,7 +110,8 @@ function turn({ send, state }: ActionContext<RaceState>, worker: number): Result
 function step(context: ActionContext<RaceState>, worker: number): Result<RaceState> {
   const { state, prepare } = context;
   if (!isOver(state.race) || worker >= state.race.workers.length) return turn(context, worker);
-  return turn({ ...context, state: showing(startRace(prepare, setupOf(state)), state.survey) }, worker);
+  const result = turn({ ...context, state: showing(startRace(prepare, setupOf(state)), state.survey) }, worker);
+  return { ...result, sentence: `A new race starts. ${result.sentence}` };
 }
 
 /** What the last turn did. */

@@ -100,7 +100,7 @@ function start({ send }: Pick<Context, 'send'>): Result<CounterToggleState> {
 
 /** Why a job with this name cannot be added, if it cannot. */
 export function problemWithName({ arrivals }: CounterToggleState, name: string): string | undefined {
-  if (arrivals.length === MAX_JOBS) return `This figure holds ${MAX_JOBS} jobs. Press Back to make room.`;
+  if (arrivals.length === MAX_JOBS) return `This figure holds ${MAX_JOBS} jobs. Press Reset to start again.`;
   if (name.trim() === '') return 'Type a name for the job first.';
   return arrivals.includes(toBytes(name)) ? 'That name is taken: members of a sorted set are unique.' : undefined;
 }
