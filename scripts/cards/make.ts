@@ -68,6 +68,8 @@ async function turnIntoCard(): Promise<void> {
     header!.append(...document.querySelectorAll('.masthead .title'));
     words!.append(...document.querySelectorAll('h1, .title > .claim'));
     const drawing = document.querySelector<HTMLElement>(selector);
+    // Some drawings are styled by their figure's name.
+    figure!.dataset['figure'] = drawing?.closest('figure')?.dataset['figure'] ?? '';
     if (drawing) figure!.append(drawing);
     else figure!.remove();
     document.body.replaceChildren(card);
