@@ -24,7 +24,8 @@ function deploy(library: string, options: string): Promise<{ stdout: string }> {
     ${readRecipe('graceful-shutdown')}
     const options = { connection: { host: '127.0.0.1', port: Number(process.env.REDIS_PORT) }, skipStalledCheck: true };
     async function handler(job) {
-      await job.updateProgress(1);
+      // Not awaited, because a test cuts the link as soon as Redis has it, which can be before the reply arrives.
+      job.updateProgress(1).catch(() => {});
       for (let n = 0; n < 2; n++) {
         process.kill(process.pid, 'SIGTERM');
         await sleep(1000);
