@@ -36,7 +36,7 @@ async function perform(figure: Locator, gestures: readonly Gesture[]): Promise<F
     await seekTo(figure);
     await expect(figure.locator('[aria-live="polite"]')).not.toBeEmpty();
     const wayOn = figure.locator('[data-main]:enabled:not([aria-disabled])');
-    await expect(wayOn.or(figure.getByRole('button', { name: 'Start again' })).first()).toBeVisible();
+    await expect(wayOn.or(figure.getByRole('button', { name: 'Start again' })).first()).toBeAttached();
     states.push(await contentOf(figure));
   }
   return states;

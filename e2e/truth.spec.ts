@@ -44,9 +44,8 @@ for (const { scoring, key, bound } of [
         await expect(figure.getByLabel('now, in Unix seconds')).toHaveValue(String(second));
         const due = (await membersOf(figure, key)).filter((member) => member.due).map(({ member }) => member);
         expect(due).toEqual(await real.call('ZRANGEBYSCORE', key, '-inf', String(bound(second))));
-        await expect(figure.locator('li[data-head]')).toHaveCount(
-          ((await real.call('ZRANGEBYSCORE', key, `(${bound(second)}`, '+inf', 'LIMIT', '0', '1')) as string[]).length,
-        );
+        const [head] = (await real.call('ZRANGE', key, '0', '0')) as string[];
+        await expect(figure.locator('li[data-head]')).toHaveAttribute('data-member', head);
       }
     },
   );
