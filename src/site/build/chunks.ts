@@ -61,6 +61,7 @@ const CODE_SPLITTING = {
       ),
     },
     { name: 'replay', test: under('src/engine/replay/', 'src/ui/controls/ToPlayground') },
+    { name: 'drag', test: under('src/ui/drawing/(?:DragInput|Handle|use-drag)') },
     {
       name: 'drawing',
       // The inspector uses Chip without a stage, the tools have no cast, and only some figures need the scales.

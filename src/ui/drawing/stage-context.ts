@@ -27,6 +27,11 @@ export const StageContext = createContext<StageState | undefined>(undefined);
 /** Shares a stage's moves with the card around it. */
 export const LandingsContext = createContext<Landings | undefined>(undefined);
 
+/** Holds a figure still for a drag. @returns a function to call when the drag ends, which undoes it if it was cancelled */
+export type HoldFigure = () => (isCancelled: boolean) => void;
+
+export const HoldContext = createContext<HoldFigure | undefined>(undefined);
+
 /** @throws outside a `Stage` */
 export function useStage(): StageState {
   const stage = use(StageContext);

@@ -1,20 +1,8 @@
-import {
-  createContext,
-  use,
-  useEffect,
-  useEffectEvent,
-  useRef,
-  useState,
-  type PointerEvent as ReactPointerEvent,
-} from 'react';
+import { use, useEffect, useEffectEvent, useRef, useState, type PointerEvent as ReactPointerEvent } from 'react';
 import { flushSync } from 'react-dom';
 import { TOUCH_SLOP } from '../controls/use-range-events.ts';
+import { HoldContext, type HoldFigure } from './stage-context.ts';
 import type { Point } from './types.ts';
-
-/** Holds a figure still for a drag. @returns a function to call when the drag ends, which undoes it if it was cancelled */
-export type HoldFigure = () => (isCancelled: boolean) => void;
-
-export const HoldContext = createContext<HoldFigure | undefined>(undefined);
 
 /** How far a click may wobble, in px. */
 const MOUSE_SLOP = 3;

@@ -3,8 +3,7 @@ import { useCallback, useId, useLayoutEffect, useRef, useState, useSyncExternalS
 import { Button, IconButton } from '../controls/index.ts';
 import { LockContext } from '../controls/lock.ts';
 import { Landings } from '../drawing/landings.ts';
-import { LandingsContext } from '../drawing/stage-context.ts';
-import { HoldContext } from '../drawing/use-drag.ts';
+import { HoldContext, LandingsContext } from '../drawing/stage-context.ts';
 import { Prose } from '../Prose.tsx';
 import { usePrinting } from '../use-page.ts';
 import './card.css';

@@ -1,6 +1,6 @@
 import type { Replay } from '#engine/replay/index.ts';
 import { useCallback, useLayoutEffect, useRef } from 'react';
-import type { HoldFigure } from '../drawing/use-drag.ts';
+import type { HoldFigure } from '../drawing/stage-context.ts';
 import type { Playable, Playback } from './use-playback.ts';
 
 /** Returns a stable function that pauses the figure for a drag. If the drag changes nothing, playback carries on. */
