@@ -50,9 +50,9 @@ function addNumbered(
   state: CounterToggleState,
   id: string,
 ): MomentSpec<CounterToggleState> {
-  const number = state.arrivals.indexOf(id) + 1;
   // If the reader interrupted this step, the job may already have its number.
-  if (Number(prepare('GET', MAIL.pc)) < number) send('INCR', MAIL.pc);
+  const issued = Number(prepare('GET', MAIL.pc));
+  const number = issued > state.arrivals.indexOf(id) ? issued : Number(send('INCR', MAIL.pc));
   moment({ state, sentence: `${nameOf(id)} takes number ${number}, and adds it to its score.`, ms: PACE.stamp });
   send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, number), id);
   return { state, ms: PACE.drop };
@@ -76,7 +76,7 @@ function addTied(
 
 const ADDERS = { on: addNumbered, off: addTied };
 
-/** Adds those of the jobs that are not in the set yet. */
+/** Adds any of the jobs that are not in the set yet. */
 function addWaiting(context: Context, state: CounterToggleState, jobs: readonly string[]): void {
   for (const id of jobs)
     if (context.prepare('ZSCORE', MAIL.prioritized, id) === null)

@@ -52,7 +52,7 @@ export function Packing({ x, width, floor, multiplier, tier, arrival, jobs }: Pa
   const scale = Math.min((pitch - 9) / JOB_SIZE.height, isRoomy ? stage.width / 600 : 0.42);
   const isPassing = useLanded(jobs.indexOf(mine)) !== jobs.indexOf(mine);
   const aside: Route = (from, to) => [from, ...[from, to].map(({ y }) => ({ x: to.x - gutter, y })), to];
-  // A job holds back its labels along with a new face, but `mine` must show its new score on the way.
+  // Passing a new state during the move would freeze the job's labels, and `mine` must show its new score on the way.
   const ownState = useLanded<JobState>(findOvertaker(jobs, tier) ? 'late' : carry > 0 ? 'kept' : 'waiting');
 
   return (

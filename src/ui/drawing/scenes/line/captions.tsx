@@ -36,7 +36,7 @@ interface RowProps {
   readonly measures: Measures;
 }
 
-/** A “less than” sign between each two neighbours' sums, except while they are moving. */
+/** A “less than” sign between adjacent sums, except while they are moving. */
 export function Signs({ spots, measures: { slot, rows } }: RowProps): ReactNode {
   const queue = spots.filter(({ zone }) => zone === 'set');
   const order = queue.map(({ member, x }) => [member, x]).join();
