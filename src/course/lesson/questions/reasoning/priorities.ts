@@ -8,7 +8,7 @@ export const PRIORITIES = {
 const score = arrival * 100 + priority;
 await redis.zadd('jobs', score, id);`,
     answer: 'The arrival number is multiplied, so it outweighs the priority.',
-    why: 'The field that you multiply sorts first. Here, each arrival adds 100 and a priority adds at most 5, so no job can overtake an older one. The score should be `priority * 100 + arrival`.',
+    why: 'The field that you multiply sorts first. Here, each arrival adds 100 and a priority adds at most 5, so no job can overtake an older one. Multiply the priority instead, by more than any arrival number: `priority * 2 ** 32 + arrival`.',
     mistakes: {
       'The multiplier is too small to keep five priorities apart.':
         'A larger multiplier would only spread the arrivals further apart. Look at which field is being multiplied.',
