@@ -1,7 +1,19 @@
-/** Fixes that several diagnoses share. Their order and conditions matter on a queue that already holds data. */
+/**
+ * Advice that several diagnoses share. A diagnosis never lists the steps that change stored jobs, because they differ
+ * for flows and schedulers. It links to the one note that has them.
+ */
 
-export const CLEAN_THEN_LIMIT =
-  "In BullMQ, call `queue.clean(grace, 1000, 'completed')` until it returns no ids, and only then set `removeOnComplete`. Cleaning frees job ids and deduplication keys, so make `grace` (in ms) longer than the time in which a duplicate can arrive. Read failed jobs before you clean those too, and leave them if the queue has flows, because removing a failed child runs or deletes its parent.";
+export const RETRY_JOBS = 'The linked note shows how to rerun failed jobs, and what to check first in a flow.';
+
+export const RESCHEDULE_JOBS =
+  'The linked note shows how to correct the stored jobs. A scheduler’s run needs different steps.';
+
+export const RESTORE_JOBS =
+  'The linked note shows how to restore lost jobs. The steps differ for ordinary jobs, flows and schedulers.';
+
+export const RECREATE_SCHEDULER = 'The linked note shows how to recreate a scheduler without an extra run.';
+
+export const END_SCHEDULE = 'The linked note shows how to end a schedule that you don’t want.';
 
 export const SWITCH_TO_NOEVICTION =
   'Make room first, because a full server with `noeviction` refuses every write: raise `maxmemory`, or move any cache and its keys to another server. Then run `CONFIG SET maxmemory-policy noeviction`, and save the setting in `redis.conf` or your provider’s console.';

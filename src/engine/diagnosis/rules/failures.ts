@@ -1,5 +1,6 @@
 import { DAY, HOUR, MINUTE } from '#lib/time.ts';
 import { quantity } from '#lib/words.ts';
+import { RETRY_JOBS } from '../advice.ts';
 import { countEvents, countStreak, filterEvents, FINISHES, STARTS } from '../facts/events.ts';
 import { latest, pendingJobs } from '../facts/jobs.ts';
 import type { Activity, ObservedQueue } from '../facts/types.ts';
@@ -11,8 +12,7 @@ import { HARMFUL_WAIT } from './waiting.ts';
 
 type Outcomes = Activity['outcomes'];
 
-const RETRY_ADVICE =
-  'Read `failedReason` on one of the failed jobs, which the snapshot leaves out. After fixing the cause, call `job.retry()` on the jobs you want. `queue.retryJobs()` retries every stored failure, however old, and ignores priorities, as `job.retry()` does in BullMQ 6.3.13 and earlier. If a flow’s parent has failed too, only use `job.retry()` on the child, and on the parent once the child has completed.';
+const RETRY_ADVICE = `Read \`failedReason\` on one of the failed jobs, which the snapshot leaves out, and fix the cause. ${RETRY_JOBS}`;
 const BACKOFF_ADVICE =
   'Read `failedReason` on one of these jobs, which the snapshot leaves out. Jobs that have attempts left will run again by themselves, so fix the cause before those run out.';
 const LOG_ADVICE =

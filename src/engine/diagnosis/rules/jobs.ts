@@ -1,12 +1,12 @@
 /** Rules about jobs that are lost, ignored, replaced or kept. */
 import { quantity } from '#lib/words.ts';
+import { RESTORE_JOBS } from '../advice.ts';
 import { countEvents, countStreak, countUnfinished, filterEvents } from '../facts/events.ts';
 import { lostJobs } from '../facts/jobs.ts';
 import type { ObservedQueue, QueueFacts } from '../facts/types.ts';
 import { duration, jobCode, names } from '../format.ts';
 import { LESSONS } from '../lessons.ts';
 import type { Finding } from './finding.ts';
-import { LOST_FLOW_OR_SCHEDULE } from './lost-job-advice.ts';
 import { TROUBLES } from './troubles.ts';
 import { LONG_WAIT } from './waiting.ts';
 
@@ -27,7 +27,7 @@ export function missingHash(queue: QueueFacts): Finding | undefined {
       TROUBLES['no-hash'].why,
       !isConfirmed && 'List the jobs again to see whether their ids are still there.',
     ],
-    fix: `First check for eviction and for code that deletes or expires job keys. Call \`queue.remove(id)\` for each lost job, then add it again from your own records. If the old id stays in the queue, the job runs twice. Leave out \`deduplication\` this once, because the old key can block the add. ${LOST_FLOW_OR_SCHEDULE}`,
+    fix: `First check for eviction and for code that deletes or expires job keys. ${RESTORE_JOBS}`,
     lesson: LESSONS.evicted,
   };
 }

@@ -37,7 +37,7 @@ export function waitingChildren(queue: ObservedQueue): Finding | undefined {
         ? `The parents with a failed child include ${examples(blocked)}. By default, it blocks them indefinitely.`
         : 'The children may be slow, have failed, or be in a queue that has no worker.',
     ],
-    fix: 'Find the children with `job.getDependencies()` and take a snapshot of their queue. Call `job.retry()` on a failed child, because removing it would release the parent. In new flows, use `failParentOnFailure`.',
+    fix: 'Find the children with `job.getDependencies()` and take a snapshot of their queue. If a child has failed, read the linked note before you act, because removing that child would release the parent.',
     lesson: LESSONS.stuckParent,
   };
 }

@@ -1,4 +1,5 @@
 import { group } from 'd3-array';
+import { END_SCHEDULE, RECREATE_SCHEDULER } from '../advice.ts';
 import { repeatedJob } from '../facts/model/job-fields.ts';
 import { findCopies } from '../facts/scheduler-copies.ts';
 import type { QueueFacts } from '../facts/types.ts';
@@ -29,8 +30,8 @@ export function deadScheduler({ schedulers, activity }: QueueFacts): Finding | u
       mayHaveEnded &&
         `This is expected if the schedule has had its last run before a \`limit\` or \`endDate\`${activity ? '' : ', or if its job ran between the commands'}.`,
     ],
-    fix: 'If the lost job has no hash, call `queue.remove(jobId)` in case its id is still queued. Then call `queue.upsertJobScheduler()` with the same id, schedule and job template, which `queue.getJobScheduler(id)` returns. Pass `{ name, ...template }` as the template, or the jobs lose their name and data. The upsert restarts any `limit` and doesn’t make up missed runs, and with `every` it skips the lost run even if that isn’t due yet. If it reports that the job id already exists, delete the leftover hash first. On older versions, add the repeatable job again, and check that it has a next job, because a leftover hash silently blocks the add.',
-    lesson: '/r4-02/#how-the-next-job-is-scheduled',
+    fix: `Find out what deleted the job, or it will happen again. ${RECREATE_SCHEDULER}`,
+    lesson: LESSONS.lostSchedule,
   };
 }
 
@@ -90,8 +91,8 @@ export function severalSchedules({ schedulers }: QueueFacts): Finding | undefine
     evidence: [
       `Their keys are ${names(duplicates)}. Changing a job’s \`repeat\` options adds a schedule without removing the old one.`,
     ],
-    fix: 'If you only want one, remove the others with `queue.removeRepeatableByKey()` (Bull, or BullMQ 5 and earlier).',
-    lesson: LESSONS.schedulers,
+    fix: `Check whether you meant to keep all of them. ${END_SCHEDULE}`,
+    lesson: LESSONS.removeScheduler,
   };
 }
 
@@ -105,8 +106,8 @@ export function copiedSchedulers({ schedulers, now }: QueueFacts): Finding | und
       `${names(copies)} have the same ${copies[0]!.every ? 'interval' : 'next run'}, and their ids differ only by what looks like a timestamp.`,
       'An upsert only replaces a scheduler with the same id, so an id that changes adds another schedule each time.',
     ],
-    fix: 'Compare their names and data with `queue.getJobSchedulers()`. If they are copies, keep one, use its id in your code from now on, and call `queue.removeJobScheduler(id)` for each of the others.',
-    lesson: LESSONS.schedulers,
+    fix: `Compare their names and data with \`queue.getJobSchedulers()\`. If they are copies, choose one and use its id in your code from now on. ${END_SCHEDULE}`,
+    lesson: LESSONS.removeScheduler,
   };
 }
 

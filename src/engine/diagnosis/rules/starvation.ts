@@ -33,7 +33,7 @@ export function starved(queue: ObservedQueue): Finding | undefined {
       severity !== 'problem' &&
         'A short burst of urgent jobs looks the same, so check whether this job is still waiting in a few minutes.',
     ],
-    fix: 'Add workers, give these jobs their own queue, or make old jobs more urgent with `job.changePriority()`.',
+    fix: 'Add workers, or give these jobs their own queue. The linked lesson also shows how to rescue a single job.',
     lesson: LESSONS.starvation,
   };
 }

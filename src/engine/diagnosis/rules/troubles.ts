@@ -1,5 +1,6 @@
 import { DAY, MINUTE, SECOND } from '#lib/time.ts';
 import { isBelievable, MAX_PRIORITY, plainTime, unpackPrioritized, type ScoreMeaning } from '#engine/queue/index.ts';
+import { RESCHEDULE_JOBS } from '../advice.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import type { Job } from '../facts/types.ts';
 import { LESSONS } from '../lessons.ts';
@@ -79,36 +80,36 @@ export const TROUBLES = {
   'timestamp-as-delay': {
     title: 'Timestamp used as a delay',
     why: 'The `delay` option is the number of milliseconds to wait. A due time such as `Date.now() + 60000` makes the job wait for more than 50 years.',
-    href: LESSONS.dueTime,
+    href: LESSONS.reschedule,
     check: {
       scopes: ['delayed'],
       predicate: ['seems to have a timestamp as its delay', 'seem to have timestamps as their delays'],
       severity: 'problem',
-      fix: 'Pass `dueTime - Date.now()` as the delay, and correct these jobs with `job.changeDelay()`.',
+      fix: `Pass \`dueTime - Date.now()\` as the delay. ${RESCHEDULE_JOBS}`,
       affects: ({ dueAt, delay = 0 }, { now }) => isBelievable(Number.isNaN(dueAt) ? delay : dueAt - now),
     },
   },
   'seconds-as-delay': {
     title: 'Unix time in seconds used as a delay',
     why: 'The delay is almost exactly the Unix time, in seconds, at which the job was added. Read as milliseconds, that number makes the job wait for about three weeks.',
-    href: LESSONS.dueTime,
+    href: LESSONS.reschedule,
     check: {
       scopes: ['delayed'],
       predicate: ['may have a time in seconds as its delay', 'may have times in seconds as their delays'],
       severity: 'warning',
-      fix: 'Pass the number of milliseconds to wait, and correct these jobs with `job.changeDelay()`.',
+      fix: `Pass the number of milliseconds to wait. ${RESCHEDULE_JOBS}`,
       affects: (job, { now }) => isTimeInSeconds(job) && job.dueAt > now + DAY,
     },
   },
   'far-ahead': {
     title: 'Due years from now',
     why: 'Few jobs are meant to wait for more than two years. The likely cause is a delay in the wrong unit, such as milliseconds that were multiplied by 1,000 again.',
-    href: LESSONS.dueTime,
+    href: LESSONS.reschedule,
     check: {
       scopes: ['delayed'],
       predicate: ['is due years from now', 'are due years from now'],
       severity: 'warning',
-      fix: 'If that isn’t intended, pass the delay in milliseconds, and correct these jobs with `job.changeDelay()`.',
+      fix: `If that isn’t intended, pass the delay or interval in milliseconds. ${RESCHEDULE_JOBS}`,
       affects: ({ dueAt }, { now }) => dueAt - now > FAR_AHEAD && isBelievable(dueAt) && !isBelievable(dueAt - now),
     },
   },
@@ -139,12 +140,12 @@ export const TROUBLES = {
   'no-date': {
     title: 'Implausible due time',
     why: 'The job is due after the year 2100. The likely cause is adding a string to a number: `Date.now() + "60000"` is about five million years from now. A timestamp in microseconds has a similar effect.',
-    href: '/field-notes/interval-as-text/',
+    href: LESSONS.reschedule,
     check: {
       scopes: ['delayed'],
       predicate: ['is due after the year 2100', 'are due after the year 2100'],
       severity: 'problem',
-      fix: 'Convert delays to numbers, and reschedule affected jobs with `job.changeDelay()`.',
+      fix: `Convert delays to numbers. ${RESCHEDULE_JOBS}`,
       affects: ({ dueAt }, { now }) =>
         dueAt > now && dueAt < Infinity && !isBelievable(dueAt) && !isBelievable(dueAt - now),
     },
@@ -204,12 +205,12 @@ export const TROUBLES = {
   'never-due': {
     title: 'Never due',
     why: 'The score is negative or infinite. Workers only look for scores between 0 and the current time, so they will never find this job.',
-    href: '/r4-01/zrangebyscore-promotion/',
+    href: LESSONS.reschedule,
     check: {
       scopes: ['delayed'],
       predicate: ['will never become due', 'will never become due'],
       severity: 'problem',
-      fix: 'Set a valid delay with `job.changeDelay()`.',
+      fix: `Find the code that wrote this score. ${RESCHEDULE_JOBS}`,
       affects: ({ score }) => score < 0 || score === Infinity,
     },
   },

@@ -1,3 +1,4 @@
+import { RETRY_JOBS } from '../../advice.ts';
 import type { KnownMessage } from '../known-message.ts';
 import { LESSONS } from '../../lessons.ts';
 
@@ -35,7 +36,7 @@ export const FLOWS = {
     severity: 'problem',
     title: 'A parent job couldn’t complete because a child failed.',
     cause: 'With `failParentOnFailure`, a child’s failure also fails its parent.',
-    fix: 'Read the child’s `failedReason` and fix the cause. Retry the child, and retry the parent once the child has completed.',
-    lesson: '/field-notes/stuck-parent/',
+    fix: `The error names only one child, so check them all with \`job.getDependencies()\`, and fix each cause. ${RETRY_JOBS}`,
+    lesson: LESSONS.retry,
   },
 } satisfies Record<string, KnownMessage>;

@@ -47,7 +47,7 @@ export const JOB_STATE = {
     severity: 'problem',
     title: 'A job failed because it stalled too often.',
     cause: 'The job lost its lock more than `maxStalledCount` times, which fails a job even if it has attempts left.',
-    fix: 'Check whether the handler blocks the event loop, or whether workers crashed or were restarted. Fix the cause, then call `job.retry()`, which runs the handler again from the start.',
+    fix: 'Check whether the handler blocks the event loop, or whether workers crashed or were restarted. The linked lesson explains both causes, and what to do about the failed jobs.',
     lesson: LESSONS.stallLimit,
   },
   'start-limit': {

@@ -1,3 +1,5 @@
+import { END_SCHEDULE, RECREATE_SCHEDULER } from '../../advice.ts';
+import { LESSONS } from '../../lessons.ts';
 import type { KnownMessage } from '../known-message.ts';
 
 export const SCHEDULERS = {
@@ -36,16 +38,16 @@ export const SCHEDULERS = {
     title: 'A scheduler couldn’t create its next job.',
     cause:
       'A scheduled job’s id contains its due time, and a job with that id already exists. For example, removing a job with `ZREM` leaves its hash behind.',
-    fix: 'Call `upsertJobScheduler()` again after that due time has passed, with the same id, schedule and job template. The run at that time is skipped.',
-    lesson: '/r4-02/#restarting-a-schedule-fails-with-job-id-already-exists',
+    fix: `Check whether the scheduler still has a pending run. ${RECREATE_SCHEDULER}`,
+    lesson: LESSONS.lostSchedule,
   },
   'schedule-not-continued': {
     patterns: ['Failed to add repeatable job for next iteration'],
     severity: 'problem',
     title: 'A worker couldn’t create a schedule’s next job.',
     cause: 'The next job is only created when the previous one starts, so the schedule may have stopped.',
-    fix: 'Fix the cause given at the end of the error, then call `upsertJobScheduler()` again with the same id, schedule and job template.',
-    lesson: '/r4-02/#how-the-next-job-is-scheduled',
+    fix: `Fix the cause given at the end of the error. ${RECREATE_SCHEDULER}`,
+    lesson: LESSONS.recreateScheduler,
   },
   'scheduled-job-removal': {
     patterns: [
@@ -55,7 +57,7 @@ export const SCHEDULERS = {
     severity: 'warning',
     title: 'A scheduler’s next job can’t be removed on its own.',
     cause: 'Removing that job would silently stop the schedule.',
-    fix: 'To stop the schedule for good, call `queue.removeJobScheduler(id)`, which also deletes its next job.',
-    lesson: '/r4-02/#how-the-next-job-is-scheduled',
+    fix: `Skip jobs that have a \`repeatJobKey\` when you clean up. ${END_SCHEDULE}`,
+    lesson: LESSONS.removeScheduler,
   },
 } satisfies Record<string, KnownMessage>;

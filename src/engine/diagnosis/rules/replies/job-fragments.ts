@@ -64,7 +64,7 @@ function describeChildren(reply: PastedReply): Finding | undefined {
       !!named && `The list includes ${list(named)}. Each key ends with the child’s queue and id.`,
       'A parent stays in `waiting-children` until all its children have completed. By default, a child that has failed stays on this list, so the parent waits forever.',
     ],
-    fix: 'Call `getState()` on each child, and check that their queues have workers. Retry any child that failed. If the parent has failed too, retry the parent once its children have completed.',
+    fix: 'Call `getState()` on each child, and check that their queues have workers. If one has failed, the linked note gives your options.',
   };
 }
 

@@ -11,7 +11,7 @@ import { LESSONS } from '../../lessons.ts';
 import { MESSAGES } from '../../messages/table.ts';
 import { matchMessage } from '../../parse/messages/match.ts';
 import type { Finding } from '../finding.ts';
-import { LOST_FLOW_OR_SCHEDULE } from '../lost-job-advice.ts';
+import { RESTORE_JOBS, RETRY_JOBS } from '../../advice.ts';
 import { describeStart, outcomeAfterError, type Status } from './job-history.ts';
 
 interface Job {
@@ -79,8 +79,8 @@ function leftover({ hash, part }: Job): Status | undefined {
       'The hash has no `data`, `opts` or `timestamp`. This happens when a worker writes to a job that has already been deleted.',
       'While the hash exists, adding a job with the same id does nothing.',
     ],
-    fix: `Check that you pasted the whole hash. In BullMQ, call \`queue.remove(id)\`, which also takes the id out of the queue. Then add the job again if you still need it. ${LOST_FLOW_OR_SCHEDULE}`,
-    lesson: LESSONS.leftovers,
+    fix: `Check that you pasted the whole hash. ${RESTORE_JOBS}`,
+    lesson: LESSONS.restore,
   };
 }
 
@@ -122,10 +122,8 @@ function finished({ id, hash, queue, part, now }: Job): Status | undefined {
 }
 
 function adviseRetry(hash: PastedKey): string {
-  if (matchMessage(hash.field('failedReason') ?? '') === 'child-failed') return MESSAGES['child-failed'].fix;
-  return hash.field('parentKey') || hash.field('parent')
-    ? 'Fix the cause, then call `job.retry()`. If its parent has failed too, retry the parent once this job has completed.'
-    : 'Fix the cause, then call `job.retry()`.';
+  const hasFailedChild = matchMessage(hash.field('failedReason') ?? '') === 'child-failed';
+  return hasFailedChild ? MESSAGES['child-failed'].fix : `Fix the cause. ${RETRY_JOBS}`;
 }
 
 function waitingForChildren({ id, queue }: Job): Status | undefined {

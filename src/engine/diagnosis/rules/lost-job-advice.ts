@@ -1,3 +1,0 @@
-/** Follows any advice to add a lost job again, which is only enough for a plain job. */
-export const LOST_FLOW_OR_SCHEDULE =
-  'A flow’s child needs its old `jobId` and options, and `parent: { id, queue }` with a queue such as `bull:mail`, or its parent waits for ever. If the job has children, or is a child with a numeric id, call `queue.remove(id)` on the flow’s top job and add the whole flow again instead. That repeats completed children, and only works while none of its jobs is running. If the id starts with `repeat:`, don’t add the job, but upsert its scheduler with the same id, schedule and job template.';
