@@ -17,7 +17,6 @@ const CALLS: Readonly<Record<string, () => Promise<unknown>>> = {
   'getDelayed()': () => queue.getDelayed(),
   'SCAN 0 COUNT 1000': () => redis.scan(0, 'COUNT', BATCH),
   'KEYS *': () => redis.keys('*'),
-  "clean(0, 1000, 'delayed')": () => queue.clean(0, BATCH, 'delayed'),
   'drain(true)': () => queue.drain(true),
 };
 

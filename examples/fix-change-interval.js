@@ -46,6 +46,7 @@ for (const withFix of [false, true]) {
   if (withFix) {
     const { next } = await queue.getJobScheduler('sync');
     await queue.removeJobScheduler('sync');
+    await queue.remove(`repeat:sync:${next}`); // It may be waiting.
     const schedule = { every: 90_000, startDate: next };
     await queue.upsertJobScheduler('sync', schedule, template);
   } else {

@@ -43,7 +43,11 @@ for (const withFix of [false, true]) {
   await runAll();
 
   setClock('22:00');
-  if (withFix) await queue.removeJobScheduler('sync');
+  if (withFix) {
+    const { next } = await queue.getJobScheduler('sync');
+    await queue.removeJobScheduler('sync');
+    await queue.remove(`repeat:sync:${next}`); // It may be waiting.
+  }
   await queue.upsertJobScheduler('sync', { every: HOUR }, template);
 
   setClock('23:30'); // The workers come back after an outage.

@@ -44,11 +44,11 @@ for (const withFix of [false, true]) {
   }
 
   if (withFix) {
-    const { next } = await queue.getJobScheduler('sync');
-    for (const job of await queue.getWaiting()) {
-      const isNewest = job.id === `repeat:sync:${next}`;
-      if (job.repeatJobKey === 'sync' && !isNewest) await job.remove();
-    }
+    const dueTime = (job) => Number(job.id.split(':').at(-1));
+    const runs = (await queue.getWaiting())
+      .filter((job) => job.repeatJobKey === 'sync' && !job.attemptsStarted)
+      .sort((a, b) => dueTime(a) - dueTime(b));
+    for (const job of runs.slice(0, -1)) await job.remove();
   }
   await queue.resume();
   console.log('ran', await runAll());

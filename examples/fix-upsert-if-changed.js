@@ -39,9 +39,9 @@ async function upsertIfChanged(queue, id, schedule, template) {
   const isSame = ['pattern', 'every', 'tz', 'limit'].every(
     (option) => stored?.[option] === schedule[option],
   );
+  const jobId = `repeat:${id}:${stored?.next}`;
   if (isSame) {
     if (stored.limit || stored.endDate) return; // It may have finished.
-    const jobId = `repeat:${id}:${stored.next}`;
     const state = await queue.getJobState(jobId);
     if (!['unknown', 'completed', 'failed'].includes(state)) return;
     if (stored.pattern && state === 'unknown') {
@@ -52,6 +52,9 @@ async function upsertIfChanged(queue, id, schedule, template) {
   } else if (stored && stored.every !== schedule.every) {
     // An upsert alone would keep the old interval's offset.
     await queue.removeJobScheduler(id);
+    // That leaves the pending run behind if it is already waiting.
+    const run = await queue.getJob(jobId);
+    if (!run?.attemptsStarted) await queue.remove(jobId);
   }
   await queue.upsertJobScheduler(id, schedule, template);
 }

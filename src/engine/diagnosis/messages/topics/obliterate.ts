@@ -7,7 +7,7 @@ export const OBLITERATE = {
     severity: 'problem',
     title: '`obliterate()` failed and left the queue paused.',
     cause: 'It pauses the queue first, and then refuses to continue if any jobs are active.',
-    fix: 'To keep using the queue, call `queue.resume()`. If both `wait` and `paused` hold jobs, resume from BullMQ 6, because older versions overwrite `wait`. To delete the queue and all its jobs, wait for the active ones to finish and call `obliterate()` again.',
+    fix: 'To keep using the queue, call `queue.resume()`. If both `wait` and `paused` hold jobs, resume from BullMQ 6, because older versions overwrite `wait`. To delete the queue and all its jobs, wait for the active ones to finish and call `obliterate()` again. If any of those jobs has a parent in another queue, that parent then runs without it.',
     lesson: LESSONS.paused,
   },
   'obliterate-resumed': {

@@ -2,6 +2,7 @@ import { quantity } from '#lib/words.ts';
 import { formatDuration } from '#lib/time.ts';
 import { fireTime } from '#engine/queue/index.ts';
 import { toText } from '#engine/redis/index.ts';
+import { RESTORE_JOBS, RETRY_JOBS } from '../../advice.ts';
 import { numberField } from '../../facts/model/job-fields.ts';
 import { PastedKey } from '../../facts/model/pasted-key.ts';
 import { JOB_FIELDS, LIVE_PARTS, UNNAMED_JOB, type PastedQueue } from '../../facts/model/pasted-queue.ts';
@@ -11,7 +12,6 @@ import { LESSONS } from '../../lessons.ts';
 import { MESSAGES } from '../../messages/table.ts';
 import { matchMessage } from '../../parse/messages/match.ts';
 import type { Finding } from '../finding.ts';
-import { RESTORE_JOBS, RETRY_JOBS } from '../../advice.ts';
 import { describeStart, outcomeAfterError, type Status } from './job-history.ts';
 
 interface Job {
