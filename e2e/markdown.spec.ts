@@ -1,4 +1,4 @@
-/** What a page says is said beside it in Markdown, too, and llms.txt leads there. */
+/** Each page has a Markdown version, which llms.txt links to. */
 import { existsSync, readFileSync } from 'node:fs';
 import { COURSE, NOTES } from '#site/course-map.ts';
 import { SAMPLE_NOTES } from './pages.ts';
@@ -41,6 +41,34 @@ for (const { url, title, code, sources } of [...COURSE, ...sampleNotes]) {
     expect(broken.map(String)).toEqual([]);
   });
 }
+
+for (const [fault, pattern] of Object.entries({
+  'a list item that is empty or only a label': /^ *(?:-|\d+\.)(?: +[\w*]+:\**)? *$/gm,
+  'an empty heading, link or emphasis': /^#+ *$|\[\]\(|\*{4}/gm,
+  'a heading inside other markup': /^.*[^#\n]#{2,6} .*|^[-*>[|_ ]+# .*/gm,
+  'a figure without a caption': /^Figure: *$/gm,
+})) {
+  test(`no page’s Markdown has ${fault}`, () => {
+    const found = [...COURSE, ...NOTES].flatMap(({ url }) => {
+      const prose = read(`${url}index.md`).replaceAll(/```.*?```|`[^`\n]+`/gs, 'code');
+      return Array.from(prose.matchAll(pattern), ([line]) => `${url}: ${line}`);
+    });
+    expect(found).toEqual([]);
+  });
+}
+
+test('the Markdown has the text of every challenge', () => {
+  const challenges = [...COURSE, ...NOTES].flatMap(({ url }) =>
+    Array.from(read(`${url}index.html`).matchAll(/<li data-goal=[^>]*><span.*?<\/span>(.*?)<button/gs), ([, text]) => ({
+      url,
+      text,
+    })),
+  );
+  expect(challenges.length).toBeGreaterThan(100);
+  expect(
+    challenges.filter(({ url, text }) => !read(`${url}index.md`).split('\n').map(plain).includes(plain(text))),
+  ).toEqual([]);
+});
 
 test('llms.txt lists every page, and llms-full.txt holds them', async ({ request }) => {
   const [list, whole] = [read('/llms.txt'), read('/llms-full.txt')];

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import type { Posed } from '#course/lesson/quiz/posed.ts';
 import { Prediction } from '#course/lesson/quiz/Prediction.tsx';
 import { QUESTIONS, type QuestionName } from '#course/lesson/questions/index.ts';
+import { ChallengeList } from '#ui/figure/ChallengeList.tsx';
 import { pageMarkdown } from './page-markdown.ts';
 
 const convert = (html: string): string => pageMarkdown(`<main>${html}</main>`, '/r4/').trim();
@@ -44,6 +45,17 @@ test('omits the command log when it is empty', () => {
 test('keeps the folded sources under their own heading', () => {
   const fold = '<details><summary><h2>Sources</h2></summary><ul><li>Redis</li></ul></details>';
   expect(convert(`<div class="back-matter">${fold}</div>`)).toBe('## Sources\n\n- Redis');
+});
+
+test('keeps the heading of any closed section apart from its summary', () => {
+  const fold = '<details><summary><h2>Going deeper</h2><span>Edge cases</span></summary><p>Text</p></details>';
+  expect(convert(fold)).toBe('## Going deeper\n\nEdge cases\n\nText');
+});
+
+test('lists the text of every challenge, including those that are not shown yet', () => {
+  const all = ['Pop `a`.', 'Add a job.'].map((text) => ({ name: text, text, isReached: false }));
+  const list = createElement(ChallengeList, { challenges: { all, current: 'Pop `a`.' }, isHidden: true });
+  expect(figure(renderToStaticMarkup(list))).toMatch(/Challenges:\n\n- Pop `a`\.\n- Add a job\.$/);
 });
 
 function question(first: Posed): string {

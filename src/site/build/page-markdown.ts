@@ -25,7 +25,12 @@ const RULES: readonly (readonly [selector: string, rewrite: (node: Element) => v
   ['.predict-option', (option) => replaceWith(option, 'li', ...option.children)],
   ['fieldset:has(> li)', (options) => replaceWith(options, 'ul', ...options.children)],
   ['input, label:has(input)', drop],
-  ['.back-matter summary, .symptoms summary', (heading) => (heading.tagName = 'div')],
+  ['summary:has(h2, h3, h4)', (heading) => (heading.tagName = 'div')],
+  // A list of cards becomes a series of sections.
+  [':is(ol, ul):has(> li :is(h2, h3, h4)), li:has(h2, h3, h4)', (node) => (node.tagName = 'div')],
+  ['summary :is(b, strong)', (node) => (node.tagName = 'span')],
+  // Placeholders that a script fills in.
+  ['details:has(> pre), pre', (node) => textOf(select('pre', node)!).trim() === '' && drop(node)],
   ['summary, .predict-kicker', (line) => replaceWith(line, 'p', element('strong', ...line.children))],
   ['td li:not(:last-child)', ({ children }) => children.push(text('; '))],
   ['td :is(ol, li, del, ins)', (node) => (node.tagName = 'span')],
@@ -49,7 +54,10 @@ export function pageMarkdown(html: string, address: string): string {
 
 /** Describes a figure: caption, challenges, keys, status line and command log. */
 function figureText(figure: Element): Element[] {
-  const goals = selectAll('[data-goal] > span', figure).map(({ children }) => element('li', ...children));
+  // The workshop's goals are only progress marks, and its page has the text of the current one.
+  const goals = selectAll('[data-goal]:not(:empty), .workshop-brief > .card-prompt', figure).map(({ children }) =>
+    element('li', ...children),
+  );
   const keys = selectAll('ol[data-key], dl[data-hash]', figure).flatMap(keyText);
   const commands = selectAll('.wire-exchange', figure).flatMap(({ children }) => [text('> '), ...children]);
   const sentences = selectAll('.card-status > p', figure);
