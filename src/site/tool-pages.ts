@@ -10,7 +10,7 @@ export const TOOL_PAGES = {
   build: {
     title: 'Build a queue',
     description:
-      'Build a delayed priority queue on Redis in six steps, and watch the race or the crash that breaks your code.',
+      'Write your own delayed priority queue on Redis from scratch, without BullMQ, and watch the race or the crash that breaks your code.',
     claim: 'Write a queue in six steps. We look for the race or the crash that breaks it.',
     order: 1,
   },

@@ -22,7 +22,7 @@ export function readTopics(dir: URL): Topic[] {
   const split = (url: string): Section[][] => splitPage(readFileSync(new URL(`.${url}index.html`, dir), 'utf8'), url);
   const pages = readCourse()
     .filter(({ url }) => !UNLISTED.has(url))
-    .flatMap(({ url, title, code, symptoms, description = '' }) => {
+    .flatMap(({ url, file, title, code, symptoms, description = '' }) => {
       const [page, ...parts] = split(url);
       const weight = WEIGHTS[url] ?? 1;
       // A section that answers a symptom stands alone, like a field note, and is found by that symptom's words too.
@@ -38,6 +38,8 @@ export function readTopics(dir: URL): Topic[] {
           label: code ? 'Lesson' : 'Tools and reference',
           weight: parts.length > 0 ? 0.6 : weight,
           description,
+          // A tool has almost no static text, so its description stands in for that.
+          keywords: file.endsWith('.astro') ? description : undefined,
           sections: page!.filter((section) => !bySection.has(section)),
         },
         ...Array.from(bySection, ([section, entries]) => ({

@@ -275,6 +275,11 @@ export const SOURCES = {
     from: 'Redis documentation',
     url: 'https://redis.io/docs/latest/operate/oss_and_stack/management/replication/',
   },
+  'redis-exec': {
+    title: 'EXEC',
+    from: 'Redis documentation',
+    url: 'https://redis.io/docs/latest/commands/exec/',
+  },
   'redis-wait': {
     title: 'WAIT',
     from: 'Redis documentation',

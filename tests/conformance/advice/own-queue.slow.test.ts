@@ -1,0 +1,65 @@
+/** What the notes for people with their own sorted-set queue claim, on a real server whose queue already holds jobs. */
+import { Redis } from 'ioredis';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { RealRedis } from '../../helpers/real-redis.ts';
+
+const NOW = 1_790_000_000_900;
+const SECONDS = Math.floor(NOW / 1000);
+
+let server, worker, producer;
+beforeAll(async () => {
+  server = await RealRedis.start();
+  [worker, producer] = [new Redis(server.socketPath), new Redis(server.socketPath)];
+});
+beforeEach(async () => {
+  await worker.flushall();
+  await worker.zadd('jobs', SECONDS - 60, 'overdue', SECONDS + 3600, 'later');
+});
+afterAll(async () => {
+  await Promise.all([worker.quit(), producer.quit()]);
+  await server.stop();
+});
+
+const listDue = (bound) => worker.zrangebyscore('jobs', '-inf', bound);
+
+test.each([
+  ['nanoseconds', '1790000000000000001', '1790000000000000101', ['invoice', 'welcome']],
+  ['microseconds', '1790000000000001', '1790000000000002', ['welcome', 'invoice']],
+])('orders neighbouring times in %s, %s and %s, as %j', async (_, first, second, order) => {
+  await worker.zadd('times', first, 'welcome', second, 'invoice');
+  expect(await worker.zrange('times', 0, -1)).toEqual(order);
+});
+
+test.each(['a producer', 'the same connection'])('aborts a watched claim when %s adds another job', async (who) => {
+  await worker.watch('jobs');
+  await (who === 'a producer' ? producer : worker).zadd('jobs', SECONDS + 60, 'other');
+  expect(await worker.multi().zrem('jobs', 'overdue').exec()).toBeNull();
+  expect(await listDue(SECONDS)).toEqual(['overdue']);
+});
+
+test('lets exactly one ZREM claim a job although another job has been added', async () => {
+  const [job] = await listDue(SECONDS);
+  await producer.zadd('jobs', SECONDS + 60, 'other');
+  const replies = await Promise.all([worker.zrem('jobs', job), producer.zrem('jobs', job)]);
+  expect(replies.toSorted()).toEqual([0, 1]);
+});
+
+test('makes every old job due when the bound switches to milliseconds', async () => {
+  expect(await listDue(NOW)).toEqual(['overdue', 'later']);
+});
+
+test('fires early if a due time is rounded down, but not if it is rounded up', async () => {
+  const due = (NOW + 5000) / 1000;
+  await worker.zadd('jobs', Math.floor(due), 'down', Math.ceil(due), 'up');
+  expect(await listDue(due - 0.5)).toEqual(['overdue', 'down']);
+  expect(await listDue(due + 1)).toEqual(['overdue', 'down', 'up']);
+});
+
+test('keeps equal payloads apart once each has an id, and adds no copy when one is resent', async () => {
+  const payload = { to: 'ann' };
+  const plain = JSON.stringify(payload);
+  const [first, second] = [1, 2].map(() => JSON.stringify({ ...payload, jobId: crypto.randomUUID() }));
+  for (const [score, member] of [plain, plain, first, second, second].entries())
+    await producer.zadd('jobs', score, member);
+  expect(await listDue(SECONDS)).toEqual([plain, first, second, 'overdue']);
+});
