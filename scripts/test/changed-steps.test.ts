@@ -28,6 +28,27 @@ test.each(['src/course/figures/ladder/Figure.tsx', 'content/r4-03/index.mdx'])('
   expect(isSelected(file, 'lab-editor.spec.ts completes an option')).toBe(false);
 });
 
+test.each(['crash-point', 'counter-toggle'])('selects a spec that finds %s by its title', (figure) => {
+  expect(isSelected(`src/course/figures/${figure}/Figure.tsx`, 'teach.spec.ts fills a projector')).toBe(true);
+});
+
+test.each(['src/practice/build/BuildQueue.tsx', 'src/tools/inspector/a.ts', 'src/course/figures/clock/Figure.tsx'])(
+  'runs the Firefox and WebKit tests, which use %s',
+  (file) => expect(stepsFor(file).at(-1).name).toBe('engines'),
+);
+
+test.each([
+  ['src/practice/exercises/retry-storm/index.ts', 'exercise.spec.ts checks a fix'],
+  ['src/engine/testing/loop-guard.ts', 'package.spec.ts installs'],
+  ['src/engine/testing/README.md', 'lab.spec.ts runs a program @quick'],
+  ['.gitignore', 'package.spec.ts installs'],
+  ['.github/workflows/ci.yml', 'lab.spec.ts runs a program @quick'],
+])('builds once and runs only a few browser tests when %s changes', (file, title) => {
+  expect(stepsFor(file).map(({ name }) => name)).toEqual(['types', 'lint', 'unit', 'build', 'browser']);
+  expect(isSelected(file, title)).toBe(true);
+  expect(isSelected(file, 'lab-editor.spec.ts completes an option')).toBe(false);
+});
+
 test('names only specs that exist', () => {
   const files = ['content/basics.mdx', 'src/engine/checker/a.ts', 'src/engine/redis/commands/a.ts'];
   const specs = matchBrowserTests(files)

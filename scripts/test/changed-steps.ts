@@ -1,20 +1,20 @@
-import { matchBrowserTests } from './affected-pages.ts';
+import { isProjectAffected, matchBrowserTests, REPOSITORY_SETTINGS } from './affected-pages.ts';
 import { listUnitRoots } from './affected-units.ts';
 import type { Change } from './changed-files.ts';
 import { ALL_STEPS, playwrightStep, QUICK_STEPS, vitestStep, type Step } from './steps.ts';
 
 /** The files whose effects the rules can follow. Anything else, such as the lock file or the build, runs every test. */
 const UNDERSTOOD =
-  /^(?:src\/(?!site\/build\/)|(?:content|docs|bench|e2e|examples|public|tests|scripts\/cards)\/|[A-Z]+\.md$)|\.test\.ts$/;
+  /^(?:src\/(?!site\/build\/)|(?:content|docs|bench|e2e|examples|public|tests|scripts\/cards)\/|[A-Z]+\.md$|\.gitignore$)|\.test\.ts$/;
 /** Files in e2e/ that the `published` and `engines` steps may use. */
 const SHARED_E2E = /^e2e\/(?![^/]+\.spec\.ts$)/;
 
 const browser = (...args: string[]): Step => playwrightStep('browser', '--project=chromium', ...args);
 const pick = (steps: readonly Step[], ...names: string[]): Step[] => steps.filter(({ name }) => names.includes(name));
 
-/** The quick tests, and the slow and browser tests that a change can affect. */
+/** The quick tests, and the slow and browser tests that the rules connect with a change. */
 export function listChangedSteps({ base, files }: Change): readonly Step[] {
-  if (!files.every((file) => UNDERSTOOD.test(file))) return ALL_STEPS;
+  if (!files.every((file) => UNDERSTOOD.test(file) || REPOSITORY_SETTINGS.test(file))) return ALL_STEPS;
   const touches = (pattern: RegExp): boolean => files.some((file) => pattern.test(file));
   const titles = matchBrowserTests(files);
   return [
@@ -25,6 +25,8 @@ export function listChangedSteps({ base, files }: Change): readonly Step[] {
     ...(titles && touches(/^e2e\//)
       ? [browser(`--only-changed=${base}`, `--grep-invert=${titles}`, '--pass-with-no-tests')]
       : []),
-    ...(!titles || touches(SHARED_E2E) ? pick(ALL_STEPS, 'published', 'engines') : []),
+    ...pick(ALL_STEPS, 'published', 'engines').filter(
+      ({ name }) => touches(SHARED_E2E) || isProjectAffected(name, files),
+    ),
   ];
 }
