@@ -23,7 +23,11 @@ interface Work {
   attemptsLeft: number;
 }
 
-/** Adds a notice when a job completes after its handler dropped the promise of work that had not finished. */
+/**
+ * Adds a notice when a job completes after its handler dropped the promise of work that had not finished, judging by the
+ * first timer or `await` behind that promise. The statement must be written in the handler, or run before its first
+ * `await`. It is ignored if it stores the promise, uses `void` or has an `await` of its own.
+ */
 export function watchForUnawaitedWork(prototype: Worker, process: VirtualProcess): void {
   const byJob = new WeakMap<object, Attempt>();
   const running = new Set<Attempt>();

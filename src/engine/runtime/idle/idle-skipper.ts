@@ -22,6 +22,12 @@ const PERIODS_PER_CYCLE = 2;
 /**
  * Skips idle time without changing a result. A loop that has repeated twice with the same period, while nothing else
  * happened, has its next wake-up postponed by a whole number of periods. Every loop therefore keeps its phase.
+ *
+ * Skipped polls are never sent, so the counters in lock tokens are lower and `stalled-check` is written less often. The
+ * last write before a skip records how often it would have repeated, so the timeline can still show that key.
+ *
+ * Nothing is skipped with a skewed clock, or while a client is reconnecting. If a queue's workers have different values
+ * of `stalledInterval`, time is only skipped between the checks of the slower workers.
  */
 export class IdleSkipper {
   readonly #scheduler: Scheduler;

@@ -17,7 +17,7 @@ interface Survivors extends Removal {
   readonly schedulerIds: readonly string[];
 }
 
-/** Finds the schedulers whose next job was left in place by `drain()` or `clean()`. */
+/** Finds the schedulers whose next job was left in place by `drain()` or `clean()`, unless they are removed later. */
 export class KeptSchedules {
   readonly #redis: Redis;
   /** The latest for each queue. */
