@@ -25,6 +25,7 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/\b(?:ties|tied)\b/gi, 'tie'],
   [/\b(?:at once|at the same (?:time|moment)|simultaneously)\b/gi, 'together'],
   [/\broll(?:s|ed)?.back\b/gi, 'rollback'],
+  [/\b(?:(?<=(?:writ|build|implement|roll|mak)\w* )(?:my|y?our) own|from scratch|home.made|diy)\b/gi, 'homemade'],
   [/\bran\b/gi, 'run'],
   [/\badd(?:ed|ing)\b/gi, 'add'],
 ];
