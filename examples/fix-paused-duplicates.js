@@ -47,7 +47,7 @@ for (const withFix of [false, true]) {
     const dueTime = (job) => Number(job.id.split(':').at(-1));
     const runs = (await queue.getWaiting())
       .filter((job) => job.repeatJobKey === 'sync' && !job.attemptsStarted)
-      .sort((a, b) => dueTime(a) - dueTime(b));
+      .toSorted((a, b) => dueTime(a) - dueTime(b));
     for (const job of runs.slice(0, -1)) await job.remove();
   }
   await queue.resume();

@@ -28,6 +28,15 @@ export type Inventory = ReadonlyMap<string, { readonly state: string; readonly c
  * The queue `mail` holds the jobs in {@link COUNTS}, the schedulers `monthly` (cron) and `heartbeat` (interval), the
  * deduplicated job `sync`, and two flows with a failed child: `ship` waits for `charge`, and `invoice`, in the
  * neighbouring queue `billing`, waits for `tax`. The server also holds an unrelated sorted set, `board`.
+ *
+ * It also holds the cases that advice tends to overlook:
+ *
+ * - A nested flow, `trip` → `booking` → `flight` and `hotel`. `hotel` is delayed, and the others have failed.
+ * - A failed parent, `payroll`, with two failed children, `wages` and `pensions`.
+ * - A flow with colons in an id: `refund` waits for the delayed `order:42:credit` and the failed `approve`.
+ * - The scheduler `archive`, whose last run waits for its failed child `upload`.
+ * - The schedulers in {@link OVERDUE}, whose runs are at the back of `wait`.
+ * - {@link TENANTS} schedulers called `tenant:N`, whose runs are due before every other delayed job.
  */
 export class LivedInQueue {
   readonly server: RealRedis;
@@ -63,11 +72,26 @@ export class LivedInQueue {
     await server.pipeline([['FLUSHALL'], ...this.#dump]);
   }
 
+  /** Takes every ready job out of the queue, so that the jobs that a test adds or releases run next. */
+  async dropBacklog(): Promise<void> {
+    await this.redis.del('bull:mail:wait', 'bull:mail:prioritized');
+  }
+
   /** Starts a worker on `mail`. Without a handler, it only takes a job when asked. */
   startWorker(handler: pinned.Processor | null = null, options: Partial<pinned.WorkerOptions> = {}): pinned.Worker {
     const worker = new this.bullmq.Worker('mail', handler, { ...this.options, skipStalledCheck: true, ...options });
     this.#workers.push(worker);
     return worker;
+  }
+
+  /** Runs every job that is ready, and returns the jobs that reached the handler, in order. */
+  async runReadyJobs(handler?: (job: pinned.Job) => unknown): Promise<pinned.Job[]> {
+    const started: pinned.Job[] = [];
+    const processor = async (job: pinned.Job) => started.push(job) && handler?.(job);
+    const worker = this.startWorker(processor, { autorun: false });
+    const take = () => worker.getNextJob('token', { block: false });
+    for (let job = await take(); job; job = await take()) await worker.processJob(job, 'token', () => false);
+    return started;
   }
 
   /** Runs an operation and returns what it changed, as in `{ 'mail:a': 'failed → gone' }`. */
@@ -113,6 +137,7 @@ export class LivedInQueue {
     }
     await flows.close();
     await fail(2);
+    await this.#addFailedFlows(take, fail);
     await add('failed', (n) => ({ priority: n % 2 === 0 ? 0 : 100 }));
     await fail(COUNTS.failed);
     await queue.upsertJobScheduler('heartbeat', { every: HOUR }, { data: { beat: true } });
@@ -126,11 +151,48 @@ export class LivedInQueue {
     await add('delayed', (n) => ({ delay: 2 * HOUR + n, priority: n % 3 }));
     await queue.add('sync', {}, { jobId: 'sync', delay: 2 * HOUR, deduplication: { id: 'sync' } });
     await queue.upsertJobScheduler('monthly', MONTHLY, { data: { report: true } });
+    for (const [id, schedule] of Object.entries(OVERDUE))
+      await queue.upsertJobScheduler(id, { ...schedule, immediately: 'pattern' in schedule }, { data: { for: id } });
+    const daily = { every: 24 * HOUR, startDate: Date.now() + 0.75 * HOUR };
+    await Promise.all(Array.from({ length: TENANTS }, (_, n) => queue.upsertJobScheduler(`tenant:${n}`, daily)));
     await this.neighbour.add('receipt', {}, { jobId: 'receipt' });
     await this.redis.zadd('board', 1, 'ann', 2, 'bob');
     await this.#closeWorkers();
   }
+
+  async #addFailedFlows(
+    take: (count: number) => Promise<pinned.Job[]>,
+    fail: (count: number) => Promise<unknown>,
+  ): Promise<void> {
+    const flows = new this.bullmq.FlowProducer(this.options);
+    const [vital, later] = [{ failParentOnFailure: true }, { delay: 2 * HOUR }];
+    await flows.add(step('trip', {}, step('booking', vital, step('flight', vital), step('hotel', later))));
+    await flows.add(step('payroll', {}, step('wages', vital), step('pensions', vital)));
+    await flows.add(step('refund', {}, step('order:42:credit', later), step('approve', {})));
+    await flows.close();
+    await fail(4);
+    // A worker fails a parent when it takes it.
+    await this.runReadyJobs();
+
+    await this.queue.upsertJobScheduler('archive', { every: 24 * HOUR });
+    const run = (await take(1))[0]!;
+    await this.queue.add('upload', {}, { jobId: 'upload', parent: { id: run.id!, queue: 'bull:mail' } });
+    await run.moveToWaitingChildren('token');
+    await fail(1);
+  }
 }
+
+const step = (jobId: string, opts: pinned.JobsOptions, ...children: pinned.FlowJob[]): pinned.FlowJob => ({
+  name: jobId,
+  queueName: 'mail',
+  opts: { jobId, ...opts },
+  children,
+});
+
+/** Schedules whose pending runs are waiting behind the backlog. */
+export const OVERDUE = { annual: { pattern: '0 3 1 1 *', tz: 'UTC' }, poll: { every: 24 * HOUR } };
+
+export const TENANTS = 1000;
 
 /** The schedule of `monthly`. Its start date keeps the next run in the future whenever the tests run. */
 export const MONTHLY = { pattern: '0 9 1 * *', tz: 'UTC', startDate: Date.now() + 24 * HOUR };

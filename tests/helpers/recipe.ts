@@ -11,3 +11,9 @@ export function readRecipe(example: string): string {
 export function loadRecipe(example: string): (...args: unknown[]) => unknown {
   return runInThisContext(`'use strict'; (${readRecipe(example)})`);
 }
+
+/** Runs only the `if (withFix)` block of a file in `examples/`, on another queue. */
+export function applyFix(example: string, variables: Readonly<Record<string, unknown>>): Promise<void> {
+  const [, block] = /^ {2}if \(withFix\) (\{.+?^ {2}\})/ms.exec(readMarkedExample(example)!)!;
+  return runInThisContext(`async ({ ${Object.keys(variables)} }) => ${block}`)(variables);
+}

@@ -1,4 +1,4 @@
-/** Reads the advice that the field notes and the inspector give. */
+/** Reads the advice that the lessons, the field notes and the inspector give. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';
 import { MESSAGES } from '#engine/diagnosis/messages/table.ts';
@@ -12,8 +12,9 @@ function readFolder(kind: string, folder: string): [string, string][] {
     ]);
 }
 
-/** Each text, under `note ID`, `message ID`, `rule FILE` or `shared advice`. */
+/** Each text, under `lesson PATH`, `note ID`, `message ID`, `rule FILE` or `shared advice`. */
 export const ADVICE_TEXT: ReadonlyMap<string, string> = new Map([
+  ...readFolder('lesson', 'content').filter(([source]) => !source.startsWith('lesson field-notes/')),
   ...readFolder('note', 'content/field-notes'),
   ...readFolder('rule', 'src/engine/diagnosis/rules'),
   ...Object.entries(MESSAGES).map(([id, { fix }]): [string, string] => [`message ${id}`, fix]),

@@ -1,5 +1,5 @@
 /**
- * Every field note and inspector remedy that tells the reader to change data. Each row quotes the advice and follows it
+ * Every lesson, field note and finding that tells the reader to change data. Each row quotes the advice and follows it
  * on a queue with plain jobs, a scheduler and a flow. All three then run for three hours.
  */
 import {
@@ -18,6 +18,7 @@ import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { DAY, HOUR, MINUTE } from '#lib/time.ts';
 import { RealRedis } from '../../helpers/real-redis.ts';
 import { loadRecipe } from '../../helpers/recipe.ts';
+import { deleteDelayedJobs, recreateScheduler, replaceFlow, retryIfReady } from '../../helpers/remedies.ts';
 import { ADVICE_TEXT, loadCode } from './advice-text.ts';
 import {
   at,
@@ -51,7 +52,6 @@ const HALF_PAST = { pattern: '30 * * * *', tz: 'UTC' };
 const FAIL_PARENT = { failParentOnFailure: true };
 const DELAYED = { delay: 20 * MINUTE };
 const THROTTLED = { deduplication: { id: 'sync', ttl: DAY } };
-const ORDER = { id: 'order', queue: 'bull:mail' };
 const PAID_LAST = { flow: ['pack', 'pay', 'order'] };
 const PARENT_RAN_EARLY = {
   unfinished: ['order', 'pay'],
@@ -62,20 +62,8 @@ let server: RealRedis, app: MixedQueue;
 
 const alsoRuns = (...names: string[]) => ({ plain: [...UNDISTURBED.plain, ...names].toSorted() });
 const setClock = (time: string) => vi.setSystemTime(at(time));
-const retry = async (id: string) => (await app.job(id)).retry();
-
-/** Reads a scheduler, and returns a function that upserts it as it was. */
-async function saveScheduler(): Promise<() => Promise<unknown>> {
-  const { name, template, pattern, tz, every, startDate } = await app.queue.getJobScheduler('hourly');
-  return () => app.queue.upsertJobScheduler('hourly', { pattern, tz, every, startDate }, { name, ...template });
-}
-
-async function reviveScheduler(): Promise<void> {
-  const upsert = await saveScheduler();
-  await app.queue.removeJobScheduler('hourly');
-  await app.queue.remove(NEXT_RUN);
-  await upsert();
-}
+const retry = async (id: string) => retryIfReady(await app.job(id));
+const reviveScheduler = () => recreateScheduler(app.queue, 'hourly');
 
 async function addRepeatable(OldQueue, repeat: RepeatOptions = HALF_PAST): Promise<Queue5> {
   const old = closeAfterTest(new OldQueue('mail', app.options));
@@ -101,7 +89,7 @@ const LOST_JOBS: readonly Advice[] = [
   {
     title: 'an evicted job is removed and added again',
     says: {
-      'note jobs-vanish': '`queue.remove(id)` for each lost job, then add it again…`queue.removeDeduplicationKey()`',
+      'note jobs-vanish': '`queue.remove(id)`, then add it again…`queue.removeDeduplicationKey()`',
     },
     async follow() {
       await app.add('sync', THROTTLED);
@@ -112,66 +100,31 @@ const LOST_JOBS: readonly Advice[] = [
     },
     outcome: alsoRuns('sync'),
   },
-  ...['no hash', 'a leftover hash'].map((state): Advice => ({
-    title: `a plain job and a child with ${state} are added again`,
-    says: {
-      'rule jobs': '`queue.remove(id)` for each lost job, then add it again…Leave out `deduplication`',
-      'rule replies/job-status': '`queue.remove(id)`…add the job again',
-      'rule lost-job-advice': 'its old `jobId` and options, and `parent: { id, queue }`',
-    },
-    async follow() {
-      await app.add('sync', THROTTLED);
-      for (const [id, options] of Object.entries({ sync: {}, pay: { parent: ORDER } })) {
-        await app.redis(`DEL bull:mail:${id}`);
-        if (state === 'a leftover hash') await app.redis(`HSET bull:mail:${id} atm 1`);
-        await app.queue.remove(id);
-        await app.add(id, options);
-      }
-    },
-    outcome: { ...alsoRuns('sync'), ...PAID_LAST },
-  })),
-  {
-    title: 'a child that is added again as a plain job strands its parent',
-    says: { 'rule lost-job-advice': 'or its parent waits for ever' },
-    async follow() {
-      await app.redis('DEL bull:mail:pay');
-      await app.queue.remove('pay');
-      await app.add('pay');
-    },
-    outcome: { flow: ['pack', 'pay'], unfinished: ['order'] },
-  },
   ...['order', 'pack', 'pay'].map((id): Advice => {
     const flow = step('order', {}, [step('pack', {}, [step('pay')])]);
     return {
       title: `a nested flow that has lost ${id} is replaced`,
-      says: {
-        'note atomic-not-rollback': 'Remove the flow’s top job and add the whole flow again',
-        'rule lost-job-advice': '`queue.remove(id)` on the flow’s top job and add the whole flow again',
-      },
+      says: { 'note jobs-vanish': '[Cancel the flow]…`queue.remove()`, parents first…Add the whole flow again' },
       flow,
       async follow() {
         await app.redis(`DEL bull:mail:${id}`);
-        await app.queue.remove('order');
-        await app.addFlow(flow);
+        await replaceFlow(app.queue, flow, () => app.addFlow(flow));
       },
     };
   }),
   {
-    title: 'a flow can’t be removed while it runs, and a child can’t reuse a numeric id',
-    says: {
-      'note atomic-not-rollback': 'the removal is refused',
-      'rule lost-job-advice': 'a child with a numeric id…none of its jobs is running',
-    },
+    title: 'a flow can’t be removed while it runs',
+    says: { 'note stuck-parent': 'returns 0 and deletes nothing while one of those jobs is running' },
     async follow() {
-      await expect(app.add('pay', { jobId: '7', parent: ORDER })).rejects.toThrow('cannot be integers');
       await app.run(({ name }) => name === 'pay' && app.queue.remove('order'));
+      expect((await app.job('pay')).returnvalue).toBe(0);
     },
   },
   {
     title: 'a job of each kind is restored after a script fails',
     says: {
-      'note atomic-not-rollback':
-        'delete the bad key…`queue.remove(id)`, then add it again…[revive it]…repeats any children',
+      'note atomic-not-rollback': 'delete the bad key…[restore it]',
+      'note jobs-vanish': '0 if the job is overdue…[recreate the scheduler]…repeats any children',
     },
     flow: orderFlow({}, DELAYED),
     async follow() {
@@ -186,8 +139,7 @@ const LOST_JOBS: readonly Advice[] = [
       await app.queue.remove('later');
       await app.queue.add(name, data, { ...opts, delay: 0 });
       await reviveScheduler();
-      await app.queue.remove('order');
-      await app.addFlow();
+      await replaceFlow(app.queue, orderFlow(), () => app.addFlow());
     },
     outcome: { ...alsoRuns('first'), scheduler: ['02:00', '03:00'], flow: ['pay', 'pay', 'pack', 'order'] },
   },
@@ -206,13 +158,12 @@ const LOST_JOBS: readonly Advice[] = [
   {
     title: 'a scheduler moves to a tagged prefix while the old jobs finish',
     says: {
-      'note crossslot': 'keep the old workers…Recreate each scheduler…`removeJobScheduler()`',
+      'note crossslot': 'keep the old workers…[recreate it]…use the new queue for the last step',
       'shared advice': 'Existing jobs and schedulers don’t move',
     },
     async follow() {
       const tagged = new MixedQueue(server, '{app}');
-      await tagged.queue.upsertJobScheduler('hourly', HOURLY, TEMPLATE);
-      await app.queue.removeJobScheduler('hourly');
+      await recreateScheduler(app.queue, 'hourly', {}, tagged.queue);
       expect(await tagged.finish()).toEqual({ ...UNDISTURBED, plain: [], flow: [] });
     },
     outcome: { scheduler: [] },
@@ -220,75 +171,33 @@ const LOST_JOBS: readonly Advice[] = [
 ];
 
 const SCHEDULERS: readonly Advice[] = [
-  ...[HOURLY, INTERVAL].flatMap((schedule): Advice[] => [
-    {
-      title: `a scheduler with ${Object.keys(schedule)[0]} is revived after ZREM`,
+  ...[HOURLY, INTERVAL].flatMap((schedule) =>
+    [`ZREM bull:mail:delayed ${NEXT_RUN}`, `DEL bull:mail:${NEXT_RUN}`].map((mistake): Advice => ({
+      title: `a scheduler with ${Object.keys(schedule)[0]} is revived after ${mistake.split(' ')[0]}`,
       says: {
         'note zrem-kills-schedule':
-          '`getJobScheduler(id)`…`removeJobScheduler(id)`…`queue.remove()`…`{ name, ...template }`',
+          '`queue.removeJobScheduler(id)`…`queue.remove()`…`queue.upsertJobScheduler()`…`{ name, ...template }`…add `every` until it is in the future',
       },
       schedule,
-      follow: () => app.redis(`ZREM bull:mail:delayed ${NEXT_RUN}`).then(reviveScheduler),
-    },
-    {
-      title: `a scheduler with ${Object.keys(schedule)[0]} is revived after its job’s hash is lost`,
-      says: {
-        'rule schedulers':
-          '`queue.remove(jobId)`…`queue.upsertJobScheduler()` with the same id, schedule and job template…`{ name, ...template }`',
-        'rule lost-job-advice': 'upsert its scheduler with the same id, schedule and job template',
-      },
-      schedule,
-      async follow() {
-        await app.redis(`DEL bull:mail:${NEXT_RUN}`);
-        await app.queue.remove(NEXT_RUN);
-        await (
-          await saveScheduler()
-        )();
-      },
-      outcome: schedule === INTERVAL ? { scheduler: ['02:00', '03:00'] } : {},
-    },
-  ]),
+      follow: () => app.redis(mistake).then(reviveScheduler),
+    })),
+  ),
   {
     title: 'an upsert without the template erases the data',
-    says: { 'note zrem-kills-schedule': 'Without the template' },
+    says: { 'note zrem-kills-schedule': 'Without the saved `name` and `template`' },
     follow: () => app.queue.upsertJobScheduler('hourly', HOURLY),
     outcome: { scheduler: ['01:00 {}', '02:00 {}', '03:00 {}'] },
   },
   {
-    title: 'a leftover hash that blocks an upsert is deleted',
-    says: { 'rule schedulers': 'delete the leftover hash first' },
-    async follow() {
-      await app.redis(`ZREM bull:mail:delayed ${NEXT_RUN}`);
-      const upsert = await saveScheduler();
-      await expect(upsert()).rejects.toThrow('already exists');
-      await app.redis(`DEL bull:mail:${NEXT_RUN}`);
-      await upsert();
-    },
-  },
-  {
-    title: 'a stopped scheduler is upserted after its due time',
-    says: {
-      'message schedule-collision': '`upsertJobScheduler()` again…same id, schedule and job template',
-      'message schedule-not-continued': '`upsertJobScheduler()` again…same id, schedule and job template',
-    },
-    async follow() {
-      await app.redis(`ZREM bull:mail:delayed ${NEXT_RUN}`);
-      setClock('01:01');
-      await app.queue.upsertJobScheduler('hourly', HOURLY, TEMPLATE);
-    },
-    outcome: { scheduler: ['02:00', '03:00'] },
-  },
-  {
     title: 'an interval is changed',
     says: {
-      'note changed-interval': 'Remove the scheduler, then create it again with the same job template and `startDate`',
-      'note old-offset': '`removeJobScheduler()` before you upsert…same job template…`startDate`',
+      'note changed-interval': '[Recreate the scheduler]…pass the saved `next` as `startDate`',
+      'note old-offset': '[recreate the scheduler]',
     },
     schedule: INTERVAL,
     async follow() {
       const { next } = await app.queue.getJobScheduler('hourly');
-      await app.queue.removeJobScheduler('hourly');
-      await app.queue.upsertJobScheduler('hourly', { every: 90 * MINUTE, startDate: next }, TEMPLATE);
+      await recreateScheduler(app.queue, 'hourly', { every: 90 * MINUTE, startDate: next });
     },
     outcome: { scheduler: ['01:00', '02:30'] },
   },
@@ -306,19 +215,13 @@ const SCHEDULERS: readonly Advice[] = [
     outcome: { scheduler: ['01:25', '02:00', '03:00'].slice(0, schedule.limit) },
   })),
   {
-    title: 'the duplicate runs in a paused queue are removed',
-    says: { 'note paused-duplicates': 'remove all of the scheduler’s waiting jobs except the newest' },
-    schedule: { every: HOUR },
-    async follow() {
-      await app.queue.pause();
-      setClock('01:10');
-      const newest = await app.queue.upsertJobScheduler('hourly', { every: HOUR }, TEMPLATE);
-      const runs = (await app.queue.getWaiting()).filter((job) => job.repeatJobKey === 'hourly');
-      expect(runs).toHaveLength(2);
-      for (const job of runs) if (job.id !== newest.id) await job.remove();
-      await app.queue.resume();
+    title: 'an existing scheduler is given a priority',
+    says: {
+      'note no-priority-first': 'Add `priority` to the `opts`…`queue.upsertJobScheduler()` once…while no run is due',
     },
-    outcome: { scheduler: ['01:10', '02:10'] },
+    schedule: INTERVAL,
+    follow: () =>
+      app.queue.upsertJobScheduler('hourly', INTERVAL, { ...TEMPLATE, opts: { ...TEMPLATE.opts, priority: 1000 } }),
   },
   {
     title: 'drain() and clean() leave the schedule running',
@@ -330,8 +233,6 @@ const SCHEDULERS: readonly Advice[] = [
     title: 'unwanted schedules are removed, including both patterns of a job from BullMQ 5',
     says: {
       'note schedule-wont-go-away': '`queue.getJobSchedulers()` and call `queue.removeJobScheduler(key)`',
-      'message scheduled-job-removal': '`queue.removeJobScheduler(id)`',
-      'rule schedulers': '`queue.removeJobScheduler(id)` for each of the others',
     },
     async follow() {
       await app.queue.upsertJobScheduler('copy', HOURLY, TEMPLATE);
@@ -351,7 +252,10 @@ const SCHEDULERS: readonly Advice[] = [
   },
   {
     title: 'a repeatable job from BullMQ 4 is revived, and then removed',
-    says: { 'rule schedulers': 'add the repeatable job again…`queue.removeRepeatableByKey()`' },
+    says: {
+      'note zrem-kills-schedule': 'Add the job again with the same `repeat` options',
+      'note schedule-wont-go-away': '`queue.removeRepeatableByKey(key)`',
+    },
     async follow() {
       const old = await addRepeatable(Queue4);
       const findPending = async () => (await old.getDelayed()).filter((job) => job.repeatJobKey?.startsWith('digest:'));
@@ -399,22 +303,14 @@ const SCHEDULERS: readonly Advice[] = [
 const FAILURES: readonly Advice[] = [
   ...Object.entries({
     'one by one': async () => {
-      for (const job of await app.queue.getFailed(0, 99)) await job.retry();
+      for (const job of await app.queue.getFailed(0, 99)) await retryIfReady(job);
     },
     'with their attempts reset': async () => {
       for (const job of await app.queue.getFailed(0, 99)) await job.retry('failed', { resetAttemptsMade: true });
     },
-    together: () => app.queue.retryJobs(),
   }).map(([how, retryAll]): Advice => ({
     title: `failed jobs of each kind are retried ${how}`,
-    says: {
-      'note failed-jobs': '`job.retry()`…`queue.retryJobs()`…resetAttemptsMade',
-      'note stuck-parent': '`child.retry()`',
-      'message stall-limit': '`job.retry()`',
-      'rule failures': '`job.retry()`…`queue.retryJobs()`',
-      'rule parents': '`job.retry()` on a failed child',
-      'rule replies/job-status': '`job.retry()`',
-    },
+    says: { 'note failed-jobs': '`job.retry()`…resetAttemptsMade' },
     async follow() {
       setClock('01:00');
       await app.fail('welcome', 'digest', 'pay');
@@ -425,13 +321,7 @@ const FAILURES: readonly Advice[] = [
   })),
   {
     title: 'a failed parent is retried after its child',
-    says: {
-      'note stuck-parent': 'retry the parent once the child has completed',
-      'note failed-jobs': 'retry the parent once the child has completed',
-      'message child-failed': 'retry the parent once the child has completed',
-      'rule failures': '`job.retry()` on the child, and on the parent once the child has completed',
-      'rule replies/job-fragments': 'retry the parent once its children have completed',
-    },
+    says: { 'note failed-jobs': '0 for both `failed` and `unprocessed`…Start with the jobs at the bottom of the flow' },
     flow: orderFlow(FAIL_PARENT),
     async follow() {
       await app.fail('pay');
@@ -443,7 +333,7 @@ const FAILURES: readonly Advice[] = [
   },
   {
     title: 'retryJobs() runs a failed parent although its child fails again',
-    says: { 'note failed-jobs': 'doesn’t wait for its child' },
+    says: { 'note failed-jobs': 'Avoid `queue.retryJobs()`…without waiting for their children' },
     flow: orderFlow(FAIL_PARENT),
     async follow() {
       await app.fail('pay');
@@ -453,17 +343,16 @@ const FAILURES: readonly Advice[] = [
     outcome: { flow: ['pack', 'order'], ...PARENT_RAN_EARLY },
   },
   {
-    title: 'completed jobs of each kind are rerun',
-    says: { 'note not-failed': "`job.retry('completed')`" },
+    title: 'completed jobs outside a flow are rerun',
+    says: { 'note not-failed': "isn’t part of a flow, call `job.retry('completed')`" },
     async follow() {
       setClock('01:00');
       await app.run();
-      for (const id of ['welcome', NEXT_RUN, 'pay']) await (await app.job(id)).retry('completed');
+      for (const id of ['welcome', NEXT_RUN]) await (await app.job(id)).retry('completed');
     },
     outcome: {
       ...alsoRuns('welcome'),
       scheduler: ['01:00', ...UNDISTURBED.scheduler],
-      flow: [...UNDISTURBED.flow, 'pay'],
     },
   },
   {
@@ -474,9 +363,12 @@ const FAILURES: readonly Advice[] = [
   },
   {
     title: 'a stuck flow is cancelled',
-    says: { 'note stuck-parent': '`remove()` on its top job' },
+    says: {
+      'note stuck-parent': '`queue.remove()` with the id of its top job',
+      'note failed-child-siblings': '[cancel the whole flow]',
+    },
     flow: orderFlow({}, DELAYED),
-    follow: () => app.fail('pay').then(async () => (await app.job('order')).remove()),
+    follow: () => app.fail('pay').then(() => app.queue.remove('order')),
     outcome: { flow: [] },
   },
   {
@@ -486,27 +378,12 @@ const FAILURES: readonly Advice[] = [
     follow: () => app.fail('pay'),
     outcome: { flow: ['order', 'pack'], ...PARENT_RAN_EARLY },
   },
-  ...[
-    { when: 'has failed', flow: orderFlow(FAIL_PARENT, DELAYED), outcome: { flow: [], unfinished: ['order', 'pay'] } },
-    { when: 'waits for a retry', flow: orderFlow({ ...FAIL_PARENT, attempts: 3, backoff: MINUTE }, DELAYED) },
-    {
-      when: 'waits for a nested step',
-      flow: step('order', {}, [step('pack', {}, [step('pay')])]),
-      outcome: { flow: [], unfinished: ['order', 'pack', 'pay'] },
-    },
-  ].map(({ when, ...row }): Advice => ({
-    ...row,
-    title: `cancelling siblings runs no unpaid order when the parent ${when}`,
-    says: { 'note failed-child-siblings': '`await parent.isFailed()`…`parent.removeUnprocessedChildren()`' },
-    async follow() {
-      await app.fail('pay');
-      const parent = await app.job('order');
-      if (await parent.isFailed()) await parent.removeUnprocessedChildren();
-    },
-  })),
   {
     title: 'cancelling the children of a waiting parent runs it',
-    says: { 'note failed-child-siblings': 'releases a waiting parent' },
+    says: {
+      'note failed-child-siblings':
+        'Don’t rely on `removeUnprocessedChildren()`…deleting its last pending child releases it',
+    },
     flow: orderFlow({ ...FAIL_PARENT, attempts: 3, backoff: MINUTE }, DELAYED),
     follow: () => app.fail('pay').then(async () => (await app.job('order')).removeUnprocessedChildren()),
     outcome: { flow: ['order'] },
@@ -559,7 +436,10 @@ const HANDLERS: readonly Advice[] = [
   },
   {
     title: 'jobs postpone themselves',
-    says: { 'message lock-lost': 'throw a `DelayedError` after `moveToDelayed(time, token)`' },
+    says: {
+      'message lock-lost': 'throw a `DelayedError` after `moveToDelayed(time, token)`',
+      'lesson r4-04/back-into-the-delayed-set': '`await job.moveToDelayed(timestamp, token)`',
+    },
     follow: () =>
       interruptEachKind(async (job, token) => {
         await job.moveToDelayed(at('01:05'), token);
@@ -628,7 +508,7 @@ const PRODUCERS: readonly Advice[] = [
   },
   {
     title: 'a finished job’s id is freed',
-    says: { 'note same-jobid': 'If it has finished, `queue.remove(id)`' },
+    says: { 'note same-jobid': 'If it has finished and isn’t part of a flow, `queue.remove(id)`' },
     async follow() {
       await app.run();
       for (const id of ['welcome', 'later']) {
@@ -672,7 +552,10 @@ const PRODUCERS: readonly Advice[] = [
 const ORDER_AND_LIMITS: readonly Advice[] = [
   {
     title: 'delayed jobs of each kind are rescheduled',
-    says: { 'note changed-delay': '`changeDelay()`…`dueTime - Date.now()`', 'rule troubles': '`job.changeDelay()`' },
+    says: {
+      'note changed-delay': '`changeDelay()`…`dueTime - Date.now()`',
+      'lesson r4-01/promote-one-by-name': '`job.changeDelay(ms)`',
+    },
     flow: orderFlow({}, { delay: 1000 * DAY }),
     async follow() {
       for (const id of ['later', NEXT_RUN, 'pack']) await (await app.job(id)).changeDelay(at('00:55') - Date.now());
@@ -681,7 +564,10 @@ const ORDER_AND_LIMITS: readonly Advice[] = [
   },
   {
     title: 'delayed jobs are promoted one by one',
-    says: { 'note promote-jobs-forgets': '`job.promote()` on each job…Skip jobs that have a `repeatJobKey`' },
+    says: {
+      'note promote-jobs-forgets': '`job.promote()` on each job…Skip jobs that have a `repeatJobKey`',
+      'lesson r4-01/promote-one-by-name': 'Call `job.promote()`',
+    },
     flow: orderFlow({}, { delay: DAY }),
     follow: async () => loadRecipe('fix-promote-each')(app.queue),
   },
@@ -691,13 +577,14 @@ const ORDER_AND_LIMITS: readonly Advice[] = [
       'note equal-scores': '`changePriority()`…a lower priority number',
       'note tier-past-2-21': 'Cap the priority at 2,097,151 before you call `changePriority()`',
       'note to-the-back-of-its-tier': '`job.changePriority({ priority: job.priority, lifo: true })`',
-      'rule starvation': '`job.changePriority()`',
+      'lesson production/starvation': '`job.changePriority({ priority: 0, lifo: true })`',
     },
     flow: orderFlow({ priority: 5 }, { priority: 5 }),
     async follow() {
       const job = await app.job('pack');
       await job.changePriority({ priority: job.priority, lifo: true });
-      for (const id of ['urgent', NEXT_RUN, 'order']) await (await app.job(id)).changePriority({ priority: 4 });
+      await (await app.job('urgent')).changePriority({ priority: 0, lifo: true });
+      for (const id of [NEXT_RUN, 'order']) await (await app.job(id)).changePriority({ priority: 4 });
       await (await app.job('welcome')).changePriority({ priority: 2_097_151 });
       expect(await app.run()).toEqual(['urgent', 'pack', 'pay', 'order', 'welcome']);
     },
@@ -724,6 +611,8 @@ const ORDER_AND_LIMITS: readonly Advice[] = [
   }).map(([how, lift]): Advice => ({
     title: `global limits are set and then ${how}`,
     says: {
+      'lesson r4-02/start-to-start': '`setGlobalConcurrency(1)`',
+      'lesson r4-03/fifo-within-a-tier': '`setGlobalConcurrency(1)`',
       'note one-at-a-time': '`queue.setGlobalConcurrency(1)`',
       'note rate-limit-429': '`queue.setGlobalRateLimit(100, 60_000)`',
       'rule limits':
@@ -751,7 +640,10 @@ const ORDER_AND_LIMITS: readonly Advice[] = [
 const CLEANING: readonly Advice[] = [
   {
     title: 'removing a child releases its parent, and a scheduler’s job is refused',
-    says: { 'note hash-gone': '`job.remove()`…parent run without it' },
+    says: {
+      'note hash-gone': '`job.remove()`…parent run without it',
+      'lesson r4-01/sweep-on-the-workers-path': 'Use `job.remove()`',
+    },
     async follow() {
       for (const id of ['welcome', 'pay']) await (await app.job(id)).remove();
       await expect((await app.job(NEXT_RUN)).remove()).rejects.toThrow('belongs to a job scheduler');
@@ -761,9 +653,8 @@ const CLEANING: readonly Advice[] = [
   {
     title: 'completed jobs are cleaned in batches, part-way through a flow',
     says: {
-      'note busy': '`queue.clean(grace, 1000, state)` until it returns no ids',
       'note retention-not-working': 'Clean out the older jobs',
-      'shared advice': "`queue.clean(grace, 1000, 'completed')` until it returns no ids",
+      'lesson production/memory': "`queue.clean(grace, 1000, 'completed')` until it returns no ids",
     },
     flow: orderFlow({}, { delay: 2 * HOUR }),
     async follow() {
@@ -775,11 +666,14 @@ const CLEANING: readonly Advice[] = [
     },
   },
   {
-    title: 'cleaning delayed jobs deletes them, and the parent runs without its child',
-    says: { 'note high-cpu': "`clean(0, 1000, 'delayed')`…delete jobs that haven’t run" },
-    flow: orderFlow(DELAYED),
-    follow: () => cleanInBatches(0, 'delayed'),
-    outcome: { plain: ['urgent', 'welcome'], flow: ['pack', 'order'] },
+    title: 'delayed jobs are deleted individually, which spares the flow and the scheduler',
+    says: {
+      'note busy': 'Leave out any job that has a `repeatJobKey` or a `parentKey`…pass each id to `queue.remove()`',
+      'lesson r4-01/promote-one-by-name': 'cancel a job with `queue.remove(id)`',
+    },
+    flow: orderFlow({}, DELAYED),
+    follow: () => deleteDelayedJobs(app.queue),
+    outcome: { plain: ['urgent', 'welcome'] },
   },
   {
     title: 'a worker deletes jobs as they complete',
@@ -863,7 +757,10 @@ const WRITE =
 
 /** Calls that a text names as a cause or a warning, without advising them. */
 const MENTIONS: Readonly<Record<string, readonly string[]>> = {
-  'note busy': ['drain'],
+  'lesson production/memory': ['drain', 'obliterate'],
+  'lesson production/monitoring': ['changeDelay'],
+  'lesson r4-01/promote-one-by-name': ['promoteJobs'],
+  'note busy': ['drain', 'clean'],
   'note completed-by-hand': ['moveToCompleted'],
   'note deduplication': ['clean', 'remove'],
   'note high-cpu': ['drain', 'rateLimit'],
@@ -877,12 +774,14 @@ const MENTIONS: Readonly<Record<string, readonly string[]>> = {
   'rule limits': ['rateLimit'],
   'rule troubles': ['changePriority'],
   'rule workers': ['promote'],
-  'rule replies/job-history': ['promote', 'changeDelay'],
   'rule replies/job-status': ['changeDelay'],
+  'rule replies/job-history': ['promote', 'changeDelay'],
 };
 
 test('a row quotes every call in the advice that changes data', () => {
-  const untested = [...ADVICE_TEXT].flatMap(([source, text]) => {
+  // The cheat sheet lists the API without recommending any of it.
+  const texts = [...ADVICE_TEXT].filter(([source]) => source !== 'lesson cheat-sheet');
+  const untested = texts.flatMap(([source, text]) => {
     const quoted = new Set(ADVICE.flatMap(({ says }) => says[source]?.match(WRITE) ?? []));
     return [...new Set(text.match(WRITE))]
       .filter((call) => !quoted.has(call) && !MENTIONS[source]?.includes(call))

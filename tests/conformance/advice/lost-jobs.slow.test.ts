@@ -1,6 +1,7 @@
 /** The field notes' steps for restoring lost jobs, on a queue that already holds data. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { BULLMQ_VERSIONS, LivedInQueue } from '../../helpers/lived-in-queue.ts';
+import { BULLMQ_VERSIONS, LivedInQueue, OVERDUE } from '../../helpers/lived-in-queue.ts';
+import { recreateScheduler } from '../../helpers/remedies.ts';
 
 const HOUR = 3_600_000;
 const THROTTLED = { deduplication: { id: 'order', ttl: HOUR } };
@@ -14,7 +15,8 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
   });
   beforeEach(async () => {
     await app.reset();
-    await app.redis.del('bull:mail:wait', 'bull:mail:prioritized');
+    await app.dropBacklog();
+    for (const id of Object.keys(OVERDUE)) await app.queue.removeJobScheduler(id);
     setClock('20:30');
   });
   afterEach(() => vi.restoreAllMocks());
@@ -88,9 +90,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       const revived = [];
       for (const { key, next } of await app.queue.getJobSchedulers()) {
         if (!(await isLost(`repeat:${key}:${next}`))) continue;
-        await app.queue.removeJobScheduler(key);
-        await app.queue.remove(`repeat:${key}:${next}`);
-        await app.queue.upsertJobScheduler(key, schedule);
+        await recreateScheduler(app.queue, key);
         revived.push(key);
       }
       expect(revived).toEqual(['report']);

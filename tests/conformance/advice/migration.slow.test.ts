@@ -3,8 +3,9 @@ import * as four from 'bullmq-4';
 import * as five from 'bullmq-5';
 import { Queue, Worker, type Job } from 'bullmq';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { COUNTS, LivedInQueue } from '../../helpers/lived-in-queue.ts';
+import { COUNTS, LivedInQueue, OVERDUE } from '../../helpers/lived-in-queue.ts';
 
+const WAITING = COUNTS.wait + Object.keys(OVERDUE).length;
 const DAY = 86_400_000;
 /** These dates are in the past, so none of the queue's other delayed jobs become due. */
 const at = (day: number, time: string): number => Date.parse(`2020-01-0${day}T${time}Z`);
@@ -57,7 +58,8 @@ async function addRepeatable(bullmq, repeat, options = {}): Promise<void> {
 
 async function findOldKey(): Promise<string> {
   const entries = await app.queue.getRepeatableJobs();
-  return entries.find(({ key }) => !['monthly', 'heartbeat'].includes(key)).key;
+  // The queue's own schedulers are all due years after this file's fake clock.
+  return entries.toSorted((a, b) => a.next - b.next)[0].key;
 }
 
 async function migrate({ utc, ...schedule }): Promise<void> {
@@ -146,13 +148,9 @@ test.each([{ pattern: '0 9 * * *' }, { every: DAY }])(
 );
 
 test.each([
-  ['resuming from version 6 keeps every job', () => upgraded.resume(), COUNTS.wait + 1],
+  ['resuming from version 6 keeps every job', () => upgraded.resume(), WAITING + 1],
   ['resuming from version 5 loses the backlog', () => app.queue.resume(), 1],
-  [
-    'pausing again from version 5 loses the new job',
-    () => app.queue.pause().then(() => upgraded.resume()),
-    COUNTS.wait,
-  ],
+  ['pausing again from version 5 loses the new job', () => app.queue.pause().then(() => upgraded.resume()), WAITING],
 ])('when both lists hold jobs, %s', async (_, resume, waiting) => {
   await upgraded.pause();
   await app.queue.add('late', {});

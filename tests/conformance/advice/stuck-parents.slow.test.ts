@@ -41,7 +41,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
   test('the recipe finds blocking children on every page, wherever their parents are, and changes nothing', async () => {
     await failLabel(node('pack', {}, [label()]));
     expect(await app.changesFrom(blockingIds)).toEqual({});
-    expect(await blockingIds()).toEqual(['charge', 'label', 'tax']);
+    expect(await blockingIds()).toEqual(['approve', 'charge', 'label', 'tax', 'upload']);
   });
 
   test('retrying the child releases the parent once the child completes', async () => {
@@ -107,7 +107,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       state,
     );
     expect([await app.queue.getJobState('pack'), runs]).toEqual([state, expectedRuns]);
-    expect(await blockingIds()).toEqual(['charge', 'tax']);
+    expect(await blockingIds()).toEqual(['approve', 'charge', 'tax', 'upload']);
   });
 
   test('a failed parent stays failed when its child is retried, and runs once it is retried too', async () => {
@@ -130,6 +130,6 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       'failed',
     );
     expect(await app.queue.getJobState('post')).toBe('waiting-children');
-    expect(await blockingIds()).toEqual(['charge', 'pack', 'tax']);
+    expect(await blockingIds()).toEqual(['approve', 'charge', 'pack', 'tax', 'upload']);
   });
 });

@@ -36,8 +36,8 @@ test.each([
 
 test.each([
   ['cleaning', /clean\(\w+, 1000, [^)]+\)` until|^ *Clean, then/, /frees .*ids and deduplication keys/],
-  ['adding lost jobs again', /lost jobs?\b[^.]* again/, /`queue\.remove\(id\)` for each lost job, then/],
-  ['failParentOnFailure', /`failParentOnFailure: true`/, /retry the parent once the child has completed/],
+  ['adding lost jobs again', /lost jobs?\b[^.]* again|\*\*An ordinary job/, /`queue\.remove\(id\)`, then/],
+  ['failParentOnFailure', /`failParentOnFailure: true`/, /#retry-a-failed-job/],
   ['lowering maxLen', /events\.maxLen/, /skipMetasUpdate/],
   ['setGlobalRateLimit()', /setGlobalRateLimit/, /6\.7\.0 and earlier/],
 ])('the course’s advice on %s states its side effect or limit', (_, advice, condition) => {

@@ -1,14 +1,15 @@
 /** Provokes each error on a busy queue, follows the advice, and checks everything that changed on the server. */
 import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import * as bullmq from 'bullmq';
 import * as five from 'bullmq-5';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { LivedInQueue } from '#tests/helpers/lived-in-queue.ts';
+import { LivedInQueue, MONTHLY } from '#tests/helpers/lived-in-queue.ts';
 import { startCluster } from '#tests/helpers/real-cluster.ts';
+import { recreateScheduler } from '#tests/helpers/remedies.ts';
 import * as SHARED_ADVICE from '../advice.ts';
 import { diagnoseText, exchange } from '../testing/diagnose-text.ts';
+import { readLinkedAdvice } from '../testing/remedies.ts';
 import { MESSAGE_IDS, MESSAGES } from './table.ts';
 
 const PATIENCE = { timeout: 20_000, interval: 10 };
@@ -53,18 +54,20 @@ function closeAfterTest<T extends { close(force: true): Promise<void> }>(client:
   return client;
 }
 
-/** Expects the text to get this diagnosis, and returns its advice. */
-function adviceOn(text: unknown, id: string): string | undefined {
+/** Expects the text to get this diagnosis, and returns its link. */
+function expectDiagnosis(text: unknown, id: string): string {
   const diagnoses = diagnoseText(String(text)).subjects.flatMap((subject) => subject.diagnoses);
   expect(
     diagnoses.map((diagnosis) => diagnosis.id),
     String(text),
   ).toContain(id);
-  return diagnoses.find((diagnosis) => diagnosis.id === id)!.fix;
+  return diagnoses.find((diagnosis) => diagnosis.id === id)!.lesson;
 }
 
+const linkedAdviceOn = (text: unknown, id: string): string => readLinkedAdvice(expectDiagnosis(text, id));
+
 async function provoke(id: string, action: Promise<unknown>): Promise<void> {
-  adviceOn(await action.then(() => 'no error', String), id);
+  expectDiagnosis(await action.then(() => 'no error', String), id);
 }
 
 const paste = async (...words: string[]): Promise<string> => exchange(words.join(' '), await app.server.call(...words));
@@ -118,7 +121,7 @@ describe('following the advice', () => {
     const connect = (): Promise<number> => closeAfterTest(new bullmq.Queue('mail', app.options)).count();
     await app.redis.config('SET', 'maxmemory-policy', 'allkeys-lru');
     await connect();
-    adviceOn(warn.mock.calls.join('\n'), 'eviction-policy');
+    expectDiagnosis(warn.mock.calls.join('\n'), 'eviction-policy');
     const changes = await app.changesFrom(async () => {
       await app.redis.config('SET', 'maxmemory', '2gb');
       await app.redis.config('SET', 'maxmemory-policy', 'noeviction');
@@ -185,14 +188,14 @@ describe('following the advice', () => {
     expect(Object.keys(changes).filter((name) => name !== 'reports:meta')).toEqual([]);
   });
 
-  remedy('stall-limit', ['job.retry()'], 'runs the job once more', async () => {
+  remedy('stall-limit', [], 'runs the job once more', async () => {
     await app.neighbour.add('send', {}, first('slow'));
     await take('slow', closeAfterTest(new bullmq.Worker('billing', null, app.options)));
     await app.redis.del('bull:billing:slow:lock');
     const isIdle = async (): Promise<boolean> => (await isIn('slow', 'failed')()) && isIn('receipt', 'completed')();
     await runBilling(isIdle, undefined, { stalledInterval: 50, maxStalledCount: 0 });
     const job = await load('slow', app.neighbour);
-    adviceOn(job.failedReason, 'stall-limit');
+    expect(linkedAdviceOn(job.failedReason, 'stall-limit')).toContain('#retry-a-failed-job');
     expect(await app.changesFrom(() => job.retry())).toEqual({ 'billing:slow': 'failed → wait' });
     expect(await runBilling(isIn('slow', 'completed'))).toEqual({ started: ['slow'], errors: [] });
   });
@@ -202,7 +205,7 @@ describe('following the advice', () => {
     const { errors } = await runBilling(isIn('later', 'delayed'), async (job, token) => {
       await job.moveToDelayed(Date.now() + 60_000, token);
     });
-    adviceOn(errors[0], 'lock-lost');
+    expectDiagnosis(errors[0], 'lock-lost');
     const changes = await app.changesFrom(async () => {
       await app.neighbour.add('send', {}, { jobId: 'new' });
       const run = await runBilling(isIn('new', 'delayed'), async (job, token) => {
@@ -228,7 +231,7 @@ describe('following the advice', () => {
     expect(Object.keys(changes).filter((name) => !/^mail:(?:child|parent)/.test(name))).toEqual([]);
   });
 
-  remedy('child-failed job-status.ts job-fragments.ts', ['retry'], 'completes the child and its parent', async () => {
+  remedy('child-failed job-status.ts', ['RETRY_JOBS'], 'completes the child and its parent', async () => {
     const children = ['done', 'broken'].map((jobId) => ({
       name: 'step',
       queueName: 'billing',
@@ -241,11 +244,11 @@ describe('following the advice', () => {
     });
     const parent = await load('parent', app.neighbour);
     for (const advice of [
-      adviceOn(parent.failedReason, 'child-failed'),
-      adviceOn(await paste('HGETALL', 'bull:billing:parent'), 'job-failed'),
-      adviceOn(await paste('HGETALL', 'bull:billing:broken'), 'job-failed'),
+      linkedAdviceOn(parent.failedReason, 'child-failed'),
+      linkedAdviceOn(await paste('HGETALL', 'bull:billing:parent'), 'job-failed'),
+      linkedAdviceOn(await paste('HGETALL', 'bull:billing:broken'), 'job-failed'),
     ])
-      expect(advice).toMatch(/retry the parent once (?:the child|this job) has completed/);
+      expect(advice).toContain('job.getDependenciesCount()');
 
     const changes = await app.changesFrom(async () => {
       await (await load('broken', app.neighbour)).retry();
@@ -257,9 +260,9 @@ describe('following the advice', () => {
     expect(Object.keys(changes).filter((name) => !/^billing:(?:broken|parent)/.test(name))).toEqual([]);
   });
 
-  remedy('job-fragments.ts', ['retry'], 'releases a parent that waits for a failed child', async () => {
+  remedy('job-fragments.ts', [], 'releases a parent that waits for a failed child', async () => {
     const command = ['SMEMBERS', 'bull:mail:ship:dependencies'];
-    adviceOn(await paste(...command), 'job-children');
+    expect(linkedAdviceOn(await paste(...command), 'job-children')).toContain('[retry the child]');
     const changes = await app.changesFrom(async () => {
       await (await load('charge')).retry();
       // Skips the backlog.
@@ -271,71 +274,58 @@ describe('following the advice', () => {
     expect(diagnoseText(await paste(...command)).headline).not.toContain('is waiting');
   });
 
-  remedy('job-status.ts', ['job.retry()'], 'requeues only the failed job', async () => {
+  remedy('job-status.ts', ['RETRY_JOBS'], 'requeues only the failed job', async () => {
     await queue.add('send', {}, first('new'));
     await fail(await take('new'));
-    adviceOn(await paste('HGETALL', 'bull:mail:new'), 'job-failed');
+    expectDiagnosis(await paste('HGETALL', 'bull:mail:new'), 'job-failed');
     expect(await app.changesFrom(async () => (await load('new')).retry())).toEqual({ 'mail:new': 'failed → wait' });
     await complete(await take('new'));
     expect(diagnoseText(await paste('HGETALL', 'bull:mail:new')).headline).toContain('finished');
   });
 
-  remedy(
-    'job-status.ts',
-    ['queue.remove(id)', 'add the job again'],
-    'replaces a leftover hash with one job',
-    async () => {
-      // The id of the first is still in `wait`.
-      const ids = ['wait-7', 'gone'];
-      await app.redis.del('bull:mail:wait-7');
-      for (const id of ids) await app.redis.hset(`bull:mail:${id}`, 'failedReason', 'declined', 'atm', 1);
-      const changes = await app.changesFrom(async () => {
-        for (const jobId of ids) {
-          expect(adviceOn(await paste('HGETALL', `bull:mail:${jobId}`), 'leftover-hash')).toContain('queue.remove(id)');
-          await queue.remove(jobId);
-          await queue.add('send', {}, { jobId });
-          expect(diagnoseText(await paste('HGETALL', `bull:mail:${jobId}`)).headline).toContain('was added');
-        }
-      });
-      // An id that was listed twice would be in `wait+wait`.
-      expect(changes).toEqual({ 'mail:wait-7': 'edited', 'mail:gone': 'stored → wait' });
-    },
-  );
+  remedy('job-status.ts', ['RESTORE_JOBS'], 'replaces a leftover hash with one job', async () => {
+    // The id of the first is still in `wait`.
+    const ids = ['wait-7', 'gone'];
+    await app.redis.del('bull:mail:wait-7');
+    for (const id of ids) await app.redis.hset(`bull:mail:${id}`, 'failedReason', 'declined', 'atm', 1);
+    const changes = await app.changesFrom(async () => {
+      for (const jobId of ids) {
+        expect(linkedAdviceOn(await paste('HGETALL', `bull:mail:${jobId}`), 'leftover-hash')).toContain(
+          'queue.remove(id)',
+        );
+        await queue.remove(jobId);
+        await queue.add('send', {}, { jobId });
+        expect(diagnoseText(await paste('HGETALL', `bull:mail:${jobId}`)).headline).toContain('was added');
+      }
+    });
+    // An id that was listed twice would be in `wait+wait`.
+    expect(changes).toEqual({ 'mail:wait-7': 'edited', 'mail:gone': 'stored → wait' });
+  });
 
-  remedy('schedule-collision', ['upsertJobScheduler()'], 'skips one run and restarts the schedule', async () => {
-    const due = Math.ceil(Date.now() / 1000) * 1000 + 1000;
-    const upsert = (): Promise<bullmq.Job> =>
-      queue.upsertJobScheduler('tick', { pattern: '* * * * * *', startDate: due - 1 });
-    // A fixed clock keeps both calls before the due time on a busy machine.
-    const clock = vi.spyOn(Date, 'now').mockReturnValue(due - 500);
-    onTestFinished(() => clock.mockRestore());
-    await app.redis.zrem('bull:mail:delayed', (await upsert()).id!);
-    await provoke('schedule-collision', upsert());
-    clock.mockRestore();
-    await sleep(due + 10 - Date.now());
-    const changes = await app.changesFrom(upsert);
-    const { next } = (await queue.getJobScheduler('tick'))!;
-    expect(next).toBeGreaterThan(due);
-    expect(changes).toEqual({
-      'mail:repeat:tick': expect.any(String),
-      [`mail:repeat:tick:${next}`]: expect.stringMatching(/^new → (?:delayed|wait)$/),
+  remedy('schedule-collision', ['RECREATE_SCHEDULER'], 'restores the deleted run', async () => {
+    const id = `repeat:monthly:${(await queue.getJobScheduler('monthly'))!.next}`;
+    await app.redis.zrem('bull:mail:delayed', id);
+    const error = await queue.upsertJobScheduler('monthly', MONTHLY).catch(String);
+    expect(linkedAdviceOn(error, 'schedule-collision')).toContain('Recreate a scheduler');
+    expect(await app.changesFrom(() => recreateScheduler(queue, 'monthly'))).toEqual({
+      [`mail:${id}`]: 'stored → delayed',
     });
   });
 
-  remedy('schedule-not-continued', ['upsertJobScheduler()'], 'schedules one next run', async () => {
+  remedy('schedule-not-continued', ['RECREATE_SCHEDULER'], 'schedules one next run', async () => {
     const pattern = '0 0 1 1 *';
     const { id } = await app.neighbour.upsertJobScheduler('yearly', { pattern, immediately: true });
     const repeatStrategy = vi.fn<() => Promise<number>>().mockRejectedValue(new Error('no calendar'));
     const { errors } = await runBilling(isIn(id!, 'active'), undefined, { settings: { repeatStrategy } });
-    adviceOn(errors.at(-1), 'schedule-not-continued');
+    expect(linkedAdviceOn(errors.at(-1), 'schedule-not-continued')).toContain('Recreate a scheduler');
     expect(await app.neighbour.getDelayedCount()).toBe(0);
-    const changes = await app.changesFrom(() => app.neighbour.upsertJobScheduler('yearly', { pattern }));
+    const changes = await app.changesFrom(() => recreateScheduler(app.neighbour, 'yearly'));
     const [next, ...others] = await app.neighbour.getDelayed();
     expect([next!.id === id, others]).toEqual([false, []]);
     expect(changes).toEqual({ 'billing:repeat:yearly': 'edited', [`billing:${next!.id}`]: 'new → delayed' });
   });
 
-  remedy('scheduled-job-removal', ['queue.removeJobScheduler(id)'], 'deletes one schedule and its job', async () => {
+  remedy('scheduled-job-removal', ['END_SCHEDULE'], 'deletes one schedule and its job', async () => {
     const id = `repeat:monthly:${(await queue.getJobScheduler('monthly'))!.next}`;
     await provoke('scheduled-job-removal', (await load(id)).remove());
     expect(await app.changesFrom(() => queue.removeJobScheduler('monthly'))).toEqual({
@@ -381,7 +371,7 @@ describe('advice that changes data has a test above', () => {
     'lock-mismatch': ['move the job'],
     'rq-timeout': ['enqueue()'],
     'job-history.ts': ['promote()', 'changeDelay()'],
-    'job-status.ts': ['changeDelay()'],
+    'job-status.ts': ['changeDelay()', 'retry'],
     'next-job.ts': ['promote'],
     'other-keys.ts': ['move jobs'],
   };

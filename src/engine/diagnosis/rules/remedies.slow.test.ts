@@ -10,7 +10,7 @@ import { DAY, HOUR, MINUTE } from '#lib/time.ts';
 import { compareInventories, takeInventory } from '#tests/helpers/lived-in-queue.ts';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { isAlarm, type Diagnosis } from '../diagnosis.ts';
-import { evaluateCall, findSteps, listAdvisedSteps } from '../testing/remedies.ts';
+import { evaluateCall, findSteps, listAdvisedSteps, readLinkedAdvice } from '../testing/remedies.ts';
 import { diagnoseSnapshot, takeSnapshot } from '../testing/take-snapshot.ts';
 
 interface Remedy {
@@ -20,6 +20,8 @@ interface Remedy {
   readonly cause: () => Promise<unknown>;
   /** The steps to follow, in order, under the names that `findSteps` gives them. */
   readonly steps: Readonly<Record<string, (call: Call) => Promise<unknown>>>;
+  /** Set if the steps are on the page that the finding links to. */
+  readonly isLinked?: boolean;
   /** Everything that may change, as {@link compareInventories} describes it. */
   readonly changes: Readonly<Record<string, string>>;
   /** The names of the jobs that then run, besides the two that were already waiting. */
@@ -98,32 +100,23 @@ async function recoverStalledJobs(): Promise<void> {
 const FAILED = names('failed', 10);
 const OLD = names('old', 5);
 
-const retries = (rule: Remedy['rule'], cause: Remedy['cause']): Remedy[] => [
-  {
-    name: 'chosen jobs are retried',
-    rule,
-    cause,
-    steps: {
-      'job.retry': async (call) => Promise.all(FAILED.map(async (id) => call({ job: await queue.getJob(id) }))),
-    },
-    changes: each(FAILED, 'failed → wait'),
-    runs: FAILED,
-    leavesNote: true,
+const retry = (rule: Remedy['rule'], cause: Remedy['cause']): Remedy => ({
+  name: 'chosen jobs are retried',
+  rule,
+  isLinked: true,
+  cause,
+  steps: {
+    'job.retry': async (call) => Promise.all(FAILED.map(async (id) => call({ job: await queue.getJob(id) }))),
   },
-  {
-    name: 'every stored failure is retried, however old',
-    rule,
-    cause,
-    steps: { 'queue.retryJobs': (call) => call() },
-    changes: each([...FAILED, 'bounced'], 'failed → wait'),
-    runs: [...FAILED, 'bounced'],
-    leavesNote: true,
-  },
-];
+  changes: each(FAILED, 'failed → wait'),
+  runs: FAILED,
+  leavesNote: true,
+});
 
 const reschedule = (id: string, cause: Remedy['cause']): Remedy => ({
   name: 'the job is rescheduled',
   rule: [id, id],
+  isLinked: true,
   cause,
   steps: { 'job.changeDelay': async (call) => call({ job: await queue.getJob('wrong') }, HOUR) },
   changes: { wrong: 'edited' },
@@ -140,6 +133,18 @@ const liftLimit = (rule: Remedy['rule'], cause: Remedy['cause'], step: string, .
 const reachConcurrency = () => queue.setGlobalConcurrency(1).then(() => runJobs(['busy'], take));
 const reachRateLimit = () => queue.setGlobalRateLimit(1, HOUR).then(() => runJobs(['first'], complete));
 const nextRun = async (id: string) => `repeat:${id}:${await redis(`ZSCORE bull:mail:repeat ${id}`)}`;
+
+function recreate(id: string, schedule: object): Remedy['steps'] {
+  let pendingRun: string;
+  return {
+    'queue.removeJobScheduler': async (call) => {
+      pendingRun = await nextRun(id);
+      return call({ id });
+    },
+    'queue.remove': (call) => call({}, pendingRun),
+    'queue.upsertJobScheduler': (call) => call({}, id, schedule),
+  };
+}
 
 const REMEDIES: readonly Remedy[] = [
   {
@@ -189,34 +194,37 @@ const REMEDIES: readonly Remedy[] = [
   ).map(([state, opts]): Remedy => ({
     name: `a job with ${JSON.stringify(opts)} is added again, and runs once`,
     rule: ['missingHash', 'no-hash'],
+    isLinked: true,
     cause: () => add('lost', opts).then(() => redis('DEL bull:mail:lost')),
     steps: { 'queue.remove': (call) => call({ id: 'lost' }), 'add again': () => add('lost') },
     changes: { lost: state === 'wait' ? 'edited' : `${state} → wait` },
     runs: ['lost'],
   })),
-  ...retries(['failing', 'failing'], () => runJobs(FAILED, fail)),
-  ...retries(['earlierFailures', 'earlier-failures'], async () => {
+  retry(['failing', 'failing'], () => runJobs(FAILED, fail)),
+  retry(['earlierFailures', 'earlier-failures'], async () => {
     await runJobs(FAILED, fail);
     await runJobs(names('fine', 25), complete);
   }),
   {
-    name: 'the failed child runs, and then its parent',
+    name: 'the parent goes on without its failed child',
     rule: ['waitingChildren', 'waiting-children'],
+    isLinked: true,
     cause: () => addFlow('ship', 'charge', 'mail').then(fail),
-    steps: { 'job.retry': async (call) => call({ job: await queue.getJob('charge') }) },
-    changes: { charge: 'failed → wait' },
-    runs: ['charge', 'ship'],
+    steps: { 'child.removeChildDependency': async (call) => call({ child: await queue.getJob('charge') }) },
+    changes: { charge: 'edited', ship: 'waiting-children → wait', 'ship:dependencies': 'stored → gone' },
+    runs: ['ship'],
   },
   {
     name: 'an old job is made more urgent',
     rule: ['starved', 'starved'],
+    isLinked: true,
     cause: async () => {
       await add('export', { priority: 10, timestamp: Date.now() - HOUR });
       await runJobs(names('receipt', 5), complete, { priority: 1 });
       await runJobs(['busy'], take);
     },
-    steps: { 'job.changePriority': async (call) => call({ job: await queue.getJob('export') }, { priority: 1 }) },
-    changes: { export: 'edited' },
+    steps: { 'job.changePriority': async (call) => call({ job: await queue.getJob('export') }) },
+    changes: { export: 'prioritized → wait' },
     runs: ['export'],
   },
   {
@@ -247,35 +255,23 @@ const REMEDIES: readonly Remedy[] = [
   ...[YEARLY, { every: DAY, startDate: YEARLY.startDate }].map((schedule): Remedy => ({
     name: `a lost job of a scheduler with \`${Object.keys(schedule)[0]}\` is replaced by one next run`,
     rule: ['deadScheduler', 'no-next-run'],
+    isLinked: true,
     cause: async () => redis(`DEL bull:mail:${(await queue.upsertJobScheduler('digest', schedule)).id}`),
-    steps: {
-      'queue.remove': async (call) => {
-        const [{ evidence }] = await diagnose();
-        return call({ jobId: /The lost job is `(.+?)`/.exec(evidence.join(' '))[1] });
-      },
-      'queue.upsertJobScheduler': (call) => call({}, 'digest', schedule),
-    },
-    changes:
-      'every' in schedule
-        ? { 'repeat:digest': 'edited', 'repeat:digest:START': 'delayed → gone', 'repeat:digest:TIME': 'new → delayed' }
-        : { 'repeat:digest:TIME': 'edited' },
+    steps: recreate('digest', schedule),
+    changes: { [`repeat:digest:${'every' in schedule ? 'START' : 'TIME'}`]: 'edited' },
   })),
   {
     name: 'a scheduler whose job left a hash behind gets one next run',
     rule: ['deadScheduler', 'no-next-run'],
+    isLinked: true,
     cause: async () => redis(`ZREM bull:mail:delayed ${await nextRun('yearly')}`),
-    steps: {
-      'queue.upsertJobScheduler': (call) => expect(call({}, 'yearly', YEARLY)).rejects.toThrow('already exists'),
-      delete: async () => {
-        await redis(`DEL bull:mail:${await nextRun('yearly')}`);
-        await queue.upsertJobScheduler('yearly', YEARLY);
-      },
-    },
+    steps: recreate('yearly', YEARLY),
     changes: { 'repeat:yearly:TIME': 'stored → delayed' },
   },
   {
     name: 'a repeatable job of BullMQ 4 gets one next run',
     rule: ['deadScheduler', 'no-next-run'],
+    isLinked: true,
     cause: async () => (await addRepeatable('0 0 1 2 *')).remove(),
     steps: { 'add again': () => addRepeatable('0 0 1 2 *') },
     changes: { 'repeat:HASH:TIME': 'new → delayed' },
@@ -283,19 +279,21 @@ const REMEDIES: readonly Remedy[] = [
   {
     name: 'the unwanted schedule and its next run are removed',
     rule: ['severalSchedules', 'several-schedules'],
+    isLinked: true,
     cause: () => addRepeatable('0 0 1 2 *').then(() => addRepeatable('0 0 1 3 *')),
     steps: {
       'queue.removeRepeatableByKey': (call) =>
-        call({ queue: open(new Queue4('mail', options)) }, 'digest::::0 0 1 2 *'),
+        call({ queue: open(new Queue4('mail', options)), key: 'digest::::0 0 1 2 *' }),
     },
     changes: { 'repeat:digest::::0 0 1 2 *': 'repeat → gone', 'repeat:HASH:TIME': 'delayed → gone' },
   },
   {
     name: 'a copy of a scheduler and its next run are removed',
     rule: ['copiedSchedulers', 'copied-schedulers'],
+    isLinked: true,
     cause: () =>
       Promise.all([0, 1].map((n) => queue.upsertJobScheduler(`report-${YEARLY.startDate - 3 * DAY + n}`, YEARLY))),
-    steps: { 'queue.removeJobScheduler': (call) => call({ id: `report-${YEARLY.startDate - 3 * DAY}` }) },
+    steps: { 'queue.removeJobScheduler': (call) => call({ key: `report-${YEARLY.startDate - 3 * DAY}` }) },
     changes: { 'repeat:report-TIME': 'repeat → gone', 'repeat:report-TIME:TIME': 'delayed → gone' },
   },
 
@@ -310,11 +308,12 @@ const REMEDIES: readonly Remedy[] = [
       }
     },
     steps: {
-      'queue.clean': async (call) => {
+      'add again': async () => {
         await expect(add('refused')).rejects.toThrow('OOM');
-        await expect.poll(() => call({ grace: DAY }), POLLING).toEqual([]);
+        await expect.poll(() => queue.clean(DAY, 1000, 'completed'), POLLING).toEqual([]);
+        await add('refused');
+        await add('repeat-of-sent', { deduplication: { id: 'sent' } });
       },
-      'add again': () => add('refused').then(() => add('repeat-of-sent', { deduplication: { id: 'sent' } })),
     },
     changes: { ...each(OLD, 'completed → gone'), refused: 'new → wait' },
     runs: ['refused'],
@@ -332,12 +331,14 @@ const shorten = (key: string): string =>
     .replace(/[\da-f]{32}/, 'HASH')
     .replaceAll(/\d{13}/g, 'TIME');
 
-test.each(REMEDIES)('$rule.1: $name', async ({ rule: [, id], cause, steps, changes, runs = [], age, leavesNote }) => {
+test.each(REMEDIES)('$rule.1: $name', async ({ rule: [, id], ...remedy }) => {
+  const { cause, steps, isLinked, changes, runs = [], age, leavesNote } = remedy;
   await cause();
   await add('waiting');
   await add('urgent', { priority: 1 });
   if (id === 'out-of-memory') await redis('CONFIG SET maxmemory 10mb');
-  const { fix } = (await diagnose(age)).find((found) => found.id === id);
+  const finding = (await diagnose(age)).find((found) => found.id === id);
+  const fix = isLinked ? readLinkedAdvice(finding.lesson) : finding.fix;
   expect(findSteps(fix)).toEqual(expect.arrayContaining(Object.keys(steps)));
 
   const before = await takeInventory(real);
@@ -380,7 +381,9 @@ test.each(SETTINGS)('$id: $step changes no job', async ({ id, step, cause = 'PIN
 
 test('every step that changes data is followed by a test in this file', () => {
   const followed = [
-    ...REMEDIES.flatMap(({ rule: [owner], steps }) => Object.keys(steps).map((step) => `${owner}: ${step}`)),
+    ...REMEDIES.filter(({ isLinked }) => !isLinked).flatMap(({ rule: [owner], steps }) =>
+      Object.keys(steps).map((step) => `${owner}: ${step}`),
+    ),
     ...SETTINGS.flatMap(({ owner, step }) => (owner ? `${owner}: ${step}` : [])),
   ];
   expect(listAdvisedSteps()).toEqual([...new Set(followed)].toSorted());

@@ -27,8 +27,8 @@ test.each([
 });
 
 test('only advises a retry when there are failed jobs to retry', () => {
-  expect(diagnoseText(read('most-jobs-fail')).subjects[0].diagnoses[0].fix).toContain('retryJobs');
-  expect(diagnoseText(read('all-attempts-fail')).subjects[0].diagnoses[0].fix).not.toContain('retryJobs');
+  expect(diagnoseText(read('most-jobs-fail')).subjects[0].diagnoses[0].fix).toContain('rerun failed jobs');
+  expect(diagnoseText(read('all-attempts-fail')).subjects[0].diagnoses[0].fix).not.toContain('rerun failed jobs');
 });
 
 test.each([

@@ -1,7 +1,7 @@
 /** Finds the steps in the rules’ advice that change data, and runs the ones that are code. */
 import { readdirSync, readFileSync } from 'node:fs';
 
-const CALL = /`((?:queue|job)\.\w+|[A-Z]{3,}(?: SET [\w-]+)?)[^`]*`/g;
+const CALL = /`((?:queue|job|child)\.\w+|[A-Z]{3,}(?: SET [\w-]+)?)[^`]*`/g;
 /** Calls that only read, or that are advised as a change to the reader’s own code. */
 const HARMLESS = /\.(?:get\w+|updateProgress|attemptsStarted|add)$|^(?:INFO|TIME|XREVRANGE|SENTINEL)$/;
 const ADD_AGAIN = /\badd\b[^.]*\bagain\b/i;
@@ -49,4 +49,20 @@ export function evaluateCall(fix: string, name: string, scope: object, args: rea
   const body = `return ${code.slice(1, -1).replace('()', '(...args)')}`;
   // oxlint-disable-next-line no-new-func
   return new Function(...Object.keys(variables), body)(...Object.values(variables));
+}
+
+const toAnchor = (heading: string): string =>
+  heading
+    .toLowerCase()
+    .replaceAll(/[^\w -]/g, '')
+    .trim()
+    .replaceAll(' ', '-');
+
+/** The source of the section that a finding links to, or of the whole page if the link has no anchor. */
+export function readLinkedAdvice(link: string): string {
+  const [path, anchor] = link.split('#');
+  const page = readFileSync(`content${path!.slice(0, -1)}.mdx`, 'utf8');
+  const text = anchor ? page.split(/^## /m).find((section) => toAnchor(section.split('\n')[0]!) === anchor) : page;
+  if (!text) throw new Error(`There is no section at ${link}`);
+  return text;
 }

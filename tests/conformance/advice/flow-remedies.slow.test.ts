@@ -1,0 +1,139 @@
+/** The remedies for flows, on nested flows, several failed children, scheduled parents and ids with colons. */
+import type { FlowJob, Job } from 'bullmq';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { BULLMQ_VERSIONS, LivedInQueue } from '../../helpers/lived-in-queue.ts';
+import { replaceFlow, retryIfReady } from '../../helpers/remedies.ts';
+import { closeAfterTest, step } from './mixed-queue.ts';
+
+const TRIP = step('trip', {}, [step('booking', {}, [step('flight'), step('hotel')])]);
+
+describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
+  let app: LivedInQueue;
+  beforeAll(async () => {
+    app = await LivedInQueue.start(bullmq);
+  });
+  beforeEach(() => app.reset().then(() => app.dropBacklog()));
+  afterAll(() => app.stop());
+
+  const load = async (id: string) => (await app.queue.getJob(id))!;
+  const retry = async (id: string) => retryIfReady(await load(id));
+  const run = async (handler?: (job: Job) => unknown) => (await app.runReadyJobs(handler)).map(({ name }) => name);
+  const addFlow = (flow: FlowJob) => closeAfterTest(new bullmq.FlowProducer(app.options)).add(flow);
+  const makeDue = (id: string) => app.redis.zadd('bull:mail:delayed', 'XX', 1, id);
+
+  async function retryTrip(): Promise<string[]> {
+    for (const id of ['flight', 'booking', 'trip']) if (await (await load(id)).isFailed()) await retry(id);
+    return run();
+  }
+
+  describe('retrying', () => {
+    test('without the check, a parent starts although its second child has failed', async () => {
+      await retry('wages');
+      await run();
+      await (await load('payroll')).retry();
+      expect(await run(() => Promise.reject(new Error('unpaid')))).toEqual(['payroll']);
+    });
+
+    test('the check holds a parent back until both its failed children have completed', async () => {
+      for (const child of ['wages', 'pensions']) {
+        expect([await retry('payroll'), await retry(child), await retry('payroll')]).toEqual([false, true, false]);
+        expect(await run()).toEqual([child]);
+      }
+      await retry('payroll');
+      expect(await run()).toEqual(['payroll']);
+      expect(await app.queue.getJobState('payroll')).toBe('completed');
+    });
+
+    test('the check holds a parent back when its failed children have been cleaned out', async () => {
+      await app.queue.clean(0, 6, 'failed');
+      expect([await load('wages'), await load('pensions')]).toEqual([undefined, undefined]);
+      expect(await retry('payroll')).toBe(false);
+    });
+
+    test('a nested flow runs from the bottom up, and waits for its delayed child', async () => {
+      expect([await retryTrip(), await retryTrip()]).toEqual([['flight'], []]);
+      await makeDue('hotel');
+      for (const id of ['hotel', 'booking', 'trip']) expect(await retryTrip()).toEqual([id]);
+      expect(await app.queue.getJobState('trip')).toBe('completed');
+    });
+
+    test('a retried child releases a scheduler’s run, and the next run stays where it was', async () => {
+      const scheduler = await app.queue.getJobScheduler('archive');
+      await retry('upload');
+      expect(await run()).toEqual(['upload', 'archive']);
+      expect(await app.queue.getJobScheduler('archive')).toEqual(scheduler);
+    });
+
+    test('a retried child completes a flow that has colons in an id', async () => {
+      await retry('approve');
+      await makeDue('order:42:credit');
+      expect(await run()).toEqual(['approve', 'order:42:credit', 'refund']);
+    });
+  });
+
+  describe('going on without a child', () => {
+    test('a nested flow runs each remaining job once', async () => {
+      await app.queue.remove('trip');
+      await addFlow(TRIP);
+      await run(({ id }) => id === 'flight' && Promise.reject(new Error('full')));
+      await (await load('flight')).removeChildDependency();
+      expect(await run()).toEqual(['booking', 'trip']);
+    });
+
+    test('a scheduler’s run is stranded, even if the child is then retried', async () => {
+      const parentId = (await load('upload')).parent!.id!;
+      await (await load('upload')).removeChildDependency();
+      await retry('upload');
+      expect(await run()).toEqual(['upload']);
+      expect(await app.queue.getJobState(parentId)).toBe('waiting-children');
+    });
+
+    test('obliterating the child’s queue releases a parent in another queue', async () => {
+      await app.queue.obliterate({ force: true });
+      expect(await app.neighbour.getJobState('invoice')).toBe('waiting');
+    });
+  });
+
+  describe('cancelling', () => {
+    test.each([
+      ['trip', ['booking', 'flight', 'hotel', 'trip']],
+      ['payroll', ['payroll', 'pensions', 'wages']],
+    ])('removing the failed top job %s deletes its whole flow and nothing else', async (top, ids) => {
+      const changes = await app.changesFrom(() => app.queue.remove(top));
+      expect(new Set(Object.keys(changes).map((key) => key.split(':')[1]))).toEqual(new Set(ids));
+      expect(Object.values(changes).filter((change) => !change.endsWith('→ gone'))).toEqual([]);
+    });
+
+    test('removeUnprocessedChildren() leaves a sibling in a nested flow to run', async () => {
+      await (await load('trip')).removeUnprocessedChildren();
+      await makeDue('hotel');
+      expect(await run()).toEqual(['hotel']);
+    });
+
+    test('a cancelled child with colons in its id still runs, with no name', async () => {
+      await app.queue.remove('refund');
+      await makeDue('order:42:credit');
+      expect(await app.runReadyJobs()).toMatchObject([{ id: 'order:42:credit', name: undefined }]);
+    });
+  });
+
+  test.each(['trip', 'booking', 'hotel', 'trip:unsuccessful', 'booking:dependencies'])(
+    'a nested flow that has lost the key %s runs once, in order, after it is replaced',
+    async (key) => {
+      expect(await app.redis.del(`bull:mail:${key}`)).toBe(1);
+      await replaceFlow(app.queue, TRIP, () => addFlow(TRIP));
+      expect(await run()).toEqual(['flight', 'hotel', 'booking', 'trip']);
+      expect(await app.redis.zscore('bull:mail:delayed', 'hotel')).toBeNull();
+    },
+  );
+
+  test.each([
+    ['overtakes priority 1 despite the queue’s default', {}, ['child', 'parent', 'urgent']],
+    ['waits its turn when each of its jobs has a priority', { priority: 1000 }, ['urgent', 'child', 'parent']],
+  ])('a flow %s', async (_, options, order) => {
+    const queue = closeAfterTest(new bullmq.Queue('mail', { ...app.options, defaultJobOptions: { priority: 1000 } }));
+    await addFlow(step('parent', options, [step('child', options)]));
+    await queue.add('urgent', {}, { priority: 1 });
+    expect(await run()).toEqual(order);
+  });
+});
