@@ -344,3 +344,9 @@ test.describe('without JavaScript', () => {
     await expect(input(page)).toBeDisabled();
   });
 });
+
+test('shows a plain timestamp as a time, and names a bound in another unit', async ({ page }) => {
+  await pasteText(page, 'ZADD reminders 1799668800000 r1\n(integer) 1\nZCOUNT reminders -inf 1799668860\n(integer) 0');
+  await expect(headline(page)).toContainText('in seconds, but the scores look like milliseconds');
+  await expect(elements(page)).toContainText('2027-01-11T12:00:00.000Z');
+});

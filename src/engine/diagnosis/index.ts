@@ -18,11 +18,27 @@ export { MESSAGES } from './messages/table.ts';
 export { cleanLogText } from './parse/clean.ts';
 export { CLI, parseCliArguments } from './parse/commands/cli-options.ts';
 export { shellWords } from './parse/commands/shell-words.ts';
+export {
+  CLIENT_NAME,
+  findEchoedText,
+  splitPrompt,
+  startsWithCommand,
+  type PromptedLine,
+} from './parse/commands/prompt.ts';
+export { plainTypography } from './parse/commands/typography.ts';
 export { parseConnection, toCommandLine } from './parse/connection.ts';
 export { OMITTED_WRAPPER } from './parse/container.ts';
 export { readTextFile } from './parse/file.ts';
 export { checkSize, LIMITS } from './parse/limits.ts';
+export { findLuaScript, usesScriptApi } from './parse/lua.ts';
 export { extractMessages } from './parse/messages.ts';
+export { offerPackedReading } from './pitfalls/packed-reading.ts';
+export type { Pitfall } from './pitfalls/pitfall.ts';
+export { findRoundedScore, findRoundedSum } from './pitfalls/rounding.ts';
+export { findRepeatedMember } from './pitfalls/same-member.ts';
+export { scoreArguments } from './pitfalls/score-arguments.ts';
+export { findUnitMismatch, scoreBounds } from './pitfalls/units.ts';
+export { ABORTED_EXEC } from './pitfalls/watch.ts';
 export { decodePriority } from './rules/score-formats.ts';
 export { TROUBLES } from './rules/troubles.ts';
 export type { Vital } from './verdict/vitals.ts';

@@ -1,6 +1,7 @@
 /** BullMQ's keys, scores and scripts, and the steps that figures take with them. */
 export { backoffDelay, type Backoff } from './backoff.ts';
 export { hex, lostBits, unpackBits, type BitField } from './bits.ts';
+export { fitsPriority, hasQueuePrefix, meaningInQueue, meaningOf, scoreMeaning, timeUnitOf } from './infer-meaning.ts';
 export type { RepeatOptions } from './job-scheduler.ts';
 export { jobKey, MAIL, queueKeys, type QueuePart } from './keys.ts';
 export { nextSlot } from './next-slot.ts';
@@ -9,10 +10,8 @@ export {
   isBelievable,
   isTime,
   MANY_ADDS,
-  meaningOf,
   plainTime,
   SCORE_FIELDS,
-  scoreMeaning,
   timeOf,
   type PackedSet,
   type ScoreMeaning,

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ScoredMember } from '#engine/redis/index.ts';
-import { plainTime, SCORE_FIELDS, scoreMeaning, timeOf } from './score-meaning.ts';
+import { scoreMeaning } from './infer-meaning.ts';
+import { plainTime, SCORE_FIELDS, timeOf } from './score-meaning.ts';
 import { delayedScore, prioritizedScore } from './scores.ts';
 
 const members = (...scores: number[]): ScoredMember[] => scores.map((score, at) => ({ member: `job-${at}`, score }));
@@ -13,14 +14,14 @@ describe('the scores of a set are read', () => {
     ['plain seconds', [due / 1000, 1_706_648_460.5], 'seconds'],
     ['plain milliseconds', [due + 123, due + 456_789], 'milliseconds'],
     ['tiers', [prioritizedScore(1, 1), prioritizedScore(2_097_151, 2), prioritizedScore(3, 3)], 'prioritized'],
-    ['a tier whose scores are as large as times in ms', [prioritizedScore(397, 12)], 'prioritized'],
+    ['times in ms that could also be a tier', [prioritizedScore(397, 12)], 'milliseconds'],
     ['mostly tiers', [prioritizedScore(1, 1), prioritizedScore(2, 2), prioritizedScore(2 ** 21, 3)], 'prioritized'],
     ['fire-times, and other times', [delayedScore(due, undefined), delayedScore(due, undefined), due, 0], 'delayed'],
     ['small numbers', [1, 2.5], 'number'],
     ['no finite number', [Infinity], 'number'],
     ['none', [], 'number'],
   ] as const)('by what most of them look like: %s', (_, scores, meaning) => {
-    for (const key of ['', 'jobs', 'delayed']) expect(scoreMeaning(key, members(...scores))).toBe(meaning);
+    expect(scoreMeaning('', members(...scores))).toBe(meaning);
   });
 
   test.each([
@@ -34,6 +35,13 @@ describe('the scores of a set are read', () => {
     ['emq:mail:prioritized', [delayedScore(due, undefined)], 'prioritized'],
     ['emq:mail:completed', [1_706_648_460_000], 'milliseconds'],
     ['emq:mail:failed', [397 * 2 ** 32 + 5], 'milliseconds'],
+    ['shop:mail:prioritized', [prioritizedScore(397, 12)], 'prioritized'],
+    ['shop:mail:delayed', [delayedScore(due, undefined)], 'delayed'],
+    ['jobs:delayed', [due], 'milliseconds'],
+    ['jobs:prioritized', [5], 'number'],
+    ['jobs:constructor', [5], 'number'],
+    ['tasks:pending', [11_790_000_004_000], 'number'],
+    ['ranking', [9_100_000_000_000_000], 'number'],
     ['leaderboard', [due], 'milliseconds'],
   ] as const)('by the key’s name, where it is known: %s', (key, scores, meaning) => {
     expect(scoreMeaning(key, members(...scores))).toBe(meaning);

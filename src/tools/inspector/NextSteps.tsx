@@ -58,7 +58,7 @@ export function NextSteps({
           ) : (
             <p>
               Look up your problem in the <a href={withBase('/field-notes/')}>list of symptoms</a>, or check the queue
-              itself.
+              itself. To run commands or a Lua script, use the <a href={withBase('/playground/')}>playground</a>.
             </p>
           )}
           {needsSnapshot && (

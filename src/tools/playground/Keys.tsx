@@ -2,7 +2,7 @@ import { formatDuration } from '#lib/time.ts';
 import type { Content } from '#engine/redis/index.ts';
 import { memo, type ReactNode } from 'react';
 import { toCards } from '#ui/keys/cards.ts';
-import { labelSize } from '#ui/keys/describe-key.ts';
+import { labelSize } from '#ui/keys/label-size.ts';
 import { KeyCards } from '#ui/keys/KeyCards.tsx';
 import { count as counted } from '#lib/words.ts';
 import { MAX_ELEMENTS, MAX_KEYS, type KeyPicture, type KeysShown } from '#workbench/prompt/pictures.ts';

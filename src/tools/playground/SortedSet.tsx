@@ -1,5 +1,6 @@
+import { offerPackedReading } from '#engine/diagnosis/index.ts';
 import { isTime, unpackPrioritized } from '#engine/queue/index.ts';
-import type { Content } from '#engine/redis/index.ts';
+import { formatScore, type Content } from '#engine/redis/index.ts';
 import { Digits, Item, KeyList, Label, Stage, useStage } from '#ui/drawing/index.ts';
 import type { Card } from '#ui/keys/cards.ts';
 import { describeKey } from '#ui/keys/describe-key.ts';
@@ -19,19 +20,24 @@ interface SortedSetProps {
   readonly now: number;
 }
 
-/** One row per member, with the score decoded as a time or a priority if it looks like one. */
+/** One row per member, with the score decoded if it is a time or in one of BullMQ’s sets. */
 export function SortedSet({ name, content, now }: SortedSetProps): ReactNode {
   const { meaning, cards } = describeKey(name, content, { now, decode: readable });
   const head = cards.findIndex(({ isDue }) => !isDue);
   const badge = isTime(meaning) ? 'next' : 'head';
+  const isPacked = meaning === 'delayed' || meaning === 'prioritized';
+  const possibility = !isPacked && offerPackedReading(cards[0]?.score ?? 0);
   return (
-    <Stage height={cards.length * ROW + 2} instant={cards.length > MAX_ANIMATED}>
-      {() => (
-        <KeyList name={name} members={cards} marks={({ isDue }, rank) => ({ due: isDue, head: rank === head })}>
-          {(card, rank) => <Row card={card} rank={rank} now={now} badge={rank === head ? badge : undefined} />}
-        </KeyList>
-      )}
-    </Stage>
+    <>
+      <Stage height={cards.length * ROW + 2} instant={cards.length > MAX_ANIMATED}>
+        {() => (
+          <KeyList name={name} members={cards} marks={({ isDue }, rank) => ({ due: isDue, head: rank === head })}>
+            {(card, rank) => <Row card={card} rank={rank} now={now} badge={rank === head ? badge : undefined} />}
+          </KeyList>
+        )}
+      </Stage>
+      {possibility && <p className="key-more">{possibility}</p>}
+    </>
   );
 }
 
@@ -57,7 +63,11 @@ function Row({ card, rank, now, badge }: RowProps): ReactNode {
           {explainScore(card, rank, now)}
         </Label>
         <Label x={0} y={18}>
-          {Number.isSafeInteger(score) && score >= 0 ? <Digits value={score} /> : <code>{score}</code>}
+          {Number.isSafeInteger(score) && score >= 0 ? (
+            <Digits value={score} />
+          ) : (
+            <code>{Number.isFinite(score) ? formatScore(score) : score}</code>
+          )}
         </Label>
       </Item>
     </>

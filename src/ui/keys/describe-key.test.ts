@@ -5,7 +5,8 @@ import { timeOf } from '#engine/queue/score-meaning.ts';
 import { delayedScore, prioritizedScore } from '#engine/queue/scores.ts';
 import { toBytes, type Content } from '#engine/redis/index.ts';
 import { decodeScore, labelJob, toCards, type CardOptions } from './cards.ts';
-import { describeKey, labelSize } from './describe-key.ts';
+import { describeKey } from './describe-key.ts';
+import { labelSize } from './label-size.ts';
 import { KeyCards } from './KeyCards.tsx';
 import { labelDueTime } from './relative-time.ts';
 
@@ -26,7 +27,9 @@ test.each<[string, number[], CardOptions, string[]]>([
   ['reminders', [NOW / 1000], {}, ['21:00:00']],
   ['scores', [1, 2.5], {}, ['1', '2.5']],
   ['q:delayed', [-1, DUE], {}, ['-1', String(DUE)]],
-  ['q:delayed', [1e300], {}, ['invalid time']],
+  ['jobs:delayed', [NOW], {}, ['21:00:00']],
+  ['reminders', [NOW / 1000, NOW], {}, [String(NOW / 1000), String(NOW)]],
+  ['bull:q:delayed', [1e300], {}, ['invalid time']],
   ['q:delayed', [DUE], { meaning: 'number' }, [String(DUE)]],
 ])('labels the scores of %s, %j, with options %j', (key, scores, options, details) => {
   expect(describeKey(key, sortedSet(...scores), options).cards.map(({ detail }) => detail)).toEqual(details);

@@ -80,7 +80,7 @@ test.each([
   ['delayed_queue', members(1706648460, 1706648640), 'seconds'],
   ['emq:mail:completed', members(1706648460000), 'milliseconds'],
   ['emq:mail:prioritized', members(8589934593, 6990432092160000), 'prioritized'],
-  ['jobs', members(4294967297, 8589934594), 'prioritized'],
+  ['jobs', members(4294967297, 8589934594), 'number'],
   ['jobs', members(1, 2.5), 'number'],
   ['emq:mail:prioritized', members(-1), 'number'],
   ['emq:mail:delayed', members(6990432092160000, Infinity), 'number'],

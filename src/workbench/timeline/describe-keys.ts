@@ -1,6 +1,7 @@
 import { contentOf, Hash, List, toBytes, toText, type Content, type Keyspace } from '#engine/redis/index.ts';
 import type { Tone } from '#ui/drawing/index.ts';
-import { describeKey, labelSize } from '#ui/keys/describe-key.ts';
+import { toCards } from '#ui/keys/cards.ts';
+import { labelSize } from '#ui/keys/label-size.ts';
 import type { ListedCard } from '#ui/keys/KeyCards.tsx';
 import { roughTime, splitKey, STATE_KEYS } from '#engine/runtime/index.ts';
 import { LOOKS } from './format.ts';
@@ -50,8 +51,9 @@ export function describeLane(
     ? { type: 'list', elements: value.range(-MAX_CARDS, -1) }
     : contentOf(value, MAX_CARDS);
   const isDecoded = state !== undefined && (suffix === 'delayed' || suffix === 'prioritized');
-  const { cards } = describeKey(key, content, {
-    ...(!isDecoded && { meaning: 'number' }),
+  const isInRange = content.type === 'zset' && content.members.every(({ score }) => score >= 0 && score < Infinity);
+  const cards = toCards(content, {
+    meaning: isDecoded && isInRange ? suffix : 'number',
     now: startTime + at,
     labelTime: (time) => labelMoment(time - startTime),
     priorityLabel: 'priority-only',

@@ -17,9 +17,11 @@ const ANY_COLOUR = new RegExp(
 );
 const ESCAPED_SPACE = /&nbsp;|\\{1,4}(?:u00a0|xc2\\xa0|xa0)/gi;
 
+/** Removes invisible characters, and makes every space an ordinary one. */
+export const normaliseSpaces = (text: string): string => text.replace(INVISIBLE, '').replace(SPACES, ' ');
+
 /** Removes colours and invisible characters, and makes every space an ordinary one. */
-export const cleanText = (text: string): string =>
-  text.replace(INVISIBLE, '').replace(COLOURS, '').replace(SPACES, ' ');
+export const cleanText = (text: string): string => normaliseSpaces(text).replace(COLOURS, '');
 
 /** Also removes escaped colours and repeated spaces. Don't use it on a reply, where those may be part of a value. */
 export const cleanLogText = (text: string): string =>

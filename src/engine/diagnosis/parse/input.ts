@@ -2,6 +2,7 @@ import type { Snapshot } from '../snapshot/schema.ts';
 import { findConnection } from './connection.ts';
 import { readPaste } from './index.ts';
 import { checkSize } from './limits.ts';
+import { findLuaScript } from './lua.ts';
 import { extractMessages, type FoundMessages } from './messages.ts';
 import type { Paste } from './paste.ts';
 import { extractSnapshots } from './snapshot.ts';
@@ -18,10 +19,16 @@ export interface ParsedInput {
   readonly error?: string | undefined;
 }
 
+const LUA_SCRIPT = 'This looks like a Lua script. Paste it into the playground to run it.';
+const EVAL_FILE = /^.{0,200}-cli .{0,200}--eval .{1,500}$/;
+const NO_SCRIPT_OUTPUT = 'This command runs a Lua file. Paste its output here, or the script into the playground.';
+
 /** Source code is set aside, because its strings and objects can look like errors and jobs. */
 export function parseInput(text: string): ParsedInput {
   const tooLarge = checkSize(text);
   if (tooLarge) return { ...parseInput(''), error: tooLarge };
+  if (findLuaScript(text)) return { ...parseOutput(''), error: LUA_SCRIPT };
+  if (EVAL_FILE.test(text.trim())) return { ...parseOutput(''), error: NO_SCRIPT_OUTPUT };
   const code = findSourceCode(text);
   const parsed = parseOutput(text);
   if (!code) return parsed;

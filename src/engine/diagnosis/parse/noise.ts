@@ -10,6 +10,8 @@ const NOISE = [
   // Durations and status replies.
   String.raw`\(\d+\.\d+s\)$`,
   '(?:OK|QUEUED|PONG)$',
+  // Headings in a transcript of several clients.
+  String.raw`(?:#+|--|//) ?(?:[Cc]lient|[Tt]erminal|[Ss]ession) [A-Z\d]:?$`,
   // Prometheus metadata.
   String.raw`(?:# )?(?:HELP \w+_\w+ |TYPE \w+ (?:gauge|counter|histogram|summary)$)`,
   // Progress and summary lines from --bigkeys.

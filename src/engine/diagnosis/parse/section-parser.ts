@@ -18,7 +18,7 @@ import { isList, isWord, type Cut, type Reading, type Value } from './value.ts';
 import { writtenBy } from './written.ts';
 
 /** Commands that name no key, so they are of no use without a reply. */
-const KEYLESS = /^(?:exit|quit|clear|help|select|ping|multi|exec|discard|monitor|info|client|config|echo)$/i;
+const KEYLESS = /^(?:exit|quit|clear|help|select|ping|multi|discard|monitor|info|client|config|echo)$/i;
 /** Commands whose output is skipped as noise or extracted earlier in the pipeline. */
 const NO_OUTPUT = /^(?:exit|quit|clear|select|auth|ping|multi|info|client)$/i;
 const WRITES = /^(?:zadd|hm?set|[lr]push|sadd|set|auth|hello)$/i;
@@ -43,6 +43,8 @@ export class SectionParser {
 
   parse(section: Section): void {
     const { first, end } = section;
+    // An aborted or discarded transaction leaves its commands behind.
+    if (section.commands.some(({ words }) => /^multi$/i.test(words[0] ?? ''))) this.#queued.length = 0;
     const last = section.commands.at(-1);
     const commands = section.commands.filter(
       (command) => !NO_OUTPUT.test(command.words[0] ?? '') || (command === last && command.isSeparate),

@@ -1,20 +1,17 @@
 import { pairs, type ScoredMember } from '#engine/redis/index.ts';
+import { scoreArguments } from '../pitfalls/score-arguments.ts';
 import type { Content } from './paste.ts';
 import { numberIn } from './text.ts';
-
-const ZADD_OPTIONS = /^(?:nx|xx|gt|lt|ch|incr)$/i;
 
 /** Returns the data in a write command's arguments, or undefined for any other command. */
 export function writtenBy(words: readonly string[]): Content | undefined {
   switch (words[0]?.toLowerCase()) {
     case 'zadd': {
       const entries: ScoredMember[] = [];
-      let at = 2;
-      while (at < words.length && ZADD_OPTIONS.test(words[at]!)) at += 1;
-      for (; at + 1 < words.length; at += 2) {
-        const score = numberIn(words[at]!);
+      for (const [typed, member] of scoreArguments(words).entries) {
+        const score = numberIn(typed);
         if (score === undefined) return undefined;
-        entries.push({ member: words[at + 1]!, score });
+        entries.push({ member, score });
       }
       return { kind: 'scored', entries };
     }

@@ -12,6 +12,7 @@ import { leftoverRuns } from './replies/leftover-runs.ts';
 import { describeNextJob, describeWithoutNextJob } from './replies/next-job.ts';
 import { describeNumbers } from './replies/number.ts';
 import { checkOtherKeys, describeOtherKeys } from './replies/other-keys.ts';
+import { findPitfalls } from './replies/pitfalls.ts';
 import { prefixMismatch } from './replies/prefixes.ts';
 import * as replies from './replies/queue.ts';
 import { ofActivity, ofOtherKeys, ofQueue, ofReplies, ofServer, ofTopic, type Rule } from './rule.ts';
@@ -134,5 +135,6 @@ export const RULES: readonly Rule[] = [
   description('job-fragment', ofTopic('fragments', describeFragments)),
   description('number', ofTopic('numbers', describeNumbers)),
   description('command-failed', ofTopic('commands', failedCommands)),
+  description('pitfall', ofTopic('commands', findPitfalls)),
   description('server-info', ofTopic('messages', describeServer)),
 ];

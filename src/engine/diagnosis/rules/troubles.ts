@@ -130,7 +130,7 @@ export const TROUBLES = {
     why: 'This score looks like a time, but other scores in the set use a different unit or aren’t times at all. Two programs are probably writing to the same key in different formats.',
     href: '/r4/#from-a-delayed-queue-to-a-priority-queue',
     check: {
-      scopes: ['prioritized', 'seconds', 'milliseconds'],
+      scopes: ['prioritized', 'seconds', 'milliseconds', 'microseconds', 'nanoseconds'],
       predicate: ['has a score in a different format', 'have scores in a different format'],
       severity: 'warning',
       fix: 'Use the same score format in every program that writes to this key.',

@@ -7,6 +7,7 @@ import { PastedKey } from './pasted-key.ts';
 import { LIVE_PARTS, UNNAMED_PREFIX, type PastedQueue } from './pasted-queue.ts';
 import { applyMembers, applyTruncated } from './ranges.ts';
 import { membersOf, numberOf } from './reply-content.ts';
+import { findUnconfirmed } from './unconfirmed.ts';
 import { applyUnnamedElements, applyUnnamedFields } from './unnamed-replies.ts';
 
 export interface PasteClock {
@@ -29,7 +30,9 @@ interface CollectedKeys {
 export function collectKeys({ replies, time }: Paste, readAs?: PackedSet, keyPrefix = UNNAMED_PREFIX): CollectedKeys {
   const keys = new Map<string, PastedKey>();
   let clock = time === undefined ? undefined : { time, readAt: -1 };
+  const unconfirmed = findUnconfirmed({ replies, time });
   for (const [index, reply] of replies.entries()) {
+    if (unconfirmed.has(reply)) continue;
     const { command, content } = reply;
     const isAnswered = content.kind !== 'error' && content.kind !== 'unanswered';
     const keyOf = (name: string): PastedKey => {

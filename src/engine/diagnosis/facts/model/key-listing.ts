@@ -1,4 +1,4 @@
-import { scoreMeaning, type ScoreMeaning } from '#engine/queue/index.ts';
+import { meaningInQueue, scoreMeaning, type ScoreMeaning } from '#engine/queue/index.ts';
 import { findLayout, type ListLayout, type SetLayout, type SystemName } from './other-layouts.ts';
 import type { PastedKey } from './pasted-key.ts';
 import type { PastedQueue } from './pasted-queue.ts';
@@ -34,7 +34,7 @@ export function listKey(source: PastedKey, queue: PastedQueue | undefined, syste
     name,
     source,
     elements: hasScores ? entries : ids.map((member) => ({ member, score: undefined })),
-    meaning: hasScores ? scoreMeaning(queue ? name : '', entries) : undefined,
+    meaning: hasScores ? ((queue && meaningInQueue(name)) ?? scoreMeaning(name, entries)) : undefined,
     queue,
     part: queue && name.slice(queue.keyPrefix.length),
     system,

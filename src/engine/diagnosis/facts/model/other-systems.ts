@@ -1,4 +1,4 @@
-import { plainTime } from '#engine/queue/index.ts';
+import { hasQueuePrefix, meaningInQueue, scoreMeaning } from '#engine/queue/index.ts';
 import { findLayout, type SystemName } from './other-layouts.ts';
 import type { PastedKey } from './pasted-key.ts';
 
@@ -60,9 +60,18 @@ export function identifySystems(keys: readonly PastedKey[]): ReadonlyMap<PastedK
   return systems;
 }
 
-/** Whether a set is named like one of BullMQ’s, but has a custom prefix and timestamps in another format. */
-export function isHomeMadeSet({ name, entries }: PastedKey): boolean {
-  if (entries.length === 0 || BULLMQ_KEY.test(name)) return false;
-  if (name.endsWith(':delayed')) return entries.every(({ score }) => plainTime(score) !== undefined);
-  return entries.every(({ score }) => plainTime(score) === 'seconds');
+/** Keys that identify a BullMQ queue under any prefix. */
+const DISTINCTIVE_PARTS = ['meta', 'pc', 'marker', 'stalled-check'];
+
+/**
+ * Whether a set is named like one of BullMQ’s keys, although its prefix, scores and neighbours show no sign of BullMQ.
+ * @param names every key in the paste
+ */
+export function isHomeMadeSet({ name, entries }: PastedKey, names: ReadonlySet<string>): boolean {
+  if (entries.length === 0 || hasQueuePrefix(name)) return false;
+  const prefix = name.slice(0, name.lastIndexOf(':') + 1);
+  if (DISTINCTIVE_PARTS.some((part) => names.has(prefix + part))) return false;
+  const [expected, actual] = [meaningInQueue(name), scoreMeaning(name, entries)];
+  // In BullMQ, `wait`, `active` and `paused` are lists.
+  return expected ? actual !== expected : actual === 'seconds' || /:(?:wait|active|paused)$/.test(name);
 }

@@ -31,7 +31,8 @@ export function buildModel(paste: Paste, readAs?: PackedSet): PasteModel {
 function assemble(paste: Paste, readAs: PackedSet | undefined, defaultPrefix: string): PasteModel {
   const { keys, clock } = collectKeys(paste, readAs, defaultPrefix);
   const systems = identifySystems(keys);
-  const isForeign = (key: PastedKey): boolean => systems.has(key) || isHomeMadeSet(key);
+  const names = new Set(keys.map(({ name }) => name));
+  const isForeign = (key: PastedKey): boolean => systems.has(key) || isHomeMadeSet(key, names);
   const queues = findQueues(keys.filter((key) => !isForeign(key)));
   const byPrefix = new Map(queues.map((queue) => [queue.keyPrefix, queue]));
   const listings = keys

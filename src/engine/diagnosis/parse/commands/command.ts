@@ -1,9 +1,11 @@
 import { isRedisCommand, splitArgs, toBytes } from '#engine/redis/index.ts';
 import { isNoise } from '../noise.ts';
 import type { Cut } from '../value.ts';
-import { CLI, parseCliArguments } from './cli-options.ts';
+import { parseCliArguments } from './cli-options.ts';
 import { parseClientCall } from './client-call.ts';
+import { findEchoedText, MAX_PROMPT_LENGTH, splitPrompt, startsWithCommand } from './prompt.ts';
 import { shellWords } from './shell-words.ts';
+import { plainTypography } from './typography.ts';
 
 /** A command as it was typed. */
 export interface Command {
@@ -26,15 +28,6 @@ export interface Command {
 const NONE: Command = { words: [], isRaw: false };
 const OPAQUE: Command = { ...NONE, isOpaque: true };
 const PRINTS = /^\s*(?:console\.|print|puts |var_dump|dump|echo )/;
-/** Only this many characters are searched for a prompt or redis-cli. */
-const MAX_PROMPT_LENGTH = 1000;
-
-const PROMPT =
-  /^\s*((?:redis|valkey)\S* \S+|not connected|[^\s"'<=>]*(?: ?\[\d+\])?(?:\((?:TX|subscribed mode)\))?)>+ ?(.*)$/;
-/** Prompts that only redis-cli shows: an address, its name, a database or a state. */
-const IS_REDIS = /^(?:redis|valkey|not connected|\[\d+\]$|\(TX\)$)|:\d+(?: ?\[\d+\])?(?:\([\w ]+\))?$/;
-const SHELL =
-  /^\s*(?:\([\w.-]+\) )?(?:\[?[\w.-]+@[\w.-]+[: ]\S*? ?[$#%>]|PS [^>]*>|[A-Z]:\\[^>]*>|[$%❯➜]|(?:ba|z)?sh-[\d.]+[$#]|[/~]\S* [$#%])(?: +(.*)|)$/;
 /** Replies and MONITOR lines can mention redis-cli without being commands. */
 const REPLY = /^\s*(?:["'{]|\[\s*["'{[]|\d+[)#~.] |\d+$|\d{9,11}\.\d+ \[)/;
 const BARE = /^\s*([A-Za-z]{3,20}) +([^\s/].*)$/;
@@ -44,24 +37,22 @@ const UNAMBIGUOUS_NAME =
 
 /** Finds a command after a prompt, in a redis-cli invocation, in a client call or on its own. */
 export function parseCommand(pasted: string): Command | undefined {
-  const line = /[–—−`]/.test(pasted.slice(0, MAX_PROMPT_LENGTH)) ? normaliseCommand(pasted) : pasted;
+  const line = /[‐‑–—−`]/.test(pasted.slice(0, MAX_PROMPT_LENGTH)) ? normaliseCommand(pasted) : pasted;
   const head = line.slice(0, MAX_PROMPT_LENGTH);
   if (isReply(head)) return undefined;
-  const cli = head.includes('-cli') ? CLI.exec(head) : undefined;
-  if (cli) {
-    const command = shellCommand(line.slice(0, cli.index), line.slice(cli.index + cli[0].length));
+  const { kind, prompt = '', rest = '' } = splitPrompt(line) ?? {};
+  if (kind === 'call') {
+    const command = shellCommand(prompt, rest);
     // `>>` is PowerShell's continuation prompt.
-    return command && { ...command, isSeparate: /(?:[$#%❯➜]|[^>]>)(?: |$)/.test(head.slice(0, cli.index + 1)) };
+    return command && { ...command, isSeparate: /(?:[$#%❯➜]|[^>]>)(?: |$)/.test(prompt) };
   }
-  const [, prompt, rest = ''] = PROMPT.exec(line) ?? [];
-  if (prompt !== undefined && isRedisCommand([firstWord(rest)])) return { ...splitCommand(rest), isSeparate: true };
+  if (kind === 'redis' && startsWithCommand(rest)) return { ...splitCommand(rest), isSeparate: true };
   const call = parseClientCall(head);
   if (call) return { words: call, isRaw: false, isSeparate: !PRINTS.test(head), isOpaque: call.length === 0 };
+  if (kind === 'shell') return { ...(bareCommand(rest) ?? NONE), isSeparate: true };
   // `> await queue.getJobCounts()`
-  if (prompt !== undefined && /\w\.\w+\(/.test(rest)) return NONE;
-  if (prompt !== undefined && IS_REDIS.test(prompt)) return { ...splitCommand(rest), isSeparate: true };
-  const shell = SHELL.exec(head);
-  return shell ? { ...(bareCommand(shell[1] ?? '') ?? NONE), isSeparate: true } : bareCommand(line);
+  if (kind && /\w\.\w+\(/.test(rest)) return NONE;
+  return kind === 'redis' ? { ...splitCommand(rest), isSeparate: true } : bareCommand(line);
 }
 
 /** Whether a line is clearly part of a reply. */
@@ -70,16 +61,14 @@ export const isReply = (line: string): boolean => REPLY.test(line);
 /** Extracts a command from inline code and restores hyphens that a chat turned into dashes. */
 function normaliseCommand(line: string): string {
   const [, code = ''] = /`([^`]+)`/.exec(line) ?? [];
-  const text = isRedisCommand([firstWord(code)]) ? code : line;
-  return text.replaceAll(/(?<=\s)[–—](?=[a-z])/g, '--').replaceAll(/(?<=\s)[–—−](?=\d)/g, '-');
+  return plainTypography(startsWithCommand(code) ? code : line);
 }
-
-/** Excludes function names, as in `$redis->lRange(…)`. */
-const firstWord = (text: string): string => /^\s*(\w*)(?![\w(])/.exec(text)?.[1] ?? '';
 
 function bareCommand(line: string): Command | undefined {
   // A table row for a job named `auth` ends in a score.
-  if (/^\s*(?:TIME\s*$|auth +(?!\d{10})\S+(?: \S+)?$|hello \d auth |config set |acl setuser )/.test(line))
+  if (
+    /^\s*(?:(?:TIME|MULTI|EXEC)\s*$|auth +(?!\d{10})\S+(?: \S+)?$|hello \d auth |config set |acl setuser )/.test(line)
+  )
     return splitCommand(line);
   const [, name, rest] = BARE.exec(line) ?? [];
   if (!name || !rest || !isRedisCommand([name]) || isNoise(line)) return undefined;
@@ -100,6 +89,8 @@ function shellCommand(before: string, after: string): Command | undefined {
   const { options, command } = parseCliArguments(words);
   if (options.has('--scan'))
     return { words: ['SCAN', '0', 'MATCH', toBytes(options.get('--pattern') || '*')], isRaw: true };
+  // The words after a script’s file are its keys and arguments.
+  if (options.has('--eval')) return NONE;
   const cut = cutBy(rest);
   const isLoop = /;\s*do\b/.test(before);
   if (cut === 'all' || (isLoop && after.includes('$'))) return OPAQUE;
@@ -126,10 +117,4 @@ function cutBy(rest: string): Cut | 'all' | undefined {
   if (isCount || (program === 'xargs' && /-cli\b/.test(args))) return 'all';
   if (/^(?:cat|tee|less|more|xargs|column|paste|jq)$/.test(program)) return undefined;
   return program === 'head' ? 'end' : program === 'tail' ? 'start' : 'anywhere';
-}
-
-/** `echo "ZRANGE …" | ` */
-function findEchoedText(before: string): string | undefined {
-  const piped = before.slice(0, Math.max(0, before.lastIndexOf('|')));
-  return /\b(?:echo|printf) +(?:-\w+ +)*(.*)$/.exec(piped)?.[1];
 }

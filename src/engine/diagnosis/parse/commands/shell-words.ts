@@ -1,5 +1,9 @@
-/** Splits a line as a shell does. `rest` starts at the first operator or comment. */
-export function shellWords(line: string): { readonly words: string[]; readonly rest: string } {
+/** Splits a line as a shell does. `rest` starts at the first operator or comment, and `isOpen` marks an unclosed quote. */
+export function shellWords(line: string): {
+  readonly words: string[];
+  readonly rest: string;
+  readonly isOpen: boolean;
+} {
   const words: string[] = [];
   let word: string | undefined;
   let quote = '';
@@ -24,5 +28,5 @@ export function shellWords(line: string): { readonly words: string[]; readonly r
   // The 2 in `2>&1` is not an argument.
   const isDescriptor = line[at] === '>' && /^\d$/.test(word ?? '');
   if (word !== undefined && !isDescriptor) words.push(word);
-  return { words, rest: line.slice(at) };
+  return { words, rest: line.slice(at), isOpen: quote !== '' };
 }

@@ -11,7 +11,7 @@ test.each([
   [NOW * 1000, ['microseconds', 'prioritized']],
   [delayedScore(NOW, undefined), ['delayed', 'prioritized']],
   [prioritizedScore(1, 17), ['prioritized']],
-  [prioritizedScore(397, 12), ['prioritized', 'milliseconds']],
+  [prioritizedScore(397, 12), ['milliseconds', 'prioritized']],
   [5, []],
   [-1, []],
 ])('reads %d as %j, most likely first', (number, meanings) => {

@@ -1,9 +1,8 @@
 import {
-  fireTime,
   isBelievable,
-  MANY_ADDS,
   MAX_PRIORITY,
   meaningOf,
+  timeOf,
   unpackPrioritized,
   type ScoreMeaning,
 } from '#engine/queue/index.ts';
@@ -14,37 +13,32 @@ import type { Finding } from '../finding.ts';
 
 /** One interpretation of a number pasted on its own. */
 export interface NumberReading {
-  readonly meaning: ScoreMeaning | 'microseconds';
+  readonly meaning: ScoreMeaning;
   /** Unix time in ms, or undefined for a priority. */
   readonly at: number | undefined;
 }
 
-const TIMES = {
-  delayed: fireTime,
-  milliseconds: Math.floor,
-  seconds: (number: number) => Math.floor(number * 1000),
-  microseconds: (number: number) => Math.floor(number / 1000),
-} as const;
+const TIMES = ['delayed', 'milliseconds', 'seconds', 'microseconds', 'nanoseconds'] as const;
 
 /** Lists the readings that give a plausible date or priority, most likely first. `now` is in Unix ms. */
 export function readingsOf(number: number, now: number): readonly NumberReading[] {
-  const times = Object.entries(TIMES)
-    .map(([meaning, timeOf]) => ({ meaning: meaning as keyof typeof TIMES, at: timeOf(number) }))
+  const times = TIMES.map((meaning) => ({ meaning, at: timeOf(number, meaning) }))
     .filter(({ at }) => isBelievable(at))
     .toSorted((a, b) => Math.abs(a.at - now) - Math.abs(b.at - now));
-  const { tier, arrival } = unpackPrioritized(number);
+  const { tier } = unpackPrioritized(number);
   const isPriority = Number.isInteger(number) && tier >= 1 && tier <= MAX_PRIORITY;
   const asPriority = isPriority ? [{ meaning: 'prioritized' as const, at: undefined }] : [];
-  const isLikelyPriority = arrival < MANY_ADDS && meaningOf(number) === 'prioritized';
+  const isLikelyPriority = meaningOf(number) === 'prioritized';
   return isLikelyPriority ? [...asPriority, ...times] : [...times, ...asPriority];
 }
 
-export const MEANINGS: Readonly<Record<ScoreMeaning | 'microseconds', string>> = {
+export const MEANINGS: Readonly<Record<ScoreMeaning, string>> = {
   delayed: 'a delayed job’s score',
   prioritized: 'a prioritized job’s score',
   seconds: 'a Unix time in seconds',
   milliseconds: 'a Unix time in milliseconds',
   microseconds: 'a Unix time in microseconds',
+  nanoseconds: 'a Unix time in nanoseconds',
   number: 'a number',
 };
 
@@ -53,6 +47,8 @@ export function describeNumber(number: number, now: number): string {
   const readings = readingsOf(number, now);
   const [best] = readings;
   if (!best) return `${number} doesn’t look like a timestamp or a BullMQ score.`;
+  if (meaningOf(number) === 'number')
+    return `${number} doesn’t look like a timestamp. If it is ${MEANINGS[best.meaning]}, it means ${describeReading(number, best, now)}.`;
   const likely = readings.length > 1 ? 'most likely ' : '';
   return `${number} is ${likely}${MEANINGS[best.meaning]}: ${describeReading(number, best, now)}.`;
 }

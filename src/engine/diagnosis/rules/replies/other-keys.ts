@@ -1,15 +1,17 @@
 /** Diagnoses keys outside BullMQ: other queue systems, home-made queues and leaderboards. */
 import { quantity } from '#lib/words.ts';
-import { isBelievable, isTime, timeOf } from '#engine/queue/index.ts';
+import { isBelievable, isTime, meaningOf, timeOf } from '#engine/queue/index.ts';
+import { formatScore } from '#engine/redis/index.ts';
 import { factsOfKey } from '../../facts/from-replies.ts';
 import { positionAt, type KeyListing } from '../../facts/model/key-listing.ts';
 import type { SystemName } from '../../facts/model/other-layouts.ts';
 import type { PasteFacts } from '../../facts/subject.ts';
 import { formatDue, formatMoment, jobCode, keyCode } from '../../format.ts';
 import { LESSONS } from '../../lessons.ts';
+import { offerPackedReading } from '../../pitfalls/packed-reading.ts';
 import type { Finding } from '../finding.ts';
 import { checkScores } from '../scores.ts';
-import { MEANINGS, readingsOf } from './number.ts';
+import { MEANINGS } from './number.ts';
 
 type Description = Pick<Finding, 'title'> & Partial<Finding>;
 
@@ -43,9 +45,7 @@ const lessonFor = ({ system }: KeyListing): string => (system ? LESSONS.otherSys
 /** Runs the score checks that make sense outside BullMQ. */
 export function checkOtherKeys(keys: readonly KeyListing[], { now, clock }: PasteFacts): Finding[] {
   return keys.flatMap((key) => {
-    const { meaning, system, set } = key;
-    // Outside a queue, a large score is not evidence of BullMQ’s format.
-    if (meaning === 'delayed' || meaning === 'prioritized') return [];
+    const { system, set } = key;
     const context = { now, scope: set?.overdueFix ? 'due-times' : undefined, noun: system ? 'job' : 'member' } as const;
     const lesson = (system && SYSTEM_LESSONS[system]) ?? lessonFor(key);
     return checkScores(factsOfKey(key, clock), context).map((finding) => {
@@ -150,7 +150,7 @@ function describeScores(key: KeyListing, now: number): Description {
   if (meaning !== 'number') evidence.push(`A typical score here looks like ${MEANINGS[meaning]}.`);
   // The meaning is that of most scores, which may not include this one.
   if (!isTime(meaning) || (!set && !isBelievable(timeOf(score, meaning)))) {
-    if (name === '') return { id, title: describeUnnamedNumbers(key, now), fix: PASTE_COMMAND };
+    if (name === '') return { id, title: describeUnnamedNumbers(key), fix: PASTE_COMMAND };
     const isLeader = source.reverseRanks && positionAt(key, index) === 1;
     const standing = isLeader
       ? 'leads with a score of'
@@ -165,7 +165,7 @@ function describeScores(key: KeyListing, now: number): Description {
   if (!system && source.reverseRanks)
     return {
       id,
-      title: `The member ${member} has the highest score shown, ${score}.`,
+      title: `The member ${member} has the highest score shown, ${formatScore(score)}.`,
       evidence: [`If the scores are times, this one is ${formatMoment(time, now)}.`, ...explainScores(key)],
     };
   if (!set && time < now)
@@ -173,16 +173,15 @@ function describeScores(key: KeyListing, now: number): Description {
   return {
     id,
     title: `The member ${member} has the ${source.reverseRanks ? 'latest' : 'earliest'} time shown, ${formatMoment(time, now)}.`,
-    evidence,
+    evidence: system ? evidence : [...evidence, ...explainScores(key)],
   };
 }
 
 /** Without a command, pairs may not be a sorted set at all, so this only says what the numbers look like. */
-function describeUnnamedNumbers({ source }: KeyListing, now: number): string {
+function describeUnnamedNumbers({ source }: KeyListing): string {
   for (const { member, score } of source.entries) {
-    const [reading] = readingsOf(score, now);
-    const kind = reading ? MEANINGS[reading.meaning] : isBelievable(score / 1e6) && 'a Unix time in nanoseconds';
-    if (kind) return `The number beside ${jobCode(member)} looks like ${kind}.`;
+    const meaning = meaningOf(score);
+    if (meaning !== 'number') return `The number beside ${jobCode(member)} looks like ${MEANINGS[meaning]}.`;
   }
   return 'These numbers don’t look like timestamps or BullMQ scores.';
 }
@@ -197,6 +196,7 @@ function explainScores({ source: { entries } }: KeyListing): readonly (string | 
       'Most decimal fractions have no exact binary form, so Redis may print extra digits.',
     new Set(scores).size < scores.length &&
       'Members with equal scores are sorted lexicographically. A reversed range also reverses that order.',
+    offerPackedReading(entries[0]!.score) ?? false,
   ];
 }
 

@@ -1,5 +1,5 @@
 /** Corrects reads of a sorted set that leave out the scores, confuse them with positions or ignore them. */
-import { meaningOf, millisecondBand, plainTime, timeOf } from '#engine/queue/index.ts';
+import { millisecondBand, plainTime, timeOf } from '#engine/queue/index.ts';
 import { parseDouble } from '#engine/redis/index.ts';
 import type { PastedQueue } from '../../facts/model/pasted-queue.ts';
 import { hasOption } from '../../facts/model/ranges.ts';
@@ -136,7 +136,7 @@ function describeMistake(bounds: Range['bounds'], isEmpty: boolean): string | un
   const [start, stop] = [Number(bounds[0]), Number(bounds[1])];
   if (start >= MIN_LARGE_SCORE) return 'The range starts far beyond the end of the set, so the reply is always empty.';
   // A round number or the largest integer of some type just means “to the end”.
-  if (meaningOf(stop) === 'number' || /^(?:10+|9+)$/.test(bounds[1]) || Number.isInteger(Math.log2(stop + 1)))
+  if (stop < MIN_LARGE_SCORE || /^(?:10+|9+)$/.test(bounds[1]) || Number.isInteger(Math.log2(stop + 1)))
     return undefined;
   return isEmpty && start === 0
     ? 'This range covers every position, so the set really was empty. Otherwise it would return every member, whatever its score.'

@@ -1,5 +1,7 @@
-import { formatScore, isRedisCommand, parseDouble } from '#engine/redis/index.ts';
+import { formatScore, isRedisCommand, parseDouble, type ScoredMember } from '#engine/redis/index.ts';
 import type { Content } from '../../parse/index.ts';
+import { isRounded } from '../../pitfalls/rounding.ts';
+import { scoreArguments } from '../../pitfalls/score-arguments.ts';
 import { REMOVED, type Policy } from './policy.ts';
 
 /** The roles of a command’s arguments. A plural, or `written`, covers all the remaining ones. */
@@ -11,6 +13,7 @@ type Role =
   | 'field'
   | 'fields'
   | 'number'
+  | 'increment'
   | 'options'
   | 'pattern'
   | 'cursor'
@@ -18,19 +21,20 @@ type Role =
   | 'written';
 
 const SIGNATURES: Readonly<Record<string, readonly Role[]>> = {
-  TIME: [],
+  'TIME EXEC': [],
   'GET TYPE TTL PTTL ZCARD LLEN SCARD HLEN HGETALL SMEMBERS': ['key'],
   'ZRANGE ZREVRANGE ZRANGEBYSCORE ZREVRANGEBYSCORE XREVRANGE': ['key', 'number', 'number', 'options'],
   'ZRANGEBYLEX ZREVRANGEBYLEX': ['key', 'number', 'number', 'options'],
-  'LRANGE ZCOUNT ZLEXCOUNT': ['key', 'number', 'number'],
+  'LRANGE ZCOUNT ZLEXCOUNT ZREMRANGEBYSCORE': ['key', 'number', 'number'],
   'LINDEX LPOP RPOP ZPOPMIN ZPOPMAX': ['key', 'number'],
   'ZSCORE ZRANK ZREVRANK LPOS': ['key', 'id'],
   'ZMSCORE ZREM SREM SADD LPUSH RPUSH': ['key', 'ids'],
+  ZINCRBY: ['key', 'increment', 'id'],
   LREM: ['key', 'number', 'id'],
   'HGET HEXISTS': ['key', 'field'],
   'HMGET HDEL': ['key', 'fields'],
   'ZADD HSET HMSET SET': ['key', 'written'],
-  'EXISTS DEL UNLINK': ['keys'],
+  'EXISTS DEL UNLINK WATCH': ['keys'],
   'RENAME RPOPLPUSH BRPOPLPUSH LMOVE BLMOVE': ['key', 'key', 'options'],
   'ZSCAN HSCAN': ['key', 'cursor'],
   SCAN: ['cursor'],
@@ -86,6 +90,8 @@ export function rebuildCommand(
         return words.map((word) => policy.field(word, '', key)[0]);
       case 'number':
         return [rebuildBound(args[at]!, key, policy)];
+      case 'increment':
+        return [keepsDigits(args[at]!, policy) ? args[at]! : rebuildBound(args[at]!, key, policy)];
       case 'options':
         return rebuildOptions(words, content, policy);
       case 'pattern':
@@ -93,7 +99,9 @@ export function rebuildCommand(
       case 'cursor':
         return ['0'];
       case 'written':
-        return writtenWords(content);
+        return content.kind === 'scored'
+          ? rebuildEntries([verb, ...args], content.entries, policy)
+          : writtenWords(content);
       default:
         return [REMOVED];
     }
@@ -119,8 +127,20 @@ function rebuildOptions(words: readonly string[], content: Content, policy: Poli
   return content.kind === 'scored' && !options.includes('WITHSCORES') ? [...options, 'WITHSCORES'] : options;
 }
 
+/** Whether a score is copied as typed, to show the digits that Redis rounds away. A redacted copy drops them. */
+const keepsDigits = (score: string, policy: Policy): boolean => isRounded(score) && policy.text(score) === score;
+
+/** Writes the options and entries of a `ZADD`. */
+function rebuildEntries(command: readonly string[], entries: readonly ScoredMember[], policy: Policy): string[] {
+  const typed = scoreArguments(command);
+  const words = entries.flatMap(({ member, score }, at) => {
+    const [text = ''] = typed.entries[at] ?? [];
+    return [keepsDigits(text, policy) ? text : formatScore(score), member];
+  });
+  return [...typed.options, ...words];
+}
+
 function writtenWords(content: Content): readonly string[] {
-  if (content.kind === 'scored') return content.entries.flatMap(({ member, score }) => [formatScore(score), member]);
   if (content.kind === 'fields') return [...content.fields].flat();
   return content.kind === 'value' ? [content.value] : [];
 }

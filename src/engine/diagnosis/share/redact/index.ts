@@ -120,7 +120,8 @@ function redactOptions(json: string): string {
 
 function isRelevant({ command, content }: PastedReply, keys: KeyRedactor): boolean {
   if (content.kind === 'error') return true;
-  if (command) return /^(?:TIME|KEYS|SCAN)$/i.test(command[0]!) || command.slice(1).some((word) => keys.isKnown(word));
+  if (command)
+    return /^(?:TIME|EXEC|KEYS|SCAN)$/i.test(command[0]!) || command.slice(1).some((word) => keys.isKnown(word));
   if (content.kind !== 'value') return true;
   // A small number on its own could be anything, such as a PIN.
   const number = numberOf(content) ?? 0;
