@@ -43,6 +43,26 @@ async function type({ command }: Parts, ...lines: string[]): Promise<void> {
 
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
 
+test('offers to wrap a Lua script in EVAL', async ({ page }) => {
+  const { command, transcript } = await open(page);
+  await command.fill('local size = redis.call("ZCARD", KEYS[1])\nreturn size + 7');
+  await press(page, 'Run');
+  await expect(page.getByRole('alert')).toContainText('Lua script');
+  await press(page, 'Wrap it in EVAL');
+  await expect(command).toBeFocused();
+  await expect(command).toHaveValue(/" 1 key1$/);
+  await command.press('Enter');
+  await expect(transcript).toContainText('(integer) 7');
+});
+
+test('explains a rounded score and links to its note', async ({ page }) => {
+  const parts = await open(page);
+  await type(parts, 'ZADD ranking 9100000000000001 kim');
+  await expect(parts.spoken).toContainText('Redis rounds the score 9100000000000001 to 9100000000000000.');
+  await expect(parts.transcript.getByRole('link')).toHaveAttribute('href', '/field-notes/rounded-scores/');
+  await expect(parts.keys).not.toContainText('due');
+});
+
 test('a command is answered, drawn and spoken', { tag: '@quick' }, async ({ page }) => {
   const parts = await open(page);
   await expect(parts.spoken).toBeEmpty();

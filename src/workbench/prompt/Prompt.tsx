@@ -1,10 +1,13 @@
 import { useEffect, useId, useRef, useState, type ClipboardEvent, type KeyboardEvent, type ReactNode } from 'react';
+import { flushSync } from 'react-dom';
+import { withBase } from '#lib/base-path.ts';
 import { Button, Field } from '#ui/controls/index.ts';
 import { useHydrated } from '#ui/use-page.ts';
 import { commonBeginning, complete } from './complete.ts';
 import { EarlierCommands, MAX_CHARS } from './earlier-commands.ts';
 import { COMMANDS, heading } from './help.ts';
 import { readLines } from './lines.ts';
+import type { Refusal } from './refusals.ts';
 import type { CliSession } from './session.ts';
 import type { Shown } from './simulation.ts';
 
@@ -24,6 +27,11 @@ interface PromptProps {
   readonly topic?: string;
 }
 
+/** Scrolls to a problem, which a long paste can push below the fold. */
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
+}
+
 /** Where commands are typed. */
 export function Prompt(props: PromptProps): ReactNode {
   const { session, view, prepare, prepareScripts, isSlow = false, stop, topic = 'ZADD' } = props;
@@ -31,7 +39,7 @@ export function Prompt(props: PromptProps): ReactNode {
   const hintId = useId();
   const field = useRef<HTMLTextAreaElement>(null);
   const [draft, setDraft] = useState('');
-  const [problem, setProblem] = useState('');
+  const [{ problem, correction, lesson }, setProblem] = useState<Partial<Refusal>>({});
   const [earlier] = useState(() => new EarlierCommands(session));
   /** Whether the next Tab leaves the field, as it does everywhere else. */
   const [tabLeaves, setTabLeaves] = useState(false);
@@ -50,19 +58,27 @@ export function Prompt(props: PromptProps): ReactNode {
   function change(text: string): void {
     setDraft(text);
     earlier.leave();
-    setProblem('');
+    setProblem({});
     setTabLeaves(false);
     setSpoken('');
     if (/^\s*(?:eval|script)/i.test(text)) prepareScripts?.();
   }
 
   function run(text: string): void {
-    const { commands, problem: unread = '', rest } = readLines(text);
+    const { commands, rest, ...unread } = readLines(text);
     change(rest);
     setProblem(unread);
     if (commands.length === 0) return;
     earlier.add(commands);
     session.run(commands);
+  }
+
+  function correct({ text, hint }: NonNullable<Refusal['correction']>): void {
+    flushSync(() => change(text));
+    setProblem({ problem: hint });
+    field.current?.focus();
+    // A script’s keys and arguments are at the end.
+    field.current?.scrollTo({ top: field.current.scrollHeight });
   }
 
   function paste(event: ClipboardEvent<HTMLTextAreaElement>): void {
@@ -77,7 +93,7 @@ export function Prompt(props: PromptProps): ReactNode {
     const text = earlier.move(steps, draft);
     if (text === undefined) return;
     setDraft(text);
-    setProblem('');
+    setProblem({});
   }
 
   function take(candidate: string): void {
@@ -131,6 +147,14 @@ export function Prompt(props: PromptProps): ReactNode {
       <Button main onClick={() => run(draft)}>
         Run
       </Button>
+      {problem && (
+        <div className="prompt-problem" key={problem} ref={reveal}>
+          <p className="figure-note" role="alert">
+            {problem} {lesson && <a href={withBase(lesson)}>More on this</a>}
+          </p>
+          {correction && <Button onClick={() => correct(correction)}>{correction.label}</Button>}
+        </div>
+      )}
       <p id={hintId} className="control-label prompt-hint">
         {named ? (
           <code>{heading(named)}</code>
@@ -155,11 +179,6 @@ export function Prompt(props: PromptProps): ReactNode {
       <p className="visually-hidden" role="status">
         {isSlow ? 'Still running. Press Stop to cancel.' : spoken}
       </p>
-      {problem && (
-        <p className="figure-note" role="alert">
-          {problem}
-        </p>
-      )}
     </div>
   );
 }

@@ -1,5 +1,7 @@
 import { memo, useEffect, useRef, type ReactNode } from 'react';
 import { Button } from '#ui/controls/index.ts';
+import { Prose } from '#ui/Prose.tsx';
+import { withBase } from '#lib/base-path.ts';
 import { timeInFull } from '#lib/words.ts';
 import type { CommandLine, Line } from './cli.ts';
 import { outputOf } from './session.ts';
@@ -69,6 +71,12 @@ const LineOf = memo(function LineOf({ line, at, isLast, onStep, renderReply }: L
         {line.kind === 'command' && renderReply ? renderReply(line) : outputOf(line)}
       </output>
       {line.kind === 'command' && line.remark && <p className="transcript-note"># {line.remark}</p>}
+      {line.kind === 'command' && line.pitfall && (
+        <p className="transcript-pitfall">
+          <Prose text={`${line.pitfall.title} ${line.pitfall.why} ${line.pitfall.fix}`} />{' '}
+          <a href={withBase(line.pitfall.lesson)}>More on this</a>
+        </p>
+      )}
       {line.kind === 'command' && line.hasScript && onStep && (
         <Button onClick={() => onStep(at)}>Step through the script</Button>
       )}

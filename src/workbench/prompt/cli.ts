@@ -1,3 +1,4 @@
+import { ABORTED_EXEC, type Pitfall } from '#engine/diagnosis/index.ts';
 import { DEFAULT_SETTINGS } from '#engine/runtime/index.ts';
 import type { Scripting, Trace } from '#engine/lua/index.ts';
 import {
@@ -20,6 +21,7 @@ import {
 } from '#engine/redis/index.ts';
 import { rebuild, type Action } from '#engine/replay/index.ts';
 import type { TableEntry } from './help.ts';
+import { findPitfall } from './pitfalls.ts';
 import { shorten } from './text.ts';
 
 /** Where the clock of a playground starts, in Unix ms: as the clocks of the lessons' figures do. */
@@ -50,6 +52,8 @@ export interface CommandLine {
   readonly output: string;
   /** What is different here from a real server, one with other clients. */
   readonly remark: string | undefined;
+  /** What may surprise the reader, although a real server does the same. */
+  readonly pitfall?: Pitfall | undefined;
   /** Whether a script ran, just one, which can be stepped through. */
   readonly hasScript: boolean;
 }
@@ -142,13 +146,17 @@ export class Cli {
       const topic = rest.map(toText);
       return { kind: 'help', command, topic, entry: this.tableEntry(topic[0] ?? '') };
     }
+    const expected = findPitfall(words, this.queued ? undefined : this.redis.db);
     const ask = (): Answer => this.#ask(words);
     const { result, traces } = this.#scripting?.record(ask) ?? { result: ask(), traces: [] };
     this.trace = traces.length === 1 ? traces[0] : undefined;
     const { reply, remark } = result;
     const output = reply === undefined ? CLOSED : (this.#format?.(words, reply) ?? print(words, reply));
     const hasScript = (this.trace?.steps.length ?? 0) > 0;
-    return { kind: 'command', command, output, remark, hasScript };
+    const isAborted = reply === null && /^exec$/i.test(name);
+    const isApplied = reply !== null && !(reply instanceof ErrorReply);
+    const pitfall = isAborted ? ABORTED_EXEC : isApplied ? expected : undefined;
+    return { kind: 'command', command, output, remark, pitfall, hasScript };
   }
 
   #ask(words: readonly string[]): Answer {

@@ -1,8 +1,9 @@
-import { grouped, typedLine } from '#engine/redis/index.ts';
-import { pastedLines, type PastedLine } from './pasted-lines.ts';
+import { grouped } from '#engine/redis/index.ts';
+import { pastedLines } from './pasted-lines.ts';
+import { refuseCommands, refuseLua, type Refusal } from './refusals.ts';
 
 /** What was typed or pasted, as commands. */
-export interface Typed {
+export interface Typed extends Partial<Refusal> {
   /** The words of each command, as byte strings. */
   readonly commands: readonly (readonly string[])[];
   /** Why what comes after them was not read. */
@@ -24,22 +25,27 @@ const MAX_REST = 20_000;
  * terminal the commands are read, and the replies are not.
  */
 export function readLines(text: string): Typed {
-  const beginning = text.slice(0, MAX_CHARS).split(/\r?\n/, MAX_LINES + 1);
+  const unix = text.replaceAll(/\r{1,3}\n|\r/g, '\n');
+  const beginning = unix.slice(0, MAX_CHARS).split('\n', MAX_LINES + 1);
   // The last line is one too many, or its end is missing.
-  if (beginning.length > MAX_LINES || text.length > MAX_CHARS) beginning.pop();
+  if (beginning.length > MAX_LINES || unix.length > MAX_CHARS) beginning.pop();
   const lines = pastedLines(beginning);
+  const refusal = refuseLua(text) ?? refuseCommands(lines, beginning);
+  if (refusal)
+    return {
+      ...refusal,
+      problem: `Nothing was run. ${refusal.problem}`,
+      commands: [],
+      rest: text.length <= MAX_CHARS ? text : '',
+    };
   const commands: (readonly string[])[] = [];
-  for (let at = 0; at < lines.length;) {
-    const end = endOfCommand(lines, at);
-    const following = lines.slice(at + 1, end).map((line) => line.text);
-    const { words } = typedLine([lines[at]?.command, ...following].join('\n').trim());
-    if (!words && !isRefused(lines, at)) return { commands, ...unread(lines, at) };
-    if (words && words.length > 0) commands.push(words);
-    at = end;
+  for (const line of lines) {
+    if (!line.commands) return { commands, ...unread(beginning, line.first) };
+    commands.push(...line.commands.filter((words) => words.length > 0));
   }
-  const left = countLines(text) - beginning.length;
+  const left = countLines(unix) - beginning.length;
   if (left <= 0) {
-    const isNothing = commands.length === 0 && lines.some((line) => line.command === '' && line.text.trim() !== '');
+    const isNothing = commands.length === 0 && beginning.some((line) => /^\s*[^\s#]/.test(line));
     return { commands, ...(isNothing && { problem: NO_COMMAND }), rest: isNothing ? mendable(text) : '' };
   }
   const taken = commands.length === 1 ? '1 command' : `${grouped(commands.length)} commands`;
@@ -50,48 +56,9 @@ export function readLines(text: string): Typed {
   };
 }
 
-/** The line after a command that begins on a line: it goes on while a quote is open, up to the next prompt. */
-function endOfCommand(lines: readonly PastedLine[], first: number): number {
-  let quote = openQuote(lines[first]?.command ?? '', '');
-  for (let end = first + 1; end <= lines.length; end += 1) {
-    if (quote === '') return end;
-    const next = lines[end];
-    if (!next || next.isPrompt) break;
-    quote = openQuote(next.text, quote);
-  }
-  return first + 1;
-}
-
-/** Which quote is open at the end of a line, if any. @param quote the one that is open at its beginning */
-function openQuote(line: string, quote: string): string {
-  let open = quote;
-  for (let at = 0; at < line.length; at += 1) {
-    const char = line[at];
-    if (open === '') {
-      if (char === '#' && isComment(line, at)) return '';
-      if (char === '"' || char === "'") open = char;
-    } else if (char === '\\' && (open === '"' || line[at + 1] === "'")) at += 1;
-    else if (char === open) open = '';
-  }
-  return open;
-}
-
-/** Whether a comment begins at a `#`, as `typedLine` has it. */
-function isComment(line: string, at: number): boolean {
-  return line.slice(0, at).trim() === '' || /^\s#(?:\s|$)/.test(line.slice(at - 1, at + 2));
-}
-
-/** Whether redis-cli itself has said that the quotes do not match. */
-function isRefused(lines: readonly PastedLine[], at: number): boolean {
-  return lines[at]!.isPrompt && (lines[at + 1]?.text.startsWith('Invalid argument(s)') ?? false);
-}
-
-function unread(lines: readonly PastedLine[], at: number): Pick<Typed, 'problem' | 'rest'> {
-  const problem = `Line ${lines[at]!.number}: a closing quote is missing, or needs a space after it.`;
-  const rest = lines
-    .slice(at)
-    .map(({ text }) => text)
-    .join('\n');
+function unread(lines: readonly string[], at: number): Pick<Typed, 'problem' | 'rest'> {
+  const problem = `Line ${at + 1}: a closing quote is missing, or needs a space after it.`;
+  const rest = lines.slice(at).join('\n');
   if (mendable(rest) !== '') return { problem, rest };
   return { problem: `${problem} That line and everything after it were skipped.`, rest: '' };
 }

@@ -1,119 +1,131 @@
-import { monitoredText } from '#engine/redis/index.ts';
-import { COMMANDS } from './help.ts';
+import {
+  findEchoedText,
+  shellWords,
+  splitPrompt,
+  startsWithCommand,
+  type PromptedLine,
+} from '#engine/diagnosis/index.ts';
+import { monitoredText, typedLine } from '#engine/redis/index.ts';
+import { readShellCalls, type ShellCalls } from './shell-calls.ts';
 
-/** A line of a text that was typed or pasted. */
-export interface PastedLine {
-  /** The line, without the marks of a quotation. */
+/** A line with commands on it, together with the lines that continue it. */
+export interface PastedLine extends ShellCalls {
+  /** The index of its first line, and of the line after its last. */
+  readonly first: number;
+  readonly end: number;
+  /** Undefined if it has no prompt. */
+  readonly prompt: string | undefined;
+  /** What follows the prompt. */
   readonly text: string;
-  /** The command that begins on it; empty where none does. */
-  readonly command: string;
-  /** Whether a prompt is before the command. */
-  readonly isPrompt: boolean;
-  /** Where it begins in what was pasted, counted from 1. */
-  readonly number: number;
 }
 
-/** How redis-cli and valkey-cli begin a line: `127.0.0.1:6379>`, `redis>`, `[::1]:6379[2](TX)>`, `redis /tmp/redis.sock>`. */
-const PROMPT =
-  /^\s*(?:(?:redis|valkey)\s+)?(?:(?:[\w.-]+|\[[\w:.%]+\]):\d+|(?:redis|valkey)(?:-cli)?(?:\s+\/[^\s>]*)?|not connected)(?:\[\d+\])?(?:\([\w ]+\))*>/;
 /** As MONITOR shows it. What the script does follows in lines of its own. */
 const SCRIPT_CALL = /^"(?:eval|evalsha|fcall)(?:_ro)?"/i;
-/** How documents write it, and how a mail marks what it quotes. */
-const MARK = /^\s*> ?/;
-/** `$ redis-cli`, `root@3f2a:/data# valkey-cli`, `docker exec -it some-redis redis-cli`; without a shell's prompt, too. */
-const SHELL =
-  /^\s*(?:(?:[$%]|(?!#)\S*[@~:][^$#%]*[$#%]|sudo|docker|podman|kubectl)\s+(?:\S+\s+)*?)?(?:\S*\/)?(?:redis|valkey)-cli(?=\s|$)/;
-/** What is between `;`, `&&` and `||`, outside quotes. */
-const SHELL_PART = /(?:[^"'\\;&|]+|\\.?|"(?:\\.|[^"\\])*(?:"|$)|'[^']*(?:'|$)|(?<!&)&(?!&)|(?<!\|)\|(?!\|))+/g;
-/** Prompts are short; a line may have a million characters. */
-const MAX_PROMPT = 300;
-
+/** How an email or Markdown marks a quotation. */
+const MARK = /^\s*>+ ?/;
+/** Blank lines, comments and Markdown fences. */
+const SKIPPED = /^\s*(?:$|#|\/\/|--\s|```|~~~)/;
 /** How redis-cli begins to print a reply. */
 const REPLY =
   /^\s*(?:\((?:integer|nil|error|double|true|false|empty [a-z ]+|\d+\.\d+s)\)|"(?:\\.|[^"\\])*"(?:…|\s*$)|\d+[)#~] |(?:OK|QUEUED|PONG)\s*$|Invalid argument\(s\)|Error: )/;
 /** What redis-cli does without asking a server, and what ends its input in a shell. */
 const OWN_COMMAND = /^\s*(?:exit|clear|connect|restart|EOF|:\w+)(?:\s|$)/i;
 
-/** Options of redis-cli that take a word, and those with which it runs no command. */
-const OPTION_WITH_WORD = /^-(?:[hpsaunrid]|-(?:user|pass|sni|cacert|cacertdir|cert|key|tls-ciphers|tls-ciphersuites))$/;
-const MODE = /^--(?:eval|scan|pipe|stat|rdb|cluster|ldb|bigkeys|memkeys|hotkeys|latency|replica|help|version)/;
-/** What a shell takes for itself: a pipe, a file, a second command. Group 1 is what is before it. */
-const SHELL_SYNTAX = /^((?:"(?:\\.|[^"\\])*"|'[^']*'|[^"'])*?)\s(?:[|<>;&]|2>).*$/;
-
 /**
- * Tells the commands of a text from what is not to be run. With prompts the text is what a terminal has shown: commands are
- * behind them, and the other lines are replies. Without them every line is a command that does not look like a reply to one.
+ * Finds the lines that hold commands, and stops after the first whose quotes don’t match. If the text has prompts, the
+ * lines without one are replies. Otherwise every line is a command unless it looks like a reply to one.
  */
-export function pastedLines(lines: readonly string[]): PastedLine[] {
-  const filled = lines.filter((line) => line.trim() !== '');
-  const isQuotation = filled.every((line) => MARK.test(line));
-  const texts = shellCalls(isQuotation ? lines.map((line) => line.replace(MARK, '')) : lines);
-
-  const opener = filled.find((line) => !line.trimStart().startsWith('#')) ?? '';
-  const takesMarks = !texts.some(({ text }) => isAt(PROMPT, text)) && (isAt(MARK, opener) || isAt(SHELL, opener));
-  const commands = texts.map(({ text }) => behindPrompt(text, takesMarks));
-  const first = commands.findIndex(Boolean);
-  // This site's own prompts are not copied with its lines.
-  const mayBeReplies = isQuotation || isCommand(opener) || commands.some((command) => command !== undefined);
-
-  function isReply(text: string, at: number): boolean {
-    if (first === -1) return mayBeReplies && REPLY.test(text);
-    // Who selects a transcript easily misses the first prompt.
-    return at > first || !isCommand(text);
-  }
-  return texts.map(({ text, number }, at) => {
-    const behind = commands[at];
-    const command = behind ?? (isReply(text, at) ? '' : text);
-    return { text, number, command: OWN_COMMAND.test(command) ? '' : command, isPrompt: behind !== undefined };
-  });
-}
-
-const isCommand = (text: string): boolean => COMMANDS.has(/\S+/.exec(text)?.[0].toUpperCase() ?? '');
-
-/** A line for each call of redis-cli: a shell’s line may go on behind a `\`, or hold several, joined by `&&`. */
-function shellCalls(lines: readonly string[]): Pick<PastedLine, 'text' | 'number'>[] {
-  const texts: Pick<PastedLine, 'text' | 'number'>[] = [];
+export function pastedLines(pasted: readonly string[]): PastedLine[] {
+  const isQuotation = pasted.every((line) => line.trim() === '' || MARK.test(line));
+  const lines = isQuotation ? pasted.map((line) => line.replace(MARK, '')) : pasted;
+  const prompts = new Set<string>();
+  let found: PastedLine[] = [];
+  let mayBeReply = isQuotation;
   for (let at = 0; at < lines.length; at += 1) {
-    const number = at + 1;
-    if (!isAt(SHELL, lines[at]!)) {
-      texts.push({ text: lines[at]!, number });
-      continue;
+    const text = lines[at]!;
+    // A root shell’s prompt looks like a comment, but has a reply below it.
+    const isRootPrompt = /^# \w+-cli /.test(text) && REPLY.test(lines[at + 1] ?? '');
+    if ((SKIPPED.test(text) && !isRootPrompt) || (mayBeReply && REPLY.test(text))) continue;
+    const split = findPrompt(text, prompts);
+    if (split ? lines[at + 1]?.startsWith('Invalid argument(s)') : prompts.size > 0) continue;
+    const isCommand = split !== undefined || startsWithCommand(text);
+    const line = readLine(lines, at, split, isCommand ? endOfCommand(lines, at, split) : at + 1);
+    if (split && (line.commands?.[0]?.length ?? 1) > 0) {
+      // A selection often misses the first prompt, so earlier commands are kept.
+      if (prompts.size === 0) found = found.filter((earlier) => earlier.refusal ?? startsWithCommand(earlier.text));
+      prompts.add(split.prompt);
     }
-    const parts = [lines[at]!];
-    while (parts.at(-1)!.endsWith('\\') && at + 1 < lines.length) {
-      at += 1;
-      parts.push(lines[at]!);
-    }
-    const commands = parts.join('\n').replaceAll('\\\n', '').match(SHELL_PART) ?? [];
-    const calls = commands.map((command) => (isAt(SHELL, command) ? command : `$ ${command}`));
-    for (const text of calls) if (isAt(SHELL, text)) texts.push({ text, number });
+    found.push(line);
+    if (isCommand && !line.commands) break;
+    mayBeReply ||= isCommand;
+    at = line.end - 1;
   }
-  return texts;
+  return found;
 }
 
-function isAt(prompt: RegExp, text: string): boolean {
-  return prompt.test(text.slice(0, MAX_PROMPT));
-}
-
-/** The command behind a line's prompt, empty where there is none; undefined where there is no prompt. */
-function behindPrompt(text: string, takesMarks: boolean): string | undefined {
+/** Splits a line after its prompt. One that any program could show counts only if it is among the `known` prompts. */
+function findPrompt(text: string, known: ReadonlySet<string>): PromptedLine | undefined {
   const monitored = monitoredText(text);
-  if (monitored !== undefined) return SCRIPT_CALL.test(monitored) ? '' : monitored;
-  const beginning = text.slice(0, MAX_PROMPT);
-  const shell = SHELL.exec(beginning)?.[0];
-  if (shell !== undefined) return shellCommand(text.slice(shell.length));
-  const prompt = (PROMPT.exec(beginning) ?? (takesMarks ? MARK.exec(beginning) : null))?.[0];
-  return prompt === undefined ? undefined : text.slice(prompt.length);
+  if (monitored !== undefined) return { kind: 'redis', prompt: '', rest: SCRIPT_CALL.test(monitored) ? '' : monitored };
+  const split = splitPrompt(text);
+  switch (split?.kind) {
+    case 'other':
+      return known.has(split.prompt) ? split : undefined;
+    case 'shell':
+      return startsWithCommand(split.rest) && !/^(?:echo|time|sort) /.test(split.rest) ? split : { ...split, rest: '' };
+    case 'call': {
+      // “I ran redis-cli and got this” only mentions the program.
+      const isProse =
+        /^(?:\w+ ){2,}`?$/.test(split.prompt) && /^`? [a-z]/.test(split.rest) && !startsWithCommand(split.rest);
+      return isProse ? { ...split, rest: '' } : split;
+    }
+    default:
+      return split;
+  }
 }
 
-/** The Redis command that a shell's line has redis-cli run, if any. @param text what comes after `redis-cli` */
-function shellCommand(text: string): string {
-  let rest = (SHELL_SYNTAX.exec(text)?.[1] ?? text).trimStart();
-  for (;;) {
-    const option = /^-\S*/.exec(rest)?.[0];
-    if (option === undefined) return rest;
-    if (MODE.test(option)) return '';
-    rest = rest.slice(option.length).trimStart();
-    if (OPTION_WITH_WORD.test(option)) rest = rest.replace(/^(?:"(?:\\.|[^"\\])*"|'[^']*'|\S)+\s*/, '');
+function readLine(lines: readonly string[], first: number, split: PromptedLine | undefined, end: number): PastedLine {
+  const text = [split?.rest ?? lines[first]!, ...lines.slice(first + 1, end)].join('\n');
+  const line = { first, end, prompt: split?.prompt, text };
+  const echoed = split?.kind === 'call' ? findEchoedText(split.prompt) : undefined;
+  if (split?.kind === 'call') {
+    const calls = readShellCalls(text);
+    if (echoed === undefined || calls.commands?.[0]?.length !== 0) return { ...line, ...calls };
   }
+  const command = echoed === undefined ? text.trim() : shellWords(echoed).words.join(' ');
+  const { words } = typedLine(OWN_COMMAND.test(command) ? '' : command);
+  return { ...line, commands: words && [words] };
+}
+
+/** Returns the index of the line after a command, which continues while a quote is open or after a shell’s `\`. */
+function endOfCommand(lines: readonly string[], first: number, split: PromptedLine | undefined): number {
+  let quote = openQuote(split?.rest ?? lines[first]!, '');
+  let end = first + 1;
+  const isContinued = (line: string): boolean => split?.kind === 'call' && line.endsWith('\\');
+  while (quote !== '' || isContinued(lines[end - 1]!)) {
+    const next = lines[end];
+    if (next === undefined || (split && splitPrompt(next)?.prompt === split.prompt)) return first + 1;
+    quote = openQuote(next, quote);
+    end += 1;
+  }
+  return end;
+}
+
+/** Which quote is open at the end of a line, if any. @param quote the one that is open at its beginning */
+function openQuote(line: string, quote: string): string {
+  let open = quote;
+  for (let at = 0; at < line.length; at += 1) {
+    const char = line[at];
+    if (open === '') {
+      if (char === '#' && isComment(line, at)) return '';
+      if ((char === '"' || char === "'") && line[at - 1] !== '\\') open = char;
+    } else if (char === '\\' && (open === '"' || line[at + 1] === "'")) at += 1;
+    else if (char === open) open = '';
+  }
+  return open;
+}
+
+/** Whether a comment begins at a `#`, as `typedLine` has it. */
+function isComment(line: string, at: number): boolean {
+  return line.slice(0, at).trim() === '' || /^\s#(?:\s|$)/.test(line.slice(at - 1, at + 2));
 }

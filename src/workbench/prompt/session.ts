@@ -54,6 +54,7 @@ function sentenceOn(line: Line | undefined, count: number): string {
   if (!line) return 'No commands yet.';
   if (line.kind === 'at') return `The server time is ${timeInFull(line.now)}.`;
   if (line.kind === 'note') return line.text;
-  const spoken = `${oneLine(line.command)}: ${oneLine(outputOf(line))}`;
+  const pitfall = line.kind === 'command' && line.pitfall ? `. ${line.pitfall.title.replaceAll('`', '')}` : '';
+  const spoken = `${oneLine(line.command)}: ${oneLine(outputOf(line))}${pitfall}`;
   return count > 1 ? `Ran ${count} commands. The last was ${spoken}` : spoken;
 }
