@@ -1,8 +1,8 @@
 /** `npm run bench:build`: times the check of our solution to each step of "Build a queue", in the built page. */
+import { STEP_NAMES } from '#engine/checker/index.ts';
 import { inBrowser } from './in-browser.ts';
 
 const RUNS = 3;
-const STEPS = ['run-later', 'two-workers', 'sleep', 'priority', 'fifo', 'crashes'];
 
 /** Runs in the page. Resolves to the ms from the click to the verdict. */
 function clickAndTime(button: HTMLElement): Promise<number> {
@@ -19,7 +19,7 @@ function clickAndTime(button: HTMLElement): Promise<number> {
 }
 
 await inBrowser('/build/', async (page) => {
-  for (const [index, name] of STEPS.entries()) {
+  for (const [index, name] of STEP_NAMES.entries()) {
     await page.getByRole('navigation', { name: 'Steps' }).getByRole('button').nth(index).click();
     await page.getByLabel('Open a file').setInputFiles(`src/practice/build/steps/${name}/solution.js`);
     const check = page.getByRole('button', { name: 'Check', exact: true, disabled: false });

@@ -42,7 +42,7 @@ test(
     const diagram = replay.getByRole('group', { name: 'Sequence diagram' });
     await moment.press('Home');
     await expect(diagram.getByRole('listitem')).toHaveCount(1);
-    await expect(result.getByRole('group', { name: 'Your keys' })).toContainText('invoice');
+    await expect(replay.getByRole('group', { name: 'Your keys' })).toContainText('invoice');
     await diagram.getByText("add('invoice'").click();
     await expect(diagram.getByText(/^ZADD delayed/)).toBeVisible();
     await moment.press('ArrowRight');

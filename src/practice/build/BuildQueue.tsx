@@ -68,11 +68,14 @@ export function BuildQueue({ stills, children }: BuildQueueProps): ReactNode {
   const { failure, stepsPassed } = run.result ?? {};
   // A file that cannot be loaded has nothing to play.
   const playedStep = failure ? failure.replay && failure.step : stepsPassed;
+  const hasFailed = isForThisStep && (failure !== undefined || run.state === 'error');
   const scene =
     isForThisStep && playedStep ? (
       <ReaderScene file={run.input!.file} step={playedStep} replay={failure?.replay} />
     ) : (
-      <div data-stills={current}>{stills}</div>
+      <div hidden={hasFailed} style={{ [`--still-${current}`]: 'block' }}>
+        {stills}
+      </div>
     );
   return (
     <div className="build not-content" data-steps-passed={isStale ? undefined : countStepsPassed(run)}>

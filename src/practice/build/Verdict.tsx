@@ -117,13 +117,15 @@ function Status({ run: { state, input, progress, errors, result } }: { readonly 
   const scenarios = checks.flatMap((check) => check.scenarios);
   const orders = describeOrders(scenarios);
   const isComplete = scenarios.every((scenario) => scenario.isComplete);
-  const steps = stepsPassed === STEPS.length ? 'All six steps pass' : `Step ${stepsPassed} passes`;
+  const steps = stepsPassed === STEPS.length ? `All ${STEPS.length} steps pass` : `Step ${stepsPassed} passes`;
   return (
     <>
       <Headline passed text={isComplete ? `${steps}.` : `${steps}, as far as we could search.`} />
       <p className="build-context">
         We tried {scenarios.length} cases
-        {orders && `. In the races${stepsPassed === STEPS.length ? ' and crashes' : ''}, we covered ${orders}`}.
+        {orders &&
+          `. In the races${STEPS.slice(0, stepsPassed).some(({ hasCrashes }) => hasCrashes) ? ' and crashes' : ''}, we covered ${orders}`}
+        .
         {!isComplete &&
           ' We leave out some orders when a worker retries, sleeps, uses random values or sends many commands.'}
       </p>

@@ -1,6 +1,7 @@
 /** One small workload for each step. None may ask for more than its step does. */
 import { LEASE } from '../queue/ledger.ts';
 import { WORKER_A, WORKER_B } from '../queue/queue-driver.ts';
+import type { StepName } from '../queue/steps.ts';
 import type { DemoDriver } from './demo-driver.ts';
 
 const DELAYED = { report: { delay: 9000 }, email: { delay: 3000 }, invoice: { delay: 6000 } };
@@ -50,4 +51,11 @@ async function crashes(queue: DemoDriver): Promise<void> {
   await queue.repeat(LEASE + 3000, () => queue.take([WORKER_B]));
 }
 
-export const WORKLOADS = [runLater, twoWorkers, sleep, priority, fifo, crashes] as const;
+export const WORKLOADS: Readonly<Record<StepName, (queue: DemoDriver) => Promise<void>>> = {
+  'run-later': runLater,
+  'two-workers': twoWorkers,
+  sleep,
+  priority,
+  fifo,
+  crashes,
+};

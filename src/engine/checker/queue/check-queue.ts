@@ -5,10 +5,11 @@ import { Failure } from '../failure.ts';
 import { follow, search } from '../search.ts';
 import type { Trace } from '../trace/trace.ts';
 import { Trial } from '../trial.ts';
-import { STEP_CHECKS, type Check } from './checks.ts';
+import { findScenario, STEP_CHECKS, type Check } from './checks.ts';
 import { WORKER_A, type Scenario } from './queue-driver.ts';
 import type { CheckRequest, CheckResult, Replay, Report, ReportedFailure } from './report.ts';
 import { catchFailure, recordScenario, runScenario } from './run-scenario.ts';
+import { nameOfStep } from './steps.ts';
 
 type OnProgress = (() => void) | undefined;
 type StepFailure = Omit<ReportedFailure, 'step'>;
@@ -47,7 +48,7 @@ async function checkStep(
   results: CheckResult[],
   onProgress: OnProgress,
 ): Promise<StepFailure | undefined> {
-  const { exports, checks } = STEP_CHECKS[step - 1]!;
+  const { exports, checks } = STEP_CHECKS[nameOfStep(step)];
   const unusable = await catchFailure(runScenario(new Trial(file), requireExports(exports), follow([])));
   if (unusable) {
     const { explanation, line } = unusable.details;
@@ -114,8 +115,7 @@ async function runCheck(
 }
 
 async function replayFailure(file: ProgramFile, replay: Replay, onProgress: OnProgress): Promise<Trace | undefined> {
-  const check = STEP_CHECKS.flatMap(({ checks }) => checks).find(({ title }) => title === replay.check);
-  const scenario = check?.scenarios[replay.scenario];
+  const scenario = findScenario(replay);
   if (!scenario) return undefined;
   const trial = new Trial(file, { onProgress });
   if (await catchFailure(runScenario(trial, scenario, follow(replay.order)))) return undefined;

@@ -1,10 +1,12 @@
 /** What each step of "Build a queue" demands. The page's tasks must state everything that is tested here. */
 import { DAY, HOUR } from '#lib/time.ts';
 import { Failure } from '../failure.ts';
+import { acrossIdleGap, CRASHES, crashRepeatedly } from './endurance.ts';
 import { byArrival, byDueTime, byPriority, LEASE, TOLERANCE, type JobOptions } from './ledger.ts';
-import { PRODUCER, SECOND_PRODUCER, WORKER_A, WORKER_B } from './queue-driver.ts';
+import { IDLE_DAYS, PRODUCER, SECOND_PRODUCER, WORKER_A, WORKER_B } from './queue-driver.ts';
 import type { NewJob, QueueDriver, RaceOptions, Scenario } from './queue-driver.ts';
-import type { CheckResult } from './report.ts';
+import type { CheckResult, Replay } from './report.ts';
+import type { StepName } from './steps.ts';
 import { burst, manyArrivals, mixedJobs } from './workloads.ts';
 
 export interface Check {
@@ -28,16 +30,12 @@ const YEAR = 365 * DAY;
 
 /* oxlint-disable no-await-in-loop -- jobs are added one after another */
 
-async function addAll(queue: QueueDriver, jobs: Jobs): Promise<void> {
-  for (const [id, options] of jobs) await queue.add(id, options);
-}
-
 /** Adds jobs, and takes them once all are due. */
 const drainsInOrder =
   (...jobs: Jobs): Scenario =>
   async (queue) => {
     queue.ledger.rules = [byDueTime, byPriority];
-    await addAll(queue, jobs);
+    await queue.addAll(jobs);
     await queue.waitUntilAllDue();
     await queue.drain();
   };
@@ -70,7 +68,7 @@ const runLater: Check[] = [
       'a job due in 40 ms': arrivesOnTime(40),
       'a job due in 30 days': arrivesOnTime(30 * DAY),
       async 'one job that is due and one that is not'(queue) {
-        await addAll(queue, [
+        await queue.addAll([
           ['later', { delay: 20_000 }],
           ['soon', { delay: 1000 }],
         ]);
@@ -92,12 +90,24 @@ const runLater: Check[] = [
       '120 jobs in shuffled order': burst(120),
     },
   },
+  {
+    title: 'A due job waits until a worker asks',
+    scenarios: acrossIdleGap('jobs', {
+      rules: [],
+      before: [
+        ['report', { delay: 500 }],
+        ['invoice', { delay: 1000 }],
+        ['email', { delay: 0 }],
+      ],
+      after: [['digest', { delay: 40 }]],
+    }),
+  },
 ];
 
 const races =
   (jobs: Jobs, options?: RaceOptions): Scenario =>
   async (queue) => {
-    await addAll(queue, jobs);
+    await queue.addAll(jobs);
     await queue.wait(2000);
     await queue.race(BOTH, options);
     await queue.drain(BOTH);
@@ -156,6 +166,13 @@ const sleep: Check[] = [
         await queue.add('renewal', { delay: 30 * DAY });
         await queue.checkNextDue();
       },
+      async [`a job that is overdue after ${IDLE_DAYS} idle days`](queue) {
+        await queue.add('reminder', { delay: 5000 });
+        await queue.checkNextDue();
+        await queue.idle();
+        await queue.checkNextDue();
+        await queue.drain();
+      },
     },
   },
 ];
@@ -163,10 +180,7 @@ const sleep: Check[] = [
 const skipsUrgentJobs =
   (count: number): Scenario =>
   async (queue) => {
-    await addAll(
-      queue,
-      Array.from({ length: count }, (_, i) => [`alert${i + 1}`, { delay: 20_000, priority: 1 }]),
-    );
+    await queue.addAll(Array.from({ length: count }, (_, i) => [`alert${i + 1}`, { delay: 20_000, priority: 1 }]));
     queue.ledger.rules = [byPriority];
     await queue.add('report', { delay: 1000, priority: 5 });
     await queue.add('backup', { priority: 100 });
@@ -198,7 +212,7 @@ const priority: Check[] = [
       ),
       async 'urgent jobs that arrive between takes'(queue) {
         queue.ledger.rules = [byPriority];
-        await addAll(queue, [
+        await queue.addAll([
           ['backup', { priority: 5 }],
           ['digest', { delay: 10, priority: 5 }],
           ['invoice', { delay: 1000, priority: 2 }],
@@ -234,6 +248,19 @@ const priority: Check[] = [
       ]),
     },
   },
+  {
+    title: 'A waiting job keeps its priority',
+    scenarios: acrossIdleGap('urgent and routine jobs', {
+      rules: [byPriority],
+      before: [
+        ['backup', { delay: 500, priority: 9 }],
+        ['reset', { delay: HOUR, priority: 2 }],
+        ['report', { priority: 8 }],
+        ['email', { priority: 3 }],
+      ],
+      after: [['digest', { priority: 5 }]],
+    }),
+  },
 ];
 
 const keepsArrivalOrder =
@@ -261,7 +288,7 @@ const fifo: Check[] = [
       ),
       async 'jobs that are added between takes, seconds apart'(queue) {
         queue.ledger.rules = [byArrival];
-        await addAll(queue, [['zeta'], ['omega'], ['mid']]);
+        await queue.addAll([['zeta'], ['omega'], ['mid']]);
         await queue.expectJob();
         await queue.expectJob();
         await queue.add('beta');
@@ -270,6 +297,19 @@ const fifo: Check[] = [
         await queue.drain();
       },
       'varied ids, delays and priorities': mixedJobs({ seed: 5, rules: [byDueTime, byPriority, byArrival] }),
+      ...acrossIdleGap('jobs', {
+        rules: [byArrival],
+        before: [['zeta'], ['omega'], ['mid']],
+        after: [['alpha']],
+      }),
+      ...acrossIdleGap('delayed jobs', {
+        rules: [byDueTime],
+        before: [
+          ['zeta', { delay: 500 }],
+          ['omega', { delay: 1000 }],
+        ],
+        after: [['alpha', { delay: 40 }]],
+      }),
     },
   },
   {
@@ -287,7 +327,7 @@ async function takeAndCrash(queue: QueueDriver): Promise<void> {
 const recovers =
   (jobs: Jobs, workers: readonly string[], options: RaceOptions, prepare?: Scenario): Scenario =>
   async (queue) => {
-    await addAll(queue, jobs);
+    await queue.addAll(jobs);
     await queue.wait(2000);
     await prepare?.(queue);
     await queue.race(workers, options);
@@ -336,7 +376,7 @@ const survivesCrashInAdd =
 const survivesRaceWithAdd =
   (waiting: Jobs, ...race: Parameters<QueueDriver['raceAdd']>): Scenario =>
   async (queue) => {
-    await addAll(queue, waiting);
+    await queue.addAll(waiting);
     await queue.waitUntilAllDue();
     queue.ledger.rules = [byPriority];
     await queue.raceAdd(...race);
@@ -382,12 +422,12 @@ const crashes: Check[] = [
         await queue.expectRecovery(WORKER_A);
       },
       async 'a crash while another job is delayed'(queue) {
-        await addAll(queue, [['invoice'], ['reminder', { delay: HOUR }]]);
+        await queue.addAll([['invoice'], ['reminder', { delay: HOUR }]]);
         await takeAndCrash(queue);
         await queue.expectRecovery(WORKER_B);
       },
       async 'two jobs taken 10 s apart'(queue) {
-        await addAll(queue, [['invoice'], ['receipt']]);
+        await queue.addAll([['invoice'], ['receipt']]);
         await takeAndCrash(queue);
         const first = queue.trial.now;
         await queue.wait(10_000);
@@ -402,6 +442,17 @@ const crashes: Check[] = [
         queue.ledger.expireLeases();
         await queue.expectJob([WORKER_B]);
       },
+      async [`a job that crashes ${CRASHES} workers in a row`](queue) {
+        const { id } = await queue.add(...PAYMENT);
+        await crashRepeatedly(queue, id);
+        await expectWholeJob(queue);
+      },
+      async [`no worker for ${IDLE_DAYS} days after the crash`](queue) {
+        await queue.add(...PAYMENT);
+        await takeAndCrash(queue);
+        await queue.idle();
+        await expectWholeJob(queue);
+      },
     },
   },
   {
@@ -409,9 +460,18 @@ const crashes: Check[] = [
     title: 'A returned job keeps its priority',
     scenarios: {
       async 'a crash while other jobs wait'(queue) {
-        await addAll(queue, [PAYMENT, ['digest', { priority: 9 }]]);
+        await queue.addAll([PAYMENT, ['digest', { priority: 9 }]]);
         await queue.waitUntilAllDue();
         await expireLease(queue);
+        await expectWholeJob(queue);
+      },
+      async [`a returned job and a leased one that wait for ${IDLE_DAYS} days`](queue) {
+        await queue.add(...PAYMENT);
+        await expireLease(queue);
+        await queue.addAll([URGENT, ['refund', { priority: 2 }]]);
+        await takeAndCrash(queue);
+        await queue.expectJob([WORKER_B]);
+        await queue.idle();
         await expectWholeJob(queue);
       },
     },
@@ -429,9 +489,11 @@ const crashes: Check[] = [
         await queue.expectNoReturn(WORKER_B);
         await queue.wait(HOUR);
         await queue.take(WORKER_B);
+        await queue.idle();
+        await queue.expectNoReturn(WORKER_B);
       },
       async 'three jobs taken and one finished'(queue) {
-        await addAll(queue, [['invoice'], ['receipt'], ['reminder']]);
+        await queue.addAll([['invoice'], ['receipt'], ['reminder']]);
         await queue.expectJob([WORKER_A], { keeps: true });
         const job = await queue.expectJob([WORKER_A], { keeps: true });
         await queue.expectJob([WORKER_A], { keeps: true });
@@ -485,11 +547,11 @@ const crashes: Check[] = [
       'a crash while finishing a job': survivesCrashInFinish(PAYMENT),
       'a crash while finishing a job that was delayed': survivesCrashInFinish(DELAYED_PAYMENT),
       'a crash while finishing one of several jobs': survivesCrashInFinish(PAYMENT, async (queue) => {
-        await addAll(queue, [REFUND, ['digest', { priority: 9 }]]);
+        await queue.addAll([REFUND, ['digest', { priority: 9 }]]);
         await queue.expectJob([WORKER_A], { keeps: true });
       }),
       async 'a worker that takes a job during `finish()`'(queue) {
-        await addAll(queue, [REFUND, PAYMENT]);
+        await queue.addAll([REFUND, PAYMENT]);
         await queue.waitUntilAllDue();
         await queue.raceFinish(await queue.expectJob([WORKER_A], { keeps: true }));
         await queue.crashAndExpire();
@@ -499,11 +561,17 @@ const crashes: Check[] = [
   },
 ];
 
-export const STEP_CHECKS: readonly StepChecks[] = [
-  { exports: ['add', 'take'], checks: runLater },
-  { exports: [], checks: twoWorkers },
-  { exports: ['nextDue'], checks: sleep },
-  { exports: [], checks: priority },
-  { exports: [], checks: fifo },
-  { exports: ['finish'], checks: crashes },
-];
+export const STEP_CHECKS: Readonly<Record<StepName, StepChecks>> = {
+  'run-later': { exports: ['add', 'take'], checks: runLater },
+  'two-workers': { exports: [], checks: twoWorkers },
+  sleep: { exports: ['nextDue'], checks: sleep },
+  priority: { exports: [], checks: priority },
+  fifo: { exports: [], checks: fifo },
+  crashes: { exports: ['finish'], checks: crashes },
+};
+
+/** Finds the scenario in which a run failed. */
+export function findScenario({ check, scenario }: Replay): Scenario | undefined {
+  const all = Object.values(STEP_CHECKS).flatMap(({ checks }) => checks);
+  return all.find(({ title }) => title === check)?.scenarios[scenario];
+}

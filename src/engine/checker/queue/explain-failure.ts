@@ -4,6 +4,7 @@ import type { Failure } from '../failure.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import { mentions, type Snapshot } from '../trace/snapshot.ts';
 import type { Row, TracedCommand, TracedKey } from '../trace/trace.ts';
+import { LEASE, TOLERANCE } from './ledger.ts';
 import { PRODUCER } from './queue-driver.ts';
 import type { ReportedFailure } from './report.ts';
 
@@ -25,10 +26,12 @@ interface Suspect extends Step {
 /** Adds the likeliest cause and line to a failure, and marks and opens the row that shows the cause. */
 export function explainFailure({ message, details }: Failure, rows: readonly Row[], recorder: Recorder): Explained {
   const last = rows.at(-1);
+  const expiry = findExpiry(rows) ?? findMissedKey(rows, recorder);
   const sentences = [
     last?.kind === 'deadline' ? last.sentence : details.explanation,
     describeOrder(recorder),
     describeAdd(rows, recorder),
+    !expiry && describeMissedKeys(recorder),
   ];
   const explain = (cause?: string): string | undefined => [...sentences, cause].filter(Boolean).join(' ') || undefined;
   const [unawaited] = recorder.unawaited;
@@ -37,7 +40,7 @@ export function explainFailure({ message, details }: Failure, rows: readonly Row
     const hint = `Nothing waited for the reply to ${code(clip(name))} on line ${line}. Is an \`await\` missing?`;
     return { message, explanation: explain(hint), mark: { line, text: 'Not awaited' } };
   }
-  const suspect = last && findSuspect(rows, last);
+  const suspect = expiry ?? (last && findSuspect(rows, last));
   if (suspect) suspect.row.isOpen = true;
   const interrupted = findInterruptedFinish(rows, recorder);
   if (interrupted) {
@@ -45,7 +48,8 @@ export function explainFailure({ message, details }: Failure, rows: readonly Row
     row.isFaulty = true;
     return { message, explanation: [cause, ...sentences].filter(Boolean).join(' '), mark: { line: row.line!, text } };
   }
-  if (details.line) return { message, explanation: explain(), mark: { line: details.line, text: 'Stopped here' } };
+  if (details.line)
+    return { message, explanation: explain(expiry?.cause), mark: { line: details.line, text: 'Stopped here' } };
   if (!suspect) return { message, explanation: explain() };
   const { row, inner, text, cause } = suspect;
   if (cause) (inner ?? row).isFaulty = true;
@@ -68,7 +72,7 @@ function findSuspect(rows: readonly Row[], last: Row): Suspect | undefined {
     const crash = rows.findLast(({ kind, label }) => kind === 'stop' && label === 'crashes');
     const crashed = crash && listCommandsBefore(rows, crash).at(-1);
     const removal = findRemoval(rows);
-    if (!crashed) return findExpiry(rows, last) ?? removal;
+    if (!crashed) return removal;
     // Nothing crashes in the middle of a script, and a later removal is not the crash's fault.
     if (removal && (removal.inner || rows.indexOf(removal.row) > rows.indexOf(crash))) return removal;
     return { ...(removal?.row === crashed && removal), row: crashed, text: `${crashed.actor} crashed after this` };
@@ -139,17 +143,38 @@ const listMoves = (rows: readonly Row[]): (Step & NonNullable<Row['move']>)[] =>
     return move ? [{ ...step, ...move }] : [];
   });
 
-/** The command that set a TTL on a key that then expired with the job in it. */
-function findExpiry(rows: readonly Row[], end: Row): Suspect | undefined {
-  const gone = without(listMoves(rows).at(-1)?.after ?? [], end.places);
+/** Finds the latest command that set a TTL on one of these keys. */
+function findTtlCommand(rows: readonly Row[], keys: readonly string[]): (Suspect & { key: string }) | undefined {
   for (const step of listSteps(rows).toReversed()) {
     const command = textOf(step);
-    const key = gone.find((name) => /^P?(?:EXPIRE|SET)/.test(command) && `${command} `.includes(` ${name} `));
-    if (!key || !step.row.keys.some(({ name, type }) => name === key && type.includes('expires'))) continue;
-    const cause = `It was in ${code(key)} until that key expired, because of ${nameOf(step)}.`;
-    return { ...step, text: 'This TTL ran out', cause };
+    const key = keys.find((name) => /^P?(?:EXPIRE|SET|GETEX)/.test(command) && `${command} `.includes(` ${name} `));
+    if (key && step.row.keys.some(({ name, type }) => name === key && type.includes('expires')))
+      return { ...step, key, text: 'This TTL ran out' };
   }
   return undefined;
+}
+
+/** Finds the TTL of a key that expired with a lost job in it. After a crash, that could be a lease, so it is ignored. */
+function findExpiry(rows: readonly Row[]): Suspect | undefined {
+  const end = rows.at(-1);
+  if (end?.kind !== 'deadline' || rows.some(({ label }) => label === 'crashes')) return undefined;
+  const step = findTtlCommand(rows, without(listMoves(rows).at(-1)?.after ?? [], end.places));
+  return step && { ...step, cause: `It was in ${code(step.key)} until that key expired, because of ${nameOf(step)}.` };
+}
+
+/** Finds the TTL of an expired key that the code still needed, unless it is short enough for a lock or a lease. */
+function findMissedKey(rows: readonly Row[], { expiries }: Recorder): Suspect | undefined {
+  const keys = [...expiries.missed].filter(([, ttl]) => ttl > LEASE + TOLERANCE).map(([key]) => key);
+  const step = findTtlCommand(
+    rows.filter(({ at }) => at <= expiries.idleSince),
+    keys,
+  );
+  return step && { ...step, cause: `While the queue was idle, ${code(step.key)} expired because of ${nameOf(step)}.` };
+}
+
+function describeMissedKeys({ expiries }: Recorder): string | undefined {
+  const keys = [...expiries.missed.keys()].slice(0, 3).map((key) => code(clip(key)));
+  return keys.length > 0 ? `While the queue was idle, ${list(keys)} expired.` : undefined;
 }
 
 /** The command that took the job out of a key, unless its call left the job in another one. */

@@ -62,6 +62,8 @@ export class Ledger {
   readonly unfinished = new Set<Job>();
   /** Jobs whose `add()` has not returned, or whose `finish()` crashed. The queue may hold them, but it need not. */
   readonly #unconfirmed = new Set<Job>();
+  /** Finished jobs that may come back once. */
+  readonly #excused = new Set<Job>();
   #addEvents = 0;
 
   get waiting(): Job[] {
@@ -93,6 +95,11 @@ export class Ledger {
     this.unfinished.delete(job);
   }
 
+  /** Lets each finished job come back once, because a queue may lease its jobs before a step asks for `finish()`. */
+  excuseFinished(): void {
+    for (const job of this.#jobs.values()) if (job.isFinished) this.#excused.add(job);
+  }
+
   /** Records a crash inside `finish()`, after which the job may be gone or come back. */
   abandon(job: Job): void {
     delete job.taken;
@@ -116,6 +123,7 @@ export class Ledger {
   take(value: unknown, { actor, startedAt }: Call, now: number): Job | undefined {
     if (value === null) return undefined;
     const job = this.#find(value);
+    if (this.#excused.delete(job)) return job;
     const { id, taken, dueFrom } = job;
     const details = { jobs: [id] };
     if (now < dueFrom)

@@ -1,4 +1,4 @@
-import { formatDuration } from '#lib/time.ts';
+import { DAY, formatDuration } from '#lib/time.ts';
 import { code } from '#lib/words.ts';
 import type { Actor } from '../actor.ts';
 import { describeValue } from '../describe-error.ts';
@@ -30,6 +30,9 @@ export const SECOND_PRODUCER = 'Producer 2';
 export const WORKER_A = 'Worker A';
 export const WORKER_B = 'Worker B';
 
+/** The length of an idle gap, which outlasts a TTL of a year. */
+export const IDLE_DAYS = 400;
+
 /** When a worker asks again for a job that it should have got, in ms after the first time. */
 const RETRIES = [0, 1, TOLERANCE / 2, TOLERANCE];
 
@@ -50,6 +53,10 @@ export class QueueDriver {
     const job = this.#startAdd(await this.trial.start(producer), [id, options]);
     await this.trial.finishCalls();
     return job;
+  }
+
+  async addAll(jobs: readonly NewJob[]): Promise<void> {
+    for (const [id, options] of jobs) await this.add(id, options);
   }
 
   /** Adds a job, and lets the search crash the producer after any of its commands. */
@@ -83,6 +90,13 @@ export class QueueDriver {
     const time = Math.max(trial.now, ...ledger.waiting.map(({ dueBy }) => dueBy)) + TOLERANCE + 1;
     if (time - trial.now > LEASE) for (const name of [PRODUCER, SECOND_PRODUCER, WORKER_A]) trial.stop(name, 'exits');
     await trial.waitUntil(time);
+  }
+
+  /** Ends every process, and leaves Redis alone for {@link IDLE_DAYS} days. */
+  async idle(): Promise<void> {
+    for (const name of [PRODUCER, SECOND_PRODUCER, WORKER_A, WORKER_B]) this.trial.stop(name, 'exits');
+    await this.wait(IDLE_DAYS * DAY);
+    this.ledger.expireLeases();
   }
 
   /** Crashes the first worker, and waits until its leases must have run out. */

@@ -2,10 +2,11 @@
 import * as v from 'valibot';
 import type { ProgramFile } from '#engine/runtime/index.ts';
 import { traceSchema } from '../trace/trace.ts';
+import { STEP_COUNT } from './steps.ts';
 
 const text = v.pipe(v.string(), v.maxLength(2000));
 const listOf = <T extends v.GenericSchema>(item: T) => v.pipe(v.array(item), v.maxLength(100));
-const step = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(6));
+const step = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(STEP_COUNT));
 
 /** Identifies one run of one scenario. */
 const replay = v.object({ check: text, scenario: text, order: v.array(text), jobs: listOf(text) });

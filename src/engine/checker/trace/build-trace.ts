@@ -63,7 +63,10 @@ export function buildTrace(recorder: Recorder, source: string, end: Snapshot, fa
         describeCall(
           event,
           call,
-          commands.flatMap((command) => [command, ...command.commands]),
+          commands.flatMap((command) => [
+            command,
+            ...command.commands.map((inner) => ({ ...inner, line: inner.line ?? command.line })),
+          ]),
         ),
       ];
     }

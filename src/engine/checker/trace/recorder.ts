@@ -5,6 +5,7 @@ import { clip } from '../describe-error.ts';
 import type { Request } from '../gate.ts';
 import type { Observed } from '../trial-server.ts';
 import type { Trial } from '../trial.ts';
+import { Expiries } from './expiries.ts';
 import { takeSnapshot, type Snapshot } from './snapshot.ts';
 
 export interface CommandEvent extends Observed {
@@ -42,6 +43,7 @@ export class Recorder {
   /** The calls that were in progress during the race. */
   readonly raced = new Set<Call>();
   readonly unawaited = new Set<Unawaited>();
+  readonly expiries = new Expiries();
   readonly jobs: readonly string[];
   /** How many calls came before the first one recorded. */
   readonly skippedCalls: number;
@@ -87,6 +89,7 @@ export class Recorder {
   }
 
   recordCommand(trial: Trial, actor: Actor, request: Request, ran: Observed): void {
+    if (this.isRecording) this.expiries.observe(trial, ran.effects);
     if (!['CLIENT', 'INFO', 'MULTI'].includes(request.name))
       this.#add(trial, actor, { kind: 'command', request, ...ran, states: this.#states });
   }

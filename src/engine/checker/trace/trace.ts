@@ -14,6 +14,8 @@ const key = v.object({
   members: listOf(v.object({ name: text, detail: text, score: v.optional(v.number()), job: v.optional(text) })),
 });
 
+export const keysSchema = listOf(key);
+
 /** The keys that held the followed job before and after a command. Missing if they are the same. */
 const move = v.optional(v.object({ before: listOf(text), after: listOf(text) }));
 
@@ -37,7 +39,7 @@ const row = v.object({
   /** In ms since the start of the run. */
   at: v.number(),
   /** Redis after this row. */
-  keys: listOf(key),
+  keys: keysSchema,
   keyCount: v.number(),
   /** The keys that hold the job that the picture follows. */
   places: listOf(text),

@@ -9,6 +9,7 @@ import { useMemo, type ReactNode } from 'react';
 import { formatTime } from './deliveries.ts';
 import { Jobs, type PartProps } from './Jobs.tsx';
 import { HEIGHT, layOut, sceneryOf } from './layout.ts';
+import { traitsOf } from './traits.ts';
 import './scene.css';
 
 type DrawingProps = Omit<PartProps, 'layout'>;
@@ -39,7 +40,7 @@ function Contents({ story, moment }: DrawingProps): ReactNode {
   const layout = layOut(story, stage);
   const { measures, home, isStretched } = layout;
   const isLine = sceneryOf(story) === 'line';
-  const sleeps = story.events.slice(0, story.step === 3 ? moment.count : 0).flatMap((event) =>
+  const sleeps = story.events.slice(0, traitsOf(story).hasSleeps ? moment.count : 0).flatMap((event) =>
     event.kind === 'nextDue' && event.due !== undefined && event.due > event.at && event.at < story.end
       ? ({
           from: event.at,

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { findEnding, type Delivery } from './deliveries.ts';
 import { sceneryOf, type Layout } from './layout.ts';
 import type { Moment, Story } from './story.ts';
+import { traitsOf } from './traits.ts';
 
 export interface PartProps {
   readonly story: Story;
@@ -14,8 +15,11 @@ export interface PartProps {
 /** Every job that `add()` has stored, and one for each result of `take()`, with the way that it came. */
 export function Jobs({ story, moment, layout: { measures, home, desks } }: PartProps): ReactNode {
   const { jobScale: scale, underside, isNarrow, labelWidth } = measures;
+  const { hasLeases, hasSleeps } = traitsOf(story);
   const events = story.events.slice(0, moment.count);
   const deliveries = story.deliveries.filter(({ index }) => index < moment.count);
+  const isCrowded = isNarrow && story.jobs.length > 4;
+  const missingNote = isCrowded ? 'missed' : 'not taken';
   const isOver = moment === story.moments.at(-1);
   const isTaken = (id: string): boolean => deliveries.some(({ take }) => take.id === id);
   const isMissing = (id = ''): boolean => isOver && story.missing.includes(id);
@@ -45,7 +49,9 @@ export function Jobs({ story, moment, layout: { measures, home, desks } }: PartP
       detail: isWrong ? (
         <b data-tone="lost">{note}</b>
       ) : priority ? (
-        <span data-tone="priority">priority {priority}</span>
+        <span data-tone="priority">
+          {isCrowded ? 'pri.' : 'priority'} {priority}
+        </span>
       ) : (
         note
       ),
@@ -66,7 +72,7 @@ export function Jobs({ story, moment, layout: { measures, home, desks } }: PartP
         {...home(id)}
         {...lookOf(
           id,
-          isMissing(id) ? 'not taken' : isInterrupted(id) ? 'cut off' : undefined,
+          isMissing(id) ? missingNote : isInterrupted(id) ? 'cut off' : undefined,
           isMissing(id) || isInterrupted(id),
         )}
         scale={scale}
@@ -79,7 +85,7 @@ export function Jobs({ story, moment, layout: { measures, home, desks } }: PartP
     const { take, index, earlier, note, fault } = delivery;
     const ending = events[findEnding(delivery, events)]?.kind;
     const isDropped = ending === 'crash' && !fault;
-    const isDone = story.step < 6 || ending === 'finish';
+    const isDone = !hasLeases || ending === 'finish';
     const state: JobState = fault ? 'late' : isDropped ? 'lost' : isDone ? 'finished' : 'ready';
     const isBack = deliveries.some((other) => other.earlier === delivery);
     const origin = findDropped(earlier);
@@ -111,8 +117,8 @@ export function Jobs({ story, moment, layout: { measures, home, desks } }: PartP
   return (
     <>
       {story.jobs.map(({ id }) => isTaken(id) && <Ghost key={id} {...home(id)} scale={scale} />)}
-      {/* In step 3, the worker's sleeps take this space. */}
-      {story.step !== 3 && [...seats].map(drawTrail)}
+      {/* The worker's sleeps are drawn where the trails would be. */}
+      {!hasSleeps && [...seats].map(drawTrail)}
       {[...waiting, ...seated]}
     </>
   );

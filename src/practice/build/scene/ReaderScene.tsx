@@ -6,7 +6,7 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 
 const RECORD: Task<DemoRequest, Demo> = { run: (request, options) => askSandbox('demo', request, options) };
 
-/** Runs a queue that has just been checked through a step's workload, and fetches the scene that plays it. */
+/** Runs a queue that has just been checked through a step's workload or the case that it failed, and plays the run. */
 export function ReaderScene({ file, step, replay }: DemoRequest): ReactNode {
   const { start, result, errors } = useRun(RECORD);
   const [code, setCode] = useState<typeof import('./Scene.tsx')>();
@@ -16,9 +16,9 @@ export function ReaderScene({ file, step, replay }: DemoRequest): ReactNode {
   return (
     <div ref={element}>
       {code && result ? (
-        <code.Scene demo={result} title="Your queue at work" hasFailed={replay !== undefined} />
+        <code.Scene demo={result} title="Your queue at work" />
       ) : (
-        <p className="scene-placeholder">{errors[0]?.message ?? 'Running your queue…'}</p>
+        !replay && <p className="scene-placeholder">{errors[0]?.message ?? 'Running your queue…'}</p>
       )}
     </div>
   );

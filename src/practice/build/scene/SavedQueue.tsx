@@ -1,18 +1,25 @@
-import type { Demo, Report } from '#engine/checker/index.ts';
+import { STEP_COUNT, type Demo, type Report } from '#engine/checker/index.ts';
 import type { ProgramFile } from '#engine/runtime/index.ts';
+import { Prose } from '#ui/Prose.tsx';
 import { findLastDraft } from '#workbench/drafts/store.ts';
 import { askSandbox } from '#workbench/sandbox/client.ts';
 import { useRun, type Task } from '#workbench/sandbox/use-run.ts';
 import { useEffect, type ReactNode } from 'react';
 import { Scene } from './Scene.tsx';
+import { hidesFailure, tellStory } from './story.ts';
 
-const LAST_STEP = 6;
-
-/** Checks a queue, because it may have changed since it passed, and records the last step that it passes. */
-const CHECK_AND_RECORD: Task<ProgramFile, Report & { readonly demo: Demo }> = {
+/**
+ * Checks a queue, because it may have changed since it passed, and records the last step that it passes. If it passes
+ * none, this records the case that failed.
+ */
+const CHECK_AND_RECORD: Task<ProgramFile, Report & { readonly demo?: Demo }> = {
   async run(file, options) {
-    const report = await askSandbox('report', { file, lastStep: LAST_STEP }, options);
-    return { ...report, demo: await askSandbox('demo', { file, step: Math.max(report.stepsPassed, 1) }, options) };
+    const report = await askSandbox('report', { file, lastStep: STEP_COUNT }, options);
+    const { stepsPassed, failure } = report;
+    if (stepsPassed === 0 && !failure?.replay) return report;
+    const request = stepsPassed > 0 ? { file, step: stepsPassed } : { file, step: 1, replay: failure?.replay };
+    const demo = await askSandbox('demo', request, options);
+    return hidesFailure(tellStory(demo)) ? report : { ...report, demo };
   },
 };
 
@@ -23,14 +30,17 @@ export function SavedQueue({ ours }: { readonly ours: Demo }): ReactNode {
     const file = findLastDraft('build')?.spec.files[0];
     if (file) void start(file);
   }, [start]);
-  if (!input) return <Scene demo={ours} title="What you will build: a queue that survives a crash" />;
+  if (!input) return <Scene demo={ours} isOurs title="What you will build: a queue that survives a crash" />;
   if (!result) return <p className="scene-placeholder">{errors[0]?.message ?? 'Checking and running your queue…'}</p>;
-  const { demo, stepsPassed } = result;
+  const { demo, stepsPassed, failure } = result;
+  const title = `Your queue, which passes ${stepsPassed} of ${STEP_COUNT} steps`;
+  if (demo)
+    return <Scene demo={demo} title={failure && stepsPassed > 0 ? `${title}, running step ${stepsPassed}` : title} />;
   return (
-    <Scene
-      demo={demo}
-      title={`Your queue, which passes ${stepsPassed} of ${LAST_STEP} steps`}
-      hasFailed={stepsPassed === 0}
-    />
+    <div className="scene-placeholder">
+      <p>
+        <Prose text={`Your queue doesn’t pass step 1 yet. ${failure?.message ?? ''}`} />
+      </p>
+    </div>
   );
 }

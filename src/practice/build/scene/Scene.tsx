@@ -7,18 +7,22 @@ import { describeToggle, Player } from '#ui/figure/Player.tsx';
 import { usePlayback } from '#ui/figure/use-playback.ts';
 import { Prose } from '#ui/Prose.tsx';
 import { useId, useMemo, type ReactNode } from 'react';
+import { Keys } from '../replay/Keys.tsx';
 import { Drawing } from './Drawing.tsx';
-import { tellStory } from './story.ts';
+import { hidesFailure, tellStory } from './story.ts';
 
 interface SceneProps {
   readonly demo: Demo;
   readonly title: string;
-  /** Whether the queue failed this step's checks, which the workload may be too small to show. */
-  readonly hasFailed?: boolean;
+  /** Whether this is our solution instead of the reader's. */
+  readonly isOurs?: boolean;
 }
 
-/** A queue's recorded run. It opens on the outcome, and plays when the reader asks. */
-export function Scene({ demo, title, hasFailed = false }: SceneProps): ReactNode {
+/**
+ * Plays a queue's recorded run above its keys, opening on the outcome. It draws nothing for a failed run that would
+ * look healthy.
+ */
+export function Scene({ demo, title, isOurs = false }: SceneProps): ReactNode {
   const story = useMemo(() => tellStory(demo), [demo]);
   const recording = useMemo(() => {
     const frames = story.moments.map(({ time, ms }) => ({ time, ms, exchanges: [] }));
@@ -29,28 +33,26 @@ export function Scene({ demo, title, hasFailed = false }: SceneProps): ReactNode
   const moment = story.moments[index]!;
   const toggle = describeToggle(playback);
   const titleId = useId();
-  const isMisleading = index === end && hasFailed && !story.hasFault;
-  const sentence = isMisleading
-    ? 'This workload is too small to show the fault that the check found.'
-    : moment.sentence;
+  const speed = useSpeed();
+  if (hidesFailure(story)) return null;
+  const { sentence, count } = moment;
+  const { keys = [], keyCount = 0 } = demo.states.findLast((state) => state.count <= count) ?? {};
   return (
     <figure className="queue-scene" aria-labelledby={titleId}>
-      <figcaption id={titleId}>{demo.isFailedRace ? `${title}, in the order that failed` : title}</figcaption>
+      <figcaption id={titleId}>{demo.isFailedCase ? `${title}, in the case that failed` : title}</figcaption>
       <div ref={stage}>
-        <SpeedContext value={useSpeed()}>
+        <SpeedContext value={speed}>
           <Drawing story={story} moment={moment} liveTime={liveTime} />
         </SpeedContext>
       </div>
-      <p
-        className="scene-status"
-        data-tone={index < end ? undefined : story.hasFault || hasFailed ? 'lost' : 'success'}
-      >
+      <p className="scene-status" data-tone={index < end ? undefined : story.hasFault ? 'lost' : 'success'}>
         <Prose text={sentence} />
       </p>
       <div className="scene-controls">
         <Button onClick={toggle.onClick}>{index === end ? 'Watch it run' : toggle.label}</Button>
         <Player playback={playback} />
       </div>
+      <Keys title={isOurs ? 'Our keys' : 'Your keys'} row={{ at: demo.events[count - 1]?.at ?? 0, keys, keyCount }} />
       <LiveRegion turn={seeks} isWaiting={isPlaying} sentences={[sentence]} copies={0} />
     </figure>
   );

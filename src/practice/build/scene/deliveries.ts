@@ -2,10 +2,11 @@
 import type { Demo, DemoEvent, DemoJob } from '#engine/checker/index.ts';
 import { formatDuration, SECOND } from '#lib/time.ts';
 import { code } from '#lib/words.ts';
+import { traitsOf } from './traits.ts';
 
 type Take = Extract<DemoEvent, { kind: 'take' }>;
 
-/** The lease that step 6 asks for, and how far any time may be off, in ms. */
+/** The lease that the task asks for, and how far any time may be off, in ms. */
 const [LEASE, TOLERANCE] = [30 * SECOND, SECOND];
 
 export interface Delivery {
@@ -40,7 +41,11 @@ export function listDeliveries(demo: Demo): Delivery[] {
         : judgeFirst(take, job, before, demo);
     deliveries.push({ take, index, earlier, ...judgement });
   }
-  return deliveries;
+  const { failure } = demo;
+  const overtaking = failure?.overtaker && deliveries.findLast(({ take }) => take.id === failure.overtaker);
+  return deliveries.map((delivery) =>
+    delivery === overtaking ? { ...delivery, note: 'too soon', fault: failure!.message } : delivery,
+  );
 }
 
 function judgeRepeat({ id = '', at }: Take, earlier: Take, between: readonly DemoEvent[]): Judgement {
@@ -56,8 +61,8 @@ function judgeFirst(take: Take, job: DemoJob, before: readonly DemoEvent[], demo
   const gap = formatTime(Math.abs(take.at - job.due));
   if (take.at < job.due) return { note: 'early', fault: `${code(job.id)} ran ${gap} early.` };
   const fine = { note: `at ${formatTime(take.at)}` };
-  // In a race, the order is open and a worker may get nothing.
-  if (demo.isFailedRace || demo.step === 2) return fine;
+  // The checker has already judged a failed case. In a race, jobs may run in any order and a worker may get nothing.
+  if (demo.isFailedCase || traitsOf(demo).hasRaces) return fine;
 
   // add() may read the clock at any point before it returns.
   const dueBy = ({ id, delay }: DemoJob): number =>

@@ -2,6 +2,7 @@ import type { Point, Rect, StageSize } from '#ui/drawing/index.ts';
 import { measureTimeline, spread, type Measures } from '#ui/drawing/scenes/timeline/parts.ts';
 import { scaleLinear } from 'd3-scale';
 import type { Story } from './story.ts';
+import { traitsOf } from './traits.ts';
 
 export const HEIGHT = { wide: 384, narrow: 344 };
 
@@ -28,8 +29,9 @@ export interface Layout {
   readonly isStretched: boolean;
 }
 
-/** Step 5 is about order alone, so its jobs stand in a line without a clock. */
-export const sceneryOf = ({ step }: Pick<Story, 'step'>): 'line' | 'timeline' => (step === 5 ? 'line' : 'timeline');
+/** Chooses a line without a clock if the run is about order alone, and otherwise a timeline. */
+export const sceneryOf = (story: Story): 'line' | 'timeline' =>
+  traitsOf(story).isAboutArrival && story.jobs.every(({ delay }) => delay === 0) ? 'line' : 'timeline';
 
 /** Puts each job above its due time, and a tray for each worker below. */
 export function layOut(story: Story, { width, height, isNarrow }: StageSize): Layout {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { checkQueue, recordDemo } from '#engine/checker/execution.ts';
 import { demoSchema } from '#engine/checker/index.ts';
 import { fileBefore } from '../steps/index.ts';
-import { tellStory } from './story.ts';
+import { hidesFailure, tellStory } from './story.ts';
 
 const FIXTURES = 'src/engine/checker/queue/fixtures/independent';
 const fixture = (name) => ({ name, source: readFileSync(`${FIXTURES}/${name}`, 'utf8') });
@@ -73,10 +73,35 @@ test.each(['1-claim-deleted-too-soon.js', '1-loser-releases-lock.js', '5-removes
   async (name) => {
     const { failure } = await checkQueue({ file: fixture(name), lastStep: 6 });
     expect(await play(fixture(name), failure.step, failure.replay)).toMatchObject({
-      isFailedRace: true,
+      isFailedCase: true,
       hasFault: true,
       failure: { job: failure.replay.jobs[0] },
     });
   },
   120_000,
 );
+
+async function playFailure(file) {
+  const { failure } = await checkQueue({ file, lastStep: 6 });
+  return play(file, failure.step, failure.replay);
+}
+
+test('plays a failed case that is not a race, and marks the job that overtook', async () => {
+  const story = await playFailure(solution(6, 'transaction.exec', "transaction.expire('arrivals', 60).exec"));
+  expect(hidesFailure(story)).toBe(false);
+  expect(story.missing).toEqual(['zeta']);
+  expect(story.deliveries).toMatchObject([{ take: { id: 'alpha' }, note: 'too soon' }]);
+});
+
+test.each([
+  ['has too many jobs', solution(5, '0, 100', '0, 5')],
+  ['is an error', solution(1, TAKE, `${TAKE} oops();`)],
+  ['is a wrong due time', solution(3, 'Number(score)', 'score')],
+])('draws no scene for a failure that %s', async (_, file) => {
+  expect(hidesFailure(await playFailure(file))).toBe(true);
+});
+
+test('records the keys whenever they change', async () => {
+  const { states } = await play(solution(1), 1);
+  expect(states.map(({ keys }) => keys[0]?.size ?? 0)).toEqual([1, 2, 3, 2, 1, 0]);
+});

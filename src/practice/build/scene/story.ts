@@ -3,6 +3,7 @@ import type { Demo, DemoEvent } from '#engine/checker/index.ts';
 import { code, list } from '#lib/words.ts';
 import { pairs } from 'd3-array';
 import { findEnding, formatTime, isEmptyTake, listDeliveries, type Delivery } from './deliveries.ts';
+import { traitsOf } from './traits.ts';
 
 export interface Moment {
   /** How many events have happened. */
@@ -25,17 +26,10 @@ export interface Story extends Demo {
 }
 
 const EVENT_MS = { add: 750, take: 1100, finish: 900, nextDue: 900, crash: 1300 };
-const SUCCESSES = [
-  'Each job ran once, when it was due.',
-  'Each job went to exactly one worker.',
-  'The worker woke in time for each job.',
-  'The most urgent due job ran first, and `alert` waited until it was due.',
-  'The urgent job ran first, and the others ran in order of arrival.',
-  'Worker A crashed, and its job came back for worker B.',
-];
 
 export function tellStory(demo: Demo): Story {
   const { events, failure, isCapped } = demo;
+  const { hasTwoWorkers, success } = traitsOf(demo);
   const deliveries = listDeliveries(demo);
   const lastOf = (id: string): Delivery | undefined => deliveries.findLast(({ take }) => take.id === id);
   // A run that was cut short says nothing about the jobs that it did not reach.
@@ -45,9 +39,8 @@ export function tellStory(demo: Demo): Story {
     .filter((id) => !lastOf(id) || events[findEnding(lastOf(id)!, events)]?.kind === 'crash');
   const neverRan = missing.filter((id) => !lastOf(id));
   const faults = failure
-    ? [failure.message, !demo.isFailedRace && failure.explanation]
+    ? [failure.message, !demo.isFailedCase && failure.explanation]
     : [
-        demo.isFailedRace && 'This order failed the check, but your code behaved differently this time.',
         deliveries.find(({ fault }) => fault)?.fault,
         neverRan.length > 0 && `${list(neverRan.map(code))} never reached a worker.`,
         ...missing.filter(lastOf).map((id) => `${code(id)} did not come back in time.`),
@@ -56,9 +49,8 @@ export function tellStory(demo: Demo): Story {
       ];
   const fault = faults.filter(Boolean).join(' ');
   const actors = new Set(events.map(({ actor }) => actor));
-  const outcome = { count: events.length, time: demo.end, ms: 1000, sentence: fault || SUCCESSES[demo.step - 1]! };
-  const workers =
-    demo.step === 2 || demo.step === 6 || actors.has('Worker B') ? ['Worker A', 'Worker B'] : ['Worker A'];
+  const outcome = { count: events.length, time: demo.end, ms: 1000, sentence: fault || success };
+  const workers = hasTwoWorkers || actors.has('Worker B') ? ['Worker A', 'Worker B'] : ['Worker A'];
   return {
     ...demo,
     deliveries,
@@ -67,6 +59,13 @@ export function tellStory(demo: Demo): Story {
     hasFault: fault !== '',
     moments: [...listMoments(demo, deliveries, workers), outcome],
   };
+}
+
+/** Whether the story is of a failed check whose fault the scene cannot draw, such as an error or a wrong `nextDue()`. */
+export function hidesFailure({ isFailedCase, failure, events, missing, deliveries }: Story): boolean {
+  if (!isFailedCase) return false;
+  if (failure?.job === undefined || events.at(-1)?.kind === 'nextDue') return true;
+  return missing.length === 0 && !deliveries.some(({ fault }) => fault);
 }
 
 /** Complains if the first `nextDue()`, which comes while every job is still delayed, gave the worker no time to sleep until. */
@@ -78,6 +77,7 @@ function findUnusableDueTime({ events }: Demo): string | undefined {
 
 function listMoments(demo: Demo, deliveries: readonly Delivery[], workers: readonly string[]): Moment[] {
   const { events } = demo;
+  const { hasLeases, hasSleeps } = traitsOf(demo);
   const moments: Moment[] = [{ count: 0, time: 0, ms: 500, sentence: 'The queue is empty.' }];
 
   /** Lets the clock run from the previous moment, as far as an event. */
@@ -90,7 +90,7 @@ function listMoments(demo: Demo, deliveries: readonly Delivery[], workers: reado
     const sentence = isPolling
       ? `${code('take()')} returns ${code('null')}.`
       : events[last.count - 1]?.kind === 'add'
-        ? 'No worker asks for a job yet.'
+        ? `No worker asks for a job for ${formatTime(until - last.time)}.`
         : last.sentence;
     // Each due time on the way starts a moment, so that its job changes colour as the clock reaches it.
     const dues = demo.jobs.map(({ due }) => due).filter((due) => due > last.time && due < until);
@@ -103,9 +103,9 @@ function listMoments(demo: Demo, deliveries: readonly Delivery[], workers: reado
   function describe(event: DemoEvent, index: number): string | undefined {
     const who = workers.length === 1 && event.actor === workers[0] ? 'The worker' : event.actor;
     if (event.kind === 'crash') return `${who} crashes${event.during ? ` inside ${code(`${event.during}()`)}` : ''}.`;
-    if (event.kind === 'finish') return demo.step === 6 ? `${who} finishes ${code(event.id)}.` : undefined;
+    if (event.kind === 'finish') return hasLeases ? `${who} finishes ${code(event.id)}.` : undefined;
     if (event.kind === 'nextDue')
-      return demo.step === 3 && event.due !== undefined && event.due - event.at >= 100
+      return hasSleeps && event.due !== undefined && event.due - event.at >= 100
         ? `${code('nextDue()')} lets the worker sleep for ${formatTime(event.due - event.at)}.`
         : undefined;
     if (event.kind === 'add') {

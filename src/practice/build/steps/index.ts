@@ -10,7 +10,7 @@ import { twoWorkers } from './two-workers/index.ts';
 
 export const STEPS: readonly Step[] = [runLater, twoWorkers, sleep, priority, fifo, crashes];
 
-/** Our code as it is before a step, which is the previous step's solution. @param step from 1 to 7 */
+/** Returns our code as it is before a step, which is the previous step's solution. Steps are numbered from 1. */
 export function fileBefore(step: number): ProgramFile {
   return { name: 'queue.js', source: STEPS[step - 2]?.solution ?? starter };
 }

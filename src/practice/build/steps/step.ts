@@ -1,3 +1,5 @@
+import type { StepName } from '#engine/checker/index.ts';
+
 /** A paragraph, which may contain `code` in backticks, a block of code or a picture. */
 export type Block = string | { readonly code: string } | { readonly picture: 'two-sets' };
 
@@ -13,10 +15,9 @@ interface Lesson {
   readonly url: string;
 }
 
-/** The text of one step. `STEP_CHECKS` in the queue checker has its checks, in the same order. */
+/** The text of one step. `STEP_CHECKS` in the queue checker has its checks, under the same name. */
 export interface Step {
-  /** Identifies the step in saved progress, so it must not change. */
-  readonly name: string;
+  readonly name: StepName;
   /** A word or two for the list of steps. */
   readonly label: string;
   readonly title: string;
@@ -24,6 +25,8 @@ export interface Step {
   readonly task: readonly Block[];
   /** The rest of a long text. If the step's checks come in parts, there is a section for each part. */
   readonly sections?: readonly [Section, Section, Section];
+  /** Whether its checks crash a process in the middle of a call. */
+  readonly hasCrashes?: boolean;
   /** The lesson whose ending leads to this step. */
   readonly lesson: Lesson;
   /** The lesson that the step links to instead, if that one is outside the core path. */

@@ -30,8 +30,8 @@ export const crashes: Step = {
       blocks: [
         'From now on, a worker reports when a job is done.',
         { code: 'export async function finish(redis, id) {}' },
-        'A job that is taken but not finished must be available again after 30 seconds, give or take one, however often that happens and however many other jobs are waiting. It keeps its priority. A job that is finished in time must never return.',
-        'The lesson kept leases in the same set as due times. Your ready jobs are scored by priority, so give leases a set of their own. Plain commands are enough here, because in this part a worker never crashes while one of your functions is running.',
+        'A job that is taken but not finished must be available again after 30 seconds, give or take one, however often that happens (we try 110 times) and however many other jobs are waiting. It keeps its priority. A job that is finished in time must never return.',
+        'The lesson kept leases in the same set as due times. Your ready jobs are scored by priority, so give leases a set of their own. Plain commands are enough here, because workers crash only between calls in this part.',
         '`nextDue()` only has to report delayed jobs, as before. A real worker therefore limits how long it sleeps, so that it also finds new jobs and expired leases.',
       ],
     },
@@ -60,6 +60,7 @@ export const crashes: Step = {
       ],
     },
   ],
+  hasCrashes: true,
   lesson: { title: 'At-least-once delivery', url: '/production/at-least-once/' },
   hints: [
     [

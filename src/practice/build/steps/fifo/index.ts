@@ -6,7 +6,7 @@ export const fifo: Step = {
   label: 'FIFO',
   title: 'First come, first served',
   task: [
-    'Jobs that are added one after another, without a delay and with the same priority, must run in that order. This has to hold when they arrive within one millisecond, and when they come from different producers. Delayed jobs with the same priority must still run in order of their due times. The lesson numbers each job as it is added, so think about when a delayed job should get its number.',
+    'Jobs that are added one after another, without a delay and with the same priority, must run in that order. This has to hold when they arrive within one millisecond or 400 days apart, and when they come from different producers. Delayed jobs with the same priority must still run in order of their due times. The lesson numbers each job as it is added, so think about when a delayed job should get its number.',
     'Your tie-breaker must not leak into the priority, however many jobs are added. We check that over 1,100 adds, and go on to 12,000 if your scores are about to overlap.',
   ],
   lesson: { title: 'FIFO within a tier', url: '/r4-03/fifo-within-a-tier/' },

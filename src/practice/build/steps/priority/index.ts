@@ -12,7 +12,7 @@ export const priority: Step = {
   task: [
     'A password reset shouldn’t wait behind a backup. Give each job a priority from 1 to 100, which defaults to 1.',
     { code: 'export async function add(redis, id, { delay = 0, priority = 1 } = {}) {}' },
-    '`take()` returns the due job with the lowest number, even when 50 jobs are due. An urgent job that isn’t due must not hold up the others. The earlier steps still apply, so delayed jobs with the same priority run in order of due time. We check the order with one worker.',
+    '`take()` returns the due job with the lowest number, even when 50 jobs are due, and however long they have waited. An urgent job that isn’t due must not hold up the others. The earlier steps still apply, so delayed jobs with the same priority run in order of due time. We check the order with one worker.',
   ],
   sections: [
     {
