@@ -36,7 +36,7 @@ export function listKills({ exercise, list }: Incident, result: RunResult): Kill
 
 /**
  * Returns the kills that interrupted the subject's latest request, stalled its jobs or kept the code down at the time
- * `at`. If there are none, returns the last kill before then.
+ * `at`. If there are none, returns the last kill before then. These are not always the cause, so the log lists every kill.
  */
 export function selectKills(
   kills: readonly Kill[],
