@@ -16,12 +16,12 @@ interface FigureCase {
   readonly crowded: readonly string[];
 }
 
-/** One use of each figure or script walkthrough: one with the default id and, if possible, the default initial state. */
+/** One use of each figure or script walkthrough: a full card with the default id and, if possible, the default initial state. */
 const uses = new Map<string, FigureUse>();
 for (const use of figureUses()) {
-  const { id, walkthrough = '', opening } = use.props;
+  const { id, walkthrough = '', opening, simple } = use.props;
   const key = `${use.figure} ${walkthrough}`;
-  if (id === undefined && (opening === undefined || !uses.has(key))) uses.set(key, use);
+  if (id === undefined && !simple && (opening === undefined || !uses.has(key))) uses.set(key, use);
 }
 
 export const FIGURES: readonly FigureCase[] = await Promise.all(

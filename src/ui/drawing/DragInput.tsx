@@ -27,6 +27,8 @@ interface DragInputProps extends Drag {
   readonly nudge?: number;
   /** A finger scrolls the page from a vertical handle unless it has tapped it first. This one can be pulled down anyway. */
   readonly isFeatured?: boolean;
+  /** Marks it as the primary action of a figure that has no button. */
+  readonly isOnlyControl?: boolean;
 }
 
 /** The share of the parent's width that each arrow takes. */
@@ -48,7 +50,7 @@ function showTapHint(handle: Element): void {
 /** Makes its parent draggable. Keyboards and screen readers get a native slider. */
 export function DragInput(props: DragInputProps): ReactNode {
   const { label, text, value, min, max, step = 1, scale, axis = 'x', onChange, onDraggingChange } = props;
-  const { nudge, isFeatured } = props;
+  const { nudge, isFeatured, isOnlyControl } = props;
   const isEnabled = useEnabled();
   const zoom = use(StageContext)?.zoom ?? 1;
   const handle = useRef<HTMLSpanElement>(null);
@@ -98,6 +100,7 @@ export function DragInput(props: DragInputProps): ReactNode {
     >
       <input
         type="range"
+        data-main={isOnlyControl || undefined}
         aria-label={label}
         aria-valuetext={text}
         {...{ value, min, max, step }}

@@ -9,13 +9,13 @@ import type { GuessState, OpenGuess } from './use-guess.ts';
 interface StatusLineProps {
   readonly view: ReplayView<unknown>;
   readonly sentence: string;
-  readonly busyText: string;
+  readonly busyText?: string | undefined;
   readonly prompt: string | undefined;
-  readonly guess: GuessState;
-  readonly challenges: Challenges | undefined;
-  readonly onRestart: () => void;
+  readonly guess?: GuessState;
+  readonly challenges?: Challenges | undefined;
+  readonly onRestart?: () => void;
   /** Set when there is nothing left to do. */
-  readonly onStartAgain: (() => void) | undefined;
+  readonly onStartAgain?: (() => void) | undefined;
   /** Why the controls are unavailable, if they are. */
   readonly lock: string | undefined;
   /** Holds back the prompt and the verdict until playback has reached its outcome. */
@@ -26,9 +26,9 @@ interface StatusLineProps {
 export function StatusLine({
   view,
   sentence,
-  busyText,
+  busyText = 'Replaying the steps…',
   prompt,
-  guess: { open, verdict },
+  guess,
   challenges,
   onRestart,
   onStartAgain,
@@ -36,6 +36,7 @@ export function StatusLine({
   isMidway,
 }: StatusLineProps): ReactNode {
   const { problem, isBusy, announcement } = view;
+  const { open, verdict } = guess ?? {};
   return (
     <div className="card-status">
       {isBusy ? (
@@ -72,7 +73,7 @@ export function StatusLine({
           )}
         </>
       )}
-      {challenges && (
+      {challenges && onRestart && (
         <ChallengeList
           challenges={challenges}
           onRestart={onRestart}

@@ -9,16 +9,12 @@ export function defineFigure<State, Actions extends ActionArgs<Actions>>(
   scenario: Scenario<State, Actions>,
   definition: FigureDefinition<State, Actions>,
 ): FigureComponent {
-  function Figure({ id = scenario.id, opening = '', earlierOpening }: FigureProps): ReactNode {
+  function Figure({ id = scenario.id, ...props }: FigureProps): ReactNode {
+    const Card = props.simple === undefined ? FigureCard : definition.SimpleCard;
+    if (!Card) throw new Error(`${scenario.id} has no simple form`);
     return (
       <FigureBoundary figure={scenario.id} id={id}>
-        <FigureCard
-          id={id}
-          opening={opening}
-          earlierOpening={earlierOpening}
-          scenario={scenario}
-          definition={definition}
-        />
+        <Card {...props} id={id} scenario={scenario} definition={definition} />
       </FigureBoundary>
     );
   }

@@ -1,4 +1,4 @@
-import type { ActionArgs, Frame, Replay } from '#engine/replay/index.ts';
+import type { ActionArgs, Frame, Replay, Scenario } from '#engine/replay/index.ts';
 import type { ReactNode } from 'react';
 import type { StageHeight, StageSize } from '../drawing/index.ts';
 import type { Challenges } from './use-challenges.ts';
@@ -13,6 +13,8 @@ export interface PartProps<State, Actions extends ActionArgs<Actions>> {
   readonly isMidway: boolean;
   /** Whether the next frame is still being computed. */
   readonly isBusy: boolean;
+  /** The name of the simple form, if the card is one. The drawing then leaves out its other controls. */
+  readonly simple?: string | undefined;
 }
 
 export type DrawingProps<State, Actions extends ActionArgs<Actions>> = PartProps<State, Actions> & StageSize;
@@ -56,6 +58,8 @@ export type FigureDefinition<State, Actions extends ActionArgs<Actions>> = {
   readonly Options?: Part<PartProps<State, Actions>>;
   /** Shows and announces the challenges above the drawing. They must then be completed in order. */
   readonly Tasks?: Part<TasksProps>;
+  /** The result of `defineSimpleForms`. Other figures then need not download that card. */
+  readonly SimpleCard?: Part<CardProps<State, Actions>>;
 } & (
   | { readonly height: StageHeight; readonly Drawing: Part<DrawingProps<State, Actions>> }
   /** A `Panel` is laid out with CSS instead of on a stage, and must keep its own height constant. */
@@ -69,6 +73,14 @@ export interface FigureProps {
   readonly opening?: string;
   /** What `opening` was before it changed. Links that were made then still replay on it. */
   readonly earlierOpening?: string | undefined;
+  /** Shows the simple form with this name instead of the full card. */
+  readonly simple?: string;
+}
+
+export interface CardProps<State, Actions extends ActionArgs<Actions>> extends FigureProps {
+  readonly id: string;
+  readonly scenario: Scenario<State, Actions>;
+  readonly definition: FigureDefinition<State, Actions>;
 }
 
 export interface FigureComponent {

@@ -17,7 +17,7 @@ import { nameOf, type RaceActions, type RaceState } from './scenario.ts';
  * and all that comes back is a number: 1 for the winner and 0 for the loser. A worker that runs its copy sends the
  * customer a charge, and the verdict follows when that has landed.
  */
-export function Drawing({ frame, act, ...stage }: DrawingProps<RaceState, RaceActions>): ReactNode {
+export function Drawing({ frame, act, simple, ...stage }: DrawingProps<RaceState, RaceActions>): ReactNode {
   const { state, keys } = frame;
   const { race } = state;
   const due = keys.sortedSet(KEY);
@@ -68,7 +68,7 @@ export function Drawing({ frame, act, ...stage }: DrawingProps<RaceState, RaceAc
               key={nameOf(index)}
               {...{ state, index, layout }}
               canStep={isOver(race) || hasTurn(race, index)}
-              onStep={() => act('step', index)}
+              onStep={simple ? undefined : () => act('step', index)}
             />
           ))}
           {jobs}

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { Drawing } from './Drawing.tsx';
 import { HEIGHT } from './layout.ts';
 import { claimRace, type RaceActions, type RaceState } from './scenario.ts';
+import { SimpleCard } from './simple-forms.tsx';
 
 type Props = PartProps<RaceState, RaceActions>;
 
@@ -57,6 +58,7 @@ export default defineFigure(claimRace, {
   scenery: 'timeline',
   height: HEIGHT,
   Drawing,
+  SimpleCard,
   Actions,
   Options,
 });

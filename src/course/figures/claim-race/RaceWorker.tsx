@@ -12,7 +12,8 @@ interface RaceWorkerProps {
   readonly index: number;
   readonly layout: Layout;
   readonly canStep: boolean;
-  readonly onStep: () => void;
+  /** Without it, the worker has no Step button. */
+  readonly onStep: (() => void) | undefined;
 }
 
 /** A worker, with the arrow that its read leaves behind and the reply to its latest ZREM. */
@@ -65,11 +66,13 @@ export function RaceWorker({ state, index, layout, canStep, onStep }: RaceWorker
           </Sprite>
         </Fragment>
       )}
-      <Item {...button} instant>
-        <Button aria-label={`Step worker ${name}`} disabled={!canStep} onClick={onStep}>
-          Step
-        </Button>
-      </Item>
+      {onStep && (
+        <Item {...button} instant>
+          <Button aria-label={`Step worker ${name}`} disabled={!canStep} onClick={onStep}>
+            Step
+          </Button>
+        </Item>
+      )}
     </>
   );
 }

@@ -55,7 +55,7 @@ function judge(claimed: readonly ClaimedJob[]): TimedVerdict[] {
  * A job changes its face as the clock passes it. When the worker claims it, it drops into the worker's tray and leaves
  * a dot on the axis. Each sleep is an arc under the axis: a fixed one overshoots, and a timed one lands on a due time.
  */
-export function Drawing({ frame, act, isMidway, width }: DrawingProps<ClockState, ClockActions>): ReactNode {
+export function Drawing({ frame, act, isMidway, width, simple }: DrawingProps<ClockState, ClockActions>): ReactNode {
   // A pause can leave the clock between two moments, so the time comes from the frame.
   const { state, keys, time: now = state.now } = frame;
   const { scoring, size, due, worker, claimed, lateness, claimedAt } = state;
@@ -99,8 +99,11 @@ export function Drawing({ frame, act, isMidway, width }: DrawingProps<ClockState
         now={now}
         clock={{
           format,
-          isMain: true,
-          drag: { ...DRAG, nudge: 15, onChange: (second) => act('drag', second) },
+          isMain: simple !== 'play',
+          drag:
+            simple === 'play'
+              ? undefined
+              : { ...DRAG, nudge: 15, isOnlyControl: simple === 'drag', onChange: (second) => act('drag', second) },
         }}
         jobs={size === 'few' ? dues.map(toJob) : []}
         crowd={size === 'crowd' ? { dues, due } : undefined}
@@ -108,7 +111,7 @@ export function Drawing({ frame, act, isMidway, width }: DrawingProps<ClockState
         worker={{ mood: MOODS[worker], status: worker }}
         sleeps={listSleeps(state, due > 0 && dues[0]! < now)}
         verdicts={members.length > 0 || isMidway ? [] : judge(finished)}
-        drag={{ ...DRAG, onChange: (job, second) => act('move', job, second) }}
+        drag={simple ? undefined : { ...DRAG, onChange: (job, second) => act('move', job, second) }}
       />
       <KeyList
         name={keyOf(scoring)}

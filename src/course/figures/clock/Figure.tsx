@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import type { ClockState } from './delayed-set.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
 import { clock, type ClockActions } from './scenario.ts';
+import { SimpleCard } from './simple-forms.ts';
 
 type Props = PartProps<ClockState, ClockActions>;
 
@@ -55,6 +56,7 @@ export default defineFigure(clock, {
   scenery: 'timeline',
   height: HEIGHT,
   Drawing,
+  SimpleCard,
   play: ['play'],
   Actions,
   Options,

@@ -11,6 +11,7 @@ import {
   type CounterToggleActions,
   type CounterToggleState,
 } from './scenario.ts';
+import { SimpleCard } from './simple-forms.ts';
 
 function Actions({ frame: { state }, act }: PartProps<CounterToggleState, CounterToggleActions>): ReactNode {
   const isHydrated = useHydrated();
@@ -48,5 +49,6 @@ export default defineFigure(counterToggle, {
   scenery: 'line',
   height: HEIGHT,
   Drawing,
+  SimpleCard,
   Actions,
 });

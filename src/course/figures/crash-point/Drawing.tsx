@@ -13,7 +13,7 @@ import { CRACK_HEIGHT, Track } from './Track.tsx';
  * The track then breaks, and the lease in Redis runs out. Worker B takes the job along its own track from the start,
  * so a second charge lands beside the first.
  */
-export function Drawing({ frame, act, ...stage }: DrawingProps<CrashState, CrashActions>): ReactNode {
+export function Drawing({ frame, act, simple, ...stage }: DrawingProps<CrashState, CrashActions>): ReactNode {
   const { state } = frame;
   const layout = layOut(stage);
   return (
@@ -23,7 +23,7 @@ export function Drawing({ frame, act, ...stage }: DrawingProps<CrashState, Crash
       <Track state={state} worker={0} layout={layout} />
       <Track state={state} worker={1} layout={layout} />
       <Charges state={state} layout={layout} />
-      {state.phase !== 'ready' && (
+      {state.phase !== 'ready' && !simple && (
         <Handle
           label="Where worker A crashes"
           text={CRASH_POINTS[state.crash]!}

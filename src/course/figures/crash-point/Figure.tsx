@@ -2,10 +2,8 @@ import { Button, Choice, Switch } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing } from './Drawing.tsx';
 import { HEIGHT } from './layout.ts';
-import { CRASH_POINTS, crashPoint, METHOD } from './scenario.ts';
-
-/** The handle appears with the first crash, which is the one that charges the customer twice. */
-const AFTER_CHARGE = CRASH_POINTS.indexOf('after the charge');
+import { AFTER_CHARGE, crashPoint, METHOD } from './scenario.ts';
+import { SimpleCard } from './simple-forms.tsx';
 
 export default defineFigure(crashPoint, {
   title: 'A crash during a payment',
@@ -16,6 +14,7 @@ export default defineFigure(crashPoint, {
   scenery: 'timeline',
   height: HEIGHT,
   Drawing,
+  SimpleCard,
   Actions: ({ frame: { state }, act }) => (
     <>
       <Button main onClick={() => act('try', state.method, state.phase === 'ready' ? AFTER_CHARGE : state.crash)}>

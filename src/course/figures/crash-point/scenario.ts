@@ -6,6 +6,8 @@ type Step = (typeof STEPS)[number];
 
 /** Indexed by the number of steps that worker A completes. */
 export const CRASH_POINTS = ['before the claim', 'before the charge', 'after the charge', 'after finishing'] as const;
+/** The crash point that charges the customer twice. */
+export const AFTER_CHARGE = CRASH_POINTS.indexOf('after the charge');
 
 interface Settings {
   readonly method: MethodName;

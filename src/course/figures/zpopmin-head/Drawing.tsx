@@ -15,6 +15,7 @@ export const HEIGHT = { wide: 424, narrow: 424 };
 export function Drawing({
   frame: { keys, state },
   isNarrow,
+  simple,
 }: DrawingProps<WaitFirstState, WaitFirstActions>): ReactNode {
   const { priorities, latest } = state;
   const [taken, waiting] = [keys.list(MAIL.active).toReversed(), keys.list(MAIL.wait).toReversed()];
@@ -33,7 +34,7 @@ export function Drawing({
       moved={latest === undefined ? undefined : { member: latest }}
       capacity={isNarrow ? 4 : 5}
       levels={3}
-      exit={waiting.length > 0 ? 'RPOPLPUSH' : 'ZPOPMIN'}
+      exit={simple ? 'runs next' : waiting.length > 0 ? 'RPOPLPUSH' : 'ZPOPMIN'}
       legend={
         <>
           {counter && <Term kind="arrival" />} counter: {counter ?? 'deleted'}

@@ -3,6 +3,7 @@ import { Button } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
 import { zpopminHead } from './scenario.ts';
+import { SimpleCard } from './simple-forms.tsx';
 
 export default defineFigure(zpopminHead, {
   title: 'The wait list comes first',
@@ -13,6 +14,7 @@ export default defineFigure(zpopminHead, {
   scenery: 'line',
   height: HEIGHT,
   Drawing,
+  SimpleCard,
   // The counter outlives the last prioritized job, so one more take still has something to show.
   startAgain: ({ keys }) => keys.list(MAIL.wait).length === 0 && keys.string(MAIL.pc) === undefined && ['again'],
   Actions({ act }) {

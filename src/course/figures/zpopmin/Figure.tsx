@@ -3,6 +3,7 @@ import { Button, ButtonGroup } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
 import { zpopmin } from './scenario.ts';
+import { SimpleCard } from './simple-forms.tsx';
 
 export default defineFigure(zpopmin, {
   title: 'The smallest score goes first',
@@ -14,6 +15,7 @@ export default defineFigure(zpopmin, {
   scenery: 'line',
   height: HEIGHT,
   Drawing,
+  SimpleCard,
   startAgain: ({ keys }) => keys.sortedSet(MAIL.prioritized).length === 0 && ['again'],
   Actions({ act }) {
     return (

@@ -16,7 +16,9 @@ export interface ClockOptions {
   /** Whether dragging it is the first thing to try, in place of the primary button. */
   readonly isMain?: boolean;
   /** Lets the reader drag it. A tap on one of its arrows moves it by `nudge`. */
-  readonly drag?: (Pick<Drag, 'min' | 'max' | 'step' | 'onChange'> & { readonly nudge: number }) | undefined;
+  readonly drag?:
+    | (Pick<Drag, 'min' | 'max' | 'step' | 'onChange'> & { readonly nudge: number; readonly isOnlyControl?: boolean })
+    | undefined;
 }
 
 /** How far the time is from the middle of the clock, and how wide it is, in px. */

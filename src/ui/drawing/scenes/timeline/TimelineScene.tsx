@@ -32,7 +32,9 @@ interface TimelineSceneProps {
   /** They take the jobs' place, so give them only when none is waiting. */
   readonly verdicts?: readonly TimedVerdict[];
   /** Lets the reader drag each job to a new due time. */
-  readonly drag?: Pick<Drag, 'min' | 'max' | 'step'> & { readonly onChange: (member: string, due: number) => void };
+  readonly drag?:
+    | (Pick<Drag, 'min' | 'max' | 'step'> & { readonly onChange: (member: string, due: number) => void })
+    | undefined;
   /** Draws what the figure adds, behind the jobs. */
   readonly children?: (measures: Measures) => ReactNode;
 }

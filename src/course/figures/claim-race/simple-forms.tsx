@@ -1,0 +1,29 @@
+import { Switch } from '#ui/controls/index.ts';
+import { defineSimpleForms } from '#ui/figure/simple-card.tsx';
+import type { RaceActions, RaceState } from './scenario.ts';
+
+export const SimpleCard = defineSimpleForms<RaceState, RaceActions>({
+  reply: {
+    title: 'Workers race for one payment',
+    prompt: ({ state }) =>
+      state.race.rule === 'ignore'
+        ? 'Turn on “Check reply” to run the race again.'
+        : 'Only the worker that removed the job ran it.',
+    commands: {
+      ZREM: 'Remove the job. A reply of 0 means it had gone:',
+      ZRANGEBYSCORE: 'Ask which jobs are due:',
+      ZRANGE: 'List the waiting jobs:',
+    },
+    Control({ frame: { state }, act }) {
+      function raceAgain(isChecking: boolean): void {
+        act('rule', isChecking ? 'obey' : 'ignore');
+        act('finish');
+      }
+      return (
+        <Switch main checked={state.race.rule !== 'ignore'} onChange={raceAgain}>
+          Check reply
+        </Switch>
+      );
+    },
+  },
+});
