@@ -10,7 +10,6 @@ const SCRIPT = `const MOVE = \`
   end
   if ids[1] then return ids[1] end
 \`;
-// The 2 says how many of the arguments are keys.
 const first = await redis.eval(MOVE, 2, 'a', 'b', Date.now());`;
 
 const TRANSACTION = `await redis.multi()
@@ -31,7 +30,7 @@ export const crashes: Step = {
         'From now on, a worker reports when a job is done.',
         { code: 'export async function finish(redis, id) {}' },
         'A job that is taken but not finished must be available again after 30 seconds, give or take one, however often that happens (we try 110 times) and however many other jobs are waiting. It keeps its priority. A job that is finished in time must never return.',
-        'The lesson kept leases in the same set as due times. Your ready jobs are scored by priority, so give leases a set of their own. Plain commands are enough here, because workers crash only between calls in this part.',
+        'The lesson kept leases in the same set as due times. Your ready jobs are scored by priority, so give leases a set of their own, and move each expired lease back to the ready set. Plain commands are enough here, because workers crash only between calls in this part.',
         '`nextDue()` only has to report delayed jobs, as before. A real worker therefore limits how long it sleeps, so that it also finds new jobs and expired leases.',
       ],
     },
@@ -44,7 +43,7 @@ export const crashes: Step = {
       background: {
         title: 'Just enough Lua',
         blocks: [
-          'This script moves the due members of one set to another, and returns the first.',
+          'This script moves the due members of one set to another, and returns the first. `redis.eval()` takes the script, the number of keys, the keys and then any other arguments.',
           { code: SCRIPT },
           '`KEYS` and `ARGV` hold the arguments as strings, so use `tonumber()` before you calculate. Lists start at index 1, and `#ids` is a list’s length. Declare variables with `local`, and write a helper as `local function name(x) … end`. The operators `&&`, `||`, `!` and `!==` are written `and`, `or`, `not` and `~=`. `2^32` is a power, and `--` starts a comment.',
           'Only `nil` and `false` are falsy, so 0 and an empty list count as true. Compare a count with `== 1`, and test a list with `ids[1]`. A missing list item is `nil`, a missing key or field is `false`, and both reach JavaScript as `null`.',
@@ -57,6 +56,7 @@ export const crashes: Step = {
         'We crash these two functions between commands as well, and race each against `take()`. We also race two calls of `add()`. A crash must leave either the whole job, with its due time and priority, or nothing that `take()` or `nextDue()` can see. Later jobs must still run.',
         'Writes that don’t need each other’s replies can go in a transaction. After `MULTI`, Redis queues your commands, and `EXEC` runs them with nothing in between. If the client dies before `EXEC`, none of them run.',
         { code: TRANSACTION },
+        '`exec()` returns an `[error, reply]` pair for each command. If one fails, Redis doesn’t undo the others.',
       ],
     },
   ],

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import './two-sets.css';
 
 const SETS = [
   { name: 'delayed', order: 'by due time', job: 'reset', score: 'due at 9:05', state: 'waiting' },

@@ -18,16 +18,15 @@ export const priority: Step = {
     {
       title: 'Why one score can’t hold both',
       blocks: [
-        'The lesson packed two numbers into one score, which works when every job is ready to run. Delays change that.',
         'Suppose `backup` has priority 5 and is due at 9:00, and `reset` has priority 1 and is due at 9:05. At 9:02, `backup` must come first. At 9:06, `reset` must. The right order changes with time, but a sorted set only changes when you write to it.',
-        'A packed score still suits the jobs that are due: priority first, and then due time to break ties.',
+        'A packed score still suits the jobs that are due: priority first, and then due time to break ties. A timestamp has 13 digits, so it needs a multiplier of `1e13`, which is exact for priorities up to 900.',
       ],
     },
     {
       title: 'Two sets and a hash',
       blocks: [
         { picture: 'two-sets' },
-        'Jobs wait in `delayed`. Each `take()` moves the due ones to `ready`, and pops its head.',
+        'Jobs wait in `delayed`. Each `take()` moves the due ones to `ready`, and pops its head. Move a job only if your `ZREM` returned 1. A crash at that point would lose the job, which step 6 fixes.',
       ],
     },
     {
@@ -35,6 +34,7 @@ export const priority: Step = {
       blocks: [
         'A job’s score in `delayed` is its due time, so you need somewhere else to keep its priority. A Redis hash is one key that maps fields to values, like a `Map`. Values come back as strings.',
         { code: HASH },
+        "To read the due times, pass `'WITHSCORES'` to `zrangebyscore()`. It returns `[id, score, id, score, …]`, also as strings.",
       ],
     },
   ],
