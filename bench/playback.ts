@@ -6,8 +6,6 @@ import { DIST, inBrowser } from './in-browser.ts';
 const SLOWED = 4;
 /** Two frames at 60 a second, and a little more for the clock's resolution. */
 const TARGET_MS = 34;
-/** The button that starts a figure's process, where that is not its primary action. */
-const PROCESSES: Readonly<Record<string, string>> = { zpopmin: 'Busy day' };
 
 const named = process.argv.slice(2);
 const figures = globSync(`${DIST}/embed/*/index.html`)
@@ -22,13 +20,12 @@ await inBrowser('/', async (page) => {
     await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
     await page.goto(new URL(`/embed/${name}/`, page.url()).href, { waitUntil: 'networkidle' });
     await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWED });
-    const frames = await page.evaluate(async (label) => {
-      const buttons = [...document.querySelectorAll('button')];
-      buttons.find((button) => (label ? button.textContent === label : button.dataset.main))!.click();
+    const frames = await page.evaluate(async () => {
+      document.querySelector<HTMLElement>('[data-main]')!.click();
       const times = [await new Promise(requestAnimationFrame)];
       while (document.querySelector('[data-playing]')) times.push(await new Promise(requestAnimationFrame));
       return times.slice(1).map((time, index) => time - times[index]!);
-    }, PROCESSES[name]);
+    });
     console.log(`${name}: ${frames.length > 0 ? summarise(frames) : 'its primary action is immediate'}`);
     all.push(...frames);
   }

@@ -145,7 +145,7 @@ test('a popped job travels from the head to the worker, and back if interrupted'
   const top = async () => Math.round((await body.boundingBox()).y);
   const start = await top();
   const beforeFirstFrame = await figure.evaluate(async (element) => {
-    element.querySelector('[data-main]').click();
+    [...element.querySelectorAll('button')].find(({ textContent }) => textContent === 'ZPOPMIN').click();
     await Promise.resolve();
     const { member } = element.querySelector('[data-claimed]').dataset;
     return element.querySelector(`[data-job="${member}"] svg`).getBoundingClientRect().y;

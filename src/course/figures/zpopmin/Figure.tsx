@@ -9,7 +9,7 @@ export default defineFigure(zpopmin, {
   title: 'The smallest score goes first',
   description:
     'Jobs line up for a worker, each standing on its score: one tall block for each unit of priority, and a sliver for its arrival number. `ZPOPMIN` hands the lowest job, the head, to the worker. A new urgent job goes ahead of every job with a larger priority number.',
-  prompt: 'Press ZPOPMIN to pop it.',
+  prompt: 'Press “Busy day” and watch `digest`.',
   keyCommands: ['ZPOPMIN', 'ZADD'],
   hasPlayer: true,
   scenery: 'line',
@@ -20,11 +20,11 @@ export default defineFigure(zpopmin, {
   Actions({ act }) {
     return (
       <>
-        <Button main onClick={() => act('pop')}>
-          ZPOPMIN
+        <Button main onClick={() => act('busy')}>
+          Busy day
         </Button>
         <Button onClick={() => act('add', 1)}>Add urgent</Button>
-        <Button onClick={() => act('busy')}>Busy day</Button>
+        <Button onClick={() => act('pop')}>ZPOPMIN</Button>
       </>
     );
   },
