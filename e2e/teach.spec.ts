@@ -18,15 +18,19 @@ for (const [title, presses, result] of [
   ['Jobs with the same priority', [/counter/i], /arrival|added/i],
   ['A crash during a payment', ['Crash worker A', 'Options', 'Idempotency key'], /ignores worker B’s/],
 ] as const) {
-  test(`“${title}” fills a projector and keeps its controls on screen`, async ({ page }) => {
+  test(`“${title}” fills a projector, and hides its answer until the presenter reveals it`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto('/teach/');
     await page.getByRole('link', { name: title }).click();
     const figure = page.getByRole('figure', { name: title });
     await wake(figure);
+    const answers = figure.locator('.card-status > p, .command-summary, .verdict').filter({ visible: true });
+    await expect(answers).toHaveCount(0);
     for (const name of presses)
       await figure.getByRole('button', { name }).or(figure.getByRole('switch', { name })).click();
-    await expect(figure.locator('.card-status')).toContainText(result);
+    await expect(answers).toHaveCount(0);
+    await page.getByRole('checkbox', { name: 'Reveal the answer' }).check();
+    await expect(answers.filter({ hasText: result }).first()).toBeVisible();
 
     for (const [width, height, minZoom] of [
       [1920, 1080, 2],
