@@ -48,7 +48,7 @@ test('covers neither a linked heading nor a sticky figure', async ({ page }) => 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto(LESSON);
-  await scrollThrough(page, 200, 150);
+  await scrollThrough(page, 200, 80);
   await expectBelowHeader(page, page.locator('.hero > .pair-figure'));
 
   await scrollThrough(page, 99_999, 3000);
