@@ -7,7 +7,7 @@ import { cpSync, existsSync, globSync, mkdtempSync, readFileSync, realpathSync, 
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { bullmqVersion } from '#course/lesson/code/bullmq-lua.ts';
-import { excerptRequests } from '#course/lesson/testing/mdx.ts';
+import { excerptRequests } from '#course/lesson/code/excerpt-requests.ts';
 import { driftOfExcerpts, driftOfScripts, type LuaPackage } from './compare.ts';
 import { findVersionMentions } from './versions.ts';
 import { driftOfFacts } from './measure.ts';

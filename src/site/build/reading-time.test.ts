@@ -3,10 +3,26 @@ import { estimateMinutes } from './reading-time.ts';
 
 const TWO_MINUTES = 'word '.repeat(400);
 
-test('adds time for figures, questions and code', () => {
-  const activities = '<Clock client:visible /><Predict question="a" /><Predict question="b" />';
-  const code = `<Example name="a" /><Redis code={\`> ${TWO_MINUTES}\`} />`;
-  expect(estimateMinutes(TWO_MINUTES + activities + code)).toBe(6);
+const THIRTY_LINES = `${'word '.repeat(20)}\n});\n\n`.repeat(30);
+
+test('adds time for figures', () => {
+  expect(estimateMinutes(TWO_MINUTES + '<Clock client:visible />'.repeat(2))).toBe(5);
+});
+
+test.each([
+  ['a fenced block', `\`\`\`js\n${THIRTY_LINES}\`\`\``],
+  ['commands without their hidden setup', `<Redis before={\`${THIRTY_LINES}\`} code={\`${THIRTY_LINES}\`} />`],
+])('counts %s by the line, and not again as prose', (_, code) => {
+  expect(estimateMinutes(TWO_MINUTES + code)).toBe(4);
+});
+
+test.each([
+  ['<Example slot="figure" name="NAME" />', 'fifo-within-a-priority'],
+  ['<RealCode script="addPrioritizedJob-9" function="NAME" />', 'getPriorityScore'],
+  ['<Predict question="NAME" seed={2} />', 'counter-on-off'],
+])('counts the text that %s brings in', (tag, name) => {
+  const estimate = (value: string): number => estimateMinutes(tag.replace('NAME', value).repeat(15));
+  expect(estimate(name)).toBeGreaterThan(estimate('missing'));
 });
 
 test('leaves an exercise out of the reading time', () => {

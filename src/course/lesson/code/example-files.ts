@@ -1,4 +1,4 @@
-import { stripRegions } from './example-source.ts';
+import { STARTER_IMPORT, stripRegions } from './example-source.ts';
 
 const FILES = import.meta.glob<string>(
   ['/examples/*.js', '/examples/starter/src/{connection,queue-health,shutdown}.js'],
@@ -8,7 +8,6 @@ const FILES = import.meta.glob<string>(
     eager: true,
   },
 );
-const STARTER_IMPORT = /^import .* from '\.\/starter\/(.+)';\n/m;
 
 export const EXAMPLE_NAMES = Object.keys(FILES).flatMap((path) => /^\/examples\/([^/]+)\.js$/.exec(path)?.[1] ?? []);
 

@@ -1,5 +1,8 @@
 const REGION = /^( *)\/\/ #region ([\w-]+)\n(.*?)^ *\/\/ #endregion\n/gms;
 
+/** Matches an example's import from the starter project, and captures the file's path. */
+export const STARTER_IMPORT = /^import .* from '\.\/starter\/(.+)';\n/m;
+
 export interface ExampleSource {
   /** The lines of the demo that a lesson shows. */
   readonly excerpt: string;

@@ -1,5 +1,4 @@
 import { runInNewContext } from 'node:vm';
-import type { ExcerptRequest } from '../code/real-code.ts';
 
 export interface Block {
   readonly code: string;
@@ -26,15 +25,4 @@ export function redisBlocks(mdx: string): Block[] {
 function literal(block: string, attribute: string): string | undefined {
   const [, source] = new RegExp(`\\s${attribute}=\\{(${LITERAL})\\}`).exec(block) ?? [];
   return source === undefined ? undefined : String(runInNewContext(source));
-}
-
-/** What the `<RealCode>` blocks of an MDX text ask for. */
-export function excerptRequests(mdx: string): ExcerptRequest[] {
-  return [...mdx.matchAll(/<RealCode\s([^]*?)\/>/g)].map(([, written = '']) => {
-    const values = written.matchAll(/(\w+)=(?:"([^"]*)"|'([^']*)'|\{`([^`]*)`\})/g);
-    const props = Object.fromEntries(
-      [...values].map(([, name, ...[double, single, template]]) => [name, double ?? single ?? template]),
-    );
-    return { script: props['script'] ?? '', function: props['function'], from: props['from'], to: props['to'] };
-  });
 }
