@@ -4,7 +4,7 @@ import { INCIDENTS } from '#practice/on-call/incidents/index.ts';
 import { markSolved } from '#progress/exercises.ts';
 import { EMPTY_PROGRESS, markAnswered, markOpened, markReached, markRead, type Progress } from '#progress/progress.ts';
 import { COURSE, coursePage, LESSONS, pagesInside } from '#site/course-map.ts';
-import { CORE_LESSONS } from '#site/routes.ts';
+import { CORE_LESSONS, CORE_PATH } from '#site/routes.ts';
 import { COLOURS, expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 
@@ -46,6 +46,18 @@ test.describe('without JavaScript', () => {
     await expect(link(page, 'testing package')).toHaveAttribute('href', '/production/testing/');
   });
 
+  test('leads to the tour once, and lists it first among the lessons', async ({ page }) => {
+    await page.goto('/');
+    await expect(page.locator('main a[href="/tour/"]')).toHaveText(['See why, in ten minutes']);
+    await expect(page.locator('.site-menu a[href="/tour/"]')).toHaveCount(1);
+    await expect(page.locator('#contents a').first()).toHaveAttribute('href', '/tour/');
+  });
+
+  test('opens the core path’s outline for a link to it', async ({ page }) => {
+    await page.goto('/#core-path');
+    await expect(page.locator('#core-path').getByRole('link', { name: /\d+ min/ })).toHaveCount(CORE_PATH.length);
+  });
+
   test('reaches every page of the course', async ({ page }) => {
     await page.goto('/');
     await expect(link(page, 'Start the course')).toHaveAttribute('href', '/basics/?route=core');
@@ -68,6 +80,19 @@ test('a module card starts, continues and then reviews its module', async ({ pag
 
   await store(page, having(PRIORITIES));
   await expect(link(page, 'Review: Priority with composite scores')).toHaveAttribute('href', '/review/?module=r4-03');
+});
+
+test('the breadcrumb leads to the reader’s position on the core path', async ({ page }) => {
+  await page.goto('/r4-03/?route=core');
+  const trail = page.getByRole('navigation', { name: 'Breadcrumb' });
+  await expect(trail).toContainText('Lesson 4 of 7 · R4.03 ·');
+  await trail.getByRole('link', { name: 'Core path' }).press('Enter');
+  const current = page.locator('#core-path [aria-current="step"]');
+  await expect(current).toContainText('Lesson 4');
+  await expect(current).toBeInViewport();
+  await store(page, having(CORE_LESSONS.slice(0, 2)), 'core');
+  await expect(current).toHaveAttribute('href', '/build/?route=core#step-1');
+  await expect(page.locator('.core-outline summary')).toContainText('2 done');
 });
 
 test('counts workshop tasks and incidents', async ({ page }) => {
@@ -110,7 +135,8 @@ for (const width of [320, 768, 1200]) {
     await page.setViewportSize({ width, height: 900 });
     await page.goto('/');
     await page.evaluate(async () => void (await document.fonts.ready));
-    const parts = page.locator('left-off > *, route-card > *, course-card > *');
+    await page.locator('.core-outline summary').press('Enter');
+    const parts = page.locator('#core-path li, left-off > *, route-card > *, course-card > *');
     const before = await boxesOf(parts);
     const longest = LESSONS.toSorted((a, b) => b.title.length - a.title.length)[0]!;
     for (const progress of [markOpened(having(ALL.slice(0, 1)), longest.url), having(CORE_LESSONS), having(ALL)]) {

@@ -22,6 +22,9 @@ export const CORE_PATH: readonly { readonly url: string; readonly edition?: numb
   { url: '/on-call/#refunds', edition: 2 },
 ];
 
+/** The id of the core path's outline on the home page. */
+export const CORE_OUTLINE_ID = 'core-path';
+
 export const FINISH_PATH = '/finish/';
 export const WORKSHOP_PATH = '/r4-06/';
 

@@ -67,13 +67,17 @@ export const STOPS: Routes = {
   full,
 };
 
+/** The coding time for a lesson's exercise, or 0 if the stop has none. */
+export const exerciseMinutes = ({ kind, url }: Stop): number =>
+  kind === 'lesson' && exerciseOn(coursePage(url)!) ? EXERCISE_MINUTES : 0;
+
 /** How long the stops take to read and to code, to the nearest five minutes. Coding includes the lessons' exercises. */
 export function estimateTime(stops: readonly Stop[]): { reading: string; coding: string } {
   const lessons = stops.filter(({ kind }) => kind === 'lesson');
-  const exercises = lessons.filter(({ url }) => exerciseOn(coursePage(url)!)).length;
+  const exercises = lessons.reduce((sum, lesson) => sum + exerciseMinutes(lesson), 0);
   return {
     reading: formatMinutes(sumMinutes(lessons)),
-    coding: formatMinutes(sumMinutes(stops) - sumMinutes(lessons) + exercises * EXERCISE_MINUTES),
+    coding: formatMinutes(sumMinutes(stops) - sumMinutes(lessons) + exercises),
   };
 }
 

@@ -2,6 +2,7 @@
 import { withoutBase } from '#lib/base-path.ts';
 import { COURSE } from '../course-map.ts';
 import { FINISH_PATH, WORKSHOP_PATH } from '../routes.ts';
+import { TOUR_PATH } from '../tour-path.ts';
 
 export interface MenuEntry {
   readonly url: string;
@@ -32,9 +33,9 @@ export const PRACTICE: readonly MenuEntry[] = [
   '/teach/',
 ].map(toEntry);
 
-/** Every other unnumbered page, so a new one is never left out. The interactive tools come before the reference pages. */
+/** Every page that is in no other menu, so a new one is never left out. Interactive tools come before reference pages. */
 export const TOOLS: readonly MenuEntry[] = COURSE.filter(
-  ({ kind, url }) => kind === 'page' && !PRACTICE.some((entry) => entry.url === url),
+  ({ kind, url }) => kind === 'page' && url !== TOUR_PATH && !PRACTICE.some((entry) => entry.url === url),
 )
   .toSorted((a, b) => Number(a.file.endsWith('.mdx')) - Number(b.file.endsWith('.mdx')))
   .map(({ url }) => toEntry(url));

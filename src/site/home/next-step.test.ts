@@ -23,9 +23,10 @@ describe('the main button', () => {
     ['no progress', EMPTY_PROGRESS],
     ['only practice', markStepPassed(EMPTY_PROGRESS, 'x')],
     ['only a lesson that no longer exists', having(['/gone/'])],
-  ])('starts the core path for a reader with %s', (_, progress) => {
-    const { action } = describeNext({ progress, route: 'full' }, ROUTES);
-    expect(action).toEqual({ label: 'Start the course', url: '/a/?route=core' });
+  ])('offers the tour and the core path to a reader with %s', (_, progress) => {
+    const { action, alternative } = describeNext({ progress, route: 'full' }, ROUTES);
+    expect(action).toEqual({ label: 'See why, in ten minutes', url: '/tour/' });
+    expect(alternative).toEqual({ label: 'Start the course', url: '/a/?route=core' });
   });
 
   test.each([

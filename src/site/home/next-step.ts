@@ -4,6 +4,7 @@ import type { Progress } from '#progress/progress.ts';
 import type { Reader } from '#progress/reader.ts';
 import { ROUTE_NAMES, type Route } from '#progress/route.ts';
 import { hasFinished, nextStop, onRoute, stopsLeft, type Routes, type Stop } from '#progress/stops.ts';
+import { TOUR_PATH } from '../tour-path.ts';
 import { hasBegun, type Link } from './track.ts';
 
 export interface Summary {
@@ -12,6 +13,11 @@ export interface Summary {
   readonly detail: string;
   /** Whether the status announces a finished route. */
   readonly isComplete: boolean;
+}
+
+export interface NextStep extends Summary {
+  /** The link beside the main button. */
+  readonly alternative: Link;
 }
 
 /** One route's card, or undefined if the reader has not begun the route. Its link always switches to that route. */
@@ -33,16 +39,20 @@ export function describeRoute(reader: Reader, route: Route, routes: Routes): Sum
   return { action, status: describeRead(progress, stops), detail, isComplete: false };
 }
 
-/** The main button: the unfinished lesson, else the next stop. The full course follows a completed core path. */
-export function describeNext(reader: Reader, routes: Routes): Summary {
+/**
+ * The main button: the tour for a new visitor, else the unfinished lesson, else the next stop. The full course follows
+ * a completed core path.
+ */
+export function describeNext(reader: Reader, routes: Routes): NextStep {
   const { progress } = reader;
   const lessons = lessonsOf(routes.full);
   if (!lessons.some((lesson) => hasBegun(progress, lesson))) {
     const first = routes.core[0]!;
     return {
-      action: { label: 'Start the course', url: onRoute(first.url, 'core') },
-      status: `Core path: ${count(lessonsOf(routes.core).length, 'lesson')}, with coding`,
-      detail: first.title,
+      action: { label: 'See why, in ten minutes', url: TOUR_PATH },
+      alternative: { label: 'Start the course', url: onRoute(first.url, 'core') },
+      status: 'You don’t need to know Redis',
+      detail: `The core path is ${count(lessonsOf(routes.core).length, 'lesson')}, with coding`,
       isComplete: false,
     };
   }
@@ -55,6 +65,7 @@ export function describeNext(reader: Reader, routes: Routes): Summary {
     action: next
       ? { label: 'Continue the course', url: route === reader.route ? next.url : onRoute(next.url, route) }
       : toFinish(routes),
+    alternative: { label: 'Take the tour', url: TOUR_PATH },
     status: finished
       ? `${ROUTE_NAMES[finished]} complete`
       : `${ROUTE_NAMES[route]}: ${describeRead(progress, routes[route])}`,
@@ -64,7 +75,7 @@ export function describeNext(reader: Reader, routes: Routes): Summary {
 }
 
 /** Someone who changes route, or returns to a finished one, starts with the earliest stop that they missed. */
-function findNext({ progress, route: chosen }: Reader, route: Route, stops: readonly Stop[]): Stop | undefined {
+export function findNext({ progress, route: chosen }: Reader, route: Route, stops: readonly Stop[]): Stop | undefined {
   if (hasFinished(progress, stops)) return stopsLeft(progress, stops)[0];
   return nextStop(route === chosen ? progress : { ...progress, last: null }, stops);
 }
