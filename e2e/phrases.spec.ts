@@ -79,7 +79,7 @@ test('hovering over a job’s name highlights the job', async ({ page }) => {
 });
 
 test('the first Tab makes every question and figure ready, however far down', async ({ page }) => {
-  await page.goto('/basics/');
+  await page.goto('/r4/');
   const question = page.locator('[data-predict]').last();
   await expect(question.locator('input').first()).toBeDisabled();
   await page.keyboard.press('Tab');

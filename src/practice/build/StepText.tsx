@@ -33,7 +33,7 @@ function Sections({ sections }: Required<Pick<Step, 'sections'>>): ReactNode {
             <Blocks blocks={blocks} />
           </section>
           {background && (
-            <details open>
+            <details>
               <summary>{background.title}</summary>
               <Blocks blocks={background.blocks} />
             </details>

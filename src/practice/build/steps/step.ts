@@ -6,7 +6,7 @@ export type Block = string | { readonly code: string } | { readonly picture: 'tw
 interface Section {
   readonly title: string;
   readonly blocks: readonly Block[];
-  /** Reference material that no lesson teaches, which a reader who knows it can close. */
+  /** Reference material that no lesson teaches, closed until the reader asks for it. */
   readonly background?: Omit<Section, 'background'>;
 }
 

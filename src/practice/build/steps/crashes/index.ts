@@ -30,7 +30,7 @@ export const crashes: Step = {
         'From now on, a worker reports when a job is done.',
         { code: 'export async function finish(redis, id) {}' },
         'A job that is taken but not finished must be available again after 30 seconds, give or take one, however often that happens (we try 110 times) and however many other jobs are waiting. It keeps its priority. A job that is finished in time must never return.',
-        'The lesson kept leases in the same set as due times. Your ready jobs are scored by priority, so give leases a set of their own, and move each expired lease back to the ready set. Plain commands are enough here, because workers crash only between calls in this part.',
+        'Your ready jobs are scored by priority, so keep lease deadlines in a set of their own, and make a job ready again when its lease expires. Plain commands are enough here, because workers crash only between calls in this part.',
         '`nextDue()` only has to report delayed jobs, as before. A real worker therefore limits how long it sleeps, so that it also finds new jobs and expired leases.',
       ],
     },
@@ -38,12 +38,13 @@ export const crashes: Step = {
       title: 'Part 2: Protect `take()`',
       blocks: [
         'Now we kill the worker between the commands of `take()`, with and without a second worker running. No job may be lost, or go to both workers at the same time.',
-        'Redis runs a Lua script from start to finish, with no other command in between, even if the client that sent it dies. A script can also use the reply to one command in the next, which is what `take()` needs. “Just enough Lua” below has an example to start from.',
+        'Redis runs a Lua script from start to finish, with no other command in between, even if the client that sent it dies. A script can also use the reply to one command in the next, which is what `take()` needs.',
+        '`redis.eval()` takes the script, the number of keys, the keys and then any other arguments. Open “Just enough Lua” below for an example to start from.',
       ],
       background: {
         title: 'Just enough Lua',
         blocks: [
-          'This script moves the due members of one set to another, and returns the first. `redis.eval()` takes the script, the number of keys, the keys and then any other arguments.',
+          'This script moves the due members of one set to another, and returns the first.',
           { code: SCRIPT },
           '`KEYS` and `ARGV` hold the arguments as strings, so use `tonumber()` before you calculate. Lists start at index 1, and `#ids` is a list’s length. Declare variables with `local`, and write a helper as `local function name(x) … end`. The operators `&&`, `||`, `!` and `!==` are written `and`, `or`, `not` and `~=`. `2^32` is a power, and `--` starts a comment.',
           'Only `nil` and `false` are falsy, so 0 and an empty list count as true. Compare a count with `== 1`, and test a list with `ids[1]`. A missing list item is `nil`, a missing key or field is `false`, and both reach JavaScript as `null`.',
