@@ -34,7 +34,7 @@ export const priority: Step = {
       blocks: [
         'A job’s score in `delayed` is its due time, so you need somewhere else to keep its priority. A Redis hash is one key that maps fields to values, like a `Map`. Values come back as strings.',
         { code: HASH },
-        "To read the due times, pass `'WITHSCORES'` to `zrangebyscore()`. It returns `[id, score, id, score, …]`, also as strings.",
+        "To read the due times, pass `'WITHSCORES'` to `zrangebyscore()`. It returns `[id, score, id, score, …]`, also as strings. `zpopmin()` returns `[id, score]`, or `[]`.",
       ],
     },
   ],
