@@ -28,6 +28,7 @@ test('the first result for each of these problems is its explanation', () => {
     'keyPrefix missing key for job': '/field-notes/key-prefix/',
     'Command timed out': '/field-notes/command-timed-out/',
     teach: '/teach/',
+    tour: '/tour/',
     'unknown backoff strategy error': '/r4-04/exponential-backoff/#why-your-backoff-is-not-working',
   };
   const found = Object.keys(expected).map((query) => [query, engine.search(query).results[0]?.section.url]);

@@ -1,7 +1,7 @@
 import type { ActionArgs, Exchange, Frame } from '#engine/replay/index.ts';
-import { useId, type ReactNode } from 'react';
+import { useId, useRef, type ReactNode } from 'react';
 import { Icon } from '../controls/Icon.tsx';
-import { Button } from '../controls/index.ts';
+import { Button, IconButton } from '../controls/index.ts';
 import { LockContext } from '../controls/lock.ts';
 import { Prose } from '../Prose.tsx';
 import { CardView } from './CardView.tsx';
@@ -12,6 +12,7 @@ import { StatusLine } from './StatusLine.tsx';
 import { summariseExchanges } from './summarise-exchanges.ts';
 import type { ActionCall, CardProps, PartProps } from './types.ts';
 import { useFigure } from './use-figure.ts';
+import { useKeptFocus } from './use-kept-focus.ts';
 
 /** A figure with one thing to do, for a reader who may not know Redis. */
 export interface SimpleForm<State, Actions extends ActionArgs<Actions>> {
@@ -46,8 +47,11 @@ function SimpleCard<State, Actions extends ActionArgs<Actions>>(
   const { isMidway } = parts;
   const prompt = isMidway ? undefined : props.prompt(frame);
   const titleId = useId();
+  const figure = useRef<HTMLElement>(null);
+  const focusHandlers = useKeptFocus(figure);
   return (
     <figure
+      ref={figure}
       data-figure={scenario.id}
       data-step={view.position}
       data-sideways
@@ -56,6 +60,7 @@ function SimpleCard<State, Actions extends ActionArgs<Actions>>(
       className="figure"
       aria-labelledby={titleId}
       translate="no"
+      {...focusHandlers}
     >
       <figcaption>
         <strong id={titleId}>{title}</strong>{' '}
@@ -64,6 +69,7 @@ function SimpleCard<State, Actions extends ActionArgs<Actions>>(
         </span>
       </figcaption>
       <div className="card-menus">
+        {isMidway && !play && <IconButton {...describeToggle(playback)} />}
         <Button data-quiet data-early-press={false} onClick={replay.reset} disabled={view.length === 0}>
           <Icon name="reset" />
           Reset
@@ -114,7 +120,8 @@ function ExplainedCommand({ meanings, latest, all }: ExplainedCommandProps): Rea
           <i>{exchange && `${meanings[exchange.command[0]!]} `}</i>
           {summary && (
             <span>
-              <span>{summary.command}</span> <span>→&nbsp;{summary.reply}</span>
+              {/* To a newcomer, the mark for a key's omitted prefix looks like clipped text. */}
+              <span>{summary.command.replaceAll(/…(?=\w)/g, '')}</span> <span>→&nbsp;{summary.reply}</span>
             </span>
           )}
         </span>

@@ -52,7 +52,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(claimRace, {
   title: 'Workers race for one payment',
   description:
-    'Two workers read the same due job from Redis, and each gets a copy. Only one ZREM returns 1. A worker that ignores its 0 charges the customer a second time.',
+    'Two workers race for one due job. With separate commands, each reads a copy, only one ZREM returns 1, and a worker that ignores its 0 charges the customer again. With a script, the second worker finds nothing.',
   prompt: 'Run the race, or step each worker yourself.',
   hasPlayer: true,
   scenery: 'timeline',

@@ -10,7 +10,7 @@ export const SimpleCard = defineSimpleForms<RaceState, RaceActions>({
         ? 'Turn on “Check reply” to run the race again.'
         : 'Only the worker that removed the job ran it.',
     commands: {
-      ZREM: 'Remove the job. A reply of 0 means it had gone:',
+      ZREM: 'Try to remove the job:',
       ZRANGEBYSCORE: 'Ask which jobs are due:',
       ZRANGE: 'List the waiting jobs:',
     },

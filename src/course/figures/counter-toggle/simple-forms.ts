@@ -4,7 +4,8 @@ import type { CounterToggleActions, CounterToggleState } from './scenario.ts';
 export const SimpleCard = defineSimpleForms<CounterToggleState, CounterToggleActions>({
   counter: {
     title: 'Jobs with the same priority',
-    prompt: ({ state }) => (state.counter === 'on' ? '`zeta` now runs first.' : 'Turn the `INCR` counter on.'),
+    prompt: ({ state }) =>
+      state.counter === 'on' ? '`zeta` now runs first.' : 'Turn on the `INCR` switch in the picture.',
     commands: {
       ZADD: 'Add a job with its score:',
       INCR: 'Take the next number from the counter:',

@@ -12,7 +12,7 @@ function verdictOf({ charges, requests, outcome, completed: [, b] }: CrashState)
   if (charges > 1) return { text, caption: 'Redis never heard of A’s charge', tone: 'lost' };
   if (outcome === 'lost') return { text, caption: 'A had the only copy of the job', tone: 'lost' };
   if (outcome === 'stuck') return { text, caption: 'the job is stuck in active', tone: 'lost' };
-  if (requests > charges) return { text, caption: 'same key, so B’s was ignored', tone: 'success' };
+  if (requests > charges) return { text, caption: 'the service had seen that key', tone: 'success' };
   return { text, caption: b.length > 0 ? 'B ran the job instead' : 'B found nothing to repeat', tone: 'success' };
 }
 

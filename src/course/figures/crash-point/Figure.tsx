@@ -8,7 +8,7 @@ import { SimpleCard } from './simple-forms.tsx';
 export default defineFigure(crashPoint, {
   title: 'A crash during a payment',
   description:
-    'A job has three steps: claim, charge and finish. Worker A crashes at the point you choose, and worker B looks for a job 30 seconds later. Each charge of $40 lands beside the customer.',
+    'A job has three steps: claim, charge and finish. Worker A crashes part of the way through, and worker B looks for a job 30 seconds later. Each charge of $40 lands beside the customer.',
   prompt: 'Crash worker A just after it takes the payment.',
   hasPlayer: true,
   scenery: 'timeline',
