@@ -7,7 +7,7 @@ const LAYERS: readonly (readonly string[])[] = [
   ['pages', 'site'],
   ['tools/lab', 'tools/playground', 'tools/inspector'],
   ['course/lesson', 'course/figures'],
-  ['practice/exercises', 'practice/build', 'practice/on-call'],
+  ['practice/exercises', 'practice/build', 'practice/on-call', 'practice/score'],
   ['workbench'],
   ['ui'],
   ['progress'],

@@ -1,0 +1,97 @@
+/** A parsed formula, and its arithmetic, which is JavaScript's. A comparison gives 1 or 0. */
+
+export const OPERATIONS = {
+  '+': (a, b) => a + b,
+  '-': (a, b) => a - b,
+  '*': (a, b) => a * b,
+  '/': (a, b) => a / b,
+  '%': (a, b) => a % b,
+  '**': (a, b) => a ** b,
+  '<': (a, b) => Number(a < b),
+  '<=': (a, b) => Number(a <= b),
+  '>': (a, b) => Number(a > b),
+  '>=': (a, b) => Number(a >= b),
+  '==': (a, b) => Number(a === b),
+  '!=': (a, b) => Number(a !== b),
+  '&&': (a, b) => a && b,
+  '||': (a, b) => a || b,
+  '?:': (a, b, c) => (a ? b : c),
+  negate: (a) => -a,
+  not: (a) => Number(!a),
+  min: (a, b) => Math.min(a, b),
+  max: (a, b) => Math.max(a, b),
+  floor: (a) => Math.floor(a),
+  ceil: (a) => Math.ceil(a),
+  round: (a) => Math.round(a),
+  abs: (a) => Math.abs(a),
+} satisfies Record<string, (a: number, b: number, c: number) => number>;
+
+export type Operator = keyof typeof OPERATIONS;
+
+export type Term =
+  /** `text` is the number as it was typed, which may have more digits than `value`. */
+  | { readonly kind: 'number'; readonly value: number; readonly text: string }
+  /** `start` and `end` are offsets in the formula's text. */
+  | { readonly kind: 'variable'; readonly name: string; readonly start: number; readonly end: number }
+  | { readonly kind: 'operation'; readonly operator: Operator; readonly operands: readonly Term[] };
+
+export interface Formula {
+  /** The expression alone, with JavaScript's operators. */
+  readonly text: string;
+  readonly term: Term;
+  /** Its variables, in order of first use. */
+  readonly names: readonly string[];
+}
+
+/** One job's variables. It is a map because a reader may choose any name, even `__proto__`. */
+export type Values = ReadonlyMap<string, number>;
+
+export type Evaluator = (values: readonly number[]) => number;
+
+/** Thrown when a formula gives a job a score that is infinite or not a number. The message names the job. */
+export class NotFiniteError extends Error {
+  constructor(score: number, values: Values, job?: string) {
+    const facts = Array.from(values, ([name, value]) => `\`${name}\` ${value}`).join(', ');
+    const subject = job === undefined ? `a job with ${facts}` : `\`${job}\` (${facts})`;
+    super(`The formula gives ${score} for ${subject}. Look for a division by zero or a power that is too large.`);
+  }
+}
+
+/** Lists a term and everything inside it, from left to right. */
+export function listTerms(term: Term): Term[] {
+  return [term, ...(term.kind === 'operation' ? term.operands.flatMap(listTerms) : [])];
+}
+
+/** Returns a function that evaluates a term, given values in the order of `names`. Its result may not be finite. */
+export function compile(term: Term, names: readonly string[]): Evaluator {
+  if (term.kind === 'number') return () => term.value;
+  if (term.kind === 'variable') {
+    const index = names.indexOf(term.name);
+    return (values) => values[index]!;
+  }
+  const operation = OPERATIONS[term.operator];
+  const [a, b, c] = term.operands.map((operand) => compile(operand, names));
+  return (values) => operation(a!(values), b ? b(values) : 0, c ? c(values) : 0);
+}
+
+/** Returns one job's score. @throws {NotFiniteError} */
+export function scoreOf({ term }: Formula, values: Values, job?: string): number {
+  const score = compile(term, [...values.keys()])([...values.values()]);
+  if (!Number.isFinite(score)) throw new NotFiniteError(score, values, job);
+  return score;
+}
+
+/** Writes the formula with a job's values in place of its variables, as in `1 × 1000 + 3`. */
+export function substitute({ text, term }: Formula, values: Values): string {
+  let result = text;
+  for (const { name, start, end } of listTerms(term)
+    .filter((part) => part.kind === 'variable')
+    .toReversed()) {
+    const value = values.get(name)!;
+    result = result.slice(0, start) + (value < 0 ? `(${value})` : value) + result.slice(end);
+  }
+  return result
+    .replaceAll('Math.', '')
+    .replaceAll(/ *(?<!\*)\*(?!\*) */g, ' × ')
+    .replaceAll('-', '−');
+}
