@@ -11,6 +11,8 @@ export interface Variable {
   readonly max: number;
   /** The largest difference between two jobs that are waiting together. Defaults to the whole range. */
   readonly maxGap?: number | undefined;
+  /** Marks a time such as a deadline. Any other time is when the job was added, so it rises with a counter. */
+  readonly isChosen?: boolean | undefined;
 }
 
 /** The order that a formula should produce. */
@@ -29,3 +31,14 @@ export interface Pair {
   /** The most significant key in which they differ. */
   readonly key: string;
 }
+
+export const isTime = ({ kind }: Variable): boolean => kind === 'seconds' || kind === 'milliseconds';
+
+/** Whether a job that is added later can never have a smaller value. */
+export const isRising = (variable: Variable): boolean =>
+  variable.kind === 'counter' || (isTime(variable) && !variable.isChosen);
+
+/** Returns the largest difference that two waiting jobs can have. */
+export const gapOf = ({ min, max, maxGap = Infinity }: Variable): number => Math.min(maxGap, max - min);
+
+export const clamp = ({ min, max }: Variable, value: number): number => Math.min(Math.max(value, min), max);

@@ -1,0 +1,72 @@
+/** Explains a wrong pair by changing one thing at a time, and seeing which change puts it right. */
+import { code } from '#lib/words.ts';
+import { compareExactly } from '../formula/exact.ts';
+import { compile, listTerms, scoreOf, type Formula, type Term, type Values } from '../formula/formula.ts';
+import type { Ordering, Pair } from './ordering.ts';
+
+export interface Cause {
+  readonly kind: 'spill' | 'rounding' | 'wrap' | 'missing' | 'reversed' | 'other';
+  /** One sentence. Backticks mark code. */
+  readonly text: string;
+}
+
+const format = (value: number): string => value.toLocaleString('en-GB').replace('-', '−');
+const evaluate = (term: Term, job: Values): number => compile(term, [...job.keys()])([...job.values()]);
+
+/** Says why a formula gets a pair wrong. */
+export function findCause(formula: Formula, ordering: Ordering, { first, second, key }: Pair): Cause {
+  if (!formula.names.includes(key))
+    return { kind: 'missing', text: `The formula doesn’t use ${code(key)}, so it can’t sort by it.` };
+
+  const sign = ordering.isHighestFirst ? -1 : 1;
+  /** Negative if `a` runs first. It uses doubles only where there is no exact answer. */
+  const compare = (a: Values, b: Values, term = formula.term): number =>
+    sign * (compareExactly(term, a, b) ?? evaluate(term, a) - evaluate(term, b));
+  const borrow = (job: Values, name: string, from: Values): Values => new Map(job).set(name, from.get(name)!);
+  const distance = (name: string): number => Math.abs(first.get(name)! - second.get(name)!);
+  if (compare(first, second) < 0) return { kind: 'rounding', text: describeRounding(formula, first, second) };
+
+  // This job differs from the first only in the key.
+  const twin = borrow(first, key, second);
+  if (compare(first, twin) < 0) {
+    const others = formula.names.filter((name) => name !== key && distance(name) > 0);
+    const culprit = others.find((name) => compare(first, borrow(second, name, first)) < 0);
+    if (culprit === undefined) return { kind: 'spill', text: `Together, the other variables spill into ${code(key)}.` };
+    const verb = compare(first, second) === 0 ? 'cancels out' : 'outweighs';
+    const effect = `a gap of ${format(distance(culprit))} ${verb} a step of ${format(distance(key))}`;
+    return { kind: 'spill', text: `${code(culprit)} spills into ${code(key)}: ${effect}.` };
+  }
+
+  const wraps = listTerms(formula.term).filter((term) => {
+    if (term.kind !== 'operation' || term.operator !== '%') return false;
+    const cycle = (job: Values): number => Math.trunc(evaluate({ ...term, operator: '/' }, job));
+    return cycle(first) !== cycle(twin);
+  });
+  if (compare(first, twin, unwrap(formula.term, wraps)) < 0)
+    return { kind: 'wrap', text: `The \`%\` makes ${code(key)} wrap around, so its part of the score starts again.` };
+
+  const [from, to] = [first.get(key)!, second.get(key)!];
+  const { min = from, max = to } = ordering.variables.find(({ name }) => name === key) ?? {};
+  const ends = compare(new Map(first).set(key, min), new Map(first).set(key, max)) * (to - from);
+  const [wanted, actual] = sign * (to - from) > 0 ? ['raise', 'lowers'] : ['lower', 'raises'];
+  if (compare(first, twin) > 0 && ends > 0)
+    return { kind: 'reversed', text: `A larger ${code(key)} should ${wanted} the score, but here it ${actual} it.` };
+  const change = `Changing ${code(key)} by ${format(distance(key))}`;
+  if (compare(first, twin) === 0) return { kind: 'other', text: `${change} makes no difference to the score here.` };
+  return { kind: 'other', text: `${change} doesn’t move the score the right way here.` };
+}
+
+function describeRounding(formula: Formula, first: Values, second: Values): string {
+  const score = scoreOf(formula, first);
+  if (score !== scoreOf(formula, second)) return 'The exact results are in the right order, but rounding swaps them.';
+  return Math.abs(score) >= 2 ** 53
+    ? 'Both scores round to the same number, because a double skips whole numbers beyond 2⁵³.'
+    : 'Both scores round to the same number, because a double keeps only about 16 digits.';
+}
+
+/** Replaces each of the given `a % b` terms with `a`. */
+function unwrap(term: Term, wraps: readonly Term[]): Term {
+  if (term.kind !== 'operation') return term;
+  const operands = term.operands.map((operand) => unwrap(operand, wraps));
+  return wraps.includes(term) ? operands[0]! : { ...term, operands };
+}
