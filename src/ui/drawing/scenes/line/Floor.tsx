@@ -8,10 +8,11 @@ interface FloorProps {
   readonly measures: Measures;
   /** Explains the blocks and the stamps. */
   readonly legend: ReactNode;
+  readonly isHighestFirst?: boolean | undefined;
 }
 
 /** The floor, and the names of everything that stands on it. */
-export function Floor({ measures, legend }: FloorProps): ReactNode {
+export function Floor({ measures, legend, isHighestFirst }: FloorProps): ReactNode {
   const stage = useStage();
   const { floor, rows, worker, list, set, slot, area, isNarrow } = measures;
   const width = set.slots * slot;
@@ -48,7 +49,7 @@ export function Floor({ measures, legend }: FloorProps): ReactNode {
       {bracket(
         rows.brackets,
         list ? 'Then: sorted set' : 'sorted set',
-        legend && !hasKeyRow ? <>, by {legend}</> : ', lowest score first',
+        legend && !hasKeyRow ? <>, by {legend}</> : `, ${isHighestFirst ? 'highest' : 'lowest'} score first`,
       )}
       {legend && hasKeyRow && (
         <Label x={((isNarrow ? area.x : set.x) + area.x + area.width) / 2} y={rows.key} anchor="middle" tone="ink">

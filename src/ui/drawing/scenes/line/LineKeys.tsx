@@ -33,8 +33,8 @@ export function LineKeys(props: LineContents & { readonly names: LineKeyNames })
       <KeyList
         name={names.set}
         label="Sorted set, lowest score first"
-        members={set}
-        marks={(_, rank) => ({ head: rank === 0 && !list?.length })}
+        members={props.isHighestFirst ? set.toReversed() : set}
+        marks={(job) => ({ head: job === set[0] && !list?.length })}
         describe={describe}
       />
       {names.taken ? (

@@ -70,7 +70,7 @@ export function LineScene({
   const [revealed, setRevealed] = useState<string>();
   const contents = {
     ...given,
-    revealed: held?.revealed ?? revealed,
+    revealed: held?.revealed ?? revealed ?? given.revealed,
     paused: held ?? given.paused,
     isHeld: held !== undefined,
   };
@@ -109,7 +109,7 @@ export function LineScene({
   function drawPlinth(part: Part): ReactNode {
     const { base, spot, isLeaving } = part;
     if (!base) return null;
-    const { member, score, priority } = base.plinth!.job;
+    const { member, score, priority, plinth } = base.plinth!.job;
     const isSinking = isLeaving || base !== spot;
     const featured = drag?.featured?.member === member ? drag.featured : undefined;
     return (
@@ -119,7 +119,7 @@ export function LineScene({
         measures={measures}
         move={moveOf(part)}
         isSinking={isSinking}
-        isMuted={exit !== undefined && !base.look.note}
+        isMuted={plinth?.isMuted ?? (exit !== undefined && !base.look.note)}
         isFolded={Boolean(base.isHidden)}
         onFocusChange={(hasFocus) => setRevealed(hasFocus && base.isHidden ? member : undefined)}
         caption={
@@ -130,7 +130,7 @@ export function LineScene({
               total={base.look.note ? 'head' : base.look.isMarked ? 'focus' : undefined}
             />
           ) : (
-            formatScore?.(score)
+            (plinth?.caption ?? formatScore?.(score))
           )
         }
         emphasis={featured && (featured.isMain ? 'main' : 'outlined')}
@@ -157,13 +157,13 @@ export function LineScene({
     <>
       <LineKeys names={keys} {...contents} />
       <Spotlight head={head?.isHidden ? undefined : head} measures={measures} />
-      <Floor measures={measures} legend={legend} />
+      <Floor measures={measures} legend={legend} isHighestFirst={given.isHighestFirst} />
       {children?.({ measures, spots, arrivals })}
       <div aria-hidden="true">
         {contents.captions === 'ranks' && <Ranks spots={spots} set={set} measures={measures} />}
         {contents.captions === 'sums' && <Signs spots={spots} measures={measures} />}
         <Gaps gaps={gaps} measures={measures} />
-        {finished > 0 && (
+        {finished > 0 && measures.shelf.rows > 0 && (
           <Label x={measures.shelf.x - 14} y={measures.shelf.top - 21}>
             {finished > measures.shelf.rows ? `${finished} ${shelf.toLowerCase()}` : shelf}
           </Label>

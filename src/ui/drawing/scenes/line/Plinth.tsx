@@ -101,15 +101,17 @@ export function Plinth(props: PlinthProps): ReactNode {
           style={{ ...heights, transform: `translateY(${Math.round(target.y)}px)` }}
         >
           <span className={`plinth-label${children ? ' is-handle' : ''}${emphasis ? ` is-${emphasis}-handle` : ''}`}>
-            <span className={isBeside ? 'is-beside' : undefined} hidden={isFolded} aria-hidden="true">
-              {hasWord && <small>{word} </small>}
-              <b>
-                {!hasWord && !isLong && 'P'}
-                {!Number.isFinite(value) || (Math.abs(value) > 9999 && (plinthWidth < 90 || unit < 36))
-                  ? COMPACT.format(value)
-                  : value}
-              </b>
-            </span>
+            {job.plinth?.label ?? (
+              <span className={isBeside ? 'is-beside' : undefined} hidden={isFolded} aria-hidden="true">
+                {hasWord && <small>{word} </small>}
+                <b>
+                  {!hasWord && !isLong && 'P'}
+                  {!Number.isFinite(value) || (Math.abs(value) > 9999 && (plinthWidth < 90 || unit < 36))
+                    ? COMPACT.format(value)
+                    : value}
+                </b>
+              </span>
+            )}
             {children}
           </span>
         </div>

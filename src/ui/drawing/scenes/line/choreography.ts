@@ -8,6 +8,7 @@ import type { Spot } from './types.ts';
 /** In ms. */
 export const POP_MS = 560;
 const OVERTAKE_MS = 950;
+const STAGGER_MS = 110;
 /** If more jobs than this change zones together, it is not one event, so the picture cuts to the result. */
 const MAX_TRAVELLERS = 2;
 /** How far outside the stage a new job starts, in px. */
@@ -33,17 +34,15 @@ const byMember = (spots: readonly Spot[]): Map<string, Spot> => new Map(spots.ma
 const inBoth = (spots: readonly Spot[], others: Map<string, Spot>): string[] =>
   spots.filter(({ member, zone }) => zone === 'set' && others.get(member)?.zone === 'set').map(({ member }) => member);
 
-/** The job whose rank has changed the most, if any has. */
-function findOvertaker(
-  before: readonly Spot[],
-  after: readonly Spot[],
-  movers: readonly unknown[],
-): string | undefined {
+/** The jobs that must pass others for the rest to keep their order, starting with the one that goes furthest. */
+function findOvertakers(before: readonly Spot[], after: readonly Spot[], movers: readonly unknown[]): string[] {
   const [earlier, later] = [inBoth(before, byMember(after)), inBoth(after, byMember(before))];
   const distance = (member: string): number => Math.abs(later.indexOf(member) - earlier.indexOf(member));
   const displaced = later.filter((member) => distance(member) > 0);
   // When two neighbours swap, only the frames can say which of them did it.
-  return greatest(displaced, (member) => distance(member) + Number(movers.includes(member)) / 2);
+  const furthest = greatest(displaced, (member) => distance(member) + Number(movers.includes(member)) / 2);
+  const others = after.filter(({ member }) => member !== furthest);
+  return furthest === undefined ? [] : [furthest, ...findOvertakers(before, others, movers)];
 }
 
 /**
@@ -60,7 +59,7 @@ export function choreograph(
   const gone = before.filter(({ member }) => !is.has(member));
   const travellers = [...gone, ...after.filter(({ member, zone }) => was.get(member)?.zone !== zone)];
   const isCut = travellers.length > MAX_TRAVELLERS || travellers.some(({ zone }) => zone === 'arrivals');
-  const overtaker = findOvertaker(before, after, movers);
+  const overtakers = findOvertakers(before, after, movers);
   const offstage = measures.area.x + measures.area.width + OFFSTAGE;
   const passOver = (spot: Spot, x: number, others = after): Move => ({
     route: over(laneBetween(others, spot, x, measures)),
@@ -78,9 +77,11 @@ export function choreograph(
     if (spot.zone === 'worker') return { route: hop(from.y < measures.worker.top - 60 ? 14 : 44), ms: POP_MS };
     if (spot.zone === 'shelf') return from.zone === 'shelf' ? { ms: 300 } : { route: drop, ms: 460 };
     if (from.zone !== spot.zone) return { route: hop(14), ms: 620, delay: 80 };
-    if (spot.member === overtaker) return passOver(spot, from.x, [...before, ...after]);
+    const turn = overtakers.indexOf(spot.member);
+    if (turn >= 0)
+      return { ...passOver(spot, from.x, [...before, ...after]), ...(turn > 0 && { delay: turn * STAGGER_MS }) };
     // Jobs step back immediately to make room, but close up only once the way is clear.
-    if (overtaker !== undefined) return { ms: 340, delay: 300 };
+    if (overtakers.length > 0) return { ms: 340, delay: 300 };
     return spot.x < from.x ? { ms: 360, delay: 240 } : { ms: 360 };
   }
 

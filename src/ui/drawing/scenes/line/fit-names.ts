@@ -8,7 +8,7 @@ import type { Spot } from './types.ts';
 const OVERHANG = 18;
 
 /** Fits the names of a row of jobs. One that is too long leans into any free space beside it, and is then shortened. */
-export function fitNames(row: readonly Spot[], measures: Measures): Spot[] {
+export function fitNames(row: readonly Spot[], measures: Measures, nameOf = toText): Spot[] {
   const { slot, plinthWidth, jobScale, jobHeight, lineHeight, area, isNarrow } = measures;
   const size = labelSize(isNarrow);
 
@@ -21,15 +21,15 @@ export function fitNames(row: readonly Spot[], measures: Measures): Spot[] {
     if (rise >= jobHeight - lineHeight) return slot - plinthWidth / 2;
     // A job's stamp sticks out on its right.
     const body = (JOB_SIZE.width / 2) * jobScale + (other.x < spot.x && other.look.stamp ? 6 : 0);
-    const name = Math.min(textWidth(toText(other.member), size) / 2 + 3, slot / 2 + 1);
+    const name = Math.min(textWidth(nameOf(other.member), size) / 2 + 3, slot / 2 + 1);
     return slot - (rise >= lineHeight ? body : rise > 3 ? Math.max(body, name) : name);
   }
 
   return row.map((spot, index) => {
-    if (spot.isHidden) return spot;
+    if (spot.isHidden) return { ...spot, look: { ...spot.look, label: nameOf(spot.member) } };
     const left = reach(spot, row[index - 1]);
     const right = Math.min(reach(spot, row[index + 1]), area.x + area.width - spot.x - edgeMargin(area.width));
-    const label = shorten(toText(spot.member), left + right, size);
+    const label = shorten(nameOf(spot.member), left + right, size);
     const half = textWidth(label, size) / 2;
     const padded = Math.min(half + 4, (left + right) / 2);
     const nudge = Math.max(padded - left, 0) - Math.max(padded - right, 0);

@@ -62,9 +62,9 @@ export interface Measures {
 
 /** Measures the line for an area. @param hasPriorities whether plinths are made of blocks, as opposed to plain scores */
 export function measureLine(area: Rect, isNarrow: boolean, contents: LineContents, hasPriorities: boolean): Measures {
-  const size = SIZES[isNarrow ? 'narrow' : 'wide'];
+  const size = { ...SIZES[isNarrow ? 'narrow' : 'wide'], ...contents.sizes };
   const bottom = area.y + area.height;
-  const captionRows = contents.captions === 'sums' ? 2 : Number(Boolean(contents.captions));
+  const captionRows = size.captionRows ?? (contents.captions === 'sums' ? 2 : Number(Boolean(contents.captions)));
   // Sums already take two rows, so their formula shares the bracket's if it fits.
   const hasKeyRow = hasPriorities && !(captionRows > 1 && area.width >= 660);
   const floor = bottom - (1 + Number(hasKeyRow)) * size.row - captionRows * CAPTION_ROW - 10;
@@ -89,7 +89,7 @@ export function measureLine(area: Rect, isNarrow: boolean, contents: LineContent
   const platform = area.y + jobHeight + lineHeight + 16;
   const list = contents.list && { floor: platform, bottom: platform + size.row + 8 };
   // Under the verdict or the list is a lane in which one job can pass over the tallest.
-  const tallest = floor - (list?.bottom ?? area.y + size.verdict) - 2 * jobHeight - BREAK;
+  const tallest = size.tallest ?? floor - (list?.bottom ?? area.y + size.verdict) - 2 * jobHeight - BREAK;
   const unit = Math.floor(Math.min(tallest / (contents.levels + MAX_SLIVER), size.block));
   const levels = hasPriorities
     ? scaleLinear([0, 1], [floor, floor - unit])
@@ -109,6 +109,7 @@ export function measureLine(area: Rect, isNarrow: boolean, contents: LineContent
     },
     shelf: {
       ...shelf,
+      rows: size.shelfRows ?? shelf.rows,
       x: area.x + shelf.x,
       top: area.y + shelf.top,
       bottom: area.y + shelf.top + shelf.rows * shelf.pitch,
@@ -129,14 +130,14 @@ export function measureLine(area: Rect, isNarrow: boolean, contents: LineContent
 
 /** The plinth for a job's score. However many jobs arrive, each sliver is thicker than the last but much thinner than a block. */
 export function shapePlinth(
-  { score, priority, arrival = 0 }: ScoredJob,
+  { score, priority, arrival = 0, plinth }: ScoredJob,
   { levels, arrivals }: LineContents,
   measures: Measures,
 ): PlinthShape {
-  const level = priority ?? score;
+  const level = plinth?.level ?? priority ?? score;
   const isBroken = levels > 1 && level > levels;
   const share = arrivals ? SLIVER_STEP * arrival : MAX_SLIVER * (1 - 0.8 ** arrival);
-  const sliver = arrival && measures.unit * share + 0.5;
+  const sliver = plinth ? 0 : arrival && measures.unit * share + 0.5;
   return {
     top: measures.levels(Math.max(Math.min(level, levels), 1)) - sliver - (isBroken ? BREAK : 0),
     sliver,

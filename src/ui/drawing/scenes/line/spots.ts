@@ -55,7 +55,7 @@ function queueUp(zone: 'list' | 'set', contents: LineContents, measures: Measure
     }),
   );
   return {
-    spots: fitNames(spots, measures),
+    spots: fitNames(spots, measures, contents.nameOf),
     gaps: cells
       .filter(({ isGap }) => isGap)
       .map(({ ranks }) => ({
@@ -79,11 +79,15 @@ function placeArrivals({ arrivals = [] }: LineContents, measures: Measures): Spo
   return fitNames(row, measures);
 }
 
-function placeTaken(taken: readonly string[], running: string | undefined, measures: Measures): Spot[] {
+function placeTaken(
+  { taken = [], nameOf = toText }: LineContents,
+  running: string | undefined,
+  measures: Measures,
+): Spot[] {
   const { shelf, worker, isNarrow } = measures;
   const finished = taken.filter((member) => member !== running);
   const earlier = Math.max(finished.length - shelf.rows, 0);
-  const label = (member: string, room: number): string => shorten(toText(member), room, labelSize(isNarrow));
+  const label = (member: string, room: number): string => shorten(nameOf(member), room, labelSize(isNarrow));
   const spots = finished.map((member, index): Spot => ({
     member,
     zone: 'shelf',
@@ -104,7 +108,7 @@ export function arrange(
   running?: string,
 ): Arrangement & { readonly arrivals: readonly Spot[] } {
   const [list, set] = [queueUp('list', contents, measures), queueUp('set', contents, measures)];
-  const added = [...list.spots, ...set.spots, ...placeTaken(contents.taken ?? [], running, measures)];
+  const added = [...list.spots, ...set.spots, ...placeTaken(contents, running, measures)];
   const arrivals = placeArrivals(contents, measures);
   const waiting = arrivals.filter(({ member }) => !added.some((spot) => spot.member === member));
   return { spots: [...added, ...waiting], gaps: [...list.gaps, ...set.gaps], arrivals };

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import type { JobLook, JobState } from '../../cast/index.ts';
 import type { Point } from '../../types.ts';
 
@@ -14,6 +15,13 @@ export interface ScoredJob extends QueuedJob {
   readonly score: number;
   /** Drawn as one block per unit. Without it, the plinth is as tall as the plain score. */
   readonly priority?: number | undefined;
+  /** For a score that cannot be drawn to scale: a height from 1 to `levels`, and the text on and under the plinth. */
+  readonly plinth?: {
+    readonly level: number;
+    readonly label: ReactNode;
+    readonly caption: ReactNode;
+    readonly isMuted?: boolean | undefined;
+  };
 }
 
 /** A position in the set, counted from 0. */
@@ -48,6 +56,12 @@ export interface LineContents {
   readonly captions?: 'scores' | 'sums' | 'ranks' | undefined;
   /** The words on an arrow from the head to the worker. Without them there is no arrow. */
   readonly exit?: string | undefined;
+  /** Overrides a slot's width and the tallest plinth, in px, and the number of rows of captions and of taken jobs. */
+  readonly sizes?: Partial<Record<'minSlot' | 'maxSlot' | 'tallest' | 'captionRows' | 'shelfRows', number>>;
+  /** Whether the worker takes the highest score, in which case `set` is in reverse order. */
+  readonly isHighestFirst?: boolean | undefined;
+  /** The name to show for a member. Defaults to the member itself. */
+  readonly nameOf?: (member: string) => string;
 }
 
 export interface PlinthShape {
