@@ -9,7 +9,7 @@ import { EDITOR_PAGES, PAGES } from './pages.ts';
 
 /** Bytes as sent (compressed), JavaScript, CSS, fonts and HTML together, with the first figure live. */
 const MAX_BYTES = 250_000;
-/** These pages open with a code editor instead of a figure. */
+/** These pages open with a code editor or a formula parser. */
 const MAX_LAB_BYTES = 280_000;
 /** This one also has a picture of each step. */
 const MAX_BUILD_BYTES = 290_000;
@@ -40,7 +40,7 @@ for (const path of PAGES) {
     const bytes = (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0);
     console.log(`${path} sends ${bytes} bytes`);
     expect(bytes).toBeLessThanOrEqual(
-      path === '/build/' ? MAX_BUILD_BYTES : EDITOR_PAGES.includes(path) ? MAX_LAB_BYTES : MAX_BYTES,
+      path === '/build/' ? MAX_BUILD_BYTES : [...EDITOR_PAGES, '/score/'].includes(path) ? MAX_LAB_BYTES : MAX_BYTES,
     );
 
     await page.unrouteAll({ behavior: 'wait' });

@@ -49,6 +49,7 @@ const RULES: readonly (readonly [RegExp, Reach])[] = [
     /^src\/(?:practice\/build|engine\/checker)\//,
     { pages: ['/', '/build/', '/finish/'], specs: ['ending', 'exercise'] },
   ],
+  [/^src\/practice\/score\//, { pages: ['/', '/score/'], specs: ['cards'] }],
   [/^src\/practice\/on-call\//, { pages: ['/on-call/'], specs: ['course', 'ending'] }],
   // The unit tests replay every figure's commands on a real server.
   [/^src\/engine\/redis\/commands\//, { pages: ['/playground/', '/lab/', '/build/'], specs: ['truth', 'package'] }],

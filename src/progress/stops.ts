@@ -3,8 +3,8 @@ import { pageProgress, type Progress } from './progress.ts';
 import type { Route } from './route.ts';
 
 export interface Stop {
-  /** A `page` has nothing to complete, so it ends a route. A `task` belongs to the workshop. */
-  readonly kind: 'lesson' | 'step' | 'incident' | 'task' | 'page';
+  /** A `page` has nothing to complete, so it ends a route. A `task` belongs to the workshop, and a `level` to no route. */
+  readonly kind: 'lesson' | 'step' | 'incident' | 'task' | 'level' | 'page';
   /** Without the site's base path. */
   readonly url: string;
   readonly title: string;
@@ -13,7 +13,7 @@ export interface Stop {
   readonly edition?: number | undefined;
   /** A lesson's questions, apart from the optional ones. */
   readonly questions?: readonly string[];
-  /** The goal that records a pass of a step, an incident or a task. */
+  /** The goal that records a pass of a step, an incident, a task or a level. */
   readonly goal?: string;
 }
 

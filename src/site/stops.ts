@@ -2,6 +2,8 @@
 import { STEPS } from '#practice/build/steps/index.ts';
 import { anchorOf } from '#practice/build/use-steps.ts';
 import { INCIDENTS } from '#practice/on-call/incidents/index.ts';
+import { LEVELS } from '#practice/score/levels/levels.ts';
+import { SCORE_PATH } from '#progress/score-levels.ts';
 import { BUILD_PATH } from '#progress/build-steps.ts';
 import { ON_CALL_PATH } from '#progress/incidents.ts';
 import type { Routes, Stop } from '#progress/stops.ts';
@@ -46,6 +48,13 @@ export const STEP_STOPS: readonly Stop[] = STEPS.map(({ name, title }, index) =>
   minutes: STEP_MINUTES[index],
   edition: STEP_EDITIONS[name],
   goal: `build/${name}`,
+}));
+
+export const LEVEL_STOPS: readonly Stop[] = LEVELS.map(({ id, title }) => ({
+  kind: 'level',
+  url: `${SCORE_PATH}#${id}`,
+  title,
+  goal: `score/${id}`,
 }));
 
 export const INCIDENT_STOPS: readonly Stop[] = INCIDENTS.map(({ name, title }) => ({

@@ -7,6 +7,13 @@ export const TOOL_PAGES = {
     // Directly after the last lesson.
     order: 0,
   },
+  score: {
+    title: 'Write the score',
+    description:
+      'Design a Redis sorted set’s score formula in seven levels, or check your own formula for ties, rounding and jobs in the wrong order.',
+    claim: 'Type one formula. We look for two jobs that break it.',
+    order: 0.5,
+  },
   build: {
     title: 'Build a queue',
     description:

@@ -2,7 +2,7 @@
 export { MAX_LINK } from '#lib/link-envelope.ts';
 export type { Action, Arg, Pause } from './action.ts';
 export { numbersIn, oneOf, whole, type Domain, type OneOf, type Whole } from './domain.ts';
-export { unescapeBytes } from './escape.ts';
+export { escapeBytes, unescapeBytes } from './escape.ts';
 export { decodeLog, encodeLog } from './figure-link.ts';
 export type { Exchange, Frame, Moment, TranscriptEntry } from './frame.ts';
 export { commonPrefix } from './history.ts';

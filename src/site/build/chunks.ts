@@ -37,7 +37,7 @@ const CODE_SPLITTING = {
       test: under(
         'preload-helper',
         'src/lib/(?:base-path|link-envelope|store|time|words)',
-        'src/progress/(?!build-steps|incidents)',
+        'src/progress/(?!build-steps|incidents|score-levels)',
         'src/ui/(?:download|fetch-code)',
         'src/course/lesson/(?:client/(?:hydrate|reveal-target)|code/copy-code)',
         'src/site/ending/card\\.ts',

@@ -11,6 +11,7 @@ export interface MenuEntry {
 
 const PURPOSES: Readonly<Record<string, string>> = {
   '/review/': 'Check what you remember',
+  '/score/': 'Order jobs with one formula',
   '/build/': 'Write your own in six steps',
   '/on-call/': 'Diagnose and fix incidents',
   [WORKSHOP_PATH]: 'Run an email queue by hand',
@@ -26,6 +27,7 @@ const toEntry = (url: string): MenuEntry => ({ url, purpose: PURPOSES[url] });
 
 export const PRACTICE: readonly MenuEntry[] = [
   '/review/',
+  '/score/',
   '/build/',
   '/on-call/',
   WORKSHOP_PATH,

@@ -120,6 +120,16 @@ export const PICTURES: Readonly<Record<string, ReactNode>> = {
       <Worker x={210} scale={1} mood="awake" />
     </Vignette>
   ),
+  score: (
+    <Vignette scenery="line">
+      <Worker x={42} mood="awake" />
+      <Hop from={{ x: 200, y: 44 }} to={{ x: 124, y: 58 }} top={6} colour="var(--lost)" />
+      <Block x={124} height={18} colour={PRIORITY} />
+      <Job x={124} y={FLOOR - 18} state="ready" />
+      <Block x={200} height={32} colour={PRIORITY} />
+      <Job x={200} y={FLOOR - 32} state="late" />
+    </Vignette>
+  ),
   build: (
     <Vignette scenery="line">
       <path

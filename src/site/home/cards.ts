@@ -1,10 +1,11 @@
 /** The home page's cards, derived from the course. Reads files, so it cannot run in a browser. */
 import { BUILD_PATH } from '#progress/build-steps.ts';
 import { ON_CALL_PATH } from '#progress/incidents.ts';
+import { SCORE_PATH } from '#progress/score-levels.ts';
 import type { Stop } from '#progress/stops.ts';
 import { activitiesOn } from '../build/activities.ts';
 import { coursePage, type CoursePage } from '../course-map.ts';
-import { estimateTime, INCIDENT_STOPS, lessonStop, STEP_STOPS } from '../stops.ts';
+import { estimateTime, INCIDENT_STOPS, lessonStop, LEVEL_STOPS, STEP_STOPS } from '../stops.ts';
 import { BLURBS } from './blurbs.ts';
 import type { Track } from './track.ts';
 
@@ -73,6 +74,7 @@ function practiceCard(url: string, stops: readonly Stop[]): Card {
 }
 
 export const PRACTICE_CARDS: readonly Card[] = [
+  { ...practiceCard(SCORE_PATH, LEVEL_STOPS), label: '7 min for the first four' },
   practiceCard(BUILD_PATH, STEP_STOPS),
   practiceCard(ON_CALL_PATH, INCIDENT_STOPS),
 ];

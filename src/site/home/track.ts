@@ -26,7 +26,14 @@ export interface TrackState {
   readonly action: Link;
 }
 
-const VERBS = { lesson: 'read', page: 'read', task: 'done', step: 'passed', incident: 'resolved' } as const;
+const VERBS = {
+  lesson: 'read',
+  page: 'read',
+  task: 'done',
+  level: 'solved',
+  step: 'passed',
+  incident: 'resolved',
+} as const;
 
 /** Whether the reader has opened a stop last, or has any progress in it. */
 export const hasBegun = (progress: Progress, stop: Stop): boolean =>

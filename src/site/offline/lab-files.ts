@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite';
 
-const LAB = /\/src\/(?:tools\/lab|practice|workbench(?!\/prompt)|engine\/(?:runtime|checker))\//;
+const LAB = /\/src\/(?:tools\/lab|practice(?!\/score)|workbench(?!\/prompt)|engine\/(?:runtime|checker))\//;
 
 /** A Vite plugin that adds the files that only the lab needs to `files`, as paths within the built site. */
 export function collectLabFiles(files: Set<string>): Plugin {

@@ -23,7 +23,7 @@ export class FileDraft extends DraftSession<FileDraftState> {
   readonly starter: ProgramFile;
   readonly #starterHash: string;
 
-  /** @param owner `exercise/NAME` or `build` */
+  /** @param owner `exercise/NAME`, `score/TAB` or `build` */
   constructor(owner: string, starter: ProgramFile) {
     super({ owner, title: TITLE, spec: specOf(starter), file: starter, drafts: [], isSaved: true });
     this.starter = starter;

@@ -1,0 +1,140 @@
+import { Button } from '#ui/controls/index.ts';
+import '#ui/figure/card.css';
+import { summariseExchanges } from '#ui/figure/summarise-exchanges.ts';
+import { useKeptFocus } from '#ui/figure/use-kept-focus.ts';
+import type { Playback } from '#ui/figure/use-playback.ts';
+import { Prose } from '#ui/Prose.tsx';
+import { useHydrated } from '#ui/use-page.ts';
+import { useId, useRef, type ReactNode } from 'react';
+import { flushSync } from 'react-dom';
+import { nameOf } from './drawing/Line.tsx';
+import { ScoreStage } from './drawing/ScoreStage.tsx';
+import { CLEAR, DELETE, pressKey, USUAL_KEYS } from './keypad.ts';
+import type { Picture } from './levels/outcome.ts';
+
+export interface Status {
+  readonly result: 'solved' | 'failed' | 'invalid';
+  readonly heading?: string;
+  /** Backticks mark code. */
+  readonly text: string;
+  /** Set for half-typed text, which is neither styled nor announced as an error. */
+  readonly isQuiet?: boolean | undefined;
+}
+
+interface ScoreCardProps {
+  readonly goal: string;
+  /** Get it from `usePictures`. */
+  readonly playback: Playback<Picture>;
+  readonly step: number;
+  readonly text: string;
+  readonly onChange: (text: string) => void;
+  /** The variables and the other keys that can be tapped on a phone. */
+  readonly variables: readonly string[];
+  readonly keys?: readonly string[] | undefined;
+  readonly status: Status;
+  /** Whether the status is still about earlier text. */
+  readonly isPending: boolean;
+  /** The row of controls. */
+  readonly children?: ReactNode;
+}
+
+/** The goal, the picture, the formula and the verdict. */
+export function ScoreCard(props: ScoreCardProps): ReactNode {
+  const { goal, playback, step, text, onChange, variables, keys = USUAL_KEYS, status, isPending, children } = props;
+  const { frame, liveTime, stage, isPlaying } = playback;
+  const id = useId();
+  const figure = useRef<HTMLElement>(null);
+  const field = useRef<HTMLInputElement>(null);
+  const isError = status.result === 'invalid' && !status.isQuiet;
+  const sentence = status.result === 'invalid' ? undefined : frame.sentence;
+  const [command] = summariseExchanges(frame.exchanges);
+
+  function announce(): string {
+    if (status.isQuiet || isPlaying) return '';
+    if (step > 0 && !isError) return `Pop ${step}: the worker takes ${nameOf(frame.taken.at(-1) ?? '')}.`;
+    return sentence ?? `${status.heading ?? ''} ${status.text}`;
+  }
+
+  function tap(key: string): void {
+    const input = field.current!;
+    const isEditing = document.activeElement === input;
+    const [start, end] = isEditing ? [input.selectionStart!, input.selectionEnd!] : [text.length, text.length];
+    const [before, after] = pressKey(text, start, end, key);
+    flushSync(() => onChange(before + after));
+    if (isEditing) input.setSelectionRange(before.length, before.length);
+    else input.scrollLeft = input.scrollWidth;
+  }
+
+  return (
+    <figure
+      ref={figure}
+      className="figure score-card"
+      data-figure="score"
+      data-step={step}
+      aria-labelledby={`${id}-goal`}
+      translate="no"
+      {...useKeptFocus(figure)}
+    >
+      <figcaption id={`${id}-goal`}>
+        <strong>
+          <Prose text={goal} />
+        </strong>
+      </figcaption>
+      <div data-stage data-scenery={frame.scene} ref={stage}>
+        <ScoreStage picture={frame} liveTime={liveTime} />
+      </div>
+      <label className="score-field">
+        score =
+        <input
+          ref={field}
+          type="text"
+          name="score"
+          value={text}
+          disabled={!useHydrated()}
+          aria-invalid={isError}
+          aria-describedby={`${id}-status`}
+          autoCapitalize="none"
+          autoComplete="off"
+          autoCorrect="off"
+          spellCheck={false}
+          enterKeyHint="done"
+          onChange={(event) => onChange(event.currentTarget.value)}
+        />
+      </label>
+      <div id={`${id}-status`} className="card-status" data-score-result={isPending ? 'pending' : status.result}>
+        <p data-tone={isError ? 'lost' : status.isQuiet ? 'muted' : undefined}>
+          {status.heading && !sentence && (
+            <b data-tone={status.result === 'solved' ? 'success' : 'lost'}>{status.heading} </b>
+          )}
+          <Prose text={sentence ?? status.text} />
+        </p>
+      </div>
+      <p className="visually-hidden" role="status" aria-live="polite">
+        {announce().replaceAll('`', '')}
+      </p>
+      {Object.entries({ Variables: [...new Set([...variables, DELETE, CLEAR])], Operators: keys }).map(
+        ([label, row]) => (
+          <div key={label} className="score-keys" role="group" aria-label={label}>
+            {row.map((key) => (
+              // The field keeps the focus and its caret, if it has them.
+              <Button
+                key={key}
+                data-variable={variables.includes(key) ? key : undefined}
+                onMouseDown={(event) => event.preventDefault()}
+                onClick={() => tap(key)}
+              >
+                {key}
+              </Button>
+            ))}
+          </div>
+        ),
+      )}
+      {children && <div className="card-bar">{children}</div>}
+      <div className="card-commands">
+        <output data-wire aria-live="off" aria-label="Command and reply">
+          {command && `${command.command} → ${command.reply}`}
+        </output>
+      </div>
+    </figure>
+  );
+}

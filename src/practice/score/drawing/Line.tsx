@@ -1,0 +1,181 @@
+import { over, textWidth, Trace, Trail, Verdict } from '#ui/drawing/cast/index.ts';
+import { Label, Line as Rule, useStage } from '#ui/drawing/index.ts';
+import { LineScene, Term, topOf, type LineGeometry, type ScoredJob } from '#ui/drawing/scenes/line/index.ts';
+import { pairs, sort } from 'd3-array';
+import type { ReactNode } from 'react';
+import type { Fact, LinePicture } from '../levels/outcome.ts';
+import { KEY } from '../levels/scored-set.ts';
+import { abbreviate, formatNumber, labelScores } from '../numbers.ts';
+import { Meters } from './Meters.tsx';
+import { Sums } from './Sums.tsx';
+
+/** In px. `worker` is the width that the line cannot use. */
+const SIZES = {
+  wide: { worker: 142, meters: 56, tallest: 124 },
+  narrow: { worker: 66, meters: 48, tallest: 84 },
+};
+const ROW = 18;
+const DIGIT_WIDTH = 7.8;
+/** The narrowest slot that has room for the name of a job in a run, in px. */
+const RUN_SLOT = 65;
+
+export const nameOf = (member: string): string => member.replace(/^\d+:/, '');
+
+/** Writes a fact in `room` px, shortening its name first. */
+function fitFact({ name, value, tone }: Fact, room: number): string {
+  const forms = [`${name} ${value}`, ...(tone === 'priority' ? [`${name.slice(0, 4)} ${value}`] : []), value];
+  // Among six jobs, only the seconds of a time differ.
+  return (
+    forms.find((form) => textWidth(form.replaceAll(/\d/g, '0'), 13) <= room - 4) ??
+    value.replace(/^\d\d:\d\d(?=:\d\d$)/, '…')
+  );
+}
+
+/**
+ * The jobs hop into the order of their scores. Once they have landed, an arrow leads from a wronged job to the one that
+ * it should be ahead of, under the arithmetic of both. Heights only show which scores are larger and which are equal.
+ */
+export function Line(picture: LinePicture): ReactNode {
+  const { set, taken, sums, factRows, focus, overtaker, run, isHighestFirst } = picture;
+  const { width, height, isNarrow } = useStage();
+  const size = SIZES[isNarrow ? 'narrow' : 'wide'];
+  const capacity = Math.min(picture.capacity, run ? (width - size.worker) / RUN_SLOT : Infinity);
+  const slot = (width - size.worker) / capacity;
+  const scores = set.map(({ score }) => score);
+  const distinct = sort(new Set(scores));
+  const { labels, isRelative } = labelScores(scores, (slot * (isNarrow ? 0.95 : 0.9) - 1) / DIGIT_WIDTH);
+  const word = run?.popped === undefined ? (sums.some(({ exact }) => exact) ? 'stored' : 'score') : 'round';
+  const top = run ? size.meters : 0;
+  const captionRows = Math.max(factRows, 1);
+
+  const jobs = set.map(({ member, score, stamp, facts, isWronged, isMuted }, rank): ScoredJob => ({
+    member,
+    score,
+    arrival: stamp,
+    state: isWronged ? 'late' : 'waiting',
+    plinth: {
+      level: distinct.indexOf(score) + 1,
+      isMuted,
+      label: (
+        <span
+          className="score-value"
+          data-long={labels.some(({ length }) => length * 10 > slot) || undefined}
+          aria-hidden="true"
+        >
+          <small>{isRelative && rank === 0 && labels[0] !== formatNumber(score) ? 'about' : word}</small> {labels[rank]}
+        </span>
+      ),
+      caption: facts.map((fact) => (
+        <span key={fact.name} className="score-fact" data-tone={fact.tone}>
+          {fitFact(fact, slot)}
+        </span>
+      )),
+    },
+  }));
+
+  return (
+    <>
+      {run && <Meters meters={run.meters} />}
+      <LineScene
+        keys={{ set: KEY }}
+        scores="plain"
+        set={jobs}
+        taken={taken}
+        nameOf={nameOf}
+        revealed={focus}
+        capacity={capacity}
+        levels={Math.max(distinct.length, picture.capacity)}
+        area={{ y: top, height: height - top - ROW }}
+        sizes={{
+          minSlot: 0,
+          maxSlot: Infinity,
+          captionRows,
+          tallest: Math.max(size.tallest - captionRows * ROW - (run && !isNarrow ? 16 : 0), 42),
+          ...(run && { shelfRows: 0 }),
+        }}
+        isHighestFirst={isHighestFirst}
+      >
+        {(line) => (
+          <>
+            <Trace key={set.map(({ member }) => member).join()} isOnRoute>
+              <Sums sums={sums} top={top + 5} />
+              <Blame {...line} from={focus} to={overtaker} />
+            </Trace>
+            {run?.popped !== undefined && <Rounds {...line} popped={run.popped} />}
+          </>
+        )}
+      </LineScene>
+      {sums.length === 0 && !run && <Verdict x={width - 14} y={10} anchor="end" text="In order" tone="success" />}
+      <Label x={width / 2} y={height - ROW - 5} anchor="middle">
+        {run && (
+          <b data-tone="ink">
+            {isNarrow ? 'At' : 'The line at'} {run.clock} ·{' '}
+          </b>
+        )}
+        {set[0]?.stamp && (
+          <>
+            <Term kind="arrival" /> ·{' '}
+          </>
+        )}
+        {isRelative && (isNarrow ? '+ adds to the score ahead' : '+ adds to the score ahead · ')}
+        {!(isRelative && isNarrow) && 'heights not to scale'}
+      </Label>
+      <p className="visually-hidden">
+        {set
+          .slice(0, picture.capacity)
+          .map(
+            ({ member, stamp, facts }) =>
+              `${nameOf(member)}: ${[...facts.map(({ name, value }) => `${name} ${value}`), ...(stamp ? [`arrival ${stamp}`] : [])].join(', ')}. `,
+          )}
+      </p>
+    </>
+  );
+}
+
+function Blame({
+  spots,
+  measures,
+  from,
+  to,
+}: LineGeometry & Readonly<Record<'from' | 'to', string | undefined>>): ReactNode {
+  const [start, end] = [from, to].map((name) => spots.find(({ member }) => member === name));
+  if (!start || !end) return null;
+  const [tail, tip] = [start, end].map((spot) => ({ x: spot.x, y: topOf(spot, measures) - 2 }));
+  const lane = Math.min(tail!.y, tip!.y) - 14;
+  // Over a short arrow, the words would hide it.
+  const isAbove = start.x - end.x < 230;
+  return (
+    <div aria-hidden="true">
+      <Trail points={over(lane)(tail!, tip!)} tone="lost" />
+      <Label
+        x={Math.min((start.x + end.x) / 2, measures.area.width - (measures.isNarrow ? 92 : 108))}
+        y={lane - (isAbove ? 20 : 10)}
+        anchor="middle"
+        tone="lost"
+        backdrop
+        strong
+      >
+        {from} should be ahead
+      </Label>
+    </div>
+  );
+}
+
+/** Divides the line into rounds of equal scores, and shows the worker's current round. */
+function Rounds({ spots, measures, popped }: LineGeometry & { readonly popped: number }): ReactNode {
+  const { worker, floor, slot, rows } = measures;
+  const starts = pairs(spots.filter(({ plinth }) => plinth)).filter(
+    ([a, b]) => !b.isHidden && a.plinth!.job.score !== b.plinth!.job.score,
+  );
+  return (
+    <>
+      {starts.map(([, { x, y }]) => (
+        <Rule key={x} from={{ x: x - slot / 2, y: y - 38 }} to={{ x: x - slot / 2, y: floor + ROW }} dashed />
+      ))}
+      <Label x={worker.x} y={rows.scores + ROW} anchor="middle" tone="ink">
+        popped <br />
+        <b>{abbreviate(popped, 6)}</b>
+      </Label>
+    </>
+  );
+}

@@ -1,0 +1,33 @@
+import { Stage } from '#ui/drawing/index.ts';
+import { PlayheadContext, SpeedContext } from '#ui/drawing/motion.ts';
+import { useSpeed } from '#ui/figure/playback-speed.ts';
+import type { MotionValue } from 'framer-motion';
+import { memo, useMemo, type ReactNode } from 'react';
+import type { Picture } from '../levels/outcome.ts';
+import { Line } from './Line.tsx';
+import './picture.css';
+import { Timeline } from './Timeline.tsx';
+
+interface ScoreStageProps {
+  /** `ms` is set on a moment of playback. */
+  readonly picture: Picture & { readonly ms?: number };
+  readonly liveTime: MotionValue<number>;
+}
+
+/** A run needs room for its meters. */
+const HEIGHTS = { usual: { wide: 350, narrow: 284 }, run: { wide: 350, narrow: 304 } };
+
+/** Draws one picture. Memoised, because the card renders on every keystroke. */
+export const ScoreStage = memo(function ScoreStage({ picture, liveTime }: ScoreStageProps): ReactNode {
+  const time = picture.scene === 'timeline' ? picture.time : 0;
+  const playhead = useMemo(() => ({ time, liveTime, ms: picture.ms }), [time, liveTime, picture.ms]);
+  return (
+    <SpeedContext value={useSpeed()}>
+      <PlayheadContext value={playhead}>
+        <Stage height={HEIGHTS['run' in picture ? 'run' : 'usual']}>
+          {() => (picture.scene === 'line' ? <Line {...picture} /> : <Timeline {...picture} />)}
+        </Stage>
+      </PlayheadContext>
+    </SpeedContext>
+  );
+});

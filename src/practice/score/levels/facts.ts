@@ -1,0 +1,51 @@
+/** Describes a job's variables and arithmetic for the drawings. */
+import { DAY } from '#lib/time.ts';
+import type { Tone } from '#ui/drawing/index.ts';
+import { scoreOf, substitute, type Formula, type Values } from '../formula/formula.ts';
+import { formatNumber } from '../numbers.ts';
+import type { Variable } from '../search/ordering.ts';
+import type { Fact, Sum } from './outcome.ts';
+
+export interface Job {
+  readonly name: string;
+  readonly values: Values;
+}
+
+/** When every level's story begins, in Unix ms. */
+export const NINE = Date.UTC(2027, 0, 4, 9);
+
+const TONES: Readonly<Record<Variable['kind'], Tone>> = {
+  whole: 'priority',
+  counter: 'arrival',
+  seconds: 'due',
+  milliseconds: 'due',
+};
+
+export const createJob = (name: string, values: Readonly<Record<string, number>>): Job => ({
+  name,
+  values: new Map(Object.entries(values)),
+});
+
+export function sumOf(formula: Formula, { name, values }: Job): Sum {
+  return { name, expression: substitute(formula, values), score: scoreOf(formula, values, name) };
+}
+
+/** Formats a time in UTC, with only as much detail as it takes to tell it from the others. All are in Unix ms. */
+export function formatTime(ms: number, others: readonly number[]): string {
+  const date = new Date(ms);
+  if (!(date.getUTCFullYear() >= 1000 && date.getUTCFullYear() <= 9999)) return `${formatNumber(ms)} ms`;
+  const [, day, month, year] = date.toUTCString().split(' ');
+  if (others.some((other) => Math.abs(other - ms) > 300 * DAY)) return `${Number(day)} ${month} ${year}`;
+  const time = date.toISOString().slice(11, others.some((other) => other % 1000 !== 0) ? 23 : 19);
+  return others.some((other) => Math.floor(other / DAY) !== Math.floor(ms / DAY))
+    ? `${Number(day)} ${month} ${time}`
+    : time;
+}
+
+/** Describes one variable of a job that is drawn among `jobs`. */
+export function describeVariable({ name, kind }: Variable, job: Job, jobs: readonly Job[]): Fact {
+  const tone = TONES[kind];
+  if (tone !== 'due') return { name, value: formatNumber(job.values.get(name)!), tone };
+  const timeOf = ({ values }: Job): number => values.get(name)! * (kind === 'seconds' ? 1000 : 1);
+  return { name, value: formatTime(timeOf(job), jobs.map(timeOf)), tone };
+}

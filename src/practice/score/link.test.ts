@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { encodeLink, readFragment } from './link.ts';
+
+test('reads the first link format, even with punctuation after it', () => {
+  expect(readFragment('3.level-2.priority_2a10._end).')).toEqual({ tab: 'level-2', linked: 'priority*10' });
+});
+
+test.each(['', 'a × 0.5 % 1_000 ? b : c._end', '−'.repeat(500)])('carries any formula (%#)', (linked) => {
+  expect(readFragment(encodeLink('level-1', linked))).toEqual({ tab: 'level-1', linked });
+});
+
+test.each([
+  ['cut short', '3.level-2.prio'],
+  ['name a level', encodeLink('level-9', '1')],
+  ['500 characters', encodeLink('level-1', '1'.repeat(501))],
+])('refuses a bad link with the words “%s”', (reason, fragment) => {
+  expect(readFragment(fragment).problem).toContain(reason);
+  expect(readFragment(fragment).linked).toBeUndefined();
+});
