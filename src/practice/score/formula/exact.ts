@@ -19,7 +19,8 @@ export function exactScore({ term }: Formula, values: Values): string | undefine
   const [size, denominator] = [abs(result[0]), result[1]];
   const terminates = (size * 10n ** BigInt(denominator.toString(2).length)) % denominator === 0n;
   let [digits, remainder, decimals] = [size / denominator, size % denominator, ''];
-  while (remainder > 0n && (terminates || decimals === '' || String(digits).length < SIGNIFICANT_DIGITS)) {
+  const limit = terminates ? Infinity : SIGNIFICANT_DIGITS;
+  while (remainder > 0n && (decimals === '' || String(digits).length < limit)) {
     const digit = (remainder * 10n) / denominator;
     remainder = (remainder * 10n) % denominator;
     digits = digits * 10n + digit;

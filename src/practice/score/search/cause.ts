@@ -11,6 +11,8 @@ export interface Cause {
 }
 
 const format = (value: number): string => value.toLocaleString('en-GB').replace('-', '−');
+/** Copies a job, with one value taken from another. */
+const borrow = (job: Values, name: string, from: Values): Values => new Map(job).set(name, from.get(name)!);
 const evaluate = (term: Term, job: Values): number => compile(term, [...job.keys()])([...job.values()]);
 
 /** Says why a formula gets a pair wrong. */
@@ -22,7 +24,6 @@ export function findCause(formula: Formula, ordering: Ordering, { first, second,
   /** Negative if `a` runs first. It uses doubles only where there is no exact answer. */
   const compare = (a: Values, b: Values, term = formula.term): number =>
     sign * (compareExactly(term, a, b) ?? evaluate(term, a) - evaluate(term, b));
-  const borrow = (job: Values, name: string, from: Values): Values => new Map(job).set(name, from.get(name)!);
   const distance = (name: string): number => Math.abs(first.get(name)! - second.get(name)!);
   if (compare(first, second) < 0) return { kind: 'rounding', text: describeRounding(formula, first, second) };
 

@@ -17,8 +17,8 @@ export type Steps<T> = Generator<void, T, void>;
 
 const ROUNDS = 6;
 const SAMPLES_PER_ROUND = 150;
-/** Terms times variables. A larger formula gets fewer rounds, so that it takes about as long. */
-const USUAL_SIZE = 48;
+/** Terms times variables times keys. A larger formula gets fewer rounds, so that it takes about as long. */
+const USUAL_SIZE = 64;
 
 /** Runs the search, which always gives the same answer. @param effort multiplies the work @throws {NotFiniteError} */
 export function findPair(formula: Formula, ordering: Ordering, effort = 1): SearchResult {
@@ -41,7 +41,7 @@ export function* searchInSteps(formula: Formula, ordering: Ordering, effort: num
   for (const [index, axis] of axes.entries())
     for (const value of axis.landmarks(origin).all) space.score(origin.with(index, value));
 
-  const share = Math.min(1, USUAL_SIZE / (listTerms(formula.term).length * axes.length));
+  const share = Math.min(1, USUAL_SIZE / (listTerms(formula.term).length * axes.length * ordering.keys.length));
   const found: Candidate[] = [];
   for (const key of ordering.keys.keys()) {
     const candidate = yield* searchKey(space, key, Math.max(2, ROUNDS * effort * share));

@@ -10,6 +10,8 @@ export interface Landmarks {
 }
 
 const POWERS = Array.from({ length: 54 }, (_, n) => [2 ** n, 10 ** n]).flat();
+/** Beyond this, each branch only adds its first change, which keeps a long formula quick. */
+const MANY_BREAKS = 32;
 const SMALL_STEPS = Array.from({ length: 12 }, (_, n) => n);
 
 const namesIn = (term: Term): string[] =>
@@ -89,12 +91,15 @@ function addBreaks(found: Set<number>, branch: (value: number) => number): void 
     .slice(1)
     .map((high, index) => [points[index]!, high] as const)
     .filter(([low, high]) => high.value - low.value > 1 && low.side !== high.side);
+  const isCrowded = found.size > MANY_BREAKS;
   for (const [low, high] of spans.filter((_, index) => index < 2 || index === spans.length - 1)) {
     const isPast = (side: number) => (value: number) => branch(value) !== side;
     const first = bisect(low.value, high.value, isPast(low.side));
+    found.add(first - 1).add(first);
+    if (isCrowded) return;
     // The range may start part of the way through a cycle, so the second change marks off a whole one.
     const second = bisect(first, high.value, isPast(branch(first)));
     const last = bisect(high.value, low.value, isPast(high.side)) + 1;
-    for (const value of [first, second, last]) found.add(value - 1).add(value);
+    for (const value of [second, last]) found.add(value - 1).add(value);
   }
 }

@@ -1,0 +1,73 @@
+import { commandAction, encodeSession } from '#engine/replay/index.ts';
+import { withBase } from '#lib/base-path.ts';
+import { code, list, quantity } from '#lib/words.ts';
+import { CopyText } from '#ui/controls/CopyText.tsx';
+import { Button } from '#ui/controls/index.ts';
+import { ToPlayground } from '#ui/controls/ToPlayground.tsx';
+import { Prose } from '#ui/Prose.tsx';
+import type { ReactNode } from 'react';
+import { isTime, type Ordering, type Variable } from '../search/ordering.ts';
+import type { Failure } from './check.ts';
+import { writeBound, writeGap } from './field-text.ts';
+
+function describeRange(variable: Variable): string {
+  const gap = writeGap(variable);
+  const range = `from ${writeBound(variable, variable.min)} to ${writeBound(variable, variable.max)}`;
+  return `${code(variable.name)} ${range}${gap && ` (at most ${gap} apart)`}`;
+}
+
+/** Says what a search that found nothing has covered, and which ties remain. */
+export function Coverage({ ordering, tried }: { readonly ordering: Ordering; readonly tried: number }): ReactNode {
+  const keys = ordering.keys.map((key) => ordering.variables.find(({ name }) => name === key.name)!);
+  const shared = keys.map((key) => (isTime(key) && key === keys.at(-1) ? 'timestamp' : code(key.name)));
+  return (
+    <>
+      <p>
+        <Prose
+          text={`The search made ${quantity(tried, 'comparison')}, with ${list(ordering.variables.map(describeRange))}.`}
+        />{' '}
+        It tried the ends of each range, powers of two and ten, the formula’s constants and jumps, and random values.
+      </p>
+      {!keys.some(({ kind }) => kind === 'counter') && (
+        <p>
+          <Prose text={`Jobs with the same ${list(shared)} can still tie, and then they sort by name.`} />
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Offers a fix for a wrong pair, and the commands that reproduce it. */
+export function Remedy({
+  suggestion,
+  bits,
+  commands,
+  onUse,
+}: Failure & { readonly onUse: (text: string) => void }): ReactNode {
+  const script = commands.map((words) => `${words.join(' ')}\n`).join('');
+  return (
+    <>
+      {suggestion ? (
+        <div className="score-actions">
+          <p>
+            <code>{suggestion}</code> fits these ranges, and passed the same search.
+          </p>
+          <Button onClick={() => onUse(suggestion)}>Use this formula</Button>
+        </div>
+      ) : (
+        <p>
+          A plain packing of these ranges needs {bits} bits, and a score has 53. Narrow a range or a gap, or{' '}
+          <a href={withBase('/r4-03/')}>order by a zero-padded prefix in the member</a>.
+        </p>
+      )}
+      <p>
+        To reproduce it, paste this into <code>redis-cli</code>. The last line removes the two jobs again.
+      </p>
+      <pre>{script}</pre>
+      <div className="score-actions">
+        <CopyText what="commands" text={() => script} />
+        <ToPlayground session={() => encodeSession(commands.slice(0, -1).map(commandAction))} />
+      </div>
+    </>
+  );
+}
