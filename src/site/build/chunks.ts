@@ -61,6 +61,11 @@ const CODE_SPLITTING = {
       ),
     },
     { name: 'replay', test: under('src/engine/replay/', 'src/ui/controls/ToPlayground') },
+    {
+      name: 'playback',
+      test: under('src/ui/figure/(?:LiveRegion|Player|playback-speed|summarise-exchanges|use-kept-focus|use-playback)'),
+    },
+    { name: 'drafts', test: under('src/workbench/(?:drafts/(?!import|migrate|store)|ChangedCode)') },
     { name: 'drag', test: under('src/ui/drawing/(?:DragInput|Handle|use-drag)') },
     {
       name: 'drawing',

@@ -1,7 +1,7 @@
 /** Judges the levels with a stream of jobs, and replays the seconds that matter on the simulator. */
 import { SECOND } from '#lib/time.ts';
 import { code, quantity } from '#lib/words.ts';
-import { max } from 'd3-array';
+import { max, min } from 'd3-array';
 import type { Formula } from '../formula/formula.ts';
 import { formatTime, sumOf } from './facts.ts';
 import type { Fact, LineJob, LinePicture, Outcome } from './outcome.ts';
@@ -26,7 +26,8 @@ function replay(formula: Formula, { day, jobs, fault }: Run, focus: StreamJob, e
     limit,
     wait: max(jobs, (job) => (job.kind === kind ? job.takenAt - job.addedAt : 0))!,
   }));
-  const start = Math.max(end - EXCERPT_SECONDS, 0);
+  // It doesn't open on an empty line.
+  const start = min(jobs, ({ takenAt }) => (takenAt >= end - EXCERPT_SECONDS ? takenAt : undefined))!;
   const redis = new ScoredSet();
   let popped = jobs.filter(({ takenAt }) => takenAt < start).toSorted((a, b) => b.takenAt - a.takenAt)[0]?.score ?? 0;
 

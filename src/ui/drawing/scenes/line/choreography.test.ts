@@ -35,6 +35,10 @@ test('the job that changed its rank is the one that hops, even when two neighbou
   for (const mover of ['a', 'b']) expect(leaders(movesOf(line('a1 b1'), line('b1 a1'), [mover]))).toEqual([mover]);
 });
 
+test('when several jobs change places, only those that get ahead hop', () => {
+  expect(leaders(movesOf(line('a1 b1 c1 d1'), line('c1 d1 b1 a1')))).toEqual(['c', 'd', 'b']);
+});
+
 test('undoing an add sends the job back the way it came', () => {
   const undone = choreograph(line('a1 n1 b2'), line('a1 b2'), measures).find(({ spot }) => spot.member === 'n');
   expect(undone.isLeaving).toBe(true);

@@ -34,15 +34,20 @@ const byMember = (spots: readonly Spot[]): Map<string, Spot> => new Map(spots.ma
 const inBoth = (spots: readonly Spot[], others: Map<string, Spot>): string[] =>
   spots.filter(({ member, zone }) => zone === 'set' && others.get(member)?.zone === 'set').map(({ member }) => member);
 
-/** The jobs that must pass others for the rest to keep their order, starting with the one that goes furthest. */
+/** Finds the jobs that hop. If one move cannot explain the new order, only those that get ahead do, so that none meet head on. */
 function findOvertakers(before: readonly Spot[], after: readonly Spot[], movers: readonly unknown[]): string[] {
   const [earlier, later] = [inBoth(before, byMember(after)), inBoth(after, byMember(before))];
   const distance = (member: string): number => Math.abs(later.indexOf(member) - earlier.indexOf(member));
   const displaced = later.filter((member) => distance(member) > 0);
   // When two neighbours swap, only the frames can say which of them did it.
   const furthest = greatest(displaced, (member) => distance(member) + Number(movers.includes(member)) / 2);
-  const others = after.filter(({ member }) => member !== furthest);
-  return furthest === undefined ? [] : [furthest, ...findOvertakers(before, others, movers)];
+  const passing = (ignored?: string): string[] =>
+    later.filter(
+      (member, rank) =>
+        member !== ignored &&
+        later.slice(rank + 1).some((other) => other !== ignored && earlier.indexOf(other) < earlier.indexOf(member)),
+    );
+  return furthest !== undefined && passing(furthest).length === 0 ? [furthest] : passing();
 }
 
 /**
