@@ -17,6 +17,8 @@ test('finds rounding in a wider range, remembers the range and offers a fix', as
   await expect(page.getByText('timestamp can still tie')).toBeVisible();
   await topPriorityOf(page).fill('1000');
   await expect(resultOf(page, 'failed')).toContainText('round');
+  // Contrast can't be measured while a label is fading in.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.reload();
   await expect(page.locator('[data-stage]')).toContainText('priority 901');
   await expectNoAxeViolations(page);
