@@ -20,13 +20,15 @@ async function reopen(text: string, isRedacted: boolean, readAs?: PackedSet): Pr
 const diagnosesOf = ({ subjects }: Findings): unknown[] =>
   subjects.flatMap(({ diagnoses }) => diagnoses.map((found) => (found.id === 'command-failed' ? found.id : found)));
 
-/** Redaction drops small numbers that were pasted on their own. */
+/** Redaction drops small numbers that were pasted on their own, and the last digits of a long score, which may be an id. */
 const outline = ({ now, hasClock, subjects, numbers }: Findings): unknown[] => [
   now,
   hasClock,
   numbers.filter((number) => number > 1e9),
   subjects.flatMap(({ system, diagnoses, notRuledOut }) =>
-    [...diagnoses, ...notRuledOut].filter(({ id }) => id !== 'number').map(({ id }) => [system, id]),
+    [...diagnoses, ...notRuledOut]
+      .filter(({ id }) => id !== 'number' && id !== 'rounded-score')
+      .map(({ id }) => [system, id]),
   ),
 ];
 
