@@ -117,7 +117,7 @@ export function Line(picture: LinePicture): ReactNode {
             <Term kind="arrival" /> ·{' '}
           </>
         )}
-        {isRelative && (isNarrow ? '+ adds to the score ahead' : '+ adds to the score ahead · ')}
+        {isRelative && `relative to the job ahead${isNarrow ? '' : ' · '}`}
         {!(isRelative && isNarrow) && 'heights not to scale'}
       </Label>
       <p className="visually-hidden">

@@ -14,8 +14,8 @@ interface ScoreStageProps {
   readonly liveTime: MotionValue<number>;
 }
 
-/** A run needs room for its meters. */
-const HEIGHTS = { usual: { wide: 350, narrow: 284 }, run: { wide: 350, narrow: 304 } };
+/** A run's meters need more room, and so does a third sort key. */
+const HEIGHTS = { usual: { wide: 350, narrow: 284 }, tall: { wide: 350, narrow: 304 } };
 
 /** Draws one picture. Memoised, because the card renders on every keystroke. */
 export const ScoreStage = memo(function ScoreStage({ picture, liveTime }: ScoreStageProps): ReactNode {
@@ -24,7 +24,7 @@ export const ScoreStage = memo(function ScoreStage({ picture, liveTime }: ScoreS
   return (
     <SpeedContext value={useSpeed()}>
       <PlayheadContext value={playhead}>
-        <Stage height={HEIGHTS['run' in picture ? 'run' : 'usual']}>
+        <Stage height={HEIGHTS[picture.scene === 'line' && (picture.run || picture.factRows > 2) ? 'tall' : 'usual']}>
           {() => (picture.scene === 'line' ? <Line {...picture} /> : <Timeline {...picture} />)}
         </Stage>
       </PlayheadContext>
