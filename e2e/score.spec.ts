@@ -24,13 +24,13 @@ for (const [width, height, colorScheme] of [
     await page.goto('/score/');
     for (const { goal, answer, readFirst } of LEVELS) {
       const figure = page.getByRole('figure', { name: goal });
-      await expect(figure.getByText(goal)).toBeInViewport({ ratio: 1 });
+      await expect(figure.locator('figcaption')).toBeInViewport({ ratio: 1 });
       await expect(fieldOf(page)).toBeInViewport({ ratio: 1 });
       await expect(verdictOf(page)).not.toContainText(/Not yet|Solved/);
       if (readFirst) await expectNoAxeViolations(page);
       await write(page, answer, 'solved');
       const [head] = await membersOf(figure, 'jobs');
-      await figure.getByRole('button', { name: 'Pop' }).press('Enter');
+      await figure.getByRole('button', { name: 'Pop', exact: true }).press('Enter');
       await expect(figure.getByLabel('Command and reply')).toContainText(`ZPOPMIN jobs → ${head.member}`);
       await figure.getByRole('link').press('Enter');
     }

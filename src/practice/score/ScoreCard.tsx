@@ -80,7 +80,7 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
           <Prose text={goal} />
         </strong>
       </figcaption>
-      <div data-stage data-scenery={frame.scene} ref={stage}>
+      <div data-stage data-stale={isError || undefined} data-scenery={frame.scene} ref={stage}>
         <ScoreStage picture={frame} liveTime={liveTime} />
       </div>
       <label className="score-field">
@@ -112,24 +112,26 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
       <p className="visually-hidden" role="status" aria-live="polite">
         {announce().replaceAll('`', '')}
       </p>
-      {Object.entries({ Variables: [...new Set([...variables, DELETE, CLEAR])], Operators: keys }).map(
-        ([label, row]) => (
-          <div key={label} className="score-keys" role="group" aria-label={label}>
-            {row.map((key) => (
-              // The field keeps the focus and its caret, if it has them.
-              <Button
-                key={key}
-                data-variable={variables.includes(key) ? key : undefined}
-                onMouseDown={(event) => event.preventDefault()}
-                onClick={() => tap(key)}
-              >
-                {key}
-              </Button>
-            ))}
-          </div>
-        ),
-      )}
-      {children && <div className="card-bar">{children}</div>}
+      <div>
+        {Object.entries({ Variables: [...new Set([...variables, DELETE, CLEAR])], Operators: keys }).map(
+          ([label, row]) => (
+            <div key={label} className="score-keys" role="group" aria-label={label}>
+              {row.map((key) => (
+                // The field keeps the focus and its caret, if it has them.
+                <Button
+                  key={key}
+                  data-variable={variables.includes(key) ? key : undefined}
+                  onMouseDown={(event) => event.preventDefault()}
+                  onClick={() => tap(key)}
+                >
+                  {key}
+                </Button>
+              ))}
+            </div>
+          ),
+        )}
+        {children && <div className="card-bar">{children}</div>}
+      </div>
       <div className="card-commands">
         <output data-wire aria-live="off" aria-label="Command and reply">
           {command && `${command.command} → ${command.reply}`}

@@ -24,6 +24,9 @@ export function pressKey(
   if (!/^\w/.test(key)) return [before + (key === ',' ? ', ' : key), after];
   // As on a calculator, the first key replaces a lone zero.
   if (text === '0') return [key, ''];
-  const wouldMerge = (/^\d/.test(key) ? /\b[a-z]+$/i : /\w$/).test(before);
-  return [before + (wouldMerge ? ' ' : '') + key, after];
+  if (!/^\d/.test(key)) return [before + (/[\w)]$/.test(before) ? ' + ' : '') + key, after];
+  if (!/\b[a-z]+$/i.test(before)) return [before + key, after];
+  // A digit can't follow a variable. Zeros enlarge the last plain number, and anything else starts a multiplier.
+  const enlarged = before.replace(/(?<=(?<![\w.]|\*\* ?)\d+)(?=\D*$)/, key);
+  return [Number(key) === 0 && enlarged !== before ? enlarged : `${before} × ${key}`, after];
 }

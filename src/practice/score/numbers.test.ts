@@ -12,5 +12,5 @@ test.each([
 test('shows differences only when the scores do not fit', () => {
   const scores = [2 ** 32 + 3, 2 ** 32 + 6, 2 ** 33];
   expect(labelScores(scores, 10).labels).toEqual(scores.map(String));
-  expect(labelScores(scores, 6).labels).toEqual(['4.3e9', '+3', '+4.3e9']);
+  expect(labelScores(scores, 6).labels).toEqual(['4.3e9', '3', '4.3e9']);
 });

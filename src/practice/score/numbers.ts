@@ -36,7 +36,7 @@ export function labelScores(scores: readonly number[], room: number): { labels: 
   const labels = scores.map((score, rank) => {
     if (rank === 0) return abbreviate(score, room);
     const step = score - scores[rank - 1]!;
-    return (step < 0 ? '−' : '+') + abbreviate(Math.abs(step), room - 1);
+    return step === 0 ? 'same' : abbreviate(Math.abs(step), room);
   });
   return { labels, isRelative: true };
 }

@@ -12,7 +12,7 @@ import { Sums } from './Sums.tsx';
 /** In px. `worker` is the width that the line cannot use. */
 const SIZES = {
   wide: { worker: 142, meters: 56, tallest: 124 },
-  narrow: { worker: 66, meters: 48, tallest: 84 },
+  narrow: { worker: 66, meters: 48, tallest: 80 },
 };
 const ROW = 18;
 const DIGIT_WIDTH = 7.8;
@@ -23,7 +23,11 @@ export const nameOf = (member: string): string => member.replace(/^\d+:/, '');
 
 /** Writes a fact in `room` px, shortening its name first. */
 function fitFact({ name, value, tone }: Fact, room: number): string {
-  const forms = [`${name} ${value}`, ...(tone === 'priority' ? [`${name.slice(0, 4)} ${value}`] : []), value];
+  const forms = [
+    `${name} ${value}`,
+    ...(tone === 'priority' ? [4, 1].map((letters) => `${name.slice(0, letters)} ${value}`) : []),
+    value,
+  ];
   // Among six jobs, only the seconds of a time differ.
   return (
     forms.find((form) => textWidth(form.replaceAll(/\d/g, '0'), 13) <= room - 4) ??
@@ -39,14 +43,25 @@ export function Line(picture: LinePicture): ReactNode {
   const { set, taken, sums, factRows, focus, overtaker, run, isHighestFirst } = picture;
   const { width, height, isNarrow } = useStage();
   const size = SIZES[isNarrow ? 'narrow' : 'wide'];
+  // A window that is being resized can leave no room for a moment.
+  if (width < 2 * size.worker) return null;
   const capacity = Math.min(picture.capacity, run ? (width - size.worker) / RUN_SLOT : Infinity);
   const slot = (width - size.worker) / capacity;
   const scores = set.map(({ score }) => score);
   const distinct = sort(new Set(scores));
-  const { labels, isRelative } = labelScores(scores, (slot * (isNarrow ? 0.95 : 0.9) - 1) / DIGIT_WIDTH);
+  const { labels, isRelative } = labelScores(
+    scores,
+    (slot * (isNarrow ? 0.95 : 0.9) - (slot > 120 ? 6 : 1)) / DIGIT_WIDTH,
+  );
   const word = run?.popped === undefined ? (sums.some(({ exact }) => exact) ? 'stored' : 'score') : 'round';
   const top = run ? size.meters : 0;
   const captionRows = Math.max(factRows, 1);
+
+  function introduce(rank: number): string {
+    if (!isRelative || scores[rank] === scores[rank - 1]) return word;
+    if (rank > 0) return isHighestFirst ? 'down by' : 'up by';
+    return labels[0] === formatNumber(scores[0]!) ? word : 'about';
+  }
 
   const jobs = set.map(({ member, score, stamp, facts, isWronged, isMuted }, rank): ScoredJob => ({
     member,
@@ -62,7 +77,7 @@ export function Line(picture: LinePicture): ReactNode {
           data-long={labels.some(({ length }) => length * 10 > slot) || undefined}
           aria-hidden="true"
         >
-          <small>{isRelative && rank === 0 && labels[0] !== formatNumber(score) ? 'about' : word}</small> {labels[rank]}
+          <small>{introduce(rank)}</small> {labels[rank]}
         </span>
       ),
       caption: facts.map((fact) => (
@@ -117,7 +132,7 @@ export function Line(picture: LinePicture): ReactNode {
             <Term kind="arrival" /> ·{' '}
           </>
         )}
-        {isRelative && `relative to the job ahead${isNarrow ? '' : ' · '}`}
+        {isRelative && `score vs the job ahead${isNarrow ? '' : ' · '}`}
         {!(isRelative && isNarrow) && 'heights not to scale'}
       </Label>
       <p className="visually-hidden">
@@ -141,7 +156,7 @@ function Blame({
   const [start, end] = [from, to].map((name) => spots.find(({ member }) => member === name));
   if (!start || !end) return null;
   const [tail, tip] = [start, end].map((spot) => ({ x: spot.x, y: topOf(spot, measures) - 2 }));
-  const lane = Math.min(tail!.y, tip!.y) - 14;
+  const lane = Math.min(tail!.y, tip!.y) - (measures.isNarrow ? 9 : 14);
   // Over a short arrow, the words would hide it.
   const isAbove = start.x - end.x < 230;
   return (

@@ -1,4 +1,4 @@
-import { SECOND } from '#lib/time.ts';
+import { DAY, SECOND } from '#lib/time.ts';
 import { clockTime } from '#lib/words.ts';
 import { drop, Ghost, hop, Job, Worker } from '#ui/drawing/cast/index.ts';
 import { KeyList, Label, Line, useStage } from '#ui/drawing/index.ts';
@@ -15,6 +15,7 @@ const SIZES = {
 };
 
 const format = (second: number): string => clockTime(Math.floor(second) * SECOND);
+const formatDay = (second: number): string => new Date(second * SECOND).toUTCString().slice(5, 11);
 
 function describeOffAxis(score: number, start: number): string {
   const year = new Date(score).getUTCFullYear();
@@ -36,7 +37,10 @@ export function Timeline({ span: [start, end], jobs, set, taken, sums }: Timelin
   const place = (score: number): number => (score < start ? gutter / 2 : score > end ? width - gutter / 2 : at(score));
   const ticks = [0, 1, 2, 3, 4, 5, 6].map((step) => {
     const time = (start + (step * (end - start)) / 6) / SECOND;
-    return { time, label: step % (isNarrow ? 4 : 2) === 0 ? format(time) : undefined };
+    return {
+      time,
+      label: step % (isNarrow ? 4 : 2) === 0 ? (end - start > DAY ? formatDay : format)(time) : undefined,
+    };
   });
   const strays = [jobs.find(({ score }) => score < start), jobs.find(({ score }) => score > end)];
   const ground = height - 8;

@@ -93,5 +93,6 @@ export function substitute({ text, term }: Formula, values: Values): string {
   return result
     .replaceAll('Math.', '')
     .replaceAll(/ *(?<!\*)\*(?!\*) */g, ' × ')
+    .replaceAll(/(?<=[\d)]) *([+-]) */g, ' $1 ')
     .replaceAll('-', '−');
 }

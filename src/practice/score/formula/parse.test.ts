@@ -57,7 +57,7 @@ test('names the job whose score is not finite', () => {
 });
 
 test('writes out a job’s arithmetic', () => {
-  expect(substitute(parse('priority*2**32 - Date.now()'), JOB)).toBe('2 × 2**32 − 1000');
+  expect(substitute(parse('priority*2**32-Date.now()'), JOB)).toBe('2 × 2**32 − 1000');
 });
 
 test('returns a formula or a problem for any text', () => {

@@ -24,11 +24,26 @@ const ONLY_ARITHMETIC = 'Use numbers, variables and arithmetic, such as `+`, `-`
 const MISTAKES: readonly (readonly [RegExp, string])[] = [
   [/\^/, 'Write a power as `2 ** 32`. In JavaScript, `^` means XOR.'],
   [/[⁰¹²³⁴-⁹]/, 'Write a power as `2 ** 32`.'],
-  [/<</, 'Bit operators only keep 32 bits. Instead of `a << 32 | b`, write `a * 2 ** 32 + b`.'],
-  [/>>/, 'Bit operators only keep 32 bits. Instead of `a >> 12`, write `floor(a / 2 ** 12)`.'],
-  [/(?<!&)&[^&]/, 'Bit operators only keep 32 bits. Instead of `a & 0xfff`, write `a % 0x1000`.'],
-  [/(?<!\|)\|[^|]/, 'Bit operators only keep 32 bits. Add the two parts with `+`, or round down with `floor()`.'],
-  [/~/, 'Bit operators only keep 32 bits. Reverse an order with `-`, or round down with `floor()`.'],
+  [
+    /<</,
+    'Bit operators aren’t supported, because JavaScript’s only keep 32 bits. Instead of `a << 32 | b`, write `a * 2 ** 32 + b`.',
+  ],
+  [
+    />>/,
+    'Bit operators aren’t supported, because JavaScript’s only keep 32 bits. Instead of `a >> 12`, write `floor(a / 2 ** 12)`.',
+  ],
+  [
+    /(?<!&)&[^&]/,
+    'Bit operators aren’t supported, because JavaScript’s only keep 32 bits. Instead of `a & 0xfff`, write `a % 0x1000`.',
+  ],
+  [
+    /(?<!\|)\|[^|]/,
+    'Bit operators aren’t supported, because JavaScript’s only keep 32 bits. Add the two parts with `+`, or round down with `floor()`.',
+  ],
+  [
+    /~/,
+    'Bit operators aren’t supported, because JavaScript’s only keep 32 bits. Reverse an order with `-`, or round down with `floor()`.',
+  ],
   [/\/[/*]/, 'Leave out comments. To divide and round down, write `floor(a / b)`.'],
   [/(?<![\w.])\d[\d_]*[nL]\b/, 'A score is a double, so leave the `n` or `L` off the end of the number.'],
   [/[^\p{ID_Continue}$ +\-*/%().,?:<>=!&|]|-->|<!--/u, ONLY_ARITHMETIC],

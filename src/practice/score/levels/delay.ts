@@ -1,5 +1,5 @@
 /** Judges the level in which the worker reads each score as a due time. */
-import { DAY, formatDuration, MINUTE, SECOND } from '#lib/time.ts';
+import { DAY, formatDuration, SECOND } from '#lib/time.ts';
 import { code } from '#lib/words.ts';
 import { scoreOf, type Formula } from '../formula/formula.ts';
 import { formatNumber } from '../numbers.ts';
@@ -8,7 +8,9 @@ import type { DelayedJob, Outcome, TimelinePicture } from './outcome.ts';
 import { ScoredSet } from './scored-set.ts';
 
 /** When each job is added and how long it should wait, on an axis that is 60 units long. */
-const PLAN = { reminder: [0, 50], retry: [10, 10], survey: [20, 15] } as const;
+type Plan = Readonly<Record<string, readonly [offset: number, delay: number]>>;
+
+const PLAN: Plan = { reminder: [0, 50], retry: [10, 10], survey: [20, 15] };
 /** In ms. Working in seconds and converting back may leave a fraction. */
 const TOLERANCE = 0.5;
 const YEAR = 365 * DAY;
@@ -25,14 +27,14 @@ function describeFault({ member, score, addedAt, dueAt }: DelayedJob): string {
 }
 
 /** Schedules the jobs from `start`, in Unix ms, with each unit of the plan lasting `unit` ms. */
-function schedule(formula: Formula, start: number, unit: number): Outcome {
+function schedule(formula: Formula, plan: Plan, start: number, unit: number): Outcome {
   const redis = new ScoredSet();
-  const jobs = Object.entries(PLAN).map(([member, [offset, delay]]) => {
+  const jobs = Object.entries(plan).map(([member, [offset, delay]]) => {
     const [addedAt, dueAt] = [start + offset * unit, start + (offset + delay) * unit];
     const job = createJob(member, { now: addedAt, seconds: (delay * unit) / SECOND });
     const score = scoreOf(formula, job.values, member);
     redis.add(member, score);
-    return { job, member, score, addedAt, dueAt, isWronged: Math.abs(score - dueAt) >= TOLERANCE };
+    return { job, member, score, addedAt, dueAt, isWronged: Math.abs(Math.max(score, addedAt) - dueAt) >= TOLERANCE };
   });
   const victim = jobs.find(({ isWronged }) => isWronged);
   const capture = (now: number): TimelinePicture => ({
@@ -49,10 +51,10 @@ function schedule(formula: Formula, start: number, unit: number): Outcome {
   return { fault: undefined, pictures };
 }
 
-/** Tries short delays on whole seconds, and then longer ones between seconds on another day. @throws {NotFiniteError} */
+/** Tries short delays on whole seconds, and then delays from nothing to weeks, between seconds. @throws {NotFiniteError} */
 export function judgeDelay(formula: Formula): Outcome {
-  const first = schedule(formula, NINE, SECOND);
+  const first = schedule(formula, PLAN, NINE, SECOND);
   if (first.fault) return first;
-  const later = schedule(formula, NINE + YEAR + 750, 12 * MINUTE);
+  const later = schedule(formula, { ...PLAN, retry: [10, 0] }, NINE + YEAR + 750, DAY);
   return later.fault ? { ...later, fault: `The first three jobs were fine, but a year later ${later.fault}` } : first;
 }

@@ -50,8 +50,7 @@ export const LEVELS: readonly Level[] = [
     judge: (formula) => judgeOrder(FIFO, formula),
     hints: ['The number on each yellow stamp is that job’s `arrival`.'],
     answer: 'arrival',
-    invention:
-      'You have made a FIFO queue. A sorted set doesn’t remember who came first, so that has to be in the score.',
+    invention: 'These six now form a FIFO queue. Redis doesn’t remember who came first, so the score has to say.',
     inBullMq: 'BullMQ numbers its prioritized jobs in the same way, with Redis’s `INCR` counter.',
     lesson: ['FIFO within a tier', '/r4-03/fifo-within-a-tier/'],
   },
@@ -116,7 +115,7 @@ export const LEVELS: readonly Level[] = [
     title: 'Nobody starves',
     story:
       'These scores aren’t due times: the worker takes the lowest one every second. A batch of digests (`priority` 2) arrives, and then a long rush of passwords (1).',
-    goal: 'Start passwords within 5 s and digests within 30 s, and keep each kind in order.',
+    goal: 'Start passwords within 5 s and digests within 30\u00a0s, and keep each kind in order.',
     variables: { priority: '1 for a password, 2 for a digest', now: NOW },
     starter: 'now',
     invitation:

@@ -1,6 +1,6 @@
 /** Runs a stream of jobs on plain numbers, with one worker that takes the lowest score every second. */
 import { SECOND } from '#lib/time.ts';
-import { code } from '#lib/words.ts';
+import { code, quantity } from '#lib/words.ts';
 import { compile, NotFiniteError, type Formula } from '../formula/formula.ts';
 import type { Job } from './facts.ts';
 
@@ -86,7 +86,7 @@ export function runStream(day: Day, formula: Formula, favoured: string): Run {
     if (!head) continue;
     const rival = line.find(({ kind }) => kind !== head.kind);
     streak = rival ? (head.kind === last?.kind ? streak : 0) + 1 : 0;
-    late ??= findLate(line, second, day);
+    late ??= findLate(line, jobs, second, day);
     unfair ??= findSkipped(line, second);
     if (day.takesTurns && rival && streak === 3)
       unfair ??= {
@@ -100,16 +100,28 @@ export function runStream(day: Day, formula: Formula, favoured: string): Run {
   return { day, jobs, fault: late ?? unfair };
 }
 
-function findLate(line: readonly StreamJob[], second: number, { limits }: Day): Fault | undefined {
+function findLate(
+  line: readonly StreamJob[],
+  jobs: readonly StreamJob[],
+  second: number,
+  { limits }: Day,
+): Fault | undefined {
   const victim = line.find(({ kind, addedAt }) => second - addedAt > limits[kind]!);
   if (!victim) return undefined;
-  const ahead = line.indexOf(victim);
-  const position = ahead > 0 ? `with ${ahead} still ahead of it` : 'and has only now reached the front';
-  return {
-    text: `A ${code(victim.kind)} job has waited more than ${limits[victim.kind]} s, ${position}.`,
-    second,
-    victim,
-  };
+  const served = jobs.filter(({ takenAt }) => takenAt >= victim.addedAt && takenAt < second);
+  const text = `A ${code(victim.kind)} job has waited more than ${limits[victim.kind]} s. ${explainWait(victim, served)}`;
+  return { text: text.trim(), second, victim };
+}
+
+/** Says which of the jobs that were served during a wait are to blame for it. */
+function explainWait(victim: StreamJob, served: readonly StreamJob[]): string {
+  const newer = served.find(({ kind, arrival }) => kind === victim.kind && arrival > victim.arrival);
+  if (newer)
+    return newer.score === victim.score
+      ? 'Newer ones with the same score went first, because ids decide a tie.'
+      : 'Newer ones have lower scores.';
+  const rivals = served.filter(({ kind, score }) => kind !== victim.kind && score < victim.score);
+  return rivals[0] ? `${quantity(rivals.length, `${code(rivals[0].kind)} job`)} scored lower and went first.` : '';
 }
 
 function findSkipped(line: readonly StreamJob[], second: number): Fault | undefined {

@@ -34,7 +34,7 @@ export function OrderFields({ value: ordering, onChange }: FieldsProps<Ordering>
 
   return (
     <>
-      <fieldset className="own-fields">
+      <fieldset className="own-fields" id="wanted-order" tabIndex={-1}>
         <legend>The order you want</legend>
         {[...keys, undefined].slice(0, MAX_KEYS).map((key, index) => (
           <div key={KEY_LABELS[index]} role="group" aria-label={`Sort key ${index + 1}`}>

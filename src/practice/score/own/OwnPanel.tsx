@@ -40,7 +40,7 @@ function describeStatus(checked: Checked | undefined): Status {
     return {
       result,
       heading: 'None found.',
-      text: 'Every pair of jobs that the search tried was in order, but it can miss a rare fault.',
+      text: 'The search found no two jobs in the wrong order, but it can miss a rare fault.',
     };
   const [first, second] = namePair(ordering).map(code);
   const [a, b] = answer.picture.set;
@@ -73,6 +73,8 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
     const { store } = saved.draft;
     if (isOwn) store.add(title, { ...store.starter, source }, 'Replaced the formula.');
     else saved.edit(source);
+    // On a phone, the examples are far below the picture.
+    document.querySelector('.score-card > figcaption')!.scrollIntoView({ block: 'nearest' });
   }
 
   function applySuggestion(packing: string): void {
@@ -104,7 +106,7 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
       >
         <div ref={findings} className="own-findings" tabIndex={-1}>
           {answer?.result === 'solved' && <Coverage ordering={checked!.ordering} tried={answer.tried} />}
-          {answer?.result === 'failed' && <Remedy {...answer} onUse={applySuggestion} />}
+          {answer?.result === 'failed' && <Remedy {...answer} ordering={checked!.ordering} onUse={applySuggestion} />}
         </div>
       </ScoreCard>
       <div className="score-notes">

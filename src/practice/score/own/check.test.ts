@@ -84,3 +84,7 @@ test.each([
 ])('refuses what it can’t check (%#)', (text, ordering, problem) => {
   expect(run(text, ordering)).toMatchObject({ result: 'invalid', problem: expect.stringContaining(problem) });
 });
+
+test('suggests no packing for a score that looks like a due time', () => {
+  expect(run('now + seconds * 1000', sortBy('seconds now'))).toMatchObject({ isDueTime: true, suggestion: undefined });
+});

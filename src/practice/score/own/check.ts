@@ -7,7 +7,7 @@ import { searchInSteps, type Steps } from '../search/find-pair.ts';
 import { gapOf, type Ordering, type Pair } from '../search/ordering.ts';
 import { listPackings } from '../search/packing.ts';
 import { listCommands, namePair } from './reproduce.ts';
-import { findProblem } from './settings.ts';
+import { findProblem, hasDelayAndTime } from './settings.ts';
 
 export interface Failure {
   readonly result: 'failed';
@@ -17,6 +17,8 @@ export interface Failure {
   readonly commands: readonly string[][];
   /** A packing that passed the same search. */
   readonly suggestion: string | undefined;
+  /** Whether the score looks like a due time, which a packing would destroy. */
+  readonly isDueTime: boolean;
   /** The size of the tightest packing. */
   readonly bits: number;
 }
@@ -38,13 +40,15 @@ export function* check(formula: Formula | Problem, ordering: Ordering): Steps<An
     const { pair, tried } = yield* searchInSteps(formula, ordering, EFFORT);
     if (!pair) return { result: 'solved', tried, picture: stageSample(formula, ordering) };
     const { formulas, bits } = listPackings(ordering);
+    const isDueTime = hasDelayAndTime(ordering);
     return {
       result: 'failed',
       picture: stagePair(formula, ordering, pair, namePair(ordering)),
       pair,
       cause: findCause(formula, ordering, pair),
       commands: listCommands(formula, ordering, pair),
-      suggestion: yield* findPassing(formulas, ordering),
+      isDueTime,
+      suggestion: isDueTime ? undefined : yield* findPassing(formulas, ordering),
       bits,
     };
   } catch (error) {

@@ -18,7 +18,7 @@ function readWhole(text: string): number | undefined {
 /** Writes one end of a range, as a date if it is a time at midnight UTC. */
 export function writeBound(variable: Variable, value: number): string {
   const date = new Date(value * unitOf(variable)).toJSON()?.replace('T00:00:00.000Z', '');
-  return isTime(variable) && DATE.test(date) ? date : value.toLocaleString('en-GB');
+  return isTime(variable) && value !== 0 && DATE.test(date) ? date : value.toLocaleString('en-GB');
 }
 
 export function readBound(variable: Variable, typed: string): number | undefined {
@@ -38,7 +38,8 @@ export function writeGap(variable: Variable): string {
 /** Reads a gap, which is unlimited if it is blank. A bare number is in the variable's own unit. */
 export function readGap(variable: Variable, text: string): Pick<Variable, 'maxGap'> | undefined {
   if (text.trim() === '') return { maxGap: undefined };
-  const ms = isTime(variable) ? parseDuration(text) : undefined;
+  // A capital M could mean a minute, a month or a million.
+  const ms = isTime(variable) && !/M\b/.test(text) ? parseDuration(text) : undefined;
   const maxGap = readWhole(text) ?? Math.ceil((ms ?? NaN) / unitOf(variable));
   return Number.isSafeInteger(maxGap) && maxGap >= 0 ? { maxGap } : undefined;
 }

@@ -1,7 +1,7 @@
 /** The order that the reader wants: its defaults, how it follows the formula, and how it is read back. */
 import { code } from '#lib/words.ts';
 import { parseFormula } from '../formula/parse.ts';
-import { gapOf, isRising, type Ordering, type Variable, type VariableKind } from '../search/ordering.ts';
+import { gapOf, isRising, isTime, type Ordering, type Variable, type VariableKind } from '../search/ordering.ts';
 
 export const MAX_KEYS = 3;
 export const MAX_VARIABLES = 8;
@@ -23,6 +23,14 @@ function guessKind(words: string): VariableKind {
   if (/\b(?:delay|wait|elapsed|duration|lap)\b/.test(words)) return 'whole';
   if (!/\b(?:now|t|ts|time|timestamp|at|date|created|due|deadline|epoch|unix)\b/.test(words)) return 'whole';
   return /\b(?:s|secs?|seconds|unix)$/.test(words) ? 'seconds' : 'milliseconds';
+}
+
+const isDelay = ({ name, kind }: Variable): boolean =>
+  kind === 'whole' && /\b(?:delay|wait|backoff|timeout|ttl|seconds|minutes)\b/.test(wordsOf(name));
+
+/** Whether there is a time of adding, and another variable whose name suggests a delay. */
+export function hasDelayAndTime({ variables }: Ordering): boolean {
+  return variables.some(isDelay) && variables.some((variable) => isTime(variable) && isRising(variable));
 }
 
 /** Guesses what a variable holds from its name. */

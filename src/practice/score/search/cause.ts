@@ -10,6 +10,8 @@ export interface Cause {
   readonly text: string;
 }
 
+const UNITS = { whole: '', counter: '', seconds: ' s', milliseconds: ' ms' };
+
 const format = (value: number): string => value.toLocaleString('en-GB').replace('-', '−');
 /** Copies a job, with one value taken from another. */
 const borrow = (job: Values, name: string, from: Values): Values => new Map(job).set(name, from.get(name)!);
@@ -25,6 +27,8 @@ export function findCause(formula: Formula, ordering: Ordering, { first, second,
   const compare = (a: Values, b: Values, term = formula.term): number =>
     sign * (compareExactly(term, a, b) ?? evaluate(term, a) - evaluate(term, b));
   const distance = (name: string): number => Math.abs(first.get(name)! - second.get(name)!);
+  const describeGap = (name: string): string =>
+    format(distance(name)) + UNITS[ordering.variables.find((variable) => variable.name === name)!.kind];
   if (compare(first, second) < 0) return { kind: 'rounding', text: describeRounding(formula, first, second) };
 
   // This job differs from the first only in the key.
@@ -34,7 +38,7 @@ export function findCause(formula: Formula, ordering: Ordering, { first, second,
     const culprit = others.find((name) => compare(first, borrow(second, name, first)) < 0);
     if (culprit === undefined) return { kind: 'spill', text: `Together, the other variables spill into ${code(key)}.` };
     const verb = compare(first, second) === 0 ? 'cancels out' : 'outweighs';
-    const effect = `a gap of ${format(distance(culprit))} ${verb} a step of ${format(distance(key))}`;
+    const effect = `a gap of ${describeGap(culprit)} ${verb} a step of ${describeGap(key)}`;
     return { kind: 'spill', text: `${code(culprit)} spills into ${code(key)}: ${effect}.` };
   }
 
@@ -52,7 +56,7 @@ export function findCause(formula: Formula, ordering: Ordering, { first, second,
   const [wanted, actual] = sign * (to - from) > 0 ? ['raise', 'lowers'] : ['lower', 'raises'];
   if (compare(first, twin) > 0 && ends > 0)
     return { kind: 'reversed', text: `A larger ${code(key)} should ${wanted} the score, but here it ${actual} it.` };
-  const change = `Changing ${code(key)} by ${format(distance(key))}`;
+  const change = `Changing ${code(key)} by ${describeGap(key)}`;
   if (compare(first, twin) === 0) return { kind: 'other', text: `${change} makes no difference to the score here.` };
   return { kind: 'other', text: `${change} doesn’t move the score the right way here.` };
 }
