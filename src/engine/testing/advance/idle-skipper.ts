@@ -137,8 +137,8 @@ export class IdleSkipper {
   }
 
   /** The length of a timer's cycle in ms, or 0 if it has not been through a quiet one. */
-  #findPeriod({ kind, delay, startedAt, previous }: Timer): number {
-    if (!previous || previous.startedAt <= this.#quietSince) return 0;
+  #findPeriod({ kind, delay, startedAt, previous, poll }: Timer): number {
+    if (poll?.isManual || !previous || previous.startedAt <= this.#quietSince) return 0;
     const period = startedAt - previous.startedAt;
     // A timer that is always cleared in time is a watchdog. One that fires in ioredis is a reconnect, so it must run.
     if (!previous.hasFired) return period <= delay ? period : 0;

@@ -1,5 +1,6 @@
 import { Hash, List, SortedSet, type Connection, type Effect, type Redis } from '#engine/redis/index.ts';
 import type { Poll } from '../clock/tracked-clock.ts';
+import { isInsideGetNextJob, readJobFetch } from './job-fetch.ts';
 import { readStalledCheck, STALLED_CHECK, StalledChecks } from './stalled-checks.ts';
 
 /** BullMQ multiplies a due time by this to get a score. Importing `fireTime` instead would bundle BullMQ itself. */
@@ -11,12 +12,18 @@ const POLLED_KEYS: Readonly<Record<string, RegExp>> = {
   xread: /^(.*):([^:]+):events$/,
 };
 const CHANGES_EVERY_KEY = /^(?:flushall|flushdb|swapdb)$/i;
+const CHANGES_EVERY_KEY_REQUEST = /\n(?:flushall|flushdb|swapdb)\r\n/i;
+/** The keys of a queue that an idle worker or listener reads. An application may keep others under the same prefix. */
+const QUEUE_KEY =
+  /^(?:wait|paused|active|delayed|prioritized|priority|pc|marker|meta|events|limiter|repeat|stalled|stalled-check)$/;
 
 /** Watches one server, and tells BullMQ's idle polling apart from anything that can affect a worker. */
 export class QueueActivity {
   readonly checks: StalledChecks;
   /** The key prefixes of the queues that have had a worker or a listener. */
   readonly #queues = new Set<string>();
+  /** When the application last fetched a job itself, by the queue's key prefix. */
+  readonly #manualFetches = new Map<string, number>();
   readonly #redis: Redis;
   #lastCommand: readonly string[] = [];
 
@@ -35,11 +42,27 @@ export class QueueActivity {
       this.#queues.add(check.key.slice(0, 1 - STALLED_CHECK.length));
       this.checks.record(check);
     }
+    const fetch = readJobFetch(effect);
+    if (fetch?.hasManualToken) this.#manualFetches.set(fetch.queue, Date.now());
+    if (fetch && !this.#queues.has(fetch.queue)) {
+      this.#queues.add(fetch.queue);
+      // The script may have made a job active before its queue was known.
+      return true;
+    }
     if (CHANGES_EVERY_KEY.test(command)) return true;
     if (!hasChanged || (isNested && key.endsWith(STALLED_CHECK))) return false;
     // A script's commands and a blocking command's plain form are reported separately.
     if (/^eval/i.test(command) || this.#redis.command(command)?.wait) return false;
-    return words.some((word) => word.endsWith(':active') || this.#isQueueKey(word));
+    return words.some((word) => this.#isQueueKey(word));
+  }
+
+  /** Whether a request may read or delete a `stalled-check` key, to which skipped checks must be written first. */
+  touchesStalledCheck(request: string): boolean {
+    if (CHANGES_EVERY_KEY_REQUEST.test(request)) return true;
+    return (
+      request.includes(STALLED_CHECK) &&
+      [...this.#queues].some((queue) => request.includes(`\n${queue}stalled-check\r`))
+    );
   }
 
   /** Notes that a client is about to block, and returns its poll if it is one of BullMQ's, waiting on its own queue. */
@@ -56,7 +79,11 @@ export class QueueActivity {
     const db = this.#redis.databases.get(database);
     const meta = db.get(`${base}meta`);
     const hasDueTime = db.get(`${base}delayed`) !== undefined && !(meta instanceof Hash && meta.get('paused'));
-    return { requeue: () => connection.requeue(), mayAlternate: pattern !== POLLED_KEYS.xread && !hasDueTime };
+    return {
+      requeue: () => connection.requeue(),
+      mayAlternate: pattern !== POLLED_KEYS.xread && !hasDueTime,
+      isManual: this.#manualFetches.get(base) === Date.now() || isInsideGetNextJob(),
+    };
   }
 
   /** The first time from `since` at which a job is due or a queue's key expires. It is `since` while a job is active. */
@@ -64,9 +91,9 @@ export class QueueActivity {
     let deadline = Infinity;
     for (const [, db] of this.#redis.databases.entries()) {
       for (const key of db.keys()) {
-        const value = db.get(key);
-        if (value instanceof List && key.endsWith(':active') && db.get(key.replace(/active$/, 'meta'))) return since;
         if (!this.#isQueueKey(key) || key.endsWith(STALLED_CHECK)) continue;
+        const value = db.get(key);
+        if (value instanceof List && key.endsWith(':active')) return since;
         deadline = Math.min(deadline, Number(db.expireAt(key) ?? Infinity));
         if (!(value instanceof SortedSet && key.endsWith(':delayed'))) continue;
         const next = value.at(value.countWhile((score) => score < since * SCORES_PER_MS));
@@ -77,7 +104,7 @@ export class QueueActivity {
   }
 
   #isQueueKey(key: string): boolean {
-    for (const prefix of this.#queues) if (key.startsWith(prefix)) return true;
-    return false;
+    const nameStart = key.lastIndexOf(':') + 1;
+    return QUEUE_KEY.test(key.slice(nameStart)) && this.#queues.has(key.slice(0, nameStart));
   }
 }

@@ -20,7 +20,8 @@ const idOf = ({ database, key }: Pick<StalledCheck, 'database' | 'key'>): string
 /** Returns the check that a command ran, if it is BullMQ's script for stalled jobs. */
 export function readStalledCheck({ words, database }: Effect): StalledCheck | undefined {
   const key = /^eval/i.test(words[0] ?? '') ? words.find((word) => word.endsWith(STALLED_CHECK)) : undefined;
-  return key === undefined ? undefined : { database, key, at: Date.now(), interval: Number(words.at(-1)) };
+  if (key === undefined || !words.includes(key.replace(/-check$/, ''))) return undefined;
+  return { database, key, at: Date.now(), interval: Number(words.at(-1)) };
 }
 
 /** A check runs in full only if its queue's `stalled-check` key has expired, so skipped checks still move that key. */

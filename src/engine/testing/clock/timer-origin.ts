@@ -19,13 +19,19 @@ export function findTimerOrigin(): { readonly kind: TimerKind; readonly site: st
 
 /** Finds where a running function was called from. The path has forward slashes, and is empty if it is unknown. */
 export function findCaller(callee: (...args: never[]) => unknown): { readonly file: string; readonly line: number } {
+  const [caller] = readStack(callee, 1);
+  return { file: caller?.getFileName?.()?.replaceAll('\\', '/') ?? '', line: caller?.getLineNumber?.() ?? 0 };
+}
+
+/** Returns up to `depth` callers of a running function, nearest first, including those that await it. */
+export function readStack(callee: (...args: never[]) => unknown, depth: number): readonly NodeJS.CallSite[] {
   const { prepareStackTrace, stackTraceLimit } = Error;
   const trace: { stack?: NodeJS.CallSite[] } = {};
   // Raw frames are much cheaper than the runner's source-mapped text.
   Error.prepareStackTrace = (_, frames) => frames;
-  Error.stackTraceLimit = 1;
+  Error.stackTraceLimit = depth;
   Error.captureStackTrace(trace, callee);
-  const caller = trace.stack?.[0];
+  const { stack } = trace;
   Object.assign(Error, { prepareStackTrace, stackTraceLimit });
-  return { file: caller?.getFileName?.()?.replaceAll('\\', '/') ?? '', line: caller?.getLineNumber?.() ?? 0 };
+  return Array.isArray(stack) ? stack : [];
 }

@@ -10,6 +10,8 @@ export interface Poll {
    * fetch jobs in different orders. The server cannot see a worker's concurrency.
    */
   readonly mayAlternate: boolean;
+  /** Whether the application is waiting for it in `getNextJob()`, and so would notice if it were skipped. */
+  readonly isManual: boolean;
 }
 
 /** A pending timer of BullMQ, ioredis or the server. Times are in ms. */
