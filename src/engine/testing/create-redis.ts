@@ -1,15 +1,17 @@
 import type { Server as Listener } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { advance } from './advance/advance.ts';
+import { setAbortTimeoutUser } from './clock/abort-timeout.ts';
 import { followClock } from './clock/current-clock.ts';
 import { afterMicrotasks, assertRealNextTick, hasFakeTimers } from './clock/fake-timers.ts';
 import { parseAddress } from './intercept/address.ts';
 import { announceConnection } from './intercept/announce-connection.ts';
 import { setRoute, type Route } from './intercept/routes.ts';
+import { DEFAULT_LOOP_LIMIT } from './loop-guard.ts';
 import { MemorySocket } from './memory-socket.ts';
 import { LOOPBACK, openPort } from './real-port.ts';
 import { TestServer } from './test-server.ts';
-import type { TestRedis } from './types.d.ts';
+import type { RedisOptions, TestRedis } from './types.d.ts';
 
 const ADDRESS = { host: 'in-memory-redis.invalid', port: 6379 };
 
@@ -19,10 +21,13 @@ function createRefusal(address: string, port: number): Error {
 }
 
 /** `types.d.ts` documents this function and what it returns. */
-export function createRedis(): TestRedis {
+export function createRedis({ loopLimit = DEFAULT_LOOP_LIMIT }: RedisOptions = {}): TestRedis {
+  if (loopLimit !== Infinity && !(Number.isInteger(loopLimit) && loopLimit > 1))
+    throw new TypeError(`loopLimit must be a whole number above 1, or Infinity, but got ${String(loopLimit)}.`);
   assertRealNextTick();
   followClock();
-  const server = new TestServer();
+  const server = new TestServer(loopLimit);
+  setAbortTimeoutUser(server, true);
   /** Every open socket, with the intercepted address that it was opened to, if any. */
   const sockets = new Map<Duplex, string | undefined>();
   const routes = new Map<string, Route>();
@@ -130,6 +135,7 @@ export function createRedis(): TestRedis {
     },
     async close() {
       shutDown('closed');
+      setAbortTimeoutUser(server, false);
       await port?.catch(() => {});
     },
   };

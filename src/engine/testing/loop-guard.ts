@@ -1,5 +1,6 @@
 import timers from 'node:timers';
 import { followClock, realTime } from './clock/current-clock.ts';
+import { afterMicrotasks } from './clock/fake-timers.ts';
 import type { TrackedClock } from './clock/tracked-clock.ts';
 
 /** Read now, before a test can replace it. */
@@ -7,9 +8,9 @@ const { setImmediate } = timers;
 
 /** The event loop gets a turn after this many replies at one fake instant, so that the runner's timeout can fire. */
 const REPLIES_PER_TURN = 500;
-/** At one instant, a loop is taken to be endless after this many reads of unchanged data, or this many jobs in a chain. */
-export const MAX_REPEATS = 12_000;
-/** Ends any other loop, if no timeout does. Adding and running a job takes about three replies. */
+/** At one instant, a loop is taken to be endless after this many reads of unchanged data, or repeats of a job. */
+export const DEFAULT_LOOP_LIMIT = 12_000;
+/** Ends any other loop, if no timeout does. It grows with the limit. Adding and running a job takes about three replies. */
 const MAX_REPLIES = 1_000_000;
 /** In real ms. It only decides when a hint is printed. */
 const HINT_AFTER = 1500;
@@ -22,8 +23,10 @@ const ADVICE =
  * Returns the message for an endless loop, and also fails any call that is advancing the clock. An error reply alone
  * is not enough, because a worker would catch it and the test could pass.
  */
-export function reportEndlessLoop(culprit: string): string {
-  const message = `${culprit} seems to be in an endless loop. ${ADVICE}`;
+export function reportEndlessLoop(culprit: string, limit: number): string {
+  const message =
+    `${culprit} seems to be in an endless loop. ${ADVICE} ` +
+    `If the loop does end, raise its limit from ${limit} with createRedis({ loopLimit }).`;
   const clock = followClock();
   if (clock?.fake.duringTick) {
     clock.runAt(clock.fake.now, () => {
@@ -37,8 +40,16 @@ export function reportEndlessLoop(culprit: string): string {
 export class LoopGuard {
   #instant = { time: NaN, realStart: 0, replies: 0, hasHinted: false };
   readonly #repeats = new Map<string, number>();
-  /** The deliveries that are waiting for the event loop, if it is having its turn. */
-  #held: (() => void)[] | undefined;
+  readonly #limit: number;
+  /** The deliveries that are waiting, oldest first. */
+  readonly #deliveries: (() => void)[] = [];
+  #isDeliveryScheduled = false;
+  /** Whether the event loop is having its turn. */
+  #isHeld = false;
+
+  constructor(limit: number) {
+    this.#limit = limit;
+  }
 
   /** Call when the data changes, which may end a loop that is waiting for that. */
   noteChange(): void {
@@ -53,11 +64,12 @@ export class LoopGuard {
       this.noteChange();
     }
     const repeats = (this.#repeats.get(request) ?? 0) + 1;
-    this.#repeats.set(request, repeats % MAX_REPEATS);
+    this.#repeats.set(request, repeats % this.#limit);
     this.#instant.replies += 1;
     if (this.#instant.replies % REPLIES_PER_TURN === 0) this.#giveTurn(followClock()!);
-    const isEndless = repeats === MAX_REPEATS || this.#instant.replies > MAX_REPLIES;
-    return isEndless ? `-ERR ${reportEndlessLoop('A Redis command')}\r\n` : undefined;
+    const isEndless =
+      repeats === this.#limit || this.#instant.replies > MAX_REPLIES * Math.max(1, this.#limit / DEFAULT_LOOP_LIMIT);
+    return isEndless ? `-ERR ${reportEndlessLoop('A Redis command', this.#limit)}\r\n` : undefined;
   }
 
   /**
@@ -65,25 +77,42 @@ export class LoopGuard {
    * event loop as it would on a socket, so that a loop of commands cannot starve the timers.
    */
   deliver(flush: () => void): void {
-    if (this.#held) this.#held.push(flush);
-    else if (followClock()) void Promise.resolve().then(flush);
-    else setImmediate(flush);
+    if (!this.#isHeld && !followClock()) return void setImmediate(flush);
+    this.#deliveries.push(flush);
+    this.#scheduleDelivery();
+  }
+
+  /**
+   * As with sockets, the promise callbacks of one reply finish before the next reply arrives. Otherwise, a worker could
+   * read a retry's due time from its marker, and then forget it while it finishes handling the failure.
+   */
+  #scheduleDelivery(): void {
+    if (this.#isDeliveryScheduled || this.#deliveries.length === 0) return;
+    this.#isDeliveryScheduled = true;
+    afterMicrotasks(() => {
+      this.#isDeliveryScheduled = false;
+      if (this.#isHeld) return;
+      const flush = this.#deliveries.shift()!;
+      this.#scheduleDelivery();
+      flush();
+    });
   }
 
   /** Holds the replies until the event loop has had a turn. A fake timer stops the clock from moving on meanwhile. */
   #giveTurn(clock: TrackedClock): void {
-    if (this.#held) return;
-    const held: (() => void)[] = [];
+    if (this.#isHeld) return;
+    let isReleased = false;
     const release = (): void => {
-      if (this.#held !== held) return;
-      this.#held = undefined;
+      if (isReleased) return;
+      isReleased = true;
+      this.#isHeld = false;
       cancel();
-      for (const flush of held) void Promise.resolve().then(flush);
+      this.#scheduleDelivery();
     };
     const cancel = clock.runAt(clock.fake.now, release);
     // oxlint-disable-next-line no-underscore-dangle -- the library's name
     (clock.fake._setImmediate ?? setImmediate)(release);
-    this.#held = held;
+    this.#isHeld = true;
     this.#hintIfSlow();
   }
 

@@ -17,6 +17,7 @@ export class MemorySocket extends Duplex {
   /** Replaces every reply of this round trip, because a client ignores the first ones of a transaction. */
   #refusal: string | undefined;
   #cancelFlush: (() => void) | undefined;
+  #isFlushQueued = false;
   #hasEnded = false;
 
   constructor(server: TestServer) {
@@ -73,7 +74,12 @@ export class MemorySocket extends Duplex {
   }
 
   #flushSoon(): void {
-    this.#server.loopGuard.deliver(() => this.#flush());
+    if (this.#isFlushQueued) return;
+    this.#isFlushQueued = true;
+    this.#server.loopGuard.deliver(() => {
+      this.#isFlushQueued = false;
+      this.#flush();
+    });
   }
 
   #flush(): void {

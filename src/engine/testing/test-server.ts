@@ -9,13 +9,11 @@ import { RealTimerWorkers } from './real-timer-workers.ts';
 import { createSimulator, type Session } from './simulator.ts';
 
 const UNSUPPORTED = /^(-ERR (?:unknown (?:sub|Redis )?command|Unknown option .* for CONFIG SET).*?)[ .]*\r\n$/i;
-/** Skipped checks have to be written to that key before anything reads or deletes it. */
-const TOUCHES_STALLED_CHECK = /(?::stalled-check|flushall|flushdb|swapdb)\r\n/i;
 const NOT_SIMULATED = 'The Redis simulator in @time-delay-priority/testing does not support this command.';
 
 /** The simulator, connected to everything in this package that watches its commands. */
 export class TestServer {
-  readonly loopGuard = new LoopGuard();
+  readonly loopGuard: LoopGuard;
   readonly #simulator: Server;
   readonly #activity: QueueActivity;
   readonly #realTimerWorkers: RealTimerWorkers;
@@ -25,7 +23,8 @@ export class TestServer {
   #sender: Connection | undefined;
   #isStopped = false;
 
-  constructor() {
+  constructor(loopLimit: number) {
+    this.loopGuard = new LoopGuard(loopLimit);
     this.#simulator = createSimulator(seededRandom(1), {
       commands: anyCredentials,
       schedule: (ms, callback) => this.#scheduleTimeout(ms, callback),
@@ -33,7 +32,7 @@ export class TestServer {
     const { redis } = this.#simulator;
     this.#activity = new QueueActivity(redis);
     this.#realTimerWorkers = new RealTimerWorkers(redis);
-    this.#chainGuard = new ChainGuard(redis);
+    this.#chainGuard = new ChainGuard(redis, loopLimit);
     redis.observer = (effect) => this.#observe(effect);
   }
 
@@ -54,7 +53,7 @@ export class TestServer {
     this.#register();
     return {
       receive: (bytes) => {
-        if (TOUCHES_STALLED_CHECK.test(bytes)) followClock()?.skipper?.wake();
+        if (this.#activity.touchesStalledCheck(bytes)) followClock()?.skipper?.wake();
         this.#sender = connection;
         connection.receive(bytes);
         this.#sender = undefined;

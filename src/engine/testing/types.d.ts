@@ -8,13 +8,21 @@ export interface ConnectionOptions {
   readonly Connector: new (options: unknown) => any;
 }
 
+export interface RedisOptions {
+  /**
+   * How often a read of unchanged data, or a job in a chain, may repeat at one fake instant before it is reported as an
+   * endless loop. A chain of jobs with different names or data may be ten times as long. Defaults to 12,000.
+   */
+  readonly loopLimit?: number;
+}
+
 export interface TestRedis {
   readonly connection: ConnectionOptions;
   /**
-   * Connects every ioredis client in this process that dials `address` to this server, in memory. Call it before the
-   * application connects. Any credentials are accepted, TLS is skipped, and `localhost`, `127.0.0.1` and `::1` are one
-   * address. It never reaches a real server again: after `stop()` or `close()`, it refuses connections until it is
-   * started or intercepted again.
+   * Connects every socket that this thread opens to `address` to this server, in memory. Call it before the application
+   * connects. Any credentials are accepted, TLS is skipped, and all spellings of loopback are one address. Another host
+   * name that resolves to the address is refused. It is never undone: after `stop()` or `close()`, the address refuses
+   * connections until it is started or intercepted again.
    * @param address a `redis://` or `rediss://` URL, or a host and a port
    * @throws {TypeError} if the address is missing or malformed
    * @throws {Error} after `close()`
@@ -42,6 +50,8 @@ export interface TestRedis {
 
 /**
  * Returns an empty, isolated Redis 7.2 simulator that follows the global clock, whether that is fake or real.
+ * Until it is closed, `AbortSignal.timeout` follows that clock too.
+ * @throws {TypeError} if an option is invalid
  * @throws {Error} if `process.nextTick` is faked, because ioredis could never connect
  */
-export declare function createRedis(): TestRedis;
+export declare function createRedis(options?: RedisOptions): TestRedis;

@@ -1,4 +1,5 @@
 /** Follows the test from one clock to the next, and takes pending timers along so that no worker is left waiting. */
+import { updateAbortTimeout } from './abort-timeout.ts';
 import { flushBatchesEarly } from './batched-writes.ts';
 import { findFakeClock, watchFakeTimers } from './fake-timers.ts';
 import { TrackedClock, type Poll, type Timer } from './tracked-clock.ts';
@@ -22,7 +23,7 @@ export function setClockUser(server: object, isUsing: boolean): void {
 
 /** Returns the installed fake clock, or undefined under real timers. */
 export function followClock(): TrackedClock | undefined {
-  if (!isWatching) watchFakeTimers(followClock);
+  if (!isWatching) watchFakeTimers(onTimersReplaced);
   isWatching = true;
   const fake = findFakeClock();
   if (fake === current?.fake) return current;
@@ -30,6 +31,7 @@ export function followClock(): TrackedClock | undefined {
   const waited = new Map([...parked, ...(current ? leaveFakeClock(current) : leaveRealClock())]);
   parked.clear();
   current = fake && new TrackedClock(fake);
+  updateAbortTimeout();
   if (fake) flushBatchesEarly();
   if (users.size === 0) return current;
   for (const [timer, ms] of waited) {
@@ -39,6 +41,12 @@ export function followClock(): TrackedClock | undefined {
     else parked.set(timer, ms);
   }
   return current;
+}
+
+function onTimersReplaced(): void {
+  updateAbortTimeout();
+  // By then the runner has finished, but the test cannot have advanced the clock.
+  void Promise.resolve().then(followClock);
 }
 
 /** Starts a timer of the server, which moves to whichever clock the test uses. Returns a function that cancels it. */

@@ -30,7 +30,7 @@ export const findFakeClock = (): FakeClock | undefined => clockOf(setTimeout) ??
 
 export const hasFakeTimers = (): boolean => findFakeClock() !== undefined;
 
-/** Calls `listener` soon after a test installs or removes fake timers, and before it can advance them. */
+/** Calls `listener` while a test is installing or removing fake timers, so some may not have been replaced yet. */
 export function watchFakeTimers(listener: () => void): void {
   // Runners have no event for this, but they assign to the global.
   let current = globalThis.clearTimeout;
@@ -40,7 +40,7 @@ export function watchFakeTimers(listener: () => void): void {
     get: () => current,
     set(replacement: typeof clearTimeout) {
       current = replacement;
-      void Promise.resolve().then(listener);
+      listener();
     },
   });
 }
