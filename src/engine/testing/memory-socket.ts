@@ -5,6 +5,10 @@ import { afterMicrotasks } from './clock/fake-timers.ts';
 import type { Session } from './simulator.ts';
 import type { TestServer } from './test-server.ts';
 
+const TLS_HANDSHAKE = '\x16\x03';
+const NO_TLS =
+  'The simulator cannot answer a TLS handshake. Call intercept() before the client is loaded, or turn TLS off.';
+
 /** The part of `net.Socket` that Redis clients use, for a server in this process. */
 export class MemorySocket extends Duplex {
   /** True until {@link open} is called. */
@@ -42,7 +46,8 @@ export class MemorySocket extends Duplex {
 
   override _read(): void {}
 
-  override _write(chunk: Buffer, _encoding: string, done: () => void): void {
+  override _write(chunk: Buffer, _encoding: string, done: (error?: Error) => void): void {
+    if (this.#request === '' && chunk.toString('latin1', 0, 2) === TLS_HANDSHAKE) return done(new Error(NO_TLS));
     this.#request = chunk.toString('latin1');
     this.#session?.receive(this.#request);
     done();

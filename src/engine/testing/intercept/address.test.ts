@@ -7,6 +7,11 @@ test.each([
   ['redis://[::1]:7000', 'localhost:7000'],
   [{ host: '127.0.0.1', port: '7000' }, 'localhost:7000'],
   [{ host: '::1', port: 7000 }, 'localhost:7000'],
+  ['redis://0x7f000001', 'localhost:6379'],
+  ['redis://0.0.0.0', 'localhost:6379'],
+  ['redis://[::]', 'localhost:6379'],
+  ['redis://127.0.0.2', '127.0.0.2:6379'],
+  [{ host: '0:0:0:0:0:0:0:1', port: 7000 }, 'localhost:7000'],
   [{ host: 'my_redis', port: 6379, password: 'secret' }, 'my_redis:6379'],
 ])('reads %j as %s', (address, expected) => expect(parseAddress(address)).toBe(expected));
 

@@ -16,6 +16,7 @@ export function announceConnection(socket: Duplex, isSecure: boolean): void {
   Object.assign(fs.promises, { readFile: readNow });
   try {
     socket.emit('connect');
+    socket.emit('ready');
     if (isSecure) socket.emit('secureConnect');
   } finally {
     Object.assign(fs.promises, { readFile });

@@ -1,9 +1,12 @@
 /** Replaces the functions with which Redis clients open sockets, and passes other addresses on to the originals. */
+import { subscribe } from 'node:diagnostics_channel';
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
 import type { Duplex } from 'node:stream';
 import tls from 'node:tls';
-import { formatAddress } from './address.ts';
+import { findByAddress } from './address.ts';
+import { bridgeSocket } from './bridge-socket.ts';
+import { guardSocket } from './guard-socket.ts';
 
 export interface Route {
   /** Returns a socket that is still connecting. */
@@ -12,30 +15,68 @@ export interface Route {
   disconnect(): void;
 }
 
+interface Target {
+  readonly host: string;
+  readonly port: number;
+}
+
 type Connect = (...args: unknown[]) => unknown;
 
 /** Jest loads this package again for each test file, but `net` only once, so the routes are kept there. */
 const ROUTES = Symbol.for('@time-delay-priority/testing routes');
 const shared = net as { [ROUTES]?: Map<string, Route> };
 
-/** Reads either `(options)` or `(port, host)`. */
-function readTarget([first, second]: unknown[]): { readonly host: string; readonly port: number } {
-  const { host, port, path } = (typeof first === 'object' && first ? first : { port: first, host: second }) as Record<
-    string,
-    unknown
-  >;
-  return { host: (typeof host === 'string' && host) || 'localhost', port: path ? NaN : Number(port) };
+/** Where each redirected socket was going. */
+const targets = new WeakMap<Duplex, Target>();
+
+/** Reads `(options)` or `(port, host)`. For TLS, options may follow the port or the host. */
+function readTarget(args: unknown[]): Target {
+  const options = args.find((each) => typeof each === 'object');
+  const { host, port, path }: Record<string, unknown> = { port: args[0], host: args[1], ...options };
+  return {
+    host: (typeof host === 'string' && host) || 'localhost',
+    port: path ? NaN : Number(typeof port === 'object' ? NaN : port),
+  };
 }
 
 function redirect(original: Connect, routes: ReadonlyMap<string, Route>, isSecure: boolean): Connect {
   return (...args) => {
-    const { host, port } = readTarget(args);
-    const socket = routes.get(formatAddress(host, port))?.connect(host, port, isSecure);
+    // TLS can be started on a socket that is already open.
+    const inner = isSecure ? (args[0] as tls.ConnectionOptions | undefined)?.socket : undefined;
+    const { host, port } = (inner && targets.get(inner)) ?? readTarget(args);
+    const socket = findByAddress(routes, host, port)?.connect(host, port, isSecure);
     if (!socket) return original(...args);
+    targets.set(socket, { host, port });
+    if (inner) {
+      inner.on('error', (error) => socket.destroy(error)).once('close', () => socket.destroy());
+      socket.once('close', () => inner.destroy());
+    }
     const listener = args.at(-1);
     if (typeof listener === 'function') socket.once(isSecure ? 'secureConnect' : 'connect', listener as () => void);
     return socket;
   };
+}
+
+/** Covers sockets that a client makes itself, and references to the `connect` functions that it took earlier. */
+function redirectSockets(routes: ReadonlyMap<string, Route>): void {
+  const original = net.Socket.prototype.connect as Connect;
+  const guard = (socket: net.Socket): void =>
+    guardSocket(socket, (host, port) => findByAddress(routes, host, port) !== undefined);
+  net.Socket.prototype.connect = function connect(this: net.Socket, ...args: unknown[]): net.Socket {
+    // net.connect() passes its arguments in one array.
+    const given = args.flat();
+    const { host, port } = readTarget(given);
+    const peer = findByAddress(routes, host, port)?.connect(host, port, false);
+    if (peer) {
+      targets.set(this, { host, port });
+      return bridgeSocket(this, peer, given.at(-1));
+    }
+    targets.delete(this);
+    guard(this);
+    return original.apply(this, args) as net.Socket;
+  };
+  // Recent versions of Node also report calls to the original method here.
+  subscribe('net.client.socket', (message) => guard((message as { socket: net.Socket }).socket));
 }
 
 function install(): Map<string, Route> {
@@ -45,6 +86,7 @@ function install(): Map<string, Route> {
     createConnection: redirect(net.createConnection as Connect, routes, false),
   });
   Object.assign(tls, { connect: redirect(tls.connect as Connect, routes, true) });
+  redirectSockets(routes);
   syncBuiltinESMExports();
   return routes;
 }
