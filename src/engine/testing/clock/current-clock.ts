@@ -1,5 +1,5 @@
 /** Follows the test from one clock to the next, and takes pending timers along so that no worker is left waiting. */
-import { updateAbortTimeout } from './abort-timeout.ts';
+import { updateNodeTimers } from './node-timers.ts';
 import { flushBatchesEarly } from './batched-writes.ts';
 import { findFakeClock, watchFakeTimers } from './fake-timers.ts';
 import { TrackedClock, type Poll, type Timer } from './tracked-clock.ts';
@@ -31,7 +31,7 @@ export function followClock(): TrackedClock | undefined {
   const waited = new Map([...parked, ...(current ? leaveFakeClock(current) : leaveRealClock())]);
   parked.clear();
   current = fake && new TrackedClock(fake);
-  updateAbortTimeout();
+  updateNodeTimers();
   if (fake) flushBatchesEarly();
   if (users.size === 0) return current;
   for (const [timer, ms] of waited) {
@@ -44,7 +44,7 @@ export function followClock(): TrackedClock | undefined {
 }
 
 function onTimersReplaced(): void {
-  updateAbortTimeout();
+  updateNodeTimers();
   // By then the runner has finished, but the test cannot have advanced the clock.
   void Promise.resolve().then(followClock);
 }
