@@ -16,7 +16,19 @@ const reminder = { id: 42, to: 'ada@example.com' };
 let redis, queue, worker, sendEmail;
 
 beforeEach(() => {
-  vi.useFakeTimers({ now: new Date('2026-03-28T08:00Z') });
+  vi.useFakeTimers({
+    now: new Date('2026-03-28T08:00Z'),
+    // Web frameworks need the real setImmediate.
+    toFake: [
+      'Date',
+      'performance',
+      'hrtime',
+      'setTimeout',
+      'clearTimeout',
+      'setInterval',
+      'clearInterval',
+    ],
+  });
   redis = createRedis();
   sendEmail = vi.fn();
   queue = createQueue(redis.connection);

@@ -1,7 +1,7 @@
 const { createRedis } = require('@time-delay-priority/testing');
 
 process.env.REDIS_URL = 'rediss://app:secret@redis.invalid:6380/2';
-jest.useFakeTimers({ doNotFake: ['nextTick'] });
+jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate', 'clearImmediate', 'queueMicrotask'] });
 const redis = createRedis();
 redis.intercept(process.env.REDIS_URL);
 

@@ -3,7 +3,9 @@ import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import addTests from './app/tests.cjs';
 
 process.env.REDIS_URL = 'redis://:secret@redis.invalid/2';
-vi.useFakeTimers();
+vi.useFakeTimers({
+  toFake: ['Date', 'performance', 'hrtime', 'setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'],
+});
 const redis = createRedis();
 redis.intercept(process.env.REDIS_URL);
 

@@ -5,7 +5,7 @@ const { createRedis } = require('@time-delay-priority/testing');
 const MONTH = 30 * 86_400_000;
 
 test.each(['host and port', 'connection'])('a module configured by %s runs a delayed job', async (setting) => {
-  jest.useFakeTimers({ doNotFake: ['nextTick'] });
+  jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate', 'clearImmediate', 'queueMicrotask'] });
   const redis = createRedis();
   const address = { host: 'redis.invalid', port: 6379 };
   redis.intercept(address);

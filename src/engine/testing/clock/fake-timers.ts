@@ -1,6 +1,10 @@
 interface FakeTimer {
   readonly id: number;
   readonly callAt: number;
+  readonly type: string;
+  readonly delay?: number;
+  readonly func: (...args: unknown[]) => void;
+  readonly args?: unknown[];
 }
 
 /** The parts of a clock from @sinonjs/fake-timers that this package uses. Vitest, Jest and Sinon all have one. */
@@ -11,13 +15,20 @@ export interface FakeClock {
   readonly timers?: ReadonlyMap<number, FakeTimer> | Readonly<Record<number, FakeTimer>>;
   setTimeout(callback: unknown, ms?: unknown, ...args: unknown[]): unknown;
   clearTimeout(handle: unknown): void;
+  clearImmediate(handle: unknown): void;
   setSystemTime(time?: unknown): void;
   /** Whether the clock is being advanced. */
-  readonly duringTick?: boolean;
-  tickAsync(ms: number): Promise<unknown>;
-  /** The real function, if the clock replaced it. */
+  duringTick?: boolean;
+  tick(ms: number): void;
+  /** Moves to the next timer, and fires it. */
+  next(): void;
+  /** The real functions, if the clock replaced them. */
+  readonly _setTimeout?: typeof setTimeout;
   readonly _setImmediate?: typeof setImmediate;
 }
+
+export const listTimers = ({ timers = {} }: FakeClock): Iterable<FakeTimer> =>
+  Symbol.iterator in timers ? timers.values() : Object.values(timers);
 
 /** The library attaches its clock to each function that it replaces. */
 const clockOf = (timer: object): FakeClock | undefined => (timer as { clock?: FakeClock }).clock;
@@ -50,7 +61,8 @@ export function assertRealNextTick(): void {
   if (!clockOf(process.nextTick) && !isLegacyFake(process.nextTick)) return;
   throw new Error(
     'process.nextTick is faked, so ioredis would never finish connecting. ' +
-      "In Jest, call jest.useFakeTimers({ doNotFake: ['nextTick'] }). In Vitest, leave 'nextTick' out of toFake. " +
+      "In Jest, call jest.useFakeTimers({ doNotFake: ['nextTick'] }), and add 'setImmediate', 'clearImmediate' and " +
+      "'queueMicrotask' to that list if you test web requests. In Vitest, leave 'nextTick' out of toFake. " +
       "In Sinon, call sinon.useFakeTimers({ toFake: ['Date', 'setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] }).",
   );
 }

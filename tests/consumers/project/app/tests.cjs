@@ -1,4 +1,5 @@
 /** The tests of digest.cjs, which Vitest and Jest share. */
+const timers = require('node:timers/promises');
 const { Redis } = require('ioredis');
 
 const DAY = 86_400_000;
@@ -20,6 +21,18 @@ module.exports = ({ test, expect, beforeEach, afterAll, advanceTimers }, redis) 
     const due = new Date(Date.now() + 1000).toJSON();
     await Promise.all([app.remind(1000), advanceTimers(2000)]);
     expect(app.sent).toEqual([due]);
+  });
+
+  test('puts Node’s own timers on the fake clock, and leaves immediates real', async () => {
+    const start = Date.now();
+    const signal = AbortSignal.timeout(10_000);
+    const ended = timers
+      .setTimeout(DAY, null, { signal })
+      .catch(() => timers.setTimeout(10_000))
+      .then(() => Date.now() - start);
+    await new Promise((resolve) => setImmediate(() => queueMicrotask(resolve)));
+    await redis.advance(60_000);
+    expect(await ended).toBe(20_000);
   });
 
   test('sends a digest every day for a month', async () => {
