@@ -49,11 +49,11 @@ test('stops a job that keeps adding itself, and names its queue', async () => {
   expect(await queue.getJobCounts('wait', 'active', 'failed')).toEqual({ wait: 0, active: 0, failed: 1 });
 }, 180_000);
 
-test('runs a chain of 10,000 jobs in which each adds the next', async () => {
-  startWorker(async ({ data }) => void (data.page < 10_000 && (await queue.add('scan', { page: data.page + 1 }))));
+test('runs a chain of 12,500 jobs in which each adds the next', async () => {
+  startWorker(async ({ data }) => void (data.page < 12_500 && (await queue.add('scan', { page: data.page + 1 }))));
   await queue.add('scan', { page: 1 });
   await redis.advance(0);
-  expect(await queue.getCompletedCount()).toBe(10_000);
+  expect(await queue.getCompletedCount()).toBe(12_500);
 }, 180_000);
 
 test('lets real timers fire and prints a hint while a job keeps adding itself, without moving the clock', async () => {
