@@ -60,6 +60,8 @@ test('serves a lesson with a working figure', async ({ page }) => {
   const url = `${/http:\S+/.exec(server.printed)![0]}r4-03/`;
   const { headers } = await fetch(url, { headers: { 'accept-encoding': 'gzip' } });
   expect(headers.get('content-encoding')).toBe('gzip');
+  const markdown = await fetch(`${url}index.md`, { headers: { 'accept-encoding': 'br, gzip' } });
+  expect(markdown.headers.get('content-encoding')).toBe('gzip');
   await page.goto(url);
   const figure = page.locator('figure[data-figure]').first();
   await wake(figure);

@@ -142,8 +142,8 @@ function indexResources(files: ReadonlyMap<string, Buffer>, base: string, policy
     const bodies: Partial<Record<Coding, Body>> = {};
     for (const coding of CODINGS) {
       let encoded = files.get(path + SUFFIXES[coding]);
-      // The package leaves out the gzip copies, which are quick to make again.
-      if (coding === 'gzip' && files.has(`${path}.br`)) encoded ??= gzipSync(files.get(path)!);
+      // The package leaves out the gzip copies, which are quick to make again, and Brotli for files with no weight budget.
+      if (coding === 'gzip' && /^text|json|svg/.test(type)) encoded ??= gzipSync(files.get(path)!);
       if (encoded)
         bodies[coding] = { bytes: encoded, etag: `"${createHash('sha1').update(encoded).digest('base64url')}"` };
     }
