@@ -9,6 +9,7 @@ const UNLISTED = new Set(['/', '/sources/']);
 /** Short entries and summaries match easily, and would otherwise crowd out the lessons. */
 const WEIGHTS: Readonly<Record<string, number>> = {
   '/field-notes/': 0.6,
+  '/teach/': 0.6,
   '/glossary/': 0.7,
   '/cheat-sheet/': 0.75,
   '/inspect/': 0.75,
