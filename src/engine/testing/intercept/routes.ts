@@ -1,12 +1,11 @@
 /** Replaces the functions with which Redis clients open sockets, and passes other addresses on to the originals. */
-import { subscribe } from 'node:diagnostics_channel';
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
 import type { Duplex } from 'node:stream';
 import tls from 'node:tls';
 import { findByAddress } from './address.ts';
 import { bridgeSocket } from './bridge-socket.ts';
-import { guardSocket } from './guard-socket.ts';
+import { guardSockets } from './guard-socket.ts';
 
 export interface Route {
   /** Returns a socket that is still connecting. */
@@ -60,8 +59,6 @@ function redirect(original: Connect, routes: ReadonlyMap<string, Route>, isSecur
 /** Covers sockets that a client makes itself, and references to the `connect` functions that it took earlier. */
 function redirectSockets(routes: ReadonlyMap<string, Route>): void {
   const original = net.Socket.prototype.connect as Connect;
-  const guard = (socket: net.Socket): void =>
-    guardSocket(socket, (host, port) => findByAddress(routes, host, port) !== undefined);
   net.Socket.prototype.connect = function connect(this: net.Socket, ...args: unknown[]): net.Socket {
     // net.connect() passes its arguments in one array.
     const given = args.flat();
@@ -72,11 +69,8 @@ function redirectSockets(routes: ReadonlyMap<string, Route>): void {
       return bridgeSocket(this, peer, given.at(-1));
     }
     targets.delete(this);
-    guard(this);
     return original.apply(this, args) as net.Socket;
   };
-  // Recent versions of Node also report calls to the original method here.
-  subscribe('net.client.socket', (message) => guard((message as { socket: net.Socket }).socket));
 }
 
 function install(): Map<string, Route> {
@@ -87,6 +81,7 @@ function install(): Map<string, Route> {
   });
   Object.assign(tls, { connect: redirect(tls.connect as Connect, routes, true) });
   redirectSockets(routes);
+  guardSockets((host, port) => findByAddress(routes, host, port) !== undefined);
   syncBuiltinESMExports();
   return routes;
 }
