@@ -1,7 +1,7 @@
 import type { Server as Listener } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { advance } from './advance/advance.ts';
-import { setAbortTimeoutUser } from './clock/abort-timeout.ts';
+import { setNodeTimersUser } from './clock/node-timers.ts';
 import { followClock } from './clock/current-clock.ts';
 import { afterMicrotasks, assertRealNextTick, hasFakeTimers } from './clock/fake-timers.ts';
 import { parseAddress } from './intercept/address.ts';
@@ -9,6 +9,7 @@ import { announceConnection } from './intercept/announce-connection.ts';
 import { setRoute, type Route } from './intercept/routes.ts';
 import { DEFAULT_LOOP_LIMIT } from './loop-guard.ts';
 import { MemorySocket } from './memory-socket.ts';
+import { setRealIoUser } from './real-io/watch.ts';
 import { LOOPBACK, openPort } from './real-port.ts';
 import { TestServer } from './test-server.ts';
 import type { RedisOptions, TestRedis } from './types.d.ts';
@@ -27,7 +28,8 @@ export function createRedis({ loopLimit = DEFAULT_LOOP_LIMIT }: RedisOptions = {
   assertRealNextTick();
   followClock();
   const server = new TestServer(loopLimit);
-  setAbortTimeoutUser(server, true);
+  setNodeTimersUser(server, true);
+  setRealIoUser(server, true);
   /** Every open socket, with the intercepted address that it was opened to, if any. */
   const sockets = new Map<Duplex, string | undefined>();
   const routes = new Map<string, Route>();
@@ -135,7 +137,8 @@ export function createRedis({ loopLimit = DEFAULT_LOOP_LIMIT }: RedisOptions = {
     },
     async close() {
       shutDown('closed');
-      setAbortTimeoutUser(server, false);
+      setNodeTimersUser(server, false);
+      setRealIoUser(server, false);
       await port?.catch(() => {});
     },
   };

@@ -5,6 +5,7 @@ import { anyCredentials } from './any-credentials.ts';
 import { ChainGuard } from './chain-guard.ts';
 import { followClock, schedule, setClockUser } from './clock/current-clock.ts';
 import { LoopGuard } from './loop-guard.ts';
+import { JobLocks } from './real-io/active-jobs.ts';
 import { RealTimerWorkers } from './real-timer-workers.ts';
 import { createSimulator, type Session } from './simulator.ts';
 
@@ -18,6 +19,7 @@ export class TestServer {
   readonly #activity: QueueActivity;
   readonly #realTimerWorkers: RealTimerWorkers;
   readonly #chainGuard: ChainGuard;
+  readonly #jobLocks: JobLocks;
   readonly #connections = new Set<Connection>();
   /** The connection whose request is being answered. */
   #sender: Connection | undefined;
@@ -33,6 +35,7 @@ export class TestServer {
     this.#activity = new QueueActivity(redis);
     this.#realTimerWorkers = new RealTimerWorkers(redis);
     this.#chainGuard = new ChainGuard(redis, loopLimit);
+    this.#jobLocks = new JobLocks(redis);
     redis.observer = (effect) => this.#observe(effect);
   }
 
@@ -65,6 +68,7 @@ export class TestServer {
   /** Closes every connection. The clients of a stopped server keep their timers, because they will reconnect. */
   disconnectAll(reason: 'stopped' | 'closed'): void {
     this.#isStopped = reason === 'stopped';
+    if (reason === 'closed') this.#jobLocks.clear();
     for (const connection of this.#connections) connection.close();
     this.#register();
   }
@@ -79,6 +83,7 @@ export class TestServer {
 
   #observe(effect: Effect): void {
     if (effect.hasChanged) this.loopGuard.noteChange();
+    this.#jobLocks.record(effect);
     this.#chainGuard.record(effect);
     if (this.#activity.record(effect)) followClock()?.skipper?.interrupt();
     if (this.#sender) this.#realTimerWorkers.record(effect, this.#sender);

@@ -16,6 +16,14 @@ export interface RedisOptions {
   readonly loopLimit?: number;
 }
 
+export interface AdvanceOptions {
+  /**
+   * How long one real operation can hold the clock, in real ms. After that, a warning names the job and the operation,
+   * and the clock moves on. Defaults to 2,000.
+   */
+  readonly ioTimeout?: number;
+}
+
 export interface TestRedis {
   readonly connection: ConnectionOptions;
   /**
@@ -30,10 +38,11 @@ export interface TestRedis {
   intercept(address: string | { readonly host: string; readonly port: number | string } | undefined): void;
   /**
    * Moves the runner's fake clock forward by `ms`, and runs every job and timer on the way at its own time. It is faster
-   * than advancing the timers, because it skips the polls of idle workers.
-   * @returns a promise that rejects under real timers, if `ms` is negative or not a number, or if a timer throws
+   * than advancing the timers, because it skips the polls of idle workers. The clock stands still while a job waits for
+   * a socket, a file, `crypto`, `zlib` or a child process. The README lists what it cannot detect.
+   * @returns a promise that rejects under real timers, if an argument is invalid, or if a timer throws
    */
-  advance(ms: number): Promise<void>;
+  advance(ms: number, options?: AdvanceOptions): Promise<void>;
   /** Drops every connection, and refuses new ones with `ECONNREFUSED`. The data stays, and keys keep expiring. */
   stop(): void;
   /**
@@ -50,7 +59,7 @@ export interface TestRedis {
 
 /**
  * Returns an empty, isolated Redis 7.2 simulator that follows the global clock, whether that is fake or real.
- * Until it is closed, `AbortSignal.timeout` follows that clock too.
+ * Until it is closed, `AbortSignal.timeout` and `node:timers/promises` follow that clock too.
  * @throws {TypeError} if an option is invalid
  * @throws {Error} if `process.nextTick` is faked, because ioredis could never connect
  */

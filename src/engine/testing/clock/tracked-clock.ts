@@ -1,4 +1,4 @@
-import type { FakeClock } from './fake-timers.ts';
+import { listTimers, type FakeClock } from './fake-timers.ts';
 import { findTimerOrigin, type TimerKind } from './timer-origin.ts';
 
 /** The blocking command of an idle `Worker` or `QueueEvents`. */
@@ -54,6 +54,8 @@ interface Ending extends Readonly<Pick<Timer, 'site' | 'delay' | 'startedAt' | '
 
 /** Knows which timers on a fake clock are not the application's, and can take them off it and put them back. */
 export class TrackedClock {
+  /** The handle of the latest timeout that the application started, on any fake clock. */
+  static lastApplicationTimer: unknown;
   readonly fake: FakeClock;
   /** Set while `advance()` is running. */
   skipper: Skipper | undefined;
@@ -139,18 +141,19 @@ export class TrackedClock {
 
   /** When the next timer fires, apart from those that have a stand-in. */
   findNextFiring(): number {
-    const { timers = {} } = this.fake;
     const ignored: number[] = [];
     for (const [{ standIn }, handle] of this.#pending) if (standIn) ignored.push(Number(handle));
     let next = Infinity;
-    for (const { id, callAt } of Symbol.iterator in timers ? timers.values() : Object.values(timers))
-      if (callAt < next && !ignored.includes(id)) next = callAt;
+    for (const { id, callAt } of listTimers(this.fake)) if (callAt < next && !ignored.includes(id)) next = callAt;
     return next;
   }
 
   #startForCaller(callback: unknown, ms: unknown, args: unknown[]): unknown {
     const origin = findTimerOrigin();
-    if (!origin || typeof callback !== 'function') return this.#setTimeout(callback, ms, ...args);
+    if (!origin || typeof callback !== 'function') {
+      TrackedClock.lastApplicationTimer = this.#setTimeout(callback, ms, ...args);
+      return TrackedClock.lastApplicationTimer;
+    }
     const delay = Math.trunc(Number(ms)) || 0;
     const timer: Timer = { ...origin, delay, startedAt: this.fake.now, callback: () => callback(...args) };
     timer.handle = this.start(timer);
