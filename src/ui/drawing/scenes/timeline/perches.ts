@@ -35,12 +35,17 @@ function nudgeLabels(
   { x, labelWidth, width }: Measures,
 ): number[] | undefined {
   const within = (jobs: readonly TimedJob[], left: number, right: number): number[] | undefined =>
-    spread(
-      jobs.map(({ due }) => ({ x: x(due), width: labelWidth })),
-      left,
-      right,
-      MAX_NUDGE,
-    );
+    // Labels may touch only if there is no room for a space between them.
+    [labelWidth + 5, labelWidth]
+      .map((each) =>
+        spread(
+          jobs.map(({ due }) => ({ x: x(due), width: each })),
+          left,
+          right,
+          MAX_NUDGE,
+        ),
+      )
+      .find(Boolean);
   const before = within(
     level.filter(({ due }) => due <= now),
     0,
