@@ -40,7 +40,7 @@ function fitFact({ name, value, tone }: Fact, room: number): string {
  * it should be ahead of, under the arithmetic of both. Heights only show which scores are larger and which are equal.
  */
 export function Line(picture: LinePicture): ReactNode {
-  const { set, taken, sums, factRows, focus, overtaker, run, isHighestFirst } = picture;
+  const { set, taken, sums, factRows, focus, overtaker, run, rounds, isHighestFirst } = picture;
   const { width, height, isNarrow } = useStage();
   const size = SIZES[isNarrow ? 'narrow' : 'wide'];
   // A window that is being resized can leave no room for a moment.
@@ -53,7 +53,7 @@ export function Line(picture: LinePicture): ReactNode {
     scores,
     (slot * (isNarrow ? 0.95 : 0.9) - (slot > 120 ? 6 : 1)) / DIGIT_WIDTH,
   );
-  const word = run?.popped === undefined ? (sums.some(({ exact }) => exact) ? 'stored' : 'score') : 'round';
+  const word = rounds ? 'round' : sums.some(({ exact }) => exact) ? 'stored' : 'score';
   const top = run ? size.meters : 0;
   const captionRows = Math.max(factRows, 1);
 
@@ -113,10 +113,10 @@ export function Line(picture: LinePicture): ReactNode {
         {(line) => (
           <>
             <Trace key={set.map(({ member }) => member).join()} isOnRoute>
-              <Sums sums={sums} top={top + 5} />
+              <Sums sums={sums} top={top + 5 + (rounds ? ROW : 0)} />
               <Blame {...line} from={focus} to={overtaker} />
             </Trace>
-            {run?.popped !== undefined && <Rounds {...line} popped={run.popped} />}
+            {rounds && <Rounds {...line} {...rounds} />}
           </>
         )}
       </LineScene>
@@ -176,8 +176,8 @@ function Blame({
   );
 }
 
-/** Divides the line into rounds of equal scores, and shows the worker's current round. */
-function Rounds({ spots, measures, popped }: LineGeometry & { readonly popped: number }): ReactNode {
+/** Divides the line into rounds of equal scores, and shows the worker's round and each customer's. */
+function Rounds({ spots, measures, popped, previous }: LineGeometry & NonNullable<LinePicture['rounds']>): ReactNode {
   const { worker, floor, slot, rows } = measures;
   const starts = pairs(spots.filter(({ plinth }) => plinth)).filter(
     ([a, b]) => !b.isHidden && a.plinth!.job.score !== b.plinth!.job.score,
@@ -187,6 +187,9 @@ function Rounds({ spots, measures, popped }: LineGeometry & { readonly popped: n
       {starts.map(([, { x, y }]) => (
         <Rule key={x} from={{ x: x - slot / 2, y: y - 38 }} to={{ x: x - slot / 2, y: floor + ROW }} dashed />
       ))}
+      <Label x={measures.isNarrow ? 10 : 19} y={measures.area.y + 4} tone="ink">
+        <b>previous:</b> {previous.map(({ kind, score }) => `${kind} ${abbreviate(score, 6)}`).join(', ')}
+      </Label>
       <Label x={worker.x} y={rows.scores + ROW} anchor="middle" tone="ink">
         popped <br />
         <b>{abbreviate(popped, 6)}</b>

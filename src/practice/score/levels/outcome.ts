@@ -54,8 +54,13 @@ export interface LinePicture extends Common {
   readonly focus?: string | undefined;
   readonly overtaker?: string | undefined;
   readonly isHighestFirst?: boolean;
-  /** Set if this is one second of a longer run. `popped` is set if the scores are rounds. */
-  readonly run?: { readonly meters: readonly Meter[]; readonly clock: string; readonly popped: number | undefined };
+  /** Set if this is one second of a longer run. */
+  readonly run?: { readonly meters: readonly Meter[]; readonly clock: string };
+  /** Set if the scores are rounds: the worker's, and that of each customer's last job, which may not be drawn. */
+  readonly rounds?: {
+    readonly popped: number;
+    readonly previous: readonly { readonly kind: string; readonly score: number }[];
+  };
 }
 
 /** Times are in Unix ms. */

@@ -121,7 +121,9 @@ function explainWait(victim: StreamJob, served: readonly StreamJob[]): string {
       ? 'Newer ones with the same score went first, because ids decide a tie.'
       : 'Newer ones have lower scores.';
   const rivals = served.filter(({ kind, score }) => kind !== victim.kind && score < victim.score);
-  return rivals[0] ? `${quantity(rivals.length, `${code(rivals[0].kind)} job`)} scored lower and went first.` : '';
+  return rivals[0]
+    ? `Meanwhile, ${quantity(rivals.length, `${code(rivals[0].kind)} job`)} scored lower and went first.`
+    : '';
 }
 
 function findSkipped(line: readonly StreamJob[], second: number): Fault | undefined {

@@ -58,7 +58,7 @@ function replay(formula: Formula, { day, jobs, fault }: Run, focus: StreamJob, e
       return { member, score, facts, isWronged, isMuted: job.kind !== meters[0]!.kind };
     });
     const clock = formatTime(day.start + second * SECOND, [day.start, day.start + day.seconds * SECOND]);
-    const run = { meters, clock, popped: day.takesTurns ? popped : undefined };
+    const previous = [...newest].filter((job) => job !== undefined);
     return {
       ...state,
       scene: 'line',
@@ -67,7 +67,8 @@ function replay(formula: Formula, { day, jobs, fault }: Run, focus: StreamJob, e
       capacity: 6,
       factRows: day.takesTurns ? 2 : 1,
       focus: focus.member,
-      run,
+      run: { meters, clock },
+      ...(day.takesTurns && { rounds: { popped, previous } }),
       sentence,
     };
   }
