@@ -2,6 +2,7 @@ import timers from 'node:timers';
 import { followClock, realTime } from './clock/current-clock.ts';
 import { afterMicrotasks } from './clock/fake-timers.ts';
 import type { TrackedClock } from './clock/tracked-clock.ts';
+import { pause } from './real-io/real-timers.ts';
 
 /** Read now, before a test can replace it. */
 const { setImmediate } = timers;
@@ -110,8 +111,7 @@ export class LoopGuard {
       this.#scheduleDelivery();
     };
     const cancel = clock.runAt(clock.fake.now, release);
-    // oxlint-disable-next-line no-underscore-dangle -- the library's name
-    (clock.fake._setImmediate ?? setImmediate)(release);
+    void pause(clock.fake, 'turn').then(release);
     this.#isHeld = true;
     this.#hintIfSlow();
   }

@@ -264,6 +264,17 @@ describe('lets the clock run', () => {
     expect(ends).toEqual([1500]);
   });
 
+  test('past a job that sends many Redis commands', async () => {
+    const { advance, ends } = await startJobs(async (job) => {
+      for (let count = 0; count < 1100; count += 1) await job.isActive();
+    });
+    await advance(3000, { ioTimeout: 1 });
+    expect(ends).toEqual([1000]);
+    expect(warn.mock.calls.join()).not.toContain('setImmediate');
+    // A slow machine can print the hint about loops.
+    warn.mockClear();
+  });
+
   test('while a server in this process waits on a fake timer', async () => {
     const url = await serveHttp((_, response) => setTimeout(() => response.end(), 700));
     const { advance, ends } = await startJobs(async () => text(await get(url)));

@@ -2,7 +2,7 @@
 import timers from 'node:timers';
 import type { FakeClock } from '../clock/fake-timers.ts';
 import { readStack } from '../clock/timer-origin.ts';
-import { findActiveJobs } from './active-jobs.ts';
+import { findActiveJobs, type Job } from './active-jobs.ts';
 import { hasTimerEnded } from './node-internals.ts';
 import { beginWait, hasActiveJob, hasWait, isAdvancing } from './waits.ts';
 
@@ -16,6 +16,7 @@ const FRAMES = 30;
 let isPausing = false;
 /** Whether the test's own code is still running after its call of `advance()`. */
 let isStarting = false;
+let latestJob: Job | undefined;
 let immediates: object[] = [];
 
 /** Waits for a turn of the event loop, or for a real millisecond. */
@@ -57,12 +58,15 @@ function haveImmediatesRun(): boolean {
   return immediates.length === 0;
 }
 
-/** An unbroken chain of immediates is one wait, so that an endless one times out. */
+/** An unbroken chain of immediates is one wait until the next job starts, so that an endless one times out. */
 export function watchImmediate(immediate: object): void {
   if (isPausing || !isAdvancing()) return;
   // Immediates run in order, so this keeps the list short.
   while (immediates[0] && hasTimerEnded(immediates[0])) immediates.shift();
   immediates.push(immediate);
-  if (!hasWait('immediates'))
-    beginWait('immediates', { what: 'setImmediate', isOver: haveImmediatesRun, holdsClock: isAnyJobActive });
+  const job = findActiveJobs().at(-1);
+  if (hasWait('immediates') && job === latestJob) return;
+  latestJob = job;
+
+  beginWait('immediates', { what: 'setImmediate', isOver: haveImmediatesRun, holdsClock: isAnyJobActive });
 }
