@@ -88,9 +88,9 @@ export class Exchange {
     const wait = this.#wait;
     if (!wait) return emit();
     this.#isMidReply = true;
-    return observeReaction(emit, ({ settled, timer }) => {
+    return observeReaction(emit, ({ settled, timer, isReading }) => {
       // If the client has sent its next request, that one has taken the place of the one that was answered.
-      const needsMore = this.#wait !== wait || (timer === undefined && this.#peer.hasReader?.());
+      const needsMore = this.#wait !== wait || (timer === undefined && (isReading || this.#peer.hasReader?.()));
       const answered = this.#wait === wait ? settled : Math.max(0, settled - 1);
       this.#unanswered = Math.max(this.#unanswered - answered, needsMore ? 1 : 0);
       if (settled > 0) this.#isMidReply = false;

@@ -305,7 +305,9 @@ describe('warns with the name of the job', () => {
     const socket = await connect((each) => (accepted = each.on('data', () => each.write('row\n'))));
     const { advance, worker } = await startJobs(async () => {
       socket.write('query\n');
-      for await (const line of createInterface(socket)) if (line === 'end') break;
+      const lines = createInterface(socket).on('error', () => {});
+      await once(lines, 'line');
+      await once(lines, 'line');
     });
     await advance(3000, PATIENT);
     accepted.write('end\n');
@@ -324,4 +326,24 @@ test('restores the methods of sockets when the last server closes', async () => 
 
 test.each([-1, NaN, '5'])('rejects an ioTimeout of %o', async (ioTimeout) => {
   await expect(createRedis().advance(1, { ioTimeout })).rejects.toThrow('ioTimeout must be');
+});
+
+test.each([
+  ['lines', (socket) => createInterface(socket)],
+  ['a stream of rows', (socket) => socket.pipe(new PassThrough({ objectMode: true }))],
+])('holds the clock while a job loops over %s with a long pause in the middle', async (_, read) => {
+  const socket = await connect((peer) =>
+    peer.once('data', async () => {
+      peer.write('row\n');
+      await lag(300);
+      peer.write('end\n');
+    }),
+  );
+  const { advance, ends } = await startJobs(async () => {
+    socket.write('query\n');
+    for await (const row of read(socket)) if (row.includes('end')) break;
+  });
+  await advance(10_000, PATIENT);
+  expect(ends).toEqual([1000]);
+  expect(warn).not.toHaveBeenCalled();
 });

@@ -3,6 +3,7 @@ import { createHook } from 'node:async_hooks';
 import channels from 'node:diagnostics_channel';
 import { CHILD_CHANNELS, watchChildren } from './children.ts';
 import { HTTP_CHANNELS } from './http.ts';
+import { watchIterators } from './iterators.ts';
 import { watchResource } from './node-internals.ts';
 import { notePromise, noteSettled } from './reaction.ts';
 import { watchImmediate, watchTimeout } from './real-timers.ts';
@@ -40,7 +41,7 @@ export function watchRealIo(): void {
   shared[STOP]?.();
   shared[STOP] = stopWatchingRealIo;
   hook.enable();
-  cleanUps = [() => hook.disable(), clearWaits, ...watchSockets(), ...watchChildren()];
+  cleanUps = [() => hook.disable(), clearWaits, ...watchSockets(), ...watchIterators(), ...watchChildren()];
   for (const [name, listener] of Object.entries({ ...HTTP_CHANNELS, ...CHILD_CHANNELS })) {
     channels.subscribe(name, listener as channels.ChannelListener);
     cleanUps.push(() => channels.unsubscribe(name, listener as channels.ChannelListener));
