@@ -136,6 +136,7 @@ function hasTag(list: string | undefined, etag: string): boolean {
 /** Maps URL paths to resources. An `index.html` is also served at its folder's path. */
 function indexResources(files: ReadonlyMap<string, Buffer>, base: string, policy: string): Map<string, Resource> {
   const resources = new Map<string, Resource>();
+  const isCompressed = [...files.keys()].some((path) => path.endsWith('.br'));
   for (const path of files.keys()) {
     if (/\.(?:br|gz)$/.test(path)) continue;
     const type = TYPES[extname(path)] ?? 'application/octet-stream';
@@ -143,7 +144,7 @@ function indexResources(files: ReadonlyMap<string, Buffer>, base: string, policy
     for (const coding of CODINGS) {
       let encoded = files.get(path + SUFFIXES[coding]);
       // The package leaves out the gzip copies, which are quick to make again, and Brotli for files with no weight budget.
-      if (coding === 'gzip' && /^text|json|svg/.test(type)) encoded ??= gzipSync(files.get(path)!);
+      if (coding === 'gzip' && isCompressed && /^text|json|svg/.test(type)) encoded ??= gzipSync(files.get(path)!);
       if (encoded)
         bodies[coding] = { bytes: encoded, etag: `"${createHash('sha1').update(encoded).digest('base64url')}"` };
     }
