@@ -10,7 +10,11 @@ import { compress } from '../build/compress.ts';
 import { listen } from './listen.mjs';
 import { site } from './site.ts';
 
-vi.mock('node:fs', { spy: true });
+// Spying on the whole module would also change the prototypes of streams, which other test files share.
+vi.mock('node:fs', async (importOriginal) => {
+  const fs = await importOriginal();
+  return { ...fs, readFileSync: vi.fn(fs.readFileSync) };
+});
 
 const POLICY = "default-src 'self'; style-src-attr 'unsafe-inline'";
 const html = (text: string): string =>

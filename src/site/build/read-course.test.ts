@@ -36,6 +36,7 @@ test('sorts lessons numerically and other pages by order, skipping drafts', () =
     'dive /r4-01/b/',
     'dive /r4-01/a/',
     'page /review/',
+    'page /score/',
     'page /build/',
     'page /notes/',
     'page /on-call/',
