@@ -20,15 +20,13 @@ async function reopen(text: string, isRedacted: boolean, readAs?: PackedSet): Pr
 const diagnosesOf = ({ subjects }: Findings): unknown[] =>
   subjects.flatMap(({ diagnoses }) => diagnoses.map((found) => (found.id === 'command-failed' ? found.id : found)));
 
-/** Redaction drops small numbers that were pasted on their own, and the last digits of a long score, which may be an id. */
-const outline = ({ now, hasClock, subjects, numbers }: Findings): unknown[] => [
+/** Redaction drops small numbers that were pasted on their own. */
+const outline = ({ now, hasClock, subjects, numbers }: Findings, omitted?: string): unknown[] => [
   now,
   hasClock,
   numbers.filter((number) => number > 1e9),
   subjects.flatMap(({ system, diagnoses, notRuledOut }) =>
-    [...diagnoses, ...notRuledOut]
-      .filter(({ id }) => id !== 'number' && id !== 'rounded-score')
-      .map(({ id }) => [system, id]),
+    [...diagnoses, ...notRuledOut].filter(({ id }) => id !== 'number' && id !== omitted).map(({ id }) => [system, id]),
   ),
 ];
 
@@ -48,7 +46,9 @@ describe('links', () => {
   test.each([...SAMPLES, ...variations])('reopen with the same diagnosis: $name', async ({ text }) => {
     const original = diagnoseText(text);
     expect(diagnosesOf(await reopen(text, false))).toEqual(diagnosesOf(original));
-    for (const isRedacted of [false, true]) expect(outline(await reopen(text, isRedacted))).toEqual(outline(original));
+    expect(outline(await reopen(text, false))).toEqual(outline(original));
+    // Redaction also drops the last digits of a long score, which may be an id.
+    expect(outline(await reopen(text, true))).toEqual(outline(original, 'rounded-score'));
   });
 
   test.each([
