@@ -12,7 +12,7 @@ export interface Judgement {
 }
 
 /** How long typing must pause before the formula is judged, in ms. */
-const PAUSE_MS = 220;
+export const PAUSE_MS = 220;
 
 /** Judges a level's text, after a pause if it was typed and immediately otherwise. */
 export function useJudgement(level: Level, text: string, isTyped: boolean): Judgement {

@@ -74,7 +74,7 @@ function practiceCard(url: string, stops: readonly Stop[]): Card {
 }
 
 export const PRACTICE_CARDS: readonly Card[] = [
-  { ...practiceCard(SCORE_PATH, LEVEL_STOPS), label: '7 min for the first four' },
+  { ...practiceCard(SCORE_PATH, LEVEL_STOPS), label: '7 min for levels 1 to 4' },
   practiceCard(BUILD_PATH, STEP_STOPS),
   practiceCard(ON_CALL_PATH, INCIDENT_STOPS),
 ];

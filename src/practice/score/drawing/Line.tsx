@@ -53,6 +53,7 @@ export function Line(picture: LinePicture): ReactNode {
     scores,
     (slot * (isNarrow ? 0.95 : 0.9) - (slot > 120 ? 6 : 1)) / DIGIT_WIDTH,
   );
+  const hasLongLabel = labels.some(({ length }) => length * 10 > slot);
   const word = rounds ? 'round' : sums.some(({ exact }) => exact) ? 'stored' : 'score';
   const top = run ? size.meters : 0;
   const captionRows = Math.max(factRows, 1);
@@ -72,11 +73,7 @@ export function Line(picture: LinePicture): ReactNode {
       level: distinct.indexOf(score) + 1,
       isMuted,
       label: (
-        <span
-          className="score-value"
-          data-long={labels.some(({ length }) => length * 10 > slot) || undefined}
-          aria-hidden="true"
-        >
+        <span className="score-value" data-long={hasLongLabel || undefined} aria-hidden="true">
           <small>{introduce(rank)}</small> {labels[rank]}
         </span>
       ),

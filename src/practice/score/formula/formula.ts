@@ -62,6 +62,11 @@ export function listTerms(term: Term): Term[] {
   return [term, ...(term.kind === 'operation' ? term.operands.flatMap(listTerms) : [])];
 }
 
+/** Lists the variables that a term uses, in order of first use. */
+export function namesIn(term: Term): string[] {
+  return [...new Set(listTerms(term).flatMap((part) => (part.kind === 'variable' ? part.name : [])))];
+}
+
 /** Returns a function that evaluates a term, given values in the order of `names`. Its result may not be finite. */
 export function compile(term: Term, names: readonly string[]): Evaluator {
   if (term.kind === 'number') return () => term.value;

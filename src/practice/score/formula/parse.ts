@@ -1,7 +1,7 @@
 /** Reads a formula as people type it. The text is only ever parsed, and only arithmetic is accepted. */
 import { code, list } from '#lib/words.ts';
 import { parseExpressionAt, type AnyNode, type CallExpression } from 'acorn';
-import { listTerms, OPERATIONS, type Formula, type Operator, type Term } from './formula.ts';
+import { namesIn, OPERATIONS, type Formula, type Operator, type Term } from './formula.ts';
 
 export const MAX_FORMULA_LENGTH = 500;
 
@@ -67,7 +67,7 @@ export function parseFormula(typed: string, allowed?: readonly string[]): Formul
     const node = parseExpressionAt(masked, 0, { ecmaVersion: 2022, sourceType: 'module', preserveParens: true });
     if (node.end < text.length) return explainSyntax(text, node.end);
     const term = toTerm(node, text);
-    const names = [...new Set(listTerms(term).flatMap((part) => (part.kind === 'variable' ? part.name : [])))];
+    const names = namesIn(term);
     return checkNames(text, names, allowed) ?? { text, term, names };
   } catch (error) {
     if (error instanceof Refusal) return { problem: error.message };

@@ -50,7 +50,7 @@ export const LEVELS: readonly Level[] = [
     judge: (formula) => judgeOrder(FIFO, formula),
     hints: ['The number on each yellow stamp is that job’s `arrival`.'],
     answer: 'arrival',
-    invention: 'These six now form a FIFO queue. Redis doesn’t remember who came first, so the score has to say.',
+    invention: 'These six jobs now form a FIFO queue, because each score records the arrival order.',
     inBullMq: 'BullMQ numbers its prioritized jobs in the same way, with Redis’s `INCR` counter.',
     lesson: ['FIFO within a tier', '/r4-03/fifo-within-a-tier/'],
   },
@@ -127,9 +127,9 @@ export const LEVELS: readonly Level[] = [
     ],
     answer: 'now + priority * 20000',
     invention:
-      'This is ageing. Priority has become a head start, so an old digest reaches the front without a new score.',
+      'This is ageing. Priority has become a head start, so an old digest reaches the front without being rescored.',
     inBullMq:
-      'BullMQ has no ageing option, but you can put a coarse time in `priority`. Ageing doesn’t add capacity: if jobs arrive faster than they run, you need more workers.',
+      'BullMQ has no ageing option, but the lesson shows a workaround and its limits. Ageing doesn’t add capacity: if jobs arrive faster than they run, you need more workers.',
     lesson: ['Starvation and backlogs', '/production/starvation/'],
     readFirst: ['how a job starves', '/r4-03/zpopmin/'],
   },
@@ -148,8 +148,7 @@ export const LEVELS: readonly Level[] = [
       'The multiplier only has to exceed the gap between two waiting jobs.',
     ],
     answer: '-bid * 1e8 + now',
-    invention:
-      'You have budgeted the bits. A score holds whole numbers exactly up to 2⁵³, and both keys share that room.',
+    invention: 'Both sort keys now fit in 53 bits. Beyond 2⁵³, a score can’t hold every whole number.',
     inBullMq: 'BullMQ gives 32 of the 53 bits to the arrival number, which is why its largest priority is 2,097,151.',
     lesson: ['Packing two numbers into one score', '/r4-03/packing-two-keys/#the-maximum-priority-is-2097151'],
     readFirst: ['why Redis rounds scores', '/field-notes/rounded-scores/'],

@@ -3,9 +3,9 @@ import { code } from '#lib/words.ts';
 import { cross } from 'd3-array';
 import { exactScore } from '../formula/exact.ts';
 import { scoreOf, type Formula } from '../formula/formula.ts';
-import { findCause } from '../search/cause.ts';
+import { findCause, type Cause } from '../search/cause.ts';
 import { findPair } from '../search/find-pair.ts';
-import type { Ordering, Pair } from '../search/ordering.ts';
+import { variableOf, type Ordering, type Pair } from '../search/ordering.ts';
 import { describeVariable, sumOf, type Job } from './facts.ts';
 import type { LinePicture, Outcome, Sum } from './outcome.ts';
 import { ScoredSet } from './scored-set.ts';
@@ -27,11 +27,11 @@ function compare(ordering: Ordering, a: Job, b: Job): number {
   return key ? (a.values.get(key.name)! - b.values.get(key.name)!) * (key.isDescending ? -1 : 1) : 0;
 }
 
-/** Adds the jobs to a sorted set. Returns it, with a function that pictures it as it is at the time. */
+/** Adds the jobs to a sorted set. Returns it, with a function that builds a picture of its current state. */
 function enqueue(formula: Formula, ordering: Ordering, jobs: readonly Job[]): [ScoredSet, () => LinePicture] {
   const redis = new ScoredSet();
   for (const { name, values } of jobs) redis.add(name, scoreOf(formula, values, name));
-  const variables = ordering.keys.map((key) => ordering.variables.find(({ name }) => name === key.name)!);
+  const variables = ordering.keys.map(({ name }) => variableOf(ordering, name));
   // A pair's arrival numbers can be too long for a stamp.
   const stamped = jobs.length > 2 ? variables.find(({ kind }) => kind === 'counter') : undefined;
   const listed = variables.filter((variable) => variable !== stamped);
@@ -52,37 +52,36 @@ function enqueue(formula: Formula, ordering: Ordering, jobs: readonly Job[]): [S
   return [redis, capture];
 }
 
-function listSums(formula: Formula, ordering: Ordering, pair: Pair, jobs: readonly Job[]): Sum[] {
-  const isRounded = findCause(formula, ordering, pair).kind === 'rounding';
+function listSums(formula: Formula, cause: Cause, jobs: readonly Job[]): Sum[] {
   return jobs.map((job) => ({
     ...sumOf(formula, job),
-    exact: isRounded ? exactScore(formula, job.values) : undefined,
+    exact: cause.kind === 'rounding' ? exactScore(formula, job.values) : undefined,
   }));
 }
 
-/** Pictures a pair with its arithmetic. @param names for the first and second job; in a tie, Redis must pop the second first */
+/**
+ * Builds the picture of a pair.
+ * @param names for the first and second job; in a tie, Redis must pop the second first
+ * @param cause why the pair is in the wrong order, if it is. The picture then has an arrow and the arithmetic.
+ */
 export function stagePair(
   formula: Formula,
   ordering: Ordering,
   pair: Pair,
   names: readonly [string, string],
+  cause?: Cause,
 ): LinePicture {
   const jobs = [
     { name: names[1], values: pair.second },
     { name: names[0], values: pair.first },
   ];
   const [, capture] = enqueue(formula, ordering, jobs);
-  return { ...capture(), focus: names[0], overtaker: names[1], sums: listSums(formula, ordering, pair, jobs) };
+  if (!cause) return capture();
+  return { ...capture(), focus: names[0], overtaker: names[1], sums: listSums(formula, cause, jobs) };
 }
 
-function describeFault(
-  formula: Formula,
-  rules: OrderRules,
-  pair: Pair,
-  { sums: [second, first] }: LinePicture,
-): string {
-  const opening = `${code(first!.name)} ${rules.claims[pair.key]}, but`;
-  const cause = findCause(formula, rules.ordering, pair);
+function describeFault(claim: string, cause: Cause, { sums: [second, first] }: LinePicture): string {
+  const opening = `${code(first!.name)} ${claim}, but`;
   if (cause.kind === 'rounding' || cause.kind === 'wrap')
     return `${opening} runs after ${code(second!.name)}. ${cause.text}`;
   if (first!.score === second!.score)
@@ -91,8 +90,7 @@ function describeFault(
 }
 
 /** Tries the level's own jobs, and then searches the ranges for a pair. @throws {NotFiniteError} */
-export function judgeOrder(rules: OrderRules, formula: Formula): Outcome {
-  const { ordering, jobs, pairNames } = rules;
+export function judgeOrder({ ordering, jobs, claims, pairNames }: OrderRules, formula: Formula): Outcome {
   const [redis, capture] = enqueue(formula, ordering, jobs);
   const picture = capture();
   const rankOf = ({ name }: Job): number => picture.set.findIndex(({ member }) => member === name);
@@ -103,18 +101,20 @@ export function judgeOrder(rules: OrderRules, formula: Formula): Outcome {
   if (wrong) {
     const [first, second] = wrong;
     const pair = { first: first.values, second: second.values, key: findKey(ordering, first, second)!.name };
-    const sums = listSums(formula, ordering, pair, [second, first]);
+    const cause = findCause(formula, ordering, pair);
+    const sums = listSums(formula, cause, [second, first]);
     const exchanges = picture.exchanges.filter(({ command }) => command.at(-1) === first.name);
     const blamed = { ...picture, exchanges, sums, focus: first.name, overtaker: swapped && second.name };
     const luck = `${code(first.name)} and ${code(second.name)} have the same score. They are only in order because of their names.`;
-    return { fault: swapped ? describeFault(formula, rules, pair, blamed) : luck, pictures: [blamed] };
+    return { fault: swapped ? describeFault(claims[pair.key]!, cause, blamed) : luck, pictures: [blamed] };
   }
 
   const pair = pairNames && findPair(formula, ordering).pair;
   if (pair) {
-    const later = stagePair(formula, ordering, pair, pairNames);
+    const cause = findCause(formula, ordering, pair);
+    const later = stagePair(formula, ordering, pair, pairNames, cause);
     return {
-      fault: `In a later pair, ${describeFault(formula, rules, pair, later)}`,
+      fault: `In a later pair, ${describeFault(claims[pair.key]!, cause, later)}`,
       pictures: [later],
     };
   }

@@ -18,7 +18,7 @@ export interface StreamRules {
 
 const EXCERPT_SECONDS = 10;
 
-/** Replays the seconds up to `end`. After a success, it goes on for as many pops. */
+/** Replays the seconds up to `end`. After a success, it also records the next few pops. */
 function replay(formula: Formula, { day, jobs, fault }: Run, focus: StreamJob, end: number): Omit<Outcome, 'fault'> {
   const byMember = new Map(jobs.map((job) => [job.member, job]));
   const meters = Object.entries(day.limits).map(([kind, limit]) => ({
@@ -26,7 +26,7 @@ function replay(formula: Formula, { day, jobs, fault }: Run, focus: StreamJob, e
     limit,
     wait: max(jobs, (job) => (job.kind === kind ? job.takenAt - job.addedAt : 0))!,
   }));
-  // It doesn't open on an empty line.
+  // Skip any seconds at the start in which the queue is empty.
   const start = min(jobs, ({ takenAt }) => (takenAt >= end - EXCERPT_SECONDS ? takenAt : undefined))!;
   const redis = new ScoredSet();
   let popped = jobs.filter(({ takenAt }) => takenAt < start).toSorted((a, b) => b.takenAt - a.takenAt)[0]?.score ?? 0;
@@ -98,16 +98,17 @@ function replay(formula: Formula, { day, jobs, fault }: Run, focus: StreamJob, e
 /** Runs both days, with ties broken each way. @throws {NotFiniteError} */
 export function judgeStream({ day, secondDay, isHero }: StreamRules, formula: Formula): Outcome {
   const kinds = Object.keys(day.limits).toSorted();
+  let shown: Run | undefined;
   for (const { story, ...changes } of [{ story: '' }, secondDay]) {
     for (const favoured of kinds) {
       const run = runStream({ ...day, ...changes }, formula, favoured);
+      shown ??= run;
       if (!run.fault) continue;
       const { text, victim, second } = run.fault;
-      const luck = favoured === kinds[0] ? '' : 'It lost a tie, which the ids decide.';
+      const luck = favoured === kinds[0] ? '' : 'It lost a tie, because Redis sorts ties by id.';
       return { ...replay(formula, run, victim, second), fault: `${story} ${text} ${luck}`.trim() };
     }
   }
-  const run = runStream(day, formula, kinds[0]!);
-  const hero = run.jobs.find(isHero)!;
-  return { ...replay(formula, run, hero, hero.takenAt), fault: undefined };
+  const hero = shown!.jobs.find(isHero)!;
+  return { ...replay(formula, shown!, hero, hero.takenAt), fault: undefined };
 }

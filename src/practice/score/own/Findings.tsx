@@ -6,7 +6,7 @@ import { Button } from '#ui/controls/index.ts';
 import { ToPlayground } from '#ui/controls/ToPlayground.tsx';
 import { Prose } from '#ui/Prose.tsx';
 import type { ReactNode, SyntheticEvent } from 'react';
-import { isRising, isTime, type Ordering, type Variable } from '../search/ordering.ts';
+import { isEnqueueTime, isTime, variableOf, type Ordering, type Variable } from '../search/ordering.ts';
 import type { Failure } from './check.ts';
 import { writeBound, writeGap } from './field-text.ts';
 
@@ -20,12 +20,12 @@ function describeRange(variable: Variable): string {
 function Assumptions({ variables }: Ordering): ReactNode {
   const counter = variables.find(({ kind }) => kind === 'counter');
   if (!counter) return null;
-  const time = variables.find((variable) => isTime(variable) && isRising(variable));
+  const time = variables.find(isEnqueueTime);
   const agreement = time ? `, and that a job with a larger one never has an earlier ${code(time.name)}` : '';
   return (
     <p>
       <Prose
-        text={`The search assumes that ${code(counter.name)} never restarts${agreement}. If that isn’t so, make it a whole number.`}
+        text={`The search assumes that ${code(counter.name)} never restarts${agreement}. Otherwise, set its kind to “Whole number”.`}
       />
     </p>
   );
@@ -33,7 +33,7 @@ function Assumptions({ variables }: Ordering): ReactNode {
 
 /** Says what a search that found nothing has covered, and which ties remain. */
 export function Coverage({ ordering, tried }: { readonly ordering: Ordering; readonly tried: number }): ReactNode {
-  const keys = ordering.keys.map((key) => ordering.variables.find(({ name }) => name === key.name)!);
+  const keys = ordering.keys.map(({ name }) => variableOf(ordering, name));
   const shared = keys.map((key) => (isTime(key) && key === keys.at(-1) ? 'timestamp' : code(key.name)));
   return (
     <>
@@ -73,7 +73,7 @@ export function Remedy({
   return (
     <>
       <p>
-        Is the order above the picture the one you meant? If not,{' '}
+        Is the sort order in the heading the one you want? If not,{' '}
         <a href="#wanted-order" onClick={focusOrder}>
           change it
         </a>
@@ -87,8 +87,9 @@ export function Remedy({
       ) : suggestion ? (
         <div className="score-actions">
           <p>
-            <code>{suggestion}</code> fits these ranges, and passed the same search. It sorts strictly, so it is neither
-            a due time nor a head start. Switch to it on an empty key, because old and new scores don’t mix.
+            <code>{suggestion}</code> fits these ranges, and passed the same search. Don’t use it if your score is a due
+            time or relies on ageing. Old and new scores don’t sort together, so use a new key. Let the workers finish a
+            queue’s old key, or rebuild a leaderboard from your own records.
           </p>
           <Button onClick={() => onUse(suggestion)}>Use this formula</Button>
         </div>

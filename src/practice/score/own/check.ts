@@ -40,12 +40,13 @@ export function* check(formula: Formula | Problem, ordering: Ordering): Steps<An
     const { pair, tried } = yield* searchInSteps(formula, ordering, EFFORT);
     if (!pair) return { result: 'solved', tried, picture: stageSample(formula, ordering) };
     const { formulas, bits } = listPackings(ordering);
+    const cause = findCause(formula, ordering, pair);
     const isDueTime = hasDelayAndTime(ordering);
     return {
       result: 'failed',
-      picture: stagePair(formula, ordering, pair, namePair(ordering)),
+      picture: stagePair(formula, ordering, pair, namePair(ordering), cause),
       pair,
-      cause: findCause(formula, ordering, pair),
+      cause,
       commands: listCommands(formula, ordering, pair),
       isDueTime,
       suggestion: isDueTime ? undefined : yield* findPassing(formulas, ordering),
@@ -65,7 +66,7 @@ function* findPassing(texts: readonly string[], ordering: Ordering): Steps<strin
   return undefined;
 }
 
-/** Pictures two neighbouring jobs from the start of the ranges, for when there is no wrong pair to show. */
+/** Builds a picture of two neighbouring jobs from the start of the ranges, for when there is no wrong pair to show. */
 export function stageSample(formula: Formula, ordering: Ordering): LinePicture {
   const { variables, keys } = ordering;
   const jobAt = (step: number): Values =>
@@ -73,6 +74,5 @@ export function stageSample(formula: Formula, ordering: Ordering): LinePicture {
   const [low, high] = [jobAt(0), jobAt(1)];
   const key = keys.find(({ name }) => low.get(name) !== high.get(name))!;
   const [first, second] = key.isDescending ? [high, low] : [low, high];
-  const picture = stagePair(formula, ordering, { first, second, key: key.name }, namePair(ordering));
-  return { ...picture, sums: [], focus: undefined, overtaker: undefined };
+  return stagePair(formula, ordering, { first, second, key: key.name }, namePair(ordering));
 }

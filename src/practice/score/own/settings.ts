@@ -1,7 +1,7 @@
 /** The order that the reader wants: its defaults, how it follows the formula, and how it is read back. */
 import { code } from '#lib/words.ts';
 import { parseFormula } from '../formula/parse.ts';
-import { gapOf, isRising, isTime, type Ordering, type Variable, type VariableKind } from '../search/ordering.ts';
+import { gapOf, isEnqueueTime, isRising, type Ordering, type Variable, type VariableKind } from '../search/ordering.ts';
 
 export const MAX_KEYS = 3;
 export const MAX_VARIABLES = 8;
@@ -28,9 +28,9 @@ function guessKind(words: string): VariableKind {
 const isDelay = ({ name, kind }: Variable): boolean =>
   kind === 'whole' && /\b(?:delay|wait|backoff|timeout|ttl|seconds|minutes)\b/.test(wordsOf(name));
 
-/** Whether there is a time of adding, and another variable whose name suggests a delay. */
+/** Whether there is an enqueue time, and another variable whose name suggests a delay. */
 export function hasDelayAndTime({ variables }: Ordering): boolean {
-  return variables.some(isDelay) && variables.some((variable) => isTime(variable) && isRising(variable));
+  return variables.some(isDelay) && variables.some(isEnqueueTime);
 }
 
 /** Guesses what a variable holds from its name. */

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import type { Formula } from '../formula/formula.ts';
 import type { Problem } from '../formula/parse.ts';
 import type { Ordering } from '../search/ordering.ts';
+import { PAUSE_MS } from '../use-judgement.ts';
 import { check, type Answer } from './check.ts';
 
 export interface Checked {
@@ -10,8 +11,7 @@ export interface Checked {
   readonly answer: Answer;
 }
 
-/** How long typing must pause before a check starts, and how long it runs before yielding to the browser. */
-const PAUSE_MS = 220;
+/** How long a check runs before yielding to the browser, in ms. */
 const SLICE_MS = 12;
 
 /** Checks a formula in time slices. Returns the last finished check, which may be about earlier arguments. */

@@ -2,7 +2,7 @@
 import { code } from '#lib/words.ts';
 import { compareExactly } from '../formula/exact.ts';
 import { compile, listTerms, scoreOf, type Formula, type Term, type Values } from '../formula/formula.ts';
-import type { Ordering, Pair } from './ordering.ts';
+import { variableOf, type Ordering, type Pair } from './ordering.ts';
 
 export interface Cause {
   readonly kind: 'spill' | 'rounding' | 'wrap' | 'missing' | 'reversed' | 'other';
@@ -27,8 +27,7 @@ export function findCause(formula: Formula, ordering: Ordering, { first, second,
   const compare = (a: Values, b: Values, term = formula.term): number =>
     sign * (compareExactly(term, a, b) ?? evaluate(term, a) - evaluate(term, b));
   const distance = (name: string): number => Math.abs(first.get(name)! - second.get(name)!);
-  const describeGap = (name: string): string =>
-    format(distance(name)) + UNITS[ordering.variables.find((variable) => variable.name === name)!.kind];
+  const describeGap = (name: string): string => format(distance(name)) + UNITS[variableOf(ordering, name).kind];
   if (compare(first, second) < 0) return { kind: 'rounding', text: describeRounding(formula, first, second) };
 
   // This job differs from the first only in the key.
@@ -51,7 +50,7 @@ export function findCause(formula: Formula, ordering: Ordering, { first, second,
     return { kind: 'wrap', text: `The \`%\` makes ${code(key)} wrap around, so its part of the score starts again.` };
 
   const [from, to] = [first.get(key)!, second.get(key)!];
-  const { min = from, max = to } = ordering.variables.find(({ name }) => name === key) ?? {};
+  const { min, max } = variableOf(ordering, key);
   const ends = compare(new Map(first).set(key, min), new Map(first).set(key, max)) * (to - from);
   const [wanted, actual] = sign * (to - from) > 0 ? ['raise', 'lowers'] : ['lower', 'raises'];
   if (compare(first, twin) > 0 && ends > 0)

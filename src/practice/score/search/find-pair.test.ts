@@ -54,7 +54,7 @@ test.each([
   expect(findCause(parse(text), QUEUE, pair).kind).toBe(kind);
 });
 
-test('assumes that a counter rises with the time of adding, but not with a deadline', () => {
+test('assumes that a counter rises with the enqueue time, but not with a deadline', () => {
   expectVerdict('t + n', sortBy(TIME, COUNTER), false);
   expect(findPair(parse('t + n'), sortBy({ ...TIME, isChosen: true }, COUNTER)).pair).toBeDefined();
 });

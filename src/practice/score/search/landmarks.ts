@@ -1,5 +1,5 @@
 /** Finds the values of a variable at which a formula is most likely to go wrong. */
-import { compile, listTerms, type Evaluator, type Term } from '../formula/formula.ts';
+import { compile, listTerms, namesIn, type Evaluator, type Term } from '../formula/formula.ts';
 import { clamp, type Variable } from './ordering.ts';
 
 export interface Landmarks {
@@ -13,9 +13,6 @@ const POWERS = Array.from({ length: 54 }, (_, n) => [2 ** n, 10 ** n]).flat();
 /** Beyond this, each branch only adds its first change, which keeps a long formula quick. */
 const MANY_BREAKS = 32;
 const SMALL_STEPS = Array.from({ length: 12 }, (_, n) => n);
-
-const namesIn = (term: Term): string[] =>
-  listTerms(term).flatMap((part) => (part.kind === 'variable' ? part.name : []));
 
 /** Returns a value that passes the test and is next to one that fails. The bounds may be in either order. */
 export function bisect(failing: number, passing: number, test: (value: number) => boolean): number {

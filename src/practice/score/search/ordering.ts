@@ -32,11 +32,16 @@ export interface Pair {
   readonly key: string;
 }
 
+/** Returns the variable with a name that the ordering is known to have. */
+export const variableOf = ({ variables }: Ordering, name: string): Variable =>
+  variables.find((variable) => variable.name === name)!;
+
 export const isTime = ({ kind }: Variable): boolean => kind === 'seconds' || kind === 'milliseconds';
 
+export const isEnqueueTime = (variable: Variable): boolean => isTime(variable) && !variable.isChosen;
+
 /** Whether a job that is added later can never have a smaller value. */
-export const isRising = (variable: Variable): boolean =>
-  variable.kind === 'counter' || (isTime(variable) && !variable.isChosen);
+export const isRising = (variable: Variable): boolean => variable.kind === 'counter' || isEnqueueTime(variable);
 
 /** Returns the largest difference that two waiting jobs can have. */
 export const gapOf = ({ min, max, maxGap = Infinity }: Variable): number => Math.min(maxGap, max - min);

@@ -1,5 +1,5 @@
 /** Packs the keys into one number, by making a step of each worth more than all the keys after it. */
-import { gapOf, isRising, type Ordering, type Variable } from './ordering.ts';
+import { gapOf, isRising, variableOf, type Ordering, type Variable } from './ordering.ts';
 
 export interface Packings {
   /** Formulas whose arithmetic stays within 2⁵³, the most readable first. */
@@ -32,10 +32,11 @@ export function listPackings(ordering: Ordering): Packings {
   return { formulas, bits: pack(parts, nextNumber, true).largest.toString(2).length };
 }
 
-/** Leaves out the keys after a counter, and a time of adding that the next key, a counter, already sorts. */
-function decidingParts({ variables, keys, isHighestFirst }: Ordering): Part[] {
+/** Leaves out the keys after a counter, and an enqueue time that the next key, a counter, already sorts. */
+function decidingParts(ordering: Ordering): Part[] {
+  const { keys, isHighestFirst } = ordering;
   const parts = keys.map(({ name, isDescending }) => ({
-    ...variables.find((variable) => variable.name === name)!,
+    ...variableOf(ordering, name),
     isNegated: isDescending !== isHighestFirst,
   }));
   const counter = parts.findIndex(({ kind }) => kind === 'counter');

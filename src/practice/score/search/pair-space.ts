@@ -1,6 +1,6 @@
 import { compile, NotFiniteError, type Evaluator, type Formula, type Values } from '../formula/formula.ts';
 import { landmarksOf, type Landmarks } from './landmarks.ts';
-import { gapOf, isRising, type Ordering, type Variable } from './ordering.ts';
+import { gapOf, isRising, variableOf, type Ordering, type Variable } from './ordering.ts';
 
 /** A job's values, in the order of `PairSpace.axes`. */
 export type Job = readonly number[];
@@ -34,10 +34,11 @@ export class PairSpace {
   readonly #evaluate: Evaluator;
   readonly #sign: number;
 
-  constructor({ term }: Formula, { variables, keys, isHighestFirst }: Ordering) {
+  constructor({ term }: Formula, ordering: Ordering) {
+    const { variables, keys, isHighestFirst } = ordering;
     const names = [...new Set([...keys, ...variables].map(({ name }) => name))];
     this.axes = names.map((name, index) => {
-      const variable = variables.find((other) => other.name === name)!;
+      const variable = variableOf(ordering, name);
       const { kind, min, max } = variable;
       const direction = keys[index]?.isDescending ? -1 : 1;
       const landmarks = landmarksOf(term, variable, names);
@@ -74,7 +75,7 @@ export class PairSpace {
       if (Math.min(a, b) < min || Math.max(a, b) > max || Math.abs(b - a) > gap) return false;
       if (a === b ? kind === 'counter' : index < key) return false;
       if (index === key && (b - a) * direction <= 0) return false;
-      // Counters and times of adding have to agree about which job is older.
+      // Counters and enqueue times have to agree about which job is older.
       if (rises && age * (b - a) < 0) return false;
       if (rises) age ||= b - a;
     }
