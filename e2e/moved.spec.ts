@@ -80,7 +80,7 @@ for (const { name, sessionStorage: sessions } of RELEASES) {
 }
 
 for (const release of RELEASES) {
-  const { name, lab, localStorage: stored } = release;
+  const { name, lab, scoreLinks, localStorage: stored } = release;
 
   if (isNewKind(`preferences ${'missed-questions' in stored}`))
     test(`restores the theme, route and missed questions that ${name} saved`, async ({ page }) => {
@@ -117,6 +117,14 @@ for (const release of RELEASES) {
       });
       continue;
     }
+    if (owner?.startsWith('score/')) {
+      test(`restores the formula for ${owner} that ${name} saved`, async ({ page }) => {
+        const { source } = spec.files[0]!;
+        await openWithStorage(page, `/score/#${owner.slice('score/'.length)}`, release);
+        await expect(formulaOf(page)).toHaveValue(owner === 'score/your-own' ? JSON.parse(source).text : source);
+      });
+      continue;
+    }
     test(`restores the lab draft ${id} that ${name} saved`, async ({ page }) => {
       await openWithStorage(page, '/lab/', release);
       await page.getByRole('button', { name: 'Drafts' }).click();
@@ -125,6 +133,15 @@ for (const release of RELEASES) {
         await page.getByRole('tab', { name: file.name }).click();
         await expectSource(page.getByRole('textbox', { name: `Code of ${file.name}` }), file.source);
       }
+    });
+  }
+
+  for (const { link, tab, formula, result } of scoreLinks) {
+    if (!isNewKind(`score link ${tab}`)) continue;
+    test(`opens the link to ${tab} of Write the score that ${name} shared`, async ({ page }) => {
+      await page.goto(link);
+      await expect(formulaOf(page)).toHaveValue(formula);
+      await expect(page.locator('[data-score-result]')).toHaveAttribute('data-score-result', result);
     });
   }
 
@@ -138,6 +155,8 @@ for (const release of RELEASES) {
     });
   }
 }
+
+const formulaOf = (page: Page): Locator => page.getByRole('textbox', { name: 'score' }).first();
 
 /** A saved queue snapshot has no recorded keys, because the inspector draws it as a queue. */
 function firstJobOfSnapshot(text: string): string {

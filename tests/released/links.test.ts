@@ -10,7 +10,7 @@ const DRAWING_ONLY = /^(?:claimed|KEYS|(?:worker|run by) [A-C]|worker-[12]|payme
 /** The one link whose figure left out the middle of a key, and the releases that drew it that way. */
 const DRAWN_WITH_A_GAP = {
   link: '/r4-01/score-is-the-fire-time/?same-millisecond-band=3.add.fill._end#same-millisecond-band',
-  releases: ['6c495455', '5066ef23'],
+  releases: ['6c495455', '5066ef23', 'f111dcf4'],
 };
 
 function expectKeys(opened: Opened, recorded: readonly string[], describeKey = describeLike): void {

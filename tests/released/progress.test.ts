@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { STEPS } from '#practice/build/steps/index.ts';
+import { LEVELS } from '#practice/score/levels/levels.ts';
 import { toStored } from '#workbench/drafts/store.ts';
 import { BUILD_PATH } from '#progress/build-steps.ts';
 import { moves, parseItem, type Item } from '#progress/move-table.ts';
 import { MOVES } from '#progress/moves.ts';
 import { parseProgress } from '#progress/progress-format.ts';
 import { pageProgress, type Progress } from '#progress/progress.ts';
+import { SCORE_PATH } from '#progress/score-levels.ts';
 import { questionsOn } from '#site/build/course-files.ts';
 import { coursePage } from '#site/course-map.ts';
 import { readFile } from '#site/progress/file-format.ts';
@@ -21,6 +23,7 @@ async function exists(kind: 'question' | 'challenge', { path, name }: Item): Pro
   const page = coursePage(path);
   if (kind === 'question') return page !== undefined && questionsOn(page).includes(name);
   if (path === BUILD_PATH) return STEPS.some((step) => `build/${step.name}` === name);
+  if (path === SCORE_PATH) return LEVELS.some(({ id }) => `score/${id}` === name);
   const scenarios = await Promise.all(figuresOn(path).map(loadScenario));
   return scenarios.some(({ id, goals }) => goals?.some((goal) => `${id}/${goal.name}` === name));
 }

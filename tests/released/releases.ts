@@ -20,6 +20,8 @@ export interface Release {
   readonly progressFile: string;
   /** A lab link and what running it printed. Early releases had no lab. */
   readonly lab?: { readonly link: string; readonly console: string };
+  /** Links to Write the score, with the formula and the verdict that each showed. */
+  readonly scoreLinks: readonly Readonly<Record<'link' | 'tab' | 'formula' | 'result', string>>[];
   readonly localStorage: Readonly<Record<string, string>> & { readonly progress: string };
   readonly sessionStorage: readonly (Recording & Readonly<Record<'path' | 'key' | 'text', string>>)[];
 }
@@ -28,6 +30,7 @@ const FIXTURES = new URL('fixtures/', import.meta.url);
 
 function loadRelease(name: string): Release {
   const read = (file: string): string => readFileSync(new URL(`${name}/${file}`, FIXTURES), 'utf8');
+  const has = (file: string): boolean => existsSync(new URL(`${name}/${file}`, FIXTURES));
   const routes = read('routes.txt')
     .trim()
     .split(/\r?\n/)
@@ -37,7 +40,8 @@ function loadRelease(name: string): Release {
     addresses: routes.flatMap(([path = '', ...anchors]) => [path, ...anchors.map((anchor) => path + anchor)]),
     links: JSON.parse(read('links.json')),
     progressFile: read('progress.json'),
-    ...(existsSync(new URL(`${name}/lab.json`, FIXTURES)) && { lab: JSON.parse(read('lab.json')) }),
+    ...(has('lab.json') && { lab: JSON.parse(read('lab.json')) }),
+    scoreLinks: has('score.json') ? JSON.parse(read('score.json')) : [],
     ...JSON.parse(read('storage.json')),
   };
 }
