@@ -1,5 +1,6 @@
 /** What the reader does before the page's scripts arrive takes effect afterwards, once. */
 import type { Locator, Page } from '@playwright/test';
+import { RELEASES } from '#tests/released/releases.ts';
 import { stepOf } from './figures.ts';
 import { expect, test } from './fixtures.ts';
 
@@ -83,36 +84,64 @@ async function reloadAndPress(page: Page, ...names: string[]): Promise<void> {
   await page.waitForTimeout(500);
 }
 
-test('ignores an early press that would clear the progress', async ({ page }) => {
-  const progress = { version: 2, last: '/r4/', pages: { '/r4/': { read: true, right: ['next-wake'], goals: [] } } };
-  await page.goto('/');
-  await page.evaluate((text) => localStorage.setItem('progress', text), JSON.stringify(progress));
-  await reloadAndPress(page, 'Clear');
-  expect(await page.evaluate(() => localStorage['progress'])).toContain('/r4/');
-});
+const SAVED = RELEASES.find(({ name }) => name === 'f111dcf4')!;
 
-test('ignores an early press that would replace saved code', async ({ page }) => {
-  const editor = page.getByRole('textbox', { name: /^Code of/ });
-  await page.goto('/build/');
-  await editor.fill('// mine');
-  await reloadAndPress(page, 'Start from our code');
-  await expect(editor).toHaveText('// mine');
-});
+/** The reader's drafts, their saved session and the lessons that they have read. Runs in the page. */
+function readSavedWork(): unknown {
+  const drafts = Object.entries(localStorage).filter(([key]) => key.includes('draft'));
+  const sessions = Object.entries(sessionStorage).map(([key, text]) => [key, text.slice(text.indexOf('\n') + 1)]);
+  return { ...Object.fromEntries([...drafts, ...sessions]), read: localStorage['progress']?.match(/"read":true/g) };
+}
 
-test('ignores early presses that would replace the playground’s session', async ({ page }) => {
-  await page.goto('/playground/');
-  await reloadAndPress(page, 'Clear', 'Load example');
-  await expect(buttonOf(page, 'Restore session')).toBeHidden();
-  await expect(page.getByText('Example loaded.')).toHaveCount(0);
-});
+for (const path of [
+  '/',
+  '/score/#level-3',
+  '/score/#your-own',
+  '/build/',
+  '/lab/',
+  '/playground/',
+  '/inspect/',
+  '/r4-06/',
+  '/r4-03/zpopmin/',
+  '/on-call/',
+]) {
+  test(`keeps the saved work on ${path} when every control is pressed early`, async ({ page }) => {
+    await page.goto('/favicon.svg');
+    const sessions = SAVED.sessionStorage.filter((session) => session.path === path);
+    await page.evaluate(
+      ({ stored, items }) => {
+        Object.assign(localStorage, stored);
+        for (const { key, path: own, text } of items) sessionStorage.setItem(key, `${location.origin}${own}\n${text}`);
+      },
+      { stored: SAVED.localStorage, items: sessions },
+    );
+    const before = await page.evaluate(readSavedWork);
 
-test('ignores early presses that would reset the workshop', async ({ page }) => {
+    const release = await openWithoutScripts(page, path);
+    const presses = await page.locator('main :disabled').evaluateAll((controls) => {
+      for (const control of controls)
+        for (const type of ['pointerdown', 'pointerup'])
+          control.dispatchEvent(new PointerEvent(type, { bubbles: true }));
+      return controls.filter((control) => control.hasAttribute('data-early-press')).length;
+    });
+    release();
+    await page.waitForLoadState('networkidle');
+    // Presses are repeated 50 ms apart, and a page saves what is pending as it closes.
+    await page.waitForTimeout(1000 + 50 * presses);
+    await page.goto('/favicon.svg');
+    expect(await page.evaluate(readSavedWork)).toEqual(before);
+  });
+}
+
+test('repeats an early press on the workshop’s Hint, but not on the buttons that change its queue', async ({
+  page,
+}) => {
   await page.goto('/r4-06/');
   await page.addInitScript(() =>
     addEventListener('click', ({ target }) => (document.title += `[${(target as Element).textContent}]`), true),
   );
   // Hint changes its name when it is pressed, so it must not be the button that is waited for.
-  await reloadAndPress(page, 'Hint', 'Reset', 'Restart task');
+  await reloadAndPress(page, 'Hint', 'Add job', 'Reset', 'Restart task');
   await expect(page).toHaveTitle(/^[^[]*\[Hint\]$/);
 });
 

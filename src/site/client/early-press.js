@@ -2,12 +2,11 @@
  * Controls are disabled until their code arrives. This remembers a press on one and repeats it once the control is
  * enabled. A disabled control gets no click event, but it does get pointer events. Inlined beside load-error.js, so also ES5.
  *
- * A control opts in with `data-early-press`, on itself or on its group. One that would discard or replace the reader's
- * work must not, because they pressed it before that work was on screen. In such a group, it sets the attribute to false.
+ * Only a control that has `data-early-press` itself is repeated. One that edits or replaces the reader's saved work must
+ * not have it, because they pressed it before that work was on screen.
  */
 (function () {
   var POLL_MS = 50;
-  var OPTED_IN = '[data-early-press], [data-figure], [data-predict], [data-example], [data-workspace], .redis-bar';
   var waiting = [];
   var pressed;
   var timer;
@@ -22,7 +21,7 @@
   }
 
   function hasOptedIn(control) {
-    return control.closest(OPTED_IN) && !control.matches('[data-early-press=false]');
+    return control.hasAttribute('data-early-press');
   }
 
   /* Whether the control has its code, but is still waiting for what it acts on. */

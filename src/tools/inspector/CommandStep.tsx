@@ -55,16 +55,17 @@ export function CommandStep({ form, nameRef, onEdit }: CommandStepProps): ReactN
   });
 
   return (
-    <section className="inspector-card" data-early-press>
+    <section className="inspector-card">
       <h2>
         <span className="inspector-step">1</span> Run this command
       </h2>
       <div className="inspector-fields">
         <Field label="Queue name">
-          <input {...bind('name')} ref={nameRef} placeholder={EXAMPLE_NAME} />
+          <input data-early-press {...bind('name')} ref={nameRef} placeholder={EXAMPLE_NAME} />
         </Field>
         <Field label="Connection options (optional)">
           <input
+            data-early-press
             {...bind('connection')}
             placeholder="-h host, a URL or docker exec …"
             aria-invalid={!isUnderstood}
@@ -79,11 +80,17 @@ export function CommandStep({ form, nameRef, onEdit }: CommandStepProps): ReactN
         <summary>Change the prefix, shell or Redis version</summary>
         <div className="inspector-row">
           <Field label="Prefix">
-            <input {...bind('prefix')} placeholder={EMPTY_FORM.prefix} size={10} />
+            <input data-early-press {...bind('prefix')} placeholder={EMPTY_FORM.prefix} size={10} />
           </Field>
           {!usesEvalOption && (
             <label className="inspector-check">
-              <input type="checkbox" checked={isRedis6} disabled={!isHydrated} onChange={() => setRedis6(!isRedis6)} />
+              <input
+                type="checkbox"
+                data-early-press
+                checked={isRedis6}
+                disabled={!isHydrated}
+                onChange={() => setRedis6(!isRedis6)}
+              />
               Redis 6.2
             </label>
           )}
@@ -117,7 +124,7 @@ export function CommandStep({ form, nameRef, onEdit }: CommandStepProps): ReactN
             )}
             <CopyText what="command" text={() => command} onCopied={() => setCopied(command)} />
             {shell === 'posix' && (
-              <Button data-quiet aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+              <Button data-quiet data-early-press aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
                 {isExpanded ? 'Collapse' : 'Expand'}
               </Button>
             )}

@@ -98,14 +98,23 @@ export function PasteStep({
             : 'Nothing leaves your browser.'}
         </p>
       </div>
-      <div className="inspector-samples" data-early-press={text === '' || undefined}>
+      <div className="inspector-samples">
         <ButtonGroup label="Try a sample">
           {Object.entries(samples).map(([name, sample]) => (
-            <Button key={name} data-quiet onClick={() => setText(sample, 'sample')}>
+            <Button
+              key={name}
+              data-quiet
+              data-early-press={text === '' || undefined}
+              onClick={() => setText(sample, 'sample')}
+            >
               {name}
             </Button>
           ))}
-          <Button data-quiet onClick={() => setText(scoreDueSoon(), 'sample')}>
+          <Button
+            data-quiet
+            data-early-press={text === '' || undefined}
+            onClick={() => setText(scoreDueSoon(), 'sample')}
+          >
             One score
           </Button>
         </ButtonGroup>

@@ -26,7 +26,7 @@ export function FaultList({ spec, onChange }: SpecProps): ReactNode {
         <p>
           <b>Faults</b> Kill, freeze or disconnect a process.
         </p>
-        <Button ref={addButton} data-early-press disabled={faults.length >= LIMITS.faults} onClick={add}>
+        <Button ref={addButton} disabled={faults.length >= LIMITS.faults} onClick={add}>
           New fault
         </Button>
       </div>

@@ -33,12 +33,13 @@ export function ProcessTabs({ spec, selected, onChange, onSelect, onRemove, chil
   return (
     <>
       <div className="lab-tabs">
-        <div role="tablist" aria-label="Processes" data-early-press>
+        <div role="tablist" aria-label="Processes">
           {files.map(({ name, startAt = 0 }, index) => (
             <Button
               key={name}
               id={id + index}
               role="tab"
+              data-early-press
               aria-selected={index === selected}
               aria-controls={id}
               tabIndex={index === selected ? 0 : -1}
@@ -51,7 +52,6 @@ export function ProcessTabs({ spec, selected, onChange, onSelect, onRemove, chil
         </div>
         <Button
           data-quiet
-          data-early-press
           aria-label="Add a process"
           title="Add a process"
           disabled={files.length >= LIMITS.files}

@@ -30,7 +30,7 @@ export function Clock({ now, session, wanted, setWanted }: ClockProps): ReactNod
     if (isBeat) session.moveClock(Math.round(sum * (isFast ? FAST_SPEED : 1)), false);
   });
   return (
-    <div className="playground-clock" ref={element} role="group" aria-label="Clock" data-early-press>
+    <div className="playground-clock" ref={element} role="group" aria-label="Clock">
       <TextField
         label="Server time (UTC)"
         value={formatClock(now)}

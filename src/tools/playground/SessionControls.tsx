@@ -34,20 +34,8 @@ export function SessionControls({ session, simulation, link, view, onMove }: Ses
   return (
     <div className="figure-steps" role="group" aria-label="Session">
       {/* A command that is still running can be undone too. */}
-      <IconButton
-        icon="back"
-        label="Back"
-        data-early-press
-        onClick={move('back')}
-        disabled={position === 0 && !isBusy}
-      />
-      <IconButton
-        icon="forward"
-        label="Forward"
-        data-early-press
-        onClick={move('forward')}
-        disabled={position === length && !isBusy}
-      />
+      <IconButton icon="back" label="Back" onClick={move('back')} disabled={position === 0 && !isBusy} />
+      <IconButton icon="forward" label="Forward" onClick={move('forward')} disabled={position === length && !isBusy} />
       <Button data-quiet onClick={() => replaceLog([], 'Session cleared.')} disabled={length === 0 && !isBusy}>
         Clear
       </Button>

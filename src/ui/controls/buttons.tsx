@@ -1,6 +1,7 @@
 import { use, useId, type ComponentProps, type ReactNode } from 'react';
 import { useHydrated } from '../use-page.ts';
 import './controls.css';
+import { useEarlyPress } from './early-press.ts';
 import { Icon } from './Icon.tsx';
 import { LockContext } from './lock.ts';
 
@@ -20,6 +21,7 @@ export function Button({ onClick, disabled = false, main = false, isQueued = mai
       type="button"
       className="control"
       data-main={main || undefined}
+      data-early-press={useEarlyPress()}
       onClick={isUnavailable ? undefined : onClick}
       disabled={!isHydrated}
       aria-disabled={isUnavailable || undefined}

@@ -7,7 +7,7 @@ import { useRangeEvents } from './use-range-events.ts';
 /** Labels any native control. */
 export function Field({ label, children }: LabelledProps): ReactNode {
   return (
-    <label className="control-field" data-early-press>
+    <label className="control-field">
       <span className="control-label">{label}</span>
       {children}
     </label>
@@ -27,7 +27,12 @@ export function Select<T extends string>({ label, options, labels, value, onChan
   const isEnabled = useEnabled();
   return (
     <Field label={label}>
-      <select value={value} disabled={!isEnabled} onChange={(event) => onChange(event.currentTarget.value as T)}>
+      <select
+        data-early-press
+        value={value}
+        disabled={!isEnabled}
+        onChange={(event) => onChange(event.currentTarget.value as T)}
+      >
         {options.map((option) => (
           <option key={option} value={option}>
             {labels?.[option] ?? option}
@@ -54,7 +59,7 @@ export function Slider({ label, text, onChange, ...rest }: SliderProps): ReactNo
   const isEnabled = useEnabled();
   return (
     <Field label={label}>
-      <input type="range" {...rest} aria-valuetext={text} disabled={!isEnabled} {...events} />
+      <input type="range" data-early-press {...rest} aria-valuetext={text} disabled={!isEnabled} {...events} />
     </Field>
   );
 }
@@ -102,6 +107,7 @@ export function TextField<T>({ label, value, read, problem, onChange, ...rest }:
       <input
         type="text"
         inputMode="numeric"
+        data-early-press
         {...rest}
         value={draft ?? value}
         aria-invalid={isBad}

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { useEarlyPress } from '../controls/early-press.ts';
 import { Icon } from '../controls/Icon.tsx';
 import { useEnabled } from '../controls/lock.ts';
 
@@ -12,7 +13,14 @@ export interface JobPress {
 /** Makes the job that contains it a button. */
 export function JobButton({ label, icon = 'play', onPress }: JobPress): ReactNode {
   return (
-    <button type="button" className="job-press" aria-label={label} disabled={!useEnabled()} onClick={onPress}>
+    <button
+      type="button"
+      className="job-press"
+      aria-label={label}
+      data-early-press={useEarlyPress()}
+      disabled={!useEnabled()}
+      onClick={onPress}
+    >
       <Icon name={icon} />
     </button>
   );

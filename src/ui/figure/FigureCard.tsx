@@ -1,5 +1,6 @@
 import type { ActionArgs } from '#engine/replay/index.ts';
 import { useCallback, useId, useRef, useState, type ReactNode } from 'react';
+import { EarlyPressContext } from '../controls/early-press.ts';
 import { LockContext } from '../controls/lock.ts';
 import { Prose } from '../Prose.tsx';
 import './card.css';
@@ -31,6 +32,8 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
   const { isMidway } = parts;
   const isLocked = frame.lock !== undefined;
   const isPlayMidway = isMidway && play !== undefined && replay.log().at(-1)?.name === play[0];
+  // A figure with tasks restores the reader's saved steps, which an early press would add to.
+  const savesNothing = Tasks === undefined;
   const restart = !isMidway && definition.startAgain?.(frame);
 
   const figure = useRef<HTMLElement>(null);
@@ -81,20 +84,22 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
         <ShareMenu id={id} title={title} embed={embed} parameter={scenario.id} replay={replay} onCopied={onCopied} />
       </div>
       {Tasks && <Tasks challenges={challenges} open={replay.open} />}
-      <CardView {...running} definition={definition}>
-        <StatusLine
-          view={view}
-          sentence={frame.sentence}
-          busyText={scenario.finish ? 'Running BullMQ…' : undefined}
-          prompt={isOpening || definition.isIntroducing?.(frame) ? prompt : undefined}
-          guess={guess}
-          challenges={Tasks ? undefined : challenges}
-          onRestart={restartForChallenge}
-          onStartAgain={restart ? () => run(restart) : undefined}
-          lock={frame.lock}
-          isMidway={isMidway}
-        />
-      </CardView>
+      <EarlyPressContext value={savesNothing}>
+        <CardView {...running} definition={definition}>
+          <StatusLine
+            view={view}
+            sentence={frame.sentence}
+            busyText={scenario.finish ? 'Running BullMQ…' : undefined}
+            prompt={isOpening || definition.isIntroducing?.(frame) ? prompt : undefined}
+            guess={guess}
+            challenges={Tasks ? undefined : challenges}
+            onRestart={restartForChallenge}
+            onStartAgain={restart ? () => run(restart) : undefined}
+            lock={frame.lock}
+            isMidway={isMidway}
+          />
+        </CardView>
+      </EarlyPressContext>
       <LiveRegion
         turn={turn + challenges.completions}
         copies={copies}
@@ -111,10 +116,14 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
       />
       <div className="card-bar">
         <div className="card-actions">
-          {play && <PlayButton onPlay={() => run(play)} toggle={isPlayMidway ? describeToggle(playback) : undefined} />}
-          <LockContext value={isLocked}>
-            <Actions {...parts} />
-          </LockContext>
+          <EarlyPressContext value={savesNothing}>
+            {play && (
+              <PlayButton onPlay={() => run(play)} toggle={isPlayMidway ? describeToggle(playback) : undefined} />
+            )}
+            <LockContext value={isLocked}>
+              <Actions {...parts} />
+            </LockContext>
+          </EarlyPressContext>
         </div>
         {definition.hasPlayer && <Player playback={playback} hasToggle={!isPlayMidway} />}
         <HistoryButtons view={view} replay={replay} />

@@ -13,7 +13,7 @@ export function HistoryButtons({ view: { position, length }, replay }: HistoryBu
       <span className="visually-hidden">{`Step ${position} of ${length}`}</span>
       <IconButton icon="back" label="Back" onClick={replay.back} disabled={position === 0} />
       <IconButton icon="forward" label="Forward" onClick={replay.forward} disabled={position === length} />
-      <IconButton icon="reset" label="Reset" data-early-press={false} onClick={replay.reset} disabled={length === 0} />
+      <IconButton icon="reset" label="Reset" onClick={replay.reset} disabled={length === 0} />
     </div>
   );
 }

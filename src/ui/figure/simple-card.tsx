@@ -1,5 +1,6 @@
 import type { ActionArgs, Exchange, Frame } from '#engine/replay/index.ts';
 import { useId, useRef, type ReactNode } from 'react';
+import { EarlyPressContext } from '../controls/early-press.ts';
 import { Icon } from '../controls/Icon.tsx';
 import { Button, IconButton } from '../controls/index.ts';
 import { LockContext } from '../controls/lock.ts';
@@ -70,28 +71,30 @@ function SimpleCard<State, Actions extends ActionArgs<Actions>>(
       </figcaption>
       <div className="card-menus">
         {isMidway && !play && <IconButton {...describeToggle(playback)} />}
-        <Button data-quiet data-early-press={false} onClick={replay.reset} disabled={view.length === 0}>
+        <Button data-quiet onClick={replay.reset} disabled={view.length === 0}>
           <Icon name="reset" />
           Reset
         </Button>
       </div>
-      <CardView {...running} definition={definition}>
-        <StatusLine view={view} sentence={frame.sentence} prompt={prompt} lock={frame.lock} isMidway={isMidway} />
-      </CardView>
-      <LiveRegion
-        turn={view.announcement.turn}
-        copies={0}
-        isWaiting={playback.isPlaying}
-        sentences={[isMidway ? frame.sentence : view.announcement.text, prompt]}
-      />
-      {(play ?? Control) && (
-        <div className="card-bar">
-          <div className="card-actions">
-            {play && <PlayButton onPlay={() => run(play)} toggle={isMidway ? describeToggle(playback) : undefined} />}
-            <LockContext value={frame.lock !== undefined}>{Control && <Control {...parts} />}</LockContext>
+      <EarlyPressContext value>
+        <CardView {...running} definition={definition}>
+          <StatusLine view={view} sentence={frame.sentence} prompt={prompt} lock={frame.lock} isMidway={isMidway} />
+        </CardView>
+        <LiveRegion
+          turn={view.announcement.turn}
+          copies={0}
+          isWaiting={playback.isPlaying}
+          sentences={[isMidway ? frame.sentence : view.announcement.text, prompt]}
+        />
+        {(play ?? Control) && (
+          <div className="card-bar">
+            <div className="card-actions">
+              {play && <PlayButton onPlay={() => run(play)} toggle={isMidway ? describeToggle(playback) : undefined} />}
+              <LockContext value={frame.lock !== undefined}>{Control && <Control {...parts} />}</LockContext>
+            </div>
           </div>
-        </div>
-      )}
+        )}
+      </EarlyPressContext>
       <ExplainedCommand meanings={commands} latest={playback.latestExchanges} all={frame.exchanges} />
       <noscript>
         <p>This is the figure’s initial state. Its controls need JavaScript.</p>

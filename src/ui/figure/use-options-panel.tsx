@@ -21,6 +21,7 @@ export function useOptionsPanel(content: ReactNode): { readonly button: ReactNod
       <Button
         ref={button}
         data-options
+        data-early-press
         aria-label="Options"
         aria-expanded={isOpen}
         aria-controls={id}

@@ -125,11 +125,12 @@ export function Prompt(props: PromptProps): ReactNode {
   }
 
   return (
-    <div className="prompt" data-early-press>
+    <div className="prompt">
       <Field label={`Command${view.queued === undefined ? '' : ` (in a transaction, ${view.queued} queued)`}`}>
         <textarea
           ref={field}
           rows={1}
+          data-early-press
           value={draft}
           disabled={!usable}
           spellCheck={false}

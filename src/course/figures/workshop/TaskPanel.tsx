@@ -117,6 +117,7 @@ export function TaskPanel({ challenges, open }: TasksProps): ReactNode {
         <div className="workshop-help">
           {task && (
             <Button
+              data-early-press
               onClick={() =>
                 takeaway
                   ? setDismissed(justCompleted)
@@ -126,7 +127,7 @@ export function TaskPanel({ challenges, open }: TasksProps): ReactNode {
               {takeaway ? 'Next task' : HINT_BUTTON[hintIndex + 1]}
             </Button>
           )}
-          <Button data-early-press={false} onClick={restart}>
+          <Button onClick={restart}>
             {task ? 'Restart task' : isBetweenRounds ? 'Start the bonus round' : 'Clear the queue'}
           </Button>
         </div>

@@ -51,7 +51,7 @@ export function RedisBlock({ lines: initialLines, setup }: Props): ReactNode {
     <div className="redis-block" role="group" aria-label="Redis commands" translate="no">
       <div className="redis-bar">
         {before ? <Setup lines={setup} /> : <p>Starts with an empty database</p>}
-        <Button aria-expanded={editing} aria-controls={editorId} onClick={toggleEditor}>
+        <Button data-early-press aria-expanded={editing} aria-controls={editorId} onClick={toggleEditor}>
           Edit and run
         </Button>
       </div>

@@ -59,7 +59,7 @@ function PickInput({ options, isProse, picked, correct, onChange }: PickInputPro
       className="predict-option"
       data-correct={correct !== undefined && [correct, picked].includes(option) ? option === correct : undefined}
     >
-      <input type="radio" name={name} checked={option === picked} onChange={() => onChange(option)} />
+      <input type="radio" data-early-press name={name} checked={option === picked} onChange={() => onChange(option)} />
       {isProse ? (
         <span>
           <Prose text={option} />
@@ -109,10 +109,18 @@ function OrderInput({ items, solution, ends: [first, last], onChange }: OrderInp
             <code>{item}</code>
             {index === 0 && <span className="predict-end">{first}</span>}
             {index === items.length - 1 && <span className="predict-end">{last}</span>}
-            <Button aria-label={`Move ${item} up`} onClick={(event) => move(event.currentTarget, index, index - 1)}>
+            <Button
+              data-early-press
+              aria-label={`Move ${item} up`}
+              onClick={(event) => move(event.currentTarget, index, index - 1)}
+            >
               ↑
             </Button>
-            <Button aria-label={`Move ${item} down`} onClick={(event) => move(event.currentTarget, index, index + 1)}>
+            <Button
+              data-early-press
+              aria-label={`Move ${item} down`}
+              onClick={(event) => move(event.currentTarget, index, index + 1)}
+            >
               ↓
             </Button>
           </li>

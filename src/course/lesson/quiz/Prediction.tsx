@@ -137,7 +137,9 @@ export function QuestionForm({
         />
       </fieldset>
       <div className="predict-actions">
-        <Button type="submit">Check</Button>
+        <Button type="submit" data-early-press>
+          Check
+        </Button>
         {children}
       </div>
       <div role="status">
