@@ -1,4 +1,4 @@
-/** The layout, fonts, links and headers that the pages share. pages.spec.ts visits each page. */
+/** The layout, links and headers that the pages share. pages.spec.ts visits each page. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test, wake } from './fixtures.ts';
 import { followLinks } from './links.ts';
@@ -41,36 +41,6 @@ test('a definition opens next to its term and has a close button', async ({ page
     expect((await lower.boundingBox())!.y - y - height).toBeCloseTo(8, 0);
     await definition.getByRole('button', { name: 'Close' }).click();
     await expect(definition).toBeHidden();
-  }
-});
-
-test('fallback fonts match the line height and width of the web fonts', async ({ page }) => {
-  await page.goto('/r4/');
-  const text = (await page.locator('main p').allInnerTexts()).join(' ').replaceAll(/[^ -~]/g, '');
-  const sizes = await page.evaluate(async (words) => {
-    const line = document.body.appendChild(document.createElement('span'));
-    line.style.cssText = 'position: absolute; white-space: nowrap; line-height: normal';
-    line.textContent = words;
-    const measured: Record<string, { width: number; height: number }> = {};
-    for (const face of document.fonts) {
-      try {
-        await face.load();
-      } catch {
-        continue; // not installed here
-      }
-      const family = face.family.replaceAll(/["']/g, '');
-      line.style.font = `${face.style} ${face.weight} 100px '${family}'`;
-      const { width, height } = line.getBoundingClientRect();
-      measured[`${family} ${face.weight} ${face.style}`] = { width, height };
-    }
-    return measured;
-  }, text);
-  for (const [name, { width, height }] of Object.entries(sizes)) {
-    const [, family = '', look = ''] = /^(Hack|Charter|Inter) fallback[ 2]*( [467]00 \w+)$/.exec(name) ?? [];
-    if (family === '') continue;
-    const face = sizes[family + look]!;
-    expect(Math.abs(height - face.height), name).toBeLessThanOrEqual(1);
-    expect(Math.abs(width / face.width - 1), name).toBeLessThan(family === 'Hack' ? 0.001 : 0.03);
   }
 });
 

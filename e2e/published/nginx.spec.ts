@@ -14,6 +14,7 @@ test.skip(!nginx, 'nginx is not installed here');
 
 /** What a browser acts on. An ETag is each server's own. */
 const HEADERS = [
+  'access-control-allow-origin',
   'cache-control',
   'content-encoding',
   'content-length',

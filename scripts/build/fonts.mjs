@@ -5,7 +5,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import * as opentype from 'opentype.js/dist/opentype.mjs';
 import subsetFont from 'subset-font';
-import { MONO, PROSE, SANS, SIGNS, STRESSED, SUPERIORS } from '#site/fonts/charset.ts';
+import { ACCENTED, MONO, PROSE, SANS, SIGNS, SUPERIORS } from '#site/fonts/charset.ts';
 
 const root = new URL('../../', import.meta.url);
 const out = new URL('src/site/fonts/', root);
@@ -21,7 +21,7 @@ const HACK = {
   advance: hack.charToGlyph('0').advanceWidth / hack.unitsPerEm,
   characters: MONO,
 };
-const INTER = { family: 'Inter', ascent: 0.964, descent: 0.236, characters: SANS, features: ['tnum'] };
+const INTER = { family: 'Inter', ascent: 0.964, descent: 0.236, characters: SANS, features: ['kern', 'tnum'] };
 const FACES = [
   { ...INTER, file: 'inter-regular', source: 'inter-ui/web/Inter-Regular.woff2' },
   { ...INTER, file: 'inter-semibold', source: 'inter-ui/web/Inter-SemiBold.woff2', weight: '600' },
@@ -32,13 +32,12 @@ const FACES = [
     file: 'charter-italic',
     source: 'charter-webfont/fonts/charter_italic.woff2',
     style: 'italic',
-    characters: STRESSED,
   },
   { ...HACK, file: 'hack-regular', source: 'hack-font/build/ttf/Hack-Regular.ttf', edit: dotZero },
 ];
 
 /*
- * What may be drawn for an instant while a face is decoded, scaled to its width so that lines break at the same words,
+ * What is drawn until a face has loaded, scaled to its width so that lines break at the same words,
  * and set on the same line. `widths` are average advances of English text in em: as @capsizecss/unpack measures Charter
  * and DejaVu, and @capsizecss/metrics gives Georgia.
  */
@@ -146,7 +145,7 @@ function rule({ family, src, weight = '400', style = 'normal', more = '' }) {
   font-family: '${family}';
   font-weight: ${weight};
   font-style: ${style};
-  font-display: block;
+  font-display: swap;
   src: ${src};${more}
 }
 `;
@@ -162,7 +161,12 @@ function onLine({ ascent, descent }, scale = 1) {
 }
 
 const installed = (names) => names.map((name) => `local('${name}')`).join(', ');
-const inlined = (file) => `url('./${file}.woff2?inline') format('woff2')`;
+const linked = (file) => `url('./${file}.woff2') format('woff2')`;
+
+/** What a rule says so that its file loads only for these ranges of code points. */
+const onlyFor = (ranges) =>
+  `\n  unicode-range: ${ranges.map((range) => `U+${range.map((point) => point.toString(16)).join('-')}`).join(', ')};`;
+const rangesOf = (characters) => [...characters].map((character) => [character.codePointAt(0)]);
 
 /**
  * Charter has no ⁴ to ⁹. Its superior figures are drawn here as a typesetter would have them cut: the bold figures,
@@ -204,31 +208,39 @@ async function superiors() {
   return subsetFont(drawn, Object.keys(SUPERIORS).join(''), { targetFormat: 'woff2' });
 }
 
-let css = `/*
- * Written by scripts/build/fonts.mjs. The fonts travel inside the style sheet (\`?inline\`), which a browser waits for before it
- * draws, so that text does not move when they arrive.
- */
-`;
-for (const { source, file, characters, features = ['kern'], edit, ...face } of FACES) {
+/** Writes the given characters of a face to a file. */
+async function writeSubset(file, characters, { source, features = ['kern'], edit, ...line }) {
   const original = await readFile(new URL(`node_modules/${source}`, root));
   const how = { noHinting: true, keepFeatures: features };
   const subset = setLine(
     await subsetFont(edit?.(original) ?? original, characters, { ...how, targetFormat: 'sfnt' }),
-    face,
+    line,
   );
   // Once more, which corrects the checksums.
   const packed = await subsetFont(subset, characters, { ...how, targetFormat: 'woff2' });
   await writeFile(new URL(`${file}.woff2`, out), packed);
-  css += rule({ ...face, src: inlined(file) });
 }
 
-// Right after Hack's own rule, so that compression finds the repetition.
-const codePoints = [...SIGNS].map((sign) => `U+${sign.codePointAt(0).toString(16)}`).join(', ');
-const onlySigns = `\n  unicode-range: ${codePoints};`;
-css += rule({ family: 'Charter signs', src: inlined('hack-regular'), more: onLine(CHARTER) + onlySigns });
+const accented = String.fromCodePoint(
+  ...ACCENTED.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, at) => first + at)),
+);
+
+let css = '/* Written by scripts/build/fonts.mjs. */\n';
+for (const { file, characters, ...face } of FACES) {
+  await writeSubset(file, characters, face);
+  await writeSubset(`${file}-accented`, accented, face);
+  css += rule({ ...face, src: linked(file) });
+  css += rule({ ...face, src: linked(`${file}-accented`), more: onlyFor(ACCENTED) });
+}
+
+css += rule({ family: 'Charter signs', src: linked('hack-regular'), more: onLine(CHARTER) + onlyFor(rangesOf(SIGNS)) });
 
 await writeFile(new URL('charter-superiors.woff2', out), await superiors());
-css += rule({ family: 'Charter superiors', src: inlined('charter-superiors') });
+css += rule({
+  family: 'Charter superiors',
+  src: linked('charter-superiors'),
+  more: onlyFor(rangesOf(Object.keys(SUPERIORS))),
+});
 
 for (const { family, local, widths } of STAND_INS) {
   for (const [at, { look, suffix, width }] of LOOKS.entries()) {

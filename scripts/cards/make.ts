@@ -59,7 +59,7 @@ writeFileSync(FINGERPRINTS_FILE, `${JSON.stringify(fingerprints, null, 2)}\n`);
 /** Replaces the open page's content with its card. */
 async function turnIntoCard(): Promise<void> {
   await page.addStyleTag({ content: STYLE });
-  await page.evaluate((selector) => {
+  await page.evaluate(async (selector) => {
     document.documentElement.dataset.theme = 'light';
     const card = document.createElement('article');
     card.className = 'card';
@@ -73,6 +73,9 @@ async function turnIntoCard(): Promise<void> {
     if (drawing) figure!.append(drawing);
     else figure!.remove();
     document.body.replaceChildren(card);
+    // Laying the card out starts loading any font that the page didn't use.
+    card.getBoundingClientRect();
+    await document.fonts.ready;
     if (!drawing) return;
     // Controls are disabled until hydration and would look faded.
     for (const control of drawing.querySelectorAll(':disabled')) control.removeAttribute('disabled');

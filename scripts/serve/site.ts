@@ -17,6 +17,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.json': 'application/json',
   '.svg': 'image/svg+xml',
   '.png': 'image/png',
+  '.woff2': 'font/woff2',
   '.tgz': 'application/gzip',
   '.md': 'text/markdown;charset=utf-8',
   '.xml': 'text/xml;charset=utf-8',
@@ -151,6 +152,8 @@ function indexResources(files: ReadonlyMap<string, Buffer>, base: string, policy
     const headers = {
       'Cache-Control': path.startsWith(`/${HASHED}`) ? 'public, max-age=31536000, immutable' : 'no-cache',
       Vary: 'Accept-Encoding',
+      // An embedded figure in a sandboxed frame has no origin, so it needs permission to use the fonts.
+      ...(path.endsWith('.woff2') && { 'Access-Control-Allow-Origin': '*' }),
       ...(path.endsWith('.html') &&
         path !== LAB_SANDBOX && {
           // Only a header can say who may frame a page.

@@ -5,11 +5,16 @@
 
 const BASIC_LATIN = Array.from({ length: 95 }, (_, at) => String.fromCodePoint(0x20 + at)).join('');
 
-/** Characters in the regular and bold fonts. */
+/** Characters in every style of Charter. */
 export const PROSE = `${BASIC_LATIN}\u00A0–—’“”…·×÷±µ`;
 
-/** Characters in the italic font, kept small because every page loads it. */
-export const STRESSED = "abcdefghijklmnopqrstuvwxyz ’'-";
+/** Accented Latin letters, as ranges of code points. They are in separate files, which load only when a page uses one. */
+export const ACCENTED: readonly (readonly [first: number, last: number])[] = [
+  [0xc0, 0xd6],
+  [0xd8, 0xf6],
+  [0xf8, 0x24f],
+  [0x1e00, 0x1eff],
+];
 
 /** Symbols missing from Charter, taken from the monospace font. */
 export const SIGNS = '−≈≠≤≥∞←↑→↓';

@@ -28,7 +28,7 @@ const FACES = await Promise.all(
       const find = (name: string): string | undefined => new RegExp(`${name}:\\s+([^;]+);`).exec(rule)?.[1];
       const scale = Number.parseFloat(find('size-adjust') ?? '100') / 100;
       const says = (name: string): number => (Number.parseFloat(find(name)!) / 100) * scale;
-      const file = /url\('(.+?)\?inline'\)/.exec(rule)?.[1];
+      const file = /url\('(.+?)'\)/.exec(rule)?.[1];
       return {
         family: find('font-family')!.replaceAll("'", ''),
         look: `${find('font-weight')} ${find('font-style')}`,
