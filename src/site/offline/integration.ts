@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { build, type Plugin } from 'vite';
@@ -45,11 +45,12 @@ export async function makeOffline(
   plugins: Plugin[] = [],
   labFiles: readonly string[] = [],
 ): Promise<{ count: number; size: number }> {
-  for (const page of globSync('**/*.html', { cwd: folder })) markRevision(join(folder, page));
+  const pages = globSync('**/*.html', { cwd: folder }).map((page) => join(folder, page));
+  for (const page of pages) markRevision(page);
   const { manifestEntries, count, size, warnings } = await getManifest({
     globDirectory: folder,
     globPatterns: PRECACHE_PATTERNS,
-    globIgnores: ['embed/**', ...labFiles],
+    globIgnores: [...findUnlinkedEmbeds(folder, pages), ...labFiles],
     maximumFileSizeToCacheInBytes: Number.MAX_SAFE_INTEGER,
     dontCacheBustURLsMatching: HASHED,
     manifestTransforms: [(entries) => ({ manifest: entries.map((entry) => ({ ...entry, url: urlOf(entry.url) })) })],
@@ -72,6 +73,14 @@ export async function makeOffline(
     },
   });
   return { count, size };
+}
+
+/** The embedded figures that no page links to, as `/teach/` does. Only other sites show these. */
+function findUnlinkedEmbeds(folder: string, pages: readonly string[]): string[] {
+  const links = pages.flatMap((page) => [...readFileSync(page, 'utf8').matchAll(/<a href="[^"]*\/(embed\/[^"?#]+)/g)]);
+  const linked = new Set(links.map(([, url]) => url));
+  const embeds = globSync('embed/**/*.html', { cwd: folder }).map((file) => file.replaceAll(sep, '/'));
+  return embeds.filter((file) => !linked.has(urlOf(file)));
 }
 
 /** An open page compares revisions to detect an update. */

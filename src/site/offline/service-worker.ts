@@ -5,7 +5,7 @@
  */
 import { cacheNames } from 'workbox-core';
 import { PrecacheController, PrecacheRoute } from 'workbox-precaching';
-import { NavigationRoute, registerRoute } from 'workbox-routing';
+import { registerRoute } from 'workbox-routing';
 import { NetworkFirst } from 'workbox-strategies';
 import { ACTIVITY_CHANNEL, IdleGate } from './idle-gate.ts';
 import { CACHE_LAB, labCacheName } from '#workbench/sandbox/lab-cache.ts';
@@ -129,8 +129,11 @@ function cacheKeyOf({ origin, pathname }: URL, suffix = ''): string | undefined 
   return precache.getCacheKeyForURL(origin + pathname + suffix);
 }
 
-/** Files and embeds bypass the navigation route. Matched against the path and query. */
-const NON_PAGE_URLS = [/^[^?]*\.\w+(?:\?|$)/, /^[^?]*\/embed\//];
+/** Whether a request is for one of the course's pages. Files, and embeds that are not precached, go to the network. */
+function isPageRequest({ request, url }: { readonly request: Request; readonly url: URL }): boolean {
+  if (request.mode !== 'navigate' || /\.\w+$/.test(url.pathname)) return false;
+  return !url.pathname.includes('/embed/') || cacheKeyOf(url) !== undefined;
+}
 
 /** The offline response for an unknown URL. */
 async function notFound(): Promise<Response | undefined> {
@@ -138,16 +141,11 @@ async function notFound(): Promise<Response | undefined> {
   return page && new Response(page.body, { status: 404, headers: page.headers });
 }
 
-registerRoute(
-  new NavigationRoute(
-    async (options) => {
-      const url = new URL(options.request.url);
-      if (cacheKeyOf(url, '/')) return Response.redirect(`${url.pathname}/${url.search}`);
-      return pages.handle(options);
-    },
-    { denylist: NON_PAGE_URLS },
-  ),
-);
+registerRoute(isPageRequest, async (options) => {
+  const { url } = options;
+  if (cacheKeyOf(url, '/')) return Response.redirect(`${url.pathname}/${url.search}`);
+  return pages.handle(options);
+});
 registerRoute(new PrecacheRoute(precache, { ignoreURLParametersMatching: [/./] }));
 registerRoute(
   ({ sameOrigin, url }) => sameOrigin && HASHED.test(url.pathname),
