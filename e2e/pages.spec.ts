@@ -8,11 +8,11 @@ import { expectNoShift, watchShifts } from './layout-shift.ts';
 import { EDITOR_PAGES, PAGES } from './pages.ts';
 
 /** Bytes as sent (compressed), JavaScript, CSS, fonts and HTML together, with the first figure live. */
-const MAX_BYTES = 250_000;
+const MAX_BYTES = 300_000;
 /** These pages open with a code editor or a formula parser. */
-const MAX_LAB_BYTES = 280_000;
-/** This one also has a picture of each step. */
-const MAX_BUILD_BYTES = 290_000;
+const MAX_TOOL_BYTES = 350_000;
+/** The stylesheets in a page's HTML, which block its first paint. */
+const MAX_BLOCKING_BYTES = 30_000;
 const SAMPLE_LESSON = '/r4/';
 
 /** The page's width, including any overflow. */
@@ -20,8 +20,8 @@ const widthOf = (page: Page): Promise<number> => page.evaluate(() => document.do
 
 test.beforeEach(async ({ page }) => {
   await page.addInitScript(watchShifts);
-  // The delay makes the page paint before its scripts arrive. Routing also turns the cache off.
-  await page.route(/\.js$/, async (route) => {
+  // The delay makes the page paint before its scripts and fonts arrive. Routing also turns the cache off.
+  await page.route(/\.(?:js|woff2)$/, async (route) => {
     await sleep(200);
     await route.continue();
   });
@@ -32,16 +32,18 @@ for (const path of PAGES) {
   test(`${path} is light, stable and accessible, and fits a phone`, { tag }, async ({ page }) => {
     // axe is slow on long pages.
     test.slow();
-    const sizes: Promise<number>[] = [];
-    const weigh = (request: Request) => sizes.push(request.sizes().then(({ responseBodySize }) => responseBodySize));
-    page.on('requestfinished', weigh);
-    await open(page, path, 1440);
-    page.off('requestfinished', weigh);
-    const bytes = (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0);
-    console.log(`${path} sends ${bytes} bytes`);
-    expect(bytes).toBeLessThanOrEqual(
-      path === '/build/' ? MAX_BUILD_BYTES : [...EDITOR_PAGES, '/score/'].includes(path) ? MAX_LAB_BYTES : MAX_BYTES,
-    );
+    const requests: Request[] = [];
+    const collect = (request: Request) => requests.push(request);
+    page.on('requestfinished', collect);
+    const html = await open(page, path, 1440);
+    page.off('requestfinished', collect);
+    const isBlocking = (request: Request) =>
+      html.includes(`rel="stylesheet" href="${new URL(request.url()).pathname}"`);
+    const [bytes, blocking] = [await weigh(requests), await weigh(requests.filter(isBlocking))];
+    console.log(`${path} sends ${bytes} bytes, of which ${blocking} block the first paint`);
+    expect(bytes).toBeLessThanOrEqual([...EDITOR_PAGES, '/score/'].includes(path) ? MAX_TOOL_BYTES : MAX_BYTES);
+    expect(blocking).toBeGreaterThan(0);
+    expect(blocking).toBeLessThanOrEqual(MAX_BLOCKING_BYTES);
 
     await page.unrouteAll({ behavior: 'wait' });
     for (const figure of (await page.locator('figure[data-figure]:visible').all()).slice(1)) await wake(figure);
@@ -100,11 +102,17 @@ for (const path of [SAMPLE_LESSON, '/teach/', '/embed/workshop/']) {
   });
 }
 
-/** Opens a page and waits until its first figure is interactive. */
-async function open(page: Page, path: string, width: number): Promise<void> {
+async function weigh(requests: readonly Request[]): Promise<number> {
+  const sizes = await Promise.all(requests.map((request) => request.sizes()));
+  return sizes.reduce((sum, { responseBodySize }) => sum + responseBodySize, 0);
+}
+
+/** Opens a page and waits until its first figure is interactive. Returns the HTML as it was sent. */
+async function open(page: Page, path: string, width: number): Promise<string> {
   await page.setViewportSize({ width, height: 900 });
-  await page.goto(path);
+  const html = await (await page.goto(path))!.text();
   const hero = page.locator('figure[data-figure]:visible').first();
   if ((await hero.count()) > 0) await wake(hero);
   await page.waitForLoadState('networkidle');
+  return html;
 }

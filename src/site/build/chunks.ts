@@ -1,86 +1,109 @@
 import type { Plugin } from 'vite';
 
-/** Matches the scripts under any of these paths. Stylesheets are left out, so that they are split as on the server. */
-const under = (...paths: readonly string[]): RegExp =>
-  new RegExp(`/(?:${paths.join('|')})(?![^?]*\\.css)`.replaceAll('/', String.raw`[\\/]`));
+/**
+ * Stylesheets that pages need together, by the ends of their paths. An Astro component's name stands for its styles.
+ * Each stylesheet blocks the first paint, and HTTP/1.1 fetches only six at a time. The server and the browser must build
+ * a group with the same contents, or a page would link both versions.
+ */
+export const STYLE_GROUPS: Readonly<Record<string, readonly string[]>> = {
+  'base-styles': ['controls', 'key-cards', 'drawing'],
+  'scene-styles': ['cast', 'player'],
+  'lesson-styles': ['lesson', 'beside', 'example', 'predict', 'Deeper', 'Recap', 'Exercise'],
+  'card-styles': ['figure/card', 'dock', 'short-window', 'line'],
+  'script-styles': ['script', 'tour'],
+};
 
-/** Matches the stylesheets with these names, and the styles of the Astro components with them. */
-const stylesheets = (...names: readonly string[]): RegExp =>
-  new RegExp(
-    String.raw`[\\/]src[\\/].*[\\/](?:${names.join('|').replaceAll('/', String.raw`[\\/]`)})(?:\.astro\?.*)?\.css$`,
-  );
+/** Vite's own module for loading chunks, which is not a file. */
+export const PRELOAD_HELPER = 'preload-helper';
+
+const within = (folder: string, ...names: readonly string[]): string[] => names.map((name) => `${folder}/${name}`);
 
 /**
- * Stylesheets that pages need together. Each one blocks the first paint, and HTTP/1.1 fetches only six at a time. The
- * server and the browser must build a group with the same contents, or a page would link both versions.
+ * By default every set of importers gets a chunk of its own, which makes dozens of tiny requests. These groups hold what
+ * nearly every page, island and figure needs anyway. A module joins the first group that lists the start of its path.
  */
-const STYLE_GROUPS = [
-  { name: 'base-styles', test: stylesheets('controls', 'key-cards', 'drawing') },
-  { name: 'scene-styles', test: stylesheets('cast', 'player') },
-  { name: 'lesson-styles', test: stylesheets('lesson', 'beside', 'example', 'predict', 'Deeper', 'Recap', 'Exercise') },
-  { name: 'card-styles', test: stylesheets('figure/card', 'dock', 'short-window', 'line') },
-  { name: 'script-styles', test: stylesheets('script', 'tour') },
-];
+export const SCRIPT_GROUPS: Readonly<Record<string, { readonly paths: string[]; readonly except?: string[] }>> = {
+  site: {
+    paths: [
+      PRELOAD_HELPER,
+      ...within('src/lib', 'base-path', 'link-envelope', 'store', 'time', 'words'),
+      'src/progress/',
+      ...within('src/ui', 'download', 'fetch-code'),
+      ...within('src/course/lesson', 'client/hydrate', 'client/reveal-target', 'code/copy-code'),
+      'src/site/ending/card.ts',
+    ],
+    except: within('src/progress', 'build-steps', 'incidents', 'score-levels'),
+  },
+  react: {
+    paths: [
+      ...within('node_modules', 'react/', 'react-dom/', 'scheduler/'),
+      ...within('src/ui', 'Prose', 'use-page', 'controls/', 'figure/FigureBoundary'),
+    ],
+    except: ['src/ui/controls/ToPlayground'],
+  },
+  basics: {
+    paths: [
+      ...within('node_modules', 'd3-array/', 'd3-time/', 'internmap/'),
+      ...within('src/engine/redis', 'budget.ts', 'numbers/random.ts', 'numbers/score.ts'),
+      ...within('src/engine/redis/protocol', 'bytes.ts', 'cli.ts', 'errors.ts', 'reply.ts'),
+      ...within('src/engine/queue', 'keys.ts', 'scores.ts', 'score-meaning.ts', 'steps/add.ts'),
+      ...within('src/engine/replay', 'domain.ts', 'escape.ts', 'figure-link.ts', 'session-link.ts'),
+      'src/course/figures/shared/data/jobs.ts',
+    ],
+  },
+  replay: { paths: ['src/engine/replay/', 'src/ui/controls/ToPlayground'] },
+  playback: {
+    paths: within(
+      'src/ui/figure',
+      'LiveRegion',
+      'Player',
+      'playback-speed',
+      'summarise-exchanges',
+      'use-kept-focus',
+      'use-playback',
+    ),
+  },
+  drafts: {
+    paths: within('src/workbench', 'drafts/', 'ChangedCode'),
+    except: within('src/workbench/drafts', 'import', 'migrate', 'store'),
+  },
+  drawing: {
+    paths: [
+      ...within('node_modules', 'framer-motion/', 'motion-dom/', 'motion-utils/', 'd3-path/', 'd3-shape/'),
+      ...within('src/ui', 'drawing/', 'use-ticker'),
+    ],
+    // The inspector uses Chip without a stage, and the tools have no cast.
+    except: within('src/ui/drawing', 'Chip', 'cast/', 'scenes/'),
+  },
+  cast: { paths: ['src/ui/drawing/cast/'] },
+  scales: {
+    paths: within('node_modules', 'd3-color/', 'd3-format/', 'd3-interpolate/', 'd3-scale/', 'd3-time-format/'),
+  },
+};
 
-/**
- * Rolldown's `codeSplitting` option for the browser. By default every set of importers gets a chunk of its own, which
- * makes dozens of tiny requests. These groups hold what nearly every page, island and figure needs anyway.
- * A module joins the first group that matches it.
- */
+/** A pattern for any of these paths, with either kind of slash. */
+const anyOf = (paths: readonly string[]): string =>
+  `(?:${paths
+    .join('|')
+    .replaceAll('.', String.raw`\.`)
+    .replaceAll('/', String.raw`[\\/]`)})`;
+
+const styleGroups = Object.entries(STYLE_GROUPS).map(([name, ends]) => ({
+  name,
+  test: new RegExp(String.raw`[\\/]src[\\/].*[\\/]${anyOf(ends)}(?:\.astro\?.*)?\.css$`),
+}));
+
+/** Stylesheets are left out of these, so that they are split as on the server. */
+const scriptGroups = Object.entries(SCRIPT_GROUPS).map(([name, { paths, except }]) => ({
+  name,
+  test: new RegExp(String.raw`[\\/]${except ? `(?!${anyOf(except)})` : ''}${anyOf(paths)}(?![^?]*\.css)`),
+}));
+
+/** Rolldown's `codeSplitting` option for the browser. */
 const CODE_SPLITTING = {
   // An engine's entry point imports much that loads on demand, such as Lua.
   includeDependenciesRecursively: false,
-  groups: [
-    ...STYLE_GROUPS,
-    {
-      name: 'site',
-      test: under(
-        'preload-helper',
-        'src/lib/(?:base-path|link-envelope|store|time|words)',
-        'src/progress/(?!build-steps|incidents|score-levels)',
-        'src/ui/(?:download|fetch-code)',
-        'src/course/lesson/(?:client/(?:hydrate|reveal-target)|code/copy-code)',
-        'src/site/ending/card\\.ts',
-      ),
-    },
-    {
-      name: 'react',
-      test: under(
-        'node_modules/(?:react|react-dom|scheduler)/',
-        'src/ui/(?:Prose|use-page|controls/(?!ToPlayground)|figure/FigureBoundary)',
-      ),
-    },
-    {
-      name: 'basics',
-      test: under(
-        'node_modules/(?:d3-array|d3-time|internmap)/',
-        'src/engine/redis/(?:budget|protocol/(?:bytes|cli|errors|reply)|numbers/(?:random|score))\\.ts',
-        'src/engine/queue/(?:keys|scores|score-meaning|steps/add)\\.ts',
-        'src/engine/replay/(?:domain|escape|figure-link|session-link)\\.ts',
-        'src/course/figures/shared/data/jobs\\.ts',
-      ),
-    },
-    { name: 'replay', test: under('src/engine/replay/', 'src/ui/controls/ToPlayground') },
-    {
-      name: 'playback',
-      test: under('src/ui/figure/(?:LiveRegion|Player|playback-speed|summarise-exchanges|use-kept-focus|use-playback)'),
-    },
-    { name: 'drafts', test: under('src/workbench/(?:drafts/(?!import|migrate|store)|ChangedCode)') },
-    { name: 'drag', test: under('src/ui/drawing/(?:DragInput|Handle|use-drag)') },
-    {
-      name: 'drawing',
-      // The inspector uses Chip without a stage, the tools have no cast, and only some figures need the scales.
-      test: under(
-        'node_modules/(?:framer-motion|motion-dom|motion-utils|d3-path|d3-shape)/',
-        'src/ui/(?:drawing/(?!Chip|cast/|scenes/)|use-ticker)',
-      ),
-    },
-    { name: 'cast', test: under('src/ui/drawing/cast/') },
-    {
-      name: 'scales',
-      test: under('node_modules/d3-(?:color|format|interpolate|scale|time-format)/'),
-    },
-  ],
+  groups: [...styleGroups, ...scriptGroups],
 };
 
 /** A Vite plugin that groups the browser's shared chunks. */
@@ -96,5 +119,5 @@ export const groupChunks: Plugin = {
 export const groupStyles: Plugin = {
   name: 'group-styles',
   applyToEnvironment: ({ name }) => name === 'prerender',
-  outputOptions: (options) => ({ ...options, codeSplitting: { groups: STYLE_GROUPS } }),
+  outputOptions: (options) => ({ ...options, codeSplitting: { groups: styleGroups } }),
 };

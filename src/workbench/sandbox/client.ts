@@ -1,6 +1,6 @@
 import type { ConsoleLine, RunResult, RunSpec } from '#engine/runtime/index.ts';
 import { takeFrame } from './frame.ts';
-import type { Tasks } from './messages.ts';
+import { createMessageValidator, type Tasks } from './messages.ts';
 import { startWatchdog } from './watchdog.ts';
 
 export interface SandboxOptions {
@@ -56,7 +56,7 @@ export class Sandbox {
         const fail = (message: string): void => reject(new Error(message));
         signal?.addEventListener('abort', () => reject(signal.reason), { signal: lifetime.signal });
 
-        const send = ({ createMessageValidator }: typeof import('./messages.ts')): void => {
+        const send = (): void => {
           if (lifetime.signal.aborted) return;
           onConnect?.();
           const recordProgress = startWatchdog(lifetime.signal, fail);

@@ -19,7 +19,7 @@ export class SandboxFrame {
   /** Receives the reason if the worker crashes. */
   readonly failures = this.#failures.port1;
   readonly closed = this.#lifetime.signal;
-  /** Resolves with the code that validates the worker's messages. Rejects if the lab cannot load. */
+  /** Rejects if the lab cannot load. */
   readonly loaded = this.#load();
 
   close(): void {
@@ -30,12 +30,11 @@ export class SandboxFrame {
     this.#element.remove();
   }
 
-  async #load(): Promise<typeof import('./messages.ts')> {
+  async #load(): Promise<void> {
     const [sandbox, script] = await Promise.all([openSandbox(this.#element), fetchWorkerScript(this.closed)]);
     // An opaque origin cannot be named as the target.
     sandbox.postMessage({ script }, '*', [this.#messages.port2, this.#failures.port2]);
     void keepLabOffline();
-    return import('./messages.ts');
   }
 }
 
