@@ -1,4 +1,4 @@
-import { animateValue, mix, type Easing, type MotionValue } from 'framer-motion';
+import { animate, mix, type Easing, type MotionValue } from 'framer-motion';
 import { createContext, use, useLayoutEffect, useRef } from 'react';
 import { useStage } from './stage-context.ts';
 
@@ -69,15 +69,19 @@ export function useTween<Value extends Record<string, number | string>>(tween: T
     if (instant || hasArrived || !canAnimate()) return show(target);
     const { ms = MOVE_MS, delay = 0, ease = 'easeOut', at = mix(start, target), onEnd } = plan?.(start) ?? {};
     show({ ...at(0) });
-    const animation = animateValue({
-      keyframes: [0, 1],
-      duration: ms / speed,
-      delay: delay / speed,
+    let isStopped = false;
+    const animation = animate(0, 1, {
+      duration: ms / speed / 1000,
+      delay: delay / speed / 1000,
       ease,
-      onUpdate: (progress) => show(progress < 1 ? { ...at(progress) } : target),
+      onUpdate(progress) {
+        // Stopping reports one last step, when there may be nothing left to draw on.
+        if (!isStopped) show(progress < 1 ? { ...at(progress) } : target);
+      },
       onComplete: () => onEnd?.(),
     });
     return () => {
+      isStopped = true;
       animation.stop();
       onEnd?.();
     };
