@@ -20,6 +20,7 @@ import { virtualModules } from './src/site/build/virtual-modules.ts';
 import { searchData } from './src/site/search/integration.ts';
 import { compression } from './scripts/build/compress.ts';
 import { licenceNotices } from './scripts/build/licence-notices.ts';
+import { buildStages } from './scripts/build/stages.ts';
 
 /** @param {string} name */
 const override = (name) => `./src/site/overrides/${name}.astro`;
@@ -65,6 +66,7 @@ export default defineConfig({
     processor: satteri({ hastPlugins: hastPlugins(deployment.base) }),
   },
   integrations: [
+    buildStages(),
     navigation(),
     ...sitemapIntegrations(deployment),
     starlight({

@@ -11,6 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { cli } from '../../node_modules/astro/dist/cli/index.js';
 import { readDeployment } from '#site/build/deployment.ts';
 import { endWithNpm, exitWith, needWritable } from '../cli.mjs';
+import { readInputs, recordBuild } from './build-record.ts';
 
 /** Builds are staged here, on the same file system as `dist/`, so that a rename can move them. */
 const STAGING = '.astro';
@@ -37,11 +38,16 @@ async function build(): Promise<void> {
   // Left behind by builds that were killed.
   for (const folder of globSync(`${STAGING}/build-*`)) rmSync(folder, { recursive: true });
   const folder = mkdtempSync(`${STAGING}/build-`);
+  // Astro sets some variables itself.
+  const env = { ...process.env };
+  const inputs = readInputs('.', env);
   await cli([...process.argv, '--outDir', `${folder}/new`]);
   mkdirSync('dist', { recursive: true });
   renameSync('dist', `${folder}/old`);
   renameSync(`${folder}/new`, 'dist');
   rmSync(folder, { recursive: true });
+  // A flag such as `--base` builds a site that `npm start` would not.
+  if (process.argv.length === 3) recordBuild('.', env, inputs);
 }
 
 /** Waits for any other build or check in this folder, then holds the lock until the process exits. */

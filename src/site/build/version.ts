@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { version } from '../../../package.json' with { type: 'json' };
+import manifest from '../../../package.json' with { type: 'json' };
 
 /** The package version, plus the commit when built from a clone. Build time only. */
-export const VERSION = [version, ...commit()].join(', commit ');
+export const VERSION = [manifest.version, ...commit()].join(', commit ');
 
 function commit(): string[] {
   try {
