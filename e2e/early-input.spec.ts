@@ -86,11 +86,14 @@ async function reloadAndPress(page: Page, ...names: string[]): Promise<void> {
 
 const SAVED = RELEASES.find(({ name }) => name === 'f111dcf4')!;
 
-/** The reader's drafts, their saved session and the lessons that they have read. Runs in the page. */
+/** The reader's drafts and sessions, without the times when they were saved, and the lessons they read. Runs in the page. */
 function readSavedWork(): unknown {
   const drafts = Object.entries(localStorage).filter(([key]) => key.includes('draft'));
-  const sessions = Object.entries(sessionStorage).map(([key, text]) => [key, text.slice(text.indexOf('\n') + 1)]);
-  return { ...Object.fromEntries([...drafts, ...sessions]), read: localStorage['progress']?.match(/"read":true/g) };
+  return {
+    drafts: drafts.map((item) => item.join().replace(/"savedAt":\d+/, '')).toSorted(),
+    sessions: ['workshop', 'playground', 'inspected'].map((key) => sessionStorage[key]?.replace(/.*\n(?:\d+ )?/, '')),
+    read: localStorage['progress']?.match(/"read":true/g),
+  };
 }
 
 for (const path of [
@@ -106,18 +109,18 @@ for (const path of [
   '/on-call/',
 ]) {
   test(`keeps the saved work on ${path} when every control is pressed early`, async ({ page }) => {
-    await page.goto('/favicon.svg');
-    const sessions = SAVED.sessionStorage.filter((session) => session.path === path);
-    await page.evaluate(
-      ({ stored, items }) => {
+    await page.goto(path);
+    // A session is only restored after a reload, and the page overwrites it as it closes.
+    await page.addInitScript(
+      ({ stored, sessions }) => {
+        if (window !== top || location.pathname.endsWith('.svg')) return;
         Object.assign(localStorage, stored);
-        for (const { key, path: own, text } of items) sessionStorage.setItem(key, `${location.origin}${own}\n${text}`);
+        for (const { key, text } of sessions) sessionStorage.setItem(key, `${location.href}\n${text}`);
       },
-      { stored: SAVED.localStorage, items: sessions },
+      { stored: SAVED.localStorage, sessions: SAVED.sessionStorage },
     );
+    const release = await openWithoutScripts(page);
     const before = await page.evaluate(readSavedWork);
-
-    const release = await openWithoutScripts(page, path);
     const presses = await page.locator('main :disabled').evaluateAll((controls) => {
       for (const control of controls)
         for (const type of ['pointerdown', 'pointerup'])

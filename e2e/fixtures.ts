@@ -25,7 +25,10 @@ export const test = base.extend<{ faults: void; expectedFaults: RegExp | undefin
       const faults: string[] = [];
       const home = new URL(baseURL!).href;
       const onConsole = (message: ConsoleMessage): void => {
-        if (message.type() === 'error') faults.push(`console: ${message.text()} (${message.location().url})`);
+        const { url } = message.location();
+        // A full Chromium asks for this icon when the tab is cleared on a file that is not a page.
+        if (message.type() === 'error' && !url.endsWith('/favicon.ico'))
+          faults.push(`console: ${message.text()} (${url})`);
       };
       const onError = (thrown: WebError): void => {
         faults.push(`thrown: ${thrown.error().stack || thrown.error()}`);
