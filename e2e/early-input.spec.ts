@@ -91,7 +91,10 @@ function readSavedWork(): unknown {
   const drafts = Object.entries(localStorage).filter(([key]) => key.includes('draft'));
   return {
     drafts: drafts.map((item) => item.join().replace(/"savedAt":\d+/, '')).toSorted(),
-    sessions: ['workshop', 'playground', 'inspected'].map((key) => sessionStorage[key]?.replace(/.*\n(?:\d+ )?/, '')),
+    // The playground moves its session into the URL.
+    sessions: ['workshop', 'playground', 'inspected'].map((key) =>
+      (sessionStorage[key] ?? location.hash.slice(1)).replace(/.*\n(?:\d+ )?/, ''),
+    ),
     read: localStorage['progress']?.match(/"read":true/g),
   };
 }
@@ -131,7 +134,7 @@ for (const path of [
     await page.waitForLoadState('networkidle');
     // Presses are repeated 50 ms apart, and a page saves what is pending as it closes.
     await page.waitForTimeout(1000 + 50 * presses);
-    await page.goto('/favicon.svg');
+    await page.evaluate(() => dispatchEvent(new Event('pagehide')));
     expect(await page.evaluate(readSavedWork)).toEqual(before);
   });
 }
