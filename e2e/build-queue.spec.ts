@@ -119,7 +119,7 @@ test('a reader’s code survives our code, a bad file, a second tab and Stop', a
   await expect(page.getByRole('region', { name: 'Result' })).toContainText('Stopped.');
 
   await open(page, ' '.repeat(500_000));
-  await expect(page.getByText('mine.js was not opened because it is over the limit')).toBeVisible();
+  await expect(page.getByText('mine.js was not opened because it is over the limit')).toBeInViewport();
   await press(page, 'Start from our code');
   await expect(editorOf(page)).toContainText('nextDue');
   await page.reload();
@@ -143,18 +143,46 @@ test('step 6 reports its parts separately, and marks the line where finish() cra
   await expectNoAxeViolations(page);
 });
 
-for (const [step, heading] of [
-  [4, 'Two sets and a hash'],
-  [6, /^Part 3/],
-] as const) {
-  test(`on a laptop, step ${step} has its text and Check on the first screen`, async ({ page }) => {
-    await page.setViewportSize({ width: 1440, height: 900 });
-    await page.goto(`/build/#step-${step}`);
-    await expect(page.getByRole('heading', { name: heading })).toBeInViewport();
-    await expect(page.getByRole('button', { name: 'Check', exact: true })).toBeInViewport();
-    await expect(editorOf(page)).toBeInViewport();
-    await expectNoAxeViolations(page);
-    await page.setViewportSize({ width: 320, height: 640 });
-    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+const checkOf = (page: Page) => page.getByRole('button', { name: 'Check', exact: true });
+
+test('on a small laptop, every step has its task, its code and Check on the first screen', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto('/build/');
+  for (const step of ['Run later', 'Two workers', 'Sleep', 'Priority', 'FIFO', 'Crashes']) {
+    await press(page, step);
+    await expect(page.getByText('Exact rules'), step).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('region', { name: 'Your queue' }), step).toBeInViewport({ ratio: 1 });
+    await expect(checkOf(page), step).toBeInViewport({ ratio: 1 });
+  }
+  await expect(page.getByText('Press Ctrl+Enter to check')).toBeInViewport();
+  await page.getByText('Part 2: Protect').click();
+  await page.getByText('Exact rules').click();
+  await expectNoAxeViolations(page);
+
+  await checkOf(page).click();
+  await expect(page.getByRole('blockquote')).toBeInViewport({ ratio: 0.99, timeout: 30_000 });
+  await expect(editorOf(page).getByText('return null')).toBeInViewport();
+  await expect(checkOf(page)).toBeInViewport({ ratio: 1 });
+  await page.setViewportSize({ width: 320, height: 640 });
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
+
+  test('Check stays beside the editor, and a failure quotes one of the exact rules', async ({ page }) => {
+    const rule = 'A due job must wait in Redis until a worker asks for it';
+    const listed = page.getByRole('listitem').filter({ hasText: rule });
+    await page.goto('/build/');
+    await expect(listed).toBeHidden();
+    await page.getByText('Exact rules').tap();
+    await expect(listed).toBeVisible();
+
+    await editorOf(page).getByText('Store the job').tap();
+    await expect(checkOf(page)).toBeInViewport({ ratio: 1 });
+    await checkOf(page).tap();
+    await expect(page.getByRole('blockquote')).toContainText(rule, { timeout: 30_000 });
+    await expect(page.getByRole('blockquote')).toBeInViewport();
+    await expect(checkOf(page)).toBeInViewport({ ratio: 1 });
   });
-}
+});

@@ -11,5 +11,6 @@ export {
   type Replay,
   type Report,
 } from './queue/report.ts';
+export { RULES, rulesOfStep } from './queue/rules.ts';
 export { nameOfStep, STEP_COUNT, STEP_NAMES, type StepName } from './queue/steps.ts';
 export type { Row, Trace } from './trace/trace.ts';

@@ -9,6 +9,7 @@ import { useDraft } from '#workbench/drafts/use-draft.ts';
 import { askSandbox } from '#workbench/sandbox/client.ts';
 import type { LineMark } from '#workbench/editor/code-view.ts';
 import { useRun, type Task as SandboxTask } from '#workbench/sandbox/use-run.ts';
+import { CheckBar } from './CheckBar.tsx';
 import { CodePanel } from './CodePanel.tsx';
 import { Ending } from './ending/Ending.tsx';
 import { Onward } from './Onward.tsx';
@@ -79,13 +80,15 @@ export function BuildQueue({ stills, children }: BuildQueueProps): ReactNode {
     );
   return (
     <div className="build not-content" data-steps-passed={isStale ? undefined : countStepsPassed(run)}>
-      <StepList current={current} passed={passed} onSelect={select} />
-      <div className="build-onward">
-        <Onward
-          after={Math.min(current, STEPS.length)}
-          label={current === ENDING || passed.includes(current) ? 'Continue with' : 'Skip to'}
-          onSelect={goTo}
-        />
+      <div className="build-nav">
+        <StepList current={current} passed={passed} onSelect={select} />
+        <div className="build-onward">
+          <Onward
+            after={Math.min(current, STEPS.length)}
+            label={current === ENDING || passed.includes(current) ? 'Continue with' : 'Skip to'}
+            onSelect={goTo}
+          />
+        </div>
       </div>
       {current !== ENDING && (
         <div className="build-workspace">
@@ -99,46 +102,24 @@ export function BuildQueue({ stills, children }: BuildQueueProps): ReactNode {
             onCheck={() => void check('step')}
             onEditorFocus={run.prepare}
             setOpening={setOpening}
-          />
+          >
+            <CheckBar run={run} hasPassed={hasPassed} disabled={isOpening} onCheck={(which) => void check(which)} />
+          </CodePanel>
           <div className="build-result">
             <Verdict
               run={isForThisStep ? run : { ...run, ...NO_RUN }}
               isStale={isStale}
               onMark={setPlayhead}
               onNext={goTo}
-              scene={scene}
             >
-              <Button
-                main={!hasPassed}
-                disabled={isOpening}
-                aria-keyshortcuts="Control+Enter Meta+Enter"
-                onFocus={run.prepare}
-                onPointerEnter={run.prepare}
-                onClick={() => void check('step')}
-              >
-                Check
-              </Button>
-              <Button
-                disabled={isOpening}
-                onFocus={run.prepare}
-                onPointerEnter={run.prepare}
-                onClick={() => void check('all')}
-              >
-                Check all steps
-              </Button>
-              <Button disabled={run.state !== 'running'} onClick={run.stop}>
-                Stop
-              </Button>
+              {scene}
             </Verdict>
             <Help
               key={current}
               task={STEPS[current - 1]!}
               before={fileBefore(current).source}
               action={
-                <Button
-                  data-early-press={draft.drafts.length === 0 || undefined}
-                  onClick={() => store.add(`Our solution to step ${current}`, fileBefore(current + 1))}
-                >
+                <Button onClick={() => store.add(`Our solution to step ${current}`, fileBefore(current + 1))}>
                   Open this solution
                 </Button>
               }

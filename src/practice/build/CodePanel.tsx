@@ -16,10 +16,20 @@ interface CodePanelProps {
   readonly onEditorFocus: () => void;
   /** Called with true while a file is being read. */
   readonly setOpening: (isOpening: boolean) => void;
+  /** Shown directly under the editor. */
+  readonly children: ReactNode;
 }
 
 /** The reader's file and its earlier versions. */
-export function CodePanel({ step, draft, mark, onCheck, onEditorFocus, setOpening }: CodePanelProps): ReactNode {
+export function CodePanel({
+  step,
+  draft,
+  mark,
+  onCheck,
+  onEditorFocus,
+  setOpening,
+  children,
+}: CodePanelProps): ReactNode {
   const { file, store } = draft;
 
   async function openFile(chosen: readonly File[]): Promise<void> {
@@ -47,14 +57,12 @@ export function CodePanel({ step, draft, mark, onCheck, onEditorFocus, setOpenin
         <div className="build-file-bar">
           <b translate="no">{file.name}</b>
           <OpenFile onOpen={(chosen) => void openFile(chosen)} />
-          <Button
-            data-early-press={draft.drafts.length === 0 || undefined}
-            onClick={() => store.add(`Our code for step ${step}`, fileBefore(step))}
-          >
-            Start from our code
-          </Button>
+          <Button onClick={() => store.add(`Our code for step ${step}`, fileBefore(step))}>Start from our code</Button>
         </div>
-        <Editor file={file} mark={mark} isSaved={draft.isSaved} onChange={store.edit} onFocus={onEditorFocus} />
+        <div>
+          <Editor file={file} mark={mark} isSaved={draft.isSaved} onChange={store.edit} onFocus={onEditorFocus} />
+          {children}
+        </div>
       </section>
       <DraftStatus {...draft} />
     </div>

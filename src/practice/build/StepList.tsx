@@ -11,7 +11,7 @@ interface StepListProps {
 
 export function StepList({ current, passed, onSelect }: StepListProps): ReactNode {
   return (
-    <nav className="build-steps" aria-label="Steps" data-early-press>
+    <nav className="build-steps" aria-label="Steps">
       <ol>
         {[...STEPS.map(({ label }) => label), 'Wrap-up'].map((label, index) => {
           const step = index + 1;
@@ -19,6 +19,7 @@ export function StepList({ current, passed, onSelect }: StepListProps): ReactNod
           return (
             <li key={label} id={anchorOf(step)}>
               <Button
+                data-early-press
                 aria-current={step === current ? 'step' : undefined}
                 data-passed={isPassed || undefined}
                 onClick={() => onSelect(step)}

@@ -1,14 +1,16 @@
-import { Fragment, type ReactNode, type Ref } from 'react';
+import { type ReactNode, type Ref } from 'react';
 import { withBase } from '#lib/base-path.ts';
+import { rulesOfStep } from '#engine/checker/index.ts';
+import { ExactRules } from '#practice/exercises/Rules.tsx';
 import { Prose } from '#ui/Prose.tsx';
 import { TwoSets } from './steps/priority/TwoSets.tsx';
 import type { Block, Step } from './steps/step.ts';
 
 export function Task({ step, ref }: { readonly step: Step; readonly ref: Ref<HTMLHeadingElement> }): ReactNode {
-  const { title, task, sections } = step;
+  const { name, title, task, sections = [] } = step;
   const lesson = step.coreLesson ?? step.lesson;
   return (
-    <div className="build-task">
+    <div key={name} className="build-task">
       <header>
         <h2 ref={ref} tabIndex={-1}>
           {title}
@@ -16,30 +18,15 @@ export function Task({ step, ref }: { readonly step: Step; readonly ref: Ref<HTM
         <a href={withBase(lesson.url)}>Lesson: {lesson.title}</a>
       </header>
       <Blocks blocks={task} />
-      {sections && <Sections sections={sections} />}
-    </div>
-  );
-}
-
-function Sections({ sections }: Required<Pick<Step, 'sections'>>): ReactNode {
-  return (
-    <div className="build-sections">
-      {sections.map(({ title, blocks, background }) => (
-        <Fragment key={title}>
-          <section>
-            <h3>
-              <Prose text={title} />
-            </h3>
-            <Blocks blocks={blocks} />
-          </section>
-          {background && (
-            <details>
-              <summary>{background.title}</summary>
-              <Blocks blocks={background.blocks} />
-            </details>
-          )}
-        </Fragment>
+      {sections.map((section) => (
+        <details key={section.title}>
+          <summary>
+            <Prose text={section.title} />
+          </summary>
+          <Blocks blocks={section.blocks} />
+        </details>
       ))}
+      <ExactRules rules={rulesOfStep(name)} />
     </div>
   );
 }

@@ -2,7 +2,8 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { Button } from '#ui/controls/buttons.tsx';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { Prose } from '#ui/Prose.tsx';
-import type { CheckRequest, Report } from '#engine/checker/index.ts';
+import { RULES, type CheckRequest, type Report } from '#engine/checker/index.ts';
+import { BrokenRules } from '#practice/exercises/Rules.tsx';
 import type { LineMark } from '#workbench/editor/code-view.ts';
 import { loadStyles } from '#workbench/load-styles.ts';
 import type { Run } from '#workbench/sandbox/use-run.ts';
@@ -23,8 +24,6 @@ interface VerdictProps {
   readonly onMark: (mark: LineMark | undefined) => void;
   readonly onNext: (step: number) => void;
   /** The reader's queue at work. A failure's diagram comes before it, because that is the explanation. */
-  readonly scene?: ReactNode;
-  /** The buttons that start and stop a check. */
   readonly children: ReactNode;
 }
 
@@ -36,7 +35,7 @@ export async function loadPlayer(): Promise<PlayerCode> {
 }
 
 /** The outcome of a check. The code that draws a run is fetched on demand. */
-export function Verdict({ run, isStale, onMark, onNext, scene, children }: VerdictProps): ReactNode {
+export function Verdict({ run, isStale, onMark, onNext, children }: VerdictProps): ReactNode {
   const { state, input, result } = run;
   const status = useRef<HTMLDivElement>(null);
   const [player, setPlayer] = useState<PlayerCode>();
@@ -45,18 +44,15 @@ export function Verdict({ run, isStale, onMark, onNext, scene, children }: Verdi
   useEffect(() => {
     if (run.hasConnected) void fetchCode(status.current, loadPlayer, setPlayer);
   }, [run.hasConnected]);
-  // On a phone the result is below the editor, where nobody would notice it.
+  // The result may be off screen, below the editor or a long task.
   useEffect(() => {
-    if (state === 'done' || state === 'error') status.current?.scrollIntoView({ block: 'nearest' });
+    if (state !== 'idle') status.current?.scrollIntoView({ block: 'nearest' });
   }, [state]);
 
   const isWatchingFix = result !== undefined && watched === result;
   const trace = isWatchingFix ? result.fixed : result?.failure?.trace;
   return (
     <section className="build-card" aria-label="Result">
-      <div className="build-actions" data-early-press>
-        {children}
-      </div>
       <div ref={status} className="build-status" role="status">
         <Status run={run} />
         {hasStarted && isStale && state !== 'running' && <p>Your code has changed since this check. Check it again.</p>}
@@ -81,7 +77,7 @@ export function Verdict({ run, isStale, onMark, onNext, scene, children }: Verdi
           onMark={onMark}
         />
       )}
-      {scene}
+      {children}
       {result && <CheckList checks={result.checks} />}
     </section>
   );
@@ -93,7 +89,7 @@ function Status({ run: { state, input, progress, errors, result } }: { readonly 
   if (!result) return <p>{input ? 'Stopped.' : 'Press Check, and we will try to break your queue.'}</p>;
   const { failure, stepsPassed, checks } = result;
   if (failure) {
-    const { step, message, explanation, mark, trace, replay } = failure;
+    const { step, message, explanation, rules = [], mark, trace, replay } = failure;
     const part = checks.at(-1)?.part;
     const place = part
       ? `Step ${step}, part ${part} of 3`
@@ -111,6 +107,7 @@ function Status({ run: { state, input, progress, errors, result } }: { readonly 
           <Prose text={replay ? `${place}. Test case: ${replay.scenario}.` : `${place}.`} />
           {mark && !trace && ` See line ${mark.line}.`}
         </p>
+        <BrokenRules rules={rules.map((name) => RULES[name])} />
       </>
     );
   }

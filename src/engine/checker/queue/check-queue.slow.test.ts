@@ -266,7 +266,7 @@ test.each([
     'reclaims leases only after it has popped a job',
     patch(solution(6), ['promote(active)', ''], ['  return id\n', '  promote(active) return id\n']),
     6,
-    /a returned job keeps its priority/,
+    /The lease on .* had run out/,
   ],
   [
     'lets a worker see half of an add()',

@@ -100,7 +100,7 @@ async function runCheck(
     }
     const { error, order } = failed;
     if (!(error instanceof Failure)) throw error;
-    const { jobs = [], explanation } = error.details;
+    const { jobs = [], explanation, rules = [] } = error.details;
     const { trace, failure } = await recordScenario(file, scenario, {
       order,
       jobs,
@@ -108,8 +108,9 @@ async function runCheck(
       onProgress,
     });
     // Code that keeps state in a built-in object may not fail in the same way twice.
-    if (!failure) return { message: error.message, explanation };
-    return { ...failure, trace, replay: { check: check.title, scenario: title, order: [...order], jobs: [...jobs] } };
+    if (!failure) return { message: error.message, explanation, rules: [...rules] };
+    const replay = { check: check.title, scenario: title, order: [...order], jobs: [...jobs] };
+    return { ...failure, rules: [...rules], trace, replay };
   }
   return undefined;
 }

@@ -1,11 +1,12 @@
-/** What each step of "Build a queue" demands. The page's tasks must state everything that is tested here. */
+/** What each step of "Build a queue" demands. `rules.ts` must state everything that is tested here. */
 import { DAY, HOUR } from '#lib/time.ts';
 import { Failure } from '../failure.ts';
-import { acrossIdleGap, CRASHES, crashRepeatedly } from './endurance.ts';
+import { acrossIdleGap, crashRepeatedly } from './endurance.ts';
 import { byArrival, byDueTime, byPriority, LEASE, TOLERANCE, type JobOptions } from './ledger.ts';
-import { IDLE_DAYS, PRODUCER, SECOND_PRODUCER, WORKER_A, WORKER_B } from './queue-driver.ts';
+import { PRODUCER, SECOND_PRODUCER, WORKER_A, WORKER_B } from './queue-driver.ts';
 import type { NewJob, QueueDriver, RaceOptions, Scenario } from './queue-driver.ts';
 import type { CheckResult, Replay } from './report.ts';
+import { CRASHES, IDLE_DAYS } from './rules.ts';
 import type { StepName } from './steps.ts';
 import { burst, manyArrivals, mixedJobs } from './workloads.ts';
 
@@ -185,7 +186,9 @@ const skipsUrgentJobs =
     await queue.add('report', { delay: 1000, priority: 5 });
     await queue.add('backup', { priority: 100 });
     await queue.wait(2000);
+    queue.ruleUnderTest = 'notDue';
     await queue.drain();
+    queue.ruleUnderTest = undefined;
     await queue.wait(18_500);
     await queue.drain();
   };

@@ -3,10 +3,8 @@ import { HOUR } from '#lib/time.ts';
 import { code, ordinal } from '#lib/words.ts';
 import { Failure } from '../failure.ts';
 import type { OrderRule } from './ledger.ts';
-import { IDLE_DAYS, WORKER_A, type NewJob, type QueueDriver, type Scenario } from './queue-driver.ts';
-
-/** Enough to exceed a limit of 100 attempts, however they are counted. */
-export const CRASHES = 110;
+import { WORKER_A, type NewJob, type QueueDriver, type Scenario } from './queue-driver.ts';
+import { CRASHES, IDLE_DAYS } from './rules.ts';
 
 interface IdleGap {
   readonly rules: readonly OrderRule[];

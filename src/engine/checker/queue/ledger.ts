@@ -2,7 +2,8 @@ import { formatDuration } from '#lib/time.ts';
 import { code } from '#lib/words.ts';
 import type { Call } from '../actor.ts';
 import { describeValue } from '../describe-error.ts';
-import { Failure } from '../failure.ts';
+import { Failure, type FailureDetails } from '../failure.ts';
+import type { RuleName } from './rules.ts';
 
 export interface JobOptions {
   /** In ms. */
@@ -26,11 +27,15 @@ export interface Job {
   /** Whether a lease on it has run out. */
   hasReturned?: boolean;
   taken?: { readonly by: string; readonly from: number };
-  isFinished?: boolean;
+  /** By `take` if the reader's file has no `finish()` yet. */
+  finishedBy?: 'take' | 'finish';
 }
 
-/** Explains why `waiting` should have been taken before `taken`, or returns undefined if either may go first. */
-export type OrderRule = (waiting: Job, taken: Job, now: number) => string | undefined;
+export interface OrderRule {
+  readonly name: RuleName;
+  /** Explains why `waiting` should have been taken before `taken`, or returns undefined if either may go first. */
+  readonly explain: (waiting: Job, taken: Job, now: number) => string | undefined;
+}
 
 export const LEASE = 30_000;
 /** How far a lease may be off, and how long a due job may be withheld, in ms. */
@@ -39,20 +44,29 @@ export const TOLERANCE = 1000;
 /** Two takes this close together are described as a duplicate, and not as a lease that is too short. */
 const SAME_MOMENT = 10_000;
 
-export const byDueTime: OrderRule = (waiting, taken) =>
-  waiting.delay > 0 && taken.delay > 0 && waiting.priority === taken.priority && waiting.dueBy < taken.dueFrom
-    ? `was due ${formatDuration(taken.dueFrom - waiting.dueBy)} earlier`
-    : undefined;
+export const byDueTime: OrderRule = {
+  name: 'dueOrder',
+  explain: (waiting, taken) =>
+    waiting.delay > 0 && taken.delay > 0 && waiting.priority === taken.priority && waiting.dueBy < taken.dueFrom
+      ? `was due ${formatDuration(taken.dueFrom - waiting.dueBy)} earlier`
+      : undefined,
+};
 
-export const byPriority: OrderRule = (waiting, taken, now) =>
-  waiting.priority < taken.priority && waiting.dueBy < now
-    ? `is more urgent (priority ${waiting.priority} against ${taken.priority})`
-    : undefined;
+export const byPriority: OrderRule = {
+  name: 'priority',
+  explain: (waiting, taken, now) =>
+    waiting.priority < taken.priority && waiting.dueBy < now
+      ? `is more urgent (priority ${waiting.priority} against ${taken.priority})`
+      : undefined,
+};
 
-export const byArrival: OrderRule = (waiting, taken) =>
-  waiting.delay === 0 && taken.delay === 0 && waiting.priority === taken.priority && waiting.addedBy < taken.addedFrom
-    ? 'was added first'
-    : undefined;
+export const byArrival: OrderRule = {
+  name: 'arrival',
+  explain: (waiting, taken) =>
+    waiting.delay === 0 && taken.delay === 0 && waiting.priority === taken.priority && waiting.addedBy < taken.addedFrom
+      ? 'was added first'
+      : undefined,
+};
 
 /** A model of the queue's contract. It tracks the jobs of one trial and judges everything that `take()` returns. */
 export class Ledger {
@@ -90,14 +104,14 @@ export class Ledger {
     if (this.#unconfirmed.delete(job)) this.unfinished.add(job);
   }
 
-  finish(job: Job): void {
-    job.isFinished = true;
+  finish(job: Job, by: 'take' | 'finish'): void {
+    job.finishedBy = by;
     this.unfinished.delete(job);
   }
 
   /** Lets each finished job come back once, because a queue may lease its jobs before a step asks for `finish()`. */
   excuseFinished(): void {
-    for (const job of this.#jobs.values()) if (job.isFinished) this.#excused.add(job);
+    for (const job of this.#jobs.values()) if (job.finishedBy) this.#excused.add(job);
   }
 
   /** Records a crash inside `finish()`, after which the job may be gone or come back. */
@@ -125,16 +139,24 @@ export class Ledger {
     const job = this.#find(value);
     if (this.#excused.delete(job)) return job;
     const { id, taken, dueFrom } = job;
-    const details = { jobs: [id] };
+    const breaks = (rule: RuleName): FailureDetails => ({ jobs: [id], rules: [rule] });
     if (now < dueFrom)
-      throw new Failure(`${code(id)} was taken ${formatDuration(dueFrom - now)} before it was due.`, details);
+      throw new Failure(
+        `${code(id)} was taken ${formatDuration(dueFrom - now)} before it was due.`,
+        breaks('neverEarly'),
+      );
     if (taken && taken.by !== actor.name && now - taken.from < SAME_MOMENT)
-      throw new Failure(`Both workers got ${code(id)}.`, details);
-    if (taken && now - taken.from < SAME_MOMENT) throw new Failure(`${actor.name} got ${code(id)} twice.`, details);
-    if (job.isFinished) throw new Failure(`${code(id)} came back although it was finished.`, details);
+      throw new Failure(`Both workers got ${code(id)}.`, breaks('oneWorker'));
+    if (taken && now - taken.from < SAME_MOMENT)
+      throw new Failure(`${actor.name} got ${code(id)} twice.`, breaks('once'));
+    if (job.finishedBy)
+      throw new Failure(
+        `${code(id)} came back although it was finished.`,
+        breaks(job.finishedBy === 'take' ? 'once' : 'finished'),
+      );
     if (taken && now - taken.from < LEASE - TOLERANCE)
       throw new Failure(`${code(id)} came back after only ${formatDuration(now - taken.from)}.`, {
-        ...details,
+        ...breaks('lease'),
         explanation: `${taken.by} had ${LEASE / 1000} s to finish it.`,
       });
     if (job.overtaken) throw job.overtaken;
@@ -150,22 +172,22 @@ export class Ledger {
     const problem = typeof value === 'string' ? ', which is not the id of any job' : ' instead of an id or `null`';
     const similar = this.waiting.find(({ id }) => id.includes(String(value)) || String(value).includes(id));
     throw new Failure(`\`take()\` returned ${code(describeValue(value))}${problem}.`, {
-      explanation: similar
-        ? `It must return exactly the string that was passed to \`add()\`, such as ${code(describeValue(similar.id))}.`
-        : 'It must return the string that was passed to `add()`, or `null` if no job is due.',
+      explanation: similar && `The id that was passed to \`add()\` is ${code(describeValue(similar.id))}.`,
+      rules: ['ids'],
       jobs: (similar ? [similar] : this.waiting.slice(0, 1)).map(({ id }) => id),
     });
   }
 
   #checkOrder(job: Job, now: number): void {
     for (const waiting of [...this.waiting, ...this.#unconfirmed]) {
-      const reason = this.rules.map((rule) => rule(waiting, job, now)).find(Boolean);
-      if (!reason) continue;
+      const rule = this.rules.find(({ explain }) => explain(waiting, job, now));
+      if (!rule) continue;
+      const reason = rule.explain(waiting, job, now);
       const returned = [waiting, job].find(({ hasReturned }) => hasReturned);
       const failure = new Failure(`${code(job.id)} was taken before ${code(waiting.id)}, which ${reason}.`, {
         jobs: [waiting.id, job.id],
-        explanation:
-          returned && `The lease on ${code(returned.id)} had run out, and a returned job keeps its priority.`,
+        explanation: returned && `The lease on ${code(returned.id)} had run out.`,
+        rules: [returned && rule === byPriority ? 'keepsPriority' : rule.name],
       });
       if (!this.#unconfirmed.has(waiting)) throw failure;
       waiting.overtaken ??= failure;

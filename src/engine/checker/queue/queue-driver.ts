@@ -2,10 +2,11 @@ import { DAY, formatDuration } from '#lib/time.ts';
 import { code } from '#lib/words.ts';
 import type { Actor } from '../actor.ts';
 import { describeValue } from '../describe-error.ts';
-import { Failure } from '../failure.ts';
+import { Failure, type FailureDetails } from '../failure.ts';
 import { overtake, race, type Chooser } from '../race.ts';
 import { START_TIME, type Trial } from '../trial.ts';
 import { LEASE, Ledger, TOLERANCE, type Job, type JobOptions } from './ledger.ts';
+import { IDLE_DAYS, type RuleName } from './rules.ts';
 
 /** Runs on an empty queue. It may contain one race, and is then repeated for every order. */
 export type Scenario = (queue: QueueDriver) => Promise<void>;
@@ -30,9 +31,6 @@ export const SECOND_PRODUCER = 'Producer 2';
 export const WORKER_A = 'Worker A';
 export const WORKER_B = 'Worker B';
 
-/** The length of an idle gap, which outlasts a TTL of a year. */
-export const IDLE_DAYS = 400;
-
 /** When a worker asks again for a job that it should have got, in ms after the first time. */
 const RETRIES = [0, 1, TOLERANCE / 2, TOLERANCE];
 
@@ -42,6 +40,8 @@ const RETRIES = [0, 1, TOLERANCE / 2, TOLERANCE];
 export class QueueDriver {
   readonly trial: Trial;
   readonly ledger = new Ledger();
+  /** The rule that covers what the queue has just been put through. Any later failure breaks this one too. */
+  ruleUnderTest: RuleName | undefined;
   readonly #choose: Chooser;
 
   constructor(trial: Trial, choose: Chooser) {
@@ -65,7 +65,9 @@ export class QueueDriver {
     const actor = await trial.start(PRODUCER);
     const job = this.#startAdd(actor, newJob);
     await race(trial, this.#choose, { victim: actor.call });
-    if (!ledger.unfinished.has(job)) ledger.end(job, trial.now);
+    if (ledger.unfinished.has(job)) return job;
+    ledger.end(job, trial.now);
+    this.ruleUnderTest = 'crashInWrite';
     return job;
   }
 
@@ -73,6 +75,7 @@ export class QueueDriver {
   async raceAdd(newJob: NewJob, rival?: NewJob, { keeps = false } = {}): Promise<void> {
     const producer = await this.trial.start(PRODUCER);
     const other = await this.trial.start(rival ? SECOND_PRODUCER : WORKER_A);
+    this.ruleUnderTest = 'overlap';
     this.#startAdd(producer, newJob);
     if (rival) this.#startAdd(other, rival);
     else this.#startTake(other, keeps);
@@ -95,6 +98,7 @@ export class QueueDriver {
   /** Ends every process, and leaves Redis alone for {@link IDLE_DAYS} days. */
   async idle(): Promise<void> {
     for (const name of [PRODUCER, SECOND_PRODUCER, WORKER_A, WORKER_B]) this.trial.stop(name, 'exits');
+    this.ruleUnderTest = 'idle';
     await this.wait(IDLE_DAYS * DAY);
     this.ledger.expireLeases();
   }
@@ -124,13 +128,16 @@ export class QueueDriver {
     const actor = await this.trial.start(job.taken!.by);
     this.#startFinish(actor, job);
     await race(this.trial, this.#choose, { victim: actor.call });
-    if (!job.isFinished) this.ledger.abandon(job);
+    if (job.finishedBy) return;
+    this.ledger.abandon(job);
+    this.ruleUnderTest = 'crashInWrite';
   }
 
   /** Finishes a job while a second worker takes another and crashes. */
   async raceFinish(job: Job): Promise<void> {
     const worker = await this.trial.start(job.taken!.by);
     const other = await this.trial.start(WORKER_B);
+    this.ruleUnderTest = 'overlap';
     this.#startFinish(worker, job);
     this.#startTake(other, true);
     await race(this.trial, this.#choose);
@@ -151,6 +158,7 @@ export class QueueDriver {
     }
     throw new Failure(`${code(due!.id)} was due, but no worker got it.`, {
       jobs: [due!.id],
+      rules: [due!.hasReturned ? 'lease' : 'delivery'],
       deadline: askedAt + TOLERANCE,
     });
   }
@@ -192,6 +200,7 @@ export class QueueDriver {
     }
     if (pauses) await overtake(this.trial, this.#choose, first, last);
     else await race(this.trial, this.#choose, { victim: mayCrash ? first.call : undefined, mayTick: isStaggered });
+    if (!this.trial.actors.includes(first)) this.ruleUnderTest = 'crashInTake';
   }
 
   /**
@@ -215,12 +224,13 @@ export class QueueDriver {
         if (trial.now > Math.max(askedAt, deadline) + TOLERANCE)
           throw new Failure(`${code(job.id)} took ${formatDuration(trial.now - since)} to come back.`, {
             jobs: [job.id],
+            rules: ['lease'],
           });
       }
       if (missing.size === 0) return;
     }
     const { id } = [...missing][0]!;
-    throw new Failure(`${code(id)} did not come back after the crash.`, { jobs: [id], deadline });
+    throw new Failure(`${code(id)} did not come back after the crash.`, { jobs: [id], rules: ['lease'], deadline });
   }
 
   /** Waits for any lease to run out, and expects no finished job to come back. */
@@ -253,8 +263,9 @@ export class QueueDriver {
   }
 
   #startFinish(actor: Actor, job: Job): void {
-    if (actor.hasExport('finish')) this.trial.invoke(actor, 'finish', [job.id], () => this.ledger.finish(job));
-    else this.ledger.finish(job);
+    if (actor.hasExport('finish'))
+      this.trial.invoke(actor, 'finish', [job.id], () => this.ledger.finish(job, 'finish'));
+    else this.ledger.finish(job, 'take');
   }
 }
 
@@ -262,12 +273,16 @@ function judgeNextDue(value: unknown, job: Job | undefined): void {
   const returned = `\`nextDue()\` returned ${code(describeValue(value))}`;
   if (!job) {
     if (value === null) return;
-    throw new Failure(`${returned} instead of \`null\` for an empty queue.`);
+    throw new Failure(`${returned} instead of \`null\` for an empty queue.`, { rules: ['emptyQueue'] });
   }
   const expected = START_TIME + job.dueFrom;
   // A fraction of a millisecond may be a tie-breaker, or come from Redis's clock.
   if (typeof value === 'number' && value > expected - 1 && value <= START_TIME + job.dueBy + 1) return;
-  const details = { jobs: [job.id], explanation: `The earliest job is ${code(job.id)}, which is due at ${expected}.` };
+  const details: FailureDetails = {
+    jobs: [job.id],
+    rules: ['nextDue'],
+    explanation: `The earliest job is ${code(job.id)}, which is due at ${expected}.`,
+  };
   if (typeof value === 'string')
     throw new Failure(`${returned}, which is a string instead of a number.`, {
       ...details,

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import type { ProgramFile } from '#engine/runtime/index.ts';
 import { traceSchema } from '../trace/trace.ts';
+import { RULES, type RuleName } from './rules.ts';
 import { STEP_COUNT } from './steps.ts';
 
 const text = v.pipe(v.string(), v.maxLength(2000));
@@ -26,6 +27,7 @@ const failure = v.object({
   step,
   message: text,
   explanation: v.optional(text),
+  rules: v.optional(listOf(v.picklist(Object.keys(RULES) as RuleName[]))),
   /** The 1-based line most likely at fault, and a few words to show on it. */
   mark: v.optional(v.object({ line: v.pipe(v.number(), v.safeInteger()), text })),
   trace: v.optional(traceSchema),

@@ -15,9 +15,16 @@ const RECORDED_CALLS = 40;
 
 /** Runs a scenario once on a new trial, which it closes. @throws {Failure} */
 export async function runScenario(trial: Trial, scenario: Scenario, choose: Chooser): Promise<void> {
+  const queue = new QueueDriver(trial, choose);
   try {
-    await scenario(new QueueDriver(trial, choose));
+    await scenario(queue);
     await trial.checkForErrors();
+  } catch (error) {
+    if (!(error instanceof Failure) || !queue.ruleUnderTest) throw error;
+    const { rules = [], ...details } = error.details;
+    // A finished job returns because of `finish()`, whatever the scenario was testing.
+    if (rules.includes('finished')) throw error;
+    throw new Failure(error.message, { ...details, rules: [...rules, queue.ruleUnderTest] });
   } finally {
     await trial.close();
   }

@@ -84,6 +84,7 @@ export const manyArrivals: Scenario = async (queue) => {
   await queue.add('routine', { priority: 2 });
   await queue.add('urgent0', { priority: 1 });
   queue.trial.isHurried = true;
+  queue.ruleUnderTest = 'overflow';
   let count = 0;
   const runUntil = async (total: number): Promise<number> => {
     while (count < total) {

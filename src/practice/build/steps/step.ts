@@ -6,8 +6,6 @@ export type Block = string | { readonly code: string } | { readonly picture: 'tw
 interface Section {
   readonly title: string;
   readonly blocks: readonly Block[];
-  /** Reference material that no lesson teaches, closed until the reader asks for it. */
-  readonly background?: Omit<Section, 'background'>;
 }
 
 interface Lesson {
@@ -15,16 +13,16 @@ interface Lesson {
   readonly url: string;
 }
 
-/** The text of one step. `STEP_CHECKS` in the queue checker has its checks, under the same name. */
+/** The text of one step. The queue checker has its checks and its exact rules, under the same name. */
 export interface Step {
   readonly name: StepName;
   /** A word or two for the list of steps. */
   readonly label: string;
   readonly title: string;
-  /** Together with the sections, states everything that the step's checks demand. */
+  /** Two or three plain sentences, and the signature of any new function. */
   readonly task: readonly Block[];
-  /** The rest of a long text. If the step's checks come in parts, there is a section for each part. */
-  readonly sections?: readonly [Section, Section, Section];
+  /** The ideas and commands that it needs, each closed at first. A step that comes in parts has one for each part. */
+  readonly sections?: readonly Section[];
   /** Whether its checks crash a process in the middle of a call. */
   readonly hasCrashes?: boolean;
   /** The lesson whose ending leads to this step. */

@@ -1,8 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { checkQueue } from '#engine/checker/queue/check-queue.ts';
-import { CRASHES } from '#engine/checker/queue/endurance.ts';
-import { IDLE_DAYS } from '#engine/checker/queue/queue-driver.ts';
 import { STEP_NAMES } from '#engine/checker/queue/steps.ts';
 import { runSource } from '#engine/runtime/testing/run-source.ts';
 import { CORE_PATH } from '#site/routes.ts';
@@ -12,11 +10,6 @@ import { fileBefore, STEPS } from './index.ts';
 
 test('lists the steps in the order in which they are checked', () => {
   expect(STEPS.map(({ name }) => name)).toEqual(STEP_NAMES);
-});
-
-test('states the idle gap and the number of crashes that are checked', () => {
-  expect(STEPS[0].task.join(' ')).toContain(`${IDLE_DAYS} days`);
-  expect(crashes.sections[0].blocks.join(' ')).toContain(`${CRASHES} times`);
 });
 
 test.each([0, ...STEPS.map((_, index) => index + 1)])('our code after step %i passes that many steps', async (step) => {
@@ -43,7 +36,7 @@ test.each(STEPS.flatMap(({ lesson, coreLesson }) => (coreLesson ? [lesson, coreL
 );
 
 test('the Lua example does what its text says', async () => {
-  const { code } = crashes.sections[1].background.blocks.find((block) => block.code);
+  const { code } = crashes.sections[1].blocks.find((block) => block.code);
   const { printed } = await runSource(`import Redis from 'ioredis';
     const redis = new Redis();
     await redis.zadd('a', 1, 'x', 2, 'y', Date.now() + 9000, 'z');

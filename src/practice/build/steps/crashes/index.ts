@@ -21,40 +21,32 @@ export const crashes: Step = {
   label: 'Crashes',
   title: 'Survive a crash',
   task: [
-    'So far, a worker that crashes takes its job with it. Fix that in three parts, and press Check after each one.',
+    'So far, a worker that crashes takes its job with it. From now on, a worker calls `finish()` when a job is done, and a job that isn’t finished within 30 seconds goes back in the queue. Work through the three parts, and press Check after each one.',
+    { code: 'export async function finish(redis, id) {}' },
   ],
   sections: [
     {
       title: 'Part 1: Lease each job',
       blocks: [
-        'From now on, a worker reports when a job is done.',
-        { code: 'export async function finish(redis, id) {}' },
-        'A job that is taken but not finished must be available again after 30 seconds, give or take one, however often that happens (we try 110 times) and however many other jobs are waiting. It keeps its priority. A job that is finished in time must never return.',
-        'Your ready jobs are scored by priority, so keep lease deadlines in a set of their own, and make a job ready again when its lease expires. Plain commands are enough here, because workers crash only between calls in this part.',
+        'A worker’s 30 seconds with a job are called a lease. Your ready jobs are scored by priority, so keep lease deadlines in a set of their own, and make a job ready again when its lease expires. Plain commands are enough here, because workers crash only between calls in this part.',
         '`nextDue()` only has to report delayed jobs, as before. A real worker therefore limits how long it sleeps, so that it also finds new jobs and expired leases.',
       ],
     },
     {
-      title: 'Part 2: Protect `take()`',
+      title: 'Part 2: Protect `take()` with a Lua script',
       blocks: [
-        'Now we kill the worker between the commands of `take()`, with and without a second worker running. No job may be lost, or go to both workers at the same time.',
+        'Now we kill the worker between the commands of `take()`, with and without a second worker running.',
         'Redis runs a Lua script from start to finish, with no other command in between, even if the client that sent it dies. A script can also use the reply to one command in the next, which is what `take()` needs.',
-        '`redis.eval()` takes the script, the number of keys, the keys and then any other arguments. Open “Just enough Lua” below for an example to start from.',
+        '`redis.eval()` takes the script, the number of keys, the keys and then any other arguments. This script moves the due members of one set to another, and returns the first.',
+        { code: SCRIPT },
+        '`KEYS` and `ARGV` hold the arguments as strings, so use `tonumber()` before you calculate. Lists start at index 1, and `#ids` is a list’s length. Declare variables with `local`, and write a helper as `local function name(x) … end`. The operators `&&`, `||`, `!` and `!==` are written `and`, `or`, `not` and `~=`. `2^32` is a power, and `--` starts a comment.',
+        'Only `nil` and `false` are falsy, so 0 and an empty list count as true. Compare a count with `== 1`, and test a list with `ids[1]`. A missing list item is `nil`, a missing key or field is `false`, and both reach JavaScript as `null`.',
       ],
-      background: {
-        title: 'Just enough Lua',
-        blocks: [
-          'This script moves the due members of one set to another, and returns the first.',
-          { code: SCRIPT },
-          '`KEYS` and `ARGV` hold the arguments as strings, so use `tonumber()` before you calculate. Lists start at index 1, and `#ids` is a list’s length. Declare variables with `local`, and write a helper as `local function name(x) … end`. The operators `&&`, `||`, `!` and `!==` are written `and`, `or`, `not` and `~=`. `2^32` is a power, and `--` starts a comment.',
-          'Only `nil` and `false` are falsy, so 0 and an empty list count as true. Compare a count with `== 1`, and test a list with `ids[1]`. A missing list item is `nil`, a missing key or field is `false`, and both reach JavaScript as `null`.',
-        ],
-      },
     },
     {
-      title: 'Part 3: Protect `add()` and `finish()`',
+      title: 'Part 3: Protect `add()` and `finish()` with transactions',
       blocks: [
-        'We crash these two functions between commands as well, and race each against `take()`. We also race two calls of `add()`. A crash must leave either the whole job, with its due time and priority, or nothing that `take()` or `nextDue()` can see. Later jobs must still run.',
+        'We crash these two functions between commands as well, and race each against `take()`. A crash must never leave half a job behind.',
         'Writes that don’t need each other’s replies can go in a transaction. After `MULTI`, Redis queues your commands, and `EXEC` runs them with nothing in between. If the client dies before `EXEC`, none of them run.',
         { code: TRANSACTION },
         '`exec()` returns an `[error, reply]` pair for each command. If one fails, Redis doesn’t undo the others.',

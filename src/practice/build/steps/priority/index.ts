@@ -10,9 +10,8 @@ export const priority: Step = {
   label: 'Priority',
   title: 'Let urgent jobs go first',
   task: [
-    'A password reset shouldn’t wait behind a backup. Give each job a priority from 1 to 100, which defaults to 1.',
+    'A password reset shouldn’t wait behind a backup. Give each job a priority from 1 to 100, and make `take()` return the due job with the lowest number. The sections below explain a design and its commands.',
     { code: 'export async function add(redis, id, { delay = 0, priority = 1 } = {}) {}' },
-    '`take()` returns the due job with the lowest number, even when 50 jobs are due, and however long they have waited. An urgent job that isn’t due must not hold up the others. The earlier steps still apply, so delayed jobs with the same priority run in order of due time. We check the order with one worker.',
   ],
   sections: [
     {
@@ -30,11 +29,11 @@ export const priority: Step = {
       ],
     },
     {
-      title: 'The hash remembers priorities',
+      title: 'Commands you need: `hset`, `hget`, `hdel`, `zpopmin`',
       blocks: [
         'A job’s score in `delayed` is its due time, so you need somewhere else to keep its priority. A Redis hash is one key that maps fields to values, like a `Map`. Values come back as strings.',
         { code: HASH },
-        "To read the due times, pass `'WITHSCORES'` to `zrangebyscore()`. It returns `[id, score, id, score, …]`, also as strings. `zpopmin()` returns `[id, score]`, or `[]`.",
+        "To read the due times, pass `'WITHSCORES'` to `zrangebyscore()`. It returns `[id, score, id, score, …]`, also as strings. `zpopmin(key)` removes the head and returns `[id, score]`, or `[]`.",
       ],
     },
   ],

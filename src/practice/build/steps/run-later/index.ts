@@ -1,14 +1,26 @@
 import type { Step } from '../step.ts';
 import solution from './solution.js?raw';
 
+const COMMANDS = `await redis.zadd('key', 5, 'email');
+await redis.zrangebyscore('key', '-inf', 9); // ['email']
+await redis.zrem('key', 'email'); // 1`;
+
 export const runLater: Step = {
   name: 'run-later',
   label: 'Run later',
   title: 'Run a job later',
   task: [
-    'A producer calls `add()` to schedule a job `delay` ms from now. A worker calls `take()` to remove the earliest due job and get its id, or `null` if none is due. A job may be up to a second late, but never early.',
-    '`redis` is a real ioredis client, and the keys are your choice. The producer and worker communicate only through Redis, and the producer may exit once `add()` returns. All clocks agree.',
-    'Ids are unique strings that can contain any character, such as `order:42`. A delay can be anything from 0 to a year, and a due job must wait for as long as it takes a worker to ask. Every rule, in this step and the later ones, must still hold after the queue has been idle for 400 days.',
+    'A producer calls `add()` to schedule a job `delay` ms from now. A worker calls `take()` to remove the earliest due job and get its id, or `null` if none is due. Write both functions, using any Redis keys you like.',
+  ],
+  sections: [
+    {
+      title: 'Commands you need: `zadd`, `zrangebyscore`, `zrem`',
+      blocks: [
+        '`redis` is a real ioredis client, so each command is a lower-case method that returns a promise.',
+        { code: COMMANDS },
+        '`zrangebyscore()` returns the members between two scores, lowest first. `zrem()` returns how many members it removed.',
+      ],
+    },
   ],
   lesson: { title: 'Delayed jobs', url: '/r4-01/' },
   coreLesson: { title: 'One sorted set, four uses', url: '/r4/' },

@@ -6,9 +6,16 @@ export const sleep: Step = {
   label: 'Sleep',
   title: 'Sleep until the next job',
   task: [
-    'A worker that polls every millisecond wastes nearly all of its calls. Add a function that tells it when to wake up.',
+    'A worker that polls every millisecond wastes nearly all of its calls. Add a function that tells it when to wake up, by returning the earliest due time, or `null` if the queue is empty.',
     { code: 'export async function nextDue(redis) {}' },
-    'Return the earliest due time of any delayed job as a Unix timestamp in milliseconds, even if that time has passed. Return `null` if the queue is empty. We call it before any `take()`, and it must leave the jobs in the queue.',
+  ],
+  sections: [
+    {
+      title: 'The command you need: `zrange`',
+      blocks: [
+        "`await redis.zrange(key, start, stop, 'WITHSCORES')` returns the members between two ranks, counting from 0, as `[id, score, id, score, …]`. The scores are strings.",
+      ],
+    },
   ],
   lesson: { title: 'Sleep until the head is due', url: '/r4-01/sleep-until-the-head/' },
   coreLesson: { title: 'One sorted set, four uses', url: '/r4/' },

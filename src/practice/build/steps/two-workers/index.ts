@@ -6,8 +6,7 @@ export const twoWorkers: Step = {
   label: 'Two workers',
   title: 'Add a second worker',
   task: [
-    'Your queue works, so you start a second worker. Both call `take()` at the same moment. Make sure that each job goes to exactly one of them, whatever order their commands reach Redis in.',
-    'This also applies to a job added without a delay, which is due immediately. The worker that loses a race may return `null`, as long as a later `take()` gets any job that is left.',
+    'Your queue works, so you start a second worker. Now both can call `take()` at the same moment. Make sure that each job goes to exactly one of them.',
   ],
   lesson: { title: 'ZRANGEBYSCORE promotion', url: '/r4-01/zrangebyscore-promotion/' },
   hints: [
