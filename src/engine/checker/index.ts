@@ -13,4 +13,5 @@ export {
 } from './queue/report.ts';
 export { RULES, rulesOfStep } from './queue/rules.ts';
 export { nameOfStep, STEP_COUNT, STEP_NAMES, type StepName } from './queue/steps.ts';
+export { suggestCommand } from './suggest-command.ts';
 export type { Row, Trace } from './trace/trace.ts';

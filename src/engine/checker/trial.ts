@@ -2,7 +2,7 @@ import { grouped, type Effect } from '#engine/redis/index.ts';
 import { openHost, Scheduler, type Host } from '#engine/runtime/execution.ts';
 import { DEFAULT_SETTINGS, type ProgramFile } from '#engine/runtime/index.ts';
 import { Actor, type Call } from './actor.ts';
-import { clip, describeError } from './describe-error.ts';
+import { clip, describeError, quoteError } from './describe-error.ts';
 import { Failure } from './failure.ts';
 import { isPrivate } from './gate.ts';
 import { Randomness } from './randomness.ts';
@@ -239,7 +239,8 @@ export class Trial {
   }
 }
 
-function throwIfDead({ error, process, call }: Actor): void {
+function throwIfDead(actor: Actor): void {
+  const { error, process, call } = actor;
   if (!process.meter.isHalted) return;
   const subject = call ? `\`${call.name}()\`` : 'Your file';
   if (!error) throw new Failure(`${subject} ended the process.`, { line: process.meter.line });
@@ -247,7 +248,7 @@ function throwIfDead({ error, process, call }: Actor): void {
   if (message.startsWith('Stopped at the limit'))
     throw new Failure(`${subject} never finishes.`, { explanation: message, line });
   const problem = message.startsWith('SyntaxError') ? 'has a syntax error' : 'caused an uncaught error';
-  throw new Failure(`Your file ${problem}.`, { explanation: `\`${clip(message)}\``, line });
+  throw new Failure(`Your file ${problem}.`, { explanation: quoteError(message, actor), line });
 }
 
 function describeTimeout({ name, actor, idleCommands }: Call): Failure {

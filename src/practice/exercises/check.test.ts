@@ -28,3 +28,10 @@ test('a fix has to pass with every seed, without an error', async () => {
     findings: [{ text: expect.stringContaining('oops') }],
   });
 });
+
+test('suggests the command that was misspelt', async () => {
+  const exercise = EXERCISES.get('high-scores')!;
+  const source = "import Redis from 'ioredis'; const redis = new Redis(); await redis.zAdd('scores', 1, 'ann');";
+  const { findings } = await checkExercise(exercise, source, (spec) => run(spec));
+  expect(findings[0]!.text).toMatch(/is not a function\. Did you mean `zadd`\?$/);
+});

@@ -1,4 +1,4 @@
-import type { RaceReport } from '#engine/checker/index.ts';
+import { suggestCommand, type RaceReport } from '#engine/checker/index.ts';
 import {
   DEFAULT_SETTINGS,
   type ConsoleLine,
@@ -59,7 +59,7 @@ async function runTrials(exercise: Exercise, source: string, run: Runner, trial 
   const report = result.lines.findLast(
     ({ process, text }) => process === exercise.harness.name && text.startsWith(REPORT_PREFIX),
   );
-  const findings = judgeRun(exercise, result, report);
+  const findings = addSuggestion(judgeRun(exercise, result, report), result, source);
   const passed = findings.every((finding) => finding.passed);
   if (passed && trial + 1 < exercise.trials.length) return runTrials(exercise, source, run, trial + 1);
   return {
@@ -76,6 +76,20 @@ function judgeRun(exercise: Exercise, { errors: [error] }: RunResult, report: Co
   if (!report)
     return [{ passed: false, text: `The run ended before \`${exercise.harness.name}\` finished measuring.` }];
   return exercise.judge(JSON.parse(report.text.slice(REPORT_PREFIX.length)));
+}
+
+/** Tells the first failure about a misspelt command, which may have failed a job without ending the run. */
+function addSuggestion(findings: Finding[], { errors: [error], record }: RunResult, source: string): Finding[] {
+  const failed = findings.find(({ passed }) => !passed);
+  if (!failed) return findings;
+  const messages = error
+    ? [error.message]
+    : record.jobs.flatMap(({ spans }) => spans.flatMap((span) => span.error ?? []));
+  const message = messages.find((each) => suggestCommand(each, source));
+  if (!message) return findings;
+  const lead = error ? failed.text.trimEnd().replace(/\.?$/, '.') : `${failed.text} A job failed with \`${message}\`.`;
+  const text = `${lead} ${suggestCommand(message, source)}`;
+  return findings.map((finding) => (finding === failed ? { ...failed, text } : finding));
 }
 
 function locateError({ starter, replicas = [starter.name] }: Exercise, { process = '', line }: RunError): string {

@@ -1,7 +1,7 @@
+import { findNearest } from '#lib/nearest.ts';
 import { code } from '#lib/words.ts';
 import type { Shape } from './api-types.ts';
 import { JOB_OPTIONS, own, QUEUE_OPTIONS, SCHEDULE_OPTIONS, shapeOf, WORKER_OPTIONS } from './api.ts';
-import { findNearest } from './nearest.ts';
 import { REMOVED_OPTIONS } from './removed.ts';
 
 /** Words that people guess, and the options that they mean. */

@@ -1,6 +1,7 @@
 /** Finds options and methods that BullMQ would ignore or reject, without running the program. */
 import type { AnyNode, MemberExpression } from 'acorn';
 import { parseDuration } from '#lib/time.ts';
+import { findNearest } from '#lib/nearest.ts';
 import { code, list } from '#lib/words.ts';
 import type { Kind } from './api-types.ts';
 import { classes, hasMember, own } from './api.ts';
@@ -10,7 +11,6 @@ import { keyOf, nameOf, parentOf } from './ast/tree.ts';
 import { propertiesOf, valuesOf } from './ast/values.ts';
 import { explainRemoved, isJobOption, suggestFix } from './explain-option.ts';
 import { exportNameOf } from './instances.ts';
-import { findNearest } from './nearest.ts';
 import { REMOVED_CLASSES, REMOVED_METHODS } from './removed.ts';
 import { findCalls, findUses, type Call, type Use } from './uses.ts';
 

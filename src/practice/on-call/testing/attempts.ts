@@ -71,6 +71,10 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
     wrong: {
       'never retrying': [/7736.*nothing/, beforePaying('if (job.attemptsMade > 0) return;')],
       'a flag set before paying': [/7736.*nothing/, beforePaying("if (await redis.set(job.data.refundId, 1, 'NX'))")],
+      'a misspelt command': [
+        /A job failed with .* Did you mean `setnx`\?/,
+        beforePaying('await redis.setNX(order, 1);'),
+      ],
       'a longer timeout': [/overpaid/, ['replyTo, 5', 'replyTo, 25']],
       'a new key for each attempt': [/overpaid/, key('randomUUID()')],
       'the order and amount as the key': [/7735 was owed \$27 and got \$9/, key('`${order}:${dollars}`')],
