@@ -68,6 +68,10 @@ test('on a small phone, a reader takes the last incident from complaint to debri
   const fix = starter.replace('job.timestamp', 'Date.now()');
   await check(fix);
   await expect(result).toContainText('It was extended before your fix was deployed.', RUN);
+  const rule = 'lot 17 must close within 2 seconds of your deploy';
+  await expect(result.getByRole('blockquote')).toContainText(rule);
+  await page.getByText('Exact rules').press('Enter');
+  await expect(page.getByRole('group').filter({ hasText: 'Exact rules' }).getByText(rule)).toBeVisible();
   const repair =
     'for (const job of await queue.getDelayed()) await job.changeDelay(Math.max(0, job.data.endsAt - Date.now()));';
   await check(fix.replace('// Requests', `${repair}\n// Requests`));

@@ -131,6 +131,7 @@ export function ExercisePanel({ name, exercise, canOpenFile, explain }: Exercise
         <div className="exercise-actions">
           <Button
             main
+            data-early-press
             disabled={state === 'running' || isOpening}
             onFocus={run.prepare}
             onPointerEnter={run.prepare}

@@ -1,11 +1,14 @@
 import type { ReactNode } from 'react';
 import { Prose } from '#ui/Prose.tsx';
 import type { Finding } from './exercise.ts';
+import { BrokenRules } from './Rules.tsx';
 
 export function Findings({ findings }: { readonly findings: readonly Finding[] }): ReactNode {
+  const isFirstToQuote = (rule: string, text: string): boolean =>
+    findings.find(({ rules }) => rules?.includes(rule))?.text === text;
   return (
     <ul>
-      {findings.map(({ passed, text, steps = [] }) => (
+      {findings.map(({ passed, text, steps = [], rules = [] }) => (
         <li key={text}>
           <span role="img" aria-label={passed ? 'Passed:' : 'Failed:'} data-passed={passed}>
             {passed ? '✓' : '✗'}
@@ -22,6 +25,7 @@ export function Findings({ findings }: { readonly findings: readonly Finding[] }
                 ))}
               </ol>
             )}
+            <BrokenRules rules={rules.filter((rule) => isFirstToQuote(rule, text))} />
           </div>
         </li>
       ))}

@@ -4,7 +4,7 @@ import type { ProgramFile, RunSpec } from '#engine/runtime/index.ts';
 export interface Exercise<Report = unknown> {
   readonly title: string;
   readonly symptom: string;
-  /** States everything that `judge` requires. */
+  /** States everything that `judge` requires, unless it is an incident's, which has a list of rules. */
   readonly goal: string;
   readonly hints: readonly string[];
   readonly starter: ProgramFile;
@@ -38,6 +38,8 @@ export interface Finding {
   readonly text: string;
   /** The events that led to a failure, in order. */
   readonly steps?: readonly string[];
+  /** The text of the rules that a failure broke. */
+  readonly rules?: readonly string[];
 }
 
 /** Passes if there are no offenders. Otherwise it describes the first one. */

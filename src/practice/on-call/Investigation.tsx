@@ -9,11 +9,12 @@ import { useNextStop } from '#ui/use-next-stop.ts';
 import { listDrafts } from '#workbench/drafts/store.ts';
 import type { Verdict } from '#practice/exercises/check.ts';
 import { ExercisePanel } from '#practice/exercises/ExercisePanel.tsx';
+import { ExactRules } from '#practice/exercises/Rules.tsx';
 import { Debrief } from './Debrief.tsx';
 import { Diagnosis } from './Diagnosis.tsx';
 import { Examiner } from './examiner/Examiner.tsx';
 import { explainFailure } from './failure/explain-failure.ts';
-import { toExercise, type Incident } from './incident.ts';
+import { describeRestarts, toExercise, type Incident } from './incident.ts';
 import { Logs } from './Logs.tsx';
 import type { Scene } from './scene.ts';
 import { Step } from './Step.tsx';
@@ -88,14 +89,10 @@ export function Investigation({ name, incident, scene }: InvestigationProps): Re
         {isCauseKnown ? (
           <>
             <p>
-              <strong>Your goal:</strong> <Prose text={exercise.goal} />
+              <strong>Your goal:</strong> <Prose text={exercise.goal} /> Your file replaces the broken one at{' '}
+              {formatTime(scene.now).slice(0, 5)}, on the Redis that you have just examined.
             </p>
-            <p>
-              Your file replaces the broken one at {formatTime(scene.now).slice(0, 5)}, on the Redis that you have just
-              examined. It will be killed and restarted, so whatever it does must be safe to repeat.
-              {incident.list &&
-                ' A request counts as finished when your code asks for the next one. If it is killed before then, the request is sent again. Requests also come in bursts.'}
-            </p>
+            <ExactRules rules={[...incident.rules, describeRestarts(incident)]} />
             <ExercisePanel name={name} exercise={exercise} explain={explain} canOpenFile />
             {/* It sticks to the window once solved, because the run's timeline comes between the verdict and the debrief. */}
             <div className="incident-onward" data-solved={state === 'solved' || undefined}>

@@ -5,6 +5,8 @@ import { supervise } from '#practice/exercises/supervise.ts';
 export interface Incident<Report = unknown> {
   /** Its `title` and `symptom` give the cause away, so they are shown only after the diagnosis. */
   readonly exercise: Omit<Exercise<Report>, 'trials'>;
+  /** Everything that the exercise's `judge` requires, in the words that a failure quotes. */
+  readonly rules: readonly string[];
   /** With its prefix, such as `bull:mail`. */
   readonly queue: string;
   /** In Unix ms. */
@@ -32,6 +34,14 @@ export interface WrongCause {
 export interface Evidence {
   readonly command: string;
   readonly meaning: string;
+}
+
+/** The rule that every incident adds to its own. */
+export function describeRestarts({ list }: Incident): string {
+  const rule = 'Your code can be killed and restarted at any point, so whatever it does must be safe to repeat.';
+  return list
+    ? `${rule} Requests arrive on the \`${list}\` list, sometimes in bursts. If your code is killed before it asks for the next request, it gets the last one again.`
+    : rule;
 }
 
 /** Every trial replays the incident with the same seed, then replaces the broken program with the reader's. */

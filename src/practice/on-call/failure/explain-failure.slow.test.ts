@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { run } from '#engine/runtime/run.ts';
 import { checkExercise } from '#practice/exercises/check.ts';
 import { patch } from '#practice/exercises/exercise.ts';
-import { toExercise } from '../incident.ts';
+import { describeRestarts, toExercise } from '../incident.ts';
 import { INCIDENT_DETAILS } from '../incidents/catalogue.ts';
 import { ATTEMPTS } from '../testing/attempts.ts';
 import { explainFailure } from './explain-failure.ts';
@@ -22,9 +22,10 @@ test.each([
 
   const verdict = await checkExercise(toExercise(incident), source, (spec) => run(spec));
   const { findings, focus } = explainFailure(incident, verdict);
-  const { text, steps } = findings.find(({ passed }) => !passed)!;
+  const { text, steps, rules } = findings.find(({ passed }) => !passed)!;
   const [first] = focus!.jobs;
   expect(steps!.join(' ')).toContain(`killed after line ${line}.`);
+  expect(rules).toContain(describeRestarts(incident));
   expect(first ? first.id + first.data : text).toContain(job ?? 'No job was added for `order-506`.');
   expect(focus!.period[1] - focus!.period[0]).toBeLessThan(incident.duration / 3);
 });

@@ -5,7 +5,7 @@ import { isScheduled, type JobRecord, type RunResult } from '#engine/runtime/ind
 import type { Verdict } from '#practice/exercises/check.ts';
 import type { LineMark } from '#workbench/editor/code-view.ts';
 import { jobEnd, type Focus } from '#workbench/timeline/focus.ts';
-import type { Incident } from '../incident.ts';
+import { describeRestarts, type Incident } from '../incident.ts';
 import { listKills, selectKills, type Kill } from './kills.ts';
 import { hasValue, type IncidentFinding, type Subject } from './subject.ts';
 
@@ -31,6 +31,7 @@ export function explainFailure(
   const kills = selectKills(allKills, subject, jobs, at);
 
   const steps = kills.map((kill) => describeKill(kill, startTime));
+  const rules = [...(failed.rules ?? []), ...(kills.length > 0 ? [describeRestarts(incident)] : [])];
   const isMissing = subject.name !== undefined && jobs.length === 0 && result.record.jobsEndAt === undefined;
   const text = failed.text + (isMissing ? ` No job was added for \`${subject.name}\`.` : '');
   const killLines = allKills.map((kill) => ({
@@ -41,7 +42,7 @@ export function explainFailure(
   }));
   return {
     ...verdict,
-    findings: verdict.findings.map((finding) => (finding === failed ? { ...failed, text, steps } : finding)),
+    findings: verdict.findings.map((finding) => (finding === failed ? { ...failed, text, steps, rules } : finding)),
     result: { ...result, lines: sort([...result.lines, ...killLines], (line) => line.at) },
     ...(kills.length === 1 &&
       kills[0]!.isAfterWrite && { mark: { line: kills[0]!.line, note: 'Killed after this line' } }),

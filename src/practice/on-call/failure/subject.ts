@@ -14,15 +14,16 @@ export interface IncidentFinding extends Finding {
   readonly subject?: Subject;
 }
 
-/** Like `expectNone`, but a failure also has the first offender as its subject. */
+/** Like `expectNone`, but a failure also quotes its rule and has the first offender as its subject. */
 export function expectNoJobs<T>(
+  rule: string,
   offenders: readonly T[],
   success: string,
   describe: (first: T, count: number) => string,
   identify: (first: T) => Subject,
 ): IncidentFinding {
   const finding = expectNone(offenders, success, describe);
-  return finding.passed ? finding : { ...finding, subject: identify(offenders[0]!) };
+  return finding.passed ? finding : { ...finding, rules: [rule], subject: identify(offenders[0]!) };
 }
 
 /** Whether some JSON, which may have been cut short, has this value in one of its fields. */

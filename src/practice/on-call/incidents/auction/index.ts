@@ -24,6 +24,13 @@ const describe = ({ lot, endsAt, closes: [closedAt] }: Lot): string =>
   `\`${lot}\` should have closed at ${formatTime(endsAt)}, but it ${closedAt === undefined ? 'was still open at the end' : `closed at ${formatTime(closedAt)}`}.` +
   (wasBrokenBefore(lot) ? ' It was extended before your fix was deployed.' : '');
 
+const RULES = {
+  onTime:
+    'Every lot must close at most 2 seconds after its closing time, even while your code is down. That includes the lots that are already open, so lot 17 must close within 2 seconds of your deploy.',
+  neverEarly: 'No lot may close before its closing time, which can be extended several times.',
+  once: 'Every lot must close only once.',
+};
+
 export const incident: Incident<readonly Lot[]> = {
   queue: 'bull:auctions',
   startTime: START,
@@ -69,11 +76,12 @@ export const incident: Incident<readonly Lot[]> = {
     },
     { path: '/field-notes/changed-delay/', title: 'A job runs late after changeDelay()' },
   ],
+  rules: Object.values(RULES),
   exercise: {
     title: '`changeDelay()` counts from now',
     symptom:
       'The bid at 19:57 changed the delay from 60 minutes to 62. A new delay counts from the moment you change it, so the job is now due at 20:59.',
-    goal: 'Close every lot once, no earlier than its closing time and at most 2 seconds after it, even while your code is down. A lot can be extended several times. Repair the lots that are already open too: lot 17 must close within 2 seconds of your deploy.',
+    goal: 'Make every lot close on time, and repair the lots that are already open.',
     hints: [
       '`changeDelay(ms)` makes the job due `ms` from now. It doesn’t matter when the job was added.',
       'You already know the new closing time. How long is it from now until then?',
@@ -100,18 +108,21 @@ for (const job of await queue.getDelayed()) await reschedule(job);
       'We crashed your code after its writes while it started and handled requests, kept it down while a lot closed, and sent 160 bids on 40 lots in one millisecond. We didn’t run two copies of it, or keep it down for long in the middle of a bid.',
     judge: (lots) => [
       expectNoJobs(
+        RULES.onTime,
         lots.filter(({ endsAt, closes: [at = Infinity] }) => at > Math.max(endsAt, START + CALLED_AT) + TOLERANCE),
         `All ${lots.length} lots closed, and your deploy left none overdue.`,
         describe,
         ({ lot, endsAt }) => ({ name: lot, at: endsAt }),
       ),
       expectNoJobs(
+        RULES.neverEarly,
         lots.filter(({ endsAt, closes: [at = Infinity] }) => at < endsAt),
         'No lot closed early.',
         describe,
         ({ lot }) => ({ name: lot }),
       ),
       expectNoJobs(
+        RULES.once,
         lots.filter(({ closes }) => closes.length > 1),
         'No lot closed twice.',
         ({ lot, closes }) => `\`${lot}\` closed ${closes.length} times.`,

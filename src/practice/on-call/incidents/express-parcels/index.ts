@@ -64,6 +64,14 @@ function findIgnoredReleases(parcels: readonly Parcel[]): Parcel[] {
     .filter(({ readyAt }) => !starts.some((at) => at >= readyAt && at <= readyAt + GRACE));
 }
 
+const RULES = {
+  urgentFirst:
+    'Once the parcels that are already in `wait` are done, the packer must always take the most urgent parcel that is ready, even if it becomes free in the middle of a release.',
+  held: 'Economy parcels must be held until the supervisor’s next release.',
+  released: 'The packer must be able to start on economy parcels as soon as they are released.',
+  once: 'Every parcel must be packed once, within half an hour of its order or release.',
+};
+
 export const incident: Incident<readonly Parcel[]> = {
   queue: 'bull:packing',
   startTime: START,
@@ -111,11 +119,12 @@ export const incident: Incident<readonly Parcel[]> = {
     { path: '/r4-01/promote-one-by-name/#promote-all-delayed-jobs', title: 'Promote all delayed jobs' },
     { path: '/r4-03/zpopmin/#the-wait-list-comes-first', title: 'The wait list comes first' },
   ],
+  rules: Object.values(RULES),
   exercise: {
     title: '`promoteJobs()` ignores priority',
     symptom:
       'The release pushed every held job onto the `wait` list, whatever its priority. A worker empties that list before it looks at `prioritized`.',
-    goal: 'Once the parcels that are already in `wait` are done, the packer must always take the most urgent parcel that is ready, even if it becomes free in the middle of a release. Hold economy parcels until the supervisor’s next release, and then let the packer start on them straight away. Pack every parcel once, within half an hour of its order or release.',
+    goal: 'Release the economy parcels without letting them overtake more urgent ones.',
     hints: [
       'Adding the jobs works correctly. Is there another way to move a job out of `delayed`?',
       '`job.promote()` respects the job’s priority, and `queue.getDelayed()` returns the jobs that are being held.',
@@ -132,6 +141,7 @@ export const incident: Incident<readonly Parcel[]> = {
       'We crashed your code after its writes during orders and releases, and held 120 parcels that were ordered in one millisecond. We didn’t judge the order of the parcels that were already in `wait`, or let a held parcel become due during a release.',
     judge: (parcels) => [
       expectNoJobs(
+        RULES.urgentFirst,
         findOvertakes(parcels, ({ starts }) => starts),
         'The packer always took the most urgent parcel.',
         ({ at, taken, skipped }) =>
@@ -139,6 +149,7 @@ export const incident: Incident<readonly Parcel[]> = {
         ({ taken, at }) => identify(taken, at),
       ),
       expectNoJobs(
+        RULES.urgentFirst,
         findOvertakes(parcels, ({ nextInWaitAt }) => (nextInWaitAt === undefined ? [] : [nextInWaitAt])),
         'The release never put an economy parcel ahead of a more urgent one.',
         ({ at, taken, skipped }) =>
@@ -146,12 +157,14 @@ export const incident: Incident<readonly Parcel[]> = {
         ({ taken, at }) => identify(taken, at),
       ),
       expectNoJobs(
+        RULES.held,
         parcels.filter(({ readyAt, starts }) => starts.some((at) => at < readyAt)),
         'Economy parcels were held until the release.',
         (parcel) => `${describe(parcel)} was packed before the release.`,
         (parcel) => identify(parcel, parcel.starts[0]!),
       ),
       expectNoJobs(
+        RULES.released,
         findIgnoredReleases(parcels),
         'Packing began as soon as they were released.',
         ({ readyAt }) =>
@@ -159,6 +172,7 @@ export const incident: Incident<readonly Parcel[]> = {
         (parcel) => identify(parcel, parcel.readyAt + GRACE),
       ),
       expectNoJobs(
+        RULES.once,
         parcels.filter((parcel) => parcel.starts.length !== 1 || parcel.starts[0]! > dueBy(parcel)),
         `All ${parcels.length} parcels were packed once.`,
         (parcel) =>

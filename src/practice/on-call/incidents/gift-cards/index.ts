@@ -12,6 +12,13 @@ interface Report {
   readonly leftovers: readonly { readonly key: string; readonly order: string }[];
 }
 
+const RULES = {
+  once: 'No order that is paid after your deploy may get a second card, however busy the shop is. The provider can repeat a call for up to an hour.',
+  onTime: 'Each order that is paid after your deploy must get its card within a minute.',
+  cleanUp:
+    'Memory is short, so after two days and ten new orders, no key except the `events` stream may still mention an old order.',
+};
+
 export const incident: Incident<Report> = {
   queue: 'bull:cards',
   startTime: Date.UTC(2024, 1, 14, 10),
@@ -59,11 +66,12 @@ export const incident: Incident<Report> = {
     { path: '/production/memory/#set-a-retention-limit', title: 'Set a retention limit' },
     { path: '/field-notes/deduplication/', title: 'How to prevent duplicate jobs' },
   ],
+  rules: Object.values(RULES),
   exercise: {
     title: 'A job id only blocks duplicates while the job exists',
     symptom:
       'The provider called the webhook again a minute later. By then, three newer jobs had completed, so `removeOnComplete` had deleted the first job and freed its id.',
-    goal: 'For each order that is paid after your deploy, issue exactly one card within a minute, however busy the shop is. The provider can repeat a call for up to an hour. Memory is short, so these orders must be cleared out later. Two days later, after ten new orders, no key except the `events` stream may still mention an old one.',
+    goal: 'Issue one card for each order, even when the provider repeats its call, and don’t keep old orders in Redis forever.',
     hints: [
       'How long three jobs last depends on how busy the shop is, and the same is true of any other count. The provider’s limit is a time.',
       '`removeOnComplete` also accepts an `age` in seconds. Alternatively, `deduplication` takes an `id` and a `ttl` in milliseconds.',
@@ -80,6 +88,7 @@ export const incident: Incident<Report> = {
       'We crashed your code after its writes, and sent 1,100 orders in one millisecond between some calls and their repeats. A limit on the count that is higher than that would pass here and fail on a busier day. We didn’t repeat a call from before your deploy.',
     judge: ({ orders, leftovers }) => [
       expectNoJobs(
+        RULES.once,
         orders.filter(({ issued }) => issued.length > 1),
         'No order got a second card.',
         ({ order, issued }, count) =>
@@ -87,12 +96,14 @@ export const incident: Incident<Report> = {
         ({ order }) => ({ name: order }),
       ),
       expectNoJobs(
+        RULES.onTime,
         orders.filter(({ paidAt, issued: [at = Infinity] }) => at > paidAt + MINUTE),
         `All ${orders.length.toLocaleString('en')} orders got a card within a minute.`,
         ({ order }) => `\`${order}\` did not get a card within a minute.`,
         ({ order, paidAt }) => ({ name: order, at: paidAt + MINUTE }),
       ),
       expectNoJobs(
+        RULES.cleanUp,
         leftovers,
         'Old orders were cleaned up.',
         ({ key, order }) => `After two days and ten new orders, \`${key}\` still mentioned \`${order}\`.`,

@@ -33,6 +33,13 @@ function findWrongDays(times: readonly number[], firstDay: number, count: number
   });
 }
 
+const RULES = {
+  daily:
+    'From tomorrow, a scheduler must send the menu once a day at 11:00 London time, even while the server is down.',
+  allYear: 'The schedule must stay on 11:00 London time all year round, and never end.',
+  notToday: 'Today’s menu must not be sent again.',
+};
+
 export const incident: Incident<Report> = {
   queue: 'bull:menus',
   startTime: START,
@@ -71,11 +78,12 @@ export const incident: Incident<Report> = {
     },
   ],
   reading: [{ path: '/r4-02/cron-or-interval/', title: 'Cron or interval' }],
+  rules: Object.values(RULES),
   exercise: {
     title: 'An interval ignores daylight saving time',
     symptom:
       'The job runs every 24 hours, at 11:00 UTC. That was also 11:00 in London until Sunday, when the clocks went forward.',
-    goal: 'From tomorrow, a scheduler must send the menu once a day at 11:00 London time, all year round and even while the server is down. Don’t send today’s menu again.',
+    goal: 'Send the menu at 11:00 London time every day, all year round.',
     hints: [
       'No interval can work, because the day on which the clocks change is 23 or 25 hours long. What is the other kind of schedule?',
       'A cron `pattern` is evaluated in the server’s time zone, unless you pass a name such as `Europe/London` as `tz`.',
@@ -94,24 +102,28 @@ export const incident: Incident<Report> = {
       'We crashed your code after its writes, restarted it around 11:00 for four days, and asked BullMQ for the next year’s due times. We didn’t restart it while a menu was overdue, when an upsert can drop that menu.',
     judge: ({ sent, planned, hasEnd }) => [
       expectNoJobs(
+        RULES.notToday,
         sent.filter((time) => time > START + CALLED_AT && formatDay(time) === formatDay(START + CALLED_AT)),
         'Today’s menu was not sent again.',
         () => 'Today’s menu was sent again.',
         (at) => ({ at }),
       ),
       expectNoJobs(
+        RULES.daily,
         findWrongDays(sent, 4, 4),
         'The menu went out once at 11:00 on each of the next four days.',
         ({ text }) => `This is what went out on ${text}.`,
         ({ at }) => ({ at }),
       ),
       expectNoJobs(
+        RULES.allYear,
         findWrongDays(planned, 8, 365),
         'It is scheduled for 11:00 on every day of the year after that.',
         ({ text }) => `This is what is scheduled for ${text}.`,
         ({ at }) => ({ at }),
       ),
       expectNoJobs(
+        RULES.allYear,
         hasEnd ? [hasEnd] : [],
         'The schedule has no limit or end date.',
         () => 'The scheduler has a `limit` or an `endDate`, so the menu will stop.',

@@ -16,6 +16,12 @@ const describe = ({ order, owed, paid }: Account, count: number): string =>
   `Order ${order} was owed $${owed} and got ${paid === 0 ? 'nothing' : `$${paid}`}.` +
   (count > 1 ? ` In all, ${count} orders were ${paid > owed ? 'overpaid' : 'underpaid'}.` : '');
 
+const RULES = {
+  once: 'From now on, no refund may be paid twice. The network loses some requests and some replies, and your worker can be down for 15 minutes.',
+  inFull:
+    'Every refund must be paid in full. An order can have several refunds, and many can be approved in the same millisecond. Partway through, the queue is recreated and its job ids start again at 1.',
+};
+
 export const incident: Incident<readonly Account[]> = {
   queue: 'bull:refunds',
   startTime: Date.UTC(2024, 1, 5, 14),
@@ -55,11 +61,12 @@ export const incident: Incident<readonly Account[]> = {
     },
   ],
   reading: [{ path: '/production/at-least-once/#why-a-job-runs-twice', title: 'At-least-once delivery' }],
+  rules: Object.values(RULES),
   exercise: {
     title: 'A retry repeats a payment',
     symptom:
       'The bank paid, but its reply never arrived. The handler timed out, so BullMQ ran it again from the start a minute later.',
-    goal: 'From now on, pay every refund exactly once. The network loses some requests and some replies, and your worker can be down for 15 minutes. An order can have several refunds, and many can be approved in the same millisecond. Partway through, the queue is recreated and its job ids start again at 1.',
+    goal: 'Pay every refund exactly once, even when a request to the bank or its reply is lost.',
     hints: [
       'After a timeout, the worker can’t tell whether the request or the reply was lost. Only the bank knows, so the handler has to be safe to repeat.',
       '`callBank` accepts an `idempotencyKey`. It must be the same for every attempt at one refund, and different for every other refund.',
@@ -77,12 +84,14 @@ export const incident: Incident<readonly Account[]> = {
       'We lost up to two requests or replies for a refund, killed your worker while it waited for the bank, kept it down for 15 minutes, and approved 120 refunds in one millisecond. We didn’t run two workers. If your fix stores its key with an expiry time, it could still pay twice after a longer outage. Finance still has to recover the two payments that were made twice.',
     judge: (accounts) => [
       expectNoJobs(
+        RULES.once,
         accounts.filter(({ owed, paid }) => paid > owed),
         'Nobody was paid too much.',
         describe,
         ({ order }) => ({ name: order }),
       ),
       expectNoJobs(
+        RULES.inFull,
         // An amount that is not a number is reported as null.
         accounts.filter(({ owed, paid }) => !(paid >= owed)),
         `All ${accounts.length} orders were refunded in full.`,

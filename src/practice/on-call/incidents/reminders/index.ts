@@ -52,6 +52,15 @@ const wasDelivered = ({ patients, sent, sendAt }: Campaign): boolean =>
   sent.length === patients.length &&
   patients.every((name) => sent.some(({ patient, at }) => patient === name && isOnTime(at, sendAt)));
 
+const RULES = {
+  hourly:
+    'From 15:00, a scheduler must send the reminders on the hour, every hour of every day, even while your code is down.',
+  catchUp: 'Before 15:00, you may send at most one batch of reminders to catch up.',
+  cancelled:
+    'From now on, a cancelled campaign must send nothing and leave no job hashes behind, even if the old code scheduled it.',
+  others: 'A campaign that isn’t cancelled must reach each of its patients once, on time.',
+};
+
 export const incident: Incident<Report> = {
   queue: 'bull:texts',
   startTime: START,
@@ -99,11 +108,12 @@ export const incident: Incident<Report> = {
     { path: '/r4-02/', title: 'Schedulers and repeatable jobs' },
     { path: '/field-notes/zrem-kills-schedule/', title: 'How to revive a stopped schedule' },
   ],
+  rules: Object.values(RULES),
   exercise: {
     title: 'Removing one run ends a schedule',
     symptom:
       'Cancelling the 11:00 campaign also took the 11:00 reminder job out of `delayed`. Each run is created when a worker takes the previous one, so the chain ended there.',
-    goal: 'From 15:00, a scheduler must send the reminders on the hour, every hour of every day, even while your code is down. You may send one batch to catch up before then. From now on, a cancelled campaign must send nothing and leave no job hashes behind, even if the old code scheduled it. Every other campaign must go out on time.',
+    goal: 'Get the hourly reminders going again, and make cancelling a campaign remove only that campaign’s jobs.',
     hints: [
       'A score only says when a job is due. What else could be due at the same time as a campaign?',
       '`queue.getDelayed()` returns jobs with their `data`, and `job.remove()` deletes both the id and the hash.',
@@ -131,6 +141,7 @@ export const incident: Incident<Report> = {
       'We crashed your code after its writes, kept it down at 16:00, and scheduled four campaigns of 120 patients in one millisecond. We watched three hours of reminders, and checked the schedule for a sample of hours in the next year. We didn’t cancel a campaign while it was being sent, or ask you to delete the hashes that the old code left.',
     judge: ({ reminders, planned, hasEnd, campaigns, leftovers }) => [
       expectNoJobs(
+        RULES.hourly,
         HOURS.map((hour) => ({ hour, runs: reminders.filter((at) => at >= hour && at < hour + HOUR) })).filter(isWrong),
         'Reminders went out once on every hour from 15:00.',
         ({ hour, runs }) =>
@@ -138,30 +149,35 @@ export const incident: Incident<Report> = {
         ({ hour }) => ({ at: hour }),
       ),
       expectNoJobs(
+        RULES.catchUp,
         reminders.filter((at) => at > START + CALLED_AT && at < HOURS[0]!).slice(1),
         'At most one batch went out before then.',
         (_, count) => `Before 15:00, the reminders went out ${count + 1} times.`,
         (at) => ({ at }),
       ),
       expectNoJobs(
+        RULES.hourly,
         planned.filter(isWrong),
         'They are scheduled to continue, with no limit or end date.',
         (hour) => describePlan(hour, hasEnd),
         ({ hour }) => ({ at: hour }),
       ),
       expectNoJobs(
+        RULES.cancelled,
         campaigns.filter(({ isCancelled, sent }) => isCancelled && sent.length > 0),
         'The cancelled campaigns sent nothing.',
         ({ campaign }) => `\`${campaign}\` was cancelled, but it still went out.`,
         ({ campaign }) => ({ name: campaign }),
       ),
       expectNoJobs(
+        RULES.others,
         campaigns.filter((campaign) => !campaign.isCancelled && !wasDelivered(campaign)),
         'The other campaigns went out on time.',
         ({ campaign }) => `\`${campaign}\` was not cancelled, but it didn’t reach each patient once and on time.`,
         ({ campaign }) => ({ name: campaign }),
       ),
       expectNoJobs(
+        RULES.cancelled,
         leftovers.toSorted(),
         'No job hashes were left behind.',
         (key) => `The hash \`${key}\` was left behind after its job was removed.`,
