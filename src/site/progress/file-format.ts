@@ -13,6 +13,8 @@ export interface Backup {
   readonly route: Route | undefined;
   readonly misses: readonly string[];
   readonly drafts: readonly SavedProgram[];
+  /** The indices in `drafts` of those that the editors had open. */
+  readonly open: readonly number[];
 }
 
 export type FileError = ProgressError | 'too-large' | 'unreadable' | 'encoding';
@@ -22,8 +24,8 @@ export type ParsedFile =
   | { readonly backup?: never; readonly error: FileError };
 
 /** Not indented, so that the file is no larger than what the browser stored. */
-export function formatFile({ progress, route, misses, drafts }: Backup): string {
-  return JSON.stringify({ ...progress, version: FILE_VERSION, route, misses, drafts: drafts.map(toStored) });
+export function formatFile({ progress, route, misses, drafts, open }: Backup): string {
+  return JSON.stringify({ ...progress, version: FILE_VERSION, route, misses, drafts: drafts.map(toStored), open });
 }
 
 /** Reads any released version, and never rejects. A file over {@link MAX_FILE_BYTES} is refused without being read. */
@@ -44,10 +46,10 @@ function toBackup(value: unknown): ParsedFile {
   const isCurrent = isRecord(value) && value['version'] === FILE_VERSION;
   const { progress, error } = toProgress(isCurrent ? { ...value, version: PROGRESS_VERSION } : value);
   if (error) return { error };
-  const { route, misses = [], drafts: stored = [] }: Record<string, unknown> = isCurrent ? value : {};
-  if (!isStringArray(misses) || !Array.isArray(stored)) return { error: 'invalid' };
+  const { route, misses = [], drafts: stored = [], open = [] }: Record<string, unknown> = isCurrent ? value : {};
+  if (!isStringArray(misses) || !Array.isArray(stored) || !Array.isArray(open)) return { error: 'invalid' };
   const drafts = stored.flatMap((draft) => fromStored(draft) ?? []);
   // Loading only part of a file could make the reader think that the rest is safe to delete.
   if (drafts.length < stored.length) return { error: 'invalid' };
-  return { backup: { progress, route: parseRoute(route), misses, drafts } };
+  return { backup: { progress, route: parseRoute(route), misses, drafts, open: open.filter(Number.isInteger) } };
 }

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { FileDraft } from '#workbench/drafts/file-draft.ts';
-import { listDrafts, saveDraft } from '#workbench/drafts/store.ts';
+import { findLastDraft, listDrafts, saveDraft, setLastDraft } from '#workbench/drafts/store.ts';
 import { DEFAULT_SETTINGS } from '#engine/runtime/run-spec.ts';
 import { addMisses, getMisses } from '#progress/misses.ts';
 import { EMPTY_PROGRESS, markRead } from '#progress/progress.ts';
@@ -80,6 +80,24 @@ test('an import overwrites nothing, even with newer code, and a second import ad
     ['theirs', 'mine'],
     'full',
   ]);
+});
+
+test.each([undefined, 'build', 'score/level-3'])('an import reopens the chosen version of %s', async (owner) => {
+  setLastDraft(save('chosen', owner, 1000));
+  save('newer', owner, 2000);
+  const file = downloadFile();
+  useNewBrowser();
+  await importProgress(file);
+  expect(findLastDraft(owner).spec.files[0].source).toBe('chosen');
+});
+
+test.each([undefined, [-1, 9, 0.5, 'length']])('opens the newest version if a file’s choices are %j', async (open) => {
+  setLastDraft(save('older', 'build', 1000));
+  save('newer', 'build', 2000);
+  const file = fileOf({ ...JSON.parse(formatFile(createBackup())), open });
+  useNewBrowser();
+  await importProgress(file);
+  expect(openEditor().getState().file.source).toBe('newer');
 });
 
 test('imported versions keep their own titles and dates', async () => {

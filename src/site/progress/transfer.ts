@@ -1,7 +1,7 @@
 /** Downloads and imports everything that the reader has made. Loaded on demand. */
 import { importDrafts, type ImportCounts } from '#workbench/drafts/import.ts';
 import { migrateExerciseDraft } from '#workbench/drafts/migrate.ts';
-import { listAllDrafts } from '#workbench/drafts/store.ts';
+import { findLastDraft, listAllDrafts } from '#workbench/drafts/store.ts';
 import { EXERCISES } from '#practice/exercises/catalogue.ts';
 import { addMisses, getMisses } from '#progress/misses.ts';
 import { mergeProgress } from '#progress/progress.ts';
@@ -23,7 +23,11 @@ const ERRORS: Record<FileError | 'too-much', string> = {
 
 export function createBackup(): Backup {
   for (const [name, { starter }] of EXERCISES) migrateExerciseDraft(`exercise/${name}`, starter);
-  return { progress: getProgress(), route: getChosenRoute(), misses: getMisses(), drafts: listAllDrafts() };
+  const drafts = listAllDrafts();
+  const owners = new Set(drafts.map(({ owner }) => owner));
+  const openKeys = new Set(Array.from(owners, (owner) => findLastDraft(owner)?.key));
+  const open = drafts.flatMap(({ key }, index) => (openKeys.has(key) ? index : []));
+  return { progress: getProgress(), route: getChosenRoute(), misses: getMisses(), drafts, open };
 }
 
 export function downloadProgress(): void {
@@ -41,7 +45,7 @@ export async function importProgress(file: Blob): Promise<string> {
   addMisses(backup.misses);
   if (backup.route && !current.route) setRoute(backup.route);
   updateProgress(() => progress);
-  return describeImport(importDrafts(backup.drafts));
+  return describeImport(importDrafts(backup.drafts, backup.open));
 }
 
 const refuse = (error: keyof typeof ERRORS): string => `${ERRORS[error]} Your progress has not changed.`;

@@ -10,8 +10,11 @@ export interface ImportCounts {
 
 const contentOf = ({ owner, spec }: SavedProgram): string => JSON.stringify([owner, spec]);
 
-/** Adds the programs that are not stored yet. Each editor still opens with the code that it had. */
-export function importDrafts(programs: readonly SavedProgram[]): ImportCounts {
+/**
+ * Adds the programs that are not stored yet. Each editor still opens with the code that it had.
+ * @param open the indices of the programs to open in editors that had no code
+ */
+export function importDrafts(programs: readonly SavedProgram[], open: readonly number[] = []): ImportCounts {
   const existing = listAllDrafts();
   const known = new Set(existing.map(contentOf));
   const owners = new Set(existing.map(({ owner }) => owner));
@@ -25,5 +28,8 @@ export function importDrafts(programs: readonly SavedProgram[]): ImportCounts {
       if (program.owner !== undefined && owners.has(program.owner)) counts.alternatives += 1;
     } else counts.failed += 1;
   }
+  const chosen = new Set(Array.from(new Set(open), (index) => programs[index] && contentOf(programs[index])));
+  for (const draft of listAllDrafts())
+    if (!owners.has(draft.owner) && chosen.has(contentOf(draft))) setLastDraft(draft);
   return counts;
 }
