@@ -45,7 +45,7 @@ function ExampleRun({ file, button, status }: ExampleRunProps): ReactNode {
       {createPortal(isRunning ? 'Stop' : 'Run this', button)}
       {createPortal(spec && STATUS[state], status)}
       <Console lines={lines} errors={errors} />
-      {spec && result && <RunView spec={spec} result={result} />}
+      {spec && result && <RunView spec={spec} result={result} isExample />}
     </div>
   );
 }

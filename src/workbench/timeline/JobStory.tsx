@@ -2,17 +2,10 @@ import { formatDuration } from '#lib/time.ts';
 import { withBase } from '#lib/base-path.ts';
 import { shortCommand } from '#engine/redis/index.ts';
 import { memo, type ReactNode } from 'react';
-import {
-  decodeWrite,
-  isScheduled,
-  jobLabel,
-  LESSONS,
-  roughTime,
-  type JobRecord,
-  type Run,
-} from '#engine/runtime/index.ts';
+import { decodeWrite, isScheduled, jobLabel, LESSONS, roughTime, type JobRecord } from '#engine/runtime/index.ts';
 import { WaitParts } from './WaitParts.tsx';
 import { formatClock } from './clock.ts';
+import type { ShownRun } from './endings.ts';
 import { explainDuplicates, explainSpan } from './explain.ts';
 import { lookOf, LOOKS } from './format.ts';
 import { usePaging } from './use-paging.tsx';
@@ -22,7 +15,7 @@ export const JobStory = memo(function JobStory({
   run,
   job,
 }: {
-  readonly run: Run;
+  readonly run: ShownRun;
   readonly job: JobRecord;
 }): ReactNode {
   // A due job that a worker promotes and takes in one script never really waits.

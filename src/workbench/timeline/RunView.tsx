@@ -1,26 +1,23 @@
-import { quantity } from '#lib/words.ts';
 import { formatDuration } from '#lib/time.ts';
-import { grouped } from '#engine/redis/index.ts';
 import { Button, Field, Toggle } from '#ui/controls/index.ts';
 import { Prose } from '#ui/Prose.tsx';
-import { rollups } from 'd3-array';
 import { useCallback, useMemo, useState, type ReactNode } from 'react';
-import { jobLabel, type Fault, type JobRecord, type Run } from '#engine/runtime/index.ts';
+import { jobLabel, type Fault, type JobRecord } from '#engine/runtime/index.ts';
 import { formatClock, needsClock } from './clock.ts';
 import { describeNextDue, phasesOf } from './due.ts';
+import { describeEndings, type ShownRun } from './endings.ts';
 import { FaultForm } from './FaultForm.tsx';
 import { arrangeJobs } from './flows.ts';
 import { sortByFocus, type Focus } from './focus.ts';
-import { LOOKS } from './format.ts';
 import { JobStory } from './JobStory.tsx';
 import { Keys } from './Keys.tsx';
-import { isFinished, recordEnd, timeStep } from './layout.ts';
+import { recordEnd, timeStep } from './layout.ts';
 import { RunTable } from './RunTable.tsx';
 import { MAX_JOB_ROWS, Timeline } from './Timeline.tsx';
 import { usePaging } from './use-paging.tsx';
 import { useViewport } from './use-viewport.ts';
 
-interface RunViewProps extends Run {
+interface RunViewProps extends ShownRun {
   /** Without it, faults are only drawn. */
   readonly onAddFault?: ((fault: Fault) => void) | undefined;
   /** Whether a note beside the timeline already says when the next job is due. */
@@ -30,8 +27,8 @@ interface RunViewProps extends Run {
 }
 
 /** A finished run: its timeline or table, the keys at the playhead and an explanation of the selected job. */
-export function RunView({ spec, result, onAddFault, hasDueNote, focus }: RunViewProps): ReactNode {
-  const run = useMemo(() => ({ spec, result }), [spec, result]);
+export function RunView({ spec, result, isExample, onAddFault, hasDueNote, focus }: RunViewProps): ReactNode {
+  const run = useMemo(() => ({ spec, result, isExample }), [spec, result, isExample]);
   const { jobs, writesEndAt, jobsEndAt } = result.record;
   const viewport = useViewport(run, focus);
   const { period, playhead } = viewport;
@@ -50,7 +47,7 @@ export function RunView({ spec, result, onAddFault, hasDueNote, focus }: RunView
   const clock = useMemo(() => (needsClock(run) ? run.spec : undefined), [run]);
   const nextDue = useMemo(() => (hasDueNote ? undefined : describeNextDue(run)), [run, hasDueNote]);
   const page = usePaging(found, isLarge ? MAX_JOB_ROWS / 2 : MAX_JOB_ROWS, 'jobs');
-  const summary = useMemo(() => describeJobs(jobs), [jobs]);
+  const summary = useMemo(() => describeEndings(run), [run]);
   const selected = chosen && jobs.includes(chosen) ? chosen : undefined;
   const toggle = useCallback((job: JobRecord) => setChosen((current) => (current === job ? undefined : job)), []);
   const step = timeStep(period, 100);
@@ -148,17 +145,4 @@ function matches(job: JobRecord, query: string, end: number): boolean {
   const looks = job.spans.flatMap((span) => phasesOf(span, end).map(({ look }) => look));
   const text = `${job.name} #${job.id} ${job.queue} ${looks.join(' ')}`;
   return text.toLowerCase().includes(query.trim().toLowerCase());
-}
-
-function describeJobs(jobs: readonly JobRecord[]): string {
-  if (jobs.length === 0) return 'Timeline';
-  const endings = rollups(
-    jobs.map(({ spans }) => spans.at(-1)!),
-    (spans) => spans.length,
-    (span) => (span.to === undefined || isFinished(span) ? LOOKS[span.state].label : 'removed'),
-  );
-  const total = quantity(jobs.length, 'job');
-  return endings.length === 1
-    ? `${total} ${endings[0]![0]}`
-    : `${total}: ${endings.map(([label, count]) => `${grouped(count)} ${label}`).join(', ')}`;
 }

@@ -18,12 +18,13 @@ import {
   type Span,
 } from '#engine/runtime/index.ts';
 import { formatClock, hasDate } from './clock.ts';
+import { BY_CLEAN_UP, isCleanedUp, type ShownRun } from './endings.ts';
 import { isFinished } from './layout.ts';
 
 export type Step = Explanation & DescribedWait;
 
 /** Says what happened during one of a job's spans, using only what the record shows. */
-export function explainSpan(run: Run, job: JobRecord, index: number): Step {
+export function explainSpan(run: ShownRun, job: JobRecord, index: number): Step {
   const span = job.spans[index]!;
   const { text, lesson } = explainState(run, job, index);
   const { parts, isTotalled } = describeWait(run, job, span);
@@ -47,7 +48,7 @@ export function explainDuplicates({ result }: Run, job: JobRecord): Explanation[
     });
 }
 
-function explainRemoval(run: Run, job: JobRecord, index: number): string {
+function explainRemoval(run: ShownRun, job: JobRecord, index: number): string {
   const span = job.spans[index]!;
   const next = job.spans[index + 1];
   if (span.to === undefined) return '';
@@ -60,6 +61,7 @@ function explainRemoval(run: Run, job: JobRecord, index: number): string {
     const option = span.state === 'failed' ? 'removeOnFail' : 'removeOnComplete';
     return ` Removed ${when} by the ${option} limit of ${jobLabel(remover)}, which applies to every ${span.state} job in the queue.`;
   }
+  if (!next && isCleanedUp(run, job)) return ` Removed ${when} ${BY_CLEAN_UP}.`;
   return isOrphan ? ` Taken out of the queue ${when}, but its hash was left.` : ` Removed ${when}.`;
 }
 
