@@ -5,8 +5,8 @@ import { pairs, sort } from 'd3-array';
 import type { ReactNode } from 'react';
 import type { Fact, LinePicture } from '../levels/outcome.ts';
 import { KEY } from '../levels/scored-set.ts';
-import { abbreviate, formatNumber, labelScores } from '../numbers.ts';
 import { Meters } from './Meters.tsx';
+import { abbreviate, labelScores, widthOf } from './score-labels.ts';
 import { Sums } from './Sums.tsx';
 
 /** In px. `worker` is the width that the line cannot use. */
@@ -15,7 +15,8 @@ const SIZES = {
   narrow: { worker: 66, meters: 48, tallest: 80 },
 };
 const ROW = 18;
-const DIGIT_WIDTH = 7.8;
+/** The room for a round's number, in px. */
+const ROUND_WIDTH = 50;
 /** The narrowest slot that has room for the name of a job in a run, in px. */
 const RUN_SLOT = 65;
 
@@ -49,20 +50,13 @@ export function Line(picture: LinePicture): ReactNode {
   const slot = (width - size.worker) / capacity;
   const scores = set.map(({ score }) => score);
   const distinct = sort(new Set(scores));
-  const { labels, isRelative } = labelScores(
-    scores,
-    (slot * (isNarrow ? 0.95 : 0.9) - (slot > 120 ? 6 : 1)) / DIGIT_WIDTH,
-  );
-  const hasLongLabel = labels.some(({ length }) => length * 10 > slot);
-  const word = rounds ? 'round' : sums.some(({ exact }) => exact) ? 'stored' : 'score';
+  // A block is narrower than its slot, and a wide one has a margin too.
+  const room = isNarrow ? slot * 0.96 - 2 : slot * 0.9 - (slot > 120 ? 8 : 2);
+  const { labels, isRelative } = labelScores(scores, room);
+  const hasLongLabel = labels.some(({ value }) => widthOf(value, 15) > room);
+  const word = rounds ? 'round' : sums.some(({ exact }) => exact) && widthOf('stored') <= room ? 'stored' : 'score';
   const top = run ? size.meters : 0;
   const captionRows = Math.max(factRows, 1);
-
-  function introduce(rank: number): string {
-    if (!isRelative || scores[rank] === scores[rank - 1]) return word;
-    if (rank > 0) return isHighestFirst ? 'down by' : 'up by';
-    return labels[0] === formatNumber(scores[0]!) ? word : 'about';
-  }
 
   const jobs = set.map(({ member, score, stamp, facts, isWronged, isMuted }, rank): ScoredJob => ({
     member,
@@ -74,7 +68,7 @@ export function Line(picture: LinePicture): ReactNode {
       isMuted,
       label: (
         <span className="score-value" data-long={hasLongLabel || undefined} aria-hidden="true">
-          <small>{introduce(rank)}</small> {labels[rank]}
+          <small>{labels[rank]!.lead ?? word}</small> {labels[rank]!.value}
         </span>
       ),
       caption: facts.map((fact) => (
@@ -185,11 +179,11 @@ function Rounds({ spots, measures, popped, previous }: LineGeometry & NonNullabl
         <Rule key={x} from={{ x: x - slot / 2, y: y - 38 }} to={{ x: x - slot / 2, y: floor + ROW }} dashed />
       ))}
       <Label x={measures.isNarrow ? 10 : 19} y={measures.area.y + 4} tone="ink">
-        <b>previous:</b> {previous.map(({ kind, score }) => `${kind} ${abbreviate(score, 6)}`).join(', ')}
+        <b>previous:</b> {previous.map(({ kind, score }) => `${kind} ${abbreviate(score, ROUND_WIDTH)}`).join(', ')}
       </Label>
       <Label x={worker.x} y={rows.scores + ROW} anchor="middle" tone="ink">
         popped <br />
-        <b>{abbreviate(popped, 6)}</b>
+        <b>{abbreviate(popped, ROUND_WIDTH)}</b>
       </Label>
     </>
   );
