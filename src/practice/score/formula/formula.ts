@@ -52,7 +52,8 @@ export type Evaluator = (values: readonly number[]) => number;
 export class NotFiniteError extends Error {
   constructor(score: number, values: Values, job?: string) {
     const facts = Array.from(values, ([name, value]) => `\`${name}\` ${value}`).join(', ');
-    const subject = job === undefined ? `a job with ${facts}` : `\`${job}\` (${facts})`;
+    const [name, details] = job === undefined ? ['a job', `with ${facts}`] : [`\`${job}\``, `(${facts})`];
+    const subject = facts ? `${name} ${details}` : name;
     super(`The formula gives ${score} for ${subject}. Look for a division by zero or a power that is too large.`);
   }
 }

@@ -68,3 +68,7 @@ test.each([
 ])('level %i names the job for which %s is not finite', (number, text, name) => {
   expect(judge(number, text).problem).toContain(name);
 });
+
+test.each(LEVELS)('$id lists no variables for a formula that has none', (level) => {
+  expect(judgeText(level, '1/0').problem).toMatch(/^The formula gives Infinity for `\w+`( \(`.+\))?\. /);
+});
