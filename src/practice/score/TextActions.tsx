@@ -2,23 +2,32 @@ import { CopyText } from '#ui/controls/CopyText.tsx';
 import { Button } from '#ui/controls/index.ts';
 import { DraftStatus } from '#workbench/drafts/DraftControls.tsx';
 import type { ReactNode } from 'react';
-import { linkTo } from './link.ts';
+import { encodeLink, linkTo, readFragment } from './link.ts';
 import type { FormulaText } from './use-formula-text.ts';
 
-/** Shares and resets a tab's text, and lists its saved versions. `children` are more buttons for the same row. */
+interface TextActionsProps extends FormulaText {
+  /** Why the tab would refuse its own text from a link, if it would. */
+  readonly textProblem?: string | undefined;
+  /** More buttons for the same row. */
+  readonly children?: ReactNode;
+}
+
+/** Shares and resets a tab's text, and lists its saved versions. */
 export function TextActions({
   tab,
   text,
   source,
   closeLink,
   draft,
+  textProblem,
   children,
-}: FormulaText & { readonly children?: ReactNode }): ReactNode {
+}: TextActionsProps): ReactNode {
+  const problem = textProblem ?? readFragment(encodeLink(tab, text))?.problem;
   return (
     <>
       <div className="score-actions">
         {children}
-        <CopyText what="link" text={() => linkTo(tab, text)} />
+        {problem ? <Button disabled>Copy link</Button> : <CopyText what="link" text={() => linkTo(tab, text)} />}
         <Button
           disabled={source === 'opening'}
           onClick={
@@ -30,6 +39,7 @@ export function TextActions({
           Reset
         </Button>
       </div>
+      {problem && <p>This link can’t be copied, because {problem}.</p>}
       {source === 'link' ? <p>This formula is from a link. Reset returns to your own.</p> : <DraftStatus {...draft} />}
       {!draft.isSaved && <p role="alert">Your browser didn’t save this formula. Copy its link to keep it.</p>}
     </>

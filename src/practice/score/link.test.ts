@@ -17,3 +17,14 @@ test.each([
   expect(readFragment(fragment).problem).toContain(reason);
   expect(readFragment(fragment).linked).toBeUndefined();
 });
+
+test.each(['.', ')', '),', '%29', '%2529', '_', '-', '?utm_source=chat', '&fbclid=1'])(
+  'opens a tab whose anchor is followed by “%s”',
+  (ending) => {
+    for (const tab of ['level-4', 'your-own']) expect(readFragment(tab + ending)).toEqual({ tab });
+  },
+);
+
+test.each(['_top', 'level-40', 'level-4-notes'])('takes “%s” for another anchor', (fragment) => {
+  expect(readFragment(fragment)).toBeUndefined();
+});

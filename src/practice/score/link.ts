@@ -2,7 +2,7 @@
 import { toBytes, toText } from '#engine/redis/index.ts';
 import { escapeBytes, unescapeBytes } from '#engine/replay/index.ts';
 import { withBase } from '#lib/base-path.ts';
-import { isLinkText, MAX_LINK, unwrapLink, wrapLink } from '#lib/link-envelope.ts';
+import { isLinkText, MAX_LINK, percentDecode, unwrapLink, wrapLink } from '#lib/link-envelope.ts';
 import { SCORE_PATH } from '#progress/score-levels.ts';
 import { MAX_FORMULA_LENGTH } from './formula/parse.ts';
 import { LEVELS } from './levels/levels.ts';
@@ -28,7 +28,9 @@ export const linkTo = (tab: string, text: string): string =>
 /** Reads a URL's fragment, without the `#`. Returns undefined for an anchor that is neither a tab nor a link. */
 export function readFragment(fragment: string): Destination | undefined {
   if (fragment === '') return {};
-  if (isTab(fragment)) return { tab: fragment };
+  // Ignores the punctuation or tracking parameters that a link picks up in a message.
+  const anchor = /^[a-z\d-]*[a-z\d]/.exec(percentDecode(fragment))?.[0] ?? '';
+  if (isTab(anchor)) return { tab: anchor };
   if (fragment.length > MAX_LINK) return { problem: 'it is too long' };
   if (!isLinkText(fragment)) return undefined;
   const link = unwrapLink(fragment, { versions: [], trailingData: /^/ });

@@ -127,7 +127,7 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
         <p>
           Each job is scored on its own, so this can’t check a formula that depends on earlier jobs, as level 7’s does.
         </p>
-        <TextActions {...saved} />
+        <TextActions {...saved} textProblem={findLinkProblem(saved.text)} />
       </div>
     </>
   );
