@@ -5,11 +5,12 @@ import { markLevelSolved } from '#progress/score-levels.ts';
 import { Button, IconButton } from '#ui/controls/index.ts';
 import { Player } from '#ui/figure/Player.tsx';
 import { Prose } from '#ui/Prose.tsx';
-import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { LevelNotes } from './LevelNotes.tsx';
+import { findEnding } from './levels/ending.ts';
 import { isSolution, judgeText, LEVELS, type Level } from './levels/levels.ts';
 import type { Outcome } from './levels/outcome.ts';
-import { OWN_TAB } from './link.ts';
+import { Onward } from './Onward.tsx';
 import { ScoreCard, type Status } from './ScoreCard.tsx';
 import { readSavedText, useFormulaText } from './use-formula-text.ts';
 import { useJudgement } from './use-judgement.ts';
@@ -18,6 +19,8 @@ import { usePictures } from './use-pictures.ts';
 interface LevelPanelProps {
   readonly level: Level;
   readonly linked: string | undefined;
+  /** The ids of the solved levels. */
+  readonly solved: ReadonlySet<string>;
 }
 
 /** Returns the reader's solution to the level that this one continues, or else the starter. */
@@ -33,7 +36,7 @@ function withStarterFailure(level: Level, outcome: Outcome): Outcome {
   return { ...outcome, pictures: outcome.pictures.with(0, failure!) };
 }
 
-export function LevelPanel({ level, linked }: LevelPanelProps): ReactNode {
+export function LevelPanel({ level, linked, solved }: LevelPanelProps): ReactNode {
   const [opening] = useState(() => chooseOpening(level));
   const formula = useFormulaText(level.id, opening, linked);
   const [typed, setTyped] = useState<string>();
@@ -48,6 +51,8 @@ export function LevelPanel({ level, linked }: LevelPanelProps): ReactNode {
   useEffect(() => {
     if (isEarned) updateProgress((progress) => markLevelSolved(progress, level.id));
   }, [isEarned, level]);
+  const ending = isSolved && (isEarned || solved.has(level.id)) ? findEnding(level, solved) : undefined;
+  const popButton = useRef<HTMLButtonElement>(null);
 
   function describe(): Status {
     if ('problem' in result) return { result: 'invalid', text: result.problem, isQuiet: result.isUnfinished };
@@ -57,10 +62,16 @@ export function LevelPanel({ level, linked }: LevelPanelProps): ReactNode {
         ...(isOpening ? { text: level.invitation } : { heading: 'Not yet.', text: result.fault }),
       };
     const credit = `Your formula already had room. This picture shows what ${code(level.starter)} would have done.`;
-    return { result: 'solved', heading: 'Solved.', text: isAhead && pops === 0 ? credit : level.invention };
+    const text = isAhead && pops === 0 ? credit : level.invention;
+    return { result: 'solved', heading: 'Solved.', text, ending: ending?.text };
   }
 
-  const next = LEVELS[LEVELS.indexOf(level) + 1];
+  function putBack(): void {
+    // The pressed button is about to disappear, and the focus would otherwise go to the link that leaves the level.
+    popButton.current!.focus({ preventScroll: true });
+    rewind();
+  }
+
   const isPlayingExcerpt = pops === 0 && playback.index < playback.end;
   return (
     <>
@@ -90,14 +101,12 @@ export function LevelPanel({ level, linked }: LevelPanelProps): ReactNode {
         status={describe()}
         isPending={!isCurrent}
       >
-        <Button main disabled={!isSolved || !pop || isPlayingExcerpt} onClick={pop}>
+        <Button ref={popButton} main={!isSolved} disabled={!isSolved || !pop || isPlayingExcerpt} onClick={pop}>
           Pop
         </Button>
-        {pops > 0 && <IconButton icon="reset" label="Put the jobs back" onClick={rewind} />}
+        {pops > 0 && <IconButton icon="reset" label="Put the jobs back" onClick={putBack} />}
         {shown.excerpt && pops === 0 && <Player playback={playback} />}
-        <a className="control score-next" href={`#${next?.id ?? OWN_TAB}`} data-ready={isSolved || undefined}>
-          {next ? 'Next level' : 'Your own'}
-        </a>
+        <Onward level={level} isSolved={isSolved} isJustSolved={isEarned && typed === formula.text} ending={ending} />
       </ScoreCard>
       <LevelNotes level={level} formula={formula} isSolved={isSolved} />
     </>

@@ -17,6 +17,8 @@ export interface Status {
   readonly heading?: string;
   /** Backticks mark code. */
   readonly text: string;
+  /** Announced after the text. The row of controls shows it. */
+  readonly ending?: string | undefined;
   /** Set for half-typed text, which is neither styled nor announced as an error. */
   readonly isQuiet?: boolean | undefined;
 }
@@ -52,7 +54,7 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
   function announce(): string {
     if (status.isQuiet || isPlaying) return '';
     if (step > 0 && !isError) return `Pop ${step}: the worker takes ${nameOf(frame.taken.at(-1) ?? '')}.`;
-    return sentence ?? `${status.heading ?? ''} ${status.text}`;
+    return sentence ?? [status.heading, status.text, status.ending].join(' ');
   }
 
   function tap(key: string): void {

@@ -20,10 +20,12 @@ export function ScorePage(): ReactNode {
     {},
   );
   useEffect(() => {
-    function follow(): void {
+    function follow(event?: HashChangeEvent): void {
       const destination = readFragment(location.hash.slice(1));
       // Opening the same link again must show its text again, even if that has been edited.
       if (destination) setDestination({ ...destination, ...('linked' in destination && { visit: performance.now() }) });
+      // Another anchor, such as the skip link's, must not replace the tab in the address.
+      else if (event) history.replaceState(history.state, '', event.oldURL);
     }
     follow();
     addEventListener('hashchange', follow);
@@ -55,7 +57,7 @@ export function ScorePage(): ReactNode {
         {problem && <p role="alert">This link can’t be opened, because {problem}. Your own formulas are unchanged.</p>}
       </div>
       {level ? (
-        <LevelPanel key={`${tab} ${visit}`} level={level} linked={linked} />
+        <LevelPanel key={`${tab} ${visit}`} level={level} linked={linked} solved={solved} />
       ) : (
         <Suspense key={visit} fallback={<p>Loading…</p>}>
           <OwnPanel linked={linked} />
