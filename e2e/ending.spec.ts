@@ -16,7 +16,7 @@ async function haveRead(page: Page, lessons: readonly string[]): Promise<void> {
 async function readPages(page: Page): Promise<string[]> {
   return page.evaluate(async () => {
     for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
-    const pages: Record<string, { read: boolean }> = JSON.parse(localStorage['progress']).pages;
+    const pages: Record<string, { read: boolean }> = JSON.parse(localStorage['progress'] ?? '{}').pages ?? {};
     return Object.keys(pages).filter((path) => pages[path]!.read);
   });
 }

@@ -23,10 +23,12 @@ test('search finds a lesson and opens it; what is done there is kept, and the fr
   await answerRightly(page.locator('[data-predict="next-active"]'));
   const here = page.getByRole('navigation', { name: 'Lessons', includeHidden: true }).locator('[aria-current="page"]');
   await expect(here).toContainText(/1 of \d+ questions correct/);
+  await page.getByRole('link', { name: /^Next/ }).click();
+  await page.waitForURL(/r4-04/);
 
   await page.goto('./');
   await page.getByRole('link', { name: 'Continue the course' }).click();
-  await expect(page).toHaveURL(/\/x\/r4-03\/zpopmin\/$/);
+  await expect(page).toHaveURL(/\/x\/r4-04\/$/);
 });
 
 test('a copied link opens the figure as it was, and the playground takes it along', async ({ page }) => {

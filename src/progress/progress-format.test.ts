@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { EMPTY_PROGRESS, markAnswered, markOpened, markRead } from './progress.ts';
+import { EMPTY_PROGRESS, markAnswered, markPlace, markRead } from './progress.ts';
 import { parseProgress } from './progress-format.ts';
 
 const A = '/r4-03/zpopmin/';
@@ -43,7 +43,7 @@ describe('parseProgress', () => {
   });
 
   test('round-trips', () => {
-    const progress = markAnswered(markRead(markOpened(EMPTY_PROGRESS, A), B), A, 'x');
+    const progress = markAnswered(markRead(markPlace(EMPTY_PROGRESS, A), B), A, 'x');
     expect(parseProgress(JSON.stringify(progress)).progress).toEqual(progress);
   });
 

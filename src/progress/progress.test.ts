@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import {
-  markOpened,
+  markPlace,
   markAnswered,
   markReached,
   markRead,
@@ -22,7 +22,7 @@ test('records reading and answers once, in any order', () => {
 });
 
 test('does not count opening a page as progress', () => {
-  const opened = markOpened(EMPTY_PROGRESS, A);
+  const opened = markPlace(EMPTY_PROGRESS, A);
   expect(opened.last).toBe(A);
   expect([hasProgress(EMPTY_PROGRESS), hasProgress(opened), hasProgress(markRead(EMPTY_PROGRESS, A))]).toEqual([
     false,
@@ -32,8 +32,8 @@ test('does not count opening a page as progress', () => {
 });
 
 test('merges both sides and keeps the last lesson of the first', () => {
-  const one = markAnswered(markOpened(EMPTY_PROGRESS, A), A, 'x');
-  const other = markRead(markAnswered(markOpened(EMPTY_PROGRESS, B), A, 'y'), B);
+  const one = markAnswered(markPlace(EMPTY_PROGRESS, A), A, 'x');
+  const other = markRead(markAnswered(markPlace(EMPTY_PROGRESS, B), A, 'y'), B);
   expect(mergeProgress(one, other)).toEqual({
     version: 2,
     edition: EMPTY_PROGRESS.edition,

@@ -18,7 +18,7 @@ export interface Progress {
   readonly version: typeof PROGRESS_VERSION;
   /** The edition in which the reader began. */
   readonly edition: number;
-  /** Path of the lesson opened last. */
+  /** The reader's place on their route: the URL of a lesson, a step or an incident. */
   readonly last: string | null;
   /** Keyed by path, without the site's base path. */
   readonly pages: Readonly<Record<string, PageProgress>>;
@@ -33,10 +33,10 @@ export const pageProgress = ({ pages }: Progress, path: string): PageProgress =>
 
 export const isRead = (progress: Progress, path: string): boolean => pageProgress(progress, path).read;
 
-/** Merely opening a lesson does not count. */
+/** A place alone does not count. */
 export const hasProgress = ({ pages }: Progress): boolean => Object.keys(pages).length > 0;
 
-export const markOpened = (progress: Progress, path: string): Progress => ({ ...progress, last: path });
+export const markPlace = (progress: Progress, url: string): Progress => ({ ...progress, last: url });
 
 export const markRead = (progress: Progress, path: string): Progress => addEntries(progress, [[path, { read: true }]]);
 
@@ -46,7 +46,7 @@ export const markAnswered = (progress: Progress, path: string, question: string)
 export const markReached = (progress: Progress, path: string, goal: string): Progress =>
   addEntries(progress, [[path, { goals: [goal] }]]);
 
-/** The union of both. The last lesson comes from `first` if it has one. */
+/** The union of both. The place comes from `first` if it has one. */
 export function mergeProgress(first: Progress, second: Progress): Progress {
   const edition = Math.min(first.edition, second.edition);
   return { ...addEntries(first, Object.entries(second.pages)), edition, last: first.last ?? second.last };

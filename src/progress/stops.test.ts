@@ -4,13 +4,13 @@ import {
   EDITION,
   EMPTY_PROGRESS,
   markAnswered,
-  markOpened,
+  markPlace,
   markReached,
   markRead,
   mergeProgress,
   type Progress,
 } from './progress.ts';
-import { hasFinished, markOf, nextStop, onRoute, type Stop } from './stops.ts';
+import { hasFinished, markOf, movePlace, nextStop, onRoute, type Stop } from './stops.ts';
 
 const lesson = (url: string, edition = 1): Stop => ({
   kind: 'lesson',
@@ -52,17 +52,17 @@ describe('nextStop', () => {
     ['rejoins the route after a detour, without going back to a skipped step', '/other/', ['/a/', '/b/'], '#2'],
     ['is not moved on by a lesson that was read early', '/other/', ['/a/', '/c/'], '#1'],
   ])('%s', (_, after, done, expected) => {
-    expect(nextStop(markOpened(having(done), after), STOPS, after)?.url).toBe(expected);
+    expect(nextStop(markPlace(having(done), after), STOPS, after)?.url).toBe(expected);
   });
 
   test.each([
     ['the first stop', [], '/other/', '/a/'],
-    ['a lesson that was only opened', [], '/b/', '/b/'],
+    ['the lesson that is the reader’s place', [], '/b/', '/b/'],
     ['the step after the last lesson', ['/a/', '/b/'], '/b/', '#2'],
     ['a skipped stop at the end', ['/a/', '/b/', '#2', '/c/'], '/c/', '#1'],
     ['nothing once everything is done', ALL, '/c/', undefined],
   ])('resumes with %s', (_, done, last, expected) => {
-    expect(nextStop(markOpened(having(done), last), STOPS)?.url).toBe(expected);
+    expect(nextStop(markPlace(having(done), last), STOPS)?.url).toBe(expected);
   });
 
   test('wraps round a list without a last page, but never to the same stop', () => {
@@ -70,6 +70,20 @@ describe('nextStop', () => {
     expect(nextStop(EMPTY_PROGRESS, steps, '#2')?.url).toBe('#1');
     expect(nextStop(having(['#1']), steps, '#2')).toBeUndefined();
   });
+});
+
+test.each([
+  ['moves to a lesson that is still to do', '/c/', '/c/'],
+  ['moves to a step', '#2', '#2'],
+  ['stays for a lesson that was read before', '/a/', '/b/'],
+  ['stays for a lesson off the route', '/other/', '/b/'],
+  ['stays for the closing page', '/end/', '/b/'],
+])('the reader’s place %s', (_, url, expected) => {
+  expect(movePlace(markPlace(having(['/a/']), '/b/'), STOPS, url).last).toBe(expected);
+});
+
+test('keeps a step as the place when progress is stored', () => {
+  expect(parse(markPlace(EMPTY_PROGRESS, '/build/#step-2')).last).toBe('/build/#step-2');
 });
 
 const parse = (value: object): Progress => parseProgress(JSON.stringify(value)).progress!;

@@ -1,9 +1,9 @@
 /** A route is an ordered list of stops. This decides which of them a reader has done, and which comes next. */
-import { pageProgress, type Progress } from './progress.ts';
+import { markPlace, pageProgress, type Progress } from './progress.ts';
 import type { Route } from './route.ts';
 
 export interface Stop {
-  /** A `page` has nothing to complete, so it ends a route. A `task` belongs to the workshop, and a `level` to no route. */
+  /** A `page` has nothing to complete. A `task` belongs to the workshop, and a `level` to no route. */
   readonly kind: 'lesson' | 'step' | 'incident' | 'task' | 'level' | 'page';
   /** Without the site's base path. */
   readonly url: string;
@@ -37,6 +37,14 @@ export const isDone = (progress: Progress, stop: Stop): boolean => markOf(progre
 export const stopsLeft = (progress: Progress, stops: readonly Stop[]): Stop[] =>
   stops.filter((stop) => stop.kind !== 'page' && !isDone(progress, stop));
 
+/** Whether the reader's place is one of the stops, or they have done one. Playing a figure does not count. */
+export const hasBegun = (progress: Progress, stops: readonly Stop[]): boolean =>
+  stops.some((stop) => stop.url === progress.last || isDone(progress, stop));
+
+/** Moves the reader's place, but only to one of these stops that is still to do, so detours and rereading leave it alone. */
+export const movePlace = (progress: Progress, stops: readonly Stop[], url: string): Progress =>
+  stopsLeft(progress, stops).some((stop) => stop.url === url) ? markPlace(progress, url) : progress;
+
 /** Whether a stop was added after the reader began the course. */
 export const isNew = (progress: Progress, { edition = 1 }: Pick<Stop, 'edition'>): boolean =>
   edition > progress.edition;
@@ -58,13 +66,13 @@ export function nextStop(progress: Progress, stops: readonly Stop[], after?: str
   return stopsLeft(progress, [...stops.slice(start), ...stops.slice(0, start)])[0];
 }
 
-/** The lesson opened last, or else the furthest stop that was done without skipping a lesson. */
+/** The reader's place, or else the furthest stop that was done without skipping a lesson. */
 function findPosition(progress: Progress, stops: readonly Stop[]): number {
-  const opened = stops.findIndex(({ url }) => url === progress.last);
-  if (opened !== -1) return opened;
+  const place = stops.findIndex(({ url }) => url === progress.last);
+  if (place !== -1) return place;
   const unread = stops.findIndex((stop) => stop.kind === 'lesson' && !isDone(progress, stop));
   return unread === -1 ? 0 : stops.slice(0, unread).findLastIndex((stop) => isDone(progress, stop)) + 1;
 }
 
-/** A link that also selects a route, which carries the choice when the browser cannot store it. */
+/** One of a route's own links. Following it chooses the route and moves the reader's place. */
 export const onRoute = (url: string, route: Route): string => url.replace(/#|$/, `?route=${route}$&`);

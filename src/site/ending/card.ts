@@ -6,25 +6,29 @@ import { onRoute, type Stop } from '#progress/stops.ts';
 export interface Card {
   /** Without the site's base path. */
   readonly href: string;
+  /** Set on a route's own link. Only a script adds it to the URL, because the HTML cannot know the reader's route. */
+  readonly route?: Route | undefined;
   /** The small line above the title. */
   readonly label: string;
   readonly title: string;
 }
 
-/** The full course is the default route, so only links on the core path need to name theirs. */
-export function cardFor({ kind, url, title, minutes }: Stop, label: string, route: Route): Card {
+export function cardFor({ kind, url, title, minutes }: Stop, label: string, route?: Route): Card {
   return {
-    href: route === 'core' ? onRoute(url, route) : url,
+    href: url,
+    route,
     label: minutes ? `${label} · ${minutes} min of ${kind === 'lesson' ? 'reading' : 'coding'}` : label,
     title,
   };
 }
 
+export const hrefOf = ({ href, route }: Card): string => withBase(route ? onRoute(href, route) : href);
+
 /** Updates a LinkCard, or hides it. */
 export function showCard(link: HTMLAnchorElement, card: Card | undefined): void {
   link.hidden = !card;
   if (!card) return;
-  link.setAttribute('href', withBase(card.href));
+  link.setAttribute('href', hrefOf(card));
   link.firstElementChild!.textContent = card.label;
   link.lastElementChild!.textContent = card.title;
 }

@@ -16,36 +16,37 @@ function plan(path: string, route: Route, read: readonly string[], isFirstReadin
 test('leads from a core lesson to its step, which one link skips', () => {
   expect(plan('/r4/', 'core', ['/basics/', '/r4/']).cards).toEqual({
     next: {
-      href: '/build/?route=core#step-1',
+      href: '/build/#step-1',
+      route: 'core',
       label: 'Next · 10 min of coding',
       title: 'Build a queue, step 1: Run a job later',
     },
-    skip: expect.objectContaining({ href: '/r4-01/zrangebyscore-promotion/?route=core' }),
-    prev: expect.objectContaining({ href: '/basics/?route=core' }),
+    skip: expect.objectContaining({ href: '/r4-01/zrangebyscore-promotion/', route: 'core' }),
+    prev: expect.objectContaining({ href: '/basics/', route: 'core' }),
   });
 });
 
 test('skips two steps in a row with one link', () => {
-  expect(plan('/r4-01/zrangebyscore-promotion/', 'core', []).cards.skip?.href).toBe('/r4-03/?route=core');
+  expect(plan('/r4-01/zrangebyscore-promotion/', 'core', []).cards.skip?.href).toBe('/r4-03/');
 });
 
 test('offers a step beside the next lesson in the full course', () => {
   expect(plan('/r4-03/', 'full', ['/r4-03/']).cards).toMatchObject({
-    next: { href: '/r4-03/packing-two-keys/' },
-    build: { href: '/build/#step-4' },
+    next: { href: '/r4-03/packing-two-keys/', route: 'full' },
+    build: { href: '/build/#step-4', route: undefined },
   });
 });
 
 test('offers a review after the last core lesson, but leads on to the last step', () => {
   expect(plan('/production/at-least-once/', 'core', CORE_LESSONS)).toMatchObject({
     note: { text: 'You have read every lesson on the core path.' },
-    cards: { review: { href: '/review/?module=core' }, next: { href: '/build/?route=core#step-6' } },
+    cards: { review: { href: '/review/?module=core' }, next: { href: '/build/#step-6', route: 'core' } },
   });
 });
 
 test('counts skipped lessons and links to the first', () => {
   expect(plan('/production/at-least-once/', 'core', CORE_LESSONS.toSpliced(1, 2))).toMatchObject({
-    note: { text: 'You have 2 lessons left on the core path, starting with ', link: { href: '/r4/?route=core' } },
+    note: { text: 'You have 2 lessons left on the core path, starting with ', link: { href: '/r4/', route: 'core' } },
     cards: { review: undefined },
   });
 });
@@ -63,7 +64,7 @@ test('lets a reader go through a finished module again in order', () => {
 });
 
 test('returns to the core path after a detour', () => {
-  expect(plan('/r4-02/', 'core', ['/basics/', '/r4-02/']).cards.next?.href).toBe('/r4/?route=core');
+  expect(plan('/r4-02/', 'core', ['/basics/', '/r4-02/']).cards.next?.href).toBe('/r4/');
 });
 
 test('does not send someone who has finished the core path back to it', () => {

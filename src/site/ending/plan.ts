@@ -59,9 +59,13 @@ export function planEnding(data: EndingData, progress: Progress, chosen: Route, 
       skip: afterSteps && cardFor(afterSteps, 'Or skip ahead', route),
       build:
         step && group.kind !== 'core'
-          ? cardFor(step, isDone(progress, step) ? '✓ Passed' : 'Try it yourself', 'full')
+          ? cardFor(step, isDone(progress, step) ? '✓ Passed' : 'Try it yourself')
           : undefined,
-      prev: cardFor({ ...prev, minutes: undefined }, 'Previous', route),
+      prev: cardFor(
+        { ...prev, minutes: undefined },
+        'Previous',
+        stops.includes(prev) && index !== -1 ? route : undefined,
+      ),
     },
   };
 }

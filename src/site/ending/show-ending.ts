@@ -1,17 +1,17 @@
 /** Keeps a lesson's ending in step with the reader's progress and route. */
-import { withBase } from '#lib/base-path.ts';
+import { followRouteLink } from '#progress/place.ts';
 import { isRead, markRead } from '#progress/progress.ts';
 import { getProgress, isUnsaved } from '#progress/progress-store.ts';
 import { watchReader } from '#progress/reader.ts';
 import { getRoute } from '#progress/route.ts';
-import { showCard } from './card.ts';
+import { hrefOf, showCard } from './card.ts';
 import { planEnding, type EndingData, type Plan } from './plan.ts';
 import { describeStatus, type Status } from './status.ts';
-import { trackArrival, trackVisit } from './track-reading.ts';
+import { trackAnswers, trackArrival, trackWorkshop } from './track-reading.ts';
 
 export function startEnding(ending: HTMLElement): void {
   const data = JSON.parse(ending.dataset['ending']!) as EndingData;
-  const { path, tasks } = data;
+  const { path, tasks, routes } = data;
   const isFirstReading = !isRead(getProgress(), path);
   let isApproaching = false;
 
@@ -30,11 +30,11 @@ export function startEnding(ending: HTMLElement): void {
     for (const [name, card] of Object.entries(cards)) showCard(ending.querySelector(`[data-card="${name}"]`)!, card);
   }
 
-  trackVisit(path);
+  followRouteLink(routes, path);
+  trackAnswers(path);
   watchReader(show);
-  // The workshop marks itself as read when its tasks are done.
-  if (tasks.length > 0) return;
-  trackArrival(path, ending, (isBelow) => {
+  if (tasks.length > 0) return trackWorkshop(path, routes);
+  trackArrival(path, routes, ending, (isBelow) => {
     isApproaching = isBelow;
     show();
   });
@@ -58,9 +58,10 @@ function showStatus(ending: HTMLElement, { heading, mark, tally, segments, capti
 function showNote(paragraph: HTMLElement, note: Plan['note']): void {
   const { text = '', link } = note ?? {};
   // Replacing an unchanged link would take the focus away from it.
+  if (link) paragraph.querySelector('a')?.setAttribute('href', hrefOf(link));
   if (paragraph.textContent === (link ? `${text}${link.title}.` : text)) return;
   paragraph.textContent = text;
   if (!link) return;
-  const anchor = Object.assign(document.createElement('a'), { href: withBase(link.href), textContent: link.title });
+  const anchor = Object.assign(document.createElement('a'), { href: hrefOf(link), textContent: link.title });
   paragraph.append(anchor, '.');
 }

@@ -1,13 +1,14 @@
-/** Records what the reader does in a lesson: opening it, answering its questions and reaching its end. */
+/** Records what the reader does in a lesson: answering its questions and reaching its end. */
 import type { PredictDetail } from '#course/lesson/quiz/Prediction.tsx';
 import { addMisses } from '#progress/misses.ts';
-import { markAnswered, markOpened, markRead } from '#progress/progress.ts';
-import { updateProgress } from '#progress/progress-store.ts';
+import { isRead, markAnswered, markPlace, markRead } from '#progress/progress.ts';
+import { getProgress, updateProgress, watchProgress } from '#progress/progress-store.ts';
+import { getRoute } from '#progress/route.ts';
+import { movePlace, type Routes } from '#progress/stops.ts';
 
-const INPUT_EVENTS = ['wheel', 'pointerdown', 'keydown'];
+const OPENING = 'main :is(.hero, .title)';
 
-export function trackVisit(path: string): void {
-  updateProgress((progress) => markOpened(progress, path));
+export function trackAnswers(path: string): void {
   document.addEventListener('predict', (event) => {
     const { question, right } = (event as CustomEvent<PredictDetail>).detail;
     if (right) updateProgress((progress) => markAnswered(progress, path, question));
@@ -16,29 +17,64 @@ export function trackVisit(path: string): void {
   });
 }
 
-/**
- * Marks the lesson as read when the reader comes down to its ending, or follows Next.
- * @param onApproach called with true while the ending is still below the window
- */
-export function trackArrival(path: string, ending: HTMLElement, onApproach: (isApproaching: boolean) => void): void {
-  const finish = (): void => updateProgress((progress) => markRead(progress, path));
-  const { top } = ending.getBoundingClientRect();
-  // A link to the recap or the sources scrolls the page by itself, which is not reading.
-  const target = document.getElementById(location.hash.slice(1));
-  const isLinkedToEnd = target !== null && top - target.getBoundingClientRect().top < innerHeight;
-  // On a slow connection, the reader may get to the end before this script does.
-  let wasBelow = !isLinkedToEnd && top + scrollY > innerHeight;
+/** The workshop marks itself as read when its tasks are done, which moves the reader's place as a lesson's end does. */
+export function trackWorkshop(path: string, routes: Routes): void {
+  let wasRead = isRead(getProgress(), path);
+  watchProgress(() => {
+    if (wasRead || !isRead(getProgress(), path)) return;
+    wasRead = true;
+    if (routes[getRoute()].some(({ url }) => url === path)) updateProgress((progress) => markPlace(progress, path));
+  });
+}
 
-  const observer = new IntersectionObserver((entries) => {
+/** Whether the URL skips to a section. In the lesson that is the reader's place, only one at the very end counts. */
+function isGlance(path: string, ending: HTMLElement): boolean {
+  const target = document.getElementById(location.hash.slice(1));
+  // The skip link and the main figure's links lead to the opening.
+  if (!target || target.closest(OPENING)) return false;
+  const distance = ending.getBoundingClientRect().top - target.getBoundingClientRect().top;
+  return getProgress().last !== path || distance < innerHeight;
+}
+
+/**
+ * Finishes the lesson when the reader comes down to its ending, or follows Next. Someone who skipped to a section has
+ * to go back to the opening first.
+ * @param onApproach called with true while the ending is below the window, and reaching it would finish the lesson
+ */
+export function trackArrival(
+  path: string,
+  routes: Routes,
+  ending: HTMLElement,
+  onApproach: (isApproaching: boolean) => void,
+): void {
+  const finish = (): void =>
+    updateProgress((progress) => markRead(movePlace(progress, routes[getRoute()], path), path));
+  let isReading = !isGlance(path, ending);
+  // On a slow connection, the reader may get to the end before this script does.
+  let wasBelow = ending.getBoundingClientRect().top + scrollY > innerHeight;
+
+  new IntersectionObserver((entries) => {
     for (const { isIntersecting, boundingClientRect } of entries) {
-      if (wasBelow && isIntersecting) finish();
+      if (isReading && wasBelow && isIntersecting) finish();
       wasBelow = !isIntersecting && boundingClientRect.top > 0;
     }
-    onApproach(wasBelow);
+    onApproach(isReading && wasBelow);
+  }).observe(ending);
+
+  // The opening is also in view before the browser scrolls to a section, so only a return to it counts.
+  let wasAway = false;
+  new IntersectionObserver((entries) => {
+    for (const { isIntersecting } of entries) {
+      isReading ||= wasAway && isIntersecting;
+      wasAway = !isIntersecting;
+    }
+    onApproach(isReading && wasBelow);
+  }).observe(document.querySelector(OPENING)!);
+  addEventListener('hashchange', () => {
+    isReading &&= !isGlance(path, ending);
+    onApproach(isReading && wasBelow);
   });
-  const observe = (): void => observer.observe(ending);
-  if (isLinkedToEnd) for (const type of INPUT_EVENTS) addEventListener(type, observe, { once: true, passive: true });
-  else observe();
+
   // Finishing can change where Next leads, so it waits until the link has been followed.
   ending.querySelector('[rel="next"]')!.addEventListener('click', () => {
     setTimeout(finish);

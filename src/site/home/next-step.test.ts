@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { markStepPassed } from '#progress/build-steps.ts';
-import { EMPTY_PROGRESS, markOpened, markRead, type Progress } from '#progress/progress.ts';
+import { EMPTY_PROGRESS, markPlace, markReached, markRead, type Progress } from '#progress/progress.ts';
 import type { Routes, Stop } from '#progress/stops.ts';
 import { describeNext, describeRoute } from './next-step.ts';
 
@@ -14,7 +14,7 @@ const ROUTES: Routes = {
 };
 
 const having = (read: readonly string[], last = read.at(-1)!): Progress =>
-  markOpened(read.reduce(markRead, EMPTY_PROGRESS), last);
+  markPlace(read.reduce(markRead, EMPTY_PROGRESS), last);
 const built = (read: readonly string[]): Progress => markStepPassed(having(read), 'x');
 const earlier = (read: readonly string[]): Progress => ({ ...having(read), edition: 1 });
 
@@ -22,6 +22,7 @@ describe('the main button', () => {
   test.each([
     ['no progress', EMPTY_PROGRESS],
     ['only practice', markStepPassed(EMPTY_PROGRESS, 'x')],
+    ['only a figure played in a lesson', markReached(EMPTY_PROGRESS, '/c/', 'figure/goal')],
     ['only a lesson that no longer exists', having(['/gone/'])],
   ])('offers the tour and the core path to a reader with %s', (_, progress) => {
     const { action, alternative } = describeNext({ progress, route: 'full' }, ROUTES);
@@ -30,21 +31,22 @@ describe('the main button', () => {
   });
 
   test.each([
-    ['the step after a core lesson', having(['/a/']), 'core', '/build/#x'],
-    ['the lesson after a passed step', built(['/a/']), 'core', '/c/'],
-    ['the next lesson of the full course', having(['/a/']), 'full', '/b/'],
-    ['an unfinished lesson off the route', having(['/a/'], '/d/'), 'core', '/d/'],
-    ['the route after a detour', built(['/a/', '/d/']), 'core', '/c/'],
-    ['the lessons after the last one read', having(CORE), 'full', '/d/'],
+    ['the step after a core lesson', having(['/a/']), 'core', '/build/?route=core#x'],
+    ['the lesson after a passed step', built(['/a/']), 'core', '/c/?route=core'],
+    ['the next lesson of the full course', having(['/a/']), 'full', '/b/?route=full'],
+    ['an earlier release’s place off the route', having(['/a/'], '/d/'), 'core', '/d/?route=core'],
+    ['the route after a detour', built(['/a/', '/d/']), 'core', '/c/?route=core'],
+    ['the lessons after the last one read', having(CORE), 'full', '/d/?route=full'],
+    ['a step that a route led to', markPlace(EMPTY_PROGRESS, STEP.url), 'core', '/build/?route=core#x'],
   ] as const)('continues with %s', (_, progress, route, url) => {
     expect(describeNext({ progress, route }, ROUTES).action).toEqual({ label: 'Continue the course', url });
   });
 
   test.each([
-    [having(CORE), 'Core path: 2 of 2 lessons read', 'Next: X', '/build/#x'],
+    [having(CORE), 'Core path: 2 of 2 lessons read', 'Next: X', '/build/?route=core#x'],
     [built(CORE), 'Core path complete', 'Next: B', '/b/?route=full'],
-    [earlier(CORE), 'Core path complete', 'New: X', '/build/#x'],
-    [earlier(FULL), 'Full course complete', 'New: X', '/build/#x'],
+    [earlier(CORE), 'Core path complete', 'New: X', '/build/?route=core#x'],
+    [earlier(FULL), 'Full course complete', 'New: X', '/build/?route=core#x'],
     [built(FULL), 'Full course complete', 'Nothing left to do', '/end/'],
   ])('announces a route only when it is finished: case %#', (progress, status, detail, url) => {
     expect(describeNext({ progress, route: 'core' }, ROUTES)).toMatchObject({ status, detail, action: { url } });

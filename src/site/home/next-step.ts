@@ -3,9 +3,9 @@ import { count } from '#lib/words.ts';
 import type { Progress } from '#progress/progress.ts';
 import type { Reader } from '#progress/reader.ts';
 import { ROUTE_NAMES, type Route } from '#progress/route.ts';
-import { hasFinished, nextStop, onRoute, stopsLeft, type Routes, type Stop } from '#progress/stops.ts';
+import { hasBegun, hasFinished, nextStop, onRoute, stopsLeft, type Routes, type Stop } from '#progress/stops.ts';
 import { TOUR_PATH } from '../tour-path.ts';
-import { hasBegun, type Link } from './track.ts';
+import type { Link } from './track.ts';
 
 export interface Summary {
   readonly action: Link;
@@ -24,7 +24,7 @@ export interface NextStep extends Summary {
 export function describeRoute(reader: Reader, route: Route, routes: Routes): Summary | undefined {
   const { progress } = reader;
   const stops = routes[route];
-  if (!stops.some((stop) => hasBegun(progress, stop))) return undefined;
+  if (!hasBegun(progress, stops)) return undefined;
   const next = findNext(reader, route, stops);
   const action = next
     ? { label: `Continue the ${ROUTE_NAMES[route].toLowerCase()}`, url: onRoute(next.url, route) }
@@ -46,7 +46,8 @@ export function describeRoute(reader: Reader, route: Route, routes: Routes): Sum
 export function describeNext(reader: Reader, routes: Routes): NextStep {
   const { progress } = reader;
   const lessons = lessonsOf(routes.full);
-  if (!lessons.some((lesson) => hasBegun(progress, lesson))) {
+  // Practice alone does not begin the course, unless a route led there.
+  if (!hasBegun(progress, lessons) && !routes.full.some(({ url }) => url === progress.last)) {
     const first = routes.core[0]!;
     return {
       action: { label: 'See why, in ten minutes', url: TOUR_PATH },
@@ -62,9 +63,7 @@ export function describeNext(reader: Reader, routes: Routes): NextStep {
     stopsLeft(progress, lessons).find(({ url }) => url === progress.last) ?? findNext(reader, route, routes[route]);
   const finished = (['full', 'core'] as const).find((each) => hasFinished(progress, routes[each]));
   return {
-    action: next
-      ? { label: 'Continue the course', url: route === reader.route ? next.url : onRoute(next.url, route) }
-      : toFinish(routes),
+    action: next ? { label: 'Continue the course', url: onRoute(next.url, route) } : toFinish(routes),
     alternative: { label: 'Take the tour', url: TOUR_PATH },
     status: finished
       ? `${ROUTE_NAMES[finished]} complete`

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { markStepPassed } from '#progress/build-steps.ts';
 import { markSolved } from '#progress/exercises.ts';
-import { EMPTY_PROGRESS, markAnswered, markOpened, markReached, markRead, type Progress } from '#progress/progress.ts';
+import { EMPTY_PROGRESS, markAnswered, markPlace, markReached, markRead, type Progress } from '#progress/progress.ts';
 import { trackState, type Track } from './track.ts';
 
 const MODULE: Track = {
@@ -13,8 +13,8 @@ const MODULE: Track = {
 
 const having = (...read: string[]): Progress => read.reduce(markRead, EMPTY_PROGRESS);
 
-test('offers to start a module that the reader has not touched', () => {
-  expect(trackState(markOpened(having('/other/'), '/other/'), MODULE)).toEqual({
+test('offers to start a module that the reader has only glanced at', () => {
+  expect(trackState(markAnswered(markPlace(having('/other/'), '/other/'), '/b/', 'q'), MODULE)).toEqual({
     marks: [undefined, undefined, undefined],
     summary: '3 lessons',
     action: { label: 'Start', url: '/a/' },
@@ -22,10 +22,9 @@ test('offers to start a module that the reader has not touched', () => {
 });
 
 test.each([
-  ['after the lesson just read', markOpened(having('/b/'), '/b/'), '/c/'],
-  ['with a skipped lesson', markOpened(having('/b/', '/c/'), '/c/'), '/a/'],
-  ['with a lesson that was only opened', markOpened(EMPTY_PROGRESS, '/b/'), '/b/'],
-  ['with a lesson that has only an answer', markAnswered(EMPTY_PROGRESS, '/a/', 'q'), '/a/'],
+  ['after the lesson just read', markPlace(having('/b/'), '/b/'), '/c/'],
+  ['with a skipped lesson', markPlace(having('/b/', '/c/'), '/c/'), '/a/'],
+  ['with the lesson that is the reader’s place', markPlace(EMPTY_PROGRESS, '/b/'), '/b/'],
 ])('continues %s', (_, progress, url) => {
   expect(trackState(progress, MODULE).action).toEqual({ label: 'Continue', url });
 });
@@ -56,7 +55,7 @@ test('counts the tasks of a workshop, whether or not its page has been read', ()
     ...MODULE,
     stops: ['w/x', 'w/y'].map((goal) => ({ kind: 'task', url: '/a/', title: goal, goal })),
   };
-  expect(trackState(having('/a/'), track)).toMatchObject({ summary: '2 tasks', action: { label: 'Continue' } });
+  expect(trackState(having('/a/'), track)).toMatchObject({ summary: '2 tasks' });
   expect(trackState(markReached(EMPTY_PROGRESS, '/a/', 'w/y'), track)).toMatchObject({
     marks: [undefined, 'passed'],
     summary: '1 of 2 tasks done',

@@ -1,6 +1,6 @@
 /** How far a reader is through one card of the home page, and where the card should take them. */
 import type { Progress } from '#progress/progress.ts';
-import { isDone, markOf, nextStop, type Mark, type Stop } from '#progress/stops.ts';
+import { hasBegun, markOf, nextStop, type Mark, type Stop } from '#progress/stops.ts';
 import { count } from '#lib/words.ts';
 
 export interface Link {
@@ -35,10 +35,6 @@ const VERBS = {
   incident: 'resolved',
 } as const;
 
-/** Whether the reader has opened a stop last, or has any progress in it. */
-export const hasBegun = (progress: Progress, stop: Stop): boolean =>
-  stop.url === progress.last || stop.url in progress.pages || isDone(progress, stop);
-
 export function trackState(progress: Progress, track: Track): TrackState {
   const { kind } = track.stops[0]!;
   const marks = track.stops.map((stop) => markOf(progress, stop));
@@ -54,7 +50,5 @@ export function trackState(progress: Progress, track: Track): TrackState {
 function chooseAction(progress: Progress, { url, stops, review }: Track): Link {
   const next = nextStop(progress, stops);
   if (!next) return review ? { label: 'Review', url: review } : { label: 'Revisit', url };
-  return stops.some((stop) => hasBegun(progress, stop))
-    ? { label: 'Continue', url: next.url }
-    : { label: 'Start', url };
+  return hasBegun(progress, stops) ? { label: 'Continue', url: next.url } : { label: 'Start', url };
 }
