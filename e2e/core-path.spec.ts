@@ -38,7 +38,7 @@ test('alternates reading and building, and credits only what was passed', async 
   }
 
   await arriveAt(page, FINISH_PATH);
-  await expect(main).toContainText('Core path: 7 of 7 lessons read, 3 of 7 coding tasks passed.');
+  await expect(main).toContainText('The core path has 3 build steps and 1 incident left.');
   await expect(main).toContainText('taking the same job You can do this');
   await expect(main).toContainText('after its worker crashes Ready to practise');
   await main.getByText('Show your code').tap();
@@ -47,5 +47,5 @@ test('alternates reading and building, and credits only what was passed', async 
 
   await page.getByRole('banner').getByRole('link', { name: 'Time, Delay & Priority' }).tap();
   await arriveAt(page, '/');
-  await expect(page.locator('left-off')).toContainText('Next: Build a queue, step 6');
+  await expect(page.locator('left-off')).toContainText('Next: On call');
 });

@@ -2,10 +2,16 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { fromHtml } from 'hast-util-from-html';
+import { STEP_NAMES } from '#engine/checker/index.ts';
+import { INCIDENTS } from '#practice/on-call/incidents/index.ts';
+import { markStepPassed } from '#progress/build-steps.ts';
+import { markSolved } from '#progress/exercises.ts';
+import { EMPTY_PROGRESS, markRead } from '#progress/progress.ts';
 import { questionsOn } from '#site/build/course-files.ts';
 import { select, selectAll } from '#site/build/select.ts';
 import { LESSONS } from '#site/course-map.ts';
 import { CORE_PATH } from '#site/routes.ts';
+import { expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 import { answerRightly, arriveAt, endingOf, nextLink, readToTheEnd } from './reading.ts';
 
@@ -46,7 +52,35 @@ test('follows the last lesson with the review, which leads to what is left', asy
   await nextLink(page).click();
   await arriveAt(page, '/review/');
   await expect(page.getByRole('link', { name: /^Previous/ })).toHaveAttribute('href', LESSONS.at(-1)!.url);
-  await expect(nextLink(page)).toHaveAttribute('href', '/build/#step-1');
+  await expect(nextLink(page)).toHaveAttribute('href', '/build/?route=full#step-1');
+});
+
+test('says what is left of the full course, and then that it is finished', async ({ page }) => {
+  const main = page.getByRole('main');
+  const read = LESSONS.reduce((known, { url }) => markRead(known, url), EMPTY_PROGRESS);
+  const passed = INCIDENTS.reduce(
+    (known, { name }) => markSolved(known, '/on-call/', name),
+    STEP_NAMES.reduce(markStepPassed, read),
+  );
+  await page.goto('/on-call/#gift-cards');
+  await main.getByRole('link', { name: 'Skip this incident' }).click();
+  await arriveAt(page, '/finish/');
+  await expect(main.getByRole('heading', { name: 'Take the next module' })).toBeVisible();
+
+  for (const [progress, outcome] of [
+    [read, 'You have read every lesson. The full course has 6 build steps and 6 incidents left.'],
+    [passed, 'You have finished the full course.'],
+  ] as const) {
+    await page.evaluate((text) => localStorage.setItem('progress', text), JSON.stringify(progress));
+    await page.goto('/review/');
+    await expect(main.getByText(outcome)).toBeVisible();
+    await main.getByRole('link', { name: 'what you can do now', exact: true }).click();
+    await expect(main.getByRole('link', { name: 'Review the course' })).toBeVisible();
+    await expect(main.getByText(outcome)).toBeVisible();
+    await expect(main).toContainText('backoff and jitter Ready to practise');
+    await expect(main.getByRole('heading', { name: 'Take the next module' })).toBeHidden();
+  }
+  await expectNoAxeViolations(page);
 });
 
 test('follows the core path to its end with storage blocked', async ({ page }) => {

@@ -21,7 +21,7 @@ test.describe('with scripts blocked', () => {
 
   for (const path of SUMMARIES) {
     test(`${path} offers to load the progress again`, async ({ page }) => {
-      await page.route(/_astro\/(finish|on-call|ReaderPlace)\..*\.js$/, (route) => route.abort());
+      await page.route(/_astro\/(finish|Outcome|SkillList|on-call|ReaderPlace)\..*\.js$/, (route) => route.abort());
       await page.goto(path);
       const main = page.getByRole('main');
       expect(NO_PROGRESS.exec(await main.innerText())?.[0]).toBeUndefined();

@@ -1,11 +1,11 @@
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { EDITION, EMPTY_PROGRESS, markReached, markRead } from '#progress/progress.ts';
+import { EDITION, EMPTY_PROGRESS, markAnswered, markReached, markRead } from '#progress/progress.ts';
 import { hasFinished, stopsLeft } from '#progress/stops.ts';
 import { RELEASES } from '../../tests/released/releases.ts';
 import { withoutDeeper } from './build/course-files.ts';
 import { coursePage } from './course-map.ts';
-import { rateSkill, SKILLS } from './finish/skills.ts';
+import { rateSkill, SKILLS, stopsOf } from './finish/skills.ts';
 import { CORE_LESSONS, CORE_PATH, describePosition, FINISH_PATH, groupOf } from './routes.ts';
 import { estimateTime, STOPS } from './stops.ts';
 
@@ -59,11 +59,30 @@ test('counts steps and the exercises of lessons as coding time', () => {
   expect(estimateTime(stops)).toEqual({ reading: '1 h', coding: '1 h 15 min' });
 });
 
-test('lists every stop of the core path on the closing page', () => {
-  expect(new Set(SKILLS.flatMap(({ urls }) => urls))).toEqual(new Set(CORE_URLS));
+test('lists every stop of the course on the closing page', () => {
+  const [core, full] = (['core', 'full'] as const).map((route) =>
+    SKILLS[route].flatMap((skill) => stopsOf(skill, route, STOPS)).map(({ url }) => url),
+  );
+  expect(new Set(core)).toEqual(new Set(CORE_URLS));
+  expect(new Set([...core!, ...full!])).toEqual(new Set(stopsLeft(EMPTY_PROGRESS, STOPS.full).map(({ url }) => url)));
 });
 
-test.each(SKILLS)('credits the skill $text only once the coding is passed', ({ urls }) => {
+test.each(SKILLS.full)('credits the skill $text only once its questions or tasks are passed', (skill) => {
+  const stops = stopsOf(skill, 'full', STOPS);
+  const read = stops.filter(({ goal }) => !goal).reduce((known, { url }) => markRead(known, url), EMPTY_PROGRESS);
+  const passed = stops.reduce(
+    (known, { url, goal, questions = [] }) =>
+      goal ? markReached(known, '/p/', goal) : questions.reduce((each, name) => markAnswered(each, url, name), known),
+    read,
+  );
+  expect([EMPTY_PROGRESS, read, passed].map((progress) => rateSkill(progress, stops))).toEqual([
+    'Still to learn',
+    'Ready to practise',
+    'You can do this',
+  ]);
+});
+
+test.each(SKILLS.core)('credits the skill $text only once the coding is passed', ({ urls }) => {
   const stops = STOPS.core.filter(({ url }) => urls.includes(url));
   const read = stops.filter(({ goal }) => !goal).reduce((known, { url }) => markRead(known, url), EMPTY_PROGRESS);
   const passed = stops.flatMap(({ goal }) => goal ?? []).reduce((known, goal) => markReached(known, '/p/', goal), read);

@@ -66,7 +66,13 @@ export const INCIDENT_STOPS: readonly Stop[] = INCIDENTS.map(({ name, title }) =
   goal: `exercise/${name}`,
 }));
 
-const full = [...LESSONS.map(lessonStop), pageStop('/review/'), ...STEP_STOPS, ...INCIDENT_STOPS];
+const full = [
+  ...LESSONS.map(lessonStop),
+  pageStop('/review/'),
+  ...STEP_STOPS,
+  ...INCIDENT_STOPS,
+  pageStop(FINISH_PATH),
+];
 
 export const STOPS: Routes = {
   core: [

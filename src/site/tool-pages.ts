@@ -30,8 +30,8 @@ export const TOOL_PAGES = {
   },
   finish: {
     title: 'What you can do now',
-    description: 'The end of the core path: what you have read, what you have passed and the queue that you wrote.',
-    claim: 'See what you have read and passed on the core path, and the queue that you wrote.',
+    description: 'The end of the course: what you have read, what you have passed and the queue that you wrote.',
+    claim: 'See what you have read and passed, what is left, and the queue that you wrote.',
     order: 3,
   },
   lab: {
