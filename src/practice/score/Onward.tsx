@@ -1,4 +1,5 @@
 import { withBase } from '#lib/base-path.ts';
+import { onRoute } from '#progress/stops.ts';
 import { useReducedMotion } from '#ui/use-page.ts';
 import { useEffect, useRef, type ReactNode } from 'react';
 import type { Ending } from './levels/ending.ts';
@@ -32,7 +33,7 @@ export function Onward({ level, isSolved, isJustSolved, ending }: OnwardProps): 
           {ending?.nextLabel ?? (next ? 'Next level' : 'Your own')}
         </a>
         {ending && (
-          <a className="control" href={withBase('/basics/?route=core')} data-main>
+          <a className="control" href={withBase(onRoute('/basics/', 'core'))} data-main>
             Start the core path
           </a>
         )}
