@@ -6,10 +6,19 @@ import type { Plugin } from 'vite';
  * a group with the same contents, or a page would link both versions.
  */
 export const STYLE_GROUPS: Readonly<Record<string, readonly string[]>> = {
-  'base-styles': ['controls', 'key-cards', 'drawing'],
-  'scene-styles': ['cast', 'player'],
+  'base-styles': ['controls', 'key-cards', 'drawing', 'Breadcrumb'],
+  'figure-styles': [
+    'cast',
+    'player',
+    'figure/card',
+    'dock',
+    'short-window',
+    'line',
+    'scenes/timeline/timeline',
+    'vignette',
+    'smallest-first',
+  ],
   'lesson-styles': ['lesson', 'beside', 'example', 'predict', 'Deeper', 'Recap', 'Exercise'],
-  'card-styles': ['figure/card', 'dock', 'short-window', 'line'],
   'script-styles': ['script', 'tour'],
 };
 
