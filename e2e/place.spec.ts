@@ -23,17 +23,17 @@ async function startAt(page: Page, path: string): Promise<void> {
 
 test('offers the core path to someone who has seen the tour and glanced at lessons', async ({ page }) => {
   await page.goto('/tour/');
-  await page.getByRole('main').locator('a[href^="/production/at-least-once/"]').first().click();
+  await link(page, 'make them safe to repeat').hover();
+  await expect.poll(() => page.evaluate(() => localStorage['progress'])).toContain('/tour/');
+  await link(page, 'make them safe to repeat').click();
   await arriveAt(page, '/production/at-least-once/');
   await searchFor(page, 'ZPOPMIN');
   await answerRightly(page.locator('[data-predict="next-active"]'));
   await page.goto('/');
   await expect(page.locator('reader-place').getByRole('status')).toContainText('0 of');
-  await expect(link(page, 'Start the course')).toHaveAttribute('href', '/basics/?route=core');
   await expect(link(page, /^Continue/)).toHaveCount(0);
 
-  await page.goto('/tour/');
-  await link(page, /^Start the core path/).click();
+  await page.locator('left-off').getByRole('link', { name: 'Start the core path' }).click();
   await arriveOnRoute(page, '/basics/');
   await expectNext(page, /^Core path: 0 of 7 lessons read Next: Sorted sets and job queues/);
 });

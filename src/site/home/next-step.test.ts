@@ -30,6 +30,11 @@ describe('the main button', () => {
     expect(alternative).toEqual({ label: 'Start the course', url: '/a/?route=core' });
   });
 
+  test('offers the core path first to a reader who has finished the tour', () => {
+    const { action } = describeNext({ progress: having(['/tour/']), route: 'full' }, ROUTES);
+    expect(action).toEqual({ label: 'Start the core path', url: '/a/?route=core' });
+  });
+
   test.each([
     ['the step after a core lesson', having(['/a/']), 'core', '/build/?route=core#x'],
     ['the lesson after a passed step', built(['/a/']), 'core', '/c/?route=core'],

@@ -1,6 +1,6 @@
 /** Words the home page's main button and its route cards. */
 import { count } from '#lib/words.ts';
-import type { Progress } from '#progress/progress.ts';
+import { isRead, type Progress } from '#progress/progress.ts';
 import type { Reader } from '#progress/reader.ts';
 import { ROUTE_NAMES, type Route } from '#progress/route.ts';
 import { hasBegun, hasFinished, nextStop, onRoute, stopsLeft, type Routes, type Stop } from '#progress/stops.ts';
@@ -19,6 +19,8 @@ export interface NextStep extends Summary {
   /** The link beside the main button. */
   readonly alternative: Link;
 }
+
+const TOUR: Link = { label: 'Take the tour', url: TOUR_PATH };
 
 /** One route's card, or undefined if the reader has not begun the route. Its link always switches to that route. */
 export function describeRoute(reader: Reader, route: Route, routes: Routes): Summary | undefined {
@@ -40,7 +42,7 @@ export function describeRoute(reader: Reader, route: Route, routes: Routes): Sum
 }
 
 /**
- * The main button: the tour for a new visitor, else the unfinished lesson, else the next stop. The full course follows
+ * The main button: the tour for a new visitor and the core path after it, else the unfinished lesson, else the next stop. The full course follows
  * a completed core path.
  */
 export function describeNext(reader: Reader, routes: Routes): NextStep {
@@ -48,10 +50,13 @@ export function describeNext(reader: Reader, routes: Routes): NextStep {
   const lessons = lessonsOf(routes.full);
   // Practice alone does not begin the course, unless a route led there.
   if (!hasBegun(progress, lessons) && !routes.full.some(({ url }) => url === progress.last)) {
-    const first = routes.core[0]!;
+    const url = onRoute(routes.core[0]!.url, 'core');
+    const hasSeenTour = isRead(progress, TOUR_PATH);
     return {
-      action: { label: 'See why, in ten minutes', url: TOUR_PATH },
-      alternative: { label: 'Start the course', url: onRoute(first.url, 'core') },
+      action: hasSeenTour
+        ? { label: 'Start the core path', url }
+        : { label: 'See why, in ten minutes', url: TOUR_PATH },
+      alternative: hasSeenTour ? TOUR : { label: 'Start the course', url },
       status: 'You don’t need to know Redis',
       detail: `The core path is ${count(lessonsOf(routes.core).length, 'lesson')}, with coding`,
       isComplete: false,
@@ -64,7 +69,7 @@ export function describeNext(reader: Reader, routes: Routes): NextStep {
   const finished = (['full', 'core'] as const).find((each) => hasFinished(progress, routes[each]));
   return {
     action: next ? { label: 'Continue the course', url: onRoute(next.url, route) } : toFinish(routes),
-    alternative: { label: 'Take the tour', url: TOUR_PATH },
+    alternative: TOUR,
     status: finished
       ? `${ROUTE_NAMES[finished]} complete`
       : `${ROUTE_NAMES[route]}: ${describeRead(progress, routes[route])}`,
