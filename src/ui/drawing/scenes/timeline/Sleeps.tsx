@@ -19,24 +19,30 @@ interface SleepsProps {
   readonly crossings: readonly number[];
 }
 
+/** SVG path data for a sleep as far as the time `until`: half an ellipse under the axis, at most `depth` px deep. */
+export function traceSleep(
+  { from, to }: Pick<Sleep, 'from' | 'to'>,
+  until: number,
+  depth: number,
+  { x, underside }: Measures,
+): string {
+  if (until <= from) return '';
+  const radius = (x(to) - x(from)) / 2;
+  const end = Math.acos(1 - 2 * Math.min((until - from) / (to - from), 1));
+  const angles = range(SAMPLES + 1).map((step) => (end * step) / SAMPLES);
+  return toPath(
+    angles.map((angle) => ({
+      x: x(from) + radius * (1 - Math.cos(angle)),
+      y: underside + Math.min(depth, radius * 1.4) * Math.sin(angle),
+    })),
+  );
+}
+
 /** The worker's sleeps, as arcs under the axis. If their labels do not all fit, the latest ones keep theirs. */
 export function Sleeps({ sleeps, measures, crossings }: SleepsProps): ReactNode {
   const { x, underside, width, isNarrow } = measures;
   const depth = isNarrow ? 13 : 29;
-
-  /** Half an ellipse, as far as a time. */
-  function arc({ from, to }: Sleep, until = to): string {
-    if (until <= from) return '';
-    const radius = (x(to) - x(from)) / 2;
-    const end = Math.acos(1 - 2 * Math.min((until - from) / (to - from), 1));
-    const angles = range(SAMPLES + 1).map((step) => (end * step) / SAMPLES);
-    return toPath(
-      angles.map((angle) => ({
-        x: x(from) + radius * (1 - Math.cos(angle)),
-        y: underside + Math.min(depth, radius * 1.4) * Math.sin(angle),
-      })),
-    );
-  }
+  const arc = (sleep: Sleep, until = sleep.to): string => traceSleep(sleep, until, depth, measures);
 
   const spans = sleeps.map(({ from, to, label }) => {
     const lines = isNarrow ? label : [label.join(' ')];

@@ -1,18 +1,30 @@
 import { useMemo, useState, type ReactNode } from 'react';
-import { drop, Job, Nameplate, Tray, useLanded, Worker, type Mood, type Move, type Route } from '../../cast/index.ts';
+import {
+  drop,
+  hop,
+  Job,
+  Nameplate,
+  Tray,
+  useLanded,
+  Worker,
+  type Mood,
+  type Move,
+  type Route,
+} from '../../cast/index.ts';
 import { DragInput, type Drag } from '../../DragInput.tsx';
 import { Label } from '../../Label.tsx';
 import { useStage } from '../../stage-context.ts';
+import type { Point } from '../../types.ts';
 import { Clock, DueHeading, type ClockOptions } from './Clock.tsx';
 import { measureTimeline, type Measures } from './measures.ts';
 import { perchJobs, perchWhileHeld } from './perches.ts';
 import { Pins } from './Pins.tsx';
 import { Ruler, type Tick } from './Ruler.tsx';
-import { findSeat, seatJobs, workerWidth } from './seats.ts';
+import { findSeat, placeWorker, seatJobs, workerWidth } from './seats.ts';
 import { Sleeps } from './Sleeps.tsx';
 import { Throng } from './Throng.tsx';
 import './timeline.css';
-import type { ClaimedJob, Sleep, TimedJob } from './types.ts';
+import type { ClaimedJob, Perch, Sleep, TimedJob } from './types.ts';
 import { Verdicts, type TimedVerdict } from './Verdicts.tsx';
 
 interface TimelineSceneProps {
@@ -26,10 +38,14 @@ interface TimelineSceneProps {
   readonly crowd?: { readonly dues: readonly number[]; readonly due: number } | undefined;
   /** Oldest first. */
   readonly claimed: readonly ClaimedJob[];
+  /** A job that stands at a point of the figure's choosing until it is in the set, and then hops to its due time. */
+  readonly unscheduled?: Pick<TimedJob, 'member' | 'detail'> & { readonly at: (measures: Measures) => Point };
   readonly worker: { readonly mood: Mood; readonly status: string };
   /** In order, without overlaps. */
   readonly sleeps: readonly Sleep[];
-  /** They take the jobs' place, so give them only when none is waiting. */
+  /** Deepens the band under the axis, in px, for a figure that draws a sleep itself. */
+  readonly extraDepth?: number;
+  /** They take the jobs' place, so give them only when none is waiting nearby. */
   readonly verdicts?: readonly TimedVerdict[];
   /** Lets the reader drag each job to a new due time. */
   readonly drag?:
@@ -47,11 +63,25 @@ const FALL = { ms: 600, gap: 230, stagger: 460 };
  * beside it with `KeyList`, because only the figure knows their scores.
  */
 export function TimelineScene(props: TimelineSceneProps): ReactNode {
-  const { ticks, now, clock, jobs, crowd, claimed, worker, sleeps, verdicts = [], drag, children } = props;
+  const {
+    ticks,
+    now,
+    clock,
+    jobs,
+    crowd,
+    claimed,
+    unscheduled,
+    worker,
+    sleeps,
+    extraDepth,
+    verdicts = [],
+    drag,
+    children,
+  } = props;
   const { width, height, isNarrow } = useStage();
   const measures = useMemo(
-    () => measureTimeline(width, height, isNarrow, [ticks[0]!.time, ticks.at(-1)!.time]),
-    [width, height, isNarrow, ticks],
+    () => measureTimeline(width, height, isNarrow, [ticks[0]!.time, ticks.at(-1)!.time], extraDepth),
+    [width, height, isNarrow, ticks, extraDepth],
   );
   const { x, tray, header } = measures;
   // While a job is being dragged, it stays under the pointer and the others stay put. They make room when it is let go.
@@ -64,6 +94,8 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
   const names = claimed.map(({ member }) => member);
   const earlier = useLanded(names, `${names.length} ${names.at(-1)}`);
   const falling = seats.map(({ job }) => job.member).filter((member) => !earlier.includes(member));
+  const isUnscheduled = ![...jobs, ...claimed].some(({ member }) => member === unscheduled?.member);
+  const wasUnscheduled = useLanded(isUnscheduled);
   // Straight down as far as the axis, so that a job passes no other.
   const fall: Route = (from, to) => [
     from,
@@ -75,6 +107,8 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
     const delay = turn * Math.min(FALL.gap, FALL.stagger / falling.length);
     if (turn >= 0)
       return { route: fall, ms: FALL.ms, delay, from: { x: x(due), y: measures.axis, scale: 0.4, opacity: 0 } };
+    if (member === unscheduled?.member && isUnscheduled !== wasUnscheduled)
+      return isUnscheduled ? { isCut: true } : { route: hop(14), ms: FALL.ms };
     return earlier.includes(member) && !names.includes(member) ? { isCut: true } : { ms: 220 };
   }
 
@@ -84,8 +118,16 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
       .filter(({ job }) => falling.includes(job.member))
       .map((seat) => x(seat.job.due) * (1 - share) + seat.x * share);
   const due = crowd?.due ?? jobs.filter((job) => job.due <= now).length;
-  const [workerX, workerY] = [tray.x + workerWidth(measures) / 2, tray.y + tray.height - (isNarrow ? 35 : 38)];
-  const placed = [...seats, ...jobs.flatMap((job) => perches.find((perch) => perch.job === job) ?? [])];
+  const chip = placeWorker(measures);
+  const placed: Omit<Perch, 'boxes'>[] = [
+    ...seats,
+    ...jobs.flatMap((job) => perches.find((perch) => perch.job === job) ?? []),
+  ];
+  if (unscheduled && isUnscheduled) {
+    const { member, detail, at } = unscheduled;
+    const look = { state: 'waiting', scale: measures.jobScale, detail } as const;
+    placed.push({ ...at(measures), job: { member, due: now, state: look.state }, look });
+  }
   return (
     <>
       <Clock {...clock} measures={measures} />
@@ -125,8 +167,8 @@ export function TimelineScene(props: TimelineSceneProps): ReactNode {
           </Label>
         )}
       </div>
-      <Worker x={workerX} y={workerY} scale={isNarrow ? 0.6 : 0.7} mood={worker.mood} />
-      <Nameplate x={workerX} y={workerY} name="Worker" tone={worker.mood === 'crashed' ? 'lost' : 'muted'}>
+      <Worker {...chip} mood={worker.mood} />
+      <Nameplate x={chip.x} y={chip.y} name="Worker" tone={worker.mood === 'crashed' ? 'lost' : 'muted'}>
         {worker.status}
       </Nameplate>
       {children?.(measures)}

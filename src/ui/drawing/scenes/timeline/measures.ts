@@ -35,10 +35,11 @@ export function measureTimeline(
   height: number,
   isNarrow: boolean,
   domain: readonly [number, number],
+  extraDepth = 0,
 ): Measures {
   const size = SIZES[isNarrow ? 'narrow' : 'wide'];
   const tray = { x: size.inset, y: height - size.inset - size.tray, width: width - 2 * size.inset, height: size.tray };
-  const underside = tray.y - size.sleeps;
+  const underside = tray.y - size.sleeps - extraDepth;
   const axis = underside - size.ruler;
   const jobScale = Math.round(100 * (isNarrow ? Math.min(width / 460, 0.8) : Math.min(width / 640, 0.94))) / 100;
   const jobHeight = JOB_SIZE.height * jobScale + 2 * (labelSize(isNarrow) + 2) + 2;

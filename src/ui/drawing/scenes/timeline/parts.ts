@@ -4,6 +4,7 @@ import './timeline.css';
 export { Clock } from './Clock.tsx';
 export { measureTimeline, type Measures } from './measures.ts';
 export { Ruler, type Tick } from './Ruler.tsx';
-export { Sleeps } from './Sleeps.tsx';
+export { placeWorker } from './seats.ts';
+export { Sleeps, traceSleep } from './Sleeps.tsx';
 export { spread } from './spread.ts';
 export { Tag } from './Tag.tsx';

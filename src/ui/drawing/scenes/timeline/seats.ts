@@ -11,6 +11,16 @@ const MIN_SEAT = 76;
 /** The part of the tray that the worker and its labels take, in px. */
 export const workerWidth = ({ isNarrow, width }: Measures): number => (isNarrow ? (width < 350 ? 53 : 66) : 100);
 
+/** Where the worker stands in its tray, and its size. */
+export function placeWorker(measures: Measures): Point & { readonly scale: number } {
+  const { tray, isNarrow } = measures;
+  return {
+    x: tray.x + workerWidth(measures) / 2,
+    y: tray.y + tray.height - (isNarrow ? 35 : 38),
+    scale: isNarrow ? 0.6 : 0.7,
+  };
+}
+
 /** The point at which a job stands in a seat, and how it looks there. */
 export function findSeat(
   index: number,
