@@ -1,5 +1,6 @@
 import { MAIL, unpackPrioritized } from '#engine/queue/index.ts';
 import { stateWhileWaiting, Tray, type Mood, type Outcome } from '#ui/drawing/cast/index.ts';
+import { KeyList } from '#ui/drawing/index.ts';
 import { PromotionScene, type DelayedJob } from '#ui/drawing/scenes/promotion/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { formatDuration, SECOND } from '#lib/time.ts';
@@ -7,10 +8,15 @@ import { clockTime, count } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
 import { QueueKeys } from '../shared/drawings/QueueKeys.tsx';
-import { LAST_SECOND, type SweepActions, type SweepState } from './scenario.ts';
+import { LAST_SECOND, runningJob, type SweepActions, type SweepState } from './scenario.ts';
 import { Trapdoor } from './Trapdoor.tsx';
 
-const MOODS: Readonly<Record<SweepState['worker'], Mood>> = { busy: 'busy', calling: 'reading', done: 'awake' };
+const MOODS: Readonly<Record<SweepState['worker'], Mood>> = {
+  busy: 'busy',
+  finishing: 'awake',
+  calling: 'reading',
+  idle: 'awake',
+};
 const NAMES = {
   list: ['wait list: no priority', 'wait list', 'list'],
   set: ['prioritized set: has a priority', 'set: has a priority', 'prioritized', 'set'],
@@ -22,6 +28,7 @@ const SLOT = { wide: 86, narrow: 68 };
 /**
  * The clock passes the jobs, but they stay on a closed trapdoor while the worker is busy. When it finishes, it pulls the
  * trapdoor open, and each due job in turn drops to the wait list or, if it has a priority, to the prioritized set.
+ * The worker then takes the job at the front.
  */
 export function Drawing({
   frame: { state, keys },
@@ -29,7 +36,7 @@ export function Drawing({
   width,
   isNarrow,
 }: DrawingProps<SweepState, SweepActions>): ReactNode {
-  const { now, jobs, worker, held, moved, removed = [] } = state;
+  const { now, jobs, worker, finished, held, moved, removed = [] } = state;
   // A job that the script has removed stays in its slot until it is routed.
   const inScript = new Set([...removed, held]);
   const present = new Set([...keys.sortedSet(MAIL.delayed).map(({ member }) => member), ...inScript]);
@@ -61,12 +68,15 @@ export function Drawing({
       };
     });
 
+  const hasSwept = worker === 'idle' || (worker === 'busy' && finished !== undefined);
+  const active = keys.list(MAIL.active);
+  const job = { member: runningJob(active), isFinished: worker === 'finishing' };
   const batch = delayed.flatMap(({ member }, index) => (inScript.has(member) ? index : []));
 
   function judge(): Outcome | undefined {
-    if (worker === 'done')
-      return { text: moved.length > 0 ? `${count(moved.length, 'job')} moved` : 'Nothing due', tone: 'due' };
     if (worker === 'calling') return { text: 'Worker sweeps', tone: 'ink' };
+    if (hasSwept)
+      return { text: moved.length > 0 ? `${count(moved.length, 'job')} moved` : 'Nothing due', tone: 'due' };
     const ready = jobs.filter(({ id, due }) => present.has(id) && due <= now);
     const stuck = ready.filter(({ due }) => due < now).length;
     if (stuck > 0) return { text: `${count(stuck, 'job')} stuck`, tone: 'lost' };
@@ -96,13 +106,13 @@ export function Drawing({
         set={keys
           .sortedSet(MAIL.prioritized)
           .map((entry) => ({ ...entry, state: 'ready', priority: unpackPrioritized(entry.score).tier }))}
-        worker={{ mood: MOODS[worker], job: worker === 'busy' ? { member: 'long job' } : undefined }}
+        worker={{ mood: MOODS[worker], job: worker === 'busy' || job.isFinished ? job : undefined }}
         marked={held}
         verdict={judge()}
       >
         {(measures) => (
           <>
-            <Trapdoor measures={measures} worker={worker} />
+            <Trapdoor measures={measures} worker={worker} finished={finished} />
             {batch.length > 0 && (
               <Tray
                 x={measures.slots(batch[0]!) + 2}
@@ -114,6 +124,7 @@ export function Drawing({
           </>
         )}
       </PromotionScene>
+      <KeyList name={MAIL.active} members={active} marks={() => ({ claimed: true })} />
       <QueueKeys keys={keys} jobs={jobs} now={now} />
     </>
   );

@@ -6,26 +6,18 @@ import type { ReactNode } from 'react';
 import { OPENS } from '../shared/data/jobs.ts';
 import { priorityText } from '../shared/scenarios/delayed-jobs.ts';
 import { Drawing } from './Drawing.tsx';
-import { LAST_SECOND, MAX_PRIORITY, sweepRoutes, type SweepActions, type SweepState } from './scenario.ts';
+import { MAX_PRIORITY, sweepRoutes, type SweepActions, type SweepState } from './scenario.ts';
 
 type Props = PartProps<SweepState, SweepActions>;
 
 const { actions } = sweepRoutes;
 const PRIORITIES = Object.fromEntries(range(MAX_PRIORITY + 1).map((priority) => [priority, priorityText(priority)]));
 
-const isDone = ({ keys, state }: Props['frame']): boolean =>
-  state.worker === 'done' && (keys.sortedSet(MAIL.delayed).length === 0 || state.now >= OPENS + LAST_SECOND * 1000);
-
-function Actions({ act }: Props): ReactNode {
+function Actions({ frame: { state }, act }: Props): ReactNode {
   return (
-    <>
-      <Button main onClick={() => act('finish')}>
-        Finish job
-      </Button>
-      <Button isQueued onClick={() => act('sweep')}>
-        Sweep
-      </Button>
-    </>
+    <Button main disabled={state.worker === 'idle'} onClick={() => act('next')}>
+      Finish job
+    </Button>
   );
 }
 
@@ -57,13 +49,14 @@ function Options({ frame: { state, keys }, act }: Props): ReactNode {
 export default defineFigure(sweepRoutes, {
   title: 'Who moves a due job?',
   description:
-    'While the worker is busy with a long job, due jobs stay in the delayed set. When it finishes, it opens the trapdoor under them: its script sweeps them to the wait list or the prioritized set.',
+    'While the worker is busy with a long job, due jobs stay in the delayed set. When it finishes, it opens the trapdoor under them: its script sweeps them to the wait list or the prioritized set, and then gives it the job at the front.',
   prompt: 'Let the worker finish its long job.',
   hasPlayer: true,
   scenery: 'line',
   height: { wide: 424, narrow: 380 },
   Drawing,
-  startAgain: (frame) => isDone(frame) && ['again'],
+  startAgain: ({ keys, state }) =>
+    (state.worker === 'idle' || keys.sortedSet(MAIL.delayed).length === 0) && ['restart'],
   Actions,
   Options,
 });

@@ -7,21 +7,21 @@ export const gestures: readonly Gesture[] = [
   option(press('Add a job')),
   option(choose('Give digest', 'priority 1')),
   drag('now'),
-  press('Sweep'),
+  press('Finish job'),
   option(press('Add a job with lifo')),
 ];
 
 export const goals = {
-  overdue: '1.finish.clock-12',
-  'one-each': '1.sweep.clock-8.sweep',
-  'all-wait': '1.prioritize-report-0.prioritize-alert-0.clock-11.sweep',
+  'one-each': '1.clock-5.next.clock-8.next',
+  'all-wait': '1.prioritize-report-0.prioritize-alert-0.clock-11.next',
 };
 
 export const crowded = [
   '.clock-0',
   '.clock-20',
   '.clock-12.sweep',
+  '.clock-12.next',
   `${'.add-3-fifo'.repeat(4)}.clock-9`,
-  `${'.add-3-fifo'.repeat(4)}.clock-20.sweep`,
-  `${'.add-0-fifo'.repeat(4)}.clock-20.sweep`,
+  `${'.add-3-fifo'.repeat(4)}.clock-20.next`,
+  `${'.add-0-fifo'.repeat(4)}.clock-20.next`,
 ];

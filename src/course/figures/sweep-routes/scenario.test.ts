@@ -95,3 +95,25 @@ test('nothing moves until the worker calls, and then each job passes through the
   );
   expect(delayedAfter('1.finish.again')).toEqual(delayedAfter(''));
 });
+
+test('Finish job sweeps only after the running job is done, and then takes the job that was waiting', () => {
+  const { moments, frame } = new Replay(sweepRoutes, '1.clock-12.next').view();
+  expect(moments[0].state.worker).toBe('finishing');
+  expect(moments[0].keys.sortedSet(MAIL.delayed)).toHaveLength(4);
+  expect(moments.slice(1).filter(({ state }) => state.worker !== 'calling')).toEqual([]);
+  expect(frame.state).toMatchObject({ worker: 'busy', finished: 'long job' });
+  expect(frame.keys.list(MAIL.active)).toEqual(['bill']);
+  expect(frame.sentence).toBe('The worker swept 4 jobs and took `bill`, which was already waiting.');
+});
+
+test('each further press finishes one job, until the worker is idle', () => {
+  const finished = [2, 3, 4, 5, 6, 7].map((presses) => frameAfter(`1.clock-12${'.next'.repeat(presses)}`).state);
+  expect(finished.map((state) => state.finished)).toEqual(['bill', 'digest', 'resize', 'alert', 'audit', 'report']);
+  expect(finished.at(-1).worker).toBe('idle');
+});
+
+test('starts again with all four jobs stuck behind the long job', () => {
+  const { state, keys } = frameAfter('1.clock-12.next.next.restart');
+  expect(state).toEqual(frameAfter('1.clock-12').state);
+  expect(keys.list(MAIL.active)).toEqual([]);
+});

@@ -1,14 +1,6 @@
-import {
-  oneOf,
-  whole,
-  type ActionContext,
-  type KeyView,
-  type MomentSpec,
-  type Result,
-  type Scenario,
-} from '#engine/replay/index.ts';
+import { oneOf, whole, type ActionContext, type MomentSpec, type Result, type Scenario } from '#engine/replay/index.ts';
 import type { Send } from '#engine/redis/index.ts';
-import { addDelayed, countDue, jobKey, MAIL, sweep, type ReadyJob } from '#engine/queue/index.ts';
+import { addDelayed, completeJob, countDue, jobKey, MAIL, sweep, takeJob, type ReadyJob } from '#engine/queue/index.ts';
 import { clockTime, code, count } from '#lib/words.ts';
 import {
   DELAYED,
@@ -31,7 +23,9 @@ export interface SweepState {
   readonly jobs: readonly DelayedJob[];
   /** The jobs that this step moved, in order. */
   readonly moved: readonly ReadyJob[];
-  readonly worker: 'busy' | 'calling' | 'done';
+  readonly worker: 'busy' | 'finishing' | 'calling' | 'idle';
+  /** The job that the worker has just finished. */
+  readonly finished?: string | undefined;
   /** Mid-sweep: the job that is being routed, and those that have been removed and are waiting their turn. */
   readonly held?: string;
   readonly removed?: readonly string[];
@@ -43,6 +37,8 @@ export type SweepActions = {
   sweep: readonly [];
   finish: readonly [];
   again: readonly [];
+  next: readonly [];
+  restart: readonly [];
   prioritize: readonly [id: string, priority: number];
 };
 
@@ -55,14 +51,21 @@ export const DELAY = 4_000;
 /** The highest priority number that the reader may give. */
 export const MAX_PRIORITY = 3;
 
+/** The job that keeps the worker busy at first. It has no keys in Redis. */
+const LONG_JOB = 'long job';
+/** When all four jobs are overdue, in seconds after the start. */
+const STUCK_SECOND = 12;
 /** How much longer the worker's current job takes, in seconds. */
 const BUSY_SECONDS = 3;
+
+/** The job that a busy worker is running, given the active list. */
+export const runningJob = (active: readonly string[]): string => active[0] ?? LONG_JOB;
 
 function look({ send }: ActionContext<unknown>, now: number, jobs: readonly DelayedJob[]): Result<SweepState> {
   const due = countDue(send, MAIL, now);
   return {
     state: { now, jobs, moved: [], worker: 'busy' },
-    sentence: `At ${clockTime(now)}, ${count(due, 'job')} ${due === 1 ? 'is' : 'are'} due. Nothing moves until a worker sweeps.`,
+    sentence: `At ${clockTime(now)}, ${count(due, 'job')} ${due === 1 ? 'is' : 'are'} due. The worker is busy, so nothing moves.`,
   };
 }
 
@@ -73,7 +76,7 @@ function add({ state, send, prepare }: ActionContext<SweepState>, priority: numb
   writeHash(prepare, job, DELAY);
   addDelayed(send, MAIL, job);
   return {
-    state: { ...state, jobs: [...state.jobs, job], moved: [], worker: 'busy' },
+    state: { ...state, jobs: [...state.jobs, job], moved: [], worker: 'busy', finished: undefined },
     sentence: `${code(id)} is due at ${clockTime(job.due)}. Its score says nothing about its priority.`,
   };
 }
@@ -94,6 +97,7 @@ function prioritize(
       jobs: state.jobs.map((job) => (job.id === id ? { ...job, priority } : job)),
       moved: [],
       worker: 'busy',
+      finished: undefined,
     },
     sentence: `${code(id)} now has ${priorityText(priority)}. That is stored in its hash, so its score is unchanged.`,
   };
@@ -125,10 +129,10 @@ function recording(context: ActionContext<SweepState>): Send {
       job = { id: removed[0]!, tier: Number(reply) };
       removed = removed.slice(1);
       const sentence = `${code(job.id)} has ${priorityText(job.tier)}, so it goes to ${destination(job)}.`;
-      moment({ state: { ...calling, removed, held: job.id }, sentence, ms: 650 });
+      moment({ state: { ...calling, removed, held: job.id }, sentence, ms: moved.length === 0 ? 900 : 400 });
     } else if (job && (name === 'LPUSH' || name === 'ZADD')) {
       moved = [...moved, job];
-      if (removed.length > 0) moment({ state: { ...calling, removed, moved }, ms: 1_000 });
+      if (removed.length > 0) moment({ state: { ...calling, removed, moved }, ms: moved.length === 1 ? 1_000 : 750 });
     }
     return reply;
   };
@@ -138,7 +142,7 @@ function callWorker(context: ActionContext<SweepState>): Result<SweepState> {
   const { state } = context;
   const moved = sweep(recording(context), MAIL, state.now);
   return {
-    state: { ...state, moved, worker: 'done' },
+    state: { ...state, moved, worker: 'idle' },
     sentence:
       moved.length === 0
         ? 'Nothing is due, so the sweep ends after one read.'
@@ -161,21 +165,41 @@ function finish(context: ActionContext<SweepState>): Result<SweepState> {
   return callWorker({ ...context, state });
 }
 
-function isDelayed(keys: KeyView, id: string): boolean {
-  return keys.sortedSet(MAIL.delayed).some(({ member }) => member === id);
+/** Finishes the running job, sweeps and takes the next job, all in one call, as `moveToFinished-14` does. */
+function finishAndFetch(context: ActionContext<SweepState>): Result<SweepState> {
+  const { send, prepare, moment } = context;
+  const { now, jobs, worker } = context.state;
+  const finished = worker === 'idle' ? undefined : runningJob(prepare('LRANGE', MAIL.active, 0, -1) as string[]);
+  const state = { now, jobs, moved: [], worker, finished };
+  if (finished) {
+    moment({ state: { ...state, worker: 'finishing' }, sentence: `The worker finishes ${code(finished)}.`, ms: 900 });
+    completeJob(prepare, MAIL, finished, now);
+  }
+  const moved = sweep(recording({ ...context, state }), MAIL, now);
+  const swept = moved.length > 0 ? `swept ${count(moved.length, 'job')}` : 'found nothing due';
+  if (moved.length > 0) moment({ state: { ...state, moved, worker: 'calling' }, ms: 1_000, lock: IN_SCRIPT });
+  const taken = takeJob(send, MAIL);
+  const isAhead = moved.length > 0 && !moved.some(({ id }) => id === taken?.id);
+  return {
+    state: { ...state, moved, worker: taken ? 'busy' : 'idle' },
+    sentence: taken
+      ? `The worker ${swept} and took ${code(taken.id)}${isAhead ? ', which was already waiting' : ''}.`
+      : 'The worker found nothing due, and no job waiting.',
+  };
 }
 
-function begin(context: ActionContext<unknown>): Result<SweepState> {
+function begin(context: ActionContext<unknown>, second = 5): Result<SweepState> {
+  context.prepare('DEL', MAIL.active, MAIL.completed);
   setUp(context);
-  return look(context, OPENS + 5_000, DELAYED);
+  return look(context, OPENS + second * 1000, DELAYED);
 }
 
 /** A worker’s sweep routes each due job by its priority. */
 export const sweepRoutes: Scenario<SweepState, SweepActions> = {
   id: 'sweep-routes',
-  watch: () => [MAIL.delayed, MAIL.wait, MAIL.prioritized, MAIL.pc],
+  watch: () => [MAIL.delayed, MAIL.wait, MAIL.prioritized, MAIL.pc, MAIL.active],
   now: ({ now }) => now,
-  start: begin,
+  start: (context) => begin(context),
   actions: {
     clock: {
       params: [whole(0, LAST_SECOND)],
@@ -186,22 +210,18 @@ export const sweepRoutes: Scenario<SweepState, SweepActions> = {
       params: [whole(0, 3), oneOf(['fifo', 'lifo'])],
       run: (context, priority, lifo) => add(context, priority, lifo === 'lifo'),
     },
+    next: { params: [], run: finishAndFetch },
+    restart: { params: [], run: (context) => begin(context, STUCK_SECOND) },
+    // These three have no button, but links replay them.
     sweep: { params: [], run: callWorker },
     finish: { params: [], run: finish },
-    again: { params: [], run: begin },
+    again: { params: [], run: (context) => begin(context) },
     prioritize: {
       params: [oneOf([...DELAYED.map(({ id }) => id), ...MORE_IDS]), whole(0, MAX_PRIORITY)],
       run: prioritize,
     },
   },
   goals: [
-    {
-      name: 'overdue',
-      text: 'Drag until `resize` is late.',
-      isReached: ({ state: { now, jobs }, keys }) =>
-        isDelayed(keys, 'resize') && jobs.some(({ id, due }) => id === 'resize' && due < now),
-      needsReset: ({ keys }) => !isDelayed(keys, 'resize'),
-    },
     {
       name: 'one-each',
       text: 'Sweep exactly one job each way.',

@@ -42,6 +42,7 @@ export function DelayedRow({ delayed, now, clock, measures, passing }: DelayedRo
     return Math.min(slots(passedAt(time) + (hasJustPassed ? 0 : 0.3)), width - CLOCK_REACH - (max - time) * 4);
   };
   const x = scaleLinear(times, times.map(positionAt));
+  const crossed = Math.min(Math.floor(slots.invert(x(now))), passedAt(now));
   const labels = useLanded(delayed, delayed.map(({ status }) => status).join());
   return (
     <>
@@ -58,13 +59,13 @@ export function DelayedRow({ delayed, now, clock, measures, passing }: DelayedRo
           <div className="delayed-sky is-due" style={{ height: axis, width: relativeX(slots(passedAt(now)), stage) }} />
         )
       )}
-      {clock && delayed[passedAt(now)]?.status === 'delayed' && x(now) > slots(passedAt(now)) && (
-        // The now line passes behind the next job's labels.
+      {clock && delayed[crossed]?.status === 'delayed' && x(now) > slots(crossed) && (
+        // The now line passes behind a job's labels. Near the stage's edge, that can be a job that is already due.
         <div
-          className="job-pad"
+          className={crossed < passedAt(now) ? 'job-pad is-due' : 'job-pad'}
           style={placement(
             {
-              x: slots(passedAt(now) + 0.5) - labelWidth / 2,
+              x: slots(crossed + 0.5) - labelWidth / 2,
               y: top,
               width: labelWidth,
               height: 2 * set.lineHeight + 2,

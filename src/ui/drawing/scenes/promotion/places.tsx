@@ -53,11 +53,17 @@ export function placeOthers(
     return status === 'delayed' ? [place] : [];
   });
   if (!worker?.job) return places;
-  const { member } = worker.job;
+  const { member, isFinished } = worker.job;
   const nudge = Math.max(textWidth(member, labelSize(isNarrow)) / 2 + 3 - machine.x, 0);
   return [
     ...places,
-    { member, zone: 'worker', x: machine.x, y: machine.top + 1, look: { state: 'ready', scale: jobScale, nudge } },
+    {
+      member,
+      zone: 'worker',
+      x: machine.x,
+      y: machine.top + 1,
+      look: { state: isFinished ? 'finished' : 'ready', scale: jobScale, nudge },
+    },
   ];
 }
 

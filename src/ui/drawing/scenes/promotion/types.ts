@@ -27,7 +27,9 @@ export interface PromotionContents {
   /** The prioritized set, if the figure has one. */
   readonly set?: readonly ScoredJob[] | undefined;
   /** Without a worker, the line starts under the first delayed job. */
-  readonly worker?: { readonly mood: Mood; readonly job?: Pick<QueuedJob, 'member'> | undefined } | undefined;
+  readonly worker?:
+    | { readonly mood: Mood; readonly job?: { readonly member: string; readonly isFinished?: boolean } | undefined }
+    | undefined;
   /** The job that the event is about. */
   readonly marked?: string | undefined;
 }

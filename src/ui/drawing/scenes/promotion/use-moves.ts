@@ -26,7 +26,8 @@ export function useMoves(places: readonly Place[], measures: Measures): (place: 
 
   return (place) => {
     const turn = travellers.indexOf(place);
-    if (turn < 0) return { ms: 340 };
+    // The line closes up only once the job at its front is out of the way.
+    if (turn < 0) return { ms: 340, delay: travellers.some(({ zone }) => zone === 'worker') ? 300 : 0 };
     const zones = new Set([zoneBefore(place), place.zone]);
     if (zones.has('held')) return { route: (from, to) => [from, to], ms: 420, delay: turn * 70 };
     if (!zones.has('delayed')) return { route: hop(30), ms: 560 };
