@@ -227,6 +227,14 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       expect(await app.changesFrom(() => upsertIfChanged(queue, id, schedule, { data }))).toEqual({});
     });
 
+    test('the short check leaves an unchanged cron schedule alone, and changes only a schedule that differs', async () => {
+      const declareCron = loadRecipe('skip-unchanged-upsert');
+      expect(await app.changesFrom(() => declareCron(queue, 'monthly', MONTHLY.pattern, 'UTC'))).toEqual({});
+      const changes = await app.changesFrom(() => declareCron(queue, 'monthly', '0 0 2 1 *', 'UTC'));
+      expect(Object.keys(changes).filter((name) => !name.startsWith('mail:repeat:monthly'))).toEqual([]);
+      expect(await queue.getJobScheduler('monthly')).toMatchObject({ pattern: '0 0 2 1 *' });
+    });
+
     test.each(SCHEDULES)('the recipe revives %s after its next run is deleted', async (id, schedule, data) => {
       const run = await nextRunOf(id);
       await redis.zrem('bull:mail:delayed', run);

@@ -1,11 +1,10 @@
 import { MAIL } from '#engine/queue/index.ts';
-import { Button } from '#ui/controls/index.ts';
 import { Job, Nameplate, Verdict, Worker, WORKER_SIZE } from '#ui/drawing/cast/index.ts';
-import { centred, Item, KeyList, type Point } from '#ui/drawing/index.ts';
+import { KeyList, type Point } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { hourAndMinute, slotOf } from '../shared/data/hours.ts';
-import type { Layout } from './layout.ts';
+import type { Layout } from '../shared/drawings/boots/layout.ts';
 import type { UpsertActions, UpsertState } from './scenario.ts';
 
 /** `lost` is the slot of the latest lost run. */
@@ -16,8 +15,8 @@ export function onWorker({ aside, floor, job }: Layout): Point & { readonly scal
   return { x: aside.x + aside.width / 2, y: floor * 0.29, scale: job * 1.1 };
 }
 
-/** The worker, which stays busy until the reader makes it fetch a job. */
-export function BusyWorker({ frame: { keys, state }, act, isNarrow, layout, lost }: Props): ReactNode {
+/** The worker, which stays busy until the reader lets it finish. */
+export function BusyWorker({ frame: { keys, state }, isNarrow, layout, lost }: Props): ReactNode {
   const active = keys.list(MAIL.active);
   const job = onWorker(layout);
   const scale = isNarrow ? 0.8 : 1.1;
@@ -45,9 +44,6 @@ export function BusyWorker({ frame: { keys, state }, act, isNarrow, layout, lost
           caption="never runs"
         />
       )}
-      <Item {...centred({ x: feet.x, y: layout.floor - 28 }, Math.min(layout.aside.width - 8, 130), 44)}>
-        <Button onClick={() => act('ask')}>Fetch job</Button>
-      </Item>
     </>
   );
 }

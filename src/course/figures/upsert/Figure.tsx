@@ -2,19 +2,18 @@ import { Button, Choice, Switch } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { Drawing } from './Drawing.tsx';
-import { HEIGHT } from './layout.ts';
-import { FLEET, isComparing, upsert, type UpsertActions, type UpsertState } from './scenario.ts';
+import { HEIGHT } from '../shared/drawings/boots/layout.ts';
+import { upsert, type UpsertActions, type UpsertState } from './scenario.ts';
 
 type Props = PartProps<UpsertState, UpsertActions>;
 
-function Actions({ frame: { state }, act, isMidway }: Props): ReactNode {
-  const isFirst = !isMidway && isComparing(state) && state.history.length < FLEET;
+function Actions({ act }: Props): ReactNode {
   return (
     <>
-      <Button main onClick={() => act(isFirst ? 'fleet' : 'deploy')}>
-        Deploy
+      <Button main onClick={() => act('boot')}>
+        Boot a server
       </Button>
-      <Button onClick={() => act('boot')}>Boot one</Button>
+      <Button onClick={() => act('ask')}>Finish job</Button>
     </>
   );
 }
@@ -36,13 +35,12 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 }
 
 export default defineFigure(upsert, {
-  title: 'Each boot replaces the job',
+  title: 'A boot while a run is overdue',
   description:
-    'Five servers declare one schedule as they boot. Plain adds would leave five jobs, while each upsert replaces the pending job and leaves one. A boot after the due time deletes the overdue run.',
-  prompt: 'Deploy, then deploy again to pass 21:00.',
-  isIntroducing: ({ state }) => isComparing(state),
+    'The 21:00 `digest` is overdue, because the worker is busy with another job. A server boots and upserts the same cron schedule, which replaces that job with one for 22:00. The 21:00 run is lost.',
+  prompt: 'Boot a server before the worker is free.',
   hasPlayer: true,
-  keyCommands: ['ZREM', 'ZADD'],
+  keyCommands: ['ZADD'],
   scenery: 'timeline',
   height: HEIGHT,
   Drawing,

@@ -1,12 +1,11 @@
 import { drag, flip, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Deploy'),
-  press('Deploy'),
+  press('Boot a server'),
   option(press('every 60 min')),
-  press('Boot one'),
+  press('Boot a server'),
   drag('now'),
-  press('Fetch job'),
+  press('Finish job'),
   option(flip('Queue paused')),
 ];
 

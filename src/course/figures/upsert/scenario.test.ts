@@ -6,7 +6,8 @@ import { Replay } from '#engine/replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Both, nextSlot, START } from '#engine/queue/testing/both.ts';
 import { hourAndMinute, nextAtMinute, slotOf } from '../shared/data/hours.ts';
-import { CODES, EARLIEST, hasLostRun, upsert, type CodeName } from './scenario.ts';
+import { CODES, hasLostRun, type CodeName } from '../shared/scenarios/declare-digest.ts';
+import { EARLIEST, upsert } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(upsert, link).view().frame;
 
@@ -23,7 +24,7 @@ test.each([
   ['1.boot', 'replaces the 21:00 job instead of adding a duplicate'],
   ['1.clock-45.boot', 'The 21:15 boot replaced the overdue 21:00 job with one for 22:00'],
   ['1.deploy', 'The 21:03 boot replaced the overdue 21:00 job with one for 22:00'],
-  ['1.fleet', '5 servers leave only 1 job'],
+  ['1.clock-33', 'At 21:03, `digest` is due, but the worker is busy'],
   ['1.code-past.boot', 'replaces the 21:00 job with one for 21:30'],
   ['1.code-hour.boot', 'replaces the 21:00 job with one for 20:45'],
   ['1.code-hour.boot.clock-45.boot', 'replaces the 20:45 job instead'],
@@ -37,10 +38,6 @@ test('deploys four servers six minutes apart', () => {
   expect(frameAfter('1.deploy').state).toEqual(
     frameAfter('1.clock-21.boot.clock-27.boot.clock-33.boot.clock-39.boot').state,
   );
-});
-
-test('plain adds leave a job for each server', () => {
-  expect(frameAfter('1.fleet').state.added.map(hourAndMinute)).toEqual(Array.from({ length: 5 }, () => '21:00'));
 });
 
 test('deploying again and again wins no challenge', () => {

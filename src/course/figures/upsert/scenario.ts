@@ -1,36 +1,18 @@
 import { HOUR, MINUTE } from '#lib/time.ts';
-import { completeJob, countDue, MAIL, scheduleNext, sweep, takeJob, upsertScheduler } from '#engine/queue/index.ts';
-import { scoredMembers, type Send } from '#engine/redis/index.ts';
+import { completeJob, countDue, MAIL, scheduleNext, sweep, takeJob } from '#engine/queue/index.ts';
+import { scoredMembers } from '#engine/redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { count } from '#lib/words.ts';
-import { hiding } from '../shared/scenarios/hiding.ts';
+import {
+  CODES,
+  declare,
+  FIRST_BOOT,
+  hasLostRun,
+  shown,
+  type CodeName,
+  type Creation,
+} from '../shared/scenarios/declare-digest.ts';
 import { FIRST, hourAndMinute, LAST, nextAtMinute, slotOf } from '../shared/data/hours.ts';
-import { plainAdds } from './plain-adds.ts';
-
-/** The schedules the app can declare: an interval in ms, or the minute of an hourly cron pattern. */
-export const CODES = {
-  hour: { every: HOUR },
-  longer: { every: 1.5 * HOUR },
-  full: { minute: 0 },
-  past: { minute: 30 },
-} as const satisfies Record<string, { readonly every: number } | { readonly minute: number }>;
-export type CodeName = keyof typeof CODES;
-
-/** The creation of one job, by a server's upsert or by the worker. Times are in Unix ms. */
-export interface Creation {
-  readonly time: number;
-  /** The server's number, from 1. Undefined for the worker. */
-  readonly server?: number | undefined;
-  /** The slot of the job it created. */
-  readonly slot: number;
-  /** The slot of the job it deleted, if any. */
-  readonly replaced?: number | undefined;
-}
-
-/** Whether a boot replaced a due job with a future one. */
-export function hasLostRun({ time, slot, replaced }: Creation): boolean {
-  return replaced !== undefined && replaced <= time && slot > time;
-}
 
 export interface UpsertState {
   /** In Unix ms. */
@@ -41,18 +23,6 @@ export interface UpsertState {
   readonly isPaused: boolean;
   /** Oldest first. */
   readonly history: readonly Creation[];
-  /** The due times of the jobs that the opening boots would leave if each called `add`. */
-  readonly added: readonly number[];
-  /** Whether the reader has gone beyond booting the first servers. */
-  readonly isExploring: boolean;
-}
-
-/** How many servers the opening comparison boots. */
-export const FLEET = 5;
-
-/** The figure opens by comparing upserts with plain adds, and only then introduces the clock and the worker. */
-export function isComparing({ isExploring, history }: UpsertState): boolean {
-  return !isExploring && history.length <= FLEET;
 }
 
 export type UpsertActions = {
@@ -70,18 +40,7 @@ export const EARLIEST = FIRST - HOUR / 2;
 const LATEST = LAST + HOUR / 2;
 const MINUTES = (LATEST - EARLIEST) / MINUTE;
 const DEPLOY = { servers: 4, gap: 6 * MINUTE };
-const FLEET_GAP = 2 * MINUTE;
-
-/** Hides bookkeeping commands from the log. */
-function shown(context: ActionContext<unknown>): Send {
-  return hiding(context, 'HGET', 'HSET', 'HMGET', 'EXISTS', 'HEXISTS', 'ZREVRANGEBYSCORE', 'ZPOPMIN', 'DEL');
-}
-
-function declare(send: Send, name: CodeName, now: number): ReturnType<typeof upsertScheduler> {
-  const code = CODES[name];
-  const timing = 'every' in code ? code : { slot: nextAtMinute(code.minute, now) };
-  return upsertScheduler(send, MAIL, { id: 'digest', tier: 0, ...timing }, now);
-}
+const FLEET = { servers: 5, gap: 2 * MINUTE };
 
 function boot(context: ActionContext<UpsertState>): Result<UpsertState> {
   const { state } = context;
@@ -89,15 +48,8 @@ function boot(context: ActionContext<UpsertState>): Result<UpsertState> {
   if (!run) return { state, sentence: 'The upsert is rejected because that slot already has a job.' };
   const server = (state.history.findLast((entry) => entry.server)?.server ?? 0) + 1;
   const booted = { time: state.now, server, slot: run.slot, replaced: run.replaced };
-  const history = [...state.history, booted];
-  const added = isComparing({ ...state, history })
-    ? plainAdds(
-        context.prepare,
-        history.map(({ slot }) => slot),
-      )
-    : state.added;
   return {
-    state: { ...state, declared: state.code, history, added },
+    state: { ...state, declared: state.code, history: [...state.history, booted] },
     sentence: describeBoot(booted, state.isPaused),
   };
 }
@@ -117,6 +69,8 @@ function describeBoot(booted: Creation, isPaused: boolean): string {
     : `The upsert replaces the ${old} job with one for ${next}.`;
 }
 
+const whyWaiting = ({ isPaused }: UpsertState): string => (isPaused ? 'the queue is paused' : 'the worker is busy');
+
 /** Boots servers `gap` ms apart, with a moment for each boot and for a job that becomes due in between. */
 function bootInTurn(context: ActionContext<UpsertState>, servers: number, gap: number): Result<UpsertState> {
   const { send, moment } = context;
@@ -130,10 +84,9 @@ function bootInTurn(context: ActionContext<UpsertState>, servers: number, gap: n
     const now = Math.min(state.now + gap, LATEST);
     if (due !== undefined && state.now < due && due < now) {
       countDue(send, MAIL, due);
-      const reason = state.isPaused ? 'the queue is paused' : 'the worker is busy';
       moment({
         state: { ...state, now: due },
-        sentence: `The ${hourAndMinute(due)} job is due, but ${reason}.`,
+        sentence: `The ${hourAndMinute(due)} job is due, but ${whyWaiting(state)}.`,
         time: due,
         ms: 1500,
       });
@@ -146,26 +99,19 @@ function bootInTurn(context: ActionContext<UpsertState>, servers: number, gap: n
 
 /** Boots the rest of the first servers, before the job is due. */
 function fleet(context: ActionContext<UpsertState>): Result<UpsertState> {
-  const result = bootInTurn(context, Math.max(FLEET - context.state.history.length, 1), FLEET_GAP);
-  if (!isComparing(result.state)) return result;
-  const pending = Number(context.prepare('ZCARD', MAIL.delayed));
-  return {
-    ...result,
-    sentence: `Each upsert replaced the previous job, so ${FLEET} servers leave only ${count(pending, 'job')}.`,
-  };
+  return bootInTurn(context, Math.max(FLEET.servers - context.state.history.length, 1), FLEET.gap);
 }
 
 function deploy(context: ActionContext<UpsertState>): Result<UpsertState> {
-  const state = { ...context.state, isExploring: true };
-  const result = bootInTurn({ ...context, state }, DEPLOY.servers, DEPLOY.gap);
+  const { state } = context;
+  const result = bootInTurn(context, DEPLOY.servers, DEPLOY.gap);
   const culprit = result.state.history.slice(state.history.length).find(hasLostRun);
   return culprit ? { ...result, sentence: describeBoot(culprit, state.isPaused) } : result;
 }
 
 /** The worker finishes its job and fetches another. */
 function ask(context: ActionContext<UpsertState>): Result<UpsertState> {
-  const { prepare } = context;
-  const state = { ...context.state, isExploring: true };
+  const { prepare, state } = context;
   const { now, declared, isPaused } = state;
   for (const running of prepare('LRANGE', MAIL.active, 0, -1) as string[]) completeJob(prepare, MAIL, running, now);
   const send = shown(context);
@@ -194,7 +140,7 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
   watch: () => [MAIL.repeat, MAIL.delayed, MAIL.wait, MAIL.active, MAIL.completed],
   now: ({ now }) => now,
   start({ prepare, send }) {
-    const now = FIRST - 15 * MINUTE;
+    const now = FIRST_BOOT;
     const { slot } = declare(prepare, 'full', now)!;
     send('ZRANGE', MAIL.repeat, 0, -1, 'WITHSCORES');
     send('ZRANGE', MAIL.delayed, 0, -1, 'WITHSCORES');
@@ -205,8 +151,6 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
         declared: 'full',
         isPaused: false,
         history: [{ time: now, server: 1, slot }],
-        added: plainAdds(prepare, [slot]),
-        isExploring: false,
       },
       sentence: 'Each server upserts the hourly `digest` when it boots.',
     };
@@ -220,21 +164,22 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
         const now = EARLIEST + minutes * MINUTE;
         const due = countDue(send, MAIL, now);
         return {
-          state: { ...state, now, isExploring: true },
-          sentence: `At ${hourAndMinute(now)}, ${count(due, 'delayed job')} ${due === 1 ? 'is' : 'are'} due.`,
+          state: { ...state, now },
+          sentence: `At ${hourAndMinute(now)}, ${due === 0 ? 'no delayed job is due' : `\`digest\` is due, but ${whyWaiting(state)}`}.`,
         };
       },
     },
     boot: { params: [], run: boot },
+    ask: { params: [], run: ask },
+    // These two have no button, but links replay them.
     fleet: { params: [], run: fleet },
     deploy: { params: [], run: deploy },
-    ask: { params: [], run: ask },
     code: {
       params: [oneOf({ full: '0 * * * *', past: '30 * * * *', hour: 'every 60 min', longer: 'every 90 min' })],
       run({ state, send }, code) {
         send('ZRANGE', MAIL.repeat, 0, -1, 'WITHSCORES');
         return {
-          state: { ...state, code, isExploring: true },
+          state: { ...state, code },
           sentence: 'The new schedule takes effect at the next boot.',
         };
       },
@@ -246,7 +191,7 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
         if (isPaused) send('HSET', MAIL.meta, 'paused', 1);
         else send('HDEL', MAIL.meta, 'paused');
         return {
-          state: { ...state, isPaused, isExploring: true },
+          state: { ...state, isPaused },
           sentence: isPaused ? 'The queue is paused, so the worker gets no jobs.' : 'The queue has resumed.',
         };
       },
@@ -261,7 +206,7 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
     },
     {
       name: 'survives',
-      text: 'Make an overdue job survive a boot.',
+      text: 'Use Options to make an overdue job survive a boot.',
       isReached: ({ state }) => state.history.some(({ time, slot, replaced }) => slot === replaced && slot < time),
     },
     {

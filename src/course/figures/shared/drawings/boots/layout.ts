@@ -12,7 +12,7 @@ const NARROW = { margin: 5, floor: 302, text: 70, job: 0.6, server: 0.46 };
 export type Layout = typeof WIDE & {
   readonly servers: Rect;
   readonly upserts: Rect;
-  /** The plain adds in the opening comparison, and afterwards the worker. */
+  /** The plain adds in a comparison, and otherwise the worker. */
   readonly aside: Rect;
   /** The distance between rows. */
   readonly pitch: number;

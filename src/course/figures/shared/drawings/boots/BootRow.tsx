@@ -1,10 +1,10 @@
 import { Ghost, JOB_SIZE, Machine, Worker, WORKER_SIZE } from '#ui/drawing/cast/index.ts';
 import { Arrow, Item, Label, useStage } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
-import { hourAndMinute } from '../shared/data/hours.ts';
+import { hourAndMinute } from '../../data/hours.ts';
 import type { Layout } from './layout.ts';
 import type { Row } from './rows.ts';
-import { hasLostRun } from './scenario.ts';
+import { hasLostRun } from '../../scenarios/declare-digest.ts';
 
 interface BootRowProps extends Layout {
   readonly rows: readonly Row[];

@@ -1,4 +1,4 @@
-import { hasLostRun, type Creation } from './scenario.ts';
+import { hasLostRun, type Creation } from '../../scenarios/declare-digest.ts';
 
 /** A job's creation, and what has become of the job since. */
 export interface Row extends Creation {

@@ -4,8 +4,8 @@ import { anchor, Label, Path, useStage, type Rect } from '#ui/drawing/index.ts';
 import { range } from 'd3-array';
 import type { ReactNode } from 'react';
 import { FIRST, hourAndMinute } from '../shared/data/hours.ts';
-import type { Layout } from './layout.ts';
-import { FLEET } from './scenario.ts';
+import type { Layout } from '../shared/drawings/boots/layout.ts';
+import { SERVERS } from './scenario.ts';
 
 /** The emails that a customer would get from the jobs that were added, and from those that the upserts left pending. */
 export function Inboxes({
@@ -37,7 +37,7 @@ function Inbox({ under, emails }: { readonly under: Rect; readonly emails: numbe
   const [scale, indent] = isNarrow ? [0.52, 32] : [0.95, 60];
   const floor = under.y + under.height;
   const left = under.x + indent;
-  const pitch = (under.width - indent) / FLEET;
+  const pitch = (under.width - indent) / SERVERS;
   const [width, height] = [pitch - 4, (pitch - 4) * 0.7];
   const envelope = (index: number): string =>
     `M${left + index * pitch},${floor + 42 - height}h${width}v${height}h${-width}zl${width / 2},${height * 0.6}l${width / 2},${-height * 0.6}`;
