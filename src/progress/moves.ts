@@ -367,6 +367,10 @@ export const MOVES: readonly Move[] = [
   { kind: 'heading', from: '/r4-04/back-into-the-delayed-set/#in-your-code', to: '#retries-show-up-as-delayed-jobs' },
   { kind: 'heading', from: '/r4-04/back-into-the-delayed-set/#why-a-retry-runs-later-than-its-backoff', to: '#when-is-a-retry-due' },
   { kind: 'question', from: '/r4-06/#retry-order', to: '/r4-04/#retry-order' },
+  { kind: 'figure', from: '/r4-01/#poll-or-sleep', to: '/r4-01/sleep-until-the-head/#poll-or-sleep' },
+  { kind: 'heading', from: '/r4-01/sweep-on-the-workers-path/#where-promoted-jobs-go', to: '#being-due-doesnt-reserve-a-place-in-the-queue' },
+  { kind: 'question', from: '/r4-01/#same-second', to: '/r4-01/score-is-the-fire-time/#same-second' },
+  { kind: 'challenge', from: '#sweep-routes/overdue', to: null },
 
   ...RELEASED_NOTES.flatMap(movesOfNote),
   { kind: 'figure', from: '/field-notes/#key-order', to: '/field-notes/keys-in-another-order/#key-order' },
