@@ -371,6 +371,7 @@ export const MOVES: readonly Move[] = [
   { kind: 'heading', from: '/r4-01/sweep-on-the-workers-path/#where-promoted-jobs-go', to: '#being-due-doesnt-reserve-a-place-in-the-queue' },
   { kind: 'question', from: '/r4-01/#same-second', to: '/r4-01/score-is-the-fire-time/#same-second' },
   { kind: 'challenge', from: '#sweep-routes/overdue', to: null },
+  { kind: 'challenge', from: '#fire-time-bits/overtake', to: null },
 
   ...RELEASED_NOTES.flatMap(movesOfNote),
   { kind: 'figure', from: '/field-notes/#key-order', to: '/field-notes/keys-in-another-order/#key-order' },

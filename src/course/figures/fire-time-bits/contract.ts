@@ -10,6 +10,6 @@ export const gestures: readonly Gesture[] = [
   option(press('Yes')),
 ];
 
-export const goals = { overtake: '1.move-1706648459999', 'last-slot': '1.before-4095' };
+export const goals = { 'last-slot': '1.before-4095' };
 
 export const crowded = ['.before-4095.later-there', '.overflow.later-there', '.due-0'];

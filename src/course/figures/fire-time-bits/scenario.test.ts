@@ -73,6 +73,18 @@ test('moves only `report`, and keeps it in view', () => {
   expect(frameAfter('1.postpone.postpone').state.firstMs).toBe(1_706_648_460_000);
 });
 
+test('`report` leads when it is added first, until it is due later', () => {
+  expect(frameAfter('1.first').keys.sortedSet(MAIL.delayed)).toEqual([
+    { member: 'report', score: 6_990_432_092_160_000 },
+    { member: 'invoice', score: 6_990_432_092_160_001 },
+  ]);
+  expect(frameAfter('1.first.postpone').keys.sortedSet(MAIL.delayed)).toEqual([
+    { member: 'invoice', score: 6_990_432_092_160_001 },
+    { member: 'report', score: 6_990_432_092_164_096 },
+  ]);
+  expect(frameAfter('1.first.delay-5').keys.sortedSet(MAIL.delayed)).toHaveLength(2);
+});
+
 test('an earlier millisecond sorts first, whatever the slots', () => {
   const { keys, state } = frameAfter('1.hasten');
   expect(keys.sortedSet(MAIL.delayed).map(({ member }) => member)).toEqual(['report', 'invoice']);

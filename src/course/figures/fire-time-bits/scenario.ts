@@ -13,6 +13,8 @@ export interface FireTimeState {
   readonly before: number;
   /** Whether the next millisecond already had a job. */
   readonly later: 'there' | 'none';
+  /** Whether `invoice` is added after it when no job comes before it. */
+  readonly isFollowed: boolean;
   /** The score as Redis stores it. */
   readonly score: number;
   /** The slot that it asked for, if rounding gave it another in the same millisecond. */
@@ -22,6 +24,7 @@ export interface FireTimeState {
 }
 
 export type FireTimeActions = {
+  first: readonly [];
   flip: readonly [bit: number];
   due: readonly [ms: number];
   timestamp: readonly [ms: number];
@@ -38,7 +41,7 @@ export type FireTimeActions = {
 
 export const VISIBLE_MS = 3;
 export const MINE = 'report';
-const EARLIER = 'invoice';
+const OTHER = 'invoice';
 const LATER = 'later';
 
 /** In 2109, when scores start to step by 4. */
@@ -47,7 +50,7 @@ const MAX_TIMESTAMP = 2 ** 42;
 const MAX_DELAY = 10 * 365 * 86_400_000;
 /** 2039-09-07T15:47:35.552Z: the first millisecond whose scores reach 2^53. */
 const EDGE = 2 ** 41;
-const START = { timestamp: OPENS, delay: 60_000, before: 3, later: 'none' } as const;
+const START = { timestamp: OPENS, delay: 60_000, before: 3, later: 'none', isFollowed: false } as const;
 
 const SLOT_BITS = 12;
 /** The highest bit that a score can have here, and the latest time with such a score. */
@@ -56,7 +59,7 @@ export const MAX_DUE = 2 ** (HIGHEST_BIT + 1 - SLOT_BITS) - 1;
 
 /** The job asks for the slot after `invoice`'s, so a tie past the edge means that it was rounded down. */
 function roundedFrom(prepare: Send, due: number, score: number): number | undefined {
-  const isTie = Number(prepare('ZSCORE', MAIL.delayed, EARLIER)) === score;
+  const isTie = Number(prepare('ZSCORE', MAIL.delayed, OTHER)) === score;
   return isTie && due >= EDGE && fireTime(score) === due ? (score % SCORES_PER_MS) + 1 : undefined;
 }
 
@@ -70,7 +73,7 @@ function schedule(
   budget.spend(wanted.before);
   if (wanted.later === 'there') addDelayed(prepare, MAIL, { id: LATER, due: due + 1 });
   const highest = lastOf(due, wanted.before);
-  if (highest !== undefined) prepare('ZADD', MAIL.delayed, highest, EARLIER);
+  if (highest !== undefined) prepare('ZADD', MAIL.delayed, highest, OTHER);
   addDelayed(send, MAIL, { id: MINE, due });
   const score = Number(prepare('ZSCORE', MAIL.delayed, MINE));
   const state = {
@@ -79,6 +82,7 @@ function schedule(
     wantedSlot: roundedFrom(prepare, due, score),
     firstMs: Math.max(due - 1, 0),
   };
+  if (wanted.isFollowed && highest === undefined) addDelayed(prepare, MAIL, { id: OTHER, due });
   return {
     state,
     sentence: describeRounding(state) ?? `${code(MINE)} gets tie-breaker ${score % SCORES_PER_MS} in its millisecond.`,
@@ -148,7 +152,7 @@ function describeRounding({ timestamp, delay, score, wantedSlot }: FireTimeState
   const due = timestamp + delay;
   if (fireTime(score) !== due) return `Rounding puts ${code(MINE)} in the wrong millisecond.`;
   if (wantedSlot === undefined) return undefined;
-  return `In ${new Date(due).getUTCFullYear()}, odd scores no longer fit. ${code(MINE)} asks for tie-breaker ${wantedSlot} and is rounded onto ${code(EARLIER)}.`;
+  return `In ${new Date(due).getUTCFullYear()}, odd scores no longer fit. ${code(MINE)} asks for tie-breaker ${wantedSlot} and is rounded onto ${code(OTHER)}.`;
 }
 
 /** How a delayed job’s score is built, and when a double can no longer hold it. */
@@ -160,6 +164,13 @@ export const fireTimeBits: Scenario<FireTimeState, FireTimeActions> = {
     sentence: 'Each millisecond has 4096 scores, so jobs with the same due time still get a score each.',
   }),
   actions: {
+    first: {
+      params: [],
+      run: (context) => ({
+        state: schedule(context, { ...START, before: 0, isFollowed: true }).state,
+        sentence: `${code(MINE)} has the first score in its millisecond’s block, and ${code(OTHER)} has the second.`,
+      }),
+    },
     move: { params: [whole(0, MAX_DUE)], continuous: true, run: move },
     postpone: { params: [], run: (context) => move(context, Math.min(fireTime(context.state.score) + 1, MAX_DUE)) },
     hasten: { params: [], run: (context) => move(context, Math.max(fireTime(context.state.score) - 1, 0)) },
@@ -189,7 +200,7 @@ export const fireTimeBits: Scenario<FireTimeState, FireTimeActions> = {
       params: [oneOf({ there: 'Yes', none: 'No' })],
       run: (context, later) => schedule(context, { ...context.state, later }),
     },
-    // The last millisecond with room for a discriminator.
+    // The last millisecond with room for a tie-breaker.
     edge: { params: [], run: (context) => schedule(context, dueAt(context.state, EDGE - 1)) },
     next: {
       params: [],
@@ -198,12 +209,6 @@ export const fireTimeBits: Scenario<FireTimeState, FireTimeActions> = {
     },
   },
   goals: [
-    {
-      name: 'overtake',
-      text: 'Make `report` run before `invoice`.',
-      isReached: ({ state, keys }) =>
-        keys.sortedSet(MAIL.delayed).some(({ member, score }) => member === EARLIER && score > state.score),
-    },
     {
       name: 'last-slot',
       text: 'Use Options to get tie-breaker 4095.',

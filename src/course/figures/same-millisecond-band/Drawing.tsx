@@ -17,7 +17,7 @@ import type { DrawingProps } from '#ui/figure/index.ts';
 import { sum } from 'd3-array';
 import type { ReactNode } from 'react';
 import { MillisecondRuler, RULER_HEIGHT, TILE_HEIGHT, timeOfDay } from '../shared/drawings/MillisecondRuler.tsx';
-import { AT_START, DUE, jobName, NAMES, slotOf, type BandActions, type BandState } from './scenario.ts';
+import { DUE, jobName, NAMES, slotOf, type BandActions, type BandState } from './scenario.ts';
 import { Seat } from './Seat.tsx';
 import { cellsOf, LAST_SLOT, type Cell } from './slots.ts';
 import './magnifier.css';
@@ -83,7 +83,7 @@ export function Drawing({
   const isAirborne = useLanded(state.added) < state.added;
   const highest = jobs.length > 0 ? slotOf(jobs.at(-1)!.score) : -1;
   const cells = cellsOf(jobs, Math.min(highest + 1, LAST_SLOT), newest);
-  const newcomer = state.added > AT_START && jobs.at(-1)?.member === newest ? newest : undefined;
+  const newcomer = state.added > state.given && jobs.at(-1)?.member === newest ? newest : undefined;
   const ties = jobs.filter(({ score }) => slotOf(score) === LAST_SLOT).length;
   const hiddenTies = ties - cells.filter(({ slot }) => slot === LAST_SLOT).length;
   const outcome: Outcome =

@@ -22,6 +22,14 @@ async function addOnServer(member: string): Promise<void> {
   await real.call('ZADD', MAIL.delayed, String(score), member);
 }
 
+test('keeps `invoice` behind `report`, although its name sorts first', () => {
+  expect(assignmentsAfter('1.alone')).toEqual([['report', 0]]);
+  expect(assignmentsAfter('1.alone.add')).toEqual([
+    ['report', 0],
+    ['invoice', 1],
+  ]);
+});
+
 test('describes an empty and a full millisecond', () => {
   const empty = '1.remove-report.remove-invoice.remove-survey.remove-backup';
   expect(frameAfter(`${empty}.add`).sentence).toBe(

@@ -7,11 +7,14 @@ import { OPENS } from '../shared/data/jobs.ts';
 export interface BandState {
   /** How many jobs were added, one at a time. */
   readonly added: number;
+  /** How many of those were there before the reader added any. */
+  readonly given: number;
   /** Whether a job has been added while a lower slot was free. */
   readonly hasSkipped: boolean;
 }
 
 export type BandActions = {
+  alone: readonly [];
   add: readonly [];
   fill: readonly [];
   remove: readonly [id: string];
@@ -33,7 +36,7 @@ export const NAMES = [
   'resize',
   'ping',
 ];
-export const AT_START = 4;
+const AT_START = 4;
 
 /** A score’s slot within the millisecond, from 0. */
 export function slotOf(score: number): number {
@@ -43,6 +46,18 @@ export function slotOf(score: number): number {
 /** @param index in insertion order, from 0 */
 export function jobName(index: number): string {
   return NAMES[index] ?? `job-${index + 1}`;
+}
+
+/** Starts again with only the first job. */
+function alone({ send, prepare }: ActionContext<BandState>): Result<BandState> {
+  const [first, second] = [jobName(0), jobName(1)];
+  prepare('DEL', MAIL.delayed);
+  addDelayed(prepare, MAIL, { id: first, due: DUE });
+  send('ZRANGE', MAIL.delayed, 0, -1);
+  return {
+    state: { added: 1, given: 1, hasSkipped: false },
+    sentence: `${code(first)} has tie-breaker 0. The next job, ${code(second)}, is due in the same millisecond.`,
+  };
 }
 
 function add({ state, send, prepare }: ActionContext<BandState>): Result<BandState> {
@@ -55,7 +70,7 @@ function add({ state, send, prepare }: ActionContext<BandState>): Result<BandSta
   const why = ties === 0 ? free : `the last one. It ties with ${count(ties, 'job')}, so Redis sorts them by name`;
   const hasSkipped = state.hasSkipped || Number(prepare('ZCOUNT', MAIL.delayed, BAND.min, `(${score}`)) < slotOf(score);
   return {
-    state: { added: state.added + 1, hasSkipped },
+    state: { ...state, added: state.added + 1, hasSkipped },
     sentence: `${code(id)} gets tie-breaker ${slotOf(score)}, ${why}.`,
   };
 }
@@ -90,11 +105,12 @@ export const sameMillisecondBand: Scenario<BandState, BandActions> = {
     for (const id of NAMES.slice(0, AT_START)) addDelayed(prepare, MAIL, { id, due: DUE });
     send('ZRANGE', MAIL.delayed, 0, -1);
     return {
-      state: { added: AT_START, hasSkipped: false },
+      state: { added: AT_START, given: AT_START, hasSkipped: false },
       sentence: 'Four jobs share a due time. Their tie-breakers keep them in the order they were added.',
     };
   },
   actions: {
+    alone: { params: [], run: alone },
     add: { params: [], run: add },
     fill: { params: [], run: fill },
     remove: { params: [oneOf(NAMES)], run: remove },
