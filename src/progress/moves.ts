@@ -372,6 +372,7 @@ export const MOVES: readonly Move[] = [
   { kind: 'question', from: '/r4-01/#same-second', to: '/r4-01/score-is-the-fire-time/#same-second' },
   { kind: 'challenge', from: '#sweep-routes/overdue', to: null },
   { kind: 'challenge', from: '#fire-time-bits/overtake', to: null },
+  { kind: 'question', from: '/r4-01/promote-one-by-name/#remind-again', to: null },
 
   ...RELEASED_NOTES.flatMap(movesOfNote),
   { kind: 'figure', from: '/field-notes/#key-order', to: '/field-notes/keys-in-another-order/#key-order' },

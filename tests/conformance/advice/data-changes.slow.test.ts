@@ -669,7 +669,7 @@ const CLEANING: readonly Advice[] = [
     title: 'delayed jobs are deleted individually, which spares the flow and the scheduler',
     says: {
       'note busy': 'Leave out any job that has a `repeatJobKey` or a `parentKey`…pass each id to `queue.remove()`',
-      'lesson r4-01/promote-one-by-name': 'cancel a job with `queue.remove(id)`',
+      'lesson r4-01/promote-one-by-name': 'Cancel it with `queue.remove(id)`',
     },
     flow: orderFlow({}, DELAYED),
     follow: () => deleteDelayedJobs(app.queue),

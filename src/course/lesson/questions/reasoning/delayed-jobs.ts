@@ -101,18 +101,18 @@ export const DELAYED_JOBS = {
     },
   }),
 
-  'remind-again': reasoning({
+  'promoted-but-waiting': reasoning({
     prompt:
-      'A BullMQ job with the id `visit-7` sent its reminder yesterday and is now `completed`. The visit has moved to next week, so you call `job.changeDelay()`, which throws. Which fix schedules another reminder?',
-    answer: 'Remove the old job, then add `visit-7` with the new delay.',
-    why: 'Only a delayed job can be rescheduled, so you need a new one. The completed job still holds the id `visit-7`, and removing it frees that id.',
+      'A BullMQ worker is working through 500 jobs in `wait`. You call `job.promote()` on a priority 1 job that is due tomorrow. The call succeeds, but 100 jobs later, yours still hasn’t run. Where is it?',
+    answer: 'In `prioritized`, where it stays until `wait` is empty.',
+    why: 'Promoting a job ends its delay, but doesn’t move it to the front. A job with a priority goes into `prioritized`, and workers only look there when `wait` is empty.',
     mistakes: {
-      'Add `visit-7` with the new delay, which replaces the old job.':
-        'The call succeeds but adds nothing. An id stays in use for as long as its job is kept, even after the job has completed.',
-      'Call `job.promote()` first, then call `job.changeDelay()` again.':
-        '`job.promote()` moves a job out of `delayed`, not into it. It throws for a completed job too.',
-      'Wait for the worker to release the job, then try the call again.':
-        'No worker is holding the job. It has finished, so it won’t return to `delayed` however long you wait.',
+      'In `delayed`, where it stays until the next sweep finds it.':
+        '`job.promote()` moves the job itself, so it doesn’t need a sweep. The job left `delayed` before the call returned.',
+      'At the front of `wait`, where it is skipped until tomorrow.':
+        'A promoted job doesn’t go to the front, and its old due time no longer matters. It only has to wait its turn.',
+      'At the back of `wait`, because it has lost its priority.':
+        '`job.promote()` keeps a job’s priority. It is `queue.promoteJobs()` that sends every job to `wait`.',
     },
   }),
 };
