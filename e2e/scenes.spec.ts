@@ -125,7 +125,7 @@ for (const [id, path, buttons] of [
   ['promote-one', '/r4-01/promote-one-by-name/', ['Promote alert', 'Back', 'Promote all', 'Back', 'Promote alert']],
   ['two-readings', '/r4/', ['Use priority', 'Take next', 'Use time', 'Take next', 'Back', 'Back']],
   ['clock', '/r4/', ['Claim due jobs', 'Back', 'Forward', 'Back', 'Forward']],
-  ['pack-bits', '/r4-03/packing-two-keys/', ['Arrive 1500 jobs later', 'Arrive 1500 jobs later', 'Back']],
+  ['pack-bits', '/r4-03/', ['Arrive 1500 jobs later', 'Arrive 1500 jobs later', 'Back']],
 ] as const) {
   test(`${id} ends in the right picture after presses that interrupt each other`, async ({ page }) => {
     const figure = await openFigure(page, id, path);
@@ -142,7 +142,7 @@ for (const [id, path, state] of [
   ['counter-toggle', '/r4-03/fifo-within-a-tier/', '1.counter-on.counter-off'],
   ['clock', '/r4/', '1.play'],
   ['zpopmin', '/r4-03/zpopmin/', '1.busy'],
-  ['pack-bits', '/r4-03/packing-two-keys/', '1.skip'],
+  ['pack-bits', '/r4-03/', '1.skip'],
 ] as const) {
   test(`${id} ends in the right picture after scrubbing back and forth`, async ({ page }) => {
     const figure = await openFigure(page, id, path);

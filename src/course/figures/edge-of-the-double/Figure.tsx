@@ -15,13 +15,13 @@ export default defineFigure(edgeOfTheDouble, {
   Drawing,
   startAgain: ({ state }) => state.tier === TIERS.max && ['tier', MAX_PRIORITY],
   Actions: ({ frame, act }) => (
-    <>
-      <Button main disabled={frame.state.tier === TIERS.max} onClick={() => act('next')}>
-        Priority + 1
-      </Button>
-      <Switch checked={frame.state.reach > 0} onChange={(isOn) => (isOn ? act('overflow') : act('counters', 'start'))}>
-        Counter at 2³²
-      </Switch>
-    </>
+    <Button main disabled={frame.state.tier === TIERS.max} onClick={() => act('next')}>
+      Priority + 1
+    </Button>
+  ),
+  Options: ({ frame, act }) => (
+    <Switch checked={frame.state.reach > 0} onChange={(isOn) => (isOn ? act('overflow') : act('counters', 'start'))}>
+      Counter at 2³²
+    </Switch>
   ),
 });

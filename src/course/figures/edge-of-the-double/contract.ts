@@ -1,6 +1,6 @@
-import { drag, flip, press, type Gesture } from '../testing/contract.ts';
+import { drag, flip, option, press, type Gesture } from '../testing/contract.ts';
 
-export const gestures: readonly Gesture[] = [press('Priority + 1'), drag('Priority'), flip('Counter at 2³²')];
+export const gestures: readonly Gesture[] = [press('Priority + 1'), drag('Priority'), option(flip('Counter at 2³²'))];
 
 export const goals = { wrap: '1.overflow', 'first-tie': '1.overflow.next' };
 

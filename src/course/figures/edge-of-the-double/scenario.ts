@@ -102,7 +102,7 @@ export const edgeOfTheDouble: Scenario<EdgeState, EdgeActions> = {
   goals: [
     {
       name: 'wrap',
-      text: 'Make a later job overtake `zoe`.',
+      text: 'Use Options to overtake `zoe`.',
       isReached: ({ keys }) => keys.sortedSet(MAIL.prioritized)[0]?.member !== JOBS[0],
     },
     {
