@@ -21,14 +21,28 @@ function tear(x: number, top: number, bottom: number): string {
   return `${toPath([...edge, ...edge.map((point) => ({ ...point, x: point.x + 10 })).toReversed()])}z`;
 }
 
+/** When a pattern in UTC runs in Berlin, before and after the clock change. */
+function judgeUtc(state: CronOrIntervalState): Outcome {
+  const [saturday = 0, sunday = 0] = weekendOf('digest', state);
+  const hasShifted = state.now >= sunday;
+  const hour = berlinHour(hasShifted ? sunday : saturday);
+  const season = hasShifted === (state.change === 'march') ? 'summer' : 'winter';
+  return {
+    text: `\`digest\` ${hasShifted ? 'shifts to' : 'runs at'} ${hour}`,
+    caption: `09:00 UTC is ${hour} in ${season}`,
+    tone: 'ink',
+  };
+}
+
 /** Describes the clock change until `report` has run on Sunday, and then what the change did to it. */
 function judge(state: CronOrIntervalState): Outcome {
+  if (state.zone === 'utc') return judgeUtc(state);
   const [saturday = 0, sunday = 0] = weekendOf('report', state);
   const [sign, fate] = state.change === 'march' ? ['+', 'skipped'] : ['−', 'repeated'];
   if (state.now < sunday)
     return { text: `1 hour is ${fate}`, caption: `Sunday’s clocks go ${JUMPS[state.change].join(' → ')}`, tone: 'ink' };
   return {
-    text: `report shifts to ${berlinHour(sunday)}`,
+    text: `\`report\` shifts to ${berlinHour(sunday)}`,
     caption: `${berlinHour(saturday)} + ${(sunday - saturday) / HOUR} h ${sign} 1 h ${fate} = ${berlinHour(sunday)}`,
     tone: 'ink',
   };

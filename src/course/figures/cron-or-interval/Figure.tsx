@@ -1,20 +1,25 @@
 import { Button, Choice, Switch } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
-import { MAIL } from '#engine/queue/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { cronOrInterval, spanOf, type CronOrIntervalActions, type CronOrIntervalState } from './scenario.ts';
+import {
+  cronOrInterval,
+  nextShownRun,
+  spanOf,
+  type CronOrIntervalActions,
+  type CronOrIntervalState,
+} from './scenario.ts';
 
 type Props = PartProps<CronOrIntervalState, CronOrIntervalActions>;
 
-function Actions({ frame: { state, keys }, act }: Props): ReactNode {
+function Actions({ frame: { state }, act }: Props): ReactNode {
   const { to } = spanOf(state.change);
   return (
     <>
       <Button main disabled={state.now === to} onClick={() => act('day')}>
         Next day
       </Button>
-      <Button disabled={keys.sortedSet(MAIL.repeat)[0]!.score > to} onClick={() => act('next')}>
+      <Button disabled={nextShownRun(state) > to} onClick={() => act('step')}>
         Next run
       </Button>
     </>

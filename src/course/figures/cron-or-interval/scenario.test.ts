@@ -52,6 +52,19 @@ test('mentions `backup` only once it is in view', () => {
   expect(sentenceAfter('1.backup-shown.now-20')).toContain('the next run is `backup`');
 });
 
+test.each([
+  ['1.step.step', 'Sunday, 09:00 in Berlin: `digest` runs', false],
+  ['1.step.step.step', 'Sunday, 10:00 in Berlin: `report` runs', false],
+  ['1.change-october.step.step', 'Sunday, 08:00 in Berlin: `report` runs', false],
+  ['1.zone-utc.step.step', 'Saturday, 10:00 in Berlin: `digest` runs', false],
+  ['1.zone-utc.step.step.step.step', 'Sunday, 11:00 in Berlin: `digest` runs', false],
+  ['1.backup-shown.step.step', 'Sunday, 03:30 in Berlin: `backup` runs', true],
+])('%s steps only to runs that are in view', (link, text, showsBackup) => {
+  const { sentence, state } = new Replay(cronOrInterval, link).view().frame;
+  expect(sentence).toContain(text);
+  expect(state.showsBackup).toBe(showsBackup);
+});
+
 test('explains why a pattern in UTC moves', () => {
   expect(sentenceAfter('1.zone-utc')).toContain('moves from 10:00 to 11:00 in Berlin');
   expect(sentenceAfter('1.change-october.zone-utc')).toContain('moves from 11:00 to 10:00 in Berlin');

@@ -13,13 +13,16 @@ export interface CronOrIntervalState {
   readonly zone: Zone;
   /** In Unix ms. */
   readonly now: number;
-  /** `backup` is always scheduled, but stays out of view until the reader asks for it or steps to its run. */
+  /** `backup` is always scheduled, but stays out of view until the reader asks for it. */
   readonly showsBackup: boolean;
 }
 
 export type CronOrIntervalActions = {
   /** In half hours from the start of the timeline. */
   now: readonly [halfHours: number];
+  /** Goes to the next run that is in view. */
+  step: readonly [];
+  /** Like `step`, but it also stops at `backup` and reveals it. Released links use it. */
   next: readonly [];
   day: readonly [];
   change: readonly [Change];
@@ -66,6 +69,11 @@ export function runsOf(
 /** The schedulers that are in view. */
 export function shownIds({ showsBackup }: CronOrIntervalState): SchedulerId[] {
   return IDS.filter((id) => showsBackup || id !== 'backup');
+}
+
+/** The time of the next run that is in view, in Unix ms. */
+export function nextShownRun(state: CronOrIntervalState): number {
+  return Math.min(...shownIds(state).map((id) => runsOf(id, state)[2]));
 }
 
 /** Runs everything due by `state.now`. Each run updates its scheduler's entry. */
@@ -138,6 +146,13 @@ function setZone(context: ActionContext<CronOrIntervalState>, zone: Zone): Resul
   };
 }
 
+/** Moves to a later state, unless it is past the end of the timeline. */
+function advance(context: ActionContext<CronOrIntervalState>, to: CronOrIntervalState): Result<CronOrIntervalState> {
+  const { state } = context;
+  if (to.now <= spanOf(state.change).to) return runUntil(context, to);
+  return { state, time: state.now / 1000, sentence: 'The timeline ends here. Reset to start again.' };
+}
+
 function readHead(send: Send): ScoredMember {
   return scoredMembers(send('ZRANGE', MAIL.repeat, 0, 0, 'WITHSCORES'))[0]!;
 }
@@ -169,14 +184,13 @@ export const cronOrInterval: Scenario<CronOrIntervalState, CronOrIntervalActions
       run: (context, halfHours) =>
         runUntil(context, { ...context.state, now: spanOf(context.state.change).from + halfHours * HALF_HOUR }),
     },
+    step: { params: [], run: (context) => advance(context, { ...context.state, now: nextShownRun(context.state) }) },
     next: {
       params: [],
       run(context) {
         const { state } = context;
         const { member, score } = readHead(context.prepare);
-        const showsBackup = state.showsBackup || member === 'backup';
-        if (score <= spanOf(state.change).to) return runUntil(context, { ...state, now: score, showsBackup });
-        return { state, time: state.now / 1000, sentence: 'The timeline ends here. Reset to start again.' };
+        return advance(context, { ...state, now: score, showsBackup: state.showsBackup || member === 'backup' });
       },
     },
     day: { params: [], run: skipDay },
