@@ -132,13 +132,16 @@ function RunTime({ frame: { state }, act, width, x, y, bar, clearance }: Props &
 }
 
 /** The overlaps and skipped slots so far, if there are any. */
-function findProblem({ runs, length }: CadenceState): Outcome | undefined {
+function findProblem({ runs, length, absence }: CadenceState): Outcome | undefined {
   const [skipped, peak] = [skippedSlots(runs).length, mostAtOnce(runs)];
+  const outage = absence > 0 ? (length > EVERY ? 'outage, slow runs' : 'after the outage') : undefined;
   if (peak > 1) {
-    const caption = skipped > 0 ? `and ${skipped} skipped` : `each takes ${length / 1000} s`;
+    const caption =
+      skipped > 0 ? `${outage ? 'outage,' : 'and'} ${skipped} skipped` : (outage ?? `each takes ${length / 1000} s`);
     return { text: `${peak} overlap`, caption, tone: 'lost' };
   }
-  return skipped > 0 ? { text: `${skipped} skipped`, caption: 'worker fell behind', tone: 'lost' } : undefined;
+  if (skipped === 0) return undefined;
+  return { text: `${skipped} skipped`, caption: outage ?? 'worker fell behind', tone: 'lost' };
 }
 
 /** What the worker is doing at a time. */

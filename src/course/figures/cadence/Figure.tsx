@@ -13,8 +13,8 @@ function Actions({ frame: { state }, act }: Props): ReactNode {
       <Button main onClick={() => act('play')}>
         Run
       </Button>
-      <Switch checked={state.concurrency > 1} onChange={(isOn) => act('concurrency', isOn ? 3 : 1)}>
-        Concurrency
+      <Switch checked={state.concurrency === 3} onChange={(isOn) => act('concurrency', isOn ? 3 : 1)}>
+        3 at a time
       </Switch>
     </>
   );
@@ -49,7 +49,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
 export default defineFigure(cadence, {
   title: 'When a run outlasts its interval',
   description:
-    'A timeline with one row for each minute at which a job is due. Slow runs start late and skip slots at concurrency 1, and overlap at higher concurrency.',
+    'A timeline with one row for each minute at which a job is due. When the worker runs one job at a time, slow runs start late and some are skipped. When it runs three at a time, they overlap.',
   prompt: 'Run the schedule, then drag the round handle.',
   hasPlayer: true,
   keyCommands: ['ZSCORE', 'ZADD'],

@@ -2,7 +2,7 @@ import { drag, fill, flip, option, press, type Gesture } from '../testing/contra
 
 export const gestures: readonly Gesture[] = [
   press('Run'),
-  flip('Concurrency'),
+  flip('3 at a time'),
   drag('Run time'),
   option(fill('Downtime, in seconds', 290)),
   option(fill('Concurrency limit', 2)),

@@ -41,9 +41,17 @@ test('long runs skip slots at concurrency 1 and overlap above it', () => {
   expect(mostAtOnce(together)).toBe(2);
   expect(overlapsOf(alone)).toEqual([]);
   expect(overlapsOf(together)[0]).toEqual({ from: OPENS + 60_000, to: OPENS + 90_000, active: 2 });
-  expect(sentenceAfter('1.concurrency-3.length-150')).toBe(
-    'At concurrency 3, runs of 150 s overlap, up to 3 at a time, with no slots skipped.',
-  );
+});
+
+test.each([
+  ['1.play', 'Runs take 90 s but are still due every 60 s, so runs 5 and 8 are skipped.'],
+  ['1.length-60', 'Runs take 60 s, so each one starts on time.'],
+  ['1.length-65', 'Runs take 65 s but are still due every 60 s, so some start late, although no run is skipped.'],
+  ['1.concurrency-3', 'Runs take 90 s but are still due every 60 s, so up to 2 overlap and no run is skipped.'],
+  ['1.length-30.absence-290', 'After an outage of 290 s, runs 2, 3, 4 and 5 are skipped.'],
+  ['1.absence-30', 'With an outage of 30 s and each run taking 90 s, runs 4 and 7 are skipped.'],
+])('%s ends on the cause and its effect', (link, sentence) => {
+  expect(sentenceAfter(link)).toBe(sentence);
 });
 
 describe('BullMQ’s worker on a real server', () => {

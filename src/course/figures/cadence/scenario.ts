@@ -1,6 +1,6 @@
 import { MAIL } from '#engine/queue/index.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
-import { count, list } from '#lib/words.ts';
+import { list } from '#lib/words.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 import { EVERY, mostAtOnce, numberOf, runsOf, skippedSlots, SPAN, type Plan, type Run } from './runs.ts';
 
@@ -27,6 +27,26 @@ const END = OPENS + SPAN;
 /** How long one interval takes to play, in ms. */
 const PACE = 1000;
 
+/** Names the skipped runs, as in “runs 5 and 8 are skipped”. */
+function describeSkipped(runs: readonly Run[]): string {
+  const numbers = skippedSlots(runs).map((slot) => String(numberOf(slot)));
+  if (numbers.length === 0) return 'no run is skipped';
+  return numbers.length === 1 ? `run ${numbers[0]} is skipped` : `runs ${list(numbers)} are skipped`;
+}
+
+/** The settings that shaped a whole timeline, and their effect. */
+function summarise({ length, absence }: Plan, runs: readonly Run[]): string {
+  const [peak, takes] = [mostAtOnce(runs), `${length / 1000} s`];
+  const effect = `${peak > 1 ? `up to ${peak} overlap and ` : ''}${describeSkipped(runs)}`;
+  if (absence > 0) {
+    const outage = `an outage of ${absence / 1000} s`;
+    return length > EVERY ? `With ${outage} and each run taking ${takes}, ${effect}.` : `After ${outage}, ${effect}.`;
+  }
+  if (length <= EVERY) return `Runs take ${takes}, so each one starts on time.`;
+  const link = peak > 1 || skippedSlots(runs).length > 0 ? 'so' : 'so some start late, although';
+  return `Runs take ${takes} but are still due every ${EVERY / 1000} s, ${link} ${effect}.`;
+}
+
 /** Starts a run, which overwrites its slot with the following one. @returns the result as the next run is about to start */
 function startRun(
   { send, moment }: ActionContext<CadenceState>,
@@ -36,11 +56,11 @@ function startRun(
   send('ZSCORE', MAIL.repeat, ID);
   send('ZADD', MAIL.repeat, run.next, ID);
   const late = run.taken === run.slot ? 'on time' : `${(run.taken - run.slot) / 1000} s late`;
-  const skipped = skippedSlots([run]).map((slot) => String(numberOf(slot)));
-  const result = skipped.length === 1 ? `run ${skipped[0]} is` : `runs ${list(skipped)} are`;
-  const sentence = `Run ${numberOf(run.slot)} starts ${late}${skipped.length > 0 ? `, so ${result} skipped` : ''}.`;
+  const hasSkipped = skippedSlots([run]).length > 0;
+  const subject = state.absence > 0 && run.slot === OPENS ? 'After the outage, run' : 'Run';
+  const sentence = `${subject} ${numberOf(run.slot)} starts ${late}${hasSkipped ? `, so ${describeSkipped([run])}` : ''}.`;
   const until = runsOf(state)[state.runs.length]?.taken ?? END;
-  const least = skipped.length > 0 ? 1500 : 400;
+  const least = hasSkipped ? 1500 : 400;
   moment({ state, sentence, time: run.taken, ms: Math.max(((until - run.taken) / EVERY) * PACE, least) });
   return { sentence: sentence.replace('starts', 'started'), time: until };
 }
@@ -61,19 +81,13 @@ function play(context: ActionContext<CadenceState>, changed: Partial<CadenceStat
   if (plan.absence > 0) {
     context.moment({
       state: { ...plan, runs: [] },
-      sentence: 'The worker is down, so run 1 has to wait.',
+      sentence: 'The worker is down, so run 1 has to wait until the outage ends.',
       time: OPENS,
       ms: (plan.absence / EVERY) * PACE,
     });
   }
   for (const index of runs.keys()) startRun(context, { ...plan, runs: runs.slice(0, index + 1) });
-  const most = mostAtOnce(runs);
-  const crowd = most === 1 ? 'never overlap' : `overlap, up to ${most} at a time`;
-  return {
-    state: { ...plan, runs },
-    sentence: `At concurrency ${plan.concurrency}, runs of ${plan.length / 1000} s ${crowd}, with ${count(skippedSlots(runs).length, 'slot')} skipped.`,
-    time: END,
-  };
+  return { state: { ...plan, runs }, sentence: summarise(plan, runs), time: END };
 }
 
 /** An interval schedule whose worker can be slow, late or concurrent. */
@@ -110,7 +124,7 @@ export const cadence: Scenario<CadenceState, CadenceActions> = {
   goals: [
     {
       name: 'skip-one',
-      text: 'Skip exactly one of the eight slots.',
+      text: 'Skip exactly one of the eight runs.',
       isReached: ({ state }) => state.runs.length === runsOf(state).length && skippedSlots(state.runs).length === 1,
     },
     {
