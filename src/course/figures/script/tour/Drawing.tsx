@@ -62,7 +62,9 @@ export function Drawing({ walkthrough, lines, stops, current, stop, keys }: Draw
   const passed = stops.slice(0, current + 1);
   const initial = (passed[0] ?? stop).before;
   const dueBound = passed.findLast((other) => other.dueBound !== undefined)?.dueBound;
-  const trays = layout.trays.map((box) => fillTray(box, layout, { walkthrough, initial, keys, stop, dueBound }));
+  const runSlots = passed.findLast((other) => other.runSlots)?.runSlots ?? [];
+  const contents = { walkthrough, initial, keys, stop, dueBound, runSlots };
+  const trays = layout.trays.map((box) => fillTray(box, layout, contents));
   const checked = new Set(passed.map(({ foundNothingIn }) => foundNothingIn));
   const held = stackHeld(stop, layout);
   const top = held.length > 0 ? held.at(-1)!.y - layout.jobHeight : sheet.y;

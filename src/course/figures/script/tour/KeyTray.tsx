@@ -62,9 +62,11 @@ export function KeyTray({ name, tray, layout, keys, stop, wasChecked }: KeyTrayP
           slot.isGone ? (
             <Trace key={slot.member}>
               <Label x={slot.x} y={feet - layout.jobHeight} anchor="middle">
-                {slot.name}
+                {slot.isSkipped ? <b data-tone="lost">{slot.name}</b> : slot.name}
               </Label>
-              <Ghost x={slot.x} y={feet} scale={scale} />
+              <Ghost x={slot.x} y={feet} scale={scale}>
+                {slot.isSkipped && <b data-tone="lost">✗</b>}
+              </Ghost>
               <Label x={slot.x} y={feet} anchor="middle">
                 {slot.lines}
               </Label>

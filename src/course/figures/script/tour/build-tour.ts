@@ -1,10 +1,10 @@
-import { jobKey, MAIL } from '#engine/queue/index.ts';
+import { jobKey, MAIL, SCORES_PER_MS } from '#engine/queue/index.ts';
 import { ErrorReply, Redis } from '#engine/redis/index.ts';
 import { KeyView } from '#engine/replay/index.ts';
 import { positionAfter, type ScriptRun } from '../run-script.ts';
 import type { SourceLine } from '../source-lines.ts';
 import { keyOf, watchedKeys, type Walkthrough } from '../walkthrough.ts';
-import type { StopDefinition } from './stop.ts';
+import type { RunSlot, StopDefinition } from './stop.ts';
 
 export const OPENING_TEXT = 'These are the keys that the script will find.';
 const JOB_KEYS = [MAIL.delayed, MAIL.wait, MAIL.prioritized, MAIL.active];
@@ -50,8 +50,10 @@ export interface Stop extends Anchor {
   /** The same key, if it found none. */
   readonly foundNothingIn?: string | undefined;
   readonly hasFailed: boolean;
-  /** The highest score that is due, if the highlighted line looks for due jobs. */
+  /** The highest score that is due, if the highlighted line looks for due jobs or works out a slot. */
   readonly dueBound?: number | undefined;
+  /** The slots that the highlighted line works out. */
+  readonly runSlots?: readonly RunSlot[];
   /** How long the lock lasts, if the highlighted line takes one. */
   readonly lockMs?: number | undefined;
 }
@@ -109,11 +111,13 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
       const isSweep = verb === 'ZRANGEBYSCORE' && target === MAIL.delayed && Number(words[3]) < Number.MAX_VALUE;
       const isFetch = isSweep || verb === 'RPOPLPUSH' || verb === 'ZPOPMIN';
       const isLock = verb === 'SET' && target.endsWith(':lock');
+      const context = { args: words.slice(2), reply, keys, local };
+      const clock = definition.clock?.(context);
       return [
         {
           ...anchor,
           title: definition.title,
-          text: definition.explain({ args: words.slice(2), reply, keys, local }),
+          text: definition.explain(context),
           verb,
           touched: isCommand ? words.filter((word) => watched.includes(word)) : [],
           mentioned: words.slice(-1).concat(Array.isArray(reply) ? reply.map(String) : []),
@@ -123,6 +127,7 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
           foundNothingIn: isFetch && (reply === null || String(reply) === '') ? target : undefined,
           hasFailed: reply instanceof ErrorReply,
           dueBound: isSweep ? Number(words[3]) : undefined,
+          ...(clock && { dueBound: (clock.now + 1) * SCORES_PER_MS - 1, runSlots: clock.slots }),
           ...(isLock && {
             lockMs: Number(words.at(-1)),
             touched: [MAIL.active],

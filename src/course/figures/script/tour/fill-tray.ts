@@ -1,11 +1,14 @@
+import { SCORES_PER_MS } from '#engine/queue/index.ts';
 import type { KeyView } from '#engine/replay/index.ts';
 import { sum } from 'd3-array';
 import { JOB_SIZE, labelSize, textWidth, WORKER_SIZE } from '#ui/drawing/cast/index.ts';
 import type { Card } from '#ui/keys/cards.ts';
+import { clockTime } from '#lib/words.ts';
 import { keyOf, type Walkthrough } from '../walkthrough.ts';
 import type { Stop } from './build-tour.ts';
 import { cardsOf, hasJobs } from './cards.ts';
 import type { Layout, TrayBox } from './layout.ts';
+import type { RunSlot } from './stop.ts';
 
 /** The widths of a count of hidden jobs, and of a lock with its label, in px. */
 const COUNT_WIDTH = 26;
@@ -17,13 +20,15 @@ const CHANGE_WIDTH = 190;
 /** In characters. If a score is longer, the priority that all the jobs share is written only once. */
 const LONG_SCORE = 25;
 
-/** A job, the outline of a job that has left, or a value. */
+/** A job, the outline of a job that has left or of a scheduler’s slot, or a value. */
 export interface Slot extends Card {
   readonly x: number;
   readonly width: number;
   /** A job's score, or where it went. */
   readonly lines: readonly string[];
   readonly isGone: boolean;
+  /** Whether it is a scheduler’s slot that will never get a job. */
+  readonly isSkipped?: boolean;
   /** Whether the current line wrote or read it. */
   readonly isMarked: boolean;
   /** The value that the current line overwrote. */
@@ -50,11 +55,19 @@ interface TraySource {
   readonly stop: Stop;
   /** The highest score that is due, once the script has looked for due jobs. */
   readonly dueBound: number | undefined;
+  /** The scheduler’s slots, once the script has worked them out. */
+  readonly runSlots: readonly RunSlot[];
+}
+
+function cardOfSlot({ time, skipped = 0 }: RunSlot): Card {
+  const name = skipped === 0 ? 'next slot' : `${skipped > 1 ? `${skipped} ` : ''}skipped`;
+  const detail = skipped > 1 ? `from ${clockTime(time).slice(0, 5)}` : clockTime(time);
+  return { member: `slot:${time}`, name, detail, score: time * SCORES_PER_MS };
 }
 
 /** Lines up a key's contents. If they do not all fit, it shows the part that the script changed. */
 export function fillTray(box: TrayBox, layout: Layout, source: TraySource): FilledTray {
-  const { walkthrough, initial, keys, stop, dueBound } = source;
+  const { walkthrough, initial, keys, stop, dueBound, runSlots } = source;
   const { lane, scoreLines } = box;
   const key = keyOf(walkthrough, lane);
   const isTouched = stop.touched.includes(key);
@@ -97,6 +110,18 @@ export function fillTray(box: TrayBox, layout: Layout, source: TraySource): Fill
     if (!hasJobs(lane) || cards.some(({ member }) => member === card.member)) continue;
     const outline = measure(card, true);
     if (widthOf(0, row.length) + outline.width <= room) row.splice(index, 0, outline);
+  }
+
+  if (lane === 'delayed') {
+    // The next slot's outline gives way to its job.
+    const isFilled = stop.created.length > stop.held.length;
+    const outlines = runSlots
+      .filter(({ skipped }) => skipped || !isFilled)
+      .map((slot) => {
+        const outline = measure(cardOfSlot(slot), false);
+        return Object.assign(outline, { isGone: true, isMarked: false, isSkipped: Boolean(slot.skipped) });
+      });
+    row.unshift(...outlines);
   }
 
   const focus = row.findIndex(

@@ -18,6 +18,13 @@ export interface StopContext {
   readonly local: (name: string) => string;
 }
 
+/** A time at which a scheduler's run could be due, or several in a row that it has skipped. Times are in Unix ms. */
+export interface RunSlot {
+  readonly time: number;
+  /** How many slots are skipped, starting with this one. */
+  readonly skipped?: number;
+}
+
 /** An annotation on a script. A run that never reaches its anchor skips it. */
 export interface StopDefinition {
   /** The first call of a command on a key, or the first executed line that contains some text. */
@@ -26,6 +33,8 @@ export interface StopDefinition {
   readonly title: string;
   /** At most 125 characters. Backticks mark code. */
   readonly explain: (context: StopContext) => string;
+  /** For a line that only calculates: the times to draw in the `delayed` lane from this stop on, in order. */
+  readonly clock?: (context: StopContext) => { readonly now: number; readonly slots: readonly RunSlot[] };
 }
 
 export interface TourDefinition {

@@ -1,9 +1,10 @@
-import { MAIL } from '#engine/queue/index.ts';
+import { fireTime, MAIL, MAX_PRIORITY } from '#engine/queue/index.ts';
 import { loadScripts } from '#engine/queue/scripts.ts';
 import { toText } from '#engine/redis/index.ts';
 import { Replay } from '#engine/replay/index.ts';
 import { expect, test } from 'vitest';
 import { solutions } from '../contract.ts';
+import { NOW } from '../run-script.ts';
 import { scriptScenario } from '../scenario.ts';
 import { loadLineRuns } from '../script-files.ts';
 import { sourceLines } from '../source-lines.ts';
@@ -79,6 +80,37 @@ test.each<[WalkthroughName, string, string]>([
   ['interval-as-text', '1.stop-1', '`60000` does not equal `"60000"`'],
 ])('%s at %s explains what happened in that run', async (name, link, text) => {
   expect((await open(name, link)).replay.view().frame.sentence).toContain(text);
+});
+
+test.each([0, 1, 2, MAX_PRIORITY])(
+  'retryJob says why `digest` is ahead of a job with priority %i',
+  async (priority) => {
+    const { sentence, keys } = (await open('retryJob', `1.rerun-${priority}.stop-99`)).replay.view().frame;
+    const sharesWait = priority === 0;
+    // Workers take jobs from the right of `wait`.
+    expect(keys.list(MAIL.wait)).toEqual(sharesWait ? ['yours', 'digest'] : ['digest']);
+    expect(keys.sortedSet(MAIL.prioritized).some(({ member }) => member === 'yours')).toBe(!sharesWait);
+    expect(sentence).toContain(sharesWait ? 'The sweep ran first' : 'Workers check `wait` first');
+  },
+);
+
+test.each([
+  [0, 0],
+  [60_000, 0],
+  [60_001, 1],
+  [90_000, 1],
+  [120_000, 2],
+  [600_000, 10],
+])('updateJobScheduler draws the slots of a run %i ms late, with %i skipped', async (late, skipped) => {
+  const { state, keys } = (await open('updateJobScheduler', `1.rerun-${late}.stop-99`)).replay.view().frame;
+  const [, added, checked] = state.stops;
+  const first = NOW + 60_000;
+  expect([added!, checked!].map(({ dueBound }) => fireTime(dueBound!))).toEqual([NOW + late, NOW + late]);
+  expect(added!.runSlots).toEqual([{ time: first }]);
+  expect(checked!.runSlots).toEqual([
+    ...(skipped > 0 ? [{ time: first, skipped }] : []),
+    { time: keys.sortedSet(MAIL.repeat)[0]!.score },
+  ]);
 });
 
 test('a statement that spans lines is shown whole', async () => {

@@ -22,7 +22,9 @@ export default defineWalkthrough({
         at: { command: 'HINCRBY', key: 'hash' },
         title: 'Count the attempt',
         explain: ({ keys }) =>
-          `The job \`yours\` is back in ${keys.list(MAIL.wait).includes('yours') ? '`wait`' : '`prioritized`'} with one attempt used. The sweep ran first, so \`digest\` is ahead of it.`,
+          keys.list(MAIL.wait).includes('yours')
+            ? '`yours` has used one attempt. The sweep ran first, so `digest` is ahead of it.'
+            : '`yours` has used one attempt. Workers check `wait` first, so `digest` is ahead of it.',
       },
     ],
   },

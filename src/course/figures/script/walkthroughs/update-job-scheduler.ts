@@ -1,3 +1,4 @@
+import { nextEverySlot } from '#engine/queue/index.ts';
 import { clockTime } from '#lib/words.ts';
 import { NOW } from '../run-script.ts';
 import { delayRun, enqueueRun, findScheduler, saveNextTime } from '../tour/scheduler-stops.ts';
@@ -21,6 +22,7 @@ export default defineWalkthrough({
         title: 'Add one interval',
         explain: ({ local }) =>
           `The script counts from the previous slot, not from now. One interval later is ${clockTime(Number(local('prevMillis')) + EVERY)}.`,
+        clock: ({ local }) => ({ now: Number(local('now')), slots: [{ time: Number(local('prevMillis')) + EVERY }] }),
       },
       {
         at: { line: 'if nextMillis < now' },
@@ -30,6 +32,12 @@ export default defineWalkthrough({
           return slot < now
             ? `It is already ${clockTime(now)}, so the script skips ${clockTime(slot)} and picks the next slot in the future.`
             : `It is ${clockTime(now)}, so the ${clockTime(slot)} slot has not been missed.`;
+        },
+        clock({ local }) {
+          const [now, slot] = [Number(local('now')), Number(local('nextMillis'))];
+          const next = nextEverySlot(Number(local('prevMillis')), { every: EVERY }, now).slot;
+          const skipped = (next - slot) / EVERY;
+          return { now, slots: [...(skipped > 0 ? [{ time: slot, skipped }] : []), { time: next }] };
         },
       },
       saveNextTime,
