@@ -16,7 +16,7 @@ async function clickDistantPhrase(page: Page, figure = 'zpopmin') {
 
 for (const [side, width, height, lesson, figure] of [
   ['bottom', 390, 664, LESSON, 'zpopmin'],
-  ['side', 1440, 800, '/r4-02/upsert-no-duplicates/', 'upsert'],
+  ['side', 1440, 800, '/r4-01/promote-one-by-name/', 'promote-one'],
 ] as const) {
   test(`at ${width} px, the drawing docks at the ${side} without covering the phrase`, async ({ page }) => {
     await page.setViewportSize({ width, height });

@@ -10,7 +10,7 @@ export default defineFigure(addOrUpsert, {
     'Five servers declare one schedule as they boot. Plain adds leave five jobs, so each user gets five emails. Each upsert replaces the pending job, which leaves one.',
   prompt: 'Deploy four more servers.',
   hasPlayer: true,
-  keyCommands: ['ZADD'],
+  keyCommands: ['ZADD', 'ZREM'],
   scenery: 'timeline',
   height: HEIGHT,
   Drawing,

@@ -40,7 +40,7 @@ test('at tier 2097151 all six are exact; at 2^21 doubles step by 2 and three tie
   ]);
   expect(orderAfter(edge)).toEqual(['zoe', 'yan', 'sam', 'tom', 'wes', 'rob']);
   expect(frameAfter(edge).sentence).toBe(
-    'Above 2⁵³ odd scores are rounded, so `wes`, `tom` and `sam` tie and run in name order.',
+    'Above 2⁵³ odd scores are rounded, so `sam`, `tom` and `wes` tie and run in name order.',
   );
 });
 

@@ -59,7 +59,7 @@ function explain({ tier, reach }: EdgeState, ties: readonly string[]): string {
   const wrapped = JOBS.find((id) => counterOf(id, reach) === SCORES_PER_TIER);
   if (wrapped) return `The arrival number wraps to 0 at ${code(wrapped)}, which jumps ahead of older jobs.`;
   if (tier <= MAX_PRIORITY) return 'Below 2⁵³ every score is exact, so the jobs run in arrival order.';
-  return `Above 2⁵³ odd scores are rounded, so ${list(ties.map(code))} tie and run in name order.`;
+  return `Above 2⁵³ odd scores are rounded, so ${list(ties.toSorted().map(code))} tie and run in name order.`;
 }
 
 /** Whether another member has the same score. */

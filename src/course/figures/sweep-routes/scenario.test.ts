@@ -103,7 +103,7 @@ test('Finish job sweeps only after the running job is done, and then takes the j
   expect(moments.slice(1).filter(({ state }) => state.worker !== 'calling')).toEqual([]);
   expect(frame.state).toMatchObject({ worker: 'busy', finished: 'long job' });
   expect(frame.keys.list(MAIL.active)).toEqual(['bill']);
-  expect(frame.sentence).toBe('The worker swept 4 jobs and took `bill`, which was already waiting.');
+  expect(frame.sentence).toBe('The worker swept 4 jobs and took `bill` from the wait list.');
 });
 
 test('each further press finishes one job, until the worker is idle', () => {

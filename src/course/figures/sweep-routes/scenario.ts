@@ -179,11 +179,10 @@ function finishAndFetch(context: ActionContext<SweepState>): Result<SweepState> 
   const swept = moved.length > 0 ? `swept ${count(moved.length, 'job')}` : 'found nothing due';
   if (moved.length > 0) moment({ state: { ...state, moved, worker: 'calling' }, ms: 1_000, lock: IN_SCRIPT });
   const taken = takeJob(send, MAIL);
-  const isAhead = moved.length > 0 && !moved.some(({ id }) => id === taken?.id);
   return {
     state: { ...state, moved, worker: taken ? 'busy' : 'idle' },
     sentence: taken
-      ? `The worker ${swept} and took ${code(taken.id)}${isAhead ? ', which was already waiting' : ''}.`
+      ? `The worker ${swept} and took ${code(taken.id)} from ${taken.score === undefined ? 'the wait list' : 'the prioritized set'}.`
       : 'The worker found nothing due, and no job waiting.',
   };
 }

@@ -40,7 +40,7 @@ export default defineFigure(upsert, {
     'The 21:00 `digest` is overdue, because the worker is busy with another job. A server boots and upserts the same cron schedule, which replaces that job with one for 22:00. The 21:00 run is lost.',
   prompt: 'Boot a server before the worker is free.',
   hasPlayer: true,
-  keyCommands: ['ZADD'],
+  keyCommands: ['ZADD', 'ZREM'],
   scenery: 'timeline',
   height: HEIGHT,
   Drawing,

@@ -1,4 +1,4 @@
-import { Machine, WORKER_SIZE } from '#ui/drawing/cast/index.ts';
+import { Machine, Tray, WORKER_SIZE } from '#ui/drawing/cast/index.ts';
 import { Arrow, centred, Item, Label, type Point } from '#ui/drawing/index.ts';
 import { placeWorker, type Measures } from '#ui/drawing/scenes/timeline/parts.ts';
 import type { ReactNode } from 'react';
@@ -14,21 +14,29 @@ const floorOf = ({ header, jobHeight }: Measures): number => header + jobHeight 
 
 /** Where a job stands until the producer adds it. */
 export const besideProducer = (measures: Measures): Point => ({
-  x: placeWorker(measures).x + (measures.isNarrow ? 58 : 84),
+  x: placeWorker(measures).x + (measures.isNarrow ? 53 : 84),
   y: floorOf(measures),
 });
 
 /** The producer, and the marker that it can send down to the worker. */
 export function Producer({ hasMarker, phase, measures }: WakeUpState & { readonly measures: Measures }): ReactNode {
   const { x, y: feet, scale } = placeWorker(measures);
-  const size = measures.isNarrow ? 34 : 40;
+  const { tray, header, isNarrow } = measures;
+  const size = isNarrow ? 34 : 40;
   const floor = floorOf(measures);
   const end = feet - WORKER_SIZE.height * scale - 3;
   const isSent = hasMarker && phase !== 'opening' && phase !== 'added';
-  const y = isSent ? end - size / 2 - 14 : floor + size / 2 + 6;
+  const y = isSent ? end - size / 2 - 14 : floor + size / 2 + 7;
   const tone = hasMarker ? 'due' : 'muted';
   return (
     <div aria-hidden="true">
+      {/* The card shows that a job on it is not in the set yet, although it is left of the clock. */}
+      <Tray
+        x={tray.x}
+        y={header}
+        width={besideProducer(measures).x + (isNarrow ? 23 : 42) - tray.x}
+        height={floor + 4 - header}
+      />
       <Label x={x} y={floor - WORKER_SIZE.height * scale - 16} anchor="middle" tone="ink" strong>
         Producer
       </Label>

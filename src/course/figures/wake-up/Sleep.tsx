@@ -34,7 +34,7 @@ export function Sleep({ phase, alarm, now, measures }: WakeUpState & { readonly 
       <Trace key={`${isCut} ${isOver}`} isOnRoute={isOver}>
         {isCut && (
           <Label x={x(ADDED_AT) - 6} y={underside + 5} anchor="end" tone="due" strong>
-            cut short
+            {measures.width < 320 ? 'cut' : 'cut short'}
           </Label>
         )}
         <Label x={x(ADDED_AT) + 8} y={underside + depth * (isCut ? 0.52 : 0.3)} tone={tone}>

@@ -73,13 +73,14 @@ function sleep({ moment }: Context, before: WakeUpState, due: number): void {
     ? `It goes back to sleep, but only until ${state.alarm} s.`
     : 'Nothing tells the worker, so it sleeps on.';
   moment({ state, sentence, ms: 1600 });
-  // One moment for each second, so that the job's face keeps up with the clock.
-  for (let now = due; now < state.alarm; now += 1)
+  // This starts just after the due time, so that the job looks late for as long as its label says so.
+  const now = due + 0.1;
+  if (now < state.alarm)
     moment({
       state: { ...state, now },
       sentence: '`audit` is due, but the worker is still asleep.',
       time: now,
-      ms: 530,
+      ms: 2100,
     });
 }
 
