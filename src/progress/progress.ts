@@ -3,7 +3,7 @@
 export const PROGRESS_VERSION = 2;
 
 /** Goes up with each release that adds stops to a route. */
-export const EDITION = 2;
+export const EDITION = 3;
 
 export interface PageProgress {
   /** Whether the reader reached the end of the page. */

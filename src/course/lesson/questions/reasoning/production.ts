@@ -77,6 +77,21 @@ expect(bank.charges).toHaveLength(1);`,
     },
   }),
 
+  'ninety-percent-busy': reasoning({
+    prompt:
+      'Users start exports whenever they like, and every export is equally important. Your two workers are busy 90% of the time, and the queue empties several times an hour, but some exports wait for minutes before they start. What will shorten the waits most?',
+    answer: 'Add a third worker, although the two already keep up.',
+    why: 'A burst of exports forms a line, which only the spare capacity can clear. A third worker raises that from 0.2 of a worker to 1.2, so each line goes about six times as fast.',
+    mistakes: {
+      'Nothing will, because the workers still have 10% to spare.':
+        'That 10% is the quiet periods, and idle time can’t be saved for a burst. With so little to spare, a line takes a long time to clear.',
+      'Give every export priority 1, so that none is overtaken.':
+        'Priorities only choose which job waits. If every job has the same one, they run in the same order and at the same times as before.',
+      'Make the workers check for new exports more often.':
+        'A free worker already starts a job immediately. These exports are waiting because both workers are busy.',
+    },
+  }),
+
   'ageing-under-overload': reasoning({
     prompt:
       'Every minute, 6 urgent jobs and 4 exports arrive, and the workers finish 8 jobs. Exports were falling behind, so you started scoring jobs by arrival time, plus 30 minutes for an export. Now urgent jobs wait longer every hour too. Why?',
