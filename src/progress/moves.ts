@@ -374,6 +374,8 @@ export const MOVES: readonly Move[] = [
   { kind: 'challenge', from: '#fire-time-bits/overtake', to: null },
   { kind: 'question', from: '/r4-01/promote-one-by-name/#remind-again', to: null },
   { kind: 'figure', from: '/r4-03/packing-two-keys/#pack-bits', to: '/r4-03/#pack-bits' },
+  { kind: 'figure', from: '/tour/#alarm', to: '#clock' },
+  { kind: 'heading', from: '/tour/#late-wake-the-worker-on-time', to: '#clock' },
 
   ...RELEASED_NOTES.flatMap(movesOfNote),
   { kind: 'figure', from: '/field-notes/#key-order', to: '/field-notes/keys-in-another-order/#key-order' },

@@ -99,11 +99,8 @@ export function Drawing({ frame, act, isMidway, width, simple }: DrawingProps<Cl
         now={now}
         clock={{
           format,
-          isMain: simple !== 'play',
-          drag:
-            simple === 'play'
-              ? undefined
-              : { ...DRAG, nudge: 15, isOnlyControl: simple === 'drag', onChange: (second) => act('drag', second) },
+          isMain: true,
+          drag: { ...DRAG, nudge: 15, isOnlyControl: simple === 'drag', onChange: (second) => act('drag', second) },
         }}
         jobs={size === 'few' ? dues.map(toJob) : []}
         crowd={size === 'crowd' ? { dues, due } : undefined}

@@ -3,6 +3,8 @@ import { Item, useStage, type Rect } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
 
 interface CounterProps extends Rect {
+  /** Replaces the command's name. */
+  readonly label?: string | undefined;
   readonly isOn: boolean;
   /** The last number that it handed out. */
   readonly value: number;
@@ -10,7 +12,7 @@ interface CounterProps extends Rect {
 }
 
 /** The machine that stamps the jobs, which is also the figure's switch. */
-export function Counter({ isOn, value, onChange, ...box }: CounterProps): ReactNode {
+export function Counter({ label, isOn, value, onChange, ...box }: CounterProps): ReactNode {
   const stage = useStage();
   // The server renders two layouts, but a figure has only one primary action.
   const isMain = stage.isMeasured || !stage.isNarrow;
@@ -22,9 +24,13 @@ export function Counter({ isOn, value, onChange, ...box }: CounterProps): ReactN
         tone={isOn ? 'arrival' : 'muted'}
       >
         <Switch main={isMain} checked={isOn} onChange={onChange}>
-          <span>
-            INCR<span className="visually-hidden"> counter</span>
-          </span>
+          {label ? (
+            <span className="counter-label">{label}</span>
+          ) : (
+            <span>
+              INCR<span className="visually-hidden"> counter</span>
+            </span>
+          )}
           <b className="counter-display" aria-hidden="true">
             {isOn ? value : 'off'}
           </b>

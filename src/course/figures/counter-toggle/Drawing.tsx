@@ -13,7 +13,7 @@ import {
   type Outcome,
 } from '#ui/drawing/cast/index.ts';
 import { Label, type Point } from '#ui/drawing/index.ts';
-import { Formula, LineScene, topOf, type LineGeometry } from '#ui/drawing/scenes/line/index.ts';
+import { Formula, LineScene, Term, topOf, type LineGeometry } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { countOvertakers, membersOf, readPrioritized } from '../shared/drawings/prioritized.ts';
@@ -39,7 +39,7 @@ const REFILLING: Outcome = { text: 'Adding again', caption: 'to an empty queue',
  * it stays there. With it off, the job pauses while the names are compared, and then hops over those that sort later.
  */
 export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleActions>): ReactNode {
-  const { frame, act, isMidway, width, height } = props;
+  const { frame, act, isMidway, width, height, simple } = props;
   const { counter, arrivals, comparing, isRefilled } = frame.state;
   const order = membersOf(frame.keys);
   const issued = Number(frame.keys.string(MAIL.pc) ?? 0);
@@ -50,13 +50,20 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
 
   const hasColumn = width >= COLUMN.from;
   const middle = width - COLUMN.width / 2 - 14;
+  const rowWidth = simple ? 176 : 136;
   const machine = hasColumn
     ? { x: middle - 60, y: 24, width: 120, height: 132 }
-    : { x: width - 142, y: 7, width: 136, height: 44 };
-  const display = { x: machine.x + (hasColumn ? 60 : 62), y: machine.y + (hasColumn ? 52 : 12) };
+    : { x: width - rowWidth - 6, y: 7, width: rowWidth, height: 44 };
+  const display = { x: machine.x + (hasColumn ? 60 : rowWidth - 74), y: machine.y + (hasColumn ? 52 : 12) };
   return (
     <>
-      <Counter {...machine} isOn={isOn} value={issued} onChange={(checked) => act('counter', checked ? 'on' : 'off')} />
+      <Counter
+        {...machine}
+        label={simple && 'Number the arrivals'}
+        isOn={isOn}
+        value={issued}
+        onChange={(checked) => act('counter', checked ? 'on' : 'off')}
+      />
       <LineScene
         keys={{ set: MAIL.prioritized }}
         scores="composite"
@@ -65,9 +72,19 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
         paused={comparing === undefined ? undefined : { member: comparing, rank: order.length - 1 }}
         capacity={arrivals.length}
         levels={1}
-        captions="scores"
+        captions={simple ? undefined : 'scores'}
         area={hasColumn ? { width: width - COLUMN.width - 4 } : { y: ROW_HEIGHT, height: height - ROW_HEIGHT }}
-        legend={<Formula hasArrival={isOn} />}
+        legend={
+          simple ? (
+            isOn && (
+              <>
+                <Term kind="arrival" /> number
+              </>
+            )
+          ) : (
+            <Formula hasArrival={isOn} />
+          )
+        }
       >
         {(line) => (
           <>
@@ -79,7 +96,7 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
               <Verdict
                 key={String(isMidway)}
                 {...(isMidway ? REFILLING : VERDICTS[counter])}
-                {...(width < 300 && !isOn && !isMidway && { text: 'Name order' })}
+                {...(width - rowWidth < 164 && !isOn && !isMidway && { text: 'Name order' })}
                 {...(hasColumn
                   ? { x: middle, y: line.measures.floor - 92, anchor: 'middle' }
                   : { x: 8, y: 8, anchor: 'start' })}

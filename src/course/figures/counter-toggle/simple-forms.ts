@@ -5,7 +5,7 @@ export const SimpleCard = defineSimpleForms<CounterToggleState, CounterToggleAct
   counter: {
     title: 'Jobs with the same priority',
     prompt: ({ state }) =>
-      state.counter === 'on' ? '`zeta` now runs first.' : 'Turn on the `INCR` switch in the picture.',
+      state.counter === 'on' ? '`zeta` now runs first.' : 'Number the arrivals with the switch in the picture.',
     commands: {
       ZADD: 'Add a job with its score:',
       INCR: 'Take the next number from the counter:',

@@ -1,6 +1,6 @@
 import { MAIL } from '#engine/queue/index.ts';
 import type { Outcome } from '#ui/drawing/cast/index.ts';
-import { Formula, groupDigits, LineScene } from '#ui/drawing/scenes/line/index.ts';
+import { Formula, groupDigits, LineScene, Term } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { code, count } from '#lib/words.ts';
 import type { ReactNode } from 'react';
@@ -13,7 +13,7 @@ export const HEIGHT = { wide: 424, narrow: 380 };
  * The head hops along the arrow to the worker, and rises to the finished jobs while the line closes up. A new job
  * comes in over the others, who step back for it and are unhappy once it has landed in front of them.
  */
-export function Drawing({ frame }: DrawingProps<ZpopminState, ZpopminActions>): ReactNode {
+export function Drawing({ frame, simple }: DrawingProps<ZpopminState, ZpopminActions>): ReactNode {
   const { keys, state } = frame;
   const taken = keys.list(MAIL.active).toReversed();
   const newcomers = listNewcomers(state);
@@ -27,7 +27,7 @@ export function Drawing({ frame }: DrawingProps<ZpopminState, ZpopminActions>): 
       head && {
         subject: head.member,
         text: `${code(head.member)} is next`,
-        caption: `lowest score: ${groupDigits(head.score)}`,
+        caption: simple ? 'it has the lowest score' : `lowest score: ${groupDigits(head.score)}`,
         tone: 'due',
       }
     );
@@ -43,9 +43,17 @@ export function Drawing({ frame }: DrawingProps<ZpopminState, ZpopminActions>): 
       // The first five jobs fill the stage, and make room for good when another arrives.
       capacity={newcomers.length > 0 ? 6 : 5}
       levels={3}
-      captions="sums"
-      exit="ZPOPMIN"
-      legend={<Formula hasArrival />}
+      captions={simple ? undefined : 'sums'}
+      exit={simple ? 'runs next' : 'ZPOPMIN'}
+      legend={
+        simple ? (
+          <>
+            <Term kind="arrival" /> order
+          </>
+        ) : (
+          <Formula hasArrival />
+        )
+      }
       verdict={judge()}
     />
   );
