@@ -13,6 +13,9 @@ const RULES: readonly (readonly [selector: string, rewrite: (node: Element) => v
   ['[hidden], [popover], [data-search-ignore], .visually-hidden, .sl-anchor-link, .to-playground', drop],
   // The playground and the inspector have no static content.
   ['astro-island[client=load]', drop],
+  ['.sizing-chart', drop],
+  // The calculator's answer means nothing without the numbers that it opens with.
+  ['.sizing-fields label', spellOutField],
   ['.command', ({ children }) => children.unshift(text('> '))],
   // An option may refer to a line by its number.
   [
@@ -97,6 +100,11 @@ function memberText({ properties, children }: Element): Element {
   if (dataMember === undefined) return element('li', ...children);
   const marks = [dataScore && `score ${dataScore}`, dataHead && 'head', dataDue && 'due', dataClaimed && 'claimed'];
   return element('li', element('code', text(String(dataMember))), text(['', ...marks.filter(Boolean)].join(', ')));
+}
+
+function spellOutField(label: Element): void {
+  const { value } = select('input', label)!.properties;
+  replaceWith(label, 'p', text(`${textOf(label)}: ${String(value || 'none')}`));
 }
 
 /** Expressive Code wraps each line in an element, and puts a newline inside blank lines. */

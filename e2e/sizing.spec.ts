@@ -1,0 +1,38 @@
+import { expectNoAxeViolations } from './axe.ts';
+import { expect, test } from './fixtures.ts';
+
+test('the capacity calculator answers, refuses bad input and keeps its size on a small phone', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 664 });
+  await page.goto('/production/capacity/');
+  const calculator = page.getByRole('group', { name: 'Capacity calculator' });
+  const field = (name: string) => calculator.getByRole('textbox', { name });
+  const [rate, status] = [field('Jobs per minute'), calculator.getByRole('status')];
+  const answer = calculator.locator('[data-at-a-time]');
+  const height = () => calculator.evaluate((element) => (element as HTMLElement).offsetHeight);
+
+  await calculator.scrollIntoViewIfNeeded();
+  await expect(rate).toBeEnabled();
+  await expect(answer).toHaveText('Run 9 jobs at a time');
+  await expect(calculator.getByRole('img')).toHaveAccessibleName(/8 jobs at a time: 2\ss; 9 jobs at a time: 0\.91\ss/);
+  await expect(status).toBeEmpty();
+  const opening = await height();
+
+  await rate.fill('3000');
+  await field('Jobs in the backlog').fill('9000');
+  await expect(answer).toHaveAttribute('data-at-a-time', '105');
+  await expect(status).toHaveText(/^Run 105 jobs at a time\. .* backlog takes 60\smin/);
+
+  await rate.fill('2900000');
+  await expect(status).toContainText('Twice the traffic is over');
+  expect(await height()).toBe(opening);
+  await expectNoAxeViolations(page, undefined, '[data-sizing]');
+
+  await rate.fill('1,500');
+  await rate.blur();
+  await expect(rate).toHaveAccessibleDescription(/commas/);
+  await expect(answer).toHaveCount(0);
+  await expect(calculator.getByRole('img')).toHaveCount(0);
+  await expect(status).toHaveText(/^No estimate yet\. Jobs per minute: Don’t use commas/);
+  expect(await height()).toBe(opening);
+  await expectNoAxeViolations(page, undefined, '[data-sizing]');
+});
