@@ -16,6 +16,8 @@ export const QUERIES: Readonly<Record<string, RegExp>> = {
   'repeatable jobs after upgrade': /stop-after-an-upgrade/,
   'works locally not production': /works-locally/,
   'worker misses some jobs': /misses-some-jobs/,
+  'how many workers': /production.capacity/,
+  'what concurrency': /production.capacity/,
   'one job at a time': /one-at-a-time/,
   'million scheduled jobs': /million-scheduled/,
   'rq past due job': /an-rq-job/,

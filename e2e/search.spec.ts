@@ -18,6 +18,12 @@ test('puts an expected page in the top three for nine in ten queries', () => {
   expect(missed.length / queries.length, missed.join('\n')).toBeLessThanOrEqual(0.1);
 });
 
+test('the lesson on capacity comes first for questions about sizing', () => {
+  const engine = new SearchEngine(JSON.parse(readFileSync('dist/search.json', 'utf8')) as Topic[]);
+  for (const query of ['how many workers', 'what concurrency'])
+    expect(engine.search(query).results[0]?.section.url, query).toMatch(QUERIES[query]!);
+});
+
 test('the first result for each of these problems is its explanation', () => {
   const engine = new SearchEngine(JSON.parse(readFileSync('dist/search.json', 'utf8')) as Topic[]);
   const expected = {

@@ -23,6 +23,11 @@ test.each([
   [having(LESSONS), 'core', 'You have read every lesson. The full course has 6 build steps and 6 incidents left.'],
   [having(STOPS.full.slice(1)), 'full', 'The full course has 1 lesson left.'],
   [having(STOPS.full), 'core', /^You have finished the full course\.$/],
+  [
+    { ...having(STOPS.full.filter(({ url }) => url !== '/production/capacity/')), edition: 2 },
+    'full',
+    'You have finished the full course. It has 1 new stop to try.',
+  ],
   [{ ...having(LESSONS), edition: 1 }, 'full', 'You have finished the full course. It has 12 new stops to try.'],
 ] as const)('says what is finished and what is left: case %#', (progress, route, text) => {
   expect(describeOutcome({ progress, route }, STOPS).text).toMatch(text);

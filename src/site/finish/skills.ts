@@ -34,7 +34,7 @@ const FULL: readonly Skill[] = [
   { text: 'Repeat a job on a schedule, without duplicates', urls: ['/r4-02/'] },
   { text: 'Pack two numbers into a score, and rank players on a leaderboard', urls: ['/r4-03/', '/r4-05/'] },
   { text: 'Retry failed jobs with backoff and jitter', urls: ['/r4-04/'] },
-  { text: 'Monitor and test a queue, and keep it running in production', urls: ['/production/'] },
+  { text: 'Size, monitor and test a queue, and keep it running in production', urls: ['/production/'] },
   { text: 'Diagnose a broken queue from its logs and keys, and fix it', urls: ['/r4-06/', '/on-call/'] },
 ];
 
