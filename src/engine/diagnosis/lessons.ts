@@ -37,7 +37,7 @@ export const LESSONS = {
   stallLimit: '/production/stalled-jobs/#job-stalled-more-than-allowable-limit',
   paused: '/field-notes/queue-is-paused/',
   evicted: '/field-notes/jobs-vanish/',
-  backlog: '/production/starvation/#the-backlog-keeps-growing',
+  backlog: '/production/capacity/',
   concurrency: '/field-notes/one-at-a-time/',
   rateLimit: '/field-notes/rate-limit-429/',
   lostSchedule: '/field-notes/zrem-kills-schedule/',

@@ -1,7 +1,7 @@
 import { runSource } from '#engine/runtime/testing/run-source.ts';
 import { describe, expect, test } from 'vitest';
 
-/** Checks the advice in content/production/starvation.mdx with BullMQ on the lab's virtual clock. */
+/** Checks the advice in content/production/starvation.mdx and capacity.mdx with BullMQ on the lab's virtual clock. */
 
 const PRELUDE = `
   import { Queue, Worker } from 'bullmq';

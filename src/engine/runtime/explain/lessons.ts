@@ -34,7 +34,7 @@ export const LESSONS = {
     path: '/r4-04/exponential-backoff/#why-your-backoff-is-not-working',
   },
   failed: { title: 'What happens to failed jobs', path: '/r4-04/#what-happens-to-failed-jobs' },
-  backlog: { title: 'The backlog keeps growing', path: '/production/starvation/#the-backlog-keeps-growing' },
+  backlog: { title: 'How many workers do you need?', path: '/production/capacity/' },
   stalled: { title: 'Stalled jobs', path: '/production/stalled-jobs/' },
   stuckActive: { title: 'Jobs are stuck in active', path: '/production/stalled-jobs/#jobs-are-stuck-in-active' },
   stalledTooOften: {
