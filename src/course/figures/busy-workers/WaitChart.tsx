@@ -9,7 +9,7 @@ const WAITS = [0, 15, 30];
 
 /** Names a run by the setting in which it differs from another. */
 function nameRun(run: Run, other: Run): string {
-  if (run.workers !== other.workers) return `${run.workers} workers`;
+  if (run.workers !== other.workers) return `with ${run.workers} workers`;
   if (run.hasPriorities !== other.hasPriorities) return run.hasPriorities ? 'with priorities' : 'no priorities';
   return run.isRandom === other.isRandom ? 'previous run' : 'random arrivals';
 }

@@ -15,7 +15,7 @@ test('gives the answer, the answer for twice the traffic and the time to clear a
     'Run 9 jobs at a time',
     'By this estimate, 95% of jobs start within 0.91 s, and the workers are 67% busy.',
     'For twice the traffic, run 16 at a time.',
-    'Clearing the backlog takes 10 min while jobs keep arriving.',
+    'Clearing the backlog takes 10 min while jobs keep arriving. Until then, waits are longer.',
   ]);
   expect(wordsFor({})).toHaveLength(3);
 });

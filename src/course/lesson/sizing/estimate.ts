@@ -63,7 +63,7 @@ export function estimate(texts: Texts): Estimate {
   const details = [describeWait(answer), describeGrowth(answer)];
   if (backlog > 0)
     details.push(
-      `Clearing the backlog takes ${formatSeconds(timeToClear(backlog, slots, traffic))} while jobs keep arriving.`,
+      `Clearing the backlog takes ${formatSeconds(timeToClear(backlog, slots, traffic))} while jobs keep arriving. Until then, waits are longer.`,
     );
   return { headline: `Run ${quantity(slots, 'job')} at a time`, details, answer };
 }
