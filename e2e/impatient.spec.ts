@@ -5,7 +5,7 @@ import { SEED } from '#tests/helpers/seed.ts';
 import { contentOf, FIGURES, openFigure, seekTo, shareItem } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
 
-const CORE = [
+const INTERRUPTED = [
   'smallest-first',
   'clock',
   'promotion-sweep',
@@ -14,6 +14,8 @@ const CORE = [
   'counter-toggle',
   'zpopmin',
   'crash-point',
+  'wake-up',
+  'busy-workers',
 ];
 const GESTURES = ['press', 'press', 'press', 'drag', 'drag', 'pause', 'scrub', 'back'] as const;
 const GESTURES_EACH = 12;
@@ -48,7 +50,7 @@ test('every action starts from what was shown, and a figure at rest matches its 
   await page.clock.install();
   let interruptions = 0;
 
-  for (const id of CORE) {
+  for (const id of INTERRUPTED) {
     await test.step(id, async () => {
       const figure = await openFigure(page, id, FIGURES.find((each) => each.id === id).page);
       const clickIfAvailable = (name) =>

@@ -22,7 +22,12 @@ test('the whole site works offline after one visit', async ({ page, context, ser
   // The lab is cached on first use: see published/lab.spec.ts.
   for (const path of PAGES.filter((other) => !EDITOR_PAGES.includes(other)))
     expect((await page.goto(path, { waitUntil: 'commit' }))!.status(), path).toBe(200);
-  for (const title of ['Delayed jobs and the clock', 'Jobs with the same priority', 'A crash during a payment']) {
+  for (const title of [
+    'Delayed jobs and the clock',
+    'Five minutes, 55 jobs',
+    'Jobs with the same priority',
+    'A crash during a payment',
+  ]) {
     await page.goto('/teach/');
     await page.getByRole('link', { name: `Open “${title}” for a projector` }).click();
     await expect(page.getByRole('figure', { name: title }).getByRole('button', { name: 'Share' })).toBeEnabled();
