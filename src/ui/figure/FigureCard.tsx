@@ -50,6 +50,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
     replay.reset();
     setChallenged(true);
   }
+  const [task, setTask] = useState<string>();
   const [copies, setCopies] = useState(0);
   const onCopied = useCallback(() => setCopies((count) => count + 1), []);
   const titleId = useId();
@@ -83,7 +84,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
       <div className="card-menus">
         <ShareMenu id={id} title={title} embed={embed} parameter={scenario.id} replay={replay} onCopied={onCopied} />
       </div>
-      {Tasks && <Tasks challenges={challenges} open={replay.open} />}
+      {Tasks && <Tasks challenges={challenges} open={replay.open} onShow={setTask} />}
       <EarlyPressContext value={savesNothing}>
         <CardView {...running} definition={definition}>
           <StatusLine
@@ -121,7 +122,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
               <PlayButton onPlay={() => run(play)} toggle={isPlayMidway ? describeToggle(playback) : undefined} />
             )}
             <LockContext value={isLocked}>
-              <Actions {...parts} />
+              <Actions {...parts} task={task} />
             </LockContext>
           </EarlyPressContext>
         </div>

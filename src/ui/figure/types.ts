@@ -19,8 +19,15 @@ export interface PartProps<State, Actions extends ActionArgs<Actions>> {
 
 export type DrawingProps<State, Actions extends ActionArgs<Actions>> = PartProps<State, Actions> & StageSize;
 
+export interface ActionsProps<State, Actions extends ActionArgs<Actions>> extends PartProps<State, Actions> {
+  /** The name of the task on screen, if the figure has `Tasks`. */
+  readonly task?: string | undefined;
+}
+
 export interface TasksProps {
   readonly challenges: Challenges;
+  /** Reports which task is on screen, so that `Actions` can offer the controls for it. */
+  readonly onShow: (task: string | undefined) => void;
   /** Replaces the figure's state with the given link text. */
   readonly open: (link: string) => void;
 }
@@ -53,10 +60,10 @@ export type FigureDefinition<State, Actions extends ActionArgs<Actions>> = {
   /** The action that starts again, once there is nothing left to do. The status line offers it. */
   readonly startAgain?: (frame: Frame<State>) => ActionCall<Actions> | false;
   /** One primary action and at most two more. Each keeps its label and its meaning. */
-  readonly Actions: Part<PartProps<State, Actions>>;
+  readonly Actions: Part<ActionsProps<State, Actions>>;
   /** The Options panel: settings and exact-value fields. */
   readonly Options?: Part<PartProps<State, Actions>>;
-  /** Shows and announces the challenges above the drawing. They must then be completed in order. */
+  /** Shows and announces the challenges, in place of the status line's list. They must then be completed in order. */
   readonly Tasks?: Part<TasksProps>;
   /** The result of `defineSimpleForms`. Other figures then need not download that card. */
   readonly SimpleCard?: Part<CardProps<State, Actions>>;

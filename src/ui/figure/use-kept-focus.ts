@@ -9,7 +9,11 @@ export function useKeptFocus(
     const element = focused.current;
     if (!element || (element.isConnected && !element.matches(':disabled, [hidden], [inert] *'))) return;
     focused.current = undefined;
-    figure.current?.querySelector<HTMLElement>('[data-main]')?.focus({ preventScroll: true });
+    // The primary action may be in a tab that has just closed.
+    const target =
+      figure.current?.querySelector<HTMLElement>('[data-main]:not([inert] *)') ??
+      figure.current?.querySelector<HTMLElement>('.card-actions button');
+    target?.focus({ preventScroll: true });
   });
   return {
     onFocus: ({ target }) => void (focused.current = target),
