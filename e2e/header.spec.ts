@@ -66,7 +66,7 @@ test('stays away while it would cover the workshop’s task, and in a short wind
   await page.goto('/r4-06/');
   const task = page.locator('.workshop-header');
   const { y } = (await task.boundingBox())!;
-  await scrollThrough(page, y + 80, y + 40);
+  await scrollThrough(page, y + 40, y);
   expect((await task.boundingBox())!.y).toBeCloseTo(0, 0);
   await expect(headerOf(page)).not.toBeInViewport();
 

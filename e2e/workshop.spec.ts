@@ -121,11 +121,39 @@ test('a reload restores the queue, and Restart task rebuilds it on a later visit
   await expect(reminder).toBeVisible();
 });
 
-test('the first press of Add job solves the first task and offers the next email', async ({ page }) => {
+test('the first task has no answer preselected, and a failure appears beside the task', async ({ page }) => {
   const figure = await openFigure(page, 'workshop', '/r4-06/');
   await press('Add job')(figure);
+  await expect(figure.getByText('would go out today')).toBeVisible();
+  await expect(figure.getByText('Ann’s trial ends tomorrow')).toBeVisible();
+  await press('Restart task', 'in 24 h', 'Add job')(figure);
   await expectReached(figure, 'reminder');
   await expect(figure.getByRole('combobox', { name: 'Job' })).toHaveValue('news-ann');
+});
+
+test('each task opens on its own controls, once the reader moves on to it', async ({ page }) => {
+  const figure = await openFigure(page, 'workshop', '/r4-06/');
+  const tool = figure.getByRole('group', { name: 'Tools' }).getByRole('button', { pressed: true });
+  await press('in 24 h', 'Add job')(figure);
+  await expect(figure.getByText('Task 1 complete')).toBeVisible();
+  await expect(tool).toHaveText('Email');
+  await press('Next task')(figure);
+  await expect(tool).toHaveText('Schedule');
+  await page.reload();
+  await expect(tool).toHaveText('Schedule');
+  await press('Start a server', 'Start a server', 'Next task', '10', 'Add job', 'Add job', 'Add job')(figure);
+  await press('Next task', '1', 'Add job', 'Next task')(figure);
+  await expect(figure.getByText('The buttons for this task are in the drawing.')).toBeVisible();
+  await expect(figure.getByRole('button', { name: 'Add job' })).toBeHidden();
+});
+
+test('keeps the keyboard focus in the card when a new task closes the focused tool', async ({ page }) => {
+  const figure = await openFigure(page, 'workshop', '/r4-06/');
+  await press('in 24 h', 'Add job')(figure);
+  await expectReached(figure, 'reminder');
+  await figure.getByRole('button', { name: 'Add job' }).press('Enter');
+  await expect(figure.getByText('Task 2 of 12')).toBeVisible();
+  await expect(figure.getByRole('button', { name: 'Email', exact: true })).toBeFocused();
 });
 
 test.describe('with a fake clock', () => {
@@ -135,7 +163,7 @@ test.describe('with a fake clock', () => {
     await page.clock.install();
     const figure = await openFigure(page, 'workshop', '/r4-06/');
     await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
-    await press('Add job')(figure);
+    await press('in 24 h', 'Add job')(figure);
     await page.clock.runFor(400);
     await expectReached(figure, 'reminder');
     expect(await figure.ariaSnapshot()).toContain('Task 1 complete');
@@ -154,26 +182,29 @@ test('a task does not count before its turn', async ({ page }) => {
   await expect(figure.getByText('Task 3 of 12')).toBeVisible();
 });
 
-test('the task, its hints and the controls fit on a 1280 × 720 screen', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  const figure = await openFigure(page, 'workshop', '/r4-06/');
-  await figure.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
-  await press('Hint')(figure);
-  await expect(figure.getByText('Which key holds')).toBeInViewport();
-  await press('Solution')(figure);
-  await expect(figure.getByText('Under Email')).toBeInViewport();
-  await expect(figure).toBeInViewport({ ratio: 1 });
-});
-
-test('the task, the drawing and the tools fit on one screen of a phone', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
-  const figure = await openFigure(page, 'workshop', '/r4-06/');
-  await figure
-    .getByText('Task 1 of 12')
-    .evaluate((heading) => scrollBy({ top: heading.getBoundingClientRect().top - 4, behavior: 'instant' }));
-  await expect(figure.locator('[data-stage]')).toBeInViewport({ ratio: 1 });
-  await expect(figure.getByRole('button', { name: 'Add job' })).toBeInViewport({ ratio: 1 });
-});
+for (const { width, height, needsScroll } of [
+  { width: 1366, height: 650, needsScroll: false },
+  { width: 390, height: 664, needsScroll: true },
+]) {
+  test(`every task fits on a ${width} × ${height} screen with its solution, the drawing and the tools`, async ({
+    page,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.setViewportSize({ width, height });
+    const figure = await openFigure(page, 'workshop', '/r4-06/');
+    const task = figure.locator('.workshop-task');
+    const top = await task.evaluate((element) => Math.floor(element.getBoundingClientRect().top + scrollY));
+    for (const [name, moves] of Object.entries(BY_BUTTONS)) {
+      if (name !== 'reminder') await press('Next task')(figure);
+      await press('Hint', 'Solution')(figure);
+      await page.evaluate((y) => scrollTo({ top: y, behavior: 'instant' }), needsScroll ? top : 0);
+      for (const part of ['.workshop-task', '.card-prompt', '[data-stage]', '.card-status', '.workshop-panels'])
+        await expect(figure.locator(part), `${part} in ${name}`).toBeInViewport({ ratio: 0.999 });
+      for (const move of moves) await move(figure);
+      await expectReached(figure, name);
+    }
+  });
+}
 
 test('a failed job ends in delayed with its due time, even if presses interrupt its moves', async ({ page }) => {
   const figure = await openFigure(page, 'workshop', '/r4-06/');

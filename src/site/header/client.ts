@@ -3,7 +3,9 @@
 /** A smaller movement, in px, is not a change of direction. */
 const MIN_SCROLL = 8;
 /** Everything that sticks to the top of the window. */
-const STICKY = '[data-sticky], .workshop-header, .playground-cli';
+const STICKY = '[data-sticky], .playground-cli';
+/** What the reader is using. The workshop needs the whole of a phone's screen. */
+const IN_USE = 'main :focus-visible, .workshop-task';
 
 const header = document.querySelector<HTMLElement>('.masthead')!;
 let lastY = scrollY;
@@ -11,8 +13,8 @@ let lastY = scrollY;
 /** Whether the header would cover something that the reader is using. */
 function isInTheWay(): boolean {
   const height = header.offsetHeight;
-  const focused = document.querySelector('main :focus-visible')?.getBoundingClientRect();
-  if (focused && focused.top < height && focused.bottom > 0) return true;
+  const used = [...document.querySelectorAll(IN_USE)].map((element) => element.getBoundingClientRect());
+  if (used.some(({ top, bottom }) => top < height && bottom > 0)) return true;
   // A drawing docked at the bottom can leave room for only a few lines of text.
   if (document.querySelector('[data-dock]')) return true;
   return [...document.querySelectorAll(STICKY)].some((element) => {

@@ -1,27 +1,32 @@
 import { Button, Choice, Field, Select, Switch } from '#ui/controls/index.ts';
-import type { PartProps } from '#ui/figure/index.ts';
+import type { ActionsProps, PartProps } from '#ui/figure/index.ts';
 import { useHydrated } from '#ui/use-page.ts';
 import { useId, useState, type ReactNode } from 'react';
+import { GOALS, type Tool } from './goals.ts';
 import { isAdded, isPaused, type WorkshopState } from './queue.ts';
 import { workshop, type WorkshopActions } from './scenario.ts';
 
 type Props = PartProps<WorkshopState, WorkshopActions>;
 
-const TOOLS = { email: 'Email', schedule: 'Schedule', clock: 'Clock', redis: 'Redis' } as const;
+const TOOLS: Readonly<Record<Tool, string>> = { email: 'Email', schedule: 'Schedule', clock: 'Clock', redis: 'Redis' };
 const PANELS = { email: AddEmail, schedule: Schedule, clock: Clock, redis: CommandLine };
 
-/** One tool at a time. The worker's buttons are on the drawing. */
-export function Controls(props: Props): ReactNode {
-  const [tool, setTool] = useState<keyof typeof TOOLS>('email');
+/** One tool at a time, starting with the one that the task needs. The worker's buttons are on the drawing. */
+export function Controls({ task, ...props }: ActionsProps<WorkshopState, WorkshopActions>): ReactNode {
+  const [chosen, setChosen] = useState<{ readonly task: string | undefined; readonly tool: Tool }>();
+  // Typed commands can solve every task, so that choice lasts.
+  const isKept = chosen && (chosen.task === task || chosen.tool === 'redis');
+  const { tool } = isKept ? chosen : (GOALS.find(({ name }) => name === task) ?? GOALS[0]!);
   return (
     <>
-      <Choice label="Tools" options={TOOLS} value={tool} onChange={setTool} />
+      <Choice label="Tools" options={TOOLS} value={tool} onChange={(next) => setChosen({ task, tool: next })} />
       <div className="workshop-panels">
         {Object.entries(PANELS).map(([name, Panel]) => (
           <div key={name} inert={name !== tool}>
             <Panel {...props} />
           </div>
         ))}
+        {!tool && <div data-tone="muted">The buttons for this task are in the drawing.</div>}
       </div>
     </>
   );
@@ -36,18 +41,17 @@ function Clock({ act }: Props): ReactNode {
   ));
 }
 
-/** Offers the next email that is not in the queue. The reminder starts with its delay, so the first press succeeds. */
+/** Offers the next email that is not in the queue. Its delay and priority are the reader's decision. */
 function AddEmail({ frame: { keys }, act }: Props): ReactNode {
   const [mails, delays, priorities] = workshop.actions.add.params;
   const [chosenMail, setMail] = useState<WorkshopActions['add'][0]>();
-  const [chosenDelay, setDelay] = useState<WorkshopActions['add'][1]>();
+  const [delay, setDelay] = useState<WorkshopActions['add'][1]>('none');
   const [priority, setPriority] = useState(priorities.words[0]!);
   const mail = chosenMail ?? mails.words.find((id) => !isAdded(keys, id)) ?? mails.words.at(-1)!;
-  const delay = chosenDelay ?? (mail === 'remind-ann' ? 'day' : 'none');
   function add(): void {
     act('add', mail, delay, priority);
     setMail(undefined);
-    setDelay(undefined);
+    setDelay('none');
   }
   return (
     <>

@@ -7,7 +7,7 @@ import { HOUR } from '#lib/time.ts';
 import type { ReactNode } from 'react';
 import { Jobs, type Box } from './Jobs.tsx';
 import { Keys } from './Keys.tsx';
-import { layOut, type Way } from './layout.ts';
+import { layOut, type Layout, type Way } from './layout.ts';
 import { countIn, listJobs } from './list-jobs.ts';
 import { BOARD, dueLabel, isPaused, weekTime, type Part, type WorkshopState } from './queue.ts';
 import { Readers } from './Readers.tsx';
@@ -84,12 +84,12 @@ export function Drawing({ frame, act, ...stage }: DrawingProps<WorkshopState, Wo
             )
           );
         })}
-        {!stage.isNarrow && caption('promote', 'when due', 'end', -10, -9)}
-        {stage.width > 1000 && (
+        {!stage.isNarrow && caption('promote', 'when due', 'start', 10, -9)}
+        {stage.width > 800 && (
           <>
-            {caption('delay', 'with a delay', 'end', -22, -24)}
+            {caption('delay', 'delay', 'start', 8, -16)}
             {caption('add', 'no delay', 'middle', 0, -23)}
-            {hasRetry && caption('retry', 'retry', 'start', 2, -24)}
+            {hasRetry && caption('retry', 'retry', 'end', -2, -24)}
           </>
         )}
         <Clock now={state.now} hasFace={stage.isNarrow ? stage.width > 340 : stage.width > 760} {...layout.clock} />
@@ -120,7 +120,11 @@ export function Drawing({ frame, act, ...stage }: DrawingProps<WorkshopState, Wo
 }
 
 /** The day and the time. `now` is in Unix ms. */
-function Clock({ now, hasFace, ...corner }: Point & { readonly now: number; readonly hasFace: boolean }): ReactNode {
+function Clock({
+  now,
+  hasFace,
+  ...corner
+}: Layout['clock'] & { readonly now: number; readonly hasFace: boolean }): ReactNode {
   const words = weekTime(now).split(' ');
   const turn = (period: number): string => `rotate(${((360 * (now % period)) / period).toFixed(1)})`;
   return (

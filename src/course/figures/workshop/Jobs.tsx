@@ -57,7 +57,8 @@ export function Jobs({ jobs, earlier, layout, boxes, added, onPromote }: JobsPro
     const [origin, height] = [originOf(job), JOB_SIZE.height * scale];
     const isOvertaking = origin === 'app' && job.part !== 'delayed' && job.rank < countIn(jobs, job.part) - 1;
     const isPastPrioritized = origin === 'app' && job.part === 'wait' && boxes.includes('prioritized');
-    const lift = isOvertaking || isPastPrioritized ? 2 * height : 0;
+    const isPastFinished = job.part === 'completed' && countIn(jobs, job.part) > 1;
+    const lift = isOvertaking || isPastPrioritized || isPastFinished ? 2 * height : 0;
     return {
       ...travel(findWay(layout, origin, job.part), height / 2, lift),
       delay: turn * 400,

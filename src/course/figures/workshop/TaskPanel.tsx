@@ -33,7 +33,7 @@ function headingOf(task: (typeof GOALS)[number]): string {
 }
 
 /** The current task with its hints, what the last one showed, or the ending of a round. */
-export function TaskPanel({ challenges, open }: TasksProps): ReactNode {
+export function TaskPanel({ challenges, open, onShow }: TasksProps): ReactNode {
   const { all, current, needsReset, justCompleted, isLanding } = challenges;
   useSavedSession(open);
   const [hasStartedBonus, setStartedBonus] = useState(false);
@@ -44,21 +44,21 @@ export function TaskPanel({ challenges, open }: TasksProps): ReactNode {
   const task = isBetweenRounds ? undefined : GOALS.find(({ name }) => name === current);
   const round = isBetweenRounds || (task && !task.isExtra) ? MAIN : BONUS;
   const completed = MAIN.findIndex(({ name }) => name === justCompleted);
-  // It replaces the next task until the reader moves on, because a phone has no room for both.
+  // The next task waits until the reader has read it and moved on.
   const takeaway = task && dismissed !== justCompleted ? MAIN[completed]?.takeaway : undefined;
   const hints = task?.hints ?? [];
   const hintIndex = hint.task === task?.name ? hint.index : -1;
   const { heading, text, note } = takeaway
     ? { heading: `Task ${completed + 1} complete`, text: takeaway, note: undefined }
     : task
-      ? {
-          heading: headingOf(task),
-          text: needsReset ? `${task.mishap} Press “Restart task” to try again.` : task.text,
-          note: hints[hintIndex],
-        }
+      ? { heading: headingOf(task), text: task.text, note: hints[hintIndex] }
       : ENDINGS[isBetweenRounds ? 'main' : 'bonus'];
   // A task stays on screen until the job that completes it has landed.
   const held = isLanding && dismissed !== justCompleted ? GOALS.find(({ name }) => name === justCompleted) : undefined;
+  const mishap = needsReset && !takeaway && !held ? task?.mishap : undefined;
+
+  const shown = takeaway ? justCompleted : task?.name;
+  useEffect(() => onShow(shown), [shown, onShow]);
 
   const isFinished = !MAIN.some(({ name }) => name === current);
   useEffect(() => {
@@ -77,7 +77,7 @@ export function TaskPanel({ challenges, open }: TasksProps): ReactNode {
         className="workshop-task"
         data-landing={held && true}
         data-complete={(!held && (!task || Boolean(takeaway))) || undefined}
-        data-failed={(needsReset && !takeaway && !held) || undefined}
+        data-failed={mishap && true}
       >
         <div className="workshop-progress">
           <b className={held && 'visually-hidden'}>{heading}</b>
@@ -100,14 +100,15 @@ export function TaskPanel({ challenges, open }: TasksProps): ReactNode {
             <Prose text={held.text} />
           </p>
         )}
-        <div
-          className="workshop-brief"
-          role="status"
-          data-hint={(hintIndex >= 0 && !takeaway && !needsReset) || undefined}
-        >
+        <div className="workshop-brief" role="status">
           <p className="card-prompt" key={text}>
             <Prose text={text} />
           </p>
+          {mishap && (
+            <p data-tone="lost">
+              <Prose text={`${mishap} Press “Restart task” to try again.`} />
+            </p>
+          )}
           {note && (
             <p key={note}>
               <Prose text={note} />

@@ -36,7 +36,11 @@ const hasEnded = (at: At, id: string): boolean => isIn(at, 'completed', id) || i
 /** Whether an email can no longer be sent, because it has been deleted or has no attempts left. */
 const isLost = (at: At, id: string): boolean => !isAdded(at.keys, id) || isIn(at, 'failed', id);
 
+export type Tool = 'email' | 'schedule' | 'clock' | 'redis';
+
 interface Task extends Goal<WorkshopState> {
+  /** The tool to open. Omitted if the task only needs the buttons in the drawing. */
+  readonly tool?: Tool;
   /** What went wrong, if `needsReset` holds. */
   readonly mishap?: string;
   /** Why it worked. Shown until the reader’s next action, or until they ask for the next task. */
@@ -46,6 +50,7 @@ interface Task extends Goal<WorkshopState> {
 export const GOALS: readonly Task[] = [
   {
     name: 'reminder',
+    tool: 'email',
     takeaway: 'The reminder waits in `delayed`, scored by its due time.',
     text: 'Ann’s trial ends tomorrow. Queue her reminder without letting a worker send it today.',
     hints: [
@@ -58,6 +63,7 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'digest',
+    tool: 'schedule',
     takeaway: 'No duplicate: the second upsert replaced the first one’s job.',
     text: 'Two servers each schedule the Monday 09:00 digest on startup. Will customers get it twice? Find out.',
     hints: [
@@ -68,6 +74,7 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'newsletter',
+    tool: 'email',
     takeaway: 'The newsletters share a priority, so they keep their arrival order.',
     text: 'Last week’s newsletter held up urgent email. Queue this one for Ann, Bob and Cat, in that order, so urgent jobs can go first.',
     hints: [
@@ -82,6 +89,7 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'password',
+    tool: 'email',
     takeaway: 'The lower priority number gave Bob’s reset the lower score.',
     text: 'Bob is locked out, and three newsletters are already queued. Give his password reset a priority that puts it first.',
     hints: [
@@ -117,7 +125,7 @@ export const GOALS: readonly Task[] = [
   {
     name: 'meanwhile',
     takeaway: 'A job in `delayed` holds up nothing else.',
-    text: 'Does Bob’s retry block the queue? Prove it doesn’t: get Ann’s newsletter sent and opened.',
+    text: 'Does Bob’s retry block the queue? Send Ann’s newsletter to find out. Then tap `ann` to record that she opened it.',
     hints: [
       'The worker ignores a delayed job until it is due.',
       'Take and complete `news-ann`, then tap `ann` under “Emails opened”.',
@@ -128,7 +136,8 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'in-time',
-    takeaway: 'Once it was due, the retry got its priority back.',
+    tool: 'clock',
+    takeaway: 'The retry kept its priority, so it ran first as soon as it was due.',
     text: 'Bob is about to get his newsletter before his urgent reset. Work out why, and deliver the reset first.',
     hints: [
       'Priority has no effect in `delayed`. When is the retry due?',
@@ -155,6 +164,7 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'monday',
+    tool: 'clock',
     takeaway: 'Taking one run of a schedule creates the next.',
     text: 'Next week’s digest is nowhere in the queue. Find out what creates it, without starting another server.',
     hints: [
@@ -165,6 +175,7 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'deploy',
+    tool: 'schedule',
     takeaway: 'The same scheduler id replaced the 09:00 job.',
     text: 'Marketing wants the digest an hour earlier. Move it without leaving a stray 09:00 run behind.',
     hints: [
@@ -175,6 +186,7 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'closed',
+    tool: 'schedule',
     text: 'This queue shuts down today. Send every email, including Ann’s reminder, and make sure no digest comes back.',
     hints: [
       'A delayed job can be promoted early, but a schedule keeps creating jobs.',
@@ -189,6 +201,7 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'stray-run',
+    tool: 'schedule',
     isExtra: true,
     text: 'During a deploy, a digest set to every 60 s ran twice within seconds. Reproduce it.',
     hints: [
@@ -202,6 +215,7 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'lost-run',
+    tool: 'schedule',
     isExtra: true,
     text: 'One Monday the digest never went out. The logs show only a server restart at 09:00. Reproduce it.',
     hints: [
@@ -212,6 +226,7 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'duplicate',
+    tool: 'schedule',
     isExtra: true,
     text: 'After a maintenance pause, two digests were sitting in `wait`. Reproduce it.',
     hints: [
@@ -222,6 +237,7 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'dead',
+    tool: 'schedule',
     isExtra: true,
     text: 'Someone tidied up in `redis-cli`. The schedule is now overdue, but it has no job. Reproduce it.',
     hints: [

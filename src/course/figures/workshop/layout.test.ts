@@ -20,3 +20,16 @@ test('leads a due job through the ready keys to the worker, and an undone one ba
   expect(findWay(layout, 'delayed', 'active')).toEqual([...promote, ...take]);
   expect(findWay(layout, 'active', 'wait')).toEqual(take.toReversed());
 });
+
+test.each([372, 873])('puts the worker on the left, and the next job nearest to it, at %i px', (width) => {
+  const { worker, app, boxes } = crowded(width);
+  const { place } = measureSlots(boxes.delayed, 2, false, width < 520);
+  expect(worker.x).toBeLessThan(app.x);
+  expect(boxes.wait.x).toBeLessThan(boxes.prioritized.x);
+  expect(place(0).x).toBeLessThan(place(1).x);
+});
+
+test('lines up finished jobs with the latest on the right', () => {
+  const { place } = measureSlots(crowded(873).boxes.completed, 2, true, false);
+  expect(place(0).x).toBeGreaterThan(place(1).x);
+});
