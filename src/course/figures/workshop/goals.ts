@@ -103,8 +103,8 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'taken',
-    takeaway: 'Bob’s reset moved to `active`, because a worker asked for a job.',
-    text: 'Bob’s reset is first in line, but nothing is happening. Predict which key it moves to, then start it.',
+    takeaway: 'A job only starts when a worker asks for one. Redis keeps it in `active` while it runs.',
+    text: 'Bob’s reset is first in line, but nothing is happening. Work out what it is waiting for, and start it.',
     hints: ['Redis never pushes a job to a worker. The worker has to ask.', 'Press “Take next job”.'],
     isReached: (at) => isIn(at, 'active', 'reset-bob'),
     needsReset: (at) => isLost(at, 'reset-bob') || hasEnded(at, 'reset-bob'),
@@ -125,7 +125,7 @@ export const GOALS: readonly Task[] = [
   {
     name: 'meanwhile',
     takeaway: 'A job in `delayed` holds up nothing else.',
-    text: 'Does Bob’s retry block the queue? Send Ann’s newsletter to find out. Then tap `ann` to record that she opened it.',
+    text: 'Does Bob’s retry block the queue? Send Ann’s newsletter to find out. When the leaderboard appears, tap `ann` to open it.',
     hints: [
       'The worker ignores a delayed job until it is due.',
       'Take and complete `news-ann`, then tap `ann` under “Emails opened”.',
@@ -149,7 +149,7 @@ export const GOALS: readonly Task[] = [
   },
   {
     name: 'board',
-    takeaway: 'A tie was enough: read backwards, `bob` comes before `ann`.',
+    takeaway: 'A tie was enough, because a leaderboard lists tied names in reverse alphabetical order.',
     text: 'Ann leads “Emails opened”. Does Bob have to beat her score to take first place? Record the fewest opens that put him there.',
     hints: [
       'Tied scores are ordered by name, and a leaderboard reads the set backwards.',
@@ -165,7 +165,7 @@ export const GOALS: readonly Task[] = [
   {
     name: 'monday',
     tool: 'clock',
-    takeaway: 'Taking one run of a schedule creates the next.',
+    takeaway: 'Taking one run of a schedule creates the next. The digest has no priority, so it went through `wait` and ran before the newsletters.',
     text: 'Next week’s digest is nowhere in the queue. Find out what creates it, without starting another server.',
     hints: [
       'A schedule has one pending job at a time. What happens when it runs?',
@@ -176,8 +176,8 @@ export const GOALS: readonly Task[] = [
   {
     name: 'deploy',
     tool: 'schedule',
-    takeaway: 'The same scheduler id replaced the 09:00 job.',
-    text: 'Marketing wants the digest an hour earlier. Move it without leaving a stray 09:00 run behind.',
+    takeaway: 'No stray run: the scheduler id is the same, so the upsert replaced the 09:00 job.',
+    text: 'Marketing wants the digest an hour earlier. Start a server with the new schedule. Will the 09:00 run be left behind?',
     hints: [
       'An upsert with the same scheduler id replaces the pending job.',
       'Under Schedule, choose “Mondays 08:00” and start a server.',
@@ -187,7 +187,7 @@ export const GOALS: readonly Task[] = [
   {
     name: 'closed',
     tool: 'schedule',
-    text: 'This queue shuts down today. Send every email, including Ann’s reminder, and make sure no digest comes back.',
+    text: 'This queue shuts down today. Send every email, and make sure no digest comes back. Tapping a delayed job promotes it.',
     hints: [
       'A delayed job can be promoted early, but a schedule keeps creating jobs.',
       'Tap `remind-ann` and remove the schedule. Then take and complete the remaining jobs.',
