@@ -15,8 +15,8 @@ export default defineFigure(countOrAge, {
   height: HEIGHT,
   Drawing,
   startAgain: ({ state }) => state.settings.isKilled && ['spare'],
-  Actions: ({ act }) => (
-    <Button main onClick={() => act('kill')}>
+  Actions: ({ frame, act }) => (
+    <Button main disabled={frame.state.settings.isKilled} onClick={() => act('kill')}>
       Kill the worker
     </Button>
   ),

@@ -8,12 +8,14 @@ import { cutLink, type CutActions } from './scenario.ts';
 
 function Actions({ act, frame }: PartProps<CutState, CutActions>): ReactNode {
   const { setup, ending } = frame.state.settings;
+  // Each ending replays the outage from its start, so a second one would seem to undo the first.
+  const hasEnding = ending !== undefined;
   return (
     <>
-      <Button main onClick={() => act('end', 'failover')}>
+      <Button main disabled={hasEnding} onClick={() => act('end', 'failover')}>
         Fail over
       </Button>
-      <Button disabled={setup === 'healthy' && !ending} onClick={() => act('end', 'reconnect')}>
+      <Button disabled={hasEnding || setup === 'healthy'} onClick={() => act('end', 'reconnect')}>
         Reconnect
       </Button>
     </>
