@@ -107,3 +107,8 @@ test('the survey follows the rule until the next race', () => {
   expect(after('1.survey.rule-obey').sentence).toContain('none of the 6');
   expect(after('1.survey.step-0').state.isSurveyShown).toBe(false);
 });
+
+test('changing the rule after a race has started says that the race is replayed', () => {
+  expect(after('1.finish.rule-obey').sentence).toMatch(/^The race is replayed\..* Each job runs once\.$/);
+  expect(after('1.rule-obey').sentence).not.toContain('replayed');
+});

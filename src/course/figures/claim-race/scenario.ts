@@ -177,7 +177,8 @@ function changeRule(context: ActionContext<RaceState>, rule: Rule): Result<RaceS
   );
   if (state.isSurveyShown) return tryAll({ ...context, state: showing(raced) });
   const outcome = isOver(raced) ? ` ${verdict(raced)}` : '';
-  return { state: showing(raced, state.survey), sentence: RULES[rule] + outcome };
+  const notice = raced.turns.length > 0 ? 'The race is replayed. ' : '';
+  return { state: showing(raced, state.survey), sentence: notice + RULES[rule] + outcome };
 }
 
 /** Tries every order without changing the current race. */

@@ -165,3 +165,8 @@ test('a link that switches to ten thousand jobs and back again and again stops e
   expect(frame.keys.sortedSet(keyOf('seconds'))).toHaveLength(frame.state.size === 'few' ? JOBS.length : CROWD.length);
   expect(replay.link().match(/jobs-/g)).toHaveLength(position);
 });
+
+test.each(['scoring-echomq', 'jobs-crowd'])('says that %s refills the set once jobs have been claimed', (change) => {
+  expect(new Replay(clock, `1.play.${change}`).view().frame.sentence).toMatch(/^The set is refilled\./);
+  expect(new Replay(clock, `1.${change}`).view().frame.sentence).not.toContain('refilled');
+});

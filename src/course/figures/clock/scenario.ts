@@ -71,6 +71,17 @@ const SCORING_SENTENCES: Readonly<Record<Scoring, string>> = {
   echomq: 'Each score encodes a due time in milliseconds.',
 };
 
+/** Rebuilds the set with new settings, and says so if that brings claimed jobs back. */
+function refill(
+  context: ActionContext<ClockState>,
+  change: Partial<Pick<ClockState, 'scoring' | 'size'>>,
+  sentence?: string,
+): Result<ClockState> {
+  const result = fill(context, { ...context.state, ...change });
+  const notice = context.state.claimed.length > 0 ? 'The set is refilled. ' : '';
+  return { ...result, sentence: notice + (sentence ?? result.sentence) };
+}
+
 /** A delayed set read against a clock that the reader moves. */
 export const clock: Scenario<ClockState, ClockActions> = {
   id: 'clock',
@@ -88,14 +99,11 @@ export const clock: Scenario<ClockState, ClockActions> = {
     drag: { params: [TIME], continuous: true, run: dragClock },
     scoring: {
       params: [oneOf({ seconds: 'Unix seconds', echomq: 'EchoMQ scores' })],
-      run: (context, scoring) => ({
-        ...fill(context, { ...context.state, scoring }),
-        sentence: SCORING_SENTENCES[scoring],
-      }),
+      run: (context, scoring) => refill(context, { scoring }, SCORING_SENTENCES[scoring]),
     },
     jobs: {
       params: [oneOf({ few: '6', crowd: '10,000' })],
-      run: (context, size) => fill(context, { ...context.state, size }),
+      run: (context, size) => refill(context, { size }),
     },
     claim: { params: [], run: claim },
     play: { params: [], continuesOnRepeat: true, run: play },

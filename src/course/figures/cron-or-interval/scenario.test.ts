@@ -144,3 +144,8 @@ describe('BullMQ uses the same slots', () => {
     });
   });
 });
+
+test('changing the time zone after the clock has moved says that the weekend is replayed', () => {
+  expect(sentenceAfter('1.day.zone-utc')).toMatch(/^The weekend is replayed\./);
+  expect(sentenceAfter('1.zone-utc')).not.toContain('replayed');
+});

@@ -136,14 +136,12 @@ function setZone(context: ActionContext<CronOrIntervalState>, zone: Zone): Resul
   const [saturday, sunday] = slotsOf('digest', state)
     .filter((slot) => slot > spanOf(state.change).from)
     .map(berlinHour);
-  return {
-    state,
-    time,
-    sentence:
-      saturday === sunday
-        ? `The pattern follows Berlin’s clocks, so ${code('digest')} stays at ${sunday}.`
-        : `UTC has no clock change, so ${code('digest')} at 09:00 UTC moves from ${saturday} to ${sunday} in Berlin.`,
-  };
+  const notice = state.now > spanOf(state.change).from ? 'The weekend is replayed. ' : '';
+  const effect =
+    saturday === sunday
+      ? `The pattern follows Berlin’s clocks, so ${code('digest')} stays at ${sunday}.`
+      : `UTC has no clock change, so ${code('digest')} at 09:00 UTC moves from ${saturday} to ${sunday} in Berlin.`;
+  return { state, time, sentence: notice + effect };
 }
 
 /** Moves to a later state, unless it is past the end of the timeline. */

@@ -182,3 +182,7 @@ test('opens with the numbers that the lesson quotes, in which polling does twice
   expect([poller, sleeper].map(({ sent }) => sent.filter((time) => time <= ENDS).length)).toEqual([65, 32]);
   expect(Math.min(...Object.values(poller.lateness))).toBeGreaterThan(0);
 });
+
+test.each(['1.sleep-5', '1.marker-off'])('says that %s replays the minute', (link) => {
+  expect(frameAfter(link).sentence).toMatch(/^The minute is replayed\. Sleeping/);
+});

@@ -91,6 +91,12 @@ function fallAsleep({ send }: ActionContext<unknown>, { longest, marker, jobs }:
   if (marker === 'on') block(send, sleepFor(lastAdded(jobs), until, longest * 1000));
 }
 
+function rerunSleeper(context: ActionContext<unknown>, settings: PollOrSleepState): Result<PollOrSleepState> {
+  const state = runSleeper(context, settings);
+  fallAsleep(context, state);
+  return { state, sentence: `The minute is replayed. ${sleeperSentence(state)}`, time: ENDS };
+}
+
 function lastAdded(jobs: readonly PlannedJob[]): number {
   return jobs.at(-1)?.added ?? OPENS;
 }
@@ -141,19 +147,11 @@ export const pollOrSleep: Scenario<PollOrSleepState, PollOrSleepActions> = {
     watch: { params: [INTERVAL], run: pollEvery },
     sleep: {
       params: [oneOf(['1', '2', '5', '10', '20', '30', '60'])],
-      run(context, longest) {
-        const state = runSleeper(context, { ...context.state, longest: Number(longest) });
-        fallAsleep(context, state);
-        return { state, sentence: sleeperSentence(state), time: ENDS };
-      },
+      run: (context, longest) => rerunSleeper(context, { ...context.state, longest: Number(longest) }),
     },
     marker: {
       params: [oneOf({ on: 'Yes', off: 'No' })],
-      run(context, marker) {
-        const state = runSleeper(context, { ...context.state, marker });
-        fallAsleep(context, state);
-        return { state, sentence: sleeperSentence(state), time: ENDS };
-      },
+      run: (context, marker) => rerunSleeper(context, { ...context.state, marker }),
     },
     add: { params: [whole(1, 50)], run: add },
   },

@@ -23,6 +23,10 @@ test('has the same backlog with ageing, and a larger one with separate queues', 
   expect(at('1.hour.hour.hour.policy-separate').waiting.length).toBeGreaterThan(17);
 });
 
+test.each(['policy-ageing', 'high-7', 'low-1'])('says that %s replays the morning', (change) => {
+  expect(new Replay(starvation, `1.hour.${change}`).view().frame.sentence).toMatch(/^The morning is replayed\. By /);
+});
+
 test('each moment of an hour draws the jobs that are in Redis', () => {
   const { moments } = new Replay(starvation, '1.policy-ageing.high-13.hour').view();
   expect(moments.reduce((total, { ms }) => total + ms, 0)).toBe(6710);

@@ -98,11 +98,17 @@ function replay(
   return { state, time: now, sentence: describe(state) };
 }
 
+/** A new setting applies to the whole morning, so the sentence says that the earlier run has been replaced. */
+function rerun(context: ActionContext<unknown>, settings: Settings): Result<StarvationState> {
+  const result = replay(context, settings);
+  return { ...result, sentence: `The morning is replayed. ${describe(result.state)}` };
+}
+
 function rateAction(tier: Tier): Scenario<StarvationState, StarvationActions>['actions'][Tier] {
   return {
     params: [whole(1, MAX_RATE[tier])],
     continuous: true,
-    run: (context, rate) => replay(context, { ...context.state, rates: { ...context.state.rates, [tier]: rate } }),
+    run: (context, rate) => rerun(context, { ...context.state, rates: { ...context.state.rates, [tier]: rate } }),
   };
 }
 
@@ -126,7 +132,7 @@ export const starvation: Scenario<StarvationState, StarvationActions> = {
       continuous: true,
       run: (context, now) => replay(context, { ...context.state, now }),
     },
-    policy: { params: [oneOf(POLICIES)], run: (context, policy) => replay(context, { ...context.state, policy }) },
+    policy: { params: [oneOf(POLICIES)], run: (context, policy) => rerun(context, { ...context.state, policy }) },
     high: rateAction('high'),
     low: rateAction('low'),
   },
