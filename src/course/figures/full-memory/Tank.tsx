@@ -11,10 +11,11 @@ interface TankProps {
 }
 
 /** Redis memory as a tank whose level rises to `maxmemory` at the rim. A lid closes it while Redis refuses jobs. */
-export function Tank({ layout: { tank }, used, isShut }: TankProps): ReactNode {
+export function Tank({ layout: { tank, row }, used, isShut }: TankProps): ReactNode {
   const { isNarrow } = useStage();
   const { x, y, width, height } = tank;
-  const level = (height * used) / CAPACITY;
+  // With exactly one row of jobs, the true level would run through their names.
+  const level = used === COLUMNS ? row + 12 : (height * used) / CAPACITY;
   const isFull = used === CAPACITY;
   const tone = isFull ? 'lost' : 'ink';
   const walls = `M${x},${y}v${height - 10}q0,10 10,10h${width - 20}q10,0 10,-10V${y}`;
