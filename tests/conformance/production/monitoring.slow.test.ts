@@ -6,10 +6,11 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'v
 import { RealRedis } from '../../helpers/real-redis.ts';
 import { readRecipe } from '../../helpers/recipe.ts';
 
-/** Runs code in the lab, after the health check’s recipe. Returns the values that it reports. */
+/** Runs code in the lab, after the recipes of both checks. Returns the values that it reports. */
 async function observe(source: string): Promise<unknown[]> {
   const { printed, errors } = await runSource(
     `${readRecipe('health-check')}
+    ${readRecipe('oldest-job')}
     import { FlowProducer, Queue, Worker } from 'bullmq';
     import { Redis } from 'ioredis';
     const queue = new Queue('mail', { connection: {} });
@@ -27,6 +28,34 @@ async function observe(source: string): Promise<unknown[]> {
   expect(errors).toEqual([]);
   return printed.map((line) => JSON.parse(line));
 }
+
+describe('the short check', () => {
+  test('reports the age of the oldest job in wait, even if the queue is paused', async () => {
+    expect(
+      await observe(`
+      const age = async () => report(Math.round(await minutesWaiting(queue)));
+      await age();
+      await queue.add('old', {});
+      await sleep(2);
+      await queue.add('new', {});
+      await age();
+      await queue.pause();
+      await age();`),
+    ).toEqual([0, 2, 2]);
+  });
+
+  test('misses prioritized and overdue jobs, and counts the delay of a promoted job', async () => {
+    expect(
+      await observe(`
+      await queue.add('a', {}, { priority: 1 });
+      const delayed = await queue.add('b', {}, { delay: MINUTE });
+      await sleep(3);
+      report(await minutesWaiting(queue));
+      await delayed.promote();
+      report(Math.round(await minutesWaiting(queue)));`),
+    ).toEqual([0, 3]);
+  });
+});
 
 describe('the health check', () => {
   test('finds the oldest job of every priority', async () => {
