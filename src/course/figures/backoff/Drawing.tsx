@@ -8,7 +8,7 @@ import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
 import { Hops } from '../shared/drawings/Hops.tsx';
 import { belowService, Outage } from '../shared/drawings/Outage.tsx';
-import { JOB, retriesOf, type BackoffActions, type BackoffState } from './scenario.ts';
+import { capOf, finalRetry, JOB, retriesOf, type BackoffActions, type BackoffState } from './scenario.ts';
 
 export const HEIGHT = { wide: 424, narrow: 380 };
 /** How far below the floor's edge each row starts, in px. */
@@ -20,8 +20,9 @@ const HEADROOM = JOB_SIZE.height + 22;
 const UNITS = [1, 1000, 60_000, 3_600_000, 86_400_000, 365.25 * 86_400_000];
 
 /**
- * The job hops from one retry to the next, twice as far each time, and is upset whenever it lands in the outage. The
+ * The job hops from one attempt to the next, twice as far each time, and is upset whenever it lands in the outage. The
  * service recovers while it is in mid-air, so a red bar grows until it lands, succeeds and is told how late it is.
+ * A cap is a ceiling over the hops: they grow until they touch it, and then stay the same size.
  */
 export function Drawing({
   frame,
@@ -30,7 +31,7 @@ export function Drawing({
   height,
   isNarrow,
 }: DrawingProps<BackoffState, BackoffActions>): ReactNode {
-  const { current, outage, now } = frame.state;
+  const { current, outage, now, isCapped } = frame.state;
   const retries = retriesOf(frame.state);
   const last = retries.at(-1)!;
   const next = retries[current - 1]!;
@@ -50,6 +51,13 @@ export function Drawing({
       ? `${formatDuration(lateness, 'rough')} late`
       : 'Just in time';
   const isOnLeft = x(next.at) < 0.6 * width;
+  // Both scales are the same with and without the cap, so that the two runs can be compared.
+  const longest = retriesOf({ ...frame.state, isCapped: false }).at(-1)!.delay;
+  const rise = scaleLinear([0, longest], [0, floor - belowService(isNarrow) - HEADROOM]);
+  const cap = capOf(frame.state);
+  const capLabel = `cap: ${formatDuration(cap, 'rough')}`;
+  const isRightClear =
+    x(retries[finalRetry(frame.state) - 1]!.at) + 2 * MARGIN + textWidth(capLabel, labelSize(isNarrow)) < width;
   return (
     <>
       <Outage
@@ -63,6 +71,20 @@ export function Drawing({
         onChange={(ms) => act('outage', ms)}
       />
       <Ground y={floor} />
+      {isCapped && (
+        <>
+          <Path d={`M0,${floor - rise(cap) - 2}H${width}`} tone="ink" instant />
+          <Label
+            x={isRightClear ? width - MARGIN / 2 : 2 * MARGIN}
+            y={floor - rise(cap) - 23}
+            anchor={isRightClear ? 'end' : 'start'}
+            tone="ink"
+            strong
+          >
+            {capLabel}
+          </Label>
+        </>
+      )}
       <Axis
         scale={x}
         y={floor + ROWS.axis}
@@ -71,7 +93,8 @@ export function Drawing({
       />
       {retries.slice(0, current).map(({ at, delay }) => {
         const [left, span, wait] = [x(at - delay), x(delay) - x(0), formatDuration(delay, 'rough')];
-        const label = [`wait ${wait}`, wait].find((text) => textWidth(text, labelSize(isNarrow)) <= span + 2);
+        const fits = (text: string, room: number): boolean => textWidth(text, labelSize(isNarrow)) <= room;
+        const label = fits(`wait ${wait}`, span - 8) ? `wait ${wait}` : fits(wait, span + 2) ? wait : undefined;
         return (
           <Fragment key={at}>
             <Tray x={left + 1} y={floor + ROWS.waits} width={span - 2} height={22} />
@@ -113,10 +136,14 @@ export function Drawing({
           tone={lateness === 0 ? 'success' : 'lost'}
         />
       )}
-      {[{ at: 0, delay: frame.state.delay }, ...retries].map(({ at, delay }, retry) => {
+      {[{ at: 0, delay: frame.state.delay }, ...retries].map(({ at, delay }, index) => {
         const radius = Math.min(Math.max((x(delay) - x(0)) / 2, 3), 11);
         const [tone, mark] =
-          at > now ? (['muted', retry] as const) : at < outage ? (['lost', '×'] as const) : (['success', '✓'] as const);
+          at > now
+            ? (['muted', index + 1] as const)
+            : at < outage
+              ? (['lost', '×'] as const)
+              : (['success', '✓'] as const);
         return (
           <Dot key={at} x={x(at)} y={floor + radius} radius={radius} tone={tone} hollow={at > now} instant>
             {radius >= 8 && mark}
@@ -131,7 +158,7 @@ export function Drawing({
         made={current}
         x={x}
         floor={floor}
-        rise={scaleLinear([0, last.delay], [0, floor - belowService(isNarrow) - HEADROOM])}
+        rise={rise}
       />
       <KeyList
         name={MAIL.delayed}

@@ -1,16 +1,18 @@
-import { Button, NumberField } from '#ui/controls/index.ts';
+import { Button, NumberField, Switch } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { backoff } from './scenario.ts';
+import { backoff, OPENING } from './scenario.ts';
 
 const [DELAY] = backoff.actions.delay.params;
 const [ATTEMPTS] = backoff.actions.attempts.params;
 
 export default defineFigure(backoff, {
-  title: 'Each delay is twice the last',
+  title: 'The delay doubles unless you cap it',
   description:
-    'A job hops along a time axis from one retry to the next, and each hop is twice as long as the last. The final retry can run long after the outage has ended.',
-  prompt: 'Run the retries, then drag the outage.',
+    'A job hops along a time axis from one attempt to the next, and each hop is twice as long as the last, so it can land long after the outage has ended. With a cap, the hops stop growing and the job lands soon after the recovery.',
+  prompt: 'Run the attempts, then cap the delay.',
+  isIntroducing: ({ state }) =>
+    (['delay', 'attempts', 'outage', 'isCapped'] as const).every((setting) => state[setting] === OPENING[setting]),
   hasPlayer: true,
   scenery: 'timeline',
   height: HEIGHT,
@@ -20,15 +22,20 @@ export default defineFigure(backoff, {
       <Button main onClick={() => act('run')}>
         Run
       </Button>
-      <Button disabled={state.attempts === ATTEMPTS.max} onClick={() => act('attempts', state.attempts + 1)}>
-        Add attempt
-      </Button>
+      <Switch checked={state.isCapped} onChange={(isOn) => act('cap', isOn ? 'on' : 'off')}>
+        Cap the delay
+      </Switch>
     </>
   ),
   Options: ({ frame: { state }, act }) => (
     <>
       <NumberField label="Base delay, in ms" {...DELAY} value={state.delay} onChange={(ms) => act('delay', ms)} />
-      <NumberField label="Attempts" {...ATTEMPTS} value={state.attempts} onChange={(value) => act('attempts', value)} />
+      <NumberField
+        label="Attempts without the cap"
+        {...ATTEMPTS}
+        value={state.attempts}
+        onChange={(value) => act('attempts', value)}
+      />
     </>
   ),
 });

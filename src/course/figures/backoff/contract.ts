@@ -1,8 +1,8 @@
-import { drag, fill, option, press, type Gesture } from '../testing/contract.ts';
+import { drag, fill, flip, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Run'),
-  press('Add attempt'),
+  flip('Cap the delay'),
   drag('Outage length'),
   option(fill('Base delay, in ms', 60_000)),
 ];
@@ -11,10 +11,13 @@ export const goals = { 'minute-late': '1.attempts-8.outage-64000', hours: '1.del
 
 export const crowded = [
   '.run',
+  '.cap-on',
+  '.cap-on.outage-30000',
   '.outage-500',
   '.outage-15000',
   '.outage-32000',
   '.attempts-2.run',
   '.attempts-20.outage-345600000',
+  '.attempts-20.outage-345600000.cap-on',
   '.attempts-21.delay-600000.run',
 ];

@@ -14,23 +14,41 @@ const viewOf = async (link: string): Promise<ReturnType<Replay<unknown, never>['
 const sentenceAfter = async (link: string): Promise<string> => (await viewOf(link)).frame.sentence;
 
 test('doubles each delay', () => {
-  const retries = retriesOf({ delay: 1000, attempts: 6 });
+  const retries = retriesOf({ delay: 1000, attempts: 6, isCapped: false });
   expect(retries.map(({ delay }) => delay)).toEqual([1000, 2000, 4000, 8000, 16_000]);
   expect(retries.map(({ at }) => at)).toEqual([1000, 3000, 7000, 15_000, 31_000]);
 });
 
-test('has no cap, so retry 20 waits six days', () => {
-  const { delay, at } = retriesOf({ delay: 1000, attempts: 21 }).at(-1)!;
+test('waits six days for attempt 21 without a cap', () => {
+  const { delay, at } = retriesOf({ delay: 1000, attempts: 21, isCapped: false }).at(-1)!;
   expect(delay).toBe(524_288_000);
   expect(delay / 86_400_000).toBeCloseTo(6.07);
   expect(at / 86_400_000).toBeCloseTo(12.14);
+});
+
+test('stops doubling at the cap, and adds attempts to keep trying for just as long', () => {
+  const retries = retriesOf({ delay: 1000, attempts: 6, isCapped: true });
+  expect(retries.map(({ at }) => at / 1000)).toEqual([1, 3, 7, 11, 15, 19, 23, 27, 31]);
+  for (let attempts = 2; attempts <= 21; attempts += 1) {
+    const endOf = (isCapped: boolean): number => retriesOf({ delay: 1001, attempts, isCapped }).at(-1)!.at;
+    expect(endOf(true)).toBe(endOf(false));
+  }
+});
+
+test('starts a new run when the cap is switched on', async () => {
+  const { moments } = await viewOf('1.run.cap-on');
+  expect(moments[0]).toMatchObject({
+    time: 0,
+    state: { current: 1 },
+    sentence: 'In this run, the delay stops doubling at 4 s, and `invoice` gets 10 attempts.',
+  });
 });
 
 test('scores the job by the time of its next retry', async () => {
   const { keys, sentence } = (await viewOf('1.fail.fail')).frame;
   const [{ member, score } = { member: '', score: 0 }, ...others] = keys.sortedSet(MAIL.delayed);
   expect([member, fireTime(score), others]).toEqual([JOB, OPENS + 7000, []]);
-  expect(sentence).toBe('`invoice` waits 4 s for retry 3 of 5, and the service is still down.');
+  expect(sentence).toBe('`invoice` waits 4 s for attempt 4 of 6, and the service is still down.');
   expect(await sentenceAfter(`1.attempts-2.fail`)).toMatch(/^This is the last attempt/);
 });
 
@@ -45,10 +63,14 @@ test('skips removed actions in old links', async () => {
 });
 
 test.each([
-  ['1.run', 'retry 5 of 5, which runs 13 s after'],
-  ['1.run.outage-7000', 'retry 3 of 5, which runs just as'],
+  ['1.run', 'attempt 6 of 6, which runs 13 s after'],
+  ['1.run.outage-7000', 'attempt 4 of 6, which runs just as'],
+  ['1.cap-on', 'waits 4 s for attempt 7 of 10, which runs 1 s after'],
+  ['1.cap-on.cap-off', 'attempt 6 of 6, which runs 13 s after'],
+  ['1.cap-on.outage-32000', 'attempt 10 of 10. The service is still down, so the job fails'],
+  ['1.cap-on.outage-32000.attempts-2', 'attempt 2 of 2'],
   ['1.outage-32000', 'the job fails'],
-  ['1.attempts-20.outage-345600000', 'retry 19 of 19, which runs 2.07 days after'],
+  ['1.attempts-20.outage-345600000', 'attempt 20 of 20, which runs 2.07 days after'],
 ])('%s reports "%s"', async (link, text) => {
   expect(await sentenceAfter(link)).toContain(text);
 });

@@ -1,6 +1,6 @@
 import { formatDuration } from '#lib/time.ts';
 import { backoffDelay, delayedScore, MAIL } from '#engine/queue/index.ts';
-import { whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
+import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code } from '#lib/words.ts';
 import { range, sort } from 'd3-array';
 import { OPENS } from '../shared/data/jobs.ts';
@@ -24,8 +24,9 @@ interface Retry {
 export interface BackoffState {
   /** The base delay, in ms. */
   readonly delay: number;
-  /** Includes the first run. */
+  /** Includes the first run. A capped job gets more, so that it keeps trying for just as long. */
   readonly attempts: number;
+  readonly isCapped: boolean;
   /** Which retry the job waits for, from 1. */
   readonly current: number;
   /** How long the service is down, in ms. */
@@ -40,32 +41,57 @@ export type BackoffActions = {
   outage: readonly [ms: number];
   delay: readonly [ms: number];
   attempts: readonly [number];
+  cap: readonly ['on' | 'off'];
 };
 
-/** The retry schedule, assuming that each attempt fails as soon as it is due. */
-export function retriesOf({ delay: base, attempts }: Pick<BackoffState, 'delay' | 'attempts'>): Retry[] {
-  let at = 0;
-  return Array.from({ length: attempts - 1 }, (_, index) => {
-    const delay = backoffDelay({ type: 'exponential', delay: base }, index + 1, { random: () => 0 });
+type Policy = Pick<BackoffState, 'delay' | 'attempts' | 'isCapped'>;
+
+export const OPENING: BackoffState = { delay: 1000, attempts: 6, isCapped: false, current: 1, outage: 18_000, now: 0 };
+
+const delayAfter = (attempt: number, base: number): number =>
+  backoffDelay({ type: 'exponential', delay: base }, attempt, { random: () => 0 });
+
+/** The cap, in ms. It is a quarter of the longest uncapped delay, so that it is visible at any scale. */
+export const capOf = ({ delay, attempts }: Policy): number => delayAfter(Math.max(attempts - 3, 1), delay);
+
+/** The retry schedule, assuming that each attempt fails as soon as it is due. It ends at the same time with or without the cap. */
+export function retriesOf(policy: Policy): Retry[] {
+  const end = delayAfter(policy.attempts, policy.delay) - policy.delay;
+  const cap = policy.isCapped ? capOf(policy) : Infinity;
+  const retries: Retry[] = [];
+  for (let at = 0; at < end;) {
+    const delay = Math.min(delayAfter(retries.length + 1, policy.delay), cap);
     at += delay;
-    return { delay, at };
-  });
+    retries.push({ delay, at });
+  }
+  return retries;
 }
+
+/** How many attempts the job gets, including any that the cap adds. */
+const attemptsOf = (policy: Policy): number => retriesOf(policy).length + 1;
 
 /** The number of the first retry after the outage, or of the last retry if none gets that far. */
-function finalRetry(state: BackoffState): number {
-  return retriesOf(state).findIndex(({ at }) => at >= state.outage) + 1 || state.attempts - 1;
+export function finalRetry(state: BackoffState): number {
+  return retriesOf(state).findIndex(({ at }) => at >= state.outage) + 1 || attemptsOf(state) - 1;
 }
 
-function describeRetry({ attempts, current, outage, now }: BackoffState, { delay, at }: Retry): string {
+function describeRetry(state: BackoffState, { delay, at }: Retry): string {
+  const { current, outage, now } = state;
+  const attempts = attemptsOf(state);
   if (now < at)
-    return `${code(JOB)} has just failed, so it waits ${formatDuration(delay, 'rough')} before its first retry.`;
-  const wait = `${code(JOB)} waits ${formatDuration(delay, 'rough')} for retry ${current} of ${attempts - 1}`;
+    return `${code(JOB)} has just failed, so it waits ${formatDuration(delay, 'rough')} before attempt ${current + 1}.`;
+  const wait = `${code(JOB)} waits ${formatDuration(delay, 'rough')} for attempt ${current + 1} of ${attempts}`;
   if (at >= outage)
     return `${wait}, which runs ${at === outage ? 'just as' : `${formatDuration(at - outage, 'rough')} after`} the service recovers.`;
   return current === attempts - 1
     ? `${wait}. The service is still down, so the job fails.`
     : `${wait}, and the service is still down.`;
+}
+
+function describePolicy(policy: Policy): string {
+  return policy.isCapped
+    ? `In this run, the delay stops doubling at ${formatDuration(capOf(policy), 'rough')}, and ${code(JOB)} gets ${attemptsOf(policy)} attempts.`
+    : `In this run, ${code(JOB)} waits twice as long each time it fails.`;
 }
 
 /** Schedules the current retry. Once the playhead has left the first failure, it goes to that retry's due time. */
@@ -95,7 +121,7 @@ function waitForRetry(context: ActionContext<unknown>, settings: BackoffState, s
       state: { ...result.state, now },
       sentence:
         now < outage
-          ? `The service is down. Each time ${code(JOB)} fails, it waits twice as long.`
+          ? describePolicy(settings)
           : `The service is back, but ${code(JOB)} isn’t due until ${formatDuration(at, 'rough')}.`,
       time: now,
       ms: until === now ? REST_MS : (RUN_MS * (until - now)) / span,
@@ -104,8 +130,9 @@ function waitForRetry(context: ActionContext<unknown>, settings: BackoffState, s
   return result;
 }
 
-function runRetries(context: ActionContext<BackoffState>, outage: number): Result<BackoffState> {
-  const state = { ...context.state, outage };
+/** Plays the outage from its start. */
+function runRetries(context: ActionContext<BackoffState>, changes: Partial<BackoffState>): Result<BackoffState> {
+  const state = { ...context.state, ...changes };
   const last = finalRetry(state);
   const { at } = retriesOf(state)[last - 1]!;
   for (const current of range(1, last)) waitForRetry(context, { ...state, current }, at);
@@ -116,10 +143,11 @@ function runRetries(context: ActionContext<BackoffState>, outage: number): Resul
 export const backoff: Scenario<BackoffState, BackoffActions> = {
   id: 'backoff',
   watch: () => [MAIL.delayed],
-  start: (context) => delayJob(context, { delay: 1000, attempts: 6, current: 1, outage: 18_000, now: 0 }),
+  start: (context) => delayJob(context, OPENING),
   actions: {
-    run: { params: [], run: (context) => runRetries(context, context.state.outage) },
-    outage: { params: [whole(1, 1e12)], continuous: true, run: runRetries },
+    run: { params: [], run: (context) => runRetries(context, {}) },
+    outage: { params: [whole(1, 1e12)], continuous: true, run: (context, outage) => runRetries(context, { outage }) },
+    cap: { params: [oneOf(['on', 'off'])], run: (context, cap) => runRetries(context, { isCapped: cap === 'on' }) },
     fail: {
       params: [],
       run(context) {
@@ -138,19 +166,21 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
     attempts: {
       params: [whole(2, 21)],
       continuous: true,
-      run: (context, attempts) =>
-        delayJob(context, { ...context.state, attempts, current: Math.min(context.state.current, attempts - 1) }),
+      run(context, attempts) {
+        const state = { ...context.state, attempts };
+        return delayJob(context, { ...state, current: Math.min(state.current, attemptsOf(state) - 1) });
+      },
     },
   },
   goals: [
     {
       name: 'minute-late',
-      text: 'Make `invoice` over a minute late.',
+      text: 'Use Options to make `invoice` over a minute late.',
       isReached: ({ state }) => retriesOf(state)[state.current - 1]!.at - state.outage > 60_000,
     },
     {
       name: 'hours',
-      text: 'Use Options to schedule retry 4 between 1 h and 2 h.',
+      text: 'Use Options to schedule attempt 5 between 1 h and 2 h.',
       isReached({ state }) {
         const { at = 0 } = retriesOf(state)[3] ?? {};
         return at >= 3_600_000 && at <= 7_200_000;
