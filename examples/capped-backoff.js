@@ -32,7 +32,7 @@ const worker = new Worker(queue.name, chargeCustomer, {
   settings: { backoffStrategy },
 });
 worker.on('failed', (job) => {
-  console.log(`retry ${job.attemptsMade} in ${job.delay} ms`);
+  console.log(`attempt ${job.attemptsMade} failed, wait ${job.delay} ms`);
 });
 // #endregion
 
