@@ -16,18 +16,21 @@ const worker = new Worker(queue.name, null, { connection });
 
 /** Fails each waiting job once and returns the backoff delays, in ms. */
 async function failEveryJob() {
-  const delays = [];
+  const jobs = [];
   while ((await queue.getWaitingCount()) > 0) {
-    const job = await worker.getNextJob('token', { block: false });
-    await job.moveToFailed(new Error('service is down'), 'token');
-    delays.push(job.delay);
+    jobs.push(await worker.getNextJob('token', { block: false }));
   }
-  return delays;
+  for (const job of jobs) {
+    await job.moveToFailed(new Error('service is down'), 'token');
+  }
+  // Delete the retries, so that none comes due during the next round.
+  await queue.drain(true);
+  return jobs.map((job) => job.delay);
 }
 
 // #region shown
 for (const jitter of [0, 0.5]) {
-  const backoff = { type: 'exponential', delay: 60_000, jitter };
+  const backoff = { type: 'exponential', delay: 2000, jitter };
   for (let n = 1; n <= 20; n += 1) {
     await queue.add(`job-${n}`, {}, { attempts: 3, backoff });
   }
@@ -35,7 +38,7 @@ for (const jitter of [0, 0.5]) {
   const delays = await failEveryJob();
   console.log(`jitter ${jitter}:`, {
     identical: new Set(delays).size === 1,
-    over60s: delays.some((delay) => delay > 60_000),
+    from1To2s: delays.every((ms) => ms >= 1000 && ms <= 2000),
   });
 }
 // #endregion

@@ -1,5 +1,5 @@
 import { Axis, Label, Path, TimedPath, useStage } from '#ui/drawing/index.ts';
-import { max, range } from 'd3-array';
+import { greatest, max, range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { BAR_MS, peaksOf } from './peaks.ts';
@@ -10,7 +10,7 @@ const MARGIN = 18;
 /** The most jobs that a bar shows to scale. A taller bar is broken, so that the capacity is high enough to see. */
 const CEILING = 3 * CAPACITY;
 /** The room that a bar's number needs, in px. */
-const NUMBER_WIDTH = 40;
+const [NUMBER_WIDTH, NUMBER_HEIGHT] = [40, 19];
 
 interface LoadChartProps {
   readonly traffic: Traffic;
@@ -40,7 +40,7 @@ export function LoadChart({ traffic: { loads, crashes }, now, delay, top, base, 
       .join('');
   const peaks = peaksOf(loads.filter(({ at }) => at <= now));
   const spikes = peaks.filter(([, jobs]) => jobs > CAPACITY);
-  const aboveLine = level(CAPACITY) - 19;
+  const aboveLine = level(CAPACITY) - NUMBER_HEIGHT;
   return (
     <>
       {/* Served jobs cover the foot of each bar, which leaves the rejected jobs red. */}
@@ -59,12 +59,18 @@ export function LoadChart({ traffic: { loads, crashes }, now, delay, top, base, 
       </Label>
       {spikes.map(([at]) => {
         const wave = spikes.filter(([other]) => Math.abs(x(other) - x(at)) < NUMBER_WIDTH);
+        if (wave[0]![0] !== at) return null;
+        const [peakAt, peak] = greatest(wave, ([, jobs]) => jobs)!;
+        const y = level(peak) - NUMBER_HEIGHT;
+        // The number stands on its bar, or beside a bar that leaves no room above.
+        const position =
+          y >= top
+            ? ({ x: x(peakAt) + barWidth / 2, y, anchor: 'middle' } as const)
+            : ({ x: x(at) - 3, y: top, anchor: 'end' } as const);
         return (
-          wave[0]![0] === at && (
-            <Label key={at} x={x(at) - 3} y={top} anchor="end" tone="lost" strong>
-              {max(wave, ([, jobs]) => jobs)}
-            </Label>
-          )
+          <Label key={at} {...position} tone="lost" strong>
+            {peak}
+          </Label>
         );
       })}
       {now < 0 && (

@@ -9,6 +9,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { OPENS } from '../shared/data/jobs.ts';
 import { comeBack, fullestBucket, JOBS } from './plan.ts';
 import { herd } from './scenario.ts';
+import { simulateService } from './service.ts';
 
 /** BullMQ does not export this class. */
 const { Backoffs } = createRequire(import.meta.resolve('bullmq'))('./classes/backoffs.js') as {
@@ -101,6 +102,20 @@ test('stops an over-long link and reports the step', async () => {
 test('every wave crashes the service without jitter, and none does with full jitter', () => {
   expect(frameAfter('').state.plain).toMatchObject({ crashes: [1000, 3000, 7000], served: 0 });
   expect(frameAfter('1.jitter-100').state.jittered).toMatchObject({ crashes: [], served: JOBS });
+});
+
+test.each([
+  ['1.jitter-50', 32, 1],
+  ['1.jitter-50.delay-2000', 18, 0],
+])('%s has the peak that the lesson quotes', (link, peak, crashes) => {
+  const { state } = frameAfter(link);
+  expect([fullestBucket(state.times).jobs, state.jittered.crashes.length]).toEqual([peak, crashes]);
+});
+
+test('the recommended backoff keeps the service up in 100 random runs', () => {
+  for (let seed = 1; seed <= 100; seed += 1) {
+    expect(simulateService({ delay: 2000, jitter: 0.5 }, seed).crashes).toEqual([]);
+  }
 });
 
 test('jobs that hit a crash succeed in a later, thinner wave', () => {
