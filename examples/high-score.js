@@ -1,4 +1,4 @@
-// Keeps each golfer's best round. Whoever got there first wins a tie.
+// Keeps each player's best result. Whoever got there first wins a tie.
 import { Redis } from 'ioredis';
 
 const redis = new Redis({
@@ -15,18 +15,19 @@ await redis.del(board);
 // #region shown
 const SHIFT = 2 ** 32;
 
-async function saveRound(golfer, strokes, finishedAt) {
+async function saveResult(player, points, finishedAt) {
   const seconds = Math.floor(Date.parse(finishedAt) / 1000);
-  await redis.zadd(board, 'LT', strokes * SHIFT + seconds, golfer);
+  const score = points * SHIFT + (SHIFT - 1 - seconds);
+  await redis.zadd(board, 'GT', score, player);
 }
 
-await saveRound('zoe', 70, '2024-01-30T11:00Z');
-await saveRound('bob', 70, '2024-01-30T15:00Z');
-await saveRound('zoe', 78, '2024-01-31T11:00Z');
+await saveResult('ann', 90, '2024-01-30T21:00Z');
+await saveResult('ann', 50, '2024-01-30T21:03Z');
+await saveResult('bob', 90, '2024-01-30T21:04Z');
 
-for (const golfer of await redis.zrange(board, 0, -1)) {
-  const score = Number(await redis.zscore(board, golfer));
-  console.log(`${golfer}: ${Math.floor(score / SHIFT)} strokes`);
+for (const player of await redis.zrange(board, 0, -1, 'REV')) {
+  const score = Number(await redis.zscore(board, player));
+  console.log(`${player}: ${Math.floor(score / SHIFT)} points`);
 }
 // #endregion
 

@@ -62,6 +62,18 @@ test('ZINCRBY adds a point and keeps the old time', () => {
   expect(unpackPoints(Number(redis.call('ZINCRBY', BOARD, String(2 ** 32), 'bob')))).toEqual({ points: 91, at: AT });
 });
 
+test.each([
+  ['ZADD', ['ZADD', BOARD], ['90', '80'], '80'],
+  ['ZADD GT', ['ZADD', BOARD, 'GT'], ['90', '80'], '90'],
+  ['ZADD NX', ['ZADD', BOARD, 'NX'], ['90', '80'], '70'],
+  ['ZINCRBY', ['ZINCRBY', BOARD], ['20', '10'], '100'],
+])('two servers that both read a record of 70 write it with %s', (_, command, values, record) => {
+  const redis = new Redis();
+  redis.call('ZADD', BOARD, '70', 'ann');
+  for (const value of values) redis.call(...command, value, 'ann');
+  expect(redis.call('ZSCORE', BOARD, 'ann')).toBe(record);
+});
+
 test('the script adds points and updates the timestamp, including for a new player', async () => {
   const real = await RealRedis.start();
   const redis = new Redis({ commands: new Scripting().commands });

@@ -57,6 +57,24 @@ return redis.zrange('board', start, rank - 1, 'REV');`,
     },
   }),
 
+  'record-goes-down': reasoning({
+    prompt:
+      '`ann`’s record is 70. Two servers run this code at the same moment, one for a result of 90 and one for 80, and her record ends up as 80. Which change always keeps the 90?',
+    listing: `const best = Number(await redis.zscore('board', player));
+if (points > best) {
+  await redis.zadd('board', points, player);
+}`,
+    answer: 'Add the `GT` option on line 3.',
+    why: 'Both servers read 70, so both write, and the last write wins. With `GT`, Redis compares and writes in one command, so you don’t need lines 1 and 2 at all.',
+    mistakes: {
+      'Add the `NX` option on line 3.':
+        '`NX` only adds new players. `ann` is already there, so her record would stay at 70.',
+      'Use `ZINCRBY` to add `points - best`.':
+        'Both servers read 70, so one adds 20 and the other adds 10. She would get 100, which she never scored.',
+      'Read the score again just before line 3.': 'The other server can still write between that read and your write.',
+    },
+  }),
+
   'limit-never-reached': reasoning({
     prompt:
       'This Lua script should allow each user five login attempts a minute, but it never rejects one. `key` is that user’s sorted set, and `now` is in milliseconds. Which line is at fault?',
