@@ -26,7 +26,9 @@ export default defineFigure(retryLadder, {
       <Button main onClick={() => act('race')}>
         Run all three
       </Button>
-      <Button onClick={() => (state.isFinished ? act('backoff', state.backoff) : act('step'))}>Step</Button>
+      <Button onClick={() => (state.isFinished ? act('backoff', state.backoff) : act('step'))}>
+        Step through the queue
+      </Button>
     </>
   ),
   Options: ({ frame: { state }, act }) => (

@@ -3,10 +3,10 @@ import { drag, press, type Gesture } from '../testing/contract.ts';
 export const gestures: readonly Gesture[] = [
   press('Run all three'),
   drag('Outage length'),
-  press('Step'),
-  press('Step'),
+  press('Step through the queue'),
+  press('Step through the queue'),
   press('Exponential'),
-  press('Step'),
+  press('Step through the queue'),
 ];
 
 export const goals = { 'fixed-wins': '1.outage-1500', delayed: '1.backoff-exponential.outage-3500' };
