@@ -124,7 +124,7 @@ export const aroundMe: Scenario<AroundState, AroundActions> = {
     },
   },
   guess: {
-    question: '`ann` is in first place. How many players will her page show?',
+    question: '`ann` is first. How many players will her page show?',
     answers: { 0: 'None', 3: 'Three' },
     reveal: [['open', 'ann']],
     right: ({ state }) => String(state.shown.length),
