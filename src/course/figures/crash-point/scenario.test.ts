@@ -56,3 +56,9 @@ test('the lease runs down after the crash, and then worker B looks for a job', (
   expect(moments.map(({ time }) => time)).toEqual([0, 0, 0, 0, 30, 30, 30]);
   expect(moments[4]!.exchanges.at(-1)!.command[0]).toBe('ZRANGE');
 });
+
+test.each(['try-lease-2', 'next', 'method-zrem', 'idempotent-on'])('after a crash, %s plays a new run', (action) => {
+  const { moments, isProcess } = new Replay(crashPoint, `1.try-lease-2.${action}`).view();
+  expect(isProcess).toBe(true);
+  expect(moments[0]).toMatchObject({ sentence: expect.stringContaining('new run'), state: { charges: 0 } });
+});

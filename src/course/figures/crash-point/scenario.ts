@@ -102,7 +102,9 @@ function run(context: ActionContext<CrashState>): Result<CrashState> {
   const { add, look } = METHODS[method];
   add(send);
   let state: CrashState = { ...context.state, ...NOT_STARTED };
-  moment({ state, sentence: '`pay` is waiting in Redis.', time: 0, ms: 700 });
+  const isRerun = context.state.phase !== 'ready';
+  const sentence = isRerun ? 'A new run starts, with `pay` waiting in Redis.' : '`pay` is waiting in Redis.';
+  moment({ state, sentence, time: 0, ms: isRerun ? STEP_MS : 700 });
   if (crash > 0) look?.(send, 0);
   state = { ...work(context, state, 0, STEPS.slice(0, crash)), phase: 'crashed' };
   moment({ state, sentence: crashes, time: 0, ms: 1800 });
@@ -149,7 +151,6 @@ export const crashPoint: Scenario<CrashState, CrashActions> = {
     },
     idempotent: {
       params: [oneOf(['on', 'off'])],
-      immediate: true,
       run: (context, value) => change(context, { isIdempotent: value === 'on' }),
     },
   },

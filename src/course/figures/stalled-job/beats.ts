@@ -24,7 +24,7 @@ export function beatsOf({ fault, at }: Settings, run: Summary): Beat[] {
   if (fault === 'none') return [];
   const [first, second] = run.attempts;
   const mark = finalMark(run);
-  const beats: Beat[] = [{ time: first.from, sentence: 'Worker A takes `invoice` and keeps renewing its lock.' }];
+  const beats: Beat[] = [{ time: first.from, sentence: 'A new run starts. Worker A takes `invoice` and locks it.' }];
   beats.push({ time: at, sentence: FAULTS[fault] });
   if (fault === 'freeze') beats.push({ time: at + FREEZE_SECONDS, sentence: 'Worker A resumes its work.' });
   if (run.error) beats.push({ time: first.to, sentence: 'Worker A finishes, but its result is rejected.' });

@@ -49,3 +49,11 @@ test.each(['kill', 'freeze'])('dragging after %s needs no BullMQ run', (fault) =
     expect(replay.view()).toMatchObject({ isBusy: false, frame: { state: { settings: { at } } } });
   }
 });
+
+test.each(['freeze', 'sigterm', 'lock-10', 'interval-10'])('after a crash, %s plays a new run', async (action) => {
+  const replay = new Replay(stalledJob);
+  await replay.open(`1.kill.${action}`);
+  const { moments, isProcess } = replay.view();
+  expect(isProcess).toBe(true);
+  expect(moments[0]).toMatchObject({ sentence: expect.stringContaining('new run'), time: 0 });
+});

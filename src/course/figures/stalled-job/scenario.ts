@@ -57,12 +57,10 @@ export const stalledJob = labScenario<Settings, Summary, StalledActions>({
     },
     lock: {
       params: [oneOf({ '10': '10 s', '30': '30 s', '60': '60 s' })],
-      immediate: true,
       update: (settings, seconds) => ({ ...settings, lockDuration: Number(seconds) }),
     },
     interval: {
       params: [oneOf({ '10': '10 s', '30': '30 s' })],
-      immediate: true,
       update: (settings, seconds) => ({ ...settings, stalledInterval: Number(seconds) }),
     },
   },
