@@ -17,6 +17,7 @@ await queue.add('welcome', {}, { timestamp: Date.now() - 7 * 60_000 });
 await queue.add('receipt', {});
 
 // #region recipe
+// Only for jobs with no priority, delay, schedule or retries.
 async function minutesWaiting(queue) {
   const [oldest] = await queue.getWaiting(0, 0);
   return oldest ? (Date.now() - oldest.timestamp) / 60_000 : 0;
