@@ -5,15 +5,13 @@ import { Customer } from './Customer.tsx';
 import { INITIAL_SCORES, KEY, SCORES, URGENT, type SmallestFirstActions, type SmallestFirstState } from './scenario.ts';
 import './smallest-first.css';
 
-export const HEIGHT = { wide: 424, narrow: 348 };
-/** On a phone, the lane for hops is only as tall as the usual ones need, so that the jobs start higher up the page. */
-const NARROW_SIZES = { tallest: 168 };
+export const HEIGHT = { wide: 424, narrow: 380 };
 
 /**
  * The reader pushes a score down, and an arrow shows where that leads. When they let go, the job hops over the others,
  * who step back for it. The customer cheers up once the email reaches the head, and again once the worker has it.
  */
-export function Drawing({ frame, act, isNarrow }: DrawingProps<SmallestFirstState, SmallestFirstActions>): ReactNode {
+export function Drawing({ frame, act }: DrawingProps<SmallestFirstState, SmallestFirstActions>): ReactNode {
   const jobs = frame.keys.sortedSet(KEY);
   const rank = jobs.findIndex(({ member }) => member === URGENT);
   const taken = frame.state.taken.map(({ member }) => member);
@@ -28,7 +26,6 @@ export function Drawing({ frame, act, isNarrow }: DrawingProps<SmallestFirstStat
       capacity={Object.keys(INITIAL_SCORES).length}
       levels={SCORES.max}
       exit="runs next"
-      {...(isNarrow && { sizes: NARROW_SIZES })}
       // Once the email is first, the next thing to do is to run it.
       drag={{
         onChange: (member, score) => act('score', member, score),
