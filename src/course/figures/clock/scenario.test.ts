@@ -167,6 +167,6 @@ test('a link that switches to ten thousand jobs and back again and again stops e
 });
 
 test.each(['scoring-echomq', 'jobs-crowd'])('says that %s refills the set once jobs have been claimed', (change) => {
-  expect(new Replay(clock, `1.play.${change}`).view().frame.sentence).toMatch(/^The set is refilled\./);
+  expect(new Replay(clock, `1.play.${change}`).view().frame.sentence).toMatch(/^The set is refilled/);
   expect(new Replay(clock, `1.${change}`).view().frame.sentence).not.toContain('refilled');
 });

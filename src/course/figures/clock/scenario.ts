@@ -78,8 +78,11 @@ function refill(
   sentence?: string,
 ): Result<ClockState> {
   const result = fill(context, { ...context.state, ...change });
-  const notice = context.state.claimed.length > 0 ? 'The set is refilled. ' : '';
-  return { ...result, sentence: notice + (sentence ?? result.sentence) };
+  const isUndoing = context.state.claimed.length > 0;
+  return {
+    ...result,
+    sentence: isUndoing ? 'The set is refilled, so the claimed jobs are back.' : (sentence ?? result.sentence),
+  };
 }
 
 /** A delayed set read against a clock that the reader moves. */

@@ -33,6 +33,8 @@ const VERDICTS: Readonly<Record<CounterToggleState['counter'], Outcome>> = {
 };
 
 const REFILLING: Outcome = { text: 'Adding again', caption: 'to an empty queue', tone: 'ink' };
+/** For when the machine leaves too little room beside it. */
+const SHORT_VERDICTS = { off: 'By name', on: 'In order', refilling: 'Refilling' };
 
 /**
  * Each job drops from the row of arrivals to the back of the line. With the counter on, a stamp flies to it first, and
@@ -96,7 +98,7 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
               <Verdict
                 key={String(isMidway)}
                 {...(isMidway ? REFILLING : VERDICTS[counter])}
-                {...(width - rowWidth < 164 && !isOn && !isMidway && { text: 'Name order' })}
+                {...(width - rowWidth < 164 && { text: SHORT_VERDICTS[isMidway ? 'refilling' : counter] })}
                 {...(hasColumn
                   ? { x: middle, y: line.measures.floor - 92, anchor: 'middle' }
                   : { x: 8, y: 8, anchor: 'start' })}
