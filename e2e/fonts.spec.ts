@@ -21,13 +21,18 @@ for (const path of ['/r4/', '/embed/clock/']) {
   });
 }
 
-test('loads accented letters only when a reader’s job name has one', async ({ page }) => {
-  await page.goto('/playground/');
-  const prompt = page.getByRole('textbox', { name: 'Command' });
-  await prompt.fill('ZADD jobs 1 resume');
-  expect((await listRequestedFonts(page)).join()).not.toContain('accented');
-  await prompt.fill('ZADD jobs 1 résumé-Łódź');
-  await expect.poll(() => listRequestedFonts(page)).toContain('hack-regular-accented');
+test.describe('with an empty cache', () => {
+  // A font that an earlier test loaded would be reported as requested.
+  test.use({ hasOwnBrowser: true });
+
+  test('loads accented letters only when a reader’s job name has one', async ({ page }) => {
+    await page.goto('/playground/');
+    const prompt = page.getByRole('textbox', { name: 'Command' });
+    await prompt.fill('ZADD jobs 1 resume');
+    expect((await listRequestedFonts(page)).join()).not.toContain('accented');
+    await prompt.fill('ZADD jobs 1 résumé-Łódź');
+    await expect.poll(() => listRequestedFonts(page)).toContain('hack-regular-accented');
+  });
 });
 
 test('kerns labels', async ({ page }) => {

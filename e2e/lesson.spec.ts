@@ -140,7 +140,7 @@ test.describe('a prediction', () => {
   test('gives no credit for copying the revealed answer, but does for a new variant', async ({ page }) => {
     const { prediction } = await openQuestion(page, isGeneratedPick);
     const credited = (): Promise<string[]> =>
-      page.evaluate(() => JSON.parse(localStorage.getItem('progress')!).pages[location.pathname]?.right ?? []);
+      page.evaluate(() => JSON.parse(localStorage['progress'] ?? '{}').pages?.[location.pathname]?.right ?? []);
     const [name, seed] = [await prediction.getAttribute('data-predict'), await prediction.getAttribute('data-seed')];
     await answerWrongly(prediction);
     await answerRightly(prediction);

@@ -57,6 +57,7 @@ test('downloads, clears, restores and imports progress', async ({ page }) => {
   expect(JSON.parse(saved.toString())).toEqual({
     version: 3,
     misses: [],
+    open: [],
     drafts: [],
     last: LESSON,
     edition: EDITION,

@@ -2,6 +2,8 @@ import { press, tap, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Add a job'),
+  press('Add a job'),
+  press('Add a job'),
   tap('survey'),
   press('Fill it up'),
   press('Add a job'),

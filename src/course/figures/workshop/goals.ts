@@ -165,7 +165,8 @@ export const GOALS: readonly Task[] = [
   {
     name: 'monday',
     tool: 'clock',
-    takeaway: 'Taking one run of a schedule creates the next. The digest has no priority, so it went through `wait` and ran before the newsletters.',
+    takeaway:
+      'Taking one run of a schedule creates the next. The digest has no priority, so it went through `wait` and ran before the newsletters.',
     text: 'Next week’s digest is nowhere in the queue. Find out what creates it, without starting another server.',
     hints: [
       'A schedule has one pending job at a time. What happens when it runs?',
