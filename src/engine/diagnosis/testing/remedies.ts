@@ -62,7 +62,8 @@ const toAnchor = (heading: string): string =>
 export function readLinkedAdvice(link: string): string {
   const [path, anchor] = link.split('#');
   const page = readFileSync(`content${path!.slice(0, -1)}.mdx`, 'utf8');
-  const text = anchor ? page.split(/^## /m).find((section) => toAnchor(section.split('\n')[0]!) === anchor) : page;
+  const sections = [...page.split(/^## /m), ...page.split(/^###? /m)];
+  const text = anchor ? sections.find((section) => toAnchor(section.split('\n')[0]!) === anchor) : page;
   if (!text) throw new Error(`There is no section at ${link}`);
   return text;
 }
