@@ -125,7 +125,7 @@ export const GOALS: readonly Task[] = [
   {
     name: 'meanwhile',
     takeaway: 'A job in `delayed` holds up nothing else.',
-    text: 'Does Bob’s retry block the queue? Send Ann’s newsletter to find out. When the leaderboard appears, tap `ann` to open it.',
+    text: 'Does Bob’s retry block the queue? Send Ann’s newsletter. When the leaderboard appears, tap `ann` to record that she opened it.',
     hints: [
       'The worker ignores a delayed job until it is due.',
       'Take and complete `news-ann`, then tap `ann` under “Emails opened”.',
