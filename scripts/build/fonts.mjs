@@ -37,7 +37,7 @@ const FACES = [
 ];
 
 /*
- * What is drawn until a face has loaded, scaled to its width so that lines break at the same words,
+ * The fallbacks that show until a font has loaded, scaled to its width so that lines break at the same words,
  * and set on the same line. `widths` are average advances of English text in em: as @capsizecss/unpack measures Charter
  * and DejaVu, and @capsizecss/metrics gives Georgia.
  */
@@ -163,7 +163,7 @@ function onLine({ ascent, descent }, scale = 1) {
 const installed = (names) => names.map((name) => `local('${name}')`).join(', ');
 const linked = (file) => `url('./${file}.woff2') format('woff2')`;
 
-/** What a rule says so that its file loads only for these ranges of code points. */
+/** Returns a `unicode-range` declaration, so that a file loads only for these code points. */
 const onlyFor = (ranges) =>
   `\n  unicode-range: ${ranges.map((range) => `U+${range.map((point) => point.toString(16)).join('-')}`).join(', ')};`;
 const rangesOf = (characters) => [...characters].map((character) => [character.codePointAt(0)]);
@@ -208,7 +208,7 @@ async function superiors() {
   return subsetFont(drawn, Object.keys(SUPERIORS).join(''), { targetFormat: 'woff2' });
 }
 
-/** Writes the given characters of a face to a file. */
+/** Writes the given characters of a font to a file. */
 async function writeSubset(file, characters, { source, features = ['kern'], edit, ...line }) {
   const original = await readFile(new URL(`node_modules/${source}`, root));
   const how = { noHinting: true, keepFeatures: features };

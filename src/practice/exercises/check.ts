@@ -78,7 +78,7 @@ function judgeRun(exercise: Exercise, { errors: [error] }: RunResult, report: Co
   return exercise.judge(JSON.parse(report.text.slice(REPORT_PREFIX.length)));
 }
 
-/** Tells the first failure about a misspelt command, which may have failed a job without ending the run. */
+/** Adds a “Did you mean …?” to the first failure. A misspelt command can fail a job without ending the run. */
 function addSuggestion(findings: Finding[], { errors: [error], record }: RunResult, source: string): Finding[] {
   const failed = findings.find(({ passed }) => !passed);
   if (!failed) return findings;

@@ -14,7 +14,7 @@ const PANELS = { email: AddEmail, schedule: Schedule, clock: Clock, redis: Comma
 /** One tool at a time, starting with the one that the task needs. The worker's buttons are on the drawing. */
 export function Controls({ task, ...props }: ActionsProps<WorkshopState, WorkshopActions>): ReactNode {
   const [chosen, setChosen] = useState<{ readonly task: string | undefined; readonly tool: Tool }>();
-  // Typed commands can solve every task, so that choice lasts.
+  // Typed commands can solve every task, so the Redis tab stays open from one task to the next.
   const isKept = chosen && (chosen.task === task || chosen.tool === 'redis');
   const { tool } = isKept ? chosen : (GOALS.find(({ name }) => name === task) ?? GOALS[0]!);
   return (

@@ -27,7 +27,7 @@ export interface Job {
   /** Whether a lease on it has run out. */
   hasReturned?: boolean;
   taken?: { readonly by: string; readonly from: number };
-  /** By `take` if the reader's file has no `finish()` yet. */
+  /** The call that finished the job, which is `take` if the reader's file has no `finish()` yet. */
   finishedBy?: 'take' | 'finish';
 }
 

@@ -45,7 +45,7 @@ interface TimelineSceneProps {
   readonly sleeps: readonly Sleep[];
   /** Deepens the band under the axis, in px, for a figure that draws a sleep itself. */
   readonly extraDepth?: number;
-  /** They take the jobs' place, so give them only when none is waiting nearby. */
+  /** Verdicts are drawn where the jobs stand, so pass one only when no job is waiting nearby. */
   readonly verdicts?: readonly TimedVerdict[];
   /** Lets the reader drag each job to a new due time. */
   readonly drag?:
