@@ -1,9 +1,23 @@
+import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { defineConfig } from 'vitest/config';
+import { defaultExclude, defineConfig } from 'vitest/config';
 import { virtualModules } from './src/site/build/virtual-modules.ts';
 
 /** Set by `npm test`, which adds up the results of its steps. */
 const report = process.env.VITEST_JSON_OUTPUT_FILE;
+
+const TESTS = ['{src,scripts,tests,bench}/**/*.test.ts', 'examples/starter/test/*.test.js'];
+
+/** Calls that patch globals or reset modules. `createRedis` patches Node's timers and sockets, and `Both` the clock. */
+const PATCHES =
+  /\bvi\s*\.(?:mock|doMock|resetModules|stub\w+|spyOn|useFakeTimers|setSystemTime)\(|\b(?:createRedis|Both\.start)\(/;
+
+const isolated = globSync(TESTS, { cwd: import.meta.dirname })
+  .map((file) => file.replaceAll('\\', '/'))
+  .filter(
+    (file) =>
+      file.startsWith('src/engine/testing/') || PATCHES.test(readFileSync(new URL(file, import.meta.url), 'utf8')),
+  );
 
 export default defineConfig({
   plugins: [virtualModules],
@@ -15,15 +29,15 @@ export default defineConfig({
   },
   test: {
     environment: 'node',
-    include: [
-      'src/**/*.test.ts',
-      '{scripts,tests}/**/*.test.ts',
-      'bench/**/*.test.ts',
-      'examples/starter/test/*.test.js',
+    setupFiles: ['tests/helpers/seed.ts', 'tests/helpers/leak-guard.ts'],
+    projects: [
+      // Most files run faster than a process starts, so they share one.
+      {
+        extends: true,
+        test: { name: 'shared', include: TESTS, exclude: [...defaultExclude, ...isolated], isolate: false },
+      },
+      { extends: true, test: { name: 'isolated', include: isolated, isolate: true } },
     ],
-    setupFiles: ['tests/helpers/seed.ts'],
-    // Most files run faster than a process starts, so they share one. A test must restore any shared object it mocks.
-    isolate: false,
     // The default leaves one core free, which means a single worker on a two-core machine.
     maxWorkers: '100%',
     // Generous, because tests wait for real servers on machines that may be busy.

@@ -27,7 +27,9 @@ describe.each([
     await openClient().client.set('key', 'café');
     expect(await openClient().client.get('key')).toBe('café');
     expect(await openClient({ ...redis.connection, db: 1 }).client.get('key')).toBeNull();
-    expect(await openClient(createRedis().connection).client.get('key')).toBeNull();
+    const other = createRedis();
+    onTestFinished(other.close);
+    expect(await openClient(other.connection).client.get('key')).toBeNull();
   });
 
   test('follows a clock that is faked after it was created', async () => {

@@ -35,16 +35,12 @@ test('restores AbortSignal.timeout with real timers, and follows the next fake c
 });
 
 test('restores AbortSignal.timeout when the last server closes', async () => {
-  // A fresh copy, because other files in this process leave servers open.
-  const { setNodeTimersUser } = await import('./node-timers.ts?fresh');
-  const before = AbortSignal.timeout;
-  const servers = [{}, {}];
-  for (const server of servers) setNodeTimersUser(server, true);
-  for (const server of servers) {
-    expect(AbortSignal.timeout).not.toBe(before);
-    setNodeTimersUser(server, false);
+  const other = createRedis();
+  for (const server of [redis, other]) {
+    expect(AbortSignal.timeout).not.toBe(original);
+    await server.close();
   }
-  expect(AbortSignal.timeout).toBe(before);
+  expect(AbortSignal.timeout).toBe(original);
 });
 
 test.each([false, true])(

@@ -325,7 +325,9 @@ test('restores the methods of sockets when the last server closes', async () => 
 });
 
 test.each([-1, NaN, '5'])('rejects an ioTimeout of %o', async (ioTimeout) => {
-  await expect(createRedis().advance(1, { ioTimeout })).rejects.toThrow('ioTimeout must be');
+  const { advance, close } = createRedis();
+  onTestFinished(close);
+  await expect(advance(1, { ioTimeout })).rejects.toThrow('ioTimeout must be');
 });
 
 test.each([
