@@ -19,7 +19,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-test('stays current when a source is saved unchanged, or when only the docs, tests and port change', () => {
+test('stays current when a source is saved unchanged, or when only the docs, browser tests and port change', () => {
   for (const path of ['content/a.mdx', 'docs/a.md', 'e2e/a.spec.ts', 'start.log']) write(path, 'one');
   expect(isBuildCurrent(root, { PORT: '8000' })).toBe(true);
 });
@@ -27,6 +27,7 @@ test('stays current when a source is saved unchanged, or when only the docs, tes
 test.each([
   'content/a.mdx',
   'content/new.mdx',
+  'src/a.test.ts',
   'public/.well-known/new',
   'astro.config.mjs',
   'package-lock.json',

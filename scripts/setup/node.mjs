@@ -20,12 +20,12 @@ export function isSupported(version) {
 }
 
 /**
- * Whether this Node can build the site, even if Vitest excludes it. Node 23 got type stripping in 23.6.
+ * Whether this Node can build the site, even if Vitest excludes it. The build passes globs to `exclude`, which needs 23.7.
  * @param {string} version
  */
 export function canBuildWith(version) {
   const [major = 0, minor = 0] = parseVersion(version);
-  return isSupported(version) || major === 25 || (major === 23 && minor >= 6);
+  return isSupported(version) || major === 25 || (major === 23 && minor >= 7);
 }
 
 /** Returns the path of a Node that can build the project, installing one if necessary. Exits if none is available. */
