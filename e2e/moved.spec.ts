@@ -97,24 +97,31 @@ for (const release of RELEASES) {
       await expect(page.getByRole('button', { name: route, pressed: true })).toBeVisible();
     });
 
+  if (stored['playback-speed'] && isNewKind('playback speed'))
+    test(`restores the playback speed that ${name} saved`, async ({ page }) => {
+      await openWithStorage(page, '/r4-01/zrangebyscore-promotion/?claim-race=1.finish', release);
+      await expect(page.getByRole('button', { name: `Speed: ${stored['playback-speed']}×` }).first()).toBeVisible();
+    });
+
   for (const [exercise, source] of storedUnder('exercise-', release)) {
     if (!isNewKind('exercise draft')) continue;
-    test(`restores the draft of ${exercise} that ${name} saved`, async ({ page }) => {
-      await openWithStorage(page, COURSE.find((lesson) => exerciseOn(lesson) === exercise)!.url, release);
-      const card = page.locator('[data-exercise]');
-      await card.getByRole('button', { name: 'Open the exercise' }).click();
-      await expectSource(card.getByRole('textbox', { name: 'Code of' }), source);
-    });
+    test(`restores the draft of ${exercise} that ${name} saved`, ({ page }) =>
+      expectExercise(page, release, exercise, source));
   }
 
   for (const [id, json] of storedUnder('lab-draft:', release)) {
     const { owner, spec } = JSON.parse(json) as Program;
-    if (!isNewKind(`draft ${owner}`)) continue;
+    if (!isNewKind(`draft ${owner} ${spec.files[0]!.source.includes('"settings"')}`)) continue;
     if (owner === 'build') {
       test(`restores the build draft ${id} that ${name} saved`, async ({ page }) => {
         await openWithStorage(page, '/build/', release);
         await expectSource(page.getByRole('textbox', { name: 'Code of' }), spec.files[0]!.source);
       });
+      continue;
+    }
+    if (owner?.startsWith('exercise/')) {
+      test(`restores the draft of ${owner} that ${name} saved`, ({ page }) =>
+        expectExercise(page, release, owner.slice('exercise/'.length), spec.files[0]!.source));
       continue;
     }
     if (owner?.startsWith('score/')) {
@@ -137,8 +144,8 @@ for (const release of RELEASES) {
   }
 
   for (const { link, tab, formula, result } of scoreLinks) {
-    if (!isNewKind(`score link ${tab}`)) continue;
-    test(`opens the link to ${tab} of Write the score that ${name} shared`, async ({ page }) => {
+    if (!isNewKind(`score link ${tab} ${result} ${link.includes('settings')}`)) continue;
+    test(`opens the link to ${tab} of Write the score (${result}) that ${name} shared`, async ({ page }) => {
       await page.goto(link);
       await expect(formulaOf(page)).toHaveValue(formula);
       await expect(page.locator('[data-score-result]')).toHaveAttribute('data-score-result', result);
@@ -173,4 +180,11 @@ async function openWithStorage(page: Page, path: string, release: Release): Prom
 async function expectSource(editor: Locator, source: string): Promise<void> {
   await editor.scrollIntoViewIfNeeded();
   await expect.poll(() => editor.locator('.cm-line').allTextContents()).toEqual(source.split('\n'));
+}
+
+async function expectExercise(page: Page, release: Release, exercise: string, source: string): Promise<void> {
+  await openWithStorage(page, COURSE.find((lesson) => exerciseOn(lesson) === exercise)!.url, release);
+  const card = page.locator('[data-exercise]');
+  await card.getByRole('button', { name: 'Open the exercise' }).click();
+  await expectSource(card.getByRole('textbox', { name: 'Code of' }), source);
 }

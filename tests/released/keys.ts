@@ -22,7 +22,7 @@ function membersOf(content: Content): readonly string[] {
   }
 }
 
-function abbreviate(members: readonly string[]): string {
+export function abbreviate(members: readonly string[]): string {
   const start = members.slice(0, MAX_MEMBERS).join(', ');
   return members.length > MAX_MEMBERS ? `${start} … ${members.length} in all, ${digest(members.join('\n'))}` : start;
 }

@@ -7,11 +7,8 @@ import { CHANGED_DATA, hasOldStepCount, REMOVED_ACTION } from './superseded.ts';
 /** Lists that were drawn like keys but never existed in Redis. */
 const DRAWING_ONLY = /^(?:claimed|KEYS|(?:worker|run by) [A-C]|worker-[12]|payment requests)$/;
 
-/** The one link whose figure left out the middle of a key, and the releases that drew it that way. */
-const DRAWN_WITH_A_GAP = {
-  link: '/r4-01/score-is-the-fire-time/?same-millisecond-band=3.add.fill._end#same-millisecond-band',
-  releases: ['6c495455', '5066ef23', 'f111dcf4'],
-};
+/** This figure leaves out the middle of a long key. */
+const DRAWN_WITH_A_GAP = '?same-millisecond-band=';
 
 function expectKeys(opened: Opened, recorded: readonly string[], describeKey = describeLike): void {
   const keys = recorded.filter((key) => !DRAWING_ONLY.test(keyName(key)));
@@ -27,7 +24,7 @@ for (const { name, links, sessionStorage } of RELEASES) {
         expect(opened.problem).toMatch(removed ?? /^$/);
         if (line) expect(opened.line).toBe(line);
         if (!removed && !hasOldStepCount(name, link)) expect(opened.steps).toBe(steps);
-        const hasGap = link === DRAWN_WITH_A_GAP.link && DRAWN_WITH_A_GAP.releases.includes(name);
+        const hasGap = link.includes(DRAWN_WITH_A_GAP) && !keys.some((key) => key.includes(' in all'));
         if (!CHANGED_DATA.has(link)) expectKeys(opened, keys, hasGap ? describeEnds : describeLike);
         // A script's line was not recorded if its source was closed, so the snapshot holds it instead.
         const unrecordedLine = !line && opened.line ? `, line: ${opened.line}` : '';

@@ -11,8 +11,9 @@ import { REVIEW_QUESTIONS } from '#site/review/topics.ts';
 import { createStorage } from '../helpers/storage.ts';
 import { RELEASES, storedUnder } from './releases.ts';
 
-/** The theme needs a browser, so e2e/moved.spec.ts tests that. */
-const TESTED_KEYS = /^(?:progress|starlight-theme|route|missed-questions|lab-draft:.+|last-draft:.+|exercise-.+)$/;
+/** The theme and the playback speed need a browser, so e2e/moved.spec.ts tests those. */
+const TESTED_KEYS =
+  /^(?:progress|starlight-theme|playback-speed|route|missed-questions|lab-draft:.+|last-draft:.+|exercise-.+)$/;
 
 describe.each(RELEASES)('$name', (release) => {
   const { lab, localStorage: stored } = release;

@@ -1,0 +1,115 @@
+/** Uses each tool and practice page in the ways that produce a link or store something. */
+import { readFileSync } from 'node:fs';
+import { expect, type Locator } from '@playwright/test';
+import { LEVELS } from '#practice/score/levels/levels.ts';
+import type { Release } from '#tests/released/releases.ts';
+import { wake } from '../../e2e/fixtures.ts';
+import type { Recorder } from './recorder.ts';
+
+/** These cover each type of key, quoting, a script, seeded randomness and a blocking command. */
+const COMMANDS = [
+  'SET "café key" "two\\nlines" EX 90',
+  'SADD colours red green blue',
+  'SPOP colours',
+  `EVAL "return redis.call('ZADD', KEYS[1], math.random(9), 'job')" 1 lua`,
+  'BZPOPMIN none 2',
+  'XADD events * job 1',
+];
+/** Running a program can take this long on a busy machine, in ms. */
+const RUN = { timeout: 60_000 };
+
+async function append(editor: Locator, text: string): Promise<void> {
+  await editor.press('ControlOrMeta+End');
+  await editor.page().keyboard.insertText(text);
+}
+
+export async function recordPlayground(recorder: Recorder): Promise<void> {
+  const { page } = recorder;
+  await page.goto('/playground/');
+  await wake(page.locator('.playground'));
+  const lines = page.locator('.transcript-line');
+  for (const command of COMMANDS) {
+    const count = await lines.count();
+    await page.getByRole('textbox', { name: 'Command' }).fill(command);
+    await page.keyboard.press('Enter');
+    await expect(lines).toHaveCount(count + 1);
+    await recorder.button('Share').click();
+    await recorder.addLink(await recorder.copyLink(), '.playground');
+  }
+  // The page only uses sessionStorage for a session that is not in its URL, as after following an anchor.
+  await expect(page).toHaveURL(recorder.links.at(-1)!.link);
+  await page.goto('/playground/#_top');
+  await recorder.addSession('playground', '.playground');
+}
+
+export async function recordInspector(recorder: Recorder): Promise<void> {
+  const { page } = recorder;
+  await page.goto('/inspect/');
+  for (const sample of ['Partial paste', 'Starved jobs']) {
+    await recorder.button(sample).click();
+    await expect(page.locator('.inspector-result')).toContainText(
+      sample === 'Starved jobs' ? 'digest' : 'reminder',
+      RUN,
+    );
+    await recorder.addLink(await recorder.copyLink(), '.inspector');
+  }
+  await recorder.addSession('inspected', '.inspector');
+}
+
+/** Leaves a draft of an exercise, and passes the first step of Build a queue. */
+export async function writeDrafts(recorder: Recorder): Promise<void> {
+  const { page } = recorder;
+  const editor = page.getByRole('textbox', { name: /^Code of/ });
+  await page.goto('/r4-03/zpopmin/');
+  await recorder.button('Open the exercise').click();
+  await append(editor, '// My first try\n');
+  await recorder.button('Check').last().click();
+  await expect(page.getByRole('status', { name: 'Result' })).toContainText('Not fixed yet', RUN);
+
+  await page.goto('/build/');
+  await editor.fill(readFileSync('src/practice/build/steps/run-later/solution.js', 'utf8'));
+  await recorder.button('Check').click();
+  await expect(page.getByRole('region', { name: 'Result' })).toContainText('Step 1 passes.', RUN);
+}
+
+export async function recordLab(recorder: Recorder): Promise<NonNullable<Release['lab']>> {
+  const { page } = recorder;
+  await page.goto('/lab/');
+  await append(page.getByRole('textbox', { name: /^Code of/ }), "console.log('all added');\n");
+  await recorder.button('Run').click();
+  await expect(page.locator('[data-lab-state]')).toHaveAttribute('data-lab-state', 'done', RUN);
+  await recorder.button('Share').click();
+  return { link: await recorder.copyLink(), console: await page.locator('[data-lab-console]').innerText() };
+}
+
+/** Solves each level, and checks a formula both with the page's guesses and with a range of the reader's own. */
+export async function recordScore(recorder: Recorder): Promise<Release['scoreLinks']> {
+  const { page } = recorder;
+  const links: Release['scoreLinks'][number][] = [];
+  const field = page.getByRole('textbox', { name: 'score' }).first();
+  async function addLink(tab: string, result: string): Promise<void> {
+    await expect(page.locator('[data-score-result]')).toHaveAttribute('data-score-result', result, RUN);
+    links.push({ link: await recorder.copyLink(), tab, formula: await field.inputValue(), result });
+  }
+  for (const { id, answer } of [...LEVELS, { id: 'your-own', answer: 'priority * 1e13 + createdAtMs' }]) {
+    await page.goto(`/score/#${id}`);
+    await expect(page.locator(`#${id}`)).toHaveAttribute('aria-current', 'step');
+    await field.fill(answer);
+    await addLink(id, 'solved');
+  }
+  await page.getByRole('link', { name: /for priority/ }).click();
+  await page.getByRole('dialog').getByRole('textbox', { name: 'To', exact: true }).fill('1000');
+  await page.keyboard.press('Escape');
+  await addLink('your-own', 'failed');
+  return links;
+}
+
+/** Changes each preference from its default, and returns the text of the progress file. */
+export async function downloadProgress(recorder: Recorder): Promise<string> {
+  const { page } = recorder;
+  await page.goto('/r4-01/zrangebyscore-promotion/?claim-race=1.finish');
+  for (const name of ['Speed: 1×', 'Core path', 'Dark theme']) await recorder.button(name).first().click();
+  await page.goto('/');
+  const [download] = await Promise.all([page.waitForEvent('download'), recorder.button('Download').click()]);
+  return readFileSync(await download.path(), 'utf8');
+}
