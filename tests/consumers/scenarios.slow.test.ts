@@ -11,17 +11,23 @@ beforeAll(async () => void (real = await RealRedis.start()));
 afterAll(() => real.stop());
 afterEach(() => void vi.useRealTimers());
 
+function openRedis({ onTestFinished }) {
+  const redis = createRedis();
+  onTestFinished(redis.close);
+  return redis;
+}
+
 describe.each(['bullmq-4', 'bullmq-5', 'bullmq'])('%s under fake timers', (version) => {
-  test.each(NAMES)('%s', async (name) => {
+  test.for(NAMES)('%s', async (name, context) => {
     const bullmq = await import(version);
     vi.useFakeTimers();
-    await runScenario(name, { bullmq, Redis, ...createRedis(), wait: vi.advanceTimersByTimeAsync });
+    await runScenario(name, { bullmq, Redis, ...openRedis(context), wait: vi.advanceTimersByTimeAsync });
   });
 });
 
 describe.concurrent.each(NAMES)('%s', (name) => {
-  test('under real timers', async () =>
-    runScenario(name, { bullmq: await import('bullmq'), Redis, ...createRedis(), wait: sleep }));
+  test('under real timers', async (context) =>
+    runScenario(name, { bullmq: await import('bullmq'), Redis, ...openRedis(context), wait: sleep }));
 
   test('on real Redis', async () => {
     const connection = { path: real.socketPath, db: ++databases };

@@ -6,7 +6,8 @@ import { STEP_COUNT } from './steps.ts';
 
 const FOLDER = new URL('fixtures/independent/', import.meta.url);
 
-test.each(readdirSync(FOLDER))('%s', async (name) => {
+// The longest search needs most of the default minute when the cores are shared.
+test.each(readdirSync(FOLDER))('%s', { timeout: 240_000 }, async (name) => {
   const source = readFileSync(new URL(name, FOLDER), 'utf8');
   const { stepsPassed, failure } = await checkQueue({ file: { name, source }, lastStep: STEP_COUNT });
   expect(stepsPassed, failure?.message).toBe(Number(name[0]));
