@@ -30,7 +30,7 @@ export function findLayoutFaults(figure: Element): string[] {
       .filter((card) => layout.contains(card))
       .map((card) => ({ node: card, box: card.getBoundingClientRect() }));
     const scenery = [...layout.querySelectorAll('.stage-floor, .tray, .ruler')];
-    const isRaised = (element: Element) =>
+    const isRaised = (element: Element): boolean =>
       element !== layout && (Number(getComputedStyle(element).zIndex) > 0 || isRaised(element.parentElement!));
     for (const walker = document.createTreeWalker(layout, NodeFilter.SHOW_TEXT); walker.nextNode();) {
       const node = walker.currentNode;

@@ -21,7 +21,7 @@ export const test = base.extend<{ hasOwnBrowser: boolean }>({
     const initScripts: { dispose(): Promise<void> }[] = [];
     const { addInitScript } = Object.getPrototypeOf(page) as Page;
     page.addInitScript = async (...args) => {
-      const script = await addInitScript.apply(page, args);
+      const script = await Reflect.apply(addInitScript, page, args);
       initScripts.push(script);
       return script;
     };
