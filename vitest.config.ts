@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defaultExclude, defineConfig } from 'vitest/config';
+import { parseCLI } from 'vitest/node';
 import { virtualModules } from './src/site/build/virtual-modules.ts';
 
 /** Set by `npm test`, which adds up the results of its steps. */
@@ -19,6 +20,9 @@ const isolated = globSync(TESTS, { cwd: import.meta.dirname })
       file.startsWith('src/engine/testing/') || PATCHES.test(readFileSync(new URL(file, import.meta.url), 'utf8')),
   );
 
+// Vitest does not pass `--exclude` on to projects.
+const exclude = [...defaultExclude, ...(parseCLI(['vitest', ...process.argv.slice(2)]).options.exclude ?? [])];
+
 export default defineConfig({
   plugins: [virtualModules],
   // See scripts/build/vite.mjs.
@@ -34,9 +38,9 @@ export default defineConfig({
       // Most files run faster than a process starts, so they share one.
       {
         extends: true,
-        test: { name: 'shared', include: TESTS, exclude: [...defaultExclude, ...isolated], isolate: false },
+        test: { name: 'shared', include: TESTS, exclude: [...exclude, ...isolated], isolate: false },
       },
-      { extends: true, test: { name: 'isolated', include: isolated, isolate: true } },
+      { extends: true, test: { name: 'isolated', include: isolated, exclude, isolate: true } },
     ],
     // The default leaves one core free, which means a single worker on a two-core machine.
     maxWorkers: '100%',
