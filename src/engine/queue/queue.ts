@@ -110,18 +110,34 @@ export class Queue {
     return taken(this.runner.run('moveToActive', [this.keys[''], this.#now(), takingOptions(token)]));
   }
 
+  /** Completes an active job. @returns the next job, when asked for */
+  complete(
+    jobId: string,
+    token: string,
+    { returnValue, fetchNext = false }: FinishOptions & { readonly returnValue?: Packable } = {},
+  ): Taken {
+    // A missing value is stored as JSON's null.
+    const value = JSON.stringify(returnValue ?? null);
+    return this.#moveToFinished(this.#job(jobId), token, {
+      finished: 'completed',
+      field: 'returnvalue',
+      value,
+      fetchNext,
+    });
+  }
+
   /**
-   * Ends an attempt badly: the job is retried, at once or after its backoff, or fails for good.
+   * Fails the current attempt: the job is retried, at once or after its backoff, or fails for good.
    * @returns the next job, when asked for; a job that is retried at once never brings one
    */
   fail(jobId: string, token: string, failure: Failure, { fetchNext = false }: FinishOptions = {}): Taken {
-    const job = this.job(jobId);
+    const job = this.#job(jobId);
     const stacktrace = failure.stack ? [...job.stacktrace, failure.stack] : job.stacktrace;
     const fields = pack(['failedReason', failure.message, 'stacktrace', JSON.stringify(stacktrace)]);
     const delay = this.#retryDelay(job, failure);
     if (delay === undefined) {
       const end = { finished: 'failed', field: 'failedReason', value: failure.message } as const;
-      return this.moveToFinished(job, token, { ...end, fetchNext, fields });
+      return this.#moveToFinished(job, token, { ...end, fetchNext, fields });
     }
     if (!delay) {
       const push = job.options.lifo ? 'RPUSH' : 'LPUSH';
@@ -224,7 +240,7 @@ export class Queue {
    * has taken, by a call of its own, before it runs it.
    */
   updateJobScheduler(jobId: string): void {
-    const { repeatJobKey, data, options } = this.job(jobId);
+    const { repeatJobKey, data, options } = this.#job(jobId);
     const now = this.#now();
     const next = repeatJobKey && nextRun(repeatJobKey, options, now, this.#nextSlot);
     if (!next) return;
@@ -239,7 +255,7 @@ export class Queue {
   }
 
   /** A job that a worker speaks of. When it is gone, the script says so. */
-  protected job(jobId: string): StoredJob {
+  #job(jobId: string): StoredJob {
     return this.getJob(jobId) ?? jobFromHash(jobId, []);
   }
 
@@ -253,7 +269,7 @@ export class Queue {
     return delay === -1 ? undefined : delay;
   }
 
-  protected moveToFinished(
+  #moveToFinished(
     { id, options }: StoredJob,
     token: string,
     { finished, field, value, fetchNext, fields }: Ending,

@@ -19,7 +19,17 @@ export const STYLE_GROUPS: Readonly<Record<string, readonly string[]>> = {
     'vignette',
     'smallest-first',
   ],
-  'lesson-styles': ['lesson', 'beside', 'example', 'predict', 'Deeper', 'Recap', 'Exercise'],
+  'lesson-styles': [
+    'lesson',
+    'beside',
+    'example',
+    'predict',
+    'Checklist',
+    'Deeper',
+    'Recap',
+    'Exercise',
+    'script-card',
+  ],
   'script-styles': ['script', 'tour'],
 };
 

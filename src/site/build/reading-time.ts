@@ -8,6 +8,7 @@ const FIGURE_MINUTES = 1.5;
 /** Time to think about a question, after reading it. */
 const ANSWER_MINUTES = 0.5;
 const CRON_MINUTES = 0.5;
+const SCRIPT_CARD_MINUTES = 1;
 
 /** A fenced block, or a prop that holds a template literal. */
 const LITERAL = /```[^\n]*\n(.*?)```|(\w+)=\{(?:String\.raw)?`(.*?)`\}/gs;
@@ -32,6 +33,7 @@ export function estimateMinutes(mdx: string): number {
     lines / CODE_LINES_PER_MINUTE +
     questions.length * ANSWER_MINUTES +
     countTags(/\sclient:(?:visible|load|idle)\b/g) * FIGURE_MINUTES +
+    countTags(/<ScriptCard\b/g) * SCRIPT_CARD_MINUTES +
     countTags(/<Cron\b/g) * CRON_MINUTES;
   return Math.max(1, Math.round(minutes));
 }

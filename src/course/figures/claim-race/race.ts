@@ -35,7 +35,7 @@ export interface Race {
 export const PAYMENT = 'pay';
 export const KEY = 'delayed_queue';
 /** Unix time in s: 2024-01-30 21:10:00 UTC. */
-const NOW = 1_706_649_000;
+export const NOW = 1_706_649_000;
 const LIMIT = 10;
 /** The jobs, both due. */
 export const JOBS = [

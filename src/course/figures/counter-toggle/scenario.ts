@@ -27,8 +27,8 @@ export type CounterToggleActions = {
   add: readonly [name: string];
 };
 
-const PRIORITY = 1;
-const INITIAL_JOBS = ['zeta', 'alpha', 'mid'];
+export const PRIORITY = 1;
+export const INITIAL_JOBS = ['zeta', 'alpha', 'mid'];
 const MAX_JOBS = 5;
 export const MAX_NAME_LENGTH = 12;
 

@@ -16,7 +16,7 @@ export const NOW = OPENS;
 
 /** Runs a walkthrough on a fresh simulator and traces its script. */
 export function runScript(
-  walkthrough: Walkthrough,
+  walkthrough: Pick<Walkthrough, 'file' | 'setUp' | 'run'>,
   scripts: Scripts,
   values: Values,
   budget = new Budget(),

@@ -14,6 +14,7 @@ const SCRIPT_FILES = {
   'moveStalledJobsToWait-9.lua': () => import('virtual:lua-lines/moveStalledJobsToWait-9.lua'),
   'moveToActive-11.lua': () => import('virtual:lua-lines/moveToActive-11.lua'),
   'moveToDelayed-11.lua': () => import('virtual:lua-lines/moveToDelayed-11.lua'),
+  'moveToFinished-14.lua': () => import('virtual:lua-lines/moveToFinished-14.lua'),
   'promote-9.lua': () => import('virtual:lua-lines/promote-9.lua'),
   'retryJob-11.lua': () => import('virtual:lua-lines/retryJob-11.lua'),
   'updateJobScheduler-12.lua': () => import('virtual:lua-lines/updateJobScheduler-12.lua'),

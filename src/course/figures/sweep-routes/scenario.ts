@@ -53,11 +53,11 @@ export const DELAY = 4_000;
 export const MAX_PRIORITY = 3;
 
 /** The job that keeps the worker busy at first. It has no keys in Redis. */
-const LONG_JOB = 'long job';
+export const LONG_JOB = 'long job';
 /** When all four jobs are overdue, in seconds after the start. */
-const STUCK_SECOND = 12;
+export const STUCK_SECOND = 12;
 /** How much longer the worker's current job takes, in seconds. */
-const BUSY_SECONDS = 3;
+export const BUSY_SECONDS = 3;
 
 /** The job that a busy worker is running, given the active list. */
 export const runningJob = (active: readonly string[]): string => active[0] ?? LONG_JOB;

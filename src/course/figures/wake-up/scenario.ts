@@ -30,7 +30,7 @@ export type WakeUpActions = {
 type Context = ActionContext<WakeUpState>;
 
 const toUnixMs = (seconds: number): number => OPENS + seconds * SECOND;
-const toSeconds = (unixMs: number): number => (unixMs - OPENS) / SECOND;
+export const toSeconds = (unixMs: number): number => (unixMs - OPENS) / SECOND;
 /** The due time that a score of the delayed set holds. */
 export const dueOf = (score: number): number => toSeconds(fireTime(score));
 

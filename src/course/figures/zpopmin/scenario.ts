@@ -19,7 +19,7 @@ export type ZpopminActions = {
 };
 
 /** In arrival order. */
-const INITIAL_JOBS = { invoice: 2, reset: 1, digest: 3, alert: 1, receipt: 2 };
+export const INITIAL_JOBS = { invoice: 2, reset: 1, digest: 3, alert: 1, receipt: 2 };
 const INITIAL_COUNT = Object.keys(INITIAL_JOBS).length;
 /** The job that urgent jobs keep waiting. */
 export const STARVED = 'digest';

@@ -1,6 +1,5 @@
 import { version } from 'bullmq/dist/esm/version.js';
-import type { Packable } from '../pack.ts';
-import { Queue, type FinishOptions, type Taken } from '../queue.ts';
+import { Queue } from '../queue.ts';
 
 /** The states that {@link WholeQueue.getCounts} counts, and the part of the queue that holds each. */
 const COUNTED = {
@@ -21,22 +20,6 @@ export class WholeQueue extends Queue {
   /** Writes what bullmq writes when a queue is opened: its version, and how many events are kept. */
   writeMeta(): void {
     this.runner.send('HSET', this.keys.meta, 'opts.maxLenEvents', MAX_EVENTS, 'version', `bullmq:${version}`);
-  }
-
-  /** Ends an active job well. @returns the next job, when asked for */
-  complete(
-    jobId: string,
-    token: string,
-    { returnValue, fetchNext = false }: FinishOptions & { readonly returnValue?: Packable } = {},
-  ): Taken {
-    // A missing value is stored as JSON's null.
-    const value = JSON.stringify(returnValue ?? null);
-    return this.moveToFinished(this.job(jobId), token, {
-      finished: 'completed',
-      field: 'returnvalue',
-      value,
-      fetchNext,
-    });
   }
 
   /** From now on workers get jobs again. */

@@ -1,22 +1,14 @@
 import { jobKey, MAIL, SCORES_PER_MS } from '#engine/queue/index.ts';
 import { ErrorReply, Redis } from '#engine/redis/index.ts';
 import { KeyView } from '#engine/replay/index.ts';
-import { positionAfter, type ScriptRun } from '../run-script.ts';
+import { locateCommand, locateLine, readLocal, type Anchor } from '../anchors.ts';
+import type { ScriptRun } from '../run-script.ts';
 import type { SourceLine } from '../source-lines.ts';
 import { keyOf, watchedKeys, type Walkthrough } from '../walkthrough.ts';
 import type { RunSlot, StopDefinition } from './stop.ts';
 
 export const OPENING_TEXT = 'These are the keys that the script will find.';
 const JOB_KEYS = [MAIL.delayed, MAIL.wait, MAIL.prioritized, MAIL.active];
-
-interface Anchor {
-  /** How many steps of the trace have run. */
-  readonly position: number;
-  /** The source line to highlight. */
-  readonly line: number;
-  /** The index of the latest command. */
-  readonly command: number;
-}
 
 /** A job's passage from one key to another. */
 interface Move {
@@ -86,15 +78,12 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
   const snapshots = snapshotsOf(run, watched);
 
   function locate({ at }: StopDefinition): Anchor | undefined {
-    const command = commands.findIndex(({ words, line }) =>
-      'line' in at
-        ? lines[line - 1]!.text.includes(at.line)
-        : words[0] === at.command && words[1] === keyOf(walkthrough, at.key),
+    if ('line' in at) return locateLine(run, (line) => lines[line - 1]!.text.includes(at.line));
+    const key = keyOf(walkthrough, at.key);
+    return locateCommand(
+      run,
+      commands.findIndex(({ words }) => words[0] === at.command && words[1] === key),
     );
-    if (commands[command]) return { position: positionAfter(run, command), line: commands[command].line, command };
-    const position = steps.findIndex(({ line }) => 'line' in at && lines[line - 1]!.text.includes(at.line));
-    const step = steps[position];
-    return step && { position, line: step.line, command: step.sent - 1 };
   }
 
   const stops = walkthrough.tour.stops
@@ -103,8 +92,7 @@ export function buildTour(walkthrough: Walkthrough, run: ScriptRun, lines: reado
       if (!anchor) return [];
       const { words = [], reply = null } = commands[anchor.command] ?? {};
       const keys = snapshots[anchor.command + 1]!;
-      const local = (name: string): string =>
-        steps[anchor.position]?.locals.findLast((variable) => variable.name === name)?.value ?? '';
+      const local = (name: string): string => readLocal(run, anchor, name);
       const isCommand = commands[anchor.command]?.line === anchor.line;
       const [verb, target = ''] = isCommand ? words : [];
       // `promoteJobs()` reads up to the largest possible score, which is not a time.

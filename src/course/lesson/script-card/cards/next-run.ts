@@ -1,0 +1,43 @@
+import { REPORT } from '#course/figures/next-run/scenario.ts';
+import { slotOf } from '#course/figures/shared/data/hours.ts';
+import { formatTime } from '#lib/time.ts';
+import type { CardDefinition } from '../definition.ts';
+import { job, value } from '../markup.ts';
+import { membersOf } from '../read-keys.ts';
+
+const { id, every, startDate } = REPORT;
+
+const time = (ms: string | number): string => value('due', formatTime(Number(ms), 'minute'));
+
+export const card: CardDefinition = {
+  title: `How one \`${id}\` creates the next`,
+  file: 'updateJobScheduler-12.lua',
+  scripts: ['updateJobScheduler', 'addJobScheduler', 'moveToActive'],
+  bullmq: 'worker.getNextJob(token)',
+  echomq: 'EchoMQ.Scripts.update_job_scheduler/7',
+  setUp({ queue }) {
+    queue.upsertJobScheduler(id, { every });
+    queue.moveToActive('token');
+  },
+  run: ({ queue }) => queue.updateJobScheduler(`repeat:${id}:${startDate}`),
+  tones: { prevMillis: 'due', nextMillis: 'due' },
+  excerpts: [
+    {
+      lines: [
+        {
+          at: 'local prevMillis',
+          note: ({ reply }) => `The worker has just taken the ${time(String(reply))} ${job(id, 'ready')}.`,
+        },
+        { at: '= getJobSchedulerEveryNextMillis(', isAbridged: true },
+        { at: 'rcall("ZADD", repeatKey', note: ({ args }) => `The entry in \`repeat\` moves to ${time(args[0]!)}.` },
+        {
+          at: 'addJobFromScheduler(',
+          isAbridged: true,
+          note: ({ final }) => `The ${time(slotOf(membersOf(final, 'delayed')[0]!))} ${job(id)} joins \`delayed\`.`,
+        },
+      ],
+    },
+  ],
+  difference:
+    'With a cron pattern, EchoMQ 1.x [schedules the next run a second later](/r4-02/cron-or-interval/#echomq-runs-cron-jobs-every-second).',
+};
