@@ -5,8 +5,6 @@ import { formatSeconds } from '#lib/time.ts';
 export interface Exercise<Report = unknown> {
   readonly title: string;
   readonly symptom: string;
-  /** States everything that `judge` requires, unless it is an incident's, which has a list of rules. */
-  readonly goal: string;
   readonly hints: readonly string[];
   readonly starter: ProgramFile;
   readonly solution: string;
@@ -22,6 +20,14 @@ export interface Exercise<Report = unknown> {
   /** Shown with a pass: what the trials tried, and what they did not. */
   readonly coverage: string;
   judge(report: Report): Finding[];
+}
+
+/** An exercise in a lesson. Its conditions and goals together state everything that `judge` requires. */
+export interface LessonExercise<Report = unknown> extends Exercise<Report> {
+  /** What the check does to the reader's code. */
+  readonly conditions: string;
+  /** One short sentence for each requirement. */
+  readonly goals: readonly string[];
 }
 
 /** One run of a check. Its `files` run beside the harness and the reader's code. */

@@ -89,7 +89,7 @@ export function Investigation({ name, incident, scene }: InvestigationProps): Re
         {isCauseKnown ? (
           <>
             <p>
-              <strong>Your goal:</strong> <Prose text={exercise.goal} /> Your file replaces the broken one at{' '}
+              <strong>Your goal:</strong> <Prose text={incident.exercise.goal} /> Your file replaces the broken one at{' '}
               {formatTime(scene.now, 'minute')}, on the Redis that you have just examined.
             </p>
             <ExactRules rules={[...incident.rules, describeRestarts(incident)]} />

@@ -4,7 +4,7 @@ import { supervise } from '#practice/exercises/supervise.ts';
 /** An exercise with a diagnosis in front of it. Text may contain `code` in backticks. */
 export interface Incident<Report = unknown> {
   /** Its `title` and `symptom` give the cause away, so they are shown only after the diagnosis. */
-  readonly exercise: Omit<Exercise<Report>, 'trials'>;
+  readonly exercise: Omit<Exercise<Report>, 'trials'> & { readonly goal: string };
   /** Everything that the exercise's `judge` requires, in the words that a failure quotes. */
   readonly rules: readonly string[];
   /** With its prefix, such as `bull:mail`. */

@@ -1,7 +1,7 @@
 import { formatTime, MINUTE } from '#lib/time.ts';
 import { seededRandom } from '#engine/redis/index.ts';
 import type { Fault } from '#engine/runtime/index.ts';
-import { patch, SEEDS, type Exercise, type Finding } from '../exercise.ts';
+import { patch, SEEDS, type LessonExercise, type Finding } from '../exercise.ts';
 import starter from './server.js?raw';
 import harness from './worker.js?raw';
 
@@ -21,11 +21,17 @@ const DEPLOYS_END = 375_000;
 /** Two of the runs cross an hour, so that a pattern cannot just list the minutes. */
 const START_TIMES = [Date.UTC(2024, 1, 29, 23, 57), Date.UTC(2024, 0, 30, 21), Date.UTC(2024, 5, 9, 8, 56)];
 
-export const exercise: Exercise<Report> = {
+export const exercise: LessonExercise<Report> = {
   title: 'Every deploy adds a digest',
   symptom:
     'A digest should run once a minute. After the first deploy it runs twice, and each further deploy adds another copy.',
-  goal: 'Run exactly one `digest` job for each of five minutes in a row. There is a deploy every minute, and the worker is often busy, so a digest may run late. The schedule must then carry on indefinitely, with the next digest already pending.',
+  conditions:
+    'During the check, there is a deploy every minute, and the worker is often busy, so a digest may run late.',
+  goals: [
+    'Run exactly one `digest` job for each of five minutes in a row.',
+    'End with the next digest already pending, and due within a minute.',
+    'Let the schedule carry on indefinitely, with no `limit` or `endDate`.',
+  ],
   hints: [
     'An upsert finds the existing schedule by its id. What is the id after a restart?',
     'Upserting a cron schedule replaces its pending job, even if that job is overdue. `getJobScheduler` can tell you whether you need to upsert at all.',

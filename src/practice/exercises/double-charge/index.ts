@@ -1,4 +1,4 @@
-import { expectNone, formatSecondsUp, patch, SEEDS, type Exercise } from '../exercise.ts';
+import { expectNone, formatSecondsUp, patch, SEEDS, type LessonExercise } from '../exercise.ts';
 import harness from './billing.js?raw';
 import starter from './poller.js?raw';
 
@@ -11,11 +11,16 @@ interface Invoice {
 const POLLERS = ['poller-1.js', 'poller-2.js'];
 const BATCH_SIZE = 10;
 
-export const exercise: Exercise<readonly Invoice[]> = {
+export const exercise: LessonExercise<readonly Invoice[]> = {
   title: 'Two pollers charge twice',
   symptom:
     'Billing worked well until you started a second poller. Now customers are being charged twice for the same invoice.',
-  goal: 'Never charge an invoice twice, whatever the order of the pollers’ commands, and even if one pauses for 8 seconds. Charge each one no earlier than its due time and at most 5 seconds after it. While they are idle, one poller is shut down and the other is restarted. A charge is a call to another service, so it cannot go in a Lua script or a transaction.',
+  conditions:
+    'A charge is a call to another service, so it cannot go in a Lua script or a transaction. The check shuts one poller down and restarts the other while they are idle.',
+  goals: [
+    'Never charge an invoice twice, whatever the order of the pollers’ commands, and even if one poller pauses for 8 seconds.',
+    'Charge every invoice, no earlier than its due time and at most 5 seconds after it.',
+  ],
   hints: [
     'Both pollers can read an invoice before either removes it. Changing their timing only makes that race less likely.',
     'If both pollers send `ZREM` for the same invoice, do they get the same reply?',

@@ -1,6 +1,6 @@
 import { formatDuration } from '#lib/time.ts';
 import { code } from '#lib/words.ts';
-import { expectNone, patch, SEEDS, type Exercise } from '../exercise.ts';
+import { expectNone, patch, SEEDS, type LessonExercise } from '../exercise.ts';
 import starter from './board.js?raw';
 import harness from './game.js?raw';
 
@@ -15,10 +15,15 @@ interface Round {
 
 const TEN_YEARS = 3650 * 86_400_000;
 
-export const exercise: Exercise<readonly Round[]> = {
+export const exercise: LessonExercise<readonly Round[]> = {
   title: 'The champion drops down the leaderboard',
   symptom: 'Players lose their rank after one bad game. Others are overtaken by someone who only equalled their score.',
-  goal: 'After each result, rank the players by their best result, and break ties by who got there first. The results span ten years, although some are only a second apart. The ranking must survive a restart halfway through.',
+  conditions: 'The check’s results span ten years, although some are only a second apart.',
+  goals: [
+    'After each result, rank all the players by their best result.',
+    'Break ties by who got there first.',
+    'Keep the ranking through a restart halfway through.',
+  ],
   hints: [
     'There are two bugs. First, `ZADD` overwrites a better score unless you give it an option.',
     'Redis breaks ties by name. Pack `playedAt` into the score below the points, so that an earlier time gives a higher score.',

@@ -1,5 +1,5 @@
 import { count as countOf } from '#lib/words.ts';
-import { expectNone, formatSecondsUp, patch, SEEDS, type Exercise } from '../exercise.ts';
+import { expectNone, formatSecondsUp, patch, SEEDS, type LessonExercise } from '../exercise.ts';
 import harness from './provider.js?raw';
 import starter from './worker.js?raw';
 
@@ -25,11 +25,16 @@ const DEPLOYS = [
 const GRACE_PERIOD = 10_000;
 const DEADLINE = 140_000;
 
-export const exercise: Exercise<Report> = {
+export const exercise: LessonExercise<Report> = {
   title: 'Deploys interrupt the newsletter',
   symptom:
     'One job emails a newsletter to 100 subscribers. After a deploy, it starts again from the first subscriber. After a second deploy, it fails.',
-  goal: 'Send each subscriber exactly one email within 140 s, at no more than one email a second. Every job must finish without failing. Two deploys can come at any time, and each kills the worker 10 s after sending `SIGTERM`.',
+  conditions: 'Two deploys can come at any time, and each kills the worker 10 s after sending `SIGTERM`.',
+  goals: [
+    'Send each subscriber exactly one email, within 140 s.',
+    'Send no more than one email a second.',
+    'Finish every job, without any of them failing.',
+  ],
   hints: [
     '`worker.close()` waits for the handler, but this handler needs much longer than 10 s. How could it stop early?',
     'Set a flag on `SIGTERM` and check it before each email. You can save the next subscriber with `job.updateData()`.',

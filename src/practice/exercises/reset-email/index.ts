@@ -1,4 +1,4 @@
-import { expectNone, formatSecondsUp, patch, type Exercise } from '../exercise.ts';
+import { expectNone, formatSecondsUp, patch, type LessonExercise } from '../exercise.ts';
 import { supervise } from '../supervise.ts';
 import starter from './api.js?raw';
 import harness from './mailer.js?raw';
@@ -18,11 +18,16 @@ interface Report {
 
 const API = { file: 'api.js', list: 'requests' };
 
-export const exercise: Exercise<Report> = {
+export const exercise: LessonExercise<Report> = {
   title: 'The reset email waits behind newsletters',
   symptom:
     'Password resets have priority 1, but customers still don’t get theirs until the last newsletter has gone out.',
-  goal: 'The mailer must start each reset within 2 seconds of its request, and send every email exactly once within 30 seconds. Don’t hold the newsletters back: the mailer may be idle for at most 1 second in total while there are emails to send. Your code may be restarted between requests.',
+  conditions: 'The check may restart your code between requests.',
+  goals: [
+    'Have the mailer start each reset within 2 seconds of its request.',
+    'Send every email exactly once, within 30 seconds.',
+    'Don’t hold the newsletters back. While there are emails to send, the mailer may be idle for at most 1 second in total.',
+  ],
   hints: [
     'Select a `reset` job in the timeline. What priority did the jobs ahead of it have?',
     'Jobs without a priority go on the wait list, and the worker empties that list before it looks at the prioritized set.',

@@ -1,4 +1,4 @@
-import { expectNone, formatSecondsUp, patch, SEEDS, type Exercise } from '../exercise.ts';
+import { expectNone, formatSecondsUp, patch, SEEDS, type LessonExercise } from '../exercise.ts';
 import starter from './orders.js?raw';
 import harness from './warehouse.js?raw';
 
@@ -20,11 +20,16 @@ interface Report {
   readonly orders: readonly Order[];
 }
 
-export const exercise: Exercise<Report> = {
+export const exercise: LessonExercise<Report> = {
   title: 'Retries flatten a service',
   symptom:
     'The warehouse service is down for a few seconds, so 100 orders fail. Each time it recovers, your retries knock it over again.',
-  goal: 'Ship each of the 100 orders exactly once within 2 minutes, without crashing the warehouse. It goes down for up to 5 seconds at your first call. After that, it can handle 40 calls in any one second, although an occasional call still fails.',
+  conditions:
+    'The warehouse goes down for up to 5 seconds at your first call. After that, an occasional call still fails.',
+  goals: [
+    'Ship each of the 100 orders exactly once, within 2 minutes.',
+    'Don’t crash the warehouse, which can handle 40 calls in any one second.',
+  ],
   hints: [
     'Look at when the retries start in the timeline. Would a longer delay move them further apart from each other?',
     'You can spread the retries out with the backoff’s `jitter` option, or slow the worker down with a `limiter`. At 40 calls a second, how long do 100 calls need?',
