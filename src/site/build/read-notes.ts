@@ -6,6 +6,7 @@ import { noteFields } from './frontmatter.ts';
 
 export interface NotePage extends Readonly<z.infer<typeof noteFields>> {
   readonly url: string;
+  readonly hasExample: boolean;
 }
 
 /**
@@ -16,9 +17,10 @@ export function readNotes(): NotePage[] {
   const notes = contentFiles()
     .filter(isNote)
     .map((file) => {
-      const { data, error } = noteFields.safeParse(parseFrontmatter(readFileSync(file, 'utf8')).frontmatter);
+      const mdx = readFileSync(file, 'utf8');
+      const { data, error } = noteFields.safeParse(parseFrontmatter(mdx).frontmatter);
       if (error) throw new Error(`Invalid field note ${file} (see docs/lessons.md):\n${z.prettifyError(error)}`);
-      return { ...data, url: urlOf(file) };
+      return { ...data, url: urlOf(file), hasExample: mdx.includes('<Example') };
     });
   return notes.toSorted((a, b) => a.title.localeCompare(b.title, 'en', { ignorePunctuation: true }));
 }
