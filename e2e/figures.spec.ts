@@ -103,7 +103,7 @@ for (const { id, page: path, gestures } of FIGURES) {
       if (screen !== LAPTOP || MAY_BE_TALL.has(id)) continue;
       // Only a card that fits the window stays beside its prose.
       expect(geometry.height).toBeLessThan(screen.height);
-      if (isOpening) expect(geometry.actionBottom).toBeLessThanOrEqual(screen.height);
+      if (isOpening) expect(geometry.bottom).toBeLessThanOrEqual(screen.height);
     }
 
     await press('Reset')(figure);

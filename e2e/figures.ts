@@ -105,6 +105,7 @@ function readContent(element: Element): FigureContent {
 /** Positions on the page that no action may change. */
 export interface FigureGeometry {
   readonly height: number;
+  readonly bottom: number;
   readonly stageTop: number;
   readonly actionBottom: number;
   readonly historyTop: number;
@@ -123,6 +124,7 @@ async function readGeometry(element: Element): Promise<FigureGeometry> {
   const box = (selector: string): DOMRect => element.querySelector(selector)!.getBoundingClientRect();
   return {
     height: element.clientHeight,
+    bottom: Math.round(element.getBoundingClientRect().bottom),
     stageTop: Math.round(box('[data-stage]').top),
     actionBottom: Math.round(box('[data-main]').bottom),
     historyTop: Math.round(box('.card-history').top),
