@@ -22,6 +22,7 @@ const searchFields = { keywords: text.optional(), frequency: z.enum(['common', '
 export const courseFields = z.object({
   // Optional only for pages outside the navigation, such as the 404 page.
   claim: text.optional(),
+  teaser: text.max(64, 'must fit on one line of the Next card, which holds 64 characters').optional(),
   code: z
     .string(CODE_FORMAT)
     .regex(/^R\d+(?:\.\d\d(?:\.[1-9]\d*)?)?$/, CODE_FORMAT)

@@ -11,6 +11,8 @@ export interface Card {
   /** The small line above the title. */
   readonly label: string;
   readonly title: string;
+  /** The line below the title. */
+  readonly teaser?: string | undefined;
 }
 
 export function cardFor({ kind, url, title, minutes }: Stop, label: string, route?: Route): Card {
@@ -29,6 +31,7 @@ export function showCard(link: HTMLAnchorElement, card: Card | undefined): void 
   link.hidden = !card;
   if (!card) return;
   link.setAttribute('href', hrefOf(card));
-  link.firstElementChild!.textContent = card.label;
-  link.lastElementChild!.textContent = card.title;
+  link.querySelector('small')!.textContent = card.label;
+  link.querySelector('b')!.textContent = card.title;
+  link.querySelector('span')!.textContent = card.teaser ?? '';
 }

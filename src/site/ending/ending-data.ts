@@ -1,7 +1,7 @@
 /** Gathers what a lesson's ending needs from the course's source, so it cannot run in a browser. */
 import { STEPS } from '#practice/build/steps/index.ts';
 import { activitiesOn } from '../build/activities.ts';
-import type { CoursePage } from '../course-map.ts';
+import { LESSONS, type CoursePage } from '../course-map.ts';
 import { describePosition, groupOf } from '../routes.ts';
 import { STEP_STOPS, STOPS } from '../stops.ts';
 import type { EndingData } from './plan.ts';
@@ -17,5 +17,6 @@ export function gatherEnding(lesson: CoursePage): EndingData {
     step: STEP_STOPS[STEPS.findIndex((step) => step.lesson.url === lesson.url)],
     groups: { core: core!, full: full! },
     routes: STOPS,
+    teasers: Object.fromEntries(LESSONS.map(({ url, teaser }) => [url, teaser])),
   };
 }

@@ -14,6 +14,8 @@ export interface EndingData {
   /** The caption is the line under the bar. */
   readonly groups: Readonly<Record<Route, LessonGroup & { readonly caption: string }>>;
   readonly routes: Routes;
+  /** What each lesson is about, by its path. */
+  readonly teasers: Readonly<Record<string, string | undefined>>;
 }
 
 export interface Plan {
@@ -55,7 +57,7 @@ export function planEnding(data: EndingData, progress: Progress, chosen: Route, 
     note: sumsUp && !unread.some(({ url }) => url === path) ? describeGroup(unread, where, route) : undefined,
     cards: {
       review: sumsUp && unread.length === 0 ? { href: group.review, label: 'Optional', title: review } : undefined,
-      next: cardFor(next, 'Next', route),
+      next: { ...cardFor(next, 'Next', route), teaser: data.teasers[next.url] },
       skip: afterSteps && cardFor(afterSteps, 'Or skip ahead', route),
       build:
         step && group.kind !== 'core'

@@ -48,7 +48,7 @@ export function Prediction({ name, first, firstSeed }: PredictionProps): ReactNo
       name={name}
       seed={seed}
       posed={posed}
-      label={isReasoning ? 'Explain' : 'Predict'}
+      label={isReasoning ? 'Think it through' : 'Predict'}
       takesFocus={seed > firstSeed}
       onAnswer={report}
     >
@@ -115,43 +115,47 @@ export function QuestionForm({
       aria-labelledby={titleId}
       onSubmit={check}
     >
-      <p className="predict-kicker">{label}</p>
-      <p id={titleId} className="predict-prompt" tabIndex={-1} ref={prompt}>
-        <Prose text={asked.prompt} />
-      </p>
-      {asked.listing && <Listing source={asked.listing} />}
-      {given.length > 0 && !asked.hidesGiven && (
-        <>
-          <p className="control-label">Starting from an empty database:</p>
-          <pre translate="no">
-            <Transcript lines={given} />
-          </pre>
-        </>
-      )}
-      <fieldset translate="no" disabled={!isHydrated} aria-labelledby={titleId}>
-        <AnswerInput
-          question={asked}
-          answer={answer}
-          solution={isMarked ? posed.answer : undefined}
-          onChange={change}
-        />
-      </fieldset>
-      <div className="predict-actions">
-        <Button type="submit" data-early-press>
-          Check
-        </Button>
-        {children}
+      <div className="predict-question">
+        <p className="predict-kicker">{label}</p>
+        <p id={titleId} className="predict-prompt" tabIndex={-1} ref={prompt}>
+          <Prose text={asked.prompt} />
+        </p>
+        {asked.listing && <Listing source={asked.listing} />}
+        {given.length > 0 && !asked.hidesGiven && (
+          <>
+            <p className="control-label">Starting from an empty database:</p>
+            <pre translate="no">
+              <Transcript lines={given} />
+            </pre>
+          </>
+        )}
       </div>
-      <div role="status">
-        {checked && <div key={checked.turn}>{problem ?? <Explanation posed={posed} attempt={checked.answer} />}</div>}
+      <div className="predict-response">
+        <fieldset translate="no" disabled={!isHydrated} aria-labelledby={titleId}>
+          <AnswerInput
+            question={asked}
+            answer={answer}
+            solution={isMarked ? posed.answer : undefined}
+            onChange={change}
+          />
+        </fieldset>
+        <div className="predict-actions">
+          <Button type="submit" data-early-press>
+            Check
+          </Button>
+          {children}
+        </div>
+        <div role="status">
+          {checked && <div key={checked.turn}>{problem ?? <Explanation posed={posed} attempt={checked.answer} />}</div>}
+        </div>
+        {isMarked && <Evidence lines={[...(asked.hidesGiven ? given : []), ...posed.evidence]} />}
+        <noscript>
+          <details>
+            <summary>Show the answer</summary>
+            <Explanation posed={posed} />
+          </details>
+        </noscript>
       </div>
-      {isMarked && <Evidence lines={[...(asked.hidesGiven ? given : []), ...posed.evidence]} />}
-      <noscript>
-        <details>
-          <summary>Show the answer</summary>
-          <Explanation posed={posed} />
-        </details>
-      </noscript>
     </form>
   );
 }
