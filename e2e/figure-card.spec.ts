@@ -171,7 +171,7 @@ test('a guess is marked by running it, and the focus moves to the primary action
 });
 
 test('an option that has no value yet accepts its first choice', async ({ page }) => {
-  const figure = await openFigure(page, 'score-or-member', '/r4-03/');
+  const figure = await openFigure(page, 'score-or-member', '/r4-03/packing-two-keys/');
   await figure.getByRole('button', { name: 'Options' }).click();
   await figure.getByRole('button', { name: 'Both in the member', pressed: false }).click();
   await expect(figure.locator('[data-stage]')).toContainText('Finds 0 of 2');

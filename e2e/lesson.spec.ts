@@ -229,13 +229,13 @@ test('the glossary and the sources name the pages that use them', async ({ page 
   );
 });
 
-test('real code says where it stands', async ({ page }) => {
-  await page.goto(FIFO);
+test('labels an excerpt with its file, lines and version', async ({ page }) => {
+  await page.goto('/r4-02/start-to-start/#what-bullmqs-script-does');
   const excerpt = page.locator('.real-code').first();
   await expect(excerpt).toContainText(
-    /includes\/getPriorityScore\.lua, lines \d+–\d+, part of addPrioritizedJob-9\. bullmq \d+\.\d+\.\d+/,
+    /includes\/getJobSchedulerEveryNextMillis\.lua, lines \d+–\d+, part of updateJobScheduler-12\. bullmq \d+\.\d+\.\d+/,
   );
-  await expect(excerpt).toContainText('rcall("INCR", priorityCounterKey)');
+  await expect(excerpt).toContainText('local function getJobSchedulerEveryNextMillis(');
 });
 
 test.describe('without JavaScript', () => {

@@ -77,16 +77,16 @@ test('moves past a skipped step or incident on the same page', async ({ page }) 
 });
 
 test('finishes a lesson that was entered at a section only after its opening has been seen', async ({ page }) => {
-  const section = page.getByRole('heading', { name: 'Inside BullMQ' });
+  const section = page.getByRole('heading', { name: 'The real script' });
   await startAt(page, '/basics/');
-  await page.goto('/r4-03/zpopmin/#inside-bullmq');
+  await page.goto('/r4-03/zpopmin/#the-real-script');
   await expect(section).toBeInViewport();
   await endingOf(page).scrollIntoViewIfNeeded();
   await expect(endingOf(page)).toBeInViewport();
   await expect(endingOf(page)).toContainText('End of the lesson');
   await expectNext(page, /0 of 7 lessons read Next: Sorted sets/);
 
-  await page.goto('/r4-03/zpopmin/#inside-bullmq');
+  await page.goto('/r4-03/zpopmin/#the-real-script');
   await expect(section).toBeInViewport();
   await page.getByRole('heading', { level: 1 }).scrollIntoViewIfNeeded();
   await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();

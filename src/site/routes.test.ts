@@ -4,7 +4,7 @@ import { EDITION, EMPTY_PROGRESS, markAnswered, markReached, markRead } from '#p
 import { hasFinished, stopsLeft } from '#progress/stops.ts';
 import { RELEASES } from '../../tests/released/releases.ts';
 import { withoutDeeper } from './build/course-files.ts';
-import { coursePage } from './course-map.ts';
+import { coursePage, LESSONS } from './course-map.ts';
 import { rateSkill, SKILLS, stopsOf } from './finish/skills.ts';
 import { CORE_LESSONS, CORE_PATH, describePosition, FINISH_PATH, groupOf } from './routes.ts';
 import { estimateTime, STOPS } from './stops.ts';
@@ -19,8 +19,14 @@ test.each(CORE_LESSONS)('keeps script names, full key names and EchoMQ in the cl
   const [file] = globSync(`content${url.slice(0, -1)}{,/index}.mdx`);
   const openText = withoutDeeper(readFileSync(file!, 'utf8'));
   const sections = openText.slice(openText.indexOf('<Hero>')).split(/^## /m);
-  expect(sections.at(-1)).toMatch(/^Inside BullMQ\n/);
-  expect(sections.slice(0, -1).join('')).not.toMatch(/EchoMQ|\b(?:emq|bull):|`[a-z]+[A-Z]\w+-\d+`|<RealCode/);
+  expect(sections.at(-1)).toMatch(/^The real script\n/);
+  expect(sections.slice(0, -1).join('')).not.toMatch(
+    /EchoMQ|\b(?:emq|bull):|`[a-z]+[A-Z]\w+-\d+`|<RealCode|<ScriptCard/,
+  );
+});
+
+test('gives every lesson a line for the Next card', () => {
+  expect(LESSONS.filter(({ teaser }) => !teaser).map(({ url }) => url)).toEqual([]);
 });
 
 test('gives every lesson, step and incident a time, and no edition later than the current one', () => {

@@ -21,7 +21,7 @@ export const LESSONS = {
     title: 'Reschedule a delayed job',
     path: '/r4-01/promote-one-by-name/#cancel-or-reschedule-a-delayed-job',
   },
-  schedule: { title: 'How the next job is scheduled', path: '/r4-02/#how-the-next-job-is-scheduled' },
+  schedule: { title: 'How the next job is scheduled', path: '/r4-02/#the-real-script' },
   cron: { title: 'Cron or interval', path: '/r4-02/cron-or-interval/' },
   priority: { title: 'A lower priority number runs first', path: '/r4-03/#a-lower-priority-number-runs-first' },
   backoff: { title: 'When is a retry due?', path: '/r4-04/back-into-the-delayed-set/#when-is-a-retry-due' },
