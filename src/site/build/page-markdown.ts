@@ -9,7 +9,10 @@ import { select, selectAll, textOf } from './select.ts';
 const RULES: readonly (readonly [selector: string, rewrite: (node: Element) => void])[] = [
   ['figure[data-figure]', (figure) => replaceWith(figure, 'div', ...figureText(figure))],
   // Controls and page furniture.
-  ['script, style, link, svg, nav, footer, button:not(.term), .title > .page-code, .cron-fields, .predict-end', drop],
+  [
+    'script, style, link, svg, wbr, nav, footer, button:not(.term), .title > .page-code, .cron-fields, .predict-end',
+    drop,
+  ],
   ['[hidden], [popover], [data-search-ignore], .visually-hidden, .sl-anchor-link, .to-playground', drop],
   // The playground and the inspector have no static content.
   ['astro-island[client=load]', drop],

@@ -27,7 +27,7 @@ export interface Topic {
 const IGNORED =
   'script, style, svg, nav, footer, noscript, button:not(.term), figure[data-figure], astro-island[client=load], [hidden], [data-search-ignore], .back-matter, .predict, .outcome, .example > .bar, .example > .label, .deeper > summary, .note-context, .symptoms, .index-page, .page-code, .sl-anchor-link, .visually-hidden, .to-playground';
 const STANDALONE = '.index-list > [id]';
-const INLINE = new Set(['a', 'b', 'button', 'code', 'em', 'i', 'span', 'strong', 'sub']);
+const INLINE = new Set(['a', 'b', 'button', 'code', 'em', 'i', 'span', 'strong', 'sub', 'wbr']);
 
 const collapse = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 

@@ -31,6 +31,16 @@ export function Sentence({ text }: { readonly text: string }): ReactNode {
   return parseMarkup(text).map((part, index) => <Fragment key={index}>{renderPart(part)}</Fragment>);
 }
 
+/** Lets a narrow card wrap code after a dot or an opening bracket, instead of inside a name. */
+export function Breakable({ code }: { readonly code: string }): ReactNode {
+  return code.split(/(?<=[.(])/).map((piece, index) => (
+    <Fragment key={index}>
+      {index > 0 && <wbr />}
+      {piece}
+    </Fragment>
+  ));
+}
+
 /** Renders a statement with syntax colours, and marks the pieces that hold a coloured value. */
 export function Statement({
   code,
@@ -45,7 +55,7 @@ export function Statement({
     .flatMap(({ kind, text }) => (kind === 'plain' ? text.split(marked) : [text]).map((part) => ({ kind, part })))
     .map(({ kind, part }, index) =>
       kind === 'plain' && !Object.hasOwn(tones, part) ? (
-        part
+        <Breakable key={index} code={part} />
       ) : (
         <span key={index} data-syntax={kind} data-value={tones[part]}>
           {part}
