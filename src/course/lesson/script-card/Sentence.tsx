@@ -13,7 +13,7 @@ function renderPart(part: Part): ReactNode {
     case 'code':
       return <code translate="no">{part.text}</code>;
     case 'link':
-      return <a href={withBase(part.path)}>{part.text}</a>;
+      return <a href={part.path.startsWith('#') ? part.path : withBase(part.path)}>{part.text}</a>;
     case 'job':
       return (
         <span className="script-card-job">
