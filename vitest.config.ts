@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defaultExclude, defineConfig } from 'vitest/config';
 import { parseCLI } from 'vitest/node';
@@ -7,18 +7,24 @@ import { virtualModules } from './src/site/build/virtual-modules.ts';
 /** Set by `npm test`, which adds up the results of its steps. */
 const report = process.env.VITEST_JSON_OUTPUT_FILE;
 
-const TESTS = ['{src,scripts,tests,bench}/**/*.test.ts', 'examples/starter/test/*.test.js'];
+const FOLDERS = ['src', 'scripts', 'tests', 'bench', 'examples/starter/test'];
+
+/** Lists a folder's test files. This also runs on Node 20, which has no `globSync`. */
+const listTests = (folder: string): string[] =>
+  readdirSync(new URL(folder, import.meta.url), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith(folder.startsWith('examples') ? '.test.js' : '.test.ts'))
+    .map((file) => `${folder}/${file.replaceAll('\\', '/')}`);
 
 /** Calls that patch globals or reset modules. `createRedis` patches Node's timers and sockets, and `Both` the clock. */
 const PATCHES =
   /\bvi\s*\.(?:mock|doMock|resetModules|stub\w+|spyOn|useFakeTimers|setSystemTime)\(|\b(?:createRedis|Both\.start)\(/;
 
-const isolated = globSync(TESTS, { cwd: import.meta.dirname })
-  .map((file) => file.replaceAll('\\', '/'))
-  .filter(
-    (file) =>
-      file.startsWith('src/engine/testing/') || PATCHES.test(readFileSync(new URL(file, import.meta.url), 'utf8')),
-  );
+const needsOwnProcess = (file: string): boolean =>
+  file.startsWith('src/engine/testing/') || PATCHES.test(readFileSync(new URL(file, import.meta.url), 'utf8'));
+
+const tests = FOLDERS.flatMap(listTests);
+const isolated = tests.filter(needsOwnProcess);
+const shared = tests.filter((file) => !isolated.includes(file));
 
 // Vitest does not pass `--exclude` on to projects.
 const exclude = [...defaultExclude, ...(parseCLI(['vitest', ...process.argv.slice(2)]).options.exclude ?? [])];
@@ -36,10 +42,7 @@ export default defineConfig({
     setupFiles: ['tests/helpers/seed.ts', 'tests/helpers/leak-guard.ts'],
     projects: [
       // Most files run faster than a process starts, so they share one.
-      {
-        extends: true,
-        test: { name: 'shared', include: TESTS, exclude: [...exclude, ...isolated], isolate: false },
-      },
+      { extends: true, test: { name: 'shared', include: shared, exclude, isolate: false } },
       { extends: true, test: { name: 'isolated', include: isolated, exclude, isolate: true } },
     ],
     // The default leaves one core free, which means a single worker on a two-core machine.
