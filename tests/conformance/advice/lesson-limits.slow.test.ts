@@ -64,7 +64,9 @@ test.each([
   ['lo', 'loď'],
   ['мос', 'москва'],
 ])('the prefix %s finds %s with the lesson’s Buffer, but not with a string', async (prefix, word) => {
-  const upperBound = runInThisContext(`(prefix) => ${/`(Buffer\.concat.+?)`/.exec(lesson('r4-03/index'))![1]}`);
+  const upperBound = runInThisContext(
+    `(prefix) => ${/`(Buffer\.concat.+?)`/.exec(lesson('r4-03/packing-two-keys'))![1]}`,
+  );
   await redis.zadd('words', 0, word, 0, 'lp', 0, 'мот');
   expect(await redis.zrangebylex('words', `[${prefix}`, upperBound(prefix))).toEqual([word]);
   expect(await redis.zrangebylex('words', `[${prefix}`, `(${prefix}\u00FF`)).toEqual([]);
@@ -83,7 +85,7 @@ test('dividing a score with a tie-breaker by 4096 gives the due time and a fract
   const time = Number(await redis.zscore('bull:mail:delayed', 'second')) / 4096;
   expect(time).toBeGreaterThan(DUE);
   expect(Math.floor(time)).toBe(DUE);
-  expect(lesson('r4/index')).toContain('The whole part of the result');
+  expect(lesson('r4-01/sleep-until-the-head')).toContain('a tie-breaker only adds a fraction');
 });
 
 test('promote() passes delayed as its first key and wait as its second', async () => {
@@ -92,7 +94,7 @@ test('promote() passes delayed as its first key and wait as its second', async (
   await job.promote();
   expect(send.mock.lastCall![0].args.slice(1, 4)).toEqual(['9', 'bull:mail:delayed', 'bull:mail:wait']);
   send.mockRestore();
-  expect(lesson('r4-01/zrangebyscore-promotion')).toContain(
+  expect(lesson('r4-01/promote-one-by-name')).toContain(
     '(`KEYS[1]`) is `delayed`, and its second (`KEYS[2]`) is `wait`',
   );
 });
