@@ -1,4 +1,5 @@
 /** The markup of a card's sentences: backticks for code, `[text](path)` for links, and the helpers below. */
+import { formatTime } from '#lib/time.ts';
 import { list } from '#lib/words.ts';
 import type { JobState } from '#ui/drawing/cast/job-shapes.ts';
 
@@ -11,6 +12,9 @@ export type Part =
   | { readonly kind: 'link'; readonly text: string; readonly path: string };
 
 export const value = (kind: Tone | 'score', text: string | number): string => `{${kind}|${text}}`;
+
+/** The due time of a scheduled run, to the minute. @param ms Unix time */
+export const runTime = (ms: string | number): string => value('due', formatTime(Number(ms), 'minute'));
 
 /** A job, drawn beside its name. */
 export const job = (name: string, state: JobState = 'waiting'): string => `{job|${name}|${state}}`;

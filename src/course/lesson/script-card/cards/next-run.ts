@@ -1,13 +1,10 @@
 import { REPORT } from '#course/figures/next-run/scenario.ts';
 import { slotOf } from '#course/figures/shared/data/hours.ts';
-import { formatTime } from '#lib/time.ts';
 import type { CardDefinition } from '../definition.ts';
-import { job, value } from '../markup.ts';
+import { job, runTime } from '../markup.ts';
 import { membersOf } from '../read-keys.ts';
 
 const { id, every, startDate } = REPORT;
-
-const time = (ms: string | number): string => value('due', formatTime(Number(ms), 'minute'));
 
 export const card: CardDefinition = {
   title: `How one \`${id}\` creates the next`,
@@ -26,14 +23,14 @@ export const card: CardDefinition = {
       lines: [
         {
           at: 'local prevMillis',
-          note: ({ reply }) => `The worker has just taken the ${time(String(reply))} ${job(id, 'ready')}.`,
+          note: ({ reply }) => `The worker has just taken the ${runTime(String(reply))} ${job(id, 'ready')}.`,
         },
         { at: '= getJobSchedulerEveryNextMillis(', isAbridged: true },
-        { at: 'rcall("ZADD", repeatKey', note: ({ args }) => `The entry in \`repeat\` moves to ${time(args[0]!)}.` },
+        { at: 'rcall("ZADD", repeatKey', note: ({ args }) => `The entry in \`repeat\` moves to ${runTime(args[0]!)}.` },
         {
           at: 'addJobFromScheduler(',
           isAbridged: true,
-          note: ({ final }) => `The ${time(slotOf(membersOf(final, 'delayed')[0]!))} ${job(id)} joins \`delayed\`.`,
+          note: ({ final }) => `The ${runTime(slotOf(membersOf(final, 'delayed')[0]!))} ${job(id)} joins \`delayed\`.`,
         },
       ],
     },

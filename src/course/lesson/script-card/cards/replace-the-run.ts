@@ -2,15 +2,13 @@ import { FIRST, slotOf } from '#course/figures/shared/data/hours.ts';
 import { FIRST_BOOT } from '#course/figures/shared/scenarios/declare-digest.ts';
 import { formatTime, MINUTE } from '#lib/time.ts';
 import type { CardDefinition } from '../definition.ts';
-import { job, value } from '../markup.ts';
+import { job, runTime } from '../markup.ts';
 import { membersOf } from '../read-keys.ts';
 
 const SCHEDULE = { pattern: '0 * * * *' };
 
-const time = (ms: string | number): string => value('due', formatTime(Number(ms), 'minute'));
-
 export const card: CardDefinition = {
-  title: 'How a restart without the check loses a run of `digest`',
+  title: 'How an unconditional upsert loses a run of `digest`',
   file: 'addJobScheduler-11.lua',
   scripts: ['addJobScheduler'],
   bullmq: "queue.upsertJobScheduler('digest', { pattern })",
@@ -28,13 +26,13 @@ export const card: CardDefinition = {
         {
           at: 'local prevMillis',
           note: ({ reply, local }) =>
-            `It is ${formatTime(Number(local('now')), 'minute')}, and the pending run was due at ${time(String(reply))}.`,
+            `It is ${formatTime(Number(local('now')), 'minute')}, and the pending run was due at ${runTime(String(reply))}.`,
         },
         {
           at: 'removedPrevJob = removeJobFromScheduler(',
           isAbridged: true,
           note: ({ local }) =>
-            `The ${time(local('prevMillis'))} ${job('digest', 'lost')} is deleted before it has run.`,
+            `The ${runTime(local('prevMillis'))} ${job('digest', 'lost')} is deleted before it has run.`,
         },
         {
           at: 'if every and not updatedEvery',
@@ -44,7 +42,8 @@ export const card: CardDefinition = {
         {
           at: 'addJobFromScheduler(',
           isAbridged: true,
-          note: ({ final }) => `The new ${job('digest')} is due at ${time(slotOf(membersOf(final, 'delayed')[0]!))}.`,
+          note: ({ final }) =>
+            `The new ${job('digest')} is due at ${runTime(slotOf(membersOf(final, 'delayed')[0]!))}.`,
         },
       ],
     },
