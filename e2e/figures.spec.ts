@@ -18,6 +18,7 @@ import { expectNoShift, watchShifts } from './layout-shift.ts';
 
 const SMALL_PHONE = { width: 320, height: 700 };
 const PHONE = { width: 390, height: 844 };
+const SIDEWAYS_PHONE = { width: 844, height: 390 };
 const LAPTOP = { width: 1366, height: 650 };
 
 /** What a phone shows between its toolbars, in px. */
@@ -108,6 +109,8 @@ for (const { id, page: path, gestures } of FIGURES) {
 
     await press('Reset')(figure);
     await expect.poll(() => contentOf(figure)).toEqual(states[0]);
+    await page.setViewportSize(SIDEWAYS_PHONE);
+    expect((await takeSnapshot()).layoutFaults, 'held sideways').toEqual([]);
     await page.setViewportSize(PHONE);
     // This also waits for the new layout. A key pressed while the drawing changes its layout would be lost.
     const { height, stageTop } = (await takeSnapshot()).geometry;

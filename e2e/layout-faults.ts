@@ -20,6 +20,17 @@ export function findLayoutFaults(figure: Element): string[] {
     if (part.scrollHeight > part.clientHeight + 2) report('command cut off', part);
   for (const part of all('.card-bar, .card-answers'))
     if (part.scrollWidth > part.clientWidth + 1) report('too wide', part);
+  for (const button of all('.control')) {
+    for (const walker = document.createTreeWalker(button, NodeFilter.SHOW_TEXT); walker.nextNode();) {
+      for (const { 0: word, index } of walker.currentNode.textContent!.matchAll(/\p{L}+/gu)) {
+        const range = new Range();
+        range.setStart(walker.currentNode, index);
+        range.setEnd(walker.currentNode, index + word.length);
+        if (range.getClientRects().length > 1) report('word broken', button);
+      }
+    }
+    if (button.scrollWidth > button.clientWidth + 1) report('label too wide', button);
+  }
   for (const control of all('button, input, select, summary')) {
     const { width, height } = control.getBoundingClientRect();
     if (Math.min(width, height) < 23.9) report('target under 24 px', control);
