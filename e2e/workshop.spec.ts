@@ -1,4 +1,5 @@
 import type { Locator } from '@playwright/test';
+import { SOLUTIONS } from '#course/figures/workshop/solutions.ts';
 import { openFigure } from './figures.ts';
 import { expect, test } from './fixtures.ts';
 
@@ -107,7 +108,7 @@ test('typed commands solve all twelve tasks', async ({ page }) => {
   }
 });
 
-test('a reload restores the queue, and Restart task rebuilds it on a later visit', async ({ page }) => {
+test('a reload restores the queue, and a later visit sets the current task up', async ({ page }) => {
   const figure = await openFigure(page, 'workshop', '/r4-06/');
   const reminder = figure.locator('ol[data-key="emq:mail:delayed"] li[data-member="remind-ann"]');
   await add('remind-ann', 'in 24 h', 'none')(figure);
@@ -116,9 +117,22 @@ test('a reload restores the queue, and Restart task rebuilds it on a later visit
   await expect(reminder).toBeVisible();
   await page.goto('/');
   await openFigure(page, 'workshop', '/r4-06/');
-  await expect(reminder).toHaveCount(0);
-  await press('Restart task')(figure);
   await expect(reminder).toBeVisible();
+});
+
+test('a reader who comes back to task 6 can go on with it, unless they follow a link', async ({ page }) => {
+  const figure = await openFigure(page, 'workshop', '/r4-06/');
+  for (const move of Object.values(BY_BUTTONS).slice(0, 5).flat()) await move(figure);
+  await expect(figure.locator('[data-reached]')).toHaveCount(5);
+  await page.goto('/');
+  await openFigure(page, 'workshop', '/r4-06/');
+  await expect(figure.locator('ol[data-key="emq:mail:active"] li[data-member="reset-bob"]')).toBeAttached();
+  await expect(figure).toContainText('Task 6 of 12');
+  await expect(figure).not.toContainText('to try again');
+
+  await openFigure(page, 'workshop', `/r4-06/?workshop=${SOLUTIONS.reminder}`);
+  await expect(figure).toContainText('Bob’s reset is no longer in the queue');
+  await expect(figure).toHaveAttribute('data-step', '1');
 });
 
 test('the first task has no answer preselected, and a failure appears beside the task', async ({ page }) => {

@@ -35,7 +35,7 @@ function headingOf(task: (typeof GOALS)[number]): string {
 /** The current task with its hints, what the last one showed, or the ending of a round. */
 export function TaskPanel({ challenges, open, onShow }: TasksProps): ReactNode {
   const { all, current, needsReset, justCompleted, isLanding } = challenges;
-  useSavedSession(open);
+  const isReady = useSavedSession(open, startingState(current));
   const [hasStartedBonus, setStartedBonus] = useState(false);
   const [hint, setHint] = useState({ task: '', index: 0 });
   const [dismissed, setDismissed] = useState<string>();
@@ -49,13 +49,17 @@ export function TaskPanel({ challenges, open, onShow }: TasksProps): ReactNode {
   const hints = task?.hints ?? [];
   const hintIndex = hint.task === task?.name ? hint.index : -1;
   const { heading, text, note } = takeaway
-    ? { heading: `Task ${completed + 1} complete`, text: takeaway, note: undefined }
+    ? {
+        heading: `Task ${completed + 1} complete`,
+        text: takeaway,
+        note: undefined,
+      }
     : task
       ? { heading: headingOf(task), text: task.text, note: hints[hintIndex] }
       : ENDINGS[isBetweenRounds ? 'main' : 'bonus'];
   // A task stays on screen until the job that completes it has landed.
   const held = isLanding && dismissed !== justCompleted ? GOALS.find(({ name }) => name === justCompleted) : undefined;
-  const mishap = needsReset && !takeaway && !held ? task?.mishap : undefined;
+  const mishap = isReady && needsReset && !takeaway && !held ? task?.mishap : undefined;
 
   const shown = takeaway ? justCompleted : task?.name;
   useEffect(() => onShow(shown), [shown, onShow]);
@@ -122,7 +126,10 @@ export function TaskPanel({ challenges, open, onShow }: TasksProps): ReactNode {
               onClick={() =>
                 takeaway
                   ? setDismissed(justCompleted)
-                  : setHint({ task: task.name, index: hintIndex + 1 < hints.length ? hintIndex + 1 : -1 })
+                  : setHint({
+                      task: task.name,
+                      index: hintIndex + 1 < hints.length ? hintIndex + 1 : -1,
+                    })
               }
             >
               {takeaway ? 'Next task' : HINT_BUTTON[hintIndex + 1]}

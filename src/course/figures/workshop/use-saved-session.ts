@@ -1,14 +1,25 @@
 import type { StatesDetail } from '#ui/figure/index.ts';
 import { keepText, keptText } from '#ui/kept-text.ts';
-import { useEffect } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { workshop } from './scenario.ts';
 
-/** Saves the queue when the reader leaves the page, and restores it after a reload. */
-export function useSavedSession(open: (link: string) => void): void {
+/**
+ * Saves the queue when the reader leaves the page, and restores it after a reload. A reader who arrives with neither a
+ * saved queue nor a link gets the queue that their current task starts from.
+ * @param taskState the link text of that queue
+ * @returns whether the queue is ready
+ */
+export function useSavedSession(open: (link: string) => void, taskState: string): boolean {
+  const [isReady, setReady] = useState(false);
+  const restore = useEffectEvent(() => {
+    const isLinked = new URLSearchParams(window.location.search).has(workshop.id);
+    const link = keptText(workshop.id) ?? (isLinked ? '' : taskState);
+    if (link) open(link);
+    setReady(true);
+  });
   useEffect(() => {
-    const saved = keptText(workshop.id);
-    // Deferred so that it overrides the older state in the URL, which the card opens after this effect.
-    const timer = saved === undefined ? undefined : setTimeout(() => open(saved));
+    // Deferred until the card has opened the URL's state, which a saved one overrides, and has read the reader's progress.
+    const timer = setTimeout(() => restore());
 
     const save = (): void => {
       const states: StatesDetail = new URLSearchParams();
@@ -20,5 +31,6 @@ export function useSavedSession(open: (link: string) => void): void {
       clearTimeout(timer);
       window.removeEventListener('pagehide', save);
     };
-  }, [open]);
+  }, []);
+  return isReady;
 }
