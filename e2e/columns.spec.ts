@@ -23,7 +23,9 @@ test('puts a question beside its answers and feedback, without wrapping its code
 
 test('puts an exercise beside its goal, and closes the lesson on one screen', async ({ page }) => {
   await page.goto('/r4-03/zpopmin/');
-  const exercise = page.getByRole('region', { name: 'The reset email waits behind newsletters' });
+  const exercise = page.getByRole('region', {
+    name: 'The reset email waits behind newsletters',
+  });
   await expectSideBySide(exercise.getByRole('heading'), exercise.getByRole('list'));
 
   const recap = page.getByRole('region', { name: 'Recap' });
@@ -41,7 +43,7 @@ test('puts a note’s example or replay beside its text, and centres a note that
   );
   await page.goto('/field-notes/after-2039/');
   await expectSideBySide(page.getByText('is due in September 2039'), page.getByRole('table'));
-  await page.goto('/field-notes/failed-jobs/');
+  await page.goto('/field-notes/not-failed/');
   const { x, width } = (await page.getByRole('main').boundingBox())!;
   expect(width).toBeLessThan(600);
   expect(x + width / 2).toBeCloseTo(1366 / 2, -2);

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { FlowJob, Job, Queue, RepeatOptions } from 'bullmq';
 
-/** “Retry a failed job” in `failed-jobs.mdx`. Returns whether the job passed both checks and was retried. */
+/** “Retry a job in a flow” in `failed-jobs.mdx`. Returns whether the job passed both checks and was retried. */
 export async function retryIfReady(job: Job, parentQueue: Queue): Promise<boolean> {
   const { failed, unprocessed } = await job.getDependenciesCount();
   if (failed !== 0 || unprocessed !== 0) return false;

@@ -44,7 +44,7 @@ test.each([
 test.each([
   ['cleaning', /clean\(\w+, 1000, [^)]+\)` until|^ *Clean, then/, /frees .*ids and deduplication keys/],
   ['adding lost jobs again', /lost jobs?\b[^.]* again|\*\*An ordinary job/, /`queue\.remove\(id\)`, then/],
-  ['failParentOnFailure', /`failParentOnFailure: true`/, /#retry-a-failed-job/],
+  ['failParentOnFailure', /`failParentOnFailure: true`/, /#retry-a-job-in-a-flow/],
   ['lowering maxLen', /events\.maxLen/, /skipMetasUpdate/],
   ['setGlobalRateLimit()', /setGlobalRateLimit/, /6\.7\.0 and earlier/],
 ])('the course’s advice on %s states its side effect or limit', (_, advice, condition) => {
