@@ -70,8 +70,8 @@ const runLater: Check[] = [
       'a job due in 30 days': arrivesOnTime(30 * DAY),
       async 'one job that is due and one that is not'(queue) {
         await queue.addAll([
-          ['later', { delay: 20_000 }],
-          ['soon', { delay: 1000 }],
+          ['archive', { delay: 20_000 }],
+          ['welcome', { delay: 1000 }],
         ]);
         await queue.wait(1500);
         await queue.drain();
@@ -83,11 +83,14 @@ const runLater: Check[] = [
   {
     title: 'The earliest job runs first',
     scenarios: {
-      'two overdue jobs': drainsInOrder(['late', { delay: 2400 }], ['soon', { delay: 1700 }]),
+      'two overdue jobs': drainsInOrder(['backup', { delay: 2400 }], ['welcome', { delay: 1700 }]),
       'three jobs due 1 ms apart': dueOneMsApart(),
-      'a delay of a year, then a short one': drainsInOrder(['renewal', { delay: YEAR }], ['soon', { delay: 40 }]),
-      'a short delay, then one of a year': drainsInOrder(['soon', { delay: 40 }], ['renewal', { delay: YEAR }]),
-      'varied ids and delays, added between takes': mixedJobs({ seed: 1, rules: [byDueTime] }),
+      'a delay of a year, then a short one': drainsInOrder(['renewal', { delay: YEAR }], ['welcome', { delay: 40 }]),
+      'a short delay, then one of a year': drainsInOrder(['welcome', { delay: 40 }], ['renewal', { delay: YEAR }]),
+      'varied ids and delays, added between takes': mixedJobs({
+        seed: 1,
+        rules: [byDueTime],
+      }),
       '120 jobs in shuffled order': burst(120),
     },
   },
@@ -131,9 +134,15 @@ const twoWorkers: Check[] = [
       'two delayed jobs': races([INVOICE, RECEIPT]),
       'one delayed job and one with no delay': races([INVOICE, ['receipt']]),
       'two jobs with no delay': races([['invoice'], ['receipt']]),
-      'workers that are a millisecond apart': races([INVOICE], { isStaggered: true }),
-      'a worker that gets nothing and asks again': races([INVOICE], { asksAgain: true }),
-      'a worker that pauses while the other retries': races([INVOICE], { pauses: true }),
+      'workers that are a millisecond apart': races([INVOICE], {
+        isStaggered: true,
+      }),
+      'a worker that gets nothing and asks again': races([INVOICE], {
+        asksAgain: true,
+      }),
+      'a worker that pauses while the other retries': races([INVOICE], {
+        pauses: true,
+      }),
     },
   },
 ];
@@ -159,9 +168,9 @@ const sleep: Check[] = [
     scenarios: {
       'an empty queue': (queue) => queue.checkNextDue(),
       'jobs added one by one, before and after they are due': reportsDueTimes([
-        ['late', { delay: 9000 }],
-        ['soon', { delay: 5123 }],
-        ['later', { delay: 10_500 }],
+        ['backup', { delay: 9000 }],
+        ['welcome', { delay: 5123 }],
+        ['archive', { delay: 10_500 }],
       ]),
       async 'a job due in 30 days'(queue) {
         await queue.add('renewal', { delay: 30 * DAY });
@@ -226,8 +235,13 @@ const priority: Check[] = [
         await queue.wait(1000);
         await queue.drain();
       },
-      'an urgent job that is the last of 50 to become due': burst(50, { isLastUrgent: true }),
-      'varied ids, delays and priorities': mixedJobs({ seed: 4, rules: [byDueTime, byPriority] }),
+      'an urgent job that is the last of 50 to become due': burst(50, {
+        isLastUrgent: true,
+      }),
+      'varied ids, delays and priorities': mixedJobs({
+        seed: 4,
+        rules: [byDueTime, byPriority],
+      }),
     },
   },
   {
@@ -299,7 +313,10 @@ const fifo: Check[] = [
         await queue.add('alpha');
         await queue.drain();
       },
-      'varied ids, delays and priorities': mixedJobs({ seed: 5, rules: [byDueTime, byPriority, byArrival] }),
+      'varied ids, delays and priorities': mixedJobs({
+        seed: 5,
+        rules: [byDueTime, byPriority, byArrival],
+      }),
       ...acrossIdleGap('jobs', {
         rules: [byArrival],
         before: [['zeta'], ['omega'], ['mid']],
@@ -317,7 +334,9 @@ const fifo: Check[] = [
   },
   {
     title: 'Priorities hold after thousands of adds',
-    scenarios: { 'urgent jobs that keep passing one routine job': manyArrivals },
+    scenarios: {
+      'urgent jobs that keep passing one routine job': manyArrivals,
+    },
   },
 ];
 
@@ -505,16 +524,24 @@ const crashes: Check[] = [
         await queue.expectRecovery(WORKER_B);
         await queue.expectNoReturn(WORKER_B);
       },
-      'varied jobs, with a backlog and repeated crashes': mixedJobs({ seed: 6, rules: [byPriority], crashes: true }),
+      'varied jobs, with a backlog and repeated crashes': mixedJobs({
+        seed: 6,
+        rules: [byPriority],
+        crashes: true,
+      }),
     },
   },
   {
     part: 2,
     title: 'A crash inside `take()` loses nothing',
     scenarios: {
-      'one job with no delay': recovers([['invoice']], [WORKER_A], { mayCrash: true }),
+      'one job with no delay': recovers([['invoice']], [WORKER_A], {
+        mayCrash: true,
+      }),
       'one delayed job': recovers([INVOICE], [WORKER_A], { mayCrash: true }),
-      'two delayed jobs': recovers([INVOICE, RECEIPT], [WORKER_A], { mayCrash: true }),
+      'two delayed jobs': recovers([INVOICE, RECEIPT], [WORKER_A], {
+        mayCrash: true,
+      }),
       'a job whose lease has run out': recovers([['invoice']], [WORKER_A], { mayCrash: true }, expireLease),
     },
   },
@@ -525,7 +552,9 @@ const crashes: Check[] = [
       'a race for a job whose lease has run out': recovers([['invoice']], BOTH, { isStaggered: true }, expireLease),
       'a race whose winner finishes the job': recovers([INVOICE], BOTH, {}),
       'a race whose winner crashes': recovers([INVOICE], BOTH, { keeps: true }),
-      'a crash in the middle of a race': recovers([INVOICE], BOTH, { mayCrash: true }),
+      'a crash in the middle of a race': recovers([INVOICE], BOTH, {
+        mayCrash: true,
+      }),
     },
   },
   {

@@ -30,7 +30,7 @@ const BY_STEP = {
   },
   priority: {
     priority:
-      '`take()` must return the due job with the lowest priority number, even when 50 jobs are due, and however long they have waited. We check the order with one worker.',
+      '`take()` must return the due job with the lowest priority number, even when 50 jobs are due, and however long they have waited. The earlier due time breaks a tie. We check the order with one worker.',
     notDue: 'An urgent job that isn’t due must not hold up the others.',
   },
   fifo: {
@@ -52,7 +52,9 @@ const BY_STEP = {
   },
 } as const satisfies Record<StepName, Record<string, string>>;
 
-export type RuleName = { [Step in StepName]: keyof (typeof BY_STEP)[Step] }[StepName];
+export type RuleName = {
+  [Step in StepName]: keyof (typeof BY_STEP)[Step];
+}[StepName];
 
 export const RULES: Readonly<Record<RuleName, string>> = Object.assign({}, ...Object.values(BY_STEP));
 
