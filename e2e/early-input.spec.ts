@@ -24,8 +24,8 @@ test('repeats early presses on a figure, a question, the exercise and Search', a
   const release = await openWithoutScripts(page, '/r4-03/zpopmin/');
   const figure = page.locator('figure#zpopmin');
   const question = page.locator('[data-predict]:has([type=radio])').first();
-  await pressDisabled(figure.getByRole('button', { name: 'ZPOPMIN', exact: true }));
-  await pressDisabled(figure.getByRole('button', { name: 'ZPOPMIN', exact: true }));
+  await pressDisabled(figure.getByRole('button', { name: 'Pop one job', exact: true }));
+  await pressDisabled(figure.getByRole('button', { name: 'Pop one job', exact: true }));
   await pressDisabled(question.getByRole('radio').last());
   await pressDisabled(question.getByRole('button', { name: 'Check' }));
   await pressDisabled(page.getByRole('button', { name: 'Open the exercise' }));

@@ -74,16 +74,64 @@ test('a click on a handle’s arrow nudges it, and a click between them does not
   }
 });
 
+for (const [id, path, steps] of [
+  [
+    'claim-race',
+    '/r4-01/zrangebyscore-promotion/',
+    [
+      ['Race', 'Turn on “Check reply”'],
+      ['Check reply', 'Challenge'],
+    ],
+  ],
+  [
+    'clock',
+    '/r4-01/',
+    [
+      ['Play', 'Restart the worker'],
+      ['Restart worker', 'Challenge'],
+    ],
+  ],
+  [
+    'ladder',
+    '/r4-03/',
+    [
+      ['Add urgent', 'Give backup priority 1'],
+      ['Give backup priority 1', 'Challenge'],
+    ],
+  ],
+] as const) {
+  test(`${path} leads to its fix before it sets a challenge`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const figure = await openFigure(page, id, path);
+    for (const [name, next] of steps) {
+      await figure.getByRole('button', { name, exact: true }).or(figure.getByRole('switch', { name })).first().click();
+      await expect(figure.locator('.card-prompt:visible')).toContainText(next);
+    }
+  });
+}
+
+test('keeps the challenge up when the reader brings the fault back for it', async ({ page }) => {
+  const figure = await openFigure(page, 'claim-race', '/r4-01/zrangebyscore-promotion/?claim-race=1.rule-obey.finish');
+  await expect(figure.locator('[data-goal="lucky"]')).toBeVisible();
+  await figure.getByRole('switch', { name: 'Check reply' }).click();
+  await expect(figure.locator('.card-status')).toContainText('runs twice');
+  await expect(figure.locator('[data-goal="lucky"]')).toBeVisible();
+});
+
 test('shows one prompt at a time and remembers completed challenges', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   const figure = await openFigure(page, 'clock', '/r4/');
   const prompt = figure.locator('.card-prompt:visible');
   const now = figure.getByRole('slider', { name: 'now', exact: true });
   await expect(prompt).toContainText(/drag/i);
-  await now.press('ArrowRight');
-  await expect(prompt).toHaveText(/Make exactly four jobs due\.\s+0 of 3/, { useInnerText: true });
+  await press('Play')(figure);
+  await expect(prompt).toHaveText(/exactly four jobs are due\.\s+0 of 3/, { useInnerText: true });
   await now.fill('1706648640');
-  await expect(figure.locator('[aria-live="polite"]')).toContainText('Challenge complete: Make exactly four');
+  await expect(figure.locator('[aria-live="polite"]')).toContainText('Challenge complete: Drag the clock until');
   await expect(figure.locator('[data-reached]')).toBeVisible();
+  await press('Next challenge')(figure);
+  await expect(prompt).toHaveText(/due in 90 s\.\s+1 of 3/, { useInnerText: true });
+  await expect(figure.locator('[data-main]')).toBeFocused();
   await page.reload();
   await wake(figure);
   await expect(figure.locator('[data-reached]')).toHaveAttribute('data-goal', 'four-due');
@@ -94,7 +142,7 @@ test('dragging past a challenge’s answer does not complete it', async ({ page 
   const now = figure.getByRole('slider', { name: 'now', exact: true });
   await dragBy(now, 600, 60);
   await expect(figure.locator('[data-due]')).toHaveCount(6);
-  await expect(figure.locator('[data-goal="four-due"]')).toBeVisible();
+  await expect(figure.locator('.card-prompt:visible')).toContainText('Press Play');
   await expect(figure.locator('[data-reached]')).toHaveCount(0);
 });
 
@@ -102,7 +150,7 @@ test('a challenge that needs a fresh start has a button that resets the figure',
   const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/?zpopmin=1.pop.pop.pop.pop.pop');
   await press('Try it')(figure);
   await expect(figure).toHaveAttribute('data-step', '0');
-  await expect(figure.locator('.card-prompt:visible')).toContainText('pop six while digest waits');
+  await expect(figure.locator('.card-prompt:visible')).toContainText('make a new job run before receipt');
   await expect(figure.locator('[data-main]')).toBeFocused();
 });
 
@@ -145,7 +193,7 @@ test('a popped job travels from the head to the worker, and back if interrupted'
   const top = async () => Math.round((await body.boundingBox()).y);
   const start = await top();
   const beforeFirstFrame = await figure.evaluate(async (element) => {
-    [...element.querySelectorAll('button')].find(({ textContent }) => textContent === 'ZPOPMIN').click();
+    [...element.querySelectorAll('button')].find(({ textContent }) => textContent === 'Pop one job').click();
     await Promise.resolve();
     const { member } = element.querySelector('[data-claimed]').dataset;
     return element.querySelector(`[data-job="${member}"] svg`).getBoundingClientRect().y;

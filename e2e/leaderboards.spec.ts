@@ -8,7 +8,7 @@ test.describe('with a fake clock', () => {
 
   for (const [id, button, result] of [
     ['board', 'Give eve 10 points', 'no write'],
-    ['tied-ranks', 'Move dan up', 'tied on 95'],
+    ['tied-ranks', 'Move dan up', 'dan is 2nd'],
     ['around-me', 'View ann', 'Empty'],
     ['score-update', 'Write next result', '90 erased'],
   ] as const) {

@@ -56,7 +56,7 @@ test('a figure prints in its initial state and is restored afterwards', async ({
       ),
   );
   const initial = await members.evaluate((read) => read());
-  await figure.getByRole('button', { name: 'ZPOPMIN', exact: true }).click();
+  await figure.getByRole('button', { name: 'Pop one job', exact: true }).click();
   await expect(figure).toHaveAttribute('data-step', '1');
 
   const printed = await members.evaluateHandle((read) => {

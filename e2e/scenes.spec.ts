@@ -104,7 +104,7 @@ test.describe('with a fake clock', () => {
     const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');
     await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
     const worker = figure.locator('.cast-worker svg');
-    await press('ZPOPMIN')(figure);
+    await press('Pop one job')(figure);
     for (const [ms, mood, reset, alert] of [
       [300, 'awake', 'ready', 'waiting'],
       [500, 'busy', 'ready', 'ready'],
@@ -120,7 +120,11 @@ test.describe('with a fake clock', () => {
 });
 
 for (const [id, path, buttons] of [
-  ['zpopmin', '/r4-03/zpopmin/', ['ZPOPMIN', 'Back', 'Add urgent', 'Add urgent', 'ZPOPMIN', 'ZPOPMIN', 'Back']],
+  [
+    'zpopmin',
+    '/r4-03/zpopmin/',
+    ['Pop one job', 'Back', 'Add urgent', 'Add urgent', 'Pop one job', 'Pop one job', 'Back'],
+  ],
   ['zpopmin-head', '/r4-03/zpopmin/', ['Take next', 'Add to wait', 'Back', 'Take next', 'Add to wait']],
   ['promote-one', '/r4-01/promote-one-by-name/', ['Promote alert', 'Back', 'Promote all', 'Back', 'Promote alert']],
   ['two-readings', '/r4/', ['Use priority', 'Take next', 'Use time', 'Take next', 'Back', 'Back']],

@@ -14,30 +14,45 @@ if (!/^course-.+-demo$/.test(name)) {
 // #region recipe
 /** Only reads. Each attempt counts as a job. Waits are in seconds. */
 async function measureQueue(redis, key, maxMinutes) {
-  const events = await redis.xrevrange(key, '+', '-', 'COUNT', 10_000);
-  if (events.length === 0) throw new Error(`No events in ${key}`);
-  const now = Number((await redis.time())[0]) + 1; // In seconds.
-  const oldest = parseInt(events.at(-1)[0]) / 1000;
-  const minutes = Math.min((now - oldest) / 60, maxMinutes);
-  const [latest, waits, runs] = [new Map(), [], []];
+  const entries = await redis.xrevrange(key, '+', '-', 'COUNT', 10_000);
+  if (entries.length === 0) throw new Error(`No events in ${key}`);
+  const [serverSeconds] = await redis.time();
+  const now = Number(serverSeconds) + 1;
+
+  // An entry's id starts with its time in ms. Its fields are a flat list.
+  const events = entries.toReversed().map(([id, list]) => {
+    const fields = { time: parseInt(id) / 1000 };
+    for (let i = 0; i < list.length; i += 2) fields[list[i]] = list[i + 1];
+    return fields;
+  });
+  const minutes = Math.min((now - events[0].time) / 60, maxMinutes);
+
+  const isStateChange = /^(waiting|active|delayed|completed|failed)/;
+  const states = new Map(); // Each job's state, and when it began.
+  const waits = [];
+  const durations = [];
   let arrivals = 0;
-  for (const [id, [, event, , job, , detail]] of events.toReversed()) {
-    if (!/^(waiting|active|delayed|completed|failed)/.test(event)) continue;
-    const [time, last] = [parseInt(id) / 1000, latest.get(job)];
-    // A delayed job waits from its due time, even if promoted late.
-    let since = event === 'delayed' ? detail / 1000 : time;
-    if (detail === 'delayed') since = Math.min(last?.since, time);
-    latest.set(job, { event, since });
+  for (const { time, event, jobId, prev, delay } of events) {
+    if (!isStateChange.test(event)) continue;
+    const before = states.get(jobId);
+    // A delayed job waits from its due time, even if it is promoted late.
+    let since = time;
+    if (event === 'delayed') since = delay / 1000;
+    else if (prev === 'delayed') since = Math.min(before?.since, time);
+    states.set(jobId, { state: event, since });
+
     if (time < now - maxMinutes * 60) continue;
     if (event === 'waiting') arrivals++;
-    if (event === 'active') waits.push(time - last?.since);
-    if (last?.event === 'active') runs.push(time - last.since);
+    if (event === 'active') waits.push(time - before?.since);
+    if (before?.state === 'active') durations.push(time - before.since);
   }
+
+  // A wait is NaN if it began before the oldest event.
   const known = waits.filter(Number.isFinite).toSorted((a, b) => a - b);
   return {
     minutes,
     jobsPerMinute: arrivals / minutes,
-    averageSeconds: runs.reduce((a, b) => a + b, 0) / runs.length,
+    averageSeconds: durations.reduce((a, b) => a + b, 0) / durations.length,
     waitAt95: known[Math.ceil(known.length * 0.95) - 1],
     unknownWaits: waits.length - known.length,
   };

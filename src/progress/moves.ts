@@ -9,7 +9,11 @@ export type Move =
       /** The progress version from which another lesson has this path. Only older progress follows the move. */
       readonly reusedSince?: number;
     }
-  | { readonly kind: 'heading' | 'figure'; readonly from: string; readonly to: string }
+  | {
+      readonly kind: 'heading' | 'figure';
+      readonly from: string;
+      readonly to: string;
+    }
   | {
       readonly kind: 'question' | 'challenge';
       /** `#name` alone matches on every page. A challenge's name is `SCENARIO/GOAL`. */
@@ -106,10 +110,23 @@ function movesOfNote({ id, heading, challenge, earlierPage }: ReleasedNote): Mov
     from: `/field-notes/#${name}`,
     to: `${page}#_top`,
   }));
-  if (earlierPage) moves.push({ kind: 'heading', from: `${earlierPage}#${heading}`, to: `${page}#_top` });
+  if (earlierPage)
+    moves.push({
+      kind: 'heading',
+      from: `${earlierPage}#${heading}`,
+      to: `${page}#_top`,
+    });
   if (challenge) {
-    moves.push({ kind: 'figure', from: `/field-notes/#replay-${id}`, to: `${page}#replay-${id}` });
-    moves.push({ kind: 'challenge', from: `/field-notes/#script/${challenge}`, to: `${page}#script/${challenge}` });
+    moves.push({
+      kind: 'figure',
+      from: `/field-notes/#replay-${id}`,
+      to: `${page}#replay-${id}`,
+    });
+    moves.push({
+      kind: 'challenge',
+      from: `/field-notes/#script/${challenge}`,
+      to: `${page}#script/${challenge}`,
+    });
   }
   return moves;
 }
@@ -406,6 +423,11 @@ export const MOVES: readonly Move[] = [
   { kind: 'heading', from: '/r4-03/#which-queries-each-layout-can-answer', to: '/r4-03/packing-two-keys/#which-queries-each-layout-can-answer' },
   { kind: 'heading', from: '/r4-03/#autocomplete-and-other-prefix-queries', to: '/r4-03/packing-two-keys/#autocomplete-and-other-prefix-queries' },
   { kind: 'figure', from: '/r4-03/#score-or-member', to: '/r4-03/packing-two-keys/#score-or-member' },
+  { kind: 'challenge', from: '#claim-race/twice', to: null },
+  { kind: 'challenge', from: '#sweep-routes/one-each', to: null },
+  { kind: 'challenge', from: '#ladder/behind-equals', to: null },
+  { kind: 'challenge', from: '#zpopmin/starve', to: null },
+  { kind: 'figure', from: '/production/testing/#stalled-job', to: '/production/stalled-jobs/#stalled-job' },
 
   ...RELEASED_NOTES.flatMap(movesOfNote),
   { kind: 'figure', from: '/field-notes/#key-order', to: '/field-notes/keys-in-another-order/#key-order' },

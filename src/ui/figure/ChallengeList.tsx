@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { useState, type MouseEvent, type ReactNode } from 'react';
 import { Icon } from '../controls/Icon.tsx';
 import { Button } from '../controls/index.ts';
 import { Prose } from '../Prose.tsx';
@@ -27,9 +27,15 @@ function ChallengeText({ text }: { readonly text: string }): ReactNode {
 
 /** Shows one challenge: the one that the reader has just completed, or else the next. */
 export function ChallengeList({ challenges, isHidden, onRestart }: ChallengeListProps): ReactNode {
-  const { all, current, justCompleted, isLanding, needsReset } = challenges;
+  const { all, current, justCompleted, completions, isLanding, needsReset } = challenges;
+  const [dismissed, setDismissed] = useState(0);
   if (all.length === 0) return null;
-  const shown = justCompleted ?? current;
+  const shown = dismissed === completions ? current : (justCompleted ?? current);
+  function showNext({ currentTarget }: MouseEvent): void {
+    // This button is about to be hidden.
+    currentTarget.closest('figure')?.querySelector<HTMLElement>('[data-main]')?.focus({ preventScroll: true });
+    setDismissed(completions);
+  }
   const done = all.filter(({ isReached }) => isReached).length;
   return (
     <div className="card-challenges card-prompt" data-landing={isLanding || undefined} hidden={isHidden}>
@@ -41,6 +47,11 @@ export function ChallengeList({ challenges, isHidden, onRestart }: ChallengeList
             <Button data-inline hidden={!needsReset || isReached} onClick={onRestart}>
               Try it
             </Button>
+            {isReached && name === shown && current !== undefined && (
+              <Button data-inline aria-label="Next challenge" onClick={showNext}>
+                Next
+              </Button>
+            )}
           </li>
         ))}
       </ol>

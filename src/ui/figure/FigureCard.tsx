@@ -17,6 +17,7 @@ import { StatusLine } from './StatusLine.tsx';
 import type { CardProps } from './types.ts';
 import { useChallenges } from './use-challenges.ts';
 import { useFigure } from './use-figure.ts';
+import { useFollowUp } from './use-follow-up.ts';
 import { useGuess } from './use-guess.ts';
 import { useHeldSlider } from './use-held-slider.ts';
 import { useKeptFocus } from './use-kept-focus.ts';
@@ -46,6 +47,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
   if (isChallenged && !isAtStart) setChallenged(false);
   const isOpening = isAtStart && !isChallenged;
   const guess = useGuess(scenario.guess, replay, view.frame, isOpening);
+  const followUp = useFollowUp(definition.followUp, frame, isSettled && !isAtStart);
   function restartForChallenge(): void {
     replay.reset();
     setChallenged(true);
@@ -91,7 +93,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
             view={view}
             sentence={frame.sentence}
             busyText={scenario.finish ? 'Running BullMQ…' : undefined}
-            prompt={isOpening || definition.isIntroducing?.(frame) ? prompt : undefined}
+            prompt={isOpening ? prompt : followUp}
             guess={guess}
             challenges={Tasks ? undefined : challenges}
             onRestart={restartForChallenge}
@@ -112,6 +114,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
                 guess.verdict?.text,
                 view.announcement.text || (playback.seeks > 0 ? frame.sentence : ''),
                 challenges.announcement,
+                isAtStart ? undefined : followUp,
               ]
         }
       />

@@ -45,8 +45,11 @@ export type FigureDefinition<State, Actions extends ActionArgs<Actions>> = {
   readonly description: string;
   /** The opening instruction, shown unless the scenario has a guess. */
   readonly prompt?: string;
-  /** Keeps the instruction up, and the challenges back, while this holds. */
-  readonly isIntroducing?: (frame: Frame<State>) => boolean;
+  /**
+   * The instruction that leads from a frame towards the lesson's fix, or false if the frame shows the fix. The challenges
+   * wait until it has been false once.
+   */
+  readonly followUp?: (frame: Frame<State>) => string | false;
   /** The commands that matter, most important first. Up to two are shown, if they fit. Defaults to the last command sent. */
   readonly keyCommands?: readonly string[];
   /** Shows the playback controls. Set it if any action records moments. */
@@ -68,7 +71,10 @@ export type FigureDefinition<State, Actions extends ActionArgs<Actions>> = {
   /** The result of `defineSimpleForms`. Other figures then need not download that card. */
   readonly SimpleCard?: Part<CardProps<State, Actions>>;
 } & (
-  | { readonly height: StageHeight; readonly Drawing: Part<DrawingProps<State, Actions>> }
+  | {
+      readonly height: StageHeight;
+      readonly Drawing: Part<DrawingProps<State, Actions>>;
+    }
   /** A `Panel` is laid out with CSS instead of on a stage, and must keep its own height constant. */
   | { readonly Panel: Part<PartProps<State, Actions>> }
 );

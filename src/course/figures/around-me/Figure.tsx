@@ -42,6 +42,9 @@ export default defineFigure(aroundMe, {
   title: 'The players around me',
   description:
     'A window on the leaderboard fills a player’s page. Near the top, its start index is negative and wraps to the end of the board.',
+  followUp: ({ state }) =>
+    state.way === 'plain' &&
+    (state.first < 0 ? 'Turn on “Clamp” to fix this page.' : 'View `ann`, who is at the top of the board.'),
   keyCommands: ['ZREVRANK', 'ZRANGE'],
   scenery: 'line',
   height: HEIGHT,

@@ -30,7 +30,15 @@ export type AroundActions = {
   scores: readonly ['yes' | 'no'];
 };
 
-const PLAYERS = { ann: 97, bob: 91, cat: 84, dan: 76, eve: 65, fay: 52, gus: 40 };
+const PLAYERS = {
+  ann: 97,
+  bob: 91,
+  cat: 84,
+  dan: 76,
+  eve: 65,
+  fay: 52,
+  gus: 40,
+};
 /** In rank order, before anyone scores. */
 export const NAMES = Object.keys(PLAYERS);
 /** Enough points to take the lead from any rank. */
@@ -117,7 +125,10 @@ export const aroundMe: Scenario<AroundState, AroundActions> = {
       params: [oneOf({ plain: 'Naive', clamped: 'Clamped', script: 'Lua script' })],
       run: (context, way) => open(context, { ...context.state, way }),
     },
-    side: { params: [whole(1, 6)], run: (context, side) => open(context, { ...context.state, side }) },
+    side: {
+      params: [whole(1, 6)],
+      run: (context, side) => open(context, { ...context.state, side }),
+    },
     scores: {
       params: [oneOf(['yes', 'no'])],
       run: (context, scores) => open(context, { ...context.state, scores: scores === 'yes' }),
@@ -132,17 +143,17 @@ export const aroundMe: Scenario<AroundState, AroundActions> = {
   goals: [
     {
       name: 'missing',
-      text: 'Find another broken page.',
+      text: 'Turn “Clamp” off, and find another player’s broken page.',
       isReached: ({ state }) => state.player !== 'ann' && isMissing(state),
     },
     {
       name: 'in-between',
-      text: 'Use Options to make `dan`’s rank go stale.',
+      text: 'View `dan`, and use Options to change his score between reads.',
       isReached: ({ state }) => state.player === 'dan' && state.first >= 0 && isMissing(state),
     },
     {
       name: 'together',
-      text: 'Keep `dan` on his own page when his score changes.',
+      text: 'Find the query in Options that keeps `dan` on his page.',
       isReached: ({ state }) => state.player === 'dan' && state.scores && !isMissing(state),
     },
   ],

@@ -45,6 +45,7 @@ export function Drawing({
   const isLost = hasLanded && !isPaid && next === last;
   const landed: JobState = isPaid ? 'finished' : isLost ? 'lost' : 'late';
   const lateness = next.at - outage;
+  const tone = !isLost && (isCapped || lateness === 0) ? 'success' : 'lost';
   const verdict = isLost
     ? 'Out of attempts'
     : lateness > 0
@@ -119,11 +120,16 @@ export function Drawing({
       })}
       {now >= outage && lateness > 0 && (
         <>
-          <Path d={`M${x(outage)},${floor}v${ROWS.waits}m0,22V${floor + ROWS.verdict}`} tone="lost" instant />
+          <Path d={`M${x(outage)},${floor}v${ROWS.waits}m0,22V${floor + ROWS.verdict}`} tone={tone} instant />
           <Timed
             className="solid"
-            tone="lost"
-            at={(time) => ({ x: x(outage), y: floor + ROWS.lateness, width: x(time) - x(outage), height: 5 })}
+            tone={tone}
+            at={(time) => ({
+              x: x(outage),
+              y: floor + ROWS.lateness,
+              width: x(time) - x(outage),
+              height: 5,
+            })}
           />
         </>
       )}
@@ -133,19 +139,19 @@ export function Drawing({
           y={floor + ROWS.verdict}
           anchor={isOnLeft ? 'start' : 'end'}
           text={verdict}
-          tone={lateness === 0 ? 'success' : 'lost'}
+          tone={tone}
         />
       )}
       {[{ at: 0, delay: frame.state.delay }, ...retries].map(({ at, delay }, index) => {
         const radius = Math.min(Math.max((x(delay) - x(0)) / 2, 3), 11);
-        const [tone, mark] =
+        const [colour, mark] =
           at > now
             ? (['muted', index + 1] as const)
             : at < outage
               ? (['lost', '×'] as const)
               : (['success', '✓'] as const);
         return (
-          <Dot key={at} x={x(at)} y={floor + radius} radius={radius} tone={tone} hollow={at > now} instant>
+          <Dot key={at} x={x(at)} y={floor + radius} radius={radius} tone={colour} hollow={at > now} instant>
             {radius >= 8 && mark}
           </Dot>
         );

@@ -1,7 +1,7 @@
 import { Button, NumberField, Switch } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { backoff, OPENING } from './scenario.ts';
+import { backoff } from './scenario.ts';
 
 const [DELAY] = backoff.actions.delay.params;
 const [ATTEMPTS] = backoff.actions.attempts.params;
@@ -10,9 +10,8 @@ export default defineFigure(backoff, {
   title: 'The delay doubles unless you cap it',
   description:
     'A job hops along a time axis from one attempt to the next, and each hop is twice as long as the last, so it can land long after the outage has ended. With a cap, the hops stop growing and the job lands soon after the recovery.',
-  prompt: 'Run the attempts, then cap the delay.',
-  isIntroducing: ({ state }) =>
-    (['delay', 'attempts', 'outage', 'isCapped'] as const).every((setting) => state[setting] === OPENING[setting]),
+  prompt: 'Run the attempts, and see how late the job is.',
+  followUp: ({ state }) => !state.isCapped && 'Cap the delay, so that the job notices the recovery sooner.',
   hasPlayer: true,
   scenery: 'timeline',
   height: HEIGHT,

@@ -46,10 +46,19 @@ export type BackoffActions = {
 
 type Policy = Pick<BackoffState, 'delay' | 'attempts' | 'isCapped'>;
 
-export const OPENING: BackoffState = { delay: 1000, attempts: 6, isCapped: false, current: 1, outage: 18_000, now: 0 };
+const OPENING: BackoffState = {
+  delay: 1000,
+  attempts: 6,
+  isCapped: false,
+  current: 1,
+  outage: 18_000,
+  now: 0,
+};
 
 const delayAfter = (attempt: number, base: number): number =>
-  backoffDelay({ type: 'exponential', delay: base }, attempt, { random: () => 0 });
+  backoffDelay({ type: 'exponential', delay: base }, attempt, {
+    random: () => 0,
+  });
 
 /** The cap, in ms. It is a quarter of the longest uncapped delay, so that it is visible at any scale. */
 export const capOf = ({ delay, attempts }: Policy): number => delayAfter(Math.max(attempts - 3, 1), delay);
@@ -146,8 +155,15 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
   start: (context) => delayJob(context, OPENING),
   actions: {
     run: { params: [], run: (context) => runRetries(context, {}) },
-    outage: { params: [whole(1, 1e12)], continuous: true, run: (context, outage) => runRetries(context, { outage }) },
-    cap: { params: [oneOf(['on', 'off'])], run: (context, cap) => runRetries(context, { isCapped: cap === 'on' }) },
+    outage: {
+      params: [whole(1, 1e12)],
+      continuous: true,
+      run: (context, outage) => runRetries(context, { outage }),
+    },
+    cap: {
+      params: [oneOf(['on', 'off'])],
+      run: (context, cap) => runRetries(context, { isCapped: cap === 'on' }),
+    },
     fail: {
       params: [],
       run(context) {
@@ -168,19 +184,22 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
       continuous: true,
       run(context, attempts) {
         const state = { ...context.state, attempts };
-        return delayJob(context, { ...state, current: Math.min(state.current, attemptsOf(state) - 1) });
+        return delayJob(context, {
+          ...state,
+          current: Math.min(state.current, attemptsOf(state) - 1),
+        });
       },
     },
   },
   goals: [
     {
       name: 'minute-late',
-      text: 'Use Options to make `invoice` over a minute late.',
+      text: 'Raise the base delay in Options until it’s a minute late.',
       isReached: ({ state }) => retriesOf(state)[state.current - 1]!.at - state.outage > 60_000,
     },
     {
       name: 'hours',
-      text: 'Use Options to schedule attempt 5 between 1 h and 2 h.',
+      text: 'Find a base delay that puts attempt 5 between 1 h and 2 h.',
       isReached({ state }) {
         const { at = 0 } = retriesOf(state)[3] ?? {};
         return at >= 3_600_000 && at <= 7_200_000;
@@ -188,7 +207,7 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
     },
     {
       name: 'days',
-      text: 'Make the job wait six days with a 1 s base delay.',
+      text: 'With a 1 s base delay, add attempts until one waits six days.',
       isReached: ({ state }) => state.delay === 1000 && retriesOf(state).at(-1)!.delay >= 6 * 86_400_000,
     },
   ],

@@ -7,7 +7,20 @@ import { useMemo, type ReactNode } from 'react';
 import './busy-workers.css';
 import { layOut } from './layout.ts';
 import { Queue } from './Queue.tsx';
-import { DURATION, formatWait, isUrgent, JOBS, lineAt, meanWait, runningAt, SPAN, waitOf, type Run } from './run.ts';
+import {
+  DURATION,
+  formatWait,
+  isInList,
+  isUrgent,
+  JOBS,
+  lineAt,
+  meanWait,
+  runningAt,
+  SPAN,
+  waitOf,
+  type Run,
+  type RunJob,
+} from './run.ts';
 import type { BusyWorkersActions, BusyWorkersState } from './scenario.ts';
 import { WaitChart } from './WaitChart.tsx';
 
@@ -22,7 +35,11 @@ function judge({ jobs, hasPriorities }: Run): Outcome {
     const [urgent, others] = [jobs.filter(isUrgent), jobs.filter((job) => !isUrgent(job))]
       .map(meanWait)
       .map(formatWait);
-    return { text: `Urgent: ${urgent}`, caption: `others: ${others}`, tone: 'priority' };
+    return {
+      text: `Urgent: ${urgent}`,
+      caption: `others: ${others}`,
+      tone: 'priority',
+    };
   }
   return {
     text: `${formatWait(average)} wait`,
@@ -46,10 +63,14 @@ export function Drawing({
   const layout = useMemo(() => layOut({ width, height, isNarrow }), [width, height, isNarrow]);
   const { margin } = layout;
   const capacity = (run.workers * 60) / DURATION;
+  const line = lineAt(run, peak ?? time);
+  // Redis lists a list's newest job first.
+  const members: readonly (string | RunJob)[] = isInList(run) ? line.map(({ member }) => member).toReversed() : line;
   return (
     <>
       <Label x={margin} y={isNarrow ? 6 : 10} tone="ink">
-        <b>{ARRIVALS_PER_MINUTE} jobs</b> arrive each minute{run.isRandom && ', on average'}.<br />
+        <b>{ARRIVALS_PER_MINUTE} jobs</b> arrive each minute
+        {run.isRandom && ', on average'}.<br />
         {run.workers} workers can finish <b>{capacity}</b>: they’re {Math.round((100 * ARRIVALS_PER_MINUTE) / capacity)}
         % busy.
         <span className="capacity-meter">
@@ -66,11 +87,13 @@ export function Drawing({
       )}
       {/* A pause can fall between two moments, so these come from the run rather than the frame's keys. */}
       <KeyList
-        name={MAIL.prioritized}
+        name={isInList(run) ? MAIL.wait : MAIL.prioritized}
         label={peak === undefined ? 'Waiting jobs' : 'The longest line'}
-        members={lineAt(run, peak ?? time)}
-        marks={(_, rank) => ({ head: rank === 0 })}
-        describe={(job) => (isUrgent(job) ? 'urgent' : undefined)}
+        members={members}
+        marks={(_, index) => ({
+          head: index === (isInList(run) ? line.length - 1 : 0),
+        })}
+        describe={(_, index) => (isUrgent(line[index]!) ? 'urgent' : undefined)}
       />
       <KeyList
         name="claimed"

@@ -11,6 +11,9 @@ const SimpleCard = defineSimpleForms<BusyWorkersState, BusyWorkersActions>({
     title: 'Every worker is busy',
     prompt: ({ state }) => (state.run.workers > 2 ? 'Its spare time clears each burst.' : 'Add a third worker.'),
     commands: {
+      LLEN: 'Count the jobs in the longest line:',
+      RPOP: 'A free worker takes the next job:',
+      LPUSH: 'Add a job to the line:',
       ZCARD: 'Count the jobs in the longest line:',
       ZPOPMIN: 'A free worker takes the next job:',
       ZADD: 'Add a job to the line:',
@@ -24,7 +27,7 @@ export default defineFigure(busyWorkers, {
   description:
     'Eleven jobs arrive each minute on average, and queue for workers that each run one 10-second job at a time. A chart shows how long each job waited, and when a worker was free. After a run, the picture shows the line at its longest.',
   prompt: 'Turn the switch on, and watch the line.',
-  keyCommands: ['ZCARD', 'ZPOPMIN', 'ZADD'],
+  keyCommands: ['LLEN', 'ZCARD', 'RPOP', 'ZPOPMIN', 'LPUSH', 'ZADD'],
   hasPlayer: true,
   scenery: 'line',
   height: HEIGHT,
@@ -33,7 +36,6 @@ export default defineFigure(busyWorkers, {
   Actions: (props) => (
     <>
       <Setting {...props} />
-      <Button onClick={() => props.act('play')}>Play</Button>
       <Button onClick={() => props.act('shuffle')}>Shuffle</Button>
     </>
   ),

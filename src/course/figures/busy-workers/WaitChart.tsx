@@ -25,7 +25,8 @@ export const WaitChart = memo(function WaitChart({
   const { x, y, bar, floor, band, margin } = layout;
   const spare = useMemo(() => listSpareTime(run), [run]);
   const [top, axis] = [y(TALLEST), y(0)];
-  const grey = previous?.isRandom ? previous : undefined;
+  // Bars in two colours would be muddy in front of a third.
+  const grey = previous?.isRandom && !run.hasPriorities ? previous : undefined;
 
   const bars = (jobs: readonly RunJob[], time = Infinity): string =>
     jobs
@@ -81,9 +82,7 @@ export const WaitChart = memo(function WaitChart({
           <Path d={bars(grey.jobs)} weight={bar + 2} instant />
         </div>
       )}
-      <div className={run.hasPriorities ? 'wait-chart-others' : undefined}>
-        <TimedPath d={(time) => bars(others, time)} tone="lost" weight={bar} />
-      </div>
+      <TimedPath d={(time) => bars(others, time)} tone="lost" weight={bar} />
       <TimedPath d={(time) => bars(urgent, time)} tone="priority" weight={bar + 1} />
       <Path d={dots((job) => !isUrgent(job))} tone="ink" weight={bar + 1} instant />
       <Path d={dots(isUrgent)} tone="priority" weight={bar + 1} instant />

@@ -1,14 +1,9 @@
 import { flip, press, type Gesture } from '../testing/contract.ts';
 
-export const gestures: readonly Gesture[] = [
-  flip('Random arrivals'),
-  press('Shuffle'),
-  press('Play'),
-  flip('Random arrivals'),
-];
+export const gestures: readonly Gesture[] = [flip('Random arrivals'), press('Shuffle'), flip('Random arrivals')];
 
 export const crowded = [
-  '.topic-workers.workers-3',
-  '.topic-priorities.priorities-on',
-  `.topic-priorities.priorities-on${'.shuffle'.repeat(6)}`,
+  '.open-workers.workers-3',
+  '.open-priorities.priorities-on',
+  `.open-priorities.priorities-on${'.shuffle'.repeat(6)}`,
 ];

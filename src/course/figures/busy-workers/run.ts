@@ -13,6 +13,8 @@ export interface Settings {
   readonly workers: number;
   readonly hasPriorities: boolean;
   readonly seed: number;
+  /** Whether jobs go to the wait list while priorities are off, as in BullMQ. Released links keep them in the set. */
+  readonly usesWaitList?: boolean | undefined;
 }
 
 export interface Arrival {
@@ -22,6 +24,7 @@ export interface Arrival {
 }
 
 export interface RunJob extends Arrival {
+  /** Its score in the set, or its turn in the list. */
   readonly score: number;
   readonly started: number;
   /** The index of the worker that ran it. */
@@ -52,7 +55,9 @@ export function listArrivals({ isRandom, hasPriorities, seed }: Settings): Arriv
   }));
 }
 
-export const clearQueue = (send: Send): unknown => send('DEL', MAIL.prioritized, MAIL.pc);
+export const isInList = ({ usesWaitList, hasPriorities }: Settings): boolean => Boolean(usesWaitList) && !hasPriorities;
+
+export const clearQueue = (send: Send): unknown => send('DEL', MAIL.wait, MAIL.prioritized, MAIL.pc);
 
 /**
  * Runs the queue on Redis, which must be empty. Each job is added as it arrives, and a free worker pops the head.
@@ -67,13 +72,21 @@ export function runQueue(send: Send, settings: Settings, beforeCommand?: (time: 
     const popAt = added > jobs.length ? Math.max(Math.min(...freeAt), arrivals[added - 1]!.added) : Infinity;
     beforeCommand?.(Math.min(popAt, next?.added ?? Infinity));
     if (next && next.added <= popAt) {
-      addPrioritized(send, MAIL, { id: next.member, tier: next.priority });
+      if (isInList(settings)) send('LPUSH', MAIL.wait, next.member);
+      else addPrioritized(send, MAIL, { id: next.member, tier: next.priority });
       added += 1;
     } else {
-      const { member, score } = scoredMembers(send('ZPOPMIN', MAIL.prioritized))[0]!;
+      const { member, score } = isInList(settings)
+        ? { member: String(send('RPOP', MAIL.wait)), score: jobs.length }
+        : scoredMembers(send('ZPOPMIN', MAIL.prioritized))[0]!;
       const worker = freeAt.findIndex((time) => time <= popAt);
       freeAt[worker] = popAt + DURATION;
-      jobs.push({ ...arrivals.find((arrival) => arrival.member === member)!, score, started: popAt, worker });
+      jobs.push({
+        ...arrivals.find((arrival) => arrival.member === member)!,
+        score,
+        started: popAt,
+        worker,
+      });
     }
   }
   return { ...settings, jobs };
@@ -83,7 +96,7 @@ export const waitOf = ({ added, started }: RunJob): number => started - added;
 export const meanWait = (jobs: readonly RunJob[]): number => mean(jobs, waitOf) ?? 0;
 export const isUrgent = ({ priority }: RunJob): boolean => priority === 1;
 
-/** The jobs that are waiting at a time, in the set's order. */
+/** The jobs that are waiting at a time, in the order in which they will run. */
 export const lineAt = ({ jobs }: Run, time: number): RunJob[] =>
   sort(
     jobs.filter(({ added, started }) => added <= time && time < started),

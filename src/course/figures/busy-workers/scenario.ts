@@ -6,6 +6,7 @@ import {
   DURATION,
   findPeak,
   formatWait,
+  isInList,
   isUrgent,
   lineAt,
   meanWait,
@@ -28,6 +29,7 @@ export interface BusyWorkersState {
 }
 
 export type BusyWorkersActions = {
+  open: readonly [Topic];
   topic: readonly [Topic];
   arrivals: readonly ['even' | 'random'];
   workers: readonly [count: number];
@@ -71,8 +73,17 @@ function describe({ run, previous }: BusyWorkersState, longest: number): string 
 function showPeak({ send, prepare }: Context, state: BusyWorkersState, time: number): Result<BusyWorkersState> {
   const peak = findPeak(state.run);
   clearQueue(prepare);
-  for (const { score, member } of lineAt(state.run, peak)) prepare('ZADD', MAIL.prioritized, score, member);
-  return { state: { ...state, peak }, sentence: describe(state, Number(send('ZCARD', MAIL.prioritized))), time };
+  const isList = isInList(state.run);
+  for (const { score, member } of lineAt(state.run, peak)) {
+    if (isList) prepare('LPUSH', MAIL.wait, member);
+    else prepare('ZADD', MAIL.prioritized, score, member);
+  }
+  const longest = Number(isList ? send('LLEN', MAIL.wait) : send('ZCARD', MAIL.prioritized));
+  return {
+    state: { ...state, peak },
+    sentence: describe(state, longest),
+    time,
+  };
 }
 
 const endOf = ({ jobs }: Run): number => Math.max(jobs.at(-1)!.started + DURATION, SPAN);
@@ -89,11 +100,13 @@ function play(
   let time = 0;
   function playUntil(end: number): void {
     for (; time < end; time += STEP) {
-      const sentence =
-        time < SLOW_UNTIL
-          ? 'A job starts as soon as a worker is free. Otherwise, it joins the line.'
-          : 'The rest of the five minutes plays faster.';
-      context.moment({ state, sentence, time, ms: (STEP * 1000) / speedAt(time) });
+      const sentence = 'A job starts as soon as a worker is free. Otherwise, it joins the line.';
+      context.moment({
+        state,
+        sentence,
+        time,
+        ms: (STEP * 1000) / speedAt(time),
+      });
     }
   }
   clearQueue(context.prepare);
@@ -109,33 +122,47 @@ function change(context: ActionContext<BusyWorkersState>, changes: Partial<Setti
 }
 
 /** Shows a finished run. The first card starts from evenly spaced jobs, and the others from the line that it ends with. */
-function open(context: Context, topic: Topic): Result<BusyWorkersState> {
+function open(context: Context, topic: Topic, usesWaitList?: true): Result<BusyWorkersState> {
   const run = simulate(context, {
     isRandom: topic !== 'arrivals',
     workers: 2,
     hasPriorities: false,
     seed: TYPICAL_SEED,
+    usesWaitList,
   });
   return showPeak(context, { topic, run, previous: undefined }, endOf(run));
 }
 
+const TOPIC = oneOf<Topic>(['arrivals', 'workers', 'priorities']);
+
 /** Workers that have just enough capacity for the jobs that arrive. */
 export const busyWorkers: Scenario<BusyWorkersState, BusyWorkersActions> = {
   id: 'busy-workers',
-  watch: () => [MAIL.prioritized],
+  watch: () => [MAIL.wait, MAIL.prioritized],
   start: (context) => open(context, 'arrivals'),
   actions: {
-    topic: { params: [oneOf(['arrivals', 'workers', 'priorities'])], run: open },
+    open: {
+      params: [TOPIC],
+      run: (context, topic) => open(context, topic, true),
+    },
     arrivals: {
       params: [oneOf(['even', 'random'])],
       run: (context, kind) => change(context, { isRandom: kind === 'random' }),
     },
-    workers: { params: [whole(2, 3)], run: (context, workers) => change(context, { workers }) },
+    workers: {
+      params: [whole(2, 3)],
+      run: (context, workers) => change(context, { workers }),
+    },
     priorities: {
       params: [oneOf(['on', 'off'])],
       run: (context, setting) => change(context, { hasPriorities: setting === 'on' }),
     },
-    play: { params: [], run: ({ state, ...context }) => play(context, state.topic, state.run, state.previous) },
+    // These two have no button, but links replay them.
+    topic: { params: [TOPIC], run: (context, topic) => open(context, topic) },
+    play: {
+      params: [],
+      run: ({ state, ...context }) => play(context, state.topic, state.run, state.previous),
+    },
     shuffle: {
       params: [],
       run({ state: { topic, run, previous }, ...context }) {

@@ -62,7 +62,12 @@ function startRun(
   const sentence = `${subject} ${numberOf(run.slot)} starts ${late}${hasSkipped ? `, so ${describeSkipped([run])}` : ''}.`;
   const until = runsOf(state)[state.runs.length]?.taken ?? END;
   const least = hasSkipped ? 1500 : 400;
-  moment({ state, sentence, time: run.taken, ms: Math.max(((until - run.taken) / EVERY) * PACE, least) });
+  moment({
+    state,
+    sentence,
+    time: run.taken,
+    ms: Math.max(((until - run.taken) / EVERY) * PACE, least),
+  });
   return { sentence: sentence.replace('starts', 'started'), time: until };
 }
 
@@ -88,7 +93,11 @@ function play(context: ActionContext<CadenceState>, changed: Partial<CadenceStat
     });
   }
   for (const index of runs.keys()) startRun(context, { ...plan, runs: runs.slice(0, index + 1) });
-  return { state: { ...plan, runs }, sentence: summarise(plan, runs), time: END };
+  return {
+    state: { ...plan, runs },
+    sentence: summarise(plan, runs),
+    time: END,
+  };
 }
 
 /** An interval schedule whose worker can be slow, late or concurrent. */
@@ -98,7 +107,13 @@ export const cadence: Scenario<CadenceState, CadenceActions> = {
   start({ send }) {
     send('ZADD', MAIL.repeat, OPENS, ID);
     return {
-      state: { length: 90_000, absence: 0, concurrency: 1, runs: [], hasOutage: false },
+      state: {
+        length: 90_000,
+        absence: 0,
+        concurrency: 1,
+        runs: [],
+        hasOutage: false,
+      },
       sentence: '`digest` is due every 60 s, but each run takes 90 s.',
       time: OPENS,
     };
@@ -124,14 +139,14 @@ export const cadence: Scenario<CadenceState, CadenceActions> = {
   },
   goals: [
     {
-      name: 'skip-one',
-      text: 'Skip exactly one of the eight runs.',
-      isReached: ({ state }) => state.runs.length === runsOf(state).length && skippedSlots(state.runs).length === 1,
+      name: 'three',
+      text: 'Drag the round handle until three runs overlap.',
+      isReached: ({ state }) => mostAtOnce(state.runs) === 3,
     },
     {
-      name: 'three',
-      text: 'Make three runs overlap.',
-      isReached: ({ state }) => mostAtOnce(state.runs) === 3,
+      name: 'skip-one',
+      text: 'Run one at a time, and drag until only one run is skipped.',
+      isReached: ({ state }) => state.runs.length === runsOf(state).length && skippedSlots(state.runs).length === 1,
     },
   ],
 };

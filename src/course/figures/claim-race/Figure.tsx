@@ -3,6 +3,7 @@ import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { Drawing } from './Drawing.tsx';
 import { HEIGHT } from './layout.ts';
+import { isOver } from './race.ts';
 import { claimRace, type RaceActions, type RaceState } from './scenario.ts';
 import { SimpleCard } from './simple-forms.tsx';
 
@@ -49,11 +50,17 @@ function Options({ frame: { state }, act }: Props): ReactNode {
   );
 }
 
+function suggestCheck({ state: { race } }: Props['frame']): string | false {
+  if (!isOver(race)) return 'Press Race to see how it ends.';
+  return race.rule === 'ignore' && 'Turn on “Check reply”, so that only one worker runs `pay`.';
+}
+
 export default defineFigure(claimRace, {
   title: 'Workers race for one payment',
   description:
     'Two workers race for one due job. With separate commands, each reads a copy, only one ZREM returns 1, and a worker that ignores its 0 charges the customer again. With a script, the second worker finds nothing.',
   prompt: 'Run the race, or step each worker yourself.',
+  followUp: suggestCheck,
   hasPlayer: true,
   scenery: 'timeline',
   height: HEIGHT,

@@ -13,7 +13,6 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = {
-  twice: '1.turn-0.turn-1.turn-1.turn-0',
   lucky: '1.turn-0.turn-0.finish',
   'three-times': '1.workers-3.finish',
 };

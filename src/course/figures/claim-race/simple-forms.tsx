@@ -1,5 +1,6 @@
-import { Switch } from '#ui/controls/index.ts';
+import { Button, Switch } from '#ui/controls/index.ts';
 import { defineSimpleForms } from '#ui/figure/simple-card.tsx';
+import { isOver } from './race.ts';
 import type { RaceActions, RaceState } from './scenario.ts';
 
 export const SimpleCard = defineSimpleForms<RaceState, RaceActions>({
@@ -25,5 +26,18 @@ export const SimpleCard = defineSimpleForms<RaceState, RaceActions>({
         </Switch>
       );
     },
+  },
+  script: {
+    title: 'One script claims the job',
+    prompt: ({ state }) => (isOver(state.race) ? 'There was no gap for the other worker to read in.' : 'Run the race.'),
+    commands: {
+      EVAL: 'Read and remove the due jobs:',
+      ZRANGE: 'List the waiting jobs:',
+    },
+    Control: ({ act }) => (
+      <Button main onClick={() => act('finish')}>
+        Race
+      </Button>
+    ),
   },
 });

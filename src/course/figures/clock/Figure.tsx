@@ -46,11 +46,17 @@ function Options({ frame: { state }, act }: Props): ReactNode {
   );
 }
 
+function suggestClaim({ state }: Props['frame']): string | false {
+  if (state.worker === 'crashed') return 'Restart the worker, so that it asks for the due jobs.';
+  return state.size === 'few' && state.claimed.length === 0 && 'Press Play to let the worker claim the jobs.';
+}
+
 export default defineFigure(clock, {
   title: 'Delayed jobs and the clock',
   description:
     'Each job waits above its due time on a time axis, and shows how late it is once the clock has passed it. Arcs under the axis are the worker’s sleeps. A fixed sleep leaves jobs overdue, but a sleep that ends at the next due time lets the worker claim that job on time.',
   prompt: 'Drag the clock forward, or press Play.',
+  followUp: suggestClaim,
   keyCommands: ['ZREM', 'ZCOUNT', 'ZRANGEBYSCORE', 'ZADD'],
   hasPlayer: true,
   scenery: 'timeline',

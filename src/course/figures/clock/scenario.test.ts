@@ -170,3 +170,12 @@ test.each(['scoring-echomq', 'jobs-crowd'])('says that %s refills the set once j
   expect(new Replay(clock, `1.play.${change}`).view().frame.sentence).toMatch(/^The set is refilled/);
   expect(new Replay(clock, `1.${change}`).view().frame.sentence).not.toContain('refilled');
 });
+
+test.each(['seconds', 'echomq'])(
+  'reschedules a job with one ZADD XX when the scores are in the %s format',
+  (scoring) => {
+    const { exchanges, sentence } = new Replay(clock, `1.scoring-${scoring}.move-report-1706649000`).view().frame;
+    expect(exchanges.map(({ command }) => [command[0], command[2]])).toEqual([['ZADD', 'XX']]);
+    expect(sentence).toBe('`report` is now due at 21:10:00.');
+  },
+);

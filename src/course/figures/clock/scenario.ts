@@ -1,4 +1,5 @@
-import { addDelayed, MAIL } from '#engine/queue/index.ts';
+import { delayedScore, MAIL, millisecondBand } from '#engine/queue/index.ts';
+import { scoredMembers, type Send } from '#engine/redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { formatTime } from '#lib/time.ts';
 import { code } from '#lib/words.ts';
@@ -45,7 +46,17 @@ function setClock({ send, state }: ActionContext<ClockState>, now: number): Resu
 function dragClock(context: ActionContext<ClockState>, now: number): Result<ClockState> {
   if (!isEmpty(context.state)) return setClock(context, now);
   const result = fill(context, { ...context.state, now });
-  return { ...result, sentence: `The jobs are scheduled again. ${result.sentence}` };
+  return {
+    ...result,
+    sentence: `The jobs are scheduled again. ${result.sentence}`,
+  };
+}
+
+/** Returns the score that puts a job behind any others with the same due time. @param due in Unix ms */
+function nextScore(send: Send, job: string, due: number): number {
+  const { min, max } = millisecondBand(due);
+  const ties = scoredMembers(send('ZREVRANGEBYSCORE', MAIL.delayed, max, min, 'WITHSCORES'));
+  return delayedScore(due, ties.find(({ member }) => member !== job)?.score);
 }
 
 function reschedule(
@@ -55,15 +66,15 @@ function reschedule(
 ): Result<ClockState> {
   const key = keyOf(state.scoring);
   if (prepare('ZSCORE', key, job) === null)
-    return { state, sentence: `${code(job)} is not in the set.`, time: state.now };
-  if (state.scoring === 'seconds') send('ZADD', key, 'XX', seconds, job);
-  else {
-    send('ZREM', key, job);
-    addDelayed(send, MAIL, { id: job, due: seconds * 1000 });
-  }
+    return {
+      state,
+      sentence: `${code(job)} is not in the set.`,
+      time: state.now,
+    };
+  send('ZADD', key, 'XX', state.scoring === 'seconds' ? seconds : nextScore(prepare, job, seconds * 1000), job);
   return {
     ...read(prepare, state),
-    sentence: `${code(job)} is now due at ${formatTime(seconds * 1000)}, so its score is ${String(prepare('ZSCORE', key, job))}.`,
+    sentence: `${code(job)} is now due at ${formatTime(seconds * 1000)}.`,
   };
 }
 
@@ -91,7 +102,13 @@ export const clock: Scenario<ClockState, ClockActions> = {
   id: 'clock',
   watch: ({ scoring }) => [keyOf(scoring)],
   now: ({ now }) => now * 1000,
-  start: (context) => fill(context, { scoring: 'seconds', size: 'few', now: START_SECOND, worker: 'asleep' }),
+  start: (context) =>
+    fill(context, {
+      scoring: 'seconds',
+      size: 'few',
+      now: START_SECOND,
+      worker: 'asleep',
+    }),
   interrupt: ({ prepare, state }, time) =>
     read(prepare, {
       ...state,
@@ -115,24 +132,28 @@ export const clock: Scenario<ClockState, ClockActions> = {
       params: [oneOf({ asleep: 'Healthy', crashed: 'Crashed' })],
       run: ({ send, state }, worker) => read(send, { ...state, worker }),
     },
-    move: { params: [oneOf(JOBS.map(({ id }) => id)), TIME], continuous: 'per-target', run: reschedule },
+    move: {
+      params: [oneOf(JOBS.map(({ id }) => id)), TIME],
+      continuous: 'per-target',
+      run: reschedule,
+    },
   },
   goals: [
     {
       name: 'four-due',
-      text: 'Make exactly four jobs due.',
+      text: 'Drag the clock until exactly four jobs are due.',
       isReached: ({ state }) => state.size === 'few' && state.due === 4,
       needsReset: ({ state }) => state.size === 'crowd' || (!isEmpty(state) && JOBS.length - state.claimed.length < 4),
     },
     {
       name: 'sleep-90',
-      text: 'Leave 90 s until the next job.',
+      text: 'Drag the clock until the next job is due in 90 s.',
       isReached: ({ state }) => untilNextWake(state) === 90_000,
       needsReset: ({ state }) => state.size === 'crowd',
     },
     {
       name: 'overtake',
-      text: 'Claim `backup` before `digest`.',
+      text: 'Drag `backup` earlier, and claim it before `digest`.',
       isReached: ({ state: { claimed } }) => claimed.indexOf('backup') > claimed.indexOf('digest'),
       needsReset: ({ state }) => state.size === 'crowd' || state.claimed.includes('digest'),
     },

@@ -43,3 +43,10 @@ test('the moments show the age alert firing only once its threshold is crossed',
   const caught = moments.find(({ state }) => evaluateAlert(state, 'age').caughtAfter !== undefined);
   expect(caught).toMatchObject({ time: 231, sentence: 'The age alert catches the outage.' });
 });
+
+test('opens with the whole burst behind it, and plays the crash immediately', () => {
+  expect(new Replay(countOrAge, '1.rewind').view().frame.time).toBe(150);
+  expect(new Replay(countOrAge, '1.rewind.crash').view().moments[0].sentence).toBe(
+    'The worker dies in a quiet period.',
+  );
+});

@@ -6,6 +6,8 @@ import { evaluateAlert, METRICS, waitingAt, type Metric, type MonitorState } fro
 import { simulation, TIMES, type Settings, type Wait } from './simulation.ts';
 
 export interface MonitorActions {
+  crash: readonly [];
+  rewind: readonly [];
   kill: readonly [];
   spare: readonly [];
   now: readonly [second: number];
@@ -27,7 +29,7 @@ function describeAlert(state: MonitorState, metric: Metric): string {
   return 'stays quiet';
 }
 
-/** What happens between the peak of the burst and the playhead, by second. */
+/** What happens between the start of playback and the playhead, by second. */
 function beatsOf(state: MonitorState): (readonly [second: number, sentence: string])[] {
   if (!state.settings.isKilled) return [];
   const beats = new Map<number, string>([
@@ -35,14 +37,15 @@ function beatsOf(state: MonitorState): (readonly [second: number, sentence: stri
     [TIMES.calm, 'The queue is empty, and few jobs arrive.'],
     [TIMES.kill, 'The worker dies in a quiet period.'],
   ]);
-  for (const [, from] of waitingAt(state.run, TIMES.end))
-    beats.set(Math.ceil(from / 1000), 'Few jobs arrive, so the count stays low, but the oldest keeps ageing.');
+  for (const [, added] of waitingAt(state.run, TIMES.end))
+    beats.set(Math.ceil(added / 1000), 'Few jobs arrive, so the count stays low, but the oldest keeps ageing.');
   for (const metric of METRICS) {
     const { falseAlarmAt = 0, caughtAfter } = evaluateAlert(state, metric);
     if (falseAlarmAt > TIMES.peak) beats.set(falseAlarmAt, `The ${metric} alert fires, although nothing is wrong.`);
     if (caughtAfter !== undefined) beats.set(TIMES.kill + caughtAfter, `The ${metric} alert catches the outage.`);
   }
-  return [...beats].filter(([second]) => second < state.settings.now).toSorted(([a], [b]) => a - b);
+  const { from, now } = state.settings;
+  return [...beats].filter(([second]) => from <= second && second < now).toSorted(([a], [b]) => a - b);
 }
 
 /** One run of a real worker, watched by an alert on the job count and an alert on the oldest job's age. */
@@ -52,11 +55,48 @@ export const countOrAge = labScenario<Settings, readonly Wait[], MonitorActions>
   prebuiltRuns,
   watch: () => [MAIL.wait],
   actions: {
-    kill: { params: [], update: (settings) => ({ ...settings, isKilled: true, now: TIMES.end }) },
-    spare: { params: [], update: (settings) => ({ ...settings, isKilled: false, now: TIMES.peak }) },
-    now: { params: [RANGES.now], continuous: true, update: (settings, now) => ({ ...settings, now }) },
-    count: { params: [RANGES.count], continuous: true, update: (settings, count) => ({ ...settings, count }) },
-    age: { params: [RANGES.age], continuous: true, update: (settings, age) => ({ ...settings, age }) },
+    crash: {
+      params: [],
+      update: (settings) => ({
+        ...settings,
+        isKilled: true,
+        from: TIMES.kill,
+        now: TIMES.end,
+      }),
+    },
+    rewind: {
+      params: [],
+      update: (settings) => ({ ...settings, isKilled: false, now: TIMES.kill }),
+    },
+    // These two have no button, but links replay them.
+    kill: {
+      params: [],
+      update: (settings) => ({
+        ...settings,
+        isKilled: true,
+        from: TIMES.peak,
+        now: TIMES.end,
+      }),
+    },
+    spare: {
+      params: [],
+      update: (settings) => ({ ...settings, isKilled: false, now: TIMES.peak }),
+    },
+    now: {
+      params: [RANGES.now],
+      continuous: true,
+      update: (settings, now) => ({ ...settings, now }),
+    },
+    count: {
+      params: [RANGES.count],
+      continuous: true,
+      update: (settings, count) => ({ ...settings, count }),
+    },
+    age: {
+      params: [RANGES.age],
+      continuous: true,
+      update: (settings, age) => ({ ...settings, age }),
+    },
   },
   show({ state, prepare, send, moment }) {
     let jobKeys: string[] = [];
@@ -75,7 +115,12 @@ export const countOrAge = labScenario<Settings, readonly Wait[], MonitorActions>
     }
     for (const [now, sentence] of beatsOf(state)) {
       measure(now);
-      moment({ state: { ...state, settings: { ...state.settings, now } }, time: now, sentence, ms: 1100 });
+      moment({
+        state: { ...state, settings: { ...state.settings, now } },
+        time: now,
+        sentence,
+        ms: 1100,
+      });
     }
     measure(state.settings.now);
     const sentence = `The count alert ${describeAlert(state, 'count')}. The age alert ${describeAlert(state, 'age')}.`;
@@ -84,12 +129,12 @@ export const countOrAge = labScenario<Settings, readonly Wait[], MonitorActions>
   goals: [
     {
       name: 'count-catches',
-      text: 'Make the count alert catch the outage.',
+      text: 'Drag the count threshold down until it catches the outage.',
       isReached: ({ state }) => evaluateAlert(state, 'count').caughtAfter !== undefined,
     },
     {
       name: 'fast-and-quiet',
-      text: 'Catch the outage within 60 s, with no false alarms.',
+      text: 'Set both thresholds to catch it in 60 s, with no false alarm.',
       isReached({ state }) {
         const alerts = METRICS.map((metric) => evaluateAlert(state, metric));
         return (

@@ -3,19 +3,19 @@ import { Item, useStage, type Rect } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
 
 interface CounterProps extends Rect {
-  /** Replaces the command's name. */
-  readonly label?: string | undefined;
+  /** Whether the card has no switch of its own. The machine then has a plain label instead of the command's name. */
+  readonly isOnlyControl: boolean;
   readonly isOn: boolean;
   /** The last number that it handed out. */
   readonly value: number;
   readonly onChange: (isOn: boolean) => void;
 }
 
-/** The machine that stamps the jobs, which is also the figure's switch. */
-export function Counter({ label, isOn, value, onChange, ...box }: CounterProps): ReactNode {
+/** The machine that stamps the jobs, which is also a switch. */
+export function Counter({ isOnlyControl, isOn, value, onChange, ...box }: CounterProps): ReactNode {
   const stage = useStage();
   // The server renders two layouts, but a figure has only one primary action.
-  const isMain = stage.isMeasured || !stage.isNarrow;
+  const isMain = isOnlyControl && (stage.isMeasured || !stage.isNarrow);
   return (
     <>
       <Item
@@ -24,11 +24,11 @@ export function Counter({ label, isOn, value, onChange, ...box }: CounterProps):
         tone={isOn ? 'arrival' : 'muted'}
       >
         <Switch main={isMain} checked={isOn} onChange={onChange}>
-          {label ? (
-            <span className="counter-label">{label}</span>
+          {isOnlyControl ? (
+            <span className="counter-label">Number the arrivals</span>
           ) : (
             <span>
-              INCR<span className="visually-hidden"> counter</span>
+              INCR<span className="visually-hidden"> machine</span>
             </span>
           )}
           <b className="counter-display" aria-hidden="true">

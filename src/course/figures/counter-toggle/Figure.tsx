@@ -1,4 +1,4 @@
-import { Button } from '#ui/controls/index.ts';
+import { Button, Switch } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import { useHydrated } from '#ui/use-page.ts';
 import { useState, type ReactNode, type SyntheticEvent } from 'react';
@@ -13,7 +13,19 @@ import {
 } from './scenario.ts';
 import { SimpleCard } from './simple-forms.ts';
 
-function Actions({ frame: { state }, act }: PartProps<CounterToggleState, CounterToggleActions>): ReactNode {
+type Props = PartProps<CounterToggleState, CounterToggleActions>;
+
+const PROMPT = 'Turn the `INCR` counter on.';
+
+function Actions({ frame: { state }, act }: Props): ReactNode {
+  return (
+    <Switch main checked={state.counter === 'on'} onChange={(isOn) => act('counter', isOn ? 'on' : 'off')}>
+      INCR counter
+    </Switch>
+  );
+}
+
+function Options({ frame: { state }, act }: Props): ReactNode {
   const isHydrated = useHydrated();
   const [name, setName] = useState('');
 
@@ -43,7 +55,8 @@ export default defineFigure(counterToggle, {
   title: 'Jobs with the same priority',
   description:
     'Arrows lead from the order in which jobs were added to their positions in the line for the worker. Without the counter, all the jobs stand at the same height and are sorted by name, so the arrows cross. With it, each job is stamped with an arrival number that raises its score a little, and the arrows are straight.',
-  prompt: 'Turn the `INCR` counter on.',
+  prompt: PROMPT,
+  followUp: ({ state }) => state.counter === 'off' && PROMPT,
   keyCommands: ['INCR', 'ZADD'],
   hasPlayer: true,
   scenery: 'line',
@@ -51,4 +64,5 @@ export default defineFigure(counterToggle, {
   Drawing,
   SimpleCard,
   Actions,
+  Options,
 });

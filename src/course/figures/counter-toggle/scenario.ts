@@ -33,7 +33,14 @@ const MAX_JOBS = 5;
 export const MAX_NAME_LENGTH = 12;
 
 /** How long each part of adding a job is shown, in ms. */
-const PACE = { empty: 1400, lineUp: 700, stamp: 950, drop: 750, compare: 1500, overtake: 1100 };
+const PACE = {
+  empty: 1400,
+  lineUp: 700,
+  stamp: 950,
+  drop: 750,
+  compare: 1500,
+  overtake: 1100,
+};
 const VERDICTS: Readonly<Record<Counter, string>> = {
   off: 'All the scores are equal, so Redis orders the jobs by name.',
   on: 'Added again with the counter, each job has a higher score than the last, so they keep their order.',
@@ -53,7 +60,11 @@ function addNumbered(
   // If the reader interrupted this step, the job may already have its number.
   const issued = Number(prepare('GET', MAIL.pc));
   const number = issued > state.arrivals.indexOf(id) ? issued : Number(send('INCR', MAIL.pc));
-  moment({ state, sentence: `${nameOf(id)} takes number ${number}, and adds it to its score.`, ms: PACE.stamp });
+  moment({
+    state,
+    sentence: `${nameOf(id)} takes number ${number}, and adds it to its score.`,
+    ms: PACE.stamp,
+  });
   send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, number), id);
   return { state, ms: PACE.drop };
 }
@@ -71,7 +82,11 @@ function addTied(
   moment({ state: { ...state, comparing: id }, sentence, ms: PACE.compare });
   const passed = Number(prepare('ZREVRANK', MAIL.prioritized, id));
   const result = passed > 0 ? `goes ahead of ${count(passed, 'older job')}` : 'stays at the back';
-  return { state, sentence: `${nameOf(id)} ${result}, because of its name.`, ms: PACE.overtake };
+  return {
+    state,
+    sentence: `${nameOf(id)} ${result}, because of its name.`,
+    ms: PACE.overtake,
+  };
 }
 
 const ADDERS = { on: addNumbered, off: addTied };
@@ -95,7 +110,10 @@ function addAll(context: Context, state: CounterToggleState): Result<CounterTogg
 
 function start({ send }: Pick<Context, 'send'>): Result<CounterToggleState> {
   for (const id of INITIAL_JOBS) send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, 0), id);
-  return { state: { counter: 'off', arrivals: INITIAL_JOBS }, sentence: VERDICTS.off };
+  return {
+    state: { counter: 'off', arrivals: INITIAL_JOBS },
+    sentence: VERDICTS.off,
+  };
 }
 
 /** Why a job with this name cannot be added, if it cannot. */
@@ -114,7 +132,11 @@ function add(context: ActionContext<CounterToggleState>, name: string): Result<C
   }
   const id = toBytes(name);
   const added = { ...state, arrivals: [...state.arrivals, id] };
-  moment({ state: added, sentence: `Your job arrives ${ordinal(added.arrivals.length)}.`, ms: PACE.lineUp });
+  moment({
+    state: added,
+    sentence: `Your job arrives ${ordinal(added.arrivals.length)}.`,
+    ms: PACE.lineUp,
+  });
   addWaiting(context, added, state.arrivals);
   ADDERS[state.counter](context, added, id);
   const rank = Number(prepare('ZRANK', MAIL.prioritized, id));
@@ -138,19 +160,27 @@ export const counterToggle: Scenario<CounterToggleState, CounterToggleActions> =
       params: [oneOf(['on', 'off'])],
       run: (context, counter) => addAll(context, { ...context.state, counter, isRefilled: true }),
     },
-    add: { params: [{ ...oneOf<string>(['Zulu', '10', 'mid']), maxLength: MAX_NAME_LENGTH }], run: add },
+    add: {
+      params: [
+        {
+          ...oneOf<string>(['Zulu', '10', 'mid']),
+          maxLength: MAX_NAME_LENGTH,
+        },
+      ],
+      run: add,
+    },
   },
   goals: [
     {
       name: 'first-come',
-      text: 'Add a job that sorts first by name but runs last.',
+      text: 'In Options, add a job called `a`. Does it jump the queue?',
       isReached: ({ keys, state }) => keys.sortedSet(MAIL.prioritized).at(-1)?.member === state.arrivals.toSorted()[0],
       needsReset: ({ state: { arrivals } }) =>
         arrivals.length === MAX_JOBS && arrivals.at(-1) !== arrivals.toSorted()[0],
     },
     {
       name: 'jump-the-queue',
-      text: 'Make a job of your own run first.',
+      text: 'Turn the counter off, and make a job of your own run first.',
       isReached: (frame) => frame.state.arrivals.indexOf(headOf(frame) ?? '') >= INITIAL_JOBS.length,
       needsReset: ({ state: { arrivals } }) =>
         arrivals.length === MAX_JOBS && INITIAL_JOBS.includes(arrivals.toSorted()[0]!),

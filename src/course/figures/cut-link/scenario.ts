@@ -36,6 +36,8 @@ export interface CutActions {
 const flip = (cut: readonly Link[], link: Link): Link[] =>
   LINKS.filter((other) => cut.includes(other) !== (other === link));
 
+const hasEnded = ({ state }: { readonly state: CutState }): boolean => state.settings.ending !== undefined;
+
 /** If the reader has not chosen a link, the outage cuts the replica's. */
 const cutsOf = ({ setup, cut }: Settings): readonly Link[] => (setup === 'healthy' ? ['replica'] : cut);
 
@@ -59,13 +61,21 @@ export const cutLink = labScenario<Settings, Summary, CutActions>({
   prebuiltRuns,
   watch: () => Object.values(KEYS),
   actions: {
-    cut: { params: [oneOf(LINKS)], update: ({ cut }, link) => ({ cut: flip(cut, link), setup: 'cutting' }) },
+    cut: {
+      params: [oneOf(LINKS)],
+      update: ({ cut }, link) => ({ cut: flip(cut, link), setup: 'cutting' }),
+    },
     end: {
       params: [oneOf(['failover', 'reconnect'])],
       update: (settings, ending) => ({ cut: cutsOf(settings), ending }),
     },
     again: { params: [], update: () => HEALTHY },
-    toggle: { params: [oneOf(LINKS)], update: (settings, link) => ({ cut: flip(cutsAfterEnding(settings), link) }) },
+    toggle: {
+      params: [oneOf(LINKS)],
+      update: (settings, link) => ({
+        cut: flip(cutsAfterEnding(settings), link),
+      }),
+    },
     rewind: { params: [], update: (settings) => ({ cut: cutsOf(settings) }) },
   },
   show({ state, send, prepare, moment }) {
@@ -95,7 +105,8 @@ export const cutLink = labScenario<Settings, Summary, CutActions>({
   goals: [
     {
       name: 'only-late',
-      text: 'Make `charge` run late without losing a job.',
+      text: 'Cut only the worker’s link, then reconnect. Is anything lost?',
+      needsReset: hasEnded,
       isReached({ state }) {
         const { isLost, isRepeated, isLate } = damageOf(state);
         return isLate && !isLost && !isRepeated;
@@ -103,12 +114,14 @@ export const cutLink = labScenario<Settings, Summary, CutActions>({
     },
     {
       name: 'only-lost',
-      text: 'Lose `email`, but run `charge` only once.',
+      text: 'Cut two links and fail over, so that only `email` is lost.',
+      needsReset: hasEnded,
       isReached: ({ state }) => damageOf(state).isLost && !damageOf(state).isRepeated,
     },
     {
       name: 'only-repeated',
-      text: 'Run `charge` twice without losing `email`.',
+      text: 'Cut two links and fail over, so that only `charge` repeats.',
+      needsReset: hasEnded,
       isReached: ({ state }) => damageOf(state).isRepeated && !damageOf(state).isLost,
     },
   ],

@@ -10,6 +10,7 @@ export default defineFigure(edgeOfTheDouble, {
   description:
     'Six jobs with the same priority stand on a staircase of scores, one step for each arrival number. Beyond 2⁵³ a double cannot hold the odd steps, so three jobs are rounded to the same height and run in name order.',
   prompt: 'Raise the priority by one.',
+  followUp: ({ state }) => state.tier > MAX_PRIORITY && 'Drag the priority back to BullMQ’s limit, 2,097,151.',
   scenery: 'line',
   height: HEIGHT,
   Drawing,

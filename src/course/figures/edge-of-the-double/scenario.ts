@@ -82,16 +82,30 @@ export const edgeOfTheDouble: Scenario<EdgeState, EdgeActions> = {
     counters: {
       params: [oneOf({ start: '1 to 6', wrap: '1, then across 2³²' })],
       run: (context, counters) =>
-        addAll(context, { ...context.state, reach: counters === 'wrap' ? THREE_WRAPPED : REACH.min }),
+        addAll(context, {
+          ...context.state,
+          reach: counters === 'wrap' ? THREE_WRAPPED : REACH.min,
+        }),
     },
-    wrap: { params: [], run: (context) => addAll(context, { ...context.state, reach: ONE_WRAPPED }) },
+    wrap: {
+      params: [],
+      run: (context) => addAll(context, { ...context.state, reach: ONE_WRAPPED }),
+    },
     overflow: {
       params: [],
-      run: (context) => addAll(context, { tier: Math.min(context.state.tier, MAX_PRIORITY), reach: ONE_WRAPPED }),
+      run: (context) =>
+        addAll(context, {
+          tier: Math.min(context.state.tier, MAX_PRIORITY),
+          reach: ONE_WRAPPED,
+        }),
     },
     next: {
       params: [],
-      run: (context) => addAll(context, { ...context.state, tier: Math.min(context.state.tier + 1, TIERS.max) }),
+      run: (context) =>
+        addAll(context, {
+          ...context.state,
+          tier: Math.min(context.state.tier + 1, TIERS.max),
+        }),
     },
     reach: {
       params: [REACH],
@@ -102,12 +116,12 @@ export const edgeOfTheDouble: Scenario<EdgeState, EdgeActions> = {
   goals: [
     {
       name: 'wrap',
-      text: 'Use Options to overtake `zoe`.',
+      text: 'Turn on “Counter at 2³²” in Options. Who runs first?',
       isReached: ({ keys }) => keys.sortedSet(MAIL.prioritized)[0]?.member !== JOBS[0],
     },
     {
       name: 'first-tie',
-      text: 'Give another job the same score as `zoe`.',
+      text: 'Leave that on, and raise the priority until `zoe` ties.',
       isReached: ({ keys }) => tiesWithAnother(JOBS[0], keys.sortedSet(MAIL.prioritized)),
     },
   ],

@@ -20,17 +20,25 @@ import { ModeRow } from '../shared/drawings/ModeRow.tsx';
 import './full-memory.css';
 import { Jobs } from './Jobs.tsx';
 import { layOut, type Layout } from './layout.ts';
-import { CAPACITY } from './model.ts';
+import { CAPACITY, POLICIES, type Policy } from './model.ts';
 import { KEEP_ALL, LOCK, RUNNING, type MemoryActions, type MemoryState } from './scenario.ts';
 import { Legend, Tank } from './Tank.tsx';
 
 type Props = DrawingProps<MemoryState, MemoryActions>;
 type PartProps = Props & { readonly layout: Layout };
 
-const LIMITS: Readonly<Record<string, string>> = { 0: '0', 4: '4', 8: '8', [KEEP_ALL]: 'all' };
+const LIMITS: Readonly<Record<string, string>> = {
+  0: '0',
+  4: '4',
+  8: '8',
+  [KEEP_ALL]: 'all',
+};
 
-/** The width of the retention control, in px. */
+const POLICY_LABELS = Object.fromEntries(POLICIES.map((policy) => [policy, policy])) as Record<Policy, string>;
+
+/** The widths of the retention and policy controls, in px. */
 const CONTROL_WIDTH = 180;
+const POLICIES_WIDTH = 350;
 
 const usedBy = ({ stored, incoming }: MemoryState): number => stored.length + (incoming ? 1 : 0);
 
@@ -39,8 +47,18 @@ function summarise(state: MemoryState): Outcome {
   const used = usedBy(state);
   const text = `Redis ${used < CAPACITY ? `${Math.round((100 * used) / CAPACITY)}%` : 'is'} full`;
   if (fault === 'empty-data') return { text, caption: 'A job ran with empty data', tone: 'lost' };
-  if (refused > 0) return { text, caption: `OOM: ${count(refused, 'new job')} refused`, tone: 'lost' };
-  if (lost.length > 0) return { text, caption: `${count(lost.length, 'live key')} evicted`, tone: 'lost' };
+  if (refused > 0)
+    return {
+      text,
+      caption: `OOM: ${count(refused, 'new job')} refused`,
+      tone: 'lost',
+    };
+  if (lost.length > 0)
+    return {
+      text,
+      caption: `${count(lost.length, 'live key')} evicted`,
+      tone: 'lost',
+    };
   return { text, caption: `${used} of ${CAPACITY} jobs`, tone: 'ink' };
 }
 
@@ -98,7 +116,7 @@ export function Drawing(props: Props): ReactNode {
       <p className="visually-hidden">
         {outcome.text} {outcome.caption}
       </p>
-      <Retention {...props} layout={layout} />
+      {props.simple ? <Policies {...props} layout={layout} /> : <Retention {...props} layout={layout} />}
     </>
   );
 }
@@ -137,6 +155,19 @@ function Producer({
         </Label>
       )}
     </>
+  );
+}
+
+function Policies({ frame: { state }, act, width, isNarrow, layout: { floor } }: PartProps): ReactNode {
+  const x = isNarrow ? 8 : (width - POLICIES_WIDTH) / 2;
+  return (
+    <ModeRow
+      label="Policy"
+      options={POLICY_LABELS}
+      value={state.policy}
+      onChange={(policy) => act('restart', policy)}
+      area={{ x, y: floor + (isNarrow ? 9 : 13), width: width - 2 * x }}
+    />
   );
 }
 

@@ -51,3 +51,10 @@ test('the tank fills one job at a time, and refusals come only once it is full',
     [undefined, 16, 2],
   ]);
 });
+
+test('tries each policy on the same jobs', () => {
+  const stateAfter = (link) => new Replay(fullMemory, link).view().frame.state;
+  expect(stateAfter('1.restart-volatile_2dlru.add.restart-allkeys_2dlru.add')).toEqual(
+    stateAfter('1.policy-allkeys_2dlru.add'),
+  );
+});

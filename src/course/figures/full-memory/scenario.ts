@@ -43,6 +43,7 @@ export type MemoryActions = {
   clean: readonly [];
   keep: readonly [jobs: number];
   policy: readonly [Policy];
+  restart: readonly [Policy];
   finish: readonly [job: string];
 };
 
@@ -57,7 +58,11 @@ const without = (names: readonly string[], gone: readonly string[]): string[] =>
 
 function deleteKeys(send: Send, state: MemoryState, names: readonly string[]): MemoryState {
   for (const name of names) send('DEL', keyOf(name));
-  return { ...state, stored: without(state.stored, names), locks: without(state.locks, names) };
+  return {
+    ...state,
+    stored: without(state.stored, names),
+    locks: without(state.locks, names),
+  };
 }
 
 function removeFinished(send: Send, state: MemoryState, lastRank: number): MemoryState {
@@ -82,7 +87,10 @@ function complete(send: Send, state: MemoryState, job: string): MemoryState {
 function addJob({ send, prepare, moment, state }: Context): MemoryState {
   const { isAccepted, evicted } = admit(state);
   const unfinished = evicted.filter((name) => prepare('ZSCORE', MAIL.completed, name) === null);
-  const before = { ...deleteKeys(send, state, evicted), lost: [...state.lost, ...unfinished] };
+  const before = {
+    ...deleteKeys(send, state, evicted),
+    lost: [...state.lost, ...unfinished],
+  };
   if (evicted.length > 0) {
     const victims = list(evicted.map(nameOf));
     moment({
@@ -95,11 +103,19 @@ function addJob({ send, prepare, moment, state }: Context): MemoryState {
     const refusal = { ...before, refused: state.refused + 1 };
     const name = nameOf(String(state.next + state.refused));
     send('ZCARD', MAIL.completed);
-    moment({ state: refusal, sentence: `There is no room for ${name}, so Redis refuses it.`, ms: 1600 });
+    moment({
+      state: refusal,
+      sentence: `There is no room for ${name}, so Redis refuses it.`,
+      ms: 1600,
+    });
     return refusal;
   }
   const job = String(state.next);
-  const added = { ...before, next: state.next + 1, accepted: state.accepted + 1 };
+  const added = {
+    ...before,
+    next: state.next + 1,
+    accepted: state.accepted + 1,
+  };
   send('HSET', keyOf(job), 'name', 'email');
   moment({
     state: { ...added, incoming: job },
@@ -107,7 +123,11 @@ function addJob({ send, prepare, moment, state }: Context): MemoryState {
     ms: 1100,
   });
   const after = complete(send, added, job);
-  moment({ state: after, sentence: describeFinish(job, added.stored.length + 1 - after.stored.length), ms: 700 });
+  moment({
+    state: after,
+    sentence: describeFinish(job, added.stored.length + 1 - after.stored.length),
+    ms: 700,
+  });
   return after;
 }
 
@@ -133,7 +153,12 @@ function describeBatch(before: MemoryState, { lost, refused, stored, keep }: Mem
 }
 
 function addBatch(context: Context): Result<MemoryState> {
-  let state: MemoryState = { ...context.state, accepted: 0, refused: 0, fault: undefined };
+  let state: MemoryState = {
+    ...context.state,
+    accepted: 0,
+    refused: 0,
+    fault: undefined,
+  };
   for (let added = 0; added < BATCH; added++) state = addJob({ ...context, state });
   return report(context.send, state, describeBatch(context.state, state));
 }
@@ -178,34 +203,54 @@ function describeRetention(keep: number): string {
   return `The worker will keep ${count(keep, 'finished job')}. Nothing is removed until the next job finishes.`;
 }
 
+function start(context: Omit<Context, 'state'>): Result<MemoryState> {
+  const { send, prepare } = context;
+  const scores = delayedScores(DELAYED.map(() => OPENS + DAY));
+  for (const job of NAMED_JOBS) prepare('HSET', keyOf(job), 'name', job);
+  prepare('ZADD', MAIL.delayed, ...DELAYED.flatMap((job, index) => [scores[index]!, job]));
+  prepare('LPUSH', MAIL.active, RUNNING);
+  prepare('SET', keyOf(LOCK), 'token');
+  let state: MemoryState = {
+    policy: 'noeviction',
+    stored: NAMED_JOBS,
+    locks: [LOCK],
+    keep: KEEP_ALL,
+    now: OPENS,
+    next: 1,
+    accepted: 0,
+    refused: 0,
+    lost: [],
+    fault: undefined,
+    hasRecovered: false,
+  };
+  while (state.next <= FINISHED_AT_START)
+    state = addJob({
+      ...context,
+      send: prepare,
+      moment: () => undefined,
+      state,
+    });
+  return report(send, state, `${FINISHED_AT_START} jobs have finished, but they are all still in memory.`);
+}
+
+const describePolicy = (policy: Policy): string => `Redis will apply ${code(policy)} when a new job doesn’t fit.`;
+
+/** Starts again with another policy, so that each is tried on the same jobs. */
+function restart(context: Context, policy: Policy): Result<MemoryState> {
+  const { stored, locks } = context.state;
+  context.prepare('DEL', MAIL.completed, MAIL.delayed, MAIL.active, ...[...stored, ...locks].map(keyOf));
+  const { state } = start(context);
+  return {
+    state: { ...state, policy },
+    sentence: `There is room for two more jobs. ${describePolicy(policy)}`,
+  };
+}
+
 /** Finished jobs fill a Redis server. An eviction appears in the command log as a `DEL`. */
 export const fullMemory: Scenario<MemoryState, MemoryActions> = {
   id: 'full-memory',
   watch: () => [MAIL.completed, MAIL.delayed, MAIL.active],
-  start(context) {
-    const { send, prepare } = context;
-    const scores = delayedScores(DELAYED.map(() => OPENS + DAY));
-    for (const job of NAMED_JOBS) prepare('HSET', keyOf(job), 'name', job);
-    prepare('ZADD', MAIL.delayed, ...DELAYED.flatMap((job, index) => [scores[index]!, job]));
-    prepare('LPUSH', MAIL.active, RUNNING);
-    prepare('SET', keyOf(LOCK), 'token');
-    let state: MemoryState = {
-      policy: 'noeviction',
-      stored: NAMED_JOBS,
-      locks: [LOCK],
-      keep: KEEP_ALL,
-      now: OPENS,
-      next: 1,
-      accepted: 0,
-      refused: 0,
-      lost: [],
-      fault: undefined,
-      hasRecovered: false,
-    };
-    while (state.next <= FINISHED_AT_START)
-      state = addJob({ ...context, send: prepare, moment: () => undefined, state });
-    return report(send, state, `${FINISHED_AT_START} jobs have finished, but they are all still in memory.`);
-  },
+  start,
   // The worker finishes the job that it is running.
   interrupt: ({ prepare, state: { incoming, ...state } }) => (incoming ? complete(prepare, state, incoming) : state),
   actions: {
@@ -228,9 +273,9 @@ export const fullMemory: Scenario<MemoryState, MemoryActions> = {
     },
     policy: {
       params: [oneOf(POLICIES)],
-      run: ({ send, state }, policy) =>
-        report(send, { ...state, policy }, `Redis will apply ${code(policy)} when a new job doesn’t fit.`),
+      run: ({ send, state }, policy) => report(send, { ...state, policy }, describePolicy(policy)),
     },
+    restart: { params: [oneOf(POLICIES)], run: restart },
     finish: { params: [oneOf(NAMED_JOBS)], run: finish },
   },
   goals: [
@@ -242,12 +287,12 @@ export const fullMemory: Scenario<MemoryState, MemoryActions> = {
     },
     {
       name: 'empty-data',
-      text: 'Use Options to get a delayed job evicted, then run it.',
+      text: 'Use Options to get a delayed job evicted, then tap it.',
       isReached: ({ state }) => state.fault === 'empty-data',
     },
     {
       name: 'recover',
-      text: 'Recover from OOM without cleaning or evicting.',
+      text: 'Fill Redis, set a limit, then tap a delayed job to free memory.',
       isReached: ({ state }) => state.hasRecovered,
     },
   ],

@@ -7,7 +7,7 @@ export default defineFigure(herd, {
   title: '1000 jobs fail together',
   description:
     'Two crowds of jobs retry against a service. Without jitter they arrive in waves that crash it. With jitter they arrive a few at a time, and it serves them all. Two charts on the same scale compare the peak load with the service’s capacity.',
-  prompt: 'Retry the jobs, then drag the jitter.',
+  prompt: 'Retry the jobs, with and without jitter.',
   hasPlayer: true,
   scenery: 'timeline',
   height: HEIGHT,

@@ -87,12 +87,20 @@ export const herd: Scenario<HerdState, HerdActions> = {
   id: 'herd',
   watch: () => [MAIL.delayed],
   start(context) {
-    const state = failAll(context, { delay: 1000, jitter: 0, compared: 100, outage: 1 });
+    const state = failAll(context, {
+      delay: 1000,
+      jitter: 0,
+      compared: 100,
+      outage: 1,
+    });
     const sentence = `${countPeak(context, state)} jobs have just failed together. Without jitter, they will all retry in 1 s.`;
     return { state, sentence, time: BEFORE };
   },
   actions: {
-    play: { params: [], run: (context) => run(context, { ...context.state, jitter: context.state.compared }) },
+    play: {
+      params: [],
+      run: (context) => run(context, { ...context.state, jitter: context.state.compared }),
+    },
     jitter: {
       params: [whole(0, 100)],
       continuous: true,
@@ -110,12 +118,12 @@ export const herd: Scenario<HerdState, HerdActions> = {
   goals: [
     {
       name: 'spread',
-      text: 'Keep the service up with jitter below 0.75.',
+      text: 'Drag the jitter below 0.75 without crashing the service.',
       isReached: ({ state }) => state.jittered.crashes.length === 0 && state.compared < 75,
     },
     {
       name: 'half',
-      text: 'Use Options to do the same with a jitter of 0.5 or less.',
+      text: 'Choose a 2 s delay in Options, and drag the jitter to 0.5.',
       isReached: ({ state }) => state.jittered.crashes.length === 0 && state.compared <= 50,
     },
   ],

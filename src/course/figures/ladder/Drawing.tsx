@@ -1,25 +1,39 @@
 import { MAIL } from '#engine/queue/index.ts';
+import type { Outcome } from '#ui/drawing/cast/index.ts';
 import { LineScene, Term } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { code, count, ordinal } from '#lib/words.ts';
+import { code, ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { countOvertakers, membersOf, readPrioritized } from '../shared/drawings/prioritized.ts';
-import { MORE_JOBS, type LadderActions, type LadderState } from './scenario.ts';
+import { BACKUP, MORE_JOBS, type LadderActions, type LadderState } from './scenario.ts';
 
-export const HEIGHT = { wide: 424, narrow: 424 };
+export const HEIGHT = { wide: 424, narrow: 380 };
+
+function judgeBackup(set: ReturnType<typeof readPrioritized>): Outcome {
+  const rank = set.findIndex(({ member }) => member === BACKUP);
+  if (rank < 0) return { text: `${code(BACKUP)} has started`, tone: 'ink' };
+  const caption = `with priority ${set[rank]!.priority}`;
+  if (rank === 0) return { text: `${code(BACKUP)} runs next`, caption, tone: 'success' };
+  if (rank === set.length - 1) return { text: `${code(BACKUP)} runs last`, caption, tone: 'lost' };
+  return {
+    text: `${code(BACKUP)} runs ${ordinal(rank + 1)}`,
+    caption,
+    tone: 'ink',
+  };
+}
 
 /**
  * A new job passes over the less urgent jobs, and lands at the back of its tier. A job whose priority was dragged hops to
- * the back of its new tier, where it gets a new stamp. Either way, its position is announced last.
+ * the back of its new tier, where it gets a new stamp. The position of `backup` is announced last.
  */
-export function Drawing({ frame: { keys, state }, act }: DrawingProps<LadderState, LadderActions>): ReactNode {
+export function Drawing({
+  frame: { keys, state },
+  act,
+  isNarrow,
+}: DrawingProps<LadderState, LadderActions>): ReactNode {
   const { taken, moved, added } = state;
   const order = membersOf(keys);
   const set = readPrioritized(keys, countOvertakers([...taken, ...order], MORE_JOBS.slice(0, added)));
-  const subject = moved ?? set.find(({ arrival }, rank) => arrival === 1 && rank > 0);
-  const rank = order.indexOf(subject?.member ?? '');
-  const behind = order.length - rank - 1;
-  const remark = behind > 0 ? `ahead of ${count(behind, 'older job')}` : 'at the back of the line';
   return (
     <LineScene
       keys={{ set: MAIL.prioritized }}
@@ -27,7 +41,7 @@ export function Drawing({ frame: { keys, state }, act }: DrawingProps<LadderStat
       set={set}
       taken={taken}
       moved={moved}
-      capacity={7}
+      capacity={isNarrow ? 6 : 7}
       levels={4}
       captions="ranks"
       exit="runs next"
@@ -36,15 +50,11 @@ export function Drawing({ frame: { keys, state }, act }: DrawingProps<LadderStat
           by <Term kind="priority" />, then by <Term kind="arrival" /> number
         </>
       }
-      drag={{ onChange: (member, priority) => act('move', member, priority), featured: { member: 'backup' } }}
-      verdict={
-        subject && {
-          subject: subject.member,
-          text: `${code(subject.member)} is ${ordinal(rank + 1)}`,
-          caption: moved ? remark : 'although it arrived first',
-          tone: 'ink',
-        }
-      }
+      drag={{
+        onChange: (member, priority) => act('move', member, priority),
+        featured: { member: BACKUP },
+      }}
+      verdict={{ subject: BACKUP, ...judgeBackup(set) }}
     />
   );
 }

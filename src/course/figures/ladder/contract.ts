@@ -1,14 +1,16 @@
 import { drag, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Add urgent'),
+  press('Give backup priority 1'),
   drag('Priority of digest'),
   press('Take next'),
   option(press('Add a job with priority 4')),
   press('Add urgent'),
 ];
 
-export const goals = { 'behind-equals': '1.move-report-2' };
+export const goals = {
+  'backup-next': '1.change-backup-1.move-welcome-2.move-digest-2',
+};
 
 export const crowded = [
   '.enqueue-1'.repeat(9),

@@ -32,3 +32,9 @@ test('enqueues more than six jobs, and starts again', () => {
   expect(order(link)).toHaveLength(14);
   expect(order(`${link}.again`)).toEqual(order(''));
 });
+
+test('names backup when it opens, and when a new job overtakes it', () => {
+  expect(frameAfter('').sentence).toMatch(/^`backup`/);
+  expect(frameAfter('1.enqueue-1').sentence).toContain('overtaking `backup` and 3 other jobs');
+  expect(frameAfter('1.change-backup-1.enqueue-1').sentence).toContain('overtaking 3 older jobs');
+});

@@ -2,8 +2,10 @@ import { addPrioritized, changePriority, MAIL, MAX_PRIORITY, unpackPrioritized }
 import { scoredMembers } from '#engine/redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
 import { code, count } from '#lib/words.ts';
-import { JOBS, type Job } from '../shared/data/jobs.ts';
+import { JOBS } from '../shared/data/jobs.ts';
 
+/** The job whose story the figure tells. */
+export const BACKUP = 'backup';
 /** Names for jobs that the reader adds, in this order. */
 export const MORE_JOBS = ['audit', 'refund', 'resize', 'export', 'ping', 'archive'].concat(
   Array.from({ length: 30 }, (_, index) => `job${13 + index}`),
@@ -33,12 +35,22 @@ const IDS = [...JOBS.map(({ id }) => id), ...MORE_JOBS];
 
 function pop({ state, send }: ActionContext<LadderState>): Result<LadderState> {
   const [job] = scoredMembers(send('ZPOPMIN', MAIL.prioritized));
-  if (!job) return { state, sentence: 'The set is empty, so `ZPOPMIN` returns nothing.' };
+  if (!job)
+    return {
+      state,
+      sentence: 'The set is empty, so `ZPOPMIN` returns nothing.',
+    };
   const { tier, arrival } = unpackPrioritized(job.score);
   return {
     state: { ...state, moved: undefined, taken: [...state.taken, job.member] },
     sentence: `The worker took ${code(job.member)}: priority ${tier}, arrival ${arrival}.`,
   };
+}
+
+function describeOvertaking(overtaken: readonly string[]): string {
+  if (overtaken.length === 0) return '';
+  if (!overtaken.includes(BACKUP)) return `, overtaking ${count(overtaken.length, 'older job')}`;
+  return `, overtaking ${code(BACKUP)}${overtaken.length > 1 ? ` and ${count(overtaken.length - 1, 'other job')}` : ''}`;
 }
 
 function add(
@@ -49,10 +61,15 @@ function add(
   const id = MORE_JOBS[state.added];
   if (id === undefined || state.added >= limit) return { state, sentence: 'There are no more jobs to add.' };
   addPrioritized(send, MAIL, { id, tier });
-  const overtaken = Number(prepare('ZREVRANK', MAIL.prioritized, id));
+  const behind = prepare(
+    'ZRANGE',
+    MAIL.prioritized,
+    Number(prepare('ZRANK', MAIL.prioritized, id)) + 1,
+    -1,
+  ) as string[];
   return {
     state: { ...state, added: state.added + 1, moved: { member: id } },
-    sentence: `${code(id)} joins the back of priority ${tier}${overtaken > 0 ? `, overtaking ${count(overtaken, 'older job')}` : ''}.`,
+    sentence: `${code(id)} joins the back of priority ${tier}${describeOvertaking(behind)}.`,
   };
 }
 
@@ -71,7 +88,7 @@ function start({ prepare, send }: Pick<ActionContext<unknown>, 'prepare' | 'send
   send('ZRANGE', MAIL.prioritized, 0, 0);
   return {
     state: { added: 0, taken: [] },
-    sentence: '`report` arrived first, but the two jobs with priority 1 run before it.',
+    sentence: '`backup` has the highest priority number, so even `survey`, which arrived later, runs before it.',
   };
 }
 
@@ -81,7 +98,10 @@ export const ladder: Scenario<LadderState, LadderActions> = {
   watch: () => [MAIL.prioritized, MAIL.pc],
   start,
   actions: {
-    add: { params: [whole(1, MAX_PRIORITY)], run: (context, tier) => add(context, tier, ADD_LIMIT) },
+    add: {
+      params: [whole(1, MAX_PRIORITY)],
+      run: (context, tier) => add(context, tier, ADD_LIMIT),
+    },
     enqueue: { params: [whole(1, 4)], run: add },
     again: {
       params: [],
@@ -91,30 +111,20 @@ export const ladder: Scenario<LadderState, LadderActions> = {
       },
     },
     change: { params: [oneOf(IDS), whole(1, MAX_PRIORITY)], run: change },
-    move: { params: [oneOf(IDS), whole(1, 4)], continuous: 'per-target', run: change },
+    move: {
+      params: [oneOf(IDS), whole(1, 4)],
+      continuous: 'per-target',
+      run: change,
+    },
     pop: { params: [], run: pop },
   },
   goals: [
     {
-      name: 'behind-equals',
-      text: 'Swap two original jobs of equal priority.',
-      needsReset({ state }) {
-        const tiers = JOBS.filter(({ id }) => !state.taken.includes(id)).map(({ tier }) => tier);
-        return new Set(tiers).size === tiers.length;
-      },
-      isReached: ({ keys }) => {
-        const order = keys.sortedSet(MAIL.prioritized);
-        const isBehind = (id: string, other: string): boolean =>
-          order.findIndex(({ member }) => member === id) > order.findIndex(({ member }) => member === other);
-        const isStill = ({ id, tier }: Job): boolean =>
-          order.some(({ member, score }) => member === id && unpackPrioritized(score).tier === tier);
-        // They were added in the order of JOBS.
-        return JOBS.some((job, index) =>
-          JOBS.slice(index + 1).some(
-            (later) => later.tier === job.tier && isStill(job) && isStill(later) && isBehind(job.id, later.id),
-          ),
-        );
-      },
+      name: 'backup-next',
+      text: 'Make `backup` run next: drag the jobs ahead of it to priority 2.',
+      isReached: ({ keys, state }) =>
+        state.taken.length === 0 && keys.sortedSet(MAIL.prioritized)[0]?.member === BACKUP,
+      needsReset: ({ state }) => state.taken.length > 0,
     },
   ],
 };

@@ -40,7 +40,10 @@ export type NextRunActions = {
 };
 
 /** A state with its place on the time axis, which is in Unix seconds. */
-const at = (state: NextRunState): Omit<Result<NextRunState>, 'sentence'> => ({ state, time: state.now / 1000 });
+const at = (state: NextRunState): Omit<Result<NextRunState>, 'sentence'> => ({
+  state,
+  time: state.now / 1000,
+});
 
 /** Hides bookkeeping commands from the log. */
 function shown(context: ActionContext<unknown>): Send {
@@ -61,12 +64,21 @@ export function nextPoll(now: number, job: ScoredMember | undefined): number | u
 function take(context: ActionContext<NextRunState>): Result<NextRunState> {
   const { state, prepare, moment } = context;
   const now = nextPoll(state.now, nextJob(context));
-  if (now === undefined) return { ...at(state), sentence: 'The timeline ends here. Reset to start again.' };
+  if (now === undefined)
+    return {
+      ...at(state),
+      sentence: 'The timeline ends here. Reset to start again.',
+    };
   for (const running of prepare('LRANGE', MAIL.active, 0, -1) as string[]) {
     completeJob(prepare, MAIL, running, state.now + LENGTH);
   }
   const time = formatTime(now, 'minute');
-  moment({ state: { ...state, now }, time: state.now / 1000, sentence: `The clock moves on to ${time}.`, ms: 700 });
+  moment({
+    state: { ...state, now },
+    time: state.now / 1000,
+    sentence: `The clock moves on to ${time}.`,
+    ms: 700,
+  });
   const send = shown(context);
   sweep(send, MAIL, now);
   const taken = takeJob(send, MAIL);
@@ -129,7 +141,10 @@ export const nextRun: Scenario<NextRunState, NextRunActions> = {
   watch: () => [MAIL.repeat, MAIL.delayed, MAIL.active, MAIL.completed],
   now: ({ now }) => now,
   start,
-  interrupt: ({ state }, seconds) => ({ ...state, now: Math.min(seconds * 1000, state.now) }),
+  interrupt: ({ state }, seconds) => ({
+    ...state,
+    now: Math.min(seconds * 1000, state.now),
+  }),
   actions: {
     take: { params: [], run: take },
     remove: { params: [], run: remove },
@@ -147,12 +162,12 @@ export const nextRun: Scenario<NextRunState, NextRunActions> = {
   goals: [
     {
       name: 'stopped',
-      text: 'Make an hour pass without a report.',
+      text: 'Tap the waiting job to delete it, then press “Next run”.',
       isReached: ({ state }) => state.missed > 0,
     },
     {
       name: 'revived',
-      text: 'Get the stopped schedule going again.',
+      text: 'Redeploy to start the stopped schedule again.',
       isReached: ({ state, keys }) => state.missed > 0 && keys.sortedSet(MAIL.delayed).length > 0,
     },
   ],

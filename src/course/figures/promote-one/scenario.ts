@@ -79,7 +79,7 @@ export const promoteOne: Scenario<PromoteState, PromoteActions> = {
     },
     {
       name: 'tier-2-first',
-      text: 'Get `report` ahead of `alert`.',
+      text: 'Use “Promote all” to get `report` ahead of `alert`.',
       needsReset: ({ keys }) => keys.sortedSet(MAIL.prioritized).some(({ member }) => member === 'report'),
       isReached({ keys }) {
         const ready = runOrder(keys);

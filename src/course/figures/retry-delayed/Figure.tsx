@@ -7,7 +7,7 @@ export default defineFigure(retryDelayed, {
   title: 'Where a retry waits',
   description:
     'A failed job moves from its worker into the delayed set. Its due time is the time of the failure plus the backoff.',
-  prompt: 'Fail the job, then drag either handle.',
+  prompt: 'Fail the job, and see where it waits.',
   keyCommands: ['ZADD'],
   hasPlayer: true,
   scenery: 'timeline',

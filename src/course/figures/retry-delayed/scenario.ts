@@ -43,7 +43,12 @@ function fail(
   const { failsAt, backoff } = state;
   resetQueue(prepare);
   send('LRANGE', MAIL.active, 0, -1);
-  moment({ state: { ...state, phase: 'running' }, sentence: `The worker runs ${code(JOB)}.`, time: 0, ms: 1400 });
+  moment({
+    state: { ...state, phase: 'running' },
+    sentence: `The worker runs ${code(JOB)}.`,
+    time: 0,
+    ms: 1400,
+  });
   moment({
     state: { ...state, phase: 'failed' },
     sentence: `At ${timeAt(failsAt)}, the attempt fails.`,
@@ -75,18 +80,26 @@ export const retryDelayed: Scenario<DelayedState, DelayedActions> = {
   },
   actions: {
     fail: { params: [], run: (context) => fail(context, {}) },
-    time: { params: [FAILURE], continuous: true, run: (context, failsAt) => fail(context, { failsAt }) },
-    backoff: { params: [BACKOFF], continuous: true, run: (context, backoff) => fail(context, { backoff }) },
+    time: {
+      params: [FAILURE],
+      continuous: true,
+      run: (context, failsAt) => fail(context, { failsAt }),
+    },
+    backoff: {
+      params: [BACKOFF],
+      continuous: true,
+      run: (context, backoff) => fail(context, { backoff }),
+    },
   },
   goals: [
     {
       name: 'first',
-      text: 'Put `invoice` first with a 20 s backoff.',
+      text: 'Keep the 20 s backoff, and fail early enough to be due first.',
       isReached: ({ state, keys }) => state.backoff === 20 && keys.sortedSet(MAIL.delayed)[0]?.member === JOB,
     },
     {
       name: 'last',
-      text: 'Put `invoice` last with a backoff under 30 s.',
+      text: 'Make `invoice` due last, with a backoff under 30 s.',
       isReached: ({ state, keys }) => state.backoff < 30 && keys.sortedSet(MAIL.delayed).at(-1)?.member === JOB,
     },
   ],

@@ -10,11 +10,14 @@ export default defineFigure(retryLadder, {
   title: 'Three attempts, one outage',
   description:
     'A job hops between its attempts on a time axis with no backoff, a fixed one and an exponential one. Only an attempt after the outage succeeds. Stepping shows the queue under one backoff.',
-  prompt: 'Run the attempts, then drag the outage.',
+  prompt: 'Run all three. Which one outlasts the outage?',
   keyCommands: ['ZADD', 'LREM', 'ZPOPMIN'],
   hasPlayer: true,
   scenery: 'timeline',
-  height: { wide: heightOf(NAMES.length, false), narrow: heightOf(NAMES.length, true) },
+  height: {
+    wide: heightOf(NAMES.length, false),
+    narrow: heightOf(NAMES.length, true),
+  },
   Drawing: (props) => (
     <>
       <Timelines {...props} />

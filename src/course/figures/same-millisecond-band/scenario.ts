@@ -85,7 +85,10 @@ function fill({ state, send, prepare }: ActionContext<BandState>): Result<BandSt
   if (pairs.length > 0) prepare('ZADD', MAIL.delayed, ...pairs);
   const jobs = Number(send('ZCOUNT', MAIL.delayed, BAND.min, BAND.max));
   const left = pairs.length > 0 ? 'only the last tie-breaker is available' : 'there was nothing to fill';
-  return { state, sentence: `This millisecond has ${count(jobs, 'job')}, and ${left}.` };
+  return {
+    state,
+    sentence: `This millisecond has ${count(jobs, 'job')}, and ${left}.`,
+  };
 }
 
 function remove({ state, send, prepare }: ActionContext<BandState>, id: string): Result<BandState> {
@@ -118,12 +121,12 @@ export const sameMillisecondBand: Scenario<BandState, BandActions> = {
   goals: [
     {
       name: 'hole',
-      text: 'Make a new job skip a free number.',
+      text: 'Tap the first job to remove it, then add another.',
       isReached: ({ state }) => state.hasSkipped,
     },
     {
       name: 'tie',
-      text: 'Give two jobs the same score.',
+      text: 'Fill it up, then add jobs until two share a score.',
       isReached: ({ keys }) => keys.sortedSet(MAIL.delayed).filter(({ score }) => score === BAND.max).length > 1,
     },
   ],

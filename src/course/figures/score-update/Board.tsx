@@ -1,11 +1,20 @@
-import { hop, JOB_SIZE, Player, Sprite, Tray, Verdict, type Move, type PlayerMood } from '#ui/drawing/cast/index.ts';
+import {
+  hop,
+  JOB_SIZE,
+  Player,
+  Sprite,
+  Tray,
+  Verdict,
+  type Move,
+  type Outcome,
+  type PlayerMood,
+} from '#ui/drawing/cast/index.ts';
 import { anchor, grid, inset, Label, Lane, type Rect } from '#ui/drawing/index.ts';
 import { Fragment, type ReactNode } from 'react';
 import { MAKE_ROOM, OVERTAKE, ScoreBar } from '../shared/drawings/ScoreBar.tsx';
 import { byName } from '../shared/drawings/standings.ts';
-import { unpackPoints } from './packed.ts';
-import { bestOf, isOpening, pointsIn, type Rule, type ScoreUpdateState } from './scenario.ts';
-import { latestWrite } from './write.ts';
+import { bestOf, isOpening, isTied, minuteIn, pointsIn, type Rule, type ScoreUpdateState } from './scenario.ts';
+import { latestWrite, type Write } from './write.ts';
 import './score-update.css';
 
 interface BoardProps {
@@ -26,6 +35,7 @@ const HEADINGS: Readonly<Record<Rule, readonly [keeps: string, command: string]>
   last: ['Latest', 'ZADD'],
   best: ['Best', 'ZADD GT'],
   sum: ['Total', 'ZINCRBY'],
+  timed: ['Best + time', 'ZADD GT'],
   earliest: ['Best + time', 'ZADD GT'],
 };
 const HAND_OVER: Move = { ms: 480, route: hop(24) };
@@ -33,11 +43,26 @@ const HAND_OVER: Move = { ms: 480, route: hop(24) };
 const NUMBER = { width: 28, height: 18 };
 
 /** Why the leader is ahead of a runner-up with the same points. */
-function describeTie({ boards }: ScoreUpdateState, rule: Rule): string | undefined {
-  const [first, second] = boards[rule];
-  if (rule === 'sum' || pointsIn(first!.score, rule) !== pointsIn(second!.score, rule)) return undefined;
-  if (rule !== 'earliest') return 'Tied, so Z to A';
-  return `${first!.member} was ${(unpackPoints(second!.score).at - unpackPoints(first!.score).at) / 60} min earlier`;
+function describeTie(state: ScoreUpdateState, rule: Rule): string | undefined {
+  if (rule === 'sum' || !isTied(state, rule)) return undefined;
+  const [first, second] = state.boards[rule].map(({ score }) => minuteIn(score, rule));
+  return first === undefined
+    ? 'Tied, so Z to A'
+    : `${state.boards[rule][0]!.member} was ${second! - first} min earlier`;
+}
+
+/** The headline under a board. While the time is breaking a tie, only the two scores that decide it are shown. */
+function judge(state: ScoreUpdateState, rule: Rule, player: string, write: Write | undefined): Outcome | undefined {
+  if (state.rule === 'timed' && isTied(state, 'timed')) {
+    const [text, caption] = state.boards.timed.map(({ member, score }) => `${member} ${score.toLocaleString('en')}`);
+    return rule === 'timed' ? { text: text!, caption: caption!, tone: 'success' } : undefined;
+  }
+  const { score } = state.boards[rule].find(({ member }) => member === player)!;
+  return {
+    text: `${player} ${pointsIn(score, rule)}`,
+    caption: write?.caption ?? 'so far',
+    tone: write?.tone ?? 'ink',
+  };
 }
 
 /** A player is unhappy if the board has lost their record, and otherwise happy if they lead. */
@@ -52,9 +77,13 @@ export function Board({ state, sorted, settled, rule, player, box, y, maxScale }
   const players = state.boards[rule];
   const [keeps, command] = HEADINGS[rule];
   const write = isOpening(state) ? undefined : latestWrite(state, rule);
+  const outcome = judge(state, rule, player, write);
   const isSettled = settled === state;
   const middle = box.x + box.width / 2;
-  const column = grid(inset(box, box.width * 0.04), { columns: players.length, gap: box.width * 0.03 });
+  const column = grid(inset(box, box.width * 0.04), {
+    columns: players.length,
+    gap: box.width * 0.03,
+  });
   const scale = Math.min(column(0).width / JOB_SIZE.width, maxScale);
   const heightOf = (points: number): number => y(0) - y(points);
   const pointsOf = (name: string): number => pointsIn(players.find(({ member }) => member === name)!.score, rule);
@@ -87,7 +116,15 @@ export function Board({ state, sorted, settled, rule, player, box, y, maxScale }
             <ScoreBar player={member} move={move} {...podium(member)} isPodium isFaded={member !== player}>
               {lost > 0 && (
                 <span className="lost-record" data-tone="lost" style={{ top: `calc(100% - ${heightOf(record)}px)` }}>
-                  {member !== leader && <s style={{ bottom: Math.max(lost, scale * JOB_SIZE.height) }}>{record}</s>}
+                  {member !== leader && (
+                    <s
+                      style={{
+                        bottom: Math.max(lost, scale * JOB_SIZE.height),
+                      }}
+                    >
+                      {record}
+                    </s>
+                  )}
                 </span>
               )}
               {own && rule === 'sum' && (
@@ -125,13 +162,7 @@ export function Board({ state, sorted, settled, rule, player, box, y, maxScale }
           <Label x={middle} y={box.y + 66} width={box.width - 8} anchor="middle" tone="ink" strong>
             {describeTie(state, rule)}
           </Label>
-          <Verdict
-            {...anchor(box, 'bottom', 4)}
-            anchor="middle"
-            tone={write?.tone ?? 'ink'}
-            text={`${player} ${pointsOf(player)}`}
-            caption={write?.caption ?? 'so far'}
-          />
+          {outcome && <Verdict {...anchor(box, 'bottom', 4)} anchor="middle" {...outcome} />}
         </>
       )}
     </>

@@ -35,7 +35,11 @@ export function Drawing({
   const [sorted, settled] = usePhases(frame);
   const { margin, verdict, headroom, maxScale } = isNarrow ? NARROW : WIDE;
   const floor = height - verdict;
-  const rules: readonly Rule[] = ['last', state.rule === 'earliest' ? 'earliest' : 'best', 'sum'];
+  const rules: readonly Rule[] = [
+    'last',
+    state.rule === 'timed' || state.rule === 'earliest' ? state.rule : 'best',
+    'sum',
+  ];
   // The figure opens on the result that is about to be written.
   const isWaiting = isOpening(state);
   const number = isWaiting ? state.written.length : state.written.at(-1)!;
@@ -46,7 +50,10 @@ export function Drawing({
   );
   const top = Math.max(FULL, state.boards.sum[0]!.score);
   const y = scaleLinear([0, top], [floor - NAMES_HEIGHT, BOARDS + headroom]);
-  const wire = { tone: isWaiting ? 'muted' : 'ink', dashed: isWaiting } as const;
+  const wire = {
+    tone: isWaiting ? 'muted' : 'ink',
+    dashed: isWaiting,
+  } as const;
   return (
     <>
       <Ground y={floor - NAMES_HEIGHT} />
@@ -63,7 +70,7 @@ export function Drawing({
       {rules.map((rule, index) => {
         const entrance = anchor(box(index), 'top', 3);
         return (
-          <Fragment key={rule === 'earliest' ? 'best' : rule}>
+          <Fragment key={rule === 'last' || rule === 'sum' ? rule : 'best'}>
             <Arrow from={{ x: entrance.x, y: BUS }} to={entrance} {...wire} />
             <Board
               {...{ state, rule, player, y, maxScale }}

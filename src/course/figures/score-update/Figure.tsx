@@ -22,8 +22,13 @@ function Options({ frame: { state }, act }: Props): ReactNode {
     <>
       <Choice
         label="Board to use"
-        options={scoreUpdate.actions.rule.params[0].labels}
-        value={state.rule}
+        options={{
+          last: 'Latest',
+          best: 'Best',
+          sum: 'Total',
+          timed: 'Best + time',
+        }}
+        value={state.rule === 'earliest' ? 'timed' : state.rule}
         onChange={(rule) => act('rule', rule)}
       />
       <Slider

@@ -12,13 +12,13 @@ export const gestures: readonly Gesture[] = [
 
 export const goals = {
   best: '1.write-3.write-4.write-5.write-6.rule-best',
-  earliest: '1.write-3.write-4.write-5.write-6.rule-earliest',
+  earliest: '1.write-3.write-4.write-5.write-6.rule-timed',
 };
 
 export const crowded = [
   '.write-3',
   '.write-3.points-0',
-  '.write-3.write-4.write-5.write-6.rule-earliest',
+  '.write-3.write-4.write-5.write-6.rule-timed',
   '.points-100.write-5.points-100.write-6.points-100',
-  '.write-3.points-100.write-4.points-100.rule-earliest',
+  '.write-3.points-100.write-4.points-100.rule-timed',
 ];

@@ -31,7 +31,7 @@ test('best + time is independent of write order', () => {
 
 test('changing the latest result replaces it on every board', () => {
   const { state, keys } = new Replay(scoreUpdate, '1.rule-sum.write-3.points-100').view().frame;
-  expect(Object.values(state.boards).map(([leader]) => leader!.member)).toEqual(['ann', 'ann', 'ann', 'ann']);
+  expect(Object.values(state.boards).map(([leader]) => leader!.member)).toEqual(['ann', 'ann', 'ann', 'ann', 'ann']);
   expect(keys.sortedSet(BOARD).at(-1)).toEqual({ member: 'ann', score: 190 });
 });
 
@@ -122,4 +122,12 @@ test.each([
   ]);
   await real.stop();
   expect(unpackPoints(Number(replies.at(-1))).points).toBe(points);
+});
+
+test('gives the earlier of two tied players the higher score, with the numbers that the lesson uses', () => {
+  const { keys } = new Replay(scoreUpdate, '1.write-3.write-4.rule-timed').view().frame;
+  expect(keys.sortedSet(BOARD).slice(-2)).toEqual([
+    { member: 'bob', score: 9095 },
+    { member: 'ann', score: 9099 },
+  ]);
 });

@@ -5,8 +5,11 @@ import { OPENS } from '../shared/data/jobs.ts';
 import { BOARD } from '../shared/data/players.ts';
 import { packPoints, unpackPoints } from './packed.ts';
 
-/** What a board keeps: the latest result, the best, the total, or the best with its timestamp. */
-export type Rule = 'last' | 'best' | 'sum' | 'earliest';
+/**
+ * What a board keeps: the latest result, the best, the total, or the best with its minute. `earliest` packs a Unix
+ * timestamp instead of the minute, and only links use it.
+ */
+export type Rule = 'last' | 'best' | 'sum' | 'timed' | 'earliest';
 
 export interface ScoreUpdateState {
   readonly rule: Rule;
@@ -34,6 +37,10 @@ interface GameResult {
   readonly at: number;
 }
 
+/** The contest's start in Unix seconds, and its length. */
+const START = OPENS / 1000;
+const MINUTES = 100;
+
 /** Oldest first, a minute apart. */
 const RESULTS: readonly GameResult[] = (
   [
@@ -45,7 +52,11 @@ const RESULTS: readonly GameResult[] = (
     ['cat', 65],
     ['cat', 60],
   ] as const
-).map(([player, points], index) => ({ player, points, at: OPENS / 1000 + 60 * index }));
+).map(([player, points], index) => ({
+  player,
+  points,
+  at: START + 60 * index,
+}));
 /** How many results are already written at the start. */
 const AT_START = 3;
 export const POINTS = whole(0, 100);
@@ -54,12 +65,26 @@ function write(send: Send, rule: Rule, { player, points, at }: GameResult, key =
   if (rule === 'last') send('ZADD', key, points, player);
   else if (rule === 'best') send('ZADD', key, 'GT', points, player);
   else if (rule === 'sum') send('ZINCRBY', key, points, player);
+  else if (rule === 'timed') send('ZADD', key, 'GT', points * MINUTES + (MINUTES - 1 - (at - START) / 60), player);
   else send('ZADD', key, 'GT', packPoints(points, at), player);
 }
 
 /** The points encoded in a score. */
 export function pointsIn(score: number, rule: Rule): number {
+  if (rule === 'timed') return Math.floor(score / MINUTES);
   return rule === 'earliest' ? unpackPoints(score).points : score;
+}
+
+/** The minute of the contest that a score encodes, if it encodes one. */
+export function minuteIn(score: number, rule: Rule): number | undefined {
+  if (rule === 'timed') return MINUTES - 1 - (score % MINUTES);
+  return rule === 'earliest' ? (unpackPoints(score).at - START) / 60 : undefined;
+}
+
+/** Whether the two leading players on a board have the same points. */
+export function isTied({ boards }: ScoreUpdateState, rule: Rule): boolean {
+  const [first, second] = boards[rule];
+  return pointsIn(first!.score, rule) === pointsIn(second!.score, rule);
 }
 
 /** A player's best result so far. */
@@ -120,7 +145,10 @@ function changePoints(context: ActionContext<ScoreUpdateState>, points: number):
   const { state, prepare } = context;
   const latest = state.written.at(-1)!;
   const written = state.written.slice(0, -1);
-  const results = state.results.with(latest, { ...state.results[latest]!, points });
+  const results = state.results.with(latest, {
+    ...state.results[latest]!,
+    points,
+  });
   prepare('DEL', BOARD);
   for (const number of written) write(prepare, state.rule, results[number]!);
   return writeResult({ ...context, state: { ...state, results, written } }, latest);
@@ -131,13 +159,17 @@ function changeRule({ state, send, prepare }: ActionContext<ScoreUpdateState>, r
   prepare('DEL', BOARD);
   for (const number of state.written) write(send, rule, state.results[number]!);
   const players = prepare('ZRANGE', BOARD, 0, -1, 'REV') as string[];
-  return { state: { ...state, rule }, sentence: `Ranked by ${DESCRIPTIONS[rule]}, ${code(players[0]!)} leads.` };
+  return {
+    state: { ...state, rule },
+    sentence: `Ranked by ${DESCRIPTIONS[rule]}, ${code(players[0]!)} leads.`,
+  };
 }
 
 const DESCRIPTIONS: Readonly<Record<Rule, string>> = {
   last: 'latest result',
   best: 'best result',
   sum: 'total points',
+  timed: 'points × 100 + (99 − minute)',
   earliest: 'best result, earliest first',
 };
 
@@ -150,7 +182,13 @@ function compareRules(send: Send, results: readonly GameResult[]): ScoreUpdateSt
     send('DEL', key);
     return members;
   };
-  return { last: build('last'), best: build('best'), sum: build('sum'), earliest: build('earliest') };
+  return {
+    last: build('last'),
+    best: build('best'),
+    sum: build('sum'),
+    timed: build('timed'),
+    earliest: build('earliest'),
+  };
 }
 
 const isComplete = ({ state }: Frame<ScoreUpdateState>): boolean => state.written.length === RESULTS.length;
@@ -160,12 +198,10 @@ function areBest({ state, keys }: Frame<ScoreUpdateState>): boolean {
   return keys.sortedSet(BOARD).every(({ member, score }) => pointsIn(score, state.rule) === bestOf(state, member));
 }
 
-function doesAnnWinTie({ state, keys }: Frame<ScoreUpdateState>): boolean {
-  const [first, second] = keys.sortedSet(BOARD).toReversed();
-  return first!.member === 'ann' && pointsIn(first!.score, state.rule) === pointsIn(second!.score, state.rule);
-}
+const doesAnnWinTie = ({ state }: Frame<ScoreUpdateState>): boolean =>
+  state.boards[state.rule][0]!.member === 'ann' && isTied(state, state.rule);
 
-/** The same game results written under four rules. */
+/** The same game results written under each rule. */
 export const scoreUpdate: Scenario<ScoreUpdateState, ScoreUpdateActions> = {
   id: 'score-update',
   watch: () => [BOARD],
@@ -175,19 +211,19 @@ export const scoreUpdate: Scenario<ScoreUpdateState, ScoreUpdateActions> = {
     points: { params: [POINTS], continuous: true, run: changePoints },
     again: { params: [], run: begin },
     rule: {
-      params: [oneOf({ last: 'Latest', best: 'Best', sum: 'Total', earliest: 'Best + time' })],
+      params: [oneOf<Rule>(['last', 'best', 'sum', 'timed', 'earliest'])],
       run: changeRule,
     },
   },
   goals: [
     {
       name: 'best',
-      text: 'Write every result, then pick a high-score board in Options.',
+      text: 'Write every result, then use Options to keep each player’s best.',
       isReached: (frame) => isComplete(frame) && areBest(frame),
     },
     {
       name: 'earliest',
-      text: 'Write every result, and make `ann` win a tie.',
+      text: 'Now find the board in Options where `ann` wins her tie.',
       isReached: (frame) => isComplete(frame) && areBest(frame) && doesAnnWinTie(frame),
       // Only the latest result can be changed back.
       needsReset: ({ state: { results, written } }) =>

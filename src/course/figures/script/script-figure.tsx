@@ -15,6 +15,8 @@ import { stageHeight } from './tour/layout.ts';
 import { Tour } from './tour/Tour.tsx';
 import { loadWalkthrough, type WalkthroughName } from './walkthroughs/index.ts';
 
+const PROMPT = 'Press Next to follow the script.';
+
 type Props = PartProps<ScriptState, ScriptActions>;
 
 /** Loads a walkthrough and its scripts, and creates the figure. */
@@ -61,8 +63,8 @@ export async function scriptFigure(name: WalkthroughName): Promise<FigureCompone
   return defineFigure(scriptScenario(walkthrough, scripts, lines), {
     title,
     description: `A guided tour of BullMQ’s ${code(file)}. Each stop shows one statement of the script and the keys that it uses. The script holds any job that is between two keys.`,
-    prompt: 'Press Next to follow the script.',
-    isIntroducing: ({ state: { stop, stops } }) => stop !== undefined && stop < stops.length - 1,
+    prompt: PROMPT,
+    followUp: ({ state: { stop, stops } }) => stop !== undefined && stop < stops.length - 1 && PROMPT,
     embed: `script/${name}`,
     scenery: walkthrough.tour.lanes.includes('delayed') ? 'timeline' : 'line',
     Panel,

@@ -44,6 +44,8 @@ export default defineFigure(stalledJob, {
   description:
     'A timeline of two workers, a job’s lock and the stalled checks. If worker A stops renewing the lock, a check recovers the job and worker B runs it again.',
   prompt: 'Kill worker A before it finishes.',
+  followUp: ({ state }) =>
+    state.settings.fault !== 'sigterm' && 'Send SIGTERM from Options, so that worker A can finish first.',
   keyCommands: ['RPUSH', 'ZADD'],
   hasPlayer: true,
   scenery: 'timeline',

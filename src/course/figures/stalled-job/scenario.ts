@@ -47,21 +47,40 @@ export const stalledJob = labScenario<Settings, Summary, StalledActions>({
   commands: () => setCommands,
   watch: () => [COMPLETED],
   actions: {
-    kill: { params: [], update: (settings) => ({ ...settings, fault: 'kill' }) },
-    freeze: { params: [], update: (settings) => ({ ...settings, fault: 'freeze' }) },
-    sigterm: { params: [], update: (settings) => ({ ...settings, fault: 'sigterm' }) },
+    kill: {
+      params: [],
+      update: (settings) => ({ ...settings, fault: 'kill' }),
+    },
+    freeze: {
+      params: [],
+      update: (settings) => ({ ...settings, fault: 'freeze' }),
+    },
+    sigterm: {
+      params: [],
+      update: (settings) => ({ ...settings, fault: 'sigterm' }),
+    },
     at: {
       params: [whole(FAULT_RANGE.min, FAULT_RANGE.max)],
       continuous: true,
-      update: (settings, at) => ({ ...settings, at, fault: settings.fault === 'none' ? 'kill' : settings.fault }),
+      update: (settings, at) => ({
+        ...settings,
+        at,
+        fault: settings.fault === 'none' ? 'kill' : settings.fault,
+      }),
     },
     lock: {
       params: [oneOf({ '10': '10 s', '30': '30 s', '60': '60 s' })],
-      update: (settings, seconds) => ({ ...settings, lockDuration: Number(seconds) }),
+      update: (settings, seconds) => ({
+        ...settings,
+        lockDuration: Number(seconds),
+      }),
     },
     interval: {
       params: [oneOf({ '10': '10 s', '30': '30 s' })],
-      update: (settings, seconds) => ({ ...settings, stalledInterval: Number(seconds) }),
+      update: (settings, seconds) => ({
+        ...settings,
+        stalledInterval: Number(seconds),
+      }),
     },
   },
   show({ state, send, prepare, moment }) {
@@ -80,7 +99,12 @@ export const stalledJob = labScenario<Settings, Summary, StalledActions>({
         send('EXISTS', LOCK);
       }
       const seconds = (beats[index + 1]?.time ?? end) - time;
-      moment({ state, time, sentence, ms: Math.min(Math.max(seconds * 60, 1200), 1600) });
+      moment({
+        state,
+        time,
+        sentence,
+        ms: Math.min(Math.max(seconds * 60, 1200), 1600),
+      });
     }
     sendUntil(Infinity);
     return { state, time: end, sentence: describe(state) };
@@ -88,12 +112,12 @@ export const stalledJob = labScenario<Settings, Summary, StalledActions>({
   goals: [
     {
       name: 'quick-recovery',
-      text: 'Recover from a crash within 30 s.',
+      text: 'Kill worker A, and shorten both options to recover within 30 s.',
       isReached: ({ state }) => state.settings.fault === 'kill' && recoverySeconds(state) <= 30,
     },
     {
       name: 'overlap',
-      text: 'Make both workers run the job at the same time.',
+      text: 'Freeze worker A early, so that both run the job at once.',
       isReached: ({ state: { run } }) => (run.attempts[1]?.from ?? Infinity) < run.attempts[0].to,
     },
     {

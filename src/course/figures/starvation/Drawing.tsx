@@ -3,12 +3,16 @@ import { Ground, Nameplate, over, Trail, useLanded, Verdict, Worker } from '#ui/
 import { Bar, KeyList, Label } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { Fragment, type ReactNode } from 'react';
+import { ModeRow } from '../shared/drawings/ModeRow.tsx';
 import { Jobs } from './Jobs.tsx';
 import { layOut, MARGIN, type Layout } from './layout.ts';
 import { POLICIES, timeOfDay, type StarvationActions, type StarvationState } from './scenario.ts';
 import './starvation.css';
 import { countLow, HOUR, keysOf, OPENS, PENALTY, runningAt, TIERS, type Arrival, type Policy } from './traffic.ts';
 import { Waits } from './Waits.tsx';
+
+/** The top of the text under the choice of policy, in px. */
+const HEADING = 56;
 
 const RULES: Readonly<Record<Policy, string>> = {
   strict: 'high goes first',
@@ -21,7 +25,7 @@ const RULES: Readonly<Record<Policy, string>> = {
  * low-priority ones and fills the gap. They never get any nearer, so their waiting times grow and their faces redden.
  */
 export function Drawing(props: DrawingProps<StarvationState, StarvationActions>): ReactNode {
-  const { frame, width } = props;
+  const { frame, act, width, height, isNarrow } = props;
   const { state, keys } = frame;
   const { policy, traffic, now } = state;
   const layout = layOut(props, policy);
@@ -30,18 +34,32 @@ export function Drawing(props: DrawingProps<StarvationState, StarvationActions>)
     const { places, desk } = layout.queues[index]!;
     const jobs = keys.sortedSet(key).map(({ member }) => traffic.waiting.find(({ id }) => id === member)!);
     const room = places.length - (jobs.length > places.length ? 1 : 0);
-    return { key, places, desk, jobs, drawn: jobs.slice(0, room), rest: jobs.slice(room) };
+    return {
+      key,
+      places,
+      desk,
+      jobs,
+      drawn: jobs.slice(0, room),
+      rest: jobs.slice(room),
+    };
   });
   const started = countLow(traffic.runs);
   const moods = useLanded(layout.workers.map((_, index) => (runningAt(traffic.runs, index, now) ? 'busy' : 'asleep')));
   return (
     <>
       <Ground y={floor} />
-      <Label x={MARGIN} y={MARGIN}>
-        <b data-tone="ink">{POLICIES[policy]}:</b> {RULES[policy]}
-      </Label>
-      <Label x={width - MARGIN} y={MARGIN} anchor="end" tone="ink" strong>
-        {timeOfDay(now)}
+      <ModeRow
+        label="Policy"
+        options={POLICIES}
+        value={policy}
+        onChange={(chosen) => act('policy', chosen)}
+        area={{ x: MARGIN, y: 6, width: width - 2 * MARGIN }}
+      />
+      {/* On a phone, the second worker stands in the top corner. */}
+      <Label x={MARGIN} y={isNarrow ? height - 26 : HEADING}>
+        <b data-tone="ink">{timeOfDay(now)}</b>
+        <br />
+        {!isNarrow && RULES[policy]}
       </Label>
       {layout.workers.map(({ x, y }, index) => (
         <Fragment key={`${x} ${y}`}>
@@ -70,7 +88,7 @@ export function Drawing(props: DrawingProps<StarvationState, StarvationActions>)
       <Jobs state={state} lines={queues.map(({ drawn }) => drawn)} layout={layout} />
       <Verdict
         x={width - MARGIN}
-        y={40}
+        y={HEADING - 4}
         anchor="end"
         text={`${started} of ${started + countLow(traffic.waiting)} low started`}
         caption={`${count(traffic.runs.length - started, 'high job')} started ${started === 0 ? 'instead' : 'too'}`}

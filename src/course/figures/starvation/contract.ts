@@ -3,9 +3,9 @@ import { drag, option, press, type Gesture } from '../testing/contract.ts';
 export const gestures: readonly Gesture[] = [
   press('Play an hour'),
   option(drag(/high-priority/)),
-  press('Next policy'),
+  press('Ageing'),
   press('Play an hour'),
-  press('Next policy'),
+  press('Separate queues'),
 ];
 
 export const goals = {

@@ -1,5 +1,5 @@
 import { MAIL, unpackPrioritized } from '#engine/queue/index.ts';
-import { stateWhileWaiting, Tray, type Mood, type Outcome } from '#ui/drawing/cast/index.ts';
+import { Ghost, stateWhileWaiting, Tray, type Mood, type Outcome } from '#ui/drawing/cast/index.ts';
 import { KeyList } from '#ui/drawing/index.ts';
 import { PromotionScene, type DelayedJob } from '#ui/drawing/scenes/promotion/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
@@ -48,6 +48,8 @@ export function Drawing({
       .slice(0, width / SLOT[isNarrow ? 'narrow' : 'wide']),
   );
   const hidden = jobs.filter((job) => present.has(job.id) && !kept.has(job)).length;
+  const hasSwept = worker === 'idle' || (worker === 'busy' && finished !== undefined);
+  const hasMoved = (id: string): boolean => moved.some((job) => job.id === id);
 
   const delayed = byDueTime
     .filter((job) => kept.has(job))
@@ -60,23 +62,28 @@ export function Drawing({
           ? { text: 'in batch', tone: 'ink' }
           : isLate
             ? { text: `${formatDuration(now - due)} late`, tone: 'lost' }
-            : { text: formatTime(due) },
+            : { text: present.has(id) ? formatTime(due) : '' },
         state: stateWhileWaiting(now - due),
         priority,
         status: present.has(id) ? 'delayed' : 'gone',
-        trail: moved.some((job) => job.id === id) ? (priority > 0 ? 'priority' : 'due') : undefined,
+        trail: hasMoved(id) && !hasSwept ? (priority > 0 ? 'priority' : 'due') : undefined,
       };
     });
 
-  const hasSwept = worker === 'idle' || (worker === 'busy' && finished !== undefined);
   const active = keys.list(MAIL.active);
-  const job = { member: runningJob(active), isFinished: worker === 'finishing' };
+  const job = {
+    member: runningJob(active),
+    isFinished: worker === 'finishing',
+  };
   const batch = delayed.flatMap(({ member }, index) => (inScript.has(member) ? index : []));
 
   function judge(): Outcome | undefined {
     if (worker === 'calling') return { text: 'Worker sweeps', tone: 'ink' };
     if (hasSwept)
-      return { text: moved.length > 0 ? `${count(moved.length, 'job')} moved` : 'Nothing due', tone: 'due' };
+      return {
+        text: moved.length > 0 ? `${count(moved.length, 'job')} moved` : 'Nothing due',
+        tone: 'due',
+      };
     const ready = jobs.filter(({ id, due }) => present.has(id) && due <= now);
     const stuck = ready.filter(({ due }) => due < now).length;
     if (stuck > 0) return { text: `${count(stuck, 'job')} stuck`, tone: 'lost' };
@@ -97,21 +104,36 @@ export function Drawing({
             onChange: (second) => act('clock', second - FIRST_SECOND),
           },
         }}
-        names={{ ...NAMES, delayed: hidden > 0 ? `Delayed (+${hidden})` : 'Delayed set' }}
+        names={{
+          ...NAMES,
+          delayed: hidden > 0 ? `Delayed (+${hidden})` : 'Delayed set',
+        }}
         delayed={delayed}
         list={keys
           .list(MAIL.wait)
           .toReversed()
           .map((member) => ({ member, state: 'ready' }))}
-        set={keys
-          .sortedSet(MAIL.prioritized)
-          .map((entry) => ({ ...entry, state: 'ready', priority: unpackPrioritized(entry.score).tier }))}
-        worker={{ mood: MOODS[worker], job: worker === 'busy' || job.isFinished ? job : undefined }}
+        set={keys.sortedSet(MAIL.prioritized).map((entry) => ({
+          ...entry,
+          state: 'ready',
+          priority: unpackPrioritized(entry.score).tier,
+        }))}
+        worker={{
+          mood: MOODS[worker],
+          job: worker === 'busy' || job.isFinished ? job : undefined,
+        }}
         marked={held}
         verdict={judge()}
       >
         {(measures) => (
           <>
+            {delayed.map(
+              ({ member, status }, index) =>
+                status === 'gone' &&
+                hasMoved(member) && (
+                  <Ghost key={member} x={measures.slots(index + 0.5)} y={measures.axis} scale={measures.set.jobScale} />
+                ),
+            )}
             <Trapdoor measures={measures} worker={worker} finished={finished} />
             {batch.length > 0 && (
               <Tray

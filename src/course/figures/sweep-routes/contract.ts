@@ -12,7 +12,6 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = {
-  'one-each': '1.clock-5.next.clock-8.next',
   'all-wait': '1.prioritize-report-0.prioritize-alert-0.clock-11.next',
 };
 

@@ -19,7 +19,8 @@ describe.each(figureNames())('%s', (name) => {
     const { default: Figure } = (await import(`../${name}/Figure.tsx`)) as { default: ComponentType };
     for (const { props } of figureUses().filter(({ figure }) => figure === name)) {
       const markup = renderToStaticMarkup(createElement(Figure, props));
-      expect(notDrawn(name, markup)).toEqual([]);
+      // A lesson may open on an empty queue, but the scenario's own start has jobs.
+      expect(notDrawn(name, renderToStaticMarkup(createElement(Figure, { ...props, opening: undefined })))).toEqual([]);
       const enabled = selectAll(':is(button, input, select):not([disabled], fieldset[disabled] *)', fromHtml(markup));
       expect(enabled, 'controls that are enabled without JavaScript').toEqual([]);
     }

@@ -9,7 +9,7 @@ import { BOARD } from '../shared/data/players.ts';
 import { MAKE_ROOM, OVERTAKE, ScoreBar } from '../shared/drawings/ScoreBar.tsx';
 import { byName } from '../shared/drawings/standings.ts';
 import { usePhases } from '../shared/drawings/use-phases.ts';
-import { describeRanks, POINTS, ranksOf, SCORES, type TiedActions, type TiedState } from './scenario.ts';
+import { describeRanks, POINTS, ranksOf, SCORES, type PLAYERS, type TiedActions, type TiedState } from './scenario.ts';
 import './tied-ranks.css';
 
 export const HEIGHT = { wide: 424, narrow: 424 };
@@ -22,7 +22,11 @@ const BASE = 26;
 const BANNER = { height: 24, margin: 8 };
 const LEAP_MS = 900;
 const METHODS = [
-  { method: 'ordinal', name: 'Ordinal', rule: 'read in reverse, so ties go Z to A' },
+  {
+    method: 'ordinal',
+    name: 'Ordinal',
+    rule: 'read in reverse, so ties go Z to A',
+  },
   { method: 'shared', name: 'Shared', rule: 'a tie skips the next ranks' },
   { method: 'dense', name: 'Dense', rule: 'a tie leaves no gap' },
 ] as const;
@@ -109,7 +113,7 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<Ti
                 value={score}
                 scale={y}
                 axis="y"
-                onChange={(points) => act(member as keyof TiedActions, points)}
+                onChange={(points) => act(member as keyof typeof PLAYERS, points)}
                 onDraggingChange={(isDragging) => setHeldOrder(isDragging ? order : undefined)}
               />
             </Player>
@@ -152,7 +156,10 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<Ti
                   {!isSwapping && (
                     <b
                       aria-hidden="true"
-                      {...(isFeatured && { className: 'is-featured', style: { background: playerColour(featured) } })}
+                      {...(isFeatured && {
+                        className: 'is-featured',
+                        style: { background: playerColour(featured) },
+                      })}
                     >
                       {ordinal(ranksOf(counted, group[0]!)[method])}
                     </b>

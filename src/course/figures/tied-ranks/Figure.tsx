@@ -7,17 +7,14 @@ import { PLAYERS, POINTS, tiedRanks, type TiedActions, type TiedState } from './
 
 type Props = PartProps<TiedState, TiedActions>;
 
-/** The score of `dan`, and the next higher one if there is any. */
-function findScores({ keys }: Props['frame']): { readonly own: number; readonly next: number | undefined } {
-  const players = keys.sortedSet(BOARD);
-  const own = players.find(({ member }) => member === 'dan')!.score;
-  return { own, next: players.findLast(({ score }) => score > own)?.score };
-}
+const scoreOf = ({ keys }: Props['frame']): number =>
+  keys.sortedSet(BOARD).find(({ member }) => member === 'dan')!.score;
+
+const isDanOnTop = (frame: Props['frame']): boolean => scoreOf(frame) === frame.keys.sortedSet(BOARD).at(-1)!.score;
 
 function Actions({ frame, act }: Props): ReactNode {
-  const { next } = findScores(frame);
   return (
-    <Button main disabled={next === undefined} onClick={() => act('dan', next!)}>
+    <Button main disabled={isDanOnTop(frame)} onClick={() => act('raise')}>
       Move dan up
     </Button>
   );
@@ -26,14 +23,12 @@ function Actions({ frame, act }: Props): ReactNode {
 export default defineFigure(tiedRanks, {
   title: 'Three ways to rank a tie',
   description: 'Five players on podiums, with their ordinal, shared and dense ranks. Redis breaks ties by name.',
-  prompt: 'Move `dan` up to tie with `ann`, or drag any player.',
+  prompt: 'Move `dan` up to 90. Where does he go in the tie?',
+  followUp: (frame) => !isDanOnTop(frame) && 'Move `dan` up again, and compare the three ranks.',
   keyCommands: ['ZADD', 'ZREVRANK'],
   scenery: 'line',
   height: HEIGHT,
   Drawing,
-  startAgain(frame) {
-    const { own, next } = findScores(frame);
-    return next === undefined && ['dan', own === PLAYERS.dan ? POINTS.min : PLAYERS.dan];
-  },
+  startAgain: (frame) => isDanOnTop(frame) && ['dan', scoreOf(frame) === PLAYERS.dan ? POINTS.min : PLAYERS.dan],
   Actions,
 });

@@ -2,6 +2,7 @@ import { drag, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Move dan up'),
+  press('Move dan up'),
   drag('eve’s points'),
   press('Start again'),
   drag('ann’s points'),

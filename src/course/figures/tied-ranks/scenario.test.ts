@@ -10,7 +10,7 @@ const after = (link: string) => new Replay(tiedRanks, link).view().frame;
 test('breaks ties in reverse lexicographic order', () => {
   const { keys, sentence } = after('1.dan-90');
   expect(keys.sortedSet(BOARD).map(({ member }) => member)).toEqual(['eve', 'bob', 'cat', 'dan', 'ann']);
-  expect(sentence).toBe('`dan` ties with `cat` and `bob`, and is 2nd by all three methods.');
+  expect(sentence).toBe('`dan` ties with `cat` and `bob`, and goes ahead by name alone.');
 });
 
 test('names the player whose ranks all differ', () => {
@@ -73,4 +73,12 @@ test('supports ZREVRANK WITHSCORE from Redis 7.2', async () => {
   const reply = await real.call('ZREVRANK', BOARD, 'ann', 'WITHSCORE');
   if (!real.differences.has('noRankWithScore')) expect(reply).toEqual([0, '90']);
   else expect(reply).toBeInstanceOf(ErrorReply);
+});
+
+test('raises dan to the next score above his, one tie at a time', () => {
+  const danAfter = (link) =>
+    after(link)
+      .keys.sortedSet(BOARD)
+      .find(({ member }) => member === 'dan').score;
+  expect(['1.raise', '1.raise.raise', '1.raise.raise.raise'].map(danAfter)).toEqual([90, 95, 95]);
 });

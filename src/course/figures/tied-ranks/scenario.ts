@@ -18,7 +18,9 @@ export interface TiedState {
 }
 
 /** One action per player, so that drags of different players stay separate steps. */
-export type TiedActions = Record<Player, readonly [points: number]>;
+export type TiedActions = Record<Player, readonly [points: number]> & {
+  raise: readonly [];
+};
 
 /** A player's 1-based rank under each way of handling ties. */
 export type Ranks = {
@@ -68,9 +70,16 @@ function setPoints({ send, prepare }: ActionContext<TiedState>, player: string, 
   const disputed = allDiffer(ranks) ? undefined : findDisputed(members);
   const featured = disputed?.member ?? player;
   const answer = describeRanks(readRanks(send, featured)!);
+  const state = { featured, moved: player };
+  if (disputed)
+    return {
+      state,
+      sentence: `${result}. Now ${code(featured)} is ${answer}.`,
+    };
+  const leadsTie = ties.length > 0 && ranks.ordinal === ranks.shared;
   return {
-    state: { featured, moved: player },
-    sentence: disputed ? `${result}. Now ${code(featured)} is ${answer}.` : `${result}, and is ${answer}.`,
+    state,
+    sentence: `${result}, and ${leadsTie ? 'goes ahead by name alone' : `is ${answer}`}.`,
   };
 }
 
@@ -84,6 +93,13 @@ const allDiffer = (ranks: Ranks): boolean => new Set(Object.values(ranks)).size 
 /** A player whose three ranks all differ. */
 function findDisputed(members: readonly ScoredMember[]): ScoredMember | undefined {
   return members.find((player) => allDiffer(ranksOf(members, player)));
+}
+
+/** Raises `dan` to the next score above his. */
+function raiseDan(context: ActionContext<TiedState>): Result<TiedState> {
+  const own = String(context.prepare('ZSCORE', BOARD, 'dan'));
+  const [next = own] = context.prepare('ZRANGE', SCORES, `(${own}`, '+inf', 'BYSCORE', 'LIMIT', 0, 1) as string[];
+  return setPoints(context, 'dan', Number(next));
 }
 
 const action = (player: string): Scenario<TiedState, TiedActions>['actions'][Player] => ({
@@ -107,11 +123,18 @@ export const tiedRanks: Scenario<TiedState, TiedActions> = {
       sentence: '`bob` ties with `cat`, but Redis lists him 3rd, because ties go from Z to A.',
     };
   },
-  actions: { ann: action('ann'), bob: action('bob'), cat: action('cat'), dan: action('dan'), eve: action('eve') },
+  actions: {
+    ann: action('ann'),
+    bob: action('bob'),
+    cat: action('cat'),
+    dan: action('dan'),
+    eve: action('eve'),
+    raise: { params: [], run: raiseDan },
+  },
   goals: [
     {
       name: 'three-places',
-      text: 'Give someone other than `bob` three ranks.',
+      text: 'Drag players until someone else has three different ranks.',
       isReached: ({ keys }) =>
         keys
           .sortedSet(BOARD)
@@ -119,7 +142,7 @@ export const tiedRanks: Scenario<TiedState, TiedActions> = {
     },
     {
       name: 'all-first',
-      text: 'Make all five share first place.',
+      text: 'Drag all five players to the same score.',
       isReached: ({ keys }) => keys.sortedSet(SCORES).length === 1,
     },
   ],

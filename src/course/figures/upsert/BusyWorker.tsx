@@ -1,15 +1,22 @@
 import { MAIL } from '#engine/queue/index.ts';
 import { formatTime } from '#lib/time.ts';
 import { Job, Nameplate, Verdict, Worker, WORKER_SIZE } from '#ui/drawing/cast/index.ts';
-import { KeyList, type Point } from '#ui/drawing/index.ts';
+import { Arrow, KeyList, type Point } from '#ui/drawing/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import type { ReactNode } from 'react';
 import { slotOf } from '../shared/data/hours.ts';
 import type { Layout } from '../shared/drawings/boots/layout.ts';
 import type { UpsertActions, UpsertState } from './scenario.ts';
 
-/** `lost` is the slot of the latest lost run. */
-type Props = DrawingProps<UpsertState, UpsertActions> & { readonly layout: Layout; readonly lost: number | undefined };
+interface Props extends DrawingProps<UpsertState, UpsertActions> {
+  readonly layout: Layout;
+  /** The slot of the latest lost run. */
+  readonly lost: number | undefined;
+  /** The row of the pending job that the worker created, or -1. */
+  readonly createdRow: number;
+}
+
+const MOODS = { paused: 'asleep', idle: 'awake', busy: 'busy' } as const;
 
 /** Where the running job stands, and its size. */
 export function onWorker({ aside, floor, job }: Layout): Point & { readonly scale: number } {
@@ -17,18 +24,34 @@ export function onWorker({ aside, floor, job }: Layout): Point & { readonly scal
 }
 
 /** The worker, which stays busy until the reader lets it finish. */
-export function BusyWorker({ frame: { keys, state }, isNarrow, layout, lost }: Props): ReactNode {
+export function BusyWorker({ frame: { keys, state }, isNarrow, layout, lost, createdRow }: Props): ReactNode {
+  const { upserts } = layout;
   const active = keys.list(MAIL.active);
+  const status = state.isPaused ? 'paused' : state.isIdle ? 'idle' : 'busy';
   const job = onWorker(layout);
   const scale = isNarrow ? 0.8 : 1.1;
   const feet = { x: job.x, y: job.y + WORKER_SIZE.height * scale };
   return (
     <>
-      <Worker {...feet} scale={scale} mood={state.isPaused ? 'asleep' : 'busy'} />
+      {createdRow >= 0 && (
+        <Arrow
+          from={{
+            x: feet.x - (WORKER_SIZE.width * scale) / 2,
+            y: (job.y + feet.y) / 2,
+          }}
+          to={{
+            x: upserts.x + upserts.width - 2,
+            y: layout.jobAt(upserts, createdRow).y - 20 * layout.job,
+          }}
+          tone="due"
+          weight={2.5}
+        />
+      )}
+      <Worker {...feet} scale={scale} mood={MOODS[status]} />
       <Nameplate {...feet} name="Worker">
-        {state.isPaused ? 'paused' : 'busy'}
+        {status}
       </Nameplate>
-      {!state.isPaused && active.length === 0 && <Job name="other job" detail="running" state="ready" {...job} />}
+      {status === 'busy' && active.length === 0 && <Job name="other job" detail="running" state="ready" {...job} />}
       <KeyList
         name={MAIL.active}
         members={active}

@@ -28,14 +28,27 @@ export function Drawing(props: DrawingProps<UpsertState, UpsertActions>): ReactN
     const time = formatTime(slot, 'minute');
     if (fate === 'lost') return { state: 'lost', detail: <b data-tone="lost">{time} lost</b> };
     if (waiting.some((id) => slotOf(id) === slot)) return { state: 'ready', detail: 'in wait' };
-    return { state: stateWhileWaiting(state.now - slot), detail: `${slot <= state.now ? 'due' : 'for'} ${time}` };
+    return {
+      state: stateWhileWaiting(state.now - slot),
+      detail: `${slot <= state.now ? 'due' : 'for'} ${time}`,
+    };
   }
   const digest = { name: 'digest', side: 'right', scale } as const;
+  const fromWorker = {
+    ...TOSS,
+    from: { ...onWorker(layout), scale: scale / 2, opacity: 0 },
+  };
   const jobs = [
     ...rows.map(
       (entry, row) =>
         (entry.fate === 'pending' || entry.fate === 'lost') && (
-          <Job key={entry.index} {...digest} {...jobAt(upserts, row)} {...lookOf(entry)} move={tossFrom(row, layout)} />
+          <Job
+            key={entry.index}
+            {...digest}
+            {...jobAt(upserts, row)}
+            {...lookOf(entry)}
+            move={entry.server ? tossFrom(row, layout) : fromWorker}
+          />
         ),
     ),
     ...active
@@ -56,7 +69,12 @@ export function Drawing(props: DrawingProps<UpsertState, UpsertActions>): ReactN
     <>
       <Ground y={layout.floor} />
       <Boots layout={layout} rows={rows} heading="Each upsert" />
-      <BusyWorker {...props} layout={layout} lost={lost.at(-1)} />
+      <BusyWorker
+        {...props}
+        layout={layout}
+        lost={lost.at(-1)}
+        createdRow={rows.findIndex(({ server, fate }) => !server && fate === 'pending')}
+      />
       <Timeline {...props} floor={layout.floor} pending={pending} lost={lost} />
       {jobs}
       <KeyList name={MAIL.repeat} members={keys.sortedSet(MAIL.repeat)} />

@@ -7,13 +7,15 @@ import { upsert, type UpsertActions, type UpsertState } from './scenario.ts';
 
 type Props = PartProps<UpsertState, UpsertActions>;
 
-function Actions({ act }: Props): ReactNode {
+function Actions({ frame, act }: Props): ReactNode {
   return (
     <>
       <Button main onClick={() => act('boot')}>
         Boot a server
       </Button>
-      <Button onClick={() => act('ask')}>Finish job</Button>
+      <Button disabled={frame.state.isIdle ?? false} onClick={() => act('ask')}>
+        Finish job
+      </Button>
     </>
   );
 }

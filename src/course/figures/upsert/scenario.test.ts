@@ -134,3 +134,8 @@ test('matches BullMQ on a real server for random actions', async () => {
     { numRuns: 40 },
   );
 });
+
+test('leaves the worker idle when it finds nothing due, until time passes', () => {
+  const links = ['1.clock-33.ask', '1.clock-33.boot.ask', '1.clock-33.boot.ask.boot', '1.clock-33.boot.ask.clock-95'];
+  expect(links.map((link) => frameAfter(link).state.isIdle)).toEqual([undefined, true, true, undefined]);
+});

@@ -21,6 +21,8 @@ export interface UpsertState {
   /** The schedule declared by the most recent boot. */
   readonly declared: CodeName;
   readonly isPaused: boolean;
+  /** Whether the worker has just found nothing to do. Once time passes, it is busy with another job. */
+  readonly isIdle?: boolean | undefined;
   /** Oldest first. */
   readonly history: readonly Creation[];
 }
@@ -45,11 +47,25 @@ const FLEET = { servers: 5, gap: 2 * MINUTE };
 function boot(context: ActionContext<UpsertState>): Result<UpsertState> {
   const { state } = context;
   const run = declare(shown(context), state.code, state.now);
-  if (!run) return { state, sentence: 'The upsert is rejected because that slot already has a job.' };
+  if (!run)
+    return {
+      state,
+      sentence: 'The upsert is rejected because that slot already has a job.',
+    };
   const server = (state.history.findLast((entry) => entry.server)?.server ?? 0) + 1;
-  const booted = { time: state.now, server, slot: run.slot, replaced: run.replaced };
+  const booted = {
+    time: state.now,
+    server,
+    slot: run.slot,
+    replaced: run.replaced,
+  };
   return {
-    state: { ...state, declared: state.code, history: [...state.history, booted] },
+    state: {
+      ...state,
+      declared: state.code,
+      isIdle: state.isIdle && run.slot > state.now,
+      history: [...state.history, booted],
+    },
     sentence: describeBoot(booted, state.isPaused),
   };
 }
@@ -76,11 +92,19 @@ function bootInTurn(context: ActionContext<UpsertState>, servers: number, gap: n
   const { send, moment } = context;
   const [head] = scoredMembers(send('ZRANGE', MAIL.delayed, 0, 0, 'WITHSCORES'));
   let due = head && slotOf(head.member);
-  let result: Result<UpsertState> = { state: context.state, sentence: 'A deploy begins.' };
+  let result: Result<UpsertState> = {
+    state: context.state,
+    sentence: 'A deploy begins.',
+  };
   for (let booted = 0; booted < servers; booted += 1) {
     const { state, sentence } = result;
     const isLoss = booted > 0 && hasLostRun(state.history.at(-1)!);
-    moment({ state, sentence, time: state.now, ms: booted === 0 ? 800 : isLoss ? 2400 : 1300 });
+    moment({
+      state,
+      sentence,
+      time: state.now,
+      ms: booted === 0 ? 800 : isLoss ? 2400 : 1300,
+    });
     const now = Math.min(state.now + gap, LATEST);
     if (due !== undefined && state.now < due && due < now) {
       countDue(send, MAIL, due);
@@ -118,10 +142,17 @@ function ask(context: ActionContext<UpsertState>): Result<UpsertState> {
   const due = sweep(send, MAIL, now);
   if (isPaused) {
     const moved = due.length === 0 ? 'nothing is due' : `${count(due.length, 'due job')} moved to the wait list`;
-    return { state, sentence: `The queue is paused: ${moved}, and the worker gets no job.` };
+    return {
+      state,
+      sentence: `The queue is paused: ${moved}, and the worker gets no job.`,
+    };
   }
   const taken = takeJob(send, MAIL);
-  if (!taken) return { state, sentence: 'The worker finds nothing due.' };
+  if (!taken)
+    return {
+      state: { ...state, isIdle: true },
+      sentence: 'The worker finishes its job and finds nothing due.',
+    };
   const code = CODES[declared];
   const slot = 'minute' in code ? nextAtMinute(code.minute, Math.max(now, slotOf(taken.id))) : undefined;
   const next = scheduleNext(send, MAIL, { id: taken.id, tier: 0 }, now, slot);
@@ -129,7 +160,12 @@ function ask(context: ActionContext<UpsertState>): Result<UpsertState> {
     ? `and schedules the next for ${formatTime(next.slot, 'minute')}`
     : 'but schedules nothing, because a newer job exists';
   return {
-    state: next ? { ...state, history: [...state.history, { time: now, slot: next.slot }] } : state,
+    state: next
+      ? {
+          ...state,
+          history: [...state.history, { time: now, slot: next.slot }],
+        }
+      : state,
     sentence: `The worker takes the ${formatTime(slotOf(taken.id), 'minute')} job ${then}.`,
   };
 }
@@ -155,7 +191,10 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
       sentence: 'Each server upserts the hourly `digest` when it boots.',
     };
   },
-  interrupt: ({ state }, time) => ({ ...state, now: Math.min(time - (time % MINUTE), LATEST) }),
+  interrupt: ({ state }, time) => ({
+    ...state,
+    now: Math.min(time - (time % MINUTE), LATEST),
+  }),
   actions: {
     clock: {
       params: [whole(0, MINUTES)],
@@ -164,7 +203,7 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
         const now = EARLIEST + minutes * MINUTE;
         const due = countDue(send, MAIL, now);
         return {
-          state: { ...state, now },
+          state: { ...state, now, isIdle: undefined },
           sentence: `At ${formatTime(now, 'minute')}, ${due === 0 ? 'no delayed job is due' : `\`digest\` is due, but ${whyWaiting(state)}`}.`,
         };
       },
@@ -175,7 +214,14 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
     fleet: { params: [], run: fleet },
     deploy: { params: [], run: deploy },
     code: {
-      params: [oneOf({ full: '0 * * * *', past: '30 * * * *', hour: 'every 60 min', longer: 'every 90 min' })],
+      params: [
+        oneOf({
+          full: '0 * * * *',
+          past: '30 * * * *',
+          hour: 'every 60 min',
+          longer: 'every 90 min',
+        }),
+      ],
       run({ state, send }, code) {
         send('ZRANGE', MAIL.repeat, 0, -1, 'WITHSCORES');
         return {
@@ -191,7 +237,7 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
         if (isPaused) send('HSET', MAIL.meta, 'paused', 1);
         else send('HDEL', MAIL.meta, 'paused');
         return {
-          state: { ...state, isPaused },
+          state: { ...state, isPaused, isIdle: undefined },
           sentence: isPaused ? 'The queue is paused, so the worker gets no jobs.' : 'The queue has resumed.',
         };
       },
@@ -200,18 +246,18 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
   goals: [
     {
       name: 'lost',
-      text: 'Lose a run that is at least 30 minutes overdue.',
+      text: 'Drag the clock until a run is 30 minutes late, then boot.',
       isReached: ({ state }) =>
         state.history.some((booted) => hasLostRun(booted) && booted.time - booted.replaced! >= 30 * MINUTE),
     },
     {
       name: 'survives',
-      text: 'Use Options to make an overdue job survive a boot.',
+      text: 'Deploy an interval from Options, then boot while it’s late.',
       isReached: ({ state }) => state.history.some(({ time, slot, replaced }) => slot === replaced && slot < time),
     },
     {
       name: 'duplicate',
-      text: 'Pause the queue and end up with two pending jobs.',
+      text: 'Pause the queue in Options, and get two pending jobs.',
       isReached: ({ keys }) => keys.sortedSet(MAIL.delayed).length + keys.list(MAIL.wait).length > 1,
     },
   ],

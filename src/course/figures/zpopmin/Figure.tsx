@@ -2,14 +2,17 @@ import { MAIL } from '#engine/queue/index.ts';
 import { Button, ButtonGroup } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { zpopmin } from './scenario.ts';
+import { STARVED, zpopmin } from './scenario.ts';
 import { SimpleCard } from './simple-forms.tsx';
 
 export default defineFigure(zpopmin, {
   title: 'The smallest score goes first',
   description:
     'Jobs line up for a worker, each standing on its score: one tall block for each unit of priority, and a sliver for its arrival number. `ZPOPMIN` hands the lowest job, the head, to the worker. A new urgent job goes ahead of every job with a larger priority number.',
-  prompt: 'Press “Busy day” and watch `digest`.',
+  prompt: 'Watch `digest` on a busy day, or pop one job at a time.',
+  followUp: ({ keys }) =>
+    keys.sortedSet(MAIL.prioritized).some(({ member }) => member === STARVED) &&
+    'Stop adding jobs, and pop one at a time until `digest` runs.',
   keyCommands: ['ZPOPMIN', 'ZADD'],
   hasPlayer: true,
   scenery: 'line',
@@ -23,8 +26,8 @@ export default defineFigure(zpopmin, {
         <Button main onClick={() => act('busy')}>
           Busy day
         </Button>
+        <Button onClick={() => act('pop')}>Pop one job</Button>
         <Button onClick={() => act('add', 1)}>Add urgent</Button>
-        <Button onClick={() => act('pop')}>ZPOPMIN</Button>
       </>
     );
   },

@@ -19,12 +19,17 @@ export type ZpopminActions = {
 };
 
 /** In arrival order. */
-export const INITIAL_JOBS = { invoice: 2, reset: 1, digest: 3, alert: 1, receipt: 2 };
+export const INITIAL_JOBS = {
+  invoice: 2,
+  reset: 1,
+  digest: 3,
+  alert: 1,
+  receipt: 2,
+};
 const INITIAL_COUNT = Object.keys(INITIAL_JOBS).length;
 /** The job that urgent jobs keep waiting. */
 export const STARVED = 'digest';
 
-/** One pop fewer than the first challenge needs, which leaves that to the reader. */
 const BUSY_ROUNDS = 5;
 /** How long each add and each pop is shown, in ms. The first round is slow enough to read. */
 const PACE = { first: 1700, later: 680 };
@@ -49,7 +54,11 @@ function pop(context: ActionContext<ZpopminState>): Result<ZpopminState> {
   const state = { added: context.state.added };
   // The wait list is always empty here; the next figure covers it.
   const taken = takeJob(hiding(context, 'RPOPLPUSH'), MAIL);
-  if (taken?.score === undefined) return { state, sentence: 'The set is empty, so `ZPOPMIN` returns nothing.' };
+  if (taken?.score === undefined)
+    return {
+      state,
+      sentence: 'The set is empty, so `ZPOPMIN` returns nothing.',
+    };
   const { tier, arrival } = unpackPrioritized(taken.score);
   return {
     state,
@@ -73,7 +82,11 @@ function playBusyDay(context: ActionContext<ZpopminState>): Result<ZpopminState>
   let { state } = context;
   if (prepare('ZSCORE', MAIL.prioritized, STARVED) === null) {
     ({ state } = start(context));
-    moment({ state, sentence: 'The day starts again with the original five jobs.', ms: PACE.first });
+    moment({
+      state,
+      sentence: 'The day starts again with the original five jobs.',
+      ms: PACE.first,
+    });
   }
   const sentence = `Urgent jobs arrive as fast as the worker pops them, so ${code(STARVED)} never gets its turn.`;
   for (let round = 1; round <= BUSY_ROUNDS; round += 1) {
@@ -100,14 +113,8 @@ export const zpopmin: Scenario<ZpopminState, ZpopminActions> = {
   },
   goals: [
     {
-      name: 'starve',
-      text: 'Add urgent jobs, and pop six while `digest` waits.',
-      isReached: ({ keys }) => keys.list(MAIL.active).length >= 6 && !keys.list(MAIL.active).includes('digest'),
-      needsReset: ({ keys }) => keys.list(MAIL.active).includes('digest'),
-    },
-    {
       name: 'in-between',
-      text: 'Pop another job between `invoice` and `receipt`.',
+      text: 'Pop `invoice`, then make a new job run before `receipt`.',
       isReached({ keys }) {
         const newestFirst = keys.list(MAIL.active);
         return newestFirst.indexOf('invoice') - newestFirst.indexOf('receipt') > 1;

@@ -12,9 +12,14 @@ function findCards(name: string | null): HTMLElement[] {
 
 export function linkJobNames(): void {
   let highlighted: HTMLElement[] = [];
-  document.addEventListener('pointerover', ({ target }) => {
+  function highlight(name: string | null): void {
     for (const card of highlighted) delete card.dataset.highlight;
-    highlighted = findCards((target as Element).closest(NAMES)?.textContent ?? null);
+    highlighted = findCards(name);
     for (const card of highlighted) card.dataset.highlight = '';
-  });
+  }
+  document.addEventListener('pointerover', ({ target }) =>
+    highlight((target as Element).closest(NAMES)?.textContent ?? null),
+  );
+  // A phrase changes the drawing, after which a highlighted card may show another job.
+  document.addEventListener('show-figure', () => highlight(null));
 }

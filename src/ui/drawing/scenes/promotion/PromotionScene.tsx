@@ -28,7 +28,11 @@ interface PromotionSceneProps extends PromotionContents {
   readonly now: number;
   readonly clock?: DraggableClock;
   /** What to call each key. The line's names go from the longest to the shortest, and the first that fits is used. */
-  readonly names: { readonly delayed: ReactNode; readonly list?: readonly string[]; readonly set?: readonly string[] };
+  readonly names: {
+    readonly delayed: ReactNode;
+    readonly list?: readonly string[];
+    readonly set?: readonly string[];
+  };
   /** A caption needs the clock's row. */
   readonly verdict?: Outcome | undefined;
   /** In px. Defaults to the stage's. */
@@ -36,6 +40,9 @@ interface PromotionSceneProps extends PromotionContents {
   /** Draws what the figure adds, behind the jobs. */
   readonly children?: (measures: Measures) => ReactNode;
 }
+
+/** The room that the verdict leaves for a clock at the end of its range, in px. */
+const CLOCK_CORNER = 64;
 
 /** The timeline above, feeding the line below. List the keys beside it with `KeyList`. */
 export function PromotionScene({
@@ -62,6 +69,7 @@ export function PromotionScene({
   const trayHeight = Math.min(jobHeight + 8, floor - measures.underside - jobHeight - 5);
   const list = measures.list.set;
   const inset = stage.isNarrow ? 8 : 16;
+  const verdictEnd = stage.width - (clock ? CLOCK_CORNER : inset);
 
   function drawName(zone: 'list' | 'set'): ReactNode {
     const { x, slots } = measures[zone].set;
@@ -70,7 +78,11 @@ export function PromotionScene({
       <p
         key={zone}
         className="line-bracket"
-        style={{ left: relativeX(x, stage), top: rows.brackets, width: relativeX(slots * slot, stage) }}
+        style={{
+          left: relativeX(x, stage),
+          top: rows.brackets,
+          width: relativeX(slots * slot, stage),
+        }}
       >
         <b>{name ?? names[zone]?.at(-1)}</b>
       </p>
@@ -115,7 +127,7 @@ export function PromotionScene({
           move={moveOf(place)}
         />
       ))}
-      {verdict && <Verdict key={verdict.text} {...verdict} x={stage.width - inset} y={inset / 2 - 2} anchor="end" />}
+      {verdict && <Verdict key={verdict.text} {...verdict} x={verdictEnd} y={inset / 2 - 2} anchor="end" />}
     </>
   );
 }

@@ -1,5 +1,5 @@
 import { formatTime } from '#lib/time.ts';
-import { Ghost, JOB_SIZE, Machine, Worker, WORKER_SIZE } from '#ui/drawing/cast/index.ts';
+import { Ghost, JOB_SIZE, Machine, WORKER_SIZE } from '#ui/drawing/cast/index.ts';
 import { Arrow, Item, Label, useStage } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
 import type { Layout } from './layout.ts';
@@ -12,7 +12,7 @@ interface BootRowProps extends Layout {
   readonly hasPlainAdd: boolean;
 }
 
-/** Whoever created a job, and the job's outline once it is gone. It is drawn as the first row, and slides as a whole. */
+/** A job's server, and the job's outline once it is gone. It is drawn as the first row, and slides as a whole. */
 export function BootRow({ rows, row, hasPlainAdd, ...layout }: BootRowProps): ReactNode {
   const { width, height, isNarrow } = useStage();
   const entry = rows[row]!;
@@ -28,17 +28,20 @@ export function BootRow({ rows, row, hasPlainAdd, ...layout }: BootRowProps): Re
   return (
     <Item x={0} y={row * pitch} width={width} height={height} instant={entry.index === row}>
       {entry.server ? (
-        <Machine kind="producer" mood={isCulprit ? 'worried' : 'awake'} {...server} />
+        <>
+          <Machine kind="producer" mood={isCulprit ? 'worried' : 'awake'} {...server} />
+          <Label x={server.x} y={server.y} anchor="middle" tone={isCulprit ? 'lost' : 'ink'}>
+            <b className={isNarrow ? 'visually-hidden' : undefined}>Server {entry.server},</b>{' '}
+            {formatTime(entry.time, 'minute')}
+          </Label>
+          <Arrow from={from} to={to} {...(fate === 'pending' && { tone: 'due', weight: 2.5 })} />
+        </>
       ) : (
-        <Worker mood="awake" {...server} />
+        <>
+          <Machine kind="producer" mood="asleep" {...server} />
+          <p className="visually-hidden">Worker, {formatTime(entry.time, 'minute')}</p>
+        </>
       )}
-      <Label x={server.x} y={server.y} anchor="middle" tone={isCulprit ? 'lost' : 'ink'}>
-        <b className={isNarrow ? 'visually-hidden' : undefined}>
-          {entry.server ? `Server ${entry.server}` : 'Worker'},
-        </b>{' '}
-        {formatTime(entry.time, 'minute')}
-      </Label>
-      <Arrow from={from} to={to} {...(fate === 'pending' && { tone: 'due', weight: 2.5 })} />
       {hasPlainAdd && <Arrow from={{ x: server.x - reach, y }} to={{ x: width - to.x, y }} />}
       {isCulprit && rows[row - 1]?.fate === 'lost' && (
         <Arrow from={from} to={{ x: to.x, y: y - pitch * 0.75 }} tone="lost" weight={2.5} />
