@@ -428,6 +428,7 @@ export const MOVES: readonly Move[] = [
   { kind: 'challenge', from: '#ladder/behind-equals', to: null },
   { kind: 'challenge', from: '#zpopmin/starve', to: null },
   { kind: 'figure', from: '/production/testing/#stalled-job', to: '/production/stalled-jobs/#stalled-job' },
+  { kind: 'challenge', from: '#tied-ranks/three-places', to: null },
 
   ...RELEASED_NOTES.flatMap(movesOfNote),
   { kind: 'figure', from: '/field-notes/#key-order', to: '/field-notes/keys-in-another-order/#key-order' },

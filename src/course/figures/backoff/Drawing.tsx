@@ -16,6 +16,8 @@ const ROWS = { waits: 27, lateness: 55, verdict: 62, axis: 98, end: 128 };
 /** The room that the job and its name need beside and above its feet. */
 const MARGIN = JOB_SIZE.width / 2 + 6;
 const HEADROOM = JOB_SIZE.height + 22;
+/** Lateness up to this share of the outage is drawn as a success. */
+const SHORT_OVERRUN = 0.1;
 /** A millisecond, second, minute, hour, day and year, in ms. */
 const UNITS = [1, 1000, 60_000, 3_600_000, 86_400_000, 365.25 * 86_400_000];
 
@@ -45,7 +47,7 @@ export function Drawing({
   const isLost = hasLanded && !isPaid && next === last;
   const landed: JobState = isPaid ? 'finished' : isLost ? 'lost' : 'late';
   const lateness = next.at - outage;
-  const tone = !isLost && (isCapped || lateness === 0) ? 'success' : 'lost';
+  const tone = !isLost && lateness <= outage * SHORT_OVERRUN ? 'success' : 'lost';
   const verdict = isLost
     ? 'Out of attempts'
     : lateness > 0

@@ -194,7 +194,7 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
   goals: [
     {
       name: 'minute-late',
-      text: 'Raise the base delay in Options until it’s a minute late.',
+      text: 'Turn the cap off, and set a base delay of 5000 in Options.',
       isReached: ({ state }) => retriesOf(state)[state.current - 1]!.at - state.outage > 60_000,
     },
     {

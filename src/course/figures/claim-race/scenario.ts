@@ -324,7 +324,7 @@ export const claimRace: Scenario<RaceState, RaceActions> = {
   goals: [
     {
       name: 'lucky',
-      text: 'Turn the check off, then step A twice before you step B.',
+      text: 'Turn the check off, then step A twice and B twice.',
       isReached: ({ state }) => state.race.rule === 'ignore' && isOver(state.race) && runTwice(state.race).size === 0,
     },
     {

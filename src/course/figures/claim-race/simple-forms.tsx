@@ -29,7 +29,7 @@ export const SimpleCard = defineSimpleForms<RaceState, RaceActions>({
   },
   script: {
     title: 'One script claims the job',
-    prompt: ({ state }) => (isOver(state.race) ? 'There was no gap for the other worker to read in.' : 'Run the race.'),
+    prompt: ({ state }) => (isOver(state.race) ? 'Only one worker ever saw `pay`.' : 'Run the race.'),
     commands: {
       EVAL: 'Read and remove the due jobs:',
       ZRANGE: 'List the waiting jobs:',

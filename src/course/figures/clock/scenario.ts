@@ -149,7 +149,8 @@ export const clock: Scenario<ClockState, ClockActions> = {
       name: 'sleep-90',
       text: 'Drag the clock until the next job is due in 90 s.',
       isReached: ({ state }) => untilNextWake(state) === 90_000,
-      needsReset: ({ state }) => state.size === 'crowd',
+      // The clock can't go back past a claim.
+      needsReset: ({ state }) => state.size === 'crowd' || (!isEmpty(state) && state.claimed.length > 0),
     },
     {
       name: 'overtake',

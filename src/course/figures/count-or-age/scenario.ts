@@ -134,7 +134,7 @@ export const countOrAge = labScenario<Settings, readonly Wait[], MonitorActions>
     },
     {
       name: 'fast-and-quiet',
-      text: 'Set both thresholds to catch it in 60 s, with no false alarm.',
+      text: 'Make one alert fire within 60 s, and neither for the burst.',
       isReached({ state }) {
         const alerts = METRICS.map((metric) => evaluateAlert(state, metric));
         return (

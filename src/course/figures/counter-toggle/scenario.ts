@@ -180,7 +180,7 @@ export const counterToggle: Scenario<CounterToggleState, CounterToggleActions> =
     },
     {
       name: 'jump-the-queue',
-      text: 'Turn the counter off, and make a job of your own run first.',
+      text: 'Now turn the counter off. Does your job run first?',
       isReached: (frame) => frame.state.arrivals.indexOf(headOf(frame) ?? '') >= INITIAL_JOBS.length,
       needsReset: ({ state: { arrivals } }) =>
         arrivals.length === MAX_JOBS && INITIAL_JOBS.includes(arrivals.toSorted()[0]!),

@@ -199,7 +199,7 @@ export const crashPoint: Scenario<CrashState, CrashActions> = {
     },
     {
       name: 'harmless-repeat',
-      text: 'Run the charge step twice, but take only one payment.',
+      text: 'Turn on “Idempotency key” in Options, to charge only once.',
       isReached: ({ state }) => state.requests > state.charges,
     },
   ],

@@ -105,7 +105,7 @@ export const cutLink = labScenario<Settings, Summary, CutActions>({
   goals: [
     {
       name: 'only-late',
-      text: 'Cut only the worker’s link, then reconnect. Is anything lost?',
+      text: 'Cut the worker’s link, then reconnect.',
       needsReset: hasEnded,
       isReached({ state }) {
         const { isLost, isRepeated, isLate } = damageOf(state);
@@ -114,13 +114,13 @@ export const cutLink = labScenario<Settings, Summary, CutActions>({
     },
     {
       name: 'only-lost',
-      text: 'Cut two links and fail over, so that only `email` is lost.',
+      text: 'Cut two links to lose only `email`.',
       needsReset: hasEnded,
       isReached: ({ state }) => damageOf(state).isLost && !damageOf(state).isRepeated,
     },
     {
       name: 'only-repeated',
-      text: 'Cut two links and fail over, so that only `charge` repeats.',
+      text: 'Cut two links to repeat only `charge`.',
       needsReset: hasEnded,
       isReached: ({ state }) => damageOf(state).isRepeated && !damageOf(state).isLost,
     },

@@ -2,6 +2,7 @@ import { MAIL } from '#engine/queue/keys.ts';
 import { Replay, type Frame } from '#engine/replay/index.ts';
 import { expect, test } from 'vitest';
 import { fullMemory, LOCK, NAMED_JOBS, type MemoryState } from './scenario.ts';
+import { suggestStep } from './simple-forms.tsx';
 
 const after = (steps: string): Frame<MemoryState> => new Replay(fullMemory, `1.${steps}`).view().frame;
 const countCompleted = (steps: string): number => after(steps).keys.sortedSet(MAIL.completed).length;
@@ -58,3 +59,12 @@ test('tries each policy on the same jobs', () => {
     stateAfter('1.policy-allkeys_2dlru.add'),
   );
 });
+
+test.each(['noeviction', 'allkeys_2dlru', 'volatile_2dlru'])(
+  'asks for jobs before it reports what %s did',
+  (policy) => {
+    const promptAfter = (link) => suggestStep(new Replay(fullMemory, link).view().frame);
+    expect(promptAfter(`1.restart-${policy}`)).toMatch(/^Add four jobs/);
+    expect(promptAfter(`1.restart-${policy}.add`)).not.toMatch(/^Add four jobs/);
+  },
+);

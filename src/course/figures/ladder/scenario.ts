@@ -121,7 +121,7 @@ export const ladder: Scenario<LadderState, LadderActions> = {
   goals: [
     {
       name: 'backup-next',
-      text: 'Make `backup` run next: drag the jobs ahead of it to priority 2.',
+      text: 'Drag `welcome` and `digest` to priority 2. Who runs next?',
       isReached: ({ keys, state }) =>
         state.taken.length === 0 && keys.sortedSet(MAIL.prioritized)[0]?.member === BACKUP,
       needsReset: ({ state }) => state.taken.length > 0,

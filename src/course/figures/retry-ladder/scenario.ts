@@ -217,7 +217,7 @@ export const retryLadder: Scenario<RetryState, RetryActions> = {
   goals: [
     {
       name: 'fixed-wins',
-      text: 'Shorten the outage until the fixed backoff succeeds first.',
+      text: 'Shorten the outage until fixed sends it before exponential.',
       isReached: ({ state: { outage } }) =>
         lastAttempt('fixed', outage) >= outage && lastAttempt('fixed', outage) < lastAttempt('exponential', outage),
     },

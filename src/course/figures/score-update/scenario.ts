@@ -218,7 +218,7 @@ export const scoreUpdate: Scenario<ScoreUpdateState, ScoreUpdateActions> = {
   goals: [
     {
       name: 'best',
-      text: 'Write every result, then use Options to keep each player’s best.',
+      text: 'Write every result, then choose “Best” in Options.',
       isReached: (frame) => isComplete(frame) && areBest(frame),
     },
     {

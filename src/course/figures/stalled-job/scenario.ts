@@ -112,7 +112,7 @@ export const stalledJob = labScenario<Settings, Summary, StalledActions>({
   goals: [
     {
       name: 'quick-recovery',
-      text: 'Kill worker A, and shorten both options to recover within 30 s.',
+      text: 'Kill worker A, then set both times in Options to 10 s.',
       isReached: ({ state }) => state.settings.fault === 'kill' && recoverySeconds(state) <= 30,
     },
     {

@@ -8,6 +8,7 @@ const FLOOR_DEPTH = 146;
 export const MARGIN = 10;
 /** How far above the floor the second worker stands on a phone, where the line needs the width. */
 const LEDGE = 100;
+const STACKED_BELOW = 420;
 /** The length of the line after the first hour. The jobs shrink, down to a limit, so that it fits. */
 const PLACES = 9;
 /** With separate queues, the high-priority one gets more of the width because it is longer. */
@@ -34,7 +35,8 @@ export interface Layout {
 export function layOut({ width, height, isNarrow }: StageSize, policy: Policy): Layout {
   const floor = height - FLOOR_DEPTH;
   const station = isNarrow ? 58 : WORKER_SIZE.width + 4;
-  const stations = isNarrow ? station : 2 * station;
+  const isStacked = width < STACKED_BELOW;
+  const stations = isStacked ? station : 2 * station;
   const pitch = Math.max(Math.floor((width - stations - MARGIN) / PLACES), isNarrow ? 31 : 52);
   const scale = Math.min((pitch - 3) / JOB_SIZE.width, 1);
   const worker = (left: number, y = floor): Point => ({ x: left + station / 2 + 2, y });
@@ -48,7 +50,7 @@ export function layOut({ width, height, isNarrow }: StageSize, policy: Policy): 
   });
   const sizes = { floor, scale, flight: floor - JOB_SIZE.height * scale - 22 };
   if (policy !== 'separate') {
-    const second = isNarrow ? worker(0, floor - LEDGE) : worker(station);
+    const second = isStacked ? worker(0, floor - LEDGE) : worker(station);
     return { ...sizes, workers: [worker(0), second], queues: [queue(0, stations, width)] };
   }
   const divide = Math.min(width * HIGH_SHARE, width - station - 2 * pitch - 4);

@@ -195,7 +195,8 @@ function finishAndFetch(context: ActionContext<SweepState>): Result<SweepState> 
     completeJob(prepare, MAIL, finished, now);
   }
   const moved = sweep(recording({ ...context, state }), MAIL, now);
-  const swept = moved.length > 0 ? `swept ${count(moved.length, 'job')}` : 'found nothing due';
+  const where = moved.every(({ tier }) => tier === 0) ? ' to the wait list,' : '';
+  const swept = moved.length > 0 ? `swept ${count(moved.length, 'job')}${where}` : 'found nothing due';
   if (moved.length > 0)
     moment({
       state: { ...state, moved, worker: 'calling' },

@@ -9,7 +9,6 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = {
-  'three-places': '1.eve-80',
   'all-first': '1.bob-95.cat-95.dan-95.eve-95',
 };
 

@@ -133,14 +133,6 @@ export const tiedRanks: Scenario<TiedState, TiedActions> = {
   },
   goals: [
     {
-      name: 'three-places',
-      text: 'Drag players until someone else has three different ranks.',
-      isReached: ({ keys }) =>
-        keys
-          .sortedSet(BOARD)
-          .some((player, _, members) => player.member !== 'bob' && allDiffer(ranksOf(members, player))),
-    },
-    {
       name: 'all-first',
       text: 'Drag all five players to the same score.',
       isReached: ({ keys }) => keys.sortedSet(SCORES).length === 1,

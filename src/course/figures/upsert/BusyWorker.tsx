@@ -10,7 +10,7 @@ import type { UpsertActions, UpsertState } from './scenario.ts';
 
 interface Props extends DrawingProps<UpsertState, UpsertActions> {
   readonly layout: Layout;
-  /** The slot of the latest lost run. */
+  /** The slot of the run that the latest boot lost, if it lost one. */
   readonly lost: number | undefined;
   /** The row of the pending job that the worker created, or -1. */
   readonly createdRow: number;

@@ -72,7 +72,7 @@ export function Drawing(props: DrawingProps<UpsertState, UpsertActions>): ReactN
       <BusyWorker
         {...props}
         layout={layout}
-        lost={lost.at(-1)}
+        lost={hasLostRun(state.history.at(-1)!) ? lost.at(-1) : undefined}
         createdRow={rows.findIndex(({ server, fate }) => !server && fate === 'pending')}
       />
       <Timeline {...props} floor={layout.floor} pending={pending} lost={lost} />

@@ -27,7 +27,7 @@ test.each([
   ['1.clock-33', 'At 21:03, `digest` is due, but the worker is busy'],
   ['1.code-past.boot', 'replaces the 21:00 job with one for 21:30'],
   ['1.code-hour.boot', 'replaces the 21:00 job with one for 20:45'],
-  ['1.code-hour.boot.clock-45.boot', 'replaces the 20:45 job instead'],
+  ['1.code-hour.boot.clock-45.boot', 'the run survives'],
   ['1.clock-45.ask.boot', 'replaces the 22:00 job instead'],
   ['1.pause-paused.clock-45.ask.boot', 'misses the waiting job and adds another for 22:00'],
 ])('%s: %s', (link, sentence) => {

@@ -80,6 +80,8 @@ function describeBoot(booted: Creation, isPaused: boolean): string {
   const old = formatTime(booted.replaced, 'minute');
   if (hasLostRun(booted))
     return `The ${formatTime(booted.time, 'minute')} boot replaced the overdue ${old} job with one for ${next}, so a run is lost.`;
+  if (old === next && booted.slot < booted.time)
+    return `The replacement keeps the overdue time of ${old}, so the run survives.`;
   return old === next
     ? `The upsert replaces the ${old} job instead of adding a duplicate.`
     : `The upsert replaces the ${old} job with one for ${next}.`;
@@ -246,13 +248,14 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
   goals: [
     {
       name: 'lost',
-      text: 'Drag the clock until a run is 30 minutes late, then boot.',
+      text: 'Drag the clock to 21:30, then boot. Is the run still lost?',
       isReached: ({ state }) =>
         state.history.some((booted) => hasLostRun(booted) && booted.time - booted.replaced! >= 30 * MINUTE),
+      needsReset: ({ state }) => state.history.at(-1)!.slot !== FIRST,
     },
     {
       name: 'survives',
-      text: 'Deploy an interval from Options, then boot while it’s late.',
+      text: 'Pick an interval in Options. Boot, drag the clock, boot again.',
       isReached: ({ state }) => state.history.some(({ time, slot, replaced }) => slot === replaced && slot < time),
     },
     {

@@ -114,7 +114,7 @@ export const zpopmin: Scenario<ZpopminState, ZpopminActions> = {
   goals: [
     {
       name: 'in-between',
-      text: 'Pop `invoice`, then make a new job run before `receipt`.',
+      text: 'Pop until `invoice` runs, then add an urgent job and pop it.',
       isReached({ keys }) {
         const newestFirst = keys.list(MAIL.active);
         return newestFirst.indexOf('invoice') - newestFirst.indexOf('receipt') > 1;
