@@ -7,10 +7,10 @@ const fieldOf = (page: Page): Locator => page.getByRole('textbox', { name: 'scor
 const resultOf = (page: Page, result: string): Locator => page.locator(`[data-score-result="${result}"]`);
 const partOf = (page: Page, name: RegExp): Locator => page.locator('figcaption').getByRole('link', { name });
 
-async function setTopPriority(page: Page, top: string): Promise<void> {
-  await partOf(page, /for priority/).click();
+async function setTopPriority(page: Page, top: string, name = 'priority'): Promise<void> {
+  await partOf(page, new RegExp(`for ${name}`)).click();
   await page
-    .getByRole('dialog', { name: 'Values of priority' })
+    .getByRole('dialog', { name: `Values of ${name}` })
     .getByRole('textbox', { name: 'To', exact: true })
     .fill(top);
   await page.keyboard.press('Escape');
@@ -61,7 +61,7 @@ test('takes nothing from an example, and asks for a pasted line’s constant', a
   await expect(partOf(page, /^highest priority \(guessed/)).toBeVisible();
   await expect(partOf(page, /^1 to 10 for/)).toBeVisible();
   await page.getByRole('textbox', { name: 'Value of STEP' }).pressSequentially('1e12');
-  await expect(resultOf(page, 'failed')).toContainText('a gap of 11.6 days');
+  await expect(resultOf(page, 'failed')).toContainText('worth 11.6 days of waiting');
 });
 
 test('offers the formula’s own direction when the chosen one disagrees', async ({ page }) => {
@@ -114,4 +114,58 @@ test('shows the order, the picture and the field together', async ({ page }) => 
     for (const part of [page.locator('figcaption'), page.locator('[data-stage]'), fieldOf(page)])
       await expect(part).toBeInViewport({ ratio: 0.99 });
   }
+});
+
+test('a comment in a pasted formula doesn’t swallow the next line', async ({ page }) => {
+  const code = 'const score = priority * 1e9 // tier first\n  + Date.now();';
+  await page.evaluate((text) => navigator.clipboard.writeText(text), code);
+  await fieldOf(page).selectText();
+  await page.keyboard.press('ControlOrMeta+V');
+  await expect(fieldOf(page)).toHaveValue('const score = priority * 1e9 + Date.now();');
+  await expect(resultOf(page, 'failed')).toBeVisible();
+  // A phone's keyboard inserts its clipboard without a paste event.
+  await fieldOf(page).fill(code.replace('1e9', '1e13'));
+  await expect(fieldOf(page)).toHaveValue('const score = priority * 1e13 + Date.now();');
+});
+
+test('suggests no replacement for ageing until the reader asks for strict priority', async ({ page }) => {
+  await fieldOf(page).fill('Date.now() + priority * 30000');
+  await expect(resultOf(page, 'failed')).toHaveText(/^One step of priority is worth 30 s of waiting\. That is ageing/);
+  await partOf(page, /^lowest priority/).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Confirm' }).click();
+  await expect(resultOf(page, 'failed')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Use this formula' })).toBeHidden();
+  await page.getByRole('button', { name: 'I want strict priority' }).click();
+  await page.getByRole('button', { name: 'Use this formula' }).click();
+  await expect(fieldOf(page)).toHaveValue('priority * 1e12 + Date.now()');
+});
+
+test('keeps a refused range and its message, and leaves the range a guess', async ({ page }) => {
+  await partOf(page, /for priority/).click();
+  const top = page.getByRole('dialog').getByRole('textbox', { name: /^To/ });
+  await top.selectText();
+  await top.pressSequentially('2 000');
+  await page.getByRole('button', { name: 'Confirm' }).click();
+  await expect(top).toBeFocused();
+  await expect(top).toHaveValue('2 000');
+  await expect(top).toHaveAccessibleDescription(/without spaces/);
+  await expect(partOf(page, /^1 to 10 for priority \(guessed\)$/)).toBeVisible();
+  await expect(resultOf(page, 'solved')).toContainText('above 900');
+});
+
+test('keeps the formula when its saved settings are damaged', async ({ page }) => {
+  await fieldOf(page).fill('tier * 1e12 + now');
+  await setTopPriority(page, '77', 'tier');
+  await expect.poll(() => page.evaluate(() => Object.values(localStorage).join())).toContain(':77');
+  await page.goto('/');
+  await page.evaluate(() => {
+    for (const [key, value] of Object.entries(localStorage)) localStorage.setItem(key, value.replace(':77', ':1e300'));
+  });
+  await page.goto('/score/#your-own');
+  await expect(page.getByRole('alert')).toContainText('Your formula is unchanged');
+  await expect(fieldOf(page)).toHaveValue('tier * 1e12 + now');
+  await fieldOf(page).fill('tier * 1e13 + now');
+  await page.reload();
+  await expect(fieldOf(page)).toHaveValue('tier * 1e13 + now');
+  await expect(page.getByRole('alert')).toHaveCount(0);
 });

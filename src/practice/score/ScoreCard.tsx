@@ -5,17 +5,21 @@ import { useKeptFocus } from '#ui/figure/use-kept-focus.ts';
 import type { Playback } from '#ui/figure/use-playback.ts';
 import { Prose } from '#ui/Prose.tsx';
 import { useHydrated } from '#ui/use-page.ts';
-import { useId, useRef, type ReactNode } from 'react';
+import { useId, useRef, type ReactNode, type SyntheticEvent } from 'react';
 import { flushSync } from 'react-dom';
 import { nameOf } from './drawing/Line.tsx';
 import { ScoreStage } from './drawing/ScoreStage.tsx';
+import { joinLines } from './formula/comments.ts';
 import { CLEAR, DELETE, pressKey, USUAL_KEYS } from './keypad.ts';
 import type { Picture } from './levels/outcome.ts';
 
+/** A longer paste goes into the field as it is, where it is refused for its length. */
+const MAX_PASTE_LENGTH = 10_000;
+
 export interface Status {
   readonly result: 'solved' | 'failed' | 'invalid';
+  /** Backticks mark code, here and in the text. */
   readonly heading?: string;
-  /** Backticks mark code. */
   readonly text: string;
   /** Announced after the text. The row of controls shows it. */
   readonly ending?: string | undefined;
@@ -88,6 +92,19 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
     else input.scrollLeft = input.scrollWidth;
   }
 
+  /** A text field drops line breaks, after which a comment would swallow the lines below it. */
+  function insertLines(event: SyntheticEvent<HTMLInputElement>, inserted: string): void {
+    if (!/[\n\r]/.test(inserted) || inserted.length > MAX_PASTE_LENGTH) return;
+    event.preventDefault();
+    const input = event.currentTarget;
+    const [before, after] = [
+      text.slice(0, input.selectionStart!) + joinLines(inserted),
+      text.slice(input.selectionEnd!),
+    ];
+    flushSync(() => onChange(before + after));
+    input.setSelectionRange(before.length, before.length);
+  }
+
   return (
     <figure
       ref={figure}
@@ -127,11 +144,17 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
           spellCheck={false}
           enterKeyHint="done"
           onChange={(event) => onChange(event.currentTarget.value)}
+          onPaste={(event) => insertLines(event, event.clipboardData.getData('text/plain'))}
+          onBeforeInput={(event) => insertLines(event, event.data)}
         />
       </label>
       <div id={`${id}-status`} className="card-status" data-score-result={isPending ? 'pending' : status.result}>
         <p data-tone={isError ? 'lost' : status.isQuiet ? 'muted' : undefined}>
-          {status.heading && !sentence && <b data-tone={tone}>{status.heading} </b>}
+          {status.heading && !sentence && (
+            <b data-tone={tone}>
+              <Prose text={status.heading} />{' '}
+            </b>
+          )}
           <Prose text={sentence ?? status.text} />
         </p>
       </div>

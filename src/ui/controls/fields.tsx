@@ -72,34 +72,55 @@ interface TextFieldProps<T> extends Omit<ComponentProps<'input'>, 'value' | 'onC
   /** The validation message. */
   readonly problem?: string;
   readonly onChange: (value: T) => void;
+  /** Undoes the changes of this edit. Defaults to applying the earlier value again. */
+  readonly onRevert?: (() => void) | undefined;
 }
 
 /**
  * Applies each valid value as it is typed. Invalid text shows `problem` and restores the value from before the edit,
- * so that `45 d` does not leave its valid prefix `45` behind.
+ * so that `45 d` does not leave its valid prefix `45` behind. It stays in the field until it is corrected, or until the
+ * value is changed from elsewhere.
  */
-export function TextField<T>({ label, value, read, problem, onChange, ...rest }: TextFieldProps<T>): ReactNode {
+export function TextField<T>({
+  label,
+  value,
+  read,
+  problem,
+  onChange,
+  onRevert,
+  ...rest
+}: TextFieldProps<T>): ReactNode {
   const isEnabled = useEnabled();
   const [draft, setDraft] = useState<string>();
   /** The text from before the edit, once a typed value has replaced it. */
   const replaced = useRef<string>(undefined);
+  /** The value that was in force when the reader left invalid text behind. */
+  const [abandonedAt, setAbandonedAt] = useState<string | number>();
+  if (abandonedAt !== undefined && abandonedAt !== value) {
+    setAbandonedAt(undefined);
+    setDraft(undefined);
+  }
   const problemId = useId();
   const isBad = draft !== undefined && read(draft) === undefined;
 
   function change(text: string): void {
     setDraft(text);
+    setAbandonedAt(undefined);
     const wanted = read(text);
     if (wanted === undefined) return restore();
     replaced.current ??= String(value);
     onChange(wanted);
   }
   function restore(): void {
-    const earlier = replaced.current === undefined ? undefined : read(replaced.current);
+    if (replaced.current === undefined) return;
+    if (onRevert) return onRevert();
+    const earlier = read(replaced.current);
     if (earlier !== undefined) onChange(earlier);
   }
   function finish(): void {
     replaced.current = undefined;
-    setDraft(undefined);
+    if (isBad && draft !== '') setAbandonedAt(value);
+    else setDraft(undefined);
   }
 
   return (

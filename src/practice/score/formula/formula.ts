@@ -44,7 +44,13 @@ export type Term =
       readonly end: number;
       readonly exponent?: number;
     }
-  | { readonly kind: 'operation'; readonly operator: Operator; readonly operands: readonly Term[] };
+  /** `isInt32` marks a conversion to `int`, which has 32 bits in Java. The arithmetic ignores it. */
+  | {
+      readonly kind: 'operation';
+      readonly operator: Operator;
+      readonly operands: readonly Term[];
+      readonly isInt32?: true;
+    };
 
 export interface Formula {
   /** The expression alone, without an assignment or a comment. */
@@ -70,6 +76,13 @@ export class NotFiniteError extends Error {
 }
 
 export const apply = (operator: Operator, ...operands: Term[]): Term => ({ kind: 'operation', operator, operands });
+
+export const toInt32 = (term: Term): Term => ({
+  kind: 'operation',
+  operator: 'trunc',
+  operands: [term],
+  isInt32: true,
+});
 
 export const numberTerm = (text: string): Term => ({ kind: 'number', value: Number(text), text });
 

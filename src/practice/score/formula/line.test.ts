@@ -22,6 +22,16 @@ test.each([
   ['local s = tonumber(ARGV[1]) * 2^4 + ARGV[2] -- packed', 'Lua', 'ARGV[1] ARGV[2]', 2548],
   ["$score = (float) $job['p'] + (int) ($this->at / 1000); /* s */", 'PHP', "$job['p'] $this->at", 5],
   ['score = @p + (Time.now.to_f / 1000).to_i', 'Ruby', '@p Time.now.to_f', 5],
+  ['const score = p * 1e4 // tier first\n  + Date.now();', 'JavaScript', 'p now', 32_500],
+  ['// Packs two keys.\r\nconst score = p * 1e4 + // 4 digits\r\n  n; // done\r\n', 'JavaScript', 'p n', 32_500],
+  ['// FIFO\np * 1e4 // tier comes first\n + n', undefined, 'p n', 32_500],
+  ['/**\n * Costs $5.\n */\nlong s = p * 10000L // tier\n + n;', 'Java', 'p n', 32_500],
+  ['$s = $p * 10000 # tier\n + $n; // arrival', 'PHP', '$p $n', 32_500],
+  ['-- packed\nlocal s = p * 1e4 -- tier\n + n', 'Lua', 'p n', 32_500],
+  ['s = self.p * 10 + \\\n  self.n // self.p  # bucket', 'Python', 'self.p self.n', 863],
+  ['job[“p”] * 1e4 + job[‘n’]\u200e', undefined, `job["p"] job['n']`, 32_500],
+  ['p * 1e4 + this.#seq # arrival', undefined, 'p this.#seq', 32_500],
+  ['s := p*int64(time.Hour/time.Minute) + n', 'Go', 'p n', 2680],
 ])('reads %s', (text, language, names, score) => {
   const line = parseLine(text);
   expect([line.problem, line.language, line.names?.join(' ')]).toEqual([undefined, language, names]);
@@ -38,7 +48,10 @@ test.each([
   ['p + new Date().getSeconds()', 'only one part of a time'],
   ['p + Time.now.usec', 'only one part of a time'],
   ['p + datetime.now().microsecond', 'only one part of a time'],
-  ['double s = p + (int) System.currentTimeMillis();', '`(int)` keeps only 32 bits'],
+  ['double score = lane * 1e12 + DateTime.Now.Ticks;', '`DateTime.Now.Ticks` isn’t supported'],
+  ['lane * 1e18 + job.CreatedAt.UtcTicks', '`job.CreatedAt.UtcTicks`'],
+  ['let score = band as f64 * 1e13 + queued_ms as f64;', '`as f64` isn’t supported. Remove the cast'],
+  ['p * 1e9 // FIFO\n + new Date(at).getTime()', 'a comment or a division'],
   ['p + float32(now)', '`float32()`'],
   ['double s = (float) p + now;', '`(float)` is a 32-bit float'],
   ['p * 1e13f + now', '`1e13f`'],

@@ -1,9 +1,9 @@
 /** Reads a line of JavaScript, Python, Go, Java, Lua, PHP or Ruby, by reducing it to the expression that it computes. */
 import { code } from '#lib/words.ts';
-import type { Formula } from './formula.ts';
-import { findLengthProblem, normalise, parseExpression, type Problem } from './parse.ts';
-
-export type Language = 'JavaScript' | 'Python' | 'Go' | 'Java' | 'Lua' | 'PHP' | 'Ruby';
+import { joinLines, removeSlashComment } from './comments.ts';
+import { toInt32, type Formula } from './formula.ts';
+import { detectLanguage, type Language } from './language.ts';
+import { findLengthProblem, normalise, parseExpression, tidyCharacters, type Problem } from './parse.ts';
 
 export interface Line extends Formula {
   /** Undefined if nothing in the line identifies its language. */
@@ -11,18 +11,6 @@ export interface Line extends Formula {
   /** A large Java `int` that the line multiplies by, as it was typed. The product can overflow 32 bits. */
   readonly intFactor?: string | undefined;
 }
-
-/** The first match decides. BigInts have no marker, because their division truncates, unlike the rest of JavaScript's. */
-const MARKERS: readonly (readonly [Language | undefined, RegExp])[] = [
-  [undefined, /\b\d+n\b|\bBigInt\(/],
-  ['PHP', /\$\w/],
-  ['Go', /:=|\b(?:float|int)64\b|\.Unix(?:Milli|Micro|Nano)?\(/],
-  ['Java', /\((?:double|long)\)|\b(?:double|long) \w+ ?=|\b(?:System|Instant|Long)\.|\b\d[\d_]*L\b/],
-  ['Ruby', /\.to_[if]\b|\bTime\.now\b/],
-  ['Lua', /^local |\btonumber\(|\bARGV\[|\bos\.time\(/],
-  ['Python', /\btime\.time|\bdatetime\.|\b(?:int|float)\(|\bself\./],
-  ['JavaScript', /^(?:export )?(?:const|let) |\bDate\.now\(/],
-];
 
 /** Everything up to an assignment's `=`. In `priority = 1 ? a : b`, the `=` is a mistyped comparison. */
 const ASSIGNMENT = /^[\p{ID_Continue}$@](?:[\p{ID_Continue}$.:'"[\] ]|->)*:?=(?![=>]| ?\d+ ?\?)/u;
@@ -32,11 +20,15 @@ const REFUSALS: readonly (readonly [RegExp, (match: string) => string])[] = [
   [/\bzadd\b/i, (match) => `Paste only the score, without the ${code(match)} call around it.`],
   [/[-+*/%]=/, (match) => `${code(match)} builds on an earlier line. Write the whole score as one expression.`],
   [
+    /(?<= )as \w+/,
+    (match) => `${code(match)} isn’t supported. Remove the cast, and write an integer division as \`floor(a / b)\`.`,
+  ],
+  [
     /(?<= )(?:if|else|and|or|not)(?= [\w$(])/,
     (match) => `${code(match)} isn’t supported. Leave out a default value, and write a condition as \`a ? b : c\`.`,
   ],
 ];
-const TIME_AS_INT = /\(int\)[ (]*(?:System\.|Instant\.|now\b)/;
+const INT_DECLARATION = /^(?:\w+ )*int \w+ ?=/;
 const INT_FACTOR = /(?<=\* ?)\d[\d_]{6,}(?![\w.])|(?<![\w.])\d[\d_]{6,}(?= ?\*)/;
 const SINGLE_PRECISION = /^(?:\w+ )*float \w+ ?=|\(float\)|(?<![\w.])\d[\d_.]*(?:e[+-]?\d+)?f\b/i;
 
@@ -44,20 +36,14 @@ const SINGLE_PRECISION = /^(?:\w+ )*float \w+ ?=|\(float\)|(?<![\w.])\d[\d_.]*(?
 export function parseLine(typed: string): Line | Problem {
   const tooLong = findLengthProblem(typed);
   if (tooLong) return tooLong;
-  const line = typed
-    .replaceAll(/\s+/g, ' ')
-    .replaceAll(/\/\*.*?\*\//g, '')
-    .replace(/(?:#| -- |; ?\/\/).*/, '')
-    .trim();
-  const language = MARKERS.find(([, marker]) => marker.test(line))?.[0];
+  const line = joinLines(tidyCharacters(typed));
+  const language = detectLanguage(line);
   const statement = removeSlashComment(line, language);
   if (statement === undefined)
     return { problem: '`//` could start a comment or a division. Remove the comment, or write `floor(a / b)`.' };
   const single = language === 'PHP' ? undefined : SINGLE_PRECISION.exec(statement)?.[0];
   if (single)
     return { problem: `${code(single)} is a 32-bit float in Java, which keeps only about 7 digits. Use a \`double\`.` };
-  if (language === 'Java' && TIME_AS_INT.test(statement))
-    return { problem: '`(int)` keeps only 32 bits in Java, which is too few for a time. Use `(long)`.' };
   const text = toExpression(statement, language);
   for (const [pattern, explain] of REFUSALS) {
     const match = pattern.exec(text)?.[0];
@@ -65,17 +51,13 @@ export function parseLine(typed: string): Line | Problem {
   }
   const formula = parseExpression(text);
   const intFactor = language === 'Java' ? INT_FACTOR.exec(statement)?.[0] : undefined;
-  return 'problem' in formula ? formula : { ...formula, language, intFactor };
-}
-
-/** Removes a `//` comment, but keeps Python's floor division. Returns undefined if it could be either. */
-function removeSlashComment(line: string, language: Language | undefined): string | undefined {
-  const [statement = '', rest] = line.split(/\/\/(.*)/);
-  if (rest === undefined || language === 'Python' || language === 'Lua') return line;
-  if (language) return statement;
-  const isProse = /\w \p{L}/u.test(rest);
-  if (/^ ?(?:[\d(]|$)/.test(rest)) return isProse ? undefined : line;
-  return isProse ? statement : undefined;
+  if ('problem' in formula) return formula;
+  return {
+    ...formula,
+    term: INT_DECLARATION.test(statement) ? toInt32(formula.term) : formula.term,
+    language,
+    intFactor,
+  };
 }
 
 function toExpression(statement: string, language: Language | undefined): string {

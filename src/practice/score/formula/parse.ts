@@ -2,7 +2,7 @@
 import { code, list } from '#lib/words.ts';
 import { parseExpressionAt, type AnyNode, type CallExpression } from 'acorn';
 import { FUNCTIONS, Refusal, toCall } from './calls.ts';
-import { apply, namesIn, numberTerm, OPERATIONS, type Formula, type Operator, type Term } from './formula.ts';
+import { apply, namesIn, numberTerm, OPERATIONS, toInt32, type Formula, type Operator, type Term } from './formula.ts';
 import { findCallProblem, NAME, unitOfClock } from './names.ts';
 
 export const MAX_FORMULA_LENGTH = 500;
@@ -27,9 +27,12 @@ const CONSTANTS: Readonly<Record<string, string>> = {
   'math.MaxInt64': '9223372036854775807',
   'sys.maxsize': '9223372036854775807',
   PHP_INT_MAX: '9223372036854775807',
+  'time.Nanosecond': '1',
   'time.Microsecond': '1000',
   'time.Millisecond': '1000000',
   'time.Second': '1000000000',
+  'time.Minute': '60000000000',
+  'time.Hour': '3600000000000',
 };
 /** Ruby's methods, which can follow a bracket. */
 const METHODS: Readonly<Record<string, Operator>> = { to_i: 'trunc', to_f: 'float', floor: 'floor', round: 'round' };
@@ -106,9 +109,17 @@ function mask(text: string): string {
   });
 }
 
+/** Undoes what a chat or a word processor does to code: invisible marks and curly quotes. */
+export const tidyCharacters = (typed: string): string =>
+  typed
+    .replaceAll('\u200b', ' ')
+    .replaceAll(/\p{Cf}/gu, '')
+    .replaceAll(/[“”„]/g, '"')
+    .replaceAll(/[‘’]/g, "'");
+
 export function normalise(typed: string): string {
-  return typed
-    .replaceAll(/[\s\u200b]+/g, ' ')
+  return tidyCharacters(typed)
+    .replaceAll(/\s+/g, ' ')
     .replace(/^ ?(?:(?:const|let|var|local) )?score ?=(?!=)/i, '')
     .replace(/[; ]+$/, '')
     .replaceAll(/[×·]/g, '*')
@@ -153,7 +164,11 @@ function toTerm(node: AnyNode, text: string): Term {
     case 'ParenthesizedExpression':
       return convert(node.expression);
     case 'UnaryExpression':
-      if (node.operator === '~') return apply('trunc', convert(node.argument));
+      // `mask` puts the `~` just inside the cast's bracket.
+      if (node.operator === '~')
+        return text.startsWith('int)', start)
+          ? toInt32(convert(node.argument))
+          : apply('trunc', convert(node.argument));
       if (node.operator === '+')
         return text[start] === '+' ? convert(node.argument) : apply('float', convert(node.argument));
       return apply(node.operator === '-' ? 'negate' : 'not', convert(node.argument));

@@ -5,7 +5,7 @@ import { CopyText } from '#ui/controls/CopyText.tsx';
 import { Button } from '#ui/controls/index.ts';
 import { ToPlayground } from '#ui/controls/ToPlayground.tsx';
 import { Prose } from '#ui/Prose.tsx';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { isEnqueueTime, isTime, variableOf, type Ordering } from '../search/ordering.ts';
 import type { Failure, Pass } from './check.ts';
 import type { Order } from './infer-order.ts';
@@ -13,6 +13,8 @@ import type { Question } from './question.ts';
 
 interface RemedyProps {
   readonly failure: Failure;
+  /** The formula that failed. */
+  readonly text: string;
   readonly question: Question;
   readonly onChoose: (order: Order) => void;
   readonly onUse: (text: string) => void;
@@ -58,6 +60,9 @@ function describeOrder({ keys }: Order): string {
   return parts.join(', then ');
 }
 
+const askToConfirm = (question: Question): string =>
+  `confirm that you take the ${question.isHighestFirst ? 'highest' : 'lowest'} score first, and that you want to sort by ${describeOrder(question)}.`;
+
 /** Offers the order that the formula seems to be written for, if another was chosen. It changes no code. */
 function OtherOrder({ question, onChoose }: RemedyProps): ReactNode {
   const { inferred } = question;
@@ -93,9 +98,7 @@ function Suggestion({ failure: { fix, ordering }, question, onChoose, onUse }: R
     case 'unconfirmed':
       return (
         <div className="score-actions">
-          {paragraph(
-            `To get a suggested formula, confirm that you take the ${question.isHighestFirst ? 'highest' : 'lowest'} score first, and that you want to sort by ${describeOrder(question)}.`,
-          )}
+          {paragraph(`To get a suggested formula, ${askToConfirm(question)}`)}
           <Button onClick={() => onChoose(question)}>Confirm the order</Button>
         </div>
       );
@@ -127,14 +130,35 @@ function Suggestion({ failure: { fix, ordering }, question, onChoose, onUse }: R
 
 /** Offers a fix for a wrong pair, and the commands that reproduce it. */
 export function Remedy(props: RemedyProps): ReactNode {
-  const { commands } = props.failure;
+  const { failure, text, question, onChoose } = props;
+  const { commands, ageing, fix } = failure;
+  const [strictText, setStrictText] = useState<string>();
+  const mayBeAgeing = ageing && strictText !== text && (fix.kind === 'formula' || fix.kind === 'unconfirmed');
   const script = commands.map((words) => `${words.join(' ')}\n`).join('');
   return (
     <>
       <OtherOrder {...props} />
-      <Suggestion {...props} />
+      {mayBeAgeing ? (
+        <div className="score-actions">
+          <p>
+            If you want <a href={withBase('/production/starvation/#ageing-and-separate-queues')}>ageing</a>, keep your
+            formula, because strict priority can starve jobs. Otherwise, <Prose text={askToConfirm(question)} />
+          </p>
+          <Button
+            onClick={() => {
+              setStrictText(text);
+              onChoose(question);
+            }}
+          >
+            I want strict priority
+          </Button>
+        </div>
+      ) : (
+        <Suggestion {...props} />
+      )}
       <p>
-        To reproduce the wrong order, paste this into <code>redis-cli</code>. The last line removes the two jobs again.
+        To reproduce {ageing ? 'this' : 'the wrong'} order, paste this into <code>redis-cli</code>. The last line
+        removes the two jobs again.
       </p>
       <pre>{script}</pre>
       <div className="score-actions">

@@ -21,12 +21,19 @@ const KINDS: Readonly<Record<Kind, string>> = {
   constant: 'Constant',
 };
 
+function describeBounds(input: Input): string {
+  if (!isTime(input)) return 'Enter a whole number below 2⁵³, without spaces.';
+  // A later time in microseconds is beyond 2⁵³.
+  return `Enter a date such as 2030-01-31${input.kind === 'microseconds' ? ', up to 2254' : ''}.`;
+}
+
 /** The values that one input can take. `hasOtherClock` is set if another variable also tells which job is older. */
 export function InputFields({
   input,
   hasOtherClock,
   onChange,
-}: FieldsProps & { readonly hasOtherClock: boolean }): ReactNode {
+  onRevert,
+}: FieldsProps & { readonly hasOtherClock: boolean; readonly onRevert: () => void }): ReactNode {
   const { name, kind, min, max } = input;
   return (
     <fieldset className="own-fields">
@@ -40,7 +47,8 @@ export function InputFields({
               inputMode="text"
               value={writeBound(input, input[end])}
               read={(text) => readBound(input, text)}
-              problem={isTime(input) ? 'Enter a date such as 2030-01-31.' : 'Enter a whole number below 2⁵³.'}
+              problem={describeBounds(input)}
+              onRevert={onRevert}
               onChange={(bound) => onChange({ kind, min, max, [end]: bound })}
             />
           ))}
@@ -59,12 +67,13 @@ export function InputFields({
             value={writeGap(input)}
             read={(text) => readGap(input, text)}
             problem={`Enter ${isTime(input) ? 'a duration such as 30 min or 1 d' : 'a whole number from 0'}, or leave it blank.`}
+            onRevert={onRevert}
             onChange={(gap) => onChange({ kind, ...gap })}
           />
         )}
       </div>
       {isTime(input) && hasOtherClock && (
-        <Switch checked={!input.isChosen} onChange={(isAdded) => onChange({ isChosen: !isAdded })}>
+        <Switch checked={!input.isDeadline} onChange={(isAdded) => onChange({ isDeadline: !isAdded })}>
           This is when the job is added
         </Switch>
       )}

@@ -16,7 +16,7 @@ import { askQuestion, chooseInput, chooseOrder, MAX_VARIABLES, NO_SETTINGS, type
 import { QuestionEditor } from './QuestionEditor.tsx';
 import { ORDER, QuestionSentence } from './QuestionSentence.tsx';
 import { toSearch } from './rescale.ts';
-import { findLinkProblem, readSaved, writeSaved, type Saved } from './saved-text.ts';
+import { findLinkProblem, readSaved, salvageFormula, writeSaved, type Saved } from './saved-text.ts';
 import { useAnswer } from './use-answer.ts';
 import { describeAnswer } from './verdict.ts';
 
@@ -33,7 +33,8 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
   const linkProblem = linked === undefined ? undefined : findLinkProblem(linked);
   const stored = useFormulaText(OWN_TAB, writeSaved(OPENING), linkProblem ? undefined : linked);
   const saved = useMemo(() => readSaved(stored.text), [stored.text]);
-  const { text, settings, example } = saved ?? OPENING;
+  const salvaged = useMemo(() => saved ?? salvageFormula(stored.text), [saved, stored.text]);
+  const { text, settings, example } = salvaged ?? OPENING;
   const line = useMemo(() => parseLine(text), [text]);
   // Half-typed text keeps the last question and the last picture.
   const [formula, setFormula] = useState<Line>(OPENING_LINE);
@@ -57,7 +58,16 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
   if (part !== undefined && part !== ORDER && !question.inputs.some(({ name }) => name === part)) setEditing(undefined);
   const isPending = checked?.formula !== line || checked.question !== question;
 
-  const changeSettings = (changed: Settings): void => stored.edit(writeSaved({ text, settings: changed, example }));
+  /** Saves an edit, unless it couldn't be read back. A damaged text is kept as an earlier version. */
+  function save(next: Saved): void {
+    const source = writeSaved(next);
+    if (!readSaved(source)) return;
+    const { store } = stored.draft;
+    if (saved) stored.edit(source);
+    else store.add('Repaired', { ...store.starter, source }, 'Saved your edit.');
+  }
+
+  const changeSettings = (changed: Settings): void => save({ text, settings: changed, example });
 
   function closeEditor(): void {
     // Editing can remove the link that opened the editor.
@@ -97,7 +107,13 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
         {linkProblem && (
           <div role="alert">This link can’t be opened, because {linkProblem}. Your own formulas are unchanged.</div>
         )}
-        {!saved && <div role="alert">Your saved settings are damaged, so this is an example instead.</div>}
+        {!saved && (
+          <div role="alert">
+            {salvaged
+              ? 'Your formula is unchanged, but its saved settings are damaged, so the question is a guess again.'
+              : 'Your saved formula is damaged, so this is an example instead.'}
+          </div>
+        )}
       </div>
       <ScoreCard
         goal={
@@ -120,7 +136,7 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
         playback={playback}
         step={0}
         text={text}
-        onChange={(typed) => stored.edit(writeSaved({ text: typed, settings }))}
+        onChange={(typed) => save({ text: typed, settings })}
         variables={question.inputs.slice(0, MAX_VARIABLES).map(({ name }) => name)}
         status={status}
         isPending={isPending}
@@ -135,9 +151,15 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
           ))}
       >
         <div ref={findings} className="own-findings" tabIndex={-1}>
-          {answer?.result === 'solved' && !answer.divisionWarning && <Coverage {...answer} />}
+          {answer?.result === 'solved' && !answer.doubt?.heading && <Coverage {...answer} />}
           {answer?.result === 'failed' && (
-            <Remedy failure={answer} question={checked!.question} onChoose={applyOrder} onUse={applySuggestion} />
+            <Remedy
+              failure={answer}
+              text={text}
+              question={checked!.question}
+              onChoose={applyOrder}
+              onUse={applySuggestion}
+            />
           )}
         </div>
       </ScoreCard>

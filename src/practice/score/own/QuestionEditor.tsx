@@ -20,9 +20,13 @@ interface EditorProps {
 export function QuestionEditor({ part, question, settings, onChange, onClose }: EditorProps): ReactNode {
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => panel.current!.focus({ preventScroll: true }), []);
+  /** The settings from before the edit in the focused field, in which its value may still be a guess. */
+  const before = useRef(settings);
   const input = question.inputs.find(({ name }) => name === part);
 
   function confirm(): void {
+    const refused = panel.current!.querySelector<HTMLElement>('[aria-invalid=true]');
+    if (refused) return refused.focus();
     if (!input) onChange(chooseOrder(settings, question, question));
     else onChange(chooseInput(settings, input, { kind: input.kind, min: input.min, max: input.max }));
     onClose();
@@ -50,12 +54,14 @@ export function QuestionEditor({ part, question, settings, onChange, onClose }: 
       aria-label={part === ORDER ? 'The order you want' : `Values of ${part}`}
       tabIndex={-1}
       onKeyDown={closeOnKey}
+      onFocus={() => void (before.current = settings)}
     >
       {input ? (
         <InputFields
           input={input}
           hasOtherClock={question.inputs.some((other) => other !== input && isRising(other))}
           onChange={(change) => onChange(chooseInput(settings, input, change))}
+          onRevert={() => onChange(before.current)}
         />
       ) : (
         <OrderFields question={question} onChange={changeOrder} />

@@ -73,6 +73,7 @@ test.each([
   ['bid', sortBy('-bid now', { now: { maxGap: 86_400_000 } }), { text: '-bid * 1e8 + now' }],
   ['-p * 1e9 + now', sortBy('-p now'), { text: '-p * 1e12 + now' }],
   ['p * 1e9 + Date.now()', sortBy('p now'), { text: 'p * 1e12 + Date.now()' }],
+  ['$p * 1e9 + $nowMs', sortBy('$p $nowMs'), { text: '$p * 10 ** 12 + $nowMs' }],
   ['p * 1e12 + at_us', sortBy('p at_us'), { text: 'p * 2**49 + at_us' }],
   ['points', sortBy('-points now', {}, true), { kind: 'too-wide', bits: 59 }],
   ['p', sortBy('p now arrival'), { kind: 'too-wide' }],

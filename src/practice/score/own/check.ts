@@ -7,8 +7,9 @@ import type { LinePicture } from '../levels/outcome.ts';
 import { findCause, type Cause } from '../search/cause.ts';
 import { searchInSteps, type Steps } from '../search/find-pair.ts';
 import { gapOf, type Ordering, type Pair } from '../search/ordering.ts';
+import { findAgeing, type Ageing } from './ageing.ts';
 import { fillConstants, readConstant } from './constants.ts';
-import { findDivisionWarning } from './division.ts';
+import { findDoubt, type Doubt } from './doubts.ts';
 import { findLimits, findOtherUnit, type Limit, type OtherUnit } from './limits.ts';
 import { MAX_VARIABLES, type Question } from './question.ts';
 import { listCommands, namePair } from './reproduce.ts';
@@ -19,8 +20,7 @@ interface Searched {
   readonly picture: LinePicture;
   /** What was searched, in the search's units. */
   readonly ordering: Ordering;
-  /** Set if the reader's language may truncate a division that the search didn't. */
-  readonly divisionWarning: string | undefined;
+  readonly doubt: Doubt | undefined;
   readonly otherUnit: OtherUnit | undefined;
   readonly limits: readonly Limit[];
 }
@@ -29,6 +29,7 @@ export interface Failure extends Searched {
   readonly result: 'failed';
   readonly pair: Pair;
   readonly cause: Cause;
+  readonly ageing: Ageing | undefined;
   readonly commands: readonly string[][];
   readonly fix: Fix;
 }
@@ -62,19 +63,23 @@ export function* check(line: Line | Problem, question: Question): Steps<Answer> 
   if (problem) return { result: 'invalid', problem };
   try {
     const { pair, tried } = yield* searchInSteps(formula, ordering, EFFORT);
-    const divisionWarning = findDivisionWarning(filled, question.inputs);
+    const doubt = findDoubt(filled, question.inputs);
     const otherUnit = yield* findOtherUnit(filled, question, !pair, EFFORT);
     const limits = yield* findLimits(filled, question, pair, EFFORT);
-    const searched = { ordering, divisionWarning, otherUnit, limits };
+    const searched = { ordering, doubt, otherUnit, limits };
     if (!pair)
       return { result: 'solved', ...searched, tried, rounded, intFactor: line.intFactor, picture: stageSample(search) };
     const cause = findCause(formula, ordering, pair);
+    const ageing = findAgeing(formula, ordering, pair, cause);
+    const picture = stagePair(formula, ordering, pair, namePair(ordering), cause);
     return {
       result: 'failed',
       ...searched,
-      picture: stagePair(formula, ordering, pair, namePair(ordering), cause),
+      // With ageing, neither job has been wronged.
+      picture: ageing ? { ...picture, focus: undefined, overtaker: undefined } : picture,
       pair,
       cause,
+      ageing,
       commands: listCommands(formula, ordering, pair),
       fix: yield* suggestFix(line, question, EFFORT),
     };

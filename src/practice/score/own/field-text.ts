@@ -22,9 +22,11 @@ function readWhole(text: string): number | undefined {
 /** Reads a number in an input's own unit. It refuses one if the range is held in another. */
 const readNumber = (input: Input, text: string): number | undefined => (isTooFine(input) ? undefined : readWhole(text));
 
+const writeDate = (ms: number): string => new Date(ms).toJSON()?.replace('T00:00:00.000Z', '');
+
 /** Writes one end of a range, as a date if it is a time at midnight UTC. */
 export function writeBound(input: Input, value: number): string {
-  const date = new Date(toMs(input, value)).toJSON()?.replace('T00:00:00.000Z', '');
+  const date = writeDate(toMs(input, value));
   return isTime(input) && value !== 0 && DATE.test(date) && Number.isInteger(toMs(input, value))
     ? date
     : value.toLocaleString('en-GB');
@@ -34,8 +36,9 @@ export function readBound(input: Input, typed: string): number | undefined {
   const text = typed.trim();
   // A year or part of a date must not be read as arithmetic.
   if (!isTime(input) || !/^\d{4}$|^\d+[-/]/.test(text)) return readNumber(input, text);
-  const value = fromMs(input, Date.parse(text));
-  return writeBound(input, value) === text ? value : undefined;
+  const ms = Date.parse(text);
+  const value = fromMs(input, ms);
+  return DATE.test(text) && writeDate(ms) === text && Number.isSafeInteger(value) ? value : undefined;
 }
 
 export function writeGap(input: Input): string {

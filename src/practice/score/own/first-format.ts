@@ -35,15 +35,15 @@ function firstGuess({ name, kind }: Variable): Variable {
     name,
     kind: isCounter ? 'counter' : isTimeName ? unit : 'whole',
     ...(isPriority ? { min: 1, max: 10 } : isPoints ? { min: 0, max: 1e6 } : RANGES[kind]),
-    isChosen: isTime({ kind }) && /\b(?:due|deadline|run|expires?|scheduled)\b/.test(words),
+    isDeadline: isTime({ kind }) && /\b(?:due|deadline|run|expires?|scheduled)\b/.test(words),
   };
 }
 
 function toChoice(variable: Variable, isKey: boolean): Choice[] {
-  const { name, kind, min, max, maxGap, isChosen = false } = variable;
+  const { name, kind, min, max, maxGap, isDeadline = false } = variable;
   const guess = firstGuess(variable);
   const isRangeChosen = min !== guess.min || max !== guess.max;
-  if (kind === guess.kind && !isRangeChosen && maxGap === undefined && isChosen === guess.isChosen) return [];
+  if (kind === guess.kind && !isRangeChosen && maxGap === undefined && isDeadline === guess.isDeadline) return [];
   // A range of one value was the only way to give a constant.
   if (kind === 'whole' && min === max && !isKey) return [{ name, kind: 'constant', value: String(min) }];
   // A finer unit couldn't be chosen, so a time such as `now_ns` was saved in ms.
@@ -51,7 +51,7 @@ function toChoice(variable: Variable, isKey: boolean): Choice[] {
   const unit = kind === 'milliseconds' && (isTooFine(named) || named.kind === 'microseconds') ? named.kind : kind;
   const factor = unit === 'microseconds' && Number.isSafeInteger(max * 1000) ? 1000 : 1;
   const range = isRangeChosen && { min: min * factor, max: max * factor };
-  return [{ name, kind: unit, ...range, ...(maxGap !== undefined && { maxGap: maxGap * factor }), isChosen }];
+  return [{ name, kind: unit, ...range, ...(maxGap !== undefined && { maxGap: maxGap * factor }), isDeadline }];
 }
 
 /** Keeps the formula and what the reader chose. */

@@ -34,7 +34,7 @@ export function inferOrder(formula: Formula, inputs: readonly Input[]): Order {
       : (rest.find(({ input }) => isRising(input))?.weight ?? 0) < 0;
   const keys = weighted.map(({ input, weight }) => ({
     name: input.name,
-    isDescending: weight !== 0 && weight < 0 !== isHighestFirst,
+    isDescending: isHighestFirst ? weight > 0 : weight < 0,
   }));
   return { keys, isHighestFirst };
 }

@@ -34,7 +34,13 @@ export const wordsOf = (name: string): string =>
 
 const PRIORITY = /\b(?:p|pri|prio|priority|tier)\b/;
 const POINTS = /\b(?:points?|score|votes?|likes|wins|kills|xp|bid)\b/;
-const DURATION = /\b(?:delay|wait|elapsed|duration|lap|age|backoff|timeout|ttl|jitter|spent|taken|remaining)\b/;
+const DURATION =
+  /\b(?:delay|wait|elapsed|duration|lap|age|backoff|timeout|ttl|jitter|spent|taken|remaining|head start|penalty|offset)\b/;
+const DELAYS = [
+  /\b(?:delay|wait|backoff|timeout|ttl|seconds|minutes|attempts?|retry|retries)\b|^(?:time|millis)$/,
+  // Any other amount of time, such as `head_start_ms`.
+  /\S (?:ms|msec|millis|milliseconds|secs?|s|mins?|hours)$/,
+];
 const TIME =
   /\b(?:now|t|ts|time|timestamp|at|date|created|(?:en)?queued|submitted|due|deadline|epoch|unix|millis|micros|nanos|microtime)\b/;
 const UNITS: readonly (readonly [RegExp, TimeUnit])[] = [
@@ -66,7 +72,7 @@ const guessKind = (name: string): Kind => (isConstantName(name) ? 'constant' : g
 export function guessInput(name: string, kind: Kind = unitOfClock(name) ?? guessKind(name)): Input {
   const words = wordsOf(name);
   const input = { name, kind, ...RANGES[kind] };
-  if (isTime(input) && /\b(?:due|deadline|run|expires?|scheduled)\b/.test(words)) return { ...input, isChosen: true };
+  if (isTime(input) && /\b(?:due|deadline|run|expires?|scheduled)\b/.test(words)) return { ...input, isDeadline: true };
   if (kind !== 'whole' || DURATION.test(words)) return input;
   if (/\b(?:attempts?|retry|retries)\b/.test(words)) return { ...input, max: 10 };
   if (PRIORITY.test(words)) return { ...input, min: 1, max: 10 };
@@ -95,11 +101,7 @@ export const isPoints = ({ name, kind }: Input): boolean => kind === 'whole' && 
 /** Lists the inputs that seem to be a delay that is added to an enqueue time. */
 export function listDelays<T extends Input>(inputs: readonly T[]): T[] {
   const delays = inputs.filter(
-    ({ name, kind }) =>
-      kind === 'whole' &&
-      /\b(?:delay|wait|backoff|timeout|ttl|seconds|minutes|attempts?|retry|retries)\b|^(?:time|millis)$/.test(
-        wordsOf(name),
-      ),
+    ({ name, kind }) => kind === 'whole' && DELAYS.some((delay) => delay.test(wordsOf(name))),
   );
   return inputs.some(isEnqueueTime) ? delays : [];
 }

@@ -101,6 +101,8 @@ export function chooseOrder(
   { keys, isHighestFirst }: Order,
   isUnconfirmed = false,
 ): Settings {
+  // With nothing to sort by, there is no order to remember.
+  if (keys.length === 0) return { ...settings, order: undefined };
   const others = inputs.map(({ name }) => name).filter((name) => !keys.some((key) => key.name === name));
   return { ...settings, order: { keys, isHighestFirst, others, ...(isUnconfirmed && { isUnconfirmed }) } };
 }

@@ -61,8 +61,8 @@ export function toSearch(formula: Formula, { inputs, keys, isHighestFirst }: Que
   const variables = inputs
     .filter(({ kind }) => kind !== 'constant')
     .map((input): Variable => {
-      const { name, min, max, maxGap, isChosen } = input;
-      const variable = { name, kind: isTooFine(input) ? 'milliseconds' : input.kind, min, max, maxGap, isChosen };
+      const { name, min, max, maxGap, isDeadline } = input;
+      const variable = { name, kind: isTooFine(input) ? 'milliseconds' : input.kind, min, max, maxGap, isDeadline };
       if (!isTime(input)) return variable as Variable;
       const rounding = findRounding(term, input);
       const kind = rounding ?? (variable.kind as SearchUnit);

@@ -1,8 +1,11 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseLine } from '../formula/line.ts';
 import { EXAMPLES } from './examples.ts';
-import { askQuestion } from './question.ts';
-import { findLinkProblem, readSaved, writeSaved } from './saved-text.ts';
+import { readBound, readGap } from './field-text.ts';
+import { RANGES } from './inputs.ts';
+import { askQuestion, chooseInput, chooseOrder, NO_SETTINGS } from './question.ts';
+import { findLinkProblem, readSaved, salvageFormula, writeSaved } from './saved-text.ts';
 
 const PRIORITY = { name: 'priority', kind: 'whole', min: 1, max: 10 };
 const NOW = { name: 'now', kind: 'milliseconds', min: 1_767_225_600_000, max: 2_208_988_800_000 };
@@ -89,4 +92,73 @@ test('reads the first format’s range of one value as a constant', () => {
   const variables = [PRIORITY, NOW, { name: 'K', kind: 'whole', min: 1e13, max: 1e13 }];
   const { inputs } = open(firstFormat('priority * K + now', variables, 'priority now'));
   expect(inputs[2]).toMatchObject({ kind: 'constant', value: '10000000000000' });
+});
+
+test('stores a deadline under its released name', () => {
+  const saved = { text: 'now', settings: { choices: [{ name: 'now', isDeadline: true }] } };
+  expect(writeSaved(saved)).toContain('{"name":"now","isChosen":true}');
+  expect(readSaved(writeSaved(saved))).toEqual(saved);
+});
+
+test('recovers the formula from a text whose settings are damaged or cut off', () => {
+  const text = 'job["p"] * 1e13 + now';
+  const whole = writeSaved({ ...SAVED, text });
+  for (const damaged of [whole.replace('"min":1', '"min":1e300'), whole.slice(0, 60)]) {
+    expect(readSaved(damaged)).toBeUndefined();
+    expect(salvageFormula(damaged)).toEqual({ text, settings: NO_SETTINGS });
+  }
+  expect(salvageFormula('{"te')).toBeUndefined();
+});
+
+/** Does what the editor's field does, or returns undefined if the field refuses the text. */
+function apply(settings, question, { field, index, kind, typed: text }) {
+  const input = question.inputs[index % question.inputs.length];
+  const range = { kind: input.kind, min: input.min, max: input.max };
+  const [bound, gap] = [readBound(input, text), readGap(input, text)];
+  if (field === 'order') return chooseOrder(settings, question, question);
+  if (field === 'end') return chooseOrder(settings, question, { ...question, isHighestFirst: true }, true);
+  const change = {
+    min: bound !== undefined && { ...range, min: bound },
+    max: bound !== undefined && { ...range, max: bound },
+    gap: gap && { kind: input.kind, ...gap },
+    kind: { kind },
+    value: { kind: 'constant', value: text },
+    deadline: { isDeadline: !input.isDeadline },
+    confirm: range,
+  }[field];
+  return change ? chooseInput(settings, input, change) : undefined;
+}
+
+test('whatever the editor can produce survives saving and loading', () => {
+  const formula = fc.constantFrom(
+    'tier * 1e16 + time.Now().UnixMicro()',
+    'weight * 86400 + 17',
+    "$job['p'] * MAX + microtime(true)",
+    'this.#seq + new Date(job.at).getTime() + delayMs',
+    '@p * 1e13 + Time.now.to_f + now_ns + größe',
+  );
+  const typed = fc.oneof(
+    fc.constantFrom('', '0', '-0', '-5', '2**53', '2**53 - 1', '1e300', '0.5', '1 d', '999999999 d', '-1 min'),
+    fc
+      .date({ min: new Date('0000-01-01'), max: new Date('9999-12-31'), noInvalidDate: true })
+      .map((date) => date.toJSON().slice(0, 10)),
+  );
+  const edit = fc.record({
+    field: fc.constantFrom('min', 'max', 'gap', 'kind', 'value', 'deadline', 'confirm', 'order', 'end'),
+    index: fc.nat(),
+    kind: fc.constantFrom(...Object.keys(RANGES)),
+    typed,
+  });
+
+  fc.assert(
+    fc.property(formula, fc.array(edit, { maxLength: 8 }), (text, edits) => {
+      let settings = NO_SETTINGS;
+      for (const step of edits) {
+        settings = apply(settings, askQuestion(parseLine(text), settings), step) ?? settings;
+        // The copy turns −0 into 0, as saving does.
+        expect(readSaved(writeSaved({ text, settings }))).toEqual(JSON.parse(JSON.stringify({ text, settings })));
+      }
+    }),
+    { numRuns: 1500, seed: 2255 },
+  );
 });

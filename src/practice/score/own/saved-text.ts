@@ -16,18 +16,34 @@ export interface Saved {
 
 type Fields = Record<string, unknown>;
 
-export const writeSaved = ({ text, settings, example }: Saved): string => JSON.stringify({ text, settings, example });
+/** Drafts and links spell a choice's `isDeadline` as `isChosen`. */
+const rename =
+  (from: string, to: string) =>
+  (_: string, value: unknown): unknown => {
+    if (typeof value !== 'object' || value === null || !(from in value)) return value;
+    const { [from]: renamed, ...rest } = value as Fields;
+    return { ...rest, [to]: renamed };
+  };
+
+export const writeSaved = ({ text, settings, example }: Saved): string =>
+  JSON.stringify({ text, settings, example }, rename('isDeadline', 'isChosen'));
 
 /** Reads a saved text in either format. Returns undefined if it is damaged. */
 export function readSaved(saved: string): Saved | undefined {
   try {
-    const { text, settings, example, ordering } = JSON.parse(saved);
+    const { text, settings, example, ordering } = JSON.parse(saved, rename('isChosen', 'isDeadline'));
     if (typeof text !== 'string') return undefined;
     if (isOrdering(ordering)) return fromFirstFormat(text, ordering);
     return isSettings(settings) && typeof (example ?? '') === 'string' ? { text, settings, example } : undefined;
   } catch {
     return undefined;
   }
+}
+
+/** Recovers the formula alone from a damaged text, even one that is cut short. */
+export function salvageFormula(saved: string): Saved | undefined {
+  const [, quoted] = /"text"\s*:\s*("(?:[^"\\]|\\.)*")/.exec(saved) ?? [];
+  return quoted === undefined ? undefined : readSaved(`{"text":${quoted},"settings":{"choices":[]}}`);
 }
 
 /** Says why a link's text is refused, if it is. */
@@ -50,10 +66,10 @@ function isListOf(items: unknown, isItem: (item: Fields) => boolean): items is F
   return new Set(items.map(({ name }) => name)).size === items.length;
 }
 
-function isChoice({ kind = 'whole', min = 0, max = 0, maxGap = 0, isChosen = false, value = '' }: Fields): boolean {
+function isChoice({ kind = 'whole', min = 0, max = 0, maxGap = 0, isDeadline = false, value = '' }: Fields): boolean {
   const isRange = [min, max, maxGap].every(Number.isSafeInteger) && Number(maxGap) >= 0;
   const isKind = typeof kind === 'string' && Object.hasOwn(RANGES, kind);
-  return isKind && isRange && typeof isChosen === 'boolean' && typeof value === 'string';
+  return isKind && isRange && typeof isDeadline === 'boolean' && typeof value === 'string';
 }
 
 function isOrder({ keys, isHighestFirst }: Fields): boolean {

@@ -1,6 +1,5 @@
 /** Decides what to offer in place of a formula that failed. */
-import type { Formula } from '../formula/formula.ts';
-import { parseLine } from '../formula/line.ts';
+import { parseLine, type Line } from '../formula/line.ts';
 import { searchInSteps, type Steps } from '../search/find-pair.ts';
 import type { Ordering, Variable } from '../search/ordering.ts';
 import { listPackings } from '../search/packing.ts';
@@ -19,7 +18,7 @@ export type Fix =
   | { readonly kind: 'due-time' | 'unconfirmed' };
 
 /** Suggests a formula only if it keeps every variable, in the order and directions that the reader has confirmed. */
-export function* suggestFix(original: Formula, question: Question, effort: number): Steps<Fix> {
+export function* suggestFix(original: Line, question: Question, effort: number): Steps<Fix> {
   const { inputs, keys, isHighestFirst } = question;
   if (listDelays(inputs).length > 0) return { kind: 'due-time' };
   const [others, fine] = [listOthers(question), inputs.filter(isTooFine)];
@@ -28,7 +27,9 @@ export function* suggestFix(original: Formula, question: Question, effort: numbe
   if (!question.isOrderConfirmed) return { kind: 'unconfirmed' };
   const ordering: Ordering = { keys, isHighestFirst, variables: inputs.slice(0, keys.length) as readonly Variable[] };
   const { formulas, bits } = listPackings(isKnownClock(original, 'now') ? withClockCall(ordering) : ordering);
-  for (const text of formulas) {
+  for (const packing of formulas) {
+    // In PHP, `1e13` is a float, which Predis would round.
+    const text = original.language === 'PHP' ? packing.replaceAll(/\b1e(\d+)/g, '10 ** $1') : packing;
     const formula = parseLine(text);
     if ('term' in formula && !(yield* searchInSteps(formula, ordering, effort)).pair) return { kind: 'formula', text };
   }

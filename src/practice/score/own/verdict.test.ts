@@ -12,10 +12,8 @@ function judge(text, settings = NO_SETTINGS) {
 }
 
 test.each([
-  ['priority * 1e13 + now_ns', 'a gap of 2.78 h'],
-  ['priority * 1e12 + createdAtMicros', 'a gap of 11.6 days'],
+  ['points * 1e6 - now', 'a gap of 16.7 min'],
   ['priority * 1e13 + time.time()', 'round to the same number'],
-  ['priority * 1e6 + millis', 'a gap of 16.7 min'],
   ['priority * 1e6 + task_id', 'while `task_id` is at most 1,000,000'],
   ['priority * 5e14 + now * 100 + seq % 100', '`seq` wrap around'],
   ['priority * 1e10 + timestamp', 'if `timestamp` is in seconds'],
@@ -39,6 +37,13 @@ test.each([
   ['points * 1e9 + time()', 'in favour of the newest job'],
   ['long score = p * 1000000000 * 10000 + System.currentTimeMillis();', 'times `1000000000` can overflow'],
   ['a * 1e12 + b * 1e8 + c * 1e4 + d', 'Sorting by `d` wasn’t checked'],
+  ['score = queued_ms - head_start_ms', 'the same `head_start_ms`'],
+  ['Date.now() + penaltyMs', 'the same `penaltyMs`'],
+  ['$p * 10 ** 10 + $job->created_at->timestamp', '`$p` reaches 900,720'],
+  ['$p * 10 ** 13 + $nowMs', '`$p` is above 900'],
+  ['$p * 1e10 + time()', 'Predis sends only 14 digits'],
+  ['p * 1e10 + (int) (System.currentTimeMillis() / 1000)', 'gets there in 2038'],
+  ['p * 1e10 + Math.round(System.currentTimeMillis() / 1000.0)', 'the same second can tie'],
   ['-now', 'Check that the question matches'],
 ])('gives %s a pass with conditions', (text, condition) => {
   expect(judge(text)).toEqual({
@@ -74,4 +79,30 @@ test('gives a plain pass only once the order and every range are confirmed', () 
     heading: 'None found.',
     isWarning: false,
   });
+});
+
+test.each([
+  ['score = Date.now() + priority * 30000', '30 s'],
+  ['time() - priority * 600', '10 min'],
+  ['priority * 1e13 + now_ns', '2.78 h'],
+  ['priority * 1e12 + createdAtMicros', '11.6 days'],
+  ['priority * 1e6 + millis', '16.7 min'],
+])('says that in %s a step of priority is worth %s, and leaves the judgement to the reader', (text, worth) => {
+  expect(judge(text)).toMatchObject({
+    result: 'failed',
+    heading: `One step of \`priority\` is worth ${worth} of waiting.`,
+    text: expect.stringMatching(/^That is ageing if you meant it, or a bug if you wanted strict priority\./),
+  });
+});
+
+test.each([
+  ['$score = $priority * 1e13 + $nowMs;', 'Predis'],
+  ['$p * 10 ** 13 + round(microtime(true) * 1000)', 'Predis'],
+  ['priority * 1e10 + Math.round(System.currentTimeMillis() / 1000)', 'steps of 128'],
+  ['priority * 1e13 + (int) createdAt.getTime()', 'only 32 bits'],
+  ['double s = p * 1e13 + (int) System.currentTimeMillis();', 'only 32 bits'],
+  ['int score = p * 10000000000L + nowSeconds;', 'only 32 bits'],
+  ['self.priority * 10**10 + self.created_ms / 1000', 'Ruby truncate'],
+])('withholds a pass from %s, whose language computes it differently', (text, warning) => {
+  expect(judge(text)).toMatchObject({ result: 'invalid', text: expect.stringContaining(warning) });
 });

@@ -1,4 +1,5 @@
 /** Describes an answer for the status line, including any conditions on a pass. */
+import { formatDuration } from '#lib/time.ts';
 import { code } from '#lib/words.ts';
 import type { Status } from '../ScoreCard.tsx';
 import { isRising, variableOf } from '../search/ordering.ts';
@@ -16,7 +17,7 @@ export function describeAnswer(answer: Answer, question: Question): Status {
 
 const join = (...sentences: readonly (string | false | undefined)[]): string => sentences.filter(Boolean).join(' ');
 
-function describeFailure({ picture, cause, ordering, limits, otherUnit, divisionWarning }: Failure): Status {
+function describeFailure({ picture, cause, ordering, limits, otherUnit, doubt, ageing }: Failure): Status {
   const [first, second] = namePair(ordering).map(code);
   const [a, b] = picture.set;
   const fault = a!.score === b!.score ? `ties with ${second}, and loses by name` : `should run before ${second}`;
@@ -24,21 +25,27 @@ function describeFailure({ picture, cause, ordering, limits, otherUnit, division
     ({ name, value }) => `while ${code(name)} ${describeBound(value, 'is at most', 'is below')}`,
   );
   if (otherUnit) conditions.push(`if ${code(otherUnit.name)} is in ${otherUnit.kind}`);
+  const guess =
+    conditions.length > 0 && `That depends on a guess: no wrong pair was found ${conditions.join(', or ')}.`;
+  if (ageing) {
+    // The arithmetic is the same whether or not it was intended, so only the reader can tell.
+    return {
+      result: 'failed',
+      heading: `One step of ${code(ageing.key)} is worth ${formatDuration(ageing.worth, 'rough')} of waiting.`,
+      text: join('That is ageing if you meant it, or a bug if you wanted strict priority.', guess, doubt?.text),
+      isWarning: true,
+    };
+  }
   return {
     result: 'failed',
     heading: 'Wrong order.',
-    text: join(
-      `${first} ${fault}.`,
-      cause.text,
-      conditions.length > 0 && `That depends on a guess: no wrong pair was found ${conditions.join(', or ')}.`,
-      divisionWarning,
-    ),
+    text: join(`${first} ${fault}.`, cause.text, guess, doubt?.text),
   };
 }
 
 function describePass(pass: Pass, question: Question): Status {
-  if (pass.divisionWarning)
-    return { result: 'invalid', heading: 'Check the division.', text: pass.divisionWarning, isWarning: true };
+  const { doubt } = pass;
+  if (doubt?.heading) return { result: 'invalid', heading: doubt.heading, text: doubt.text, isWarning: true };
   const hasGuessedRange = question.inputs.some(({ isRangeGuessed }) => isRangeGuessed);
   const scope = hasGuessedRange ? ' in the guessed ranges' : question.isOrderGuessed ? ' for the guessed order' : '';
   const isNewestFirst = question.keys.some(
@@ -46,6 +53,7 @@ function describePass(pass: Pass, question: Question): Status {
   );
   const caveats = join(
     describeLimits(pass),
+    doubt?.text,
     question.isOrderGuessed && question.isHighestFirst && 'This assumes that you take the highest score first.',
     question.isOrderGuessed &&
       isNewestFirst &&

@@ -9,6 +9,8 @@ export interface Cause {
   readonly kind: 'spill' | 'rounding' | 'wrap' | 'missing' | 'reversed' | 'other';
   /** One sentence. Backticks mark code. */
   readonly text: string;
+  /** The variable that spills into the key, if one does so alone. */
+  readonly culprit?: string;
 }
 
 const UNITS = { whole: '', counter: '', seconds: ' s', milliseconds: ' ms', microseconds: ' µs' };
@@ -39,7 +41,7 @@ export function findCause(formula: Formula, ordering: Ordering, { first, second,
     if (culprit === undefined) return { kind: 'spill', text: `Together, the other variables spill into ${code(key)}.` };
     const verb = compare(first, second) === 0 ? 'cancels out' : 'outweighs';
     const effect = `a gap of ${describeGap(culprit)} ${verb} a step of ${describeGap(key)}`;
-    return { kind: 'spill', text: `${code(culprit)} spills into ${code(key)}: ${effect}.` };
+    return { kind: 'spill', culprit, text: `${code(culprit)} spills into ${code(key)}: ${effect}.` };
   }
 
   const wraps = listTerms(formula.term).filter((term) => {

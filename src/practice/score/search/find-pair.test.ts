@@ -56,7 +56,7 @@ test.each([
 
 test('assumes that a counter rises with the enqueue time, but not with a deadline', () => {
   expectVerdict('t + n', sortBy(TIME, COUNTER), false);
-  expect(findPair(parse('t + n'), sortBy({ ...TIME, isChosen: true }, COUNTER)).pair).toBeDefined();
+  expect(findPair(parse('t + n'), sortBy({ ...TIME, isDeadline: true }, COUNTER)).pair).toBeDefined();
 });
 
 test('finds a division by zero in the middle of a range', () => {

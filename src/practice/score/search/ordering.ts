@@ -16,7 +16,7 @@ export interface Variable {
   /** The largest difference between two jobs that are waiting together. Defaults to the whole range. */
   readonly maxGap?: number | undefined;
   /** Marks a time such as a deadline. Any other time is when the job was added, so it rises with a counter. */
-  readonly isChosen?: boolean | undefined;
+  readonly isDeadline?: boolean | undefined;
 }
 
 /** The order that a formula should produce. */
@@ -41,7 +41,7 @@ export const variableOf = ({ variables }: Ordering, name: string): Variable =>
   variables.find((variable) => variable.name === name)!;
 
 /** What is needed to classify a variable, which may also be in a unit that the search doesn't use. */
-type Classified = { readonly kind: string } & Pick<Variable, 'isChosen'>;
+type Classified = { readonly kind: string } & Pick<Variable, 'isDeadline'>;
 
 export const isTime = ({ kind }: Classified): boolean => kind.endsWith('seconds');
 
@@ -49,7 +49,7 @@ export const isTime = ({ kind }: Classified): boolean => kind.endsWith('seconds'
 export const toMs = ({ kind }: Classified, value: number): number =>
   kind === 'seconds' ? value * 1000 : kind === 'microseconds' ? value / 1000 : value;
 
-export const isEnqueueTime = (variable: Classified): boolean => isTime(variable) && !variable.isChosen;
+export const isEnqueueTime = (variable: Classified): boolean => isTime(variable) && !variable.isDeadline;
 
 /** Whether a job that is added later can never have a smaller value. */
 export const isRising = (variable: Classified): boolean => variable.kind === 'counter' || isEnqueueTime(variable);
