@@ -20,7 +20,7 @@ test('the capacity calculator answers, refuses bad input and keeps its size on a
   await rate.fill('3000');
   await field('Jobs in the backlog').fill('9000');
   await expect(answer).toHaveAttribute('data-at-a-time', '105');
-  await expect(status).toHaveText(/^Run 105 jobs at a time\. .* backlog takes 60\smin/);
+  await expect(status).toHaveText(/^Run 105 jobs at a time\. .* backlog of 9,000 takes 60\smin/);
 
   await rate.fill('2900000');
   await expect(status).toContainText('Twice the traffic is over');
@@ -29,10 +29,15 @@ test('the capacity calculator answers, refuses bad input and keeps its size on a
 
   await rate.fill('1,500');
   await rate.blur();
-  await expect(rate).toHaveAccessibleDescription(/commas/);
+  await expect(rate).toHaveAccessibleDescription('Do you mean 1500 or 1.5?');
   await expect(answer).toHaveCount(0);
   await expect(calculator.getByRole('img')).toHaveCount(0);
-  await expect(status).toHaveText(/^No estimate yet\. Jobs per minute: Don’t use commas/);
+  await expect(status).toHaveText(/^No estimate yet\. Jobs per minute: Do you mean/);
   expect(await height()).toBe(opening);
   await expectNoAxeViolations(page, undefined, '[data-sizing]');
+
+  await page.reload();
+  await calculator.scrollIntoViewIfNeeded();
+  await expect(rate).toHaveValue('1,500');
+  await expect(field('Jobs in the backlog')).toHaveValue('9000');
 });

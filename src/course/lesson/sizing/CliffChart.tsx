@@ -3,12 +3,12 @@ import { Label, Line, Path, Stage, useStage } from '#ui/drawing/index.ts';
 import { max, range } from 'd3-array';
 import { scaleBand, scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
-import { loadOf, waitAt95 } from './erlang.ts';
-import { formatCount, formatEstimate, type Answer } from './estimate.ts';
+import { loadOf } from './erlang.ts';
+import { formatCount, formatEstimate, isBatch, waitWith, type Answer } from './estimate.ts';
 
 interface Column {
   readonly slots: number;
-  /** The 95th percentile, in seconds. */
+  /** In seconds. */
   readonly wait: number;
 }
 
@@ -20,24 +20,29 @@ const BEFORE = 3;
 const TALLEST = 6;
 
 /** Evenly spaced sizes, from one that can't keep up to a little more than the answer. */
-function listColumns({ slots, traffic }: Answer): Column[] {
+function listColumns(answer: Answer): Column[] {
+  const { slots, traffic } = answer;
   const step = Math.ceil((slots - Math.floor(loadOf(traffic))) / BEFORE);
   return range(-BEFORE, COLUMNS)
     .map((index) => slots + index * step)
     .filter((size) => size > 0)
     .slice(0, COLUMNS)
-    .map((size) => ({ slots: size, wait: waitAt95(size, traffic) }));
+    .map((size) => ({ slots: size, wait: waitWith(size, answer) }));
 }
 
-function describe(columns: readonly Column[], { target }: Answer): string {
+const nameWait = (answer: Answer): string =>
+  isBatch(answer) ? 'Longest wait' : `95th-percentile wait${answer.backlog > 0 ? ' after the backlog' : ''}`;
+
+function describe(columns: readonly Column[], answer: Answer): string {
   const waits = columns.map(
     ({ slots, wait }) =>
       `${quantity(slots, 'job')} at a time: ${wait === Infinity ? 'keeps rising' : formatEstimate(wait)}`,
   );
-  return `Chart of the 95th-percentile wait. ${waits.join('; ')}. The acceptable wait is ${formatEstimate(target, 4)}.`;
+  return `Chart. ${nameWait(answer)}. ${waits.join('; ')}. The acceptable wait is ${formatEstimate(answer.target, 4)}.`;
 }
 
-function Bars({ columns, slots: chosen, target }: Answer & { readonly columns: readonly Column[] }): ReactNode {
+function Bars({ columns, ...answer }: Answer & { readonly columns: readonly Column[] }): ReactNode {
+  const { slots: chosen, target } = answer;
   const { width, height } = useStage();
   const sizes = columns.map(({ slots }) => slots);
   const x = scaleBand(sizes, [0, width]);
@@ -77,7 +82,7 @@ function Bars({ columns, slots: chosen, target }: Answer & { readonly columns: r
   return (
     <>
       <Label x={0} y={0} tone="ink" strong>
-        95th-percentile wait
+        {nameWait(answer)}
       </Label>
       <Line from={{ x: 0, y: y(0) }} to={{ x: width, y: y(0) }} weight={1} instant />
       {columns.map(drawColumn)}

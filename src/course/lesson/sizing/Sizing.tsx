@@ -1,4 +1,5 @@
 import { Field } from '#ui/controls/index.ts';
+import { keepText, keptText } from '#ui/kept-text.ts';
 import { useHydrated } from '#ui/use-page.ts';
 import { useEffect, useId, useMemo, useState, type ReactNode } from 'react';
 import { CliffChart } from './CliffChart.tsx';
@@ -9,16 +10,26 @@ import './sizing.css';
 /** The answer is announced once typing has paused for this long, in ms. */
 const PAUSE_MS = 700;
 
+const KEPT_NAME = 'sizing';
+
+/** Returns what the reader had typed before a reload, which is kept as one line for each field. */
+function readKept(): Texts {
+  const lines = keptText(KEPT_NAME)?.split('\n');
+  return lines?.length === FIELD_NAMES.length
+    ? (Object.fromEntries(FIELD_NAMES.map((name, index) => [name, lines[index]])) as Texts)
+    : OPENING;
+}
+
 interface AmountProps {
   readonly name: FieldName;
-  readonly text: string;
+  readonly texts: Texts;
   readonly onChange: (text: string) => void;
 }
 
 /** Unlike `TextField`, this keeps invalid text, because going back to an earlier value would show a stale answer. */
-function Amount({ name, text, onChange }: AmountProps): ReactNode {
+function Amount({ name, texts, onChange }: AmountProps): ReactNode {
   const problemId = useId();
-  const problem = findProblem(name, text);
+  const problem = findProblem(name, texts);
   return (
     <div>
       <Field label={LABELS[name]}>
@@ -27,7 +38,7 @@ function Amount({ name, text, onChange }: AmountProps): ReactNode {
           inputMode="decimal"
           autoComplete="off"
           data-early-press
-          value={text}
+          value={texts[name]}
           disabled={!useHydrated()}
           aria-invalid={problem !== undefined}
           aria-describedby={problemId}
@@ -43,35 +54,38 @@ function Amount({ name, text, onChange }: AmountProps): ReactNode {
 
 /** Estimates how many jobs a queue must run at a time. */
 export default function Sizing(): ReactNode {
-  const [texts, setTexts] = useState<Texts>(OPENING);
+  const isHydrated = useHydrated();
+  const kept = useMemo(() => (isHydrated ? readKept() : OPENING), [isHydrated]);
+  const [edited, setEdited] = useState<Texts>();
+  const texts = edited ?? kept;
   const [spoken, setSpoken] = useState<{ readonly texts: Texts; readonly words: string }>();
-  const { headline, details, answer } = useMemo(() => estimate(texts), [texts]);
+  const { headline, details, answer, isBehind } = useMemo(() => estimate(texts), [texts]);
+
+  function change(next: Texts): void {
+    setEdited(next);
+    keepText(KEPT_NAME, FIELD_NAMES.map((name) => next[name]).join('\n'));
+  }
 
   useEffect(() => {
-    if (texts === OPENING) return;
+    if (texts === kept) return;
     const problems = FIELD_NAMES.flatMap((name) => {
-      const problem = findProblem(name, texts[name]);
+      const problem = findProblem(name, texts);
       return problem ? `${LABELS[name]}: ${problem}` : [];
     });
     const words = [`${headline}.`, ...(problems.length > 0 ? problems : details)].join(' ');
     const timer = setTimeout(() => setSpoken({ texts, words }), PAUSE_MS);
     return () => clearTimeout(timer);
-  }, [texts, headline, details]);
+  }, [texts, kept, headline, details]);
 
   return (
     <div className="sizing" data-sizing role="group" aria-label="Capacity calculator">
       <div className="sizing-fields">
         {FIELD_NAMES.map((name) => (
-          <Amount
-            key={name}
-            name={name}
-            text={texts[name]}
-            onChange={(text) => setTexts((earlier) => ({ ...earlier, [name]: text }))}
-          />
+          <Amount key={name} name={name} texts={texts} onChange={(text) => change({ ...texts, [name]: text })} />
         ))}
       </div>
       <div className="sizing-answer">
-        <p data-at-a-time={answer?.slots}>
+        <p data-at-a-time={answer?.slots} data-behind={isBehind || undefined}>
           <strong>{headline}</strong>
         </p>
         {details.map((detail) => (

@@ -3,60 +3,115 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { CliffChart } from './CliffChart.tsx';
 import { estimate } from './estimate.ts';
-import { FIELD_NAMES, findProblem, OPENING } from './fields.ts';
+import { FIELD_NAMES, OPENING, readField } from './fields.ts';
 
 function wordsFor(changes) {
   const { headline, details } = estimate({ ...OPENING, ...changes });
   return [headline, ...details].map((line) => line.replaceAll('\u00A0', ' '));
 }
 
-test('gives the answer, the answer for twice the traffic and the time to clear a backlog', () => {
-  expect(wordsFor({ backlog: '900' })).toEqual([
-    'Run 9 jobs at a time',
-    'By this estimate, 95% of jobs start within 0.91 s, and the workers are 67% busy.',
-    'For twice the traffic, run 16 at a time.',
-    'Clearing the backlog takes 10 min while jobs keep arriving. Until then, waits are longer.',
+const wordsOf = (jobsPerMinute, duration, target, backlog = '') =>
+  wordsFor({ jobsPerMinute, duration, target, backlog });
+const read = (name, text) => readField(name, { ...OPENING, [name]: text });
+
+test('repeats the numbers, and says where the answer stops keeping up', () => {
+  expect(wordsOf('6000', '3', '0.5')).toEqual([
+    'Run 313 jobs at a time',
+    'This assumes that jobs arrive at random (6,000 a minute), take 3 s and can wait 0.5 s.',
+    expect.stringMatching(/^About 95% of jobs start within 0\.\d+ s\.$/),
+    'The workers stop keeping up at 6,260 a minute.',
+    expect.stringMatching(/^For twice the traffic, run 6\d\d at a time\.$/),
   ]);
-  expect(wordsFor({})).toHaveLength(3);
 });
 
-test('reads decimals', () => {
-  expect(wordsFor({ jobsPerMinute: ' 0.5 ', duration: '.25', target: '1.' })[0]).toBe('Run 1 job at a time');
+test('says how long a backlog takes at larger sizes, and promises the usual wait only afterwards', () => {
+  const words = wordsOf('59', '5', '600', '20000');
+  expect(words).toHaveLength(6);
+  expect(words.slice(2, 4)).toEqual([
+    'Clearing a backlog of 20,000 takes 14 days, or 26 h if you run 6, or 5.5 h if you run 10.',
+    'Once it has cleared, about 95% of jobs start within 3 min.',
+  ]);
+  expect(wordsOf('40', '45', '60', '5000')[2]).toBe(
+    'Clearing a backlog of 5,000 takes 31 h, or 110 min if you run 63.',
+  );
+  expect(['', '20000'].map((backlog) => estimate({ ...OPENING, backlog }).isBehind)).toEqual([false, true]);
+});
+
+test('sizes a batch that has no new arrivals', () => {
+  expect(wordsOf('0', '2', '3600', '100000')).toEqual([
+    'Run 56 jobs at a time',
+    'This assumes a batch of 100,000, at 2 s a job, and no new arrivals.',
+    'The last job starts within the 60 min that you accept.',
+    'The batch takes 60 min, or 30 min if you run 112.',
+  ]);
+  expect(wordsOf('0', '30', '1', '3')[0]).toBe('Run 3 jobs at a time');
+  expect(wordsOf('0', '30', '1', '1M')[0]).toBe('Too large to estimate');
 });
 
 test.each([
-  ['0', /above 0|more than 0/],
-  ['-3', /above 0|more than 0/],
-  ['1,5', /commas/],
-  ['1,500', /commas/],
-  ['1 500', /such as/],
-  ['2 s', /such as/],
-  ['0x10', /such as/],
-  ['NaN', /such as/],
-  ['Infinity', /such as/],
-  ['1e999', /too large/],
-])('refuses “%s” in every field', (text, problem) => {
-  for (const name of FIELD_NAMES) {
-    expect(findProblem(name, text)).toMatch(problem);
-    expect(wordsFor({ [name]: text }).join(' ')).not.toMatch(/\d/);
-  }
+  [
+    'jobsPerMinute',
+    1200,
+    [
+      '1200',
+      '1 200',
+      '1\u202F200',
+      '1’200',
+      '\u200E1200',
+      '1.2k',
+      '1,2 k',
+      '20/s',
+      '72k per hour',
+      '1.200,0',
+      '1,200.0',
+      '1200 jobs/min',
+      '1.2e3',
+    ],
+  ],
+  ['jobsPerMinute', 0.5, ['0,5', ' .5 ', '0.500', '0,500', '30/h']],
+  ['jobsPerMinute', 1_200_000, ['1,200,000', '1.200.000', '12,00,000', '1.2M']],
+  ['duration', 0.2, ['200ms', '200 MS', '0,2 s']],
+  ['duration', 1.2, ['1.200', '1 200 ms']],
+  ['target', 300, ['5m', '5 minutes', '300.']],
+  ['backlog', 50_000, ['50.000', '50,000', '50k', '50 000 jobs', '0.05m']],
+  ['backlog', 0, ['', ' ', '0']],
+])('reads %s as %d in the ways that people type it', (name, value, texts) => {
+  expect(texts.map((text) => read(name, text))).toEqual(texts.map(() => ({ value })));
 });
 
-test('lets only the backlog be empty', () => {
-  expect(FIELD_NAMES.filter((name) => !findProblem(name, ' '))).toEqual(['backlog']);
+test.each([
+  ['jobsPerMinute', '1.200', 'Do you mean 1200 or 1.2?'],
+  ['jobsPerMinute', '1,200', 'Do you mean 1200 or 1.2?'],
+  ['duration', '1,500', 'Do you mean 1500 or 1.5?'],
+  ['duration', '1.500ms', 'Do you mean 1500 or 1.5?'],
+  ['jobsPerMinute', '5m', 'Write a rate as 5k, 20/s or 900/h.'],
+  ['jobsPerMinute', '0', 'Enter more than 0, or a backlog.'],
+  ['duration', '2 weeks', 'Use ms, s, min, h or d.'],
+  ['duration', '0', 'Enter a number above 0.'],
+  ['target', ' ', 'Enter a number.'],
+  ['backlog', '1.5', 'Enter a whole number from 0.'],
+])('answers %s “%s” with “%s”', (name, text, problem) => {
+  expect(read(name, text)).toEqual({ problem });
 });
+
+test.each(['-3', '1 2', '1,2,3', '10-20', '1h30m', '2²', '0x10', 'NaN', 'Infinity', '1e999', '1'.repeat(100_000)])(
+  'refuses nonsense in every field (%#)',
+  (text) => {
+    for (const name of FIELD_NAMES) expect(wordsFor({ [name]: text }).join(' ')).not.toMatch(/\d/);
+  },
+);
 
 test('says when the traffic, or only twice the traffic, is over the limit', () => {
   expect(estimate({ ...OPENING, jobsPerMinute: '3000000' })).toEqual({
     headline: 'Too large to estimate',
     details: [expect.stringContaining('more than 100,000')],
   });
-  const [headline, , growth] = wordsFor({ jobsPerMinute: '2000000' });
+  const [headline, , , , growth] = wordsFor({ jobsPerMinute: '2000000' });
   expect([headline, growth]).toEqual([expect.stringMatching(/^Run 66,6\d\d jobs/), expect.stringContaining('limit')]);
 });
 
 test('writes and draws only ordinary numbers for extreme values', () => {
-  const values = ['5e-324', '0.0000001', '7', '1000000000000'];
+  const values = ['0', '5e-324', '0.000001', '7', '1000000000000'];
   for (const jobsPerMinute of values)
     for (const duration of values)
       for (const target of values) {

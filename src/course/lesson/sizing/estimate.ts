@@ -1,13 +1,14 @@
 /** Turns what the reader typed into an answer, in words. */
 import { quantity } from '#lib/words.ts';
-import { fewestSlots, loadOf, MAX_SLOTS, timeToClear, waitAt95, type Traffic } from './erlang.ts';
-import { FIELD_NAMES, findProblem, type Texts } from './fields.ts';
+import { fewestSlots, MAX_SLOTS, timeToClear, waitAt95, type Traffic } from './erlang.ts';
+import { FIELD_NAMES, readField, type Texts } from './fields.ts';
 
 export interface Answer {
   readonly traffic: Traffic;
   /** The acceptable wait, in seconds. */
   readonly target: number;
   readonly slots: number;
+  readonly backlog: number;
 }
 
 export interface Estimate {
@@ -15,55 +16,101 @@ export interface Estimate {
   readonly details: readonly string[];
   /** Missing if a field is invalid or the answer is over the limit. */
   readonly answer?: Answer;
+  /** Whether the backlog keeps jobs waiting for longer than the reader accepts. */
+  readonly isBehind?: boolean;
 }
 
-const [MINUTE, HOUR, DAY, YEAR] = [60, 3600, 86_400, 365 * 86_400];
+const SECONDS_PER = { minute: 60, hour: 3600, day: 86_400, year: 365 * 86_400 };
 
 export const formatCount = (count: number): string => count.toLocaleString('en-GB');
 
 /** A time in the unit that suits it, rounded to `digits` significant digits. */
 export function formatEstimate(seconds: number, digits = 2): string {
-  if (seconds > YEAR) return 'over a year';
+  if (seconds > SECONDS_PER.year) return 'over a year';
   if (seconds > 0 && seconds < 0.001) return 'under 1\u00A0ms';
   const show = (value: number, unit: string): string =>
     `${value.toLocaleString('en-GB', { maximumSignificantDigits: digits })}\u00A0${unit}`;
-  if (seconds >= 2 * DAY) return show(seconds / DAY, 'days');
-  if (seconds >= 2 * HOUR) return show(seconds / HOUR, 'h');
-  if (seconds >= 2 * MINUTE) return show(seconds / MINUTE, 'min');
+  if (seconds >= 2 * SECONDS_PER.day) return show(seconds / SECONDS_PER.day, 'days');
+  if (seconds >= 2 * SECONDS_PER.hour) return show(seconds / SECONDS_PER.hour, 'h');
+  if (seconds >= 2 * SECONDS_PER.minute) return show(seconds / SECONDS_PER.minute, 'min');
   return seconds > 0 && seconds < 0.1 ? show(seconds * 1000, 'ms') : show(seconds, 's');
 }
 
-function describeWait({ slots, traffic }: Answer): string {
-  const wait = waitAt95(slots, traffic);
-  const percent = (100 * loadOf(traffic)) / slots;
-  const busy = percent < 1 ? 'under 1' : percent > 99 ? 'over 99' : Math.round(percent);
-  const start =
-    wait < 0.001 ? 'start immediately' : wait > YEAR ? 'start in time' : `start within ${formatEstimate(wait)}`;
-  return `By this estimate, 95% of jobs ${start}, and the workers are ${busy}% busy.`;
+const formatRate = (jobsPerMinute: number, roundingMode: 'halfExpand' | 'floor' = 'halfExpand'): string =>
+  jobsPerMinute.toLocaleString('en-GB', {
+    maximumSignificantDigits: 3,
+    maximumFractionDigits: 0,
+    roundingPriority: 'morePrecision',
+    roundingMode,
+  });
+
+/** Whether the backlog is all the work that there is. */
+export const isBatch = ({ traffic }: Pick<Answer, 'traffic'>): boolean => traffic.jobsPerMinute === 0;
+
+/** How long a batch takes, in seconds, if its jobs run in rounds of `slots`. */
+const timeToFinish = (slots: number, { backlog, traffic }: Answer): number =>
+  Math.ceil(backlog / slots) * traffic.duration;
+
+/** The wait that the answer keeps within the target, in seconds: the 95th percentile, or that of a batch's last job. */
+export const waitWith = (slots: number, answer: Answer): number =>
+  isBatch(answer) ? timeToFinish(slots, answer) - answer.traffic.duration : waitAt95(slots, answer.traffic);
+
+function describeBatch(answer: Answer): string[] {
+  const { slots, backlog, traffic, target } = answer;
+  const larger = Math.min(2 * slots, backlog);
+  const finish = (size: number): string => formatEstimate(timeToFinish(size, answer));
+  return [
+    `This assumes a batch of ${formatCount(backlog)}, at ${formatEstimate(traffic.duration, 4)} a job, and no new arrivals.`,
+    `The last job starts within the ${formatEstimate(target, 4)} that you accept.`,
+    `The batch takes ${finish(slots)}${larger > slots ? `, or ${finish(larger)} if you run ${formatCount(larger)}` : ''}.`,
+  ];
 }
 
-function describeGrowth({ traffic, target }: Answer): string {
-  const slots = fewestSlots({ ...traffic, jobsPerMinute: 2 * traffic.jobsPerMinute }, target);
-  return slots === undefined
-    ? `Twice the traffic is over the limit of ${formatCount(MAX_SLOTS)} at a time.`
-    : `For twice the traffic, run ${formatCount(slots)} at a time.`;
+/** Compares the answer with a size that is clearly faster, and with one more job at a time if that halves the time. */
+function describeBacklog({ slots, traffic, backlog }: Answer, forTwiceTheTraffic = 2 * slots): string {
+  const timeWith = (size: number): number => timeToClear(backlog, size, traffic);
+  const larger = Math.max(forTwiceTheTraffic, slots + 1);
+  const sizes = larger > slots + 1 && timeWith(slots + 1) <= timeWith(slots) / 2 ? [slots + 1, larger] : [larger];
+  const others = sizes.map((size) => `${formatEstimate(timeWith(size))} if you run ${formatCount(size)}`).join(', or ');
+  return `Clearing a backlog of ${formatCount(backlog)} takes ${formatEstimate(timeWith(slots))}, or ${others}.`;
+}
+
+function describeTraffic(answer: Answer): string[] {
+  const { slots, traffic, target, backlog } = answer;
+  const { jobsPerMinute, duration } = traffic;
+  const wait = waitAt95(slots, traffic);
+  const start = wait < 0.001 ? 'immediately' : wait > SECONDS_PER.year ? 'in time' : `within ${formatEstimate(wait)}`;
+  const doubled = fewestSlots({ ...traffic, jobsPerMinute: 2 * jobsPerMinute }, target);
+  return [
+    `This assumes that jobs arrive at random (${formatRate(jobsPerMinute)} a minute), take ${formatEstimate(duration, 4)} and can wait ${formatEstimate(target, 4)}.`,
+    ...(backlog > 0 ? [describeBacklog(answer, doubled)] : []),
+    `${backlog > 0 ? 'Once it has cleared, about' : 'About'} 95% of jobs start ${start}.`,
+    `The workers stop keeping up at ${formatRate((slots * SECONDS_PER.minute) / duration, 'floor')} a minute.`,
+    doubled === undefined
+      ? `Twice the traffic is over the limit of ${formatCount(MAX_SLOTS)} at a time.`
+      : `For twice the traffic, run ${formatCount(doubled)} at a time.`,
+  ];
 }
 
 export function estimate(texts: Texts): Estimate {
-  if (FIELD_NAMES.some((name) => findProblem(name, texts[name])))
+  const values = FIELD_NAMES.map((name) => readField(name, texts)).flatMap((amount) =>
+    'value' in amount ? amount.value : [],
+  );
+  if (values.length < FIELD_NAMES.length)
     return { headline: 'No estimate yet', details: ['Check the numbers that you entered.'] };
-  const traffic = { jobsPerMinute: Number(texts.jobsPerMinute), duration: Number(texts.duration) };
-  const [target, backlog] = [Number(texts.target), Number(texts.backlog)];
-  const slots = fewestSlots(traffic, target);
-  if (slots === undefined) {
+  const [jobsPerMinute, duration, target, backlog] = values as [number, number, number, number];
+  const traffic = { jobsPerMinute, duration };
+  const rounds = Math.floor(target / duration) + 1;
+  const slots = isBatch({ traffic }) ? Math.ceil(backlog / rounds) : fewestSlots(traffic, target);
+  if (slots === undefined || slots > MAX_SLOTS) {
     const limit = `This queue needs more than ${formatCount(MAX_SLOTS)} jobs at a time, which is the calculator’s limit.`;
     return { headline: 'Too large to estimate', details: [limit] };
   }
-  const answer = { traffic, target, slots };
-  const details = [describeWait(answer), describeGrowth(answer)];
-  if (backlog > 0)
-    details.push(
-      `Clearing the backlog takes ${formatEstimate(timeToClear(backlog, slots, traffic))} while jobs keep arriving. Until then, waits are longer.`,
-    );
-  return { headline: `Run ${quantity(slots, 'job')} at a time`, details, answer };
+  const answer = { traffic, target, slots, backlog };
+  return {
+    headline: `Run ${quantity(slots, 'job')} at a time`,
+    details: isBatch(answer) ? describeBatch(answer) : describeTraffic(answer),
+    answer,
+    isBehind: !isBatch(answer) && timeToClear(backlog, slots, traffic) > target,
+  };
 }
