@@ -24,6 +24,14 @@ export const parseFieldTable: FormatParser = (lines, at, end) => {
   return areFields(names.filter((name) => name !== '')) ? parseRows(lines, at, end) : undefined;
 };
 
+/** Whether a line is a label and a number such as `12,400`, whose commas don't separate cells. */
+function hasThousands(line: string): boolean {
+  const [, label = '', gap = ''] =
+    /^([^,]*[^,\s:=|>-])([\s:=|>-]+)\d{1,3}(?:,\d{3})+[\s|]*$/.exec(line.slice(0, 500)) ?? [];
+  // In `job 12,400` and `job:12,400`, the 12 is more likely part of a member.
+  return (gap.length > 1 && /\s/.test(gap)) || countedPart(label.trim()) !== undefined;
+}
+
 function parseRows(lines: readonly string[], at: number, end: number): Reading | undefined {
   const sample: number[] = [];
   for (let line = at; line < Math.min(end, at + 2 * SAMPLE) && isRow(lines[line]!); line += 1) {
@@ -31,6 +39,8 @@ function parseRows(lines: readonly string[], at: number, end: number): Reading |
   }
   for (const separator of SEPARATORS) {
     if (lines[sample[0] ?? at]!.split(separator, 2).length === 1) continue;
+    if (separator === ',' && sample.every((line) => !lines[line]!.includes(',') || hasThousands(lines[line]!)))
+      continue;
     const split = (line: number, text: string): Row => splitCells(text, separator, line);
     const sampled = sample.map((line) => split(line, lines[line]!));
     const read = inferLayout(sampled);
