@@ -74,7 +74,7 @@ test('an import overwrites nothing, even with newer code, and a second import ad
   setRoute('full');
   save('mine', 'build', 1000);
   expect(await importProgress(file)).toContain('it stays open');
-  expect(await importProgress(file)).toBe('Loaded the file.');
+  expect(await importProgress(file)).not.toContain('it stays open');
   expect([openEditor().getState().file.source, sourcesOf('build'), getRoute()]).toEqual([
     'mine',
     ['theirs', 'mine'],
@@ -193,4 +193,15 @@ test('keeps all of 15,000 unknown pages', async () => {
   const pages = Object.fromEntries(Array.from({ length: 15_000 }, (_, index) => [`/${index}/`, page]));
   await importProgress(fileOf({ ...EMPTY_PROGRESS, pages }));
   expect(JSON.stringify(getProgress().pages)).toBe(JSON.stringify(pages));
+});
+
+test.each([
+  ['has only pressed Start', EMPTY_PROGRESS, ['full', '/r4-02/'], /^Loaded the file\.$/],
+  ['has read a lesson', markRead(EMPTY_PROGRESS, '/basics/'), ['core', '/basics/'], /your place in it are unchanged/],
+])('chooses the route and place for a reader who %s', async (_, progress, expected, message) => {
+  setRoute('core');
+  updateProgress(() => ({ ...progress, last: '/basics/' }));
+  const file = fileOf({ ...EMPTY_PROGRESS, version: 3, route: 'full', last: '/r4-02/' });
+  expect(await importProgress(file)).toMatch(message);
+  expect([getRoute(), getProgress().last]).toEqual(expected);
 });

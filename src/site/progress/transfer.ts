@@ -39,20 +39,29 @@ export async function importProgress(file: Blob): Promise<string> {
   const { backup, error } = await readFile(file);
   if (error) return refuse(error);
   const current = createBackup();
-  const progress = mergeProgress(current.progress, backup.progress);
+  // Pressing “Start the course” sets a route and a place, but a reader who has done nothing since wants the file's.
+  const isFresh =
+    current.drafts.length === 0 &&
+    Object.values(current.progress.pages).every(({ read, right, goals }) => !read && right.length + goals.length === 0);
+  const [first, second] = isFresh ? [backup, current] : [current, backup];
+  const progress = mergeProgress(first.progress, second.progress);
+  const route = first.route ?? second.route;
   // Progress that storage refuses is kept in memory, so it could otherwise grow into a download that cannot be loaded.
   if (new Blob([formatFile({ ...current, progress })]).size > MAX_FILE_BYTES) return refuse('too-much');
   addMisses(backup.misses);
-  if (backup.route && !current.route) setRoute(backup.route);
+  if (route) setRoute(route);
   updateProgress(() => progress);
-  return describeImport(importDrafts(backup.drafts, backup.open));
+  const isElsewhere = (backup.route ?? route) !== route || (backup.progress.last ?? progress.last) !== progress.last;
+  return describeImport(importDrafts(backup.drafts, backup.open), isElsewhere);
 }
 
 const refuse = (error: keyof typeof ERRORS): string => `${ERRORS[error]} Your progress has not changed.`;
 
-function describeImport({ added, alternatives, failed }: ImportCounts): string {
+/** @param isElsewhere whether the file's route or place differs from the one that was kept */
+function describeImport({ added, alternatives, failed }: ImportCounts, isElsewhere: boolean): string {
   return [
     added > 0 ? `Loaded the file, including ${count(added, 'program')}.` : 'Loaded the file.',
+    isElsewhere && 'You had already started here, so your route and your place in it are unchanged.',
     alternatives > 0 && 'Where you already had code, it stays open, and the file’s version is listed beside it.',
     failed > 0 &&
       `${count(failed, 'program')} could not be saved because browser storage is full or blocked, so keep the file.`,
