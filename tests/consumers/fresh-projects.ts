@@ -1,6 +1,6 @@
 /** Installs `dist/testing.tgz` in fresh projects and runs the scenarios in each. `REPEATS` defaults to 1. */
 import { execSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const PROJECTS = {
@@ -12,8 +12,12 @@ const COMMANDS = [
   'npx vitest run .vitest.',
   'npx jest --runInBand jest.spec',
   'npx jest --runInBand --forceExit no-teardown',
+  'REDIS_URL=redis://redis.invalid npx jest --runInBand --setupFilesAfterEnv ./readme/test/setup.js --testRegex check.js',
   'node --test real.test.cjs',
 ];
+const [JEST_SETUP] = /^\/\/ test\/setup\.js\. List it in Jest[^]*?(?=^```)/m.exec(
+  readFileSync('src/engine/testing/README.md', 'utf8'),
+)!;
 
 for (const [name, packages] of Object.entries(PROJECTS)) {
   // Outside the repository, so that nothing resolves to its node_modules.
@@ -23,6 +27,7 @@ for (const [name, packages] of Object.entries(PROJECTS)) {
   if (!existsSync(join(cwd, 'package.json'))) writeFileSync(join(cwd, 'package.json'), '{ "private": true }');
   cpSync('tests/consumers/project', cwd, { recursive: true });
   cpSync('tests/consumers/scenarios.cjs', join(cwd, 'scenarios.cjs'));
+  writeFileSync(join(cwd, 'readme/test/setup.js'), JEST_SETUP);
   cpSync('dist/testing.tgz', join(cwd, 'testing.tgz'));
   run(`npm install --save-dev ./testing.tgz ${packages}`);
   for (const command of COMMANDS) run(command);
