@@ -10,6 +10,16 @@ import { expect, test, wake } from './fixtures.ts';
 test.describe('on another site', () => {
   test.use({ expectedFaults: new RegExp(`^request: ${ANOTHER_SITE}|^console: Framing`) });
 
+  test('a figure works in a sandboxed frame that has no origin', async ({ page, baseURL }) => {
+    const article = await articleWith(
+      `<iframe sandbox="allow-scripts" width="700" height="700" src="${baseURL}/embed/clock/"></iframe>`,
+    );
+    await page.goto(article.address).finally(article.close);
+    const figure = page.frameLocator('iframe').locator('figure');
+    await figure.getByRole('button', { name: 'Claim due jobs' }).click();
+    await expect(figure).toHaveAttribute('data-step', '1');
+  });
+
   test('what “Copy embed” gives shows the figure as it is, works by mouse and keyboard, and is as high as it needs', async ({
     page,
     context,

@@ -152,8 +152,10 @@ function indexResources(files: ReadonlyMap<string, Buffer>, base: string, policy
     const headers = {
       'Cache-Control': path.startsWith(`/${HASHED}`) ? 'public, max-age=31536000, immutable' : 'no-cache',
       Vary: 'Accept-Encoding',
-      // An embedded figure in a sandboxed frame has no origin, so it needs permission to use the fonts.
-      ...(path.endsWith('.woff2') && { 'Access-Control-Allow-Origin': '*' }),
+      // An embedded figure in a sandboxed frame has no origin, so it needs permission to use the fonts and scripts.
+      ...((path.endsWith('.woff2') || (path.startsWith(`/${HASHED}`) && path.endsWith('.js'))) && {
+        'Access-Control-Allow-Origin': '*',
+      }),
       ...(path.endsWith('.html') &&
         path !== LAB_SANDBOX && {
           // Only a header can say who may frame a page.
