@@ -14,6 +14,7 @@ if (!/^course-.+-demo$/.test(key)) {
 await redis.del(key);
 
 // #region shown
+// If a job can be rescheduled, claim it with a Lua script instead.
 async function poll(worker) {
   const now = Date.now();
   const due = await redis.zrangebyscore(key, '-inf', now, 'LIMIT', 0, 10);

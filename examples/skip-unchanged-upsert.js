@@ -32,10 +32,17 @@ function setClock(time) {
 }
 
 // #region recipe
-async function declareCron(queue, id, pattern, tz) {
+/** Keeps the jobs' stored name, data and opts unless `template` sets them. */
+async function declareCron(queue, id, pattern, tz, template = {}) {
   const stored = await queue.getJobScheduler(id);
-  if (stored?.pattern === pattern && stored.tz === tz) return;
-  await queue.upsertJobScheduler(id, { pattern, tz });
+  const current = { name: stored?.name, ...stored?.template };
+  const wanted = { ...current, ...template };
+  const isUnchanged =
+    stored?.pattern === pattern &&
+    stored.tz === tz &&
+    current.name === wanted.name &&
+    JSON.stringify(current.data ?? {}) === JSON.stringify(wanted.data ?? {});
+  if (!isUnchanged) await queue.upsertJobScheduler(id, { pattern, tz }, wanted);
 }
 // #endregion
 

@@ -235,6 +235,30 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       expect(await queue.getJobScheduler('monthly')).toMatchObject({ pattern: '0 0 2 1 *' });
     });
 
+    test.each([
+      ['passes', { name: 'send', data: { to: 'all' }, opts: { attempts: 5, backoff: 1000 } }],
+      ['leaves out', undefined],
+    ])(
+      'the short check keeps the name, data and retries when a caller who %s the template changes the hour',
+      async (_, template) => {
+        const declareCron = loadRecipe('skip-unchanged-upsert');
+        const stored = { name: 'send', data: { to: 'all' }, opts: { attempts: 5, backoff: 1000 } };
+        await queue.upsertJobScheduler('yearly', { pattern: '0 9 1 1 *', tz: 'UTC' }, stored);
+        const declare = (pattern, given) => declareCron(queue, 'yearly', pattern, 'UTC', given);
+        const pendingJob = async () => queue.getJob(await nextRunOf('yearly'));
+        expect(await app.changesFrom(() => declare('0 9 1 1 *', template))).toEqual({});
+        await declare('0 8 1 1 *', template);
+        expect((await queue.getJobScheduler('yearly')).pattern).toBe('0 8 1 1 *');
+        expect(await pendingJob()).toMatchObject({
+          name: 'send',
+          data: { to: 'all' },
+          opts: { attempts: 5, backoff: { delay: 1000 } },
+        });
+        await declare('0 8 1 1 *', { data: { to: 'staff' } });
+        expect(await pendingJob()).toMatchObject({ name: 'send', data: { to: 'staff' }, opts: { attempts: 5 } });
+      },
+    );
+
     test.each(SCHEDULES)('the recipe revives %s after its next run is deleted', async (id, schedule, data) => {
       const run = await nextRunOf(id);
       await redis.zrem('bull:mail:delayed', run);

@@ -1,6 +1,7 @@
 /** What the notes for people with their own sorted-set queue claim, on a real server whose queue already holds jobs. */
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { SCRIPT } from '#course/figures/claim-race/race.ts';
 import { RealRedis } from '../../helpers/real-redis.ts';
 
 const NOW = 1_790_000_000_900;
@@ -88,14 +89,28 @@ test('leaves a rescheduled and cancelled job due in the old key until it is remo
 });
 
 test.each([4, 1000])('searches %i members by prefix with a second set or ZSCAN, but not in place', async (size) => {
-  const members = Array.from({ length: size }, (_, at) => `${at % 3 === 0 ? 'mail' : 'chat'}:${at}`);
+  const members = Array.from({ length: size }, (_, at) => `${at % 3 === 0 ? 'mail' : 'chat'}:${at}`).concat(
+    'mail:émile',
+    'mail:李',
+  );
   const expected = members.filter((member) => member.startsWith('mail:')).toSorted();
   await worker.zadd('timers', ...members.flatMap((member, at) => [NOW + at, member]));
   await worker.zadd('names', ...members.flatMap((member) => [0, member]));
-  expect(await worker.zrangebylex('names', '[mail:', '(mail:~')).toEqual(expected);
+  expect(await worker.zrangebylex('names', '[mail:', '(mail;')).toEqual(expected);
   const scanned = (await worker.zscanStream('timers', { match: 'mail:*' }).toArray()).flat();
   expect([...new Set(scanned.filter((_, at) => at % 2 === 0))].toSorted()).toEqual(expected);
 
-  expect((await worker.zrangebylex('timers', '[mail:', '(mail:~')).toSorted()).not.toEqual(expected);
-  expect(await worker.zremrangebylex('timers', '[mail:', '(mail:~')).not.toBe(expected.length);
+  expect((await worker.zrangebylex('timers', '[mail:', '(mail;')).toSorted()).not.toEqual(expected);
+  expect(await worker.zremrangebylex('timers', '[mail:', '(mail;')).not.toBe(expected.length);
+});
+
+test('ZREM claims a job that was postponed after the read, whereas the script leaves it for its new time', async () => {
+  const postpone = () => producer.zadd('jobs', SECONDS + 7200, 'overdue');
+  const [job] = await listDue(SECONDS);
+  await postpone();
+  expect(await worker.zrem('jobs', job)).toBe(1);
+
+  await postpone();
+  expect(await worker.eval(SCRIPT, 1, 'jobs', SECONDS, 10)).toEqual([]);
+  expect(await worker.eval(SCRIPT, 1, 'jobs', SECONDS + 7200, 10)).toEqual(['later', 'overdue']);
 });
