@@ -41,6 +41,24 @@ test('the first result for each of these problems is its explanation', () => {
   expect(Object.fromEntries(found)).toEqual(expected);
 });
 
+test('a query that only names a subject finds its lesson first, and a symptom still finds its note', () => {
+  const engine = new SearchEngine(JSON.parse(readFileSync('dist/search.json', 'utf8')) as Topic[]);
+  const expected = {
+    'delayed jobs': '/r4-01/',
+    'BullMQ delay': '/r4-01/',
+    priority: '/r4-03/',
+    'job priorities': '/r4-03/',
+    cron: '/r4-02/cron-or-interval/',
+    retry: '/r4-04/',
+    Retries: '/r4-04/',
+    'what is a stalled job?': '/production/stalled-jobs/',
+    'priority not working': '/field-notes/no-priority-first/',
+    'delayed jobs stuck': '/field-notes/nobody-fires/',
+  };
+  const found = Object.keys(expected).map((query) => [query, engine.search(query).results[0]?.section.url]);
+  expect(Object.fromEntries(found)).toEqual(expected);
+});
+
 test('the first result for each method or option name contains that name', () => {
   const topics = JSON.parse(readFileSync('dist/search.json', 'utf8')) as Topic[];
   const engine = new SearchEngine(topics);

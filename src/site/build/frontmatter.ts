@@ -30,6 +30,8 @@ export const courseFields = z.object({
   order: z.number('must be a number').optional(),
   minutes: z.int('must be a whole number').positive('must be at least 1').optional(),
   edition: z.int('must be a whole number').positive('must be at least 1').optional(),
+  keywords: searchFields.keywords,
+  subjects: z.array(text).optional(),
   sources: z.array(z.object({ id: sourceId, why: text })).default([]),
   symptoms: z.array(z.object({ group: z.enum(SYMPTOM_GROUPS), text, section: text, ...searchFields })).default([]),
   related: z.array(z.object({ page: text, why: text })).default([]),

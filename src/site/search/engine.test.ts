@@ -39,6 +39,28 @@ test('reports unknown words and highlights the rest', () => {
   expect(excerpt.filter(({ isMatch }) => isMatch).map(({ text }) => text)).toEqual(['call']);
 });
 
+test('puts a lesson first only for a query that is just the name of its subject', () => {
+  const subjects = new SearchEngine([
+    {
+      label: '',
+      weight: 1,
+      sections: [{ url: '/note', heading: 'A retry is not retried', text: 'Retry it.', code: '' }],
+    },
+    {
+      label: '',
+      weight: 0.1,
+      subjects: ['retry'],
+      sections: [{ url: '/lesson', heading: '', text: 'A retry.', code: '' }],
+    },
+  ]);
+  const queries = ['Retrying jobs in BullMQ', 'job is not retried', 'job'];
+  expect(queries.map((query) => subjects.search(query).results[0]?.section.url)).toEqual([
+    '/lesson',
+    '/note',
+    undefined,
+  ]);
+});
+
 test('ranks a common cause first for a vague query, and a rare one first when the query describes it', () => {
   const causes = new SearchEngine([
     {

@@ -2,7 +2,7 @@ import MiniSearch from 'minisearch';
 import { stemmer } from 'stemmer';
 import { namePatterns, withoutReceivers } from './method-names.ts';
 import type { Section, Topic } from './sections.ts';
-import { isVague, partsOf, synonymsOf, termsOf, wordsOf } from './vocabulary.ts';
+import { isVague, partsOf, subjectOf, synonymsOf, termsOf, wordsOf } from './vocabulary.ts';
 
 export const MAX_QUERY_LENGTH = 200;
 const MAX_RESULTS = 10;
@@ -89,8 +89,16 @@ export class SearchEngine {
         };
       })
       .toSorted((a, b) => b.score - a.score);
+    const subject = subjectOf(typed);
+    const lesson = ranked.find(
+      ({ topic }) => subject !== '' && topic.subjects?.some((name) => subjectOf(name) === subject),
+    );
+    const others = ranked.filter((result) => result !== lesson && result.score > CUTOFF * ranked[0]!.score);
     return {
-      results: ranked.filter(({ score }) => score > CUTOFF * ranked[0]!.score).slice(0, MAX_RESULTS),
+      results: [...(lesson ? [{ ...lesson, section: lesson.topic.sections[0]! }] : []), ...others].slice(
+        0,
+        MAX_RESULTS,
+      ),
       terms: new Set(expanded.flat().map(([stem]) => stem)),
       unknown: words.filter((_, index) => expanded[index]!.length === 0),
     };

@@ -23,7 +23,7 @@ export function readTopics(dir: URL): Topic[] {
   const split = (url: string): Section[][] => splitPage(readFileSync(new URL(`.${url}index.html`, dir), 'utf8'), url);
   const pages = readCourse()
     .filter(({ url }) => !UNLISTED.has(url))
-    .flatMap(({ url, file, title, code, symptoms, description = '' }) => {
+    .flatMap(({ url, file, title, code, symptoms, keywords, subjects = [], description = '' }) => {
       const [page, ...parts] = split(url);
       const weight = WEIGHTS[url] ?? 1;
       // A section that answers a symptom stands alone, like a field note, and is found by that symptom's words too.
@@ -40,14 +40,15 @@ export function readTopics(dir: URL): Topic[] {
           weight: parts.length > 0 ? 0.6 : weight,
           description,
           // A tool has almost no static text, so its description stands in for that.
-          keywords: file.endsWith('.astro') ? description : undefined,
+          keywords: file.endsWith('.astro') ? description : keywords,
+          subjects: code ? [title, ...subjects] : undefined,
           sections: page!.filter((section) => !bySection.has(section)),
         },
         ...Array.from(bySection, ([section, entries]) => ({
           label: title,
           weight,
           description: entries.map(({ text }) => text).join(' '),
-          keywords: entries.flatMap(({ keywords }) => keywords ?? []).join(' '),
+          keywords: entries.flatMap((entry) => entry.keywords ?? []).join(' '),
           frequency: entries.find(({ frequency }) => frequency)?.frequency,
           sections: [section],
         })),

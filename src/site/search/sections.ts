@@ -19,6 +19,8 @@ export interface Topic {
   readonly description?: string;
   /** Other ways that readers describe the problem. They are searched but never shown. */
   readonly keywords?: string | undefined;
+  /** The names of what a lesson teaches. A query that is only one of them finds the lesson first. */
+  readonly subjects?: readonly string[] | undefined;
   /** How often this is the cause of its symptom. */
   readonly frequency?: 'common' | 'rare' | undefined;
   readonly sections: Section[];

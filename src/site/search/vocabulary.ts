@@ -103,6 +103,28 @@ export function wordsOf(text: string): string[] {
   return (normalised.match(/[\p{L}\d]{2,}|\d/gu) ?? []).filter((word) => !STOP_WORDS.has(word));
 }
 
+/** Words that add nothing to the name of a subject. */
+const FILLER = new Set(
+  'bullmq redis job task queue a an the in of for with and'.split(' ').map((word) => stemmer(word)),
+);
+
+/**
+ * Reduces a subject's name to what identifies it, so that “BullMQ retries” matches “retry”. Stop words are kept, because
+ * “job is not retried” is a symptom.
+ */
+export function subjectOf(text: string): string {
+  const stems = (
+    text
+      .toLowerCase()
+      .replace(/^\s*what (?:is|are)\b/, '')
+      .match(/[\p{L}\d]+/gu) ?? []
+  ).map((word) => stemmer(word));
+  return stems
+    .filter((stem) => !FILLER.has(stem))
+    .toSorted()
+    .join(' ');
+}
+
 /** The words inside each camel-case name, such as `change` and `Delay` for `changeDelay`. */
 export const partsOf = (text: string): string[] =>
   text.match(/\b[A-Z]?[a-z]+[A-Z]\w*/g)?.flatMap((name) => name.split(/(?=[A-Z])/)) ?? [];
