@@ -64,8 +64,9 @@ test('Shuffle compares both settings on the same new arrivals', () => {
   expect(previous).toEqual(runWith({ seed: TYPICAL_SEED + 1 }));
 });
 
+const keysUsed = (link) => [...new Set(viewAfter(link).frame.exchanges.map(({ command }) => command[1]))].toSorted();
+
 test('keeps jobs in the wait list until priorities are on, without changing their waits', () => {
-  const keysUsed = (link) => [...new Set(viewAfter(link).frame.exchanges.map(({ command }) => command[1]))].toSorted();
   expect(keysUsed('1.open-workers.workers-3')).toEqual([MAIL.wait]);
   expect(keysUsed('1.open-priorities.priorities-on')).toEqual([MAIL.pc, MAIL.prioritized]);
   expect(runWith({ usesWaitList: true }).jobs.map(waitOf)).toEqual(runWith({}).jobs.map(waitOf));

@@ -53,17 +53,19 @@ test('the tank fills one job at a time, and refusals come only once it is full',
   ]);
 });
 
+const stateAfter = (link) => new Replay(fullMemory, link).view().frame.state;
+
 test('tries each policy on the same jobs', () => {
-  const stateAfter = (link) => new Replay(fullMemory, link).view().frame.state;
   expect(stateAfter('1.restart-volatile_2dlru.add.restart-allkeys_2dlru.add')).toEqual(
     stateAfter('1.policy-allkeys_2dlru.add'),
   );
 });
 
+const promptAfter = (link) => suggestStep(new Replay(fullMemory, link).view().frame);
+
 test.each(['noeviction', 'allkeys_2dlru', 'volatile_2dlru'])(
   'asks for jobs before it reports what %s did',
   (policy) => {
-    const promptAfter = (link) => suggestStep(new Replay(fullMemory, link).view().frame);
     expect(promptAfter(`1.restart-${policy}`)).toMatch(/^Add four jobs/);
     expect(promptAfter(`1.restart-${policy}.add`)).not.toMatch(/^Add four jobs/);
   },

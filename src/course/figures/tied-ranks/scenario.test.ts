@@ -75,10 +75,11 @@ test('supports ZREVRANK WITHSCORE from Redis 7.2', async () => {
   else expect(reply).toBeInstanceOf(ErrorReply);
 });
 
+const danAfter = (link) =>
+  after(link)
+    .keys.sortedSet(BOARD)
+    .find(({ member }) => member === 'dan').score;
+
 test('raises dan to the next score above his, one tie at a time', () => {
-  const danAfter = (link) =>
-    after(link)
-      .keys.sortedSet(BOARD)
-      .find(({ member }) => member === 'dan').score;
   expect(['1.raise', '1.raise.raise', '1.raise.raise.raise'].map(danAfter)).toEqual([90, 95, 95]);
 });
