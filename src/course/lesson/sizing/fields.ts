@@ -31,14 +31,16 @@ const JOBS = [/^jobs?$/, 1] as const;
 const SECONDS: AmountRules = {
   units: TIME_UNITS.map(([unit, seconds]) => [new RegExp(`^(?:${unit})$`), seconds]),
   point: 'decimal',
-  unitProblem: 'Use ms, s, min, h or d.',
+  unitProblem: 'Use one unit: ms, s, min, h or d.',
 };
 const RULES: Readonly<Record<FieldName, AmountRules>> = {
   jobsPerMinute: {
     units: [
       JOBS,
+      [/^[rq]ps$/, 60],
       ...TIME_UNITS.map(
-        ([unit, seconds]) => [new RegExp(`^(?:jobs? ?)?(?:/ ?|per |an? )(?:${unit})$`), 60 / seconds] as const,
+        ([unit, seconds]) =>
+          [new RegExp(`^(?:(?:job|task|req|request)s? ?)?(?:/ ?|per |an? )(?:${unit})$`), 60 / seconds] as const,
       ),
     ],
     point: 'ambiguous',
@@ -52,7 +54,9 @@ const RULES: Readonly<Record<FieldName, AmountRules>> = {
 /** Reads a field, in the unit of its label. An empty backlog is 0, and no jobs need arrive if there is one. */
 export function readField(name: FieldName, texts: Texts): Amount {
   const text = texts[name].trim();
-  if (text === '') return name === 'backlog' ? { value: 0 } : { problem: 'Enter a number.' };
+  if (text === '' && name === 'backlog') return { value: 0 };
+  if (text === '')
+    return { problem: name === 'jobsPerMinute' ? 'Enter a number, or 0 for a batch.' : 'Enter a number.' };
   if (text.length > MAX_LENGTH) return { problem: 'That number is too long.' };
   const amount = readAmount(text, RULES[name]);
   if ('problem' in amount) return amount;

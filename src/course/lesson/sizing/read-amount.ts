@@ -43,7 +43,7 @@ export function readAmount(typed: string, { units, point, unitProblem }: AmountR
   if (digits === undefined) return NOT_A_NUMBER;
   const unit = rest.trim().toLowerCase();
   const factor = unit === '' ? 1 : units.find(([pattern]) => pattern.test(unit))?.[1];
-  if (factor === undefined) return /^[a-z/]+(?: [a-z]+)*$/.test(unit) ? { problem: unitProblem } : NOT_A_NUMBER;
+  if (factor === undefined) return /^[\p{L}/:]/u.test(unit) ? { problem: unitProblem } : NOT_A_NUMBER;
   // `1.200k` has decimals, while `1.200 ms` could well be 1200.
   const amount = readDigits(digits, multiplier ? 'decimal' : factor < 1 && point === 'decimal' ? 'ambiguous' : point);
   if ('problem' in amount) return amount;

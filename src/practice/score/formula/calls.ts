@@ -33,7 +33,7 @@ function operatorOf(name: string): Operator | undefined {
 }
 
 function explainUnknown(callee: string): string {
-  const call = code(`${callee.slice(0, 40)}()`);
+  const call = code(callee.length > 40 ? `${callee.slice(0, 40)}…` : `${callee}()`);
   if (/(?:^|\.)(?:log(?:2|10|1p)?|ln)$/i.test(callee))
     return `${call} is a logarithm, and logarithms aren’t supported. Such a score usually trades one key against another on purpose, so it has no strict order to check.`;
   if (/^(?:float|u?int)(?:8|16|32)$/.test(callee))

@@ -52,6 +52,8 @@ test.each([
   ['lane * 1e18 + job.CreatedAt.UtcTicks', '`job.CreatedAt.UtcTicks`'],
   ['let score = band as f64 * 1e13 + queued_ms as f64;', '`as f64` isn’t supported. Remove the cast'],
   ['p * 1e9 // FIFO\n + new Date(at).getTime()', 'a comment or a division'],
+  ['(Time.now + 5.minutes).to_f', '`5.minutes`'],
+  ['p + DateTimeOffset.UtcNow.ToUnixTimeMilliseconds()', 'Replace it with a variable'],
   ['p + float32(now)', '`float32()`'],
   ['double s = (float) p + now;', '`(float)` is a 32-bit float'],
   ['p * 1e13f + now', '`1e13f`'],

@@ -24,6 +24,10 @@ const REFUSALS: readonly (readonly [RegExp, (match: string) => string])[] = [
     (match) => `${code(match)} isn’t supported. Remove the cast, and write an integer division as \`floor(a / b)\`.`,
   ],
   [
+    /\b\d+\.(?:second|minute|hour|day|week)s?\b/,
+    (match) => `${code(match)} isn’t supported. Write a number of seconds.`,
+  ],
+  [
     /(?<= )(?:if|else|and|or|not)(?= [\w$(])/,
     (match) => `${code(match)} isn’t supported. Leave out a default value, and write a condition as \`a ? b : c\`.`,
   ],

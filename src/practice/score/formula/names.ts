@@ -34,7 +34,7 @@ const CLOCKS: readonly (readonly [RegExp, TimeUnit])[] = [
 export const unitOfClock = (name: string): TimeUnit | undefined => CLOCKS.find(([call]) => call.test(name))?.[1];
 
 const LOCAL_CLOCK = /(?:nanoTime|monotonic|monotonic_ns|perf_counter|performance\.now|hrtime.*|os\.clock)\(\)$/;
-const DOTNET_CLOCK = /^DateTime(?:Offset)?\.(?:Utc)?Now|Tick(?:s|Count\d*)$|_ticks$/;
+const DOTNET_CLOCK = /^DateTime(?:Offset)?\.(?:Utc)?Now(?!\.ToUnix)|Tick(?:s|Count\d*)$|_ticks$/;
 const CLOCK_PARTS = [
   /\.(?:get(?:UTC)?Milliseconds\(\)|getNano\(\)|[un]sec|microsecond)$/,
   /(?:\bDate\(.*\)|\bnow(?:\(.*\))?)(?:\.|->)(?:get(?:UTC)?(?:Second|Minute|Hour)s?\(\)|sec|second|min|minute|hour)$/,

@@ -55,7 +55,10 @@ const MISTAKES: Mistakes = [
   [/(?<!\|)\|[^|]/, `${noBits('|')} Add the two parts with \`+\`, or round down with \`floor()\`.`],
   [/~/, `${noBits('~')} Reverse an order with \`-\`, or round down with \`floor()\`.`],
   [/\/\*|-->|<!--/, 'Leave out comments.'],
-  [/(?<![<>=!])=[^=]/, 'A formula can’t contain an assignment. To compare two values, write `==`.'],
+  [
+    /(?<![<>=!])=[^=]/,
+    'Write one expression, without an assignment or a keyword argument. To compare two values, write `==`.',
+  ],
 ];
 /** Syntax that is accepted in a pasted line, but not in a level. */
 const LEVEL_MISTAKES: Mistakes = [

@@ -2,6 +2,7 @@
 import { code, list } from '#lib/words.ts';
 import { compile, listTerms, namesIn, ROUNDINGS, type Term } from '../formula/formula.ts';
 import type { Line } from '../formula/line.ts';
+import { isTime } from '../search/ordering.ts';
 import { toFormulaUnit, type Input } from './inputs.ts';
 
 export interface Doubt {
@@ -12,6 +13,7 @@ export interface Doubt {
 }
 
 interface Context extends Line {
+  readonly inputs: readonly Input[];
   /** Whether a term has an integer type in the reader's language. */
   readonly isInteger: (part: Term) => boolean;
   /** A term's finite values for a few jobs, from the start of the ranges to their end. */
@@ -61,16 +63,17 @@ function doubtRounding({ term, language, isInteger, sample }: Context): Doubt | 
   };
 }
 
-function doubtInt({ term, language, sample }: Context): Doubt | undefined {
+function doubtInt({ term, language, inputs, sample }: Context): Doubt | undefined {
   const casts = listOperations(term).filter(({ isInt32 }) => isInt32 && language !== 'PHP');
-  const overflows = casts.map((cast) => sample(cast).map((value) => Math.abs(value) > MAX_INT));
-  if (overflows.some(([atStart]) => atStart))
-    return {
-      heading: 'Check the type.',
-      text: 'An `int` keeps only 32 bits in Java, which is too few for this value. Use a `long`.',
-    };
-  if (!overflows.flat().includes(true)) return undefined;
-  return { text: 'An `int` overflows at 2³¹, which wasn’t checked. A time in seconds gets there in 2038.' };
+  const overflowing = casts.filter((cast) => sample(cast).some((value) => Math.abs(value) > MAX_INT));
+  if (overflowing.length === 0) return undefined;
+  const isClock = (name: string): boolean => inputs.some((input) => input.name === name && isTime(input));
+  if (overflowing.every((cast) => namesIn(cast).every(isClock) && Math.abs(sample(cast)[0]!) <= MAX_INT))
+    return { text: 'An `int` overflows at 2³¹, which wasn’t checked. A time in seconds gets there in 2038.' };
+  return {
+    heading: 'Check the type.',
+    text: 'An `int` keeps only 32 bits in Java, which is too few for these ranges. Use a `long`.',
+  };
 }
 
 function doubtPrecision({ term, language, isInteger, sample }: Context): Doubt | undefined {
@@ -106,7 +109,7 @@ export function findDoubt(line: Line, inputs: readonly Input[]): Doubt | undefin
   jobs.push(inputs.map((input) => toFormulaUnit(input, input.kind === 'whole' ? input.max : input.min + 1)));
   const sample = (part: Term): number[] => jobs.map(compile(part, names)).filter(Number.isFinite);
   const doubts = [doubtInt, doubtRounding, doubtDivision, doubtPrecision].map((find) =>
-    find({ ...line, isInteger, sample }),
+    find({ ...line, inputs, isInteger, sample }),
   );
   return doubts.find((doubt) => doubt?.heading) ?? doubts.find(Boolean);
 }

@@ -44,6 +44,7 @@ test.each([
   ['$p * 1e10 + time()', 'Predis sends only 14 digits'],
   ['p * 1e10 + (int) (System.currentTimeMillis() / 1000)', 'gets there in 2038'],
   ['p * 1e10 + Math.round(System.currentTimeMillis() / 1000.0)', 'the same second can tie'],
+  ['Instant.now().minusSeconds(priority).toEpochMilli()', 'the effect of `priority` wasn’t checked'],
   ['-now', 'Check that the question matches'],
 ])('gives %s a pass with conditions', (text, condition) => {
   expect(judge(text)).toEqual({
@@ -102,6 +103,7 @@ test.each([
   ['priority * 1e13 + (int) createdAt.getTime()', 'only 32 bits'],
   ['double s = p * 1e13 + (int) System.currentTimeMillis();', 'only 32 bits'],
   ['int score = p * 10000000000L + nowSeconds;', 'only 32 bits'],
+  ['int score = priority * 1000000000 + shard;', 'only 32 bits'],
   ['self.priority * 10**10 + self.created_ms / 1000', 'Ruby truncate'],
 ])('withholds a pass from %s, whose language computes it differently', (text, warning) => {
   expect(judge(text)).toMatchObject({ result: 'invalid', text: expect.stringContaining(warning) });

@@ -15,6 +15,9 @@ export function describeAnswer(answer: Answer, question: Question): Status {
   return { result, text: problem, isQuiet: isUnfinished, isWarning: isQuestion };
 }
 
+/** A clock call that adds a variable to the time, as in `now().plusSeconds(delay)`. */
+const SHIFTED_CLOCK = /[.>](?:plus|minus|add|sub)\w*\(([a-z$][^()]*)\)/i;
+
 const join = (...sentences: readonly (string | false | undefined)[]): string => sentences.filter(Boolean).join(' ');
 
 function describeFailure({ picture, cause, ordering, limits, otherUnit, doubt, ageing }: Failure): Status {
@@ -102,5 +105,9 @@ function describeUnchecked({ ordering, rounded }: Pass, question: Question): str
       ? `Only jobs with the same ${code(name)} were compared, so its effect and its unit weren’t checked.`
       : `Sorting by ${code(name)} wasn’t checked.`,
   );
-  return [...times, ...others];
+  const shifted = question.inputs.flatMap(({ name }) => {
+    const [, amount] = SHIFTED_CLOCK.exec(name) ?? [];
+    return amount ? `That call is treated as one time, so the effect of ${code(amount)} wasn’t checked.` : [];
+  });
+  return [...shifted, ...others, ...times];
 }
