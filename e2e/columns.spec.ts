@@ -23,9 +23,7 @@ test('puts a question beside its answers and feedback, without wrapping its code
 
 test('puts an exercise beside its goal, and closes the lesson on one screen', async ({ page }) => {
   await page.goto('/r4-03/zpopmin/');
-  const exercise = page.getByRole('region', {
-    name: 'The reset email waits behind newsletters',
-  });
+  const exercise = page.getByRole('region', { name: 'The reset email waits behind newsletters' });
   await expectSideBySide(exercise.getByRole('heading'), exercise.getByRole('list'));
 
   const recap = page.getByRole('region', { name: 'Recap' });

@@ -9,11 +9,7 @@ export type Move =
       /** The progress version from which another lesson has this path. Only older progress follows the move. */
       readonly reusedSince?: number;
     }
-  | {
-      readonly kind: 'heading' | 'figure';
-      readonly from: string;
-      readonly to: string;
-    }
+  | { readonly kind: 'heading' | 'figure'; readonly from: string; readonly to: string }
   | {
       readonly kind: 'question' | 'challenge';
       /** `#name` alone matches on every page. A challenge's name is `SCENARIO/GOAL`. */
@@ -110,23 +106,10 @@ function movesOfNote({ id, heading, challenge, earlierPage }: ReleasedNote): Mov
     from: `/field-notes/#${name}`,
     to: `${page}#_top`,
   }));
-  if (earlierPage)
-    moves.push({
-      kind: 'heading',
-      from: `${earlierPage}#${heading}`,
-      to: `${page}#_top`,
-    });
+  if (earlierPage) moves.push({ kind: 'heading', from: `${earlierPage}#${heading}`, to: `${page}#_top` });
   if (challenge) {
-    moves.push({
-      kind: 'figure',
-      from: `/field-notes/#replay-${id}`,
-      to: `${page}#replay-${id}`,
-    });
-    moves.push({
-      kind: 'challenge',
-      from: `/field-notes/#script/${challenge}`,
-      to: `${page}#script/${challenge}`,
-    });
+    moves.push({ kind: 'figure', from: `/field-notes/#replay-${id}`, to: `${page}#replay-${id}` });
+    moves.push({ kind: 'challenge', from: `/field-notes/#script/${challenge}`, to: `${page}#script/${challenge}` });
   }
   return moves;
 }

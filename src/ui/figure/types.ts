@@ -71,10 +71,7 @@ export type FigureDefinition<State, Actions extends ActionArgs<Actions>> = {
   /** The result of `defineSimpleForms`. Other figures then need not download that card. */
   readonly SimpleCard?: Part<CardProps<State, Actions>>;
 } & (
-  | {
-      readonly height: StageHeight;
-      readonly Drawing: Part<DrawingProps<State, Actions>>;
-    }
+  | { readonly height: StageHeight; readonly Drawing: Part<DrawingProps<State, Actions>> }
   /** A `Panel` is laid out with CSS instead of on a stage, and must keep its own height constant. */
   | { readonly Panel: Part<PartProps<State, Actions>> }
 );

@@ -30,15 +30,7 @@ export type AroundActions = {
   scores: readonly ['yes' | 'no'];
 };
 
-const PLAYERS = {
-  ann: 97,
-  bob: 91,
-  cat: 84,
-  dan: 76,
-  eve: 65,
-  fay: 52,
-  gus: 40,
-};
+const PLAYERS = { ann: 97, bob: 91, cat: 84, dan: 76, eve: 65, fay: 52, gus: 40 };
 /** In rank order, before anyone scores. */
 export const NAMES = Object.keys(PLAYERS);
 /** Enough points to take the lead from any rank. */
@@ -125,10 +117,7 @@ export const aroundMe: Scenario<AroundState, AroundActions> = {
       params: [oneOf({ plain: 'Naive', clamped: 'Clamped', script: 'Lua script' })],
       run: (context, way) => open(context, { ...context.state, way }),
     },
-    side: {
-      params: [whole(1, 6)],
-      run: (context, side) => open(context, { ...context.state, side }),
-    },
+    side: { params: [whole(1, 6)], run: (context, side) => open(context, { ...context.state, side }) },
     scores: {
       params: [oneOf(['yes', 'no'])],
       run: (context, scores) => open(context, { ...context.state, scores: scores === 'yes' }),

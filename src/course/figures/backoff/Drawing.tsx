@@ -126,12 +126,7 @@ export function Drawing({
           <Timed
             className="solid"
             tone={tone}
-            at={(time) => ({
-              x: x(outage),
-              y: floor + ROWS.lateness,
-              width: x(time) - x(outage),
-              height: 5,
-            })}
+            at={(time) => ({ x: x(outage), y: floor + ROWS.lateness, width: x(time) - x(outage), height: 5 })}
           />
         </>
       )}

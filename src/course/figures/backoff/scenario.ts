@@ -46,19 +46,10 @@ export type BackoffActions = {
 
 type Policy = Pick<BackoffState, 'delay' | 'attempts' | 'isCapped'>;
 
-const OPENING: BackoffState = {
-  delay: 1000,
-  attempts: 6,
-  isCapped: false,
-  current: 1,
-  outage: 18_000,
-  now: 0,
-};
+const OPENING: BackoffState = { delay: 1000, attempts: 6, isCapped: false, current: 1, outage: 18_000, now: 0 };
 
 const delayAfter = (attempt: number, base: number): number =>
-  backoffDelay({ type: 'exponential', delay: base }, attempt, {
-    random: () => 0,
-  });
+  backoffDelay({ type: 'exponential', delay: base }, attempt, { random: () => 0 });
 
 /** The cap, in ms. It is a quarter of the longest uncapped delay, so that it is visible at any scale. */
 export const capOf = ({ delay, attempts }: Policy): number => delayAfter(Math.max(attempts - 3, 1), delay);
@@ -155,15 +146,8 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
   start: (context) => delayJob(context, OPENING),
   actions: {
     run: { params: [], run: (context) => runRetries(context, {}) },
-    outage: {
-      params: [whole(1, 1e12)],
-      continuous: true,
-      run: (context, outage) => runRetries(context, { outage }),
-    },
-    cap: {
-      params: [oneOf(['on', 'off'])],
-      run: (context, cap) => runRetries(context, { isCapped: cap === 'on' }),
-    },
+    outage: { params: [whole(1, 1e12)], continuous: true, run: (context, outage) => runRetries(context, { outage }) },
+    cap: { params: [oneOf(['on', 'off'])], run: (context, cap) => runRetries(context, { isCapped: cap === 'on' }) },
     fail: {
       params: [],
       run(context) {
@@ -184,10 +168,7 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
       continuous: true,
       run(context, attempts) {
         const state = { ...context.state, attempts };
-        return delayJob(context, {
-          ...state,
-          current: Math.min(state.current, attemptsOf(state) - 1),
-        });
+        return delayJob(context, { ...state, current: Math.min(state.current, attemptsOf(state) - 1) });
       },
     },
   },

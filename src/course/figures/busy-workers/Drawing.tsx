@@ -35,11 +35,7 @@ function judge({ jobs, hasPriorities }: Run): Outcome {
     const [urgent, others] = [jobs.filter(isUrgent), jobs.filter((job) => !isUrgent(job))]
       .map(meanWait)
       .map(formatWait);
-    return {
-      text: `Urgent: ${urgent}`,
-      caption: `others: ${others}`,
-      tone: 'priority',
-    };
+    return { text: `Urgent: ${urgent}`, caption: `others: ${others}`, tone: 'priority' };
   }
   return {
     text: `${formatWait(average)} wait`,
@@ -90,9 +86,7 @@ export function Drawing({
         name={isInList(run) ? MAIL.wait : MAIL.prioritized}
         label={peak === undefined ? 'Waiting jobs' : 'The longest line'}
         members={members}
-        marks={(_, index) => ({
-          head: index === (isInList(run) ? line.length - 1 : 0),
-        })}
+        marks={(_, index) => ({ head: index === (isInList(run) ? line.length - 1 : 0) })}
         describe={(_, index) => (isUrgent(line[index]!) ? 'urgent' : undefined)}
       />
       <KeyList

@@ -81,12 +81,7 @@ export function runQueue(send: Send, settings: Settings, beforeCommand?: (time: 
         : scoredMembers(send('ZPOPMIN', MAIL.prioritized))[0]!;
       const worker = freeAt.findIndex((time) => time <= popAt);
       freeAt[worker] = popAt + DURATION;
-      jobs.push({
-        ...arrivals.find((arrival) => arrival.member === member)!,
-        score,
-        started: popAt,
-        worker,
-      });
+      jobs.push({ ...arrivals.find((arrival) => arrival.member === member)!, score, started: popAt, worker });
     }
   }
   return { ...settings, jobs };

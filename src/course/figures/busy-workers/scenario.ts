@@ -79,11 +79,7 @@ function showPeak({ send, prepare }: Context, state: BusyWorkersState, time: num
     else prepare('ZADD', MAIL.prioritized, score, member);
   }
   const longest = Number(isList ? send('LLEN', MAIL.wait) : send('ZCARD', MAIL.prioritized));
-  return {
-    state: { ...state, peak },
-    sentence: describe(state, longest),
-    time,
-  };
+  return { state: { ...state, peak }, sentence: describe(state, longest), time };
 }
 
 const endOf = ({ jobs }: Run): number => Math.max(jobs.at(-1)!.started + DURATION, SPAN);
@@ -101,12 +97,7 @@ function play(
   function playUntil(end: number): void {
     for (; time < end; time += STEP) {
       const sentence = 'A job starts as soon as a worker is free. Otherwise, it joins the line.';
-      context.moment({
-        state,
-        sentence,
-        time,
-        ms: (STEP * 1000) / speedAt(time),
-      });
+      context.moment({ state, sentence, time, ms: (STEP * 1000) / speedAt(time) });
     }
   }
   clearQueue(context.prepare);
@@ -141,28 +132,19 @@ export const busyWorkers: Scenario<BusyWorkersState, BusyWorkersActions> = {
   watch: () => [MAIL.wait, MAIL.prioritized],
   start: (context) => open(context, 'arrivals'),
   actions: {
-    open: {
-      params: [TOPIC],
-      run: (context, topic) => open(context, topic, true),
-    },
+    open: { params: [TOPIC], run: (context, topic) => open(context, topic, true) },
     arrivals: {
       params: [oneOf(['even', 'random'])],
       run: (context, kind) => change(context, { isRandom: kind === 'random' }),
     },
-    workers: {
-      params: [whole(2, 3)],
-      run: (context, workers) => change(context, { workers }),
-    },
+    workers: { params: [whole(2, 3)], run: (context, workers) => change(context, { workers }) },
     priorities: {
       params: [oneOf(['on', 'off'])],
       run: (context, setting) => change(context, { hasPriorities: setting === 'on' }),
     },
     // These two have no button, but links replay them.
     topic: { params: [TOPIC], run: (context, topic) => open(context, topic) },
-    play: {
-      params: [],
-      run: ({ state, ...context }) => play(context, state.topic, state.run, state.previous),
-    },
+    play: { params: [], run: ({ state, ...context }) => play(context, state.topic, state.run, state.previous) },
     shuffle: {
       params: [],
       run({ state: { topic, run, previous }, ...context }) {

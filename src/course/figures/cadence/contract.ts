@@ -9,9 +9,6 @@ export const gestures: readonly Gesture[] = [
   drag('Worker downtime'),
 ];
 
-export const goals = {
-  three: '1.concurrency-3.length-150',
-  'skip-one': '1.length-30.absence-90',
-};
+export const goals = { three: '1.concurrency-3.length-150', 'skip-one': '1.length-30.absence-90' };
 
 export const crowded = ['.concurrency-3.length-240.absence-200', '.length-5.absence-300', '.length-120.absence-180'];

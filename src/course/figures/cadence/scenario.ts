@@ -62,12 +62,7 @@ function startRun(
   const sentence = `${subject} ${numberOf(run.slot)} starts ${late}${hasSkipped ? `, so ${describeSkipped([run])}` : ''}.`;
   const until = runsOf(state)[state.runs.length]?.taken ?? END;
   const least = hasSkipped ? 1500 : 400;
-  moment({
-    state,
-    sentence,
-    time: run.taken,
-    ms: Math.max(((until - run.taken) / EVERY) * PACE, least),
-  });
+  moment({ state, sentence, time: run.taken, ms: Math.max(((until - run.taken) / EVERY) * PACE, least) });
   return { sentence: sentence.replace('starts', 'started'), time: until };
 }
 
@@ -93,11 +88,7 @@ function play(context: ActionContext<CadenceState>, changed: Partial<CadenceStat
     });
   }
   for (const index of runs.keys()) startRun(context, { ...plan, runs: runs.slice(0, index + 1) });
-  return {
-    state: { ...plan, runs },
-    sentence: summarise(plan, runs),
-    time: END,
-  };
+  return { state: { ...plan, runs }, sentence: summarise(plan, runs), time: END };
 }
 
 /** An interval schedule whose worker can be slow, late or concurrent. */
@@ -107,13 +98,7 @@ export const cadence: Scenario<CadenceState, CadenceActions> = {
   start({ send }) {
     send('ZADD', MAIL.repeat, OPENS, ID);
     return {
-      state: {
-        length: 90_000,
-        absence: 0,
-        concurrency: 1,
-        runs: [],
-        hasOutage: false,
-      },
+      state: { length: 90_000, absence: 0, concurrency: 1, runs: [], hasOutage: false },
       sentence: '`digest` is due every 60 s, but each run takes 90 s.',
       time: OPENS,
     };

@@ -81,13 +81,7 @@ function race(
 
 /** The state that shows a race. */
 function showing(raced: Race, tried?: Survey): RaceState {
-  return {
-    race: raced,
-    opened: undefined,
-    survey: tried,
-    isSurveyShown: false,
-    isReplyPending: false,
-  };
+  return { race: raced, opened: undefined, survey: tried, isSurveyShown: false, isReplyPending: false };
 }
 
 function setupOf({ race: { workers, jobs, rule } }: Pick<RaceState, 'race'>): Parameters<typeof startRace>[1] {
@@ -109,23 +103,14 @@ function turn({ send, state }: ActionContext<RaceState>, worker: number): Result
   // Stop following the opened order once the reader departs from it.
   const opened = state.opened?.[state.race.turns.length] === worker ? state.opened : undefined;
   const end = isOver(raced) ? ` ${verdict(raced)}` : '';
-  return {
-    state: { ...showing(raced, state.survey), opened },
-    sentence: `${sentenceFor(raced)}${end}`,
-  };
+  return { state: { ...showing(raced, state.survey), opened }, sentence: `${sentenceFor(raced)}${end}` };
 }
 
 /** Takes one turn, in a new race if the last one is over. */
 function step(context: ActionContext<RaceState>, worker: number): Result<RaceState> {
   const { state, prepare } = context;
   if (!isOver(state.race) || worker >= state.race.workers.length) return turn(context, worker);
-  const result = turn(
-    {
-      ...context,
-      state: showing(startRace(prepare, setupOf(state)), state.survey),
-    },
-    worker,
-  );
+  const result = turn({ ...context, state: showing(startRace(prepare, setupOf(state)), state.survey) }, worker);
   return { ...result, sentence: `A new race starts. ${result.sentence}` };
 }
 
@@ -193,10 +178,7 @@ function changeRule(context: ActionContext<RaceState>, rule: Rule): Result<RaceS
   if (state.isSurveyShown) return tryAll({ ...context, state: showing(raced) });
   const outcome = isOver(raced) ? ` ${verdict(raced)}` : '';
   const notice = raced.turns.length > 0 ? 'The race is replayed. ' : '';
-  return {
-    state: showing(raced, state.survey),
-    sentence: notice + RULES[rule] + outcome,
-  };
+  return { state: showing(raced, state.survey), sentence: notice + RULES[rule] + outcome };
 }
 
 /** Tries every order without changing the current race. */
@@ -205,11 +187,7 @@ function tryAll({ state, send }: ActionContext<RaceState>): Result<RaceState> {
   const tried = survey(workers, jobs);
   const { rule } = state.race;
   const { orders, bad } = tried[rule];
-  const how = {
-    ignore: 'ignore the reply',
-    obey: 'check the reply',
-    script: 'use a script',
-  }[rule];
+  const how = { ignore: 'ignore the reply', obey: 'check the reply', script: 'use a script' }[rule];
   send('ZCARD', KEY);
   return {
     state: { ...state, survey: tried, isSurveyShown: true },
@@ -248,11 +226,7 @@ function finish(context: ActionContext<RaceState>): Result<RaceState> {
   const { state, send, moment } = context;
   let raced = isOver(state.race) || state.race.turns.length === 0 ? race(context, setupOf(state)) : state.race;
   const record = (sentence: string, ms: number, isReplyPending = false): void =>
-    moment({
-      state: { ...showing(raced, state.survey), isReplyPending },
-      sentence,
-      ms,
-    });
+    moment({ state: { ...showing(raced, state.survey), isReplyPending }, sentence, ms });
   if (raced.turns.length === 0) record('The workers poll Redis at almost the same time.', PACE.start);
   let sentence = '';
   for (const worker of remainingTurns(raced)) {
@@ -267,10 +241,7 @@ function finish(context: ActionContext<RaceState>): Result<RaceState> {
     if (!isOver(raced)) record(sentence, isClaim ? PACE.run : PACE.command);
   }
   const charges = timesText(runTwice(raced).get(PAYMENT) ?? 1);
-  return {
-    state: showing(raced, state.survey),
-    sentence: `${sentence} The customer pays ${charges}.`,
-  };
+  return { state: showing(raced, state.survey), sentence: `${sentence} The customer pays ${charges}.` };
 }
 
 /** Workers that race for the due jobs of one delayed set, in an order that the reader chooses. */
@@ -279,11 +250,7 @@ export const claimRace: Scenario<RaceState, RaceActions> = {
   commands: () => raceCommands,
   watch: () => [KEY],
   start(context) {
-    const raced = race(context, {
-      workers: MIN_WORKERS,
-      jobs: 1,
-      rule: 'ignore',
-    });
+    const raced = race(context, { workers: MIN_WORKERS, jobs: 1, rule: 'ignore' });
     return {
       state: showing(raced),
       sentence: '`pay` is due, and two workers are about to look for it.',
@@ -298,28 +265,16 @@ export const claimRace: Scenario<RaceState, RaceActions> = {
       params: [whole(MIN_WORKERS, MAX_WORKERS)],
       run: (context, workers) => startAgain(context, { workers }),
     },
-    jobs: {
-      params: [whole(1, 2)],
-      run: (context, jobs) => startAgain(context, { jobs }),
-    },
+    jobs: { params: [whole(1, 2)], run: (context, jobs) => startAgain(context, { jobs }) },
     rule: {
-      params: [
-        oneOf({
-          ignore: 'Ignore reply',
-          obey: 'Check reply',
-          script: 'Script',
-        }),
-      ],
+      params: [oneOf({ ignore: 'Ignore reply', obey: 'Check reply', script: 'Script' })],
       run: changeRule,
     },
     survey: { params: [], run: tryAll },
     open: { params: [whole(1, MAX_ORDERS)], run: open },
     finish: { params: [], continuesOnRepeat: true, run: finish },
     again: { params: [], run: again },
-    order: {
-      params: [oneOf(['ignore', 'obey', 'script']), whole(1, MAX_ORDERS)],
-      run: runOrder,
-    },
+    order: { params: [oneOf(['ignore', 'obey', 'script']), whole(1, MAX_ORDERS)], run: runOrder },
   },
   goals: [
     {

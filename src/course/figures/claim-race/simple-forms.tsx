@@ -30,10 +30,7 @@ export const SimpleCard = defineSimpleForms<RaceState, RaceActions>({
   script: {
     title: 'One script claims the job',
     prompt: ({ state }) => (isOver(state.race) ? 'Only one worker ever saw `pay`.' : 'Run the race.'),
-    commands: {
-      EVAL: 'Read and remove the due jobs:',
-      ZRANGE: 'List the waiting jobs:',
-    },
+    commands: { EVAL: 'Read and remove the due jobs:', ZRANGE: 'List the waiting jobs:' },
     Control: ({ act }) => (
       <Button main onClick={() => act('finish')}>
         Race

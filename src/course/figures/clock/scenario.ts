@@ -46,10 +46,7 @@ function setClock({ send, state }: ActionContext<ClockState>, now: number): Resu
 function dragClock(context: ActionContext<ClockState>, now: number): Result<ClockState> {
   if (!isEmpty(context.state)) return setClock(context, now);
   const result = fill(context, { ...context.state, now });
-  return {
-    ...result,
-    sentence: `The jobs are scheduled again. ${result.sentence}`,
-  };
+  return { ...result, sentence: `The jobs are scheduled again. ${result.sentence}` };
 }
 
 /** Returns the score that puts a job behind any others with the same due time. @param due in Unix ms */
@@ -66,11 +63,7 @@ function reschedule(
 ): Result<ClockState> {
   const key = keyOf(state.scoring);
   if (prepare('ZSCORE', key, job) === null)
-    return {
-      state,
-      sentence: `${code(job)} is not in the set.`,
-      time: state.now,
-    };
+    return { state, sentence: `${code(job)} is not in the set.`, time: state.now };
   send('ZADD', key, 'XX', state.scoring === 'seconds' ? seconds : nextScore(prepare, job, seconds * 1000), job);
   return {
     ...read(prepare, state),
@@ -102,13 +95,7 @@ export const clock: Scenario<ClockState, ClockActions> = {
   id: 'clock',
   watch: ({ scoring }) => [keyOf(scoring)],
   now: ({ now }) => now * 1000,
-  start: (context) =>
-    fill(context, {
-      scoring: 'seconds',
-      size: 'few',
-      now: START_SECOND,
-      worker: 'asleep',
-    }),
+  start: (context) => fill(context, { scoring: 'seconds', size: 'few', now: START_SECOND, worker: 'asleep' }),
   interrupt: ({ prepare, state }, time) =>
     read(prepare, {
       ...state,
@@ -132,11 +119,7 @@ export const clock: Scenario<ClockState, ClockActions> = {
       params: [oneOf({ asleep: 'Healthy', crashed: 'Crashed' })],
       run: ({ send, state }, worker) => read(send, { ...state, worker }),
     },
-    move: {
-      params: [oneOf(JOBS.map(({ id }) => id)), TIME],
-      continuous: 'per-target',
-      run: reschedule,
-    },
+    move: { params: [oneOf(JOBS.map(({ id }) => id)), TIME], continuous: 'per-target', run: reschedule },
   },
   goals: [
     {

@@ -55,48 +55,14 @@ export const countOrAge = labScenario<Settings, readonly Wait[], MonitorActions>
   prebuiltRuns,
   watch: () => [MAIL.wait],
   actions: {
-    crash: {
-      params: [],
-      update: (settings) => ({
-        ...settings,
-        isKilled: true,
-        from: TIMES.kill,
-        now: TIMES.end,
-      }),
-    },
-    rewind: {
-      params: [],
-      update: (settings) => ({ ...settings, isKilled: false, now: TIMES.kill }),
-    },
+    crash: { params: [], update: (settings) => ({ ...settings, isKilled: true, from: TIMES.kill, now: TIMES.end }) },
+    rewind: { params: [], update: (settings) => ({ ...settings, isKilled: false, now: TIMES.kill }) },
     // These two have no button, but links replay them.
-    kill: {
-      params: [],
-      update: (settings) => ({
-        ...settings,
-        isKilled: true,
-        from: TIMES.peak,
-        now: TIMES.end,
-      }),
-    },
-    spare: {
-      params: [],
-      update: (settings) => ({ ...settings, isKilled: false, now: TIMES.peak }),
-    },
-    now: {
-      params: [RANGES.now],
-      continuous: true,
-      update: (settings, now) => ({ ...settings, now }),
-    },
-    count: {
-      params: [RANGES.count],
-      continuous: true,
-      update: (settings, count) => ({ ...settings, count }),
-    },
-    age: {
-      params: [RANGES.age],
-      continuous: true,
-      update: (settings, age) => ({ ...settings, age }),
-    },
+    kill: { params: [], update: (settings) => ({ ...settings, isKilled: true, from: TIMES.peak, now: TIMES.end }) },
+    spare: { params: [], update: (settings) => ({ ...settings, isKilled: false, now: TIMES.peak }) },
+    now: { params: [RANGES.now], continuous: true, update: (settings, now) => ({ ...settings, now }) },
+    count: { params: [RANGES.count], continuous: true, update: (settings, count) => ({ ...settings, count }) },
+    age: { params: [RANGES.age], continuous: true, update: (settings, age) => ({ ...settings, age }) },
   },
   show({ state, prepare, send, moment }) {
     let jobKeys: string[] = [];
@@ -115,12 +81,7 @@ export const countOrAge = labScenario<Settings, readonly Wait[], MonitorActions>
     }
     for (const [now, sentence] of beatsOf(state)) {
       measure(now);
-      moment({
-        state: { ...state, settings: { ...state.settings, now } },
-        time: now,
-        sentence,
-        ms: 1100,
-      });
+      moment({ state: { ...state, settings: { ...state.settings, now } }, time: now, sentence, ms: 1100 });
     }
     measure(state.settings.now);
     const sentence = `The count alert ${describeAlert(state, 'count')}. The age alert ${describeAlert(state, 'age')}.`;

@@ -2,13 +2,7 @@ import { DEFAULT_SETTINGS } from '#engine/runtime/index.ts';
 import type { LabSimulation } from '../shared/scenarios/lab-simulation.ts';
 
 /** In seconds since the start of the run. */
-export const TIMES = {
-  burst: 20,
-  peak: 28,
-  calm: 60,
-  kill: 150,
-  end: 300,
-} as const;
+export const TIMES = { burst: 20, peak: 28, calm: 60, kill: 150, end: 300 } as const;
 
 export interface Settings {
   readonly isKilled: boolean;
@@ -37,13 +31,7 @@ import { setTimeout } from 'node:timers/promises';
 new Worker('mail', () => setTimeout(1000), { connection: {}, prefix: 'emq' });
 `;
 
-const INITIAL: Settings = {
-  isKilled: false,
-  from: TIMES.peak,
-  now: TIMES.peak,
-  count: 15,
-  age: 70,
-};
+const INITIAL: Settings = { isKilled: false, from: TIMES.peak, now: TIMES.peak, count: 15, age: 70 };
 
 export const simulation: LabSimulation<Settings, readonly Wait[]> = {
   prebuilt: [INITIAL, { ...INITIAL, isKilled: true }],

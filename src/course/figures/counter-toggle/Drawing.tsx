@@ -32,17 +32,9 @@ const VERDICTS: Readonly<Record<CounterToggleState['counter'], Outcome>> = {
   on: { text: 'Arrival order', caption: 'The scores rise', tone: 'success' },
 };
 
-const REFILLING: Outcome = {
-  text: 'Adding again',
-  caption: 'to an empty queue',
-  tone: 'ink',
-};
+const REFILLING: Outcome = { text: 'Adding again', caption: 'to an empty queue', tone: 'ink' };
 /** For when the machine leaves too little room beside it. */
-const SHORT_VERDICTS = {
-  off: 'By name',
-  on: 'In order',
-  refilling: 'Refilling',
-};
+const SHORT_VERDICTS = { off: 'By name', on: 'In order', refilling: 'Refilling' };
 
 /**
  * Each job drops from the row of arrivals to the back of the line. With the counter on, a stamp flies to it first, and
@@ -64,10 +56,7 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
   const machine = hasColumn
     ? { x: middle - 60, y: 24, width: 120, height: 132 }
     : { x: width - rowWidth - 6, y: 7, width: rowWidth, height: 44 };
-  const display = {
-    x: machine.x + (hasColumn ? 60 : rowWidth - 74),
-    y: machine.y + (hasColumn ? 52 : 12),
-  };
+  const display = { x: machine.x + (hasColumn ? 60 : rowWidth - 74), y: machine.y + (hasColumn ? 52 : 12) };
   return (
     <>
       <Counter
@@ -81,10 +70,7 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
         keys={{ set: MAIL.prioritized }}
         scores="composite"
         set={readPrioritized(frame.keys, countOvertakers(settled, arrivals))}
-        arrivals={arrivals.map((member, index) => ({
-          member,
-          arrival: index < issued ? index + 1 : undefined,
-        }))}
+        arrivals={arrivals.map((member, index) => ({ member, arrival: index < issued ? index + 1 : undefined }))}
         paused={comparing === undefined ? undefined : { member: comparing, rank: order.length - 1 }}
         capacity={arrivals.length}
         levels={1}
@@ -112,9 +98,7 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
               <Verdict
                 key={String(isMidway)}
                 {...(isMidway ? REFILLING : VERDICTS[counter])}
-                {...(width - rowWidth < 164 && {
-                  text: SHORT_VERDICTS[isMidway ? 'refilling' : counter],
-                })}
+                {...(width - rowWidth < 164 && { text: SHORT_VERDICTS[isMidway ? 'refilling' : counter] })}
                 {...(hasColumn
                   ? { x: middle, y: line.measures.floor - 92, anchor: 'middle' }
                   : { x: 8, y: 8, anchor: 'start' })}
@@ -149,16 +133,10 @@ function FlyingStamp({
   from,
   arrivals,
   measures,
-}: LineGeometry & {
-  readonly number: number;
-  readonly from: Point;
-}): ReactNode {
+}: LineGeometry & { readonly number: number; readonly from: Point }): ReactNode {
   const flight = useEntrance();
   const { x, y } = arrivals[number - 1]!;
-  const corner = {
-    x: x + (JOB_SIZE.width / 2) * measures.jobScale - 2,
-    y: y - JOB_SIZE.height * measures.jobScale,
-  };
+  const corner = { x: x + (JOB_SIZE.width / 2) * measures.jobScale - 2, y: y - JOB_SIZE.height * measures.jobScale };
   return (
     useIsUnderway(flight) && (
       <Sprite

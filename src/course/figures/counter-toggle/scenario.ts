@@ -33,14 +33,7 @@ const MAX_JOBS = 5;
 export const MAX_NAME_LENGTH = 12;
 
 /** How long each part of adding a job is shown, in ms. */
-const PACE = {
-  empty: 1400,
-  lineUp: 700,
-  stamp: 950,
-  drop: 750,
-  compare: 1500,
-  overtake: 1100,
-};
+const PACE = { empty: 1400, lineUp: 700, stamp: 950, drop: 750, compare: 1500, overtake: 1100 };
 const VERDICTS: Readonly<Record<Counter, string>> = {
   off: 'All the scores are equal, so Redis orders the jobs by name.',
   on: 'Added again with the counter, each job has a higher score than the last, so they keep their order.',
@@ -60,11 +53,7 @@ function addNumbered(
   // If the reader interrupted this step, the job may already have its number.
   const issued = Number(prepare('GET', MAIL.pc));
   const number = issued > state.arrivals.indexOf(id) ? issued : Number(send('INCR', MAIL.pc));
-  moment({
-    state,
-    sentence: `${nameOf(id)} takes number ${number}, and adds it to its score.`,
-    ms: PACE.stamp,
-  });
+  moment({ state, sentence: `${nameOf(id)} takes number ${number}, and adds it to its score.`, ms: PACE.stamp });
   send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, number), id);
   return { state, ms: PACE.drop };
 }
@@ -82,11 +71,7 @@ function addTied(
   moment({ state: { ...state, comparing: id }, sentence, ms: PACE.compare });
   const passed = Number(prepare('ZREVRANK', MAIL.prioritized, id));
   const result = passed > 0 ? `goes ahead of ${count(passed, 'older job')}` : 'stays at the back';
-  return {
-    state,
-    sentence: `${nameOf(id)} ${result}, because of its name.`,
-    ms: PACE.overtake,
-  };
+  return { state, sentence: `${nameOf(id)} ${result}, because of its name.`, ms: PACE.overtake };
 }
 
 const ADDERS = { on: addNumbered, off: addTied };
@@ -110,10 +95,7 @@ function addAll(context: Context, state: CounterToggleState): Result<CounterTogg
 
 function start({ send }: Pick<Context, 'send'>): Result<CounterToggleState> {
   for (const id of INITIAL_JOBS) send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, 0), id);
-  return {
-    state: { counter: 'off', arrivals: INITIAL_JOBS },
-    sentence: VERDICTS.off,
-  };
+  return { state: { counter: 'off', arrivals: INITIAL_JOBS }, sentence: VERDICTS.off };
 }
 
 /** Why a job with this name cannot be added, if it cannot. */
@@ -132,11 +114,7 @@ function add(context: ActionContext<CounterToggleState>, name: string): Result<C
   }
   const id = toBytes(name);
   const added = { ...state, arrivals: [...state.arrivals, id] };
-  moment({
-    state: added,
-    sentence: `Your job arrives ${ordinal(added.arrivals.length)}.`,
-    ms: PACE.lineUp,
-  });
+  moment({ state: added, sentence: `Your job arrives ${ordinal(added.arrivals.length)}.`, ms: PACE.lineUp });
   addWaiting(context, added, state.arrivals);
   ADDERS[state.counter](context, added, id);
   const rank = Number(prepare('ZRANK', MAIL.prioritized, id));
@@ -160,15 +138,7 @@ export const counterToggle: Scenario<CounterToggleState, CounterToggleActions> =
       params: [oneOf(['on', 'off'])],
       run: (context, counter) => addAll(context, { ...context.state, counter, isRefilled: true }),
     },
-    add: {
-      params: [
-        {
-          ...oneOf<string>(['Zulu', '10', 'mid']),
-          maxLength: MAX_NAME_LENGTH,
-        },
-      ],
-      run: add,
-    },
+    add: { params: [{ ...oneOf<string>(['Zulu', '10', 'mid']), maxLength: MAX_NAME_LENGTH }], run: add },
   },
   goals: [
     {

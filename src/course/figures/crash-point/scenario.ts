@@ -38,13 +38,7 @@ export type CrashActions = {
 };
 
 const STEP_MS = 1300;
-const NOT_STARTED = {
-  phase: 'running',
-  completed: [[], []],
-  requests: 0,
-  charges: 0,
-  outcome: undefined,
-} as const;
+const NOT_STARTED = { phase: 'running', completed: [[], []], requests: 0, charges: 0, outcome: undefined } as const;
 
 function describeStep({ method, requests, charges }: CrashState, worker: string, step: Step): string {
   if (step === 'claim') return `Worker ${worker} claims \`pay\` ${METHODS[method].claimsBy}.`;
@@ -112,10 +106,7 @@ function run(context: ActionContext<CrashState>): Result<CrashState> {
   const sentence = isRerun ? 'A new run starts, with `pay` waiting in Redis.' : '`pay` is waiting in Redis.';
   moment({ state, sentence, time: 0, ms: isRerun ? STEP_MS : 700 });
   if (crash > 0) look?.(send, 0);
-  state = {
-    ...work(context, state, 0, STEPS.slice(0, crash)),
-    phase: 'crashed',
-  };
+  state = { ...work(context, state, 0, STEPS.slice(0, crash)), phase: 'crashed' };
   moment({ state, sentence: crashes, time: 0, ms: 1800 });
   state = { ...state, phase: 'later' };
   const mayClaim = look?.(send, LEASE_SECONDS) ?? true;
@@ -130,11 +121,7 @@ function run(context: ActionContext<CrashState>): Result<CrashState> {
   const isStuck = prepare('EXISTS', 'jobs', 'active') !== 0;
   const outcome = isStuck ? 'stuck' : state.requests === 0 ? 'lost' : 'done';
   state = { ...state, outcome };
-  return {
-    state,
-    time: LEASE_SECONDS,
-    sentence: `${crashes} ${explain(state)}`,
-  };
+  return { state, time: LEASE_SECONDS, sentence: `${crashes} ${explain(state)}` };
 }
 
 const change = (context: ActionContext<CrashState>, settings: Partial<Settings>): Result<CrashState> =>
@@ -150,33 +137,14 @@ export const crashPoint: Scenario<CrashState, CrashActions> = {
   start({ send }) {
     METHODS.lease.add(send);
     return {
-      state: {
-        ...NOT_STARTED,
-        phase: 'ready',
-        method: 'lease',
-        crash: 1,
-        isIdempotent: false,
-      },
+      state: { ...NOT_STARTED, phase: 'ready', method: 'lease', crash: 1, isIdempotent: false },
       sentence: '`pay` is waiting in Redis. It should charge the customer once.',
     };
   },
   actions: {
-    crash: {
-      params: [CRASH],
-      continuous: true,
-      run: (context, crash) => change(context, { crash }),
-    },
-    next: {
-      params: [],
-      run: (context) =>
-        change(context, {
-          crash: (context.state.crash + 1) % CRASH_POINTS.length,
-        }),
-    },
-    try: {
-      params: [METHOD, CRASH],
-      run: (context, method, crash) => change(context, { method, crash }),
-    },
+    crash: { params: [CRASH], continuous: true, run: (context, crash) => change(context, { crash }) },
+    next: { params: [], run: (context) => change(context, { crash: (context.state.crash + 1) % CRASH_POINTS.length }) },
+    try: { params: [METHOD, CRASH], run: (context, method, crash) => change(context, { method, crash }) },
     method: {
       params: [METHOD],
       run: (context, method) => change(context, { method }),

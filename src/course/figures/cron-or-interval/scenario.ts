@@ -39,10 +39,7 @@ const BEFORE = 20 * HOUR;
 const SPAN = 60 * HOUR;
 
 /** The timeline's range, in Unix ms. */
-export function spanOf(change: Change): {
-  readonly from: number;
-  readonly to: number;
-} {
+export function spanOf(change: Change): { readonly from: number; readonly to: number } {
   const from = CHANGES[change] - BEFORE;
   return { from, to: from + SPAN };
 }
@@ -84,10 +81,7 @@ function runUntil({ send, prepare }: ActionContext<unknown>, state: CronOrInterv
   const shown = shownIds(state);
   const running = shown.filter((id) => runsOf(id, state)[1] === state.now);
   for (const id of IDS) (running.includes(id) ? send : prepare)('ZADD', MAIL.repeat, runsOf(id, state)[2], id);
-  const entries = shown.map((member) => ({
-    member,
-    score: Number(send('ZSCORE', MAIL.repeat, member)),
-  }));
+  const entries = shown.map((member) => ({ member, score: Number(send('ZSCORE', MAIL.repeat, member)) }));
   const head = least(entries, ({ score }) => score);
   return {
     state,
@@ -134,11 +128,7 @@ function skipDay(context: ActionContext<CronOrIntervalState>): Result<CronOrInte
     const [before, last] = runsOf(id, state);
     return `${code(id)} ran at ${berlinHour(last)} after ${(last - before) / HOUR} hours`;
   });
-  return {
-    state,
-    time,
-    sentence: `On ${berlinDay(state.now)}, ${list(runs)}.`,
-  };
+  return { state, time, sentence: `On ${berlinDay(state.now)}, ${list(runs)}.` };
 }
 
 function setZone(context: ActionContext<CronOrIntervalState>, zone: Zone): Result<CronOrIntervalState> {
@@ -158,11 +148,7 @@ function setZone(context: ActionContext<CronOrIntervalState>, zone: Zone): Resul
 function advance(context: ActionContext<CronOrIntervalState>, to: CronOrIntervalState): Result<CronOrIntervalState> {
   const { state } = context;
   if (to.now <= spanOf(state.change).to) return runUntil(context, to);
-  return {
-    state,
-    time: state.now / 1000,
-    sentence: 'The timeline ends here. Reset to start again.',
-  };
+  return { state, time: state.now / 1000, sentence: 'The timeline ends here. Reset to start again.' };
 }
 
 function readHead(send: Send): ScoredMember {
@@ -186,55 +172,29 @@ export const cronOrInterval: Scenario<CronOrIntervalState, CronOrIntervalActions
       now: spanOf('march').from,
       showsBackup: false,
     });
-    return {
-      state,
-      time,
-      sentence: 'On Saturday, `digest` and `report` both run at 09:00.',
-    };
+    return { state, time, sentence: 'On Saturday, `digest` and `report` both run at 09:00.' };
   },
-  interrupt: ({ state }, seconds) => ({
-    ...state,
-    now: Math.min(seconds * 1000, spanOf(state.change).to),
-  }),
+  interrupt: ({ state }, seconds) => ({ ...state, now: Math.min(seconds * 1000, spanOf(state.change).to) }),
   actions: {
     now: {
       params: [whole(0, SPAN / HALF_HOUR)],
       continuous: true,
       run: (context, halfHours) =>
-        runUntil(context, {
-          ...context.state,
-          now: spanOf(context.state.change).from + halfHours * HALF_HOUR,
-        }),
+        runUntil(context, { ...context.state, now: spanOf(context.state.change).from + halfHours * HALF_HOUR }),
     },
-    step: {
-      params: [],
-      run: (context) =>
-        advance(context, {
-          ...context.state,
-          now: nextShownRun(context.state),
-        }),
-    },
+    step: { params: [], run: (context) => advance(context, { ...context.state, now: nextShownRun(context.state) }) },
     next: {
       params: [],
       run(context) {
         const { state } = context;
         const { member, score } = readHead(context.prepare);
-        return advance(context, {
-          ...state,
-          now: score,
-          showsBackup: state.showsBackup || member === 'backup',
-        });
+        return advance(context, { ...state, now: score, showsBackup: state.showsBackup || member === 'backup' });
       },
     },
     day: { params: [], run: skipDay },
     change: {
       params: [oneOf({ march: 'March', october: 'October' })],
-      run: (context, change) =>
-        runUntil(context, {
-          ...context.state,
-          change,
-          now: spanOf(change).from,
-        }),
+      run: (context, change) => runUntil(context, { ...context.state, change, now: spanOf(change).from }),
     },
     zone: {
       params: [oneOf({ berlin: 'Europe/Berlin', utc: 'Unset (UTC)' })],

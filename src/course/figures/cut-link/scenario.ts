@@ -61,21 +61,13 @@ export const cutLink = labScenario<Settings, Summary, CutActions>({
   prebuiltRuns,
   watch: () => Object.values(KEYS),
   actions: {
-    cut: {
-      params: [oneOf(LINKS)],
-      update: ({ cut }, link) => ({ cut: flip(cut, link), setup: 'cutting' }),
-    },
+    cut: { params: [oneOf(LINKS)], update: ({ cut }, link) => ({ cut: flip(cut, link), setup: 'cutting' }) },
     end: {
       params: [oneOf(['failover', 'reconnect'])],
       update: (settings, ending) => ({ cut: cutsOf(settings), ending }),
     },
     again: { params: [], update: () => HEALTHY },
-    toggle: {
-      params: [oneOf(LINKS)],
-      update: (settings, link) => ({
-        cut: flip(cutsAfterEnding(settings), link),
-      }),
-    },
+    toggle: { params: [oneOf(LINKS)], update: (settings, link) => ({ cut: flip(cutsAfterEnding(settings), link) }) },
     rewind: { params: [], update: (settings) => ({ cut: cutsOf(settings) }) },
   },
   show({ state, send, prepare, moment }) {

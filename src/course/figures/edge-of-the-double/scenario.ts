@@ -82,30 +82,16 @@ export const edgeOfTheDouble: Scenario<EdgeState, EdgeActions> = {
     counters: {
       params: [oneOf({ start: '1 to 6', wrap: '1, then across 2³²' })],
       run: (context, counters) =>
-        addAll(context, {
-          ...context.state,
-          reach: counters === 'wrap' ? THREE_WRAPPED : REACH.min,
-        }),
+        addAll(context, { ...context.state, reach: counters === 'wrap' ? THREE_WRAPPED : REACH.min }),
     },
-    wrap: {
-      params: [],
-      run: (context) => addAll(context, { ...context.state, reach: ONE_WRAPPED }),
-    },
+    wrap: { params: [], run: (context) => addAll(context, { ...context.state, reach: ONE_WRAPPED }) },
     overflow: {
       params: [],
-      run: (context) =>
-        addAll(context, {
-          tier: Math.min(context.state.tier, MAX_PRIORITY),
-          reach: ONE_WRAPPED,
-        }),
+      run: (context) => addAll(context, { tier: Math.min(context.state.tier, MAX_PRIORITY), reach: ONE_WRAPPED }),
     },
     next: {
       params: [],
-      run: (context) =>
-        addAll(context, {
-          ...context.state,
-          tier: Math.min(context.state.tier + 1, TIERS.max),
-        }),
+      run: (context) => addAll(context, { ...context.state, tier: Math.min(context.state.tier + 1, TIERS.max) }),
     },
     reach: {
       params: [REACH],

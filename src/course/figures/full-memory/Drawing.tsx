@@ -27,12 +27,7 @@ import { Legend, Tank } from './Tank.tsx';
 type Props = DrawingProps<MemoryState, MemoryActions>;
 type PartProps = Props & { readonly layout: Layout };
 
-const LIMITS: Readonly<Record<string, string>> = {
-  0: '0',
-  4: '4',
-  8: '8',
-  [KEEP_ALL]: 'all',
-};
+const LIMITS: Readonly<Record<string, string>> = { 0: '0', 4: '4', 8: '8', [KEEP_ALL]: 'all' };
 
 const POLICY_LABELS = Object.fromEntries(POLICIES.map((policy) => [policy, policy])) as Record<Policy, string>;
 
@@ -47,18 +42,8 @@ function summarise(state: MemoryState): Outcome {
   const used = usedBy(state);
   const text = `Redis ${used < CAPACITY ? `${Math.round((100 * used) / CAPACITY)}%` : 'is'} full`;
   if (fault === 'empty-data') return { text, caption: 'A job ran with empty data', tone: 'lost' };
-  if (refused > 0)
-    return {
-      text,
-      caption: `OOM: ${count(refused, 'new job')} refused`,
-      tone: 'lost',
-    };
-  if (lost.length > 0)
-    return {
-      text,
-      caption: `${count(lost.length, 'live key')} evicted`,
-      tone: 'lost',
-    };
+  if (refused > 0) return { text, caption: `OOM: ${count(refused, 'new job')} refused`, tone: 'lost' };
+  if (lost.length > 0) return { text, caption: `${count(lost.length, 'live key')} evicted`, tone: 'lost' };
   return { text, caption: `${used} of ${CAPACITY} jobs`, tone: 'ink' };
 }
 

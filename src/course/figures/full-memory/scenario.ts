@@ -58,11 +58,7 @@ const without = (names: readonly string[], gone: readonly string[]): string[] =>
 
 function deleteKeys(send: Send, state: MemoryState, names: readonly string[]): MemoryState {
   for (const name of names) send('DEL', keyOf(name));
-  return {
-    ...state,
-    stored: without(state.stored, names),
-    locks: without(state.locks, names),
-  };
+  return { ...state, stored: without(state.stored, names), locks: without(state.locks, names) };
 }
 
 function removeFinished(send: Send, state: MemoryState, lastRank: number): MemoryState {
@@ -87,10 +83,7 @@ function complete(send: Send, state: MemoryState, job: string): MemoryState {
 function addJob({ send, prepare, moment, state }: Context): MemoryState {
   const { isAccepted, evicted } = admit(state);
   const unfinished = evicted.filter((name) => prepare('ZSCORE', MAIL.completed, name) === null);
-  const before = {
-    ...deleteKeys(send, state, evicted),
-    lost: [...state.lost, ...unfinished],
-  };
+  const before = { ...deleteKeys(send, state, evicted), lost: [...state.lost, ...unfinished] };
   if (evicted.length > 0) {
     const victims = list(evicted.map(nameOf));
     moment({
@@ -103,19 +96,11 @@ function addJob({ send, prepare, moment, state }: Context): MemoryState {
     const refusal = { ...before, refused: state.refused + 1 };
     const name = nameOf(String(state.next + state.refused));
     send('ZCARD', MAIL.completed);
-    moment({
-      state: refusal,
-      sentence: `There is no room for ${name}, so Redis refuses it.`,
-      ms: 1600,
-    });
+    moment({ state: refusal, sentence: `There is no room for ${name}, so Redis refuses it.`, ms: 1600 });
     return refusal;
   }
   const job = String(state.next);
-  const added = {
-    ...before,
-    next: state.next + 1,
-    accepted: state.accepted + 1,
-  };
+  const added = { ...before, next: state.next + 1, accepted: state.accepted + 1 };
   send('HSET', keyOf(job), 'name', 'email');
   moment({
     state: { ...added, incoming: job },
@@ -123,11 +108,7 @@ function addJob({ send, prepare, moment, state }: Context): MemoryState {
     ms: 1100,
   });
   const after = complete(send, added, job);
-  moment({
-    state: after,
-    sentence: describeFinish(job, added.stored.length + 1 - after.stored.length),
-    ms: 700,
-  });
+  moment({ state: after, sentence: describeFinish(job, added.stored.length + 1 - after.stored.length), ms: 700 });
   return after;
 }
 
@@ -153,12 +134,7 @@ function describeBatch(before: MemoryState, { lost, refused, stored, keep }: Mem
 }
 
 function addBatch(context: Context): Result<MemoryState> {
-  let state: MemoryState = {
-    ...context.state,
-    accepted: 0,
-    refused: 0,
-    fault: undefined,
-  };
+  let state: MemoryState = { ...context.state, accepted: 0, refused: 0, fault: undefined };
   for (let added = 0; added < BATCH; added++) state = addJob({ ...context, state });
   return report(context.send, state, describeBatch(context.state, state));
 }
@@ -223,13 +199,7 @@ function start(context: Omit<Context, 'state'>): Result<MemoryState> {
     fault: undefined,
     hasRecovered: false,
   };
-  while (state.next <= FINISHED_AT_START)
-    state = addJob({
-      ...context,
-      send: prepare,
-      moment: () => undefined,
-      state,
-    });
+  while (state.next <= FINISHED_AT_START) state = addJob({ ...context, send: prepare, moment: () => undefined, state });
   return report(send, state, `${FINISHED_AT_START} jobs have finished, but they are all still in memory.`);
 }
 
@@ -240,10 +210,7 @@ function restart(context: Context, policy: Policy): Result<MemoryState> {
   const { stored, locks } = context.state;
   context.prepare('DEL', MAIL.completed, MAIL.delayed, MAIL.active, ...[...stored, ...locks].map(keyOf));
   const { state } = start(context);
-  return {
-    state: { ...state, policy },
-    sentence: `There is room for two more jobs. ${describePolicy(policy)}`,
-  };
+  return { state: { ...state, policy }, sentence: `There is room for two more jobs. ${describePolicy(policy)}` };
 }
 
 /** Finished jobs fill a Redis server. An eviction appears in the command log as a `DEL`. */

@@ -87,20 +87,12 @@ export const herd: Scenario<HerdState, HerdActions> = {
   id: 'herd',
   watch: () => [MAIL.delayed],
   start(context) {
-    const state = failAll(context, {
-      delay: 1000,
-      jitter: 0,
-      compared: 100,
-      outage: 1,
-    });
+    const state = failAll(context, { delay: 1000, jitter: 0, compared: 100, outage: 1 });
     const sentence = `${countPeak(context, state)} jobs have just failed together. Without jitter, they will all retry in 1 s.`;
     return { state, sentence, time: BEFORE };
   },
   actions: {
-    play: {
-      params: [],
-      run: (context) => run(context, { ...context.state, jitter: context.state.compared }),
-    },
+    play: { params: [], run: (context) => run(context, { ...context.state, jitter: context.state.compared }) },
     jitter: {
       params: [whole(0, 100)],
       continuous: true,

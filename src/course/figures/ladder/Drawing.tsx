@@ -15,11 +15,7 @@ function judgeBackup(set: ReturnType<typeof readPrioritized>): Outcome {
   const caption = `with priority ${set[rank]!.priority}`;
   if (rank === 0) return { text: `${code(BACKUP)} runs next`, caption, tone: 'success' };
   if (rank === set.length - 1) return { text: `${code(BACKUP)} runs last`, caption, tone: 'lost' };
-  return {
-    text: `${code(BACKUP)} runs ${ordinal(rank + 1)}`,
-    caption,
-    tone: 'ink',
-  };
+  return { text: `${code(BACKUP)} runs ${ordinal(rank + 1)}`, caption, tone: 'ink' };
 }
 
 /**
@@ -50,10 +46,7 @@ export function Drawing({
           by <Term kind="priority" />, then by <Term kind="arrival" /> number
         </>
       }
-      drag={{
-        onChange: (member, priority) => act('move', member, priority),
-        featured: { member: BACKUP },
-      }}
+      drag={{ onChange: (member, priority) => act('move', member, priority), featured: { member: BACKUP } }}
       verdict={{ subject: BACKUP, ...judgeBackup(set) }}
     />
   );

@@ -8,9 +8,7 @@ export const gestures: readonly Gesture[] = [
   press('Add urgent'),
 ];
 
-export const goals = {
-  'backup-next': '1.change-backup-1.move-welcome-2.move-digest-2',
-};
+export const goals = { 'backup-next': '1.change-backup-1.move-welcome-2.move-digest-2' };
 
 export const crowded = [
   '.enqueue-1'.repeat(9),

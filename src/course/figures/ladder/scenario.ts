@@ -35,11 +35,7 @@ const IDS = [...JOBS.map(({ id }) => id), ...MORE_JOBS];
 
 function pop({ state, send }: ActionContext<LadderState>): Result<LadderState> {
   const [job] = scoredMembers(send('ZPOPMIN', MAIL.prioritized));
-  if (!job)
-    return {
-      state,
-      sentence: 'The set is empty, so `ZPOPMIN` returns nothing.',
-    };
+  if (!job) return { state, sentence: 'The set is empty, so `ZPOPMIN` returns nothing.' };
   const { tier, arrival } = unpackPrioritized(job.score);
   return {
     state: { ...state, moved: undefined, taken: [...state.taken, job.member] },
@@ -98,10 +94,7 @@ export const ladder: Scenario<LadderState, LadderActions> = {
   watch: () => [MAIL.prioritized, MAIL.pc],
   start,
   actions: {
-    add: {
-      params: [whole(1, MAX_PRIORITY)],
-      run: (context, tier) => add(context, tier, ADD_LIMIT),
-    },
+    add: { params: [whole(1, MAX_PRIORITY)], run: (context, tier) => add(context, tier, ADD_LIMIT) },
     enqueue: { params: [whole(1, 4)], run: add },
     again: {
       params: [],
@@ -111,11 +104,7 @@ export const ladder: Scenario<LadderState, LadderActions> = {
       },
     },
     change: { params: [oneOf(IDS), whole(1, MAX_PRIORITY)], run: change },
-    move: {
-      params: [oneOf(IDS), whole(1, 4)],
-      continuous: 'per-target',
-      run: change,
-    },
+    move: { params: [oneOf(IDS), whole(1, 4)], continuous: 'per-target', run: change },
     pop: { params: [], run: pop },
   },
   goals: [

@@ -40,10 +40,7 @@ export type NextRunActions = {
 };
 
 /** A state with its place on the time axis, which is in Unix seconds. */
-const at = (state: NextRunState): Omit<Result<NextRunState>, 'sentence'> => ({
-  state,
-  time: state.now / 1000,
-});
+const at = (state: NextRunState): Omit<Result<NextRunState>, 'sentence'> => ({ state, time: state.now / 1000 });
 
 /** Hides bookkeeping commands from the log. */
 function shown(context: ActionContext<unknown>): Send {
@@ -64,21 +61,12 @@ export function nextPoll(now: number, job: ScoredMember | undefined): number | u
 function take(context: ActionContext<NextRunState>): Result<NextRunState> {
   const { state, prepare, moment } = context;
   const now = nextPoll(state.now, nextJob(context));
-  if (now === undefined)
-    return {
-      ...at(state),
-      sentence: 'The timeline ends here. Reset to start again.',
-    };
+  if (now === undefined) return { ...at(state), sentence: 'The timeline ends here. Reset to start again.' };
   for (const running of prepare('LRANGE', MAIL.active, 0, -1) as string[]) {
     completeJob(prepare, MAIL, running, state.now + LENGTH);
   }
   const time = formatTime(now, 'minute');
-  moment({
-    state: { ...state, now },
-    time: state.now / 1000,
-    sentence: `The clock moves on to ${time}.`,
-    ms: 700,
-  });
+  moment({ state: { ...state, now }, time: state.now / 1000, sentence: `The clock moves on to ${time}.`, ms: 700 });
   const send = shown(context);
   sweep(send, MAIL, now);
   const taken = takeJob(send, MAIL);
@@ -141,10 +129,7 @@ export const nextRun: Scenario<NextRunState, NextRunActions> = {
   watch: () => [MAIL.repeat, MAIL.delayed, MAIL.active, MAIL.completed],
   now: ({ now }) => now,
   start,
-  interrupt: ({ state }, seconds) => ({
-    ...state,
-    now: Math.min(seconds * 1000, state.now),
-  }),
+  interrupt: ({ state }, seconds) => ({ ...state, now: Math.min(seconds * 1000, state.now) }),
   actions: {
     take: { params: [], run: take },
     remove: { params: [], run: remove },

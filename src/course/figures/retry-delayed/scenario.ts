@@ -43,12 +43,7 @@ function fail(
   const { failsAt, backoff } = state;
   resetQueue(prepare);
   send('LRANGE', MAIL.active, 0, -1);
-  moment({
-    state: { ...state, phase: 'running' },
-    sentence: `The worker runs ${code(JOB)}.`,
-    time: 0,
-    ms: 1400,
-  });
+  moment({ state: { ...state, phase: 'running' }, sentence: `The worker runs ${code(JOB)}.`, time: 0, ms: 1400 });
   moment({
     state: { ...state, phase: 'failed' },
     sentence: `At ${timeAt(failsAt)}, the attempt fails.`,
@@ -80,16 +75,8 @@ export const retryDelayed: Scenario<DelayedState, DelayedActions> = {
   },
   actions: {
     fail: { params: [], run: (context) => fail(context, {}) },
-    time: {
-      params: [FAILURE],
-      continuous: true,
-      run: (context, failsAt) => fail(context, { failsAt }),
-    },
-    backoff: {
-      params: [BACKOFF],
-      continuous: true,
-      run: (context, backoff) => fail(context, { backoff }),
-    },
+    time: { params: [FAILURE], continuous: true, run: (context, failsAt) => fail(context, { failsAt }) },
+    backoff: { params: [BACKOFF], continuous: true, run: (context, backoff) => fail(context, { backoff }) },
   },
   goals: [
     {

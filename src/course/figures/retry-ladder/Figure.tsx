@@ -14,10 +14,7 @@ export default defineFigure(retryLadder, {
   keyCommands: ['ZADD', 'LREM', 'ZPOPMIN'],
   hasPlayer: true,
   scenery: 'timeline',
-  height: {
-    wide: heightOf(NAMES.length, false),
-    narrow: heightOf(NAMES.length, true),
-  },
+  height: { wide: heightOf(NAMES.length, false), narrow: heightOf(NAMES.length, true) },
   Drawing: (props) => (
     <>
       <Timelines {...props} />

@@ -62,21 +62,12 @@ function begin(
 function fail({ send, state }: ActionContext<RetryState>): Result<RetryState> {
   const { backoff, tier, now } = state;
   const failed = failJob(send, MAIL, { id: UNLUCKY, tier }, now, (attempt) => delayAfter(attempt, backoff));
-  if (!failed)
-    return {
-      state,
-      sentence: `${code(UNLUCKY)} is not active, so it cannot fail.`,
-    };
+  if (!failed) return { state, sentence: `${code(UNLUCKY)} is not active, so it cannot fail.` };
   const { attempt, delay } = failed;
   // Released links can fail an attempt at any time, so the outage stretches to cover it.
   const outage = Math.max(state.outage, now - OPENS + OUTAGE.min);
   return {
-    state: {
-      ...state,
-      outage,
-      failed: attempt,
-      isFinished: delay === undefined,
-    },
+    state: { ...state, outage, failed: attempt, isFinished: delay === undefined },
     sentence: `Attempt ${attempt} of ${ATTEMPTS} failed, so ${code(UNLUCKY)} ${outcome(delay)}.`,
   };
 }
@@ -102,10 +93,7 @@ function pass(context: ActionContext<RetryState>): Result<RetryState> {
 function take({ send, state }: ActionContext<RetryState>): Result<RetryState> {
   const taken = takeJob(send, MAIL)?.id;
   if (taken === UNLUCKY) {
-    return {
-      state,
-      sentence: `A worker takes ${code(UNLUCKY)} for attempt ${state.failed + 1} of ${ATTEMPTS}.`,
-    };
+    return { state, sentence: `A worker takes ${code(UNLUCKY)} for attempt ${state.failed + 1} of ${ATTEMPTS}.` };
   }
   return {
     state,
@@ -120,10 +108,7 @@ function step(context: ActionContext<RetryState>): Result<RetryState> {
   const { send, prepare, state } = context;
   if (state.isFinished) {
     send('ZRANGE', state.failed < ATTEMPTS ? MAIL.completed : MAIL.failed, 0, -1);
-    return {
-      state,
-      sentence: 'The job has finished. Choose a backoff to start again.',
-    };
+    return { state, sentence: 'The job has finished. Choose a backoff to start again.' };
   }
   if (prepare('ZCARD', MAIL.delayed) !== 0) return pass(context);
   if (!(prepare('LRANGE', MAIL.active, 0, -1) as string[]).includes(UNLUCKY)) return take(context);
@@ -158,19 +143,12 @@ function runToEnd(context: ActionContext<RetryState>): Result<RetryState> {
 }
 
 function runFromStart(context: ActionContext<RetryState>, changes: Partial<RetryState>): Result<RetryState> {
-  return runToEnd({
-    ...context,
-    state: begin(context, { ...context.state, ...changes }).state,
-  });
+  return runToEnd({ ...context, state: begin(context, { ...context.state, ...changes }).state });
 }
 
 /** Shows the queue after one of its moves. */
 function inQueue({ state, sentence }: Result<RetryState>): Result<RetryState> {
-  return {
-    state: { ...state, made: undefined },
-    sentence,
-    time: state.now - OPENS,
-  };
+  return { state: { ...state, made: undefined }, sentence, time: state.now - OPENS };
 }
 
 function describeSurvivors(outage: number): string {
@@ -186,11 +164,7 @@ export const retryLadder: Scenario<RetryState, RetryActions> = {
   watch: () => [MAIL.wait, MAIL.prioritized, MAIL.pc, MAIL.active, MAIL.delayed, MAIL.failed, MAIL.completed],
   now: ({ now }) => now,
   start(context) {
-    const { state, sentence } = begin(context, {
-      backoff: 'none',
-      tier: 1,
-      outage: 2500,
-    });
+    const { state, sentence } = begin(context, { backoff: 'none', tier: 1, outage: 2500 });
     return { state: { ...state, made: madeBy(-1, state.outage) }, sentence };
   },
   actions: {
@@ -200,19 +174,9 @@ export const retryLadder: Scenario<RetryState, RetryActions> = {
     step: { params: [], run: (context) => inQueue(step(context)) },
     run: { params: [], run: runToEnd },
     race: { params: [], run: (context) => runFromStart(context, {}) },
-    outage: {
-      params: [OUTAGE],
-      continuous: true,
-      run: (context, outage) => runFromStart(context, { outage }),
-    },
-    backoff: {
-      params: [oneOf(LABELS)],
-      run: (context, backoff) => begin(context, { ...context.state, backoff }),
-    },
-    tier: {
-      params: [whole(0, 4)],
-      run: (context, tier) => begin(context, { ...context.state, tier }),
-    },
+    outage: { params: [OUTAGE], continuous: true, run: (context, outage) => runFromStart(context, { outage }) },
+    backoff: { params: [oneOf(LABELS)], run: (context, backoff) => begin(context, { ...context.state, backoff }) },
+    tier: { params: [whole(0, 4)], run: (context, tier) => begin(context, { ...context.state, tier }) },
   },
   goals: [
     {

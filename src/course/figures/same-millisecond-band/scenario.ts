@@ -85,10 +85,7 @@ function fill({ state, send, prepare }: ActionContext<BandState>): Result<BandSt
   if (pairs.length > 0) prepare('ZADD', MAIL.delayed, ...pairs);
   const jobs = Number(send('ZCOUNT', MAIL.delayed, BAND.min, BAND.max));
   const left = pairs.length > 0 ? 'only the last tie-breaker is available' : 'there was nothing to fill';
-  return {
-    state,
-    sentence: `This millisecond has ${count(jobs, 'job')}, and ${left}.`,
-  };
+  return { state, sentence: `This millisecond has ${count(jobs, 'job')}, and ${left}.` };
 }
 
 function remove({ state, send, prepare }: ActionContext<BandState>, id: string): Result<BandState> {

@@ -80,10 +80,7 @@ export function Board({ state, sorted, settled, rule, player, box, y, maxScale }
   const outcome = judge(state, rule, player, write);
   const isSettled = settled === state;
   const middle = box.x + box.width / 2;
-  const column = grid(inset(box, box.width * 0.04), {
-    columns: players.length,
-    gap: box.width * 0.03,
-  });
+  const column = grid(inset(box, box.width * 0.04), { columns: players.length, gap: box.width * 0.03 });
   const scale = Math.min(column(0).width / JOB_SIZE.width, maxScale);
   const heightOf = (points: number): number => y(0) - y(points);
   const pointsOf = (name: string): number => pointsIn(players.find(({ member }) => member === name)!.score, rule);
@@ -116,15 +113,7 @@ export function Board({ state, sorted, settled, rule, player, box, y, maxScale }
             <ScoreBar player={member} move={move} {...podium(member)} isPodium isFaded={member !== player}>
               {lost > 0 && (
                 <span className="lost-record" data-tone="lost" style={{ top: `calc(100% - ${heightOf(record)}px)` }}>
-                  {member !== leader && (
-                    <s
-                      style={{
-                        bottom: Math.max(lost, scale * JOB_SIZE.height),
-                      }}
-                    >
-                      {record}
-                    </s>
-                  )}
+                  {member !== leader && <s style={{ bottom: Math.max(lost, scale * JOB_SIZE.height) }}>{record}</s>}
                 </span>
               )}
               {own && rule === 'sum' && (

@@ -50,10 +50,7 @@ export function Drawing({
   );
   const top = Math.max(FULL, state.boards.sum[0]!.score);
   const y = scaleLinear([0, top], [floor - NAMES_HEIGHT, BOARDS + headroom]);
-  const wire = {
-    tone: isWaiting ? 'muted' : 'ink',
-    dashed: isWaiting,
-  } as const;
+  const wire = { tone: isWaiting ? 'muted' : 'ink', dashed: isWaiting } as const;
   return (
     <>
       <Ground y={floor - NAMES_HEIGHT} />

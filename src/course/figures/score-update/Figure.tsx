@@ -22,12 +22,7 @@ function Options({ frame: { state }, act }: Props): ReactNode {
     <>
       <Choice
         label="Board to use"
-        options={{
-          last: 'Latest',
-          best: 'Best',
-          sum: 'Total',
-          timed: 'Best + time',
-        }}
+        options={{ last: 'Latest', best: 'Best', sum: 'Total', timed: 'Best + time' }}
         value={state.rule === 'earliest' ? 'timed' : state.rule}
         onChange={(rule) => act('rule', rule)}
       />

@@ -52,11 +52,7 @@ const RESULTS: readonly GameResult[] = (
     ['cat', 65],
     ['cat', 60],
   ] as const
-).map(([player, points], index) => ({
-  player,
-  points,
-  at: START + 60 * index,
-}));
+).map(([player, points], index) => ({ player, points, at: START + 60 * index }));
 /** How many results are already written at the start. */
 const AT_START = 3;
 export const POINTS = whole(0, 100);
@@ -145,10 +141,7 @@ function changePoints(context: ActionContext<ScoreUpdateState>, points: number):
   const { state, prepare } = context;
   const latest = state.written.at(-1)!;
   const written = state.written.slice(0, -1);
-  const results = state.results.with(latest, {
-    ...state.results[latest]!,
-    points,
-  });
+  const results = state.results.with(latest, { ...state.results[latest]!, points });
   prepare('DEL', BOARD);
   for (const number of written) write(prepare, state.rule, results[number]!);
   return writeResult({ ...context, state: { ...state, results, written } }, latest);
@@ -159,10 +152,7 @@ function changeRule({ state, send, prepare }: ActionContext<ScoreUpdateState>, r
   prepare('DEL', BOARD);
   for (const number of state.written) write(send, rule, state.results[number]!);
   const players = prepare('ZRANGE', BOARD, 0, -1, 'REV') as string[];
-  return {
-    state: { ...state, rule },
-    sentence: `Ranked by ${DESCRIPTIONS[rule]}, ${code(players[0]!)} leads.`,
-  };
+  return { state: { ...state, rule }, sentence: `Ranked by ${DESCRIPTIONS[rule]}, ${code(players[0]!)} leads.` };
 }
 
 const DESCRIPTIONS: Readonly<Record<Rule, string>> = {

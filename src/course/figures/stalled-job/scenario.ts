@@ -47,40 +47,21 @@ export const stalledJob = labScenario<Settings, Summary, StalledActions>({
   commands: () => setCommands,
   watch: () => [COMPLETED],
   actions: {
-    kill: {
-      params: [],
-      update: (settings) => ({ ...settings, fault: 'kill' }),
-    },
-    freeze: {
-      params: [],
-      update: (settings) => ({ ...settings, fault: 'freeze' }),
-    },
-    sigterm: {
-      params: [],
-      update: (settings) => ({ ...settings, fault: 'sigterm' }),
-    },
+    kill: { params: [], update: (settings) => ({ ...settings, fault: 'kill' }) },
+    freeze: { params: [], update: (settings) => ({ ...settings, fault: 'freeze' }) },
+    sigterm: { params: [], update: (settings) => ({ ...settings, fault: 'sigterm' }) },
     at: {
       params: [whole(FAULT_RANGE.min, FAULT_RANGE.max)],
       continuous: true,
-      update: (settings, at) => ({
-        ...settings,
-        at,
-        fault: settings.fault === 'none' ? 'kill' : settings.fault,
-      }),
+      update: (settings, at) => ({ ...settings, at, fault: settings.fault === 'none' ? 'kill' : settings.fault }),
     },
     lock: {
       params: [oneOf({ '10': '10 s', '30': '30 s', '60': '60 s' })],
-      update: (settings, seconds) => ({
-        ...settings,
-        lockDuration: Number(seconds),
-      }),
+      update: (settings, seconds) => ({ ...settings, lockDuration: Number(seconds) }),
     },
     interval: {
       params: [oneOf({ '10': '10 s', '30': '30 s' })],
-      update: (settings, seconds) => ({
-        ...settings,
-        stalledInterval: Number(seconds),
-      }),
+      update: (settings, seconds) => ({ ...settings, stalledInterval: Number(seconds) }),
     },
   },
   show({ state, send, prepare, moment }) {
@@ -99,12 +80,7 @@ export const stalledJob = labScenario<Settings, Summary, StalledActions>({
         send('EXISTS', LOCK);
       }
       const seconds = (beats[index + 1]?.time ?? end) - time;
-      moment({
-        state,
-        time,
-        sentence,
-        ms: Math.min(Math.max(seconds * 60, 1200), 1600),
-      });
+      moment({ state, time, sentence, ms: Math.min(Math.max(seconds * 60, 1200), 1600) });
     }
     sendUntil(Infinity);
     return { state, time: end, sentence: describe(state) };

@@ -34,14 +34,7 @@ export function Drawing(props: DrawingProps<StarvationState, StarvationActions>)
     const { places, desk } = layout.queues[index]!;
     const jobs = keys.sortedSet(key).map(({ member }) => traffic.waiting.find(({ id }) => id === member)!);
     const room = places.length - (jobs.length > places.length ? 1 : 0);
-    return {
-      key,
-      places,
-      desk,
-      jobs,
-      drawn: jobs.slice(0, room),
-      rest: jobs.slice(room),
-    };
+    return { key, places, desk, jobs, drawn: jobs.slice(0, room), rest: jobs.slice(room) };
   });
   const started = countLow(traffic.runs);
   const moods = useLanded(layout.workers.map((_, index) => (runningAt(traffic.runs, index, now) ? 'busy' : 'asleep')));

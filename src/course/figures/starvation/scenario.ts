@@ -90,11 +90,7 @@ function replay(
       const length = ((minutes[index + 1] ?? now) - time) * MINUTE_MS;
       // Nothing moves in the first moment.
       const ms = index === 0 ? MINUTE_MS : length * (index <= SLOW_EVENTS ? 2 : 1);
-      const earlier = {
-        ...state,
-        now: time,
-        traffic: trafficAt(state.traffic, time),
-      };
+      const earlier = { ...state, now: time, traffic: trafficAt(state.traffic, time) };
       moment({ state: earlier, time, ms, sentence: describeMinute(earlier) });
     }
     return minute > (since ?? 0) ? send : prepare;
@@ -106,21 +102,14 @@ function replay(
 /** A new setting applies to the whole morning, so the sentence says that the earlier run has been replaced. */
 function rerun(context: ActionContext<unknown>, settings: Settings): Result<StarvationState> {
   const result = replay(context, settings);
-  return {
-    ...result,
-    sentence: `The morning is replayed. ${describe(result.state)}`,
-  };
+  return { ...result, sentence: `The morning is replayed. ${describe(result.state)}` };
 }
 
 function rateAction(tier: Tier): Scenario<StarvationState, StarvationActions>['actions'][Tier] {
   return {
     params: [whole(1, MAX_RATE[tier])],
     continuous: true,
-    run: (context, rate) =>
-      rerun(context, {
-        ...context.state,
-        rates: { ...context.state.rates, [tier]: rate },
-      }),
+    run: (context, rate) => rerun(context, { ...context.state, rates: { ...context.state.rates, [tier]: rate } }),
   };
 }
 
@@ -129,17 +118,10 @@ export const starvation: Scenario<StarvationState, StarvationActions> = {
   id: 'starvation',
   watch: ({ policy }) => keysOf(policy),
   start: (context) => ({
-    ...replay(context, {
-      policy: 'strict',
-      rates: { high: 12, low: 4 },
-      now: OPENS,
-    }),
+    ...replay(context, { policy: 'strict', rates: { high: 12, low: 4 }, now: OPENS }),
     sentence: 'The workers finish 12 jobs an hour, and 12 high-priority jobs arrive every hour.',
   }),
-  interrupt: ({ state }, minute) => ({
-    ...state,
-    now: Math.min(minute, CLOSES),
-  }),
+  interrupt: ({ state }, minute) => ({ ...state, now: Math.min(minute, CLOSES) }),
   actions: {
     hour: {
       params: [],
@@ -151,10 +133,7 @@ export const starvation: Scenario<StarvationState, StarvationActions> = {
       continuous: true,
       run: (context, now) => replay(context, { ...context.state, now }),
     },
-    policy: {
-      params: [oneOf(POLICIES)],
-      run: (context, policy) => rerun(context, { ...context.state, policy }),
-    },
+    policy: { params: [oneOf(POLICIES)], run: (context, policy) => rerun(context, { ...context.state, policy }) },
     high: rateAction('high'),
     low: rateAction('low'),
   },

@@ -71,19 +71,13 @@ export function Drawing({
     });
 
   const active = keys.list(MAIL.active);
-  const job = {
-    member: runningJob(active),
-    isFinished: worker === 'finishing',
-  };
+  const job = { member: runningJob(active), isFinished: worker === 'finishing' };
   const batch = delayed.flatMap(({ member }, index) => (inScript.has(member) ? index : []));
 
   function judge(): Outcome | undefined {
     if (worker === 'calling') return { text: 'Worker sweeps', tone: 'ink' };
     if (hasSwept)
-      return {
-        text: moved.length > 0 ? `${count(moved.length, 'job')} moved` : 'Nothing due',
-        tone: 'due',
-      };
+      return { text: moved.length > 0 ? `${count(moved.length, 'job')} moved` : 'Nothing due', tone: 'due' };
     const ready = jobs.filter(({ id, due }) => present.has(id) && due <= now);
     const stuck = ready.filter(({ due }) => due < now).length;
     if (stuck > 0) return { text: `${count(stuck, 'job')} stuck`, tone: 'lost' };
@@ -104,24 +98,16 @@ export function Drawing({
             onChange: (second) => act('clock', second - FIRST_SECOND),
           },
         }}
-        names={{
-          ...NAMES,
-          delayed: hidden > 0 ? `Delayed (+${hidden})` : 'Delayed set',
-        }}
+        names={{ ...NAMES, delayed: hidden > 0 ? `Delayed (+${hidden})` : 'Delayed set' }}
         delayed={delayed}
         list={keys
           .list(MAIL.wait)
           .toReversed()
           .map((member) => ({ member, state: 'ready' }))}
-        set={keys.sortedSet(MAIL.prioritized).map((entry) => ({
-          ...entry,
-          state: 'ready',
-          priority: unpackPrioritized(entry.score).tier,
-        }))}
-        worker={{
-          mood: MOODS[worker],
-          job: worker === 'busy' || job.isFinished ? job : undefined,
-        }}
+        set={keys
+          .sortedSet(MAIL.prioritized)
+          .map((entry) => ({ ...entry, state: 'ready', priority: unpackPrioritized(entry.score).tier }))}
+        worker={{ mood: MOODS[worker], job: worker === 'busy' || job.isFinished ? job : undefined }}
         marked={held}
         verdict={judge()}
       >

@@ -77,13 +77,7 @@ function add({ state, send, prepare }: ActionContext<SweepState>, priority: numb
   writeHash(prepare, job, DELAY);
   addDelayed(send, MAIL, job);
   return {
-    state: {
-      ...state,
-      jobs: [...state.jobs, job],
-      moved: [],
-      worker: 'busy',
-      finished: undefined,
-    },
+    state: { ...state, jobs: [...state.jobs, job], moved: [], worker: 'busy', finished: undefined },
     sentence: `${code(id)} is due at ${formatTime(job.due)}. Its score says nothing about its priority.`,
   };
 }
@@ -136,18 +130,10 @@ function recording(context: ActionContext<SweepState>): Send {
       job = { id: removed[0]!, tier: Number(reply) };
       removed = removed.slice(1);
       const sentence = `${code(job.id)} has ${priorityText(job.tier)}, so it goes to ${destination(job)}.`;
-      moment({
-        state: { ...calling, removed, held: job.id },
-        sentence,
-        ms: moved.length === 0 ? 900 : 400,
-      });
+      moment({ state: { ...calling, removed, held: job.id }, sentence, ms: moved.length === 0 ? 900 : 400 });
     } else if (job && (name === 'LPUSH' || name === 'ZADD')) {
       moved = [...moved, job];
-      if (removed.length > 0)
-        moment({
-          state: { ...calling, removed, moved },
-          ms: moved.length === 1 ? 1_000 : 750,
-        });
+      if (removed.length > 0) moment({ state: { ...calling, removed, moved }, ms: moved.length === 1 ? 1_000 : 750 });
     }
     return reply;
   };
@@ -187,22 +173,13 @@ function finishAndFetch(context: ActionContext<SweepState>): Result<SweepState> 
   const finished = worker === 'idle' ? undefined : runningJob(prepare('LRANGE', MAIL.active, 0, -1) as string[]);
   const state = { now, jobs, moved: [], worker, finished };
   if (finished) {
-    moment({
-      state: { ...state, worker: 'finishing' },
-      sentence: `The worker finishes ${code(finished)}.`,
-      ms: 900,
-    });
+    moment({ state: { ...state, worker: 'finishing' }, sentence: `The worker finishes ${code(finished)}.`, ms: 900 });
     completeJob(prepare, MAIL, finished, now);
   }
   const moved = sweep(recording({ ...context, state }), MAIL, now);
   const where = moved.every(({ tier }) => tier === 0) ? ' to the wait list,' : '';
   const swept = moved.length > 0 ? `swept ${count(moved.length, 'job')}${where}` : 'found nothing due';
-  if (moved.length > 0)
-    moment({
-      state: { ...state, moved, worker: 'calling' },
-      ms: 1_000,
-      lock: IN_SCRIPT,
-    });
+  if (moved.length > 0) moment({ state: { ...state, moved, worker: 'calling' }, ms: 1_000, lock: IN_SCRIPT });
   const taken = takeJob(send, MAIL);
   return {
     state: { ...state, moved, worker: taken ? 'busy' : 'idle' },

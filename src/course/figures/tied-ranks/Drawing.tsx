@@ -22,11 +22,7 @@ const BASE = 26;
 const BANNER = { height: 24, margin: 8 };
 const LEAP_MS = 900;
 const METHODS = [
-  {
-    method: 'ordinal',
-    name: 'Ordinal',
-    rule: 'read in reverse, so ties go Z to A',
-  },
+  { method: 'ordinal', name: 'Ordinal', rule: 'read in reverse, so ties go Z to A' },
   { method: 'shared', name: 'Shared', rule: 'a tie skips the next ranks' },
   { method: 'dense', name: 'Dense', rule: 'a tie leaves no gap' },
 ] as const;
@@ -156,10 +152,7 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<Ti
                   {!isSwapping && (
                     <b
                       aria-hidden="true"
-                      {...(isFeatured && {
-                        className: 'is-featured',
-                        style: { background: playerColour(featured) },
-                      })}
+                      {...(isFeatured && { className: 'is-featured', style: { background: playerColour(featured) } })}
                     >
                       {ordinal(ranksOf(counted, group[0]!)[method])}
                     </b>

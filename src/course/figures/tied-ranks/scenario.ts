@@ -18,9 +18,7 @@ export interface TiedState {
 }
 
 /** One action per player, so that drags of different players stay separate steps. */
-export type TiedActions = Record<Player, readonly [points: number]> & {
-  raise: readonly [];
-};
+export type TiedActions = Record<Player, readonly [points: number]> & { raise: readonly [] };
 
 /** A player's 1-based rank under each way of handling ties. */
 export type Ranks = {
@@ -71,11 +69,7 @@ function setPoints({ send, prepare }: ActionContext<TiedState>, player: string, 
   const featured = disputed?.member ?? player;
   const answer = describeRanks(readRanks(send, featured)!);
   const state = { featured, moved: player };
-  if (disputed)
-    return {
-      state,
-      sentence: `${result}. Now ${code(featured)} is ${answer}.`,
-    };
+  if (disputed) return { state, sentence: `${result}. Now ${code(featured)} is ${answer}.` };
   const leadsTie = ties.length > 0 && ranks.ordinal === ranks.shared;
   return {
     state,

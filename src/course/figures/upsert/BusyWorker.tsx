@@ -35,14 +35,8 @@ export function BusyWorker({ frame: { keys, state }, isNarrow, layout, lost, cre
     <>
       {createdRow >= 0 && (
         <Arrow
-          from={{
-            x: feet.x - (WORKER_SIZE.width * scale) / 2,
-            y: (job.y + feet.y) / 2,
-          }}
-          to={{
-            x: upserts.x + upserts.width - 2,
-            y: layout.jobAt(upserts, createdRow).y - 20 * layout.job,
-          }}
+          from={{ x: feet.x - (WORKER_SIZE.width * scale) / 2, y: (job.y + feet.y) / 2 }}
+          to={{ x: upserts.x + upserts.width - 2, y: layout.jobAt(upserts, createdRow).y - 20 * layout.job }}
           tone="due"
           weight={2.5}
         />

@@ -28,16 +28,10 @@ export function Drawing(props: DrawingProps<UpsertState, UpsertActions>): ReactN
     const time = formatTime(slot, 'minute');
     if (fate === 'lost') return { state: 'lost', detail: <b data-tone="lost">{time} lost</b> };
     if (waiting.some((id) => slotOf(id) === slot)) return { state: 'ready', detail: 'in wait' };
-    return {
-      state: stateWhileWaiting(state.now - slot),
-      detail: `${slot <= state.now ? 'due' : 'for'} ${time}`,
-    };
+    return { state: stateWhileWaiting(state.now - slot), detail: `${slot <= state.now ? 'due' : 'for'} ${time}` };
   }
   const digest = { name: 'digest', side: 'right', scale } as const;
-  const fromWorker = {
-    ...TOSS,
-    from: { ...onWorker(layout), scale: scale / 2, opacity: 0 },
-  };
+  const fromWorker = { ...TOSS, from: { ...onWorker(layout), scale: scale / 2, opacity: 0 } };
   const jobs = [
     ...rows.map(
       (entry, row) =>

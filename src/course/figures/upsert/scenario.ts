@@ -47,18 +47,9 @@ const FLEET = { servers: 5, gap: 2 * MINUTE };
 function boot(context: ActionContext<UpsertState>): Result<UpsertState> {
   const { state } = context;
   const run = declare(shown(context), state.code, state.now);
-  if (!run)
-    return {
-      state,
-      sentence: 'The upsert is rejected because that slot already has a job.',
-    };
+  if (!run) return { state, sentence: 'The upsert is rejected because that slot already has a job.' };
   const server = (state.history.findLast((entry) => entry.server)?.server ?? 0) + 1;
-  const booted = {
-    time: state.now,
-    server,
-    slot: run.slot,
-    replaced: run.replaced,
-  };
+  const booted = { time: state.now, server, slot: run.slot, replaced: run.replaced };
   return {
     state: {
       ...state,
@@ -94,19 +85,11 @@ function bootInTurn(context: ActionContext<UpsertState>, servers: number, gap: n
   const { send, moment } = context;
   const [head] = scoredMembers(send('ZRANGE', MAIL.delayed, 0, 0, 'WITHSCORES'));
   let due = head && slotOf(head.member);
-  let result: Result<UpsertState> = {
-    state: context.state,
-    sentence: 'A deploy begins.',
-  };
+  let result: Result<UpsertState> = { state: context.state, sentence: 'A deploy begins.' };
   for (let booted = 0; booted < servers; booted += 1) {
     const { state, sentence } = result;
     const isLoss = booted > 0 && hasLostRun(state.history.at(-1)!);
-    moment({
-      state,
-      sentence,
-      time: state.now,
-      ms: booted === 0 ? 800 : isLoss ? 2400 : 1300,
-    });
+    moment({ state, sentence, time: state.now, ms: booted === 0 ? 800 : isLoss ? 2400 : 1300 });
     const now = Math.min(state.now + gap, LATEST);
     if (due !== undefined && state.now < due && due < now) {
       countDue(send, MAIL, due);
@@ -144,17 +127,11 @@ function ask(context: ActionContext<UpsertState>): Result<UpsertState> {
   const due = sweep(send, MAIL, now);
   if (isPaused) {
     const moved = due.length === 0 ? 'nothing is due' : `${count(due.length, 'due job')} moved to the wait list`;
-    return {
-      state,
-      sentence: `The queue is paused: ${moved}, and the worker gets no job.`,
-    };
+    return { state, sentence: `The queue is paused: ${moved}, and the worker gets no job.` };
   }
   const taken = takeJob(send, MAIL);
   if (!taken)
-    return {
-      state: { ...state, isIdle: true },
-      sentence: 'The worker finishes its job and finds nothing due.',
-    };
+    return { state: { ...state, isIdle: true }, sentence: 'The worker finishes its job and finds nothing due.' };
   const code = CODES[declared];
   const slot = 'minute' in code ? nextAtMinute(code.minute, Math.max(now, slotOf(taken.id))) : undefined;
   const next = scheduleNext(send, MAIL, { id: taken.id, tier: 0 }, now, slot);
@@ -162,12 +139,7 @@ function ask(context: ActionContext<UpsertState>): Result<UpsertState> {
     ? `and schedules the next for ${formatTime(next.slot, 'minute')}`
     : 'but schedules nothing, because a newer job exists';
   return {
-    state: next
-      ? {
-          ...state,
-          history: [...state.history, { time: now, slot: next.slot }],
-        }
-      : state,
+    state: next ? { ...state, history: [...state.history, { time: now, slot: next.slot }] } : state,
     sentence: `The worker takes the ${formatTime(slotOf(taken.id), 'minute')} job ${then}.`,
   };
 }
@@ -193,10 +165,7 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
       sentence: 'Each server upserts the hourly `digest` when it boots.',
     };
   },
-  interrupt: ({ state }, time) => ({
-    ...state,
-    now: Math.min(time - (time % MINUTE), LATEST),
-  }),
+  interrupt: ({ state }, time) => ({ ...state, now: Math.min(time - (time % MINUTE), LATEST) }),
   actions: {
     clock: {
       params: [whole(0, MINUTES)],
@@ -216,14 +185,7 @@ export const upsert: Scenario<UpsertState, UpsertActions> = {
     fleet: { params: [], run: fleet },
     deploy: { params: [], run: deploy },
     code: {
-      params: [
-        oneOf({
-          full: '0 * * * *',
-          past: '30 * * * *',
-          hour: 'every 60 min',
-          longer: 'every 90 min',
-        }),
-      ],
+      params: [oneOf({ full: '0 * * * *', past: '30 * * * *', hour: 'every 60 min', longer: 'every 90 min' })],
       run({ state, send }, code) {
         send('ZRANGE', MAIL.repeat, 0, -1, 'WITHSCORES');
         return {

@@ -19,10 +19,7 @@ export interface WakeUpState {
   /** When the worker will next look for due jobs. */
   readonly alarm: number;
   /** The jobs that it claimed then, with their due times. */
-  readonly claimed: readonly {
-    readonly member: string;
-    readonly due: number;
-  }[];
+  readonly claimed: readonly { readonly member: string; readonly due: number }[];
 }
 
 export type WakeUpActions = {
@@ -97,10 +94,7 @@ function add(context: Context, hasMarker: boolean): Result<WakeUpState> {
   }
 
   const due = ADDED_AT + DELAY;
-  addDelayed(hiding(context, 'ZREVRANGEBYSCORE'), MAIL, {
-    id: 'audit',
-    due: toUnixMs(due),
-  });
+  addDelayed(hiding(context, 'ZREVRANGEBYSCORE'), MAIL, { id: 'audit', due: toUnixMs(due) });
   const added = { ...opening.state, phase: 'added' } as const;
   moment({
     state: added,
@@ -136,10 +130,7 @@ export const wakeUp: Scenario<WakeUpState, WakeUpActions> = {
   now: ({ now }) => toUnixMs(now),
   start: (context) => begin(context, context.send, false),
   actions: {
-    add: {
-      params: [],
-      run: (context) => add(context, context.state.hasMarker),
-    },
+    add: { params: [], run: (context) => add(context, context.state.hasMarker) },
     marker: {
       params: [oneOf(['on', 'off'])],
       // Once `audit` has been added, the same story is told again with the other setting.

@@ -49,11 +49,7 @@ export function TaskPanel({ challenges, open, onShow }: TasksProps): ReactNode {
   const hints = task?.hints ?? [];
   const hintIndex = hint.task === task?.name ? hint.index : -1;
   const { heading, text, note } = takeaway
-    ? {
-        heading: `Task ${completed + 1} complete`,
-        text: takeaway,
-        note: undefined,
-      }
+    ? { heading: `Task ${completed + 1} complete`, text: takeaway, note: undefined }
     : task
       ? { heading: headingOf(task), text: task.text, note: hints[hintIndex] }
       : ENDINGS[isBetweenRounds ? 'main' : 'bonus'];
@@ -126,10 +122,7 @@ export function TaskPanel({ challenges, open, onShow }: TasksProps): ReactNode {
               onClick={() =>
                 takeaway
                   ? setDismissed(justCompleted)
-                  : setHint({
-                      task: task.name,
-                      index: hintIndex + 1 < hints.length ? hintIndex + 1 : -1,
-                    })
+                  : setHint({ task: task.name, index: hintIndex + 1 < hints.length ? hintIndex + 1 : -1 })
               }
             >
               {takeaway ? 'Next task' : HINT_BUTTON[hintIndex + 1]}

@@ -19,13 +19,7 @@ export type ZpopminActions = {
 };
 
 /** In arrival order. */
-export const INITIAL_JOBS = {
-  invoice: 2,
-  reset: 1,
-  digest: 3,
-  alert: 1,
-  receipt: 2,
-};
+export const INITIAL_JOBS = { invoice: 2, reset: 1, digest: 3, alert: 1, receipt: 2 };
 const INITIAL_COUNT = Object.keys(INITIAL_JOBS).length;
 /** The job that urgent jobs keep waiting. */
 export const STARVED = 'digest';
@@ -54,11 +48,7 @@ function pop(context: ActionContext<ZpopminState>): Result<ZpopminState> {
   const state = { added: context.state.added };
   // The wait list is always empty here; the next figure covers it.
   const taken = takeJob(hiding(context, 'RPOPLPUSH'), MAIL);
-  if (taken?.score === undefined)
-    return {
-      state,
-      sentence: 'The set is empty, so `ZPOPMIN` returns nothing.',
-    };
+  if (taken?.score === undefined) return { state, sentence: 'The set is empty, so `ZPOPMIN` returns nothing.' };
   const { tier, arrival } = unpackPrioritized(taken.score);
   return {
     state,
@@ -82,11 +72,7 @@ function playBusyDay(context: ActionContext<ZpopminState>): Result<ZpopminState>
   let { state } = context;
   if (prepare('ZSCORE', MAIL.prioritized, STARVED) === null) {
     ({ state } = start(context));
-    moment({
-      state,
-      sentence: 'The day starts again with the original five jobs.',
-      ms: PACE.first,
-    });
+    moment({ state, sentence: 'The day starts again with the original five jobs.', ms: PACE.first });
   }
   const sentence = `Urgent jobs arrive as fast as the worker pops them, so ${code(STARVED)} never gets its turn.`;
   for (let round = 1; round <= BUSY_ROUNDS; round += 1) {

@@ -87,10 +87,7 @@ const runLater: Check[] = [
       'three jobs due 1 ms apart': dueOneMsApart(),
       'a delay of a year, then a short one': drainsInOrder(['renewal', { delay: YEAR }], ['welcome', { delay: 40 }]),
       'a short delay, then one of a year': drainsInOrder(['welcome', { delay: 40 }], ['renewal', { delay: YEAR }]),
-      'varied ids and delays, added between takes': mixedJobs({
-        seed: 1,
-        rules: [byDueTime],
-      }),
+      'varied ids and delays, added between takes': mixedJobs({ seed: 1, rules: [byDueTime] }),
       '120 jobs in shuffled order': burst(120),
     },
   },
@@ -134,15 +131,9 @@ const twoWorkers: Check[] = [
       'two delayed jobs': races([INVOICE, RECEIPT]),
       'one delayed job and one with no delay': races([INVOICE, ['receipt']]),
       'two jobs with no delay': races([['invoice'], ['receipt']]),
-      'workers that are a millisecond apart': races([INVOICE], {
-        isStaggered: true,
-      }),
-      'a worker that gets nothing and asks again': races([INVOICE], {
-        asksAgain: true,
-      }),
-      'a worker that pauses while the other retries': races([INVOICE], {
-        pauses: true,
-      }),
+      'workers that are a millisecond apart': races([INVOICE], { isStaggered: true }),
+      'a worker that gets nothing and asks again': races([INVOICE], { asksAgain: true }),
+      'a worker that pauses while the other retries': races([INVOICE], { pauses: true }),
     },
   },
 ];
@@ -235,13 +226,8 @@ const priority: Check[] = [
         await queue.wait(1000);
         await queue.drain();
       },
-      'an urgent job that is the last of 50 to become due': burst(50, {
-        isLastUrgent: true,
-      }),
-      'varied ids, delays and priorities': mixedJobs({
-        seed: 4,
-        rules: [byDueTime, byPriority],
-      }),
+      'an urgent job that is the last of 50 to become due': burst(50, { isLastUrgent: true }),
+      'varied ids, delays and priorities': mixedJobs({ seed: 4, rules: [byDueTime, byPriority] }),
     },
   },
   {
@@ -313,10 +299,7 @@ const fifo: Check[] = [
         await queue.add('alpha');
         await queue.drain();
       },
-      'varied ids, delays and priorities': mixedJobs({
-        seed: 5,
-        rules: [byDueTime, byPriority, byArrival],
-      }),
+      'varied ids, delays and priorities': mixedJobs({ seed: 5, rules: [byDueTime, byPriority, byArrival] }),
       ...acrossIdleGap('jobs', {
         rules: [byArrival],
         before: [['zeta'], ['omega'], ['mid']],
@@ -334,9 +317,7 @@ const fifo: Check[] = [
   },
   {
     title: 'Priorities hold after thousands of adds',
-    scenarios: {
-      'urgent jobs that keep passing one routine job': manyArrivals,
-    },
+    scenarios: { 'urgent jobs that keep passing one routine job': manyArrivals },
   },
 ];
 
@@ -524,24 +505,16 @@ const crashes: Check[] = [
         await queue.expectRecovery(WORKER_B);
         await queue.expectNoReturn(WORKER_B);
       },
-      'varied jobs, with a backlog and repeated crashes': mixedJobs({
-        seed: 6,
-        rules: [byPriority],
-        crashes: true,
-      }),
+      'varied jobs, with a backlog and repeated crashes': mixedJobs({ seed: 6, rules: [byPriority], crashes: true }),
     },
   },
   {
     part: 2,
     title: 'A crash inside `take()` loses nothing',
     scenarios: {
-      'one job with no delay': recovers([['invoice']], [WORKER_A], {
-        mayCrash: true,
-      }),
+      'one job with no delay': recovers([['invoice']], [WORKER_A], { mayCrash: true }),
       'one delayed job': recovers([INVOICE], [WORKER_A], { mayCrash: true }),
-      'two delayed jobs': recovers([INVOICE, RECEIPT], [WORKER_A], {
-        mayCrash: true,
-      }),
+      'two delayed jobs': recovers([INVOICE, RECEIPT], [WORKER_A], { mayCrash: true }),
       'a job whose lease has run out': recovers([['invoice']], [WORKER_A], { mayCrash: true }, expireLease),
     },
   },
@@ -552,9 +525,7 @@ const crashes: Check[] = [
       'a race for a job whose lease has run out': recovers([['invoice']], BOTH, { isStaggered: true }, expireLease),
       'a race whose winner finishes the job': recovers([INVOICE], BOTH, {}),
       'a race whose winner crashes': recovers([INVOICE], BOTH, { keeps: true }),
-      'a crash in the middle of a race': recovers([INVOICE], BOTH, {
-        mayCrash: true,
-      }),
+      'a crash in the middle of a race': recovers([INVOICE], BOTH, { mayCrash: true }),
     },
   },
   {

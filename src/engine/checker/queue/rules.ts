@@ -52,9 +52,7 @@ const BY_STEP = {
   },
 } as const satisfies Record<StepName, Record<string, string>>;
 
-export type RuleName = {
-  [Step in StepName]: keyof (typeof BY_STEP)[Step];
-}[StepName];
+export type RuleName = { [Step in StepName]: keyof (typeof BY_STEP)[Step] }[StepName];
 
 export const RULES: Readonly<Record<RuleName, string>> = Object.assign({}, ...Object.values(BY_STEP));
 

@@ -28,11 +28,7 @@ interface PromotionSceneProps extends PromotionContents {
   readonly now: number;
   readonly clock?: DraggableClock;
   /** What to call each key. The line's names go from the longest to the shortest, and the first that fits is used. */
-  readonly names: {
-    readonly delayed: ReactNode;
-    readonly list?: readonly string[];
-    readonly set?: readonly string[];
-  };
+  readonly names: { readonly delayed: ReactNode; readonly list?: readonly string[]; readonly set?: readonly string[] };
   /** A caption needs the clock's row. */
   readonly verdict?: Outcome | undefined;
   /** In px. Defaults to the stage's. */
@@ -78,11 +74,7 @@ export function PromotionScene({
       <p
         key={zone}
         className="line-bracket"
-        style={{
-          left: relativeX(x, stage),
-          top: rows.brackets,
-          width: relativeX(slots * slot, stage),
-        }}
+        style={{ left: relativeX(x, stage), top: rows.brackets, width: relativeX(slots * slot, stage) }}
       >
         <b>{name ?? names[zone]?.at(-1)}</b>
       </p>
