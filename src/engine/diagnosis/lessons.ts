@@ -5,7 +5,7 @@ export const LESSONS = {
   noWorker: '/field-notes/never-picks-up/',
   stuckActive: '/production/stalled-jobs/#jobs-are-stuck-in-active',
   failedJobs: '/field-notes/failed-jobs/',
-  retry: '/field-notes/failed-jobs/#retry-a-failed-job',
+  retryInFlow: '/field-notes/failed-jobs/#retry-a-job-in-a-flow',
   reschedule: '/field-notes/changed-delay/#correct-the-due-time-of-a-stored-job',
   restore: '/field-notes/jobs-vanish/#restore-lost-jobs',
   recreateScheduler: '/field-notes/zrem-kills-schedule/#recreate-a-scheduler',

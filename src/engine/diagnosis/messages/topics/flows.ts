@@ -37,6 +37,6 @@ export const FLOWS = {
     title: 'A parent job couldn’t complete because a child failed.',
     cause: 'With `failParentOnFailure`, a child’s failure also fails its parent.',
     fix: `The error names only one child, so check them all with \`job.getDependencies()\`, and fix each cause. ${RETRY_JOBS}`,
-    lesson: LESSONS.retry,
+    lesson: LESSONS.retryInFlow,
   },
 } satisfies Record<string, KnownMessage>;
