@@ -26,10 +26,6 @@ export function applyUnnamedElements(
   else key.completeUpTo = entries.reduce((highest, { score }) => Math.max(highest, score), key.completeUpTo);
 }
 
-/** Reads a count, in which any separator marks thousands, as in `12,400` or `12.400 jobs`. Returns NaN for other text. */
-const parseCount = (text: string): number =>
-  Number(text.replace(/ jobs?$/, '').replaceAll(/[,.' ](?=\d{3}(?!\d))/g, ''));
-
 /** Fields pasted without a command may be a job, a scheduler, job counts or the queue’s settings. */
 export function applyUnnamedFields(
   fields: ReadonlyMap<string, string>,
@@ -41,7 +37,7 @@ export function applyUnnamedFields(
   const key = fields.get('key');
   const counts = [...fields].flatMap(([name, count]) => {
     const part = countedPart(name);
-    return part ? [[part, parseCount(count)] as const] : [];
+    return part ? [[part, Number(count)] as const] : [];
   });
   const isPaused = fields.get('isPaused');
   if (isPaused) keyOf(`${prefix}meta`).recordFields([['paused', isPaused === 'true' ? '1' : null]]);

@@ -1,5 +1,5 @@
 import { toText } from '#engine/redis/index.ts';
-import { areCounts, areFields } from '../fields.ts';
+import { areCounts, areFields, normaliseCount } from '../fields.ts';
 import type { Content } from '../paste.ts';
 import { Problems, SNAPSHOT_HINT } from '../problems.ts';
 import { isNumeric, MIN_LARGE_SCORE, scoreOf } from '../score.ts';
@@ -147,5 +147,8 @@ function toMembers(value: List | Dict): Content {
 function toFields(value: List | Dict): Content {
   // A null property corresponds to a missing hash field.
   const pairs = isDict(value) ? value.entries.filter(([, held]) => !isNil(held)) : pairsIn(value.items);
-  return { kind: 'fields', fields: new Map(pairs.map(([name, held]) => [name, stringify(held)])) };
+  return {
+    kind: 'fields',
+    fields: new Map(pairs.map(([name, held]) => [name, normaliseCount(name, stringify(held))])),
+  };
 }
