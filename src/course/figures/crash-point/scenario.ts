@@ -167,7 +167,7 @@ export const crashPoint: Scenario<CrashState, CrashActions> = {
     },
     {
       name: 'harmless-repeat',
-      text: 'Turn on “Idempotency key” in Options, to charge only once.',
+      text: 'With a lease, turn on “Idempotency key”.',
       isReached: ({ state }) => state.requests > state.charges,
     },
   ],
