@@ -150,7 +150,7 @@ test('a challenge that needs a fresh start has a button that resets the figure',
   const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/?zpopmin=1.pop.pop.pop.pop.pop');
   await press('Try it')(figure);
   await expect(figure).toHaveAttribute('data-step', '0');
-  await expect(figure.locator('.card-prompt:visible')).toContainText('make a new job run before receipt');
+  await expect(figure.locator('.card-prompt:visible')).toContainText('Pop until invoice runs');
   await expect(figure.locator('[data-main]')).toBeFocused();
 });
 

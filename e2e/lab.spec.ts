@@ -170,13 +170,17 @@ for (const isClearedFirst of [false, true]) {
   });
 }
 
-test('an invalid duration restores the earlier one instead of leaving its prefix', async ({ page }) => {
+test('an invalid duration stays in its field, and the earlier one applies instead of its prefix', async ({ page }) => {
   const duration = page.getByRole('textbox', { name: 'Duration' });
   for (const text of ['2 weeks', '45 d']) {
     await duration.click();
     await duration.selectText();
     await duration.pressSequentially(text);
+    await duration.press('Tab');
+    await expect(duration).toHaveValue(text);
     await expect(duration).toHaveAccessibleDescription(/^Enter a time such as/);
+    // An emptied field goes back to the value that is in force.
+    await duration.clear();
     await duration.press('Tab');
     await expect(duration).toHaveValue('20 min');
   }
