@@ -92,3 +92,10 @@ test('rests after each failure, then plays the wait for twice as long as the las
   ]);
   expect(moments.find(({ sentence }) => sentence.startsWith('The service is back'))?.time).toBe(18_000);
 });
+
+test('says when a longer base delay has extended the outage', async () => {
+  expect(await sentenceAfter('1.run.delay-2000')).toBe(
+    'The outage has been extended to 34 s, so that attempt 5 still fails.',
+  );
+  expect(await sentenceAfter('1.run.delay-1100')).toContain('after the service recovers');
+});

@@ -161,7 +161,13 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
     delay: {
       params: [whole(100, 600_000)],
       continuous: true,
-      run: (context, delay) => delayJob(context, { ...context.state, delay }),
+      run(context, delay) {
+        const result = delayJob(context, { ...context.state, delay });
+        const { outage, current } = result.state;
+        if (outage === context.state.outage) return result;
+        const sentence = `The outage has been extended to ${formatDuration(outage, 'rough')}, so that attempt ${current} still fails.`;
+        return { ...result, sentence };
+      },
     },
     attempts: {
       params: [whole(2, 21)],

@@ -106,13 +106,13 @@ export const cutLink = labScenario<Settings, Summary, CutActions>({
     },
     {
       name: 'only-lost',
-      text: 'Cut two links to lose only `email`.',
+      text: 'Cut two links and fail over to lose only `email`.',
       needsReset: hasEnded,
       isReached: ({ state }) => damageOf(state).isLost && !damageOf(state).isRepeated,
     },
     {
       name: 'only-repeated',
-      text: 'Cut two links to repeat only `charge`.',
+      text: 'Cut two links and fail over to repeat only `charge`.',
       needsReset: hasEnded,
       isReached: ({ state }) => damageOf(state).isRepeated && !damageOf(state).isLost,
     },
