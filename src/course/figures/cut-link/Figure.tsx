@@ -4,12 +4,12 @@ import type { ReactNode } from 'react';
 import { Drawing } from './Drawing.tsx';
 import { HEIGHT } from './layout.ts';
 import type { CutState } from './outcome.ts';
-import { cutLink, type CutActions } from './scenario.ts';
+import { cutLink, hasEnded, type CutActions } from './scenario.ts';
 
 function Actions({ act, frame }: PartProps<CutState, CutActions>): ReactNode {
-  const { setup, ending } = frame.state.settings;
+  const { setup } = frame.state.settings;
   // Each ending replays the outage from its start, so a second one would seem to undo the first.
-  const hasEnding = ending !== undefined;
+  const hasEnding = hasEnded(frame);
   return (
     <>
       <Button main disabled={hasEnding} onClick={() => act('end', 'failover')}>
@@ -31,6 +31,6 @@ export default defineFigure(cutLink, {
   scenery: 'timeline',
   height: HEIGHT,
   Drawing,
-  startAgain: ({ state }) => Boolean(state.settings.ending) && ['again'],
+  startAgain: (frame) => hasEnded(frame) && ['again'],
   Actions,
 });

@@ -36,7 +36,7 @@ export interface CutActions {
 const flip = (cut: readonly Link[], link: Link): Link[] =>
   LINKS.filter((other) => cut.includes(other) !== (other === link));
 
-const hasEnded = ({ state }: { readonly state: CutState }): boolean => state.settings.ending !== undefined;
+export const hasEnded = ({ state }: { readonly state: CutState }): boolean => state.settings.ending !== undefined;
 
 /** If the reader has not chosen a link, the outage cuts the replica's. */
 const cutsOf = ({ setup, cut }: Settings): readonly Link[] => (setup === 'healthy' ? ['replica'] : cut);

@@ -8,6 +8,7 @@ const FLOOR_DEPTH = 146;
 export const MARGIN = 10;
 /** How far above the floor the second worker stands on a phone, where the line needs the width. */
 const LEDGE = 100;
+/** In a drawing narrower than this, in px, the second worker stands above the first. */
 const STACKED_BELOW = 420;
 /** The length of the line after the first hour. The jobs shrink, down to a limit, so that it fits. */
 const PLACES = 9;

@@ -7,10 +7,10 @@ import { PLAYERS, POINTS, tiedRanks, type TiedActions, type TiedState } from './
 
 type Props = PartProps<TiedState, TiedActions>;
 
-const scoreOf = ({ keys }: Props['frame']): number =>
+const scoreOfDan = ({ keys }: Props['frame']): number =>
   keys.sortedSet(BOARD).find(({ member }) => member === 'dan')!.score;
 
-const isDanOnTop = (frame: Props['frame']): boolean => scoreOf(frame) === frame.keys.sortedSet(BOARD).at(-1)!.score;
+const isDanOnTop = (frame: Props['frame']): boolean => scoreOfDan(frame) === frame.keys.sortedSet(BOARD).at(-1)!.score;
 
 function Actions({ frame, act }: Props): ReactNode {
   return (
@@ -29,6 +29,6 @@ export default defineFigure(tiedRanks, {
   scenery: 'line',
   height: HEIGHT,
   Drawing,
-  startAgain: (frame) => isDanOnTop(frame) && ['dan', scoreOf(frame) === PLAYERS.dan ? POINTS.min : PLAYERS.dan],
+  startAgain: (frame) => isDanOnTop(frame) && ['dan', scoreOfDan(frame) === PLAYERS.dan ? POINTS.min : PLAYERS.dan],
   Actions,
 });
