@@ -181,7 +181,7 @@ export const retryLadder: Scenario<RetryState, RetryActions> = {
   goals: [
     {
       name: 'fixed-wins',
-      text: 'Shorten the outage until fixed sends it before exponential.',
+      text: 'Shorten the outage until fixed backoff beats exponential.',
       isReached: ({ state: { outage } }) =>
         lastAttempt('fixed', outage) >= outage && lastAttempt('fixed', outage) < lastAttempt('exponential', outage),
     },

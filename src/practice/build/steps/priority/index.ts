@@ -12,7 +12,7 @@ export const priority: Step = {
   minutes: 30,
   edition: 2,
   task: [
-    'A password reset shouldn’t wait behind a backup. Give each job a priority from 1 to 100, and make `take()` return the due job with the lowest number. If two have the same priority, the one that was due first goes first. The sections below explain a design and its commands.',
+    'A password reset shouldn’t wait behind a backup. Give each job a priority from 1 to 100, and make `take()` return the due job with the lowest number. If two have the same priority, return the one with the earlier due time. The sections below explain a design and its commands.',
     { code: 'export async function add(redis, id, { delay = 0, priority = 1 } = {}) {}' },
   ],
   sections: [
