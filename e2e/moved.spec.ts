@@ -80,7 +80,18 @@ for (const { name, sessionStorage: sessions } of RELEASES) {
 }
 
 for (const release of RELEASES) {
-  const { name, lab, scoreLinks, localStorage: stored } = release;
+  const { name, lab, scoreLinks, sizing, localStorage: stored } = release;
+
+  if (sizing && isNewKind(`sizing ${sizing.text}`))
+    test(`restores the calculator's fields that ${name} saved`, async ({ page }) => {
+      await page.goto('/production/capacity/');
+      await page.evaluate((text) => sessionStorage.setItem('sizing', `${location.href}\n${text}`), sizing.text);
+      await page.reload();
+      await page.locator('[data-sizing]').scrollIntoViewIfNeeded();
+      for (const [label, text] of Object.entries(sizing.fields))
+        await expect(page.getByRole('textbox', { name: label })).toHaveValue(text);
+      await expect(page.locator('[data-at-a-time]')).toBeVisible();
+    });
 
   if (isNewKind(`preferences ${'missed-questions' in stored}`))
     test(`restores the theme, route and missed questions that ${name} saved`, async ({ page }) => {

@@ -10,7 +10,15 @@ import { findProgram } from '../setup/programs.mjs';
 import { recordEmbeds, recordLessons } from './lessons.ts';
 import { Recorder } from './recorder.ts';
 import { listRoutes } from './routes.ts';
-import { downloadProgress, recordInspector, recordLab, recordPlayground, recordScore, writeDrafts } from './tools.ts';
+import {
+  downloadProgress,
+  recordInspector,
+  recordLab,
+  recordPlayground,
+  recordScore,
+  recordSizing,
+  writeDrafts,
+} from './tools.ts';
 
 const [path = '.', ...extra] = process.argv.slice(2);
 if (path.startsWith('-') || extra.length > 0) exitWith({ message: 'Usage: npm run record-release [-- CLONE]' });
@@ -59,13 +67,14 @@ async function record(): Promise<Record<string, string>> {
       await step(recorder, dist);
     const lab = await recordLab(recorder);
     const scoreLinks = await recordScore(recorder);
+    const sizing = await recordSizing(recorder);
     const progress = await downloadProgress(recorder);
     const localStorage = await page.evaluate(() => ({ ...window.localStorage }));
     return {
       'routes.txt': listRoutes(dist).join('\n'),
       'links.json': stringifyList(recorder.links),
       'progress.json': progress,
-      'storage.json': JSON.stringify({ localStorage, sessionStorage: recorder.sessions }, null, 2),
+      'storage.json': JSON.stringify({ localStorage, sessionStorage: recorder.sessions, sizing }, null, 2),
       'lab.json': JSON.stringify(lab, null, 2),
       'score.json': stringifyList(scoreLinks),
     };

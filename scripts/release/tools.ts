@@ -104,6 +104,22 @@ export async function recordScore(recorder: Recorder): Promise<Release['scoreLin
   return links;
 }
 
+/** Fills in the capacity calculator, and returns what it saved along with what was typed. */
+export async function recordSizing({ page }: Recorder): Promise<NonNullable<Release['sizing']>> {
+  const fields = {
+    'Jobs per minute': '20/s',
+    'Average duration in seconds': '1.5',
+    'Acceptable wait in seconds': '2 min',
+    'Jobs in the backlog': '50,000',
+  };
+  await page.goto('/production/capacity/');
+  await page.locator('[data-sizing]').scrollIntoViewIfNeeded();
+  for (const [name, text] of Object.entries(fields)) await page.getByRole('textbox', { name }).fill(text);
+  const stored = await page.evaluate(() => sessionStorage.getItem('sizing'));
+  if (!stored) throw new Error('The calculator saved nothing under "sizing".');
+  return { text: stored.slice(stored.indexOf('\n') + 1), fields };
+}
+
 /** Changes each preference from its default, and returns the text of the progress file. */
 export async function downloadProgress(recorder: Recorder): Promise<string> {
   const { page } = recorder;

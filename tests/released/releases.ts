@@ -24,6 +24,8 @@ export interface Release {
   readonly scoreLinks: readonly Readonly<Record<'link' | 'tab' | 'formula' | 'result', string>>[];
   readonly localStorage: Readonly<Record<string, string>> & { readonly progress: string };
   readonly sessionStorage: readonly (Recording & Readonly<Record<'path' | 'key' | 'text', string>>)[];
+  /** What the capacity calculator saved in sessionStorage, and the text of each field by its label. */
+  readonly sizing?: { readonly text: string; readonly fields: Readonly<Record<string, string>> };
 }
 
 const FIXTURES = new URL('fixtures/', import.meta.url);
