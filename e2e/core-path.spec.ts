@@ -24,9 +24,13 @@ test('alternates reading and building, and credits only what was passed', async 
       await expect(endingOf(page)).toContainText('Lesson read');
       await expect(endingOf(page)).toContainText(position);
       await expectNoAxeViolations(page, undefined, '.ending');
-      await nextLink(page).tap();
+      // A phone offers the next lesson first, and the step that comes before it second.
+      const step = endingOf(page).getByRole('link', { name: /^Or try it yourself/ });
+      if (url === '/r4/') await expect(nextLink(page)).toHaveAttribute('href', /zrangebyscore-promotion/);
+      await ((await step.isVisible()) ? step : nextLink(page)).tap();
     } else if (['/build/#step-1', '/build/#step-2', '/build/#step-3'].includes(url)) {
       await expect(main.getByText(/^Skip to:/)).toBeVisible();
+      await expect(main.getByRole('button', { name: 'Start from our code' })).toHaveCount(url.endsWith('1') ? 0 : 1);
       if (url.endsWith('1'))
         await page
           .getByLabel('Open a file')

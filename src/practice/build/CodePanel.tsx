@@ -57,7 +57,12 @@ export function CodePanel({
         <div className="build-file-bar">
           <b translate="no">{file.name}</b>
           <OpenFile onOpen={(chosen) => void openFile(chosen)} />
-          <Button onClick={() => store.add(`Our code for step ${step}`, fileBefore(step))}>Start from our code</Button>
+          {/* Before the first step, our code is only the stub that the editor opens with. */}
+          {step > 1 && (
+            <Button onClick={() => store.add(`Our code for step ${step}`, fileBefore(step))}>
+              Start from our code
+            </Button>
+          )}
         </div>
         <div>
           <Editor file={file} mark={mark} isSaved={draft.isSaved} onChange={store.edit} onFocus={onEditorFocus} />

@@ -9,8 +9,11 @@ import { planEnding, type Plan } from './plan.ts';
 const ALL = LESSONS.map(({ url }) => url);
 const inModule = (prefix: string): string[] => ALL.filter((url) => url.startsWith(prefix));
 
-function plan(path: string, route: Route, read: readonly string[], isFirstReading = true): Plan {
-  return planEnding(gatherEnding(coursePage(path)!), read.reduce(markRead, EMPTY_PROGRESS), route, isFirstReading);
+function plan(path: string, route: Route, read: readonly string[], isFirstReading = true, isPhone = false): Plan {
+  return planEnding(gatherEnding(coursePage(path)!), read.reduce(markRead, EMPTY_PROGRESS), route, {
+    isFirstReading,
+    isPhone,
+  });
 }
 
 test('leads from a core lesson to its step, which one link skips', () => {
@@ -24,6 +27,17 @@ test('leads from a core lesson to its step, which one link skips', () => {
     skip: expect.objectContaining({ href: '/r4-01/zrangebyscore-promotion/', route: 'core' }),
     prev: expect.objectContaining({ href: '/basics/', route: 'core' }),
   });
+});
+
+test('offers the next lesson before the step on a phone', () => {
+  expect(plan('/r4/', 'core', ['/basics/', '/r4/'], true, true).cards).toMatchObject({
+    next: { href: '/r4-01/zrangebyscore-promotion/', route: 'core', teaser: expect.any(String) },
+    skip: { href: '/build/#step-1', route: 'core', label: 'Or try it yourself · 10 min of coding' },
+  });
+});
+
+test('keeps the last step first on a phone, because no lesson follows it', () => {
+  expect(plan('/production/at-least-once/', 'core', CORE_LESSONS, true, true).cards.next?.href).toBe('/build/#step-6');
 });
 
 test('skips two steps in a row with one link', () => {

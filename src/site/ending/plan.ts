@@ -32,8 +32,19 @@ const GROUP_NAMES = {
 
 const HOME: Stop = { kind: 'page', url: '/', title: 'Home' };
 
-/** @param isFirstReading whether the lesson was unread when it was opened */
-export function planEnding(data: EndingData, progress: Progress, chosen: Route, isFirstReading: boolean): Plan {
+interface Visit {
+  /** Whether the lesson was unread when it was opened. */
+  readonly isFirstReading: boolean;
+  /** On a phone, the next lesson is offered before a step that needs an editor. */
+  readonly isPhone?: boolean;
+}
+
+export function planEnding(
+  data: EndingData,
+  progress: Progress,
+  chosen: Route,
+  { isFirstReading, isPhone }: Visit,
+): Plan {
   const { path, step, groups, routes } = data;
   const group = groups[chosen];
   // A detour leads back to the core path until that is finished.
@@ -45,6 +56,8 @@ export function planEnding(data: EndingData, progress: Progress, chosen: Route, 
   const next = nextStop(seen, stops, path)!;
   const withoutSteps = stops.filter(({ kind }) => kind !== 'step');
   const afterSteps = next.kind === 'step' ? nextStop(seen, withoutSteps, path) : undefined;
+  const putsOffStep = isPhone && afterSteps?.kind === 'lesson';
+  const main = putsOffStep ? afterSteps : next;
   const prev = index === -1 ? findPrevious(routes.full, path) : findPrevious(stops, path);
 
   const lessons = routes.full.filter(({ url }) => group.lessons.includes(url));
@@ -57,8 +70,10 @@ export function planEnding(data: EndingData, progress: Progress, chosen: Route, 
     note: sumsUp && !unread.some(({ url }) => url === path) ? describeGroup(unread, where, route) : undefined,
     cards: {
       review: sumsUp && unread.length === 0 ? { href: group.review, label: 'Optional', title: review } : undefined,
-      next: { ...cardFor(next, 'Next', route), teaser: data.teasers[next.url] },
-      skip: afterSteps && cardFor(afterSteps, 'Or skip ahead', route),
+      next: { ...cardFor(main, 'Next', route), teaser: data.teasers[main.url] },
+      skip: putsOffStep
+        ? cardFor(next, 'Or try it yourself', route)
+        : afterSteps && cardFor(afterSteps, 'Or skip ahead', route),
       build:
         step && group.kind !== 'core'
           ? cardFor(step, isDone(progress, step) ? '✓ Passed' : 'Try it yourself')

@@ -9,21 +9,23 @@ import { planEnding, type EndingData, type Plan } from './plan.ts';
 import { describeStatus, type Status } from './status.ts';
 import { trackAnswers, trackArrival, trackWorkshop } from './track-reading.ts';
 
+/** A narrow touch screen, held either way up. */
+const PHONE = '(pointer: coarse) and ((width < 40rem) or (height < 30rem))';
+
 export function startEnding(ending: HTMLElement): void {
   const data = JSON.parse(ending.dataset['ending']!) as EndingData;
   const { path, tasks, routes } = data;
   const isFirstReading = !isRead(getProgress(), path);
+  const isPhone = matchMedia(PHONE).matches;
   let isApproaching = false;
 
   function show(): void {
     const [progress, route] = [getProgress(), getRoute()];
     // The cards are laid out for a finished lesson before they come into view, so nothing moves when the reader arrives.
-    const { note, cards } = planEnding(
-      data,
-      isApproaching ? markRead(progress, path) : progress,
-      route,
+    const { note, cards } = planEnding(data, isApproaching ? markRead(progress, path) : progress, route, {
       isFirstReading,
-    );
+      isPhone,
+    });
     showStatus(ending, describeStatus(data, progress, route));
     // If progress cannot be saved, lessons that were read would be reported as skipped.
     showNote(ending.querySelector('.ending-note')!, isUnsaved() ? undefined : note);
