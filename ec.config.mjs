@@ -3,6 +3,8 @@
  * so that the <Code> component finds it too.
  */
 import { defineEcConfig } from '@astrojs/starlight/expressive-code';
+import { wrapLines } from './src/course/lesson/code/wrap-lines.ts';
+import { HANGING_INDENT } from './src/course/lesson/code/unbreakable.ts';
 import redis from './src/site/build/redis-grammar.json' with { type: 'json' };
 
 /** One theme for light and dark: its colours are tokens, which differ by themselves. */
@@ -27,6 +29,7 @@ export default defineEcConfig({
   minSyntaxHighlightingColorContrast: 0,
   frames: false,
   textMarkers: false,
+  defaultProps: { wrap: true, hangingIndent: HANGING_INDENT },
   styleOverrides: {
     borderWidth: '0px',
     codeBackground: 'var(--surface)',
@@ -43,6 +46,7 @@ export default defineEcConfig({
   },
   shiki: { langs: [redis] },
   plugins: [
+    wrapLines,
     {
       name: 'reachable by keyboard',
       hooks: {

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { RELEASES } from '#tests/released/releases.ts';
 import { stepOf } from './figures.ts';
-import { expect, test } from './fixtures.ts';
+import { expect, test, wake } from './fixtures.ts';
 
 /** Opens a page, or reloads the open one, without its modules. The returned function lets them through. */
 async function openWithoutScripts(page: Page, path?: string): Promise<() => void> {
@@ -26,8 +26,8 @@ test('repeats early presses on a figure, a question, the exercise and Search', a
   const question = page.locator('[data-predict]:has([type=radio])').first();
   await pressDisabled(figure.getByRole('button', { name: 'Pop one job', exact: true }));
   await pressDisabled(figure.getByRole('button', { name: 'Pop one job', exact: true }));
-  await pressDisabled(question.getByRole('radio').last());
-  await pressDisabled(question.getByRole('button', { name: 'Check' }));
+  await question.getByRole('radio').last().check();
+  await question.getByRole('button', { name: 'Check' }).click();
   await pressDisabled(page.getByRole('button', { name: 'Open the exercise' }));
   await pressDisabled(page.getByRole('button', { name: 'Search' }));
   release();
@@ -41,6 +41,43 @@ test('repeats early presses on a figure, a question, the exercise and Search', a
   await expect(question.locator('[data-correct=true]')).toHaveCount(1);
   await figure.scrollIntoViewIfNeeded();
   await expect(stepOf(figure)).toHaveText('Step 1 of 1');
+});
+
+test('keeps a question’s answer and the focus when it hydrates', async ({ page }) => {
+  const release = await openWithoutScripts(page, '/r4-03/zpopmin/');
+  const question = page.locator('[data-predict]:has([type=radio])').first();
+  const option = question.getByRole('radio').last();
+  await option.press('Space');
+  release();
+  await wake(question);
+  await expect(option).toBeFocused();
+  await expect(option).toBeChecked();
+  await page.keyboard.press('Enter');
+  await expect(question.getByRole('status')).toContainText(/Correct|Not quite/);
+});
+
+test('checks a number that was entered before its question hydrated', async ({ page }) => {
+  const release = await openWithoutScripts(page, '/r4-05/');
+  const question = page.locator('[data-predict]:has([type=text])').first();
+  const field = question.getByRole('textbox');
+  await field.fill('777');
+  await field.press('Enter');
+  release();
+  await expect(question.getByRole('status')).toContainText('Not quite');
+  await expect(field).toHaveValue('777');
+  await expect(field).toBeFocused();
+});
+
+test('repeats an early move in a question that asks for an order', async ({ page }) => {
+  const release = await openWithoutScripts(page, '/production/starvation/');
+  const items = page.locator('[data-predict]:has(ol)').first().getByRole('listitem');
+  const first = await items.first().locator('code').innerText();
+  await items
+    .first()
+    .getByRole('button', { name: `Move ${first} down` })
+    .click();
+  release();
+  await expect(items.nth(1).locator('code')).toHaveText(first);
 });
 
 test('runs what was typed in the lab before it loaded', async ({ page }) => {

@@ -53,8 +53,10 @@ export async function wake(figure: Locator): Promise<void> {
     await figure.evaluate((element) => element.closest('details')?.setAttribute('open', ''));
     await figure.scrollIntoViewIfNeeded({ timeout: 2000 });
     await expect(figure.locator('button:enabled:visible').first()).toBeVisible({ timeout: 2000 });
+    // A question's buttons are enabled before it hydrates.
+    await expect(figure.and(figure.page().locator('astro-island[ssr] > *'))).toHaveCount(0, { timeout: 2000 });
     await expect(figure.locator('[data-stage] [data-assumed]:visible')).toHaveCount(0, { timeout: 2000 });
-  }).toPass();
+  }).toPass({ timeout: 60_000 });
 }
 
 /** How many parts of the page that are in view do not answer to the reader yet. It runs in the page. */

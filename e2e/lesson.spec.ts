@@ -44,10 +44,30 @@ const isGeneratedPick = ({ asked, evidence }: Posed): boolean =>
 /** Text as it is displayed, without the marks around code. */
 const shown = (text: string): string => text.replaceAll('`', '');
 
+test('wrapped code hangs under its indent, keeps an option whole and is selected as it was written', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('/r4-03/');
+  const line = page.locator('.ec-line', { hasText: "queue.add('report'" }).first();
+  const [call, options] = [line.getByText("queue.add('report',"), line.getByText('{ priority: 2 });')];
+  expect(await options.evaluate((part) => new Set([...part.getClientRects()].map(({ y }) => y)).size)).toBe(1);
+  const [first, second] = [await call.boundingBox(), await options.boundingBox()];
+  expect(second.y).toBeGreaterThan(first.y);
+  expect(second.x).toBeGreaterThan((await line.boundingBox()).x + 20);
+
+  await page.getByText('Show the whole file').click();
+  const selected = await page.locator('[data-program]').evaluate((pre) => {
+    getSelection().selectAllChildren(pre);
+    return [getSelection().toString().trimEnd(), pre.textContent.trimEnd()];
+  });
+  expect(selected[0]).toBe(selected[1]);
+});
+
 test.describe('a block of commands', () => {
   test('is edited and run in place by keyboard alone, and reset', async ({ page }) => {
     const block = await openBlock(page, FIFO);
-    const output = block.locator('output');
+    const output = block.locator('[aria-live]');
     const original = await output.innerText();
     await block.getByRole('button', { name: 'Edit and run' }).press('Enter');
     const editor = block.getByLabel('Commands, one per line');
@@ -71,7 +91,7 @@ test.describe('a block of commands', () => {
     await block.getByLabel('Commands, one per line').fill('INCR n');
     for (const run of [1, 2]) {
       await test.step(`run ${run}`, () => block.getByRole('button', { name: 'Run', exact: true }).click());
-      await expect(block.locator('output')).toHaveText(/INCR n\s+\(integer\) 1\s*$/);
+      await expect(block.locator('[aria-live]')).toHaveText(/INCR n\s+\(integer\) 1\s*$/);
     }
   });
 
@@ -84,7 +104,7 @@ test.describe('a block of commands', () => {
     await editor.press('Control+V');
     await expect(block.getByText('You have reached the limit')).toBeVisible();
     await editor.press('Control+Enter');
-    await expect(block.locator('output')).toContainText('Stopped here: the output is longer than 1000 lines.');
+    await expect(block.locator('[aria-live]')).toContainText('Stopped here: the output is longer than 1000 lines.');
   });
 });
 
@@ -98,19 +118,19 @@ test('a cron pattern has the runs that the build found, until another one is ask
   const pattern = block.getByLabel('pattern');
   await block.scrollIntoViewIfNeeded();
   await expect(pattern).toBeEnabled();
-  const found = await block.locator('output').innerText();
+  const found = await block.locator('[aria-live]').innerText();
   expect(found).toContain('Sun 2026-03-29 03:30   01:30 UTC');
   expect(fetched.filter((url) => url.includes('cron-runs'))).toEqual([]);
 
   await pattern.fill('0 9 * * 0');
-  await expect(block.locator('output')).toContainText('Sun 2026-04-05 09:00   07:00 UTC');
+  await expect(block.locator('[aria-live]')).toContainText('Sun 2026-04-05 09:00   07:00 UTC');
   await block.getByLabel('tz').fill('Asia/Kolkata');
-  await expect(block.locator('output')).toContainText('Sun 2026-04-05 09:00   03:30 UTC');
+  await expect(block.locator('[aria-live]')).toContainText('Sun 2026-04-05 09:00   03:30 UTC');
   await pattern.fill('0 25 * * *');
-  await expect(block.locator('output')).toHaveText(/^Invalid schedule: .*25.*\.$/);
+  await expect(block.locator('[aria-live]')).toHaveText(/^Invalid schedule: .*25.*\.$/);
   await pattern.fill('30 2 * * *');
   await block.getByLabel('tz').fill('Europe/Berlin');
-  await expect(block.locator('output')).toHaveText(found);
+  await expect(block.locator('[aria-live]')).toHaveText(found);
 });
 
 test.describe('a prediction', () => {
@@ -243,10 +263,10 @@ test.describe('without JavaScript', () => {
 
   test('blocks have their replies, predictions their answer, and nothing pretends to work', async ({ page }) => {
     await page.goto(FIFO);
-    await expect(page.locator('.redis-block').first().locator('output')).toContainText('1) "zeta"');
+    await expect(page.locator('.redis-block').first().locator('[aria-live]')).toContainText('1) "zeta"');
     await expect(page.getByRole('button', { name: 'Edit and run' }).first()).toBeDisabled();
     const prediction = await findQuestion(page, isGeneratedPick);
-    await expect(prediction.getByRole('button', { name: 'Check' })).toBeDisabled();
+    await expect(prediction.getByRole('button')).toHaveCount(0);
     await prediction.locator('summary').click();
     const { answer } = await posedIn(prediction);
     await expect(prediction.locator('details')).toContainText(`The answer is ${answer[0]}.`);

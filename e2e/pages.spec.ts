@@ -62,8 +62,12 @@ for (const path of PAGES) {
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
     await expectNoAxeViolations(page, COLOURS);
 
+    // This is the narrowest screen on which the marked parts of a line stay whole.
+    await page.setViewportSize({ width: 360, height: 640 });
+    expect(await page.evaluate(findCutListings)).toEqual([]);
     await page.setViewportSize({ width: 320, height: 640 });
     await expect.poll(() => widthOf(page)).toBe(320);
+    expect(await page.evaluate(findCutListings)).toEqual([]);
     await withLargeText(page, async () => {
       await page.setViewportSize({ width: 390, height: 844 });
       expect(await page.evaluate(() => getComputedStyle(document.documentElement).fontSize)).toBe('32px');
@@ -100,6 +104,13 @@ for (const path of [SAMPLE_LESSON, '/teach/', '/embed/workshop/']) {
     await expect(page.locator('main')).toBeEmpty();
     expect(await readWidths()).toEqual(widths);
   });
+}
+
+/** Returns the start of each listing that would have to be scrolled sideways. Runs in the page. */
+function findCutListings(): string[] {
+  return [...document.querySelectorAll('main pre')]
+    .filter(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth + 1)
+    .map(({ textContent }) => textContent.slice(0, 40));
 }
 
 async function weigh(requests: readonly Request[]): Promise<number> {

@@ -78,14 +78,13 @@ test('hovering over a job’s name highlights the job', async ({ page }) => {
   await expect(figure.locator('[data-job="alpha"]')).not.toHaveAttribute('data-highlight');
 });
 
-test('the first Tab makes every question and figure ready, however far down', async ({ page }) => {
+test('the first Tab makes every figure ready, however far down', async ({ page }) => {
   await page.goto('/r4/');
-  const question = page.locator('[data-predict]').last();
-  await expect(question.locator('input').first()).toBeDisabled();
+  const button = page.locator('figure [data-main]').last();
+  await expect(button).toBeDisabled();
   await page.keyboard.press('Tab');
-  await expect(question.locator('input').first()).toBeEnabled();
-  await expect(page.locator('figure [data-main]').last()).toBeEnabled();
-  await expect(question).not.toBeInViewport();
+  await expect(button).toBeEnabled();
+  await expect(button).not.toBeInViewport();
 });
 
 test('a drawing grows with the reader’s text size, and can still be dragged', async ({ page }) => {

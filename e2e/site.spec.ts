@@ -112,6 +112,17 @@ test('translation changes prose but leaves figures and command blocks working', 
   }
 });
 
+test('a question that was translated before it hydrated keeps its translation and works', async ({ page }) => {
+  await page.goto(LESSON);
+  await page.evaluate(translatePage);
+  const card = page.locator('[data-predict]:has([type="radio"])').last();
+  await wake(card);
+  await card.getByRole('radio').first().check();
+  await card.getByRole('button', { name: 'Check' }).click();
+  await expect(card.getByRole('status')).toContainText(/Correct|Not quite/);
+  await expect(card.locator('.predict-prompt font').first()).toBeVisible();
+});
+
 test('every link leads to a file or an anchor, and every page is linked to', () => {
   const { broken, linked } = followLinks('dist', new URL('http://localhost/'));
   expect(broken).toEqual([]);

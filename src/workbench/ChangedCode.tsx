@@ -1,3 +1,4 @@
+import { CodeLines } from '#ui/CodeLines.tsx';
 import type { ReactNode } from 'react';
 
 interface ChangedCodeProps {
@@ -7,11 +8,10 @@ interface ChangedCodeProps {
 
 /** Shows code, and highlights the lines that `before` does not have. */
 export function ChangedCode({ source, before }: ChangedCodeProps): ReactNode {
-  const original = new Set(before.split(/^/m));
+  const original = new Set(before.split('\n'));
   return (
     <pre translate="no">
-      {/* oxlint-disable-next-line react/no-array-index-key -- lines repeat, and are never reordered */}
-      {source.split(/^/m).map((line, index) => (original.has(line) ? line : <ins key={index}>{line}</ins>))}
+      <CodeLines source={source} renderLine={(line) => (original.has(line) ? line : <ins>{line}</ins>)} />
     </pre>
   );
 }

@@ -2,6 +2,7 @@ import { type ReactNode, type Ref } from 'react';
 import { withBase } from '#lib/base-path.ts';
 import { rulesOfStep } from '#engine/checker/index.ts';
 import { ExactRules } from '#practice/exercises/Rules.tsx';
+import { CodeLines } from '#ui/CodeLines.tsx';
 import { Prose } from '#ui/Prose.tsx';
 import { TwoSets } from './steps/priority/TwoSets.tsx';
 import type { Block, Step } from './steps/step.ts';
@@ -41,7 +42,7 @@ function Blocks({ blocks }: { readonly blocks: readonly Block[] }): ReactNode {
       <TwoSets key={block.picture} />
     ) : (
       <pre key={block.code} translate="no">
-        {block.code}
+        <CodeLines source={block.code} />
       </pre>
     ),
   );

@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef, useState, useSyncExternalStore, type ReactN
 import { withoutBase } from '#lib/base-path.ts';
 import { isSolved, markSolved } from '#progress/exercises.ts';
 import { getProgress, updateProgress, watchProgress } from '#progress/progress-store.ts';
+import { CodeLines } from '#ui/CodeLines.tsx';
 import { Button } from '#ui/controls/buttons.tsx';
 import { Prose } from '#ui/Prose.tsx';
 import { DraftStatus } from '#workbench/drafts/DraftControls.tsx';
@@ -183,7 +184,9 @@ export function ExercisePanel({ name, exercise, canOpenFile, explain }: Exercise
             {exercise.hasRaceSearch &&
               ' We then run two copies of your code many more times, changing the order in which their commands reach Redis.'}
           </p>
-          <pre translate="no">{harness.source}</pre>
+          <pre translate="no">
+            <CodeLines source={harness.source} />
+          </pre>
         </details>
       </Help>
       {output}

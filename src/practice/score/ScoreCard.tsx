@@ -183,9 +183,9 @@ export function ScoreCard(props: ScoreCardProps): ReactNode {
         {children && <div className="card-bar">{children}</div>}
       </div>
       <div className="card-commands">
-        <output data-wire aria-live="off" aria-label="Command and reply">
+        <div data-wire role="group" aria-label="Command and reply">
           {command && `${command.command} → ${command.reply}`}
-        </output>
+        </div>
       </div>
     </figure>
   );

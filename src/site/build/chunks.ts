@@ -13,6 +13,7 @@ export const STYLE_GROUPS: Readonly<Record<string, readonly string[]>> = {
     'player',
     'figure/card',
     'dock',
+    'figure/options',
     'short-window',
     'line',
     'scenes/timeline/timeline',
@@ -57,7 +58,7 @@ export const SCRIPT_GROUPS: Readonly<Record<string, { readonly paths: string[]; 
   react: {
     paths: [
       ...within('node_modules', 'react/', 'react-dom/', 'scheduler/'),
-      ...within('src/ui', 'Prose', 'use-page', 'controls/', 'figure/FigureBoundary'),
+      ...within('src/ui', 'CodeLines', 'Prose', 'use-page', 'controls/', 'figure/FigureBoundary'),
     ],
     except: ['src/ui/controls/ToPlayground'],
   },

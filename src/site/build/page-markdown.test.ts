@@ -67,6 +67,7 @@ test('numbers the lines of a question’s listing and lists its options as prose
   const options = ['Line 1, because `a` is late.', 'Line 3.'];
   const markdown = question({
     asked: { kind: 'pick', prompt: 'Which line?', listing: 'a();\n\n  b();', options, isProse: true, why: 'It races.' },
+    unbreakable: [[[0, 4]], [], [[2, 4]]],
     given: [],
     answer: ['Line 3.'],
     evidence: [],

@@ -1,6 +1,7 @@
 /*
  * Controls are disabled until their code arrives. This remembers a press on one and repeats it once the control is
- * enabled. A disabled control gets no click event, but it does get pointer events. Inlined beside load-error.js, so also ES5.
+ * enabled. A disabled control gets no click event, but it does get pointer events. A question's buttons are always
+ * enabled, so their clicks are remembered instead. Inlined beside load-error.js, so also ES5.
  *
  * Only a control that has `data-early-press` itself is repeated. One that edits or replaces the reader's saved work must
  * not have it, because they pressed it before that work was on screen.
@@ -24,9 +25,9 @@
     return control.hasAttribute('data-early-press');
   }
 
-  /* Whether the control has its code, but is still waiting for what it acts on. */
+  /* Whether the control is still waiting for its code, or for what it acts on. */
   function isBusy(control) {
-    return control.matches('[aria-busy=true] *');
+    return control.matches('astro-island[ssr] *, [aria-busy=true] *');
   }
 
   function isUnavailable(control) {
@@ -52,6 +53,13 @@
     });
   }
 
+  /* Pressing again because nothing happened still counts as one press. */
+  function remember(control) {
+    forget(control);
+    waiting.push({ control: control, name: nameOf(control), island: control.closest('astro-island') });
+    timer = timer || setTimeout(replayNext, POLL_MS);
+  }
+
   /* One press at a time, so that each sees the result of the one before. */
   function replayNext() {
     var control = waiting.map(findControl).find(function (candidate) {
@@ -75,14 +83,13 @@
     pressed = event.button === 0 && controlAt(event.target);
   });
   document.addEventListener('pointerup', function (event) {
-    if (!pressed || pressed !== controlAt(event.target) || !isUnavailable(pressed) || !hasOptedIn(pressed)) return;
-    /* Pressing again because nothing happened still counts as one press. */
-    forget(pressed);
-    waiting.push({ control: pressed, name: nameOf(pressed), island: pressed.closest('astro-island') });
-    timer = timer || setTimeout(replayNext, POLL_MS);
+    if (pressed && pressed === controlAt(event.target) && isUnavailable(pressed) && hasOptedIn(pressed))
+      remember(pressed);
   });
   document.addEventListener('click', function (event) {
-    var control = waiting.length > 0 && controlAt(event.target);
-    if (control && !isUnavailable(control)) forget(control);
+    var control = controlAt(event.target);
+    if (!control || isUnavailable(control)) return;
+    if (hasOptedIn(control) && control.matches('astro-island[ssr] button')) remember(control);
+    else forget(control);
   });
 })();

@@ -65,11 +65,11 @@ const TranscriptLine = memo(function TranscriptLine({ line, at, isLast, onStep, 
   if (line.kind === 'at') return <p className="transcript-note"># The server time is {timeInFull(line.now)}.</p>;
   return (
     <div className="transcript-line">
-      <output data-wire={isLast || undefined} aria-live="off">
+      <samp data-wire={isLast || undefined}>
         <b>{line.command}</b>
         {'\n'}
         {line.kind === 'command' && renderReply ? renderReply(line) : outputOf(line)}
-      </output>
+      </samp>
       {line.kind === 'command' && line.remark && <p className="transcript-note"># {line.remark}</p>}
       {line.kind === 'command' && line.pitfall && (
         <p className="transcript-pitfall">

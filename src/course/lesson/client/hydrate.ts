@@ -18,7 +18,7 @@ function hydrateShown(): void {
     if (!part.closest('details:not([open])')) hydrateNow(part);
 }
 
-/** Tab skips disabled controls, so a reader who uses it needs every figure and question to be ready. */
+/** Tab skips disabled controls, so a reader who uses it needs every figure to be ready. */
 export function hydrateForKeyboard(): void {
   document.addEventListener('keydown', ({ key }) => {
     if (key !== 'Tab') return;

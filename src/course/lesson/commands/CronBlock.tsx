@@ -37,8 +37,8 @@ export function CronBlock({ after, runs, ...first }: Props): ReactNode {
           />
         ))}
       </div>
-      <pre>
-        <output aria-live="polite">{code ? code.cronRuns(asked, after) : runs}</output>
+      <pre aria-live="polite" aria-atomic>
+        {code ? code.cronRuns(asked, after) : runs}
       </pre>
     </div>
   );

@@ -72,11 +72,9 @@ export function RedisBlock({ lines: initialLines, setup }: Props): ReactNode {
           </>
         )}
       </div>
-      <pre>
-        <output aria-live="polite">
-          {/* A new key makes a reply that comes out the same be spoken again. */}
-          <span key={run.turn}>{run.lines.length > 0 ? <Transcript lines={run.lines} /> : 'No commands to run.'}</span>
-        </output>
+      <pre aria-live="polite">
+        {/* A new key makes a reply that comes out the same be spoken again. */}
+        <span key={run.turn}>{run.lines.length > 0 ? <Transcript lines={run.lines} /> : 'No commands to run.'}</span>
       </pre>
     </div>
   );

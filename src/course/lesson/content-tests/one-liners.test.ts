@@ -13,7 +13,7 @@ const RUN: Readonly<Record<string, (line: string) => string>> = {
 };
 
 /** A block of one line of code, and below it in a comment what it prints. */
-const ONE_LINER = /^```(\w+) wrap\n(.+)\n(?:#|\/\/|--) (.+)\n```$/gm;
+const ONE_LINER = /^```(\w+)\n(.+)\n(?:#|\/\/|--) (.+)\n```$/gm;
 
 const lines = globSync('content/**/*.mdx').flatMap((file) =>
   Array.from(readFileSync(file, 'utf8').matchAll(ONE_LINER), ([, language, line, printed]) => ({

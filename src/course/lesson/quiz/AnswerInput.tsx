@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
-import { Button, TextField } from '#ui/controls/index.ts';
+import { Field } from '#ui/controls/index.ts';
 import { Prose } from '#ui/Prose.tsx';
 import type { Asked } from './posed.ts';
 import type { Answer } from './question.ts';
@@ -12,7 +12,7 @@ interface AnswerInputProps {
   readonly onChange: (answer: Answer) => void;
 }
 
-/** The input for each kind of question. */
+/** The input for each kind of question. It is enabled before it hydrates, because screen readers skip disabled inputs. */
 export function AnswerInput({ question, answer, solution, onChange }: AnswerInputProps): ReactNode {
   const [first] = answer;
   switch (question.kind) {
@@ -29,14 +29,16 @@ export function AnswerInput({ question, answer, solution, onChange }: AnswerInpu
     case 'number':
       // It may be written with separators or in hex, so whatever is typed counts until it is checked.
       return (
-        <TextField
-          label={question.label}
-          value={first ?? ''}
-          read={String}
-          onChange={(typed) => onChange([typed])}
-          autoComplete="off"
-          maxLength={40}
-        />
+        <Field label={question.label}>
+          <input
+            type="text"
+            inputMode="numeric"
+            autoComplete="off"
+            maxLength={40}
+            value={first ?? ''}
+            onChange={(event) => onChange([event.currentTarget.value])}
+          />
+        </Field>
       );
     case 'order':
       return <OrderInput items={answer} solution={solution} ends={question.ends} onChange={onChange} />;
@@ -59,7 +61,7 @@ function PickInput({ options, isProse, picked, correct, onChange }: PickInputPro
       className="predict-option"
       data-correct={correct !== undefined && [correct, picked].includes(option) ? option === correct : undefined}
     >
-      <input type="radio" data-early-press name={name} checked={option === picked} onChange={() => onChange(option)} />
+      <input type="radio" name={name} value={option} checked={option === picked} onChange={() => onChange(option)} />
       {isProse ? (
         <span>
           <Prose text={option} />
@@ -109,20 +111,24 @@ function OrderInput({ items, solution, ends: [first, last], onChange }: OrderInp
             <code>{item}</code>
             {index === 0 && <span className="predict-end">{first}</span>}
             {index === items.length - 1 && <span className="predict-end">{last}</span>}
-            <Button
+            <button
+              type="button"
+              className="control"
               data-early-press
               aria-label={`Move ${item} up`}
               onClick={(event) => move(event.currentTarget, index, index - 1)}
             >
               ↑
-            </Button>
-            <Button
+            </button>
+            <button
+              type="button"
+              className="control"
               data-early-press
               aria-label={`Move ${item} down`}
               onClick={(event) => move(event.currentTarget, index, index + 1)}
             >
               ↓
-            </Button>
+            </button>
           </li>
         ))}
       </ol>

@@ -1,4 +1,14 @@
-import { useEffect, useId, useRef, useState, type MouseEvent, type ReactNode, type SubmitEvent } from 'react';
+import {
+  useEffect,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type MouseEvent,
+  type ReactNode,
+  type SubmitEvent,
+} from 'react';
+import { indentOf, markUnbreakable } from '#ui/CodeLines.tsx';
 import { Button } from '#ui/controls/index.ts';
 import { fetchCode } from '#ui/fetch-code.ts';
 import { useHydrated } from '#ui/use-page.ts';
@@ -52,7 +62,11 @@ export function Prediction({ name, first, firstSeed }: PredictionProps): ReactNo
       takesFocus={seed > firstSeed}
       onAnswer={report}
     >
-      {!isReasoning && <Button onClick={next}>Try another</Button>}
+      {!isReasoning && (
+        <Button onClick={next} suppressHydrationWarning>
+          Try another
+        </Button>
+      )}
     </QuestionForm>
   );
 }
@@ -79,7 +93,6 @@ export function QuestionForm({
   children,
 }: QuestionFormProps): ReactNode {
   const { asked, given } = posed;
-  const isHydrated = useHydrated();
   const [answer, setAnswer] = useState(() => firstAnswer(posed));
   const [checked, setChecked] = useState<{ readonly answer: Answer; readonly turn: number }>();
   const titleId = useId();
@@ -91,6 +104,13 @@ export function QuestionForm({
   useEffect(() => {
     if (takesFocus) prompt.current?.focus();
   }, [takesFocus]);
+
+  // The inputs work before the form hydrates, so the reader may have answered already.
+  const fieldset = useRef<HTMLFieldSetElement>(null);
+  useLayoutEffect(() => {
+    const early = fieldset.current!.querySelector<HTMLInputElement>(':checked, [type=text]')?.value;
+    if (early) setAnswer([early]);
+  }, []);
 
   function check(event: SubmitEvent): void {
     event.preventDefault();
@@ -106,21 +126,20 @@ export function QuestionForm({
 
   return (
     <form
-      // Translated text would not hydrate. Remounting afterwards lets a translator pick the card up.
-      key={String(isHydrated)}
-      translate={isHydrated ? 'yes' : 'no'}
+      // Outside a dialog, this stops the browser from submitting the form itself.
+      method="dialog"
       className="predict not-content"
       data-predict={name}
       data-seed={seed}
       aria-labelledby={titleId}
       onSubmit={check}
     >
-      <div className="predict-question">
+      <KeptHtml className="predict-question">
         <p className="predict-kicker">{label}</p>
         <p id={titleId} className="predict-prompt" tabIndex={-1} ref={prompt}>
           <Prose text={asked.prompt} />
         </p>
-        {asked.listing && <Listing source={asked.listing} />}
+        {asked.listing && <Listing source={asked.listing} unbreakable={posed.unbreakable} />}
         {given.length > 0 && !asked.hidesGiven && (
           <>
             <p className="control-label">Starting from an empty database:</p>
@@ -129,9 +148,9 @@ export function QuestionForm({
             </pre>
           </>
         )}
-      </div>
+      </KeptHtml>
       <div className="predict-response">
-        <fieldset translate="no" disabled={!isHydrated} aria-labelledby={titleId}>
+        <fieldset ref={fieldset} translate="no" aria-labelledby={titleId}>
           <AnswerInput
             question={asked}
             answer={answer}
@@ -140,9 +159,9 @@ export function QuestionForm({
           />
         </fieldset>
         <div className="predict-actions">
-          <Button type="submit" data-early-press>
+          <button type="submit" className="control" data-early-press suppressHydrationWarning>
             Check
-          </Button>
+          </button>
           {children}
         </div>
         <div role="status">
@@ -160,12 +179,27 @@ export function QuestionForm({
   );
 }
 
-function Listing({ source }: { readonly source: string }): ReactNode {
+const NO_HTML = { __html: '' };
+
+/** Leaves the server's HTML alone, because text that the browser has translated would not hydrate. */
+function KeptHtml({ className, children }: { readonly className: string; readonly children: ReactNode }): ReactNode {
+  const [isHydrating] = useState(!useHydrated() && !import.meta.env.SSR);
+  return isHydrating ? (
+    <div className={className} suppressHydrationWarning dangerouslySetInnerHTML={NO_HTML} />
+  ) : (
+    <div className={className}>{children}</div>
+  );
+}
+
+function Listing({ source, unbreakable }: { readonly source: string } & Pick<Posed, 'unbreakable'>): ReactNode {
   return (
     <pre className="predict-listing" translate="no">
       {source.split('\n').map((line, index) => (
         // oxlint-disable-next-line react/no-array-index-key -- lines repeat, and are never reordered
-        <span key={index} data-line={index + 1}>{`${line}\n`}</span>
+        <span key={index} data-line={index + 1} style={indentOf(line)}>
+          {markUnbreakable(line, unbreakable[index]!)}
+          {'\n'}
+        </span>
       ))}
     </pre>
   );

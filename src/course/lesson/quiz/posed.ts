@@ -1,5 +1,7 @@
 import { formatCommand, formatReply, toText } from '#engine/redis/index.ts';
 import type { Exchange } from '#engine/replay/index.ts';
+import type { Span } from '#ui/CodeLines.tsx';
+import { findUnbreakable } from '../code/unbreakable.ts';
 import { solve, type Answer, type Question } from './question.ts';
 import { QUESTIONS, type QuestionName } from '../questions/index.ts';
 import { randomOf } from '../questions/random.ts';
@@ -11,18 +13,30 @@ export type Asked<Any extends Question = Question> = Any extends Question ? Omit
 /** A question with its answer, as a page carries it: nothing is left to run. */
 export interface Posed {
   readonly asked: Asked;
+  /** For each line of the listing, the parts that must not wrap. */
+  readonly unbreakable: readonly (readonly Span[])[];
   readonly given: readonly Answered[];
   readonly answer: Answer;
   /** The commands that show it, with their replies. */
   readonly evidence: readonly Answered[];
 }
 
+/** The characters that a listing loses to its line numbers and its card. */
+const GUTTER = 4;
+
 /** Generates a variant of a question and solves it. */
 export function pose(name: QuestionName, seed: number): Posed {
   const question = shuffleOptions(QUESTIONS[name](seed), hashOf(`${name} ${seed}`));
   const { given, answer: _, ...asked } = question;
   const { answer, evidence } = solve(question);
-  return { asked, given: given.map((words) => typedAs(words.map(String))), answer, evidence: evidence.map(exchanged) };
+  const unbreakable = asked.listing?.split('\n').map((line) => findUnbreakable(line, GUTTER)) ?? [];
+  return {
+    asked,
+    unbreakable,
+    given: given.map((words) => typedAs(words.map(String))),
+    answer,
+    evidence: evidence.map(exchanged),
+  };
 }
 
 /** Shuffling by the seed alone would give every question with that seed its answer in the same position. */

@@ -8,11 +8,11 @@ export function Exchange({ scene, command }: { readonly scene: Scene; readonly c
   const line = useMemo(() => new ReadOnlyCli(scene).ask(command), [scene, command]);
   return (
     <div className="transcript examiner-exchange" role="group" aria-label={command} translate="no">
-      <output aria-live="off">
+      <samp>
         <b>{line.command}</b>
         {'\n'}
         <AnnotatedReply line={line} />
-      </output>
+      </samp>
     </div>
   );
 }
