@@ -59,6 +59,27 @@ for (const [id, path] of [
   });
 }
 
+test('keeps the drawing, the prompt and the main button on a phone’s screen while an option is used', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.setViewportSize({ width: 390, height: 664 });
+  const figure = await openFigure(page, 'clock', '/r4/');
+  const options = figure.getByRole('button', { name: 'Options' });
+  await expect(options).toHaveText('Options', { useInnerText: true });
+  await options.press('Enter');
+  const isUncovered = (element: Element): boolean => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  };
+  for (const key of ['Shift', ...Array(7).fill('Tab'), ...Array(9).fill('Shift+Tab')]) {
+    await page.keyboard.press(key);
+    await expect.poll(() => figure.locator(':focus').evaluate(isUncovered)).toBe(true);
+    for (const part of ['[data-stage]', '.card-status', '[data-main]'])
+      await expect(figure.locator(part)).toBeInViewport({ ratio: 0.99 });
+  }
+});
+
 test('a click on a handle’s arrow nudges it, and a click between them does not', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/');
   const now = figure.getByRole('slider', { name: 'now', exact: true });
@@ -95,8 +116,8 @@ for (const [id, path, steps] of [
     'ladder',
     '/r4-03/',
     [
-      ['Add urgent', 'Give backup priority 1'],
-      ['Give backup priority 1', 'Challenge'],
+      ['Add urgent', 'Prioritise backup'],
+      ['Prioritise backup', 'Challenge'],
     ],
   ],
 ] as const) {

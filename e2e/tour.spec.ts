@@ -6,7 +6,7 @@ const STOPS = [
   ['Time passes', 'slider', 'now', '6 jobs are due'],
   ['Every worker is busy', 'switch', 'Third worker', 'cuts the average wait'],
   ['The smallest score goes first', 'button', 'Pop the next job', 'pops reset'],
-  ['Jobs with the same priority', 'switch', 'Number the arrivals', 'they keep their order'],
+  ['Jobs with the same priority', 'switch', 'INCR counter', 'they keep their order'],
   ['One job has no priority', 'button', 'Take the next job', 'it takes job-5'],
   ['Workers race for one payment', 'switch', 'Check reply', 'The customer pays once'],
   ['A crash during a payment', 'button', 'Play', 'charges the customer again'],

@@ -12,6 +12,8 @@ interface LabelProps extends Point {
   readonly strong?: boolean;
   /** Hides lines that pass behind the text. */
   readonly backdrop?: boolean;
+  /** Hides it from screen readers. Set it if the text means nothing without the shape beside it. */
+  readonly isSilent?: boolean;
   readonly children: ReactNode;
 }
 
@@ -24,12 +26,14 @@ export function Label({
   tone = 'muted',
   strong,
   backdrop,
+  isSilent,
   children,
 }: LabelProps): ReactNode {
   const stage = useStage();
   return (
     <div
       className="drawing-label"
+      aria-hidden={isSilent}
       data-anchor={anchor}
       data-tone={tone}
       data-backdrop={backdrop || undefined}

@@ -44,7 +44,11 @@ interface DotProps extends Point, Common {
 export function Dot({ radius = 5, hollow, tone = 'ink', children, ...item }: DotProps): ReactNode {
   return (
     <Item {...item} tone={tone} width={0} height={0}>
-      <span className={hollow ? 'disc is-hollow' : 'disc'} style={{ width: 2 * radius, height: 2 * radius }}>
+      <span
+        aria-hidden="true"
+        className={hollow ? 'disc is-hollow' : 'disc'}
+        style={{ width: 2 * radius, height: 2 * radius }}
+      >
         {children}
       </span>
     </Item>

@@ -1,5 +1,4 @@
 import { useState, type MouseEvent, type ReactNode } from 'react';
-import { Icon } from '../controls/Icon.tsx';
 import { Button } from '../controls/index.ts';
 import { Prose } from '../Prose.tsx';
 import type { Challenges } from './use-challenges.ts';
@@ -9,20 +8,6 @@ interface ChallengeListProps {
   readonly isHidden: boolean;
   /** Resets the figure for a challenge that needs a fresh start. */
   readonly onRestart: () => void;
-}
-
-/** Puts the Options button's icon before its name, because on a phone that button has no label. */
-function ChallengeText({ text }: { readonly text: string }): ReactNode {
-  const at = text.indexOf('Options');
-  if (at < 0) return <Prose text={text} />;
-  return (
-    <>
-      <Prose text={text.slice(0, at)} />
-      <Icon name="options" />
-      &nbsp;
-      <Prose text={text.slice(at)} />
-    </>
-  );
 }
 
 /** Shows one challenge: the one that the reader has just completed, or else the next. */
@@ -43,7 +28,7 @@ export function ChallengeList({ challenges, isHidden, onRestart }: ChallengeList
         {all.map(({ name, text, isReached }) => (
           <li key={name} data-goal={name} data-reached={isReached || undefined} hidden={name !== shown}>
             <span className="visually-hidden">{isReached ? 'Completed: ' : 'Challenge: '}</span>
-            <ChallengeText text={text} />{' '}
+            <Prose text={text} />{' '}
             <Button data-inline hidden={!needsReset || isReached} onClick={onRestart}>
               Try it
             </Button>

@@ -35,7 +35,7 @@ export function CommandLog({
         <IconButton icon="log" label="All commands" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)} />
         {children}
       </div>
-      <output data-wire aria-live="off" aria-label="Commands and replies">
+      <div data-wire role="group" aria-label="Commands and replies">
         <span className="command-summary">
           {summariseExchanges(latestExchanges, keyCommands).map(({ command, reply, room }) => (
             <span key={command + reply} data-room={room}>
@@ -57,7 +57,7 @@ export function CommandLog({
             ))}
           </span>
         </span>
-      </output>
+      </div>
     </div>
   );
 }

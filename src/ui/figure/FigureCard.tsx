@@ -48,6 +48,8 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
   const isOpening = isAtStart && !isChallenged;
   const guess = useGuess(scenario.guess, replay, view.frame, isOpening);
   const followUp = useFollowUp(definition.followUp, frame, isSettled && !isAtStart);
+  const instruction = isOpening ? prompt : followUp;
+  const busyText = scenario.finish && 'Running BullMQ…';
   function restartForChallenge(): void {
     replay.reset();
     setChallenged(true);
@@ -92,8 +94,8 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
           <StatusLine
             view={view}
             sentence={frame.sentence}
-            busyText={scenario.finish ? 'Running BullMQ…' : undefined}
-            prompt={isOpening ? prompt : followUp}
+            busyText={busyText}
+            prompt={instruction}
             guess={guess}
             challenges={Tasks ? undefined : challenges}
             onRestart={restartForChallenge}
@@ -107,16 +109,17 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
         turn={turn + challenges.completions}
         copies={copies}
         isWaiting={playback.isPlaying}
-        sentences={
+        notice={view.isBusy ? busyText : playback.notice}
+        outcome={
           isMidway
             ? [frame.sentence, frame.lock]
             : [
                 guess.verdict?.text,
                 view.announcement.text || (playback.seeks > 0 ? frame.sentence : ''),
                 challenges.announcement,
-                isAtStart ? undefined : followUp,
               ]
         }
+        prompt={isMidway || guess.open ? undefined : (instruction ?? challenges.prompt)}
       />
       <div className="card-bar">
         <div className="card-actions">

@@ -18,6 +18,8 @@ import { useKeptFocus } from './use-kept-focus.ts';
 /** A figure with one thing to do, for a reader who may not know Redis. */
 export interface SimpleForm<State, Actions extends ActionArgs<Actions>> {
   readonly title: string;
+  /** For screen readers, if the figure's own description mentions something that this form leaves out. */
+  readonly description?: string;
   /** What to do from this frame, or what it has shown. */
   readonly prompt: (frame: Frame<State>) => string;
   /** What each command means here, by name. The first of these that was just sent is shown. */
@@ -41,7 +43,7 @@ export function defineSimpleForms<State, Actions extends ActionArgs<Actions>>(
 function SimpleCard<State, Actions extends ActionArgs<Actions>>(
   props: CardProps<State, Actions> & SimpleForm<State, Actions>,
 ): ReactNode {
-  const { id, scenario, definition, title, commands, Control, play } = props;
+  const { id, scenario, definition, title, description = definition.description, commands, Control, play } = props;
   const running = useFigure(scenario, props);
   const { replay, view, playback, parts, run } = running;
   const { frame } = playback;
@@ -66,7 +68,7 @@ function SimpleCard<State, Actions extends ActionArgs<Actions>>(
       <figcaption>
         <strong id={titleId}>{title}</strong>{' '}
         <span className="visually-hidden">
-          <Prose text={definition.description} />
+          <Prose text={description} />
         </span>
       </figcaption>
       <div className="card-menus">
@@ -82,9 +84,10 @@ function SimpleCard<State, Actions extends ActionArgs<Actions>>(
         </CardView>
         <LiveRegion
           turn={view.announcement.turn}
-          copies={0}
           isWaiting={playback.isPlaying}
-          sentences={[isMidway ? frame.sentence : view.announcement.text, prompt]}
+          notice={playback.notice}
+          outcome={[isMidway ? frame.sentence : view.announcement.text]}
+          prompt={prompt}
         />
         {(play ?? Control) && (
           <div className="card-bar">
@@ -118,7 +121,7 @@ function ExplainedCommand({ meanings, latest, all }: ExplainedCommandProps): Rea
   const [summary] = summariseExchanges(exchange ? [exchange] : []);
   return (
     <div className="card-commands">
-      <output data-wire aria-live="off" aria-label="Command and reply">
+      <div data-wire role="group" aria-label="Command and reply">
         <span className="command-summary">
           <i>{exchange && `${meanings[exchange.command[0]!]} `}</i>
           {summary && (
@@ -128,7 +131,7 @@ function ExplainedCommand({ meanings, latest, all }: ExplainedCommandProps): Rea
             </span>
           )}
         </span>
-      </output>
+      </div>
     </div>
   );
 }

@@ -50,6 +50,6 @@ test('never separates a member from its score', () => {
   const reply = ['report', '6990432829440000', 'digest', '6990432829440001'];
   expect(summariseExchanges([{ command, reply }])[0].reply).toBe('2 members');
   expect(summariseExchanges([{ command: ['ZPOPMIN', 'q', '4'], reply: [...reply, ...reply] }])[0].reply).toBe(
-    'report, 6990432829440000, digest, 6990432829440001 and 2 more',
+    'report, 6990432829440000 and 3 more',
   );
 });

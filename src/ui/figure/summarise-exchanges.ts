@@ -10,9 +10,9 @@ export interface Summary {
 }
 
 /** The command line's size in characters, at 390 px and in the narrowest card that has two lines. */
-const NARROW = { columns: 34, lines: 3 };
+const NARROW = { columns: 32, lines: 3 };
 /** The same at 320 px. */
-const SMALLEST = { columns: 25, lines: 4 };
+const SMALLEST = { columns: 23, lines: 4 };
 const WIDE = { columns: 61, lines: 2 };
 /** From the longest form to the shortest: how many of a command's arguments and a reply's elements to show. */
 const FORMS = [

@@ -20,6 +20,8 @@ export interface Challenges {
   readonly completions: number;
   /** For screen readers, if this frame completed a challenge. */
   readonly announcement: string | undefined;
+  /** The next challenge, as screen readers announce it. Ordered challenges are left to the figure's `Tasks`. */
+  readonly prompt: string | undefined;
 }
 
 const currentPage = (): string => withoutBase(window.location.pathname);
@@ -66,5 +68,6 @@ export function useChallenges<State>(
     justCompleted: done?.name,
     isLanding,
     announcement: done && (isOrdered ? 'Challenge complete.' : `Challenge complete: ${done.text}`),
+    prompt: next && !isOrdered ? `Next challenge: ${next.text}` : undefined,
   };
 }

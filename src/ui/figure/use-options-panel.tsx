@@ -1,6 +1,14 @@
 import { useId, useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { Button } from '../controls/index.ts';
 import { Icon } from '../controls/Icon.tsx';
+import './options.css';
+
+/** The heights that options.css needs to keep the drawing on screen, and the parts that they come from. */
+const MEASURED = {
+  '--view': '.card-slot',
+  '--main-row': '.card-bar:not(:has([data-player])), .card-actions',
+  '--panel': '.card-options',
+};
 
 /** A button, and a panel that opens at the foot of the card so that it never covers the drawing. */
 export function useOptionsPanel(content: ReactNode): { readonly button: ReactNode; readonly panel: ReactNode } {
@@ -9,7 +17,11 @@ export function useOptionsPanel(content: ReactNode): { readonly button: ReactNod
   const panel = useRef<HTMLDivElement>(null);
   const id = useId();
   useLayoutEffect(() => {
-    if (isOpen) panel.current?.scrollIntoView({ block: 'nearest' });
+    if (!isOpen || !panel.current) return;
+    const figure = panel.current.parentElement!;
+    for (const [name, selector] of Object.entries(MEASURED))
+      figure.style.setProperty(name, `${figure.querySelector<HTMLElement>(selector)!.offsetHeight}px`);
+    panel.current.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
   function closeOnEscape({ key }: KeyboardEvent): void {
     if (key !== 'Escape') return;
@@ -22,14 +34,13 @@ export function useOptionsPanel(content: ReactNode): { readonly button: ReactNod
         ref={button}
         data-options
         data-early-press
-        aria-label="Options"
         aria-expanded={isOpen}
         aria-controls={id}
         onClick={() => setOpen(!isOpen)}
         onKeyDown={closeOnEscape}
       >
         <Icon name="options" />
-        <span>Options</span>
+        Options
       </Button>
     ),
     panel: content && (

@@ -5,6 +5,9 @@ import { useReducedMotion } from '../use-page.ts';
 import { useTicker } from '../use-ticker.ts';
 import { useSpeed } from './playback-speed.ts';
 
+/** A process that takes longer than this, in ms, tells screen readers that it has begun. */
+const LONG_MS = 1500;
+
 /** What playback needs to know about a frame. */
 export type Playable = Pick<Frame<unknown>, 'exchanges' | 'time'>;
 type Timing = Pick<Moment<unknown>, 'ms' | 'skipped' | 'lock'>;
@@ -29,6 +32,8 @@ export interface Playback<F extends Playable> {
   /** The index of the final frame; 0 if the action recorded no moments. */
   readonly end: number;
   readonly isPlaying: boolean;
+  /** What screen readers are told while a long process is playing. */
+  readonly notice: string | undefined;
   /** How many times the reader has stepped or scrubbed. */
   readonly seeks: number;
   /** From 0 to 1, moving continuously. */
@@ -117,6 +122,7 @@ export function usePlayback<F extends Playable>(recording: Recording<F>): Playba
     index,
     end,
     isPlaying,
+    notice: isPlaying && moments.reduce((total, { ms }) => total + ms, 0) / speed > LONG_MS ? 'Playing.' : undefined,
     seeks,
     progress,
     liveTime,

@@ -73,7 +73,7 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<Ar
         data-tone={tone}
       />
       {range(-OVERHANG, players.length).map((index) => (
-        <Label key={index} x={ranks} y={y(index) - 9} anchor="end" strong={index >= 0}>
+        <Label key={index} x={ranks} y={y(index) - 9} anchor="end" strong={index >= 0} isSilent>
           {signed(index)}
         </Label>
       ))}

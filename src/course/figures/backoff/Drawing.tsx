@@ -108,12 +108,13 @@ export function Drawing({
                 anchor={label ? 'middle' : 'start'}
                 tone="due"
                 strong
+                isSilent
               >
                 {label ?? `wait ${wait}`}
               </Label>
             )}
             {!label && current > 1 && at === delay && span > 6 && textWidth(wait, labelSize(isNarrow)) < MARGIN && (
-              <Label x={left + span - 7} y={floor + ROWS.waits + 2} anchor="end" tone="due" strong>
+              <Label x={left + span - 7} y={floor + ROWS.waits + 2} anchor="end" tone="due" strong isSilent>
                 {wait}
               </Label>
             )}

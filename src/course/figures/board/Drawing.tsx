@@ -59,7 +59,7 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<Bo
         <p className="visually-hidden">{verdict}</p>
       )}
       {[...players.keys()].map((rank) => (
-        <Label key={rank} x={names - 6} y={y(rank) - 9} anchor="end" tone="ink" strong>
+        <Label key={rank} x={names - 6} y={y(rank) - 9} anchor="end" tone="ink" strong isSilent>
           {ordinal(rank + 1)}
         </Label>
       ))}

@@ -87,7 +87,7 @@ function Links(): ReactNode {
           );
         }),
       )}
-      <Label x={middle(0)} y={FLOOR + 12} anchor="middle">
+      <Label x={middle(0)} y={FLOOR + 12} anchor="middle" isSilent>
         start
       </Label>
       {MEMBERS.map(([name, points], rank) => (

@@ -176,6 +176,6 @@ test.each(['seconds', 'echomq'])(
   (scoring) => {
     const { exchanges, sentence } = new Replay(clock, `1.scoring-${scoring}.move-report-1706649000`).view().frame;
     expect(exchanges.map(({ command }) => [command[0], command[2]])).toEqual([['ZADD', 'XX']]);
-    expect(sentence).toBe('`report` is now due at 21:10:00.');
+    expect(sentence).toBe('`report` is now due at 21:10:00, which makes it last.');
   },
 );

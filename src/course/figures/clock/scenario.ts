@@ -18,6 +18,7 @@ import {
   type Scoring,
   type Size,
 } from './delayed-set.ts';
+import { describePosition } from '../shared/scenarios/position.ts';
 import { claim, play } from './worker.ts';
 
 export type ClockActions = {
@@ -67,7 +68,7 @@ function reschedule(
   send('ZADD', key, 'XX', state.scoring === 'seconds' ? seconds : nextScore(prepare, job, seconds * 1000), job);
   return {
     ...read(prepare, state),
-    sentence: `${code(job)} is now due at ${formatTime(seconds * 1000)}.`,
+    sentence: `${code(job)} is now due at ${formatTime(seconds * 1000)}, which makes it ${describePosition(prepare, key, job)}.`,
   };
 }
 

@@ -105,7 +105,7 @@ export function AlertChart({ metric, state, x, top, height, margin, onChange }: 
           {...(now === TIMES.end ? { tone: 'lost', text: missed } : { tone: 'muted', text: 'Silent' })}
         />
       )}
-      <Label x={(left + margin) / 2} y={y(threshold) + (isHandleHigh ? 20 : -38)} anchor="middle">
+      <Label x={(left + margin) / 2} y={y(threshold) + (isHandleHigh ? 20 : -38)} anchor="middle" isSilent>
         threshold
       </Label>
       <Handle

@@ -1,21 +1,23 @@
-import { Switch } from '#ui/controls/index.ts';
-import { Item, useStage, type Rect } from '#ui/drawing/index.ts';
+import { Button } from '#ui/controls/index.ts';
+import { Item, type Rect } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
 
 interface CounterProps extends Rect {
-  /** Whether the card has no switch of its own. The machine then has a plain label instead of the command's name. */
-  readonly isOnlyControl: boolean;
   readonly isOn: boolean;
   /** The last number that it handed out. */
   readonly value: number;
-  readonly onChange: (isOn: boolean) => void;
+  /** Leave it out to draw the machine without a switch. */
+  readonly onChange: ((isOn: boolean) => void) | undefined;
 }
 
-/** The machine that stamps the jobs, which is also a switch. */
-export function Counter({ isOnlyControl, isOn, value, onChange, ...box }: CounterProps): ReactNode {
-  const stage = useStage();
-  // The server renders two layouts, but a figure has only one primary action.
-  const isMain = isOnlyControl && (stage.isMeasured || !stage.isNarrow);
+/** The machine that stamps the jobs. Its switch is for pointers only, because the card has the same one. */
+export function Counter({ isOn, value, onChange, ...box }: CounterProps): ReactNode {
+  const face = (
+    <>
+      INCR
+      <b className="counter-display">{isOn ? value : 'off'}</b>
+    </>
+  );
   return (
     <>
       <Item
@@ -23,18 +25,21 @@ export function Counter({ isOnlyControl, isOn, value, onChange, ...box }: Counte
         className={box.height > 100 ? 'incr-counter is-large' : 'incr-counter'}
         tone={isOn ? 'arrival' : 'muted'}
       >
-        <Switch main={isMain} checked={isOn} onChange={onChange}>
-          {isOnlyControl ? (
-            <span className="counter-label">Number the arrivals</span>
-          ) : (
-            <span>
-              INCR<span className="visually-hidden"> machine</span>
-            </span>
-          )}
-          <b className="counter-display" aria-hidden="true">
-            {isOn ? value : 'off'}
-          </b>
-        </Switch>
+        {onChange ? (
+          <Button
+            role="switch"
+            aria-checked={isOn}
+            aria-hidden
+            tabIndex={-1}
+            onMouseDown={(event) => event.preventDefault()}
+            onClick={() => onChange(!isOn)}
+          >
+            {face}
+            <span className="switch-track" />
+          </Button>
+        ) : (
+          <div aria-hidden="true">{face}</div>
+        )}
       </Item>
       {isOn && <p className="visually-hidden">The counter is at {value}.</p>}
     </>

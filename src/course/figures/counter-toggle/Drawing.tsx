@@ -52,19 +52,18 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
 
   const hasColumn = width >= COLUMN.from;
   const middle = width - COLUMN.width / 2 - 14;
-  const rowWidth = simple ? 176 : 136;
+  const rowWidth = simple ? 104 : 136;
   const machine = hasColumn
     ? { x: middle - 60, y: 24, width: 120, height: 132 }
     : { x: width - rowWidth - 6, y: 7, width: rowWidth, height: 44 };
-  const display = { x: machine.x + (hasColumn ? 60 : rowWidth - 74), y: machine.y + (hasColumn ? 52 : 12) };
+  const display = { x: machine.x + (hasColumn ? 60 : 62), y: machine.y + (hasColumn ? 52 : 12) };
   return (
     <>
       <Counter
         {...machine}
-        isOnlyControl={simple !== undefined}
         isOn={isOn}
         value={issued}
-        onChange={(checked) => act('counter', checked ? 'on' : 'off')}
+        onChange={simple ? undefined : (checked) => act('counter', checked ? 'on' : 'off')}
       />
       <LineScene
         keys={{ set: MAIL.prioritized }}

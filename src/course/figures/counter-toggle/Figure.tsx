@@ -1,8 +1,9 @@
-import { Button, Switch } from '#ui/controls/index.ts';
+import { Button } from '#ui/controls/index.ts';
 import { defineFigure, type PartProps } from '#ui/figure/index.ts';
 import { useHydrated } from '#ui/use-page.ts';
 import { useState, type ReactNode, type SyntheticEvent } from 'react';
 import './counter-toggle.css';
+import { CounterSwitch } from './CounterSwitch.tsx';
 import { Drawing, HEIGHT } from './Drawing.tsx';
 import {
   counterToggle,
@@ -16,14 +17,6 @@ import { SimpleCard } from './simple-forms.ts';
 type Props = PartProps<CounterToggleState, CounterToggleActions>;
 
 const PROMPT = 'Turn the `INCR` counter on.';
-
-function Actions({ frame: { state }, act }: Props): ReactNode {
-  return (
-    <Switch main checked={state.counter === 'on'} onChange={(isOn) => act('counter', isOn ? 'on' : 'off')}>
-      INCR counter
-    </Switch>
-  );
-}
 
 function Options({ frame: { state }, act }: Props): ReactNode {
   const isHydrated = useHydrated();
@@ -63,6 +56,6 @@ export default defineFigure(counterToggle, {
   height: HEIGHT,
   Drawing,
   SimpleCard,
-  Actions,
+  Actions: CounterSwitch,
   Options,
 });

@@ -4,7 +4,7 @@ export const gestures: readonly Gesture[] = [
   flip('INCR counter'),
   option(together(typeIn('Job name', 'Zulu'), press('Add job'))),
   option(together(typeIn('Job name', '<b>größe</b>'), press('Add job'))),
-  flip('INCR machine'),
+  (figure) => figure.locator('.incr-counter:visible').click(),
 ];
 
 export const goals = { 'first-come': '1.counter-on.add-Zulu', 'jump-the-queue': '1.add-Zulu' };

@@ -7,7 +7,7 @@ import { AFTER_CHARGE, crashPoint, METHOD, type CrashState } from './scenario.ts
 import { SimpleCard } from './simple-forms.tsx';
 
 function suggestKey({ state }: Frame<CrashState>): string | false {
-  if (state.charges > 1) return 'Turn on “Idempotency key” in Options, to charge only once.';
+  if (state.charges > 1) return 'Turn on “Idempotency key” to charge only once.';
   return state.method === 'lease' && state.requests < 2 && 'Move the crash to just after the charge.';
 }
 
@@ -27,15 +27,15 @@ export default defineFigure(crashPoint, {
       <Button main onClick={() => act('try', state.method, state.phase === 'ready' ? AFTER_CHARGE : state.crash)}>
         Crash worker A
       </Button>
-      <Button onClick={() => act('next')}>Next crash point</Button>
+      <Switch checked={state.isIdempotent} onChange={(isOn) => act('idempotent', isOn ? 'on' : 'off')}>
+        Idempotency key
+      </Switch>
     </>
   ),
   Options: ({ frame: { state }, act }) => (
     <>
       <Choice label="Claim by" options={METHOD.labels} value={state.method} onChange={(name) => act('method', name)} />
-      <Switch checked={state.isIdempotent} onChange={(isOn) => act('idempotent', isOn ? 'on' : 'off')}>
-        Idempotency key
-      </Switch>
+      <Button onClick={() => act('next')}>Next crash point</Button>
     </>
   ),
 });

@@ -2,10 +2,10 @@ import { drag, flip, option, press, type Gesture } from '../testing/contract.ts'
 
 export const gestures: readonly Gesture[] = [
   press('Crash worker A'),
-  option(flip('Idempotency key')),
+  flip('Idempotency key'),
   option(press('LMOVE')),
   drag('Where worker A crashes'),
-  press('Next crash point'),
+  option(press('Next crash point')),
 ];
 
 export const goals = {

@@ -51,7 +51,7 @@ export function Block({ ms, x, width, axis, taken }: BlockProps): ReactNode {
         );
       })}
       <Path d={`M${x + 4},${underside + 3}q0,5 5,5h${width - 18}q5,0 5,-5`} instant />
-      <Label x={x + width / 2} y={underside + 10} anchor="middle">
+      <Label x={x + width / 2} y={underside + 10} anchor="middle" isSilent>
         <b data-tone="ink">{SCORES_PER_MS} scores</b>
         <br />
         {width >= ROOMY && `from ${tailOf(ms * SCORES_PER_MS)}`}

@@ -88,7 +88,7 @@ export function Drawing({
       </Label>
       {blocks.map(({ ms, taken }) =>
         ms === undefined ? (
-          <Label key="gap" x={width / 2} y={AXIS + 36} anchor="middle">
+          <Label key="gap" x={width / 2} y={AXIS + 36} anchor="middle" isSilent>
             {formatDuration(between, 'rough')}
             <br />
             not shown

@@ -137,8 +137,14 @@ function move({ state, send, prepare }: ActionContext<FireTimeState>, due: numbe
     state: moved,
     sentence:
       describeRounding(moved) ??
-      `${code(MINE)} gets tie-breaker ${slot} in its new millisecond. Each millisecond’s scores start 4096 higher.`,
+      `${code(MINE)} gets tie-breaker ${slot} in its new millisecond’s block of 4096 scores${describeOrder(prepare)}.`,
   };
+}
+
+/** Returns a clause that says which of the two jobs runs first, or nothing if `report` is alone. */
+function describeOrder(prepare: Send): string {
+  const [mine, other] = [MINE, OTHER].map((job) => prepare('ZRANK', MAIL.delayed, job));
+  return other === null ? '' : `, and runs ${Number(mine) < Number(other) ? 'before' : 'after'} ${code(OTHER)}`;
 }
 
 /** The score of the last of `count` jobs added to an empty millisecond. */

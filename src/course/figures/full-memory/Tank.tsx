@@ -25,7 +25,7 @@ export function Tank({ layout: { tank, row }, used, isShut }: TankProps): ReactN
       <Item className="tank-level" {...tank} y={y + height - level} height={level} tone={isFull ? 'lost' : 'warning'} />
       <Path d={walls} tone="ink" weight={3} />
       <Line from={{ x, y }} to={{ x: x + width, y }} tone={tone} weight={isShut ? 5 : 1.5} dashed={!isShut} />
-      <Label {...(isNarrow ? { x: x + 8, y: y - 7 } : { x: x + width + 10, y: y - 12 })} tone={tone} strong>
+      <Label {...(isNarrow ? { x: x + 8, y: y - 7 } : { x: x + width + 10, y: y - 12 })} tone={tone} strong isSilent>
         <span className={isNarrow ? 'rim-tag' : undefined}>maxmemory</span>
       </Label>
     </>

@@ -46,7 +46,7 @@ export function Drawing({ frame, act, width, height, isNarrow }: DrawingProps<He
       <Label x={MARGIN} y={4} tone="ink" strong>
         Without jitter
       </Label>
-      <Label x={width - MARGIN} y={4} anchor="end">
+      <Label x={width - MARGIN} y={4} anchor="end" isSilent>
         1 face = {JOBS / faces} jobs
       </Label>
       {drawHerd(plain, 0, upper)}

@@ -69,13 +69,13 @@ export function LoadChart({ traffic: { loads, crashes }, now, delay, top, base, 
             ? ({ x: x(peakAt) + barWidth / 2, y, anchor: 'middle' } as const)
             : ({ x: x(at) - 3, y: top, anchor: 'end' } as const);
         return (
-          <Label key={at} {...position} tone="lost" strong>
+          <Label key={at} {...position} tone="lost" strong isSilent>
             {peak}
           </Label>
         );
       })}
       {now < 0 && (
-        <Label x={MARGIN} y={aboveLine}>
+        <Label x={MARGIN} y={aboveLine} isSilent>
           Peak load
         </Label>
       )}

@@ -108,7 +108,7 @@ export function Stampede({
         {served} served
       </Label>
       {now < 0 && (
-        <Label x={MARGIN} y={floor + 1} tone="due" strong>
+        <Label x={MARGIN} y={floor + 1} tone="due" strong isSilent>
           retries →
         </Label>
       )}

@@ -111,7 +111,7 @@ export function Drawing(props: Props): ReactNode {
           <Fragment key={`${source} ${target}`}>
             <Arrow from={from} to={to} tone={tone} weight={isTaken ? 3 : 1} />
             {label && (
-              <Label {...labelAt} anchor="middle" tone={tone} strong={isTaken} backdrop={from.x === to.x}>
+              <Label {...labelAt} anchor="middle" tone={tone} strong={isTaken} backdrop={from.x === to.x} isSilent>
                 {label}
               </Label>
             )}
@@ -158,7 +158,7 @@ function Producer({ frame, act, width, trays, measures }: Props & Layout): React
           )
         </code>
       </Label>
-      <Label x={centre('wait')} y={middle - 9} anchor="middle">
+      <Label x={centre('wait')} y={middle - 9} anchor="middle" isSilent>
         default
       </Label>
       {OPTIONS.map((option) => (

@@ -5,7 +5,7 @@ import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
 import { BACKUP, ladder, MORE_JOBS, type LadderState } from './scenario.ts';
 
-const PROMPT = 'Give `backup` priority 1, and watch where it goes.';
+const PROMPT = 'Prioritise `backup`, and watch where it goes.';
 
 /** Whether `backup` is still waiting with a priority number above 1. */
 const canHurryBackup = ({ keys }: Frame<LadderState>): boolean =>
@@ -25,7 +25,7 @@ export default defineFigure(ladder, {
   Actions: ({ frame, act }) => (
     <>
       <Button main disabled={!canHurryBackup(frame)} onClick={() => act('change', BACKUP, 1)}>
-        Give backup priority 1
+        Prioritise backup
       </Button>
       <Button disabled={frame.state.added === MORE_JOBS.length} onClick={() => act('enqueue', 1)}>
         Add urgent

@@ -1,7 +1,7 @@
 import { drag, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
-  press('Give backup priority 1'),
+  press('Prioritise backup'),
   drag('Priority of digest'),
   press('Take next'),
   option(press('Add a job with priority 4')),

@@ -61,6 +61,7 @@ export function Calls({ run, notes, lane: { x, axis, floor, width, isNarrow } }:
             y={axis + floor.height - (isNarrow ? 18 : 22)}
             anchor="middle"
             tone="due"
+            isSilent
           >
             {text}
           </Label>

@@ -92,7 +92,7 @@ export function Drawing({
         weight={0}
       />
       {failure - x(0) > 62 * scale && (
-        <Label x={x(0)} y={track + 7} tone="ink">
+        <Label x={x(0)} y={track + 7} tone="ink" isSilent>
           attempt
         </Label>
       )}
@@ -109,7 +109,7 @@ export function Drawing({
       >
         fails {timeAt(failsAt)}
       </Handle>
-      <Label x={Math.max((failure + due) / 2, failure + 40)} y={track - 25} anchor="middle" tone="due" strong>
+      <Label x={Math.max((failure + due) / 2, failure + 40)} y={track - 25} anchor="middle" tone="due" strong isSilent>
         backoff
       </Label>
       {hasDueTime ? <Bar {...backoffBar} tone="due" instant /> : <Slot {...backoffBar} tone="due" instant />}

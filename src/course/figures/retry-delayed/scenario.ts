@@ -4,6 +4,7 @@ import type { Send } from '#engine/redis/index.ts';
 import { formatTime } from '#lib/time.ts';
 import { code } from '#lib/words.ts';
 import { OPENS } from '../shared/data/jobs.ts';
+import { describePosition } from '../shared/scenarios/position.ts';
 
 export const JOB = 'invoice';
 export const FAILURE = whole(1, 24);
@@ -56,7 +57,7 @@ function fail(
   failJob(send, MAIL, { id: JOB, tier: 0 }, OPENS + failsAt * 1000, () => backoff * 1000);
   return {
     state: { ...state, phase: 'delayed' },
-    sentence: `${code(JOB)} is now an ordinary delayed job, due ${backoff} s after it failed.`,
+    sentence: `${code(JOB)} is now an ordinary delayed job, due ${backoff} s after it failed. It is ${describePosition(prepare, MAIL.delayed, JOB)}.`,
     time: failsAt,
   };
 }

@@ -100,7 +100,7 @@ function Row({ frame: { state, keys }, width, isNarrow, name, top, x }: RowProps
         </Label>
       ) : (
         pairs(times, (from, to) => (
-          <Label key={from} x={x((from + to) / 2)} y={floor + 3} anchor="middle" tone="due" strong>
+          <Label key={from} x={x((from + to) / 2)} y={floor + 3} anchor="middle" tone="due" strong isSilent>
             {x(1000) - x(0) > 72 && 'wait '}
             {formatDuration(to - from)}
           </Label>

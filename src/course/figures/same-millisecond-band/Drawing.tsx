@@ -159,7 +159,7 @@ export function Drawing({
             weight={2.5}
             instant
           />
-          <Label x={step.x + 7} y={step.y + TILE_HEIGHT + 3} tone="arrival" strong>
+          <Label x={step.x + 7} y={step.y + TILE_HEIGHT + 3} tone="arrival" strong isSilent>
             +1
           </Label>
         </>

@@ -39,7 +39,7 @@ export function Seat({
         </Tile>
         {!job && <Ghost x={x} y={y} scale={scale} />}
         {!job && isPassed && (
-          <Label x={x} y={overhead} anchor="middle">
+          <Label x={x} y={overhead} anchor="middle" isSilent>
             gap
           </Label>
         )}

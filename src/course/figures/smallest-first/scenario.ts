@@ -1,6 +1,7 @@
 import { scoredMembers, type ScoredMember } from '#engine/redis/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code } from '#lib/words.ts';
+import { describePosition } from '../shared/scenarios/position.ts';
 
 export interface SmallestFirstState {
   /** The jobs that the worker has run, in order. */
@@ -35,11 +36,12 @@ function setScore(
   if (from === null) return { state, sentence: `${code(job)} has already run.` };
   send('ZADD', KEY, score, job);
   const [head, second] = scoredMembers(prepare('ZRANGE', KEY, 0, 1, 'WITHSCORES'));
-  const sentence =
+  const position = head!.member === job ? '' : `${code(job)} is ${describePosition(prepare, KEY, job)}. `;
+  const next =
     head!.score === second?.score
       ? `Redis breaks a tie by name, so ${code(head!.member)} runs before ${code(second.member)}.`
       : `${code(head!.member)} has the smallest score, so it runs next.`;
-  return { state: { ...state, moved: { member: job, from: Number(from) } }, sentence };
+  return { state: { ...state, moved: { member: job, from: Number(from) } }, sentence: position + next };
 }
 
 function runNext({ send, state }: ActionContext<SmallestFirstState>): Result<SmallestFirstState> {

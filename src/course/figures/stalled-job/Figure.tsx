@@ -14,6 +14,7 @@ function Actions({ act }: Props): ReactNode {
         Kill worker A
       </Button>
       <Button onClick={() => act('freeze')}>Freeze</Button>
+      <Button onClick={() => act('sigterm')}>Send SIGTERM</Button>
     </>
   );
 }
@@ -22,7 +23,6 @@ function Options({ frame: { state }, act }: Props): ReactNode {
   const { lock, interval } = stalledJob.actions;
   return (
     <>
-      <Button onClick={() => act('sigterm')}>Send SIGTERM</Button>
       <Choice
         label="lockDuration"
         options={lock.params[0].labels}
@@ -45,7 +45,7 @@ export default defineFigure(stalledJob, {
     'A timeline of two workers, a job’s lock and the stalled checks. If worker A stops renewing the lock, a check recovers the job and worker B runs it again.',
   prompt: 'Kill worker A before it finishes.',
   followUp: ({ state }) =>
-    state.settings.fault !== 'sigterm' && 'Send SIGTERM from Options, so that worker A can finish first.',
+    state.settings.fault !== 'sigterm' && 'Send SIGTERM instead, so that worker A can finish first.',
   keyCommands: ['RPUSH', 'ZADD'],
   hasPlayer: true,
   scenery: 'timeline',

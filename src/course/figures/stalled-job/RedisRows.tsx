@@ -31,7 +31,7 @@ export function Lock({ state: { settings, run }, now, x, layout: { rows, workerX
   }
   return (
     <>
-      <Label x={workerX} y={y(lockDuration / 2) - 9} anchor="middle" tone="ink" strong>
+      <Label x={workerX} y={y(lockDuration / 2) - 9} anchor="middle" tone="ink" strong isSilent>
         Lock TTL
       </Label>
       <Axis scale={y} x={x(0)} ticks={[0, lockDuration]} format={(seconds) => `${seconds} s`} />
@@ -43,14 +43,14 @@ export function Lock({ state: { settings, run }, now, x, layout: { rows, workerX
         weight={2}
       />
       {now >= renewedAt && (
-        <Label x={x(renewedAt) - 4} y={rows.lockFull - 22} tone="due">
+        <Label x={x(renewedAt) - 4} y={rows.lockFull - 22} tone="due" isSilent>
           renewed
         </Label>
       )}
       {second && now >= first.unlockedAt && (
         <>
           <Dot x={x(first.unlockedAt)} y={y(0)} tone="lost" instant />
-          <Label x={x(first.unlockedAt) - 8} y={y(0) + 6} tone="lost" strong backdrop>
+          <Label x={x(first.unlockedAt) - 8} y={y(0) + 6} tone="lost" strong backdrop isSilent>
             expires
           </Label>
         </>
@@ -66,7 +66,7 @@ export function Checks({ state: { run }, now, x, layout: { rows, workerX } }: Ro
   const leftmost = x(0) + MARK_LABEL_WIDTH;
   return (
     <>
-      <Label x={workerX} y={y - 20} anchor="middle" width={60} tone="ink" strong>
+      <Label x={workerX} y={y - 20} anchor="middle" width={60} tone="ink" strong isSilent>
         Stalled checks
       </Label>
       <Baseline x={x} y={y} />
@@ -82,6 +82,7 @@ export function Checks({ state: { run }, now, x, layout: { rows, workerX } }: Ro
             anchor="end"
             tone="ink"
             backdrop
+            isSilent
           >
             <b>marks</b> it
             <br />
@@ -99,7 +100,7 @@ export function Checks({ state: { run }, now, x, layout: { rows, workerX } }: Ro
             instant
           />
           <Trace isOnRoute>
-            <Label x={Math.max(x(mark.to), leftmost) + 5} y={y + 9} tone="ink">
+            <Label x={Math.max(x(mark.to), leftmost) + 5} y={y + 9} tone="ink" isSilent>
               no lock:
               <br />
               <b>recovers</b>

@@ -5,7 +5,7 @@ export const gestures: readonly Gesture[] = [
   drag('When worker A is interrupted'),
   press('Freeze'),
   option(press('60 s')),
-  option(press('Send SIGTERM')),
+  press('Send SIGTERM'),
 ];
 
 export const goals = {

@@ -75,7 +75,7 @@ export function Drawing(props: DrawingProps<StarvationState, StarvationActions>)
           />
         </Fragment>
       ))}
-      <Label x={queues[0]!.desk} y={floor + 48} anchor="middle" width={queues[0]!.desk * 2 - MARGIN}>
+      <Label x={queues[0]!.desk} y={floor + 48} anchor="middle" width={queues[0]!.desk * 2 - MARGIN} isSilent>
         time waited
       </Label>
       <Jobs state={state} lines={queues.map(({ drawn }) => drawn)} layout={layout} />

@@ -27,6 +27,8 @@ async function renderAfter({ scenario, definition }, actions) {
     await replay.do([action]);
     const { frame, moments, problem } = replay.view();
     expect(problem).toBe('');
+    // The way to a lesson's fix must not need a hidden control.
+    expect(`${definition.prompt} ${definition.followUp?.(frame)}`).not.toContain('Options');
     const parts = { frame, act: replay.act, isMidway: false, isBusy: false };
     const sample = moments.filter((_, index) => index % Math.ceil(moments.length / MAX_MOMENTS) === 0);
     const stages = [...sample, frame].map((each) =>

@@ -6,6 +6,7 @@ import type { ZpopminActions, ZpopminState } from './scenario.ts';
 export const SimpleCard = defineSimpleForms<ZpopminState, ZpopminActions>({
   pop: {
     title: 'The smallest score goes first',
+    description: 'Jobs line up for a worker, each standing on its score. `ZPOPMIN` hands the lowest job to the worker.',
     prompt: ({ keys }) =>
       keys.list(MAIL.active).includes('invoice')
         ? '`invoice` arrived first, but both urgent jobs ran before it.'

@@ -71,7 +71,7 @@ export function Replay({ trace, source, isFixed, onMark }: ReplayProps): ReactNo
           </p>
         )}
       </div>
-      <LiveRegion turn={seeks} isWaiting={isPlaying} sentences={[row.sentence]} copies={0} />
+      <LiveRegion turn={seeks} isWaiting={isPlaying} notice={playback.notice} outcome={[row.sentence]} />
       <Keys row={row} />
       <details className="replay-text">
         <summary>This run as text</summary>

@@ -53,7 +53,7 @@ export function Scene({ demo, title, isOurs = false }: SceneProps): ReactNode {
         <Player playback={playback} />
       </div>
       <Keys title={isOurs ? 'Our keys' : 'Your keys'} row={{ at: demo.events[count - 1]?.at ?? 0, keys, keyCount }} />
-      <LiveRegion turn={seeks} isWaiting={isPlaying} sentences={[sentence]} copies={0} />
+      <LiveRegion turn={seeks} isWaiting={isPlaying} notice={playback.notice} outcome={[sentence]} />
     </figure>
   );
 }

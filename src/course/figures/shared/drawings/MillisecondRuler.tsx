@@ -16,7 +16,7 @@ interface RulerProps {
 /** The time axis, magnified until each millisecond has room for jobs. */
 export function MillisecondRuler({ y, top = 0, milliseconds }: RulerProps): ReactNode {
   return (
-    <div className="millisecond-ruler" style={{ top, height: y + RULER_HEIGHT - top }}>
+    <div className="millisecond-ruler" aria-hidden="true" style={{ top, height: y + RULER_HEIGHT - top }}>
       {milliseconds.map(({ label, isOccupied }, index) => (
         // oxlint-disable-next-line react/no-array-index-key -- a column stays put when the ruler scrolls
         <div key={index} className={isOccupied ? 'is-occupied' : undefined}>
