@@ -28,7 +28,12 @@ export function locateLine(run: ScriptRun, isWanted: (line: number) => boolean):
   return locateCommand(run, command) ?? (step && { position, line: step.line, command: step.sent - 1 });
 }
 
-/** A Lua variable at an anchor, as source text; empty if it is out of scope. */
-export function readLocal({ trace }: ScriptRun, { position }: Anchor, name: string): string {
-  return trace.steps[position]?.locals.findLast((variable) => variable.name === name)?.value ?? '';
+/**
+ * Returns a Lua variable at an anchor, as source text.
+ * @throws {Error} if no variable of that name is in scope there
+ */
+export function readLocal({ trace }: ScriptRun, { position, line }: Anchor, name: string): string {
+  const variable = trace.steps[position]?.locals.findLast((local) => local.name === name);
+  if (!variable) throw new Error(`No Lua variable called “${name}” is in scope at line ${line} of the script.`);
+  return variable.value;
 }

@@ -57,7 +57,7 @@ export const LONG_JOB = 'long job';
 /** When all four jobs are overdue, in seconds after the start. */
 export const STUCK_SECOND = 12;
 /** How much longer the worker's current job takes, in seconds. */
-export const BUSY_SECONDS = 3;
+const BUSY_SECONDS = 3;
 
 /** The job that a busy worker is running, given the active list. */
 export const runningJob = (active: readonly string[]): string => active[0] ?? LONG_JOB;

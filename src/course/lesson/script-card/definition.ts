@@ -31,8 +31,6 @@ export interface CardExcerpt {
 
 /** One call of one of BullMQ's scripts, on the jobs of a lesson's figure. */
 export interface CardDefinition extends Pick<Walkthrough, 'title' | 'file' | 'scripts' | 'setUp' | 'run'> {
-  /** What leads BullMQ to call the script. */
-  readonly bullmq: string;
   /** The function with which EchoMQ calls its own copy, if we know it. EchoMQ is never run. */
   readonly echomq?: string;
   /** In the order in which they run. */

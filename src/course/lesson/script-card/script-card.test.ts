@@ -65,9 +65,23 @@ test.each([
   ['is missing', 'getPriorityScore', { at: '"DECR"' }, 'getPriorityScore has “"DECR"” on 0 lines'],
   ['is ambiguous', 'getPriorityScore', { at: 'prioCounter' }, 'getPriorityScore has “prioCounter” on 2 lines'],
   ['has a note but never ran', undefined, { at: 'return -5', note: () => '' }, 'that line never ran'],
+  [
+    'reads an unknown variable',
+    'getPriorityScore',
+    { at: '"INCR"', note: ({ local }) => local('prio') },
+    'called “prio”',
+  ],
 ])('fails the build if a line %s', async (_, inside, line, message) => {
   const card = { ...SCRIPT_CARDS.get('arrival-number'), excerpts: [{ function: inside, lines: [line] }] };
   await expect(traceCard(card)).rejects.toThrow(message);
+});
+
+test('labels a card with the call that it runs', async () => {
+  const { call } = await traceCard({
+    ...SCRIPT_CARDS.get('arrival-number'),
+    run: ({ queue }) => queue.add('mid', {}, { jobId: 'mid', priority: 7 }),
+  });
+  expect(call).toBe("queue.add(name, data, { jobId: 'mid', priority: 7 })");
 });
 
 test('marks the line of a branch that was not taken, and nothing else', async () => {

@@ -8,6 +8,7 @@ import { statementAt, statementLines } from '#course/figures/script/tour/stateme
 import { functionsOf } from '#engine/lua/index.ts';
 import { loadScripts, MAIL } from '#engine/queue/index.ts';
 import type { CardDefinition, CardExcerpt, CardLine } from './definition.ts';
+import { describeCall } from './describe-call.ts';
 
 const WATCHED = [MAIL.delayed, MAIL.wait, MAIL.prioritized, MAIL.active, MAIL.marker, MAIL.repeat];
 
@@ -27,12 +28,14 @@ export interface TracedStatement {
 
 export interface TracedCard {
   readonly run: ScriptRun;
+  /** The BullMQ call that leads to this run of the script. */
+  readonly call: string;
   readonly excerpts: readonly { readonly function: string | undefined; readonly statements: TracedStatement[] }[];
 }
 
 const indentOf = ({ text }: SourceLine): number => text.search(/\S/);
 
-/** @throws {Error} if a line is missing or ambiguous, or if it has a note and never ran */
+/** @throws {Error} if a line is missing or ambiguous, or if its note never ran or reads an unknown variable */
 export async function traceCard(card: CardDefinition): Promise<TracedCard> {
   const run = runScript(card, await loadScripts(...card.scripts), {});
   const { script, commands } = run.trace;
@@ -87,5 +90,5 @@ export async function traceCard(card: CardDefinition): Promise<TracedCard> {
     });
     return { function: excerpt.function, statements };
   });
-  return { run, excerpts };
+  return { run, call: describeCall(card), excerpts };
 }

@@ -9,7 +9,6 @@ export const card: CardDefinition = {
   title: `How \`${LAST}\`, the third job, gets its score`,
   file: 'addPrioritizedJob-9.lua',
   scripts: ['addPrioritizedJob'],
-  bullmq: `queue.add(name, data, { jobId: '${LAST}', priority: ${PRIORITY} })`,
   echomq: 'EchoMQ.Scripts.add_prioritized_job/4',
   setUp({ queue }) {
     for (const jobId of INITIAL_JOBS.slice(0, -1)) queue.add(jobId, {}, { jobId, priority: PRIORITY });

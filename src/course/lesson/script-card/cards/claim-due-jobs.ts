@@ -13,7 +13,6 @@ export const card: CardDefinition = {
   title: `How one worker claims the \`${PAYMENT}\` job`,
   file: 'moveToActive-11.lua',
   scripts: ['moveToActive', 'addDelayedJob'],
-  bullmq: 'worker.getNextJob(token)',
   echomq: 'EchoMQ.Scripts.move_to_active/4',
   setUp({ queue, pass }) {
     queue.add(PAYMENT, {}, { jobId: PAYMENT, delay: NOW * SECOND - OVERDUE - OPENS });

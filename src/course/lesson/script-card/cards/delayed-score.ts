@@ -12,7 +12,6 @@ export const card: CardDefinition = {
   title: `How \`${SECOND}\` gets its score`,
   file: 'addDelayedJob-6.lua',
   scripts: ['addDelayedJob'],
-  bullmq: `queue.add(name, data, { jobId: '${SECOND}', delay })`,
   echomq: 'EchoMQ.Scripts.add_delayed_job/4',
   setUp: ({ queue }) => queue.add(FIRST, {}, { jobId: FIRST, delay }),
   run: ({ queue }) => queue.add(SECOND, {}, { jobId: SECOND, delay }),

@@ -10,7 +10,6 @@ export const card: CardDefinition = {
   title: `How one \`${id}\` creates the next`,
   file: 'updateJobScheduler-12.lua',
   scripts: ['updateJobScheduler', 'addJobScheduler', 'moveToActive'],
-  bullmq: 'worker.getNextJob(token)',
   echomq: 'EchoMQ.Scripts.update_job_scheduler/7',
   setUp({ queue }) {
     queue.upsertJobScheduler(id, { every });
@@ -25,6 +24,7 @@ export const card: CardDefinition = {
           at: 'local prevMillis',
           note: ({ reply }) => `The worker has just taken the ${runTime(String(reply))} ${job(id, 'ready')}.`,
         },
+        { at: 'if every then' },
         { at: '= getJobSchedulerEveryNextMillis(', isAbridged: true },
         { at: 'rcall("ZADD", repeatKey', note: ({ args }) => `The entry in \`repeat\` moves to ${runTime(args[0]!)}.` },
         {

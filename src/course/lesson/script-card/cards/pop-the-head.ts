@@ -8,7 +8,6 @@ export const card: CardDefinition = {
   title: `Why the worker doesn’t get \`${STARVED}\``,
   file: 'moveToActive-11.lua',
   scripts: ['moveToActive', 'addPrioritizedJob'],
-  bullmq: 'worker.getNextJob(token)',
   echomq: 'EchoMQ.Scripts.move_to_active/4',
   setUp({ queue }) {
     for (const [jobId, priority] of Object.entries(INITIAL_JOBS)) queue.add(jobId, {}, { jobId, priority });

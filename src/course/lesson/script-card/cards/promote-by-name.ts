@@ -11,7 +11,6 @@ export const card: CardDefinition = {
   title: `What “Run now” does to \`${PROMOTED}\``,
   file: 'promote-9.lua',
   scripts: ['promote', 'addStandardJob', 'addPrioritizedJob', 'addDelayedJob'],
-  bullmq: 'job.promote()',
   echomq: 'EchoMQ.Scripts.promote/3',
   setUp: addPromotionJobs,
   run: ({ queue }) => queue.promote(PROMOTED),

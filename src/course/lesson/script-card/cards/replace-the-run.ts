@@ -11,7 +11,6 @@ export const card: CardDefinition = {
   title: 'How an unconditional upsert loses a run of `digest`',
   file: 'addJobScheduler-11.lua',
   scripts: ['addJobScheduler'],
-  bullmq: "queue.upsertJobScheduler('digest', { pattern })",
   setUp({ queue, pass }) {
     // The clock starts at the first slot, but the schedule was declared before that.
     pass(FIRST_BOOT - FIRST);

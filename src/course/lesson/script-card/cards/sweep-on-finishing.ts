@@ -1,4 +1,4 @@
-import { BUSY_SECONDS, LONG_JOB, STUCK_SECOND } from '#course/figures/sweep-routes/scenario.ts';
+import { LONG_JOB, STUCK_SECOND } from '#course/figures/sweep-routes/scenario.ts';
 import { formatTime, SECOND } from '#lib/time.ts';
 import type { CardDefinition } from '../definition.ts';
 import { job, jobs, value } from '../markup.ts';
@@ -9,13 +9,12 @@ export const card: CardDefinition = {
   title: 'How finishing one job promotes four others',
   file: 'moveToFinished-14.lua',
   scripts: ['moveToFinished', 'moveToActive', 'addStandardJob', 'addPrioritizedJob', 'addDelayedJob'],
-  bullmq: 'job.moveToCompleted(result, token)',
   echomq: 'EchoMQ.Scripts.move_to_finished/7',
   setUp(setup) {
     setup.queue.add(LONG_JOB, {}, { jobId: LONG_JOB });
     setup.queue.moveToActive('token');
     addPromotionJobs(setup);
-    setup.pass((STUCK_SECOND + BUSY_SECONDS) * SECOND);
+    setup.pass(STUCK_SECOND * SECOND);
   },
   run: ({ queue }) => queue.complete(LONG_JOB, 'token', { fetchNext: true }),
   tones: { timestamp: 'due' },

@@ -8,7 +8,6 @@ export const card: CardDefinition = {
   title: `Adding \`audit\`, ${ADDED_AT} s after the worker fell asleep`,
   file: 'addDelayedJob-6.lua',
   scripts: ['addDelayedJob'],
-  bullmq: `queue.add(name, data, { jobId: 'audit', delay: ${DELAY * SECOND} })`,
   echomq: 'EchoMQ.Scripts.add_delayed_job/4',
   setUp({ queue, pass }) {
     queue.add('welcome', {}, { jobId: 'welcome', delay: WELCOME_DUE * SECOND });
@@ -40,7 +39,7 @@ export const card: CardDefinition = {
         {
           at: '"ZADD"',
           note: ({ args, initial }) =>
-            `The marker now says ${value('due', `${toSeconds(Number(args[0]))} s`)} instead of ${dueOf(scoreOf(initial, 'delayed', 'welcome'))} s.`,
+            `The marker now says ${value('due', `${toSeconds(Number(args[0]))} s`)}, so the worker wakes then instead of at ${dueOf(scoreOf(initial, 'delayed', 'welcome'))} s.`,
         },
       ],
     },
