@@ -15,6 +15,12 @@ async function dragBy(slider: Locator, distance: number, steps = 8) {
   await mouse.up();
 }
 
+/** Runs in the page. */
+const isUncovered = (element: Element): boolean => {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+};
+
 test('a drag is one step, even when it reorders the set', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/');
   await dragBy(figure.getByRole('slider', { name: 'now' }), 80);
@@ -68,10 +74,6 @@ test('keeps the drawing, the prompt and the main button on a phone’s screen wh
   const options = figure.getByRole('button', { name: 'Options' });
   await expect(options).toHaveText('Options', { useInnerText: true });
   await options.press('Enter');
-  const isUncovered = (element: Element): boolean => {
-    const { x, y, width, height } = element.getBoundingClientRect();
-    return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
-  };
   for (const key of ['Shift', ...Array(7).fill('Tab'), ...Array(9).fill('Shift+Tab')]) {
     await page.keyboard.press(key);
     await expect.poll(() => figure.locator(':focus').evaluate(isUncovered)).toBe(true);
@@ -167,12 +169,26 @@ test('dragging past a challenge’s answer does not complete it', async ({ page 
   await expect(figure.locator('[data-reached]')).toHaveCount(0);
 });
 
-test('a challenge that needs a fresh start has a button that resets the figure', async ({ page }) => {
+test('a challenge that needs a fresh start begins with the card’s only link that resets the figure', async ({
+  page,
+}) => {
   const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/?zpopmin=1.pop.pop.pop.pop.pop');
-  await press('Try it')(figure);
+  await expect(figure.locator('.card-prompt:visible')).toContainText('Start again, then pop until invoice runs');
+  await press('Start again')(figure);
   await expect(figure).toHaveAttribute('data-step', '0');
   await expect(figure.locator('.card-prompt:visible')).toContainText('Pop until invoice runs');
   await expect(figure.locator('[data-main]')).toBeFocused();
+});
+
+test('the last frame of the ZPOPMIN figure says how long the starved job waited, and why', async ({ page }) => {
+  const figure = await openFigure(page, 'zpopmin', `/r4-03/zpopmin/?zpopmin=1.busy${'.pop'.repeat(5)}`);
+  await expect(figure.locator('.verdict')).toHaveText('digest ran after 9 jobs only once the urgent jobs stopped');
+});
+
+test('a failover that does damage links to its remedy', async ({ page }) => {
+  const figure = await openFigure(page, 'cut-link', '/production/connections/?cut-link=1.end-failover');
+  await figure.getByRole('link', { name: /idempotency key/ }).click();
+  await expect(page.getByRole('heading', { name: 'Survive a failover' })).toBeInViewport();
 });
 
 test('the focus moves to the primary action when a pressed card leaves', async ({ page }) => {

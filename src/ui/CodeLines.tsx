@@ -10,7 +10,7 @@ interface CodeLinesProps {
 }
 
 /** Renders code inside a `<pre>`, so that a wrapped line hangs under its own indent. The text is unchanged. */
-export function CodeLines({ source, renderLine = (line) => line }: CodeLinesProps): ReactNode {
+export function CodeLines({ source, renderLine = String }: CodeLinesProps): ReactNode {
   return source.split('\n').map((line, index) => (
     // oxlint-disable-next-line react/no-array-index-key -- lines repeat, and are never reordered
     <Fragment key={index}>

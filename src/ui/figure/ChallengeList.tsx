@@ -1,7 +1,7 @@
-import { useState, type MouseEvent, type ReactNode } from 'react';
+import { type MouseEvent, type ReactNode } from 'react';
 import { Button } from '../controls/index.ts';
 import { Prose } from '../Prose.tsx';
-import type { Challenges } from './use-challenges.ts';
+import { afterRestart, type Challenges } from './use-challenges.ts';
 
 interface ChallengeListProps {
   readonly challenges: Challenges;
@@ -12,14 +12,12 @@ interface ChallengeListProps {
 
 /** Shows one challenge: the one that the reader has just completed, or else the next. */
 export function ChallengeList({ challenges, isHidden, onRestart }: ChallengeListProps): ReactNode {
-  const { all, current, justCompleted, completions, isLanding, needsReset } = challenges;
-  const [dismissed, setDismissed] = useState(0);
+  const { all, current, shown, isLanding, needsReset } = challenges;
   if (all.length === 0) return null;
-  const shown = dismissed === completions ? current : (justCompleted ?? current);
   function showNext({ currentTarget }: MouseEvent): void {
     // This button is about to be hidden.
     currentTarget.closest('figure')?.querySelector<HTMLElement>('[data-main]')?.focus({ preventScroll: true });
-    setDismissed(completions);
+    challenges.showNext();
   }
   const done = all.filter(({ isReached }) => isReached).length;
   return (
@@ -28,10 +26,16 @@ export function ChallengeList({ challenges, isHidden, onRestart }: ChallengeList
         {all.map(({ name, text, isReached }) => (
           <li key={name} data-goal={name} data-reached={isReached || undefined} hidden={name !== shown}>
             <span className="visually-hidden">{isReached ? 'Completed: ' : 'Challenge: '}</span>
-            <Prose text={text} />{' '}
-            <Button data-inline hidden={!needsReset || isReached} onClick={onRestart}>
-              Try it
-            </Button>
+            {needsReset && name === current ? (
+              <>
+                <Button data-inline onClick={onRestart}>
+                  Start again
+                </Button>
+                <Prose text={afterRestart(text)} />
+              </>
+            ) : (
+              <Prose text={text} />
+            )}{' '}
             {isReached && name === shown && current !== undefined && (
               <Button data-inline aria-label="Next challenge" onClick={showNext}>
                 Next

@@ -49,6 +49,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
   const guess = useGuess(scenario.guess, replay, view.frame, isOpening);
   const followUp = useFollowUp(definition.followUp, frame, isSettled && !isAtStart);
   const instruction = isOpening ? prompt : followUp;
+  const advice = isMidway ? undefined : definition.advice?.(frame);
   const busyText = scenario.finish && 'Running BullMQ…';
   function restartForChallenge(): void {
     replay.reset();
@@ -88,12 +89,13 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
       <div className="card-menus">
         <ShareMenu id={id} title={title} embed={embed} parameter={scenario.id} replay={replay} onCopied={onCopied} />
       </div>
-      {Tasks && <Tasks challenges={challenges} open={replay.open} onShow={setTask} />}
+      {Tasks && <Tasks frame={frame} challenges={challenges} open={replay.open} onShow={setTask} />}
       <EarlyPressContext value={savesNothing}>
         <CardView {...running} definition={definition}>
           <StatusLine
             view={view}
             sentence={frame.sentence}
+            advice={advice}
             busyText={busyText}
             prompt={instruction}
             guess={guess}
@@ -116,6 +118,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
             : [
                 guess.verdict?.text,
                 view.announcement.text || (playback.seeks > 0 ? frame.sentence : ''),
+                advice?.text,
                 challenges.announcement,
               ]
         }

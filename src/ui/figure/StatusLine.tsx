@@ -1,14 +1,17 @@
 import type { ReplayView } from '#engine/replay/index.ts';
+import { withBase } from '#lib/base-path.ts';
 import type { ReactNode } from 'react';
 import { Button } from '../controls/index.ts';
 import { Prose } from '../Prose.tsx';
 import { ChallengeList } from './ChallengeList.tsx';
+import type { Advice } from './types.ts';
 import type { Challenges } from './use-challenges.ts';
 import type { GuessState, OpenGuess } from './use-guess.ts';
 
 interface StatusLineProps {
   readonly view: ReplayView<unknown>;
   readonly sentence: string;
+  readonly advice?: Advice | undefined;
   readonly busyText?: string | undefined;
   readonly prompt: string | undefined;
   readonly guess?: GuessState;
@@ -26,6 +29,7 @@ interface StatusLineProps {
 export function StatusLine({
   view,
   sentence,
+  advice,
   busyText = 'Replaying the steps…',
   prompt,
   guess,
@@ -37,6 +41,9 @@ export function StatusLine({
 }: StatusLineProps): ReactNode {
   const { problem, isBusy, announcement } = view;
   const { open, verdict } = guess ?? {};
+  const hidesChallenges = Boolean(problem || open || prompt || isMidway);
+  // A card has only one link that starts again.
+  const challengeRestarts = !hidesChallenges && challenges?.needsReset && challenges.shown === challenges.current;
   return (
     <div className="card-status">
       {isBusy ? (
@@ -56,7 +63,13 @@ export function StatusLine({
               </b>
             )}
             <Prose text={sentence} />
-            {onStartAgain && (
+            {advice && (
+              <>
+                {' '}
+                <a href={withBase(advice.href)}>{advice.text}</a>
+              </>
+            )}
+            {onStartAgain && !challengeRestarts && (
               <>
                 {' '}
                 <Button data-inline onClick={onStartAgain}>
@@ -74,11 +87,7 @@ export function StatusLine({
         </>
       )}
       {challenges && onRestart && (
-        <ChallengeList
-          challenges={challenges}
-          onRestart={onRestart}
-          isHidden={Boolean(problem || open || prompt || isMidway)}
-        />
+        <ChallengeList challenges={challenges} onRestart={onRestart} isHidden={hidesChallenges} />
       )}
     </div>
   );

@@ -1,4 +1,12 @@
 export { defineFigure } from './define-figure.tsx';
-export type { ActionsProps, DrawingProps, FigureComponent, FigureProps, PartProps, TasksProps } from './types.ts';
+export type {
+  ActionsProps,
+  Advice,
+  DrawingProps,
+  FigureComponent,
+  FigureProps,
+  PartProps,
+  TasksProps,
+} from './types.ts';
 export type { ShowDetail, StatesDetail } from './use-figure-links.ts';
 export { useEagerValue } from './use-eager-value.ts';

@@ -24,7 +24,8 @@ export interface ActionsProps<State, Actions extends ActionArgs<Actions>> extend
   readonly task?: string | undefined;
 }
 
-export interface TasksProps {
+export interface TasksProps<State> {
+  readonly frame: Frame<State>;
   readonly challenges: Challenges;
   /** Reports which task is on screen, so that `Actions` can offer the controls for it. */
   readonly onShow: (task: string | undefined) => void;
@@ -36,6 +37,12 @@ export interface TasksProps {
 export type ActionCall<Actions extends ActionArgs<Actions>> = {
   [Name in keyof Actions & string]: readonly [Name, ...Actions[Name]];
 }[keyof Actions & string];
+
+/** A sentence that links to a page, by its path without the site's base. */
+export interface Advice {
+  readonly text: string;
+  readonly href: string;
+}
 
 type Part<Props> = (props: Props) => ReactNode;
 
@@ -50,6 +57,8 @@ export type FigureDefinition<State, Actions extends ActionArgs<Actions>> = {
    * wait until it has been false once.
    */
   readonly followUp?: (frame: Frame<State>) => string | false;
+  /** Points to the remedy for a frame's outcome, if the figure can't act that remedy out. */
+  readonly advice?: (frame: Frame<State>) => Advice | undefined;
   /** The commands that matter, most important first. Up to two are shown, if they fit. Defaults to the last command sent. */
   readonly keyCommands?: readonly string[];
   /** Shows the playback controls. Set it if any action records moments. */
@@ -67,7 +76,7 @@ export type FigureDefinition<State, Actions extends ActionArgs<Actions>> = {
   /** The Options panel: settings and exact-value fields. */
   readonly Options?: Part<PartProps<State, Actions>>;
   /** Shows and announces the challenges, in place of the status line's list. They must then be completed in order. */
-  readonly Tasks?: Part<TasksProps>;
+  readonly Tasks?: Part<TasksProps<State>>;
   /** The result of `defineSimpleForms`. Other figures then need not download that card. */
   readonly SimpleCard?: Part<CardProps<State, Actions>>;
 } & (

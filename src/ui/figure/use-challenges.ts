@@ -10,6 +10,9 @@ export interface Challenges {
   readonly all: readonly { readonly name: string; readonly text: string; readonly isReached: boolean }[];
   /** The name of the next challenge. One that is still possible goes before one that needs a reset. */
   readonly current: string | undefined;
+  /** The name of the challenge to show: the one that was just completed, until `showNext` is called, or else `current`. */
+  readonly shown: string | undefined;
+  readonly showNext: () => void;
   /** Whether the current challenge has become impossible without a reset. */
   readonly needsReset: boolean;
   /** The name of the challenge that this frame completed, if any. */
@@ -23,6 +26,9 @@ export interface Challenges {
   /** The next challenge, as screen readers announce it. Ordered challenges are left to the figure's `Tasks`. */
   readonly prompt: string | undefined;
 }
+
+/** Rewords a challenge to follow the words “Start again”. */
+export const afterRestart = (text: string): string => `, then ${text.charAt(0).toLowerCase()}${text.slice(1)}`;
 
 const currentPage = (): string => withoutBase(window.location.pathname);
 /** Joined, because `useSyncExternalStore` compares snapshots by identity. */
@@ -49,7 +55,8 @@ export function useChallenges<State>(
     const reached = isAtStart ? [] : open.filter(isComplete);
     setChecked({ frame, completed: reached, completions: checked.completions + Math.sign(reached.length) });
   }
-  const { completed } = checked;
+  const { completed, completions } = checked;
+  const [dismissed, setDismissed] = useState(0);
   useEffect(() => {
     for (const { name } of completed)
       updateProgress((progress) => markReached(progress, currentPage(), `${id}/${name}`));
@@ -63,11 +70,16 @@ export function useChallenges<State>(
   return {
     all: goals.map((goal) => ({ name: goal.name, text: goal.text, isReached: !open.includes(goal) })),
     current: next?.name,
+    shown: (dismissed !== completions && done ? done : next)?.name,
+    showNext: () => setDismissed(completions),
     needsReset: needsReset(next),
-    completions: checked.completions,
+    completions,
     justCompleted: done?.name,
     isLanding,
     announcement: done && (isOrdered ? 'Challenge complete.' : `Challenge complete: ${done.text}`),
-    prompt: next && !isOrdered ? `Next challenge: ${next.text}` : undefined,
+    prompt:
+      next && !isOrdered
+        ? `Next challenge: ${needsReset(next) ? `Start again${afterRestart(next.text)}` : next.text}`
+        : undefined,
   };
 }

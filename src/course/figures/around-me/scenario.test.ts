@@ -28,3 +28,8 @@ test('omits a player who scores between the reads, unless a script makes them at
 test('names only the ranks that exist', () => {
   expect(after('1.slide-gus').sentence).toBe('`gus` has rank 6, so the page shows ranks 4 to 6.');
 });
+
+test('does not credit the challenge about Clamp for a page that a score change broke', () => {
+  const { isReached } = aroundMe.goals.find(({ name }) => name === 'missing');
+  expect(isReached(new Replay(aroundMe, '1.way-clamped.scores-yes').view().frame)).toBe(false);
+});

@@ -133,7 +133,7 @@ export const aroundMe: Scenario<AroundState, AroundActions> = {
     {
       name: 'missing',
       text: 'Turn “Clamp” off, and find another player’s broken page.',
-      isReached: ({ state }) => state.player !== 'ann' && isMissing(state),
+      isReached: ({ state }) => state.way === 'plain' && state.first < 0 && state.player !== 'ann' && isMissing(state),
     },
     {
       name: 'in-between',

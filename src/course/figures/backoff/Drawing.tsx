@@ -1,4 +1,4 @@
-import { formatDuration } from '#lib/time.ts';
+import { DAY, HOUR, MINUTE, SECOND } from '#lib/time.ts';
 import { MAIL } from '#engine/queue/index.ts';
 import { Ground, JOB_SIZE, labelSize, textWidth, Tray, Verdict, type JobState } from '#ui/drawing/cast/index.ts';
 import { Axis, Dot, KeyList, Label, Path, Timed } from '#ui/drawing/index.ts';
@@ -6,6 +6,7 @@ import type { DrawingProps } from '#ui/figure/index.ts';
 import { tickStep, ticks } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
+import { formatWait } from '../shared/data/format-wait.ts';
 import { Hops } from '../shared/drawings/Hops.tsx';
 import { belowService, Outage } from '../shared/drawings/Outage.tsx';
 import { capOf, finalRetry, JOB, retriesOf, type BackoffActions, type BackoffState } from './scenario.ts';
@@ -18,8 +19,8 @@ const MARGIN = JOB_SIZE.width / 2 + 6;
 const HEADROOM = JOB_SIZE.height + 22;
 /** Lateness up to this share of the outage is drawn as a success. */
 const SHORT_OVERRUN = 0.1;
-/** A millisecond, second, minute, hour, day and year, in ms. */
-const UNITS = [1, 1000, 60_000, 3_600_000, 86_400_000, 365.25 * 86_400_000];
+/** The units for the axis, with their lengths in ms. */
+const UNITS = Object.entries({ ms: 1, s: SECOND, min: MINUTE, h: HOUR, days: DAY, years: 365.25 * DAY });
 
 /**
  * The job hops from one attempt to the next, twice as far each time, and is upset whenever it lands in the outage. The
@@ -40,7 +41,7 @@ export function Drawing({
   const end = last.at * 1.06;
   const floor = height - ROWS.end;
   const x = scaleLinear([0, end], [MARGIN, width - MARGIN / 2]);
-  const unit = UNITS.findLast((size) => end >= 3 * size)!;
+  const [symbol, unit] = UNITS.findLast(([, size]) => end >= 3 * size)!;
   const step = Math.ceil(unit * tickStep(0, end / unit, 60));
   const hasLanded = now === next.at;
   const isPaid = hasLanded && now >= outage;
@@ -48,17 +49,13 @@ export function Drawing({
   const landed: JobState = isPaid ? 'finished' : isLost ? 'lost' : 'late';
   const lateness = next.at - outage;
   const tone = !isLost && lateness <= outage * SHORT_OVERRUN ? 'success' : 'lost';
-  const verdict = isLost
-    ? 'Out of attempts'
-    : lateness > 0
-      ? `${formatDuration(lateness, 'rough')} late`
-      : 'Just in time';
+  const verdict = isLost ? 'Out of attempts' : lateness > 0 ? `${formatWait(lateness)} late` : 'Just in time';
   const isOnLeft = x(next.at) < 0.6 * width;
   // Both scales are the same with and without the cap, so that the two runs can be compared.
   const longest = retriesOf({ ...frame.state, isCapped: false }).at(-1)!.delay;
   const rise = scaleLinear([0, longest], [0, floor - belowService(isNarrow) - HEADROOM]);
   const cap = capOf(frame.state);
-  const capLabel = `cap: ${formatDuration(cap, 'rough')}`;
+  const capLabel = `cap: ${formatWait(cap)}`;
   const isRightClear =
     x(retries[finalRetry(frame.state) - 1]!.at) + 2 * MARGIN + textWidth(capLabel, labelSize(isNarrow)) < width;
   return (
@@ -92,10 +89,10 @@ export function Drawing({
         scale={x}
         y={floor + ROWS.axis}
         ticks={ticks(0, x.invert(width - 40) / unit, width / 140).map((tick) => tick * unit)}
-        format={(ms) => (ms === 0 ? '0' : formatDuration(ms, 'rough'))}
+        format={(ms) => (ms === 0 ? '0' : `${Number((ms / unit).toPrecision(4))} ${symbol}`)}
       />
       {retries.slice(0, current).map(({ at, delay }) => {
-        const [left, span, wait] = [x(at - delay), x(delay) - x(0), formatDuration(delay, 'rough')];
+        const [left, span, wait] = [x(at - delay), x(delay) - x(0), formatWait(delay)];
         const fits = (text: string, room: number): boolean => textWidth(text, labelSize(isNarrow)) <= room;
         const label = fits(`wait ${wait}`, span - 8) ? `wait ${wait}` : fits(wait, span + 2) ? wait : undefined;
         return (

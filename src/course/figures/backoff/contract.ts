@@ -7,7 +7,7 @@ export const gestures: readonly Gesture[] = [
   option(fill('Base delay, in ms', 60_000)),
 ];
 
-export const goals = { 'minute-late': '1.attempts-8.outage-64000', hours: '1.delay-300000', days: '1.attempts-21' };
+export const goals = { hours: '1.delay-300000', days: '1.attempts-21' };
 
 export const crowded = [
   '.run',

@@ -70,7 +70,7 @@ test.each([
   ['1.cap-on.outage-32000', 'attempt 10 of 10. The service is still down, so the job fails'],
   ['1.cap-on.outage-32000.attempts-2', 'attempt 2 of 2'],
   ['1.outage-32000', 'the job fails'],
-  ['1.attempts-20.outage-345600000', 'attempt 20 of 20, which runs 2.07 days after'],
+  ['1.attempts-20.outage-345600000', 'attempt 20 of 20, which runs 2 d 1 h after'],
 ])('%s reports "%s"', async (link, text) => {
   expect(await sentenceAfter(link)).toContain(text);
 });
@@ -98,4 +98,9 @@ test('says when a longer base delay has extended the outage', async () => {
     'The outage has been extended to 34 s, so that attempt 5 still fails.',
   );
   expect(await sentenceAfter('1.run.delay-1100')).toContain('after the service recovers');
+});
+
+test('gives a time of over a minute in minutes and seconds', () => {
+  const { sentence } = new Replay(backoff, '1.run.delay-5000').view().frame;
+  expect(sentence).toContain('extended to 1 min 25 s');
 });

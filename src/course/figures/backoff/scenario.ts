@@ -1,8 +1,8 @@
-import { formatDuration } from '#lib/time.ts';
 import { backoffDelay, delayedScore, MAIL } from '#engine/queue/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code } from '#lib/words.ts';
 import { range, sort } from 'd3-array';
+import { formatWait } from '../shared/data/format-wait.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 
 export const JOB = 'invoice';
@@ -78,11 +78,10 @@ export function finalRetry(state: BackoffState): number {
 function describeRetry(state: BackoffState, { delay, at }: Retry): string {
   const { current, outage, now } = state;
   const attempts = attemptsOf(state);
-  if (now < at)
-    return `${code(JOB)} has just failed, so it waits ${formatDuration(delay, 'rough')} before attempt ${current + 1}.`;
-  const wait = `${code(JOB)} waits ${formatDuration(delay, 'rough')} for attempt ${current + 1} of ${attempts}`;
+  if (now < at) return `${code(JOB)} has just failed, so it waits ${formatWait(delay)} before attempt ${current + 1}.`;
+  const wait = `${code(JOB)} waits ${formatWait(delay)} for attempt ${current + 1} of ${attempts}`;
   if (at >= outage)
-    return `${wait}, which runs ${at === outage ? 'just as' : `${formatDuration(at - outage, 'rough')} after`} the service recovers.`;
+    return `${wait}, which runs ${at === outage ? 'just as' : `${formatWait(at - outage)} after`} the service recovers.`;
   return current === attempts - 1
     ? `${wait}. The service is still down, so the job fails.`
     : `${wait}, and the service is still down.`;
@@ -90,7 +89,7 @@ function describeRetry(state: BackoffState, { delay, at }: Retry): string {
 
 function describePolicy(policy: Policy): string {
   return policy.isCapped
-    ? `In this run, the delay stops doubling at ${formatDuration(capOf(policy), 'rough')}, and ${code(JOB)} gets ${attemptsOf(policy)} attempts.`
+    ? `In this run, the delay stops doubling at ${formatWait(capOf(policy))}, and ${code(JOB)} gets ${attemptsOf(policy)} attempts.`
     : `In this run, ${code(JOB)} waits twice as long each time it fails.`;
 }
 
@@ -122,7 +121,7 @@ function waitForRetry(context: ActionContext<unknown>, settings: BackoffState, s
       sentence:
         now < outage
           ? describePolicy(settings)
-          : `The service is back, but ${code(JOB)} isn’t due until ${formatDuration(at, 'rough')}.`,
+          : `The service is back, but ${code(JOB)} isn’t due until ${formatWait(at)}.`,
       time: now,
       ms: until === now ? REST_MS : (RUN_MS * (until - now)) / span,
     });
@@ -165,7 +164,7 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
         const result = delayJob(context, { ...context.state, delay });
         const { outage, current } = result.state;
         if (outage === context.state.outage) return result;
-        const sentence = `The outage has been extended to ${formatDuration(outage, 'rough')}, so that attempt ${current} still fails.`;
+        const sentence = `The outage has been extended to ${formatWait(outage)}, so that attempt ${current} still fails.`;
         return { ...result, sentence };
       },
     },
@@ -180,13 +179,8 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
   },
   goals: [
     {
-      name: 'minute-late',
-      text: 'Turn the cap off, and set a base delay of 5000 in Options.',
-      isReached: ({ state }) => retriesOf(state)[state.current - 1]!.at - state.outage > 60_000,
-    },
-    {
       name: 'hours',
-      text: 'Find a base delay that puts attempt 5 between 1 h and 2 h.',
+      text: 'In Options, find a base delay that puts attempt 5 at 1 to 2 hours.',
       isReached({ state }) {
         const { at = 0 } = retriesOf(state)[3] ?? {};
         return at >= 3_600_000 && at <= 7_200_000;
@@ -194,8 +188,8 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
     },
     {
       name: 'days',
-      text: 'With a 1 s base delay, add attempts until one waits six days.',
-      isReached: ({ state }) => state.delay === 1000 && retriesOf(state).at(-1)!.delay >= 6 * 86_400_000,
+      text: 'Turn the cap off. In Options, add attempts until one waits six days.',
+      isReached: ({ state }) => retriesOf(state).at(-1)!.delay >= 6 * 86_400_000,
     },
   ],
 };

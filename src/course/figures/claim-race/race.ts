@@ -45,8 +45,11 @@ export const JOBS = [
 
 /** Reads and removes the due jobs atomically. */
 export const SCRIPT = [
-  "local due = redis.call('ZRANGEBYSCORE', KEYS[1], '-inf', ARGV[1], 'LIMIT', 0, ARGV[2])",
-  "if #due > 0 then redis.call('ZREM', KEYS[1], unpack(due)) end",
+  "local due = redis.call('ZRANGEBYSCORE', KEYS[1],",
+  "  '-inf', ARGV[1], 'LIMIT', 0, ARGV[2])",
+  'if #due > 0 then',
+  "  redis.call('ZREM', KEYS[1], unpack(due))",
+  'end',
   'return due',
 ].join('\n');
 

@@ -150,7 +150,7 @@ export const counterToggle: Scenario<CounterToggleState, CounterToggleActions> =
     },
     {
       name: 'jump-the-queue',
-      text: 'Now turn the counter off. Does your job run first?',
+      text: 'Turn the counter off, so that a job you added runs first.',
       isReached: (frame) => frame.state.arrivals.indexOf(headOf(frame) ?? '') >= INITIAL_JOBS.length,
       needsReset: ({ state: { arrivals } }) =>
         arrivals.length === MAX_JOBS && INITIAL_JOBS.includes(arrivals.toSorted()[0]!),

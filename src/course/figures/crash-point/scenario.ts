@@ -162,7 +162,7 @@ export const crashPoint: Scenario<CrashState, CrashActions> = {
     },
     {
       name: 'paid-but-stuck',
-      text: 'Claim by `LMOVE`, and find the crash that strands a paid job.',
+      text: 'Claim by `LMOVE` in Options, and strand a job that was paid.',
       isReached: ({ state }) => state.outcome === 'stuck' && state.charges === 1,
     },
     {

@@ -34,6 +34,8 @@ interface ServerLayout {
   readonly tray: Rect;
   readonly drum: Stance;
   readonly nameplate: Point;
+  /** Where the worker's cable leaves the tray. It is not under a job, which would seem to send the other. */
+  readonly port: number;
   readonly slot: (id: string) => Stance;
 }
 
@@ -64,6 +66,7 @@ export function layOut({ width, isNarrow }: StageSize, live: Server, hasJob: boo
       tray: { x, y: trayTop, width: trayWidth, height: trayHeight },
       drum,
       nameplate: isNarrow ? { x: across(0.65), y: trayTop + margin } : drum,
+      port: isNarrow ? across(0.49) : drum.x,
       slot: (id) => ({
         x: across((isNarrow ? [0.25, 0.73] : [0.53, 0.83])[id === 'email' ? 0 : 1]!),
         y: shelf,
@@ -74,12 +77,12 @@ export function layOut({ width, isNarrow }: StageSize, live: Server, hasJob: boo
   const servers = { primary: serverAt(margin), replica: serverAt(width - margin - trayWidth) };
   const { tray } = servers[live];
   const middle = width / 2;
-  const worker = { x: servers.primary.slot('charge').x, y: floor, scale };
+  const worker = { x: servers.primary.port, y: floor, scale };
   const head = floor - WORKER_SIZE.height * scale;
   const reach = WORKER_SIZE.width * smallScale;
   const plug = { x: middle + (live === 'primary' ? -reach : reach) / 2, y: desk - 5 };
   const inlet = { ...anchor(tray, 'top', 2), x: servers[live].slot('email').x };
-  const outlet = { ...anchor(tray, 'bottom'), x: servers[live].slot('charge').x };
+  const outlet = { ...anchor(tray, 'bottom'), x: servers[live].port };
   const socket = { x: worker.x, y: head - 3 - (hasJob ? JOB_SIZE.height * jobScale + LINE_HEIGHT : 0) };
   return {
     ...servers,

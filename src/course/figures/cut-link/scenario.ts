@@ -46,7 +46,7 @@ function cutsAfterEnding(settings: Settings): readonly Link[] {
   return losesWrites(settings) ? ['replica'] : [];
 }
 
-function damageOf(state: CutState): Readonly<Record<'isLost' | 'isRepeated' | 'isLate', boolean>> {
+export function damageOf(state: CutState): Readonly<Record<'isLost' | 'isRepeated' | 'isLate', boolean>> {
   const end = instantOf(state);
   return {
     isLost: Boolean(lostJob(end)),

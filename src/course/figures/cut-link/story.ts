@@ -79,7 +79,7 @@ export function describe(end: Instant): string {
   const lost = lostJob(end);
   const repeated = repeatedAttempt(end);
   const damage = [repeated && `\`${repeated.id}\` ran twice`, lost && `\`${lost}\` was lost`].filter(Boolean);
-  if (damage.length > 0) return `The replica had old data, so ${damage.join(' and ')}.`;
+  if (damage.length > 0) return `The replica’s link broke first, so ${damage.join(' and ')}.`;
   const cause = ending === 'failover' ? 'The replica had every job' : 'All the links are up';
   const late = lateAttempt(end);
   return `${cause}. Each job ran once${late ? `, but \`${late.id}\` was ${late.secondsLate} s late` : ''}.`;

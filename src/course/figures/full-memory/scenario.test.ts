@@ -70,3 +70,10 @@ test.each(['noeviction', 'allkeys_2dlru', 'volatile_2dlru'])(
     expect(promptAfter(`1.restart-${policy}.add`)).not.toMatch(/^Add four jobs/);
   },
 );
+
+test.each(['allkeys', 'volatile'])('sends no count that would hide the DEL of an eviction under %s-lru', (keys) => {
+  const { exchanges } = new Replay(fullMemory, `1.restart-${keys}_2dlru.add`).view().frame;
+  const names = exchanges.map(({ command }) => command[0]);
+  expect(names).toContain('DEL');
+  expect(names).not.toContain('ZCARD');
+});

@@ -95,7 +95,7 @@ function addJob({ send, prepare, moment, state }: Context): MemoryState {
   if (!isAccepted) {
     const refusal = { ...before, refused: state.refused + 1 };
     const name = nameOf(String(state.next + state.refused));
-    send('ZCARD', MAIL.completed);
+    if (before.lost.length === 0) send('ZCARD', MAIL.completed);
     moment({ state: refusal, sentence: `There is no room for ${name}, so Redis refuses it.`, ms: 1600 });
     return refusal;
   }
@@ -136,7 +136,9 @@ function describeBatch(before: MemoryState, { lost, refused, stored, keep }: Mem
 function addBatch(context: Context): Result<MemoryState> {
   let state: MemoryState = { ...context.state, accepted: 0, refused: 0, fault: undefined };
   for (let added = 0; added < BATCH; added++) state = addJob({ ...context, state });
-  return report(context.send, state, describeBatch(context.state, state));
+  const sentence = describeBatch(context.state, state);
+  // After an eviction, the command on show should be its `DEL`.
+  return state.lost.length > context.state.lost.length ? { state, sentence } : report(context.send, state, sentence);
 }
 
 function finish({ send, state }: Context, job: string): Result<MemoryState> {

@@ -1,6 +1,6 @@
 import { MAIL } from '#engine/queue/index.ts';
 import type { Outcome } from '#ui/drawing/cast/index.ts';
-import { LineScene, Term } from '#ui/drawing/scenes/line/index.ts';
+import { Formula, LineScene } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { code, ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
@@ -9,9 +9,14 @@ import { BACKUP, MORE_JOBS, type LadderActions, type LadderState } from './scena
 
 export const HEIGHT = { wide: 424, narrow: 380 };
 
-function judgeBackup(set: ReturnType<typeof readPrioritized>): Outcome {
+function judgeBackup(set: ReturnType<typeof readPrioritized>, taken: readonly string[]): Outcome {
   const rank = set.findIndex(({ member }) => member === BACKUP);
-  if (rank < 0) return { text: `${code(BACKUP)} has started`, tone: 'ink' };
+  if (rank < 0)
+    return {
+      text: `${code(BACKUP)} ran ${ordinal(taken.indexOf(BACKUP) + 1)}`,
+      caption: `of ${taken.length + set.length} jobs`,
+      tone: 'ink',
+    };
   const caption = `with priority ${set[rank]!.priority}`;
   if (rank === 0) return { text: `${code(BACKUP)} runs next`, caption, tone: 'success' };
   if (rank === set.length - 1) return { text: `${code(BACKUP)} runs last`, caption, tone: 'lost' };
@@ -39,15 +44,11 @@ export function Drawing({
       moved={moved}
       capacity={isNarrow ? 6 : 7}
       levels={4}
-      captions="ranks"
+      captions="sums"
       exit="runs next"
-      legend={
-        <>
-          by <Term kind="priority" />, then by <Term kind="arrival" /> number
-        </>
-      }
+      legend={<Formula hasArrival />}
       drag={{ onChange: (member, priority) => act('move', member, priority), featured: { member: BACKUP } }}
-      verdict={{ subject: BACKUP, ...judgeBackup(set) }}
+      verdict={{ subject: BACKUP, ...judgeBackup(set, taken) }}
     />
   );
 }

@@ -17,7 +17,8 @@ export const ADD_POINTS = [
   'end',
   "local score = redis.call('ZSCORE', KEYS[1], ARGV[1]) or 0",
   'local points = math.floor(score / 2^32) + ARGV[2]',
-  "redis.call('ZADD', KEYS[1], points * 2^32 + 2^32 - 1 - ARGV[3], ARGV[1])",
+  'local packed = points * 2^32 + 2^32 - 1 - ARGV[3]',
+  "redis.call('ZADD', KEYS[1], packed, ARGV[1])",
   'return points',
 ].join('\n');
 

@@ -213,7 +213,7 @@ export const scoreUpdate: Scenario<ScoreUpdateState, ScoreUpdateActions> = {
     },
     {
       name: 'earliest',
-      text: 'Now find the board in Options where `ann` wins her tie.',
+      text: 'Write every result. Which board in Options lets `ann` win her tie?',
       isReached: (frame) => isComplete(frame) && areBest(frame) && doesAnnWinTie(frame),
       // Only the latest result can be changed back.
       needsReset: ({ state: { results, written } }) =>

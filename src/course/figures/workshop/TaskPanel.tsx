@@ -7,6 +7,7 @@ import { Prose } from '#ui/Prose.tsx';
 import { useEffect, useState, type ReactNode } from 'react';
 import { GOALS } from './goals.ts';
 import { startingState } from './solutions.ts';
+import type { WorkshopState } from './queue.ts';
 import { useSavedSession } from './use-saved-session.ts';
 
 const MAIN = GOALS.filter(({ isExtra }) => !isExtra);
@@ -33,7 +34,7 @@ function headingOf(task: (typeof GOALS)[number]): string {
 }
 
 /** The current task with its hints, what the last one showed, or the ending of a round. */
-export function TaskPanel({ challenges, open, onShow }: TasksProps): ReactNode {
+export function TaskPanel({ frame, challenges, open, onShow }: TasksProps<WorkshopState>): ReactNode {
   const { all, current, needsReset, justCompleted, isLanding } = challenges;
   const isReady = useSavedSession(open, startingState(current));
   const [hasStartedBonus, setStartedBonus] = useState(false);
@@ -106,7 +107,9 @@ export function TaskPanel({ challenges, open, onShow }: TasksProps): ReactNode {
           </p>
           {mishap && (
             <p data-tone="lost">
-              <Prose text={`${mishap} Press “Restart task” to try again.`} />
+              <Prose
+                text={`${typeof mishap === 'string' ? mishap : mishap(frame)} Press “Restart task” to try again.`}
+              />
             </p>
           )}
           {note && (

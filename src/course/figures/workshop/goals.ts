@@ -42,7 +42,7 @@ interface Task extends Goal<WorkshopState> {
   /** The tool to open. Omitted if the task only needs the buttons in the drawing. */
   readonly tool?: Tool;
   /** What went wrong, if `needsReset` holds. */
-  readonly mishap?: string;
+  readonly mishap?: string | ((at: At) => string);
   /** Why it worked. Shown until the reader’s next action, or until they ask for the next task. */
   readonly takeaway?: string;
 }
@@ -99,7 +99,10 @@ export const GOALS: readonly Task[] = [
     isReached: ({ keys }) =>
       jobsOf(keys, 'prioritized')[0] === 'reset-bob' && keys.sortedSet(MAIL.prioritized).length > 1,
     needsReset: ({ keys }) => isAdded(keys, 'reset-bob') && jobsOf(keys, 'prioritized')[0] !== 'reset-bob',
-    mishap: 'Bob’s reset is not at the head of `prioritized`.',
+    mishap: (at) =>
+      isIn(at, 'wait', 'reset-bob')
+        ? 'That would run first too, but any other job without a priority could hold it up, so give it one.'
+        : 'Bob’s reset is not at the head of `prioritized`.',
   },
   {
     name: 'taken',

@@ -2,7 +2,7 @@ import { MAIL } from '#engine/queue/index.ts';
 import type { Outcome } from '#ui/drawing/cast/index.ts';
 import { Formula, groupDigits, LineScene, Term } from '#ui/drawing/scenes/line/index.ts';
 import type { DrawingProps } from '#ui/figure/index.ts';
-import { code, count } from '#lib/words.ts';
+import { code, count, ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { countOvertakers, membersOf, readPrioritized } from '../shared/drawings/prioritized.ts';
 import { listNewcomers, STARVED, type ZpopminActions, type ZpopminState } from './scenario.ts';
@@ -18,19 +18,30 @@ export function Drawing({ frame, simple }: DrawingProps<ZpopminState, ZpopminAct
   const taken = keys.list(MAIL.active).toReversed();
   const newcomers = listNewcomers(state);
   const overtakersOf = countOvertakers([...taken, ...membersOf(keys)], newcomers);
-  const ahead = taken.includes(STARVED) ? 0 : overtakersOf(STARVED);
+  const ahead = overtakersOf(STARVED);
 
-  function judge(): (Outcome & { subject?: string }) | undefined {
-    if (ahead > 0) return { text: count(ahead, 'new job'), caption: `went ahead of ${STARVED}`, tone: 'lost' };
+  function judge(): Outcome & { subject?: string } {
+    if (taken.at(-1) === STARVED)
+      return {
+        text: `${code(STARVED)} ran after ${count(taken.length - 1, 'job')}`,
+        caption: ahead > 0 ? 'only once the urgent jobs stopped' : 'because they had lower scores',
+        tone: ahead > 0 ? 'lost' : 'ink',
+      };
+    if (ahead > 0 && !taken.includes(STARVED))
+      return { text: count(ahead, 'new job'), caption: `went ahead of ${STARVED}`, tone: 'lost' };
     const [head] = keys.sortedSet(MAIL.prioritized);
-    return (
-      head && {
-        subject: head.member,
-        text: `${code(head.member)} is next`,
-        caption: simple ? 'it has the lowest score' : `lowest score: ${groupDigits(head.score)}`,
-        tone: 'due',
-      }
-    );
+    if (!head)
+      return {
+        text: `${code(STARVED)} ran ${ordinal(taken.indexOf(STARVED) + 1)}`,
+        caption: `of ${taken.length} jobs`,
+        tone: 'ink',
+      };
+    return {
+      subject: head.member,
+      text: `${code(head.member)} is next`,
+      caption: simple ? 'it has the lowest score' : `lowest score: ${groupDigits(head.score)}`,
+      tone: 'due',
+    };
   }
 
   return (

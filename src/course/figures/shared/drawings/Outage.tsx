@@ -1,7 +1,7 @@
-import { formatDuration } from '#lib/time.ts';
 import { labelSize, Service, SERVICE_SIZE, textWidth } from '#ui/drawing/cast/index.ts';
 import { Handle, Label, Path, useStage, type Drag } from '#ui/drawing/index.ts';
 import type { ReactNode } from 'react';
+import { formatWait } from '../data/format-wait.ts';
 
 const GAP = 6;
 /** Where the space under the service starts, in px. */
@@ -26,13 +26,13 @@ export function Outage({ service, bottom, ...drag }: OutageProps): ReactNode {
       <Handle
         {...drag}
         label="Outage length"
-        text={formatDuration(drag.value, 'rough')}
+        text={formatWait(drag.value)}
         value={value}
         y={4}
         lineTo={belowService(isNarrow)}
         width={isNarrow ? 156 : 172}
       >
-        outage: {formatDuration(drag.value, 'rough')}
+        outage: {formatWait(drag.value)}
       </Handle>
     </>
   );

@@ -6,7 +6,7 @@ import { Label } from '../../Label.tsx';
 import { useStage } from '../../stage-context.ts';
 import type { Rect } from '../../types.ts';
 import { ExitArrow, OvertakingArrow } from './Arrows.tsx';
-import { Ranks, Signs, Sum } from './captions.tsx';
+import { Signs, Sum } from './captions.tsx';
 import { choreograph, type Part } from './choreography.ts';
 import { Floor } from './Floor.tsx';
 import { createScoreFormat } from './format-score.ts';
@@ -160,7 +160,6 @@ export function LineScene({
       <Floor measures={measures} legend={legend} isHighestFirst={given.isHighestFirst} />
       {children?.({ measures, spots, arrivals })}
       <div aria-hidden="true">
-        {contents.captions === 'ranks' && <Ranks spots={spots} set={set} measures={measures} />}
         {contents.captions === 'sums' && <Signs spots={spots} measures={measures} />}
         <Gaps gaps={gaps} measures={measures} />
         {finished > 0 && measures.shelf.rows > 0 && (

@@ -1,11 +1,10 @@
 /** What the floor says under each job of the set. */
-import { ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
 import { useLanded } from '../../cast/index.ts';
 import { Label } from '../../Label.tsx';
 import { groupDigits } from './format-score.ts';
 import type { Measures } from './measures.ts';
-import type { LineContents, ScoredJob, Spot } from './types.ts';
+import type { ScoredJob, Spot } from './types.ts';
 
 /** The narrowest slot that has room for a sum on one line, in px. */
 const SUM_WIDTH = 88;
@@ -50,19 +49,6 @@ export function Signs({ spots, measures: { slot, rows } }: RowProps): ReactNode 
       queue[rank - 1]!.plinth!.job.score < plinth!.job.score && (
         <Label key={x} x={x - slot / 2} y={rows.scores - 1} anchor="middle" strong>
           &lt;
-        </Label>
-      ),
-  );
-}
-
-/** Numbers the positions in the set. The numbers belong to the floor, so they stay where they are when jobs move. */
-export function Ranks({ spots, set, measures }: RowProps & Pick<LineContents, 'set'>): ReactNode {
-  return spots.map(
-    ({ member, zone, x, isHidden }) =>
-      zone === 'set' &&
-      !isHidden && (
-        <Label key={x} x={x} y={measures.rows.scores} anchor="middle" tone="ink">
-          {ordinal(set.findIndex((job) => job.member === member) + 1)}
         </Label>
       ),
   );

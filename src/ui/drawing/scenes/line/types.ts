@@ -53,7 +53,7 @@ export interface LineContents {
   /** Keeps this job out of the gaps, in place of the one that moved. */
   readonly revealed?: string | undefined;
   /** What to print on the floor under each job of the set. */
-  readonly captions?: 'scores' | 'sums' | 'ranks' | undefined;
+  readonly captions?: 'scores' | 'sums' | undefined;
   /** The words on an arrow from the head to the worker. Without them there is no arrow. */
   readonly exit?: string | undefined;
   /** Overrides a slot's width and the tallest plinth, in px, and the number of rows of captions and of taken jobs. */
