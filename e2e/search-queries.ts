@@ -1,5 +1,6 @@
 /** Sample queries, each with a pattern for the URLs that answer it (model-labelled). */
 export const QUERIES: Readonly<Record<string, RegExp>> = {
+  'clock slider': /r4.$/,
   'delayed jobs stuck': /nobody-fires|sweep-on/,
   'short delay waits for longer': /sleep-until/,
   'repeatable job duplicates restart': /upsert-no|interval-as-text/,

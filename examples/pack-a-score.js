@@ -1,4 +1,4 @@
-// A multiplier that is too small lets the arrival number overflow into the priority.
+// Packs a priority and an arrival number into one score, and gets both back.
 import { Redis } from 'ioredis';
 
 const connection = {
@@ -14,19 +14,17 @@ if (!/^course-.+-demo$/.test(key)) {
 await redis.del(key);
 
 // #region shown
-for (const multiplier of [1000, 2 ** 32]) {
-  const pack = (priority, arrival) => priority * multiplier + arrival;
-  await redis.zadd(key, pack(3, 4), 'bulk');
-  await redis.zadd(key, pack(1, 6), 'urgent');
-  await redis.zadd(key, pack(2, 1505), 'mine');
+const MULTIPLIER = 2 ** 32;
+const pack = (priority, arrival) => priority * MULTIPLIER + arrival;
+await redis.zadd(key, pack(3, 4), 'bulk');
+await redis.zadd(key, pack(2, 5), 'mine');
+await redis.zadd(key, pack(1, 6), 'urgent');
 
-  console.log(`multiplier ${multiplier}`);
-  for (const id of await redis.zrange(key, 0, -1)) {
-    const score = Number(await redis.zscore(key, id));
-    const priority = Math.floor(score / multiplier);
-    const arrival = score % multiplier;
-    console.log(`  ${id}: priority ${priority}, arrival ${arrival}`);
-  }
+for (const id of await redis.zrange(key, 0, -1)) {
+  const score = Number(await redis.zscore(key, id));
+  const priority = Math.floor(score / MULTIPLIER);
+  const arrival = score % MULTIPLIER;
+  console.log(`${id}: priority ${priority}, arrival ${arrival}`);
 }
 // #endregion
 

@@ -10,6 +10,8 @@ import { CORE_LESSONS, CORE_PATH, describePosition, FINISH_PATH, groupOf } from 
 import { estimateTime, STOPS } from './stops.ts';
 
 const CORE_URLS = CORE_PATH.map(({ url }) => url);
+const pagesWith = (text: string): string[] =>
+  globSync('content/**/*.mdx').filter((file) => readFileSync(file, 'utf8').includes(text));
 
 test('has an existing stop for each entry of the core path, then the closing page', () => {
   expect(STOPS.core.map(({ url }) => url)).toEqual([...CORE_URLS, FINISH_PATH]);
@@ -19,10 +21,13 @@ test.each(CORE_LESSONS)('keeps script names, full key names and EchoMQ in the cl
   const [file] = globSync(`content${url.slice(0, -1)}{,/index}.mdx`);
   const openText = withoutDeeper(readFileSync(file!, 'utf8'));
   const sections = openText.slice(openText.indexOf('<Hero>')).split(/^## /m);
-  expect(sections.at(-1)).toMatch(/^The real script\n/);
   expect(sections.slice(0, -1).join('')).not.toMatch(
     /EchoMQ|\b(?:emq|bull):|`[a-z]+[A-Z]\w+-\d+`|<RealCode|<ScriptCard/,
   );
+});
+
+test('uses the heading “The real script” in exactly the lessons that have a script card', () => {
+  expect(pagesWith('## The real script')).toEqual(pagesWith('<ScriptCard'));
 });
 
 test('gives every lesson a line for the Next card', () => {

@@ -96,7 +96,8 @@ describe.each(Object.entries(FACTS))('%s', (lesson, facts) => {
     expect(facts.filter((fact) => !visible.includes(fact))).toEqual([]);
   });
 
-  test.each(['## In your code', '## The real script'])('keeps “%s” open', (heading) => {
-    expect(openText).toContain(heading);
+  test('keeps “In your code” and any script card open', () => {
+    expect(openText).toContain('## In your code');
+    expect(openText.includes('<ScriptCard')).toBe(mdx.includes('<ScriptCard'));
   });
 });

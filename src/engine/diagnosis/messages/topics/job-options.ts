@@ -7,7 +7,7 @@ export const JOB_OPTIONS = {
     title: 'BullMQ rejected the queue’s name.',
     cause: 'The name is part of every key, so it can’t be empty or contain a colon.',
     fix: 'Use a name such as `mail-eu`, and put any namespace in the `prefix` option.',
-    lesson: '/basics/#the-real-script',
+    lesson: '/basics/#scripts-and-key-names',
   },
   'job-id': {
     patterns: [
