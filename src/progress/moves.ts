@@ -420,6 +420,7 @@ export const MOVES: readonly Move[] = [
   { kind: 'heading', from: '/r4-03/packing-two-keys/#the-real-script', to: '#how-to-decode-a-priority-score' },
   { kind: 'heading', from: '/production/at-least-once/#the-real-script', to: '#bullmqs-lease-is-a-lock' },
   { kind: 'challenge', from: '#backoff/minute-late', to: null },
+  { kind: 'challenge', from: '#full-memory/empty-data', to: null },
 
   ...RELEASED_NOTES.flatMap(movesOfNote),
   { kind: 'figure', from: '/field-notes/#key-order', to: '/field-notes/keys-in-another-order/#key-order' },

@@ -4,8 +4,8 @@
 const MIN_SCROLL = 8;
 /** Everything that sticks to the top of the window. */
 const STICKY = '[data-sticky], .playground-cli';
-/** What the reader is using. The workshop needs the whole of a phone's screen. */
-const IN_USE = 'main :focus-visible, .workshop-task';
+/** What the reader is using. The workshop needs the whole of a phone's screen, and so does a figure with Options open. */
+const IN_USE = 'main :focus-visible, .workshop-task, .figure:has(> .card-options:not([hidden])) [data-stage]';
 
 const header = document.querySelector<HTMLElement>('.masthead')!;
 let lastY = scrollY;

@@ -1,3 +1,4 @@
+import { DAY, HOUR } from '#lib/time.ts';
 import { backoffDelay, delayedScore, MAIL } from '#engine/queue/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code } from '#lib/words.ts';
@@ -69,6 +70,8 @@ export function retriesOf(policy: Policy): Retry[] {
 
 /** How many attempts the job gets, including any that the cap adds. */
 const attemptsOf = (policy: Policy): number => retriesOf(policy).length + 1;
+
+const longestWait = (policy: Policy): number => retriesOf(policy).at(-1)!.delay;
 
 /** The number of the first retry after the outage, or of the last retry if none gets that far. */
 export function finalRetry(state: BackoffState): number {
@@ -173,23 +176,21 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
       continuous: true,
       run(context, attempts) {
         const state = { ...context.state, attempts };
-        return delayJob(context, { ...state, current: Math.min(state.current, attemptsOf(state) - 1) });
+        const result = delayJob(context, { ...state, current: Math.min(state.current, attemptsOf(state) - 1) });
+        return { ...result, sentence: `${result.sentence} The longest wait is ${formatWait(longestWait(state))}.` };
       },
     },
   },
   goals: [
     {
       name: 'hours',
-      text: 'In Options, find a base delay that puts attempt 5 at 1 to 2 hours.',
-      isReached({ state }) {
-        const { at = 0 } = retriesOf(state)[3] ?? {};
-        return at >= 3_600_000 && at <= 7_200_000;
-      },
+      text: 'In Options, raise the base delay until a wait lasts an hour.',
+      isReached: ({ state }) => longestWait(state) >= HOUR,
     },
     {
       name: 'days',
       text: 'Turn the cap off. In Options, add attempts until one waits six days.',
-      isReached: ({ state }) => retriesOf(state).at(-1)!.delay >= 6 * 86_400_000,
+      isReached: ({ state }) => longestWait(state) >= 6 * DAY,
     },
   ],
 };

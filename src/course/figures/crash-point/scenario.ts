@@ -157,7 +157,7 @@ export const crashPoint: Scenario<CrashState, CrashActions> = {
   goals: [
     {
       name: 'lost',
-      text: 'Claim by `ZREM` in Options, then crash before the charge.',
+      text: 'Claim by `ZREM` in Options, and drag the crash before the charge.',
       isReached: ({ state }) => state.outcome === 'lost',
     },
     {

@@ -57,6 +57,8 @@ function addAll({ prepare, send }: ActionContext<unknown>, state: EdgeState): Re
 
 function explain({ tier, reach }: EdgeState, ties: readonly string[]): string {
   const wrapped = JOBS.find((id) => counterOf(id, reach) === SCORES_PER_TIER);
+  if (wrapped && ties.length > 0)
+    return `The arrival number wraps to 0 at ${code(wrapped)}, and ${list(ties.toSorted().map(code))} share their scores.`;
   if (wrapped) return `The arrival number wraps to 0 at ${code(wrapped)}, which jumps ahead of older jobs.`;
   if (tier <= MAX_PRIORITY) return 'Below 2⁵³ every score is exact, so the jobs run in arrival order.';
   return `Above 2⁵³ odd scores are rounded, so ${list(ties.toSorted().map(code))} tie and run in name order.`;

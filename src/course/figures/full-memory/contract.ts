@@ -11,7 +11,6 @@ export const gestures: readonly Gesture[] = [
 
 export const goals = {
   steady: '1.keep-4.add.add.add.add.add',
-  'empty-data': '1.policy-allkeys_2dlru.add.finish-invoice',
   recover: '1.add.keep-4.finish-invoice',
 };
 

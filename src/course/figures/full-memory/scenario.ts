@@ -255,13 +255,10 @@ export const fullMemory: Scenario<MemoryState, MemoryActions> = {
       needsReset: ({ state }) => state.lost.length > 0,
     },
     {
-      name: 'empty-data',
-      text: 'Use Options to get a delayed job evicted, then tap it.',
-      isReached: ({ state }) => state.fault === 'empty-data',
-    },
-    {
       name: 'recover',
-      text: 'Fill Redis, set a limit, then tap a delayed job to free memory.',
+      text: 'Keep all jobs until some are refused. Then keep 4, and tap `invoice`.',
+      needsReset: ({ state, keys }) =>
+        state.policy !== 'noeviction' || !keys.sortedSet(MAIL.delayed).some(({ member }) => member === 'invoice'),
       isReached: ({ state }) => state.hasRecovered,
     },
   ],

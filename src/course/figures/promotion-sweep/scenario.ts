@@ -187,13 +187,18 @@ export const promotionSweep: Scenario<SweepState, SweepActions> = {
   goals: [
     {
       name: 'drained',
-      text: 'Drain the 2500 jobs in three sweeps.',
+      text: 'Turn on “2500 jobs”, and drain them in three sweeps.',
+      needsReset: ({ state }) => state.size === 'many' && state.sweptTotals.length >= 3,
       isReached: ({ state, keys }) =>
         state.size === 'many' && state.sweptTotals.length === 3 && keys.sortedSet(MAIL.delayed).length === 0,
     },
     {
       name: 'missed',
-      text: 'Use Options to make sweeps miss due jobs. Sweep the rest.',
+      text: 'Choose “now × 4096” in Options, and sweep until no job moves.',
+      needsReset: ({ state: { now }, keys }) =>
+        !keys
+          .sortedSet(MAIL.delayed)
+          .some(({ score }) => score > boundScore('first', now) && score <= boundScore('last', now)),
       isReached: ({ state: { bound, sweptTotals, batch, missed }, keys }) =>
         bound === 'first' &&
         sweptTotals.length > 0 &&

@@ -213,7 +213,7 @@ export const scoreUpdate: Scenario<ScoreUpdateState, ScoreUpdateActions> = {
     },
     {
       name: 'earliest',
-      text: 'Write every result. Which board in Options lets `ann` win her tie?',
+      text: 'With every result in, find the board in Options where `ann` wins.',
       isReached: (frame) => isComplete(frame) && areBest(frame) && doesAnnWinTie(frame),
       // Only the latest result can be changed back.
       needsReset: ({ state: { results, written } }) =>

@@ -225,7 +225,7 @@ export const sweepRoutes: Scenario<SweepState, SweepActions> = {
   goals: [
     {
       name: 'all-wait',
-      text: 'Remove the jobs’ priorities in Options, then finish the job.',
+      text: 'Remove both priorities in Options, and finish the job.',
       isReached: ({ state: { moved } }) => moved.length >= DELAYED.length && moved.every(({ tier }) => tier === 0),
       needsReset: ({ keys }) => keys.sortedSet(MAIL.delayed).length < DELAYED.length,
     },

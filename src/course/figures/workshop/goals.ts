@@ -101,7 +101,7 @@ export const GOALS: readonly Task[] = [
     needsReset: ({ keys }) => isAdded(keys, 'reset-bob') && jobsOf(keys, 'prioritized')[0] !== 'reset-bob',
     mishap: (at) =>
       isIn(at, 'wait', 'reset-bob')
-        ? 'That would run first too, but any other job without a priority could hold it up, so give it one.'
+        ? 'Bob’s reset needs a priority. `wait` runs first, but any other job there could hold it up.'
         : 'Bob’s reset is not at the head of `prioritized`.',
   },
   {

@@ -36,5 +36,5 @@ export const card: CardDefinition = {
     },
   ],
   difference:
-    'With a cron pattern, EchoMQ 1.x [schedules the next run a second later](/r4-02/cron-or-interval/#echomq-runs-cron-jobs-every-second).',
+    'EchoMQ 1.x [ignores a cron pattern and runs the job every second](/r4-02/cron-or-interval/#echomq-runs-cron-jobs-every-second).',
 };
