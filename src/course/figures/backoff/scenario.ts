@@ -184,12 +184,12 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
   goals: [
     {
       name: 'hours',
-      text: 'In Options, raise the base delay until a wait lasts an hour.',
+      text: 'Turn the cap off. In Options, raise the base delay for an hour’s wait.',
       isReached: ({ state }) => longestWait(state) >= HOUR,
     },
     {
       name: 'days',
-      text: 'Turn the cap off. In Options, add attempts until one waits six days.',
+      text: 'With the cap off, add attempts in Options until one waits six days.',
       isReached: ({ state }) => longestWait(state) >= 6 * DAY,
     },
   ],

@@ -15,7 +15,7 @@ test('moves up to LIMIT jobs to the wait list, earliest first', () => {
   expect(keys.list(MAIL.wait)).toEqual(['bill', 'report', 'mail']);
   expect(exchanges.map(({ command }) => command[0])).toEqual(['ZRANGEBYSCORE', 'ZREM', 'LPUSH', 'LPUSH', 'LPUSH']);
   expect(exchanges[1]?.reply).toBe(3);
-  expect(sentence).toBe('Sweep 1 moved 3 jobs and left 3 due jobs behind. Now the other clients get their turn.');
+  expect(sentence).toBe('Sweep 1 moved 3 jobs and left 3 due jobs behind. Other clients go next.');
 });
 
 test('includes every slot of the current millisecond and none of the next', () => {

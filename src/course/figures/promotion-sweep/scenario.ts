@@ -146,7 +146,7 @@ function sweep({ send, prepare, moment, state }: ActionContext<SweepState>): Res
     },
     sentence:
       jobs.length > 0
-        ? `Sweep ${number} moved ${count(jobs.length, 'job')} and left ${count(left, 'due job')} behind. Now the other clients get their turn.`
+        ? `Sweep ${number} moved ${count(jobs.length, 'job')} and left ${count(left, 'due job')} behind. Other clients go next.`
         : `Sweep ${number} found nothing${left > 0 ? `, because its bound misses ${count(left, 'due job')}` : ' to move'}.`,
   };
 }
@@ -194,7 +194,7 @@ export const promotionSweep: Scenario<SweepState, SweepActions> = {
     },
     {
       name: 'missed',
-      text: 'Choose “now × 4096” in Options, and sweep until no job moves.',
+      text: 'Choose “now × 4096” in Options, and sweep all that it can reach.',
       needsReset: ({ state: { now }, keys }) =>
         !keys
           .sortedSet(MAIL.delayed)
