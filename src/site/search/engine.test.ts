@@ -79,3 +79,42 @@ test('ranks a common cause first for a vague query, and a rare one first when th
   expect(causes.search('job is stuck').results[0]?.section.url).toBe('/common');
   expect(causes.search('job is stuck after overflow').results[0]?.section.url).toBe('/rare');
 });
+
+const complaints = new SearchEngine(
+  [
+    ['/rank', 'Ranks', 'ZREVRANK gives a rank, and a scheduler can refresh it.'],
+    ['/limits', 'Set removeOnComplete', 'Use removeOnComplete, because it saves memory.'],
+    [
+      '/retention',
+      'removeOnComplete is not working',
+      'If removeOnComplete is not working as expected, you may think that its behaviour is wrong.',
+    ],
+    [
+      '/range',
+      'The wrong members',
+      'The wrong range is wrong for ZREVRANK too, as a longer text may mention in passing.',
+    ],
+  ].map(([url = '', heading = '', text = '']) => ({
+    label: '',
+    weight: 1,
+    sections: [{ url, heading, text, code: '' }],
+  })),
+);
+const urlsFor = (query: string): string[] => complaints.search(query).results.map(({ section }) => section.url);
+
+test.each(['not working as expected', 'doesn’t work properly', 'wrong behavior', 'wrong behaviour', 'is broken'])(
+  'ranks by the subject alone when a query adds "%s"',
+  (complaint) => {
+    for (const subject of ['ZREVRANK', 'scheduler'])
+      expect(urlsFor(`${subject} ${complaint}`)).toEqual(urlsFor(subject));
+  },
+);
+
+test.each([
+  ['removeOnComplete', '/limits'],
+  ['removeOnComplete not working', '/retention'],
+  ["removeOnComplete doesn't work as expected", '/retention'],
+  ['not working', '/retention'],
+])('counts a complaint only where a heading makes it too, so "%s" finds %s', (query, url) => {
+  expect(urlsFor(query)[0]).toBe(url);
+});

@@ -2,7 +2,7 @@ import MiniSearch from 'minisearch';
 import { stemmer } from 'stemmer';
 import { namePatterns, withoutReceivers } from './method-names.ts';
 import type { Section, Topic } from './sections.ts';
-import { isVague, partsOf, subjectOf, synonymsOf, termsOf, wordsOf } from './vocabulary.ts';
+import { isComplaint, isVague, partsOf, subjectOf, synonymsOf, termsOf, wordsOf } from './vocabulary.ts';
 
 export const MAX_QUERY_LENGTH = 200;
 const MAX_RESULTS = 10;
@@ -11,6 +11,8 @@ const CUTOFF = 0.3;
 const SYNONYM_WEIGHT = 0.6;
 /** Favours a section that contains a method name from the query over one that only has similar words. */
 const NAME_BOOST = 3;
+/** Favours a section that makes the query's complaint about the same thing, such as “priority not working”. */
+const COMPLAINT_BOOST = 1.75;
 /** Multiplies a cause's score when the query is wholly vague. The effect fades as the query gets more specific. */
 const FREQUENCY_BOOSTS = { common: 1.6, rare: 0.5 };
 
@@ -70,10 +72,15 @@ export class SearchEngine {
       .flatMap(partsOf);
     const words = [...new Set(wordsOf([text, ...fallback].join(' ')))];
     const expanded = words.map((word) => this.#expand(word));
-    const sectionScores = scoreDocuments(this.#bySection, expanded);
-    const topicScores = scoreDocuments(this.#byTopic, expanded);
+    // A complaint is only scored if it is the whole query, or “Priority not working” would answer “cron not working”.
+    const rest = expanded.filter((stems, index) => stems.length > 0 && !isComplaint(words[index]!));
+    const scored = rest.length > 0 ? rest : expanded;
+    const sectionScores = scoreDocuments(this.#bySection, scored);
+    const topicScores = scoreDocuments(this.#byTopic, scored);
+    const complaining = this.#findComplaints(words.filter(isComplaint), rest);
     const boostOf = (section: Section): number =>
-      names.some((name) => name.test(`${section.heading} ${section.text} ${section.code}`)) ? NAME_BOOST : 1;
+      (names.some((name) => name.test(`${section.heading} ${section.text} ${section.code}`)) ? NAME_BOOST : 1) *
+      (complaining.has(section) ? COMPLAINT_BOOST : 1);
     const scoreOf = (section: Section): number => (sectionScores.get(section.url) ?? 0) * boostOf(section);
     const vagueness = (words.filter(isVague).length / Math.max(1, words.length)) ** 2;
     const weightOf = ({ weight, frequency }: Topic): number =>
@@ -102,6 +109,21 @@ export class SearchEngine {
       terms: new Set(expanded.flat().map(([stem]) => stem)),
       unknown: words.filter((_, index) => expanded[index]!.length === 0),
     };
+  }
+
+  /** The sections with a heading or a keyword phrase that has one of the complaints and all of the other words. */
+  #findComplaints(complaints: readonly string[], rest: readonly Alternatives[]): Set<Section> {
+    if (complaints.length === 0) return new Set();
+    const isMatch = (terms: readonly string[]): boolean =>
+      complaints.some((word) => terms.includes(stemmer(word))) &&
+      rest.every((alternatives) => alternatives.some(([stem]) => terms.includes(stem)));
+    return new Set(
+      this.#topics.flatMap(({ sections, keywords = '' }) =>
+        sections.filter(({ heading }, index) =>
+          [heading, ...(index === 0 ? keywords.split(',') : [])].map(termsOf).some(isMatch),
+        ),
+      ),
+    );
   }
 
   /** Only unknown words are completed or corrected, so `ZPOPMIN` never matches `ZPOPMAX`. */

@@ -4,7 +4,8 @@ const STOP_WORDS = new Set(
   `about am an and any are as at be been being but by can cannot could did do does doing for from get gets getting got
   had has have how if in into is it its me my not of on or our should so some than that the their them then there these
   they this though to too up us use using vs was we were what when where which while who why will with would you your
-  dont doesnt isnt wont cant happen happens want need please help way just went anything something`.split(/\s+/),
+  dont doesnt isnt wont cant happen happens want need please help way just went anything something
+  behaviour behavior properly correctly`.split(/\s+/),
 );
 
 /** Phrases and spellings that are indexed and searched as one word. */
@@ -15,6 +16,9 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
     'never ',
   ],
   [/(?:\bnot|\b\w+n['’]t) (?:moving|progressing|responding)\b/gi, 'stuck'],
+  [/\bas (?:I )?(?:expected|intended)\b/gi, ''],
+  [/\b(?:not|\w+n['’]t|doesnt|dont|isnt|wont|never|no longer) work(?:s|ing)?\b/gi, 'broken'],
+  [/(?<=\bstop(?:s|ped)? )working\b/gi, 'broken'],
   [/\bkeeps? (?=\w+ing\b)/gi, ''],
   [/\b\w+n['’]t\b|['’](?:s|ll|re|ve|d)\b/gi, ''],
   [/\b(?:daylight.savings?(?: time)?|summer time|clocks? changes?)\b/gi, 'dst'],
@@ -96,6 +100,13 @@ const VAGUE_STEMS = new Set(
 );
 
 export const isVague = (word: string): boolean => VAGUE_STEMS.has(stemmer(word));
+
+/** Words that only say that something is wrong. “Not working” is read as “broken”. */
+const COMPLAINT_STEMS = new Set(
+  'wrong broken incorrect unexpected strange weird problem issue bug'.split(' ').map((word) => stemmer(word)),
+);
+
+export const isComplaint = (word: string): boolean => COMPLAINT_STEMS.has(stemmer(word));
 
 /** Lower-case words, without stop words and single letters. */
 export function wordsOf(text: string): string[] {
