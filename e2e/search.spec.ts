@@ -33,6 +33,7 @@ test('the first result for each of these problems is its explanation', () => {
     'worker close never returns when redis is down': '/field-notes/close-hangs/',
     'keyPrefix missing key for job': '/field-notes/key-prefix/',
     'Command timed out': '/field-notes/command-timed-out/',
+    'removeOnComplete not working': '/field-notes/retention-not-working/',
     teach: '/teach/',
     tour: '/tour/',
     'unknown backoff strategy error': '/r4-04/exponential-backoff/#why-your-backoff-is-not-working',
@@ -109,6 +110,27 @@ for (const [role, name] of [
       await page.unroute('**/search.json');
       await search.getByRole('textbox').fill('clock skew');
       await expect(search.getByRole('link').first()).toHaveText(/^Clock skew/);
+    });
+
+    test('ranks by a query’s subject, and titles a section by its heading', async ({ page }) => {
+      if (role === 'dialog') await page.keyboard.press('/');
+      const search = page.getByRole(role, { name });
+      const first = search.getByRole('link').first();
+      for (const [query, url] of [
+        ['scheduler wrong behavior', /r4-02/],
+        ['ZREVRANK not working as expected', /zadd-and-zrank/],
+        ['removeOnComplete not working', /retention-not-working/],
+      ] as const) {
+        await search.getByRole('textbox').fill(query);
+        await expect(first, query).toHaveAttribute('href', url);
+      }
+      for (const [query, title] of [
+        ['cancel a delayed job', 'Cancel or reschedule a delayed job'],
+        ['backoff not working', 'Why your backoff is not working'],
+      ] as const) {
+        await search.getByRole('textbox').fill(query);
+        await expect(first, query).toHaveText(title);
+      }
     });
 
     test('puts the likely cause of each symptom in the top three', async ({ page }) => {

@@ -16,12 +16,10 @@ const loadEngine = createEngineLoader();
 export async function showMatches(filter: HTMLElement, index: HTMLElement): Promise<void> {
   const input = filter.querySelector('textarea')!;
   const { value } = input;
-  const entries = new Map<string, string>();
+  const entries = new Map<string, string[]>();
   for (const { pathname, hash, text } of index.querySelectorAll('a')) {
     const url = withoutBase(pathname) + hash;
-    // A section can answer several symptoms, and its title must show the one that the reader meant.
-    const other = entries.get(url);
-    entries.set(url, other && other !== text ? `${other} · ${text}` : text);
+    entries.set(url, [...(entries.get(url) ?? []), text]);
   }
   const [status, matches = []] = await lookUp(value.trim(), entries);
   if (input.value !== value) return;

@@ -5,7 +5,7 @@ import { SearchEngine } from '../search/engine.ts';
 import type { Section, Topic } from '../search/sections.ts';
 import { isDescription, isSearched, matchErrors, matchWords } from './find-notes.ts';
 
-const ENTRIES = new Map(NOTES.map(({ url, title }) => [url, title]));
+const ENTRIES = new Map(NOTES.map(({ url, title }) => [url, [title]]));
 const STACK = `
     at Scripts.finishedErrors (/srv/app/node_modules/bullmq/dist/cjs/classes/scripts.js:272:24)
     at async /srv/app/dist/workers/priority-delayed-retry.js:41:7`;
@@ -49,6 +49,11 @@ test.each([
   expect(isDescription(text)).toBe(expected);
 });
 
+test('titles a section by the symptom that quotes the text', () => {
+  const entries = new Map([['/locks/#lost', ['The queue freezes', '“lease was lost”']]]);
+  expect(matchErrors('Error: lease was lost', entries)).toEqual([{ title: '“lease was lost”', url: '/locks/#lost' }]);
+});
+
 test('explains a known error that has no note, without a link back to the index', () => {
   const matches = matchErrors('ReplyError: NOAUTH Authentication required.', ENTRIES);
   expect(matches).toEqual([{ title: expect.any(String), url: undefined, detail: expect.stringContaining('password') }]);
@@ -85,16 +90,24 @@ const TOPICS: readonly Topic[] = [
       ),
     ],
   },
-  { label: 'Locks', weight: 1, sections: [section('/locks/#deploy', 'Deploys', 'Close the worker first.')] },
+  {
+    label: 'Locks',
+    weight: 1,
+    description: 'Jobs fail after a deploy. A worker hangs.',
+    sections: [section('/locks/#deploy', 'Deploys', 'Close the worker first.')],
+  },
   { label: 'Tools and reference', weight: 1, sections: [section('/lab/', 'Lab', 'Try a time zone or a deploy.')] },
 ];
 
 test.each([
   ['time zone', '/cron/#zone', 'Cron › The wrong time zone', 'Set tz in version 5.1 or later. Servers use “UTC.”'],
   ['five fields', '/cron/', 'Cron', 'How cron works.'],
-  ['deploy', '/locks/#deploy', 'Jobs fail after a deploy', 'Close the worker first.'],
+  ['deploy', '/locks/#deploy', 'Deploys', 'Close the worker first.'],
+  ['close', '/locks/#deploy', 'Deploys', 'Close the worker first.'],
+  ['fails after deploying', '/locks/#deploy', 'Jobs fail after a deploy', 'Close the worker first.'],
+  ['worker hangs', '/locks/#deploy', 'A worker hangs', 'Close the worker first.'],
 ])('answers "%s" with the lesson section %s and its summary', (query, url, title, detail) => {
-  const entries = new Map([['/locks/#deploy', 'Jobs fail after a deploy']]);
+  const entries = new Map([['/locks/#deploy', ['Jobs fail after a deploy', 'A worker hangs']]]);
   const engine = new SearchEngine(TOPICS.filter((topic) => isSearched(topic, entries)));
   expect(matchWords(query, engine, entries)).toEqual([{ url, title, detail }]);
 });

@@ -1,8 +1,9 @@
 /** Finds the notes and lesson sections that explain a pasted error or a few typed words. */
+import { greatest } from 'd3-array';
 import { cleanLogText, extractMessages, MESSAGES } from '#engine/diagnosis/index.ts';
 import { MAX_QUERY_LENGTH, titleOf, type SearchEngine } from '../search/engine.ts';
 import type { Section, Topic } from '../search/sections.ts';
-import { wordsOf } from '../search/vocabulary.ts';
+import { termsOf, wordsOf } from '../search/vocabulary.ts';
 
 export const MAX_PASTE_LENGTH = 100_000;
 
@@ -14,8 +15,8 @@ export interface Match {
   readonly detail?: string | undefined;
 }
 
-/** The index's titles, by URL. */
-export type Entries = ReadonlyMap<string, string>;
+/** The index's titles, by URL. A section has one for each symptom that it answers. */
+export type Entries = ReadonlyMap<string, readonly string[]>;
 
 /** Drops all white space, so that a quotation is found wherever its line was wrapped. */
 const normalise = (text: string): string => cleanLogText(text).toLowerCase().replaceAll('’', "'").replaceAll(/\s/g, '');
@@ -29,10 +30,14 @@ export function matchErrors(text: string, entries: Entries): Match[] {
     return { title, url, detail: `${cause} ${fix}` };
   });
   const pasted = normalise(text);
+  const isQuoted = (title: string): boolean =>
+    title.match(/(?<=“)[^”]+/g)?.some((quote) => pasted.includes(normalise(quote))) ?? false;
   const quoted = [...entries]
     .filter(([url]) => !known.some((match) => match.url === url))
-    .filter(([, title]) => title.match(/(?<=“)[^”]+/g)?.some((quote) => pasted.includes(normalise(quote))))
-    .map(([url, title]) => ({ title, url }));
+    .flatMap(([url, titles]) => {
+      const title = titles.find(isQuoted);
+      return title ? { title, url } : [];
+    });
   return [...known, ...quoted];
 }
 
@@ -49,14 +54,16 @@ export const isSearched = ({ label, sections }: Topic, entries: Entries): boolea
 /** Searches by words, unless half of them appear nowhere in the searched pages. */
 export function matchWords(text: string, engine: SearchEngine, entries: Entries): Match[] {
   const query = cleanLogText(text).replaceAll(/\s+/g, ' ');
-  const { results, unknown } = engine.search(query);
+  const { results, terms, unknown } = engine.search(query);
   if (unknown.length * 2 >= wordsOf(query).length) return [];
+  const countMatches = (title: string): number => new Set(termsOf(title).filter((term) => terms.has(term))).size;
   return results.map((result) => {
     const { topic, section } = result;
     const listed = entries.get(topic.sections[0]!.url);
-    const { url } = listed ? topic.sections[0]! : section;
+    const { url, heading } = listed ? topic.sections[0]! : section;
     return {
-      title: listed ?? titleOf(result),
+      // The heading wins a tie, because it is what the reader sees on arriving.
+      title: listed ? greatest([heading, ...listed], countMatches)! : titleOf(result),
       url,
       detail: url.includes('#') ? openingOf(section) : topic.description,
     };
