@@ -14,11 +14,11 @@ const status = (page: Page): Locator =>
     .getByRole('status')
     .filter({ hasText: /virtual time|Running/ });
 
-async function run(page: Page, source: string): Promise<void> {
+async function run(page: Page, source: string, header = HEADER): Promise<void> {
   await page.goto('/lab/');
   const button = page.getByRole('button', { name: 'Run', exact: true });
   await expect(button).toBeEnabled();
-  const file = { name: 'app.mjs', mimeType: 'text/plain', buffer: Buffer.from(HEADER + source) };
+  const file = { name: 'app.mjs', mimeType: 'text/plain', buffer: Buffer.from(header + source) };
   await page.getByLabel('Open a file').setInputFiles(file);
   await expect(page.getByRole('tab', { name: 'app.mjs' })).toBeVisible();
   await button.click();
@@ -43,6 +43,11 @@ test('warns apart from the output, and goes to the line', async ({ page }) => {
 test('points to a route that never ran', async ({ page }) => {
   await run(page, `app.post('/signup', () => queue.add('welcome', {}));`);
   await expect(notes(page)).toContainText('on line 4 of app.mjs did not run');
+});
+
+test('explains a method that was pasted without its class', async ({ page }) => {
+  await run(page, `async remind(userId: string) {\n  await this.queue.add('remind', { userId });\n}`, '');
+  await expect(notes(page)).toContainText('remind is written as a class method');
 });
 
 test('runs until a scheduled job is due', async ({ page }) => {

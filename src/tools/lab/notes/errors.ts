@@ -2,14 +2,16 @@ import type { AnyNode } from 'acorn';
 import { code } from '#lib/words.ts';
 import { LESSONS, type RunError } from '#engine/runtime/index.ts';
 import { importOf } from '#workbench/analysis/ast/imports.ts';
-import { nodesOfType, textOf, type Source } from '#workbench/analysis/ast/source.ts';
-import { ancestorsOf, methodCallsIn, statementOf } from '#workbench/analysis/ast/tree.ts';
+import { nodesOfType, parseSource, textOf, type Source } from '#workbench/analysis/ast/source.ts';
+import { ancestorsOf, keyOf, methodCallsIn, statementOf } from '#workbench/analysis/ast/tree.ts';
 import { placeOf, type Note, type ParsedRun } from './note.ts';
 
 type Cause = Pick<Note, 'text' | 'place'>;
 
 const NEEDS_APPLICATION =
   /Cannot import '[^']*' (?:in the lab|because no tab)|The lab does not support (?:NestJS|decorators)|the lab has no network/;
+/** In a class, `catch (error) {}` and an anonymous function also parse as methods. */
+const KEYWORD = /^(?:if|for|while|switch|catch|function)$/;
 const TESTING_NOTE: Note = {
   level: 'info',
   kind: 'limit',
@@ -21,7 +23,8 @@ const TESTING_NOTE: Note = {
 export function noteErrors({ result, tabs }: ParsedRun): Note[] {
   const errors = [...new Map(result.errors.map((error) => [error.message, error])).values()];
   const causes = errors.flatMap((error): Note[] => {
-    const cause = explainClassAsClient(error.message, tabs) ?? explainMissingThis(error, tabs);
+    const cause =
+      explainClassAsClient(error.message, tabs) ?? explainMissingThis(error, tabs) ?? explainLoneMethod(error, tabs);
     return cause ? [{ level: 'warning', kind: 'option', ...cause }] : [];
   });
   return errors.some(({ message }) => NEEDS_APPLICATION.test(message)) ? [...causes, TESTING_NOTE] : causes;
@@ -54,4 +57,27 @@ function explainMissingThis({ message, process, line = 0 }: RunError, tabs: read
   if (!field) return undefined;
   const text = `${code(textOf(field))} has no value, because this code is outside its class. Remove each \`this.\`, and the lab can offer to declare what is missing.`;
   return { text, place: placeOf(field) };
+}
+
+/** Explains a syntax error in a tab that is valid as the inside of a class, apart from its imports. */
+function explainLoneMethod({ message, process }: RunError, tabs: readonly Source[]): Cause | undefined {
+  const source = tabs.find(({ file }) => file.name === process);
+  if (!source || !message.startsWith('SyntaxError')) return undefined;
+  const { name, source: text } = source.file;
+  const start = nodesOfType(source, 'ImportDeclaration').at(-1)?.end ?? 0;
+  // The declarations of private fields were left behind with the class.
+  const members = text.slice(start).replaceAll('.#', '._');
+  try {
+    const wrapped = parseSource({ name, source: `${text.slice(0, start)};(class extends Object {${members}\n})` });
+    const [method] = nodesOfType(wrapped, 'MethodDefinition');
+    if (!method || KEYWORD.test(keyOf(method) ?? '')) return undefined;
+    const advice = nodesOfType(wrapped, 'ThisExpression').length > 0 ? ', and remove each `this.`' : '';
+    return {
+      text: `${code(textOf(method.key))} is written as a class method, so it cannot run without its class. Paste only its body${advice}.`,
+      place: placeOf(method.key),
+    };
+  } catch {
+    // The syntax error has another cause.
+    return undefined;
+  }
 }

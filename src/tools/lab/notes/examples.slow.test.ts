@@ -22,5 +22,5 @@ test.each([...examples, ...scenarios])('%s gets no undeserved warning', async (n
   const notes = findNotes(spec, await run(spec));
   const warnings = notes.filter(({ level }) => level === 'warning');
   expect(warnings.map(({ kind }) => kind)).toEqual(DELIBERATE[name] ?? []);
-  expect(notes.filter(({ kind }) => kind === 'unawaited' || kind === 'kept')).toEqual([]);
+  expect(notes.filter(({ kind }) => ['unawaited', 'kept', 'backoff'].includes(kind))).toEqual([]);
 });

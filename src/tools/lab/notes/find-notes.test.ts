@@ -325,6 +325,106 @@ test('says how to make a job fail in a worker that completion added', async () =
   expect(await notesOn(edited, {}, '')).toMatchObject([{ quote: 'failed' }, { quote: saying('child') }].toReversed());
 });
 
+const completed = (source: string): string => completeProgram([{ name: 'a.js', source }])!.files[0]!.source;
+
+describe('a queue that completion replaced with a stand-in', () => {
+  const ADD = `add('welcome', { userId: 7 }, { delay: 5000 })`;
+
+  test.each([
+    [`await queues.mail.${ADD};`, 'queues.mail.add()'],
+    [`const queue = getQueue('mail');\nawait queue.${ADD};`, 'getQueue().add()'],
+    [`const job = await app.mail.${ADD}; console.log(job.id);`, 'app.mail.add()'],
+    [`queues.mail.${ADD}.then((job) => console.log(job.id));`, 'queues.mail.add()'],
+    [`await queues['mail'].add('welcome');`, 'queues.mail.add()'],
+    [`await queues.mail.addBulk([{ name: 'a' }]);`, 'queues.mail.addBulk()'],
+    [`await getQueue().upsertJobScheduler('a', { every: 1000 });`, 'getQueue().upsertJobScheduler()'],
+    [`${WORKER} await queues.mail.${ADD};`, 'queues.mail.add()'],
+  ])('is named in %s', async (fragment, call) => {
+    expect(await notesOn(completed(fragment), {}, '')).toMatchObject([
+      { level: 'info', kind: 'no-jobs', text: saying(`\`${call}\`, so it used a stand-in`) },
+    ]);
+  });
+
+  test('is not mentioned once the reader has followed the advice', async () => {
+    const source = completed(`await queues.mail.${ADD};`);
+    const [note] = await notesOn(source, {}, '');
+    const queue = /`(new Queue.*?)`/.exec(note!.text)![1]!;
+    const edited = completed(source.replace('await queues.mail', `await ${queue}`));
+    expect(edited).toContain('new Worker(');
+    expect(await notesOn(edited, {}, '')).toEqual([]);
+  });
+
+  test('is not confused with a set, or with the program’s own output', async () => {
+    expect(await notesOn(completed(`await cache.seen.add('a'); await db.users.add(id, {});`), {}, '')).toEqual([]);
+    expect(await notesOn(`console.log('called queue.add()');`, {}, '')).toEqual([]);
+  });
+});
+
+describe('a method without its class', () => {
+  const BODY = `{\n  await this.reminderQueue.add('remind', { userId }, { delay: 60000 });\n}`;
+
+  test.each([
+    [`async remind(userId: string) ${BODY}`, 1],
+    [`async remind(userId) ${BODY} // Sends it.`, 1],
+    [`/** Sends it. */\nprivate async remind(\n  userId: string,\n): Promise<void> ${BODY}`, 2],
+    [`import { Queue } from 'bullmq'\nasync remind(userId) ${BODY}\nstop() {}`, 2],
+    [`private readonly queue: Queue;\nremind() { super.remind(); return this.#queue.add('a', {}); }`, 2],
+  ])('is explained in %s', async (source, line) => {
+    const text =
+      '`remind` is written as a class method, so it cannot run without its class. Paste only its body, and remove each `this.`.';
+    for (const name of ['a.js', 'a.ts']) {
+      expect(await notesOn('', { files: [{ name, source }] })).toMatchObject([
+        { text, place: { process: name, line } },
+      ]);
+    }
+  });
+
+  test.each([
+    'async function (job) { await job.remove(); }',
+    'catch (error) { console.log(error); }',
+    'async remind() { const = 1; }',
+    'private count = 1;',
+    'class Mail { send() { JSON.parse("{"); } } new Mail().send();',
+  ])('is not blamed for %s', async (source) => {
+    expect(await notesOn(source, {}, '')).toEqual([]);
+  });
+});
+
+const withDefaults = (options: string): string =>
+  `const mail = new Queue('mail', { connection, defaultJobOptions: { ${options} } });`;
+
+describe('backoff without attempts', () => {
+  const BACKOFF = `backoff: { type: 'exponential', delay: 2000 }`;
+
+  test.each([
+    `for (const name of ['webhook', 'b']) await queue.add(name, {}, { ${BACKOFF} });`,
+    `await queue.add('a', {}, { attempts: 2, backoff: 5 }); await queue.add('webhook', {}, { backoff: 5 });`,
+    `${withDefaults(BACKOFF)} await mail.add('webhook', {});`,
+    `await queue.upsertJobScheduler('webhook', { every: 25_000 }, { opts: { ${BACKOFF} } });`,
+  ])('gets one note in %s', async (source) => {
+    expect(await notesOn(`${WORKER}\n${source}`)).toMatchObject([
+      { text: saying('`webhook` has `backoff`, which does nothing without `attempts`'), place: { line: 3 } },
+    ]);
+  });
+
+  test('gets a note in a completed fragment', async () => {
+    const source = completed(`await queue.add('webhook', { orderId: 7 }, {\n  ${BACKOFF},\n});`);
+    expect(await notesOn(source, {}, '')).toMatchObject([{ level: 'info', kind: 'backoff' }]);
+  });
+
+  test.each([
+    `await queue.add('a', {}, { attempts: 3, ${BACKOFF} });`,
+    `await queue.add('a', { backoff: 1 }, { backoff: undefined });`,
+    `${withDefaults('attempts: 3')} await mail.add('a', {}, { ${BACKOFF} });`,
+    `${withDefaults('attempts: 3')} await mail.addBulk([{ name: 'a', opts: { ${BACKOFF} } }]);`,
+    `${withDefaults('attempts: 3')} await mail.upsertJobScheduler('a', { every: 25_000 }, { opts: { ${BACKOFF} } });`,
+    `${withDefaults(`attempts: 3, ${BACKOFF}`)} await mail.add('a', {}, { attempts: 1 });`,
+    `${withDefaults(BACKOFF)} await mail.add('a', {}); await mail.add('b', {}, { attempts: 3 });`,
+  ])('is not reported in %s', async (source) => {
+    expect(await notesOn(`${WORKER} ${source}`)).toEqual([]);
+  });
+});
+
 /** A program with three jobs, whose handler's body is on line 6. */
 const handling = (body: string, concurrency = 1): string => `
   const resize = () => new Promise((done) => setTimeout(done, 2000));

@@ -9,7 +9,7 @@ import { noteDuplicates } from './duplicates.ts';
 import { noteErrors } from './errors.ts';
 import { noteFailures } from './failures.ts';
 import { findOnlyLine } from './find-line.ts';
-import { noteRemovals, noteUntriedFailures } from './job-options.ts';
+import { noteRemovals, noteUntriedFailures, noteUnusedBackoff } from './job-options.ts';
 import { noteAddsNotRun } from './not-run.ts';
 import type { Note } from './note.ts';
 import { noteQueues } from './queues.ts';
@@ -25,6 +25,7 @@ const FINDERS = [
   noteQueues,
   noteFailures,
   noteUntriedFailures,
+  noteUnusedBackoff,
   noteNotices,
   noteDueJobs,
   noteDuplicates,

@@ -14,6 +14,7 @@ import { sourceOf, textOf } from '#workbench/analysis/ast/source.ts';
 import { statementOf } from '#workbench/analysis/ast/tree.ts';
 import { toLiteral } from '../complete/edits.ts';
 import { findInstances, queueNameOf } from '../complete/usage.ts';
+import { findOnlyLine } from './find-line.ts';
 import { placeOf, type Note, type ParsedRun } from './note.ts';
 import { parseQueue } from './queue-address.ts';
 
@@ -44,6 +45,20 @@ export function noteRemovals(run: Run): Note[] {
       return [{ level: 'info', kind: 'removed', text, lesson: LESSONS.retention }];
     }
     return [];
+  });
+}
+
+/** For each queue, the first job that has `backoff` but no `attempts`. Stored options include the queue's defaults. */
+export function noteUnusedBackoff({ spec, result }: Run): Note[] {
+  const hasDefaults = spec.files.some(({ source }) => source.includes('defaultJobOptions'));
+  const withBackoff = result.record.jobs.filter(({ hasBackoff }) => hasBackoff);
+  return [...group(withBackoff, ({ queue }) => queue).values()].flatMap((jobs): Note[] => {
+    const job = jobs.find(({ maxAttempts }) => maxAttempts === undefined);
+    // A default backoff may be meant only for the jobs that ask for retries.
+    if (!job || (hasDefaults && jobs.some(({ maxAttempts = 1 }) => maxAttempts > 1))) return [];
+    const text = `${code(job.name)} has \`backoff\`, which does nothing without \`attempts\`. To retry the job when it fails, add an option such as \`attempts: 3\`.`;
+    const place = findOnlyLine(spec.files, (line) => /\bbackoff\b/.test(line));
+    return [{ level: 'info', kind: 'backoff', text, place, lesson: LESSONS.noBackoff }];
   });
 }
 

@@ -22,6 +22,7 @@ export interface Note {
     | 'unawaited'
     | 'duplicate'
     | 'failure'
+    | 'backoff'
     | 'due'
     | 'exit'
     | 'limit';

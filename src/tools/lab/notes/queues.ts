@@ -1,6 +1,8 @@
 import { group } from 'd3-array';
-import { list, quantity } from '#lib/words.ts';
+import { code, list, quantity } from '#lib/words.ts';
 import { LESSONS, type JobRecord, type Run, type RunRecord } from '#engine/runtime/index.ts';
+import { textOf } from '#workbench/analysis/ast/source.ts';
+import type { MethodCall } from '#workbench/analysis/ast/tree.ts';
 import { findOnlyLine } from './find-line.ts';
 import { findAdds, hasRun, placeOfCall } from './not-run.ts';
 import type { Note, ParsedRun } from './note.ts';
@@ -10,6 +12,8 @@ type Worker = RunRecord['workers'][number];
 type WorkerState = NonNullable<RunRecord['workerStates']>[number];
 
 const MAX_NAMES = 3;
+/** What a stand-in from “Complete this program” prints when it is asked to add a job. */
+const STAND_IN_CALL = /^called (\S+\.(?:add|addBulk|upsertJobScheduler)\(\))$/;
 
 export const hasStarted = ({ spans }: JobRecord): boolean => spans.some(({ state }) => state === 'active');
 
@@ -115,19 +119,29 @@ function noteNoWorker(queues: readonly (readonly JobRecord[])[], workers: readon
 function noteNoJobs(run: ParsedRun): Note[] {
   const { workers, writes } = run.result.record;
   const mentions = (pattern: RegExp): boolean => run.spec.files.some(({ source }) => pattern.test(source));
-  // A program that only uses ioredis is not expected to have jobs.
-  if (workers.length === 0 && !mentions(/['"]bullmq['"]/)) return [];
   // A job or a scheduler can be stored without entering any list that the record follows.
   if (writes.some((write) => write.includes('"opts"'))) return [];
   const reached = findAdds(run.tabs).find((add) => hasRun(run, add));
   const place = reached && placeOfCall(reached);
+  const standIns = mentions(/\/\/ Added: (?:a )?stand-in/) ? findStandIns(run, reached) : [];
+  // A program that only uses ioredis is not expected to have jobs.
+  if (workers.length === 0 && standIns.length === 0 && !mentions(/['"]bullmq['"]/)) return [];
   let text = `No job was added${workers.length > 0 ? `, so there was nothing to process in ${listQueues(workers)}` : ''}.`;
-  if (place) {
+  if (standIns.length > 0) {
+    text += ` The lab could not see what is behind ${list(standIns.map(code))}, so it used a stand-in, which stores nothing. To add a job, make the call on a real queue, such as \`new Queue('mail')\`, and the lab can offer to add what is missing.`;
+  } else if (place) {
     text += ` The call on line ${place.line} of ${place.process} ran, but Redis stored no job. Check that it uses a real \`Queue\`, that it does not throw, and that the program waits for it.`;
   } else if (!mentions(/\b(?:add|addBulk|upsertJobScheduler|create)\b[^\s(]*\(/)) {
     text += ` To add one, call \`add()\` on a \`Queue\`${workers.length > 0 ? ' with the same name' : ''}.`;
   }
   return [{ level: 'info', kind: 'no-jobs', text, place, lesson: LESSONS.lifecycle }];
+}
+
+/** Other things have `add` too, so a stand-in only counts if it is named like a queue or was given a job's name. */
+function findStandIns({ result }: Run, reached: MethodCall | undefined): string[] {
+  const hasJobName = reached && /\.add\(\s*['"`]/.test(textOf(reached.call));
+  const calls = result.lines.flatMap(({ text }) => STAND_IN_CALL.exec(text)?.[1] ?? []);
+  return [...new Set(calls)].filter((call) => hasJobName || /queue|addBulk|Scheduler/i.test(call));
 }
 
 function listQueues(items: readonly { readonly queue: string }[]): string {
