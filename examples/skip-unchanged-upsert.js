@@ -37,11 +37,18 @@ async function declareCron(queue, id, pattern, tz, template = {}) {
   const stored = await queue.getJobScheduler(id);
   const current = { name: stored?.name, ...stored?.template };
   const wanted = { ...current, ...template };
+  const opts = { ...queue.defaultJobOptions, ...template.opts };
+  // Redis reorders the options, so compare them one by one.
+  const isSame = (a, b) =>
+    typeof a === 'object'
+      ? Object.keys({ ...a, ...b }).every((key) => isSame(a?.[key], b?.[key]))
+      : a === b;
   const isUnchanged =
     stored?.pattern === pattern &&
     stored.tz === tz &&
     current.name === wanted.name &&
-    JSON.stringify(current.data ?? {}) === JSON.stringify(wanted.data ?? {});
+    JSON.stringify(current.data ?? {}) === JSON.stringify(wanted.data ?? {}) &&
+    (!template.opts || isSame(current.opts ?? {}, opts));
   if (!isUnchanged) await queue.upsertJobScheduler(id, { pattern, tz }, wanted);
 }
 // #endregion

@@ -20,8 +20,14 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
   afterAll(() => app.stop());
 
   const nextRunOf = async (id) => `repeat:${id}:${(await queue.getJobScheduler(id)).next}`;
+  const pendingOptions = async (id) => (await queue.getJob(await nextRunOf(id))).opts;
   const firstHeartbeat = async () =>
     (await queue.getRanges(['completed'], 0, -1)).find((id) => id.startsWith('repeat:'));
+  function openQueue(defaultJobOptions) {
+    const opened = new bullmq.Queue('mail', { ...app.options, defaultJobOptions });
+    onTestFinished(() => opened.close());
+    return opened;
+  }
   async function cleanInBatches(grace: number, state: 'completed' | 'failed'): Promise<void> {
     while ((await queue.clean(grace, 1000, state)).length > 0);
   }
@@ -258,6 +264,45 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
         expect(await pendingJob()).toMatchObject({ name: 'send', data: { to: 'staff' }, opts: { attempts: 5 } });
       },
     );
+
+    describe('the short check, when only the options differ', () => {
+      const declareCron = loadRecipe('skip-unchanged-upsert');
+      const declare = (opts, on = queue) => declareCron(on, 'yearly', '0 9 1 1 *', 'UTC', { opts });
+      const backoff = { type: 'exponential', delay: 1000, jitter: 0.5 };
+      const many = { priority: 2, removeOnComplete: { count: 9, age: 60 }, removeOnFail: false, keepLogs: 3 };
+
+      /** An upsert with the same template leaves the same keys, so this watches for the call. */
+      async function expectNoUpsert(opts, on) {
+        on.upsertJobScheduler = vi.fn();
+        await declare(opts, on);
+        expect(on.upsertJobScheduler).not.toHaveBeenCalled();
+      }
+
+      test.each([
+        ['new retries', undefined, { attempts: 5, backoff }],
+        ['a longer backoff', { attempts: 5, backoff }, { attempts: 5, backoff: { ...backoff, delay: 2000 } }],
+        ['a backoff that becomes a number', { attempts: 5, backoff }, { attempts: 5, backoff: 3000 }],
+        ['many options', { attempts: 2 }, { ...many, attempts: 5, backoff, lifo: undefined }],
+        ['the removal of an option', { attempts: 5, priority: 2 }, { attempts: 5 }],
+        ['the removal of every option', { attempts: 5, backoff }, {}],
+      ])('applies %s, and then leaves the schedule alone', async (_, before, after) => {
+        await declare(before);
+        const changes = await app.changesFrom(() => declare(after));
+        expect(Object.keys(changes).filter((name) => !name.startsWith('mail:repeat:yearly'))).toEqual([]);
+        expect((await queue.getJobScheduler('yearly')).template?.opts ?? {}).toEqual(after);
+        const { attempts, priority } = await pendingOptions('yearly');
+        expect([attempts, priority]).toEqual([after.attempts ?? 0, after.priority]);
+        await expectNoUpsert(after, openQueue());
+      });
+
+      test('applies the queue’s new defaults only if the template has options', async () => {
+        await declare({ priority: 2 }, openQueue({ attempts: 2 }));
+        await expectNoUpsert(undefined, openQueue({ attempts: 7 }));
+        await declare({ priority: 2 }, openQueue({ attempts: 7 }));
+        expect(await pendingOptions('yearly')).toMatchObject({ attempts: 7, priority: 2 });
+        await expectNoUpsert({ priority: 2 }, openQueue({ attempts: 7 }));
+      });
+    });
 
     test.each(SCHEDULES)('the recipe revives %s after its next run is deleted', async (id, schedule, data) => {
       const run = await nextRunOf(id);
