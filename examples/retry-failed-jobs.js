@@ -21,6 +21,7 @@ async function retryFailed(queue, reason, since) {
   for (const id of ids) {
     const job = await queue.getJob(id);
     const isRecent = job?.finishedOn >= since;
+    reason.lastIndex = 0; // With the g flag, test() resumes at its last match.
     if (!isRecent || !reason.test(job.failedReason)) continue;
     const children = Object.values(await job.getDependenciesCount());
     if (job.parentKey || children.some((count) => count > 0)) continue;
@@ -32,7 +33,7 @@ async function retryFailed(queue, reason, since) {
 // #endregion
 
 const worker = new Worker(queue.name, null, { connection });
-for (const reason of ['status code 429', 'no such user', 'status code 429']) {
+for (const reason of ['status code 429', 'no order 14290', 'status code 429']) {
   await queue.add('email', {});
   const job = await worker.getNextJob('token');
   await job.moveToFailed(new Error(reason), 'token', false);
@@ -41,7 +42,8 @@ await worker.close();
 
 // #region shown
 const anHourAgo = new Date(Date.now() - 60 * 60_000);
-console.log('retried:', await retryFailed(queue, /429/, anHourAgo));
+const retried = await retryFailed(queue, /status code 429/, anHourAgo);
+console.log('retried:', retried);
 console.log('still failed:', await queue.getFailedCount());
 // #endregion
 

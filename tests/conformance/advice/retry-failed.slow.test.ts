@@ -32,10 +32,14 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     await sleep(5);
     const since = new Date();
     await failNewJob('limited', 'status code 429');
-    await failNewJob('unknown', 'no such user');
-    expect(await app.changesFrom(() => retryFailed(app.queue, /429/, since))).toEqual({
+    await failNewJob('unknown', 'timeout charging order 14290');
+    expect(await app.changesFrom(() => retryFailed(app.queue, /status code 429/, since))).toEqual({
       'mail:limited': 'failed → wait',
     });
+  });
+
+  test.each([/declined/g, /declined/y])('retries every match of the stateful pattern %s', async (reason) => {
+    expect(await retryFailed(app.queue, reason, LONG_AGO)).toBe(COUNTS.failed);
   });
 
   test('retries each job once, although a worker keeps failing them again', async () => {
