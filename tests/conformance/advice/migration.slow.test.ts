@@ -3,10 +3,11 @@ import * as four from 'bullmq-4';
 import * as five from 'bullmq-5';
 import { Queue, Worker, type Job } from 'bullmq';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { COUNTS, LivedInQueue, OVERDUE } from '../../helpers/lived-in-queue.ts';
+import { BULLMQ_VERSIONS, COUNTS, LivedInQueue, OVERDUE } from '../../helpers/lived-in-queue.ts';
 
 const WAITING = COUNTS.wait + Object.keys(OVERDUE).length;
-const DAY = 86_400_000;
+const HOUR = 3_600_000;
+const DAY = 24 * HOUR;
 /** These dates are in the past, so none of the queue's other delayed jobs become due. */
 const at = (day: number, time: string): number => Date.parse(`2020-01-0${day}T${time}Z`);
 
@@ -121,6 +122,29 @@ describe.each([
     });
   });
 });
+
+test.each([
+  ['4.18.3', four],
+  ['5.81.6', five],
+])('the repeat option of BullMQ %s aligns an interval to the clock', async (_, bullmq) => {
+  await addRepeatable(bullmq, { every: HOUR });
+  const runs = await runUntil(app.startWorker(), at(1, '16:59'));
+  expect(runs.map(({ time }) => time)).toEqual([at(1, '15:00'), at(1, '16:00')]);
+});
+
+test.each(BULLMQ_VERSIONS)(
+  'a scheduler in BullMQ $version counts an interval from its creation',
+  async ({ bullmq }) => {
+    await app.redis.del('bull:mail:wait', 'bull:mail:prioritized');
+    vi.setSystemTime(at(1, '14:37'));
+    const queue = new bullmq.Queue('mail', app.options);
+    const worker = new bullmq.Worker('mail', null, { ...app.options, skipStalledCheck: true });
+    onTestFinished(() => Promise.all([queue.close(), worker.close()]));
+    await queue.upsertJobScheduler('digest', { every: HOUR });
+    const runs = await runUntil(worker, at(1, '16:59'));
+    expect(runs.map(({ time }) => time)).toEqual([at(1, '14:37'), at(1, '15:37'), at(1, '16:37')]);
+  },
+);
 
 test('removeRepeatableByKey() can leave the pending job behind', async () => {
   await addRepeatable(four, { every: DAY }, { jobId: 'custom' });
