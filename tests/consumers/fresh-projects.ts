@@ -8,16 +8,18 @@ const PROJECTS = {
   middle: 'bullmq@5 ioredis@5 jest@30 vitest@4 @nestjs/{bullmq,common,core,testing}@11 reflect-metadata rxjs',
   newest: 'bullmq@6 ioredis@6 jest@30 vitest@5 typescript@6 @types/node@24',
 };
+const README_JEST = 'REDIS_URL=redis://redis.invalid npx jest --runInBand --config readme/jest.config.js';
 const COMMANDS = [
   'npx vitest run .vitest.',
   'npx jest --runInBand jest.spec',
   'npx jest --runInBand --forceExit no-teardown',
-  'REDIS_URL=redis://redis.invalid npx jest --runInBand --setupFilesAfterEnv ./readme/test/setup.js --testRegex check.js',
+  `${README_JEST} --testRegex check.js`,
+  `${README_JEST} --testRegex force-exit.js --forceExit`,
   'node --test real.test.cjs',
 ];
-const [JEST_SETUP] = /^\/\/ test\/setup\.js\. List it in Jest[^]*?(?=^```)/m.exec(
-  readFileSync('src/engine/testing/README.md', 'utf8'),
-)!;
+const README = readFileSync('src/engine/testing/README.md', 'utf8');
+const [JEST_CONFIG] = /^\/\/ jest\.config\.js[^]*?(?=^```)/m.exec(README)!;
+const [JEST_SETUP] = /^\/\/ test\/setup\.js, for Jest[^]*?(?=^```)/m.exec(README)!;
 
 for (const [name, packages] of Object.entries(PROJECTS)) {
   // Outside the repository, so that nothing resolves to its node_modules.
@@ -27,6 +29,7 @@ for (const [name, packages] of Object.entries(PROJECTS)) {
   if (!existsSync(join(cwd, 'package.json'))) writeFileSync(join(cwd, 'package.json'), '{ "private": true }');
   cpSync('tests/consumers/project', cwd, { recursive: true });
   cpSync('tests/consumers/scenarios.cjs', join(cwd, 'scenarios.cjs'));
+  writeFileSync(join(cwd, 'readme/jest.config.js'), JEST_CONFIG);
   writeFileSync(join(cwd, 'readme/test/setup.js'), JEST_SETUP);
   cpSync('dist/testing.tgz', join(cwd, 'testing.tgz'));
   run(`npm install --save-dev ./testing.tgz ${packages}`);
