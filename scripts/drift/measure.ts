@@ -16,8 +16,7 @@ const NO_FACT = 'src/course/lesson/reference/sources.test.ts';
  */
 export function driftOfFacts(folder: string, bullmq: string): Drift[] {
   const course = join(folder, 'course');
-  for (const name of readdirSync('.').filter((entry) => !LEFT_OUT.has(entry)))
-    cpSync(name, join(course, name), { recursive: true });
+  copyProject('.', course);
   linkPackages(join(course, 'node_modules'), bullmq);
 
   const reaching = globSync('{src,scripts,tests}/**/*.ts').filter((file) =>
@@ -39,6 +38,12 @@ export function driftOfFacts(folder: string, bullmq: string): Drift[] {
   } catch (cause) {
     throw new Error(`The tests did not run:\n${stderr}`, { cause });
   }
+}
+
+/** Keeps the files' times, because a newer lock file would make any npm script in the copy reinstall its packages. */
+export function copyProject(from: string, to: string): void {
+  for (const name of readdirSync(from).filter((entry) => !LEFT_OUT.has(entry)))
+    cpSync(join(from, name), join(to, name), { recursive: true, preserveTimestamps: true });
 }
 
 /** Links every package of the project but bullmq, of which the other version is put among them. */
