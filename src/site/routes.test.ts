@@ -1,8 +1,9 @@
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { EDITION, EMPTY_PROGRESS, markAnswered, markReached, markRead } from '#progress/progress.ts';
-import { hasFinished, stopsLeft } from '#progress/stops.ts';
-import { RELEASES } from '../../tests/released/releases.ts';
+import { toProgress } from '#progress/progress-format.ts';
+import { hasFinished, isNew, stopsLeft, type Stop } from '#progress/stops.ts';
+import { RELEASES, type Release } from '../../tests/released/releases.ts';
 import { withoutDeeper } from './build/course-files.ts';
 import { coursePage, LESSONS } from './course-map.ts';
 import { rateSkill, SKILLS, stopsOf } from './finish/skills.ts';
@@ -12,6 +13,17 @@ import { estimateTime, STOPS } from './stops.ts';
 const CORE_URLS = CORE_PATH.map(({ url }) => url);
 const pagesWith = (text: string): string[] =>
   globSync('content/**/*.mdx').filter((file) => readFileSync(file, 'utf8').includes(text));
+
+const EDITION_RULE =
+  'Raise EDITION in src/progress/progress.ts by one, and give each new stop that `edition`. See docs/lessons.md#editions.';
+/** Later releases added lessons before the course had editions. */
+const BEFORE_EDITIONS = new Set(['58b64ad', 'b10281a', 'df4b463']);
+
+/** Whether a release had a build step or an incident. Early ones had no anchors for steps, and only a title's for incidents. */
+function hadTask({ addresses }: Release, { kind, url }: Stop): boolean {
+  if (kind === 'step') return addresses.includes(url) || !addresses.includes('/build/#step-1');
+  return kind === 'incident' && [url, `${url}-title`].some((address) => addresses.includes(address));
+}
 
 test('has an existing stop for each entry of the core path, then the closing page', () => {
   expect(STOPS.core.map(({ url }) => url)).toEqual([...CORE_URLS, FINISH_PATH]);
@@ -37,26 +49,38 @@ test('gives every lesson a line for the Next card', () => {
 test('gives every lesson, step and incident a time, and no edition later than the current one', () => {
   const stops = stopsLeft(EMPTY_PROGRESS, [...STOPS.core, ...STOPS.full]);
   expect(stops.filter(({ minutes }) => !minutes)).toEqual([]);
-  expect(Math.max(...stops.map(({ edition = 1 }) => edition))).toBe(EDITION);
+  const newest = Math.max(...stops.map(({ edition = 1 }) => edition));
+  expect(newest, `The newest stop’s edition must equal EDITION. ${EDITION_RULE}`).toBe(EDITION);
 });
 
-test('keeps both routes finished for a reader of the first edition', () => {
+test('keeps the core path finished for a reader of the first edition', () => {
   const start = { ...EMPTY_PROGRESS, edition: 1 };
   const core = ['/basics/', '/r4/', '/r4-01/zrangebyscore-promotion/', '/r4-03/', '/r4-03/fifo-within-a-tier/'];
   expect(hasFinished(core.reduce(markRead, start), STOPS.core)).toBe(false);
   expect(hasFinished([...core, '/r4-03/zpopmin/'].reduce(markRead, start), STOPS.core)).toBe(true);
-  const lessons = RELEASES.find(({ name }) => name === 'b572b97c')!.addresses.filter(
-    (url) => !url.includes('#') && coursePage(url)?.code,
-  );
-  expect(hasFinished(lessons.reduce(markRead, start), STOPS.full)).toBe(true);
 });
+
+test.each(RELEASES.filter(({ name }) => !BEFORE_EDITIONS.has(name)))(
+  'requires no later stop from a reader who finished release $name',
+  (release) => {
+    const pages = release.addresses.filter((url) => url.endsWith('/')).map((url) => [url, { read: true, right: [] }]);
+    const { progress } = toProgress({ ...JSON.parse(release.localStorage.progress), pages: Object.fromEntries(pages) });
+    const required = stopsLeft(progress!, [...STOPS.core, ...STOPS.full])
+      .filter((stop) => !isNew(progress!, stop) && !hadTask(release, stop))
+      .map(({ url }) => url);
+    expect(required, `These stops would make a finished course unfinished. ${EDITION_RULE}`).toEqual([]);
+  },
+);
+
+const lessonsIn = (module: string): string[] => LESSONS.map(({ url }) => url).filter((url) => url.startsWith(module));
+const PRIORITIES = lessonsIn('/r4-03/');
 
 test.each([
   ['/r4-01/zrangebyscore-promotion/', 'core', 'Lesson 3 of 7', '/review/?module=core'],
   ['/production/at-least-once/', 'core', 'Lesson 7 of 7', '/review/?module=core'],
-  ['/r4-03/zpopmin/', 'full', 'Lesson 4 of 4', '/review/?module=r4-03'],
-  ['/r4-02/', 'core', 'Lesson 1 of 4', '/review/?module=r4-02'],
-  ['/basics/', 'full', 'Lesson 1 of 2', '/review/?module=r4'],
+  [PRIORITIES.at(-1)!, 'full', `Lesson ${PRIORITIES.length} of ${PRIORITIES.length}`, '/review/?module=r4-03'],
+  ['/r4-02/', 'core', `Lesson 1 of ${lessonsIn('/r4-02/').length}`, '/review/?module=r4-02'],
+  ['/basics/', 'full', `Lesson 1 of ${LESSONS.filter(({ kind }) => kind === 'chapter').length}`, '/review/?module=r4'],
 ] as const)('places %s on the %s route as “%s”', (url, route, position, review) => {
   const group = groupOf(coursePage(url)!, route);
   expect([describePosition(url, group), group.review]).toEqual([position, review]);
