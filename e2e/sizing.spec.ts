@@ -20,12 +20,17 @@ test('the capacity calculator answers, refuses bad input and keeps its size on a
   await rate.fill('3000');
   await field('Jobs in the backlog').fill('9000');
   await expect(answer).toHaveAttribute('data-at-a-time', '105');
-  await expect(status).toHaveText(/^Run 105 jobs at a time\. .* backlog of 9,000 takes 60\smin/);
+  await expect(status).toHaveText(/^Run 105 jobs at a time to catch up in 60\smin\. .* backlog of 9,000 takes 60\smin/);
 
   await rate.fill('2900000');
   await expect(status).toContainText('Twice the traffic is over');
   expect(await height()).toBe(opening);
   await expectNoAxeViolations(page, undefined, '[data-sizing]');
+
+  await rate.fill('0');
+  await expect(status).toHaveText(/^Enter your deadline\./);
+  await expect(answer).toHaveCount(0);
+  expect(await height()).toBe(opening);
 
   await rate.fill('1,500');
   await rate.blur();
@@ -40,4 +45,17 @@ test('the capacity calculator answers, refuses bad input and keeps its size on a
   await calculator.scrollIntoViewIfNeeded();
   await expect(rate).toHaveValue('1,500');
   await expect(field('Jobs in the backlog')).toHaveValue('9000');
+});
+
+test('Back restores the calculator’s fields after a link to a heading', async ({ page }) => {
+  await page.goto('/production/capacity/');
+  const calculator = page.getByRole('group', { name: 'Capacity calculator' });
+  const rate = calculator.getByRole('textbox', { name: 'Jobs per minute' });
+  await calculator.scrollIntoViewIfNeeded();
+  await rate.fill('777');
+  await page.getByRole('link', { name: 'workers multiplied by concurrency' }).click();
+  await page.goto('/');
+  await page.goBack();
+  await calculator.scrollIntoViewIfNeeded();
+  await expect(rate).toHaveValue('777');
 });

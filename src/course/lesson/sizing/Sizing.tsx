@@ -20,6 +20,8 @@ function readKept(): Texts {
     : OPENING;
 }
 
+const keep = (texts: Texts): void => keepText(KEPT_NAME, FIELD_NAMES.map((name) => texts[name]).join('\n'));
+
 interface AmountProps {
   readonly name: FieldName;
   readonly texts: Texts;
@@ -63,8 +65,16 @@ export default function Sizing(): ReactNode {
 
   function change(next: Texts): void {
     setEdited(next);
-    keepText(KEPT_NAME, FIELD_NAMES.map((name) => next[name]).join('\n'));
+    keep(next);
   }
+
+  useEffect(() => {
+    if (texts === OPENING) return;
+    // The text is kept with the page's address, which a link to a figure's state may have changed since.
+    const save = (): void => keep(texts);
+    window.addEventListener('pagehide', save);
+    return () => window.removeEventListener('pagehide', save);
+  }, [texts]);
 
   useEffect(() => {
     if (texts === kept) return;

@@ -39,13 +39,30 @@ test('says how long a backlog takes at larger sizes, and promises the usual wait
 
 test('sizes a batch that has no new arrivals', () => {
   expect(wordsOf('0', '2', '3600', '100000')).toEqual([
-    'Run 56 jobs at a time',
+    'Run 56 jobs at a time to finish in 60 min',
     'This assumes a batch of 100,000, at 2 s a job, and no new arrivals.',
     'The last job starts within the 60 min that you accept.',
     'The batch takes 60 min, or 30 min if you run 112.',
   ]);
-  expect(wordsOf('0', '30', '1', '3')[0]).toBe('Run 3 jobs at a time');
-  expect(wordsOf('0', '30', '1', '1M')[0]).toBe('Too large to estimate');
+  expect(wordsOf('0', '30', '2', '3')[0]).toBe('Run 3 jobs at a time to finish in 30 s');
+  expect(wordsOf('0', '30', '2', '1M')[0]).toBe('Too large to estimate');
+});
+
+test('puts the time that a backlog takes in the headline', () => {
+  expect(wordsOf('1200', '1.5', '5', '50000')[0]).toBe('Run 31 jobs at a time to catch up in 21 h');
+});
+
+test('asks for a batch’s deadline until the wait has been changed', () => {
+  const batch = { ...OPENING, jobsPerMinute: '0', duration: '3', backlog: '100000' };
+  expect(estimate(batch)).toEqual({ headline: 'Enter your deadline', details: expect.any(Array) });
+  expect(estimate({ ...batch, target: '1 s' }).answer.slots).toBe(100_000);
+  expect(estimate({ ...batch, jobsPerMinute: '1' }).answer).toBeDefined();
+});
+
+test('does not round a quotient down because of a floating-point error', () => {
+  expect(wordsOf('0', '0.1', '0.3', '1000')[0]).toMatch(/^Run 250 jobs/);
+  expect(wordsOf('0', '100ms', '300ms', '400')[0]).toMatch(/^Run 100 jobs/);
+  expect(wordsOf('5900', '0.07', '60')).toContain('The workers stop keeping up at 6,000 a minute.');
 });
 
 test.each([
@@ -72,6 +89,8 @@ test.each([
   ],
   ['jobsPerMinute', 0.5, ['0,5', ' .5 ', '0.500', '0,500', '30/h']],
   ['jobsPerMinute', 1_200_000, ['1,200,000', '1.200.000', '12,00,000', '1.2M']],
+  ['jobsPerMinute', 100, ['144,000/day', '6,000/h']],
+  ['backlog', 1_250_000, ['1.250m', '1.250M', '12,50,000']],
   ['duration', 0.2, ['200ms', '200 MS', '0,2 s']],
   ['duration', 1.2, ['1.200', '1 200 ms']],
   ['target', 300, ['5m', '5 minutes', '300.']],

@@ -1,7 +1,8 @@
 /** Turns what the reader typed into an answer, in words. */
 import { quantity } from '#lib/words.ts';
+import { divide, fewestBatchSlots, timeToFinish } from './batch.ts';
 import { fewestSlots, MAX_SLOTS, timeToClear, waitAt95, type Traffic } from './erlang.ts';
-import { FIELD_NAMES, readField, type Texts } from './fields.ts';
+import { FIELD_NAMES, OPENING, readField, type Texts } from './fields.ts';
 
 export interface Answer {
   readonly traffic: Traffic;
@@ -14,7 +15,7 @@ export interface Answer {
 export interface Estimate {
   readonly headline: string;
   readonly details: readonly string[];
-  /** Missing if a field is invalid or the answer is over the limit. */
+  /** Missing if a field is invalid, a batch has no deadline or the answer is over the limit. */
   readonly answer?: Answer;
   /** Whether the backlog keeps jobs waiting for longer than the reader accepts. */
   readonly isBehind?: boolean;
@@ -47,18 +48,18 @@ const formatRate = (jobsPerMinute: number, roundingMode: 'halfExpand' | 'floor' 
 /** Whether the backlog is all the work that there is. */
 export const isBatch = ({ traffic }: Pick<Answer, 'traffic'>): boolean => traffic.jobsPerMinute === 0;
 
-/** How long a batch takes, in seconds, if its jobs run in rounds of `slots`. */
-const timeToFinish = (slots: number, { backlog, traffic }: Answer): number =>
-  Math.ceil(backlog / slots) * traffic.duration;
+/** How long the backlog takes, in seconds. */
+const timeFor = (slots: number, { backlog, traffic }: Answer): number =>
+  isBatch({ traffic }) ? timeToFinish(backlog, slots, traffic.duration) : timeToClear(backlog, slots, traffic);
 
 /** The wait that the answer keeps within the target, in seconds: the 95th percentile, or that of a batch's last job. */
 export const waitWith = (slots: number, answer: Answer): number =>
-  isBatch(answer) ? timeToFinish(slots, answer) - answer.traffic.duration : waitAt95(slots, answer.traffic);
+  isBatch(answer) ? timeFor(slots, answer) - answer.traffic.duration : waitAt95(slots, answer.traffic);
 
 function describeBatch(answer: Answer): string[] {
   const { slots, backlog, traffic, target } = answer;
   const larger = Math.min(2 * slots, backlog);
-  const finish = (size: number): string => formatEstimate(timeToFinish(size, answer));
+  const finish = (size: number): string => formatEstimate(timeFor(size, answer));
   return [
     `This assumes a batch of ${formatCount(backlog)}, at ${formatEstimate(traffic.duration, 4)} a job, and no new arrivals.`,
     `The last job starts within the ${formatEstimate(target, 4)} that you accept.`,
@@ -85,12 +86,27 @@ function describeTraffic(answer: Answer): string[] {
     `This assumes that jobs arrive at random (${formatRate(jobsPerMinute)} a minute), take ${formatEstimate(duration, 4)} and can wait ${formatEstimate(target, 4)}.`,
     ...(backlog > 0 ? [describeBacklog(answer, doubled)] : []),
     `${backlog > 0 ? 'Once it has cleared, about' : 'About'} 95% of jobs start ${start}.`,
-    `The workers stop keeping up at ${formatRate((slots * SECONDS_PER.minute) / duration, 'floor')} a minute.`,
+    `The workers stop keeping up at ${formatRate(divide(slots * SECONDS_PER.minute, duration), 'floor')} a minute.`,
     doubled === undefined
       ? `Twice the traffic is over the limit of ${formatCount(MAX_SLOTS)} at a time.`
       : `For twice the traffic, run ${formatCount(doubled)} at a time.`,
   ];
 }
+
+function writeHeadline(answer: Answer): string {
+  const run = `Run ${quantity(answer.slots, 'job')} at a time`;
+  if (answer.backlog === 0) return run;
+  return `${run} to ${isBatch(answer) ? 'finish' : 'catch up'} in ${formatEstimate(timeFor(answer.slots, answer))}`;
+}
+
+/** With the opening wait, nearly any batch would get its own size as the answer. */
+const NO_DEADLINE: Estimate = {
+  headline: 'Enter your deadline',
+  details: [
+    'For a batch, the acceptable wait is how soon the last job must start, such as 30 min or 2 h.',
+    `To keep the current value, write it as ${OPENING.target}\u00A0s.`,
+  ],
+};
 
 export function estimate(texts: Texts): Estimate {
   const values = FIELD_NAMES.map((name) => readField(name, texts)).flatMap((amount) =>
@@ -100,15 +116,15 @@ export function estimate(texts: Texts): Estimate {
     return { headline: 'No estimate yet', details: ['Check the numbers that you entered.'] };
   const [jobsPerMinute, duration, target, backlog] = values as [number, number, number, number];
   const traffic = { jobsPerMinute, duration };
-  const rounds = Math.floor(target / duration) + 1;
-  const slots = isBatch({ traffic }) ? Math.ceil(backlog / rounds) : fewestSlots(traffic, target);
+  if (isBatch({ traffic }) && texts.target.trim() === OPENING.target) return NO_DEADLINE;
+  const slots = isBatch({ traffic }) ? fewestBatchSlots(backlog, duration, target) : fewestSlots(traffic, target);
   if (slots === undefined || slots > MAX_SLOTS) {
     const limit = `This queue needs more than ${formatCount(MAX_SLOTS)} jobs at a time, which is the calculator’s limit.`;
     return { headline: 'Too large to estimate', details: [limit] };
   }
   const answer = { traffic, target, slots, backlog };
   return {
-    headline: `Run ${quantity(slots, 'job')} at a time`,
+    headline: writeHeadline(answer),
     details: isBatch(answer) ? describeBatch(answer) : describeTraffic(answer),
     answer,
     isBehind: !isBatch(answer) && timeToClear(backlog, slots, traffic) > target,

@@ -1,5 +1,6 @@
 /** The calculator's fields, and the rules for what can be typed in them. */
-import { readAmount, type Amount, type AmountRules } from './read-amount.ts';
+import type { Amount } from '#lib/read-number.ts';
+import { readAmount, type AmountRules } from './read-amount.ts';
 
 export const LABELS = {
   jobsPerMinute: 'Jobs per minute',
