@@ -1,31 +1,37 @@
+import { COUNT } from './count.ts';
 import { countedPart, IS_LIST } from './fields.ts';
 
 const PART = 'waiting-children|waiting|wait|active|completed|delayed|failed|paused|prioritized';
-const COUNT = String.raw`(?<count>\d{1,3}(?:,\d{3})+|\d+)`;
 /** BullMQ's own metrics: `bullmq_job_count{queue="mail", state="waiting"} 5`. */
-const METRIC = /^bullmq_job_count\{(?=.{1,500}$).*?queue="([^"]*)".*?state="([\w-]+)".*\} (\d+)$/;
+const METRIC = /^bullmq_job_count\{(?=.{1,500}$).*?queue="([^"]*)".*?state="([\w-]+)".*\} (\d\S*)$/;
 /** Metrics from Bull exporters: `bull_queue_waiting{prefix="bull",queue="mail"} 5`. */
-const NAMED_METRIC = new RegExp(String.raw`^(?=\w+\{.{0,500}queue(?:_name)?="([^"]*)")\w+_(${PART})\{.*\} (\d+)$`);
+const NAMED_METRIC = new RegExp(String.raw`^(?=\w+\{.{0,500}queue(?:_name)?="([^"]*)")\w+_(${PART})\{.*\} (\d\S*)$`);
 /** Key sizes from redis_exporter and `redis-cli --bigkeys`, excluding sizes in bytes. */
 const SIZED = new RegExp(
-  String.raw`^(?:redis_key_size\{.{0,200}key="|(?:\[[\d.]+%\] )?Biggest +(?:list|zset) +found (?:so far )?['"*]{1,4})([^"']{1,200}):(${PART})(?:"\} |['"*]{1,4} (?:has|with) )(\d+)(?: items| members|$)`,
+  String.raw`^(?:redis_key_size\{.{0,200}key="|(?:\[[\d.]+%\] )?Biggest +(?:list|zset) +found (?:so far )?['"*]{1,4})([^"']{1,200}):(${PART})(?:"\} |['"*]{1,4} (?:has|with) )(\d\S*)(?: items| members|$)`,
 );
 /** A key, an optional type and a size: `bull:mail:wait 3`, `bull:mail:delayed zset 12`. */
 const KEY = new RegExp(
-  String.raw`^[\s|\x60]*([\w{][^\s"',]{0,200}):(${PART})[^\w"']{1,9}(?:(?:list|zset)\W{1,9})?(\d+(?:,\d{3})*)(?!\S)`,
+  String.raw`^[\s|\x60]*([\w{][^\s"',]{0,200}):(${PART})[^\w"']{1,9}(?:(?:list|zset)\W{1,9})?(?<![~≈<])(${COUNT})(?!\S)`,
 );
 /** Counts in a log line: `mail: waiting=3 active=0`, `Waiting: 3 | Active: 0` or `3 waiting, 0 active`. */
-const NAMED = new RegExp(String.raw`(?<![\w:-])(?<part>${PART}) ?[:=] ?${COUNT}(?!\w|[.,]\d)`, 'gi');
-const NUMBERED = new RegExp(String.raw`(?<![\w.:-])${COUNT} (?:jobs? )?(?<part>${PART})(?![\w-])`, 'gi');
+const NAMED = new RegExp(String.raw`(?<![\w:-])(?<part>${PART})(?: jobs)? ?(?:=>|[:=]) *"?(?<count>${COUNT})`, 'gi');
+const NUMBERED = new RegExp(
+  String.raw`(?<![\w.:-]|\d[,'’])(?<count>${COUNT}) (?:jobs? )?(?<part>${PART})(?![\w-])`,
+  'gi',
+);
 /** The word before the counts. */
 const WORD = /([\w.-]*[a-z][\w.-]*)\W{1,3}$/i;
 /** A cheap test that rules out most pastes. */
 const ANYWHERE = new RegExp(
-  String.raw`(?:${PART})(?:(?:[^\w"']{1,9}(?:(?:list|zset)\W{1,9})?|"\} |\W{1,4}(?:has|with) )\d|\{)|\d (?:jobs? )?(?:${PART})`,
+  String.raw`(?:${PART})(?:(?: jobs)?(?:[^\w"']{1,9}(?:(?:list|zset)\W{1,9})?|"\} |\W{1,4}(?:has|with) )\d|\{|(?<=\d.{0,15} (?:${PART})))`,
   'i',
 );
 /** Lines that belong to an object literal or are too long to be log messages. */
 const IS_OTHER = /[{}]|,\s*$|^.{500}/;
+
+/** In `waiting 3 active 0`, the 3 is not the number of active jobs. */
+const NAME_FIRST = new RegExp(String.raw`^\D*\b(?:${PART}) +\d.*\b(?:${PART}) +${COUNT}\W*$`, 'i');
 
 /** Rewrites job counts as commands with replies, or as JSON. Returns the replacement lines by line index. */
 export function rewriteCountLines(lines: readonly string[]): ReadonlyMap<number, readonly string[]> {
@@ -38,15 +44,13 @@ export function rewriteCountLines(lines: readonly string[]): ReadonlyMap<number,
     if (known) {
       const name = `${key!.includes(':') ? key : `bull:${key}`}:${known}`;
       found.set(at, [`${IS_LIST.test(name) ? 'LLEN' : 'ZCARD'} "${name}"`, `(integer) ${count}`]);
-    } else if (!IS_OTHER.test(line)) {
+    } else if (!IS_OTHER.test(line) && !NAME_FIRST.test(line)) {
       const counts = [NAMED, NUMBERED].map((form) => [...line.matchAll(form)]).find(({ length }) => length > 1);
       if (!counts) continue;
       const [, word] = WORD.exec(line.slice(0, counts[0]!.index)) ?? [];
       logged.set(at, {
         word,
-        counts: Object.fromEntries(
-          counts.map(({ groups }) => [groups!['part'], groups!['count']!.replaceAll(',', '')]),
-        ),
+        counts: Object.fromEntries(counts.map(({ groups }) => [groups!['part'], groups!['count']])),
       });
     }
   }

@@ -14,14 +14,8 @@ const COUNTED = new Map(
 /** The queue keys that are lists. */
 export const IS_LIST = /:(?:wait|active|paused)$/;
 
-/** Returns the key suffix for a state name, ignoring case. */
-export const countedPart = (name: string): string | undefined => COUNTED.get(name.toLowerCase());
-
-/** Rewrites a job count such as `12,400` or `12.400 jobs` as plain digits. Any other field's value is unchanged. */
-export function normaliseCount(name: string, value: string): string {
-  const digits = countedPart(name) && /^(\d{1,3}(?:[,.' ]\d{3})+|\d+)(?: jobs?)?$/.exec(value)?.[1];
-  return digits ? digits.replaceAll(/\D/g, '') : value;
-}
+/** Returns the key suffix for a state name such as `waiting` or `Waiting jobs`. */
+export const countedPart = (name: string): string | undefined => COUNTED.get(name.toLowerCase().replace(/ jobs$/, ''));
 
 /** Whether these are the names of job counts. On its own, `paused` is a setting. */
 export function areCounts(names: readonly string[]): boolean {

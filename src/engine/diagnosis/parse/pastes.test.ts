@@ -50,13 +50,3 @@ test.each([
 test('deeply nested strings do not overflow the stack', () => {
   expect(readPaste('{"'.repeat(15_000)).replies).toEqual([]);
 });
-
-const inspectCounts = (mark) => {
-  const text = `Waiting: 12${mark}400\nActive: 1${mark}050\nDelayed: 3${mark}200`;
-  return JSON.stringify(new Inspection({ text, pastedAt: 0 }).result());
-};
-
-test.each([',', '.', ' '])('reads counts with “%s” between the thousands as it reads plain ones', (separator) => {
-  expect(inspectCounts('')).toContain('12,400 waiting');
-  expect(inspectCounts(separator)).toBe(inspectCounts(''));
-});

@@ -1,11 +1,10 @@
 import { parseDouble, toBytes } from '#engine/redis/index.ts';
+import { readDigits } from '#lib/read-number.ts';
 
 /** Redis never prints a longer number. */
 const MAX_NUMBER_LENGTH = 400;
-const GROUPED = /^[+-]?\d{1,3}(?:([,'_ .])\d{3})(?:\1\d{3})*(?:[.,]\d+)?$/;
 /** An ISO 8601 time, which is read as Unix ms. */
 const DATE = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
-const DECIMAL_COMMA = /^[+-]?\d+,\d+(?:e[+-]?\d+)?$/i;
 
 /** Reads a score as Redis prints it, or as a spreadsheet does: `6,990,432,092,160,003`, `1706648460,25`. */
 export function numberIn(text: string): number | undefined {
@@ -16,9 +15,9 @@ export function numberIn(text: string): number | undefined {
   const plain = parseDouble(text);
   if (plain !== undefined) return plain;
   if (DATE.test(text)) return parseTime(text);
-  const [, separator] = GROUPED.exec(text) ?? [];
-  if (separator !== undefined) return parseDouble(text.replaceAll(separator, '').replace(',', '.'));
-  return DECIMAL_COMMA.test(text) ? parseDouble(text.replace(',', '.')) : undefined;
+  // A comma at either end separates the number from something else.
+  const amount = /^[+-]?\d.*\d$/.test(text) ? readDigits(text, 'thousands') : undefined;
+  return amount && 'value' in amount && Number.isFinite(amount.value) ? amount.value : undefined;
 }
 
 /** Returns Unix ms, or undefined for an invalid date. */

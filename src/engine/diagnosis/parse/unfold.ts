@@ -1,5 +1,6 @@
 import { parseCommand } from './commands/command.ts';
 import { rewriteCountLines } from './count-lines.ts';
+import { COUNT } from './count.ts';
 
 /** A line that also holds a second element, or both a command and its reply. */
 const IS_FOLDED = /[^\s)] +2[)#] |^[^>]*>+ \S.* \((?:nil|integer|double|error|empty [a-z ]+)\)/;
@@ -8,8 +9,10 @@ const FOLD =
   /"[^"\\]*(?:\\.[^"\\]*)*"|(?<=\S)(?<!\d[)#])\s+(?=\d+[)#] |\((?:nil|integer|error|empty [a-z ]+)\)|\S+:\d+(?:\[\d+\])?> )/g;
 
 /** A command and its result on one line, as in notes and go-redis: `LLEN bull:mail:wait => 4`. */
-const ANSWERED =
-  /^[^\w"'([{]{0,9}((?:redis-cli )?[a-z]{3,16} [^\s"'`]{1,200}:[^\s`]{0,99}?(?: [^\s`]+){0,9}?)`?(?: *(?:# *)?(?:[=-]?>|=|→|\|)|:| returns| is) +([("[{].*$|-?\d+(?=$|[\s,.;)])|nil|null)/i;
+const ANSWERED = new RegExp(
+  String.raw`^[^\w"'([{]{0,9}((?:redis-cli )?[a-z]{3,16} [^\s"'\x60]{1,200}:[^\s\x60]{0,99}?(?: [^\s\x60]+){0,9}?)\x60?(?: *(?:# *)?(?:[=-]?>|=|→|\|)|:| returns| is) +([("[{].*$|${COUNT}(?=$|[\s,.;)])|nil|null)`,
+  'i',
+);
 
 /** A key followed by its value: `bull:mail:wait [ '18', '17' ]`. */
 const KEY_AND_VALUE = /^\s*([^\s"'([{]+:(?:wait|active|paused|delayed|prioritized|meta))[\s:=]+([([{].*[)\]}])\s*$/;

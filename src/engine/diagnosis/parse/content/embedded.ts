@@ -1,7 +1,7 @@
 import { toText } from '#engine/redis/index.ts';
+import { isCount } from '../count.ts';
 import { countedPart, isJob } from '../fields.ts';
 import { parseLiteral } from '../formats/literal.ts';
-import { numberIn } from '../text.ts';
 import { areMostly, isDict, isList, isWord, type Dict, type Value } from '../value.ts';
 
 /** How many times JSON may be nested inside a JSON string. */
@@ -58,8 +58,6 @@ function findInString(bytes: string, stringDepth: number): readonly Dict[] {
 }
 
 function hasCounts({ entries }: Dict): boolean {
-  const counts = entries.filter(
-    ([name, held]) => countedPart(name) && isWord(held) && numberIn(held.bytes) !== undefined,
-  );
+  const counts = entries.filter(([name, held]) => countedPart(name) && isWord(held) && isCount(toText(held.bytes)));
   return counts.length > 1;
 }

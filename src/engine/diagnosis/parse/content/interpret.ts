@@ -1,5 +1,6 @@
 import { toText } from '#engine/redis/index.ts';
-import { areCounts, areFields, normaliseCount } from '../fields.ts';
+import { isCount, readCount } from '../count.ts';
+import { areCounts, areFields, countedPart } from '../fields.ts';
 import type { Content } from '../paste.ts';
 import { Problems, SNAPSHOT_HINT } from '../problems.ts';
 import { isNumeric, MIN_LARGE_SCORE, scoreOf } from '../score.ts';
@@ -68,6 +69,12 @@ function wordContent({ kind, bytes, line }: Word, command: readonly string[], pr
       message: toText(command.length > 0 ? bytes : bytes.replace(/(unknown (?:sub)?command|HELLO option).*/i, '$1')),
     };
   if (shapeOf(command) === 'members') return { kind: 'members', members: [bytes] };
+  if (shapeOf(command) === 'count' && isCount(toText(bytes)) && !/^-?\d+$/.test(bytes)) {
+    const value = readCount(toText(bytes));
+    if (value !== undefined) return { kind: 'value', value };
+    problems.add(line, 'Expected a whole number', toText(bytes));
+    return { kind: 'unanswered' };
+  }
   if (command.length > 0 || numberIn(bytes) !== undefined) return { kind: 'value', value: bytes };
   problems.addUnrecognised(line, toText(bytes));
   return undefined;
@@ -112,18 +119,18 @@ function inferContent(value: List | Dict, problems: Problems): Content | undefin
     const { entries } = value;
     const isScored =
       entries.every(([, held]) => isNumeric(held)) && !isHash(entries) && !areCounts(entries.map(([key]) => key));
-    return isScored || parseEntryObject(value) ? toScored(value, problems) : toFields(value);
+    return isScored || parseEntryObject(value) ? toScored(value, problems) : toFieldsOrCounts(value, problems);
   }
   const { items } = value;
   if (!items.every(isWord)) {
-    if (areMostly(items, isList) && isHash(pairsIn(items))) return toFields(value);
+    if (areMostly(items, isList) && isHash(pairsIn(items))) return toFieldsOrCounts(value, problems);
     if (areMostly(items, isEntry)) return toScored(value, problems);
     problems.add(value.line, `This nested reply was not recognised. ${SNAPSHOT_HINT}`);
     return undefined;
   }
   const even = items.filter((_, at) => at % 2 === 0);
   const odd = items.filter((_, at) => at % 2 === 1);
-  if (areFields(even.map(({ bytes }) => bytes))) return toFields(value);
+  if (areFields(even.map(({ bytes }) => bytes))) return toFieldsOrCounts(value, problems);
   if (areScores(odd, even)) return isHash(pairsIn(items)) ? toFields(value) : toScored(value, problems);
   // The paste may start between a name and its value.
   return areScores(even, odd) && !isHash(pairsIn(items.slice(1))) ? toScored(value, problems) : toMembers(value);
@@ -144,11 +151,28 @@ function toMembers(value: List | Dict): Content {
   return { kind: 'members', members: present.map(stringify) };
 }
 
+/** A null property corresponds to a missing hash field. */
+const fieldsIn = (value: List | Dict): Dict['entries'] =>
+  isDict(value) ? value.entries.filter(([, held]) => !isNil(held)) : pairsIn(value.items);
+
+/** Rewrites a job count as plain digits. Any other field's value is unchanged. */
+const toField = (name: string, bytes: string): string => (countedPart(name) && readCount(toText(bytes))) || bytes;
+
 function toFields(value: List | Dict): Content {
-  // A null property corresponds to a missing hash field.
-  const pairs = isDict(value) ? value.entries.filter(([, held]) => !isNil(held)) : pairsIn(value.items);
   return {
     kind: 'fields',
-    fields: new Map(pairs.map(([name, held]) => [name, normaliseCount(name, stringify(held))])),
+    fields: new Map(fieldsIn(value).map(([name, held]) => [name, toField(name, stringify(held))])),
   };
+}
+
+/** If one count can't be read, none is used, because the others alone could make a stuck queue look healthy. */
+function toFieldsOrCounts(value: List | Dict, problems: Problems): Content {
+  const fields = fieldsIn(value);
+  const unread = fields.filter(
+    ([name, held]) => countedPart(name) && isWord(held) && /\d/.test(held.bytes) && !readCount(toText(held.bytes)),
+  );
+  if (unread.length === 0 || !areCounts(fields.map(([name]) => name))) return toFields(value);
+  for (const [name, held] of unread)
+    problems.add(held.line, `The counts were skipped. Expected a whole number for “${name}”`, toText(stringify(held)));
+  return { kind: 'unanswered' };
 }

@@ -1,4 +1,6 @@
 import { toBytes } from '#engine/redis/index.ts';
+import { COUNT } from '../count.ts';
+import { countedPart } from '../fields.ts';
 import { isNoise } from '../noise.ts';
 import { closingQuote, isCutNumber, quotedBytes, unescapedBytes } from '../text.ts';
 import { isWord, MAX_DEPTH, type Reading, type Value } from '../value.ts';
@@ -24,6 +26,8 @@ const ARROW_BEHIND_QUOTE = /\s*(?:=>|:)/y;
 /** An unquoted key. Go prints no space after the colon. */
 const KEY = /[A-Za-z_$][\w$-]*:(?!:)/y;
 const BARE = /:?[^\s,;[\]{}()"'=:]+(?::+[^\s,;[\]{}()"'=:]+)*/y;
+/** A job count, whose commas and spaces don't end it. */
+const BARE_COUNT = new RegExp(String.raw`${COUNT}(?![:.]\w)`, 'y');
 const NIL = new Set(['null', 'nil', 'None', 'NULL', 'undefined']);
 /** --quoted-json escapes everything twice except quotes, which then appear to end the string. */
 const QUOTED_JSON = /(?<!\\)(?:\\{4})*\\\\(?:"(?=[^\s,:\]}])|x[0-9a-f]{2})/;
@@ -159,7 +163,7 @@ class LiteralParser {
   #readBare(): void {
     const isNumber = this.#text[this.#at]! >= '0' && this.#text[this.#at]! <= '9';
     if (!isNumber && this.#readSign()) return;
-    const word = this.#take(BARE);
+    const word = (countedPart(this.#open.key ?? '') && this.#take(BARE_COUNT)) || this.#take(BARE);
     if (!word) this.#at += 1;
     else this.#add({ kind: NIL.has(word) ? 'nil' : 'bare', bytes: toBytes(word), line: this.#line });
   }

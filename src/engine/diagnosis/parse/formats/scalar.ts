@@ -1,6 +1,7 @@
 import { toBytes } from '#engine/redis/index.ts';
 import type { Command } from '../commands/command.ts';
-import { returnsScalar } from '../shape.ts';
+import { isCount } from '../count.ts';
+import { returnsScalar, shapeOf } from '../shape.ts';
 import { closingQuote, isCutNumber, numberIn, quotedBytes } from '../text.ts';
 import type { Reading, Value } from '../value.ts';
 import type { FormatParser } from './format.ts';
@@ -33,7 +34,8 @@ export const parseMarkedScalar: FormatParser = (lines, at, _end, command) => {
 export const parseExpectedScalar: FormatParser = (lines, at, _end, command) => {
   if (!command || !returnsScalar(command.words)) return undefined;
   const text = lines[at]!.trim();
-  if (command.isRaw || numberIn(text) !== undefined) return oneLine({ kind: 'text', bytes: toBytes(text), line: at });
+  const isNumber = numberIn(text) !== undefined || (shapeOf(command.words) === 'count' && isCount(text));
+  if (command.isRaw || isNumber) return oneLine({ kind: 'text', bytes: toBytes(text), line: at });
   return QUOTED.test(text) ? oneLine(parseScalar(text, at)) : undefined;
 };
 

@@ -1,4 +1,6 @@
 import { toBytes } from '#engine/redis/index.ts';
+import { isCount } from '../count.ts';
+import { countedPart } from '../fields.ts';
 import { closingQuote, numberIn, quotedBytes } from '../text.ts';
 import type { Word } from '../value.ts';
 
@@ -18,6 +20,13 @@ export const MEMBER_HEADER = /^(?:member|element|value|job|id|job[ _]?id|name|ke
 /** Whether a line is blank, a rule, a row of empty cells or psql's row count. */
 export const isRule = (line: string): boolean => /^(?:[\s|+:=,;"\u2500-\u257F-]*|\(\d+ rows?\))$/.test(line);
 
+/** Splits a row such as `Waiting jobs: 12 400` into a state and its count. Returns undefined for any other row. */
+export function splitCountRow(line: string): [state: string, count: string] | undefined {
+  const [, state = '', count = ''] =
+    /^\W{0,9}([a-z-]+(?: jobs)?)[\s:=|│*>-]+(.{1,99}?)[\s|│]*$/i.exec(line.slice(0, 500)) ?? [];
+  return countedPart(state) && isCount(count) ? [state, count] : undefined;
+}
+
 /** Splits a line into cells. A quoted cell may contain the separator. `keepsEdges` keeps outer tabs. */
 export function splitCells(text: string, separator: Separator, line: number, keepsEdges = false): Word[] {
   const row =
@@ -27,7 +36,7 @@ export function splitCells(text: string, separator: Separator, line: number, kee
         ? text
         : text.trim();
   const plain = (cell: string): Word => ({ kind: 'bare', bytes: toBytes(withoutQuotes(cell.trim())), line });
-  if (separator === ' ') return splitAtSpace(row).map(plain);
+  if (separator === ' ') return (splitCountRow(row) ?? splitAtSpace(row)).map(plain);
   if (typeof separator !== 'string' || !row.includes('"')) return row.split(separator).map(plain);
   const cells: Word[] = [];
   for (let at = 0; at <= row.length;) {

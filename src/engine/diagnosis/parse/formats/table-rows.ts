@@ -75,6 +75,22 @@ export function dropTotals(all: readonly Row[]): Rows {
   return { rows, notes };
 }
 
+/** Removes the CSV rows that have more than `width` cells because a number such as `12,400` wasn't quoted. */
+export function dropSplitNumbers(all: readonly Row[], width: number): Rows {
+  const notes: Note[] = [];
+  const rows = all.filter((row) => {
+    const text = row.length > width ? row.map(({ kind, bytes }) => (kind === 'bare' ? bytes : '')).join(',') : '';
+    const [digits] = /(?<=,)\d[\d.]*(?:,\d[\w.]*)+/.exec(text) ?? [];
+    if (digits)
+      notes.push({
+        line: row[0]!.line,
+        message: `Skipped a row with too many cells. Check the commas in ${excerpt(digits)}`,
+      });
+    return !digits;
+  });
+  return { rows, notes };
+}
+
 /** Builds a list of [member, score] pairs from two columns. */
 export function pairsOf(rows: readonly Row[], member: number, score: number): Value {
   return listOf(rows.map((row) => listOf(row[member] && row[score] ? [row[member], row[score]] : row.slice(0, 1))));

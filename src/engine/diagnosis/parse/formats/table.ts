@@ -1,14 +1,25 @@
-import { sum } from 'd3-array';
-import { areFields, countedPart, isJob } from '../fields.ts';
+import { median, sum } from 'd3-array';
+import { areCounts, areFields, countedPart, isJob } from '../fields.ts';
 import { isLarge, isNumeric, scoreOf } from '../score.ts';
 import { shapeOf } from '../shape.ts';
-import { areMostly, listOf, type Reading, type Value } from '../value.ts';
+import { excerpt, numberIn } from '../text.ts';
+import { areMostly, isList, listOf, type Note, type Reading, type Value } from '../value.ts';
 import type { FormatParser } from './format.ts';
-import { isRule, MEMBER_HEADER, SCORE_HEADER, SEPARATORS, splitCells, type Row } from './table-cells.ts';
-import { collectRows, dropTotals, isRow, pairsOf } from './table-rows.ts';
+import {
+  isRule,
+  MEMBER_HEADER,
+  SCORE_HEADER,
+  SEPARATORS,
+  splitCells,
+  splitCountRow,
+  type Row,
+  type Separator,
+} from './table-cells.ts';
+import { collectRows, dropSplitNumbers, dropTotals, isRow, pairsOf } from './table-rows.ts';
 
 const INDEX_HEADER = /^(?:index|#|id \(total.*)$/i;
 const FIELD_HEADER = /^(?:field|key)s?$/i;
+const LABELLED = /^[^,]*?[^,\s:=|>-]([\s:=|>-]+)(\d{1,3}(?:[, ]\d{2,3})*[, ]\d{3}(?:\.\d+)?)[\s|]*$/;
 /** The number of rows used to infer the layout. */
 const SAMPLE = 20;
 
@@ -24,12 +35,29 @@ export const parseFieldTable: FormatParser = (lines, at, end) => {
   return areFields(names.filter((name) => name !== '')) ? parseRows(lines, at, end) : undefined;
 };
 
+/** Splits a line that could be a label and a number in groups, such as `ann 12,400`. */
+function splitLabelled(line: string): { readonly gap: string; readonly digits: string } | undefined {
+  const [, gap, digits] = LABELLED.exec(line.slice(0, 500)) ?? [];
+  return gap && digits && numberIn(digits) !== undefined ? { gap, digits } : undefined;
+}
+
 /** Whether a line is a label and a number such as `12,400`, whose commas don't separate cells. */
 function hasThousands(line: string): boolean {
-  const [, label = '', gap = ''] =
-    /^([^,]*[^,\s:=|>-])([\s:=|>-]+)\d{1,3}(?:,\d{3})+[\s|]*$/.exec(line.slice(0, 500)) ?? [];
+  const gap = splitLabelled(line)?.gap ?? '';
+  const [, state = ''] = /^\s*\d[\d,.]* (?:jobs )?(\S+)\s*$/.exec(line.slice(0, 500)) ?? [];
   // In `job 12,400` and `job:12,400`, the 12 is more likely part of a member.
-  return (gap.length > 1 && /\s/.test(gap)) || countedPart(label.trim()) !== undefined;
+  return (gap.length > 1 && /\s/.test(gap)) || (splitCountRow(line) ?? countedPart(state)) !== undefined;
+}
+
+/** Warns if every row that was split inside its last digits, as in `ann 12,400`, could also end in one number. */
+function noteGuess(lines: readonly string[], sample: readonly number[], separator: Separator): Note[] {
+  if (separator !== ',' && separator !== ' ') return [];
+  const doubtful = sample.filter((line) => (separator === ',' ? /,/ : /\d \d+\s*$/).test(lines[line]!));
+  const readings = doubtful.map((line) => splitLabelled(lines[line]!));
+  if (!readings[0] || !readings.every((reading) => reading && /[\s=]/.test(reading.gap))) return [];
+  const { digits } = readings[0];
+  const message = `The ${separator === ',' ? 'comma' : 'space'} in ${excerpt(digits)} was taken to separate a member from its score, which is a guess. If it is one number, write ${numberIn(digits)}`;
+  return [{ line: doubtful[0]!, message }];
 }
 
 function parseRows(lines: readonly string[], at: number, end: number): Reading | undefined {
@@ -47,8 +75,11 @@ function parseRows(lines: readonly string[], at: number, end: number): Reading |
     const isSentence = separator === ' ' && sample.length === 1 && sampled[0]!.some(({ bytes }) => bytes.includes(' '));
     if (!read || isSentence) continue;
     const table = collectRows(lines, at, end, split);
-    const { rows, notes } = dropTotals(table.rows);
-    return { values: read(rows), end: table.end, notes: [...table.notes, ...notes] };
+    const whole = dropSplitNumbers(table.rows, separator === ',' ? median(sampled, (row) => row.length)! : Infinity);
+    const { rows, notes } = dropTotals(whole.rows);
+    const values = read(rows);
+    const guess = isList(values[0]) ? noteGuess(lines, sample, separator) : [];
+    return { values, end: table.end, notes: [...table.notes, ...whole.notes, ...notes, ...guess] };
   }
   return undefined;
 }
@@ -66,7 +97,14 @@ function inferLayout(sample: readonly Row[]): ((rows: readonly Row[]) => Value[]
   const fitting = sample.filter((row) => row.length === width);
   if (width < 2 || fitting.length <= sample.length / 2) return undefined;
   const names = header.map(({ bytes }) => bytes);
-  if (fitting.length > 1 && isFieldTable(fitting, names))
+  // On its own, `active: 1` could be a setting, unlike `active jobs: 1` or `active: 1,200`.
+  const isOneCount =
+    sample.length === 1 &&
+    width === 2 &&
+    areCounts([names[0]!]) &&
+    /\d/.test(names[1]!) &&
+    names.some((name) => / jobs$|,/i.test(name));
+  if (isOneCount || (fitting.length > 1 && isFieldTable(fitting, names)))
     return (rows) => fieldsOf(rows.slice(FIELD_HEADER.test(names[0]!) ? 1 : 0));
   if (fitting.length > 1 && (isJob(names) || names.filter(countedPart).length > 1))
     return (rows) => rows.slice(1).map((row) => objectOf(isJob(names) ? names : withQueue(names, fitting[1]!), row));
