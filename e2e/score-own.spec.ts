@@ -144,11 +144,11 @@ test('keeps a refused range and its message, and leaves the range a guess', asyn
   await partOf(page, /for priority/).click();
   const top = page.getByRole('dialog').getByRole('textbox', { name: /^To/ });
   await top.selectText();
-  await top.pressSequentially('2 000');
+  await top.pressSequentially('2 00');
   await page.getByRole('button', { name: 'Confirm' }).click();
   await expect(top).toBeFocused();
-  await expect(top).toHaveValue('2 000');
-  await expect(top).toHaveAccessibleDescription(/without spaces/);
+  await expect(top).toHaveValue('2 00');
+  await expect(top).toHaveAccessibleDescription(/Enter a whole number/);
   await expect(partOf(page, /^1 to 10 for priority \(guessed\)$/)).toBeVisible();
   await expect(resultOf(page, 'solved')).toContainText('above 900');
 });

@@ -1,4 +1,20 @@
-/** Formats scores, which can be negative, fractional or very long. */
+/** Formats scores, which can be negative, fractional or very long, and reads groups of digits. */
+import { readDigits, type Point } from '#lib/read-number.ts';
+
+const IN_GROUPS = /(?<![\w.])\d{1,3}(?:[.,' ]\d{2,3})*[.,' ]\d{3}(?![\de])/gi;
+
+/**
+ * Takes the separators out of the numbers in a longer text, such as `1,000 * 60`. A doubtful number becomes `?`, which
+ * no parser accepts.
+ * @param point what `1.200` means; `1,200` is always thousands
+ */
+export function ungroup(text: string, point: Point): string {
+  return text.replaceAll(IN_GROUPS, (digits) => {
+    const amount = readDigits(digits, digits.includes(',') ? 'thousands' : point);
+    if ('problem' in amount) return '?';
+    return amount.value === Number(digits) ? digits : String(amount.value);
+  });
+}
 
 /** Groups the digits before the point, if there are more than four. Takes a number or its decimal text. */
 export function formatNumber(number: number | string): string {

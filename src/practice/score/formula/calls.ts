@@ -21,8 +21,9 @@ export function toCall(callee: string, operands: () => Term[]): Term {
   if ((name === 'min' || name === 'max') && terms.length > 0) return terms.reduce((a, b) => apply(operator, a, b));
   const arity = OPERATIONS[operator].length;
   if (terms.length !== arity) throw new Refusal(`Write ${code(callee + (arity === 1 ? '(a)' : '(a, b)'))}.`);
+  const call = apply(operator, ...terms);
   // Java's and Go's `pow` return a float, so a division by one isn't truncated.
-  return name === 'pow' ? apply('float', apply(operator, ...terms)) : apply(operator, ...terms);
+  return name === 'pow' ? { kind: 'operation', operator: 'float', operands: [call], isImplied: true } : call;
 }
 
 function operatorOf(name: string): Operator | undefined {

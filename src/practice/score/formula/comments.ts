@@ -6,6 +6,8 @@ export function removeSlashComment(line: string, language: Language | undefined)
   const [statement = '', rest] = line.split(/\/\/(.*)/);
   if (rest === undefined || language === 'Python' || language === 'Lua') return line;
   if (language) return statement;
+  // Nobody divides by `0`, and `1-10` describes a range.
+  if (/^ ?(?:0(?![.x])|\d+(?:-|\.\.)\d+$)/.test(rest)) return undefined;
   const hasWords = /\w \p{L}/u.test(rest);
   if (/^ ?(?:[\d(]|$)/.test(rest)) return hasWords ? undefined : line;
   return hasWords && !/ [-+*/%] /.test(rest) ? statement : undefined;
@@ -27,7 +29,15 @@ export function joinLines(code: string): string {
   if (lines.length === 1) return lines[0]!;
   // The words of a comment must not decide the language, unless there is nothing else to go by.
   const statements = lines.map((line) => line.split('//', 1)[0]!).filter((line) => line !== '');
-  const language = detectLanguage(statements.join(' ')) ?? (lines.join().includes('self.') ? 'Python' : undefined);
+  // A final `;` rules out Python, and the other languages that use one all have JavaScript's comments.
+  const hasSemicolon = /^(?:(?!\/\/|#).)*; *(?:\/\/.*)?$/.test(
+    code
+      .trim()
+      .split(/[\n\r]/)
+      .at(-1)!,
+  );
+  const guess = hasSemicolon ? 'JavaScript' : lines.join().includes('self.') ? 'Python' : undefined;
+  const language = detectLanguage(statements.join(' ')) ?? guess;
   const isComment = (line: string): boolean => language !== 'Python' && /^\/\/ ?[^\d( ]/.test(line);
   return lines
     .filter((line) => !isComment(line))

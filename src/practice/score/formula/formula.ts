@@ -44,12 +44,16 @@ export type Term =
       readonly end: number;
       readonly exponent?: number;
     }
-  /** `isInt32` marks a conversion to `int`, which has 32 bits in Java. The arithmetic ignores it. */
+  /**
+   * `isInt32` marks a conversion to `int`, which has 32 bits in Java, and `isImplied` the conversion to a float that
+   * `pow` makes in most languages. The arithmetic ignores both.
+   */
   | {
       readonly kind: 'operation';
       readonly operator: Operator;
       readonly operands: readonly Term[];
       readonly isInt32?: true;
+      readonly isImplied?: true;
     };
 
 export interface Formula {

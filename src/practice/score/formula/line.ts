@@ -32,6 +32,7 @@ const REFUSALS: readonly (readonly [RegExp, (match: string) => string])[] = [
     (match) => `${code(match)} isn’t supported. Leave out a default value, and write a condition as \`a ? b : c\`.`,
   ],
 ];
+const RUST = /^let mut\b|(?<=^(?:let|const|static) \w+ ?: ?)[fiu](?:8|16|32|64|128|size)\b/;
 const INT_DECLARATION = /^(?:\w+ )*int \w+ ?=/;
 const INT_FACTOR = /(?<=\* ?)\d[\d_]{6,}(?![\w.])|(?<![\w.])\d[\d_]{6,}(?= ?\*)/;
 const SINGLE_PRECISION = /^(?:\w+ )*float \w+ ?=|\(float\)|(?<![\w.])\d[\d_.]*(?:e[+-]?\d+)?f\b/i;
@@ -48,6 +49,11 @@ export function parseLine(typed: string): Line | Problem {
   const single = language === 'PHP' ? undefined : SINGLE_PRECISION.exec(statement)?.[0];
   if (single)
     return { problem: `${code(single)} is a 32-bit float in Java, which keeps only about 7 digits. Use a \`double\`.` };
+  const rust = RUST.exec(statement)?.[0];
+  if (rust)
+    return {
+      problem: `${code(rust)} is Rust, which isn’t supported. If the score has 64 bits, paste only its expression, and write an integer division as \`floor(a / b)\`.`,
+    };
   const text = toExpression(statement, language);
   for (const [pattern, explain] of REFUSALS) {
     const match = pattern.exec(text)?.[0];

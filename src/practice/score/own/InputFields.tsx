@@ -22,7 +22,7 @@ const KINDS: Readonly<Record<Kind, string>> = {
 };
 
 function describeBounds(input: Input): string {
-  if (!isTime(input)) return 'Enter a whole number below 2⁵³, without spaces.';
+  if (!isTime(input)) return 'Enter a whole number below 2⁵³, such as 2000.';
   // A later time in microseconds is beyond 2⁵³.
   return `Enter a date such as 2030-01-31${input.kind === 'microseconds' ? ', up to 2254' : ''}.`;
 }

@@ -98,7 +98,9 @@ export function findDoubt(line: Line, inputs: readonly Input[]): Doubt | undefin
       );
     // PHP's `floor()` and `round()` return floats, even for an integer.
     if (line.language === 'PHP' && ['floor', 'ceil', 'round'].includes(part.operator)) return false;
-    return part.operator === 'trunc' || (part.operator !== 'float' && part.operands.every(isInteger));
+    // Its `pow()` keeps an integer, like `**`.
+    const isFloat = part.operator === 'float' && !(line.language === 'PHP' && part.isImplied);
+    return part.operator === 'trunc' || (!isFloat && part.operands.every(isInteger));
   }
 
   const names = inputs.map(({ name }) => name);

@@ -17,6 +17,14 @@ test('reads numbers, dates and durations', () => {
   expect(readGap(time, '-1')).toBeUndefined();
 });
 
+test('reads groups of digits in arithmetic and durations, and refuses a point that could be either', () => {
+  const [whole, time] = [guessInput('n'), guessInput('now')];
+  const texts = ['2.000', '-2.000', '1,500 * 2', '1.000.000 - 1', '1.5 * 2', 'pow(2,10)', '2.000 - 1'];
+  expect(texts.map((text) => readBound(whole, text))).toEqual([2000, -2000, 3000, 999_999, 3, 1024, undefined]);
+  const gaps = ['2.000', '2,000 ms', '3.002 s', '2.000 ms'].map((text) => readGap(time, text)?.maxGap);
+  expect(gaps).toEqual([2000, 2000, 3002, undefined]);
+});
+
 test('converts dates and durations for the finer units, and refuses a bare number that would be misread', () => {
   const [micros, nanos] = [guessInput('now_us'), guessInput('now_ns')];
   expect([readBound(micros, '1970-01-02'), readGap(micros, '2 s')]).toEqual([86_400e6, { maxGap: 2e6 }]);

@@ -1,7 +1,9 @@
 /** Reads and writes the numbers, dates and durations in a variable's fields. */
+import { readInteger } from '#lib/read-number.ts';
 import { formatDuration, parseDuration, SECOND } from '#lib/time.ts';
 import { compile } from '../formula/formula.ts';
 import { parseFormula } from '../formula/parse.ts';
+import { ungroup } from '../numbers.ts';
 import { isTime, toMs } from '../search/ordering.ts';
 import type { Input } from './inputs.ts';
 import { isTooFine } from './rescale.ts';
@@ -14,9 +16,9 @@ const fromMs = ({ kind }: Input, ms: number): number =>
 
 /** Reads a whole number, such as `1,000`, `4e9` or `2**32 - 1`. */
 function readWhole(text: string): number | undefined {
-  const parsed = parseFormula(text.replaceAll(/(?<=\d),(?=\d{3}\b)/g, ''), []);
+  const parsed = parseFormula(ungroup(text, 'ambiguous'), []);
   const value = 'term' in parsed ? compile(parsed.term, [])([]) : undefined;
-  return Number.isSafeInteger(value) ? value : undefined;
+  return readInteger(text) ?? (Number.isSafeInteger(value) ? value : undefined);
 }
 
 /** Reads a number in an input's own unit. It refuses one if the range is held in another. */
@@ -52,7 +54,10 @@ export function writeGap(input: Input): string {
 export function readGap(input: Input, text: string): Pick<Input, 'maxGap'> | undefined {
   if (text.trim() === '') return { maxGap: undefined };
   // A capital M could mean a minute, a month or a million.
-  const ms = isTime(input) && /[a-z]/i.test(text) && !/M\b/.test(text) ? parseDuration(text) : undefined;
+  if (isTime(input) && /M\b/.test(text)) return undefined;
+  // `1.200 s` has decimals, while `1.200 ms` could well be 1200.
+  const duration = ungroup(text, /ms/i.test(text) ? 'ambiguous' : 'decimal');
+  const ms = isTime(input) && /[a-z]/i.test(text) ? parseDuration(duration) : undefined;
   const maxGap = readNumber(input, text) ?? Math.ceil(fromMs(input, ms ?? NaN));
   return Number.isSafeInteger(maxGap) && maxGap >= 0 ? { maxGap } : undefined;
 }

@@ -41,6 +41,7 @@ test.each([
   ['Date.now() + penaltyMs', 'the same `penaltyMs`'],
   ['$p * 10 ** 10 + $job->created_at->timestamp', '`$p` reaches 900,720'],
   ['$p * 10 ** 13 + $nowMs', '`$p` is above 900'],
+  ['$priority * pow(10, 13) + $nowMs', '`$priority` is above 900'],
   ['$p * 1e10 + time()', 'Predis sends only 14 digits'],
   ['p * 1e10 + (int) (System.currentTimeMillis() / 1000)', 'gets there in 2038'],
   ['p * 1e10 + Math.round(System.currentTimeMillis() / 1000.0)', 'the same second can tie'],
@@ -98,6 +99,7 @@ test.each([
 
 test.each([
   ['$score = $priority * 1e13 + $nowMs;', 'Predis'],
+  ['$p * (float) pow(10, 13) + $nowMs', 'Predis'],
   ['$p * 10 ** 13 + round(microtime(true) * 1000)', 'Predis'],
   ['priority * 1e10 + Math.round(System.currentTimeMillis() / 1000)', 'steps of 128'],
   ['priority * 1e13 + (int) createdAt.getTime()', 'only 32 bits'],
