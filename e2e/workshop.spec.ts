@@ -135,6 +135,18 @@ test('a reader who comes back to task 6 can go on with it, unless they follow a 
   await expect(figure).toHaveAttribute('data-step', '1');
 });
 
+test('Back does not restore the queue once the reader has cleared their progress', async ({ page }) => {
+  const figure = await openFigure(page, 'workshop', '/r4-06/');
+  await add('remind-ann', 'in 24 h', 'none')(figure);
+  await expect(figure.locator('[data-reached]')).toHaveCount(1);
+  await page.goto('/');
+  await page.getByRole('button', { name: 'Clear' }).click();
+  expect(await page.evaluate(() => sessionStorage.getItem('workshop'))).toBeNull();
+  await page.goBack();
+  await expect(figure).toContainText('Task 1 of 12');
+  await expect(figure.locator('[data-reached]')).toHaveCount(0);
+});
+
 test('the first task has no answer preselected, and a failure appears beside the task', async ({ page }) => {
   const figure = await openFigure(page, 'workshop', '/r4-06/');
   await press('Add job')(figure);

@@ -1,3 +1,9 @@
+import { isLinkText } from '#lib/link-envelope.ts';
+
+/** A heading's anchor is the same visit, but link text in the fragment brings its own state. */
+const withoutAnchor = (address: string): string =>
+  address.replace(/#(.*)/, (hash, fragment: string) => (isLinkText(fragment) ? hash : ''));
+
 /**
  * What a page had when the reader left it, for when they come back to it or load it again in the same tab; a new visit
  * finds nothing.
@@ -5,9 +11,10 @@
  */
 export function keptText(name: string): string | undefined {
   const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  const [, address, text] = /^(.*)\n([^]*)$/.exec(read(name)) ?? [];
+  const [, address = '', text] = /^(.*)\n([^]*)$/.exec(read(name)) ?? [];
+  const isSameAddress = withoutAnchor(address) === withoutAnchor(window.location.href);
   // Back may lead to another visit than the last; a reload never does, though the address may have changed on the way.
-  const isThatVisit = visit?.type === 'reload' || (visit?.type === 'back_forward' && address === window.location.href);
+  const isThatVisit = visit?.type === 'reload' || (visit?.type === 'back_forward' && isSameAddress);
   return isThatVisit ? text : undefined;
 }
 
