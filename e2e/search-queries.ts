@@ -1,6 +1,9 @@
 /** Sample queries, each with a pattern for the URLs that answer it (model-labelled). */
 export const QUERIES: Readonly<Record<string, RegExp>> = {
   'clock slider': /r4.$/,
+  'a job is processed twice since I started a second worker': /why-a-job-runs-twice|zrangebyscore-promotion/,
+  'large job data fills Redis although removeOnComplete is set': /set-a-retention-limit/,
+  'repeat every runs on the clock minute, not from when I added it': /older-versions/,
   'delayed jobs stuck': /nobody-fires|sweep-on/,
   'short delay waits for longer': /sleep-until/,
   'repeatable job duplicates restart': /upsert-no|interval-as-text/,
