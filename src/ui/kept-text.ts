@@ -12,9 +12,10 @@ const withoutAnchor = (address: string): string =>
 export function keptText(name: string): string | undefined {
   const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   const [, address = '', text] = /^(.*)\n([^]*)$/.exec(read(name)) ?? [];
-  const isSameAddress = withoutAnchor(address) === withoutAnchor(window.location.href);
   // Back may lead to another visit than the last; a reload never does, though the address may have changed on the way.
-  const isThatVisit = visit?.type === 'reload' || (visit?.type === 'back_forward' && isSameAddress);
+  const isThatVisit =
+    visit?.type === 'reload' ||
+    (visit?.type === 'back_forward' && withoutAnchor(address) === withoutAnchor(window.location.href));
   return isThatVisit ? text : undefined;
 }
 
