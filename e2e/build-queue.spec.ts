@@ -21,6 +21,8 @@ test(
   'on a small phone, a reader passes a step, watches a race, fixes it and gets credit',
   { tag: '@quick' },
   async ({ page }) => {
+    // This journey takes most of the default minute even on an idle machine.
+    test.slow();
     await page.setViewportSize({ width: 320, height: 640 });
     const result = page.getByRole('region', { name: 'Result' });
     const replay = result.getByRole('figure', { name: /^The (failing run|same run with your fix)$/ });

@@ -16,7 +16,7 @@ test('damaged links open, and truncated links say so', async ({ page }) => {
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
 
   await page.goto(`/playground/${encodeURIComponent('#3.ECHO+intact._end')},`);
-  await expect(page.getByRole('status').filter({ hasText: 'ECHO intact "intact"' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Transcript' })).toContainText('ECHO intact "intact"');
   await page.goto(`/inspect/#${await toFragment('ZCARD jobs', 5)}?utm_source=x.`);
   await expect(page.getByLabel('your queue')).toHaveValue('ZCARD jobs');
 

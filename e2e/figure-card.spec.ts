@@ -1,5 +1,5 @@
 /** The card and the drawing kit, tested through a few figures. */
-import { press } from '#course/figures/testing/contract.ts';
+import { choose, press } from '#course/figures/testing/contract.ts';
 import type { Locator } from '@playwright/test';
 import { expectNoAxeViolations } from './axe.ts';
 import { membersOf, openFigure } from './figures.ts';
@@ -183,6 +183,23 @@ test('a challenge that needs a fresh start begins with the card’s only link th
 test('the last frame of the ZPOPMIN figure says how long the starved job waited, and why', async ({ page }) => {
   const figure = await openFigure(page, 'zpopmin', `/r4-03/zpopmin/?zpopmin=1.busy${'.pop'.repeat(5)}`);
   await expect(figure.locator('.verdict')).toHaveText('digest ran after 9 jobs only once the urgent jobs stopped');
+});
+
+test('a challenge that follows a failover can be done as written', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'cut-link', '/production/connections/?cut-link=1.end-failover');
+  await expect(figure.locator('.card-prompt:visible')).toContainText('Start again, then cut the worker’s link');
+  for (const name of ['Start again', 'Cut the worker’s link', 'Reconnect']) await press(name)(figure);
+  await expect(figure.locator('[data-goal="only-late"]')).toHaveAttribute('data-reached', { timeout: 30_000 });
+});
+
+test('starting again brings back the options that a challenge needs', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'sweep-routes', '/r4-01/sweep-on-the-workers-path/');
+  for (const name of ['Finish job', 'Start again', 'Options']) await press(name)(figure);
+  for (const job of ['report', 'alert']) await choose(`Give ${job}`, 'no priority')(figure);
+  await press('Finish job')(figure);
+  await expect(figure.locator('[data-goal="all-wait"]')).toHaveAttribute('data-reached');
 });
 
 test('a failover that does damage links to its remedy', async ({ page }) => {

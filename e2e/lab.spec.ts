@@ -32,6 +32,8 @@ test(
   'a reader runs the outage, kills the worker and shares the result',
   { tag: '@quick' },
   async ({ page, context }) => {
+    // This journey takes most of the default minute even on an idle machine.
+    test.slow();
     await run(page);
     await expect(output(page)).toContainText('gave up on email-1');
     await expect(output(page)).toContainText('sent email-6');

@@ -59,7 +59,7 @@ for (const [fault, pattern] of Object.entries({
 
 test('the Markdown has the text of every challenge', () => {
   const challenges = [...COURSE, ...NOTES].flatMap(({ url }) =>
-    Array.from(read(`${url}index.html`).matchAll(/<li data-goal=[^>]*><span.*?<\/span>(.*?)<button/gs), ([, text]) => ({
+    Array.from(read(`${url}index.html`).matchAll(/<li data-goal=[^>]*><span.*?<\/span>(.*?)<\/li>/gs), ([, text]) => ({
       url,
       text,
     })),

@@ -26,11 +26,7 @@ function Actions({ act, frame }: PartProps<CutState, CutActions>): ReactNode {
 function suggestRemedy(frame: Frame<CutState>): Advice | undefined {
   const { isLost, isRepeated } = damageOf(frame.state);
   if (!hasEnded(frame) || !(isLost || isRepeated)) return undefined;
-  const text = !isLost
-    ? 'An idempotency key prevents that.'
-    : isRepeated
-      ? 'Use an idempotency key, and re-add lost jobs.'
-      : 'Add it again from your database.';
+  const text = isRepeated ? 'Use an idempotency key.' : 'Add lost jobs again.';
   return { text, href: '/production/connections/#survive-a-failover' };
 }
 

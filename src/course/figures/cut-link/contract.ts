@@ -1,12 +1,8 @@
 import { press, type Gesture } from '../testing/contract.ts';
 
-export const gestures: readonly Gesture[] = [
-  press('Fail over'),
-  press('Start again'),
-  press('Cut the worker’s link'),
-  press('Cut the producer’s link'),
-  press('Reconnect'),
-];
+// After a failover, Start again resets the figure for a challenge, so it is not a step.
+export const gestures: readonly Gesture[] = [press('Fail over')];
+
 export const goals = {
   'only-late': '1.cut-worker.end-reconnect',
   'only-lost': '1.cut-worker.cut-replica.end-failover',

@@ -1,11 +1,8 @@
-import { choose, drag, option, press, type Gesture } from '../testing/contract.ts';
+import { drag, option, press, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [
   press('Finish job'),
-  press('Finish job'),
-  press('Start again'),
   option(press('Add a job')),
-  option(choose('Give digest', 'priority 1')),
   drag('now'),
   press('Finish job'),
   option(press('Add a job with lifo')),

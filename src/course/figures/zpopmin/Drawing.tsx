@@ -13,18 +13,21 @@ export const HEIGHT = { wide: 424, narrow: 380 };
  * The head hops along the arrow to the worker, and rises to the finished jobs while the line closes up. A new job
  * comes in over the others, who step back for it and are unhappy once it has landed in front of them.
  */
-export function Drawing({ frame, simple }: DrawingProps<ZpopminState, ZpopminActions>): ReactNode {
+export function Drawing({ frame, simple, width }: DrawingProps<ZpopminState, ZpopminActions>): ReactNode {
   const { keys, state } = frame;
   const taken = keys.list(MAIL.active).toReversed();
   const newcomers = listNewcomers(state);
   const overtakersOf = countOvertakers([...taken, ...membersOf(keys)], newcomers);
   const ahead = overtakersOf(STARVED);
+  // The verdict shares its rows with the jobs that have been taken.
+  const isTight = width < 340;
+  const stopped = isTight ? 'once urgent jobs stopped' : 'only once the urgent jobs stopped';
 
   function judge(): Outcome & { subject?: string } {
     if (taken.at(-1) === STARVED)
       return {
-        text: `${code(STARVED)} ran after ${count(taken.length - 1, 'job')}`,
-        caption: ahead > 0 ? 'only once the urgent jobs stopped' : 'because they had lower scores',
+        text: `${code(STARVED)} ran ${isTight ? ordinal(taken.length) : `after ${count(taken.length - 1, 'job')}`}`,
+        caption: ahead > 0 ? stopped : 'lower scores went first',
         tone: ahead > 0 ? 'lost' : 'ink',
       };
     if (ahead > 0 && !taken.includes(STARVED))

@@ -19,5 +19,6 @@ export const crowded = [
   '.add-3'.repeat(4) + '.pop'.repeat(4),
   '.busy'.repeat(3),
   '.pop'.repeat(5),
+  `.busy${'.pop'.repeat(5)}`,
   `${'.add-2'.repeat(3)}.pop.pop.add-1`,
 ];

@@ -11,6 +11,7 @@ const BREAK = /(?<= )(?=\S)|(?<=\w\()(?=[^\s)])|(?<=[\w)])(?=\.[a-z])/gi;
 const STRING_OR_COMMENT = /(['"`])(?:\\.|(?!\1).)*\1|(?<!\S)(?:\/\/|--|#) .*/g;
 /** What to keep together if there is room, most important first. */
 const PAIRS = [
+  // A method stays with its object, and a call with its first argument.
   /.\../g,
   /\(./g,
   // A closing brace, an operator or a block's opening brace never starts a line.
