@@ -175,7 +175,9 @@ test('a failed download of unsaved progress is reported without reloading the pa
 });
 
 test('a run that cannot load shows one message, and Try again runs the program', async ({ page, context }) => {
-  await page.goto('/lab/', { waitUntil: 'networkidle' });
+  await page.goto('/lab/');
+  // The editor is the last part of the page to load. On a busy machine, the network is idle long before that.
+  await page.locator('.cm-content').waitFor();
   await context.setOffline(true);
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(page.getByRole('alert')).toContainText('The lab failed to load');
