@@ -26,6 +26,7 @@ const UNREADABLE: readonly ((count: number) => string)[] = [
   (count) => `${count},5`,
   (count) => `${count}+`,
   (count) => `~${count}`,
+  (count) => `$${count}`,
   (count) => `${count}x`,
   (count) => `${count} lakh`,
   (count) => `${count},40,0`,
@@ -44,6 +45,7 @@ const LAYOUTS = [
   '{ waiting: #, active: 0, delayed: 320 }',
   '{\n  active: 0,\n  waiting: #,\n  delayed: 320\n}',
   "{'active': 0, 'delayed': 320, 'waiting': #}",
+  '{:waiting => #, :active => 0}',
   '{"waiting":"#","active":"0","delayed":"320"}',
   '{ queue: "mail", counts: { waiting: #, active: 0 } }',
   'Waiting: #\nActive: 0\nDelayed: 320',
@@ -53,6 +55,7 @@ const LAYOUTS = [
   'Waiting jobs #\nActive jobs 0',
   'waiting=#\nactive=0\ndelayed=320',
   'Waiting #\nActive 0\nDelayed 320',
+  '# waiting\n0 active\n320 delayed',
   'Waiting\t#\nActive\t0\nDelayed\t320',
   'Waiting   #\nActive    0\nDelayed   320',
   '**Waiting:** #\n**Active:** 0',
@@ -78,7 +81,7 @@ const counts = fc.oneof(
 );
 
 const inspect = (layout: string, text: string) =>
-  new Inspection({ text: layout.replace('#', text), pastedAt: 0 }).result();
+  new Inspection({ text: layout.replace('#', () => text), pastedAt: 0 }).result();
 
 test('all three tools read a whole number in each ordinary style', () => {
   const property = fc.property(counts, (count) => {
@@ -115,4 +118,18 @@ test('no tool reads a part of a number, and the inspector quotes what it could n
     }
   });
   fc.assert(property, { numRuns: 3, endOnFailure: true });
+});
+
+test.each([
+  'Waiting (#)',
+  'Waiting (#) | Active (0) | Delayed (320)',
+  'waiting: (#)\nactive: (0)',
+  'Jobs waiting: #\nJobs active: 0',
+  'waiting_count: #\nactive_count: 0',
+])('the inspector quotes the counts in %j, instead of reading them as ids or scores', (layout) => {
+  for (const text of STYLES.map((style) => style(12_400))) {
+    const { problems, subjects } = inspect(layout, text);
+    expect(problems[0]?.message.replaceAll(/\s/g, ' '), text).toContain(text.replaceAll(/\s/g, ' '));
+    expect(subjects, text).toEqual([]);
+  }
 });

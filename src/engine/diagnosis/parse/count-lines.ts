@@ -12,7 +12,7 @@ const SIZED = new RegExp(
 );
 /** A key, an optional type and a size: `bull:mail:wait 3`, `bull:mail:delayed zset 12`. */
 const KEY = new RegExp(
-  String.raw`^[\s|\x60]*([\w{][^\s"',]{0,200}):(${PART})[^\w"']{1,9}(?:(?:list|zset)\W{1,9})?(?<![~≈<])(${COUNT})(?!\S)`,
+  String.raw`^[\s|\x60]*([\w{][^\s"',]{0,200}):(${PART})[^\w"']{1,9}(?:(?:list|zset)\W{1,9})?(?<![~≈<≤≥$£€])(${COUNT})(?!\S)`,
 );
 /** Counts in a log line: `mail: waiting=3 active=0`, `Waiting: 3 | Active: 0` or `3 waiting, 0 active`. */
 const NAMED = new RegExp(String.raw`(?<![\w:-])(?<part>${PART})(?: jobs)? ?(?:=>|[:=]) *"?(?<count>${COUNT})`, 'gi');

@@ -7,7 +7,7 @@ const MORE = String.raw`[\w+]|[.,'’-]\d|(?<!\d{4}) (?:\d\d ){0,9}\d{3}(?=[kKM]
  * The pattern of a count. It takes everything that could belong to the number, readable or not, and can't give any of
  * it back, so that a count is never shortened.
  */
-export const COUNT = String.raw`[~≈<>.-]?\d(?:${MORE}){0,99}(?!${MORE})`;
+export const COUNT = String.raw`[~≈<>≤≥$£€.+-]?\d(?:${MORE}){0,99}(?!${MORE})`;
 
 const WHOLE = new RegExp(`^${COUNT}(?: jobs?)?$`);
 

@@ -15,8 +15,8 @@ export function numberIn(text: string): number | undefined {
   const plain = parseDouble(text);
   if (plain !== undefined) return plain;
   if (DATE.test(text)) return parseTime(text);
-  // A comma at either end separates the number from something else.
-  const amount = /^[+-]?\d.*\d$/.test(text) ? readDigits(text, 'thousands') : undefined;
+  // A comma at either end separates the number from something else, as does one before decimals that a double can't hold.
+  const amount = /^[+-]?(?!\d{16,},0*[1-9])\d.*\d$/.test(text) ? readDigits(text, 'thousands') : undefined;
   return amount && 'value' in amount && Number.isFinite(amount.value) ? amount.value : undefined;
 }
 

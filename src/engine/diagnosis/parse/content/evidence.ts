@@ -1,5 +1,5 @@
 import type { ScoredMember } from '#engine/redis/index.ts';
-import { areCounts } from '../fields.ts';
+import { areCounts, countedPart } from '../fields.ts';
 import type { Content } from '../paste.ts';
 import { isCode } from '../prose.ts';
 import { MIN_LARGE_SCORE } from '../score.ts';
@@ -64,11 +64,16 @@ const areKeys = (members: readonly string[]): boolean =>
 
 function areSetEntries(entries: readonly ScoredMember[], start: string): boolean {
   if (isCode(start) && !/[[{]/.test(start)) return false;
+  if (areMostly(entries, isJobCount)) return false;
   if (EXPLICIT_PAIRS.test(start) && !isCode(start) && !/^[\w.-]+=|^"[^"]*":/.test(start)) return true;
   const isAligned = /^[^\s:=]\S*(?<![:=]) {2,}\S+$/.test(start);
   if (isAligned && !entries.some(({ member }) => SETTING.test(member))) return true;
   return 2 * entries.filter(isPlausible).length >= entries.length;
 }
+
+/** Whether the entry is really a count in an unsupported layout, such as `Jobs waiting: 14,900`. */
+const isJobCount = ({ member, score }: ScoredMember): boolean =>
+  score < MIN_LARGE_SCORE && member.split(/[ _]/, 3).some(countedPart);
 
 const isPlausible = ({ member, score }: ScoredMember): boolean =>
   score >= MIN_LARGE_SCORE && !SETTING.test(member) && (member.startsWith('{') || member.split(' ', 4).length < 4);

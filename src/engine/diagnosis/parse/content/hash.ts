@@ -25,7 +25,7 @@ function alternating(items: readonly Value[]): readonly Pair[] {
 }
 
 /** Ruby and Elixir print a symbol with a leading colon. */
-const nameOf = (name: Value): string => (name.kind === 'bare' ? name.bytes.replace(/^:/, '') : stringify(name));
+export const nameOf = (name: Value): string => (name.kind === 'bare' ? name.bytes.replace(/^:/, '') : stringify(name));
 
 /** Whether pairs are a hash's fields and values, which clients print just like members and scores. */
 export function isHash(all: readonly Pair[]): boolean {

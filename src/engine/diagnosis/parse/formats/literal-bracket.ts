@@ -1,3 +1,4 @@
+import { nameOf } from '../content/hash.ts';
 import { isNumeric } from '../score.ts';
 import { isList, isWord, type Value } from '../value.ts';
 
@@ -30,7 +31,7 @@ export const openBracket = (bracket: string, type: string, line: number): Bracke
 
 /** PHP prints keys as `["a"]`. */
 export function keyOf(value: Value): string {
-  if (isWord(value)) return value.bytes;
+  if (isWord(value)) return nameOf(value);
   const [first] = isList(value) ? value.items : [];
   return first ? keyOf(first) : '';
 }

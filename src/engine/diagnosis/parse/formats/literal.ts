@@ -48,6 +48,8 @@ function beginsLiteral(text: string): boolean {
   const rest = text.slice(label.length, label.length + 200);
   // Rule out parentheses in prose, and log tags such as `[worker-3] job 17 done`.
   if (/^(?:\w+ \([a-z]|\[[\d./:-]*[a-z][\w./:-]*\] +[a-z\d])/i.test(rest)) return false;
+  // In `Waiting (12,400)`, the parentheses hold a count.
+  if (countedPart(/^\W*([\w -]+?):? *\(\d/.exec(text.slice(0, 200))?.[1] ?? '')) return false;
   // A function call in source code is not a type name.
   if (/^(?:[a-z]\w*\.[a-z]\w*|print\w*)\(|^\w+\(.*\);$/.test(rest)) return false;
   TYPE.lastIndex = 0;

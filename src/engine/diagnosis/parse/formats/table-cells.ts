@@ -20,11 +20,19 @@ export const MEMBER_HEADER = /^(?:member|element|value|job|id|job[ _]?id|name|ke
 /** Whether a line is blank, a rule, a row of empty cells or psql's row count. */
 export const isRule = (line: string): boolean => /^(?:[\s|+:=,;"\u2500-\u257F-]*|\(\d+ rows?\))$/.test(line);
 
-/** Splits a row such as `Waiting jobs: 12 400` into a state and its count. Returns undefined for any other row. */
+/** `Waiting jobs: 12 400` and `12 400 jobs waiting`. */
+const COUNT_ROWS = [
+  /^\W{0,9}(?<state>[a-z-]+(?: jobs)?)[\s:=|│*>-]+(?<count>.{1,99}?)[\s|│]*$/i,
+  /^\s*(?<count>.{1,99}) (?<state>[a-z-]+)\s*$/i,
+];
+
+/** Splits a row into a state and its count. Returns undefined for any other row. */
 export function splitCountRow(line: string): [state: string, count: string] | undefined {
-  const [, state = '', count = ''] =
-    /^\W{0,9}([a-z-]+(?: jobs)?)[\s:=|│*>-]+(.{1,99}?)[\s|│]*$/i.exec(line.slice(0, 500)) ?? [];
-  return countedPart(state) && isCount(count) ? [state, count] : undefined;
+  for (const form of COUNT_ROWS) {
+    const { state = '', count = '' } = form.exec(line.slice(0, 500))?.groups ?? {};
+    if (countedPart(state) && isCount(count)) return [state, count];
+  }
+  return undefined;
 }
 
 /** Splits a line into cells. A quoted cell may contain the separator. `keepsEdges` keeps outer tabs. */

@@ -1,4 +1,6 @@
 import { median, sum } from 'd3-array';
+import { toText } from '#engine/redis/index.ts';
+import { isCount } from '../count.ts';
 import { areCounts, areFields, countedPart, isJob } from '../fields.ts';
 import { isLarge, isNumeric, scoreOf } from '../score.ts';
 import { shapeOf } from '../shape.ts';
@@ -44,9 +46,8 @@ function splitLabelled(line: string): { readonly gap: string; readonly digits: s
 /** Whether a line is a label and a number such as `12,400`, whose commas don't separate cells. */
 function hasThousands(line: string): boolean {
   const gap = splitLabelled(line)?.gap ?? '';
-  const [, state = ''] = /^\s*\d[\d,.]* (?:jobs )?(\S+)\s*$/.exec(line.slice(0, 500)) ?? [];
   // In `job 12,400` and `job:12,400`, the 12 is more likely part of a member.
-  return (gap.length > 1 && /\s/.test(gap)) || (splitCountRow(line) ?? countedPart(state)) !== undefined;
+  return (gap.length > 1 && /\s/.test(gap)) || splitCountRow(line) !== undefined;
 }
 
 /** Warns if every row that was split inside its last digits, as in `ann 12,400`, could also end in one number. */
@@ -112,7 +113,7 @@ function inferLayout(sample: readonly Row[]): ((rows: readonly Row[]) => Value[]
   if (width === 2 && INDEX_HEADER.test(names[0]!))
     return (rows) => [listOf(rows.slice(1).flatMap((row) => row[1] ?? []))];
 
-  const isHeader = !header.some(isNumeric) && fitting.length > 1;
+  const isHeader = !header.some(isNumeric) && !names.map(toText).some(isCount) && fitting.length > 1;
   const body = isHeader ? fitting.slice(1) : fitting;
   const numeric = [...header.keys()].filter((column) => areMostly(body, (row) => isNumeric(row[column])));
   const named = isHeader ? names.findIndex((name) => SCORE_HEADER.test(name)) : -1;

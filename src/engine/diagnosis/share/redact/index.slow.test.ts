@@ -85,6 +85,10 @@ describe('planted secrets', () => {
   });
 });
 
+test('removes a card number that a comma joins to the next cell', async () => {
+  expect(await shareEverything(`ann,12,400\n${CARD},900\ncat,800`, true)).not.toMatch(LEAK);
+});
+
 test.each(PRIVATE_SAMPLES)('removes the private value in $name', async ({ text }) => {
   const shared = await shareEverything(text, true);
   expect(shared).toContain('bull:');
