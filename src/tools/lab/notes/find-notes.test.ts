@@ -336,6 +336,8 @@ describe('a queue that completion replaced with a stand-in', () => {
     [`const job = await app.mail.${ADD}; console.log(job.id);`, 'app.mail.add()'],
     [`queues.mail.${ADD}.then((job) => console.log(job.id));`, 'queues.mail.add()'],
     [`await queues['mail'].add('welcome');`, 'queues.mail.add()'],
+    [`await queues[name].${ADD};`, 'queues[name].add()'],
+    [`const queue = queues[name];\nawait queue.${ADD};`, 'queue.add()'],
     [`await queues.mail.addBulk([{ name: 'a' }]);`, 'queues.mail.addBulk()'],
     [`await getQueue().upsertJobScheduler('a', { every: 1000 });`, 'getQueue().upsertJobScheduler()'],
     [`${WORKER} await queues.mail.${ADD};`, 'queues.mail.add()'],

@@ -1,8 +1,9 @@
 import { group } from 'd3-array';
 import { code, list, quantity } from '#lib/words.ts';
-import { LESSONS, type JobRecord, type Run, type RunRecord } from '#engine/runtime/index.ts';
+import { LESSONS, type JobRecord, type Run, type RunRecord, type RunResult } from '#engine/runtime/index.ts';
+import { resolve } from '#workbench/analysis/ast/resolve.ts';
 import { textOf } from '#workbench/analysis/ast/source.ts';
-import type { MethodCall } from '#workbench/analysis/ast/tree.ts';
+import { methodCallsIn, type MethodCall } from '#workbench/analysis/ast/tree.ts';
 import { findOnlyLine } from './find-line.ts';
 import { findAdds, hasRun, placeOfCall } from './not-run.ts';
 import type { Note, ParsedRun } from './note.ts';
@@ -12,6 +13,7 @@ type Worker = RunRecord['workers'][number];
 type WorkerState = NonNullable<RunRecord['workerStates']>[number];
 
 const MAX_NAMES = 3;
+const ADDS = /^(?:add|addBulk|upsertJobScheduler)$/;
 /** What a stand-in from “Complete this program” prints when it is asked to add a job. */
 const STAND_IN_CALL = /^called (\S+\.(?:add|addBulk|upsertJobScheduler)\(\))$/;
 
@@ -24,9 +26,9 @@ export function noteQueues(run: ParsedRun): Note[] {
   if (jobsEndAt !== undefined) return [];
   // The record cannot follow jobs whose keys have different prefixes.
   if (run.result.notices?.some(({ mistake }) => mistake === 'key-prefix')) return [];
+  if (jobs.length === 0) return noteNoJobs(run);
   // After a crash, the error already explains why half of the program is missing.
   const hasCrashed = run.result.errors.length > 0;
-  if (jobs.length === 0) return hasCrashed ? [] : noteNoJobs(run);
 
   const byQueue = group(jobs, ({ queue }) => queue);
   const served = new Set(workers.map(({ queue }) => queue));
@@ -124,6 +126,7 @@ function noteNoJobs(run: ParsedRun): Note[] {
   const reached = findAdds(run.tabs).find((add) => hasRun(run, add));
   const place = reached && placeOfCall(reached);
   const standIns = mentions(/\/\/ Added: (?:a )?stand-in/) ? findStandIns(run, reached) : [];
+  if (run.result.errors.length > 0 && standIns.length === 0) return [];
   // A program that only uses ioredis is not expected to have jobs.
   if (workers.length === 0 && standIns.length === 0 && !mentions(/['"]bullmq['"]/)) return [];
   let text = `No job was added${workers.length > 0 ? `, so there was nothing to process in ${listQueues(workers)}` : ''}.`;
@@ -138,11 +141,25 @@ function noteNoJobs(run: ParsedRun): Note[] {
 }
 
 /** Other things have `add` too, so a stand-in only counts if it is named like a queue or was given a job's name. */
-function findStandIns({ result }: Run, reached: MethodCall | undefined): string[] {
+function findStandIns({ result, tabs }: ParsedRun, reached: MethodCall | undefined): string[] {
   const hasJobName = reached && /\.add\(\s*['"`]/.test(textOf(reached.call));
-  const calls = result.lines.flatMap(({ text }) => STAND_IN_CALL.exec(text)?.[1] ?? []);
+  const calls = [
+    ...result.lines.flatMap(({ text }) => STAND_IN_CALL.exec(text)?.[1] ?? []),
+    // The stand-in for `queues` in `queues[name].add()` is an empty object, so that call throws instead of printing.
+    ...methodCallsIn(tabs.flatMap(({ nodes }) => nodes))
+      .filter((found) => ADDS.test(found.method) && isOnEmptyObject(found) && hasThrown(result, found))
+      .map(({ object, method }) => `${textOf(object)}.${method}()`),
+  ];
   return [...new Set(calls)].filter((call) => hasJobName || /queue|addBulk|Scheduler/i.test(call));
 }
+
+function isOnEmptyObject({ object }: MethodCall): boolean {
+  const receiver = resolve(object);
+  return receiver.type === 'MemberExpression' && textOf(resolve(receiver.object)) === '{}';
+}
+
+const hasThrown = ({ errors }: RunResult, call: MethodCall): boolean =>
+  errors.some(({ process, line }) => process === placeOfCall(call).process && line === placeOfCall(call).line);
 
 function listQueues(items: readonly { readonly queue: string }[]): string {
   const names = [...new Set(items.map(({ queue }) => queue))];
