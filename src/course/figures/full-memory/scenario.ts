@@ -250,7 +250,7 @@ export const fullMemory: Scenario<MemoryState, MemoryActions> = {
   goals: [
     {
       name: 'steady',
-      text: 'Keep adding jobs until 30 have run, with none lost.',
+      text: 'Add jobs until job 30 has run, with none lost.',
       isReached: ({ state }) => state.next > 30 && state.lost.length === 0,
       needsReset: ({ state }) => state.lost.length > 0,
     },

@@ -110,7 +110,7 @@ export const ladder: Scenario<LadderState, LadderActions> = {
   goals: [
     {
       name: 'backup-next',
-      text: 'Tap priorities and drag them, until `backup` runs next.',
+      text: 'Select and drag priorities until `backup` runs next.',
       isReached: ({ keys, state }) =>
         state.taken.length === 0 && keys.sortedSet(MAIL.prioritized)[0]?.member === BACKUP,
       needsReset: ({ state }) => state.taken.length > 0,

@@ -194,7 +194,7 @@ export const promotionSweep: Scenario<SweepState, SweepActions> = {
     },
     {
       name: 'missed',
-      text: 'Choose “now × 4096” in Options, and sweep all that it can reach.',
+      text: 'Choose “now × 4096” in Options, and sweep until no job moves.',
       needsReset: ({ state: { now }, keys }) =>
         !keys
           .sortedSet(MAIL.delayed)
