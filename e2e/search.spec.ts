@@ -34,6 +34,8 @@ test('the first result for each of these problems is its explanation', () => {
     'keyPrefix missing key for job': '/field-notes/key-prefix/',
     'Command timed out': '/field-notes/command-timed-out/',
     'removeOnComplete not working': '/field-notes/retention-not-working/',
+    'wrong score': '/field-notes/rounded-scores/',
+    'wrong kind of value': '/field-notes/atomic-not-rollback/',
     teach: '/teach/',
     tour: '/tour/',
     'unknown backoff strategy error': '/r4-04/exponential-backoff/#why-your-backoff-is-not-working',

@@ -19,6 +19,7 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/\bas (?:I )?(?:expected|intended)\b/gi, ''],
   [/\b(?:not|\w+n['’]t|doesnt|dont|isnt|wont|never|no longer) work(?:s|ing)?\b/gi, 'broken'],
   [/(?<=\bstop(?:s|ped)? )working\b/gi, 'broken'],
+  [/\bwrong (?:kind|type)\b/gi, 'wrongtype'],
   [/\bkeeps? (?=\w+ing\b)/gi, ''],
   [/\b\w+n['’]t\b|['’](?:s|ll|re|ve|d)\b/gi, ''],
   [/\b(?:daylight.savings?(?: time)?|summer time|clocks? changes?)\b/gi, 'dst'],
