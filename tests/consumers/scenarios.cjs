@@ -8,6 +8,12 @@ const TICK = 250;
 const never = () => new Promise(() => {});
 
 const SCENARIOS = {
+  // The first scenario is slow while the code warms up, so it must not depend on timing.
+  async 'runs jobs in order of priority'({ queue, work, log }) {
+    for (const priority of [5, 1, 3]) await queue.add(`priority ${priority}`, {}, { priority });
+    work(({ name }) => log(name));
+    return ['priority 1', 'priority 3', 'priority 5'];
+  },
   async 'runs delayed jobs when they are due'({ queue, work, log, wait }) {
     work(({ name }) => log(name));
     await queue.add('late', {}, { delay: 6 * TICK });
@@ -28,11 +34,6 @@ const SCENARIOS = {
     await wait(TICK);
     log('limited');
     return ['first', 'limited', 'second'];
-  },
-  async 'runs jobs in order of priority'({ queue, work, log }) {
-    for (const priority of [5, 1, 3]) await queue.add(`priority ${priority}`, {}, { priority });
-    work(({ name }) => log(name));
-    return ['priority 1', 'priority 3', 'priority 5'];
   },
   async 'retries with a backoff'({ queue, work, log, wait }) {
     let attempts = 0;

@@ -25,11 +25,12 @@ describe.each(['bullmq-4', 'bullmq-5', 'bullmq'])('%s under fake timers', (versi
   });
 });
 
-describe.concurrent.each(NAMES)('%s', (name) => {
-  test('under real timers', async (context) =>
+// One scenario at a time, because starting several together can block the event loop for longer than their delays.
+describe.each(NAMES)('%s', (name) => {
+  test.concurrent('under real timers', async (context) =>
     runScenario(name, { bullmq: await import('bullmq'), Redis, ...openRedis(context), wait: sleep }));
 
-  test('on real Redis', async () => {
+  test.concurrent('on real Redis', async () => {
     const connection = { path: real.socketPath, db: ++databases };
     await runScenario(name, { bullmq: await import('bullmq'), Redis, connection, wait: sleep });
   });

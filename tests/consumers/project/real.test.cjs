@@ -5,6 +5,7 @@ const bullmq = require('bullmq');
 const { Redis } = require('ioredis');
 const { NAMES, runScenario } = require('./scenarios.cjs');
 
-describe('under real timers', { concurrency: true }, () => {
+// One at a time, because starting all the queues together can block the event loop for longer than a scenario's delays.
+describe('under real timers', () => {
   for (const name of NAMES) test(name, () => runScenario(name, { bullmq, Redis, ...createRedis(), wait }));
 });
