@@ -1,11 +1,13 @@
 /** The end of a lesson: when it counts as read, what it offers, and its folded sections. */
 import type { Page } from '@playwright/test';
 import { EMPTY_PROGRESS, markRead } from '#progress/progress.ts';
+import { LESSONS } from '#site/course-map.ts';
 import { WORKSHOP_PATH } from '#site/routes.ts';
 import { expect, test } from './fixtures.ts';
 import { endingOf, nextLink, readToTheEnd } from './reading.ts';
 
-const LAST_OF_MODULE = '/r4-03/zpopmin/';
+const MODULE = LESSONS.map(({ url }) => url).filter((url) => url.startsWith('/r4-03/'));
+const LAST_OF_MODULE = MODULE.at(-1)!;
 
 async function haveRead(page: Page, lessons: readonly string[]): Promise<void> {
   const progress = JSON.stringify(lessons.reduce(markRead, EMPTY_PROGRESS));
@@ -22,11 +24,12 @@ async function readPages(page: Page): Promise<string[]> {
 }
 
 test('links to a skipped lesson, and acknowledges the module once that is read too', async ({ page }) => {
-  await haveRead(page, ['/r4-03/', '/r4-03/packing-two-keys/']);
+  const read = MODULE.filter((url) => url !== '/r4-03/fifo-within-a-tier/' && url !== LAST_OF_MODULE);
+  await haveRead(page, read);
   await page.goto(LAST_OF_MODULE);
   await readToTheEnd(page);
   const ending = endingOf(page);
-  await expect(ending).toContainText('Lesson read 0 of 2 questions answered correctly');
+  await expect(ending).toContainText(/Lesson read 0 of \d+ questions? answered correctly/);
   await expect(ending).toContainText('You have 1 lesson left in this module');
   await ending.getByRole('link', { name: 'FIFO within a tier' }).click();
   await page.waitForURL(/fifo/);

@@ -7,7 +7,7 @@ import { RELEASES } from '#tests/released/releases.ts';
 import { expectNoAxeViolations } from './axe.ts';
 import { expect, fillStorage, test } from './fixtures.ts';
 import { EDITION } from '#progress/progress.ts';
-import { answerRightly, readToTheEnd } from './reading.ts';
+import { answerRightly, lessonAfter, readToTheEnd } from './reading.ts';
 
 const LESSON = '/r4-03/zpopmin/';
 const TITLE = coursePage(LESSON)!.title;
@@ -41,7 +41,7 @@ test(
     await expect(place(page)).toHaveText(/^1 of \d+ lessons read, 1 of \d+ questions answered correctly\.$/);
     await expect(page.getByRole('link', { name: 'Start the course', exact: true })).toBeHidden();
     await page.getByRole('link', { name: 'Continue the course' }).click();
-    await expect(page).toHaveURL(/r4-04/);
+    await expect(page).toHaveURL(lessonAfter(LESSON));
   },
 );
 

@@ -2,6 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { pose, type Posed } from '#course/lesson/quiz/posed.ts';
 import type { QuestionName } from '#course/lesson/questions/index.ts';
+import { LESSONS } from '#site/course-map.ts';
 import { expect, wake } from './fixtures.ts';
 
 /** Moves an item of a prediction with the keyboard alone. */
@@ -63,6 +64,9 @@ export async function searchFor(page: Page, command: string): Promise<void> {
 
 /** The part of a lesson's ending with its status and its Next link. */
 export const endingOf = (page: Page): Locator => page.getByRole('navigation', { name: 'What to do next' });
+
+/** The path of the next lesson. Tests look it up, so that adding a lesson doesn't break them. */
+export const lessonAfter = (path: string): string => LESSONS[LESSONS.findIndex(({ url }) => url === path) + 1]!.url;
 
 export const nextLink = (page: Page): Locator => page.getByRole('main').locator('a[rel="next"]');
 

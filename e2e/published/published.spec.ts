@@ -5,7 +5,7 @@ import { COURSE, NOTES } from '#site/course-map.ts';
 import { contentOf, openFigure, shareItem, stepOf } from '../figures.ts';
 import { expect, wake } from '../fixtures.ts';
 import { followLinks } from '../links.ts';
-import { answerRightly, searchFor } from '../reading.ts';
+import { answerRightly, lessonAfter, searchFor } from '../reading.ts';
 import { FOLDER, test } from './fixtures.ts';
 
 const read = (file: string): string => readFileSync(`${FOLDER}/${file}`, 'utf8');
@@ -24,11 +24,12 @@ test('search finds a lesson and opens it; what is done there is kept, and the fr
   const here = page.getByRole('navigation', { name: 'Lessons', includeHidden: true }).locator('[aria-current="page"]');
   await expect(here).toContainText(/1 of \d+ questions correct/);
   await page.getByRole('link', { name: /^Next/ }).click();
-  await page.waitForURL(/r4-04/);
+  const next = `/x${lessonAfter('/r4-03/zpopmin/')}`;
+  await page.waitForURL(next);
 
   await page.goto('./');
   await page.getByRole('link', { name: 'Continue the course' }).click();
-  await expect(page).toHaveURL(/\/x\/r4-04\/$/);
+  await expect(page).toHaveURL(next);
 });
 
 test('a copied link opens the figure as it was, and the playground takes it along', async ({ page }) => {
