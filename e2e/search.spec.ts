@@ -35,7 +35,7 @@ test('the first result for each of these problems is its explanation', () => {
     'Command timed out': '/field-notes/command-timed-out/',
     'removeOnComplete not working': '/field-notes/retention-not-working/',
     'wrong score': '/field-notes/rounded-scores/',
-    'wrong kind of value': '/field-notes/atomic-not-rollback/',
+    'wrong kind of value': '/field-notes/keys-in-another-order/',
     teach: '/teach/',
     tour: '/tour/',
     'unknown backoff strategy error': '/r4-04/exponential-backoff/#why-your-backoff-is-not-working',
