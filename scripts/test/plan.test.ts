@@ -12,6 +12,8 @@ test.each([
   { args: ['browser', 'build'], names: ['build', 'browser'], shouldRecord: false },
   { args: ['--record'], names: ALL_STEPS, shouldRecord: true },
   { args: ['unit', 'differential', '--record'], names: ['unit', 'differential'], shouldRecord: true },
+  { args: ['e2e/published/published.spec.ts'], names: ['published'], shouldRecord: false },
+  { args: ['e2e/engines', 'e2e/home.spec.ts'], names: ['engines', 'browser'], shouldRecord: false },
   { args: ['e2e/home.spec.ts', 'src/lib', 'build'], names: ['build', 'unit', 'browser'], shouldRecord: false },
 ])('$args runs $names', ({ args, ...expected }) => {
   const { steps, ...options } = planRun(args);

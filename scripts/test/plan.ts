@@ -10,6 +10,8 @@ export interface Plan {
 }
 
 const NAMES = ALL_STEPS.map(({ name }) => name);
+/** These browser tests need their own build or browsers, so naming one runs its whole step. */
+const HAS_OWN_STEP = /\be2e[\\/](published|engines)[\\/]/;
 
 /**
  * Turns the arguments of `npm test` into the steps to run. An argument is `all`, a step, a path or `--record`,
@@ -30,10 +32,11 @@ export function planRun(args: readonly string[]): Plan {
     throw new Error('--record needs both the unit and differential steps.');
 
   const files = targets.filter((target) => target !== 'all' && !NAMES.includes(target)).flatMap(findTests);
-  const specs = files.filter((file) => file.endsWith('.spec.ts'));
-  const units = files.filter((file) => !specs.includes(file));
+  const ownSteps = files.flatMap((file) => HAS_OWN_STEP.exec(file)?.[1] ?? []);
+  const specs = files.filter((file) => file.endsWith('.spec.ts') && !HAS_OWN_STEP.test(file));
+  const units = files.filter((file) => !file.endsWith('.spec.ts'));
   const steps = [
-    ...ALL_STEPS.filter(({ name }) => names.includes(name)),
+    ...ALL_STEPS.filter(({ name }) => names.includes(name) || ownSteps.includes(name)),
     ...(units.length > 0 ? [vitestStep('unit', ...units)] : []),
     ...(specs.length > 0 ? [playwrightStep('browser', ...specs)] : []),
   ];
