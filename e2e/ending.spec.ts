@@ -1,7 +1,9 @@
 /** The end of a lesson: when it counts as read, what it offers, and its folded sections. */
 import type { Page } from '@playwright/test';
+import { quantity } from '#lib/words.ts';
 import { EMPTY_PROGRESS, markRead } from '#progress/progress.ts';
-import { LESSONS } from '#site/course-map.ts';
+import { questionsOn } from '#site/build/course-files.ts';
+import { coursePage, LESSONS } from '#site/course-map.ts';
 import { WORKSHOP_PATH } from '#site/routes.ts';
 import { expect, test } from './fixtures.ts';
 import { endingOf, nextLink, readToTheEnd } from './reading.ts';
@@ -29,7 +31,8 @@ test('links to a skipped lesson, and acknowledges the module once that is read t
   await page.goto(LAST_OF_MODULE);
   await readToTheEnd(page);
   const ending = endingOf(page);
-  await expect(ending).toContainText(/Lesson read 0 of \d+ questions? answered correctly/);
+  const questions = questionsOn(coursePage(LAST_OF_MODULE)!, { skipDeeper: true });
+  await expect(ending).toContainText(`Lesson read 0 of ${quantity(questions.length, 'question')} answered correctly`);
   await expect(ending).toContainText('You have 1 lesson left in this module');
   await ending.getByRole('link', { name: 'FIFO within a tier' }).click();
   await page.waitForURL(/fifo/);
