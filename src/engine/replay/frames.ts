@@ -112,11 +112,12 @@ export class Frames<State, Actions extends ActionArgs<Actions>> {
     const at = this.#checkpoints.length - 1;
     const last = this.#log[at - 1];
     const kind = last && (this.#scenario as AnyScenario).actions[last.name];
+    const isImmediate = typeof kind?.immediate === 'function' ? kind.immediate(state) : kind?.immediate;
     return {
       shown: {
         frame: { state, sentence, time, exchanges, keys: this.#keys },
         moments,
-        isProcess: kind !== undefined && !kind.continuous && !kind.immediate,
+        isProcess: kind !== undefined && !kind.continuous && !isImmediate,
       },
       stopped: at < this.#log.length ? { at, why: LIMIT_REACHED } : undefined,
     };

@@ -48,8 +48,11 @@ export interface ActionKind<State, Args extends readonly Arg[]> {
   readonly params: { readonly [Index in keyof Args]: Domain<Args[Index]> };
   /** For drags: replaces the previous action of this name; with `per-target`, only if the first argument matches. */
   readonly continuous?: true | 'per-target';
-  /** Shows the result straight away, as drags do. Any moments wait until the reader plays them. */
-  readonly immediate?: true;
+  /**
+   * Shows the result straight away, as drags do. Any moments wait until the reader plays them. A function decides from
+   * the state that the action leaves.
+   */
+  readonly immediate?: true | ((state: State) => boolean);
   /**
    * Repeating an action while it plays normally completes it first, so that every press counts. With this set, the
    * repeat continues from what is shown instead. Set it on a process that has no fixed number of steps.

@@ -11,7 +11,7 @@ export function Arrivals({
   arrivals,
   isSettled,
   isRefilled,
-}: LineGeometry & { readonly isSettled: boolean; readonly isRefilled: boolean | undefined }): ReactNode {
+}: LineGeometry & { readonly isSettled: boolean; readonly isRefilled: boolean }): ReactNode {
   const queued = spots.filter(({ zone }) => zone === 'set');
   const isOvertaken = queued[0]?.member !== arrivals[0]!.member;
   const tone = useLanded<Tone>(queued.length > 0 && isOvertaken ? 'lost' : isSettled ? 'success' : 'muted');

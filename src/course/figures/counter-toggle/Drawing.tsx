@@ -39,15 +39,17 @@ const SHORT_VERDICTS = { off: 'By name', on: 'In order', refilling: 'Refilling' 
 /**
  * Each job drops from the row of arrivals to the back of the line. With the counter on, a stamp flies to it first, and
  * it stays there. With it off, the job pauses while the names are compared, and then hops over those that sort later.
+ * Once the reader has seen both, a flip is one hop to the other order.
  */
 export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleActions>): ReactNode {
   const { frame, act, isMidway, width, height, simple } = props;
-  const { counter, arrivals, comparing, isRefilled } = frame.state;
+  const { counter, arrivals, comparing, flips } = frame.state;
   const order = membersOf(frame.keys);
   const issued = Number(frame.keys.string(MAIL.pc) ?? 0);
   const isOn = counter === 'on';
   const settled = order.filter((member) => member !== comparing);
 
+  const isRefilled = flips > 0;
   const isRefilling = isRefilled && frame.exchanges[0]?.command[0] === 'DEL';
 
   const hasColumn = width >= COLUMN.from;
@@ -95,7 +97,8 @@ export function Drawing(props: DrawingProps<CounterToggleState, CounterToggleAct
             <Comparison {...line} order={order} comparing={comparing} />
             {(!isMidway || isRefilling) && (
               <Verdict
-                key={String(isMidway)}
+                // A new key removes the old verdict immediately, so that it never contradicts the switch.
+                key={`${counter} ${isMidway}`}
                 {...(isMidway ? REFILLING : VERDICTS[counter])}
                 {...(width - rowWidth < 164 && { text: SHORT_VERDICTS[isMidway ? 'refilling' : counter] })}
                 {...(hasColumn

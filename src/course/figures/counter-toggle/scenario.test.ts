@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { counterToggle } from './scenario.ts';
 
 const members = (link: string) => new Replay(counterToggle, link).view().frame.keys.sortedSet(MAIL.prioritized);
+const sentences = (link) => new Replay(counterToggle, link).view().moments.map(({ sentence }) => sentence);
 
 test('off: all scores equal, member order; on: arrival order', () => {
   const off = members('');
@@ -69,4 +70,19 @@ test.each([0, 1, 2, 3, 4])('a job that interrupts the refill at moment %i is num
     'mid 3',
     '10 4',
   ]);
+});
+
+test('plays the first flip in each direction, shows later ones immediately, and plays them again after Reset', () => {
+  const replay = new Replay(counterToggle);
+  function flip(counter) {
+    replay.act('counter', counter);
+    return replay.view().isProcess;
+  }
+  expect(['on', 'off', 'on', 'off', 'on'].map(flip)).toEqual([true, true, false, false, false]);
+  replay.reset();
+  expect(['on', 'off', 'on'].map(flip)).toEqual([true, true, false]);
+});
+
+test('keeps the moments of a later flip, for the player and for paused links', () => {
+  expect(sentences('1.counter-on.counter-off.counter-on')).toEqual(sentences('1.counter-on'));
 });

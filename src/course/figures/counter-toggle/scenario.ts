@@ -18,8 +18,8 @@ export interface CounterToggleState {
   readonly arrivals: readonly string[];
   /** The job whose name Redis is comparing with the others’. */
   readonly comparing?: string | undefined;
-  /** Set once the switch has emptied the queue, so that the jobs in it have been added again. */
-  readonly isRefilled?: true;
+  /** How many times the switch has been flipped. Each flip empties the queue and adds the jobs again. */
+  readonly flips: number;
 }
 
 export type CounterToggleActions = {
@@ -95,7 +95,7 @@ function addAll(context: Context, state: CounterToggleState): Result<CounterTogg
 
 function start({ send }: Pick<Context, 'send'>): Result<CounterToggleState> {
   for (const id of INITIAL_JOBS) send('ZADD', MAIL.prioritized, prioritizedScore(PRIORITY, 0), id);
-  return { state: { counter: 'off', arrivals: INITIAL_JOBS }, sentence: VERDICTS.off };
+  return { state: { counter: 'off', arrivals: INITIAL_JOBS, flips: 0 }, sentence: VERDICTS.off };
 }
 
 /** Why a job with this name cannot be added, if it cannot. */
@@ -136,7 +136,9 @@ export const counterToggle: Scenario<CounterToggleState, CounterToggleActions> =
   actions: {
     counter: {
       params: [oneOf(['on', 'off'])],
-      run: (context, counter) => addAll(context, { ...context.state, counter, isRefilled: true }),
+      // The first flip in each direction tells its story. After that, the reader is comparing the two orders.
+      immediate: ({ flips }) => flips > 2,
+      run: (context, counter) => addAll(context, { ...context.state, counter, flips: context.state.flips + 1 }),
     },
     add: { params: [{ ...oneOf<string>(['Zulu', '10', 'mid']), maxLength: MAX_NAME_LENGTH }], run: add },
   },

@@ -7,7 +7,7 @@ export interface LabState<Settings, Summary> {
   readonly run: Summary;
 }
 
-interface SettingsAction<Settings, Args extends readonly Arg[]> extends Omit<ActionKind<never, Args>, 'run'> {
+interface SettingsAction<Settings, Args extends readonly Arg[]> extends Omit<ActionKind<unknown, Args>, 'run'> {
   readonly update: (settings: Settings, ...args: Args) => Settings;
 }
 
