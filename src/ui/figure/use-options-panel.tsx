@@ -6,7 +6,9 @@ import './options.css';
 /** The heights that options.css needs to keep the drawing on screen, and the parts that they come from. */
 const MEASURED = {
   '--view': '.card-slot',
-  '--main-row': '.card-bar:not(:has([data-player])), .card-actions',
+  '--bar': '.card-bar',
+  '--actions': '.card-actions',
+  '--commands': '.command-summary',
   '--panel': '.card-options',
 };
 

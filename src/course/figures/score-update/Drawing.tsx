@@ -8,7 +8,7 @@ import { usePhases } from '../shared/drawings/use-phases.ts';
 import { Board } from './Board.tsx';
 import { isOpening, type Rule, type ScoreUpdateActions, type ScoreUpdateState } from './scenario.ts';
 
-export const HEIGHT = { wide: 424, narrow: 420 };
+export const HEIGHT = { wide: 424, narrow: 390 };
 /** `headroom` is for a board's heading and a crowned player on the tallest podium. */
 const WIDE = { margin: 14, verdict: 60, headroom: 100, maxScale: 0.9 };
 const NARROW = { margin: 4, verdict: 52, headroom: 86, maxScale: 0.66 };
