@@ -1,4 +1,5 @@
 import type { SatteriProcessorOptions } from '@astrojs/markdown-satteri';
+import { isShortCronPattern, NUMBER_WITH_UNIT } from '#lib/line-breaks.ts';
 
 /** Transforms applied to the lessons' HTML. */
 
@@ -57,7 +58,7 @@ const unbrokenUnits: Plugin = {
   text(node, context) {
     const parent = context.parent(node);
     if (parent.type === 'element' && parent.tagName === 'code') return;
-    const value = node.value.replace(/(?<=\d) (?=(?:ms|µs|s|kB|MB)\b)/g, '\u00A0');
+    const value = node.value.replace(NUMBER_WITH_UNIT, (quantity) => quantity.replace(' ', '\u00A0'));
     if (value !== node.value) context.replaceNode(node, { type: 'text', value });
   },
 };
@@ -65,13 +66,14 @@ const unbrokenUnits: Plugin = {
 /** The number of characters that fit on a line beside a figure. */
 const MAX_UNBROKEN = 24;
 
-/** Prevents line breaks inside short key and command names. */
+/** Prevents line breaks inside cron patterns, and short key and command names. */
 const unbrokenCode: Plugin = {
   name: 'unbroken-code',
   element: {
     filter: ['code'],
     visit(code, context) {
       const text = context.textContent(code);
+      if (isShortCronPattern(text)) context.setProperty(code, 'className', ['unbroken']);
       if (text.length <= MAX_UNBROKEN && !/\s/.test(text)) context.setProperty(code, 'className', ['unbroken-code']);
     },
   },

@@ -1,4 +1,5 @@
 import { DAY, HOUR, MINUTE, SECOND } from '#lib/time.ts';
+import { count } from '#lib/words.ts';
 import { MAIL } from '#engine/queue/index.ts';
 import { Ground, JOB_SIZE, labelSize, textWidth, Tray, Verdict, type JobState } from '#ui/drawing/cast/index.ts';
 import { Axis, Dot, KeyList, Label, Path, Timed } from '#ui/drawing/index.ts';
@@ -20,7 +21,7 @@ const HEADROOM = JOB_SIZE.height + 22;
 /** Lateness up to this share of the outage is drawn as a success. */
 const SHORT_OVERRUN = 0.1;
 /** The units for the axis, with their lengths in ms. */
-const UNITS = Object.entries({ ms: 1, s: SECOND, min: MINUTE, h: HOUR, days: DAY, years: 365.25 * DAY });
+const UNITS = Object.entries({ ms: 1, s: SECOND, min: MINUTE, h: HOUR, day: DAY, year: 365.25 * DAY });
 
 /**
  * The job hops from one attempt to the next, twice as far each time, and is upset whenever it lands in the outage. The
@@ -42,6 +43,7 @@ export function Drawing({
   const floor = height - ROWS.end;
   const x = scaleLinear([0, end], [MARGIN, width - MARGIN / 2]);
   const [symbol, unit] = UNITS.findLast(([, size]) => end >= 3 * size)!;
+  const withUnit = (amount: number): string => (unit < DAY ? `${amount} ${symbol}` : count(amount, symbol));
   const step = Math.ceil(unit * tickStep(0, end / unit, 60));
   const hasLanded = now === next.at;
   const isPaid = hasLanded && now >= outage;
@@ -89,7 +91,7 @@ export function Drawing({
         scale={x}
         y={floor + ROWS.axis}
         ticks={ticks(0, x.invert(width - 40) / unit, width / 140).map((tick) => tick * unit)}
-        format={(ms) => (ms === 0 ? '0' : `${Number((ms / unit).toPrecision(4))} ${symbol}`)}
+        format={(ms) => (ms === 0 ? '0' : withUnit(Number((ms / unit).toPrecision(4))))}
       />
       {retries.slice(0, current).map(({ at, delay }) => {
         const [left, span, wait] = [x(at - delay), x(delay) - x(0), formatWait(delay)];
