@@ -13,21 +13,21 @@ if (!/^course-.+-demo$/.test(queue.name)) {
 await queue.obliterate({ force: true });
 
 // #region shown
-const timeZone = 'Europe/Berlin';
-await queue.upsertJobScheduler('digest', {
+const atNine = {
   pattern: '0 9 * * *',
-  tz: timeZone,
-});
-const { next } = await queue.getJobScheduler('digest');
-const time = new Date(next).toLocaleTimeString('en-GB', {
-  timeZone,
-});
+  tz: 'Europe/Berlin',
+};
+await queue.upsertJobScheduler('digest', atNine);
+const digest = await queue.getJobScheduler('digest');
+const next = new Date(digest.next);
+const berlin = { timeZone: atNine.tz };
+const time = next.toLocaleTimeString('en-GB', berlin);
 console.log(`digest next runs at ${time} in Berlin`);
 
-const report = await queue.upsertJobScheduler('report', {
-  every: 24 * 3_600_000,
-});
-console.log(`report is already ${await report.getState()}`);
+const daily = { every: 24 * 3_600_000 };
+const report = await queue.upsertJobScheduler('report', daily);
+const state = await report.getState();
+console.log('report is already', state);
 // #endregion
 
 await queue.obliterate({ force: true });

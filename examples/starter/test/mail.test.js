@@ -38,7 +38,7 @@ beforeEach(() => {
 // Close the clients first, or they keep reconnecting.
 afterEach(async () => {
   const closing = Promise.all([worker.close(), queue.close()]);
-  await vi.advanceTimersByTimeAsync(5 * SECOND);
+  await tick(5 * SECOND);
   await closing;
   await redis.close();
   vi.useRealTimers();
@@ -46,13 +46,15 @@ afterEach(async () => {
 // #endregion
 
 // #region delay
+const tick = (ms) => vi.advanceTimersByTimeAsync(ms);
+
 test('sends a reminder after its delay', async () => {
   await addReminder(queue, { ...reminder, delay: HOUR });
 
-  await vi.advanceTimersByTimeAsync(HOUR - SECOND);
+  await tick(HOUR - SECOND);
   expect(sendEmail).not.toHaveBeenCalled();
 
-  await vi.advanceTimersByTimeAsync(2 * SECOND);
+  await tick(2 * SECOND);
   expect(sendEmail).toHaveBeenCalledOnce();
 });
 // #endregion
@@ -63,14 +65,15 @@ test('backs off, and gives up after five attempts', async () => {
   const job = await addReminder(queue, reminder);
 
   // With jitter, the first retry takes 15 to 30 seconds.
-  await vi.advanceTimersByTimeAsync(14 * SECOND);
+  await tick(14 * SECOND);
   expect(sendEmail).toHaveBeenCalledTimes(1);
-  await vi.advanceTimersByTimeAsync(17 * SECOND);
+  await tick(17 * SECOND);
   expect(sendEmail).toHaveBeenCalledTimes(2);
 
-  await vi.advanceTimersByTimeAsync(10 * MINUTE);
+  await tick(10 * MINUTE);
   expect(sendEmail).toHaveBeenCalledTimes(5);
-  expect(await job.getState()).toBe('failed');
+  const state = await job.getState();
+  expect(state).toBe('failed');
 });
 // #endregion
 
@@ -84,7 +87,7 @@ test('delivers one email when the handler runs twice', async () => {
   });
   await addReminder(queue, reminder);
 
-  await vi.advanceTimersByTimeAsync(MINUTE);
+  await tick(MINUTE);
   expect(sendEmail).toHaveBeenCalledTimes(2);
   expect(delivered.size).toBe(1);
 });
@@ -94,16 +97,18 @@ test('delivers one email when the handler runs twice', async () => {
 test('recovers a job after its worker dies', async () => {
   sendEmail.mockReturnValueOnce(new Promise(() => {}));
   const job = await addReminder(queue, reminder);
-  await vi.advanceTimersByTimeAsync(SECOND);
+  await tick(SECOND);
 
   await worker.close(true);
   worker = createWorker(redis.connection, sendEmail);
-  await vi.advanceTimersByTimeAsync(20 * SECOND);
-  expect(await job.getState()).toBe('active');
+  await tick(20 * SECOND);
+  const before = await job.getState();
+  expect(before).toBe('active');
 
-  await vi.advanceTimersByTimeAsync(2 * MINUTE);
+  await tick(2 * MINUTE);
   expect(sendEmail).toHaveBeenCalledTimes(2);
-  expect(await job.getState()).toBe('completed');
+  const after = await job.getState();
+  expect(after).toBe('completed');
 });
 // #endregion
 
@@ -134,9 +139,9 @@ test('sends the digest at 09:00 when the clocks change', async () => {
 
 test('ignores a reminder that is added twice', async () => {
   await addReminder(queue, reminder);
-  await vi.advanceTimersByTimeAsync(MINUTE);
+  await tick(MINUTE);
   await addReminder(queue, reminder);
-  await vi.advanceTimersByTimeAsync(MINUTE);
+  await tick(MINUTE);
   expect(sendEmail).toHaveBeenCalledOnce();
 });
 
@@ -144,7 +149,7 @@ test('deletes completed jobs after a day', async () => {
   await addReminder(queue, reminder);
   await redis.advance(DAY + SECOND);
   await addReminder(queue, { ...reminder, id: 43 });
-  await vi.advanceTimersByTimeAsync(SECOND);
+  await tick(SECOND);
   const kept = await queue.getCompleted();
   expect(kept.map(({ id }) => id)).toEqual(['reminder-43']);
 });
@@ -155,14 +160,14 @@ test('refuses reminders while Redis is down, and then carries on', async () => {
   await addReminder(producer, { ...reminder, delay: 10 * SECOND });
 
   redis.stop();
-  await vi.advanceTimersByTimeAsync(20 * SECOND);
+  await tick(20 * SECOND);
   await expect(
     addReminder(producer, { ...reminder, id: 43 }),
   ).rejects.toThrow();
   expect(sendEmail).not.toHaveBeenCalled();
 
   redis.start();
-  await vi.advanceTimersByTimeAsync(MINUTE);
+  await tick(MINUTE);
   expect(sendEmail).toHaveBeenCalledOnce();
   await producer.close();
   log.mockRestore();
