@@ -38,13 +38,18 @@ function Options({ frame: { state }, act }: Props): ReactNode {
   );
 }
 
+function suggestClamp({ state: { way, rank, side } }: Props['frame']): string | false {
+  const isNearTop = rank < side;
+  if (way === 'plain')
+    return isNearTop ? 'Turn on “Clamp” to fix this page.' : 'View `ann`, who is at the top of the board.';
+  return !isNearTop && 'Turn “Clamp” off, and view `ann` to see what it fixes.';
+}
+
 export default defineFigure(aroundMe, {
   title: 'The players around me',
   description:
     'A window on the leaderboard fills a player’s page. Near the top, its start index is negative and wraps to the end of the board.',
-  followUp: ({ state }) =>
-    state.way === 'plain' &&
-    (state.first < 0 ? 'Turn on “Clamp” to fix this page.' : 'View `ann`, who is at the top of the board.'),
+  followUp: suggestClamp,
   keyCommands: ['ZREVRANK', 'ZRANGE'],
   scenery: 'line',
   height: HEIGHT,

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { Drawing, HEIGHT } from './Drawing.tsx';
 import {
   cronOrInterval,
+  hasShifted,
   nextShownRun,
   spanOf,
   type CronOrIntervalActions,
@@ -54,6 +55,7 @@ export default defineFigure(cronOrInterval, {
   description:
     'A timeline of the weekend when Berlin changes its clocks, with the mornings magnified. A tear early on Sunday marks the hour that is skipped or repeated. A cron job stays at 09:00, while a 24-hour interval shifts by an hour.',
   prompt: 'Go on to Sunday, when the clocks change.',
+  followUp: (frame) => !hasShifted(frame) && 'Keep going until `report` runs on Sunday.',
   keyCommands: ['ZADD'],
   hasPlayer: true,
   scenery: 'timeline',

@@ -160,6 +160,11 @@ function lastHour({ state }: Frame<CronOrIntervalState>, id: SchedulerId): strin
   return berlinHour(runsOf(id, state)[1]);
 }
 
+/** Whether the clock change has moved `report` from its usual time yet. */
+export function hasShifted(frame: Frame<CronOrIntervalState>): boolean {
+  return lastHour(frame, 'report') !== '09:00';
+}
+
 /** Two cron patterns and an interval across a DST change. */
 export const cronOrInterval: Scenario<CronOrIntervalState, CronOrIntervalActions> = {
   id: 'cron-or-interval',

@@ -11,6 +11,7 @@ export default defineFigure(retryLadder, {
   description:
     'A job hops between its attempts on a time axis with no backoff, a fixed one and an exponential one. Only an attempt after the outage succeeds. Stepping shows the queue under one backoff.',
   prompt: 'Run all three. Which one outlasts the outage?',
+  followUp: ({ state }) => !state.made && 'Keep stepping, or press “Run all three” to compare the backoffs.',
   keyCommands: ['ZADD', 'LREM', 'ZPOPMIN'],
   hasPlayer: true,
   scenery: 'timeline',

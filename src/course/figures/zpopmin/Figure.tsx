@@ -1,18 +1,23 @@
 import { MAIL } from '#engine/queue/index.ts';
+import type { Frame } from '#engine/replay/index.ts';
 import { Button, ButtonGroup } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { STARVED, zpopmin } from './scenario.ts';
+import { STARVED, zpopmin, type ZpopminState } from './scenario.ts';
 import { SimpleCard } from './simple-forms.tsx';
+
+function suggestBusyDay({ state, keys }: Frame<ZpopminState>): string | false {
+  if (!state.hasBeenBusy) return 'Now press “Busy day”, and watch `digest`.';
+  const isWaiting = keys.sortedSet(MAIL.prioritized).some(({ member }) => member === STARVED);
+  return isWaiting && 'The rush is over. Pop one job at a time until `digest` runs.';
+}
 
 export default defineFigure(zpopmin, {
   title: 'The smallest score goes first',
   description:
     'Jobs line up for a worker, each standing on its score: one tall block for each unit of priority, and a sliver for its arrival number. `ZPOPMIN` hands the lowest job, the head, to the worker. A new urgent job goes ahead of every job with a larger priority number.',
   prompt: 'Watch `digest` on a busy day, or pop one job at a time.',
-  followUp: ({ keys }) =>
-    keys.sortedSet(MAIL.prioritized).some(({ member }) => member === STARVED) &&
-    'Stop adding jobs, and pop one at a time until `digest` runs.',
+  followUp: suggestBusyDay,
   keyCommands: ['ZPOPMIN', 'ZADD'],
   hasPlayer: true,
   scenery: 'line',

@@ -9,6 +9,8 @@ export interface ZpopminState {
   readonly added: number;
   /** The job that was just added. */
   readonly latest?: string | undefined;
+  /** Set once a busy day has begun. */
+  readonly hasBeenBusy?: true;
 }
 
 export type ZpopminActions = {
@@ -45,7 +47,7 @@ function start({ prepare, send }: ActionContext<unknown>): Result<ZpopminState> 
 }
 
 function pop(context: ActionContext<ZpopminState>): Result<ZpopminState> {
-  const state = { added: context.state.added };
+  const state = { ...context.state, latest: undefined };
   // The wait list is always empty here; the next figure covers it.
   const taken = takeJob(hiding(context, 'RPOPLPUSH'), MAIL);
   if (taken?.score === undefined) return { state, sentence: 'The set is empty, so `ZPOPMIN` returns nothing.' };
@@ -63,7 +65,7 @@ function add({ send, prepare, state }: ActionContext<ZpopminState>, priority: nu
   addPrioritized(send, MAIL, { id, tier: priority });
   const overtaken = Number(prepare('ZREVRANK', MAIL.prioritized, id));
   return {
-    state: { added: state.added + 1, latest: id },
+    state: { ...state, added: state.added + 1, latest: id },
     sentence: `${code(id)} joins the back of priority ${priority}${overtaken > 0 ? `, ahead of ${count(overtaken, 'older job')}` : ''}.`,
   };
 }
@@ -71,11 +73,9 @@ function add({ send, prepare, state }: ActionContext<ZpopminState>, priority: nu
 /** Adds an urgent job for every pop. If `digest` has already run, it starts again first. */
 function playBusyDay(context: ActionContext<ZpopminState>): Result<ZpopminState> {
   const { prepare, moment } = context;
-  let { state } = context;
-  if (prepare('ZSCORE', MAIL.prioritized, STARVED) === null) {
-    ({ state } = start(context));
-    moment({ state, sentence: 'The day starts again with the original five jobs.', ms: PACE.first });
-  }
+  const isRestart = prepare('ZSCORE', MAIL.prioritized, STARVED) === null;
+  let state: ZpopminState = { ...(isRestart ? start(context) : context).state, hasBeenBusy: true };
+  if (isRestart) moment({ state, sentence: 'The day starts again with the original five jobs.', ms: PACE.first });
   const sentence = `Urgent jobs arrive as fast as the worker pops them, so ${code(STARVED)} never gets its turn.`;
   for (let round = 1; round <= BUSY_ROUNDS; round += 1) {
     const [ms, caption] = round === 1 ? [PACE.first, {}] : [PACE.later, { sentence }];
