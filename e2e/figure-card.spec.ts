@@ -82,6 +82,45 @@ test('keeps the drawing, the prompt and the main button on a phone’s screen wh
   }
 });
 
+for (const [id, path] of [
+  ['counter-toggle', '/r4-03/fifo-within-a-tier/'],
+  ['clock', '/r4/'],
+  ['ladder', '/r4-03/'],
+  ['around-me', '/r4-05/top-n-and-around-me/'],
+]) {
+  test(`${id} keeps its Options button and other rows uncovered on a phone while the panel scrolls`, async ({
+    page,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.setViewportSize({ width: 390, height: 664 });
+    const figure = await openFigure(page, id, path);
+    const options = figure.getByRole('button', { name: 'Options' });
+    await options.click();
+    const boxOf = (part) => figure.locator(part).boundingBox();
+    const [commands, history] = [await boxOf('.card-commands'), await boxOf('.card-history')];
+    expect(history.y + history.height <= commands.y || history.y >= commands.y + commands.height).toBe(true);
+    for (let scrolls = 0; scrolls < 5; scrolls += 1) {
+      await expect(options).toBeInViewport({ ratio: 1 });
+      expect(await options.evaluate(isUncovered)).toBe(true);
+      await page.evaluate(() => scrollBy({ top: 90, behavior: 'instant' }));
+    }
+  });
+}
+
+test('the claimed jobs read like text on a phone', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.setViewportSize({ width: 390, height: 664 });
+  const figure = await openFigure(page, 'clock', '/r4/?clock=1.play');
+  const readJobs = () =>
+    figure.locator('[data-job]:visible').evaluateAll((jobs) =>
+      jobs
+        .map((job) => ({ name: job.dataset.job, box: job.querySelector('svg').getBoundingClientRect() }))
+        .toSorted((a, b) => Math.round(a.box.y - b.box.y) || a.box.x - b.box.x)
+        .map(({ name }) => name),
+    );
+  await expect.poll(readJobs).toEqual(['welcome', 'invoice', 'digest', 'report', 'survey', 'backup']);
+});
+
 test('a click on a handle’s arrow nudges it, and a click between them does not', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/');
   const now = figure.getByRole('slider', { name: 'now', exact: true });
@@ -112,6 +151,40 @@ for (const [id, path, steps] of [
     [
       ['Play', 'Restart the worker'],
       ['Restart worker', 'Challenge'],
+    ],
+  ],
+  [
+    'zpopmin',
+    '/r4-03/zpopmin/',
+    [
+      ['Pop one job', 'Now press “Busy day”'],
+      ['Busy day', 'until digest runs'],
+    ],
+  ],
+  [
+    'cron-or-interval',
+    '/r4-02/cron-or-interval/',
+    [
+      ['Next run', 'until report runs on Sunday'],
+      ['Next day', 'Challenge'],
+    ],
+  ],
+  [
+    'retry-ladder',
+    '/r4-04/',
+    [
+      ['Step through the queue', 'Run all three'],
+      ['Run all three', 'Challenge'],
+    ],
+  ],
+  [
+    'around-me',
+    '/r4-05/top-n-and-around-me/',
+    [
+      ['Clamp', 'Turn “Clamp” off, and view ann'],
+      ['Clamp', 'View ann'],
+      ['View ann', 'Turn on “Clamp”'],
+      ['Clamp', 'Challenge'],
     ],
   ],
   [
@@ -148,31 +221,47 @@ test('shows one prompt at a time and remembers completed challenges', async ({ p
   const now = figure.getByRole('slider', { name: 'now', exact: true });
   await expect(prompt).toContainText(/drag/i);
   await press('Play')(figure);
-  await expect(prompt).toHaveText(/exactly four jobs are due\.\s+0 of 3/, { useInnerText: true });
-  await now.fill('1706648640');
-  await expect(figure.locator('[aria-live="polite"]')).toContainText('Challenge complete: Drag the clock until');
+  await expect(prompt).toHaveText(/^Challenge:\s+Start again, then drag the clock back .* on time\.\s+0 of 2/, {
+    useInnerText: true,
+  });
+  await press('Start again')(figure);
+  await now.fill('1706648460');
+  await press('Claim due jobs')(figure);
+  await expect(figure.locator('[aria-live="polite"]')).toContainText('Challenge complete: Drag the clock back');
   await expect(figure.locator('[data-reached]')).toBeVisible();
   await press('Next challenge')(figure);
-  await expect(prompt).toHaveText(/due in 90 s\.\s+1 of 3/, { useInnerText: true });
+  await expect(prompt).toHaveText(/when invoice is due.*\s+1 of 2/, { useInnerText: true });
   await expect(figure.locator('[data-main]')).toBeFocused();
   await page.reload();
   await wake(figure);
-  await expect(figure.locator('[data-reached]')).toHaveAttribute('data-goal', 'four-due');
+  await expect(figure.locator('[data-reached]')).toHaveAttribute('data-goal', 'on-time');
+});
+
+test('a page chooses its figure’s challenges, and the embed has the default ones', async ({ page }) => {
+  for (const [path, names] of [
+    ['/r4-01/', ['restart-four', 'overtake']],
+    ['/embed/clock/', ['on-time', 'wake-on-time']],
+  ] as const) {
+    await page.goto(path);
+    expect(await page.locator('[data-goal]').evaluateAll((goals) => goals.map(({ dataset }) => dataset.goal))).toEqual(
+      names,
+    );
+  }
 });
 
 test('dragging past a challenge’s answer does not complete it', async ({ page }) => {
-  const figure = await openFigure(page, 'clock', '/r4/');
-  const now = figure.getByRole('slider', { name: 'now', exact: true });
-  await dragBy(now, 600, 60);
-  await expect(figure.locator('[data-due]')).toHaveCount(6);
-  await expect(figure.locator('.card-prompt:visible')).toContainText('Press Play');
+  const figure = await openFigure(page, 'retry-ladder', '/r4-04/');
+  const outage = figure.getByRole('slider', { name: /outage/i });
+  await dragBy(outage, -400, 60);
+  await expect(outage).toHaveValue(await outage.getAttribute('min'));
+  await expect(figure.locator('.card-prompt:visible')).toContainText('Shorten the outage');
   await expect(figure.locator('[data-reached]')).toHaveCount(0);
 });
 
 test('a challenge that needs a fresh start begins with the card’s only link that resets the figure', async ({
   page,
 }) => {
-  const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/?zpopmin=1.pop.pop.pop.pop.pop');
+  const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/?zpopmin=1.busy.pop.pop.pop.pop.pop');
   await expect(figure.locator('.card-prompt:visible')).toContainText('Start again, then pop until invoice runs');
   await press('Start again')(figure);
   await expect(figure).toHaveAttribute('data-step', '0');

@@ -61,6 +61,39 @@ for (const [id, path, name] of [
   });
 }
 
+test('a dragged clock snaps to a due time that is near, but the arrow keys pass it', async ({ page }) => {
+  const { slider } = await openSlider(page, 'clock', '/r4/', 'now');
+  const { send, move } = await touch(page, slider);
+  // `welcome` is 74 px away.
+  await move(-69, 0);
+  await send('touchEnd');
+  await expect(slider).toHaveAttribute('aria-valuetext', '21:01:00');
+  await slider.press('ArrowRight');
+  await expect(slider).toHaveAttribute('aria-valuetext', '21:01:05');
+});
+
+test('a small vertical handle takes the first drag only while a prompt asks for it', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const { figure, slider } = await openSlider(
+    page,
+    'count-or-age',
+    '/production/monitoring/',
+    'Threshold of the count alert',
+  );
+  async function dragBy(handle, dy) {
+    const { send, move } = await touch(page, handle);
+    await move(0, dy);
+    await send('touchEnd');
+  }
+  await expect(slider.locator('..')).toHaveCSS('touch-action', 'pan-y');
+  await figure.getByRole('button', { name: 'Kill the worker' }).tap();
+  await dragBy(slider, 60);
+  await expect(figure.locator('[data-goal="count-catches"]')).toHaveAttribute('data-reached');
+  await dragBy(slider, -140);
+  await dragBy(figure.getByRole('slider', { name: 'Threshold of the age alert' }), 22);
+  await expect(figure.locator('[data-goal="fast-and-quiet"]')).toHaveAttribute('data-reached');
+});
+
 test('a tap lets a finger drag a vertical handle upwards', async ({ page }) => {
   const { slider } = await openSlider(page, 'smallest-first', '/', 'Score of newsletter');
   await (await touch(page, slider)).send('touchEnd');

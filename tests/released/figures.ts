@@ -6,7 +6,7 @@ import { sourceLines } from '#course/figures/script/source-lines.ts';
 import { loadWalkthrough, NOTE_NAMES, type WalkthroughName } from '#course/figures/script/walkthroughs/index.ts';
 import { figureUses } from '#course/figures/testing/registration.ts';
 import { toText } from '#engine/redis/index.ts';
-import type { AnyScenario } from '#engine/replay/index.ts';
+import { chooseGoals, type AnyScenario } from '#engine/replay/index.ts';
 
 export interface PlacedFigure {
   /** The folder in src/course/figures. */
@@ -16,6 +16,7 @@ export interface PlacedFigure {
   readonly walkthrough?: string | undefined;
   readonly opening?: string;
   readonly earlierOpening?: string;
+  readonly challenges?: string;
 }
 
 const USES = figureUses();
@@ -44,4 +45,10 @@ export async function loadScenario({ figure, walkthrough: name = 'moveToActive' 
   const scripts = await loadScripts(...walkthrough.scripts);
   const source = toText(scripts[walkthrough.scripts[0]!]!.content);
   return scriptScenario(walkthrough, scripts, sourceLines(source, await loadLineRuns(walkthrough.file)));
+}
+
+/** The challenges that a figure sets on its page, named as progress stores them. */
+export async function listChallenges(placed: PlacedFigure): Promise<string[]> {
+  const scenario = await loadScenario(placed);
+  return chooseGoals(scenario, placed.challenges).map(({ name }) => `${scenario.id}/${name}`);
 }

@@ -11,7 +11,7 @@ import { SCORE_PATH } from '#progress/score-levels.ts';
 import { questionsOn } from '#site/build/course-files.ts';
 import { coursePage } from '#site/course-map.ts';
 import { readFile } from '#site/progress/file-format.ts';
-import { figuresOn, loadScenario } from './figures.ts';
+import { figuresOn, listChallenges } from './figures.ts';
 import { RELEASES } from './releases.ts';
 
 const FIELDS = [
@@ -24,8 +24,7 @@ async function exists(kind: 'question' | 'challenge', { path, name }: Item): Pro
   if (kind === 'question') return page !== undefined && questionsOn(page).includes(name);
   if (path === BUILD_PATH) return STEPS.some((step) => `build/${step.name}` === name);
   if (path === SCORE_PATH) return LEVELS.some(({ id }) => `score/${id}` === name);
-  const scenarios = await Promise.all(figuresOn(path).map(loadScenario));
-  return scenarios.some(({ id, goals }) => goals?.some((goal) => `${id}/${goal.name}` === name));
+  return (await Promise.all(figuresOn(path).map(listChallenges))).flat().includes(name);
 }
 
 describe.each(RELEASES)('$name', ({ progressFile, localStorage }) => {

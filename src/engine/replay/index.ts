@@ -9,6 +9,7 @@ export { commonPrefix } from './history.ts';
 export { KeyView } from './key-view.ts';
 export { linkOfState, rebuild } from './rebuild.ts';
 export type { PlayerPosition } from './pauses.ts';
+export { chooseGoals } from './goals.ts';
 export { Replay, type ReplayView } from './replay.ts';
 export type { Decoded, Replayable, Replayed } from './replayable.ts';
 export type {

@@ -112,6 +112,8 @@ export interface Scenario<State, Actions extends ActionArgs<Actions>> {
   readonly interrupt?: (context: Pick<ActionContext<State>, 'state' | 'prepare'>, time: number) => State;
   /** Easiest first. */
   readonly goals?: readonly Goal<State>[];
+  /** The names of the goals, separated by spaces, for the embed and any page that doesn't choose. Defaults to all. */
+  readonly defaultGoals?: string;
   readonly guess?: Guess<State>;
   /**
    * For results too slow to compute after every action. It receives the state at the end of the log, and the step that it

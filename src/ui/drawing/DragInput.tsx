@@ -1,3 +1,4 @@
+import { least } from 'd3-array';
 import { use, useEffect, useRef, useState, type ReactNode } from 'react';
 import { useEnabled } from '../controls/lock.ts';
 import { StageContext } from './stage-context.ts';
@@ -18,6 +19,13 @@ export interface Drag {
   readonly scale: Scale;
   /** Defaults to `x`. */
   readonly axis?: 'x' | 'y';
+  /** Values that a pointer snaps to when it is near one. Keys and arrows ignore them. */
+  readonly snapTo?: readonly number[] | undefined;
+  /**
+   * A finger scrolls the page from a vertical handle unless it has tapped it first. While a prompt asks for the drag, set
+   * this to the directions that need no tap: `any` for a small handle, and `down` for a large one.
+   */
+  readonly firstDrag?: 'down' | 'any' | undefined;
   readonly onChange: (value: number) => void;
 }
 
@@ -25,14 +33,14 @@ interface DragInputProps extends Drag {
   readonly onDraggingChange?: (isDragging: boolean) => void;
   /** The parent has an arrow on its left and on its right. A tap on one moves the value by this much. */
   readonly nudge?: number;
-  /** A finger scrolls the page from a vertical handle unless it has tapped it first. This one can be pulled down anyway. */
-  readonly isFeatured?: boolean;
   /** Marks it as the primary action of a figure that has no button. */
   readonly isOnlyControl?: boolean;
 }
 
 /** The share of the parent's width that each arrow takes. */
 const ARROW_SHARE = 0.3;
+/** How near to a value in `snapTo` a pointer snaps, in px. */
+const SNAP_DISTANCE = 8;
 /** How long a drawing says that a handle needs a tap, in ms. */
 const HINT_MS = 2000;
 
@@ -50,7 +58,7 @@ function showTapHint(handle: Element): void {
 /** Makes its parent draggable. Keyboards and screen readers get a native slider. */
 export function DragInput(props: DragInputProps): ReactNode {
   const { label, text, value, min, max, step = 1, scale, axis = 'x', onChange, onDraggingChange } = props;
-  const { nudge, isFeatured, isOnlyControl } = props;
+  const { nudge, snapTo = [], firstDrag, isOnlyControl } = props;
   const isEnabled = useEnabled();
   const zoom = use(StageContext)?.zoom ?? 1;
   const handle = useRef<HTMLSpanElement>(null);
@@ -70,7 +78,8 @@ export function DragInput(props: DragInputProps): ReactNode {
     if (next !== value) onChange(next);
   }
   const onPointerDown = useDrag({
-    isDrag: ({ x, y }: Point) => (axis === 'x' ? Math.abs(x) > Math.abs(y) : isArmed || (isFeatured === true && y > 0)),
+    isDrag: ({ x, y }: Point) =>
+      axis === 'x' ? Math.abs(x) > Math.abs(y) : isArmed || firstDrag === 'any' || (firstDrag === 'down' && y > 0),
     onStart() {
       handle.current!.querySelector('input')!.focus({ preventScroll: true });
       origin.current = undefined;
@@ -79,7 +88,11 @@ export function DragInput(props: DragInputProps): ReactNode {
     onMove(offset) {
       origin.current ??= { position: scale(value), scale };
       setArmed(false);
-      change(origin.current.scale.invert(origin.current.position + offset[axis] / zoom));
+      const start = origin.current;
+      const position = start.position + offset[axis] / zoom;
+      const distanceTo = (stop: number): number => Math.abs(start.scale(stop) - position);
+      const near = snapTo.filter((stop) => distanceTo(stop) <= SNAP_DISTANCE);
+      change(least(near, distanceTo) ?? start.scale.invert(position));
     },
     onTap({ clientX, pointerType }) {
       const arrow = nudge ? findArrow(handle.current!, clientX) : 0;
@@ -95,7 +108,7 @@ export function DragInput(props: DragInputProps): ReactNode {
       ref={handle}
       className="drag-input"
       data-axis={axis}
-      data-touch={isArmed ? 'armed' : isFeatured ? 'featured' : undefined}
+      data-touch={isArmed ? 'armed' : firstDrag}
       onPointerDown={isEnabled ? onPointerDown : undefined}
     >
       <input

@@ -1,4 +1,4 @@
-import type { ActionArgs } from '#engine/replay/index.ts';
+import { chooseGoals, type ActionArgs } from '#engine/replay/index.ts';
 import { useCallback, useId, useRef, useState, type ReactNode } from 'react';
 import { EarlyPressContext } from '../controls/early-press.ts';
 import { LockContext } from '../controls/lock.ts';
@@ -40,7 +40,14 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
   const figure = useRef<HTMLElement>(null);
   const focusHandlers = useKeptFocus(figure);
   const isSettled = !useHeldSlider(figure) && !isMidway;
-  const challenges = useChallenges(scenario, isSettled ? frame : undefined, isAtStart, Tasks !== undefined, landings);
+  const goals = chooseGoals(scenario, props.challenges);
+  const challenges = useChallenges(
+    { id: scenario.id, goals },
+    isSettled ? frame : undefined,
+    isAtStart,
+    Tasks !== undefined,
+    landings,
+  );
   const turn = view.announcement.turn + playback.seeks;
   // After a reset for a challenge, that challenge replaces the opening prompt or guess.
   const [isChallenged, setChallenged] = useState(false);
@@ -49,6 +56,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
   const guess = useGuess(scenario.guess, replay, view.frame, isOpening);
   const followUp = useFollowUp(definition.followUp, frame, isSettled && !isAtStart);
   const instruction = isOpening ? prompt : followUp;
+  const challenge = instruction || guess.open || isMidway ? undefined : challenges.shown;
   const advice = isMidway ? undefined : definition.advice?.(frame);
   const busyText = scenario.finish && 'Running BullMQ…';
   function restartForChallenge(): void {
@@ -91,7 +99,7 @@ export function FigureCard<State, Actions extends ActionArgs<Actions>>(props: Ca
       </div>
       {Tasks && <Tasks frame={frame} challenges={challenges} open={replay.open} onShow={setTask} />}
       <EarlyPressContext value={savesNothing}>
-        <CardView {...running} definition={definition}>
+        <CardView {...running} parts={{ ...parts, challenge }} definition={definition}>
           <StatusLine
             view={view}
             sentence={frame.sentence}

@@ -15,6 +15,8 @@ export interface PartProps<State, Actions extends ActionArgs<Actions>> {
   readonly isBusy: boolean;
   /** The name of the simple form, if the card is one. The drawing then leaves out its other controls. */
   readonly simple?: string | undefined;
+  /** The name of the challenge on screen, if there is one. Only the drawing receives it. */
+  readonly challenge?: string | undefined;
 }
 
 export type DrawingProps<State, Actions extends ActionArgs<Actions>> = PartProps<State, Actions> & StageSize;
@@ -92,6 +94,8 @@ export interface FigureProps {
   readonly opening?: string;
   /** What `opening` was before it changed. Links that were made then still replay on it. */
   readonly earlierOpening?: string | undefined;
+  /** The names of the challenges to set, separated by spaces. Defaults to the scenario's own choice. */
+  readonly challenges?: string;
   /** Shows the simple form with this name instead of the full card. */
   readonly simple?: string;
 }

@@ -40,7 +40,7 @@ const storedGoals = (): string => pageProgress(getProgress(), currentPage()).goa
  * @param isOrdered whether a challenge counts only once all earlier ones are complete
  */
 export function useChallenges<State>(
-  { id, goals = [] }: { readonly id: string; readonly goals?: readonly Goal<State>[] },
+  { id, goals }: { readonly id: string; readonly goals: readonly Goal<State>[] },
   frame: Frame<State> | undefined,
   isAtStart: boolean,
   isOrdered: boolean,

@@ -2,10 +2,7 @@ import { press, tap, type Gesture } from '../testing/contract.ts';
 
 export const gestures: readonly Gesture[] = [press('Give eve 10 points'), tap('dan'), press('Add player'), tap('gus')];
 
-export const goals = {
-  'not-first': '1.score-ann.score-dan',
-  'from-last': '1.score-fay.score-fay.score-fay.score-fay',
-};
+export const goals = { 'from-last': '1.score-fay.score-fay.score-fay.score-fay' };
 
 export const crowded = [
   '.score-eve',

@@ -48,14 +48,8 @@ export const board: Scenario<BoardState, BoardActions> = {
   },
   goals: [
     {
-      name: 'not-first',
-      text: 'Overtake someone without taking the lead.',
-      isReached: ({ state: { scorer, overtaken }, keys }) =>
-        overtaken > 0 && keys.sortedSet(BOARD).at(-1)!.member !== scorer,
-    },
-    {
       name: 'from-last',
-      text: 'Take `fay` from last to first.',
+      text: 'Keep tapping `fay` until she takes the lead.',
       isReached: ({ keys }) => keys.sortedSet(BOARD).at(-1)!.member === 'fay',
     },
   ],

@@ -101,7 +101,13 @@ export function Drawing({ frame, act, isMidway, width, simple }: DrawingProps<Cl
         clock={{
           format,
           isMain: true,
-          drag: { ...DRAG, nudge: 15, isOnlyControl: simple === 'drag', onChange: (second) => act('drag', second) },
+          drag: {
+            ...DRAG,
+            nudge: 15,
+            snapTo: size === 'few' ? dues : undefined,
+            isOnlyControl: simple === 'drag',
+            onChange: (second) => act('drag', second),
+          },
         }}
         jobs={size === 'few' ? dues.map(toJob) : []}
         crowd={size === 'crowd' ? { dues, due } : undefined}

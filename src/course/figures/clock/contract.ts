@@ -14,8 +14,9 @@ export const gestures: readonly Gesture[] = [
 ];
 
 export const goals = {
-  'four-due': '1.now-1706648640',
-  'sleep-90': '1.now-1706648550',
+  'on-time': '1.drag-1706648460.claim',
+  'wake-on-time': '1.drag-1706648460.claim.drag-1706648550.claim',
+  'restart-four': '1.worker-crashed.drag-1706648700.claim',
   overtake: '1.move-backup-1706648500.claim',
 };
 

@@ -36,6 +36,8 @@ export interface ClockState {
   readonly lateness: readonly number[];
   /** When each job in `claimed` was claimed, in Unix seconds. */
   readonly claimedAt: readonly number[];
+  /** The jobs that were claimed on time because the reader woke the worker, rather than by Play. */
+  readonly wokenFor: readonly string[];
   /** The pauses that have ended by now, in order. */
   readonly pauses: readonly Pause[];
 }
@@ -98,13 +100,13 @@ const crowdArguments: Partial<Record<Scoring, readonly string[]>> = {};
 /** Replaces the set with a fresh batch of jobs. */
 export function fill(
   { prepare, send }: ActionContext<unknown>,
-  { scoring, size, now, worker }: Omit<Settings, 'claimed' | 'lateness' | 'claimedAt' | 'pauses'>,
+  { scoring, size, now, worker }: Pick<Settings, 'scoring' | 'size' | 'now' | 'worker'>,
 ): Result<ClockState> {
   const args =
     size === 'few' ? zaddArguments(JOBS, scoring) : (crowdArguments[scoring] ??= zaddArguments(CROWD, scoring));
   prepare('DEL', keyOf('seconds'), keyOf('echomq'));
   prepare('ZADD', keyOf(scoring), ...args);
-  return read(send, { scoring, size, now, worker, claimed: [], lateness: [], claimedAt: [], pauses: [] });
+  return read(send, { scoring, size, now, worker, claimed: [], lateness: [], claimedAt: [], wokenFor: [], pauses: [] });
 }
 
 /** The first job that is not due yet. Once the worker has claimed the due ones, that is the head. */

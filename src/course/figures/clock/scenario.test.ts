@@ -179,3 +179,36 @@ test.each(['seconds', 'echomq'])(
     expect(sentence).toBe('`report` is now due at 21:10:00, which makes it last.');
   },
 );
+
+const second = (offset) => FIRST_SECOND + offset;
+const goalsWhere = (check, link) => clock.goals.filter((goal) => goal[check](at(link))).map(({ name }) => name);
+
+test.each([0, 60, 150])('Play completes no challenge, even from %i s, when it claims jobs on time', (offset) => {
+  expect(goalsWhere('isReached', `1.drag-${second(offset)}.play`)).toEqual([]);
+});
+
+test('a claim that is a few seconds late completes nothing, and both timing challenges ask for a fresh start', () => {
+  const link = `1.drag-${second(65)}.claim`;
+  expect(goalsWhere('isReached', link)).toEqual([]);
+  expect(goalsWhere('needsReset', link)).toEqual(expect.arrayContaining(['on-time', 'wake-on-time']));
+});
+
+test('after claiming welcome on time, or waking too early, the reader can go on to invoice', () => {
+  const link = `1.drag-${second(60)}.claim.drag-${second(145)}.claim`;
+  expect(goalsWhere('needsReset', link)).not.toContain('wake-on-time');
+  expect(goalsWhere('isReached', `${link}.drag-${second(150)}.claim`)).toEqual(['on-time', 'wake-on-time']);
+});
+
+test.each([
+  [`1.worker-crashed.drag-${second(240)}.claim`, true],
+  [`1.worker-crashed.play.drag-${second(385)}.claim`, true],
+  [`1.worker-crashed.drag-${second(235)}.claim`, false],
+  [`1.worker-crashed.drag-${second(390)}.claim`, false],
+  [`1.drag-${second(300)}.claim`, false],
+])('judges whether %s restarts the worker with exactly four jobs due', (link, isReached) => {
+  expect(goalsWhere('isReached', link).includes('restart-four')).toBe(isReached);
+});
+
+test('a drag in a link is replayed exactly, however near it is to a due time', () => {
+  expect(at(`1.drag-${second(61)}`).state.now).toBe(second(61));
+});

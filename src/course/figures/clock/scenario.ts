@@ -12,7 +12,6 @@ import {
   LAST_SECOND,
   read,
   START_SECOND,
-  untilNextWake,
   withTime,
   type ClockState,
   type Scoring,
@@ -122,19 +121,30 @@ export const clock: Scenario<ClockState, ClockActions> = {
     },
     move: { params: [oneOf(JOBS.map(({ id }) => id)), TIME], continuous: 'per-target', run: reschedule },
   },
+  defaultGoals: 'on-time wake-on-time',
   goals: [
     {
-      name: 'four-due',
-      text: 'Drag the clock until exactly four jobs are due.',
-      isReached: ({ state }) => state.size === 'few' && state.due === 4,
-      needsReset: ({ state }) => state.size === 'crowd' || (!isEmpty(state) && JOBS.length - state.claimed.length < 4),
+      name: 'on-time',
+      text: 'Drag the clock back and claim `welcome` on time.',
+      isReached: ({ state }) => state.wokenFor.includes('welcome'),
+      // The clock can't go back past a claim.
+      needsReset: ({ state }) => state.size === 'crowd' || state.claimed.includes('welcome'),
     },
     {
-      name: 'sleep-90',
-      text: 'Drag the clock until the next job is due in 90 s.',
-      isReached: ({ state }) => untilNextWake(state) === 90_000,
-      // The clock can't go back past a claim.
-      needsReset: ({ state }) => state.size === 'crowd' || (!isEmpty(state) && state.claimed.length > 0),
+      name: 'wake-on-time',
+      text: 'Drag the clock to when `invoice` is due, and claim it on time.',
+      isReached: ({ state }) => state.wokenFor.includes('invoice'),
+      // A reader who has just missed `welcome` should try that again, instead of being moved on to this.
+      needsReset: ({ state }) =>
+        state.size === 'crowd' || state.claimed.includes('invoice') || state.claimed.length > state.wokenFor.length,
+    },
+    {
+      name: 'restart-four',
+      text: 'Drag the clock until exactly four jobs are due, and restart the worker.',
+      isReached: ({ state: { size, pauses, claimedAt } }) =>
+        size === 'few' &&
+        pauses.some(({ kind, to }) => kind === 'down' && claimedAt.filter((time) => time === to).length === 4),
+      needsReset: ({ state }) => state.size === 'crowd' || state.worker !== 'crashed' || state.claimed.length > 2,
     },
     {
       name: 'overtake',

@@ -37,8 +37,17 @@ function endPause(state: ClockState, kind: Pause['kind']): readonly Pause[] {
   return from < state.now ? [...state.pauses, { from, to: state.now, kind }] : state.pauses;
 }
 
-/** Reads the due jobs, removes them and looks up the next due time. @param readMs how long the read is shown, if at all */
-function work({ send, prepare, moment }: Context, before: ClockState, readMs: number): Result<ClockState> {
+/**
+ * Reads the due jobs, removes them and looks up the next due time.
+ * @param readMs how long the read is shown, if at all
+ * @param isWoken whether the reader woke the worker
+ */
+function work(
+  { send, prepare, moment }: Context,
+  before: ClockState,
+  readMs: number,
+  isWoken = false,
+): Result<ClockState> {
   const { now: time, scoring } = before;
   const key = keyOf(scoring);
   const jobs = send('ZRANGEBYSCORE', ...dueRange(before), 'LIMIT', 0, BATCH_SIZE) as string[];
@@ -54,6 +63,7 @@ function work({ send, prepare, moment }: Context, before: ClockState, readMs: nu
     claimed: [...jobs.toReversed(), ...before.claimed],
     lateness: [...lateness.toReversed(), ...before.lateness],
     claimedAt: [...jobs.map(() => time), ...before.claimedAt],
+    wokenFor: [...before.wokenFor, ...jobs.filter((_, index) => isWoken && lateness[index] === 0)],
     pauses: endPause(before, lateness.some((late) => late > 0) ? 'overslept' : 'idle'),
   });
   if (names) moment({ state, sentence: `The worker claims ${names}.`, time, ms: PACE.claim });
@@ -78,7 +88,7 @@ export function claim(context: Context): Result<ClockState> {
   const state = isRestart ? { ...context.state, pauses: endPause(context.state, 'down') } : context.state;
   const sentence = isRestart ? 'The worker restarts.' : 'The worker wakes up.';
   context.moment({ state: { ...state, worker: 'awake' }, sentence, time: state.now, ms: PACE.wake });
-  return work(context, state, PACE.read);
+  return work(context, state, PACE.read, true);
 }
 
 /** Runs the worker's loop until the set is empty. */

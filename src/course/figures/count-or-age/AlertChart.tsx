@@ -41,11 +41,22 @@ interface AlertChartProps {
   readonly top: number;
   readonly height: number;
   readonly margin: number;
+  /** Whether the prompt tells the reader to drag this threshold. */
+  readonly isPrompted: boolean;
   readonly onChange: (threshold: number) => void;
 }
 
 /** One metric as far as the playhead, with its draggable threshold and the alert's outcome for each incident. */
-export function AlertChart({ metric, state, x, top, height, margin, onChange }: AlertChartProps): ReactNode {
+export function AlertChart({
+  metric,
+  state,
+  x,
+  top,
+  height,
+  margin,
+  isPrompted,
+  onChange,
+}: AlertChartProps): ReactNode {
   const { title, unit, format } = METRICS[metric];
   const { isKilled, now, [metric]: threshold } = state.settings;
   const values = useMemo(() => sample(state.run, metric), [state.run, metric]);
@@ -114,6 +125,7 @@ export function AlertChart({ metric, state, x, top, height, margin, onChange }: 
         value={threshold}
         {...RANGES[metric]}
         onChange={onChange}
+        firstDrag={isPrompted ? 'any' : undefined}
         scale={y}
         x={margin}
         width={left - margin - 4}

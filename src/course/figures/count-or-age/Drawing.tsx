@@ -23,7 +23,7 @@ const CHART_GAP = 13;
  * four jobs arrive one by one. They are too few for the count alert, but the oldest ages until the age alert fires.
  */
 export function Drawing(props: DrawingProps<MonitorState, MonitorActions>): ReactNode {
-  const { frame, act, width } = props;
+  const { frame, act, challenge, width } = props;
   const { state } = frame;
   const { now } = state.settings;
   const { gutter, margin, shelf, chartHeight } = props.isNarrow ? NARROW : WIDE;
@@ -40,6 +40,7 @@ export function Drawing(props: DrawingProps<MonitorState, MonitorActions>): Reac
           {...{ metric, state, x, margin }}
           top={topOf(index)}
           height={chartHeight}
+          isPrompted={challenge === 'fast-and-quiet' || (challenge === 'count-catches' && metric === 'count')}
           onChange={(value) => act(metric, value)}
         />
       ))}

@@ -95,7 +95,7 @@ export const countOrAge = labScenario<Settings, readonly Wait[], MonitorActions>
     },
     {
       name: 'fast-and-quiet',
-      text: 'Make one alert fire within 60 s, and neither for the burst.',
+      text: 'Drag the thresholds to catch the outage within 60 s, with no false alarm.',
       isReached({ state }) {
         const alerts = METRICS.map((metric) => evaluateAlert(state, metric));
         return (

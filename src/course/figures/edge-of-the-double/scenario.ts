@@ -2,6 +2,7 @@ import { addPrioritized, MAIL, MAX_PRIORITY, SCORES_PER_TIER } from '#engine/que
 import { scoredMembers, type ScoredMember } from '#engine/redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
 import { code, list } from '#lib/words.ts';
+import { groups } from 'd3-array';
 
 /** Which arrivals the six jobs have: 1 to 6, or 1 and then five around 2^32. */
 export type Counters = 'start' | 'wrap';
@@ -51,17 +52,20 @@ function addAll({ prepare, send }: ActionContext<unknown>, state: EdgeState): Re
     addPrioritized(prepare, MAIL, { id, tier: state.tier });
   }
   const members = scoredMembers(send('ZRANGE', MAIL.prioritized, 0, -1, 'WITHSCORES'));
-  const ties = JOBS.filter((id) => tiesWithAnother(id, members));
+  const ties = groups(members, ({ score }) => score).flatMap(([, tied]) =>
+    tied.length > 1 ? list(tied.map(({ member }) => code(member))) : [],
+  );
   return { state, sentence: explain(state, ties) };
 }
 
+/** @param ties the names in each group of jobs that share a score */
 function explain({ tier, reach }: EdgeState, ties: readonly string[]): string {
   const wrapped = JOBS.find((id) => counterOf(id, reach) === SCORES_PER_TIER);
   if (wrapped && ties.length > 0)
-    return `The arrival number wraps to 0 at ${code(wrapped)}, and ${list(ties.toSorted().map(code))} share their scores.`;
+    return `The arrival number wraps to 0 at ${code(wrapped)}. Now ${ties.join(' tie, and ')} tie.`;
   if (wrapped) return `The arrival number wraps to 0 at ${code(wrapped)}, which jumps ahead of older jobs.`;
   if (tier <= MAX_PRIORITY) return 'Below 2⁵³ every score is exact, so the jobs run in arrival order.';
-  return `Above 2⁵³ odd scores are rounded, so ${list(ties.toSorted().map(code))} tie and run in name order.`;
+  return `Above 2⁵³ odd scores are rounded, so ${ties[0]} tie and run in name order.`;
 }
 
 /** Whether another member has the same score. */
@@ -106,11 +110,6 @@ export const edgeOfTheDouble: Scenario<EdgeState, EdgeActions> = {
       name: 'wrap',
       text: 'Turn on “Counter at 2³²” in Options. Who runs first?',
       isReached: ({ keys }) => keys.sortedSet(MAIL.prioritized)[0]?.member !== JOBS[0],
-    },
-    {
-      name: 'first-tie',
-      text: 'Leave that on, and raise the priority until `zoe` ties.',
-      isReached: ({ keys }) => tiesWithAnother(JOBS[0], keys.sortedSet(MAIL.prioritized)),
     },
   ],
 };

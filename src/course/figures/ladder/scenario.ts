@@ -110,7 +110,7 @@ export const ladder: Scenario<LadderState, LadderActions> = {
   goals: [
     {
       name: 'backup-next',
-      text: 'Select and drag priorities until `backup` runs next.',
+      text: 'Make `backup` run next: tap each priority ahead of it, and drag it up.',
       isReached: ({ keys, state }) =>
         state.taken.length === 0 && keys.sortedSet(MAIL.prioritized)[0]?.member === BACKUP,
       needsReset: ({ state }) => state.taken.length > 0,

@@ -10,10 +10,7 @@ export const gestures: readonly Gesture[] = [
   press('Start again'),
 ];
 
-export const goals = {
-  best: '1.write-3.write-4.write-5.write-6.rule-best',
-  earliest: '1.write-3.write-4.write-5.write-6.rule-timed',
-};
+export const goals = { earliest: '1.write-3.write-4.write-5.write-6.rule-timed' };
 
 export const crowded = [
   '.write-3',

@@ -207,13 +207,8 @@ export const scoreUpdate: Scenario<ScoreUpdateState, ScoreUpdateActions> = {
   },
   goals: [
     {
-      name: 'best',
-      text: 'Write every result, then choose “Best” in Options.',
-      isReached: (frame) => isComplete(frame) && areBest(frame),
-    },
-    {
       name: 'earliest',
-      text: 'With every result in, find the board in Options where `ann` wins.',
+      text: 'Write every result, and choose “Best + time” in Options. Who wins?',
       isReached: (frame) => isComplete(frame) && areBest(frame) && doesAnnWinTie(frame),
       // Only the latest result can be changed back.
       needsReset: ({ state: { results, written } }) =>

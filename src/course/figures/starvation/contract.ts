@@ -10,8 +10,8 @@ export const gestures: readonly Gesture[] = [
 
 export const goals = {
   'spare-capacity': '1.hour.high-7',
-  'idle-worker': '1.policy-separate.hour.hour.low-1',
-  'everyone-waits': '1.policy-ageing.hour.hour.hour.low-6',
+  'idle-worker': '1.hour.high-7.policy-separate.high-14.low-1',
+  'everyone-waits': '1.hour.policy-ageing.high-14.low-6.hour.hour',
 };
 
 export const crowded = [

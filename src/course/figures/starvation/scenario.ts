@@ -145,7 +145,7 @@ export const starvation: Scenario<StarvationState, StarvationActions> = {
     },
     {
       name: 'idle-worker',
-      text: 'With separate queues, leave a worker idle while 12 jobs wait.',
+      text: 'With separate queues, set the sliders to 14 high and 1 low. Who is idle?',
       isReached({ state: { policy, traffic, now } }) {
         const { waiting, runs } = traffic;
         const idleMinutes = range(now - HOUR, now).filter((minute) => !runningAt(runs, 1, minute));
@@ -154,7 +154,7 @@ export const starvation: Scenario<StarvationState, StarvationActions> = {
     },
     {
       name: 'everyone-waits',
-      text: 'With ageing, make a high-priority job wait for an hour.',
+      text: 'With ageing, raise both sliders fully and play until noon. Who waits?',
       isReached: ({ state: { policy, traffic, now } }) =>
         policy === 'ageing' && traffic.waiting.some(({ tier, addedAt }) => tier === 'high' && now - addedAt >= HOUR),
     },

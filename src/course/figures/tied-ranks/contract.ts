@@ -8,8 +8,6 @@ export const gestures: readonly Gesture[] = [
   drag('ann’s points'),
 ];
 
-export const goals = {
-  'all-first': '1.bob-95.cat-95.dan-95.eve-95',
-};
+export const goals = { outright: '1.raise.raise.ann-100' };
 
 export const crowded = ['.dan-95', '.ann-100.bob-100.cat-0.dan-0', '.bob-95.cat-95.dan-95.eve-95', '.dan-35.eve-35'];

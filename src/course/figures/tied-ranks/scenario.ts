@@ -127,9 +127,14 @@ export const tiedRanks: Scenario<TiedState, TiedActions> = {
   },
   goals: [
     {
-      name: 'all-first',
-      text: 'Drag all five players to the same score.',
-      isReached: ({ keys }) => keys.sortedSet(SCORES).length === 1,
+      name: 'outright',
+      text: 'Tap `ann` and drag her up, so that she wins on points.',
+      isReached({ state, keys }) {
+        const [second, first] = keys.sortedSet(BOARD).slice(-2);
+        return state.moved === 'ann' && first!.member === 'ann' && first!.score > second!.score;
+      },
+      needsReset: ({ keys }) =>
+        keys.sortedSet(BOARD).some(({ member, score }) => member !== 'ann' && score === POINTS.max),
     },
   ],
 };

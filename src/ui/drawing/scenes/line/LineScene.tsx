@@ -144,7 +144,7 @@ export function LineScene({
             max={contents.levels}
             scale={measures.levels}
             axis="y"
-            isFeatured={featured !== undefined}
+            firstDrag={featured && 'down'}
             onChange={(level) => drag.onChange(member, level)}
             onDraggingChange={(isHeld) => setHeld(isHeld ? pickUp(member) : undefined)}
           />

@@ -17,12 +17,15 @@ export interface ClockOptions {
   readonly isMain?: boolean;
   /** Lets the reader drag it. A tap on one of its arrows moves it by `nudge`. */
   readonly drag?:
-    | (Pick<Drag, 'min' | 'max' | 'step' | 'onChange'> & { readonly nudge: number; readonly isOnlyControl?: boolean })
+    | (Pick<Drag, 'min' | 'max' | 'step' | 'snapTo' | 'onChange'> & {
+        readonly nudge: number;
+        readonly isOnlyControl?: boolean;
+      })
     | undefined;
 }
 
 /** How far the time is from the middle of the clock, and how wide it is, in px. */
-const READOUT = { wide: { gap: 46, width: 104 }, narrow: { gap: 38, width: 84 } };
+const READOUT = { wide: { gap: 52, width: 104 }, narrow: { gap: 44, width: 84 } };
 
 /** The seconds in one turn of each hand. The hands read the playhead as Unix seconds. */
 const HANDS = { hour: 43_200, minute: 3600, second: 60 };

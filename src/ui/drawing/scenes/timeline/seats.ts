@@ -5,7 +5,7 @@ import type { Measures } from './measures.ts';
 import type { ClaimedJob } from './types.ts';
 
 export const SEATS = 6;
-/** Below this width of one seat, in px, the tray stacks small jobs in pairs, from left to right like the axis. */
+/** Below this width of one seat, in px, the tray has two rows of small jobs, which read like text. */
 const MIN_SEAT = 76;
 
 /** The part of the tray that the worker and its labels take, in px. */
@@ -35,12 +35,13 @@ export function findSeat(
       scale: 0.86,
       room: room / SEATS - 4,
     };
-  const pitch = room / (SEATS / 2);
+  const columns = SEATS / 2;
+  const pitch = room / columns;
   const scale = pitch < 92 ? 0.36 : 0.54;
   const size = JOB_SIZE.width * scale;
   return {
-    x: left + Math.floor(index / 2) * pitch + size / 2,
-    y: tray.y + (tray.height * (index % 2 ? 1 : 3)) / 4 + size / 2,
+    x: left + (index % columns) * pitch + size / 2,
+    y: tray.y + (tray.height * (index < columns ? 1 : 3)) / 4 + size / 2,
     scale,
     side: 'right',
     room: pitch - size - 4,
