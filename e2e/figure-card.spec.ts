@@ -262,10 +262,10 @@ test('a challenge that needs a fresh start begins with the card’s only link th
   page,
 }) => {
   const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/?zpopmin=1.busy.pop.pop.pop.pop.pop');
-  await expect(figure.locator('.card-prompt:visible')).toContainText('Start again, then pop until invoice runs');
+  await expect(figure.locator('.card-prompt:visible')).toContainText('Start again, then pop three jobs');
   await press('Start again')(figure);
   await expect(figure).toHaveAttribute('data-step', '0');
-  await expect(figure.locator('.card-prompt:visible')).toContainText('Pop until invoice runs');
+  await expect(figure.locator('.card-prompt:visible')).toContainText('Pop three jobs');
   await expect(figure.locator('[data-main]')).toBeFocused();
 });
 

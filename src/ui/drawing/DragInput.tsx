@@ -40,7 +40,7 @@ interface DragInputProps extends Drag {
 /** The share of the parent's width that each arrow takes. */
 const ARROW_SHARE = 0.3;
 /** How near to a value in `snapTo` a pointer snaps, in px. */
-const SNAP_DISTANCE = 8;
+const SNAP_DISTANCE = 10;
 /** How long a drawing says that a handle needs a tap, in ms. */
 const HINT_MS = 2000;
 

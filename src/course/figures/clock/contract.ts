@@ -17,7 +17,7 @@ export const goals = {
   'on-time': '1.drag-1706648460.claim',
   'wake-on-time': '1.drag-1706648460.claim.drag-1706648550.claim',
   'restart-four': '1.worker-crashed.drag-1706648700.claim',
-  overtake: '1.move-backup-1706648500.claim',
+  overtake: '1.worker-crashed.move-backup-1706648430.claim',
 };
 
 const moveAll = (second: number, jobs: string): string =>

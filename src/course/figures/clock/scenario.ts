@@ -148,9 +148,9 @@ export const clock: Scenario<ClockState, ClockActions> = {
     },
     {
       name: 'overtake',
-      text: 'Drag `backup` earlier, and claim it before `digest`.',
+      text: 'Drag `backup` ahead of `welcome`, and restart the worker.',
       isReached: ({ state: { claimed } }) => claimed.indexOf('backup') > claimed.indexOf('digest'),
-      needsReset: ({ state }) => state.size === 'crowd' || state.claimed.includes('digest'),
+      needsReset: ({ state }) => state.size === 'crowd' || state.worker !== 'crashed' || state.claimed.length > 0,
     },
   ],
 };

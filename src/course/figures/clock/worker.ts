@@ -1,8 +1,9 @@
 /** What the worker does, moment by moment. */
-import { formatDuration, formatTime } from '#lib/time.ts';
+import { formatSeconds, formatTime } from '#lib/time.ts';
 import type { ActionContext, Result } from '#engine/replay/index.ts';
 import { code, count, list } from '#lib/words.ts';
 import {
+  describeLateness,
   dueRange,
   fill,
   isEmpty,
@@ -64,14 +65,15 @@ function work(
     lateness: [...lateness.toReversed(), ...before.lateness],
     claimedAt: [...jobs.map(() => time), ...before.claimedAt],
     wokenFor: [...before.wokenFor, ...jobs.filter((_, index) => isWoken && lateness[index] === 0)],
-    pauses: endPause(before, lateness.some((late) => late > 0) ? 'overslept' : 'idle'),
+    pauses: endPause(before, lateness.some((late) => late > 0) ? 'overslept' : names ? 'timed' : 'idle'),
   });
   if (names) moment({ state, sentence: `The worker claims ${names}.`, time, ms: PACE.claim });
 
   if (state.due === 0) readNext(send, state);
+  const timing = jobs.length === 1 ? ` ${describeLateness(lateness[0]! / 1000, true)}` : '';
   return {
     state: { ...state, worker: state.due > 0 ? 'awake' : 'asleep' },
-    sentence: `The worker ${names ? `claimed ${names}` : 'found nothing due'}. ${describeNext(state)}`,
+    sentence: `The worker ${names ? `claimed ${names}${timing}` : 'found nothing due'}. ${describeNext(state)}`,
     time,
   };
 }
@@ -79,7 +81,7 @@ function work(
 function describeNext(state: ClockState): string {
   if (state.due > 0) return `It has ${count(state.due, 'due job')} left to claim.`;
   const sleep = untilNextWake(state);
-  return sleep === undefined ? 'The set is empty.' : `It can sleep for ${formatDuration(sleep)}.`;
+  return sleep === undefined ? 'The set is empty.' : `It can sleep for ${formatSeconds(sleep)}.`;
 }
 
 /** One turn of the worker's loop. A crashed worker restarts. */

@@ -145,7 +145,7 @@ export const counterToggle: Scenario<CounterToggleState, CounterToggleActions> =
   goals: [
     {
       name: 'first-come',
-      text: 'In Options, add a job called `a`. Does it jump the queue?',
+      text: 'With the counter on, add the job `abc` in Options. Where does it go?',
       isReached: ({ keys, state }) => keys.sortedSet(MAIL.prioritized).at(-1)?.member === state.arrivals.toSorted()[0],
       needsReset: ({ state: { arrivals } }) =>
         arrivals.length === MAX_JOBS && arrivals.at(-1) !== arrivals.toSorted()[0],

@@ -36,7 +36,7 @@ test('a busy day carries on from the reader’s queue, unless digest has already
   expect(after('1.pop.pop.pop.pop.pop.busy').keys.list(MAIL.active)).toEqual(after('1.busy').keys.list(MAIL.active));
 });
 
-test('remembers a busy day through later pops and adds, until the figure starts again', () => {
+test('remembers a busy day that got past its first round, until the figure starts again', () => {
   const links = [
     '1.pop.add-1',
     '1.busy.pop.add-1',
@@ -44,5 +44,5 @@ test('remembers a busy day through later pops and adds, until the figure starts 
     '1.pop.pop.pop.pop.pop.busy',
     '1.busy.again',
   ];
-  expect(links.map((link) => Boolean(after(link).state.hasBeenBusy))).toEqual([false, true, true, true, false]);
+  expect(links.map((link) => Boolean(after(link).state.hasBeenBusy))).toEqual([false, true, false, true, false]);
 });

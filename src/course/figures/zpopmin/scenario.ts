@@ -9,7 +9,7 @@ export interface ZpopminState {
   readonly added: number;
   /** The job that was just added. */
   readonly latest?: string | undefined;
-  /** Set once a busy day has begun. */
+  /** Set once a busy day has gone on long enough to say why `digest` is still waiting. */
   readonly hasBeenBusy?: true;
 }
 
@@ -73,12 +73,15 @@ function add({ send, prepare, state }: ActionContext<ZpopminState>, priority: nu
 /** Adds an urgent job for every pop. If `digest` has already run, it starts again first. */
 function playBusyDay(context: ActionContext<ZpopminState>): Result<ZpopminState> {
   const { prepare, moment } = context;
-  const isRestart = prepare('ZSCORE', MAIL.prioritized, STARVED) === null;
-  let state: ZpopminState = { ...(isRestart ? start(context) : context).state, hasBeenBusy: true };
-  if (isRestart) moment({ state, sentence: 'The day starts again with the original five jobs.', ms: PACE.first });
+  let { state } = context;
+  if (prepare('ZSCORE', MAIL.prioritized, STARVED) === null) {
+    ({ state } = start(context));
+    moment({ state, sentence: 'The day starts again with the original five jobs.', ms: PACE.first });
+  }
   const sentence = `Urgent jobs arrive as fast as the worker pops them, so ${code(STARVED)} never gets its turn.`;
   for (let round = 1; round <= BUSY_ROUNDS; round += 1) {
     const [ms, caption] = round === 1 ? [PACE.first, {}] : [PACE.later, { sentence }];
+    if (round > 1) state = { ...state, hasBeenBusy: true };
     const added = add({ ...context, state }, 1);
     moment({ ...added, ...caption, ms });
     const popped = pop({ ...context, state: added.state });
@@ -102,7 +105,7 @@ export const zpopmin: Scenario<ZpopminState, ZpopminActions> = {
   goals: [
     {
       name: 'in-between',
-      text: 'Pop until `invoice` runs, then add an urgent job and pop it.',
+      text: 'Pop three jobs, add an urgent one, and pop again.',
       isReached({ keys }) {
         const newestFirst = keys.list(MAIL.active);
         return newestFirst.indexOf('invoice') - newestFirst.indexOf('receipt') > 1;

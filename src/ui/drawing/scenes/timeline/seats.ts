@@ -37,7 +37,7 @@ export function findSeat(
     };
   const columns = SEATS / 2;
   const pitch = room / columns;
-  const scale = pitch < 92 ? 0.36 : 0.54;
+  const scale = pitch < 92 ? 0.36 : 0.48;
   const size = JOB_SIZE.width * scale;
   return {
     x: left + (index % columns) * pitch + size / 2,
