@@ -38,7 +38,7 @@ test.describe('with reduced motion', () => {
   test('a new challenge is announced once, after the outcome', async ({ page }) => {
     const figure = await openFigure(page, 'counter-toggle', FIFO);
     await figure.getByRole('switch').click();
-    await expect(speechOf(figure)).toHaveText(/^.+\. Next challenge: In Options, add a job/);
+    await expect(speechOf(figure)).toHaveText(/^.+\. Next challenge: With the counter on, add the job/);
     await figure.getByRole('switch').click();
     await expect(speechOf(figure)).toContainText('by name');
     await expect(speechOf(figure)).not.toContainText('Next challenge');
@@ -47,10 +47,10 @@ test.describe('with reduced motion', () => {
   test('a prompt is announced only when it changes', async ({ page }) => {
     const figure = await openFigure(page, 'zpopmin', ZPOPMIN);
     await press('Pop one job')(figure);
-    await expect(speechOf(figure)).toHaveText(/reset.* until digest runs\.$/);
+    await expect(speechOf(figure)).toHaveText(/reset.* Now press “Busy day”, and watch digest\.$/);
     await press('Pop one job')(figure);
     await expect(speechOf(figure)).toContainText('alert');
-    await expect(speechOf(figure)).not.toContainText('until digest runs');
+    await expect(speechOf(figure)).not.toContainText('Busy day');
   });
 
   for (const [id, path, slider, keys, order] of [

@@ -5,7 +5,7 @@ import type { Rect } from '../../types.ts';
 
 const SIZES = {
   wide: { margin: 44, header: 58, pole: 20, ruler: 24, sleeps: 52, tray: 92, inset: 8, label: 74 },
-  narrow: { margin: 22, header: 54, pole: 14, ruler: 21, sleeps: 47, tray: 84, inset: 4, label: 65 },
+  narrow: { margin: 22, header: 54, pole: 14, ruler: 21, sleeps: 47, tray: 84, inset: 4, label: 61 },
 };
 /** Between a job's labels and the feet of the job above. */
 const CLEARANCE = 6;
@@ -55,6 +55,7 @@ export function measureTimeline(
     jobScale,
     jobHeight,
     pitch: jobHeight + CLEARANCE,
-    labelWidth: size.label,
+    // The smallest phones have no room for a gap between labels.
+    labelWidth: isNarrow && width >= 350 ? size.label + 4 : size.label,
   };
 }
