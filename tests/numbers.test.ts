@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { OPENING, readField } from '#course/lesson/sizing/fields.ts';
 import { Inspection } from '#engine/diagnosis/index.ts';
+import { shareText } from '#engine/diagnosis/testing/share-text.ts';
 import { readBound, readGap } from '#practice/score/own/field-text.ts';
 import { guessInput } from '#practice/score/own/inputs.ts';
 
@@ -132,4 +133,49 @@ test.each([
     expect(problems[0]?.message.replaceAll(/\s/g, ' '), text).toContain(text.replaceAll(/\s/g, ' '));
     expect(subjects, text).toEqual([]);
   }
+});
+
+/** Each has 12,400 jobs waiting, none active, and the value of `paused` at `#`. */
+const HEALTH_CHECKS = [
+  '{"waiting":12400,"active":0,"completed":5400,"failed":41,"delayed":320,"paused":#}',
+  '{"name":"mail","timestamp":1767100000000,"delay":0,"waiting":12400,"active":0,"paused":#}',
+  '{"status":"ok","paused":#,"counts":{"waiting":12400,"active":0,"paused":0}}',
+  "{'waiting': 12400, 'active': 0, 'is_paused': #}",
+  'queue,waiting,active,paused\nmail,12400,0,#',
+  'Paused: #\nWaiting: 12,400\nActive: 0',
+  '12400 waiting\n0 active\npaused: #',
+  'status: ok\nhost: a\nregion: eu\nwaiting: 12400\nactive: 0\npaused: #\nredis: connected',
+  '2026-12-30T10:00:00Z INFO mail waiting=12400 active=0 paused=#',
+];
+
+const firstFinding = ({ subjects }) => subjects[0].diagnoses[0].id;
+
+test.each(HEALTH_CHECKS)(
+  'the inspector reads the counts and the paused flag in %j, and in a redacted copy',
+  async (layout) => {
+    for (const flag of ['false', 'False', 'true', 'True']) {
+      const copy = await shareText(layout.replace('#', flag), 'paste', true);
+      for (const result of [inspect(layout, flag), inspect('#', copy)]) {
+        expect(result.problems, flag).toEqual([]);
+        expect(JSON.stringify(result.subjects), flag).toContain('12,400 waiting');
+        expect(firstFinding(result), flag).toBe(/^t/i.test(flag) ? 'paused' : 'no-worker');
+      }
+    }
+  },
+);
+
+test('the inspector reads a table of two counts, whose row looks like one decimal number', () => {
+  expect(firstFinding(inspect('waiting,active\n#,0', '1200'))).toBe('no-worker');
+});
+
+test.each([
+  ['{ active: 0, waiting: 12400, completed: "#", paused: 0 }', 'n/a'],
+  ['{"waiting":12400,"active":0,"completed":"#"}', '2026-12-30T10:00:00Z'],
+  ['{"waiting":12400,"active":0,"failed":null,"delayed":[],"paused":"#"}', 'unknown'],
+  ['waiting: 12400, active: 0, failed: #', 'n/a'],
+  ['waiting: 12400, active: 0, failed: #', '１２'],
+])('the inspector keeps the counts in %j, and quotes %s', (layout, text) => {
+  const result = inspect(layout, text);
+  expect(firstFinding(result)).toBe('no-worker');
+  expect(result.problems).toMatchObject([{ message: expect.stringContaining(text) }]);
 });

@@ -20,6 +20,11 @@ const NUMBERED = new RegExp(
   String.raw`(?<![\w.:-]|\d[,'’])(?<count>${COUNT}) (?:jobs? )?(?<part>${PART})(?![\w-])`,
   'gi',
 );
+/** What else a log line can say about a state: a flag, a placeholder, or digits of another script. */
+const NOT_COUNTED = new RegExp(
+  String.raw`(?<![\w:-])(?<part>is_?paused|${PART}) ?(?:=>|[:=]) *"?(?<value>true|false|yes|no|n/a|[^\P{Nd}\d]+)(?!\w)`,
+  'giu',
+);
 /** The word before the counts. */
 const WORD = /([\w.-]*[a-z][\w.-]*)\W{1,3}$/i;
 /** A cheap test that rules out most pastes. */
@@ -48,10 +53,9 @@ export function rewriteCountLines(lines: readonly string[]): ReadonlyMap<number,
       const counts = [NAMED, NUMBERED].map((form) => [...line.matchAll(form)]).find(({ length }) => length > 1);
       if (!counts) continue;
       const [, word] = WORD.exec(line.slice(0, counts[0]!.index)) ?? [];
-      logged.set(at, {
-        word,
-        counts: Object.fromEntries(counts.map(({ groups }) => [groups!['part'], groups!['count']])),
-      });
+      const fields = [...line.matchAll(NOT_COUNTED)].map(({ groups }) => [groups!['part'], groups!['value']]);
+      fields.push(...counts.map(({ groups }) => [groups!['part'], groups!['count']]));
+      logged.set(at, { word, counts: Object.fromEntries(fields) });
     }
   }
   // The leading word is taken as a queue name only if it varies between lines.

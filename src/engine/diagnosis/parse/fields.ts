@@ -17,6 +17,13 @@ export const IS_LIST = /:(?:wait|active|paused)$/;
 /** Returns the key suffix for a state name such as `waiting` or `Waiting jobs`. */
 export const countedPart = (name: string): string | undefined => COUNTED.get(name.toLowerCase().replace(/ jobs$/, ''));
 
+export const FLAG = /^(?:true|false|yes|no)$/i;
+export const PAUSED_FIELD = /^(?:is[_ ]?)?paused$/i;
+
+/** Reads a field such as `paused: false` or `isPaused: True`. Returns undefined for any other field or value. */
+export const readPausedFlag = (name: string, value: string): boolean | undefined =>
+  PAUSED_FIELD.test(name) && FLAG.test(value) ? /^[ty]/i.test(value) : undefined;
+
 /** Whether these are the names of job counts. On its own, `paused` is a setting. */
 export function areCounts(names: readonly string[]): boolean {
   const known = names.filter(countedPart);

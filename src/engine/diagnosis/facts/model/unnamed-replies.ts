@@ -1,5 +1,5 @@
 import { isBelievable, isTime, scoreMeaning, type PackedSet } from '#engine/queue/index.ts';
-import { areCounts, countedPart } from '../../parse/fields.ts';
+import { areCounts, countedPart, readPausedFlag } from '../../parse/fields.ts';
 import type { Content } from '../../parse/index.ts';
 import { parseOptions } from './job-fields.ts';
 import type { PastedKey } from './pasted-key.ts';
@@ -37,23 +37,27 @@ export function applyUnnamedFields(
   const key = fields.get('key');
   const counts = [...fields].flatMap(([name, count]) => {
     const part = countedPart(name);
-    return part ? [[part, Number(count)] as const] : [];
+    return part && /^\d+$/.test(count) ? [[part, Number(count)] as const] : [];
   });
-  const isPaused = fields.get('isPaused');
-  if (isPaused) keyOf(`${prefix}meta`).recordFields([['paused', isPaused === 'true' ? '1' : null]]);
+  const [isPaused] = [...fields].flatMap(([name, value]) => readPausedFlag(name, value) ?? []);
+  if (isPaused !== undefined) keyOf(`${prefix}meta`).recordFields([['paused', isPaused ? '1' : null]]);
   const isBareJob =
     fields.size === (fields.has('data') ? 3 : 2) && fields.has('name') && isBelievable(Number(fields.get('timestamp')));
   const isJob = isBareJob || (fields.has('timestamp') && JOB_FIELDS.some((name) => fields.has(name)));
   const delay = fields.has('delay') ? 0 : (parseOptions(fields.get('opts'))?.delay ?? 0);
   const job = delay ? new Map(fields).set('delay', String(delay)) : fields;
-  // Options on their own only reveal a fault if the delay is a date.
-  if (isJob || isBelievable(delay)) keyOf(prefix + (fields.get('id') ?? UNNAMED_JOB)).recordFields(job, isJob);
-  else if (key !== undefined && next > 0) keyOf(`${prefix}repeat`).recordScores([{ member: key, score: next }]);
-  else if (areCounts([...fields.keys()]) && counts.every(([, count]) => count >= 0)) {
+  // A health check can have fields that a job also has, such as `timestamp`, so counts come first.
+  if (counts.length > 0 && areCounts([...fields.keys()])) {
     for (const [part, count] of counts) keyOf(prefix + part).recordSize(count);
-  } else if (META_FIELDS.some((name) => fields.has(name))) {
-    // `getMeta()` reports `paused: false` when the hash has no such field.
-    const stored = [...fields].filter(([, value]) => value !== 'false');
+  } else if (isJob || isBelievable(delay)) {
+    // Options on their own only reveal a fault if the delay is a date.
+    keyOf(prefix + (fields.get('id') ?? UNNAMED_JOB)).recordFields(job, isJob);
+  } else if (key !== undefined && next > 0) keyOf(`${prefix}repeat`).recordScores([{ member: key, score: next }]);
+  else if (META_FIELDS.some((name) => fields.has(name))) {
+    // The hash has `paused: 1` or no such field, which `getMeta()` reports as `paused: false`.
+    const stored = [...fields].filter(([name, value]) =>
+      name === 'paused' ? isPaused || value === '1' : value !== 'false',
+    );
     keyOf(`${prefix}meta`).recordFields(stored, true);
   }
 }

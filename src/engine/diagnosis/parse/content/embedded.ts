@@ -1,6 +1,6 @@
 import { toText } from '#engine/redis/index.ts';
 import { isCount } from '../count.ts';
-import { countedPart, isJob } from '../fields.ts';
+import { countedPart, isJob, readPausedFlag } from '../fields.ts';
 import { parseLiteral } from '../formats/literal.ts';
 import { areMostly, isDict, isList, isWord, type Dict, type Value } from '../value.ts';
 
@@ -13,7 +13,7 @@ const JOB_OPTION =
 
 /**
  * Finds jobs, their options or children, and job counts nested in an API response or log record, including JSON inside strings. A neighbouring
- * queue name or `isPaused` flag is copied into each result.
+ * queue name or paused flag is copied into each result.
  */
 export function findEmbedded(value: Value, stringDepth = 0): readonly Dict[] {
   if (isWord(value))
@@ -36,7 +36,7 @@ export function findEmbedded(value: Value, stringDepth = 0): readonly Dict[] {
   const queue = entries.find(
     ([name, held]) => QUEUE_FIELD.test(name) && isWord(held) && !(hasOptions && name === 'name'),
   )?.[1];
-  const isPaused = entries.find(([name]) => name === 'isPaused')?.[1];
+  const isPaused = entries.find(([name, held]) => isWord(held) && readPausedFlag(name, held.bytes) !== undefined)?.[1];
   // `{ mail: { waiting: 3, … }, sms: { … } }`
   const areQueues = found.filter(([, held]) => held.some(hasCounts)).length > 1;
   return found.flatMap(([name, held]) =>

@@ -1,6 +1,6 @@
 import { toText } from '#engine/redis/index.ts';
 import { isCount, readCount } from '../count.ts';
-import { areCounts, areFields, countedPart } from '../fields.ts';
+import { areCounts, areFields, countedPart, readPausedFlag } from '../fields.ts';
 import type { Content } from '../paste.ts';
 import { Problems, SNAPSHOT_HINT } from '../problems.ts';
 import { isNumeric, MIN_LARGE_SCORE, scoreOf } from '../score.ts';
@@ -165,14 +165,20 @@ function toFields(value: List | Dict): Content {
   };
 }
 
-/** If one count can't be read, none is used, because the others alone could make a stuck queue look healthy. */
+/**
+ * If one count can't be read, none is used, because the others alone could make a stuck queue look healthy. A state whose
+ * value is not a count at all, such as `n/a`, is only quoted.
+ */
 function toFieldsOrCounts(value: List | Dict, problems: Problems): Content {
   const fields = fieldsIn(value);
-  const unread = fields.filter(
-    ([name, held]) => countedPart(name) && isWord(held) && /\d/.test(held.bytes) && !readCount(toText(held.bytes)),
-  );
-  if (unread.length === 0 || !areCounts(fields.map(([name]) => name))) return toFields(value);
-  for (const [name, held] of unread)
-    problems.add(held.line, `The counts were skipped. Expected a whole number for “${name}”`, toText(stringify(held)));
-  return { kind: 'unanswered' };
+  const hasNumber = fields.some(([name, held]) => countedPart(name) && isWord(held) && /\d/.test(held.bytes));
+  if (!hasNumber || !areCounts(fields.map(([name]) => name))) return toFields(value);
+  const unread = fields.flatMap(([name, held]) => {
+    const text = countedPart(name) && isWord(held) && toText(held.bytes);
+    return text && !readCount(text) && readPausedFlag(name, text) === undefined ? { name, text, line: held.line } : [];
+  });
+  const isSkipped = unread.some(({ text }) => isCount(text));
+  for (const { name, text, line } of unread)
+    problems.add(line, `${isSkipped ? 'The counts were skipped. ' : ''}Expected a whole number for “${name}”`, text);
+  return isSkipped ? { kind: 'unanswered' } : toFields(value);
 }

@@ -1,5 +1,5 @@
 import { toBytes } from '#engine/redis/index.ts';
-import { areFields } from '../fields.ts';
+import { areFields, countedPart } from '../fields.ts';
 import { isNoise } from '../noise.ts';
 import { isCode, isProse } from '../prose.ts';
 import { isLarge, isNumeric } from '../score.ts';
@@ -22,6 +22,8 @@ function isRaw(lines: readonly string[], at: number, end: number): boolean {
   if (sample.length < 2) return false;
   // A phrase above a single number is more likely a label than a member.
   if (sample.length === 2 && /\S\s+\S/.test(sample[0]!)) return false;
+  // This is a table of counts, although its row could be a number with a decimal comma.
+  if (sample[0]!.split(',').filter(countedPart).length > 1) return false;
   const odd = sample.filter((_, index) => index % 2 === 0);
   const even = sample.filter((_, index) => index % 2 === 1);
   if (sample.length > 2 && areNumbers(sample.slice(1))) return false;

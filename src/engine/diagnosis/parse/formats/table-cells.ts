@@ -1,6 +1,6 @@
 import { toBytes } from '#engine/redis/index.ts';
 import { isCount } from '../count.ts';
-import { countedPart } from '../fields.ts';
+import { countedPart, readPausedFlag } from '../fields.ts';
 import { closingQuote, numberIn, quotedBytes } from '../text.ts';
 import type { Word } from '../value.ts';
 
@@ -26,11 +26,11 @@ const COUNT_ROWS = [
   /^\s*(?<count>.{1,99}) (?<state>[a-z-]+)\s*$/i,
 ];
 
-/** Splits a row into a state and its count. Returns undefined for any other row. */
+/** Splits a row into a state and its count, or `paused` and its flag. Returns undefined for any other row. */
 export function splitCountRow(line: string): [state: string, count: string] | undefined {
   for (const form of COUNT_ROWS) {
     const { state = '', count = '' } = form.exec(line.slice(0, 500))?.groups ?? {};
-    if (countedPart(state) && isCount(count)) return [state, count];
+    if ((countedPart(state) && isCount(count)) || readPausedFlag(state, count) !== undefined) return [state, count];
   }
   return undefined;
 }

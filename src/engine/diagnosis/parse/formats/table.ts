@@ -139,7 +139,10 @@ function largest(columns: readonly number[], rows: readonly Row[]): number | und
 function isFieldTable(rows: readonly Row[], header: readonly string[]): boolean {
   if (header.length !== 2) return false;
   const isNamed = FIELD_HEADER.test(header[0]!) && /^values?$/i.test(header[1]!);
-  return isNamed || areFields(rows.map(([field]) => field!.bytes));
+  const names = rows.map(([field]) => field!.bytes);
+  // A health check lists its counts among any number of other fields.
+  const isHealthCheck = areCounts(names) && names.some((name) => countedPart(name) === 'wait');
+  return isNamed || areFields(names) || isHealthCheck;
 }
 
 /** --csv quotes every string. */

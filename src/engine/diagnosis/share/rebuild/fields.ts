@@ -1,4 +1,4 @@
-import { countedPart } from '../../parse/fields.ts';
+import { countedPart, PAUSED_FIELD } from '../../parse/fields.ts';
 import type { NumberKind } from './policy.ts';
 
 /** Only the presence of an `opaque` field matters to a diagnosis. */
@@ -17,7 +17,7 @@ const NAMES: Partial<Record<FieldType, string>> = {
   time: 'timestamp processedOn finishedOn startDate endDate next',
   duration: 'delay duration every offset',
   count:
-    'priority atm ats stc attempts attemptsMade attemptsStarted stalledCounter concurrency max limit ic isPaused opts.maxLenEvents',
+    'priority atm ats stc attempts attemptsMade attemptsStarted stalledCounter concurrency max limit ic opts.maxLenEvents',
   id: 'id key jid rjk repeatJobKey nrjid deid deduplicationId',
   name: 'name',
   status: 'status',
@@ -33,7 +33,7 @@ const TYPES = new Map(
 /** Returns the type of a known field of a job, a scheduler, a queue’s settings or its counts. */
 export function fieldType(name: string): FieldType | undefined {
   if (/^queue(?:name)?$/i.test(name)) return 'queue-name';
-  return countedPart(name) ? 'count' : TYPES.get(name);
+  return countedPart(name) || PAUSED_FIELD.test(name) ? 'count' : TYPES.get(name);
 }
 
 /** Tells a name from the whole Queue object that a dumped job has in the same property. */

@@ -89,6 +89,21 @@ test('removes a card number that a comma joins to the next cell', async () => {
   expect(await shareEverything(`ann,12,400\n${CARD},900\ncat,800`, true)).not.toMatch(LEAK);
 });
 
+test.each([
+  '4242424242424242',
+  CARD,
+  '5555555555554444',
+  '6011111111111117',
+  '378282246310005',
+  '2223003122003222',
+  '4000056655665556',
+])('removes the card number %s when its score has a fraction', async (card) => {
+  for (const fraction of ['', '.01', '.25', '.5', '.75', '.99']) {
+    const text = exchange('ZRANGE cards 0 -1 WITHSCORES', ['ann', card + fraction]);
+    expect((await shareEverything(text, true)).replaceAll(/\D/g, ''), fraction).not.toContain(card.slice(0, 12));
+  }
+});
+
 test.each(PRIVATE_SAMPLES)('removes the private value in $name', async ({ text }) => {
   const shared = await shareEverything(text, true);
   expect(shared).toContain('bull:');

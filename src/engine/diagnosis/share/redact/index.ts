@@ -1,3 +1,4 @@
+import { FLAG } from '../../parse/fields.ts';
 import { DAY } from '#lib/time.ts';
 import { factsFromSnapshot } from '../../facts/from-snapshot.ts';
 import { countTraces, parseOptions } from '../../facts/model/job-fields.ts';
@@ -89,7 +90,7 @@ function createPolicy(keys: KeyRedactor, aliasId: Alias, approximate: (score: nu
         // Any other `returnvalue` would mean that the job succeeded.
         return value === 'null' ? value : REMOVED;
       default:
-        if (value === 'true' || value === 'false') return value;
+        if (FLAG.test(value)) return value;
         return isPlausible(Number(value), type) ? String(Number(value)) : REMOVED;
     }
   };

@@ -26,7 +26,8 @@ export function isPlausibleScore(score: number, key = ''): boolean {
   if (key.endsWith(':prioritized') && priority < MAX_COMMON_PRIORITY) return true;
   const isInRange = priority > 0.9 && priority < 10 * MAX_PRIORITY;
   if (isInRange && size % SCORES_PER_TIER < FEW_ADDS) return true;
-  if (isCardNumber(String(Math.trunc(size)))) return false;
+  // At this size, a double can round a fraction such as .99 up to the next whole number.
+  if ([Math.trunc(size), Math.ceil(size) - 1].map(String).some(isCardNumber)) return false;
   if (isBelievable(fireTime(score)) || isBelievable(score / 1000)) return true;
   // The arrival counter may be about to wrap, and the priority may be a fraction.
   const distance = Math.abs(priority - Math.round(priority)) * SCORES_PER_TIER;
