@@ -32,6 +32,12 @@ test('the capacity calculator answers, refuses bad input and keeps its size on a
   await expect(answer).toHaveCount(0);
   expect(await height()).toBe(opening);
 
+  await field('Deadline in seconds').fill('1 h');
+  await expect(answer).toHaveText('Run 5 jobs at a time to finish in 60 min');
+  await expect(calculator.getByRole('img')).toHaveAccessibleName(
+    /^Chart\. Time to finish\..* The deadline is 60\smin\.$/,
+  );
+
   await rate.fill('1,500');
   await rate.blur();
   await expect(rate).toHaveAccessibleDescription('Do you mean 1500 or 1.5?');

@@ -31,14 +31,14 @@ function listColumns(answer: Answer): Column[] {
 }
 
 const nameWait = (answer: Answer): string =>
-  isBatch(answer) ? 'Longest wait' : `95th-percentile wait${answer.backlog > 0 ? ' after the backlog' : ''}`;
+  isBatch(answer) ? 'Time to finish' : `95th-percentile wait${answer.backlog > 0 ? ' after the backlog' : ''}`;
 
 function describe(columns: readonly Column[], answer: Answer): string {
   const waits = columns.map(
     ({ slots, wait }) =>
       `${quantity(slots, 'job')} at a time: ${wait === Infinity ? 'keeps rising' : formatEstimate(wait)}`,
   );
-  return `Chart. ${nameWait(answer)}. ${waits.join('; ')}. The acceptable wait is ${formatEstimate(answer.target, 4)}.`;
+  return `Chart. ${nameWait(answer)}. ${waits.join('; ')}. The ${isBatch(answer) ? 'deadline' : 'acceptable wait'} is ${formatEstimate(answer.target, 4)}.`;
 }
 
 function Bars({ columns, ...answer }: Answer & { readonly columns: readonly Column[] }): ReactNode {
@@ -88,7 +88,7 @@ function Bars({ columns, ...answer }: Answer & { readonly columns: readonly Colu
       {columns.map(drawColumn)}
       <Line from={{ x: 0, y: y(1) }} to={{ x: width, y: y(1) }} tone="ink" weight={1} dashed instant />
       <Label x={width} y={y(1) - 39} anchor="end" tone="ink">
-        acceptable
+        {isBatch(answer) ? 'deadline' : 'acceptable'}
         <br />
         {formatEstimate(target, 4)}
       </Label>

@@ -4,7 +4,7 @@ import { useHydrated } from '#ui/use-page.ts';
 import { useEffect, useId, useMemo, useState, type ReactNode } from 'react';
 import { CliffChart } from './CliffChart.tsx';
 import { estimate } from './estimate.ts';
-import { FIELD_NAMES, findProblem, LABELS, OPENING, type FieldName, type Texts } from './fields.ts';
+import { FIELD_NAMES, findProblem, labelOf, OPENING, type FieldName, type Texts } from './fields.ts';
 import './sizing.css';
 
 /** The answer is announced once typing has paused for this long, in ms. */
@@ -34,7 +34,7 @@ function Amount({ name, texts, onChange }: AmountProps): ReactNode {
   const problem = findProblem(name, texts);
   return (
     <div>
-      <Field label={LABELS[name]}>
+      <Field label={labelOf(name, texts)}>
         <input
           type="text"
           inputMode="decimal"
@@ -80,7 +80,7 @@ export default function Sizing(): ReactNode {
     if (texts === kept) return;
     const problems = FIELD_NAMES.flatMap((name) => {
       const problem = findProblem(name, texts);
-      return problem ? `${LABELS[name]}: ${problem}` : [];
+      return problem ? `${labelOf(name, texts)}: ${problem}` : [];
     });
     const words = [`${headline}.`, ...(problems.length > 0 ? problems : details)].join(' ');
     const timer = setTimeout(() => setSpoken({ texts, words }), PAUSE_MS);

@@ -3,9 +3,9 @@
 /** Divides without the error that makes 0.3 / 0.1 less than 3, so that the result can be rounded down. */
 export const divide = (a: number, b: number): number => Number((a / b).toPrecision(12));
 
-/** The fewest slots with which the last job starts within `target`. */
-export const fewestBatchSlots = (jobs: number, duration: number, target: number): number =>
-  Math.ceil(jobs / (Math.floor(divide(target, duration)) + 1));
+/** The fewest slots with which the last job finishes by `deadline`. Returns Infinity if one job takes longer than that. */
+export const fewestBatchSlots = (jobs: number, duration: number, deadline: number): number =>
+  Math.ceil(jobs / Math.floor(divide(deadline, duration)));
 
 export const timeToFinish = (jobs: number, slots: number, duration: number): number =>
   Math.ceil(jobs / slots) * duration;

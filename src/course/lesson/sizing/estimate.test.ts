@@ -2,7 +2,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { CliffChart } from './CliffChart.tsx';
-import { estimate } from './estimate.ts';
+import { estimate, waitWith } from './estimate.ts';
 import { FIELD_NAMES, OPENING, readField } from './fields.ts';
 
 function wordsFor(changes) {
@@ -41,11 +41,29 @@ test('sizes a batch that has no new arrivals', () => {
   expect(wordsOf('0', '2', '3600', '100000')).toEqual([
     'Run 56 jobs at a time to finish in 60 min',
     'This assumes a batch of 100,000, at 2 s a job, and no new arrivals.',
-    'The last job starts within the 60 min that you accept.',
+    'The last job finishes within your deadline of 60 min.',
     'The batch takes 60 min, or 30 min if you run 112.',
   ]);
-  expect(wordsOf('0', '30', '2', '3')[0]).toBe('Run 3 jobs at a time to finish in 30 s');
-  expect(wordsOf('0', '30', '2', '1M')[0]).toBe('Too large to estimate');
+  expect(wordsOf('0', '30', '30', '3')[0]).toBe('Run 3 jobs at a time to finish in 30 s');
+  expect(wordsOf('0', '30', '30', '1M')[0]).toBe('Too large to estimate');
+});
+
+test.each([
+  ['30 min', '1 h', '300', 150],
+  ['10 min', '1 h', '100', 17],
+  ['25 min', '1 h', '7', 4],
+])('finishes jobs of %s within %s, when there are %s, with the fewest slots', (duration, target, backlog, slots) => {
+  const { answer } = estimate({ jobsPerMinute: '0', duration, target, backlog });
+  expect(answer.slots).toBe(slots);
+  expect(waitWith(slots, answer)).toBeLessThanOrEqual(3600);
+  expect(waitWith(slots - 1, answer)).toBeGreaterThan(3600);
+});
+
+test('gives no size if one job takes longer than the deadline', () => {
+  expect(estimate({ jobsPerMinute: '0', duration: '90 min', target: '1 h', backlog: '3' })).toEqual({
+    headline: 'One job takes longer than the deadline',
+    details: ['A job takes 90\u00A0min, and the deadline is 60\u00A0min.', 'No number of workers can meet it.'],
+  });
 });
 
 test('puts the time that a backlog takes in the headline', () => {
@@ -55,13 +73,13 @@ test('puts the time that a backlog takes in the headline', () => {
 test('asks for a batch’s deadline until the wait has been changed', () => {
   const batch = { ...OPENING, jobsPerMinute: '0', duration: '3', backlog: '100000' };
   expect(estimate(batch)).toEqual({ headline: 'Enter your deadline', details: expect.any(Array) });
-  expect(estimate({ ...batch, target: '1 s' }).answer.slots).toBe(100_000);
+  expect(estimate({ ...batch, duration: '1', target: '1 s' }).answer.slots).toBe(100_000);
   expect(estimate({ ...batch, jobsPerMinute: '1' }).answer).toBeDefined();
 });
 
 test('does not round a quotient down because of a floating-point error', () => {
-  expect(wordsOf('0', '0.1', '0.3', '1000')[0]).toMatch(/^Run 250 jobs/);
-  expect(wordsOf('0', '100ms', '300ms', '400')[0]).toMatch(/^Run 100 jobs/);
+  expect(wordsOf('0', '0.1', '0.3', '1000')[0]).toMatch(/^Run 334 jobs/);
+  expect(wordsOf('0', '100ms', '300ms', '300')[0]).toMatch(/^Run 100 jobs/);
   expect(wordsOf('5900', '0.07', '60')).toContain('The workers stop keeping up at 6,000 a minute.');
 });
 

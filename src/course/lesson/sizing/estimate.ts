@@ -6,7 +6,7 @@ import { FIELD_NAMES, OPENING, readField, type Texts } from './fields.ts';
 
 export interface Answer {
   readonly traffic: Traffic;
-  /** The acceptable wait, in seconds. */
+  /** The acceptable wait, or a batch's deadline, in seconds. */
   readonly target: number;
   readonly slots: number;
   readonly backlog: number;
@@ -15,7 +15,7 @@ export interface Answer {
 export interface Estimate {
   readonly headline: string;
   readonly details: readonly string[];
-  /** Missing if a field is invalid, a batch has no deadline or the answer is over the limit. */
+  /** Missing if a field is invalid, a batch has no deadline that it can meet, or the answer is over the limit. */
   readonly answer?: Answer;
   /** Whether the backlog keeps jobs waiting for longer than the reader accepts. */
   readonly isBehind?: boolean;
@@ -52,9 +52,9 @@ export const isBatch = ({ traffic }: Pick<Answer, 'traffic'>): boolean => traffi
 const timeFor = (slots: number, { backlog, traffic }: Answer): number =>
   isBatch({ traffic }) ? timeToFinish(backlog, slots, traffic.duration) : timeToClear(backlog, slots, traffic);
 
-/** The wait that the answer keeps within the target, in seconds: the 95th percentile, or that of a batch's last job. */
+/** What the answer keeps within the target, in seconds: the 95th-percentile wait, or the time until a batch finishes. */
 export const waitWith = (slots: number, answer: Answer): number =>
-  isBatch(answer) ? timeFor(slots, answer) - answer.traffic.duration : waitAt95(slots, answer.traffic);
+  isBatch(answer) ? timeFor(slots, answer) : waitAt95(slots, answer.traffic);
 
 function describeBatch(answer: Answer): string[] {
   const { slots, backlog, traffic, target } = answer;
@@ -62,7 +62,7 @@ function describeBatch(answer: Answer): string[] {
   const finish = (size: number): string => formatEstimate(timeFor(size, answer));
   return [
     `This assumes a batch of ${formatCount(backlog)}, at ${formatEstimate(traffic.duration, 4)} a job, and no new arrivals.`,
-    `The last job starts within the ${formatEstimate(target, 4)} that you accept.`,
+    `The last job finishes within your deadline of ${formatEstimate(target, 4)}.`,
     `The batch takes ${finish(slots)}${larger > slots ? `, or ${finish(larger)} if you run ${formatCount(larger)}` : ''}.`,
   ];
 }
@@ -103,7 +103,7 @@ function writeHeadline(answer: Answer): string {
 const NO_DEADLINE: Estimate = {
   headline: 'Enter your deadline',
   details: [
-    'For a batch, the acceptable wait is how soon the last job must start, such as 30 min or 2 h.',
+    'The deadline is how soon the whole batch must finish, such as 30 min or 2 h.',
     `To keep the current value, write it as ${OPENING.target}\u00A0s.`,
   ],
 };
@@ -118,6 +118,13 @@ export function estimate(texts: Texts): Estimate {
   const traffic = { jobsPerMinute, duration };
   if (isBatch({ traffic }) && texts.target.trim() === OPENING.target) return NO_DEADLINE;
   const slots = isBatch({ traffic }) ? fewestBatchSlots(backlog, duration, target) : fewestSlots(traffic, target);
+  if (slots === Infinity) {
+    const times = `A job takes ${formatEstimate(duration, 4)}, and the deadline is ${formatEstimate(target, 4)}.`;
+    return {
+      headline: 'One job takes longer than the deadline',
+      details: [times, 'No number of workers can meet it.'],
+    };
+  }
   if (slots === undefined || slots > MAX_SLOTS) {
     const limit = `This queue needs more than ${formatCount(MAX_SLOTS)} jobs at a time, which is the calculator’s limit.`;
     return { headline: 'Too large to estimate', details: [limit] };

@@ -2,7 +2,7 @@
 import type { Amount } from '#lib/read-number.ts';
 import { readAmount, type AmountRules } from './read-amount.ts';
 
-export const LABELS = {
+const LABELS = {
   jobsPerMinute: 'Jobs per minute',
   duration: 'Average duration in seconds',
   target: 'Acceptable wait in seconds',
@@ -71,6 +71,12 @@ export function readField(name: FieldName, texts: Texts): Amount {
   }
   if (value <= 0) return { problem: 'Enter a number above 0.' };
   return value < SMALLEST ? { problem: 'That number is too small.' } : amount;
+}
+
+/** Returns a field's label. With no arrivals, the acceptable wait becomes the batch's deadline. */
+export function labelOf(name: FieldName, texts: Texts): string {
+  const rate = readAmount(texts.jobsPerMinute.trim().slice(0, MAX_LENGTH), RULES.jobsPerMinute);
+  return name === 'target' && 'value' in rate && rate.value === 0 ? 'Deadline in seconds' : LABELS[name];
 }
 
 export function findProblem(name: FieldName, texts: Texts): string | undefined {
