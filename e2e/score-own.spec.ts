@@ -21,6 +21,14 @@ test.beforeEach(async ({ page }) => {
   await expect(resultOf(page, 'solved')).toContainText('None found');
 });
 
+test('offers to make a contest’s end time a constant, and then passes the formula', async ({ page }) => {
+  await fieldOf(page).fill('coins * 1e9 + (roundEndTime - Math.floor(Date.now() / 1000))');
+  await expect(resultOf(page, 'failed')).toContainText('Is roundEndTime the same for every job?');
+  await page.getByRole('button', { name: 'Make it a constant' }).click();
+  await page.getByRole('textbox', { name: 'Value of roundEndTime' }).fill('1800000000');
+  await expect(resultOf(page, 'solved')).toContainText('None found');
+});
+
 test('finds rounding in a wider range, remembers the range and offers a fix', async ({ page }) => {
   await expect(page.getByText('timestamp can still tie')).toBeVisible();
   await setTopPriority(page, '1000');

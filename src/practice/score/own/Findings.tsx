@@ -9,6 +9,7 @@ import { useState, type ReactNode } from 'react';
 import { isEnqueueTime, isTime, variableOf, type Ordering } from '../search/ordering.ts';
 import type { Failure, Pass } from './check.ts';
 import type { Order } from './infer-order.ts';
+import type { Input } from './inputs.ts';
 import type { Question } from './question.ts';
 
 interface RemedyProps {
@@ -18,6 +19,7 @@ interface RemedyProps {
   readonly question: Question;
   readonly onChoose: (order: Order) => void;
   readonly onUse: (text: string) => void;
+  readonly onMakeConstant: (input: Input) => void;
 }
 
 const paragraph = (text: string): ReactNode => (
@@ -130,13 +132,19 @@ function Suggestion({ failure: { fix, ordering }, question, onChoose, onUse }: R
 
 /** Offers a fix for a wrong pair, and the commands that reproduce it. */
 export function Remedy(props: RemedyProps): ReactNode {
-  const { failure, text, question, onChoose } = props;
-  const { commands, ageing, fix } = failure;
+  const { failure, text, question, onChoose, onMakeConstant } = props;
+  const { commands, ageing, fix, fixedTime } = failure;
   const [strictText, setStrictText] = useState<string>();
   const mayBeAgeing = ageing && strictText !== text && (fix.kind === 'formula' || fix.kind === 'unconfirmed');
   const script = commands.map((words) => `${words.join(' ')}\n`).join('');
   return (
     <>
+      {fixedTime && (
+        <div className="score-actions">
+          <Button onClick={() => onMakeConstant(fixedTime)}>Make it a constant</Button>
+          {paragraph(`If ${code(fixedTime.name)} does differ between jobs, the order is wrong. ${failure.cause.text}`)}
+        </div>
+      )}
       <OtherOrder {...props} />
       {mayBeAgeing ? (
         <div className="score-actions">

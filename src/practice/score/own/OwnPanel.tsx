@@ -9,7 +9,6 @@ import { usePictures } from '../use-pictures.ts';
 import { stageSample } from './check.ts';
 import { EXAMPLES, type Example } from './examples.ts';
 import { Coverage, Remedy } from './Findings.tsx';
-import type { Order } from './infer-order.ts';
 import { ConstantField } from './InputFields.tsx';
 import './own.css';
 import { askQuestion, chooseInput, chooseOrder, MAX_VARIABLES, NO_SETTINGS, type Settings } from './question.ts';
@@ -95,8 +94,9 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
     findings.current!.focus({ preventScroll: true });
   }
 
-  function applyOrder(order: Order): void {
-    changeSettings(chooseOrder(settings, question, order));
+  /** Applies a finding's advice, whose button has the focus and is about to disappear. */
+  function applySettings(changed: Settings): void {
+    changeSettings(changed);
     findings.current!.focus({ preventScroll: true });
   }
 
@@ -157,7 +157,8 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
               failure={answer}
               text={text}
               question={checked!.question}
-              onChoose={applyOrder}
+              onChoose={(order) => applySettings(chooseOrder(settings, question, order))}
+              onMakeConstant={(input) => applySettings(chooseInput(settings, input, { kind: 'constant' }))}
               onUse={applySuggestion}
             />
           )}

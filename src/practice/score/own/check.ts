@@ -10,8 +10,9 @@ import { gapOf, type Ordering, type Pair } from '../search/ordering.ts';
 import { findAgeing, type Ageing } from './ageing.ts';
 import { fillConstants, readConstant } from './constants.ts';
 import { findDoubt, type Doubt } from './doubts.ts';
+import { findFixedTime } from './fixed-time.ts';
 import { findLimits, findOtherUnit, type Limit, type OtherUnit } from './limits.ts';
-import { MAX_VARIABLES, type Question } from './question.ts';
+import { MAX_VARIABLES, type AskedInput, type Question } from './question.ts';
 import { listCommands, namePair } from './reproduce.ts';
 import { toSearch, type Search } from './rescale.ts';
 import { suggestFix, type Fix } from './suggest.ts';
@@ -30,6 +31,8 @@ export interface Failure extends Searched {
   readonly pair: Pair;
   readonly cause: Cause;
   readonly ageing: Ageing | undefined;
+  /** A time that the pair needs to differ, but that may be a constant. */
+  readonly fixedTime: AskedInput | undefined;
   readonly commands: readonly string[][];
   readonly fix: Fix;
 }
@@ -80,6 +83,7 @@ export function* check(line: Line | Problem, question: Question): Steps<Answer> 
       pair,
       cause,
       ageing,
+      fixedTime: findFixedTime(filled, question.inputs, pair),
       commands: listCommands(formula, ordering, pair),
       fix: yield* suggestFix(line, question, EFFORT),
     };

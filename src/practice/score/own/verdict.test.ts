@@ -110,3 +110,22 @@ test.each([
 ])('withholds a pass from %s, whose language computes it differently', (text, warning) => {
   expect(judge(text)).toMatchObject({ result: 'invalid', text: expect.stringContaining(warning) });
 });
+
+test.each([
+  ['coins * 1e9 + (roundEndTime - Math.floor(Date.now() / 1000))', 'roundEndTime', '2240000000'],
+  ['tier * 1e13 + (Date.now() - epoch)', 'epoch', '1.7e12'],
+  ['points * 1e9 + (endsAt / 1000 - Math.floor(Date.now() / 1000))', 'endsAt', '2.24e12'],
+  ['points * 1e9 + (contest_end - int(time.time()))', 'contest_end', '2240000000'],
+  ['tier * 1e13 + (timestamp - startDate.getTime())', 'startDate.getTime()', '1.7e12'],
+])('asks whether the time in %s is fixed, and passes the formula once it is a constant', (text, name, value) => {
+  expect(judge(text)).toMatchObject({ heading: `Is \`${name}\` the same for every job?`, isWarning: true });
+  expect(judge(text, { choices: [{ name, kind: 'constant', value }] }).result).toBe('solved');
+});
+
+test.each([
+  ['dueAt * 4096 + now % 4096', NO_SETTINGS],
+  ['points * 1e6 - now', NO_SETTINGS],
+  ['tier * 1e13 + (now - epoch)', { choices: [{ name: 'epoch', kind: 'milliseconds', min: 1e12, max: 2e12 }] }],
+])('calls %s wrong, because no time is guessed to vary beside the clock', (text, settings) => {
+  expect(judge(text, settings).heading).toBe('Wrong order.');
+});

@@ -20,7 +20,15 @@ const SHIFTED_CLOCK = /[.>](?:plus|minus|add|sub)\w*\(([a-z$][^()]*)\)/i;
 
 const join = (...sentences: readonly (string | false | undefined)[]): string => sentences.filter(Boolean).join(' ');
 
-function describeFailure({ picture, cause, ordering, limits, otherUnit, doubt, ageing }: Failure): Status {
+function describeFailure({ picture, cause, ordering, limits, otherUnit, doubt, ageing, fixedTime }: Failure): Status {
+  if (fixedTime) {
+    return {
+      result: 'failed',
+      heading: `Is ${code(fixedTime.name)} the same for every job?`,
+      text: 'The search guessed that it differs, and then found a wrong order. If it is a fixed time, make it a constant.',
+      isWarning: true,
+    };
+  }
   const [first, second] = namePair(ordering).map(code);
   const [a, b] = picture.set;
   const fault = a!.score === b!.score ? `ties with ${second}, and loses by name` : `should run before ${second}`;
