@@ -56,6 +56,18 @@ test('keeps a question’s answer and the focus when it hydrates', async ({ page
   await expect(question.getByRole('status')).toContainText(/Correct|Not quite/);
 });
 
+test('checks an answer that the browser restored after the question hydrated', async ({ page }) => {
+  await page.goto('/basics/');
+  const question = page.locator('[data-predict]:has([type=radio])').first();
+  await wake(question);
+  const option = question.getByRole('radio').last();
+  // This is what Back does, at a time that a test can't control.
+  await option.evaluate((input) => (input.checked = true));
+  await question.getByRole('button', { name: 'Check' }).click();
+  await expect(question.getByRole('status')).toContainText(/Correct|Not quite/);
+  await expect(option).toBeChecked();
+});
+
 test('checks a number that was entered before its question hydrated', async ({ page }) => {
   const release = await openWithoutScripts(page, '/r4-05/');
   const question = page.locator('[data-predict]:has([type=text])').first();

@@ -105,18 +105,20 @@ export function QuestionForm({
     if (takesFocus) prompt.current?.focus();
   }, [takesFocus]);
 
-  // The inputs work before the form hydrates, so the reader may have answered already.
+  // The inputs work before the form hydrates, and after Back the browser can restore them without sending an event.
   const fieldset = useRef<HTMLFieldSetElement>(null);
   useLayoutEffect(() => {
-    const early = fieldset.current!.querySelector<HTMLInputElement>(':checked, [type=text]')?.value;
-    if (early) setAnswer([early]);
+    const early = readInputs(fieldset.current!);
+    if (early) setAnswer(early);
   }, []);
 
   function check(event: SubmitEvent): void {
     event.preventDefault();
-    setChecked({ answer, turn: (checked?.turn ?? 0) + 1 });
-    if (problemWith(asked, answer)) return;
-    onAnswer(isRight(asked, answer, posed.answer));
+    const shown = readInputs(fieldset.current!) ?? answer;
+    setAnswer(shown);
+    setChecked({ answer: shown, turn: (checked?.turn ?? 0) + 1 });
+    if (problemWith(asked, shown)) return;
+    onAnswer(isRight(asked, shown, posed.answer));
   }
 
   function change(next: Answer): void {
@@ -203,6 +205,12 @@ function Listing({ source, unbreakable }: { readonly source: string } & Pick<Pos
       ))}
     </pre>
   );
+}
+
+/** Returns the option that is selected or the text that is typed, if there is one. */
+function readInputs(fieldset: HTMLFieldSetElement): Answer | undefined {
+  const value = fieldset.querySelector<HTMLInputElement>(':checked, [type=text]')?.value;
+  return value ? [value] : undefined;
 }
 
 function firstAnswer({ asked, answer }: Posed): Answer {
