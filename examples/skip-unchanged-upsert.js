@@ -38,11 +38,13 @@ async function declareCron(queue, id, pattern, tz, template = {}) {
   const current = { name: stored?.name, ...stored?.template };
   const wanted = { ...current, ...template };
   const opts = { ...queue.defaultJobOptions, ...template.opts };
-  // Redis reorders the options, so compare them one by one.
-  const isSame = (a, b) =>
-    typeof a === 'object'
-      ? Object.keys({ ...a, ...b }).every((key) => isSame(a?.[key], b?.[key]))
-      : a === b;
+  // Redis reorders the options, drops nulls and keeps only 14 digits.
+  const round = (x) => x?.toPrecision?.(14) ?? x ?? null;
+  const isSame = (a, b) => {
+    if (typeof a !== 'object') return round(a) === round(b);
+    const keys = Object.keys({ ...a, ...b });
+    return keys.every((key) => isSame(a?.[key], b?.[key]));
+  };
   const isUnchanged =
     stored?.pattern === pattern &&
     stored.tz === tz &&

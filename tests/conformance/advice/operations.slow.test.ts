@@ -233,7 +233,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       expect(await app.changesFrom(() => upsertIfChanged(queue, id, schedule, { data }))).toEqual({});
     });
 
-    test('the short check leaves an unchanged cron schedule alone, and changes only a schedule that differs', async () => {
+    test('the cron recipe leaves an unchanged cron schedule alone, and changes only a schedule that differs', async () => {
       const declareCron = loadRecipe('skip-unchanged-upsert');
       expect(await app.changesFrom(() => declareCron(queue, 'monthly', MONTHLY.pattern, 'UTC'))).toEqual({});
       const changes = await app.changesFrom(() => declareCron(queue, 'monthly', '0 0 2 1 *', 'UTC'));
@@ -245,7 +245,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       ['passes', { name: 'send', data: { to: 'all' }, opts: { attempts: 5, backoff: 1000 } }],
       ['leaves out', undefined],
     ])(
-      'the short check keeps the name, data and retries when a caller who %s the template changes the hour',
+      'the cron recipe keeps the name, data and retries when a caller who %s the template changes the hour',
       async (_, template) => {
         const declareCron = loadRecipe('skip-unchanged-upsert');
         const stored = { name: 'send', data: { to: 'all' }, opts: { attempts: 5, backoff: 1000 } };
@@ -265,7 +265,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       },
     );
 
-    describe('the short check, when only the options differ', () => {
+    describe('the cron recipe, when only the options differ', () => {
       const declareCron = loadRecipe('skip-unchanged-upsert');
       const declare = (opts, on = queue) => declareCron(on, 'yearly', '0 9 1 1 *', 'UTC', { opts });
       const backoff = { type: 'exponential', delay: 1000, jitter: 0.5 };
@@ -293,6 +293,17 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
         const { attempts, priority } = await pendingOptions('yearly');
         expect([attempts, priority]).toEqual([after.attempts ?? 0, after.priority]);
         await expectNoUpsert(after, openQueue());
+      });
+
+      test.each([
+        { attempts: Number.MAX_SAFE_INTEGER },
+        { attempts: 3, backoff: { ...backoff, jitter: 1 / 3 } },
+        { attempts: 3, backoff: null, removeOnComplete: null },
+      ])('leaves the schedule alone although Redis can’t store %j exactly', async (opts) => {
+        await declare({ attempts: 2, backoff, removeOnComplete: 5 });
+        await declare(opts);
+        expect((await pendingOptions('yearly')).attempts).not.toBe(2);
+        await expectNoUpsert(opts, openQueue());
       });
 
       test('applies the queue’s new defaults only if the template has options', async () => {
