@@ -128,7 +128,7 @@ for (const [name, start] of Object.entries(START)) {
       article.close();
     });
 
-    test('the playground answers a command', async () => {
+    test('the playground answers a command, and its field grows to fit a long one', async () => {
       await engine.goto(`${base}/playground/#1`);
       await eventually(textOf, '.playground').toContain('no keys');
       await eventually(() => {
@@ -139,6 +139,11 @@ for (const [name, start] of Object.entries(START)) {
       }).toBe(true);
       await engine.type('ZADD jobs 2 b 1 a\n');
       await eventually(textOf, '.playground [data-wire]').toMatch(/ZADD jobs 2 b 1 a\s*\(integer\) 2/);
+      await engine.type(`ZADD jobs${' 4294967299 welcome'.repeat(8)}`);
+      await eventually(() => {
+        const { scrollHeight, clientHeight } = document.querySelector('.prompt textarea')!;
+        return clientHeight > 60 && scrollHeight <= clientHeight + 1;
+      }).toBe(true);
       expect(await engine.inPage(faults)).toEqual([]);
     });
 

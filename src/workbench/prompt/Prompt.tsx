@@ -1,4 +1,13 @@
-import { useEffect, useId, useRef, useState, type ClipboardEvent, type KeyboardEvent, type ReactNode } from 'react';
+import {
+  useEffect,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type ClipboardEvent,
+  type KeyboardEvent,
+  type ReactNode,
+} from 'react';
 import { flushSync } from 'react-dom';
 import { withBase } from '#lib/base-path.ts';
 import { Button, Field } from '#ui/controls/index.ts';
@@ -32,6 +41,13 @@ function reveal(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });
 }
 
+/** Makes the field as tall as its text, in a browser that lacks `field-sizing`. */
+function fitToText(field: HTMLTextAreaElement, text: string): void {
+  if (CSS.supports('field-sizing', 'content')) return;
+  field.style.height = '';
+  if (text) field.style.height = `${field.scrollHeight + field.offsetHeight - field.clientHeight}px`;
+}
+
 /** Where commands are typed. */
 export function Prompt(props: PromptProps): ReactNode {
   const { session, view, prepare, prepareScripts, isSlow = false, stop, topic = 'ZADD' } = props;
@@ -50,6 +66,8 @@ export function Prompt(props: PromptProps): ReactNode {
   useEffect(() => {
     if (!isSlow && stopButton.current?.contains(document.activeElement)) field.current?.focus();
   }, [isSlow]);
+
+  useLayoutEffect(() => fitToText(field.current!, draft), [draft]);
 
   const { from, candidates } = complete(draft, view.keys.names);
   const offered = candidates.slice(0, MAX_OFFERED);
