@@ -115,6 +115,17 @@ test('playback waits while the drawing is off screen', async ({ page }) => {
   await expect(moment(figure)).not.toHaveValue('0');
 });
 
+test('playback continues while only the buttons are on screen', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const figure = await openFigure(page, 'claim-race', LESSON);
+  await figure.locator('[data-main]').evaluate((main) => {
+    scrollBy({ top: main.getBoundingClientRect().top, behavior: 'instant' });
+    main.click();
+  });
+  await expect(figure.locator('[data-stage]')).not.toBeInViewport();
+  await expect(moment(figure)).not.toHaveValue('0');
+});
+
 test('the speed is remembered on other pages', async ({ page }) => {
   await button(await openFigure(page, 'claim-race', `${LESSON}?claim-race=1.finish`), 'Speed: 1×').click();
   await expect(button(await openFigure(page, 'clock', '/r4-01/?clock=1.play'), 'Speed: 2×')).toBeVisible();

@@ -16,12 +16,17 @@ export function useTicker<T extends Element>(running: boolean, onTick: (elapsed:
       last = time;
       frame = requestAnimationFrame(step);
     };
+    const visible = new Set<Element>();
     const observer = new IntersectionObserver((entries) => {
+      for (const { target, isIntersecting } of entries) visible[isIntersecting ? 'add' : 'delete'](target);
       cancelAnimationFrame(frame);
       last = undefined;
-      if (entries.at(-1)?.isIntersecting) frame = requestAnimationFrame(step);
+      if (visible.size > 0) frame = requestAnimationFrame(step);
     });
     observer.observe(element.current.closest('.playground') ?? element.current);
+    // A screen reader can scroll a figure's button to the top of the window, which leaves the drawing above it.
+    const actions = element.current.closest('figure')?.querySelector('.card-actions');
+    if (actions) observer.observe(actions);
     return () => {
       observer.disconnect();
       cancelAnimationFrame(frame);
