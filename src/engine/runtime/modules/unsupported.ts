@@ -36,9 +36,13 @@ export const NEST = `The lab does not support NestJS. The equivalent in plain Bu
 
 export const DECORATORS = `The lab does not support decorators, such as those of NestJS. The equivalent in plain BullMQ is:\n\n${WITHOUT_DECORATORS}`;
 
+export const PRO =
+  'The lab does not have BullMQ Pro. To run this on plain BullMQ, which has no groups or batches, remove “Pro” from each class name and import the classes from bullmq.';
+
 /** Undefined if the lab has no equivalent to suggest. */
 export function explainUnsupported(packageName: string): string | undefined {
   if (packageName === 'bull') return BULL;
+  if (packageName === '@taskforcesh/bullmq-pro') return PRO;
   if (packageName === 'redis' || packageName.startsWith('@redis/')) return NODE_REDIS;
   return packageName.startsWith('@nestjs/') ? NEST : undefined;
 }

@@ -1,6 +1,6 @@
 import type { AnyNode } from 'acorn';
 import { code } from '#lib/words.ts';
-import { LESSONS, type RunError } from '#engine/runtime/index.ts';
+import { LESSONS, PRO, type RunError } from '#engine/runtime/index.ts';
 import { importOf } from '#workbench/analysis/ast/imports.ts';
 import { nodesOfType, parseSource, textOf, type Source } from '#workbench/analysis/ast/source.ts';
 import { ancestorsOf, keyOf, methodCallsIn, statementOf } from '#workbench/analysis/ast/tree.ts';
@@ -24,10 +24,20 @@ export function noteErrors({ result, tabs }: ParsedRun): Note[] {
   const errors = [...new Map(result.errors.map((error) => [error.message, error])).values()];
   const causes = errors.flatMap((error): Note[] => {
     const cause =
-      explainClassAsClient(error.message, tabs) ?? explainMissingThis(error, tabs) ?? explainLoneMethod(error, tabs);
+      explainProClass(error.message, tabs) ??
+      explainClassAsClient(error.message, tabs) ??
+      explainMissingThis(error, tabs) ??
+      explainLoneMethod(error, tabs);
     return cause ? [{ level: 'warning', kind: 'option', ...cause }] : [];
   });
   return errors.some(({ message }) => NEEDS_APPLICATION.test(message)) ? [...causes, TESTING_NOTE] : causes;
+}
+
+/** Explains the error from a class of BullMQ Pro that was never imported. */
+function explainProClass(message: string, tabs: readonly Source[]): Cause | undefined {
+  const name = /^ReferenceError: .*\b((?:Queue|Worker|Job|FlowProducer|QueueEvents)Pro)\b/.exec(message)?.[1];
+  const [use] = tabs.flatMap(({ undeclared }) => (name && undeclared.get(name)) || []);
+  return use && { text: PRO, place: placeOf(use) };
 }
 
 /** Explains an error that came from calling a command on the ioredis class, as in `Redis.get(key)`. */

@@ -48,6 +48,18 @@ test.each([
   ]);
 });
 
+test.each(['QueuePro', 'WorkerPro'])('says that the lab does not have BullMQ Pro’s %s', async (name) => {
+  expect(await notesOn(`\nnew ${name}('invoices', { connection });`, {}, '')).toMatchObject([
+    { level: 'warning', text: saying('does not have BullMQ Pro'), place: { line: 2 } },
+  ]);
+});
+
+test('refuses an import of BullMQ Pro with the same advice', async () => {
+  const source = `import { QueuePro } from '@taskforcesh/bullmq-pro'; new QueuePro('invoices');`;
+  const { errors } = await run({ ...DEFAULT_SETTINGS, files: [{ name: 'a.js', source }] });
+  expect(errors).toMatchObject([{ message: saying('does not have BullMQ Pro') }]);
+});
+
 describe('queues', () => {
   test.each([
     [`'mails'`, '{ connection }', '`mails`. The queue name differs'],
