@@ -147,6 +147,7 @@ export const SYMPTOM_QUERIES: Readonly<Record<string, RegExp>> = {
   'how do I scale my queue': /production.capacity/,
   'improve throughput of my queue': /production.capacity/,
   'my delayed job is executed instantly': /the-workers-clock|seconds-or-milliseconds/,
+  'delay is ignored': /the-workers-clock.*seconds-or-milliseconds/,
   'delay option has no effect': /the-workers-clock|seconds-or-milliseconds/,
   'configure the interval of attempts': /r4-04/,
 };

@@ -34,6 +34,8 @@ test('the first result for each of these problems is its explanation', () => {
     'keyPrefix missing key for job': '/field-notes/key-prefix/',
     'Command timed out': '/field-notes/command-timed-out/',
     'removeOnComplete not working': '/field-notes/retention-not-working/',
+    'job ignores its delay': '/field-notes/the-workers-clock/',
+    'my limiter allows 20 a minute but only 4 jobs run': '/field-notes/rate-limit-429/',
     'wrong score': '/field-notes/rounded-scores/',
     'wrong kind of value': '/field-notes/keys-in-another-order/',
     teach: '/teach/',
@@ -121,6 +123,7 @@ for (const [role, name] of [
       for (const [query, url] of [
         ['scheduler wrong behavior', /r4-02/],
         ['ZREVRANK not working as expected', /zadd-and-zrank/],
+        ['zrevrange is odd', /zadd-and-zrank/],
         ['removeOnComplete not working', /retention-not-working/],
       ] as const) {
         await search.getByRole('textbox').fill(query);

@@ -19,6 +19,10 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/\bas (?:I )?(?:expected|intended)\b/gi, ''],
   [/\b(?:not|\w+n['’]t|doesnt|dont|isnt|wont|never|no longer) work(?:s|ing)?\b/gi, 'broken'],
   [/(?<=\bstop(?:s|ped)? )working\b/gi, 'broken'],
+  [
+    /\bignor\w+ (?:(?:its|the|my|their) )?delay\b|\bdelay (?:option )?(?:is |was |gets )?(?:ignored|not (?:respected|honou?red))/gi,
+    'delay early',
+  ],
   [/\bwrong (?:kind|type)\b/gi, 'wrongtype'],
   [/\bkeeps? (?=\w+ing\b)/gi, ''],
   [/\b\w+n['’]t\b|['’](?:s|ll|re|ve|d)\b/gi, ''],
@@ -104,7 +108,10 @@ export const isVague = (word: string): boolean => VAGUE_STEMS.has(stemmer(word))
 
 /** Words that only say that something is wrong. “Not working” is read as “broken”. */
 const COMPLAINT_STEMS = new Set(
-  'wrong broken incorrect unexpected strange weird problem issue bug'.split(' ').map((word) => stemmer(word)),
+  `wrong wrongly broken incorrect incorrectly unexpected unexpectedly strange weird weirdly odd oddly bizarre peculiar funny
+  confusing surprising misbehave faulty buggy problem issue bug`
+    .split(/\s+/)
+    .map((word) => stemmer(word)),
 );
 
 export const isComplaint = (word: string): boolean => COMPLAINT_STEMS.has(stemmer(word));
