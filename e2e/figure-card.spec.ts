@@ -274,12 +274,29 @@ test('the last frame of the ZPOPMIN figure says how long the starved job waited,
   await expect(figure.locator('.verdict')).toHaveText('digest ran after 9 jobs only once the urgent jobs stopped');
 });
 
-test('a challenge that follows a failover can be done as written', async ({ page }) => {
+test('the challenges that follow a failover can be done as written, using every link', async ({ page }) => {
+  test.slow();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const figure = await openFigure(page, 'cut-link', '/production/connections/?cut-link=1.end-failover');
   await expect(figure.locator('.card-prompt:visible')).toContainText('Start again, then cut the worker’s link');
-  for (const name of ['Start again', 'Cut the worker’s link', 'Reconnect']) await press(name)(figure);
-  await expect(figure.locator('[data-goal="only-late"]')).toHaveAttribute('data-reached', { timeout: 30_000 });
+  for (const [goal, presses] of Object.entries({
+    'only-late': ['Start again', 'Cut the worker’s link', 'Reconnect'],
+    'only-lost': ['Reset', 'Cut the worker’s link', 'Cut the replica’s link', 'Fail over'],
+    'only-repeated': [
+      'Reset',
+      'Cut the worker’s link',
+      'Cut the producer’s link',
+      'Restore the worker’s link',
+      'Cut the replica’s link',
+      'Fail over',
+    ],
+  })) {
+    for (const name of presses) {
+      await press(name)(figure);
+      await expect(figure.getByText('Running BullMQ…')).toHaveCount(0, { timeout: 30_000 });
+    }
+    await expect(figure.locator(`[data-goal="${goal}"]`)).toHaveAttribute('data-reached');
+  }
 });
 
 test('starting again brings back the options that a challenge needs', async ({ page }) => {
