@@ -11,9 +11,9 @@ const INSTANT = /\b(?:start|begin|launch|origin|end|finish|close|cutoff|expiry)s
 const SUMS: ReadonlySet<Operator> = new Set(['+', '-', 'negate', 'abs', 'float', ...ROUNDINGS]);
 
 const isClock = (name: string): boolean => CLOCK.test(wordsOf(name));
-const isUnitFactor = (term: Term): boolean => term.kind === 'number' && [1e3, 1e6, 1e9].includes(term.value);
+const isUnitFactor = (term: Term): boolean => term.kind === 'number' && term.value === 1000;
 
-/** Lists the variables that a term adds or subtracts, looking through changes of unit. */
+/** Lists the variables that a term adds or subtracts, looking through changes between seconds and ms. */
 function listSummed(term: Term): string[] {
   if (term.kind !== 'operation') return term.kind === 'variable' ? [term.name] : [];
   const { operator, operands } = term;

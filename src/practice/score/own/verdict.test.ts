@@ -124,6 +124,7 @@ test.each([
 
 test.each([
   ['dueAt * 4096 + now % 4096', NO_SETTINGS],
+  ['dueAt * 1e6 + now', NO_SETTINGS],
   ['points * 1e6 - now', NO_SETTINGS],
   ['tier * 1e13 + (now - epoch)', { choices: [{ name: 'epoch', kind: 'milliseconds', min: 1e12, max: 2e12 }] }],
 ])('calls %s wrong, because no time is guessed to vary beside the clock', (text, settings) => {
