@@ -141,6 +141,7 @@ const HEALTH_CHECKS = [
   '{"name":"mail","timestamp":1767100000000,"delay":0,"waiting":12400,"active":0,"paused":#}',
   '{"status":"ok","paused":#,"counts":{"waiting":12400,"active":0,"paused":0}}',
   "{'waiting': 12400, 'active': 0, 'is_paused': #}",
+  '{"paused":false,"mail":{"waiting":12400,"active":0,"paused":#}}',
   'queue,waiting,active,paused\nmail,12400,0,#',
   'Paused: #\nWaiting: 12,400\nActive: 0',
   '12400 waiting\n0 active\npaused: #',
@@ -161,6 +162,13 @@ test.each(HEALTH_CHECKS)(
         expect(firstFinding(result), flag).toBe(/^t/i.test(flag) ? 'paused' : 'no-worker');
       }
     }
+  },
+);
+
+test.each(['{"status":"ok","waiting":#}', 'status: ok\nqueue: mail\nwaiting: #'])(
+  'the inspector reads the only count in %j',
+  (layout) => {
+    expect(JSON.stringify(inspect(layout, '12400').subjects)).toContain('12,400 waiting');
   },
 );
 

@@ -24,9 +24,10 @@ export const PAUSED_FIELD = /^(?:is[_ ]?)?paused$/i;
 export const readPausedFlag = (name: string, value: string): boolean | undefined =>
   PAUSED_FIELD.test(name) && FLAG.test(value) ? /^[ty]/i.test(value) : undefined;
 
-/** Whether these are the names of job counts. On its own, `paused` is a setting. */
+/** Whether these are the names of job counts. Among other fields, only `waiting` is enough by itself, and `paused` never is. */
 export function areCounts(names: readonly string[]): boolean {
   const known = names.filter(countedPart);
+  if (known.some((name) => /^waiting$/i.test(name))) return true;
   return known.length >= 2 || (known.length === names.length && known[0] !== 'paused');
 }
 

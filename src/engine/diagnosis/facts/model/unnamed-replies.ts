@@ -39,7 +39,8 @@ export function applyUnnamedFields(
     const part = countedPart(name);
     return part && /^\d+$/.test(count) ? [[part, Number(count)] as const] : [];
   });
-  const [isPaused] = [...fields].flatMap(([name, value]) => readPausedFlag(name, value) ?? []);
+  // A queue's own flag comes after one that was copied from the object around it.
+  const isPaused = [...fields].flatMap(([name, value]) => readPausedFlag(name, value) ?? []).at(-1);
   if (isPaused !== undefined) keyOf(`${prefix}meta`).recordFields([['paused', isPaused ? '1' : null]]);
   const isBareJob =
     fields.size === (fields.has('data') ? 3 : 2) && fields.has('name') && isBelievable(Number(fields.get('timestamp')));

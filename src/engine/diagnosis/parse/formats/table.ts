@@ -141,8 +141,8 @@ function isFieldTable(rows: readonly Row[], header: readonly string[]): boolean 
   const isNamed = FIELD_HEADER.test(header[0]!) && /^values?$/i.test(header[1]!);
   const names = rows.map(([field]) => field!.bytes);
   // A health check lists its counts among any number of other fields.
-  const isHealthCheck = areCounts(names) && names.some((name) => countedPart(name) === 'wait');
-  return isNamed || areFields(names) || isHealthCheck;
+  const hasWaiting = rows.some(([field, value]) => countedPart(field!.bytes) === 'wait' && /\d/.test(value!.bytes));
+  return isNamed || areFields(names) || (hasWaiting && areCounts(names));
 }
 
 /** --csv quotes every string. */

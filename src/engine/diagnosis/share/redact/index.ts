@@ -1,7 +1,7 @@
-import { FLAG } from '../../parse/fields.ts';
 import { DAY } from '#lib/time.ts';
 import { factsFromSnapshot } from '../../facts/from-snapshot.ts';
 import { countTraces, parseOptions } from '../../facts/model/job-fields.ts';
+import { FLAG } from '../../parse/fields.ts';
 import { numberOf } from '../../facts/model/reply-content.ts';
 import { findCopies } from '../../facts/scheduler-copies.ts';
 import type { PastedReply } from '../../parse/index.ts';
