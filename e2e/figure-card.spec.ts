@@ -40,7 +40,7 @@ test('Escape undoes a drag, and leaves the one before it', async ({ page }) => {
   const { x, y } = await now.boundingBox();
   await page.mouse.move(x + 30, y + 20);
   await page.mouse.down();
-  await page.mouse.move(x + 200, y + 20);
+  await page.mouse.move(x + 150, y + 20);
   await expect(figure.locator('[data-due]')).toHaveCount(4);
   await page.keyboard.press('Escape');
   await page.mouse.move(x + 250, y + 20);

@@ -125,15 +125,17 @@ test('a finger taps or drags the player’s slider, but scrolls the page past it
   const { slider } = await openSlider(page, 'clock', '/r4/?clock=1.play._pause-0', 'Moment');
   const scroll = await touch(page, slider);
   await scroll.move(10, -100);
+  // A tap while the page is still coasting only stops it, and makes Chromium log an error.
+  const coasting = await page.evaluateHandle(() => ({
+    end: new Promise((resolve) => addEventListener('scrollend', () => resolve(true), { once: true })),
+  }));
   await scroll.send('touchEnd');
+  await coasting.evaluate(({ end }) => end);
   await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(scroll.scrolled + 50);
   await expect(slider).toHaveValue('0');
 
-  await expect(async () => {
-    // The first tap may only stop the page from coasting.
-    await slider.tap();
-    await expect(slider).not.toHaveValue('0', { timeout: 500 });
-  }).toPass();
+  await slider.tap();
+  await expect(slider).not.toHaveValue('0');
   const drag = await touch(page, slider);
   await drag.move(100, 0);
   await expect(slider).toHaveValue(await slider.getAttribute('max'));
