@@ -4,7 +4,7 @@ import { max, range } from 'd3-array';
 import { scaleBand, scaleLinear } from 'd3-scale';
 import { Fragment, type ReactNode } from 'react';
 import { loadOf } from './erlang.ts';
-import { formatCount, formatEstimate, isBatch, waitWith, type Answer } from './estimate.ts';
+import { formatBeside, formatCount, formatEstimate, isBatch, waitWith, type Answer } from './estimate.ts';
 
 interface Column {
   readonly slots: number;
@@ -36,7 +36,7 @@ const nameWait = (answer: Answer): string =>
 function describe(columns: readonly Column[], answer: Answer): string {
   const waits = columns.map(
     ({ slots, wait }) =>
-      `${quantity(slots, 'job')} at a time: ${wait === Infinity ? 'keeps rising' : formatEstimate(wait)}`,
+      `${quantity(slots, 'job')} at a time: ${wait === Infinity ? 'keeps rising' : formatBeside(wait, answer.target)}`,
   );
   return `Chart. ${nameWait(answer)}. ${waits.join('; ')}. The ${isBatch(answer) ? 'deadline' : 'acceptable wait'} is ${formatEstimate(answer.target, 4)}.`;
 }
@@ -57,12 +57,14 @@ function Bars({ columns, ...answer }: Answer & { readonly columns: readonly Colu
     const tone = slots < chosen ? 'lost' : slots === chosen ? 'success' : 'muted';
     const [end, point] = [y(wait / target), wait / target > top ? 8 : 0];
     const outline = `M${middle - half},${y(0)}V${end + point}L${middle},${end}L${middle + half},${end + point}V${y(0)}z`;
+    // On a phone, a long label must wrap before its unit instead of inside it.
+    const time = formatBeside(wait, target).replace('\u00A0', ' ');
     return (
       <Fragment key={index}>
         <Path d={outline} tone={tone} fill={slots === chosen ? 'solid' : 'tint'} instant />
         {slots <= chosen && (
           <Label x={middle} y={Math.min(end, y(1)) - 3} anchor="middle" width={x.step()} tone={tone}>
-            <span className="sizing-wait">{wait === Infinity ? 'keeps rising' : formatEstimate(wait)}</span>
+            <span className="sizing-wait">{wait === Infinity ? 'keeps rising' : time}</span>
           </Label>
         )}
         {(!isCrowded || (index - sizes.indexOf(chosen)) % 2 === 0) && (

@@ -1,8 +1,9 @@
+import fc from 'fast-check';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { CliffChart } from './CliffChart.tsx';
-import { estimate, waitWith } from './estimate.ts';
+import { estimate, formatBeside, formatEstimate, waitWith } from './estimate.ts';
 import { FIELD_NAMES, OPENING, readField } from './fields.ts';
 
 function wordsFor(changes) {
@@ -57,6 +58,43 @@ test.each([
   expect(answer.slots).toBe(slots);
   expect(waitWith(slots, answer)).toBeLessThanOrEqual(3600);
   expect(waitWith(slots - 1, answer)).toBeGreaterThan(3600);
+});
+
+test('rounds a time that is near the deadline or the acceptable wait in the same way', () => {
+  expect(wordsOf('0', '60', '105 min', '5000')).toEqual([
+    'Run 48 jobs at a time to finish in 105 min',
+    'This assumes a batch of 5,000, at 60 s a job, and no new arrivals.',
+    'The last job finishes within your deadline of 105 min.',
+    'The batch takes 105 min, or 53 min if you run 96.',
+  ]);
+  const { answer } = estimate({ jobsPerMinute: '0', duration: '60', target: '105 min', backlog: '5000' });
+  expect(renderToStaticMarkup(createElement(CliffChart, { answer }))).toContain('48 jobs at a time: 105\u00A0min');
+  expect(wordsOf('30', '1', '106', '53').slice(0, 3)).toEqual([
+    'Run 1 job at a time to catch up in 106 s',
+    expect.stringContaining('can wait 106 s'),
+    'Clearing a backlog of 53 takes 106 s, or 35 s if you run 2.',
+  ]);
+  expect(wordsOf('30', '1', '4.61')).toContain('About 95% of jobs start within 4.61 s.');
+});
+
+const UNITS = { ms: 0.001, s: 1, min: 60, h: 3600, days: 86_400 };
+
+function toSeconds(shown) {
+  const [value, unit] = shown.split('\u00A0');
+  return Number((value * UNITS[unit]).toPrecision(12));
+}
+
+test('never rounds a time to the other side of the target, in any unit', () => {
+  const targets = fc
+    .tuple(fc.integer({ min: 200, max: 30_000 }), fc.constantFrom(...Object.values(UNITS)))
+    .map(([hundredths, unit]) => (hundredths / 100) * unit);
+  fc.assert(
+    fc.property(targets, fc.integer({ min: -600, max: 600 }), (target, offset) => {
+      const time = toSeconds(formatBeside(target * (1 + offset / 10_000), target));
+      expect([0, Math.sign(offset)]).toContain(Math.sign(time - toSeconds(formatEstimate(target, 4))));
+    }),
+    { numRuns: 200 },
+  );
 });
 
 test('gives no size if one job takes longer than the deadline', () => {

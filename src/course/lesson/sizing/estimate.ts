@@ -29,12 +29,19 @@ export const formatCount = (count: number): string => count.toLocaleString('en-G
 export function formatEstimate(seconds: number, digits = 2): string {
   if (seconds > SECONDS_PER.year) return 'over a year';
   if (seconds > 0 && seconds < 0.001) return 'under 1\u00A0ms';
-  const show = (value: number, unit: string): string =>
-    `${value.toLocaleString('en-GB', { maximumSignificantDigits: digits })}\u00A0${unit}`;
-  if (seconds >= 2 * SECONDS_PER.day) return show(seconds / SECONDS_PER.day, 'days');
-  if (seconds >= 2 * SECONDS_PER.hour) return show(seconds / SECONDS_PER.hour, 'h');
-  if (seconds >= 2 * SECONDS_PER.minute) return show(seconds / SECONDS_PER.minute, 'min');
-  return seconds > 0 && seconds < 0.1 ? show(seconds * 1000, 'ms') : show(seconds, 's');
+  const show = (size: number, unit: string): string =>
+    `${divide(seconds, size).toLocaleString('en-GB', { maximumSignificantDigits: digits })}\u00A0${unit}`;
+  if (seconds >= 2 * SECONDS_PER.day) return show(SECONDS_PER.day, 'days');
+  if (seconds >= 2 * SECONDS_PER.hour) return show(SECONDS_PER.hour, 'h');
+  if (seconds >= 2 * SECONDS_PER.minute) return show(SECONDS_PER.minute, 'min');
+  return seconds > 0 && seconds < 0.1 ? show(0.001, 'ms') : show(1, 's');
+}
+
+/** A computed time. Near the target it gets as many digits as the target, so that rounding can't take it to the other side. */
+export function formatBeside(seconds: number, target: number): string {
+  if (formatEstimate(seconds) !== formatEstimate(target)) return formatEstimate(seconds);
+  const digits = [2, 3].find((count) => formatEstimate(target, count) === formatEstimate(target, 4)) ?? 4;
+  return formatEstimate(seconds, digits);
 }
 
 const formatRate = (jobsPerMinute: number, roundingMode: 'halfExpand' | 'floor' = 'halfExpand'): string =>
@@ -59,7 +66,7 @@ export const waitWith = (slots: number, answer: Answer): number =>
 function describeBatch(answer: Answer): string[] {
   const { slots, backlog, traffic, target } = answer;
   const larger = Math.min(2 * slots, backlog);
-  const finish = (size: number): string => formatEstimate(timeFor(size, answer));
+  const finish = (size: number): string => formatBeside(timeFor(size, answer), target);
   return [
     `This assumes a batch of ${formatCount(backlog)}, at ${formatEstimate(traffic.duration, 4)} a job, and no new arrivals.`,
     `The last job finishes within your deadline of ${formatEstimate(target, 4)}.`,
@@ -68,19 +75,22 @@ function describeBatch(answer: Answer): string[] {
 }
 
 /** Compares the answer with a size that is clearly faster, and with one more job at a time if that halves the time. */
-function describeBacklog({ slots, traffic, backlog }: Answer, forTwiceTheTraffic = 2 * slots): string {
+function describeBacklog({ slots, traffic, target, backlog }: Answer, forTwiceTheTraffic = 2 * slots): string {
   const timeWith = (size: number): number => timeToClear(backlog, size, traffic);
   const larger = Math.max(forTwiceTheTraffic, slots + 1);
   const sizes = larger > slots + 1 && timeWith(slots + 1) <= timeWith(slots) / 2 ? [slots + 1, larger] : [larger];
-  const others = sizes.map((size) => `${formatEstimate(timeWith(size))} if you run ${formatCount(size)}`).join(', or ');
-  return `Clearing a backlog of ${formatCount(backlog)} takes ${formatEstimate(timeWith(slots))}, or ${others}.`;
+  const others = sizes
+    .map((size) => `${formatBeside(timeWith(size), target)} if you run ${formatCount(size)}`)
+    .join(', or ');
+  return `Clearing a backlog of ${formatCount(backlog)} takes ${formatBeside(timeWith(slots), target)}, or ${others}.`;
 }
 
 function describeTraffic(answer: Answer): string[] {
   const { slots, traffic, target, backlog } = answer;
   const { jobsPerMinute, duration } = traffic;
   const wait = waitAt95(slots, traffic);
-  const start = wait < 0.001 ? 'immediately' : wait > SECONDS_PER.year ? 'in time' : `within ${formatEstimate(wait)}`;
+  const start =
+    wait < 0.001 ? 'immediately' : wait > SECONDS_PER.year ? 'in time' : `within ${formatBeside(wait, target)}`;
   const doubled = fewestSlots({ ...traffic, jobsPerMinute: 2 * jobsPerMinute }, target);
   return [
     `This assumes that jobs arrive at random (${formatRate(jobsPerMinute)} a minute), take ${formatEstimate(duration, 4)} and can wait ${formatEstimate(target, 4)}.`,
@@ -96,7 +106,7 @@ function describeTraffic(answer: Answer): string[] {
 function writeHeadline(answer: Answer): string {
   const run = `Run ${quantity(answer.slots, 'job')} at a time`;
   if (answer.backlog === 0) return run;
-  return `${run} to ${isBatch(answer) ? 'finish' : 'catch up'} in ${formatEstimate(timeFor(answer.slots, answer))}`;
+  return `${run} to ${isBatch(answer) ? 'finish' : 'catch up'} in ${formatBeside(timeFor(answer.slots, answer), answer.target)}`;
 }
 
 /** With the opening wait, nearly any batch would get its own size as the answer. */
