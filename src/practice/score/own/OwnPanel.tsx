@@ -11,7 +11,15 @@ import { EXAMPLES, type Example } from './examples.ts';
 import { Coverage, Remedy } from './Findings.tsx';
 import { ConstantField } from './InputFields.tsx';
 import './own.css';
-import { askQuestion, chooseInput, chooseOrder, MAX_VARIABLES, NO_SETTINGS, type Settings } from './question.ts';
+import {
+  askQuestion,
+  chooseInput,
+  chooseOrder,
+  keepUnits,
+  MAX_VARIABLES,
+  NO_SETTINGS,
+  type Settings,
+} from './question.ts';
 import { QuestionEditor } from './QuestionEditor.tsx';
 import { ORDER, QuestionSentence } from './QuestionSentence.tsx';
 import { toSearch } from './rescale.ts';
@@ -88,8 +96,9 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
   }
 
   function applySuggestion(packing: string): void {
-    // The suggestion fits the ranges that were searched, including an example's.
-    replace('Suggested formula', { text: packing, settings, example });
+    // The suggestion fits the units and ranges that were searched, including an example's.
+    const kept = keepUnits(settings, question, parseLine(packing) as Line);
+    replace('Suggested formula', { text: packing, settings: kept, example });
     // The button that has the focus is about to disappear.
     findings.current!.focus({ preventScroll: true });
   }

@@ -12,7 +12,7 @@ export function readConstant(text = ''): Term | undefined {
 }
 
 /** Replaces each constant that has a value. @param fallback replaces the others */
-export function fillConstants<T extends Formula>(formula: T, inputs: readonly Input[], fallback?: Term): T {
+export function fillConstants<T extends Formula>(formula: T, inputs: readonly Partial<Input>[], fallback?: Term): T {
   const term = replaceTerms(formula.term, (part) => {
     const input = part.kind === 'variable' ? inputs.find(({ name }) => name === part.name) : undefined;
     return input?.kind === 'constant' ? (readConstant(input.value) ?? fallback) : undefined;

@@ -86,13 +86,16 @@ export function isKnownClock({ text, term }: Formula, name: string): boolean {
   );
 }
 
-/** Guesses a kind from the rest of the formula, where that says more than the name. */
-export function findKindInContext(formula: Formula, name: string): Kind | undefined {
+/**
+ * Guesses a kind from the rest of the formula, where that says more than the name.
+ * @param filled the formula with its constants' values
+ */
+export function findKindInContext(formula: Formula, name: string, filled: Formula): Kind | undefined {
   // A formula needs a variable, so in `P * 1e13 + T` the capitals are only a style.
   if (formula.names.every(isConstantName)) return guessVariableKind(name);
   // Beside a clock, a bare `time` is how long to wait.
   const hasClock = formula.names.some((other) => other === 'time()' || isKnownClock(formula, other));
-  return hasClock && /^\$?(?:time|millis)$/.test(name) ? 'whole' : findEpochUnit(formula, name);
+  return hasClock && /^\$?(?:time|millis)$/.test(name) ? 'whole' : findEpochUnit(filled, name);
 }
 
 /** Whether the name suggests a leaderboard, where the highest score comes first. */

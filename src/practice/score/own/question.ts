@@ -1,5 +1,6 @@
 /** The question that a formula is checked against: what the reader chose, with guesses for everything else. */
 import type { Formula } from '../formula/formula.ts';
+import { fillConstants } from './constants.ts';
 import { inferOrder, type Order } from './infer-order.ts';
 import { findKindInContext, guessInput, isKnownClock, listDelays, type Input } from './inputs.ts';
 
@@ -39,10 +40,12 @@ export const NO_SETTINGS: Settings = { choices: [] };
 
 /** Fills in whatever the reader has not set. @param example an example's settings, which count as guesses */
 export function askQuestion(formula: Formula, settings: Settings, example = NO_SETTINGS): Question {
+  const filled = fillConstants(formula, settings.choices);
+
   function describe(name: string): AskedInput {
     const [suggested, chosen] = [example, settings].map(({ choices }) => choices.find((one) => one.name === name));
     const isClock = isKnownClock(formula, name);
-    const guess = guessInput(name, chosen?.kind ?? (isClock ? undefined : findKindInContext(formula, name)));
+    const guess = guessInput(name, chosen?.kind ?? (isClock ? undefined : findKindInContext(formula, name, filled)));
     const isKindGuessed = chosen?.kind === undefined && !isClock;
     const isRangeGuessed = guess.kind !== 'constant' && chosen?.max === undefined;
     return {
@@ -113,4 +116,12 @@ export function chooseInput(settings: Settings, { name, kind }: Input, change: P
   const earlier = isSameKind ? settings.choices.find((choice) => choice.name === name) : undefined;
   const rest = settings.choices.filter((choice) => choice.name !== name);
   return { ...settings, choices: [...rest, { ...earlier, ...change, name }] };
+}
+
+/** Returns the settings for a suggested formula, which may lack the number that a time's unit was guessed from. */
+export function keepUnits(settings: Settings, { inputs }: Question, suggested: Formula): Settings {
+  const next = askQuestion(suggested, settings).inputs;
+  return inputs
+    .filter(({ name, kind }) => next.some((input) => input.name === name && input.kind !== kind))
+    .reduce((kept, input) => chooseInput(kept, input, { kind: input.kind }), settings);
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseLine } from '../formula/line.ts';
 import { finish } from '../search/find-pair.ts';
 import { check } from './check.ts';
-import { askQuestion, chooseInput, chooseOrder, NO_SETTINGS } from './question.ts';
+import { askQuestion, chooseInput, chooseOrder, keepUnits, NO_SETTINGS } from './question.ts';
 import { describeAnswer } from './verdict.ts';
 
 function judge(text, settings = NO_SETTINGS) {
@@ -129,4 +129,37 @@ test.each([
   ['tier * 1e13 + (now - epoch)', { choices: [{ name: 'epoch', kind: 'milliseconds', min: 1e12, max: 2e12 }] }],
 ])('calls %s wrong, because no time is guessed to vary beside the clock', (text, settings) => {
   expect(judge(text, settings).heading).toBe('Wrong order.');
+});
+
+const LEADERBOARD = 'points * 1e10 + (MAX_TIMESTAMP - timestamp)';
+const withMaximum = (value, ...choices) => ({
+  choices: [{ name: 'MAX_TIMESTAMP', kind: 'constant', value }, ...choices],
+});
+const timeIn = (settings) => askQuestion(parseLine(LEADERBOARD), settings).inputs[1];
+
+test.each([
+  ['9999999999', 'seconds', '`points` is below 900,720'],
+  ['9999999999999', 'milliseconds', '`timestamp` spills into `points`'],
+])('guesses a time’s unit from a constant of %s, as it does from the number itself', (value, kind, reason) => {
+  const verdict = judge(LEADERBOARD, withMaximum(value));
+  expect(timeIn(withMaximum(value))).toMatchObject({ kind, isKindGuessed: true });
+  expect(verdict.text).toContain(reason);
+  expect(verdict).toEqual(judge(LEADERBOARD.replace('MAX_TIMESTAMP', value)));
+});
+
+test.each([
+  [{ kind: 'milliseconds', min: 1, max: 2, maxGap: 1 }, 'milliseconds'],
+  [{ isDeadline: true }, 'seconds'],
+])('keeps what the reader chose for a time when a constant suggests seconds (%#)', (choice, kind) => {
+  expect(timeIn(withMaximum('9999999999', { name: 'timestamp', ...choice }))).toMatchObject({ ...choice, kind });
+});
+
+test('keeps the unit that a suggested formula was checked in', () => {
+  const [line, entered] = [parseLine(LEADERBOARD), withMaximum('9999999999')];
+  const guessed = askQuestion(line, entered);
+  const settings = chooseOrder(entered, guessed, guessed);
+  const question = askQuestion(line, settings);
+  const { text } = finish(check(line, question)).fix;
+  expect(judge(text, keepUnits(settings, question, parseLine(text))).result).toBe('solved');
+  expect(keepUnits(settings, question, line)).toBe(settings);
 });
