@@ -33,6 +33,10 @@ const has = (shape: Shape | undefined, name: string): boolean => shape !== undef
 
 export const isJobOption = (name: string): boolean => has(shapeOf(JOB_OPTIONS), name);
 
+/** A queue has `settings` too, but only a worker's take a backoff strategy. The plural is its old name. */
+export const isBackoffStrategy = (name: string): boolean => /^backoffStrateg(?:y|ies)$/.test(name);
+export const BACKOFF_STRATEGY_HOME = 'A backoff strategy belongs in the `settings` of `new Worker()`.';
+
 /** Says what replaced an option, if it once existed in this kind of object. */
 export function explainRemoved(name: string, shape: Shape): string | undefined {
   const advice = Object.entries(REMOVED_OPTIONS)

@@ -3,6 +3,7 @@ import * as bullmq from 'bullmq';
 import { describe, expect, test } from 'vitest';
 import * as scenarios from '#tools/lab/share/scenarios.ts';
 import api from 'virtual:bullmq-api';
+import { QUEUE_OPTIONS, shapeOf, WORKER_OPTIONS } from './api.ts';
 import { findOptionProblems } from './options.ts';
 import { REMOVED_CLASSES, REMOVED_METHODS, REMOVED_OPTIONS } from './removed.ts';
 
@@ -37,6 +38,9 @@ describe('reports', () => {
     ["new Worker('a', run, { connection, attempts: 3 })", 'attempts', 'job option'],
     ["new Worker('a', run, { limiter: { max: 1, duraton: 1 } })", 'duraton', '`duration`'],
     ["new Worker('a', run, { connection }, { limiter: {} })", '{', 'Move `limiter` into the third argument'],
+    ["new Worker('a', run, {}, { settings: { backoffStrategy } })", '{', 'Move `settings` into the third argument'],
+    ["new Worker('a', run, { backoffStrategy })", 'backoffStrategy', 'inside `settings`'],
+    ["new Queue('a', {}, { settings: { repeatStrategy } })", '{', 'Move `settings` into the second argument'],
     ["new Queue('a', { connection }, { prefix: 'b' })", '{', 'Move `prefix` into the second argument'],
     ["queue.add('a', {}, { delay: 1 }, { attempts: 2 })", '{', 'fourth argument of `add()` is not for options'],
     ["queue.add('a', {}, { debounce: { id: 'a' } })", 'debounce', 'throws an error'],
@@ -69,6 +73,34 @@ describe('reports', () => {
 });
 
 test.each([
+  ["new Queue('a', { settings: { backoffStrategy } })", 'BullMQ ignores `backoffStrategy` here.'],
+  ["new Queue('a', { backoffStrategy })", 'BullMQ ignores `backoffStrategy` here.'],
+  ["queue.add('a', {}, { backoffStrategy })", 'BullMQ ignores `backoffStrategy` here.'],
+  [
+    "new Queue('a', {}, { settings: { backoffStrategies } })",
+    'The third argument of `new Queue()` is not for options.',
+  ],
+  [
+    "new Queue('a', {}, { prefix: 'b', settings: { backoffStrategy } })",
+    'The third argument of `new Queue()` is not for options. Move `prefix` into the second argument.',
+  ],
+  ["queue.add('a', {}, {}, { backoffStrategy })", 'The fourth argument of `add()` is not for options.'],
+])('sends the backoff strategy in %s to the worker', (line, problem) => {
+  expect(findOptionProblems(HEADER + line)).toMatchObject([
+    { text: `${problem} A backoff strategy belongs in the \`settings\` of \`new Worker()\`.` },
+  ]);
+});
+
+test('backoffStrategy is the only nested option in which a queue and a worker differ', () => {
+  const [queue, worker] = [shapeOf(QUEUE_OPTIONS)!, shapeOf(WORKER_OPTIONS)!];
+  const shared = Object.keys(queue).filter((name) => name in worker);
+  const [inQueue, inWorker] = [queue, worker].map((shape) =>
+    shared.flatMap((name) => Object.keys(shapeOf(shape[name]!.value) ?? {})),
+  );
+  expect(inWorker!.toSorted()).toEqual([...inQueue!, 'backoffStrategy'].toSorted());
+});
+
+test.each([
   ['a missing value', 'const a = ;'],
   ['a call that is not closed', 'start({ a: 1'],
   ['a block that is not closed', 'class A { run() { try {'],
@@ -90,6 +122,7 @@ describe('accepts', () => {
     'function f(queue) { queue.add(() => 1, { timeout: 1 }); queue.process(); }',
     "function f() { class Queue {} new Queue('a', { size: 1 }); }",
     "const shared = { connection, concurrency: 2 }; new Queue('a', shared); new Worker('a', run, shared)",
+    "const settings = { backoffStrategy }; new Queue('a', { settings }); new Worker('a', run, { settings })",
     "const config = { connection, region: 'eu' }; new Queue('a', { ...config })",
     "queue.add('a', { priority: 'high', jobId: 1 }); queue.add('a', { to: 'a', delay: 1, attempts: 2 })",
     "queue.add('a', { delay: 5 }); new Worker('a', (job) => sleep(job.data.delay))",

@@ -9,7 +9,7 @@ import { memoise } from './ast/memoise.ts';
 import { nodesOfType, parseSource, sourceOf, textOf, type Source } from './ast/source.ts';
 import { keyOf, nameOf, parentOf } from './ast/tree.ts';
 import { propertiesOf, valuesOf } from './ast/values.ts';
-import { explainRemoved, isJobOption, suggestFix } from './explain-option.ts';
+import { BACKOFF_STRATEGY_HOME, explainRemoved, isBackoffStrategy, isJobOption, suggestFix } from './explain-option.ts';
 import { exportNameOf } from './instances.ts';
 import { REMOVED_CLASSES, REMOVED_METHODS } from './removed.ts';
 import { findCalls, findUses, type Call, type Use } from './uses.ts';
@@ -83,6 +83,7 @@ function checkNames({ node, shape, owner }: Use): Finding[] {
     const fix = suggestFix(name, shape, owner);
     // A custom strategy can read its own settings, and a spread object may have other uses.
     if (!fix && (isCustomBackoff || key.start < node.start || key.start > node.end)) return [];
+    if (!fix && isBackoffStrategy(name)) return [[key, `BullMQ ignores ${code(name)} here. ${BACKOFF_STRATEGY_HOME}`]];
     const place = /^(?:add|addBulk|upsertJobScheduler)\(\)$/.test(owner) ? 'here' : `in ${code(owner)}`;
     return [[key, `BullMQ has no ${code(name)} option ${place}. ${fix ?? 'It has no effect.'}`]];
   });
@@ -160,6 +161,11 @@ function checkData({ node, className, method, isGuess }: Call): Finding[] {
 
 const ORDINALS = ['first', 'second', 'third', 'fourth'];
 
+function holdsBackoffStrategy({ name, value }: { name: string; value: AnyNode }): boolean {
+  const settings = name === 'settings' ? valuesOf(value).flatMap((object) => propertiesOf(object)) : [];
+  return isBackoffStrategy(name) || settings.some((setting) => isBackoffStrategy(setting.name));
+}
+
 /** Finds a second object of options after the one that BullMQ reads. */
 function checkExtraOptions({ node, className, method }: Call): Finding[] {
   const isAdd = className === 'Queue' && method === 'add';
@@ -167,10 +173,13 @@ function checkExtraOptions({ node, className, method }: Call): Finding[] {
   // Every constructor's last parameter is a factory for the backend.
   const index = isAdd ? 3 : classes[className].parameters.length - 1;
   return valuesOf(node.arguments[index]).flatMap((extra): Finding[] => {
-    const names = propertiesOf(extra).map(({ name }) => code(name));
     if (extra.type !== 'ObjectExpression') return [];
+    const properties = propertiesOf(extra);
+    const forWorker = className === 'Worker' ? [] : properties.filter(holdsBackoffStrategy);
+    const names = properties.filter((property) => !forWorker.includes(property)).map(({ name }) => code(name));
     const owner = code(isAdd ? 'add()' : `new ${className}()`);
-    const advice = names.length > 0 ? `Move ${list(names)} into the ${ORDINALS[index - 1]} argument.` : 'Remove it.';
+    const move = names.length > 0 ? `Move ${list(names)} into the ${ORDINALS[index - 1]} argument.` : '';
+    const advice = forWorker.length > 0 ? `${move} ${BACKOFF_STRATEGY_HOME}`.trim() : move || 'Remove it.';
     const text = `The ${ORDINALS[index]} argument of ${owner} is not for options. ${advice}`;
     return [[{ start: extra.start, end: extra.start + 1 }, text]];
   });
