@@ -18,10 +18,16 @@ export class Child {
   /**
    * Starts a program.
    * @param ready matches its stdout once it is ready
+   * @param env variables to add to this process's environment
    * @throws {Error} with its output, if it exits first
    */
-  static async start(command: string, args: readonly string[], ready: RegExp): Promise<Child> {
-    const child = new Child(command, args);
+  static async start(
+    command: string,
+    args: readonly string[],
+    ready: RegExp,
+    env: NodeJS.ProcessEnv = {},
+  ): Promise<Child> {
+    const child = new Child(command, args, env);
     const isReady = new Promise<void>((resolve) => {
       child.#process.stdout.on('data', () => ready.test(child.printed) && resolve());
     });
@@ -29,8 +35,8 @@ export class Child {
     return child;
   }
 
-  private constructor(command: string, args: readonly string[]) {
-    this.#process = spawn(command, args, { stdio: ['ignore', 'pipe', 'pipe'] });
+  private constructor(command: string, args: readonly string[], env: NodeJS.ProcessEnv) {
+    this.#process = spawn(command, args, { env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
     this.#process.stdout.setEncoding('utf8').on('data', (text: string) => (this.#printed += text));
     this.#process.stderr.setEncoding('utf8').on('data', (text: string) => (this.#stderr += text));
     this.#closed = once(this.#process, 'close');

@@ -63,6 +63,17 @@ test('says so when the server does not come up', async () => {
   }
 });
 
+test('starts when the environment names a locale that is not installed', async () => {
+  for (const name of ['LANG', 'LC_ALL']) vi.stubEnv(name, 'xx_XX.UTF-8');
+  try {
+    const server = await RealRedis.start();
+    expect(await server.call('PING')).toEqual(new Status('PONG'));
+    await server.stop();
+  } finally {
+    vi.unstubAllEnvs();
+  }
+});
+
 test('rejects pending and later calls with the log when the server dies', async () => {
   const mortal = await RealRedis.start();
   const info = await mortal.call('INFO', 'server');

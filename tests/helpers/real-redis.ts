@@ -60,7 +60,9 @@ export class RealRedis {
     const socketPath = join(folder, 'socket');
     const options = ['--port', '0', '--unixsocket', socketPath, '--dir', folder, '--save', '', '--appendonly', 'no'];
     folders.add(folder);
-    const child = await Child.start(binary, [...options, ...settings], /ready to accept connections/i).catch(
+    // Redis exits if the environment names a locale that isn't installed.
+    const env = { LC_ALL: 'C' };
+    const child = await Child.start(binary, [...options, ...settings], /ready to accept connections/i, env).catch(
       (cause: unknown) => {
         removeFolder(folder);
         throw new Error(`${binary} did not come up`, { cause });
