@@ -69,6 +69,8 @@ test('fallback fonts match the line height and width of the web fonts', async ({
       }
       const family = face.family.replaceAll(/["']/g, '');
       line.style.font = `${face.style} ${face.weight} 100px '${family}'`;
+      // Nimbus Mono PS fits “fi” into one cell, which says nothing about the width of its cells.
+      if (family.startsWith('Hack')) line.style.fontVariantLigatures = 'none';
       const { width, height } = line.getBoundingClientRect();
       measured[`${family} ${face.weight} ${face.style}`] = { width, height };
     }
