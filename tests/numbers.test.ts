@@ -187,3 +187,41 @@ test.each([
   expect(firstFinding(result)).toBe('no-worker');
   expect(result.problems).toMatchObject([{ message: expect.stringContaining(text) }]);
 });
+
+test.each([
+  ['Waiting: #\nActive: 0\nFailed: 0', '5000  <-- keeps growing'],
+  ['{"waiting":"#","active":0,"completed":5400}', 'n/a'],
+  ['{"waiting":5000,"active":"#"}', 'n/a'],
+  ['waiting=# active=0 failed=0', 'NaN'],
+])('the inspector skips the counts in %j, and says that it could not read %s', (layout, text) => {
+  const { subjects, problems } = inspect(layout, text);
+  expect(subjects).toEqual([]);
+  expect(problems).toMatchObject([{ message: expect.stringMatching(`^The counts were skipped.*${text}`) }]);
+});
+
+test.each([
+  ['[mail] waiting=# active=0 worker.paused=true', 'no-worker'],
+  ['waiting=# active=0 queue.paused=true', 'paused'],
+  ['mail.waiting=# mail.active=0 mail.paused=true', 'paused'],
+  ['queue=mail workers=2 waiting=# paused=false', 'counts'],
+  ['workers: 2 waiting: # paused: false', 'counts'],
+])('the inspector gives each value in %j to its own field', (layout, id) => {
+  const result = inspect(layout, '120');
+  expect(firstFinding(result)).toBe(id);
+  expect(JSON.stringify(result.subjects)).toContain('The queue has 120 waiting jobs.');
+});
+
+test.each([
+  'id: 7\nname: import\ntimestamp: 1798650000000\ndelay: #\nprogress:\n  completed: 40\n  failed: 2',
+  'id: 7\nname: import\ntimestamp: 1798650000000\ndelay: #\nprogress:\n  waiting: 40\n  active: 2',
+  '> HGETALL bull:mail:7\n1) "timestamp"\n2) "1798650000000"\n3) "delay"\n4) "#"\n5) "progress"\n6) "{\\"completed\\":40,\\"failed\\":2}"',
+])('the inspector reads %j as a job, although its progress has counts', (layout) => {
+  expect(firstFinding(inspect(layout, '1798660000000'))).toBe('timestamp-as-delay');
+});
+
+test.each(['{"jobId":"7","progress":{"completed":#,"failed":2}}', 'job 7 progress: completed=# failed=2'])(
+  'the inspector does not take the progress in %j for a queue’s counts',
+  (layout) => {
+    expect(inspect(layout, '40').subjects).toEqual([]);
+  },
+);

@@ -1,5 +1,5 @@
 /** Divides the input into subjects, and gathers everything that is known about each one before any rule runs. */
-import { group } from 'd3-array';
+import { group, sort } from 'd3-array';
 import type { PackedSet } from '#engine/queue/index.ts';
 import { toText } from '#engine/redis/index.ts';
 import type { ParsedInput } from '../parse/input.ts';
@@ -44,7 +44,10 @@ export function gatherFacts(
 /** Pasted server details can explain a queue’s state, so they join the first queue with replies, or the only one. */
 function queueSubjects(snapshots: readonly Snapshot[], paste: PasteFacts): SubjectFacts[] {
   const subjects = new Map(snapshots.map((snapshot) => [`${snapshot.queue}:`, snapshotSubject(snapshot)]));
-  for (const [index, queue] of paste.queues.slice(0, MAX_DIAGNOSED).entries()) {
+  // If some queues must be left out, those that may be stuck are kept.
+  const queues =
+    paste.queues.length > MAX_DIAGNOSED ? sort(paste.queues, (queue) => -suspicionOf(queue)) : paste.queues;
+  for (const [index, queue] of queues.slice(0, MAX_DIAGNOSED).entries()) {
     const facts = factsFromReplies(queue, paste.now, paste.clock);
     const pasted = { queue, next: nextJob(queue, facts), now: paste.now };
     const key = toText(queue.keyPrefix);
@@ -55,6 +58,11 @@ function queueSubjects(snapshots: readonly Snapshot[], paste: PasteFacts): Subje
   const all = [...subjects.values()];
   if (all.length > 1 || paste.queues.length > 0) return all;
   return all.map((subject) => ({ ...subject, sources: [...subject.sources, { server: paste.server }] }));
+}
+
+function suspicionOf(queue: PastedQueue): number {
+  const isWaiting = (['wait', 'prioritized', 'paused'] as const).some((part) => queue.part(part)?.exists);
+  return Number(isWaiting) + Number(isWaiting && !queue.part('active')?.exists);
 }
 
 function snapshotSubject(snapshot: Snapshot): SubjectFacts {

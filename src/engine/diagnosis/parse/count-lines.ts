@@ -1,5 +1,5 @@
 import { COUNT } from './count.ts';
-import { countedPart, IS_LIST } from './fields.ts';
+import { areCounts, countedPart, IS_LIST } from './fields.ts';
 
 const PART = 'waiting-children|waiting|wait|active|completed|delayed|failed|paused|prioritized';
 /** BullMQ's own metrics: `bullmq_job_count{queue="mail", state="waiting"} 5`. */
@@ -17,16 +17,18 @@ const KEY = new RegExp(
 /** Counts in a log line: `mail: waiting=3 active=0`, `Waiting: 3 | Active: 0` or `3 waiting, 0 active`. */
 const NAMED = new RegExp(String.raw`(?<![\w:-])(?<part>${PART})(?: jobs)? ?(?:=>|[:=]) *"?(?<count>${COUNT})`, 'gi');
 const NUMBERED = new RegExp(
-  String.raw`(?<![\w.:-]|\d[,'’])(?<count>${COUNT}) (?:jobs? )?(?<part>${PART})(?![\w-])`,
+  String.raw`(?<![\w.:-]|\d[,'’])(?<count>${COUNT}) (?:jobs? )?(?<part>${PART})(?![\w-]| ?=)`,
   'gi',
 );
 /** What else a log line can say about a state: a flag, a placeholder, or digits of another script. */
 const NOT_COUNTED = new RegExp(
-  String.raw`(?<![\w:-])(?<part>is_?paused|${PART}) ?(?:=>|[:=]) *"?(?<value>true|false|yes|no|n/a|[^\P{Nd}\d]+)(?!\w)`,
+  String.raw`(?<![\w:.-])([\w.-]+\.)?(is_?paused|${PART}) ?(?:=>|[:=]) *"?(true|false|yes|no|n/a|nan|unknown|[^\P{Nd}\d]+)(?!\w)`,
   'giu',
 );
 /** The word before the counts. */
 const WORD = /([\w.-]*[a-z][\w.-]*)\W{1,3}$/i;
+const QUEUE_FIELD =
+  /(?<![\w.-])queue(?:_?name)?=(?:"([^":]+)"|'([^':]+)'|(?=\S*\p{L})([\p{L}\p{M}\w./-]+)(?![^\s,;|)\]]))/giu;
 /** A cheap test that rules out most pastes. */
 const ANYWHERE = new RegExp(
   String.raw`(?:${PART})(?:(?: jobs)?(?:[^\w"']{1,9}(?:(?:list|zset)\W{1,9})?|"\} |\W{1,4}(?:has|with) )\d|\{|(?<=\d.{0,15} (?:${PART})))`,
@@ -38,11 +40,13 @@ const IS_OTHER = /[{}]|,\s*$|^.{500}/;
 /** In `waiting 3 active 0`, the 3 is not the number of active jobs. */
 const NAME_FIRST = new RegExp(String.raw`^\D*\b(?:${PART}) +\d.*\b(?:${PART}) +${COUNT}\W*$`, 'i');
 
+type LoggedCounts = Readonly<{ word: string; queue?: string; fields: readonly string[][] }>;
+
 /** Rewrites job counts as commands with replies, or as JSON. Returns the replacement lines by line index. */
 export function rewriteCountLines(lines: readonly string[]): ReadonlyMap<number, readonly string[]> {
   const found = new Map<number, readonly string[]>();
   if (!ANYWHERE.test(lines.join('\n'))) return found;
-  const logged = new Map<number, { readonly word: string | undefined; readonly counts: object }>();
+  const logged = new Map<number, LoggedCounts>();
   for (const [at, line] of lines.entries()) {
     const [, key, part, count] = [KEY, METRIC, NAMED_METRIC, SIZED].map((form) => form.exec(line)).find(Boolean) ?? [];
     const known = part && countedPart(part);
@@ -50,17 +54,35 @@ export function rewriteCountLines(lines: readonly string[]): ReadonlyMap<number,
       const name = `${key!.includes(':') ? key : `bull:${key}`}:${known}`;
       found.set(at, [`${IS_LIST.test(name) ? 'LLEN' : 'ZCARD'} "${name}"`, `(integer) ${count}`]);
     } else if (!IS_OTHER.test(line) && !NAME_FIRST.test(line)) {
-      const counts = [NAMED, NUMBERED].map((form) => [...line.matchAll(form)]).find(({ length }) => length > 1);
-      if (!counts) continue;
-      const [, word] = WORD.exec(line.slice(0, counts[0]!.index)) ?? [];
-      const fields = [...line.matchAll(NOT_COUNTED)].map(({ groups }) => [groups!['part'], groups!['value']]);
-      fields.push(...counts.map(({ groups }) => [groups!['part'], groups!['count']]));
-      logged.set(at, { word, counts: Object.fromEntries(fields) });
+      const counts = readLogLine(line);
+      if (counts) logged.set(at, counts);
     }
   }
   // The leading word is taken as a queue name only if it varies between lines.
   const areQueues = new Set(Array.from(logged.values(), ({ word }) => word)).size > 1;
-  for (const [at, { word, counts }] of logged)
-    found.set(at, [JSON.stringify(areQueues ? { queue: word, ...counts } : counts)]);
+  for (const [at, { word, queue = areQueues && word, fields }] of logged) {
+    // An object would drop a repeated field, which may be another queue's count.
+    const pairs = queue ? [['queue', queue], ...fields] : fields;
+    found.set(at, [`{${pairs.map(([name, value]) => `"${name}":${JSON.stringify(value)}`).join(',')}}`]);
+  }
   return found;
+}
+
+/** Reads a log line's states, the word before them, and its `queue=` field if it has exactly one. */
+function readLogLine(line: string): LoggedCounts | undefined {
+  const [named, numbered] = [[...line.matchAll(NAMED)], [...line.matchAll(NUMBERED)]];
+  const others = named.length > 0 || numbered.length > 1 ? [...line.matchAll(NOT_COUNTED)] : [];
+  const isNamed = named.length > 1 || (others.length > 0 && /^waiting/i.test(named[0]?.[0] ?? ''));
+  const counts = isNamed ? named : numbered;
+  if (!isNamed && counts.length < 2) return undefined;
+  // `worker.paused` is not about the queue, unlike `queue.paused`, or `mail.paused` beside `mail.waiting`.
+  const own = others.filter(([, owner = '']) => /queue\.$/i.test(owner) || line.includes(owner + counts[0]![0]));
+  const fields = counts.map(({ groups }) => [groups!['part']!, groups!['count']!]);
+  fields.unshift(
+    ...own.flatMap(([, , part, value]) => (fields.some(([name]) => name === part) ? [] : [[part!, value!]])),
+  );
+  const [, word = ''] = WORD.exec(line.slice(0, Math.min(counts[0]!.index, others[0]?.index ?? Infinity))) ?? [];
+  const [queue, another] = Array.from(line.matchAll(QUEUE_FIELD), (match) => match.slice(1).join(''));
+  if (!areCounts([word, ...fields.map(([name]) => name!)])) return undefined;
+  return { word, fields, ...(queue && !another && { queue }) };
 }

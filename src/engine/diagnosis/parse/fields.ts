@@ -1,3 +1,5 @@
+import { toText } from '#engine/redis/index.ts';
+
 /** Field names of jobs (in BullMQ, EchoMQ and Bull), of schedulers and of a queue's `meta` hash. */
 const FIELDS = new Set(
   `name data opts timestamp delay priority processedOn finishedOn progress returnvalue returnValue stacktrace
@@ -17,6 +19,9 @@ export const IS_LIST = /:(?:wait|active|paused)$/;
 /** Returns the key suffix for a state name such as `waiting` or `Waiting jobs`. */
 export const countedPart = (name: string): string | undefined => COUNTED.get(name.toLowerCase().replace(/ jobs$/, ''));
 
+/** Whether this is `waiting` or `active`, the two counts that show whether a queue is stuck. */
+export const isLiveState = (name: string): boolean => /^(?:wait|active)$/.test(countedPart(name) ?? '');
+
 export const FLAG = /^(?:true|false|yes|no)$/i;
 export const PAUSED_FIELD = /^(?:is[_ ]?)?paused$/i;
 
@@ -27,9 +32,18 @@ export const readPausedFlag = (name: string, value: string): boolean | undefined
 /** Whether these are the names of job counts. Among other fields, only `waiting` is enough by itself, and `paused` never is. */
 export function areCounts(names: readonly string[]): boolean {
   const known = names.filter(countedPart);
+  // YAML is read without its indentation, so a job's progress or data can add fields that are named after states.
+  const isInJob = known.some((name) => countedPart(name) === 'wait')
+    ? isJob(names) && names.some((name) => /^(?:progress|returnvalue|data|opts):?$/i.test(name))
+    : isJob(names) || names.some((name) => /^(?:progress|returnvalue):?$/i.test(name));
+  if (isInJob) return false;
   if (known.some((name) => /^waiting$/i.test(name))) return true;
   return known.length >= 2 || (known.length === names.length && known[0] !== 'paused');
 }
+
+/** Tells a queue's name from a time, a placeholder, or the whole Queue object that a dumped job has in the same property. */
+export const isQueueName = (bytes: string): boolean =>
+  /^(?:[\w.{}-]+|(?![[(<])(?=.*\p{L})[^:"=\p{C}]+)$/u.test(toText(bytes));
 
 /** Whether these look like hash fields rather than set members. */
 export function areFields(names: readonly string[]): boolean {

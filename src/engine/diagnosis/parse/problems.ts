@@ -4,6 +4,7 @@ import { isProse } from './prose.ts';
 import { excerpt } from './text.ts';
 
 export const SNAPSHOT_HINT = 'Take a snapshot of the queue instead';
+export const COUNTS_SKIPPED = 'The counts were skipped. ';
 
 const MAX_PROBLEMS = 100;
 

@@ -1,6 +1,7 @@
 import { parseCommand } from './commands/command.ts';
 import { rewriteCountLines } from './count-lines.ts';
 import { COUNT } from './count.ts';
+import { rewriteLabelledCounts } from './labelled-counts.ts';
 
 /** A line that also holds a second element, or both a command and its reply. */
 const IS_FOLDED = /[^\s)] +2[)#] |^[^>]*>+ \S.* \((?:nil|integer|double|error|empty [a-z ]+)\)/;
@@ -25,7 +26,7 @@ export interface Lines {
 
 /** Restores line breaks that a chat or web page removed, and expands job counts into commands and replies. */
 export function unfoldLines(pasted: readonly string[]): Lines {
-  const counted = rewriteCountLines(pasted);
+  const counted = new Map([...rewriteLabelledCounts(pasted), ...rewriteCountLines(pasted)]);
   if (
     counted.size === 0 &&
     !pasted.some((line) => IS_FOLDED.test(line) || ANSWERED.test(line) || KEY_AND_VALUE.test(line))

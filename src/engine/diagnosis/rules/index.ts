@@ -35,6 +35,8 @@ function description(id: string, check: Rule['check']): Rule {
 /** Every rule. Causes come before their consequences, and the earlier of two equally severe findings ranks first. */
 export const RULES: readonly Rule[] = [
   { id: 'message', check: ofTopic('messages', explainMessages) },
+  description('unchecked-counts', ofReplies(replies.replacedCounts)),
+  description('unchecked-counts', ofTopic('commands', replies.skippedCounts)),
   description('unknown-library', ofReplies(replies.unknownLibrary)),
   {
     id: 'writes',

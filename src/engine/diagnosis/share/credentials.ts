@@ -1,9 +1,10 @@
 import { toBytes, toText } from '#engine/redis/index.ts';
 import { membersOf } from '../facts/model/reply-content.ts';
+import { isQueueName } from '../parse/fields.ts';
 import type { PastedReply } from '../parse/index.ts';
 import type { ParsedInput } from '../parse/input.ts';
 import { MAX_DEPTH } from '../parse/value.ts';
-import { fieldType, isQueueName } from './rebuild/fields.ts';
+import { fieldType } from './rebuild/fields.ts';
 import { rebuildInput } from './rebuild/index.ts';
 import { REMOVED } from './rebuild/policy.ts';
 import { sequentialAliases } from './redact/aliases.ts';

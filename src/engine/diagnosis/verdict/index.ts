@@ -30,10 +30,12 @@ const shownIn = ({ matches }: CheckedSubject): Match[] => matches.filter(({ isHi
 /** Drops subjects without a diagnosis, and puts the most important first. A snapshot outranks notes on other input. */
 export function rankSubjects(checked: readonly CheckedSubject[], connection: Paste['connection']): Subject[] {
   const leadOf = ({ diagnoses, snapshot }: Subject): Diagnosis => ({ ...diagnoses[0]!, isAside: !snapshot });
+  // One queue’s calm note must not lead while another’s counts went unchecked.
+  const doubtOf = ({ diagnoses }: Subject): number => Number(diagnoses[0]!.id === 'unchecked-counts');
   const ranked = checked
     .map((subject) => judge(subject, checked, connection))
     .filter(({ diagnoses }) => diagnoses.length > 0)
-    .toSorted((a, b) => bySeverity(leadOf(a), leadOf(b)));
+    .toSorted((a, b) => bySeverity(leadOf(a), leadOf(b)) || doubtOf(b) - doubtOf(a));
   const surplus = new Set(ranked.filter(({ snapshot }) => snapshot).slice(MAX_DIAGNOSED));
   return ranked.filter((subject) => !surplus.has(subject));
 }

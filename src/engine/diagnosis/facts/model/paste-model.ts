@@ -25,7 +25,12 @@ export function buildModel(paste: Paste, readAs?: PackedSet): PasteModel {
   const model = assemble(paste, readAs, UNNAMED_PREFIX);
   const named = model.queues.filter(({ keyPrefix }) => keyPrefix !== UNNAMED_PREFIX);
   // Counts and jobs printed by a program belong to the only queue that the paste names.
-  return named.length === 1 && model.queues.length === 2 ? assemble(paste, readAs, named[0]!.keyPrefix) : model;
+  if (named.length === 1 && model.queues.length === 2) return assemble(paste, readAs, named[0]!.keyPrefix);
+  // A program prints a queue’s name without its prefix, so `bull` is a guess that the keys can correct.
+  const custom =
+    named.length === 2 && named[0]!.name === named[1]!.name && named.find(({ prefix }) => prefix !== 'bull');
+  const merged = custom && assemble(paste, readAs, custom.keyPrefix);
+  return merged && merged.queues.length === 1 ? merged : model;
 }
 
 function assemble(paste: Paste, readAs: PackedSet | undefined, defaultPrefix: string): PasteModel {

@@ -14,6 +14,8 @@ export class PastedKey {
   first: string | null | undefined;
   last: string | null | undefined;
   size: number | undefined;
+  /** The first change of size that may really be a switch to another queue’s counts. */
+  doubtfulChange: readonly [from: number, to: number] | undefined;
   /** The value of a string, or the id of a stream’s latest entry. */
   value: string | null | undefined;
   /** In ms; Infinity if the key never expires. */
@@ -36,6 +38,7 @@ export class PastedKey {
   #entries: readonly ScoredMember[] | undefined;
   #exists: boolean | undefined;
   #hasAllFields = false;
+  #isSizeCommandless = false;
 
   constructor(name: string) {
     this.name = name;
@@ -165,7 +168,11 @@ export class PastedKey {
     for (const [member, index] of this.#positions ?? []) if (index !== null) this.#positions!.set(member, Number.NaN);
   }
 
-  recordSize(size: number): void {
+  /** @param isCommandless whether the size was pasted without a command, so that it may belong to another queue */
+  recordSize(size: number, isCommandless = false): void {
+    const isDoubtful = isCommandless || (this.#isSizeCommandless && size === 0);
+    if (isDoubtful && this.size !== undefined && this.size !== size) this.doubtfulChange ??= [this.size, size];
+    this.#isSizeCommandless = isCommandless;
     if (size < (this.size ?? 0)) {
       // Elements have been taken since the key was listed, so its ends are no longer known.
       this.first = this.last = undefined;

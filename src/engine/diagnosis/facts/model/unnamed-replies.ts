@@ -1,5 +1,5 @@
 import { isBelievable, isTime, scoreMeaning, type PackedSet } from '#engine/queue/index.ts';
-import { areCounts, countedPart, readPausedFlag } from '../../parse/fields.ts';
+import { areCounts, countedPart, isQueueName, readPausedFlag } from '../../parse/fields.ts';
 import type { Content } from '../../parse/index.ts';
 import { parseOptions } from './job-fields.ts';
 import type { PastedKey } from './pasted-key.ts';
@@ -49,7 +49,7 @@ export function applyUnnamedFields(
   const job = delay ? new Map(fields).set('delay', String(delay)) : fields;
   // A health check can have fields that a job also has, such as `timestamp`, so counts come first.
   if (counts.length > 0 && areCounts([...fields.keys()])) {
-    for (const [part, count] of counts) keyOf(prefix + part).recordSize(count);
+    for (const [part, count] of counts) keyOf(prefix + part).recordSize(count, true);
   } else if (isJob || isBelievable(delay)) {
     // Options on their own only reveal a fault if the delay is a date.
     keyOf(prefix + (fields.get('id') ?? UNNAMED_JOB)).recordFields(job, isJob);
@@ -68,7 +68,7 @@ function prefixOf(fields: ReadonlyMap<string, string>, defaultPrefix: string): s
   const qualified = fields.get('queueQualifiedName');
   if (qualified) return `${qualified}:`;
   const [, name] = [...fields].find(([field]) => /^queue(?:name)?$/i.test(field)) ?? [];
-  const isOtherQueue = name && /^[\w.{}-]+$/.test(name) && !defaultPrefix.endsWith(`:${name}:`);
+  const isOtherQueue = name && isQueueName(name) && !defaultPrefix.endsWith(`:${name}:`);
   return isOtherQueue ? `bull:${name}:` : defaultPrefix;
 }
 

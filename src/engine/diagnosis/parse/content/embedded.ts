@@ -1,6 +1,6 @@
 import { toText } from '#engine/redis/index.ts';
 import { isCount } from '../count.ts';
-import { countedPart, isJob, readPausedFlag } from '../fields.ts';
+import { areCounts, countedPart, isJob, isLiveState, readPausedFlag } from '../fields.ts';
 import { parseLiteral } from '../formats/literal.ts';
 import { areMostly, isDict, isList, isWord, type Dict, type Value } from '../value.ts';
 
@@ -20,16 +20,21 @@ export function findEmbedded(value: Value, stringDepth = 0): readonly Dict[] {
     return stringDepth < MAX_STRING_DEPTH && value.bytes.includes('{"')
       ? findInString(value.bytes, stringDepth + 1)
       : NONE;
-  if (isList(value)) return value.items.flatMap((item) => findEmbedded(item, stringDepth));
+  // In a job's hash, `progress` can hold JSON with fields such as `completed`.
+  const isProgress = (name: Value | undefined): boolean => isWord(name) && name.bytes === 'progress';
+  if (isList(value))
+    return value.items.flatMap((item, at, all) => (isProgress(all[at - 1]) ? NONE : findEmbedded(item, stringDepth)));
   const { entries } = value;
   const renamed = entries.map((entry): Dict['entries'][number] => (areOptions(entry) ? ['opts', entry[1]] : entry));
   if (isJob(renamed.map(([name]) => name))) return [{ ...value, entries: renamed }];
   if (entries.some(([name, held]) => name === 'unprocessed' && isList(held))) return [value];
-  if (hasCounts(value))
-    return [{ ...value, entries: entries.map(([name, held]) => [name === 'name' ? 'queue' : name, held]) }];
+  if (hasCounts(value)) {
+    const nameField = entries.some(([name, held]) => name === 'queue' && isWord(held)) ? 'queue' : 'name';
+    return [{ ...value, entries: entries.map(([name, held]) => [name === nameField ? 'queue' : name, held]) }];
+  }
   const found = entries
     .map(([name, held]) => [name, findEmbedded(held, stringDepth)] as const)
-    .filter(([, held]) => held.length > 0);
+    .filter(([name, held]) => held.some((one) => name !== 'progress' || hasCounts(one, name)));
   if (found.length === 0) return entries.some(areOptions) ? [{ ...value, entries: renamed }] : NONE;
   // Next to `opts`, a name belongs to the job.
   const hasOptions = entries.some(([name]) => name === 'opts');
@@ -38,7 +43,7 @@ export function findEmbedded(value: Value, stringDepth = 0): readonly Dict[] {
   )?.[1];
   const isPaused = entries.find(([name, held]) => isWord(held) && readPausedFlag(name, held.bytes) !== undefined)?.[1];
   // `{ mail: { waiting: 3, … }, sms: { … } }`
-  const areQueues = found.filter(([, held]) => held.some(hasCounts)).length > 1;
+  const areQueues = found.filter(([, held]) => held.some((one) => hasCounts(one))).length > 1;
   return found.flatMap(([name, held]) =>
     held.map((one) => {
       const named = queue ?? (areQueues ? { kind: 'text' as const, bytes: name, line: one.line } : undefined);
@@ -57,7 +62,10 @@ function findInString(bytes: string, stringDepth: number): readonly Dict[] {
   return parseLiteral([toText(bytes)], 0, 1)?.values.flatMap((item) => findEmbedded(item, stringDepth)) ?? [];
 }
 
-function hasCounts({ entries }: Dict): boolean {
+/** Whether an object holds job counts. An unreadable `waiting` or `active` qualifies, so that it is reported. */
+function hasCounts({ entries }: Dict, parent = ''): boolean {
   const counts = entries.filter(([name, held]) => countedPart(name) && isWord(held) && isCount(toText(held.bytes)));
-  return counts.length > 1;
+  const live = entries.filter(([name, held]) => isLiveState(name) && isWord(held));
+  const isEnough = counts.length > 1 || (counts.length > 0 && live.length > 1);
+  return isEnough && areCounts([parent, ...entries.map(([name]) => name)]);
 }

@@ -1,5 +1,5 @@
-import { areFields } from '../fields.ts';
-import { areMostly, isDict, isList, isNil, isWord, listOf, type List, type Value } from '../value.ts';
+import { areFields, isLiveState } from '../fields.ts';
+import { areMostly, isDict, isList, isNil, isWord, listOf, type Dict, type List, type Value } from '../value.ts';
 import { findEmbedded } from './embedded.ts';
 import { isHash, pairsIn } from './hash.ts';
 import { isStream, withoutCursor } from './interpret.ts';
@@ -9,7 +9,8 @@ import { isEntry } from './scored.ts';
 const WRAPPERS = new Set(['result', 'data', 'value', 'elements']);
 
 /** Groups parsed values into replies. Rows of pairs merge into one, while pipelines and job lists are split. */
-export function groupReplies(values: readonly Value[]): readonly Value[] {
+export function groupReplies(parsed: readonly Value[]): readonly Value[] {
+  const values = parsed.flatMap(splitRepeatedCounts);
   if (values.length > 1 && arePairs(values)) return [listOf(values)];
   const held = values.map((value) => findEmbedded(value));
   if (held.some(({ length }) => length > 0))
@@ -25,6 +26,21 @@ export function groupReplies(values: readonly Value[]): readonly Value[] {
     if (!isSeveral || arePairs(items)) return [value];
     return items.filter(({ kind }) => kind !== 'gap');
   });
+}
+
+/** Splits sets of counts that have nothing between them, so that a repeated field doesn't silently replace the first. */
+function splitRepeatedCounts(value: Value): readonly Value[] {
+  if (!isDict(value)) return [value];
+  const states = value.entries.map(([name]) => name).filter(isLiveState);
+  if (new Set(states).size === states.length) return [value];
+  const sets: Dict['entries'][number][][] = [[]];
+  for (const entry of value.entries) {
+    const [name] = entry;
+    const mayBegin = isLiveState(name) || /^(?:queue|name)/i.test(name) || name === value.entries[0]![0];
+    if (mayBegin && sets.at(-1)!.some(([other]) => other === name)) sets.push([]);
+    sets.at(-1)!.push(entry);
+  }
+  return sets.map((entries) => ({ ...value, entries, line: entries[0]![1].line }));
 }
 
 const isPair = (item: Value): item is List => isList(item) && item.items.length === 2;

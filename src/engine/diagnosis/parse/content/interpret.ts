@@ -1,8 +1,8 @@
 import { toText } from '#engine/redis/index.ts';
 import { isCount, readCount } from '../count.ts';
-import { areCounts, areFields, countedPart, readPausedFlag } from '../fields.ts';
+import { areCounts, areFields, countedPart, isLiveState, readPausedFlag } from '../fields.ts';
 import type { Content } from '../paste.ts';
-import { Problems, SNAPSHOT_HINT } from '../problems.ts';
+import { COUNTS_SKIPPED, Problems, SNAPSHOT_HINT } from '../problems.ts';
 import { isNumeric, MIN_LARGE_SCORE, scoreOf } from '../score.ts';
 import { shapeOf } from '../shape.ts';
 import { numberIn } from '../text.ts';
@@ -166,8 +166,8 @@ function toFields(value: List | Dict): Content {
 }
 
 /**
- * If one count can't be read, none is used, because the others alone could make a stuck queue look healthy. A state whose
- * value is not a count at all, such as `n/a`, is only quoted.
+ * If one count can't be read, none is used, because the others alone could make a stuck queue look healthy. A value
+ * that is not a count at all, such as a date, is only quoted, unless it is that of `waiting` or `active`.
  */
 function toFieldsOrCounts(value: List | Dict, problems: Problems): Content {
   const fields = fieldsIn(value);
@@ -177,8 +177,8 @@ function toFieldsOrCounts(value: List | Dict, problems: Problems): Content {
     const text = countedPart(name) && isWord(held) && toText(held.bytes);
     return text && !readCount(text) && readPausedFlag(name, text) === undefined ? { name, text, line: held.line } : [];
   });
-  const isSkipped = unread.some(({ text }) => isCount(text));
+  const isSkipped = unread.some(({ name, text }) => isLiveState(name) || isCount(text));
   for (const { name, text, line } of unread)
-    problems.add(line, `${isSkipped ? 'The counts were skipped. ' : ''}Expected a whole number for “${name}”`, text);
+    problems.add(line, `${isSkipped ? COUNTS_SKIPPED : ''}Expected a whole number for “${name}”`, text);
   return isSkipped ? { kind: 'unanswered' } : toFields(value);
 }

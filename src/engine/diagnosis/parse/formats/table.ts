@@ -162,9 +162,10 @@ function fieldsOf(rows: readonly Row[]): Value[] {
   return objects.map((entries) => ({ kind: 'dict', entries, line: rows[0]?.[0]?.line ?? 0 }));
 }
 
-/** In a table of counts, the first text column holds the queue's name. */
+/** In a table of counts, the first text column holds the queue's name, unless it holds a time or another column is `name`. */
 function withQueue(names: readonly string[], row: Row): readonly string[] {
   const queue = names.findIndex((name, column) => !countedPart(name) && !isNumeric(row[column]));
+  if (/^(?:date|time|day|hour)/i.test(names[queue] ?? '') || names.includes('name')) return names;
   return names.map((name, column) => (column === queue ? 'queue' : name));
 }
 

@@ -2,9 +2,10 @@
 import { isBelievable } from '#engine/queue/index.ts';
 import { list } from '#lib/words.ts';
 import type { Part, PastedQueue } from '../../facts/model/pasted-queue.ts';
-import type { QueueReplies } from '../../facts/subject.ts';
+import type { PasteFacts, QueueReplies } from '../../facts/subject.ts';
 import { formatCount, formatDue, formatPast, jobCode, listJobs } from '../../format.ts';
 import { LESSONS } from '../../lessons.ts';
+import { COUNTS_SKIPPED } from '../../parse/problems.ts';
 import type { Finding } from '../finding.ts';
 
 const COUNTED_PARTS = [
@@ -34,6 +35,8 @@ const KEY_PURPOSES: readonly (readonly [part: Part, purpose: string])[] = [
   ['meta', 'stores the queue’s settings'],
 ];
 
+const stateOf = (part: Part): string => (part === 'wait' ? 'waiting' : part);
+
 export function unknownLibrary({ queue }: QueueReplies): Finding | undefined {
   if (!queue.isAmbiguous) return undefined;
   return {
@@ -46,10 +49,34 @@ export function unknownLibrary({ queue }: QueueReplies): Finding | undefined {
   };
 }
 
+/** Says that earlier counts were replaced, because they may have been those of a stuck queue. */
+export function replacedCounts({ queue }: QueueReplies): Finding | undefined {
+  const part = (['wait', ...COUNTED_PARTS] as const).find((name) => queue.part(name)?.doubtfulChange);
+  if (!part) return undefined;
+  const [from, to] = queue.part(part)!.doubtfulChange!.map(formatCount);
+  return {
+    severity: 'note',
+    title: 'The paste has more than one set of counts, and only the last was checked.',
+    evidence: [`The number of ${stateOf(part)} jobs changes from ${from} to ${to}. These may be different queues.`],
+    fix: 'Paste one queue at a time.',
+    lesson: LESSONS.overview,
+  };
+}
+
+/** Says that some counts were skipped while others were read. The parser’s note has the details. */
+export function skippedCounts({ queues, problems }: PasteFacts): Finding | undefined {
+  if (queues.length === 0 || !problems.some(({ message }) => message.startsWith(COUNTS_SKIPPED))) return undefined;
+  return {
+    severity: 'note',
+    title: 'Some counts could not be read, so they were not checked.',
+    lesson: LESSONS.overview,
+  };
+}
+
 export function describeCounts({ queue }: QueueReplies): Finding | undefined {
   const counts = COUNTED_PARTS.flatMap((part) => {
     const size = queue.part(part)?.size;
-    return size ? [{ size, state: part === 'wait' ? 'waiting' : part }] : [];
+    return size ? [{ size, state: stateOf(part) }] : [];
   });
   if (counts.length === 0) return undefined;
   const noun = counts.at(-1)!.size === 1 ? 'job' : 'jobs';

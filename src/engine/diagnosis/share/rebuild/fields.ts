@@ -35,6 +35,3 @@ export function fieldType(name: string): FieldType | undefined {
   if (/^queue(?:name)?$/i.test(name)) return 'queue-name';
   return countedPart(name) || PAUSED_FIELD.test(name) ? 'count' : TYPES.get(name);
 }
-
-/** Tells a name from the whole Queue object that a dumped job has in the same property. */
-export const isQueueName = (value: string): boolean => /^[\w.{}-]+$/.test(value);

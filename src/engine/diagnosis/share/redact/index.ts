@@ -1,13 +1,13 @@
 import { DAY } from '#lib/time.ts';
 import { factsFromSnapshot } from '../../facts/from-snapshot.ts';
 import { countTraces, parseOptions } from '../../facts/model/job-fields.ts';
-import { FLAG } from '../../parse/fields.ts';
+import { FLAG, isQueueName } from '../../parse/fields.ts';
 import { numberOf } from '../../facts/model/reply-content.ts';
 import { findCopies } from '../../facts/scheduler-copies.ts';
 import type { PastedReply } from '../../parse/index.ts';
 import type { ParsedInput } from '../../parse/input.ts';
 import { MIN_LARGE_SCORE } from '../../parse/score.ts';
-import { fieldType, isQueueName, type FieldType } from '../rebuild/fields.ts';
+import { fieldType, type FieldType } from '../rebuild/fields.ts';
 import { rebuildInput } from '../rebuild/index.ts';
 import { REMOVED, type NumberKind, type Policy } from '../rebuild/policy.ts';
 import { orderedAliases, sequentialAliases, type Alias } from './aliases.ts';
