@@ -18,6 +18,8 @@ export interface Pause {
   readonly to: number;
   /** `timed` ends at the next due time, `overslept` leaves a job overdue, `idle` does neither, and `down` is a crash. */
   readonly kind: 'timed' | 'idle' | 'overslept' | 'down';
+  /** How many jobs were due when it ended. Play's sleeps don't record this. */
+  readonly due?: number;
 }
 
 export interface ClockState {
@@ -36,7 +38,7 @@ export interface ClockState {
   readonly lateness: readonly number[];
   /** When each job in `claimed` was claimed, in Unix seconds. */
   readonly claimedAt: readonly number[];
-  /** The jobs that were claimed on time because the reader woke the worker, rather than by Play. */
+  /** The jobs that were claimed on time at a moment that the reader chose, rather than after one of Play's sleeps. */
   readonly wokenFor: readonly string[];
   /** The pauses that have ended by now, in order. */
   readonly pauses: readonly Pause[];

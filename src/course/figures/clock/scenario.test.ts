@@ -183,8 +183,51 @@ test.each(['seconds', 'echomq'])(
 const second = (offset) => FIRST_SECOND + offset;
 const goalsWhere = (check, link) => clock.goals.filter((goal) => goal[check](at(link))).map(({ name }) => name);
 
-test.each([0, 60, 150])('Play completes no challenge, even from %i s, when it claims jobs on time', (offset) => {
-  expect(goalsWhere('isReached', `1.drag-${second(offset)}.play`)).toEqual([]);
+test.each([
+  [0, ['on-time']],
+  [60, ['on-time']],
+  [65, []],
+  [150, ['wake-on-time']],
+  [195, []],
+])('judges Play from %i s by when `welcome` is claimed, and by the time that the reader chose', (offset, reached) => {
+  expect(goalsWhere('isReached', `1.drag-${second(offset)}.play`)).toEqual(reached);
+});
+
+test('the reader can interrupt Play after it claims `welcome`, and go on to `invoice`', () => {
+  const link = `1.drag-${second(0)}.play._pause-3.drag-${second(150)}`;
+  expect(at(link).state.claimed).toEqual(['welcome']);
+  expect(goalsWhere('needsReset', link)).not.toContain('wake-on-time');
+  expect(goalsWhere('isReached', `${link}.play`)).toEqual(['on-time', 'wake-on-time']);
+});
+
+test.each([
+  [`move-backup-${second(30)}.claim`, true],
+  [`move-backup-${second(30)}.play.claim`, true],
+  [`move-backup-${second(30)}.drag-${second(20)}.claim`, true],
+  [`move-backup-${second(30)}`, false],
+  [`move-backup-${second(100)}.claim`, false],
+  [`move-backup-${second(180)}.claim`, false],
+  [`claim.move-backup-${second(30)}.claim`, false],
+  [`scoring-echomq.move-backup-${second(60)}.claim`, false],
+])('judges whether %s restarts the worker with `backup` ahead of `welcome`', (actions, isReached) => {
+  expect(goalsWhere('isReached', `1.worker-crashed.${actions}`).includes('overtake')).toBe(isReached);
+});
+
+test.each(['play', `drag-${second(0)}.play`, 'claim', `drag-${second(0)}.claim`, 'worker-crashed.claim'])(
+  'shows every caption of %s for at least a second',
+  (actions) => {
+    const captions = [];
+    for (const { sentence, ms } of new Replay(clock, `1.${actions}`).view().moments) {
+      if (captions.at(-1)?.sentence === sentence) captions.at(-1).ms += ms;
+      else captions.push({ sentence, ms });
+    }
+    expect(Math.min(...captions.map(({ ms }) => ms))).toBeGreaterThanOrEqual(1000);
+    expect(captions.length).toBeGreaterThan(0);
+  },
+);
+
+test.each(['1', '1.play'])('explains an EchoMQ score and its ties after %s', (link) => {
+  expect(at(`${link}.scoring-echomq`).sentence).toMatch(/× 4096 plus a tie-breaker, so ties go by arrival/);
 });
 
 test('a claim that is a few seconds late completes nothing, and both timing challenges ask for a fresh start', () => {
@@ -205,6 +248,7 @@ test.each([
   [`1.worker-crashed.drag-${second(235)}.claim`, false],
   [`1.worker-crashed.drag-${second(390)}.claim`, false],
   [`1.drag-${second(300)}.claim`, false],
+  [`1.worker-crashed.claim.move-digest-${second(100)}.move-report-${second(100)}.claim`, false],
 ])('judges whether %s restarts the worker with exactly four jobs due', (link, isReached) => {
   expect(goalsWhere('isReached', link).includes('restart-four')).toBe(isReached);
 });

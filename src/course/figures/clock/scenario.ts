@@ -72,8 +72,8 @@ function reschedule(
 }
 
 const SCORING_SENTENCES: Readonly<Record<Scoring, string>> = {
-  seconds: 'Each score is a due time in Unix seconds.',
-  echomq: 'Each score encodes a due time in milliseconds.',
+  seconds: 'Each score is a due time in Unix seconds, so ties go by name.',
+  echomq: 'Each score is the due time in ms × 4096 plus a tie-breaker, so ties go by arrival instead of by name.',
 };
 
 /** Rebuilds the set with new settings, and says so if that brings claimed jobs back. */
@@ -84,10 +84,8 @@ function refill(
 ): Result<ClockState> {
   const result = fill(context, { ...context.state, ...change });
   const isUndoing = context.state.claimed.length > 0;
-  return {
-    ...result,
-    sentence: isUndoing ? 'The set is refilled, so the claimed jobs are back.' : (sentence ?? result.sentence),
-  };
+  const refilled = sentence ? `The set is refilled. ${sentence}` : 'The set is refilled, so the claimed jobs are back.';
+  return { ...result, sentence: isUndoing ? refilled : (sentence ?? result.sentence) };
 }
 
 /** A delayed set read against a clock that the reader moves. */
@@ -126,7 +124,7 @@ export const clock: Scenario<ClockState, ClockActions> = {
     {
       name: 'on-time',
       text: 'Drag the clock back and claim `welcome` on time.',
-      isReached: ({ state }) => state.wokenFor.includes('welcome'),
+      isReached: ({ state }) => state.lateness[state.claimed.indexOf('welcome')] === 0,
       // The clock can't go back past a claim.
       needsReset: ({ state }) => state.size === 'crowd' || state.claimed.includes('welcome'),
     },
@@ -136,20 +134,23 @@ export const clock: Scenario<ClockState, ClockActions> = {
       isReached: ({ state }) => state.wokenFor.includes('invoice'),
       // A reader who has just missed `welcome` should try that again, instead of being moved on to this.
       needsReset: ({ state }) =>
-        state.size === 'crowd' || state.claimed.includes('invoice') || state.claimed.length > state.wokenFor.length,
+        state.size === 'crowd' || state.claimed.includes('invoice') || state.lateness.some((late) => late > 0),
     },
     {
       name: 'restart-four',
       text: 'Drag the clock until exactly four jobs are due, and restart the worker.',
-      isReached: ({ state: { size, pauses, claimedAt } }) =>
-        size === 'few' &&
-        pauses.some(({ kind, to }) => kind === 'down' && claimedAt.filter((time) => time === to).length === 4),
+      isReached: ({ state }) =>
+        state.size === 'few' && state.pauses.some(({ kind, due }) => kind === 'down' && due === 4),
       needsReset: ({ state }) => state.size === 'crowd' || state.worker !== 'crashed' || state.claimed.length > 2,
     },
     {
       name: 'overtake',
       text: 'Drag `backup` ahead of `welcome`, and restart the worker.',
-      isReached: ({ state: { claimed } }) => claimed.indexOf('backup') > claimed.indexOf('digest'),
+      isReached({ state: { size, worker, scoring, claimed }, keys }) {
+        if (size === 'crowd' || worker === 'crashed') return false;
+        const order = [...claimed.toReversed(), ...keys.sortedSet(keyOf(scoring)).map(({ member }) => member)];
+        return order.indexOf('backup') < order.indexOf('welcome');
+      },
       needsReset: ({ state }) => state.size === 'crowd' || state.worker !== 'crashed' || state.claimed.length > 0,
     },
   ],

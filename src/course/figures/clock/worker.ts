@@ -35,13 +35,13 @@ const nameAll = (jobs: readonly string[]): string => (jobs.length > 3 ? `${jobs.
 /** Ends the pause that the worker is in, if any time has passed since its last check. */
 function endPause(state: ClockState, kind: Pause['kind']): readonly Pause[] {
   const from = lastCheck(state);
-  return from < state.now ? [...state.pauses, { from, to: state.now, kind }] : state.pauses;
+  return from < state.now ? [...state.pauses, { from, to: state.now, kind, due: state.due }] : state.pauses;
 }
 
 /**
  * Reads the due jobs, removes them and looks up the next due time.
  * @param readMs how long the read is shown, if at all
- * @param isWoken whether the reader woke the worker
+ * @param isWoken whether the reader chose the time, by waking the worker or by pressing Play
  */
 function work(
   { send, prepare, moment }: Context,
@@ -53,8 +53,11 @@ function work(
   const key = keyOf(scoring);
   const jobs = send('ZRANGEBYSCORE', ...dueRange(before), 'LIMIT', 0, BATCH_SIZE) as string[];
   const names = nameAll(jobs);
-  const sentence = `At ${formatTime(time * 1000)} the worker asks what is due, and finds ${names || 'nothing'}.`;
-  if (readMs > 0) moment({ state: { ...before, worker: 'reading' }, sentence, time, ms: readMs });
+  // A read is too short for a sentence of its own, so it shares that of the wake-up or the claim.
+  const shared = isWoken
+    ? {}
+    : { sentence: `At ${formatTime(time * 1000)} the worker asks what is due, and claims ${names}.` };
+  if (readMs > 0) moment({ state: { ...before, worker: 'reading' }, ...shared, time, ms: readMs });
 
   const lateness = jobs.map((job) => time * 1000 - timeOf(Number(prepare('ZSCORE', key, job)), scoring));
   if (names) send('ZREM', key, ...jobs);
@@ -67,7 +70,7 @@ function work(
     wokenFor: [...before.wokenFor, ...jobs.filter((_, index) => isWoken && lateness[index] === 0)],
     pauses: endPause(before, lateness.some((late) => late > 0) ? 'overslept' : names ? 'timed' : 'idle'),
   });
-  if (names) moment({ state, sentence: `The worker claims ${names}.`, time, ms: PACE.claim });
+  if (names) moment({ state, sentence: `The worker claims ${names}.`, ...shared, time, ms: PACE.claim });
 
   if (state.due === 0) readNext(send, state);
   const timing = jobs.length === 1 ? ` ${describeLateness(lateness[0]! / 1000, true)}` : '';
@@ -88,7 +91,7 @@ function describeNext(state: ClockState): string {
 export function claim(context: Context): Result<ClockState> {
   const isRestart = context.state.worker === 'crashed';
   const state = isRestart ? { ...context.state, pauses: endPause(context.state, 'down') } : context.state;
-  const sentence = isRestart ? 'The worker restarts.' : 'The worker wakes up.';
+  const sentence = `At ${formatTime(state.now * 1000)} the worker ${isRestart ? 'restarts' : 'wakes up'} and asks what is due.`;
   context.moment({ state: { ...state, worker: 'awake' }, sentence, time: state.now, ms: PACE.wake });
   return work(context, state, PACE.read, true);
 }
@@ -96,7 +99,7 @@ export function claim(context: Context): Result<ClockState> {
 /** Runs the worker's loop until the set is empty. */
 function runWorker(context: Context, start: ClockState): Result<ClockState> {
   // Nothing moves during a read, so Play opens on the first claim.
-  let { state } = work(context, start, 0);
+  let { state } = work(context, start, 0, true);
   for (let sleep = untilNextWake(state); sleep !== undefined; sleep = untilNextWake(state)) {
     const next = code(state.nextWake!.member);
     context.moment({ state, sentence: `The worker sleeps until ${next} is due.`, time: state.now, ms: PACE.sleep });
