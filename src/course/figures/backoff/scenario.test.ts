@@ -104,3 +104,11 @@ test('gives a time of over a minute in minutes and seconds', () => {
   const { sentence } = new Replay(backoff, '1.run.delay-5000').view().frame;
   expect(sentence).toContain('extended to 1 min 25 s');
 });
+
+test.each([
+  ['1.attempts-4.delay-300000', true],
+  ['1.delay-30000', false],
+  ['1.attempts-21.cap-on.delay-300000', false],
+])('judges whether %s sets a base delay of 300000 ms without the cap', async (link, isReached) => {
+  expect(backoff.goals[0].isReached((await viewOf(link)).frame)).toBe(isReached);
+});

@@ -1,4 +1,4 @@
-import { DAY, HOUR } from '#lib/time.ts';
+import { DAY } from '#lib/time.ts';
 import { backoffDelay, delayedScore, MAIL } from '#engine/queue/index.ts';
 import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code } from '#lib/words.ts';
@@ -184,8 +184,8 @@ export const backoff: Scenario<BackoffState, BackoffActions> = {
   goals: [
     {
       name: 'hours',
-      text: 'Turn the cap off. In Options, raise the base delay for an hour’s wait.',
-      isReached: ({ state }) => longestWait(state) >= HOUR,
+      text: 'Turn the cap off. In Options, set the base delay to 300000 ms.',
+      isReached: ({ state }) => !state.isCapped && state.delay >= 300_000,
     },
     {
       name: 'days',

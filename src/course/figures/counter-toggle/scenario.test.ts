@@ -86,3 +86,12 @@ test('plays the first flip in each direction, shows later ones immediately, and 
 test('keeps the moments of a later flip, for the player and for paused links', () => {
   expect(sentences('1.counter-on.counter-off.counter-on')).toEqual(sentences('1.counter-on'));
 });
+
+test.each([
+  ['1.counter-on.add-abc', true],
+  ['1.add-Zulu.counter-on.add-abc', true],
+  ['1.add-abc', false],
+  ['1.counter-on.add-zz', false],
+])('judges whether %s keeps `abc` at the back', (link, isReached) => {
+  expect(counterToggle.goals[0].isReached(new Replay(counterToggle, link).view().frame)).toBe(isReached);
+});

@@ -127,6 +127,9 @@ function add(context: ActionContext<CounterToggleState>, name: string): Result<C
 
 const headOf = ({ keys }: Frame<CounterToggleState>): string | undefined => keys.sortedSet(MAIL.prioritized)[0]?.member;
 
+/** Whether a name sorts ahead of all the initial jobs. */
+const sortsFirst = (name?: string): boolean => !!name && INITIAL_JOBS.every((other) => name < other);
+
 /** Jobs of one priority, with and without an arrival number in the score. */
 export const counterToggle: Scenario<CounterToggleState, CounterToggleActions> = {
   id: 'counter-toggle',
@@ -146,9 +149,8 @@ export const counterToggle: Scenario<CounterToggleState, CounterToggleActions> =
     {
       name: 'first-come',
       text: 'With the counter on, add the job `abc` in Options. Where does it go?',
-      isReached: ({ keys, state }) => keys.sortedSet(MAIL.prioritized).at(-1)?.member === state.arrivals.toSorted()[0],
-      needsReset: ({ state: { arrivals } }) =>
-        arrivals.length === MAX_JOBS && arrivals.at(-1) !== arrivals.toSorted()[0],
+      isReached: ({ keys }) => sortsFirst(keys.sortedSet(MAIL.prioritized).at(-1)?.member),
+      needsReset: ({ state: { arrivals } }) => arrivals.length === MAX_JOBS && !sortsFirst(arrivals.at(-1)),
     },
     {
       name: 'jump-the-queue',

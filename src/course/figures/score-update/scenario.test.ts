@@ -131,3 +131,13 @@ test('gives the earlier of two tied players the higher score, with the numbers t
     { member: 'ann', score: 9099 },
   ]);
 });
+
+test.each([
+  [`${ALL}.rule-timed`, true],
+  [`${ALL}.points-100.rule-timed`, true],
+  ['1.rule-timed.write-3.write-4.write-5.write-6', true],
+  ['1.write-3.write-4.rule-timed', false],
+  [`${ALL}.rule-best`, false],
+])('judges whether %s has every result on the “Best + time” board', (link, isReached) => {
+  expect(scoreUpdate.goals[0].isReached(new Replay(scoreUpdate, link).view().frame)).toBe(isReached);
+});

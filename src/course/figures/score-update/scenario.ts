@@ -1,5 +1,5 @@
 import { scoredMembers, type ScoredMember, type Send } from '#engine/redis/index.ts';
-import { oneOf, whole, type ActionContext, type Frame, type Result, type Scenario } from '#engine/replay/index.ts';
+import { oneOf, whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code } from '#lib/words.ts';
 import { OPENS } from '../shared/data/jobs.ts';
 import { BOARD } from '../shared/data/players.ts';
@@ -181,16 +181,6 @@ function compareRules(send: Send, results: readonly GameResult[]): ScoreUpdateSt
   };
 }
 
-const isComplete = ({ state }: Frame<ScoreUpdateState>): boolean => state.written.length === RESULTS.length;
-
-/** Whether every player's score is their personal best. */
-function areBest({ state, keys }: Frame<ScoreUpdateState>): boolean {
-  return keys.sortedSet(BOARD).every(({ member, score }) => pointsIn(score, state.rule) === bestOf(state, member));
-}
-
-const doesAnnWinTie = ({ state }: Frame<ScoreUpdateState>): boolean =>
-  state.boards[state.rule][0]!.member === 'ann' && isTied(state, state.rule);
-
 /** The same game results written under each rule. */
 export const scoreUpdate: Scenario<ScoreUpdateState, ScoreUpdateActions> = {
   id: 'score-update',
@@ -209,10 +199,8 @@ export const scoreUpdate: Scenario<ScoreUpdateState, ScoreUpdateActions> = {
     {
       name: 'earliest',
       text: 'Write every result, and choose “Best + time” in Options. Who wins?',
-      isReached: (frame) => isComplete(frame) && areBest(frame) && doesAnnWinTie(frame),
-      // Only the latest result can be changed back.
-      needsReset: ({ state: { results, written } }) =>
-        written.slice(0, -1).some((number) => results[number]!.points !== RESULTS[number]!.points),
+      isReached: ({ state: { written, rule } }) =>
+        written.length === RESULTS.length && ['timed', 'earliest'].includes(rule),
     },
   ],
 };

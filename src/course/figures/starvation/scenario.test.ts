@@ -83,3 +83,12 @@ test.each([
   );
   expect(printed.toSorted()).toEqual(runs.map(({ id, startedAt }) => `${id} ${startedAt}`).toSorted());
 });
+
+test.each([
+  ['now-550.policy-separate.high-14.low-1', true],
+  ['hour.hour.policy-separate.low-1', false],
+  ['hour.high-14.low-1', false],
+])('judges whether %s sets separate queues to 14 high and 1 low', (actions, isReached) => {
+  const goal = starvation.goals.find(({ name }) => name === 'idle-worker');
+  expect(goal.isReached(new Replay(starvation, `1.${actions}`).view().frame)).toBe(isReached);
+});

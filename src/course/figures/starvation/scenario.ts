@@ -10,7 +10,6 @@ import {
   keysOf,
   OPENS,
   PENALTY,
-  runningAt,
   runTraffic,
   trafficAt,
   type Policy,
@@ -146,11 +145,7 @@ export const starvation: Scenario<StarvationState, StarvationActions> = {
     {
       name: 'idle-worker',
       text: 'With separate queues, set the sliders to 14 high and 1 low. Who is idle?',
-      isReached({ state: { policy, traffic, now } }) {
-        const { waiting, runs } = traffic;
-        const idleMinutes = range(now - HOUR, now).filter((minute) => !runningAt(runs, 1, minute));
-        return policy === 'separate' && waiting.length >= 12 && idleMinutes.length >= HOUR / 2;
-      },
+      isReached: ({ state: { policy, rates } }) => policy === 'separate' && rates.high === 14 && rates.low === 1,
     },
     {
       name: 'everyone-waits',

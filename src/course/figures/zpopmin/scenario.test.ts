@@ -46,3 +46,17 @@ test('remembers a busy day that got past its first round, until the figure start
   ];
   expect(links.map((link) => Boolean(after(link).state.hasBeenBusy))).toEqual([false, true, false, true, false]);
 });
+
+test('says that an empty pop deletes the counter, and then numbers the next job 1', () => {
+  const link = `1${'.pop'.repeat(6)}`;
+  expect(after(link).sentence).toMatch(/counter is deleted.*number 1/);
+  expect(after(`${link}.add-1`).keys.string(MAIL.pc)).toBe('1');
+});
+
+test.each(['1', '1.add-2', '1.add-3', '1.add-1', '1.add-1.add-1.pop', '1.busy', '1.busy.add-1'])(
+  'after %s, the challenge asks for a fresh start unless following it completes it',
+  (link) => {
+    const [{ isReached, needsReset }] = zpopmin.goals;
+    expect(needsReset(after(link))).toBe(!isReached(after(`${link}.pop.pop.pop.add-1.pop`)));
+  },
+);

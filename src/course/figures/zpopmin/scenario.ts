@@ -50,7 +50,11 @@ function pop(context: ActionContext<ZpopminState>): Result<ZpopminState> {
   const state = { ...context.state, latest: undefined };
   // The wait list is always empty here; the next figure covers it.
   const taken = takeJob(hiding(context, 'RPOPLPUSH'), MAIL);
-  if (taken?.score === undefined) return { state, sentence: 'The set is empty, so `ZPOPMIN` returns nothing.' };
+  if (taken?.score === undefined)
+    return {
+      state,
+      sentence: '`ZPOPMIN` finds the set empty, so the counter is deleted too, and the next job gets number 1.',
+    };
   if (taken.id === STARVED)
     return { state, sentence: `The worker finally pops ${code(STARVED)}, because no smaller score is left.` };
   const { tier, arrival } = unpackPrioritized(taken.score);
@@ -110,7 +114,10 @@ export const zpopmin: Scenario<ZpopminState, ZpopminActions> = {
         const newestFirst = keys.list(MAIL.active);
         return newestFirst.indexOf('invoice') - newestFirst.indexOf('receipt') > 1;
       },
-      needsReset: ({ keys }) => keys.list(MAIL.active).includes('receipt'),
+      // Three pops must be enough to reach `invoice`.
+      needsReset: ({ keys }) =>
+        keys.list(MAIL.active).includes('receipt') ||
+        keys.sortedSet(MAIL.prioritized).findIndex(({ member }) => member === 'invoice') > 2,
     },
   ],
 };
