@@ -37,12 +37,16 @@ await queue.obliterate({ force: true });
 const id = 'digest';
 const pattern = '0 * * * *';
 const hourly = { pattern, tz: 'UTC' };
+const template = {
+  name: 'digest',
+  data: { list: 'customers' },
+  opts: { attempts: 5 },
+};
 
 async function boot() {
   const stored = await queue.getJobScheduler(id);
-  if (stored?.pattern !== pattern) {
-    await queue.upsertJobScheduler(id, hourly);
-  }
+  if (stored?.pattern === pattern) return;
+  await queue.upsertJobScheduler(id, hourly, template);
 }
 
 setClock('20:45');

@@ -32,7 +32,10 @@ function setClock(time) {
 }
 
 // #region recipe
-/** Upserts a schedule that has changed or has lost its next run. */
+/**
+ * Upserts a schedule that has changed or has lost its next run.
+ * Pass the whole template, because an upsert erases whatever you leave out.
+ */
 async function upsertIfChanged(queue, id, schedule, template) {
   const stored = await queue.getJobScheduler(id);
   // Also compare any other options that you use, and your template.
@@ -65,10 +68,11 @@ for (const withFix of [false, true]) {
   await queue.obliterate({ force: true });
 
   // #region shown
+  const template = { data: { account: 7 } };
   const boot = (id, schedule) =>
     withFix
-      ? upsertIfChanged(queue, id, schedule)
-      : queue.upsertJobScheduler(id, schedule);
+      ? upsertIfChanged(queue, id, schedule, template)
+      : queue.upsertJobScheduler(id, schedule, template);
 
   // A server restarts while the 22:00 report is waiting for a worker.
   for (const time of ['21:00', '22:25']) {

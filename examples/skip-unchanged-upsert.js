@@ -36,7 +36,11 @@ function setClock(time) {
 async function declareCron(queue, id, pattern, tz, template = {}) {
   const stored = await queue.getJobScheduler(id);
   const current = { name: stored?.name, ...stored?.template };
-  const wanted = { ...current, ...template };
+  const wanted = {
+    name: template.name ?? current.name,
+    data: template.data ?? current.data,
+    opts: template.opts ?? current.opts,
+  };
   const opts = { ...queue.defaultJobOptions, ...template.opts };
   // Redis reorders the options, drops nulls and keeps only 14 digits.
   const round = (x) => x?.toPrecision?.(14) ?? x ?? null;

@@ -16,7 +16,8 @@ await queue.obliterate({ force: true });
 
 // #region shown
 const hourly = { every: 3_600_000, startDate: Date.now() + 3_600_000 };
-const job = await queue.upsertJobScheduler('report', hourly);
+const template = { data: { account: 7 } };
+const job = await queue.upsertJobScheduler('report', hourly, template);
 await redis.zrem(queue.toKey('delayed'), job.id); // The mistake.
 
 // A server restarts, and sees no reason to upsert.
@@ -25,7 +26,7 @@ console.log('schedule unchanged:', stored.every === hourly.every);
 console.log('state of its job:', await queue.getJobState(job.id));
 console.log('pending jobs:', await queue.count());
 
-await queue.upsertJobScheduler('report', hourly);
+await queue.upsertJobScheduler('report', hourly, template);
 console.log('pending jobs after an upsert:', await queue.count());
 // #endregion
 

@@ -1,5 +1,8 @@
 /** Every operation that the course recommends, on a queue that already holds data. */
+import { runInThisContext } from 'node:vm';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { readMarkedExample } from '#course/lesson/code/example-files.ts';
+import { findRegions } from '#course/lesson/code/example-source.ts';
 import { BULLMQ_VERSIONS, COUNTS, everyJob, LivedInQueue, MONTHLY, TENANTS } from '../../helpers/lived-in-queue.ts';
 import { loadRecipe } from '../../helpers/recipe.ts';
 import { deleteDelayedJobs } from '../../helpers/remedies.ts';
@@ -233,6 +236,16 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       expect(await app.changesFrom(() => upsertIfChanged(queue, id, schedule, { data }))).toEqual({});
     });
 
+    test('the short check keeps the name, data and retries when the pattern changes', async () => {
+      const [listing] = findRegions(readMarkedExample('compare-the-pattern')!, 'shown');
+      const boot = runInThisContext(`(queue) => { ${listing.split('setClock')[0]} return boot(); }`);
+      const template = { name: 'digest', data: { list: 'customers' }, opts: { attempts: 5 } };
+      await queue.upsertJobScheduler('digest', { pattern: '0 9 1 1 *', tz: 'UTC' }, template);
+      await boot(queue);
+      expect(await queue.getJobScheduler('digest')).toMatchObject({ pattern: '0 * * * *' });
+      expect(await queue.getJob(await nextRunOf('digest'))).toMatchObject(template);
+    });
+
     test('the cron recipe leaves an unchanged cron schedule alone, and changes only a schedule that differs', async () => {
       const declareCron = loadRecipe('skip-unchanged-upsert');
       expect(await app.changesFrom(() => declareCron(queue, 'monthly', MONTHLY.pattern, 'UTC'))).toEqual({});
@@ -244,6 +257,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
     test.each([
       ['passes', { name: 'send', data: { to: 'all' }, opts: { attempts: 5, backoff: 1000 } }],
       ['leaves out', undefined],
+      ['has undefined fields in', { name: undefined, data: undefined, opts: undefined }],
     ])(
       'the cron recipe keeps the name, data and retries when a caller who %s the template changes the hour',
       async (_, template) => {
@@ -264,6 +278,16 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
         expect(await pendingJob()).toMatchObject({ name: 'send', data: { to: 'staff' }, opts: { attempts: 5 } });
       },
     );
+
+    test('the cron recipe upserts only once when the name, time zone and options are undefined', async () => {
+      const on = openQueue({ attempts: 2 });
+      const upsert = vi.spyOn(on, 'upsertJobScheduler');
+      const template = { name: undefined, data: { to: 'all', cc: undefined }, opts: { attempts: undefined } };
+      const declare = () => loadRecipe('skip-unchanged-upsert')(on, 'yearly', '0 9 1 1 *', undefined, template);
+      await declare();
+      await declare();
+      expect(upsert).toHaveBeenCalledOnce();
+    });
 
     describe('the cron recipe, when only the options differ', () => {
       const declareCron = loadRecipe('skip-unchanged-upsert');
