@@ -14,6 +14,7 @@ const reminder = { id: 42, to: 'ada@example.com' };
 
 // #region setup
 let redis, queue, worker, sendEmail;
+const tick = (ms) => vi.advanceTimersByTimeAsync(ms);
 
 beforeEach(() => {
   vi.useFakeTimers({
@@ -38,7 +39,7 @@ beforeEach(() => {
 // Close the clients first, or they keep reconnecting.
 afterEach(async () => {
   const closing = Promise.all([worker.close(), queue.close()]);
-  await tick(5 * SECOND);
+  await tick(5000);
   await closing;
   await redis.close();
   vi.useRealTimers();
@@ -46,8 +47,6 @@ afterEach(async () => {
 // #endregion
 
 // #region delay
-const tick = (ms) => vi.advanceTimersByTimeAsync(ms);
-
 test('sends a reminder after its delay', async () => {
   await addReminder(queue, { ...reminder, delay: HOUR });
 
