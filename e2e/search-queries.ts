@@ -150,4 +150,6 @@ export const SYMPTOM_QUERIES: Readonly<Record<string, RegExp>> = {
   'delay is ignored': /the-workers-clock.*seconds-or-milliseconds/,
   'delay option has no effect': /the-workers-clock|seconds-or-milliseconds/,
   'configure the interval of attempts': /r4-04/,
+  'defaultJobOptions flow attempts': /backoff-never-runs/,
+  'Missing lock for job moveToFailed': /completed-by-hand/,
 };

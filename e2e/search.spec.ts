@@ -36,6 +36,8 @@ test('the first result for each of these problems is its explanation', () => {
     'removeOnComplete not working': '/field-notes/retention-not-working/',
     'job ignores its delay': '/field-notes/the-workers-clock/',
     'my limiter allows 20 a minute but only 4 jobs run': '/field-notes/rate-limit-429/',
+    'Retry does not work with flows': '/field-notes/backoff-never-runs/',
+    moveToFailed: '/field-notes/completed-by-hand/',
     'wrong score': '/field-notes/rounded-scores/',
     'wrong kind of value': '/field-notes/keys-in-another-order/',
     teach: '/teach/',

@@ -769,7 +769,7 @@ const MENTIONS: Readonly<Record<string, readonly string[]>> = {
   'lesson production/monitoring': ['changeDelay'],
   'lesson r4-01/promote-one-by-name': ['promoteJobs'],
   'note busy': ['drain', 'clean'],
-  'note completed-by-hand': ['moveToCompleted'],
+  'note completed-by-hand': ['moveToCompleted', 'moveToFailed'],
   'note deduplication': ['clean', 'remove'],
   'note high-cpu': ['drain', 'rateLimit'],
   'note older-versions': ['upsertJobScheduler'],

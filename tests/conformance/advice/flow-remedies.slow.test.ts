@@ -197,4 +197,14 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     await queue.add('urgent', {}, { priority: 1 });
     expect(await run()).toEqual(order);
   });
+
+  test.each([
+    ['isn’t retried despite the queue’s default attempts', {}, ['child']],
+    ['is retried when each of its jobs has attempts', { attempts: 2 }, ['child', 'child', 'parent', 'parent']],
+  ])('a flow %s', async (_, options, runs) => {
+    const queue = closeAfterTest(new bullmq.Queue('mail', { ...app.options, defaultJobOptions: { attempts: 5 } }));
+    await queue.waitUntilReady();
+    await addFlow(step('parent', options, [step('child', options)]));
+    expect(await run((job) => job.attemptsMade === 0 && Promise.reject(new Error('down')))).toEqual(runs);
+  });
 });

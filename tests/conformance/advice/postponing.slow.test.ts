@@ -1,4 +1,4 @@
-/** What R4.04.3 says about postponing a job from inside its handler, on a queue that already holds data. */
+/** Postponing (R4.04.3) or failing a job from inside its handler, on a queue that already holds data. */
 import { once } from 'node:events';
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { BULLMQ_VERSIONS, LivedInQueue } from '../../helpers/lived-in-queue.ts';
@@ -73,6 +73,23 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
       await vi.waitFor(() => expect(errors[0]).toMatch(/^Missing lock for job/), PATIENTLY);
       expect(await job.getState()).toBe('delayed');
     });
+
+    test.each([
+      ['calls moveToFailed()', (job, token) => job.moveToFailed(new Error('bad'), token), 2, true],
+      ['throws', () => Promise.reject(new Error('bad')), 2, false],
+      ['throws an UnrecoverableError', () => Promise.reject(new bullmq.UnrecoverableError('bad')), 1, false],
+    ])(
+      'fails if its handler %s, with a lock error only from moveToFailed()',
+      async (_, fail, attemptsMade, losesLock) => {
+        const job = await queue.add('film', {}, { attempts: 2 });
+        const errors: string[] = [];
+        const worker = startWorker(fail).on('error', ({ message }) => errors.push(message));
+        await vi.waitFor(async () => expect(await job.getState()).toBe('failed'), PATIENTLY);
+        await worker.close();
+        expect(await queue.getJob(job.id)).toMatchObject({ attemptsMade, failedReason: 'bad' });
+        expect(errors.some((message) => message.startsWith('Missing lock for job'))).toBe(losesLock);
+      },
+    );
 
     test('stalls if the handler only throws', async () => {
       const job = await queue.add('film', {});
