@@ -227,7 +227,7 @@ test.each(['play', `drag-${second(0)}.play`, 'claim', `drag-${second(0)}.claim`,
 );
 
 test.each(['1', '1.play'])('explains an EchoMQ score and its ties after %s', (link) => {
-  expect(at(`${link}.scoring-echomq`).sentence).toMatch(/× 4096 plus a tie-breaker, so ties go by arrival/);
+  expect(at(`${link}.scoring-echomq`).sentence).toMatch(/ms × 4096 plus a tie-breaker, so ties go by arrival/);
 });
 
 test('a claim that is a few seconds late completes nothing, and both timing challenges ask for a fresh start', () => {

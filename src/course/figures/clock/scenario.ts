@@ -73,7 +73,7 @@ function reschedule(
 
 const SCORING_SENTENCES: Readonly<Record<Scoring, string>> = {
   seconds: 'Each score is a due time in Unix seconds, so ties go by name.',
-  echomq: 'Each score is the due time in ms × 4096 plus a tie-breaker, so ties go by arrival instead of by name.',
+  echomq: 'Each score is a time in ms × 4096 plus a tie-breaker, so ties go by arrival.',
 };
 
 /** Rebuilds the set with new settings, and says so if that brings claimed jobs back. */
@@ -84,7 +84,10 @@ function refill(
 ): Result<ClockState> {
   const result = fill(context, { ...context.state, ...change });
   const isUndoing = context.state.claimed.length > 0;
-  const refilled = sentence ? `The set is refilled. ${sentence}` : 'The set is refilled, so the claimed jobs are back.';
+  const refilled =
+    change.scoring === 'echomq'
+      ? 'The set is refilled with ms × 4096 plus a tie-breaker, so ties go by arrival.'
+      : 'The set is refilled, so the claimed jobs are back.';
   return { ...result, sentence: isUndoing ? refilled : (sentence ?? result.sentence) };
 }
 

@@ -53,7 +53,7 @@ function pop(context: ActionContext<ZpopminState>): Result<ZpopminState> {
   if (taken?.score === undefined)
     return {
       state,
-      sentence: '`ZPOPMIN` finds the set empty, so the counter is deleted too, and the next job gets number 1.',
+      sentence: 'The set is empty, so the counter is deleted too, and restarts at 1.',
     };
   if (taken.id === STARVED)
     return { state, sentence: `The worker finally pops ${code(STARVED)}, because no smaller score is left.` };
