@@ -38,7 +38,7 @@ async function declareCron(queue, id, pattern, tz, template = {}) {
   const current = { name: stored?.name, ...stored?.template };
   const wanted = {
     name: template.name ?? current.name,
-    data: template.data ?? current.data,
+    data: template.data === undefined ? current.data : template.data,
     opts: template.opts ?? current.opts,
   };
   const opts = { ...queue.defaultJobOptions, ...template.opts };
@@ -51,7 +51,7 @@ async function declareCron(queue, id, pattern, tz, template = {}) {
   };
   const isUnchanged =
     stored?.pattern === pattern &&
-    stored.tz === tz &&
+    stored.tz === (tz ?? undefined) &&
     current.name === wanted.name &&
     JSON.stringify(current.data ?? {}) === JSON.stringify(wanted.data ?? {}) &&
     (!template.opts || isSame(current.opts ?? {}, opts));

@@ -276,18 +276,23 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
         });
         await declare('0 8 1 1 *', { data: { to: 'staff' } });
         expect(await pendingJob()).toMatchObject({ name: 'send', data: { to: 'staff' }, opts: { attempts: 5 } });
+        await declare('0 8 1 1 *', { data: null });
+        expect((await pendingJob()).data).toEqual({});
       },
     );
 
-    test('the cron recipe upserts only once when the name, time zone and options are undefined', async () => {
-      const on = openQueue({ attempts: 2 });
-      const upsert = vi.spyOn(on, 'upsertJobScheduler');
-      const template = { name: undefined, data: { to: 'all', cc: undefined }, opts: { attempts: undefined } };
-      const declare = () => loadRecipe('skip-unchanged-upsert')(on, 'yearly', '0 9 1 1 *', undefined, template);
-      await declare();
-      await declare();
-      expect(upsert).toHaveBeenCalledOnce();
-    });
+    test.each([undefined, null])(
+      'the cron recipe upserts only once when the time zone is %s and the name is undefined',
+      async (tz) => {
+        const on = openQueue({ attempts: 2 });
+        const upsert = vi.spyOn(on, 'upsertJobScheduler');
+        const template = { name: undefined, data: { to: 'all', cc: undefined }, opts: { attempts: undefined } };
+        const declare = () => loadRecipe('skip-unchanged-upsert')(on, 'yearly', '0 9 1 1 *', tz, template);
+        await declare();
+        await declare();
+        expect(upsert).toHaveBeenCalledOnce();
+      },
+    );
 
     describe('the cron recipe, when only the options differ', () => {
       const declareCron = loadRecipe('skip-unchanged-upsert');
