@@ -107,6 +107,21 @@ for (const [id, path] of [
   });
 }
 
+test('Tab reveals a field that is behind the pinned rows, even if the browser does not scroll', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.setViewportSize({ width: 390, height: 664 });
+  const figure = await openFigure(page, 'counter-toggle', '/r4-03/fifo-within-a-tier/');
+  await figure.getByRole('button', { name: 'Options' }).click();
+  const name = figure.getByRole('textbox', { name: 'Job name' });
+  await name.evaluate((field) => {
+    scrollBy({ top: 80, behavior: 'instant' });
+    field.focus({ preventScroll: true });
+  });
+  expect(await name.evaluate(isUncovered)).toBe(false);
+  await page.keyboard.up('Tab');
+  await expect.poll(() => name.evaluate(isUncovered)).toBe(true);
+});
+
 test('the claimed jobs read like text on a phone', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.setViewportSize({ width: 390, height: 664 });

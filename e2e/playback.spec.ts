@@ -126,6 +126,17 @@ test('playback continues while only the buttons are on screen', async ({ page })
   await expect(moment(figure)).not.toHaveValue('0');
 });
 
+test('playback continues while only Options is on screen', async ({ page }) => {
+  const figure = await openFigure(page, 'counter-toggle', '/r4-03/fifo-within-a-tier/');
+  await button(figure, 'Options').click();
+  const name = figure.getByRole('textbox', { name: 'Job name' });
+  await name.fill('abc');
+  await name.evaluate((field) => scrollBy({ top: field.getBoundingClientRect().top, behavior: 'instant' }));
+  await page.keyboard.press('Enter');
+  await expect(figure.locator('[data-main]')).not.toBeInViewport();
+  await expect(announced(figure)).toContainText('Your job runs 1st');
+});
+
 test('the speed is remembered on other pages', async ({ page }) => {
   await button(await openFigure(page, 'claim-race', `${LESSON}?claim-race=1.finish`), 'Speed: 1×').click();
   await expect(button(await openFigure(page, 'clock', '/r4-01/?clock=1.play'), 'Speed: 2×')).toBeVisible();

@@ -24,9 +24,9 @@ export function useTicker<T extends Element>(running: boolean, onTick: (elapsed:
       if (visible.size > 0) frame = requestAnimationFrame(step);
     });
     observer.observe(element.current.closest('.playground') ?? element.current);
-    // A screen reader can scroll a figure's button to the top of the window, which leaves the drawing above it.
-    const actions = element.current.closest('figure')?.querySelector('.card-actions');
-    if (actions) observer.observe(actions);
+    // A screen reader can scroll a figure's control to the top of the window, which leaves the drawing above it.
+    const controls = element.current.closest('figure')?.querySelectorAll('.card-actions, .card-options');
+    for (const row of controls ?? []) observer.observe(row);
     return () => {
       observer.disconnect();
       cancelAnimationFrame(frame);

@@ -30,6 +30,10 @@ export function useOptionsPanel(content: ReactNode): { readonly button: ReactNod
     setOpen(false);
     button.current?.focus();
   }
+  /** Outside Chromium, Tab can reach a field that is behind the pinned rows without scrolling to it. */
+  function revealOnTab({ key, ctrlKey, altKey, target }: KeyboardEvent): void {
+    if (key === 'Tab' && !ctrlKey && !altKey) (target as Element).scrollIntoView({ block: 'nearest' });
+  }
   return {
     button: content && (
       <Button
@@ -47,7 +51,14 @@ export function useOptionsPanel(content: ReactNode): { readonly button: ReactNod
     ),
     panel: content && (
       // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the keys come from the controls inside
-      <div ref={panel} id={id} className="card-options" hidden={!isOpen} onKeyDown={closeOnEscape}>
+      <div
+        ref={panel}
+        id={id}
+        className="card-options"
+        hidden={!isOpen}
+        onKeyDown={closeOnEscape}
+        onKeyUp={revealOnTab}
+      >
         {content}
       </div>
     ),
