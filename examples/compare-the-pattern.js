@@ -45,8 +45,9 @@ const template = {
 
 async function boot() {
   const stored = await queue.getJobScheduler(id);
-  if (stored?.pattern === pattern) return;
-  await queue.upsertJobScheduler(id, hourly, template);
+  if (stored?.pattern !== pattern) {
+    await queue.upsertJobScheduler(id, hourly, template);
+  }
 }
 
 setClock('20:45');
