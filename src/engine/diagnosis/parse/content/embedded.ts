@@ -20,8 +20,6 @@ export function findEmbedded(value: Value, stringDepth = 0): readonly Dict[] {
     return stringDepth < MAX_STRING_DEPTH && value.bytes.includes('{"')
       ? findInString(value.bytes, stringDepth + 1)
       : NONE;
-  // In a job's hash, `progress` can hold JSON with fields such as `completed`.
-  const isProgress = (name: Value | undefined): boolean => isWord(name) && name.bytes === 'progress';
   if (isList(value))
     return value.items.flatMap((item, at, all) => (isProgress(all[at - 1]) ? NONE : findEmbedded(item, stringDepth)));
   const { entries } = value;
@@ -52,6 +50,9 @@ export function findEmbedded(value: Value, stringDepth = 0): readonly Dict[] {
     }),
   );
 }
+
+/** A job's `progress` can have fields such as `completed`, which say nothing about the queue. */
+const isProgress = (name: Value | undefined): boolean => isWord(name) && name.bytes === 'progress';
 
 /** Many other things have a property called `options`. */
 function areOptions([name, held]: Dict['entries'][number]): boolean {

@@ -57,7 +57,7 @@ export function replacedCounts({ queue }: QueueReplies): Finding | undefined {
   return {
     severity: 'note',
     title: 'The paste has more than one set of counts, and only the last was checked.',
-    evidence: [`The number of ${stateOf(part)} jobs changes from ${from} to ${to}. These may be different queues.`],
+    evidence: [`The number of ${stateOf(part)} jobs changes from ${from} to ${to}, so the paste may mix queues.`],
     fix: 'Paste one queue at a time.',
     lesson: LESSONS.overview,
   };
