@@ -12,6 +12,11 @@ const MEASURED = {
   '--panel': '.card-options',
 };
 
+/** Scrolls to the control that Tab has reached, which Firefox and WebKit can leave behind the pinned rows. */
+function revealOnTab({ key, ctrlKey, altKey, target }: KeyboardEvent): void {
+  if (key === 'Tab' && !ctrlKey && !altKey) (target as Element).scrollIntoView({ block: 'nearest' });
+}
+
 /** A button, and a panel that opens at the foot of the card so that it never covers the drawing. */
 export function useOptionsPanel(content: ReactNode): { readonly button: ReactNode; readonly panel: ReactNode } {
   const [isOpen, setOpen] = useState(false);
@@ -29,10 +34,6 @@ export function useOptionsPanel(content: ReactNode): { readonly button: ReactNod
     if (key !== 'Escape') return;
     setOpen(false);
     button.current?.focus();
-  }
-  /** Outside Chromium, Tab can reach a field that is behind the pinned rows without scrolling to it. */
-  function revealOnTab({ key, ctrlKey, altKey, target }: KeyboardEvent): void {
-    if (key === 'Tab' && !ctrlKey && !altKey) (target as Element).scrollIntoView({ block: 'nearest' });
   }
   return {
     button: content && (
