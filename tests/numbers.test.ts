@@ -202,6 +202,8 @@ test.each([
 test.each([
   ['[mail] waiting=# active=0 worker.paused=true', 'no-worker'],
   ['waiting=# active=0 queue.paused=true', 'paused'],
+  ['meta.paused=true counts.waiting=# counts.active=0', 'paused'],
+  ['{"opts":{"prefix":"bull"},"timestamp":1798650000000,"waiting":#,"active":0}', 'no-worker'],
   ['mail.waiting=# mail.active=0 mail.paused=true', 'paused'],
   ['queue=mail workers=2 waiting=# paused=false', 'counts'],
   ['workers: 2 waiting: # paused: false', 'counts'],

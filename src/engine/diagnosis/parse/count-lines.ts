@@ -75,8 +75,8 @@ function readLogLine(line: string): LoggedCounts | undefined {
   const isNamed = named.length > 1 || (others.length > 0 && /^waiting/i.test(named[0]?.[0] ?? ''));
   const counts = isNamed ? named : numbered;
   if (!isNamed && counts.length < 2) return undefined;
-  // `worker.paused` is not about the queue, unlike `queue.paused`, or `mail.paused` beside `mail.waiting`.
-  const own = others.filter(([, owner = '']) => /queue\.$/i.test(owner) || line.includes(owner + counts[0]![0]));
+  // `worker.paused` says nothing about the queue.
+  const own = others.filter(([, owner = '']) => !/(?:worker|consumer|processor|scheduler)(?!.*queue)/i.test(owner));
   const fields = counts.map(({ groups }) => [groups!['part']!, groups!['count']!]);
   fields.unshift(
     ...own.flatMap(([, , part, value]) => (fields.some(([name]) => name === part) ? [] : [[part!, value!]])),

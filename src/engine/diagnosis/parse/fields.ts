@@ -33,8 +33,8 @@ export const readPausedFlag = (name: string, value: string): boolean | undefined
 export function areCounts(names: readonly string[]): boolean {
   const known = names.filter(countedPart);
   // YAML is read without its indentation, so a job's progress or data can add fields that are named after states.
-  const isInJob = known.some((name) => countedPart(name) === 'wait')
-    ? isJob(names) && names.some((name) => /^(?:progress|returnvalue|data|opts):?$/i.test(name))
+  const isInJob = known.some(isLiveState)
+    ? isJob(names) && names.some((name) => /^(?:progress|returnvalue|data):$/i.test(name))
     : isJob(names) || names.some((name) => /^(?:progress|returnvalue):?$/i.test(name));
   if (isInJob) return false;
   if (known.some((name) => /^waiting$/i.test(name))) return true;

@@ -1,7 +1,9 @@
 import { countedPart } from './fields.ts';
 
-/** The label that `console.log(name, counts)` prints before an object, unless it is a log level. */
-const LABELLED = /^\s*(?!(?:trace|debug|info|log|warn|error) \{)(\p{L}(?:[^{}"=:]|:(?! )){0,79}) \{(.*)$/iu;
+/** A label that gives a log level or says when the counts were taken. */
+const NOT_A_NAME = /^(?:trace|debug|info|log|warn|error|before|after|initial|final|start|end|old|new|now)$/i;
+/** The label that `console.log(name, counts)` prints before an object. */
+const LABELLED = /^\s*(\p{L}(?:[^{}"=:]|:(?! )){0,79}) \{(.*)$/u;
 const FIRST_FIELD = /^\s*["']?([\w-]+)["']?:/;
 
 /** Moves each queue’s name inside the counts that follow it. Returns the replacement lines by line index. */
@@ -9,7 +11,7 @@ export function rewriteLabelledCounts(lines: readonly string[]): ReadonlyMap<num
   const found = lines.flatMap((line, at) => {
     const [, name, rest = ''] = LABELLED.exec(line) ?? [];
     const [, field = ''] = (name && FIRST_FIELD.exec(rest.trim() || (lines[at + 1] ?? ''))) || [];
-    return name && countedPart(field) ? { at, name, rest } : [];
+    return name && countedPart(field) && !NOT_A_NAME.test(name) ? { at, name, rest } : [];
   });
   // A label that never varies could be `counts`, and one that is always a phrase could be `Stats for mail`.
   const names = new Set(found.map(({ name }) => name));

@@ -7,6 +7,7 @@ import { identifySystems, isHomeMadeSet } from './other-systems.ts';
 import type { PastedKey } from './pasted-key.ts';
 import { UNNAMED_PREFIX, type PastedQueue } from './pasted-queue.ts';
 import { numberOf } from './reply-content.ts';
+import { refersTo } from './unnamed-replies.ts';
 
 /** The state of Redis, as far as a paste shows it. */
 export interface PasteModel {
@@ -26,11 +27,13 @@ export function buildModel(paste: Paste, readAs?: PackedSet): PasteModel {
   const named = model.queues.filter(({ keyPrefix }) => keyPrefix !== UNNAMED_PREFIX);
   // Counts and jobs printed by a program belong to the only queue that the paste names.
   if (named.length === 1 && model.queues.length === 2) return assemble(paste, readAs, named[0]!.keyPrefix);
+  if (named.length !== 2 || !paste.replies.some(({ command }) => command)) return model;
   // A program prints a queue’s name without its prefix, so `bull` is a guess that the keys can correct.
-  const custom =
-    named.length === 2 && named[0]!.name === named[1]!.name && named.find(({ prefix }) => prefix !== 'bull');
-  const merged = custom && assemble(paste, readAs, custom.keyPrefix);
-  return merged && merged.queues.length === 1 ? merged : model;
+  const keyed = named.find(
+    ({ keyPrefix }, at) => named[1 - at]!.prefix === 'bull' && refersTo(named[1 - at]!.name, keyPrefix),
+  );
+  const merged = keyed && assemble(paste, readAs, keyed.keyPrefix);
+  return merged?.queues.length === 1 ? merged : model;
 }
 
 function assemble(paste: Paste, readAs: PackedSet | undefined, defaultPrefix: string): PasteModel {

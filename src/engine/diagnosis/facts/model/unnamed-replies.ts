@@ -68,8 +68,14 @@ function prefixOf(fields: ReadonlyMap<string, string>, defaultPrefix: string): s
   const qualified = fields.get('queueQualifiedName');
   if (qualified) return `${qualified}:`;
   const [, name] = [...fields].find(([field]) => /^queue(?:name)?$/i.test(field)) ?? [];
-  const isOtherQueue = name && isQueueName(name) && !defaultPrefix.endsWith(`:${name}:`);
+  const isOtherQueue = name && isQueueName(name) && !refersTo(name, defaultPrefix);
   return isOtherQueue ? `bull:${name}:` : defaultPrefix;
+}
+
+/** Whether a name that a program printed, such as `mail` or `Mail Queue`, stands for the queue with this key prefix. */
+export function refersTo(printed: string, keyPrefix: string): boolean {
+  const name = keyPrefix.split(':').at(-2)!.replaceAll(/[{}]/g, '').toLowerCase();
+  return keyPrefix.endsWith(`:${printed}:`) || printed.toLowerCase().split(' ').includes(name);
 }
 
 const META_FIELDS = ['paused', 'concurrency', 'max', 'opts.maxLenEvents'];

@@ -22,6 +22,8 @@ import { collectRows, dropSplitNumbers, dropTotals, isRow, pairsOf } from './tab
 const INDEX_HEADER = /^(?:index|#|id \(total.*)$/i;
 const FIELD_HEADER = /^(?:field|key)s?$/i;
 const LABELLED = /^[^,]*?[^,\s:=|>-]([\s:=|>-]+)(\d{1,3}(?:[, ]\d{2,3})*[, ]\d{3}(?:\.\d+)?)[\s|]*$/;
+/** `5 min ago`, `Dec 29` or `before restart`. */
+const TIME_PHRASE = /^(?:\d\S* |\S+ \d|before )/i;
 /** The number of rows used to infer the layout. */
 const SAMPLE = 20;
 
@@ -165,7 +167,8 @@ function fieldsOf(rows: readonly Row[]): Value[] {
 /** In a table of counts, the first text column holds the queue's name, unless it holds a time or another column is `name`. */
 function withQueue(names: readonly string[], row: Row): readonly string[] {
   const queue = names.findIndex((name, column) => !countedPart(name) && !isNumeric(row[column]));
-  if (/^(?:date|time|day|hour)/i.test(names[queue] ?? '') || names.includes('name')) return names;
+  const isTime = !/queue|name|index/i.test(names[queue] ?? '') && TIME_PHRASE.test(row[queue]?.bytes ?? '');
+  if (isTime || names.includes('name')) return names;
   return names.map((name, column) => (column === queue ? 'queue' : name));
 }
 

@@ -22,6 +22,7 @@ const NAMED_LAYOUTS = [
   (queues) => JSON.stringify(queues.map((queue) => ({ ...queue, active: 0 }))),
   (queues) => JSON.stringify(Object.fromEntries(queues.map(({ name, waiting }) => [name, { waiting, active: 0 }]))),
   table('Status: ok', ({ name, waiting }) => `Queue: ${name}\nWaiting: ${waiting}\nActive: 0`),
+  table('Job type,waiting,active', ({ name, waiting }) => `${name},${waiting},0`),
   table('queue,waiting,active', ({ name, waiting }) => `${name},${waiting},0`),
   table('| Queue | Waiting | Active |\n|---|---|---|', ({ name, waiting }) => `| ${name} | ${waiting} | 0 |`),
 ];
@@ -41,7 +42,7 @@ const OTHER_LAYOUTS = [
 ];
 
 const stuckThenIdle = fc
-  .tuple(fc.constantFrom('mail', 'mail-out', 'Send Email', 'réception', '通知'), fc.integer({ min: 1, max: 999_999 }))
+  .tuple(fc.constantFrom('mail', 'mail-out', 'New Orders', 'réception', '通知'), fc.integer({ min: 1, max: 999_999 }))
   .map(([name, waiting]) => [
     { name, waiting },
     { name: 'sms', waiting: 0 },
@@ -75,7 +76,8 @@ test.each([
   '{"queue":"mail","waiting":5000,"active":0}\n{"total":10,"idle":10,"waiting":0}',
   `${llen('bull:mail:wait', 5000)}\n{"waiting":0,"active":0}`,
   `{"waiting":5000,"active":0}\n${llen('bull:sms:wait', 0)}`,
-  'date,waiting,active\nDec 29,5000,0\nDec 30,0,0',
+  'Checked,Waiting,Active\n10.00 am,5000,0\n10.05 am,0,2',
+  'before { waiting: 5000, active: 0 }\nafter { waiting: 0, active: 2 }',
 ])('says which count was replaced in %j, and in a redacted copy', async (text) => {
   for (const { subjects } of [diagnoseText(text), diagnoseText(await shareText(text, 'paste', true))]) {
     expect(subjects[0].diagnoses[0]).toMatchObject({
@@ -112,14 +114,16 @@ test('finds a stuck queue among more queues than it diagnoses', () => {
   expect(diagnoseText(lines.join('\n')).headline).toBe(`Queue \`q29\`: ${STUCK}`);
 });
 
-test.each(['queue=mail waiting=5000 active=0', 'counts { waiting: 5000, active: 0 }'])(
-  'gives %j to the queue in the commands, whatever its prefix',
-  (counts) => {
-    const { subjects, headline } = diagnoseText(`${counts}\n${llen('app:mail:wait', 5000)}`);
-    expect(subjects.map(({ queue }) => queue)).toEqual([{ prefix: 'app', name: 'mail' }]);
-    expect(headline).toBe(STUCK);
-  },
-);
+test.each([
+  ['queue=mail waiting=5000 active=0', 'app', 'mail'],
+  ['queue=mail waiting=5000 active=0', 'bull', '{mail}'],
+  ['Queue: Mail Queue\nWaiting: 5000\nActive: 0', 'bull', 'mail'],
+  ['counts { waiting: 5000, active: 0 }', 'app', 'mail'],
+])('gives %j to the queue in the commands, which is %s:%s', (counts, prefix, name) => {
+  const { subjects, headline } = diagnoseText(`${counts}\n${llen(`${prefix}:${name}:wait`, 5000)}`);
+  expect(subjects.map(({ queue }) => queue)).toEqual([{ prefix, name }]);
+  expect(headline).toBe(STUCK);
+});
 
 test('quotes a name in the snapshot command, keeps it in a copy and replaces it in a redacted one', async () => {
   const text = "queue,waiting,active\nBob's $(café),5000,0\nsms,0,0";
