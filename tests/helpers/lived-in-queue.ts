@@ -108,7 +108,10 @@ export class LivedInQueue {
   }
 
   async #closeWorkers(): Promise<void> {
-    await Promise.all(this.#workers.splice(0).map((worker) => worker.close(true)));
+    const workers = this.#workers.splice(0);
+    // In BullMQ 5, closing a worker that is still connecting causes an unhandled rejection.
+    await Promise.allSettled(workers.map((worker) => worker.waitUntilReady()));
+    await Promise.all(workers.map((worker) => worker.close(true)));
   }
 
   async #fill(): Promise<void> {
