@@ -60,6 +60,7 @@ function queueSubjects(snapshots: readonly Snapshot[], paste: PasteFacts): Subje
   return all.map((subject) => ({ ...subject, sources: [...subject.sources, { server: paste.server }] }));
 }
 
+/** Rates how likely a queue is to be stuck: 1 if jobs are waiting, and 2 if none is active either. */
 function suspicionOf(queue: PastedQueue): number {
   const isWaiting = (['wait', 'prioritized', 'paused'] as const).some((part) => queue.part(part)?.exists);
   return Number(isWaiting) + Number(isWaiting && !queue.part('active')?.exists);

@@ -27,6 +27,7 @@ const NOT_COUNTED = new RegExp(
 );
 /** The word before the counts. */
 const WORD = /([\w.-]*[a-z][\w.-]*)\W{1,3}$/i;
+/** `queue=mail` or `queue="Send Email"`. An unquoted value needs a letter, because `queue=12` is probably a length. */
 const QUEUE_FIELD =
   /(?<![\w.-])queue(?:_?name)?=(?:"([^":]+)"|'([^':]+)'|(?=\S*\p{L})([\p{L}\p{M}\w./-]+)(?![^\s,;|)\]]))/giu;
 /** A cheap test that rules out most pastes. */

@@ -51,7 +51,7 @@ export function findEmbedded(value: Value, stringDepth = 0): readonly Dict[] {
   );
 }
 
-/** A job's `progress` can have fields such as `completed`, which say nothing about the queue. */
+/** Whether a hash field is a job's `progress`, whose `completed` or `failed` says nothing about the queue. */
 const isProgress = (name: Value | undefined): boolean => isWord(name) && name.bytes === 'progress';
 
 /** Many other things have a property called `options`. */
