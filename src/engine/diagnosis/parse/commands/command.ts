@@ -31,6 +31,8 @@ const PRINTS = /^\s*(?:console\.|print|puts |var_dump|dump|echo )/;
 /** Replies and MONITOR lines can mention redis-cli without being commands. */
 const REPLY = /^\s*(?:["'{]|\[\s*["'{[]|\d+[)#~.] |\d+$|\d{9,11}\.\d+ \[)/;
 const BARE = /^\s*([A-Za-z]{3,20}) +([^\s/].*)$/;
+/** A capitalised label that ends in a colon or opens an object, such as `Sync Users: {`. */
+const LABEL = /^\s*[A-Z][a-z]+ [^:{]+(?:: |:$|[: ]\{(?:[ "']|$))/;
 /** Command names that cannot be mistaken for English words in lower case. */
 const UNAMBIGUOUS_NAME =
   /^(?:b?z|h(?:get|mget|scan|vals|keys)|[lx](?:range|len|index|pos)|s(?:members|card|scan)|p?ttl)/;
@@ -72,6 +74,7 @@ function bareCommand(line: string): Command | undefined {
     return splitCommand(line);
   const [, name, rest] = BARE.exec(line) ?? [];
   if (!name || !rest || !isRedisCommand([name]) || isNoise(line)) return undefined;
+  if (LABEL.test(line) && !UNAMBIGUOUS_NAME.test(name.toLowerCase())) return undefined;
   const isCommand = name === name.toUpperCase() || /[:*]/.test(rest) || UNAMBIGUOUS_NAME.test(name);
   return isCommand ? splitCommand(`${name} ${rest}`) : undefined;
 }

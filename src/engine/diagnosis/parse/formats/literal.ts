@@ -38,13 +38,14 @@ const MAX_WRAPPED_LINES = 50;
 /** Leniently parses arrays and objects from JSON, JavaScript, Python, Ruby, Elixir, Go or PHP, even if truncated. */
 export function parseLiteral(lines: readonly string[], at: number, end: number): Reading | undefined {
   if (FRAGMENT.test(lines[at]!)) return new LiteralParser(lines, at, end).readProperties();
-  const [label] = LABEL.exec(lines[at]!) ?? [''];
-  return beginsLiteral(lines[at]!) ? new LiteralParser(lines, at, end).read(label.length) : undefined;
+  return beginsLiteral(lines[at]!) ? new LiteralParser(lines, at, end).read(labelOf(lines[at]!).length) : undefined;
 }
+
+const labelOf = (text: string): string => LABEL.exec(text)?.[0] ?? '';
 
 /** Matches an opening such as `[` or `Array (`, or the middle of an array: `"a",`. */
 function beginsLiteral(text: string): boolean {
-  const [label = ''] = LABEL.exec(text) ?? [];
+  const label = labelOf(text);
   const rest = text.slice(label.length, label.length + 200);
   // Rule out parentheses in prose, and log tags such as `[worker-3] job 17 done`.
   if (/^(?:\w+ \([a-z]|\[[\d./:-]*[a-z][\w./:-]*\] +[a-z\d])/i.test(rest)) return false;
@@ -123,9 +124,9 @@ class LiteralParser {
     if (this.#lines[next]!.startsWith('```')) return undefined;
     if (this.#open === this.#implied)
       return /,\s*$/.test(this.#text) && PROPERTY.test(this.#lines[next]!) ? next : undefined;
-    const continues =
-      this.#open !== this.#root || /^\s*[\]})]/.test(this.#lines[next]!) || beginsLiteral(this.#lines[next]!);
-    return continues ? next : undefined;
+    if (this.#open !== this.#root || /^\s*[\]})]/.test(this.#lines[next]!)) return next;
+    // A labelled value is left for a reading of its own, because here its label would be taken for a key.
+    return beginsLiteral(this.#lines[next]!) && labelOf(this.#lines[next]!).trim() === '' ? next : undefined;
   }
 
   #readLine(): void {
