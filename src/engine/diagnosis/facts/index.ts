@@ -8,7 +8,7 @@ import { factsFromReplies } from './from-replies.ts';
 import { factsFromSnapshot } from './from-snapshot.ts';
 import type { KeyListing } from './model/key-listing.ts';
 import { buildModel } from './model/paste-model.ts';
-import { UNNAMED_PREFIX, type PastedQueue } from './model/pasted-queue.ts';
+import { READY_PARTS, UNNAMED_PREFIX, type PastedQueue } from './model/pasted-queue.ts';
 import { nextJob } from './next-job.ts';
 import { MAX_DIAGNOSED, type PasteFacts, type SubjectFacts, type Topic } from './subject.ts';
 
@@ -62,7 +62,7 @@ function queueSubjects(snapshots: readonly Snapshot[], paste: PasteFacts): Subje
 
 /** Rates how likely a queue is to be stuck: 1 if jobs are waiting, and 2 if none is active either. */
 function suspicionOf(queue: PastedQueue): number {
-  const isWaiting = (['wait', 'prioritized', 'paused'] as const).some((part) => queue.part(part)?.exists);
+  const isWaiting = READY_PARTS.some((part) => queue.part(part)?.exists);
   return Number(isWaiting) + Number(isWaiting && !queue.part('active')?.exists);
 }
 

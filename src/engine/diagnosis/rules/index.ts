@@ -36,7 +36,7 @@ function description(id: string, check: Rule['check']): Rule {
 export const RULES: readonly Rule[] = [
   { id: 'message', check: ofTopic('messages', explainMessages) },
   description('unchecked-counts', ofReplies(replies.replacedCounts)),
-  description('unchecked-counts', ofTopic('commands', replies.skippedCounts)),
+  description('skipped-counts', ofTopic('commands', replies.skippedCounts)),
   description('unknown-library', ofReplies(replies.unknownLibrary)),
   {
     id: 'writes',

@@ -30,8 +30,8 @@ const shownIn = ({ matches }: CheckedSubject): Match[] => matches.filter(({ isHi
 /** Drops subjects without a diagnosis, and puts the most important first. A snapshot outranks notes on other input. */
 export function rankSubjects(checked: readonly CheckedSubject[], connection: Paste['connection']): Subject[] {
   const leadOf = ({ diagnoses, snapshot }: Subject): Diagnosis => ({ ...diagnoses[0]!, isAside: !snapshot });
-  // One queue’s calm note must not lead while another’s counts went unchecked.
-  const doubtOf = ({ diagnoses }: Subject): number => Number(diagnoses[0]!.id === 'unchecked-counts');
+  // A calm note must not lead while counts went unchecked. Skipped counts come first, as they may be the last set.
+  const doubtOf = ({ diagnoses }: Subject): number => ['unchecked-counts', 'skipped-counts'].indexOf(diagnoses[0]!.id);
   const ranked = checked
     .map((subject) => judge(subject, checked, connection))
     .filter(({ diagnoses }) => diagnoses.length > 0)

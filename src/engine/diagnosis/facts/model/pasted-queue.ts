@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { queueKeys, type QueuePart } from '#engine/queue/index.ts';
 import type { PastedKey } from './pasted-key.ts';
 
@@ -12,6 +13,8 @@ export type Part = QueuePart | (typeof BULL_PARTS)[number];
 
 /** The keys that contain waiting and running jobs. */
 export const LIVE_PARTS = ['wait', 'active', 'delayed', 'prioritized'] as const;
+/** The keys that contain jobs which only need a worker. */
+export const READY_PARTS = ['wait', 'prioritized', 'paused'] as const;
 /** Fields that distinguish a job from other records. */
 export const JOB_FIELDS: readonly string[] =
   'opts delay priority progress processedOn finishedOn failedReason stacktrace returnvalue attemptsMade atm ats stc'.split(
@@ -23,6 +26,11 @@ const NOT_A_JOB = /^repeat:[^:]+$|^(?:metrics|de|groups)(?::|$)|:(?:lock|logs|de
 
 /** Whether a key suffix, such as `wait`, belongs to the queue itself rather than to a job. */
 export const isPart = (suffix: string): boolean => PARTS.has(suffix);
+
+/** Returns the number of jobs that are ready, or 0 unless the sizes show that none is active. */
+export function countStuck(sizeOf: (part: Part) => number | undefined): number {
+  return sizeOf('active') === 0 ? sum(READY_PARTS, sizeOf) : 0;
+}
 
 /** What a paste shows of a BullMQ, Bull or EchoMQ queue. Names are byte strings. */
 export class PastedQueue {

@@ -3,7 +3,7 @@ import { areCounts, countedPart, isQueueName, readPausedFlag } from '../../parse
 import type { Content } from '../../parse/index.ts';
 import { parseOptions } from './job-fields.ts';
 import type { PastedKey } from './pasted-key.ts';
-import { JOB_FIELDS, UNNAMED_JOB, UNNAMED_PREFIX } from './pasted-queue.ts';
+import { countStuck, JOB_FIELDS, UNNAMED_JOB, UNNAMED_PREFIX } from './pasted-queue.ts';
 
 /** Assigns elements pasted without a command to the set that their scores suggest, or to a key with no name. */
 export function applyUnnamedElements(
@@ -49,7 +49,7 @@ export function applyUnnamedFields(
   const job = delay ? new Map(fields).set('delay', String(delay)) : fields;
   // A health check can have fields that a job also has, such as `timestamp`, so counts come first.
   if (counts.length > 0 && areCounts([...fields.keys()])) {
-    for (const [part, count] of counts) keyOf(prefix + part).recordSize(count, true);
+    applyCounts(counts, (part) => keyOf(prefix + part));
   } else if (isJob || isBelievable(delay)) {
     // Options on their own only reveal a fault if the delay is a date.
     keyOf(prefix + (fields.get('id') ?? UNNAMED_JOB)).recordFields(job, isJob);
@@ -60,6 +60,17 @@ export function applyUnnamedFields(
       name === 'paused' ? isPaused || value === '1' : value !== 'false',
     );
     keyOf(`${prefix}meta`).recordFields(stored, true);
+  }
+}
+
+/** Records a set of counts, and whether it or the set that it replaces shows a stuck queue. */
+function applyCounts(counts: (readonly [part: string, size: number])[], keyOf: (part: string) => PastedKey): void {
+  const replaced = counts.map(([part]) => [part, keyOf(part).size] as const);
+  const stuck = [new Map(replaced), new Map(counts)].map((sizes) => countStuck((part) => sizes.get(part)));
+  for (const [part, count] of counts) {
+    const key = keyOf(part);
+    key.recordSize(count, true);
+    key.mostStuck = Math.max(key.mostStuck, ...stuck);
   }
 }
 

@@ -1,7 +1,7 @@
 /** Observations about a BullMQ queue as a whole. Each returns undefined if the paste does not support it. */
 import { isBelievable } from '#engine/queue/index.ts';
 import { list } from '#lib/words.ts';
-import type { Part, PastedQueue } from '../../facts/model/pasted-queue.ts';
+import { countStuck, type Part, type PastedQueue } from '../../facts/model/pasted-queue.ts';
 import type { PasteFacts, QueueReplies } from '../../facts/subject.ts';
 import { formatCount, formatDue, formatPast, jobCode, listJobs } from '../../format.ts';
 import { LESSONS } from '../../lessons.ts';
@@ -49,16 +49,19 @@ export function unknownLibrary({ queue }: QueueReplies): Finding | undefined {
   };
 }
 
-/** Says that earlier counts were replaced, because they may have been those of a stuck queue. */
+/** Gives the last of several sets of counts, and says if an earlier one was stuck, as it may be another queue’s. */
 export function replacedCounts({ queue }: QueueReplies): Finding | undefined {
   const part = (['wait', ...COUNTED_PARTS] as const).find((name) => queue.part(name)?.doubtfulChange);
   if (!part) return undefined;
   const [from, to] = queue.part(part)!.doubtfulChange!.map(formatCount);
+  // If the last set is stuck too, its alarm already leads.
+  const stuck = countStuck((name) => queue.part(name)?.size) > 0 ? 0 : queue.part('active')?.mostStuck;
+  const earlier = stuck ? `, but an earlier one shows ${formatCount(stuck)} waiting and none active` : '';
   return {
     severity: 'note',
-    title: 'The paste has more than one set of counts, and only the last was checked.',
+    title: `The last set of counts shows ${listCounts(queue) ?? 'no jobs'}${earlier}.`,
     evidence: [`The number of ${stateOf(part)} jobs changes from ${from} to ${to}, so the paste may mix queues.`],
-    fix: 'Paste one queue at a time.',
+    fix: 'If these are different queues, paste one at a time.',
     lesson: LESSONS.overview,
   };
 }
@@ -73,16 +76,23 @@ export function skippedCounts({ queues, problems }: PasteFacts): Finding | undef
   };
 }
 
-export function describeCounts({ queue }: QueueReplies): Finding | undefined {
+/** Lists the states that have jobs, as in “2 active and 30 waiting jobs”. Returns undefined if none has. */
+function listCounts(queue: PastedQueue): string | undefined {
   const counts = COUNTED_PARTS.flatMap((part) => {
     const size = queue.part(part)?.size;
     return size ? [{ size, state: stateOf(part) }] : [];
   });
   if (counts.length === 0) return undefined;
   const noun = counts.at(-1)!.size === 1 ? 'job' : 'jobs';
+  return `${list(counts.map(({ size, state }) => `${formatCount(size)} ${state}`))} ${noun}`;
+}
+
+export function describeCounts({ queue }: QueueReplies): Finding | undefined {
+  const counts = listCounts(queue);
+  if (!counts) return undefined;
   return {
     severity: 'note',
-    title: `The queue has ${list(counts.map(({ size, state }) => `${formatCount(size)} ${state}`))} ${noun}.`,
+    title: `The queue has ${counts}.`,
     evidence: [
       'Counts alone don’t show whether a queue is busy or stuck. For that, you need to know how long its jobs have waited.',
     ],

@@ -1,72 +1,95 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isAlarm } from '../../diagnosis.ts';
 import { buildSnapshotCommand } from '../../snapshot/command.ts';
 import { diagnoseText, exchange } from '../../testing/diagnose-text.ts';
 import { shareText } from '../../testing/share-text.ts';
 
 const STUCK = 'Jobs are waiting, but none is active.';
-const REPLACED = 'The paste has more than one set of counts, and only the last was checked.';
+const REPLACED = 'The last set of counts shows';
 
 const each = (write, separators = ['\n', '\n\n']) => separators.map((gap) => (queues) => queues.map(write).join(gap));
 const table = (header, write) => (queues) => [header, ...queues.map(write)].join('\n');
 
-/** The layouts in which a queue's name is plain. Each takes a list of `{ name, waiting }`. */
+/** The layouts in which a queue's name is plain. Each takes a list of `{ name, waiting, active }`. */
 const NAMED_LAYOUTS = [
-  ...each(({ name, waiting }) => `queue="${name}" status=ok waiting=${waiting} active=0`),
-  ...each(({ name, waiting }) => `waiting=${waiting} active=0 paused=false queue='${name}'`),
-  ...each(({ name, waiting }) => `${name} { waiting: ${waiting}, active: 0 }`),
-  ...each(({ name, waiting }) => `${name} {\n  active: 0,\n  completed: 9,\n  waiting: ${waiting}\n}`),
-  ...each(({ name, waiting }) => JSON.stringify({ queue: name, name: 'my app', waiting, active: 0 })),
-  ...each(({ name, waiting }) => `Queue: ${name}\nWaiting: ${waiting}\nActive: 0`),
-  (queues) => JSON.stringify(queues.map((queue) => ({ ...queue, active: 0 }))),
-  (queues) => JSON.stringify(Object.fromEntries(queues.map(({ name, waiting }) => [name, { waiting, active: 0 }]))),
-  table('Status: ok', ({ name, waiting }) => `Queue: ${name}\nWaiting: ${waiting}\nActive: 0`),
-  table('Job type,waiting,active', ({ name, waiting }) => `${name},${waiting},0`),
-  table('queue,waiting,active', ({ name, waiting }) => `${name},${waiting},0`),
-  table('| Queue | Waiting | Active |\n|---|---|---|', ({ name, waiting }) => `| ${name} | ${waiting} | 0 |`),
+  ...each(({ name, waiting, active }) => `queue="${name}" status=ok waiting=${waiting} active=${active}`),
+  ...each(({ name, waiting, active }) => `waiting=${waiting} active=${active} paused=false queue='${name}'`),
+  ...each(({ name, waiting, active }) => `${name} { waiting: ${waiting}, active: ${active} }`),
+  ...each(({ name, waiting, active }) => `${name} {\n  active: ${active},\n  completed: 9,\n  waiting: ${waiting}\n}`),
+  ...each(({ name, waiting, active }) => JSON.stringify({ queue: name, name: 'my app', waiting, active })),
+  ...each(({ name, waiting, active }) => `Queue: ${name}\nWaiting: ${waiting}\nActive: ${active}`),
+  (queues) => JSON.stringify(queues),
+  (queues) =>
+    JSON.stringify(Object.fromEntries(queues.map(({ name, waiting, active }) => [name, { waiting, active }]))),
+  table('Status: ok', ({ name, waiting, active }) => `Queue: ${name}\nWaiting: ${waiting}\nActive: ${active}`),
+  table('Job type,waiting,active', ({ name, waiting, active }) => `${name},${waiting},${active}`),
+  table('queue,waiting,active', ({ name, waiting, active }) => `${name},${waiting},${active}`),
+  table(
+    '| Queue | Waiting | Active |\n|---|---|---|',
+    ({ name, waiting, active }) => `| ${name} | ${waiting} | ${active} |`,
+  ),
 ];
 const OTHER_LAYOUTS = [
-  ...each(({ name, waiting }) => `[${name}] waiting=${waiting} active=0 failed=0`, ['\n', ' ']),
-  ...each(({ name, waiting }) => `${name}: ${waiting} waiting, 0 active`, ['\n', '; ']),
-  ...each(({ name, waiting }) => `📦 Queue: ${name}\n  Waiting: ${waiting}\n  Active: 0`),
-  ...each(({ name, waiting }) => `=== ${name} ===\nWaiting: ${waiting}\nActive: 0`),
-  ...each(({ name, waiting }) => `- name: ${name}\n  waiting: ${waiting}\n  active: 0`),
-  ...each(({ name, waiting }) => `Stats for ${name}: ${JSON.stringify({ waiting, active: 0 })}`),
-  ...each(({ waiting }) => `Waiting: ${waiting}\nActive: 0`),
-  ...each(({ waiting }) => `${waiting} waiting\n0 active`),
-  ...each(({ waiting }) => `{'waiting': ${waiting}, 'active': 0}`),
-  ...each(({ waiting }) => `2026-12-30T10:00:00Z INFO waiting=${waiting} active=0`),
+  ...each(({ name, waiting, active }) => `[${name}] waiting=${waiting} active=${active} failed=0`, ['\n', ' ']),
+  ...each(({ name, waiting, active }) => `${name}: ${waiting} waiting, ${active} active`, ['\n', '; ']),
+  ...each(({ name, waiting, active }) => `📦 Queue: ${name}\n  Waiting: ${waiting}\n  Active: ${active}`),
+  ...each(({ name, waiting, active }) => `=== ${name} ===\nWaiting: ${waiting}\nActive: ${active}`),
+  ...each(({ name, waiting, active }) => `- name: ${name}\n  waiting: ${waiting}\n  active: ${active}`),
+  ...each(({ name, waiting, active }) => `Stats for ${name}: ${JSON.stringify({ waiting, active })}`),
+  ...each(({ waiting, active }) => `Waiting: ${waiting}\nActive: ${active}`),
+  ...each(({ waiting, active }) => `${waiting} waiting\n${active} active`),
+  ...each(({ waiting, active }) => `{'waiting': ${waiting}, 'active': ${active}}`),
+  ...each(({ waiting, active }) => `2026-12-30T10:00:00Z INFO waiting=${waiting} active=${active}`),
+  ...each(({ name, waiting, active }) => `${name}: { waiting: ${waiting}, active: ${active} }`),
+  ...each(({ name, waiting, active }) => `${name}: {\n  active: ${active},\n  waiting: ${waiting}\n}`),
+  ...each(({ name, waiting, active }) => `${name} counts: ${JSON.stringify({ waiting, active })}`),
+  ...each(({ waiting, active }) => `Job counts: { waiting: ${waiting}, active: ${active} }`),
   (queues) => JSON.stringify(queues.map((queue) => ({ ...queue, paused: false }))),
-  table('waiting,active', ({ waiting }) => `${waiting},0`),
+  table('waiting,active', ({ waiting, active }) => `${waiting},${active}`),
 ];
 
-const stuckThenIdle = fc
-  .tuple(fc.constantFrom('mail', 'mail-out', 'New Orders', 'réception', '通知'), fc.integer({ min: 1, max: 999_999 }))
-  .map(([name, waiting]) => [
-    { name, waiting },
-    { name: 'sms', waiting: 0 },
-  ]);
+const size = fc.integer({ min: 1, max: 999_999 });
+const idleOrBusy = fc.oneof(
+  fc.constant({ waiting: 0, active: 0 }),
+  fc.record({ waiting: fc.oneof(fc.constant(0), size), active: fc.integer({ min: 1, max: 50 }) }),
+);
+/** A stuck queue, and lists in which it comes first, in the middle and last. */
+const stuckAmongOthers = fc
+  .tuple(
+    fc.constantFrom('mail', 'mail-out', 'New Orders', 'Sync Users', 'réception', '通知'),
+    size,
+    idleOrBusy,
+    idleOrBusy,
+  )
+  .map(([name, waiting, sms, push]) => {
+    const stuck = { name, waiting, active: 0 };
+    const others = [
+      { name: 'sms', ...sms },
+      { name: 'push', ...push },
+    ];
+    return { stuck, orders: [0, 1, 2].map((at) => others.toSpliced(at, 0, stuck)) };
+  });
 
-test('never gives a calm headline to a stuck queue that is followed by an idle one', () => {
+test('mentions a stuck queue in the headline, wherever it comes among idle and busy ones', () => {
   fc.assert(
-    fc.property(stuckThenIdle, (queues) => {
-      for (const layout of [...NAMED_LAYOUTS, ...OTHER_LAYOUTS]) {
-        const [lead] = diagnoseText(layout(queues)).subjects[0].diagnoses;
-        expect(isAlarm(lead) || lead.title === REPLACED, layout(queues)).toBe(true);
+    fc.property(stuckAmongOthers, ({ stuck, orders }) => {
+      const earlier = `, but an earlier one shows ${stuck.waiting.toLocaleString('en-GB')} waiting and none active.`;
+      for (const text of [...NAMED_LAYOUTS, ...OTHER_LAYOUTS].flatMap((layout) => orders.map(layout))) {
+        const { headline } = diagnoseText(text);
+        expect(headline.endsWith(STUCK) || headline.endsWith(earlier), `${text}\n→ ${headline}`).toBe(true);
       }
     }),
-    { numRuns: 12 },
+    { numRuns: 20 },
   );
 });
 
-test('names the stuck queue wherever its name is plain, in either order', () => {
+test('names the stuck queue wherever its name is plain, in any order', () => {
   fc.assert(
-    fc.property(stuckThenIdle, (queues) => {
-      for (const text of NAMED_LAYOUTS.flatMap((layout) => [layout(queues), layout(queues.toReversed())]))
-        expect(diagnoseText(text).headline, text).toBe(`Queue \`${queues[0].name}\`: ${STUCK}`);
+    fc.property(stuckAmongOthers, ({ stuck, orders }) => {
+      for (const text of NAMED_LAYOUTS.flatMap((layout) => orders.map(layout)))
+        expect(diagnoseText(text).headline, text).toBe(`Queue \`${stuck.name}\`: ${STUCK}`);
     }),
-    { numRuns: 8 },
+    { numRuns: 12 },
   );
 });
 
@@ -81,16 +104,43 @@ test.each([
 ])('says which count was replaced in %j, and in a redacted copy', async (text) => {
   for (const { subjects } of [diagnoseText(text), diagnoseText(await shareText(text, 'paste', true))]) {
     expect(subjects[0].diagnoses[0]).toMatchObject({
-      title: REPLACED,
+      title: expect.stringContaining(REPLACED),
       evidence: [expect.stringContaining('waiting jobs changes from 5,000 to 0')],
-      fix: 'Paste one queue at a time.',
+      fix: 'If these are different queues, paste one at a time.',
     });
   }
 });
 
 test('keeps the alarm of a growing backlog, and adds the note', () => {
   const [{ diagnoses }] = diagnoseText('waiting=10 active=0\nwaiting=5000 active=0').subjects;
-  expect(diagnoses.slice(0, 2).map(({ title }) => title)).toEqual([STUCK, REPLACED]);
+  expect(diagnoses.slice(0, 2).map(({ title }) => title)).toEqual([STUCK, `${REPLACED} 5,000 waiting jobs.`]);
+});
+
+const STUCK_AT_812 = ', but an earlier one shows 812 waiting and none active.';
+
+test.each([
+  ['{"queue":"a","waiting":40,"active":2}\n{"queue":"a","waiting":30,"active":2}', '2 active and 30 waiting jobs.'],
+  [`{"waiting":0,"active":0,"delayed":9,"failed":3}\n${exchange('ZCARD bull:a:failed', 0)}`, '9 delayed jobs.'],
+  ['waiting=0 active=0\nwaiting=3 active=1\nwaiting=0 active=1', '1 active job.'],
+  ['waiting=5 active=0\nwaiting=812 active=0\nwaiting=9 active=0\nwaiting=0 active=0', `no jobs${STUCK_AT_812}`],
+  ['waiting=900 active=2\nwaiting=812 active=0\nwaiting=0 active=0', `no jobs${STUCK_AT_812}`],
+  ['waiting=12 prioritized=800 active=0\nwaiting=0 prioritized=0 active=1', `1 active job${STUCK_AT_812}`],
+  [
+    'Before: { waiting: 812, active: 0, completed: 0 }\nAfter: { waiting: 0, active: 0, completed: 40 }',
+    `40 completed jobs${STUCK_AT_812}`,
+  ],
+  [
+    `{"queue":"Bulk Email","waiting":812,"active":0}\n${llen('bull:email:wait', 3)}${llen('bull:email:active', 2)}`,
+    `2 active and 3 waiting jobs${STUCK_AT_812}`,
+  ],
+  [
+    `{"waiting":812,"active":0}\n${llen('bull:a:active', 2)}${llen('bull:a:wait', 3)}`,
+    `2 active and 3 waiting jobs${STUCK_AT_812}`,
+  ],
+  [`${llen('bull:a:wait', 812)}${llen('bull:a:active', 0)}\n{"waiting":0,"active":2}`, `2 active jobs${STUCK_AT_812}`],
+])('gives the last counts in %j, and the largest stuck backlog before them', async (text, answer) => {
+  for (const pasted of [text, await shareText(text, 'paste', false)])
+    expect(diagnoseText(pasted).headline).toBe(`${REPLACED} ${answer}`);
 });
 
 test.each([
@@ -105,13 +155,20 @@ test.each([
 test.each([
   ['{"queue":"a","waiting":0,"active":0}\n{"queue":"b","waiting":7}\n{"queue":"b","waiting":0}', REPLACED],
   ['{"mail":{"waiting":5000,"active":"n/a"},"sms":{"waiting":0,"active":0}}', 'Some counts could not be read'],
+  ['waiting=4 active=1\nwaiting=0 active=0\nwaiting=5000 active=n/a', 'Some counts could not be read'],
 ])('does not lead with an idle queue while counts in %j are unchecked', (text, headline) => {
   expect(diagnoseText(text).headline).toContain(headline);
 });
 
-test('finds a stuck queue among more queues than it diagnoses', () => {
-  const lines = Array.from({ length: 30 }, (_, at) => `q${at} { waiting: ${at === 29 ? 5000 : 0}, active: 0 }`);
-  expect(diagnoseText(lines.join('\n')).headline).toBe(`Queue \`q29\`: ${STUCK}`);
+test.each([
+  ['idle', '{ waiting: 0, active: 0 }'],
+  ['busy', '{ waiting: 9000, active: 2 }'],
+])('finds a stuck queue wherever it comes among more %s queues than it diagnoses', (_, counts) => {
+  const others = Array.from({ length: 44 }, (_other, at) => `q${at} ${counts}`);
+  for (const at of [0, 22, 44]) {
+    const text = others.toSpliced(at, 0, 'mail { waiting: 5000, active: 0 }').join('\n');
+    expect(diagnoseText(text).headline, text).toBe(`Queue \`mail\`: ${STUCK}`);
+  }
 });
 
 test.each([
