@@ -37,10 +37,14 @@ function setClock(time) {
  * Pass the whole template, because an upsert erases whatever you leave out.
  */
 async function upsertIfChanged(queue, id, schedule, template) {
+  // Drop a database row's nulls. BullMQ would read `limit: null` as 0.
+  const wanted = Object.fromEntries(
+    Object.entries(schedule).filter(([, value]) => value !== null),
+  );
   const stored = await queue.getJobScheduler(id);
   // Also compare any other options that you use, and your template.
   const isSame = ['pattern', 'every', 'tz', 'limit'].every(
-    (option) => stored?.[option] === schedule[option],
+    (option) => stored?.[option] === wanted[option],
   );
   const jobId = `repeat:${id}:${stored?.next}`;
   if (isSame) {
@@ -52,14 +56,14 @@ async function upsertIfChanged(queue, id, schedule, template) {
       await queue.removeJobScheduler(id);
       await queue.remove(jobId);
     }
-  } else if (stored && stored.every !== schedule.every) {
+  } else if (stored && stored.every !== wanted.every) {
     // An upsert alone would keep the old interval's offset.
     await queue.removeJobScheduler(id);
     // That leaves the pending run behind if it is already waiting.
     const run = await queue.getJob(jobId);
     if (!run?.attemptsStarted) await queue.remove(jobId);
   }
-  await queue.upsertJobScheduler(id, schedule, template);
+  await queue.upsertJobScheduler(id, wanted, template);
 }
 // #endregion
 

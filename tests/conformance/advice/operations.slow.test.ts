@@ -281,6 +281,18 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ version, bullmq }) => {
       },
     );
 
+    test('the cron recipe drops a limit, a start date and an end date, but only when it upserts', async () => {
+      const bounds = { limit: 2, startDate: Date.now() + HOUR, endDate: Date.now() + 20_000 * HOUR };
+      await queue.upsertJobScheduler('yearly', { pattern: '0 9 1 1 *', tz: 'UTC', ...bounds });
+      async function boundsAfter(pattern) {
+        await loadRecipe('skip-unchanged-upsert')(queue, 'yearly', pattern, 'UTC');
+        const { limit, startDate, endDate } = await queue.getJobScheduler('yearly');
+        return { limit, startDate, endDate };
+      }
+      expect(await boundsAfter('0 9 1 1 *')).toEqual(bounds);
+      expect(await boundsAfter('0 8 1 1 *')).toEqual({});
+    });
+
     test.each([undefined, null])(
       'the cron recipe upserts only once when the time zone is %s and the name is undefined',
       async (tz) => {

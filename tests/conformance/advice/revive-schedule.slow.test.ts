@@ -20,7 +20,7 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
   afterAll(() => app.stop());
 
   describe.each(SCHEDULES)('$id', ({ id, schedule }) => {
-    const boot = async () => upsertIfChanged(app.queue, id, schedule);
+    const boot = async (options = schedule) => upsertIfChanged(app.queue, id, options);
     const nextRun = async () => (await app.queue.getJobScheduler(id))!.next!;
     const pendingJobs = async () =>
       (await app.queue.getRanges(['delayed', 'waiting'], 0, -1)).filter((job) => job.startsWith(`repeat:${id}:`));
@@ -72,6 +72,36 @@ describe.each(BULLMQ_VERSIONS)('BullMQ $version', ({ bullmq }) => {
     test('the recipe keeps an overdue run', async () => {
       vi.spyOn(Date, 'now').mockReturnValue((await nextRun()) + HOUR / 2);
       expect(await app.changesFrom(boot)).toEqual({});
+    });
+
+    describe('with null for each unused option, as in a database row', () => {
+      const row = { pattern: null, every: null, limit: null, ...schedule, tz: null };
+
+      test('the recipe keeps an overdue run', async () => {
+        await boot(row);
+        vi.spyOn(Date, 'now').mockReturnValue((await nextRun()) + HOUR / 2);
+        const upsert = vi.spyOn(app.queue, 'upsertJobScheduler');
+        expect(await app.changesFrom(() => boot(row))).toEqual({});
+        expect(upsert).not.toHaveBeenCalled();
+      });
+
+      test('the recipe sets and clears a limit without removing the scheduler', async () => {
+        const remove = vi.spyOn(app.queue, 'removeJobScheduler');
+        for (const limit of [5, null]) {
+          await boot({ ...row, limit });
+          expect((await app.queue.getJobScheduler(id)).limit).toBe(limit ?? undefined);
+          await expectOnePendingJob();
+        }
+        expect(remove).not.toHaveBeenCalled();
+      });
+
+      test('the recipe applies a new interval, although BullMQ skips an upsert with a null limit', async () => {
+        const changed = { ...row, pattern: null, every: 2 * HOUR };
+        expect(await app.changesFrom(() => app.queue.upsertJobScheduler(id, changed))).toEqual({});
+        await boot(changed);
+        expect(await app.queue.getJobScheduler(id)).toMatchObject({ every: 2 * HOUR });
+        await expectOnePendingJob();
+      });
     });
   });
 });
