@@ -47,6 +47,19 @@ test('finds rounding in a wider range, remembers the range and offers a fix', as
   await expect(resultOf(page, 'solved')).toBeVisible();
 });
 
+test('keeps a suggestion’s unit as a guess, until the formula is edited', async ({ page }) => {
+  await fieldOf(page).fill('points * 1e10 + (9999999999 - timestamp)');
+  await page.getByRole('button', { name: 'Confirm the order' }).click();
+  await page.getByRole('button', { name: 'Use this formula' }).click();
+  await setTopPriority(page, '5000', 'points');
+  await expect.poll(() => page.evaluate(() => Object.values(localStorage).join())).toContain(':5000');
+  await page.reload();
+  await expect(resultOf(page, 'solved')).toContainText('if timestamp is in milliseconds');
+  await expect(partOf(page, /^seconds for timestamp \(guessed\)$/)).toBeVisible();
+  await fieldOf(page).fill('points * 1e9 + (9999999999999 - timestamp)');
+  await expect(resultOf(page, 'failed')).toContainText('timestamp spills into points');
+});
+
 test('gives a plain pass only after every guess is confirmed', async ({ page }) => {
   await expect(resultOf(page, 'solved')).toContainText(
     'in the guessed ranges. The order breaks if priority is above 900',

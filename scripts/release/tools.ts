@@ -101,6 +101,11 @@ export async function recordScore(recorder: Recorder): Promise<Release['scoreLin
   await page.getByRole('dialog').getByRole('textbox', { name: 'To', exact: true }).fill('1000');
   await page.keyboard.press('Escape');
   await addLink('your-own', 'failed');
+  // This suggestion only passes in the unit that is saved with it.
+  await field.fill('points * 1e10 + (9999999999 - timestamp)');
+  await expect(page.locator('[data-score-result]')).toContainText('points', RUN);
+  for (const name of ['Confirm the order', 'Use this formula']) await recorder.button(name).click();
+  await addLink('your-own', 'solved');
   return links;
 }
 

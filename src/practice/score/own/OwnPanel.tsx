@@ -15,7 +15,7 @@ import {
   askQuestion,
   chooseInput,
   chooseOrder,
-  keepUnits,
+  listLostUnits,
   MAX_VARIABLES,
   NO_SETTINGS,
   type Settings,
@@ -41,14 +41,14 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
   const stored = useFormulaText(OWN_TAB, writeSaved(OPENING), linkProblem ? undefined : linked);
   const saved = useMemo(() => readSaved(stored.text), [stored.text]);
   const salvaged = useMemo(() => saved ?? salvageFormula(stored.text), [saved, stored.text]);
-  const { text, settings, example } = salvaged ?? OPENING;
+  const { text, settings, example, units } = salvaged ?? OPENING;
   const line = useMemo(() => parseLine(text), [text]);
   // Half-typed text keeps the last question and the last picture.
   const [formula, setFormula] = useState<Line>(OPENING_LINE);
   if ('term' in line && line !== formula) setFormula(line);
   const question = useMemo(
-    () => askQuestion(formula, settings, EXAMPLES.find(({ title }) => title === example)?.guesses),
-    [formula, settings, example],
+    () => askQuestion(formula, settings, EXAMPLES.find(({ title }) => title === example)?.guesses, units),
+    [formula, settings, example, units],
   );
   const checked = useAnswer(line, question);
   const answer = checked?.answer;
@@ -74,7 +74,7 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
     else store.add('Repaired', { ...store.starter, source }, 'Saved your edit.');
   }
 
-  const changeSettings = (changed: Settings): void => save({ text, settings: changed, example });
+  const changeSettings = (changed: Settings): void => save({ text, settings: changed, example, units });
 
   function closeEditor(): void {
     // Editing can remove the link that opened the editor.
@@ -97,8 +97,8 @@ export default function OwnPanel({ linked }: { readonly linked: string | undefin
 
   function applySuggestion(packing: string): void {
     // The suggestion fits the units and ranges that were searched, including an example's.
-    const kept = keepUnits(settings, question, parseLine(packing) as Line);
-    replace('Suggested formula', { text: packing, settings: kept, example });
+    const lost = listLostUnits(settings, question, parseLine(packing) as Line);
+    replace('Suggested formula', { text: packing, settings, example, units: lost.length > 0 ? lost : undefined });
     // The button that has the focus is about to disappear.
     findings.current!.focus({ preventScroll: true });
   }

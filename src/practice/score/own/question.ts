@@ -38,14 +38,15 @@ export interface Question extends Order {
 
 export const NO_SETTINGS: Settings = { choices: [] };
 
-/** Fills in whatever the reader has not set. @param example an example's settings, which count as guesses */
-export function askQuestion(formula: Formula, settings: Settings, example = NO_SETTINGS): Question {
+/** Fills in whatever the reader has not set. An example's settings and a suggestion's `units` count as guesses. */
+export function askQuestion(formula: Formula, settings: Settings, example = NO_SETTINGS, units?: Choice[]): Question {
   const filled = fillConstants(formula, settings.choices);
 
   function describe(name: string): AskedInput {
     const [suggested, chosen] = [example, settings].map(({ choices }) => choices.find((one) => one.name === name));
     const isClock = isKnownClock(formula, name);
-    const guess = guessInput(name, chosen?.kind ?? (isClock ? undefined : findKindInContext(formula, name, filled)));
+    const kind = units?.find((unit) => unit.name === name)?.kind ?? findKindInContext(formula, name, filled);
+    const guess = guessInput(name, chosen?.kind ?? (isClock ? undefined : kind));
     const isKindGuessed = chosen?.kind === undefined && !isClock;
     const isRangeGuessed = guess.kind !== 'constant' && chosen?.max === undefined;
     return {
@@ -118,10 +119,10 @@ export function chooseInput(settings: Settings, { name, kind }: Input, change: P
   return { ...settings, choices: [...rest, { ...earlier, ...change, name }] };
 }
 
-/** Returns the settings for a suggested formula, which may lack the number that a time's unit was guessed from. */
-export function keepUnits(settings: Settings, { inputs }: Question, suggested: Formula): Settings {
+/** Lists the guessed units that a suggested formula would lose, because it lacks the number that they came from. */
+export function listLostUnits(settings: Settings, { inputs }: Question, suggested: Formula): Choice[] {
   const next = askQuestion(suggested, settings).inputs;
   return inputs
     .filter(({ name, kind }) => next.some((input) => input.name === name && input.kind !== kind))
-    .reduce((kept, input) => chooseInput(kept, input, { kind: input.kind }), settings);
+    .map(({ name, kind }) => ({ name, kind }));
 }

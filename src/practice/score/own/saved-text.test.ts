@@ -32,6 +32,13 @@ test('reads back what it writes', () => {
   expect(readSaved(writeSaved(SAVED))).toEqual(SAVED);
 });
 
+test('reads back a suggestion’s units, and refuses damaged ones', () => {
+  const suggested = { ...SAVED, units: [{ name: 'now', kind: 'seconds' }] };
+  expect(readSaved(writeSaved(suggested))).toEqual(suggested);
+  for (const units of ['seconds', [null], [{ name: 'now', kind: 'constructor' }]])
+    expect(readSaved(writeSaved({ ...SAVED, units }))).toBeUndefined();
+});
+
 test.each([
   ['{', ''],
   ['"whole"', '"constructor"'],

@@ -5,13 +5,15 @@ import type { Ordering } from '../search/ordering.ts';
 import { fromFirstFormat } from './first-format.ts';
 import { MAX_KEYS } from './infer-order.ts';
 import { RANGES } from './inputs.ts';
-import type { Settings } from './question.ts';
+import type { Choice, Settings } from './question.ts';
 
 export interface Saved {
   readonly text: string;
   readonly settings: Settings;
   /** The title of the example that this is, until its formula is edited. */
   readonly example?: string | undefined;
+  /** The guessed units that a suggested formula was checked in, until it is edited. */
+  readonly units?: Choice[] | undefined;
 }
 
 type Fields = Record<string, unknown>;
@@ -25,16 +27,17 @@ const rename =
     return { ...rest, [to]: renamed };
   };
 
-export const writeSaved = ({ text, settings, example }: Saved): string =>
-  JSON.stringify({ text, settings, example }, rename('isDeadline', 'isChosen'));
+export const writeSaved = ({ text, settings, example, units }: Saved): string =>
+  JSON.stringify({ text, settings, example, units }, rename('isDeadline', 'isChosen'));
 
 /** Reads a saved text in either format. Returns undefined if it is damaged. */
 export function readSaved(saved: string): Saved | undefined {
   try {
-    const { text, settings, example, ordering } = JSON.parse(saved, rename('isChosen', 'isDeadline'));
+    const { text, settings, example, units, ordering } = JSON.parse(saved, rename('isChosen', 'isDeadline'));
     if (typeof text !== 'string') return undefined;
     if (isOrdering(ordering)) return fromFirstFormat(text, ordering);
-    return isSettings(settings) && typeof (example ?? '') === 'string' ? { text, settings, example } : undefined;
+    const areGuessesValid = typeof (example ?? '') === 'string' && isListOf(units ?? [], isChoice);
+    return isSettings(settings) && areGuessesValid ? { text, settings, example, units } : undefined;
   } catch {
     return undefined;
   }

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { parseLine } from '../formula/line.ts';
 import { finish } from '../search/find-pair.ts';
 import { check } from './check.ts';
-import { askQuestion, chooseInput, chooseOrder, keepUnits, NO_SETTINGS } from './question.ts';
+import { askQuestion, chooseInput, chooseOrder, listLostUnits, NO_SETTINGS } from './question.ts';
 import { describeAnswer } from './verdict.ts';
 
-function judge(text, settings = NO_SETTINGS) {
+function judge(text, settings = NO_SETTINGS, units = []) {
   const line = parseLine(text);
-  const question = askQuestion(line, settings);
+  const question = askQuestion(line, settings, undefined, units);
   return describeAnswer(finish(check(line, question)), question);
 }
 
@@ -154,12 +154,23 @@ test.each([
   expect(timeIn(withMaximum('9999999999', { name: 'timestamp', ...choice }))).toMatchObject({ ...choice, kind });
 });
 
-test('keeps the unit that a suggested formula was checked in', () => {
+test('keeps the unit that a suggested formula was checked in, as a guess', () => {
   const [line, entered] = [parseLine(LEADERBOARD), withMaximum('9999999999')];
   const guessed = askQuestion(line, entered);
   const settings = chooseOrder(entered, guessed, guessed);
   const question = askQuestion(line, settings);
   const { text } = finish(check(line, question)).fix;
-  expect(judge(text, keepUnits(settings, question, parseLine(text))).result).toBe('solved');
-  expect(keepUnits(settings, question, line)).toBe(settings);
+  const units = listLostUnits(settings, question, parseLine(text));
+  expect(units).toEqual([{ name: 'timestamp', kind: 'seconds' }]);
+  expect(judge(text, settings, units)).toMatchObject({
+    result: 'solved',
+    text: expect.stringContaining('if `timestamp` is in milliseconds'),
+  });
+  expect(listLostUnits(settings, question, line)).toEqual([]);
+});
+
+test('prefers the unit that the reader chose to a suggestion’s', () => {
+  const settings = { choices: [{ name: 'timestamp', kind: 'milliseconds' }] };
+  const units = [{ name: 'timestamp', kind: 'seconds' }];
+  expect(judge('points * 4e9 - timestamp', settings, units).result).toBe('failed');
 });
