@@ -86,6 +86,15 @@ test('the first press pauses at 999 and 1000, and names the new order only at th
   expect(frame.sentence).toContain('`mine` (priority 2) now runs after `bulk`');
 });
 
+test.each([
+  ['1.skip.counter-1004', '`mine` and `bulk` tie at 3004, so their names decide'],
+  ['1.tier-1.counter-2004', '`mine` and `bulk` tie at 3004, so their names decide'],
+  ['1.tier-1.counter-1007', '`mine` and `early` tie at 2007, so their names decide'],
+  ['1.counter-1005', 'now runs after `bulk`'],
+])('after “%s”, says that %s', (link, words) => {
+  expect(frameAfter(link).sentence).toContain(words);
+});
+
 test('a press skips the stops that the counter has passed', () => {
   expect(stopsOf('1.counter-999.skip')).toEqual([1000, 2499]);
   expect(stopsOf('1.skip.skip')).toEqual([]);

@@ -79,6 +79,9 @@ function explain({ tier, counter, cramped }: PackBitsState): string {
     return `${small}, arrival ${counter} is the last that fits. The larger multiplier has plenty of room.`;
   if (excess === 0)
     return `Arrival ${counter} fits with both multipliers, so \`mine\` scores in priority ${tier}’s range.`;
+  const score = tier * SMALL_MULTIPLIER + counter;
+  const tied = cramped.find((job) => job.score === score && job.member !== MINE);
+  if (tied) return `${small}, \`mine\` and \`${tied.member}\` tie at ${score}, so their names decide which runs first.`;
   const overtaker = findOvertaker(cramped, tier);
   if (overtaker)
     return `${small}, \`mine\` (priority ${tier}) now runs after \`${overtaker}\` (priority ${priorityOf(overtaker, tier)}). With × 2³², it stays ahead.`;

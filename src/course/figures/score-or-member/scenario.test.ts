@@ -55,15 +55,15 @@ test('a lexicographic range over unequal scores returns members outside its boun
 test('leaves popped members out of later answers', () => {
   const { keys, sentence } = frameAfter('1.ask-pop-score.ask-pop-score.ask-users-score');
   expect(keys.sortedSet('by-score')).toHaveLength(4);
-  expect(sentence).toBe('`by-score` gives the right answer.');
+  expect(sentence).toBe('“Both in the score” gives the right answer.');
   expect(frameAfter('1.ask-pop-score.ask-pop-score.ask-pop-score.ask-users-score').sentence).toMatch(
-    /`by-score` returns nothing/,
+    /“Both in the score” returns nothing/,
   );
 });
 
 test('says when a reply is only right by luck', () => {
   expect(frameAfter('1.ask-pop-hybrid.ask-pop-hybrid.ask-time-hybrid').sentence).toMatch(
-    /`hybrid` is only right by luck/,
+    /“One in each” is only right by luck/,
   );
 });
 

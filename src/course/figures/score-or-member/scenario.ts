@@ -1,5 +1,4 @@
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
-import { code } from '#lib/words.ts';
 import { EVENTS, KEYS, PACKINGS, packed, type Packing } from './events.ts';
 import { QUESTION_IDS, questionOf, type QuestionId, type Users } from './questions.ts';
 
@@ -91,10 +90,10 @@ export function isRight({ returned, wanted }: Answer): boolean {
 }
 
 function verdict(packing: Packing, answer: Answer, but: string | undefined): string {
-  const key = code(KEYS[packing]);
-  if (!isRight(answer)) return `${key} fails. ${but ?? ''}`.trim();
-  if (answer.wanted.length === 0) return `${key} returns nothing, because no matching events are left.`;
-  return but === undefined ? `${key} gives the right answer.` : `${key} is only right by luck. ${but}`;
+  const name = `“${NAMES[packing]}”`;
+  if (!isRight(answer)) return `${name} fails. ${but ?? ''}`.trim();
+  if (answer.wanted.length === 0) return `${name} returns nothing, because no matching events are left.`;
+  return but === undefined ? `${name} gives the right answer.` : `${name} is only right by luck. ${but}`;
 }
 
 /** The same events under three keys, and what a read can find in each. */

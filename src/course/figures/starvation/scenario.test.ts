@@ -85,10 +85,15 @@ test.each([
 });
 
 test.each([
+  ['policy-separate.high-14.low-1', false],
+  ['policy-separate.high-14.low-1.hour', true],
+  ['now-549.policy-separate.high-14.low-1', false],
+  ['now-585.policy-separate.high-14.low-1.hour', true],
+  ['hour.hour.hour.policy-separate.high-14.low-1', true],
   ['now-550.policy-separate.high-14.low-1', true],
   ['hour.hour.policy-separate.low-1', false],
   ['hour.high-14.low-1', false],
-])('judges whether %s sets separate queues to 14 high and 1 low', (actions, isReached) => {
+])('judges whether %s has left the low worker idle, with 14 high and 1 low', (actions, isReached) => {
   const goal = starvation.goals.find(({ name }) => name === 'idle-worker');
   expect(goal.isReached(new Replay(starvation, `1.${actions}`).view().frame)).toBe(isReached);
 });

@@ -10,6 +10,7 @@ import {
   keysOf,
   OPENS,
   PENALTY,
+  runningAt,
   runTraffic,
   trafficAt,
   type Policy,
@@ -144,8 +145,11 @@ export const starvation: Scenario<StarvationState, StarvationActions> = {
     },
     {
       name: 'idle-worker',
-      text: 'With separate queues, set the sliders to 14 high and 1 low. Who is idle?',
-      isReached: ({ state: { policy, rates } }) => policy === 'separate' && rates.high === 14 && rates.low === 1,
+      text: 'With separate queues, slide to 14 high, 1 low. Play an hour. Who is idle?',
+      isReached({ state: { policy, rates, traffic, now } }) {
+        const hasBeenIdle = range(OPENS, now + 1).some((minute) => !runningAt(traffic.runs, 1, minute));
+        return policy === 'separate' && rates.high === 14 && rates.low === 1 && hasBeenIdle;
+      },
     },
     {
       name: 'everyone-waits',

@@ -47,7 +47,7 @@ function comparable(reply: Reply): unknown {
 /** Every frame has a sentence, and neither time nor the command log ever runs backwards. */
 function expectCoherentMoments(frames: readonly Frame<unknown>[]): void {
   for (const [index, { sentence, exchanges, time }] of frames.entries()) {
-    expect(sentence).toMatch(/^[A-Z0-9a-z`].*\.$/);
+    expect(sentence).toMatch(/^“?[A-Z0-9a-z`].*\.$/);
     expect(sentence).not.toMatch(FLAWS);
     const next = frames[index + 1];
     if (!next) continue;

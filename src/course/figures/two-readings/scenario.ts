@@ -76,7 +76,7 @@ function score(
   const meaning = reading === 'delayed' ? 'due time' : 'priority';
   return {
     state,
-    sentence: head ? `With ${meaning} as the score, ${code(head)} is first.` : 'The set is empty.',
+    sentence: head ? `With ${meaning} as the score, ${code(head)} is next.` : 'The set is empty.',
   };
 }
 
