@@ -96,6 +96,8 @@ export const QUERIES: Readonly<Record<string, RegExp>> = {
 
 /** Symptoms that both search and the field notes' filter must answer (model-labelled). */
 export const SYMPTOM_QUERIES: Readonly<Record<string, RegExp>> = {
+  ZREVRANGEBYSCORE: /select-players-by-score/,
+  'descending score range': /select-players-by-score/,
   'queue freezes while thumbnails are processed': /stalled-jobs/,
   'job queues permanently freeze under load': /stalled-jobs/,
   'drain does not remove my cron job': /schedule-wont-go-away/,
