@@ -95,16 +95,19 @@ test('names the stuck queue wherever its name is plain, in any order', () => {
 
 const llen = (key, length) => exchange(`LLEN ${key}`, length);
 
+const STUCK_AT_5000 = ', but an earlier one shows 5,000 waiting and none active.';
+
 test.each([
-  '{"queue":"mail","waiting":5000,"active":0}\n{"total":10,"idle":10,"waiting":0}',
-  `${llen('bull:mail:wait', 5000)}\n{"waiting":0,"active":0}`,
-  `{"waiting":5000,"active":0}\n${llen('bull:sms:wait', 0)}`,
-  'Checked,Waiting,Active\n10.00 am,5000,0\n10.05 am,0,2',
-  'before { waiting: 5000, active: 0 }\nafter { waiting: 0, active: 2 }',
-])('says which count was replaced in %j, and in a redacted copy', async (text) => {
+  ['{"queue":"mail","waiting":5000,"active":0}\n{"total":10,"idle":10,"waiting":0}', `no jobs${STUCK_AT_5000}`],
+  [`${llen('bull:mail:wait', 5000)}\n{"waiting":0,"active":0}`, 'no jobs.'],
+  [`{"waiting":5000,"active":0}\n${llen('bull:sms:wait', 0)}`, `no jobs${STUCK_AT_5000}`],
+  ['Checked,Waiting,Active\n10.00 am,5000,0\n10.05 am,0,2', `2 active jobs${STUCK_AT_5000}`],
+  ['before { waiting: 5000, active: 0 }\nafter { waiting: 0, active: 2 }', `2 active jobs${STUCK_AT_5000}`],
+  ['[{"name":"mail","waiting":5000,"paused":false},{"name":"sms","waiting":0,"paused":false}]', 'no jobs.'],
+])('says which count was replaced in %j, and in a redacted copy', async (text, answer) => {
   for (const { subjects } of [diagnoseText(text), diagnoseText(await shareText(text, 'paste', true))]) {
     expect(subjects[0].diagnoses[0]).toMatchObject({
-      title: expect.stringContaining(REPLACED),
+      title: `${REPLACED} ${answer}`,
       evidence: [expect.stringContaining('waiting jobs changes from 5,000 to 0')],
       fix: 'If these are different queues, paste one at a time.',
     });
