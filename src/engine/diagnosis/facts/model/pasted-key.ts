@@ -16,8 +16,8 @@ export class PastedKey {
   size: number | undefined;
   /** The first change of size that may really be a switch to another queue’s counts. */
   doubtfulChange: readonly [from: number, to: number] | undefined;
-  /** The most jobs that were ready while none was active, in any set of counts that included this key. */
-  mostStuck = 0;
+  /** The largest backlog with no active job, among the sets of counts that included this key. */
+  largestStuckBacklog = 0;
   /** The value of a string, or the id of a stream’s latest entry. */
   value: string | null | undefined;
   /** In ms; Infinity if the key never expires. */
@@ -172,7 +172,7 @@ export class PastedKey {
 
   /** @param isCommandless whether the size was pasted without a command, so that it may belong to another queue */
   recordSize(size: number, isCommandless = false): void {
-    const isDoubtful = isCommandless || (this.#isSizeCommandless && (size === 0 || this.mostStuck > 0));
+    const isDoubtful = isCommandless || (this.#isSizeCommandless && (size === 0 || this.largestStuckBacklog > 0));
     if (isDoubtful && this.size !== undefined && this.size !== size) this.doubtfulChange ??= [this.size, size];
     this.#isSizeCommandless = isCommandless;
     if (size < (this.size ?? 0)) {

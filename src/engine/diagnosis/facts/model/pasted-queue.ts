@@ -13,7 +13,7 @@ export type Part = QueuePart | (typeof BULL_PARTS)[number];
 
 /** The keys that contain waiting and running jobs. */
 export const LIVE_PARTS = ['wait', 'active', 'delayed', 'prioritized'] as const;
-/** The keys that contain jobs which only need a worker. */
+/** The keys that contain waiting jobs, other than delayed jobs and parents. */
 export const READY_PARTS = ['wait', 'prioritized', 'paused'] as const;
 /** Fields that distinguish a job from other records. */
 export const JOB_FIELDS: readonly string[] =
@@ -27,7 +27,7 @@ const NOT_A_JOB = /^repeat:[^:]+$|^(?:metrics|de|groups)(?::|$)|:(?:lock|logs|de
 /** Whether a key suffix, such as `wait`, belongs to the queue itself rather than to a job. */
 export const isPart = (suffix: string): boolean => PARTS.has(suffix);
 
-/** Returns the number of jobs that are ready, or 0 unless the sizes show that none is active. */
+/** Counts the waiting jobs if the sizes show that no job is active. Otherwise, returns 0. */
 export function countStuck(sizeOf: (part: Part) => number | undefined): number {
   return sizeOf('active') === 0 ? sum(READY_PARTS, sizeOf) : 0;
 }

@@ -70,7 +70,7 @@ function applyCounts(counts: (readonly [part: string, size: number])[], keyOf: (
   for (const [part, count] of counts) {
     const key = keyOf(part);
     key.recordSize(count, true);
-    key.mostStuck = Math.max(key.mostStuck, ...stuck);
+    key.largestStuckBacklog = Math.max(key.largestStuckBacklog, ...stuck);
   }
 }
 

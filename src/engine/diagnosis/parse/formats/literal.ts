@@ -116,7 +116,7 @@ class LiteralParser {
     this.#text = this.#isQuotedJson ? text.replaceAll(QUOTE_IN_QUOTED_JSON, String.raw`$1\"`) : text;
   }
 
-  /** Continues while a bracket is open or the next line starts another value. */
+  /** Continues while a bracket is open or the next line starts another value without a label. */
   #nextLine(): number | undefined {
     let next = this.#line + 1;
     while (next < this.#end && this.#lines[next]!.trim() === '') next += 1;
@@ -125,7 +125,7 @@ class LiteralParser {
     if (this.#open === this.#implied)
       return /,\s*$/.test(this.#text) && PROPERTY.test(this.#lines[next]!) ? next : undefined;
     if (this.#open !== this.#root || /^\s*[\]})]/.test(this.#lines[next]!)) return next;
-    // A labelled value is left for a reading of its own, because here its label would be taken for a key.
+    // Stop before a labelled value so that it is parsed separately. Otherwise, its label would be read as a key.
     return beginsLiteral(this.#lines[next]!) && labelOf(this.#lines[next]!).trim() === '' ? next : undefined;
   }
 

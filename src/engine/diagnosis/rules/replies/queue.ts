@@ -49,14 +49,14 @@ export function unknownLibrary({ queue }: QueueReplies): Finding | undefined {
   };
 }
 
-/** Gives the last of several sets of counts, and says if an earlier one was stuck, as it may be another queue’s. */
+/** Reports the last of several sets of counts, and any earlier stuck set, which may belong to another queue. */
 export function replacedCounts({ queue }: QueueReplies): Finding | undefined {
   const part = (['wait', ...COUNTED_PARTS] as const).find((name) => queue.part(name)?.doubtfulChange);
   if (!part) return undefined;
   const [from, to] = queue.part(part)!.doubtfulChange!.map(formatCount);
   // If the last set is stuck too, its alarm already leads.
-  const stuck = countStuck((name) => queue.part(name)?.size) > 0 ? 0 : queue.part('active')?.mostStuck;
-  const earlier = stuck ? `, but an earlier one shows ${formatCount(stuck)} waiting and none active` : '';
+  const backlog = countStuck((name) => queue.part(name)?.size) > 0 ? 0 : queue.part('active')?.largestStuckBacklog;
+  const earlier = backlog ? `, but an earlier one shows ${formatCount(backlog)} waiting and none active` : '';
   return {
     severity: 'note',
     title: `The last set of counts shows ${listCounts(queue) ?? 'no jobs'}${earlier}.`,
