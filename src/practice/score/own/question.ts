@@ -45,8 +45,9 @@ export function askQuestion(formula: Formula, settings: Settings, example = NO_S
   function describe(name: string): AskedInput {
     const [suggested, chosen] = [example, settings].map(({ choices }) => choices.find((one) => one.name === name));
     const isClock = isKnownClock(formula, name);
-    const kind = units?.find((unit) => unit.name === name)?.kind ?? findKindInContext(formula, name, filled);
-    const guess = guessInput(name, chosen?.kind ?? (isClock ? undefined : kind));
+    const unit = units?.find((one) => one.name === name)?.kind;
+    const kind = chosen?.kind ?? (isClock ? undefined : (unit ?? findKindInContext(formula, name, filled)));
+    const guess = guessInput(name, kind);
     const isKindGuessed = chosen?.kind === undefined && !isClock;
     const isRangeGuessed = guess.kind !== 'constant' && chosen?.max === undefined;
     return {
