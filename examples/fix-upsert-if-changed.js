@@ -37,7 +37,7 @@ function setClock(time) {
  * Pass the whole template, because an upsert erases whatever you leave out.
  */
 async function upsertIfChanged(queue, id, schedule, template) {
-  // Drop a database row's nulls. BullMQ would read `limit: null` as 0.
+  // Treat null as absent, because BullMQ reads `limit: null` as 0.
   const wanted = Object.fromEntries(
     Object.entries(schedule).filter(([, value]) => value !== null),
   );
