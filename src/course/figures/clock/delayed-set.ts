@@ -2,7 +2,7 @@ import { delayedScores, dueBound, MAIL, timeOf as timeOfScore } from '#engine/qu
 import { scoredMembers, type ScoredMember, type Send } from '#engine/redis/index.ts';
 import type { ActionContext, Result } from '#engine/replay/index.ts';
 import { formatTime } from '#lib/time.ts';
-import { count } from '#lib/words.ts';
+import { quantity } from '#lib/words.ts';
 import { CLOSES, JOBS, OPENS, type Job } from '../shared/data/jobs.ts';
 import { CROWD } from './crowd.ts';
 
@@ -123,10 +123,11 @@ export function read(send: Send, settings: Settings): Result<ClockState> {
       ? (send('ZRANGEBYSCORE', ...dueRange(settings)) as string[]).length
       : Number(send('ZCOUNT', ...dueRange(settings)));
   const nextWake = readNext(send, { ...settings, due });
+  const jobs = due === 0 ? 'no jobs' : quantity(due, 'job');
   const crash = settings.worker === 'crashed' ? ' The worker has crashed, so nothing runs.' : '';
   return {
     state: { ...settings, due, nextWake },
-    sentence: `It is ${formatTime(settings.now * 1000)}, and ${count(due, 'job')} ${due === 1 ? 'is' : 'are'} due.${crash}`,
+    sentence: `It is ${formatTime(settings.now * 1000)}, and ${jobs} ${due === 1 ? 'is' : 'are'} due.${crash}`,
     time: settings.now,
   };
 }

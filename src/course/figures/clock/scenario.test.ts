@@ -153,6 +153,18 @@ test('dragging through ten thousand jobs reads two replies and looks at no key a
   expect(replay.view().length).toBe(1);
 });
 
+test('says why Play claims none of ten thousand jobs, and how many a claim takes', () => {
+  expect(at('1.jobs-crowd.play').sentence).toBe(
+    'At 10,000 jobs, Play leaves the worker asleep. A claim takes ten at a time.',
+  );
+  expect(at('1.jobs-crowd.play.claim').sentence).toBe(
+    'The worker claimed 10 jobs. It has 9,990 due jobs left to claim.',
+  );
+  expect(at('1.jobs-crowd.worker-crashed.play').sentence).toBe(
+    'It is 21:10:00, and 10,000 jobs are due. The worker has crashed, so nothing runs.',
+  );
+});
+
 test('a link that switches to ten thousand jobs and back again and again stops early, and says where', async () => {
   const replay = new Replay(clock);
   await replay.open(`1${'.jobs-crowd.jobs-few'.repeat(200)}`);

@@ -1,7 +1,7 @@
 /** What the worker does, moment by moment. */
 import { formatSeconds, formatTime } from '#lib/time.ts';
 import type { ActionContext, Result } from '#engine/replay/index.ts';
-import { code, count, list } from '#lib/words.ts';
+import { code, count, list, quantity } from '#lib/words.ts';
 import {
   describeLateness,
   dueRange,
@@ -82,7 +82,7 @@ function work(
 }
 
 function describeNext(state: ClockState): string {
-  if (state.due > 0) return `It has ${count(state.due, 'due job')} left to claim.`;
+  if (state.due > 0) return `It has ${quantity(state.due, 'due job')} left to claim.`;
   const sleep = untilNextWake(state);
   return sleep === undefined ? 'The set is empty.' : `It can sleep for ${formatSeconds(sleep)}.`;
 }
@@ -129,7 +129,10 @@ function runClock({ send, moment }: Context, start: ClockState): Result<ClockSta
     moment({ state, sentence, time: state.now, ms: (now - state.now) * MS_PER_SECOND });
     ({ state } = read(send, { ...state, now }));
   }
-  return read(send, state);
+  const result = read(send, state);
+  if (state.worker === 'crashed') return result;
+  const reason = `At ${quantity(state.due, 'job')}, Play leaves the worker asleep. A claim takes ten at a time.`;
+  return { ...result, sentence: reason };
 }
 
 /** Lets time pass. If there is nothing left to watch, it starts again first. */
