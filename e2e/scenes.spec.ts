@@ -161,6 +161,40 @@ for (const [id, path, state] of [
   });
 }
 
+test('popping every job ends on the whole order, until another job is added', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 664 });
+  const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/');
+  const spoken = figure.getByRole('list', { name: /^Taken/ }).getByRole('listitem');
+  const jobs = figure.locator('[data-job]');
+  const numbers = figure.locator('.drawing-label', { hasText: /^(?:priority|arrival) \d/ });
+  for (let presses = 0; presses < 5; presses++) await press('Pop one job')(figure);
+  await expect(spoken).toContainText([
+    'reset, priority 1, arrival 2',
+    'alert, priority 1, arrival 4',
+    'invoice, priority 2, arrival 1',
+    'receipt, priority 2, arrival 5',
+    'digest, priority 3, arrival 3',
+  ]);
+  await expect(spoken).toHaveCount(5);
+  await expect(numbers).toHaveText((await spoken.allTextContents()).flatMap((row) => row.split(', ').slice(1, 3)));
+  await expect(jobs).toHaveText(['reset', 'alert', 'invoice', 'receipt', 'digest']);
+
+  await press('Add urgent')(figure);
+  await expect(numbers).toHaveCount(0);
+  await expect(jobs).toHaveText([/job-6/, 'invoice', 'receipt', 'digest']);
+
+  await showFigure(page, 'zpopmin', `1.busy${'.pop'.repeat(5)}`);
+  await expect(figure.getByText('Taken in this order (+4 earlier)')).toBeVisible();
+  await expect(jobs).toHaveText(['job-8', 'job-9', 'job-10', 'invoice', 'receipt', 'digest']);
+});
+
+test('digest stays in view when the line folds', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 664 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/?zpopmin=1.add-2.add-3.add-1');
+  for (const job of ['job-8', 'reset', 'digest']) await expect(faceOf(figure, job)).toBeVisible();
+});
+
 test('a dragged score stays under the pointer, and its job overtakes when it is let go', async ({ page }) => {
   const figure = await openFigure(page, 'smallest-first', '/');
   const slider = figure.getByRole('slider', { name: 'Score of password' });

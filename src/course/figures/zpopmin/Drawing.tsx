@@ -4,7 +4,7 @@ import { Formula, groupDigits, LineScene, Term } from '#ui/drawing/scenes/line/i
 import type { DrawingProps } from '#ui/figure/index.ts';
 import { code, count, ordinal } from '#lib/words.ts';
 import type { ReactNode } from 'react';
-import { countOvertakers, membersOf, readPrioritized } from '../shared/drawings/prioritized.ts';
+import { countOvertakers, membersOf, readPrioritized, unpackJob } from '../shared/drawings/prioritized.ts';
 import { listNewcomers, STARVED, type ZpopminActions, type ZpopminState } from './scenario.ts';
 
 export const HEIGHT = { wide: 424, narrow: 380 };
@@ -15,6 +15,7 @@ export const HEIGHT = { wide: 424, narrow: 380 };
  */
 export function Drawing({ frame, simple, width }: DrawingProps<ZpopminState, ZpopminActions>): ReactNode {
   const { keys, state } = frame;
+  const [head] = keys.sortedSet(MAIL.prioritized);
   const taken = keys.list(MAIL.active).toReversed();
   const newcomers = listNewcomers(state);
   const overtakersOf = countOvertakers([...taken, ...membersOf(keys)], newcomers);
@@ -32,7 +33,6 @@ export function Drawing({ frame, simple, width }: DrawingProps<ZpopminState, Zpo
       };
     if (ahead > 0 && !taken.includes(STARVED))
       return { text: count(ahead, 'new job'), caption: `went ahead of ${STARVED}`, tone: 'lost' };
-    const [head] = keys.sortedSet(MAIL.prioritized);
     if (!head)
       return {
         text: `${code(STARVED)} ran ${ordinal(taken.indexOf(STARVED) + 1)}`,
@@ -53,6 +53,8 @@ export function Drawing({ frame, simple, width }: DrawingProps<ZpopminState, Zpo
       scores="composite"
       set={readPrioritized(keys, overtakersOf)}
       taken={taken}
+      popped={head ? undefined : state.popped.map(unpackJob)}
+      watched={STARVED}
       moved={state.latest === undefined ? undefined : { member: state.latest }}
       // The first five jobs fill the stage, and make room for good when another arrives.
       capacity={newcomers.length > 0 ? 6 : 5}

@@ -21,4 +21,5 @@ export const crowded = [
   '.pop'.repeat(5),
   `.busy${'.pop'.repeat(5)}`,
   `${'.add-2'.repeat(3)}.pop.pop.add-1`,
+  `${'.add-3'.repeat(10)}.add-1`,
 ];

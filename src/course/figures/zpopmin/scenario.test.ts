@@ -53,6 +53,21 @@ test('says that an empty pop returns nothing, and then numbers the next job 1', 
   expect(after(`${link}.add-1`).keys.string(MAIL.pc)).toBe('1');
 });
 
+test('remembers the score that each pop returned, even after the counter has restarted', () => {
+  expect(after(`1${'.pop'.repeat(6)}.add-2.pop`).state.popped.slice(-2)).toEqual([
+    { member: 'digest', score: 3 * 2 ** 32 + 3 },
+    { member: 'job-6', score: 2 * 2 ** 32 + 1 },
+  ]);
+});
+
+test.each(['1.busy.pop', '1.busy._pause-3.pop', '1.pop.again.pop', '1.pop.pop.pop.pop.pop.busy'])(
+  'after %s, the remembered pops match the active list',
+  (link) => {
+    const { state, keys } = after(link);
+    expect(state.popped.map(({ member }) => member)).toEqual(keys.list(MAIL.active).toReversed());
+  },
+);
+
 test.each(['1', '1.add-2', '1.add-3', '1.add-1', '1.add-1.add-1.pop', '1.busy', '1.busy.add-1'])(
   'after %s, the challenge asks for a fresh start unless following it completes it',
   (link) => {

@@ -1,5 +1,5 @@
 import { addPrioritized, MAIL, takeJob, unpackPrioritized } from '#engine/queue/index.ts';
-import { scoredMembers } from '#engine/redis/index.ts';
+import { scoredMembers, type ScoredMember } from '#engine/redis/index.ts';
 import { whole, type ActionContext, type Result, type Scenario } from '#engine/replay/index.ts';
 import { code, count } from '#lib/words.ts';
 import { hiding } from '../shared/scenarios/hiding.ts';
@@ -7,6 +7,8 @@ import { hiding } from '../shared/scenarios/hiding.ts';
 export interface ZpopminState {
   /** How many jobs have been added so far. */
   readonly added: number;
+  /** What each `ZPOPMIN` returned, oldest first. */
+  readonly popped: readonly ScoredMember[];
   /** The job that was just added. */
   readonly latest?: string | undefined;
   /** Set once a busy day has gone on long enough to say why `digest` is still waiting. */
@@ -41,17 +43,18 @@ function start({ prepare, send }: ActionContext<unknown>): Result<ZpopminState> 
   for (const [id, tier] of Object.entries(INITIAL_JOBS)) addPrioritized(prepare, MAIL, { id, tier });
   const [head] = scoredMembers(send('ZRANGE', MAIL.prioritized, 0, 0, 'WITHSCORES'));
   return {
-    state: { added: INITIAL_COUNT },
+    state: { added: INITIAL_COUNT, popped: [] },
     sentence: `${code(head!.member)} has the smallest score, so it is the head.`,
   };
 }
 
 function pop(context: ActionContext<ZpopminState>): Result<ZpopminState> {
-  const state = { ...context.state, latest: undefined };
+  let state = { ...context.state, latest: undefined };
   // The wait list is always empty here; the next figure covers it.
   const taken = takeJob(hiding(context, 'RPOPLPUSH'), MAIL);
   if (taken?.score === undefined)
     return { state, sentence: 'The set is empty, so the pop returns nothing. Arrival numbers restart at 1.' };
+  state = { ...state, popped: [...state.popped, { member: taken.id, score: taken.score }] };
   if (taken.id === STARVED)
     return { state, sentence: `The worker finally pops ${code(STARVED)}, because no smaller score is left.` };
   const { tier, arrival } = unpackPrioritized(taken.score);

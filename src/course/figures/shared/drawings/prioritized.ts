@@ -1,4 +1,5 @@
 import { MAIL, unpackPrioritized } from '#engine/queue/index.ts';
+import type { ScoredMember } from '#engine/redis/index.ts';
 import type { KeyView } from '#engine/replay/index.ts';
 import type { JobState } from '#ui/drawing/cast/index.ts';
 import type { ScoredJob } from '#ui/drawing/scenes/line/index.ts';
@@ -20,12 +21,17 @@ export function countOvertakers(runOrder: readonly string[], newcomers: readonly
   return (job) => runOrder.slice(0, runOrder.indexOf(job)).filter((other) => ageOf(other) > ageOf(job)).length;
 }
 
+/** Reads a job's priority and arrival number from its score. */
+export function unpackJob({ member, score }: ScoredMember): ScoredJob {
+  const { tier, arrival } = unpackPrioritized(score);
+  return { member, score, priority: tier, arrival: arrival || undefined };
+}
+
 /** The `prioritized` set as jobs for the line. */
 export function readPrioritized(keys: KeyView, overtakersOf: (job: string) => number): ScoredJob[] {
-  return keys.sortedSet(MAIL.prioritized).map(({ member, score }) => {
-    const { tier, arrival } = unpackPrioritized(score);
-    return { member, score, priority: tier, arrival: arrival || undefined, state: stateAfter(overtakersOf(member)) };
-  });
+  return keys
+    .sortedSet(MAIL.prioritized)
+    .map((job) => ({ ...unpackJob(job), state: stateAfter(overtakersOf(job.member)) }));
 }
 
 export const membersOf = (keys: KeyView): string[] => keys.sortedSet(MAIL.prioritized).map(({ member }) => member);

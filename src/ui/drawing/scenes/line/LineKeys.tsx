@@ -18,7 +18,7 @@ function describe({ score, priority, arrival }: ScoredJob): string {
 
 /** The line's current frame as text and data attributes, which never wait for the picture. */
 export function LineKeys(props: LineContents & { readonly names: LineKeyNames }): ReactNode {
-  const { names, set, list, taken = [] } = props;
+  const { names, set, list, taken = [], popped } = props;
   return (
     <>
       {list && (
@@ -37,13 +37,24 @@ export function LineKeys(props: LineContents & { readonly names: LineKeyNames })
         marks={(job) => ({ head: job === set[0] && !list?.length })}
         describe={describe}
       />
+      {/* Some screen readers skip a list's label, and this list would then sound like the set. */}
+      {popped && <p className="visually-hidden">The set is empty. Its jobs were taken in this order:</p>}
+      {popped && (
+        <ol className="visually-hidden" aria-label="Taken jobs">
+          {popped.map((job) => (
+            <li key={job.member}>{`${toText(job.member)}, ${describe(job)}`}</li>
+          ))}
+        </ol>
+      )}
       {names.taken ? (
-        <KeyList
-          name={names.taken}
-          label="Taken, newest first"
-          members={taken.toReversed()}
-          marks={() => ({ claimed: true })}
-        />
+        <div aria-hidden={popped !== undefined}>
+          <KeyList
+            name={names.taken}
+            label="Taken, newest first"
+            members={taken.toReversed()}
+            marks={() => ({ claimed: true })}
+          />
+        </div>
       ) : (
         taken.length > 0 && <p className="visually-hidden">The worker has taken {toText(taken.join(', '))}.</p>
       )}

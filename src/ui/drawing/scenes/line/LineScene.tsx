@@ -13,8 +13,9 @@ import { createScoreFormat } from './format-score.ts';
 import { Gaps } from './Gaps.tsx';
 import './line.css';
 import { LineKeys, type LineKeyNames } from './LineKeys.tsx';
-import { measureLine, type Measures } from './measures.ts';
+import { growShelf, measureLine, type Measures } from './measures.ts';
 import { Plinth } from './Plinth.tsx';
+import { PopOrder } from './PopOrder.tsx';
 import { Spotlight } from './Spotlight.tsx';
 import { arrange, isQueued } from './spots.ts';
 import type { LineContents, Ranked, Spot } from './types.ts';
@@ -75,8 +76,13 @@ export function LineScene({
     isHeld: held !== undefined,
   };
   const { set, taken = [], moved, paused, exit } = contents;
-  const measures = measureLine({ x: 0, y: 0, width, height, ...area }, isNarrow, contents, scores === 'composite');
+  const line = measureLine({ x: 0, y: 0, width, height, ...area }, isNarrow, contents, scores === 'composite');
   const running = useVisit(taken);
+  const isWorkerOccupied = useLanded(running !== undefined, running ?? '', running);
+  // The shelf grows only once the last job has landed, so that its rows stay out of that job's way.
+  const isEnding = contents.popped !== undefined && running === undefined;
+  const hasEnded = useLanded(isEnding);
+  const measures = isEnding && (hasEnded || isWorkerOccupied) ? growShelf(line, hasEnded) : line;
   const { spots, gaps, arrivals } = arrange(contents, measures, running);
 
   const mover = (paused ?? moved)?.member;
@@ -84,7 +90,6 @@ export function LineScene({
   const isMoving = useIsUnderway(change);
   const before = isMoving ? change!.earlier : { spots, mover };
   const parts = choreograph(before.spots, spots, measures, [mover, before.mover]);
-  const isWorkerOccupied = useLanded(running !== undefined, running ?? '', running);
   const finished = useLanded(spots.filter(({ zone }) => zone === 'shelf').length);
 
   const isHeadInDoubt = held !== undefined && spots.find(isQueued)?.member !== set[0]?.member;
@@ -162,9 +167,10 @@ export function LineScene({
       <div aria-hidden="true">
         {contents.captions === 'sums' && <Signs spots={spots} measures={measures} />}
         <Gaps gaps={gaps} measures={measures} />
-        {finished > 0 && measures.shelf.rows > 0 && (
+        {measures.shelf.isGrown && <PopOrder spots={spots} measures={measures} />}
+        {finished > 0 && measures.shelf.rows > 0 && !measures.shelf.isGrown && (
           <Label x={measures.shelf.x - 14} y={measures.shelf.top - 21}>
-            {finished > measures.shelf.rows ? `${finished} ${shelf.toLowerCase()}` : shelf}
+            {finished > line.shelf.rows ? `${finished} ${shelf.toLowerCase()}` : shelf}
           </Label>
         )}
         {exit && !isWorkerOccupied && !isHeadInDoubt && (

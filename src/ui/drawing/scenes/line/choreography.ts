@@ -81,7 +81,7 @@ export function choreograph(
     if (spot.zone === 'worker' && from.zone === 'list') return { route: leaveList(measures), ms: POP_MS };
     if (spot.zone === 'worker') return { route: hop(from.y < measures.worker.top - 60 ? 14 : 44), ms: POP_MS };
     if (spot.zone === 'shelf') return from.zone === 'shelf' ? { ms: 300 } : { route: drop, ms: 460 };
-    if (from.zone !== spot.zone) return { route: hop(14), ms: 620, delay: 80 };
+    if (from.zone !== spot.zone) return { route: hop(from.popped ? 0 : 14), ms: 620, delay: 80 };
     const turn = overtakers.indexOf(spot.member);
     if (turn >= 0)
       return { ...passOver(spot, from.x, [...before, ...after]), ...(turn > 0 && { delay: turn * STAGGER_MS }) };
@@ -93,7 +93,9 @@ export function choreograph(
   const parts = after.flatMap((spot): Part[] => {
     const from = was.get(spot.member);
     const isLeaving = Boolean(spot.isHidden);
-    if (isLeaving && (!from || from.isHidden || isCut)) return [];
+    // The rows that a shelf gains or loses with its size don't slide, because they would pile up on its heading.
+    if (isLeaving && (!from || from.isHidden || from.popped || isCut)) return [];
+    if (spot.popped && from?.isHidden) return [{ spot, move: { ms: 160, delay: 260 }, isLeaving, base: undefined }];
     const move = moveOf(spot, from);
     const entrance = from?.isHidden && { from: { x: from.x, y: from.y, scale: from.look.scale, opacity: 0 } };
     const base = spot.plinth && !isLeaving ? spot : from?.plinth && !from.isHidden && !isCut ? from : undefined;

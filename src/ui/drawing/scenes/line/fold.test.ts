@@ -10,6 +10,12 @@ test('folds nothing while the jobs fit, and then keeps the head, the moved job a
   expect(draw(fold(20, 6, 9))).toBe('0 +8 9 10 +8 19');
 });
 
+test('keeps a watched job in preference to the last, but not to the job that moved', () => {
+  expect(draw(fold(20, 5, 9, 15))).toBe('0 +8 9 +5 15 +4');
+  expect(draw(fold(20, 4, 9, 15))).toBe('0 +8 9 +10');
+  expect(draw(fold(20, 5, 0, 15))).toBe('0 +14 15 +3 19');
+});
+
 test('counts every job once, in order, within the room that it has', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 60 }), fc.integer({ min: 4, max: 9 }), fc.nat(), (count, slots, position) => {

@@ -9,6 +9,8 @@ export interface Cell {
 
 /** A gap's width, in slots. */
 export const GAP_WIDTH = 0.7;
+/** How far the line may reach into its margin to show a watched job, in slots. Three jobs and three gaps then fit in five. */
+const OVERHANG = 0.11;
 
 function toCells(count: number, shown: ReadonlySet<number>): Cell[] {
   const cells: Cell[] = [];
@@ -29,14 +31,15 @@ function toCells(count: number, shown: ReadonlySet<number>): Cell[] {
 const endOf = (cells: readonly Cell[]): number => cells.at(-1)!.at + (cells.at(-1)!.isGap ? GAP_WIDTH : 1) / 2;
 
 /**
- * Fits a line of jobs into a number of slots by folding some into gaps. It keeps the head, then the job at `kept`, then
- * the last job, then the one behind `kept`, and then as many from the front as there is room for.
+ * Fits a line of jobs into a number of slots by folding some into gaps. It keeps the head, then the jobs at `kept` and
+ * `watched`, then the last job, then the one behind `kept`, and then as many from the front as fit.
  */
-export function fold(count: number, slots: number, kept = 0): Cell[] {
+export function fold(count: number, slots: number, kept = 0, watched = 0): Cell[] {
   if (count <= slots) return toCells(count, new Set(range(count)));
   const shown = new Set([0]);
-  for (const rank of [kept, count - 1, kept + 1, ...range(1, Math.ceil(slots))]) {
-    if (rank < count && endOf(toCells(count, new Set([...shown, rank]))) <= slots) shown.add(rank);
+  for (const rank of [kept, watched, count - 1, kept + 1, ...range(1, Math.ceil(slots))]) {
+    const room = rank === watched ? slots + OVERHANG : slots;
+    if (rank < count && endOf(toCells(count, new Set([...shown, rank]))) <= room) shown.add(rank);
   }
   return toCells(count, shown);
 }

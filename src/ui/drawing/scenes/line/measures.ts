@@ -40,7 +40,7 @@ export interface Measures {
   /** The top of each row of text on the floor. */
   readonly rows: Readonly<Record<'scores' | 'brackets' | 'key', number>>;
   readonly worker: Point & { readonly scale: number; readonly top: number };
-  readonly shelf: (typeof SHELVES)['wide'] & { readonly bottom: number };
+  readonly shelf: (typeof SHELVES)['wide'] & { readonly bottom: number; readonly isGrown?: boolean };
   readonly slot: number;
   readonly plinthWidth: number;
   /** The list has a platform of its own above the set. Its jobs stand at `floor`. */
@@ -126,6 +126,16 @@ export function measureLine(area: Rect, isNarrow: boolean, contents: LineContent
     unit,
     arrivalsY: area.y + jobHeight + (isNarrow ? 10 : 22),
   };
+}
+
+/** Extends the shelf of an empty line down to the worker. Until the last job has landed, it only gains that job's row. */
+export function growShelf(measures: Measures, hasLanded: boolean): Measures {
+  const { area, shelf, worker, isNarrow } = measures;
+  if (!hasLanded) return { ...measures, shelf: { ...shelf, rows: shelf.rows + 1 } };
+  // The rows start below the verdict unless they fit beside it. On a phone, so does their heading.
+  const top = shelf.top + (isNarrow ? SIZES.narrow.verdict : area.width < 660 ? shelf.pitch : 0);
+  const rows = Math.floor((worker.top - top) / shelf.pitch);
+  return { ...measures, shelf: { ...shelf, top, rows, isGrown: true } };
 }
 
 /** The plinth for a job's score. However many jobs arrive, each sliver is thicker than the last but much thinner than a block. */

@@ -30,8 +30,9 @@ function queueUp(zone: 'list' | 'set', contents: LineContents, measures: Measure
   const kept = jobs.findIndex(
     ({ member }) => member === (contents.revealed ?? (contents.paused ?? contents.moved)?.member),
   );
+  const watched = jobs.findIndex(({ member }) => member === contents.watched);
   const isServed = zone === 'list' || !contents.list?.length;
-  const cells = fold(jobs.length, measures.set.slots, Math.max(kept, 0));
+  const cells = fold(jobs.length, measures.set.slots, Math.max(kept, 0), Math.max(watched, 0));
   const spots = cells.flatMap(({ ranks, isGap, at }) =>
     ranks.map((rank): Spot => {
       const job = jobs[rank]!;
@@ -80,7 +81,7 @@ function placeArrivals({ arrivals = [] }: LineContents, measures: Measures): Spo
 }
 
 function placeTaken(
-  { taken = [], nameOf = toText }: LineContents,
+  { taken = [], popped, nameOf = toText }: LineContents,
   running: string | undefined,
   measures: Measures,
 ): Spot[] {
@@ -94,6 +95,7 @@ function placeTaken(
     x: shelf.x,
     y: shelf.top + shelf.pitch * (Math.max(index - earlier, -0.25) + 1) - 2,
     isHidden: index < earlier,
+    popped: shelf.isGrown ? popped?.[index] : undefined,
     look: { state: 'finished', scale: shelf.scale, side: 'right', label: label(member, isNarrow ? 68 : 90) },
   }));
   if (running === undefined) return spots;

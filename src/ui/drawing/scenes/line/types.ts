@@ -38,6 +38,8 @@ export interface LineContents {
   readonly list?: readonly QueuedJob[] | undefined;
   /** The jobs that the worker has taken, oldest first. */
   readonly taken?: readonly string[] | undefined;
+  /** The same jobs with the scores that they had. Pass it once the line is empty, to list them in the free space. */
+  readonly popped?: readonly ScoredJob[] | undefined;
   /** A row above the line, where jobs wait until they are added. */
   readonly arrivals?: readonly QueuedJob[] | undefined;
   /** How many of the set's jobs to make room for. Any that do not fit are counted in gaps. */
@@ -52,6 +54,8 @@ export interface LineContents {
   readonly isHeld?: boolean | undefined;
   /** Keeps this job out of the gaps, in place of the one that moved. */
   readonly revealed?: string | undefined;
+  /** Keeps this job out of the gaps too, if the head and the job that moved leave room for it. */
+  readonly watched?: string | undefined;
   /** What to print on the floor under each job of the set. */
   readonly captions?: 'scores' | 'sums' | undefined;
   /** The words on an arrow from the head to the worker. Without them there is no arrow. */
@@ -79,4 +83,6 @@ export interface Spot extends Point {
   readonly isHidden?: boolean;
   readonly look: JobLook;
   readonly plinth?: (PlinthShape & { readonly job: ScoredJob }) | undefined;
+  /** Set while the shelf has grown to list the job with its score. */
+  readonly popped?: ScoredJob | undefined;
 }
