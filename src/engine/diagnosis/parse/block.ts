@@ -1,6 +1,7 @@
-import { toBytes } from '#engine/redis/index.ts';
+import { toBytes, toText } from '#engine/redis/index.ts';
 import type { Command } from './commands/command.ts';
 import type { Section } from './commands/sections.ts';
+import { hasRemark } from './count.ts';
 import { beginsCliReply } from './formats/boundaries.ts';
 import type { FormatParser } from './formats/format.ts';
 import { parseLiteral } from './formats/literal.ts';
@@ -85,6 +86,7 @@ function align(commands: readonly Command[], readings: readonly Reading[]): (Rea
 function canReturn(words: readonly string[], value: Value): boolean {
   if (value.kind === 'error') return true;
   const shape = shapeOf(words);
+  if (shape === 'count' && isWord(value) && hasRemark(toText(value.bytes))) return true;
   if (shape === 'count' || /^zscore$/i.test(words[0] ?? ''))
     return isNumeric(value) || (isNil(value) && /rank|pos|score/i.test(words[0]!));
   if (shape === 'value' || writtenBy(words)) return isWord(value);

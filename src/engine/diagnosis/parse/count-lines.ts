@@ -35,8 +35,8 @@ const ANYWHERE = new RegExp(
   String.raw`(?:${PART})(?:(?: jobs)?(?:[^\w"']{1,9}(?:(?:list|zset)\W{1,9})?|"\} |\W{1,4}(?:has|with) )\d|\{|(?<=\d.{0,15} (?:${PART})))`,
   'i',
 );
-/** Lines that belong to an object literal or are too long to be log messages. */
-const IS_OTHER = /[{}]|,\s*$|^.{500}/;
+/** Lines that belong to an object literal or a reply, or are too long to be log messages. */
+const IS_OTHER = /[{}]|,\s*$|^\(integer\)|^.{500}/;
 
 /** In `waiting 3 active 0`, the 3 is not the number of active jobs. */
 const NAME_FIRST = new RegExp(String.raw`^\D*\b(?:${PART}) +\d.*\b(?:${PART}) +${COUNT}\W*$`, 'i');

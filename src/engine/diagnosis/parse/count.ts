@@ -10,6 +10,12 @@ const MORE = String.raw`[\w+]|[.,'’-]\d|(?<!\d{4}) (?:\d\d ){0,9}\d{3}(?=[kKM]
 export const COUNT = String.raw`[~≈<>≤≥$£€.+-]?\d(?:${MORE}){0,99}(?!${MORE})`;
 
 const WHOLE = new RegExp(`^${COUNT}(?: jobs?)?$`);
+const BEFORE_REMARK = new RegExp(String.raw`^${COUNT}(?: jobs?)?(?=\s+(?:[#(!←⟵⇐⬅]|//|<+[-–—=]|[-–—]+ ))`);
+
+export const hasRemark = (text: string): boolean => BEFORE_REMARK.test(text);
+
+/** Drops a remark that follows a count, as in `640  <-- this one`. Any other text is unchanged. */
+export const withoutRemark = (text: string): string => BEFORE_REMARK.exec(text)?.[0] ?? text;
 
 /** Whether the text is meant as a count, even if it can't be read. */
 export const isCount = (text: string): boolean => WHOLE.test(text);

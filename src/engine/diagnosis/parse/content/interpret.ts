@@ -1,6 +1,6 @@
 import { toText } from '#engine/redis/index.ts';
-import { isCount, readCount } from '../count.ts';
-import { areCounts, areFields, countedPart, isLiveState, readPausedFlag } from '../fields.ts';
+import { isCount, readCount, withoutRemark } from '../count.ts';
+import { areCounts, areFields, countedPart, FLAG, isLiveState, readPausedFlag } from '../fields.ts';
 import type { Content } from '../paste.ts';
 import { COUNTS_SKIPPED, Problems, SNAPSHOT_HINT } from '../problems.ts';
 import { isNumeric, MIN_LARGE_SCORE, scoreOf } from '../score.ts';
@@ -69,10 +69,12 @@ function wordContent({ kind, bytes, line }: Word, command: readonly string[], pr
       message: toText(command.length > 0 ? bytes : bytes.replace(/(unknown (?:sub)?command|HELLO option).*/i, '$1')),
     };
   if (shapeOf(command) === 'members') return { kind: 'members', members: [bytes] };
-  if (shapeOf(command) === 'count' && isCount(toText(bytes)) && !/^-?\d+$/.test(bytes)) {
-    const value = readCount(toText(bytes));
+  // Some clients return a boolean for EXISTS, and PTTL can be negative.
+  if (shapeOf(command) === 'count' && !FLAG.test(bytes)) {
+    const text = withoutRemark(toText(bytes));
+    const value = /^-?\d+$/.test(text) ? text : readCount(text);
     if (value !== undefined) return { kind: 'value', value };
-    problems.add(line, 'Expected a whole number', toText(bytes));
+    problems.add(line, `${COUNTS_SKIPPED}Expected a whole number`, text);
     return { kind: 'unanswered' };
   }
   if (command.length > 0 || numberIn(bytes) !== undefined) return { kind: 'value', value: bytes };

@@ -15,6 +15,8 @@ const ERROR =
 const SHOWN = /^(?:=>? |\{:ok, |(?=[bu]?'))("[^]*"|[bu]?'[^']*'|[\w.+-]+)\}?$/;
 
 const QUOTED = /^"[^"\\]*(?:\\.[^"\\]*)*"$/;
+/** A number with more text after it, other than a numbered element such as `1) "a"`. */
+const NUMBER_AND_TEXT = /^-?\d+(?!\d|[)#~] )/;
 
 /** Whether a line starts with one of redis-cli's type labels, such as `(integer)`. */
 export const isTypedScalar = (line: string): boolean => TYPED.test(line);
@@ -34,7 +36,8 @@ export const parseMarkedScalar: FormatParser = (lines, at, _end, command) => {
 export const parseExpectedScalar: FormatParser = (lines, at, _end, command) => {
   if (!command || !returnsScalar(command.words)) return undefined;
   const text = lines[at]!.trim();
-  const isNumber = numberIn(text) !== undefined || (shapeOf(command.words) === 'count' && isCount(text));
+  const beginsWithCount = shapeOf(command.words) === 'count' && (isCount(text) || NUMBER_AND_TEXT.test(text));
+  const isNumber = numberIn(text) !== undefined || beginsWithCount;
   if (command.isRaw || isNumber) return oneLine({ kind: 'text', bytes: toBytes(text), line: at });
   return QUOTED.test(text) ? oneLine(parseScalar(text, at)) : undefined;
 };
