@@ -69,12 +69,17 @@ function straightenQuotes(text: string): string {
   );
 }
 
-/** Strips a prefix only if an adjacent line has it too, since a member can start with `>`. */
+/** Strips a prefix only if a neighbouring line has it too, since a member can start with `>`. */
 function stripPrefix(lines: readonly string[], wrapper: RegExp): readonly string[] {
-  const lengths = lines.map((line) => wrapper.exec(line)?.[0].length ?? 0);
+  const prefixes = lines.map((line) => wrapper.exec(line)?.[0] ?? '');
   const isAlone = lines.filter((line) => line !== '').length === 1;
-  return lines.map((line, at) => {
-    const hasNeighbour = isAlone || (lengths[at - 1] ?? 0) > 0 || (lengths[at + 1] ?? 0) > 0;
-    return hasNeighbour ? line.slice(lengths[at]) : line;
-  });
+  function hasNeighbour(at: number, step: number): boolean {
+    let other = at + step;
+    // A removed stack trace leaves blank lines between a log's records. A bare `>` there is more likely a prompt.
+    while (lines[other] === '' && /\w/.test(prefixes[at]!)) other += step;
+    return Boolean(prefixes[other]);
+  }
+  return lines.map((line, at) =>
+    isAlone || hasNeighbour(at, -1) || hasNeighbour(at, 1) ? line.slice(prefixes[at]!.length) : line,
+  );
 }

@@ -29,6 +29,7 @@ test.each([
   '> HELLO 2 AUTH app hunter2\n1) "server"\n2) "redis"',
   '> ACL SETUSER app on >hunter2\nOK',
   '> CONFIG GET requirepass\n1) "requirepass"\n2) "hunter2"',
+  '> ping\n\n> config get requirepass\n1) "requirepass"\n2) "hunter2"',
   '$ redis-cli CONFIG GET masterauth\nmasterauth\nhunter2',
   'redis-cli CONFIG GET requirepass\nredis-cli TIME\n1) "requirepass"\n2) "hunter2"',
   '> MIGRATE cache 6379 a 0 50 AUTH hunter2\nNOKEY',

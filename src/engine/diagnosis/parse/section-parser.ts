@@ -13,6 +13,7 @@ import { isNoise } from './noise.ts';
 import type { PastedReply } from './paste.ts';
 import { Problems } from './problems.ts';
 import { isCode } from './prose.ts';
+import { isCountsHeader, opensQueueData } from './queue-data.ts';
 import { isLarge } from './score.ts';
 import { isList, isWord, type Cut, type Reading, type Value } from './value.ts';
 import { writtenBy } from './written.ts';
@@ -165,13 +166,11 @@ export class SectionParser {
   #skipUnrecognised(at: number, end: number, mayBeSecret: boolean): number {
     this.#addProse(at, mayBeSecret ? '' : this.#lines[at]!);
     let next = at + 1;
-    while (
-      next < end &&
-      !isNoise(this.#lines[next]!) &&
-      !beginsReply(this.#lines[next]!) &&
-      !monitoredIn(this.#lines[next]!)
-    )
-      next += 1;
+    for (; next < end; next += 1) {
+      const text = this.#lines[next]!;
+      if (isNoise(text) || beginsReply(text) || monitoredIn(text)) break;
+      if (opensQueueData(this.#lines, next) || isCountsHeader(text)) break;
+    }
     return next;
   }
 }

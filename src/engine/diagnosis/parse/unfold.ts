@@ -2,6 +2,7 @@ import { parseCommand } from './commands/command.ts';
 import { rewriteCountLines } from './count-lines.ts';
 import { COUNT } from './count.ts';
 import { rewriteLabelledCounts } from './labelled-counts.ts';
+import { dropLabels } from './queue-data.ts';
 
 /** A line that also holds a second element, or both a command and its reply. */
 const IS_FOLDED = /[^\s)] +2[)#] |^[^>]*>+ \S.* \((?:nil|integer|double|error|empty [a-z ]+)\)/;
@@ -24,17 +25,18 @@ export interface Lines {
   readonly pastedAt: (line: number) => number;
 }
 
-/** Restores line breaks that a chat or web page removed, and expands job counts into commands and replies. */
+/** Restores line breaks that a chat or web page removed, and rewrites job counts and labels for the parsers. */
 export function unfoldLines(pasted: readonly string[]): Lines {
-  const counted = new Map([...rewriteLabelledCounts(pasted), ...rewriteCountLines(pasted)]);
+  // Later entries win, so a label that names a queue is kept.
+  const rewritten = new Map([...dropLabels(pasted), ...rewriteLabelledCounts(pasted), ...rewriteCountLines(pasted)]);
   if (
-    counted.size === 0 &&
+    rewritten.size === 0 &&
     !pasted.some((line) => IS_FOLDED.test(line) || ANSWERED.test(line) || KEY_AND_VALUE.test(line))
   )
     return { lines: pasted, pastedAt: (line) => line };
   const numbers: number[] = [];
   const lines = pasted.flatMap((line, at) => {
-    const parts = counted.get(at) ?? splitLine(line);
+    const parts = rewritten.get(at) ?? splitLine(line);
     for (const _ of parts) numbers.push(at);
     return parts;
   });

@@ -16,8 +16,9 @@ const STATE_FIELDS =
 /** A parent’s unfinished children: job keys, an empty list, or the placeholder in a redacted copy. */
 const CHILDREN = /^(?:\["[^":]*:[^"]+:|\[\]$|\(removed\)$)/;
 const SETTING = /^(?:[A-Z]+_[A-Z_]+|port|databases|maxclients)$|(?:memory|[a-z_.-][bB]ytes|[_.-](?:size|limit|len))$/;
-/** Syntax that pairs members with scores deliberately, unlike `port 6379` or `retries: 3`. */
-const EXPLICIT_PAIRS = /^(?:=>? |\{:ok, )?(?:[[("]|array\b|[^\s{]+$)|^[^{(]*(?:[\t|│─]|[,;](?! [a-z]))|\bscores?\b/i;
+/** Syntax that pairs members with scores deliberately, unlike `port 6379`, `retries: 3` or `[worker] job 17`. */
+const EXPLICIT_PAIRS =
+  /^(?:=>? |\{:ok, )?(?:\[(?![\w ./:-]+\] +\w)|[("]|array\b|[^\s{]+$)|^[^{(]*(?:[\t|│─]|[,;](?! [a-z]))|\bscores?\b/i;
 /** Consecutive tags at the start of a log line: `[15][info]`. */
 const LOG_TAGS = /^(?:\[[\w :./+-]+\] ?){2}/;
 

@@ -16,6 +16,7 @@ const PROPERTY = /^\s*["']?\w+["']?:/;
 /** A type name before a bracket: `Map(1) {`, `array:1 [`, `Array (`, `%{`, `[Object: null prototype] {`. */
 const TYPE =
   /(?:<ref \*\d+> *)?(?:\[Object: null prototype\]|[%&]|[%#&]?[A-Za-z_][\w.\\]*(?:\(\d+\)|:\d+)?(?:<[\w *]+>)?) *(?=[[{(])/y;
+const OBJECT = new RegExp(String.raw`^(?:${TYPE.source})?\{`);
 /** Tokens without data: `... 900 more items`, `string(5)`, a trailing `Array`, the `b` before a quote. */
 const FILLER = /(?:\.{3}|…)(?:\s*\d+ more \w+)?|string\(\d+\) (?=")|Array\s*$|[bBuU](?=["'])/y;
 const PHP_ENTRY = /^\s*\[([^\]]*)\] => (.*)$/;
@@ -42,6 +43,9 @@ export function parseLiteral(lines: readonly string[], at: number, end: number):
 }
 
 const labelOf = (text: string): string => LABEL.exec(text)?.[0] ?? '';
+
+/** Whether an object, with or without a type name, directly follows whatever is recognised as the line's label. */
+export const hasReadableLabel = (text: string): boolean => OBJECT.test(text.slice(labelOf(text).length));
 
 /** Matches an opening such as `[` or `Array (`, or the middle of an array: `"a",`. */
 function beginsLiteral(text: string): boolean {

@@ -2,6 +2,7 @@ import { toBytes } from '#engine/redis/index.ts';
 import { areFields, countedPart } from '../fields.ts';
 import { isNoise } from '../noise.ts';
 import { isCode, isProse } from '../prose.ts';
+import { isCountsHeader } from '../queue-data.ts';
 import { isLarge, isNumeric } from '../score.ts';
 import { shapeOf } from '../shape.ts';
 import { numberIn } from '../text.ts';
@@ -32,6 +33,8 @@ function isRaw(lines: readonly string[], at: number, end: number): boolean {
 
 const isNumber = (line: string): boolean => numberIn(line.trim()) !== undefined;
 const areNumbers = (lines: readonly string[]): boolean => lines.every(isNumber);
+const isLoneWord = (line: string): boolean =>
+  /^\s*\S+\s*$/.test(line) && !isNoise(line) && line.trim() !== '{' && !isCountsHeader(line);
 
 /** Parses --raw or piped output: one element per line. If `isPaired`, a blank line can be an empty string. */
 function parseRaw(lines: readonly string[], at: number, end: number, isPaired: boolean): Reading {
@@ -65,7 +68,7 @@ export const parsePlainLines: FormatParser = (lines, at, end, command) => {
   const word = parseNullable(text, at, command);
   if (command) return next === end && shapeOf(words) !== 'fields' ? oneLine(word) : parseRaw(lines, at, end, false);
   let last = at;
-  while (last < end && /^\s*\S+\s*$/.test(lines[last]!) && !isNoise(lines[last]!)) last += 1;
+  while (last < end && isLoneWord(lines[last]!)) last += 1;
   if (last - at > 1) return parseRaw(lines, at, last, false);
   return isLarge(word) || (next === end && isNumeric(word)) ? oneLine(word) : undefined;
 };

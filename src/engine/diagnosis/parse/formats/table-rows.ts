@@ -1,5 +1,6 @@
 import { isNoise } from '../noise.ts';
 import { isProse } from '../prose.ts';
+import { isLoggedObject } from '../queue-data.ts';
 import { isLarge, MIN_LARGE_SCORE, scoreOf } from '../score.ts';
 import { excerpt } from '../text.ts';
 import { listOf, type Note, type Value } from '../value.ts';
@@ -14,7 +15,7 @@ interface Rows {
   readonly notes: readonly Note[];
 }
 
-export const isRow = (line: string): boolean => !isNoise(line) && !isNumbered(line);
+export const isRow = (line: string): boolean => !isNoise(line) && !isNumbered(line) && !isLoggedObject(line);
 
 /** Collects a table's rows. The table continues after a blank line unless prose or another reply follows. */
 export function collectRows(

@@ -2,6 +2,7 @@ import { median, sum } from 'd3-array';
 import { toText } from '#engine/redis/index.ts';
 import { isCount } from '../count.ts';
 import { areCounts, areFields, countedPart, isJob } from '../fields.ts';
+import { isCountsHeader } from '../queue-data.ts';
 import { isLarge, isNumeric, scoreOf } from '../score.ts';
 import { shapeOf } from '../shape.ts';
 import { excerpt, numberIn } from '../text.ts';
@@ -68,6 +69,8 @@ function parseRows(lines: readonly string[], at: number, end: number): Reading |
   for (let line = at; line < Math.min(end, at + 2 * SAMPLE) && isRow(lines[line]!); line += 1) {
     if (!isRule(lines[line]!)) sample.push(line);
   }
+  // Any lines above a header of counts are a title, not rows.
+  if (sample.findIndex((line) => isCountsHeader(lines[line]!)) > 0) return undefined;
   for (const separator of SEPARATORS) {
     if (lines[sample[0] ?? at]!.split(separator, 2).length === 1) continue;
     if (separator === ',' && sample.every((line) => !lines[line]!.includes(',') || hasThousands(lines[line]!)))

@@ -1,0 +1,42 @@
+/** Finds job counts and jobs among a log's other lines. */
+import { isReply, parseCommand } from './commands/command.ts';
+import { isLiveState } from './fields.ts';
+import { hasReadableLabel } from './formats/literal.ts';
+
+const OPTIONS = /\bopts[\\"']*: *["']?[{[]/;
+const WAITING = /\bwait(?:ing)?[\\"']*: *["']?\d/i;
+/** Tells job counts from a connection pool's `{ idle: 5, waiting: 0 }` or a delay such as `{ wait: 500 }`. */
+const OF_QUEUE = /\b(?:active|delayed|prioritized|paused|completed|failed|queue)|^\{\W*waiting/i;
+/** The text before an object, unless an open bracket, a quote or a cell separator makes it part of something larger. */
+const LABEL = /^(?:[^{[("]|\[[^{\]]*\]|\([^{)]*\)|"[^{"]*"){0,300}(?=\{)(?<![,;|│\t'] *|":)/;
+/** A table row that holds an object: it starts with a score, an id or one of a job's fields. */
+const ROW = /^\d+(?: +\{|\t| {2,}\w)|^[\s|]*(?:data|opts|progress|returnvalue)[\s:=|]*\{/i;
+
+/** Whether an unindented line opens an object that has queue data, on that line or the indented ones below it. */
+export function opensQueueData(lines: readonly string[], at: number): boolean {
+  const start = lines[at]!.indexOf('{');
+  if (start === -1 || /^\s/.test(lines[at]!)) return false;
+  let text = lines[at]!.slice(start);
+  for (let next = at + 1; /^\s/.test(lines[next] ?? ''); next += 1) text += lines[next];
+  return OPTIONS.test(text) || (WAITING.test(text) && OF_QUEUE.test(text));
+}
+
+/** Whether a line ends in the opening of an object, or in a whole object of queue data, and is not a table's row. */
+export function isLoggedObject(line: string): boolean {
+  const last = line.trimEnd().at(-1);
+  return (last === '{' || (last === '}' && opensQueueData([line], 0) && LABEL.test(line))) && !ROW.test(line);
+}
+
+/** Whether a line is a table's header with both `waiting` and `active`. */
+export const isCountsHeader = (line: string): boolean =>
+  /^[^{[]*active/i.test(line) && line.split(/[,;|│┃\t"*]| {2}/).filter((cell) => isLiveState(cell.trim())).length > 1;
+
+/** Drops the labels that would hide queue data from the literal parser. Returns the replacement lines by line index. */
+export function dropLabels(lines: readonly string[]): ReadonlyMap<number, readonly string[]> {
+  const found = new Map<number, readonly string[]>();
+  for (const [at, line] of lines.entries()) {
+    if (!opensQueueData(lines, at) || hasReadableLabel(line) || ROW.test(line)) continue;
+    if (LABEL.test(line) && !isReply(line) && !parseCommand(line)) found.set(at, [line.replace(LABEL, '')]);
+  }
+  return found;
+}
