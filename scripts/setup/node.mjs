@@ -52,7 +52,8 @@ export function ensureNode() {
     mkdirSync(cwd, { recursive: true });
     // An enclosing `npm install --global` or `npm pack --dry-run` passes its flags down through the environment.
     const flags = '--prefix . --no-global --no-dry-run --no-save --no-audit --ignore-scripts --loglevel=error';
-    spawnSync(`npm install ${flags} ${name}@24.21.0`, { cwd, shell: true, stdio: ['ignore', 2, 2] });
+    // This version must exist for each target above, and not every release is published for all of them.
+    spawnSync(`npm install ${flags} ${name}@24.18.1`, { cwd, shell: true, stdio: ['ignore', 2, 2] });
     if (isUsable(fromNpm)) return fromNpm;
   }
   return exitWith({ message: 'Could not install a newer Node. Install Node 24 and try again.' });
