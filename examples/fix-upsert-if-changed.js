@@ -58,8 +58,10 @@ async function upsertIfChanged(queue, id, schedule, template) {
     }
   } else if (stored && stored.every !== wanted.every) {
     // An upsert alone would keep the old interval's offset.
+    // If the upsert throws, the schedule stays removed until you
+    // deploy valid options.
     await queue.removeJobScheduler(id);
-    // That leaves the pending run behind if it is already waiting.
+    // Removal leaves the pending run behind if it is already waiting.
     const run = await queue.getJob(jobId);
     if (!run?.attemptsStarted) await queue.remove(jobId);
   }
