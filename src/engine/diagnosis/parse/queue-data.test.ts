@@ -18,14 +18,21 @@ const otherLines = fc.array(
     'Processing Acme job 17',
     'Acme is listening on port 3000',
     '[Acme] started',
-    'Acme pool { total: 10, idle: 5, waiting: 0 }',
+    'Acme pool { active: 1, idle: 5, waiting: 0 }',
     'Retrying Acme { wait: 500 }',
     "Loaded settings {\n  tenant: 'Acme'\n}",
     'Error: Acme is down\n    at send (/Acme/mail.js:4:9)',
   ),
   { maxLength: 3 },
 );
-const anyLabel = fc.constantFrom('', 'Acme: ', 'Acme status ', '[Acme] status: ', '[Nest] 12  - LOG [Acme] status ');
+const anyLabel = fc.constantFrom(
+  '',
+  'Acme: ',
+  'Acme status ',
+  "Status of 'Acme' ",
+  '[Acme] status: ',
+  '[Nest] 12  - LOG [Acme] status ',
+);
 const anyFormat = fc.constantFrom(
   (value) => inspect(value, { breakLength: Infinity }),
   (value) => inspect(value, { compact: false }),
@@ -80,7 +87,14 @@ test('does not take a command for a label', () => {
 
 test.each([': ', '=', '\t', ' | '])('keeps a job whole if %j separates its fields from their objects', (gap) => {
   for (const data of ['{"waiting":3,"active":0}', '{\n  "to": "ada"\n}']) {
-    const fields = { name: 'send', data, opts: '{"delay":5}', timestamp: NOW, delay: 5 };
+    const fields = {
+      name: 'send',
+      data,
+      failedReason: `Rejected ${data}`,
+      opts: '{"delay":5}',
+      timestamp: NOW,
+      delay: 5,
+    };
     const rows = Object.entries(fields).map((field) => field.join(gap));
     expect(repliesIn(rows.join('\n'))).toEqual([expect.stringMatching(/name: send.*delay: 5/)]);
   }

@@ -6,11 +6,11 @@ import { hasReadableLabel } from './formats/literal.ts';
 const OPTIONS = /\bopts[\\"']*: *["']?[{[]/;
 const WAITING = /\bwait(?:ing)?[\\"']*: *["']?\d/i;
 /** Tells job counts from a connection pool's `{ idle: 5, waiting: 0 }` or a delay such as `{ wait: 500 }`. */
-const OF_QUEUE = /\b(?:active|delayed|prioritized|paused|completed|failed|queue)|^\{\W*waiting/i;
+const OF_QUEUE = /^(?!.*\bidle).*\bactive|\b(?:delayed|prioritized|paused|completed|failed|queue)|^\{\W*waiting/i;
 /** The text before an object, unless an open bracket, a quote or a cell separator makes it part of something larger. */
-const LABEL = /^(?:[^{[("]|\[[^{\]]*\]|\([^{)]*\)|"[^{"]*"){0,300}(?=\{)(?<![,;|│\t'] *|":)/;
+const LABEL = /^(?:[^{[("]|\[[^{\]]*\]|\([^{)]*\)|"[^{"]*"){0,300}(?=\{)(?<![,;|│\t] *|'|":)/;
 /** A table row that holds an object: it starts with a score, an id or one of a job's fields. */
-const ROW = /^\d+(?: +\{|\t| {2,}\w)|^[\s|]*(?:data|opts|progress|returnvalue)[\s:=|]*\{/i;
+const ROW = /^\d+(?: +\{|\t| {2,}\w)|^[\s|]*(?:(?:data|opts|progress|returnvalue)[\s:=|]*\{|failedReason|stacktrace)/i;
 
 /** Whether an unindented line opens an object that has queue data, on that line or the indented ones below it. */
 export function opensQueueData(lines: readonly string[], at: number): boolean {

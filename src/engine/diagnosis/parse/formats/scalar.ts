@@ -37,8 +37,8 @@ export const parseExpectedScalar: FormatParser = (lines, at, _end, command) => {
   if (!command || !returnsScalar(command.words)) return undefined;
   const text = lines[at]!.trim();
   const beginsWithCount = shapeOf(command.words) === 'count' && (isCount(text) || NUMBER_AND_TEXT.test(text));
-  const isNumber = numberIn(text) !== undefined || beginsWithCount;
-  if (command.isRaw || isNumber) return oneLine({ kind: 'text', bytes: toBytes(text), line: at });
+  const isNumber = numberIn(text) !== undefined;
+  if (command.isRaw || isNumber || beginsWithCount) return oneLine({ kind: 'text', bytes: toBytes(text), line: at });
   return QUOTED.test(text) ? oneLine(parseScalar(text, at)) : undefined;
 };
 
