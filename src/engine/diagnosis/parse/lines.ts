@@ -80,6 +80,6 @@ function stripPrefix(lines: readonly string[], wrapper: RegExp): readonly string
     return Boolean(prefixes[other]);
   }
   return lines.map((line, at) =>
-    isAlone || hasNeighbour(at, -1) || hasNeighbour(at, 1) ? line.slice(prefixes[at]!.length) : line,
+    prefixes[at] && (isAlone || hasNeighbour(at, -1) || hasNeighbour(at, 1)) ? line.slice(prefixes[at].length) : line,
   );
 }

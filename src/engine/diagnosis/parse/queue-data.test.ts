@@ -18,6 +18,7 @@ const otherLines = fc.array(
     'Processing Acme job 17',
     'Acme is listening on port 3000',
     '[Acme] started',
+    'Acme pool { total: 10, idle: 5, waiting: 0 }',
     'Acme pool { active: 1, idle: 5, waiting: 0 }',
     'Retrying Acme { wait: 500 }',
     "Loaded settings {\n  tenant: 'Acme'\n}",
@@ -64,7 +65,7 @@ const anyReply = fc
     noisy: withCount(`${type}${count}  ${mark} Acme`),
   }));
 
-test('other log lines, a title or a remark do not change the answer, and are never shared', async () => {
+test('other log lines, a title or a remark do not change the answer, and are left out of shared copies', async () => {
   const property = fc.asyncProperty(fc.oneof(anyLog, anyTable, anyReply), async ({ plain, noisy }) => {
     expect(diagnoseText(noisy)).toMatchObject({ isRecognised: true, headline: diagnoseText(plain).headline });
     expect(repliesIn(noisy)).toEqual(repliesIn(plain));
@@ -85,7 +86,7 @@ test('does not take a command for a label', () => {
   expect(repliesIn('RPUSH jobs {waiting:3,active:0}')).toEqual([expect.stringContaining('RPUSH jobs')]);
 });
 
-test.each([': ', '=', '\t', ' | '])('keeps a job whole if %j separates its fields from their objects', (gap) => {
+test.each([': ', '=', '\t', ' | '])('reads a table of fields separated by %j as one job', (gap) => {
   for (const data of ['{"waiting":3,"active":0}', '{\n  "to": "ada"\n}']) {
     const fields = {
       name: 'send',

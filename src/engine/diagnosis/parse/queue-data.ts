@@ -5,8 +5,8 @@ import { hasReadableLabel } from './formats/literal.ts';
 
 const OPTIONS = /\bopts[\\"']*: *["']?[{[]/;
 const WAITING = /\bwait(?:ing)?[\\"']*: *["']?\d/i;
-/** Tells job counts from a connection pool's `{ idle: 5, waiting: 0 }` or a delay such as `{ wait: 500 }`. */
-const OF_QUEUE = /^(?!.*\bidle).*\bactive|\b(?:delayed|prioritized|paused|completed|failed|queue)|^\{\W*waiting/i;
+/** Distinguishes job counts from a connection pool's `{ idle: 5, waiting: 0 }` or a delay such as `{ wait: 500 }`. */
+const QUEUE_HINT = /^(?!.*\bidle).*\bactive|\b(?:delayed|prioritized|paused|completed|failed|queue)|^\{\W*waiting/i;
 /** The text before an object, unless an open bracket, a quote or a cell separator makes it part of something larger. */
 const LABEL = /^(?:[^{[("]|\[[^{\]]*\]|\([^{)]*\)|"[^{"]*"){0,300}(?=\{)(?<![,;|│\t] *|'|":)/;
 /** A table row that holds an object: it starts with a score, an id or one of a job's fields. */
@@ -18,16 +18,17 @@ export function opensQueueData(lines: readonly string[], at: number): boolean {
   if (start === -1 || /^\s/.test(lines[at]!)) return false;
   let text = lines[at]!.slice(start);
   for (let next = at + 1; /^\s/.test(lines[next] ?? ''); next += 1) text += lines[next];
-  return OPTIONS.test(text) || (WAITING.test(text) && OF_QUEUE.test(text));
+  return OPTIONS.test(text) || (WAITING.test(text) && QUEUE_HINT.test(text));
 }
 
-/** Whether a line ends in the opening of an object, or in a whole object of queue data, and is not a table's row. */
+/** Whether a line ends in an opening brace or in an object with queue data, and is not a table row. */
 export function isLoggedObject(line: string): boolean {
   const last = line.trimEnd().at(-1);
-  return (last === '{' || (last === '}' && opensQueueData([line], 0) && LABEL.test(line))) && !ROW.test(line);
+  const endsInQueueData = last === '}' && opensQueueData([line], 0) && LABEL.test(line);
+  return (last === '{' || endsInQueueData) && !ROW.test(line);
 }
 
-/** Whether a line is a table's header with both `waiting` and `active`. */
+/** Whether a line is a table header with both `waiting` and `active`. */
 export const isCountsHeader = (line: string): boolean =>
   /^[^{[]*active/i.test(line) && line.split(/[,;|│┃\t"*]| {2}/).filter((cell) => isLiveState(cell.trim())).length > 1;
 

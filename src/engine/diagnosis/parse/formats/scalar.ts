@@ -15,8 +15,8 @@ const ERROR =
 const SHOWN = /^(?:=>? |\{:ok, |(?=[bu]?'))("[^]*"|[bu]?'[^']*'|[\w.+-]+)\}?$/;
 
 const QUOTED = /^"[^"\\]*(?:\\.[^"\\]*)*"$/;
-/** A number with more text after it, other than a numbered element such as `1) "a"`. */
-const NUMBER_AND_TEXT = /^-?\d+(?!\d|[)#~] )/;
+/** A number at the start of a line, unless it numbers an element, as in `1) "a"`. */
+const LEADING_NUMBER = /^-?\d+(?!\d|[)#~] )/;
 
 /** Whether a line starts with one of redis-cli's type labels, such as `(integer)`. */
 export const isTypedScalar = (line: string): boolean => TYPED.test(line);
@@ -36,7 +36,7 @@ export const parseMarkedScalar: FormatParser = (lines, at, _end, command) => {
 export const parseExpectedScalar: FormatParser = (lines, at, _end, command) => {
   if (!command || !returnsScalar(command.words)) return undefined;
   const text = lines[at]!.trim();
-  const beginsWithCount = shapeOf(command.words) === 'count' && (isCount(text) || NUMBER_AND_TEXT.test(text));
+  const beginsWithCount = shapeOf(command.words) === 'count' && (isCount(text) || LEADING_NUMBER.test(text));
   const isNumber = numberIn(text) !== undefined;
   if (command.isRaw || isNumber || beginsWithCount) return oneLine({ kind: 'text', bytes: toBytes(text), line: at });
   return QUOTED.test(text) ? oneLine(parseScalar(text, at)) : undefined;
