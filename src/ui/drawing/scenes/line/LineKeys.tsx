@@ -47,6 +47,7 @@ export function LineKeys(props: LineContents & { readonly names: LineKeyNames })
         </ol>
       )}
       {names.taken ? (
+        // Screen readers would otherwise hear the popped jobs again, in reverse order.
         <div aria-hidden={popped !== undefined}>
           <KeyList
             name={names.taken}

@@ -81,6 +81,7 @@ export function choreograph(
     if (spot.zone === 'worker' && from.zone === 'list') return { route: leaveList(measures), ms: POP_MS };
     if (spot.zone === 'worker') return { route: hop(from.y < measures.worker.top - 60 ? 14 : 44), ms: POP_MS };
     if (spot.zone === 'shelf') return from.zone === 'shelf' ? { ms: 300 } : { route: drop, ms: 460 };
+    // A job leaves the grown shelf without a hop, which would cross the name above it.
     if (from.zone !== spot.zone) return { route: hop(from.popped ? 0 : 14), ms: 620, delay: 80 };
     const turn = overtakers.indexOf(spot.member);
     if (turn >= 0)
@@ -93,7 +94,7 @@ export function choreograph(
   const parts = after.flatMap((spot): Part[] => {
     const from = was.get(spot.member);
     const isLeaving = Boolean(spot.isHidden);
-    // The rows that a shelf gains or loses with its size don't slide, because they would pile up on its heading.
+    // When the shelf grows or shrinks, its extra rows appear or vanish in place. Sliding would pile them on the heading.
     if (isLeaving && (!from || from.isHidden || from.popped || isCut)) return [];
     if (spot.popped && from?.isHidden) return [{ spot, move: { ms: 160, delay: 260 }, isLeaving, base: undefined }];
     const move = moveOf(spot, from);

@@ -9,7 +9,10 @@ export interface Cell {
 
 /** A gap's width, in slots. */
 export const GAP_WIDTH = 0.7;
-/** How far the line may reach into its margin to show a watched job, in slots. Three jobs and three gaps then fit in five. */
+/**
+ * How far the line may extend into its margin to show a watched job, in slots. Three jobs and three gaps need 5.1
+ * slots, and the narrowest phones have five.
+ */
 const OVERHANG = 0.11;
 
 function toCells(count: number, shown: ReadonlySet<number>): Cell[] {

@@ -83,6 +83,6 @@ export interface Spot extends Point {
   readonly isHidden?: boolean;
   readonly look: JobLook;
   readonly plinth?: (PlinthShape & { readonly job: ScoredJob }) | undefined;
-  /** Set while the shelf has grown to list the job with its score. */
+  /** The job with its score, while the shelf is showing the pop order. */
   readonly popped?: ScoredJob | undefined;
 }
