@@ -41,6 +41,12 @@ test('adds the jobs again one at a time, each with its number', () => {
   expect(moments.map(({ keys }) => keys.string(MAIL.pc))).toEqual([undefined, '1', '1', '2', '2', '3', '3']);
 });
 
+test('leaves enough time to read why the jobs are added again', () => {
+  const [{ sentence, ms }] = new Replay(counterToggle, '1.counter-on').view().moments;
+  expect(sentence).toContain('added again');
+  expect(ms / sentence.split(' ').length).toBeGreaterThan(220);
+});
+
 test('with the counter off, each job that ties pauses for the comparison before it takes its rank', () => {
   const { moments } = new Replay(counterToggle, '1.counter-on.counter-off').view();
   expect(moments.map(({ state, keys }) => [keys.sortedSet(MAIL.prioritized).length, state.comparing])).toEqual([

@@ -33,7 +33,7 @@ const MAX_JOBS = 5;
 export const MAX_NAME_LENGTH = 12;
 
 /** How long each part of adding a job is shown, in ms. */
-const PACE = { empty: 1400, lineUp: 700, stamp: 950, drop: 750, compare: 1500, overtake: 1100 };
+const PACE = { empty: 2600, lineUp: 700, stamp: 950, drop: 750, compare: 1500, overtake: 1100 };
 const VERDICTS: Readonly<Record<Counter, string>> = {
   off: 'All the scores are equal, so Redis orders the jobs by name.',
   on: 'Added again with the counter, each job has a higher score than the last, so they keep their order.',
@@ -87,7 +87,7 @@ function addWaiting(context: Context, state: CounterToggleState, jobs: readonly 
 function addAll(context: Context, state: CounterToggleState): Result<CounterToggleState> {
   const { counter, arrivals } = state;
   context.send('DEL', MAIL.prioritized, MAIL.pc);
-  const sentence = 'The switch can’t change jobs that are already queued, so they are deleted and added again.';
+  const sentence = 'The switch can’t change queued jobs, so they are added again.';
   context.moment({ state, sentence, ms: PACE.empty });
   addWaiting(context, state, arrivals);
   return { state, sentence: VERDICTS[counter] };
