@@ -172,6 +172,7 @@ for (const [id, path, steps] of [
     'zpopmin',
     '/r4-03/zpopmin/',
     [
+      ...Array.from({ length: 4 }, () => ['Pop one job', 'Keep popping until the set is empty']),
       ['Pop one job', 'Now press “Busy day”'],
       ['Busy day', 'until digest runs'],
     ],
@@ -220,6 +221,11 @@ for (const [id, path, steps] of [
     }
   });
 }
+
+test('the ZPOPMIN figure suggests the busy day to a reader who has added a job', async ({ page }) => {
+  const figure = await openFigure(page, 'zpopmin', '/r4-03/zpopmin/?zpopmin=1.add-1.pop');
+  await expect(figure.locator('.card-prompt:visible')).toContainText('Now press “Busy day”');
+});
 
 test('keeps the challenge up when the reader brings the fault back for it', async ({ page }) => {
   const figure = await openFigure(page, 'claim-race', '/r4-01/zrangebyscore-promotion/?claim-race=1.rule-obey.finish');

@@ -47,10 +47,10 @@ test.describe('with reduced motion', () => {
   test('a prompt is announced only when it changes', async ({ page }) => {
     const figure = await openFigure(page, 'zpopmin', ZPOPMIN);
     await press('Pop one job')(figure);
-    await expect(speechOf(figure)).toHaveText(/reset.* Now press “Busy day”, and watch digest\.$/);
+    await expect(speechOf(figure)).toHaveText(/reset.* Keep popping until the set is empty\.$/);
     await press('Pop one job')(figure);
     await expect(speechOf(figure)).toContainText('alert');
-    await expect(speechOf(figure)).not.toContainText('Busy day');
+    await expect(speechOf(figure)).not.toContainText('Keep popping');
   });
 
   for (const [id, path, slider, keys, order] of [

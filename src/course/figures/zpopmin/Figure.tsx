@@ -3,12 +3,15 @@ import type { Frame } from '#engine/replay/index.ts';
 import { Button, ButtonGroup } from '#ui/controls/index.ts';
 import { defineFigure } from '#ui/figure/index.ts';
 import { Drawing, HEIGHT } from './Drawing.tsx';
-import { STARVED, zpopmin, type ZpopminState } from './scenario.ts';
+import { listNewcomers, STARVED, zpopmin, type ZpopminState } from './scenario.ts';
 import { SimpleCard } from './simple-forms.tsx';
 
-function suggestBusyDay({ state, keys }: Frame<ZpopminState>): string | false {
+function suggestNextStep({ state, keys }: Frame<ZpopminState>): string | false {
+  const waiting = keys.sortedSet(MAIL.prioritized);
+  const hasOnlyPopped = state.popped.length > 0 && listNewcomers(state).length === 0;
+  if (hasOnlyPopped && waiting.length > 0) return 'Keep popping until the set is empty.';
   if (!state.hasBeenBusy) return 'Now press “Busy day”, and watch `digest`.';
-  const isWaiting = keys.sortedSet(MAIL.prioritized).some(({ member }) => member === STARVED);
+  const isWaiting = waiting.some(({ member }) => member === STARVED);
   return isWaiting && 'The rush is over. Pop one job at a time until `digest` runs.';
 }
 
@@ -17,7 +20,7 @@ export default defineFigure(zpopmin, {
   description:
     'Jobs line up for a worker, each standing on its score: one tall block for each unit of priority, and a sliver for its arrival number. `ZPOPMIN` hands the lowest job, the head, to the worker. A new urgent job goes ahead of every job with a larger priority number.',
   prompt: 'Watch `digest` on a busy day, or pop one job at a time.',
-  followUp: suggestBusyDay,
+  followUp: suggestNextStep,
   keyCommands: ['ZPOPMIN', 'ZADD'],
   hasPlayer: true,
   scenery: 'line',
