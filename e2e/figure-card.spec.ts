@@ -15,12 +15,6 @@ async function dragBy(slider: Locator, distance: number, steps = 8) {
   await mouse.up();
 }
 
-/** Runs in the page. */
-const isUncovered = (element: Element): boolean => {
-  const { x, y, width, height } = element.getBoundingClientRect();
-  return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
-};
-
 test('a drag is one step, even when it reorders the set', async ({ page }) => {
   const figure = await openFigure(page, 'clock', '/r4/');
   await dragBy(figure.getByRole('slider', { name: 'now' }), 80);
@@ -64,63 +58,6 @@ for (const [id, path] of [
     expect(await figure.evaluate(findLayoutFaults)).toEqual([]);
   });
 }
-
-test('keeps the drawing, the prompt and the main button on a phone’s screen while an option is used', async ({
-  page,
-}) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.setViewportSize({ width: 390, height: 664 });
-  const figure = await openFigure(page, 'clock', '/r4/');
-  const options = figure.getByRole('button', { name: 'Options' });
-  await expect(options).toHaveText('Options', { useInnerText: true });
-  await options.press('Enter');
-  for (const key of ['Shift', ...Array(7).fill('Tab'), ...Array(9).fill('Shift+Tab')]) {
-    await page.keyboard.press(key);
-    await expect.poll(() => figure.locator(':focus').evaluate(isUncovered)).toBe(true);
-    for (const part of ['[data-stage]', '.card-status', '[data-main]'])
-      await expect(figure.locator(part)).toBeInViewport({ ratio: 0.99 });
-  }
-});
-
-for (const [id, path] of [
-  ['counter-toggle', '/r4-03/fifo-within-a-tier/'],
-  ['clock', '/r4/'],
-  ['ladder', '/r4-03/'],
-  ['around-me', '/r4-05/top-n-and-around-me/'],
-]) {
-  test(`${id} keeps its Options button and other rows uncovered on a phone while the panel scrolls`, async ({
-    page,
-  }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.setViewportSize({ width: 390, height: 664 });
-    const figure = await openFigure(page, id, path);
-    const options = figure.getByRole('button', { name: 'Options' });
-    await options.click();
-    const boxOf = (part) => figure.locator(part).boundingBox();
-    const [commands, history] = [await boxOf('.card-commands'), await boxOf('.card-history')];
-    expect(history.y + history.height <= commands.y || history.y >= commands.y + commands.height).toBe(true);
-    for (let scrolls = 0; scrolls < 5; scrolls += 1) {
-      await expect(options).toBeInViewport({ ratio: 1 });
-      expect(await options.evaluate(isUncovered)).toBe(true);
-      await page.evaluate(() => scrollBy({ top: 90, behavior: 'instant' }));
-    }
-  });
-}
-
-test('Tab reveals a field that is behind the pinned rows, even if the browser does not scroll', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.setViewportSize({ width: 390, height: 664 });
-  const figure = await openFigure(page, 'counter-toggle', '/r4-03/fifo-within-a-tier/');
-  await figure.getByRole('button', { name: 'Options' }).click();
-  const name = figure.getByRole('textbox', { name: 'Job name' });
-  await name.evaluate((field) => {
-    scrollBy({ top: 80, behavior: 'instant' });
-    field.focus({ preventScroll: true });
-  });
-  expect(await name.evaluate(isUncovered)).toBe(false);
-  await page.keyboard.up('Tab');
-  await expect.poll(() => name.evaluate(isUncovered)).toBe(true);
-});
 
 test('the claimed jobs read like text on a phone', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -127,8 +127,7 @@ test('playback continues while only the buttons are on screen', async ({ page })
 });
 
 test('playback continues while only Options is on screen', async ({ page }) => {
-  // At this width, no part of the card is sticky.
-  await page.setViewportSize({ width: 900, height: 650 });
+  await page.setViewportSize({ width: 390, height: 664 });
   const figure = await openFigure(page, 'counter-toggle', '/r4-03/fifo-within-a-tier/');
   await button(figure, 'Options').click();
   const name = figure.getByRole('textbox', { name: 'Job name' });

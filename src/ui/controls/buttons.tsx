@@ -71,7 +71,7 @@ export function ButtonGroup({ label, children }: LabelledProps): ReactNode {
       <span id={labelId} className="control-label">
         {label}
       </span>
-      {children}
+      <div className="control-buttons">{children}</div>
     </div>
   );
 }

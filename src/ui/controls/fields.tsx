@@ -64,6 +64,8 @@ export function Slider({ label, text, onChange, ...rest }: SliderProps): ReactNo
   );
 }
 
+const reveal = (element: Element | null): void => void element?.scrollIntoView({ block: 'nearest' });
+
 interface TextFieldProps<T> extends Omit<ComponentProps<'input'>, 'value' | 'onChange'> {
   readonly label: string;
   readonly value: string | number;
@@ -138,7 +140,7 @@ export function TextField<T>({
         onBlur={finish}
       />
       {isBad && (
-        <span id={problemId} className="control-problem">
+        <span ref={reveal} id={problemId} className="control-problem">
           {problem}
         </span>
       )}

@@ -3,20 +3,6 @@ import { Button } from '../controls/index.ts';
 import { Icon } from '../controls/Icon.tsx';
 import './options.css';
 
-/** The heights that options.css needs to keep the drawing on screen, and the parts that they come from. */
-const MEASURED = {
-  '--view': '.card-slot',
-  '--bar': '.card-bar',
-  '--actions': '.card-actions',
-  '--commands': '.command-summary',
-  '--panel': '.card-options',
-};
-
-/** Scrolls to the control that Tab has reached, which Firefox and WebKit can leave behind the pinned rows. */
-function revealOnTab({ key, ctrlKey, altKey, target }: KeyboardEvent): void {
-  if (key === 'Tab' && !ctrlKey && !altKey) (target as Element).scrollIntoView({ block: 'nearest' });
-}
-
 /** A button, and a panel that opens at the foot of the card so that it never covers the drawing. */
 export function useOptionsPanel(content: ReactNode): { readonly button: ReactNode; readonly panel: ReactNode } {
   const [isOpen, setOpen] = useState(false);
@@ -25,9 +11,7 @@ export function useOptionsPanel(content: ReactNode): { readonly button: ReactNod
   const id = useId();
   useLayoutEffect(() => {
     if (!isOpen || !panel.current) return;
-    const figure = panel.current.parentElement!;
-    for (const [name, selector] of Object.entries(MEASURED))
-      figure.style.setProperty(name, `${figure.querySelector<HTMLElement>(selector)!.offsetHeight}px`);
+    panel.current.style.setProperty('--panel-height', `${panel.current.offsetHeight}px`);
     panel.current.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
   function closeOnEscape({ key }: KeyboardEvent): void {
@@ -52,14 +36,7 @@ export function useOptionsPanel(content: ReactNode): { readonly button: ReactNod
     ),
     panel: content && (
       // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the keys come from the controls inside
-      <div
-        ref={panel}
-        id={id}
-        className="card-options"
-        hidden={!isOpen}
-        onKeyDown={closeOnEscape}
-        onKeyUp={revealOnTab}
-      >
+      <div ref={panel} id={id} className="card-options" hidden={!isOpen} onKeyDown={closeOnEscape}>
         {content}
       </div>
     ),

@@ -23,6 +23,12 @@ function Options({ frame: { state }, act }: Props): ReactNode {
   return (
     <>
       <NumberField
+        label="Earlier jobs with this due time"
+        {...actions.before.params[0]}
+        value={state.before}
+        onChange={(value) => act('before', value)}
+      />
+      <NumberField
         label="Added at, in Unix ms"
         {...actions.timestamp.params[0]}
         value={state.timestamp}
@@ -33,12 +39,6 @@ function Options({ frame: { state }, act }: Props): ReactNode {
         {...actions.delay.params[0]}
         value={state.delay}
         onChange={(value) => act('delay', value)}
-      />
-      <NumberField
-        label="Earlier jobs with this due time"
-        {...actions.before.params[0]}
-        value={state.before}
-        onChange={(value) => act('before', value)}
       />
       <Choice
         label="Another job is due 1 ms later"

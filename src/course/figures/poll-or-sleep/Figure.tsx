@@ -31,6 +31,15 @@ function Options({ frame: { state }, act }: Props): ReactNode {
   const delay = DELAYS[MORE_JOBS.findIndex((name) => state.jobs.every(({ id }) => id !== name))];
   return (
     <>
+      <Choice
+        label="New jobs wake the worker"
+        options={actions.marker.params[0].labels}
+        value={state.marker}
+        onChange={(value) => act('marker', value)}
+      />
+      <Button disabled={!delay} onClick={() => act('add', delay!)}>
+        Add a job
+      </Button>
       <NumberField
         label="Poll interval, in ms"
         {...actions.poll.params[0]}
@@ -43,15 +52,6 @@ function Options({ frame: { state }, act }: Props): ReactNode {
         value={String(state.longest)}
         onChange={(value) => act('sleep', value)}
       />
-      <Choice
-        label="New jobs wake the worker"
-        options={actions.marker.params[0].labels}
-        value={state.marker}
-        onChange={(value) => act('marker', value)}
-      />
-      <Button disabled={!delay} onClick={() => act('add', delay!)}>
-        Add a job
-      </Button>
     </>
   );
 }

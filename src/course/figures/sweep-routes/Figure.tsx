@@ -7,6 +7,7 @@ import { OPENS } from '../shared/data/jobs.ts';
 import { priorityText } from '../shared/scenarios/delayed-jobs.ts';
 import { Drawing } from './Drawing.tsx';
 import { MAX_PRIORITY, sweepRoutes, type SweepActions, type SweepState } from './scenario.ts';
+import './sweep-routes.css';
 
 type Props = PartProps<SweepState, SweepActions>;
 
@@ -24,12 +25,6 @@ function Actions({ frame: { state }, act }: Props): ReactNode {
 function Options({ frame: { state, keys }, act }: Props): ReactNode {
   return (
     <>
-      <NumberField
-        label="now, in seconds after 21:00"
-        {...actions.clock.params[0]}
-        value={(state.now - OPENS) / 1000}
-        onChange={(value) => act('clock', value)}
-      />
       {keys.sortedSet(MAIL.delayed).map(({ member }) => (
         <Select
           key={member}
@@ -40,6 +35,12 @@ function Options({ frame: { state, keys }, act }: Props): ReactNode {
           onChange={(priority) => act('prioritize', member, Number(priority))}
         />
       ))}
+      <NumberField
+        label="now, in seconds after 21:00"
+        {...actions.clock.params[0]}
+        value={(state.now - OPENS) / 1000}
+        onChange={(value) => act('clock', value)}
+      />
       <Button onClick={() => act('add', 0, 'fifo')}>Add a job</Button>
       <Button onClick={() => act('add', 0, 'lifo')}>Add a job with lifo</Button>
     </>

@@ -1,0 +1,70 @@
+/** A figure's Options panel on a phone. */
+import { fill, press } from '#course/figures/testing/contract.ts';
+import { openFigure } from './figures.ts';
+import { expect, test } from './fixtures.ts';
+
+test.beforeEach(async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.setViewportSize({ width: 390, height: 664 });
+});
+
+const scrollToFoot = (locator) => locator.evaluate((element) => element.scrollIntoView({ block: 'end' }));
+
+/** Opens a figure's panel from the foot of the screen. */
+async function openOptions(page, id, path) {
+  const figure = await openFigure(page, id, path);
+  await scrollToFoot(figure);
+  await press('Options')(figure);
+  return figure;
+}
+
+test('opening Options and scrolling past it moves nothing within the card', async ({ page }) => {
+  const figure = await openFigure(page, 'counter-toggle', '/r4-03/fifo-within-a-tier/');
+  await expect(figure.getByRole('button', { name: 'Options' })).toHaveText('Options', { useInnerText: true });
+  const readOffsets = () =>
+    figure.evaluate((card) =>
+      [...card.querySelectorAll('[data-stage], [data-main], .card-history, [data-options]')].map((part) =>
+        Math.round(part.getBoundingClientRect().top - card.getBoundingClientRect().top),
+      ),
+    );
+  const closed = await readOffsets();
+  await press('Options')(figure);
+  for (const distance of [0, 70, 150]) {
+    await page.evaluate((top) => scrollBy({ top }), distance);
+    expect(await readOffsets()).toEqual(closed);
+  }
+});
+
+test('a short panel fits on the screen with the drawing and the buttons', async ({ page }) => {
+  const figure = await openOptions(page, 'zpopmin', '/r4-03/zpopmin/');
+  await expect(figure.locator('[data-stage]')).toBeInViewport({ ratio: 0.98 });
+  for (const name of ['Busy day', 'Reset', 'Add a job with priority 3'])
+    await expect(figure.getByRole('button', { name })).toBeInViewport({ ratio: 1 });
+});
+
+test('a tall panel opens at its challenge’s controls, and leaves most of the drawing in view', async ({ page }) => {
+  const figure = await openOptions(page, 'sweep-routes', '/r4-01/sweep-on-the-workers-path/');
+  for (const job of ['report', 'alert']) await expect(figure.getByLabel(`Give ${job}`)).toBeInViewport({ ratio: 1 });
+  await expect(figure.getByRole('spinbutton')).toBeInViewport({ ratio: 0.3 });
+  await expect(figure.getByRole('spinbutton')).not.toBeInViewport({ ratio: 0.9 });
+  await expect(figure.locator('[data-stage]')).toBeInViewport({ ratio: 0.75 });
+});
+
+test('a field keeps its width, and its error scrolls into view', async ({ page }) => {
+  const figure = await openOptions(page, 'clock', '/r4/');
+  const field = figure.getByRole('spinbutton');
+  await scrollToFoot(field);
+  const { x, width } = await field.boundingBox();
+  await fill('now', 5)(figure);
+  await expect(figure.getByText('Enter a whole number')).toBeInViewport({ ratio: 0.95 });
+  expect(await field.boundingBox()).toMatchObject({ x, width });
+});
+
+test('a choice that does not fit beside its label goes below it as a group', async ({ page }) => {
+  const figure = await openOptions(page, 'upsert', '/r4-02/upsert-no-duplicates/');
+  const choice = figure.getByRole('group', { name: 'Schedule', exact: true });
+  const label = await choice.getByText('Schedule').boundingBox();
+  const first = await choice.getByRole('button').first().boundingBox();
+  expect(first.y).toBeGreaterThan(label.y + label.height);
+  expect(await choice.getByRole('button').last().boundingBox()).toMatchObject({ y: first.y, height: 44 });
+});
