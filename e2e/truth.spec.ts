@@ -55,6 +55,7 @@ test(
   'counter-toggle: ties run by name without the INCR counter, and by arrival with it',
   { tag: '@quick' },
   async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     const figure = await openFigure(page, 'counter-toggle', '/r4-03/fifo-within-a-tier/');
     for (const expected of [
       ['alpha', 'mid', 'zeta'],
