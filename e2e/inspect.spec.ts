@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { Queue } from 'bullmq';
 import { LIMITS } from '#engine/diagnosis/parse/limits.ts';
-import { toFragment } from '#engine/diagnosis/share/link.ts';
+import { fromFragment, toFragment } from '#engine/diagnosis/share/link.ts';
 import { findRedisCli, RealRedis } from '#tests/helpers/real-redis.ts';
 import { COLOURS, expectNoAxeViolations } from './axe.ts';
 import { expect, test } from './fixtures.ts';
@@ -18,6 +18,7 @@ const members = (page: Page): Promise<(string | null)[]> =>
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
 const command = (page: Page): Locator => page.locator('[data-snapshot-command]');
 const openSettings = (page: Page): Promise<void> => page.getByText('Change the prefix').click();
+const preview = (page: Page): Locator => page.getByRole('region', { name: 'What will be shared' });
 const waiting = (id: string): string => `> LRANGE emq:mail:wait 0 -1\n1) "${id}"`;
 
 async function pasteText(page: Page, text: string): Promise<void> {
@@ -180,6 +181,7 @@ test('the reader can choose how to read unnamed scores', async ({ page }) => {
 
 test('going back from a lesson or a shared link restores the paste', async ({ page }) => {
   await input(page).fill(waiting('theirs'));
+  await page.getByLabel('Redact').uncheck();
   const link = await copy(page, 'link');
   await input(page).fill(waiting('mine'));
   await page.getByRole('link', { name: 'Read the explanation' }).first().click();
@@ -233,16 +235,55 @@ test('a worker that fails to load can be retried', async ({ page }) => {
   await expect(headline(page)).toContainText('mine is next');
 });
 
-test('redaction applies to the report and the playground, and stays on for new input', async ({ page }) => {
-  await input(page).fill(waiting('private-a'));
-  expect(await copy(page, 'report')).toContain('private-a');
+test('a private log line is in no default copy, and is shown once redaction is unticked', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 640 });
+  await input(page).fill(
+    '2026-12-31T09:00:00Z INF Job counts { waiting: 64, active: 0 }\n' +
+      '2026-12-31T09:00:01Z ERR sign-in refused for <b>user@example.com</b> with password made-up',
+  );
+  const linked = await fromFragment((await copy(page, 'link')).split('#')[1]);
+  for (const text of [linked.text, await copy(page, 'report'), await copy(page, 'what was read')]) {
+    expect(text).toContain('64');
+    expect(text).not.toMatch(/user@|made-up/);
+  }
+  await expect(preview(page)).toHaveCount(0);
+
+  await page.getByLabel('Redact').press('Space');
+  await expect(preview(page)).toContainText('<b>user@example.com</b>');
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Tab');
+  await expect(preview(page)).toBeFocused();
+  await expectNoAxeViolations(page);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  expect(await preview(page).textContent()).toBe(await copy(page, 'what was read'));
+
+  await page.reload();
+  await expect(page.getByLabel('Redact')).toBeChecked();
+});
+
+test('the preview never shows the text of an earlier input or setting', async ({ page }) => {
+  await input(page).fill(waiting('first'));
+  await page.getByLabel('Redact').uncheck();
+  await expect(preview(page)).toContainText('first');
+  await input(page).fill('1) "second"\n2) "4294967313"');
+  await expect(preview(page)).toContainText('second');
+  await press(page, 'delayed');
+  await expect(preview(page)).toContainText(':delayed');
+  // The worker stops replying, so any text that remained would be stale.
+  await page.workers()[0].evaluate('self.postMessage = () => {}; 0');
   await page.getByLabel('Redact').check();
-  await input(page).fill(waiting('private-b'));
-  expect(await copy(page, 'report')).not.toContain('private-');
+  await expect(preview(page)).toHaveText('Preparing the text…');
+  await input(page).fill(waiting('third'));
+  await expect(preview(page)).toHaveCount(0);
+});
+
+test('the playground opens the real ids and data, without credentials, while copies are redacted', async ({ page }) => {
+  await input(page).fill(`${waiting('welcome')}\nHSET emq:mail:welcome data '{"to":"ada","password":"hunter2"}'`);
+  await expect(page.getByLabel('Redact')).toBeChecked();
   await page.getByRole('link', { name: 'Open in playground' }).click();
   await expect(page).toHaveURL(/\/playground\/#/);
-  await expect(elements(page)).toHaveCount(1);
-  await expect(page.getByRole('main')).not.toContainText('private-');
+  await expect(page.getByRole('main')).toContainText(/emq:mail:welcome.*ada/);
+  await expect(page.getByRole('main')).not.toContainText('hunter2');
 });
 
 test('reads a dropped file', async ({ page }) => {
@@ -277,6 +318,9 @@ test('reads and pages through 100,000 lines from a file or a paste', async ({ pa
       .last()
       .evaluate((item) => (item as HTMLLIElement).value),
   ).toBe(50_000);
+  await page.getByText('Show what will be shared').click();
+  await expect(page.getByText('Only the first 50,000 characters are shown')).toBeVisible();
+  expect(await preview(page).textContent()).toHaveLength(50_000);
 
   await press(page, 'Clear');
   await page.evaluate((text) => navigator.clipboard.writeText(text), `${lines}\nlast\n4294967296`);

@@ -1,22 +1,14 @@
-import { useEffect, useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { DEFAULT_SETTINGS } from '#engine/runtime/index.ts';
 import { withBase } from '#lib/base-path.ts';
 import { CopyText } from '#ui/controls/CopyText.tsx';
+import { useAsync } from './use-async.ts';
 
 /** Offers pasted code to the lab. A link opens it as a new program, which neither runs nor replaces a draft. */
 export function OpenInLab({ source }: { readonly source: string }): ReactNode {
-  const [link, setLink] = useState<{ readonly source: string; readonly fragment?: string }>();
-  useEffect(() => {
-    let isCurrent = true;
-    encodeProgram(source).then(
-      (fragment) => isCurrent && setLink({ source, fragment }),
-      () => isCurrent && setLink({ source }),
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [source]);
-  if (link?.source !== source) return null;
+  const fragment = useAsync(() => encodeProgram(source));
+  if (fragment === undefined) return null;
+  const hasLink = typeof fragment === 'string';
 
   return (
     <section className="inspector-gaps">
@@ -25,16 +17,16 @@ export function OpenInLab({ source }: { readonly source: string }): ReactNode {
         The inspector reads what Redis and your workers print. The lab runs BullMQ and ioredis code in your browser,
         against a simulated Redis, and shows what happens to each job.
       </p>
-      {!link.fragment && (
+      {!hasLink && (
         <p>
           This code couldn’t be put in a link, which usually means that it is too long. Copy it, start a new program in
           the lab and paste it there.
         </p>
       )}
       <div className="inspector-row">
-        {!link.fragment && <CopyText what="the code" text={() => source} />}
-        <a className="control" data-main href={withBase('/lab/') + (link.fragment ? `#${link.fragment}` : '')}>
-          {link.fragment ? 'Open in the lab' : 'Go to the lab'}
+        {!hasLink && <CopyText what="the code" text={() => source} />}
+        <a className="control" data-main href={withBase('/lab/') + (hasLink ? `#${fragment}` : '')}>
+          {hasLink ? 'Open in the lab' : 'Go to the lab'}
         </a>
         <p>Your drafts are kept, and nothing starts until you press Run.</p>
       </div>

@@ -1,10 +1,11 @@
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useRef, type ReactNode } from 'react';
 import { Button } from '#ui/controls/index.ts';
 import { Prose } from '#ui/Prose.tsx';
 import { formatUtc } from '#engine/diagnosis/index.ts';
 import { ElementList } from './ElementList.tsx';
 import { Findings, Severity } from './Findings.tsx';
 import { NextSteps } from './NextSteps.tsx';
+import { OpenInPlayground } from './OpenInPlayground.tsx';
 import './result.css';
 import { ScoreReadings } from './ScoreReadings.tsx';
 import { SharePanel } from './SharePanel.tsx';
@@ -19,10 +20,10 @@ interface ResultProps extends InspectionState {
 /** The headline stays mounted while it is empty, so that screen readers announce each answer. */
 export function Result({ input, result, failure, view, setView, onTakeSnapshot }: ResultProps): ReactNode {
   const headline = useRef<HTMLParagraphElement>(null);
-  const [isRedacted, setRedacted] = useState(false);
   const hasFailed = failure !== undefined;
   const isSettled = result !== undefined || hasFailed;
   const lead = result?.error ? undefined : result?.subjects[0]?.diagnoses[0];
+  const recognised = result?.isRecognised ? { ...input, readAs: view.readAs } : undefined;
 
   useEffect(() => {
     if (isSettled && input.source !== 'typed' && input.source !== 'restored')
@@ -72,11 +73,10 @@ export function Result({ input, result, failure, view, setView, onTakeSnapshot }
           )}
           <NextSteps result={result} onTakeSnapshot={onTakeSnapshot} />
           <ElementList result={result} view={view} setView={setView} />
-          {result.isRecognised && (
-            <SharePanel input={input} readAs={view.readAs} isRedacted={isRedacted} onRedactedChange={setRedacted} />
-          )}
+          {recognised && <OpenInPlayground key={view.readAs} input={recognised} />}
         </>
       )}
+      <SharePanel input={recognised} />
     </div>
   );
 }

@@ -1,60 +1,71 @@
-import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
-import { withBase } from '#lib/base-path.ts';
+import { useRef, useState, type ReactNode } from 'react';
+import { quantity } from '#lib/words.ts';
 import { CopyText } from '#ui/controls/CopyText.tsx';
 import type { InspectionInput, ShareRequest } from '#engine/diagnosis/index.ts';
-import { callWorker } from './worker-client.ts';
+import { useAsync } from './use-async.ts';
+import { exportAs, type ExportOptions } from './worker-client.ts';
 
-interface ExportProps {
-  readonly input: InspectionInput;
-  readonly readAs: InspectionInput['readAs'];
-  readonly isRedacted: boolean;
-}
+/** The most characters that the preview shows, because laying out a huge text would freeze the page. */
+const MAX_PREVIEW = 50_000;
 
-export function SharePanel({
-  onRedactedChange,
-  ...props
-}: ExportProps & { readonly onRedactedChange: (isRedacted: boolean) => void }): ReactNode {
-  const { isRedacted, readAs } = props;
+/** `input` is undefined while a new one is being read, which discards the earlier exports but keeps the settings. */
+export function SharePanel({ input }: { readonly input: InspectionInput | undefined }): ReactNode {
+  const [isRedacted, setRedacted] = useState(true);
+  const [isOpen, setOpen] = useState(false);
+  if (!input) return null;
+  // The key discards whatever was exported with other settings.
+  const key = `${isRedacted} ${input.readAs}`;
+  function toggleRedaction(): void {
+    if (isRedacted) setOpen(true);
+    setRedacted(!isRedacted);
+  }
   return (
     <section className="inspector-share">
       <h3>Share this diagnosis</h3>
       <div>
         <label className="inspector-check">
-          <input type="checkbox" checked={isRedacted} onChange={() => onRedactedChange(!isRedacted)} />
+          <input type="checkbox" checked={isRedacted} onChange={toggleRedaction} />
           Redact ids and data
         </label>
-        <p className="control-label">
-          A redacted copy keeps numbers, times and any names that are known to be queue names.{' '}
+        <p className="control-label" aria-live="polite">
           {isRedacted
-            ? 'Ids are replaced and job data is left out.'
-            : 'Without redaction, anyone with a copy can read the ids and data that you pasted.'}
+            ? 'Redaction keeps numbers, times and queue names. It rounds unusual scores, and can change the diagnosis.'
+            : 'Copies now include ids, job data and any log line that looked like Redis data. Check the text below first.'}
         </p>
       </div>
-      {/* The key discards whatever was exported with other settings. */}
-      <ExportButtons key={`${isRedacted} ${readAs}`} {...props} />
+      <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+        <summary>Show what will be shared</summary>
+        {isOpen && <Preview key={key} input={input} isRedacted={isRedacted} />}
+      </details>
+      <ExportButtons key={key} input={input} isRedacted={isRedacted} />
     </section>
   );
 }
 
-function ExportButtons({ input, readAs, isRedacted }: ExportProps): ReactNode {
-  const root = useRef<HTMLDivElement>(null);
-  const [session, setSession] = useState<string>();
-  const [problem, setProblem] = useState('');
-  const exportAs = useCallback(
-    (what: ShareRequest['what']) => {
-      const site = location.origin + withBase('/').replace(/\/$/, '');
-      return callWorker((api) => api.export({ ...input, readAs }, { what, isRedacted, site }));
-    },
-    [input, readAs, isRedacted],
+function Preview(options: ExportOptions): ReactNode {
+  const text = useAsync(() => exportAs('paste', options)) ?? 'Preparing the text…';
+  if (text instanceof Error) return <p role="alert">The text could not be shown. {text.message}</p>;
+  return (
+    <>
+      {text.length > MAX_PREVIEW && (
+        <p>Only the first {quantity(MAX_PREVIEW, 'character')} are shown. Use “Copy what was read” to see the rest.</p>
+      )}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls */}
+      <pre role="region" aria-label="What will be shared" tabIndex={0}>
+        {text.slice(0, MAX_PREVIEW)}
+      </pre>
+    </>
   );
-  useEffect(() => {
-    exportAs('session').then(setSession, () => setProblem('The playground link could not be created.'));
-  }, [exportAs]);
+}
+
+function ExportButtons(options: ExportOptions): ReactNode {
+  const root = useRef<HTMLDivElement>(null);
+  const [problem, setProblem] = useState('');
 
   async function textToCopy(what: ShareRequest['what']): Promise<string> {
     setProblem('');
     try {
-      const text = await exportAs(what);
+      const text = await exportAs(what, options);
       if (!root.current) throw new Error('The input or settings have changed.');
       if (text === undefined) throw new Error('This input is too long for a link, so copy the report instead.');
       return text;
@@ -69,11 +80,6 @@ function ExportButtons({ input, readAs, isRedacted }: ExportProps): ReactNode {
       <CopyText what="link" text={() => textToCopy('link')} />
       <CopyText what="report" text={() => textToCopy('report')} />
       <CopyText what="what was read" text={() => textToCopy('paste')} />
-      {session && (
-        <a className="to-playground" href={`${withBase('/playground/')}#${session}`}>
-          Open in playground
-        </a>
-      )}
       <p role="status" className="control-problem">
         {problem}
       </p>

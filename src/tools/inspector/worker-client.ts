@@ -1,4 +1,6 @@
 import { wrap, type Remote } from 'comlink';
+import { withBase } from '#lib/base-path.ts';
+import type { InspectionInput, ShareRequest } from '#engine/diagnosis/index.ts';
 import type { WorkerApi } from './worker.ts';
 
 let running: { readonly worker: Worker; readonly api: Remote<WorkerApi> } | undefined;
@@ -23,4 +25,12 @@ export function callWorker<Result>(call: (api: Remote<WorkerApi>) => Promise<Res
       .then(resolve, reject)
       .finally(() => worker.removeEventListener('error', fail));
   });
+}
+
+export type ExportOptions = { readonly input: InspectionInput; readonly isRedacted: boolean };
+
+/** Exports the input. Resolves to undefined if a link would be too long, and rejects if the worker fails. */
+export function exportAs(what: ShareRequest['what'], options: ExportOptions): Promise<string | undefined> {
+  const site = location.origin + withBase('/').replace(/\/$/, '');
+  return callWorker((api) => api.export(options.input, { what, isRedacted: options.isRedacted, site }));
 }

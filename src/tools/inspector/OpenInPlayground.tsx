@@ -1,0 +1,16 @@
+import type { ReactNode } from 'react';
+import { withBase } from '#lib/base-path.ts';
+import { useAsync } from './use-async.ts';
+import { exportAs, type ExportOptions } from './worker-client.ts';
+
+/** Links to the input’s keys, if it has any. They are for the reader’s own use, so they are never redacted. */
+export function OpenInPlayground({ input }: Pick<ExportOptions, 'input'>): ReactNode {
+  const session = useAsync(() => exportAs('session', { input, isRedacted: false }));
+  if (!session) return null;
+  if (session instanceof Error) return <p role="alert">The playground link could not be created.</p>;
+  return (
+    <p>
+      <a href={`${withBase('/playground/')}#${session}`}>Open in playground</a> to try commands on the unredacted data.
+    </p>
+  );
+}

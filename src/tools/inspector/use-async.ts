@@ -1,0 +1,9 @@
+import { useEffect, useEffectEvent, useState } from 'react';
+
+/** Runs `task` on mount, and returns its value or error, or undefined while it is pending. A new key runs it again. */
+export function useAsync<T>(task: () => Promise<T>): T | Error | undefined {
+  const [outcome, setOutcome] = useState<T | Error>();
+  const run = useEffectEvent(task);
+  useEffect(() => void run().then(setOutcome, setOutcome), []);
+  return outcome;
+}
