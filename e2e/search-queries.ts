@@ -109,6 +109,8 @@ export const SYMPTOM_QUERIES: Readonly<Record<string, RegExp>> = {
   'job is stuck waiting': /never-picks-up/,
   'waiting jobs are not processed': /never-picks-up/,
   'Jobs are stuck in waiting.\nThe worker is running.': /never-picks-up/,
+  'Jobs are waiting, but none is active': /never-picks-up/,
+  'waiting but not active': /never-picks-up/,
   'jobs not running': /never-picks-up/,
   'worker does nothing': /never-picks-up/,
   'queue stuck': /never-picks-up/,
