@@ -27,6 +27,9 @@ const NOT_COUNTED = new RegExp(
 );
 /** The word before the counts. */
 const WORD = /([\w.-]*[a-z][\w.-]*)\W{1,3}$/i;
+/** The key of a `key=value` field that ends just before the counts. */
+const LAST_KEY = /^(?:.*[\s,;|[("'])?([\w.@-]+)=(?!>)(?:"(?:[^"\\]|\\.)*"|'[^']*'|[^\s"']+|(?= ))\W{1,3}$/;
+const QUEUE_KEY = /^(?:name|q|q_?name)$|queue[_.-]?(?:name|id|key|type)?$/i;
 /** `queue=mail` or `queue="Send Email"`. An unquoted value needs a letter, because `queue=12` is probably a length. */
 const QUEUE_FIELD =
   /(?<![\w.-])queue(?:_?name)?=(?:"([^":]+)"|'([^':]+)'|(?=\S*\p{L})([\p{L}\p{M}\w./-]+)(?![^\s,;|)\]]))/giu;
@@ -69,7 +72,7 @@ export function rewriteCountLines(lines: readonly string[]): ReadonlyMap<number,
   return found;
 }
 
-/** Reads a log line's states, the word before them, and its `queue=` field if it has exactly one. */
+/** Reads a log line's states, any word before them that could name a queue, and its `queue=` field if it has just one. */
 function readLogLine(line: string): LoggedCounts | undefined {
   const [named, numbered] = [[...line.matchAll(NAMED)], [...line.matchAll(NUMBERED)]];
   const others = named.length > 0 || numbered.length > 1 ? [...line.matchAll(NOT_COUNTED)] : [];
@@ -82,8 +85,10 @@ function readLogLine(line: string): LoggedCounts | undefined {
   fields.unshift(
     ...own.flatMap(([, , part, value]) => (fields.some(([name]) => name === part) ? [] : [[part!, value!]])),
   );
-  const [, word = ''] = WORD.exec(line.slice(0, Math.min(counts[0]!.index, others[0]?.index ?? Infinity))) ?? [];
+  const before = line.slice(0, Math.min(counts[0]!.index, others[0]?.index ?? Infinity));
+  const [, word = ''] = WORD.exec(before) ?? [];
+  const [, key] = LAST_KEY.exec(before) ?? [];
   const [queue, another] = Array.from(line.matchAll(QUEUE_FIELD), (match) => match.slice(1).join(''));
   if (!areCounts([word, ...fields.map(([name]) => name!)])) return undefined;
-  return { word, fields, ...(queue && !another && { queue }) };
+  return { word: !key || QUEUE_KEY.test(key) ? word : '', fields, ...(queue && !another && { queue }) };
 }

@@ -82,6 +82,50 @@ test('keeps labels that name queues when other lines come between them', () => {
   ]);
 });
 
+test.each([
+  'msg=stats req=ID',
+  'level=info msg="stats for ID"',
+  "msg='stats for ID'",
+  'msg="req=ID',
+  '[req=ID]',
+  'level=info,req=ID,',
+  'token=x/ID==',
+  'url=/search?q=ID',
+  'queued_by=ID',
+  'ID=',
+])('does not take the field in %j for a queue’s name', (prefix) => {
+  const log = `${prefix.replace('ID', 'ab12')} waiting=40 active=0\n${prefix.replace('ID', 'cd34')} waiting=3 active=2`;
+  expect(repliesIn(log)).toEqual(['→ {waiting: 40, active: 0}', '→ {waiting: 3, active: 2}']);
+});
+
+test.each(['name=ID', 'level=info,q="ID",', 'bull.queue=ID', 'queue.name=ID', 'req=7 ID:', 'level=info msg="ID:'])(
+  'reads the queue’s name in %j',
+  (prefix) => {
+    const log = ['mail', 'sms'].map((name) => `${prefix.replace('ID', name)} waiting=4 active=0`).join('\n');
+    expect(repliesIn(log)).toEqual(['→ {queue: mail, waiting: 4, active: 0}', '→ {queue: sms, waiting: 4, active: 0}']);
+  },
+);
+
+test.each([
+  'Job counts { waiting: 3, active: 2, comp>\nJob counts { waiting: 40, active: 0, com>',
+  'Job counts { waiting: 3, active: 2, comp>\nWorker closed\nJob counts { waiting: 40, active: 0 }',
+  '{"waiting":3,"active":2,"comp>\n{"waiting":40,"active":0,"com>',
+])('reads the counts after the cut line in %j', (log) => {
+  expect(repliesIn(log)).toEqual(['→ {waiting: 3, active: 2}', '→ {waiting: 40, active: 0}']);
+});
+
+test.each([
+  'Trying the queue...\n   Queue status: {\n  waiting: 40,\n  active: 0\n}',
+  'Reading the queues...\n  invoices counts: { waiting: 40, active: 0 }',
+  'Starting up\n  pool: { total: 9, waiting: 0 }\n  queue: { waiting: 40, active: 0 }',
+])('reads the indented counts in %j', (log) => {
+  expect(repliesIn(log)).toEqual(['→ {waiting: 40, active: 0}']);
+});
+
+test('skips indented counts that are part of an unrecognised value', () => {
+  expect(repliesIn('The alert limits are [\n  low: { waiting: 40, active: 0 }\n]')).toEqual([]);
+});
+
 test('does not take a command for a label', () => {
   expect(repliesIn('RPUSH jobs {waiting:3,active:0}')).toEqual([expect.stringContaining('RPUSH jobs')]);
 });

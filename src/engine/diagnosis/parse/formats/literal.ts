@@ -33,6 +33,8 @@ const NIL = new Set(['null', 'nil', 'None', 'NULL', 'undefined']);
 /** --quoted-json escapes everything twice except quotes, which then appear to end the string. */
 const QUOTED_JSON = /(?<!\\)(?:\\{4})*\\\\(?:"(?=[^\s,:\]}])|x[0-9a-f]{2})/;
 const QUOTE_IN_QUOTED_JSON = /(?<!\\)((?:\\{4})*\\\\)"/g;
+/** A short line that opens an object of job counts, with no other object inside or around it. */
+const FLAT_COUNTS = /^(?!.{500})[^{}]*(?<!": ?)\{(?=[^{}]*\b(?:wait(?:ing)?|active)["']?: *\d)[^{}]*(?:\}[^{}]*)?$/i;
 /** The most lines that one wrapped string may span. */
 const MAX_WRAPPED_LINES = 50;
 
@@ -125,12 +127,18 @@ class LiteralParser {
     let next = this.#line + 1;
     while (next < this.#end && this.#lines[next]!.trim() === '') next += 1;
     if (next >= this.#end || (this.#open === this.#root && isNoise(this.#lines[next]!))) return undefined;
-    if (this.#lines[next]!.startsWith('```')) return undefined;
+    if (this.#lines[next]!.startsWith('```') || this.#isCutBefore(next)) return undefined;
     if (this.#open === this.#implied)
       return /,\s*$/.test(this.#text) && PROPERTY.test(this.#lines[next]!) ? next : undefined;
     if (this.#open !== this.#root || /^\s*[\]})]/.test(this.#lines[next]!)) return next;
     // Stop before a labelled value so that it is parsed separately. Otherwise, its label would be read as a key.
     return beginsLiteral(this.#lines[next]!) && labelOf(this.#lines[next]!).trim() === '' ? next : undefined;
+  }
+
+  /** Whether a line starts new counts while earlier ones are still open, as it does when a pager has cut them short. */
+  #isCutBefore(next: number): boolean {
+    if (this.#outer.length !== 1 || this.#open.bracket !== '{' || /^\s/.test(this.#lines[next]!)) return false;
+    return FLAT_COUNTS.test(this.#lines[next]!) && FLAT_COUNTS.test(this.#lines[this.#open.line]!);
   }
 
   #readLine(): void {
@@ -219,7 +227,7 @@ class LiteralParser {
     let text = this.#text.slice(this.#at);
     let close = -1;
     const parts = [text];
-    for (let next = line + 1; close === -1 && next < most; next += 1) {
+    for (let next = line + 1; close === -1 && next < most && !this.#isCutBefore(next); next += 1) {
       text = quote + this.#lines[next]!;
       close = closingQuote(text, 0);
       parts.push(text.slice(1));
