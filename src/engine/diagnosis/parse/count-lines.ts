@@ -28,8 +28,8 @@ const NOT_COUNTED = new RegExp(
 /** The word before the counts. */
 const WORD = /([\w.-]*[a-z][\w.-]*)\W{1,3}$/i;
 /** The key of a `key=value` field that ends just before the counts. */
-const LAST_KEY = /^(?:.*[\s,;|[("'])?([\w.@-]+)=(?!>)(?:"(?:[^"\\]|\\.)*"|'[^']*'|[^\s"']+|(?= ))\W{1,3}$/;
-const QUEUE_KEY = /^(?:name|q|q_?name)$|queue[_.-]?(?:name|id|key|type)?$/i;
+const LAST_KEY = /^(?:.*[\s,;:|<[\]("'])?([\w.@-]+)=(?!>)(?:"(?:[^"\\]|\\.)*"|'[^']*'|[^\s"'|\]]+|(?= ))\W{1,3}$/;
+const QUEUE_KEY = /^name$|(?:^q|queue)[_.-]?(?:name|id|key|type|label)?$/i;
 /** `queue=mail` or `queue="Send Email"`. An unquoted value needs a letter, because `queue=12` is probably a length. */
 const QUEUE_FIELD =
   /(?<![\w.-])queue(?:_?name)?=(?:"([^":]+)"|'([^':]+)'|(?=\S*\p{L})([\p{L}\p{M}\w./-]+)(?![^\s,;|)\]]))/giu;

@@ -88,6 +88,7 @@ test.each([
   "msg='stats for ID'",
   'msg="req=ID',
   '[req=ID]',
+  'INFO:root:req=ID',
   'level=info,req=ID,',
   'token=x/ID==',
   'url=/search?q=ID',
@@ -98,13 +99,18 @@ test.each([
   expect(repliesIn(log)).toEqual(['→ {waiting: 40, active: 0}', '→ {waiting: 3, active: 2}']);
 });
 
-test.each(['name=ID', 'level=info,q="ID",', 'bull.queue=ID', 'queue.name=ID', 'req=7 ID:', 'level=info msg="ID:'])(
-  'reads the queue’s name in %j',
-  (prefix) => {
-    const log = ['mail', 'sms'].map((name) => `${prefix.replace('ID', name)} waiting=4 active=0`).join('\n');
-    expect(repliesIn(log)).toEqual(['→ {queue: mail, waiting: 4, active: 0}', '→ {queue: sms, waiting: 4, active: 0}']);
-  },
-);
+test.each([
+  'name=ID',
+  'level=info,q="ID",',
+  'bull.queue=ID',
+  'queue.name=ID',
+  'req=7 ID:',
+  '[pid=7][ID]',
+  'level=info msg="ID:',
+])('reads the queue’s name in %j', (prefix) => {
+  const log = ['mail', 'sms'].map((name) => `${prefix.replace('ID', name)} waiting=4 active=0`).join('\n');
+  expect(repliesIn(log)).toEqual(['→ {queue: mail, waiting: 4, active: 0}', '→ {queue: sms, waiting: 4, active: 0}']);
+});
 
 test.each([
   'Job counts { waiting: 3, active: 2, comp>\nJob counts { waiting: 40, active: 0, com>',
@@ -121,6 +127,13 @@ test.each([
 ])('reads the indented counts in %j', (log) => {
   expect(repliesIn(log)).toEqual(['→ {waiting: 40, active: 0}']);
 });
+
+test.each(['client: { opts: { attempts: 3 } }', 'counts: { waiting: 3, active: 2, comp>'])(
+  'skips the indented line %j and reads the counts after it',
+  (line) => {
+    expect(repliesIn(`Starting up\n  ${line}\nwaiting=40 active=0`)).toEqual(['→ {waiting: 40, active: 0}']);
+  },
+);
 
 test('skips indented counts that are part of an unrecognised value', () => {
   expect(repliesIn('The alert limits are [\n  low: { waiting: 40, active: 0 }\n]')).toEqual([]);

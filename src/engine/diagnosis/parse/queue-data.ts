@@ -21,12 +21,11 @@ export function opensQueueData(lines: readonly string[], at: number): boolean {
   return OPTIONS.test(text) || (WAITING.test(text) && QUEUE_HINT.test(text));
 }
 
-/** Whether an indented line opens queue data that isn't part of a larger value. Reads ten lines, to keep time linear. */
-export function opensIndentedQueueData(lines: readonly string[], at: number): boolean {
-  if (!/^\s.*\{/.test(lines[at]!) || /[,{[]\s*$/.test(lines[at - 1]!) || !hasReadableLabel(lines[at]!)) return false;
-  const ahead = [lines[at]!.trimStart(), ...lines.slice(at + 1, at + 10)];
-  const last = ahead.findIndex((line) => line.trimEnd().endsWith('}'));
-  return opensQueueData(last === -1 ? ahead : ahead.slice(0, last + 1), 0);
+/** Whether an indented line opens counts that aren't cut short or nested. It reads ten lines, to keep time linear. */
+export function opensIndentedCounts(lines: readonly string[], at: number): boolean {
+  if (!/^\s.*(?:\}|[{,]\s*$)/.test(lines[at]!) || /[,{[]\s*$/.test(lines[at - 1]!)) return false;
+  const [object = ''] = /\{[^}]*/.exec(lines.slice(at, at + 10).join('')) ?? [];
+  return WAITING.test(object) && QUEUE_HINT.test(object) && hasReadableLabel(lines[at]!);
 }
 
 /** Whether a line ends in an opening brace or in an object with queue data, and is not a table row. */

@@ -13,7 +13,7 @@ import { isNoise } from './noise.ts';
 import type { PastedReply } from './paste.ts';
 import { Problems } from './problems.ts';
 import { isCode } from './prose.ts';
-import { isCountsHeader, opensIndentedQueueData, opensQueueData } from './queue-data.ts';
+import { isCountsHeader, opensIndentedCounts, opensQueueData } from './queue-data.ts';
 import { isLarge } from './score.ts';
 import { isList, isWord, type Cut, type Reading, type Value } from './value.ts';
 import { writtenBy } from './written.ts';
@@ -169,7 +169,7 @@ export class SectionParser {
     for (; next < end; next += 1) {
       const text = this.#lines[next]!;
       if (isNoise(text) || beginsReply(text) || monitoredIn(text)) break;
-      if (opensQueueData(this.#lines, next) || opensIndentedQueueData(this.#lines, next) || isCountsHeader(text)) break;
+      if (opensQueueData(this.#lines, next) || opensIndentedCounts(this.#lines, next) || isCountsHeader(text)) break;
     }
     return next;
   }
