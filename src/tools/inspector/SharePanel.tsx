@@ -8,7 +8,7 @@ import { exportAs, type ExportOptions } from './worker-client.ts';
 /** The most characters that the preview shows, because laying out a huge text would freeze the page. */
 const MAX_PREVIEW = 50_000;
 
-/** `input` is undefined while a new one is being read, which discards the earlier exports but keeps the settings. */
+/** Offers copies of the input. Pass undefined between inputs, to discard the earlier exports but keep the settings. */
 export function SharePanel({ input }: { readonly input: InspectionInput | undefined }): ReactNode {
   const [isRedacted, setRedacted] = useState(true);
   const [isOpen, setOpen] = useState(false);
@@ -29,7 +29,7 @@ export function SharePanel({ input }: { readonly input: InspectionInput | undefi
         </label>
         <p className="control-label" aria-live="polite">
           {isRedacted
-            ? 'Redaction keeps numbers, times and queue names. It rounds unusual scores, and can change the diagnosis.'
+            ? 'Redaction keeps numbers, times and some queue names. It rounds unusual scores and can change the diagnosis.'
             : 'Copies now include ids, job data and any log line that looked like Redis data. Check the text below first.'}
         </p>
       </div>
