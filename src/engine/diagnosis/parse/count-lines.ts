@@ -87,8 +87,8 @@ function readLogLine(line: string): LoggedCounts | undefined {
   );
   const before = line.slice(0, Math.min(counts[0]!.index, others[0]?.index ?? Infinity));
   const [, word = ''] = WORD.exec(before) ?? [];
-  const [, key] = LAST_KEY.exec(before) ?? [];
   const [queue, another] = Array.from(line.matchAll(QUEUE_FIELD), (match) => match.slice(1).join(''));
   if (!areCounts([word, ...fields.map(([name]) => name!)])) return undefined;
+  const [, key] = LAST_KEY.exec(before) ?? [];
   return { word: !key || QUEUE_KEY.test(key) ? word : '', fields, ...(queue && !another && { queue }) };
 }

@@ -12,20 +12,22 @@ const LABEL = /^(?:[^{[("]|\[[^{\]]*\]|\([^{)]*\)|"[^{"]*"){0,300}(?=\{)(?<![,;|
 /** A table row that holds an object: it starts with a score, an id or one of a job's fields. */
 const ROW = /^\d+(?: +\{|\t| {2,}\w)|^[\s|]*(?:(?:data|opts|progress|returnvalue)[\s:=|]*\{|failedReason|stacktrace)/i;
 
+const hasJobCounts = (object: string): boolean => WAITING.test(object) && QUEUE_HINT.test(object);
+
 /** Whether an unindented line opens an object that has queue data, on that line or the indented ones below it. */
 export function opensQueueData(lines: readonly string[], at: number): boolean {
   const start = lines[at]!.indexOf('{');
   if (start === -1 || /^\s/.test(lines[at]!)) return false;
   let text = lines[at]!.slice(start);
   for (let next = at + 1; /^\s/.test(lines[next] ?? ''); next += 1) text += lines[next];
-  return OPTIONS.test(text) || (WAITING.test(text) && QUEUE_HINT.test(text));
+  return OPTIONS.test(text) || hasJobCounts(text);
 }
 
-/** Whether an indented line opens counts that aren't cut short or nested. It reads ten lines, to keep time linear. */
+/** Whether an indented line opens counts that aren't truncated or nested. The lookahead is capped to avoid quadratic time. */
 export function opensIndentedCounts(lines: readonly string[], at: number): boolean {
   if (!/^\s.*(?:\}|[{,]\s*$)/.test(lines[at]!) || /[,{[]\s*$/.test(lines[at - 1]!)) return false;
   const [object = ''] = /\{[^}]*/.exec(lines.slice(at, at + 10).join('')) ?? [];
-  return WAITING.test(object) && QUEUE_HINT.test(object) && hasReadableLabel(lines[at]!);
+  return hasJobCounts(object) && hasReadableLabel(lines[at]!);
 }
 
 /** Whether a line ends in an opening brace or in an object with queue data, and is not a table row. */
