@@ -235,7 +235,9 @@ test('a worker that fails to load can be retried', async ({ page }) => {
   await expect(headline(page)).toContainText('mine is next');
 });
 
-test('a private log line is in no default copy, and is shown once redaction is unticked', async ({ page }) => {
+test('copies omit a private log line by default, and the preview shows it once redaction is unticked', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await input(page).fill(
     '2026-12-31T09:00:00Z INF Job counts { waiting: 64, active: 0 }\n' +

@@ -42,7 +42,9 @@ test('a short panel fits on the screen with the drawing and the buttons', async 
     await expect(figure.getByRole('button', { name })).toBeInViewport({ ratio: 1 });
 });
 
-test('a tall panel opens at its challenge’s controls, and leaves most of the drawing in view', async ({ page }) => {
+test('opening a tall panel shows its challenge’s controls, and leaves most of the drawing in view', async ({
+  page,
+}) => {
   const figure = await openOptions(page, 'sweep-routes', '/r4-01/sweep-on-the-workers-path/');
   for (const job of ['report', 'alert']) await expect(figure.getByLabel(`Give ${job}`)).toBeInViewport({ ratio: 1 });
   await expect(figure.getByRole('spinbutton')).toBeInViewport({ ratio: 0.3 });

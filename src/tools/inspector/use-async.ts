@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 
-/** Runs `task` on mount, and returns its value or error, or undefined while it is pending. A new key runs it again. */
+/** Runs `task` once, when the component mounts. Returns its value or error, or undefined while it is pending. */
 export function useAsync<T>(task: () => Promise<T>): T | Error | undefined {
   const [outcome, setOutcome] = useState<T | Error>();
   const run = useEffectEvent(task);

@@ -64,7 +64,7 @@ export function Slider({ label, text, onChange, ...rest }: SliderProps): ReactNo
   );
 }
 
-const reveal = (element: Element | null): void => void element?.scrollIntoView({ block: 'nearest' });
+const scrollIntoView = (element: Element | null): void => void element?.scrollIntoView({ block: 'nearest' });
 
 interface TextFieldProps<T> extends Omit<ComponentProps<'input'>, 'value' | 'onChange'> {
   readonly label: string;
@@ -140,7 +140,7 @@ export function TextField<T>({
         onBlur={finish}
       />
       {isBad && (
-        <span ref={reveal} id={problemId} className="control-problem">
+        <span ref={scrollIntoView} id={problemId} className="control-problem">
           {problem}
         </span>
       )}
