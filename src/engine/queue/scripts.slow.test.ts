@@ -48,8 +48,8 @@ test.each(SCRIPT_FILES)('%s parses, and runs on an empty queue as on the real se
     const command = ['EVAL', content, String(keys), ...names, ...args];
     const reply = comparable(plain(redis.call(...command)));
     expect(reply, JSON.stringify(args)).toEqual(comparable(plain(await real.call(...command))));
+    // Some scripts use the time as a score, so two calls in the same millisecond could tie on only one of the servers.
+    await setTimeout(3);
   }
-  // Some keys live for a millisecond.
-  await setTimeout(50);
   await expectSameKeys(redis, real);
 });
