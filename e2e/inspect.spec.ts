@@ -288,6 +288,14 @@ test('the playground opens the real ids and data, without credentials, while cop
   await expect(page.getByRole('main')).not.toContainText('hunter2');
 });
 
+test('a printed diagnosis omits the link to the unredacted data', async ({ page }) => {
+  await input(page).fill(waiting('welcome'));
+  const link = page.getByRole('link', { name: 'Open in playground' });
+  await expect(link).toBeVisible();
+  await page.emulateMedia({ media: 'print' });
+  await expect(link).toBeHidden();
+});
+
 test('reads a dropped file', async ({ page }) => {
   const transfer = await page.evaluateHandle(() => {
     const data = new DataTransfer();

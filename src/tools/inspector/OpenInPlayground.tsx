@@ -9,7 +9,7 @@ export function OpenInPlayground({ input }: Pick<ExportOptions, 'input'>): React
   if (!session) return null;
   if (session instanceof Error) return <p role="alert">The playground link could not be created.</p>;
   return (
-    <p>
+    <p className="to-playground">
       <a href={`${withBase('/playground/')}#${session}`}>Open in playground</a> to try commands on the unredacted data.
     </p>
   );
