@@ -51,6 +51,8 @@ export async function recordInspector(recorder: Recorder): Promise<void> {
       sample === 'Starved jobs' ? 'digest' : 'reminder',
       RUN,
     );
+    // A redacted link would show aliases instead of the names that are recorded from this page.
+    await page.getByRole('checkbox', { name: 'Redact ids and data' }).uncheck();
     await recorder.addLink(await recorder.copyLink(), '.inspector');
   }
   await recorder.addSession('inspected', '.inspector');
