@@ -1,5 +1,5 @@
 import type { Exchange, TranscriptEntry } from '#engine/replay/index.ts';
-import { useState, type ReactNode } from 'react';
+import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { IconButton } from '../controls/index.ts';
 import { formatExchanges } from './format-exchanges.ts';
 import { summariseExchanges } from './summarise-exchanges.ts';
@@ -27,6 +27,10 @@ export function CommandLog({
   children,
 }: CommandLogProps): ReactNode {
   const [isOpen, setOpen] = useState(false);
+  const panel = useRef<HTMLSpanElement>(null);
+  useLayoutEffect(() => {
+    if (isOpen) panel.current!.scrollIntoView({ block: 'nearest' });
+  }, [isOpen]);
   const all = isOpen ? transcript().flatMap((step) => step.exchanges) : undefined;
   const log = formatExchanges(all?.slice(0, all.length - pending) ?? exchanges);
   return (
@@ -45,7 +49,7 @@ export function CommandLog({
           ))}
         </span>
         {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls */}
-        <span className="command-log" role="group" aria-label="Command log" hidden={!isOpen} tabIndex={0}>
+        <span ref={panel} className="command-log" role="group" aria-label="Command log" hidden={!isOpen} tabIndex={0}>
           <span>
             {log.before > 0 && `… ${log.before} earlier commands\n`}
             {log.exchanges.map(({ command, reply }, index) => (

@@ -1,0 +1,53 @@
+/** Opening a figure's command log. */
+import { press } from '#course/figures/testing/contract.ts';
+import { openFigure } from './figures.ts';
+import { expect, test } from './fixtures.ts';
+
+test.use({ reducedMotion: 'reduce' });
+
+/** Opens the clock's log while the card ends at the foot of the window. */
+async function openLog(page, path = '/r4/') {
+  const figure = await openFigure(page, 'clock', path);
+  await figure.evaluate((element) => element.scrollIntoView({ block: 'end' }));
+  await press('All commands')(figure);
+  return { figure, log: figure.getByRole('group', { name: 'Command log' }) };
+}
+
+for (const [width, height] of [
+  [1366, 650],
+  [390, 664],
+  [844, 390],
+]) {
+  test(`at ${width} × ${height}, the log opens in view with the prompt and most of the drawing`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    const { figure, log } = await openLog(page);
+    await expect(log).toBeInViewport({ ratio: 0.99 });
+    await expect(figure.getByText('Drag the clock forward').first()).toBeInViewport({ ratio: 1 });
+    await expect(figure.locator('[data-stage]')).toBeInViewport({ ratio: 0.75 });
+  });
+}
+
+test('a later step does not scroll back to the open log', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const { figure, log } = await openLog(page);
+  await expect(log).toBeInViewport({ ratio: 0.99 });
+  await page.evaluate(() => scrollBy(0, -100));
+  const scrolled = await page.evaluate(() => scrollY);
+  await press('Claim due jobs')(figure);
+  await expect(log).toContainText('ZREM');
+  expect(await page.evaluate(() => scrollY)).toBe(scrolled);
+});
+
+test('the log is shorter in a short window, except in projector mode and in print', async ({ page }) => {
+  async function measureLog(width, height, path) {
+    await page.setViewportSize({ width, height });
+    const { log } = await openLog(page, path);
+    return (await log.boundingBox()).height;
+  }
+  expect(await measureLog(1366, 900, '/r4/')).toBe(192);
+  expect(await measureLog(800, 650, '/embed/clock/?view=projector')).toBe(192);
+  expect(await measureLog(1366, 650, '/r4/?clock=1.play')).toBe(128);
+  await page.emulateMedia({ media: 'print' });
+  const log = page.getByRole('group', { name: 'Command log' });
+  expect(await log.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
+});
