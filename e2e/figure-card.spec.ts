@@ -2,7 +2,7 @@
 import { choose, press } from '#course/figures/testing/contract.ts';
 import type { Locator } from '@playwright/test';
 import { expectNoAxeViolations } from './axe.ts';
-import { membersOf, openFigure } from './figures.ts';
+import { clockLineOf, membersOf, openFigure } from './figures.ts';
 import { expect, test, wake } from './fixtures.ts';
 import { findLayoutFaults } from './layout-faults.ts';
 
@@ -25,6 +25,34 @@ test('a drag is one step, even when it reorders the set', async ({ page }) => {
   await expect(figure).toHaveAttribute('data-step', '2');
   expect((await membersOf(figure, 'delayed_queue')).at(-1).member).toBe('welcome');
   await expect(welcome).toBeFocused();
+});
+
+for (const [id, path] of [
+  ['clock', '/r4/'],
+  ['sweep-routes', '/r4-01/sweep-on-the-workers-path/'],
+  ['cron-or-interval', '/r4-02/cron-or-interval/?cron-or-interval=1.day'],
+]) {
+  test(`${id} lets the reader drag the clock by its line`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const figure = await openFigure(page, id, path);
+    const now = figure.getByRole('slider', { name: 'now', exact: true });
+    const before = Number(await now.inputValue());
+    await dragBy(clockLineOf(figure), -120);
+    await expect.poll(async () => Number(await now.inputValue())).toBeLessThan(before);
+    await expect(now).toBeFocused();
+  });
+}
+
+test('a job on the clock’s line keeps its own drag', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'clock', '/r4/');
+  const now = figure.getByRole('slider', { name: 'now', exact: true });
+  const digest = figure.getByRole('slider', { name: 'Due time of digest' });
+  await dragBy(clockLineOf(figure), 45);
+  for (const slider of [now, digest]) await expect(slider).toHaveAttribute('aria-valuetext', '21:04:00');
+  await dragBy(digest, 80);
+  await expect(digest).not.toHaveAttribute('aria-valuetext', '21:04:00');
+  await expect(now).toHaveAttribute('aria-valuetext', '21:04:00');
 });
 
 test('Escape undoes a drag, and leaves the one before it', async ({ page }) => {

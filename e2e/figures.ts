@@ -68,6 +68,11 @@ export function stepOf(figure: Locator): Locator {
   return figure.getByText(/^Step \d+ of \d+$/);
 }
 
+/** The line that runs from a figure's clock down to its axis. */
+export function clockLineOf(figure: Locator): Locator {
+  return figure.locator('.due-zone > i');
+}
+
 /** The current step number. */
 export async function positionOf(figure: Locator): Promise<number> {
   return Number(/\d+/.exec((await stepOf(figure).textContent())!)![0]);

@@ -1,17 +1,17 @@
 /** Dragging and scrolling with a finger, which only the browser's own protocol can do. */
 import type { Locator, Page } from '@playwright/test';
-import { contentOf, openFigure } from './figures.ts';
+import { clockLineOf, contentOf, openFigure } from './figures.ts';
 import { expect, test } from './fixtures.ts';
 
 test.use({ hasOwnBrowser: true, hasTouch: true, viewport: { width: 390, height: 664 } });
 
-/** Puts a finger down in the middle of a handle. */
-async function touch(page: Page, slider: Locator) {
+/** Puts a finger down in the middle of a handle, or `offset` px to the right of it. */
+async function touch(page: Page, slider: Locator, offset = 0) {
   await slider.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
   const { x, y, width, height } = await slider.boundingBox();
   const session = await page.context().newCDPSession(page);
   const send = (type, touchPoints = []) => session.send('Input.dispatchTouchEvent', { type, touchPoints });
-  const at = (dx, dy, id = 0) => ({ x: x + width / 2 + dx, y: y + height / 2 + dy, id });
+  const at = (dx, dy, id = 0) => ({ x: x + width / 2 + offset + dx, y: y + height / 2 + dy, id });
   await send('touchStart', [at(0, 0)]);
   async function move(dx, dy) {
     for (const share of [0.05, 0.1, 0.25, 0.5, 0.75, 1]) await send('touchMove', [at(dx * share, dy * share)]);
@@ -70,6 +70,30 @@ test('a dragged clock snaps to a due time that is near, but the arrow keys pass 
   await expect(slider).toHaveAttribute('aria-valuetext', '21:01:00');
   await slider.press('ArrowRight');
   await expect(slider).toHaveAttribute('aria-valuetext', '21:01:05');
+});
+
+test('a finger drags the clock by its line, but a tap or a scroll there changes nothing', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const { figure, slider } = await openSlider(page, 'clock', '/tour/', 'now');
+  const line = clockLineOf(figure);
+  const drag = await touch(page, line);
+  await drag.move(-69, 0);
+  await drag.send('touchEnd');
+  await expect(slider).toHaveAttribute('aria-valuetext', '21:01:00');
+  expect(await page.evaluate(() => scrollY)).toBe(drag.scrolled);
+
+  // This tap starts at the edge of the strip, and slips until it is directly below one of the clock's arrows.
+  await slider.blur();
+  const tap = await touch(page, line, 11);
+  await tap.move(7, 0);
+  await tap.send('touchEnd');
+  await expect(slider).toBeFocused();
+
+  const scroll = await touch(page, line);
+  await scroll.move(25, -100);
+  await scroll.send('touchEnd');
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(scroll.scrolled + 50);
+  await expect(slider).toHaveAttribute('aria-valuetext', '21:01:00');
 });
 
 test('a small vertical handle takes the first drag only while a prompt asks for it', async ({ page }) => {

@@ -35,6 +35,8 @@ interface DragInputProps extends Drag {
   readonly nudge?: number;
   /** Marks it as the primary action of a figure that has no button. */
   readonly isOnlyControl?: boolean;
+  /** Areas outside the parent that start the same drag. A tap on one changes nothing. */
+  readonly children?: ReactNode;
 }
 
 /** The share of the parent's width that each arrow takes. */
@@ -58,7 +60,7 @@ function showTapHint(handle: Element): void {
 /** Makes its parent draggable. Keyboards and screen readers get a native slider. */
 export function DragInput(props: DragInputProps): ReactNode {
   const { label, text, value, min, max, step = 1, scale, axis = 'x', onChange, onDraggingChange } = props;
-  const { nudge, snapTo = [], firstDrag, isOnlyControl } = props;
+  const { nudge, snapTo = [], firstDrag, isOnlyControl, children } = props;
   const isEnabled = useEnabled();
   const zoom = use(StageContext)?.zoom ?? 1;
   const handle = useRef<HTMLSpanElement>(null);
@@ -94,8 +96,8 @@ export function DragInput(props: DragInputProps): ReactNode {
       const near = snapTo.filter((stop) => distanceTo(stop) <= SNAP_DISTANCE);
       change(least(near, distanceTo) ?? start.scale.invert(position));
     },
-    onTap({ clientX, pointerType }) {
-      const arrow = nudge ? findArrow(handle.current!, clientX) : 0;
+    onTap({ clientX, pointerType, target }) {
+      const arrow = nudge && target === handle.current ? findArrow(handle.current!, clientX) : 0;
       if (arrow) change(value + arrow * Math.sign(scale(max) - scale(min)) * nudge!);
       setArmed(axis === 'y' && pointerType !== 'mouse');
     },
@@ -121,6 +123,7 @@ export function DragInput(props: DragInputProps): ReactNode {
         onChange={(event) => onChange(event.currentTarget.valueAsNumber)}
         onBlur={() => setArmed(false)}
       />
+      {children}
     </span>
   );
 }

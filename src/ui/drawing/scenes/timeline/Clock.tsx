@@ -15,7 +15,7 @@ export interface ClockOptions {
   readonly toLocal?: ((time: number) => number) | undefined;
   /** Whether dragging it is the first thing to try, in place of the primary button. */
   readonly isMain?: boolean;
-  /** Lets the reader drag it. A tap on one of its arrows moves it by `nudge`. */
+  /** Lets the reader drag it by its face or its line. A tap on one of its arrows moves it by `nudge`. */
   readonly drag?:
     | (Pick<Drag, 'min' | 'max' | 'step' | 'snapTo' | 'onChange'> & {
         readonly nudge: number;
@@ -79,7 +79,9 @@ export function Clock({
               text={caption ? `${caption(now)} ${format(now)}` : format(now)}
               value={now}
               scale={x}
-            />
+            >
+              <span className="clock-line-target" style={{ height: axis - y }} />
+            </DragInput>
           )}
         </span>
       </Timed>
