@@ -43,12 +43,15 @@ function isCardNumber(digits: string): boolean {
   return sum(terms, (term) => (term > 9 ? term - 9 : term)) % 10 === 0;
 }
 
-/** Rounds scores to two significant digits, then separates them just enough to keep their order. */
+/**
+ * Rounds scores to two significant digits, then separates them just enough to keep their order. A time in nanoseconds
+ * keeps eight digits, which is within a minute. It keeps no more, because it could also be an id or a card number.
+ */
 export function approximateScores(scores: Iterable<number>): ReadonlyMap<number, number> {
   const approximations = new Map<number, number>();
   let previous: number | undefined;
   for (const score of [...scores].toSorted((a, b) => a - b)) {
-    const rounded = Number(score.toPrecision(2));
+    const rounded = Number(score.toPrecision(isBelievable(score / 1e6) ? 8 : 2));
     const step = Math.abs(score) < MAXIMUM.count ? 1e-6 : Math.ceil(Math.abs(rounded) * Number.EPSILON);
     previous = previous === undefined ? rounded : Math.max(rounded, previous + step);
     approximations.set(score, previous);
