@@ -288,6 +288,24 @@ test('the playground opens the real ids and data, without credentials, while cop
   await expect(page.getByRole('main')).not.toContainText('hunter2');
 });
 
+test('a link warns that it may be redacted, and the reader’s own text does not', async ({ page }) => {
+  const note = page.getByText('This came from a shared link');
+  const playground = page.getByText('to try commands on');
+  await input(page).fill(waiting('welcome'));
+  await expect(playground).toContainText('the unredacted data');
+  await expect(note).toHaveCount(0);
+
+  await page.goto(await copy(page, 'link'));
+  await expect(headline(page)).toContainText('job-1 is next');
+  await expect(note).toContainText(/queue-1 may be aliases.*scores may be rounded.*real names/);
+  await expect(playground).toHaveText('Open in playground to try commands on this data.');
+  await expectNoAxeViolations(page);
+
+  await input(page).fill(waiting('mine'));
+  await expect(playground).toContainText('the unredacted data');
+  await expect(note).toHaveCount(0);
+});
+
 test('a printed diagnosis omits the link to the unredacted data', async ({ page }) => {
   await input(page).fill(waiting('welcome'));
   const link = page.getByRole('link', { name: 'Open in playground' });

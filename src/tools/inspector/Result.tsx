@@ -45,6 +45,12 @@ export function Result({ input, result, failure, view, setView, onTakeSnapshot }
           </p>
         )}
         {lead?.caveat && <p className="inspector-caveat">{lead.caveat}</p>}
+        {result && input.source === 'link' && (
+          <p className="inspector-caveat">
+            This came from a shared link, so ids and names such as <code>queue-1</code> may be aliases, and unusual
+            scores may be rounded. Use the real names in any command.
+          </p>
+        )}
       </div>
       {!isSettled && input.text.trim() !== '' && <p className="inspector-busy">Reading the input…</p>}
       {hasFailed && (
