@@ -1,4 +1,4 @@
-// Without queue.rateLimit(), a rate-limited job is retried immediately.
+// With no rate limit, a job that gets a 429 is retried immediately.
 import { Queue, Worker } from 'bullmq';
 
 const connection = {
@@ -16,7 +16,7 @@ for (const withFix of [false, true]) {
   await queue.obliterate({ force: true });
 
   // #region shown
-  const limiter = { max: 1000, duration: 60_000 };
+  const limiter = withFix ? { max: 1000, duration: 60_000 } : undefined;
   const worker = new Worker(queue.name, null, { connection, limiter });
   await queue.add('yours', {});
 

@@ -118,6 +118,26 @@ test('without a limiter, a 429 holds back only the worker that got it', async ()
 });
 
 test.each([
+  ['immediately if there is no limit', 'work(handler);', '0 0 0 0'],
+  ['once in each period of a limiter', 'work(handler, { limiter: { max: 100, duration: 1000 } });', '0 1 2 3'],
+  [
+    'once in each period of a global rate limit',
+    'await queue.setGlobalRateLimit(100, 1000); work(handler);',
+    '0 1 2 3',
+  ],
+])('a RateLimitError without rateLimit() retries the job %s', async (_, start, seconds) => {
+  const printed = await output(`
+    await add(1);
+    let calls = 0;
+    async function handler() {
+      logSecond();
+      if (calls++ < 3) throw Worker.RateLimitError();
+    }
+    ${start}`);
+  expect(printed).toBe(seconds);
+});
+
+test.each([
   [4, true],
   [6, false],
 ])('with 3 jobs a second of nearly 2 s each and a concurrency of %i, the backlog grows: %s', async (slots, grows) => {
