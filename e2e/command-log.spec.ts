@@ -5,7 +5,7 @@ import { expect, test } from './fixtures.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
-/** Opens the clock's log while the card ends at the foot of the window. */
+/** Opens the clock's log while the card ends at the bottom of the window. */
 async function openLog(page, path = '/r4/') {
   const figure = await openFigure(page, 'clock', path);
   await figure.evaluate((element) => element.scrollIntoView({ block: 'end' }));
@@ -36,6 +36,16 @@ test('a later step does not scroll back to the open log', async ({ page }) => {
   await press('Claim due jobs')(figure);
   await expect(log).toContainText('ZREM');
   expect(await page.evaluate(() => scrollY)).toBe(scrolled);
+});
+
+test('a sticky figure moves up to show its log, and the text beside it stays still', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const figure = await openFigure(page, 'clock', '/r4/');
+  await page.evaluate(() => scrollTo(0, 400));
+  await press('All commands')(figure);
+  await expect(figure.getByRole('group', { name: 'Command log' })).toBeInViewport({ ratio: 0.99 });
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))));
+  expect(await page.evaluate(() => scrollY)).toBe(400);
 });
 
 test('the log is shorter in a short window, except in projector mode and in print', async ({ page }) => {

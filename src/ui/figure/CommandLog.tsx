@@ -1,5 +1,5 @@
 import type { Exchange, TranscriptEntry } from '#engine/replay/index.ts';
-import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import { useRef, useState, type ReactNode } from 'react';
 import { IconButton } from '../controls/index.ts';
 import { formatExchanges } from './format-exchanges.ts';
 import { summariseExchanges } from './summarise-exchanges.ts';
@@ -28,15 +28,17 @@ export function CommandLog({
 }: CommandLogProps): ReactNode {
   const [isOpen, setOpen] = useState(false);
   const panel = useRef<HTMLSpanElement>(null);
-  useLayoutEffect(() => {
-    if (isOpen) panel.current!.scrollIntoView({ block: 'nearest' });
-  }, [isOpen]);
+  function toggle(): void {
+    setOpen(!isOpen);
+    // Waits until after the next frame, in which a sticky figure can move up without scrolling the text beside it.
+    if (!isOpen) requestAnimationFrame(() => setTimeout(() => panel.current?.scrollIntoView({ block: 'nearest' })));
+  }
   const all = isOpen ? transcript().flatMap((step) => step.exchanges) : undefined;
   const log = formatExchanges(all?.slice(0, all.length - pending) ?? exchanges);
   return (
     <div className="card-commands">
       <div className="card-disclosures">
-        <IconButton icon="log" label="All commands" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)} />
+        <IconButton icon="log" label="All commands" aria-expanded={isOpen} onClick={toggle} />
         {children}
       </div>
       <div data-wire role="group" aria-label="Commands and replies">
