@@ -88,6 +88,7 @@ test('a finger drags the clock by its line, but a tap or a scroll there changes 
   await tap.move(7, 0);
   await tap.send('touchEnd');
   await expect(slider).toBeFocused();
+  await expect(slider).toHaveAttribute('aria-valuetext', '21:01:00');
 
   const scroll = await touch(page, line);
   await scroll.move(25, -100);
