@@ -289,7 +289,7 @@ test('the playground opens the real ids and data, without credentials, while cop
 });
 
 test('a link warns that it may be redacted, and the reader’s own text does not', async ({ page }) => {
-  const note = page.getByText('This came from a shared link');
+  const note = page.getByText('This data came from a shared link');
   const playground = page.getByText('to try commands on');
   await input(page).fill(waiting('welcome'));
   await expect(playground).toContainText('the unredacted data');

@@ -47,7 +47,7 @@ export function Result({ input, result, failure, view, setView, onTakeSnapshot }
         {lead?.caveat && <p className="inspector-caveat">{lead.caveat}</p>}
         {result && input.source === 'link' && (
           <p className="inspector-caveat">
-            This came from a shared link, so ids and names such as <code>queue-1</code> may be aliases, and unusual
+            This data came from a shared link, so ids and names such as <code>queue-1</code> may be aliases, and unusual
             scores may be rounded. Use the real names in any command.
           </p>
         )}

@@ -45,7 +45,7 @@ function isCardNumber(digits: string): boolean {
 
 /**
  * Rounds scores to two significant digits, then separates them just enough to keep their order. A time in nanoseconds
- * keeps eight digits, which is within a minute. It keeps no more, because it could also be an id or a card number.
+ * keeps eight digits, so it moves by less than a minute. More could reveal an id or a card number of the same size.
  */
 export function approximateScores(scores: Iterable<number>): ReadonlyMap<number, number> {
   const approximations = new Map<number, number>();
