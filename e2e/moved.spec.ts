@@ -122,7 +122,11 @@ for (const release of RELEASES) {
 
   for (const [id, json] of storedUnder('lab-draft:', release)) {
     const { owner, spec } = JSON.parse(json) as Program;
-    if (!isNewKind(`draft ${owner} ${spec.files[0]!.source.includes('"settings"')}`)) continue;
+    // An owner can have several drafts, in any order, but its page reopens only one of them.
+    const reopened = stored[`last-draft:${owner}`];
+    if (reopened && reopened !== `lab-draft:${id}`) continue;
+    const fields = spec.files[0]!.source.match(/"settings"|"units"/g);
+    if (!isNewKind(`draft ${owner} ${fields}`)) continue;
     if (owner === 'build') {
       test(`restores the build draft ${id} that ${name} saved`, async ({ page }) => {
         await openWithStorage(page, '/build/', release);
