@@ -161,8 +161,10 @@ for (const path of [
   '/on-call/',
 ]) {
   test(`keeps the saved work on ${path} when every control is pressed early`, async ({ page }) => {
+    // A session is only restored after a reload. The first visit gets an empty page, because Playwright can count a
+    // request that the reload interrupts as pending for ever, and the network would then never be idle.
+    await page.route('**', (route) => route.fulfill({ contentType: 'text/html', body: '' }), { times: 1 });
     await page.goto(path);
-    // A session is only restored after a reload, and the page overwrites it as it closes.
     await page.addInitScript(
       ({ stored, sessions }) => {
         if (window !== top || location.pathname.endsWith('.svg')) return;
