@@ -1,5 +1,13 @@
 import { sum } from 'd3-array';
-import { fireTime, isBelievable, MANY_ADDS, MAX_PRIORITY, plainTime, SCORES_PER_TIER } from '#engine/queue/index.ts';
+import {
+  fireTime,
+  isBelievable,
+  MANY_ADDS,
+  MAX_PRIORITY,
+  plainTime,
+  SCORES_PER_TIER,
+  timeUnitOf,
+} from '#engine/queue/index.ts';
 import { decodePriority } from '../../rules/score-formats.ts';
 import type { NumberKind } from '../rebuild/policy.ts';
 
@@ -51,7 +59,7 @@ export function approximateScores(scores: Iterable<number>): ReadonlyMap<number,
   const approximations = new Map<number, number>();
   let previous: number | undefined;
   for (const score of [...scores].toSorted((a, b) => a - b)) {
-    const rounded = Number(score.toPrecision(isBelievable(score / 1e6) ? 8 : 2));
+    const rounded = Number(score.toPrecision(timeUnitOf(score) === 'nanoseconds' ? 8 : 2));
     const step = Math.abs(score) < MAXIMUM.count ? 1e-6 : Math.ceil(Math.abs(rounded) * Number.EPSILON);
     previous = previous === undefined ? rounded : Math.max(rounded, previous + step);
     approximations.set(score, previous);
