@@ -30,7 +30,7 @@ export function CommandLog({
   const panel = useRef<HTMLSpanElement>(null);
   function toggle(): void {
     setOpen(!isOpen);
-    // Waits until after the next frame, in which a sticky figure can move up without scrolling the text beside it.
+    // A sticky figure moves up by itself in the next frame. Scrolling before then would also move the text beside it.
     if (!isOpen) requestAnimationFrame(() => setTimeout(() => panel.current?.scrollIntoView({ block: 'nearest' })));
   }
   const all = isOpen ? transcript().flatMap((step) => step.exchanges) : undefined;
