@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { RELEASES } from '#tests/released/releases.ts';
 import { stepOf } from './figures.ts';
-import { expect, test, wake } from './fixtures.ts';
+import { expect, scrollOf, test, wake } from './fixtures.ts';
 
 /** Opens a page, or reloads the open one, without its modules. The returned function lets them through. */
 async function openWithoutScripts(page: Page, path?: string): Promise<() => void> {
@@ -41,6 +41,19 @@ test('repeats early presses on a figure, a question, the exercise and Search', a
   await expect(question.locator('[data-correct=true]')).toHaveCount(1);
   await figure.scrollIntoViewIfNeeded();
   await expect(stepOf(figure)).toHaveText('Step 1 of 1');
+});
+
+test('stays where the reader has scrolled to when it repeats a press on the drawn INCR switch', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const release = await openWithoutScripts(page, '/r4-03/fifo-within-a-tier/');
+  const drawnSwitch = page.locator('.incr-counter:visible > button');
+  await pressDisabled(drawnSwitch);
+  await drawnSwitch.evaluate((button) => scrollBy(0, button.getBoundingClientRect().bottom + 200));
+  const before = await scrollOf(page);
+  release();
+  await expect(page.getByRole('switch', { name: 'INCR counter' })).toBeChecked();
+  expect(await scrollOf(page)).toBe(before);
 });
 
 test('keeps a question’s answer and the focus when it hydrates', async ({ page }) => {

@@ -67,6 +67,14 @@ export function countAsleep(): number {
   }).length;
 }
 
+/** Reads the scroll position after a few frames, by which time an instant scroll has happened. */
+export function scrollOf(page: Page): Promise<number> {
+  return page.evaluate(async () => {
+    for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
+    return scrollY;
+  });
+}
+
 /** Leaves no room in the site's localStorage. */
 export async function fillStorage(page: Page): Promise<void> {
   await page.goto('/404.html');

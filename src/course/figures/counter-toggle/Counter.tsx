@@ -10,6 +10,18 @@ interface CounterProps extends Rect {
   readonly onChange: ((isOn: boolean) => void) | undefined;
 }
 
+/** Scrolls the drawing and its caption into view if they are cut off. An observer can detect that in an embed too. */
+function revealDrawing(button: Element): void {
+  const headerBottom = document.querySelector('.masthead')?.getBoundingClientRect().bottom ?? 0;
+  const observer = new IntersectionObserver(([control, view]) => {
+    observer.disconnect();
+    const isCutOff = view!.intersectionRatio < 0.99 || view!.boundingClientRect.top < headerBottom;
+    // An early press is repeated after hydration, when the reader may have scrolled away from the switch.
+    if (isCutOff && control!.isIntersecting) view!.target.scrollIntoView({ block: 'nearest' });
+  });
+  for (const element of [button, button.closest('.card-view')!]) observer.observe(element);
+}
+
 /** The machine that stamps the jobs. Its switch is for pointers only, because the card has the same one. */
 export function Counter({ isOn, value, onChange, ...box }: CounterProps): ReactNode {
   const face = (
@@ -32,7 +44,10 @@ export function Counter({ isOn, value, onChange, ...box }: CounterProps): ReactN
             aria-hidden
             tabIndex={-1}
             onMouseDown={(event) => event.preventDefault()}
-            onClick={() => onChange(!isOn)}
+            onClick={({ currentTarget }) => {
+              if (!currentTarget.closest('[data-dock]')) revealDrawing(currentTarget);
+              onChange(!isOn);
+            }}
           >
             {face}
             <span className="switch-track" />
