@@ -7,14 +7,16 @@ type Advice = Readonly<Record<string, string>>;
 const removed = (advice: string): string => `is not in ${RELEASE}, which ignores it. ${advice}`;
 const fromBull = (advice: string): string => `is an option of Bull, and BullMQ ignores it. ${advice}`;
 const fromPro = 'is an option of BullMQ Pro, and the open-source package ignores it.';
+const otherOptions =
+  "Put the job's other options in `opts`, except `jobId`, `delay` and `deduplication`, which a scheduler doesn't support.";
 
 /** Grouped by an option that identifies the object in which they were written. */
 export const REMOVED_OPTIONS: Readonly<Record<string, Advice>> = {
   attempts: {
     repeat: removed(
-      'The call adds one ordinary job and no schedule. Replace it with `queue.upsertJobScheduler(id, { every }, { name, data })`, or use `{ pattern }` for cron.',
+      `The call adds one ordinary job and no schedule. Replace it with \`queue.upsertJobScheduler(id, repeat, { name, data, opts })\`, passing the whole \`repeat\` object as the second argument. ${otherOptions}`,
     ),
-    cron: 'is not a job option, so BullMQ ignores it. Use `queue.upsertJobScheduler(id, { pattern })` instead.',
+    cron: `is not a job option, so BullMQ ignores it. Use \`queue.upsertJobScheduler(id, { pattern }, { name, data, opts })\` instead, with any schedule options, such as \`tz\` or \`limit\`, beside \`pattern\`. ${otherOptions}`,
     timeout: fromBull(
       'Enforce the time limit in the processor, for example by passing `AbortSignal.timeout(ms)` to the slow call.',
     ),
@@ -46,8 +48,8 @@ const bullOnly = (advice: string): string => `is a method of Bull, not of BullMQ
 
 export const REMOVED_METHODS: Readonly<Partial<Record<ClassName, Advice>>> = {
   Queue: {
-    process: bullOnly('Use `new Worker(queueName, processor, { connection })` instead.'),
-    empty: bullOnly('Use `drain()` instead.'),
+    process: bullOnly('Use `new Worker(queueName, processor, { connection })`, with any `concurrency` as an option.'),
+    empty: bullOnly('Use `drain()` instead, which keeps delayed jobs unless you pass `true`.'),
     isReady: bullOnly('Use `waitUntilReady()` instead.'),
     getRepeatableJobs: missing('Use `getJobSchedulers()` instead.'),
     removeRepeatable: missing('Use `removeJobScheduler(id)` instead.'),

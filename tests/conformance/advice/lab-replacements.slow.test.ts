@@ -1,0 +1,53 @@
+/** Runs the calls that the lab suggests in place of removed options and methods, on a queue that already holds data. */
+import { compileFunction } from 'node:vm';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { HOUR } from '#lib/time.ts';
+import { REMOVED_METHODS, REMOVED_OPTIONS } from '#workbench/analysis/removed.ts';
+import { RealRedis } from '../../helpers/real-redis.ts';
+import { MixedQueue, TEMPLATE, UNDISTURBED } from './mixed-queue.ts';
+
+let server: RealRedis, app: MixedQueue;
+beforeAll(async () => {
+  server = await RealRedis.start();
+});
+beforeEach(async () => {
+  await server.call('FLUSHALL');
+  app = new MixedQueue(server);
+  await app.fill();
+});
+afterEach(() => vi.useRealTimers());
+afterAll(() => server.stop());
+
+/** Runs the call in the advice exactly as it is written, with the reader's values in scope. */
+function followAdvice(advice: string, values: object) {
+  const [, call] = /`(queue\.upsertJobScheduler\(.+?\))`/.exec(advice)!;
+  const scope = { queue: app.queue, id: 'replacement', ...TEMPLATE, ...values };
+  return compileFunction(`return ${call}`, Object.keys(scope))(...Object.values(scope));
+}
+
+const withRuns = (...times: string[]) => ({
+  ...UNDISTURBED,
+  scheduler: [...UNDISTURBED.scheduler, ...times].toSorted(),
+});
+
+test.each([
+  ['limit', { every: HOUR, limit: 2 }, ['00:10', '01:10']],
+  ['tz', { pattern: '30 9 * * *', tz: 'Asia/Tokyo' }, ['00:30']],
+])('the replacement for repeat keeps the schedule’s %s and the job’s attempts', async (_, repeat, times) => {
+  const job = await followAdvice(REMOVED_OPTIONS.attempts.repeat, { repeat, ...repeat });
+  expect(await app.finish()).toEqual(withRuns(...times));
+  expect(job).toMatchObject(TEMPLATE);
+});
+
+test('the replacement for cron keeps the job’s name, data and attempts', async () => {
+  const job = await followAdvice(REMOVED_OPTIONS.attempts.cron, { pattern: '20 * * * *' });
+  expect(await app.job(job.id)).toMatchObject(TEMPLATE);
+});
+
+test('the replacement for empty() only removes delayed jobs when it is passed true', async () => {
+  expect(REMOVED_METHODS.Queue.empty).toContain('keeps delayed jobs unless you pass `true`');
+  await app.queue.drain();
+  expect(await app.queue.getJobState('later')).toBe('delayed');
+  await app.queue.drain(true);
+  expect(await app.queue.getJobState('later')).toBe('unknown');
+});
