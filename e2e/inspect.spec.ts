@@ -179,6 +179,13 @@ test('the reader can choose how to read unnamed scores', async ({ page }) => {
   await expect(elements(page).first()).toContainText('UTC1970-01-01T00:17:28.576Z');
 });
 
+test('offers no link for errors that it can’t explain', async ({ page }) => {
+  await input(page).fill('> INCR a\n(error) ERR first surprise\n> INCR b\n(error) ERR second surprise');
+  await expect(headline(page)).toContainText('second surprise');
+  await expect(page.getByText('The inspector has no explanation for this error.')).toHaveCount(2);
+  await expect(page.getByRole('link', { name: 'Read the explanation' })).toHaveCount(0);
+});
+
 test('going back from a lesson or a shared link restores the paste', async ({ page }) => {
   await input(page).fill(waiting('theirs'));
   await page.getByLabel('Redact').uncheck();

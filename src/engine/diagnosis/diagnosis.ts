@@ -15,8 +15,8 @@ export interface Diagnosis {
   readonly evidence: readonly string[];
   /** Missing if there is nothing to do. */
   readonly fix?: string | undefined;
-  /** The path of the section that explains it. */
-  readonly lesson: string;
+  /** The path of the section that explains it, or undefined if the course has none. */
+  readonly lesson: string | undefined;
   /** Marks a note as background, which neither explains a symptom nor keeps a queue from being healthy. */
   readonly isAside?: boolean;
   /** The first few jobs or schedulers that it concerns, as byte strings. */

@@ -54,7 +54,7 @@ export function Findings({ result: { subjects, error } }: { readonly result: Ins
 }
 
 function LeadFinding({ evidence, fix, lesson }: Diagnosis): ReactNode {
-  const link = <a href={withBase(lesson)}>Read the explanation</a>;
+  const link = lesson && <a href={withBase(lesson)}>Read the explanation</a>;
   return (
     <div className="inspector-lead">
       {evidence.length > 0 && (
@@ -78,7 +78,7 @@ function LeadFinding({ evidence, fix, lesson }: Diagnosis): ReactNode {
           <p>{link}</p>
         </section>
       ) : (
-        <p>{link}</p>
+        link && <p>{link}</p>
       )}
     </div>
   );
@@ -91,7 +91,8 @@ function OtherFinding({ severity, title, caveat = '', evidence, fix = '', lesson
         <Severity level={severity} /> <Prose text={title} />
       </h4>
       <p>
-        <Prose text={[caveat, ...evidence, fix].join(' ')} /> <a href={withBase(lesson)}>Read the explanation</a>
+        <Prose text={[caveat, ...evidence, fix].join(' ')} />{' '}
+        {lesson && <a href={withBase(lesson)}>Read the explanation</a>}
       </p>
     </li>
   );

@@ -36,7 +36,7 @@ function formatSubject({ queue, diagnoses, vitals, notRuledOut, commands }: Subj
       [
         `**${escapeProse(title)}**`,
         ...[caveat, ...evidence, fix].filter((text) => text !== undefined).map(escapeProse),
-        `[Read the explanation](${site}${lesson})`,
+        ...(lesson ? [`[Read the explanation](${site}${lesson})`] : []),
       ].join(' '),
     ),
     ...(vitals

@@ -12,7 +12,7 @@ export const NO_JOB_STATE: Diagnosis = {
   severity: 'note',
   title: 'The paste doesn’t show the state of the queue’s jobs.',
   evidence: [],
-  lesson: LESSONS.overview,
+  lesson: undefined,
 };
 
 /** The verdict on a snapshot that no finding explains. Nothing else can call a queue healthy. */

@@ -237,3 +237,23 @@ test('does not take part of a computed bound for the bound', () => {
     { line: 'redis-cli ZRANGE bull:mail:delayed 0 9 WITHSCORES' },
   ]);
 });
+
+describe.each([
+  `ReplyError: ERR value is not an integer or out of range script: ${'0a'.repeat(20)}, on @user_script:188.`,
+  '> ZADD reminders soon j0\n(error) ERR value is not a valid float',
+  `> ZCOUNT ${DELAYED} 0 now\n(error) ERR min or max is not a float`,
+])('the unknown error in %j', (text) => {
+  const NO_EXPLANATION = 'The inspector has no explanation for this error.';
+
+  test('is reported as unexplained, with no lesson', () => {
+    const findings = diagnoseText(text).subjects.flatMap(({ diagnoses }) => diagnoses);
+    expect(findings[0].evidence).toContain(NO_EXPLANATION);
+    expect(findings.flatMap(({ lesson }) => lesson ?? [])).toEqual([]);
+  });
+
+  test.each([false, true])('has no link to an explanation in a report (redacted: %s)', async (isRedacted) => {
+    const report = await exportInput(parseInput(text), { what: 'report', isRedacted, site: '' }, NOW);
+    expect(report).toContain(NO_EXPLANATION);
+    expect(report).not.toContain('Read the explanation');
+  });
+});

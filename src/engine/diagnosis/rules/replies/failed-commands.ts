@@ -66,14 +66,15 @@ function diagnoseFailure(reply: PastedReply, queue: PastedQueue | undefined): Fi
   if (content.kind === 'error' && matchMessage(content.message)) return undefined;
   const misread = diagnoseBounds(reply, queue);
   if (misread) return misread;
-  const warning = { severity: 'warning', lesson: LESSONS.noWorker } as const;
   if (content.kind === 'error') {
     return {
-      ...warning,
+      severity: 'warning',
       title: `A command failed with ${asCode(content.message)}.`,
-      evidence: ['The reply doesn’t show the state of any jobs.'],
+      evidence: ['The inspector has no explanation for this error.', 'The reply doesn’t show the state of any jobs.'],
+      lesson: undefined,
     };
   }
+  const warning = { severity: 'warning', lesson: LESSONS.noWorker } as const;
   if (content.kind !== 'nothing' && !(content.kind === 'value' && content.value === '0')) return undefined;
   if (/^keys$/i.test(verb)) {
     return {
