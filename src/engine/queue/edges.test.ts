@@ -348,7 +348,7 @@ describe('the ladder', () => {
     ]);
   });
 
-  test('a priority that is sent as “pri”, as EchoMQ 1.x does, is none: all jobs are in tier 0, by arrival', async () => {
+  test('a priority that is sent as “pri”, as EchoMQ 1.3.0 does, is none: all jobs are in tier 0, by arrival', async () => {
     const { content, keys } = await installed('addPrioritizedJob-9.js');
     const names = scriptKeys('addPrioritizedJob', MAIL, {});
     for (const [id, pri] of [

@@ -10,7 +10,7 @@ import { IN_SCRIPT } from '../shared/scenarios/locks.ts';
 /** The job to promote. */
 const JOB = DELAYED.find(({ id }) => id === 'alert')!;
 
-/** The KEYS that EchoMQ 1.x passes in `Scripts.promote/3`, without their prefix. The last is the job’s hash. */
+/** The KEYS that EchoMQ 1.3.0 passes in `Scripts.promote/3`, without their prefix. The last is the job’s hash. */
 const GIVEN = ['delayed', 'wait', 'pc', 'prioritized', 'paused', 'marker', 'events', 'meta', 'alert'] as const;
 
 export type KeyName = (typeof GIVEN)[number];

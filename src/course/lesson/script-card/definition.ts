@@ -31,7 +31,7 @@ export interface CardExcerpt {
 
 /** One call of one of BullMQ's scripts, on the jobs of a lesson's figure. */
 export interface CardDefinition extends Pick<Walkthrough, 'title' | 'file' | 'scripts' | 'setUp' | 'run'> {
-  /** The function with which EchoMQ calls its own copy, if we know it. EchoMQ is never run. */
+  /** The function with which EchoMQ calls its own copy, if we know it. The build doesn't run EchoMQ. */
   readonly echomq?: string;
   /** In the order in which they run. */
   readonly excerpts: readonly CardExcerpt[];

@@ -37,6 +37,6 @@ export const COUNTERPARTS: readonly Counterpart[] = [
     yours: 'Expired leases',
     scripts: ['moveStalledJobsToWait-9'],
     echomq: ['move_stalled_jobs_to_wait'],
-    note: 'A periodic check requeues the active jobs whose lock has expired.',
+    note: 'BullMQ’s periodic check requeues the active jobs whose lock has expired, but EchoMQ 1.3.0 [doesn’t recover them](/production/at-least-once/#bullmqs-lease-is-a-lock).',
   },
 ];

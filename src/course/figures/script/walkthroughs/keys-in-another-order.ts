@@ -33,7 +33,7 @@ export default defineWalkthrough({
     for (let nth = 1; nth <= urgent; nth += 1) queue.add('send', {}, { jobId: `urgent-${nth}`, priority: 1 });
   },
   run({ queue: { keys }, call, scripts }) {
-    // The order in which EchoMQ 1.x's `Scripts.promote/3` gives them.
+    // The order in which EchoMQ 1.3.0's `Scripts.promote/3` gives them.
     const order = ['delayed', 'wait', 'pc', 'prioritized', 'paused', 'marker', 'events', 'meta'] as const;
     const given = [...order.map((part) => keys[part]), `${keys['']}yours`];
     call('EVAL', scripts.promote!.content, String(given.length), ...given, keys[''], 'yours');
