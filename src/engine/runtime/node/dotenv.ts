@@ -13,16 +13,19 @@ export interface Dotenv {
   config(options?: ConfigOptions): { parsed: Variables; error?: Error };
 }
 
-const ASSIGNMENT = /^[ \t]*(?:export +)?([\w.-]+)[ \t]*=[ \t]*(?:(["'`])([^]*?)\2|([^#\n]*))/gm;
+// A value counts as quoted only if the line ends, or a comment starts, after its closing quote. The indent must not
+// match newlines, or a run of blank lines takes quadratic time.
+const ASSIGNMENT =
+  /(?:^|\n)[^\S\n]*(?:export\s+)?([\w.-]+)(?:\s*=|:\s)(\s*(["'`])(?:\\\3|(?!\3)[^])*\3(?=\s*?(?:[#\n]|$))|[^#\n]*)/g;
 
 /** A tab such as `.env` or `.env.local` holds settings, not code. */
 export const isEnvFile = ({ name }: ProgramFile): boolean => /(?:^|\/)\.env(?:\.(?![cm]?[jt]s$)\w+)?$/.test(name);
 
 function parse(source: unknown): Variables {
-  const entries = [...String(source).matchAll(ASSIGNMENT)].map(([, name, quote, quoted = '', bare]) => [
-    name,
-    bare?.trim() ?? (quote === '"' ? quoted.replaceAll('\\n', '\n') : quoted),
-  ]);
+  const entries = [...String(source).replaceAll(/\r\n?/g, '\n').matchAll(ASSIGNMENT)].map(([, name, raw = '']) => {
+    const value = raw.trim().replace(/^(["'`])([^]*)\1$/, '$2');
+    return [name, raw.trim().startsWith('"') ? value.replaceAll('\\n', '\n').replaceAll('\\r', '\r') : value];
+  });
   return Object.fromEntries(entries);
 }
 

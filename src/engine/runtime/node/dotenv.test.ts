@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { createDotenv } from './dotenv.ts';
+
+const { parse } = createDotenv([], {});
+
+// The expected values are the results of dotenv 18.0.10.
+test.each([
+  ['keeps quotes inside a quoted value', 'A="{"attempts":3}"', { A: '{"attempts":3}' }],
+  ['keeps the backslash of an escaped quote', String.raw`A="say \"hi\""`, { A: String.raw`say \"hi\"` }],
+  ['keeps a hash after an escaped quote', String.raw`A='it\'s #1' # note`, { A: String.raw`it\'s #1` }],
+  ['keeps quotes that cover only part of a value', 'A="a" b', { A: '"a" b' }],
+  ['ends a quoted value after a backslash', 'A="C:\\"\nB="b"', { A: 'C:\\', B: 'b' }],
+  ['ends an unclosed quote with its line', 'A="a\nB="b"', { A: '"a', B: 'b' }],
+  ['accepts a colon only if a space follows it', 'A: 500\nredis://host', { A: '500' }],
+  ['reads the first line after a byte-order mark', '\uFEFFA=1\nB=2', { A: '1', B: '2' }],
+  ['normalises line endings', 'A="a\r\nb"\r\nB=1\rC=2', { A: 'a\nb', B: '1', C: '2' }],
+  ['expands line breaks only in double quotes', `A="a\\r\\nb"\nB='a\\nb'`, { A: 'a\r\nb', B: 'a\\nb' }],
+  ['skips comments, spaces and export', '# A=1\n  export\tB = b # note\nC=\nD=` d `', { B: 'b', C: '', D: ' d ' }],
+])('%s', (_, source, variables) => {
+  expect(parse(source)).toEqual(variables);
+});
+
+test.each(['\n', ' ', 'x', 'A="\n', '\\"'])('reads the last line of a large tab filled with %j', (filler) => {
+  expect(parse(`${filler.repeat(200_000)}\n# end\nLAST=1`).LAST).toBe('1');
+});
