@@ -22,7 +22,7 @@ const otherOptions =
 export const REMOVED_OPTIONS: Readonly<Record<string, Advice>> = {
   attempts: {
     repeat: withScheduleWarning({
-      text: `is not in ${RELEASE}, which ignores it and adds one ordinary job. Use \`queue.upsertJobScheduler(id, repeat, { name, data, opts })\` instead. In \`repeat\`, change \`cron\` to \`pattern\`, and \`utc: true\` to \`tz: 'UTC'\`. ${otherOptions}`,
+      text: `is not in ${RELEASE}, which ignores it and adds one ordinary job. Use \`queue.upsertJobScheduler(id, repeat, { name, data, opts })\` instead. In \`repeat\`, change \`cron\` to \`pattern\`, and \`utc: true\` to \`tz: 'UTC'\`. A scheduler with \`every\` runs immediately unless it has a future \`startDate\`. ${otherOptions}`,
     }),
     cron: {
       text: `is not a job option, so BullMQ ignores it. Use \`queue.upsertJobScheduler(id, { pattern }, { name, data, opts })\` instead, with any schedule options, such as \`tz\` or \`limit\`, beside \`pattern\`. ${otherOptions}`,

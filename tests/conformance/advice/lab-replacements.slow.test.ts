@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vi
 import { HOUR } from '#lib/time.ts';
 import { REMOVED_METHODS, REMOVED_OPTIONS } from '#workbench/analysis/removed.ts';
 import { RealRedis } from '../../helpers/real-redis.ts';
-import { MixedQueue, TEMPLATE, UNDISTURBED } from './mixed-queue.ts';
+import { at, MixedQueue, TEMPLATE, UNDISTURBED } from './mixed-queue.ts';
 
 let server: RealRedis, app: MixedQueue;
 beforeAll(async () => {
@@ -49,6 +49,17 @@ test('the replacement for repeat keeps the run time of a schedule that used cron
   for (const [, from, to] of advice.text.matchAll(/`([^`]+)` to `([^`]+)`/g)) repeat = repeat.replace(from, to);
   await followAdvice(advice, { repeat: compileFunction(`return ${repeat}`)() });
   expect(await app.finish()).toEqual(withRuns('01:30'));
+});
+
+test.each([
+  ['immediately without a start date', undefined, '00:10'],
+  ['immediately with a start date in the past', at('00:00'), '00:10'],
+  ['at a start date in the future', at('00:30'), '00:30'],
+])('the replacement for a daily repeat first runs %s', async (_, startDate, time) => {
+  const advice = REMOVED_OPTIONS.attempts.repeat;
+  expect(advice.text).toContain('with `every` runs immediately unless it has a future `startDate`');
+  await followAdvice(advice, { repeat: { every: 24 * HOUR, startDate } });
+  expect(await app.finish()).toEqual(withRuns(time));
 });
 
 test('the replacement for cron keeps the job’s name, data and attempts', async () => {

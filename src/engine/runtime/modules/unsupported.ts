@@ -1,7 +1,7 @@
 /** What to write instead of the packages and syntax that the lab does not support. */
 
 export const BULL_WARNING =
-  'If Bull has used this queue, a BullMQ worker will silently stop its schedules, so use a new queue name or prefix and let Bull finish its own jobs.';
+  'If Bull has used this queue, a BullMQ worker will silently stop its schedules, so use a new queue name or prefix. Recreate the schedules there, then remove the old ones with Bull, and let Bull finish its remaining jobs.';
 
 const BULL = `The lab does not support Bull, only its successor, BullMQ. ${BULL_WARNING} The equivalent code is:
 

@@ -66,6 +66,7 @@ test.each(['queue.process(() => {})', "new Queue('a', { redis: {} })", "new Queu
     const [{ text, lesson }] = await notesOn(source);
     expect(lesson?.path).toBe('/field-notes/older-versions/#migrate-from-bull-to-bullmq');
     expect(text).toContain('a new queue name or prefix');
+    expect(text).toContain('Recreate the schedules there, then remove the old ones with Bull');
   },
 );
 
