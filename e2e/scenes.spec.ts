@@ -232,6 +232,38 @@ test('a job that is counted in a gap comes out when its slider gets the focus', 
   await expect(slider).toBeFocused();
 });
 
+for (const width of [320, 390]) {
+  test(`the ladder keeps backup in view when its line folds at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 664 });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const figure = await openFigure(page, 'ladder', '/r4-03/');
+    await press('Prioritise backup')(figure);
+    for (const job of ['audit', 'refund', 'resize']) {
+      await press('Add urgent')(figure);
+      await expect(faceOf(figure, job)).toBeVisible();
+      await expect(faceOf(figure, 'backup')).toBeVisible();
+    }
+  });
+}
+
+test('the taken list still shows the job without a priority once all five have run', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'zpopmin-head', '/r4-03/zpopmin/');
+  for (let presses = 0; presses < 5; presses++) await press('Take next')(figure);
+  await expect(figure).toHaveAttribute('data-step', '5');
+  await expect(figure.locator('[data-stage]').getByText('Taken', { exact: true })).toBeVisible();
+  await expect(faceOf(figure, 'job-5')).toBeVisible();
+});
+
+test('five taken jobs stay clear of the ZPOPMIN label on a phone', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'zpopmin-head', `/r4-03/zpopmin/?zpopmin-head=1.add-0${'.pop'.repeat(5)}`);
+  await expect(figure).toHaveAttribute('data-step', '6');
+  const takeSnapshot = await snapshotsOf(page, 'zpopmin-head');
+  expect((await takeSnapshot()).layoutFaults).toEqual([]);
+});
+
 test('picking up a job in a folded line leaves every job where it is', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const figure = await openFigure(page, 'ladder', `/r4-03/?ladder=1${'.enqueue-1'.repeat(8)}`);

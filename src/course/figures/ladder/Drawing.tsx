@@ -42,6 +42,7 @@ export function Drawing({
       set={set}
       taken={taken}
       moved={moved}
+      watched={BACKUP}
       capacity={isNarrow ? 6 : 7}
       levels={4}
       captions="sums"

@@ -15,4 +15,5 @@ export const crowded = [
   '.change-digest-2097151.change-welcome-9.pop.add-3',
   `${'.pop'.repeat(5)}.enqueue-4`,
   '.move-backup-1',
+  `.change-backup-1${'.enqueue-1'.repeat(3)}`,
 ];

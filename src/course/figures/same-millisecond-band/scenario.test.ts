@@ -4,7 +4,7 @@ import { Replay } from '#engine/replay/index.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RealRedis } from '#tests/helpers/real-redis.ts';
 import { cellsOf } from './slots.ts';
-import { BAND, DUE, slotOf, sameMillisecondBand } from './scenario.ts';
+import { BAND, DUE, NAMES, slotOf, sameMillisecondBand } from './scenario.ts';
 
 const frameAfter = (link: string) => new Replay(sameMillisecondBand, link).view().frame;
 const membersAfter = (link: string) => frameAfter(link).keys.sortedSet(MAIL.delayed);
@@ -111,3 +111,20 @@ test.each(['1', '1.add', '1.remove-report', '1.fill', '1.fill.add.add'])(
     expect(frameAfter(link).sentence).not.toMatch(/slot/);
   },
 );
+
+test.each([
+  ['1', true],
+  ['1.alone', true],
+  ['1.alone.fill.add.add', true],
+  ['1.alone.fill.remove-report', true],
+  ['1.alone.remove-report', false],
+  ['1.alone.remove-report.fill', false],
+  ['1.alone.remove-report.fill.add.add', false],
+  [`1.alone${NAMES.map((name) => `.remove-${name}.add`).join('')}`, false],
+])('the challenge to leave a hole asks for a reset only if obeying it would fail after %s', (link, isPossible) => {
+  const [{ isReached, needsReset }] = sameMillisecondBand.goals;
+  const [{ member }] = membersAfter(`${link}.add`);
+  const tap = NAMES.includes(member) ? `.remove-${member}` : '';
+  expect(isReached(frameAfter(`${link}.add${tap}.add`))).toBe(isPossible);
+  expect(needsReset(frameAfter(link))).toBe(!isPossible);
+});

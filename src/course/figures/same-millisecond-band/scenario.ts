@@ -118,8 +118,13 @@ export const sameMillisecondBand: Scenario<BandState, BandActions> = {
   goals: [
     {
       name: 'hole',
-      text: 'Tap the first job to remove it, then add another.',
+      text: 'Add a job, tap the first, and add another.',
       isReached: ({ state }) => state.hasSkipped,
+      needsReset({ keys }) {
+        const [first] = keys.sortedSet(MAIL.delayed);
+        // A numbered job can't be removed, which only matters if there is no gap before it yet.
+        return !first || (slotOf(first.score) === 0 && !NAMES.includes(first.member));
+      },
     },
     {
       name: 'tie',

@@ -3,8 +3,10 @@ import { Replay } from '#engine/replay/index.ts';
 import { expect, test } from 'vitest';
 import { zpopminHead } from './scenario.ts';
 
+const frameAfter = (link: string) => new Replay(zpopminHead, link).view().frame;
+
 function after(link: string) {
-  const { keys, sentence } = new Replay(zpopminHead, link).view().frame;
+  const { keys, sentence } = frameAfter(link);
   return { active: keys.list(MAIL.active), pc: keys.string(MAIL.pc), sentence };
 }
 const pops = (times: number): string => `1${'.pop'.repeat(times)}`;
@@ -32,4 +34,19 @@ test('a job added during popping takes its place by tier and arrival', () => {
 
 test('starts again with the original jobs', () => {
   expect(after(`${pops(6)}.again`)).toEqual(after(''));
+});
+
+test.each([
+  ['1', true],
+  [pops(1), true],
+  [pops(2), true],
+  ['1.add-0.pop.pop.pop', true],
+  [pops(3), false],
+  [`${pops(5)}.add-0`, false],
+  [`${pops(5)}.add-1`, true],
+])('the starvation challenge asks for a reset only if obeying it would fail after %s', (link, isPossible) => {
+  const [{ text, isReached, needsReset }] = zpopminHead.goals;
+  expect(text).toBe('Add three jobs to wait, and take three.');
+  expect(isReached(frameAfter(`${link}.add-0.add-0.add-0.pop.pop.pop`))).toBe(isPossible);
+  expect(needsReset(frameAfter(link))).toBe(!isPossible);
 });

@@ -1,6 +1,6 @@
 import { enqueue, MAIL, takeJob, unpackPrioritized } from '#engine/queue/index.ts';
 import type { Send } from '#engine/redis/index.ts';
-import { whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
+import { whole, type Scenario, type ActionContext, type Frame, type Result } from '#engine/replay/index.ts';
 import { code } from '#lib/words.ts';
 
 export interface WaitFirstState {
@@ -56,6 +56,9 @@ function pop({ send, prepare, state: { priorities } }: ActionContext<WaitFirstSt
   };
 }
 
+const isUrgentWaiting = ({ keys, state }: Frame<WaitFirstState>): boolean =>
+  keys.sortedSet(MAIL.prioritized).some(({ member }) => state.priorities[member] === 1);
+
 /** A worker that takes job after job: the wait list, then the smallest score. */
 export const zpopminHead: Scenario<WaitFirstState, WaitFirstActions> = {
   id: 'zpopmin-head',
@@ -78,12 +81,12 @@ export const zpopminHead: Scenario<WaitFirstState, WaitFirstActions> = {
   goals: [
     {
       name: 'starve-urgent',
-      text: 'Take three jobs in a row while priority 1 waits.',
-      isReached({ keys, state: { priorities } }) {
-        const latest = keys.list(MAIL.active).slice(0, 3);
-        const isUrgentWaiting = keys.sortedSet(MAIL.prioritized).some(({ member }) => priorities[member] === 1);
-        return isUrgentWaiting && latest.length === 3 && latest.every((job) => priorities[job] === 0);
+      text: 'Add three jobs to wait, and take three.',
+      isReached(frame) {
+        const latest = frame.keys.list(MAIL.active).slice(0, 3);
+        return isUrgentWaiting(frame) && latest.filter((job) => frame.state.priorities[job] === 0).length === 3;
       },
+      needsReset: (frame) => !isUrgentWaiting(frame),
     },
     {
       name: 'from-one',
