@@ -2,6 +2,7 @@
  * Every lesson, field note and finding that tells the reader to change data. Each row quotes the advice and follows it
  * on a queue with plain jobs, a scheduler and a flow. All three then run for three hours.
  */
+import Bull from 'bull-4';
 import {
   DelayedError,
   QueueEvents,
@@ -20,6 +21,7 @@ import { RealRedis } from '../../helpers/real-redis.ts';
 import { loadRecipe } from '../../helpers/recipe.ts';
 import { cancelFlow, deleteDelayedJobs, recreateScheduler, replaceFlow, retryIfReady } from '../../helpers/remedies.ts';
 import { ADVICE_TEXT, loadCode } from './advice-text.ts';
+import { migrateFromBull, migrateFromBullMQ } from './migration-steps.ts';
 import {
   at,
   closeAfterTest,
@@ -268,11 +270,11 @@ const SCHEDULERS: readonly Advice[] = [
         when === 'before'
           ? {
               'note stop-after-an-upgrade':
-                '`upsertJobScheduler()` and a new id…`removeRepeatableByKey(key)`. Then call `queue.remove()`',
+                'no `processedOn`…`limit - job.opts.repeat.count + 1`…`upsertJobScheduler(id, …`removeRepeatableByKey(key)`…`repeat::`…`queue.remove(job.id)`…look again…until none is left',
             }
           : {
               'note stop-after-an-upgrade':
-                '`ZRANGE bull:<queue>:repeat 0 -1`…data from your old code…`removeJobScheduler(key)`, and then `queue.remove()`',
+                '`ZRANGE bull:<queue>:repeat 0 -1`…data from your old code…`removeJobScheduler(key)`, and then look for its jobs',
               'message legacy-schedule': '`ZRANGE bull:<queue>:repeat 0 -1`',
             },
       async follow() {
@@ -283,16 +285,26 @@ const SCHEDULERS: readonly Advice[] = [
           ? await app.redis('ZRANGE bull:mail:repeat 0 -1')
           : (await queue.getRepeatableJobs()).map(({ key }) => key);
         const key = keys.find((other) => other !== 'hourly');
-        const { id, name, data, opts } = (await queue.getDelayed()).find((job) => job.repeatJobKey === key);
-        for (const option of ['repeat', 'jobId', 'delay', 'timestamp', 'prevMillis']) delete opts[option];
-        await queue.upsertJobScheduler('migrated', HALF_PAST, { name, data: isUpgraded ? TEMPLATE.data : data, opts });
-        await (isUpgraded ? queue.removeJobScheduler(key) : queue.removeRepeatableByKey(key));
-        await queue.remove(id);
+        await migrateFromBullMQ(queue, { key, id: 'migrated', oldCode: { ...TEMPLATE, repeat: HALF_PAST } });
         expect(await app.queue.getJobSchedulers()).toHaveLength(2);
       },
       outcome: { scheduler: ['00:30', '01:00', '01:30', '02:00', '02:30', '03:00'] },
     })),
   ),
+  {
+    title: 'a repeatable job from Bull is moved to a new queue',
+    says: {
+      'note older-versions':
+        "`getJobs(['delayed', 'waiting'])`…no `processedOn`…`upsertJobScheduler()`…without `count`, `key` and `jobId`…`removeRepeatable(job.name, job.opts.repeat)`",
+    },
+    async follow() {
+      const bull = closeAfterTest(new Bull('old-mail', { redis: app.options.connection }));
+      await bull.add(TEMPLATE.name, TEMPLATE.data, { ...TEMPLATE.opts, repeat: { cron: '30 * * * *', tz: 'UTC' } });
+      await migrateFromBull(bull, app.queue);
+      expect([await bull.getRepeatableCount(), await bull.getDelayedCount()]).toEqual([0, 0]);
+    },
+    outcome: { scheduler: ['00:30', '01:00', '01:30', '02:00', '02:30', '03:00'] },
+  },
 ];
 
 const FAILURES: readonly Advice[] = [
@@ -785,9 +797,6 @@ const MENTIONS: Readonly<Record<string, readonly string[]>> = {
   'rule replies/job-history': ['promote', 'changeDelay'],
 };
 
-/** Advice that no row can follow, because Bull is not a dependency. See docs/lessons.md#advice-that-changes-data. */
-const NEEDS_BULL = ['note older-versions: upsertJobScheduler', 'note older-versions: removeRepeatableByKey'];
-
 test('a row quotes every call in the advice that changes data', () => {
   // The cheat sheet lists the API without recommending any of it.
   const texts = [...ADVICE_TEXT].filter(([source]) => source !== 'lesson cheat-sheet');
@@ -797,5 +806,5 @@ test('a row quotes every call in the advice that changes data', () => {
       .filter((call) => !quoted.has(call) && !MENTIONS[source]?.includes(call))
       .map((call) => `${source}: ${call}`);
   });
-  expect(untested).toEqual(NEEDS_BULL);
+  expect(untested).toEqual([]);
 });

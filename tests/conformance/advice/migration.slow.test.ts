@@ -5,6 +5,7 @@ import { Queue, Worker, type Job } from 'bullmq';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { BULLMQ_VERSIONS, COUNTS, LivedInQueue, OVERDUE } from '../../helpers/lived-in-queue.ts';
 import { ADVICE_TEXT } from './advice-text.ts';
+import { migrateFromBullMQ } from './migration-steps.ts';
 
 const WAITING = COUNTS.wait + Object.keys(OVERDUE).length;
 const ONE_SCHEDULE_REPLACED = ['delayed → gone', 'new → delayed', 'new → repeat', 'repeat → gone'];
@@ -30,8 +31,6 @@ function startUpgradedWorker(): Worker {
   onTestFinished(() => worker.close());
   return worker;
 }
-
-const dueTime = (job: Job): number => job.timestamp + job.delay;
 
 /** Runs every job that becomes due up to `end`, each at its due time. */
 async function runUntil(worker: Worker, end: number): Promise<{ time: number; job: Job }[]> {
@@ -65,25 +64,8 @@ async function findOldKey(): Promise<string> {
   return entries.toSorted((a, b) => a.next - b.next)[0].key;
 }
 
-/** Follows steps 1 to 3, and returns the old entry's pending job. `data` defaults to that job's. */
-async function createScheduler(queue, key: string, { cron, utc, ...schedule }, data?: object): Promise<Job> {
-  const job = (await queue.getDelayed()).find((next) => next.repeatJobKey === key && !next.attemptsStarted);
-  delete schedule.immediately;
-  if (cron) schedule.pattern = cron;
-  if (utc) schedule.tz = 'UTC';
-  if (schedule.limit) schedule.limit -= job.opts.repeat.count - 1;
-  if (schedule.every) schedule.startDate = dueTime(job);
-  const opts = { ...job.opts };
-  for (const option of ['repeat', 'jobId', 'delay', 'timestamp', 'prevMillis']) delete opts[option];
-  await queue.upsertJobScheduler('digest', schedule, { name: job.name, data: data ?? job.data, opts });
-  return job;
-}
-
 async function migrate(repeat): Promise<void> {
-  const key = await findOldKey();
-  const job = await createScheduler(app.queue, key, repeat);
-  await app.queue.removeRepeatableByKey(key);
-  await app.queue.remove(job.id);
+  await migrateFromBullMQ(app.queue, { key: await findOldKey(), id: 'digest', oldCode: { repeat } });
 }
 
 describe.each([
@@ -192,10 +174,8 @@ test.each([
 
     const changes = await app.changesFrom(async () => {
       const key = (await listKeys()).find((other) => !ownSchedulers.includes(other));
-      const pending = await createScheduler(upgraded, key, repeat, { list: 7 });
-      expect(pending.data).toEqual({});
-      await upgraded.removeJobScheduler(key);
-      await upgraded.remove(pending.id);
+      expect((await upgraded.getDelayed()).find((job) => job.repeatJobKey === key).data).toEqual({});
+      await migrateFromBullMQ(upgraded, { key, id: 'digest', oldCode: { repeat, data: { list: 7 } } });
     });
     expect(Object.values(changes).toSorted()).toEqual(ONE_SCHEDULE_REPLACED);
     const job = { repeatJobKey: 'digest', name: 'digest', data: { list: 7 }, opts: { attempts: 3, priority: 4 } };
