@@ -270,7 +270,7 @@ const SCHEDULERS: readonly Advice[] = [
         when === 'before'
           ? {
               'note stop-after-an-upgrade':
-                'no `processedOn`…`limit - job.opts.repeat.count + 1`…`upsertJobScheduler(id, …`removeRepeatableByKey(key)`…`repeat::`…`queue.remove(job.id)`…look again…until none is left',
+                'waiting-children…no `processedOn`…`limit - job.opts.repeat.count + 1`…`upsertJobScheduler(id, …a new, unique id…`removeRepeatableByKey(key)`…`repeat::`…`queue.remove(job.id)`…look again…until none is left',
             }
           : {
               'note stop-after-an-upgrade':

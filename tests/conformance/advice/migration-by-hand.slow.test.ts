@@ -49,9 +49,16 @@ afterEach(() => vi.useRealTimers());
 afterAll(() => server.stop());
 
 async function handle(job, library): Promise<void> {
+  if (job.name === 'child') return;
   const time = new Date().toISOString().slice(11, 16);
   runs.push({ time, job });
   if (job.data.failsAt === time) throw new Error('declined');
+  if (job.data.addsChildAt === time) {
+    const parent = { id: job.id, queue: 'bull:mail' };
+    await library.Job.create(job.queue, 'child', {}, { parent, delay: at('03:20') - Date.now() });
+    await job.moveToWaitingChildren('token');
+    throw new library.WaitingChildrenError();
+  }
   if (job.data.postponesAt !== time) return;
   await job.moveToDelayed(at('03:20'), 'token');
   throw new library.DelayedError();
@@ -63,6 +70,7 @@ function openBullMQ(bullmq, name = 'mail') {
   // Version 6 reports each job that it takes from a BullMQ 4 entry.
   worker.on('error', ({ message }) => expect.soft(message).toContain('Legacy repeatable job metadata'));
   workers.push(async () => {
+    // Unlike the pinned version, BullMQ 4 needs to be given the set of jobs in progress.
     for (let job = await takeJob(worker); job; job = await takeJob(worker))
       await worker.processJob(job, 'token', () => false, new Set());
   });
@@ -171,8 +179,11 @@ describe.each([
     });
   });
 
-  test('keeps a run that has started and postponed itself', async () => {
-    const schedule = { ...PLAIN, data: { postponesAt: '01:00' } };
+  test.each([
+    ['has postponed itself', { postponesAt: '01:00' }],
+    ['is waiting for a child', { addsChildAt: '01:00' }],
+  ])('finishes a run that %s, and repeats no later run', async (___, data) => {
+    const schedule = { ...PLAIN, data };
     const { migrate } = await deploy(schedule);
     await migrate({ wait: tick });
     expect(await finish(schedule)).toEqual(expectedRuns(schedule, '03:20'));

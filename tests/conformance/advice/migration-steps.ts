@@ -24,7 +24,7 @@ interface OldCode {
   readonly remainder?: () => { startDate?: number; limit?: number };
 }
 
-const UNFINISHED: JobType[] = ['delayed', 'waiting', 'prioritized', 'active'];
+const UNFINISHED: JobType[] = ['delayed', 'waiting', 'prioritized', 'active', 'waiting-children'];
 const RUN_OPTIONS = ['repeat', 'jobId', 'delay', 'timestamp', 'prevMillis'];
 
 const omit = (object: object, keys: string[]): object =>
