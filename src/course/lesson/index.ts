@@ -9,6 +9,7 @@ export { default as Predict } from './quiz/Predict.astro';
 export { default as RealCode } from './code/RealCode.astro';
 export { default as Recap } from './components/Recap.astro';
 export { default as Redis } from './commands/Redis.astro';
+export { ScoreBits } from './components/ScoreBits.tsx';
 export { default as ScriptCard } from './script-card/ScriptCard.astro';
 export { default as Show } from './components/Show.astro';
 export { default as StarterTest } from './code/StarterTest.astro';

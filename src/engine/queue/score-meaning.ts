@@ -10,7 +10,7 @@ export const SCORE_FIELDS: Readonly<Record<PackedSet, readonly { readonly name: 
     { name: 'discriminator', bits: 12 },
   ],
   prioritized: [
-    { name: 'tier', bits: 21 },
+    { name: 'priority', bits: 21 },
     { name: 'arrival', bits: 32 },
   ],
 };

@@ -19,6 +19,7 @@ const RULES: readonly (readonly [selector: string, rewrite: (node: Element) => v
   ['.sizing-chart', drop],
   // The calculator's answer means nothing without the numbers that it opens with.
   ['.sizing-fields label', spellOutField],
+  ['.bit-ruler [data-field]', (field) => replaceWith(field, 'span', text(`, ${textOf(field)}`))],
   ['.command', ({ children }) => children.unshift(text('> '))],
   // An option may refer to a line by its number.
   [

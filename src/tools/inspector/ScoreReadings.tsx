@@ -1,10 +1,16 @@
 import type { ReactNode } from 'react';
-import { SCORE_FIELDS } from '#engine/queue/index.ts';
+import { hex, lostBits, SCORE_FIELDS } from '#engine/queue/index.ts';
 import { describeReading, formatLocalTime, MEANINGS, type InspectionResult } from '#engine/diagnosis/index.ts';
-import { BitRuler } from './BitRuler.tsx';
+import { BitRuler } from '#ui/keys/BitRuler.tsx';
 
 /** No queue writes wider scores. */
 const MAX_BITS = 60;
+
+function describeBits(score: bigint): string {
+  const step = 2 ** lostBits(score);
+  const rounding = step > 1 ? ` A double keeps only 53 bits, so scores of this size go in steps of ${step}.` : '';
+  return `In hex, this is ${hex(score)}.${rounding}`;
+}
 
 /** The possible meanings of each number that was pasted on its own. */
 export function ScoreReadings({ result: { numbers, now } }: { readonly result: InspectionResult }): ReactNode {
@@ -25,7 +31,10 @@ export function ScoreReadings({ result: { numbers, now } }: { readonly result: I
           ))}
         </ol>
         {packed && Number.isInteger(number) && number < 2 ** MAX_BITS && (
-          <BitRuler value={number} fields={SCORE_FIELDS[packed]} />
+          <BitRuler
+            fields={SCORE_FIELDS[packed]}
+            rows={[{ score: BigInt(number), note: describeBits(BigInt(number)) }]}
+          />
         )}
       </section>
     );
