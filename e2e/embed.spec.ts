@@ -20,6 +20,18 @@ test.describe('on another site', () => {
     await expect(figure).toHaveAttribute('data-step', '1');
   });
 
+  test('Options keep their layout when the frame grows to fit them', async ({ page, baseURL }) => {
+    const article = await articleWith(`<iframe width="700" height="740" src="${baseURL}/embed/clock/"></iframe>`);
+    await page.goto(article.address).finally(article.close);
+    const figure = page.frameLocator('iframe').locator('figure');
+    await wake(figure);
+    await figure.getByRole('button', { name: 'Options' }).click();
+    const { height } = await figure.locator('.card-options').boundingBox();
+    await page.locator('iframe').evaluate((frame) => (frame.height = '900'));
+    await expect.poll(() => figure.evaluate(() => innerHeight)).toBe(900);
+    expect(await figure.locator('.card-options').boundingBox()).toMatchObject({ height });
+  });
+
   test('what “Copy embed” gives shows the figure as it is, works by mouse and keyboard, and is as high as it needs', async ({
     page,
     context,

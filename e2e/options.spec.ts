@@ -1,6 +1,7 @@
-/** A figure's Options panel on a phone. */
+/** A figure's Options panel on a phone and in a short window. */
+import { readFileSync } from 'node:fs';
 import { fill, press } from '#course/figures/testing/contract.ts';
-import { openFigure } from './figures.ts';
+import { FIGURES, openFigure } from './figures.ts';
 import { expect, test } from './fixtures.ts';
 
 test.beforeEach(async ({ page }) => {
@@ -69,4 +70,56 @@ test('a choice that does not fit beside its label goes below it as a group', asy
   const first = await choice.getByRole('button').first().boundingBox();
   expect(first.y).toBeGreaterThan(label.y + label.height);
   expect(await choice.getByRole('button').last().boundingBox()).toMatchObject({ y: first.y, height: 44 });
+});
+
+/** Lists the parts of a panel that overlap, stick out or have no room for their text. Runs in the page. */
+function findCrowding(panel) {
+  const parts = [...panel.querySelectorAll('.control-label, .control-problem, button, input, select')];
+  return parts.flatMap((part, index) => {
+    const box = part.getBoundingClientRect();
+    const isOverlapping = parts.slice(0, index).some((other) => {
+      const { left, right, top, bottom } = other.getBoundingClientRect();
+      return box.left < right && box.right > left && box.top < bottom && box.bottom > top;
+    });
+    const isCut = part.scrollWidth > part.clientWidth + 1 || box.right > panel.getBoundingClientRect().right;
+    return isOverlapping || isCut ? part.outerHTML : [];
+  });
+}
+
+test.describe('in a short window', () => {
+  test.beforeEach(({ page }) => page.setViewportSize({ width: 1366, height: 650 }));
+
+  const withOptions = FIGURES.filter(
+    ({ id }) => id === 'script' || /^ {2}Options\b/m.test(readFileSync(`src/course/figures/${id}/Figure.tsx`, 'utf8')),
+  );
+  for (const [id, [{ page: path }]] of Map.groupBy(withOptions, (figure) => figure.id)) {
+    test(`the Options of ${id} keep its drawing in view, and nothing in them overlaps`, async ({ page }) => {
+      const figure = await openOptions(page, id, `${path}#${id}`);
+      const panel = figure.locator('.card-options');
+      await expect(panel).toBeInViewport({ ratio: 0.95 });
+      // Two panels need more than two rows.
+      const ratio = { 'sweep-routes': 0.9, 'key-order': 0.8 }[id] ?? 0.99;
+      await expect(figure.locator('[data-stage]')).toBeInViewport({ ratio });
+      expect(await panel.evaluate(findCrowding)).toEqual([]);
+
+      for (const field of await panel.getByRole('spinbutton').all()) await field.fill('0.5');
+      for (const viewport of [
+        { width: 1366, height: 650 },
+        { width: 667, height: 375 },
+      ]) {
+        await page.setViewportSize(viewport);
+        expect(await panel.evaluate(findCrowding), `with errors, at ${viewport.width} px`).toEqual([]);
+      }
+    });
+  }
+
+  test('a slider is long, and stays where it is when the value in its label changes', async ({ page }) => {
+    const figure = await openOptions(page, 'starvation', FIGURES.find(({ id }) => id === 'starvation').page);
+    const slider = figure.getByRole('slider', { name: /high-priority/ });
+    const { x, width } = await slider.boundingBox();
+    expect(width).toBeGreaterThan(300);
+    await slider.press('Home');
+    await expect(figure).toHaveAttribute('data-step', '1');
+    expect(await slider.boundingBox()).toMatchObject({ x, width });
+  });
 });
