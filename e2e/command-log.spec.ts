@@ -61,3 +61,11 @@ test('the log is shorter in a short window, except in projector mode and in prin
   const log = page.getByRole('group', { name: 'Command log' });
   expect(await log.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
 });
+
+test('shows the ZREM that makes the ladder’s ZADD return 1', async ({ page }) => {
+  const figure = await openFigure(page, 'ladder', '/r4-03/');
+  await press('Prioritise backup')(figure);
+  await expect(figure.locator('.command-summary')).toHaveText(
+    /^ZREM …prioritized backup →\s1\s+ZADD .* backup →\s1\s*$/,
+  );
+});

@@ -306,7 +306,7 @@ test('the challenge to remove the first job can be followed from the lesson’s 
   for (const name of ['Remove report', 'Fill it up', 'Add a job', 'Add a job', 'Next challenge'])
     await press(name)(figure);
   const challenge = figure.locator('[data-goal="hole"]');
-  await expect(challenge).toContainText('Start again, then add a job, tap the first, and add another.');
+  await expect(challenge).toContainText('Start again, then add a job, remove the first, and add another.');
   for (const name of ['Start again', 'Add a job', 'Remove report', 'Add a job']) await press(name)(figure);
   await expect(challenge).toHaveAttribute('data-reached');
 });

@@ -255,14 +255,17 @@ test('the taken list still shows the job without a priority once all five have r
   await expect(faceOf(figure, 'job-5')).toBeVisible();
 });
 
-test('five taken jobs stay clear of the ZPOPMIN label on a phone', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  const figure = await openFigure(page, 'zpopmin-head', `/r4-03/zpopmin/?zpopmin-head=1.add-0${'.pop'.repeat(5)}`);
-  await expect(figure).toHaveAttribute('data-step', '6');
-  const takeSnapshot = await snapshotsOf(page, 'zpopmin-head');
-  expect((await takeSnapshot()).layoutFaults).toEqual([]);
-});
+for (const width of [320, 390, 560, 600]) {
+  test(`the ZPOPMIN label stays clear of five taken jobs at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 664 });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const figure = await openFigure(page, 'zpopmin-head', `/r4-03/zpopmin/?zpopmin-head=1.add-0${'.pop'.repeat(5)}`);
+    await expect(figure).toHaveAttribute('data-step', '6');
+    const takeSnapshot = await snapshotsOf(page, 'zpopmin-head');
+    expect((await takeSnapshot()).layoutFaults).toEqual([]);
+    await expect(figure.locator('[data-stage]').getByText('ZPOPMIN', { exact: true })).toBeVisible();
+  });
+}
 
 test('picking up a job in a folded line leaves every job where it is', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

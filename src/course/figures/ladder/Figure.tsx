@@ -17,7 +17,7 @@ export default defineFigure(ladder, {
     'Jobs line up for a worker in run order. Each stands on one block for each unit of its priority, and is stamped with its arrival number. Lower priority numbers run first, and jobs with the same priority run in arrival order.',
   prompt: PROMPT,
   followUp: (frame) => canHurryBackup(frame) && PROMPT,
-  keyCommands: ['ZADD', 'ZPOPMIN', 'INCR'],
+  keyCommands: ['ZADD', 'ZPOPMIN', 'ZREM', 'INCR'],
   scenery: 'line',
   height: HEIGHT,
   Drawing,

@@ -52,6 +52,12 @@ test('an add wakes the sleeper through the marker, which carries the head’s ti
   expect(sentence).toBe('Adding `audit` wakes the sleeper, which runs it on time. The poller runs it on time.');
 });
 
+test('without wake-ups, an add ends with the ZADD to the delayed set', () => {
+  const { exchanges, sentence } = frameAfter('1.marker-off.add-3');
+  expect(sentence).toContain('does not wake the sleeper');
+  expect(exchanges.at(-1).command).toEqual(['ZADD', MAIL.delayed, String((OPENS + 6_000) * 4096), 'audit']);
+});
+
 test('adding a later job wakes the sleeper but keeps its wake time', () => {
   const { wakes, checks, lateness } = sleep([job('first', 9_000), job('second', 20_000, 2_000)], bullmq);
   expect(wakes.slice(0, 4).map((at) => at - OPENS)).toEqual([0, 0, 2_000, 9_000]);

@@ -1,5 +1,5 @@
 import { formatDuration, MINUTE } from '#lib/time.ts';
-import { MAIL } from '#engine/queue/index.ts';
+import { addDelayed, MAIL, markHead } from '#engine/queue/index.ts';
 import { blockingCommands } from '#engine/redis/index.ts';
 import { oneOf, whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
 import { code, count } from '#lib/words.ts';
@@ -109,7 +109,9 @@ function add(context: ActionContext<PollOrSleepState>, delay: number): Result<Po
   const added = FIRST_ADD + nth * BETWEEN_ADDS;
   const job = { id, added, due: added + delay * 1000 };
   const timeout = sleepFor(lastAdded(state.jobs), readHead(prepare), state.longest * 1000);
-  addWithMarker(send, job);
+  addDelayed(send, MAIL, job);
+  // Without wake-ups nobody reads the marker, so its commands aren't shown. Released links still expect the key.
+  markHead(state.marker === 'on' ? send : prepare, MAIL);
   // The call that the sleeper was blocked on when the job arrived.
   if (state.marker === 'on') block(send, timeout);
   const jobs = [...state.jobs, job];

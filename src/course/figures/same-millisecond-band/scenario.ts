@@ -118,7 +118,7 @@ export const sameMillisecondBand: Scenario<BandState, BandActions> = {
   goals: [
     {
       name: 'hole',
-      text: 'Add a job, tap the first, and add another.',
+      text: 'Add a job, remove the first, and add another.',
       isReached: ({ state }) => state.hasSkipped,
       needsReset({ keys }) {
         const [first] = keys.sortedSet(MAIL.delayed);

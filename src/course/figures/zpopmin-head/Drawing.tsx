@@ -34,8 +34,7 @@ export function Drawing({
       moved={latest === undefined ? undefined : { member: latest }}
       capacity={isNarrow ? 4 : 5}
       levels={3}
-      // On a phone, shorter blocks keep the arrow's label below the fifth taken job.
-      sizes={{ shelfRows: 5, ...(isNarrow && { tallest: 120 }) }}
+      sizes={{ shelfRows: 5 }}
       exit={simple ? 'runs next' : waiting.length > 0 ? 'RPOPLPUSH' : 'ZPOPMIN'}
       legend={
         <>

@@ -14,6 +14,9 @@ export const goals = { 'starve-urgent': '1.add-0.add-0.pop.pop.pop', 'from-one':
 export const crowded = [
   '.add-0'.repeat(6),
   `${'.pop'.repeat(4)}.add-4.add-0`,
+  '.pop'.repeat(4),
+  `.add-0${'.pop'.repeat(5)}`,
+  `.add-0.add-0${'.pop'.repeat(5)}`,
   '.pop'.repeat(6),
   `${'.add-1'.repeat(5)}${'.pop'.repeat(5)}.add-0.add-0`,
 ];

@@ -45,8 +45,20 @@ test.each([
   [`${pops(5)}.add-0`, false],
   [`${pops(5)}.add-1`, true],
 ])('the starvation challenge asks for a reset only if obeying it would fail after %s', (link, isPossible) => {
-  const [{ text, isReached, needsReset }] = zpopminHead.goals;
-  expect(text).toBe('Add three jobs to wait, and take three.');
+  const [{ isReached, needsReset }] = zpopminHead.goals;
   expect(isReached(frameAfter(`${link}.add-0.add-0.add-0.pop.pop.pop`))).toBe(isPossible);
   expect(needsReset(frameAfter(link))).toBe(!isPossible);
+});
+
+test.each([
+  ['1.pop.add-0.add-0.add-0.pop', false],
+  ['1.pop.add-0.add-0.add-0.pop.pop', true],
+  ['1.pop.pop.add-0.add-0.pop.pop', true],
+  [`${pops(3)}.add-0.add-0.pop.pop.add-1`, false],
+  [`${pops(3)}.add-1.add-0.add-0.pop.pop`, true],
+  ['1.add-0.pop.pop.again.pop', false],
+])('counts only the jobs that left the wait list while priority 1 was waiting, after %s', (link, isReached) => {
+  const [goal] = zpopminHead.goals;
+  expect(goal.text).toBe('Make three jobs run before priority 1.');
+  expect(goal.isReached(frameAfter(link))).toBe(isReached);
 });

@@ -1,11 +1,13 @@
-import { enqueue, MAIL, takeJob, unpackPrioritized } from '#engine/queue/index.ts';
+import { enqueue, MAIL, prioritizedScore, takeJob, unpackPrioritized } from '#engine/queue/index.ts';
 import type { Send } from '#engine/redis/index.ts';
-import { whole, type Scenario, type ActionContext, type Frame, type Result } from '#engine/replay/index.ts';
+import { whole, type Scenario, type ActionContext, type Result } from '#engine/replay/index.ts';
 import { code } from '#lib/words.ts';
 
 export interface WaitFirstState {
   /** Every job added so far, with its priority. */
   readonly priorities: Readonly<Record<string, number>>;
+  /** How many jobs were taken from the wait list while a priority 1 job was waiting. */
+  readonly overtakes: number;
   /** The job that was just added. */
   readonly latest?: string;
 }
@@ -30,13 +32,18 @@ function start({ prepare, send }: ActionContext<unknown>): Result<WaitFirstState
   prepare('DEL', MAIL.wait, MAIL.prioritized, MAIL.active, MAIL.pc);
   for (const [id, tier] of Object.entries(INITIAL_JOBS)) add(tier === 0 ? send : prepare, id, tier);
   return {
-    state: { priorities: INITIAL_JOBS },
+    state: { priorities: INITIAL_JOBS, overtakes: 0 },
     sentence: '`job-5` was added last. It has no priority, so it is in the wait list.',
   };
 }
 
-function pop({ send, prepare, state: { priorities } }: ActionContext<WaitFirstState>): Result<WaitFirstState> {
-  const state = { priorities };
+function pop({
+  send,
+  prepare,
+  state: { priorities, overtakes },
+}: ActionContext<WaitFirstState>): Result<WaitFirstState> {
+  const state = { priorities, overtakes };
+  const isUrgentWaiting = prepare('ZCOUNT', MAIL.prioritized, '-inf', `(${prioritizedScore(2, 0)}`) !== 0;
   const hadCounter = prepare('EXISTS', MAIL.pc) === 1;
   const taken = takeJob(send, MAIL);
   if (!taken) {
@@ -46,7 +53,7 @@ function pop({ send, prepare, state: { priorities } }: ActionContext<WaitFirstSt
   const { id, score } = taken;
   if (score === undefined)
     return {
-      state,
+      state: { priorities, overtakes: overtakes + Number(isUrgentWaiting) },
       sentence: `The worker checks the wait list first, so it takes ${code(id)}, which has no priority.`,
     };
   const { tier, arrival } = unpackPrioritized(score);
@@ -55,9 +62,6 @@ function pop({ send, prepare, state: { priorities } }: ActionContext<WaitFirstSt
     sentence: `The wait list is empty, so the worker pops ${code(id)}: priority ${tier}, arrival ${arrival}.`,
   };
 }
-
-const isUrgentWaiting = ({ keys, state }: Frame<WaitFirstState>): boolean =>
-  keys.sortedSet(MAIL.prioritized).some(({ member }) => state.priorities[member] === 1);
 
 /** A worker that takes job after job: the wait list, then the smallest score. */
 export const zpopminHead: Scenario<WaitFirstState, WaitFirstActions> = {
@@ -72,7 +76,7 @@ export const zpopminHead: Scenario<WaitFirstState, WaitFirstActions> = {
       run({ send, state }, tier) {
         const id = `job-${Object.keys(state.priorities).length + 1}`;
         return {
-          state: { priorities: { ...state.priorities, [id]: tier }, latest: id },
+          state: { ...state, priorities: { ...state.priorities, [id]: tier }, latest: id },
           sentence: add(send, id, tier),
         };
       },
@@ -81,12 +85,10 @@ export const zpopminHead: Scenario<WaitFirstState, WaitFirstActions> = {
   goals: [
     {
       name: 'starve-urgent',
-      text: 'Add three jobs to wait, and take three.',
-      isReached(frame) {
-        const latest = frame.keys.list(MAIL.active).slice(0, 3);
-        return isUrgentWaiting(frame) && latest.filter((job) => frame.state.priorities[job] === 0).length === 3;
-      },
-      needsReset: (frame) => !isUrgentWaiting(frame),
+      text: 'Make three jobs run before priority 1.',
+      isReached: ({ state }) => state.overtakes >= 3,
+      needsReset: ({ keys, state }) =>
+        keys.sortedSet(MAIL.prioritized).every(({ member }) => state.priorities[member] !== 1),
     },
     {
       name: 'from-one',

@@ -20,7 +20,7 @@ interface ExitProps {
 export function ExitArrow({ measures, isInUse, ...current }: ExitProps): ReactNode {
   const { head, words } = useLanded(current, [current.head?.x, current.head?.y, current.words].join());
   if (!head) return null;
-  const { worker, shelf, isNarrow, lineHeight } = measures;
+  const { worker, shelf, set, isNarrow, lineHeight } = measures;
   const end = { x: worker.x, y: worker.top - 7 };
   if (head.zone === 'list') {
     const start = { x: head.x, y: measures.list!.bottom + 3 };
@@ -38,20 +38,23 @@ export function ExitArrow({ measures, isInUse, ...current }: ExitProps): ReactNo
   const top = topOf(head, measures) - 3;
   const lift = Math.min(14 + (head.x - end.x) / 12, 26);
   // From a tall plinth it leaves sideways, because the finished jobs are above.
-  const isSideways =
-    top - lift - lineHeight - 6 < (measures.list?.bottom ?? shelf.bottom) && head.x - end.x < 2 * measures.slot;
+  const isSideways = top - lift - lineHeight - 6 < shelf.bottom && head.x - end.x < 2 * measures.slot;
   const side = { x: head.x - (JOB_SIZE.width / 2) * measures.jobScale - 5, y: head.y - 22 };
   const points = isSideways ? hop(side.y > end.y - 20 ? 22 : 5)(side, end) : hop(lift)({ x: head.x - 8, y: top }, end);
   const halfWidth = textWidth(words, labelSize(isNarrow)) / 2;
   const aboveArrow = Math.min(...points.map(({ y }) => y)) - 23;
   // A label on a short arrow would hide most of it.
   const label = isSideways
-    ? { x: end.x, y: end.y - aboveArrow < 70 ? aboveArrow : end.y - 38, backdrop: true }
+    ? {
+        x: Math.max(end.x, Math.min(halfWidth + 5, set.x / 2)),
+        y: end.y - aboveArrow < 70 ? aboveArrow : end.y - 38,
+        backdrop: true,
+      }
     : { x: Math.max((head.x + end.x) / 2 - 4, halfWidth + 5), y: aboveArrow };
   return (
     <>
       <Trail points={points} tone="due" />
-      {!isInUse && !(isSideways && halfWidth > worker.x) && (
+      {!isInUse && !(isSideways && 2 * halfWidth > set.x) && (
         <Label {...label} anchor="middle" tone="due" strong>
           {words}
         </Label>

@@ -95,6 +95,7 @@ export function measureLine(area: Rect, isNarrow: boolean, contents: LineContent
     ? scaleLinear([0, 1], [floor, floor - unit])
     : scaleLinear([1, contents.levels], [floor - MIN_PLINTH, floor - tallest]);
   const shelf = SHELVES[isNarrow ? 'narrow' : 'wide'];
+  const rows = size.shelfRows ?? shelf.rows;
 
   return {
     area,
@@ -109,10 +110,10 @@ export function measureLine(area: Rect, isNarrow: boolean, contents: LineContent
     },
     shelf: {
       ...shelf,
-      rows: size.shelfRows ?? shelf.rows,
+      rows,
       x: area.x + shelf.x,
       top: area.y + shelf.top,
-      bottom: area.y + shelf.top + shelf.rows * shelf.pitch,
+      bottom: area.y + shelf.top + rows * shelf.pitch,
     },
     slot,
     plinthWidth: Math.round(slot - (isNarrow ? 2 + slot / 30 : slot / 10)),
